@@ -7,7 +7,15 @@
 
 export { type Checker, type Cluster, defineChecker } from "./api/define-checker.ts";
 export { defineFeature, type Feature } from "./api/define-feature.ts";
-export type { Lab, LabClient, LabConfig, LabEpisode, LabHistory, Solution } from "./api/define-lab.ts";
+export type {
+  Lab,
+  LabClient,
+  LabConfig,
+  LabEpisode,
+  LabHistory,
+  LabPhase,
+  Solution,
+} from "./api/define-lab.ts";
 export { address, defineLab, defineSolution } from "./api/define-lab.ts";
 export { defineObjective } from "./api/define-objective.ts";
 export { defineScenario, type Scenario } from "./api/define-scenario.ts";

@@ -50,6 +50,15 @@ export type LabHistory = labs.LabHistory;
 export type LabEpisode = labs.LabEpisode;
 
 /**
+ * One step of a sequence of faults, which an episode's function may return. It ends after `forMs`, or when `until` is true.
+ *
+ * @example
+ * const alone: LabPhase = { fault: "crash n2", forMs: 500, until: (_history, sent) => sent.length > 0 };
+ * alone.forMs; // => 500
+ */
+export type LabPhase = labs.LabPhase;
+
+/**
  * What a solution is told when its node starts: its node, all server nodes, the others among them, the lab's node, and the
  * stage's `config`.
  *

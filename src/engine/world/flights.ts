@@ -1,4 +1,4 @@
-/** Signals in flight or recently delivered, for animation and for aiming faults. They are not part of the simulated state. */
+/** Signals in flight or recently delivered, for animation only. They are not part of the simulated state. */
 
 import type { RemoteSignal } from "../kernel/index.ts";
 
@@ -38,16 +38,6 @@ export class Flights {
     for (let i = Math.max(0, this.#count - CAPACITY); i < this.#count; i++) {
       const flight = this.#ring[i % CAPACITY];
       if (flight !== undefined && flight.arriveUs >= sinceUs) found.push(flight);
-    }
-    return found;
-  }
-
-  /** The flights from number `id` on, oldest first. */
-  from(id: number): Flight[] {
-    const found: Flight[] = [];
-    for (let i = Math.max(id, this.#count - CAPACITY); i < this.#count; i++) {
-      const flight = this.#ring[i % CAPACITY];
-      if (flight !== undefined) found.push(flight);
     }
     return found;
   }

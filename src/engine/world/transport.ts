@@ -6,7 +6,7 @@
  */
 
 import type { RemoteSignal } from "../kernel/index.ts";
-import type { Link } from "./network.ts";
+import type { Link, Passage } from "./network.ts";
 import { powerCommandOf, schedulePower } from "./power.ts";
 import type { World } from "./world.ts";
 
@@ -14,7 +14,10 @@ import type { World } from "./world.ts";
 const UNCOUNTED = "network_loses_uncounted";
 
 /** The parts of the world that the transport needs. */
-type TransportHost = Pick<World, "nodes" | "network" | "flights" | "controls" | "nowUs" | "expect">;
+type TransportHost = Pick<
+  World,
+  "nodes" | "network" | "flights" | "controls" | "nowUs" | "expect" | "onSend"
+>;
 
 export class LinkTransport {
   /** The last sequence number of each sending node. */
@@ -37,10 +40,12 @@ export class LinkTransport {
     const delayUs = network.draw(link, signal, nowUs);
     if (delayUs === undefined) {
       this.show(link, undefined, signal);
+      this.world.onSend?.(from, to, signal, undefined);
       return;
     }
     const { copyUs, isFree } = network;
-    this.put(link, delayUs, isFree, signal);
+    const arriveUs = this.put(link, delayUs, isFree, signal);
+    this.world.onSend?.(from, to, signal, arriveUs);
     if (copyUs >= 0) this.put(link, copyUs, true, signal);
   }
 
@@ -53,18 +58,19 @@ export class LinkTransport {
     }
   }
 
-  private put(link: Link, delayUs: number, isFree: boolean, signal: RemoteSignal): void {
-    if (link.clog === undefined) this.forward(link, delayUs, isFree, signal);
-    else this.world.network.hold(link, { delayUs, isFree, signal });
+  private put(link: Link, delayUs: number, isFree: boolean, signal: RemoteSignal): Passage {
+    if (link.clog === undefined) return this.forward(link, delayUs, isFree, signal);
+    this.world.network.hold(link, { delayUs, isFree, signal });
+    return undefined;
   }
 
-  private forward(link: Link, delayUs: number, isFree: boolean, signal: RemoteSignal): void {
+  private forward(link: Link, delayUs: number, isFree: boolean, signal: RemoteSignal): Passage {
     const { nodes, network, nowUs } = this.world;
     const target = nodes[link.to];
     if (target?.up !== true) {
       if (target?.defects.has(UNCOUNTED) !== true) link.lost++;
       this.show(link, undefined, signal);
-      return;
+      return undefined;
     }
     const aloneUs = nowUs + delayUs;
     const arriveUs = isFree ? aloneUs : network.arrive(link, aloneUs);
@@ -73,6 +79,7 @@ export class LinkTransport {
     this.crossSeq[link.from] = seq;
     target.arrive(arriveUs, link.from, seq, signal);
     this.world.expect(target, arriveUs);
+    return arriveUs;
   }
 
   private show({ from, to }: Link, arriveUs: number | undefined, signal: RemoteSignal): void {

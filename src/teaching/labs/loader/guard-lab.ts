@@ -15,8 +15,10 @@ export function guardLab(guard: Guard, definition: LabDefinition): LabDefinition
     name: keyof T,
     wrap = (callback: never): unknown => guard.wrap(callback),
   ): T => (typeof part?.[name] === "function" ? { ...part, [name]: wrap(part[name] as never) } : part);
+  const guardAim = (aim: (...args: unknown[]) => readonly { until?: unknown }[]): unknown =>
+    guard.wrap((...args: unknown[]) => mapList(aim(...args), (phase) => guarded(phase, "until")));
   const guardFaults = (faults: (plan: unknown) => readonly { fault: unknown }[]): unknown =>
-    guard.wrap((plan: unknown) => mapList(faults(plan), (episode) => guarded(episode, "fault")));
+    guard.wrap((plan: unknown) => mapList(faults(plan), (episode) => guarded(episode, "fault", guardAim)));
   const guardClient = (client: (lab: unknown) => unknown): unknown =>
     guard.wrap((lab: unknown) => {
       const running = client(lab);

@@ -6,9 +6,10 @@ import { CORE_ACTIONS } from "../../../engine/world/faults/core-actions.ts";
 import { writeFault } from "../../../engine/world/faults/plan-text.ts";
 import { JOURNAL_VERSION } from "../../../engine/world/journal.ts";
 import { tightest } from "./checkers.ts";
+import { inputsOf } from "./episodes.ts";
 import { type LabSession, stageOf } from "./lab.ts";
 import type { Budget, LabFailure, LabProgress, LabResult, StageResult } from "./results.ts";
-import { failsWith, inputsOf, type Job, type Outcome, runDrawn, runGiven } from "./run-stage.ts";
+import { failsWith, type Job, type Outcome, runDrawn, runGiven } from "./run-stage.ts";
 
 export { runSeed } from "./run-stage.ts";
 

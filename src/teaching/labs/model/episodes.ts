@@ -2,9 +2,10 @@
 
 import { createPrng } from "../../../engine/base/index.ts";
 import { CORE_ACTIONS } from "../../../engine/world/faults/core-actions.ts";
-import type { FaultPlan } from "../../../engine/world/faults/plan.ts";
+import { compilePlan, type FaultPlan } from "../../../engine/world/faults/plan.ts";
 import { readPlan } from "../../../engine/world/faults/plan-text.ts";
-import { type Fault, inUs, type LabEpisode, nodesOf, randomOf, type Stage } from "./lab.ts";
+import type { InputRecord } from "../../../engine/world/input.ts";
+import { type Fault, inUs, type LabEpisode, type LabPhase, nodesOf, randomOf, type Stage } from "./lab.ts";
 
 const FIELDS = ["atMs", "forMs", "fault", "waitMs", "onMessage"];
 
@@ -52,6 +53,22 @@ export function planOfFault({ id, layout }: Stage, fault: Fault, atUs: number, f
     return absent === undefined ? plan.value : refuse(`the stage has only the nodes n1 to ${layout.labNode}`);
   });
 }
+
+function isPhase(phase: Partial<LabPhase> | undefined): boolean {
+  const { fault, forMs = 0, until = isPhase, ...others } = phase ?? {};
+  const lasts = Number.isFinite(forMs) && inUs(forMs) > 0;
+  return fault !== undefined && lasts && typeof until === "function" && Object.keys(others).length === 0;
+}
+
+/** Undefined if an episode's function has returned phrases. Throws on a mistake in the lab. */
+export function phasesIn({ id }: Stage, aimed: Fault | readonly LabPhase[]): readonly LabPhase[] | undefined {
+  if (!Array.isArray(aimed) || !aimed.some((one) => typeof one === "object")) return undefined;
+  if (aimed.every(isPhase)) return aimed;
+  throw new Error(`stage ${id}: a phase has a fault, a forMs of more than 0, and perhaps a function until`);
+}
+
+export const inputsOf = (episodes: readonly FaultPlan[]): readonly InputRecord[] =>
+  compilePlan(episodes.flat(), CORE_ACTIONS);
 
 /** An input cannot take effect at time 0. */
 export const startUsOf = ({ atMs }: LabEpisode): number => Math.max(1, inUs(atMs));

@@ -1,11 +1,13 @@
 /** Collects what a lab's processes report during one run, and makes the history that checks and aimed faults read. */
 
 import type { Term } from "../../../engine/kernel/index.ts";
+import { serverStateOf } from "../../../engine/otp/index.ts";
 import type { WorldView } from "../../../engine/world/checkers/checker.ts";
 import { AppendList } from "../../../engine/world/checkers/memory/append-list.ts";
 import { Cell, type Memory } from "../../../engine/world/checkers/memory/memory.ts";
 import { CORE_ACTIONS } from "../../../engine/world/faults/core-actions.ts";
 import { writePhrase } from "../../../engine/world/faults/phrases.ts";
+import type { InputRecord } from "../../../engine/world/input.ts";
 import { type Report, reportIn } from "./events.ts";
 import {
   type AppliedFault,
@@ -35,6 +37,25 @@ interface Status {
   /** The first one. */
   readonly failure?: { readonly check: string; readonly text: string };
   readonly isFinished?: boolean;
+}
+
+/** Aimed faults read the history after every message, and writing a phrase is slow. */
+const APPLIED = new WeakMap<InputRecord, AppliedFault>();
+
+function appliedFaultOf(input: InputRecord): AppliedFault {
+  const known = APPLIED.get(input);
+  if (known !== undefined) return known;
+  const { atUs, action } = input;
+  const { kind, target } = action;
+  const spec = CORE_ACTIONS.find(kind);
+  const fault = {
+    atMs: atUs / 1_000,
+    kind,
+    target,
+    text: spec === undefined ? kind : writePhrase(action, spec),
+  };
+  APPLIED.set(input, fault);
+  return fault;
 }
 
 export class LabLog {
@@ -102,6 +123,7 @@ export class LabLog {
       faults,
       quietSinceMs: faults.at(-1)?.atMs ?? 0,
       isUp: (node) => nodes[indexOfNode(node)]?.up === true,
+      stateOf: (node) => this.#stateOf(node),
       messages: this.#sent(layout.servers.length, nodesOf(layout).length),
       peerMessages: this.#sent(layout.servers.length, layout.servers.length),
       show,
@@ -139,16 +161,15 @@ export class LabLog {
     return inputs
       .filter(({ atUs }) => atUs <= nowUs)
       .sort((a, b) => a.atUs - b.atUs)
-      .map(({ atUs, action }) => {
-        const spec = CORE_ACTIONS.find(action.kind);
-        const { kind, target } = action;
-        return {
-          atMs: atUs / 1_000,
-          kind,
-          target,
-          text: spec === undefined ? kind : writePhrase(action, spec),
-        };
-      });
+      .map(appliedFaultOf);
+  }
+
+  #stateOf(name: string): Term {
+    const node = this.#world.nodes[indexOfNode(name)];
+    const pid = node?.up === true ? node.names.get(this.#lab.info.server) : undefined;
+    const process = pid && node?.find(pid);
+    const server = process && serverStateOf(process);
+    return server && this.#solver.toLab(server.state);
   }
 
   /** From the first `senders` nodes to the first `receivers`. */

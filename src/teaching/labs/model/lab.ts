@@ -111,6 +111,8 @@ export interface LabHistory extends Layout {
   /** The time of the last of them, or 0. */
   readonly quietSinceMs: number;
   isUp(node: string): boolean;
+  /** The present state of the solution's gen_server on a node, if it runs. It may explain a failure, but proves nothing. */
+  stateOf(node: string): LabData;
   /** The signals that server nodes have sent over the network, lost ones included. */
   readonly messages: number;
   /** Those of them that went to another server node. */
@@ -125,8 +127,17 @@ export type Fault = string | readonly string[];
 export interface LabMessage {
   readonly from: string;
   readonly to: string;
-  /** Undefined if the network has lost it. */
+  /** Undefined if it is lost, or held by a clog. */
   readonly arrivesMs: number | undefined;
+}
+
+/** One step of an aimed sequence. Its faults are repaired when it ends, unless the next phase has the same phrase. */
+export interface LabPhase {
+  readonly fault: Fault;
+  /** The longest that it lasts. */
+  readonly forMs: number;
+  /** Asked after each message and observation; true ends the phase. `sent` has the messages since it began. */
+  readonly until?: (history: LabHistory, sent: readonly LabMessage[]) => boolean;
 }
 
 export interface LabEpisode {
@@ -134,7 +145,9 @@ export interface LabEpisode {
   /** After this long the fault is repaired. Absent: never. */
   readonly forMs?: number;
   /** A function aims the fault at what has been observed until `atMs`. `sent` is empty without `onMessage`. */
-  readonly fault: Fault | ((history: LabHistory, sent: readonly LabMessage[]) => Fault | undefined);
+  readonly fault:
+    | Fault
+    | ((history: LabHistory, sent: readonly LabMessage[]) => Fault | readonly LabPhase[] | undefined);
   /** While the function returns undefined, it is asked again after each observation, for this long. */
   readonly waitMs?: number;
   /** It is also asked right after each step in which a node has sent messages, and gets them as `sent`. */

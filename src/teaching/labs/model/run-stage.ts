@@ -1,24 +1,14 @@
 /** One run of one stage: with faults drawn from the seed, or with given ones. */
 
 import { Run } from "../../../analysis/run/run.ts";
-import { SIGNAL, type SignalKind } from "../../../engine/kernel/index.ts";
-import { CORE_ACTIONS } from "../../../engine/world/faults/core-actions.ts";
-import { compilePlan, type FaultPlan } from "../../../engine/world/faults/plan.ts";
+import type { FaultPlan } from "../../../engine/world/faults/plan.ts";
 import type { InputRecord } from "../../../engine/world/input.ts";
 import type { Scenario } from "../../../engine/world/scenario.ts";
 import type { World } from "../../../engine/world/world.ts";
+import { Aimer } from "./aimer.ts";
 import { budgetOf, evaluate } from "./checkers.ts";
-import { drawEpisodes, planOfFault, startUsOf } from "./episodes.ts";
-import {
-  inUs,
-  type LabEpisode,
-  type LabHistory,
-  type LabMessage,
-  type LabSession,
-  RUNS,
-  type Stage,
-  stageOf,
-} from "./lab.ts";
+import { drawEpisodes, inputsOf, planOfFault, startUsOf } from "./episodes.ts";
+import { inUs, type LabEpisode, type LabHistory, type LabSession, RUNS, type Stage, stageOf } from "./lab.ts";
 import { LabLog } from "./lab-log.ts";
 import type { Budget } from "./results.ts";
 
@@ -44,70 +34,6 @@ export interface Outcome {
 const CAUSE_LENGTH_MAX = 600;
 /** The stage's clock is late by at most this much, unless a fault has stopped it. */
 const OVERTIME_US = 1_000_000;
-/** The other signals belong to links and monitors. */
-const MESSAGE_KINDS: readonly SignalKind[] = [SIGNAL.message, SIGNAL.cast, SIGNAL.request];
-
-export const inputsOf = (episodes: readonly FaultPlan[]): readonly InputRecord[] =>
-  compilePlan(episodes.flat(), CORE_ACTIONS);
-
-/** Aimed episodes, which become inputs as the run reveals their targets. */
-class Aimer {
-  readonly struck: FaultPlan[] = [];
-  readonly #stage: Stage;
-  readonly #world: World;
-  readonly #log: LabLog;
-  readonly #coming: LabEpisode[];
-  #waiting: readonly LabEpisode[] = [];
-  #observed = 0;
-  #flights = 0;
-
-  constructor(stage: Stage, world: World, log: LabLog, episodes: readonly LabEpisode[]) {
-    this.#stage = stage;
-    this.#world = world;
-    this.#log = log;
-    this.#coming = episodes.toSorted((a, b) => a.atMs - b.atMs);
-  }
-
-  /** To be called between any two events. */
-  aim(): void {
-    const world = this.#world;
-    const sent = this.#newMessages();
-    const hasObserved = this.#log.length > this.#observed;
-    this.#observed = this.#log.length;
-    if (hasObserved || sent.length > 0)
-      this.#waiting = this.#waiting.filter((one) => {
-        if (world.nowUs >= startUsOf(one) + inUs(one.waitMs ?? 0)) return false;
-        return one.onMessage === true ? !this.#strike(one, sent) : !(hasObserved && this.#strike(one, []));
-      });
-    for (let next = this.#coming[0]; next && startUsOf(next) <= world.nextTimeUs(); next = this.#coming[0]) {
-      this.#coming.shift();
-      world.runUntil(startUsOf(next) - 1, 0);
-      if (!this.#strike(next, [])) this.#waiting = [...this.#waiting, next];
-    }
-    world.flights.recording = this.#waiting.some(({ onMessage }) => onMessage);
-  }
-
-  #newMessages(): readonly LabMessage[] {
-    const flights = this.#world.flights.from(this.#flights);
-    this.#flights = this.#world.flights.count;
-    return flights
-      .filter(({ signal }) => MESSAGE_KINDS.includes(signal.kind))
-      .map(({ from, to, lost, arriveUs }) => ({
-        from: `n${from + 1}`,
-        to: `n${to + 1}`,
-        arrivesMs: lost ? undefined : arriveUs / 1_000,
-      }));
-  }
-
-  #strike({ fault: aim, forMs }: LabEpisode, sent: readonly LabMessage[]): boolean {
-    const fault = typeof aim === "function" ? aim(this.#log.history(this.#stage.layout), sent) : aim;
-    if (fault === undefined) return false;
-    const plan = planOfFault(this.#stage, fault, this.#world.nowUs + 1, forMs);
-    if (plan.length > 0) this.struck.push(plan);
-    for (const input of inputsOf([plan])) this.#world.schedule(input);
-    return true;
-  }
-}
 
 function play(
   job: Job,
@@ -132,7 +58,7 @@ function play(
   const aimer = new Aimer(stage, world, log, aimed);
   const ended = (violation: Outcome["violation"], hash = ""): Outcome => ({
     world,
-    episodes: [...fixed, ...aimer.struck],
+    episodes: [...fixed, ...aimer.struck.filter((plan) => plan.length > 0)],
     violation: violation && {
       ...violation,
       cause: violation.cause.replace(/\s+/g, " ").slice(0, CAUSE_LENGTH_MAX),

@@ -1,6 +1,6 @@
 /** Lab: Raft's leader election, observed by a client that asks every server for its role and term. */
 
-import { defineLab, type LabClient, type LabEpisode, type LabHistory } from "mabeam-live";
+import { defineLab, type LabClient, type LabEpisode, type LabHistory, type LabPhase } from "mabeam-live";
 
 const TASK = `Write the leader election of Raft (section 5.2 of the paper). There is no log: the servers only have to
 agree on a leader, keep it while it works, and replace it when it does not.
@@ -31,8 +31,9 @@ yield* call(ctx, address("raft", node), "status");
 
 ## Faults
 
-A message takes 1 to 3 ms. Links are cut, and they lose, duplicate and reorder messages. Nodes crash and restart, at
-times within a few milliseconds. Only the disk survives a crash.
+A message takes 1 to 3 ms, on a slow link up to 300 ms, and on a clogged link seconds. Links are cut, and they lose,
+duplicate and reorder messages. Nodes hang, crash and restart, at times within a few milliseconds, and right after they
+have sent a message. Only the disk survives a crash.
 
 ## Budget
 
@@ -90,8 +91,8 @@ function periods(history: LabHistory): Period[] {
     fromMs = atMs;
     if (kind === "crash_node" || kind === "cut_link") broken.add(target);
     if (kind === "restart_node" || kind === "heal_link") broken.delete(target);
-    if (kind === "link_quality") lossy.add(target);
-    if (kind === "calm_link") lossy.delete(target);
+    if (kind === "link_quality" || kind === "clog_link") lossy.add(target);
+    if (kind === "calm_link" || kind === "unclog_link") lossy.delete(target);
   }
   return found;
 }
@@ -203,6 +204,84 @@ function forgetfulVoter(atMs: number, [voter, ...rivals]: readonly string[]): La
   ];
 }
 
+/** Ends a phase once each of the senders has sent a message to a node in `to`. */
+function haveSent(senders: readonly string[], to: readonly string[]): NonNullable<LabPhase["until"]> {
+  return (_history, sent) =>
+    senders.every((from) => sent.some((one) => one.from === from && to.includes(one.to)));
+}
+
+/** The leader and its two followers. */
+type Roles = readonly [leader: string, a: string, b: string];
+
+/** Starts the phases at the first chance at which all servers are in the leader's term. */
+function whenSettled(atMs: number, phases: (roles: Roles) => LabPhase[]): LabEpisode {
+  const fault = (history: LabHistory) => {
+    const all = statuses(history);
+    const latest = history.servers.map((server) => all.findLast((status) => status.server === server));
+    const [leader, ...rivals] = latest.filter((status) => status?.role === "leader");
+    const [a, b] = latest.filter((status) => status?.role === "follower" && status.term === leader?.term);
+    return leader && a && b && rivals.length === 0 ? phases([leader.server, a.server, b.server]) : undefined;
+  };
+  return { atMs, waitMs: 3000, fault };
+}
+
+/** A restarted node needs 20 ms to connect, and Elixir drops what is sent without a connection. */
+const CONNECT_MS = 22;
+
+/**
+ * Ends when the candidates' requests are waiting in clogged links. Until then the voter hangs, so that it cannot stand
+ * itself, and then it restarts with a fresh timer.
+ */
+function collectRequests(
+  candidates: readonly string[],
+  voter: string,
+  others: readonly string[],
+): LabPhase[] {
+  const fault = [...others, ...candidates.map((candidate) => `clog ${candidate}>${voter}`)];
+  return [
+    { fault: [...fault, `pause ${voter}`], forMs: 1500, until: haveSent(candidates, [voter]) },
+    { fault: [...fault, `crash ${voter}`], forMs: 1 },
+    { fault, forMs: CONNECT_MS },
+  ];
+}
+
+/** Two candidates of one term ask the same voter, which restarts right after it has answered the first. */
+function crashAfterVote([voter, a, b]: Roles): LabPhase[] {
+  const [cut, holdA, holdB] = [`cut ${a}-${b}`, `clog ${a}>${voter}`, `clog ${b}>${voter}`];
+  return [
+    ...collectRequests([a, b], voter, [cut]),
+    { fault: [cut, holdB], forMs: 40, until: haveSent([voter], [a]) },
+    { fault: [cut, holdB, holdA, `crash ${voter}`], forMs: 1 },
+    { fault: [cut, holdB, holdA], forMs: CONNECT_MS },
+    { fault: [cut, holdA], forMs: 120 },
+  ];
+}
+
+/** Two candidates of one term get each other's request and answer, and nothing more. */
+function crossedRequests([leader, a, b]: Roles): LabPhase[] {
+  const crash = `crash ${leader}`;
+  return [
+    { fault: [crash, `clog ${a}-${b}`], forMs: 1500, until: haveSent([a, b], [a, b]) },
+    { fault: crash, forMs: 7, until: haveSent([a, b], [a, b]) },
+    { fault: [crash, `cut ${a}-${b}`], forMs: 130 },
+  ];
+}
+
+/** A vote reaches its candidate two elections later, when that candidate is cut off from everyone. */
+function lateVote([leader, candidate, voter]: Roles): LabPhase[] {
+  const [apart, hold] = [`cut ${candidate}-${leader}`, `clog ${voter}>${candidate}`];
+  const alone = [apart, `cut ${candidate}-${voter}`];
+  const hasStoodTwice = (history: LabHistory) =>
+    statuses(history).filter(({ server, afterMs }) => server === candidate && afterMs > history.quietSinceMs)
+      .length > 1;
+  return [
+    ...collectRequests([candidate], voter, [`crash ${leader}`, apart]),
+    { fault: [apart, hold], forMs: 10 },
+    { fault: [...alone, hold], forMs: 1500, until: hasStoodTwice },
+    { fault: alone, forMs: 130 },
+  ];
+}
+
 export default defineLab({
   id: "raft-election",
   order: 7,
@@ -252,12 +331,12 @@ export default defineLab({
     },
   ],
   stages: [
-    { id: "no-faults", title: "No faults", points: 20, seeds: 5, durationMs: 3500 },
+    { id: "no-faults", title: "No faults", points: 15, seeds: 3, durationMs: 3500 },
     {
       id: "leader-crash",
       title: "The leader crashes",
-      points: 20,
-      seeds: 3,
+      points: 15,
+      seeds: 2,
       faults: ({ random }) => [
         {
           atMs: random.between(800, 1200),
@@ -269,7 +348,7 @@ export default defineLab({
     {
       id: "partitions",
       title: "Partitions and an unreliable network",
-      points: 30,
+      points: 25,
       seeds: 5,
       servers: 5,
       durationMs: 6500,
@@ -291,10 +370,39 @@ export default defineLab({
     {
       id: "restarts",
       title: "Restarts during elections",
-      points: 30,
-      seeds: 6,
-      faults: ({ random, servers }) =>
-        [700, 1700, 2700].flatMap((atMs) => forgetfulVoter(atMs, random.shuffle(servers))),
+      points: 20,
+      seeds: 3,
+      faults: ({ random, servers }) => [
+        ...forgetfulVoter(700, random.shuffle(servers)),
+        whenSettled(1500, crashAfterVote),
+        whenSettled(2200, crashAfterVote),
+      ],
+    },
+    {
+      id: "split-votes",
+      title: "Split votes",
+      points: 15,
+      seeds: 2,
+      faults: ({ links, servers }) => [
+        // Every server stands in the first term, and none gets a vote.
+        { atMs: 0, forMs: 800, fault: links(servers).map((link) => `cut ${link}`) },
+        whenSettled(2850, crossedRequests),
+      ],
+    },
+    {
+      id: "slow-links",
+      title: "Slow links and late votes",
+      points: 10,
+      seeds: 2,
+      durationMs: 6000,
+      faults: ({ links, servers }) => [
+        whenSettled(0, lateVote),
+        {
+          atMs: 2000,
+          forMs: 1900,
+          fault: links(servers).map((link) => `disturb ${link}, delay 40 ms, loss 20%, reordering 250 ms`),
+        },
+      ],
     },
   ],
 });

@@ -1,6 +1,13 @@
 /** Lab: a linearizable key-value store on a Raft log, judged by the history of its clients. */
 
-import { defineLab, type LabClient, type LabHistory, type Term } from "mabeam-live";
+import {
+  defineLab,
+  type LabClient,
+  type LabEpisode,
+  type LabHistory,
+  type LabPhase,
+  type Term,
+} from "mabeam-live";
 
 const TASK = `Build a key-value store that stays correct and available while any minority of its servers fails. Replicate
 its operations with Raft (section 5 and figure 2 of the paper, and section 8 on clients). Start from your solution to
@@ -36,9 +43,10 @@ the next server. \`seq\` starts at 1 and grows with each new operation of that \
 
 ## Faults
 
-A message takes 1 to 3 ms. Links lose, duplicate and reorder messages. Partitions separate servers from each other,
-while clients still reach all of them. Nodes crash and restart, at times all at once, and only the disk survives.
-A duplicate can be 400 ms late. No fault keeps a majority apart for long.
+A message takes 1 to 3 ms, on a slow link up to 300 ms, and on a clogged link seconds. Links lose, duplicate and
+reorder messages, and a duplicate can be 400 ms late. Partitions separate servers from each other, while clients mostly
+still reach all of them. Nodes hang, crash and restart, at times all at once or right after they have sent a message,
+and only the disk survives. Clients pause. No fault keeps a majority apart for long.
 
 ## Budget
 
@@ -56,6 +64,22 @@ const KEYS = ["x", "y"];
 const OPERATION_LIMIT_MS = 2000;
 const MESSAGES_PER_S = 150;
 const MESSAGES_PER_OPERATION = 6;
+const FAILURES = {
+  timeout: "did not answer",
+  noproc: "had no server",
+  nodedown: "was down",
+  crashed: "crashed",
+};
+/** The fields of a server's state that an explanation shows, if the solution has such. */
+const TELLING_FIELDS = [
+  /^(role|state|status|mode)$/i,
+  /^(current_?)?term$/i,
+  /^(log|entries)$/i,
+  /^commit/i,
+  /applied/i,
+];
+/** With appends alone and on one key, any two servers that apply different entries give different lists. */
+const APPENDS_TO_ONE_KEY = { keys: ["x"], appendShare: 1 };
 
 type Operation = LabHistory["operations"][number];
 
@@ -73,16 +97,19 @@ function resultOf(lab: LabClient, op: string, answer: Term): Term {
 
 function* useStore(lab: LabClient) {
   // The first client only reads, so it stays with a deposed leader that answers reads.
-  const appendShare = lab.index === 0 ? 0 : 0.6;
+  const { keys = KEYS, appendShare: share = 0.6 } = lab.parameters;
+  const appendShare = lab.index === 0 ? 0 : share;
   let tries = lab.index;
   let leader = "";
   for (let seq = 1; ; seq++) {
     yield* lab.sleep(lab.random.between(60, 140));
-    const key = lab.random.pick(KEYS);
+    const key = lab.random.pick<string>(keys);
     const op = lab.random.fraction() < appendShare ? "append" : "get";
     const value = lab.index * 100 + seq;
     const pending = op === "get" ? lab.invoke("read", key) : lab.invoke(op, key, value);
     if (lab.parameters["startsAnywhere"]) tries = lab.random.between(1, lab.servers.length);
+    const sinceMs = lab.nowMs();
+    const answers: Record<string, string> = {};
     while (true) {
       const server = lab.servers[tries % lab.servers.length] ?? "n1";
       const answer = yield* lab.call(server, op === "get" ? [op, key] : [op, key, value, lab.node, seq], 150);
@@ -93,7 +120,9 @@ function* useStore(lab: LabClient) {
         lab.complete(pending, result);
         break;
       }
-      tries++;
+      answers[server] = answer.ok ? "refused" : FAILURES[answer.error];
+      if (++tries % lab.servers.length === 0 && lab.nowMs() - sinceMs > OPERATION_LIMIT_MS / 2)
+        lab.record("still trying", { ...answers });
       yield* lab.sleep(20);
     }
   }
@@ -138,13 +167,38 @@ function notLinearizable(history: LabHistory): string | undefined {
   );
 }
 
-function stuckOperation({ operations, faults, nowMs }: LabHistory): string | undefined {
+/** Such as "role leader, term 3, log size 12". */
+function summaryOf(state: unknown): string {
+  const fields = Object.entries(state ?? {});
+  return TELLING_FIELDS.flatMap((pattern) => {
+    const [name, value] = fields.find(([name]) => pattern.test(name)) ?? [];
+    if (name === undefined || value === null) return [];
+    return typeof value === "object" ? `${name} size ${Object.keys(value).length}` : `${name} ${value}`;
+  })
+    .join(", ")
+    .slice(0, 70);
+}
+
+/** What each server last did with the operation, and the state in which it ended the stage. */
+function lastStates(history: LabHistory, client: string, untilMs: number): string {
+  const answers = history
+    .named<Record<string, string>>("still trying")
+    .findLast(({ node, atMs }) => node === client && atMs <= untilMs)?.data;
+  const states = history.servers.map((server) => summaryOf(history.stateOf(server)));
+  const parts = history.servers.map(
+    (server, i) => `${server} ${answers?.[server] ?? "was not asked"}${states[i] ? ` (${states[i]})` : ""}`,
+  );
+  return `Last answers${states.some(Boolean) ? " and final states" : ""}: ${parts.join("; ")}.`;
+}
+
+function stuckOperation(history: LabHistory): string | undefined {
+  const { operations, faults, nowMs } = history;
   for (const { client, op, key, callMs, returnMs = nowMs } of operations) {
     const changes = faults.map(({ atMs }) => atMs).filter((atMs) => atMs > callMs && atMs < returnMs);
     const times = [callMs, ...changes, returnMs];
     const fromMs = times.find((atMs, i) => (times[i + 1] ?? atMs) - atMs > OPERATION_LIMIT_MS);
     if (fromMs === undefined) continue;
-    return `${client} tried every server from ${Math.round(fromMs)} ms on, but none completed its ${op === "read" ? "get of" : "append to"} ${key} within 2 s.`;
+    return `${client} tried every server from ${Math.round(fromMs)} ms on, but none completed its ${op === "read" ? "get of" : "append to"} ${key} within 2 s. ${lastStates(history, client, fromMs + OPERATION_LIMIT_MS)}`;
   }
   return undefined;
 }
@@ -181,6 +235,167 @@ function depose(history: LabHistory, turn: number): string | undefined {
   const hasAppended = history.operations.some(({ result, callMs }) => result === "ok" && callMs > sinceMs);
   if (earlier.length !== turn || !hasAppended) return undefined;
   return turn % 2 === 0 ? isolate(history, "with leader") : crashLeader(history);
+}
+
+type Until = NonNullable<LabPhase["until"]>;
+
+/** Ends a phase once each of the senders has sent this many messages to the receivers. */
+function haveSent(senders: readonly string[], receivers: readonly string[], count = 1): Until {
+  return (_history, sent) =>
+    senders.every(
+      (node) => sent.filter(({ from, to }) => from === node && receivers.includes(to)).length >= count,
+    );
+}
+
+/** Ends a phase once so many such operations have finished in it. */
+function hasFinished(kind: "read" | "append", count = 1): Until {
+  return ({ operations, quietSinceMs }) =>
+    operations.filter(({ op, returnMs = 0 }) => op === kind && returnMs > quietSinceMs).length >= count;
+}
+
+const crash = (...nodes: readonly string[]): string[] => nodes.map((node) => `crash ${node}`);
+const pause = (...nodes: readonly string[]): string[] => nodes.map((node) => `pause ${node}`);
+const cut = (node: string, others: readonly string[]): string[] =>
+  others.map((other) => `cut ${node}-${other}`);
+
+/** The leader and then the others, in the order in which a client tries them. The first client only reads. */
+type Roles = {
+  readonly servers: readonly [string, string, string, string, string];
+  readonly clients: readonly [reader: string, string, string];
+};
+
+/** Starts the phases when no operation is open. They begin with a pause of the clients, in which all logs become equal. */
+function whenIdle(atMs: number, phases: (roles: Roles) => LabPhase[]): LabEpisode {
+  const fault = (history: LabHistory) => {
+    const { servers, clients, operations, quietSinceMs } = history;
+    const isIdle = operations.every(({ returnMs }) => returnMs !== undefined);
+    if (!isIdle || !operations.some(({ callMs }) => callMs > quietSinceMs)) return undefined;
+    const first = servers.indexOf(latestLeader(history));
+    const roles = { servers: [...servers.slice(first), ...servers.slice(0, first)], clients } as Roles;
+    return [{ fault: pause(...clients), forMs: 30 }, ...phases(roles)];
+  };
+  return { atMs, waitMs: 5000, fault };
+}
+
+/** A restarted node needs 20 ms to connect, and Elixir drops what is sent without a connection. */
+const CONNECT_MS = 22;
+
+/**
+ * Ends when the candidates' requests are waiting in clogged links. Until then the voters hang, so that they cannot stand
+ * themselves, and then they restart with fresh timers.
+ */
+function collectRequests(
+  candidates: readonly string[],
+  voters: readonly string[],
+  others: readonly string[],
+): LabPhase[] {
+  const fault = [...others, ...candidates.flatMap((from) => voters.map((to) => `clog ${from}>${to}`))];
+  return [
+    {
+      fault: [...fault, ...pause(...voters)],
+      forMs: 1500,
+      until: haveSent(candidates, voters, voters.length),
+    },
+    { fault: [...fault, ...crash(...voters)], forMs: 1 },
+    { fault, forMs: CONNECT_MS },
+  ];
+}
+
+/** Two candidates of one term ask the same voter, which restarts right after it has answered the first. */
+function crashAfterVote({ servers: [voter, a, b], clients }: Roles): LabPhase[] {
+  const apart = [...pause(...clients), ...cut(a, [b])];
+  const [holdA, holdB] = [`clog ${a}>${voter}`, `clog ${b}>${voter}`];
+  return [
+    ...collectRequests([a, b], [voter], apart),
+    { fault: [...apart, holdB], forMs: 40, until: haveSent([voter], [a]) },
+    { fault: [...apart, holdB, holdA, ...crash(voter)], forMs: 1 },
+    { fault: [...apart, holdB, holdA], forMs: CONNECT_MS },
+    { fault: [...apart, holdA], forMs: 40, until: haveSent([voter], [b]) },
+    { fault: cut(a, [b]), forMs: 500 },
+  ];
+}
+
+/** Two candidates of one term get each other's request and answer, and from then on only reach the third server. */
+function crossedRequests({ servers: [leader, a, b], clients }: Roles): LabPhase[] {
+  const alone = [...pause(...clients), ...crash(leader)];
+  return [
+    { fault: [...alone, `clog ${a}-${b}`], forMs: 1500, until: haveSent([a, b], [a, b]) },
+    { fault: alone, forMs: 7, until: haveSent([a, b], [a, b]) },
+    { fault: cut(a, [b]), forMs: 500 },
+  ];
+}
+
+/** A vote reaches its candidate some elections later, after the others have committed entries without it. */
+function lateVote({ servers: [leader, candidate, voter], clients }: Roles): LabPhase[] {
+  const [alone, hold] = [cut(candidate, [leader, voter]), `clog ${voter}>${candidate}`];
+  return [
+    ...collectRequests([candidate], [voter], [...pause(...clients), ...crash(leader)]),
+    { fault: [...crash(leader), hold], forMs: 10 },
+    { fault: [...alone, hold], forMs: 1200, until: hasFinished("append") },
+    { fault: [...alone, hold], forMs: 600, until: haveSent([candidate], [voter], 2) },
+    { fault: alone, forMs: 300 },
+  ];
+}
+
+/**
+ * Figure 8 of the paper. `a` brings an entry of an earlier term to a majority, and `b` overwrites it. `a` never restarts,
+ * so if it has applied that entry, it shows when it leads again.
+ */
+function figure8({ servers: [a, b, c], clients }: Roles, answers: number): LabPhase[] {
+  const [reader, first, second] = clients;
+  const [quiet, alone] = [pause(...clients), cut(a, [b, c])];
+  return [
+    // Only a gets the first entry.
+    {
+      fault: [...pause(reader, second), ...alone, ...crash(b, c)],
+      forMs: 600,
+      until: haveSent([first], [a]),
+    },
+    // b wins the next term, and only b gets the second entry.
+    ...collectRequests([b], [c], [...quiet, ...alone]),
+    { fault: [...quiet, ...alone], forMs: 60, until: haveSent([c], [b]) },
+    {
+      fault: [...pause(reader, first), ...alone, ...cut(a, [second]), ...crash(c)],
+      forMs: 600,
+      until: haveSent([second], [b]),
+    },
+    { fault: [...quiet, ...alone, ...crash(c)], forMs: 5 },
+    // a learns of that term, and wins the next. c gets the first entry, but none of the new term.
+    { fault: [...quiet, ...crash(b)], forMs: 1000, until: haveSent([c], [a]) },
+    { fault: [...quiet, ...crash(b, c)], forMs: 5 },
+    ...collectRequests([a], [c], [...quiet, ...crash(b)]),
+    { fault: [...quiet, ...crash(b)], forMs: 140, until: haveSent([c], [a], answers) },
+    // b has the later entry, so it wins and overwrites the first.
+    { fault: alone, forMs: 1800, until: hasFinished("append") },
+    // a must catch up while c falls behind, and so it wins again.
+    { fault: crash(c), forMs: OPERATION_LIMIT_MS + 100, until: hasFinished("append", 2) },
+    { fault: crash(b), forMs: OPERATION_LIMIT_MS + 100, until: hasFinished("read") },
+  ];
+}
+
+/**
+ * `a` copies entries to `c` alone, loses them to another leader, and leads again. What `c` acknowledged in the first of
+ * these terms, in time or late, must not count towards a majority in the second.
+ */
+function secondTerm({ servers: [a, b, c, d, e], clients }: Roles): LabPhase[] {
+  const [reader, first, second] = clients;
+  const [quiet, hold] = [pause(...clients), `clog ${c}>${a}`];
+  return [
+    { fault: crash(b, d, e), forMs: 1000 },
+    { fault: [...quiet, ...crash(b, d, e), hold], forMs: 120 },
+    {
+      fault: [...pause(reader, second), hold, ...crash(c), ...cut(a, [b, d, e])],
+      forMs: 1800,
+      until: hasFinished("append"),
+    },
+    { fault: [...quiet, hold, ...crash(c)], forMs: 150 },
+    ...collectRequests([a], [b, d], [...quiet, hold, ...crash(c, e)]),
+    { fault: [...quiet, hold, ...crash(c, e)], forMs: 60, until: haveSent([b, d], [a]) },
+    { fault: [...quiet, hold, ...crash(c, e, d)], forMs: 5 },
+    // Only a and b are left, so this append must not be acknowledged.
+    { fault: [...pause(reader, first), ...crash(c, e, d)], forMs: 400, until: hasFinished("append") },
+    { fault: [...pause(first, second), ...crash(a, b)], forMs: 1500, until: hasFinished("read") },
+  ];
 }
 
 export default defineLab({
@@ -221,8 +436,8 @@ export default defineLab({
     {
       id: "unreliable-network",
       title: "Lost, duplicated and reordered messages",
-      points: 20,
-      seeds: 6,
+      points: 15,
+      seeds: 4,
       durationMs: 4700,
       faults: ({ links, servers, clients }) => [
         { atMs: 700, forMs: 1800, fault: links(servers, clients).map((link) => `disturb ${link}, loss 20%`) },
@@ -236,8 +451,8 @@ export default defineLab({
     {
       id: "partitions",
       title: "Partitions",
-      points: 20,
-      seeds: 5,
+      points: 15,
+      seeds: 4,
       servers: 5,
       durationMs: 6500,
       faults: ({ random }) => [
@@ -254,8 +469,8 @@ export default defineLab({
     {
       id: "crashes",
       title: "Crashes and restarts",
-      points: 20,
-      seeds: 5,
+      points: 15,
+      seeds: 3,
       durationMs: 7000,
       faults: ({ random, servers }) => [
         { atMs: random.between(800, 1000), forMs: 2300, fault: crashLeader },
@@ -270,7 +485,7 @@ export default defineLab({
     {
       id: "late-messages",
       title: "Late messages from a deposed leader",
-      points: 15,
+      points: 10,
       seeds: 5,
       durationMs: 7500,
       parameters: { startsAnywhere: true },
@@ -285,7 +500,7 @@ export default defineLab({
     {
       id: "leader-changes",
       title: "One leader after another",
-      points: 15,
+      points: 10,
       seeds: 5,
       durationMs: 7500,
       faults: () =>
@@ -295,6 +510,45 @@ export default defineLab({
           forMs: 800,
           fault: (history) => depose(history, turn),
         })),
+    },
+    {
+      id: "split-votes",
+      title: "Split votes, late votes and slow links",
+      points: 10,
+      seeds: 3,
+      durationMs: 7000,
+      parameters: { ...APPENDS_TO_ONE_KEY, startsAnywhere: true },
+      faults: ({ links, servers }) => [
+        {
+          atMs: 0,
+          forMs: 1200,
+          fault: links(servers).map((link) => `disturb ${link}, delay 40 ms, loss 20%, reordering 250 ms`),
+        },
+        ...[crashAfterVote, crossedRequests, lateVote].map((phases) => whenIdle(1500, phases)),
+      ],
+    },
+    {
+      id: "earlier-terms",
+      title: "An entry of an earlier term (figure 8)",
+      points: 10,
+      seeds: 2,
+      durationMs: 7000,
+      parameters: APPENDS_TO_ONE_KEY,
+      faults: () => [
+        whenIdle(0, (roles) => figure8(roles, 8)),
+        // A leader that begins with an entry of its own must be stopped early: after a vote, a rejection and one copy.
+        whenIdle(3200, (roles) => figure8(roles, 3)),
+      ],
+    },
+    {
+      id: "second-term",
+      title: "A leader is elected again",
+      points: 5,
+      seeds: 2,
+      servers: 5,
+      durationMs: 5000,
+      parameters: APPENDS_TO_ONE_KEY,
+      faults: () => [whenIdle(0, secondTerm)],
     },
   ],
 });

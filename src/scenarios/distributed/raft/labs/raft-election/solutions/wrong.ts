@@ -43,4 +43,27 @@ export default [
     check: "message_budget",
     replace: [["HEARTBEAT_US = 50_000", "HEARTBEAT_US = 5_000"]],
   },
+  {
+    title: "never starts a second election",
+    language: "typescript",
+    stage: "split-votes",
+    check: "leader_elected",
+    replace: [["if (timer !== state.timer)", 'if (timer !== state.timer || state.role === "candidate")']],
+  },
+  {
+    title: "does not record its vote for itself",
+    language: "typescript",
+    stage: "split-votes",
+    check: "one_leader_per_term",
+    replace: [["votedFor: state.node }", "votedFor: null }"]],
+  },
+  {
+    title: "counts votes of earlier terms",
+    language: "typescript",
+    stage: "slow-links",
+    check: "majority_elects",
+    replace: [
+      ["if (message.term < state.term)", 'if (message.term < state.term && message.type !== "vote")'],
+    ],
+  },
 ];

@@ -88,4 +88,41 @@ export default [
     check: "message_budget",
     replace: [["HEARTBEAT_US = 50_000", "HEARTBEAT_US = 4_000"]],
   },
+  {
+    title: "votes any number of times in a term",
+    language: "typescript",
+    stage: "split-votes",
+    check: "linearizable",
+    replace: [["if ((state.votedFor ?? from) !== from) return state;", ""]],
+  },
+  {
+    title: "writes the term and the log to disk, but not the vote",
+    language: "typescript",
+    stage: "split-votes",
+    check: "linearizable",
+    replace: [["votedFor: state.votedFor, log", "votedFor: null, log"]],
+  },
+  {
+    title: "commits entries of earlier terms by counting replicas",
+    language: "typescript",
+    stage: "earlier-terms",
+    check: "operations_finish",
+    replace: [[" && termAt(next, index) === next.term", ""]],
+  },
+  {
+    title: "uses acknowledgements of earlier terms",
+    language: "typescript",
+    stage: "second-term",
+    check: "linearizable",
+    replace: [
+      ["if (message.term < state.term)", 'if (message.term < state.term && message.type !== "accepted")'],
+    ],
+  },
+  {
+    title: "keeps matchIndex when it is elected again",
+    language: "typescript",
+    stage: "second-term",
+    check: "linearizable",
+    replace: [["nextIndex, matchIndex: {} }", "nextIndex }"]],
+  },
 ];
