@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import type { UserCode } from "../../../host/user-code.ts";
 import { checkSteps, runSeed } from "../model/check.ts";
+import { runDrawn } from "../model/run-stage.ts";
 import { loadLab, loadSolution } from "./load-lab.ts";
 import { openFailure, replayOf } from "./testkit/replay.ts";
 import { check, echoLab, edited, elixirEcho, typescriptEcho, verdictOf } from "./testkit/small-lab.ts";
@@ -256,6 +257,61 @@ describe("faults and budgets", () => {
     });
     const session = await loadSolution(loadLab(lab(100)), ECHOES[0]);
     expect(runSeed(session, "only", 1)).toMatchObject({ violation: undefined, inputs: { length: 2 } });
+  });
+
+  const aiming = (episode: string) => echoLab(`stages: stage({ faults: () => [{ atMs: 10, waitMs: 400, ${episode} }] })`);
+
+  it("a fault that is aimed at a message strikes before it arrives, and lets it arrive", async () => {
+    const lab = aiming('onMessage: true, fault: (_, sent) => sent.some(({ from }) => from === "n1") ? "crash n1" : undefined');
+    const session = await loadSolution(loadLab(lab), ECHOES[0]);
+    const { episodes, history } = runDrawn({ session, stage: session.lab.stages[0], seed: 1 });
+    const [echo, ...later] = history.named("echoed");
+    expect([episodes.flat().length, later]).toEqual([1, []]);
+    expect(episodes[0][0].atUs / 1_000).toBeGreaterThan(101);
+    expect(episodes[0][0].atUs / 1_000).toBeLessThan(echo.atMs - 0.9);
+  });
+
+  it("phases end on a held message or in time, keep the faults that they repeat, and replay", async () => {
+    const lab = aiming(`fault: () => [
+      { fault: ["clog n1>n3", "pause n2"], forMs: 300, until: (_, sent) => sent.some(({ from, arrivesMs }) => from === "n1" && !arrivesMs) },
+      { fault: ["pause n2", "crash n1"], forMs: 150, until: () => false },
+    ] }, { atMs: 20, waitMs: 400, forMs: 5, fault: () => "slow n2 by 2"`);
+    const session = await loadSolution(loadLab(lab), ECHOES[0]);
+    const { inputs } = runSeed(session, "only", 1);
+    const sentUs = inputs[2].atUs;
+    expect(sentUs).toBeGreaterThan(101_000);
+    expect(sentUs).toBeLessThan(104_000);
+    expect(inputs.slice(0, 6).map(({ atUs, action }) => [atUs, action.kind])).toEqual([
+      [10_000, "clog_link"],
+      [10_000, "pause_node"],
+      [sentUs, "unclog_link"],
+      [sentUs, "crash_node"],
+      [sentUs + 150_000, "resume_node"],
+      [sentUs + 150_000, "restart_node"],
+    ]);
+    expect(inputs.slice(6).map(({ atUs }) => atUs > sentUs + 150_000)).toEqual([true, true]);
+    const { failure } = (await check(lab, ECHOES[0])).stages[0];
+    expect(failure).toMatchObject({ episodes: 1, episodesBeforeShrinking: 2, faults: { length: 3 } });
+    expect(await replayOf(failure, { lab, solution: ECHOES[0] })).toMatchObject({ hash: failure.run.hash });
+  });
+
+  it.each([
+    ['{ fault: "crash n1" }', /a phase has a fault, a forMs/],
+    ['{ fault: "crash n1", forMs: 5, untill: () => true }', /a phase has a fault, a forMs/],
+    ['{ fault: "restart n1", forMs: 5 }', /the fault "restart n1"/],
+    ['{ fault: [], forMs: 200, until() { for (;;); } }', /echo.lab.ts:\d+: endless loop/],
+  ])("the phase %s is refused", async (phase, cause) => {
+    expect(await verdictOf(aiming(`fault: () => [${phase}]`), ECHOES[0])).toMatch(cause);
+  });
+
+  it.each([
+    typescriptEcho("return reply(request, { last: request });"),
+    edited(elixirEcho("{:reply, request, %Echo{last: request}}"), "use GenServer", "use GenServer; defstruct [:last]"),
+  ])("a check sees the state that $fileName had at a record", async (solution) => {
+    const lab = echoLab(
+      'checks: [{ ...answers, check: (h) => JSON.stringify([50, 250, 500].map((ms) => h.stateOf("n1", ms)?.last)) }]',
+    );
+    expect(await verdictOf(lab, solution)).toBe("answers: [null,2,3]");
   });
 
   it.each([

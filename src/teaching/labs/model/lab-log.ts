@@ -28,6 +28,8 @@ interface Entry {
   readonly report: Report;
   readonly node: string;
   readonly atMs: number;
+  /** With a record: by node, the state of the solution's server at that time. */
+  readonly states: readonly Term[] | undefined;
 }
 
 type Observations = Pick<LabHistory, "records" | "operations">;
@@ -98,7 +100,10 @@ export class LabLog {
         this.#status.value = { ...status, layout: stageOf(this.#lab, report.stage).layout };
       else if (report.is === "failed") this.#status.value = { failure: report, ...status };
       else if (report.is === "finished") this.#status.value = { ...status, isFinished: true };
-      else this.#entries.push({ report, node: `n${event.node + 1}`, atMs: event.atUs / 1_000 });
+      else {
+        const states = report.is === "recorded" ? this.#serverStates() : undefined;
+        this.#entries.push({ report, node: `n${event.node + 1}`, atMs: event.atUs / 1_000, states });
+      }
     }
     this.#eventsRead.value = emitted.count;
   }
@@ -123,7 +128,7 @@ export class LabLog {
       faults,
       quietSinceMs: faults.at(-1)?.atMs ?? 0,
       isUp: (node) => nodes[indexOfNode(node)]?.up === true,
-      stateOf: (node) => this.#stateOf(node),
+      stateOf: (node, atMs) => this.#stateOf(node, atMs),
       messages: this.#sent(layout.servers.length, nodesOf(layout).length),
       peerMessages: this.#sent(layout.servers.length, layout.servers.length),
       show,
@@ -164,12 +169,26 @@ export class LabLog {
       .map(appliedFaultOf);
   }
 
-  #stateOf(name: string): Term {
-    const node = this.#world.nodes[indexOfNode(name)];
-    const pid = node?.up === true ? node.names.get(this.#lab.info.server) : undefined;
-    const process = pid && node?.find(pid);
-    const server = process && serverStateOf(process);
-    return server && this.#solver.toLab(server.state);
+  #serverStates(): readonly Term[] {
+    return this.#world.nodes.map((node) => {
+      const pid = node.up ? node.names.get(this.#lab.info.server) : undefined;
+      const process = pid && node.find(pid);
+      return process && serverStateOf(process)?.state;
+    });
+  }
+
+  #stateOf(node: string, atMs: number): Term {
+    const { toLab } = this.#solver;
+    for (let i = this.length - 1; i >= 0; i--) {
+      const entry = this.#entries.at(i) as Entry;
+      if (entry.states === undefined || entry.atMs > atMs) continue;
+      const state = entry.states[indexOfNode(node)];
+      if (state === undefined) return undefined;
+      // An Elixir struct would be converted to its text as a whole.
+      if (state?.constructor !== Object) return toLab(state);
+      return Object.fromEntries(Object.entries(state).map(([name, field]) => [name, toLab(field)]));
+    }
+    return undefined;
   }
 
   /** From the first `senders` nodes to the first `receivers`. */

@@ -111,8 +111,8 @@ export interface LabHistory extends Layout {
   /** The time of the last of them, or 0. */
   readonly quietSinceMs: number;
   isUp(node: string): boolean;
-  /** The present state of the solution's gen_server on a node, if it runs. It may explain a failure, but proves nothing. */
-  stateOf(node: string): LabData;
+  /** The state of the solution's gen_server at the last record until `atMs`. It may explain a failure, but proves nothing. */
+  stateOf(node: string, atMs: number): LabData;
   /** The signals that server nodes have sent over the network, lost ones included. */
   readonly messages: number;
   /** Those of them that went to another server node. */

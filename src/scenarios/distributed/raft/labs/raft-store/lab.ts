@@ -157,9 +157,26 @@ function missingAppend(history: LabHistory): string | undefined {
   return undefined;
 }
 
+/** Lists only grow, so of any two that were read, one begins with the other. */
+function divergentReads(history: LabHistory): string | undefined {
+  const longest = new Map<string, ReturnType<typeof finishedReads>[number]>();
+  for (const read of finishedReads(history)) {
+    const other = longest.get(read.key) ?? read;
+    const at = read.list.findIndex((value, i) => i < other.list.length && value !== other.list[i]);
+    if (read.list.length >= other.list.length) longest.set(read.key, read);
+    if (at < 0) continue;
+    const [first, second] = [other, read].map(
+      ({ client, list, returnMs = 0 }) => `${history.show(list[at])} in the list that ${client} got at ${Math.round(returnMs)} ms`,
+    );
+    return `Item ${at + 1} of ${read.key} was ${first}, but ${second}.`;
+  }
+  return undefined;
+}
+
 function notLinearizable(history: LabHistory): string | undefined {
   return (
     missingAppend(history) ??
+    divergentReads(history) ??
     history.whyNotLinearizable({
       initial: [],
       apply: (list, op, value) => (op === "read" ? [list, list] : ["ok", [...(list as Term[]), value]]),
@@ -172,23 +189,24 @@ function summaryOf(state: unknown): string {
   const fields = Object.entries(state ?? {});
   return TELLING_FIELDS.flatMap((pattern) => {
     const [name, value] = fields.find(([name]) => pattern.test(name)) ?? [];
-    if (name === undefined || value === null) return [];
+    if (name === undefined || value === null || value === undefined) return [];
     return typeof value === "object" ? `${name} size ${Object.keys(value).length}` : `${name} ${value}`;
   })
     .join(", ")
-    .slice(0, 70);
+    .slice(0, 65);
 }
 
-/** What each server last did with the operation, and the state in which it ended the stage. */
-function lastStates(history: LabHistory, client: string, untilMs: number): string {
-  const answers = history
+/** What each server last did with the client's request, and its state then. */
+function lastStates(history: LabHistory, client: string, fromMs: number): string {
+  const last = history
     .named<Record<string, string>>("still trying")
-    .findLast(({ node, atMs }) => node === client && atMs <= untilMs)?.data;
-  const states = history.servers.map((server) => summaryOf(history.stateOf(server)));
-  const parts = history.servers.map(
-    (server, i) => `${server} ${answers?.[server] ?? "was not asked"}${states[i] ? ` (${states[i]})` : ""}`,
-  );
-  return `Last answers${states.some(Boolean) ? " and final states" : ""}: ${parts.join("; ")}.`;
+    .findLast(({ node, atMs }) => node === client && atMs > fromMs && atMs <= fromMs + OPERATION_LIMIT_MS);
+  if (last === undefined) return "";
+  const parts = history.servers.map((server) => {
+    const state = summaryOf(history.stateOf(server, last.atMs));
+    return `${server} ${last.data[server]}${state && ` (${state})`}`;
+  });
+  return ` Last, at ${Math.round(last.atMs)} ms: ${parts.join("; ")}.`;
 }
 
 function stuckOperation(history: LabHistory): string | undefined {
@@ -198,7 +216,7 @@ function stuckOperation(history: LabHistory): string | undefined {
     const times = [callMs, ...changes, returnMs];
     const fromMs = times.find((atMs, i) => (times[i + 1] ?? atMs) - atMs > OPERATION_LIMIT_MS);
     if (fromMs === undefined) continue;
-    return `${client} tried every server from ${Math.round(fromMs)} ms on, but none completed its ${op === "read" ? "get of" : "append to"} ${key} within 2 s. ${lastStates(history, client, fromMs + OPERATION_LIMIT_MS)}`;
+    return `${client} tried every server from ${Math.round(fromMs)} ms on, but none completed its ${op === "read" ? "get of" : "append to"} ${key} within 2 s.${lastStates(history, client, fromMs)}`;
   }
   return undefined;
 }

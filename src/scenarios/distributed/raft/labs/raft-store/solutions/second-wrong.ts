@@ -63,7 +63,7 @@ export default [
     replace: [
       [
         'request[0] === "get") {\n    const round = before.round + 1;',
-        'request[0] === "get") {\n    if (before.applied === log.length) replyTo(ctx, from, ["ok", before.lists[request[1]] ?? []]);\n    const round = before.round + 1;',
+        'request[0] === "get") {\n    if (termAt(before, before.applied) === term) replyTo(ctx, from, ["ok", before.lists[request[1]] ?? []]);\n    const round = before.round + 1;',
       ],
     ],
   },
