@@ -91,8 +91,8 @@ function periods(history: LabHistory): Period[] {
     fromMs = atMs;
     if (kind === "crash_node" || kind === "cut_link") broken.add(target);
     if (kind === "restart_node" || kind === "heal_link") broken.delete(target);
-    if (kind === "link_quality" || kind === "clog_link") lossy.add(target);
-    if (kind === "calm_link" || kind === "unclog_link") lossy.delete(target);
+    if (kind === "link_quality") lossy.add(target);
+    if (kind === "calm_link") lossy.delete(target);
   }
   return found;
 }

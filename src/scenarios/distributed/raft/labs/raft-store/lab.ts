@@ -56,8 +56,8 @@ const HINTS = [
   "Work in steps: elect a leader, replicate entries, advance the commit index, apply. Follow figure 2 to the letter. The leader keeps each caller with the index of its entry, and replies when it applies that entry.",
   "A leader that was cut off does not know that it has been replaced, so its memory may be out of date. The simplest safe read goes through the log like an append.",
   "A retried append can be in the log twice. Keep each client's highest applied seq in the state machine, where every server has it, and skip an append that is not newer. Forget the waiting callers when you step down: another entry may take their index.",
-  "Replies can be late or duplicated, so let a follower say up to which index its log matches. It shortens its log only at a conflict. When it rejects, let it name an index to go back to, and resend at once unless you have already gone back that far.",
-  "Write the term, the vote and the log to disk before you send anything that depends on them. Vote only for a candidate whose last term, and then last index, is at least yours. Commit an index when a majority has it and its entry is of the current term.",
+  "Replies can be late or duplicated, so ignore those of earlier terms, and let a follower say up to which index its log matches. It shortens its log only at a conflict. When it rejects, let it name an index to go back to, and resend at once unless you have already gone back that far.",
+  "Write the term, the vote and the log to disk before you send anything that depends on them. Vote only for a candidate whose last term, and then last index, is at least yours. Commit an index when a majority has it and its entry is of the current term. A new leader knows nothing about its followers' logs, even if it has led before.",
 ];
 
 const KEYS = ["x", "y"];
@@ -382,7 +382,7 @@ function figure8({ servers: [a, b, c], clients }: Roles, answers: number): LabPh
     { fault: [...quiet, ...crash(b)], forMs: 1000, until: haveSent([c], [a]) },
     { fault: [...quiet, ...crash(b, c)], forMs: 5 },
     ...collectRequests([a], [c], [...quiet, ...crash(b)]),
-    { fault: [...quiet, ...crash(b)], forMs: 140, until: haveSent([c], [a], answers) },
+    { fault: [...quiet, ...crash(b)], forMs: 400, until: haveSent([c], [a], answers) },
     // b has the later entry, so it wins and overwrites the first.
     { fault: alone, forMs: 1800, until: hasFinished("append") },
     // a must catch up while c falls behind, and so it wins again.
@@ -406,7 +406,7 @@ function secondTerm({ servers: [a, b, c, d, e], clients }: Roles): LabPhase[] {
       forMs: 1800,
       until: hasFinished("append"),
     },
-    { fault: [...quiet, hold, ...crash(c)], forMs: 150 },
+    { fault: [...quiet, hold, ...crash(c)], forMs: 300 },
     ...collectRequests([a], [b, d], [...quiet, hold, ...crash(c, e)]),
     { fault: [...quiet, hold, ...crash(c, e)], forMs: 60, until: haveSent([b, d], [a]) },
     { fault: [...quiet, hold, ...crash(c, e, d)], forMs: 5 },
@@ -553,7 +553,7 @@ export default defineLab({
       durationMs: 7000,
       parameters: APPENDS_TO_ONE_KEY,
       faults: () => [
-        whenIdle(0, (roles) => figure8(roles, 8)),
+        whenIdle(0, (roles) => figure8(roles, 5)),
         // A leader that begins with an entry of its own must be stopped early: after a vote, a rejection and one copy.
         whenIdle(3200, (roles) => figure8(roles, 3)),
       ],
@@ -564,7 +564,7 @@ export default defineLab({
       points: 5,
       seeds: 2,
       servers: 5,
-      durationMs: 5000,
+      durationMs: 5500,
       parameters: APPENDS_TO_ONE_KEY,
       faults: () => [whenIdle(0, secondTerm)],
     },

@@ -52,18 +52,16 @@ export default [
   },
   {
     title: "does not record its vote for itself",
-    language: "typescript",
+    language: "elixir",
     stage: "split-votes",
     check: "one_leader_per_term",
-    replace: [["votedFor: state.node }", "votedFor: null }"]],
+    replace: [["voted_for: node()", "voted_for: nil"]],
   },
   {
     title: "counts votes of earlier terms",
-    language: "typescript",
+    language: "elixir",
     stage: "slow-links",
     check: "majority_elects",
-    replace: [
-      ["if (message.term < state.term)", 'if (message.term < state.term && message.type !== "vote")'],
-    ],
+    replace: [["{_type, term, from}, state) when term < state.term", "{type, term, from}, state) when term < state.term and type != :vote"], ["(%{term: term} = state, term), do:", "(state, term) when term <= state.term, do:"]],
   },
 ];

@@ -97,10 +97,10 @@ export default [
   },
   {
     title: "writes the term and the log to disk, but not the vote",
-    language: "typescript",
+    language: "elixir",
     stage: "split-votes",
     check: "linearizable",
-    replace: [["votedFor: state.votedFor, log", "votedFor: null, log"]],
+    replace: [["{state.term, state.voted_for, state.log}", "{state.term, nil, state.log}"]],
   },
   {
     title: "commits entries of earlier terms by counting replicas",
