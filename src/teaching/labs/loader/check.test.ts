@@ -259,10 +259,13 @@ describe("faults and budgets", () => {
     expect(runSeed(session, "only", 1)).toMatchObject({ violation: undefined, inputs: { length: 2 } });
   });
 
-  const aiming = (episode: string) => echoLab(`stages: stage({ faults: () => [{ atMs: 10, waitMs: 400, ${episode} }] })`);
+  const aiming = (episode: string) =>
+    echoLab(`stages: stage({ faults: () => [{ atMs: 10, waitMs: 400, ${episode} }] })`);
 
   it("a fault that is aimed at a message strikes before it arrives, and lets it arrive", async () => {
-    const lab = aiming('onMessage: true, fault: (_, sent) => sent.some(({ from }) => from === "n1") ? "crash n1" : undefined');
+    const lab = aiming(
+      'onMessage: true, fault: (_, sent) => sent.some(({ from }) => from === "n1") ? "crash n1" : undefined',
+    );
     const session = await loadSolution(loadLab(lab), ECHOES[0]);
     const { episodes, history } = runDrawn({ session, stage: session.lab.stages[0], seed: 1 });
     const [echo, ...later] = history.named("echoed");
@@ -299,14 +302,18 @@ describe("faults and budgets", () => {
     ['{ fault: "crash n1" }', /a phase has a fault, a forMs/],
     ['{ fault: "crash n1", forMs: 5, untill: () => true }', /a phase has a fault, a forMs/],
     ['{ fault: "restart n1", forMs: 5 }', /the fault "restart n1"/],
-    ['{ fault: [], forMs: 200, until() { for (;;); } }', /echo.lab.ts:\d+: endless loop/],
+    ["{ fault: [], forMs: 200, until() { for (;;); } }", /echo.lab.ts:\d+: endless loop/],
   ])("the phase %s is refused", async (phase, cause) => {
     expect(await verdictOf(aiming(`fault: () => [${phase}]`), ECHOES[0])).toMatch(cause);
   });
 
   it.each([
     typescriptEcho("return reply(request, { last: request });"),
-    edited(elixirEcho("{:reply, request, %Echo{last: request}}"), "use GenServer", "use GenServer; defstruct [:last]"),
+    edited(
+      elixirEcho("{:reply, request, %Echo{last: request}}"),
+      "use GenServer",
+      "use GenServer; defstruct [:last]",
+    ),
   ])("a check sees the state that $fileName had at a record", async (solution) => {
     const lab = echoLab(
       'checks: [{ ...answers, check: (h) => JSON.stringify([50, 250, 500].map((ms) => h.stateOf("n1", ms)?.last)) }]',

@@ -64,7 +64,9 @@ function planted(entry: LabEntry, list: string, base: string): (TestedSolution &
     const text = mistake.replace.reduce((source, [old, replacement]) => {
       const parts = source.split(old);
       if (parts.length === 2) return parts.join(replacement);
-      throw new Error(`${entry.id}, "${title}": ${right.fileName} has this ${parts.length - 1} times: ${old}`);
+      throw new Error(
+        `${entry.id}, "${title}": ${right.fileName} has this ${parts.length - 1} times: ${old}`,
+      );
     }, right.text);
     return { ...right, ...mistake, title, text };
   });

@@ -166,7 +166,8 @@ function divergentReads(history: LabHistory): string | undefined {
     if (read.list.length >= other.list.length) longest.set(read.key, read);
     if (at < 0) continue;
     const [first, second] = [other, read].map(
-      ({ client, list, returnMs = 0 }) => `${history.show(list[at])} in the list that ${client} got at ${Math.round(returnMs)} ms`,
+      ({ client, list, returnMs = 0 }) =>
+        `${history.show(list[at])} in the list that ${client} got at ${Math.round(returnMs)} ms`,
     );
     return `Item ${at + 1} of ${read.key} was ${first}, but ${second}.`;
   }
@@ -276,7 +277,7 @@ const pause = (...nodes: readonly string[]): string[] => nodes.map((node) => `pa
 const cut = (node: string, others: readonly string[]): string[] =>
   others.map((other) => `cut ${node}-${other}`);
 
-/** The leader and then the others, in the order in which a client tries them. The first client only reads. */
+/** The leader and then the others, in the order in which a client tries them; a stage may have only three. The first client only reads. */
 type Roles = {
   readonly servers: readonly [string, string, string, string, string];
   readonly clients: readonly [reader: string, string, string];
@@ -289,7 +290,8 @@ function whenIdle(atMs: number, phases: (roles: Roles) => LabPhase[]): LabEpisod
     const isIdle = operations.every(({ returnMs }) => returnMs !== undefined);
     if (!isIdle || !operations.some(({ callMs }) => callMs > quietSinceMs)) return undefined;
     const first = servers.indexOf(latestLeader(history));
-    const roles = { servers: [...servers.slice(first), ...servers.slice(0, first)], clients } as Roles;
+    const inTurn: readonly string[] = [...servers.slice(first), ...servers.slice(0, first)];
+    const roles = { servers: inTurn, clients } as Roles;
     return [{ fault: pause(...clients), forMs: 30 }, ...phases(roles)];
   };
   return { atMs, waitMs: 5000, fault };

@@ -62,6 +62,12 @@ export default [
     language: "elixir",
     stage: "slow-links",
     check: "majority_elects",
-    replace: [["{_type, term, from}, state) when term < state.term", "{type, term, from}, state) when term < state.term and type != :vote"], ["(%{term: term} = state, term), do:", "(state, term) when term <= state.term, do:"]],
+    replace: [
+      [
+        "{_type, term, from}, state) when term < state.term",
+        "{type, term, from}, state) when term < state.term and type != :vote",
+      ],
+      ["(%{term: term} = state, term), do:", "(state, term) when term <= state.term, do:"],
+    ],
   },
 ];
