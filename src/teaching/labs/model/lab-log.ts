@@ -1,12 +1,14 @@
 /** Collects what a lab's processes report during one run, and makes the history that checks and aimed faults read. */
 
 import type { Term } from "../../../engine/kernel/index.ts";
+import { serverStateOf } from "../../../engine/otp/index.ts";
 import type { WorldView } from "../../../engine/world/checkers/checker.ts";
 import { AppendList } from "../../../engine/world/checkers/memory/append-list.ts";
 import { Cell, type Memory } from "../../../engine/world/checkers/memory/memory.ts";
 import { CORE_ACTIONS } from "../../../engine/world/faults/core-actions.ts";
 import { writePhrase } from "../../../engine/world/faults/phrases.ts";
 import { withBadReturn } from "./bad-returns.ts";
+import type { InputRecord } from "../../../engine/world/input.ts";
 import { type Report, reportIn } from "./events.ts";
 import {
   type AppliedFault,
@@ -27,6 +29,8 @@ interface Entry {
   readonly report: Report;
   readonly node: string;
   readonly atMs: number;
+  /** With a record: by node, the state of the solution's server at that time. */
+  readonly states: readonly Term[] | undefined;
 }
 
 type Observations = Pick<LabHistory, "records" | "operations">;
@@ -36,6 +40,25 @@ interface Status {
   /** The first one. */
   readonly failure?: { readonly check: string; readonly text: string };
   readonly isFinished?: boolean;
+}
+
+/** Aimed faults read the history after every message, and writing a phrase is slow. */
+const APPLIED = new WeakMap<InputRecord, AppliedFault>();
+
+function appliedFaultOf(input: InputRecord): AppliedFault {
+  const known = APPLIED.get(input);
+  if (known !== undefined) return known;
+  const { atUs, action } = input;
+  const { kind, target } = action;
+  const spec = CORE_ACTIONS.find(kind);
+  const fault = {
+    atMs: atUs / 1_000,
+    kind,
+    target,
+    text: spec === undefined ? kind : writePhrase(action, spec),
+  };
+  APPLIED.set(input, fault);
+  return fault;
 }
 
 export class LabLog {
@@ -78,7 +101,10 @@ export class LabLog {
         this.#status.value = { ...status, layout: stageOf(this.#lab, report.stage).layout };
       else if (report.is === "failed") this.#status.value = { failure: report, ...status };
       else if (report.is === "finished") this.#status.value = { ...status, isFinished: true };
-      else this.#entries.push({ report, node: `n${event.node + 1}`, atMs: event.atUs / 1_000 });
+      else {
+        const states = report.is === "recorded" ? this.#serverStates() : undefined;
+        this.#entries.push({ report, node: `n${event.node + 1}`, atMs: event.atUs / 1_000, states });
+      }
     }
     this.#eventsRead.value = emitted.count;
   }
@@ -103,6 +129,7 @@ export class LabLog {
       faults,
       quietSinceMs: faults.at(-1)?.atMs ?? 0,
       isUp: (node) => nodes[indexOfNode(node)]?.up === true,
+      stateOf: (node, atMs) => this.#stateOf(node, atMs),
       messages: this.#sent(layout.servers.length, nodesOf(layout).length),
       peerMessages: this.#sent(layout.servers.length, layout.servers.length),
       show,
@@ -140,16 +167,29 @@ export class LabLog {
     return inputs
       .filter(({ atUs }) => atUs <= nowUs)
       .sort((a, b) => a.atUs - b.atUs)
-      .map(({ atUs, action }) => {
-        const spec = CORE_ACTIONS.find(action.kind);
-        const { kind, target } = action;
-        return {
-          atMs: atUs / 1_000,
-          kind,
-          target,
-          text: spec === undefined ? kind : writePhrase(action, spec),
-        };
-      });
+      .map(appliedFaultOf);
+  }
+
+  #serverStates(): readonly Term[] {
+    return this.#world.nodes.map((node) => {
+      const pid = node.up ? node.names.get(this.#lab.info.server) : undefined;
+      const process = pid && node.find(pid);
+      return process && serverStateOf(process)?.state;
+    });
+  }
+
+  #stateOf(node: string, atMs: number): Term {
+    const { toLab } = this.#solver;
+    for (let i = this.length - 1; i >= 0; i--) {
+      const entry = this.#entries.at(i) as Entry;
+      if (entry.states === undefined || entry.atMs > atMs) continue;
+      const state = entry.states[indexOfNode(node)];
+      if (state === undefined) return undefined;
+      // An Elixir struct would be converted to its text as a whole.
+      if (state?.constructor !== Object) return toLab(state);
+      return Object.fromEntries(Object.entries(state).map(([name, field]) => [name, toLab(field)]));
+    }
+    return undefined;
   }
 
   /** From the first `senders` nodes to the first `receivers`. */

@@ -43,4 +43,31 @@ export default [
     check: "message_budget",
     replace: [["HEARTBEAT_US = 50_000", "HEARTBEAT_US = 5_000"]],
   },
+  {
+    title: "never starts a second election",
+    language: "typescript",
+    stage: "split-votes",
+    check: "leader_elected",
+    replace: [["if (timer !== state.timer)", 'if (timer !== state.timer || state.role === "candidate")']],
+  },
+  {
+    title: "does not record its vote for itself",
+    language: "elixir",
+    stage: "split-votes",
+    check: "one_leader_per_term",
+    replace: [["voted_for: node()", "voted_for: nil"]],
+  },
+  {
+    title: "counts votes of earlier terms",
+    language: "elixir",
+    stage: "slow-links",
+    check: "majority_elects",
+    replace: [
+      [
+        "{_type, term, from}, state) when term < state.term",
+        "{type, term, from}, state) when term < state.term and type != :vote",
+      ],
+      ["(%{term: term} = state, term), do:", "(state, term) when term <= state.term, do:"],
+    ],
+  },
 ];
