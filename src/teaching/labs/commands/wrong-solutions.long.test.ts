@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { runBinary } from "../../../dev/testkit/binary.ts";
 import { testSeeds } from "../../../dev/testkit/seeds.ts";
+import { NEWEST_EDITION } from "../../../engine/world/edition.ts";
 import { replayOf } from "../loader/testkit/replay.ts";
 import { labFileOf, mistakesOf, TESTED_LABS } from "../loader/testkit/solutions.ts";
 
@@ -32,6 +33,7 @@ describe.each(TESTED_LABS)("$id", (entry) => {
         if (seed === 1) expect(failure.check).toBe(solution.check);
         const { check, cause, atUs } = failure;
         const run = JSON.parse(readFileSync(join(cwd, "failure.json"), "utf8"));
+        expect(run.parameters).toMatchObject({ edition: NEWEST_EDITION });
         const replayed = await replayOf({ ...failure, run }, { lab: labFileOf(entry), solution });
         expect(replayed).toEqual({ check, cause, atUs, hash: run.hash });
       }

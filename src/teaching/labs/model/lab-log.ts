@@ -7,8 +7,8 @@ import { AppendList } from "../../../engine/world/checkers/memory/append-list.ts
 import { Cell, type Memory } from "../../../engine/world/checkers/memory/memory.ts";
 import { CORE_ACTIONS } from "../../../engine/world/faults/core-actions.ts";
 import { writePhrase } from "../../../engine/world/faults/phrases.ts";
-import { withBadReturn } from "./bad-returns.ts";
 import type { InputRecord } from "../../../engine/world/input.ts";
+import { withBadReturn } from "./bad-returns.ts";
 import { type Report, reportIn } from "./events.ts";
 import {
   type AppliedFault,

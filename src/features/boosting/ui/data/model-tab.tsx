@@ -1,9 +1,9 @@
 /** The Model tab of the data dialog: the training's progress, and then its report and the model file. */
 
 import type { ComponentProps, ReactNode } from "react";
-import { METRIC_TITLES, metricText, otherSplitsText } from "../../../../platform/mabeam/scoring/index.ts";
 import { referencesIn } from "../../../../engine/world/attachments.ts";
 import { storedBytes } from "../../../../host/attachments/store.ts";
+import { METRIC_TITLES, metricText, otherSplitsText } from "../../../../platform/mabeam/scoring/index.ts";
 import type { ModelTools } from "../../../../web/pages/model-tools.ts";
 import { ModelReportView } from "../../../../web/report/model-report.tsx";
 import { saveFile } from "../../../../web/shell/save-file.ts";
