@@ -87,6 +87,13 @@ describe("categories", { timeout: 60_000 }, () => {
     expect(readFileSync(join(folder, "p.onnx"), "latin1")).toContain('"07"');
   });
 
+  it("reads the class 07 as 7 in edition 1, as stored runs do", async () => {
+    const { stdout } = await cli(
+      "run --data departments.csv --target dept --set nodes=1 --until 100ms --summary --json",
+    );
+    expect(JSON.parse(stdout).summary.data.classes).toEqual(["1", "2", "7", "10"]);
+  });
+
   it("chooses the trees for a rare class that only they can find", async () => {
     const { stdout } = await cli(
       "train rare-class.csv --target fraud --set nodes=1,tuningTrials=0,refit=false --json",

@@ -26,6 +26,11 @@ describe.each(TESTED_LABS)("$id", (entry) => {
     expect(lab.checks.filter((check) => !mistakes.some((one) => one.check === check.id))).toEqual([]);
   });
 
+  it("has a second solution, with at least six mistakes planted in it", () => {
+    expect(referencesOf(entry).filter(({ fileName }) => fileName.includes("second"))).toHaveLength(1);
+    expect(mistakes.filter(({ fileName }) => fileName.includes("second")).length).toBeGreaterThanOrEqual(6);
+  });
+
   it("is named by its starters", () => {
     expect(startersOf(entry).map(({ text }) => labIdIn(text))).toEqual([entry.id, entry.id]);
   });
