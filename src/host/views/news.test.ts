@@ -18,7 +18,7 @@ test("the first election outlives any amount of routine events, played, sought o
     if (seq % 1_000 === 0) played(run, "operator");
   }
   const lines = played(run, "operator");
-  expect(lines.some(({ text }) => /is the leader of term 1/.test(text))).toBe(true);
+  expect(lines.some(({ text }) => /became the leader of term 1/.test(text))).toBe(true);
   expect(lines.length).toBeLessThan(100);
   const other = openRun("learning-cluster", 42);
   other.restore(run.capture());

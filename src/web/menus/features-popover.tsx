@@ -3,6 +3,7 @@
 import { type ReactNode, type SyntheticEvent, useId, useState } from "react";
 import { type OverlayProps, Popover } from "../aria/popover.tsx";
 import { useSession } from "../shell/session-context.tsx";
+import { editionUpgrade } from "../state/edition-upgrade.ts";
 import { addedFeatures, type FeatureChoice, featureChoices, toggled } from "../state/feature-choices.ts";
 import { useRun } from "../state/hooks.ts";
 import "../parts/form.css";
@@ -20,6 +21,7 @@ export function FeaturesPopover(overlay: OverlayProps): ReactNode {
 function FeaturesForm({ close }: { readonly close: () => void }): ReactNode {
   const session = useSession();
   const active = useRun((run) => run.features) ?? [];
+  const upgrade = useRun((run) => editionUpgrade(run)?.["edition"]) ?? undefined;
   const [draft, setDraft] = useState<readonly string[] | null>(null);
   const running = addedFeatures(active);
   const added = draft ?? running;
@@ -43,7 +45,10 @@ function FeaturesForm({ close }: { readonly close: () => void }): ReactNode {
         <button type="submit" className="button button-primary">
           Apply and restart
         </button>
-        <p>Your data and the parameters that you set stay. A feature may change other defaults.</p>
+        <p>
+          Your data and the parameters that you set stay. A feature may change other defaults.
+          {upgrade === undefined ? null : ` Switching one on also moves this run to edition ${upgrade}.`}
+        </p>
       </div>
     </form>
   );

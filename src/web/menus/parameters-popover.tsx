@@ -31,7 +31,10 @@ export function ParametersPopover(overlay: OverlayProps): ReactNode {
 function ParametersForm({ close }: { readonly close: () => void }): ReactNode {
   const session = useSession();
   const allSpecs = useRun((run) => run.parameterSpecs) ?? [];
-  const specs = allSpecs.filter((spec) => !isChosenElsewhere(spec));
+  // The edition comes first, because it sets the defaults of the others.
+  const specs = allSpecs
+    .filter((spec) => !isChosenElsewhere(spec))
+    .toSorted((a, b) => Number(b.isEdition === true) - Number(a.isEdition === true));
   const values = useRun((run) => run.parameters) ?? {};
   const seed = useRun((run) => run.seed) ?? 0;
   const isSeedHidden = useIsSeedHidden();

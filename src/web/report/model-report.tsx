@@ -1,4 +1,5 @@
 /** The report on a model: its scores beside the baselines, where it errs, and which columns it depends on. */
+
 import { type ReactNode, useState } from "react";
 import { percentText } from "../../engine/base/index.ts";
 import {
@@ -18,7 +19,7 @@ import {
 import { Card, Grid } from "../parts/page.tsx";
 import { OutcomeSign } from "../picture/topic.tsx";
 import { Button } from "../widgets/button.tsx";
-import { counted } from "../widgets/words.ts";
+import { counted, withoutSplitOption } from "../widgets/words.ts";
 import { ConfusionMatrix } from "./confusion-matrix.tsx";
 import { IntervalLegend, IntervalRow, rangeOf } from "./interval-row.tsx";
 import { ResidualPlot } from "./residual-plot.tsx";
@@ -47,7 +48,7 @@ export function ModelReportView(props: Props & { readonly hidesVerdict?: boolean
         <Card title="Warnings and notes">
           <ul className="report-notes">
             {[...new Set(notes)].map((note) => (
-              <li key={note}>{note}</li>
+              <li key={note}>{withoutSplitOption(note)}</li>
             ))}
           </ul>
         </Card>

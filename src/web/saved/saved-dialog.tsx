@@ -111,7 +111,7 @@ function Contents({ onRemoved }: { readonly onRemoved: () => void }): ReactNode 
         </div>
       )}
       {list.entries.length === 0 ? (
-        <p>Nothing is saved. Fork a run, or drop a CSV file on the page.</p>
+        <p>Nothing is saved. Go back in time and act to make a branch, or drop a table on the page.</p>
       ) : (
         <ul aria-label="Saved items">
           {list.entries.map((entry) => (

@@ -25,3 +25,8 @@ export function spelled(name: string): string {
 export function shortened(text: string, length: number): string {
   return text.length > length ? `${text.slice(0, Math.max(1, length - 1))}…` : text;
 }
+
+/** A note on a table names the command line's option, for which the page has a field. */
+export function withoutSplitOption(note: string): string {
+  return note.replace(/ \(--split [^()]*\)/, "");
+}

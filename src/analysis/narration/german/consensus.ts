@@ -16,7 +16,7 @@ export const CONSENSUS_MESSAGES: Translation["events"] = {
     novice:
       "{node} ist jetzt Leader: Eine Mehrheit hat dafür gestimmt, und alle Schreibzugriffe laufen über diesen Knoten.",
     operator:
-      "{node} ist Leader in Term {term}, gewählt mit {votes:Stimme|Stimmen}[ nach {waitedUs} ohne Heartbeat].",
+      "{node} wurde Leader in Term {term}, gewählt mit {votes:Stimme|Stimmen}[ nach {waitedUs} ohne Heartbeat].",
   },
   "raft.stepped_down": {
     novice: {

@@ -103,7 +103,7 @@ export function consensusFixture(over: Partial<ConsensusAssigns> = {}): Consensu
     ],
     why: null,
     standing: "n3 leads term 4; entries up to 7 are committed, n1 and n2 lag behind.",
-    news: { atUs: 8_123_000, text: "n3 is the leader of term 4, elected with 3 votes.", event: "n3#812" },
+    news: { atUs: 8_123_000, text: "n3 became the leader of term 4, elected with 3 votes.", event: "n3#812" },
     terms: [
       {
         term: 3,

@@ -3,6 +3,7 @@
 import { err, ok, type Result } from "../../../engine/base/index.ts";
 import type { FeatureCommand } from "../../../host/node/feature-command.ts";
 import { fail, note, type ParsedOptions, parseOptions } from "../../../host/node/subcommand.ts";
+import { printable } from "../../../platform/mabeam/scoring/index.ts";
 import type { NewFileOptions } from "../../../platform/mabeam/tables/index.ts";
 import { MODEL_BYTES_MAX, type ModelFile } from "../model-file/model-file.ts";
 import { forWorkbook, type PredictionSummary, predictCsv } from "../model-file/predict-csv.ts";
@@ -96,6 +97,7 @@ async function predictFile(
     if (error instanceof InputError) return fail(`${inputName(file)}: ${error.message}`);
     throw error;
   }
+  if (model.training.warning !== undefined) note(`when it was trained: ${printable(model.training.warning)}`);
   if (summary !== undefined) printSummary(summary, out);
   return 0;
 }

@@ -25,7 +25,10 @@ const cellsOf = (csv: string): string[][] =>
 
 describe("splits", { timeout: 60_000 }, () => {
   it("says that a model of a random walk fails on later rows, by default and in a split by time", async () => {
-    const { stdout } = await cli(`train random-walk.csv --target price ${QUICK}`);
+    const { stdout } = await cli(`train random-walk.csv --target price --out walk.json ${QUICK}`);
+    expect((await cli("predict walk.json random-walk.csv")).stderr).toContain(
+      "when it was trained: On the latest rows by day the model does not clearly beat a constant",
+    );
     expect(stdout).toMatch(/^R² 0\.9\d+ on the test rows.*, -\d+\.\d+ on the latest rows by day\n/);
     expect(stdout).toMatch(/does not clearly beat a constant.*--split time:day/s);
     const { split, test, report } = await trained("random-walk.csv --target price --split time:day");

@@ -76,6 +76,7 @@ export const MODEL_FILE: v.GenericSchema<unknown, ModelFile> = v.object({
     metric: v.picklist(["accuracy", "r2"]),
     validation: number,
     test: number,
+    warning: v.optional(v.string()),
   }),
   output: v.variant("task", [
     v.object({ task: v.literal("classification"), classes: v.pipe(v.array(v.string()), v.minLength(2)) }),

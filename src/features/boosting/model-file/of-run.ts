@@ -64,7 +64,7 @@ export function modelFileOf(nodes: readonly Node[]): Result<ModelFile> {
   if (tested === undefined)
     return err(`the training is still in its ${reading.phase} phase; let the run go on until it is done`);
   const { task, refitted } = reading;
-  const { metric, validation, test } = tested.result;
+  const { metric, validation, test, report } = tested.result;
   const rows = refitted === null ? task.train : dataOf(nodes[0] as Node).rowsOf({ isRefit: true });
   const isLinear = tested.predictor.model.kind === "linear";
   const { model, output } = isLinear
@@ -72,7 +72,9 @@ export function modelFileOf(nodes: readonly Node[]): Result<ModelFile> {
     : refitted === null
       ? tested.predictor
       : treePredictor(task.frame, rows, refitted.model);
-  const training = { rows: rows.length, metric, validation, test };
+  const isMisleading = report.otherSplits?.some(({ outcome }) => outcome !== "holds");
+  const warning = isMisleading ? { warning: report.verdict.text } : {};
+  const training = { rows: rows.length, metric, validation, test, ...warning };
   return ok({ format: MODEL_FORMAT, version: MODEL_VERSION, training, output, schema: task.schema, model });
 }
 

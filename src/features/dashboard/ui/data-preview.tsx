@@ -8,7 +8,7 @@ import { Choice } from "../../../web/parts/choice.tsx";
 import { Card } from "../../../web/parts/page.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
 import { formatCount } from "../../../web/widgets/format.ts";
-import { counted } from "../../../web/widgets/words.ts";
+import { counted, withoutSplitOption } from "../../../web/widgets/words.ts";
 import { capitalised } from "../view/messages.ts";
 import { changeSettings, openSheet, useDraft } from "./data-draft.ts";
 
@@ -21,7 +21,7 @@ const READINGS: ReadonlyMap<string, string> = new Map([
   ["amount", "amounts"],
 ]);
 const SPLITS = {
-  auto: "Random, and check",
+  auto: "Random; check time and groups",
   random: "Random only",
   time: "By time",
   group: "By group",
@@ -61,7 +61,7 @@ export function DataPreview({ onTrain, onRestart }: DataPreviewProps): ReactNode
   const task = problem === null && preview?.task.ok ? preview.task.value : undefined;
   const refusal =
     problem ?? (preview?.task.ok === false && settings.target !== "" ? preview.task.error : null);
-  const size = preview && `, ${formatCount(preview.rows)} rows, ${preview.columns.length} columns`;
+  const size = preview && `, ${counted(preview.rows, "row")}, ${counted(preview.columns.length, "column")}`;
   const status =
     task && preview ? splitsSentence(preview) : refusal === null && "Choose the column to predict.";
   const notes = task === undefined ? [] : [...(workbook?.notes ?? []), ...task.notes];
@@ -99,7 +99,7 @@ export function DataPreview({ onTrain, onRestart }: DataPreviewProps): ReactNode
         // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable with the keyboard.
         <ul className="data-text data-notes" aria-label="Warnings and notes" tabIndex={0}>
           {[...new Set(notes)].map((note) => (
-            <li key={note}>{note.replace(/ \(--split [^()]*\)/, "")}</li>
+            <li key={note}>{withoutSplitOption(note)}</li>
           ))}
         </ul>
       )}

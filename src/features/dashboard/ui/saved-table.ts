@@ -5,6 +5,7 @@ import { contentHashOf, isReference } from "../../../engine/world/attachments.ts
 import { type DataRequest, useDataRequest } from "../../../web/saved/data-requests.ts";
 import { findItem, loadSavedFile, saveItem } from "../../../web/saved/saved-work.ts";
 import { remember } from "../../../web/saved/tab.ts";
+import { counted } from "../../../web/widgets/words.ts";
 import { type DataTab, type DEFAULT_SETTINGS, openSaved, openTab, useDraft } from "./data-draft.ts";
 
 interface SavedTable {
@@ -15,12 +16,19 @@ interface SavedTable {
 const SLOTS = ["table", "dataTab"] as const;
 const TABS: readonly DataTab[] = ["data", "model", "predict"];
 
-useDraft.subscribe(({ tab, name, data, settings, preview }, before) => {
+useDraft.subscribe(({ tab, name, data, workbook, settings, preview }, before) => {
   if (tab !== before.tab) remember("dataTab", tab);
   // Settings that give no preview would leave no form to correct them in.
   if (preview === null || preview === before.preview) return;
   const key = `table.${contentHashOf(data)}`;
-  const detail = settings.target === "" ? "" : `Target ${settings.target}`;
+  const detail = [
+    workbook && `Sheet ${workbook.sheet}`,
+    counted(preview.rows, "row"),
+    settings.target && `Target ${settings.target}`,
+    settings.split !== "auto" && `Split ${settings.split}`,
+  ]
+    .filter(Boolean)
+    .join(" · ");
   // The sample is shipped with the app, so nothing is lost without it.
   const isOwn = isReference(data);
   const table: SavedTable = { data, settings };

@@ -158,7 +158,9 @@ function summaryOf({ lab, seeds }: Checking, grades: readonly Grade[], results: 
   );
   return [
     `${lab.info.id}, seed ${seeds.seed}: ${counts.join(", ")}`,
-    ...(doubtful.length === 0 ? [] : ["These have no result, or files that were not checked; look at them:"]),
+    ...(doubtful.length === 0
+      ? []
+      : ["These could not be run, or have files that were not checked; look at them:"]),
     ...doubtful.map((row) => `  ${namedCauseOf(row)}`),
     ...(statuses.includes("grader-error")
       ? ["The grader failed on those with the status grader-error. They have no score: grade them again."]

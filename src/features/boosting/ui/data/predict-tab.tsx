@@ -16,7 +16,8 @@ import { Problem, Progress } from "./progress.tsx";
 function modelText({ origin, facts: { kind, target, training } }: Model): string {
   const score = scoreText(training.test, training.metric === "r2");
   const family = kind === "linear" ? "A linear model" : "Boosted trees";
-  return `${origin}. ${family} for ${target}, test ${training.metric === "r2" ? "" : "accuracy "}${score}.`;
+  const text = `${origin}. ${family} for ${target}, test ${training.metric === "r2" ? "" : "accuracy "}${score}.`;
+  return training.warning === undefined ? text : `${text} Warning: ${training.warning}`;
 }
 
 export function PredictTab(): ReactNode {

@@ -7,7 +7,7 @@
 
 import { ATTACHMENT_BYTES_MAX } from "../../../../engine/base/index.ts";
 import { referencesIn } from "../../../../engine/world/attachments.ts";
-import { METRIC_TITLES, metricText } from "../../../../platform/mabeam/scoring/index.ts";
+import { METRIC_TITLES, metricText, otherSplitsText } from "../../../../platform/mabeam/scoring/index.ts";
 import { type DataRequest, useDataRequest } from "../../../../web/saved/data-requests.ts";
 import { hashOfBytes, hashOfJson, type Item, type ItemContent } from "../../../../web/saved/items.ts";
 import { findFile, findItem, loadSavedFile, saveItem } from "../../../../web/saved/saved-work.ts";
@@ -25,8 +25,9 @@ const restored = new WeakSet<Blob>();
 useTraining.subscribe(({ progress, trained }, before) => {
   if (trained !== null && trained !== before.trained) {
     const { json, ...data } = trained;
-    const { metric, test, report } = data.result;
-    const detail = `Predicts ${report.target}. ${METRIC_TITLES[metric]}: ${metricText(metric, test)}`;
+    const { metric, test, report, split } = data.result;
+    const scores = `${metricText(metric, test)} on the test rows${otherSplitsText(report)}`;
+    const detail = `Predicts ${report.target}. Split ${split}. ${METRIC_TITLES[metric]}: ${scores}`;
     void save(json, { kind: "model", title: `Model trained on ${data.name}`, detail, data });
   }
   setAtRisk(useTraining, progress !== null);

@@ -87,7 +87,7 @@ function reread(known: History | undefined, run: Run, timeline: Timeline | undef
   };
 }
 
-const ELECTED = /is the leader of term (\d+)/;
+const ELECTED = /became the leader of term (\d+)/;
 
 /** Recovers elections older than the retained events from the timeline's marks. */
 function marked(timeline: Timeline | undefined, beforeUs: number, nowUs: number): Attempt[] {
