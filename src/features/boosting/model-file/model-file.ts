@@ -27,7 +27,7 @@ export interface ModelFile {
     readonly metric: Metric;
     readonly validation: number;
     readonly test: number;
-    /** The verdict, if the test score did not hold on later rows or unseen groups. */
+    /** The verdict, if it was bad, or if the test score did not hold on later rows or unseen groups. */
     readonly warning?: string | undefined;
   };
   readonly output: Output;

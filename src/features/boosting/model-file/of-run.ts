@@ -73,7 +73,7 @@ export function modelFileOf(nodes: readonly Node[]): Result<ModelFile> {
       ? tested.predictor
       : treePredictor(task.frame, rows, refitted.model);
   const isMisleading = report.otherSplits?.some(({ outcome }) => outcome !== "holds");
-  const warning = isMisleading ? { warning: report.verdict.text } : {};
+  const warning = isMisleading || report.verdict.tone === "bad" ? { warning: report.verdict.text } : {};
   const training = { rows: rows.length, metric, validation, test, ...warning };
   return ok({ format: MODEL_FORMAT, version: MODEL_VERSION, training, output, schema: task.schema, model });
 }

@@ -21,7 +21,7 @@ const READINGS: ReadonlyMap<string, string> = new Map([
   ["amount", "amounts"],
 ]);
 const SPLITS = {
-  auto: "Random; check time and groups",
+  auto: "Automatic",
   random: "Random only",
   time: "By time",
   group: "By group",

@@ -48,7 +48,7 @@ function standingOf({ model, task, score, lead, classes, metrics }: Scores): Ver
   if (task === "regression" && score.value < 0)
     return {
       tone: score.high < 0 ? "bad" : "warning",
-      text: `${subject} is not to be relied on: its R² is negative, so a constant would fit the held-out rows better`,
+      text: `${subject} is not to be relied on: its R² is negative, so its errors are larger than the spread of the held-out targets`,
     };
   if (model === LINEAR_BASELINE) return { tone: "neutral", text: `${subject} beats ${dummy}` };
   if (lead.linear.low > 0) return { tone: "good", text: `The model beats both a linear model and ${dummy}` };

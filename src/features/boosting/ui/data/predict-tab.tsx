@@ -16,13 +16,13 @@ import { Problem, Progress } from "./progress.tsx";
 function modelText({ origin, facts: { kind, target, training } }: Model): string {
   const score = scoreText(training.test, training.metric === "r2");
   const family = kind === "linear" ? "A linear model" : "Boosted trees";
-  const text = `${origin}. ${family} for ${target}, test ${training.metric === "r2" ? "" : "accuracy "}${score}.`;
-  return training.warning === undefined ? text : `${text} Warning: ${training.warning}`;
+  return `${origin}. ${family} for ${target}, test ${training.metric === "r2" ? "" : "accuracy "}${score}.`;
 }
 
 export function PredictTab(): ReactNode {
   const { model, table, predictions, progress, problem } = usePrediction();
   const workbook = predictions?.workbook;
+  const warning = model?.facts.training.warning;
   const waiting = table !== null && model === null ? `${table.name} is waiting for a model.` : null;
   return (
     <>
@@ -31,6 +31,7 @@ export function PredictTab(): ReactNode {
           <>
             <b>Model: </b>
             {model === null ? "train one, or drop a model.json from earlier." : modelText(model)}
+            {warning === undefined ? null : <b> Warning: {warning}</b>}
           </>
         }
         label="Model file"

@@ -27,7 +27,8 @@ useTraining.subscribe(({ progress, trained }, before) => {
     const { json, ...data } = trained;
     const { metric, test, report, split } = data.result;
     const scores = `${metricText(metric, test)} on the test rows${otherSplitsText(report)}`;
-    const detail = `Predicts ${report.target}. Split ${split}. ${METRIC_TITLES[metric]}: ${scores}`;
+    const verdict = report.verdict.tone === "bad" ? `. ${report.verdict.text}` : "";
+    const detail = `Predicts ${report.target}. Split ${split}. ${METRIC_TITLES[metric]}: ${scores}${verdict}`;
     void save(json, { kind: "model", title: `Model trained on ${data.name}`, detail, data });
   }
   setAtRisk(useTraining, progress !== null);
