@@ -23,15 +23,19 @@ test("moments and captions come back, through the page's own address", () => {
   );
 });
 
+const TWO = ["a", "b"].map((caption) => ({ caption, hash: "#/run/platform" }));
+
 test("a link that was cut off keeps the moments before the cut", () => {
   fc.assert(
     fc.property(slides, fc.nat(), (talk, n) => {
       const written = writeDeck(talk);
       const start = written.indexOf(";") + 1;
       const cut = written.slice(0, start + (n % (written.length - start)));
-      const whole = cut.split(";").length - 2;
+      // A moment that lacks only its separator is whole.
+      const whole = written.slice(0, cut.length + 1).split(";").length - 2;
       const read = readDeck(cut);
       expect(read.ok && read.value).toEqual(talk.map((slide, i) => (i < whole ? slide : null)));
     }),
+    { examples: [[TWO, writeDeck(TWO).split(";")[1].length]] },
   );
 });
