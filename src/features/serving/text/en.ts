@@ -10,6 +10,7 @@ export const en = {
   "serving.canary_started":
     "Model version {version} from {source} is the canary, with {percent}% of the requests.",
   "serving.promoted": {
+    importance: 2,
     operator: {
       by: "reason",
       cases: { [BY_USER]: "Model version {version} was promoted: {reason}." },
