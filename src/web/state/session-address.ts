@@ -65,6 +65,8 @@ export interface AddressFollower {
   /** Runs `go`, which brings the app to the state in the URL. The URL is not written meanwhile. */
   readonly catchUp: (go: () => Promise<void>) => Promise<void>;
   readonly isCatchingUp: () => boolean;
+  /** Writes the first address without its delay. A run that is left before that would get no entry for Back. */
+  readonly writeFirst: () => void;
   readonly stop: () => void;
 }
 
@@ -131,6 +133,7 @@ export function followAddress(options: SessionOptions): AddressFollower {
       }
     },
     isCatchingUp: () => catchingUp > 0,
+    writeFirst: () => void (written === undefined && write()),
     stop() {
       clearTimeout(timer);
       stopUi();

@@ -477,6 +477,15 @@ describe("the browser's history", () => {
     expect(bar.entries).toBe(3);
   });
 
+  test("has an entry for a run that is left before its first address was written", async () => {
+    const { session, show, bar } = setUp();
+    show({ playing: false });
+    await session.openRun({ seed: 7 });
+    show({ seed: 7 });
+    tick();
+    expect(bar.entries).toBe(2);
+  });
+
   test("going back within a run changes page and selection and leaves the moment alone", async () => {
     const { session, runStore, uiStore, show, calls, bar } = setUp();
     runStore.setState({ scenarios: FIXTURE_SCENARIOS });

@@ -135,6 +135,7 @@ export function createSession(options: SessionOptions): Session {
     openLink: open,
     returnTo: (hash, runId) => returnTo(options, session, hash, runId),
     async openRun(run) {
+      follower.writeFirst();
       const fresh = addressOfFreshRun(currentAddress(options), run);
       await open(run.scenario === undefined ? fresh : { ...fresh, lens: firstPageOf(run.scenario) });
     },
