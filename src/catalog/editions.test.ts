@@ -42,14 +42,14 @@ test("edition 2 changes exactly its fixes, and each can be overridden", () => {
   expect(resolved(scenario, { ...first, edition: 2 })).toEqual({ ...first, edition: 2 });
 });
 
-test("an edition reaches the hash only through what it changes", () => {
-  const [first, second, overridden] = [{}, { edition: 2 }, FIXES].map((given) => {
+test("edition 1 is the default, and its parameters cannot make it edition 2", () => {
+  const [unnamed, first, second, overridden] = [{}, { edition: 1 }, { edition: 2 }, FIXES].map((given) => {
     const run = new Run(optionsFor("platform", 1, { ...FEATURES, nodes: 3, agentsPerNode: 1, ...given }));
     run.advance(20_000, Number.POSITIVE_INFINITY);
     return run.world.hash();
   });
-  expect(second).toBe(overridden);
-  expect(second).not.toBe(first);
+  expect(first).toBe(unnamed);
+  expect(new Set([first, second, overridden]).size).toBe(3);
 });
 
 test.each([0, 3, 1.5, "2", "latest", true, Number.NaN])("the edition %j is refused", (edition) => {

@@ -18,10 +18,17 @@ interface Edition {
   readonly featureDefaults: Readonly<Record<string, Parameters>>;
   /** Whether a table's category such as `07` or `1.10` is a number, or keeps its spelling. */
   readonly codes: "numbers" | "text";
+  /** Whether each agent judges a change alone, or the team pools its evidence and keeps the change on probation. */
+  readonly tuning: "per_agent" | "pooled";
 }
 
 export const EDITIONS: Readonly<Record<number, Edition>> = {
-  1: { defaults: {}, featureDefaults: {}, codes: "numbers" },
+  1: {
+    defaults: {},
+    featureDefaults: {},
+    codes: "numbers",
+    tuning: "per_agent",
+  },
   // `networkVariables` and `gossipBarrier` stay off: they choose another experiment, and correct nothing.
   2: {
     defaults: {
@@ -38,6 +45,7 @@ export const EDITIONS: Readonly<Record<number, Edition>> = {
       serving: { canaryTest: "sequential" },
     },
     codes: "text",
+    tuning: "pooled",
   },
 };
 
