@@ -29,9 +29,11 @@ export { MODEL_SOURCES, type ModelOffer, type ModelSource } from "./features/mod
 export { featureMeasure, featureSample } from "./features/readers.ts";
 export { type FeatureSummary, featureIdsIn, WITH_PARAMETER, whyInConflict } from "./features/summary.ts";
 export {
+  ADDED_ALERT_RULES,
   type AlertRecord,
   alertRulesIn,
   type ConfigReading,
+  conditionRule,
   type EventTotals,
   FOUNDATION_CHECKERS,
   type NodeEvent,
@@ -136,6 +138,8 @@ export {
   taskOf,
 } from "./setup/task.ts";
 export { networkOf } from "./setup/training-parameters.ts";
+export { SERVICE_LEVEL_OBJECTIVES, type ServiceLevelObjective } from "./slo/objective.ts";
+export { reportOutcomes } from "./slo/report.ts";
 export { HOT_CALLS } from "./stages/call-flags.ts";
 export { type Flag, LAST_STAGE } from "./stages/flag.ts";
 export { FLAGS, flagsAtStage } from "./stages/flags.ts";

@@ -18,6 +18,10 @@ export function extraNodeOf(nodes: readonly Node[], feature: string): Node | und
   return first && nodes[extraNodeIndex(first, feature) ?? -1];
 }
 
+export function isExtraNode(ctx: Context): boolean {
+  return EXTRA_NODES.valuesIn(ctx).some(({ node }) => node === ctx.node);
+}
+
 /** `ctx.connectedNodes()` without the extra nodes, which run none of the platform's services. */
 export function connectedMembers(ctx: Context): readonly number[] {
   const [first] = EXTRA_NODES.valuesIn(ctx);

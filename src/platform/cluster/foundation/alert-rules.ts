@@ -2,9 +2,13 @@
 
 import type { Context } from "../../../engine/kernel/index.ts";
 import type { AlertRule } from "../../foundation/alerts/index.ts";
+import { defineHook } from "../../foundation/hooks/index.ts";
 import { isResilient } from "../../foundation/service/index.ts";
 
-function rule(id: string, title: string, options: Partial<AlertRule> = {}): AlertRule {
+/** Further rules. Each fires on the `conditions` with its id in a service's health check; `conditionRule` makes one. */
+export const ADDED_ALERT_RULES = defineHook<AlertRule>("alert_rules");
+
+export function conditionRule(id: string, title: string, options: Partial<AlertRule> = {}): AlertRule {
   const reading = { metric: id, measure: "last", unit: "", over: "each", windowUs: 1 } as const;
   return { id, title, ...reading, when: "above", threshold: 0, forUs: 0, slackPercent: 0, ...options };
 }
@@ -13,17 +17,22 @@ export const SEARCH_STALLED = "search_stalled";
 
 export const ALERT_RULES: readonly AlertRule[] = [
   // Three health checks in a row: an election with a split vote can span two.
-  rule("no_leader", "No Raft leader", { forUs: 2_000_000 }),
-  rule("proposal_stalled", "Proposal stalled", { forUs: 5_000_000 }),
-  rule("service_unhealthy", "Service unhealthy"),
-  rule("agent_unresponsive", "Agent unresponsive"),
+  conditionRule("no_leader", "No Raft leader", { forUs: 2_000_000 }),
+  conditionRule("proposal_stalled", "Proposal stalled", { forUs: 5_000_000 }),
+  conditionRule("service_unhealthy", "Service unhealthy"),
+  conditionRule("agent_unresponsive", "Agent unresponsive"),
   // Fires at the third restart within 10 s, and resolves after 10 s without one.
-  rule("restart_storm", "Restart storm", { unit: "restarts in 10 s", threshold: 2, slackPercent: 75 }),
+  conditionRule("restart_storm", "Restart storm", {
+    unit: "restarts in 10 s",
+    threshold: 2,
+    slackPercent: 75,
+  }),
   // Longer than a failover, and than `proposal_stalled`, which names one of its causes.
-  rule(SEARCH_STALLED, "Search stalled", { forUs: 6_000_000 }),
+  conditionRule(SEARCH_STALLED, "Search stalled", { forUs: 6_000_000 }),
 ];
 
 /** The rules that a node evaluates. Only a resilient one watches its search. */
 export function alertRulesIn(where: Pick<Context, "code">): readonly AlertRule[] {
-  return isResilient(where) ? ALERT_RULES : ALERT_RULES.filter(({ id }) => id !== SEARCH_STALLED);
+  const own = isResilient(where) ? ALERT_RULES : ALERT_RULES.filter(({ id }) => id !== SEARCH_STALLED);
+  return [...own, ...ADDED_ALERT_RULES.valuesIn(where)];
 }

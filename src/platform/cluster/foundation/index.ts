@@ -1,6 +1,6 @@
 /** The Foundation of the `platform` scenario: its processes, invariants and readers. */
 
-export { alertRulesIn, SEARCH_STALLED } from "./alert-rules.ts";
+export { ADDED_ALERT_RULES, alertRulesIn, conditionRule, SEARCH_STALLED } from "./alert-rules.ts";
 export { FOUNDATION_CHECKERS } from "./invariants.ts";
 export { PLATFORM_FOUNDATION_MODULES, withServiceBehaviour } from "./modules.ts";
 export type { AlertRecord } from "./read-alerts.ts";

@@ -2,7 +2,7 @@
 
 import type { Node } from "../../../engine/kernel/index.ts";
 import { readAlertBook } from "../../foundation/health/index.ts";
-import { ALERT_RULES } from "./alert-rules.ts";
+import { alertRulesIn } from "./alert-rules.ts";
 
 export interface AlertRecord {
   readonly rule: string;
@@ -39,9 +39,10 @@ function endOf({ resolvedAtUs }: AlertRecord): number {
 
 function alertsOn(node: Node): readonly AlertRecord[] {
   const { open = [], lately = [] } = readAlertBook(node) ?? {};
+  const rules = alertRulesIn(node);
   return [...lately, ...open.map((alert) => ({ ...alert, resolvedUs: null }))].map(
     ({ rule, subject, raisedUs, resolvedUs }) => {
-      const title = ALERT_RULES.find(({ id }) => id === rule)?.title ?? rule;
+      const title = rules.find(({ id }) => id === rule)?.title ?? rule;
       return { rule, title, subject, firedAtUs: raisedUs, resolvedAtUs: resolvedUs, nodes: [node.name] };
     },
   );

@@ -16,6 +16,8 @@ interface Edition {
   readonly defaults: Parameters;
   /** The same by the id of a feature, so that a user's parameter of the same name keeps its default. */
   readonly featureDefaults: Readonly<Record<string, Parameters>>;
+  /** Whether health counts only the services that answer, or also follows objectives on outcomes and every alert. */
+  readonly health: "services" | "outcomes";
   /** Whether a table's category such as `07` or `1.10` is a number, or keeps its spelling. */
   readonly codes: "numbers" | "text";
   /** Whether each agent judges a change alone, or the team pools its evidence and keeps the change on probation. */
@@ -26,6 +28,7 @@ export const EDITIONS: Readonly<Record<number, Edition>> = {
   1: {
     defaults: {},
     featureDefaults: {},
+    health: "services",
     codes: "numbers",
     tuning: "per_agent",
   },
@@ -44,6 +47,7 @@ export const EDITIONS: Readonly<Record<number, Edition>> = {
       "compute-market": { incentives: "on" },
       serving: { canaryTest: "sequential" },
     },
+    health: "outcomes",
     codes: "text",
     tuning: "pooled",
   },

@@ -1,0 +1,44 @@
+/**
+ * A service-level objective (SLO): the share of some events that has to be good.
+ *
+ * ```ts
+ * hooks: () => [SERVICE_LEVEL_OBJECTIVES.add({ id: "cache_hits", title: "Cache hits", goal: "Reads hit the cache", target: 0.9 })];
+ * reportOutcomes(ctx, "cache_hits", { good: 1, bad: 0 }); // in any process
+ * ```
+ */
+
+import { defineHook } from "../../foundation/hooks/index.ts";
+
+export interface ServiceLevelObjective {
+  /** Also the id of its alert rule. */
+  readonly id: string;
+  /** Two or three words, such as "Request latency". */
+  readonly title: string;
+  /** What a good event is, such as "Requests are answered within 200 ms". */
+  readonly goal: string;
+  /** The share of good events that is promised, above 0 and below 1. The rest is the error budget. */
+  readonly target: number;
+  /** The alert fires when both windows use the error budget at least so many times as fast as allowed. */
+  readonly burnRate?: number;
+  readonly shortWindowUs?: number;
+  readonly longWindowUs?: number;
+  /** Fewer bad events in the long window never fire the alert. */
+  readonly minBadEvents?: number;
+  /** After so long without any report the objective counts as missed. Null if its events may be rare. */
+  readonly maxSilenceUs?: number | null;
+}
+
+/** Only an edition that judges health by outcomes evaluates them; in others, reports are dropped. */
+export const SERVICE_LEVEL_OBJECTIVES = defineHook<ServiceLevelObjective>("service_level_objectives");
+
+export const OBJECTIVE_DEFAULTS = {
+  burnRate: 2,
+  shortWindowUs: 2_000_000,
+  longWindowUs: 8_000_000,
+  minBadEvents: 3,
+  maxSilenceUs: 5_000_000,
+} as const;
+
+export function withDefaults(objective: ServiceLevelObjective): Required<ServiceLevelObjective> {
+  return { ...OBJECTIVE_DEFAULTS, ...objective };
+}
