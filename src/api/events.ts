@@ -3,6 +3,7 @@
 import { whyBadEventName } from "../analysis/narration/event-names.ts";
 import { err, ok } from "../engine/base/index.ts";
 import { cast } from "../engine/otp/index.ts";
+import { reportOutcomes, SERVICE_LEVEL_OBJECTIVES } from "../platform/cluster/index.ts";
 import * as store from "../platform/foundation/event-store/index.ts";
 import { feedEvent } from "../platform/foundation/telemetry/index.ts";
 import { refuseUnknown } from "./arguments.ts";
@@ -113,4 +114,21 @@ export function recordMetric(ctx: Context, metric: string, value = 1): void {
   if (typeof value !== "number")
     throw new Error(`recordMetric: ${metric} takes a number; got ${typeof value}`);
   feedEvent(ctx, METRIC_EVENT + metric, { value });
+}
+
+/**
+ * Counts one good or bad outcome towards a service-level objective, without waiting. A feature declares the objective.
+ *
+ * @example
+ * const feature = defineFeature({ id: "cache", objectives: { cache_hits: { target: 0.9 } } });
+ * // In a process on the platform:
+ * recordOutcome(ctx, "cache_hits", true); // => undefined
+ */
+export function recordOutcome(ctx: Context, objective: string, isGood: boolean): void {
+  requirePlatform(ctx, "recordOutcome");
+  const known = SERVICE_LEVEL_OBJECTIVES.valuesIn(ctx).map(({ id }) => id);
+  if (!known.includes(objective)) throw noSuch("recordOutcome", "objective", objective, known);
+  if (typeof isGood !== "boolean")
+    throw new Error(`recordOutcome: ${objective} takes true or false; got ${typeof isGood}`);
+  reportOutcomes(ctx, objective, { good: Number(isGood), bad: Number(!isGood) });
 }

@@ -30,6 +30,24 @@ export interface MetricOption {
   readonly field?: string;
 }
 
+/** A service-level objective: the share of the outcomes given to `recordOutcome` that has to be good. */
+export interface ServiceObjectiveOption {
+  /** Above 0 and below 1, such as 0.99. The rest is the error budget. */
+  readonly target: number;
+  readonly title?: string;
+  /** What a good outcome is, such as "Reads hit the cache". */
+  readonly goal?: string;
+  /** The alert fires when both windows use the error budget so many times as fast as allowed. Default: 2, or less for a low target. */
+  readonly burnRate?: number;
+  /** Defaults: 2,000 and 8,000. */
+  readonly shortWindowMs?: number;
+  readonly longWindowMs?: number;
+  /** Fewer bad outcomes in the long window never fire the alert. Default: 3. */
+  readonly minBadEvents?: number;
+  /** So long without any outcome is an alert too; null for rare events. Default: 5,000. */
+  readonly maxSilenceMs?: number | null;
+}
+
 /** Something that a user or a plan does to a service or an agent. Its functions must not wait. */
 export interface ActionOption<State> {
   readonly title?: string;
@@ -154,6 +172,8 @@ export interface PartOptions<AgentState> {
   readonly needs?: readonly ("lock" | "barrier" | "counter")[];
   /** By dotted names. Each gets a chart, a line in the summary and a series in the exports. */
   readonly metrics?: Readonly<Record<string, MetricOption>>;
+  /** Service-level objectives by name, which health follows from edition 2 on. */
+  readonly objectives?: Readonly<Record<string, ServiceObjectiveOption>>;
   /** A sentence for each of its events, with `{source}`, `{node}` and the event's fields in braces. */
   readonly events?: Readonly<Record<string, string>>;
   /** Its invariants. */

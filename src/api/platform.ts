@@ -14,7 +14,7 @@ import type { Module } from "./processes.ts";
 export { readConfig, readParameter, writeConfig } from "./configuration.ts";
 export { definePlatform } from "./define-platform.ts";
 
-export { emitAgentEvent, queryEvents, recordMetric } from "./events.ts";
+export { emitAgentEvent, queryEvents, recordMetric, recordOutcome } from "./events.ts";
 export { acquireLock, addToCounter, awaitBarrier, readCounter, releaseLock } from "./primitives.ts";
 export { proposeVariableChange } from "./proposals.ts";
 export { readVariable } from "./read-variable.ts";

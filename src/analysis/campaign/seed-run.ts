@@ -96,7 +96,8 @@ function finish(run: Run, options: SeedOptions): SeedOutcome {
     if (isPassing && !run.stopped) for (const action of healingActions(world)) giveInput(world, action);
   }
   run.onDomainEvent = undefined;
-  const quietUs = calmUs + longestReplayUs(faults);
+  // The plan of a seeded bug may go on in the healed cluster.
+  const quietUs = Math.max(calmUs + longestReplayUs(faults), ...faults.map(({ atUs }) => atUs));
   isPassing &&= passTime(run, quietUs);
   const convergence = new Convergence();
   const stuck = isPassing

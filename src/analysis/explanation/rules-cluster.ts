@@ -54,7 +54,8 @@ const electionStarted: Rule<"raft.election_started"> = (event, past) => {
 
 const steppedDown: Rule<"raft.stepped_down"> = (event, past) => {
   const reason = textOf(event, "reason");
-  if (reason === "no_quorum_contact") return faultAround(past, event.node, event.atUs) ?? "no_fault";
+  if (reason === "no_quorum_contact" || reason === "disk_refused")
+    return faultAround(past, event.node, event.atUs) ?? "no_fault";
   if (reason === "removed") return undefined;
   const ledFromUs = lastOf(past, "raft.leader_elected", { node: event.node })?.atUs ?? 0;
   return (

@@ -59,7 +59,7 @@ export function takeSample(world: World, accuracy: Accuracy | undefined): Sample
     committed,
     accuracy,
     metrics: metricTotals(world),
-    custom: world.scenario.sample?.(world.nodes),
+    custom: world.scenario.sample?.(world.nodes, world),
     charts,
     ...(world.scenario.scrape && { scrape: world.scenario.scrape(world) }),
   };

@@ -1,13 +1,18 @@
 /** Maps the options of `defineFeature` that are not about variables onto the contract of built-in features. */
 
 import type { Module, Node, Term } from "../../engine/kernel/index.ts";
-import { type PlatformFeature, summarizePlatform } from "../../platform/cluster/index.ts";
+import {
+  type PlatformFeature,
+  SERVICE_LEVEL_OBJECTIVES,
+  summarizePlatform,
+} from "../../platform/cluster/index.ts";
 import type { PartOptions, Service } from "../feature-options.ts";
 import { actionSpecs } from "./actions.ts";
 import { ownRole } from "./agent.ts";
 import { DECLARED_EVENTS, eventMessages } from "./events.ts";
 import { chartOf, METRIC_EVENT, METRIC_NAMES, metricDefinitions, summarizeMetrics } from "./metrics.ts";
 import { NEEDS } from "./needs.ts";
+import { objectiveDefinitions } from "./objectives.ts";
 import { listOf } from "./options.ts";
 import { RUNTIME } from "./runtime.ts";
 import { ownService, SERVICE_NAMES } from "./services.ts";
@@ -22,6 +27,7 @@ export const PART_OPTIONS = [
   "children",
   "needs",
   "metrics",
+  "objectives",
   "events",
   "checkers",
 ];
@@ -53,6 +59,7 @@ export function partsOf(
   });
   const settings = settingSpecs(at("settings"), options.settings);
   const metrics = metricDefinitions(at("metrics"), options.metrics);
+  const objectives = objectiveDefinitions(at("objectives"), options.objectives);
   const hasProcesses = services.length + modules.length > 0 || role !== undefined;
   const others = modules.filter(({ name }) => services.every(({ spec }) => spec.name !== name));
   return {
@@ -65,7 +72,9 @@ export function partsOf(
     ],
     messages: eventMessages(at("events"), options.events),
     charts: metrics.map(chartOf),
+    objectiveIds: objectives.map((objective) => objective.id),
     hooks: () => [
+      ...objectives.map(SERVICE_LEVEL_OBJECTIVES.add),
       ...services.map(({ spec }) => SERVICE_NAMES.add(spec.name)),
       ...metrics.map(({ id: metric, event }) =>
         event.startsWith(METRIC_EVENT) ? METRIC_NAMES.add(metric) : DECLARED_EVENTS.add(event),

@@ -115,7 +115,7 @@ export type Resources = Readonly<Record<string, Uint8Array>>;
 
 /** What a summary may read besides the nodes. */
 export type SummaryInput = Pick<World, "parameters" | "resources"> &
-  Partial<Pick<World, "network" | "measured" | "nowUs">>;
+  Partial<Pick<World, "nodes" | "network" | "measured" | "nowUs">>;
 
 /** `P` is the `ParametersOf` its own list of parameters. */
 export interface Scenario<P = Parameters> extends ScenarioSummary {
@@ -158,7 +158,7 @@ export interface Scenario<P = Parameters> extends ScenarioSummary {
   /** Memory for time travel, if the default of 64 MB holds too few checkpoints of this scenario. */
   readonly checkpointBudgetBytes?: number;
   /** What the feature's own page needs of each whole second; kept in `Sample.custom`. Must not touch the nodes. */
-  readonly sample?: (nodes: readonly Node[]) => unknown;
+  readonly sample?: (nodes: readonly Node[], world?: Pick<World, "nodes" | "network" | "nowUs">) => unknown;
   /**
    * A measurement over time that no single node can take. It is called after every event and input, so it must be cheap,
    * and returns the next immutable value of `world.measured`. Must not touch the world.

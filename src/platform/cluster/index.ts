@@ -138,8 +138,11 @@ export {
   taskOf,
 } from "./setup/task.ts";
 export { networkOf } from "./setup/training-parameters.ts";
-export { SERVICE_LEVEL_OBJECTIVES, type ServiceLevelObjective } from "./slo/objective.ts";
+export { greenWhileMissed, OUTCOME_CHECKERS } from "./slo/checkers.ts";
+export { OBJECTIVE_DEFAULTS, SERVICE_LEVEL_OBJECTIVES, type ServiceLevelObjective } from "./slo/objective.ts";
+export { type ObjectiveReading, readObjectives } from "./slo/read-objectives.ts";
 export { reportOutcomes } from "./slo/report.ts";
+export { RESERVED_OBJECTIVE_IDS } from "./slo/wiring.ts";
 export { HOT_CALLS } from "./stages/call-flags.ts";
 export { type Flag, LAST_STAGE } from "./stages/flag.ts";
 export { FLAGS, flagsAtStage } from "./stages/flags.ts";

@@ -32,7 +32,7 @@ export interface WorldView {
   /** The time of the event. It never decreases, whereas a node's own `nowUs` stands still while the node is paused or down. */
   readonly nowUs: number;
   /** Liveness is promised only under conditions that these two tell; without them it is not judged. */
-  readonly network?: Pick<Network, "peek"> | undefined;
+  readonly network?: Pick<Network, "peek" | "isBlocked"> | undefined;
   readonly inputs?: readonly InputRecord[] | undefined;
   /** What processes have emitted, where somebody keeps it. */
   readonly emitted?: Pick<DomainLog, "count" | "since"> | undefined;

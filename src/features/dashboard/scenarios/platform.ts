@@ -23,6 +23,7 @@ import {
   MAX_LEARNING_RATE,
   MEMBERS_MAX,
   networkOf,
+  OUTCOME_CHECKERS,
   PARAMETERS,
   type PlatformParameters,
   type Preset,
@@ -68,12 +69,17 @@ const WITHOUT_FEATURES: Scenario = {
   boot: clusterBoot,
   sample: takePlatformSample,
   scrape: (world) => scrape(world, inBaseUnit),
-  summarize(nodes, { parameters, resources }) {
+  summarize(nodes, given) {
+    const { parameters, resources } = given;
     const data = describeData(nodes, { parameters, resources });
     const costs = (parameters as PlatformParameters).protocol !== "majority" && {
       coordination: costsOf(readSessions(nodes)),
     };
-    return { ...summarizePlatform(nodes), ...costs, ...(data && { data, baselines: readBaselines(nodes) }) };
+    return {
+      ...summarizePlatform(nodes, given),
+      ...costs,
+      ...(data && { data, baselines: readBaselines(nodes) }),
+    };
   },
   baselines: readBaselines,
   trainedModel: readBestModel,
@@ -112,6 +118,7 @@ const WITHOUT_FEATURES: Scenario = {
     ...SAFEGUARD_CHECKERS,
     copiesMatchOwner,
     settingsReachAgents,
+    ...OUTCOME_CHECKERS,
   ],
 };
 

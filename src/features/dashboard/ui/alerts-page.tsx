@@ -1,4 +1,4 @@
-/** The Alerts page: the rules on coordination, and every alert that they have fired. */
+/** The Alerts page: the objectives, the other alert rules, and every alert that they have fired. */
 
 import type { ReactNode } from "react";
 import type { AlertRecord } from "../../../platform/cluster/index.ts";
@@ -10,6 +10,7 @@ import { Details } from "../../../web/picture/topic.tsx";
 import { formatDuration } from "../../../web/widgets/format.ts";
 import { counted } from "../../../web/widgets/words.ts";
 import { subjectOf } from "./health-outcome.ts";
+import { ObjectivesTable } from "./objectives-table.tsx";
 import { NoPlatform, Status, timeColumn } from "./page-elements.tsx";
 import { PrometheusRules } from "./prometheus-rules.tsx";
 
@@ -20,6 +21,9 @@ const CONDITIONS: Readonly<Record<string, string>> = {
   agent_unresponsive: "an agent misses a health check",
   restart_storm: "a node restarts processes often",
   search_stalled: "agents cannot try or decide values",
+  objective_no_data: "its measurements stop",
+  circuit_open: "a circuit breaker is open",
+  disk_refuses_writes: "a disk is full or read-only",
 };
 
 function isFiring({ resolvedAtUs }: AlertRecord): boolean {
@@ -53,19 +57,20 @@ const COLUMNS: readonly Column<AlertRecord>[] = [
 export function PageComponent(props: PageProps<"alerts">): ReactNode {
   const { assigns, select } = props;
   if (assigns.data === null) return <NoPlatform />;
-  const { rules, history } = assigns.data;
+  const { objectives, rules, history } = assigns.data;
   const stats = rules.map(({ id, title }) => {
     const firing = history.filter((alert) => alert.rule === id && isFiring(alert)).length;
     const value = firing === 0 ? "OK" : `${firing} firing`;
     return {
       label: title,
       value,
-      detail: `fires if ${CONDITIONS[id]}`,
+      detail: `fires if ${CONDITIONS[id] ?? "a service reports it"}`,
       tone: firing === 0 ? undefined : ("bad" as const),
     };
   });
   return (
     <Page label="Alerts" lead="Each node evaluates these rules. An alert fires once and resolves by itself.">
+      <ObjectivesTable objectives={objectives} />
       <StatCards label="Rules" stats={stats} />
       <Card title="History" hint={counted(history.length, "alert")}>
         <Table

@@ -27,6 +27,10 @@ export function observersOf({ nodes }: AlertRecord, states: ServicesData["nodes"
   return `as seen by ${listed(names)}${isCutOff ? " (cut off)" : ""}`;
 }
 
+function nameOf(alert: AlertRecord): string {
+  return alert.subject === "cluster" ? `“${alert.title}”` : `on ${subjectOf(alert)}`;
+}
+
 export function healthOutcome({
   health,
   services,
@@ -56,13 +60,10 @@ export function healthOutcome({
     };
   }
   if (hang) return { tone: "pending", text: `${capitalised(hang)}. No health check has failed yet.` };
-  const firing = alerts.filter(({ resolvedAtUs }) => resolvedAtUs === null);
-  if (firing[0] !== undefined)
-    return { tone: "warning", text: `${count}, but the alert “${firing[0].title}” is still firing.` };
   return alerts[0] === undefined
     ? { tone: "neutral", text: `Healthy: all ${total} service instances pass their health checks.` }
     : {
         tone: "good",
-        text: `Healthy again: ${count}, and the alert on ${subjectOf(alerts[0])} has resolved.`,
+        text: `Healthy again: ${count}, and the alert ${nameOf(alerts[0])} has resolved.`,
       };
 }

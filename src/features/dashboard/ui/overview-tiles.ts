@@ -21,7 +21,6 @@ export function tilesOf(
     {
       ...healthStat(health),
       detail: health.cause ?? `${counted(alertsFiring, "alert")} firing`,
-      ...(health.word === "Healthy" && alertsFiring > 0 && { tone: "warning" }),
     },
     agentsTile(figures),
     requests === undefined ? scoreTile(figures, baselines) : requestsTile(requests),

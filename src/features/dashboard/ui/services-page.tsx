@@ -1,4 +1,5 @@
 /** What the Health page opens on: every service on every node, the firing alerts and six charts. */
+
 import type { ReactNode } from "react";
 import type { ServiceRow } from "../../../platform/cluster/index.ts";
 import type { PageProps } from "../../../web/page.ts";
@@ -7,6 +8,7 @@ import { TimeSeries } from "../../../web/parts/time-series.tsx";
 import { type TopicAction, TopicBar } from "../../../web/picture/topic.tsx";
 import type { ServicesData } from "../view/assigns.ts";
 import { healthOutcome, observersOf, plainWords, subjectOf } from "./health-outcome.ts";
+import { ObjectivesTable } from "./objectives-table.tsx";
 import { NoPlatform, seconds } from "./page-elements.tsx";
 import { ServiceDetails } from "./service-details.tsx";
 import { ServiceGrid } from "./service-grid.tsx";
@@ -34,6 +36,7 @@ export function PageComponent({ assigns, act, selection, select }: PageProps<"se
           </div>
         </div>
       </div>
+      <ObjectivesTable objectives={data.objectives} />
       <ServiceDetails {...{ data, act, selection, select }} />
     </Page>
   );

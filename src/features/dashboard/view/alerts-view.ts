@@ -12,7 +12,7 @@ import type { Run } from "../../../analysis/run/run.ts";
 import type { Sample } from "../../../analysis/run/samples.ts";
 import type { AssignsByView } from "../../../host/assigns/views.ts";
 import { type LiveView, textParam, type ViewParams } from "../../../host/live-view.ts";
-import { alertRulesIn, readAlertHistory } from "../../../platform/cluster/index.ts";
+import { alertRulesIn, readAlertHistory, readObjectives } from "../../../platform/cluster/index.ts";
 import { hasPlatform } from "./has-platform.ts";
 import type { MetricRow, PrometheusData, RuleRow } from "./prometheus-assigns.ts";
 
@@ -31,10 +31,13 @@ export function createAlertsView(): LiveView<"alerts"> {
     const version = PROMETHEUS_VERSIONS.find((one) => one === params["prometheus"]) ?? DEFAULT_VERSION;
     if (imported?.text !== text || imported.version !== version)
       imported = { text, version, read: createRulesReader(text, version) };
+    const objectives = readObjectives(world.nodes);
     return {
+      objectives,
       rules: world.nodes
         .slice(0, 1)
         .flatMap(alertRulesIn)
+        .filter((rule) => objectives.every(({ id }) => id !== rule.id))
         .map(({ id, title }) => ({ id, title })),
       history: readAlertHistory(world.nodes).toReversed(),
       prometheus: imported.read(samples),

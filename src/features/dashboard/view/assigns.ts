@@ -10,6 +10,7 @@ import type {
   ClusterStatus,
   ConfigReading,
   EventTotals,
+  ObjectiveReading,
   Outage,
   PredictionsReading,
   ProposalReading,
@@ -139,6 +140,7 @@ export interface ServicesData {
   readonly hung: readonly { readonly pid: string; readonly canResume: boolean }[];
   /** The firing ones, then the recently resolved ones; newest first. */
   readonly alerts: readonly AlertRecord[];
+  readonly objectives: readonly ObjectiveReading[];
   readonly charts: HealthCharts;
   readonly config: ConfigReading;
   readonly fallback: Fallback;
@@ -150,6 +152,8 @@ export interface ServicesData {
 export type Fallback = Readonly<Record<"live" | "behind" | "cache" | "expired" | "waiting", number>>;
 
 export interface AlertsData {
+  readonly objectives: readonly ObjectiveReading[];
+  /** Without those of the objectives. */
   readonly rules: readonly { readonly id: string; readonly title: string }[];
   /** Newest first. */
   readonly history: readonly AlertRecord[];

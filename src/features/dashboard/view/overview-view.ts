@@ -54,7 +54,7 @@ function readOverview(run: Run, params: ViewParams): OverviewData {
 
 function figuresOf({ world }: Run, health: ClusterStatus): Figures {
   const { nodes } = world;
-  const sample = takePlatformSample(nodes);
+  const sample = takePlatformSample(nodes, world);
   const placement = readPlacement(nodes);
   return {
     metric: readMetric(nodes),

@@ -13,6 +13,7 @@ import {
 } from "../../../engine/kernel/index.ts";
 import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
 import { readServerState } from "../../../platform/cluster/index.ts";
+import { mayWrite } from "../../../platform/foundation/service/index.ts";
 
 const TICK_US = 200_000;
 
@@ -35,11 +36,14 @@ export function defineStoredServer<S extends Term>(name: string, behaviour: Beha
     init: (ctx) => started(armed(ctx, (getDoubleWritten(ctx, name) as S | undefined) ?? behaviour.initial)),
     handleInfo(ctx, message, { data, timer }) {
       if (!isTagged(message, "timeout") || message[1] !== timer) {
-        const handled = behaviour.handle(ctx, message, data);
         const { storesAfter } = behaviour;
-        if (storesAfter !== undefined && isTagged(message, storesAfter)) putDoubleWritten(ctx, name, handled);
+        const isStored = storesAfter !== undefined && isTagged(message, storesAfter);
+        if (isStored && !mayWrite(ctx)) return noreply({ timer, data });
+        const handled = behaviour.handle(ctx, message, data);
+        if (isStored) putDoubleWritten(ctx, name, handled);
         return noreply({ timer, data: handled });
       }
+      if (!mayWrite(ctx)) return noreply(armed(ctx, data));
       const next = behaviour.tick(ctx, data);
       putDoubleWritten(ctx, name, next);
       return noreply(armed(ctx, next));

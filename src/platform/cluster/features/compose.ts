@@ -162,6 +162,7 @@ function whyNamesClash(base: Scenario, features: readonly PlatformFeature[]): st
       ...(part.variables ?? []).flatMap((one) => ("existsWith" in one ? [] : `variable "${one.name}"`)),
       ...(part.actions ?? []).map(({ kind }) => `action "${kind}"`),
       ...(part.checkers ?? []).map(({ id }) => `invariant "${id}"`),
+      ...(features[index - 1]?.objectiveIds ?? []).map((id) => `objective "${id}"`),
     ];
     for (const name of names) {
       if (owners.has(name))

@@ -7,6 +7,7 @@ import { RESILIENCE } from "../../foundation/service/index.ts";
 import { MACHINE_GUARDS, type MachineGuard } from "../model/team-machine.ts";
 import type { PlatformParameters } from "../setup/parameters.ts";
 import { type LearningTask, learningTaskOf } from "../setup/task.ts";
+import { withObjectiveHooks } from "../slo/wiring.ts";
 import { FEATURE_VARIABLES, type FeatureVariable, variablesOfFeatures } from "../tuning/feature-variable.ts";
 import { chainRoles } from "./chain-roles.ts";
 import { EXTRA_NODES } from "./extra-nodes.ts";
@@ -50,7 +51,10 @@ export function extendCluster(
   );
   const role = chainRoles(parts.flatMap((part) => part.role ?? []));
   const extension: ClusterExtension = {
-    modules: [...parts.flatMap(({ modules = [] }) => modules), ...hookModules([...hooks, ...extraNodes])],
+    modules: [
+      ...parts.flatMap(({ modules = [] }) => modules),
+      ...hookModules(withObjectiveHooks(parameters, [...hooks, ...extraNodes])),
+    ],
     children: (node) => parts.flatMap(({ children }) => children?.(node) ?? []),
     services: parts.flatMap(({ services = [] }) => services),
     machines: parts.flatMap(({ machines = [] }) => machines),

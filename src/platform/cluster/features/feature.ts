@@ -98,6 +98,8 @@ export interface PlatformFeature<P = Parameters> extends FeatureSummary {
   readonly reserveRows?: (task: LearningTask) => LearningTask;
   /** Its values for the hooks of the platform. */
   readonly hooks?: (setup: PlatformSetup<P>) => readonly HookValue[];
+  /** Of the service-level objectives that `hooks` adds, so that a clash is refused before the run. */
+  readonly objectiveIds?: readonly string[];
   readonly cluster?: (setup: ClusterSetup<P>) => ClusterExtension;
   /** The first process of one further node, which is no part of the platform's cluster or health. */
   readonly extraNode?: (layout: FeatureLayout<P>) => Mfa;

@@ -32,8 +32,8 @@ export function composeReaders(
   const warning = features.filter(({ warnings }) => warnings !== undefined);
   const trainedModel = features.findLast((one) => one.trainedModel)?.trainedModel ?? base.trainedModel;
   return {
-    sample: (nodes) => ({
-      ...(base.sample?.(platformNodes(nodes, features)) as object),
+    sample: (nodes, world) => ({
+      ...(base.sample?.(platformNodes(nodes, features), world) as object),
       features: Object.fromEntries(features.map((one) => [one.id, one.sample?.(nodesFor(one, nodes))])),
     }),
     summarize(nodes, given) {

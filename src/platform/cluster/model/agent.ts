@@ -54,6 +54,7 @@ import {
 } from "../calls/agent-calls.ts";
 import { DIRECT_LOAD } from "../calls/data-service.ts";
 import { noteAttempt, noteSearching } from "../foundation/search-watch.ts";
+import { noteLearning, noteTaskDue } from "../slo/training.ts";
 import { finishVariableTrial, NEXT_TRIAL, searchVariables, tryNext } from "../tuning/search.ts";
 import type { AgentState, Checkpoint, JobResult, PlatformAgentSpec } from "./agent-state.ts";
 import { followRoster, refreshStatus } from "./follow-roster.ts";
@@ -192,7 +193,9 @@ function* tick(ctx: Context, before: AgentState): Blocking<AgentState> {
   subscribeTo(ctx, rosterTopic(state.spec.id));
   const events = syncEvents(ctx, state.events);
   const next = yield* refreshStatus(ctx, events === state.events ? state : { ...state, events });
-  return searchVariables(ctx, yield* beginTask(ctx, next));
+  const begun = yield* beginTask(ctx, next);
+  noteTaskDue(ctx, next, begun);
+  return searchVariables(ctx, begun);
 }
 
 /** The steps that contain a hot call, and so may have to wait. */
@@ -205,6 +208,7 @@ function handleInfo(ctx: Context, message: Term, before: AgentState): NoreplyRes
   }
   if (publicationOf(message) !== undefined) return noreply(before, { continue: "status" });
   const state = handle(ctx, message, before);
+  noteLearning(ctx, before, state);
   if (state.learnt.tasks > before.learnt.tasks) return noreply(state, { continue: "share" });
   return hasEventsToStore(ctx, state) ? noreply(state, { continue: "events" }) : noreply(state);
 }

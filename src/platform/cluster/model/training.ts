@@ -16,6 +16,7 @@ import {
   trainSteps,
   validationOf,
 } from "../../mabeam/learning/index.ts";
+import { isScoreInDoubt } from "../slo/training.ts";
 import type { AgentState, Track } from "./agent-state.ts";
 import { queueJob } from "./jobs.ts";
 import { roleOf } from "./role.ts";
@@ -78,8 +79,14 @@ export function finishTask(ctx: Context, state: AgentState): AgentState {
   return roleOf(ctx).afterTask?.(ctx, next) ?? next;
 }
 
-function validateIfDue(ctx: Context, { validatedUs, settings, spec }: AgentState): void {
-  if (ctx.now() - validatedUs >= validationPauseUs(settings, spec.teamSize)) ctx.send(ctx.self, "validate");
+/** The validation interval grows to 10 s, which is too long to notice a ruined model or its repair. */
+const PAUSE_IN_DOUBT_US = 1_000_000;
+
+function validateIfDue(ctx: Context, state: AgentState): void {
+  const { validatedUs, settings, spec } = state;
+  const sinceUs = ctx.now() - validatedUs;
+  const isEarly = settings.isValidationAdaptive && sinceUs >= PAUSE_IN_DOUBT_US && isScoreInDoubt(ctx, state);
+  if (isEarly || sinceUs >= validationPauseUs(settings, spec.teamSize)) ctx.send(ctx.self, "validate");
 }
 
 /** A task's averaging is over, has failed, or will not take place. The model is now the one that the agent goes on with. */

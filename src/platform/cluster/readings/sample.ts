@@ -3,11 +3,11 @@
 import type { Node } from "../../../engine/kernel/index.ts";
 import { getDataset, initialModelOf } from "../../mabeam/agents/index.ts";
 import { evaluate, type Metric, metricOf } from "../../mabeam/learning/index.ts";
-import { readHealth } from "../foundation/index.ts";
 import { MODEL_NAME, VALIDATION_SET } from "../setup/cluster.ts";
 import { shapeFor } from "../setup/task.ts";
 import { readPlacement } from "./placement.ts";
 import { readDecisionTimesUs } from "./proposals.ts";
+import { type Observed, observedIn, readStatus } from "./status.ts";
 import { readAgentStates, readTeam } from "./team.ts";
 
 export interface AccuracyRange {
@@ -40,12 +40,12 @@ export interface PlatformSample extends AccuracyReading {
   readonly decisionUs: number | null;
 }
 
-export function takePlatformSample(nodes: readonly Node[]): PlatformSample {
+export function takePlatformSample(nodes: readonly Node[], world?: Partial<Observed>): PlatformSample {
   const team = readTeam(nodes);
   const checkpoints = [...readAgentStates(nodes, team).values()].map(({ learnt }) => learnt);
   return {
     ...readAccuracy(nodes),
-    health: readHealth(nodes).health,
+    health: readStatus(observedIn(nodes, world)).score,
     running: readPlacement(nodes).running,
     agents: team.roster.filter(({ desired }) => desired !== "retired").length,
     restarts: checkpoints.reduce((sum, { restarts }) => sum + restarts, 0),

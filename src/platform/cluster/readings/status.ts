@@ -2,7 +2,9 @@
  * The health of the cluster as pages show it: one word, its cause, and counts. It reads nodes and links directly, so it is
  * current while the health monitors still wait for a report to expire.
  *
- * Invariant: the word is "Healthy" only while every count is complete.
+ * Invariants
+ * - The word is "Healthy" only while every count is complete, every objective is met and no alert is firing.
+ * - The score lies in the range of the word.
  */
 
 import type { Node } from "../../../engine/kernel/index.ts";
@@ -10,6 +12,7 @@ import { type Reach, readQuorumStatus } from "../../foundation/consensus/index.t
 import { readAlertBook } from "../../foundation/health/index.ts";
 import { memberNodes } from "../features/extra-nodes.ts";
 import { readHealth, readServices, SEARCH_STALLED, type ServiceRow } from "../foundation/index.ts";
+import { readObjectives, readTroubles, type Trouble } from "../slo/read-objectives.ts";
 import { readPlacement } from "./placement.ts";
 
 /** `cut_off`: up, but without a working link to the leader, or while there is none to the voter that reaches most others. */
@@ -18,6 +21,8 @@ export type NodeState = "up" | "down" | "paused" | "cut_off";
 export interface ClusterStatus {
   /** `Critical`: there is no quorum, or at most half of the service instances are healthy. */
   readonly word: "Starting" | "Healthy" | "Degraded" | "Critical";
+  /** 1 when `Healthy` and only then; above 0.5 when `Degraded`; at most 0.5 when `Critical`. */
+  readonly score: number;
   /** The main cause, such as "n3 and n4 are cut off"; null while it is healthy or starting. */
   readonly cause: string | null;
   /** By index, without features' extra nodes. */
@@ -32,7 +37,44 @@ const STARTING_US = 1_500_000;
 
 const STATE_TEXT = { down: "down", paused: "paused", cut_off: "cut off" } as const;
 
-export function readStatus(world: Reach & { readonly nowUs: number }): ClusterStatus {
+const SCORE_RANGES = {
+  Starting: [0, 0.99],
+  Healthy: [1, 1],
+  Degraded: [0.51, 0.99],
+  Critical: [0, 0.5],
+} as const;
+
+const COST_OF_MISSED_OBJECTIVE = 0.2;
+
+/** One moment of a world. */
+export type Observed = Reach & { readonly nowUs: number };
+
+/** For a reader that has only nodes: cut links then count once the monitors have noticed them. */
+export function observedIn(nodes: readonly Node[], known: Partial<Observed> = {}): Observed {
+  return {
+    nodes: known.nodes ?? nodes,
+    network: known.network ?? { isBlocked: () => false },
+    nowUs: known.nowUs ?? Math.max(0, ...nodes.map(({ nowUs }) => nowUs)),
+  };
+}
+
+export function readStatus(world: Observed): ClusterStatus {
+  const troubles = readTroubles(world.nodes);
+  const health = readHealth(world.nodes);
+  const unresponsive = health.nodes.flatMap((node) => node.unresponsiveAgents);
+  const status = statusOf(world, troubles, unresponsive);
+  const shareUp = status.nodes.filter((state) => state === "up").length / status.nodes.length;
+  const missed = readObjectives(world.nodes, troubles).filter((one) => one.status !== "met").length;
+  const score = Math.min(health.health, shareUp) - COST_OF_MISSED_OBJECTIVE * missed;
+  const [lowest, highest] = SCORE_RANGES[status.word];
+  return { ...status, score: Math.min(highest, Math.max(lowest, score)) };
+}
+
+function statusOf(
+  world: Observed,
+  troubles: readonly Trouble[],
+  unresponsiveAgents: readonly string[],
+): Omit<ClusterStatus, "score"> {
   const quorum = readQuorumStatus(world);
   const nodes = memberNodes(world.nodes).map(({ up, paused, index }): NodeState => {
     if (!up || paused) return up ? "paused" : "down";
@@ -59,15 +101,14 @@ export function readStatus(world: Reach & { readonly nowUs: number }): ClusterSt
       waiting.map(({ agent }) => agent),
       "not running",
     ),
-    agentsText(
-      readHealth(world.nodes).nodes.flatMap((node) => node.unresponsiveAgents),
-      "not answering",
-    ),
+    agentsText(unresponsiveAgents, "not answering"),
     extraNodesText(world.nodes),
+    troublesText(troubles),
   ];
   const cause = causes.find((one) => one !== null) ?? null;
   if (cause === null) return { word: "Healthy", cause, ...counts };
-  const isStarting = world.nowUs === 0 || (world.nowUs < STARTING_US && ofNodes === null);
+  const isStarting =
+    world.nowUs === 0 || (world.nowUs < STARTING_US && ofNodes === null && troubles.length === 0);
   if (isStarting) return { word: "Starting", cause: null, ...counts };
   const isCritical = causes[0] !== null || 2 * counts.healthyServices <= services.length;
   return { word: isCritical ? "Critical" : "Degraded", cause, ...counts };
@@ -80,7 +121,7 @@ export interface Outage {
 }
 
 /** Null while all nodes work together, and while the cluster is starting. */
-export function readOutage(world: Reach & { readonly nowUs: number }): Outage | null {
+export function readOutage(world: Observed): Outage | null {
   const { cause, nodes } = readStatus(world);
   const state = readQuorumStatus(world)?.state ?? "lost";
   const isWhole = state === "committing" && nodes.every((node) => node === "up");
@@ -95,10 +136,19 @@ function nodesText(nodes: readonly NodeState[]): string | null {
   return parts.length === 0 ? null : parts.join(", ");
 }
 
-/** A feature's extra node has no health monitor, so only the state of the whole node is known. */
+/** The state of the whole node, which is known before any alert about it fires. */
 function extraNodesText(nodes: readonly Node[]): string | null {
   const lost = nodes.slice(memberNodes(nodes).length).find(({ up, paused }) => !up || paused);
   return lost === undefined ? null : `${lost.name} is ${lost.up ? "paused" : "down"}`;
+}
+
+/** "circuit open (data_service on n1), and 2 more". */
+function troublesText([first, ...others]: readonly Trouble[]): string | null {
+  if (first === undefined) return null;
+  const { title, subject } = first;
+  const what = /^[A-Z][a-z]/.test(title) ? title.charAt(0).toLowerCase() + title.slice(1) : title;
+  const where = subject === "cluster" ? "" : ` (${subject.replace(/^(n\d+):(.*)$/, "$2 on $1")})`;
+  return `${what}${where}${others.length === 0 ? "" : `, and ${others.length} more`}`;
 }
 
 function agentsText(agents: readonly string[], state: string): string | null {

@@ -5,15 +5,19 @@ import { readTree } from "../../../engine/world/read-tree.ts";
 import { type ErrorReading, readErrors } from "../../foundation/errors/index.ts";
 import type { ProtocolResult } from "../../mabeam/protocols/index.ts";
 import { decodeValue, type ProposalState, type VariableValue } from "../../mabeam/variables/index.ts";
-import { readAlertHistory, readConfig, readEventTotals, readHealth } from "../foundation/index.ts";
+import { readAlertHistory, readConfig, readEventTotals } from "../foundation/index.ts";
+import { type ObjectiveReading, readObjectives } from "../slo/read-objectives.ts";
 import { readProposals, readVariableValues } from "./proposals.ts";
 import { takePlatformSample } from "./sample.ts";
+import type { Observed } from "./status.ts";
 import { type Difference, readStoredHistory } from "./stored-history.ts";
 import { readTeam } from "./team.ts";
 
 export interface PlatformSummary {
-  /** From 0 to 1. */
+  /** From 0 to 1, and 1 only while nothing is wrong and no alert is firing. */
   readonly health: number;
+  /** Absent in an edition without service-level objectives. */
+  readonly objectives?: readonly ObjectiveReading[];
   /** Processes without a supervisor. */
   readonly orphans: number;
   readonly eventsEmitted: number;
@@ -50,9 +54,10 @@ export interface PlatformSummary {
   };
 }
 
-export function summarizePlatform(nodes: readonly Node[]): PlatformSummary {
+export function summarizePlatform(nodes: readonly Node[], world?: Partial<Observed>): PlatformSummary {
   const { emitted, stored } = readEventTotals(nodes);
-  const { accuracy, baseline } = takePlatformSample(nodes);
+  const { health, accuracy, baseline } = takePlatformSample(nodes, world);
+  const objectives = readObjectives(nodes);
   const { cacheHits, queued, drained } = readConfig(nodes);
   const { events, gaps, differences } = readStoredHistory(nodes);
   const variables = readVariableValues(nodes).map(({ name, spec, value, version }) => [
@@ -67,7 +72,8 @@ export function summarizePlatform(nodes: readonly Node[]): PlatformSummary {
     ).values(),
   ];
   return {
-    health: readHealth(nodes).health,
+    health,
+    ...(objectives.length > 0 && { objectives }),
     orphans: nodes.flatMap((node) => node.slots.filter(readTree(node).isOrphan)).length,
     eventsEmitted: emitted,
     eventsStored: stored,

@@ -7,7 +7,9 @@
  * ```
  */
 
+import type { Context } from "../../../engine/kernel/index.ts";
 import { defineHook } from "../../foundation/hooks/index.ts";
+import { hasObjectives } from "./report.ts";
 
 export interface ServiceLevelObjective {
   /** Also the id of its alert rule. */
@@ -39,6 +41,8 @@ export const OBJECTIVE_DEFAULTS = {
   maxSilenceUs: 5_000_000,
 } as const;
 
-export function withDefaults(objective: ServiceLevelObjective): Required<ServiceLevelObjective> {
-  return { ...OBJECTIVE_DEFAULTS, ...objective };
+/** Those that a run evaluates. Takes a process's context, or a node. */
+export function objectivesIn(where: Pick<Context, "code">): readonly Required<ServiceLevelObjective>[] {
+  const added = hasObjectives(where) ? SERVICE_LEVEL_OBJECTIVES.valuesIn(where) : [];
+  return added.map((objective) => ({ ...OBJECTIVE_DEFAULTS, ...objective }));
 }

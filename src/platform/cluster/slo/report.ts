@@ -2,7 +2,7 @@
 
 import type { Context } from "../../../engine/kernel/index.ts";
 import { cast } from "../../../engine/otp/index.ts";
-import { connectedMembers, isExtraNode } from "../features/extra-nodes.ts";
+import { connectedMembers, EXTRA_NODES, isExtraNode } from "../features/extra-nodes.ts";
 
 /** Module and registered name of the server on each member node. */
 export const SLO_MONITOR = "slo_monitor";
@@ -18,10 +18,17 @@ export function hasObjectives({ code }: Pick<Context, "code">): boolean {
   return code.has(SLO_MONITOR);
 }
 
-/** The connected member nodes with the lowest index. An extra node that has no connection yet tries the first ones. */
+/** The connected member nodes with the lowest index. */
 export function evaluatorsOf(ctx: Context): readonly number[] {
   const members = [...(isExtraNode(ctx) ? [] : [ctx.node]), ...connectedMembers(ctx)];
-  return members.length === 0 ? [0] : members.sort((a, b) => a - b).slice(0, EVALUATORS);
+  return members.sort((a, b) => a - b).slice(0, EVALUATORS);
+}
+
+/** An extra node need not be connected to every member, so it always tries the usual evaluators too. */
+function recipientsOutside(ctx: Context): ReadonlySet<number> {
+  const members = EXTRA_NODES.valuesIn(ctx)[0]?.node ?? 0;
+  const usual = Array.from({ length: Math.min(EVALUATORS, members) }, (_, node) => node);
+  return new Set([...usual, ...evaluatorsOf(ctx)]);
 }
 
 /**
@@ -32,5 +39,5 @@ export function reportOutcomes(ctx: Context, objective: string, { good, bad }: O
   if (!hasObjectives(ctx)) return;
   const batch = { [objective]: { good, bad } };
   if (!isExtraNode(ctx)) cast(ctx, SLO_MONITOR, ["count", batch]);
-  else for (const node of evaluatorsOf(ctx)) cast(ctx, { name: SLO_MONITOR, node }, ["batch", batch]);
+  else for (const node of recipientsOutside(ctx)) cast(ctx, { name: SLO_MONITOR, node }, ["batch", batch]);
 }

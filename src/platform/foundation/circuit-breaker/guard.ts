@@ -57,6 +57,27 @@ function readBreaker(ctx: Context, name: string): Breaker {
   return (ctx.tableGet(CIRCUITS, name) as Breaker | undefined) ?? CLOSED_BREAKER;
 }
 
+/** By name, until when a breaker counts as open. It changes only when called, so one that nobody tries again has to expire. */
+const CIRCUIT_WATCH = "circuit_watch";
+const RETRY_GRACE_US = 3_000_000;
+
+/** To be called in the `init` of the root supervisor, on a node that asks for `openCircuits`. */
+export function installCircuitWatch(ctx: Context): void {
+  ctx.tableNew(CIRCUIT_WATCH, { access: "public" });
+}
+
+/** The names of this node's breakers that are open or half-open. */
+export function openCircuits(ctx: Context): readonly string[] {
+  const rows = ctx.tableEntries(CIRCUIT_WATCH);
+  return rows.flatMap(([name, untilUs]) => (ctx.now() < Number(untilUs) ? String(name) : []));
+}
+
+function noteForWatch(ctx: Context, name: string, { phase, sinceUs }: Breaker, openUs: number): void {
+  if (!ctx.tableExists(CIRCUIT_WATCH)) return;
+  if (phase === "closed") ctx.tableDelete(CIRCUIT_WATCH, name);
+  else ctx.tablePut(CIRCUIT_WATCH, name, sinceUs + openUs + RETRY_GRACE_US);
+}
+
 /** For observers. Undefined on a node without breakers. */
 export function breakerOn(node: Node, name: string): Breaker | undefined {
   const rows = node.tables.get(CIRCUITS)?.rows;
@@ -67,6 +88,7 @@ function keep(ctx: Context, name: string, breaker: Breaker, { openUs }: BreakerC
   const before = readBreaker(ctx, name);
   if (breaker === before) return;
   ctx.tablePut(CIRCUITS, name, breaker);
+  if (breaker.phase !== "closed" || before.phase !== "closed") noteForWatch(ctx, name, breaker, openUs);
   if (breaker.phase === before.phase) return;
   if (breaker.phase === "open")
     reportError(ctx, "external_service_error", `${name} keeps failing, so its circuit is open`, {

@@ -3,4 +3,11 @@
 export type { BreakerConfig } from "./breaker.ts";
 export { CIRCUIT_EVENTS } from "./events.ts";
 export type { Answer } from "./guard.ts";
-export { breakerOn, circuitChild, circuitModule, orLastAnswer, throughBreaker } from "./guard.ts";
+export {
+  breakerOn,
+  circuitChild,
+  circuitModule,
+  installCircuitWatch, openCircuits,
+  orLastAnswer,
+  throughBreaker,
+} from "./guard.ts";

@@ -18,7 +18,7 @@ import { applyEntry, type Outcome, outcomeOf, type Replicated } from "./replicat
 import { answer, isSameCommand } from "./request.ts";
 import { CONSENSUS, type ConsensusState, draftOfServer, machineOf, type Subscriber } from "./server-state.ts";
 import { NO_SESSIONS } from "./sessions.ts";
-import { type RaftInput, step } from "./step.ts";
+import { type RaftInput, refusedStep, step } from "./step.ts";
 import type { Effects } from "./turn.ts";
 import { passOn, served } from "./waiting-reads.ts";
 
@@ -29,8 +29,8 @@ const TIME_STEP_US = 10_000_000;
 /** Feeds one input to the Raft core and executes its effects. It does not forward requests. */
 export function advance(ctx: Context, server: ConsensusState, input: RaftInput): ConsensusState {
   const moment = { nowUs: ctx.now(), random: ctx.draw("raft") };
-  const { state, effects } = step(server.raft, input, moment);
-  write(ctx, effects.writes);
+  const taken = step(server.raft, input, moment);
+  const { state, effects } = write(ctx, taken.effects.writes) ? taken : refusedStep(server.raft, moment);
   for (const { to, message } of effects.messages) cast(ctx, { name: CONSENSUS, node: to }, ["raft", message]);
   report(ctx, effects);
   const next = draftOfServer(server);
@@ -56,7 +56,7 @@ export function compacted(ctx: Context, server: ConsensusState): ConsensusState 
   const data = isForgetful ? { ...replicated, sessions: NO_SESSIONS } : replicated;
   const input = { kind: "snapshot", index, data } as const;
   const { state, effects } = step(raft, input, { nowUs: ctx.now(), random: 0 });
-  write(ctx, effects.writes);
+  if (!write(ctx, effects.writes)) return server;
   record(ctx, "raft.snapshot_taken", { index, term: state.durable.term });
   return { ...server, raft: state };
 }

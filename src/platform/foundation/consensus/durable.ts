@@ -15,6 +15,7 @@
 
 import { type Context, exit, isDamaged, type Term } from "../../../engine/kernel/index.ts";
 import { reportError } from "../errors/index.ts";
+import { mayWrite, writeUnlessRefused } from "../service/index.ts";
 import type { Snapshot } from "./entry.ts";
 import type { Writes } from "./turn.ts";
 
@@ -50,8 +51,18 @@ export function newestSnapshot(
   return snapshot === undefined ? undefined : { key, snapshot };
 }
 
-/** Makes the writes of a step durable. */
-export function write(ctx: Context, writes: Writes): void {
+/** Makes the writes of a step durable. False if the disk refused, and then it is unchanged. Without a disk watch, a refusal raises. */
+export function write(ctx: Context, writes: Writes): boolean {
+  const { meta, snapshot, deleted, compacted, endIndex, commitIndex } = writes;
+  const isHintOnly = meta === undefined && snapshot === undefined && endIndex === undefined;
+  if (isHintOnly && commitIndex === undefined) return true;
+  // A full disk still deletes, so it must refuse before the first deletion.
+  const deletes = deleted !== undefined || compacted !== undefined;
+  const isWritten = (!deletes || mayWrite(ctx)) && writeUnlessRefused(ctx, () => writeRecords(ctx, writes));
+  return isWritten || isHintOnly || ctx.hasDefect("raft_ignores_refused_write");
+}
+
+function writeRecords(ctx: Context, writes: Writes): void {
   const { meta, snapshot, deleted, compacted, entries, endIndex, commitIndex } = writes;
   if (meta !== undefined) {
     ctx.diskPut(META_COPY_KEY, meta);

@@ -122,6 +122,18 @@ export function step(state: RaftState, input: RaftInput, moment: Moment): Step {
   return closeTurn(turn);
 }
 
+/**
+ * Takes the place of a step whose writes the disk refused. Its input is dropped, like a lost message. A server that cannot
+ * write neither leads nor campaigns, so it waits as a follower, and a majority with space can go on without it.
+ */
+export function refusedStep(state: RaftState, moment: Moment): Step {
+  const turn = openTurn(state, moment);
+  const leader = state.role.kind === "follower" ? state.role.leader : null;
+  becomeFollower(turn, state.durable.term, leader, "disk_refused");
+  drawElectionTimeout(turn);
+  return closeTurn(turn);
+}
+
 function restart(state: RaftState, input: Extract<RaftInput, { kind: "restart" }>, moment: Moment): Step {
   const { config } = state;
   const isVoteLost = hasDefect(config, "raft_vote_lost_on_restart");

@@ -41,7 +41,12 @@ export type Writes = {
   readonly commitIndex: number | undefined;
 };
 
-export type StepDownReason = "higher_term" | "newer_leader" | "no_quorum_contact" | "removed";
+export type StepDownReason =
+  | "higher_term"
+  | "newer_leader"
+  | "no_quorum_contact"
+  | "removed"
+  | "disk_refused";
 
 /** A change of role during a step, reported for observers. */
 export type RoleChange =

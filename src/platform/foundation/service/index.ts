@@ -10,7 +10,7 @@ export type {
 } from "./behaviour.ts";
 export { asService, CONFIG_SERVER, HEALTHY, isService, SERVICE_REGISTRY, tellService } from "./behaviour.ts";
 export { SERVICE_EVENTS } from "./events.ts";
-export { tryPersist } from "./persist.ts";
+export { installDiskWatch, isDiskRefusing, mayWrite, tryPersist, writeUnlessRefused } from "./persist.ts";
 export { isResilient, RESILIENCE, shouldBypass } from "./resilience.ts";
 export {
   countOnNode,

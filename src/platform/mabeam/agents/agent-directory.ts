@@ -31,6 +31,7 @@ import {
   started,
 } from "../../../engine/otp/index.ts";
 import { reportError } from "../../foundation/errors/index.ts";
+import { writeUnlessRefused } from "../../foundation/service/index.ts";
 import { record } from "../../foundation/telemetry/index.ts";
 import { FORGETS_INCARNATION } from "../variables/index.ts";
 import type { AgentSpec } from "./agent-spec.ts";
@@ -78,6 +79,10 @@ function handleCall(
       const spec = subject as AgentSpec;
       const ref = ctx.monitor(extra as Pid);
       const incarnation = enter(ctx, spec, extra as Pid);
+      if (incarnation === null) {
+        ctx.demonitor(ref);
+        return reply(null, state);
+      }
       const watched = [...state.watched.filter(({ agent }) => agent !== spec.id), { ref, agent: spec.id }];
       return reply(incarnation, { watched });
     }
@@ -108,13 +113,13 @@ function handleInfo(ctx: Context, message: Term, state: DirectoryState): Noreply
   return noreply({ watched: state.watched.filter((one) => one !== ended) });
 }
 
-/** Registers an agent's process, and returns its incarnation. */
-function enter(ctx: Context, spec: AgentSpec, pid: Pid): number {
+/** Registers an agent's process, and returns its incarnation. Null if the disk refuses it, for after a crash it would be used again. */
+function enter(ctx: Context, spec: AgentSpec, pid: Pid): number | null {
   const key = incarnationKey(spec.id);
   const before = lookUpAgent(ctx, spec.id);
   const last = ctx.hasDefect(FORGETS_INCARNATION) ? before?.incarnation : getDoubleWritten(ctx, key);
   const incarnation = Math.max(Number(last ?? 0), (spec.epoch ?? 0) * INCARNATIONS_PER_EPOCH) + 1;
-  putDoubleWritten(ctx, key, incarnation);
+  if (!writeUnlessRefused(ctx, () => putDoubleWritten(ctx, key, incarnation))) return null;
   const restarts = (before?.restarts ?? 0) + (before?.status === "failed" ? 1 : 0);
   const lastReason = before?.lastReason ?? null;
   put(ctx, { spec, status: "starting", pid, isWanted: true, incarnation, restarts, lastReason });

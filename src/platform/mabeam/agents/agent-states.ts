@@ -20,6 +20,7 @@ import {
   started,
 } from "../../../engine/otp/index.ts";
 import { reportError } from "../../foundation/errors/index.ts";
+import { writeUnlessRefused } from "../../foundation/service/index.ts";
 import { record } from "../../foundation/telemetry/index.ts";
 import type { AppliedValue } from "../coordination/index.ts";
 import type { BatchCursor, PackedModel } from "../learning/index.ts";
@@ -85,7 +86,8 @@ function handleCast(ctx: Context, request: Term, state: StoreState): NoreplyResu
   }
   ctx.tablePut(AGENT_STATES, agent, saved);
   const saves = (state.saves[agent] ?? 0) + 1;
-  if (saves % CHECKPOINT_EVERY === 1 || request[2] === true) ctx.diskPut(diskKey(agent), saved);
+  if (saves % CHECKPOINT_EVERY === 1 || request[2] === true)
+    writeUnlessRefused(ctx, () => ctx.diskPut(diskKey(agent), saved));
   return noreply({ saves: { ...state.saves, [agent]: saves } });
 }
 

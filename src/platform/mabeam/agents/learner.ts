@@ -68,7 +68,8 @@ interface Entered {
 /** First half of a learner's start: enters the directory and the registry, and loads the saved state. */
 export function* enter(ctx: Context, spec: AgentSpec): Blocking<Result<Entered, Term>> {
   ctx.trapExit(true);
-  const incarnation = (yield* call(ctx, AGENT_DIRECTORY, ["enter", spec, ctx.self])) as number;
+  const incarnation = (yield* call(ctx, AGENT_DIRECTORY, ["enter", spec, ctx.self])) as number | null;
+  if (incarnation === null) return err("disk_refused");
   const enrolled = yield* enrol(ctx, spec, incarnation);
   if (!enrolled.ok && enrolled.error[0] === "already_registered") return err(enrolled.error as Term);
   const restored = (yield* call(ctx, AGENT_STATES, ["load", spec.id])) as Restored | undefined;

@@ -280,4 +280,5 @@ const STEP_DOWN: Readonly<Record<string, string>> = {
   higher_term: "it saw a higher term",
   newer_leader: "it heard from a newer leader",
   removed: "it is no longer a voter",
+  disk_refused: "its disk refused a write",
 };

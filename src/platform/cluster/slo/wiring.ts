@@ -1,0 +1,55 @@
+/** What a cluster gets in an edition whose health follows outcomes. */
+
+import { installCircuitWatch } from "../../foundation/circuit-breaker/index.ts";
+import { assert } from "../../../engine/base/index.ts";
+import type { Context } from "../../../engine/kernel/index.ts";
+import { namedServer } from "../../../engine/otp/index.ts";
+import type { Parameters } from "../../../engine/world/scenario.ts";
+import { type HookValue, valuesOf } from "../../foundation/hooks/index.ts";
+import { installDiskWatch } from "../../foundation/service/index.ts";
+import type { ClusterExtension } from "../features/feature.ts";
+import { ADDED_ALERT_RULES, ALERT_RULES } from "../foundation/alert-rules.ts";
+import { editionOf } from "../setup/editions.ts";
+import { sloMonitorModule } from "./monitor.ts";
+import { SERVICE_LEVEL_OBJECTIVES } from "./objective.ts";
+import { hasObjectives, SLO_MONITOR } from "./report.ts";
+import { outcomeRules } from "./rules.ts";
+import { installTrainingWatch, TRAINING_OBJECTIVES } from "./training.ts";
+
+/** The ids that the platform's own objectives and alert rules have. */
+export const RESERVED_OBJECTIVE_IDS: readonly string[] = [
+  ...ALERT_RULES,
+  ...outcomeRules(TRAINING_OBJECTIVES),
+].map(({ id }) => id);
+
+/** The hook values of a run, with the platform's objectives and an alert rule for every objective. */
+export function withObjectiveHooks(
+  parameters: Parameters,
+  hooks: readonly HookValue[],
+): readonly HookValue[] {
+  if (editionOf(parameters).health === "services") return hooks;
+  const all = [...TRAINING_OBJECTIVES.map(SERVICE_LEVEL_OBJECTIVES.add), ...hooks];
+  const rules = outcomeRules(valuesOf(SERVICE_LEVEL_OBJECTIVES, all));
+  const ids = [...rules, ...valuesOf(ADDED_ALERT_RULES, hooks)].map(({ id }) => id);
+  const twice = ids.find((id, index) => ids.indexOf(id) < index);
+  assert(twice === undefined, `two objectives or alert rules are named "${twice}"; rename one of them`);
+  return [...all, ...rules.map(ADDED_ALERT_RULES.add)];
+}
+
+export function withSloMonitor(parameters: Parameters, added: ClusterExtension): ClusterExtension {
+  if (editionOf(parameters).health === "services") return added;
+  return {
+    ...added,
+    modules: [...(added.modules ?? []), sloMonitorModule],
+    children: (node) => [namedServer(SLO_MONITOR), ...(added.children?.(node) ?? [])],
+    services: [{ name: SLO_MONITOR, dependsOn: [] }, ...(added.services ?? [])],
+  };
+}
+
+/** To be called in the `init` of the root supervisor, so that the tables outlast every service. */
+export function installOutcomeWatches(ctx: Context): void {
+  if (!hasObjectives(ctx)) return;
+  installTrainingWatch(ctx);
+  installCircuitWatch(ctx);
+  installDiskWatch(ctx);
+}
