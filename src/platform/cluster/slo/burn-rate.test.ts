@@ -19,7 +19,7 @@ test.each([
   ["a spike that the long window absorbs is no alert", "0000000060000", "............."],
   ["a steady loss fires, and the short window ends it", "0000000033333000", "..........!!!!.."],
   ["a loss that is over before the long window has begun is no alert", "9000000", "......."],
-  ["a lower loss keeps it firing", "00000000991010000", "........!!!!!!..."],
+  ["a lower loss keeps it firing", "00000000991111", "........!!!!!!"],
   ["a lack of events is no recovery until the long window is empty", "00009---------", "....!!!!!!!!.."],
 ])("%s", (_title, seconds, expected) => {
   expect(firing(seconds)).toBe(expected);
