@@ -69,6 +69,21 @@ export function mergeHistograms(a: Histogram, b: Histogram): Histogram {
   };
 }
 
+/** The values that were recorded since `earlier`, an older version of `later`. `min` and `max` are then only bounds. */
+export function subtractHistogram(later: Histogram, earlier: Histogram): Histogram {
+  if (later.count === earlier.count) return EMPTY_HISTOGRAM;
+  const negated = earlier.octaves.map(({ exponent, counts }) => ({
+    exponent,
+    counts: counts.map((n) => -n),
+  }));
+  return {
+    ...later,
+    count: later.count - earlier.count,
+    sum: later.sum - earlier.sum,
+    octaves: mergeOctaves(later.octaves, negated),
+  };
+}
+
 /**
  * The p-quantile by nearest rank, 0 ≤ p ≤ 1: the middle of the bucket that holds the value of rank ⌈p · count⌉, kept
  * within [min, max]. 0 for an empty histogram.

@@ -22,6 +22,7 @@ export {
   mergeHistograms,
   quantileOfHistogram,
   recordValue,
+  subtractHistogram,
 } from "./histogram.ts";
 export { ln } from "./ln.ts";
 export {

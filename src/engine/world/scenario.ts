@@ -124,6 +124,8 @@ export interface Scenario<P = Parameters> extends ScenarioSummary {
   readonly linkBetween?: LinkBetween;
   /** Nodes that fail together, such as those of a zone, by name. */
   readonly failureDomains?: ReadonlyMap<string, readonly number[]>;
+  /** The last node, if it stands for the world outside the cluster. A partition cuts its links only if it names it. */
+  readonly outsideNode?: number;
   readonly schedulers: number;
   readonly handlerCostUs: number;
   /** How long a write to disk takes to become durable, in µs; absent: no time. */
@@ -191,7 +193,7 @@ export interface Scenario<P = Parameters> extends ScenarioSummary {
   /** The fields that depend on the parameters; `settled` puts them in place. It may be called before `checkFiles`. */
   readonly withParameters?: (
     parameters: Parameters,
-  ) => Partial<Pick<Scenario, "nodes" | "linkBetween" | "failureDomains" | "script">>;
+  ) => Partial<Pick<Scenario, "nodes" | "outsideNode" | "linkBetween" | "failureDomains" | "script">>;
   /** Inputs that belong to the scenario itself, in order of time; a person's come on top. */
   readonly script?: readonly InputRecord[];
   /** The same where the seed decides what happens; `settled` puts it in the place of `script`. */
@@ -214,6 +216,11 @@ export function settled(scenario: Scenario, seed: number, parameters: Parameters
   const isSame = nodes === scenario.nodes && withParameters === undefined;
   const sized = isSame ? scenario : { ...scenario, ...withParameters?.(parameters), nodes };
   return drawScript === undefined ? sized : { ...sized, script: drawScript(seed) };
+}
+
+/** The nodes without the scenario's `outsideNode`. */
+export function clusterNodes({ scenario, nodes }: Pick<World, "scenario" | "nodes">): readonly Node[] {
+  return scenario.outsideNode === undefined ? nodes : nodes.slice(0, scenario.outsideNode);
 }
 
 export function nodeCountOf(

@@ -45,6 +45,7 @@ export const FEATURE: PlatformFeature<KubernetesParameters> = {
     modules: [containerModule, serverSupervisor, kubeletModule, controlPlaneModule],
     role: countsTasks,
   }),
+  hostsOutsideClients: true,
   extraNodeTitle: "control plane",
   nodeTitle: () => "pod",
   extraNode: ({ parameters }) => [

@@ -120,6 +120,7 @@ export const FEATURE: PlatformFeature<MultiRegionParameters> = {
   },
   hooks: (setup) => [geographyOf(setup), ...onDemandSettingsOf(setup).agents.map(RESERVED_AGENTS.add)],
   cluster: clusterOf,
+  hostsOutsideClients: true,
   extraNodeTitle: "outside client",
   extraNode: () => ["root", "start", [CLIENT_SUPERVISOR, null]],
   network({ parameters }) {

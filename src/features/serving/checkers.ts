@@ -1,15 +1,19 @@
 /** The invariants of model serving. */
 
 import type { Node } from "../../engine/kernel/index.ts";
+import { sumBy } from "../../engine/numeric/index.ts";
 import type { Checker, WorldView } from "../../engine/world/checkers/checker.ts";
 import { SmallMap } from "../../engine/world/checkers/memory/small-map.ts";
 import { turnsOf } from "../../engine/world/checkers/turns.ts";
 import { watch } from "../../engine/world/checkers/watch.ts";
 import { readServerState, taskOf } from "../../platform/cluster/index.ts";
-import type { Balancer } from "./model/balancer.ts";
+import type { Balancer, Pending } from "./model/balancer.ts";
 import { errorRate, lateShare, TOLERANCE } from "./model/canary-analysis.ts";
+import { CLIENTS_COUNT, type Client, SLOT_US } from "./model/client.ts";
+import { CLIENT_DEADLINE_US } from "./model/exchanges.ts";
 import type { Gateway } from "./model/gateway.ts";
-import { BALANCER, GATEWAY, MODEL_REGISTRY } from "./model/names.ts";
+import type { LegacyBalancer } from "./model/legacy-balancer.ts";
+import { BALANCER, CLIENT, GATEWAY, MODEL_REGISTRY } from "./model/names.ts";
 import { type ModelVersion, type Registry, versionIn } from "./model/registry.ts";
 import { REGISTRY_ROW } from "./model/registry-server.ts";
 import { HANDLER_DEADLINE_US } from "./model/request-handler.ts";
@@ -110,11 +114,37 @@ const drainsBeforeStop: Checker = {
   source: "Connection draining",
   create: onChange(
     BALANCER,
-    (node) => readServerState<Balancer>(node, BALANCER),
-    ({ drained, pending }, before) => {
+    (node) => readServerState<Balancer | LegacyBalancer>(node, BALANCER),
+    (now, before, home) => {
+      const { drained } = now;
       if (drained === before.drained || drained.length === 0) return undefined;
+      const rows =
+        home.tables
+          .get(BALANCER)
+          ?.rows.values()
+          .map((row) => row as Pending) ?? [];
+      const pending = "pending" in now ? now.pending : rows;
       const left = pending.find(({ node }) => drained.includes(node));
       return left === undefined || `n${left.node + 1} may stop although request ${left.id} is waiting for it`;
+    },
+  ),
+};
+
+const requestsEnd: Checker = {
+  id: "serving_requests_end",
+  title: `Liveness: each request of the outside clients is counted as succeeded or failed by their deadline of ${CLIENT_DEADLINE_US / 1_000_000} s.`,
+  source: "Model serving",
+  create: onChange(
+    CLIENT,
+    (node) => (CLIENTS_COUNT.valuesIn(node).length === 0 ? undefined : readServerState<Client>(node, CLIENT)),
+    ({ counts, waiting, tickUs }, before) => {
+      if (tickUs === before.tickUs) return undefined;
+      const recent = waiting.filter(({ slotUs }) => slotUs + SLOT_US + CLIENT_DEADLINE_US > tickUs);
+      const [underWay, ended] = [sumBy(recent, ({ count }) => count), counts.latencyUs.count + counts.failed];
+      return (
+        counts.sent === ended + underWay ||
+        `the clients sent ${counts.sent} requests, of which ${ended} have ended and ${underWay} are within their deadline`
+      );
     },
   ),
 };
@@ -159,4 +189,5 @@ export const SERVING_CHECKERS: readonly Checker[] = [
   versionsAreImmutable,
   promotionIsMeasured,
   drainsBeforeStop,
+  requestsEnd,
 ];

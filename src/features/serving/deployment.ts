@@ -1,12 +1,26 @@
-/** What serving gives a feature that deploys the platform: clients outside the cluster, a readiness check, and draining. */
+/** How serving is reached from outside the cluster: its clients and their objectives, a readiness check, and draining. */
 
-import type { Blocking, Context } from "../../engine/kernel/index.ts";
-import { namedServer, tryCall } from "../../engine/otp/index.ts";
-import { OUTSIDE_CLIENTS, outsideNode, PRE_STOP, READINESS_CHECKS } from "../../platform/cluster/index.ts";
+import type { Blocking, Context, Module } from "../../engine/kernel/index.ts";
+import { type ChildSpec, namedServer, tryCall } from "../../engine/otp/index.ts";
+import {
+  editionOf,
+  OUTSIDE_CLIENTS,
+  outsideNode,
+  type PlatformSetup,
+  PRE_STOP,
+  READINESS_CHECKS,
+  SERVICE_LEVEL_OBJECTIVES,
+} from "../../platform/cluster/index.ts";
 import type { HookValue } from "../../platform/foundation/hooks/index.ts";
+import type { ServingParameters } from "./feature.ts";
+import { balancerModule } from "./model/balancer.ts";
+import { CLIENTS_COUNT, createClient } from "./model/client.ts";
+import { legacyBalancerModule } from "./model/legacy-balancer.ts";
+import { createLegacyClient } from "./model/legacy-client.ts";
 import { BALANCER, CLIENT, GATEWAY } from "./model/names.ts";
+import { servingObjectives } from "./model/objectives.ts";
 import { localRegistry } from "./model/registry-server.ts";
-import { NO_TRAFFIC } from "./model/traffic.ts";
+import { failedValidOf, NO_TRAFFIC } from "./model/traffic.ts";
 import { readTraffic } from "./readings.ts";
 
 /** The gateway is the last of a node's servers to start. */
@@ -19,15 +33,39 @@ function* drain(ctx: Context, timeoutUs: number): Blocking<void> {
   yield* tryCall(ctx, { name: BALANCER, node: outsideNode(ctx) ?? ctx.node }, ctx.node, timeoutUs);
 }
 
-export function deploymentHooks(): readonly HookValue[] {
+/** Their machines are no part of the experiment, and a handler that takes time would cost the simulator a second event. */
+function withoutCost(name: string): ChildSpec {
+  return { id: name, start: ["gen_server", "start_link", [name, null, { name, costUs: 0 }]] };
+}
+
+export function hasOutsideClients(parameters: ServingParameters): boolean {
+  return editionOf(parameters).clients === "outside";
+}
+
+/** The client and the load balancer of the run's edition. */
+export function callerModules({ parameters, task }: PlatformSetup<ServingParameters>): readonly Module[] {
+  const config = {
+    requestsPerSecond: Number(parameters.requestsPerSecond),
+    validationRows: task.heldOut.rows,
+    latencyObjectiveUs: 1_000 * Number(parameters.latencyObjectiveMs),
+  };
+  return hasOutsideClients(parameters)
+    ? [balancerModule, createClient(config)]
+    : [legacyBalancerModule, createLegacyClient(config, Number(parameters.nodes))];
+}
+
+export function deploymentHooks({ parameters }: PlatformSetup<ServingParameters>): readonly HookValue[] {
+  const objectives = servingObjectives(Number(parameters.latencyObjectiveMs)).map(
+    SERVICE_LEVEL_OBJECTIVES.add,
+  );
   return [
+    ...(hasOutsideClients(parameters) ? [CLIENTS_COUNT.add(true), ...objectives] : []),
     OUTSIDE_CLIENTS.add({
-      children: [BALANCER, CLIENT].map((name) => namedServer(name)),
+      children: [BALANCER, CLIENT].map((name) =>
+        hasOutsideClients(parameters) ? withoutCost(name) : namedServer(name),
+      ),
       balancer: BALANCER,
-      readFailed(nodes) {
-        const { failed, failures } = readTraffic(nodes) ?? NO_TRAFFIC;
-        return failed - failures.badRequest;
-      },
+      readFailed: (nodes) => failedValidOf(readTraffic(nodes) ?? NO_TRAFFIC),
     }),
     READINESS_CHECKS.add(hasLoadedModel),
     PRE_STOP.add(drain),

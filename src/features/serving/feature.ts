@@ -15,10 +15,8 @@ import { CONSENSUS } from "../../platform/foundation/consensus/index.ts";
 import { poolChild, poolModule } from "../../platform/foundation/pool/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { SERVING_CHECKERS } from "./checkers.ts";
-import { deploymentHooks } from "./deployment.ts";
+import { callerModules, deploymentHooks, hasOutsideClients } from "./deployment.ts";
 import { manifest } from "./manifest.ts";
-import { balancerModule } from "./model/balancer.ts";
-import { createClient } from "./model/client.ts";
 import { createGateway } from "./model/gateway.ts";
 import {
   CANARY_PERCENT,
@@ -95,7 +93,8 @@ const supervisor = defineSupervisor(SUPERVISOR, (ctx) => [
   ],
 ]);
 
-function cluster({ parameters, task, valuesOf }: ClusterSetup<ServingParameters>): ClusterExtension {
+function cluster(setup: ClusterSetup<ServingParameters>): ClusterExtension {
+  const { parameters, task, valuesOf } = setup;
   const given = (name: keyof ServingParameters): number => Number(parameters[name]);
   const shape = shapeFor(task.heldOut);
   const batching = { batchSizeMax: given("maxBatchSize"), batchWaitUs: 1_000 * given("batchWaitMs") };
@@ -106,16 +105,11 @@ function cluster({ parameters, task, valuesOf }: ClusterSetup<ServingParameters>
       supervisor,
       ...publishers,
       poolModule,
-      balancerModule,
+      ...callerModules(setup),
       requestHandlerModule,
       createRegistryServer(shape),
       ...REPLICA_NAMES.map((name) => createReplica(name, batching)),
       createGateway({ task, latencyObjectiveUs: 1_000 * given("latencyObjectiveMs") }),
-      createClient({
-        requestsPerSecond: given("requestsPerSecond"),
-        nodes: given("nodes"),
-        validationRows: task.heldOut.rows,
-      }),
     ],
     children: () => [namedSupervisor(SUPERVISOR), ...publishers.map(({ name }) => namedServer(name))],
     services: [
@@ -149,6 +143,8 @@ export const FEATURE: PlatformFeature<ServingParameters> = {
   },
   hooks: deploymentHooks,
   cluster,
+  needsOutsideNode: hasOutsideClients,
+  extraNodeTitle: "clients",
   readsExtraNodes: true,
   checkers: SERVING_CHECKERS,
   actions: ACTIONS,

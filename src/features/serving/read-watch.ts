@@ -1,7 +1,7 @@
 /** The request that the clients repeat, and the answer to show for it. */
 
 import type { Node } from "../../engine/kernel/index.ts";
-import type { Client } from "./model/client.ts";
+import type { Caller } from "./model/exchanges.ts";
 import { CLIENT } from "./model/names.ts";
 import type { TimedAnswer } from "./model/watch.ts";
 import { readAll, readRegistry } from "./readings.ts";
@@ -22,7 +22,7 @@ export interface WatchReading {
 }
 
 export function readWatch(nodes: readonly Node[]): WatchReading | undefined {
-  const all = readAll<Client>(nodes, CLIENT).flatMap(({ watch }) => watch ?? []);
+  const all = readAll<Caller>(nodes, CLIENT).flatMap(({ watch }) => watch ?? []);
   const newest = all.toSorted((a, b) => a.startedUs - b.startedUs || a.number - b.number).at(-1);
   if (newest === undefined) return undefined;
   const { number, text, startedUs } = newest;

@@ -3,16 +3,17 @@
 import { isDamaged, type Node } from "../../engine/kernel/index.ts";
 import { quantileOfHistogram, quantiles, sumBy } from "../../engine/numeric/index.ts";
 import { MODEL_SOURCES, outsideNode, readServerState, readTeam } from "../../platform/cluster/index.ts";
-import type { Balancer, Totals } from "./model/balancer.ts";
 import { errorRate } from "./model/canary-analysis.ts";
-import type { Client, Exchange } from "./model/client.ts";
+import type { Caller, Exchange } from "./model/exchanges.ts";
 import { type Gateway, WINDOW_US } from "./model/gateway.ts";
+import type { LegacyBalancer, Totals } from "./model/legacy-balancer.ts";
 import { type Outcome, talliesOf } from "./model/measurement.ts";
 import { BALANCER, CLIENT, GATEWAY, MODEL_REGISTRY, REPLICAS, TRACKS, type Track } from "./model/names.ts";
 import { type Registry, whyNotWanted } from "./model/registry.ts";
 import type { Replica } from "./model/replica.ts";
 import { candidateOf, type Machines } from "./model/source-publisher.ts";
 import { NO_TRAFFIC, type Traffic } from "./model/traffic.ts";
+import { readClients, readLastSecond } from "./read-clients.ts";
 
 /** As the most advanced Raft server has it; undefined while none is running. */
 export function readRegistry(nodes: readonly Node[]): Registry | undefined {
@@ -57,7 +58,7 @@ export function readExchanges(nodes: readonly Node[]): readonly (Exchange & { re
   return nodes
     .flatMap(
       (node) =>
-        readServerState<Client>(node, CLIENT)?.exchanges.map((one) => ({ ...one, node: node.index })) ?? [],
+        readServerState<Caller>(node, CLIENT)?.exchanges.map((one) => ({ ...one, node: node.index })) ?? [],
     )
     .sort((a, b) => a.number - b.number);
 }
@@ -67,13 +68,18 @@ function balancerNode(nodes: readonly Node[]): Node | undefined {
   return nodes[0] && nodes[outsideNode(nodes[0]) ?? -1];
 }
 
-/** The load balancer's totals; while it is down, what it stored last. Undefined in a run without one. */
+/** The totals of the requests from outside the cluster. Undefined where each node generates its own load. */
 export function readTraffic(nodes: readonly Node[]): Traffic | undefined {
+  return readClients(nodes) ?? readLegacyTraffic(nodes);
+}
+
+/** In edition 1 the load balancer counts them; while it is down, this is what it stored last. */
+function readLegacyTraffic(nodes: readonly Node[]): Traffic | undefined {
   const node = balancerNode(nodes);
   if (node === undefined) return undefined;
   const stored = node.disk.get(BALANCER);
   const totals =
-    readServerState<Balancer>(node, BALANCER) ??
+    readServerState<LegacyBalancer>(node, BALANCER) ??
     (isDamaged(stored) ? undefined : (stored as Totals | undefined));
   return totals?.traffic ?? NO_TRAFFIC;
 }
@@ -86,12 +92,21 @@ function lastSecondOfClients(
   nodes: readonly Node[],
   nowUs: number,
 ): Omit<ServingSample, Track | "windowEndS"> | undefined {
+  const traffic = readLastSecond(nodes, nowUs) ?? legacyLastSecond(nodes, nowUs);
+  return (
+    traffic && {
+      succeeded: traffic.latencyUs.count,
+      failed: traffic.failed,
+      p95Ms: quantileMs(traffic, 0.95),
+    }
+  );
+}
+
+function legacyLastSecond(nodes: readonly Node[], nowUs: number): Traffic | undefined {
   const node = balancerNode(nodes);
   if (node === undefined) return undefined;
-  const balancer = readServerState<Balancer>(node, BALANCER);
-  const traffic =
-    balancer && nowUs - balancer.windowStartUs <= 2 * WINDOW_US ? balancer.lastWindow : NO_TRAFFIC;
-  return { succeeded: traffic.latencyUs.count, failed: traffic.failed, p95Ms: quantileMs(traffic, 0.95) };
+  const balancer = readServerState<LegacyBalancer>(node, BALANCER);
+  return balancer && nowUs - balancer.windowStartUs <= 2 * WINDOW_US ? balancer.lastWindow : NO_TRAFFIC;
 }
 
 export interface TrackSample {
@@ -101,7 +116,7 @@ export interface TrackSample {
   readonly p95Ms: number | null;
 }
 
-/** The last whole second. The tracks are measured by the gateways, and the rest by the load balancer if there is one. */
+/** The last whole second. The tracks are measured by the gateways, and the rest outside the cluster if the clients are there. */
 export type ServingSample = Readonly<Record<Track, TrackSample>> & {
   readonly succeeded: number;
   readonly failed: number;
@@ -156,13 +171,13 @@ function summarizeTraffic(traffic: Traffic): object {
   };
 }
 
-/** Requests are counted by the load balancer over the whole run, and without one by the running gateways since they started. */
+/** Requests are counted outside the cluster over the whole run, or else by the running gateways since they started. */
 export function summarizeServing(nodes: readonly Node[]): object {
   const registry = readRegistry(nodes);
   const gateways = readAll<Gateway>(nodes, GATEWAY);
   const replicas = TRACKS.flatMap((track) => readAll<Replica>(nodes, REPLICAS[track]));
   const batches = sumBy(replicas, (one) => one.batches);
-  const [sample, traffic] = [takeServingSample(nodes), readTraffic(nodes)];
+  const [sample, traffic, clients] = [takeServingSample(nodes), readTraffic(nodes), readClients(nodes)];
   return {
     stable: sample.stable.version,
     canary: sample.canary.version,
@@ -172,6 +187,7 @@ export function summarizeServing(nodes: readonly Node[]): object {
     rollbacks: registry?.rollbacks ?? 0,
     succeeded: sumBy(gateways, (one) => one.succeeded),
     failed: sumBy(gateways, (one) => one.failed),
+    ...(clients && { late: clients.late, sent: clients.sent }),
     ...(traffic && summarizeTraffic(traffic)),
     meanBatchSize: batches === 0 ? null : sumBy(replicas, (one) => one.served) / batches,
     lastSecond: { succeeded: sample.succeeded, failed: sample.failed, p95Ms: sample.p95Ms },

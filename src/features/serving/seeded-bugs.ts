@@ -4,6 +4,7 @@ import type { SeededBug } from "../../analysis/seeded-bug.ts";
 import {
   CACHES_ROUTE,
   DRAIN_DOES_NOT_WAIT,
+  FORGETS_UNANSWERED,
   IGNORES_VERDICT,
   KEEPS_ONE_REQUEST,
   MIXES_UP_BATCH,
@@ -64,5 +65,16 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     checker: "serving_drains_before_stop",
     scenario: "serving",
     parameters: { with: "kubernetes", requestsPerSecond: 150 },
+  },
+  {
+    id: FORGETS_UNANSWERED,
+    component: "inference client",
+    description:
+      "A request that gets no response is never counted, so a hung load balancer shows no failures.",
+    invariant: "Every request ends",
+    checker: "serving_requests_end",
+    scenario: "serving",
+    parameters: { edition: 2 },
+    plan: ["at 1.5 s: suspend n4:inference_balancer for 1 s", "at 2.4 s: kill n4:inference_balancer"],
   },
 ];

@@ -205,14 +205,20 @@ function everyWay({ nodes }: Affected): readonly Way[] {
   );
 }
 
-/** The ways between the groups; with one group, between it and the rest. Nodes in no group are left alone otherwise. */
+/**
+ * The ways between the groups; with one group, between it and the rest. Nodes in no group are left alone otherwise. The outside
+ * world belongs to the rest only if nothing else does.
+ */
 function waysBetween(world: Affected, groups: Groups): readonly Way[] {
   const count = world.nodes.length;
   const groupOf = new Map(
     groups.flatMap((group, number) => group.map((name) => [nodeIndexOf(name, count), number] as const)),
   );
   const isSingle = groups.length === 1;
+  const { outsideNode = -1 } = world.scenario;
+  const isSpared = !groupOf.has(outsideNode) && groupOf.size < count - 1;
   return everyWay(world).filter(([a, b]) => {
+    if (isSpared && (a === outsideNode || b === outsideNode)) return false;
     const [left, right] = [groupOf.get(a), groupOf.get(b)];
     if (left === right) return false;
     return isSingle || (left !== undefined && right !== undefined);

@@ -1,20 +1,15 @@
 /**
- * The load balancer in front of the gateways, where the clients are outside the cluster. It sends each request to one of the
- * nearest endpoints and never retries it, so its counts are what the callers experience.
- *
- * Endpoints come from the orchestrator if the run has one, and otherwise from health checks of its own.
+ * The load balancer in front of the gateways, on the clients' node. It gives requests to the nearest endpoints in turn, whatever
+ * their latency, and never retries one. Endpoints come from the orchestrator if the run has one, and otherwise from health checks.
  *
  * Invariant: a node's drain is confirmed only when it is no endpoint and has answered all its requests.
  */
 
 import {
   type Context,
-  emit,
-  getDoubleWritten,
   isTagged,
   type Module,
   type Pid,
-  putDoubleWritten,
   type Ref,
   type Term,
 } from "../../../engine/kernel/index.ts";
@@ -24,174 +19,147 @@ import { WINDOW_US } from "./gateway.ts";
 import { BALANCER, DRAIN_DOES_NOT_WAIT, GATEWAY } from "./names.ts";
 import { errorResponse } from "./protocol.ts";
 import { HANDLER_DEADLINE_US } from "./request-handler.ts";
-import { countFailure, countSuccess, type FailureCause, NO_TRAFFIC, type Traffic } from "./traffic.ts";
+import { BALANCER_ERRORS } from "./traffic.ts";
 
 const TICK_US = 250_000;
 /** Three health checks in a row went unanswered. */
 const UNHEALTHY_AFTER_US = 3 * TICK_US;
 const TIMEOUT_US = HANDLER_DEADLINE_US + WINDOW_US;
 
-/** A user's request; null for one of the load generator. */
-type Caller = { readonly client: Pid; readonly exchange: number } | null;
+/** `exchange` is the number of a user's request. */
+type Origin = { readonly client: Pid; readonly sentUs: number; readonly exchange: number | null };
 
-type Pending = {
-  readonly id: number;
-  readonly node: number;
-  readonly sentUs: number;
-  readonly caller: Caller;
-};
+/** A row of the balancer's table, under its id. A list in the state would be copied for every request. */
+export type Pending = Origin & { readonly id: number; readonly node: number };
 
-/** Stored every tick. */
-export type Totals = {
-  /** Whether there has ever been an endpoint. The load generator's requests are not sent before. */
-  readonly isOpen: boolean;
-  readonly sent: number;
-  readonly traffic: Traffic;
-};
+type Endpoint = { readonly node: number; readonly heardUs: number };
 
-export type Balancer = Totals & {
-  readonly timer: Ref;
-  readonly endpoints: readonly { readonly node: number; readonly heardUs: number }[];
+export type Balancer = {
+  readonly nextId: number;
+  /** No request with a lower id is pending. */
+  readonly oldestId: number;
+  readonly endpoints: readonly Endpoint[];
+  /** The endpoints that get requests. */
+  readonly nearest: readonly number[];
   /** A monitor stands for the connection to a gateway. */
   readonly connections: readonly { readonly node: number; readonly monitor: Ref }[];
-  readonly pending: readonly Pending[];
   readonly draining: readonly { readonly node: number; readonly from: Term }[];
   /** The nodes whose drains were confirmed last. */
   readonly drained: readonly number[];
-  readonly windowStartUs: number;
-  readonly window: Traffic;
-  readonly lastWindow: Traffic;
 };
 
-const FAILURES: Readonly<
-  Record<Exclude<FailureCause, "serverError" | "badRequest">, readonly [number, string]>
-> = {
-  noEndpoint: [503, "no node is ready for requests"],
-  connection: [502, "the connection to the gateway was refused or closed"],
-  timeout: [504, "the gateway did not answer in time"],
-};
-
-function counted(state: Balancer, count: (traffic: Traffic) => Traffic): Balancer {
-  return { ...state, traffic: count(state.traffic), window: count(state.window) };
+function refuse(ctx: Context, origin: Origin, cause: keyof typeof BALANCER_ERRORS, text?: string): void {
+  const [{ client, sentUs, exchange }, [status, usual]] = [origin, BALANCER_ERRORS[cause]];
+  ctx.send(client, ["ended", sentUs, cause]);
+  if (exchange !== null) ctx.send(client, ["response", exchange, errorResponse(status, text ?? usual), []]);
 }
 
-function refuse(ctx: Context, state: Balancer, caller: Caller, cause: keyof typeof FAILURES): Balancer {
-  if (caller !== null)
-    ctx.send(caller.client, ["response", caller.exchange, errorResponse(...FAILURES[cause]), []]);
-  return counted(state, (traffic) => countFailure(traffic, cause));
+function abandon(ctx: Context, request: Pending, cause: keyof typeof BALANCER_ERRORS): void {
+  ctx.tableDelete(BALANCER, request.id);
+  refuse(ctx, request, cause);
 }
 
-function abandon(
-  ctx: Context,
-  state: Balancer,
-  isLost: (request: Pending) => boolean,
-  cause: keyof typeof FAILURES,
-): Balancer {
-  const rest: Balancer = { ...state, pending: state.pending.filter((request) => !isLost(request)) };
-  return state.pending.filter(isLost).reduce((now, { caller }) => refuse(ctx, now, caller, cause), rest);
+function allPending(ctx: Context): readonly Pending[] {
+  return ctx.tableEntries(BALANCER).map(([, request]) => request as Pending);
 }
 
-/** Round robin among the nearest. */
-function chooseEndpoint(ctx: Context, { endpoints, sent }: Balancer): number | undefined {
-  const [geography] = GEOGRAPHY.valuesIn(ctx);
-  const distances = endpoints.map(({ node }) => geography?.roundTripUs(ctx.node, node) ?? 0);
-  const shortest = Math.min(...distances);
-  const nearest = endpoints.filter((_, i) => distances[i] === shortest);
-  return nearest[sent % nearest.length]?.node;
-}
-
-function forward(ctx: Context, before: Balancer, caller: Caller, request: (id: number) => Term): Balancer {
-  const [id, node] = [before.sent, chooseEndpoint(ctx, before)];
-  const state = { ...before, sent: id + 1 };
-  if (node === undefined) return refuse(ctx, state, caller, "noEndpoint");
+function forward(ctx: Context, state: Balancer, message: readonly Term[]): Balancer {
+  const [, client, sentUs, payload] = message as readonly [string, Pid, number, number | [number, string]];
+  const { nextId: id, nearest } = state;
+  const exchange = typeof payload === "number" ? null : payload[0];
+  const node = nearest[id % nearest.length];
+  if (node === undefined) {
+    refuse(
+      ctx,
+      { client, sentUs, exchange },
+      "noEndpoint",
+      id === 0 ? "no node has a model ready yet" : undefined,
+    );
+    return state;
+  }
   const gateway = { name: GATEWAY, node };
-  const isConnected = state.connections.some((one) => one.node === node);
-  const connections = isConnected
+  const connections = state.connections.some((one) => one.node === node)
     ? state.connections
     : [...state.connections, { node, monitor: ctx.monitor(gateway) }];
-  ctx.send(gateway, request(id));
-  return { ...state, connections, pending: [...state.pending, { id, node, sentUs: ctx.now(), caller }] };
+  const request: Pending = { id, node, client, sentUs, exchange };
+  ctx.tablePut(BALANCER, id, request);
+  ctx.send(
+    gateway,
+    typeof payload === "number" ? ["sample", payload, ctx.self, id] : ["infer", ctx.self, id, payload[1]],
+  );
+  return { ...state, nextId: id + 1, connections };
 }
 
-function takeResponse(ctx: Context, state: Balancer, [, id, response, attempts]: readonly Term[]): Balancer {
-  const request = state.pending.find((one) => one.id === id);
-  if (request === undefined) return state;
-  const { caller, node, sentUs } = request;
-  if (caller !== null) ctx.send(caller.client, ["response", caller.exchange, response, attempts, node]);
+function passResponse(ctx: Context, [, id, response, attempts]: readonly Term[]): void {
+  const request = ctx.tableGet(BALANCER, id as number) as Pending | undefined;
+  if (request === undefined) return;
+  ctx.tableDelete(BALANCER, request.id);
+  const { client, sentUs, exchange, node } = request;
   const { status } = response as { readonly status: number };
-  const cause = status === 400 ? "badRequest" : "serverError";
-  const latencyUs = ctx.now() - sentUs;
-  return counted({ ...state, pending: state.pending.filter((other) => other !== request) }, (traffic) =>
-    status === 200 ? countSuccess(traffic, latencyUs) : countFailure(traffic, cause),
-  );
+  ctx.send(client, ["ended", sentUs, status === 200 ? null : status === 400 ? "badRequest" : "serverError"]);
+  if (exchange !== null) ctx.send(client, ["response", exchange, response, attempts, node]);
+}
+
+function withEndpoints(ctx: Context, state: Balancer, endpoints: readonly Endpoint[]): Balancer {
+  const [geography] = GEOGRAPHY.valuesIn(ctx);
+  const distanceTo = (node: number): number => geography?.roundTripUs(ctx.node, node) ?? 0;
+  const nodes = endpoints.map(({ node }) => node).sort((a, b) => a - b);
+  const shortest = Math.min(...nodes.map(distanceTo));
+  return { ...state, endpoints, nearest: nodes.filter((node) => distanceTo(node) === shortest) };
+}
+
+function checksHealth(ctx: Context): boolean {
+  return ORCHESTRATOR.valuesIn(ctx).length === 0;
 }
 
 function disconnect(ctx: Context, state: Balancer, monitor: Term): Balancer {
-  const closed = state.connections.find((one) => one.monitor === monitor);
-  const connections = state.connections.filter((other) => other !== closed);
-  return abandon(ctx, { ...state, connections }, ({ node }) => node === closed?.node, "connection");
+  const node = state.connections.find((one) => one.monitor === monitor)?.node;
+  for (const request of allPending(ctx)) if (request.node === node) abandon(ctx, request, "connection");
+  const endpoints = state.endpoints.filter((one) => one.node !== node || !checksHealth(ctx));
+  const connections = state.connections.filter((one) => one.node !== node);
+  return withEndpoints(ctx, { ...state, connections }, endpoints);
 }
 
-function withEndpoints(state: Balancer, endpoints: Balancer["endpoints"]): Balancer {
-  return { ...state, endpoints, isOpen: state.isOpen || endpoints.length > 0 };
-}
-
-function checkHealth(ctx: Context, state: Balancer): Balancer {
-  for (const node of connectedMembers(ctx)) ctx.send({ name: GATEWAY, node }, ["health", ctx.self]);
-  return withEndpoints(
-    state,
-    state.endpoints.filter(({ heardUs }) => ctx.now() - heardUs < UNHEALTHY_AFTER_US),
-  );
-}
-
-function closeWindow(ctx: Context, state: Balancer): Balancer {
-  const { window, lastWindow } = state;
-  if (window.failed > 0 && lastWindow.failed === 0)
-    emit(ctx, "serving.requests_failing", { count: window.failed });
-  if (window.failed === 0 && lastWindow.failed > 0 && window.latencyUs.count > 0)
-    emit(ctx, "serving.requests_recovered", {});
-  return { ...state, windowStartUs: ctx.now(), window: NO_TRAFFIC, lastWindow: window };
+/** Ids ascend with the time of sending, so each is looked at about once. Returns the new `oldestId`. */
+function expire(ctx: Context, { oldestId, nextId }: Balancer): number {
+  for (let id = oldestId; id < nextId; id++) {
+    const request = ctx.tableGet(BALANCER, id) as Pending | undefined;
+    if (request === undefined) continue;
+    if (ctx.now() - request.sentUs < TIMEOUT_US) return id;
+    abandon(ctx, request, "timeout");
+  }
+  return nextId;
 }
 
 function tick(ctx: Context, before: Balancer): Balancer {
-  const nowUs = ctx.now();
-  let state = abandon(ctx, before, ({ sentUs }) => nowUs - sentUs >= TIMEOUT_US, "timeout");
-  if (ORCHESTRATOR.valuesIn(ctx).length === 0) state = checkHealth(ctx, state);
-  if (nowUs - state.windowStartUs >= WINDOW_US) state = closeWindow(ctx, state);
-  const { isOpen, sent, traffic } = state;
-  putDoubleWritten(ctx, BALANCER, { isOpen, sent, traffic });
-  return { ...state, timer: ctx.startTimer(TICK_US, ctx.self, "tick") };
+  ctx.sendAfter(TICK_US, ctx.self, "tick");
+  const state = { ...before, oldestId: expire(ctx, before) };
+  if (!checksHealth(ctx)) return state;
+  for (const node of connectedMembers(ctx)) ctx.send({ name: GATEWAY, node }, ["health", ctx.self]);
+  const healthy = state.endpoints.filter(({ heardUs }) => ctx.now() - heardUs < UNHEALTHY_AFTER_US);
+  return withEndpoints(ctx, state, healthy);
 }
 
 function handle(ctx: Context, message: Term, state: Balancer): Balancer {
-  if (isTagged(message, "sample"))
-    return state.isOpen ? forward(ctx, state, null, (id) => ["sample", message[1], ctx.self, id]) : state;
-  if (isTagged(message, "infer")) {
-    const caller = { client: message[1] as Pid, exchange: Number(message[2]) };
-    return forward(ctx, state, caller, (id) => ["infer", ctx.self, id, message[3]]);
+  if (isTagged(message, "request")) return forward(ctx, state, message);
+  if (isTagged(message, "response")) {
+    passResponse(ctx, message);
+    return state;
   }
-  if (isTagged(message, "response")) return takeResponse(ctx, state, message);
+  if (message === "tick") return tick(ctx, state);
   if (isTagged(message, "DOWN")) return disconnect(ctx, state, message[1]);
-  const heardUs = ctx.now();
+  if (isTagged(message, "is_ready") && state.nearest.length > 0) ctx.send(message[1] as Pid, "ready");
+  const heard = (node: number): Endpoint => ({ node, heardUs: ctx.now() });
   if (isTagged(message, ENDPOINTS))
-    return withEndpoints(
-      state,
-      (message[1] as readonly number[]).map((node) => ({ node, heardUs })),
-    );
-  if (isTagged(message, "healthy")) {
-    const node = Number(message[1]);
-    const others = state.endpoints.filter((one) => one.node !== node);
-    return withEndpoints(
-      state,
-      [...others, { node, heardUs }].sort((a, b) => a.node - b.node),
-    );
-  }
-  return isTagged(message, "timeout") && message[1] === state.timer ? tick(ctx, state) : state;
+    return withEndpoints(ctx, state, (message[1] as readonly number[]).map(heard));
+  if (!isTagged(message, "healthy")) return state;
+  const others = state.endpoints.filter(({ node }) => node !== message[1]);
+  return withEndpoints(ctx, state, [...others, heard(Number(message[1]))]);
 }
 
 function confirmDrains(ctx: Context, state: Balancer): Balancer {
   if (state.draining.length === 0) return state;
-  const inUse = ctx.hasDefect(DRAIN_DOES_NOT_WAIT) ? state.endpoints : [...state.endpoints, ...state.pending];
+  const inUse = [...state.endpoints, ...(ctx.hasDefect(DRAIN_DOES_NOT_WAIT) ? [] : allPending(ctx))];
   const done = state.draining.filter(({ node }) => inUse.every((one) => one.node !== node));
   if (done.length === 0) return state;
   for (const { from } of done) replyTo(ctx, from as From, "ok");
@@ -202,15 +170,9 @@ function confirmDrains(ctx: Context, state: Balancer): Balancer {
 /** A call with a node's index is answered when that node has been drained. */
 export const balancerModule: Module = defineServer<Balancer>(BALANCER, {
   init(ctx) {
-    const stored = getDoubleWritten(ctx, BALANCER) as Totals | undefined;
-    const { isOpen = false, sent = 0, traffic = NO_TRAFFIC } = stored ?? {};
-    const unanswered = sent - traffic.latencyUs.count - traffic.failed;
-    return started({
-      ...{ isOpen, sent, traffic: countFailure(traffic, "connection", unanswered) },
-      ...{ endpoints: [], connections: [], pending: [], draining: [], drained: [] },
-      ...{ windowStartUs: ctx.now(), window: NO_TRAFFIC, lastWindow: NO_TRAFFIC },
-      timer: ctx.startTimer(TICK_US, ctx.self, "tick"),
-    });
+    ctx.tableNew(BALANCER);
+    const empty = { endpoints: [], nearest: [], connections: [], draining: [], drained: [] };
+    return started(tick(ctx, { ...empty, nextId: 0, oldestId: 0 }));
   },
   handleCall(ctx: Context, node: Term, from, state) {
     const others = state.draining.filter((one) => one.node !== node);

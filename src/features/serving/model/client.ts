@@ -1,145 +1,217 @@
 /**
- * The callers: a load generator that sends validation rows, and the user, whose requests are kept for the page. Each node has
- * one for its own gateway, unless the deployment has a node for outside clients, where a single one calls the load balancer.
+ * The clients outside the cluster: a load generator that sends validation rows at Poisson times, and the user's requests. They
+ * call the load balancer, count what comes of each request, and report that to the service-level objectives.
+ *
+ * Invariant: every request that is sent ends as succeeded or failed, at the latest at the client's own deadline.
  */
 
 import {
   type Context,
   emit,
+  getDoubleWritten,
   isTagged,
   type Module,
+  type Pid,
   type Ref,
-  type RemoteName,
   type Term,
 } from "../../../engine/kernel/index.ts";
 import { ln } from "../../../engine/numeric/index.ts";
 import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
-import { reportRefused } from "../../../engine/world/outcomes.ts";
-import { outsideNode } from "../../../platform/cluster/index.ts";
+import { defineHook } from "../../../platform/foundation/hooks/index.ts";
+import { tryPersist } from "../../../platform/foundation/service/index.ts";
+import { type Caller, CLIENT_DEADLINE_US, handleExchange, type Transport } from "./exchanges.ts";
 import { WINDOW_US } from "./gateway.ts";
-import { BALANCER, CLIENT, GATEWAY } from "./names.ts";
-import { errorResponse, type Response, requestBody } from "./protocol.ts";
-import { localRegistry } from "./registry-server.ts";
-import { type Attempt, HANDLER_DEADLINE_US } from "./request-handler.ts";
-import { noteAnswer, startWatch, takeTurn, type Watch } from "./watch.ts";
+import { BALANCER, CLIENT, FORGETS_UNANSWERED } from "./names.ts";
+import { reportToObjectives } from "./objectives.ts";
+import { type ClientCounts, countFailure, countSuccess, type FailureCause, NO_COUNTS } from "./traffic.ts";
 
-/** By then a running gateway has answered. */
-const TIMEOUT_US = HANDLER_DEADLINE_US + 2 * WINDOW_US;
-const EXCHANGES_KEPT = 10;
+/** Requests that are sent in the same slot share a deadline, so that none needs a timer or a record of its own. */
+export const SLOT_US = 250_000;
 
-export type Answer = {
-  readonly response: Response;
-  readonly attempts: readonly Attempt[];
-  readonly atUs: number;
-  /** The node that the load balancer chose. */
-  readonly gateway?: number;
-};
+/**
+ * Each client process leaves its newest counts in an observation log whose name starts with this, so that none is lost with the
+ * process, its node or its disk.
+ */
+export const LEDGER = "serving_client/";
 
-export type Exchange = {
-  /** Orders the requests of all nodes. */
-  readonly number: number;
-  /** JSON, unless the user's text is not. */
-  readonly request: string;
-  readonly sentUs: number;
-  readonly answer: Answer | null;
-};
+/** Tells readers that the run has this client, and not edition 1's. */
+export const CLIENTS_COUNT = defineHook<true>("serving_clients_count");
 
-export type Client = {
-  /** Of the whole cluster. */
-  readonly requestsPerSecond: number;
-  readonly timer: Ref | null;
-  readonly exchanges: readonly Exchange[];
-  /** Absent until the user has asked for one. */
-  readonly watch?: Watch;
+export type Client = Caller & {
+  /** Whether there has ever been an endpoint. The load begins then, and goes on whether or not there is one. */
+  readonly isLaunched: boolean;
+  readonly arrival: { readonly timer: Ref; readonly dueUs: number } | null;
+  readonly balancer: Pid | null;
+  readonly counts: ClientCounts;
+  /** The requests under way, by the start of their slot, oldest first. */
+  readonly waiting: readonly { readonly slotUs: number; readonly count: number }[];
+  readonly tickUs: number;
+  /** The counts at the last tick, and at the start of this second and of the one before. */
+  readonly atTick: ClientCounts;
+  readonly atWindow: ClientCounts;
+  readonly atLastWindow: ClientCounts;
+  readonly windowStartUs: number;
+  readonly log: { readonly name: string; readonly keysKept: number };
 };
 
 export interface ClientConfig {
   readonly requestsPerSecond: number;
-  readonly nodes: number;
   readonly validationRows: number;
+  readonly latencyObjectiveUs: number;
 }
 
-function isOutside(ctx: Context): boolean {
-  return outsideNode(ctx) !== undefined;
+function slotOf(sentUs: number): number {
+  return sentUs - (sentUs % SLOT_US);
 }
 
-function entryOf(ctx: Context): RemoteName {
-  return { name: isOutside(ctx) ? BALANCER : GATEWAY, node: ctx.node };
+/** Gaps are added to the last due time, so that a late timer does not lower the rate. */
+function scheduleArrival(
+  ctx: Context,
+  { isLaunched, requestsPerSecond }: Client,
+  fromUs: number,
+): Client["arrival"] {
+  if (!isLaunched || requestsPerSecond === 0) return null;
+  const gapUs = (-ln((ctx.draw(CLIENT) + 1) / 2 ** 32) * 1_000_000) / requestsPerSecond;
+  // A client that was frozen does not make up for all that time in one burst.
+  const dueUs = Math.max(fromUs, ctx.now() - SLOT_US) + Math.round(gapUs);
+  return { timer: ctx.startTimer(Math.max(1, dueUs - ctx.now()), ctx.self, "arrival"), dueUs };
 }
 
-export function createClient({ requestsPerSecond, nodes, validationRows }: ClientConfig): Module {
-  /** Poisson arrivals. */
-  const scheduleNext = (ctx: Context, state: Client): Client => {
-    if (state.requestsPerSecond === 0) return { ...state, timer: null };
-    const generators = isOutside(ctx) ? 1 : nodes;
-    const gapS = (-ln((ctx.draw(CLIENT) + 1) / 2 ** 32) * generators) / state.requestsPerSecond;
-    return { ...state, timer: ctx.startTimer(1 + Math.round(gapS * 1_000_000), ctx.self, "arrival") };
-  };
-  const handle = (ctx: Context, message: Term, state: Client): Client => {
-    if (isTagged(message, "timeout") && message[1] === state.timer) {
-      // Like a load balancer with a readiness probe, it sends nothing to a node that has no model.
-      if (isOutside(ctx) || localRegistry(ctx)?.stable != null)
-        ctx.send(entryOf(ctx), ["sample", ctx.drawBetween(CLIENT, 0, validationRows - 1)]);
-      return scheduleNext(ctx, state);
-    }
-    if (isTagged(message, "set_load"))
-      return scheduleNext(ctx, { ...state, requestsPerSecond: Number(message[1]) });
-    if (isTagged(message, "infer")) return send(ctx, state, Number(message[1]), String(message[2]));
-    const clients = isOutside(ctx) ? 1 : nodes;
-    if (isTagged(message, "watch"))
-      return { ...state, watch: startWatch(ctx, clients, Number(message[1]), String(message[2])) };
-    if (isTagged(message, "timeout") && state.watch !== undefined && message[1] === state.watch.timer) {
-      const ask = (id: number, text: string): void => post(ctx, id, requestBody(text, "repeated"));
-      return { ...state, watch: takeTurn(ctx, clients, state.watch, ask) };
-    }
-    return isTagged(message, "response") ? receive(ctx, state, message) : state;
-  };
+function restartLoad(ctx: Context, state: Client): Client {
+  return { ...state, arrival: scheduleArrival(ctx, state, ctx.now()) };
+}
+
+/** A monitor stands for the connection. Null while no load balancer is running. */
+function connect(ctx: Context): Pid | null {
+  const balancer = ctx.whereis(BALANCER) ?? null;
+  if (balancer !== null) ctx.monitor(balancer);
+  return balancer;
+}
+
+/** `payload` is a validation row, or the number and the body of a user's request. */
+function send(ctx: Context, state: Client, payload: number | readonly [number, string]): Client {
+  const balancer = state.balancer ?? connect(ctx);
+  const counts = { ...state.counts, sent: state.counts.sent + 1 };
+  if (balancer === null) return { ...state, counts: countFailure(counts, "connection") };
+  const sentUs = ctx.now();
+  ctx.send(balancer, ["request", ctx.self, sentUs, payload]);
+  const [slotUs, last] = [slotOf(sentUs), state.waiting.at(-1)];
+  const waiting =
+    last?.slotUs === slotUs
+      ? state.waiting.with(-1, { slotUs, count: last.count + 1 })
+      : [...state.waiting, { slotUs, count: 1 }];
+  return { ...state, balancer, counts, waiting };
+}
+
+const TO_BALANCER: Transport<Client> = {
+  clients: 1,
+  entry: "load balancer",
+  send: (ctx, state, number, request) => send(ctx, state, [number, request]),
+};
+
+/** A request whose slot has been given up is counted already. */
+function end(
+  ctx: Context,
+  state: Client,
+  [, sentUs, failure]: readonly Term[],
+  config: ClientConfig,
+): Client {
+  const slotUs = slotOf(sentUs as number);
+  const index = state.waiting.findLastIndex((one) => one.slotUs === slotUs);
+  const slot = state.waiting[index];
+  if (slot === undefined) return state;
+  const waiting = state.waiting.with(index, { slotUs, count: slot.count - 1 });
+  const latencyUs = ctx.now() - (sentUs as number);
+  const cause = latencyUs >= CLIENT_DEADLINE_US ? "timeout" : (failure as FailureCause | null);
+  if (cause !== null) return { ...state, waiting, counts: countFailure(state.counts, cause) };
+  const counts = countSuccess(state.counts, latencyUs);
+  const isLate = latencyUs > config.latencyObjectiveUs;
+  return { ...state, waiting, counts: isLate ? { ...counts, late: counts.late + 1 } : counts };
+}
+
+/** Fails the requests of all slots that began before this time. */
+function giveUp(ctx: Context, state: Client, beforeUs: number, cause: FailureCause): Client {
+  const lost = state.waiting.reduce((sum, { slotUs, count }) => (slotUs < beforeUs ? sum + count : sum), 0);
+  const waiting = state.waiting.filter(({ slotUs, count }) => slotUs >= beforeUs && count > 0);
+  const isCounted = lost > 0 && !ctx.hasDefect(FORGETS_UNANSWERED);
+  return { ...state, waiting, counts: isCounted ? countFailure(state.counts, cause, lost) : state.counts };
+}
+
+function closeWindow(ctx: Context, state: Client): Client {
+  const { counts, atWindow, atLastWindow } = state;
+  const [failed, failedBefore] = [counts.failed - atWindow.failed, atWindow.failed - atLastWindow.failed];
+  if (failed > 0 && failedBefore === 0) emit(ctx, "serving.requests_failing", { count: failed });
+  if (failed === 0 && failedBefore > 0 && counts.latencyUs.count > atWindow.latencyUs.count)
+    emit(ctx, "serving.requests_recovered", {});
+  return { ...state, windowStartUs: ctx.now(), atWindow: counts, atLastWindow: atWindow };
+}
+
+function tick(ctx: Context, before: Client): Client {
+  const tickUs = ctx.now();
+  const state = giveUp(ctx, before, slotOf(tickUs - CLIENT_DEADLINE_US), "timeout");
+  const { counts, isLaunched } = state;
+  // A user's request that comes before the first model says nothing about the service.
+  reportToObjectives(ctx, isLaunched ? state.atTick : counts, counts);
+  if (!isLaunched) ctx.send({ name: BALANCER, node: ctx.node }, ["is_ready", ctx.self]);
+  ctx.sendAfter(SLOT_US - (tickUs % SLOT_US), ctx.self, "tick");
+  const next = { ...state, tickUs, atTick: counts };
+  const isNewWindow = Math.floor(tickUs / WINDOW_US) > Math.floor(state.windowStartUs / WINDOW_US);
+  if (!isNewWindow) return next;
+  return isLaunched
+    ? closeWindow(ctx, next)
+    : { ...next, windowStartUs: tickUs, atWindow: counts, atLastWindow: counts };
+}
+
+function launch(ctx: Context, state: Client): Client {
+  if (state.isLaunched) return state;
+  tryPersist(ctx, CLIENT, true);
+  const { counts } = state;
+  return restartLoad(ctx, {
+    ...state,
+    isLaunched: true,
+    atTick: counts,
+    atWindow: counts,
+    atLastWindow: counts,
+  });
+}
+
+function handle(ctx: Context, message: Term, state: Client, config: ClientConfig): Client {
+  if (isTagged(message, "ended")) return end(ctx, state, message, config);
+  if (isTagged(message, "timeout") && state.arrival !== null && message[1] === state.arrival.timer) {
+    const sent = send(ctx, state, ctx.drawBetween(CLIENT, 0, config.validationRows - 1));
+    return { ...sent, arrival: scheduleArrival(ctx, state, state.arrival.dueUs) };
+  }
+  if (message === "tick") return tick(ctx, state);
+  if (message === "ready") return launch(ctx, state);
+  if (isTagged(message, "set_load"))
+    return restartLoad(ctx, { ...state, requestsPerSecond: Number(message[1]) });
+  if (isTagged(message, "DOWN"))
+    return giveUp(ctx, { ...state, balancer: null }, Number.POSITIVE_INFINITY, "connection");
+  return handleExchange(ctx, message, state, TO_BALANCER);
+}
+
+export function createClient(config: ClientConfig): Module {
   return defineServer<Client>(CLIENT, {
-    init: (ctx) => started(scheduleNext(ctx, { requestsPerSecond, timer: null, exchanges: [] })),
-    handleInfo: (ctx, message, state) => noreply(handle(ctx, message, state)),
+    init(ctx) {
+      const nowUs = ctx.now();
+      ctx.sendAfter(SLOT_US - (nowUs % SLOT_US), ctx.self, "tick");
+      const log = { name: `${LEDGER}${ctx.nodeIncarnation}/${ctx.self}`, keysKept: 1 };
+      return started(
+        restartLoad(ctx, {
+          requestsPerSecond: config.requestsPerSecond,
+          isLaunched: getDoubleWritten(ctx, CLIENT) === true,
+          ...{ exchanges: [], arrival: null, balancer: null, waiting: [], log },
+          ...{ counts: NO_COUNTS, atTick: NO_COUNTS, atWindow: NO_COUNTS, atLastWindow: NO_COUNTS },
+          ...{ tickUs: nowUs, windowStartUs: nowUs },
+        }),
+      );
+    },
+    handleInfo(ctx, message, before) {
+      const state = handle(ctx, message, before, config);
+      const { counts, log } = state;
+      if (counts !== before.counts)
+        ctx.observe(log, counts.sent + counts.latencyUs.count + counts.failed, counts);
+      return noreply(state);
+    },
   });
-}
-
-/** The first `response` message with this number is the answer or the timeout. */
-function post(ctx: Context, number: number, request: string): void {
-  ctx.send(entryOf(ctx), ["infer", ctx.self, number, request]);
-  const timeout = errorResponse(
-    504,
-    `the ${isOutside(ctx) ? "load balancer" : "gateway"} on ${ctx.nodeName} did not answer; send the request again`,
-  );
-  ctx.sendAfter(TIMEOUT_US, ctx.self, ["response", number, timeout, []]);
-}
-
-function send(ctx: Context, state: Client, number: number, text: string): Client {
-  const request = requestBody(text, `request-${number}`);
-  post(ctx, number, request);
-  const exchange: Exchange = { number, request, sentUs: ctx.now(), answer: null };
-  return { ...state, exchanges: [...state.exchanges, exchange].slice(-EXCHANGES_KEPT) };
-}
-
-function receive(ctx: Context, before: Client, message: readonly Term[]): Client {
-  const [, number, response, attempts, gateway] = message as readonly [
-    string,
-    number,
-    Response,
-    readonly Attempt[],
-    number?,
-  ];
-  const atUs = ctx.now();
-  const answer: Answer = { response, attempts, atUs, ...(gateway !== undefined && { gateway }) };
-  const state =
-    before.watch === undefined ? before : { ...before, watch: noteAnswer(before.watch, number, answer) };
-  const open = state.exchanges.find((one) => one.number === number && one.answer === null);
-  if (open === undefined) return state;
-  emit(ctx, "serving.answered", {
-    status: response.status,
-    latencyUs: atUs - open.sentUs,
-    result: response.result,
-  });
-  // A watched request that finds no model yet is sent again.
-  const isRepeated = state.watch?.number === number && response.status !== 400;
-  if (response.status !== 200 && !isRepeated)
-    reportRefused(ctx, number, `${response.result} (status ${response.status})`);
-  const answered = { ...open, answer };
-  return { ...state, exchanges: state.exchanges.map((one) => (one === open ? answered : one)) };
 }

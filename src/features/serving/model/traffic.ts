@@ -1,4 +1,4 @@
-/** What the load balancer measures of the requests that have ended. */
+/** What is counted of the requests from outside the cluster. */
 
 import { EMPTY_HISTOGRAM, type Histogram, recordValue } from "../../../engine/numeric/index.ts";
 
@@ -17,11 +17,33 @@ export const NO_TRAFFIC: Traffic = {
   failures: { noEndpoint: 0, connection: 0, timeout: 0, serverError: 0, badRequest: 0 },
 };
 
-export function countSuccess(traffic: Traffic, latencyUs: number): Traffic {
+export type ClientCounts = Traffic & {
+  readonly sent: number;
+  /** Those that succeeded, but took longer than the latency objective. */
+  readonly late: number;
+};
+
+export const NO_COUNTS: ClientCounts = { ...NO_TRAFFIC, sent: 0, late: 0 };
+
+/** The status and the text of the errors that the load balancer answers itself. */
+export const BALANCER_ERRORS: Readonly<
+  Record<Exclude<FailureCause, "serverError" | "badRequest">, readonly [number, string]>
+> = {
+  noEndpoint: [503, "no node is ready for requests"],
+  connection: [502, "the connection to the gateway was refused or closed"],
+  timeout: [504, "the gateway did not answer in time"],
+};
+
+/** A malformed request is the caller's mistake. */
+export function failedValidOf({ failed, failures }: Traffic): number {
+  return failed - failures.badRequest;
+}
+
+export function countSuccess<T extends Traffic>(traffic: T, latencyUs: number): T {
   return { ...traffic, latencyUs: recordValue(traffic.latencyUs, latencyUs) };
 }
 
-export function countFailure(traffic: Traffic, cause: FailureCause, count = 1): Traffic {
+export function countFailure<T extends Traffic>(traffic: T, cause: FailureCause, count = 1): T {
   const failures = { ...traffic.failures, [cause]: traffic.failures[cause] + count };
   return { ...traffic, failed: traffic.failed + count, failures };
 }

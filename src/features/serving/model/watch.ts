@@ -1,12 +1,12 @@
 /**
- * A request that the clients repeat, so that the user sees the answer change with each release. They take turns by node, so
- * it outlives any one of them and is a single input of the journal.
+ * A request that the clients repeat, so that the user sees the answer change with each release. It is a single input of the
+ * journal. Where each node has a client, they take turns, so it outlives any one of them.
  *
  * Invariant: a client has at most one repetition under way.
  */
 
 import type { Context, Ref } from "../../../engine/kernel/index.ts";
-import type { Answer } from "./client.ts";
+import type { Answer } from "./exchanges.ts";
 
 /** Between the turns of two clients. */
 const TURN_US = 250_000;

@@ -1,6 +1,6 @@
 /** A user's request as the page shows it: both bodies, and the messages between the processes. */
 
-import type { Exchange } from "../model/client.ts";
+import type { Exchange } from "../model/exchanges.ts";
 import { CLIENT, GATEWAY } from "../model/names.ts";
 import type { Attempt } from "../model/request-handler.ts";
 

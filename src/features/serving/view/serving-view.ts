@@ -9,7 +9,7 @@ import { breakerOn } from "../../../platform/foundation/circuit-breaker/index.ts
 import type { ServingParameters } from "../feature.ts";
 import { manifest } from "../manifest.ts";
 import { errorRate, lateShare, TOLERANCE } from "../model/canary-analysis.ts";
-import type { Client } from "../model/client.ts";
+import type { Caller } from "../model/exchanges.ts";
 import { CLIENT, MODEL_REGISTRY, REPLICAS, TRACKS, type Track } from "../model/names.ts";
 import type { Registry, VersionRecord } from "../model/registry.ts";
 import type { RegistryServer } from "../model/registry-server.ts";
@@ -123,7 +123,7 @@ export function createServingView(): LiveView<"serving"> {
         settings: {
           canaryPercent: registry?.canaryPercent ?? given("canaryPercent"),
           requestsPerSecond:
-            readAll<Client>(nodes, CLIENT)[0]?.requestsPerSecond ?? given("requestsPerSecond"),
+            readAll<Caller>(nodes, CLIENT)[0]?.requestsPerSecond ?? given("requestsPerSecond"),
         },
         rollbacks: registry?.rollbacks ?? 0,
         canRollBack: (registry?.canary ?? registry?.previous) != null,

@@ -3,8 +3,8 @@
  * and which nodes may get traffic. A service says when a node is ready, and what to finish before it stops.
  */
 
-import type { Blocking, Context, Node } from "../../../engine/kernel/index.ts";
-import type { ChildSpec } from "../../../engine/otp/index.ts";
+import type { Blocking, Context, Module, Node } from "../../../engine/kernel/index.ts";
+import { type ChildSpec, defineSupervisor } from "../../../engine/otp/index.ts";
 import { defineHook } from "../../foundation/hooks/index.ts";
 
 type Where = Pick<Context, "code">;
@@ -34,7 +34,7 @@ export const ORCHESTRATOR = defineHook<Orchestrator>("orchestrator");
 /** Tag of the list of nodes that are ready for traffic. */
 export const ENDPOINTS = "endpoints";
 
-/** Processes that send requests to the cluster. They run only where a deployment has a node for them. */
+/** Processes that send requests to the cluster. They run on the `outsideNode`. */
 export interface OutsideClient {
   readonly children: readonly ChildSpec[];
   /** The registered process that gets the endpoints. */
@@ -51,9 +51,16 @@ export const READINESS_CHECKS = defineHook<(ctx: Context) => boolean>("readiness
 /** Run in turn before a node is shut down on purpose. Each returns within `timeoutUs`. */
 export const PRE_STOP = defineHook<(ctx: Context, timeoutUs: number) => Blocking<void>>("pre_stop");
 
-/** Undefined if no feature of the run has a node for outside clients. */
+/** The node that the platform has added for them, if no feature hosts them. */
+export const ADDED_OUTSIDE_NODE = defineHook<number>("added_outside_node");
+
+/** Undefined if the run has no node for outside clients. */
 export function outsideNode(where: Where): number | undefined {
-  return GEOGRAPHY.valuesIn(where)[0]?.clientNode ?? ORCHESTRATOR.valuesIn(where)[0]?.node;
+  return (
+    GEOGRAPHY.valuesIn(where)[0]?.clientNode ??
+    ORCHESTRATOR.valuesIn(where)[0]?.node ??
+    ADDED_OUTSIDE_NODE.valuesIn(where)[0]
+  );
 }
 
 /** None, unless this is the `outsideNode`. */
@@ -62,3 +69,9 @@ export function outsideClientsOn(ctx: Context): readonly ChildSpec[] {
     ? OUTSIDE_CLIENTS.valuesIn(ctx).flatMap(({ children }) => children)
     : [];
 }
+
+/** The supervisor of the `ADDED_OUTSIDE_NODE`. */
+export const outsideSupervisor: Module = defineSupervisor("outside_clients_sup", (ctx) => [
+  "ok",
+  [{ intensity: 10, period: 5 }, outsideClientsOn(ctx)],
+]);

@@ -2,16 +2,18 @@
 
 import { mistake } from "../../../engine/base/index.ts";
 import type { Resources } from "../../../engine/world/scenario.ts";
-import { hookModules, valuesOf } from "../../foundation/hooks/index.ts";
+import { type HookValue, hookModules, valuesOf } from "../../foundation/hooks/index.ts";
 import { RESILIENCE } from "../../foundation/service/index.ts";
 import { MACHINE_GUARDS, type MachineGuard } from "../model/team-machine.ts";
 import type { PlatformParameters } from "../setup/parameters.ts";
 import { type LearningTask, learningTaskOf } from "../setup/task.ts";
 import { FEATURE_VARIABLES, type FeatureVariable, variablesOfFeatures } from "../tuning/feature-variable.ts";
 import { chainRoles } from "./chain-roles.ts";
+import { ADDED_OUTSIDE_NODE, outsideSupervisor } from "./deployment.ts";
+import { EXTRA_NODE_MONITORING } from "./extra-node-monitor.ts";
 import { EXTRA_NODES } from "./extra-nodes.ts";
 import type { ClusterExtension, PlatformFeature, PlatformSetup } from "./feature.ts";
-import { layoutOf, withExtraNode } from "./layout.ts";
+import { addedOutsideNode, layoutOf, monitorsExtraNodes, withExtraNode } from "./layout.ts";
 
 export function extendCluster(
   features: readonly PlatformFeature[],
@@ -42,15 +44,17 @@ export function extendCluster(
     ...variables.map(FEATURE_VARIABLES.add),
     ...features.flatMap((feature) => feature.hooks?.(setupOf(feature)) ?? []),
   ];
-  const extraNodes = withExtraNode(features).map((feature) =>
-    EXTRA_NODES.add({ feature: feature.id, node: layoutOf(feature, features, parameters).extraNode }),
-  );
+  const extraNodes = extraNodesOf(features, parameters);
   const parts = features.flatMap(
     (feature) => feature.cluster?.({ ...setupOf(feature), valuesOf: (hook) => valuesOf(hook, hooks) }) ?? [],
   );
+  parts.push(...extraNodes.parts);
   const role = chainRoles(parts.flatMap((part) => part.role ?? []));
   const extension: ClusterExtension = {
-    modules: [...parts.flatMap(({ modules = [] }) => modules), ...hookModules([...hooks, ...extraNodes])],
+    modules: [
+      ...parts.flatMap(({ modules = [] }) => modules),
+      ...hookModules([...hooks, ...extraNodes.hooks]),
+    ],
     children: (node) => parts.flatMap(({ children }) => children?.(node) ?? []),
     services: parts.flatMap(({ services = [] }) => services),
     machines: parts.flatMap(({ machines = [] }) => machines),
@@ -61,4 +65,17 @@ export function extendCluster(
     ...(role && { role }),
   };
   return { task, extension, variables, guards: valuesOf(MACHINE_GUARDS, hooks) };
+}
+
+function extraNodesOf(
+  features: readonly PlatformFeature[],
+  parameters: PlatformParameters,
+): { readonly hooks: readonly HookValue[]; readonly parts: readonly ClusterExtension[] } {
+  const outside = addedOutsideNode(features, parameters);
+  const hooks = withExtraNode(features).map((feature) =>
+    EXTRA_NODES.add({ feature: feature.id, node: layoutOf(feature, features, parameters).extraNode }),
+  );
+  if (outside !== undefined) hooks.push(EXTRA_NODES.add(outside), ADDED_OUTSIDE_NODE.add(outside.node));
+  const parts = hooks.length > 0 && monitorsExtraNodes(parameters) ? [EXTRA_NODE_MONITORING] : [];
+  return { hooks, parts: outside === undefined ? parts : [...parts, { modules: [outsideSupervisor] }] };
 }

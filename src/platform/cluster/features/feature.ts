@@ -99,8 +99,12 @@ export interface PlatformFeature<P = Parameters> extends FeatureSummary {
   /** Its values for the hooks of the platform. */
   readonly hooks?: (setup: PlatformSetup<P>) => readonly HookValue[];
   readonly cluster?: (setup: ClusterSetup<P>) => ClusterExtension;
-  /** The first process of one further node, which is no part of the platform's cluster or health. */
+  /** The first process of one further node, which is no member of the cluster: `["root", "start", [supervisor, args]]`. */
   readonly extraNode?: (layout: FeatureLayout<P>) => Mfa;
+  /** Whether that supervisor starts `outsideClientsOn`. */
+  readonly hostsOutsideClients?: boolean;
+  /** Whether its `OUTSIDE_CLIENTS` get an extra node of their own in a run where no feature hosts them. */
+  readonly needsOutsideNode?: (parameters: P) => boolean;
   /** What pages call that node, in two or three words. */
   readonly extraNodeTitle?: string;
   /** What pages call a platform node that it makes something special, such as "pod". */

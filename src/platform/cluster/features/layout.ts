@@ -1,6 +1,6 @@
 /** The order of a run's features, and where their extra nodes are. */
 
-import type { Node } from "../../../engine/kernel/index.ts";
+import { editionOf } from "../setup/editions.ts";
 import type { PlatformParameters } from "../setup/parameters.ts";
 import type { FeatureLayout, PlatformFeature } from "./feature.ts";
 
@@ -21,8 +21,16 @@ export function layoutOf(
   return { parameters, extraNode: Number(parameters.nodes) + before.length };
 }
 
-/** The nodes without the extra ones. */
-export function platformNodes(nodes: readonly Node[], features: readonly PlatformFeature[]): readonly Node[] {
-  const extra = withExtraNode(features).length;
-  return extra === 0 ? nodes : nodes.slice(0, -extra);
+/** The node that the platform adds for a feature's outside clients. It is the last one. */
+export function addedOutsideNode(
+  features: readonly PlatformFeature[],
+  parameters: PlatformParameters,
+): { readonly feature: string; readonly node: number } | undefined {
+  if (features.some(({ hostsOutsideClients }) => hostsOutsideClients)) return undefined;
+  const owner = features.find(({ needsOutsideNode }) => needsOutsideNode?.(parameters));
+  return owner && { feature: owner.id, node: Number(parameters.nodes) + withExtraNode(features).length };
+}
+
+export function monitorsExtraNodes(parameters: PlatformParameters): boolean {
+  return editionOf(parameters).health === "outcomes";
 }

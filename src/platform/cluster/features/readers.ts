@@ -2,8 +2,8 @@
 
 import type { Node } from "../../../engine/kernel/index.ts";
 import type { Scenario } from "../../../engine/world/scenario.ts";
+import { memberNodes } from "./extra-nodes.ts";
 import type { PlatformFeature } from "./feature.ts";
-import { platformNodes } from "./layout.ts";
 
 type ByFeature = Readonly<Record<string, unknown>>;
 
@@ -27,13 +27,13 @@ export function composeReaders(
   const nodesFor = (
     { extraNode, readsExtraNodes }: PlatformFeature,
     nodes: readonly Node[],
-  ): readonly Node[] => (extraNode || readsExtraNodes ? nodes : platformNodes(nodes, features));
+  ): readonly Node[] => (extraNode || readsExtraNodes ? nodes : memberNodes(nodes));
   const measuring = features.filter(({ measure }) => measure !== undefined);
   const warning = features.filter(({ warnings }) => warnings !== undefined);
   const trainedModel = features.findLast((one) => one.trainedModel)?.trainedModel ?? base.trainedModel;
   return {
     sample: (nodes) => ({
-      ...(base.sample?.(platformNodes(nodes, features)) as object),
+      ...(base.sample?.(memberNodes(nodes)) as object),
       features: Object.fromEntries(features.map((one) => [one.id, one.sample?.(nodesFor(one, nodes))])),
     }),
     summarize(nodes, given) {
@@ -48,15 +48,10 @@ export function composeReaders(
           (section) => (inlinedSection && (section as ByFeature | undefined)?.[inlinedSection]) || section,
         );
       // The sections come first, and also win over a field of the platform that has the same name.
-      return Object.assign(
-        {},
-        ...sections,
-        base.summarize?.(platformNodes(nodes, features), given),
-        ...sections,
-      );
+      return Object.assign({}, ...sections, base.summarize?.(memberNodes(nodes), given), ...sections);
     },
     ...(trainedModel && {
-      trainedModel: (nodes, given) => trainedModel(platformNodes(nodes, features), given),
+      trainedModel: (nodes, given) => trainedModel(memberNodes(nodes), given),
     }),
     ...(warning.length > 0 && {
       warnings: (nodes, parameters) =>

@@ -1,12 +1,15 @@
 /** The nodes, links and scripted inputs of the platform with its features. */
 
+import type { Mfa } from "../../../engine/kernel/index.ts";
 import { defaultsOf } from "../../../engine/world/edition.ts";
 import type { InputRecord } from "../../../engine/world/input.ts";
 import type { LinkBetween } from "../../../engine/world/link-state.ts";
 import type { ParameterSpec, Scenario } from "../../../engine/world/scenario.ts";
 import type { PlatformParameters } from "../setup/parameters.ts";
+import { outsideSupervisor } from "./deployment.ts";
+import { withMonitor } from "./extra-node-monitor.ts";
 import type { FeatureLayout, PlatformFeature } from "./feature.ts";
-import { layoutOf, withExtraNode } from "./layout.ts";
+import { addedOutsideNode, layoutOf, monitorsExtraNodes, withExtraNode } from "./layout.ts";
 
 type Topology = Pick<Scenario, "nodes" | "link" | "boot" | "withParameters">;
 
@@ -17,7 +20,6 @@ export function composeTopology(
   specs: readonly ParameterSpec[],
   presetScript: readonly InputRecord[],
 ): Topology {
-  const extras = withExtraNode(features);
   const unhashed = features.flatMap(({ parameters = [], unhashedParameters = [] }) => [
     ...parameters.flatMap(({ name, file }) => (file === undefined ? [] : name)),
     ...unhashedParameters,
@@ -32,13 +34,14 @@ export function composeTopology(
       .map((feature) => read(feature, layoutOf(feature, features, parameters)))
       .filter((value) => value !== undefined);
   const minUs = Math.min(base.link.minUs, ...features.flatMap(({ minLatencyUs }) => minLatencyUs ?? []));
-  const isFixed = features.every(({ extraNode, network, script }) => !(extraNode || network || script));
+  const isFixed = features.every(
+    (one) => !(one.extraNode || one.needsOutsideNode || one.network || one.script),
+  );
   const topology: Topology = {
-    nodes: Number((defaultsOf(specs, {}) as PlatformParameters).nodes) + extras.length,
+    nodes: countNodes(features, defaultsOf(specs, {})),
     link: { ...base.link, minUs },
     boot(node, parameters: PlatformParameters) {
-      const owner = extras[node - Number(parameters.nodes)];
-      if (owner?.extraNode) return owner.extraNode(layoutOf(owner, features, parameters));
+      if (node >= Number(parameters.nodes)) return bootExtraNode(node, features, parameters);
       // Boot arguments are hashed, and a run must not depend on a file's name.
       const hashed = Object.entries(parameters).filter(([name]) => !unhashed.includes(name));
       return features.reduce(
@@ -56,14 +59,35 @@ export function composeTopology(
       const links = networks.flatMap(({ linkBetween }) => linkBetween ?? []);
       const domains = networks.flatMap(({ failureDomains = [] }) => [...failureDomains]);
       const scripts = each(parameters, ({ script }, layout) => script?.(layout));
+      const outside = addedOutsideNode(features, parameters);
       return {
-        nodes: Number(parameters.nodes) + extras.length,
+        nodes: countNodes(features, parameters),
+        ...(outside && { outsideNode: outside.node }),
         script: [presetScript, ...scripts].flat().sort((a, b) => a.atUs - b.atUs),
         ...(links.length > 0 && { linkBetween: mergeLinks(links) }),
         ...(domains.length > 0 && { failureDomains: new Map(domains) }),
       };
     },
   };
+}
+
+function countNodes(features: readonly PlatformFeature[], parameters: PlatformParameters): number {
+  const added = addedOutsideNode(features, parameters) === undefined ? 0 : 1;
+  return Number(parameters.nodes) + withExtraNode(features).length + added;
+}
+
+function bootExtraNode(
+  node: number,
+  features: readonly PlatformFeature[],
+  parameters: PlatformParameters,
+): Mfa {
+  const owner = withExtraNode(features)[node - Number(parameters.nodes)];
+  const first: Mfa = owner?.extraNode?.(layoutOf(owner, features, parameters)) ?? [
+    "root",
+    "start",
+    [outsideSupervisor.name, null],
+  ];
+  return monitorsExtraNodes(parameters) ? withMonitor(first) : first;
 }
 
 function mergeLinks(links: readonly LinkBetween[]): LinkBetween {

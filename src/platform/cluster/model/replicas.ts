@@ -19,7 +19,7 @@ import { defineServer, noreply, reply, started } from "../../../engine/otp/index
 import { traceEnd } from "../../foundation/call-trace/index.ts";
 import { defineCoordinator, runIsolated } from "../../foundation/spawn-sites/index.ts";
 import { broadcast, notify } from "../../mabeam/comms/index.ts";
-import { connectedMembers, EXTRA_NODES } from "../features/extra-nodes.ts";
+import { connectedMembers, EXTRA_NODE_MONITOR, EXTRA_NODES } from "../features/extra-nodes.ts";
 import type { Checkpoint } from "./agent-state.ts";
 
 /** Name of the module, of the registered process and of its table. */
@@ -33,8 +33,9 @@ const BACKUP_NODES = 2;
 const FETCH_TIMEOUT_US = 200_000;
 
 export function backupsOf(ctx: Context): readonly RemoteName[] {
-  // An extra node stores nothing. One of them takes a place in the ring, which leaves a replica; two could leave none.
-  const peers = EXTRA_NODES.valuesIn(ctx).length > 1 ? connectedMembers(ctx) : ctx.connectedNodes();
+  // An extra node stores nothing. In edition 1, which does not monitor it, a single one still takes a place in the ring.
+  const skipsExtra = EXTRA_NODES.valuesIn(ctx).length > 1 || ctx.code.has(EXTRA_NODE_MONITOR);
+  const peers = skipsExtra ? connectedMembers(ctx) : ctx.connectedNodes();
   const ring = [...peers.filter((node) => node > ctx.node), ...peers.filter((node) => node < ctx.node)];
   return ring.slice(0, BACKUP_NODES).map(storeOn);
 }

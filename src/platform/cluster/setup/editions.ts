@@ -18,6 +18,8 @@ interface Edition {
   readonly featureDefaults: Readonly<Record<string, Parameters>>;
   /** Whether health counts only the services that answer, or also follows objectives on outcomes and every alert. */
   readonly health: "services" | "outcomes";
+  /** Whether each node has its own clients of `serving`, or they run outside the cluster and count their own requests. */
+  readonly clients: "per_node" | "outside";
   /** Whether a table's category such as `07` or `1.10` is a number, or keeps its spelling. */
   readonly codes: "numbers" | "text";
   /** Whether each agent judges a change alone, or the team pools its evidence and keeps the change on probation. */
@@ -29,6 +31,7 @@ export const EDITIONS: Readonly<Record<number, Edition>> = {
     defaults: {},
     featureDefaults: {},
     health: "services",
+    clients: "per_node",
     codes: "numbers",
     tuning: "per_agent",
   },
@@ -48,6 +51,7 @@ export const EDITIONS: Readonly<Record<number, Edition>> = {
       serving: { canaryTest: "sequential" },
     },
     health: "outcomes",
+    clients: "outside",
     codes: "text",
     tuning: "pooled",
   },

@@ -8,11 +8,11 @@
  */
 
 import {
-  EMPTY_HISTOGRAM,
   type Histogram,
   meanOfHistogram,
   mergeHistograms,
   quantileOfHistogram,
+  subtractHistogram,
 } from "../../../engine/numeric/index.ts";
 import type { Series } from "../telemetry/index.ts";
 import type { AlertRule, Measure } from "./rule.ts";
@@ -52,19 +52,6 @@ export function withinWindow(past: readonly Total[], now: Total, windowUs: numbe
   return first <= 0 ? all : all.slice(first);
 }
 
-/** The difference between two versions of a histogram. It keeps the overall minimum and maximum, as the window's are unknown. */
-function histogramSince(earlier: Histogram, now: Histogram): Histogram {
-  if (now.count === earlier.count) return EMPTY_HISTOGRAM;
-  const octaves = now.octaves.map((octave) => {
-    const before = earlier.octaves.find(({ exponent }) => exponent === octave.exponent);
-    if (before === undefined) return octave;
-    const counts = octave.counts.map((count, i) => count - (before.counts[i] ?? 0));
-    return { exponent: octave.exponent, counts };
-  });
-  const { min, max } = now;
-  return { count: now.count - earlier.count, sum: now.sum - earlier.sum, min, max, octaves };
-}
-
 const QUANTILES: Readonly<Partial<Record<Measure, number>>> = { p50: 0.5, p90: 0.9, p99: 0.99 };
 
 /** The value a rule compares with its threshold; null while there is none. */
@@ -80,7 +67,8 @@ export function readWindow({ measure, windowUs }: AlertRule, past: readonly Tota
     return (counted * 1_000_000) / lastedUs;
   }
   if (now.histogram === undefined) return null;
-  const values = from.histogram === undefined ? now.histogram : histogramSince(from.histogram, now.histogram);
+  const values =
+    from.histogram === undefined ? now.histogram : subtractHistogram(now.histogram, from.histogram);
   if (values.count === 0) return null;
   const p = QUANTILES[measure];
   return p === undefined ? meanOfHistogram(values) : quantileOfHistogram(values, p);

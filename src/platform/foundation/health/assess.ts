@@ -10,7 +10,7 @@ import { type NodeHealth, type ServiceHealth, scoreOf } from "./roll-up.ts";
 export const RESTART_WINDOW_US = 10_000_000;
 
 /** A report counts for so many intervals, so one lost message does not make a node unhealthy. */
-const REPORT_TTL_INTERVALS = 2.5;
+export const REPORT_TTL_INTERVALS = 2.5;
 /** The monitor starts before the services that depend on the foundation. */
 const BOOT_GRACE_US = 2_000_000;
 

@@ -134,7 +134,9 @@ export function createHealthMonitor(calls: HealthCalls): Module {
   });
 }
 
-function timesOf(settings: Settings): Pick<HealthState, "intervalUs" | "timeoutUs" | "restartAfterUs"> {
+export function timesOf(
+  settings: Settings,
+): Pick<HealthState, "intervalUs" | "timeoutUs" | "restartAfterUs"> {
   const us = (path: string): number => Number(settings[path]) * 1_000;
   return { intervalUs: us(INTERVAL), timeoutUs: us(TIMEOUT), restartAfterUs: us(RESTART_AFTER) };
 }

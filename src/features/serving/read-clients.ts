@@ -1,0 +1,71 @@
+/** What the clients outside the cluster have seen, over the whole run or between two readings. */
+
+import type { Node } from "../../engine/kernel/index.ts";
+import { mergeHistograms, quantileOfHistogram, subtractHistogram } from "../../engine/numeric/index.ts";
+import { outsideNode, readServerState } from "../../platform/cluster/index.ts";
+import { CLIENTS_COUNT, type Client, LEDGER } from "./model/client.ts";
+import { WINDOW_US } from "./model/gateway.ts";
+import { CLIENT } from "./model/names.ts";
+import { type ClientCounts, countFailure, type FailureCause, NO_COUNTS } from "./model/traffic.ts";
+
+/** Requests that are still under way are in `sent` only. */
+export type ClientReading = ClientCounts & { readonly succeeded: number };
+
+/** Undefined in edition 1, whose clients count nothing. */
+function clientNode(nodes: readonly Node[]): Node | undefined {
+  const [first] = nodes;
+  return first && CLIENTS_COUNT.valuesIn(first).length > 0 ? nodes[outsideNode(first) ?? -1] : undefined;
+}
+
+function combine(a: ClientCounts, b: ClientCounts, sign: 1 | -1): ClientReading {
+  const causes = Object.keys(a.failures) as readonly FailureCause[];
+  const failures = causes.map((cause) => [cause, a.failures[cause] + sign * b.failures[cause]]);
+  const latencyUs = (sign === 1 ? mergeHistograms : subtractHistogram)(a.latencyUs, b.latencyUs);
+  return {
+    sent: a.sent + sign * b.sent,
+    succeeded: latencyUs.count,
+    failed: a.failed + sign * b.failed,
+    late: a.late + sign * b.late,
+    failures: Object.fromEntries(failures),
+    latencyUs,
+  };
+}
+
+/** Since the start of the run. The requests that a client had under way when it died have failed. */
+export function readClients(nodes: readonly Node[]): ClientReading | undefined {
+  const node = clientNode(nodes);
+  if (node === undefined) return undefined;
+  const running = readServerState<Client>(node, CLIENT)?.log.name;
+  let total: ClientReading = { ...NO_COUNTS, succeeded: 0 };
+  for (const [name, facts] of Object.entries(node.observations.read())) {
+    if (!name.startsWith(LEDGER)) continue;
+    const counts = [...facts.values()].at(-1)?.at(-1) as ClientCounts;
+    const lost = name === running ? 0 : counts.sent - counts.latencyUs.count - counts.failed;
+    total = combine(total, countFailure(counts, "connection", lost), 1);
+  }
+  return total;
+}
+
+/** The requests that were sent, and those that ended, between two readings of a run. */
+export function countsBetween(before: ClientCounts, after: ClientCounts): ClientReading {
+  return combine(after, before, -1);
+}
+
+/** The last whole second; nothing while the client is not at work. */
+export function readLastSecond(nodes: readonly Node[], nowUs: number): ClientReading | undefined {
+  const node = clientNode(nodes);
+  if (node === undefined) return undefined;
+  const client = readServerState<Client>(node, CLIENT);
+  return client === undefined || node.localUs(nowUs - node.nowUs) - client.windowStartUs > 2 * WINDOW_US
+    ? countsBetween(NO_COUNTS, NO_COUNTS)
+    : countsBetween(client.atLastWindow, client.atWindow);
+}
+
+/** Of all requests that ended, where one that failed is infinitely slow. Null if there are none. */
+export function latencyQuantileMs({ latencyUs, failed }: ClientCounts, p: number): number | null {
+  const { count } = latencyUs;
+  if (count + failed === 0) return null;
+  const rank = Math.max(1, Math.ceil(p * (count + failed)));
+  if (rank > count) return Number.POSITIVE_INFINITY;
+  return quantileOfHistogram(latencyUs, (rank - 0.5) / count) / 1_000;
+}
