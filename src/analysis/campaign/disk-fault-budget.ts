@@ -6,6 +6,7 @@
  */
 
 import type { Node, StorageFate } from "../../engine/kernel/index.ts";
+import { clusterNodes } from "../../engine/world/scenario.ts";
 import type { World } from "../../engine/world/world.ts";
 import { readServer } from "../../platform/foundation/consensus/index.ts";
 
@@ -25,7 +26,7 @@ export class DiskFaultBudget {
   fatesOf(world: World, node: Node): readonly StorageFate[] {
     this.#forgetRepaired(world.nodes);
     const others = this.#damaged.size - (this.#damaged.has(node.index) ? 1 : 0);
-    return others < Math.floor((world.nodes.length - 1) / 2) ? [...HARMLESS, ...HARMFUL] : HARMLESS;
+    return others < Math.floor((clusterNodes(world).length - 1) / 2) ? [...HARMLESS, ...HARMFUL] : HARMLESS;
   }
 
   /** Must be called for each crash, with the outcome for the disk. */

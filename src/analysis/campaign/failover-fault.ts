@@ -7,6 +7,7 @@
 
 import { createPrng } from "../../engine/base/index.ts";
 import type { Action } from "../../engine/world/input.ts";
+import { clusterNodes } from "../../engine/world/scenario.ts";
 import type { World } from "../../engine/world/world.ts";
 import { atOnce, type Injection } from "./injection.ts";
 import { nameOf, wait } from "./steps.ts";
@@ -18,7 +19,7 @@ const WARM_UP_SHARE = 0.45;
 
 /** The fault with which this world's seed begins; empty for most seeds and scenarios. The healthy phase ends it. */
 export function failoverFault(world: World, faultsUs: number): Injection {
-  const { seed, scenario, nodes } = world;
+  const [{ seed, scenario }, nodes] = [world, clusterNodes(world)];
   const { failoverUs } = scenario;
   if (seed % EVERY_NTH_SEED !== 0 || failoverUs === undefined || nodes.length < 3) return [];
   const victim = nameOf(world, createPrng(seed, "failover fault").nextBelow(nodes.length));

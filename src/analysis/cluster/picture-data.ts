@@ -7,6 +7,8 @@ export interface ClusterPictureData {
   readonly nowUs: number;
   readonly metric: Metric;
   readonly nodes: readonly PictureNode[];
+  /** The clients' own node. It is not among `nodes`, and its cut links are not among `cuts`. */
+  readonly outside?: PictureNode & { readonly cutFrom: readonly number[] };
   readonly agents: readonly PictureAgent[];
   /** Each with its smaller node first. */
   readonly cuts: readonly (readonly [number, number])[];
@@ -79,5 +81,5 @@ export interface PictureRequests {
   readonly retried: number;
   /** In the last minute, or in the whole run if a load balancer counts them. */
   readonly failed: number;
-  readonly isWholeRun: boolean;
+  readonly countedBy: "clients" | "balancer" | "gateways";
 }

@@ -35,7 +35,7 @@ export function readClusterPicture({ world, domain }: Pick<Run, "world" | "domai
   const elections = events.filter((event) => event.name === "raft.leader_elected");
   const election = elections.length > 1 ? elections.at(-1) : undefined;
   const isNew = election?.node === leader && world.nowUs - (election?.atUs ?? 0) < RECENT_US;
-  const nodes = world.nodes.map((node): PictureNode => {
+  const all = world.nodes.map((node): PictureNode => {
     const isReporting = status.word !== "Starting" && status.nodes[node.index] === "up";
     const services = status.services.filter((row) => isReporting && row.node === node.name);
     return {
@@ -50,11 +50,17 @@ export function readClusterPicture({ world, domain }: Pick<Run, "world" | "domai
       orphans: readCensus([node]).orphans.length,
     };
   });
+  const nodes = all.slice(0, world.scenario.outsideNode);
+  const outside = all[nodes.length];
+  const cutFrom = nodes.flatMap((_, node) =>
+    outside && world.network.isCut(node, nodes.length) ? node : [],
+  );
   const starts = events.filter((event) => event.name === "placement.copy_started");
   return {
     nowUs: world.nowUs,
     metric: readMetric(world.nodes),
     nodes,
+    ...(outside && { outside: { ...outside, cutFrom } }),
     agents: agents.map((agent) => agentOf(world, agent, nodes, starts)),
     cuts: nodes.flatMap((_, a) =>
       nodes.flatMap((__, b) => (a < b && world.network.isCut(a, b) ? [[a, b] as const] : [])),

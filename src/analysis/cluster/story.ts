@@ -133,6 +133,13 @@ function plotOf(telling: Telling, action: Action): Plot | undefined {
 function nodeLost(telling: Telling, isCrash: boolean): Plot {
   const { note, picture } = telling;
   const { target } = note.record.action;
+  const label = `${target} ${isCrash ? "crashed" : "paused"}`;
+  const verb = isCrash ? "crashed" : "was paused";
+  if (target === picture.outside?.name) {
+    const text = "No request is sent until it is back.";
+    const chapters = picture.outside.status === "up" ? [] : [{ steps: [], text, tone: "warning" } as const];
+    return { label, sentence: `The clients' machine, ${target}, ${verb}.`, chapters };
+  }
   const index = picture.nodes.findIndex(({ name }) => name === target);
   const who = index === note.leaderNode ? `The leader's machine, ${target},` : target;
   // Without these, the effects of an earlier fault would read as this one's.
@@ -148,14 +155,25 @@ function nodeLost(telling: Telling, isCrash: boolean): Plot {
     ? `${nodesText(absent)} ${absent.length === 1 ? "is" : "are"} declared lost`
     : "its lease ends, because a frozen node stays connected";
   return {
-    label: `${target} ${isCrash ? "crashed" : "paused"}`,
-    sentence: `${who} ${isCrash ? "crashed" : "was paused"}${when}.${also}`,
+    label,
+    sentence: `${who} ${verb}${when}.${also}`,
     chapters: [election(telling), failover(telling, absent, wait)],
   };
 }
 
 function cut(telling: Telling): Plot {
-  const { nodes, cuts, agents } = telling.picture;
+  const { nodes, cuts, agents, outside } = telling.picture;
+  if (cuts.length === 0 && outside !== undefined && outside.cutFrom.length > 0) {
+    const isAll = outside.cutFrom.length === nodes.length;
+    const text = isAll
+      ? "Every request fails."
+      : "The load balancer sends their requests to the other nodes.";
+    return {
+      label: "Clients cut off",
+      sentence: `The clients cannot reach ${isAll ? "the cluster" : nodesText(outside.cutFrom)}.`,
+      chapters: [{ steps: [], text, tone: isAll ? "bad" : "warning" }],
+    };
+  }
   const absent = nodes.flatMap(({ isCutOff }, index) => (isCutOff ? index : []));
   const [who, verb] = [nodesText(absent), absent.length === 1 ? "is" : "are"];
   const links = cuts.length === 1 ? "1 link is" : `${cuts.length} links are`;

@@ -1,6 +1,7 @@
 /** The outcome of a network partition: the leader still commits, another node leads, or two do. */
 
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
+import { clusterNodes } from "../../engine/world/scenario.ts";
 import type { World } from "../../engine/world/world.ts";
 import { readConfiguration, readQuorum } from "../../platform/foundation/consensus/index.ts";
 import type { InputNote } from "../run/input-note.ts";
@@ -55,15 +56,16 @@ function begunText(world: World, { record }: InputNote, say: Say): string {
   }
   const sides = sidesOf(links);
   if (sides === undefined || sides.flat().length > NAMED_MAX) {
-    const islands = world.network.islands((index) => world.nodes[index]?.up === true);
-    if (new Set(islands.filter((_, index) => world.nodes[index]?.up)).size > 1) return say("cut", {});
+    const nodes = clusterNodes(world);
+    const islands = world.network.islands((index) => nodes[index]?.up === true);
+    if (new Set(islands.filter((_, index) => nodes[index]?.up)).size > 1) return say("cut", {});
     return links.length > NAMED_MAX / 2
       ? say("links_cut", { count: links.length })
       : say("links_named", { links: links.map(linkText).join(", ") });
   }
   const reaches = (node: number, side: readonly number[]): boolean =>
     side.some((other) => !world.network.isCut(node, other));
-  const bridges = world.nodes.filter(
+  const bridges = clusterNodes(world).filter(
     ({ up, index }) => up && sides.every((side) => !side.includes(index) && reaches(index, side)),
   );
   const [some, others] = [listed(sides[0], say), listed(sides[1], say)];

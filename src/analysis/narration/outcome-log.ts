@@ -5,6 +5,7 @@
 
 import { isTagged } from "../../engine/kernel/index.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
+import { clusterNodes } from "../../engine/world/scenario.ts";
 import type { World } from "../../engine/world/world.ts";
 import {
   consensusStateOf,
@@ -67,10 +68,10 @@ export function replacedText(world: World, note: InputNote, say: Say): string {
   const [widest] = replaced.sort((a, b) => b.nodes.length - a.nodes.length);
   if (widest === undefined) return "";
   const node = nodeText(leader.node);
-  const isOnMost = widest.nodes.length * 2 > world.nodes.length;
+  const isOnMost = widest.nodes.length * 2 > clusterNodes(world).length;
   if (replaced.length > 1 && !isOnMost) return ` ${say("replaced_many", { entries: replaced.length, node })}`;
   const { index, term, nodes } = widest;
-  return ` ${say("replaced", { index, term, count: nodes.length, all: world.nodes.length, node })}`;
+  return ` ${say("replaced", { index, term, count: nodes.length, all: clusterNodes(world).length, node })}`;
 }
 
 /** The outcome of a user's write to a log that holds only writes; undefined if no server's log has it. */

@@ -1,5 +1,6 @@
 /** Says which nodes still form a majority after a crash or partition. */
 
+import { clusterNodes } from "../../engine/world/scenario.ts";
 import type { World } from "../../engine/world/world.ts";
 import {
   readConfiguration,
@@ -14,7 +15,7 @@ import type { Say } from "./say-outcome.ts";
 export function majorityText(world: World, say: Say): string {
   const configuration = readConfiguration(world.nodes);
   if (configuration === undefined) {
-    const left = world.nodes.filter(({ up, paused }) => up && !paused);
+    const left = clusterNodes(world).filter(({ up, paused }) => up && !paused);
     return left.length === 0 ? say("nobody_left", {}) : say("go_on", { nodes: listed(left, say) });
   }
   const all = new Set([...configuration.voters, ...configuration.outgoing]).size;
@@ -27,6 +28,6 @@ export function majorityText(world: World, say: Say): string {
 
 /** The tone for an ongoing fault: bad if nothing can be committed or no node is running. */
 export function faultTone(world: World): "warning" | "bad" {
-  const isRunning = world.nodes.some(({ up, paused }) => up && !paused);
+  const isRunning = clusterNodes(world).some(({ up, paused }) => up && !paused);
   return !isRunning || readQuorumStatus(world)?.state === "lost" ? "bad" : "warning";
 }

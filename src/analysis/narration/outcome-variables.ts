@@ -5,6 +5,7 @@
  */
 
 import { type DomainEvent, type EventWith, isNamed } from "../../engine/world/domain-log.ts";
+import { clusterNodes } from "../../engine/world/scenario.ts";
 import type { World } from "../../engine/world/world.ts";
 import { reachedFrom, readLeader, readQuorum } from "../../platform/foundation/consensus/index.ts";
 import { readVariables, takesProposals, variableOf } from "../../platform/mabeam/variables/index.ts";
@@ -132,7 +133,7 @@ function onItsWay(world: World, note: InputNote, say: Say): string {
   if (
     leader !== undefined &&
     leader === quorum?.centre &&
-    reachedFrom(world, taker.index).length * 2 > world.nodes.length
+    reachedFrom(world, taker.index).length * 2 > clusterNodes(world).length
   )
     return say("proposal_cut_off", { variable, node: taker.name, leader: nodeText(leader) });
   return say("proposal_stuck", { variable, node: taker.name });

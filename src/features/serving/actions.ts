@@ -87,7 +87,7 @@ export const ACTIONS: readonly ActionSpec[] = [
     kind: "infer",
     role: "order",
     title: "Request a prediction",
-    what: "Sends an inference request to the gateway of the first running node, or to the load balancer.",
+    what: "Sends an inference request to the load balancer or, without one, to the first running gateway.",
     fields: [REQUEST_FIELD],
     phrases: [{ words: "infer {request}" }],
     whyMalformed: whyTooLong,

@@ -12,7 +12,7 @@ import { type ClientCounts, countFailure, type FailureCause, NO_COUNTS } from ".
 export type ClientReading = ClientCounts & { readonly succeeded: number };
 
 /** Undefined in edition 1, whose clients count nothing. */
-function clientNode(nodes: readonly Node[]): Node | undefined {
+export function clientNode(nodes: readonly Node[]): Node | undefined {
   const [first] = nodes;
   return first && CLIENTS_COUNT.valuesIn(first).length > 0 ? nodes[outsideNode(first) ?? -1] : undefined;
 }

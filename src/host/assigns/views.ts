@@ -212,6 +212,8 @@ export interface StageNode {
   readonly mailboxTotal: number;
   /** Groups of nodes that can reach each other have equal numbers; differing numbers mean a partition. */
   readonly island: number;
+  /** It stands for the world outside the cluster, and belongs to no island. */
+  readonly isOutside?: boolean;
 }
 
 export interface StageProcess {

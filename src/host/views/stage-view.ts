@@ -37,8 +37,8 @@ export function createStageView(): LiveView<"stage"> {
 }
 
 function render(run: Run, driving: Driving, hasConsensus: boolean): StageAssigns {
-  const { nodes, network, nowUs } = run.world;
-  const islands = network.islands((index) => nodes[index]?.up === true);
+  const { nodes, network, nowUs, scenario } = run.world;
+  const islands = network.islands((index) => nodes[index]?.up === true && index !== scenario.outsideNode);
   const stageNodes: Record<string, StageNode> = {};
   const links: Record<string, StageLink> = {};
   for (const node of nodes) {
@@ -91,6 +91,7 @@ function nodeOf(run: Run, node: Node, island: number): StageNode {
     processCount: node.processCount,
     mailboxTotal: mailboxTotalOf(node),
     island,
+    ...(node.index === run.world.scenario.outsideNode && { isOutside: true }),
   };
 }
 

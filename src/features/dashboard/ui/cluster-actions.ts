@@ -73,10 +73,12 @@ export function otherFaults(
 
 /** One of each kind that applies. */
 export function cures({
-  nodes,
+  nodes: inside,
+  outside,
   agents,
   cuts,
 }: ClusterPictureData): readonly (Offer & { readonly action: Action })[] {
+  const nodes = outside === undefined ? inside : [...inside, outside];
   const [down, paused] = ["down", "paused"].map(
     (wanted) => nodes.find(({ status }) => status === wanted)?.name,
   );
@@ -86,7 +88,9 @@ export function cures({
   return [
     ...(down ? offer(`Restart ${down}`, { kind: "restart_node", target: down }) : []),
     ...(paused ? offer(`Resume ${paused}`, { kind: "resume_node", target: paused }) : []),
-    ...(cuts.length > 0 ? offer("Heal", { kind: "heal_all", target: "network" }) : []),
+    ...(cuts.length > 0 || outside?.cutFrom.length
+      ? offer("Heal", { kind: "heal_all", target: "network" })
+      : []),
     ...(hung
       ? offer(`Kill ${hung.hung[0]}`, {
           kind: "kill_process",

@@ -78,15 +78,20 @@ function scoreTile({ metric, accuracy, baseline }: Figures, baselines: TableBase
   };
 }
 
-function requestsTile({ answered, failed, retried, isWholeRun }: PictureRequests): Stat {
+const REQUEST_HINTS: Readonly<Record<PictureRequests["countedBy"], string>> = {
+  clients: "As the clients outside the cluster count them",
+  balancer: "As the load balancer counts them",
+  gateways:
+    "Each node has its own clients, which stop with it. The others' requests go to the replicas that still answer.",
+};
+
+function requestsTile({ answered, failed, retried, countedBy }: PictureRequests): Stat {
   const perSecond = answered.reduce((sum: number, count) => sum + (count ?? 0), 0);
   return {
-    label: isWholeRun ? "Requests failed" : "Requests failed (60 s)",
+    label: countedBy === "balancer" ? "Requests failed" : "Requests failed (60 s)",
     value: formatCount(failed),
     detail: `${retried > 0 ? `${formatCount(retried)} retried, ` : ""}${formatCount(perSecond)}/s answered`,
-    hint: isWholeRun
-      ? "As the load balancer counts them"
-      : "Each node has its own clients, which stop with it. The others' requests go to the replicas that still answer.",
+    hint: REQUEST_HINTS[countedBy],
     tone: failed > 0 ? "warning" : undefined,
   };
 }

@@ -11,6 +11,7 @@ import {
   getDoubleWritten,
   isTagged,
   type Module,
+  type ObservationLog,
   type Pid,
   type Ref,
   type Term,
@@ -23,7 +24,14 @@ import { type Caller, CLIENT_DEADLINE_US, handleExchange, type Transport } from 
 import { WINDOW_US } from "./gateway.ts";
 import { BALANCER, CLIENT, FORGETS_UNANSWERED } from "./names.ts";
 import { reportToObjectives } from "./objectives.ts";
-import { type ClientCounts, countFailure, countSuccess, type FailureCause, NO_COUNTS } from "./traffic.ts";
+import {
+  type ClientCounts,
+  countFailure,
+  countSuccess,
+  type FailureCause,
+  failedValidOf,
+  NO_COUNTS,
+} from "./traffic.ts";
 
 /** Requests that are sent in the same slot share a deadline, so that none needs a timer or a record of its own. */
 export const SLOT_US = 250_000;
@@ -33,6 +41,9 @@ export const SLOT_US = 250_000;
  * process, its node or its disk.
  */
 export const LEDGER = "serving_client/";
+
+/** The valid requests that failed since the load began, as counts by second. */
+export const RECENT_FAILURES: ObservationLog = { name: "serving_client_failures", keysKept: 60 };
 
 /** Tells readers that the run has this client, and not edition 1's. */
 export const CLIENTS_COUNT = defineHook<true>("serving_clients_count");
@@ -151,7 +162,10 @@ function tick(ctx: Context, before: Client): Client {
   const state = giveUp(ctx, before, slotOf(tickUs - CLIENT_DEADLINE_US), "timeout");
   const { counts, isLaunched } = state;
   // A user's request that comes before the first model says nothing about the service.
-  reportToObjectives(ctx, isLaunched ? state.atTick : counts, counts);
+  const since = isLaunched ? state.atTick : counts;
+  reportToObjectives(ctx, since, counts);
+  const failed = failedValidOf(counts) - failedValidOf(since);
+  if (failed > 0) ctx.observe(RECENT_FAILURES, Math.floor(tickUs / WINDOW_US), failed);
   if (!isLaunched) ctx.send({ name: BALANCER, node: ctx.node }, ["is_ready", ctx.self]);
   ctx.sendAfter(SLOT_US - (tickUs % SLOT_US), ctx.self, "tick");
   const next = { ...state, tickUs, atTick: counts };

@@ -36,7 +36,7 @@ export function findIslands(stage: Pick<StageAssigns, "order" | "nodes">): reado
   const groups = new Map<number, string[]>();
   for (const id of stage.order) {
     const node = stage.nodes[id];
-    if (node === undefined || node.status === "down") continue;
+    if (node === undefined || node.status === "down" || node.isOutside) continue;
     const group = groups.get(node.island);
     if (group === undefined) groups.set(node.island, [id]);
     else group.push(id);

@@ -16,7 +16,7 @@ import { counted } from "../../widgets/words.ts";
 
 /** One sentence fragment for the whole stage: "4 of 5 nodes up · leader n1 · term 4 · 1 link cut". */
 export function stageSummary(stage: StageAssigns): string {
-  const nodes = stage.order.flatMap((id) => stage.nodes[id] ?? []);
+  const nodes = stage.order.flatMap((id) => stage.nodes[id] ?? []).filter(({ isOutside }) => !isOutside);
   const up = nodes.filter((node) => node.status === "up").length;
   const leaders = nodes.filter((node) => node.role === "leader" && node.status !== "down");
   const apart = nodes.find(leadsLogOnly);
@@ -33,7 +33,7 @@ export function stageSummary(stage: StageAssigns): string {
   ].join(" · ");
 }
 
-type RoleFacts = Pick<StageNode, "status" | "role" | "leadsLog">;
+type RoleFacts = Pick<StageNode, "status" | "role" | "leadsLog" | "isOutside">;
 
 /** The word beside a node's name: its role, or its status if it is not running. Without consensus there is no role. */
 export function roleWord(node: RoleFacts, hasConsensus: boolean): string {
@@ -41,6 +41,7 @@ export function roleWord(node: RoleFacts, hasConsensus: boolean): string {
   if (!hasConsensus) return node.status === "paused" ? "paused" : "";
   if (node.status === "paused") return node.role === "leader" ? "leader, paused" : "paused";
   if (leadsLogOnly(node)) return "Raft leader";
+  if (node.isOutside) return "clients";
   return node.role === "unknown" ? "no role yet" : node.role;
 }
 

@@ -1,10 +1,12 @@
 /** What runs between the nodes of the cluster picture: links, heartbeats, votes, moves and the clients' requests. */
 import type { ReactNode } from "react";
 import type { ClusterPictureData, PictureRequests } from "../../../analysis/cluster/picture-data.ts";
+import { Control } from "../control.tsx";
 import { betweenRims, type Point, pathData, pointOn } from "../geometry.ts";
 import { Flow, Link, Token } from "../links.tsx";
 import { Badge, Box, Label } from "../shapes.tsx";
 import { CLIENT_BOX, type ClusterLayout, linkPath, movePath } from "./layout.ts";
+import { outsideTrouble } from "./wording.ts";
 
 interface LayerProps {
   readonly data: ClusterPictureData;
@@ -84,8 +86,12 @@ export function Moves({ data, layout }: LayerProps): ReactNode {
 
 const WIDE_PX = 520;
 
-export function Requests(props: MovingProps & { readonly requests: PictureRequests }): ReactNode {
-  const { data, layout, requests, speed } = props;
+interface RequestsProps extends MovingProps {
+  readonly requests: PictureRequests;
+  readonly onNode?: ((name: string) => void) | undefined;
+}
+
+export function Requests({ data, layout, requests, speed, onNode }: RequestsProps): ReactNode {
   const { client, points, radius } = layout;
   const total = requests.answered.reduce((sum: number, count) => sum + (count ?? 0), 0);
   const silent = data.nodes.filter(({ isExtra }, index) => !isExtra && requests.answered[index] === null);
@@ -109,17 +115,31 @@ export function Requests(props: MovingProps & { readonly requests: PictureReques
       </g>
     );
   });
+  const [{ outside }, trouble] = [data, outsideTrouble(data)];
+  const clients = (
+    <Box
+      at={{ x: client.x - box.width / 2, y: client.y - box.height / 2 }}
+      {...box}
+      tone={trouble ? "bad" : "accent"}
+    >
+      <Label at={{ x: box.width / 2, y: 11 }} size={12} isBold>
+        {isRerouted ? "Requests" : "Clients"}
+      </Label>
+      <Label at={{ x: box.width / 2, y: 26 }} size={11}>
+        {trouble ?? (isRerouted ? detour : `${total} req/s`)}
+      </Label>
+    </Box>
+  );
   return (
     <>
       {spokes}
-      <Box at={{ x: client.x - box.width / 2, y: client.y - box.height / 2 }} {...box} tone="accent">
-        <Label at={{ x: box.width / 2, y: 11 }} size={12} isBold>
-          {isRerouted ? "Requests" : "Clients"}
-        </Label>
-        <Label at={{ x: box.width / 2, y: 26 }} size={11}>
-          {isRerouted ? detour : `${total} req/s`}
-        </Label>
-      </Box>
+      {outside && onNode ? (
+        <Control label={`Clients on ${outside.name}`} onPress={() => onNode(outside.name)}>
+          {clients}
+        </Control>
+      ) : (
+        clients
+      )}
     </>
   );
 }

@@ -43,7 +43,7 @@ export const ClusterPicture = memo(function ClusterPicture(props: ClusterPicture
         return (
           <>
             <Links {...{ data, layout, speed }} />
-            {requests && <Requests {...{ data, layout, speed, requests }} />}
+            {requests && <Requests {...{ data, layout, speed, requests, onNode }} />}
             <Moves {...{ data, layout }} />
             {props.ground?.(layout)}
             {data.nodes.map(({ name }, index) => (

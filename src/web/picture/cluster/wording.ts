@@ -97,11 +97,21 @@ export function notesOn(data: ClusterPictureData, index: number): readonly Note[
   return [...notes, title !== null && note("neutral", title)].filter((one) => one !== false);
 }
 
+/** What is wrong on the clients' own node, in two words. */
+export function outsideTrouble({ outside }: ClusterPictureData): string | undefined {
+  if (outside === undefined) return undefined;
+  if (outside.status !== "up") return `${outside.name} ${outside.status === "down" ? "crashed" : "paused"}`;
+  return outside.hung.length > 0 ? `${outside.name} hangs` : undefined;
+}
+
 export function describeCluster(data: ClusterPictureData): string {
   const nodes = data.nodes.map(({ name }, index) => {
     const agents = data.agents.filter(({ node, status }) => node === index && status === "running").length;
     const notes = notesOn(data, index).map(({ text }) => text);
     return `${[`${name} ${stateOf(data, index)}`.trim(), `agents running: ${agents}`, ...notes].join(", ")}.`;
   });
-  return [...nodes, `Links cut: ${data.cuts.length}.`].join(" ");
+  const trouble = outsideTrouble(data);
+  return [...nodes, ...(trouble ? [`Clients: ${trouble}.`] : []), `Links cut: ${data.cuts.length}.`].join(
+    " ",
+  );
 }

@@ -2,6 +2,7 @@
 
 import type { Run } from "../../../../analysis/run/run.ts";
 import type { Node } from "../../../../engine/kernel/index.ts";
+import { clusterNodes } from "../../../../engine/world/scenario.ts";
 import type { LiveView } from "../../../../host/live-view.ts";
 import { readServices, type ServicesReading } from "../../../../platform/foundation/checkers/index.ts";
 import type {
@@ -30,7 +31,7 @@ export function createClusterView(): LiveView<"cluster"> {
   return {
     name: "cluster",
     render(run) {
-      const watched = run.world.nodes.map((node) => ({ node, services: readServices(node) }));
+      const watched = clusterNodes(run.world).map((node) => ({ node, services: readServices(node) }));
       hasServices ||= watched.some(({ services }) =>
         Object.values(services).some((one) => one !== undefined),
       );
@@ -48,10 +49,11 @@ function render(
 ): Omit<ClusterAssigns, "sections"> {
   const nodes: Record<string, ClusterNode> = {};
   if (hasServices) for (const one of watched) nodes[one.node.name] = nodeOf(one, watched);
-  const { scenario, network, nodes: all } = run.world;
+  const { scenario, network } = run.world;
+  const all = clusterNodes(run.world);
   const hasAgents = scenario.features !== undefined;
   const jobs = hasAgents ? [] : jobsOf(watched);
-  const order = hasServices ? run.world.nodes.map(({ name }) => name) : [];
+  const order = hasServices ? all.map(({ name }) => name) : [];
   const cuts = all.flatMap((a) =>
     all.flatMap((b) => (a.index < b.index && network.isCut(a.index, b.index) ? `${a.name}-${b.name}` : [])),
   );

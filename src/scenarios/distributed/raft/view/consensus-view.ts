@@ -6,6 +6,7 @@
 
 import type { Run } from "../../../../analysis/run/run.ts";
 import type { Timeline } from "../../../../analysis/timeline/timeline.ts";
+import { clusterNodes } from "../../../../engine/world/scenario.ts";
 import { type LiveView, numberParam, textParam, type ViewParams } from "../../../../host/live-view.ts";
 import { readVariables, variablesOf } from "../../../../platform/mabeam/variables/index.ts";
 import {
@@ -48,7 +49,7 @@ export function createConsensusView(): LiveView<"consensus"> {
 }
 
 function render(memory: Memory, run: Run, params: ViewParams, timeline?: Timeline): ConsensusAssigns {
-  const { nodes, nowUs } = run.world;
+  const [nodes, { nowUs }] = [clusterNodes(run.world), run.world];
   const lanes = nodes.map((node) => readLane(node, memory.disks));
   memory.hasConsensus ||= lanes.some(({ raft, lastIndex }) => raft !== undefined || lastIndex > 0);
   if (!memory.hasConsensus) return { ...NOTHING, hasConsensus: nowUs < EARLY_US };
@@ -191,8 +192,8 @@ function variablesIn(run: Run): ConsensusVariable[] {
 
 function cutsIn({ world }: Run): string[] {
   const cuts: string[] = [];
-  for (const a of world.nodes)
-    for (const b of world.nodes)
+  for (const a of clusterNodes(world))
+    for (const b of clusterNodes(world))
       if (a.index < b.index && world.network.isCut(a.index, b.index)) cuts.push(`${a.name}-${b.name}`);
   return cuts;
 }
