@@ -1,0 +1,178 @@
+/** Applies the commands that open a trial and add evidence to it. */
+
+import { sumBy } from "../../../../engine/numeric/index.ts";
+import {
+  agentsUp,
+  checkValue,
+  findProposal,
+  isUndecidedOrPending,
+  variableOf,
+} from "../../../mabeam/variables/index.ts";
+import { observe } from "./apply-studies.ts";
+import { TUNING_BUGS } from "./bugs.ts";
+import type { TrialRequest, TuningCommand } from "./commands.ts";
+import { criteriaOf, definitionOf, sourceOfAll } from "./config.ts";
+import { addTrial, type Draft, endTrial, putTrial, reviseStudy, runningTrial } from "./draft.ts";
+import { judgeByAgents, withReport } from "./pool-agents.ts";
+import { excessOf, judgeByNodes, sidesOf, watchNodes, withWindow } from "./pool-nodes.ts";
+import {
+  agreedValues,
+  areCurrent,
+  isCurrent,
+  isKnownHarm,
+  isProbation,
+  isRunning,
+  isSameChange,
+  type Source,
+  studyOf,
+  type Trial,
+  TUNING,
+  valuesOf,
+  winnersOf,
+} from "./state.ts";
+
+type Command<Kind> = TuningCommand & { readonly kind: Kind };
+
+/** A node returns to the agreed values so long after the last entry that renewed its lease. */
+export const LEASE_US = 2_000_000;
+
+/** These leave a proposal without a result, so its voters ask for another trial. */
+export function isVoid({ verdict }: Trial): boolean {
+  return verdict === "cancelled" || verdict === "conditions_changed";
+}
+
+export function applyRequest(draft: Draft, { by, changes, proposal }: TrialRequest): void {
+  const { state, loop } = draft;
+  const { trials, nowUs } = state[TUNING];
+  const source = sourceOfAll(loop, changes);
+  const isValid = changes.every(({ variable, baseVersion, value }) => {
+    const known = variableOf(state, variable);
+    return known?.version === baseVersion && checkValue(known.spec, value, definitionOf(loop, variable)?.validate).ok;
+  });
+  if (source === undefined || !isValid) return;
+  const earlier = trials.filter((one) => !isProbation(one) && isSameChange(one.changes, changes));
+  if (proposal === null) {
+    if (!maySearch(draft, source, { by, changes, proposal })) return;
+  } else {
+    if (findProposal(state, proposal)?.state !== "open") return;
+    if (earlier.some((one) => one.proposal === proposal && !isVoid(one))) return;
+    if (source === "live") cancelLiveSearch(draft);
+  }
+  const unsure = earlier.findLast((one) => one.verdict === "not_sure" && isCurrent(state, one));
+  const inherited = source === "measure" && unsure !== undefined && unsure;
+  addTrial(draft, {
+    source,
+    purpose: proposal === null ? "search" : "vote",
+    changes,
+    by: findProposal(state, proposal ?? "")?.proposer ?? by,
+    proposal,
+    ...(source !== "live" && { startedUs: nowUs }),
+    ...(inherited && { basis: inherited.basis, agents: inherited.agents.map((one) => ({ ...one, round: 0 })) }),
+  });
+}
+
+/** A user's change comes before the agents' own. */
+export function cancelLiveSearch(draft: Draft): void {
+  for (const trial of draft.state[TUNING].trials)
+    if (isRunning(trial) && trial.source === "live" && trial.purpose === "search") endTrial(draft, trial, "cancelled");
+}
+
+/** One change of related variables is under way at a time, since it would make the others stale. */
+function maySearch({ state, hasDefect }: Draft, source: Source, { changes }: TrialRequest): boolean {
+  const tuning = state[TUNING];
+  if (isKnownHarm(state, valuesOf(changes)) && !hasDefect(TUNING_BUGS.forgetsHarm)) return false;
+  if (changes.some(({ variable }) => variableOf(state, variable)?.isFrozen)) return false;
+  const related = changes.flatMap(({ variable }) => [variable, ...studyOf(tuning, variable).reads]);
+  const isRelated = (other: { readonly changes: Trial["changes"] }): boolean =>
+    other.changes.some(({ variable }) => related.includes(variable));
+  if (state.proposals.some((one) => isUndecidedOrPending(one.state) && isRelated(one))) return false;
+  if (source === "live") return !tuning.trials.some((one) => isRunning(one) && one.source === "live");
+  return ![...tuning.trials.filter(isRunning), ...winnersOf(state, tuning.nowUs)].some(isRelated);
+}
+
+export function applyReports(draft: Draft, { trial: number, round, reports }: Command<"reports">): void {
+  const known = runningTrial(draft, number);
+  if (known === undefined || round !== known.rounds + 1) return;
+  const isStaleKept = draft.hasDefect(TUNING_BUGS.acceptsStale);
+  const current = reports.filter(({ basis }) => isStaleKept || areCurrent(draft.state, basis));
+  const trial: Trial = {
+    ...known,
+    rounds: round,
+    startedUs: known.startedUs ?? draft.state[TUNING].nowUs,
+    agents: current.reduce(withReport, known.agents),
+    basis: Object.assign({}, ...current.map(({ basis }) => basis), known.basis),
+  };
+  for (const { agent, audit } of current) if (audit === "refuted") distrust(draft, agent);
+  const { pooled, verdict } = judgeByAgents(trial, agentsUp(draft.state).length, draft.hasDefect);
+  if (verdict === null) putTrial(draft, { ...trial, pooled });
+  else endTrial(draft, { ...trial, pooled }, verdict);
+}
+
+function distrust(draft: Draft, agent: string): void {
+  for (const [id, { observations, distrusted }] of Object.entries(draft.state[TUNING].studies))
+    if (!distrusted.includes(agent) && definitionOf(draft.loop, id)?.measure !== undefined)
+      reviseStudy(draft, id, {
+        distrusted: [...distrusted, agent],
+        observations: observations.filter((one) => one.agent !== agent),
+      });
+}
+
+export function applyStart(draft: Draft, { trial: number, leased, nodes }: Command<"start">): void {
+  const trial = runningTrial(draft, number);
+  const { nowUs, trials } = draft.state[TUNING];
+  if (trial === undefined || trial.startedUs !== null) return;
+  if (leased.length > 0 && trials.some((one) => isRunning(one) && one.startedUs !== null && one.leased.length > 0)) return;
+  const evidence = nodes.map((one) => ({ ...one, during: {}, windows: 0 }));
+  putTrial(draft, { ...trial, startedUs: nowUs, leased, leaseUntilUs: nowUs + LEASE_US, nodes: evidence });
+}
+
+export function applyWindows(draft: Draft, { trial: number, windows }: Command<"windows">): void {
+  const known = runningTrial(draft, number);
+  if (known === undefined || known.startedUs === null) return;
+  const { loop, state, hasDefect } = draft;
+  const fresh = windows.filter(({ node, endUs }) => known.nodes.some((one) => one.node === node && one.lastUs < endUs));
+  const sides = new Set(fresh.map(({ node }) => known.leased.includes(node)));
+  const isRound = sides.size === (known.leased.length === 0 ? 1 : 2);
+  const renewed = { ...known, leaseUntilUs: state[TUNING].nowUs + LEASE_US };
+  if (!isRound) return putTrial(draft, renewed);
+  const nodes = known.nodes.map((one) => {
+    const window = fresh.find(({ node }) => node === one.node);
+    if (window === undefined) return one;
+    return { ...one, during: withWindow(loop.goals, one.during, window), windows: one.windows + 1, lastUs: window.endUs };
+  });
+  const measured = { ...renewed, nodes, rounds: known.rounds + 1 };
+  const criteria = criteriaOf(loop, known.changes);
+  const { verdict, suspects = [], ...result } =
+    known.purpose === "probation" ? watchNodes(measured, criteria) : judgeByNodes(measured, criteria, hasDefect);
+  const trial = { ...measured, ...result };
+  if (verdict === null) return putTrial(draft, trial);
+  if (!isProbation(trial)) keepObservations(draft, { ...trial, verdict });
+  if (verdict !== "suspect") return endTrial(draft, trial, verdict);
+  // One node has nothing to compare with, so there the suspicion decides.
+  if (loop.nodes === 1 || hasDefect(TUNING_BUGS.blamesWithoutControl))
+    return endTrial(draft, trial, trial.pooled === null && suspects.length === 0 ? "harmless" : "harmful");
+  endTrial(draft, trial, verdict);
+  const { source, changes, by, proposal } = trial;
+  addTrial(draft, { source, purpose: "holdback", changes, by, proposal, leased: suspects });
+}
+
+function keepObservations(draft: Draft, trial: Trial): void {
+  const { study } = criteriaOf(draft.loop, trial.changes);
+  if (study === undefined || trial.verdict === null) return;
+  const agreed = agreedValues(draft.state, study.variables.map(({ spec }) => spec.name));
+  for (const side of ["old", "next"] as const)
+    observe(draft, study.id, {
+      values: side === "old" ? agreed : { ...agreed, ...valuesOf(trial.changes) },
+      loss: sidesOf(study.objective, trial)[side],
+      excess: sumBy(study.constraints, (goal) => excessOf(goal, sidesOf(goal, trial)[side])),
+      ...(side === "next" && { verdict: trial.verdict }),
+    });
+}
+
+/** The coordinator gets no measurements for this trial, or has no nodes to run it on. */
+export function applyGiveUp(draft: Draft, { trial: number }: Command<"give_up">): void {
+  const trial = runningTrial(draft, number);
+  if (trial === undefined) return;
+  const isUntried = trial.source === "live" && trial.purpose === "vote" && draft.loop.nodes === 1;
+  endTrial(draft, trial, isUntried ? "harmless" : "no_data");
+}

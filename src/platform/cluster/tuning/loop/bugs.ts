@@ -1,0 +1,18 @@
+/** The seeded bugs of the tuning loop. */
+
+export const TUNING_BUGS = {
+  leaseNeverExpires: "tuning_lease_never_expires",
+  trialOnAllNodes: "tuning_trial_on_all_nodes",
+  neverStopsEarly: "tuning_never_stops_early",
+  believesLiars: "tuning_believes_liars",
+  trimsHarm: "tuning_trims_harm",
+  acceptsStale: "tuning_accepts_stale_evidence",
+  keepsOldEvidence: "tuning_keeps_old_evidence",
+  skipsProbation: "tuning_skips_probation",
+  blamesWithoutControl: "tuning_blames_without_control",
+  keepsRuinedModel: "tuning_keeps_ruined_model",
+  forgetsHarm: "tuning_forgets_harm",
+  ignoresOff: "tuning_ignores_off",
+} as const;
+
+export type HasDefect = (id: string) => boolean;

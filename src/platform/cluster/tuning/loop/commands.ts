@@ -1,0 +1,89 @@
+/** The measurements that travel to the coordinator as messages, and the commands in which it writes them to the log. */
+
+import type { Override } from "../../../foundation/config/index.ts";
+import type { Audit, Observation, Samples, TrialChange, Values, Versions } from "./state.ts";
+
+/** All that another process needs to repeat a call of `measure`. */
+export type Sampling = {
+  readonly agent: string;
+  readonly agentIndex: number;
+  readonly seed: number;
+  readonly nowUs: number;
+};
+
+/** One comparison of the current and the candidate values. A positive gain is better. */
+export type Measurement = {
+  readonly baseLoss: number;
+  readonly gain: number;
+  /** Of `gain`; null for a single noisy sample. */
+  readonly variance: number | null;
+  readonly samples: number;
+  /** No random number went into it. */
+  readonly isExact: boolean;
+  readonly basis: Versions;
+};
+
+export type Report = Measurement & {
+  readonly trial: number;
+  readonly round: number;
+  readonly agent: string;
+  readonly sampling?: Sampling;
+  readonly audit?: Audit;
+  readonly isForged?: true;
+};
+
+/** What a node has measured in half a second. Times are by its own clock. */
+export type Window = {
+  readonly startUs: number;
+  readonly endUs: number;
+  /** The values that the node ran on at its end, and when each last changed. */
+  readonly point: Values;
+  readonly changedUs: { readonly [variable: string]: number };
+  /** By goal. One without events is absent. */
+  readonly values: { readonly [goal: string]: number };
+};
+
+/** What an agent has seen of a measured variable in one round of its search. */
+export type Exploration = {
+  readonly study: string;
+  readonly epoch: number;
+  readonly agent: string;
+  readonly reads: readonly string[];
+  readonly observations: readonly Observation[];
+  /** The current value measures differently than at the agent's last round. */
+  readonly isChanged: boolean;
+};
+
+export type TrialRequest = {
+  readonly by: string;
+  readonly changes: readonly TrialChange[];
+  /** Null for a candidate of the agent's own search. */
+  readonly proposal: string | null;
+};
+
+export type NodeWindow = Pick<Window, "endUs" | "values"> & { readonly node: number };
+
+export type TuningCommand =
+  | { readonly kind: "lead"; readonly node: number }
+  | ({ readonly kind: "request" } & TrialRequest)
+  | { readonly kind: "reports"; readonly trial: number; readonly round: number; readonly reports: readonly Report[] }
+  | { readonly kind: "explorations"; readonly explorations: readonly Exploration[] }
+  | {
+      readonly kind: "start";
+      readonly trial: number;
+      readonly leased: readonly number[];
+      readonly nodes: readonly { readonly node: number; readonly before: Samples; readonly lastUs: number }[];
+    }
+  /** Also renews the lease. */
+  | { readonly kind: "windows"; readonly trial: number; readonly windows: readonly NodeWindow[] }
+  | { readonly kind: "give_up"; readonly trial: number }
+  | {
+      readonly kind: "baseline";
+      readonly study: string;
+      readonly epoch: number;
+      readonly observation: Observation;
+      readonly load: number | null;
+    }
+  /** `aged`: nothing has changed, but the evidence is old. */
+  | { readonly kind: "conditions"; readonly study: string; readonly epoch: number; readonly cause: "load" | "level" | "aged" }
+  | { readonly kind: "configured"; readonly path: string; readonly override: Override };

@@ -1,0 +1,172 @@
+/**
+ * Adds the tuning loop to the platform's replicated state machine. Verdicts are computed here, from the evidence in the log,
+ * so a new leader goes on with every trial and probation where the last one stopped.
+ */
+
+import { isTagged, type Term } from "../../../../engine/kernel/index.ts";
+import { checkUpdate, isNewer, settingsOf } from "../../../foundation/config/index.ts";
+import { type AppliedEntry, DEFERRED, type StateMachine } from "../../../foundation/consensus/index.ts";
+import {
+  agentOf,
+  changeOf,
+  closeAsStale,
+  isUndecidedOrPending,
+  needsVote,
+  type OpenCommand,
+  parseCommand,
+  type VariableValue,
+  variableOf,
+  type WantedChange,
+} from "../../../mabeam/variables/index.ts";
+import type { TeamState } from "../../model/roster.ts";
+import type { MachineGuard } from "../../model/team-machine.ts";
+import { applyBaseline, applyConditions, applyExploration } from "./apply-studies.ts";
+import { applyGiveUp, applyReports, applyRequest, applyStart, applyWindows } from "./apply-trials.ts";
+import { TUNING_BUGS } from "./bugs.ts";
+import type { TuningCommand } from "./commands.ts";
+import { type Loop, nameOf, pathOf, sourceOf, specOfSetting, whyNotProposable } from "./config.ts";
+import { adopt, type Draft, revise } from "./draft.ts";
+import { followVariables } from "./follow-variables.ts";
+import { isKnownHarm, NO_TUNING, TUNING } from "./state.ts";
+
+/** Applies a command of the inner machine to the draft, and returns its answer. */
+type Inner = (command: Term) => Term;
+
+export function withTuningLoop(loop: Loop): MachineGuard {
+  return (machine: StateMachine<TeamState>) => ({
+    name: machine.name,
+    initial: { ...machine.initial, [TUNING]: NO_TUNING },
+    apply(before, entry) {
+      const { index, hasDefect = () => false } = entry;
+      const draft: Draft = { state: before as Draft["state"], notices: [], loop, index, hasDefect };
+      const inner: Inner = (command) => {
+        const { state } = draft;
+        const applied = machine.apply(state, { ...entry, command });
+        adopt(draft, applied);
+        followVariables(draft, state);
+        return applied.answer;
+      };
+      const answer = applyEntry(draft, entry, inner);
+      if (answer === DEFERRED) return { state: before, answer, notices: [] };
+      const { variables, [TUNING]: tuning } = draft.state;
+      if (variables !== before.variables || tuning !== (before as Draft["state"])[TUNING])
+        draft.notices.push([TUNING, { variables, [TUNING]: tuning }]);
+      return { state: draft.state, answer, notices: draft.notices };
+    },
+  });
+}
+
+function applyEntry(draft: Draft, { command, canWait }: AppliedEntry, inner: Inner): Term {
+  if (isTagged(command, TUNING)) {
+    const [, body, atUs] = command;
+    if (typeof body !== "object" || body === null || typeof atUs !== "number") return ["refused", "malformed command"];
+    const { state } = draft;
+    revise(draft, { nowUs: atUs });
+    applyTuning(draft, body as unknown as TuningCommand, inner);
+    followVariables(draft, { ...state, variables: draft.state.variables, opened: draft.state.opened });
+    return ["ok"];
+  }
+  const parsed = (command as Partial<OpenCommand> | null)?.kind === "open" ? parseCommand(command) : undefined;
+  return parsed?.ok ? applyOpen(draft, parsed.value as OpenCommand, inner, canWait === true) : inner(command);
+}
+
+function applyTuning(draft: Draft, command: TuningCommand, inner: Inner): void {
+  switch (command.kind) {
+    case "lead":
+      return revise(draft, { coordinator: command.node });
+    case "request":
+      return applyRequest(draft, command);
+    case "reports":
+      return applyReports(draft, command);
+    case "start":
+      return applyStart(draft, command);
+    case "windows":
+      return applyWindows(draft, command);
+    case "give_up":
+      return applyGiveUp(draft, command);
+    case "baseline":
+      return applyBaseline(draft, command);
+    case "conditions":
+      return applyConditions(draft, command);
+    case "configured":
+      return applyConfigured(draft, command, inner);
+    case "explorations":
+      for (const exploration of command.explorations) applyExploration(draft, exploration);
+  }
+}
+
+function applyOpen(draft: Draft, command: OpenCommand, inner: Inner, canWait: boolean): Term {
+  const { loop, hasDefect } = draft;
+  const refusal = whyRefused(draft, command);
+  if (refusal !== undefined) return ["refused", "not_permitted", refusal];
+  const changes = command.changes.map((change) => withVariable(draft, change, inner));
+  // A change that replaced one under probation would leave it unjudged, and could only be rolled back to it.
+  const isWatched = ({ variable }: WantedChange): boolean =>
+    needsVote(variableOf(draft.state, variable)?.spec ?? {}) &&
+    draft.state.proposals.some((one) => one.state === "active" && one.probation !== "passed" && one.probation && changeOf(one, variable));
+  if (canWait && changes.some(isWatched)) return DEFERRED;
+  const isJudged = changes.some(({ variable }) => sourceOf(loop, variable) !== undefined);
+  const opened = { ...command, changes, ...(isJudged && !hasDefect(TUNING_BUGS.skipsProbation) && { hasProbation: true }) };
+  return inner(opened as unknown as Term);
+}
+
+function whyRefused({ loop, state, hasDefect }: Draft, { changes, proposer }: OpenCommand): string | undefined {
+  const names = changes.map(({ variable }) => nameOf(loop, variable));
+  const values = Object.fromEntries(changes.map(({ value }, at) => [names[at], value as VariableValue]));
+  if (agentOf(state, proposer) !== undefined && isKnownHarm(state, values) && !hasDefect(TUNING_BUGS.forgetsHarm))
+    return `this value of ${names.join(" and ")} was rolled back under the same conditions`;
+  const live = names.filter((name) => sourceOf(loop, name) === "live");
+  const other = names.find((name) => !live.includes(name) && variableOf(state, name) !== undefined);
+  if (live.length > 0 && other !== undefined)
+    return `${live[0]} is tried on running nodes and ${other} is not, so they cannot change together`;
+  const valueAt = (path: string): VariableValue | undefined =>
+    values[nameOf(loop, path)] ?? variableOf(state, nameOf(loop, path))?.value;
+  const configured = Object.entries(settingsOf(loop.settings, state[TUNING].configured));
+  const next = Object.fromEntries(configured.map(([path, value]) => [path, valueAt(path) ?? value]));
+  for (const setting of loop.settings.filter(({ path }) => live.some((name) => pathOf(loop, name) === path))) {
+    const problem = checkUpdate(loop.settings, next, setting.path, next[setting.path]);
+    const refusal = whyNotProposable(setting) ?? (problem?.type === "constraint_violation" ? problem.message : undefined);
+    if (refusal !== undefined) return refusal;
+  }
+  return undefined;
+}
+
+/** A change of a setting, as one of the variable that stands for it. A setting without one is declared now. */
+function withVariable(draft: Draft, change: WantedChange, inner: Inner): WantedChange {
+  const { loop } = draft;
+  const setting = loop.settings.find(({ path }) => path === change.variable);
+  if (setting === undefined) return change;
+  const variable = nameOf(loop, setting.path);
+  if (variable === setting.path && variableOf(draft.state, variable) === undefined) {
+    const initial = draft.state[TUNING].configured[setting.path]?.value ?? setting.initial;
+    inner({ kind: "declare", spec: { ...specOfSetting(setting), initial } as Term });
+  }
+  return { ...change, variable, baseVersion: variableOf(draft.state, variable)?.version ?? 1 };
+}
+
+/** An operator's `configure` overrides the agreed value: it becomes the next version, without a vote or a probation. */
+function applyConfigured(draft: Draft, { path, override }: TuningCommand & { kind: "configured" }, inner: Inner): void {
+  const { configured } = draft.state[TUNING];
+  if (!isNewer(override, configured[path])) return;
+  const name = nameOf(draft.loop, path);
+  const variable = variableOf(draft.state, name);
+  // Until a bound variable is declared, the write stays in effect as one that the log does not know.
+  if (variable === undefined && name !== path) return;
+  revise(draft, { configured: { ...configured, [path]: override } });
+  if (variable === undefined || variable.value === override.value) return;
+  for (const proposal of draft.state.proposals)
+    if (isUndecidedOrPending(proposal.state) && changeOf(proposal, name))
+      adopt(draft, closeAsStale(draft.state, proposal, draft.index));
+  const command: OpenCommand = {
+    kind: "open",
+    id: `configure:${draft.index}`,
+    changes: [{ variable: name, baseVersion: variable.version, value: override.value }],
+    rule: "majority",
+    guard: null,
+    deadlineTicks: 1,
+    proposer: "person",
+    session: "configure",
+    isForced: true,
+  };
+  inner(command as unknown as Term);
+}
