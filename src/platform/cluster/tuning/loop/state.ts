@@ -14,7 +14,7 @@ import {
 import type { Override } from "../../../foundation/config/index.ts";
 
 /** The tag of its commands and notices, and its field of the replicated state. */
-export const TUNING = "$tuning";
+export const TUNING = "tuning_loop";
 
 /** The server of each node that takes part in the loop. */
 export const TUNER = "tuning_server";

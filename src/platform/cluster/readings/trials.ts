@@ -1,0 +1,70 @@
+/** The trials and rollbacks of the tuning loop, as the most advanced replica has them. */
+
+import type { Node } from "../../../engine/kernel/index.ts";
+import { findProposal } from "../../mabeam/variables/index.ts";
+import { type LoopView, NO_TUNING, type Purpose, type Source, TUNING, type Tuning, type Values, type Verdict, valuesOf } from "../tuning/loop/state.ts";
+import { changeText, resultText } from "../tuning/node/narrate.ts";
+import { readTeam } from "./team.ts";
+
+/** Empty in an edition without the loop. */
+export function readTuning(nodes: readonly Node[]): Tuning {
+  return (readTeam(nodes) as Partial<LoopView>)[TUNING] ?? NO_TUNING;
+}
+
+/** A row of `summary.trials`. */
+export interface TrialRow {
+  readonly number: number;
+  readonly purpose: Purpose;
+  readonly source: Source;
+  readonly values: Values;
+  readonly by: string;
+  /** The number of the proposal that it is evidence for. */
+  readonly proposal: number | null;
+  /** Those that ran the candidate under a lease, or the old values in a holdback. */
+  readonly nodes: readonly string[];
+  readonly startedAtUs: number | null;
+  readonly endedAtUs: number | null;
+  readonly verdict: Verdict | "running";
+  readonly metric: string;
+  /** The pooled metric with the old and with the new values. */
+  readonly current: number | null;
+  readonly candidate: number | null;
+}
+
+/** A row of `summary.rollbacks`: a change that failed its probation. */
+export interface RollbackRow {
+  readonly proposal: number;
+  readonly values: Values;
+  readonly restored: Values;
+  readonly atUs: number;
+  readonly reason: string;
+}
+
+/** The newest hundred, oldest first. */
+export function readTrials(nodes: readonly Node[]): readonly TrialRow[] {
+  const team = readTeam(nodes);
+  return readTuning(nodes).trials.map((trial) => ({
+    number: trial.number,
+    purpose: trial.purpose,
+    source: trial.source,
+    values: valuesOf(trial.changes),
+    by: trial.by === "person" ? "user" : trial.by,
+    proposal: findProposal(team, trial.proposal ?? "")?.number ?? null,
+    nodes: trial.startedUs === null ? [] : trial.leased.map((node) => `n${node + 1}`),
+    startedAtUs: trial.startedUs,
+    endedAtUs: trial.endedUs,
+    verdict: trial.verdict ?? "running",
+    metric: trial.metric.name,
+    current: trial.pooled?.current ?? null,
+    candidate: trial.pooled?.candidate ?? null,
+  }));
+}
+
+export function readRollbacks(nodes: readonly Node[]): readonly RollbackRow[] {
+  const { rollbacks, trials } = readTuning(nodes);
+  return rollbacks.map(({ proposal, changes, trial: number, atUs }) => {
+    const trial = trials.find((one) => one.number === number);
+    const reason = `${changeText({ changes })} ${trial === undefined ? "has failed its probation" : resultText(trial)}`;
+    return { proposal, values: valuesOf(changes), restored: valuesOf(changes, "baseValue"), atUs, reason };
+  });
+}

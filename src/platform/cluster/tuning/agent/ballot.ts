@@ -1,0 +1,99 @@
+/**
+ * An agent's vote. It waits for the trial of the values in question, and follows the pooled verdict, unless its own
+ * measurements show that the change harms it. Protocols that weigh objections, such as negotiation, then hear it.
+ */
+
+import type { Context } from "../../../../engine/kernel/index.ts";
+import { localView } from "../../../mabeam/coordination/index.ts";
+import { SCORE_MAX } from "../../../mabeam/learning/index.ts";
+import { keyOfValues, stateOf, valuesOf } from "../../../mabeam/protocols/index.ts";
+import { findProposal, type Proposal } from "../../../mabeam/variables/index.ts";
+import type { AgentState, Evaluation, MeasuredComparison } from "../../model/agent-state.ts";
+import { queueJob } from "../../model/jobs.ts";
+import { finishVote } from "../../model/votes.ts";
+import { measureChanges } from "../compare.ts";
+import { isVoid } from "../loop/apply-trials.ts";
+import { definitionOf, loopOf, sourceOfAll } from "../loop/config.ts";
+import { changesOf } from "../loop/follow-variables.ts";
+import { ownEstimate } from "../loop/pool-agents.ts";
+import { isSignificant, reversed, Z_95 } from "../loop/sequential.ts";
+import { isProbation, isSameChange, type LoopView, type Trial, TUNING, type Verdict } from "../loop/state.ts";
+import { loopView, tellCoordinator } from "../node/view.ts";
+import { memberOf, withMember } from "./state.ts";
+
+const MILLIONTHS = 1_000_000;
+
+const REASONS: Partial<Record<Verdict, string>> = {
+  harmful: "did harm in its trial",
+  harmless: "did no harm in its trial",
+  not_sure: "no clear gain in the time that the vote allows",
+};
+
+export function awaitEvidence(ctx: Context, agent: AgentState, proposal: Proposal): AgentState {
+  const loop = loopOf(ctx);
+  const source = sourceOfAll(loop, proposal.changes);
+  const now = (comparison: MeasuredComparison | string): AgentState =>
+    queueJob(ctx, agent, 0, { kind: "vote", proposal, comparison });
+  // A protocol can amend a value to one that the variable's validator refuses.
+  const isInvalid = proposal.changes.some(({ variable, value }) => definitionOf(loop, variable)?.validate?.(value) !== undefined);
+  if (source === undefined || isInvalid) return now(measureChanges(ctx, agent, proposal));
+  const key = keyOfValues(valuesOf(proposal));
+  const opened = findProposal(localView(ctx), proposal.id) ?? proposal;
+  if (source === "live" && key !== keyOfValues(valuesOf(opened)))
+    return now({ kind: "scored", score: -MILLIONTHS, margin: 0, flops: 0, reason: "not tried on any node" });
+  const { awaited } = memberOf(agent);
+  if (awaited.some((one) => one.id === proposal.id && keyOfValues(valuesOf(one)) === key)) return agent;
+  return voteOnResults(ctx, withMember(agent, { awaited: [...awaited, proposal] }), loopView(ctx));
+}
+
+/** Votes where the trial is over, and asks for one where there is none. */
+export function voteOnResults(ctx: Context, before: AgentState, view: LoopView): AgentState {
+  const { awaited } = memberOf(before);
+  if (awaited.length === 0) return before;
+  let agent = before;
+  const left = awaited.filter((proposal) => {
+    const trial = view[TUNING].trials.findLast(
+      (one) => one.proposal === proposal.id && !isProbation(one) && !isVoid(one) && isSameChange(one.changes, proposal.changes),
+    );
+    const isOpen = stateOf(ctx, proposal) === "open";
+    if (trial === undefined && isOpen)
+      tellCoordinator(ctx, view, ["request", { by: agent.spec.id, changes: changesOf(proposal), proposal: proposal.id }]);
+    if (trial?.verdict == null || trial.verdict === "stale") return isOpen;
+    agent = finishVote(ctx, agent, { kind: "vote", proposal, comparison: comparisonOf(trial, agent.spec.id) });
+    return false;
+  });
+  return left.length === awaited.length ? agent : withMember(agent, { awaited: left });
+}
+
+function comparisonOf(trial: Trial, agent: string): MeasuredComparison | string {
+  const { verdict, pooled, metric, source } = trial;
+  if (verdict === "no_data" || verdict === null) return "its trial got no measurements";
+  const own = trial.agents.find((one) => one.agent === agent && one.isForged === undefined);
+  const estimate = own && ownEstimate(own);
+  const isHarmed = own !== undefined && estimate !== undefined && isSignificant(reversed(estimate));
+  const sign = metric.isMaximized ? -1 : 1;
+  const size = Math.abs(pooled?.current ?? 0) || Math.abs(pooled?.candidate ?? 0) || 1;
+  const gain = isHarmed ? estimate.gain / (Math.abs(own.baseLoss) || size) : (pooled?.gain ?? 0);
+  // A vote on training scores in nats, and any other in shares of the current value.
+  const isInNats = source === "training" && metric.name === "validation loss";
+  const unit = MILLIONTHS * (isInNats ? size : 1);
+  const amount = Math.max(1, Math.min(SCORE_MAX - 1, Math.round(Math.abs(gain) * unit)));
+  const margin = Math.round((pooled?.margin ?? 0) * unit);
+  const direction = isHarmed || verdict === "worse" || verdict === "harmful" ? -1 : verdict === "better" || verdict === "harmless" ? 1 : 0;
+  const shown: Omit<Evaluation, "proposal" | "values"> | undefined =
+    own !== undefined && estimate !== undefined
+      ? { currentLoss: own.baseLoss, proposedLoss: own.baseLoss - estimate.gain, margin: Z_95 * (estimate.error ?? 0) }
+      : pooled === null
+        ? undefined
+        : { currentLoss: sign * pooled.current, proposedLoss: sign * pooled.candidate, margin: (pooled.margin ?? 0) * size };
+  const reason = isHarmed && verdict === "better" ? "measured worse for this agent" : REASONS[verdict];
+  return {
+    kind: "scored",
+    // The score and its margin say the verdict.
+    score: direction === 0 ? Math.sign(gain) * amount + 0 : direction * amount,
+    margin: direction === 0 ? Math.max(amount, margin) : Math.min(amount - 1, margin),
+    flops: 0,
+    ...(shown && { baseLoss: Math.round(unit), measured: { ...shown, ...(!isInNats && { metric }) } }),
+    ...(reason && { reason }),
+  };
+}

@@ -1,0 +1,143 @@
+/**
+ * Chooses the next step on the live variables of one objective. Each trial exposes real requests to its candidate, so the
+ * search takes few and moderate steps, and rests when it has found worse values on both sides. It knows nothing of the system.
+ */
+
+import { createPrng } from "../../../../engine/base/index.ts";
+import { checkValue, type VariableValue, variableOf } from "../../../mabeam/variables/index.ts";
+import type { FeatureVariable } from "../feature-variable.ts";
+import type { LiveStudy } from "../loop/config.ts";
+import { lossOf } from "../loop/pool-nodes.ts";
+import {
+  agreedValues,
+  includesValues,
+  isKnownHarm,
+  type Observation,
+  studyOf,
+  type Trial,
+  TUNING,
+  type Values,
+  valuesOf,
+} from "../loop/state.ts";
+import { positionOf, valueNear } from "../steps.ts";
+import { contextAt, type Sampler } from "./sample.ts";
+import { choicesOf, isNumeric, suggest } from "./space.ts";
+
+/** Shares of a variable's range: the first step, and the gap to a tried value that is not worth another trial. */
+const STEP = 0.25;
+const RESOLUTION = 0.16;
+/** A better value is proposed after at most so many further trials. */
+const WINNERS_MAX = 4;
+/** The sampler is asked while the study has fewer observations for each variable. */
+const OBSERVATIONS_PER_VARIABLE = 6;
+
+export type Plan = { readonly propose: Trial } | { readonly tryValues: Values };
+
+interface Search {
+  readonly sampler: Sampler;
+  readonly observations: readonly Observation[];
+  readonly agreed: Values;
+  /** The best values so far: the agreed ones, or a winner's. */
+  readonly centre: Values;
+  /** The objective's target is missed or a constraint is broken, which justifies larger steps. */
+  readonly isUrgent: boolean;
+}
+
+/** Undefined while there is nothing to do, or the current values have not been measured under the present conditions. */
+export function planLive(sampler: Sampler, study: LiveStudy, winners: readonly Trial[]): Plan | undefined {
+  const { view } = sampler;
+  const { observations } = studyOf(view[TUNING], study.id);
+  const agreed = agreedValues(view, study.variables.map(({ spec }) => spec.name));
+  const at = (values: Values): Observation | undefined => observations.find((one) => includesValues(one.values, values));
+  const base = at(agreed);
+  if (base === undefined) return undefined;
+  const observed = (trial: Trial): Observation => at({ ...agreed, ...valuesOf(trial.changes) }) ?? base;
+  const [best] = winners.toSorted(
+    (a, b) => (observed(a).excess ?? 0) - (observed(b).excess ?? 0) || observed(a).loss.mean - observed(b).loss.mean,
+  );
+  const isMissed = study.target !== null && base.loss.mean > lossOf(study.objective, study.target);
+  const centre = best === undefined ? agreed : { ...agreed, ...valuesOf(best.changes) };
+  const search = { sampler, observations, agreed, centre, isUrgent: isMissed || (base.excess ?? 0) > 0 };
+  const variables = study.variables.filter(
+    ({ spec, definition }) =>
+      definition.trialEveryTasks !== 0 && spec.writers?.includes("agent") !== false && variableOf(view, spec.name)?.isFrozen === false,
+  );
+  const isNew = (values: Values): boolean =>
+    at(values) === undefined &&
+    !isKnownHarm(view, values) &&
+    variables.every(({ spec, validate }) => checkValue(spec, values[spec.name], validate).ok);
+  const firstOf = (points: readonly Values[]): Plan | undefined => {
+    const values = points.find(isNew);
+    return values && { tryValues: values };
+  };
+  const along = (variable: FeatureVariable, valuesFor: typeof neighbours): readonly Values[] =>
+    valuesFor(search, variable).map((value) => ({ ...centre, [variable.spec.name]: value }));
+  if (best !== undefined) {
+    const moved = variables.filter(({ spec }) => centre[spec.name] !== agreed[spec.name]);
+    return (winners.length < WINNERS_MAX && firstOf(moved.flatMap((one) => along(one, neighbours)))) || { propose: best };
+  }
+  const single = firstOf(variables.flatMap((one) => [...along(one, neighbours), ...along(one, refinements)]));
+  const isStuck = observations.every(({ verdict }) => verdict !== "better") && (search.isUrgent || study.target === null);
+  return single ?? (isStuck ? firstOf(jointSteps(search, variables)) : undefined);
+}
+
+/** The tried values of a number on one side of the centre, the nearest first. */
+function triedBeside({ observations, centre }: Search, { spec }: FeatureVariable, side: number) {
+  if (!isNumeric(spec)) return [];
+  const from = positionOf(spec, Number(centre[spec.name]));
+  return observations
+    .map(({ values, verdict }) => ({ gap: side * (positionOf(spec, Number(values[spec.name])) - from), verdict }))
+    .filter(({ gap }) => gap > 0)
+    .sort((a, b) => a.gap - b.gap);
+}
+
+function isFlat({ verdict }: Pick<Observation, "verdict">): boolean {
+  return verdict === "no_gain" || verdict === "not_sure";
+}
+
+function valueBeside({ centre }: Search, { spec }: FeatureVariable, gap: number): readonly VariableValue[] {
+  const from = Number(centre[spec.name]);
+  return isNumeric(spec) ? [valueNear(spec, from, positionOf(spec, from) + gap)] : [];
+}
+
+/** One step to each side that has not been tried, towards the variable's last value first; and the other choices. */
+function neighbours(search: Search, variable: FeatureVariable): readonly VariableValue[] {
+  const { sampler, centre, isUrgent } = search;
+  const { spec, candidates } = variable;
+  const value = centre[spec.name] as VariableValue;
+  if (candidates !== undefined) {
+    const prng = createPrng("candidates", spec.name, String(value), studyOf(sampler.view[TUNING], spec.name).epoch);
+    return candidates(value, { ...contextAt(sampler, centre), random: () => prng.nextUnit() });
+  }
+  if (!isNumeric(spec)) return choicesOf(spec);
+  const earlier = variableOf(sampler.view, spec.name)?.history.at(-2)?.value;
+  return (earlier !== undefined && earlier < value ? [-1, 1] : [1, -1]).flatMap((side) => {
+    const tried = triedBeside(search, variable, side);
+    // On a plateau only a longer step finds an effect.
+    const goesOn = tried.length === 0 || (isUrgent && tried.every((one) => isFlat(one)));
+    return goesOn ? valueBeside(search, variable, side * ((tried.at(-1)?.gap ?? 0) + STEP)) : [];
+  });
+}
+
+/** Halfway to the nearest tried value on each side, unless that made no difference. */
+function refinements(search: Search, variable: FeatureVariable): readonly VariableValue[] {
+  if (variable.candidates !== undefined) return [];
+  const nearest = [1, -1].flatMap((side) => triedBeside(search, variable, side).slice(0, 1).map((one) => ({ ...one, side })));
+  const isLevel = nearest.every((one) => isFlat(one));
+  return nearest
+    .filter((one) => one.gap > RESOLUTION && !isLevel && !isFlat(one))
+    .flatMap(({ gap, side }) => valueBeside(search, variable, (side * gap) / 2));
+}
+
+/** Where no variable helps alone: all numbers a step up, all a step down, and then the sampler's points. */
+function jointSteps(search: Search, variables: readonly FeatureVariable[]): readonly Values[] {
+  const { centre, observations, sampler } = search;
+  const specs = variables.map(({ spec }) => spec).filter((spec) => isNumeric(spec) || choicesOf(spec).length > 0);
+  if (specs.length < 2) return [];
+  const diagonals = [1, -1].map((side) => ({
+    ...centre,
+    ...Object.fromEntries(variables.flatMap((one) => valueBeside(search, one, side * STEP).map((value) => [one.spec.name, value]))),
+  }));
+  if (observations.length >= OBSERVATIONS_PER_VARIABLE * specs.length || !search.isUrgent) return diagonals;
+  return [...diagonals, { ...centre, ...suggest(specs, observations, createPrng("candidates", sampler.sampling.seed)) }];
+}

@@ -1,0 +1,88 @@
+/** How an agent tunes as a member of the loop: it explores, measures for the team's trials, votes on their results, and takes turns to plan. */
+
+import { type Context, isTagged, type Term } from "../../../../engine/kernel/index.ts";
+import { localView, proposeAsync } from "../../../mabeam/coordination/index.ts";
+import { behaviourOf } from "../../../mabeam/protocols/index.ts";
+import { isUndecidedOrPending, variableOf } from "../../../mabeam/variables/index.ts";
+import type { AgentState } from "../../model/agent-state.ts";
+import { loopOf, sourceOf } from "../loop/config.ts";
+import { isKnownHarm, isRunning, type LoopView, type Trial, TUNING, winnersOf } from "../loop/state.ts";
+import { loopView, NUDGE, tellCoordinator } from "../node/view.ts";
+import { isSearchOn, type Strategy } from "../strategy.ts";
+import { awaitEvidence, voteOnResults } from "./ballot.ts";
+import { contribute, MEASURED, onMeasured, samplingOf } from "./contribute.ts";
+import { EXPLORED, explore, onExplored } from "./explore.ts";
+import { keepLastGood, settleLastGood, trainingToken } from "./last-good.ts";
+import { planLive } from "./plan-live.ts";
+import { lastGoodOf, memberOf, withLastGood, withMember } from "./state.ts";
+import { plannerOf } from "./turns.ts";
+
+/** A request or a proposal has reached the log and come back by then. */
+const PLAN_AGAIN_US = 1_200_000;
+
+function onNudge(ctx: Context, before: AgentState): AgentState {
+  const view = loopView(ctx);
+  const agent = settleLastGood(ctx, before);
+  if (agent.isSuspended) return agent;
+  return plan(ctx, contribute(ctx, voteOnResults(ctx, agent, view), view), view);
+}
+
+function plan(ctx: Context, agent: AgentState, view: LoopView): AgentState {
+  const { id } = agent.spec;
+  const { plannedUs } = memberOf(agent);
+  if (!isSearchOn(ctx) || plannerOf(ctx, view) !== id || behaviourOf(ctx, id) === "silent") return agent;
+  if (plannedUs !== null && ctx.now() - plannedUs < PLAN_AGAIN_US) return agent;
+  const planned = withMember(agent, { plannedUs: ctx.now() });
+  const propose = ({ changes }: Trial): AgentState => {
+    proposeAsync(ctx, { changes, proposer: id });
+    return planned;
+  };
+  const undecided = localView(ctx).proposals.filter(({ state }) => isUndecidedOrPending(state)).flatMap(({ changes }) => changes);
+  const winners = winnersOf(view, ctx.systemTimeUs());
+  const measured = winners.find(
+    ({ source, basis }) => source !== "live" && undecided.every(({ variable }) => !(variable in basis)),
+  );
+  if (measured !== undefined) return propose(measured);
+  const loop = loopOf(ctx);
+  const isBusy =
+    view[TUNING].trials.some((one) => isRunning(one) && one.source === "live") ||
+    undecided.some(({ variable }) => sourceOf(loop, variable) === "live");
+  if (isBusy) return agent;
+  for (const study of loop.studies) {
+    if (agent.settings.trialEveryTasks === 0 && study.variables.every(({ definition }) => !definition.trialEveryTasks)) continue;
+    const sampler = { loop, view, sampling: samplingOf(ctx, agent) };
+    const next = planLive(sampler, study, winners.filter((one) => one.study === study.id));
+    if (next === undefined) continue;
+    if ("propose" in next) return propose(next.propose);
+    const changes = Object.entries(next.tryValues).flatMap(([variable, value]) => {
+      const known = variableOf(view, variable);
+      return known === undefined || known.value === value ? [] : { variable, value, baseValue: known.value, baseVersion: known.version };
+    });
+    tellCoordinator(ctx, view, ["request", { by: id, changes, proposal: null }]);
+    return planned;
+  }
+  return agent;
+}
+
+function onMessage(ctx: Context, message: Term, agent: AgentState): AgentState | undefined {
+  if (message === NUDGE) return onNudge(ctx, agent);
+  if (isTagged(message, MEASURED)) return onMeasured(ctx, agent, message);
+  return isTagged(message, EXPLORED) ? onExplored(ctx, agent, message[1]) : undefined;
+}
+
+export const POOLED: Strategy = {
+  onTick(ctx, before) {
+    const agent = settleLastGood(ctx, before);
+    return agent.isSuspended || !isSearchOn(ctx) ? agent : explore(ctx, agent);
+  },
+  onMessage,
+  evaluate: awaitEvidence,
+  afterApply: (ctx, before, agent) => settleLastGood(ctx, keepLastGood(ctx, before, agent)),
+  mayTry(ctx, { variable, value }) {
+    const view = loopView(ctx);
+    const isWatching = view[TUNING].trials.some((one) => isRunning(one) && one.source === "training");
+    return isWatching ? "later" : isKnownHarm(view, { [variable]: value }) ? "never" : "now";
+  },
+  sharingToken: trainingToken,
+  inherit: (agent, teammate) => (lastGoodOf(teammate).length === 0 ? agent : withLastGood(agent, lastGoodOf(teammate))),
+};

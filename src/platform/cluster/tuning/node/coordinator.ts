@@ -1,0 +1,131 @@
+/**
+ * The coordinator, which is the tuning server on the Raft leader's node. Measurements reach it as messages, and it writes them
+ * to the log in rounds. Whoever waits for something sends it again, so a new coordinator starts empty and loses nothing.
+ */
+
+import { type Context, isTagged, type Term } from "../../../../engine/kernel/index.ts";
+import { isNewer, overridesHere } from "../../../foundation/config/index.ts";
+import { isQueued, type LogClient, submitOnce } from "../../../foundation/consensus/index.ts";
+import type { Exploration, Report, TrialRequest, TuningCommand, Window } from "../loop/commands.ts";
+import { loopOf } from "../loop/config.ts";
+import { isRunning, type LoopView, type Trial, TUNING } from "../loop/state.ts";
+import { advance, type Gathering, gatheringFor, withReceived } from "./coordinate-agents.ts";
+import { freshOf, type Heard, stepTrial, watchConditions } from "./coordinate-nodes.ts";
+
+export type Coordinator = {
+  readonly gatherings: readonly Gathering[];
+  readonly explorations: readonly Exploration[];
+  readonly heard: readonly Heard[];
+  /** Since when each running live trial has been in its present round. */
+  readonly waits: readonly { readonly key: string; readonly sinceUs: number }[];
+};
+
+export const NEW_COORDINATOR: Coordinator = { gatherings: [], explorations: [], heard: [], waits: [] };
+
+/** The part of the tuning server's state that coordinating changes. */
+export type Coordinating = { readonly log: LogClient; readonly view: LoopView; readonly coordinator: Coordinator };
+
+export type ToCoordinator =
+  | readonly ["request", TrialRequest]
+  | readonly ["report", Report]
+  | readonly ["exploration", Exploration]
+  | readonly ["windows", node: number, readonly Window[]];
+
+const EXPLORATIONS_MAX = 32;
+
+/** One command for each key is under way at a time. */
+function submit<S extends Coordinating>(ctx: Context, state: S, key: string, command: TuningCommand | undefined): S {
+  if (command === undefined) return state;
+  return { ...state, log: submitOnce(ctx, state.log, [TUNING, command as Term, ctx.systemTimeUs()], key) };
+}
+
+function revised<S extends Coordinating>(state: S, fields: Partial<Coordinator>): S {
+  return { ...state, coordinator: { ...state.coordinator, ...fields } };
+}
+
+export function isForCoordinator(message: Term): message is ToCoordinator {
+  return ["request", "report", "exploration", "windows"].some((tag) => isTagged(message, tag));
+}
+
+export function receive<S extends Coordinating>(ctx: Context, state: S, message: ToCoordinator): S {
+  const { explorations, heard } = state.coordinator;
+  switch (message[0]) {
+    case "request": {
+      const { proposal, changes } = message[1];
+      const key = `request:${proposal}:${JSON.stringify(changes.map(({ variable, value }) => proposal === null ? variable : value))}`;
+      return submit(ctx, state, key, { kind: "request", ...message[1] });
+    }
+    case "report":
+      return gather(ctx, state, message[1]);
+    case "exploration":
+      return revised(state, { explorations: [...explorations, message[1]].slice(-EXPLORATIONS_MAX) });
+    case "windows": {
+      const [, node, windows] = message;
+      const others = heard.filter((one) => one.node !== node);
+      return revised(state, { heard: [...others, { node, atUs: ctx.now(), windows }].sort((a, b) => a.node - b.node) });
+    }
+  }
+}
+
+function runningIn({ view }: Coordinating, isLive: boolean): readonly Trial[] {
+  return view[TUNING].trials.filter((one) => isRunning(one) && (one.source === "live") === isLive);
+}
+
+/** Closes the rounds of agents' reports that are complete. */
+export function gather<S extends Coordinating>(ctx: Context, before: S, report?: Report): S {
+  const running = runningIn(before, false);
+  if (running.length === 0 && before.coordinator.gatherings.length === 0) return before;
+  let state = before;
+  const gatherings = running.map((trial) => {
+    const known = gatheringFor(ctx, trial, before.coordinator.gatherings.find((one) => one.trial === trial.number));
+    const open = report?.trial === trial.number ? withReceived(known, report) : known;
+    const [gathering, command] = advance(ctx, before.view, trial, open);
+    state = submit(ctx, state, `round:${trial.number}`, command);
+    return gathering;
+  });
+  return revised(state, { gatherings });
+}
+
+/** Twice a second, after the nodes' windows have come. */
+export function coordinate<S extends Coordinating>(ctx: Context, before: S): S {
+  const { view, coordinator } = before;
+  const loop = loopOf(ctx);
+  let state = startLiveTrials(ctx, before, true);
+  for (const study of loop.studies) {
+    const command = watchConditions(ctx, loop, { view, study, heard: freshOf(ctx, coordinator.heard) });
+    state = submit(ctx, state, `study:${study.id}`, command);
+  }
+  for (const [path, override] of Object.entries(overridesHere(ctx)))
+    if (isNewer(override, view[TUNING].configured[path]))
+      state = submit(ctx, state, `configured:${path}`, { kind: "configured", path, override });
+  const { explorations } = coordinator;
+  if (explorations.length === 0 || isQueued(state.log, "explorations")) return state;
+  return revised(submit(ctx, state, "explorations", { kind: "explorations", explorations }), { explorations: [] });
+}
+
+/** With `isRound`, those that have started also get their next windows. One trial at a time holds a lease. */
+export function startLiveTrials<S extends Coordinating>(ctx: Context, before: S, isRound = false): S {
+  const running = runningIn(before, true);
+  if (running.length === 0 && before.coordinator.waits.length === 0) return before;
+  const leasing = running.filter(({ purpose }) => purpose !== "probation");
+  const first = leasing.find(({ startedUs }) => startedUs !== null) ?? leasing[0];
+  const due = running.filter((one) => one === first || one.purpose === "probation");
+  const heard = freshOf(ctx, before.coordinator.heard);
+  let state = before;
+  const waits = due.map((trial) => {
+    const key = `${trial.number}:${trial.startedUs}:${trial.rounds}`;
+    const wait = before.coordinator.waits.find((one) => one.key === key) ?? { key, sinceUs: ctx.now() };
+    if (isRound || trial.startedUs === null) {
+      const command = stepTrial(ctx, loopOf(ctx), { trial, heard, waitedUs: ctx.now() - wait.sinceUs });
+      state = submit(ctx, state, `round:${trial.number}`, command);
+    }
+    return wait;
+  });
+  return revised(state, { waits });
+}
+
+/** Tells the others where to send their measurements. */
+export function announce<S extends Coordinating>(ctx: Context, state: S): S {
+  if (state.view[TUNING].coordinator === ctx.node) return state;
+  return submit(ctx, state, "lead", { kind: "lead", node: ctx.node });
+}

@@ -1,0 +1,59 @@
+/** Turns a step of the loop's state into domain events. Only the leader's node calls it, so that each is emitted once. */
+
+import type { Context } from "../../../../engine/kernel/index.ts";
+import { record } from "../../../foundation/telemetry/index.ts";
+import { isProbation, type LoopView, studyOf, type Trial, TUNING, type Verdict } from "../loop/state.ts";
+
+export function changeText({ changes }: Pick<Trial, "changes">): string {
+  return changes.map(({ variable, value }) => `${variable} = ${String(value).slice(0, 60)}`).join(" with ");
+}
+
+const OF_TRIAL: Readonly<Record<Verdict, string>> = {
+  better: "is better",
+  worse: "is worse",
+  harmful: "does harm, so its trial was stopped",
+  no_gain: "is no better",
+  not_sure: "is not clearly better",
+  harmless: "does no harm",
+  suspect: "is suspected of harm",
+  no_data: "could not be measured",
+  stale: "was measured under a value that has changed since",
+  conditions_changed: "was measured under conditions that have changed since",
+  cancelled: "is no longer tried",
+};
+
+const OF_PROBATION: Partial<typeof OF_TRIAL> = {
+  harmful: "has failed its probation",
+  harmless: "has passed its probation",
+  conditions_changed: "stays: the load changed during its probation, which is not its doing",
+  no_data: "stays: its probation got no measurements",
+  cancelled: "is no longer on probation",
+};
+
+/** The rest of a sentence that begins with the trial's values. */
+export function resultText(trial: Trial): string {
+  const { verdict, pooled, metric, decidedBy } = trial;
+  if (verdict === null) return isProbation(trial) ? "is on probation" : "is being tried";
+  const said = (isProbation(trial) ? OF_PROBATION[verdict] : undefined) ?? OF_TRIAL[verdict];
+  if (decidedBy !== undefined) return `${said}, judged by ${decidedBy}`;
+  if (pooled === null || ["stale", "conditions_changed", "cancelled", "no_data"].includes(verdict)) return said;
+  const [candidate, current] = [pooled.candidate, pooled.current].map((value) => Number(value.toPrecision(3)));
+  return `${said}: ${metric.name} is ${candidate}, against ${current} with the old value`;
+}
+
+export function narrate(ctx: Context, before: LoopView, after: LoopView): void {
+  const [earlier, tuning] = [before[TUNING], after[TUNING]];
+  if (tuning.studies !== earlier.studies)
+    for (const [study, { epoch, cause }] of Object.entries(tuning.studies))
+      if (epoch > studyOf(earlier, study).epoch) record(ctx, "tuning.conditions_changed", { study, cause });
+  if (tuning.trials === earlier.trials) return;
+  for (const trial of tuning.trials.filter((one) => !earlier.trials.includes(one))) {
+    const { number, source, purpose, by, verdict, startedUs, leased } = trial;
+    const known = earlier.trials.find((one) => one.number === number);
+    const what = { trial: number, change: changeText(trial), source, purpose };
+    if (verdict === null && startedUs !== null && (known?.startedUs ?? null) === null)
+      record(ctx, "tuning.trial_started", { ...what, by, nodes: leased.map((node) => `n${node + 1}`).join(" and ") });
+    if (verdict !== null && (known?.verdict ?? null) === null)
+      record(ctx, "tuning.trial_ended", { ...what, verdict, result: resultText(trial) });
+  }
+}

@@ -1,0 +1,116 @@
+/**
+ * The tuning server of a node. It follows the loop's state in the Raft log, applies agreed and leased values to the node's
+ * settings, measures the node's live metrics, and nudges the agents. On the leader's node it is also the coordinator.
+ */
+
+import { type Context, isTagged, type Module, type Term } from "../../../../engine/kernel/index.ts";
+import { defineServer, noreply, started } from "../../../../engine/otp/index.ts";
+import { handleLogMessage, type LogStep, openLog, tickLog } from "../../../foundation/consensus/index.ts";
+import { asService, HEALTHY, type HealthCheck } from "../../../foundation/service/index.ts";
+import { localView } from "../../../mabeam/coordination/index.ts";
+import { agentsUp } from "../../../mabeam/variables/index.ts";
+import { plannerOf } from "../agent/turns.ts";
+import { loopOf } from "../loop/config.ts";
+import { isRunning, type LoopView, TUNER, TUNING, winnersOf } from "../loop/state.ts";
+import {
+  announce,
+  type Coordinating,
+  coordinate,
+  gather,
+  isForCoordinator,
+  NEW_COORDINATOR,
+  receive,
+  startLiveTrials,
+} from "./coordinator.ts";
+import { followLog } from "./lease.ts";
+import { narrate } from "./narrate.ts";
+import { NO_VIEW, NUDGE, tellCoordinator, VIEW_ROW } from "./view.ts";
+import { closeWindow, newRecorder, notePoint, type Recorder } from "./windows.ts";
+
+type TuningServer = Coordinating & { readonly ticks: number; readonly recorder: Recorder };
+
+/** A window is two ticks. */
+const TICK_US = 250_000;
+/** For the other nodes' windows to arrive, and for the config server to take new pins. */
+const DELAY_US = { coordinate: 60_000, look: 2_000 } as const;
+
+export const ROLLED_BACK = "change_rolled_back";
+const ALERT_US = 5_000_000;
+
+function tick(ctx: Context, before: TuningServer): TuningServer {
+  // On the grid of the clock, so that the windows of all nodes cover the same time.
+  ctx.startTimer(TICK_US - (ctx.now() % TICK_US), ctx.self, "tick");
+  const loop = loopOf(ctx);
+  const ticks = Math.floor(ctx.now() / TICK_US);
+  let state = onLog(ctx, { ...before, ticks }, tickLog(ctx, before.log));
+  const { view, log } = state;
+  let recorder = notePoint(ctx, loop, view, state.recorder);
+  if (Math.floor(ticks / 2) > Math.floor(before.ticks / 2)) {
+    recorder = closeWindow(ctx, loop, recorder);
+    const isWanted = loop.studies.length > 0 || view[TUNING].trials.some((one) => isRunning(one) && one.source === "live");
+    if (isWanted) tellCoordinator(ctx, view, ["windows", ctx.node, recorder.windows]);
+    if (log.isLeader) ctx.sendAfter(DELAY_US.coordinate, ctx.self, "coordinate");
+  }
+  state = { ...state, recorder };
+  nudgeAgents(ctx, view);
+  return log.isLeader ? gather(ctx, announce(ctx, state)) : state;
+}
+
+/** All agents while there is something to measure or vote on, and otherwise the one whose turn it is to plan. */
+function nudgeAgents(ctx: Context, view: LoopView): void {
+  const variables = localView(ctx);
+  const isBusy =
+    view[TUNING].trials.some((one) => isRunning(one) && one.source !== "live") ||
+    variables.proposals.some(({ state }) => state === "open");
+  const mayPlan = loopOf(ctx).studies.length > 0 || winnersOf(view, ctx.systemTimeUs()).length > 0;
+  const planner = mayPlan ? plannerOf(ctx, view) : undefined;
+  for (const { agent, node } of agentsUp(variables))
+    if (node === ctx.node && (isBusy || agent === planner) && ctx.whereis(agent) !== undefined) ctx.send(agent, NUDGE);
+}
+
+function onLog(ctx: Context, before: TuningServer, { log, news }: LogStep): TuningServer {
+  const state = { ...before, log };
+  if (news === undefined) return state;
+  if (news.kind === "leader") {
+    const fresh = { ...state, coordinator: NEW_COORDINATOR };
+    return log.isLeader ? announce(ctx, fresh) : fresh;
+  }
+  const { variables, [TUNING]: tuning } = (news.kind === "state" ? news.body : (news.body as Term[])[1]) as LoopView;
+  const view = { variables, [TUNING]: tuning };
+  ctx.tablePut(TUNER, VIEW_ROW, view);
+  if (followLog(ctx, loopOf(ctx), before.view, view)) ctx.sendAfter(DELAY_US.look, ctx.self, "look");
+  const hasMoved = ({ trials }: LoopView[typeof TUNING]): string =>
+    trials.slice(-8).map(({ number, verdict, source, rounds }) => `${number}${verdict}${source === "live" ? "" : rounds}`).join();
+  if (hasMoved(tuning) !== hasMoved(before.view[TUNING])) nudgeAgents(ctx, view);
+  if (!log.isLeader) return { ...state, view };
+  if (news.kind === "notice" && log.index > before.log.index) narrate(ctx, before.view, view);
+  return startLiveTrials(ctx, gather(ctx, { ...state, view }));
+}
+
+function handle(ctx: Context, message: Term, state: TuningServer): TuningServer {
+  if (isTagged(message, "timeout")) return tick(ctx, state);
+  if (message === "look") return { ...state, recorder: notePoint(ctx, loopOf(ctx), state.view, state.recorder) };
+  if (message === "coordinate") return state.log.isLeader ? coordinate(ctx, state) : state;
+  if (isForCoordinator(message)) return state.log.isLeader ? receive(ctx, state, message) : state;
+  const step = handleLogMessage(ctx, state.log, message);
+  return step === undefined ? state : onLog(ctx, state, step);
+}
+
+function health(ctx: Context, { log, view }: TuningServer): HealthCheck {
+  const recent = view[TUNING].rollbacks.filter(({ atUs }) => Math.abs(ctx.systemTimeUs() - atUs) < ALERT_US);
+  if (!log.isLeader || recent.length === 0) return HEALTHY;
+  const subjects = new Set(recent.map(({ changes }) => changes.map(({ variable }) => variable).join(", ")));
+  return { ...HEALTHY, conditions: [...subjects].map((subject) => ({ rule: ROLLED_BACK, subject, value: 1 })) };
+}
+
+export const tuningServerModule: Module = asService<TuningServer>(
+  defineServer<TuningServer>(TUNER, {
+    init(ctx) {
+      ctx.tableNew(TUNER);
+      const log = openLog(ctx, TUNER, { topics: [TUNING] });
+      return started(tick(ctx, { log, view: NO_VIEW, coordinator: NEW_COORDINATOR, ticks: -2, recorder: newRecorder(ctx) }));
+    },
+    handleInfo: (ctx, message, state) => noreply(handle(ctx, message, state)),
+  }),
+  { health },
+);

@@ -1,0 +1,22 @@
+/** A node's copy of the loop's replicated state, and the way to its coordinator. */
+
+import type { Context, Term } from "../../../../engine/kernel/index.ts";
+import { type LoopView, NO_TUNING, TUNER, TUNING } from "../loop/state.ts";
+import type { ToCoordinator } from "./coordinator.ts";
+
+export const VIEW_ROW = "view";
+
+export const NO_VIEW: LoopView = { variables: {}, [TUNING]: NO_TUNING };
+
+/** The tuning server's message to an agent: the loop may need something of it. */
+export const NUDGE = "tuning_nudge";
+
+export function loopView(ctx: Context): LoopView {
+  return (ctx.tableExists(TUNER) && (ctx.tableGet(TUNER, VIEW_ROW) as LoopView | undefined)) || NO_VIEW;
+}
+
+/** It may be lost. */
+export function tellCoordinator(ctx: Context, view: LoopView, message: ToCoordinator): void {
+  const { coordinator: node } = view[TUNING];
+  if (node !== null) ctx.send({ name: TUNER, node }, message as Term);
+}

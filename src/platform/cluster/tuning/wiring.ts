@@ -1,0 +1,79 @@
+/** Adds a run's way of tuning to the code and the supervision tree of its nodes. */
+
+import type { Context } from "../../../engine/kernel/index.ts";
+import { namedServer } from "../../../engine/otp/index.ts";
+import type { ParameterSpec, Parameters } from "../../../engine/world/scenario.ts";
+import { type ConfigSchema, installPins, pinsModule } from "../../foundation/config/index.ts";
+import { CONSENSUS } from "../../foundation/consensus/index.ts";
+import { hookModules, type HookValue } from "../../foundation/hooks/index.ts";
+import type { MetricDefinition } from "../../foundation/telemetry/index.ts";
+import type { ClusterExtension, PlatformFeature } from "../features/feature.ts";
+import { ADDED_ALERT_RULES, conditionRule } from "../foundation/alert-rules.ts";
+import type { MachineGuard } from "../model/team-machine.ts";
+import { editionOf } from "../setup/editions.ts";
+import { POOLED } from "./agent/pooled.ts";
+import { TUNING_EVENTS } from "./events.ts";
+import type { FeatureVariable } from "./feature-variable.ts";
+import { createLoop, type Guardrail, LOOP } from "./loop/config.ts";
+import { withTuningLoop } from "./loop/machine.ts";
+import { TUNER } from "./loop/state.ts";
+import { ROLLED_BACK, tuningServerModule } from "./node/server.ts";
+import { PER_AGENT } from "./per-agent/strategy.ts";
+import { SEARCH_OFF, STRATEGY } from "./strategy.ts";
+
+export const TUNING_PARAMETER = {
+  name: "tuning",
+  title: "Agents run trials and propose changes",
+  initial: "on",
+  choices: ["on", "off"],
+} as const satisfies ParameterSpec;
+
+/** A user's feature with a parameter of the same name keeps it, and the platform then has none. */
+export function hasTuningParameter(features: readonly PlatformFeature[]): boolean {
+  return !features.some(({ parameters }) => parameters?.some(({ name }) => name === TUNING_PARAMETER.name));
+}
+
+export function hasLoop(parameters: Parameters): boolean {
+  return editionOf(parameters).tuning === "pooled";
+}
+
+export function tuningHooks(features: readonly PlatformFeature[], parameters: Parameters): readonly HookValue[] {
+  const isOff = hasTuningParameter(features) && parameters[TUNING_PARAMETER.name] === "off";
+  const own = hasLoop(parameters)
+    ? [STRATEGY.add(POOLED), ADDED_ALERT_RULES.add(conditionRule(ROLLED_BACK, "Change rolled back"))]
+    : [STRATEGY.add(PER_AGENT)];
+  return isOff ? [...own, SEARCH_OFF.add(true)] : own;
+}
+
+interface Run {
+  readonly parameters: Parameters;
+  readonly variables: readonly FeatureVariable[];
+  readonly guardrails: readonly Guardrail[];
+  /** All that the nodes have. */
+  readonly settings: ConfigSchema;
+  readonly metrics: readonly MetricDefinition[];
+}
+
+/** The guard is the innermost, so that other guards see each command as its client wrote it. */
+export function withLoop(
+  { parameters, ...run }: Run,
+  added: ClusterExtension,
+): { readonly added: ClusterExtension; readonly guards: readonly MachineGuard[] } {
+  if (!hasLoop(parameters)) return { added, guards: [] };
+  const loop = createLoop({ ...run, nodes: Number(parameters["nodes"]), deadlineUs: 1_000 * Number(parameters["deadlineMs"]) });
+  return {
+    guards: [withTuningLoop(loop)],
+    added: {
+      ...added,
+      modules: [...(added.modules ?? []), tuningServerModule, pinsModule, ...hookModules([LOOP.add(loop)])],
+      children: (node) => [namedServer(TUNER), ...(added.children?.(node) ?? [])],
+      services: [{ name: TUNER, dependsOn: [CONSENSUS] }, ...(added.services ?? [])],
+      catalogue: { ...added.catalogue, ...TUNING_EVENTS },
+    },
+  };
+}
+
+/** To be called in the `init` of the root supervisor. */
+export function installLoop(ctx: Context): void {
+  if (LOOP.valuesIn(ctx).length > 0) installPins(ctx);
+}
