@@ -24,6 +24,7 @@ const FIXES = {
   boostingFamily: true,
   incentives: "on",
   canaryTest: "sequential",
+  batchWaitMs: 0,
 };
 
 const resolved = (scenario, given = {}) => resolveParameters(scenario, given).value;

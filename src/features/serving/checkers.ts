@@ -6,14 +6,18 @@ import { SmallMap } from "../../engine/world/checkers/memory/small-map.ts";
 import { turnsOf } from "../../engine/world/checkers/turns.ts";
 import { watch } from "../../engine/world/checkers/watch.ts";
 import { readServerState, taskOf } from "../../platform/cluster/index.ts";
+import { SETTINGS_ROW } from "../../platform/foundation/config/index.ts";
+import { CONFIG_SERVER, type Settings } from "../../platform/foundation/service/index.ts";
+import { HANDLER_DEADLINE_US, type Route } from "./model/attempts.ts";
 import type { Balancer } from "./model/balancer.ts";
 import { errorRate, lateShare, TOLERANCE } from "./model/canary-analysis.ts";
-import type { Gateway } from "./model/gateway.ts";
+import type { Gateway as PerRequestGateway } from "./model/edition-1/gateway.ts";
+import { type Gateway, requestsHeld } from "./model/gateway.ts";
 import { BALANCER, GATEWAY, MODEL_REGISTRY } from "./model/names.ts";
 import { type ModelVersion, type Registry, versionIn } from "./model/registry.ts";
 import { REGISTRY_ROW } from "./model/registry-server.ts";
-import { HANDLER_DEADLINE_US } from "./model/request-handler.ts";
 import { predictRow } from "./model/served-rows.ts";
+import { gatewaySettingsIn } from "./model/settings.ts";
 import { loadModel } from "./model/stored-model.ts";
 
 /** Undefined where there is nothing to compare, true where all is well, and otherwise what is wrong. */
@@ -44,8 +48,29 @@ function registryOn(node: Node): Registry | undefined {
   return node.tables.get(MODEL_REGISTRY)?.rows.get(REGISTRY_ROW) as Registry | undefined;
 }
 
-function onGateway(rule: Rule<Gateway>): Checker["create"] {
-  return onChange(GATEWAY, (node) => readServerState<Gateway>(node, GATEWAY), rule);
+type AnyGateway = Gateway | PerRequestGateway;
+
+function onGateway(rule: Rule<AnyGateway>): Checker["create"] {
+  return onChange(GATEWAY, (node) => readServerState<AnyGateway>(node, GATEWAY), rule);
+}
+
+/** The route that the gateway chose in this turn, if any. */
+function newRoute(now: AnyGateway, before: AnyGateway): Route | undefined {
+  if ("sent" in now)
+    return "sent" in before ? now.sent.find(({ id }) => id > before.batchesStarted)?.route : undefined;
+  const isAdded = now.received === before.received + 1 && now.inFlight.length > heldBy(before);
+  return isAdded ? now.inFlight.at(-1)?.route : undefined;
+}
+
+function heldBy(gateway: AnyGateway): number {
+  return "sent" in gateway ? requestsHeld(gateway) : gateway.inFlight.length;
+}
+
+function isOverdue(gateway: AnyGateway): boolean {
+  const isOld = (request?: { readonly sinceUs: number }): boolean =>
+    request !== undefined && gateway.windowStartUs - request.sinceUs > HANDLER_DEADLINE_US;
+  if (!("sent" in gateway)) return isOld(gateway.inFlight[0]);
+  return isOld(gateway.queue[0]) || gateway.sent.some(({ requests }) => isOld(requests[0]));
 }
 
 const predictionMatches: Checker = {
@@ -73,10 +98,9 @@ const routesToLiveVersion: Checker = {
   id: "serving_routes_to_live_version",
   title: "A gateway routes only to the stable or the canary version of its node's registry.",
   source: "Canary release",
-  create: onGateway(({ inFlight, received }, before, node) => {
-    const route = inFlight.at(-1)?.route;
-    if (route === undefined || received !== before.received + 1 || inFlight.length <= before.inFlight.length)
-      return undefined;
+  create: onGateway((now, before, node) => {
+    const route = newRoute(now, before);
+    if (route === undefined) return undefined;
     const isLive = registryOn(node)?.[route.track]?.version === route.version;
     return (
       isLive ||
@@ -89,11 +113,32 @@ const answersEveryRequest: Checker = {
   id: "serving_answers_every_request",
   title: `Liveness: a gateway answers each request once, and keeps none beyond its deadline of ${HANDLER_DEADLINE_US / 1_000_000} s.`,
   source: "Model serving",
-  create: onGateway(({ received, succeeded, failed, inFlight, windowStartUs }, _before, node) => {
-    if (received !== succeeded + failed + inFlight.length)
-      return `${node.name} received ${received} requests, answered ${succeeded + failed}, and has ${inFlight.length} in flight`;
-    const isOverdue = windowStartUs - (inFlight[0]?.sinceUs ?? windowStartUs) > HANDLER_DEADLINE_US;
-    return !isOverdue || `${node.name} has left a request unanswered beyond its deadline`;
+  create: onGateway((now, _before, node) => {
+    const [answered, held] = [now.succeeded + now.failed, heldBy(now)];
+    if (now.received !== answered + held)
+      return `${node.name} received ${now.received} requests, answered ${answered}, and has ${held} in flight`;
+    return !isOverdue(now) || `${node.name} has left a request unanswered beyond its deadline`;
+  }),
+};
+
+const followsSettings: Checker = {
+  id: "serving_follows_settings",
+  title: "A gateway forms batches and admits requests by the settings that its node has at that moment.",
+  source: "Model serving",
+  create: onGateway((now, before, node) => {
+    const all = node.tables.get(CONFIG_SERVER)?.rows.get(SETTINGS_ROW) as Settings | undefined;
+    if (!("sent" in now && "sent" in before) || all === undefined) return undefined;
+    const { batchSize, poolSize } = gatewaySettingsIn(all);
+    const held = requestsHeld(now);
+    if (held > poolSize && held > requestsHeld(before))
+      return `${node.name} admitted request number ${held} to a pool of ${poolSize}`;
+    const size = now.sent.find(({ id }) => id > before.batchesStarted)?.requests.length;
+    if (size === undefined) return undefined;
+    const isRight = size === batchSize || (size < batchSize && now.queue.length === 0);
+    return (
+      isRight ||
+      `${node.name} started a batch of ${size} and left ${now.queue.length} waiting, although its batch size is ${batchSize}`
+    );
   }),
 };
 
@@ -159,4 +204,5 @@ export const SERVING_CHECKERS: readonly Checker[] = [
   versionsAreImmutable,
   promotionIsMeasured,
   drainsBeforeStop,
+  followsSettings,
 ];

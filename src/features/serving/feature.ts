@@ -1,10 +1,12 @@
 /** Model serving as a feature of the platform: a registry of versions, and a gateway and replicas on every node. */
 
-import { defineSupervisor, namedServer, namedSupervisor } from "../../engine/otp/index.ts";
+import type { Module } from "../../engine/kernel/index.ts";
+import { type ChildSpec, defineSupervisor, namedServer, namedSupervisor } from "../../engine/otp/index.ts";
 import type { ParameterSpec, ParametersOf } from "../../engine/world/scenario.ts";
 import {
   type ClusterExtension,
   type ClusterSetup,
+  editionOf,
   MODEL_SOURCES,
   outsideNode,
   type PlatformFeature,
@@ -12,14 +14,13 @@ import {
   shapeFor,
 } from "../../platform/cluster/index.ts";
 import { CONSENSUS } from "../../platform/foundation/consensus/index.ts";
-import { poolChild, poolModule } from "../../platform/foundation/pool/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { SERVING_CHECKERS } from "./checkers.ts";
 import { deploymentHooks } from "./deployment.ts";
 import { manifest } from "./manifest.ts";
 import { balancerModule } from "./model/balancer.ts";
 import { createClient } from "./model/client.ts";
-import { createGateway } from "./model/gateway.ts";
+import { perRequestPath } from "./model/edition-1/index.ts";
 import {
   CANARY_PERCENT,
   CANARY_TESTS,
@@ -33,8 +34,8 @@ import {
 import { createPublisher } from "./model/publisher.ts";
 import { createRegistryMachine } from "./model/registry.ts";
 import { createRegistryServer } from "./model/registry-server.ts";
-import { createReplica } from "./model/replica.ts";
-import { REPLICA_POOL, requestHandlerModule } from "./model/request-handler.ts";
+import { batchingPath } from "./model/serving-path.ts";
+import { INITIAL_LIMITS } from "./model/settings.ts";
 import { createSourcePublisher } from "./model/source-publisher.ts";
 import { summarizeServing, takeServingSample } from "./readings.ts";
 import { en } from "./text/en.ts";
@@ -65,7 +66,7 @@ const PARAMETERS = [
   },
   { name: "canaryTest", title: "Test of a canary's error", initial: "threshold", choices: CANARY_TESTS },
   { name: "latencyObjectiveMs", title: "Latency objective (ms)", initial: 150, min: 10, max: 2_000 },
-  { name: "maxBatchSize", title: "Largest inference batch", initial: 8, min: 1, max: 32, isWhole: true },
+  { name: "maxBatchSize", title: "Inference batch size", initial: 8, min: 1, max: 32, isWhole: true },
   { name: "batchWaitMs", title: "Longest wait for a batch (ms)", initial: 20, min: 0, max: 200 },
   {
     name: "warmUpTasks",
@@ -80,37 +81,36 @@ const PARAMETERS = [
 export type ServingParameters = PlatformParameters & ParametersOf<typeof PARAMETERS>;
 
 const SUPERVISOR = "serving_sup";
-const CONNECTIONS = { size: 64, overflowMax: 0 };
 const REPLICA_NAMES = Object.values(REPLICAS);
 
-const supervisor = defineSupervisor(SUPERVISOR, (ctx) => [
-  "ok",
-  [
-    { strategy: "one_for_one", intensity: 30, period: 10 },
+const supervisorOf = (servers: readonly ChildSpec[]): Module =>
+  defineSupervisor(SUPERVISOR, (ctx) => [
+    "ok",
     [
-      poolChild(REPLICA_POOL, CONNECTIONS),
-      ...[MODEL_REGISTRY, ...REPLICA_NAMES, GATEWAY].map((name) => namedServer(name)),
-      ...(outsideNode(ctx) === undefined ? [namedServer(CLIENT)] : []),
+      { strategy: "one_for_one", intensity: 30, period: 10 },
+      [...servers, ...(outsideNode(ctx) === undefined ? [namedServer(CLIENT)] : [])],
     ],
-  ],
-]);
+  ]);
 
 function cluster({ parameters, task, valuesOf }: ClusterSetup<ServingParameters>): ClusterExtension {
   const given = (name: keyof ServingParameters): number => Number(parameters[name]);
   const shape = shapeFor(task.heldOut);
-  const batching = { batchSizeMax: given("maxBatchSize"), batchWaitUs: 1_000 * given("batchWaitMs") };
+  const { modules, servers, ...declarations } = (
+    editionOf(parameters).batching === "per_node" ? batchingPath : perRequestPath
+  )(
+    { task, latencyObjectiveUs: 1_000 * given("latencyObjectiveMs") },
+    { ...INITIAL_LIMITS, batchSize: given("maxBatchSize"), batchWaitMs: given("batchWaitMs") },
+  );
   const sources = valuesOf(MODEL_SOURCES);
   const publishers = sources.length === 0 ? [] : [createSourcePublisher(sources)];
   return {
+    ...declarations,
     modules: [
-      supervisor,
+      supervisorOf(servers),
       ...publishers,
-      poolModule,
       balancerModule,
-      requestHandlerModule,
       createRegistryServer(shape),
-      ...REPLICA_NAMES.map((name) => createReplica(name, batching)),
-      createGateway({ task, latencyObjectiveUs: 1_000 * given("latencyObjectiveMs") }),
+      ...modules,
       createClient({
         requestsPerSecond: given("requestsPerSecond"),
         nodes: given("nodes"),

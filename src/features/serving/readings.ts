@@ -6,7 +6,7 @@ import { MODEL_SOURCES, outsideNode, readServerState, readTeam } from "../../pla
 import type { Balancer, Totals } from "./model/balancer.ts";
 import { errorRate } from "./model/canary-analysis.ts";
 import type { Client, Exchange } from "./model/client.ts";
-import { type Gateway, WINDOW_US } from "./model/gateway.ts";
+import { type GatewayCounts, WINDOW_US } from "./model/gateway-counts.ts";
 import { type Outcome, talliesOf } from "./model/measurement.ts";
 import { BALANCER, CLIENT, GATEWAY, MODEL_REGISTRY, REPLICAS, TRACKS, type Track } from "./model/names.ts";
 import { type Registry, whyNotWanted } from "./model/registry.ts";
@@ -118,7 +118,7 @@ function p95Ms(outcomes: readonly Outcome[]): number | null {
 export function takeServingSample(nodes: readonly Node[]): ServingSample {
   const nowUs = Math.max(...nodes.map((node) => node.nowUs));
   // A gateway that hangs still holds its last window, which must not pass for current traffic.
-  const gateways = readAll<Gateway>(nodes, GATEWAY).filter(
+  const gateways = readAll<GatewayCounts>(nodes, GATEWAY).filter(
     ({ windowStartUs }) => nowUs - windowStartUs <= 2 * WINDOW_US,
   );
   const outcomes = gateways.flatMap(({ lastWindow }) => lastWindow);
@@ -159,7 +159,7 @@ function summarizeTraffic(traffic: Traffic): object {
 /** Requests are counted by the load balancer over the whole run, and without one by the running gateways since they started. */
 export function summarizeServing(nodes: readonly Node[]): object {
   const registry = readRegistry(nodes);
-  const gateways = readAll<Gateway>(nodes, GATEWAY);
+  const gateways = readAll<GatewayCounts>(nodes, GATEWAY);
   const replicas = TRACKS.flatMap((track) => readAll<Replica>(nodes, REPLICAS[track]));
   const batches = sumBy(replicas, (one) => one.batches);
   const [sample, traffic] = [takeServingSample(nodes), readTraffic(nodes)];

@@ -3,6 +3,7 @@
 import type { SeededBug } from "../../analysis/seeded-bug.ts";
 import {
   CACHES_ROUTE,
+  CACHES_SETTINGS,
   DRAIN_DOES_NOT_WAIT,
   IGNORES_VERDICT,
   KEEPS_ONE_REQUEST,
@@ -64,5 +65,15 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     checker: "serving_drains_before_stop",
     scenario: "serving",
     parameters: { with: "kubernetes", requestsPerSecond: 150 },
+  },
+  {
+    id: CACHES_SETTINGS,
+    component: "inference gateway",
+    description: "The gateway reads its settings once, when it starts, so a new batch size has no effect.",
+    invariant: "Live settings",
+    checker: "serving_follows_settings",
+    scenario: "serving",
+    parameters: { edition: 2, requestsPerSecond: 200, maxBatchSize: 1 },
+    plan: ["at 1 s: configure serving.batch_size = 8"],
   },
 ];

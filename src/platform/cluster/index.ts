@@ -123,6 +123,7 @@ export {
   PLATFORM_ROOT,
   VALIDATION_SET,
 } from "./setup/cluster.ts";
+export { editionOf } from "./setup/editions.ts";
 export { CLUSTER_EVENTS } from "./setup/events.ts";
 export { MAX_VOTERS, RESERVED_AGENTS, SUPERVISION_SETTINGS } from "./setup/hooks.ts";
 export { DEFAULT_NODES, PARAMETERS, type PlatformParameters } from "./setup/parameters.ts";

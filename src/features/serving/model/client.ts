@@ -16,11 +16,11 @@ import { ln } from "../../../engine/numeric/index.ts";
 import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
 import { reportRefused } from "../../../engine/world/outcomes.ts";
 import { outsideNode } from "../../../platform/cluster/index.ts";
-import { WINDOW_US } from "./gateway.ts";
+import { type Attempt, HANDLER_DEADLINE_US } from "./attempts.ts";
+import { WINDOW_US } from "./gateway-counts.ts";
 import { BALANCER, CLIENT, GATEWAY } from "./names.ts";
 import { errorResponse, type Response, requestBody } from "./protocol.ts";
 import { localRegistry } from "./registry-server.ts";
-import { type Attempt, HANDLER_DEADLINE_US } from "./request-handler.ts";
 import { noteAnswer, startWatch, takeTurn, type Watch } from "./watch.ts";
 
 /** By then a running gateway has answered. */

@@ -2,6 +2,22 @@
 
 import type { EventsOf } from "../../../engine/kernel/index.ts";
 
+/** Too frequent for the trace: they only feed the node's metrics. */
+export const REQUEST_EVENTS = {
+  "serving.request_received": {
+    description: "An inference request reached a gateway.",
+    importance: 1,
+    measurements: [],
+    metadata: [],
+  },
+  "serving.request_ended": {
+    description: "A gateway answered an inference request, or failed it.",
+    importance: 1,
+    measurements: ["responseUs"],
+    metadata: ["outcome"],
+  },
+} as const;
+
 export const SERVING_EVENTS = {
   "serving.first_version": {
     description: "The first version went live, without a canary.",
@@ -62,5 +78,5 @@ export const SERVING_EVENTS = {
 } as const;
 
 declare module "../../../engine/kernel/events.ts" {
-  interface DeclaredEvents extends EventsOf<typeof SERVING_EVENTS> {}
+  interface DeclaredEvents extends EventsOf<typeof SERVING_EVENTS & typeof REQUEST_EVENTS> {}
 }

@@ -1,61 +1,67 @@
 /**
- * A node's inference gateway. It checks a request, chooses the stable or the canary version, hands the request to a process
- * of its own, and measures the result. Once a second it reports to the registry what it measured of a canary.
+ * A node's inference gateway. It checks each request, keeps it in the node's one queue, and sends whole batches to the stable
+ * or the canary version. So the tracks share the node's accelerator, and a canary changes neither the size nor the number of batches.
  *
- * Invariant: every request gets exactly one response, also when its handler crashes or hangs.
+ * Invariants
+ * - Every request gets exactly one response, also when a replica crashes or hangs.
+ * - A version is judged from the start of its batch. The wait in the queue is the node's, and says nothing about the version.
  */
 
 import {
+  answerTo,
   type Context,
   isTagged,
   type Module,
-  type ObservationLog,
-  type Pid,
   type Ref,
   type Term,
 } from "../../../engine/kernel/index.ts";
-import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
+import { type ChildSpec, defineServer, noreply, started } from "../../../engine/otp/index.ts";
 import type { LearningTask } from "../../../platform/cluster/index.ts";
-import { errorOf, type Outcome, talliesOf } from "./measurement.ts";
-import { CACHES_ROUTE, GATEWAY, KEEPS_ONE_REQUEST } from "./names.ts";
-import { type Asked, errorResponse, inferenceResponse, parseRequest, type Response } from "./protocol.ts";
-import { localRegistry, submitCommand } from "./registry-server.ts";
-import { type Inference, type Rows, VERSION_NOT_LOADED } from "./replica.ts";
-import { type Attempt, HANDLER_DEADLINE_US, REQUEST_HANDLER, type Route } from "./request-handler.ts";
-import { validationRow } from "./served-rows.ts";
+import { recordMetrics } from "../../../platform/foundation/telemetry/index.ts";
+import { type Attempt, HANDLER_DEADLINE_US, type Route } from "./attempts.ts";
+import {
+  type Batch,
+  canStartBatch,
+  endCall,
+  failCall,
+  isSent,
+  type Request,
+  type SentBatch,
+  sendBatch,
+} from "./batch.ts";
+import { closeWindow, type GatewayCounts, MISHAPS, WINDOW_US } from "./gateway-counts.ts";
+import { errorOf, type Outcome } from "./measurement.ts";
+import { FAILURE_PENALTY_US } from "./metrics.ts";
+import { CACHES_ROUTE, CACHES_SETTINGS, GATEWAY, KEEPS_ONE_REQUEST } from "./names.ts";
+import { errorResponse, inferenceResponse, type Response } from "./protocol.ts";
+import { localRegistry } from "./registry-server.ts";
+import { type Inference, type JobResult, VERSION_NOT_LOADED } from "./replica.ts";
+import {
+  answerHealthCheck,
+  failureResponse,
+  NO_MODEL,
+  readRequest,
+  respond,
+  tellStatus,
+} from "./requests.ts";
+import { type GatewaySettings, liveSettings } from "./settings.ts";
 
-export const WINDOW_US = 1_000_000;
+const POOL_FULL = errorResponse(429, "the node holds as many requests as serving.pool_size allows");
+const WAITED_TOO_LONG = errorResponse(
+  503,
+  "the request waited in the queue for longer than serving.timeout_ms",
+);
 
-/** The requests that failed or needed a second replica, by second. A gateway's own counts end with its node. */
-export const MISHAPS: ObservationLog = { name: "serving_mishaps", keysKept: 60 };
-
-/** A user's request, or a row of the validation set from the load generator. Only a load balancer waits for the status of a row. */
-type Origin =
-  | ({ readonly client: Pid; readonly exchange: number } & Asked)
-  | { readonly row: number; readonly balancer?: readonly [Pid, id: number] };
-
-type InFlight = {
-  readonly handler: Pid;
-  readonly origin: Origin;
-  readonly rows: Rows;
-  readonly route: Route;
-  /** The canary at the time, whichever track the request took. */
-  readonly canary: number | null;
-  readonly sinceUs: number;
-};
-
-export type Gateway = {
-  readonly timer: Ref;
-  readonly received: number;
-  readonly succeeded: number;
-  readonly failed: number;
-  readonly inFlight: readonly InFlight[];
-  readonly lastRoute: Route | null;
-  readonly lastAnswer: { readonly rows: Rows; readonly inference: Inference } | null;
-  readonly windows: number;
-  readonly windowStartUs: number;
-  readonly window: readonly Outcome[];
-  readonly lastWindow: readonly Outcome[];
+export type Gateway = GatewayCounts & {
+  /** As last read, so that they outlast an outage of the config server. */
+  readonly settings: GatewaySettings;
+  readonly queue: readonly Request[];
+  readonly sent: readonly SentBatch[];
+  readonly batchesStarted: number;
+  /** Ends the wait for a full batch. */
+  readonly waitTimer: Ref | null;
+  /** The requests that the canary is owed, in hundredths. */
+  readonly canaryCredit: number;
 };
 
 export interface GatewayConfig {
@@ -63,140 +69,224 @@ export interface GatewayConfig {
   readonly latencyObjectiveUs: number;
 }
 
-export function createGateway(config: GatewayConfig): Module {
+/** Its own time is part of a batch's fixed cost. A cost for each message would double the events of a request. */
+export const GATEWAY_CHILD: ChildSpec = {
+  id: GATEWAY,
+  start: ["gen_server", "start_link", [GATEWAY, null, { name: GATEWAY, costUs: 0 }]],
+};
+
+export function createGateway(config: GatewayConfig, initial: GatewaySettings): Module {
   return defineServer<Gateway>(GATEWAY, {
-    init(ctx) {
-      ctx.trapExit(true);
-      const timer = ctx.startTimer(WINDOW_US, ctx.self, "window");
-      const counts = { received: 0, succeeded: 0, failed: 0, windows: 0, windowStartUs: ctx.now() };
-      return started({
-        ...counts,
-        timer,
-        inFlight: [],
-        lastRoute: null,
-        lastAnswer: null,
-        window: [],
-        lastWindow: [],
-      });
+    init: (ctx) =>
+      started({
+        ...{ received: 0, succeeded: 0, failed: 0, lastRoute: null, lastAnswer: null },
+        ...{ windows: 0, windowStartUs: ctx.now(), window: [], lastWindow: [] },
+        ...{ queue: [], sent: [], batchesStarted: 0, waitTimer: null, canaryCredit: 0 },
+        settings: liveSettings(ctx) ?? initial,
+        timer: ctx.startTimer(WINDOW_US, ctx.self, "window"),
+      }),
+    handleInfo(ctx, message, before) {
+      const settings = (ctx.hasDefect(CACHES_SETTINGS) ? undefined : liveSettings(ctx)) ?? before.settings;
+      const state = dropExpired(ctx, settings === before.settings ? before : { ...before, settings });
+      return noreply(startBatches(ctx, handle(ctx, message, state, config)));
     },
-    handleInfo: (ctx, message, state) => noreply(handle(ctx, message, state, config)),
   });
 }
 
-function handle(ctx: Context, message: Term, state: Gateway, config: GatewayConfig): Gateway {
-  if (isTagged(message, "sample")) {
-    const row = message[1] as number;
-    const origin = message.length > 2 ? { row, balancer: message.slice(2) as [Pid, number] } : { row };
-    return dispatch(ctx, state, origin, [validationRow(config.task, row)]);
-  }
-  if (isTagged(message, "infer")) {
-    const [, client, exchange, body] = message as Term as readonly [string, Pid, number, string];
-    const request = parseRequest(body, config.task);
-    if (!request.ok)
-      return reject(
-        ctx,
-        state,
-        { client, exchange, id: null, warnings: [] },
-        errorResponse(400, request.error),
-      );
-    const { id, warnings, outputs, rows } = request.value;
-    return dispatch(ctx, state, { client, exchange, id, warnings, ...(outputs && { outputs }) }, rows);
-  }
-  if (isTagged(message, "health") && localRegistry(ctx)?.stable != null)
-    ctx.send(message[1] as Pid, ["healthy", ctx.node]);
-  if (isTagged(message, "timeout") && message[1] === state.timer) return closeWindow(ctx, state, config);
-  if (!isTagged(message, "handled") && !isTagged(message, "EXIT")) return state;
-  const request = state.inFlight.find(({ handler }) => handler === message[1]);
-  if (request === undefined) return state;
-  return finish(
-    ctx,
-    state,
-    { request, attempts: message[0] === "handled" ? (message[2] as Attempt[]) : [] },
-    config,
-  );
+export function requestsHeld({ queue, sent }: Gateway): number {
+  return sent.reduce((sum, { requests }) => sum + requests.length, queue.length);
 }
 
-function dispatch(ctx: Context, state: Gateway, origin: Origin, rows: Rows): Gateway {
+function handle(ctx: Context, message: Term, state: Gateway, config: GatewayConfig): Gateway {
+  const arrival = readRequest(message, config.task);
+  if (arrival !== undefined && "rows" in arrival)
+    return admit(ctx, state, { origin: arrival.origin, rows: arrival.rows, sinceUs: ctx.now() });
+  if (arrival !== undefined) {
+    respond(ctx, arrival.origin, arrival.refusal);
+    return { ...state, received: state.received + 1, failed: state.failed + 1 };
+  }
+  answerHealthCheck(ctx, message);
+  if (!Array.isArray(message)) return state;
+  const [tag, subject] = message as readonly Term[];
+  if (tag === "timeout" && subject === state.timer) return closeWindow(ctx, dropOverdue(ctx, state));
+  if (tag === "timeout" && subject === state.waitTimer) return { ...state, waitTimer: null };
+  if (tag === "computed")
+    return {
+      ...state,
+      sent: state.sent.map((one) => (one.id === subject ? { ...one, isComputing: false } : one)),
+    };
+  const batch = state.sent.find(({ call, timer }) => answerTo(call)(message) || timer === subject);
+  return batch === undefined ? state : takeAnswer(ctx, without(state, batch), { batch, message }, config);
+}
+
+function without(state: Gateway, batch: SentBatch): Gateway {
+  return { ...state, sent: state.sent.filter((other) => other !== batch) };
+}
+
+function admit(ctx: Context, state: Gateway, request: Request): Gateway {
+  recordMetrics(ctx, "serving.request_received", {});
+  const received = state.received + 1;
+  if (requestsHeld(state) >= state.settings.poolSize)
+    return shed(ctx, { ...state, received }, [request], POOL_FULL);
+  const queue = ctx.hasDefect(KEEPS_ONE_REQUEST) ? [request] : [...state.queue, request];
+  return { ...state, received, queue };
+}
+
+function dropExpired(ctx: Context, state: Gateway): Gateway {
+  const { queue, settings } = state;
+  const oldestUs = ctx.now() - 1_000 * settings.timeoutMs;
+  if ((queue[0]?.sinceUs ?? oldestUs) >= oldestUs) return state;
+  const expired = queue.filter(({ sinceUs }) => sinceUs < oldestUs);
+  return shed(ctx, { ...state, queue: queue.slice(expired.length) }, expired, WAITED_TOO_LONG);
+}
+
+function isOverdue(ctx: Context, { requests: [oldest] }: Batch): boolean {
+  return oldest !== undefined && ctx.now() - oldest.sinceUs > HANDLER_DEADLINE_US;
+}
+
+/** The calls are not held against their replicas, because the gateway itself may have been held up. */
+function dropOverdue(ctx: Context, before: Gateway): Gateway {
+  return before.sent
+    .filter((batch) => isOverdue(ctx, batch))
+    .reduce(
+      (state, batch) => failBatch(ctx, without(state, batch), failCall(ctx, batch, "deadline")),
+      before,
+    );
+}
+
+function startBatches(ctx: Context, before: Gateway): Gateway {
+  let state = before;
+  while (state.queue[0] !== undefined && canStartBatch(ctx, state.sent)) {
+    const { batchSize, batchWaitMs } = state.settings;
+    const waitUs = Math.ceil(state.queue[0].sinceUs + 1_000 * batchWaitMs - ctx.now());
+    if (waitUs > 0 && state.queue.length < batchSize)
+      return state.waitTimer === null
+        ? { ...state, waitTimer: ctx.startTimer(waitUs, ctx.self, "wait") }
+        : state;
+    state = startBatch(ctx, state);
+  }
+  return state;
+}
+
+/** The tracks take turns as in a weighted round robin. Random draws of whole batches would make their shares uneven. */
+function startBatch(ctx: Context, state: Gateway): Gateway {
+  const { batchSize } = state.settings;
+  const [requests, queue] = [state.queue.slice(0, batchSize), state.queue.slice(batchSize)];
   const { stable = null, canary = null, canaryPercent = 0 } = localRegistry(ctx) ?? {};
-  if (stable === null) return reject(ctx, state, origin, errorResponse(503, "no model version is ready yet"));
-  const isCanary = canary !== null && ctx.drawBetween(GATEWAY, 1, 10_000) <= 100 * canaryPercent;
+  if (stable === null) return shed(ctx, { ...state, queue }, requests, NO_MODEL);
+  const owed = canary === null ? 0 : state.canaryCredit + canaryPercent * requests.length;
+  const isCanary = canary !== null && owed >= 50 * requests.length;
   const current: Route = isCanary
     ? { track: "canary", version: canary.version }
     : { track: "stable", version: stable.version };
   const route = ctx.hasDefect(CACHES_ROUTE) && canary === null ? (state.lastRoute ?? current) : current;
-  const handler = ctx.spawn([REQUEST_HANDLER, "handle", [ctx.self, route, rows]], { link: true });
-  const request = { handler, origin, rows, route, canary: canary?.version ?? null, sinceUs: ctx.now() };
-  const inFlight = ctx.hasDefect(KEEPS_ONE_REQUEST) ? [request] : [...state.inFlight, request];
-  return { ...state, received: state.received + 1, inFlight, lastRoute: route };
-}
-
-function tellStatus(ctx: Context, balancer: readonly [Pid, number] | undefined, status: number): void {
-  if (balancer !== undefined) ctx.send(balancer[0], ["response", balancer[1], { status }]);
-}
-
-function reject(ctx: Context, state: Gateway, origin: Origin, response: Response): Gateway {
-  if ("client" in origin) ctx.send(origin.client, ["response", origin.exchange, response, []]);
-  else tellStatus(ctx, origin.balancer, response.status);
-  return { ...state, received: state.received + 1, failed: state.failed + 1 };
-}
-
-function finish(
-  ctx: Context,
-  state: Gateway,
-  { request, attempts }: { readonly request: InFlight; readonly attempts: readonly Attempt[] },
-  { task, latencyObjectiveUs }: GatewayConfig,
-): Gateway {
-  const { origin, rows, route, canary, sinceUs } = request;
-  const inference = attempts.at(-1)?.inference ?? null;
-  if ("client" in origin) {
-    const response =
-      inference === null ? failureResponse(attempts) : inferenceResponse(task, inference, origin);
-    ctx.send(origin.client, ["response", origin.exchange, response, attempts]);
-  } else tellStatus(ctx, origin.balancer, inference === null ? failureResponse(attempts).status : 200);
-  if (inference === null || attempts.length > 1)
-    ctx.observe(MISHAPS, Math.floor(ctx.now() / WINDOW_US), inference === null ? "failed" : "retried");
-  const latencyUs = ctx.now() - sinceUs;
-  const own = inference?.version === route.version ? inference.outputs[0] : undefined;
-  const outcome: Outcome = {
-    track: route.track,
-    // A replica whose copy of the registry lags says nothing about the version.
-    canary: attempts[0]?.error === VERSION_NOT_LOADED ? null : canary,
-    latencyUs,
-    isFailed: inference === null,
-    isLate: own === undefined || latencyUs > latencyObjectiveUs,
-    error: own !== undefined && "row" in origin ? errorOf(own, task.heldOut, origin.row) : null,
-  };
-  return {
-    ...state,
-    ...(inference === null
-      ? { failed: state.failed + 1 }
-      : { succeeded: state.succeeded + 1, lastAnswer: { rows, inference } }),
-    inFlight: state.inFlight.filter((other) => other !== request),
-    window: [...state.window, outcome],
-  };
-}
-
-function failureResponse(attempts: readonly Attempt[]): Response {
-  if (attempts.length === 0) return errorResponse(500, "the request's handler crashed or hung");
-  const status = attempts.every(({ error }) => error === "rate_limited") ? 429 : 503;
-  return errorResponse(
-    status,
-    `no replica answered (${attempts.map(({ node, error }) => `n${node + 1}: ${error}`).join(", ")})`,
+  const id = state.batchesStarted + 1;
+  const paddedRows = Math.max(
+    batchSize,
+    requests.reduce((sum, { rows }) => sum + rows.length, 0),
+  );
+  const canaryCredit = isCanary ? owed - 100 * requests.length : owed;
+  return send(
+    ctx,
+    { ...state, queue, batchesStarted: id, canaryCredit, lastRoute: route },
+    { id, requests, paddedRows, route, canary: canary?.version ?? null, sinceUs: ctx.now(), failures: [] },
   );
 }
 
-function closeWindow(ctx: Context, before: Gateway, config: GatewayConfig): Gateway {
-  let state = before;
-  for (const request of before.inFlight.filter(({ sinceUs }) => ctx.now() - sinceUs > HANDLER_DEADLINE_US)) {
-    ctx.exit(request.handler, "kill");
-    state = finish(ctx, state, { request, attempts: [] }, config);
+function send(ctx: Context, state: Gateway, unsent: Batch): Gateway {
+  const batch = isOverdue(ctx, unsent) ? unsent : sendBatch(ctx, unsent);
+  return isSent(batch) ? { ...state, sent: [...state.sent, batch] } : failBatch(ctx, state, batch);
+}
+
+/** The message is the replica's reply, the end of its process, or the call's timeout. */
+function takeAnswer(
+  ctx: Context,
+  state: Gateway,
+  { batch, message }: { readonly batch: SentBatch; readonly message: readonly Term[] },
+  config: GatewayConfig,
+): Gateway {
+  const [, answer, , , reason] = message;
+  if (isTagged(answer, "ok")) {
+    endCall(ctx, batch, null);
+    return answerBatch(ctx, state, { batch, result: answer[1] as JobResult }, config);
   }
-  const windows = state.windows + 1;
-  const version = localRegistry(ctx)?.canary?.version;
-  const measured = state.window.filter(({ canary }) => canary === version);
-  // A lost report only delays the verdict, so it is not sent again.
-  if (version !== undefined && measured.length > 0)
-    submitCommand(ctx, windows, ["report", version, talliesOf(measured)]);
-  const timer = ctx.startTimer(WINDOW_US, ctx.self, "window");
-  return { ...state, timer, windows, windowStartUs: ctx.now(), window: [], lastWindow: state.window };
+  const ended = reason === "noproc" ? "noproc" : reason === "noconnection" ? "nodedown" : "crashed";
+  const error = isTagged(answer, "error") ? String(answer[1]) : message[0] === "DOWN" ? ended : "timeout";
+  return send(ctx, state, failCall(ctx, batch, error));
+}
+
+/** A replica whose copy of the registry lags says nothing about the version. */
+function canaryOf({ canary, failures }: Batch): number | null {
+  return failures[0]?.error === VERSION_NOT_LOADED ? null : canary;
+}
+
+function attemptsOf({ sinceUs }: Request, attempts: readonly Attempt[]): readonly Attempt[] {
+  return attempts.map((attempt, i) => (i === 0 ? { ...attempt, queuedUs: sinceUs } : attempt));
+}
+
+function answerBatch(
+  ctx: Context,
+  state: Gateway,
+  { batch, result }: { readonly batch: SentBatch; readonly result: JobResult },
+  { task, latencyObjectiveUs }: GatewayConfig,
+): Gateway {
+  const { requests, route, target, sentUs, failures } = batch;
+  const { outputs, startedUs, classScores, repliedUs = ctx.now() } = result;
+  const [endedUs, canary, isOwn] = [ctx.now(), canaryOf(batch), target.version === route.version];
+  const isLate = !isOwn || endedUs - batch.sinceUs > latencyObjectiveUs;
+  const inferenceOf = (i: number): Inference => ({
+    version: target.version,
+    outputs: outputs[i] ?? [],
+    batchSize: requests.length,
+    receivedUs: startedUs,
+    startedUs,
+    repliedUs,
+    ...(classScores && { classScores }),
+  });
+  const outcomes = requests.map((request, i): Outcome => {
+    const { origin, sinceUs } = request;
+    if ("client" in origin) {
+      const inference = inferenceOf(i);
+      const attempts = [...failures, { ...target, sentUs, endedUs, inference, error: null }];
+      respond(ctx, origin, inferenceResponse(task, inference, origin), attemptsOf(request, attempts));
+    } else tellStatus(ctx, origin.balancer, 200);
+    if (failures.length > 0) ctx.observe(MISHAPS, Math.floor(endedUs / WINDOW_US), "retried");
+    const latencyUs = endedUs - sinceUs;
+    recordMetrics(ctx, "serving.request_ended", { responseUs: latencyUs, outcome: "answered" });
+    const own = isOwn ? outputs[i]?.[0] : undefined;
+    const error = own !== undefined && "row" in origin ? errorOf(own, task.heldOut, origin.row) : null;
+    return { track: route.track, canary, latencyUs, isFailed: false, isLate, error };
+  });
+  return {
+    ...state,
+    succeeded: state.succeeded + requests.length,
+    lastAnswer: { rows: requests[0]?.rows ?? [], inference: inferenceOf(0) },
+    window: state.window.concat(outcomes),
+  };
+}
+
+function failBatch(ctx: Context, state: Gateway, batch: Batch): Gateway {
+  const { requests, failures, route } = batch;
+  const response = failureResponse(failures);
+  for (const request of requests) respond(ctx, request.origin, response, attemptsOf(request, failures));
+  return countFailures(ctx, state, requests, { track: route.track, canary: canaryOf(batch) });
+}
+
+/** No version has seen these requests, so they are no part of a canary's analysis. */
+function shed(ctx: Context, state: Gateway, requests: readonly Request[], response: Response): Gateway {
+  for (const { origin } of requests) respond(ctx, origin, response);
+  return countFailures(ctx, state, requests, { track: "stable", canary: null });
+}
+
+function countFailures(
+  ctx: Context,
+  state: Gateway,
+  requests: readonly Request[],
+  { track, canary }: Pick<Outcome, "track" | "canary">,
+): Gateway {
+  const outcomes = requests.map(({ sinceUs }): Outcome => {
+    recordMetrics(ctx, "serving.request_ended", { responseUs: FAILURE_PENALTY_US, outcome: "failed" });
+    return { track, canary, latencyUs: ctx.now() - sinceUs, isFailed: true, isLate: true, error: null };
+  });
+  return { ...state, failed: state.failed + requests.length, window: state.window.concat(outcomes) };
 }

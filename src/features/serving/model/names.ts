@@ -27,6 +27,7 @@ export const SECONDS_SHOWN = 24;
 /** The seeded bugs. */
 export const MIXES_UP_BATCH = "serving_mixes_up_batch";
 export const CACHES_ROUTE = "serving_caches_route";
+export const CACHES_SETTINGS = "serving_caches_settings";
 export const KEEPS_ONE_REQUEST = "serving_keeps_one_request";
 export const OVERWRITES_VERSION = "serving_overwrites_version";
 export const DRAIN_DOES_NOT_WAIT = "serving_drain_does_not_wait";

@@ -1,34 +1,22 @@
 /**
- * A model server with dynamic batching. A batch starts when it is full or its oldest request has waited long enough, and
- * pays the fixed cost once. Each node has one server for each track, so that a slow canary cannot hold up the stable version.
+ * A model server: it runs the batches that gateways send it, one after the other. Each node has one for each track, so that
+ * a canary that crashes or hangs leaves the stable version running.
  */
 
-import { type Context, isTagged, type Module, type Term } from "../../../engine/kernel/index.ts";
+import { memoizeByObject } from "../../../engine/base/index.ts";
+import { type Context, isTagged, type Module, type Pid, type Term } from "../../../engine/kernel/index.ts";
 import { defineServer, type From, noreply, reply, replyTo, started } from "../../../engine/otp/index.ts";
 import { taskOf } from "../../../platform/cluster/index.ts";
-import {
-  type ClassScores,
-  flopsOfLayers,
-  virtualDurationUs,
-} from "../../../platform/mabeam/learning/index.ts";
+import { type ClassScores, flopsOfLayers } from "../../../platform/mabeam/learning/index.ts";
+import { batchCostUs } from "./batch-cost.ts";
 import { MIXES_UP_BATCH } from "./names.ts";
-import { versionIn } from "./registry.ts";
+import { type ModelVersion, versionIn } from "./registry.ts";
 import { localRegistry } from "./registry-server.ts";
 import { predictRow } from "./served-rows.ts";
 import { loadModel } from "./stored-model.ts";
 
-/** Stands for what a real server spends on a batch of any size: dispatch, and copying to an accelerator. */
-const BATCH_OVERHEAD_US = 10_000;
-const FLOPS_PER_SECOND = 100_000_000;
-const QUEUE_MAX = 32;
-
 /** The version is not in this node's copy of the registry: the copy lags, or the version was withdrawn. */
 export const VERSION_NOT_LOADED = "version_not_loaded";
-
-export interface ReplicaConfig {
-  readonly batchSizeMax: number;
-  readonly batchWaitUs: number;
-}
 
 export type Rows = readonly Float32Array[];
 
@@ -44,83 +32,79 @@ export type Inference = {
   readonly repliedUs: number;
 };
 
-type Queued = {
-  readonly from: Term;
+export type Job = {
+  readonly gateway: Pid;
+  readonly id: number;
   readonly version: number;
-  readonly rows: Rows;
-  readonly receivedUs: number;
+  readonly paddedRows: number;
+  readonly requests: readonly Rows[];
 };
 
-export type Replica = {
-  readonly queue: readonly Queued[];
-  /** The replies of the batch that is running. */
-  readonly running: readonly (readonly [from: Term, Omit<Inference, "repliedUs">])[];
-  /** Ends the running batch, or else the wait for more requests. */
-  readonly timer: Term;
-  readonly batches: number;
-  readonly served: number;
+export type JobResult = Pick<Inference, "classScores" | "startedUs"> & {
+  /** For each request. */
+  readonly outputs: readonly Inference["outputs"][];
+  /** Absent where the reply takes no time to arrive. */
+  readonly repliedUs?: number;
 };
 
-/** Answers `["predict", version, rows]` with `["ok", Inference]` or `["error", reason]`. */
-export function createReplica(name: string, config: ReplicaConfig): Module {
+export type Replica = { readonly batches: number; readonly served: number };
+
+interface LoadedModel extends Pick<Inference, "classScores"> {
+  readonly flopsPerRow: number;
+  predict(row: Float32Array): readonly number[];
+}
+
+/** A prediction is a pure function of model and row, and the load generator repeats its rows. This saves host time only. */
+const loadedModels = memoizeByObject((code: Context["code"]) =>
+  memoizeByObject((model: ModelVersion): LoadedModel => {
+    const [task, predictor] = [taskOf({ code }), loadModel({ code }, model)];
+    return {
+      classScores: predictor.classScores,
+      flopsPerRow: flopsOfLayers(predictor.layers),
+      predict: memoizeByObject((row: Float32Array) => predictRow(task, predictor, row)),
+    };
+  }),
+);
+
+/** Answers `["predict", Job]` with `["ok", JobResult]` or `["error", reason]`. */
+export function createReplica(name: string): Module {
   return defineServer<Replica>(name, {
-    init: () => started({ queue: [], running: [], timer: null, batches: 0, served: 0 }),
+    init: () => started({ batches: 0, served: 0 }),
     handleCall(ctx: Context, request: Term, from, state) {
       if (!isTagged(request, "predict")) return reply(["error", "unknown_request"], state);
-      if (state.queue.length >= QUEUE_MAX) return reply(["error", "queue_full"], state);
-      const one = {
-        from: from as Term,
-        version: request[1] as number,
-        rows: request[2] as Rows,
-        receivedUs: ctx.now(),
-      };
-      const next = { ...state, queue: [...state.queue, one] };
-      return noreply(state.running.length > 0 ? next : schedule(ctx, next, config));
+      const job = request[1] as Job;
+      const registry = localRegistry(ctx);
+      const model = registry && versionIn(registry, job.version);
+      if (model === undefined) return reply(["error", VERSION_NOT_LOADED], state);
+      const result = run(ctx, model, job);
+      const next = { batches: state.batches + 1, served: state.served + job.requests.length };
+      if (model.delayUs === 0 && job.gateway.node === ctx.node) return reply(["ok", result], next);
+      ctx.send(ctx.self, ["computed", from as Term, job.gateway, job.id, model.delayUs, result]);
+      return noreply(next);
     },
     handleInfo(ctx, message, state) {
-      if (!isTagged(message, "timeout") || message[1] !== state.timer) return noreply(state);
-      for (const [from, inference] of state.running)
-        replyTo(ctx, from as From, ["ok", { ...inference, repliedUs: ctx.now() }]);
-      return noreply(schedule(ctx, { ...state, running: [], timer: null }, config));
+      if (isTagged(message, "computed")) {
+        const [, from, gateway, id, delayUs, result] = message;
+        // A slow version waits without the accelerator, so the gateway can start its next batch.
+        if (delayUs !== 0) ctx.send(gateway as Pid, ["computed", id]);
+        ctx.sendAfter(Number(delayUs), ctx.self, ["reply", from, result]);
+      }
+      if (isTagged(message, "reply"))
+        replyTo(ctx, message[1] as From, ["ok", { ...(message[2] as JobResult), repliedUs: ctx.now() }]);
+      return noreply(state);
     },
   });
 }
 
-/** For a server without a running batch. */
-function schedule(ctx: Context, state: Replica, config: ReplicaConfig): Replica {
-  const [oldest] = state.queue;
-  if (oldest === undefined) return { ...state, timer: null };
-  const waitUs = Math.ceil(oldest.receivedUs + config.batchWaitUs - ctx.now());
-  if (waitUs <= 0 || state.queue.length >= config.batchSizeMax)
-    return startBatch(ctx, state, oldest.version, config);
-  return state.timer === null ? { ...state, timer: ctx.startTimer(waitUs, ctx.self, "batch") } : state;
-}
-
-function startBatch(ctx: Context, state: Replica, version: number, config: ReplicaConfig): Replica {
-  const batch = state.queue.filter((one) => one.version === version).slice(0, config.batchSizeMax);
-  const queue = state.queue.filter((one) => !batch.includes(one));
-  const registry = localRegistry(ctx);
-  const model = registry && versionIn(registry, version);
-  if (model === undefined) {
-    for (const { from } of batch) replyTo(ctx, from as From, ["error", VERSION_NOT_LOADED]);
-    return schedule(ctx, { ...state, queue, timer: null }, config);
-  }
-  const predictor = loadModel(ctx, model);
-  const { layers, classScores } = predictor;
-  const results = batch.map(({ rows }) => rows.map((row) => predictRow(taskOf(ctx), predictor, row)));
-  if (ctx.hasDefect(MIXES_UP_BATCH)) results.reverse();
-  const shared = {
-    version,
-    batchSize: batch.length,
-    startedUs: ctx.now(),
-    ...(classScores !== "logits" && { classScores }),
+function run(ctx: Context, model: ModelVersion, { requests, paddedRows }: Job): JobResult {
+  const { classScores, flopsPerRow, predict } = loadedModels(ctx.code)(model);
+  const outputs = requests.map((rows) => rows.map(predict));
+  if (ctx.hasDefect(MIXES_UP_BATCH)) outputs.reverse();
+  const startedUs = ctx.now();
+  ctx.spend(batchCostUs(paddedRows, flopsPerRow));
+  return {
+    outputs,
+    startedUs,
+    ...(classScores !== undefined && classScores !== "logits" && { classScores }),
   };
-  const running = batch.map(
-    ({ from, receivedUs }, i) => [from, { ...shared, receivedUs, outputs: results[i] ?? [] }] as const,
-  );
-  ctx.spend(
-    BATCH_OVERHEAD_US + virtualDurationUs(flopsOfLayers(layers) * results.flat().length, FLOPS_PER_SECOND),
-  );
-  const timer = ctx.startTimer(model.delayUs, ctx.self, "done");
-  return { queue, running, timer, batches: state.batches + 1, served: state.served + batch.length };
 }

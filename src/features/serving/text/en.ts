@@ -2,7 +2,7 @@
 
 import type { MessagesFor } from "../../../engine/world/messages.ts";
 import { TOLERANCE } from "../model/canary-analysis.ts";
-import type { SERVING_EVENTS } from "../model/events.ts";
+import type { REQUEST_EVENTS, SERVING_EVENTS } from "../model/events.ts";
 import { BY_USER } from "../model/registry.ts";
 
 export const en = {
@@ -26,4 +26,6 @@ export const en = {
   },
   "serving.requests_recovered": { importance: 3, operator: "Inference requests succeed again." },
   "serving.answered": "Your inference request got status {status} after {latencyUs}: {result}.",
-} satisfies MessagesFor<typeof SERVING_EVENTS>;
+  "serving.request_received": "An inference request reached {node}.",
+  "serving.request_ended": "An inference request on {node} ended after {responseUs} ({outcome}).",
+} satisfies MessagesFor<typeof SERVING_EVENTS & typeof REQUEST_EVENTS>;

@@ -12,7 +12,7 @@ export function SequenceCard({ exchange }: { readonly exchange: ExchangeAssigns 
   return (
     <Card
       title="Path of your request"
-      hint="The gateway calls a replica through a rate limiter, a circuit breaker and a pool"
+      hint="The gateway admits a request while its pool has room, and calls a replica through a circuit breaker"
     >
       <MessageSequence
         label="Your request"

@@ -1,8 +1,8 @@
 /** A user's request as the page shows it: both bodies, and the messages between the processes. */
 
+import type { Attempt } from "../model/attempts.ts";
 import type { Exchange } from "../model/client.ts";
 import { CLIENT, GATEWAY } from "../model/names.ts";
-import type { Attempt } from "../model/request-handler.ts";
 
 interface Arrow {
   readonly from: string;
@@ -45,10 +45,14 @@ function arrowsOf(attempt: Attempt): Arrow[] {
   ];
 }
 
-function phasesOf({ inference, error, endedUs, node }: Attempt): ExchangeAssigns["phases"] {
-  if (inference === null) return [{ label: `n${node + 1} failed: ${error}`, startUs: endedUs }];
+function phasesOf({ inference, error, queuedUs, sentUs, endedUs, node }: Attempt): ExchangeAssigns["phases"] {
+  const isQueuedAtReplica = inference !== null && inference.receivedUs < inference.startedUs;
+  const waitUs = queuedUs ?? (isQueuedAtReplica ? inference.receivedUs : undefined);
+  const waits =
+    waitUs === undefined || queuedUs === sentUs ? [] : [{ label: "Waits for a batch", startUs: waitUs }];
+  if (inference === null) return [...waits, { label: `n${node + 1} failed: ${error}`, startUs: endedUs }];
   return [
-    { label: "Waits for a batch", startUs: inference.receivedUs },
+    ...waits,
     { label: `Inference, batch of ${inference.batchSize}`, startUs: inference.startedUs },
     { label: "Reply", startUs: inference.repliedUs },
   ];
@@ -87,7 +91,13 @@ export function showExchange(exchange: Exchange & { readonly node: number }): Ex
       ...new Map(replicas).values(),
     ],
     messages: [
-      { from: CLIENT, to: GATEWAY, kind: "request", sentUs, receivedUs: crossed[0]?.sentUs ?? sentUs },
+      {
+        from: CLIENT,
+        to: GATEWAY,
+        kind: "request",
+        sentUs,
+        receivedUs: crossed[0]?.queuedUs ?? crossed[0]?.sentUs ?? sentUs,
+      },
       ...attempts.flatMap(arrowsOf),
       ...(response ? [response] : []),
     ],

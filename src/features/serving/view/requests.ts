@@ -5,7 +5,7 @@ import { readObservations } from "../../../engine/kernel/index.ts";
 import type { World } from "../../../engine/world/world.ts";
 import type { ViewExtension } from "../../../host/live-view.ts";
 import { readServerState } from "../../../platform/cluster/index.ts";
-import { type Gateway, MISHAPS, WINDOW_US } from "../model/gateway.ts";
+import { type GatewayCounts, MISHAPS, WINDOW_US } from "../model/gateway-counts.ts";
 import { GATEWAY } from "../model/names.ts";
 import { readTraffic } from "../readings.ts";
 
@@ -16,7 +16,7 @@ export function createRequestsExtension(): ViewExtension<"overview"> {
 function readRequests({ nodes, nowUs }: World): PictureRequests {
   const answered = nodes.map((node) => {
     if (!node.up || node.paused) return null;
-    const gateway = readServerState<Gateway>(node, GATEWAY);
+    const gateway = readServerState<GatewayCounts>(node, GATEWAY);
     if (gateway === undefined) return 0;
     const isHung = node.localUs(0) - gateway.windowStartUs > 2 * WINDOW_US;
     return isHung ? null : gateway.lastWindow.filter(({ isFailed }) => !isFailed).length;

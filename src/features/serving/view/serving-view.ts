@@ -8,13 +8,14 @@ import { featureSample, memberNodes, readServerState } from "../../../platform/c
 import { breakerOn } from "../../../platform/foundation/circuit-breaker/index.ts";
 import type { ServingParameters } from "../feature.ts";
 import { manifest } from "../manifest.ts";
+import { guardName } from "../model/attempts.ts";
 import { errorRate, lateShare, TOLERANCE } from "../model/canary-analysis.ts";
 import type { Client } from "../model/client.ts";
-import { CLIENT, MODEL_REGISTRY, REPLICAS, TRACKS, type Track } from "../model/names.ts";
+import type { Gateway } from "../model/gateway.ts";
+import { CLIENT, GATEWAY, MODEL_REGISTRY, REPLICAS, TRACKS, type Track } from "../model/names.ts";
 import type { Registry, VersionRecord } from "../model/registry.ts";
 import type { RegistryServer } from "../model/registry-server.ts";
 import type { Replica } from "../model/replica.ts";
-import { guardName } from "../model/request-handler.ts";
 import { SCORED_MAX } from "../model/sequential-test.ts";
 import {
   readAll,
@@ -153,12 +154,15 @@ function replicaRow(
   track: Track,
   registry: Registry | undefined,
 ): ReplicaRow {
-  const replica = readServerState<Replica>(node, REPLICAS[track]);
+  const replica = readServerState<Replica & Partial<Pick<Gateway, "queue">>>(node, REPLICAS[track]);
+  // Both replicas are fed from the gateway's queue. In edition 1 each has its own.
+  const queue = replica && (replica.queue ?? readServerState<Gateway>(node, GATEWAY)?.queue);
+  const isServing = replica?.queue !== undefined || registry?.[track] != null;
   const guard = guardName({ track, version: registry?.[track]?.version ?? 0 }, node.index);
   return {
     pid: (replica && node.names.get(REPLICAS[track])?.toString()) ?? null,
     name: `${node.name}:${REPLICAS[track]}`,
-    queued: replica?.queue.length ?? null,
+    queued: queue === undefined ? null : isServing ? queue.length : 0,
     served: replica?.served ?? null,
     meanBatchSize: replica?.batches ? Math.round((100 * replica.served) / replica.batches) / 100 : null,
     openBreakers: nodes.filter((one) => one.up && (breakerOn(one, guard)?.phase ?? "closed") !== "closed")

@@ -20,6 +20,8 @@ interface Edition {
   readonly codes: "numbers" | "text";
   /** Whether each agent judges a change alone, or the team pools its evidence and keeps the change on probation. */
   readonly tuning: "per_agent" | "pooled";
+  /** Whether each model replica queues requests, or the gateway keeps one queue, with padded batches and live settings. */
+  readonly batching: "per_replica" | "per_node";
 }
 
 export const EDITIONS: Readonly<Record<number, Edition>> = {
@@ -28,6 +30,7 @@ export const EDITIONS: Readonly<Record<number, Edition>> = {
     featureDefaults: {},
     codes: "numbers",
     tuning: "per_agent",
+    batching: "per_replica",
   },
   // `networkVariables` and `gossipBarrier` stay off: they choose another experiment, and correct nothing.
   2: {
@@ -42,10 +45,11 @@ export const EDITIONS: Readonly<Record<number, Edition>> = {
     featureDefaults: {
       automl: { boostingFamily: true },
       "compute-market": { incentives: "on" },
-      serving: { canaryTest: "sequential" },
+      serving: { canaryTest: "sequential", batchWaitMs: 0 },
     },
     codes: "text",
     tuning: "pooled",
+    batching: "per_node",
   },
 };
 

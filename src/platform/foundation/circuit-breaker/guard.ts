@@ -38,19 +38,37 @@ export function* throughBreaker<T>(
   body: () => Blocking<Result<T, Term>>,
 ): Blocking<Result<T, Term>> {
   if (!ctx.tableExists(CIRCUITS)) return yield* body();
-  const [isAdmitted, admitted] = admit(readBreaker(ctx, name), config, ctx.now());
-  keep(ctx, name, admitted, config);
-  if (!isAdmitted) return err("circuit_open");
+  const epoch = askBreaker(ctx, name, config);
+  if (epoch === undefined) return err("circuit_open");
   let isFailure = true;
   try {
     const result = yield* body();
     isFailure = !result.ok;
     return result;
   } finally {
-    const call = { epoch: admitted.epoch, isFailure };
-    if (ctx.tableExists(CIRCUITS))
-      keep(ctx, name, settle(readBreaker(ctx, name), config, call, ctx.now()), config);
+    settleCall(ctx, name, config, { epoch, isFailure });
   }
+}
+
+/** The first half of `throughBreaker`, for a server that cannot wait. Returns the epoch to settle the call in, or undefined if it is refused. */
+export function admitCall(ctx: Context, name: string, config: BreakerConfig): number | undefined {
+  return ctx.tableExists(CIRCUITS) ? askBreaker(ctx, name, config) : CLOSED_BREAKER.epoch;
+}
+
+function askBreaker(ctx: Context, name: string, config: BreakerConfig): number | undefined {
+  const [isAdmitted, admitted] = admit(readBreaker(ctx, name), config, ctx.now());
+  keep(ctx, name, admitted, config);
+  return isAdmitted ? admitted.epoch : undefined;
+}
+
+export function settleCall(
+  ctx: Context,
+  name: string,
+  config: BreakerConfig,
+  call: { readonly epoch: number; readonly isFailure: boolean },
+): void {
+  if (ctx.tableExists(CIRCUITS))
+    keep(ctx, name, settle(readBreaker(ctx, name), config, call, ctx.now()), config);
 }
 
 function readBreaker(ctx: Context, name: string): Breaker {

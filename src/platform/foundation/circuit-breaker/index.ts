@@ -3,4 +3,12 @@
 export type { BreakerConfig } from "./breaker.ts";
 export { CIRCUIT_EVENTS } from "./events.ts";
 export type { Answer } from "./guard.ts";
-export { breakerOn, circuitChild, circuitModule, orLastAnswer, throughBreaker } from "./guard.ts";
+export {
+  admitCall,
+  breakerOn,
+  circuitChild,
+  circuitModule,
+  orLastAnswer,
+  settleCall,
+  throughBreaker,
+} from "./guard.ts";

@@ -1,6 +1,6 @@
 /** One process for each request. It calls a replica through the guard, and falls back to the stable version on other nodes. */
 
-import { err, ok, type Result } from "../../../engine/base/index.ts";
+import { err, ok, type Result } from "../../../../engine/base/index.ts";
 import {
   type Blocking,
   type Context,
@@ -8,19 +8,19 @@ import {
   type Module,
   type Pid,
   type Term,
-} from "../../../engine/kernel/index.ts";
-import { tryCall } from "../../../engine/otp/index.ts";
-import { connectedMembers, outsideNode } from "../../../platform/cluster/index.ts";
-import { type GuardConfig, throughGuard } from "../../../platform/foundation/guard/index.ts";
-import { REPLICAS, type Track } from "./names.ts";
-import { localRegistry } from "./registry-server.ts";
-import type { Inference, Rows } from "./replica.ts";
+} from "../../../../engine/kernel/index.ts";
+import { tryCall } from "../../../../engine/otp/index.ts";
+import { connectedMembers, outsideNode } from "../../../../platform/cluster/index.ts";
+import { type GuardConfig, throughGuard } from "../../../../platform/foundation/guard/index.ts";
+import { ATTEMPTS_MAX, type Attempt, guardName, type Route } from "../attempts.ts";
+import { REPLICAS } from "../names.ts";
+import { localRegistry } from "../registry-server.ts";
+import type { Inference, Rows } from "../replica.ts";
 
 export const REQUEST_HANDLER = "inference_request";
 export const REPLICA_POOL = "replica_pool";
 
 const CALL_TIMEOUT_US = 500_000;
-const ATTEMPTS_MAX = 3;
 
 const GUARD: Omit<GuardConfig, "name"> = {
   limit: { calls: 100, windowUs: 1_000_000 },
@@ -28,26 +28,6 @@ const GUARD: Omit<GuardConfig, "name"> = {
   pool: REPLICA_POOL,
   poolTimeoutUs: 100_000,
 };
-
-/** A handler that takes longer is stuck. */
-export const HANDLER_DEADLINE_US = ATTEMPTS_MAX * (CALL_TIMEOUT_US + GUARD.poolTimeoutUs) + 200_000;
-
-export type Route = { readonly track: Track; readonly version: number };
-
-export type Attempt = Route & {
-  readonly node: number;
-  /** Null if the guard refused the call. */
-  readonly sentUs: number | null;
-  readonly endedUs: number;
-} & (
-    | { readonly inference: Inference; readonly error: null }
-    | { readonly inference: null; readonly error: string }
-  );
-
-/** Each canary has breakers of its own, so that it does not inherit the failures of the last. */
-export function guardName({ track, version }: Route, node: number): string {
-  return `n${node + 1}:${REPLICAS[track]}${track === "canary" ? `/v${version}` : ""}`;
-}
 
 function* attempt(ctx: Context, route: Route, node: number, rows: Rows): Blocking<Attempt> {
   let sentUs: number | null = null;

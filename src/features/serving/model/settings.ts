@@ -1,0 +1,58 @@
+/** The settings of a node's gateway. They can change at run time, also on a single node. */
+
+import { memoizeByObject } from "../../../engine/base/index.ts";
+import type { Context } from "../../../engine/kernel/index.ts";
+import { type ConfigSchema, SETTINGS_ROW } from "../../../platform/foundation/config/index.ts";
+import { CONFIG_SERVER, type Settings } from "../../../platform/foundation/service/index.ts";
+
+export const SETTINGS = {
+  batchSize: { path: "serving.batch_size", title: "Inference batch size", type: "integer", min: 1, max: 32 },
+  batchWaitMs: {
+    path: "serving.batch_wait_ms",
+    title: "Longest wait for a full batch (ms)",
+    type: "number",
+    min: 0,
+    max: 200,
+  },
+  timeoutMs: {
+    path: "serving.timeout_ms",
+    title: "Longest wait in the inference queue (ms)",
+    type: "integer",
+    min: 5,
+    max: 1_000,
+  },
+  poolSize: {
+    path: "serving.pool_size",
+    title: "Inference requests that a node holds at once",
+    type: "integer",
+    min: 4,
+    max: 256,
+  },
+} as const;
+
+type Name = keyof typeof SETTINGS;
+export type GatewaySettings = Readonly<Record<Name, number>>;
+
+/** The pool is small enough for a node with a good batch size to work off a full queue in about a second. */
+export const INITIAL_LIMITS = { timeoutMs: 500, poolSize: 48 } as const;
+
+const NAMES = Object.keys(SETTINGS) as readonly Name[];
+
+export function settingsSchema(initial: GatewaySettings): ConfigSchema {
+  return NAMES.map((name) => ({ ...SETTINGS[name], initial: initial[name] }));
+}
+
+/** Values are kept in range, because a batch size of 0 from a faulty config server would never empty the queue. */
+export const gatewaySettingsIn = memoizeByObject((all: Settings): GatewaySettings => {
+  const entries = NAMES.map((name) => {
+    const { path, min, max } = SETTINGS[name];
+    return [name, Math.min(max, Math.max(min, Number(all[path])))];
+  });
+  return Object.fromEntries(entries);
+});
+
+/** Undefined while this node's config server is down. */
+export function liveSettings(ctx: Context): GatewaySettings | undefined {
+  const all = ctx.tableExists(CONFIG_SERVER) ? ctx.tableGet(CONFIG_SERVER, SETTINGS_ROW) : undefined;
+  return all === undefined ? undefined : gatewaySettingsIn(all as Settings);
+}
