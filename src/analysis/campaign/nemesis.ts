@@ -75,7 +75,10 @@ export class Nemesis {
     this.#prng = createPrng(options.seed, "nemesis");
     const prng = this.#prng;
     this.#actions = STANDARD_ACTIONS.with(options.actions);
-    const known = faultsOf(this.#actions).filter(({ family }) => nodeCount > 1 || family !== "network");
+    const known = faultsOf(this.#actions).filter(
+      ({ id, family }) =>
+        (nodeCount > 1 || family !== "network") && this.#actions.get(id).samples?.length !== 0,
+    );
     this.faults = drawSwarm(known, prng);
     this.directedFaults =
       nodeCount > 1 ? DIRECTED_FAULTS.filter(() => prng.nextBelow(100) < DIRECTED_SHARE) : [];

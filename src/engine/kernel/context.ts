@@ -57,6 +57,8 @@ export interface Context {
   systemTimeUs(): number;
   /** True when this seeded bug is enabled for the run (teaching, and tests of the checkers). */
   hasDefect(name: string): boolean;
+  /** A fact about the world outside the cluster, which an input has set. Undefined until then. */
+  condition(name: string): Term;
 
   /** Sends a message. Raises `badarg` for an unregistered local name. A message to a dead process is dropped. */
   send(to: Address, message: Term): void;

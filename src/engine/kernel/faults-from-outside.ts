@@ -104,6 +104,12 @@ export function slowDown(node: Node, factor: number, inputSeq: number): void {
   node.slowness = factor;
 }
 
+/** Sets what `ctx.condition(name)` returns on this node, even if the node is down. */
+export function setCondition(node: Node, name: string, value: Term, inputSeq: number): void {
+  noteInput(node, [name, value], inputSeq);
+  node.conditions = { ...node.conditions, [name]: value };
+}
+
 /** Changes the mode and sync delay of the node's disk, even if the node is down. */
 export function setDisk(
   node: Node,

@@ -51,6 +51,7 @@ export {
   messageFromOutside,
   recoverDisk,
   setClock,
+  setCondition,
   setDisk,
   slowDown,
   spawnFromOutside,

@@ -76,6 +76,8 @@ export class Node {
   clock: Clock | undefined = undefined;
   /** The factor by which all virtual work on this node is slowed. */
   slowness = 1;
+  /** Facts about the world outside the cluster, by name. A crash does not change them. */
+  conditions: Readonly<Record<string, Term>> | undefined = undefined;
   /** Signals to other nodes that wait until what was written before them is durable. */
   held: readonly HeldSignal[] = [];
   armedFaults: readonly ArmedFault[] = [];
@@ -189,6 +191,11 @@ export class Node {
   localUs(aheadUs: number): number {
     const trueUs = this.nowUs + aheadUs;
     return this.clock === undefined ? trueUs : localTimeUs(this.clock, trueUs);
+  }
+
+  condition(name: string): Term {
+    const { conditions } = this;
+    return conditions !== undefined && Object.hasOwn(conditions, name) ? conditions[name] : undefined;
   }
 
   /** The live process behind a pid of this node. */

@@ -58,6 +58,11 @@ export class NodeContext extends TableContext implements Context {
     return defects.size > 0 && defects.has(name);
   }
 
+  condition(name: string): Term {
+    const node = this.home;
+    return isReplaying(node) ? replay(node) : answer(node, node.condition(name));
+  }
+
   send(to: Address, message: Term): void {
     const node = this.home;
     if (typeof to === "string") this.sendToName(to, message);

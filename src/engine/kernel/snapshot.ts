@@ -38,6 +38,7 @@ export interface NodeSnapshot {
   readonly tables: readonly TableSnapshot[];
   readonly disk: DiskSnapshot;
   readonly clock: Clock | undefined;
+  readonly conditions: Node["conditions"];
   readonly held: readonly HeldSignal[];
   readonly armedFaults: readonly ArmedFault[];
   readonly patched: readonly string[];
@@ -88,6 +89,7 @@ export function takeSnapshot(node: Node): NodeSnapshot {
     tables: Array.from(node.tables.values(), (table) => table.snapshot()),
     disk: node.disk.snapshot(),
     clock: node.clock,
+    conditions: node.conditions,
     held: node.held,
     armedFaults: node.armedFaults,
     patched: node.patched,
@@ -129,6 +131,7 @@ export function restoreSnapshot(node: Node, snapshot: NodeSnapshot, knownSeq = s
   node.tables = new Tables(snapshot.tables.map((table) => new Table(table)));
   node.disk = new Disk(snapshot.disk);
   node.clock = snapshot.clock;
+  node.conditions = snapshot.conditions;
   node.held = snapshot.held;
   node.observations = new ObservationStore(snapshot.observations);
   node.armedFaults = snapshot.armedFaults;

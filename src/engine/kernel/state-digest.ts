@@ -64,6 +64,7 @@ function mixFaults(lanes: Lanes, node: Node): void {
   const { clock, disk, slowness } = node;
   if (clock !== undefined) mixTerm(lanes, [clock.driftPpm, clock.offsetUs, clock.trueUs, clock.localUs]);
   if (slowness !== 1) mixNumber(lanes, slowness);
+  if (node.conditions !== undefined) mixTerm(lanes, node.conditions);
   if (disk.mode !== "ok" || disk.syncUs > 0) mixTerm(lanes, [disk.mode, disk.syncUs]);
   for (const { key, before, dueUs } of disk.pending) mixTerm(lanes, [key, before, dueUs]);
   for (const { after, kind, to, from, body } of node.held)

@@ -31,7 +31,7 @@ const BOOTED = new WeakMap<World, Booted>();
 
 /** The reason, with the nearest name; undefined when the action may be possible at some time. Does not change `world`. */
 export function whyImpossible(world: World, action: Action): string | undefined {
-  const invalid = whyInvalid(world.scenario, action);
+  const invalid = whyInvalid(world.scenario, action) ?? world.actions.get(action.kind).whyImpossible?.(world);
   if (invalid !== undefined) return invalid;
   const { target: kind, role } = world.actions.get(action.kind);
   if (kind === "variable" && world.scenario.variables === undefined)

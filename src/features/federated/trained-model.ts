@@ -2,10 +2,10 @@
 
 import { err, ok } from "../../engine/base/index.ts";
 import {
+  currentTaskOf,
   type LearningTask,
   type ModelSource,
   shapeFor,
-  taskOf,
   trainedModelOf,
 } from "../../platform/cluster/index.ts";
 import { layersOf, type ReadTrainedModel } from "../../platform/mabeam/learning/index.ts";
@@ -26,7 +26,7 @@ export const readGlobalModel: ReadTrainedModel = (nodes) => {
   const { agreed } = readFederation(nodes);
   if (agreed === undefined || agreed.step === 0)
     return err("no round has been committed yet; export at a later time");
-  return ok(trainedModelOf(taskOf(nodes[0]), agreed.value.weights, labelOf(agreed.step)));
+  return ok(trainedModelOf(currentTaskOf(nodes[0]), agreed.value.weights, labelOf(agreed.step)));
 };
 
 export function globalModelSource({ heldOut }: LearningTask): ModelSource<Agreed<GlobalModel>, Float32Array> {

@@ -18,6 +18,7 @@ import { DATA_ACTIONS } from "./calls/actions.ts";
 import { AGENT_MANAGER, type LifecycleRequest, ROSTER } from "./model/requests.ts";
 import { PROTOCOL_ACTIONS } from "./protocols/actions.ts";
 import { REGISTRY_ACTIONS } from "./registry/actions.ts";
+import { HANDWRITING_ACTIONS } from "./setup/handwriting-actions.ts";
 import { STAGE_ACTIONS } from "./stages/actions.ts";
 import { RUN_TESTS } from "./test-suites/action.ts";
 
@@ -147,4 +148,5 @@ export const CLUSTER_ACTIONS: readonly ActionSpec[] = [
     apply: (world, _action, inputSeq) => settings.send(world, [RESET_CONFIG], inputSeq),
     narration: { en: (_, who) => `${who} asked to reset the configuration` },
   }),
+  ...HANDWRITING_ACTIONS,
 ];

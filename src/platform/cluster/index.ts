@@ -123,7 +123,9 @@ export {
   PLATFORM_ROOT,
   VALIDATION_SET,
 } from "./setup/cluster.ts";
+export { editionOf } from "./setup/editions.ts";
 export { CLUSTER_EVENTS } from "./setup/events.ts";
+export { currentTaskOf } from "./setup/handwriting.ts";
 export { MAX_VOTERS, RESERVED_AGENTS, SUPERVISION_SETTINGS } from "./setup/hooks.ts";
 export { DEFAULT_NODES, PARAMETERS, type PlatformParameters } from "./setup/parameters.ts";
 export {

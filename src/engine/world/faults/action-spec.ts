@@ -78,7 +78,7 @@ export interface ActionSpec<A = Action> {
   readonly inputCount?: (action: A) => number;
   /**
    * Field values of an order for campaigns to choose from, where random ones would make no sense. Other fields are drawn.
-   * An empty list keeps the action out of campaigns.
+   * An empty list keeps an order or a fault out of campaigns.
    */
   readonly samples?: readonly Partial<A>[];
   /** For an action that goes on by itself: a version that is over within `leftMs`, when a campaign heals the world. */
@@ -94,6 +94,8 @@ export interface ActionSpec<A = Action> {
   readonly whyMalformed?: (action: A) => string | undefined;
   /** Checks it against the scenario, beyond the names of nodes and links. An invalid action is never applied. */
   readonly whyInvalid?: (scenario: Scenario, action: A) => string | undefined;
+  /** Why a run with these parameters can never have it. A plan is then refused; `whySkipped` has to say the same. */
+  readonly whyImpossible?: (world: World) => string | undefined;
   /** Why it has no effect at this moment. A user's action is then refused; a scheduled one is reported as skipped. */
   readonly whySkipped?: (world: World, action: A) => string | undefined;
   /** A further reason to refuse a user's action, which does not apply to a scheduled one. */

@@ -4,7 +4,7 @@ import { createPrng } from "../../../engine/base/index.ts";
 import type { Context } from "../../../engine/kernel/index.ts";
 import { cos, nextIndex } from "../../../engine/numeric/index.ts";
 import type { AgentState } from "../../../platform/cluster/index.ts";
-import { getDataset, optionsOf } from "../../../platform/mabeam/agents/index.ts";
+import { currentRows, getDataset, optionsOf } from "../../../platform/mabeam/agents/index.ts";
 import { type Dataset, evaluate, takeRows, trainOnRows } from "../../../platform/mabeam/learning/index.ts";
 import type { Capability } from "./agent-types.ts";
 
@@ -70,7 +70,7 @@ export function evaluationSets(heldOut: Dataset): readonly Dataset[] {
 /** The loss that the job measured; null if training diverged. It works on a copy, so the agent's model stays comparable with its control. */
 export function runJob(ctx: Context, agent: AgentState, job: Job, sets: readonly Dataset[]): number | null {
   const { spec, learnt } = agent;
-  const evaluationSet = sets[job.size - 1] as Dataset;
+  const evaluationSet = currentRows(ctx, sets[job.size - 1] as Dataset);
   if (job.kind === "evaluation") return evaluate(learnt.model, evaluationSet).loss;
   const shard = getDataset(ctx, spec.config.dataset);
   const random = createPrng("job", ctx.draw(`jobs:${spec.id}`));

@@ -8,7 +8,7 @@ import { createPrng } from "../../../engine/base/index.ts";
 import type { Context } from "../../../engine/kernel/index.ts";
 import { shuffledIndices, type UniformSource } from "../../../engine/numeric/index.ts";
 import type { LearningTask } from "../../../platform/cluster/index.ts";
-import { getDataset } from "../../../platform/mabeam/agents/index.ts";
+import { getOriginalDataset } from "../../../platform/mabeam/agents/index.ts";
 import { type Dataset, takeRows } from "../../../platform/mabeam/learning/index.ts";
 
 export interface Rows extends Dataset {
@@ -69,7 +69,7 @@ export function splitName(split: string): string {
 }
 
 export function getSplit(ctx: Pick<Context, "code">, split: Split | typeof BOOSTING_ROWS): Rows {
-  return getDataset(ctx, splitName(split)) as Rows;
+  return getOriginalDataset(ctx, splitName(split)) as Rows;
 }
 
 function pick(rows: Rows, chosen: ArrayLike<number>): Rows {

@@ -14,6 +14,7 @@ import {
   modelsOf,
   roleOf,
 } from "../../../platform/cluster/index.ts";
+import { currentRows } from "../../../platform/mabeam/agents/index.ts";
 import { runAsync, takeResult } from "../../../platform/mabeam/comms/index.ts";
 import type { Dataset } from "../../../platform/mabeam/learning/index.ts";
 import { BUGS, ECONOMY } from "../names.ts";
@@ -61,7 +62,9 @@ function measure(ctx: Context, agent: AgentState, announcement: Announcement, se
   const trading = tradingOf(agent);
   if (trading.announcement !== null) return withTrading(agent, { announcement });
   const value = setup.slotValue === "orders" ? valueOrders : valueTraining;
-  const valued = agent.isSuspended ? undefined : value(ctx, agent, setup.sample, announcement.sellsBundles);
+  const valued = agent.isSuspended
+    ? undefined
+    : value(ctx, agent, currentRows(ctx, setup.sample), announcement.sellsBundles);
   // On a low battery, valuations would otherwise leave nothing for the training that they bid for.
   if (valued === undefined || !canComputeNow(ctx, agent, valued.flops)) return agent;
   // A buyer could not use a model where another role decides the weights.
@@ -113,7 +116,7 @@ function onMessage(ctx: Context, message: Term, agent: AgentState, setup: RoleSe
     case FETCH:
       return deliver(ctx, agent, body as Fetch);
     case DELIVERED:
-      return testDelivery(ctx, agent, body as Delivery, setup.sample);
+      return testDelivery(ctx, agent, body as Delivery, currentRows(ctx, setup.sample));
     default:
       return agent;
   }

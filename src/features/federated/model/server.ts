@@ -2,7 +2,7 @@
 
 import { type EventsOf, emit } from "../../../engine/kernel/index.ts";
 import { MODEL_NAME, shapeFor } from "../../../platform/cluster/index.ts";
-import { initialModelOf } from "../../../platform/mabeam/agents/index.ts";
+import { currentRows, initialModelOf } from "../../../platform/mabeam/agents/index.ts";
 import {
   type Dataset,
   emptyPredictions,
@@ -60,15 +60,11 @@ export function federatedProtocol(
 ): RoundProtocol<GlobalModel, Update, Settings> {
   const { aggregator, poisoned, stragglers, dropoutPercent, assumedAttackers } = parameters;
   const first = initialModelOf({ shape: shapeFor(heldOut), modelName: MODEL_NAME });
-  const validated = (weights: Weights) => validate(weights, first, heldOut);
+  const compared = parameters.meanBaseline && { baseline: first.weights };
   return {
     name: FEDERATION,
     initial: {
-      ...validated({
-        weights: first.weights,
-        control: null,
-        ...(parameters.meanBaseline && { baseline: first.weights }),
-      }),
+      ...validate({ weights: first.weights, control: null, ...compared }, first, heldOut),
       aggregator: null,
       trimmed: 0,
       contributions: [],
@@ -107,7 +103,7 @@ export function federatedProtocol(
       const isShort = last.updates < updatesNeeded(last.rule, assumedAttackers);
       const shortRounds = isShort ? { count: (value.shortRounds?.count ?? 0) + 1, last } : value.shortRounds;
       return {
-        ...validated({ weights, control, ...(baseline && { baseline }) }),
+        ...validate({ weights, control, ...(baseline && { baseline }) }, first, currentRows(ctx, heldOut)),
         aggregator: settings.aggregator,
         trimmed,
         contributions,

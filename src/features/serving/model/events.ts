@@ -27,6 +27,12 @@ export const SERVING_EVENTS = {
     measurements: ["version"],
     metadata: ["reason"],
   },
+  "serving.rescored": {
+    description: "The data have drifted, and the stable version has another validation score on them.",
+    importance: 2,
+    measurements: ["version", "percent"],
+    metadata: [],
+  },
   "serving.labelled": {
     description: "An example that the user labelled was added to the agents' training.",
     importance: 2,

@@ -15,7 +15,7 @@ import {
   type Term,
 } from "../../../engine/kernel/index.ts";
 import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
-import type { LearningTask } from "../../../platform/cluster/index.ts";
+import { currentTaskOf, type LearningTask } from "../../../platform/cluster/index.ts";
 import { errorOf, type Outcome, talliesOf } from "./measurement.ts";
 import { CACHES_ROUTE, GATEWAY, KEEPS_ONE_REQUEST } from "./names.ts";
 import { type Asked, errorResponse, inferenceResponse, parseRequest, type Response } from "./protocol.ts";
@@ -87,7 +87,7 @@ function handle(ctx: Context, message: Term, state: Gateway, config: GatewayConf
   if (isTagged(message, "sample")) {
     const row = message[1] as number;
     const origin = message.length > 2 ? { row, balancer: message.slice(2) as [Pid, number] } : { row };
-    return dispatch(ctx, state, origin, [validationRow(config.task, row)]);
+    return dispatch(ctx, state, origin, [validationRow(currentTaskOf(ctx), row)]);
   }
   if (isTagged(message, "infer")) {
     const [, client, exchange, body] = message as Term as readonly [string, Pid, number, string];

@@ -5,6 +5,7 @@
 
 import { isTagged } from "../../../engine/kernel/index.ts";
 import { type AgentRole, computeThen } from "../../../platform/cluster/index.ts";
+import { currentRows } from "../../../platform/mabeam/agents/index.ts";
 import {
   type Dataset,
   evaluate,
@@ -51,7 +52,7 @@ export function createPublisher(heldOut: Dataset, warmUpTasks: number): AgentRol
       const candidate: Candidate = {
         source,
         weights: model.weights,
-        score: evaluate(model, heldOut).accuracy,
+        score: evaluate(model, currentRows(ctx, heldOut)).accuracy,
         delayUs: 0,
         ...(fitsLabelsBetterThan !== undefined && { fitsLabelsBetterThan }),
       };

@@ -22,6 +22,7 @@ import {
   refusalIn,
   submitAsync,
   submitInOrder,
+  submitOnce,
   tickLog,
 } from "../../../platform/foundation/consensus/index.ts";
 import type { ModelShape } from "../../../platform/mabeam/learning/index.ts";
@@ -29,6 +30,7 @@ import { flawedCopy } from "./flaws.ts";
 import { parseLabelled } from "./labelled.ts";
 import { type Flaw, MODEL_REGISTRY } from "./names.ts";
 import type { Command, Registry, RegistryEvent } from "./registry.ts";
+import { dueRescoring } from "./rescoring.ts";
 
 export const REGISTRY_ROW = "registry";
 const TICK_US = 1_000_000;
@@ -63,7 +65,11 @@ export function submitCommand(ctx: Context, sequence: number, command: Command):
 export function createRegistryServer(shape: ModelShape): Module {
   const tick = (ctx: Context, state: RegistryServer): RegistryServer => {
     const timer = ctx.startTimer(TICK_US, ctx.self, "tick");
-    return onLog(ctx, { ...state, timer }, tickLog(ctx, state.log, preparing(ctx, shape)));
+    const next = onLog(ctx, { ...state, timer }, tickLog(ctx, state.log, preparing(ctx, shape)));
+    const due = next.log.isLeader ? dueRescoring(ctx, () => localRegistry(ctx)) : undefined;
+    return due === undefined
+      ? next
+      : { ...next, log: submitOnce(ctx, next.log, [MODEL_REGISTRY, due], "rescore") };
   };
   return defineServer<RegistryServer>(MODEL_REGISTRY, {
     init(ctx) {

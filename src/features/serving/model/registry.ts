@@ -23,7 +23,10 @@ export type Candidate = StoredModel & {
   readonly fitsLabelsBetterThan?: number;
 };
 
-export type ModelVersion = Candidate & { readonly version: number };
+/** A score that the registry's server has measured after the data changed; see `rescoring.ts`. */
+type Rescored = { readonly score: number; readonly isScoredOnDrift: boolean };
+
+export type ModelVersion = Candidate & { readonly version: number; readonly isScoredOnDrift?: boolean };
 
 export type VersionRecord = Pick<ModelVersion, "version" | "source" | "score"> & {
   /** `archived` was stable once; `replaced` is a canary that a user's version took the place of. */
@@ -52,6 +55,7 @@ export type Registry = {
 export type Command =
   | readonly ["publish" | "deploy", Candidate]
   | readonly ["report", canary: number, Tallies]
+  | readonly ["rescore", stable: number, Rescored]
   | readonly ["promote" | "roll_back"]
   | readonly ["label", Labelled]
   | readonly ["split", percent: number];
@@ -148,6 +152,8 @@ function perform(registry: Registry, command: Command, config: Rules): Step {
       return register(registry, command[1], config);
     case "report":
       return addReport(registry, command[1], command[2], config);
+    case "rescore":
+      return rescore(registry, command[1], command[2]);
     case "promote":
       return promote(registry, BY_USER, null);
     case "roll_back":
@@ -185,6 +191,18 @@ function register(before: Registry, candidate: Candidate, { shape, hasDefect }: 
   return {
     registry: { ...before, history, [status]: { ...candidate, version }, tallies: NO_TALLIES },
     events: [event],
+  };
+}
+
+function rescore(before: Registry, version: number, rescored: Rescored): Step {
+  const { stable } = before;
+  if (stable?.version !== version) return "that version is no longer the stable one";
+  const { score } = rescored;
+  const history = withStatus(before, stable, { score });
+  const hasChanged = Math.abs(score - (stable.score ?? score)) >= SCORE_GAIN_MIN;
+  return {
+    registry: { ...before, history, stable: { ...stable, ...rescored } },
+    events: hasChanged ? [["serving.rescored", { version, percent: Math.round(100 * score) }]] : [],
   };
 }
 

@@ -18,6 +18,8 @@ export const en = {
     },
   },
   "serving.rolled_back": { operator: "Model version {version} was rolled back: {reason}.", importance: 3 },
+  "serving.rescored":
+    "The data have changed: model version {version} now has a validation accuracy of {percent}%.",
   "serving.labelled": "The agents now also train on your example, with the label {label}.",
   "serving.refused": "The model registry refused the request: {reason}.",
   "serving.requests_failing": {

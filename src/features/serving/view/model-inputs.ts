@@ -1,4 +1,4 @@
-/** What the served model takes and gives, with some validation rows as examples. It does not change during a run. */
+/** What the served model takes and gives, with some validation rows as examples. */
 
 import type { LearningTask } from "../../../platform/cluster/index.ts";
 import { PIXEL_MAX, type RawValue } from "../../../platform/mabeam/learning/index.ts";

@@ -2,7 +2,11 @@
 
 import type { Run } from "../../../analysis/run/run.ts";
 import { fileNameOf } from "../../../engine/world/attachments.ts";
-import { type PlatformParameters, taskOf } from "../../../platform/cluster/index.ts";
+import {
+  currentTaskOf,
+  type LearningTask,
+  type PlatformParameters,
+} from "../../../platform/cluster/index.ts";
 import { isSameInput, whyNoLabels } from "../model/labelled.ts";
 import { probabilitiesOf } from "../model/measurement.ts";
 import { parseRequest, requestBody } from "../model/protocol.ts";
@@ -66,14 +70,18 @@ function answerOf(answer: TimedAnswer | undefined, { classes }: ModelInputs): Pr
 
 export function createPredictionReading(): (run: Run) => PredictionAssigns {
   let fixed: Omit<PredictionAssigns, "watched"> | undefined;
+  let describedTask: LearningTask | undefined;
   let parsed: { readonly text: string; readonly row: Float32Array | undefined } | undefined;
   return ({ world: { nodes, nowUs, parameters } }) => {
-    const task = taskOf(nodes[0]);
-    fixed ??= {
-      inputs: describeInputs(task),
-      file: fileNameOf(String((parameters as PlatformParameters).data ?? "")),
-      canLabel: nodes.every((node) => whyNoLabels(node) === undefined),
-    };
+    const task = currentTaskOf(nodes[0]);
+    if (fixed === undefined || task !== describedTask) {
+      describedTask = task;
+      fixed = {
+        inputs: describeInputs(task),
+        file: fileNameOf(String((parameters as PlatformParameters).data ?? "")),
+        canLabel: nodes.every((node) => whyNoLabels(node) === undefined),
+      };
+    }
     const watch = readWatch(nodes);
     if (watch === undefined) return { ...fixed, watched: null };
     const { number, text, startedUs, first, shown } = watch;

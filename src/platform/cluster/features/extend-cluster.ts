@@ -5,6 +5,7 @@ import type { Resources } from "../../../engine/world/scenario.ts";
 import { hookModules, valuesOf } from "../../foundation/hooks/index.ts";
 import { RESILIENCE } from "../../foundation/service/index.ts";
 import { MACHINE_GUARDS, type MachineGuard } from "../model/team-machine.ts";
+import { handwritingHooks } from "../setup/handwriting.ts";
 import type { PlatformParameters } from "../setup/parameters.ts";
 import { type LearningTask, learningTaskOf } from "../setup/task.ts";
 import { FEATURE_VARIABLES, type FeatureVariable, variablesOfFeatures } from "../tuning/feature-variable.ts";
@@ -39,6 +40,7 @@ export function extendCluster(
   const variables = defined.ok ? defined.value : mistake(defined.error);
   const hooks = [
     ...(parameters.resilience === "on" ? [RESILIENCE.add(true)] : []),
+    ...handwritingHooks(parameters),
     ...variables.map(FEATURE_VARIABLES.add),
     ...features.flatMap((feature) => feature.hooks?.(setupOf(feature)) ?? []),
   ];

@@ -130,6 +130,8 @@ export type AgentState = LearnerState & {
   /** The running job first, and the held ones last. */
   readonly jobs: readonly Job[];
   readonly validatedUs: number;
+  /** Which validation rows it last had, and since when. Absent until the data have drifted. */
+  readonly validationRows?: { readonly isDrifted: boolean; readonly sinceUs: number };
   /** The class or standardised value predicted for each validation row at the last validation. */
   readonly predictions: Uint8Array | Float32Array | null;
   /** Newest last. */

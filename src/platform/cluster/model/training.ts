@@ -8,7 +8,7 @@
 import { createPrng } from "../../../engine/base/index.ts";
 import type { Context, Term } from "../../../engine/kernel/index.ts";
 import { record } from "../../foundation/telemetry/index.ts";
-import { endTask, getDataset, optionsOf, takeModel } from "../../mabeam/agents/index.ts";
+import { endTask, getDataset, hasDrifted, optionsOf, takeModel } from "../../mabeam/agents/index.ts";
 import {
   averageWithPeer,
   flopsOfForward,
@@ -78,8 +78,12 @@ export function finishTask(ctx: Context, state: AgentState): AgentState {
   return roleOf(ctx).afterTask?.(ctx, next) ?? next;
 }
 
-function validateIfDue(ctx: Context, { validatedUs, settings, spec }: AgentState): void {
-  if (ctx.now() - validatedUs >= validationPauseUs(settings, spec.teamSize)) ctx.send(ctx.self, "validate");
+/** Scores on other rows say nothing, so new rows are validated at once, and then at intervals that grow back to the usual one. */
+function validateIfDue(ctx: Context, { validatedUs, validationRows, settings, spec }: AgentState): void {
+  const usualUs = validationPauseUs(settings, spec.teamSize);
+  const pauseUs = validationRows ? Math.min(usualUs, (validatedUs - validationRows.sinceUs) / 2) : usualUs;
+  if (ctx.now() - validatedUs >= pauseUs || hasDrifted(ctx) !== validationRows?.isDrifted)
+    ctx.send(ctx.self, "validate");
 }
 
 /** A task's averaging is over, has failed, or will not take place. The model is now the one that the agent goes on with. */
@@ -113,8 +117,11 @@ export function validate(ctx: Context, state: AgentState): AgentState {
   const { accuracy, loss, rows } = evaluation;
   const controlAccuracy = validationOf(learnt.control.model, heldOut).evaluation.accuracy;
   record(ctx, "agent.evaluated", { agent: spec.id, accuracy, loss, tasks, rows });
+  const isDrifted = hasDrifted(ctx);
+  const hasNewRows = isDrifted !== undefined && isDrifted !== state.validationRows?.isDrifted;
   const next: AgentState = {
     ...state,
+    ...(hasNewRows && { validationRows: { isDrifted, sinceUs: ctx.now() } }),
     learnt: { ...learnt, lastAccuracy: accuracy, validationLoss: loss, controlAccuracy },
     // A copy, because the memory of a process counts a shared array only once.
     predictions: predictions.slice(),

@@ -9,7 +9,8 @@ import {
   shapeOfWeights,
   type TrainedModel,
 } from "../../mabeam/learning/index.ts";
-import { type LearningTask, shapeFor, taskOf } from "../setup/task.ts";
+import { currentTaskOf } from "../setup/handwriting.ts";
+import { type LearningTask, shapeFor } from "../setup/task.ts";
 import { readAgentStates } from "./team.ts";
 
 /** The platform's network with these weights, and its score on the validation rows. */
@@ -33,7 +34,7 @@ export function trainedModelOf(task: LearningTask, weights: Float32Array, source
 /** An agent's last reported score belongs to an older model, so each is measured again. */
 export const readBestModel: ReadTrainedModel = (nodes) => {
   const agents = [...readAgentStates(nodes).values()].map(({ learnt }) => learnt);
-  const task = taskOf(nodes[0]);
+  const task = currentTaskOf(nodes[0]);
   const [best] = agents
     .filter(({ tasks }) => tasks > 0)
     .map((learnt) => ({ ...learnt, score: evaluate(learnt.model, task.heldOut) }))

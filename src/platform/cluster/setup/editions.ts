@@ -20,6 +20,10 @@ interface Edition {
   readonly codes: "numbers" | "text";
   /** Whether each agent judges a change alone, or the team pools its evidence and keeps the change on probation. */
   readonly tuning: "per_agent" | "pooled";
+  /** Whether `change the handwriting` is possible. */
+  readonly handwriting: "fixed" | "changeable";
+  /** Whether a federated update waits behind other work and votes measure one shard, or it goes first and they measure the global model. */
+  readonly federation: "local" | "global";
 }
 
 export const EDITIONS: Readonly<Record<number, Edition>> = {
@@ -28,6 +32,8 @@ export const EDITIONS: Readonly<Record<number, Edition>> = {
     featureDefaults: {},
     codes: "numbers",
     tuning: "per_agent",
+    handwriting: "fixed",
+    federation: "local",
   },
   // `networkVariables` and `gossipBarrier` stay off: they choose another experiment, and correct nothing.
   2: {
@@ -46,6 +52,8 @@ export const EDITIONS: Readonly<Record<number, Edition>> = {
     },
     codes: "text",
     tuning: "pooled",
+    handwriting: "changeable",
+    federation: "global",
   },
 };
 

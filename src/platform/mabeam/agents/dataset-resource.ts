@@ -6,6 +6,7 @@
 import { assert, mistake } from "../../../engine/base/index.ts";
 import type { Context, Module } from "../../../engine/kernel/index.ts";
 import { type Dataset, shard } from "../learning/index.ts";
+import { currentRows, type DataReader } from "./drift.ts";
 
 const PREFIX = "dataset:";
 
@@ -27,8 +28,13 @@ export function createShardModules(name: string, dataset: Dataset, count: number
   );
 }
 
-/** The dataset of this name. One that is missing is a mistake in the scenario's code list. */
-export function getDataset(ctx: Pick<Context, "code">, name: string): Dataset {
+/** The dataset of this name, with any drift. One that is missing is a mistake in the scenario's code list. */
+export function getDataset(where: DataReader, name: string): Dataset {
+  return currentRows(where, getOriginalDataset(where, name));
+}
+
+/** As it was at the start of the run, for work whose steps must all see the same rows. */
+export function getOriginalDataset(ctx: Pick<Context, "code">, name: string): Dataset {
   const module =
     ctx.code.get(PREFIX + name) ?? mistake(`no dataset "${name}": list it in the scenario's code`);
   return (module.callbacks as DatasetCallbacks).dataset;

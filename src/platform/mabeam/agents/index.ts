@@ -6,7 +6,14 @@ export type { AgentSpec } from "./agent-spec.ts";
 export { childSpecOf } from "./agent-spec.ts";
 export type { SavedAgent } from "./agent-states.ts";
 export { ACCURACIES, AGENT_STATES, saveAgent } from "./agent-states.ts";
-export { createDatasetModule, createShardModules, getDataset } from "./dataset-resource.ts";
+export {
+  createDatasetModule,
+  createShardModules,
+  getDataset,
+  getOriginalDataset,
+} from "./dataset-resource.ts";
+export type { DataReader } from "./drift.ts";
+export { currentRows, DRIFT, DRIFTED, hasDrifted } from "./drift.ts";
 export { AGENT_EVENTS } from "./events.ts";
 export { askForTurn, endTurn, FALLBACK_TURNS } from "./experiment-turn.ts";
 export { choosePeer, takeModel } from "./gossip.ts";

@@ -57,6 +57,7 @@ export type {
   RawValue,
 } from "./preprocessing.ts";
 export { compressTail, MAGNITUDE_MAX } from "./preprocessing.ts";
+export { slanted } from "./slant.ts";
 export { sparseRowsOf } from "./sparse-rows.ts";
 export type { Metric, TableSettings, TableTask, TaskDescription } from "./table-reader.ts";
 export { describeTask, frameTaskOf, metricOf, provideTableReader, tableTaskOf } from "./table-reader.ts";
