@@ -3,13 +3,14 @@
 import type { ParameterSpec, ParametersOf } from "../../engine/world/scenario.ts";
 import {
   type ClusterExtension,
+  editionOf,
   MODEL_SOURCES,
   type PlatformFeature,
   type PlatformParameters,
   type PlatformSetup,
 } from "../../platform/cluster/index.ts";
 import { CONSENSUS } from "../../platform/foundation/consensus/index.ts";
-import { createDatasetModule } from "../../platform/mabeam/agents/index.ts";
+import { createDatasetModule, TRAINING_COMPARISON } from "../../platform/mabeam/agents/index.ts";
 import { coordinatorChild, coordinatorModule, roundMachine } from "../../platform/mabeam/rounds/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { CHECKERS } from "./checkers.ts";
@@ -20,6 +21,9 @@ import { AGENTS_MAX, AGGREGATORS, FEDERATION } from "./model/names.ts";
 import { dirichletShards } from "./model/partition.ts";
 import { federatedProtocol } from "./model/server.ts";
 import { whyTooMany } from "./model/team-size.ts";
+import { compareByTrial } from "./model/trial-client.ts";
+import { WORKLOAD } from "./model/workload.ts";
+import { EDITION_1_WORKLOAD } from "./model/workload-edition-1.ts";
 import { summarizeFederation } from "./readings.ts";
 import { en } from "./text/en.ts";
 import { globalModelSource, readGlobalModel } from "./trained-model.ts";
@@ -54,7 +58,7 @@ const PARAMETERS = [
   },
   {
     name: "localTrials",
-    title: "Agents try hyperparameters on their shards",
+    title: "Agents search for hyperparameters",
     initial: true,
     group: "Rounds",
   },
@@ -63,6 +67,10 @@ const PARAMETERS = [
 ] as const satisfies readonly ParameterSpec[];
 
 export type FederatedParameters = PlatformParameters & ParametersOf<typeof PARAMETERS>;
+
+function isGlobal(parameters: FederatedParameters): boolean {
+  return editionOf(parameters).federation === "global";
+}
 
 function cluster({ parameters: given, task }: PlatformSetup<FederatedParameters>): ClusterExtension {
   const parameters = given as RoundParameters;
@@ -77,21 +85,24 @@ function cluster({ parameters: given, task }: PlatformSetup<FederatedParameters>
     children: () => [coordinatorChild(FEDERATION)],
     services: [{ name: FEDERATION, dependsOn: [CONSENSUS] }],
     machines: [roundMachine(protocol)],
-    role: clientRole(parameters, shards.length),
+    role: clientRole(parameters, shards.length, isGlobal(parameters) ? WORKLOAD : EDITION_1_WORKLOAD),
   };
 }
 
 export const FEATURE: PlatformFeature<FederatedParameters> = {
   ...manifest.platformFeature,
   parameters: PARAMETERS,
-  // The platform's rate is too low on purpose, for the search to find; trials on skewed shards do not raise it.
+  // The platform's rate is too low on purpose, for the search to find. A federation's search is slower.
   defaults: { learningRate: 0.1 },
   campaignParameters: { localSteps: 2, roundMs: 300, roundDeadlineMs: 500 },
   check: (parameters) =>
     whyTooMany("poisoned", Number(parameters.poisoned), parameters) ??
     whyTooMany("stragglers", Number(parameters.stragglers), parameters),
   warnings: krumWarnings,
-  hooks: ({ task }) => [MODEL_SOURCES.add(globalModelSource(task))],
+  hooks: ({ task, parameters }) => [
+    MODEL_SOURCES.add(globalModelSource(task)),
+    ...(isGlobal(parameters) ? [TRAINING_COMPARISON.add(compareByTrial)] : []),
+  ],
   cluster,
   checkers: CHECKERS,
   actions: ACTIONS,

@@ -22,7 +22,15 @@ export const manifest = {
       defaultSpeed: 2,
       opensWith: "federated",
       provides: ["dashboard"],
-      preset: { edition: 2, aggregator: "multi_krum", meanBaseline: true, stragglers: 0, dropoutPercent: 0 },
+      preset: {
+        edition: 2,
+        aggregator: "multi_krum",
+        meanBaseline: true,
+        stragglers: 0,
+        dropoutPercent: 0,
+        localTrials: true,
+        trialEveryTasks: 6,
+      },
     },
   ],
   pages: [

@@ -64,6 +64,7 @@ export {
   type AgentRole,
   admitHeldJobs,
   canComputeNow,
+  computeFirst,
   computeNow,
   computeThen,
   MAY_START_AGENT,
@@ -80,7 +81,7 @@ export { settingsReachAgents } from "./model/settings-checker.ts";
 export { MACHINE_GUARDS } from "./model/team-machine.ts";
 export { mergeModels, modelsOf } from "./model/training.ts";
 export { CAST_VOTES, type CastVote } from "./model/vote-record.ts";
-export { castDeferredVotes } from "./model/votes.ts";
+export { castDeferredVotes, resumePendingVotes } from "./model/votes.ts";
 export { votingPolicyModule } from "./model/voting-policy.ts";
 export { costsOf, readSessions, type SessionCosts, type SessionReading } from "./protocols/read-sessions.ts";
 export { type AgentReading, readAgents } from "./readings/agents.ts";

@@ -10,8 +10,8 @@ import {
   type AgentRole,
   type AgentState,
   canComputeNow,
-  computeThen,
   requestTrialIfDue,
+  resumePendingVotes,
   roleOf,
   roleState,
 } from "../../../platform/cluster/index.ts";
@@ -33,14 +33,14 @@ import {
   type Settings,
   type Update,
 } from "./federation.ts";
-import { FEDERATION, KEEPS_LOCAL_MODEL } from "./names.ts";
+import { FEDERATION, KEEPS_LOCAL_MODEL, STRAGGLE } from "./names.ts";
+import { onTrialRequest, startsFromOwnValues, takeTrialRequests, withTrialResults } from "./trial-client.ts";
+import type { Workload } from "./workload.ts";
 
 type RoundRequest = Request<GlobalModel, Settings>;
 
 /** A straggler's update is delayed by up to this many deadlines, so it misses most rounds. */
 const STRAGGLER_DEADLINES = 3;
-/** An agent on a slow node skips rounds instead of queueing them. */
-const JOBS_MAX = 2;
 
 /** Live: the id of the last request. Saved: the round whose global model the agent holds. */
 const HELD = roleState<string, number>("held");
@@ -54,7 +54,7 @@ export function heldRound({ learnt }: AgentState): number | undefined {
   return HELD.saved(learnt);
 }
 
-export function clientRole(parameters: RoundParameters, shardCount: number): AgentRole {
+export function clientRole(parameters: RoundParameters, shardCount: number, workload: Workload): AgentRole {
   return {
     // The platform's votes use the agent's dataset too, and must not see more than its shard.
     onStart(ctx, agent) {
@@ -71,15 +71,16 @@ export function clientRole(parameters: RoundParameters, shardCount: number): Age
     ownsModel: true,
     onMessage(ctx, message, agent) {
       if (sendIfAnswer(ctx, FEDERATION, message)) return agent;
-      if (Array.isArray(message) && message[0] === "straggle") {
+      if (Array.isArray(message) && message[0] === STRAGGLE) {
         const longestUs = Math.round(STRAGGLER_DEADLINES * parameters.roundDeadlineMs * 1_000);
         ctx.sendAfter(ctx.drawBetween(`agent:${agent.spec.id}`, 0, longestUs), ctx.self, message[1]);
         return agent;
       }
       const request = requestIn<GlobalModel, Settings>(FEDERATION, message);
-      if (request === undefined) return undefined;
+      if (request === undefined) return onTrialRequest(message, agent);
       if (HELD.live(agent) === request.id || request.step < (heldRound(agent) ?? 0)) return agent;
-      return takePart(ctx, adopt(ctx, agent, request), request, parameters);
+      const adopted = withTrialResults(adopt(ctx, agent, request), request.value.trialResults);
+      return resumePendingVotes(ctx, takePart(ctx, adopted, request, { ...parameters, workload }));
     },
   };
 }
@@ -111,24 +112,53 @@ function adopt(ctx: Context, agent: AgentState, { id, step, value }: RoundReques
   return HELD.withSaved(HELD.withLive(adopted, id), step);
 }
 
-function takePart(
-  ctx: Context,
-  agent: AgentState,
-  request: RoundRequest,
-  { localSteps: steps, poisonFactor, localTrials }: RoundParameters,
-): AgentState {
+type Setup = RoundParameters & { readonly workload: Workload };
+
+function takePart(ctx: Context, agent: AgentState, request: RoundRequest, setup: Setup): AgentState {
+  const { workload, localTrials } = setup;
   const { spec, learnt } = agent;
   const options = optionsOf(agent);
   const isDropout = ctx.drawBetween(`agent:${spec.id}`, 0, 9_999) < 100 * request.settings.dropoutPercent;
-  if (isDropout || options === undefined || agent.isSuspended || agent.jobs.length >= JOBS_MAX) return agent;
+  if (isDropout || options === undefined || agent.isSuspended || workload.isBusy(agent)) return agent;
   const roles = roleOf(ctx);
   if (roles.mayTrain?.(ctx, agent) === false) return agent;
   const behaviour = behaviourOf(spec.index, spec.teamSize, request.settings);
   const isPoisoned = behaviour.includes("poisoned");
+  const { own, update, flops } = trainUpdate(ctx, agent, request.value, { ...setup, options, isPoisoned });
+  const trained = {
+    ...learnt,
+    ...(ctx.hasDefect(KEEPS_LOCAL_MODEL) && { model: own.model }),
+    cursor: own.cursor,
+    tasks: learnt.tasks + 1,
+    steps: learnt.steps + own.steps,
+    examples: learnt.examples + own.steps * options.batchSize,
+    lastLoss: own.diverged ? null : own.lossMean,
+  };
+  const [asked, trialRequests] = takeTrialRequests(agent);
+  const payload = { ...update, ...(trialRequests.length > 0 && { trialRequests }) };
+  const answer = heldAnswer(FEDERATION, request, spec.id, payload);
+  const next = behaviour.includes("straggler") ? [STRAGGLE, answer] : answer;
+  if (!canComputeNow(ctx, agent, flops, next)) return agent;
+  saveAgent(ctx, trained);
+  const queued = workload.compute(ctx, { ...asked, learnt: trained }, flops, next);
+  if (localTrials) requestTrialIfDue(ctx, queued);
+  return roles.afterTask?.(ctx, queued) ?? queued;
+}
+
+/** Trains the global model and each model that is compared with it, all on the same examples. */
+function trainUpdate(
+  ctx: Context,
+  agent: AgentState,
+  { control: globalControl, baseline, trial }: GlobalModel,
+  setup: Setup & { readonly options: StepOptions; readonly isPoisoned: boolean },
+) {
+  const { options, isPoisoned, poisonFactor, localSteps, workload } = setup;
+  const { spec, learnt } = agent;
   const shard = getDataset(ctx, spec.config.dataset);
   const seed = ctx.draw(`agent:${spec.id}`);
   // The held model has no velocity, so the optimiser starts afresh in each round.
   const train = (model: typeof learnt.model, settings: StepOptions) => {
+    const steps = workload.stepsOf(agent, localSteps, settings.batchSize);
     const local = trainSteps(
       model,
       shard,
@@ -137,38 +167,25 @@ function takePart(
     );
     const { shape, weights } = local.model;
     const start = (): Float32Array => weightsAtWidth(shape, model.weights, shape.hidden);
-    return { ...local, sent: isPoisoned ? flipped(start(), weights, poisonFactor) : weights };
+    return { ...local, steps, sent: isPoisoned ? flipped(start(), weights, poisonFactor) : weights };
   };
   const own = train(learnt.model, options);
-  const isControlEqual = request.value.control === null && isSameTraining(options, spec.initial);
+  const isControlEqual = globalControl === null && isSameTraining(options, spec.initial);
   const control = isControlEqual ? undefined : train(learnt.control.model, spec.initial);
-  const { baseline } = request.value;
-  // The baseline costs no virtual time, so the run takes the same course with and without it.
-  const compared = baseline && { baseline: train(withWeights(learnt.model, baseline), options).sent };
+  const challenger =
+    trial && startsFromOwnValues(agent, trial)
+      ? train(withWeights(learnt.model, trial.challenger), trial.proposed)
+      : undefined;
   const update: Update = {
     weights: own.sent,
     control: control?.sent ?? null,
     rows: shard.rows,
     isPoisoned,
-    ...compared,
+    // The baseline costs no virtual time, so the run takes the same course with and without it.
+    ...(baseline && { baseline: train(withWeights(learnt.model, baseline), options).sent }),
+    ...(challenger && { challenger: challenger.sent }),
   };
-  const trained = {
-    ...learnt,
-    ...(ctx.hasDefect(KEEPS_LOCAL_MODEL) && { model: own.model }),
-    cursor: own.cursor,
-    tasks: learnt.tasks + 1,
-    steps: learnt.steps + steps,
-    examples: learnt.examples + steps * options.batchSize,
-    lastLoss: own.diverged ? null : own.lossMean,
-  };
-  const answer = heldAnswer(FEDERATION, request, spec.id, update);
-  const next = behaviour.includes("straggler") ? ["straggle", answer] : answer;
-  const flops = own.flops + (control?.flops ?? 0);
-  if (!canComputeNow(ctx, agent, flops, next)) return agent;
-  saveAgent(ctx, trained);
-  const queued = computeThen(ctx, { ...agent, learnt: trained }, flops, next);
-  if (localTrials) requestTrialIfDue(ctx, queued);
-  return roles.afterTask?.(ctx, queued) ?? queued;
+  return { own, update, flops: own.flops + (control?.flops ?? 0) + (challenger?.flops ?? 0) };
 }
 
 function isSameTraining(a: StepOptions, b: StepOptions): boolean {

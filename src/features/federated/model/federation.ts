@@ -5,6 +5,7 @@ import type { RoundSettings } from "../../../platform/mabeam/rounds/index.ts";
 import type { FederatedParameters } from "../feature.ts";
 import type { Aggregator } from "./names.ts";
 import type { Arrow } from "./projection.ts";
+import type { TrialRequest, Trials } from "./trials.ts";
 
 /** They start as parameters, and users can change them during a run. */
 export type Settings = {
@@ -32,6 +33,9 @@ export type Update = Weights & {
   readonly rows: number;
   /** Ground truth for the page and the invariants. No aggregator reads it. */
   readonly isPoisoned: boolean;
+  /** While a trial runs: its model after the same training with the proposed values. */
+  readonly challenger?: Float32Array;
+  readonly trialRequests?: readonly TrialRequest[];
 };
 
 export type Contribution = Arrow & {
@@ -43,23 +47,24 @@ export type Contribution = Arrow & {
   readonly usedShare: number;
 };
 
-export type GlobalModel = Weights & {
-  /** On the validation rows; R² for regression. */
-  readonly accuracy: number;
-  readonly controlAccuracy: number;
-  readonly baselineAccuracy?: number;
-  readonly loss: number;
-  readonly predictions: Uint8Array | Float32Array;
-  /** Of the round that made it. */
-  readonly aggregator: Aggregator | null;
-  /** Values dropped at each end of a coordinate. */
-  readonly trimmed: number;
-  readonly contributions: readonly Contribution[];
-  /** The step from the previous global model, in the plane of the contributions. */
-  readonly step?: Arrow;
-  /** Absent until there is one. */
-  readonly shortRounds?: ShortRounds;
-};
+export type GlobalModel = Weights &
+  Trials & {
+    /** On the validation rows; R² for regression. */
+    readonly accuracy: number;
+    readonly controlAccuracy: number;
+    readonly baselineAccuracy?: number;
+    readonly loss: number;
+    readonly predictions: Uint8Array | Float32Array;
+    /** Of the round that made it. */
+    readonly aggregator: Aggregator | null;
+    /** Values dropped at each end of a coordinate. */
+    readonly trimmed: number;
+    readonly contributions: readonly Contribution[];
+    /** The step from the previous global model, in the plane of the contributions. */
+    readonly step?: Arrow;
+    /** Absent until there is one. */
+    readonly shortRounds?: ShortRounds;
+  };
 
 /** The rounds so far in which Krum or Multi-Krum had fewer updates than they need. */
 export type ShortRounds = {

@@ -1,18 +1,19 @@
 /** The server's side of FedAvg: one step of the round coordinator aggregates the updates and validates the result. */
 
-import { type EventsOf, emit } from "../../../engine/kernel/index.ts";
+import { type Context, type EventsOf, emit } from "../../../engine/kernel/index.ts";
 import { MODEL_NAME, shapeFor } from "../../../platform/cluster/index.ts";
 import { currentRows, initialModelOf } from "../../../platform/mabeam/agents/index.ts";
 import {
   type Dataset,
   emptyPredictions,
   evaluate,
+  lossesOfFirstRows,
   type PackedModel,
   shapeOfWeights,
   weightsAtWidth,
   withWeights,
 } from "../../../platform/mabeam/learning/index.ts";
-import type { RoundProtocol } from "../../../platform/mabeam/rounds/index.ts";
+import type { Agreed, Answer, RoundProtocol } from "../../../platform/mabeam/rounds/index.ts";
 import { aggregate, trimmedCount, updatesNeeded } from "./aggregators.ts";
 import {
   configure,
@@ -24,6 +25,10 @@ import {
 } from "./federation.ts";
 import { FEDERATION, TRIMS_ONE_SIDE } from "./names.ts";
 import { projectionOf } from "./projection.ts";
+import { advanceTrials } from "./trials.ts";
+
+/** The losses of a trial go through the Raft log. */
+const TRIAL_ROWS_MAX = 1_000;
 
 export const FEDERATED_EVENTS = {
   "federated.round_committed": {
@@ -48,10 +53,77 @@ function validate({ weights, control, baseline }: Weights, first: PackedModel, h
 }
 
 /** While agents apply a new width their updates differ in length, and only those of one width can be aggregated. */
-function ofCommonestWidth<A extends { readonly payload: Update }>(answers: readonly A[]): readonly A[] {
-  return answers
-    .map((one) => answers.filter(({ payload }) => payload.weights.length === one.payload.weights.length))
+function ofCommonestWidth<A>(
+  all: readonly A[],
+  weightsOf: (one: A) => Float32Array | undefined,
+): readonly A[] {
+  return all
+    .map((one) => all.filter((other) => weightsOf(other)?.length === weightsOf(one)?.length))
     .reduce((most, group) => (group.length > most.length ? group : most), []);
+}
+
+interface Setup {
+  readonly first: PackedModel;
+  readonly heldOut: Dataset;
+  readonly assumedAttackers: number;
+}
+
+function conclude(
+  ctx: Context,
+  { step: committed, value, settings }: Agreed<GlobalModel, Settings>,
+  received: readonly Answer<Update>[],
+  { first, heldOut, assumedAttackers }: Setup,
+): GlobalModel | undefined {
+  const answers = ofCommonestWidth(received, ({ payload }) => payload.weights);
+  if (answers.length === 0) return undefined;
+  const updates = answers.map(({ payload }) => payload);
+  const combine = (
+    pick: (update: Update) => Float32Array,
+    rule = settings.aggregator,
+    of: readonly Update[] = updates,
+  ) =>
+    aggregate(of.map(pick), {
+      rule,
+      rows: of.map(({ rows }) => rows),
+      assumedAttackers,
+      keepsLargest: ctx.hasDefect(TRIMS_ONE_SIDE),
+    });
+  const { weights, usedShares } = combine((update) => update.weights);
+  const hasControl = updates.some(({ control }) => control !== null);
+  const control = hasControl ? combine((update) => update.control ?? update.weights).weights : null;
+  const baseline = value.baseline && combine((update) => update.baseline ?? update.weights, "mean").weights;
+  const { hidden } = shapeOfWeights(first.shape, weights);
+  const arrowTo = projectionOf(weightsAtWidth(first.shape, value.weights, hidden), updates);
+  const contributions = answers.map(({ agent, step, payload }, i) => ({
+    agent,
+    baseRound: step,
+    ...arrowTo(payload.weights),
+    isPoisoned: payload.isPoisoned,
+    usedShare: usedShares[i] as number,
+  }));
+  const trimmed = trimmedCount(settings.aggregator, updates.length, assumedAttackers);
+  const last = { round: committed + 1, rule: settings.aggregator, updates: updates.length };
+  const isShort = last.updates < updatesNeeded(last.rule, assumedAttackers);
+  const shortRounds = isShort ? { count: (value.shortRounds?.count ?? 0) + 1, last } : value.shortRounds;
+  const validationRows = currentRows(ctx, heldOut);
+  const inTrial = ofCommonestWidth(updates, ({ challenger }) => challenger);
+  return {
+    ...advanceTrials(value, {
+      round: committed + 1,
+      weights,
+      challenger:
+        inTrial[0]?.challenger &&
+        combine((one) => one.challenger as Float32Array, settings.aggregator, inTrial).weights,
+      requests: updates.flatMap(({ trialRequests = [] }) => trialRequests),
+      lossesOf: (of) => lossesOfFirstRows(withWeights(first, of), validationRows, TRIAL_ROWS_MAX),
+    }),
+    ...validate({ weights, control, ...(baseline && { baseline }) }, first, validationRows),
+    aggregator: settings.aggregator,
+    trimmed,
+    contributions,
+    step: arrowTo(weights),
+    ...(shortRounds && { shortRounds }),
+  };
 }
 
 export function federatedProtocol(
@@ -73,44 +145,7 @@ export function federatedProtocol(
     configure,
     minUs: Math.round(parameters.roundMs * 1_000),
     deadlineUs: Math.round(parameters.roundDeadlineMs * 1_000),
-    conclude(ctx, { step: committed, value, settings }, received) {
-      const answers = ofCommonestWidth(received);
-      if (answers.length === 0) return undefined;
-      const updates = answers.map(({ payload }) => payload);
-      const combine = (pick: (update: Update) => Float32Array, rule = settings.aggregator) =>
-        aggregate(updates.map(pick), {
-          rule,
-          rows: updates.map(({ rows }) => rows),
-          assumedAttackers,
-          keepsLargest: ctx.hasDefect(TRIMS_ONE_SIDE),
-        });
-      const { weights, usedShares } = combine((update) => update.weights);
-      const hasControl = updates.some(({ control }) => control !== null);
-      const control = hasControl ? combine((update) => update.control ?? update.weights).weights : null;
-      const baseline =
-        value.baseline && combine((update) => update.baseline ?? update.weights, "mean").weights;
-      const { hidden } = shapeOfWeights(first.shape, weights);
-      const arrowTo = projectionOf(weightsAtWidth(first.shape, value.weights, hidden), updates);
-      const contributions = answers.map(({ agent, step, payload }, i) => ({
-        agent,
-        baseRound: step,
-        ...arrowTo(payload.weights),
-        isPoisoned: payload.isPoisoned,
-        usedShare: usedShares[i] as number,
-      }));
-      const trimmed = trimmedCount(settings.aggregator, updates.length, assumedAttackers);
-      const last = { round: committed + 1, rule: settings.aggregator, updates: updates.length };
-      const isShort = last.updates < updatesNeeded(last.rule, assumedAttackers);
-      const shortRounds = isShort ? { count: (value.shortRounds?.count ?? 0) + 1, last } : value.shortRounds;
-      return {
-        ...validate({ weights, control, ...(baseline && { baseline }) }, first, currentRows(ctx, heldOut)),
-        aggregator: settings.aggregator,
-        trimmed,
-        contributions,
-        step: arrowTo(weights),
-        ...(shortRounds && { shortRounds }),
-      };
-    },
+    conclude: (ctx, agreed, answers) => conclude(ctx, agreed, answers, { first, heldOut, assumedAttackers }),
     announce(ctx, { step: round, value }) {
       const updates = value.contributions.length;
       emit(ctx, "federated.round_committed", { round, updates, aggregator: value.aggregator });

@@ -138,6 +138,8 @@ export type AgentState = LearnerState & {
   readonly evaluations: readonly Evaluation[];
   /** Measurements whose votes a role holds back; absent until one has. */
   readonly deferredVotes?: readonly (JobResult & { readonly kind: "vote" })[];
+  /** Proposals whose comparison is pending; absent until there has been one. */
+  readonly pendingVotes?: readonly Proposal[];
   /** By variable; absent until the agent has searched on a feature's variable. */
   readonly searches?: { readonly [variable: string]: SearchProgress };
   /** As last read. */

@@ -23,6 +23,14 @@ export function queueJob(ctx: Context, state: AgentState, flops: number, result:
   return { ...state, jobs: at === 0 ? spendSlice(ctx, jobs) : jobs };
 }
 
+/** Lets a job that is not held run from the next slice on. The others go on afterwards. */
+export function withJobFirst(state: AgentState, job: Job): AgentState {
+  const { jobs } = state;
+  const at = jobs[0]?.leftUs === 0 ? 1 : 0;
+  if (isHeld(job) || jobs.indexOf(job) <= at) return state;
+  return { ...state, jobs: jobs.filter((other) => other !== job).toSpliced(at, 0, job) };
+}
+
 /** A held job does not run, and later ones pass it. */
 export function isHeld({ held }: Job): boolean {
   return held !== undefined;

@@ -9,7 +9,7 @@ import type { AgentSpec } from "../../mabeam/agents/index.ts";
 import { virtualDurationUs } from "../../mabeam/learning/index.ts";
 import type { Decision, Proposal } from "../../mabeam/variables/index.ts";
 import type { AgentState, Candidate, Checkpoint, Evaluation, RoleWork, TrialResult } from "./agent-state.ts";
-import { isHeld, queueJob } from "./jobs.ts";
+import { isHeld, queueJob, withJobFirst } from "./jobs.ts";
 
 const AGENT_ROLE = "agent_role";
 
@@ -119,6 +119,13 @@ export function computeThen(ctx: Context, agent: AgentState, flops: number, mess
     ...agent,
     jobs: [...agent.jobs, { leftUs: 0, result, held: { flops, message } }],
   });
+}
+
+/** `computeThen` for work with a short deadline: it interrupts the agent's other jobs. */
+export function computeFirst(ctx: Context, agent: AgentState, flops: number, message: Term): AgentState {
+  const queued = computeThen(ctx, agent, flops, message);
+  const job = queued.jobs.find(({ result }) => result.kind === "role" && result.message === message);
+  return job === undefined ? queued : withJobFirst(queued, job);
 }
 
 /** False if `computeThen` would have to wait, as on a device with a low battery. Work with a deadline is better skipped then. */

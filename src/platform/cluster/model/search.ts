@@ -15,7 +15,7 @@ import {
   roundTo2Digits,
 } from "../../mabeam/agents/index.ts";
 import { localView, proposeAsync } from "../../mabeam/coordination/index.ts";
-import { type Comparison, type Optimiser, verdictOf } from "../../mabeam/learning/index.ts";
+import { type Comparison, isPending, type Optimiser, verdictOf } from "../../mabeam/learning/index.ts";
 import {
   changeOf,
   checkValue,
@@ -88,6 +88,8 @@ export function startTrial(ctx: Context, before: AgentState): AgentState {
   const proposed = candidate && optionsWith(options, candidate.variable, candidate.value);
   if (candidate === undefined || proposed === undefined) return failed(ctx, state);
   const comparison = compareUntimed(ctx, state, options, proposed);
+  if (isPending(comparison))
+    return { ...state, trials: { ...state.trials, dueTask: state.learnt.tasks + 1 } };
   const raisesLearningRate = proposed.learningRate > options.learningRate;
   const result = { kind: "trial", candidate, comparison, raisesLearningRate, opened: view.opened } as const;
   return queueJob(ctx, state, comparison.flops, result);

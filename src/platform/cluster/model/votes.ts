@@ -6,7 +6,7 @@
 import type { Context, Term } from "../../../engine/kernel/index.ts";
 import { castVote, judgementOf, sendVote, VOTES_KEPT } from "../../mabeam/agents/index.ts";
 import { RAFT_LOG, traceSent } from "../../mabeam/coordination/index.ts";
-import { type Comparison, verdictOf } from "../../mabeam/learning/index.ts";
+import { type Comparison, isPending, verdictOf } from "../../mabeam/learning/index.ts";
 import {
   type Ballot,
   behaviourOf,
@@ -18,6 +18,7 @@ import {
   onProtocolMessage,
   reportedJudgement,
   type Self,
+  stateOf,
   valuesOf,
 } from "../../mabeam/protocols/index.ts";
 import type { Proposal } from "../../mabeam/variables/index.ts";
@@ -86,8 +87,21 @@ function startMeasuring(ctx: Context, state: AgentState, proposal: Proposal): Ag
       judgementOf(declined.reason),
     );
   const comparison = measureChanges(ctx, state, proposal);
+  if (isPending(comparison))
+    return {
+      ...state,
+      pendingVotes: [...(state.pendingVotes ?? []).filter((one) => !isSame(one)), proposal],
+    };
   const flops = typeof comparison === "string" ? 0 : comparison.flops;
   return queueJob(ctx, state, flops, { kind: "vote", proposal, comparison });
+}
+
+/** Measures again for the votes whose comparison was pending. */
+export function resumePendingVotes(ctx: Context, state: AgentState): AgentState {
+  if (!state.pendingVotes?.length || state.isSuspended) return state;
+  return state.pendingVotes
+    .filter((proposal) => stateOf(ctx, proposal) === "open")
+    .reduce<AgentState>((next, one) => startMeasuring(ctx, next, one), { ...state, pendingVotes: [] });
 }
 
 /** Goes on with the votes on this proposal that `deferVote` has held back. */

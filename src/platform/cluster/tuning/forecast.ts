@@ -5,7 +5,13 @@
 
 import { createPrng } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
-import { getDataset, optionsOf, optionsWith, roundTo2Digits } from "../../mabeam/agents/index.ts";
+import {
+  getDataset,
+  optionsOf,
+  optionsWith,
+  roundTo2Digits,
+  TRAINING_COMPARISON,
+} from "../../mabeam/agents/index.ts";
 import { type Comparison, compareValues, verdictOf } from "../../mabeam/learning/index.ts";
 import {
   checkValue,
@@ -81,6 +87,7 @@ function compare(
       },
     });
   }
+  if (TRAINING_COMPARISON.valuesIn(node).length > 0) return undefined;
   const current = optionsOf(agent);
   const proposed = current && optionsWith(current, change.variable, change.value);
   if (current === undefined || proposed === undefined) return undefined;

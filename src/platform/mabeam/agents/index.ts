@@ -33,6 +33,7 @@ export type { AgentView } from "./read-agent.ts";
 export { readAgent, readDirectory } from "./read-agent.ts";
 export { endTask } from "./training-task.ts";
 export { postponed, roundTo2Digits } from "./trials.ts";
+export type { TrainingComparison } from "./voting.ts";
 export {
   castVote,
   compareUntimed,
@@ -40,6 +41,7 @@ export {
   judgementOf,
   measureProposal,
   sendVote,
+  TRAINING_COMPARISON,
   VOTE_RULES,
   VOTE_TRANSPORTS,
   type VoteRule,

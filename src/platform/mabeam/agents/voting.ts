@@ -28,6 +28,16 @@ export const VOTE_RULES = defineHook<VoteRule>("vote_rules");
 /** Offered each vote after the rules. One that returns true has taken it over, and passes it to `deliverVote` or drops it. */
 export const VOTE_TRANSPORTS = defineHook<(ctx: Context, vote: AgentVote) => boolean>("vote_transports");
 
+/** It may answer `PENDING`, and must then see to it that the agent asks again. */
+export type TrainingComparison = (
+  ctx: Context,
+  state: LearnerState,
+  request: { readonly current: StepOptions; readonly proposed: StepOptions; readonly isForVote: boolean },
+) => Comparison;
+
+/** Replaces the comparison of two copies of the agent's own model, where that does not show what a value will do. */
+export const TRAINING_COMPARISON = defineHook<TrainingComparison>("training_comparison");
+
 export function sendVote(ctx: Context, own: AgentVote): void {
   const vote = VOTE_RULES.valuesIn(ctx).reduce((sent, rule) => rule(sent), own);
   if (!VOTE_TRANSPORTS.valuesIn(ctx).some((take) => take(ctx, vote))) deliverVote(ctx, vote);
@@ -84,6 +94,8 @@ export function compareUntimed(
   current: StepOptions,
   proposed: StepOptions,
 ): Comparison {
+  const [other] = TRAINING_COMPARISON.valuesIn(ctx);
+  if (other !== undefined) return other(ctx, state, { current, proposed, isForVote: false });
   const { spec, learnt } = state;
   const { config } = spec;
   const { model, cursor } = learnt;
@@ -113,7 +125,11 @@ export function measureProposal(ctx: Context, state: LearnerState, proposal: Pro
     proposed = proposed && optionsWith(proposed, variable, value as Term);
   }
   if (current === undefined || proposed === undefined) return "not measurable by training";
-  return compareUntimed(ctx, state, current, proposed);
+  const [other] = TRAINING_COMPARISON.valuesIn(ctx);
+  return (
+    other?.(ctx, state, { current, proposed, isForVote: true }) ??
+    compareUntimed(ctx, state, current, proposed)
+  );
 }
 
 /** What a measurement means as a vote. */

@@ -36,6 +36,8 @@ export const SCORE_MAX = 1_000_000_000;
 
 const SCORE_PER_NAT = 1_000_000;
 
+export const SAMPLE_ROWS = 200;
+
 const NONE = new Float64Array(0);
 
 /** Everything a comparison depends on besides the stream. */
@@ -66,11 +68,18 @@ export type Comparison =
       readonly baseLoss?: number;
       readonly flops: number;
     }
-  | { readonly kind: "abstained"; readonly reason: "both_diverged"; readonly flops: number };
+  | { readonly kind: "abstained"; readonly reason: "both_diverged" | "pending"; readonly flops: number };
+
+/** A comparison that others have to make first. Whoever gets it asks again later. */
+export const PENDING: Comparison = { kind: "abstained", reason: "pending", flops: 0 };
+
+export function isPending(comparison: Comparison | string): boolean {
+  return typeof comparison !== "string" && comparison.kind === "abstained" && comparison.reason === "pending";
+}
 
 /** Tries both settings; see the header. Draws from the stream for the held-out sample and, at the end of a pass, for rows. */
 export function compareValues(options: ComparisonOptions, source: UniformSource): Comparison {
-  const { heldOut, cursor, current, proposed, examples = 256, sampleRows = 200 } = options;
+  const { heldOut, cursor, current, proposed, examples = 256, sampleRows = SAMPLE_ROWS } = options;
   assert(heldOut.rows >= 2, "a comparison needs at least two held-out rows");
   checkFit(options.model, heldOut);
   const rows = drawRows(cursor, examples, source).rows;
@@ -81,11 +90,16 @@ export function compareValues(options: ComparisonOptions, source: UniformSource)
   if (before.diverged && after.diverged) return { kind: "abstained", reason: "both_diverged", flops };
   if (after.diverged) return { kind: "scored", score: -SCORE_MAX, margin: 0, flops };
   if (before.diverged) return { kind: "scored", score: SCORE_MAX, margin: 0, flops };
+  return compareLosses(before.losses, after.losses, flops);
+}
+
+/** Takes the losses on the same rows with the current and with the proposed value. */
+export function compareLosses(before: Float64Array, after: Float64Array, flops: number): Comparison {
   let saved = EMPTY_MOMENTS;
-  for (let i = 0; i < sampled.length; i++)
-    saved = addToMoments(saved, (before.losses[i] as number) - (after.losses[i] as number));
+  for (let i = 0; i < before.length; i++)
+    saved = addToMoments(saved, (before[i] as number) - (after[i] as number));
   const { estimate, high } = meanIntervalOfMoments(saved);
-  const baseLoss = toScore(before.losses.reduce((sum, loss) => sum + loss, 0) / sampled.length);
+  const baseLoss = toScore(before.reduce((sum, loss) => sum + loss, 0) / before.length);
   return { kind: "scored", score: toScore(estimate), margin: toScore(high - estimate), baseLoss, flops };
 }
 

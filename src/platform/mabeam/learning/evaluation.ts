@@ -78,6 +78,14 @@ function square(value: number): number {
   return value * value;
 }
 
+/** The loss of each of the dataset's first rows. */
+export function lossesOfFirstRows(model: PackedModel, dataset: Dataset, rowsMax: number): Float32Array {
+  const work = borrowWorkspace(model, dataset);
+  return Float32Array.from({ length: Math.min(rowsMax, dataset.rows) }, (_, row) =>
+    work.lossOf(dataset, row),
+  );
+}
+
 /** The cross-entropy of each of the chosen rows under the model in the workspace. */
 export function lossesOfRows(work: Workspace, dataset: Dataset, chosen: Uint32Array): Float64Array {
   const losses = new Float64Array(chosen.length);

@@ -5,13 +5,21 @@ export { ADAM_BETA_2, OPTIMISERS, SQUARE_MAX } from "./adam.ts";
 export type { BatchCursor } from "./batches.ts";
 export { drawRows, startBatches } from "./batches.ts";
 export type { Comparison, ComparisonOptions } from "./comparison.ts";
-export { compareValues, SCORE_MAX, verdictOf } from "./comparison.ts";
+export {
+  compareLosses,
+  compareValues,
+  isPending,
+  PENDING,
+  SAMPLE_ROWS,
+  SCORE_MAX,
+  verdictOf,
+} from "./comparison.ts";
 export { flopsOfForward, flopsOfStep, virtualDurationUs } from "./cost.ts";
 export type { Dataset, Target } from "./dataset.ts";
 export { shard, takeRows } from "./dataset.ts";
 export { decodeDigits, PIXEL_MAX, splitDigits } from "./digits-format.ts";
 export { digitsOf } from "./digits-module.ts";
-export { emptyPredictions, evaluate, validationOf } from "./evaluation.ts";
+export { emptyPredictions, evaluate, lossesOfFirstRows, validationOf } from "./evaluation.ts";
 export type {
   ColumnRule,
   Fold,

@@ -24,7 +24,7 @@ export {
 export { createProtocolModules, PROTOCOL_ENGINE, protocolEngineChild } from "./engine.ts";
 export { PROTOCOL_EVENTS } from "./events.ts";
 export type { Ballot } from "./messages.ts";
-export { COORDINATOR, keyOfValues, SESSION_TRANSPORTS, valuesOf } from "./messages.ts";
+export { COORDINATOR, keyOfValues, SESSION_TRANSPORTS, stateOf, valuesOf } from "./messages.ts";
 export type { Participant, Self } from "./participant.ts";
 export {
   isProtocolMessage,

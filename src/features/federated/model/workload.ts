@@ -1,0 +1,34 @@
+/** How an update fits in with the agent's other work. */
+
+import { type Context, isTagged, type Term } from "../../../engine/kernel/index.ts";
+import { type AgentState, computeFirst, computeThen } from "../../../platform/cluster/index.ts";
+import { FEDERATION, STRAGGLE, WAITS_IN_LINE } from "./names.ts";
+
+export interface Workload {
+  /** Whether the agent skips this round. */
+  isBusy(agent: AgentState): boolean;
+  stepsOf(agent: AgentState, localSteps: number, batchSize: number): number;
+  compute(ctx: Context, agent: AgentState, flops: number, answer: Term): AgentState;
+}
+
+/** An agent on a slow node skips rounds instead of queueing them. */
+export const JOBS_MAX = 2;
+
+export function isUpdate({ result }: AgentState["jobs"][number]): boolean {
+  return result.kind === "role" && [FEDERATION, STRAGGLE].some((tag) => isTagged(result.message, tag));
+}
+
+export const WORKLOAD: Workload = {
+  isBusy: ({ jobs }) => jobs.filter(isUpdate).length >= JOBS_MAX,
+  // A round has a budget of examples, as a task has. Otherwise a larger batch would win every trial by training more.
+  stepsOf: ({ spec }, localSteps, batchSize) =>
+    Math.max(1, Math.floor((localSteps * spec.initial.batchSize) / batchSize)),
+  // An update has the shortest deadline of an agent's jobs. One that is behind waits its turn, or nothing else would ever run.
+  compute: (ctx, agent, flops, answer) =>
+    (agent.jobs.some(isUpdate) || ctx.hasDefect(WAITS_IN_LINE) ? computeThen : computeFirst)(
+      ctx,
+      agent,
+      flops,
+      answer,
+    ),
+};
