@@ -98,7 +98,7 @@ export function requestsHeld({ queue, sent }: Gateway): number {
 }
 
 function handle(ctx: Context, message: Term, state: Gateway, config: GatewayConfig): Gateway {
-  const arrival = readRequest(message, config.task);
+  const arrival = readRequest(ctx, message);
   if (arrival !== undefined && "rows" in arrival)
     return admit(ctx, state, { origin: arrival.origin, rows: arrival.rows, sinceUs: ctx.now() });
   if (arrival !== undefined) {

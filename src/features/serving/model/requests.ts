@@ -2,7 +2,7 @@
 
 import { memoizeByObject } from "../../../engine/base/index.ts";
 import { type Context, isTagged, type Pid, type Term } from "../../../engine/kernel/index.ts";
-import type { LearningTask } from "../../../platform/cluster/index.ts";
+import { currentTaskOf, type LearningTask, taskOf } from "../../../platform/cluster/index.ts";
 import type { Attempt } from "./attempts.ts";
 import { type Asked, errorResponse, parseRequest, type Response } from "./protocol.ts";
 import { localRegistry } from "./registry-server.ts";
@@ -22,17 +22,18 @@ export const NO_MODEL = errorResponse(503, "no model version is ready yet");
 const sampledRows = memoizeByObject((_task: LearningTask): Rows[] => []);
 
 /** Undefined unless the message is a request. */
-export function readRequest(message: Term, task: LearningTask): Arrival | undefined {
+export function readRequest(ctx: Context, message: Term): Arrival | undefined {
   if (isTagged(message, "sample")) {
     const row = message[1] as number;
     const origin = message.length > 2 ? { row, balancer: message.slice(2) as [Pid, number] } : { row };
+    const task = currentTaskOf(ctx);
     const known = sampledRows(task);
     known[row] ??= [validationRow(task, row)];
     return { origin, rows: known[row] };
   }
   if (!isTagged(message, "infer")) return undefined;
   const [, client, exchange, body] = message as Term as readonly [string, Pid, number, string];
-  const request = parseRequest(body, task);
+  const request = parseRequest(body, taskOf(ctx));
   if (!request.ok)
     return {
       origin: { client, exchange, id: null, warnings: [] },

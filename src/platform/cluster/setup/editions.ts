@@ -22,6 +22,10 @@ interface Edition {
   readonly tuning: "per_agent" | "pooled";
   /** Whether each model replica queues requests, or the gateway keeps one queue, with padded batches and live settings. */
   readonly batching: "per_replica" | "per_node";
+  /** Whether `change the handwriting` is possible. */
+  readonly handwriting: "fixed" | "changeable";
+  /** Whether a federated update waits behind other work and votes measure one shard, or it goes first and they measure the global model. */
+  readonly federation: "local" | "global";
 }
 
 export const EDITIONS: Readonly<Record<number, Edition>> = {
@@ -31,6 +35,8 @@ export const EDITIONS: Readonly<Record<number, Edition>> = {
     codes: "numbers",
     tuning: "per_agent",
     batching: "per_replica",
+    handwriting: "fixed",
+    federation: "local",
   },
   // `networkVariables` and `gossipBarrier` stay off: they choose another experiment, and correct nothing.
   2: {
@@ -50,6 +56,8 @@ export const EDITIONS: Readonly<Record<number, Edition>> = {
     codes: "text",
     tuning: "pooled",
     batching: "per_node",
+    handwriting: "changeable",
+    federation: "global",
   },
 };
 

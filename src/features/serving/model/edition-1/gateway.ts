@@ -59,7 +59,7 @@ export function createGateway(config: GatewayConfig): Module {
 }
 
 function handle(ctx: Context, message: Term, state: Gateway, config: GatewayConfig): Gateway {
-  const arrival = readRequest(message, config.task);
+  const arrival = readRequest(ctx, message);
   if (arrival !== undefined)
     return "rows" in arrival
       ? dispatch(ctx, state, arrival.origin, arrival.rows)
