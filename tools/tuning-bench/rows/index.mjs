@@ -1,0 +1,24 @@
+// The rows of `npm run bench:tuning`. To add one, write a module that exports a `Row`, and list it here.
+import { changingLoad } from "./changing-load.mjs";
+import { faults } from "./faults.mjs";
+import { grid } from "./grid.mjs";
+
+/**
+ * @typedef {object} Bench
+ * @property {readonly number[]} seeds
+ * @property {readonly number[]} baselineSeeds
+ * @property {number} phaseS
+ * @property {import("../pool.mjs").RunJob} run runs one of the row's `jobs` on a worker thread
+ */
+
+/**
+ * @typedef {object} Row
+ * @property {string} id
+ * @property {string} title
+ * @property {string} goal
+ * @property {readonly ((input: any) => Promise<unknown>)[]} jobs named functions from plain data to plain data
+ * @property {(bench: Bench) => Promise<readonly boolean[]>} measure prints its figures, and says for each seed whether it passed
+ */
+
+/** @type {readonly Row[]} */
+export const ROWS = [grid, changingLoad, faults];
