@@ -10,7 +10,7 @@ import type { ServingParameters } from "../feature.ts";
 import { manifest } from "../manifest.ts";
 import { guardName } from "../model/attempts.ts";
 import { errorRate, lateShare, TOLERANCE } from "../model/canary-analysis.ts";
-import type { Client } from "../model/client.ts";
+import type { Caller } from "../model/exchanges.ts";
 import type { Gateway } from "../model/gateway.ts";
 import { CLIENT, GATEWAY, MODEL_REGISTRY, REPLICAS, TRACKS, type Track } from "../model/names.ts";
 import type { Registry, VersionRecord } from "../model/registry.ts";
@@ -124,7 +124,7 @@ export function createServingView(): LiveView<"serving"> {
         settings: {
           canaryPercent: registry?.canaryPercent ?? given("canaryPercent"),
           requestsPerSecond:
-            readAll<Client>(nodes, CLIENT)[0]?.requestsPerSecond ?? given("requestsPerSecond"),
+            readAll<Caller>(nodes, CLIENT)[0]?.requestsPerSecond ?? given("requestsPerSecond"),
         },
         rollbacks: registry?.rollbacks ?? 0,
         canRollBack: (registry?.canary ?? registry?.previous) != null,

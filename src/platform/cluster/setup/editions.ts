@@ -16,6 +16,10 @@ interface Edition {
   readonly defaults: Parameters;
   /** The same by the id of a feature, so that a user's parameter of the same name keeps its default. */
   readonly featureDefaults: Readonly<Record<string, Parameters>>;
+  /** Whether health counts only the services that answer, or also follows objectives on outcomes and every alert. */
+  readonly health: "services" | "outcomes";
+  /** Whether each node has its own clients of `serving`, or they run outside the cluster and count their own requests. */
+  readonly clients: "per_node" | "outside";
   /** Whether a table's category such as `07` or `1.10` is a number, or keeps its spelling. */
   readonly codes: "numbers" | "text";
   /** Whether each agent judges a change alone, or the team pools its evidence and keeps the change on probation. */
@@ -32,6 +36,8 @@ export const EDITIONS: Readonly<Record<number, Edition>> = {
   1: {
     defaults: {},
     featureDefaults: {},
+    health: "services",
+    clients: "per_node",
     codes: "numbers",
     tuning: "per_agent",
     batching: "per_replica",
@@ -53,6 +59,8 @@ export const EDITIONS: Readonly<Record<number, Edition>> = {
       "compute-market": { incentives: "on" },
       serving: { canaryTest: "sequential", batchWaitMs: 0 },
     },
+    health: "outcomes",
+    clients: "outside",
     codes: "text",
     tuning: "pooled",
     batching: "per_node",
