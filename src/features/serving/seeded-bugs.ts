@@ -3,6 +3,7 @@
 import type { SeededBug } from "../../analysis/seeded-bug.ts";
 import {
   CACHES_ROUTE,
+  CACHES_SETTINGS,
   DRAIN_DOES_NOT_WAIT,
   FORGETS_UNANSWERED,
   IGNORES_VERDICT,
@@ -76,5 +77,15 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     scenario: "serving",
     parameters: { edition: 2 },
     plan: ["at 1.5 s: suspend n4:inference_balancer for 1 s", "at 2.4 s: kill n4:inference_balancer"],
+  },
+  {
+    id: CACHES_SETTINGS,
+    component: "inference gateway",
+    description: "The gateway reads its settings once, when it starts, so a new batch size has no effect.",
+    invariant: "Live settings",
+    checker: "serving_follows_settings",
+    scenario: "serving",
+    parameters: { edition: 2, requestsPerSecond: 200, maxBatchSize: 1 },
+    plan: ["at 1 s: configure serving.batch_size = 8"],
   },
 ];

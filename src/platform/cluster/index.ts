@@ -66,6 +66,7 @@ export {
   type AgentRole,
   admitHeldJobs,
   canComputeNow,
+  computeFirst,
   computeNow,
   computeThen,
   MAY_START_AGENT,
@@ -82,7 +83,7 @@ export { settingsReachAgents } from "./model/settings-checker.ts";
 export { MACHINE_GUARDS } from "./model/team-machine.ts";
 export { mergeModels, modelsOf } from "./model/training.ts";
 export { CAST_VOTES, type CastVote } from "./model/vote-record.ts";
-export { castDeferredVotes } from "./model/votes.ts";
+export { castDeferredVotes, resumePendingVotes } from "./model/votes.ts";
 export { votingPolicyModule } from "./model/voting-policy.ts";
 export { costsOf, readSessions, type SessionCosts, type SessionReading } from "./protocols/read-sessions.ts";
 export { type AgentReading, readAgents } from "./readings/agents.ts";
@@ -127,6 +128,7 @@ export {
 } from "./setup/cluster.ts";
 export { editionOf } from "./setup/editions.ts";
 export { CLUSTER_EVENTS } from "./setup/events.ts";
+export { currentTaskOf } from "./setup/handwriting.ts";
 export { MAX_VOTERS, RESERVED_AGENTS, SUPERVISION_SETTINGS } from "./setup/hooks.ts";
 export { DEFAULT_NODES, PARAMETERS, type PlatformParameters } from "./setup/parameters.ts";
 export {

@@ -2,7 +2,7 @@
 
 import type { MessagesFor } from "../../../engine/world/messages.ts";
 import { TOLERANCE } from "../model/canary-analysis.ts";
-import type { SERVING_EVENTS } from "../model/events.ts";
+import type { REQUEST_EVENTS, SERVING_EVENTS } from "../model/events.ts";
 import { BY_USER } from "../model/registry.ts";
 
 export const en = {
@@ -18,6 +18,8 @@ export const en = {
     },
   },
   "serving.rolled_back": { operator: "Model version {version} was rolled back: {reason}.", importance: 3 },
+  "serving.rescored":
+    "The data have changed: model version {version} now has a validation accuracy of {percent}%.",
   "serving.labelled": "The agents now also train on your example, with the label {label}.",
   "serving.refused": "The model registry refused the request: {reason}.",
   "serving.requests_failing": {
@@ -26,4 +28,6 @@ export const en = {
   },
   "serving.requests_recovered": { importance: 3, operator: "Inference requests succeed again." },
   "serving.answered": "Your inference request got status {status} after {latencyUs}: {result}.",
-} satisfies MessagesFor<typeof SERVING_EVENTS>;
+  "serving.request_received": "An inference request reached {node}.",
+  "serving.request_ended": "An inference request on {node} ended after {responseUs} ({outcome}).",
+} satisfies MessagesFor<typeof SERVING_EVENTS & typeof REQUEST_EVENTS>;

@@ -7,7 +7,7 @@ import type { World } from "../../../engine/world/world.ts";
 import type { ViewExtension } from "../../../host/live-view.ts";
 import { outsideNode, readServerState } from "../../../platform/cluster/index.ts";
 import { RECENT_FAILURES } from "../model/client.ts";
-import { type Gateway, MISHAPS, WINDOW_US } from "../model/gateway.ts";
+import { type GatewayCounts, MISHAPS, WINDOW_US } from "../model/gateway-counts.ts";
 import { GATEWAY } from "../model/names.ts";
 import { clientNode } from "../read-clients.ts";
 import { readTraffic } from "../readings.ts";
@@ -22,7 +22,7 @@ function readRequests({ nodes, nowUs, network }: World): PictureRequests {
     if (!node.up || node.paused) return null;
     if (outside !== undefined && outside !== node.index && network.isBlocked(outside, node.index))
       return null;
-    const gateway = readServerState<Gateway>(node, GATEWAY);
+    const gateway = readServerState<GatewayCounts>(node, GATEWAY);
     if (gateway === undefined) return 0;
     const isHung = node.localUs(0) - gateway.windowStartUs > 2 * WINDOW_US;
     return isHung ? null : gateway.lastWindow.filter(({ isFailed }) => !isFailed).length;

@@ -24,6 +24,12 @@ interface Edition {
   readonly codes: "numbers" | "text";
   /** Whether each agent judges a change alone, or the team pools its evidence and keeps the change on probation. */
   readonly tuning: "per_agent" | "pooled";
+  /** Whether each model replica queues requests, or the gateway keeps one queue, with padded batches and live settings. */
+  readonly batching: "per_replica" | "per_node";
+  /** Whether `change the handwriting` is possible. */
+  readonly handwriting: "fixed" | "changeable";
+  /** Whether a federated update waits behind other work and votes measure one shard, or it goes first and they measure the global model. */
+  readonly federation: "local" | "global";
 }
 
 export const EDITIONS: Readonly<Record<number, Edition>> = {
@@ -34,6 +40,9 @@ export const EDITIONS: Readonly<Record<number, Edition>> = {
     clients: "per_node",
     codes: "numbers",
     tuning: "per_agent",
+    batching: "per_replica",
+    handwriting: "fixed",
+    federation: "local",
   },
   // `networkVariables` and `gossipBarrier` stay off: they choose another experiment, and correct nothing.
   2: {
@@ -48,12 +57,15 @@ export const EDITIONS: Readonly<Record<number, Edition>> = {
     featureDefaults: {
       automl: { boostingFamily: true },
       "compute-market": { incentives: "on" },
-      serving: { canaryTest: "sequential" },
+      serving: { canaryTest: "sequential", batchWaitMs: 0 },
     },
     health: "outcomes",
     clients: "outside",
     codes: "text",
     tuning: "pooled",
+    batching: "per_node",
+    handwriting: "changeable",
+    federation: "global",
   },
 };
 
