@@ -8,6 +8,8 @@ export {
   breakerOn,
   circuitChild,
   circuitModule,
+  installCircuitWatch,
+  openCircuits,
   orLastAnswer,
   settleCall,
   throughBreaker,
