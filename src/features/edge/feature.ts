@@ -5,6 +5,7 @@ import type { ParameterSpec, ParametersOf } from "../../engine/world/scenario.ts
 import {
   DEFAULT_NODES,
   MAX_VOTERS,
+  NODES_WITHOUT_TRAFFIC,
   type PlatformFeature,
   type PlatformParameters,
   SUPERVISION_SETTINGS,
@@ -84,6 +85,9 @@ export const FEATURE: PlatformFeature<EdgeParameters> = {
     MAX_VOTERS.add(Number(parameters.cloudNodes)),
     // An unreachable node keeps its agents, so that offline training is not lost.
     SUPERVISION_SETTINGS.add({ failoverUs: NEVER_US, graceUs: NEVER_US }),
+    ...Array.from({ length: Number(parameters.nodes) }, (_, node) => node)
+      .slice(Number(parameters.cloudNodes))
+      .map(NODES_WITHOUT_TRAFFIC.add),
     ...radioTransports(parameters),
   ],
   cluster: ({ parameters }) => ({ role: edgeRole(parameters) }),

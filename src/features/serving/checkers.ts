@@ -6,23 +6,25 @@ import type { Checker, WorldView } from "../../engine/world/checkers/checker.ts"
 import { SmallMap } from "../../engine/world/checkers/memory/small-map.ts";
 import { turnsOf } from "../../engine/world/checkers/turns.ts";
 import { watch } from "../../engine/world/checkers/watch.ts";
-import { readServerState, taskOf } from "../../platform/cluster/index.ts";
+import { greenWhileMissed, readServerState, taskOf } from "../../platform/cluster/index.ts";
 import { SETTINGS_ROW } from "../../platform/foundation/config/index.ts";
 import { CONFIG_SERVER, type Settings } from "../../platform/foundation/service/index.ts";
 import { HANDLER_DEADLINE_US, type Route } from "./model/attempts.ts";
 import type { Balancer, Pending } from "./model/balancer.ts";
 import { errorRate, lateShare, TOLERANCE } from "./model/canary-analysis.ts";
 import { CLIENTS_COUNT, type Client, SLOT_US } from "./model/client.ts";
+import type { LegacyBalancer } from "./model/edition-1/balancer.ts";
 import type { Gateway as PerRequestGateway } from "./model/edition-1/gateway.ts";
 import { CLIENT_DEADLINE_US } from "./model/exchanges.ts";
 import { type Gateway, requestsHeld } from "./model/gateway.ts";
-import type { LegacyBalancer } from "./model/legacy-balancer.ts";
 import { BALANCER, CLIENT, GATEWAY, MODEL_REGISTRY } from "./model/names.ts";
 import { type ModelVersion, type Registry, versionIn } from "./model/registry.ts";
 import { REGISTRY_ROW } from "./model/registry-server.ts";
 import { predictRow } from "./model/served-rows.ts";
 import { gatewaySettingsIn } from "./model/settings.ts";
 import { loadModel } from "./model/stored-model.ts";
+import { failedValidOf } from "./model/traffic.ts";
+import { readClients } from "./read-clients.ts";
 
 /** Undefined where there is nothing to compare, true where all is well, and otherwise what is wrong. */
 type Rule<S> = (now: S, before: S, node: Node) => string | true | undefined;
@@ -194,6 +196,38 @@ const requestsEnd: Checker = {
   ),
 };
 
+/** Since the start of the run: valid requests that were answered in time, and those that were late or failed. */
+type Served = { readonly good: number; readonly bad: number };
+
+/** The readings at the end of a window that an alert has had no time to follow. */
+const READINGS_TOO_NEW = 3;
+
+function isMostlyBad(then: Served, now: Served): boolean {
+  return now.bad - then.bad >= Math.max(10, now.good - then.good);
+}
+
+const healthSeesBadRequests = greenWhileMissed<Served>(
+  {
+    id: "health_sees_bad_requests",
+    title: "Health is not green while most requests of the outside clients fail or are late.",
+    source: "Google SRE Workbook, chapter 5",
+  },
+  {
+    read({ nodes }) {
+      const counts = readClients(nodes);
+      // A user's requests fail until the first model is served, which misses no objective.
+      if (counts === undefined || counts.succeeded === 0) return { good: 0, bad: 0 };
+      return { good: counts.succeeded - counts.late, bad: counts.late + failedValidOf(counts) };
+    },
+    whyMissed(then, now, all) {
+      const middle = all.at(-1 - READINGS_TOO_NEW) ?? then;
+      const isMissed = then.good + then.bad > 0 && isMostlyBad(then, middle) && isMostlyBad(middle, now);
+      const [bad, good] = [now.bad - then.bad, now.good - then.good];
+      return isMissed ? `${bad} of ${bad + good} requests failed or were late` : undefined;
+    },
+  },
+);
+
 const versionsAreImmutable: Checker = {
   id: "serving_versions_immutable",
   title: "A version's weights never change, and a version that was rolled back never serves again.",
@@ -235,5 +269,6 @@ export const SERVING_CHECKERS: readonly Checker[] = [
   promotionIsMeasured,
   drainsBeforeStop,
   requestsEnd,
+  healthSeesBadRequests,
   followsSettings,
 ];

@@ -6,6 +6,7 @@ import {
   CACHES_SETTINGS,
   DRAIN_DOES_NOT_WAIT,
   FORGETS_UNANSWERED,
+  HIDES_LATE,
   IGNORES_VERDICT,
   KEEPS_ONE_REQUEST,
   MIXES_UP_BATCH,
@@ -77,6 +78,17 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     scenario: "serving",
     parameters: { edition: 2 },
     plan: ["at 1.5 s: suspend n4:inference_balancer for 1 s", "at 2.4 s: kill n4:inference_balancer"],
+  },
+  {
+    id: HIDES_LATE,
+    component: "inference client",
+    description: "Late answers are reported to the latency objective as good ones.",
+    invariant: "Health follows outcomes",
+    checker: "health_sees_bad_requests",
+    scenario: "serving",
+    parameters: { edition: 2, latencyObjectiveMs: 10, requestsPerSecond: 10, trialEveryTasks: 0 },
+    // Health has to be green for 10 s, after the alerts of the random faults have cleared.
+    plan: ["at 30 s: generate 10 inference requests per second"],
   },
   {
     id: CACHES_SETTINGS,

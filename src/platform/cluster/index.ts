@@ -10,6 +10,7 @@ export { composePlatform, type Preset } from "./features/compose.ts";
 export {
   ENDPOINTS,
   GEOGRAPHY,
+  NODES_WITHOUT_TRAFFIC,
   ORCHESTRATOR,
   OUTSIDE_CLIENTS,
   outsideClientsOn,

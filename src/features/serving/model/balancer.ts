@@ -14,7 +14,13 @@ import {
   type Term,
 } from "../../../engine/kernel/index.ts";
 import { defineServer, type From, noreply, replyTo, started } from "../../../engine/otp/index.ts";
-import { connectedMembers, ENDPOINTS, GEOGRAPHY, ORCHESTRATOR } from "../../../platform/cluster/index.ts";
+import {
+  connectedMembers,
+  ENDPOINTS,
+  GEOGRAPHY,
+  NODES_WITHOUT_TRAFFIC,
+  ORCHESTRATOR,
+} from "../../../platform/cluster/index.ts";
 import { HANDLER_DEADLINE_US } from "./attempts.ts";
 import { WINDOW_US } from "./gateway-counts.ts";
 import { BALANCER, DRAIN_DOES_NOT_WAIT, GATEWAY } from "./names.ts";
@@ -100,10 +106,17 @@ function passResponse(ctx: Context, [, id, response, attempts]: readonly Term[])
   if (exchange !== null) ctx.send(client, ["response", exchange, response, attempts, node]);
 }
 
+function withTraffic(ctx: Context, nodes: readonly number[]): number[] {
+  return nodes.filter((node) => !NODES_WITHOUT_TRAFFIC.valuesIn(ctx).includes(node));
+}
+
 function withEndpoints(ctx: Context, state: Balancer, endpoints: readonly Endpoint[]): Balancer {
   const [geography] = GEOGRAPHY.valuesIn(ctx);
   const distanceTo = (node: number): number => geography?.roundTripUs(ctx.node, node) ?? 0;
-  const nodes = endpoints.map(({ node }) => node).sort((a, b) => a - b);
+  const nodes = withTraffic(
+    ctx,
+    endpoints.map(({ node }) => node),
+  ).sort((a, b) => a - b);
   const shortest = Math.min(...nodes.map(distanceTo));
   return { ...state, endpoints, nearest: nodes.filter((node) => distanceTo(node) === shortest) };
 }
@@ -135,7 +148,8 @@ function tick(ctx: Context, before: Balancer): Balancer {
   ctx.sendAfter(TICK_US, ctx.self, "tick");
   const state = { ...before, oldestId: expire(ctx, before) };
   if (!checksHealth(ctx)) return state;
-  for (const node of connectedMembers(ctx)) ctx.send({ name: GATEWAY, node }, ["health", ctx.self]);
+  for (const node of withTraffic(ctx, connectedMembers(ctx)))
+    ctx.send({ name: GATEWAY, node }, ["health", ctx.self]);
   const healthy = state.endpoints.filter(({ heardUs }) => ctx.now() - heardUs < UNHEALTHY_AFTER_US);
   return withEndpoints(ctx, state, healthy);
 }

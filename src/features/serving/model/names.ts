@@ -32,4 +32,5 @@ export const KEEPS_ONE_REQUEST = "serving_keeps_one_request";
 export const OVERWRITES_VERSION = "serving_overwrites_version";
 export const DRAIN_DOES_NOT_WAIT = "serving_drain_does_not_wait";
 export const FORGETS_UNANSWERED = "serving_forgets_unanswered";
+export const HIDES_LATE = "serving_hides_late";
 export const IGNORES_VERDICT = "serving_ignores_verdict";

@@ -2,6 +2,7 @@
 
 import type { Context } from "../../../engine/kernel/index.ts";
 import { reportOutcomes, type ServiceLevelObjective } from "../../../platform/cluster/index.ts";
+import { HIDES_LATE } from "./names.ts";
 import { type ClientCounts, failedValidOf } from "./traffic.ts";
 
 const ERRORS = "request_errors";
@@ -21,7 +22,8 @@ export function servingObjectives(latencyObjectiveMs: number): readonly ServiceL
 
 /** Reports the requests that ended between two readings of one client. */
 export function reportToObjectives(ctx: Context, before: ClientCounts, now: ClientCounts): void {
-  const [succeeded, late] = [now.latencyUs.count - before.latencyUs.count, now.late - before.late];
+  const succeeded = now.latencyUs.count - before.latencyUs.count;
+  const late = ctx.hasDefect(HIDES_LATE) ? 0 : now.late - before.late;
   reportOutcomes(ctx, ERRORS, { good: succeeded, bad: failedValidOf(now) - failedValidOf(before) });
   reportOutcomes(ctx, LATENCY, { good: succeeded - late, bad: late });
 }

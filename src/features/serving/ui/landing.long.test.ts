@@ -87,18 +87,14 @@ test("a label changes the served answer, reaches the control too, and replays", 
   expect(replay.world.hash()).toBe(run.world.hash());
 });
 
-test("the request outlives the node that took it, and silence is reported", () => {
+test("the request outlives a node, and silence is reported", () => {
   const run = landing(1, SMALL);
   advance(run, 2);
   giveInput(run.world, { kind: "watch_prediction", target, request });
   advance(run, 0.2);
   giveInput(run.world, { kind: "crash_node", target: "n1" });
   expect(statusOf(advance(run, 4), true).tone).toBe("good");
-  for (const node of ["n2", "n3"])
-    giveInput(run.world, {
-      kind: "suspend_process",
-      target: String(run.world.nodes[Number(node[1]) - 1].names.get("inference_client")),
-    });
+  giveInput(run.world, { kind: "suspend_process", target: "n4:inference_client" });
   expect(statusOf(advance(run, 4), true).text).toContain("No answer");
 });
 

@@ -45,6 +45,9 @@ export interface OutsideClient {
 
 export const OUTSIDE_CLIENTS = defineHook<OutsideClient>("outside_clients");
 
+/** Nodes that never get requests from outside, such as devices on a battery. */
+export const NODES_WITHOUT_TRAFFIC = defineHook<number>("nodes_without_traffic");
+
 /** A node gets traffic only while all of them pass. They run on that node. */
 export const READINESS_CHECKS = defineHook<(ctx: Context) => boolean>("readiness_checks");
 

@@ -3,14 +3,14 @@
  * clients, where a single one calls the load balancer.
  */
 
-import { type Context, isTagged, type Module, type Ref, type Term } from "../../../engine/kernel/index.ts";
-import { ln } from "../../../engine/numeric/index.ts";
-import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
-import { outsideNode } from "../../../platform/cluster/index.ts";
-import type { ClientConfig } from "./client.ts";
-import { type Caller, handleExchange } from "./exchanges.ts";
-import { BALANCER, CLIENT, GATEWAY } from "./names.ts";
-import { localRegistry } from "./registry-server.ts";
+import { type Context, isTagged, type Module, type Ref, type Term } from "../../../../engine/kernel/index.ts";
+import { ln } from "../../../../engine/numeric/index.ts";
+import { defineServer, noreply, started } from "../../../../engine/otp/index.ts";
+import { outsideNode } from "../../../../platform/cluster/index.ts";
+import type { ClientConfig } from "../client.ts";
+import { type Caller, handleExchange } from "../exchanges.ts";
+import { BALANCER, CLIENT, GATEWAY } from "../names.ts";
+import { localRegistry } from "../registry-server.ts";
 
 type Client = Caller & { readonly timer: Ref | null };
 

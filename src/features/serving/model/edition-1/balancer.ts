@@ -17,14 +17,14 @@ import {
   putDoubleWritten,
   type Ref,
   type Term,
-} from "../../../engine/kernel/index.ts";
-import { defineServer, type From, noreply, replyTo, started } from "../../../engine/otp/index.ts";
-import { connectedMembers, ENDPOINTS, GEOGRAPHY, ORCHESTRATOR } from "../../../platform/cluster/index.ts";
-import { HANDLER_DEADLINE_US } from "./attempts.ts";
-import { WINDOW_US } from "./gateway-counts.ts";
-import { BALANCER, DRAIN_DOES_NOT_WAIT, GATEWAY } from "./names.ts";
-import { errorResponse } from "./protocol.ts";
-import { BALANCER_ERRORS, countFailure, countSuccess, NO_TRAFFIC, type Traffic } from "./traffic.ts";
+} from "../../../../engine/kernel/index.ts";
+import { defineServer, type From, noreply, replyTo, started } from "../../../../engine/otp/index.ts";
+import { connectedMembers, ENDPOINTS, GEOGRAPHY, ORCHESTRATOR } from "../../../../platform/cluster/index.ts";
+import { HANDLER_DEADLINE_US } from "../attempts.ts";
+import { WINDOW_US } from "../gateway-counts.ts";
+import { BALANCER, DRAIN_DOES_NOT_WAIT, GATEWAY } from "../names.ts";
+import { errorResponse } from "../protocol.ts";
+import { BALANCER_ERRORS, countFailure, countSuccess, NO_TRAFFIC, type Traffic } from "../traffic.ts";
 
 const TICK_US = 250_000;
 /** Three health checks in a row went unanswered. */
