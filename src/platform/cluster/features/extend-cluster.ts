@@ -8,6 +8,7 @@ import { MACHINE_GUARDS, type MachineGuard } from "../model/team-machine.ts";
 import { handwritingHooks } from "../setup/handwriting.ts";
 import type { PlatformParameters } from "../setup/parameters.ts";
 import { type LearningTask, learningTaskOf } from "../setup/task.ts";
+import { withObjectiveHooks } from "../slo/wiring.ts";
 import { FEATURE_VARIABLES, type FeatureVariable, variablesOfFeatures } from "../tuning/feature-variable.ts";
 import { chainRoles } from "./chain-roles.ts";
 import { ADDED_OUTSIDE_NODE, outsideSupervisor } from "./deployment.ts";
@@ -55,7 +56,7 @@ export function extendCluster(
   const extension: ClusterExtension = {
     modules: [
       ...parts.flatMap(({ modules = [] }) => modules),
-      ...hookModules([...hooks, ...extraNodes.hooks]),
+      ...hookModules(withObjectiveHooks(parameters, [...hooks, ...extraNodes.hooks])),
     ],
     children: (node) => parts.flatMap(({ children }) => children?.(node) ?? []),
     services: parts.flatMap(({ services = [] }) => services),
