@@ -4,7 +4,7 @@ import type { Node } from "../../engine/kernel/index.ts";
 import { mergeHistograms, quantileOfHistogram, subtractHistogram } from "../../engine/numeric/index.ts";
 import { outsideNode, readServerState } from "../../platform/cluster/index.ts";
 import { CLIENTS_COUNT, type Client, LEDGER } from "./model/client.ts";
-import { WINDOW_US } from "./model/gateway.ts";
+import { WINDOW_US } from "./model/gateway-counts.ts";
 import { CLIENT } from "./model/names.ts";
 import { type ClientCounts, countFailure, type FailureCause, NO_COUNTS } from "./model/traffic.ts";
 

@@ -4,9 +4,9 @@ import { isDamaged, type Node } from "../../engine/kernel/index.ts";
 import { quantileOfHistogram, quantiles, sumBy } from "../../engine/numeric/index.ts";
 import { MODEL_SOURCES, outsideNode, readServerState, readTeam } from "../../platform/cluster/index.ts";
 import { errorRate } from "./model/canary-analysis.ts";
+import type { LegacyBalancer, Totals } from "./model/edition-1/balancer.ts";
 import type { Caller, Exchange } from "./model/exchanges.ts";
-import { type Gateway, WINDOW_US } from "./model/gateway.ts";
-import type { LegacyBalancer, Totals } from "./model/legacy-balancer.ts";
+import { type GatewayCounts, WINDOW_US } from "./model/gateway-counts.ts";
 import { type Outcome, talliesOf } from "./model/measurement.ts";
 import { BALANCER, CLIENT, GATEWAY, MODEL_REGISTRY, REPLICAS, TRACKS, type Track } from "./model/names.ts";
 import { type Registry, whyNotWanted } from "./model/registry.ts";
@@ -133,7 +133,7 @@ function p95Ms(outcomes: readonly Outcome[]): number | null {
 export function takeServingSample(nodes: readonly Node[]): ServingSample {
   const nowUs = Math.max(...nodes.map((node) => node.nowUs));
   // A gateway that hangs still holds its last window, which must not pass for current traffic.
-  const gateways = readAll<Gateway>(nodes, GATEWAY).filter(
+  const gateways = readAll<GatewayCounts>(nodes, GATEWAY).filter(
     ({ windowStartUs }) => nowUs - windowStartUs <= 2 * WINDOW_US,
   );
   const outcomes = gateways.flatMap(({ lastWindow }) => lastWindow);
@@ -174,7 +174,7 @@ function summarizeTraffic(traffic: Traffic): object {
 /** Requests are counted outside the cluster over the whole run, or else by the running gateways since they started. */
 export function summarizeServing(nodes: readonly Node[]): object {
   const registry = readRegistry(nodes);
-  const gateways = readAll<Gateway>(nodes, GATEWAY);
+  const gateways = readAll<GatewayCounts>(nodes, GATEWAY);
   const replicas = TRACKS.flatMap((track) => readAll<Replica>(nodes, REPLICAS[track]));
   const batches = sumBy(replicas, (one) => one.batches);
   const [sample, traffic, clients] = [takeServingSample(nodes), readTraffic(nodes), readClients(nodes)];

@@ -3,8 +3,10 @@
 import type { SeededBug } from "../../analysis/seeded-bug.ts";
 import {
   CACHES_ROUTE,
+  CACHES_SETTINGS,
   DRAIN_DOES_NOT_WAIT,
   FORGETS_UNANSWERED,
+  HIDES_LATE,
   IGNORES_VERDICT,
   KEEPS_ONE_REQUEST,
   MIXES_UP_BATCH,
@@ -76,5 +78,26 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     scenario: "serving",
     parameters: { edition: 2 },
     plan: ["at 1.5 s: suspend n4:inference_balancer for 1 s", "at 2.4 s: kill n4:inference_balancer"],
+  },
+  {
+    id: HIDES_LATE,
+    component: "inference client",
+    description: "Late answers are reported to the latency objective as good ones.",
+    invariant: "Health follows outcomes",
+    checker: "health_sees_bad_requests",
+    scenario: "serving",
+    parameters: { edition: 2, latencyObjectiveMs: 10, requestsPerSecond: 10, trialEveryTasks: 0 },
+    // Health has to be green for 10 s, after the alerts of the random faults have cleared.
+    plan: ["at 30 s: generate 10 inference requests per second"],
+  },
+  {
+    id: CACHES_SETTINGS,
+    component: "inference gateway",
+    description: "The gateway reads its settings once, when it starts, so a new batch size has no effect.",
+    invariant: "Live settings",
+    checker: "serving_follows_settings",
+    scenario: "serving",
+    parameters: { edition: 2, requestsPerSecond: 200, maxBatchSize: 1 },
+    plan: ["at 1 s: configure serving.batch_size = 8"],
   },
 ];

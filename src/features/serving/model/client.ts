@@ -21,7 +21,7 @@ import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
 import { defineHook } from "../../../platform/foundation/hooks/index.ts";
 import { tryPersist } from "../../../platform/foundation/service/index.ts";
 import { type Caller, CLIENT_DEADLINE_US, handleExchange, type Transport } from "./exchanges.ts";
-import { WINDOW_US } from "./gateway.ts";
+import { WINDOW_US } from "./gateway-counts.ts";
 import { BALANCER, CLIENT, FORGETS_UNANSWERED } from "./names.ts";
 import { reportToObjectives } from "./objectives.ts";
 import {

@@ -2,9 +2,9 @@
 
 import { type Context, emit, isTagged, type Term } from "../../../engine/kernel/index.ts";
 import { reportRefused } from "../../../engine/world/outcomes.ts";
-import { WINDOW_US } from "./gateway.ts";
+import { type Attempt, HANDLER_DEADLINE_US } from "./attempts.ts";
+import { WINDOW_US } from "./gateway-counts.ts";
 import { errorResponse, type Response, requestBody } from "./protocol.ts";
-import { type Attempt, HANDLER_DEADLINE_US } from "./request-handler.ts";
 import { noteAnswer, startWatch, takeTurn, type Watch } from "./watch.ts";
 
 /** A client gives a request up after this time. By then a running gateway has answered. */

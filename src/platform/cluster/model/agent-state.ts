@@ -130,12 +130,16 @@ export type AgentState = LearnerState & {
   /** The running job first, and the held ones last. */
   readonly jobs: readonly Job[];
   readonly validatedUs: number;
+  /** Which validation rows it last had, and since when. Absent until the data have drifted. */
+  readonly validationRows?: { readonly isDrifted: boolean; readonly sinceUs: number };
   /** The class or standardised value predicted for each validation row at the last validation. */
   readonly predictions: Uint8Array | Float32Array | null;
   /** Newest last. */
   readonly evaluations: readonly Evaluation[];
   /** Measurements whose votes a role holds back; absent until one has. */
   readonly deferredVotes?: readonly (JobResult & { readonly kind: "vote" })[];
+  /** Proposals whose comparison is pending; absent until there has been one. */
+  readonly pendingVotes?: readonly Proposal[];
   /** By variable; absent until the agent has searched on a feature's variable. */
   readonly searches?: { readonly [variable: string]: SearchProgress };
   /** As last read. */

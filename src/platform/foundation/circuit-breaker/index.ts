@@ -4,10 +4,13 @@ export type { BreakerConfig } from "./breaker.ts";
 export { CIRCUIT_EVENTS } from "./events.ts";
 export type { Answer } from "./guard.ts";
 export {
+  admitCall,
   breakerOn,
   circuitChild,
   circuitModule,
-  installCircuitWatch, openCircuits,
+  installCircuitWatch,
+  openCircuits,
   orLastAnswer,
+  settleCall,
   throughBreaker,
 } from "./guard.ts";
