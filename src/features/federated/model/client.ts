@@ -5,7 +5,7 @@
  */
 
 import { createPrng } from "../../../engine/base/index.ts";
-import type { Context } from "../../../engine/kernel/index.ts";
+import { type Context, isTagged } from "../../../engine/kernel/index.ts";
 import {
   type AgentRole,
   type AgentState,
@@ -41,6 +41,11 @@ type RoundRequest = Request<GlobalModel, Settings>;
 
 /** A straggler's update is delayed by up to this many deadlines, so it misses most rounds. */
 const STRAGGLER_DEADLINES = 3;
+/** An update that begins later than this share of the deadline would be wasted. */
+const LATEST_START = 0.75;
+const TRY_AGAIN = "federation_try_again";
+
+type Attempt = { readonly request: RoundRequest; readonly waitedUs: number };
 
 /** Live: the id of the last request. Saved: the round whose global model the agent holds. */
 const HELD = roleState<string, number>("held");
@@ -55,6 +60,7 @@ export function heldRound({ learnt }: AgentState): number | undefined {
 }
 
 export function clientRole(parameters: RoundParameters, shardCount: number, workload: Workload): AgentRole {
+  const setup = { ...parameters, workload };
   return {
     // The platform's votes use the agent's dataset too, and must not see more than its shard.
     onStart(ctx, agent) {
@@ -71,16 +77,20 @@ export function clientRole(parameters: RoundParameters, shardCount: number, work
     ownsModel: true,
     onMessage(ctx, message, agent) {
       if (sendIfAnswer(ctx, FEDERATION, message)) return agent;
-      if (Array.isArray(message) && message[0] === STRAGGLE) {
+      if (isTagged(message, STRAGGLE)) {
         const longestUs = Math.round(STRAGGLER_DEADLINES * parameters.roundDeadlineMs * 1_000);
         ctx.sendAfter(ctx.drawBetween(`agent:${agent.spec.id}`, 0, longestUs), ctx.self, message[1]);
         return agent;
+      }
+      if (isTagged(message, TRY_AGAIN)) {
+        const attempt = message[1] as Attempt;
+        return HELD.live(agent) === attempt.request.id ? sendUpdate(ctx, agent, attempt, setup) : agent;
       }
       const request = requestIn<GlobalModel, Settings>(FEDERATION, message);
       if (request === undefined) return onTrialRequest(message, agent);
       if (HELD.live(agent) === request.id || request.step < (heldRound(agent) ?? 0)) return agent;
       const adopted = withTrialResults(adopt(ctx, agent, request), request.value.trialResults);
-      return resumePendingVotes(ctx, takePart(ctx, adopted, request, { ...parameters, workload }));
+      return resumePendingVotes(ctx, takePart(ctx, adopted, request, setup));
     },
   };
 }
@@ -115,13 +125,22 @@ function adopt(ctx: Context, agent: AgentState, { id, step, value }: RoundReques
 type Setup = RoundParameters & { readonly workload: Workload };
 
 function takePart(ctx: Context, agent: AgentState, request: RoundRequest, setup: Setup): AgentState {
-  const { workload, localTrials } = setup;
+  const isDropout = ctx.drawBetween(`agent:${agent.spec.id}`, 0, 9_999) < 100 * request.settings.dropoutPercent;
+  return isDropout ? agent : sendUpdate(ctx, agent, { request, waitedUs: 0 }, setup);
+}
+
+function sendUpdate(ctx: Context, agent: AgentState, { request, waitedUs }: Attempt, setup: Setup): AgentState {
+  const { workload, localTrials, roundDeadlineMs } = setup;
   const { spec, learnt } = agent;
   const options = optionsOf(agent);
-  const isDropout = ctx.drawBetween(`agent:${spec.id}`, 0, 9_999) < 100 * request.settings.dropoutPercent;
-  if (isDropout || options === undefined || agent.isSuspended || workload.isBusy(agent)) return agent;
+  if (agent.isSuspended || workload.isBusy(agent)) return agent;
   const roles = roleOf(ctx);
-  if (roles.mayTrain?.(ctx, agent) === false) return agent;
+  if (options === undefined || roles.mayTrain?.(ctx, agent) === false) {
+    const { retryUs } = workload;
+    if (retryUs !== null && waitedUs + retryUs <= LATEST_START * roundDeadlineMs * 1_000)
+      ctx.sendAfter(retryUs, ctx.self, [TRY_AGAIN, { request, waitedUs: waitedUs + retryUs }]);
+    return agent;
+  }
   const behaviour = behaviourOf(spec.index, spec.teamSize, request.settings);
   const isPoisoned = behaviour.includes("poisoned");
   const { own, update, flops } = trainUpdate(ctx, agent, request.value, { ...setup, options, isPoisoned });

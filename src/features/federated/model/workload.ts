@@ -5,6 +5,8 @@ import { type AgentState, computeFirst, computeThen } from "../../../platform/cl
 import { FEDERATION, STRAGGLE, WAITS_IN_LINE } from "./names.ts";
 
 export interface Workload {
+  /** How soon an agent that may not train yet tries again in the same round; null if it does not. */
+  readonly retryUs: number | null;
   /** Whether the agent skips this round. */
   isBusy(agent: AgentState): boolean;
   stepsOf(agent: AgentState, localSteps: number, batchSize: number): number;
@@ -19,6 +21,8 @@ export function isUpdate({ result }: AgentState["jobs"][number]): boolean {
 }
 
 export const WORKLOAD: Workload = {
+  // A permit, a bought slot or an invocation seldom comes at the very moment of a request.
+  retryUs: 50_000,
   isBusy: ({ jobs }) => jobs.filter(isUpdate).length >= JOBS_MAX,
   // A round has a budget of examples, as a task has. Otherwise a larger batch would win every trial by training more.
   stepsOf: ({ spec }, localSteps, batchSize) =>
