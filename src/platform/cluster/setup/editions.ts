@@ -20,6 +20,8 @@ interface Edition {
   readonly codes: "numbers" | "text";
   /** Whether each agent judges a change alone, or the team pools its evidence and keeps the change on probation. */
   readonly tuning: "per_agent" | "pooled";
+  /** Whether each model replica queues requests, or the gateway keeps one queue, with padded batches and live settings. */
+  readonly batching: "per_replica" | "per_node";
   /** Whether `change the handwriting` is possible. */
   readonly handwriting: "fixed" | "changeable";
   /** Whether a federated update waits behind other work and votes measure one shard, or it goes first and they measure the global model. */
@@ -32,6 +34,7 @@ export const EDITIONS: Readonly<Record<number, Edition>> = {
     featureDefaults: {},
     codes: "numbers",
     tuning: "per_agent",
+    batching: "per_replica",
     handwriting: "fixed",
     federation: "local",
   },
@@ -48,10 +51,11 @@ export const EDITIONS: Readonly<Record<number, Edition>> = {
     featureDefaults: {
       automl: { boostingFamily: true },
       "compute-market": { incentives: "on" },
-      serving: { canaryTest: "sequential" },
+      serving: { canaryTest: "sequential", batchWaitMs: 0 },
     },
     codes: "text",
     tuning: "pooled",
+    batching: "per_node",
     handwriting: "changeable",
     federation: "global",
   },
