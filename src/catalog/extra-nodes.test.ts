@@ -8,8 +8,7 @@ import { FEATURE_SUMMARIES } from "./summaries.ts";
 
 test("no page takes an extra node for a member that is in trouble", async () => {
   const features = FEATURE_SUMMARIES.map(({ id }) => id).filter((id) => id !== "edge");
-  // Three agents with the work of all features are too busy for most federated rounds, which a short deadline reports as a stall.
-  const parameters = { ...SMALL_SERVICE, roundDeadlineMs: 2_000, with: features.join("+") };
+  const parameters = { ...SMALL_SERVICE, edition: 2, with: features.join("+") };
   const { run, summaryAt } = playFeatures(parameters, "");
   summaryAt(4);
   expect(run.world.nodes).toHaveLength(5);

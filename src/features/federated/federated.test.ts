@@ -33,7 +33,7 @@ test("the agents hold the global model, until a live attack collapses the mean",
   expect(at(run, 7)).toMatchObject({ aggregator: "krum", poisoned: 1 });
   expect(
     run.checks.states().filter(({ id, checked }) => id.startsWith("federated") && checked > 0),
-  ).toHaveLength(3);
+  ).toHaveLength(4);
 });
 
 test("rounds go on without stragglers, and stall visibly without any update", () => {
@@ -111,8 +111,8 @@ test.each([
   expect(at(openOnTable("federated", { ...HONEST, target }), 4).accuracy).toBeGreaterThan(least);
 });
 
-test.each(SEEDED_BUGS)("$checker finds $id", ({ id, checker }) => {
-  const run = openRun("federated", 1, { defects: [id] });
+test.each(SEEDED_BUGS)("$checker finds $id", ({ id, checker, parameters }) => {
+  const run = openRun("federated", 1, { ...optionsFor("federated", 1, parameters), defects: [id] });
   run.advance(8_000_000, Number.POSITIVE_INFINITY);
   expect(run.checks.firstViolation?.checker).toBe(checker);
 });

@@ -2,7 +2,7 @@
 
 import type { SeededBug } from "../../analysis/seeded-bug.ts";
 import { COUNTS_LATE_ANSWERS } from "../../platform/mabeam/rounds/index.ts";
-import { KEEPS_LOCAL_MODEL, TRIMS_ONE_SIDE } from "./model/names.ts";
+import { KEEPS_LOCAL_MODEL, TRIMS_ONE_SIDE, WAITS_IN_LINE } from "./model/names.ts";
 
 export const SEEDED_BUGS: readonly SeededBug[] = [
   {
@@ -28,5 +28,14 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "Agents hold the global model",
     checker: "federated_agents_hold_global_model",
     scenario: "federated",
+  },
+  {
+    id: WAITS_IN_LINE,
+    component: "agent",
+    description: "An update waits behind the agent's other jobs, and misses the round's deadline.",
+    invariant: "Updates are not starved",
+    checker: "federated_update_not_starved",
+    scenario: "federated",
+    parameters: { edition: 2, with: "automl", nodes: 3, localSteps: 2, roundMs: 100, roundDeadlineMs: 100 },
   },
 ];

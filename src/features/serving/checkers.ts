@@ -5,18 +5,20 @@ import type { Checker, WorldView } from "../../engine/world/checkers/checker.ts"
 import { SmallMap } from "../../engine/world/checkers/memory/small-map.ts";
 import { turnsOf } from "../../engine/world/checkers/turns.ts";
 import { watch } from "../../engine/world/checkers/watch.ts";
-import { readServerState, taskOf } from "../../platform/cluster/index.ts";
+import { currentTaskOf, readServerState, taskOf } from "../../platform/cluster/index.ts";
 import { SETTINGS_ROW } from "../../platform/foundation/config/index.ts";
 import { CONFIG_SERVER, type Settings } from "../../platform/foundation/service/index.ts";
+import { hasDrifted } from "../../platform/mabeam/agents/index.ts";
 import { HANDLER_DEADLINE_US, type Route } from "./model/attempts.ts";
 import type { Balancer } from "./model/balancer.ts";
 import { errorRate, lateShare, TOLERANCE } from "./model/canary-analysis.ts";
 import type { Gateway as PerRequestGateway } from "./model/edition-1/gateway.ts";
 import { type Gateway, requestsHeld } from "./model/gateway.ts";
+import { errorOf } from "./model/measurement.ts";
 import { BALANCER, GATEWAY, MODEL_REGISTRY } from "./model/names.ts";
 import { type ModelVersion, type Registry, versionIn } from "./model/registry.ts";
-import { REGISTRY_ROW } from "./model/registry-server.ts";
-import { predictRow } from "./model/served-rows.ts";
+import { REGISTRY_ROW, type RegistryServer } from "./model/registry-server.ts";
+import { predictRow, validationRow } from "./model/served-rows.ts";
 import { gatewaySettingsIn } from "./model/settings.ts";
 import { loadModel } from "./model/stored-model.ts";
 
@@ -197,6 +199,33 @@ const promotionIsMeasured: Checker = {
   }),
 };
 
+const scoreIsCurrent: Checker = {
+  id: "serving_score_is_current",
+  title:
+    "After a drift of the data, the score that a new model must beat is the stable version's accuracy on the new data.",
+  source: "Model registry",
+  create: onChange(
+    MODEL_REGISTRY,
+    (node) => readServerState<RegistryServer>(node, MODEL_REGISTRY),
+    ({ timer, log }, before, node) => {
+      const stable = registryOn(node)?.stable;
+      // At each tick of the leader's server, unless it is waiting for the log.
+      const isDue = timer !== before.timer && log.isLeader && log.pending.length === 0;
+      if (!isDue || stable?.score == null || hasDrifted(node) === undefined) return undefined;
+      const [task, predictor] = [currentTaskOf(node), loadModel(node, stable)];
+      const { heldOut } = task;
+      const wrong = heldOut.labels.filter((_, row) =>
+        errorOf(predictRow(task, predictor, validationRow(task, row)), heldOut, row),
+      );
+      const accuracy = 1 - wrong.length / heldOut.rows;
+      return (
+        Math.abs(accuracy - stable.score) < 0.005 ||
+        `version ${stable.version} has the score ${stable.score.toFixed(2)}, but its accuracy is now ${accuracy.toFixed(2)}`
+      );
+    },
+  ),
+};
+
 export const SERVING_CHECKERS: readonly Checker[] = [
   predictionMatches,
   routesToLiveVersion,
@@ -204,5 +233,6 @@ export const SERVING_CHECKERS: readonly Checker[] = [
   versionsAreImmutable,
   promotionIsMeasured,
   drainsBeforeStop,
+  scoreIsCurrent,
   followsSettings,
 ];

@@ -7,6 +7,7 @@ import {
   DRAIN_DOES_NOT_WAIT,
   IGNORES_VERDICT,
   KEEPS_ONE_REQUEST,
+  KEEPS_STALE_SCORE,
   MIXES_UP_BATCH,
   OVERWRITES_VERSION,
 } from "./model/names.ts";
@@ -55,6 +56,17 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     checker: "serving_promotion_measured",
     scenario: "serving",
     plan: ["at 2 s: deploy a bad model", "at 6 s: deploy a bad model"],
+  },
+  {
+    id: KEEPS_STALE_SCORE,
+    component: "model registry",
+    description:
+      "After a drift of the data the stable version keeps its old score, which a better model may never beat.",
+    invariant: "Current score",
+    checker: "serving_score_is_current",
+    scenario: "serving",
+    parameters: { edition: 2, nodes: 3, learningRate: 0.1, warmUpTasks: 1, requestsPerSecond: 10 },
+    plan: ["at 3 s: change the handwriting"],
   },
   {
     id: DRAIN_DOES_NOT_WAIT,

@@ -1,7 +1,9 @@
 /** Edition 1's updates: an agent skips a round if it has any two jobs or may not train just then, and an update waits behind all others. */
 
 import { computeThen } from "../../../platform/cluster/index.ts";
-import { JOBS_MAX, type Workload } from "./workload.ts";
+import type { Workload } from "./workload.ts";
+
+const JOBS_MAX = 2;
 
 export const EDITION_1_WORKLOAD: Workload = {
   retryUs: null,

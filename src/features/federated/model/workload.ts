@@ -13,9 +13,6 @@ export interface Workload {
   compute(ctx: Context, agent: AgentState, flops: number, answer: Term): AgentState;
 }
 
-/** An agent on a slow node skips rounds instead of queueing them. */
-export const JOBS_MAX = 2;
-
 export function isUpdate({ result }: AgentState["jobs"][number]): boolean {
   return result.kind === "role" && [FEDERATION, STRAGGLE].some((tag) => isTagged(result.message, tag));
 }
@@ -23,16 +20,12 @@ export function isUpdate({ result }: AgentState["jobs"][number]): boolean {
 export const WORKLOAD: Workload = {
   // A permit, a bought slot or an invocation seldom comes at the very moment of a request.
   retryUs: 50_000,
-  isBusy: ({ jobs }) => jobs.filter(isUpdate).length >= JOBS_MAX,
+  // On a slow node it skips rounds instead of queueing them, which also leaves time for its other jobs.
+  isBusy: ({ jobs }) => jobs.some(isUpdate),
   // A round has a budget of examples, as a task has. Otherwise a larger batch would win every trial by training more.
   stepsOf: ({ spec }, localSteps, batchSize) =>
     Math.max(1, Math.floor((localSteps * spec.initial.batchSize) / batchSize)),
-  // An update has the shortest deadline of an agent's jobs. One that is behind waits its turn, or nothing else would ever run.
+  // An update has the shortest deadline of an agent's jobs.
   compute: (ctx, agent, flops, answer) =>
-    (agent.jobs.some(isUpdate) || ctx.hasDefect(WAITS_IN_LINE) ? computeThen : computeFirst)(
-      ctx,
-      agent,
-      flops,
-      answer,
-    ),
+    (ctx.hasDefect(WAITS_IN_LINE) ? computeThen : computeFirst)(ctx, agent, flops, answer),
 };

@@ -32,3 +32,4 @@ export const KEEPS_ONE_REQUEST = "serving_keeps_one_request";
 export const OVERWRITES_VERSION = "serving_overwrites_version";
 export const DRAIN_DOES_NOT_WAIT = "serving_drain_does_not_wait";
 export const IGNORES_VERDICT = "serving_ignores_verdict";
+export const KEEPS_STALE_SCORE = "serving_keeps_stale_score";

@@ -1,0 +1,70 @@
+// Edition 2: rounds beside other work, and votes that measure the global model.
+
+import { expect, test } from "vitest";
+import { playFeatures } from "../../dev/testkit/sim/play-features.ts";
+import { readAgentStates, readProposals, readVariableValues } from "../../platform/cluster/index.ts";
+import { readFederation } from "./readings.ts";
+
+const SMALL = { edition: 2, with: "federated", nodes: 3, agentsPerNode: 1, stragglers: 0, dropoutPercent: 0 };
+const QUICK = { ...SMALL, roundMs: 200, batchSize: 16, alpha: 0.1 };
+
+function play(parameters, plan: string, seconds: number) {
+  const played = playFeatures(parameters, plan);
+  played.summaryAt(seconds);
+  expect(played.run.checks.firstViolation).toBeUndefined();
+  const { nodes } = played.run.world;
+  const agreedValue = (variable: string) =>
+    readVariableValues(nodes).find(({ name }) => name === variable)?.value;
+  return { ...played, nodes, agreedValue, global: readFederation(nodes).agreed?.value };
+}
+
+test("rounds keep their pace beside the jobs of other features", () => {
+  const busy = { ...SMALL, with: "agent-pools+automl+boosting+federated+ml-sessions", trialEveryTasks: 0 };
+  const { timesOf, global } = play(busy, "", 4);
+  expect(timesOf("federated.round_committed").length).toBeGreaterThanOrEqual(5);
+  expect(global.contributions).toHaveLength(3);
+});
+
+test("an agent joins a round when it gets its permit", () => {
+  const { run, summaryAt } = playFeatures(
+    { ...SMALL, with: "compute-market+federated", trialEveryTasks: 0 },
+    "",
+  );
+  expect(summaryAt(2).federated).toMatchObject({ round: 1, updates: 3 });
+  expect(run.checks.firstViolation).toBeUndefined();
+});
+
+test("on skewed shards the search raises a low rate, and the global model beats its control", () => {
+  const { agreedValue, global } = play({ ...QUICK, learningRate: 0.01, trialEveryTasks: 2 }, "", 6);
+  expect(agreedValue("learning_rate")).toBeGreaterThan(0.01);
+  expect(global.accuracy).toBeGreaterThan(global.controlAccuracy + 0.05);
+});
+
+test.each(["majority", "hierarchical", "negotiation", "pbft"])(
+  "under %s a user's proposal waits for its trial, and only the value that helps the global model passes",
+  (protocol) => {
+    const plan = "at 1 s: propose learning_rate = 0.002\nat 3.5 s: propose learning_rate = 0.06";
+    const given = {
+      ...QUICK,
+      agentsPerNode: 2,
+      localSteps: 4,
+      learningRate: 0.02,
+      localTrials: false,
+      protocol,
+    };
+    const { nodes, agreedValue } = play(given, plan, 7);
+    const passed = readProposals(nodes).filter(({ state }) => state === "settled");
+    expect(passed.flatMap(({ changes }) => changes).filter(({ value }) => value < 0.02)).toEqual([]);
+    expect(agreedValue("learning_rate")).toBeGreaterThan(0.02);
+  },
+);
+
+test("a round has the same number of examples at any batch size", () => {
+  const { nodes, agreedValue } = play(
+    { ...QUICK, learningRate: 0.02, localTrials: false },
+    "at 1 s: propose batch_size = 8",
+    4,
+  );
+  expect(agreedValue("batch_size")).toBe(8);
+  for (const { learnt } of readAgentStates(nodes).values()) expect(learnt.examples).toBe(160 * learnt.tasks);
+});
