@@ -16,10 +16,8 @@ import {
 import { CONSENSUS } from "../../platform/foundation/consensus/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { SERVING_CHECKERS } from "./checkers.ts";
-import { deploymentHooks } from "./deployment.ts";
+import { callerModules, deploymentHooks, hasOutsideClients } from "./deployment.ts";
 import { manifest } from "./manifest.ts";
-import { balancerModule } from "./model/balancer.ts";
-import { createClient } from "./model/client.ts";
 import { perRequestPath } from "./model/edition-1/index.ts";
 import {
   CANARY_PERCENT,
@@ -92,7 +90,8 @@ const supervisorOf = (servers: readonly ChildSpec[]): Module =>
     ],
   ]);
 
-function cluster({ parameters, task, valuesOf }: ClusterSetup<ServingParameters>): ClusterExtension {
+function cluster(setup: ClusterSetup<ServingParameters>): ClusterExtension {
+  const { parameters, task, valuesOf } = setup;
   const given = (name: keyof ServingParameters): number => Number(parameters[name]);
   const shape = shapeFor(task.heldOut);
   const { modules, servers, ...declarations } = (
@@ -108,14 +107,9 @@ function cluster({ parameters, task, valuesOf }: ClusterSetup<ServingParameters>
     modules: [
       supervisorOf(servers),
       ...publishers,
-      balancerModule,
+      ...callerModules(setup),
       createRegistryServer(shape),
       ...modules,
-      createClient({
-        requestsPerSecond: given("requestsPerSecond"),
-        nodes: given("nodes"),
-        validationRows: task.heldOut.rows,
-      }),
     ],
     children: () => [namedSupervisor(SUPERVISOR), ...publishers.map(({ name }) => namedServer(name))],
     services: [
@@ -149,6 +143,8 @@ export const FEATURE: PlatformFeature<ServingParameters> = {
   },
   hooks: deploymentHooks,
   cluster,
+  needsOutsideNode: hasOutsideClients,
+  extraNodeTitle: "clients",
   readsExtraNodes: true,
   checkers: SERVING_CHECKERS,
   actions: ACTIONS,
