@@ -1,5 +1,6 @@
 // The rows of `npm run bench:tuning`. To add one, write a module that exports a `Row`, and list it here.
 import { changingLoad } from "./changing-load.mjs";
+import { control } from "./control.mjs";
 import { faults } from "./faults.mjs";
 import { grid } from "./grid.mjs";
 
@@ -21,4 +22,4 @@ import { grid } from "./grid.mjs";
  */
 
 /** @type {readonly Row[]} */
-export const ROWS = [grid, changingLoad, faults];
+export const ROWS = [grid, changingLoad, faults, control];
