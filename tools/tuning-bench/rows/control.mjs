@@ -10,6 +10,8 @@ const TRAINING_S = 30;
 const DRIFT_AT_S = 15;
 /** A single validation differs from the next by about half a point. */
 const AVERAGED_S = 5;
+/** Two equally good models differ by chance. This is 3 of the 600 validation rows, and less than one standard error. */
+const TIE_POINTS = 0.5;
 
 /** @typedef {{ scenario: string, options: Record<string, string>, isPreset: boolean, hasDrift?: boolean }} Case */
 
@@ -60,7 +62,7 @@ export async function compareWithControl({ scenario, options, isPreset, hasDrift
 export const control = {
   id: "control",
   title: "with federated, and after a change of handwriting",
-  goal: `after ${TRAINING_S} s, accuracy over the last ${AVERAGED_S} s is no worse than the control's, in each case.`,
+  goal: `after ${TRAINING_S} s, accuracy over the last ${AVERAGED_S} s is no worse than the control's; within ${TIE_POINTS} points is a tie.`,
   jobs: [compareWithControl],
   async measure({ seeds, run }) {
     const results = await Promise.all(
@@ -78,8 +80,18 @@ export const control = {
         invariants: violation ?? "hold",
       })),
     );
+    console.log();
+    for (const name of Object.keys(CASES)) {
+      const gains = results.filter((one) => one.name === name).map(({ tuned, untuned }) => tuned - untuned);
+      const mean = gains.reduce((sum, gain) => sum + gain, 0) / gains.length;
+      console.log(
+        `${name}: mean gain ${mean.toFixed(2)} points, below the control on ${gains.filter((gain) => gain < 0).length} of ${gains.length}`,
+      );
+    }
     return seeds.map((seed) =>
-      results.every((one) => one.seed !== seed || (one.tuned >= one.untuned && one.violation === undefined)),
+      results.every(
+        (one) => one.seed !== seed || (one.tuned >= one.untuned - TIE_POINTS && one.violation === undefined),
+      ),
     );
   },
 };
