@@ -36,6 +36,19 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     scenario: "platform",
   },
   {
+    id: "agent_start_omits_versions",
+    component: "event store",
+    description: "The event of an agent's start leaves out the versions that it has restored.",
+    invariant: "Event replay",
+    checker: "replay_equals_live_state",
+    scenario: "platform",
+    parameters: { edition: 2, nodes: 3, agentsPerNode: 1, trialEveryTasks: 0 },
+    plan: [
+      "at 1 s: propose learning_rate = 0.05",
+      ...["n1", "n2", "n3"].map((node) => `at 2 s: crash ${node} for 0.1 s`),
+    ],
+  },
+  {
     id: "registry_stale_cache",
     component: "process registry",
     description: "A write does not invalidate the lookup cache.",

@@ -4,6 +4,11 @@ import type { SeededBug } from "../../analysis/seeded-bug.ts";
 import type { Parameters } from "../../engine/world/scenario.ts";
 
 const HARMFUL = ["at 1.5 s: propose learning_rate = 0.00001", "at 3 s: propose learning_rate = 0.00002"];
+const USEFUL = "at 1 s: propose learning_rate = 0.05";
+
+function robust(protocol: string): Parameters {
+  return { edition: 2, protocol, agentsPerNode: 1, trialEveryTasks: 0 };
+}
 
 function safeguarded(protocol: string): Parameters {
   return { protocol, protocolSafeguards: true, agentsPerNode: 1, deadlineMs: 4_000 };
@@ -89,5 +94,36 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     scenario: "weighted-voting",
     parameters: safeguarded("auction"),
     plan: [...HARMFUL],
+  },
+  {
+    id: "pbft_standby_never_takes_over",
+    component: "PBFT vote",
+    description: "The standby's timeout is the proposal's deadline, so a coordinator is never replaced.",
+    invariant: "PBFT coordinator",
+    checker: "pbft_honest_verdict",
+    scenario: "platform",
+    parameters: { ...robust("pbft"), deadlineMs: 2_400 },
+    plan: ["at 0.5 s: let the coordinator stall ballots", USEFUL],
+  },
+  {
+    id: "pbft_trusts_partial_tally",
+    component: "PBFT vote",
+    description:
+      "The engine submits a rejection that the missing ballots could turn, without asking the standby.",
+    invariant: "PBFT coordinator",
+    checker: "pbft_honest_verdict",
+    scenario: "platform",
+    parameters: { ...robust("pbft"), nodes: 3, agentsPerNode: 2 },
+    plan: ["at 0.5 s: let the coordinator withhold ballots", USEFUL],
+  },
+  {
+    id: "auction_bids_uncapped",
+    component: "auction vote",
+    description: "Every bid counts in full, however few agents are on its side.",
+    invariant: "Auction",
+    checker: "auction_minority_bounded",
+    scenario: "platform",
+    parameters: robust("auction"),
+    plan: ["at 0.5 s: make agent_02 colluding", ...HARMFUL],
   },
 ];

@@ -96,6 +96,7 @@ export {
   type VariableReading,
   type VoteReading,
 } from "./readings/proposals.ts";
+export { replayEqualsLive } from "./readings/replay-checker.ts";
 export { type PlatformSample, readAccuracy, readMetric, takePlatformSample } from "./readings/sample.ts";
 export { type ClusterStatus, type Outage, readOutage, readStatus } from "./readings/status.ts";
 export type { StoredAgent, StoredHistory, StoredVariable } from "./readings/stored-history.ts";

@@ -29,6 +29,7 @@ import {
   readBaselines,
   readBestModel,
   readSessions,
+  replayEqualsLive,
   requestsInOrder,
   resumesFromReplica,
   settingsReachAgents,
@@ -42,6 +43,7 @@ import { CONSENSUS_ACTIONS, RAFT_CHECKERS } from "../../../platform/foundation/c
 import { copiesMatchOwner, keepsMetadata } from "../../../platform/foundation/managed-registry/index.ts";
 import { VARIABLE_CHECKERS } from "../../../platform/mabeam/checkers/index.ts";
 import {
+  MINORITY_CHECKERS,
   PROTOCOL_CHECKERS,
   SAFEGUARD_CHECKERS,
   whyLieExpected,
@@ -112,6 +114,8 @@ const WITHOUT_FEATURES: Scenario = {
     ...SAFEGUARD_CHECKERS,
     copiesMatchOwner,
     settingsReachAgents,
+    replayEqualsLive,
+    ...MINORITY_CHECKERS,
   ],
 };
 

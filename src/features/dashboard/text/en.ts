@@ -48,8 +48,21 @@ export const en = {
     "The cluster of {previous} has not reported on proposal {number}, so {representative} now represents it.",
   "protocol.coordinator_lied": {
     importance: 3,
+    operator: {
+      by: "lie",
+      cases: {
+        stall: "The coordinator has the ballots on proposal {number}, and does not hand them on.",
+        withhold:
+          "The coordinator withholds ballots to defeat proposal {number}, which has {inFavour} in favour.",
+      },
+      otherwise:
+        "The coordinator tries to {lie} ballots to pass proposal {number}, which has only {inFavour} in favour.",
+    },
+  },
+  "protocol.coordinator_replaced": {
+    importance: 3,
     operator:
-      "The coordinator tries to {lie} ballots to pass proposal {number}, which has only {inFavour} in favour.",
+      "The agents have voted on proposal {number}, but the coordinator has brought no valid verdict. Its standby takes over.",
   },
   "protocol.tally_refused": {
     importance: 3,

@@ -57,10 +57,7 @@ export function Replay(props: PageProps<"events"> & { readonly replay: ReplayDat
         </table>
       </div>
       {differences.length === 0 ? null : (
-        <Card
-          title="Differences"
-          hint="a crashed node loses its store, and a killed agent writes no last event"
-        >
+        <Card title="Differences" hint="no store has these events, or not yet">
           <Table
             label="Differences"
             columns={DIFFERENCE_COLUMNS}
@@ -75,7 +72,7 @@ export function Replay(props: PageProps<"events"> & { readonly replay: ReplayDat
   );
 }
 
-/** A crash shows what a replay cannot give back. */
+/** A crash shows what the other stores can give back. */
 function actionOf({ agents }: StoredHistory, act: PageProps<"events">["act"]): TopicAction {
   const target = agents.flatMap(({ live }) => /^running on (.+)/.exec(live)?.[1] ?? []).at(-1);
   if (target === undefined) return { label: "No agent is running", onPress: undefined };
@@ -164,8 +161,8 @@ function AgentRow(
             events missing
           </li>
         ))}
-        {incarnations.map(({ node, fromUs, untilUs, status }, index) => {
-          const goesOn = index === incarnations.length - 1 && status !== "stopped";
+        {incarnations.map(({ node, fromUs, untilUs, status, isLost }, index) => {
+          const goesOn = index === incarnations.length - 1 && status !== "stopped" && !isLost;
           return (
             <li
               key={`${node} ${fromUs}`}

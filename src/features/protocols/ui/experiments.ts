@@ -22,6 +22,8 @@ const FIRST_VOTE_US = 1_500_000;
 /** After an agent has joined or come back, it takes this long until it has trained and can vote. */
 const SETTLING_US = 1_000_000;
 const FAULT_US = 2_000_000;
+/** Long enough for the standby to replace the coordinator, so that it is not the liar that relents. */
+const LIE_US = 3_500_000;
 /** Until the agents of an experiment are back. */
 const EXPERIMENT_US = FAULT_US + 500_000;
 /** The stop must follow the proposal in the log, and take effect before the representative has measured. */
@@ -178,10 +180,12 @@ const NEXT_LIE: Readonly<Record<ShownLie["lie"], ShownLie["lie"]>> = {
   alter: "duplicate",
   duplicate: "replay",
   replay: "ignore",
-  ignore: "forge",
+  ignore: "stall",
+  stall: "withhold",
+  withhold: "forge",
 };
 
-/** A harmful proposal that the coordinator tries to pass, with the lie after the one in view. */
+/** A proposal whose verdict the coordinator tries to turn or block, with the lie after the one in view. */
 export function experimentOnCoordinator(data: CoordinationData): Experiment {
   const { shown, agents, proposals } = data;
   const lie = shown?.lie ? NEXT_LIE[shown.lie.lie] : "forge";
@@ -191,11 +195,12 @@ export function experimentOnCoordinator(data: CoordinationData): Experiment {
   // Duplicating takes one ballot in favour, and replaying a quorum of earlier ones.
   const accomplices = lie === "duplicate" ? agents.slice(-1).map(({ agent }) => agent) : [];
   const needsEarlier = lie === "replay" && proposals.every(({ outcome }) => outcome !== "Accepted");
-  const vote = needsEarlier
+  const harmful = needsEarlier
     ? [propose(data, "better"), propose(data, "worse", SETTLING_US)]
     : withLiars(data, accomplices);
+  const vote = lie === "withhold" ? [propose(data, "better", 1_000)] : harmful;
   return {
     label: `Let the coordinator ${lie} ballots`,
-    steps: [handle(lie, 0), ...vote, handle("count", FAULT_US)],
+    steps: [handle(lie, 0), ...vote, handle("count", LIE_US)],
   };
 }

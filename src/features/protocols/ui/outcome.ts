@@ -41,6 +41,7 @@ function proposalOutcome(data: CoordinationData): TopicOutcome {
   return (
     (weights && ofLiarsWeight(shown, weights, data.weightCapPercent)) ??
     ofLiarsBudget(shown) ??
+    ofCappedBids(shown) ??
     ofHandover(shown) ??
     ofTally(shown, data)
   );
@@ -112,6 +113,24 @@ function ofLiarsBudget(shown: ShownProposal): TopicOutcome | undefined {
   return {
     tone: "good",
     text: `${who} lied, but had a budget of only ${before}, so the honest agents ${verdict} the proposal.`,
+  };
+}
+
+function ofCappedBids(shown: ShownProposal): TopicOutcome | undefined {
+  const { result, voters } = shown;
+  if (result?.protocol !== "auction" || result.caps === undefined || isSwayed(shown)) return undefined;
+  const [liars, verdict] = [liarsIn(shown), verdictOf(shown)];
+  const isPowerless =
+    liars.length > 0 && result.bids.every(({ agent, amount }) => amount === 0 || !liars.includes(agent));
+  if (isPowerless)
+    return {
+      tone: "good",
+      text: `${namesText(liars)} lied, but the bids of so few agents do not count, so the honest agents ${verdict} the proposal.`,
+    };
+  if (2 * shown.for > voters.length) return undefined;
+  return {
+    tone: "neutral",
+    text: `${shown.change} was rejected: ${shown.for} of ${voters.length} agents bid for it, and a change takes a majority.`,
   };
 }
 

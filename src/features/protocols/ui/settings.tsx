@@ -138,7 +138,7 @@ function ProposalForm({ data, act }: FormProps): ReactNode {
 
 function CoordinatorCard({ act }: Pick<FormProps, "act">): ReactNode {
   return (
-    <Card title="Byzantine coordinator" hint="It tries to pass rejected values, until it counts again">
+    <Card title="Byzantine coordinator" hint="It tries to turn or block the verdict, until it counts again">
       <Form
         label="Byzantine coordinator"
         fields={[

@@ -144,6 +144,33 @@ test("clicks on the coordinator go through every lie, and each is refused", () =
   ]);
 });
 
+test("in edition 2 the page tells that the standby has replaced a coordinator that stalls or withholds", () => {
+  const act = (atS, action) => ({ atUs: atS * 1_000_000, action });
+  const handle = (atS, handling) =>
+    act(atS, { kind: "set_coordinator_behaviour", target: "network", handling });
+  const propose = (atS, value) => act(atS, { kind: "propose", target: "learning_rate", value });
+  const inputs = [handle(1, "withhold"), propose(1.5, 0.03), handle(4, "stall"), propose(4.5, 0.000_1)];
+  const { at } = open("platform", 1, { ...SMALL, edition: 2, protocol: "pbft" }, inputs);
+  expect(outcomeOf(at(3.9))).toEqual({
+    tone: "good",
+    text: expect.stringMatching(
+      /^The coordinator withheld .* refused: .* Its standby took over, and the real ballots accepted/,
+    ),
+  });
+  expect(outcomeOf(at(5.5))).toEqual({ tone: "warning", text: "The coordinator sat on the ballots." });
+  expect(outcomeOf(at(7)).text).toMatch(
+    /Its standby took over, and the real ballots rejected the proposal\.$/,
+  );
+});
+
+test("in edition 2 a click on a bidder shows that a lone liar's bid does not count", () => {
+  const { press } = open("platform", 1, { ...SMALL, edition: 2, protocol: "auction" });
+  expect(outcomeOf(press(0.5, (data) => experimentOn(data, "agent_02")))).toEqual({
+    tone: "good",
+    text: "agent_02 lied, but the bids of so few agents do not count, so the honest agents rejected the proposal.",
+  });
+});
+
 test("a crashed node's messages stay in the trace", () => {
   const crash = { atUs: 2_500_000, action: { kind: "crash_node", target: "n1" } };
   const proposal = { atUs: 1_500_000, action: { kind: "propose", target: "momentum", value: 0.7 } };

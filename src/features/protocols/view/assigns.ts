@@ -55,7 +55,9 @@ export interface Voter extends Pick<VoteReading, "agent" | "stage" | "decision">
 }
 
 export type ShownLie = Extract<TallyFact, { readonly lie: string }> & {
-  /** Replicas, or the Raft log. */
+  /** The standby has taken over. */
+  readonly isReplaced: boolean;
+  /** Replicas, the engine or the Raft log. */
   readonly refusers: readonly string[];
   readonly reason: string | null;
 };

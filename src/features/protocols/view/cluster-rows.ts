@@ -1,7 +1,13 @@
 /** The clusters of hierarchical consensus, with the representatives that the coordinator has asked. */
 
 import type { PlatformParameters, SessionReading } from "../../../platform/cluster/index.ts";
-import { agentsIn, COORDINATOR, clustersOf, verdictIn } from "../../../platform/mabeam/protocols/index.ts";
+import {
+  agentsIn,
+  COORDINATOR,
+  clustersOf,
+  KEEP_ALIVE,
+  verdictIn,
+} from "../../../platform/mabeam/protocols/index.ts";
 import type { Elector } from "../../../platform/mabeam/variables/index.ts";
 import type { ClusterRow } from "./assigns.ts";
 
@@ -23,7 +29,8 @@ export function clusterRowsOf(
       .filter(({ to }, at, all) => all.findIndex((one) => one.to === to) === at)
       .map(({ to, sentUs }, _, [first]) => ({ agent: to, afterUs: sentUs - (first?.sentUs ?? 0) }));
     const report = messages.find(
-      ({ from, to, receivedUs }) => to === COORDINATOR && receivedUs !== null && agents.includes(from),
+      ({ from, to, kind, receivedUs }) =>
+        to === COORDINATOR && kind !== KEEP_ALIVE && receivedUs !== null && agents.includes(from),
     );
     const isNested = typeof cluster !== "string" && cluster.some((member) => typeof member !== "string");
     return {

@@ -10,7 +10,8 @@ export function readLie(nodes: readonly Node[], proposalNumber: number): ShownLi
   if (told === undefined) return null;
   const refusals = facts.filter((fact) => "refuser" in fact);
   const refusers = [...new Set(refusals.map(({ refuser }) => refuser))];
-  return { ...told, refusers, reason: refusals.at(-1)?.reason ?? null };
+  const isReplaced = facts.some((fact) => "replacedUs" in fact);
+  return { ...told, isReplaced, refusers, reason: refusals.at(-1)?.reason ?? null };
 }
 
 /** The Raft log holds false ballots if the lie has worked, and none while it is being refused. */

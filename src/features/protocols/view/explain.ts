@@ -136,21 +136,28 @@ function explainRounds(
   };
 }
 
-function explainBids({ bids, budgets }: Result<"auction">, metric: SessionReading["metric"]): Explanation {
+function capRule(tolerated: number): string {
+  return `A bid counts up to the highest amount that at least ${tolerated + 1} on its side have bid. Bids for the change count only if a majority makes them.`;
+}
+
+function explainBids(
+  { bids, budgets, caps }: Result<"auction">,
+  metric: SessionReading["metric"],
+): Explanation {
   const sum = (sign: number): string =>
     nats(bids.reduce((total, { amount }) => total + Math.max(0, sign * amount), 0));
   return {
     text: `Bids ${metric ? `as shares of the current ${metric.name}` : "in nats of validation loss"}: ${sum(1)} for the change, ${sum(-1)} against it.`,
-    columns: ["Agent", "Side", "Bid", budgets ? "Budget" : "Clarke tax"],
-    legend: `${budgets ? BUDGET_RULE : TAX_RULE}${metric ? "" : " A nat is the unit of the cross-entropy loss."}`,
+    columns: ["Agent", "Side", "Bid", ...(caps ? [] : [budgets ? "Budget" : "Clarke tax"])],
+    legend: `${caps ? capRule(caps.tolerated) : budgets ? BUDGET_RULE : TAX_RULE}${metric ? "" : " A nat is the unit of the cross-entropy loss."}`,
     rows: bids.map(({ agent, amount, tax }, at) => {
       const budget = budgets?.[at];
-      const wanted = budget?.wanted ?? amount;
+      const wanted = caps?.wanted[at] ?? budget?.wanted ?? amount;
       return [
         agent,
         wanted > 0 ? "for" : wanted < 0 ? "against" : "none",
         `${nats(Math.abs(amount))}${wanted === amount ? "" : ` (wanted ${nats(Math.abs(wanted))})`}`,
-        budget ? `${nats(budget.before)} → ${nats(budget.after)}` : nats(tax),
+        ...(caps ? [] : [budget ? `${nats(budget.before)} → ${nats(budget.after)}` : nats(tax)]),
       ];
     }),
   };

@@ -56,6 +56,7 @@ import { DIRECT_LOAD } from "../calls/data-service.ts";
 import { noteAttempt, noteSearching } from "../foundation/search-watch.ts";
 import { finishVariableTrial, NEXT_TRIAL, searchVariables, tryNext } from "../tuning/search.ts";
 import type { AgentState, Checkpoint, JobResult, PlatformAgentSpec } from "./agent-state.ts";
+import { restoredVersions } from "./durable-history.ts";
 import { followRoster, refreshStatus } from "./follow-roster.ts";
 import { continueJobs, queueJob, SLICE_OVER } from "./jobs.ts";
 import { selectModel } from "./model-selection.ts";
@@ -108,6 +109,7 @@ function* init(ctx: Context, spec: PlatformAgentSpec): Blocking<InitResult<Agent
     from,
     tasks,
     restarts,
+    ...restoredVersions(ctx, learnt),
   });
   subscribeTo(ctx, rosterTopic(spec.id));
   const ready = followRoster(

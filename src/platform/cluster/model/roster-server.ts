@@ -39,6 +39,7 @@ import { localView } from "../../mabeam/coordination/index.ts";
 import { type Notice, variablesOf } from "../../mabeam/variables/index.ts";
 import { CALL_BUGS } from "../calls/bugs.ts";
 import { hotCall, type Operation, waitUnlessCured } from "../calls/hot-call.ts";
+import { missingSnapshots } from "./durable-history.ts";
 import { EVENT_BUFFER_CAPACITY, type Publication, publish } from "./publish.ts";
 import { AGENT_MANAGER, LIFECYCLE, type LifecycleRequest, ROSTER } from "./requests.ts";
 import type { Member, TeamState } from "./roster.ts";
@@ -106,7 +107,9 @@ function handle(ctx: Context, message: Term, state: ManagerState): ManagerState 
 
 function tick(ctx: Context, state: ManagerState): ManagerState {
   ctx.startTimer(TICK_US, ctx.self, "tick");
-  return onLog(ctx, { ...state, events: syncEvents(ctx, state.events) }, tickLog(ctx, state.log));
+  const synced = { ...state, events: syncEvents(ctx, state.events) };
+  const repaired = published(ctx, synced, missingSnapshots(ctx, state.log.isLeader));
+  return onLog(ctx, repaired, tickLog(ctx, state.log));
 }
 
 function* renewSnapshot(ctx: Context, state: ManagerState): Blocking<ManagerState> {

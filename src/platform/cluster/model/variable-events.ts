@@ -19,8 +19,8 @@ import type { Operation } from "../calls/hot-call.ts";
 import { PROPOSAL_OPENED, type Publication } from "./publish.ts";
 
 const SOURCE = "variables";
-const VERSION_CREATED = "variables.version_created";
-const SNAPSHOT = "variables.snapshot";
+export const VERSION_CREATED = "variables.version_created";
+export const SNAPSHOT = "variables.snapshot";
 
 /** A snapshot is renewed after this many events, or at half the retention if that is smaller. */
 const SNAPSHOT_EVERY_EVENTS = 500;

@@ -82,7 +82,7 @@ export const PROTOCOL_ACTIONS: readonly ActionSpec[] = [
     role: "order",
     target: "world",
     title: "Make the PBFT coordinator lie",
-    what: "The coordinator tries to get rejected values accepted, until it counts ballots again.",
+    what: "The coordinator tries to turn or block the verdict, until it counts ballots again.",
     fields: [choiceField("handling", "What it does with ballots", BALLOT_HANDLINGS)],
     phrases: [{ words: "let the coordinator {handling} ballots" }],
     samples: [],

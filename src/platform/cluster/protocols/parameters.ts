@@ -51,7 +51,7 @@ export const PROTOCOL_PARAMETERS = [
   },
   {
     name: "protocolSafeguards",
-    title: "PBFT verifies ballots; auction bids are paid from budgets",
+    title: "PBFT verifies ballots; an auction limits bids",
     initial: false,
     group,
   },

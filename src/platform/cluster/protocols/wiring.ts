@@ -1,9 +1,12 @@
 /** Adds the protocol engine to the nodes of a run that needs one. */
 
 import { CONSENSUS } from "../../foundation/consensus/index.ts";
+import { hookModules } from "../../foundation/hooks/index.ts";
 import { VARIABLES } from "../../mabeam/coordination/index.ts";
 import {
   PROTOCOL_ENGINE,
+  PROTOCOL_OPTIONS,
+  type ProtocolOption,
   protocolEngineChild,
   reviewConclusion,
   safeguardsModule,
@@ -11,6 +14,7 @@ import {
 import type { ConclusionReview } from "../../mabeam/variables/index.ts";
 import { PROTOCOL_MODULES } from "../calls/protocol-calls.ts";
 import type { ClusterExtension } from "../features/feature.ts";
+import { editionOf } from "../setup/editions.ts";
 import type { PlatformParameters } from "../setup/parameters.ts";
 import { protocolSettingsOf } from "./parameters.ts";
 
@@ -18,8 +22,17 @@ function isSafeguarded({ protocol, protocolSafeguards }: PlatformParameters): bo
   return protocolSafeguards === true && (protocol === "pbft" || protocol === "auction");
 }
 
+function optionsOf(parameters: PlatformParameters): readonly ProtocolOption[] {
+  if (editionOf(parameters).protocols === "basic") return [];
+  if (!isSafeguarded(parameters)) return ["late_ballots"];
+  return ["late_ballots", parameters.protocol === "pbft" ? "standby_coordinator" : "capped_bids"];
+}
+
+/** Caps take the place of the budgets that the review would charge. */
 export function reviewFor(parameters: PlatformParameters): ConclusionReview | undefined {
-  return isSafeguarded(parameters) ? reviewConclusion : undefined;
+  return isSafeguarded(parameters) && !optionsOf(parameters).includes("capped_bids")
+    ? reviewConclusion
+    : undefined;
 }
 
 /** It starts last, so that all other processes have the same pids at boot under every protocol. */
@@ -34,6 +47,7 @@ export function withProtocolEngine(
       ...(added.modules ?? []),
       ...PROTOCOL_MODULES,
       ...(isSafeguarded(parameters) ? [safeguardsModule] : []),
+      ...hookModules(optionsOf(parameters).map(PROTOCOL_OPTIONS.add)),
     ],
     children: (node) => [
       ...(added.children?.(node) ?? []),

@@ -58,6 +58,7 @@ const SENTENCES: Readonly<Record<string, (source: string, data: Data) => string>
   "variables.version_created": (_, { variable, value, version }) =>
     `${variable} = ${value} committed as version ${version}`,
   "variables.snapshot": () => "Snapshot of the variables' history stored",
+  "roster.snapshot": () => "Snapshot of the stopped agents stored",
   "roster.changed": (_, { verb, agent, home }) => `Request committed: ${verb} ${agent} on ${home}`,
   "roster.request_refused": (_, { reason }) => `Request refused: ${reason}`,
 };

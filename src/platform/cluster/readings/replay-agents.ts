@@ -13,6 +13,8 @@ export interface Incarnation {
   readonly restarts: number | null;
   /** It began from a checkpoint, so another came before it. */
   readonly isRestored: boolean;
+  /** Its node has crashed since it started. */
+  readonly isLost?: true;
 }
 
 /** A time of which events are known to be missing. */
@@ -38,11 +40,15 @@ const STATUS_AFTER: Readonly<Record<string, Incarnation["status"]>> = {
 };
 
 /** `events`: those of one agent, from all nodes, oldest first. */
-export function replayAgent(events: readonly NodeEvent[]): AgentReplay {
+export function replayAgent(
+  events: readonly NodeEvent[],
+  hasCrashedSince: (event: NodeEvent) => boolean,
+): AgentReplay {
   const incarnations: Incarnation[] = [];
   const versions: Record<string, number> = {};
-  for (const { type, node, atUs, data } of events) {
-    const { from, restarts, variable, version } = (data ?? {}) as Data;
+  for (const event of events) {
+    const { type, node, atUs, data } = event;
+    const { from, restarts, variable, version, versions: restored = {} } = (data ?? {}) as Data;
     const isStart = type === "agent.started";
     // By node, because a stale copy goes on writing after its successor has started.
     const index = isStart ? -1 : incarnations.findLastIndex((one) => one.node === node);
@@ -54,11 +60,13 @@ export function replayAgent(events: readonly NodeEvent[]): AgentReplay {
       status: "running",
       restarts: isStart ? Number(restarts) : null,
       isRestored: isStart && from !== null,
+      ...(hasCrashedSince(event) && { isLost: true as const }),
     };
     const after = { ...before, untilUs: atUs, status: STATUS_AFTER[type] ?? before.status };
     incarnations[index < 0 ? incarnations.length : index] = after;
-    if (type === "agent.applied")
-      versions[String(variable)] = Math.max(versions[String(variable)] ?? 0, Number(version));
+    const applied = type === "agent.applied" ? { [String(variable)]: version } : isStart ? restored : {};
+    for (const [name, number] of Object.entries(applied as Data))
+      versions[name] = Math.max(versions[name] ?? 0, Number(number));
   }
   return { incarnations, gaps: gapsBetween(incarnations), versions };
 }

@@ -1,11 +1,13 @@
 /** The history of the variables and agents as the event stores tell it, compared with the live state. */
 
 import type { Node } from "../../../engine/kernel/index.ts";
+import { type CompactedEvent, readCompactedEvents } from "../../foundation/event-store/index.ts";
 import { type VariableValue, variablesOf } from "../../mabeam/variables/index.ts";
-import { readStoredEvents } from "../foundation/index.ts";
+import { type NodeEvent, readStoredEvents } from "../foundation/index.ts";
+import { stoppedAgentsIn } from "../model/durable-history.ts";
 import { rebuildHistory } from "../model/variable-events.ts";
 import { type AgentReading, readAgents } from "./agents.ts";
-import { type AgentReplay, replayAgent } from "./replay-agents.ts";
+import { type AgentReplay, type Incarnation, replayAgent } from "./replay-agents.ts";
 import { readTeam } from "./team.ts";
 
 export interface StoredVariable {
@@ -43,11 +45,13 @@ export interface StoredHistory {
 
 /** Replays the events of all running nodes, or only those before `beforeUs`. */
 export function readStoredHistory(nodes: readonly Node[], beforeUs?: number): StoredHistory {
-  const query = { limit: Number.POSITIVE_INFINITY, ...(beforeUs !== undefined && { beforeUs }) };
-  const events = readStoredEvents(
-    nodes.filter(({ up }) => up),
-    query,
-  );
+  const running = nodes.filter(({ up }) => up);
+  const events = eventsIn(running, beforeUs);
+  const answering = new Map(running.map(({ name, incarnation }) => [name, incarnation]));
+  // A dying node writes nothing. Its crash shows in that its store does not answer, or is a new one.
+  const hasCrashedSince = ({ node, nodeIncarnation }: NodeEvent & Partial<CompactedEvent>): boolean =>
+    beforeUs === undefined && nodeIncarnation !== undefined && answering.get(node) !== nodeIncarnation;
+  const stopped = stoppedAgentsIn(events);
   const bySource = groupBy(events, ({ source }) => source);
   const stored = groupBy(rebuildHistory(events), ({ variable }) => variable);
   const live = new Map(variablesOf(readTeam(nodes)).map((one) => [one.spec.name, one]));
@@ -67,9 +71,8 @@ export function readStoredHistory(nodes: readonly Node[], beforeUs?: number): St
     return { name, versions, live: now === undefined ? null : { version: now.version, value: now.value } };
   });
   const agents = readAgents(nodes).map((reading): StoredAgent => {
-    const replay = replayAgent(bySource.get(reading.agent) ?? []);
-    const last = replay.incarnations.at(-1);
-    const rebuilt = last === undefined ? null : placeText(last.status, last.node);
+    const replay = replayAgent(bySource.get(reading.agent) ?? [], hasCrashedSince);
+    const rebuilt = rebuiltPlace(replay.incarnations.at(-1), stopped.includes(reading.agent), answering);
     const agent = {
       ...replay,
       agent: reading.agent,
@@ -84,6 +87,27 @@ export function readStoredHistory(nodes: readonly Node[], beforeUs?: number): St
     agents.flatMap((one) => one.gaps).length +
     variables.filter(({ versions }) => versions.some(({ value }) => value === null)).length;
   return { events: events.length, gaps, variables, agents, differences: differences.filter(isDifferent) };
+}
+
+/** The retained and the compacted events, each once, oldest first. */
+function eventsIn(nodes: readonly Node[], beforeUs = Number.POSITIVE_INFINITY): readonly NodeEvent[] {
+  const retained = readStoredEvents(nodes, { limit: Number.POSITIVE_INFINITY, beforeUs });
+  const compacted = new Map(nodes.flatMap(readCompactedEvents).map((event) => [event.id, event]));
+  return [...retained.filter(({ id }) => !compacted.has(id)), ...compacted.values()]
+    .filter(({ atUs }) => atUs < beforeUs)
+    .sort((a, b) => a.atUs - b.atUs || (a.node === b.node ? a.sequence - b.sequence : 0));
+}
+
+function rebuiltPlace(
+  last: Incarnation | undefined,
+  isStopped: boolean,
+  answering: ReadonlyMap<string, number>,
+): string | null {
+  if (last !== undefined && (last.isLost !== true || last.status === "stopped"))
+    return placeText(last.status, last.node);
+  if (isStopped) return "stopped";
+  if (last === undefined) return null;
+  return answering.has(last.node) ? "starting" : "failed";
 }
 
 /** `Map.groupBy` needs Node 21. */

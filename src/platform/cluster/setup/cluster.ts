@@ -56,6 +56,7 @@ import {
 import { installSearchWatch } from "../foundation/search-watch.ts";
 import { agentModule } from "../model/agent.ts";
 import type { PlatformAgentSpec } from "../model/agent-state.ts";
+import { DURABLE_HISTORY_MODULES } from "../model/durable-history.ts";
 import { variableSpecs } from "../model/hyperparameters.ts";
 import { modelSelectionModule } from "../model/model-selection.ts";
 import { AGENT_REPLICAS, replicaBarrierModule, replicasModule } from "../model/replicas.ts";
@@ -74,6 +75,7 @@ import { BENCHMARK_SAMPLES } from "../test-suites/operations.ts";
 import { TEST_RUNNER } from "../test-suites/result.ts";
 import { TEST_MODULES } from "../test-suites/runner.ts";
 import { FEATURE_VARIABLES } from "../tuning/feature-variable.ts";
+import { editionOf } from "./editions.ts";
 import { CLUSTER_EVENTS } from "./events.ts";
 import { MAX_VOTERS, SUPERVISION_SETTINGS } from "./hooks.ts";
 import { type BootParameters, initialValuesOf, typed } from "./parameters.ts";
@@ -264,6 +266,7 @@ export function clusterCode(
     modelSelectionModule,
     replicaBarrierModule,
     ...PLATFORM_FOUNDATION_MODULES,
+    ...(editionOf(given).history === "replicated" ? DURABLE_HISTORY_MODULES : []),
     ...BENCH_MODULES,
     ...DISTRIBUTED_SUPERVISION_MODULES,
     ...AGENT_MODULES.filter(({ name }) => !extended.some((module) => module.name === name)),

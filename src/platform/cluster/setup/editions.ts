@@ -18,6 +18,10 @@ interface Edition {
   readonly featureDefaults: Readonly<Record<string, Parameters>>;
   /** Whether a table's category such as `07` or `1.10` is a number, or keeps its spelling. */
   readonly codes: "numbers" | "text";
+  /** Whether the events that a replay needs are lost with their node, or compacted and kept on every node. */
+  readonly history: "local" | "replicated";
+  /** `robust` protocols bear late ballots, and their safeguards replace a coordinator and cap a minority's bids. */
+  readonly protocols: "basic" | "robust";
   /** Whether each agent judges a change alone, or the team pools its evidence and keeps the change on probation. */
   readonly tuning: "per_agent" | "pooled";
 }
@@ -27,6 +31,8 @@ export const EDITIONS: Readonly<Record<number, Edition>> = {
     defaults: {},
     featureDefaults: {},
     codes: "numbers",
+    history: "local",
+    protocols: "basic",
     tuning: "per_agent",
   },
   // `networkVariables` and `gossipBarrier` stay off: they choose another experiment, and correct nothing.
@@ -45,6 +51,8 @@ export const EDITIONS: Readonly<Record<number, Edition>> = {
       serving: { canaryTest: "sequential" },
     },
     codes: "text",
+    history: "replicated",
+    protocols: "robust",
     tuning: "pooled",
   },
 };

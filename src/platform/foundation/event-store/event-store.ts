@@ -29,6 +29,8 @@ export type EventStoreState = {
   readonly oldest: number;
   readonly newest: number;
   readonly rejected: number;
+  /** Rows of the compacted log that the peers have yet to get. */
+  readonly unsent?: readonly string[];
 };
 
 export const eventStoreModule = defineServer<EventStoreState>(EVENT_STORE, {

@@ -1,5 +1,12 @@
 /** The event store: a node's recent events in order, and the client-side buffer. */
 
+export {
+  COMPACTION,
+  type CompactedEvent,
+  compactedEvents,
+  hasCompactedLog,
+  readCompactedEvents,
+} from "./compacted-log.ts";
 export type { StoredEvent, StoreEvent } from "./event.ts";
 export { createEvent, DATA_WEIGHT_MAX, problemWithEvent } from "./event.ts";
 export type { EventBuffer, OverflowPolicy } from "./event-buffer.ts";

@@ -15,6 +15,7 @@ import { traceEnd } from "../call-trace/index.ts";
 import { serviceChanges, serviceChecker } from "../checkers/index.ts";
 import { asService } from "../service/index.ts";
 import { feedEvent, type MetricDefinition } from "../telemetry/index.ts";
+import { compact, createCompactedLog, onReplicationMessage, startReplication } from "./compacted-log.ts";
 import type { StoredEvent } from "./event.ts";
 import {
   EVENT_STORE,
@@ -53,6 +54,7 @@ export const STORED_EVENT_METRICS: readonly MetricDefinition[] = [
 /** To be called in the `init` of the store's supervisor. */
 export function createEventTable(ctx: Context): void {
   ctx.tableNew(EVENT_STORE, { access: "public" });
+  createCompactedLog(ctx);
 }
 
 const server = defineServer<EventStoreState>(EVENT_STORE, {
@@ -62,19 +64,22 @@ const server = defineServer<EventStoreState>(EVENT_STORE, {
     const row = (key: string): number | undefined =>
       ctx.hasDefect(FORGETS_SEQUENCE) ? undefined : (ctx.tableGet(EVENT_STORE, key) as number | undefined);
     const [oldest, newest] = [row(OLDEST_ROW) ?? 1, row(NEWEST_ROW) ?? 0];
+    startReplication(ctx);
     // Until the settings arrive, nothing that was retained is evicted.
     return started({ hotLimit: Math.max(HOT_LIMIT, newest - oldest + 1), oldest, newest, rejected: 0 });
   },
   handleCast(ctx, request: Term, state) {
     if (ctx.hasDefect(SLOWS_DOWN.name) && state.newest > SLOWS_DOWN.afterEvents) ctx.spend(SLOWS_DOWN.costUs);
-    const next = storeEach(ctx, state, request);
+    let next = storeEach(ctx, onReplicationMessage(ctx, state, request), request);
     for (let sequence = Math.max(state.newest + 1, next.oldest); sequence <= next.newest; sequence++) {
-      const { id, type } = ctx.tableGet(EVENT_STORE, sequence) as StoredEvent;
-      feedEvent(ctx, APPENDED, { type });
-      traceEnd(ctx, "cast_events", id);
+      const event = ctx.tableGet(EVENT_STORE, sequence) as StoredEvent;
+      feedEvent(ctx, APPENDED, { type: event.type });
+      traceEnd(ctx, "cast_events", event.id);
+      next = compact(ctx, next, event);
     }
     return noreply(next);
   },
+  handleInfo: (ctx, message, state) => noreply(onReplicationMessage(ctx, state, message)),
 });
 
 export const eventStoreService = asService<EventStoreState>(server, {

@@ -1,20 +1,25 @@
 /**
  * A sealed-bid auction between changing and keeping the values: the pivotal (Clarke) mechanism. Each agent bids what its
- * side is worth to it, and the side with the larger sum wins, however few agents are on it. With safeguards, the Raft log
- * limits and charges the bids (`budgets.ts`).
+ * side is worth to it, and the side with the larger sum wins, however few agents are on it. With safeguards the bids are
+ * capped (`bid-caps.ts`), or in edition 1 paid from budgets (`budgets.ts`).
  */
 
 import type { Blocking, Context } from "../../../engine/kernel/index.ts";
 import { sum } from "../../../engine/numeric/index.ts";
+import { cappedBids, toleratedLiars } from "./bid-caps.ts";
+import { SKIPS_BID_CAPS } from "./bugs.ts";
 import { type Ballot, valuesOf } from "./messages.ts";
-import { ballotsOf, poll } from "./poll.ts";
+import { hasOption } from "./options.ts";
+import { type Answers, ballotsOf, GRACE_US, poll } from "./poll.ts";
 import type { Conclusion, Session } from "./session.ts";
 
 export type AuctionResult = {
   readonly protocol: "auction";
   /** In millionths of a nat. A positive amount is for the change, a negative one against it. */
   readonly bids: readonly { readonly agent: string; readonly amount: number; readonly tax: number }[];
-  /** With safeguards, for each bid: what its agent wanted to bid, and its budget before and after. No tax is levied then. */
+  /** With caps: how many liars they allow for, and what each agent wanted to bid. No tax is levied then. */
+  readonly caps?: { readonly tolerated: number; readonly wanted: readonly number[] };
+  /** With budgets, for each bid: what its agent wanted to bid, and its budget before and after. No tax is levied then. */
   readonly budgets?: readonly {
     readonly agent: string;
     readonly wanted: number;
@@ -26,19 +31,36 @@ export type AuctionResult = {
 /** One nat. Without a limit, one diverged measurement would outbid everybody. */
 export const BID_MAX = 1_000_000;
 
+/** How long an auction with caps waits beyond a majority for bids that could turn it: longer than an agent that is delayed. */
+const DECISIVE_GRACE_US = 2_500_000;
+
 export function* auction(ctx: Context, session: Session): Blocking<Conclusion<AuctionResult>> {
   const values = valuesOf(session.proposal);
+  const electors = session.agents.length;
+  const isCapped = hasOption(ctx, "capped_bids");
+  const decisiveUs = Math.max(GRACE_US, Math.min(DECISIVE_GRACE_US, Math.floor(session.leftUs() / 4)));
   const answers = yield* poll(ctx, session, {
     label: "Sealed bids",
     kinds: ["call for bids", "bid"],
     candidates: () => [values],
+    graceUs: (given) => (isCapped && couldTurn(given, electors) ? decisiveUs : GRACE_US),
   });
   const ballots = ballotsOf(answers);
-  const amounts = ballots.map(bidOf);
-  const taxes = clarkeTaxes(amounts);
+  const wanted = ballots.map(bidOf);
+  const amounts = isCapped && !ctx.hasDefect(SKIPS_BID_CAPS) ? cappedBids(wanted, electors) : wanted;
+  const taxes = isCapped ? [] : clarkeTaxes(amounts);
   const bids = ballots.map(({ agent }, at) => ({ agent, amount: amounts[at] ?? 0, tax: taxes[at] ?? 0 }));
-  const result = { protocol: "auction", bids } as const;
+  const caps = isCapped && { caps: { tolerated: toleratedLiars(electors), wanted } };
+  const result = { protocol: "auction", bids, ...caps } as const;
   return { verdict: verdictByBids(result), values, ballots, result };
+}
+
+/** Whether the verdict depends on the bids that are missing. */
+function couldTurn(answers: Answers, electors: number): boolean {
+  const known = ballotsOf(answers).map(bidOf);
+  const passesWith = (amount: number): boolean =>
+    sum(cappedBids([...known, ...new Array<number>(electors - known.length).fill(amount)], electors)) > 0;
+  return passesWith(BID_MAX) !== passesWith(-BID_MAX);
 }
 
 /** With budgets, a tie goes to the side with more bidders, so that agents who have nothing left can still decide. */

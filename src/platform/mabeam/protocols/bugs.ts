@@ -9,3 +9,6 @@ export const SKIPS_BALLOT_TAGS = "pbft_ballots_unverified";
 export const SKIPS_CERTIFICATE = "pbft_certificate_unchecked";
 export const IGNORES_BUDGET = "auction_ignores_budget";
 export const BURNS_REMAINDER = "auction_burns_remainder";
+export const SKIPS_BID_CAPS = "auction_bids_uncapped";
+export const STANDBY_SLEEPS = "pbft_standby_never_takes_over";
+export const TRUSTS_PARTIAL_TALLY = "pbft_trusts_partial_tally";

@@ -1,14 +1,25 @@
-/** A PBFT coordinator that wants a value accepted although the ballots reject it. It has no key except its own. */
+/** A PBFT coordinator that wants another verdict than the ballots give, or none. It has no key except its own. */
 
 import type { Context, Node, ObservationLog } from "../../../engine/kernel/index.ts";
 import { type FlagValues, flagValue, readFlag } from "../../foundation/feature-flags/index.ts";
 import { localView, SESSIONS_TRACED } from "../coordination/index.ts";
+import { quorumSize } from "../pbft/index.ts";
 import type { Proposal } from "../variables/index.ts";
 import { entryOf, subjectOf, tagOf } from "./ballot-tags.ts";
 import { type Ballot, COORDINATOR } from "./messages.ts";
+import type { SessionSpec } from "./session.ts";
 
-/** What the coordinator does with the ballots. With `ignore` it skips the replicas, and `count` is the honest way. */
-export const BALLOT_HANDLINGS = ["forge", "alter", "replay", "duplicate", "ignore", "count"] as const;
+/** What the coordinator does with the ballots. With `ignore` it skips the replicas, and `count` is the honest way. Runs store the position. */
+export const BALLOT_HANDLINGS = [
+  "forge",
+  "alter",
+  "replay",
+  "duplicate",
+  "ignore",
+  "count",
+  "stall",
+  "withhold",
+] as const;
 export type BallotHandling = (typeof BALLOT_HANDLINGS)[number];
 export type Lie = Exclude<BallotHandling, "count">;
 
@@ -19,7 +30,9 @@ export function handlingFlags(handling: BallotHandling): FlagValues {
   return { [LABEL]: BALLOT_HANDLINGS.indexOf(handling) };
 }
 
-export function lieOf(ctx: Context): Lie | undefined {
+/** The standby coordinator is not corrupt. */
+export function lieOf(ctx: Context, { isStandby }: SessionSpec): Lie | undefined {
+  if (isStandby === true) return undefined;
   const handling = BALLOT_HANDLINGS[Number(flagValue(ctx, LABEL))];
   return handling === "count" ? undefined : handling;
 }
@@ -29,15 +42,17 @@ export function wasCorrupted(nodes: readonly Node[]): boolean {
   return nodes.some((node) => readFlag(node, LABEL) !== undefined);
 }
 
-/** A lie of the coordinator, or its refusal by a replica or the Raft log. */
+/** A lie of the coordinator, its refusal by a replica, the engine or the Raft log, or its replacement. */
 export type TallyFact =
   | {
       readonly lie: Lie;
+      readonly atUs: number;
       readonly real: readonly Pick<Ballot, "agent" | "decision">[];
       /** The agents that it lists as in favour. */
       readonly claimed: readonly string[];
     }
-  | { readonly refuser: string; readonly reason: string };
+  | { readonly refuser: string; readonly reason: string }
+  | { readonly replacedUs: number };
 
 /** By the number of the proposal. */
 export const TALLY_FACTS: ObservationLog = { name: "tally_facts", keysKept: SESSIONS_TRACED };
@@ -70,7 +85,14 @@ export function falsified(
       const inFavour = real.find(({ ballot }) => ballot.decision === "accept");
       return inFavour === undefined ? real : proposal.electorate.map(() => inFavour);
     }
+    case "withhold": {
+      const surplus = real
+        .filter(({ ballot }) => ballot.decision === "accept")
+        .slice(quorumSize(proposal.electorate.length) - 1);
+      return real.filter((one) => !surplus.includes(one));
+    }
     case "ignore":
+    case "stall":
       return real;
   }
 }

@@ -39,17 +39,21 @@ import { record } from "../../foundation/telemetry/index.ts";
 import { localView, RAFT_LOG, TICK_US } from "../coordination/index.ts";
 import {
   type ConcludeCommand,
+  findProposal,
   type Notice,
   type Proposal,
   type VariablesState,
   variableOf,
 } from "../variables/index.ts";
 import { rangeOf } from "./amendment.ts";
+import { TRUSTS_PARTIAL_TALLY } from "./bugs.ts";
 import { TALLY_FACTS } from "./coordinator-lies.ts";
 import { stateOf } from "./messages.ts";
+import { hasOption } from "./options.ts";
+import { isConclusive } from "./pbft-tally.ts";
 import { PROTOCOL_SESSION, sessionModule } from "./run-session.ts";
 import { hasSafeguards } from "./safeguards.ts";
-import { SESSION_RESULT, type SessionResult, type SessionSpec } from "./session.ts";
+import { SESSION_RESULT, type SessionResult, type SessionSpec, STANDBY } from "./session.ts";
 import type { ProtocolSettings } from "./settings.ts";
 
 export const PROTOCOL_ENGINE = "protocol_engine";
@@ -60,10 +64,12 @@ const SESSION_SUPERVISOR = "protocol_sessions";
 const STARTS_NO_SESSION = "protocol_session_not_started";
 
 const RESUBMIT_US = 1_000_000;
+/** By then a standby has its result, unless it has crashed. */
+const STANDBY_RESULT_US = 4_000_000;
 
 type Entry = Pick<Proposal, "id" | "number"> & {
   readonly monitor: Ref;
-  /** After a refusal by the Raft log, a new session starts at `submitUs`. */
+  /** After a refusal, a new session starts at `submitUs`. */
   readonly result: SessionResult | { readonly status: "refused" } | null;
   readonly submitUs: number;
 };
@@ -126,14 +132,29 @@ function onAnswer(ctx: Context, state: EngineState, { command, answer }: Answere
   return { ...state, sessions };
 }
 
+/** The replicas cannot tell a withheld ballot from a silent agent. So if the missing ones matter, the standby asks for them. */
+function withResult(ctx: Context, entry: Entry, result: SessionResult, isOfStandby: boolean): Entry {
+  const isSuspect =
+    !isOfStandby && hasOption(ctx, "standby_coordinator") && !ctx.hasDefect(TRUSTS_PARTIAL_TALLY);
+  if (!isSuspect || result.status !== "decided") return { ...entry, result, submitUs: 0 };
+  const electors = findProposal(localView(ctx), entry.id)?.electorate.length ?? 0;
+  if (isConclusive({ electors, votes: result.conclusion.ballots })) return { ...entry, result, submitUs: 0 };
+  const reason = "the missing ballots could turn the verdict";
+  ctx.observe(TALLY_FACTS, entry.number, { refuser: PROTOCOL_ENGINE, reason });
+  return { ...entry, result: { status: "refused" }, submitUs: ctx.now() + STANDBY_RESULT_US };
+}
+
 function handle(ctx: Context, message: Term, state: EngineState): EngineState {
   if (message === "tick") return tick(ctx, state);
   const step = handleLogMessage(ctx, state.log, message);
   if (step !== undefined)
     return step.answers.reduce((next, one) => onAnswer(ctx, next, one), { ...state, log: step.log });
   if (isTagged(message, SESSION_RESULT)) {
-    const result = message[2] as SessionResult;
-    const sessions = state.sessions.map((entry) => (entry.id === message[1] ? { ...entry, result } : entry));
+    const sessions = state.sessions.map((entry) =>
+      entry.id === message[1]
+        ? withResult(ctx, entry, message[2] as SessionResult, message[3] === STANDBY)
+        : entry,
+    );
     return submitDue(ctx, { ...state, sessions });
   }
   if (!isTagged(message, "DOWN")) return state;
@@ -158,6 +179,14 @@ function nextProposal(ctx: Context, message: Term, { log, sessions }: EngineStat
   );
 }
 
+function spawnSession(ctx: Context, spec: SessionSpec) {
+  const options = {
+    label: spec.isStandby ? "standby_session" : PROTOCOL_SESSION,
+    shutdown: "brutal_kill",
+  } as const;
+  return taskSupervisor.startChild(ctx, SESSION_SUPERVISOR, [PROTOCOL_SESSION, "run", [spec]], options);
+}
+
 function* startSession(
   ctx: Context,
   hooks: EngineHooks,
@@ -171,13 +200,8 @@ function* startSession(
     rangeOf(variableOf(view, variable)?.spec, hooks.ceilingOf(view, variable)),
   );
   const spec: SessionSpec = { proposal, ranges, settings: state.settings, engine: ctx.self };
-  const options = { label: PROTOCOL_SESSION, shutdown: "brutal_kill" } as const;
-  const child = yield* taskSupervisor.startChild(
-    ctx,
-    SESSION_SUPERVISOR,
-    [PROTOCOL_SESSION, "run", [spec]],
-    options,
-  );
+  if (hasOption(ctx, "standby_coordinator")) yield* spawnSession(ctx, { ...spec, isStandby: true });
+  const child = yield* spawnSession(ctx, spec);
   if (child === "ignore" || child[0] !== "ok") return state;
   const monitor = ctx.monitor(child[1]);
   const next = {

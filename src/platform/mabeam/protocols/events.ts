@@ -23,10 +23,17 @@ export const PROTOCOL_EVENTS = {
     metadata: ["proposal", "previous", "representative"],
   },
   "protocol.coordinator_lied": {
-    description: "a corrupt PBFT coordinator claims a quorum that the ballots do not give",
+    description: "a corrupt PBFT coordinator misreports the ballots, or sits on them",
     importance: 3,
     measurements: ["number", "inFavour"],
     metadata: ["proposal", "lie"],
+  },
+  "protocol.coordinator_replaced": {
+    description:
+      "the agents have voted but the PBFT coordinator has brought no verdict, so its standby takes over",
+    importance: 3,
+    measurements: ["number"],
+    metadata: ["proposal"],
   },
   "protocol.tally_refused": {
     description: "the PBFT replicas have refused the coordinator's ballots, or the Raft log its verdict",

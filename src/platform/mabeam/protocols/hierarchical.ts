@@ -1,6 +1,7 @@
 /**
  * Hierarchical consensus. The coordinator delegates each cluster to a representative, which gathers its members' votes
- * in the same way and reports once its cluster has decided. A cluster that does not report gets the next representative.
+ * in the same way and reports once its cluster has decided. A cluster that does not report gets the next representative,
+ * unless the present one has sent a keep-alive because the agents are still measuring.
  *
  * Invariant: a report carries the ballots themselves, and they are merged by agent. So two representatives of one cluster
  * cannot make a vote count twice.
@@ -22,10 +23,14 @@ export type Gathering = {
   readonly cluster: Cluster;
   readonly attempt: number;
   readonly ballots: readonly Ballot[];
+  /** The representatives that have sent a keep-alive during this attempt. */
+  readonly alive?: readonly string[];
+  /** For each member, by its poll, the number of attempts after which it kept its representative. */
+  readonly kept?: { readonly [poll: string]: number };
 };
 
 /** Longer than a measurement that queues behind a task and a validation. */
-const PATIENCE_PER_LEVEL_US = 800_000;
+export const PATIENCE_PER_LEVEL_US = 800_000;
 
 export function pollOf(cluster: Cluster): string {
   const agents = agentsIn(cluster);
@@ -41,12 +46,24 @@ function undecided({ cluster, ballots }: Gathering): Cluster {
   return cluster.filter((member) => verdictIn(member, ballots) === undefined);
 }
 
-export function askMembers(ctx: Context, sender: Sender, gathering: Gathering): void {
-  const { attempt } = gathering;
+function attemptOf({ attempt, kept }: Gathering, member: Cluster[number]): number {
+  return typeof member === "string" ? attempt : attempt - (kept?.[pollOf(member)] ?? 0);
+}
+
+function representativeIn(gathering: Gathering, member: Cluster[number]): string {
+  return representativeOf(member, attemptOf(gathering, member));
+}
+
+export function askMembers(
+  ctx: Context,
+  sender: Sender,
+  gathering: Gathering,
+  members = undecided(gathering),
+): void {
   const poll = pollOf(gathering.cluster);
   const candidates = [valuesOf(sender.proposal)];
-  for (const member of undecided(gathering)) {
-    const to = [representativeOf(member, attempt)];
+  for (const member of members) {
+    const to = [representativeIn(gathering, member)];
     if (typeof member === "string")
       post(ctx, sender, to, {
         kind: "call for votes",
@@ -58,7 +75,7 @@ export function askMembers(ctx: Context, sender: Sender, gathering: Gathering): 
         body: {
           type: "delegate",
           cluster: member,
-          attempt,
+          attempt: attemptOf(gathering, member),
           poll,
           answerKind: "report",
         },
@@ -68,24 +85,35 @@ export function askMembers(ctx: Context, sender: Sender, gathering: Gathering): 
 
 export function askAgain<G extends Gathering>(ctx: Context, sender: Sender, gathering: G): G {
   const { id: proposal, number } = sender.proposal;
-  const next = { ...gathering, attempt: gathering.attempt + 1 };
-  for (const member of undecided(gathering)) {
+  const { attempt, alive, kept } = gathering;
+  const busy = undecided(gathering).filter(
+    (member): member is Cluster =>
+      typeof member !== "string" && alive?.includes(representativeIn(gathering, member)) === true,
+  );
+  const counts = Object.fromEntries(busy.map(pollOf).map((poll) => [poll, (kept?.[poll] ?? 0) + 1]));
+  const next = {
+    ...gathering,
+    attempt: attempt + 1,
+    ...(alive && { alive: [], kept: { ...kept, ...counts } }),
+  };
+  const overdue = undecided(gathering).filter((member) => !busy.includes(member as Cluster));
+  for (const member of overdue) {
     if (typeof member === "string") continue;
-    const [previous, representative] = [gathering, next].map(({ attempt }) =>
-      representativeOf(member, attempt),
-    );
+    const [previous, representative] = [gathering, next].map((one) => representativeIn(one, member));
     record(ctx, "protocol.representative_replaced", { proposal, number, previous, representative });
   }
-  askMembers(ctx, sender, next);
+  askMembers(ctx, sender, next, overdue);
   return next;
 }
 
+/** An answer without ballots is a keep-alive. */
 export function withAnswer<G extends Gathering>(
   ctx: Context,
   proposal: Proposal,
   gathering: G,
-  { ballots }: Answer,
+  { ballots, from }: Answer & { readonly from: string },
 ): G {
+  if (ballots.length === 0) return { ...gathering, alive: [...(gathering.alive ?? []), from] };
   const fresh = ballots.filter(({ agent }) => !gathering.ballots.some((known) => known.agent === agent));
   const received = receivedBallots(ctx, fresh, { proposal, values: valuesOf(proposal) });
   return { ...gathering, ballots: [...gathering.ballots, ...received] };
@@ -101,8 +129,8 @@ export function* hierarchical(ctx: Context, session: Session): Blocking<Conclusi
   askMembers(ctx, session, gathering);
   let untilUs = ctx.now() + patienceUs(gathering);
   for (;;) {
-    const { ballots, attempt } = gathering;
-    const awaited = undecided(gathering).map((member) => representativeOf(member, attempt));
+    const { ballots } = gathering;
+    const awaited = undecided(gathering).map((member) => representativeIn(gathering, member));
     session.report(sizeWith(cluster, ballots, "accepted"), awaited);
     const verdict = verdictIn(cluster, ballots);
     if (verdict !== undefined)

@@ -25,6 +25,8 @@ export { createProtocolModules, PROTOCOL_ENGINE, protocolEngineChild } from "./e
 export { PROTOCOL_EVENTS } from "./events.ts";
 export type { Ballot } from "./messages.ts";
 export { COORDINATOR, keyOfValues, SESSION_TRANSPORTS, valuesOf } from "./messages.ts";
+export { MINORITY_CHECKERS } from "./minority-checkers.ts";
+export { PROTOCOL_OPTIONS, type ProtocolOption } from "./options.ts";
 export type { Participant, Self } from "./participant.ts";
 export {
   isProtocolMessage,
@@ -32,6 +34,8 @@ export {
   onMeasured,
   onProtocolMessage,
 } from "./participant.ts";
+export { verdictByQuorum } from "./pbft-tally.ts";
+export { KEEP_ALIVE } from "./representative.ts";
 export { reviewConclusion } from "./review.ts";
 export type { ProtocolResult } from "./run-session.ts";
 export { resultOf } from "./run-session.ts";

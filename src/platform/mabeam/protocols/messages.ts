@@ -72,7 +72,10 @@ export type PbftInput = {
 /** A representative's patience with the members of its cluster is over. */
 type AskAgain = { readonly type: "ask_again"; readonly poll: string };
 
-export type Body = Request | Answer | PbftInput | AskAgain;
+/** A representative's timer for its next keep-alive. */
+type KeepAlive = { readonly type: "keep_alive"; readonly poll: string };
+
+export type Body = Request | Answer | PbftInput | AskAgain | KeepAlive;
 
 export type Envelope<B extends Body = Body> = {
   readonly proposal: Proposal;

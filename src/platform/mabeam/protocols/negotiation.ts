@@ -6,7 +6,7 @@
 import type { Blocking, Context } from "../../../engine/kernel/index.ts";
 import { valuesAt } from "./amendment.ts";
 import { keyOfValues, type Values, valuesOf } from "./messages.ts";
-import { ballotsOf, poll } from "./poll.ts";
+import { ballotsOf, isCutShort, poll } from "./poll.ts";
 import type { Conclusion, Session } from "./session.ts";
 
 export type Offer = {
@@ -23,12 +23,18 @@ const RESERVE_US = 300_000;
 export function* negotiation(ctx: Context, session: Session): Blocking<Conclusion<NegotiationResult>> {
   const offers: Offer[] = [];
   let values = valuesOf(session.proposal);
+  let standing: Conclusion<NegotiationResult> | undefined;
   for (let position = 0.5; ; position /= 2) {
     const [startUs, offered] = [ctx.now(), values];
     const label = `Offer ${offers.length + 1}`;
-    const ballots = ballotsOf(
-      yield* poll(ctx, session, { label, kinds: ["offer", "response"], candidates: () => [offered] }),
-    );
+    const answers = yield* poll(ctx, session, {
+      label,
+      kinds: ["offer", "response"],
+      candidates: () => [offered],
+      isOptional: standing !== undefined,
+    });
+    if (standing !== undefined && isCutShort(session, answers)) return standing;
+    const ballots = ballotsOf(answers);
     const accepts = ballots.filter(({ decision }) => decision === "accept").length;
     const objectors = ballots.filter(({ objects }) => objects).map(({ agent }) => agent);
     offers.push({ values, accepts, objectors });
@@ -36,10 +42,10 @@ export function* negotiation(ctx: Context, session: Session): Blocking<Conclusio
     const next = valuesAt(session, position);
     const isOver =
       offers.length >= session.settings.roundsMax || session.leftUs() < ctx.now() - startUs + RESERVE_US;
-    if (isAgreed || isOver || next === undefined || keyOfValues(next) === keyOfValues(values)) {
-      const verdict = isAgreed ? "accepted" : "rejected";
-      return { verdict, values, ballots, result: { protocol: "negotiation", offers } };
-    }
+    const verdict = isAgreed ? "accepted" : "rejected";
+    standing = { verdict, values, ballots, result: { protocol: "negotiation", offers } };
+    if (isAgreed || isOver || next === undefined || keyOfValues(next) === keyOfValues(values))
+      return standing;
     values = next;
   }
 }

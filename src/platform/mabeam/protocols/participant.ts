@@ -24,7 +24,7 @@ import {
   valuesOf,
 } from "./messages.ts";
 import { onPbftInput, type Seat } from "./pbft-replica.ts";
-import { type Mandate, onAskAgain, onDelegate, onMemberAnswer } from "./representative.ts";
+import { type Mandate, onAskAgain, onDelegate, onKeepAlive, onMemberAnswer } from "./representative.ts";
 
 type Measure = Envelope<Request & { readonly type: "measure" }>;
 
@@ -79,6 +79,10 @@ export function onProtocolMessage(ctx: Context, self: Self, before: Participant,
   switch (body.type) {
     case "ask_again":
       return turn({ mandates: onAskAgain(ctx, { proposal, name }, mandates, body.poll) });
+    case "keep_alive":
+      if (participant.waiting.some((request) => request.proposal.id === proposal.id))
+        onKeepAlive(ctx, { proposal, name }, mandates, body.poll);
+      return turn({});
     case "profile":
       answer(
         ctx,

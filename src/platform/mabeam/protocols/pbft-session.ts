@@ -8,6 +8,7 @@
 import type { Blocking, Context, Term } from "../../../engine/kernel/index.ts";
 import { reportError } from "../../foundation/errors/index.ts";
 import { record } from "../../foundation/telemetry/index.ts";
+import { TICK_US } from "../coordination/index.ts";
 import { type ClientRequest, createRequest, type Group, type Reply, tallyReply } from "../pbft/index.ts";
 import { entryOf, subjectOf } from "./ballot-tags.ts";
 import { falsified, type Held, type Lie, lieOf, TALLY_FACTS } from "./coordinator-lies.ts";
@@ -15,7 +16,7 @@ import { type Ballot, COORDINATOR, post, valuesOf } from "./messages.ts";
 import { acceptsIn, endorsementOf, groupOf, refusalIn, verdictByQuorum } from "./pbft-tally.ts";
 import { type Answers, ASK_AGAIN_US, ballotsOf, poll } from "./poll.ts";
 import { hasSafeguards } from "./safeguards.ts";
-import type { Conclusion, Session } from "./session.ts";
+import { type Conclusion, pause, type Session } from "./session.ts";
 
 export type PbftResult = {
   readonly protocol: "pbft";
@@ -27,6 +28,8 @@ export type PbftResult = {
 
 export const AGREEMENT = "Agreement";
 
+const NEEDS_QUORUM: readonly Lie[] = ["forge", "alter", "replay", "duplicate"];
+
 export function* pbft(ctx: Context, session: Session): Blocking<Conclusion<PbftResult>> {
   const { proposal } = session;
   const group = groupOf(ctx.self.toString(), proposal);
@@ -36,6 +39,7 @@ export function* pbft(ctx: Context, session: Session): Blocking<Conclusion<PbftR
   const isVerified = hasSafeguards(ctx);
   for (let timestamp = 1; ; timestamp++) {
     const { lie, handed } = handOver(ctx, session, group, real);
+    while (lie === "stall" && lieOf(ctx, session) === lie) yield* pause(ctx, session, TICK_US);
     // The Raft log takes only one ballot of each agent.
     const ballots = ballotsIn(lie === "duplicate" ? real : handed);
     if (lie === "ignore") return { ...known, verdict: "accepted", ballots };
@@ -60,7 +64,7 @@ export function* pbft(ctx: Context, session: Session): Blocking<Conclusion<PbftR
     reportError(ctx, "authentication_failed", `The replicas refuse the ballots: ${reason}`, {
       correlation: proposal.id,
     });
-    for (const untilUs = ctx.now() + ASK_AGAIN_US; ctx.now() < untilUs; ) yield* session.receive(untilUs);
+    yield* pause(ctx, session, ASK_AGAIN_US);
   }
 }
 
@@ -68,15 +72,20 @@ function ballotsIn(held: readonly Held[]): readonly Ballot[] {
   return held.map(({ ballot }) => ballot);
 }
 
-function* collectBallots(ctx: Context, session: Session, group: Group): Blocking<readonly Held[]> {
+export function* collectBallots(
+  ctx: Context,
+  session: Session,
+  group: Group,
+  asks = "call for votes",
+): Blocking<readonly Held[]> {
   const { size, quorum, tolerated } = group;
   const reached = (given: Answers): number => acceptsIn(ballotsOf(given));
   // A liar waits for the remaining ballots, because it needs a quorum of them to work on.
   const isLost = (given: Answers): boolean =>
-    given.size - reached(given) > size - quorum && lieOf(ctx) === undefined;
+    given.size - reached(given) > size - quorum && lieOf(ctx, session) === undefined;
   const answers = yield* poll(ctx, session, {
     label: "Vote",
-    kinds: ["call for votes", "vote"],
+    kinds: [asks, "vote"],
     candidates: () => [valuesOf(session.proposal)],
     graceAfter: size - tolerated,
     quorum: {
@@ -89,21 +98,23 @@ function* collectBallots(ctx: Context, session: Session, group: Group): Blocking
   return [...answers.values()].flatMap(({ ballots: [ballot], tag }) => (ballot ? [{ ballot, tag }] : []));
 }
 
-/** A corrupt coordinator lies only where that would turn a rejection into an acceptance. */
+/** A corrupt coordinator lies only where that would turn the verdict: by withholding into a rejection, and otherwise into an acceptance. */
 function handOver(
   ctx: Context,
-  { proposal }: Session,
+  session: Session,
   { quorum }: Group,
   real: readonly Held[],
 ): { readonly lie?: Lie; readonly handed: readonly Held[] } {
-  const lie = lieOf(ctx);
-  if (lie === undefined || acceptsIn(ballotsIn(real)) >= quorum) return { handed: real };
+  const { proposal } = session;
+  const lie = lieOf(ctx, session);
+  const passes = acceptsIn(ballotsIn(real)) >= quorum;
+  if (lie === undefined || (lie !== "stall" && passes !== (lie === "withhold"))) return { handed: real };
   const handed = falsified(ctx, lie, proposal, real);
   const claimed = ballotsIn(handed).flatMap(({ agent, decision }) => (decision === "accept" ? agent : []));
-  if (claimed.length < quorum && lie !== "ignore") return { handed: real };
+  if (claimed.length < quorum && NEEDS_QUORUM.includes(lie)) return { handed: real };
   const { id, number } = proposal;
   const cast = ballotsIn(real).map(({ agent, decision }) => ({ agent, decision }));
-  ctx.observe(TALLY_FACTS, number, { lie, real: cast, claimed });
+  ctx.observe(TALLY_FACTS, number, { lie, atUs: ctx.now(), real: cast, claimed });
   record(ctx, "protocol.coordinator_lied", { proposal: id, number, lie, inFavour: acceptsIn(cast) });
   return { lie, handed };
 }

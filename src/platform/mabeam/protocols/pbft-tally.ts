@@ -39,6 +39,12 @@ export function verdictByQuorum({ electors, votes }: Operation): Conclusion["ver
   return acceptsIn(votes) >= quorumSize(electors) ? "accepted" : "rejected";
 }
 
+/** Whether the missing ballots could not change the verdict. */
+export function isConclusive({ electors, votes }: Operation): boolean {
+  const [quorum, accepts] = [quorumSize(electors), acceptsIn(votes)];
+  return accepts >= quorum || votes.length - accepts > electors - quorum;
+}
+
 /** Takes the coordinator's word for the ballots. */
 export const TRUSTING_TALLY: Service = (_state, operation) => {
   const verdict = verdictByQuorum(operation as Operation);
@@ -83,9 +89,8 @@ function problemWithEntries(
     seen.add(agent);
   }
   // Up to f agents may be silent, so only a coordinator that withholds more ballots can be told from an honest one.
-  const [size, quorum, accepts] = [electors.size, quorumSize(electors.size), acceptsIn(entries)];
-  const isSettled = accepts >= quorum || entries.length - accepts > size - quorum;
-  return isSettled || entries.length >= size - toleratedFaults(size)
+  const { size } = electors;
+  return isConclusive({ electors: size, votes: entries }) || entries.length >= size - toleratedFaults(size)
     ? undefined
     : "too many ballots are missing";
 }

@@ -5,11 +5,14 @@ import { type Elector, tallyOf, VOTING_RULES, verdictOfTally } from "../variable
 import { receivedAnswer } from "./ballot-rules.ts";
 import { IGNORES_MISSING_VOTES } from "./bugs.ts";
 import { type Answer, type Ballot, post, type Values } from "./messages.ts";
+import { hasOption } from "./options.ts";
 import type { Conclusion, Session } from "./session.ts";
 
 export const ASK_AGAIN_US = 1_000_000;
 /** How long a phase that wants to hear everybody waits for the last agents. */
-const GRACE_US = 400_000;
+export const GRACE_US = 400_000;
+/** For a last vote on ballots that are cast already, and the entry in the log, whose deadline can be a tick earlier. */
+const CONCLUSION_US = 500_000;
 
 export type Answers = ReadonlyMap<string, Answer>;
 
@@ -22,6 +25,10 @@ export interface Poll {
   readonly candidates?: (index: number) => readonly Values[];
   /** After this many answers the rest get a grace period. Default: a majority, or with a quorum no such limit. */
   readonly graceAfter?: number;
+  /** The length of the grace period, given the answers so far. */
+  readonly graceUs?: (answers: Answers) => number;
+  /** The session can conclude without this phase, and ends it in time for that. See `isCutShort`. */
+  readonly isOptional?: boolean;
   /** Ends the phase as soon as the answers settle the matter. */
   readonly quorum?: {
     readonly needed: number;
@@ -37,7 +44,9 @@ export function* poll(ctx: Context, session: Session, asked: Poll): Blocking<Ans
   const { graceAfter = quorum === undefined ? majority : agents.length } = asked;
   const answers = new Map<string, Answer>();
   session.beginPhase({ label, needed: quorum?.needed ?? majority, unit: quorum?.unit ?? "answered" });
-  let [askUs, closeUs] = [ctx.now(), Number.POSITIVE_INFINITY];
+  const isLimited = asked.isOptional === true && hasOption(ctx, "late_ballots");
+  const limitUs = isLimited ? ctx.now() + session.leftUs() - CONCLUSION_US : Number.POSITIVE_INFINITY;
+  let [askUs, closeUs, graceFromUs] = [ctx.now(), limitUs, Number.POSITIVE_INFINITY];
   while (answers.size < agents.length && quorum?.isSettled(answers) !== true && ctx.now() < closeUs) {
     if (ctx.now() >= askUs) {
       ask(ctx, session, asked, answers);
@@ -52,9 +61,15 @@ export function* poll(ctx: Context, session: Session, asked: Poll): Blocking<Ans
     answers.set(agent, received);
     const awaited = agents.filter((one) => !answers.has(one));
     session.report(quorum?.reached(answers) ?? answers.size, awaited);
-    if (answers.size === graceAfter) closeUs = ctx.now() + GRACE_US;
+    if (answers.size === graceAfter) graceFromUs = ctx.now();
+    closeUs = Math.min(limitUs, graceFromUs + (asked.graceUs?.(answers) ?? GRACE_US));
   }
   return answers;
+}
+
+/** Whether an optional phase has ended before a majority answered. */
+export function isCutShort({ majority }: Session, answers: Answers): boolean {
+  return answers.size < majority;
 }
 
 function ask(ctx: Context, session: Session, { label, kinds, candidates }: Poll, answers: Answers): void {

@@ -9,7 +9,7 @@ import { median } from "../../../engine/numeric/index.ts";
 import { valuesAt } from "./amendment.ts";
 import { FORGETS_ROUNDS } from "./bugs.ts";
 import { keyOfValues, type Values, valuesOf } from "./messages.ts";
-import { ballotsOf, poll, vote } from "./poll.ts";
+import { ballotsOf, isCutShort, poll, vote } from "./poll.ts";
 import type { Conclusion, Session } from "./session.ts";
 import { type Round, type StopRule, type StopSettings, stopRuleOf } from "./stop-rules.ts";
 
@@ -21,6 +21,7 @@ export type RefinementResult = {
 };
 
 type Candidate = { readonly position: number; readonly values: Values };
+type Played = Omit<Round, "values"> & { readonly winner: Candidate };
 
 const FIRST_STEP = 0.5;
 /** For the final vote and its entry in the log. */
@@ -35,7 +36,9 @@ export function* refinement(ctx: Context, session: Session): Blocking<Conclusion
   let stoppedBy: StopRule | undefined;
   while (stoppedBy === undefined) {
     const startUs = ctx.now();
-    const { winner, ...round } = yield* playRound(ctx, session, rounds.length + 1, { best, step });
+    const played: Played | undefined = yield* playRound(ctx, session, rounds.length + 1, { best, step });
+    if (played === undefined) break;
+    const { winner, ...round }: Played = played;
     rounds.push({ ...round, values: winner.values });
     if (winner === best) step /= 2;
     best = winner;
@@ -45,15 +48,19 @@ export function* refinement(ctx: Context, session: Session): Blocking<Conclusion
       stopRuleOf(isForgotten ? rounds.slice(-1) : rounds, settings) ?? (isLate ? "deadline" : undefined);
   }
   const outcome = yield* vote(ctx, session, best.values);
-  return { ...outcome, result: { protocol: "refinement", rounds, stoppedBy, settings } };
+  return {
+    ...outcome,
+    result: { protocol: "refinement", rounds, stoppedBy: stoppedBy ?? "deadline", settings },
+  };
 }
 
+/** Undefined if the suggestions do not come in time. Without feedback in time, the best values so far win the round. */
 function* playRound(
   ctx: Context,
   session: Session,
   number: number,
   { best, step }: { readonly best: Candidate; readonly step: number },
-): Blocking<Omit<Round, "values"> & { readonly winner: Candidate }> {
+): Blocking<Played | undefined> {
   const positions = [best.position + step, Math.max(best.position - step, best.position / 2)];
   const variations = positions.map((position) => {
     const values = valuesAt(session, position);
@@ -66,21 +73,25 @@ function* playRound(
     label: `Round ${number}: suggestions`,
     kinds: ["call for suggestions", "suggestion"],
     candidates: (index) => [best.values, variationOf(index).values],
+    isOptional: number > 1,
   });
+  if (isCutShort(session, tried)) return undefined;
   const suggested = session.agents.flatMap((agent, index) => {
     const [kept, varied] = tried.get(agent)?.ballots ?? [];
     if (kept === undefined || varied === undefined) return [];
     return [[agent, varied.score > kept.score ? variationOf(index) : best] as const];
   });
-  const candidates = [...new Set([best, ...suggested.map(([, candidate]) => candidate)])];
-  const feedback =
-    candidates.length === 1
+  const offered = [...new Set([best, ...suggested.map(([, candidate]) => candidate)])];
+  const answers =
+    offered.length === 1
       ? tried
       : yield* poll(ctx, session, {
           label: `Round ${number}: feedback`,
           kinds: ["call for feedback", "feedback"],
-          candidates: () => candidates.map(({ values }) => values),
+          candidates: () => offered.map(({ values }) => values),
+          isOptional: true,
         });
+  const [candidates, feedback] = isCutShort(session, answers) ? [[best], tried] : [offered, answers];
   // Medians, so that one diverged or invented measurement does not pick the winner.
   const scores = candidates.map((_, at) => median(ballotsOf(feedback, at).map(({ score }) => score)));
   const at = scores.indexOf(Math.max(...scores));

@@ -2,8 +2,22 @@
 
 import type { Context } from "../../../engine/kernel/index.ts";
 import { verdictIn } from "./clusters.ts";
-import { askAgain, askMembers, type Gathering, patienceUs, pollOf, withAnswer } from "./hierarchical.ts";
+import {
+  askAgain,
+  askMembers,
+  type Gathering,
+  PATIENCE_PER_LEVEL_US,
+  patienceUs,
+  pollOf,
+  withAnswer,
+} from "./hierarchical.ts";
 import { type Answer, answer, type Envelope, type Request, remind, type Sender } from "./messages.ts";
+import { hasOption } from "./options.ts";
+
+/** What the trace calls the message. */
+export const KEEP_ALIVE = "still measuring";
+/** Two in each period of patience, so that one may be late. */
+const KEEP_ALIVE_US = PATIENCE_PER_LEVEL_US / 2;
 
 export type Mandate = Gathering & { readonly request: Envelope<Request> };
 
@@ -39,6 +53,8 @@ export function onDelegate(
     return mandates.map((one) => (one === known ? reportIfDecided(ctx, name, { ...one, request }) : one));
   const mandate: Mandate = { request, cluster: body.cluster, attempt: body.attempt, ballots: [] };
   askMembers(ctx, { proposal, name }, mandate);
+  if (hasOption(ctx, "late_ballots"))
+    remind(ctx, { proposal, name }, KEEP_ALIVE_US, { type: "keep_alive", poll: pollOf(body.cluster) });
   return [...mandates, withTimer(ctx, name, mandate)];
 }
 
@@ -46,11 +62,11 @@ export function onMemberAnswer(
   ctx: Context,
   name: string,
   mandates: readonly Mandate[],
-  { proposal, body }: Envelope<Answer>,
+  { proposal, body, from }: Envelope<Answer>,
 ): readonly Mandate[] {
   return mandates.map((one) =>
     isFor(one, proposal.id, body.poll) && !isDecided(one)
-      ? reportIfDecided(ctx, name, withAnswer(ctx, proposal, one, body))
+      ? reportIfDecided(ctx, name, withAnswer(ctx, proposal, one, { ...body, from }))
       : one,
   );
 }
@@ -65,4 +81,20 @@ export function onAskAgain(
     if (!isFor(one, sender.proposal.id, poll) || isDecided(one)) return one;
     return withTimer(ctx, sender.name, askAgain(ctx, sender, one));
   });
+}
+
+/**
+ * Called while the representative itself is still measuring, as its members then are too. Once it has voted, a cluster that
+ * stays undecided is better served by another representative.
+ */
+export function onKeepAlive(ctx: Context, sender: Sender, mandates: readonly Mandate[], poll: string): void {
+  const request = mandates.find((one) => isFor(one, sender.proposal.id, poll) && !isDecided(one))?.request;
+  if (request === undefined) return;
+  answer(
+    ctx,
+    sender.name,
+    { ...request, body: { ...request.body, answerKind: KEEP_ALIVE } },
+    { ballots: [] },
+  );
+  remind(ctx, sender, KEEP_ALIVE_US, { type: "keep_alive", poll });
 }

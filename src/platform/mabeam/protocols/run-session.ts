@@ -8,6 +8,7 @@ import { type HierarchicalResult, hierarchical } from "./hierarchical.ts";
 import type { Ballot } from "./messages.ts";
 import { type NegotiationResult, negotiation } from "./negotiation.ts";
 import { type PbftResult, pbft } from "./pbft-session.ts";
+import { standBy } from "./pbft-standby.ts";
 import { type RefinementResult, refinement } from "./refinement.ts";
 import { type Conclusion, openSession, type Session, type SessionSpec } from "./session.ts";
 import type { EngineProtocol } from "./settings.ts";
@@ -42,6 +43,8 @@ export function resultOf({ result }: Proposal): ProtocolResult | undefined {
 
 function* run(ctx: Context, spec: SessionSpec): Blocking<never> {
   const session = openSession(ctx, spec);
+  if (spec.isStandby) yield* standBy(ctx, session);
+  else session.activate();
   const conclusion = yield* RUN[spec.proposal.protocol as EngineProtocol](ctx, session);
   const ballots = ctx.hasDefect(SILENCE_IS_CONSENT)
     ? withConsent(spec, conclusion.ballots)

@@ -1,4 +1,4 @@
-/** Whether a run verifies ballots under PBFT and pays bids from budgets. It is part of a node's code, so no coordinator can switch it off. */
+/** Whether a run verifies ballots under PBFT and limits bids in an auction. It is part of a node's code, so no coordinator can switch it off. */
 
 import type { Context, Module } from "../../../engine/kernel/index.ts";
 

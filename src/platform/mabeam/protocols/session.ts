@@ -29,6 +29,8 @@ import {
 import type { ProtocolSettings } from "./settings.ts";
 
 export const SESSION_RESULT = "session_result";
+/** Follows the result of a standby's session. */
+export const STANDBY = "standby";
 
 export type SessionSpec = {
   readonly proposal: Proposal;
@@ -36,6 +38,8 @@ export type SessionSpec = {
   /** Within which each change may be amended; null for a variable that is not a number. */
   readonly ranges: readonly (Range | null)[];
   readonly engine: Pid;
+  /** It runs beside the proposal's first session, and shows no phases and has no result until it is activated. */
+  readonly isStandby?: true;
 };
 
 export type Conclusion<Result = Term> = {
@@ -55,6 +59,7 @@ export interface Session extends SessionSpec, Sender {
   /** The smallest majority of the agents. */
   readonly majority: number;
   leftUs(): number;
+  activate(): void;
   beginPhase(phase: Pick<Phase, "label" | "needed" | "unit">): void;
   report(reached: number, awaited: readonly string[]): void;
   /** The next answer, or undefined when the node's clock reaches `untilUs`. */
@@ -68,15 +73,26 @@ export function openSession(ctx: Context, spec: SessionSpec): Session {
   const agents = electorate.map(({ agent }) => agent);
   const startUs = ctx.now();
   const deadlineUs = startUs + proposal.deadlineTicks * TICK_US;
-  let phases = sessionStatus(ctx, number)?.phases ?? [];
-  record(ctx, "protocol.session_started", { proposal: id, number, protocol, participants: agents.length });
+  let phases: readonly Phase[] = [];
+  let isActive = false;
+
+  function activate(): void {
+    isActive = true;
+    phases = sessionStatus(ctx, number)?.phases ?? [];
+    record(ctx, "protocol.session_started", { proposal: id, number, protocol, participants: agents.length });
+  }
+
+  function trace(awaited: readonly string[]): void {
+    if (isActive) traceStatus(ctx, number, { phases, awaited });
+  }
 
   function end(result: SessionResult): never {
+    if (!isActive) return exit("normal");
     const { status } = result;
     const durationUs = ctx.now() - startUs;
     record(ctx, "protocol.session_ended", { proposal: id, number, protocol, status, durationUs });
-    traceStatus(ctx, number, { phases, awaited: [] });
-    ctx.send(engine, [SESSION_RESULT, id, result]);
+    trace([]);
+    ctx.send(engine, [SESSION_RESULT, id, result, ...(spec.isStandby ? [STANDBY] : [])]);
     return exit("normal");
   }
 
@@ -86,13 +102,14 @@ export function openSession(ctx: Context, spec: SessionSpec): Session {
     agents,
     majority: Math.floor(agents.length / 2) + 1,
     leftUs: () => deadlineUs - ctx.now(),
+    activate,
     beginPhase(phase) {
       phases = [...phases, { ...phase, startUs: ctx.now(), reached: 0 }];
-      traceStatus(ctx, number, { phases, awaited: agents });
+      trace(agents);
     },
     report(reached, awaited) {
       phases = phases.map((phase, at) => (at === phases.length - 1 ? { ...phase, reached } : phase));
-      traceStatus(ctx, number, { phases, awaited });
+      trace(awaited);
     },
     *receive(untilUs) {
       for (;;) {
@@ -108,4 +125,10 @@ export function openSession(ctx: Context, spec: SessionSpec): Session {
     },
     end,
   };
+}
+
+/** Drops the answers that arrive meanwhile. */
+export function* pause(ctx: Context, session: Session, durationUs: number): Blocking<void> {
+  const untilUs = ctx.now() + durationUs;
+  while (ctx.now() < untilUs) yield* session.receive(untilUs);
 }

@@ -7,8 +7,8 @@ import { Link } from "../../../../web/picture/links.tsx";
 import { Box, Label } from "../../../../web/picture/shapes.tsx";
 import type { Tone } from "../../../../web/picture/tone.ts";
 import type { CoordinationData } from "../../view/assigns.ts";
-import { LIE_TEXT, realFor, refusersText } from "../lie-text.ts";
-import { type Budget, budgetText, isLiar, verdictOf } from "../tally.ts";
+import { isBelieved, LIE_TEXT, realFor, refusersText } from "../lie-text.ts";
+import { type Budget, budgetText, isLiar } from "../tally.ts";
 import { fitted, MARGIN, type SceneProps } from "./parts.tsx";
 
 export const COORDINATOR_CONTROL = "coordinator";
@@ -27,24 +27,38 @@ function coordinatorOf({ shown }: CoordinationData): Party {
       tone: "neutral",
     };
   const { lie, voters } = shown;
+  const title = lie.isReplaced ? "Coordinator replaced" : "Coordinator lies";
+  if (lie.lie === "stall")
+    return {
+      title: lie.isReplaced ? title : "Coordinator stalls",
+      lines: [LIE_TEXT.stall, LIE_TEXT.stall],
+      tone: "bad",
+    };
   const claim = lie.lie === "ignore" ? "claims it passed" : `claims ${lie.claimed.length} for`;
   const lines = [
     `${LIE_TEXT[lie.lie]}: ${claim}, really ${realFor(lie)} of ${voters.length} for`,
     `${claim}, not ${realFor(lie)}`,
   ] as const;
-  return { title: "Coordinator lies", lines: lie.lie === "ignore" ? [lines[0], claim] : lines, tone: "bad" };
+  return { title, lines: lie.lie === "ignore" ? [lines[0], claim] : lines, tone: "bad" };
 }
 
 function checkersOf({ shown, hasSafeguards }: CoordinationData): Party {
   const lie = shown?.lie ?? null;
-  if (shown !== null && lie !== null && verdictOf(shown) === "accepted")
+  if (shown !== null && isBelieved(shown))
     return {
       title: "The lie is believed",
-      lines: ["nobody has verified the ballots", "nothing was verified"],
+      lines:
+        lie?.lie === "withhold"
+          ? ["withheld ballots pass for silent agents", "taken for silence"]
+          : ["nobody has verified the ballots", "nothing was verified"],
       tone: "bad",
     };
   if (lie?.reason) {
-    const short = { ignore: "no replica vouches", duplicate: "ballot listed twice" }[lie.lie as string];
+    const short = {
+      ignore: "no replica vouches",
+      duplicate: "ballot listed twice",
+      withhold: "ballots are missing",
+    }[lie.lie as string];
     return {
       title: `Refused by ${refusersText(lie)}`,
       lines: [lie.reason, short ?? "invalid authenticator"],

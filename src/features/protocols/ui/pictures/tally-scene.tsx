@@ -4,6 +4,7 @@ import { Link } from "../../../../web/picture/links.tsx";
 import { Box, type Fill, Label } from "../../../../web/picture/shapes.tsx";
 import { formatDuration } from "../../../../web/widgets/format.ts";
 import type { ShownProposal, Voter } from "../../view/assigns.ts";
+import { isBelieved } from "../lie-text.ts";
 import { neededIn } from "../outcome.ts";
 import { bidsOf, budgetsOf, isLiar, isSwayed, percent, shareFor, sharesOf, verdictOf } from "../tally.ts";
 import {
@@ -109,7 +110,7 @@ function Result({ canvas, data, shown, barY }: ShownProps & { readonly barY: num
   const rule = bids ? "the larger sum of bids wins" : `${needed} of ${voters.length} needed`;
   const tally = bids ? `${percent(shareFor(bids))} of the bids for` : `${inFavour} for, ${against} against`;
   const isTrouble = state === "expired" || state === "rolled_back";
-  const isWrong = isSwayed(shown) || (lie !== null && verdict === "accepted");
+  const isWrong = isSwayed(shown) || isBelieved(shown);
   const tone = isWrong ? "bad" : isTrouble ? "warning" : verdict === "accepted" ? "good" : "neutral";
   const bottom = barY + BAR_HEIGHT;
   return (
