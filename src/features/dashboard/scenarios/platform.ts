@@ -30,6 +30,7 @@ import {
   readBaselines,
   readBestModel,
   readSessions,
+  replayEqualsLive,
   requestsInOrder,
   resumesFromReplica,
   settingsReachAgents,
@@ -43,6 +44,7 @@ import { CONSENSUS_ACTIONS, RAFT_CHECKERS } from "../../../platform/foundation/c
 import { copiesMatchOwner, keepsMetadata } from "../../../platform/foundation/managed-registry/index.ts";
 import { VARIABLE_CHECKERS } from "../../../platform/mabeam/checkers/index.ts";
 import {
+  MINORITY_CHECKERS,
   PROTOCOL_CHECKERS,
   SAFEGUARD_CHECKERS,
   whyLieExpected,
@@ -119,6 +121,8 @@ const WITHOUT_FEATURES: Scenario = {
     copiesMatchOwner,
     settingsReachAgents,
     ...OUTCOME_CHECKERS,
+    replayEqualsLive,
+    ...MINORITY_CHECKERS,
   ],
 };
 
