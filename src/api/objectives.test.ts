@@ -19,14 +19,25 @@ const shop = defineServer<null>("shop", {
 });
 
 test("an objective alerts while its outcomes are bad or missing, and clears after each", async () => {
-  const objectives = { orders: { target: 0.95, maxSilenceMs: 2_000 }, refunds: { target: 0.5, maxSilenceMs: null } };
-  const scenario = definePlatform({ edition: 2, features: [defineFeature({ id: "shop", services: [shop], objectives })] });
+  const objectives = {
+    orders: { target: 0.95, maxSilenceMs: 2_000 },
+    refunds: { target: 0.5, maxSilenceMs: null },
+  };
+  const scenario = definePlatform({
+    edition: 2,
+    features: [defineFeature({ id: "shop", services: [shop], objectives })],
+  });
   const parameters = { nodes: 3, agentsPerNode: 1, taskEveryMs: 5_000, trialEveryTasks: 0 };
   const { summary } = await runScenario(scenario, { until: "18s", parameters });
   const between = (fromS, toS) => expect.toSatisfy((us) => us > fromS * 1e6 && us < toS * 1e6);
   expect(summary).toMatchObject({
     health: 1,
-    objectives: [{ id: "training_progress" }, { id: "accuracy" }, { id: "orders", status: "met" }, { good: 0 }],
+    objectives: [
+      { id: "training_progress" },
+      { id: "accuracy" },
+      { id: "orders", status: "met" },
+      { good: 0 },
+    ],
     alerts: [
       { rule: "orders", firedAtUs: between(4, 7), resolvedAtUs: between(8, 11) },
       { rule: "objective_no_data", firedAtUs: between(13, 16), resolvedAtUs: between(15, 18) },

@@ -37,6 +37,7 @@ export { normalCdf, normalDensity, normalQuantile } from "./normal.ts";
 export { median, quantileOfSorted, quantiles, sortedCopy } from "./order-statistics.ts";
 export { backlogAfter, lossShare, meanWaitUs } from "./queueing.ts";
 export { rankTestP } from "./rank-test.ts";
+export { logLikelihoodRatio, waldBounds } from "./sequential-test.ts";
 export { sum, sumBy } from "./sum.ts";
 export { cos, sin } from "./trigonometry.ts";
 export type { UniformSource } from "./uniform.ts";

@@ -151,6 +151,8 @@ export interface Scenario<P = Parameters> extends ScenarioSummary {
   /** The actions it supports beyond those on processes, nodes, links and disks. */
   readonly actions?: readonly ActionSpec[];
   readonly variables?: readonly ScenarioVariable[];
+  /** True where actions may name a setting in place of a variable. */
+  readonly takesSettings?: boolean;
   /** Registered names that no process has right after boot, but one may have later; a function where the user's files name them. */
   readonly laterProcesses?:
     | readonly string[]

@@ -7,6 +7,7 @@ import {
   type ClusterExtension,
   type ClusterSetup,
   editionOf,
+  hasLoop,
   MODEL_SOURCES,
   outsideNode,
   type PlatformFeature,
@@ -39,6 +40,7 @@ import { summarizeServing, takeServingSample } from "./readings.ts";
 import { en } from "./text/en.ts";
 import { outcome } from "./text/outcome.ts";
 import { readStableModel } from "./trained-model.ts";
+import { liveVariables, VARIABLE_TARGETS } from "./variables.ts";
 
 const PARAMETERS = [
   {
@@ -141,6 +143,8 @@ export const FEATURE: PlatformFeature<ServingParameters> = {
     canaryRequests: 10,
     warmUpTasks: 1,
   },
+  variablesIn: ({ parameters }) => (hasLoop(parameters) ? liveVariables(parameters) : []),
+  variableTargets: VARIABLE_TARGETS,
   hooks: deploymentHooks,
   cluster,
   needsOutsideNode: hasOutsideClients,

@@ -118,6 +118,7 @@ export const AGENTS_MESSAGES: DeclaredMessages = {
       cases: {
         guard:
           "The new value was rolled back: {complaints:agent|agents} trained clearly worse with it, so {variable} is {value} again.",
+        probation: "The new value did harm and was rolled back: {variable} is {value} again.",
       },
       otherwise: "An operator rolled back the last change: {variable} is {value} again.",
     },
@@ -126,6 +127,7 @@ export const AGENTS_MESSAGES: DeclaredMessages = {
       cases: {
         guard:
           "The guard rolled {variable} back: {complaints:agent|agents} above the limit; version {version} restores {value} of version {restored}.",
+        probation: "{variable} was rolled back after its probation: version {version} restores {value}.",
       },
       otherwise:
         "An operator rolled {variable} back: version {version} restores {value} of version {restored}.",

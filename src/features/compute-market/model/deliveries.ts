@@ -77,5 +77,5 @@ export function mergePurchase(ctx: Context, agent: AgentState): AgentState {
   if (purchased === null || agent.training !== null) return agent;
   if (ctx.now() - agent.validatedUs >= REVALIDATE_US) ctx.send(ctx.self, "validate");
   const gossip = { peer: purchased[1] as string, round: agent.learnt.tasks };
-  return withTrading(mergeModels({ ...agent, gossip }, purchased), { purchased: null });
+  return withTrading(mergeModels(ctx, { ...agent, gossip }, purchased), { purchased: null });
 }

@@ -96,6 +96,7 @@ const WITHOUT_FEATURES: Scenario = {
     { name: "optimiser", example: "adam", existsWith: hasNetworkVariables },
     { name: "hidden_units", example: 64, existsWith: hasNetworkVariables },
   ],
+  takesSettings: true,
   // A checkpoint holds about 1 MB of models that no other one shares.
   checkpointBudgetBytes: 128 * 1024 * 1024,
   laterProcesses: [

@@ -11,7 +11,6 @@ import {
   type AgentState,
   canComputeNow,
   requestTrialIfDue,
-  resumePendingVotes,
   roleOf,
   roleState,
 } from "../../../platform/cluster/index.ts";
@@ -90,7 +89,7 @@ export function clientRole(parameters: RoundParameters, shardCount: number, work
       if (request === undefined) return onTrialRequest(message, agent);
       if (HELD.live(agent) === request.id || request.step < (heldRound(agent) ?? 0)) return agent;
       const adopted = withTrialResults(adopt(ctx, agent, request), request.value.trialResults);
-      return resumePendingVotes(ctx, takePart(ctx, adopted, request, setup));
+      return takePart(ctx, adopted, request, setup);
     },
   };
 }
@@ -125,11 +124,17 @@ function adopt(ctx: Context, agent: AgentState, { id, step, value }: RoundReques
 type Setup = RoundParameters & { readonly workload: Workload };
 
 function takePart(ctx: Context, agent: AgentState, request: RoundRequest, setup: Setup): AgentState {
-  const isDropout = ctx.drawBetween(`agent:${agent.spec.id}`, 0, 9_999) < 100 * request.settings.dropoutPercent;
+  const isDropout =
+    ctx.drawBetween(`agent:${agent.spec.id}`, 0, 9_999) < 100 * request.settings.dropoutPercent;
   return isDropout ? agent : sendUpdate(ctx, agent, { request, waitedUs: 0 }, setup);
 }
 
-function sendUpdate(ctx: Context, agent: AgentState, { request, waitedUs }: Attempt, setup: Setup): AgentState {
+function sendUpdate(
+  ctx: Context,
+  agent: AgentState,
+  { request, waitedUs }: Attempt,
+  setup: Setup,
+): AgentState {
   const { workload, localTrials, roundDeadlineMs } = setup;
   const { spec, learnt } = agent;
   const options = optionsOf(agent);

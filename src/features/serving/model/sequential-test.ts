@@ -4,7 +4,7 @@
  * error rate. The test therefore needs no estimate of the stable version's rate, and as many answers at every rate.
  */
 
-import { ln } from "../../../engine/numeric/index.ts";
+import { logLikelihoodRatio, waldBounds } from "../../../engine/numeric/index.ts";
 
 interface Errors {
   readonly scored: number;
@@ -20,8 +20,7 @@ interface Samples {
 const EFFECT_SIZE = 0.19;
 /** The nominal chances to roll back an equal model and to promote a worse one. Truncation adds to both. */
 const [ALPHA, BETA] = [0.005, 0.04];
-const WORSE_BOUND = ln((1 - BETA) / ALPHA);
-const NO_WORSE_BOUND = ln(BETA / (1 - ALPHA));
+const { upper: WORSE_BOUND, lower: NO_WORSE_BOUND } = waldBounds(ALPHA, BETA);
 /** Above 0, because a false rollback is held to a lower chance than a false promotion. */
 const FINAL_BOUND = 0.5;
 
@@ -40,9 +39,9 @@ export function testSequentially(
   const [base, own] = [rateOf(stable), rateOf(canary)];
   // This is 2·sin(h/2), which is within 0.2% of h up to the effect size, and needs only square roots.
   const h = 2 * (Math.sqrt(own * (1 - base)) - Math.sqrt(base * (1 - own)));
-  const logLikelihoodRatio = (EFFECT_SIZE * (h - EFFECT_SIZE / 2)) / (1 / stable.scored + 1 / canary.scored);
-  if (logLikelihoodRatio >= (isLast ? FINAL_BOUND : WORSE_BOUND)) return "worse";
-  return isLast || logLikelihoodRatio <= NO_WORSE_BOUND ? "no_worse" : undefined;
+  const evidence = logLikelihoodRatio(EFFECT_SIZE, h, 1 / stable.scored + 1 / canary.scored);
+  if (evidence >= (isLast ? FINAL_BOUND : WORSE_BOUND)) return "worse";
+  return isLast || evidence <= NO_WORSE_BOUND ? "no_worse" : undefined;
 }
 
 /** Anscombe's correction keeps the variance near 1/n when there are few errors. */

@@ -113,7 +113,10 @@ export function onResult(ctx: Context, before: AgentState, result: AsyncResult):
   if (tag === GOSSIP) {
     recordHotCall(ctx, "concurrent_requests", isFlagOff(ctx, "concurrent_requests"), durationUs);
     traceCall(ctx, "concurrent_requests", { startUs: ctx.now() - durationUs, isFailed: !outcome.ok });
-    return afterAveraging(ctx, outcome.ok ? mergeModels(state, outcome.value as readonly Term[]) : state);
+    return afterAveraging(
+      ctx,
+      outcome.ok ? mergeModels(ctx, state, outcome.value as readonly Term[]) : state,
+    );
   }
   return outcome.ok ? withLoaded(state, outcome.value) : state;
 }

@@ -16,6 +16,8 @@ export function chainRoles(given: readonly AgentRole[]): AgentRole | undefined {
       fold(first, (role, agent) => role.onOtherMessage?.(ctx, message, agent)),
     afterTask: (ctx, first) => fold(first, (role, agent) => role.afterTask?.(ctx, agent)),
     afterTrial: (ctx, first, result) => fold(first, (role, agent) => role.afterTrial?.(ctx, agent, result)),
+    afterRestore: (ctx, first, proposal) =>
+      fold(first, (role, agent) => role.afterRestore?.(ctx, agent, proposal)),
     mayTrain: (ctx, agent) => roles.every((role) => role.mayTrain?.(ctx, agent) !== false),
     echoesNext: (ctx, agent) => roles.some((role) => role.echoesNext?.(ctx, agent) === true),
     mayShare: (ctx, agent) => roles.every((role) => role.mayShare?.(ctx, agent) !== false),

@@ -7,8 +7,10 @@ import { type Parameters, type Scenario, variablesIn } from "../../../engine/wor
 import type { ScenarioSummary } from "../../../engine/world/scenario-summary.ts";
 import { withReport } from "../readings/table-scores.ts";
 import { clusterCode } from "../setup/cluster.ts";
+import { TUNING_PARAMETER } from "../setup/parameters.ts";
 import { variablesOfFeatures } from "../tuning/feature-variable.ts";
 import { targetOf } from "../tuning/targets.ts";
+import { hasLoop, hasTuningParameter } from "../tuning/wiring.ts";
 import type { PlatformFeature } from "./feature.ts";
 import { inOrder } from "./layout.ts";
 import { composeParameters, mergeNeeds } from "./parameters.ts";
@@ -74,8 +76,11 @@ function compose(base: Scenario, preset: Preset, given: readonly PlatformFeature
     ]);
   const platformGroup = preset.summary && "Platform";
   const defaults = { ...layered("defaults"), ...(added.length === 0 && preset.defaultsAlone) };
+  const platformParameters = base.parameters.filter(
+    (spec) => spec !== TUNING_PARAMETER || hasTuningParameter(features),
+  );
   const parameters = [
-    ...composeParameters(base.parameters, { own, added }, defaults, platformGroup),
+    ...composeParameters(platformParameters, { own, added }, defaults, platformGroup),
     ...(rival === undefined ? [editionSpec(preset.edition)] : []),
   ];
   const composed: Scenario = {
@@ -88,7 +93,11 @@ function compose(base: Scenario, preset: Preset, given: readonly PlatformFeature
     ...(preset.script && { script: preset.script }),
     ...(preset.edition !== undefined && { namedEdition: preset.edition }),
     parameters,
-    variables: [...variables.value.map(targetOf), ...(base.variables ?? [])],
+    variables: [
+      ...variables.value.map(targetOf),
+      ...(base.variables ?? []),
+      ...features.flatMap(({ variableTargets = [] }) => variableTargets),
+    ],
     campaignParameters: { ...base.campaignParameters, ...layered("campaignParameters") },
     code(values, resources) {
       const missing = featureIdsIn(values[WITH_PARAMETER]).find((id) =>
@@ -128,6 +137,7 @@ function composeChecks(base: Scenario, features: readonly PlatformFeature[]): Pa
     checkFiles: (...given) =>
       base.checkFiles?.(...given) ??
       whyVariablesClash(base, features, given[0]) ??
+      whyNoLoop(features, given[0]) ??
       first(({ check }) => check?.(...given)),
     whyExpected: (...given) =>
       first(({ whyExpected }) => whyExpected?.(...given)) ?? base.whyExpected?.(...given),
@@ -151,6 +161,14 @@ function whyVariablesClash(
   return undefined;
 }
 
+function whyNoLoop(features: readonly PlatformFeature[], parameters: Parameters): string | undefined {
+  const live = features
+    .flatMap(({ variables = [] }) => variables)
+    .find(({ objective }) => objective !== undefined);
+  if (live === undefined || hasLoop(parameters)) return undefined;
+  return `the variable ${live.name} has an objective, which needs edition 2; use definePlatform({ edition: 2 }) or --set edition=2`;
+}
+
 /** Names are global in a run, so that plans and links need no prefixes. */
 function whyNamesClash(base: Scenario, features: readonly PlatformFeature[]): string | undefined {
   const owners = new Map<string, string>();
@@ -158,7 +176,9 @@ function whyNamesClash(base: Scenario, features: readonly PlatformFeature[]): st
     const owner = index === 0 ? "the platform" : `the feature ${part.id}`;
     const names = [
       ...(index === 0 ? [] : [`id "${part.id}"`]),
-      ...(part.parameters ?? []).map(({ name }) => `parameter "${name}"`),
+      ...(part.parameters ?? [])
+        .filter((spec) => spec !== TUNING_PARAMETER)
+        .map(({ name }) => `parameter "${name}"`),
       ...(part.variables ?? []).flatMap((one) => ("existsWith" in one ? [] : `variable "${one.name}"`)),
       ...(part.actions ?? []).map(({ kind }) => `action "${kind}"`),
       ...(part.checkers ?? []).map(({ id }) => `invariant "${id}"`),

@@ -10,6 +10,7 @@ import type { PlatformParameters } from "../setup/parameters.ts";
 import { type LearningTask, learningTaskOf } from "../setup/task.ts";
 import { withObjectiveHooks } from "../slo/wiring.ts";
 import { FEATURE_VARIABLES, type FeatureVariable, variablesOfFeatures } from "../tuning/feature-variable.ts";
+import { tuningHooks } from "../tuning/wiring.ts";
 import { chainRoles } from "./chain-roles.ts";
 import { ADDED_OUTSIDE_NODE, outsideSupervisor } from "./deployment.ts";
 import { EXTRA_NODE_MONITORING } from "./extra-node-monitor.ts";
@@ -45,6 +46,7 @@ export function extendCluster(
     ...(parameters.resilience === "on" ? [RESILIENCE.add(true)] : []),
     ...handwritingHooks(parameters),
     ...variables.map(FEATURE_VARIABLES.add),
+    ...tuningHooks(features, parameters),
     ...features.flatMap((feature) => feature.hooks?.(setupOf(feature)) ?? []),
   ];
   const extraNodes = extraNodesOf(features, parameters);

@@ -16,6 +16,7 @@ import type {
   Parameters,
   Resources,
   Scenario,
+  ScenarioVariable,
   SummaryInput,
 } from "../../../engine/world/scenario.ts";
 import type { World } from "../../../engine/world/world.ts";
@@ -94,6 +95,8 @@ export interface PlatformFeature<P = Parameters> extends FeatureSummary {
   readonly variables?: readonly VariableDefinition[];
   /** The same variables in one run, where their initial values or measures depend on its parameters or data. */
   readonly variablesIn?: (setup: PlatformSetup<P>) => readonly VariableDefinition[];
+  /** For actions: those of `variablesIn` that are not among `variables`, because only some runs have them. */
+  readonly variableTargets?: readonly ScenarioVariable[];
   /** Takes rows away from the platform and the other features, such as a test split. It can keep them in `reserved`. */
   readonly reserveRows?: (task: LearningTask) => LearningTask;
   /** Its values for the hooks of the platform. */

@@ -6,6 +6,8 @@ import type { InputRecord } from "../../../engine/world/input.ts";
 import type { LinkBetween } from "../../../engine/world/link-state.ts";
 import type { ParameterSpec, Scenario } from "../../../engine/world/scenario.ts";
 import type { PlatformParameters } from "../setup/parameters.ts";
+import { TUNING_PARAMETER } from "../setup/parameters.ts";
+import { hasTuningParameter } from "../tuning/wiring.ts";
 import { outsideSupervisor } from "./deployment.ts";
 import { withMonitor } from "./extra-node-monitor.ts";
 import type { FeatureLayout, PlatformFeature } from "./feature.ts";
@@ -26,6 +28,7 @@ export function composeTopology(
   ]);
   // An edition reaches the hash only through what it changes.
   unhashed.push(...specs.flatMap(({ name, isEdition }) => (isEdition ? name : [])));
+  if (hasTuningParameter(features)) unhashed.push(TUNING_PARAMETER.name);
   const each = <T>(
     parameters: PlatformParameters,
     read: (feature: PlatformFeature, layout: FeatureLayout) => T | undefined,

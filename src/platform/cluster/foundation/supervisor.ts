@@ -131,7 +131,7 @@ function childSpecs(ctx: Context, options: FoundationOptions): readonly ChildSpe
   ];
 }
 
-function foundationSettings(nodes: number): ConfigSchema {
+export function foundationSettings(nodes: number): ConfigSchema {
   const type = "integer";
   return [
     ...HEALTH_SETTINGS,

@@ -73,7 +73,11 @@ export type Evaluation = {
 };
 
 /** A comparison by a feature's measure also has the measurements in their own unit. */
-export type MeasuredComparison = Comparison & { readonly measured?: Omit<Evaluation, "proposal" | "values"> };
+export type MeasuredComparison = Comparison & {
+  readonly measured?: Omit<Evaluation, "proposal" | "values">;
+  /** For the vote, where the usual one would be wrong. */
+  readonly reason?: string;
+};
 
 /** An agent's search on one version of a feature's variable. */
 export type SearchProgress = {
@@ -107,7 +111,7 @@ export type JobResult =
   | { readonly kind: "vote"; readonly proposal: Proposal; readonly comparison: MeasuredComparison | string }
   | TrialResult
   | { readonly kind: "variable_trial"; readonly trial: TrialResult }
-  | { readonly kind: "role"; readonly message: Term }
+  | { readonly kind: "role" | "tuning"; readonly message: Term }
   | { readonly kind: "turn"; readonly holder: Term };
 
 /** A computation that a role has asked for, and the message that it gets afterwards. */
@@ -138,8 +142,6 @@ export type AgentState = LearnerState & {
   readonly evaluations: readonly Evaluation[];
   /** Measurements whose votes a role holds back; absent until one has. */
   readonly deferredVotes?: readonly (JobResult & { readonly kind: "vote" })[];
-  /** Proposals whose comparison is pending; absent until there has been one. */
-  readonly pendingVotes?: readonly Proposal[];
   /** By variable; absent until the agent has searched on a feature's variable. */
   readonly searches?: { readonly [variable: string]: SearchProgress };
   /** As last read. */

@@ -55,7 +55,8 @@ import {
 import { DIRECT_LOAD } from "../calls/data-service.ts";
 import { noteAttempt, noteSearching } from "../foundation/search-watch.ts";
 import { noteLearning, noteTaskDue } from "../slo/training.ts";
-import { finishVariableTrial, NEXT_TRIAL, searchVariables, tryNext } from "../tuning/search.ts";
+import { finishVariableTrial } from "../tuning/per-agent/search.ts";
+import { isSearchOn, strategyOf } from "../tuning/strategy.ts";
 import type { AgentState, Checkpoint, JobResult, PlatformAgentSpec } from "./agent-state.ts";
 import { restoredVersions } from "./durable-history.ts";
 import { followRoster, refreshStatus } from "./follow-roster.ts";
@@ -126,7 +127,7 @@ function* firstCheckpoint(ctx: Context, spec: PlatformAgentSpec, incarnation: nu
   const teammate = yield* selectModel(ctx, spec);
   const learnt = { ...fresh, model: teammate?.model ?? fresh.model };
   const control = { model: teammate?.control.model ?? fresh.model, cursor: learnt.cursor, examples: 0 };
-  return {
+  const first = {
     ...learnt,
     examples: 0,
     control,
@@ -135,6 +136,7 @@ function* firstCheckpoint(ctx: Context, spec: PlatformAgentSpec, incarnation: nu
     restarts: 0,
     stoppedOn: null,
   };
+  return (teammate && strategyOf(ctx).inherit?.(first, teammate)) ?? first;
 }
 
 function handle(ctx: Context, message: Term, state: AgentState): AgentState {
@@ -150,6 +152,8 @@ function handle(ctx: Context, message: Term, state: AgentState): AgentState {
   if (isProtocolMessage(message)) return onSessionMessage(ctx, state, message);
   const pushed = pushedSettingsIn(message);
   if (pushed !== undefined) return onPushedSettings(ctx, state, pushed);
+  const tuned = strategyOf(ctx).onMessage(ctx, message, state);
+  if (tuned !== undefined) return tuned;
   const played = roleOf(ctx).onMessage?.(ctx, message, state);
   if (played !== undefined) return played;
   const client = handleConfigMessage(ctx, state.client, message);
@@ -157,7 +161,6 @@ function handle(ctx: Context, message: Term, state: AgentState): AgentState {
   const result = takeResult(ctx, state.comms, message);
   if (result !== undefined) return onResult(ctx, state, result);
   if (isTagged(message, DIRECT_LOAD)) return withLoaded(state, message[1]);
-  if (isTagged(message, NEXT_TRIAL)) return tryNext(ctx, state, String(message[1]));
   if (isTagged(message, "trial")) return onTurn(ctx, state, message);
   if (isTagged(message, VARIABLES)) {
     if (message[1] === "evaluate") return onEvaluate(ctx, state, message);
@@ -179,6 +182,7 @@ function finishJob(ctx: Context, state: AgentState, result: JobResult): AgentSta
     case "variable_trial":
       return finishVariableTrial(ctx, state, result.trial);
     case "role":
+    case "tuning":
       ctx.send(ctx.self, result.message);
       return state;
     case "turn":
@@ -189,7 +193,7 @@ function finishJob(ctx: Context, state: AgentState, result: JobResult): AgentSta
 
 function* tick(ctx: Context, before: AgentState): Blocking<AgentState> {
   const state = scheduleTask(ctx, refreshSettings(ctx, before));
-  noteSearching(ctx, state.settings.trialEveryTasks > 0);
+  noteSearching(ctx, state.settings.trialEveryTasks > 0 && isSearchOn(ctx));
   noteAttempt(ctx, "inputs", state.data.tasks > 0 && optionsOf(state) !== undefined);
   stayEnrolled(ctx, state);
   subscribeTo(ctx, rosterTopic(state.spec.id));
@@ -197,7 +201,7 @@ function* tick(ctx: Context, before: AgentState): Blocking<AgentState> {
   const next = yield* refreshStatus(ctx, events === state.events ? state : { ...state, events });
   const begun = yield* beginTask(ctx, next);
   noteTaskDue(ctx, next, begun);
-  return searchVariables(ctx, begun);
+  return strategyOf(ctx).onTick(ctx, begun);
 }
 
 /** The steps that contain a hot call, and so may have to wait. */
@@ -217,6 +221,7 @@ function handleInfo(ctx: Context, message: Term, before: AgentState): NoreplyRes
 
 /** One agent of a node runs a trial at a time. The turn is a name in the process registry. */
 function requestTrial(ctx: Context, state: AgentState): AgentState {
+  if (!isSearchOn(ctx)) return state;
   if (!askForTurn(ctx, state.spec.id, "hyperparameters")) return startTrial(ctx, state);
   return retryLater(ctx, state);
 }
@@ -238,7 +243,7 @@ function apply(ctx: Context, state: AgentState, values: readonly AppliedValue[])
       proposal: made?.proposal ?? null,
     });
   }
-  return next;
+  return strategyOf(ctx).afterApply?.(ctx, state, next) ?? next;
 }
 
 function terminate(ctx: Context, reason: Term, state: AgentState): void {
@@ -253,8 +258,8 @@ function terminate(ctx: Context, reason: Term, state: AgentState): void {
 
 export const agentModule: Module = defineServer<AgentState>(LEARNER, {
   init,
-  handleCall: (_ctx: Context, request: Term, _from, state) =>
-    reply(request === MODELS ? modelsOf(state) : ["error", "unknown_request"], state),
+  handleCall: (ctx: Context, request: Term, _from, state) =>
+    reply(request === MODELS ? modelsOf(ctx, state) : ["error", "unknown_request"], state),
   handleInfo,
   *handleContinue(ctx: Context, step: keyof typeof STEPS, state: AgentState) {
     return noreply(yield* storeHeldEvents(ctx, yield* STEPS[step](ctx, state)));

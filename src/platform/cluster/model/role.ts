@@ -53,6 +53,11 @@ export interface AgentRole {
     candidate: Candidate,
   ): { readonly agent: AgentState; readonly candidate: Candidate | undefined };
   afterTrial?(ctx: Context, agent: AgentState, result: TrialResult): AgentState;
+  /**
+   * The log has rolled back this proposal, and the agent has taken back its model from before it. A role that owns the model
+   * brings that model back for the whole team.
+   */
+  afterRestore?(ctx: Context, agent: AgentState, proposal: string): AgentState;
   /** Before each measurement of a proposal, under any protocol. A reason makes the agent abstain instead. */
   declineVote?(
     ctx: Context,

@@ -25,6 +25,7 @@ import {
   variableOf,
   variablesOf,
 } from "../../mabeam/variables/index.ts";
+import { strategyOf } from "../tuning/strategy.ts";
 import type { AgentState, Candidate, PlatformAgentSpec, TrialResult } from "./agent-state.ts";
 import { MAX_LEARNING_RATE } from "./hyperparameters.ts";
 import { queueJob } from "./jobs.ts";
@@ -83,6 +84,9 @@ export function startTrial(ctx: Context, before: AgentState): AgentState {
   const options = optionsOf(before);
   if (before.isSuspended || options === undefined || !isQuiet(view, before)) return retryLater(ctx, before);
   const next = candidateOf(view, before);
+  const when = next && strategyOf(ctx).mayTry?.(ctx, next);
+  if (when === "later") return { ...before, trials: { ...before.trials, dueTask: before.learnt.tasks + 1 } };
+  if (when === "never") return failed(ctx, before);
   const chosen = next && roleOf(ctx).beforeTrial?.(ctx, before, next);
   const { agent: state, candidate } = chosen ?? { agent: before, candidate: next };
   const proposed = candidate && optionsWith(options, candidate.variable, candidate.value);

@@ -17,6 +17,7 @@ import {
   validationOf,
 } from "../../mabeam/learning/index.ts";
 import { isScoreInDoubt } from "../slo/training.ts";
+import { strategyOf } from "../tuning/strategy.ts";
 import type { AgentState, Track } from "./agent-state.ts";
 import { queueJob } from "./jobs.ts";
 import { roleOf } from "./role.ts";
@@ -102,12 +103,15 @@ export function afterAveraging(ctx: Context, state: AgentState): AgentState {
 /** The request that a peer answers with `modelsOf`. */
 export const MODELS = "models";
 
-export function modelsOf({ learnt: { agent, model, control } }: AgentState): Term {
-  return [MODELS, agent, model.weights, control.model.weights];
+export function modelsOf(ctx: Context, state: AgentState): Term {
+  const { agent, model, control } = state.learnt;
+  const token = strategyOf(ctx).sharingToken?.(state);
+  return [MODELS, agent, model.weights, control.model.weights, ...(token === undefined ? [] : [token])];
 }
 
 /** Averages both models with the peer's, or neither. */
-export function mergeModels(state: AgentState, answer: readonly Term[]): AgentState {
+export function mergeModels(ctx: Context, state: AgentState, answer: readonly Term[]): AgentState {
+  if (answer[4] !== strategyOf(ctx).sharingToken?.(state)) return state;
   const next = takeModel(state, [answer[1], state.gossip?.round, answer[2]]);
   if (next.learnt === state.learnt) return next;
   const { control } = next.learnt;

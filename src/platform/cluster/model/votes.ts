@@ -6,7 +6,7 @@
 import type { Context, Term } from "../../../engine/kernel/index.ts";
 import { castVote, judgementOf, sendVote, VOTES_KEPT } from "../../mabeam/agents/index.ts";
 import { RAFT_LOG, traceSent } from "../../mabeam/coordination/index.ts";
-import { type Comparison, isPending, verdictOf } from "../../mabeam/learning/index.ts";
+import { type Comparison, verdictOf } from "../../mabeam/learning/index.ts";
 import {
   type Ballot,
   behaviourOf,
@@ -18,13 +18,11 @@ import {
   onProtocolMessage,
   reportedJudgement,
   type Self,
-  stateOf,
   valuesOf,
 } from "../../mabeam/protocols/index.ts";
 import type { Proposal } from "../../mabeam/variables/index.ts";
-import { measureChanges } from "../tuning/compare.ts";
+import { strategyOf } from "../tuning/strategy.ts";
 import type { AgentState, Evaluation, JobResult, MeasuredComparison } from "./agent-state.ts";
-import { queueJob } from "./jobs.ts";
 import { publishAsAgent } from "./publish.ts";
 import { roleOf } from "./role.ts";
 import { CAST_VOTES, type CastVote } from "./vote-record.ts";
@@ -86,22 +84,7 @@ function startMeasuring(ctx: Context, state: AgentState, proposal: Proposal): Ag
       { proposal, comparison: declined.reason },
       judgementOf(declined.reason),
     );
-  const comparison = measureChanges(ctx, state, proposal);
-  if (isPending(comparison))
-    return {
-      ...state,
-      pendingVotes: [...(state.pendingVotes ?? []).filter((one) => !isSame(one)), proposal],
-    };
-  const flops = typeof comparison === "string" ? 0 : comparison.flops;
-  return queueJob(ctx, state, flops, { kind: "vote", proposal, comparison });
-}
-
-/** Measures again for the votes whose comparison was pending. */
-export function resumePendingVotes(ctx: Context, state: AgentState): AgentState {
-  if (!state.pendingVotes?.length || state.isSuspended) return state;
-  return state.pendingVotes
-    .filter((proposal) => stateOf(ctx, proposal) === "open")
-    .reduce<AgentState>((next, one) => startMeasuring(ctx, next, one), { ...state, pendingVotes: [] });
+  return strategyOf(ctx).evaluate(ctx, state, proposal);
 }
 
 /** Goes on with the votes on this proposal that `deferVote` has held back. */
@@ -124,7 +107,8 @@ export function finishVote(
   const { id, number, changes } = proposal;
   const measured = evaluationOf(proposal, comparison);
   const voter = { agent: state.spec.id, proposal, evaluation: measured[0] };
-  const own = withPolicy(ctx, judgementOf(comparison), voter);
+  const reason = typeof comparison === "string" ? undefined : comparison.reason;
+  const own = withPolicy(ctx, { ...judgementOf(comparison), ...(reason && { reason }) }, voter);
   const ballot = { proposal, decision: own.decision, ...(measured[0] && { evaluation: measured[0] }) };
   const deferred = roleOf(ctx).deferVote?.(ctx, state, ballot);
   if (deferred !== undefined) return { ...deferred, deferredVotes: [...(state.deferredVotes ?? []), result] };

@@ -7,17 +7,22 @@ import type { ProtocolResult } from "../../mabeam/protocols/index.ts";
 import { decodeValue, type ProposalState, type VariableValue } from "../../mabeam/variables/index.ts";
 import { readAlertHistory, readConfig, readEventTotals } from "../foundation/index.ts";
 import { type ObjectiveReading, readObjectives } from "../slo/read-objectives.ts";
+import { LOOP } from "../tuning/loop/config.ts";
 import { readProposals, readVariableValues } from "./proposals.ts";
 import { takePlatformSample } from "./sample.ts";
 import type { Observed } from "./status.ts";
 import { type Difference, readStoredHistory } from "./stored-history.ts";
 import { readTeam } from "./team.ts";
+import { type RollbackRow, readRollbacks, readTrials, type TrialRow } from "./trials.ts";
 
 export interface PlatformSummary {
   /** From 0 to 1, and 1 only while nothing is wrong and no alert is firing. */
   readonly health: number;
   /** Absent in an edition without service-level objectives. */
   readonly objectives?: readonly ObjectiveReading[];
+  /** Both are absent in an edition without the tuning loop. */
+  readonly trials?: readonly TrialRow[];
+  readonly rollbacks?: readonly RollbackRow[];
   /** Processes without a supervisor. */
   readonly orphans: number;
   readonly eventsEmitted: number;
@@ -74,6 +79,8 @@ export function summarizePlatform(nodes: readonly Node[], world?: Partial<Observ
   return {
     health,
     ...(objectives.length > 0 && { objectives }),
+    ...(nodes[0] &&
+      LOOP.valuesIn(nodes[0]).length > 0 && { trials: readTrials(nodes), rollbacks: readRollbacks(nodes) }),
     orphans: nodes.flatMap((node) => node.slots.filter(readTree(node).isOrphan)).length,
     eventsEmitted: emitted,
     eventsStored: stored,

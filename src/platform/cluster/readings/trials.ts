@@ -2,7 +2,17 @@
 
 import type { Node } from "../../../engine/kernel/index.ts";
 import { findProposal } from "../../mabeam/variables/index.ts";
-import { type LoopView, NO_TUNING, type Purpose, type Source, TUNING, type Tuning, type Values, type Verdict, valuesOf } from "../tuning/loop/state.ts";
+import {
+  type LoopView,
+  NO_TUNING,
+  type Purpose,
+  type Source,
+  TUNING,
+  type Tuning,
+  type Values,
+  type Verdict,
+  valuesOf,
+} from "../tuning/loop/state.ts";
 import { changeText, resultText } from "../tuning/node/narrate.ts";
 import { readTeam } from "./team.ts";
 

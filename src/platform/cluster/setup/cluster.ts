@@ -9,6 +9,7 @@ import {
 } from "../../../engine/otp/index.ts";
 import { ROOT } from "../../../engine/world/root.ts";
 import type { Parameters, Resources } from "../../../engine/world/scenario.ts";
+import type { ConfigSchema } from "../../foundation/config/index.ts";
 import { CONSENSUS } from "../../foundation/consensus/index.ts";
 import {
   type ClusterChild,
@@ -21,7 +22,11 @@ import {
 import { flagServerChild, flagServerModule, installFlags } from "../../foundation/feature-flags/index.ts";
 import type { ServiceSpec } from "../../foundation/service/index.ts";
 import { HELPER_MODULES, helperSupervisorChild } from "../../foundation/spawn-sites/index.ts";
-import { PLATFORM_METRICS } from "../../foundation/telemetry/index.ts";
+import {
+  type MetricDefinition,
+  PLATFORM_METRICS,
+  STANDARD_METRICS,
+} from "../../foundation/telemetry/index.ts";
 import {
   AGENT_DIRECTORY,
   AGENT_MODULES,
@@ -54,6 +59,7 @@ import {
   withServiceBehaviour,
 } from "../foundation/index.ts";
 import { installSearchWatch } from "../foundation/search-watch.ts";
+import { foundationSettings } from "../foundation/supervisor.ts";
 import { agentModule } from "../model/agent.ts";
 import type { PlatformAgentSpec } from "../model/agent-state.ts";
 import { DURABLE_HISTORY_MODULES } from "../model/durable-history.ts";
@@ -76,6 +82,7 @@ import { BENCHMARK_SAMPLES } from "../test-suites/operations.ts";
 import { TEST_RUNNER } from "../test-suites/result.ts";
 import { TEST_MODULES } from "../test-suites/runner.ts";
 import { FEATURE_VARIABLES } from "../tuning/feature-variable.ts";
+import { installLoop, withLoop } from "../tuning/wiring.ts";
 import { editionOf } from "./editions.ts";
 import { CLUSTER_EVENTS } from "./events.ts";
 import { MAX_VOTERS, SUPERVISION_SETTINGS } from "./hooks.ts";
@@ -130,16 +137,39 @@ function rootSupervisor(added: ClusterExtension): Module {
     installSessionTrace(ctx);
     if (typed(parameters).resilience === "on") installSearchWatch(ctx);
     installOutcomeWatches(ctx);
+    installLoop(ctx);
     const all = [...rootChildren(ctx, typed(parameters), added), ...(added.children?.(ctx.node) ?? [])];
     return ["ok", [{ strategy: "one_for_one", intensity: 12, period: 30 }, all]];
   });
 }
 
+/** Beside the Foundation's own. */
+function metricsOf(
+  { thoroughTests }: BootParameters,
+  { metrics = [] }: ClusterExtension,
+): readonly MetricDefinition[] {
+  return [
+    ...PLATFORM_METRICS,
+    ...CALL_METRICS,
+    ...(thoroughTests === "on" ? [BENCHMARK_SAMPLES] : []),
+    ...metrics,
+  ];
+}
+
+/** Beside the Foundation's own. */
+function settingsOf(
+  { taskEveryMs, trialEveryTasks }: BootParameters,
+  { settings = [] }: ClusterExtension,
+): ConfigSchema {
+  return [...settingsSchema(initialSettings(taskEveryMs, trialEveryTasks)), ...settings];
+}
+
 function rootChildren(
   ctx: Context,
   parameters: BootParameters,
-  { services = [], catalogue, metrics = [], settings = [] }: ClusterExtension,
+  added: ClusterExtension,
 ): readonly ChildSpec[] {
+  const { services = [], catalogue } = added;
   const nodes = Array.from({ length: parameters.nodes }, (_, node) => node);
   const voters = Math.min(VOTERS_MAX, ...MAX_VOTERS.valuesIn(ctx));
   const isThorough = parameters.thoroughTests === "on";
@@ -165,11 +195,8 @@ function rootChildren(
     ...platformFoundationChildren({
       nodes: nodes.length,
       catalogue: { ...CLUSTER_EVENTS, ...catalogue },
-      metrics: [...PLATFORM_METRICS, ...CALL_METRICS, ...(isThorough ? [BENCHMARK_SAMPLES] : []), ...metrics],
-      settings: [
-        ...settingsSchema(initialSettings(parameters.taskEveryMs, parameters.trialEveryTasks)),
-        ...settings,
-      ],
+      metrics: metricsOf(parameters, added),
+      settings: settingsOf(parameters, added),
       services: [...SERVICES, ...services],
     }),
     ...CALL_CHILDREN,
@@ -242,7 +269,10 @@ export function clusterCode(
   const parameters = typed(given);
   const { task, extension, guards, variables } = extendCluster(features, given, resources);
   const { nodes, agentsPerNode } = parameters;
-  const added = withProtocolEngine(given, withGossipBarrier(given, withSloMonitor(given, extension)));
+  const settings = [...settingsOf(parameters, extension), ...foundationSettings(nodes)];
+  const metrics = [...STANDARD_METRICS, ...metricsOf(parameters, extension)];
+  const tuned = withLoop({ parameters: given, variables, settings, metrics }, extension);
+  const added = withProtocolEngine(given, withGossipBarrier(given, withSloMonitor(given, tuned.added)));
   const extended = [
     withPlaceholders(agentModule),
     ...createTeamMachines({
@@ -252,7 +282,7 @@ export function clusterCode(
       machines: added.machines ?? [],
       functions: new Map(variables.map((one) => [one.spec.name, one])),
       review: reviewFor(given),
-      guards,
+      guards: [...guards, ...tuned.guards],
     }),
   ];
   const modules = [

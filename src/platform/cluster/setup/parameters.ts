@@ -16,6 +16,13 @@ import { networkOf, TRAINING_PARAMETERS, type Training } from "./training-parame
 
 export const DEFAULT_NODES = 5;
 
+export const TUNING_PARAMETER = {
+  name: "tuning",
+  title: "Agents run trials and propose changes",
+  initial: "on",
+  choices: ["on", "off"],
+} as const satisfies ParameterSpec;
+
 export const PARAMETERS = [
   { name: "nodes", title: "Nodes", initial: DEFAULT_NODES, min: 1, max: 20, isWhole: true },
   { name: "agentsPerNode", title: "Agents per node", initial: 2, min: 1, max: 10, isWhole: true },
@@ -30,6 +37,7 @@ export const PARAMETERS = [
     ...TRIAL_EVERY_TASKS,
     isWhole: true,
   },
+  TUNING_PARAMETER,
   {
     name: "deadlineMs",
     title: "Voting deadline (ms)",

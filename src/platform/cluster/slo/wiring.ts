@@ -1,10 +1,10 @@
 /** What a cluster gets in an edition whose health follows outcomes. */
 
-import { installCircuitWatch } from "../../foundation/circuit-breaker/index.ts";
 import { assert } from "../../../engine/base/index.ts";
 import type { Context } from "../../../engine/kernel/index.ts";
 import { namedServer } from "../../../engine/otp/index.ts";
 import type { Parameters } from "../../../engine/world/scenario.ts";
+import { installCircuitWatch } from "../../foundation/circuit-breaker/index.ts";
 import { type HookValue, valuesOf } from "../../foundation/hooks/index.ts";
 import { installDiskWatch } from "../../foundation/service/index.ts";
 import type { ClusterExtension } from "../features/feature.ts";

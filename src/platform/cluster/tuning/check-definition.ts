@@ -19,12 +19,38 @@ const whole = (min: number, max: number): FieldCheck => [
 ];
 const [isRuleName, RULE_NAMES] = oneOf("consensus", "last_write_wins", "min", "max");
 
+const TEXT: FieldCheck = [(value) => typeof value === "string" && value !== "", "a text"];
+const NUMBER: FieldCheck = [Number.isFinite, "a finite number"];
+const OBJECT: FieldCheck = [
+  (value) => typeof value === "object" && value !== null && !Array.isArray(value),
+  "an object",
+];
+
+const OF_METRIC: Readonly<Record<string, FieldCheck>> = {
+  metric: TEXT,
+  statistic: oneOf("rate", "mean", "p50", "p90", "p95", "p99"),
+  per: [
+    (value) => [value].flat().length > 0 && [value].flat().every(TEXT[0]),
+    "the id of a counter, or a list of them",
+  ],
+};
+
 /** These say how `measure` is used, and mean nothing without it. */
 const OF_MEASURE: Readonly<Record<string, FieldCheck>> = {
-  metric: [(value) => typeof value === "string" && /^.{1,40}$/.test(value), "a text of 1 to 40 characters"],
-  direction: oneOf("minimize", "maximize"),
   samples: whole(1, 1_000),
   costUs: whole(0, 60_000_000),
+};
+
+const OF_OBJECTIVE: Readonly<Record<string, FieldCheck>> = {
+  constraints: [(value) => Array.isArray(value) && value.every(OBJECT[0]), "a list of objects"],
+  setting: TEXT,
+  load: TEXT,
+  settleMs: whole(0, 60_000),
+};
+
+const OF_EITHER: Readonly<Record<string, FieldCheck>> = {
+  metric: [(value) => typeof value === "string" && /^.{1,40}$/.test(value), "a text of 1 to 40 characters"],
+  direction: oneOf("minimize", "maximize"),
   candidates: FUNCTION,
   trialEveryTasks: whole(0, 1_000),
 };
@@ -33,7 +59,10 @@ const OPTIONAL: Readonly<Record<string, FieldCheck>> = {
   validate: FUNCTION,
   measure: FUNCTION,
   conflictRule: [(value) => typeof value === "function" || isRuleName(value), `a function or ${RULE_NAMES}`],
+  objective: OBJECT,
   ...OF_MEASURE,
+  ...OF_OBJECTIVE,
+  ...OF_EITHER,
 };
 
 const RANGE = ["min", "max", "scale"];
@@ -50,7 +79,7 @@ export function specOf(definition: VariableDefinition): Result<VariableSpec> {
   const fields = definition as unknown as Fields;
   if (typeof fields !== "object" || fields === null)
     return err(`a variable is an object with name, type and initial; got ${String(fields)}`);
-  const { name, type, conflictRule, measure, direction, metric } = definition;
+  const { name, type, conflictRule, measure, objective, direction, metric = objective?.metric } = definition;
   if (typeof name !== "string" || !/^[a-z][a-z0-9_]{0,63}$/.test(name))
     return err(`the name of a variable is up to 64 lower-case letters, digits and _; got ${String(name)}`);
   const problem = whyWrong(fields);
@@ -66,8 +95,10 @@ export function specOf(definition: VariableDefinition): Result<VariableSpec> {
     ...Object.fromEntries(copied.map((key) => [key, fields[key]])),
     initial: initial?.value ?? definition.initial,
     skippable: true,
-    conflictRule: ruleOf(conflictRule ?? (measure ? "consensus" : "last_write_wins")),
-    ...(measure && { metric: { name: metric ?? (isMaximized ? "score" : "cost"), isMaximized } }),
+    conflictRule: ruleOf(conflictRule ?? (measure || objective ? "consensus" : "last_write_wins")),
+    ...((measure || objective) && {
+      metric: { name: metric ?? (isMaximized ? "score" : "cost"), isMaximized },
+    }),
   } as Term);
   return spec.ok ? spec : err(`variable ${name}: ${spec.error.replace(`${name}: `, "")}`);
 }
@@ -92,9 +123,44 @@ function whyWrong(fields: Fields): string | undefined {
   for (const [key, [isFit, wanted]] of Object.entries(OPTIONAL))
     if (given.includes(key) && !isFit(fields[key]))
       return `${key} must be ${wanted}; got ${String(fields[key])}`;
-  const unused = given.includes("measure") ? undefined : given.find((key) => key in OF_MEASURE);
+  const [hasMeasure, hasObjective] = [given.includes("measure"), given.includes("objective")];
+  if (hasMeasure && hasObjective) return "it is judged by measure or by objective; give only one";
+  const unused = given.find(
+    (key) => !hasMeasure && (key in OF_MEASURE || (key in OF_EITHER && !hasObjective)),
+  );
   if (unused !== undefined) return `${unused} has no effect without measure`;
+  const unbound = given.find((key) => key in OF_OBJECTIVE && !hasObjective);
+  if (unbound !== undefined) return `${unbound} has no effect without objective`;
+  const wrong = hasObjective ? whyNotLive(fields) : undefined;
+  if (wrong !== undefined) return wrong;
   if ((conflictRule === "min" || conflictRule === "max") && ofType !== RANGE)
     return `conflictRule "${conflictRule}" needs the type float or integer`;
   return undefined;
+}
+
+function whyNotLive({ objective, constraints = [] }: Fields): string | undefined {
+  const whyNotMetric = (
+    part: string,
+    given: Fields,
+    own: Readonly<Record<string, FieldCheck>>,
+  ): string | undefined => {
+    const checks = { ...OF_METRIC, ...own };
+    for (const key of ["metric", ...Object.keys(given).filter((one) => given[one] !== undefined)]) {
+      const [isFit, wanted] = (Object.hasOwn(checks, key) && checks[key]) || [];
+      if (isFit === undefined)
+        return `${part} has no field "${key}"; did you mean ${nearestName(key, Object.keys(checks))}?`;
+      if (!isFit(given[key])) return `${part}.${key} must be ${wanted}; got ${String(given[key])}`;
+    }
+    return given["per"] !== undefined && given["statistic"] !== undefined
+      ? `${part} takes statistic or per, not both`
+      : undefined;
+  };
+  const problems = (constraints as readonly Fields[]).map(
+    (one, at) =>
+      whyNotMetric(`constraints[${at}]`, one, { atMost: NUMBER, atLeast: NUMBER }) ??
+      ((one["atMost"] === undefined) === (one["atLeast"] === undefined)
+        ? `constraints[${at}] needs one of atMost and atLeast`
+        : undefined),
+  );
+  return whyNotMetric("objective", objective as Fields, { target: NUMBER }) ?? problems.find(Boolean);
 }

@@ -24,8 +24,8 @@ import type { AgentState, MeasuredComparison } from "../model/agent-state.ts";
 import { FEATURE_VARIABLES, type FeatureVariable } from "./feature-variable.ts";
 
 const MILLIONTHS = 1_000_000;
-const SAMPLES = 8;
-const COST_US = 1_000;
+export const SAMPLES = 8;
+export const COST_US = 1_000;
 /** A smaller share of the measurement is taken for rounding error. */
 const GAIN_MIN = 1e-12;
 
@@ -98,7 +98,7 @@ export function comparePaired(
 }
 
 /** Rounding keeps the verdict. */
-function scored(gain: number, margin: number): Omit<Scored, "flops"> {
+export function scored(gain: number, margin: number): Omit<Scored, "flops"> {
   const rounded = (share: number): number => Math.min(SCORE_MAX - 1, Math.round(share * MILLIONTHS));
   const [size, limit] = [rounded(Math.abs(gain)), rounded(margin)];
   const score = Math.abs(gain) > margin + GAIN_MIN ? Math.max(size, limit + 1) : Math.min(size, limit);

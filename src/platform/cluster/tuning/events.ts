@@ -6,7 +6,8 @@ import type { Catalogue } from "../../foundation/telemetry/index.ts";
 
 export const TUNING_EVENTS = {
   "tuning.trial_started": {
-    description: "A trial has begun. A live one runs on the given nodes, beside the current values on the others.",
+    description:
+      "A trial has begun. A live one runs on the given nodes, beside the current values on the others.",
     importance: 2,
     measurements: ["trial"],
     metadata: ["change", "source", "purpose", "by", "nodes"],
@@ -35,14 +36,16 @@ export const TUNING_MESSAGES = {
     operator: {
       by: "purpose",
       cases: {
-        holdback: "The nodes do worse since {change}. To see whether that is the cause, the old value runs on {nodes}.",
+        holdback:
+          "The nodes do worse since {change}. To see whether that is the cause, the old value runs on {nodes}.",
         probation: "{change} is on probation.",
       },
       otherwise: "Trial {trial} tries {change} on {nodes}.",
     },
   },
   "tuning.trial_ended": {
-    importance: ({ data }) => (data.purpose !== "search" && data.verdict === "harmful" ? 3 : data.source === "live" ? 2 : 1),
+    importance: ({ data }) =>
+      data.purpose !== "search" && data.verdict === "harmful" ? 3 : data.source === "live" ? 2 : 1,
     operator: "{change} {result}.",
   },
   "tuning.conditions_changed": {

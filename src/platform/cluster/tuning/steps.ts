@@ -14,7 +14,7 @@ const LEVELS = 12;
 const FIRST_MOVE = 0.25;
 
 /** From 0 at `min` to 1 at `max`. */
-function positionOf({ min, max, scale }: NumberSpec, value: number): number {
+export function positionOf({ min, max, scale }: NumberSpec, value: number): number {
   return scale === "log" ? ln(value / min) / ln(max / min) : (value - min) / (max - min);
 }
 

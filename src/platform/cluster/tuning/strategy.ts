@@ -20,7 +20,7 @@ export interface Strategy {
   /** Agents average their models only while it is the same for both. */
   sharingToken?(agent: AgentState): number;
   /** For a new agent that has copied this teammate's model. */
-  inherit?(agent: Pick<AgentState, "learnt">, teammate: Checkpoint): Pick<AgentState, "learnt">;
+  inherit?(first: Checkpoint, teammate: Checkpoint): Checkpoint;
 }
 
 export const STRATEGY = defineHook<Strategy>("tuning_strategy");

@@ -1,6 +1,7 @@
 /** The values of variables as a feature's code sees them: a structured one is data, not text. */
 
 import type { Context, Term } from "../../../engine/kernel/index.ts";
+import { leasedValues } from "../../foundation/config/index.ts";
 import { localView } from "../../mabeam/coordination/index.ts";
 import { decodeValue, type Proposal, type VariableValue, variableOf } from "../../mabeam/variables/index.ts";
 import { FEATURE_VARIABLES } from "./feature-variable.ts";
@@ -10,9 +11,16 @@ export function decodedValue(ctx: Context, name: string, value: VariableValue | 
   return own === undefined ? value : decodeValue(own.spec, value ?? own.spec.initial);
 }
 
-/** The newest value that this node knows. Until it knows one, a feature's variable has its initial value. */
+/** The newest value that this node knows, or the one that it has for a live trial. Until it knows one, a feature's variable has its initial value. */
 export function currentValue(ctx: Context, name: string): Term {
-  return decodedValue(ctx, name, variableOf(localView(ctx), name)?.value);
+  const key =
+    FEATURE_VARIABLES.valuesIn(ctx).find(({ spec }) => spec.name === name)?.definition.setting ?? name;
+  const leased = leasedValues(ctx);
+  return decodedValue(
+    ctx,
+    name,
+    Object.hasOwn(leased, key) ? leased[key] : variableOf(localView(ctx), name)?.value,
+  );
 }
 
 /** A proposal as voting policies get it. */

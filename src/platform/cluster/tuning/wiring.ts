@@ -2,31 +2,25 @@
 
 import type { Context } from "../../../engine/kernel/index.ts";
 import { namedServer } from "../../../engine/otp/index.ts";
-import type { ParameterSpec, Parameters } from "../../../engine/world/scenario.ts";
+import type { Parameters } from "../../../engine/world/scenario.ts";
 import { type ConfigSchema, installPins, pinsModule } from "../../foundation/config/index.ts";
 import { CONSENSUS } from "../../foundation/consensus/index.ts";
-import { hookModules, type HookValue } from "../../foundation/hooks/index.ts";
+import { type HookValue, hookModules } from "../../foundation/hooks/index.ts";
 import type { MetricDefinition } from "../../foundation/telemetry/index.ts";
 import type { ClusterExtension, PlatformFeature } from "../features/feature.ts";
 import { ADDED_ALERT_RULES, conditionRule } from "../foundation/alert-rules.ts";
 import type { MachineGuard } from "../model/team-machine.ts";
 import { editionOf } from "../setup/editions.ts";
+import { TUNING_PARAMETER } from "../setup/parameters.ts";
 import { POOLED } from "./agent/pooled.ts";
 import { TUNING_EVENTS } from "./events.ts";
 import type { FeatureVariable } from "./feature-variable.ts";
-import { createLoop, type Guardrail, LOOP } from "./loop/config.ts";
+import { createLoop, LOOP } from "./loop/config.ts";
 import { withTuningLoop } from "./loop/machine.ts";
 import { TUNER } from "./loop/state.ts";
 import { ROLLED_BACK, tuningServerModule } from "./node/server.ts";
 import { PER_AGENT } from "./per-agent/strategy.ts";
 import { SEARCH_OFF, STRATEGY } from "./strategy.ts";
-
-export const TUNING_PARAMETER = {
-  name: "tuning",
-  title: "Agents run trials and propose changes",
-  initial: "on",
-  choices: ["on", "off"],
-} as const satisfies ParameterSpec;
 
 /** A user's feature with a parameter of the same name keeps it, and the platform then has none. */
 export function hasTuningParameter(features: readonly PlatformFeature[]): boolean {
@@ -37,7 +31,10 @@ export function hasLoop(parameters: Parameters): boolean {
   return editionOf(parameters).tuning === "pooled";
 }
 
-export function tuningHooks(features: readonly PlatformFeature[], parameters: Parameters): readonly HookValue[] {
+export function tuningHooks(
+  features: readonly PlatformFeature[],
+  parameters: Parameters,
+): readonly HookValue[] {
   const isOff = hasTuningParameter(features) && parameters[TUNING_PARAMETER.name] === "off";
   const own = hasLoop(parameters)
     ? [STRATEGY.add(POOLED), ADDED_ALERT_RULES.add(conditionRule(ROLLED_BACK, "Change rolled back"))]
@@ -48,7 +45,6 @@ export function tuningHooks(features: readonly PlatformFeature[], parameters: Pa
 interface Run {
   readonly parameters: Parameters;
   readonly variables: readonly FeatureVariable[];
-  readonly guardrails: readonly Guardrail[];
   /** All that the nodes have. */
   readonly settings: ConfigSchema;
   readonly metrics: readonly MetricDefinition[];
@@ -60,7 +56,11 @@ export function withLoop(
   added: ClusterExtension,
 ): { readonly added: ClusterExtension; readonly guards: readonly MachineGuard[] } {
   if (!hasLoop(parameters)) return { added, guards: [] };
-  const loop = createLoop({ ...run, nodes: Number(parameters["nodes"]), deadlineUs: 1_000 * Number(parameters["deadlineMs"]) });
+  const loop = createLoop({
+    ...run,
+    nodes: Number(parameters["nodes"]),
+    deadlineUs: 1_000 * Number(parameters["deadlineMs"]),
+  });
   return {
     guards: [withTuningLoop(loop)],
     added: {

@@ -45,6 +45,7 @@ import {
 } from "../service/index.ts";
 import { record } from "../telemetry/index.ts";
 import { merge, type Overrides, overriding, settingsOf } from "./overrides.ts";
+import { PINS_CHANGED, pinsHere, withPins } from "./pins.ts";
 import { type ConfigSchema, checkUpdate } from "./schema.ts";
 import { pushSettings, subscribersOf } from "./subscribers.ts";
 
@@ -104,7 +105,7 @@ const server = defineServer<ConfigState>(CONFIG_SERVER, {
     ctx.sendAfter(ANTI_ENTROPY_US, ctx.self, ["anti_entropy", 0]);
     const events = createEventBuffer(EVENTS_BUFFERED);
     const empty = { ...args, overrides: {}, settings: {}, isPersisted: true, events, round: 0 };
-    return started(publish(ctx, empty, (stored as Overrides | undefined) ?? {}));
+    return started(followPins(ctx, publish(ctx, empty, (stored as Overrides | undefined) ?? {})));
   },
 
   handleCall(ctx, request: Term, _from, state) {
@@ -123,6 +124,7 @@ const server = defineServer<ConfigState>(CONFIG_SERVER, {
   },
 
   handleCast(ctx, request: Term, state) {
+    if (request === PINS_CHANGED) return noreply(followPins(ctx, state));
     if (isTagged(request, "notify")) tellService(ctx, String(request[1]), ["config_changed", state.settings]);
     if (!isTagged(request, "merge")) return noreply(state);
     const merged = merge(state.overrides, request[1] as Overrides);
@@ -132,6 +134,7 @@ const server = defineServer<ConfigState>(CONFIG_SERVER, {
   },
 
   handleInfo(ctx, message, state) {
+    if (message === PINS_CHANGED) return noreply(republish(ctx, state));
     if (isTagged(message, "set_config")) return noreply(update(ctx, state, message.slice(1))[0]);
     if (!isTagged(message, "anti_entropy") || message[1] !== state.round) return noreply(state);
     const { overrides, round } = state;
@@ -243,8 +246,23 @@ function spread(
   return [publish(ctx, { ...state, events, isPersisted: true }, overrides), ok(null)];
 }
 
+/** Takes the node's pins, and looks at them again when their lease ends. */
+function followPins(ctx: Context, state: ConfigState): ConfigState {
+  const pins = pinsHere(ctx);
+  if (pins === undefined) return state;
+  if (pins.lease !== null && ctx.now() < pins.lease.untilUs)
+    ctx.sendAfter(pins.lease.untilUs - ctx.now(), ctx.self, PINS_CHANGED);
+  return republish(ctx, state);
+}
+
+function republish(ctx: Context, state: ConfigState): ConfigState {
+  const { schema, overrides, settings } = state;
+  const next = settingsOf(schema, withPins(ctx, schema, overrides));
+  return schema.every(({ path }) => next[path] === settings[path]) ? state : publish(ctx, state, overrides);
+}
+
 function publish(ctx: Context, state: ConfigState, overrides: Overrides, isPushed = true): ConfigState {
-  const settings = settingsOf(state.schema, overrides);
+  const settings = settingsOf(state.schema, withPins(ctx, state.schema, overrides));
   ctx.tablePut(CONFIG_SERVER, SETTINGS_ROW, settings);
   for (const name of state.listeners) tellService(ctx, name, ["config_changed", settings]);
   const subscribers = subscribersOf(ctx);

@@ -22,6 +22,16 @@ export {
   SETTINGS_ROW,
 } from "./config-server.ts";
 export { CONFIG_EVENTS } from "./events.ts";
+export { isNewer, type Override, settingsOf } from "./overrides.ts";
+export {
+  installPins,
+  type Lease,
+  leasedValues,
+  overridesHere,
+  pinsHere,
+  pinsModule,
+  setPins,
+} from "./pins.ts";
 export type { ConfigSchema, SettingSpec } from "./schema.ts";
-export { checkUpdate } from "./schema.ts";
+export { checkUpdate, checkValue as checkSetting } from "./schema.ts";
 export { pushedSettingsIn, readSubscribers, subscribeToSettings } from "./subscribers.ts";

@@ -9,10 +9,11 @@ import type { Context } from "../../../engine/kernel/index.ts";
 import { cast } from "../../../engine/otp/index.ts";
 import { CONFIG_SERVER, type Settings } from "../service/index.ts";
 import { isNewer, type Override, type Overrides } from "./overrides.ts";
+import type { ConfigSchema } from "./schema.ts";
 
-export const PINS_TABLE = "config_pins";
+const PINS_TABLE = "config_pins";
 export const PINS_CHANGED = "pins_changed";
-export const PINS_ROW = "pins";
+const PINS_ROW = "pins";
 const OVERRIDES_ROW = "overrides";
 
 export type Lease = {
@@ -59,19 +60,17 @@ export function overridesHere(ctx: Context): Overrides {
   return (ctx.tableGet(PINS_TABLE, OVERRIDES_ROW) as Overrides | undefined) ?? {};
 }
 
-/** For the config server: the written settings with the pinned ones on top. It is reminded when the lease ends. */
-export function withPins(ctx: Context, paths: readonly string[], overrides: Overrides): Overrides {
+/** For the config server: the written settings with the pinned ones on top. */
+export function withPins(ctx: Context, schema: ConfigSchema, overrides: Overrides): Overrides {
   if (!hasPins(ctx)) return overrides;
   ctx.tablePut(PINS_TABLE, OVERRIDES_ROW, overrides);
-  const { agreed = {}, known = {}, lease = null } = pinsHere(ctx) ?? {};
-  if (lease !== null && ctx.now() < lease.untilUs)
-    ctx.sendAfter(lease.untilUs - ctx.now(), ctx.self, PINS_CHANGED);
+  const { agreed = {}, known = {} } = pinsHere(ctx) ?? {};
   const isOverridden = (path: string): boolean => {
     const written = overrides[path];
     return written !== undefined && isNewer(written, known[path]);
   };
   const pinned = Object.entries({ ...agreed, ...leasedValues(ctx) })
-    .filter(([path]) => paths.includes(path) && !isOverridden(path))
+    .filter(([path]) => schema.some((one) => one.path === path) && !isOverridden(path))
     .map(([path, value]): [string, Override] => [path, { value, stampUs: 0, node: ctx.node }]);
   return { ...overrides, ...Object.fromEntries(pinned) };
 }

@@ -74,8 +74,8 @@ export const decisionFollowsRule = variablesChecker(
     memory: [],
     ofChange: ({ after, proposals }, node) =>
       firstProblem(proposals, (proposal) => {
-        const { number, changes, protocol } = proposal;
-        if (protocol !== undefined) return undefined;
+        const { number, changes, protocol, isForced } = proposal;
+        if (protocol !== undefined || isForced) return undefined;
         if (!changes.some(({ variable }) => needsVote(variableOf(after, variable)?.spec ?? {})))
           return undefined;
         const wrong = wrongDecisionOf(proposal);

@@ -36,7 +36,7 @@ export function narrate(ctx: Context, notice: Notice, index: number): void {
 function tellVersion(
   ctx: Context,
   event: "activated" | "rolled_back",
-  { id, number, guard, health }: Proposal,
+  { id, number, guard, health, probation }: Proposal,
   { spec, value, version, token: index, history }: Variable,
 ): void {
   const what = { proposal: id, number, variable: spec.name, value, version, index };
@@ -44,7 +44,8 @@ function tellVersion(
     record(ctx, "variables.activated", what);
     return;
   }
-  const { to = 0, reason = "operator" } = history.at(-1)?.rollback ?? {};
+  const { to = 0, reason: by = "operator" } = history.at(-1)?.rollback ?? {};
+  const reason = by === "guard" && probation !== undefined ? "probation" : by;
   const complaints = guard === null ? 0 : complainersOf(guard, health).length;
   record(ctx, "variables.rolled_back", { ...what, restored: to, reason, complaints });
 }

@@ -12,6 +12,7 @@ export {
   measuredTrials,
   standingOf,
 } from "./gates.ts";
+export { expectAt, processOf } from "./gaussian-process.ts";
 export { importancesOf } from "./importances.ts";
 export type { Objective } from "./objective.ts";
 export type { OptunaFigures } from "./optuna-figures.ts";
@@ -22,5 +23,6 @@ export type { Found } from "./search.ts";
 export { search, suggestAfter } from "./search.ts";
 export type { Parameter, Point, Space } from "./space.ts";
 export { pointAt } from "./space.ts";
+export { tpe } from "./tpe.ts";
 export type { Place, Trial, TrialState } from "./trial.ts";
 export { byMerit, isTold } from "./trial.ts";

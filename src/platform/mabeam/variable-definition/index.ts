@@ -21,6 +21,22 @@ export interface TuningContext {
   readonly nowUs: number;
 }
 
+/** A number that each node computes from its own metrics, twice a second. */
+export interface LiveMetric {
+  /** The id of a metric, such as "cache.hits". */
+  readonly metric: string;
+  /** Default: "rate" (per second) for a counter, and "mean" for a histogram or gauge. */
+  readonly statistic?: "rate" | "mean" | "p50" | "p90" | "p95" | "p99";
+  /** In place of a statistic: the counter divided by this one, or by the sum of these. */
+  readonly per?: string | readonly string[];
+}
+
+/** A limit on a live metric. It has one of `atMost` and `atLeast`. */
+export interface Constraint extends LiveMetric {
+  readonly atMost?: number;
+  readonly atLeast?: number;
+}
+
 interface Common<T> {
   /** Lower-case letters, digits and _. */
   readonly name: string;
@@ -30,12 +46,25 @@ interface Common<T> {
   /** Who may propose a value. Default: both. */
   readonly writers?: readonly ("agent" | "user")[];
   /**
-   * With "consensus" the agents vote; that is the default if there is a `measure`. With any other rule a change takes effect
+   * With "consensus" the agents vote; that is the default with a `measure` or an `objective`. With any other rule a change takes effect
    * at once, and the rule merges one whose writer had not seen the current value. The default is then "last_write_wins".
    */
   readonly conflictRule?: "consensus" | "last_write_wins" | "min" | "max" | ((current: T, written: T) => T);
   /** One measurement of a value by one agent, as a finite number. It may be noisy. Without it, agents do not search. */
   readonly measure?: (value: T, context: TuningContext) => number;
+  /**
+   * In place of `measure`, in edition 2: the live metric that judges a value. A candidate runs on a minority of the nodes.
+   * While the objective is worse than its `target`, the agents take longer steps.
+   */
+  readonly objective?: LiveMetric & { readonly target?: number };
+  /** With `objective`: limits on other live metrics. A value that keeps them beats any that does not. */
+  readonly constraints?: readonly Constraint[];
+  /** With `objective`: the path of the setting that takes its value. Without one, processes use `readVariable`. */
+  readonly setting?: string;
+  /** With `objective`: the counter of offered work. When its rate changes, old evidence is dropped, and no change is blamed. */
+  readonly load?: string;
+  /** With `objective`: how long a new value takes to show its effect. Default 800. */
+  readonly settleMs?: number;
   /** The name of what `measure` returns, for the dashboard. Default "cost", or "score" if it is maximized. */
   readonly metric?: string;
   /** Default "minimize". */

@@ -173,8 +173,9 @@ export function takesProposals(node: Node): boolean {
   return node.up && !node.paused && node.names.has(TAKER);
 }
 
-function whyInvalid({ variables }: Scenario, action: VariableAction): string | undefined {
-  if (variables === undefined) return undefined;
+function whyInvalid({ variables, takesSettings }: Scenario, action: VariableAction): string | undefined {
+  // The path of a setting. The log knows which of them a run has.
+  if (variables === undefined || (takesSettings === true && action.target.includes("."))) return undefined;
   const variable = variables.find(
     ({ name, takesAnyName }) => name === action.target || takesAnyName === true,
   );

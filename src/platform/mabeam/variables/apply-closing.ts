@@ -31,7 +31,17 @@ export function applyWithdraw(state: VariablesState, command: WithdrawCommand, p
   return closed(state, proposal, "withdrawn", place);
 }
 
-function closed(state: VariablesState, proposal: Proposal, to: ProposalState, { index }: Place): Outcome {
+/** For an undecided or accepted proposal whose evidence is out of date. */
+export function closeAsStale(state: VariablesState, proposal: Proposal, index: number): Outcome {
+  return closed(state, proposal, "stale", { index });
+}
+
+function closed(
+  state: VariablesState,
+  proposal: Proposal,
+  to: ProposalState,
+  { index }: Pick<Place, "index">,
+): Outcome {
   const next = moved(proposal, to, index);
   return done(withProposal(state, next), [{ event: "closed", proposal: next }], ["ok", next.id]);
 }

@@ -55,7 +55,8 @@ export function applyOpen(state: VariablesState, command: OpenCommand, place: Pl
     if (!change.ok) return refuse(state, ...change.error);
     changes.push(change.value);
   }
-  const isVoted = changes.every(({ variable }) => needsVote(variableOf(state, variable)?.spec ?? {}));
+  const isVoted =
+    !command.isForced && changes.every(({ variable }) => needsVote(variableOf(state, variable)?.spec ?? {}));
   const electorate = (isVoted ? agentsUp(state) : []).map(({ agent, incarnation, weight, node }) => ({
     agent,
     incarnation,
@@ -74,6 +75,8 @@ export function applyOpen(state: VariablesState, command: OpenCommand, place: Pl
     rule,
     ...(isVoted && protocol !== undefined && { protocol }),
     guard,
+    ...(command.hasProbation && { probation: "watching" }),
+    ...(command.isForced && { isForced: true }),
     deadlineTicks,
     proposer,
     session,
@@ -136,6 +139,8 @@ function permission(state: VariablesState, { spec }: Variable, command: OpenComm
   const role = agentOf(state, command.proposer) === undefined ? "user" : "agent";
   if (spec.writers?.includes(role) === false)
     return ["not_permitted", `${role}s may not change ${spec.name}`];
+  if (command.isForced && role === "agent")
+    return ["not_permitted", "only a user may change a value without a vote"];
   if (needsVote(spec) || command.changes.length === 1) return undefined;
   return ["not_permitted", `${spec.name} changes without a vote, so it cannot change together with others`];
 }

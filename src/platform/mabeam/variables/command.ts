@@ -25,6 +25,10 @@ export type OpenCommand = {
   readonly deadlineTicks: number;
   readonly proposer: string;
   readonly session: string;
+  /** A user's change that takes effect without a vote. */
+  readonly isForced?: boolean;
+  /** The change settles only when `endProbation` has passed it. */
+  readonly hasProbation?: boolean;
 };
 export type VoteCommand = {
   readonly kind: "vote";

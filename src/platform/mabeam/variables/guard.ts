@@ -29,7 +29,12 @@ export type HealthReport = {
   readonly index: number;
 };
 
+export type Probation = "watching" | "passed" | "failed";
+
+const VERDICTS = { watching: undefined, passed: "good", failed: "bad" } as const;
+
 export interface Watched {
+  readonly probation?: Probation;
   readonly guard: Guard | null;
   readonly health: readonly HealthReport[];
   readonly electorate: readonly Elector[];
@@ -37,9 +42,10 @@ export interface Watched {
 
 /** Returns `bad` if the change must be rolled back, `good` if the window closed without that, and undefined until then. */
 export function guardVerdict(
-  { guard, health, electorate }: Watched,
+  { guard, health, electorate, probation }: Watched,
   up: readonly AgentRecord[],
 ): "bad" | "good" | undefined {
+  if (probation !== undefined) return VERDICTS[probation];
   if (guard === null) return "good";
   if (complainersOf(guard, health).length >= guard.complaints) return "bad";
   const isWaitedFor = ({ agent, incarnation }: Elector): boolean =>

@@ -5,6 +5,7 @@ export {
   VARIABLE_ACTIONS,
   variablesService,
 } from "./actions.ts";
+export { closeAsStale } from "./apply-closing.ts";
 export type { MachineBug } from "./bugs.ts";
 export {
   FORGETS_INCARNATION,
@@ -44,6 +45,7 @@ export {
   variableOf,
   variablesOf,
 } from "./replicated-state.ts";
+export { endProbation } from "./settle.ts";
 export { structuredText } from "./structured.ts";
 export type {
   FloatSpec,

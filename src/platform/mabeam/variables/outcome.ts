@@ -54,6 +54,7 @@ export type NoticeEvent =
   | "activated"
   | "acked"
   | "reported"
+  | "probation_ended"
   | "rolled_back"
   | "frozen"
   | "settled"

@@ -33,6 +33,10 @@ const count: FieldCheck = [isCount, "a whole number from 0"];
 const positive: FieldCheck = [isPositive, "a whole number from 1"];
 const integer: FieldCheck = [(value) => Number.isSafeInteger(value), "a whole number"];
 const truth: FieldCheck = [(value) => typeof value === "boolean", "true or false"];
+const optionalTruth: FieldCheck = [
+  (value) => value === undefined || truth[0](value),
+  "absent, true or false",
+];
 const decision = oneOf(["accept", "reject", "abstain"]);
 const changes: FieldCheck = [
   areChanges,
@@ -75,6 +79,8 @@ const FIELDS: { readonly [K in VariablesCommand["kind"]]: Readonly<Record<Fields
     deadlineTicks: positive,
     proposer: text,
     session: text,
+    isForced: optionalTruth,
+    hasProbation: optionalTruth,
   },
   vote: { proposal: text, ...VOTE },
   conclude: {

@@ -14,7 +14,7 @@
  */
 
 import type { Term } from "../../../engine/kernel/index.ts";
-import type { Guard, HealthReport } from "./guard.ts";
+import type { Guard, HealthReport, Probation } from "./guard.ts";
 import type { VariableValue } from "./variable-spec.ts";
 import type { Decision, Elector, RuleName } from "./voting-rule.ts";
 
@@ -68,6 +68,10 @@ export type Proposal = {
   readonly result?: Term;
   /** Monitors the new versions and may roll them back. Null for an unguarded proposal. */
   readonly guard: Guard | null;
+  /** Present where pooled evidence takes the place of the guard's reports. */
+  readonly probation?: Probation;
+  /** Present if a user has made the change without a vote. */
+  readonly isForced?: true;
   /** How many ticks of a leader it may stay open. */
   readonly deadlineTicks: number;
   readonly proposer: string;

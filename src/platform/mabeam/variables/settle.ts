@@ -1,11 +1,12 @@
 /** Settles a change once all agents use it and its guard has passed. */
 
 import { guardVerdict } from "./guard.ts";
-import type { Notice, Outcome, Place } from "./outcome.ts";
+import { done, type Notice, type Outcome, type Place, unchanged } from "./outcome.ts";
 import { moved, type Proposal } from "./proposal.ts";
 import {
   type AgentRecord,
   agentsUp,
+  findProposal,
   type VariablesState,
   variableOf,
   withProposal,
@@ -26,6 +27,20 @@ export function settle(outcome: Outcome, place: Place): Outcome {
   for (const proposal of settled) state = withProposal(state, proposal);
   const notices = settled.map((proposal): Notice => ({ event: "settled", proposal }));
   return { ...outcome, state, notices: [...outcome.notices, ...notices] };
+}
+
+/** A change that has passed settles. One that has failed is rolled back by the leader, as for any guard. */
+export function endProbation(
+  state: VariablesState,
+  id: string,
+  result: "passed" | "failed",
+  index: number,
+): Outcome {
+  const watched = findProposal(state, id);
+  if (watched?.state !== "active" || watched.probation !== "watching") return unchanged(state);
+  const proposal = { ...watched, probation: result };
+  const ended = done(withProposal(state, proposal), [{ event: "probation_ended", proposal }]);
+  return settle(ended, { index, seededBug: undefined });
 }
 
 /** True when the agent has acknowledged all versions of the proposal, or newer ones. */

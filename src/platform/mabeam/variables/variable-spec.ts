@@ -64,12 +64,14 @@ type TextSpec = Named & { readonly type: "string" | "structured" };
 export type VariableSpec = FloatSpec | IntegerSpec | CategoricalSpec | BooleanSpec | TextSpec;
 
 const CHOICES_MAX = 64;
+/** A word, or the path of a setting. */
+const NAME = /^(?:[a-z][a-z0-9_]{0,63}|(?=.{1,200}$)[a-z][a-z0-9_]*(?:\.[a-z][a-z0-9_]*)+)$/;
 
 /** The specification, or the first thing that is wrong with it. */
 export function parseSpec(term: Term): Result<VariableSpec> {
   if (!isRecord(term)) return err("a variable specification must be a record");
   const { name } = term;
-  if (typeof name !== "string" || !/^[a-z][a-z0-9_]{0,63}$/.test(name)) {
+  if (typeof name !== "string" || !NAME.test(name)) {
     return err("a variable needs a name of lower-case letters, digits and _");
   }
   const problem = problemWithSpec(name, term);

@@ -5,7 +5,11 @@ import type { Proposal } from "./proposal.ts";
 import type { VariablesState } from "./replicated-state.ts";
 
 /** The rule that allows it, as a sentence; null for a proposal that is put to the vote. */
-export function whyWithoutVote({ variables }: VariablesState, { changes }: Proposal): string | null {
+export function whyWithoutVote(
+  { variables }: VariablesState,
+  { changes, isForced }: Proposal,
+): string | null {
+  if (isForced) return "A user has set this value without a vote.";
   const specs = changes.flatMap(({ variable }) => variables[variable]?.spec ?? []);
   const [spec] = specs;
   if (spec === undefined || specs.some(needsVote)) return null;

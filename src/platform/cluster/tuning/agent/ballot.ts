@@ -35,7 +35,9 @@ export function awaitEvidence(ctx: Context, agent: AgentState, proposal: Proposa
   const now = (comparison: MeasuredComparison | string): AgentState =>
     queueJob(ctx, agent, 0, { kind: "vote", proposal, comparison });
   // A protocol can amend a value to one that the variable's validator refuses.
-  const isInvalid = proposal.changes.some(({ variable, value }) => definitionOf(loop, variable)?.validate?.(value) !== undefined);
+  const isInvalid = proposal.changes.some(
+    ({ variable, value }) => definitionOf(loop, variable)?.validate?.(value) !== undefined,
+  );
   if (source === undefined || isInvalid) return now(measureChanges(ctx, agent, proposal));
   const key = keyOfValues(valuesOf(proposal));
   const opened = findProposal(localView(ctx), proposal.id) ?? proposal;
@@ -53,13 +55,24 @@ export function voteOnResults(ctx: Context, before: AgentState, view: LoopView):
   let agent = before;
   const left = awaited.filter((proposal) => {
     const trial = view[TUNING].trials.findLast(
-      (one) => one.proposal === proposal.id && !isProbation(one) && !isVoid(one) && isSameChange(one.changes, proposal.changes),
+      (one) =>
+        one.proposal === proposal.id &&
+        !isProbation(one) &&
+        !isVoid(one) &&
+        isSameChange(one.changes, proposal.changes),
     );
     const isOpen = stateOf(ctx, proposal) === "open";
     if (trial === undefined && isOpen)
-      tellCoordinator(ctx, view, ["request", { by: agent.spec.id, changes: changesOf(proposal), proposal: proposal.id }]);
+      tellCoordinator(ctx, view, [
+        "request",
+        { by: agent.spec.id, changes: changesOf(proposal), proposal: proposal.id },
+      ]);
     if (trial?.verdict == null || trial.verdict === "stale") return isOpen;
-    agent = finishVote(ctx, agent, { kind: "vote", proposal, comparison: comparisonOf(trial, agent.spec.id) });
+    agent = finishVote(ctx, agent, {
+      kind: "vote",
+      proposal,
+      comparison: comparisonOf(trial, agent.spec.id),
+    });
     return false;
   });
   return left.length === awaited.length ? agent : withMember(agent, { awaited: left });
@@ -79,13 +92,26 @@ function comparisonOf(trial: Trial, agent: string): MeasuredComparison | string 
   const unit = MILLIONTHS * (isInNats ? size : 1);
   const amount = Math.max(1, Math.min(SCORE_MAX - 1, Math.round(Math.abs(gain) * unit)));
   const margin = Math.round((pooled?.margin ?? 0) * unit);
-  const direction = isHarmed || verdict === "worse" || verdict === "harmful" ? -1 : verdict === "better" || verdict === "harmless" ? 1 : 0;
+  const direction =
+    isHarmed || verdict === "worse" || verdict === "harmful"
+      ? -1
+      : verdict === "better" || verdict === "harmless"
+        ? 1
+        : 0;
   const shown: Omit<Evaluation, "proposal" | "values"> | undefined =
     own !== undefined && estimate !== undefined
-      ? { currentLoss: own.baseLoss, proposedLoss: own.baseLoss - estimate.gain, margin: Z_95 * (estimate.error ?? 0) }
+      ? {
+          currentLoss: own.baseLoss,
+          proposedLoss: own.baseLoss - estimate.gain,
+          margin: Z_95 * (estimate.error ?? 0),
+        }
       : pooled === null
         ? undefined
-        : { currentLoss: sign * pooled.current, proposedLoss: sign * pooled.candidate, margin: (pooled.margin ?? 0) * size };
+        : {
+            currentLoss: sign * pooled.current,
+            proposedLoss: sign * pooled.candidate,
+            margin: (pooled.margin ?? 0) * size,
+          };
   const reason = isHarmed && verdict === "better" ? "measured worse for this agent" : REASONS[verdict];
   return {
     kind: "scored",

@@ -1,6 +1,6 @@
 /** The points that an agent tries on a measured variable: steps from the best so far, alone and with coupled variables, and the sampler's. */
 
-import type { UniformSource } from "../../../../engine/numeric/index.ts";
+import { nextOpenUnit, type UniformSource } from "../../../../engine/numeric/index.ts";
 import type { VariableSpec, VariableValue } from "../../../mabeam/variables/index.ts";
 import type { FeatureVariable } from "../feature-variable.ts";
 import type { Observation, Values } from "../loop/state.ts";
@@ -29,25 +29,36 @@ export interface Position {
 }
 
 /** Undefined if the variable has none. It may be invalid or have been tried. */
-export function candidateAt(exploring: Exploring, { centre, previous, attempt }: Position): Values | undefined {
+export function candidateAt(
+  exploring: Exploring,
+  { centre, previous, attempt }: Position,
+): Values | undefined {
   const { sampler, variable, specs, observations, source } = exploring;
   const { spec, candidates } = variable;
   const isJoint = specs.length > 1;
   const stepOf = (one: VariableSpec, count: number): VariableValue => {
     const value = centre[one.name] as VariableValue;
-    if (!isNumeric(one)) return choicesOf(one)[Math.floor(source.nextUnit() * choicesOf(one).length)] ?? value;
+    if (!isNumeric(one))
+      return choicesOf(one)[Math.floor(nextOpenUnit(source) * choicesOf(one).length)] ?? value;
     const before = previous[one.name] === value ? undefined : (previous[one.name] as number | undefined);
-    return stepFrom(one, { value: Number(value), previous: before, attempt: count, jitter: source.nextUnit() });
+    return stepFrom(one, {
+      value: Number(value),
+      previous: before,
+      attempt: count,
+      jitter: nextOpenUnit(source),
+    });
   };
   if (candidates === undefined && (isNumeric(spec) || isJoint)) {
     // Of four candidates, two are steps of the variable alone.
     if (attempt % 2 === 0) return { ...centre, [spec.name]: stepOf(spec, attempt / 2) };
     if (attempt % 4 === 1 || !isJoint) return suggest(specs, observations, source);
     const level = 2 * Math.floor(attempt / 4);
-    return Object.fromEntries(specs.map((one) => [one.name, stepOf(one, level + (source.nextUnit() < 0.5 ? 0 : 1))]));
+    return Object.fromEntries(
+      specs.map((one) => [one.name, stepOf(one, level + (nextOpenUnit(source) < 0.5 ? 0 : 1))]),
+    );
   }
   const value = centre[spec.name] as VariableValue;
-  const context = { ...contextAt(sampler, centre), random: () => source.nextUnit() };
+  const context = { ...contextAt(sampler, centre), random: () => nextOpenUnit(source) };
   const list = (candidates?.(value, context) ?? choicesOf(spec)).filter((one) => one !== value);
   const next = list[(sampler.sampling.agentIndex * LIST_OFFSET + attempt) % list.length];
   return next === undefined ? undefined : { ...centre, [spec.name]: next };

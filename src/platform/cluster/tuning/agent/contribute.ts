@@ -2,10 +2,10 @@
 
 import type { Context, Term } from "../../../../engine/kernel/index.ts";
 import { getDataset } from "../../../mabeam/agents/index.ts";
+import { localView } from "../../../mabeam/coordination/index.ts";
 import { flopsOfForward, isPending, validationOf } from "../../../mabeam/learning/index.ts";
 import { type Behaviour, behaviourOf, DELAY_US } from "../../../mabeam/protocols/index.ts";
 import { findProposal, variableOf } from "../../../mabeam/variables/index.ts";
-import { localView } from "../../../mabeam/coordination/index.ts";
 import type { AgentState } from "../../model/agent-state.ts";
 import { canComputeNow } from "../../model/role.ts";
 import { measureChanges } from "../compare.ts";
@@ -76,7 +76,10 @@ function send(ctx: Context, contribution: Contribution): Contribution {
 }
 
 /** What a liar claims to have gained: ten times the loss, against its measurement or, if it colludes, for the change. */
-export function forgedGain(behaviour: Behaviour, { gain, baseLoss }: Pick<Measurement, "gain" | "baseLoss">): number | undefined {
+export function forgedGain(
+  behaviour: Behaviour,
+  { gain, baseLoss }: Pick<Measurement, "gain" | "baseLoss">,
+): number | undefined {
   const size = 10 * (Math.abs(baseLoss) || 1);
   if (behaviour === "colluding") return size;
   return behaviour === "forging" || behaviour === "equivocating" ? (gain > 0 ? -size : size) : undefined;
@@ -90,7 +93,9 @@ function reported(behaviour: Behaviour, report: Report): Report {
 /** Undefined while the agent cannot measure it. */
 function measure(ctx: Context, agent: AgentState, view: LoopView, trial: Trial): Taken | undefined {
   if (trial.source === "training")
-    return trial.purpose === "probation" ? againstLastGood(ctx, agent, trial) : byTraining(ctx, agent, view, trial);
+    return trial.purpose === "probation"
+      ? againstLastGood(ctx, agent, trial)
+      : byTraining(ctx, agent, view, trial);
   const sampling = samplingOf(ctx, agent);
   const measurement = { ...measurePaired(loopOf(ctx), view, trial.changes, sampling), sampling };
   return { measurement, flops: flopsIn(agent, costUsOf(loopOf(ctx), trial.changes, measurement.samples)) };
@@ -109,7 +114,10 @@ function byTraining(ctx: Context, agent: AgentState, view: LoopView, trial: Tria
   const error = margin / MILLIONTHS / Z_95;
   const gain = Math.max(-DIVERGED, Math.min(DIVERGED, score / MILLIONTHS));
   const measured = { baseLoss: baseLoss / MILLIONTHS, gain, variance: error * error };
-  return { measurement: { ...measured, samples: TRAINING_SAMPLES, isExact: false, basis: trial.basis }, flops: comparison.flops };
+  return {
+    measurement: { ...measured, samples: TRAINING_SAMPLES, isExact: false, basis: trial.basis },
+    flops: comparison.flops,
+  };
 }
 
 /** Both models are scored on today's validation rows, so that a drift of the data is not blamed on the change. */
@@ -117,7 +125,16 @@ function againstLastGood(ctx: Context, { learnt, spec }: AgentState, trial: Tria
   const lastGood = lastGoodOf(learnt).find(({ proposal }) => proposal === trial.proposal);
   if (lastGood === undefined) return undefined;
   const heldOut = getDataset(ctx, spec.config.heldOut);
-  const [before, after] = [lastGood.model, learnt.model].map((model) => validationOf(model, heldOut).evaluation.accuracy) as [number, number];
-  const measurement = { baseLoss: -before, gain: after - before, variance: 0, samples: heldOut.rows, isExact: false, basis: {} };
+  const [before, after] = [lastGood.model, learnt.model].map(
+    (model) => validationOf(model, heldOut).evaluation.accuracy,
+  ) as [number, number];
+  const measurement = {
+    baseLoss: -before,
+    gain: after - before,
+    variance: 0,
+    samples: heldOut.rows,
+    isExact: false,
+    basis: {},
+  };
   return { measurement, flops: flopsOfForward(learnt.model.shape, heldOut.rows) };
 }

@@ -63,10 +63,16 @@ type Round = {
   readonly wanted: readonly TrialChange[] | null;
 };
 
-type Tried = { readonly values: Values; readonly losses: Losses; readonly against: Omit<Measurement, "basis"> };
+type Tried = {
+  readonly values: Values;
+  readonly losses: Losses;
+  readonly against: Omit<Measurement, "basis">;
+};
 
 function isSearchable({ measure, definition, spec }: FeatureVariable): boolean {
-  return measure !== undefined && definition.trialEveryTasks !== 0 && spec.writers?.includes("agent") !== false;
+  return (
+    measure !== undefined && definition.trialEveryTasks !== 0 && spec.writers?.includes("agent") !== false
+  );
 }
 
 export function explore(ctx: Context, before: AgentState): AgentState {
@@ -74,8 +80,12 @@ export function explore(ctx: Context, before: AgentState): AgentState {
   for (const variable of loopOf(ctx).variables.filter(isSearchable)) {
     const [view, { name }] = [loopView(ctx), variable.spec];
     const { trialEveryTasks = agent.settings.trialEveryTasks } = variable.definition;
-    const isVotedOn = localView(ctx).proposals.some((one) => isUndecidedOrPending(one.state) && changeOf(one, name));
-    const isTried = view[TUNING].trials.some((one) => isRunning(one) && one.purpose === "search" && one.study === name);
+    const isVotedOn = localView(ctx).proposals.some(
+      (one) => isUndecidedOrPending(one.state) && changeOf(one, name),
+    );
+    const isTried = view[TUNING].trials.some(
+      (one) => isRunning(one) && one.purpose === "search" && one.study === name,
+    );
     if (trialEveryTasks === 0 || isVotedOn || isTried || variableOf(view, name)?.isFrozen !== false) continue;
     const search = searchOn(agent, view, name);
     const patience = Math.min(PATIENCE.max, 1 + Math.floor(search.rounds / PATIENCE.rounds));
@@ -90,7 +100,9 @@ function searchOn(agent: AgentState, view: LoopView, name: string): Search {
   const { epoch, reads } = studyOf(view[TUNING], name);
   const key = [epoch, ...[name, ...reads].map((one) => variableOf(view, one)?.version)].join();
   const known = Object.hasOwn(memberOf(agent).searches, name) ? memberOf(agent).searches[name] : undefined;
-  return known?.key === key ? known : { key, attempt: 0, rounds: 0, base: null, isRunning: known?.isRunning === true };
+  return known?.key === key
+    ? known
+    : { key, attempt: 0, rounds: 0, base: null, isRunning: known?.isRunning === true };
 }
 
 function withSearch(agent: AgentState, name: string, search: Search): AgentState {
@@ -101,13 +113,23 @@ function withSearch(agent: AgentState, name: string, search: Search): AgentState
 function exploringOf(sampler: Sampler, variable: FeatureVariable, reads: readonly string[]): Exploring {
   const { loop, view, sampling } = sampler;
   const { name } = variable.spec;
-  const hasRange = ({ spec, candidates }: FeatureVariable): boolean => !candidates && (isNumeric(spec) || choicesOf(spec).length > 0);
+  const hasRange = ({ spec, candidates }: FeatureVariable): boolean =>
+    !candidates && (isNumeric(spec) || choicesOf(spec).length > 0);
   const coupled = reads
     .flatMap((other) => definitionOf(loop, other) ?? [])
-    .filter((one) => hasRange(variable) && hasRange(one) && isSearchable(one) && variableOf(view, one.spec.name)?.isFrozen === false)
+    .filter(
+      (one) =>
+        hasRange(variable) &&
+        hasRange(one) &&
+        isSearchable(one) &&
+        variableOf(view, one.spec.name)?.isFrozen === false,
+    )
     .filter((one) => studyOf(view[TUNING], one.spec.name).reads.includes(name));
   const specs = [variable, ...coupled].map(({ spec }) => spec);
-  const fixed = agreedValues(view, reads.filter((other) => specs.every((spec) => spec.name !== other)));
+  const fixed = agreedValues(
+    view,
+    reads.filter((other) => specs.every((spec) => spec.name !== other)),
+  );
   const observations = studyOf(view[TUNING], name).observations.filter(
     ({ values }) => includesValues(values, fixed) && specs.every((spec) => spec.name in values),
   );
@@ -117,14 +139,18 @@ function exploringOf(sampler: Sampler, variable: FeatureVariable, reads: readonl
 function changesTo(view: LoopView, values: Values): readonly TrialChange[] {
   return Object.entries(values).flatMap(([variable, value]) => {
     const known = variableOf(view, variable);
-    return known === undefined || known.value === value ? [] : { variable, value, baseValue: known.value, baseVersion: known.version };
+    return known === undefined || known.value === value
+      ? []
+      : { variable, value, baseValue: known.value, baseVersion: known.version };
   });
 }
 
 /** Valid, different from the agreed values, and not known to be harmful or to have lost a trial. */
 function allowedIn(ctx: Context, { loop, view }: Sampler): (values: Values) => boolean {
   const settled = view[TUNING].trials.filter(
-    (one) => isCurrent(view, one) && (one.verdict !== "not_sure" || ctx.systemTimeUs() - (one.endedUs ?? 0) < RETRY_US),
+    (one) =>
+      isCurrent(view, one) &&
+      (one.verdict !== "not_sure" || ctx.systemTimeUs() - (one.endedUs ?? 0) < RETRY_US),
   );
   return (values) => {
     const changes = changesTo(view, values);
@@ -134,21 +160,33 @@ function allowedIn(ctx: Context, { loop, view }: Sampler): (values: Values) => b
     };
     if (changes.length === 0 || !changes.every(isValid)) return false;
     if (ctx.hasDefect(TUNING_BUGS.forgetsHarm)) return true;
-    return !isKnownHarm(view, values) && settled.every((one) => one.verdict === "cancelled" || !isSameChange(one.changes, changes));
+    return (
+      !isKnownHarm(view, values) &&
+      settled.every((one) => one.verdict === "cancelled" || !isSameChange(one.changes, changes))
+    );
   };
 }
 
 function startRound(
   ctx: Context,
   before: AgentState,
-  { variable, view, search }: { readonly variable: FeatureVariable; readonly view: LoopView; readonly search: Search },
+  {
+    variable,
+    view,
+    search,
+  }: { readonly variable: FeatureVariable; readonly view: LoopView; readonly search: Search },
 ): AgentState {
   const { spec, definition } = variable;
   const sampler = { loop: loopOf(ctx), view, sampling: samplingOf(ctx, before) };
   const base = sampleLosses(sampler, variable, {});
   const exploring = exploringOf(sampler, variable, base.reads);
   const isAllowed = allowedIn(ctx, sampler);
-  const { agent, tried, attempt } = tryPoints(ctx, before, { exploring, base, isAllowed, attempt: search.attempt });
+  const { agent, tried, attempt } = tryPoints(ctx, before, {
+    exploring,
+    base,
+    isAllowed,
+    attempt: search.attempt,
+  });
   const ranked = tried.toSorted((a, b) => b.against.gain - a.against.gain);
   const under = agreedValues(view, [spec.name, ...base.reads]);
   const observed = ({ values, losses }: Pick<Tried, "values" | "losses">): Observation => ({
@@ -162,29 +200,62 @@ function startRound(
   const isChanged = search.base !== null && hasShifted(search.base, loss, base.isExact);
   const { epoch } = studyOf(view[TUNING], spec.name);
   const round: Round = {
-    exploration: { study: spec.name, epoch, agent: agent.spec.id, reads: base.reads, observations, isChanged },
+    exploration: {
+      study: spec.name,
+      epoch,
+      agent: agent.spec.id,
+      reads: base.reads,
+      observations,
+      isChanged,
+    },
     result: ranked[0] === undefined ? null : resultOf(ctx, view, ranked[0]),
     wanted: wanted === undefined ? null : changesTo(view, wanted),
   };
-  const calls = [base, ...tried.map(({ losses }) => losses)].reduce((sum, { losses }) => sum + losses.length, 0);
-  const next = withSearch(agent, spec.name, { ...search, attempt, rounds: search.rounds + 1, base: loss, isRunning: true });
-  return measureFor(ctx, next, flopsIn(agent, calls * (definition.costUs ?? COST_US)), [EXPLORED, round as Term]);
+  const calls = [base, ...tried.map(({ losses }) => losses)].reduce(
+    (sum, { losses }) => sum + losses.length,
+    0,
+  );
+  const next = withSearch(agent, spec.name, {
+    ...search,
+    attempt,
+    rounds: search.rounds + 1,
+    base: loss,
+    isRunning: true,
+  });
+  return measureFor(ctx, next, flopsIn(agent, calls * (definition.costUs ?? COST_US)), [
+    EXPLORED,
+    round as Term,
+  ]);
 }
 
 /** Without noise it moves on from each better point at once. */
 function tryPoints(
   ctx: Context,
   before: AgentState,
-  given: { readonly exploring: Exploring; readonly base: Losses; readonly isAllowed: (values: Values) => boolean; readonly attempt: number },
+  given: {
+    readonly exploring: Exploring;
+    readonly base: Losses;
+    readonly isAllowed: (values: Values) => boolean;
+    readonly attempt: number;
+  },
 ): { readonly agent: AgentState; readonly tried: readonly Tried[]; readonly attempt: number } {
   const { exploring, base, isAllowed } = given;
   const { sampler, variable, specs } = exploring;
   const { view } = sampler;
   const names = specs.map(({ name }) => name);
-  const previous = Object.fromEntries(names.flatMap((name) => variableOf(view, name)?.history.slice(-2, -1).map(({ value }) => [name, value]) ?? []));
+  const previous = Object.fromEntries(
+    names.flatMap(
+      (name) =>
+        variableOf(view, name)
+          ?.history.slice(-2, -1)
+          .map(({ value }) => [name, value]) ?? [],
+    ),
+  );
   let position: Position = { centre: agreedValues(view, names), previous, attempt: given.attempt };
   let [agent, attempt, bestGain] = [before, given.attempt, 0];
-  const count = base.isExact ? Math.min(POINTS.exact, 2 * POINTS.noisy * (variable.definition.samples ?? SAMPLES) - 1) : POINTS.noisy;
+  const count = base.isExact
+    ? Math.min(POINTS.exact, 2 * POINTS.noisy * (variable.definition.samples ?? SAMPLES) - 1)
+    : POINTS.noisy;
   const tried: Tried[] = [];
   for (let skips = 0; tried.length < count && skips < SKIPS_MAX; ) {
     let values = candidateAt(exploring, position);
@@ -192,7 +263,11 @@ function tryPoints(
     position = { ...position, attempt: position.attempt + 1 };
     if (bestGain === 0) attempt = position.attempt;
     const [first] = changesTo(view, values);
-    if (first === undefined || !isAllowed(values) || tried.some((one) => includesValues(one.values, values as Values))) {
+    if (
+      first === undefined ||
+      !isAllowed(values) ||
+      tried.some((one) => includesValues(one.values, values as Values))
+    ) {
       skips++;
       continue;
     }
@@ -219,13 +294,28 @@ function errorOf({ variance, samples }: Tried["against"]): number {
 /** The team's best guess if it has one, and otherwise a point that this agent alone has found to be clearly better. */
 function chooseTrial(
   { specs, observations, source, sampler, variable }: Exploring,
-  { best, added, isAllowed }: { readonly best: Tried | undefined; readonly added: readonly Observation[]; readonly isAllowed: (values: Values) => boolean },
+  {
+    best,
+    added,
+    isAllowed,
+  }: {
+    readonly best: Tried | undefined;
+    readonly added: readonly Observation[];
+    readonly isAllowed: (values: Values) => boolean;
+  },
 ): Values | undefined {
-  const own = best !== undefined && best.against.gain > Z.promising * errorOf(best.against) ? best.values : undefined;
+  const own =
+    best !== undefined && best.against.gain > Z.promising * errorOf(best.against) ? best.values : undefined;
   if (best?.against.isExact !== false) return own;
   const names = specs.map(({ name }) => name);
-  const all = [...observations, ...added].map((one) => ({ ...one, values: Object.fromEntries(names.map((name) => [name, one.values[name] ?? 0])) }));
-  const guess = recommend({ specs, observations: all, current: agreedValues(sampler.view, names), isAllowed }, source);
+  const all = [...observations, ...added].map((one) => ({
+    ...one,
+    values: Object.fromEntries(names.map((name) => [name, one.values[name] ?? 0])),
+  }));
+  const guess = recommend(
+    { specs, observations: all, current: agreedValues(sampler.view, names), isAllowed },
+    source,
+  );
   // A step that is taken before the model exists would soon be replaced, at the cost of another trial and probation.
   const isEarly = variable.candidates === undefined && specs.some(isNumeric) && all.length < POINTS_MIN;
   return guess ?? (isEarly ? undefined : own);
@@ -241,7 +331,13 @@ function resultOf(ctx: Context, view: LoopView, { values, against }: Tried): Tri
   const { variable, value, baseVersion } = changesTo(view, values)[0] as TrialChange;
   const size = Math.abs(against.baseLoss) || Math.abs(against.gain) || 1;
   const comparison = { ...scored(against.gain / size, (Z_95 * errorOf(against)) / size), flops: 0 };
-  return { kind: "trial", candidate: { variable, value, baseVersion }, comparison, raisesLearningRate: false, opened: localView(ctx).opened };
+  return {
+    kind: "trial",
+    candidate: { variable, value, baseVersion },
+    comparison,
+    raisesLearningRate: false,
+    opened: localView(ctx).opened,
+  };
 }
 
 export function onExplored(ctx: Context, before: AgentState, message: Term): AgentState {
@@ -258,6 +354,7 @@ export function onExplored(ctx: Context, before: AgentState, message: Term): Age
     return gain === undefined ? one : { ...one, loss: { ...one.loss, mean: baseLoss - gain } };
   });
   tellCoordinator(ctx, view, ["exploration", { ...exploration, observations }]);
-  if (wanted !== null) tellCoordinator(ctx, view, ["request", { by: agent.spec.id, changes: wanted, proposal: null }]);
+  if (wanted !== null)
+    tellCoordinator(ctx, view, ["request", { by: agent.spec.id, changes: wanted, proposal: null }]);
   return agent;
 }

@@ -24,7 +24,12 @@ export function keepLastGood(ctx: Context, before: AgentState, agent: AgentState
         sourceOf(loopOf(ctx), variable) === "training" &&
         agent.learnt.applied[variable]?.version === version &&
         (before.learnt.applied[variable]?.version ?? version) < version;
-      return state === "active" && probation !== undefined && changes.some(isNew) && known.every((one) => one.proposal !== id);
+      return (
+        state === "active" &&
+        probation !== undefined &&
+        changes.some(isNew) &&
+        known.every((one) => one.proposal !== id)
+      );
     })
     .map(({ id }): LastGood => ({ proposal: id, model: before.learnt.model }));
   if (added.length === 0) return agent;
@@ -41,18 +46,27 @@ export function settleLastGood(ctx: Context, agent: AgentState): AgentState {
   const proposalOf = ({ proposal }: LastGood) => findProposal(view, proposal);
   const isUndone = (one: LastGood): boolean =>
     proposalOf(one)?.state === "rolled_back" &&
-    proposalOf(one)?.changes.every(({ variable, version }) => (agent.learnt.applied[variable]?.version ?? 0) > version) === true;
+    proposalOf(one)?.changes.every(
+      ({ variable, version }) => (agent.learnt.applied[variable]?.version ?? 0) > version,
+    ) === true;
   // A node that is replaying its log does not know the proposal yet.
-  const isAhead = TRAINING_VARIABLES.some((name) => (agent.learnt.applied[name]?.version ?? 0) > (variableOf(view, name)?.version ?? 0));
-  const isOver = (one: LastGood): boolean => isUndone(one) || (proposalOf(one)?.state ?? (isAhead ? "active" : "settled")) === "settled";
+  const isAhead = TRAINING_VARIABLES.some(
+    (name) => (agent.learnt.applied[name]?.version ?? 0) > (variableOf(view, name)?.version ?? 0),
+  );
+  const isOver = (one: LastGood): boolean =>
+    isUndone(one) || (proposalOf(one)?.state ?? (isAhead ? "active" : "settled")) === "settled";
   const undone = known.find(isUndone);
   // The models from after it have been trained with the harmful values.
   const left = known
-    .map((one, at) => (undone !== undefined && at > known.indexOf(undone) ? { ...one, model: undone.model } : one))
+    .map((one, at) =>
+      undone !== undefined && at > known.indexOf(undone) ? { ...one, model: undone.model } : one,
+    )
     .filter((one) => !isOver(one));
   if (left.length === known.length) return agent;
   const next = withLastGood(agent, left);
-  return undone === undefined || ctx.hasDefect(TUNING_BUGS.keepsRuinedModel) ? next : restored(ctx, next, undone);
+  return undone === undefined || ctx.hasDefect(TUNING_BUGS.keepsRuinedModel)
+    ? next
+    : restored(ctx, next, undone);
 }
 
 function restored(ctx: Context, agent: AgentState, { model, proposal }: LastGood): AgentState {
@@ -72,5 +86,10 @@ function restored(ctx: Context, agent: AgentState, { model, proposal }: LastGood
 
 /** Agents average their models only while this is the same for both, so that a harmed model spreads to no restored one. */
 export function trainingToken({ learnt: { applied } }: AgentState): number {
-  return Math.max(0, ...TRAINING_VARIABLES.map((name) => ((applied[name]?.version ?? 1) > 1 ? (applied[name]?.token ?? 0) : 0)));
+  return Math.max(
+    0,
+    ...TRAINING_VARIABLES.map((name) =>
+      (applied[name]?.version ?? 1) > 1 ? (applied[name]?.token ?? 0) : 0,
+    ),
+  );
 }

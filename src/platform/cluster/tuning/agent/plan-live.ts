@@ -7,7 +7,7 @@ import { createPrng } from "../../../../engine/base/index.ts";
 import { checkValue, type VariableValue, variableOf } from "../../../mabeam/variables/index.ts";
 import type { FeatureVariable } from "../feature-variable.ts";
 import type { LiveStudy } from "../loop/config.ts";
-import { lossOf } from "../loop/pool-nodes.ts";
+import { gainBetween, lossOf } from "../loop/pool-nodes.ts";
 import {
   agreedValues,
   includesValues,
@@ -26,6 +26,8 @@ import { choicesOf, isNumeric, suggest } from "./space.ts";
 /** Shares of a variable's range: the first step, and the gap to a tried value that is not worth another trial. */
 const STEP = 0.25;
 const RESOLUTION = 0.16;
+/** A share of the objective: a value that differs by less, and has not won or lost, makes no difference. */
+const FLAT = 0.15;
 /** A better value is proposed after at most so many further trials. */
 const WINNERS_MAX = 4;
 /** The sampler is asked while the study has fewer observations for each variable. */
@@ -41,26 +43,41 @@ interface Search {
   readonly centre: Values;
   /** The objective's target is missed or a constraint is broken, which justifies larger steps. */
   readonly isUrgent: boolean;
+  readonly study: LiveStudy;
 }
 
 /** Undefined while there is nothing to do, or the current values have not been measured under the present conditions. */
 export function planLive(sampler: Sampler, study: LiveStudy, winners: readonly Trial[]): Plan | undefined {
   const { view } = sampler;
   const { observations } = studyOf(view[TUNING], study.id);
-  const agreed = agreedValues(view, study.variables.map(({ spec }) => spec.name));
-  const at = (values: Values): Observation | undefined => observations.find((one) => includesValues(one.values, values));
+  const agreed = agreedValues(
+    view,
+    study.variables.map(({ spec }) => spec.name),
+  );
+  const at = (values: Values): Observation | undefined =>
+    observations.find((one) => includesValues(one.values, values));
   const base = at(agreed);
   if (base === undefined) return undefined;
   const observed = (trial: Trial): Observation => at({ ...agreed, ...valuesOf(trial.changes) }) ?? base;
   const [best] = winners.toSorted(
-    (a, b) => (observed(a).excess ?? 0) - (observed(b).excess ?? 0) || observed(a).loss.mean - observed(b).loss.mean,
+    (a, b) =>
+      (observed(a).excess ?? 0) - (observed(b).excess ?? 0) || observed(a).loss.mean - observed(b).loss.mean,
   );
   const isMissed = study.target !== null && base.loss.mean > lossOf(study.objective, study.target);
   const centre = best === undefined ? agreed : { ...agreed, ...valuesOf(best.changes) };
-  const search = { sampler, observations, agreed, centre, isUrgent: isMissed || (base.excess ?? 0) > 0 };
+  const search = {
+    sampler,
+    study,
+    observations,
+    agreed,
+    centre,
+    isUrgent: isMissed || (base.excess ?? 0) > 0,
+  };
   const variables = study.variables.filter(
     ({ spec, definition }) =>
-      definition.trialEveryTasks !== 0 && spec.writers?.includes("agent") !== false && variableOf(view, spec.name)?.isFrozen === false,
+      definition.trialEveryTasks !== 0 &&
+      spec.writers?.includes("agent") !== false &&
+      variableOf(view, spec.name)?.isFrozen === false,
   );
   const isNew = (values: Values): boolean =>
     at(values) === undefined &&
@@ -74,25 +91,37 @@ export function planLive(sampler: Sampler, study: LiveStudy, winners: readonly T
     valuesFor(search, variable).map((value) => ({ ...centre, [variable.spec.name]: value }));
   if (best !== undefined) {
     const moved = variables.filter(({ spec }) => centre[spec.name] !== agreed[spec.name]);
-    return (winners.length < WINNERS_MAX && firstOf(moved.flatMap((one) => along(one, neighbours)))) || { propose: best };
+    return (
+      (winners.length < WINNERS_MAX && firstOf(moved.flatMap((one) => along(one, neighbours)))) || {
+        propose: best,
+      }
+    );
   }
   const single = firstOf(variables.flatMap((one) => [...along(one, neighbours), ...along(one, refinements)]));
-  const isStuck = observations.every(({ verdict }) => verdict !== "better") && (search.isUrgent || study.target === null);
+  const isStuck =
+    observations.every(({ verdict }) => verdict !== "better") && (search.isUrgent || study.target === null);
   return single ?? (isStuck ? firstOf(jointSteps(search, variables)) : undefined);
 }
 
 /** The tried values of a number on one side of the centre, the nearest first. */
-function triedBeside({ observations, centre }: Search, { spec }: FeatureVariable, side: number) {
-  if (!isNumeric(spec)) return [];
+function triedBeside(
+  { observations, centre, study }: Search,
+  { spec }: FeatureVariable,
+  side: number,
+): readonly { readonly gap: number; readonly isFlat: boolean }[] {
+  const best = observations.find(({ values }) => includesValues(values, centre));
+  if (!isNumeric(spec) || best === undefined) return [];
+  const isFlat = ({ loss, verdict }: Observation): boolean =>
+    (verdict === "no_gain" || verdict === "not_sure") &&
+    Math.abs(gainBetween(study.objective, best.loss, loss).gain) < FLAT;
   const from = positionOf(spec, Number(centre[spec.name]));
   return observations
-    .map(({ values, verdict }) => ({ gap: side * (positionOf(spec, Number(values[spec.name])) - from), verdict }))
+    .map((one) => ({
+      gap: side * (positionOf(spec, Number(one.values[spec.name])) - from),
+      isFlat: isFlat(one),
+    }))
     .filter(({ gap }) => gap > 0)
     .sort((a, b) => a.gap - b.gap);
-}
-
-function isFlat({ verdict }: Pick<Observation, "verdict">): boolean {
-  return verdict === "no_gain" || verdict === "not_sure";
 }
 
 function valueBeside({ centre }: Search, { spec }: FeatureVariable, gap: number): readonly VariableValue[] {
@@ -106,38 +135,58 @@ function neighbours(search: Search, variable: FeatureVariable): readonly Variabl
   const { spec, candidates } = variable;
   const value = centre[spec.name] as VariableValue;
   if (candidates !== undefined) {
-    const prng = createPrng("candidates", spec.name, String(value), studyOf(sampler.view[TUNING], spec.name).epoch);
+    const prng = createPrng(
+      "candidates",
+      spec.name,
+      String(value),
+      studyOf(sampler.view[TUNING], spec.name).epoch,
+    );
     return candidates(value, { ...contextAt(sampler, centre), random: () => prng.nextUnit() });
   }
   if (!isNumeric(spec)) return choicesOf(spec);
   const earlier = variableOf(sampler.view, spec.name)?.history.at(-2)?.value;
+  // While all is well, a value that has never had to change is probed with care.
+  const step = isUrgent || earlier !== undefined || search.study.target === null ? STEP : STEP / 2;
   return (earlier !== undefined && earlier < value ? [-1, 1] : [1, -1]).flatMap((side) => {
     const tried = triedBeside(search, variable, side);
     // On a plateau only a longer step finds an effect.
-    const goesOn = tried.length === 0 || (isUrgent && tried.every((one) => isFlat(one)));
-    return goesOn ? valueBeside(search, variable, side * ((tried.at(-1)?.gap ?? 0) + STEP)) : [];
+    const goesOn = tried.length === 0 || (isUrgent && tried.every(({ isFlat }) => isFlat));
+    return goesOn ? valueBeside(search, variable, side * ((tried.at(-1)?.gap ?? 0) + step)) : [];
   });
 }
 
-/** Halfway to the nearest tried value on each side, unless that made no difference. */
+/** Halfway to the nearest tried value on each side. On a plateau, coming closer to its edge would gain nothing. */
 function refinements(search: Search, variable: FeatureVariable): readonly VariableValue[] {
   if (variable.candidates !== undefined) return [];
-  const nearest = [1, -1].flatMap((side) => triedBeside(search, variable, side).slice(0, 1).map((one) => ({ ...one, side })));
-  const isLevel = nearest.every((one) => isFlat(one));
+  const nearest = [1, -1].flatMap((side) =>
+    triedBeside(search, variable, side)
+      .slice(0, 1)
+      .map((one) => ({ ...one, side })),
+  );
+  if (nearest.some(({ isFlat }) => isFlat)) return [];
   return nearest
-    .filter((one) => one.gap > RESOLUTION && !isLevel && !isFlat(one))
+    .filter(({ gap }) => gap > RESOLUTION)
     .flatMap(({ gap, side }) => valueBeside(search, variable, (side * gap) / 2));
 }
 
 /** Where no variable helps alone: all numbers a step up, all a step down, and then the sampler's points. */
 function jointSteps(search: Search, variables: readonly FeatureVariable[]): readonly Values[] {
   const { centre, observations, sampler } = search;
-  const specs = variables.map(({ spec }) => spec).filter((spec) => isNumeric(spec) || choicesOf(spec).length > 0);
+  const specs = variables
+    .map(({ spec }) => spec)
+    .filter((spec) => isNumeric(spec) || choicesOf(spec).length > 0);
   if (specs.length < 2) return [];
   const diagonals = [1, -1].map((side) => ({
     ...centre,
-    ...Object.fromEntries(variables.flatMap((one) => valueBeside(search, one, side * STEP).map((value) => [one.spec.name, value]))),
+    ...Object.fromEntries(
+      variables.flatMap((one) =>
+        valueBeside(search, one, side * STEP).map((value) => [one.spec.name, value]),
+      ),
+    ),
   }));
   if (observations.length >= OBSERVATIONS_PER_VARIABLE * specs.length || !search.isUrgent) return diagonals;
-  return [...diagonals, { ...centre, ...suggest(specs, observations, createPrng("candidates", sampler.sampling.seed)) }];
+  return [
+    ...diagonals,
+    { ...centre, ...suggest(specs, observations, createPrng("candidates", sampler.sampling.seed)) },
+  ];
 }

@@ -14,7 +14,7 @@ import { contribute, MEASURED, onMeasured, samplingOf } from "./contribute.ts";
 import { EXPLORED, explore, onExplored } from "./explore.ts";
 import { keepLastGood, settleLastGood, trainingToken } from "./last-good.ts";
 import { planLive } from "./plan-live.ts";
-import { lastGoodOf, memberOf, withLastGood, withMember } from "./state.ts";
+import { inheritLastGood, memberOf, withMember } from "./state.ts";
 import { plannerOf } from "./turns.ts";
 
 /** A request or a proposal has reached the log and come back by then. */
@@ -37,7 +37,9 @@ function plan(ctx: Context, agent: AgentState, view: LoopView): AgentState {
     proposeAsync(ctx, { changes, proposer: id });
     return planned;
   };
-  const undecided = localView(ctx).proposals.filter(({ state }) => isUndecidedOrPending(state)).flatMap(({ changes }) => changes);
+  const undecided = localView(ctx)
+    .proposals.filter(({ state }) => isUndecidedOrPending(state))
+    .flatMap(({ changes }) => changes);
   const winners = winnersOf(view, ctx.systemTimeUs());
   const measured = winners.find(
     ({ source, basis }) => source !== "live" && undecided.every(({ variable }) => !(variable in basis)),
@@ -49,14 +51,24 @@ function plan(ctx: Context, agent: AgentState, view: LoopView): AgentState {
     undecided.some(({ variable }) => sourceOf(loop, variable) === "live");
   if (isBusy) return agent;
   for (const study of loop.studies) {
-    if (agent.settings.trialEveryTasks === 0 && study.variables.every(({ definition }) => !definition.trialEveryTasks)) continue;
+    if (
+      agent.settings.trialEveryTasks === 0 &&
+      study.variables.every(({ definition }) => !definition.trialEveryTasks)
+    )
+      continue;
     const sampler = { loop, view, sampling: samplingOf(ctx, agent) };
-    const next = planLive(sampler, study, winners.filter((one) => one.study === study.id));
+    const next = planLive(
+      sampler,
+      study,
+      winners.filter((one) => one.study === study.id),
+    );
     if (next === undefined) continue;
     if ("propose" in next) return propose(next.propose);
     const changes = Object.entries(next.tryValues).flatMap(([variable, value]) => {
       const known = variableOf(view, variable);
-      return known === undefined || known.value === value ? [] : { variable, value, baseValue: known.value, baseVersion: known.version };
+      return known === undefined || known.value === value
+        ? []
+        : { variable, value, baseValue: known.value, baseVersion: known.version };
     });
     tellCoordinator(ctx, view, ["request", { by: id, changes, proposal: null }]);
     return planned;
@@ -84,5 +96,5 @@ export const POOLED: Strategy = {
     return isWatching ? "later" : isKnownHarm(view, { [variable]: value }) ? "never" : "now";
   },
   sharingToken: trainingToken,
-  inherit: (agent, teammate) => (lastGoodOf(teammate).length === 0 ? agent : withLastGood(agent, lastGoodOf(teammate))),
+  inherit: inheritLastGood,
 };

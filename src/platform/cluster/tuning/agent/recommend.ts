@@ -3,7 +3,13 @@
  * process over everything that the team has measured does.
  */
 
-import { median, mergeMoments, sumBy, type UniformSource } from "../../../../engine/numeric/index.ts";
+import {
+  median,
+  mergeMoments,
+  nextOpenUnit,
+  sumBy,
+  type UniformSource,
+} from "../../../../engine/numeric/index.ts";
 import { expectAt, processOf } from "../../../mabeam/objectives/index.ts";
 import type { VariableSpec } from "../../../mabeam/variables/index.ts";
 import { includesValues, type Observation, type Sample, type Values } from "../loop/state.ts";
@@ -29,7 +35,13 @@ function mergedByPoint(observations: readonly Observation[]): readonly Observati
 
 /** The variance of one sample, over all points. */
 function noiseOf(points: readonly Observation[]): number {
-  return sumBy(points, ({ loss }) => loss.squares) / Math.max(1, sumBy(points, ({ loss }) => loss.count - 1));
+  return (
+    sumBy(points, ({ loss }) => loss.squares) /
+    Math.max(
+      1,
+      sumBy(points, ({ loss }) => loss.count - 1),
+    )
+  );
 }
 
 interface Search {
@@ -54,27 +66,55 @@ function bestMean(points: readonly Observation[], { current, isAllowed }: Search
   const base = points.find(({ values }) => includesValues(values, current))?.loss;
   const noise = noiseOf(points);
   const pessimistic = ({ mean, count }: Sample): number => mean + WORTH.z * Math.sqrt(noise / count);
-  const [best] = points.filter(({ values }) => isAllowed(values)).sort((a, b) => pessimistic(a.loss) - pessimistic(b.loss));
+  const [best] = points
+    .filter(({ values }) => isAllowed(values))
+    .sort((a, b) => pessimistic(a.loss) - pessimistic(b.loss));
   if (base === undefined || best === undefined) return undefined;
-  return isWorth(base.mean, best.loss.mean, noise / base.count + noise / best.loss.count) ? best.values : undefined;
+  return isWorth(base.mean, best.loss.mean, noise / base.count + noise / best.loss.count)
+    ? best.values
+    : undefined;
 }
 
-function bestExpected(points: readonly Observation[], { specs, current, isAllowed }: Search, source: UniformSource): Values | undefined {
+function bestExpected(
+  points: readonly Observation[],
+  { specs, current, isAllowed }: Search,
+  source: UniformSource,
+): Values | undefined {
   const means = points.map(({ loss }) => loss.mean);
   const [centre, least] = [median(means), Math.min(...means)];
   // A cliff would bend the model everywhere, and only the good region matters.
   const clipped = means.map((mean) => Math.min(mean, centre + 3 * (centre - least)) - centre);
-  const noise = median(points.map(({ loss }) => loss.squares / Math.max(1, loss.count - 1))) / median(points.map(({ loss }) => loss.count));
+  const noise =
+    median(points.map(({ loss }) => loss.squares / Math.max(1, loss.count - 1))) /
+    median(points.map(({ loss }) => loss.count));
   const signal = 4 * (sumBy(clipped, (value) => value * value) / points.length);
   if (!(signal > 0)) return undefined;
-  const settings = { scales: Float64Array.from(specs, () => 1 / (LENGTH_SCALE * LENGTH_SCALE)), noise: Math.max(1e-4, noise / signal) };
+  const settings = {
+    scales: Float64Array.from(specs, () => 1 / (LENGTH_SCALE * LENGTH_SCALE)),
+    noise: Math.max(1e-4, noise / signal),
+  };
   const rows = Float64Array.from(points.flatMap(({ values }) => placeOf(specs, values)));
-  const process = processOf(specs.map((spec) => !isNumeric(spec)), settings, rows, Float64Array.from(clipped));
+  const process = processOf(
+    specs.map((spec) => !isNumeric(spec)),
+    settings,
+    rows,
+    Float64Array.from(clipped),
+  );
   const at = (values: Values) => ({ values, ...expectAt(process, placeOf(specs, values)) });
-  const looks = Array.from({ length: RANDOM_LOOKS }, () => valuesAt(specs, specs.map(() => source.nextUnit())));
+  const looks = Array.from({ length: RANDOM_LOOKS }, () =>
+    valuesAt(
+      specs,
+      specs.map(() => nextOpenUnit(source)),
+    ),
+  );
   const promising = points.toSorted((a, b) => a.loss.mean - b.loss.mean).slice(0, RANDOM_LOOKS / 4);
   const pessimistic = ({ mean, variance }: ReturnType<typeof at>): number => mean + Math.sqrt(variance);
-  const [best] = [...promising.map(({ values }) => values), ...looks].filter(isAllowed).map(at).sort((a, b) => pessimistic(a) - pessimistic(b));
+  const [best] = [...promising.map(({ values }) => values), ...looks]
+    .filter(isAllowed)
+    .map(at)
+    .sort((a, b) => pessimistic(a) - pessimistic(b));
   const base = at(current);
-  return best && isWorth(base.mean + centre, best.mean + centre, base.variance + best.variance) ? best.values : undefined;
+  return best && isWorth(base.mean + centre, best.mean + centre, base.variance + best.variance)
+    ? best.values
+    : undefined;
 }

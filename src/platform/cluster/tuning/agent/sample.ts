@@ -2,8 +2,8 @@
 
 import { createPrng } from "../../../../engine/base/index.ts";
 import { momentsOf, sumBy, varianceOf } from "../../../../engine/numeric/index.ts";
-import { decodeValue, type VariableValue, variableOf, variablesOf } from "../../../mabeam/variables/index.ts";
 import type { TuningContext } from "../../../mabeam/variable-definition/index.ts";
+import { decodeValue, type VariableValue, variableOf, variablesOf } from "../../../mabeam/variables/index.ts";
 import { COST_US, SAMPLES } from "../compare.ts";
 import type { FeatureVariable } from "../feature-variable.ts";
 import type { Measurement, Sampling } from "../loop/commands.ts";
@@ -44,10 +44,16 @@ export function contextAt(
 }
 
 /** Equal samplings give every point the same random numbers. */
-export function sampleLosses(sampler: Sampler, { definition, spec, measure }: FeatureVariable, values: Values): Losses {
+export function sampleLosses(
+  sampler: Sampler,
+  { definition, spec, measure }: FeatureVariable,
+  values: Values,
+): Losses {
   const reads = new Set<string>();
   const context = contextAt(sampler, values, (name) => reads.add(name));
-  const value = (values[spec.name] ?? variableOf(sampler.view, spec.name)?.value ?? spec.initial) as VariableValue;
+  const value = (values[spec.name] ??
+    variableOf(sampler.view, spec.name)?.value ??
+    spec.initial) as VariableValue;
   const losses: number[] = [];
   let isExact = true;
   for (let sample = 0; sample < (definition.samples ?? SAMPLES) && (sample === 0 || !isExact); sample++) {
@@ -65,14 +71,21 @@ export function sampleLosses(sampler: Sampler, { definition, spec, measure }: Fe
 export function compareLosses(before: Losses, after: Losses): Omit<Measurement, "basis"> {
   const samples = Math.max(before.losses.length, after.losses.length);
   const at = ({ losses }: Losses, sample: number): number => (losses[sample] ?? losses[0]) as number;
-  const gains = momentsOf(Array.from({ length: samples }, (_, sample) => at(before, sample) - at(after, sample)));
+  const gains = momentsOf(
+    Array.from({ length: samples }, (_, sample) => at(before, sample) - at(after, sample)),
+  );
   const isExact = before.isExact && after.isExact;
   const variance = samples > 1 ? varianceOf(gains) / samples : isExact ? 0 : null;
   return { baseLoss: momentsOf(before.losses).mean, gain: gains.mean, variance, samples, isExact };
 }
 
 /** The changed variables' measures, with all of the changes and with none. Several are averaged as shares, since their units differ. */
-export function measurePaired(loop: Loop, view: LoopView, changes: readonly TrialChange[], sampling: Sampling): Measurement {
+export function measurePaired(
+  loop: Loop,
+  view: LoopView,
+  changes: readonly TrialChange[],
+  sampling: Sampling,
+): Measurement {
   const sampler = { loop, view, sampling };
   const names = new Set<string>();
   const parts = changes.map(({ variable }) => {
@@ -84,7 +97,8 @@ export function measurePaired(loop: Loop, view: LoopView, changes: readonly Tria
   });
   const basis = Object.fromEntries([...names].map((name) => [name, variableOf(view, name)?.version ?? 1]));
   if (parts.length === 1) return { ...(parts[0] as Omit<Measurement, "basis">), basis };
-  const sizeOf = ({ baseLoss, gain }: (typeof parts)[number]): number => (Math.abs(baseLoss) || Math.abs(gain) || 1) * parts.length;
+  const sizeOf = ({ baseLoss, gain }: (typeof parts)[number]): number =>
+    (Math.abs(baseLoss) || Math.abs(gain) || 1) * parts.length;
   // The measures share their random numbers, so their errors may add up in full.
   const error = sumBy(parts, (part) => Math.sqrt(part.variance ?? 0) / sizeOf(part));
   return {
@@ -98,9 +112,15 @@ export function measurePaired(loop: Loop, view: LoopView, changes: readonly Tria
 }
 
 /** The virtual time of `measurePaired`, at most. */
-export function costUsOf(loop: Loop, changes: readonly Pick<TrialChange, "variable">[], samples?: number): number {
+export function costUsOf(
+  loop: Loop,
+  changes: readonly Pick<TrialChange, "variable">[],
+  samples?: number,
+): number {
   return sumBy(changes, ({ variable }) => {
     const { definition, measure } = definitionOf(loop, variable) ?? {};
-    return measure === undefined ? 0 : 2 * (samples ?? definition?.samples ?? SAMPLES) * (definition?.costUs ?? COST_US);
+    return measure === undefined
+      ? 0
+      : 2 * (samples ?? definition?.samples ?? SAMPLES) * (definition?.costUs ?? COST_US);
   });
 }

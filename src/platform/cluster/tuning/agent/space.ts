@@ -18,7 +18,9 @@ export function choicesOf(spec: VariableSpec): readonly VariableValue[] {
 export function placeOf(specs: readonly VariableSpec[], values: Values): Place {
   return specs.map((spec) => {
     const value = values[spec.name] as VariableValue;
-    return isNumeric(spec) ? positionOf(spec, Number(value)) : (choicesOf(spec).indexOf(value) + 0.5) / choicesOf(spec).length;
+    return isNumeric(spec)
+      ? positionOf(spec, Number(value))
+      : (choicesOf(spec).indexOf(value) + 0.5) / choicesOf(spec).length;
   });
 }
 
@@ -26,7 +28,8 @@ export function placeOf(specs: readonly VariableSpec[], values: Values): Place {
 export function valuesAt(specs: readonly VariableSpec[], place: Place): Values {
   const entries = specs.map((spec, axis) => {
     const position = place[axis] as number;
-    if (isNumeric(spec)) return [spec.name, valueNear(spec, valueNear(spec, spec.min, position + 0.1) , position)];
+    if (isNumeric(spec))
+      return [spec.name, valueNear(spec, valueNear(spec, spec.min, position + 0.1), position)];
     const choices = choicesOf(spec);
     return [spec.name, choices[Math.min(choices.length - 1, Math.floor(position * choices.length))]];
   });
@@ -34,11 +37,21 @@ export function valuesAt(specs: readonly VariableSpec[], place: Place): Values {
 }
 
 /** A point from the tree-structured Parzen estimator, which models the variables jointly. */
-export function suggest(specs: readonly VariableSpec[], observations: readonly Observation[], source: UniformSource): Values {
+export function suggest(
+  specs: readonly VariableSpec[],
+  observations: readonly Observation[],
+  source: UniformSource,
+): Values {
   const space = specs.map(
     (spec): Parameter =>
-      isNumeric(spec) ? { name: spec.name, type: "float", low: 0, high: 1 } : { name: spec.name, type: "choice", choices: choicesOf(spec) },
+      isNumeric(spec)
+        ? { name: spec.name, type: "float", low: 0, high: 1 }
+        : { name: spec.name, type: "choice", choices: choicesOf(spec) },
   );
-  const trials = observations.map(({ values, loss }) => ({ place: placeOf(specs, values), state: "complete" as const, value: loss.mean }));
+  const trials = observations.map(({ values, loss }) => ({
+    place: placeOf(specs, values),
+    state: "complete" as const,
+    value: loss.mean,
+  }));
   return valuesAt(specs, tpe.suggest(space, trials, source));
 }

@@ -44,7 +44,8 @@ export type Member = {
 /** The agent's model from just before a change that is on probation. */
 export type LastGood = { readonly proposal: string; readonly model: Plain<PackedModel> };
 
-const STATE = roleState<Member, readonly LastGood[]>("tuningLoop");
+const FIELD = "tuningLoop";
+const STATE = roleState<Member, readonly LastGood[]>(FIELD);
 
 const NEW_MEMBER: Member = { awaited: [], contributions: [], searches: {}, plannedUs: null };
 
@@ -62,6 +63,15 @@ export function lastGoodOf(checkpoint: AgentState["learnt"]): readonly LastGood[
 }
 
 export const withLastGood = STATE.withSaved;
+
+/** The same for a checkpoint that is being made. */
+export function inheritLastGood(
+  checkpoint: AgentState["learnt"],
+  from: AgentState["learnt"],
+): AgentState["learnt"] {
+  const known = lastGoodOf(from);
+  return known.length === 0 ? checkpoint : ({ ...checkpoint, [FIELD]: known } as AgentState["learnt"]);
+}
 
 /** Spends the virtual time of a measurement among the agent's other jobs, and then sends it `message`. */
 export function measureFor(ctx: Context, agent: AgentState, flops: number, message: Term): AgentState {

@@ -9,7 +9,9 @@ const TURN_US = 1_000_000;
 
 export function plannerOf(ctx: Context, view: LoopView): string | undefined {
   const agents = agentsUp(localView(ctx));
-  const last = view[TUNING].trials.findLast(({ purpose, endedUs }) => purpose === "search" && endedUs !== null);
+  const last = view[TUNING].trials.findLast(
+    ({ purpose, endedUs }) => purpose === "search" && endedUs !== null,
+  );
   // The agent whose candidate has won proposes it. After any other trial the next agent has a try.
   const first = agents.findIndex(({ agent }) => agent === last?.by) + (last?.verdict === "better" ? 0 : 1);
   const passed = Math.floor(Math.max(0, ctx.systemTimeUs() - (last?.endedUs ?? 0)) / TURN_US);

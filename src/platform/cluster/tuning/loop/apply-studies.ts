@@ -25,7 +25,11 @@ const WITNESSES = 2;
 export function observe(draft: Draft, id: string, added: Observation): void {
   const { observations } = studyOf(draft.state[TUNING], id);
   const known = observations.find(({ values }) => includesValues(values, added.values));
-  const merged = { ...known, ...added, loss: known === undefined ? added.loss : mergeMoments(known.loss, added.loss) };
+  const merged = {
+    ...known,
+    ...added,
+    loss: known === undefined ? added.loss : mergeMoments(known.loss, added.loss),
+  };
   reviseStudy(draft, id, {
     observations: [...observations.filter((one) => one !== known), merged].slice(-OBSERVATIONS_KEPT),
   });
@@ -45,14 +49,25 @@ export function applyExploration(draft: Draft, exploration: Exploration): void {
   reviseStudy(draft, id, { reads: [...new Set([...study.reads, ...reads])], changedFor });
   if (changedFor.length >= Math.min(WITNESSES, agentsUp(draft.state).length))
     applyConditions(draft, { kind: "conditions", study: id, epoch, cause: "level" });
-  else reviseStudy(draft, id, { observations: [...study.observations, ...observations].slice(-OBSERVATIONS_KEPT) });
+  else
+    reviseStudy(draft, id, {
+      observations: [...study.observations, ...observations].slice(-OBSERVATIONS_KEPT),
+    });
 }
 
 export function applyConditions(draft: Draft, { study: id, epoch, cause }: Command<"conditions">): void {
   const { nowUs, harms, trials } = draft.state[TUNING];
   if (studyOf(draft.state[TUNING], id).epoch !== epoch) return;
   const dropped = draft.hasDefect(TUNING_BUGS.keepsOldEvidence) ? {} : { observations: [] };
-  reviseStudy(draft, id, { ...dropped, epoch: epoch + 1, sinceUs: nowUs, load: null, changedFor: [], distrusted: [], cause });
+  reviseStudy(draft, id, {
+    ...dropped,
+    epoch: epoch + 1,
+    sinceUs: nowUs,
+    load: null,
+    changedFor: [],
+    distrusted: [],
+    cause,
+  });
   if (cause === "aged") return;
   revise(draft, { harms: harms.filter(({ study }) => study !== id) });
   const isLive = draft.loop.studies.some((one) => one.id === id);
@@ -61,5 +76,6 @@ export function applyConditions(draft: Draft, { study: id, epoch, cause }: Comma
     isLive
       ? trial.source === "live" && (cause === "load" || !isProbation(trial))
       : trial.study === id && trial.purpose === "search";
-  for (const trial of trials) if (isRunning(trial) && isAffected(trial)) endTrial(draft, trial, "conditions_changed");
+  for (const trial of trials)
+    if (isRunning(trial) && isAffected(trial)) endTrial(draft, trial, "conditions_changed");
 }

@@ -47,7 +47,10 @@ export function applyRequest(draft: Draft, { by, changes, proposal }: TrialReque
   const source = sourceOfAll(loop, changes);
   const isValid = changes.every(({ variable, baseVersion, value }) => {
     const known = variableOf(state, variable);
-    return known?.version === baseVersion && checkValue(known.spec, value, definitionOf(loop, variable)?.validate).ok;
+    return (
+      known?.version === baseVersion &&
+      checkValue(known.spec, value, definitionOf(loop, variable)?.validate).ok
+    );
   });
   if (source === undefined || !isValid) return;
   const earlier = trials.filter((one) => !isProbation(one) && isSameChange(one.changes, changes));
@@ -67,14 +70,18 @@ export function applyRequest(draft: Draft, { by, changes, proposal }: TrialReque
     by: findProposal(state, proposal ?? "")?.proposer ?? by,
     proposal,
     ...(source !== "live" && { startedUs: nowUs }),
-    ...(inherited && { basis: inherited.basis, agents: inherited.agents.map((one) => ({ ...one, round: 0 })) }),
+    ...(inherited && {
+      basis: inherited.basis,
+      agents: inherited.agents.map((one) => ({ ...one, round: 0 })),
+    }),
   });
 }
 
 /** A user's change comes before the agents' own. */
 export function cancelLiveSearch(draft: Draft): void {
   for (const trial of draft.state[TUNING].trials)
-    if (isRunning(trial) && trial.source === "live" && trial.purpose === "search") endTrial(draft, trial, "cancelled");
+    if (isRunning(trial) && trial.source === "live" && trial.purpose === "search")
+      endTrial(draft, trial, "cancelled");
 }
 
 /** One change of related variables is under way at a time, since it would make the others stale. */
@@ -121,7 +128,11 @@ export function applyStart(draft: Draft, { trial: number, leased, nodes }: Comma
   const trial = runningTrial(draft, number);
   const { nowUs, trials } = draft.state[TUNING];
   if (trial === undefined || trial.startedUs !== null) return;
-  if (leased.length > 0 && trials.some((one) => isRunning(one) && one.startedUs !== null && one.leased.length > 0)) return;
+  if (
+    leased.length > 0 &&
+    trials.some((one) => isRunning(one) && one.startedUs !== null && one.leased.length > 0)
+  )
+    return;
   const evidence = nodes.map((one) => ({ ...one, during: {}, windows: 0 }));
   putTrial(draft, { ...trial, startedUs: nowUs, leased, leaseUntilUs: nowUs + LEASE_US, nodes: evidence });
 }
@@ -130,36 +141,62 @@ export function applyWindows(draft: Draft, { trial: number, windows }: Command<"
   const known = runningTrial(draft, number);
   if (known === undefined || known.startedUs === null) return;
   const { loop, state, hasDefect } = draft;
-  const fresh = windows.filter(({ node, endUs }) => known.nodes.some((one) => one.node === node && one.lastUs < endUs));
+  const fresh = windows.filter(({ node, endUs }) =>
+    known.nodes.some((one) => one.node === node && one.lastUs < endUs),
+  );
   const sides = new Set(fresh.map(({ node }) => known.leased.includes(node)));
   const isRound = sides.size === (known.leased.length === 0 ? 1 : 2);
   const renewed = { ...known, leaseUntilUs: state[TUNING].nowUs + LEASE_US };
-  if (!isRound) return putTrial(draft, renewed);
+  if (!isRound) {
+    putTrial(draft, renewed);
+    return;
+  }
   const nodes = known.nodes.map((one) => {
     const window = fresh.find(({ node }) => node === one.node);
     if (window === undefined) return one;
-    return { ...one, during: withWindow(loop.goals, one.during, window), windows: one.windows + 1, lastUs: window.endUs };
+    return {
+      ...one,
+      during: withWindow(loop.goals, one.during, window),
+      windows: one.windows + 1,
+      lastUs: window.endUs,
+    };
   });
   const measured = { ...renewed, nodes, rounds: known.rounds + 1 };
   const criteria = criteriaOf(loop, known.changes);
-  const { verdict, suspects = [], ...result } =
-    known.purpose === "probation" ? watchNodes(measured, criteria) : judgeByNodes(measured, criteria, hasDefect);
+  const {
+    verdict,
+    suspects = [],
+    ...result
+  } = known.purpose === "probation"
+    ? watchNodes(measured, criteria)
+    : judgeByNodes(measured, criteria, hasDefect);
   const trial = { ...measured, ...result };
-  if (verdict === null) return putTrial(draft, trial);
-  if (!isProbation(trial)) keepObservations(draft, { ...trial, verdict });
-  if (verdict !== "suspect") return endTrial(draft, trial, verdict);
-  // One node has nothing to compare with, so there the suspicion decides.
-  if (loop.nodes === 1 || hasDefect(TUNING_BUGS.blamesWithoutControl))
-    return endTrial(draft, trial, trial.pooled === null && suspects.length === 0 ? "harmless" : "harmful");
-  endTrial(draft, trial, verdict);
-  const { source, changes, by, proposal } = trial;
+  if (verdict === null) putTrial(draft, trial);
+  else if (verdict === "suspect") followSuspicion(draft, trial, suspects);
+  else {
+    if (!isProbation(trial)) keepObservations(draft, { ...trial, verdict });
+    endTrial(draft, trial, verdict);
+  }
+}
+
+/** A holdback finds out whether the change is the cause. One node has nothing to compare with, so there the suspicion decides. */
+function followSuspicion(draft: Draft, trial: Trial, suspects: readonly number[]): void {
+  const { source, changes, by, proposal, pooled } = trial;
+  if (draft.loop.nodes === 1 || draft.hasDefect(TUNING_BUGS.blamesWithoutControl)) {
+    endTrial(draft, trial, pooled === null && suspects.length === 0 ? "harmless" : "harmful");
+    return;
+  }
+  endTrial(draft, trial, "suspect");
   addTrial(draft, { source, purpose: "holdback", changes, by, proposal, leased: suspects });
 }
 
 function keepObservations(draft: Draft, trial: Trial): void {
   const { study } = criteriaOf(draft.loop, trial.changes);
   if (study === undefined || trial.verdict === null) return;
-  const agreed = agreedValues(draft.state, study.variables.map(({ spec }) => spec.name));
+  const agreed = agreedValues(
+    draft.state,
+    study.variables.map(({ spec }) => spec.name),
+  );
   for (const side of ["old", "next"] as const)
     observe(draft, study.id, {
       values: side === "old" ? agreed : { ...agreed, ...valuesOf(trial.changes) },

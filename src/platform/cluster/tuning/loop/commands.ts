@@ -66,7 +66,12 @@ export type NodeWindow = Pick<Window, "endUs" | "values"> & { readonly node: num
 export type TuningCommand =
   | { readonly kind: "lead"; readonly node: number }
   | ({ readonly kind: "request" } & TrialRequest)
-  | { readonly kind: "reports"; readonly trial: number; readonly round: number; readonly reports: readonly Report[] }
+  | {
+      readonly kind: "reports";
+      readonly trial: number;
+      readonly round: number;
+      readonly reports: readonly Report[];
+    }
   | { readonly kind: "explorations"; readonly explorations: readonly Exploration[] }
   | {
       readonly kind: "start";
@@ -85,5 +90,10 @@ export type TuningCommand =
       readonly load: number | null;
     }
   /** `aged`: nothing has changed, but the evidence is old. */
-  | { readonly kind: "conditions"; readonly study: string; readonly epoch: number; readonly cause: "load" | "level" | "aged" }
+  | {
+      readonly kind: "conditions";
+      readonly study: string;
+      readonly epoch: number;
+      readonly cause: "load" | "level" | "aged";
+    }
   | { readonly kind: "configured"; readonly path: string; readonly override: Override };

@@ -47,11 +47,6 @@ export interface Loop {
   readonly goals: readonly Goal[];
 }
 
-/** No live change may harm these. One without `atMost` or `atLeast` may not get worse by half. */
-export type Guardrail = Constraint & { readonly direction?: "minimize" | "maximize" };
-
-export const GUARDRAILS = defineHook<Guardrail>("guardrails");
-
 export const LOOP = defineHook<Loop>("tuning_loop");
 
 /** For code that runs only in an edition with the loop. */
@@ -72,11 +67,11 @@ export const TRAINING_VARIABLES: readonly string[] = [
   "weight_decay",
 ];
 
-const TRAINING_PROGRESS: Guardrail = { metric: "agents.tasks", direction: "maximize" };
+/** No live change may halve it. */
+const TRAINING_PROGRESS = { metric: "agents.tasks", direction: "maximize" } as const;
 
 interface Given extends Pick<Loop, "nodes" | "deadlineUs" | "variables" | "settings"> {
   readonly metrics: readonly MetricDefinition[];
-  readonly guardrails: readonly Guardrail[];
 }
 
 /** Throws if a variable names a setting or metric that the run lacks. */
@@ -101,11 +96,15 @@ export function createLoop({ metrics, ...given }: Given): Loop {
         constraints.map((one) => goalOf(metrics, spec.name, one)),
       ),
       load: loads[0] ?? null,
-      settleUs: Math.max(...variables.map(({ definition }) => 1_000 * (definition.settleMs ?? SETTLE_US / 1_000))),
+      settleUs: Math.max(
+        ...variables.map(({ definition }) => 1_000 * (definition.settleMs ?? SETTLE_US / 1_000)),
+      ),
     };
   });
-  const guardrails = [TRAINING_PROGRESS, ...given.guardrails].map((one) => goalOf(metrics, "a guardrail", one));
-  const all = studies.flatMap(({ objective, constraints, load }) => [objective, ...constraints, load ?? []].flat());
+  const guardrails = [goalOf(metrics, "training", TRAINING_PROGRESS)];
+  const all = studies.flatMap(({ objective, constraints, load }) =>
+    [objective, ...constraints, load ?? []].flat(),
+  );
   const goals = [...new Map([...all, ...guardrails].map((goal) => [goal.key, goal])).values()];
   return { ...given, studies, guardrails, goals };
 }
@@ -113,16 +112,19 @@ export function createLoop({ metrics, ...given }: Given): Loop {
 function goalOf(
   metrics: readonly MetricDefinition[],
   owner: string,
-  given: Constraint & { readonly direction?: Guardrail["direction"] | undefined },
+  given: Constraint & { readonly direction?: "minimize" | "maximize" | undefined },
 ): Goal {
   const find = (id: string): MetricDefinition => {
     const ids = metrics.map((one) => one.id);
     const found = metrics.find((one) => one.id === id);
-    return found ?? mistake(`variable ${owner}: there is no metric "${id}"; did you mean ${nearestName(id, ids)}?`);
+    return (
+      found ?? mistake(`variable ${owner}: there is no metric "${id}"; did you mean ${nearestName(id, ids)}?`)
+    );
   };
   const metric = find(given.metric);
   const per = [given.per ?? []].flat();
-  const statistic = per.length > 0 ? "ratio" : (given.statistic ?? (metric.kind === "counter" ? "rate" : "mean"));
+  const statistic =
+    per.length > 0 ? "ratio" : (given.statistic ?? (metric.kind === "counter" ? "rate" : "mean"));
   const misfit = [metric, ...per.map(find)].find(({ kind }) => !KINDS[statistic].includes(kind));
   if (misfit !== undefined)
     mistake(
@@ -149,7 +151,11 @@ const KINDS: Readonly<Record<Goal["statistic"], readonly MetricDefinition["kind"
   p99: ["histogram"],
 };
 
-function checkBinding(variable: FeatureVariable, all: readonly FeatureVariable[], settings: ConfigSchema): void {
+function checkBinding(
+  variable: FeatureVariable,
+  all: readonly FeatureVariable[],
+  settings: ConfigSchema,
+): void {
   const { definition, spec } = variable;
   const path = definition.setting;
   if (path === undefined) return;
@@ -163,7 +169,8 @@ function checkBinding(variable: FeatureVariable, all: readonly FeatureVariable[]
   const fixed = whyNotProposable(setting);
   if (fixed !== undefined) refuse(fixed);
   if (setting.initial !== spec.initial) refuse(`initial must be that of ${path}, ${setting.initial}`);
-  if (spec.type === "float" && setting.type === "integer") refuse(`${path} is a whole number, so the type must be integer`);
+  if (spec.type === "float" && setting.type === "integer")
+    refuse(`${path} is a whole number, so the type must be integer`);
   const ends = "min" in spec ? [spec.min, spec.max] : "choices" in spec ? spec.choices : [];
   const misfit = ends.map((value) => checkSetting(setting, value)).find(Boolean);
   if (misfit !== undefined) refuse(misfit.message);
@@ -184,7 +191,12 @@ export function specOfSetting(setting: SettingSpec): VariableSpec {
   const common = { name: setting.path, initial: setting.initial, skippable: true, metric: RELATIVE_COST };
   if (setting.type === "boolean") return { ...common, type: "boolean" };
   if (setting.type === "choice") return { ...common, type: "categorical", choices: setting.choices };
-  return { ...common, type: setting.type === "number" ? "float" : "integer", min: setting.min, max: setting.max };
+  return {
+    ...common,
+    type: setting.type === "number" ? "float" : "integer",
+    min: setting.min,
+    max: setting.max,
+  };
 }
 
 export function definitionOf(loop: Loop, name: string): FeatureVariable | undefined {
@@ -211,7 +223,10 @@ export function sourceOf(loop: Loop, name: string): Source | undefined {
 }
 
 /** The source that judges these variables together; undefined if nothing measures one of them. */
-export function sourceOfAll(loop: Loop, changes: readonly { readonly variable: string }[]): Source | undefined {
+export function sourceOfAll(
+  loop: Loop,
+  changes: readonly { readonly variable: string }[],
+): Source | undefined {
   const sources = changes.map(({ variable }) => sourceOf(loop, variable));
   if (sources.includes(undefined)) return undefined;
   return sources.includes("training") ? "training" : sources[0];
@@ -228,7 +243,9 @@ export function criteriaOf(loop: Loop, changes: readonly { readonly variable: st
   const study = loop.studies.find(({ variables }) =>
     changes.some(({ variable }) => variables.some(({ spec }) => spec.name === variable)),
   );
-  const others = loop.studies.filter((one) => one !== study).flatMap((one) => [one.objective, ...one.constraints]);
+  const others = loop.studies
+    .filter((one) => one !== study)
+    .flatMap((one) => [one.objective, ...one.constraints]);
   return {
     study,
     constraints: [...(study?.constraints ?? []), ...others, ...loop.guardrails],

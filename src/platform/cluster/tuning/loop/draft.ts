@@ -44,7 +44,15 @@ export const ROUND_US = 500_000;
 
 /** A trial of a measure may take so many samples, which find a gain of a tenth of one sample's standard deviation. */
 const SAMPLES_MAX = 1_280;
-const ROUNDS = { measureMin: 4, measureMax: 40, training: 3, accuracy: 8, live: 24, watch: 12, holdback: 16 } as const;
+const ROUNDS = {
+  measureMin: 4,
+  measureMax: 40,
+  training: 3,
+  accuracy: 8,
+  live: 24,
+  watch: 12,
+  holdback: 16,
+} as const;
 /** A candidate that has won a live trial has been watched on some nodes already. */
 const WATCH_AFTER_TRIAL = 6;
 /** The share of a proposal's deadline that its trial may use. */
@@ -62,7 +70,9 @@ export function reviseStudy(draft: Draft, id: string, fields: Partial<Study>): v
 }
 
 export function putTrial(draft: Draft, trial: Trial): void {
-  revise(draft, { trials: draft.state[TUNING].trials.map((one) => (one.number === trial.number ? trial : one)) });
+  revise(draft, {
+    trials: draft.state[TUNING].trials.map((one) => (one.number === trial.number ? trial : one)),
+  });
 }
 
 export function runningTrial(draft: Draft, number: number): Trial | undefined {
@@ -70,19 +80,35 @@ export function runningTrial(draft: Draft, number: number): Trial | undefined {
 }
 
 /** Takes the result of a step of the variables machine. */
-export function adopt(draft: Draft, outcome: { readonly state: VariablesState; readonly notices: readonly Term[] }): void {
+export function adopt(
+  draft: Draft,
+  outcome: { readonly state: VariablesState; readonly notices: readonly Term[] },
+): void {
   // The variables machine copies the fields that it does not know.
   draft.state = outcome.state as Draft["state"];
   draft.notices.push(...outcome.notices);
 }
 
 /** The variables that a trial is known to be measured under before any report has come. */
-export function namesUnder({ loop, state }: Draft, source: Source, changes: readonly TrialChange[]): readonly string[] {
+export function namesUnder(
+  { loop, state }: Draft,
+  source: Source,
+  changes: readonly TrialChange[],
+): readonly string[] {
   const own = changes.map(({ variable }) => variable);
   if (source === "measure") return own;
   const isUnder = (name: string): boolean =>
-    source === "live" ? sourceOf(loop, name) === "live" : TRAINING_VARIABLES.includes(name) && !definitionOf(loop, name);
-  return [...new Set([...own, ...variablesOf(state).map(({ spec }) => spec.name).filter(isUnder)])];
+    source === "live"
+      ? sourceOf(loop, name) === "live"
+      : TRAINING_VARIABLES.includes(name) && !definitionOf(loop, name);
+  return [
+    ...new Set([
+      ...own,
+      ...variablesOf(state)
+        .map(({ spec }) => spec.name)
+        .filter(isUnder),
+    ]),
+  ];
 }
 
 export function studyFor(loop: Loop, source: Source, changes: readonly TrialChange[]): string | null {
@@ -100,7 +126,9 @@ export function addTrial(draft: Draft, wanted: Wanted): void {
   const trial: Trial = {
     number: tuning.trialCount + 1,
     metric: metricOf(draft, wanted),
-    basis: Object.fromEntries(namesUnder(draft, source, changes).map((name) => [name, variableOf(state, name)?.version ?? 1])),
+    basis: Object.fromEntries(
+      namesUnder(draft, source, changes).map((name) => [name, variableOf(state, name)?.version ?? 1]),
+    ),
     study,
     epoch: studyOf(tuning, study).epoch,
     rounds: 0,
@@ -128,7 +156,9 @@ function metricOf({ loop }: Draft, { source, purpose, changes }: Wanted): Variab
   }
   const metrics = changes.flatMap(({ variable }) => definitionOf(loop, variable)?.spec.metric ?? []);
   if (metrics.length > 0) return changes.length === 1 ? (metrics[0] as VariableMetric) : RELATIVE_COST;
-  return purpose === "probation" ? { name: "accuracy", isMaximized: true } : { name: "validation loss", isMaximized: false };
+  return purpose === "probation"
+    ? { name: "accuracy", isMaximized: true }
+    : { name: "validation loss", isMaximized: false };
 }
 
 function roundsFor({ loop, state }: Draft, { source, purpose, changes, proposal }: Wanted): number {
@@ -140,11 +170,18 @@ function roundsFor({ loop, state }: Draft, { source, purpose, changes, proposal 
   }
   const samples = definitionOf(loop, changes[0]?.variable ?? "")?.definition.samples ?? SAMPLES;
   const needed = Math.ceil(SAMPLES_MAX / (samples * Math.max(1, agentsUp(state).length)));
-  const rounds = source === "measure" ? Math.max(ROUNDS.measureMin, Math.min(ROUNDS.measureMax, needed)) : ROUNDS[source];
+  const rounds =
+    source === "measure" ? Math.max(ROUNDS.measureMin, Math.min(ROUNDS.measureMax, needed)) : ROUNDS[source];
   if (purpose !== "vote") return rounds;
   const proposed = findProposal(state, proposal ?? "")?.changes ?? [];
   const isAmended = changes.some(({ value }, at) => value !== proposed[at]?.value);
-  return Math.max(1, Math.min(isAmended ? AMENDMENT_ROUNDS : rounds, Math.floor((DEADLINE_SHARE * loop.deadlineUs) / ROUND_US)));
+  return Math.max(
+    1,
+    Math.min(
+      isAmended ? AMENDMENT_ROUNDS : rounds,
+      Math.floor((DEADLINE_SHARE * loop.deadlineUs) / ROUND_US),
+    ),
+  );
 }
 
 /** Ends a trial, and with it the probation that it decides. The leader then rolls a failed one back. */
@@ -152,7 +189,12 @@ export function endTrial(draft: Draft, trial: Trial, verdict: Verdict): void {
   const { nowUs } = draft.state[TUNING];
   putTrial(draft, { ...trial, verdict, endedUs: nowUs, startedUs: trial.startedUs ?? nowUs });
   if (!isProbation(trial) || trial.proposal === null || verdict === "suspect") return;
-  const others = draft.state[TUNING].trials.filter((one) => one.proposal === trial.proposal && isRunning(one));
+  const others = draft.state[TUNING].trials.filter(
+    (one) => one.proposal === trial.proposal && isRunning(one),
+  );
   if (verdict === "harmful" || others.length === 0)
-    adopt(draft, endProbation(draft.state, trial.proposal, verdict === "harmful" ? "failed" : "passed", draft.index));
+    adopt(
+      draft,
+      endProbation(draft.state, trial.proposal, verdict === "harmful" ? "failed" : "passed", draft.index),
+    );
 }

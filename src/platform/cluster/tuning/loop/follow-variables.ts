@@ -30,12 +30,15 @@ import {
 export function followVariables(draft: Draft, before: VariablesState): void {
   const { state } = draft;
   if (state.proposals === before.proposals && state.variables === before.variables) return;
-  for (const proposal of state.proposals.filter(({ number }) => number > before.opened)) linkWinner(draft, proposal);
+  for (const proposal of state.proposals.filter(({ number }) => number > before.opened))
+    linkWinner(draft, proposal);
   if (state.variables !== before.variables) {
     outdate(draft);
     for (const proposal of state.proposals) {
       const versions = proposal.changes.map(({ variable }) => variableOf(state, variable));
-      const isNew = versions.every((one) => one?.token === draft.index && one.history.at(-1)?.proposal === proposal.id);
+      const isNew = versions.every(
+        (one) => one?.token === draft.index && one.history.at(-1)?.proposal === proposal.id,
+      );
       if (isNew && versions[0]?.history.at(-1)?.rollback) noteRollback(draft, proposal);
       else if (isNew && proposal.probation === "watching") startProbation(draft, proposal);
     }
@@ -48,7 +51,12 @@ export function followVariables(draft: Draft, before: VariablesState): void {
 }
 
 export function changesOf({ changes }: Pick<Proposal, "changes">): readonly TrialChange[] {
-  return changes.map(({ variable, baseVersion, baseValue, value }) => ({ variable, baseVersion, baseValue, value }));
+  return changes.map(({ variable, baseVersion, baseValue, value }) => ({
+    variable,
+    baseVersion,
+    baseValue,
+    value,
+  }));
 }
 
 function linkWinner(draft: Draft, proposal: Proposal): void {
@@ -76,8 +84,12 @@ function outdate(draft: Draft): void {
 
 /** A probation goes on under the new versions. Reports of a measure were paired under the old ones, and are dropped. */
 function rebased({ state }: Draft, trial: Trial): Trial {
-  const basis = Object.fromEntries(Object.keys(trial.basis).map((name) => [name, variableOf(state, name)?.version ?? 1]));
-  return trial.source === "measure" ? { ...trial, basis, agents: [], roundsMax: trial.roundsMax + trial.rounds } : { ...trial, basis };
+  const basis = Object.fromEntries(
+    Object.keys(trial.basis).map((name) => [name, variableOf(state, name)?.version ?? 1]),
+  );
+  return trial.source === "measure"
+    ? { ...trial, basis, agents: [], roundsMax: trial.roundsMax + trial.rounds }
+    : { ...trial, basis };
 }
 
 function startProbation(draft: Draft, proposal: Proposal): void {
@@ -100,9 +112,15 @@ function noteRollback(draft: Draft, proposal: Proposal): void {
   const reads = changes.flatMap(({ variable }) => studyOf(state[TUNING], variable).reads);
   const others = [...namesUnder(draft, source, changes), ...reads].filter((name) => !(name in values));
   // Live variables are few and change often, so only a change of load or level makes a live value worth another try.
-  const harm = { values, under: source === "live" ? {} : agreedValues(state, others), study: studyFor(loop, source, changes) };
+  const harm = {
+    values,
+    under: source === "live" ? {} : agreedValues(state, others),
+    study: studyFor(loop, source, changes),
+  };
   revise(draft, { harms: [...harms, harm].slice(-TRIALS_KEPT) });
-  const trial = trials.findLast((one) => one.proposal === proposal.id && isProbation(one) && one.verdict === "harmful");
+  const trial = trials.findLast(
+    (one) => one.proposal === proposal.id && isProbation(one) && one.verdict === "harmful",
+  );
   if (trial === undefined) return;
   const rollback = { proposal: proposal.number, changes, trial: trial.number, atUs: nowUs };
   revise(draft, { rollbacks: [...rollbacks, rollback].slice(-TRIALS_KEPT) });

@@ -59,37 +59,48 @@ export function withTuningLoop(loop: Loop): MachineGuard {
 function applyEntry(draft: Draft, { command, canWait }: AppliedEntry, inner: Inner): Term {
   if (isTagged(command, TUNING)) {
     const [, body, atUs] = command;
-    if (typeof body !== "object" || body === null || typeof atUs !== "number") return ["refused", "malformed command"];
+    if (typeof body !== "object" || body === null || typeof atUs !== "number")
+      return ["refused", "malformed command"];
     const { state } = draft;
     revise(draft, { nowUs: atUs });
     applyTuning(draft, body as unknown as TuningCommand, inner);
     followVariables(draft, { ...state, variables: draft.state.variables, opened: draft.state.opened });
     return ["ok"];
   }
-  const parsed = (command as Partial<OpenCommand> | null)?.kind === "open" ? parseCommand(command) : undefined;
+  const parsed =
+    (command as Partial<OpenCommand> | null)?.kind === "open" ? parseCommand(command) : undefined;
   return parsed?.ok ? applyOpen(draft, parsed.value as OpenCommand, inner, canWait === true) : inner(command);
 }
 
 function applyTuning(draft: Draft, command: TuningCommand, inner: Inner): void {
   switch (command.kind) {
     case "lead":
-      return revise(draft, { coordinator: command.node });
+      revise(draft, { coordinator: command.node });
+      break;
     case "request":
-      return applyRequest(draft, command);
+      applyRequest(draft, command);
+      break;
     case "reports":
-      return applyReports(draft, command);
+      applyReports(draft, command);
+      break;
     case "start":
-      return applyStart(draft, command);
+      applyStart(draft, command);
+      break;
     case "windows":
-      return applyWindows(draft, command);
+      applyWindows(draft, command);
+      break;
     case "give_up":
-      return applyGiveUp(draft, command);
+      applyGiveUp(draft, command);
+      break;
     case "baseline":
-      return applyBaseline(draft, command);
+      applyBaseline(draft, command);
+      break;
     case "conditions":
-      return applyConditions(draft, command);
+      applyConditions(draft, command);
+      break;
     case "configured":
-      return applyConfigured(draft, command, inner);
+      applyConfigured(draft, command, inner);
+      break;
     case "explorations":
       for (const exploration of command.explorations) applyExploration(draft, exploration);
   }
@@ -103,17 +114,31 @@ function applyOpen(draft: Draft, command: OpenCommand, inner: Inner, canWait: bo
   // A change that replaced one under probation would leave it unjudged, and could only be rolled back to it.
   const isWatched = ({ variable }: WantedChange): boolean =>
     needsVote(variableOf(draft.state, variable)?.spec ?? {}) &&
-    draft.state.proposals.some((one) => one.state === "active" && one.probation !== "passed" && one.probation && changeOf(one, variable));
+    draft.state.proposals.some(
+      (one) =>
+        one.state === "active" && one.probation !== "passed" && one.probation && changeOf(one, variable),
+    );
   if (canWait && changes.some(isWatched)) return DEFERRED;
   const isJudged = changes.some(({ variable }) => sourceOf(loop, variable) !== undefined);
-  const opened = { ...command, changes, ...(isJudged && !hasDefect(TUNING_BUGS.skipsProbation) && { hasProbation: true }) };
+  const opened = {
+    ...command,
+    changes,
+    ...(isJudged && !hasDefect(TUNING_BUGS.skipsProbation) && { hasProbation: true }),
+  };
   return inner(opened as unknown as Term);
 }
 
-function whyRefused({ loop, state, hasDefect }: Draft, { changes, proposer }: OpenCommand): string | undefined {
+function whyRefused(
+  { loop, state, hasDefect }: Draft,
+  { changes, proposer }: OpenCommand,
+): string | undefined {
   const names = changes.map(({ variable }) => nameOf(loop, variable));
   const values = Object.fromEntries(changes.map(({ value }, at) => [names[at], value as VariableValue]));
-  if (agentOf(state, proposer) !== undefined && isKnownHarm(state, values) && !hasDefect(TUNING_BUGS.forgetsHarm))
+  if (
+    agentOf(state, proposer) !== undefined &&
+    isKnownHarm(state, values) &&
+    !hasDefect(TUNING_BUGS.forgetsHarm)
+  )
     return `this value of ${names.join(" and ")} was rolled back under the same conditions`;
   const live = names.filter((name) => sourceOf(loop, name) === "live");
   const other = names.find((name) => !live.includes(name) && variableOf(state, name) !== undefined);
@@ -123,9 +148,12 @@ function whyRefused({ loop, state, hasDefect }: Draft, { changes, proposer }: Op
     values[nameOf(loop, path)] ?? variableOf(state, nameOf(loop, path))?.value;
   const configured = Object.entries(settingsOf(loop.settings, state[TUNING].configured));
   const next = Object.fromEntries(configured.map(([path, value]) => [path, valueAt(path) ?? value]));
-  for (const setting of loop.settings.filter(({ path }) => live.some((name) => pathOf(loop, name) === path))) {
+  for (const setting of loop.settings.filter(({ path }) =>
+    live.some((name) => pathOf(loop, name) === path),
+  )) {
     const problem = checkUpdate(loop.settings, next, setting.path, next[setting.path]);
-    const refusal = whyNotProposable(setting) ?? (problem?.type === "constraint_violation" ? problem.message : undefined);
+    const refusal =
+      whyNotProposable(setting) ?? (problem?.type === "constraint_violation" ? problem.message : undefined);
     if (refusal !== undefined) return refusal;
   }
   return undefined;
@@ -145,7 +173,11 @@ function withVariable(draft: Draft, change: WantedChange, inner: Inner): WantedC
 }
 
 /** An operator's `configure` overrides the agreed value: it becomes the next version, without a vote or a probation. */
-function applyConfigured(draft: Draft, { path, override }: TuningCommand & { kind: "configured" }, inner: Inner): void {
+function applyConfigured(
+  draft: Draft,
+  { path, override }: TuningCommand & { kind: "configured" },
+  inner: Inner,
+): void {
   const { configured } = draft.state[TUNING];
   if (!isNewer(override, configured[path])) return;
   const name = nameOf(draft.loop, path);

@@ -51,11 +51,20 @@ export function withReport(all: readonly AgentEvidence[], report: Report): reado
 }
 
 /** The reports that stand out from the other agents' in their level, gain or spread. */
-export function outliersAmong(reports: readonly Report[], known: readonly AgentEvidence[]): readonly Report[] {
-  const earlier = known.filter(({ agent, audit }) => audit !== "refuted" && reports.every((one) => one.agent !== agent));
+export function outliersAmong(
+  reports: readonly Report[],
+  known: readonly AgentEvidence[],
+): readonly Report[] {
+  const earlier = known.filter(
+    ({ agent, audit }) => audit !== "refuted" && reports.every((one) => one.agent !== agent),
+  );
   const all = [
     ...reports,
-    ...earlier.map(({ gains, variance, baseLoss }) => ({ gain: gains.mean, baseLoss, variance: variance && variance / gains.count })),
+    ...earlier.map(({ gains, variance, baseLoss }) => ({
+      gain: gains.mean,
+      baseLoss,
+      variance: variance && variance / gains.count,
+    })),
   ];
   if (all.length < 2) return [];
   const centre = median(all.map(({ gain }) => gain));
@@ -63,12 +72,19 @@ export function outliersAmong(reports: readonly Report[], known: readonly AgentE
   const spread = Math.max(noise, 1.5 * median(all.map(({ gain }) => Math.abs(gain - centre))));
   // Of two agents that disagree, neither is the majority.
   const limit = all.length === 2 ? 3 * noise : 3 * spread;
-  return reports.filter(({ gain, variance }) => Math.abs(gain - centre) > limit || Math.sqrt(variance ?? 0) > 3 * spread);
+  return reports.filter(
+    ({ gain, variance }) => Math.abs(gain - centre) > limit || Math.sqrt(variance ?? 0) > 3 * spread,
+  );
 }
 
 export function ownEstimate({ gains, variance, samples }: AgentEvidence): Estimate {
-  if (variance !== null) return { gain: gains.mean, error: withFewValues(Math.sqrt(variance) / gains.count, samples - gains.count) };
-  const error = gains.count < 2 ? null : withFewValues(Math.sqrt(varianceOf(gains) / gains.count), gains.count - 1);
+  if (variance !== null)
+    return {
+      gain: gains.mean,
+      error: withFewValues(Math.sqrt(variance) / gains.count, samples - gains.count),
+    };
+  const error =
+    gains.count < 2 ? null : withFewValues(Math.sqrt(varianceOf(gains) / gains.count), gains.count - 1);
   return { gain: gains.mean, error };
 }
 
@@ -90,7 +106,10 @@ function errorOfMeasure(agents: readonly AgentEvidence[]): number | null {
     return all.count < 2 ? null : withFewValues(Math.sqrt(varianceOf(all) / all.count), all.count - 1);
   }
   const variance = sumBy(agents, (one) => (one.variance ?? 0) / (one.gains.count * one.gains.count));
-  return withFewValues(Math.sqrt(variance) / agents.length, sumBy(agents, (one) => one.samples - one.gains.count));
+  return withFewValues(
+    Math.sqrt(variance) / agents.length,
+    sumBy(agents, (one) => one.samples - one.gains.count),
+  );
 }
 
 function errorOfTraining(agents: readonly AgentEvidence[]): number {
@@ -123,7 +142,11 @@ export function judgeByAgents(
     return { pooled: null, verdict: isLast ? "no_data" : null };
   const isAudited = source === "measure" && !hasDefect(TUNING_BUGS.trimsHarm);
   const centreOf = (values: readonly number[]): number =>
-    isAudited || isGullible ? meanOfAll(values) : source === "training" ? winsorisedMean(values, liars) : median(values);
+    isAudited || isGullible
+      ? meanOfAll(values)
+      : source === "training"
+        ? winsorisedMean(values, liars)
+        : median(values);
   const gain = centreOf(agents.map(({ gains }) => gains.mean));
   const baseLoss = centreOf(agents.map((one) => one.baseLoss));
   const error = isAudited ? errorOfMeasure(agents) : errorOfTraining(agents);
@@ -142,19 +165,27 @@ export function judgeByAgents(
   const gainMin = size * GAIN_MIN[source === "training" ? source : isExact ? "exact" : "measure"];
   const tested = testGain({ gain, error }, { gainMin, rounds, roundsMax });
   const isDoubtful =
-    isAudited && (tested === "better" || tested === "worse") && !survivesLiars(agents, Math.sign(gain), liars);
+    isAudited &&
+    (tested === "better" || tested === "worse") &&
+    !survivesLiars(agents, Math.sign(gain), liars);
   const verdict = isDoubtful ? (isLast || isExact ? "not_sure" : undefined) : tested;
   if (trial.purpose !== "probation") return { pooled, verdict: verdict ?? null };
   if (verdict === "worse") return { pooled, verdict: "harmful" };
-  const isEnough = rounds >= PROBATION_ROUNDS_MIN && (isExact || sumBy(agents, (one) => one.samples) >= PROBATION_SAMPLES);
+  const isEnough =
+    rounds >= PROBATION_ROUNDS_MIN && (isExact || sumBy(agents, (one) => one.samples) >= PROBATION_SAMPLES);
   return { pooled, verdict: isLast || (isEnough && (isExact || gain >= -gainMin)) ? "harmless" : null };
 }
 
 /** As the guard of a rollout does, it counts complaints, so that agents who hide the harm cannot outweigh those who report it. */
-function judgeAccuracy({ agents, rounds, roundsMax }: Trial, teamSize: number, liars: number): Verdict | null {
+function judgeAccuracy(
+  { agents, rounds, roundsMax }: Trial,
+  teamSize: number,
+  liars: number,
+): Verdict | null {
   const complaints = agents.filter(
     ({ latest, gains }) =>
-      latest < ACCURACY.collapse || (gains.count >= ACCURACY.rounds && Math.max(latest, gains.mean) < ACCURACY.decline),
+      latest < ACCURACY.collapse ||
+      (gains.count >= ACCURACY.rounds && Math.max(latest, gains.mean) < ACCURACY.decline),
   );
   if (complaints.length > liars) return "harmful";
   const improved = agents.filter(({ latest, gains }) => Math.min(latest, gains.mean) > ACCURACY.rise);

@@ -47,11 +47,20 @@ export function valueOfLoss(goal: Goal, loss: number): number {
 }
 
 /** Samples hold the loss of a minimized goal, because two studies may share a key and differ in direction. */
-export function withWindow(goals: readonly Goal[], samples: Samples, { values }: Pick<Window, "values">): Samples {
+export function withWindow(
+  goals: readonly Goal[],
+  samples: Samples,
+  { values }: Pick<Window, "values">,
+): Samples {
   const added = goals.flatMap((goal) => {
     const value = values[goal.key];
     if (value === undefined) return [];
-    return [[goal.key, addToMoments(samples[goal.key] ?? EMPTY_MOMENTS, lossOf({ ...goal, isMaximized: false }, value))]];
+    return [
+      [
+        goal.key,
+        addToMoments(samples[goal.key] ?? EMPTY_MOMENTS, lossOf({ ...goal, isMaximized: false }, value)),
+      ],
+    ];
   });
   return { ...samples, ...Object.fromEntries(added) };
 }
@@ -96,7 +105,10 @@ function levelled(goal: Goal, nodes: readonly NodeEvidence[]): (node: NodeEviden
 export function sidesOf(goal: Goal, { nodes, leased, purpose }: Trial): Sides {
   const sampleAt = levelled(goal, nodes);
   const on = (isLeased: boolean): readonly Sample[] =>
-    nodes.filter(({ node }) => leased.includes(node) === isLeased).map(sampleAt).filter(({ count }) => count > 0);
+    nodes
+      .filter(({ node }) => leased.includes(node) === isLeased)
+      .map(sampleAt)
+      .filter(({ count }) => count > 0);
   const [few, many] = [mergeAll(on(true)), mergeAll(on(false))];
   const [old, next] = purpose === "holdback" ? [few, many] : [many, few];
   if (few.count === 0 || many.count === 0) return { old, next, gain: 0, error: null };
@@ -115,7 +127,9 @@ export function excessOf(goal: Goal, { mean, count }: Sample): number {
 
 function isBroken(goal: Goal, sides: Sides, rounds: number): boolean {
   if (!isSignificant(reversed(sides))) return false;
-  return goal.limit === null ? -sides.gain > SEVERE && rounds >= ROUNDS_MIN.guardrail : excessOf(goal, sides.next) > 0;
+  return goal.limit === null
+    ? -sides.gain > SEVERE && rounds >= ROUNDS_MIN.guardrail
+    : excessOf(goal, sides.next) > 0;
 }
 
 /** The old values break this constraint beyond doubt, and the new ones do better. */
@@ -143,11 +157,20 @@ function pooledOf(goal: Goal, { old, next, gain, error }: Sides): Pooled | null 
   const [current, candidate] = [valueOfLoss(goal, old.mean), valueOfLoss(goal, next.mean)];
   const size = Math.abs(current) || Math.abs(candidate) || 1;
   const share = ((current - candidate) * (goal.isMaximized ? -1 : 1)) / size + 0;
-  return { current, candidate, gain: share, margin: error === null ? null : Z_95 * error * (gain === 0 ? 1 : share / gain) };
+  return {
+    current,
+    candidate,
+    gain: share,
+    margin: error === null ? null : Z_95 * error * (gain === 0 ? 1 : share / gain),
+  };
 }
 
 /** For a trial with a lease. A verdict of null means "measure more". */
-export function judgeByNodes(trial: Trial, { study, constraints }: Criteria, hasDefect: HasDefect): Judgement {
+export function judgeByNodes(
+  trial: Trial,
+  { study, constraints }: Criteria,
+  hasDefect: HasDefect,
+): Judgement {
   const { rounds, roundsMax, purpose } = trial;
   const main = study?.objective ?? (constraints[0] as Goal);
   const sides = sidesOf(main, trial);
@@ -168,17 +191,26 @@ export function judgeByNodes(trial: Trial, { study, constraints }: Criteria, has
     if (rounds < ROUNDS_MIN.worse) return ended(null);
     // A candidate that still breaks the constraint is only a step on the way, and needs no precise objective.
     if (purpose === "holdback") return ended("harmless");
-    if (rounds >= ROUNDS_MIN.better || excessOf(repaired.goal, repaired.sides.next) > 0) return ended("better", repaired.goal);
+    if (rounds >= ROUNDS_MIN.better || excessOf(repaired.goal, repaired.sides.next) > 0)
+      return ended("better", repaired.goal);
   }
-  if (isSilenced(sides, rounds) || (-sides.gain > SEVERE && isSignificant(reversed(sides)))) return ended("harmful");
+  if (isSilenced(sides, rounds) || (-sides.gain > SEVERE && isSignificant(reversed(sides))))
+    return ended("harmful");
   if (purpose === "holdback") {
     const tested = testGain(reversed(sides), { gainMin: ROLLBACK_MIN, rounds, roundsMax });
-    return ended(rounds < ROUNDS_MIN.better || tested === undefined ? null : tested === "better" ? "harmful" : "harmless");
+    return ended(
+      rounds < ROUNDS_MIN.better || tested === undefined
+        ? null
+        : tested === "better"
+          ? "harmful"
+          : "harmless",
+    );
   }
   const tested = testGain(sides, { gainMin: GAIN_MIN, rounds, roundsMax });
   const isOutside = own.some((one) => excessOf(one.goal, one.sides.next) > excessOf(one.goal, one.sides.old));
   if (tested === "better" && isOutside) return ended(isLast ? "not_sure" : null);
-  if (tested !== undefined) return ended(rounds >= ROUNDS_MIN[tested === "worse" ? "worse" : "better"] || isLast ? tested : null);
+  if (tested !== undefined)
+    return ended(rounds >= ROUNDS_MIN[tested === "worse" ? "worse" : "better"] || isLast ? tested : null);
   const isPromising = sides.error !== null && sides.gain > PROMISING.z * sides.error;
   return ended(purpose === "search" && rounds >= PROMISING.rounds && !isPromising ? "not_sure" : null);
 }
@@ -187,14 +219,18 @@ export function judgeByNodes(trial: Trial, { study, constraints }: Criteria, has
 export function watchNodes(trial: Trial, { study, constraints }: Criteria): Judgement {
   const { nodes, rounds, roundsMax } = trial;
   const goals = [...(study === undefined ? [] : [study.objective]), ...constraints];
-  const allOf = (goal: Goal, field: "before" | "during"): Sample => mergeAll(nodes.map((one) => sampleOf(goal, one[field])));
+  const allOf = (goal: Goal, field: "before" | "during"): Sample =>
+    mergeAll(nodes.map((one) => sampleOf(goal, one[field])));
   const harmOf = (goal: Goal, before: Sample, during: Sample): number => {
     const isObjective = goal === study?.objective;
-    if (during.count === 0) return isObjective && before.count >= ROUNDS_MIN.guardrail && rounds >= ROUNDS_MIN.guardrail ? 1 : 0;
+    if (during.count === 0)
+      return isObjective && before.count >= ROUNDS_MIN.guardrail && rounds >= ROUNDS_MIN.guardrail ? 1 : 0;
     const { gain, error } = gainBetween(goal, before, during);
     if (error === null || -gain <= SUSPICIOUS.z * error) return 0;
     if (goal.limit !== null) return excessOf(goal, during) > 0 ? -gain : 0;
-    return (isObjective ? -gain > SUSPICIOUS.loss : -gain > SEVERE && rounds >= ROUNDS_MIN.guardrail) ? -gain : 0;
+    return (isObjective ? -gain > SUSPICIOUS.loss : -gain > SEVERE && rounds >= ROUNDS_MIN.guardrail)
+      ? -gain
+      : 0;
   };
   const harmAt = ({ before, during, windows }: NodeEvidence): number =>
     windows === 0
@@ -207,7 +243,8 @@ export function watchNodes(trial: Trial, { study, constraints }: Criteria): Judg
   const [old, next] = [allOf(main, "before"), allOf(main, "during")];
   const pooled = pooledOf(main, { old, next, ...gainBetween(main, old, next) });
   const harmed = nodes.filter((one) => harmAt(one) > 0).toSorted((a, b) => harmAt(b) - harmAt(a));
-  const isSuspect = harmed.length > 0 || goals.some((goal) => harmOf(goal, allOf(goal, "before"), allOf(goal, "during")) > 0);
+  const isSuspect =
+    harmed.length > 0 || goals.some((goal) => harmOf(goal, allOf(goal, "before"), allOf(goal, "during")) > 0);
   if (isSuspect) return { pooled, verdict: "suspect", suspects: harmed.map(({ node }) => node) };
   // Without windows from before the change, only a holdback can tell.
   const isBlind = old.count < 2 && next.count >= 2;

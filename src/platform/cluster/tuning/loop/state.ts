@@ -4,6 +4,7 @@
  * Bounded: the newest `TRIALS_KEPT` trials and rollbacks, and `OBSERVATIONS_KEPT` observations of each study.
  */
 
+import type { Override } from "../../../foundation/config/index.ts";
 import {
   type Change,
   type VariableMetric,
@@ -11,7 +12,6 @@ import {
   type VariableValue,
   variableOf,
 } from "../../../mabeam/variables/index.ts";
-import type { Override } from "../../../foundation/config/index.ts";
 
 /** The tag of its commands and notices, and its field of the replicated state. */
 export const TUNING = "tuning_loop";
@@ -221,7 +221,8 @@ export function valuesOf(changes: readonly TrialChange[], field: "value" | "base
 
 /** The agreed values of these variables. */
 export function agreedValues(view: Pick<LoopView, "variables">, names: readonly string[]): Values {
-  return Object.fromEntries(names.flatMap((name) => (variableOf(view, name) ? [[name, variableOf(view, name)?.value]] : [])));
+  const known = names.flatMap((name) => variableOf(view, name) ?? []);
+  return Object.fromEntries(known.map(({ spec, value }) => [spec.name, value]));
 }
 
 /** Whether `whole` has all the values of `part`. */
@@ -236,7 +237,9 @@ export function isSameChange(a: readonly TrialChange[], b: readonly TrialChange[
 }
 
 export function areCurrent(view: Pick<LoopView, "variables">, versions: Versions): boolean {
-  return Object.entries(versions).every(([name, version]) => (variableOf(view, name)?.version ?? 1) === version);
+  return Object.entries(versions).every(
+    ([name, version]) => (variableOf(view, name)?.version ?? 1) === version,
+  );
 }
 
 /** Whether a trial's evidence was taken under the present variables and conditions. */

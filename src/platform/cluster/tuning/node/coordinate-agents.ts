@@ -33,7 +33,13 @@ export function gatheringFor(ctx: Context, trial: Trial, known: Gathering | unde
   const late = (known?.reports ?? []).filter(({ agent, round }) =>
     trial.agents.every((one) => one.agent !== agent || one.round < round),
   );
-  const next = { trial: trial.number, round: trial.rounds + 1, sinceUs: ctx.now(), closesUs: null, readyUs: null };
+  const next = {
+    trial: trial.number,
+    round: trial.rounds + 1,
+    sinceUs: ctx.now(),
+    closesUs: null,
+    readyUs: null,
+  };
   return { ...next, reports: known?.readyUs === null ? late : [] };
 }
 
@@ -54,7 +60,9 @@ export function advance(
   const nowUs = ctx.now();
   const costUs = costUsOf(loopOf(ctx), trial.changes);
   if (before.reports.length === 0)
-    return nowUs - before.sinceUs < SILENCE_US + 2 * costUs ? [before] : [before, { kind: "give_up", trial: trial.number }];
+    return nowUs - before.sinceUs < SILENCE_US + 2 * costUs
+      ? [before]
+      : [before, { kind: "give_up", trial: trial.number }];
   let gathering = before;
   if (gathering.readyUs === null) {
     const [count, team] = [gathering.reports.length, agentsUp(localView(ctx)).length];
@@ -74,8 +82,12 @@ export function advance(
 /** Repeats each outlying measurement with its agent's random numbers, place and time. */
 function audited(ctx: Context, view: LoopView, trial: Trial, reports: readonly Report[]): readonly Report[] {
   if (trial.source !== "measure") return reports;
-  const isRefuted = ({ agent }: Report): boolean => trial.agents.some((one) => one.agent === agent && one.audit === "refuted");
-  const outliers = outliersAmong(reports.filter((one) => !isRefuted(one)), trial.agents);
+  const isRefuted = ({ agent }: Report): boolean =>
+    trial.agents.some((one) => one.agent === agent && one.audit === "refuted");
+  const outliers = outliersAmong(
+    reports.filter((one) => !isRefuted(one)),
+    trial.agents,
+  );
   return reports.map((report) => {
     // The log drops a report that was measured under other versions.
     if (!outliers.includes(report) || !areCurrent(view, report.basis)) return report;

@@ -53,7 +53,11 @@ function leaseSize(nodes: number): number {
 export function stepTrial(
   ctx: Context,
   loop: Loop,
-  { trial, heard, waitedUs }: { readonly trial: Trial; readonly heard: readonly Heard[]; readonly waitedUs: number },
+  {
+    trial,
+    heard,
+    waitedUs,
+  }: { readonly trial: Trial; readonly heard: readonly Heard[]; readonly waitedUs: number },
 ): TuningCommand | undefined {
   const { settleUs } = criteriaOf(loop, trial.changes);
   const isAlone = loop.nodes === 1 && trial.purpose !== "probation";
@@ -61,8 +65,11 @@ export function stepTrial(
   if (trial.startedUs === null) return start(ctx, loop, trial, heard);
   const windows = heard.flatMap(({ node, windows: own }): NodeWindow[] => {
     const window = own.at(-1);
-    const hasOld = trial.purpose === "probation" ? false : trial.leased.includes(node) === (trial.purpose === "holdback");
-    const isCounted = window !== undefined && ranOn(window, valuesOf(trial.changes, hasOld ? "baseValue" : "value"), settleUs);
+    const hasOld =
+      trial.purpose === "probation" ? false : trial.leased.includes(node) === (trial.purpose === "holdback");
+    const isCounted =
+      window !== undefined &&
+      ranOn(window, valuesOf(trial.changes, hasOld ? "baseValue" : "value"), settleUs);
     return isCounted ? [{ node, endUs: window.endUs, values: window.values }] : [];
   });
   return { kind: "windows", trial: trial.number, windows };
@@ -75,7 +82,9 @@ function start(ctx: Context, loop: Loop, trial: Trial, heard: readonly Heard[]):
   const shuffled = Array.from(order, (at) => (heard[at] as Heard).node);
   const suspects = trial.leased.filter((node) => shuffled.includes(node));
   const isEverywhere = size > 0 && ctx.hasDefect(TUNING_BUGS.trialOnAllNodes);
-  const leased = isEverywhere ? shuffled.slice(1) : (suspects.length > 0 ? suspects : shuffled).slice(0, size);
+  const leased = isEverywhere
+    ? shuffled.slice(1)
+    : (suspects.length > 0 ? suspects : shuffled).slice(0, size);
   const { settleUs } = criteriaOf(loop, trial.changes);
   const earlier = valuesOf(trial.changes, trial.purpose === "holdback" ? "value" : "baseValue");
   const nodes = heard.map(({ node, windows }) => ({
@@ -87,7 +96,10 @@ function start(ctx: Context, loop: Loop, trial: Trial, heard: readonly Heard[]):
 }
 
 /** Events per second and node, and the node-seconds that it was measured over. */
-function loadOf({ load }: LiveStudy, heard: readonly Heard[]): { readonly rate: number; readonly seconds: number } | undefined {
+function loadOf(
+  { load }: LiveStudy,
+  heard: readonly Heard[],
+): { readonly rate: number; readonly seconds: number } | undefined {
   const windows = heard.flatMap((one) => one.windows.slice(-RECENT.windows));
   if (load === null || windows.length === 0) return undefined;
   const seconds = sumBy(windows, ({ startUs, endUs }) => (endUs - startUs) / 1_000_000);
@@ -98,7 +110,11 @@ function loadOf({ load }: LiveStudy, heard: readonly Heard[]): { readonly rate: 
 export function watchConditions(
   ctx: Context,
   loop: Loop,
-  { view, study, heard }: { readonly view: LoopView; readonly study: LiveStudy; readonly heard: readonly Heard[] },
+  {
+    view,
+    study,
+    heard,
+  }: { readonly view: LoopView; readonly study: LiveStudy; readonly heard: readonly Heard[] },
 ): TuningCommand | undefined {
   const { id, objective, settleUs } = study;
   const { epoch, sinceUs, load: knownLoad, observations } = studyOf(view[TUNING], id);
@@ -108,26 +124,43 @@ export function watchConditions(
   if (load !== undefined && knownLoad !== null) {
     const [low, high] = [Math.min(load.rate, knownLoad), Math.max(load.rate, knownLoad)];
     const isBeyondChance = high - low > CHANGE.z * Math.sqrt((high + low) / load.seconds);
-    if (high > CHANGE.loadFactor * low && isBeyondChance) return { kind: "conditions", study: id, epoch, cause: "load" };
+    if (high > CHANGE.loadFactor * low && isBeyondChance)
+      return { kind: "conditions", study: id, epoch, cause: "load" };
   }
-  const values = agreedValues(view, study.variables.map(({ spec }) => spec.name));
+  const values = agreedValues(
+    view,
+    study.variables.map(({ spec }) => spec.name),
+  );
   const recent = heard
     .map(({ windows }) => windows.slice(-RECENT.windows))
-    .filter((windows) => windows.length === RECENT.windows && windows.every((one) => ranOn(one, values, settleUs)))
+    .filter(
+      (windows) => windows.length === RECENT.windows && windows.every((one) => ranOn(one, values, settleUs)),
+    )
     .map((windows) => samplesOf(loop, windows));
   const samples = recent.map((one) => sampleOf(objective, one)).filter(({ count }) => count > 0);
   const all = mergeAll(samples);
   const running = view[TUNING].trials.filter((one) => isRunning(one) && one.source === "live");
   // Until a probation is over, a new level may be the change's own effect.
-  if (all.count < RECENT.windows || 2 * samples.length < heard.length || running.some(isProbation)) return undefined;
+  if (all.count < RECENT.windows || 2 * samples.length < heard.length || running.some(isProbation))
+    return undefined;
   const known = observations.find((one) => includesValues(one.values, values));
   if (known === undefined || (load !== undefined && knownLoad === null)) {
-    const excess = sumBy(study.constraints, (goal) => excessOf(goal, mergeAll(recent.map((one) => sampleOf(goal, one)))));
-    return { kind: "baseline", study: id, epoch, observation: { values, loss: all, excess }, load: load?.rate ?? null };
+    const excess = sumBy(study.constraints, (goal) =>
+      excessOf(goal, mergeAll(recent.map((one) => sampleOf(goal, one)))),
+    );
+    return {
+      kind: "baseline",
+      study: id,
+      epoch,
+      observation: { values, loss: all, excess },
+      load: load?.rate ?? null,
+    };
   }
   const typical = { ...all, mean: median(samples.map(({ mean }) => mean)) };
   const { gain, error } = gainBetween(objective, known.loss, typical);
   if (error !== null && Math.abs(gain) > Math.max(CHANGE.level, CHANGE.z * error))
     return { kind: "conditions", study: id, epoch, cause: "level" };
-  return ageUs > EVIDENCE_US && running.length === 0 ? { kind: "conditions", study: id, epoch, cause: "aged" } : undefined;
+  return ageUs > EVIDENCE_US && running.length === 0
+    ? { kind: "conditions", study: id, epoch, cause: "aged" }
+    : undefined;
 }

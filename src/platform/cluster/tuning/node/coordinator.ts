@@ -23,7 +23,11 @@ export type Coordinator = {
 export const NEW_COORDINATOR: Coordinator = { gatherings: [], explorations: [], heard: [], waits: [] };
 
 /** The part of the tuning server's state that coordinating changes. */
-export type Coordinating = { readonly log: LogClient; readonly view: LoopView; readonly coordinator: Coordinator };
+export type Coordinating = {
+  readonly log: LogClient;
+  readonly view: LoopView;
+  readonly coordinator: Coordinator;
+};
 
 export type ToCoordinator =
   | readonly ["request", TrialRequest]
@@ -34,7 +38,12 @@ export type ToCoordinator =
 const EXPLORATIONS_MAX = 32;
 
 /** One command for each key is under way at a time. */
-function submit<S extends Coordinating>(ctx: Context, state: S, key: string, command: TuningCommand | undefined): S {
+function submit<S extends Coordinating>(
+  ctx: Context,
+  state: S,
+  key: string,
+  command: TuningCommand | undefined,
+): S {
   if (command === undefined) return state;
   return { ...state, log: submitOnce(ctx, state.log, [TUNING, command as Term, ctx.systemTimeUs()], key) };
 }
@@ -52,7 +61,7 @@ export function receive<S extends Coordinating>(ctx: Context, state: S, message:
   switch (message[0]) {
     case "request": {
       const { proposal, changes } = message[1];
-      const key = `request:${proposal}:${JSON.stringify(changes.map(({ variable, value }) => proposal === null ? variable : value))}`;
+      const key = `request:${proposal}:${JSON.stringify(changes.map(({ variable, value }) => (proposal === null ? variable : value)))}`;
       return submit(ctx, state, key, { kind: "request", ...message[1] });
     }
     case "report":
@@ -62,7 +71,9 @@ export function receive<S extends Coordinating>(ctx: Context, state: S, message:
     case "windows": {
       const [, node, windows] = message;
       const others = heard.filter((one) => one.node !== node);
-      return revised(state, { heard: [...others, { node, atUs: ctx.now(), windows }].sort((a, b) => a.node - b.node) });
+      return revised(state, {
+        heard: [...others, { node, atUs: ctx.now(), windows }].sort((a, b) => a.node - b.node),
+      });
     }
   }
 }
@@ -77,7 +88,11 @@ export function gather<S extends Coordinating>(ctx: Context, before: S, report?:
   if (running.length === 0 && before.coordinator.gatherings.length === 0) return before;
   let state = before;
   const gatherings = running.map((trial) => {
-    const known = gatheringFor(ctx, trial, before.coordinator.gatherings.find((one) => one.trial === trial.number));
+    const known = gatheringFor(
+      ctx,
+      trial,
+      before.coordinator.gatherings.find((one) => one.trial === trial.number),
+    );
     const open = report?.trial === trial.number ? withReceived(known, report) : known;
     const [gathering, command] = advance(ctx, before.view, trial, open);
     state = submit(ctx, state, `round:${trial.number}`, command);
@@ -100,7 +115,9 @@ export function coordinate<S extends Coordinating>(ctx: Context, before: S): S {
       state = submit(ctx, state, `configured:${path}`, { kind: "configured", path, override });
   const { explorations } = coordinator;
   if (explorations.length === 0 || isQueued(state.log, "explorations")) return state;
-  return revised(submit(ctx, state, "explorations", { kind: "explorations", explorations }), { explorations: [] });
+  return revised(submit(ctx, state, "explorations", { kind: "explorations", explorations }), {
+    explorations: [],
+  });
 }
 
 /** With `isRound`, those that have started also get their next windows. One trial at a time holds a lease. */

@@ -9,7 +9,9 @@ import { type Loop, nameOf, pathOf } from "../loop/config.ts";
 import { isRunning, type LoopView, type Trial, TUNING } from "../loop/state.ts";
 
 function leasedTrial(ctx: Context, view: LoopView): Trial | undefined {
-  return view[TUNING].trials.find((one) => isRunning(one) && one.startedUs !== null && one.leased.includes(ctx.node));
+  return view[TUNING].trials.find(
+    (one) => isRunning(one) && one.startedUs !== null && one.leased.includes(ctx.node),
+  );
 }
 
 /** It ends by the coordinator's clock, so that an old entry grants nothing, and by this node's, in case that one is behind. */
@@ -29,7 +31,8 @@ export function followLog(ctx: Context, loop: Loop, before: LoopView, view: Loop
   const [earlier, trial] = [leasedTrial(ctx, before), leasedTrial(ctx, view)];
   const known = view[TUNING].configured;
   const pins = pinsHere(ctx);
-  const isSameLease = trial === undefined ? pins?.lease === null : trial.leaseUntilUs === earlier?.leaseUntilUs;
+  const isSameLease =
+    trial === undefined ? pins?.lease === null : trial.leaseUntilUs === earlier?.leaseUntilUs;
   if (isSameLease && view.variables === before.variables && known === before[TUNING].configured) return false;
   const agreed = loop.settings.flatMap(({ path }) => {
     const variable = variableOf(view, nameOf(loop, path));

@@ -36,8 +36,11 @@ export function resultText(trial: Trial): string {
   if (verdict === null) return isProbation(trial) ? "is on probation" : "is being tried";
   const said = (isProbation(trial) ? OF_PROBATION[verdict] : undefined) ?? OF_TRIAL[verdict];
   if (decidedBy !== undefined) return `${said}, judged by ${decidedBy}`;
-  if (pooled === null || ["stale", "conditions_changed", "cancelled", "no_data"].includes(verdict)) return said;
-  const [candidate, current] = [pooled.candidate, pooled.current].map((value) => Number(value.toPrecision(3)));
+  if (pooled === null || ["stale", "conditions_changed", "cancelled", "no_data"].includes(verdict))
+    return said;
+  const [candidate, current] = [pooled.candidate, pooled.current].map((value) =>
+    Number(value.toPrecision(3)),
+  );
   return `${said}: ${metric.name} is ${candidate}, against ${current} with the old value`;
 }
 
@@ -52,7 +55,11 @@ export function narrate(ctx: Context, before: LoopView, after: LoopView): void {
     const known = earlier.trials.find((one) => one.number === number);
     const what = { trial: number, change: changeText(trial), source, purpose };
     if (verdict === null && startedUs !== null && (known?.startedUs ?? null) === null)
-      record(ctx, "tuning.trial_started", { ...what, by, nodes: leased.map((node) => `n${node + 1}`).join(" and ") });
+      record(ctx, "tuning.trial_started", {
+        ...what,
+        by,
+        nodes: leased.map((node) => `n${node + 1}`).join(" and "),
+      });
     if (verdict !== null && (known?.verdict ?? null) === null)
       record(ctx, "tuning.trial_ended", { ...what, verdict, result: resultText(trial) });
   }

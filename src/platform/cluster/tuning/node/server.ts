@@ -47,7 +47,8 @@ function tick(ctx: Context, before: TuningServer): TuningServer {
   let recorder = notePoint(ctx, loop, view, state.recorder);
   if (Math.floor(ticks / 2) > Math.floor(before.ticks / 2)) {
     recorder = closeWindow(ctx, loop, recorder);
-    const isWanted = loop.studies.length > 0 || view[TUNING].trials.some((one) => isRunning(one) && one.source === "live");
+    const isWanted =
+      loop.studies.length > 0 || view[TUNING].trials.some((one) => isRunning(one) && one.source === "live");
     if (isWanted) tellCoordinator(ctx, view, ["windows", ctx.node, recorder.windows]);
     if (log.isLeader) ctx.sendAfter(DELAY_US.coordinate, ctx.self, "coordinate");
   }
@@ -65,7 +66,8 @@ function nudgeAgents(ctx: Context, view: LoopView): void {
   const mayPlan = loopOf(ctx).studies.length > 0 || winnersOf(view, ctx.systemTimeUs()).length > 0;
   const planner = mayPlan ? plannerOf(ctx, view) : undefined;
   for (const { agent, node } of agentsUp(variables))
-    if (node === ctx.node && (isBusy || agent === planner) && ctx.whereis(agent) !== undefined) ctx.send(agent, NUDGE);
+    if (node === ctx.node && (isBusy || agent === planner) && ctx.whereis(agent) !== undefined)
+      ctx.send(agent, NUDGE);
 }
 
 function onLog(ctx: Context, before: TuningServer, { log, news }: LogStep): TuningServer {
@@ -75,12 +77,17 @@ function onLog(ctx: Context, before: TuningServer, { log, news }: LogStep): Tuni
     const fresh = { ...state, coordinator: NEW_COORDINATOR };
     return log.isLeader ? announce(ctx, fresh) : fresh;
   }
-  const { variables, [TUNING]: tuning } = (news.kind === "state" ? news.body : (news.body as Term[])[1]) as LoopView;
+  const { variables, [TUNING]: tuning } = (
+    news.kind === "state" ? news.body : (news.body as Term[])[1]
+  ) as LoopView;
   const view = { variables, [TUNING]: tuning };
   ctx.tablePut(TUNER, VIEW_ROW, view);
   if (followLog(ctx, loopOf(ctx), before.view, view)) ctx.sendAfter(DELAY_US.look, ctx.self, "look");
   const hasMoved = ({ trials }: LoopView[typeof TUNING]): string =>
-    trials.slice(-8).map(({ number, verdict, source, rounds }) => `${number}${verdict}${source === "live" ? "" : rounds}`).join();
+    trials
+      .slice(-8)
+      .map(({ number, verdict, source, rounds }) => `${number}${verdict}${source === "live" ? "" : rounds}`)
+      .join();
   if (hasMoved(tuning) !== hasMoved(before.view[TUNING])) nudgeAgents(ctx, view);
   if (!log.isLeader) return { ...state, view };
   if (news.kind === "notice" && log.index > before.log.index) narrate(ctx, before.view, view);
@@ -89,7 +96,8 @@ function onLog(ctx: Context, before: TuningServer, { log, news }: LogStep): Tuni
 
 function handle(ctx: Context, message: Term, state: TuningServer): TuningServer {
   if (isTagged(message, "timeout")) return tick(ctx, state);
-  if (message === "look") return { ...state, recorder: notePoint(ctx, loopOf(ctx), state.view, state.recorder) };
+  if (message === "look")
+    return { ...state, recorder: notePoint(ctx, loopOf(ctx), state.view, state.recorder) };
   if (message === "coordinate") return state.log.isLeader ? coordinate(ctx, state) : state;
   if (isForCoordinator(message)) return state.log.isLeader ? receive(ctx, state, message) : state;
   const step = handleLogMessage(ctx, state.log, message);
@@ -100,7 +108,10 @@ function health(ctx: Context, { log, view }: TuningServer): HealthCheck {
   const recent = view[TUNING].rollbacks.filter(({ atUs }) => Math.abs(ctx.systemTimeUs() - atUs) < ALERT_US);
   if (!log.isLeader || recent.length === 0) return HEALTHY;
   const subjects = new Set(recent.map(({ changes }) => changes.map(({ variable }) => variable).join(", ")));
-  return { ...HEALTHY, conditions: [...subjects].map((subject) => ({ rule: ROLLED_BACK, subject, value: 1 })) };
+  return {
+    ...HEALTHY,
+    conditions: [...subjects].map((subject) => ({ rule: ROLLED_BACK, subject, value: 1 })),
+  };
 }
 
 export const tuningServerModule: Module = asService<TuningServer>(
@@ -108,7 +119,15 @@ export const tuningServerModule: Module = asService<TuningServer>(
     init(ctx) {
       ctx.tableNew(TUNER);
       const log = openLog(ctx, TUNER, { topics: [TUNING] });
-      return started(tick(ctx, { log, view: NO_VIEW, coordinator: NEW_COORDINATOR, ticks: -2, recorder: newRecorder(ctx) }));
+      return started(
+        tick(ctx, {
+          log,
+          view: NO_VIEW,
+          coordinator: NEW_COORDINATOR,
+          ticks: -2,
+          recorder: newRecorder(ctx),
+        }),
+      );
     },
     handleInfo: (ctx, message, state) => noreply(handle(ctx, message, state)),
   }),

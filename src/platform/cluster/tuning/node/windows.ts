@@ -38,16 +38,26 @@ export function newRecorder(ctx: Context): Recorder {
 
 /** Notes the values that the node really runs on, which lag behind the log while its config server does. */
 export function notePoint(ctx: Context, loop: Loop, view: LoopView, recorder: Recorder): Recorder {
-  const settings = ctx.tableExists(CONFIG_SERVER) ? (ctx.tableGet(CONFIG_SERVER, SETTINGS_ROW) as Settings) : {};
-  const unbound = loop.studies.flatMap(({ variables }) => variables).filter(({ definition }) => !definition.setting);
+  const settings = ctx.tableExists(CONFIG_SERVER)
+    ? (ctx.tableGet(CONFIG_SERVER, SETTINGS_ROW) as Settings)
+    : {};
+  const unbound = loop.studies
+    .flatMap(({ variables }) => variables)
+    .filter(({ definition }) => !definition.setting);
   const leased = leasedValues(ctx);
   const point: Values = Object.fromEntries([
     ...Object.entries(settings ?? {}).map(([path, value]) => [nameOf(loop, path), value]),
-    ...unbound.map(({ spec: { name, initial } }) => [name, leased[name] ?? variableOf(view, name)?.value ?? initial]),
+    ...unbound.map(({ spec: { name, initial } }) => [
+      name,
+      leased[name] ?? variableOf(view, name)?.value ?? initial,
+    ]),
   ]);
   const changed = Object.keys(point).filter((name) => point[name] !== recorder.point[name]);
   if (changed.length === 0) return recorder;
-  const changedUs = { ...recorder.changedUs, ...Object.fromEntries(changed.map((name) => [name, ctx.now()])) };
+  const changedUs = {
+    ...recorder.changedUs,
+    ...Object.fromEntries(changed.map((name) => [name, ctx.now()])),
+  };
   return { ...recorder, point: { ...recorder.point, ...point }, changedUs };
 }
 
@@ -82,20 +92,33 @@ export function closeWindow(ctx: Context, { goals }: Loop, recorder: Recorder): 
   return { ...next, windows: [...windows, window].slice(-WINDOWS_KEPT) };
 }
 
-function valueIn({ metric, statistic, per }: Goal, before: Totals, after: Totals, seconds: number): number | undefined {
+function valueIn(
+  { metric, statistic, per }: Goal,
+  before: Totals,
+  after: Totals,
+  seconds: number,
+): number | undefined {
   const amountOf = (id: string): number => {
     const [earlier, later] = [before[id] ?? NOTHING, after[id] ?? NOTHING];
     return later.histogram.count > 0 ? later.count - earlier.count : later.value - earlier.value;
   };
   if (statistic === "rate") return amountOf(metric.id) / seconds;
-  if (statistic === "ratio") return sumBy(per, amountOf) > 0 ? amountOf(metric.id) / sumBy(per, amountOf) : undefined;
+  if (statistic === "ratio")
+    return sumBy(per, amountOf) > 0 ? amountOf(metric.id) / sumBy(per, amountOf) : undefined;
   if (metric.kind === "gauge") return after[metric.id]?.value;
-  const added = subtractHistogram((after[metric.id] ?? NOTHING).histogram, (before[metric.id] ?? NOTHING).histogram);
+  const added = subtractHistogram(
+    (after[metric.id] ?? NOTHING).histogram,
+    (before[metric.id] ?? NOTHING).histogram,
+  );
   if (added.count === 0) return undefined;
-  return statistic === "mean" ? added.sum / added.count : quantileOfHistogram(added, Number(statistic.slice(1)) / 100);
+  return statistic === "mean"
+    ? added.sum / added.count
+    : quantileOfHistogram(added, Number(statistic.slice(1)) / 100);
 }
 
 /** Whether the node had these values for the whole window, and for `settleUs` before it. */
 export function ranOn({ point, changedUs, startUs }: Window, values: Values, settleUs: number): boolean {
-  return Object.keys(values).every((name) => point[name] === values[name] && startUs - (changedUs[name] ?? 0) >= settleUs);
+  return Object.keys(values).every(
+    (name) => point[name] === values[name] && startUs - (changedUs[name] ?? 0) >= settleUs,
+  );
 }

@@ -1,13 +1,13 @@
 /**
- * The search on features' variables. At each task interval an agent may begin a round of a few trials on one of them. It
+ * Edition 1's search on features' variables. At each task interval an agent may begin a round of a few trials on one of them. It
  * proposes the first candidate that it measures to be better by more than chance, and the team decides.
  *
  * It counts intervals instead of finished tasks, so that it goes on while a role keeps the agent from training.
  */
 
-import { createPrng } from "../../../engine/base/index.ts";
-import type { Context } from "../../../engine/kernel/index.ts";
-import { localView, proposeAsync } from "../../mabeam/coordination/index.ts";
+import { createPrng } from "../../../../engine/base/index.ts";
+import type { Context } from "../../../../engine/kernel/index.ts";
+import { localView, proposeAsync } from "../../../mabeam/coordination/index.ts";
 import {
   changeOf,
   checkValue,
@@ -16,15 +16,15 @@ import {
   type VariablesState,
   type VariableValue,
   variableOf,
-} from "../../mabeam/variables/index.ts";
-import type { AgentState, SearchProgress, TrialResult } from "../model/agent-state.ts";
-import { queueJob } from "../model/jobs.ts";
-import { roleOf } from "../model/role.ts";
-import { isWorthProposing, reportTrial } from "../model/search.ts";
-import { trialPauseTasks } from "../model/settings.ts";
-import { compareByMeasure, contextOf } from "./compare.ts";
-import { FEATURE_VARIABLES, type FeatureVariable } from "./feature-variable.ts";
-import { stepFrom } from "./steps.ts";
+} from "../../../mabeam/variables/index.ts";
+import type { AgentState, SearchProgress, TrialResult } from "../../model/agent-state.ts";
+import { queueJob } from "../../model/jobs.ts";
+import { roleOf } from "../../model/role.ts";
+import { isWorthProposing, reportTrial } from "../../model/search.ts";
+import { trialPauseTasks } from "../../model/settings.ts";
+import { compareByMeasure, contextOf } from "../compare.ts";
+import { FEATURE_VARIABLES, type FeatureVariable } from "../feature-variable.ts";
+import { stepFrom } from "../steps.ts";
 
 /** The agent's message to itself, `[NEXT_TRIAL, variable]`, while a round has trials left. */
 export const NEXT_TRIAL = "next_variable_trial";

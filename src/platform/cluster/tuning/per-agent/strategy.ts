@@ -8,7 +8,8 @@ import { NEXT_TRIAL, searchVariables, tryNext } from "./search.ts";
 
 export const PER_AGENT: Strategy = {
   onTick: (ctx, agent) => (isSearchOn(ctx) ? searchVariables(ctx, agent) : agent),
-  onMessage: (ctx, message, agent) => (isTagged(message, NEXT_TRIAL) ? tryNext(ctx, agent, String(message[1])) : undefined),
+  onMessage: (ctx, message, agent) =>
+    isTagged(message, NEXT_TRIAL) ? tryNext(ctx, agent, String(message[1])) : undefined,
   evaluate(ctx, agent, proposal) {
     const comparison = measureChanges(ctx, agent, proposal);
     const flops = typeof comparison === "string" ? 0 : comparison.flops;

@@ -1,0 +1,36 @@
+/** The gateway's settings that agents tune, by the response times that the nodes measure. */
+
+import type { ScenarioVariable } from "../../engine/world/scenario.ts";
+import { hasLoop } from "../../platform/cluster/index.ts";
+import type { VariableDefinition } from "../../platform/mabeam/variable-definition/index.ts";
+import type { ServingParameters } from "./feature.ts";
+import { METRICS } from "./model/metrics.ts";
+import { INITIAL_LIMITS, SETTINGS } from "./model/settings.ts";
+
+/** In the order in which agents try them. */
+const TUNED = [
+  { name: "inference_batch_size", setting: "batchSize", example: 8 },
+  { name: "inference_timeout_ms", setting: "timeoutMs", example: 250 },
+  { name: "inference_pool_size", setting: "poolSize", example: 96 },
+] as const;
+
+const FAILED_SHARE_MAX = 0.01;
+
+export function liveVariables({ maxBatchSize, latencyObjectiveMs }: ServingParameters): readonly VariableDefinition[] {
+  const initial = { ...INITIAL_LIMITS, batchSize: Number(maxBatchSize) };
+  return TUNED.map(({ name, setting }) => ({
+    name,
+    type: "integer",
+    min: SETTINGS[setting].min,
+    max: SETTINGS[setting].max,
+    scale: "log",
+    initial: initial[setting],
+    setting: SETTINGS[setting].path,
+    metric: "p95 latency (ms)",
+    objective: { metric: METRICS.responseMs.id, statistic: "p95", target: Number(latencyObjectiveMs) },
+    constraints: setting === "batchSize" ? [{ metric: METRICS.failed.id, per: METRICS.responseMs.id, atMost: FAILED_SHARE_MAX }] : [],
+    load: METRICS.requests.id,
+  }));
+}
+
+export const VARIABLE_TARGETS: readonly ScenarioVariable[] = TUNED.map(({ name, example }) => ({ name, example, existsWith: hasLoop }));
