@@ -143,7 +143,9 @@ const server = defineServer<ConfigState>(CONFIG_SERVER, {
     const peer = peers[(ctx.node + round) % peers.length];
     if (peer !== undefined) cast(ctx, { name: CONFIG_SERVER, node: peer }, ["merge", overrides]);
     const isPersisted = state.isPersisted || tryPersist(ctx, DISK_KEY, overrides);
-    return noreply({ ...state, isPersisted, round: round + 1 });
+    const next = { ...state, isPersisted, round: round + 1 };
+    // A full mailbox may have dropped the news of a pin, or of a lease's end.
+    return noreply(pinsHere(ctx) === undefined ? next : republish(ctx, next));
   },
 });
 

@@ -19,11 +19,14 @@ const OVERRIDES_ROW = "overrides";
 export type Lease = {
   /** By the path of a setting, or the name of a variable that has none. */
   readonly values: Settings;
-  /** By the node's monotonic clock. */
+  /** Both by the node's monotonic clock. */
+  readonly renewedUs: number;
   readonly untilUs: number;
 };
 
 export type Pins = {
+  /** Of the log entry that they follow. */
+  readonly index: number;
   readonly agreed: Settings;
   /** The writes that the agreed values take account of. A newer write wins over its setting's pins. */
   readonly known: Overrides;

@@ -14,6 +14,6 @@ export function plannerOf(ctx: Context, view: LoopView): string | undefined {
   );
   // The agent whose candidate has won proposes it. After any other trial the next agent has a try.
   const first = agents.findIndex(({ agent }) => agent === last?.by) + (last?.verdict === "better" ? 0 : 1);
-  const passed = Math.floor(Math.max(0, ctx.systemTimeUs() - (last?.endedUs ?? 0)) / TURN_US);
+  const passed = Math.floor(Math.abs(ctx.systemTimeUs() - (last?.endedUs ?? 0)) / TURN_US);
   return agents[(Math.max(0, first) + passed) % agents.length]?.agent;
 }

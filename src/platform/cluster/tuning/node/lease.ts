@@ -14,23 +14,31 @@ function leasedTrial(ctx: Context, view: LoopView): Trial | undefined {
   );
 }
 
-/** It ends by the coordinator's clock, so that an old entry grants nothing, and by this node's, in case that one is behind. */
-function leaseOf(ctx: Context, loop: Loop, { changes, purpose, leaseUntilUs }: Trial): Lease {
+/**
+ * An old entry must grant nothing, so a lease ends by the coordinator's clock. Renewals that come at the pace at which they
+ * were written are no replay, and count in full however far the clocks are apart.
+ */
+function leaseOf(ctx: Context, loop: Loop, trial: Trial, earlier: Trial | undefined): Lease {
+  const { number, changes, purpose, leaseUntilUs } = trial;
+  const passedUs = ctx.now() - (pinsHere(ctx)?.lease?.renewedUs ?? ctx.now());
+  const isPaced = earlier?.number === number && 2 * passedUs >= Math.abs(leaseUntilUs - earlier.leaseUntilUs);
   const values = changes.map(({ variable, value, baseValue }) => [
     pathOf(loop, variable) ?? variable,
     purpose === "holdback" ? baseValue : value,
   ]);
   const leftUs = ctx.hasDefect(TUNING_BUGS.leaseNeverExpires)
     ? 3_600_000_000
-    : Math.min(LEASE_US, leaseUntilUs - ctx.systemTimeUs());
-  return { values: Object.fromEntries(values), untilUs: ctx.now() + leftUs };
+    : Math.min(LEASE_US, isPaced ? LEASE_US : leaseUntilUs - ctx.systemTimeUs());
+  return { values: Object.fromEntries(values), renewedUs: ctx.now(), untilUs: ctx.now() + leftUs };
 }
 
 /** Returns whether the pins have changed. */
-export function followLog(ctx: Context, loop: Loop, before: LoopView, view: LoopView): boolean {
+export function followLog(ctx: Context, loop: Loop, before: LoopView, view: LoopView, index: number): boolean {
   const [earlier, trial] = [leasedTrial(ctx, before), leasedTrial(ctx, view)];
   const known = view[TUNING].configured;
   const pins = pinsHere(ctx);
+  // After a restart the server may be shown an older state, while the node's Raft server replays its log.
+  if (pins !== undefined && index < pins.index) return false;
   const isSameLease =
     trial === undefined ? pins?.lease === null : trial.leaseUntilUs === earlier?.leaseUntilUs;
   if (isSameLease && view.variables === before.variables && known === before[TUNING].configured) return false;
@@ -38,7 +46,7 @@ export function followLog(ctx: Context, loop: Loop, before: LoopView, view: Loop
     const variable = variableOf(view, nameOf(loop, path));
     return variable === undefined ? [] : [[path, variable.value]];
   });
-  const lease = isSameLease ? (pins?.lease ?? null) : trial === undefined ? null : leaseOf(ctx, loop, trial);
-  setPins(ctx, { agreed: Object.fromEntries(agreed), known, lease });
+  const lease = isSameLease ? (pins?.lease ?? null) : trial === undefined ? null : leaseOf(ctx, loop, trial, earlier);
+  setPins(ctx, { index, agreed: Object.fromEntries(agreed), known, lease });
   return true;
 }
