@@ -11,7 +11,7 @@ import {
 import { observe } from "./apply-studies.ts";
 import { TUNING_BUGS } from "./bugs.ts";
 import type { TrialRequest, TuningCommand } from "./commands.ts";
-import { criteriaOf, definitionOf, sourceOfAll } from "./config.ts";
+import { criteriaOf, definitionOf, pathOf, sourceOfAll } from "./config.ts";
 import { addTrial, type Draft, endTrial, putTrial, reviseStudy, runningTrial } from "./draft.ts";
 import { judgeByAgents, withReport } from "./pool-agents.ts";
 import { excessOf, judgeByNodes, sidesOf, watchNodes, withWindow } from "./pool-nodes.ts";
@@ -20,6 +20,7 @@ import {
   areCurrent,
   isCurrent,
   isKnownHarm,
+  isOverridden,
   isProbation,
   isRunning,
   isSameChange,
@@ -85,10 +86,12 @@ export function cancelLiveSearch(draft: Draft): void {
 }
 
 /** One change of related variables is under way at a time, since it would make the others stale. */
-function maySearch({ state, hasDefect }: Draft, source: Source, { changes }: TrialRequest): boolean {
+function maySearch({ state, loop, hasDefect }: Draft, source: Source, { changes }: TrialRequest): boolean {
   const tuning = state[TUNING];
   if (isKnownHarm(state, valuesOf(changes)) && !hasDefect(TUNING_BUGS.forgetsHarm)) return false;
   if (changes.some(({ variable }) => variableOf(state, variable)?.isFrozen)) return false;
+  if (changes.some(({ variable, baseVersion }) => isOverridden(tuning, pathOf(loop, variable), baseVersion)))
+    return false;
   const related = changes.flatMap(({ variable }) => [variable, ...studyOf(tuning, variable).reads]);
   const isRelated = (other: { readonly changes: Trial["changes"] }): boolean =>
     other.changes.some(({ variable }) => related.includes(variable));

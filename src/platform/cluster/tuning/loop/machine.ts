@@ -200,5 +200,6 @@ function applyConfigured(
     session: "configure",
     isForced: true,
   };
-  inner(command as unknown as Term);
+  if (isTagged(inner(command as unknown as Term), "refused"))
+    revise(draft, { configured: { ...configured, [path]: { ...override, refusedAt: variable.version } } });
 }

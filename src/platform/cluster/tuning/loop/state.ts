@@ -173,8 +173,16 @@ export type Tuning = {
   readonly harms: readonly Harm[];
   readonly rollbacks: readonly Rollback[];
   /** The operator's latest write of each setting that the log knows of. A newer one takes effect before it is agreed. */
-  readonly configured: { readonly [path: string]: Override };
+  readonly configured: { readonly [path: string]: Configured };
 };
+
+/** `refusedAt`: the version of the setting's variable that could not take the value, because it is frozen or has a narrower range. */
+export type Configured = Override & { readonly refusedAt?: number };
+
+/** Whether the operator's write holds in place of this version of the variable. */
+export function isOverridden({ configured }: Tuning, path: string | undefined, version: number | undefined): boolean {
+  return version !== undefined && configured[path ?? ""]?.refusedAt === version;
+}
 
 export const TRIALS_KEPT = 100;
 export const OBSERVATIONS_KEPT = 120;

@@ -6,7 +6,7 @@ import { variableOf } from "../../../mabeam/variables/index.ts";
 import { LEASE_US } from "../loop/apply-trials.ts";
 import { TUNING_BUGS } from "../loop/bugs.ts";
 import { type Loop, nameOf, pathOf } from "../loop/config.ts";
-import { isRunning, type LoopView, type Trial, TUNING } from "../loop/state.ts";
+import { isOverridden, isRunning, type LoopView, type Trial, TUNING } from "../loop/state.ts";
 
 function leasedTrial(ctx: Context, view: LoopView): Trial | undefined {
   return view[TUNING].trials.find(
@@ -47,6 +47,9 @@ export function followLog(ctx: Context, loop: Loop, before: LoopView, view: Loop
     return variable === undefined ? [] : [[path, variable.value]];
   });
   const lease = isSameLease ? (pins?.lease ?? null) : trial === undefined ? null : leaseOf(ctx, loop, trial, earlier);
-  setPins(ctx, { index, agreed: Object.fromEntries(agreed), known, lease });
+  const adopted = Object.entries(known).filter(
+    ([path]) => !isOverridden(view[TUNING], path, variableOf(view, nameOf(loop, path))?.version),
+  );
+  setPins(ctx, { index, agreed: Object.fromEntries(agreed), known: Object.fromEntries(adopted), lease });
   return true;
 }
