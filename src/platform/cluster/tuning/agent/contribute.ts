@@ -123,7 +123,8 @@ function byTraining(ctx: Context, agent: AgentState, view: LoopView, trial: Tria
 /** Both models are scored on today's validation rows, so that a drift of the data is not blamed on the change. */
 function againstLastGood(ctx: Context, { learnt, spec }: AgentState, trial: Trial): Taken | undefined {
   const lastGood = lastGoodOf(learnt).find(({ proposal }) => proposal === trial.proposal);
-  if (lastGood === undefined) return undefined;
+  // A model that has not been trained with the new values says nothing about them.
+  if (lastGood === undefined || learnt.tasks <= lastGood.tasks) return undefined;
   const heldOut = getDataset(ctx, spec.config.heldOut);
   const [before, after] = [lastGood.model, learnt.model].map(
     (model) => validationOf(model, heldOut).evaluation.accuracy,

@@ -18,12 +18,13 @@ import { type LastGood, lastGoodOf, withLastGood } from "./state.ts";
 export function keepLastGood(ctx: Context, before: AgentState, agent: AgentState): AgentState {
   const view = localView(ctx);
   const known = lastGoodOf(agent.learnt);
+  const tasks = before.learnt.tasks + (before.training === null ? 0 : 1);
   const added = view.proposals
     .filter(({ id, state, probation, changes }) => {
       const isNew = ({ variable, version }: (typeof changes)[number]): boolean =>
         sourceOf(loopOf(ctx), variable) === "training" &&
         agent.learnt.applied[variable]?.version === version &&
-        (before.learnt.applied[variable]?.version ?? version) < version;
+        (before.learnt.applied[variable]?.version ?? 0) < version;
       return (
         state === "active" &&
         probation !== undefined &&
@@ -31,7 +32,7 @@ export function keepLastGood(ctx: Context, before: AgentState, agent: AgentState
         known.every((one) => one.proposal !== id)
       );
     })
-    .map(({ id }): LastGood => ({ proposal: id, model: before.learnt.model }));
+    .map(({ id }): LastGood => ({ proposal: id, model: before.learnt.model, tasks }));
   if (added.length === 0) return agent;
   const next = withLastGood(agent, [...known, ...added]);
   saveAgent(ctx, next.learnt, true);

@@ -42,7 +42,12 @@ export type Member = {
 };
 
 /** The agent's model from just before a change that is on probation. */
-export type LastGood = { readonly proposal: string; readonly model: Plain<PackedModel> };
+export type LastGood = {
+  readonly proposal: string;
+  readonly model: Plain<PackedModel>;
+  /** How many tasks the agent had begun by then. */
+  readonly tasks: number;
+};
 
 const FIELD = "tuningLoop";
 const STATE = roleState<Member, readonly LastGood[]>(FIELD);
@@ -69,7 +74,7 @@ export function inheritLastGood(
   checkpoint: AgentState["learnt"],
   from: AgentState["learnt"],
 ): AgentState["learnt"] {
-  const known = lastGoodOf(from);
+  const known = lastGoodOf(from).map((one) => ({ ...one, tasks: checkpoint.tasks }));
   return known.length === 0 ? checkpoint : ({ ...checkpoint, [FIELD]: known } as AgentState["learnt"]);
 }
 

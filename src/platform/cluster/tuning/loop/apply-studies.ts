@@ -4,7 +4,7 @@ import { mergeMoments } from "../../../../engine/numeric/index.ts";
 import { agentsUp } from "../../../mabeam/variables/index.ts";
 import { TUNING_BUGS } from "./bugs.ts";
 import type { Exploration, TuningCommand } from "./commands.ts";
-import { type Draft, endTrial, revise, reviseStudy } from "./draft.ts";
+import { type Draft, endTrial, holdBack, revise, reviseStudy } from "./draft.ts";
 import {
   includesValues,
   isProbation,
@@ -76,6 +76,12 @@ export function applyConditions(draft: Draft, { study: id, epoch, cause }: Comma
     isLive
       ? trial.source === "live" && (cause === "load" || !isProbation(trial))
       : trial.study === id && trial.purpose === "search";
-  for (const trial of trials)
-    if (isRunning(trial) && isAffected(trial)) endTrial(draft, trial, "conditions_changed");
+  const isTried = ({ proposal }: Trial): boolean =>
+    trials.some((one) => one.proposal === proposal && (one.verdict === "better" || one.verdict === "harmless"));
+  for (const trial of trials.filter((one) => isRunning(one) && isAffected(one))) {
+    // A surge must not excuse a change that has never been compared with the old value. A holdback compares them now.
+    if (!isProbation(trial) || isTried(trial) || draft.loop.nodes === 1)
+      endTrial(draft, trial, "conditions_changed");
+    else if (trial.purpose === "probation") holdBack(draft, trial, []);
+  }
 }

@@ -12,7 +12,7 @@ import { observe } from "./apply-studies.ts";
 import { TUNING_BUGS } from "./bugs.ts";
 import type { TrialRequest, TuningCommand } from "./commands.ts";
 import { criteriaOf, definitionOf, pathOf, sourceOfAll } from "./config.ts";
-import { addTrial, type Draft, endTrial, putTrial, reviseStudy, runningTrial } from "./draft.ts";
+import { addTrial, type Draft, endTrial, holdBack, putTrial, reviseStudy, runningTrial } from "./draft.ts";
 import { judgeByAgents, withReport } from "./pool-agents.ts";
 import { excessOf, judgeByNodes, sidesOf, watchNodes, withWindow } from "./pool-nodes.ts";
 import {
@@ -184,13 +184,9 @@ export function applyWindows(draft: Draft, { trial: number, windows }: Command<"
 
 /** A holdback finds out whether the change is the cause. One node has nothing to compare with, so there the suspicion decides. */
 function followSuspicion(draft: Draft, trial: Trial, suspects: readonly number[]): void {
-  const { source, changes, by, proposal, pooled } = trial;
-  if (draft.loop.nodes === 1 || draft.hasDefect(TUNING_BUGS.blamesWithoutControl)) {
-    endTrial(draft, trial, pooled === null && suspects.length === 0 ? "harmless" : "harmful");
-    return;
-  }
-  endTrial(draft, trial, "suspect");
-  addTrial(draft, { source, purpose: "holdback", changes, by, proposal, leased: suspects });
+  if (draft.loop.nodes === 1 || draft.hasDefect(TUNING_BUGS.blamesWithoutControl))
+    endTrial(draft, trial, trial.pooled === null && suspects.length === 0 ? "harmless" : "harmful");
+  else holdBack(draft, trial, suspects);
 }
 
 function keepObservations(draft: Draft, trial: Trial): void {

@@ -198,3 +198,10 @@ export function endTrial(draft: Draft, trial: Trial, verdict: Verdict): void {
       endProbation(draft.state, trial.proposal, verdict === "harmful" ? "failed" : "passed", draft.index),
     );
 }
+
+/** Replaces a live probation by a comparison with the old values, on the suspects if there are any. */
+export function holdBack(draft: Draft, probation: Trial, suspects: readonly number[]): void {
+  const { source, changes, by, proposal } = probation;
+  endTrial(draft, probation, "suspect");
+  addTrial(draft, { source, purpose: "holdback", changes, by, proposal, leased: suspects });
+}

@@ -27,6 +27,9 @@ import {
   winnersOf,
 } from "./state.ts";
 
+/** A probation ends by then, also if a variable that its measure reads never rests. */
+const REBASED_ROUNDS_MAX = 40;
+
 export function followVariables(draft: Draft, before: VariablesState): void {
   const { state } = draft;
   if (state.proposals === before.proposals && state.variables === before.variables) return;
@@ -88,7 +91,7 @@ function rebased({ state }: Draft, trial: Trial): Trial {
     Object.keys(trial.basis).map((name) => [name, variableOf(state, name)?.version ?? 1]),
   );
   return trial.source === "measure"
-    ? { ...trial, basis, agents: [], roundsMax: trial.roundsMax + trial.rounds }
+    ? { ...trial, basis, agents: [], roundsMax: Math.min(REBASED_ROUNDS_MAX, trial.roundsMax + trial.rounds) }
     : { ...trial, basis };
 }
 
