@@ -26,6 +26,10 @@ const INDEPENDENT_AGENTS_MAX = 3;
 /** So many samples see a cost that comes one time in 50 with a chance of 99.8%. */
 const PROBATION_SAMPLES = 320;
 const PROBATION_ROUNDS_MIN = 2;
+/** At the end of a probation, a loss of this share is not kept just because it rests on a few rare events. */
+const SEVERE = 0.5;
+/** An agent that has not reported may be the one that a change harms, so a gain waits so many rounds for it. */
+const ROUNDS_FOR_LATE = 3;
 /** Of validation accuracy or R², against the last good model. */
 const ACCURACY = { collapse: -0.1, decline: -0.03, rise: 0.01, rounds: 3 } as const;
 
@@ -159,18 +163,21 @@ export function judgeByAgents(
     margin: error === null ? null : (Z_95 * error) / size,
   };
   if (trial.purpose === "probation" && source === "training")
-    return { pooled, verdict: judgeAccuracy(trial, teamSize, liars) };
+    return { pooled, verdict: judgeAccuracy(trial, teamSize, hasDefect(TUNING_BUGS.trimsHarm) ? teamSize / 2 : liars) };
   if (trial.agents.length <= liars) return { pooled, verdict: "no_data" };
   const isExact = agents.every((one) => one.isExact);
   const gainMin = size * GAIN_MIN[source === "training" ? source : isExact ? "exact" : "measure"];
   const tested = testGain({ gain, error }, { gainMin, rounds, roundsMax });
-  const isDoubtful =
-    isAudited &&
-    (tested === "better" || tested === "worse") &&
-    !survivesLiars(agents, Math.sign(gain), liars);
+  const isSupported = isAudited
+    ? survivesLiars(agents, Math.sign(gain), liars)
+    : gain < 0 || isGullible || median(agents.map(({ gains }) => gains.mean)) > 0;
+  const isDoubtful = (tested === "better" || tested === "worse") && !isSupported;
+  if (isAudited && gain >= 0 && trial.agents.length < teamSize && rounds < ROUNDS_FOR_LATE && !isLast)
+    return { pooled, verdict: null };
   const verdict = isDoubtful ? (isLast || isExact ? "not_sure" : undefined) : tested;
   if (trial.purpose !== "probation") return { pooled, verdict: verdict ?? null };
-  if (verdict === "worse") return { pooled, verdict: "harmful" };
+  const isSevere = isLast && isSupported && -gain > Math.max(SEVERE * size, error ?? 0);
+  if (verdict === "worse" || isSevere) return { pooled, verdict: "harmful" };
   const isEnough =
     rounds >= PROBATION_ROUNDS_MIN && (isExact || sumBy(agents, (one) => one.samples) >= PROBATION_SAMPLES);
   return { pooled, verdict: isLast || (isEnough && (isExact || gain >= -gainMin)) ? "harmless" : null };
