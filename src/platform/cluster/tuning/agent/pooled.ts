@@ -5,6 +5,7 @@ import { localView, proposeAsync } from "../../../mabeam/coordination/index.ts";
 import { behaviourOf } from "../../../mabeam/protocols/index.ts";
 import { isUndecidedOrPending, variableOf } from "../../../mabeam/variables/index.ts";
 import type { AgentState } from "../../model/agent-state.ts";
+import { TUNING_BUGS } from "../loop/bugs.ts";
 import { loopOf, sourceOf } from "../loop/config.ts";
 import { isKnownHarm, isRunning, type LoopView, type Trial, TUNING, winnersOf } from "../loop/state.ts";
 import { loopView, NUDGE, tellCoordinator } from "../node/view.ts";
@@ -49,7 +50,8 @@ function plan(ctx: Context, agent: AgentState, view: LoopView): AgentState {
   const isBusy =
     view[TUNING].trials.some((one) => isRunning(one) && one.source === "live") ||
     undecided.some(({ variable }) => sourceOf(loop, variable) === "live");
-  if (isBusy) return agent;
+  // One node has no other to compare a candidate with.
+  if (isBusy || loop.nodes === 1) return agent;
   for (const study of loop.studies) {
     if (
       agent.settings.trialEveryTasks === 0 &&
@@ -93,7 +95,8 @@ export const POOLED: Strategy = {
   mayTry(ctx, { variable, value }) {
     const view = loopView(ctx);
     const isWatching = view[TUNING].trials.some((one) => isRunning(one) && one.source === "training");
-    return isWatching ? "later" : isKnownHarm(view, { [variable]: value }) ? "never" : "now";
+    if (isWatching) return "later";
+    return isKnownHarm(view, { [variable]: value }) && !ctx.hasDefect(TUNING_BUGS.forgetsHarm) ? "never" : "now";
   },
   sharingToken: trainingToken,
   inherit: inheritLastGood,

@@ -132,7 +132,8 @@ export function startLiveTrials<S extends Coordinating>(ctx: Context, before: S,
   const waits = due.map((trial) => {
     const key = `${trial.number}:${trial.startedUs}:${trial.rounds}`;
     const wait = before.coordinator.waits.find((one) => one.key === key) ?? { key, sinceUs: ctx.now() };
-    if (isRound || trial.startedUs === null) {
+    // Between two rounds, the other nodes' windows may still be on their way.
+    if (isRound || (trial.startedUs === null && heard.length >= loopOf(ctx).nodes)) {
       const command = stepTrial(ctx, loopOf(ctx), { trial, heard, waitedUs: ctx.now() - wait.sinceUs });
       state = submit(ctx, state, `round:${trial.number}`, command);
     }
