@@ -18,7 +18,7 @@ import { readServices } from "../../platform/foundation/checkers/index.ts";
 import { isVoter, readLeader, readServer } from "../../platform/foundation/consensus/index.ts";
 import { readAgent, readDirectory } from "../../platform/mabeam/agents/index.ts";
 import { TICK_US } from "../../platform/mabeam/coordination/index.ts";
-import { readVariables, variablesOf } from "../../platform/mabeam/variables/index.ts";
+import { type Proposal, readVariables, variablesOf } from "../../platform/mabeam/variables/index.ts";
 import { outcomesOf } from "../run/input-outcomes.ts";
 import type { Run } from "../run/run.ts";
 
@@ -111,7 +111,7 @@ export function unansweredIn(run: Run): readonly Complaint[] {
     checker: "converges_requests",
     key: `${number} of ${pending.length}`,
     graceUs: ANSWER_US,
-    isPaused: awaitsVote(action, run.world),
+    isPaused: awaitsVote(action, run.world) || awaitsProbation(action, run.world),
     text: `"${describeAction(action, run.world.actions)}" at ${atUs / 1e6} s is neither done nor refused`,
   }));
 }
@@ -121,6 +121,12 @@ function awaitsVote(action: Action, { nodes }: World): boolean {
   if (action.kind !== "migrate_agent") return false;
   const node = nodes.findIndex(({ name }) => name === action.to[0]);
   return wouldForfeitVote(readVariables(nodes), { agent: action.target, node });
+}
+
+/** The log defers a proposal while its variable is on probation, for ten seconds at most. */
+function awaitsProbation({ kind }: Action, { nodes }: World): boolean {
+  const isWatched = ({ state, probation }: Proposal): boolean => state === "active" && probation === "watching";
+  return ["propose", "force", "burst", "herd"].includes(kind) && readVariables(nodes).proposals.some(isWatched);
 }
 
 /** Every signal that was sent is delivered, lost or in flight. */

@@ -1,6 +1,7 @@
 /** Seeded bugs of the platform. Plain data: Compare and Measure load this list in every scenario. */
 
 import type { SeededBug } from "../../analysis/seeded-bug.ts";
+import { TUNING_SEEDED_BUGS } from "./tuning-bugs.ts";
 
 export const SEEDED_BUGS: readonly SeededBug[] = [
   {
@@ -246,4 +247,5 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     parameters: { edition: 2 },
     plan: ["at 0.1 s: disk of n2 is full for 3 s"],
   },
+  ...TUNING_SEEDED_BUGS,
 ];

@@ -35,6 +35,7 @@ import {
   resumesFromReplica,
   settingsReachAgents,
   summarizePlatform,
+  TUNING_CHECKERS,
   takePlatformSample,
   whyExpected,
 } from "../../../platform/cluster/index.ts";
@@ -124,6 +125,7 @@ const WITHOUT_FEATURES: Scenario = {
     ...OUTCOME_CHECKERS,
     replayEqualsLive,
     ...MINORITY_CHECKERS,
+    ...TUNING_CHECKERS,
   ],
 };
 

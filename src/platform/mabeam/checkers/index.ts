@@ -25,4 +25,6 @@ export const VARIABLE_CHECKERS: readonly Checker[] = [
   rollbackRestores,
   guardDecides,
 ];
+export { type AgentVersions, joinAgentChanges } from "./agents-at.ts";
+export { joinMachineChanges } from "./machine-changes.ts";
 export { firstProblem, variablesChecker } from "./variables-checker.ts";

@@ -1,6 +1,6 @@
 /** What processes of a node may ask about variables: propose a change, read the current value. */
 
-import type { Blocking, Context, Term } from "../../../engine/kernel/index.ts";
+import type { Blocking, Context, Node, Term } from "../../../engine/kernel/index.ts";
 import { cast, tryCall } from "../../../engine/otp/index.ts";
 import {
   NO_VARIABLES,
@@ -56,4 +56,9 @@ export function current(ctx: Context, variable: string): CurrentValue | undefine
 export function localView(ctx: Context): VariablesState {
   if (!ctx.tableExists(VARIABLES_TABLE)) return NO_VARIABLES;
   return ctx.tableGet(VARIABLES_TABLE, STATE_ROW) as VariablesState;
+}
+
+/** `localView` for observers. */
+export function readLocalView({ tables }: Node): VariablesState {
+  return (tables.get(VARIABLES_TABLE)?.rows.get(STATE_ROW) as VariablesState | undefined) ?? NO_VARIABLES;
 }

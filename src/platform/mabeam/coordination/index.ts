@@ -2,7 +2,7 @@
 
 export { DECISION_TIMEOUT_MAX_US, DECISION_TIMEOUT_US, endingOf, proposeAndAwait } from "./await-decision.ts";
 export { COORDINATION_HELPERS } from "./carriers.ts";
-export { current, localView, propose, proposeAsync } from "./client.ts";
+export { current, localView, propose, proposeAsync, readLocalView } from "./client.ts";
 export type { CoordinatorState, VariablesArgs } from "./coordinator-state.ts";
 export { TICK_US, VARIABLES } from "./coordinator-state.ts";
 export { COORDINATION_HEALTH_EVENTS } from "./events.ts";

@@ -1,0 +1,21 @@
+/** The invariants of the tuning loop. In an edition without the loop, none of them applies. */
+
+import type { Checker } from "../../../../engine/world/checkers/checker.ts";
+import { evidenceIsCurrent, harmCounts, liarsCannotSwing, oldEvidenceIsDropped } from "./evidence.ts";
+import { leaseEnds, offIsQuiet, stopsHarmEarly, trialOnMinority } from "./live-trials.ts";
+import { avoidsKnownHarm, changeIsWatched, restoresModel, rollbackHasControl } from "./probation.ts";
+
+export const TUNING_CHECKERS: readonly Checker[] = [
+  leaseEnds,
+  trialOnMinority,
+  stopsHarmEarly,
+  offIsQuiet,
+  liarsCannotSwing,
+  harmCounts,
+  evidenceIsCurrent,
+  oldEvidenceIsDropped,
+  changeIsWatched,
+  rollbackHasControl,
+  restoresModel,
+  avoidsKnownHarm,
+];

@@ -1,0 +1,108 @@
+/** Two ways to watch the loop: at each change of a replica's state, and a few times a second from outside. */
+
+import type { Node } from "../../../../engine/kernel/index.ts";
+import type { Checker } from "../../../../engine/world/checkers/checker.ts";
+import { Cell } from "../../../../engine/world/checkers/memory/memory.ts";
+import { turnsOf } from "../../../../engine/world/checkers/turns.ts";
+import { watch } from "../../../../engine/world/checkers/watch.ts";
+import { firstProblem, joinMachineChanges } from "../../../mabeam/checkers/index.ts";
+import type { Proposal, VariablesState } from "../../../mabeam/variables/index.ts";
+import { type Loop, loopOf } from "../loop/config.ts";
+import { type LoopView, type Trial, TUNER, TUNING } from "../loop/state.ts";
+
+export const SOURCE = "Google SRE Workbook, chapter 16";
+
+export type LoopState = VariablesState & LoopView;
+
+export interface Step {
+  readonly before: LoopState;
+  readonly after: LoopState;
+  readonly loop: Loop;
+}
+
+interface Rule<T> {
+  /** What this step has brought that the rule is about. */
+  subjects(step: Step): readonly T[];
+  problemWith(subject: T, step: Step): string | undefined;
+}
+
+type Description = Pick<Checker, "id" | "title">;
+
+export function stepChecker<T>(description: Description, { subjects, problemWith }: Rule<T>): Checker {
+  return {
+    ...description,
+    source: SOURCE,
+    create(world) {
+      const changes = joinMachineChanges(world);
+      return watch({
+        memory: [changes],
+        subscriptions: [changes.subscription],
+        blame: (node) => node.currentSeq,
+        look(node, compared) {
+          const { before, after } = changes.change ?? {};
+          if (before === undefined || !(TUNING in before)) return undefined;
+          const step = { before, after, loop: loopOf(node) } as Step;
+          return firstProblem(subjects(step), (subject) => {
+            compared();
+            return problemWith(subject, step);
+          });
+        },
+      });
+    },
+  };
+}
+
+/** Entries keep their identity until they change. */
+function changed<T>(before: readonly T[], after: readonly T[]): readonly T[] {
+  return before === after ? [] : after.filter((one, at) => one !== before[at] && !before.includes(one));
+}
+
+export function changedTrials({ before, after }: Step): readonly Trial[] {
+  return changed(before[TUNING].trials, after[TUNING].trials);
+}
+
+export function changedProposals({ before, after }: Step): readonly Proposal[] {
+  return changed(before.proposals, after.proposals);
+}
+
+/** A state of affairs, which the key identifies from one look to the next. */
+export interface Finding {
+  readonly key: string;
+  readonly text: string;
+}
+
+interface Watch {
+  /** How long a finding may last. */
+  readonly graceUs: number;
+  /** Undefined while the run has nothing that the rule is about. */
+  find(nodes: readonly Node[]): readonly Finding[] | undefined;
+}
+
+const LOOK_EVERY_US = 200_000;
+/** While all nodes are paused nobody looks, and nothing could be put right either. */
+const GAP_MAX_US = 300_000;
+
+export function lastingChecker(description: Description, { graceUs, find }: Watch): Checker {
+  return {
+    ...description,
+    source: SOURCE,
+    create(world) {
+      const turns = turnsOf(TUNER)(world);
+      const last = new Cell({ atUs: 0, lastedUs: new Map<string, number>() });
+      return watch({
+        memory: [turns, last],
+        subscriptions: [turns.subscription],
+        look(_node, compared) {
+          const { atUs, lastedUs } = last.value;
+          if (turns.change !== true || world.nowUs - atUs < LOOK_EVERY_US) return undefined;
+          const findings = find(world.nodes);
+          if (findings !== undefined) compared();
+          const passedUs = Math.min(GAP_MAX_US, world.nowUs - atUs);
+          const next = new Map(findings?.map(({ key }) => [key, (lastedUs.get(key) ?? -passedUs) + passedUs]));
+          last.value = { atUs: world.nowUs, lastedUs: next };
+          return findings?.find(({ key }) => (next.get(key) ?? 0) >= graceUs)?.text;
+        },
+      });
+    },
+  };
+}
