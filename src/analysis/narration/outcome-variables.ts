@@ -8,7 +8,12 @@ import { type DomainEvent, type EventWith, isNamed } from "../../engine/world/do
 import { clusterNodes } from "../../engine/world/scenario.ts";
 import type { World } from "../../engine/world/world.ts";
 import { reachedFrom, readLeader, readQuorum } from "../../platform/foundation/consensus/index.ts";
-import { readVariables, takesProposals, variableOf } from "../../platform/mabeam/variables/index.ts";
+import {
+  findProposal,
+  readVariables,
+  takesProposals,
+  variableOf,
+} from "../../platform/mabeam/variables/index.ts";
 import { REFUSALS_KEPT } from "../run/input-effects.ts";
 import type { InputNote } from "../run/input-note.ts";
 import { nodeText, numberOf, reasonOf, spanText, textOf } from "./facts.ts";
@@ -61,7 +66,21 @@ export function proposed(
       "warning",
     );
   }
+  const failed = rollbacksIn(own, "probation");
+  if (failed[0] !== undefined) {
+    const later = spanText(failed[0].atUs - decided.atUs);
+    return final(
+      say("failed_probation", { settings: agreed, later, back: settingsOf(failed, id) }),
+      "warning",
+    );
+  }
   const after = spanText(decided.atUs - note.record.atUs);
+  const { state: now, probation } = findProposal(readVariables(world.nodes), id) ?? {};
+  // The events of a rollback follow a moment after the verdict.
+  if (probation !== undefined && probation !== "passed" && now === "active")
+    return waiting(say("on_probation", { settings: agreed, after }));
+  if (isAccepted(decided) && note.record.action.kind === "force")
+    return final(say("forced", { settings: agreed, after }), "good");
   if (isAccepted(decided) && own.some((event) => numberOf(event as EventWith<"electors">, "electors") === 0))
     return final(say("set_without_vote", { settings: agreed, after }), "good");
   const [accepts, rejects] = [textOf(decided, "accepts"), textOf(decided, "rejects")];
@@ -107,7 +126,7 @@ function requestedText(note: InputNote): string {
     .join(", ");
 }
 
-function rollbacksIn(events: readonly DomainEvent[], reason: "guard" | "operator") {
+function rollbacksIn(events: readonly DomainEvent[], reason: "guard" | "operator" | "probation") {
   return events
     .filter(isNamed("variables.rolled_back"))
     .filter((event) => textOf(event, "reason") === reason);

@@ -105,6 +105,8 @@ function effectOf(
       return cut(world, note, events, say);
     case "propose":
       return written(world, note, events, say) ?? proposed(world, note, events, say);
+    case "force":
+      return proposed(world, note, events, say);
     case "burst":
     case "herd":
       if (hasVariablesServer(world)) return proposedMany(world, note, events, say);

@@ -29,7 +29,7 @@ export interface Setting {
 
 /** What a proposal, burst or herd asks for, in the order in which events list it. */
 export function requestedSettings({ record: { action } }: InputNote): readonly Setting[] {
-  const also = action.kind === "propose" ? (action.also ?? []) : [];
+  const also = action.kind === "propose" || action.kind === "force" ? (action.also ?? []) : [];
   const others = also.flatMap((text) => {
     const setting = readSetting(text);
     return setting === undefined ? [] : [{ variable: setting[0], value: setting[1] }];
@@ -70,7 +70,8 @@ export function holderOf(world: World, note: InputNote): World["nodes"][number] 
     const open = command as unknown as OpenCommand | null;
     return open?.kind === "open" && open.proposer === USER && keyOf(open.changes) === wanted;
   };
-  const isRequest = (body: Term): boolean => isTagged(body, isOrder ? kind : "propose") && body[1] === target;
+  const isRequest = (body: Term): boolean =>
+    isTagged(body, isOrder || kind === "force" ? kind : "propose") && body[1] === target;
   return world.nodes.find((node) => {
     const server = serverOn(node);
     if (server === undefined) return false;

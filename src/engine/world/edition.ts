@@ -23,6 +23,20 @@ export function editionIn(specs: readonly ParameterSpec[], given: Parameters): n
   return spec && Number(given[spec.name] ?? spec.initial);
 }
 
+/** Marks parameters in which `edition` is a user's own. A symbol survives spreading, and reaches no hash, link or report. */
+const OWN_EDITION = Symbol("a user's parameter is named edition");
+
+/** The start of a run's parameters: empty, except for the mark that `editionNamedIn` reads. */
+export function blankParameters(specs: readonly ParameterSpec[]): Record<string, ParameterValue> {
+  const isOwn = specs.some(({ name, isEdition }) => name === EDITION_PARAMETER && !isEdition);
+  return isOwn ? { [OWN_EDITION]: true } : {};
+}
+
+/** The edition of a run, for code that has its resolved parameters but not their specifications. */
+export function editionNamedIn(parameters: Parameters): number {
+  return OWN_EDITION in parameters ? FIRST_EDITION : Number(parameters[EDITION_PARAMETER] ?? FIRST_EDITION);
+}
+
 export function whyNoEdition(value: unknown): string | undefined {
   const editions = Array.from({ length: NEWEST_EDITION }, (_, index) => index + 1);
   if (editions.some((edition) => edition === value)) return undefined;
@@ -39,7 +53,8 @@ export function defaultOf(spec: ParameterSpec, edition = FIRST_EDITION): Paramet
 /** The default of every parameter in the edition of `given`. */
 export function defaultsOf(specs: readonly ParameterSpec[], given: Parameters): Parameters {
   const edition = editionIn(specs, given);
-  return Object.fromEntries(specs.map((spec) => [spec.name, defaultOf(spec, edition)]));
+  const defaults = specs.map((spec) => [spec.name, defaultOf(spec, edition)]);
+  return { ...blankParameters(specs), ...Object.fromEntries(defaults) };
 }
 
 /** The values that differ from their defaults. They resolve to the same run as `given`. */

@@ -7,7 +7,7 @@
 
 import type { Mfa, Module, Node } from "../kernel/index.ts";
 import type { Checker } from "./checkers/checker.ts";
-import { defaultOf, editionIn, whyNoEdition } from "./edition.ts";
+import { blankParameters, defaultOf, editionIn, whyNoEdition } from "./edition.ts";
 import type { ProposalValue } from "./faults/action.ts";
 import type { ActionSpec } from "./faults/action-spec.ts";
 import type { InputRecord } from "./input.ts";
@@ -246,7 +246,7 @@ export function resolveParameters(
     }
   }
   const edition = editionIn(scenario.parameters, given);
-  const value: Record<string, ParameterValue> = {};
+  const value = blankParameters(scenario.parameters);
   for (const spec of scenario.parameters) {
     const written = given[spec.name] ?? defaultOf(spec, edition);
     // Links and --set read a column named 2024 as a number.

@@ -133,9 +133,10 @@ function brokenLink(state: SecuredState, sinceIndex: number): string | undefined
 
 function unaudited(state: SecuredState, sinceIndex: number): string | undefined {
   const allowed = entriesSince(state, sinceIndex).filter(({ outcome }) => outcome === "allowed");
-  const opened = state.proposals.flatMap(({ proposer, transitions: [first] }) =>
-    first !== undefined && first.index > sinceIndex
-      ? [{ principal: proposer, action: "propose", index: first.index }]
+  // The version that records an operator's `configure` follows from a write to the config server, not from a request to the log.
+  const opened = state.proposals.flatMap(({ proposer, session, isForced, transitions: [first] }) =>
+    first !== undefined && first.index > sinceIndex && session !== "configure"
+      ? [{ principal: proposer, action: isForced ? "force" : "propose", index: first.index }]
       : [],
   );
   const voted = votesSince(state, sinceIndex).map(({ vote }) => ({

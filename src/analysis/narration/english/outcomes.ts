@@ -93,12 +93,16 @@ export const OUTCOMES = {
   at_least: "at least {count}",
   lost_count: "{lost} lost",
   no_taker: "No node is available to take a proposal…",
-  voting: "The agents evaluate {settings} on their own data and vote…",
+  voting: "The agents evaluate {settings} and vote…",
   proposal_decided:
     "{whose} proposal {settings} was {state} {after} later ({accepts} for, {rejects} against).",
   proposal_amended:
     "{whose} proposal {settings} was amended to {agreed} and {state} {after} later ({accepts} for, {rejects} against).",
   set_without_vote: "{settings} was set {after} later, without a vote: this variable needs none.",
+  forced: "{settings} was forced {after} later, without a vote.",
+  on_probation: "{settings} took effect {after} later, and is on probation…",
+  failed_probation:
+    "{settings} did harm during its probation, and was rolled back after {later}: {back} again.",
   yours: "Your",
   scripted: "The",
   taken_back:

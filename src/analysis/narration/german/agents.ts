@@ -111,6 +111,7 @@ export const AGENTS_MESSAGES: Translation["events"] = {
       cases: {
         guard:
           "Der neue Wert hat geschadet: {complaints:Agent lernte|Agenten lernten} damit deutlich schlechter, darum ist {variable} wieder {value}.",
+        probation: "Der neue Wert hat geschadet und wurde zurückgenommen: {variable} ist wieder {value}.",
       },
       otherwise: "Jemand hat die letzte Änderung zurückgenommen: {variable} ist wieder {value}.",
     },
@@ -119,6 +120,8 @@ export const AGENTS_MESSAGES: Translation["events"] = {
       cases: {
         guard:
           "Automatischer Rollback von {variable}: {complaints:Agent|Agenten} über dem Grenzwert; Version {version} stellt {value} aus Version {restored} wieder her.",
+        probation:
+          "{variable} wurde in der Probezeit zurückgerollt: Version {version} stellt {value} wieder her.",
       },
       otherwise:
         "{variable} wurde von Hand zurückgerollt: Version {version} stellt {value} aus Version {restored} wieder her.",

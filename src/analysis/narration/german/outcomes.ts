@@ -99,12 +99,16 @@ export const GERMAN_OUTCOMES: OutcomeMessages = {
   at_least: "mindestens {count}",
   lost_count: "{lost} verloren",
   no_taker: "Niemand ist da, der einen Vorschlag annimmt…",
-  voting: "Die Agenten messen {settings} an ihren eigenen Daten und stimmen ab…",
+  voting: "Die Agenten messen {settings} und stimmen ab…",
   proposal_decided:
     "{whose} Vorschlag {settings} wurde {after} später {state} ({accepts} dafür, {rejects} dagegen).",
   proposal_amended:
     "{whose} Vorschlag {settings} wurde zu {agreed} geändert und {after} später {state} ({accepts} dafür, {rejects} dagegen).",
   set_without_vote: "{settings} wurde {after} später ohne Abstimmung gesetzt: Diese Variable braucht keine.",
+  forced: "{settings} wurde {after} später ohne Abstimmung erzwungen.",
+  on_probation: "{settings} trat {after} später in Kraft und ist in der Probezeit…",
+  failed_probation:
+    "{settings} hat in der Probezeit geschadet und wurde nach {later} zurückgerollt: wieder {back}.",
   yours: "Dein",
   scripted: "Der",
   taken_back:

@@ -8,7 +8,7 @@ import type { ProposalValue } from "./action.ts";
 
 /** Numbers as JSON has them, true and false, and JSON strings. */
 const SETTING_VALUE = String.raw`-?(?:0|[1-9]\d*)(?:\.\d+)?(?:e[+-]?\d+)?|true|false|"(?:[^"\\\x00-\x1f]|\\["\\/bfnrt]|\\u[\da-f]{4})*"`;
-const SETTING = new RegExp(`^([a-z][a-z0-9_]*)=(${SETTING_VALUE})$`);
+const SETTING = new RegExp(`^([a-z][a-z0-9_.]*)=(${SETTING_VALUE})$`);
 
 export function writeSetting(variable: string, value: ProposalValue): string {
   return `${variable}=${JSON.stringify(value)}`;

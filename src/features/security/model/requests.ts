@@ -112,7 +112,7 @@ function onVariables(state: VariablesState, body: Body): Wanted {
   if (command.kind === "open") {
     const { changes } = command;
     return {
-      action: "propose",
+      action: command.isForced ? "force" : "propose",
       resources: changes.map(({ variable }) => variable),
       detail: changes.map(({ value }) => String(value)).join(", "),
     };

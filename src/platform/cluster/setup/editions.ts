@@ -7,7 +7,7 @@
  */
 
 import { mistake } from "../../../engine/base/index.ts";
-import { EDITION_PARAMETER, FIRST_EDITION } from "../../../engine/world/edition.ts";
+import { editionNamedIn } from "../../../engine/world/edition.ts";
 import type { ParameterSpec, Parameters } from "../../../engine/world/scenario.ts";
 import type { PlatformParameters } from "./parameters.ts";
 
@@ -78,7 +78,7 @@ export const EDITIONS: Readonly<Record<number, Edition>> = {
 };
 
 export function editionOf(parameters: Parameters): Edition {
-  const edition = Number(parameters[EDITION_PARAMETER] ?? FIRST_EDITION);
+  const edition = editionNamedIn(parameters);
   return EDITIONS[edition] ?? mistake(`there is no edition ${edition}`);
 }
 

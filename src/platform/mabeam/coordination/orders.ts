@@ -12,6 +12,10 @@ import { begin, ORDER } from "./submissions.ts";
 
 export type Order = "rollback" | "freeze" | "release" | "cancel";
 
+type Request = readonly [kind: Order | "propose" | "force", variable: string];
+
+const isChange = (kind: Request[0]): kind is "propose" | "force" => kind === "propose" || kind === "force";
+
 /** Rolls back a proposal by its id, for a process that waits for the answer. */
 export function beginRollback(
   ctx: Context,
@@ -32,16 +36,16 @@ export function submitRequests(ctx: Context, before: CoordinatorState): Coordina
   let state = before;
   while (state.$order.held.length > 0) {
     const next = release(ctx, state.$order, ({ message }) => {
-      const [kind, variable] = message as readonly [Order | "propose", string];
-      const command = kind === "propose" ? null : commandFor(before, kind, variable);
+      const [kind, variable] = message as Request;
+      const command = isChange(kind) ? null : commandFor(before, kind, variable);
       return typeof command === "string" ? { refusal: command } : { command: command as unknown as Term };
     });
     if (next === undefined) break;
-    const message = next.request.message as readonly [Order | "propose", string];
+    const message = next.request.message as Request;
     const [order, variable] = message;
     state = revised(state, { $order: next.queue });
     if ("refusal" in next) record(ctx, "variables.order_refused", { variable, order, reason: next.refusal });
-    else if (order === "propose")
+    else if (isChange(order))
       state = beginProposal(ctx, state, { ...proposalIn(message), $order: next.order }, null);
     else {
       const [session, sequence, taken] = named(state, null);

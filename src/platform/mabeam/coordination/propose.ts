@@ -23,15 +23,18 @@ export type ProposeRequest = {
   readonly proposer: string;
   /** The id of an earlier attempt whose outcome is unknown. It ensures that the proposal is opened at most once. */
   readonly retryOf?: { readonly session: string; readonly sequence: number };
+  /** It takes effect without a vote. */
+  readonly isForced?: true;
   readonly $order?: Order;
 };
 
-/** A person's proposal is `["propose", variable, value]`, and maybe a list of [variable, value] to change with it. */
-export function proposalIn([, variable, value, others = []]: readonly Term[]): ProposeRequest {
+/** A person's proposal is `["propose" or "force", variable, value]`, and maybe a list of [variable, value] to change with it. */
+export function proposalIn([kind, variable, value, others = []]: readonly Term[]): ProposeRequest {
   const changes = [[String(variable), value] as const, ...(others as (readonly [string, Term])[])];
   return {
     changes: changes.map(([name, wanted]) => ({ variable: name, value: wanted })),
     proposer: "person",
+    ...(kind === "force" && { isForced: true }),
   };
 }
 
@@ -41,7 +44,7 @@ export function beginProposal(
   request: ProposeRequest,
   from: From | null,
 ): CoordinatorState {
-  const { changes, proposer, retryOf, $order } = request;
+  const { changes, proposer, retryOf, isForced, $order } = request;
   const isAgent = state.locals.some(({ agent }) => agent === proposer);
   const [session, sequence, taken] =
     retryOf === undefined
@@ -63,6 +66,7 @@ export function beginProposal(
     deadlineTicks: state.args.deadlineTicks ?? DEADLINE_TICKS,
     proposer,
     session,
+    ...(isForced && { isForced }),
   };
   return begin(ctx, taken, {
     key: `open:${id}`,

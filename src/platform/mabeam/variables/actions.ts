@@ -23,6 +23,7 @@ declare module "../../../engine/world/faults/action.ts" {
   interface ActionsByKind {
     /** `also`: other variables that change atomically with the target, each written like `momentum=0.95`. */
     propose: { readonly value: ProposalValue; readonly also?: readonly string[] };
+    force: { readonly value: ProposalValue; readonly also?: readonly string[] };
     rollback: NoFields;
     freeze: NoFields;
     release: NoFields;
@@ -30,6 +31,8 @@ declare module "../../../engine/world/faults/action.ts" {
     herd: { readonly value: ProposalValue; readonly count: number };
   }
 }
+
+type ChangeAction = ActionOf<"propose"> | ActionOf<"force">;
 
 const TAKER = "variables";
 
@@ -71,11 +74,7 @@ export const VARIABLE_ACTIONS: readonly ActionSpec[] = [
       { words: "propose {target} = {value}" },
     ],
     aliases: [{ words: "set {target} = {value}" }, { words: "set {target} to {value}" }],
-    whyInvalid: (scenario, action) =>
-      whyInvalid(scenario, action) ??
-      settingsOf(action)
-        .map(([target, value]) => whyInvalid(scenario, { kind: "propose", target, value }))
-        .find((problem) => problem !== undefined),
+    whyInvalid: whyChangeIsInvalid,
     whySkipped: whyNoTaker,
     apply: request,
     reportsOutcome: true,
@@ -169,6 +168,36 @@ export const VARIABLE_ACTIONS: readonly ActionSpec[] = [
   }),
 ];
 
+/** A user's change without a trial or a vote. It is only for runs that keep a change on probation, as `whyImpossible` tells. */
+export function forceAction(whyImpossible: (world: Affected) => string | undefined): ActionSpec {
+  return defineAction({
+    ...ofLoad,
+    kind: "force",
+    title: "Force a value",
+    what: "Sets a variable without a trial or a vote. The change is on probation, and is rolled back if it does harm.",
+    fields: [VALUE, ALSO],
+    samples: [],
+    phrases: [
+      { words: "force {target} = {value} together with {also}" },
+      { words: "force {target} = {value}" },
+    ],
+    aliases: [{ words: "force {target} to {value}" }],
+    whyInvalid: whyChangeIsInvalid,
+    whyImpossible,
+    whySkipped: (world) => whyImpossible(world) ?? whyNoTaker(world),
+    apply(world, action, inputSeq) {
+      if (whyImpossible(world) === undefined) request(world, action, inputSeq);
+    },
+    reportsOutcome: true,
+    canTake: takesProposals,
+    describe: (action) => `force ${changeText(action)}`,
+    narration: {
+      en: (action, who) => `${who} forced ${changeText(action)}`,
+      de: (action, who) => `${who} ${changeText(action)} erzwungen`,
+    },
+  });
+}
+
 export function takesProposals(node: Node): boolean {
   return node.up && !node.paused && node.names.has(TAKER);
 }
@@ -185,6 +214,12 @@ function whyInvalid({ variables, takesSettings }: Scenario, action: VariableActi
     action.target,
     variables.map(({ name }) => name),
   );
+}
+
+function whyChangeIsInvalid(scenario: Scenario, action: ChangeAction): string | undefined {
+  return [[action.target, action.value] as const, ...settingsOf(action)]
+    .map(([target, value]) => whyInvalid(scenario, { kind: "propose", target, value }))
+    .find((problem) => problem !== undefined);
 }
 
 /** The message is still delivered, and ignored there, so that recorded runs keep their hashes. */
@@ -214,8 +249,8 @@ function request(world: Affected, action: Action, inputSeq: number): void {
 }
 
 function messageOf(action: Action): Term {
-  if (action.kind !== "propose") return [action.kind, action.target];
-  const message = ["propose", action.target, action.value];
+  if (action.kind !== "propose" && action.kind !== "force") return [action.kind, action.target];
+  const message = [action.kind, action.target, action.value];
   const others = settingsOf(action);
   return others.length === 0 ? message : [...message, others];
 }
@@ -225,11 +260,11 @@ function tell(world: Affected, message: Term, inputSeq: number): void {
   if (taker !== undefined) sendFromOutside(taker, TAKER, message, inputSeq);
 }
 
-function settingsOf({ also = [] }: ActionOf<"propose">): readonly (readonly [string, ProposalValue])[] {
+function settingsOf({ also = [] }: ChangeAction): readonly (readonly [string, ProposalValue])[] {
   return also.map(readSetting).filter((setting) => setting !== undefined);
 }
 
-function changeText({ target, value, also }: ActionOf<"propose">): string {
+function changeText({ target, value, also }: ChangeAction): string {
   if (also === undefined) return `${target} = ${String(value)}`;
   return `${writeTarget(target, "variable")} = ${writeField(value, VALUE.type)} together with ${writeField(also, ALSO.type)}`;
 }

@@ -1,6 +1,7 @@
 /** Universal variables and the state machine by which agents agree on them. */
 
 export {
+  forceAction,
   takesProposals,
   VARIABLE_ACTIONS,
   variablesService,
