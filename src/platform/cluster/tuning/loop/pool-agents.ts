@@ -29,7 +29,7 @@ const PROBATION_ROUNDS_MIN = 2;
 /** At the end of a probation, a loss of this share is not kept just because it rests on a few rare events. */
 const SEVERE = 0.5;
 /** An agent that has not reported may be the one that a change harms, so a gain waits so many rounds for it. */
-const ROUNDS_FOR_LATE = 3;
+const ROUNDS_FOR_LATE = { trial: 3, probation: 8 } as const;
 /** Of validation accuracy or R², against the last good model. */
 const ACCURACY = { collapse: -0.1, decline: -0.03, rise: 0.01, rounds: 3 } as const;
 
@@ -172,7 +172,8 @@ export function judgeByAgents(
     ? survivesLiars(agents, Math.sign(gain), liars)
     : gain < 0 || isGullible || median(agents.map(({ gains }) => gains.mean)) > 0;
   const isDoubtful = (tested === "better" || tested === "worse") && !isSupported;
-  if (isAudited && gain >= 0 && trial.agents.length < teamSize && rounds < ROUNDS_FOR_LATE && !isLast)
+  const patience = ROUNDS_FOR_LATE[trial.purpose === "probation" ? "probation" : "trial"];
+  if (isAudited && gain >= 0 && trial.agents.length < teamSize && rounds < patience && !isLast)
     return { pooled, verdict: null };
   const verdict = isDoubtful ? (isLast || isExact ? "not_sure" : undefined) : tested;
   if (trial.purpose !== "probation") return { pooled, verdict: verdict ?? null };

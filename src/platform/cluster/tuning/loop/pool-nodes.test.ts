@@ -1,0 +1,45 @@
+import { expect, test } from "vitest";
+import { judgeByNodes, watchNodes, withWindow } from "./pool-nodes.ts";
+
+const latency = { key: "ms", statistic: "mean", isMaximized: false, limit: null };
+const errors = { key: "errors", statistic: "ratio", isMaximized: false, limit: 0.01 };
+const criteria = { study: { objective: latency, constraints: [errors] }, constraints: [errors] };
+
+/** Eight windows within 2% of these values. */
+function samplesAt(ms, share = 0) {
+  const windows = Array.from({ length: 8 }, (_, at) => ({ values: { ms: ms * (at % 2 === 0 ? 0.98 : 1.02), errors: share } }));
+  return windows.reduce((samples, window) => withWindow([latency, errors], samples, window), {});
+}
+
+/** The first two of five nodes hold the lease. */
+function trialOf(during, { before = [100, 100, 100, 100, 100], leasedErrors = 0, purpose = "vote" } = {}) {
+  const nodes = during.map((ms, node) => ({ node, windows: 8, before: samplesAt(before[node]), during: samplesAt(ms, node < 2 ? leasedErrors : 0) }));
+  return { purpose, rounds: 8, roundsMax: 8, leased: purpose === "probation" ? [] : [0, 1], nodes };
+}
+
+const verdictOn = (...given) => judgeByNodes(trialOf(...given), criteria, () => false).verdict;
+
+test("the trial nodes are compared with the others over the same seconds", () => {
+  expect(verdictOn([80, 80, 100, 100, 100])).toBe("better");
+  expect(verdictOn([120, 120, 100, 100, 100])).toBe("worse");
+  expect(verdictOn([900, 900, 100, 100, 100])).toBe("harmful");
+  expect(verdictOn([500, 500, 500, 500, 500])).toBe("no_gain");
+});
+
+test("a node that was slow before, or another that gets slow, does not decide", () => {
+  expect(verdictOn([500, 100, 100, 100, 100], { before: [500, 100, 100, 100, 100] })).toBe("no_gain");
+  expect(verdictOn([100, 100, 100, 100, 900])).not.toBe("better");
+});
+
+test("a faster value that breaks a constraint is harmful", () => {
+  expect(verdictOn([50, 50, 100, 100, 100], { leasedErrors: 0.05 })).toBe("harmful");
+});
+
+test("probation only suspects, and a holdback convicts if the old value does better", () => {
+  const watched = (during) => watchNodes(trialOf(during, { purpose: "probation" }), criteria);
+  expect(watched([100, 100, 100, 100, 100]).verdict).toBe("harmless");
+  expect(watched([100, 100, 300, 100, 100])).toMatchObject({ verdict: "suspect", suspects: [2] });
+  const holdback = { purpose: "holdback", before: [300, 300, 300, 300, 300] };
+  expect(verdictOn([300, 300, 300, 300, 300], holdback)).toBe("harmless");
+  expect(verdictOn([100, 100, 300, 300, 300], holdback)).toBe("harmful");
+});
