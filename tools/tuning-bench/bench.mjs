@@ -53,7 +53,9 @@ const pool = openPool(options.workers);
 try {
   for (const { id, title, goal, measure } of options.rows) {
     console.log(`\n## ${id}: ${title}\n\nGoal: ${goal}\n`);
-    const passes = await measure({ ...options, run: pool.run });
+    const results = await measure({ ...options, run: pool.run });
+    const problems = /** @type {readonly (readonly boolean[])[]} */ (Array.isArray(results[0]) ? results : [results]);
+    const [passes = []] = problems.toSorted((a, b) => a.filter(Boolean).length - b.filter(Boolean).length);
     const passed = passes.filter(Boolean).length;
     const isPassed = passed >= PASSING_SHARE * passes.length;
     console.log(`\n${id}: ${isPassed ? "PASS" : "FAIL"}, ${passed} of ${passes.length}`);

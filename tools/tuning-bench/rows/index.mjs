@@ -3,6 +3,8 @@ import { changingLoad } from "./changing-load.mjs";
 import { control } from "./control.mjs";
 import { faults } from "./faults.mjs";
 import { grid } from "./grid.mjs";
+import { harm, noEffect, optimum, solved, teamSize } from "./measures.mjs";
+import { ruin } from "./ruin.mjs";
 
 /**
  * @typedef {object} Bench
@@ -18,8 +20,9 @@ import { grid } from "./grid.mjs";
  * @property {string} title
  * @property {string} goal
  * @property {readonly ((input: any) => Promise<unknown>)[]} jobs named functions from plain data to plain data
- * @property {(bench: Bench) => Promise<readonly boolean[]>} measure prints its figures, and says for each seed whether it passed
+ * @property {(bench: Bench) => Promise<readonly boolean[] | readonly (readonly boolean[])[]>} measure prints its figures, and says for each seed
+ *   whether it passed; a row with several problems says so for each
  */
 
 /** @type {readonly Row[]} */
-export const ROWS = [grid, changingLoad, faults, control];
+export const ROWS = [grid, changingLoad, faults, optimum, solved, harm, ruin, noEffect, teamSize, control];
