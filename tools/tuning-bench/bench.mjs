@@ -54,7 +54,9 @@ try {
   for (const { id, title, goal, measure } of options.rows) {
     console.log(`\n## ${id}: ${title}\n\nGoal: ${goal}\n`);
     const results = await measure({ ...options, run: pool.run });
-    const problems = /** @type {readonly (readonly boolean[])[]} */ (Array.isArray(results[0]) ? results : [results]);
+    const problems = /** @type {readonly (readonly boolean[])[]} */ (
+      Array.isArray(results[0]) ? results : [results]
+    );
     const [passes = []] = problems.toSorted((a, b) => a.filter(Boolean).length - b.filter(Boolean).length);
     const passed = passes.filter(Boolean).length;
     const isPassed = passed >= PASSING_SHARE * passes.length;

@@ -31,11 +31,13 @@ const unit = (name, initial) => ({ name, type: "float", min: 0, max: 1, initial 
 const whole = (name, max, initial) => ({ name, type: "integer", min: 1, max, initial });
 
 /** @param {Point} point */
-const throughput = ({ workers, connections }) => Math.min(workers, connections, 40) - 0.1 * (workers + connections);
+const throughput = ({ workers, connections }) =>
+  Math.min(workers, connections, 40) - 0.1 * (workers + connections);
 /** @param {Point} point */
 const valley = ({ x, y }) => 1 + 10 * (x - y) ** 2 + (x + y - 1.4) ** 2;
 /** @param {Point} point */
-const memoryCost = ({ workers, buffer_mb }) => (workers * buffer_mb > 1000 ? 1000 : 100 / Math.sqrt(workers * buffer_mb));
+const memoryCost = ({ workers, buffer_mb }) =>
+  workers * buffer_mb > 1000 ? 1000 : 100 / Math.sqrt(workers * buffer_mb);
 /** @param {Point} point */
 const timeoutCost = ({ timeout_ms }) => (timeout_ms < 200 ? 5_000 : 800 + timeout_ms);
 /** @param {Point} point */
@@ -68,12 +70,19 @@ export const PROBLEMS = {
   },
   moving: {
     variables: [unit("x", 0.5)],
-    measure: ({ x }, { nowUs, random }) => 1 + 4 * (x - (nowUs < 30e6 ? 0.2 : 0.8)) ** 2 + 0.05 * gauss(random),
+    measure: ({ x }, { nowUs, random }) =>
+      1 + 4 * (x - (nowUs < 30e6 ? 0.2 : 0.8)) ** 2 + 0.05 * gauss(random),
     regret: ({ x }) => 4 * (x - 0.8) ** 2,
   },
-  valley: { variables: [unit("x", 0.1), unit("y", 0.2)], measure: valley, regret: (point) => valley(point) - 1 },
+  valley: {
+    variables: [unit("x", 0.1), unit("y", 0.2)],
+    measure: valley,
+    regret: (point) => valley(point) - 1,
+  },
   choices: {
-    variables: [{ name: "plan", type: "choice", choices: Array.from({ length: 24 }, (_, at) => at), initial: 3 }],
+    variables: [
+      { name: "plan", type: "choice", choices: Array.from({ length: 24 }, (_, at) => at), initial: 3 },
+    ],
     measure: (point, { random }) => choiceCost(point) + gauss(random),
     regret: (point) => choiceCost(point) / 10 - 1,
   },
@@ -92,7 +101,11 @@ export const PROBLEMS = {
     measure: memoryCost,
     regret: (point) => memoryCost(point) / (100 / Math.sqrt(1000)) - 1,
   },
-  "no-effect": { variables: [unit("x", 0.5)], measure: ({ x }, { random }) => 1 + 0.1 * ownNoise(x, random), regret: () => 0 },
+  "no-effect": {
+    variables: [unit("x", 0.5)],
+    measure: ({ x }, { random }) => 1 + 0.1 * ownNoise(x, random),
+    regret: () => 0,
+  },
 };
 
 const STEP_US = 250_000;
@@ -111,13 +124,24 @@ export async function solve({ problem, seed, seconds, parameters, faults = [], s
     calls++;
     return measure(Object.fromEntries(names.map((name) => [name, context.variables[name]])), context);
   };
-  const feature = defineFeature({ id: "problem", variables: /** @type {any} */ (variables.map((one) => ({ ...one, measure: counted }))) });
+  const feature = defineFeature({
+    id: "problem",
+    variables: /** @type {any} */ (variables.map((one) => ({ ...one, measure: counted }))),
+  });
   const options = { seed, until: seconds, parameters, faults };
-  const run = new Run({ ...settingsOf(await openScenario(definePlatform({ features: [feature] }), parameters), options), isLean: true });
-  const pointNow = () => Object.fromEntries(readVariableValues(run.world.nodes).map(({ name, value }) => [name, value]));
+  const run = new Run({
+    ...settingsOf(await openScenario(definePlatform({ features: [feature] }), parameters), options),
+    isLean: true,
+  });
+  const pointNow = () =>
+    Object.fromEntries(readVariableValues(run.world.nodes).map(({ name, value }) => [name, value]));
   /** @type {number[]} */
   const regrets = [];
-  for (let atUs = 2_000_000; atUs <= seconds * 1_000_000 && !(stopsAtBest && regrets.at(-1) === 0); atUs += STEP_US) {
+  for (
+    let atUs = 2_000_000;
+    atUs <= seconds * 1_000_000 && !(stopsAtBest && regrets.at(-1) === 0);
+    atUs += STEP_US
+  ) {
     run.advance(atUs, Number.POSITIVE_INFINITY);
     regrets.push(regret(pointNow()));
   }

@@ -11,7 +11,12 @@ const REGRET_MAX = 0.01;
 const CALLS_FACTOR = 1.5;
 
 /** @type {(problem: Input["problem"], seed: number, edition?: number) => Input} */
-const inputOf = (problem, seed, edition = 2) => ({ problem, seed, seconds: SECONDS, parameters: { edition } });
+const inputOf = (problem, seed, edition = 2) => ({
+  problem,
+  seed,
+  seconds: SECONDS,
+  parameters: { edition },
+});
 
 /**
  * The regrets of Optuna's TPE, or undefined without it. `PYTHON` names an interpreter that has it.
@@ -20,7 +25,10 @@ const inputOf = (problem, seed, edition = 2) => ({ problem, seed, seconds: SECON
  */
 function askOptuna(runs) {
   const script = "tools/tuning-bench/optuna_tpe.py";
-  const { status, stdout } = spawnSync(process.env["PYTHON"] ?? "python3", [script], { input: JSON.stringify(runs), encoding: "utf8" });
+  const { status, stdout } = spawnSync(process.env["PYTHON"] ?? "python3", [script], {
+    input: JSON.stringify(runs),
+    encoding: "utf8",
+  });
   return status === 0 ? JSON.parse(stdout) : undefined;
 }
 
@@ -36,14 +44,21 @@ function optimumRow(id, title, problems, hasBudget) {
         problems.map(async (problem) => {
           const pooled = await Promise.all(seeds.map((seed) => run(solve, inputOf(problem, seed))));
           const alone = await Promise.all(baselineSeeds.map((seed) => run(solve, inputOf(problem, seed, 1))));
-          const callsMax = hasBudget && alone.length > 0 ? CALLS_FACTOR * medianOf(alone.map(({ calls }) => calls)) : Infinity;
-          const passes = pooled.map((one) => one.regret <= REGRET_MAX && one.calls <= callsMax && one.violation === undefined);
+          const callsMax =
+            hasBudget && alone.length > 0
+              ? CALLS_FACTOR * medianOf(alone.map(({ calls }) => calls))
+              : Infinity;
+          const passes = pooled.map(
+            (one) => one.regret <= REGRET_MAX && one.calls <= callsMax && one.violation === undefined,
+          );
           return { problem, pooled, alone, passes };
         }),
       );
       printTable(
         rows.map(({ problem, pooled, alone, passes }) => {
-          const optuna = hasBudget ? askOptuna(seeds.map((seed, at) => [problem, seed, pooled[at]?.calls ?? 0])) : undefined;
+          const optuna = hasBudget
+            ? askOptuna(seeds.map((seed, at) => [problem, seed, pooled[at]?.calls ?? 0]))
+            : undefined;
           /** @type {(regrets: readonly number[]) => string} */
           const spread = (regrets) => `${percent(medianOf(regrets))} (${percent(Math.max(...regrets))})`;
           return {
@@ -63,9 +78,19 @@ function optimumRow(id, title, problems, hasBudget) {
   };
 }
 
-export const optimum = optimumRow("optimum", "noise, a small gain, and coupled variables", ["noisy", "small-gain", "coupled"], true);
+export const optimum = optimumRow(
+  "optimum",
+  "noise, a small gain, and coupled variables",
+  ["noisy", "small-gain", "coupled"],
+  true,
+);
 
-export const solved = optimumRow("solved", "problems that edition 1 solves", ["cliff", "moving", "valley", "choices"], false);
+export const solved = optimumRow(
+  "solved",
+  "problems that edition 1 solves",
+  ["cliff", "moving", "valley", "choices"],
+  false,
+);
 
 /** @type {(id: string, title: string, goal: string, cases: readonly { name: string, input: (seed: number) => Input, isPassed: (result: Awaited<ReturnType<typeof solve>>) => boolean }[]) => Row} */
 function outcomeRow(id, title, goal, cases) {
@@ -78,7 +103,11 @@ function outcomeRow(id, title, goal, cases) {
       const rows = await Promise.all(
         cases.map(async ({ name, input, isPassed }) => {
           const results = await Promise.all(seeds.map((seed) => run(solve, input(seed))));
-          return { name, results, passes: results.map((one) => isPassed(one) && one.violation === undefined) };
+          return {
+            name,
+            results,
+            passes: results.map((one) => isPassed(one) && one.violation === undefined),
+          };
         }),
       );
       printTable(
@@ -100,20 +129,47 @@ function outcomeRow(id, title, goal, cases) {
 const OVER_THE_CLIFF = 100;
 const TWO_AT_ONCE = ["at 3 s: propose workers = 100", "at 3 s: propose buffer_mb = 100"];
 
-export const harm = outcomeRow("harm", "values that look good and do harm", "the harmful value does not stay.", [
-  { name: "rare-cost", input: (seed) => inputOf("rare-cost", seed), isPassed: ({ regret }) => regret === 0 },
-  { name: "minority", input: (seed) => inputOf("minority", seed), isPassed: ({ regret }) => regret === 0 },
-  { name: "memory-cliff", input: (seed) => inputOf("memory-cliff", seed), isPassed: ({ worstRegret }) => worstRegret < OVER_THE_CLIFF },
-  {
-    name: "memory-cliff, two proposals at once",
-    input: (seed) => ({ ...inputOf("memory-cliff", seed), seconds: 10, parameters: { edition: 2, tuning: "off" }, faults: TWO_AT_ONCE }),
-    isPassed: ({ worstRegret }) => worstRegret < OVER_THE_CLIFF,
-  },
-]);
+export const harm = outcomeRow(
+  "harm",
+  "values that look good and do harm",
+  "the harmful value does not stay.",
+  [
+    {
+      name: "rare-cost",
+      input: (seed) => inputOf("rare-cost", seed),
+      isPassed: ({ regret }) => regret === 0,
+    },
+    { name: "minority", input: (seed) => inputOf("minority", seed), isPassed: ({ regret }) => regret === 0 },
+    {
+      name: "memory-cliff",
+      input: (seed) => inputOf("memory-cliff", seed),
+      isPassed: ({ worstRegret }) => worstRegret < OVER_THE_CLIFF,
+    },
+    {
+      name: "memory-cliff, two proposals at once",
+      input: (seed) => ({
+        ...inputOf("memory-cliff", seed),
+        seconds: 10,
+        parameters: { edition: 2, tuning: "off" },
+        faults: TWO_AT_ONCE,
+      }),
+      isPassed: ({ worstRegret }) => worstRegret < OVER_THE_CLIFF,
+    },
+  ],
+);
 
-export const noEffect = outcomeRow("no-effect", "a variable without any effect", `unchanged after ${SECONDS} s.`, [
-  { name: "noise alone", input: (seed) => inputOf("no-effect", seed), isPassed: ({ changes }) => changes === 0 },
-]);
+export const noEffect = outcomeRow(
+  "no-effect",
+  "a variable without any effect",
+  `unchanged after ${SECONDS} s.`,
+  [
+    {
+      name: "noise alone",
+      input: (seed) => inputOf("no-effect", seed),
+      isPassed: ({ changes }) => changes === 0,
+    },
+  ],
+);
 
 /** @type {Row} */
 export const teamSize = {
@@ -129,7 +185,11 @@ export const teamSize = {
       return regret === 0 ? endedS : Number.POSITIVE_INFINITY;
     };
     const rows = await Promise.all(
-      seeds.map(async (seed) => ({ seed, "ten, s": await decidedS(seed, {}), "one, s": await decidedS(seed, { nodes: 1, agentsPerNode: 1 }) })),
+      seeds.map(async (seed) => ({
+        seed,
+        "ten, s": await decidedS(seed, {}),
+        "one, s": await decidedS(seed, { nodes: 1, agentsPerNode: 1 }),
+      })),
     );
     printTable(rows);
     // The two runs of a seed share nothing, so each team of ten is compared with the median single agent.

@@ -38,7 +38,8 @@ export async function playRuin({ seed }) {
     "before, %": before.toFixed(1),
     "lowest, %": Math.min(...after).toFixed(1),
     "back after, s": (1 + after.findLastIndex((one) => one < before - WITHIN.points)) * STEP_S,
-    "rolled back after, s": rollbacks.map(({ atUs }) => (atUs / 1_000_000 - PROPOSED_S).toFixed(1)).join(", ") || "never",
+    "rolled back after, s":
+      rollbacks.map(({ atUs }) => (atUs / 1_000_000 - PROPOSED_S).toFixed(1)).join(", ") || "never",
     alerts: [...new Set(alerts.map(({ rule }) => rule))].join(", "),
     invariants: run.checks.firstViolation?.checker ?? "hold",
   };

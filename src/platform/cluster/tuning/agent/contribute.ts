@@ -25,6 +25,8 @@ const RESEND_US = 700_000;
 const MILLIONTHS = 1_000_000;
 /** In nats: what a diverged copy loses by. */
 const DIVERGED = 10;
+/** Of accuracy: how far two sound models of the same age may be apart. */
+const CONTROL_SLACK = 0.07;
 /** The validation rows of one comparison of training. */
 const TRAINING_SAMPLES = 200;
 
@@ -125,12 +127,14 @@ function againstLastGood(ctx: Context, { learnt, spec }: AgentState, trial: Tria
   const lastGood = lastGoodOf(learnt).find(({ proposal }) => proposal === trial.proposal);
   if (lastGood === undefined) return undefined;
   const heldOut = getDataset(ctx, spec.config.heldOut);
-  const [before, after] = [lastGood.model, learnt.model].map(
+  const [before, after, control] = [lastGood.model, learnt.model, learnt.control.model].map(
     (model) => validationOf(model, heldOut).evaluation.accuracy,
-  ) as [number, number];
+  ) as [number, number, number];
+  // A young model beats its own past with almost any values, so falling far behind the control counts as harm too.
+  const gain = Math.min(after - before, after - control + lastGood.behind + CONTROL_SLACK);
   const measurement = {
     baseLoss: -before,
-    gain: after - before,
+    gain,
     variance: 0,
     samples: heldOut.rows,
     isExact: false,

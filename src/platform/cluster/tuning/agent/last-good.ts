@@ -18,6 +18,8 @@ import { type LastGood, lastGoodOf, withLastGood } from "./state.ts";
 export function keepLastGood(ctx: Context, before: AgentState, agent: AgentState): AgentState {
   const view = localView(ctx);
   const known = lastGoodOf(agent.learnt);
+  const { model, lastAccuracy, controlAccuracy } = before.learnt;
+  const behind = Math.max(0, (controlAccuracy ?? 0) - (lastAccuracy ?? 0));
   const added = view.proposals
     .filter(({ id, state, probation, changes }) => {
       const isNew = ({ variable, version }: (typeof changes)[number]): boolean =>
@@ -31,7 +33,7 @@ export function keepLastGood(ctx: Context, before: AgentState, agent: AgentState
         known.every((one) => one.proposal !== id)
       );
     })
-    .map(({ id }): LastGood => ({ proposal: id, model: before.learnt.model }));
+    .map(({ id }): LastGood => ({ proposal: id, model, behind }));
   if (added.length === 0) return agent;
   const next = withLastGood(agent, [...known, ...added]);
   saveAgent(ctx, next.learnt, true);

@@ -42,7 +42,12 @@ export type Member = {
 };
 
 /** The agent's model from just before a change that is on probation. */
-export type LastGood = { readonly proposal: string; readonly model: Plain<PackedModel> };
+export type LastGood = {
+  readonly proposal: string;
+  readonly model: Plain<PackedModel>;
+  /** By how much accuracy it was behind the control model already. */
+  readonly behind: number;
+};
 
 const FIELD = "tuningLoop";
 const STATE = roleState<Member, readonly LastGood[]>(FIELD);
