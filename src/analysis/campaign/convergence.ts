@@ -125,8 +125,11 @@ function awaitsVote(action: Action, { nodes }: World): boolean {
 
 /** The log defers a proposal while its variable is on probation, for ten seconds at most. */
 function awaitsProbation({ kind }: Action, { nodes }: World): boolean {
-  const isWatched = ({ state, probation }: Proposal): boolean => state === "active" && probation === "watching";
-  return ["propose", "force", "burst", "herd"].includes(kind) && readVariables(nodes).proposals.some(isWatched);
+  const isWatched = ({ state, probation }: Proposal): boolean =>
+    state === "active" && probation === "watching";
+  return (
+    ["propose", "force", "burst", "herd"].includes(kind) && readVariables(nodes).proposals.some(isWatched)
+  );
 }
 
 /** Every signal that was sent is delivered, lost or in flight. */

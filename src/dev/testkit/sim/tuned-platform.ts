@@ -15,7 +15,12 @@ type Feature = ReturnType<typeof defineFeature>;
 type Variables = NonNullable<Parameters<typeof defineFeature>[0]["variables"]>;
 
 /** Agents that train little, and try nothing of their own. */
-const IDLE_AGENTS = { agentsPerNode: 1, taskEveryMs: 1_000, examplesPerTask: 64, trialEveryTasks: 0 } as const;
+const IDLE_AGENTS = {
+  agentsPerNode: 1,
+  taskEveryMs: 1_000,
+  examplesPerTask: 64,
+  trialEveryTasks: 0,
+} as const;
 
 export type Moment = ReturnType<typeof summarizePlatform> & {
   readonly values: Readonly<Record<string, unknown>>;
@@ -97,11 +102,16 @@ const worker: Service<Worker> = {
     },
   }),
   dependsOn: ["config_server"],
-  onConfig: (_ctx, settings) => ({ size: Number(settings["work.size"]), load: Number(settings["work.load"]) }),
+  onConfig: (_ctx, settings) => ({
+    size: Number(settings["work.size"]),
+    load: Number(settings["work.load"]),
+  }),
 };
 
 /** `configure work.load = 5` is a surge. With `trialEveryTasks` the agents search for the size themselves. */
-export function workFeature(given: { readonly trialEveryTasks?: number; readonly load?: string } = {}): Feature {
+export function workFeature(
+  given: { readonly trialEveryTasks?: number; readonly load?: string } = {},
+): Feature {
   return defineFeature({
     id: "work",
     settings: {
@@ -114,7 +124,17 @@ export function workFeature(given: { readonly trialEveryTasks?: number; readonly
       "work.jobs": { kind: "counter", title: "Jobs" },
     },
     variables: [
-      { name: "size", type: "integer", min: 1, max: 100, scale: "log", initial: 20, setting: "work.size", objective: { metric: "work.ms" }, ...given },
+      {
+        name: "size",
+        type: "integer",
+        min: 1,
+        max: 100,
+        scale: "log",
+        initial: 20,
+        setting: "work.size",
+        objective: { metric: "work.ms" },
+        ...given,
+      },
     ],
   });
 }

@@ -96,7 +96,9 @@ export const POOLED: Strategy = {
     const view = loopView(ctx);
     const isWatching = view[TUNING].trials.some((one) => isRunning(one) && one.source === "training");
     if (isWatching) return "later";
-    return isKnownHarm(view, { [variable]: value }) && !ctx.hasDefect(TUNING_BUGS.forgetsHarm) ? "never" : "now";
+    return isKnownHarm(view, { [variable]: value }) && !ctx.hasDefect(TUNING_BUGS.forgetsHarm)
+      ? "never"
+      : "now";
   },
   sharingToken: trainingToken,
   inherit: inheritLastGood,

@@ -33,7 +33,8 @@ function hasFewLiars(trial: Trial, { before, after }: Step): boolean {
 export const liarsCannotSwing = stepChecker<Trial>(
   {
     id: "tuning_liars_cannot_swing",
-    title: "While fewer than a third of the agents lie, a verdict has the support of an honest agent's measurements.",
+    title:
+      "While fewer than a third of the agents lie, a verdict has the support of an honest agent's measurements.",
   },
   {
     subjects: (step) =>
@@ -61,7 +62,8 @@ export const harmCounts = stepChecker<Trial>(
     title: "Harm that honest agents have measured is not trimmed away, also if they are a minority.",
   },
   {
-    subjects: (step) => verdictsIn(step).filter(({ verdict }) => verdict === "better" || verdict === "harmless"),
+    subjects: (step) =>
+      verdictsIn(step).filter(({ verdict }) => verdict === "better" || verdict === "harmless"),
     problemWith(trial, step) {
       const honest = honestIn(trial);
       const said = `${changeText(trial)} counts as ${trial.verdict}, although`;
@@ -91,7 +93,9 @@ export const evidenceIsCurrent = stepChecker<Proposal>(
       changedProposals(step).filter(({ state, electorate }) => state === "active" && electorate.length > 0),
     problemWith({ id, number, transitions }, { after }) {
       const activeIndex = transitions.at(-1)?.index ?? 0;
-      const trial = after[TUNING].trials.findLast((one) => one.proposal === id && !isProbation(one) && !isVoid(one));
+      const trial = after[TUNING].trials.findLast(
+        (one) => one.proposal === id && !isProbation(one) && !isVoid(one),
+      );
       const [passed] =
         Object.entries(trial?.basis ?? {}).find(([name, version]) =>
           variableOf(after, name)?.history.some((one) => one.version > version && one.index < activeIndex),
@@ -116,7 +120,9 @@ export const oldEvidenceIsDropped = stepChecker<string>(
     problemWith(id, { before, after }) {
       const old = studyOf(before[TUNING], id).observations;
       const kept = studyOf(after[TUNING], id).observations.filter((one) => old.includes(one)).length;
-      return kept === 0 ? undefined : `the conditions of ${id} have changed, and ${kept} old observations still count`;
+      return kept === 0
+        ? undefined
+        : `the conditions of ${id} have changed, and ${kept} old observations still count`;
     },
   },
 );

@@ -64,7 +64,12 @@ export const leaseEnds = lastingChecker(
     graceUs: LEASE_US + 2_500_000,
     find: (nodes) =>
       exposures(nodes)?.map(({ node, setting }) => ({
-        key: [node.name, node.names.get(TUNER), setting, leasesHeardOn(node).map((one) => one.leaseUntilUs)].join(),
+        key: [
+          node.name,
+          node.names.get(TUNER),
+          setting,
+          leasesHeardOn(node).map((one) => one.leaseUntilUs),
+        ].join(),
         text: `${node.name} still runs on ${setting}, long after its lease was last renewed`,
       })),
   },
@@ -82,11 +87,15 @@ export const trialOnMinority = lastingChecker(
       const trial = all?.[0] && readTuning(nodes).trials.findLast(({ leased }) => leased.length > 0);
       if (all === undefined || trial === undefined) return all && [];
       // A node that lags may still be in an earlier trial of the same value.
-      const current = all.filter(({ node }) => leasesHeardOn(node).some((one) => one.number === trial.number));
+      const current = all.filter(({ node }) =>
+        leasesHeardOn(node).some((one) => one.number === trial.number),
+      );
       const names = [...new Set(current.map(({ node }) => node.name))];
       const total = loopOf(nodes[0] as Node).nodes;
       if (names.length < 2 || 2 * names.length < total) return [];
-      return [{ key: `${trial.number}`, text: `${changeText(trial)} runs on ${names.length} of ${total} nodes` }];
+      return [
+        { key: `${trial.number}`, text: `${changeText(trial)} runs on ${names.length} of ${total} nodes` },
+      ];
     },
   },
 );
@@ -96,7 +105,11 @@ const PLAIN = { windows: 6, share: 0.8, spread: 0.2, z: 8 } as const;
 
 function isPlainHarm({ nodes, leased, metric: { name, isMaximized } }: Trial): boolean {
   const samples = nodes.flatMap(({ before, during }) => [before[name], during[name]]);
-  if (!nodes.every(({ before, during }) => (before[name]?.count ?? 0) >= 2 && (during[name]?.count ?? 0) >= PLAIN.windows))
+  if (
+    !nodes.every(
+      ({ before, during }) => (before[name]?.count ?? 0) >= 2 && (during[name]?.count ?? 0) >= PLAIN.windows,
+    )
+  )
     return false;
   const lossIn = (one: Samples): number => (isMaximized ? -1 : 1) * (one[name]?.mean ?? 0);
   const on = (isLeased: boolean): readonly number[] =>
@@ -117,7 +130,9 @@ export const stopsHarmEarly = stepChecker<Trial>(
   },
   {
     subjects: (step) =>
-      changedTrials(step).filter(({ leased, rounds, purpose }) => leased.length > 0 && rounds > 0 && purpose !== "holdback"),
+      changedTrials(step).filter(
+        ({ leased, rounds, purpose }) => leased.length > 0 && rounds > 0 && purpose !== "holdback",
+      ),
     problemWith: (trial) =>
       isRunning(trial) && isPlainHarm(trial)
         ? `${changeText(trial)} still runs after ${trial.rounds} rounds of far worse ${trial.metric.name}`
@@ -132,7 +147,9 @@ export const offIsQuiet = lastingChecker(
     find(nodes) {
       if (SEARCH_OFF.valuesIn(nodes[0] as Node).length === 0) return undefined;
       const training = [...readAgentStates(nodes).values()]
-        .filter(({ trials, jobs }) => trials.failures > 0 || jobs.some(({ result }) => result.kind === "trial"))
+        .filter(
+          ({ trials, jobs }) => trials.failures > 0 || jobs.some(({ result }) => result.kind === "trial"),
+        )
         .map(({ spec }) => spec.id);
       const others = readTuning(nodes).trials.flatMap(({ purpose, by }) => (purpose === "search" ? by : []));
       return [...training, ...others].map((key) => ({ key, text: `${key} has tried a value of its own` }));

@@ -98,7 +98,9 @@ export function lastingChecker(description: Description, { graceUs, find }: Watc
           const findings = find(world.nodes);
           if (findings !== undefined) compared();
           const passedUs = Math.min(GAP_MAX_US, world.nowUs - atUs);
-          const next = new Map(findings?.map(({ key }) => [key, (lastedUs.get(key) ?? -passedUs) + passedUs]));
+          const next = new Map(
+            findings?.map(({ key }) => [key, (lastedUs.get(key) ?? -passedUs) + passedUs]),
+          );
           last.value = { atUs: world.nowUs, lastedUs: next };
           return findings?.find(({ key }) => (next.get(key) ?? 0) >= graceUs)?.text;
         },

@@ -26,7 +26,8 @@ import { changedProposals, changedTrials, SOURCE, stepChecker } from "./observer
 export const changeIsWatched = stepChecker<Proposal>(
   {
     id: "tuning_change_is_watched",
-    title: "A change that can be measured settles only after its probation, unless it was made with configure.",
+    title:
+      "A change that can be measured settles only after its probation, unless it was made with configure.",
   },
   {
     subjects: (step) =>
@@ -42,7 +43,8 @@ export const changeIsWatched = stepChecker<Proposal>(
       const own = trials.filter(({ proposal }) => proposal === id);
       if (own.length === 0 && trials.length >= TRIALS_KEPT) return undefined;
       const watches = own.filter(isProbation);
-      const isPassed = ({ verdict }: Trial): boolean => verdict !== null && verdict !== "harmful" && verdict !== "cancelled";
+      const isPassed = ({ verdict }: Trial): boolean =>
+        verdict !== null && verdict !== "harmful" && verdict !== "cancelled";
       return watches.length > 0 && watches.every(isPassed)
         ? undefined
         : `proposal ${number} has settled without passing a probation`;
@@ -61,7 +63,9 @@ export const rollbackHasControl = stepChecker<Trial>(
         (one) => one.source === "live" && isProbation(one) && !isRunning(one) && step.loop.nodes > 1,
       ),
     problemWith(trial) {
-      const sides = trial.nodes.filter(({ windows }) => windows > 0).map(({ node }) => trial.leased.includes(node));
+      const sides = trial.nodes
+        .filter(({ windows }) => windows > 0)
+        .map(({ node }) => trial.leased.includes(node));
       return trial.verdict === "harmful" && new Set(sides).size < 2
         ? `${changeText(trial)} is blamed, although no node has run on the old value meanwhile`
         : undefined;
@@ -91,11 +95,15 @@ export const avoidsKnownHarm = stepChecker<Try>(
       const name = tried.changes[0]?.variable ?? "";
       const { proposal: id, rollback, index = 0 } = variableOf(before, name)?.history.at(-1) ?? {};
       const undone = rollback ? before[TUNING].trials.findLast(({ proposal }) => proposal === id) : undefined;
-      if (undone === undefined || studyOf(after[TUNING], undone.study).epoch !== undone.epoch) return undefined;
+      if (undone === undefined || studyOf(after[TUNING], undone.study).epoch !== undone.epoch)
+        return undefined;
       const changes = before.proposals.find((one) => one.id === id)?.changes ?? [];
-      const isSame = changes.length === tried.changes.length && includesValues(valuesOf(changes), valuesOf(tried.changes));
+      const isSame =
+        changes.length === tried.changes.length && includesValues(valuesOf(changes), valuesOf(tried.changes));
       const hasMoved = variablesOf(after).some(({ version, token }) => version > 1 && token > index);
-      return isSame && !hasMoved ? `${tried.by} tries ${changeText(tried)} again, which was rolled back` : undefined;
+      return isSame && !hasMoved
+        ? `${tried.by} tries ${changeText(tried)} again, which was rolled back`
+        : undefined;
     },
   },
 );
@@ -109,7 +117,9 @@ type Switch = {
 };
 
 function newestToken({ applied }: AgentVersions): number {
-  const changed = applied.filter(({ variable, version }) => version > 1 && TRAINING_VARIABLES.includes(variable));
+  const changed = applied.filter(
+    ({ variable, version }) => version > 1 && TRAINING_VARIABLES.includes(variable),
+  );
   return Math.max(0, ...changed.map(({ token }) => token));
 }
 
@@ -138,11 +148,14 @@ export const restoresModel: Checker = {
         if (isSwitch && last.token === token) return undefined;
         const weights = readServerState<AgentState>(node, agent)?.learnt.model.weights;
         const begun = isSwitch ? proposalAt(node, "active", token) : undefined;
-        const isOfTraining = begun?.changes.some(({ variable }) => sourceOf(loopOf(node), variable) === "training");
+        const isOfTraining = begun?.changes.some(
+          ({ variable }) => sourceOf(loopOf(node), variable) === "training",
+        );
         const proposal = isOfTraining ? begun?.id : undefined;
         switches.value = { ...switches.value, [agent]: { incarnation, token, proposal, weights } };
         const undone = isSwitch ? proposalAt(node, "rolled_back", token) : undefined;
-        if (undone === undefined || undone.id !== last?.proposal || !weights || !last.weights) return undefined;
+        if (undone === undefined || undone.id !== last?.proposal || !weights || !last.weights)
+          return undefined;
         compared();
         const kept = last.weights;
         return weights.length === kept.length && weights.every((weight, at) => weight === kept[at])

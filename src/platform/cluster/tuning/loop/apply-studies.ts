@@ -77,7 +77,9 @@ export function applyConditions(draft: Draft, { study: id, epoch, cause }: Comma
       ? trial.source === "live" && (cause === "load" || !isProbation(trial))
       : trial.study === id && trial.purpose === "search";
   const isTried = ({ proposal }: Trial): boolean =>
-    trials.some((one) => one.proposal === proposal && (one.verdict === "better" || one.verdict === "harmless"));
+    trials.some(
+      (one) => one.proposal === proposal && (one.verdict === "better" || one.verdict === "harmless"),
+    );
   for (const trial of trials.filter((one) => isRunning(one) && isAffected(one))) {
     // A surge must not excuse a change that has never been compared with the old value. A holdback compares them now.
     if (!isProbation(trial) || isTried(trial) || draft.loop.nodes === 1)

@@ -28,7 +28,7 @@ import {
 } from "./state.ts";
 
 /** A probation ends by then, also if a variable that its measure reads never rests. */
-const REBASED_ROUNDS_MAX = 40;
+const REBASED_ROUNDS_MAX = 24;
 
 export function followVariables(draft: Draft, before: VariablesState): void {
   const { state } = draft;
@@ -90,9 +90,8 @@ function rebased({ state }: Draft, trial: Trial): Trial {
   const basis = Object.fromEntries(
     Object.keys(trial.basis).map((name) => [name, variableOf(state, name)?.version ?? 1]),
   );
-  return trial.source === "measure"
-    ? { ...trial, basis, agents: [], roundsMax: Math.min(REBASED_ROUNDS_MAX, trial.roundsMax + trial.rounds) }
-    : { ...trial, basis };
+  const roundsMax = Math.max(trial.roundsMax, Math.min(REBASED_ROUNDS_MAX, trial.roundsMax + trial.rounds));
+  return trial.source === "measure" ? { ...trial, basis, agents: [], roundsMax } : { ...trial, basis };
 }
 
 function startProbation(draft: Draft, proposal: Proposal): void {

@@ -3,13 +3,26 @@ import { judgeByAgents, outliersAmong, withReport } from "./pool-agents.ts";
 import { testGain } from "./sequential.ts";
 
 const reportsOf = (gains, more = {}) =>
-  gains.map((gain, at) => ({ agent: `a${at}`, round: 1, baseLoss: 1, gain, variance: 0.000_1, samples: 8, isExact: false, ...more }));
+  gains.map((gain, at) => ({
+    agent: `a${at}`,
+    round: 1,
+    baseLoss: 1,
+    gain,
+    variance: 0.000_1,
+    samples: 8,
+    isExact: false,
+    ...more,
+  }));
 const times = (count, value) => Array(count).fill(value);
 
 function verdictOn(reports, trial = {}) {
   const agents = reports.reduce(withReport, []);
   const metric = { name: "cost", isMaximized: false };
-  return judgeByAgents({ source: "measure", purpose: "vote", rounds: 1, roundsMax: 8, metric, agents, ...trial }, 10, () => false).verdict;
+  return judgeByAgents(
+    { source: "measure", purpose: "vote", rounds: 1, roundsMax: 8, metric, agents, ...trial },
+    10,
+    () => false,
+  ).verdict;
 }
 
 test("ten agents find a gain that one cannot, and not sure means measure more", () => {
@@ -34,7 +47,11 @@ test("an outlier is audited; it counts in full if confirmed, and not at all if r
 });
 
 test("a gain waits two more rounds for agents that have not reported, and a loss does not", () => {
-  expect([1, 2, 3].map((rounds) => verdictOn(reportsOf(times(6, 0.1)), { rounds }))).toEqual([null, null, "better"]);
+  expect([1, 2, 3].map((rounds) => verdictOn(reportsOf(times(6, 0.1)), { rounds }))).toEqual([
+    null,
+    null,
+    "better",
+  ]);
   expect(verdictOn(reportsOf(times(6, -0.1)))).toBe("worse");
 });
 
@@ -49,11 +66,17 @@ test.each([
 
 test("a probation of training fails when more agents lose accuracy than can be liars", () => {
   const withRuined = (count) =>
-    verdictOn(reportsOf([...times(count, -0.8), ...times(10 - count, 10)]), { source: "training", purpose: "probation", rounds: 8 });
+    verdictOn(reportsOf([...times(count, -0.8), ...times(10 - count, 10)]), {
+      source: "training",
+      purpose: "probation",
+      rounds: 8,
+    });
   expect([3, 4].map(withRuined)).toEqual(["harmless", "harmful"]);
 });
 
 test("a probation does not keep a large loss because it rests on two rare events", () => {
-  const reports = reportsOf(times(10, 0.1)).map((one, at) => (at < 2 ? { ...one, gain: -8, variance: 64, audit: "confirmed" } : one));
+  const reports = reportsOf(times(10, 0.1)).map((one, at) =>
+    at < 2 ? { ...one, gain: -8, variance: 64, audit: "confirmed" } : one,
+  );
   expect(verdictOn(reports, { purpose: "probation", rounds: 8 })).toBe("harmful");
 });

@@ -163,7 +163,10 @@ export function judgeByAgents(
     margin: error === null ? null : (Z_95 * error) / size,
   };
   if (trial.purpose === "probation" && source === "training")
-    return { pooled, verdict: judgeAccuracy(trial, teamSize, hasDefect(TUNING_BUGS.trimsHarm) ? teamSize / 2 : liars) };
+    return {
+      pooled,
+      verdict: judgeAccuracy(trial, teamSize, hasDefect(TUNING_BUGS.trimsHarm) ? teamSize / 2 : liars),
+    };
   if (trial.agents.length <= liars) return { pooled, verdict: "no_data" };
   const isExact = agents.every((one) => one.isExact);
   const gainMin = size * GAIN_MIN[source === "training" ? source : isExact ? "exact" : "measure"];

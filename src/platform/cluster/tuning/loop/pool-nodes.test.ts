@@ -7,13 +7,20 @@ const criteria = { study: { objective: latency, constraints: [errors] }, constra
 
 /** Eight windows within 2% of these values. */
 function samplesAt(ms, share = 0) {
-  const windows = Array.from({ length: 8 }, (_, at) => ({ values: { ms: ms * (at % 2 === 0 ? 0.98 : 1.02), errors: share } }));
+  const windows = Array.from({ length: 8 }, (_, at) => ({
+    values: { ms: ms * (at % 2 === 0 ? 0.98 : 1.02), errors: share },
+  }));
   return windows.reduce((samples, window) => withWindow([latency, errors], samples, window), {});
 }
 
 /** The first two of five nodes hold the lease. */
 function trialOf(during, { before = [100, 100, 100, 100, 100], leasedErrors = 0, purpose = "vote" } = {}) {
-  const nodes = during.map((ms, node) => ({ node, windows: 8, before: samplesAt(before[node]), during: samplesAt(ms, node < 2 ? leasedErrors : 0) }));
+  const nodes = during.map((ms, node) => ({
+    node,
+    windows: 8,
+    before: samplesAt(before[node]),
+    during: samplesAt(ms, node < 2 ? leasedErrors : 0),
+  }));
   return { purpose, rounds: 8, roundsMax: 8, leased: purpose === "probation" ? [] : [0, 1], nodes };
 }
 

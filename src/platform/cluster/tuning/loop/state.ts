@@ -180,7 +180,11 @@ export type Tuning = {
 export type Configured = Override & { readonly refusedAt?: number };
 
 /** Whether the operator's write holds in place of this version of the variable. */
-export function isOverridden({ configured }: Tuning, path: string | undefined, version: number | undefined): boolean {
+export function isOverridden(
+  { configured }: Tuning,
+  path: string | undefined,
+  version: number | undefined,
+): boolean {
   return version !== undefined && configured[path ?? ""]?.refusedAt === version;
 }
 

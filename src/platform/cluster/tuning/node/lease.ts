@@ -5,7 +5,7 @@ import { type Lease, pinsHere, setPins } from "../../../foundation/config/index.
 import { variableOf } from "../../../mabeam/variables/index.ts";
 import { LEASE_US } from "../loop/apply-trials.ts";
 import { TUNING_BUGS } from "../loop/bugs.ts";
-import { type Loop, nameOf, pathOf } from "../loop/config.ts";
+import { type Loop, loopOf, nameOf, pathOf } from "../loop/config.ts";
 import { isOverridden, isRunning, type LoopView, type Trial, TUNING } from "../loop/state.ts";
 
 function leasedTrial(ctx: Context, view: LoopView): Trial | undefined {
@@ -33,7 +33,13 @@ function leaseOf(ctx: Context, loop: Loop, trial: Trial, earlier: Trial | undefi
 }
 
 /** Returns whether the pins have changed. */
-export function followLog(ctx: Context, loop: Loop, before: LoopView, view: LoopView, index: number): boolean {
+export function followLog(
+  ctx: Context,
+  before: LoopView,
+  view: LoopView,
+  index: number,
+): boolean {
+  const loop = loopOf(ctx);
   const [earlier, trial] = [leasedTrial(ctx, before), leasedTrial(ctx, view)];
   const known = view[TUNING].configured;
   const pins = pinsHere(ctx);
@@ -46,7 +52,11 @@ export function followLog(ctx: Context, loop: Loop, before: LoopView, view: Loop
     const variable = variableOf(view, nameOf(loop, path));
     return variable === undefined ? [] : [[path, variable.value]];
   });
-  const lease = isSameLease ? (pins?.lease ?? null) : trial === undefined ? null : leaseOf(ctx, loop, trial, earlier);
+  const lease = isSameLease
+    ? (pins?.lease ?? null)
+    : trial === undefined
+      ? null
+      : leaseOf(ctx, loop, trial, earlier);
   const adopted = Object.entries(known).filter(
     ([path]) => !isOverridden(view[TUNING], path, variableOf(view, nameOf(loop, path))?.version),
   );
