@@ -41,7 +41,7 @@ interface Search {
   readonly agreed: Values;
   /** The best values so far: the agreed ones, or a winner's. */
   readonly centre: Values;
-  /** The objective's target is missed or a constraint is broken, which justifies larger steps. */
+  /** A constraint is broken, or the objective's target is missed and nothing has helped yet. That justifies larger steps. */
   readonly isUrgent: boolean;
   readonly study: LiveStudy;
 }
@@ -64,6 +64,7 @@ export function planLive(sampler: Sampler, study: LiveStudy, winners: readonly T
       (observed(a).excess ?? 0) - (observed(b).excess ?? 0) || observed(a).loss.mean - observed(b).loss.mean,
   );
   const isMissed = study.target !== null && base.loss.mean > lossOf(study.objective, study.target);
+  const hasImproved = observations.some(({ verdict }) => verdict === "better");
   const centre = best === undefined ? agreed : { ...agreed, ...valuesOf(best.changes) };
   const search = {
     sampler,
@@ -71,7 +72,7 @@ export function planLive(sampler: Sampler, study: LiveStudy, winners: readonly T
     observations,
     agreed,
     centre,
-    isUrgent: isMissed || (base.excess ?? 0) > 0,
+    isUrgent: (isMissed && !hasImproved) || (base.excess ?? 0) > 0,
   };
   const variables = study.variables.filter(
     ({ spec, definition }) =>
@@ -98,8 +99,7 @@ export function planLive(sampler: Sampler, study: LiveStudy, winners: readonly T
     );
   }
   const single = firstOf(variables.flatMap((one) => [...along(one, neighbours), ...along(one, refinements)]));
-  const isStuck =
-    observations.every(({ verdict }) => verdict !== "better") && (search.isUrgent || study.target === null);
+  const isStuck = !hasImproved && (search.isUrgent || study.target === null);
   return single ?? (isStuck ? firstOf(jointSteps(search, variables)) : undefined);
 }
 

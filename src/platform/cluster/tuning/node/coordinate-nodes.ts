@@ -32,7 +32,7 @@ const PATIENCE_US = 5_000_000;
 /** The present conditions are read from so many windows of each node, and only when all of them are from after a change. */
 const RECENT = { windows: 3, afterUs: 1_600_000 } as const;
 /** Conditions have changed when the load or the objective has moved by this factor or share, and by more than chance. */
-const CHANGE = { loadFactor: 1.5, level: 0.35, z: 4 } as const;
+const CHANGE = { loadFactor: 1.2, level: 0.35, z: 4 } as const;
 /** Some changes show neither in the load nor at the current values, so old evidence is dropped anyway. */
 const EVIDENCE_US = 300_000_000;
 
@@ -49,20 +49,20 @@ function leaseSize(nodes: number): number {
   return nodes === 2 ? 1 : Math.min(Math.floor((nodes - 1) / 2), Math.max(2, Math.round(nodes / 4)));
 }
 
-/** `waitedUs`: how long the trial has been without progress. */
-export function stepTrial(
-  ctx: Context,
-  loop: Loop,
-  {
-    trial,
-    heard,
-    waitedUs,
-  }: { readonly trial: Trial; readonly heard: readonly Heard[]; readonly waitedUs: number },
-): TuningCommand | undefined {
+interface Running {
+  readonly view: LoopView;
+  readonly trial: Trial;
+  readonly heard: readonly Heard[];
+  /** How long the trial has been without progress. */
+  readonly waitedUs: number;
+}
+
+export function stepTrial(ctx: Context, loop: Loop, running: Running): TuningCommand | undefined {
+  const { trial, heard, waitedUs } = running;
   const { settleUs } = criteriaOf(loop, trial.changes);
   const isAlone = loop.nodes === 1 && trial.purpose !== "probation";
   if (isAlone || waitedUs > PATIENCE_US + settleUs) return { kind: "give_up", trial: trial.number };
-  if (trial.startedUs === null) return start(ctx, loop, trial, heard);
+  if (trial.startedUs === null) return start(ctx, loop, running);
   const windows = heard.flatMap(({ node, windows: own }): NodeWindow[] => {
     const window = own.at(-1);
     const hasOld =
@@ -75,7 +75,7 @@ export function stepTrial(
   return { kind: "windows", trial: trial.number, windows };
 }
 
-function start(ctx: Context, loop: Loop, trial: Trial, heard: readonly Heard[]): TuningCommand | undefined {
+function start(ctx: Context, loop: Loop, { view, trial, heard }: Running): TuningCommand | undefined {
   const size = trial.purpose === "probation" ? 0 : leaseSize(heard.length);
   if (heard.length === 0 || (size === 0 && trial.purpose !== "probation")) return undefined;
   const order = shuffledIndices(heard.length, createPrng("trial nodes", ctx.draw(TUNING)));
@@ -86,12 +86,18 @@ function start(ctx: Context, loop: Loop, trial: Trial, heard: readonly Heard[]):
     ? shuffled.slice(1)
     : (suspects.length > 0 ? suspects : shuffled).slice(0, size);
   const { settleUs } = criteriaOf(loop, trial.changes);
-  const earlier = valuesOf(trial.changes, trial.purpose === "holdback" ? "value" : "baseValue");
-  const nodes = heard.map(({ node, windows }) => ({
-    node,
-    before: samplesOf(loop, windows.filter((one) => ranOn(one, earlier, settleUs)).slice(-BASELINE_WINDOWS)),
-    lastUs: windows.at(-1)?.endUs ?? 0,
-  }));
+  const tuned = loop.studies.flatMap(({ variables }) => variables.map(({ spec }) => spec.name));
+  const earlier = {
+    ...agreedValues(view, tuned),
+    ...valuesOf(trial.changes, trial.purpose === "holdback" ? "value" : "baseValue"),
+  };
+  const ageUs = Math.abs(ctx.systemTimeUs() - studyOf(view[TUNING], trial.study).sinceUs);
+  const nodes = heard.map(({ node, windows }) => {
+    const lastUs = windows.at(-1)?.endUs ?? 0;
+    // Windows from another trial, or from before the conditions changed, would make a node look different from the others.
+    const usual = windows.filter((one) => ranOn(one, earlier, settleUs) && lastUs - one.startUs <= ageUs);
+    return { node, before: samplesOf(loop, usual.slice(-BASELINE_WINDOWS)), lastUs };
+  });
   return { kind: "start", trial: trial.number, leased: leased.toSorted((a, b) => a - b), nodes };
 }
 

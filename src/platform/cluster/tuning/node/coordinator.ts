@@ -133,7 +133,12 @@ export function startLiveTrials<S extends Coordinating>(ctx: Context, before: S,
     const key = `${trial.number}:${trial.startedUs}:${trial.rounds}`;
     const wait = before.coordinator.waits.find((one) => one.key === key) ?? { key, sinceUs: ctx.now() };
     if (isRound || trial.startedUs === null) {
-      const command = stepTrial(ctx, loopOf(ctx), { trial, heard, waitedUs: ctx.now() - wait.sinceUs });
+      const command = stepTrial(ctx, loopOf(ctx), {
+        view: before.view,
+        trial,
+        heard,
+        waitedUs: ctx.now() - wait.sinceUs,
+      });
       state = submit(ctx, state, `round:${trial.number}`, command);
     }
     return wait;
