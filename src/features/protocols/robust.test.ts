@@ -59,10 +59,14 @@ describe("a PBFT coordinator that stays corrupt is replaced", () => {
       measure: (value, { agentIndex }) => (agentIndex === 0 ? value : 200 - value),
     });
     const plan = "at 0.9 s: let the coordinator withhold ballots\nat 1 s: propose a = 60";
-    // The dissenting ballot is among the first four only if the others are slower.
-    const late = `at 0.9 s: slow n2 by 20\n${plan}`;
-    const { ends, count } = play({ protocol: "pbft" }, late, 4, [dissent]);
+    const { ends, count } = play({ protocol: "pbft" }, plan, 4, [dissent]);
     expect([ends, count("tally_refused"), count("coordinator_replaced")]).toEqual([["accepted"], 0, 1]);
+  });
+
+  test("when it withholds a ballot, and three of ten agents lie too", () => {
+    const liars = ["08", "09", "10"].map((agent) => `at 0.9 s: make agent_${agent} forging`).join("\n");
+    const plan = `${liars}\nat 0.9 s: let the coordinator withhold ballots\nat 1 s: propose a = 60`;
+    expect(play({ protocol: "pbft", agentsPerNode: 5 }, plan, 4).ends).toEqual(["accepted"]);
   });
 
   test("when the ballots take 6 s, and after a restart of the engine", () => {

@@ -113,8 +113,8 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "PBFT coordinator",
     checker: "pbft_honest_verdict",
     scenario: "platform",
-    parameters: { ...robust("pbft"), nodes: 3, agentsPerNode: 2 },
-    plan: ["at 0.5 s: let the coordinator withhold ballots", USEFUL],
+    parameters: robust("pbft"),
+    plan: ["at 0.5 s: let the coordinator withhold ballots", "at 0.5 s: make agent_05 forging", USEFUL],
   },
   {
     id: "auction_bids_uncapped",

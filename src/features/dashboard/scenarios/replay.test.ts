@@ -32,7 +32,7 @@ test.each([1, 2, 3])("n%i crashes for good during a vote, and no part of the his
 });
 
 test("a majority crashes, and a node that comes back fetches the events before the last one crashes", () => {
-  const until = open("at 2.5 s: crash n1\nat 2.5 s: crash n2 for 1 s\nat 5 s: crash n3");
+  const until = open("at 2.5 s: crash n1\nat 2.5 s: crash n2 for 1 s\nat 3.7 s: crash n3");
   expect(placesIn(until(3))).toEqual(["failed", "failed", "running on n3"]);
   expect(placesIn(until(6))).toEqual(["failed", "starting", "failed"]);
 });

@@ -22,9 +22,7 @@ const FIRST_VOTE_US = 1_500_000;
 /** After an agent has joined or come back, it takes this long until it has trained and can vote. */
 const SETTLING_US = 1_000_000;
 const FAULT_US = 2_000_000;
-/** Long enough for the standby to replace the coordinator, so that it is not the liar that relents. */
-const LIE_US = 3_500_000;
-/** Until the agents of an experiment are back. */
+/** Until the agents of an experiment are back, and a standby has replaced a corrupt coordinator. */
 const EXPERIMENT_US = FAULT_US + 500_000;
 /** The stop must follow the proposal in the log, and take effect before the representative has measured. */
 const STOP_AFTER_US = 30_000;
@@ -201,6 +199,6 @@ export function experimentOnCoordinator(data: CoordinationData): Experiment {
   const vote = lie === "withhold" ? [propose(data, "better", 1_000)] : harmful;
   return {
     label: `Let the coordinator ${lie} ballots`,
-    steps: [handle(lie, 0), ...vote, handle("count", LIE_US)],
+    steps: [handle(lie, 0), ...vote, handle("count", EXPERIMENT_US)],
   };
 }

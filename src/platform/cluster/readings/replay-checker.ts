@@ -2,9 +2,11 @@
 
 import type { Node } from "../../../engine/kernel/index.ts";
 import { Cell } from "../../../engine/world/checkers/memory/memory.ts";
-import { hasCompactedLog } from "../../foundation/event-store/index.ts";
+import { EVENT_STORE, hasCompactedLog } from "../../foundation/event-store/index.ts";
 import { AGENT_DIRECTORY } from "../../mabeam/agents/index.ts";
 import { variablesChecker } from "../../mabeam/checkers/index.ts";
+import type { AgentState } from "../model/agent-state.ts";
+import { readAgents } from "./agents.ts";
 import { type Difference, readStoredHistory } from "./stored-history.ts";
 import { readAgentStates } from "./team.ts";
 
@@ -14,16 +16,43 @@ const LOOK_EVERY_US = 1_500_000;
 const WATCHED_US = 8_000_000;
 
 const CRASHES: readonly string[] = ["crash_node", "restart_node"];
-/** Other inputs can hang or kill a store, which may lose the events on their way to it. */
-const JUDGED: readonly string[] = [...CRASHES, "propose", "rollback"];
+/** Other inputs can hold up a snapshot, or let a stale copy of an agent start after its successor. */
+const HARMLESS: readonly string[] = [...CRASHES, "propose", "rollback"];
 
-/** An agent without a process is left out: it can be between two nodes for longer than a look. */
-function differencesIn(nodes: readonly Node[]): readonly string[] {
+/** Whether the store of the agent's node has taken every event of this agent process. */
+function isDelivered(node: Node | undefined, { spec, events }: AgentState): boolean {
+  const [agent, pid] = [spec.id, EVENT_STORE].map((name) => node?.names.get(name));
+  const store = pid && node?.find(pid);
+  if (agent === undefined || store === undefined || node?.paused === true) return false;
+  const isIdle = !store.busy && store.mailboxLength === 0;
+  return isIdle && store.pid.serial < agent.serial && events.waiting.length + events.dropped === 0;
+}
+
+/**
+ * An agent without a process is left out: it can be between two nodes for longer than a look. Under further faults, only
+ * the versions that are missing although the agent's events have arrived count.
+ */
+function differencesIn(nodes: readonly Node[], inputKinds: readonly string[]): readonly string[] {
   const { differences, variables } = readStoredHistory(nodes);
-  const subjects = new Set([...variables.map(({ name }) => name), ...readAgentStates(nodes).keys()]);
+  const states = readAgentStates(nodes);
+  const places = new Map(readAgents(nodes).map(({ agent, node }) => [agent, nodes[node]]));
+  const hasOtherFaults = inputKinds.some((kind) => !HARMLESS.includes(kind));
+  const counts = ({ subject, fact, stored, live }: Difference): boolean => {
+    const agent = states.get(subject);
+    if (!hasOtherFaults)
+      return agent === undefined ? variables.some(({ name }) => name === subject) : live !== "paused";
+    const isMissing = fact.startsWith("version") && Number(stored) < Number(live);
+    // A mailbox limit drops events without a trace.
+    return (
+      isMissing &&
+      agent !== undefined &&
+      isDelivered(places.get(subject), agent) &&
+      !inputKinds.includes("limit_process")
+    );
+  };
   const describe = ({ subject, fact, stored, live }: Difference): string =>
     `the replay has ${stored ?? "nothing"} for "${fact}" of ${subject}, and the live state ${live}`;
-  return differences.filter(({ subject, live }) => subjects.has(subject) && live !== "paused").map(describe);
+  return differences.filter(counts).map(describe);
 }
 
 export const replayEqualsLive = variablesChecker(
@@ -44,10 +73,15 @@ export const replayEqualsLive = variablesChecker(
       const isWatched = past.some(
         ({ atUs, action }) => CRASHES.includes(action.kind) && nowUs - atUs < WATCHED_US,
       );
-      if (!isWatched || !past.every(({ action }) => JUDGED.includes(action.kind))) return undefined;
-      compared();
       const before = earlier.value;
-      earlier.value = differencesIn(nodes);
+      earlier.value = isWatched
+        ? differencesIn(
+            nodes,
+            past.map(({ action }) => action.kind),
+          )
+        : undefined;
+      if (earlier.value === undefined) return undefined;
+      compared();
       return earlier.value.find((difference) => before?.includes(difference));
     };
     const appliesTo = (): boolean => earlier.value !== undefined;

@@ -3,6 +3,7 @@
 import { readObservations } from "../../../engine/kernel/index.ts";
 import type { Checker, WorldView } from "../../../engine/world/checkers/checker.ts";
 import { AppendMap } from "../../../engine/world/checkers/memory/append-map.ts";
+import type { InputRecord } from "../../../engine/world/input.ts";
 import { firstProblem, variablesChecker } from "../checkers/index.ts";
 import type { Proposal } from "../variables/index.ts";
 import { toleratedLiars } from "./bid-caps.ts";
@@ -68,11 +69,17 @@ const honestVerdict = endChecker(
     const lie = readObservations<TallyFact>(nodes, TALLY_FACTS, proposal.number).find(
       (fact) => "lie" in fact,
     );
-    const isJudged = inputs?.every(({ atUs, action }) => atUs >= nowUs || JUDGED.includes(action.kind));
+    const isExpired = endOf(proposal) === "expired";
+    // A forging replica can hold up the agreement, but does not change what the ballots say.
+    const isHarmless = ({ atUs, action }: InputRecord): boolean =>
+      atUs >= nowUs ||
+      JUDGED.includes(action.kind) ||
+      (!isExpired && "behaviour" in action && action.behaviour === "forging");
+    const isJudged = inputs?.every(isHarmless);
     if (lie === undefined || isJudged !== true) return undefined;
     const tally = { electors: proposal.electorate.length, votes: lie.real };
     const hadTime = nowUs - lie.atUs > 2 * standbyTimeoutUs(proposal) + TAKEOVER_US;
-    const isDue = endOf(proposal) === "expired" ? hadTime : proposal.result !== undefined;
+    const isDue = isExpired ? hadTime : proposal.result !== undefined;
     return isDue && isConclusive(tally)
       ? [
           verdictByQuorum(tally),

@@ -80,7 +80,7 @@ export function* collectBallots(
 ): Blocking<readonly Held[]> {
   const { size, quorum, tolerated } = group;
   const reached = (given: Answers): number => acceptsIn(ballotsOf(given));
-  // A liar waits for the remaining ballots, because it needs a quorum of them to work on.
+  // A liar waits for the remaining ballots, because it needs a quorum of them to work on, or votes against to hand on.
   const isLost = (given: Answers): boolean =>
     given.size - reached(given) > size - quorum && lieOf(ctx, session) === undefined;
   const answers = yield* poll(ctx, session, {
@@ -92,13 +92,13 @@ export function* collectBallots(
       needed: quorum,
       unit: "in favour",
       reached,
-      isSettled: (given) => reached(given) >= quorum || isLost(given),
+      isSettled: (given) => (reached(given) >= quorum && lieOf(ctx, session) !== "withhold") || isLost(given),
     },
   });
   return [...answers.values()].flatMap(({ ballots: [ballot], tag }) => (ballot ? [{ ballot, tag }] : []));
 }
 
-/** A corrupt coordinator lies only where that would turn the verdict: by withholding into a rejection, and otherwise into an acceptance. */
+/** A corrupt coordinator falsifies ballots only to turn the verdict: by withholding to a rejection, else to an acceptance. */
 function handOver(
   ctx: Context,
   session: Session,
