@@ -9,6 +9,7 @@ import {
   type ProtocolOption,
   protocolEngineChild,
   reviewConclusion,
+  STANDBY_EVENTS,
   safeguardsModule,
 } from "../../mabeam/protocols/index.ts";
 import type { ConclusionReview } from "../../mabeam/variables/index.ts";
@@ -41,14 +42,16 @@ export function withProtocolEngine(
   added: ClusterExtension,
 ): ClusterExtension {
   if (parameters.protocol === "majority") return added;
+  const options = optionsOf(parameters);
   return {
     ...added,
     modules: [
       ...(added.modules ?? []),
       ...PROTOCOL_MODULES,
       ...(isSafeguarded(parameters) ? [safeguardsModule] : []),
-      ...hookModules(optionsOf(parameters).map(PROTOCOL_OPTIONS.add)),
+      ...hookModules(options.map(PROTOCOL_OPTIONS.add)),
     ],
+    ...(options.includes("standby_coordinator") && { catalogue: { ...added.catalogue, ...STANDBY_EVENTS } }),
     children: (node) => [
       ...(added.children?.(node) ?? []),
       protocolEngineChild(protocolSettingsOf(parameters)),

@@ -23,17 +23,10 @@ export const PROTOCOL_EVENTS = {
     metadata: ["proposal", "previous", "representative"],
   },
   "protocol.coordinator_lied": {
-    description: "a corrupt PBFT coordinator misreports the ballots, or sits on them",
+    description: "a corrupt PBFT coordinator claims a quorum that the ballots do not give",
     importance: 3,
     measurements: ["number", "inFavour"],
     metadata: ["proposal", "lie"],
-  },
-  "protocol.coordinator_replaced": {
-    description:
-      "the agents have voted but the PBFT coordinator has brought no verdict, so its standby takes over",
-    importance: 3,
-    measurements: ["number"],
-    metadata: ["proposal"],
   },
   "protocol.tally_refused": {
     description: "the PBFT replicas have refused the coordinator's ballots, or the Raft log its verdict",
@@ -43,6 +36,17 @@ export const PROTOCOL_EVENTS = {
   },
 } as const satisfies Catalogue;
 
+/** A catalogue is part of the hashed state, so only runs with a standby coordinator get these. */
+export const STANDBY_EVENTS = {
+  "protocol.coordinator_replaced": {
+    description:
+      "the agents have voted but the PBFT coordinator has brought no verdict, so its standby takes over",
+    importance: 3,
+    measurements: ["number"],
+    metadata: ["proposal"],
+  },
+} as const satisfies Catalogue;
+
 declare module "../../../engine/kernel/events.ts" {
-  interface DeclaredEvents extends EventsOf<typeof PROTOCOL_EVENTS> {}
+  interface DeclaredEvents extends EventsOf<typeof PROTOCOL_EVENTS & typeof STANDBY_EVENTS> {}
 }
