@@ -12,7 +12,7 @@ const backOff = (size) => Math.floor(0.9 * size);
 
 /** @satisfies {Record<string, Rule>} */
 export const AIMD_RULES = {
-  /** Clipper's rule (Crankshaw and others, 2017): grow until a batch takes longer than the objective, then back off by 10%. */
+  /** Clipper's rule: grow until a batch takes longer than the objective, then back off by 10%. */
   latency(size, gateways, objectiveUs) {
     const batchUs = meanOf(gateways, ({ lastAnswer }) =>
       lastAnswer === null ? 0 : lastAnswer.inference.repliedUs - lastAnswer.inference.startedUs,

@@ -85,13 +85,17 @@ test("a gateway waits for a full batch, and keeps its settings while the config 
   const { nodes, between } = play([
     "at 2 s: configure serving.batch_size = 8",
     "at 2 s: configure serving.batch_wait_ms = 120",
-    "at 2.5 s: fail init of n1/config_server 2 times",
+    "at 2.4 s: kill n2:inference_gateway",
+    "at 2.5 s: suspend n1:foundation",
     "at 2.6 s: kill n1:config_server",
-    "at 2.6 s: kill n2:inference_gateway",
   ]);
   expect(between(3, 4).p95Ms).toBeGreaterThan(120 + 38);
+  expect(nodes[0].tables.has("config_server")).toBe(false);
   for (const node of nodes.slice(0, 3))
-    expect(readServerState(node, "inference_gateway").settings).toMatchObject({ batchSize: 8, batchWaitMs: 120 });
+    expect(readServerState(node, "inference_gateway").settings).toMatchObject({
+      batchSize: 8,
+      batchWaitMs: 120,
+    });
 });
 
 test("an overloaded node keeps its requests, and only its own metrics show it", () => {
@@ -102,7 +106,10 @@ test("an overloaded node keeps its requests, and only its own metrics show it", 
   expect(slow.failed).toBe(clients.failed);
   expect(slow.response).toMatchObject({ count: slow.requests, max: 3_000 });
   expect(slow.response.sum).toBeGreaterThan(3_000 * slow.failed);
-  expect(others.map(({ failed, response }) => [failed, response.max < 100])).toEqual([[0, true], [0, true]]);
+  expect(others.map(({ failed, response }) => [failed, response.max < 100])).toEqual([
+    [0, true],
+    [0, true],
+  ]);
   expect(slow.requests + others[0].requests + others[1].requests).toBe(clients.sent);
   for (const node of nodes.slice(0, 3)) {
     const [stable, canary] = ["stable_replica", "canary_replica"].map((name) => readServerState(node, name));
@@ -119,7 +126,9 @@ test("no request fails when replicas are killed or hang, and the page shows the 
     ...[4.1, 4.3, 4.5].map((seconds) => `at ${seconds} s: ${DIGIT}`),
     "at 4.8 s: generate 60 inference requests per second",
   ]);
-  const pages = [4.29, 4.49, 4.69].map((seconds) => at(seconds) && createServingView().render(run, {}, {}).data);
+  const pages = [4.29, 4.49, 4.69].map(
+    (seconds) => at(seconds) && createServingView().render(run, {}, {}).data,
+  );
   expect(pages.map(({ exchange }) => exchange.answer.status)).toEqual([200, 200, 200]);
   const detour = pages.find(({ exchange }) => exchange.lanes.some(({ note }) => note === "circuit_open"));
   expect(detour.exchange.lanes.at(-1).id).toMatch(/^n[23] stable$/);
@@ -145,7 +154,10 @@ test("in overload a canary is judged on its own time, and leaves the capacity as
 test("the agents' better models are promoted in overload", () => {
   const { nodes, at } = play([`at 1 s: ${SURGE}`], { canaryPercent: 50, learningRate: 0.1 });
   expect(at(6).failed).toBeGreaterThan(1_000);
-  expect(readRegistry(nodes)).toMatchObject({ promotions: expect.toSatisfy((count) => count > 0), rollbacks: 0 });
+  expect(readRegistry(nodes)).toMatchObject({
+    promotions: expect.toSatisfy((count) => count > 0),
+    rollbacks: 0,
+  });
 });
 
 test.each([
@@ -154,9 +166,14 @@ test.each([
   ["serving_caches_route", "serving_routes_to_live_version"],
 ])("%s is found in edition 2", (defect, checker) => {
   const plan = "at 2 s: deploy a bad model\nat 2.5 s: withdraw the newest model";
-  const { run, summaryAt } = playFeatures({ ...SERVICE, requestsPerSecond: 200, canaryPercent: 50 }, plan, 1, {
-    defects: [defect],
-  });
+  const { run, summaryAt } = playFeatures(
+    { ...SERVICE, requestsPerSecond: 200, canaryPercent: 50 },
+    plan,
+    1,
+    {
+      defects: [defect],
+    },
+  );
   summaryAt(4);
   expect(run.checks.firstViolation?.checker).toBe(checker);
 });
