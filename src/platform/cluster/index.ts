@@ -84,7 +84,7 @@ export { settingsReachAgents } from "./model/settings-checker.ts";
 export { MACHINE_GUARDS } from "./model/team-machine.ts";
 export { mergeModels, modelsOf } from "./model/training.ts";
 export { CAST_VOTES, type CastVote } from "./model/vote-record.ts";
-export { castDeferredVotes, resumePendingVotes } from "./model/votes.ts";
+export { castDeferredVotes } from "./model/votes.ts";
 export { votingPolicyModule } from "./model/voting-policy.ts";
 export { costsOf, readSessions, type SessionCosts, type SessionReading } from "./protocols/read-sessions.ts";
 export { type AgentReading, readAgents } from "./readings/agents.ts";
@@ -100,6 +100,7 @@ export {
   type VariableReading,
   type VoteReading,
 } from "./readings/proposals.ts";
+export { replayEqualsLive } from "./readings/replay-checker.ts";
 export { type PlatformSample, readAccuracy, readMetric, takePlatformSample } from "./readings/sample.ts";
 export { type ClusterStatus, type Outage, readOutage, readStatus } from "./readings/status.ts";
 export type { StoredAgent, StoredHistory, StoredVariable } from "./readings/stored-history.ts";
@@ -159,6 +160,8 @@ export { CLEAN_CYCLES, LEAKY_CYCLES } from "./test-suites/leaks.ts";
 export { TEST_MESSAGES } from "./test-suites/messages.ts";
 export { readTests } from "./test-suites/read-tests.ts";
 export { SUITES, type Suite, TEST_RUNNER, type TestResult } from "./test-suites/result.ts";
+export { TUNING_MESSAGES } from "./tuning/events.ts";
 export { variablesOfFeatures } from "./tuning/feature-variable.ts";
 export { type Forecast, forecastProposal } from "./tuning/forecast.ts";
 export { changesForPolicy, currentValue, decodedValue } from "./tuning/values.ts";
+export { hasLoop } from "./tuning/wiring.ts";

@@ -30,6 +30,7 @@ import {
   readBaselines,
   readBestModel,
   readSessions,
+  replayEqualsLive,
   requestsInOrder,
   resumesFromReplica,
   settingsReachAgents,
@@ -43,6 +44,7 @@ import { CONSENSUS_ACTIONS, RAFT_CHECKERS } from "../../../platform/foundation/c
 import { copiesMatchOwner, keepsMetadata } from "../../../platform/foundation/managed-registry/index.ts";
 import { VARIABLE_CHECKERS } from "../../../platform/mabeam/checkers/index.ts";
 import {
+  MINORITY_CHECKERS,
   PROTOCOL_CHECKERS,
   SAFEGUARD_CHECKERS,
   whyLieExpected,
@@ -94,6 +96,7 @@ const WITHOUT_FEATURES: Scenario = {
     { name: "optimiser", example: "adam", existsWith: hasNetworkVariables },
     { name: "hidden_units", example: 64, existsWith: hasNetworkVariables },
   ],
+  takesSettings: true,
   // A checkpoint holds about 1 MB of models that no other one shares.
   checkpointBudgetBytes: 128 * 1024 * 1024,
   laterProcesses: [
@@ -119,6 +122,8 @@ const WITHOUT_FEATURES: Scenario = {
     copiesMatchOwner,
     settingsReachAgents,
     ...OUTCOME_CHECKERS,
+    replayEqualsLive,
+    ...MINORITY_CHECKERS,
   ],
 };
 

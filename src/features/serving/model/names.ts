@@ -34,3 +34,4 @@ export const DRAIN_DOES_NOT_WAIT = "serving_drain_does_not_wait";
 export const FORGETS_UNANSWERED = "serving_forgets_unanswered";
 export const HIDES_LATE = "serving_hides_late";
 export const IGNORES_VERDICT = "serving_ignores_verdict";
+export const KEEPS_STALE_SCORE = "serving_keeps_stale_score";
