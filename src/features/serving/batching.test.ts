@@ -10,7 +10,14 @@ import { readRegistry } from "./readings.ts";
 import { createServingView } from "./view/serving-view.ts";
 
 /** Each node gets what it gets on the landing page: 20 requests a second, and 200 in the surge. */
-const SERVICE = { ...SMALL_SERVICE, edition: 2, with: "serving", requestsPerSecond: 60, maxBatchSize: 2 };
+const SERVICE = {
+  ...SMALL_SERVICE,
+  edition: 2,
+  tuning: "off",
+  with: "serving",
+  requestsPerSecond: 60,
+  maxBatchSize: 2,
+};
 const SURGE = "generate 600 inference requests per second";
 /** The agents' last model goes live, so that no release of theirs gets in between. */
 const NO_RELEASES = ["at 1.9 s: configure agents.task_interval_ms = 60000", "at 2.9 s: promote the canary"];
