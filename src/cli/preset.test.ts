@@ -122,6 +122,7 @@ test("a released journal is edition 1, and replays in another without its old de
     ...parameters,
     edition: 2,
     canaryTest: "sequential",
+    batchWaitMs: 0,
     preprocessing: "extended",
   });
   expect(newer.expectedHash).toBeUndefined();
