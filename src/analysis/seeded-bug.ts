@@ -20,7 +20,7 @@ export interface SeededBug {
   readonly scenario: string;
   /**
    * Lines of a plan that a campaign runs beside its random faults, where only a particular request reaches the
-   * faulty code. Without the bug they violate nothing.
+   * faulty code. Without the bug they violate nothing. Later lines than the random faults run in the healed cluster.
    */
   readonly plan?: readonly string[];
   /** In place of the scenario's campaign parameters, where those leave the faulty code too little to do. */

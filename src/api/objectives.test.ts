@@ -1,8 +1,10 @@
 // A user's service-level objectives.
 
 import { expect, test } from "vitest";
-import { defineFeature, defineServer, noreply, runScenario, started } from "../index.ts";
+import { defineFeature, defineServer, noreply, started } from "../index.ts";
+import { summarizePlatform } from "../platform/cluster/index.ts";
 import { definePlatform, recordOutcome } from "./platform.ts";
+import { runTuning } from "./testkit/tuning.ts";
 
 /** On n3 only, which is no evaluator: bad from 4 to 7 s, and silent from 11 to 15 s. */
 const shop = defineServer<null>("shop", {
@@ -19,14 +21,26 @@ const shop = defineServer<null>("shop", {
 });
 
 test("an objective alerts while its outcomes are bad or missing, and clears after each", async () => {
-  const objectives = { orders: { target: 0.95, maxSilenceMs: 2_000 }, refunds: { target: 0.5, maxSilenceMs: null } };
-  const scenario = definePlatform({ edition: 2, features: [defineFeature({ id: "shop", services: [shop], objectives })] });
+  const objectives = {
+    orders: { target: 0.95, maxSilenceMs: 2_000 },
+    refunds: { target: 0.5, maxSilenceMs: null },
+  };
+  const scenario = definePlatform({
+    edition: 2,
+    features: [defineFeature({ id: "shop", services: [shop], objectives })],
+  });
   const parameters = { nodes: 3, agentsPerNode: 1, taskEveryMs: 5_000, trialEveryTasks: 0 };
-  const { summary } = await runScenario(scenario, { until: "18s", parameters });
+  const { world } = (await runTuning(scenario, { until: "18s", parameters })).run;
+  const summary = summarizePlatform(world.nodes, world);
   const between = (fromS, toS) => expect.toSatisfy((us) => us > fromS * 1e6 && us < toS * 1e6);
   expect(summary).toMatchObject({
     health: 1,
-    objectives: [{ id: "training_progress" }, { id: "accuracy" }, { id: "orders", status: "met" }, { good: 0 }],
+    objectives: [
+      { id: "training_progress" },
+      { id: "accuracy" },
+      { id: "orders", status: "met" },
+      { good: 0 },
+    ],
     alerts: [
       { rule: "orders", firedAtUs: between(4, 7), resolvedAtUs: between(8, 11) },
       { rule: "objective_no_data", firedAtUs: between(13, 16), resolvedAtUs: between(15, 18) },

@@ -220,8 +220,8 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "Health follows outcomes",
     checker: "health_sees_full_disk",
     scenario: "platform",
-    parameters: { edition: 2 },
-    plan: ["at 12 s: disk of n2 is full for 7 s"],
+    parameters: { edition: 2, trialEveryTasks: 0 },
+    plan: ["at 14 s: disk of n2 is full for 7 s"],
   },
   {
     id: "raft_ignores_refused_write",

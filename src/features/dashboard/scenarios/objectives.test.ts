@@ -1,8 +1,8 @@
 // Outcomes drive health: objectives, open circuits and full disks, and one reading of it everywhere.
 
 import { expect, test } from "vitest";
-import { readLeader } from "../../../platform/foundation/consensus/index.ts";
 import { readAgents, readTeam } from "../../../platform/cluster/index.ts";
+import { readLeader } from "../../../platform/foundation/consensus/index.ts";
 import { watchHealth } from "../testkit/watch-health.ts";
 
 const SMALL = { edition: 2, nodes: 3, agentsPerNode: 1, taskEveryMs: 500, trialEveryTasks: 0 };
@@ -26,14 +26,19 @@ test("a slow node and an open circuit alert within 10 s, and clear after the rep
   expect(health.at(15).word).toBe("Healthy");
   expect(health.at(21)).toMatchObject({ cause: expect.stringContaining("circuit open (data_service on n") });
   const { word, alerts } = health.at(27);
-  expect([word, ...new Set(alerts.map(({ rule }) => rule))]).toEqual(["Healthy", "training_progress", "circuit_open"]);
+  expect([word, ...new Set(alerts.map(({ rule }) => rule))]).toEqual([
+    "Healthy",
+    "training_progress",
+    "circuit_open",
+  ]);
 });
 
 test("a ruined model alerts within 10 s, also when a feature owns it", () => {
-  const health = watchHealth(
-    "at 5 s: poison the updates of 3 agents",
-    { ...SMALL, with: "federated", aggregator: "mean" },
-  );
+  const health = watchHealth("at 5 s: poison the updates of 3 agents", {
+    ...SMALL,
+    with: "federated",
+    aggregator: "mean",
+  });
   expect(health.at(5).alerts).toEqual([]);
   expect(health.at(12).firing).toContain("accuracy");
 });
@@ -58,7 +63,9 @@ test("nodes whose disks are full stay up, commit nothing, and resume when there 
   expect(health.at(5.9).firing).toContain("disk_refuses_writes");
   expect(readTeam(nodes).opened).toBe(0);
   expect(health.at(11)).toMatchObject({ word: "Healthy", variables: { weight_decay: { value: 0.001 } } });
-  expect(nodes.map(({ up, incarnation }) => [up, incarnation])).toEqual(Array(3).fill([true, nodes[0].incarnation]));
+  expect(nodes.map(({ up, incarnation }) => [up, incarnation])).toEqual(
+    Array(3).fill([true, nodes[0].incarnation]),
+  );
   expect(readAgents(nodes).map(({ status }) => status)).toEqual(Array(3).fill("running"));
 });
 
@@ -66,17 +73,23 @@ test("a leader whose disk is full gives way to one that can write", () => {
   const before = watchHealth("", SMALL);
   before.at(2);
   const leader = readLeader(before.world.nodes).node;
-  const health = watchHealth(`at 2 s: disk of n${leader + 1} is full\nat 3 s: propose weight_decay = 0.001`, SMALL);
+  const health = watchHealth(
+    `at 2 s: disk of n${leader + 1} is full\nat 3 s: propose weight_decay = 0.001`,
+    SMALL,
+  );
   expect(health.at(6)).toMatchObject({ word: "Degraded", variables: { weight_decay: { value: 0.001 } } });
   expect(readLeader(health.world.nodes).node).not.toBe(leader);
 });
 
-test.each([1, 2])("in edition %i, cut links between followers are Degraded while their alerts fire", (edition) => {
-  const parameters = { ...SMALL, edition, taskEveryMs: 2_000 };
-  const before = watchHealth("", parameters);
-  before.at(2);
-  const followers = ["n1", "n2", "n3"].toSpliced(readLeader(before.world.nodes).node, 1);
-  const health = watchHealth(`at 2 s: cut ${followers.join("-")} for 5 s`, parameters);
-  expect(health.at(6.9)).toMatchObject({ word: "Degraded", firing: ["service_unhealthy"] });
-  expect(health.at(11)).toMatchObject({ word: "Healthy", health: 1, firing: [] });
-});
+test.each([1, 2])(
+  "in edition %i, cut links between followers are Degraded while their alerts fire",
+  (edition) => {
+    const parameters = { ...SMALL, edition, taskEveryMs: 2_000 };
+    const before = watchHealth("", parameters);
+    before.at(2);
+    const followers = ["n1", "n2", "n3"].toSpliced(readLeader(before.world.nodes).node, 1);
+    const health = watchHealth(`at 2 s: cut ${followers.join("-")} for 5 s`, parameters);
+    expect(health.at(6.9)).toMatchObject({ word: "Degraded", firing: ["service_unhealthy"] });
+    expect(health.at(11)).toMatchObject({ word: "Healthy", health: 1, firing: [] });
+  },
+);

@@ -7,14 +7,14 @@ import { RESILIENCE } from "../../foundation/service/index.ts";
 import { MACHINE_GUARDS, type MachineGuard } from "../model/team-machine.ts";
 import type { PlatformParameters } from "../setup/parameters.ts";
 import { type LearningTask, learningTaskOf } from "../setup/task.ts";
-import { withObjectiveHooks } from "../slo/wiring.ts";
+import { SLO_MONITORING, withObjectiveHooks } from "../slo/wiring.ts";
 import { FEATURE_VARIABLES, type FeatureVariable, variablesOfFeatures } from "../tuning/feature-variable.ts";
 import { chainRoles } from "./chain-roles.ts";
 import { ADDED_OUTSIDE_NODE, outsideSupervisor } from "./deployment.ts";
 import { EXTRA_NODE_MONITORING } from "./extra-node-monitor.ts";
 import { EXTRA_NODES } from "./extra-nodes.ts";
 import type { ClusterExtension, PlatformFeature, PlatformSetup } from "./feature.ts";
-import { addedOutsideNode, layoutOf, monitorsExtraNodes, withExtraNode } from "./layout.ts";
+import { addedOutsideNode, judgesOutcomes, layoutOf, monitorsExtraNodes, withExtraNode } from "./layout.ts";
 
 export function extendCluster(
   features: readonly PlatformFeature[],
@@ -50,11 +50,14 @@ export function extendCluster(
     (feature) => feature.cluster?.({ ...setupOf(feature), valuesOf: (hook) => valuesOf(hook, hooks) }) ?? [],
   );
   parts.push(...extraNodes.parts);
+  const hasObjectives = judgesOutcomes(features, parameters);
+  if (hasObjectives) parts.unshift(SLO_MONITORING);
+  const allHooks = [...hooks, ...extraNodes.hooks];
   const role = chainRoles(parts.flatMap((part) => part.role ?? []));
   const extension: ClusterExtension = {
     modules: [
       ...parts.flatMap(({ modules = [] }) => modules),
-      ...hookModules(withObjectiveHooks(parameters, [...hooks, ...extraNodes.hooks])),
+      ...hookModules(hasObjectives ? withObjectiveHooks(allHooks) : allHooks),
     ],
     children: (node) => parts.flatMap(({ children }) => children?.(node) ?? []),
     services: parts.flatMap(({ services = [] }) => services),

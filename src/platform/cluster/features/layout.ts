@@ -1,5 +1,6 @@
 /** The order of a run's features, and where their extra nodes are. */
 
+import { EDITION_PARAMETER } from "../../../engine/world/edition.ts";
 import { editionOf } from "../setup/editions.ts";
 import type { PlatformParameters } from "../setup/parameters.ts";
 import type { FeatureLayout, PlatformFeature } from "./feature.ts";
@@ -29,6 +30,15 @@ export function addedOutsideNode(
   if (features.some(({ hostsOutsideClients }) => hostsOutsideClients)) return undefined;
   const owner = features.find(({ needsOutsideNode }) => needsOutsideNode?.(parameters));
   return owner && { feature: owner.id, node: Number(parameters.nodes) + withExtraNode(features).length };
+}
+
+/** Where a user's feature has a parameter "edition" of its own, the platform runs its first edition. */
+export function judgesOutcomes(
+  features: readonly PlatformFeature[],
+  parameters: PlatformParameters,
+): boolean {
+  const isTaken = features.some((one) => one.parameters?.some(({ name }) => name === EDITION_PARAMETER));
+  return !isTaken && editionOf(parameters).health === "outcomes";
 }
 
 export function monitorsExtraNodes(parameters: PlatformParameters): boolean {

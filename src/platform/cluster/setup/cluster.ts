@@ -68,7 +68,7 @@ import { createTeamMachines } from "../model/team-machine.ts";
 import { reviewFor, withProtocolEngine } from "../protocols/wiring.ts";
 import { REGISTRY_BENCH } from "../registry/fixture.ts";
 import { BENCH_MODULES } from "../registry/modules.ts";
-import { installOutcomeWatches, withSloMonitor } from "../slo/wiring.ts";
+import { installOutcomeWatches } from "../slo/wiring.ts";
 import { flagsAtBoot } from "../stages/parameters.ts";
 import { PLACEHOLDER_MODULES, withPlaceholders } from "../stages/placeholders.ts";
 import { BENCHMARK_SAMPLES } from "../test-suites/operations.ts";
@@ -240,7 +240,7 @@ export function clusterCode(
   const parameters = typed(given);
   const { task, extension, guards, variables } = extendCluster(features, given, resources);
   const { nodes, agentsPerNode } = parameters;
-  const added = withProtocolEngine(given, withGossipBarrier(given, withSloMonitor(given, extension)));
+  const added = withProtocolEngine(given, withGossipBarrier(given, extension));
   const extended = [
     withPlaceholders(agentModule),
     ...createTeamMachines({

@@ -1,15 +1,13 @@
 /** What a cluster gets in an edition whose health follows outcomes. */
 
-import { installCircuitWatch } from "../../foundation/circuit-breaker/index.ts";
 import { assert } from "../../../engine/base/index.ts";
 import type { Context } from "../../../engine/kernel/index.ts";
 import { namedServer } from "../../../engine/otp/index.ts";
-import type { Parameters } from "../../../engine/world/scenario.ts";
+import { installCircuitWatch } from "../../foundation/circuit-breaker/index.ts";
 import { type HookValue, valuesOf } from "../../foundation/hooks/index.ts";
 import { installDiskWatch } from "../../foundation/service/index.ts";
 import type { ClusterExtension } from "../features/feature.ts";
 import { ADDED_ALERT_RULES, ALERT_RULES } from "../foundation/alert-rules.ts";
-import { editionOf } from "../setup/editions.ts";
 import { sloMonitorModule } from "./monitor.ts";
 import { SERVICE_LEVEL_OBJECTIVES } from "./objective.ts";
 import { hasObjectives, SLO_MONITOR } from "./report.ts";
@@ -23,11 +21,7 @@ export const RESERVED_OBJECTIVE_IDS: readonly string[] = [
 ].map(({ id }) => id);
 
 /** The hook values of a run, with the platform's objectives and an alert rule for every objective. */
-export function withObjectiveHooks(
-  parameters: Parameters,
-  hooks: readonly HookValue[],
-): readonly HookValue[] {
-  if (editionOf(parameters).health === "services") return hooks;
+export function withObjectiveHooks(hooks: readonly HookValue[]): readonly HookValue[] {
   const all = [...TRAINING_OBJECTIVES.map(SERVICE_LEVEL_OBJECTIVES.add), ...hooks];
   const rules = outcomeRules(valuesOf(SERVICE_LEVEL_OBJECTIVES, all));
   const ids = [...rules, ...valuesOf(ADDED_ALERT_RULES, hooks)].map(({ id }) => id);
@@ -36,15 +30,11 @@ export function withObjectiveHooks(
   return [...all, ...rules.map(ADDED_ALERT_RULES.add)];
 }
 
-export function withSloMonitor(parameters: Parameters, added: ClusterExtension): ClusterExtension {
-  if (editionOf(parameters).health === "services") return added;
-  return {
-    ...added,
-    modules: [...(added.modules ?? []), sloMonitorModule],
-    children: (node) => [namedServer(SLO_MONITOR), ...(added.children?.(node) ?? [])],
-    services: [{ name: SLO_MONITOR, dependsOn: [] }, ...(added.services ?? [])],
-  };
-}
+export const SLO_MONITORING: ClusterExtension = {
+  modules: [sloMonitorModule],
+  children: () => [namedServer(SLO_MONITOR)],
+  services: [{ name: SLO_MONITOR, dependsOn: [] }],
+};
 
 /** To be called in the `init` of the root supervisor, so that the tables outlast every service. */
 export function installOutcomeWatches(ctx: Context): void {

@@ -7,7 +7,8 @@ export {
   breakerOn,
   circuitChild,
   circuitModule,
-  installCircuitWatch, openCircuits,
+  installCircuitWatch,
+  openCircuits,
   orLastAnswer,
   throughBreaker,
 } from "./guard.ts";
