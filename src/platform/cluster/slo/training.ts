@@ -4,7 +4,7 @@
  */
 
 import type { Context, Pid } from "../../../engine/kernel/index.ts";
-import { getDataset, listAgents, optionsOf } from "../../mabeam/agents/index.ts";
+import { getOriginalDataset, listAgents, optionsOf } from "../../mabeam/agents/index.ts";
 import type { AgentState } from "../model/agent-state.ts";
 import { roleOf } from "../model/role.ts";
 import type { ServiceLevelObjective } from "./objective.ts";
@@ -100,7 +100,7 @@ function judgeScore(ctx: Context, { spec, learnt }: AgentState, best: number | n
 
 /** Three standard errors of a proportion at their largest, so that a few validation rows raise no false alert. */
 export function scoreTolerance(where: Pick<Context, "code">, dataset: string): number {
-  return Math.max(MIN_SCORE_TOLERANCE, 1.5 / Math.sqrt(getDataset(where, dataset).rows));
+  return Math.max(MIN_SCORE_TOLERANCE, 1.5 / Math.sqrt(getOriginalDataset(where, dataset).rows));
 }
 
 /** Whether the last score is bad, or the training loss has jumped since. The agent then validates sooner. */
