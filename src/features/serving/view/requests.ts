@@ -18,12 +18,13 @@ export function createRequestsExtension(): ViewExtension<"overview"> {
 
 function readRequests({ nodes, nowUs, network }: World): PictureRequests {
   const outside = nodes[0] && outsideNode(nodes[0]);
+  const source = nodes[outside ?? -1];
   const answered = nodes.map((node) => {
     if (!node.up || node.paused) return null;
     if (outside !== undefined && outside !== node.index && network.isBlocked(outside, node.index))
       return null;
     const gateway = readServerState<GatewayCounts>(node, GATEWAY);
-    if (gateway === undefined) return 0;
+    if (gateway === undefined || source?.up === false || source?.paused) return 0;
     const isHung = node.localUs(0) - gateway.windowStartUs > 2 * WINDOW_US;
     return isHung ? null : gateway.lastWindow.filter(({ isFailed }) => !isFailed).length;
   });
