@@ -116,6 +116,7 @@ function send(ctx: Context, state: Client, payload: number | readonly [number, s
 
 const TO_BALANCER: Transport<Client> = {
   clients: 1,
+  answersKept: 8,
   entry: "load balancer",
   send: (ctx, state, number, request) => send(ctx, state, [number, request]),
 };

@@ -40,6 +40,8 @@ export type Caller = {
 export interface Transport<S> {
   /** How many clients take turns to repeat a request. */
   readonly clients: number;
+  /** Of a watched request. Together the clients need two seconds of them, or the shown version flickers during a canary. */
+  readonly answersKept: number;
   /** Whom the client calls, as an error names it. */
   readonly entry: "load balancer" | "gateway";
   /** The answer comes as `["response", number, response, attempts, gateway]`. */
@@ -69,7 +71,7 @@ export function handleExchange<S extends Caller>(
     });
     return { ...sent, watch };
   }
-  return isTagged(message, "response") ? receive(ctx, state, message) : state;
+  return isTagged(message, "response") ? receive(ctx, state, message, via.answersKept) : state;
 }
 
 /** The first `response` message with this number is the answer or the timeout. */
@@ -83,7 +85,12 @@ function post<S>(ctx: Context, state: S, via: Transport<S>, [number, request]: r
   return sent;
 }
 
-function receive<S extends Caller>(ctx: Context, before: S, message: readonly Term[]): S {
+function receive<S extends Caller>(
+  ctx: Context,
+  before: S,
+  message: readonly Term[],
+  answersKept: number,
+): S {
   const [, number, response, attempts, gateway] = message as readonly [
     string,
     number,
@@ -94,7 +101,9 @@ function receive<S extends Caller>(ctx: Context, before: S, message: readonly Te
   const atUs = ctx.now();
   const answer: Answer = { response, attempts, atUs, ...(gateway !== undefined && { gateway }) };
   const state: S =
-    before.watch === undefined ? before : { ...before, watch: noteAnswer(before.watch, number, answer) };
+    before.watch === undefined
+      ? before
+      : { ...before, watch: noteAnswer(before.watch, number, answer, answersKept) };
   const open = state.exchanges.find((one) => one.number === number && one.answer === null);
   if (open === undefined) return state;
   emit(ctx, "serving.answered", {

@@ -10,7 +10,6 @@ import type { Answer } from "./exchanges.ts";
 
 /** Between the turns of two clients. */
 const TURN_US = 250_000;
-const ANSWERS_KEPT = 4;
 
 export type TimedAnswer = Answer & { readonly sentUs: number };
 
@@ -50,7 +49,7 @@ export function takeTurn(
 }
 
 /** Takes the answer to a repetition, or to the user's own request. Others, such as a late timeout, change nothing. */
-export function noteAnswer(watch: Watch, id: number, given: Answer): Watch {
+export function noteAnswer(watch: Watch, id: number, given: Answer, answersKept: number): Watch {
   const { pending, first, answers } = watch;
   const isOwn = id === watch.number && answers.length === 0;
   if (id !== pending?.id && !isOwn) return watch;
@@ -59,6 +58,6 @@ export function noteAnswer(watch: Watch, id: number, given: Answer): Watch {
     ...watch,
     pending: isOwn ? pending : null,
     first: first ?? (answer.response.status === 200 ? answer : null),
-    answers: [...answers, answer].slice(-ANSWERS_KEPT),
+    answers: [...answers, answer].slice(-answersKept),
   };
 }

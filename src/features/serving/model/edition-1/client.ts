@@ -48,8 +48,8 @@ export function createLegacyClient(
     if (isTagged(message, "set_load"))
       return scheduleNext(ctx, { ...state, requestsPerSecond: Number(message[1]) });
     return isOutside(ctx)
-      ? handleExchange(ctx, message, state, { clients: 1, entry: "load balancer", send })
-      : handleExchange(ctx, message, state, { clients: nodes, entry: "gateway", send });
+      ? handleExchange(ctx, message, state, { clients: 1, answersKept: 4, entry: "load balancer", send })
+      : handleExchange(ctx, message, state, { clients: nodes, answersKept: 4, entry: "gateway", send });
   };
   return defineServer<Client>(CLIENT, {
     init: (ctx) => started(scheduleNext(ctx, { requestsPerSecond, timer: null, exchanges: [] })),
