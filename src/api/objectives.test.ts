@@ -1,8 +1,10 @@
 // A user's service-level objectives.
 
 import { expect, test } from "vitest";
-import { defineFeature, defineServer, noreply, runScenario, started } from "../index.ts";
+import { defineFeature, defineServer, noreply, started } from "../index.ts";
+import { summarizePlatform } from "../platform/cluster/index.ts";
 import { definePlatform, recordOutcome } from "./platform.ts";
+import { runTuning } from "./testkit/tuning.ts";
 
 /** On n3 only, which is no evaluator: bad from 4 to 7 s, and silent from 11 to 15 s. */
 const shop = defineServer<null>("shop", {
@@ -28,7 +30,8 @@ test("an objective alerts while its outcomes are bad or missing, and clears afte
     features: [defineFeature({ id: "shop", services: [shop], objectives })],
   });
   const parameters = { nodes: 3, agentsPerNode: 1, taskEveryMs: 5_000, trialEveryTasks: 0 };
-  const { summary } = await runScenario(scenario, { until: "18s", parameters });
+  const { world } = (await runTuning(scenario, { until: "18s", parameters })).run;
+  const summary = summarizePlatform(world.nodes, world);
   const between = (fromS, toS) => expect.toSatisfy((us) => us > fromS * 1e6 && us < toS * 1e6);
   expect(summary).toMatchObject({
     health: 1,

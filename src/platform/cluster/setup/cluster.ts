@@ -75,7 +75,7 @@ import { createTeamMachines } from "../model/team-machine.ts";
 import { reviewFor, withProtocolEngine } from "../protocols/wiring.ts";
 import { REGISTRY_BENCH } from "../registry/fixture.ts";
 import { BENCH_MODULES } from "../registry/modules.ts";
-import { installOutcomeWatches, withSloMonitor } from "../slo/wiring.ts";
+import { installOutcomeWatches } from "../slo/wiring.ts";
 import { flagsAtBoot } from "../stages/parameters.ts";
 import { PLACEHOLDER_MODULES, withPlaceholders } from "../stages/placeholders.ts";
 import { BENCHMARK_SAMPLES } from "../test-suites/operations.ts";
@@ -272,7 +272,7 @@ export function clusterCode(
   const settings = [...settingsOf(parameters, extension), ...foundationSettings(nodes)];
   const metrics = [...STANDARD_METRICS, ...metricsOf(parameters, extension)];
   const tuned = withLoop({ parameters: given, variables, settings, metrics }, extension);
-  const added = withProtocolEngine(given, withGossipBarrier(given, withSloMonitor(given, tuned.added)));
+  const added = withProtocolEngine(given, withGossipBarrier(given, tuned.added));
   const extended = [
     withPlaceholders(agentModule),
     ...createTeamMachines({
