@@ -3,9 +3,16 @@
 import { expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
-import { defineSupervisor } from "../../../engine/otp/index.ts";
+import { defineServer, defineSupervisor, namedServer, started } from "../../../engine/otp/index.ts";
 import { resolveParameters, settled } from "../../../engine/world/scenario.ts";
+import {
+  ADDED_ALERT_RULES,
+  conditionRule,
+  readObjectives,
+  readStatus,
+} from "../../../platform/cluster/index.ts";
 import { defineHook } from "../../../platform/foundation/hooks/index.ts";
+import { asService, HEALTHY } from "../../../platform/foundation/service/index.ts";
 import { platform, platformPreset } from "./platform.ts";
 
 const feature = (id, more = {}) => ({ id, title: id, summary: "", ...more });
@@ -116,3 +123,33 @@ test.each([
 test("a run whose features were not loaded does not start without them", () => {
   expect(() => runOf(platform, { with: "serving" })).toThrow("did not load the feature serving");
 });
+
+test("a feature adds an alert rule, which fires on its service's conditions and degrades health", () => {
+  const conditions = [{ rule: "out_of_stock", subject: "shop", value: 1 }];
+  const shop = asService(defineServer("shop", { init: () => started(null) }), {
+    health: () => ({ ...HEALTHY, conditions }),
+  });
+  const alerting = feature("shop", {
+    hooks: () => [ADDED_ALERT_RULES.add(conditionRule("out_of_stock", "Out of stock"))],
+    cluster: () => ({
+      modules: [shop],
+      children: () => [namedServer("shop")],
+      services: [{ name: "shop", dependsOn: [] }],
+    }),
+  });
+  const run = runOf(platformPreset({ features: [alerting] }), { nodes: 1, edition: 2 });
+  run.advance(2_000_000, Number.POSITIVE_INFINITY);
+  expect(readStatus(run.world)).toMatchObject({
+    word: "Degraded",
+    cause: "out of stock (shop)",
+    score: 0.99,
+  });
+});
+
+test.each([2, "student"])(
+  "a feature's own parameter edition = %s gives the platform no objectives",
+  (initial) => {
+    const rival = feature("a", { parameters: [{ name: "edition", title: "Edition", initial }] });
+    expect(readObjectives(runOf(platformPreset({ features: [rival] })).world.nodes)).toEqual([]);
+  },
+);

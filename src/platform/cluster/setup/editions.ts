@@ -6,7 +6,6 @@
  * (`clusterCode`, or a feature's `cluster`), which have the parameter `edition`. Processes never see the number.
  */
 
-import { mistake } from "../../../engine/base/index.ts";
 import { EDITION_PARAMETER, FIRST_EDITION } from "../../../engine/world/edition.ts";
 import type { ParameterSpec, Parameters } from "../../../engine/world/scenario.ts";
 import type { PlatformParameters } from "./parameters.ts";
@@ -69,9 +68,10 @@ export const EDITIONS: Readonly<Record<number, Edition>> = {
   },
 };
 
+/** A value that names no edition belongs to a user's own parameter of that name; the platform's is validated. */
 export function editionOf(parameters: Parameters): Edition {
   const edition = Number(parameters[EDITION_PARAMETER] ?? FIRST_EDITION);
-  return EDITIONS[edition] ?? mistake(`there is no edition ${edition}`);
+  return EDITIONS[edition] ?? (EDITIONS[FIRST_EDITION] as Edition);
 }
 
 /** Adds the editions' defaults to a parameter of this feature, or else of the platform. */

@@ -11,7 +11,7 @@ export type {
 export { asService, CONFIG_SERVER, HEALTHY, isService, SERVICE_REGISTRY, tellService } from "./behaviour.ts";
 export { SERVICE_EVENTS } from "./events.ts";
 export { installDiskWatch, isDiskRefusing, mayWrite, tryPersist, writeUnlessRefused } from "./persist.ts";
-export { isResilient, RESILIENCE, shouldBypass } from "./resilience.ts";
+export { hasWatch, isResilient, OUTCOME_WATCHES, RESILIENCE, shouldBypass } from "./resilience.ts";
 export {
   countOnNode,
   createServiceTable,

@@ -17,3 +17,11 @@ export function shouldBypass(ctx: Context, server: string): boolean {
   const pid = ctx.whereis(server);
   return pid !== undefined && isUnresponsive(ctx, server, pid);
 }
+
+/** The switch for watching disks and circuits. Asking it is no system call, which a blocked handler would record and hash. */
+export const OUTCOME_WATCHES = defineHook<true>("outcome_watches");
+
+/** Whether this node has the table of such a watch. An extra node has none. */
+export function hasWatch(ctx: Context, table: string): boolean {
+  return OUTCOME_WATCHES.valuesIn(ctx).length > 0 && ctx.tableExists(table);
+}
