@@ -23,12 +23,14 @@ import {
   MAX_LEARNING_RATE,
   MEMBERS_MAX,
   networkOf,
+  OUTCOME_CHECKERS,
   PARAMETERS,
   type PlatformParameters,
   type Preset,
   readBaselines,
   readBestModel,
   readSessions,
+  replayEqualsLive,
   requestsInOrder,
   resumesFromReplica,
   settingsReachAgents,
@@ -42,6 +44,7 @@ import { CONSENSUS_ACTIONS, RAFT_CHECKERS } from "../../../platform/foundation/c
 import { copiesMatchOwner, keepsMetadata } from "../../../platform/foundation/managed-registry/index.ts";
 import { VARIABLE_CHECKERS } from "../../../platform/mabeam/checkers/index.ts";
 import {
+  MINORITY_CHECKERS,
   PROTOCOL_CHECKERS,
   SAFEGUARD_CHECKERS,
   whyLieExpected,
@@ -68,12 +71,17 @@ const WITHOUT_FEATURES: Scenario = {
   boot: clusterBoot,
   sample: takePlatformSample,
   scrape: (world) => scrape(world, inBaseUnit),
-  summarize(nodes, { parameters, resources }) {
+  summarize(nodes, given) {
+    const { parameters, resources } = given;
     const data = describeData(nodes, { parameters, resources });
     const costs = (parameters as PlatformParameters).protocol !== "majority" && {
       coordination: costsOf(readSessions(nodes)),
     };
-    return { ...summarizePlatform(nodes), ...costs, ...(data && { data, baselines: readBaselines(nodes) }) };
+    return {
+      ...summarizePlatform(nodes, given),
+      ...costs,
+      ...(data && { data, baselines: readBaselines(nodes) }),
+    };
   },
   baselines: readBaselines,
   trainedModel: readBestModel,
@@ -88,6 +96,7 @@ const WITHOUT_FEATURES: Scenario = {
     { name: "optimiser", example: "adam", existsWith: hasNetworkVariables },
     { name: "hidden_units", example: 64, existsWith: hasNetworkVariables },
   ],
+  takesSettings: true,
   // A checkpoint holds about 1 MB of models that no other one shares.
   checkpointBudgetBytes: 128 * 1024 * 1024,
   laterProcesses: [
@@ -112,6 +121,9 @@ const WITHOUT_FEATURES: Scenario = {
     ...SAFEGUARD_CHECKERS,
     copiesMatchOwner,
     settingsReachAgents,
+    ...OUTCOME_CHECKERS,
+    replayEqualsLive,
+    ...MINORITY_CHECKERS,
   ],
 };
 

@@ -16,6 +16,7 @@ import type {
   Parameters,
   Resources,
   Scenario,
+  ScenarioVariable,
   SummaryInput,
 } from "../../../engine/world/scenario.ts";
 import type { World } from "../../../engine/world/world.ts";
@@ -94,10 +95,14 @@ export interface PlatformFeature<P = Parameters> extends FeatureSummary {
   readonly variables?: readonly VariableDefinition[];
   /** The same variables in one run, where their initial values or measures depend on its parameters or data. */
   readonly variablesIn?: (setup: PlatformSetup<P>) => readonly VariableDefinition[];
+  /** For actions: those of `variablesIn` that are not among `variables`, because only some runs have them. */
+  readonly variableTargets?: readonly ScenarioVariable[];
   /** Takes rows away from the platform and the other features, such as a test split. It can keep them in `reserved`. */
   readonly reserveRows?: (task: LearningTask) => LearningTask;
   /** Its values for the hooks of the platform. */
   readonly hooks?: (setup: PlatformSetup<P>) => readonly HookValue[];
+  /** Of the service-level objectives that `hooks` adds, so that a clash is refused before the run. */
+  readonly objectiveIds?: readonly string[];
   readonly cluster?: (setup: ClusterSetup<P>) => ClusterExtension;
   /** The first process of one further node, which is no member of the cluster: `["root", "start", [supervisor, args]]`. */
   readonly extraNode?: (layout: FeatureLayout<P>) => Mfa;

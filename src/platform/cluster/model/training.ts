@@ -16,6 +16,8 @@ import {
   trainSteps,
   validationOf,
 } from "../../mabeam/learning/index.ts";
+import { isScoreInDoubt } from "../slo/training.ts";
+import { strategyOf } from "../tuning/strategy.ts";
 import type { AgentState, Track } from "./agent-state.ts";
 import { queueJob } from "./jobs.ts";
 import { roleOf } from "./role.ts";
@@ -78,11 +80,17 @@ export function finishTask(ctx: Context, state: AgentState): AgentState {
   return roleOf(ctx).afterTask?.(ctx, next) ?? next;
 }
 
+/** The validation interval grows to 10 s, which is too long to notice a ruined model or its repair. */
+const PAUSE_IN_DOUBT_US = 1_000_000;
+
 /** Scores on other rows say nothing, so new rows are validated at once, and then at intervals that grow back to the usual one. */
-function validateIfDue(ctx: Context, { validatedUs, validationRows, settings, spec }: AgentState): void {
+function validateIfDue(ctx: Context, state: AgentState): void {
+  const { validatedUs, validationRows, settings, spec } = state;
+  const sinceUs = ctx.now() - validatedUs;
   const usualUs = validationPauseUs(settings, spec.teamSize);
   const pauseUs = validationRows ? Math.min(usualUs, (validatedUs - validationRows.sinceUs) / 2) : usualUs;
-  if (ctx.now() - validatedUs >= pauseUs || hasDrifted(ctx) !== validationRows?.isDrifted)
+  const isEarly = settings.isValidationAdaptive && sinceUs >= PAUSE_IN_DOUBT_US && isScoreInDoubt(ctx, state);
+  if (isEarly || sinceUs >= pauseUs || hasDrifted(ctx) !== validationRows?.isDrifted)
     ctx.send(ctx.self, "validate");
 }
 
@@ -95,12 +103,15 @@ export function afterAveraging(ctx: Context, state: AgentState): AgentState {
 /** The request that a peer answers with `modelsOf`. */
 export const MODELS = "models";
 
-export function modelsOf({ learnt: { agent, model, control } }: AgentState): Term {
-  return [MODELS, agent, model.weights, control.model.weights];
+export function modelsOf(ctx: Context, state: AgentState): Term {
+  const { agent, model, control } = state.learnt;
+  const token = strategyOf(ctx).sharingToken?.(state);
+  return [MODELS, agent, model.weights, control.model.weights, ...(token === undefined ? [] : [token])];
 }
 
 /** Averages both models with the peer's, or neither. */
-export function mergeModels(state: AgentState, answer: readonly Term[]): AgentState {
+export function mergeModels(ctx: Context, state: AgentState, answer: readonly Term[]): AgentState {
+  if (answer[4] !== strategyOf(ctx).sharingToken?.(state)) return state;
   const next = takeModel(state, [answer[1], state.gossip?.round, answer[2]]);
   if (next.learnt === state.learnt) return next;
   const { control } = next.learnt;

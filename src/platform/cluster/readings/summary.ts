@@ -5,15 +5,24 @@ import { readTree } from "../../../engine/world/read-tree.ts";
 import { type ErrorReading, readErrors } from "../../foundation/errors/index.ts";
 import type { ProtocolResult } from "../../mabeam/protocols/index.ts";
 import { decodeValue, type ProposalState, type VariableValue } from "../../mabeam/variables/index.ts";
-import { readAlertHistory, readConfig, readEventTotals, readHealth } from "../foundation/index.ts";
+import { readAlertHistory, readConfig, readEventTotals } from "../foundation/index.ts";
+import { type ObjectiveReading, readObjectives } from "../slo/read-objectives.ts";
+import { LOOP } from "../tuning/loop/config.ts";
 import { readProposals, readVariableValues } from "./proposals.ts";
 import { takePlatformSample } from "./sample.ts";
+import type { Observed } from "./status.ts";
 import { type Difference, readStoredHistory } from "./stored-history.ts";
 import { readTeam } from "./team.ts";
+import { type RollbackRow, readRollbacks, readTrials, type TrialRow } from "./trials.ts";
 
 export interface PlatformSummary {
-  /** From 0 to 1. */
+  /** From 0 to 1, and 1 only while nothing is wrong and no alert is firing. */
   readonly health: number;
+  /** Absent in an edition without service-level objectives. */
+  readonly objectives?: readonly ObjectiveReading[];
+  /** Both are absent in an edition without the tuning loop. */
+  readonly trials?: readonly TrialRow[];
+  readonly rollbacks?: readonly RollbackRow[];
   /** Processes without a supervisor. */
   readonly orphans: number;
   readonly eventsEmitted: number;
@@ -50,9 +59,10 @@ export interface PlatformSummary {
   };
 }
 
-export function summarizePlatform(nodes: readonly Node[]): PlatformSummary {
+export function summarizePlatform(nodes: readonly Node[], world?: Partial<Observed>): PlatformSummary {
   const { emitted, stored } = readEventTotals(nodes);
-  const { accuracy, baseline } = takePlatformSample(nodes);
+  const { health, accuracy, baseline } = takePlatformSample(nodes, world);
+  const objectives = readObjectives(nodes);
   const { cacheHits, queued, drained } = readConfig(nodes);
   const { events, gaps, differences } = readStoredHistory(nodes);
   const variables = readVariableValues(nodes).map(({ name, spec, value, version }) => [
@@ -67,7 +77,10 @@ export function summarizePlatform(nodes: readonly Node[]): PlatformSummary {
     ).values(),
   ];
   return {
-    health: readHealth(nodes).health,
+    health,
+    ...(objectives.length > 0 && { objectives }),
+    ...(nodes[0] &&
+      LOOP.valuesIn(nodes[0]).length > 0 && { trials: readTrials(nodes), rollbacks: readRollbacks(nodes) }),
     orphans: nodes.flatMap((node) => node.slots.filter(readTree(node).isOrphan)).length,
     eventsEmitted: emitted,
     eventsStored: stored,

@@ -22,6 +22,10 @@ interface Edition {
   readonly clients: "per_node" | "outside";
   /** Whether a table's category such as `07` or `1.10` is a number, or keeps its spelling. */
   readonly codes: "numbers" | "text";
+  /** Whether the events that a replay needs are lost with their node, or compacted and kept on every node. */
+  readonly history: "local" | "replicated";
+  /** `robust` protocols bear late ballots, and their safeguards replace a coordinator and cap a minority's bids. */
+  readonly protocols: "basic" | "robust";
   /** Whether each agent judges a change alone, or the team pools its evidence and keeps the change on probation. */
   readonly tuning: "per_agent" | "pooled";
   /** Whether each model replica queues requests, or the gateway keeps one queue, with padded batches and live settings. */
@@ -39,6 +43,8 @@ export const EDITIONS: Readonly<Record<number, Edition>> = {
     health: "services",
     clients: "per_node",
     codes: "numbers",
+    history: "local",
+    protocols: "basic",
     tuning: "per_agent",
     batching: "per_replica",
     handwriting: "fixed",
@@ -62,6 +68,8 @@ export const EDITIONS: Readonly<Record<number, Edition>> = {
     health: "outcomes",
     clients: "outside",
     codes: "text",
+    history: "replicated",
+    protocols: "robust",
     tuning: "pooled",
     batching: "per_node",
     handwriting: "changeable",
