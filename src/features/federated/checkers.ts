@@ -39,8 +39,13 @@ const aggregateIsBounded = coordinatorChecker<GlobalModel, Update, GlobalModel>(
   {
     server: FEDERATION,
     pick: ({ open }) => open?.outcome?.value,
-    problem({ weights, aggregator, trimmed }, { open }) {
-      const received = open?.answers.map(({ payload }) => payload) ?? [];
+    problem({ weights, aggregator, trimmed, restoredFor }, { open, agreed }) {
+      const sent = open?.answers.map(({ payload }) => payload) ?? [];
+      // A restored model is made of those that the agents have kept, which no attacker changes.
+      const received =
+        restoredFor === agreed?.value.restoredFor
+          ? sent
+          : sent.flatMap(({ lastGood }) => (lastGood ? { ...lastGood, isPoisoned: false } : []));
       const updates = received.filter((update) => update.weights.length === weights.length);
       const honest = updates.filter(({ isPoisoned }) => !isPoisoned);
       const bounds = updates.length - honest.length <= trimmed ? honest : updates;

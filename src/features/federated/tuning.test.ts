@@ -50,6 +50,7 @@ test.each(["majority", "negotiation"])(
       learningRate: 0.02,
       localTrials: false,
       protocol,
+      protocolRounds: 2,
     };
     const { nodes, agreedValue } = play(given, plan, 9);
     expect(readProposals(nodes).map(({ state }) => state)).toEqual(["rejected", "settled"]);
@@ -65,4 +66,22 @@ test("a round has the same number of examples at any batch size", () => {
   );
   expect(agreedValue("batch_size")).toBe(8);
   for (const { learnt } of readAgentStates(nodes).values()) expect(learnt.examples).toBe(160 * learnt.tasks);
+});
+
+test("a rollback brings back the global model from before the harmful change", () => {
+  const liars = ["agent_01", "agent_02"].map(
+    (agent) => `at 3 s: make ${agent} colluding\nat 4.5 s: make ${agent} correct`,
+  );
+  const plan = [...liars, "at 3.1 s: propose learning_rate = 1 together with momentum = 0.99"].join("\n");
+  const { run, summaryAt } = playFeatures({ ...QUICK, alpha: 0.5, localTrials: false }, plan);
+  const before = summaryAt(3).federated.accuracy;
+  const after = Array.from({ length: 30 }, (_, step) => {
+    run.advance(3_200_000 + 200_000 * step, Number.POSITIVE_INFINITY);
+    return readFederation(run.world.nodes).agreed.value.accuracy;
+  });
+  expect(Math.min(...after)).toBeLessThan(0.3);
+  // Training alone would need more than one round.
+  expect(after.find((_, step) => after[step - 1] < 0.3 && after[step] >= 0.3)).toBeGreaterThan(before - 0.02);
+  expect(after.at(-1)).toBeGreaterThan(before - 0.02);
+  expect(run.checks.firstViolation).toBeUndefined();
 });

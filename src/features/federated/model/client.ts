@@ -33,6 +33,7 @@ import {
   type Update,
 } from "./federation.ts";
 import { FEDERATION, KEEPS_LOCAL_MODEL, STRAGGLE } from "./names.ts";
+import { offeredModel, offerLastGood } from "./restore.ts";
 import { onTrialRequest, startsFromOwnValues, takeTrialRequests, withTrialResults } from "./trial-client.ts";
 import type { Workload } from "./workload.ts";
 
@@ -74,6 +75,9 @@ export function clientRole(parameters: RoundParameters, shardCount: number, work
       };
     },
     ownsModel: true,
+    // Until the next request the agent holds the model of no particular round.
+    afterRestore: (_ctx, agent, proposal) =>
+      HELD.withSaved(offerLastGood(agent, proposal, heldRound(agent) ?? 0), 0),
     onMessage(ctx, message, agent) {
       if (sendIfAnswer(ctx, FEDERATION, message)) return agent;
       if (isTagged(message, STRAGGLE)) {
@@ -159,7 +163,12 @@ function sendUpdate(
     lastLoss: own.diverged ? null : own.lossMean,
   };
   const [asked, trialRequests] = takeTrialRequests(agent);
-  const payload = { ...update, ...(trialRequests.length > 0 && { trialRequests }) };
+  const lastGood = offeredModel(agent, request.step, request.value);
+  const payload = {
+    ...update,
+    ...(lastGood && { lastGood }),
+    ...(trialRequests.length > 0 && { trialRequests }),
+  };
   const answer = heldAnswer(FEDERATION, request, spec.id, payload);
   const next = behaviour.includes("straggler") ? [STRAGGLE, answer] : answer;
   if (!canComputeNow(ctx, agent, flops, next)) return agent;

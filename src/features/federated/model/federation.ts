@@ -5,6 +5,7 @@ import type { RoundSettings } from "../../../platform/mabeam/rounds/index.ts";
 import type { FederatedParameters } from "../feature.ts";
 import type { Aggregator } from "./names.ts";
 import type { Arrow } from "./projection.ts";
+import type { LastGoodModel } from "./restore.ts";
 import type { TrialRequest, Trials } from "./trials.ts";
 
 /** They start as parameters, and users can change them during a run. */
@@ -35,6 +36,8 @@ export type Update = Weights & {
   readonly isPoisoned: boolean;
   /** While a trial runs: its model after the same training with the proposed values. */
   readonly challenger?: Float32Array;
+  /** After a rollback, until the global model has been restored. */
+  readonly lastGood?: LastGoodModel;
   readonly trialRequests?: readonly TrialRequest[];
 };
 
@@ -62,6 +65,8 @@ export type GlobalModel = Weights &
     readonly contributions: readonly Contribution[];
     /** The step from the previous global model, in the plane of the contributions. */
     readonly step?: Arrow;
+    /** The last proposal whose rollback brought back an earlier model. */
+    readonly restoredFor?: string;
     /** Absent until there is one. */
     readonly shortRounds?: ShortRounds;
   };

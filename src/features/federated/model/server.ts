@@ -25,6 +25,7 @@ import {
 } from "./federation.ts";
 import { FEDERATION, TRIMS_ONE_SIDE } from "./names.ts";
 import { projectionOf } from "./projection.ts";
+import { restoredModel } from "./restore.ts";
 import { advanceTrials } from "./trials.ts";
 
 /** The losses of a trial go through the Raft log. */
@@ -107,17 +108,26 @@ function conclude(
   const shortRounds = isShort ? { count: (value.shortRounds?.count ?? 0) + 1, last } : value.shortRounds;
   const validationRows = currentRows(ctx, heldOut);
   const inTrial = ofCommonestWidth(updates, ({ challenger }) => challenger);
+  const restored = restoredModel(received.map(({ payload }) => payload));
+  // The plain mean has trained with the harmful values too, so its comparison starts again.
+  const next = {
+    weights: restored?.weights ?? weights,
+    control,
+    ...(baseline && { baseline: restored?.weights ?? baseline }),
+  };
+  const restoredFor = restored?.proposal ?? value.restoredFor;
   return {
-    ...advanceTrials(value, {
+    ...advanceTrials(restored ? {} : value, {
       round: committed + 1,
-      weights,
+      weights: next.weights,
       challenger:
         inTrial[0]?.challenger &&
         combine((one) => one.challenger as Float32Array, settings.aggregator, inTrial).weights,
       requests: updates.flatMap(({ trialRequests = [] }) => trialRequests),
       lossesOf: (of) => lossesOfFirstRows(withWeights(first, of), validationRows, TRIAL_ROWS_MAX),
     }),
-    ...validate({ weights, control, ...(baseline && { baseline }) }, first, validationRows),
+    ...validate(next, first, validationRows),
+    ...(restoredFor !== undefined && { restoredFor }),
     aggregator: settings.aggregator,
     trimmed,
     contributions,
