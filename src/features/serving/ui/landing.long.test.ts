@@ -53,7 +53,7 @@ test("one input is answered by ever better models, also while the leader's node 
   const run = landing(42);
   advance(run, 0.1);
   giveInput(run.world, { kind: "watch_prediction", target, request });
-  const { first, answer } = advance(run, 20);
+  const { first, answer } = advance(run, 9);
   expect(answer.result).toBe("7");
   expect(answer.servedBy.version).toBeGreaterThan(first.servedBy.version + 1);
   const { history } = readRegistry(run.world.nodes);
