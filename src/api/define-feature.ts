@@ -3,10 +3,11 @@
 import { FEATURE_SUMMARIES } from "../catalog/summaries.ts";
 import type { Parameters } from "../engine/world/scenario.ts";
 import { type PlatformFeature, variablesOfFeatures } from "../platform/cluster/index.ts";
-import type { VariableDefinition } from "../platform/mabeam/variable-definition/index.ts";
+import type { SettingVariable, VariableDefinition } from "../platform/mabeam/variable-definition/index.ts";
 import { refuseUnknown } from "./arguments.ts";
 import type { PartOptions } from "./feature-options.ts";
 import { PART_OPTIONS, partsOf } from "./features/parts.ts";
+import { variableDefinitions } from "./features/variables.ts";
 import type { Term } from "./processes.ts";
 
 /**
@@ -31,8 +32,8 @@ interface FeatureDefinition<AgentState = unknown> extends PartOptions<AgentState
   readonly summary?: string;
   /** Other defaults for the platform's parameters, such as `{ trialEveryTasks: 2 }`. */
   readonly defaults?: Parameters;
-  /** Variables that the cluster agrees on. Agents search, propose and vote on those that have a `measure`. */
-  readonly variables?: readonly VariableDefinition[];
+  /** Variables that the cluster agrees on. Agents search, propose and vote on those that have a `measure` or an `objective`. */
+  readonly variables?: readonly (VariableDefinition | SettingVariable)[];
 }
 
 const OPTIONS = ["id", "title", "summary", ...PART_OPTIONS, "defaults", "variables"];
@@ -63,7 +64,7 @@ export function defineFeature<AgentState extends Term>(definition: FeatureDefini
     summary,
     ...partsOf(definition),
     defaults: defaultsIn(definition),
-    variables: definition.variables ?? [],
+    variables: variableDefinitions(definition),
   };
   const variables = variablesOfFeatures([feature]);
   if (!variables.ok) throw new Error(variables.error);

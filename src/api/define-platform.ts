@@ -24,7 +24,8 @@ interface Ballot {
   /**
    * The validation loss after a short training with the current and with the proposed values. `margin` is half the width
    * of the 95% confidence interval of their difference. Null if training diverged or cannot measure the change.
-   * For a feature's variable it is the mean of its `measure`, negated if that is maximized.
+   * For a feature's variable it is the mean of its `measure`, negated if that is maximized; for a live variable, its
+   * objective on the nodes with the current and with the proposed value.
    */
   readonly loss: { readonly current: number; readonly proposed: number; readonly margin: number } | null;
   /** The vote of the built-in policy. */

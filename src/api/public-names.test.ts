@@ -16,7 +16,7 @@ const ROOT = words(`address defineLab defineSolution
   call cast defineChecker defineFeature defineObjective defineScenario defineServer defineSupervisor exit findFailingSeed
   isTagged listScenarios measureScenario noreply reply replyTo runScenario serverChild started stop supervisorChild tryCall`);
 const TYPES =
-  words(`AgentBehaviour Blocking Checker ChildSpec Cluster Context FailingSeed Feature From Measurement Module Pid Result
+  words(`AgentBehaviour Blocking Checker ChildSpec Cluster Constraint Context LiveMetric FailingSeed Feature From Measurement Module Pid Result
   RunOptions RunReport Scenario Service Term Lab LabClient LabConfig LabEpisode LabHistory LabPhase Solution`);
 const OTP = words(`TIMEOUT defineStatem dynamicSupervisor keepState lookupKey nextState receive receiveWithin
   registerKey startLink startRegistry startedIn statemChild stopServer supervisor taskAsync taskAwait work`);
@@ -29,7 +29,8 @@ const ON_PLATFORM =
 const ALL = [...ON_PLATFORM, "PlatformResult", ...ROOT, ...TYPES, ...OTP, ...PLATFORM].sort();
 
 const sources = readdirSync("src/api").filter((file) => /(?<!\.test)\.ts$/.test(file));
-const examples = new Map(sources.flatMap((file) => [...examplesIn(read(`src/api/${file}`))]));
+const paths = [...sources.map((file) => `src/api/${file}`), "src/platform/mabeam/variable-definition/index.ts"];
+const examples = new Map(paths.flatMap((path) => [...examplesIn(read(path))]));
 
 async function execute(program: string): Promise<void> {
   const scope = { ...root, ...otp, ...platform, assert };

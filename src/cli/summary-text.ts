@@ -1,6 +1,7 @@
 /** Writes a scenario's summary for people: one fact a line, lists of records as tables, times in seconds. */
 
 import { type ModelReport, reportLines, scoreLines } from "../platform/mabeam/scoring/index.ts";
+import { withTuningTables } from "./summary-tuning.ts";
 
 const ROWS_MAX = 20;
 const INDENT = "  ";
@@ -9,8 +10,9 @@ type Fields = Readonly<Record<string, unknown>>;
 
 export function summaryLines(summary: unknown): string[] {
   // What JSON leaves out or converts is left out or converted here too.
-  const plain: unknown = JSON.parse(JSON.stringify(summary) ?? "null");
-  if (!isRecord(plain)) return entryLines("summary", plain);
+  const json: unknown = JSON.parse(JSON.stringify(summary) ?? "null");
+  if (!isRecord(json)) return entryLines("summary", json);
+  const plain = withTuningTables(json);
   const { data, report } = resultsIn(plain);
   if (data?.metric === undefined && !report) return recordLines(plain);
   const rest = recordLines(forText(plain, data?.metric === "r2") as Fields);

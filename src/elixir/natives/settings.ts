@@ -4,6 +4,7 @@ import { isTagged, type Term } from "../../engine/kernel/index.ts";
 import { termKey } from "../../engine/otp/index.ts";
 import { NODE_STORE, putStored, storedAt } from "../runtime/dictionary.ts";
 import { context } from "../runtime/errors.ts";
+import { hostOf } from "../runtime/execution.ts";
 import { type Code, MACHINE } from "../runtime/machine.ts";
 import { activeProgram, type Program } from "../runtime/modules.ts";
 import { isTuple, type Tuple } from "../terms/kinds.ts";
@@ -22,10 +23,17 @@ function ownSettings(): Map<string, Term> {
 
 const orElse = (value: Term, otherwise: Term): Term => (value === undefined ? otherwise : value);
 
+const isEnvironment = (key: Term): key is Tuple => isTagged(key, "Elixir.Application") && key[1] === "env";
+
+function withHostEntries(key: Term, stored: Term): Term {
+  const entries = isEnvironment(key) ? hostOf(context())?.environment(context(), key[2]) : undefined;
+  return entries?.reduce((pairs, [name, value]) => withEntry(pairs, name, [value]), stored) ?? stored;
+}
+
 /** Only an application's environment has scheduling points. The library changes its own settings in several steps. */
 function atRunTime(name: string, key: Term, args: Tuple, perform: () => Term): Term {
   const { scheduler } = MACHINE;
-  const isShared = scheduler !== undefined && isTagged(key, "Elixir.Application") && key[1] === "env";
+  const isShared = scheduler !== undefined && isEnvironment(key);
   return isShared ? scheduler.operate(name, [key[2], ...args], perform) : perform();
 }
 
@@ -33,7 +41,7 @@ const read: Code = (key, otherwise) =>
   MACHINE.context === undefined
     ? orElse(ownSettings().get(termKey(key)), otherwise)
     : atRunTime("Application.get_all_env", key, [], () =>
-        orElse(storedAt(context(), NODE_STORE, key), otherwise),
+        orElse(withHostEntries(key, storedAt(context(), NODE_STORE, key)), otherwise),
       );
 
 /** A native function that takes a key, and changes its setting in one step. */

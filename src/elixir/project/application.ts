@@ -3,7 +3,7 @@
 import type { Mfa, Module } from "../../engine/kernel/index.ts";
 import type { Checker } from "../../engine/world/checkers/checker.ts";
 import { externalFun } from "../runtime/closures.ts";
-import { atCompileTime, CALLS_MAX } from "../runtime/execution.ts";
+import { atCompileTime, CALLS_MAX, type Host } from "../runtime/execution.ts";
 import { activate } from "../runtime/modules.ts";
 import { createElixirCode, spawnable } from "../runtime/processes.ts";
 import { CompileError } from "../syntax/compile-error.ts";
@@ -20,7 +20,9 @@ const HOW_TO_CHOOSE =
   "to choose children and arguments, define children/0 in a module with use MABEAM.Simulation";
 
 export interface Application {
-  readonly code: (edition: number) => readonly Module[];
+  readonly code: (edition: number, host?: Host) => readonly Module[];
+  /** The module with `use MABEAM.Simulation`. */
+  readonly simulation: string | null;
   readonly boot: Mfa;
   /** How many nodes run it unless the user says otherwise. */
   readonly nodes: number;
@@ -66,7 +68,10 @@ export function applicationOf(project: CompiledProject, file: string): Applicati
       );
   const started = ((itemsOf(guessed) ?? []) as string[]).map(moduleText).join(", ");
   return {
-    code: (edition) => [...createElixirCode({ program, callsMax: CALLS_MAX, edition }).values()],
+    code: (edition, host) => [
+      ...createElixirCode({ program, callsMax: CALLS_MAX, edition, ...(host && { host }) }).values(),
+    ],
+    simulation: simulation as string | null,
     boot: spawnable(externalFun(APPLICATION, "boot", 2), [main, plan]),
     nodes,
     names,

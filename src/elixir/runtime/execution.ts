@@ -32,6 +32,15 @@ export interface Settings {
   readonly scheduler?: Scheduler;
   /** Absent: the first, as in a run that names none. */
   readonly edition?: number;
+  readonly host?: Host;
+}
+
+/** What a program shares with the TypeScript code on its node. */
+export interface Host {
+  /** Entries that replace those of an application's environment. */
+  readonly environment: (ctx: Context, app: Term) => readonly (readonly [key: string, value: Term])[];
+  /** Gets each `:telemetry` event. True if that is all which should happen to it besides its handlers. */
+  readonly takeTelemetry: (ctx: Context, event: string, numbers: ReadonlyMap<string, number>) => boolean;
 }
 
 export const CALLS_MAX = 500_000_000;
@@ -125,6 +134,10 @@ function settingsOf(ctx: Context): Settings {
 
 export function editionOf(ctx: Context): number {
   return (ctx.code.get(ELIXIR)?.callbacks as Settings | undefined)?.edition ?? FIRST_EDITION;
+}
+
+export function hostOf(ctx: Context): Host | undefined {
+  return (ctx.code.get(ELIXIR)?.callbacks as Settings | undefined)?.host;
 }
 
 export function enter(ctx: Context): Settings {

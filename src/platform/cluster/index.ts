@@ -94,6 +94,7 @@ export { type PredictionsReading, readPredictions } from "./readings/predictions
 export {
   type ProposalReading,
   proposerName,
+  readProposableSettings,
   readProposals,
   readVariableValues,
   readVotes,
@@ -109,6 +110,7 @@ export { summarizePlatform } from "./readings/summary.ts";
 export { provideTableScorer, readBaselines, readReport } from "./readings/table-scores.ts";
 export { readAgentStates, readServerState, readTeam } from "./readings/team.ts";
 export { readBestModel, trainedModelOf } from "./readings/trained-model.ts";
+export { type RollbackRow, readTuning, type TrialRow } from "./readings/trials.ts";
 export type { BenchState } from "./registry/bench.ts";
 export {
   DRILL_RESULTS,
@@ -163,5 +165,7 @@ export { SUITES, type Suite, TEST_RUNNER, type TestResult } from "./test-suites/
 export { TUNING_MESSAGES } from "./tuning/events.ts";
 export { variablesOfFeatures } from "./tuning/feature-variable.ts";
 export { type Forecast, forecastProposal } from "./tuning/forecast.ts";
+export type { Trial } from "./tuning/loop/state.ts";
+export { changeText, resultText } from "./tuning/node/narrate.ts";
 export { changesForPolicy, currentValue, decodedValue } from "./tuning/values.ts";
 export { hasLoop } from "./tuning/wiring.ts";

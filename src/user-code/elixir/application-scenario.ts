@@ -1,7 +1,7 @@
 /** The scenario in which each node runs a user's Elixir application. */
 
 import { defineScenario } from "../../api/define-scenario.ts";
-import { applicationOf, type CompiledProject, hasStartedOn, NODES_MAX } from "../../elixir/index.ts";
+import { type Application, applicationOf, type CompiledProject, hasStartedOn, NODES_MAX } from "../../elixir/index.ts";
 import type { Node } from "../../engine/kernel/index.ts";
 import { editionSpec, FIRST_EDITION } from "../../engine/world/edition.ts";
 import type { Scenario } from "../../engine/world/scenario.ts";
@@ -31,9 +31,13 @@ export function processNamesOf({ program }: CompiledProject): Pick<Scenario, "la
 }
 
 /** Throws a `CompileError` or a `CodeError`. */
-export function applicationScenario(project: CompiledProject, fileName: string): Scenario {
+export function applicationIn(project: CompiledProject, fileName: string): Application {
   const application = applicationOf(project, fileName);
   if (application === undefined) throw new CodeError(fileName, undefined, NOTHING_TO_RUN);
+  return application;
+}
+
+export function applicationScenario(project: CompiledProject, application: Application, fileName: string): Scenario {
   const { code, boot, nodes, names, checkers, notes } = application;
   const { program } = project;
   const title = project.applications.join(", ") || fileName;

@@ -1,14 +1,15 @@
 /** Loads a user's Elixir file or project bundle as a scenario. What it contains decides which kind. */
 
-import { CompileError, type Elixir, loadElixir, policyOf, solutionOf } from "../../elixir/index.ts";
+import { CompileError, type Elixir, featureOptionsOf, loadElixir, policyOf, solutionOf } from "../../elixir/index.ts";
 import { filesOfBundle, type ProjectFile } from "../../elixir/project/bundle.ts";
 import { isTestBundle, whyTooLarge } from "../../elixir/project/files.ts";
 import type { Scenario } from "../../engine/world/scenario.ts";
 import type { UserCode } from "../../host/user-code.ts";
 import type { Solver } from "../../teaching/labs/model/lab.ts";
 import { CodeError, needsItsLab } from "../code-error.ts";
-import { applicationScenario, processNamesOf } from "./application-scenario.ts";
+import { applicationIn, applicationScenario, processNamesOf } from "./application-scenario.ts";
 import { messagesOf } from "./application-views.ts";
+import { platformScenario } from "./platform-scenario.ts";
 import { elixirPolicyScenario } from "./policy-scenario.ts";
 import { compileTests, testScenario } from "./test-scenario.ts";
 
@@ -49,7 +50,10 @@ export function scenarioOfElixir(code: UserCode): Promise<Scenario> {
     if (lab !== undefined) throw new CodeError(fileName, undefined, needsItsLab(lab));
     const policy = policyOf(project, files);
     if (policy !== undefined) return elixirPolicyScenario(policy, fileName);
-    return { ...applicationScenario(project, fileName), editionsAgree: editionsAgreeOn(files) };
+    const application = applicationIn(project, fileName);
+    const feature = featureOptionsOf(project, application.simulation ?? "", files);
+    if (feature !== undefined) return platformScenario(project, application, feature);
+    return { ...applicationScenario(project, application, fileName), editionsAgree: editionsAgreeOn(files) };
   });
 }
 

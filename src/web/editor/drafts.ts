@@ -22,6 +22,7 @@ export const TEMPLATE_TITLES: Readonly<Record<string, string>> = {
   "protocol-bug.ts": "Protocol with a bug",
   "supervised-app.ex": "Supervised application",
   "replicated-app.ex": "Replicated counter with a bug",
+  "tuned-cache.ex": "Agents tune a GenServer",
   "voting-policy.ex": "Voting policy in Elixir",
   "race_test.exs": "ExUnit test with a race",
   "voting-policy.py": "Voting policy in Python",

@@ -68,8 +68,8 @@ export const AGENTS_MESSAGES: DeclaredMessages = {
     novice: {
       by: "decision",
       cases: {
-        accept: "{agent} votes for the proposal: it works on its data.",
-        reject: "{agent} votes against the proposal: it does not help on its data.",
+        accept: "{agent} votes for the proposal: the measurements speak for it.",
+        reject: "{agent} votes against the proposal: the measurements show no gain.",
       },
       otherwise: "{agent} abstains from this vote.",
     },

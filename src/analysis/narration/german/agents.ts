@@ -62,8 +62,8 @@ export const AGENTS_MESSAGES: Translation["events"] = {
     novice: {
       by: "decision",
       cases: {
-        accept: "{agent} ist dafür: An seinen Daten funktioniert es.",
-        reject: "{agent} ist dagegen: An seinen Daten hilft es nicht.",
+        accept: "{agent} ist dafür: Die Messungen sprechen dafür.",
+        reject: "{agent} ist dagegen: Die Messungen zeigen keinen Gewinn.",
       },
       otherwise: "{agent} enthält sich.",
     },

@@ -61,11 +61,11 @@ const VOTE_COLUMNS: readonly Column<AgentVote>[] = [
   { title: "Vote", value: ({ vote }) => VOTE_WORDS[voteKind(vote)] },
   { title: "Reason", value: ({ vote }) => vote.reason },
   {
-    title: "Loss change",
+    title: "Measured change",
     value: ({ vote: { evaluation } }) => evaluation && evaluation.proposedLoss - evaluation.currentLoss,
     render: ({ vote }) => lossChangeText(vote) || "–",
     numeric: true,
-    widthPx: 120,
+    widthPx: 150,
   },
   { title: "Outcome", value: ({ state }) => STATE_WORDS[state] },
 ];

@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import type { ProposalReading } from "../../../platform/cluster/index.ts";
 import { valueText } from "../../../web/pages/variables/variable-values.ts";
-import { STATE_WORDS, tallyText, voteMark, voteText } from "../view/messages.ts";
+import { stateText, tallyText, voteMark, voteText } from "../view/messages.ts";
 import { openPage } from "./page-elements.tsx";
 
 /** With more voters than this, a vote is a segment of a bar without text. */
@@ -24,12 +24,13 @@ export function Ballot({ proposal, select }: BallotProps): ReactNode {
     )
     .join(", ");
   const author = `by ${by === "user" ? "you" : by}`;
+  const isPlainWrite = withoutVote !== null && !proposal.isOnProbation && state !== "rolled_back";
   const tally = tallyText(proposal);
   return (
     <>
       <div className="ballot-line">
         <p title={`${wanted} ${author}`}>
-          <b>{withoutVote === null ? STATE_WORDS[state] : "Set without a vote"}:</b>{" "}
+          <b>{isPlainWrite ? "Set without a vote" : stateText(proposal)}:</b>{" "}
           <span className="data">{wanted}</span> <span className="platform-quiet">{author}</span>
         </p>
         <button type="button" className="platform-link" onClick={() => select(id)}>

@@ -53,6 +53,8 @@ const OUTLOOKS: Readonly<Record<Forecast["outlook"], string>> = {
   unlikely: "Unlikely to win, although it is the best value that was tried.",
 };
 
+const LIVE_NOTE = " It runs on a few nodes before the vote.";
+
 function forecastText({ inFavour, asked, outlook }: Forecast): string {
   return `${OUTLOOKS[outlook]} In trials on copies, ${inFavour} of ${asked} agents measured a gain.`;
 }
@@ -110,7 +112,7 @@ export function ProposeForm(props: ProposeFormProps): ReactNode {
   const hint =
     forecast && draft.text === null
       ? forecastText(forecast)
-      : `Now ${valueText(variable.value)}.${range && ` Allowed: ${range}.`}`;
+      : `Now ${valueText(variable.value)}.${range && ` Allowed: ${range}.`}${variable.isLive ? LIVE_NOTE : ""}`;
   const edit = (typed: string): void => setDraft({ ...draft, name: variable.name, text: typed, error: "" });
   return (
     // biome-ignore lint/a11y/noNoninteractiveElementInteractions: Escape in any of its controls closes the form.

@@ -13,6 +13,9 @@ interface VariablesCardProps extends Pick<PageProps<"overview">, "act" | "select
   readonly push: (params: Readonly<Record<string, unknown>>) => void;
 }
 
+/** The grid that the card has room for. */
+const [COLUMNS, ROWS] = [3, 2];
+
 const WAITS = { electing: "No leader: proposals wait", lost: "No quorum: proposals wait" };
 
 export const VariablesCard = memo(function VariablesCard(props: VariablesCardProps): ReactNode {
@@ -73,22 +76,21 @@ function Values({
   tuning: { variables, subject },
   select,
 }: Pick<VariablesCardProps, "tuning" | "select">): ReactNode {
+  const shown = variables.filter(({ name }) => subject.includes(name));
   return (
-    <div className="tuned">
-      {variables
-        .filter(({ name }) => subject.includes(name))
-        .map(({ name, value, version, appliedBy, agents }) => (
+    <div className="tuned" data-crowded={shown.length > COLUMNS * ROWS}>
+      {shown.map(({ name, value, version, appliedBy, agents, standing }) => (
           <button
             key={name}
             type="button"
             className="tuned-variable"
-            title={`${name} = ${value}`}
+            title={`${name} = ${value}, version ${version}${standing ? `, ${standing}` : ""}`}
             onClick={() => select(name)}
           >
             <span className="data">{name}</span>{" "}
             <span>
               <b className="number">{valueText(value)}</b>{" "}
-              <span className="platform-quiet">{`v${version}${appliedBy < agents ? ` · ${appliedBy} of ${agents}` : ""}`}</span>
+              <span className="platform-quiet">{standing ?? `v${version}${appliedBy < agents ? ` · ${appliedBy} of ${agents}` : ""}`}</span>
             </span>
           </button>
         ))}

@@ -48,6 +48,10 @@ export const STATE_WORDS: Readonly<Record<ProposalReading["state"], string>> = {
   stale: "Superseded",
 };
 
+export function stateText({ state, isOnProbation }: Pick<ProposalReading, "state" | "isOnProbation">): string {
+  return isOnProbation ? "On probation" : STATE_WORDS[state];
+}
+
 export function voteKind({ stage, decision }: VoteReading): keyof typeof VOTE_WORDS {
   return decision ?? (stage === "evaluating" ? stage : "silent");
 }
@@ -88,14 +92,14 @@ export function lossChangeText({ evaluation }: VoteReading): string {
   return `${change < 0 ? "−" : "+"}${Math.abs(change).toFixed(Math.abs(change) < 1 ? 3 : 1)}`;
 }
 
-export function tallyText({ votes, needed, against, for: inFavour, protocol }: ProposalReading): string {
+export function tallyText({ votes, needed, against, for: inFavour, protocol, source }: ProposalReading): string {
   const count = (stage: VoteReading["stage"]): number => votes.filter((vote) => vote.stage === stage).length;
   const others = [
     [
       votes.filter(({ stage, decision }) => stage === "counted" && decision === "abstain").length,
       "abstained",
     ],
-    [count("evaluating"), "evaluating"],
+    [count("evaluating"), source === "live" ? "wait for the trial" : "evaluating"],
     [count("late"), "after the decision"],
     [count("silent"), "did not vote"],
   ] as const;

@@ -9,6 +9,7 @@ import {
   forecastProposal,
   type ProposalReading,
   proposerName,
+  readProposableSettings,
   readProposals,
   readTeam,
   readVariableValues,
@@ -17,9 +18,9 @@ import {
 import { readQuorumStatus } from "../../../platform/foundation/consensus/index.ts";
 
 export interface Tuning {
-  /** Those that the form offers: the features' variables, then the network's. */
+  /** Those that the form offers: the features' variables, the network's, the live ones and the settings. */
   readonly variables: readonly VariableReading[];
-  /** The card's subject. Where agents tune a feature's variable, the network's are left out. */
+  /** The card's subject. Where agents tune a feature's own variable, the network's are left out. */
   readonly subject: readonly string[];
   readonly proposal: ProposalReading | null;
   readonly quorum: "committing" | "electing" | "lost";
@@ -48,7 +49,11 @@ export function createTuningReading(): (run: Run, params: ViewParams) => Tuning 
     const names = [...new Set([...own, ...NETWORK_VARIABLES])].filter(
       (name) => own.includes(name) || values.some((one) => one.name === name),
     );
-    const subject = values.some(({ spec }) => spec.metric !== undefined) ? own : names;
+    const live = values.filter(({ name, isLive }) => isLive && !own.includes(name));
+    const hasOwn = values.some(({ name, spec }) => spec.metric !== undefined && own.includes(name));
+    // A setting that a user has proposed is a variable too, named by its path, but no agent searches it.
+    const searched = live.flatMap(({ name }) => (name.includes(".") ? [] : name));
+    const subject = [...(hasOwn ? own : names), ...searched];
     const request = textParam(params, "suggest");
     const versions = values.flatMap(({ name, version }) => (subject.includes(name) ? version : [])).join();
     if (request === "") suggestion = null;
@@ -62,7 +67,11 @@ export function createTuningReading(): (run: Run, params: ViewParams) => Tuning 
     }
     const proposal = shownProposal(nodes, nowUs, subject);
     return {
-      variables: names.flatMap((wanted) => values.filter(({ name }) => name === wanted)),
+      variables: [
+        ...names.flatMap((wanted) => values.filter(({ name }) => name === wanted)),
+        ...live,
+        ...readProposableSettings(nodes),
+      ],
       subject,
       proposal: proposal && withAuthor(run, proposal),
       quorum: readQuorumStatus(world)?.state ?? "electing",

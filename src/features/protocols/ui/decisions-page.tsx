@@ -10,7 +10,7 @@ import { runExperiment } from "./current-run.ts";
 import { type Experiment, primaryExperiment } from "./experiments.ts";
 import { outcomeOf } from "./outcome.ts";
 import { VotePicture } from "./pictures/vote-picture.tsx";
-import { ExplanationCard, ProposalPicker, ProposalsCard, SequenceCard } from "./proposal-cards.tsx";
+import { ExplanationCard, ProposalPicker, ProposalsCard, SequenceCard, TrialsCard } from "./proposal-cards.tsx";
 import { OwnExperiments, ProtocolSettings } from "./settings.tsx";
 import "./decisions.css";
 
@@ -69,6 +69,7 @@ export function PageComponent(props: PageProps<"coordination">): ReactNode {
           }
         />
       )}
+      {data.trials === null ? null : <TrialsCard trials={data.trials} />}
       <Details title="Votes and recent proposals">
         <Grid columnMinPx={480}>
           {voted === null ? null : <ExplanationCard explanation={voted.explanation} />}

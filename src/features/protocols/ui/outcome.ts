@@ -33,8 +33,10 @@ function proposalOutcome(data: CoordinationData): TopicOutcome {
   if (unopened !== null)
     return { tone: "pending", text: "Your proposal is waiting for the Raft log to commit it." };
   if (shown === null) return { tone: "neutral", text: `No proposals yet. ${PROTOCOL_TEXT[protocol].rule}` };
-  if (shown.withoutVote !== null)
-    return { tone: "neutral", text: `Set by ${proposerText(shown.by)} without a vote. ${shown.withoutVote}` };
+  if (shown.withoutVote !== null && shown.state !== "rolled_back") {
+    const why = shown.isOnProbation ? "The change is on probation." : shown.withoutVote;
+    return { tone: "neutral", text: `Set by ${proposerText(shown.by)} without a vote. ${why}` };
+  }
   const unusual = lieOutcome(shown) ?? unusualEnd(shown);
   if (unusual !== undefined) return unusual;
   const weights = weightsOf(shown);
@@ -47,10 +49,12 @@ function proposalOutcome(data: CoordinationData): TopicOutcome {
   );
 }
 
-function unusualEnd({ state, change, voters }: ShownProposal): TopicOutcome | undefined {
+function unusualEnd({ state, change, voters, source, probation }: ShownProposal): TopicOutcome | undefined {
   const missing = voters.filter(({ decision }) => decision === null).length;
   switch (state) {
     case "open":
+      if (source === "live")
+        return { tone: "pending", text: `${change} is being tried on a few nodes; the agents then vote on the result.` };
       return { tone: "pending", text: `${voters.length} agents are measuring ${change} before they vote.` };
     case "expired":
       return {
@@ -62,9 +66,11 @@ function unusualEnd({ state, change, voters }: ShownProposal): TopicOutcome | un
     case "stale":
       return {
         tone: "neutral",
-        text: `${change} was dropped, because the variable changed during the vote.`,
+        text: `${change} was dropped, because ${source ? "a variable that it was measured under" : "the variable"} changed during the vote.`,
       };
     case "rolled_back":
+      if (probation === "failed")
+        return { tone: "warning", text: `${change} did harm during its probation, and was rolled back.` };
       return { tone: "warning", text: `${change} was accepted, and later rolled back.` };
     default:
       return undefined;
@@ -167,7 +173,8 @@ function ofTally(shown: ShownProposal, data: CoordinationData): TopicOutcome {
       tone: "bad",
       text: `${start} against most honest agents, because ${namesText(liarsIn(shown))} lied.`,
     };
-  return { tone: verdict === "accepted" ? "good" : "neutral", text: `${start}: ${causeOf(shown, data)}.` };
+  const text = `${start}: ${causeOf(shown, data)}.${shown.isOnProbation ? " It is on probation." : ""}`;
+  return { tone: verdict === "accepted" ? "good" : "neutral", text };
 }
 
 /** Votes in favour that the protocol needs. */

@@ -5,7 +5,7 @@ import { Card } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
 import { formatDuration } from "../../../web/widgets/format.ts";
-import type { CoordinationData, Explanation, ProposalRow, ShownProposal } from "../view/assigns.ts";
+import type { CoordinationData, Explanation, ProposalRow, ShownProposal, TrialRow } from "../view/assigns.ts";
 
 /** Narrow, so that a phone has room for the reason beside them. */
 const WIDTHS_PX: Readonly<Record<string, number>> = { Agent: 92, Vote: 104 };
@@ -17,7 +17,7 @@ function wrapped(text: string | undefined): ReactNode {
 const PROPOSAL_COLUMNS: readonly Column<ProposalRow>[] = [
   { title: "No.", value: ({ number }) => number, numeric: true, widthPx: 56 },
   { title: "Change", value: ({ change }) => change, render: ({ change }) => wrapped(change) },
-  { title: "Outcome", value: ({ outcome }) => outcome, widthPx: 96 },
+  { title: "Outcome", value: ({ outcome }) => outcome, widthPx: 112 },
   {
     title: "Time",
     value: ({ durationUs }) => durationUs,
@@ -27,6 +27,43 @@ const PROPOSAL_COLUMNS: readonly Column<ProposalRow>[] = [
   },
   { title: "Messages", value: ({ messages }) => messages, numeric: true, widthPx: 92 },
 ];
+
+const TRIAL_COLUMNS: readonly Column<TrialRow>[] = [
+  { title: "No.", value: ({ number }) => number, numeric: true, widthPx: 56 },
+  { title: "Values", value: ({ values }) => values, render: ({ values }) => wrapped(values) },
+  { title: "Purpose", value: ({ purpose }) => purpose, widthPx: 92 },
+  { title: "Runs on", value: ({ where }) => where, widthPx: 92 },
+  { title: "Pooled result", value: ({ result }) => result, render: ({ result }) => wrapped(result) },
+  {
+    title: "Verdict",
+    value: ({ verdict }) => verdict,
+    render: ({ verdict, explanation }) => (
+      <span className="decisions-cell" title={explanation}>
+        {verdict}
+      </span>
+    ),
+    widthPx: 200,
+  },
+];
+
+export function TrialsCard({ trials }: { readonly trials: readonly TrialRow[] }): ReactNode {
+  return (
+    <Card title="Trials" hint="Each compares new values with the current ones">
+      <Table
+        label="Trials"
+        columns={TRIAL_COLUMNS}
+        rows={trials}
+        rowId={({ number }) => String(number)}
+        visibleRowsMax={8}
+        empty="No trials yet."
+      />
+      <p className="decisions-note">
+        The margin is that of 95% confidence. A holdback gives a few nodes the old value again, to see whether a change on
+        probation is the cause of harm.
+      </p>
+    </Card>
+  );
+}
 
 export function SequenceCard({
   shown,
@@ -99,6 +136,7 @@ interface ChoiceProps {
 const NEWEST_OFFERED = 4;
 const SIGNS: Readonly<Record<string, string>> = {
   Accepted: "✓",
+  "On probation": "✓",
   Rejected: "✗",
   Running: "…",
   "No vote": "=",

@@ -17,6 +17,19 @@ export interface ProposalRow {
   readonly messages: number;
 }
 
+export interface TrialRow {
+  readonly number: number;
+  readonly values: string;
+  readonly purpose: string;
+  /** The nodes or agents that measured it. */
+  readonly where: string;
+  /** The pooled metric with the old and the new values. */
+  readonly result: string;
+  readonly verdict: string;
+  /** The verdict as a sentence. */
+  readonly explanation: string;
+}
+
 export interface Lane {
   readonly id: string;
   readonly label: string;
@@ -77,7 +90,7 @@ export interface ClusterRow {
 
 export interface ShownProposal
   extends ProposalRow,
-    Pick<SessionReading, "state" | "changes" | "result" | "needed" | "for" | "against" | "withoutVote"> {
+    Pick<SessionReading, "state" | "changes" | "result" | "needed" | "for" | "against" | "withoutVote" | "source" | "probation" | "isOnProbation"> {
   /** An agent, "user" or "script". */
   readonly by: string;
   /** The user's own newest proposal. */
@@ -119,6 +132,8 @@ export interface CoordinationData {
   readonly metric: Metric;
   /** Newest first. */
   readonly proposals: readonly ProposalRow[];
+  /** Newest first; null in an edition without the tuning loop. */
+  readonly trials: readonly TrialRow[] | null;
   readonly highlights: readonly Highlight[];
   readonly shown: ShownProposal | null;
   /** The user's newest proposal, if it has not been opened. Without a refusal, it is on its way into the Raft log. */

@@ -8,9 +8,11 @@ import type { InputRecord } from "../../../engine/world/input.ts";
 import type { LiveView } from "../../../host/live-view.ts";
 import {
   costsOf,
+  hasLoop,
   type PlatformParameters,
   readMetric,
   readOutage,
+  readProposableSettings,
   readProposals,
   readSessions,
   readTeam,
@@ -25,6 +27,7 @@ import { explain } from "./explain.ts";
 import { highlightsOf } from "./highlights.ts";
 import { lanesOf } from "./lanes.ts";
 import { phasesOf } from "./phases.ts";
+import { trialRowsOf } from "./trial-rows.ts";
 import { votersOf } from "./voters.ts";
 
 /** For this long the user's own proposal stays in view, although agents make newer ones. */
@@ -95,10 +98,11 @@ function readCoordination(run: Run, wanted: unknown): CoordinationData | null {
       .sort((a, b) => a - b),
     undecided: undecidedIn(run, proposals),
     clusters: clusterRowsOf(parameters, electorate),
-    variables: Object.values(variables).map(({ spec, value }) => ({ spec, value })),
+    variables: [...Object.values(variables), ...readProposableSettings(nodes)].map(({ spec, value }) => ({ spec, value })),
     costs: costsOf(sessions),
     metric: readMetric(nodes),
     proposals: proposals.map(rowOf),
+    trials: hasLoop(parameters) ? trialRowsOf(nodes) : null,
     highlights: highlightsOf(sessions, Number(parameters.nodes) * Number(parameters.agentsPerNode)),
     shown: shown === undefined ? null : showProposal(run, shown, shown === own),
     unopened: wanted === undefined && isRecent ? unopened : null,
@@ -144,14 +148,20 @@ function readOwn(run: Run, proposals: readonly SessionReading[]): OwnProposal {
   };
 }
 
-function rowOf({ id, number, changes, state, durationUs, messages, votes }: SessionReading): ProposalRow {
+function outcomeText({ state, votes, isOnProbation }: SessionReading): string {
+  if (isOnProbation) return "On probation";
+  return votes.length === 0 && state !== "rolled_back" ? "No vote" : OUTCOMES[state];
+}
+
+function rowOf(proposal: SessionReading): ProposalRow {
+  const { id, number, changes, durationUs, messages } = proposal;
   const texts = changes.map(({ variable, baseValue, value }) => `${variable} ${baseValue} → ${value}`);
   return {
     id,
     number,
     variable: changes[0]?.variable ?? "",
     change: texts.join(", "),
-    outcome: votes.length === 0 && state !== "rolled_back" ? "No vote" : OUTCOMES[state],
+    outcome: outcomeText(proposal),
     durationUs,
     messages: messages.length,
   };
@@ -160,6 +170,7 @@ function rowOf({ id, number, changes, state, durationUs, messages, votes }: Sess
 function showProposal(run: Run, proposal: SessionReading, isOwn: boolean): ShownProposal {
   const { nodes, parameters } = run.world;
   const { id, state, changes, result, needed, against, metric, messages, withoutVote } = proposal;
+  const { source, probation, isOnProbation } = proposal;
   const lie = readLie(nodes, proposal.number);
   const voters = withRealBallots(votersOf(run, proposal), lie);
   const lanes = lanesOf(proposal, voters);
@@ -168,6 +179,9 @@ function showProposal(run: Run, proposal: SessionReading, isOwn: boolean): Shown
     ...rowOf(proposal),
     by: proposal.by === "user" && !isYourProposal(run, id) ? "script" : proposal.by,
     ...{ isOwn, state, changes, result, needed, for: proposal.for, against, voters, withoutVote, lie },
+    ...(source && { source }),
+    ...(probation && { probation }),
+    isOnProbation,
     metricName: metric?.name ?? "validation loss",
     clusters: clusterRowsOf(parameters, electorate, proposal),
     lanes: lanes.slice(0, LANES_MAX),

@@ -12,6 +12,7 @@ import {
   type Change,
   type Decision,
   metricOf,
+  type Probation,
   type Proposal,
   type ProposalState,
   type VariableMetric,
@@ -22,6 +23,9 @@ import {
 import type { AgentState, Evaluation } from "../model/agent-state.ts";
 import type { Timing } from "../model/roster-server.ts";
 import { CAST_VOTES, type CastVote, VOTE_TIMINGS } from "../model/vote-record.ts";
+import { memberOf } from "../tuning/agent/state.ts";
+import { LOOP, type Loop, sourceOfAll, specOfSetting, whyNotProposable, nameOf } from "../tuning/loop/config.ts";
+import { type LoopView, type Source, TUNING } from "../tuning/loop/state.ts";
 import { readAgentStates, readTeam } from "./team.ts";
 
 export interface VariableReading {
@@ -33,15 +37,53 @@ export interface VariableReading {
   /** Running agents that use this version, and all running agents. */
   readonly appliedBy: number;
   readonly agents: number;
+  /** Present if its values are tried on running nodes. */
+  readonly isLive?: true;
+  /** Present while its newest version is on probation, or is a rollback. */
+  readonly standing?: "on probation" | "rolled back";
+}
+
+function loopOn([node]: readonly Node[]): Loop | undefined {
+  return node && LOOP.valuesIn(node)[0];
+}
+
+function sourceOn(nodes: readonly Node[], changes: readonly { readonly variable: string }[]): Source | undefined {
+  const loop = loopOn(nodes);
+  return loop && sourceOfAll(loop, changes);
+}
+
+/** A failed probation lasts until the rollback is in the log. */
+function isOnProbation({ state, probation }: Pick<Proposal, "state" | "probation">): boolean {
+  return state === "active" && probation !== undefined && probation !== "passed";
 }
 
 /** In the order in which they were declared. */
 export function readVariableValues(nodes: readonly Node[]): readonly VariableReading[] {
   const team = readTeam(nodes);
   const states = [...readAgentStates(nodes, team).values()];
-  return Object.values(team.variables).map(({ spec, value, version }) => {
+  return Object.values(team.variables).map(({ spec, value, version, history }) => {
     const appliedBy = states.filter(({ learnt }) => learnt.applied[spec.name]?.version === version).length;
-    return { name: spec.name, spec, value, version, appliedBy, agents: states.length };
+    const newest = history.at(-1);
+    const isWatched = team.proposals.some((one) => one.id === newest?.proposal && isOnProbation(one));
+    const standing = newest?.rollback ? "rolled back" : isWatched ? "on probation" : undefined;
+    return {
+      ...{ name: spec.name, spec, value, version, appliedBy, agents: states.length },
+      ...(sourceOn(nodes, [{ variable: spec.name }]) === "live" && { isLive: true }),
+      ...(standing && { standing }),
+    };
+  });
+}
+
+/** The settings that can be proposed and have no variable yet, as the variables that they would become. */
+export function readProposableSettings(nodes: readonly Node[]): readonly VariableReading[] {
+  const loop = loopOn(nodes);
+  if (loop === undefined) return [];
+  const { variables, [TUNING]: tuning } = readTeam(nodes) as Partial<LoopView>;
+  return loop.settings.flatMap((setting): VariableReading[] => {
+    const { path: name, initial } = setting;
+    if (whyNotProposable(setting) !== undefined || nameOf(loop, name) !== name || variables?.[name]) return [];
+    const value = tuning?.configured[name]?.value ?? initial;
+    return [{ name, spec: specOfSetting(setting), value, version: 1, appliedBy: 0, agents: 0, isLive: true }];
   });
 }
 
@@ -72,10 +114,12 @@ export function readVotes(
     .filter((vote) => vote.values === values && vote.atUs <= closesUs)
     .sort((a, b) => b.atUs - a.atUs);
   const firstBy = new Map(cast.map((vote) => [vote.agent, vote]));
-  const isMeasuring = (agent: string): boolean =>
-    states
-      .get(agent)
-      ?.jobs.some(({ result }) => result.kind === "vote" && result.proposal.id === proposal.id) === true;
+  const isMeasuring = (agent: string): boolean => {
+    const state = states.get(agent);
+    if (state === undefined) return false;
+    const awaitsTrial = memberOf(state).awaited.some(({ id }) => id === proposal.id);
+    return awaitsTrial || state.jobs.some(({ result }) => result.kind === "vote" && result.proposal.id === proposal.id);
+  };
   return proposal.electorate.map(({ agent }): VoteReading => {
     const counted = proposal.votes.find((vote) => vote.agent === agent);
     const own = firstBy.get(agent);
@@ -105,6 +149,11 @@ export interface ProposalReading {
   /** An agent's name, or "user". */
   readonly by: string;
   readonly state: ProposalState;
+  /** Where its pooled evidence comes from. Absent if each agent judges it alone, or nothing measures it. */
+  readonly source?: Source;
+  readonly isOnProbation: boolean;
+  /** Absent for a change that is not watched. */
+  readonly probation?: Probation;
   readonly protocol: ProtocolName;
   /** How a protocol other than `majority` came to its verdict. */
   readonly result: ProtocolResult | null;
@@ -128,10 +177,14 @@ export function readProposals(
 ): readonly ProposalReading[] {
   const team = readTeam(nodes);
   const states = readAgentStates(nodes, team);
+  const trials = (team as Partial<LoopView>)[TUNING]?.trials ?? [];
   const newest = team.proposals.toReversed().slice(0, limit);
   return newest.map((proposal) => {
     const { id, number, changes, proposer, state, votes, electorate } = proposal;
-    const metric = metricOf(team, proposal);
+    const source = sourceOn(nodes, changes);
+    // A plain setting, or several live variables together, are judged by a metric that no specification names.
+    const trial = source === "live" ? trials.find((one) => one.proposal === id) : undefined;
+    const metric = trial?.metric ?? metricOf(team, proposal);
     const times = readTimes(nodes, number);
     const count = (decision: Decision): number => votes.filter((vote) => vote.decision === decision).length;
     return {
@@ -141,6 +194,9 @@ export function readProposals(
       ...(metric && { metric }),
       by: proposerName(proposer),
       state,
+      ...(source && { source }),
+      isOnProbation: isOnProbation(proposal),
+      ...(proposal.probation && { probation: proposal.probation }),
       protocol: (proposal.protocol ?? "majority") as ProtocolName,
       result: resultOf(proposal) ?? null,
       for: count("accept"),

@@ -5,6 +5,7 @@
 
 import { createPrng } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
+import { sumBy } from "../../../engine/numeric/index.ts";
 import {
   getDataset,
   optionsOf,
@@ -26,12 +27,17 @@ import { scaleHorizon } from "../model/search.ts";
 import { readAgentStates, readTeam } from "../readings/team.ts";
 import { comparePaired } from "./compare.ts";
 import { FEATURE_VARIABLES } from "./feature-variable.ts";
+import { LOOP } from "./loop/config.ts";
+import { INDEPENDENT_AGENTS_MAX } from "./loop/pool-agents.ts";
 import { stepFrom } from "./steps.ts";
 
 export interface Forecast {
   readonly variable: string;
   readonly value: VariableValue;
-  /** Agents that measured it to be significantly better, of those that were asked: the mean of the confirming rounds. */
+  /**
+   * Agents that measured it to be better, of those that were asked: the mean of the confirming rounds.
+   * Where each agent votes alone, only a significant gain counts.
+   */
   readonly inFavour: number;
   readonly asked: number;
   readonly outlook: "likely" | "close" | "unlikely";
@@ -137,20 +143,33 @@ export function forecastProposal(nodes: readonly Node[], names: readonly string[
     .sort((a, b) => strength(b) - strength(a));
   if (best === undefined) return undefined;
   const asked = agents.slice(0, AGENTS.asked);
-  const gains = CONFIRMING_ROUNDS.flatMap((round) =>
+  const results = CONFIRMING_ROUNDS.flatMap((round) =>
     asked.map((one) => compare({ node, variables }, round, one, best.change)),
-  ).filter((one) => one && verdictOf(one) === "better");
-  const inFavour = gains.length / CONFIRMING_ROUNDS.length;
+  );
   const { variable, value } = best.change;
-  return {
-    variable,
-    value,
-    inFavour: Math.floor(inFavour),
-    asked: asked.length,
-    outlook: outlookOf(inFavour / asked.length),
-  };
+  const isMeasure = FEATURE_VARIABLES.valuesIn(node).some(({ spec }) => spec.name === variable);
+  const { gains, outlook } =
+    LOOP.valuesIn(node).length === 0 ? bySingleVotes(results) : byPooledEvidence(results, isMeasure);
+  const inFavour = Math.floor(gains / CONFIRMING_ROUNDS.length);
+  return { variable, value, inFavour, asked: asked.length, outlook };
 }
 
-function outlookOf(share: number): Forecast["outlook"] {
-  return share >= SHARES.likely ? "likely" : share >= SHARES.close ? "close" : "unlikely";
+type Results = readonly (Comparison | undefined)[];
+type Prospect = Pick<Forecast, "outlook"> & { readonly gains: number };
+
+function bySingleVotes(results: Results): Prospect {
+  const gains = results.filter((one) => one && verdictOf(one) === "better").length;
+  const share = gains / results.length;
+  return { gains, outlook: share >= SHARES.likely ? "likely" : share >= SHARES.close ? "close" : "unlikely" };
+}
+
+/** The team accepts a mean gain that exceeds the margin of all its measurements together. */
+function byPooledEvidence(results: Results, isMeasure: boolean): Prospect {
+  const scored = results.flatMap((one) => (one?.kind === "scored" ? one : []));
+  const gains = scored.filter(({ score }) => score > 0).length;
+  if (2 * gains <= results.length) return { gains, outlook: "unlikely" };
+  const independent = isMeasure ? scored.length : Math.min(INDEPENDENT_AGENTS_MAX, scored.length);
+  const gain = sumBy(scored, ({ score }) => score) / scored.length;
+  const margin = Math.sqrt(sumBy(scored, (one) => one.margin * one.margin) / scored.length / independent);
+  return { gains, outlook: gain > margin ? "likely" : gain > margin / 2 ? "close" : "unlikely" };
 }

@@ -21,7 +21,14 @@ export interface TuningContext {
   readonly nowUs: number;
 }
 
-/** A number that each node computes from its own metrics, twice a second. */
+/**
+ * A number that each node computes from its own metrics, twice a second.
+ *
+ * @example
+ * const hitRate: LiveMetric = { metric: "cache.hits", per: ["cache.hits", "cache.misses"] };
+ * const latency: LiveMetric = { metric: "cache.read_ms", statistic: "p95" };
+ * [hitRate.metric, latency.statistic]; // => ["cache.hits", "p95"]
+ */
 export interface LiveMetric {
   /** The id of a metric, such as "cache.hits". */
   readonly metric: string;
@@ -31,7 +38,13 @@ export interface LiveMetric {
   readonly per?: string | readonly string[];
 }
 
-/** A limit on a live metric. It has one of `atMost` and `atLeast`. */
+/**
+ * A limit on a live metric. It has one of `atMost` and `atLeast`.
+ *
+ * @example
+ * const fewStale: Constraint = { metric: "cache.stale", per: "cache.hits", atMost: 0.05 };
+ * fewStale.atMost; // => 0.05
+ */
 export interface Constraint extends LiveMetric {
   readonly atMost?: number;
   readonly atLeast?: number;
@@ -99,3 +112,14 @@ export type VariableDefinition =
   | (Common<string> & { readonly type: "string" })
   /** An object or array of JSON data. Every value must have the fields of `initial`, with the same types. */
   | (Common<Annotated> & { readonly type: "structured" });
+
+/** A variable that takes what it leaves out of its type, range and initial value from a setting of its own feature. */
+export interface SettingVariable extends Omit<Common<Annotated>, "initial" | "measure"> {
+  readonly setting: string;
+  readonly objective: NonNullable<Common<Annotated>["objective"]>;
+  readonly type?: undefined;
+  /** A narrower range than the setting's. */
+  readonly min?: number;
+  readonly max?: number;
+  readonly scale?: "linear" | "log";
+}

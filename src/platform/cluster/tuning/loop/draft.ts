@@ -152,7 +152,7 @@ function metricOf({ loop }: Draft, { source, purpose, changes }: Wanted): Variab
   if (source === "live") {
     const { study, constraints } = criteriaOf(loop, changes);
     const { key, isMaximized } = study?.objective ?? (constraints[0] as Goal);
-    return { name: key, isMaximized };
+    return { name: study?.variables[0]?.definition.metric ?? key, isMaximized };
   }
   const metrics = changes.flatMap(({ variable }) => definitionOf(loop, variable)?.spec.metric ?? []);
   if (metrics.length > 0) return changes.length === 1 ? (metrics[0] as VariableMetric) : RELATIVE_COST;

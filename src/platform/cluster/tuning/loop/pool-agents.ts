@@ -22,7 +22,7 @@ import { type AgentEvidence, liarsTolerated, type Pooled, type Trial, type Verdi
 /** Shares of the current loss. A comparison of training is short-sighted, so a small gain there means nothing. */
 const GAIN_MIN = { exact: 1e-12, measure: 0.001, training: 0.02 } as const;
 /** Agents draw their validation rows from one set, which holds about so many independent samples. */
-const INDEPENDENT_AGENTS_MAX = 3;
+export const INDEPENDENT_AGENTS_MAX = 3;
 /** So many samples see a cost that comes one time in 50 with a chance of 99.8%. */
 const PROBATION_SAMPLES = 320;
 const PROBATION_ROUNDS_MIN = 2;

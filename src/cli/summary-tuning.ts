@@ -1,0 +1,53 @@
+/** Shortens the platform's `trials` and `rollbacks` to tables that fit a terminal. */
+
+import type { RollbackRow, TrialRow } from "../platform/cluster/index.ts";
+
+const TRIALS_SHOWN = 12;
+const VALUE_LENGTH_MAX = 40;
+
+type Fields = Readonly<Record<string, unknown>>;
+
+function valuesText(values: TrialRow["values"]): string {
+  const short = (value: unknown): string =>
+    typeof value === "number" ? String(Number(value.toPrecision(6))) : String(value).slice(0, VALUE_LENGTH_MAX);
+  return Object.entries(values)
+    .map(([name, value]) => `${name} = ${short(value)}`)
+    .join(", ");
+}
+
+const tenthsOf = (us: number | null): number | null => (us === null ? null : Math.round(us / 1e5) * 1e5);
+
+function trialRow({ number, endedAtUs, purpose, values, nodes, verdict, ...pooled }: TrialRow): Fields {
+  const { metric, current, candidate } = pooled;
+  const [from, to] = [current, candidate].map((value) => value && Number(value.toPrecision(3)));
+  return {
+    "no.": number,
+    endedUs: tenthsOf(endedAtUs),
+    purpose,
+    values: valuesText(values),
+    nodes: nodes.join(",") || "-",
+    verdict,
+    result: from === null ? "-" : `${metric} ${from} → ${to}`,
+  };
+}
+
+function rollbackRow({ atUs, restored, reason }: RollbackRow): Fields {
+  return { atUs: tenthsOf(atUs), restored: valuesText(restored), reason };
+}
+
+/** A user's own summary may have fields of the same names, and stays as it is. */
+export function withTuningTables(summary: Fields): Fields {
+  const has = (list: unknown, field: string): boolean =>
+    Array.isArray(list) && list.every((row) => typeof row?.[field] === "object" && row[field] !== null);
+  if (!has(summary["trials"], "values") || !has(summary["rollbacks"], "restored") || !("replay" in summary))
+    return summary;
+  const entries = Object.entries(summary).map(([key, value]) => {
+    if (key === "rollbacks") return [key, (value as RollbackRow[]).map(rollbackRow)];
+    if (key !== "trials") return [key, value];
+    const trials = value as TrialRow[];
+    const title =
+      trials.length > TRIALS_SHOWN ? `trials, the newest ${TRIALS_SHOWN} (--json lists ${trials.length})` : key;
+    return [title, trials.slice(-TRIALS_SHOWN).map(trialRow)];
+  });
+  return Object.fromEntries(entries);
+}

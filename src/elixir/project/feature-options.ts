@@ -1,0 +1,111 @@
+/** Reads `platform_feature/0` of a simulation module, which gives the options of `defineFeature` in Elixir's spelling. */
+
+import { Raise, type Term } from "../../engine/kernel/index.ts";
+import { traced } from "../runtime/errors.ts";
+import { CompileError } from "../syntax/compile-error.ts";
+import type { SourceFile } from "../syntax/read-source.ts";
+import { stringOf, textOf } from "../terms/binaries.ts";
+import { type ElixirMap, isAtom, isBinary, isFloat, isMap, isNumber, isTuple } from "../terms/kinds.ts";
+import { itemsOf } from "../terms/lists.ts";
+import { entriesOf } from "../terms/map-entries.ts";
+import { float, toNumber } from "../terms/numbers.ts";
+import type { CompiledProject } from "./compile-project.ts";
+import { observe } from "./observe.ts";
+import { describeCrash } from "./print-values.ts";
+
+const FUNCTION = "platform_feature";
+const OPTIONS = ["id", "title", "settings", "metrics", "variables", "defaults"];
+const CALLS_MAX = 5_000_000;
+const DEPTH_MAX = 8;
+
+type Fields = Readonly<Record<string, unknown>>;
+
+export interface FeatureOptions {
+  /** Plain data. Options have their names in camel case, and the name of an event is joined by dots. */
+  readonly options: Fields;
+  /** A setting's value, of the same Elixir type as its initial one. */
+  readonly termOf: (path: string, value: number | string | boolean) => Term;
+  /** Throws a `CompileError` at the function. */
+  readonly refuse: (message: string) => never;
+}
+
+/** Undefined for anything but a map or a keyword list. */
+function pairsIn(term: Term): (readonly [string, Term])[] | undefined {
+  const pairs = isMap(term) ? entriesOf(term as ElixirMap) : itemsOf(term);
+  const isPair = (pair: Term): pair is readonly [Term, Term] =>
+    isTuple(pair) && pair.length === 2 && (typeof pair[0] === "string" || isBinary(pair[0]));
+  if (!pairs?.every(isPair)) return undefined;
+  return pairs.map(([key, value]) => [isBinary(key) ? textOf(key) : String(key), value]);
+}
+
+const camelCase = (name: string): string => name.replace(/_([a-z])/g, (_, letter) => letter.toUpperCase());
+
+function plain(term: Term, depth = 0): unknown {
+  if (isAtom(term)) return term ?? undefined;
+  if (isBinary(term)) return textOf(term);
+  if (isNumber(term)) return toNumber(term);
+  if (depth > DEPTH_MAX) throw new Error("the options are nested too deeply");
+  const [pairs, items] = [pairsIn(term), itemsOf(term)];
+  if (pairs !== undefined && items?.length !== 0)
+    return Object.fromEntries(pairs.map(([key, value]) => [camelCase(key), plain(value, depth + 1)]));
+  if (items !== undefined) return items.map((item) => plain(item, depth + 1));
+  throw new Error("the options can hold only keyword lists, maps, lists, numbers, strings and atoms");
+}
+
+function pairsOf(what: string, term: Term): (readonly [string, Term])[] {
+  const pairs = term === undefined ? [] : pairsIn(term);
+  if (pairs === undefined) throw new Error(`${what} must be a keyword list or a map`);
+  return pairs;
+}
+
+function convert(returned: Term): Omit<FeatureOptions, "refuse"> {
+  const given = new Map(pairsOf("its result", returned));
+  const unknown = [...given.keys()].find((key) => !OPTIONS.includes(key));
+  if (unknown !== undefined) throw new Error(`there is no option ${unknown}; there are: ${OPTIONS.join(", ")}`);
+  const initials = new Map<string, Term>();
+  const settings = pairsOf("settings", given.get("settings")).map(([path, option]) => {
+    const initial = new Map(pairsIn(option) ?? [["initial", option]]).get("initial");
+    initials.set(path, initial);
+    const isWhole = isNumber(initial) && !isFloat(initial);
+    return [path, isWhole && pairsIn(option) ? { isWhole, ...(plain(option) as Fields) } : plain(option)];
+  });
+  const metrics = pairsOf("metrics", given.get("metrics")).map(([id, option]) => {
+    const { event, ...rest } = plain(option) as Fields;
+    if (!Array.isArray(event) || event.length === 0)
+      throw new Error(`the metric ${id} needs the name of a :telemetry event, such as event: [:cache, :hit]`);
+    return [id, { ...rest, event: event.join(".") }];
+  });
+  const others = [...given].filter(([key]) => key !== "settings" && key !== "metrics");
+  return {
+    options: {
+      ...Object.fromEntries(others.map(([key, value]) => [key, plain(value)])),
+      settings: Object.fromEntries(settings),
+      metrics: Object.fromEntries(metrics),
+    },
+    termOf(path, value) {
+      const initial = initials.get(path);
+      if (typeof value === "number") return isFloat(initial) ? float(value) : value;
+      return typeof value === "string" && isBinary(initial) ? stringOf(value) : value;
+    },
+  };
+}
+
+/** Undefined if the module has no such function. Throws a `CompileError`. */
+export function featureOptionsOf(
+  { program, files: places }: CompiledProject,
+  simulation: string,
+  files: readonly SourceFile[],
+): FeatureOptions | undefined {
+  if (program.modules.get(simulation)?.functions.get(`${FUNCTION}/0`)?.kind !== "def") return undefined;
+  const { file = "", text = "" } = files.find((one) => one.file === places.get(simulation)) ?? {};
+  const line = 1 + Math.max(0, text.split("\n").findIndex((one) => one.includes(`def ${FUNCTION}`)));
+  const refuse = (message: string): never => {
+    throw new CompileError("ArgumentError", [{ file, line, message: `${FUNCTION}/0: ${message}` }]);
+  };
+  try {
+    return { ...convert(observe(simulation, FUNCTION, [], { program, callsMax: CALLS_MAX })), refuse };
+  } catch (thrown) {
+    if (thrown instanceof Raise) return refuse(describeCrash(traced(thrown).reason) ?? "it has crashed");
+    return refuse((thrown as Error).message);
+  }
+}

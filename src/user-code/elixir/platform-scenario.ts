@@ -1,0 +1,130 @@
+/**
+ * The scenario in which each node of the platform also runs a user's Elixir application. The setting `app.key` is that key
+ * of the application's environment, and `:telemetry` events feed metrics, so the agents can tune code that knows nothing of them.
+ */
+
+import { defineFeature } from "../../api/define-feature.ts";
+import { definePlatform } from "../../api/define-platform.ts";
+import { recordMetric } from "../../api/events.ts";
+import type { MetricOption, Scalar, Service } from "../../api/feature-options.ts";
+import { settingSpecs } from "../../api/features/values.ts";
+import { receiveWithin } from "../../api/otp.ts";
+import type { Application, CompiledProject, FeatureOptions, Host } from "../../elixir/index.ts";
+import { become, type Context, type Module, REX, type Term } from "../../engine/kernel/index.ts";
+import { type ChildSpec, defineServer, started } from "../../engine/otp/index.ts";
+import type { Scenario } from "../../engine/world/scenario.ts";
+import { adaptScenario } from "../../platform/cluster/index.ts";
+import { keepOnNode, keptOnNode, type Settings } from "../../platform/foundation/service/index.ts";
+import { processNamesOf } from "./application-scenario.ts";
+import { messagesOf } from "./application-views.ts";
+
+/** The first with live variables. */
+const EDITION = 2;
+const ENVIRONMENT = "application_env";
+const STARTER = "elixir_starter";
+/** The named processes of an earlier start, which take the others with them. */
+const LEFT_OVER = ["workload", "application_controller", REX];
+const RESTART_US = 100_000;
+
+type Definition = Parameters<typeof defineFeature>[0];
+type TelemetryMetric = Omit<MetricOption, "field"> & { readonly measurement?: string };
+
+/** The values stay on the node, so the application keeps them while this server or the config server is down. */
+const environment: Service<null> = {
+  server: defineServer<null>(ENVIRONMENT, { init: () => started(null) }),
+  dependsOn: ["config_server"],
+  onConfig(ctx, settings) {
+    keepOnNode(ctx, ENVIRONMENT, settings);
+    return null;
+  },
+};
+
+const STARTER_CHILD: ChildSpec = { id: "application", start: [STARTER, "start_link", []], shutdown: "brutal_kill" };
+
+function starterOf({ boot }: Application): Module {
+  return {
+    name: STARTER,
+    functions: {
+      start_link: (ctx: Context): Term => ["ok", ctx.spawn([STARTER, "run", []], { link: true })],
+      *run(ctx: Context) {
+        const earlier = LEFT_OVER.flatMap((name) => ctx.whereis(name) ?? []);
+        for (const pid of earlier) ctx.exit(pid, "kill");
+        if (earlier.length > 0) yield* receiveWithin(RESTART_US, () => false);
+        return become(...boot);
+      },
+    },
+  };
+}
+
+function hostOf({ options, termOf }: FeatureOptions): Host {
+  const settings = settingSpecs("settings", (options as Partial<Definition>).settings).map(({ path, initial }) => {
+    const [app, key, deeper] = path.split(".");
+    if (key === undefined || deeper !== undefined)
+      throw new Error(`the name of a setting is an application and a key, such as "cache.ttl_ms"; got "${path}"`);
+    return { path, initial, app, key };
+  });
+  const metrics = Object.entries(options["metrics"] as Record<string, TelemetryMetric>);
+  for (const [id, { kind, measurement }] of metrics)
+    if ((kind === "gauge" || kind === "histogram") && measurement === undefined)
+      throw new Error(`the ${kind} ${id} needs the measurement that holds its value`);
+  return {
+    environment(ctx, wanted) {
+      const values = keptOnNode(ctx, ENVIRONMENT) as Settings | undefined;
+      return settings
+        .filter(({ app }) => app === wanted)
+        .map(({ path, key, initial }) => [key, termOf(path, (values?.[path] ?? initial) as Scalar)]);
+    },
+    takeTelemetry(ctx, name, numbers) {
+      const fed = metrics.filter(([, { event }]) => event === name);
+      for (const [id, { measurement }] of fed) {
+        const value = measurement === undefined ? 1 : numbers.get(measurement);
+        if (value !== undefined) recordMetric(ctx, id, value);
+      }
+      return fed.length > 0;
+    },
+  };
+}
+
+function build(project: CompiledProject, application: Application, given: FeatureOptions): Scenario {
+  const options = given.options as Partial<Definition>;
+  const metrics = Object.entries(options.metrics as Record<string, TelemetryMetric>).map(
+    ([id, { event: _event, measurement: _measurement, ...option }]) => [id, option],
+  );
+  const feature = defineFeature({
+    id: "application",
+    ...options,
+    defaults: { nodes: application.nodes, ...options.defaults },
+    metrics: Object.fromEntries(metrics),
+    services: [environment],
+    modules: [starterOf(application)],
+    children: [STARTER_CHILD],
+    checkers: application.checkers,
+  });
+  const code = application.code(EDITION, hostOf(given));
+  const title = `Platform with ${options.title ?? "your Elixir application"}`;
+  const { en, ...messages } = messagesOf(project.program);
+  const { laterProcesses = [], ...names } = processNamesOf(project);
+  return adaptScenario(definePlatform({ edition: EDITION, title, features: [feature] }), (platform) => ({
+    ...platform,
+    ...names,
+    laterProcesses: [...(platform.laterProcesses ?? []), ...laterProcesses],
+    code(parameters, resources) {
+      const own = platform.code(parameters, resources);
+      return [...own, ...code.filter(({ name }) => own.every((module) => module.name !== name))];
+    },
+    // A program is free to have processes without a supervisor.
+    checkers: platform.checkers.filter(({ id }) => id !== "no_orphan"),
+    messages: { ...platform.messages, ...messages, en: { ...platform.messages?.en, ...en } },
+    loadNotes: application.notes,
+  }));
+}
+
+/** Throws a `CompileError`, which names the options as Elixir spells them. */
+export function platformScenario(project: CompiledProject, application: Application, given: FeatureOptions): Scenario {
+  try {
+    return build(project, application, given);
+  } catch (error) {
+    const message = (error as Error).message.replace(/^(defineFeature|feature [\w-]+): /, "");
+    return given.refuse(message.replace(/(?<=\b[a-z][a-zA-Z]*)[A-Z]/g, (letter) => `_${letter.toLowerCase()}`));
+  }
+}
