@@ -1,5 +1,6 @@
 // What an edition changes, and that everything a new user opens names the newest.
 
+import { runPlatform } from "../api/testkit/platform.ts";
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { Run } from "../analysis/run/run.ts";
@@ -85,6 +86,16 @@ describe("definePlatform", () => {
     const features = [defineFeature({ id: "mine", parameters: { edition: 2 } })];
     expect(resolved(definePlatform({ features }))).toMatchObject({ edition: 2, resilience: "off" });
     expect(() => definePlatform({ edition: 2, features })).toThrow("rename the feature's");
+  });
+
+  test.each([2, 7, "deluxe"])("runs in edition 1 if that parameter is %j", async (edition) => {
+    const features = [defineFeature({ id: "mine", parameters: { edition } }), "serving"];
+    const { run } = await runPlatform(definePlatform({ features }), { until: "100ms" });
+    const { scenario, nodes, parameters } = run.world;
+    expect(parameters["edition"]).toBe(edition);
+    // Edition 2 would add the clients' node, and the tuning loop.
+    expect(nodes).toHaveLength(3);
+    expect(scenario.summarize?.(nodes, run.world)).not.toHaveProperty("trials");
   });
 });
 

@@ -41,7 +41,13 @@ it.each([1, 2, 3])("command %i tunes it, and the plan's proposal is rejected", a
   expect(outcomes).toEqual(step === 1 ? [] : ["rejected"]);
 });
 
-it("the campaign, which is the last command, passes", async () => {
-  expect(commands.slice(4)).toEqual([expect.stringContaining("campaign")]);
+it("the campaign passes", async () => {
+  expect(commands[4]).toContain("campaign");
   await run(4, whole, "--threads", "1");
+});
+
+it("the last step quotes the example that tuned-examples.long.test.ts runs", () => {
+  expect(commands.slice(5)).toEqual(["mabeam run examples/own-service.ts --until 25s --summary"]);
+  const quoted = blocksOf("text")[1]?.replace(/^(?=.)/gm, "  ");
+  expect(readFileSync("examples/own-service.ts", "utf8")).toContain(quoted);
 });

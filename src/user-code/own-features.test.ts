@@ -35,9 +35,9 @@ describe("examples/own-service.ts", () => {
         parameters: { with: features },
       });
       const section = sectionOf(run, "caching");
-      // One request every 50 ms: 80 on n2 since its cache hung.
-      expect(section["cache.fallbacks"]).toBeGreaterThanOrEqual(79);
-      expect(section["cache.fallbacks"]).toBeLessThanOrEqual(81);
+      // One request every 10 ms, or every 20 ms while each times out: about 400 on n2 since its cache hung.
+      expect(section["cache.fallbacks"]).toBeGreaterThanOrEqual(300);
+      expect(section["cache.fallbacks"]).toBeLessThanOrEqual(401);
       expect(section["cache.entries"]).toMatchObject({ n1: 5, n3: 5 });
       expect(section["cache.flushed"]).toBeGreaterThan(10);
       const caches = readServices(run.world.nodes).filter(({ name }) => name === "cache");
@@ -68,7 +68,7 @@ describe("examples/own-service.ts", () => {
 
   it("names the line of a service that changes its state in place", async () => {
     const edit = (text: string) =>
-      text.replace("const capacity =", "(state.keys as number[]).push(1); const capacity =");
+      text.replace("const capacity =", "(state.entries as unknown[]).push(1); const capacity =");
     await expect(runPlatform(load("own-service.ts", edit), { until: "1s" })).rejects.toThrow(
       /own-service\.ts.*\d+.*immutable/,
     );

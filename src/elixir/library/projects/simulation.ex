@@ -209,7 +209,11 @@ defmodule Application.Root do
   def start(_type, simulation) when is_atom(simulation), do: supervise(simulation.children())
   def start(_type, modules), do: supervise(Enum.map(modules, &guessed_child/1))
 
-  defp supervise(children), do: Supervisor.start_link(children, strategy: :one_for_one, name: :root)
+  # On a node of the platform, the name is that of the platform's own tree.
+  defp supervise(children) do
+    name = if Process.whereis(:root), do: :application_root, else: :root
+    Supervisor.start_link(children, strategy: :one_for_one, name: name)
+  end
 
   defp guessed_child(module) do
     if function_exported?(module, :start_link, 1),

@@ -1,0 +1,46 @@
+// `force`: a user's change without a vote, from the plan line to what the pages and the summary say of it.
+
+import { expect, test } from "vitest";
+import { outcomesOf } from "../../../analysis/run/input-outcomes.ts";
+import { playFeatures } from "../../../dev/testkit/sim/play-features.ts";
+import { checkAction } from "../../../engine/world/check-action.ts";
+import { createTuningReading } from "../view/tuning.ts";
+
+const SMALL = { nodes: 3, agentsPerNode: 1, trialEveryTasks: 0, learningRate: 0.1, batchSize: 16, taskEveryMs: 250 };
+
+test("a forced value needs no vote, is on probation, and is rolled back when it does harm", () => {
+  const plan = "at 5 s: force learning_rate = 1 together with momentum = 0.99";
+  const { run, summaryAt } = playFeatures({ ...SMALL, edition: 2 }, plan);
+  const card = () => {
+    const { variables, proposal } = createTuningReading()(run, {});
+    return [variables.find(({ name }) => name === "momentum")?.standing, proposal?.isOnProbation];
+  };
+  expect(summaryAt(5.2).variables).toMatchObject({ learning_rate: { value: 1 }, momentum: { value: 0.99 } });
+  expect(card()).toEqual(["on probation", true]);
+  const { variables, proposals, rollbacks } = summaryAt(9);
+  expect(variables.learning_rate).toEqual({ value: 0.1, version: 3 });
+  expect(proposals[0]).toMatchObject({ by: "user", for: 0, against: 0, outcome: "rolled_back" });
+  expect(rollbacks).toHaveLength(1);
+  expect(card()).toEqual(["rolled back", false]);
+  expect(outcomesOf(run).map(({ status }) => status)).toEqual(["done"]);
+});
+
+test("the card shows the live variables, and the form offers the settings that can be proposed", () => {
+  const { run, summaryAt } = playFeatures({ ...SMALL, edition: 2, with: "serving" }, "");
+  summaryAt(1.5);
+  const { subject, variables } = createTuningReading()(run, {});
+  expect(subject).toEqual([
+    ...["learning_rate", "momentum", "batch_size"],
+    ...["inference_batch_size", "inference_timeout_ms", "inference_pool_size"],
+  ]);
+  const names = variables.map(({ name }) => name);
+  expect(names).toEqual(expect.arrayContaining(["agents.task_interval_ms", "serving.batch_wait_ms"]));
+  expect(names.filter((name) => /^(health\.|events\.|cluster\.|serving\.batch_size)/.test(name))).toEqual([]);
+});
+
+test("edition 1 refuses it", () => {
+  const { run, summaryAt } = playFeatures(SMALL, "at 1 s: force momentum = 0");
+  expect(summaryAt(1.5).proposals).toEqual([]);
+  const action = { kind: "force", target: "momentum", value: 0 } as const;
+  expect(JSON.stringify(checkAction(run.world, action))).toContain("edition 1 has no probation");
+});
