@@ -1,10 +1,10 @@
 // What an edition changes, and that everything a new user opens names the newest.
 
-import { runPlatform } from "../api/testkit/platform.ts";
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { Run } from "../analysis/run/run.ts";
 import { definePlatform } from "../api/platform.ts";
+import { runPlatform } from "../api/testkit/platform.ts";
 import { optionsFor, scenarioNamed } from "../dev/testkit/sim/open-run.ts";
 import { NEWEST_EDITION, overridesIn } from "../engine/world/edition.ts";
 import { resolveParameters } from "../engine/world/scenario.ts";

@@ -9,7 +9,9 @@ type Fields = Readonly<Record<string, unknown>>;
 
 function valuesText(values: TrialRow["values"]): string {
   const short = (value: unknown): string =>
-    typeof value === "number" ? String(Number(value.toPrecision(6))) : String(value).slice(0, VALUE_LENGTH_MAX);
+    typeof value === "number"
+      ? String(Number(value.toPrecision(6)))
+      : String(value).slice(0, VALUE_LENGTH_MAX);
   return Object.entries(values)
     .map(([name, value]) => `${name} = ${short(value)}`)
     .join(", ");
@@ -46,7 +48,9 @@ export function withTuningTables(summary: Fields): Fields {
     if (key !== "trials") return [key, value];
     const trials = value as TrialRow[];
     const title =
-      trials.length > TRIALS_SHOWN ? `trials, the newest ${TRIALS_SHOWN} (--json lists ${trials.length})` : key;
+      trials.length > TRIALS_SHOWN
+        ? `trials, the newest ${TRIALS_SHOWN} (--json lists ${trials.length})`
+        : key;
     return [title, trials.slice(-TRIALS_SHOWN).map(trialRow)];
   });
   return Object.fromEntries(entries);

@@ -16,31 +16,43 @@ function mabeam(file: string, options: string, edit = (text: string) => text) {
 }
 
 describe.each(["own-service.ts", "tuned-cache.ex"])("%s", (file) => {
-  test.each(testSeeds([42]))("is tuned within its constraint, and undoes a forced value (seed %i)", async (seed) => {
-    writeFileSync(join(folder, "plan.txt"), "at 25 s: force cache_ttl_ms = 10000");
-    const { exitCode, stdout, stderr } = await mabeam(file, `--seed ${seed} --until 36s --faults plan.txt --summary --json`);
-    expect(exitCode, stderr).toBe(0);
-    const { variables, trials, rollbacks, proposals } = JSON.parse(stdout).summary;
-    // At 300 ms a third of the reads are hits. Above 900 ms more than a tenth are stale.
-    const isGood = (ttlMs: number) => ttlMs >= 250 && ttlMs <= 900;
-    expect(variables.cache_ttl_ms.value).toSatisfy(isGood);
-    expect(rollbacks).toMatchObject([{ values: { cache_ttl_ms: 10_000 } }]);
-    expect(rollbacks[0].restored.cache_ttl_ms).toSatisfy(isGood);
-    const accepted = proposals.filter((one) => one.variable === "cache_ttl_ms" && one.outcome === "accepted");
-    expect(Math.max(...accepted.map(({ value }) => value))).toSatisfy(isGood);
-    expect(trials).toContainEqual(expect.objectContaining({ source: "live", purpose: "search", verdict: "harmful" }));
-    const first = trials.find(({ source }) => source === "live");
-    expect(first).toMatchObject({ purpose: "search", metric: "hit rate", verdict: "better" });
-    expect(first.nodes).toHaveLength(2);
-    expect(first.candidate).toBeGreaterThan(1.5 * first.current);
-  });
+  test.each(testSeeds([42]))(
+    "is tuned within its constraint, and undoes a forced value (seed %i)",
+    async (seed) => {
+      writeFileSync(join(folder, "plan.txt"), "at 25 s: force cache_ttl_ms = 10000");
+      const { exitCode, stdout, stderr } = await mabeam(
+        file,
+        `--seed ${seed} --until 36s --faults plan.txt --summary --json`,
+      );
+      expect(exitCode, stderr).toBe(0);
+      const { variables, trials, rollbacks, proposals } = JSON.parse(stdout).summary;
+      // At 300 ms a third of the reads are hits. Above 900 ms more than a tenth are stale.
+      const isGood = (ttlMs: number) => ttlMs >= 250 && ttlMs <= 900;
+      expect(variables.cache_ttl_ms.value).toSatisfy(isGood);
+      expect(rollbacks).toMatchObject([{ values: { cache_ttl_ms: 10_000 } }]);
+      expect(rollbacks[0].restored.cache_ttl_ms).toSatisfy(isGood);
+      const accepted = proposals.filter(
+        (one) => one.variable === "cache_ttl_ms" && one.outcome === "accepted",
+      );
+      expect(Math.max(...accepted.map(({ value }) => value))).toSatisfy(isGood);
+      expect(trials).toContainEqual(
+        expect.objectContaining({ source: "live", purpose: "search", verdict: "harmful" }),
+      );
+      const first = trials.find(({ source }) => source === "live");
+      expect(first).toMatchObject({ purpose: "search", metric: "hit rate", verdict: "better" });
+      expect(first.nodes).toHaveLength(2);
+      expect(first.candidate).toBeGreaterThan(1.5 * first.current);
+    },
+  );
 
   test.each([
     ['setting: "cache.ttl_ms"', 'setting: "cache.ttl"', /no setting "cache.ttl"; did you mean cache.ttl_ms/],
     ['metric: "cache.hits"', 'metric: "cache.hit"', /no metric "cache.hit"; did you mean cache.hits/],
     ['metric: "cache.stale"', 'metric: "cache.stail"', /no metric "cache.stail"; did you mean cache.stale/],
   ])("with %s as %s it does not start", async (right, wrong, message) => {
-    const { exitCode, stdout, stderr } = await mabeam(file, "--until 1s", (text) => text.replace(right, wrong));
+    const { exitCode, stdout, stderr } = await mabeam(file, "--until 1s", (text) =>
+      text.replace(right, wrong),
+    );
     expect(stderr).toMatch(message);
     expect(stderr).not.toMatch(/^\s+at /m);
     expect([exitCode, stdout]).toEqual([2, ""]);
@@ -53,7 +65,9 @@ test.each([
   [", event: [:cache, :stale]", "", /cache.stale needs the name of a :telemetry event/],
   ["id: :caching", 'id: raise("no id")', /platform_feature\/0: .*no id/],
 ])("Elixir options with %j as %j are refused", async (right, wrong, message) => {
-  const { exitCode, stderr } = await mabeam("tuned-cache.ex", "--until 1s", (text) => text.replace(right, wrong));
+  const { exitCode, stderr } = await mabeam("tuned-cache.ex", "--until 1s", (text) =>
+    text.replace(right, wrong),
+  );
   expect(stderr).toMatch(message);
   expect(exitCode).toBe(2);
 });

@@ -13,7 +13,11 @@ interface Options {
 }
 
 /** What is malformed stays so, for `variablesOfFeatures` to report. */
-export function variableDefinitions({ id, settings, variables = [] }: Options): readonly VariableDefinition[] {
+export function variableDefinitions({
+  id,
+  settings,
+  variables = [],
+}: Options): readonly VariableDefinition[] {
   if (!Array.isArray(variables)) return variables as readonly VariableDefinition[];
   const specs = settingSpecs(`feature ${id}: settings`, settings);
   return variables.map((variable) => {

@@ -61,7 +61,8 @@ function pairsOf(what: string, term: Term): (readonly [string, Term])[] {
 function convert(returned: Term): Omit<FeatureOptions, "refuse"> {
   const given = new Map(pairsOf("its result", returned));
   const unknown = [...given.keys()].find((key) => !OPTIONS.includes(key));
-  if (unknown !== undefined) throw new Error(`there is no option ${unknown}; there are: ${OPTIONS.join(", ")}`);
+  if (unknown !== undefined)
+    throw new Error(`there is no option ${unknown}; there are: ${OPTIONS.join(", ")}`);
   const initials = new Map<string, Term>();
   const settings = pairsOf("settings", given.get("settings")).map(([path, option]) => {
     const initial = new Map(pairsIn(option) ?? [["initial", option]]).get("initial");
@@ -98,7 +99,12 @@ export function featureOptionsOf(
 ): FeatureOptions | undefined {
   if (program.modules.get(simulation)?.functions.get(`${FUNCTION}/0`)?.kind !== "def") return undefined;
   const { file = "", text = "" } = files.find((one) => one.file === places.get(simulation)) ?? {};
-  const line = 1 + Math.max(0, text.split("\n").findIndex((one) => one.includes(`def ${FUNCTION}`)));
+  const line =
+    1 +
+    Math.max(
+      0,
+      text.split("\n").findIndex((one) => one.includes(`def ${FUNCTION}`)),
+    );
   const refuse = (message: string): never => {
     throw new CompileError("ArgumentError", [{ file, line, message: `${FUNCTION}/0: ${message}` }]);
   };

@@ -1,7 +1,13 @@
 /** The scenario in which each node runs a user's Elixir application. */
 
 import { defineScenario } from "../../api/define-scenario.ts";
-import { type Application, applicationOf, type CompiledProject, hasStartedOn, NODES_MAX } from "../../elixir/index.ts";
+import {
+  type Application,
+  applicationOf,
+  type CompiledProject,
+  hasStartedOn,
+  NODES_MAX,
+} from "../../elixir/index.ts";
 import type { Node } from "../../engine/kernel/index.ts";
 import { editionSpec, FIRST_EDITION } from "../../engine/world/edition.ts";
 import type { Scenario } from "../../engine/world/scenario.ts";
@@ -37,7 +43,11 @@ export function applicationIn(project: CompiledProject, fileName: string): Appli
   return application;
 }
 
-export function applicationScenario(project: CompiledProject, application: Application, fileName: string): Scenario {
+export function applicationScenario(
+  project: CompiledProject,
+  application: Application,
+  fileName: string,
+): Scenario {
   const { code, boot, nodes, names, checkers, notes } = application;
   const { program } = project;
   const title = project.applications.join(", ") || fileName;

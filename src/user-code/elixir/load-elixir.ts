@@ -1,6 +1,13 @@
 /** Loads a user's Elixir file or project bundle as a scenario. What it contains decides which kind. */
 
-import { CompileError, type Elixir, featureOptionsOf, loadElixir, policyOf, solutionOf } from "../../elixir/index.ts";
+import {
+  CompileError,
+  type Elixir,
+  featureOptionsOf,
+  loadElixir,
+  policyOf,
+  solutionOf,
+} from "../../elixir/index.ts";
 import { filesOfBundle, type ProjectFile } from "../../elixir/project/bundle.ts";
 import { isTestBundle, whyTooLarge } from "../../elixir/project/files.ts";
 import type { Scenario } from "../../engine/world/scenario.ts";

@@ -39,7 +39,11 @@ const environment: Service<null> = {
   },
 };
 
-const STARTER_CHILD: ChildSpec = { id: "application", start: [STARTER, "start_link", []], shutdown: "brutal_kill" };
+const STARTER_CHILD: ChildSpec = {
+  id: "application",
+  start: [STARTER, "start_link", []],
+  shutdown: "brutal_kill",
+};
 
 function starterOf({ boot }: Application): Module {
   return {
@@ -57,12 +61,16 @@ function starterOf({ boot }: Application): Module {
 }
 
 function hostOf({ options, termOf }: FeatureOptions): Host {
-  const settings = settingSpecs("settings", (options as Partial<Definition>).settings).map(({ path, initial }) => {
-    const [app, key, deeper] = path.split(".");
-    if (key === undefined || deeper !== undefined)
-      throw new Error(`the name of a setting is an application and a key, such as "cache.ttl_ms"; got "${path}"`);
-    return { path, initial, app, key };
-  });
+  const settings = settingSpecs("settings", (options as Partial<Definition>).settings).map(
+    ({ path, initial }) => {
+      const [app, key, deeper] = path.split(".");
+      if (key === undefined || deeper !== undefined)
+        throw new Error(
+          `the name of a setting is an application and a key, such as "cache.ttl_ms"; got "${path}"`,
+        );
+      return { path, initial, app, key };
+    },
+  );
   const metrics = Object.entries(options["metrics"] as Record<string, TelemetryMetric>);
   for (const [id, { kind, measurement }] of metrics)
     if ((kind === "gauge" || kind === "histogram") && measurement === undefined)
@@ -107,7 +115,10 @@ function build(project: CompiledProject, application: Application, given: Featur
   return adaptScenario(definePlatform({ edition: EDITION, title, features: [feature] }), (platform) => ({
     ...platform,
     ...names,
-    laterProcesses: [...(platform.laterProcesses ?? []), ...laterProcesses],
+    laterProcesses: (...run) =>
+      [platform.laterProcesses ?? [], laterProcesses].flatMap((some) =>
+        typeof some === "function" ? some(...run) : some,
+      ),
     code(parameters, resources) {
       const own = platform.code(parameters, resources);
       return [...own, ...code.filter(({ name }) => own.every((module) => module.name !== name))];
@@ -120,11 +131,17 @@ function build(project: CompiledProject, application: Application, given: Featur
 }
 
 /** Throws a `CompileError`, which names the options as Elixir spells them. */
-export function platformScenario(project: CompiledProject, application: Application, given: FeatureOptions): Scenario {
+export function platformScenario(
+  project: CompiledProject,
+  application: Application,
+  given: FeatureOptions,
+): Scenario {
   try {
     return build(project, application, given);
   } catch (error) {
     const message = (error as Error).message.replace(/^(defineFeature|feature [\w-]+): /, "");
-    return given.refuse(message.replace(/(?<=\b[a-z][a-zA-Z]*)[A-Z]/g, (letter) => `_${letter.toLowerCase()}`));
+    return given.refuse(
+      message.replace(/(?<=\b[a-z][a-zA-Z]*)[A-Z]/g, (letter) => `_${letter.toLowerCase()}`),
+    );
   }
 }

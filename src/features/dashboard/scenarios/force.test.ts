@@ -6,7 +6,14 @@ import { playFeatures } from "../../../dev/testkit/sim/play-features.ts";
 import { checkAction } from "../../../engine/world/check-action.ts";
 import { createTuningReading } from "../view/tuning.ts";
 
-const SMALL = { nodes: 3, agentsPerNode: 1, trialEveryTasks: 0, learningRate: 0.1, batchSize: 16, taskEveryMs: 250 };
+const SMALL = {
+  nodes: 3,
+  agentsPerNode: 1,
+  trialEveryTasks: 0,
+  learningRate: 0.1,
+  batchSize: 16,
+  taskEveryMs: 250,
+};
 
 test("a forced value needs no vote, is on probation, and is rolled back when it does harm", () => {
   const plan = "at 5 s: force learning_rate = 1 together with momentum = 0.99";

@@ -80,20 +80,22 @@ function Values({
   return (
     <div className="tuned" data-crowded={shown.length > COLUMNS * ROWS}>
       {shown.map(({ name, value, version, appliedBy, agents, standing }) => (
-          <button
-            key={name}
-            type="button"
-            className="tuned-variable"
-            title={`${name} = ${value}, version ${version}${standing ? `, ${standing}` : ""}`}
-            onClick={() => select(name)}
-          >
-            <span className="data">{name}</span>{" "}
-            <span>
-              <b className="number">{valueText(value)}</b>{" "}
-              <span className="platform-quiet">{standing ?? `v${version}${appliedBy < agents ? ` · ${appliedBy} of ${agents}` : ""}`}</span>
+        <button
+          key={name}
+          type="button"
+          className="tuned-variable"
+          title={`${name} = ${value}, version ${version}${standing ? `, ${standing}` : ""}`}
+          onClick={() => select(name)}
+        >
+          <span className="data">{name}</span>{" "}
+          <span>
+            <b className="number">{valueText(value)}</b>{" "}
+            <span className="platform-quiet">
+              {standing ?? `v${version}${appliedBy < agents ? ` · ${appliedBy} of ${agents}` : ""}`}
             </span>
-          </button>
-        ))}
+          </span>
+        </button>
+      ))}
     </div>
   );
 }

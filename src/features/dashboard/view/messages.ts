@@ -48,7 +48,10 @@ export const STATE_WORDS: Readonly<Record<ProposalReading["state"], string>> = {
   stale: "Superseded",
 };
 
-export function stateText({ state, isOnProbation }: Pick<ProposalReading, "state" | "isOnProbation">): string {
+export function stateText({
+  state,
+  isOnProbation,
+}: Pick<ProposalReading, "state" | "isOnProbation">): string {
   return isOnProbation ? "On probation" : STATE_WORDS[state];
 }
 
@@ -92,7 +95,14 @@ export function lossChangeText({ evaluation }: VoteReading): string {
   return `${change < 0 ? "−" : "+"}${Math.abs(change).toFixed(Math.abs(change) < 1 ? 3 : 1)}`;
 }
 
-export function tallyText({ votes, needed, against, for: inFavour, protocol, source }: ProposalReading): string {
+export function tallyText({
+  votes,
+  needed,
+  against,
+  for: inFavour,
+  protocol,
+  source,
+}: ProposalReading): string {
   const count = (stage: VoteReading["stage"]): number => votes.filter((vote) => vote.stage === stage).length;
   const others = [
     [

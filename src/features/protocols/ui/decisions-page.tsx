@@ -10,7 +10,13 @@ import { runExperiment } from "./current-run.ts";
 import { type Experiment, primaryExperiment } from "./experiments.ts";
 import { outcomeOf } from "./outcome.ts";
 import { VotePicture } from "./pictures/vote-picture.tsx";
-import { ExplanationCard, ProposalPicker, ProposalsCard, SequenceCard, TrialsCard } from "./proposal-cards.tsx";
+import {
+  ExplanationCard,
+  ProposalPicker,
+  ProposalsCard,
+  SequenceCard,
+  TrialsCard,
+} from "./proposal-cards.tsx";
 import { OwnExperiments, ProtocolSettings } from "./settings.tsx";
 import "./decisions.css";
 

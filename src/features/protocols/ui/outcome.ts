@@ -54,7 +54,10 @@ function unusualEnd({ state, change, voters, source, probation }: ShownProposal)
   switch (state) {
     case "open":
       if (source === "live")
-        return { tone: "pending", text: `${change} is being tried on a few nodes; the agents then vote on the result.` };
+        return {
+          tone: "pending",
+          text: `${change} is being tried on a few nodes; the agents then vote on the result.`,
+        };
       return { tone: "pending", text: `${voters.length} agents are measuring ${change} before they vote.` };
     case "expired":
       return {

@@ -58,8 +58,8 @@ export function TrialsCard({ trials }: { readonly trials: readonly TrialRow[] })
         empty="No trials yet."
       />
       <p className="decisions-note">
-        The margin is that of 95% confidence. A holdback gives a few nodes the old value again, to see whether a change on
-        probation is the cause of harm.
+        The margin is that of 95% confidence. A holdback gives a few nodes the old value again, to see whether
+        a change on probation is the cause of harm.
       </p>
     </Card>
   );

@@ -90,7 +90,19 @@ export interface ClusterRow {
 
 export interface ShownProposal
   extends ProposalRow,
-    Pick<SessionReading, "state" | "changes" | "result" | "needed" | "for" | "against" | "withoutVote" | "source" | "probation" | "isOnProbation"> {
+    Pick<
+      SessionReading,
+      | "state"
+      | "changes"
+      | "result"
+      | "needed"
+      | "for"
+      | "against"
+      | "withoutVote"
+      | "source"
+      | "probation"
+      | "isOnProbation"
+    > {
   /** An agent, "user" or "script". */
   readonly by: string;
   /** The user's own newest proposal. */

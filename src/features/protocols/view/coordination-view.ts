@@ -98,7 +98,10 @@ function readCoordination(run: Run, wanted: unknown): CoordinationData | null {
       .sort((a, b) => a - b),
     undecided: undecidedIn(run, proposals),
     clusters: clusterRowsOf(parameters, electorate),
-    variables: [...Object.values(variables), ...readProposableSettings(nodes)].map(({ spec, value }) => ({ spec, value })),
+    variables: [...Object.values(variables), ...readProposableSettings(nodes)].map(({ spec, value }) => ({
+      spec,
+      value,
+    })),
     costs: costsOf(sessions),
     metric: readMetric(nodes),
     proposals: proposals.map(rowOf),

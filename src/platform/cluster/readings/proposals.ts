@@ -24,7 +24,14 @@ import type { AgentState, Evaluation } from "../model/agent-state.ts";
 import type { Timing } from "../model/roster-server.ts";
 import { CAST_VOTES, type CastVote, VOTE_TIMINGS } from "../model/vote-record.ts";
 import { memberOf } from "../tuning/agent/state.ts";
-import { LOOP, type Loop, sourceOfAll, specOfSetting, whyNotProposable, nameOf } from "../tuning/loop/config.ts";
+import {
+  LOOP,
+  type Loop,
+  nameOf,
+  sourceOfAll,
+  specOfSetting,
+  whyNotProposable,
+} from "../tuning/loop/config.ts";
 import { type LoopView, type Source, TUNING } from "../tuning/loop/state.ts";
 import { readAgentStates, readTeam } from "./team.ts";
 
@@ -47,7 +54,10 @@ function loopOn([node]: readonly Node[]): Loop | undefined {
   return node && LOOP.valuesIn(node)[0];
 }
 
-function sourceOn(nodes: readonly Node[], changes: readonly { readonly variable: string }[]): Source | undefined {
+function sourceOn(
+  nodes: readonly Node[],
+  changes: readonly { readonly variable: string }[],
+): Source | undefined {
   const loop = loopOn(nodes);
   return loop && sourceOfAll(loop, changes);
 }
@@ -81,7 +91,8 @@ export function readProposableSettings(nodes: readonly Node[]): readonly Variabl
   const { variables, [TUNING]: tuning } = readTeam(nodes) as Partial<LoopView>;
   return loop.settings.flatMap((setting): VariableReading[] => {
     const { path: name, initial } = setting;
-    if (whyNotProposable(setting) !== undefined || nameOf(loop, name) !== name || variables?.[name]) return [];
+    if (whyNotProposable(setting) !== undefined || nameOf(loop, name) !== name || variables?.[name])
+      return [];
     const value = tuning?.configured[name]?.value ?? initial;
     return [{ name, spec: specOfSetting(setting), value, version: 1, appliedBy: 0, agents: 0, isLive: true }];
   });
@@ -118,7 +129,10 @@ export function readVotes(
     const state = states.get(agent);
     if (state === undefined) return false;
     const awaitsTrial = memberOf(state).awaited.some(({ id }) => id === proposal.id);
-    return awaitsTrial || state.jobs.some(({ result }) => result.kind === "vote" && result.proposal.id === proposal.id);
+    return (
+      awaitsTrial ||
+      state.jobs.some(({ result }) => result.kind === "vote" && result.proposal.id === proposal.id)
+    );
   };
   return proposal.electorate.map(({ agent }): VoteReading => {
     const counted = proposal.votes.find((vote) => vote.agent === agent);

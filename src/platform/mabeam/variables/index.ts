@@ -28,7 +28,7 @@ export type {
 export { needsVote } from "./conflict-rules.ts";
 export { VARIABLE_EVENTS } from "./events.ts";
 export type { Guard } from "./guard.ts";
-export { complainersOf, guardVerdict } from "./guard.ts";
+export { complainersOf, guardVerdict, type Probation } from "./guard.ts";
 export type { ConclusionReview, Notice, RefusalCode } from "./outcome.ts";
 export { parseCommand } from "./parse-command.ts";
 export type { Change, Proposal, ProposalState, Vote } from "./proposal.ts";

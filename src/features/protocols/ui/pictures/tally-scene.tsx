@@ -150,7 +150,11 @@ function Rounds({
   if (all.length === 0)
     return voters.every(({ measured }) => measured === null) ? null : (
       <Label at={{ x: width / 2, y: isNarrow ? 100 : 80 }} tone="neutral" size={isNarrow ? 12 : 14}>
-        {fitted(`${source === "live" ? "The nodes measure" : "Each agent measures"} the change in ${metricName}`, width, isNarrow ? 11 : 14)}
+        {fitted(
+          `${source === "live" ? "The nodes measure" : "Each agent measures"} the change in ${metricName}`,
+          width,
+          isNarrow ? 11 : 14,
+        )}
       </Label>
     );
   const steps = all.map((step, at) => ({ ...step, number: at + 1 })).slice(isNarrow ? -3 : -7);
