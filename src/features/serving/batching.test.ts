@@ -10,7 +10,14 @@ import { readRegistry } from "./readings.ts";
 import { createServingView } from "./view/serving-view.ts";
 
 /** Each node gets what it gets on the landing page: 20 requests a second, and 200 in the surge. */
-const SERVICE = { ...SMALL_SERVICE, edition: 2, with: "serving", requestsPerSecond: 60, maxBatchSize: 2 };
+const SERVICE = {
+  ...SMALL_SERVICE,
+  edition: 2,
+  tuning: "off",
+  with: "serving",
+  requestsPerSecond: 60,
+  maxBatchSize: 2,
+};
 const SURGE = "generate 600 inference requests per second";
 /** The agents' last model goes live, so that no release of theirs gets in between. */
 const NO_RELEASES = ["at 1.9 s: configure agents.task_interval_ms = 60000", "at 2.9 s: promote the canary"];
@@ -85,11 +92,12 @@ test("a gateway waits for a full batch, and keeps its settings while the config 
   const { nodes, between } = play([
     "at 2 s: configure serving.batch_size = 8",
     "at 2 s: configure serving.batch_wait_ms = 120",
-    "at 2.5 s: fail init of n1/config_server 2 times",
+    "at 2.4 s: kill n2:inference_gateway",
+    "at 2.5 s: suspend n1:foundation",
     "at 2.6 s: kill n1:config_server",
-    "at 2.6 s: kill n2:inference_gateway",
   ]);
   expect(between(3, 4).p95Ms).toBeGreaterThan(120 + 38);
+  expect(nodes[0].tables.has("config_server")).toBe(false);
   for (const node of nodes.slice(0, 3))
     expect(readServerState(node, "inference_gateway").settings).toMatchObject({
       batchSize: 8,

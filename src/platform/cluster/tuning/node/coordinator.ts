@@ -134,7 +134,12 @@ export function startLiveTrials<S extends Coordinating>(ctx: Context, before: S,
     const wait = before.coordinator.waits.find((one) => one.key === key) ?? { key, sinceUs: ctx.now() };
     // Between two rounds, the other nodes' windows may still be on their way.
     if (isRound || (trial.startedUs === null && heard.length >= loopOf(ctx).nodes)) {
-      const command = stepTrial(ctx, loopOf(ctx), { trial, heard, waitedUs: ctx.now() - wait.sinceUs });
+      const command = stepTrial(ctx, loopOf(ctx), {
+        view: before.view,
+        trial,
+        heard,
+        waitedUs: ctx.now() - wait.sinceUs,
+      });
       state = submit(ctx, state, `round:${trial.number}`, command);
     }
     return wait;
