@@ -7,7 +7,7 @@ import { variableOf } from "../../../mabeam/variables/index.ts";
 import { readAgentStates, readTeam } from "../../readings/team.ts";
 import { readTuning } from "../../readings/trials.ts";
 import { LEASE_US } from "../loop/apply-trials.ts";
-import { loopOf, pathOf } from "../loop/config.ts";
+import { criteriaOf, type Goal, type Loop, loopOf, pathOf } from "../loop/config.ts";
 import { isRunning, type LoopView, type Samples, type Trial, TUNER, TUNING } from "../loop/state.ts";
 import { changeText } from "../node/narrate.ts";
 import { VIEW_ROW } from "../node/view.ts";
@@ -103,7 +103,9 @@ export const trialOnMinority = lastingChecker(
 /** Harm is plain if, after so many windows, the nodes were alike before and each trial node is now worse by this share. */
 const PLAIN = { windows: 6, share: 0.8, spread: 0.2, z: 8 } as const;
 
-function isPlainHarm({ nodes, leased, metric: { name, isMaximized } }: Trial): boolean {
+function isPlainHarm({ nodes, leased, changes }: Trial, loop: Loop): boolean {
+  const { study, constraints } = criteriaOf(loop, changes);
+  const { key: name, isMaximized, statistic } = study?.objective ?? (constraints[0] as Goal);
   const samples = nodes.flatMap(({ before, during }) => [before[name], during[name]]);
   if (
     !nodes.every(
@@ -117,7 +119,7 @@ function isPlainHarm({ nodes, leased, metric: { name, isMaximized } }: Trial): b
   const earlier = nodes.map(({ before }) => lossIn(before));
   const gap = Math.min(...on(true)) - Math.max(...on(false));
   // Quantiles are kept as logarithms.
-  const size = /^p\d+ of /.test(name) ? 1 : Math.max(...[...on(true), ...on(false)].map(Math.abs));
+  const size = statistic.startsWith("p") ? 1 : Math.max(...[...on(true), ...on(false)].map(Math.abs));
   const noise = Math.sqrt(Math.max(...samples.map((one) => (one ? one.squares / one.count / one.count : 0))));
   const spread = Math.max(...earlier) - Math.min(...earlier);
   return gap > PLAIN.share * size && spread < PLAIN.spread * gap && gap > PLAIN.z * noise;
@@ -133,8 +135,8 @@ export const stopsHarmEarly = stepChecker<Trial>(
       changedTrials(step).filter(
         ({ leased, rounds, purpose }) => leased.length > 0 && rounds > 0 && purpose !== "holdback",
       ),
-    problemWith: (trial) =>
-      isRunning(trial) && isPlainHarm(trial)
+    problemWith: (trial, { loop }) =>
+      isRunning(trial) && isPlainHarm(trial, loop)
         ? `${changeText(trial)} still runs after ${trial.rounds} rounds of far worse ${trial.metric.name}`
         : undefined,
   },
