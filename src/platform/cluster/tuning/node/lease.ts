@@ -33,12 +33,7 @@ function leaseOf(ctx: Context, loop: Loop, trial: Trial, earlier: Trial | undefi
 }
 
 /** Returns whether the pins have changed. */
-export function followLog(
-  ctx: Context,
-  before: LoopView,
-  view: LoopView,
-  index: number,
-): boolean {
+export function followLog(ctx: Context, before: LoopView, view: LoopView, index: number): boolean {
   const loop = loopOf(ctx);
   const [earlier, trial] = [leasedTrial(ctx, before), leasedTrial(ctx, view)];
   const known = view[TUNING].configured;

@@ -82,8 +82,7 @@ function onLog(ctx: Context, before: TuningServer, { log, news }: LogStep): Tuni
   ) as LoopView;
   const view = { variables, [TUNING]: tuning };
   ctx.tablePut(TUNER, VIEW_ROW, view);
-  if (followLog(ctx, before.view, view, log.index))
-    ctx.sendAfter(DELAY_US.look, ctx.self, "look");
+  if (followLog(ctx, before.view, view, log.index)) ctx.sendAfter(DELAY_US.look, ctx.self, "look");
   const hasMoved = ({ trials }: LoopView[typeof TUNING]): string =>
     trials
       .slice(-8)
