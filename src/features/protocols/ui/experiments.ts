@@ -57,7 +57,8 @@ export function suggestionFor(
   aim: "better" | "worse",
 ): { readonly target: string; readonly value: number } {
   const { spec, value: now } =
-    variables.find((one) => one.spec.metric && "min" in one.spec) ??
+    // A setting, whose name is a path, has no objective that a value could improve.
+    variables.find(({ spec }) => spec.metric && "min" in spec && !spec.name.includes(".")) ??
     variables.find((one) => one.spec.name === LEARNING_RATE) ??
     {};
   if (spec === undefined || !("min" in spec))

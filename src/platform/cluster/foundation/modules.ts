@@ -16,6 +16,7 @@ import { type CoordinatorState, VARIABLES } from "../../mabeam/coordination/inde
 import { isUndecidedOrPending } from "../../mabeam/variables/index.ts";
 import { HEALTH_CALLS } from "../calls/health-calls.ts";
 import { MANAGED_REGISTRY_MODULES } from "../registry/modules.ts";
+import { isBeingMeasured } from "../tuning/progress.ts";
 import { foundationSupervisor } from "./supervisor.ts";
 
 const consensusHooks: ServiceHooks<ConsensusState> = {
@@ -32,7 +33,7 @@ const consensusHooks: ServiceHooks<ConsensusState> = {
 const variablesHooks: ServiceHooks<CoordinatorState> = {
   health(ctx, { view, outstanding }) {
     const subjects = view.proposals
-      .filter(({ state }) => isUndecidedOrPending(state))
+      .filter((one) => isUndecidedOrPending(one.state) && !isBeingMeasured(ctx, view, one))
       .map(({ number }) => `proposal ${number}`);
     // Without a leader a proposal does not even reach the log.
     if (outstanding.some(({ key }) => key.startsWith("open:")))

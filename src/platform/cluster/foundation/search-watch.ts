@@ -11,6 +11,7 @@ import type { NodeHealth } from "../../foundation/health/index.ts";
 import type { Condition } from "../../foundation/service/index.ts";
 import { localView, VARIABLES } from "../../mabeam/coordination/index.ts";
 import { isUndecidedOrPending } from "../../mabeam/variables/index.ts";
+import { isBeingMeasured } from "../tuning/progress.ts";
 import { SEARCH_STALLED } from "./alert-rules.ts";
 
 const TABLE = "search_watch";
@@ -60,7 +61,10 @@ export function searchConditions(ctx: Context, report: NodeHealth, hasAgents: bo
 
 /** Agents run no trial during a vote. One vote after another is progress, so only the same one as last round counts. */
 function awaitsSameProposal(ctx: Context): boolean {
-  const awaited = localView(ctx).proposals.find(({ state }) => isUndecidedOrPending(state))?.id ?? null;
+  const view = localView(ctx);
+  const awaited =
+    view.proposals.find((one) => isUndecidedOrPending(one.state) && !isBeingMeasured(ctx, view, one))?.id ??
+    null;
   if (awaited === ctx.tableGet(TABLE, AWAITED_ROW)) return awaited !== null;
   ctx.tablePut(TABLE, AWAITED_ROW, awaited);
   return false;

@@ -11,6 +11,7 @@ import {
   type AgentRecord,
   agentOf,
   agentsUp,
+  awaitsProbation,
   changeOf,
   guardVerdict,
   isTerminal,
@@ -150,7 +151,8 @@ function leaderDuties(state: CoordinatorState, clockUs: number): readonly Duty[]
     .map((spec) => own(`declare:${spec.name}`, { kind: "declare", spec: spec as Term }));
   for (const proposal of view.proposals) {
     const { id, state: is, deadlineTicks } = proposal;
-    if (is === "accepted") duties.push(own(`activate:${id}`, { kind: "activate", proposal: id, tick }));
+    if (is === "accepted" && !awaitsProbation(view, proposal))
+      duties.push(own(`activate:${id}`, { kind: "activate", proposal: id, tick }));
     if (is === "active" && isCurrent(view, proposal) && guardVerdict(proposal, agentsUp(view)) === "bad") {
       duties.push(own(`rollback:${id}`, { kind: "rollback", proposal: id, reason: "guard", tick }));
     }

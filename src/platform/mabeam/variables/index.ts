@@ -39,6 +39,7 @@ export {
   agentOf,
   agentsOf,
   agentsUp,
+  awaitsProbation,
   findProposal,
   metricOf,
   NO_VARIABLES,

@@ -6,7 +6,7 @@
  */
 
 import { memoizeByObject } from "../../../engine/base/index.ts";
-import { isTerminal, type Proposal } from "./proposal.ts";
+import { changeOf, isTerminal, type Proposal } from "./proposal.ts";
 import type { VariableMetric, VariableSpec, VariableValue } from "./variable-spec.ts";
 
 export type VersionRecord = {
@@ -81,6 +81,22 @@ export const NO_VARIABLES: VariablesState = {
 /** The proposal with this id, newest first. */
 export function findProposal(state: Pick<VariablesState, "proposals">, id: string): Proposal | undefined {
   return state.proposals.findLast((proposal) => proposal.id === id);
+}
+
+/**
+ * Whether an earlier change of one of these variables is on probation. Replacing it would leave it unjudged, and the new
+ * change could only be rolled back to it.
+ */
+export function awaitsProbation(
+  { proposals }: Pick<VariablesState, "proposals">,
+  { changes }: { readonly changes: readonly { readonly variable: string }[] },
+): boolean {
+  return proposals.some(
+    (one) =>
+      one.state === "active" &&
+      (one.probation === "watching" || one.probation === "failed") &&
+      changes.some(({ variable }) => changeOf(one, variable) !== undefined),
+  );
 }
 
 /** The variable with this name, if declared. Safe for any string, including `__proto__`. */

@@ -8,6 +8,7 @@ import { checkUpdate, isNewer, settingsOf } from "../../../foundation/config/ind
 import { type AppliedEntry, DEFERRED, type StateMachine } from "../../../foundation/consensus/index.ts";
 import {
   agentOf,
+  awaitsProbation,
   changeOf,
   closeAsStale,
   isUndecidedOrPending,
@@ -111,14 +112,9 @@ function applyOpen(draft: Draft, command: OpenCommand, inner: Inner, canWait: bo
   const refusal = whyRefused(draft, command);
   if (refusal !== undefined) return ["refused", "not_permitted", refusal];
   const changes = command.changes.map((change) => withVariable(draft, change, inner));
-  // A change that replaced one under probation would leave it unjudged, and could only be rolled back to it.
-  const isWatched = ({ variable }: WantedChange): boolean =>
-    needsVote(variableOf(draft.state, variable)?.spec ?? {}) &&
-    draft.state.proposals.some(
-      (one) =>
-        one.state === "active" && one.probation !== "passed" && one.probation && changeOf(one, variable),
-    );
-  if (canWait && changes.some(isWatched)) return DEFERRED;
+  const isVoted = changes.every(({ variable }) => needsVote(variableOf(draft.state, variable)?.spec ?? {}));
+  // A voted change waits once it is accepted. A forced one would take effect in this entry.
+  if (canWait && command.isForced && isVoted && awaitsProbation(draft.state, { changes })) return DEFERRED;
   const isJudged = changes.some(({ variable }) => sourceOf(loop, variable) !== undefined);
   const opened = {
     ...command,
