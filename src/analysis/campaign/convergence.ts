@@ -18,7 +18,12 @@ import { readServices } from "../../platform/foundation/checkers/index.ts";
 import { isVoter, readLeader, readServer } from "../../platform/foundation/consensus/index.ts";
 import { readAgent, readDirectory } from "../../platform/mabeam/agents/index.ts";
 import { TICK_US } from "../../platform/mabeam/coordination/index.ts";
-import { type Proposal, readVariables, variablesOf } from "../../platform/mabeam/variables/index.ts";
+import {
+  awaitsProbation,
+  type Proposal,
+  readVariables,
+  variablesOf,
+} from "../../platform/mabeam/variables/index.ts";
 import { outcomesOf } from "../run/input-outcomes.ts";
 import type { Run } from "../run/run.ts";
 
@@ -111,7 +116,7 @@ export function unansweredIn(run: Run): readonly Complaint[] {
     checker: "converges_requests",
     key: `${number} of ${pending.length}`,
     graceUs: ANSWER_US,
-    isPaused: awaitsVote(action, run.world) || awaitsProbation(action, run.world),
+    isPaused: awaitsVote(action, run.world) || isForceDeferred(action, run.world),
     text: `"${describeAction(action, run.world.actions)}" at ${atUs / 1e6} s is neither done nor refused`,
   }));
 }
@@ -123,13 +128,11 @@ function awaitsVote(action: Action, { nodes }: World): boolean {
   return wouldForfeitVote(readVariables(nodes), { agent: action.target, node });
 }
 
-/** The log defers a proposal while its variable is on probation, for ten seconds at most. */
-function awaitsProbation({ kind }: Action, { nodes }: World): boolean {
+/** The log defers a forced change while its variable is on probation, for ten seconds at most. */
+function isForceDeferred({ kind }: Action, { nodes }: World): boolean {
   const isWatched = ({ state, probation }: Proposal): boolean =>
     state === "active" && probation === "watching";
-  return (
-    ["propose", "force", "burst", "herd"].includes(kind) && readVariables(nodes).proposals.some(isWatched)
-  );
+  return kind === "force" && readVariables(nodes).proposals.some(isWatched);
 }
 
 /** Every signal that was sent is delivered, lost or in flight. */
@@ -197,12 +200,14 @@ function aboutMembers({ nodes }: World, node: Node): readonly Complaint[] {
 
 /** No proposal stays open beyond its deadline plus two election timeouts. */
 function aboutProposals({ nodes }: World): readonly Complaint[] {
-  return readVariables(nodes)
-    .proposals.filter(({ state }) => state === "open" || state === "accepted")
-    .map(({ id, number, state, deadlineTicks }) => ({
+  const variables = readVariables(nodes);
+  return variables.proposals
+    .filter(({ state }) => state === "open" || state === "accepted")
+    .map(({ id, number, state, deadlineTicks, changes }) => ({
       checker: "converges_proposals",
       key: id,
       graceUs: deadlineTicks * TICK_US + 2 * ELECTION_TIMEOUT_US,
+      isPaused: state === "accepted" && awaitsProbation(variables, { changes }),
       text: `proposal ${number} is ${state} beyond its ${deadlineTicks} ticks and two election timeouts`,
     }));
 }

@@ -91,7 +91,8 @@ function start(ctx: Context, loop: Loop, { view, trial, heard }: Running): Tunin
     ...agreedValues(view, tuned),
     ...valuesOf(trial.changes, trial.purpose === "holdback" ? "value" : "baseValue"),
   };
-  const ageUs = Math.abs(ctx.systemTimeUs() - studyOf(view[TUNING], trial.study).sinceUs);
+  const { epoch, sinceUs } = studyOf(view[TUNING], trial.study);
+  const ageUs = epoch === 0 ? Number.POSITIVE_INFINITY : Math.abs(ctx.systemTimeUs() - sinceUs);
   const nodes = heard.map(({ node, windows }) => {
     const lastUs = windows.at(-1)?.endUs ?? 0;
     // Windows from another trial, or from before the conditions changed, would make a node look different from the others.
