@@ -9,7 +9,7 @@ async function runTemplate(page: Page, fileName: string): Promise<void> {
   await page.getByRole("button", { name: "Edit code" }).click();
   const editor = page.getByRole("complementary", { name: "Code editor" });
   await editor.getByRole("combobox").selectOption(fileName);
-  await expect(editor.getByRole("status")).toContainText("No type errors");
+  if (fileName.endsWith(".ts")) await expect(editor.getByRole("status")).toContainText("No type errors");
   await editor.getByRole("button", { name: "Run", exact: true }).click();
   await waitForRun(page, (run) => run.scenario === "platform" && run.events > 0);
   await editor.getByRole("button", { name: "Close the editor" }).click();
@@ -71,4 +71,14 @@ test("an agent's action is read from a plan, and its event is told", async ({ pa
   await expect(page).toHaveURL(/[?&](do|x)=/);
   await seek(page, 4);
   await show(page, "Events", "agent_02 hit a plateau");
+});
+
+test("agents tune an Elixir GenServer, and the Decisions page lists its trials", async ({ page }) => {
+  await runTemplate(page, "tuned-cache.ex");
+  await seek(page, 7);
+  await show(page, "Overview", "cache_ttl_ms");
+  await goTo(page, "Decisions", "Proposals");
+  await expect(page.getByRole("region", { name: "Trials" }).first()).toContainText(
+    /cache_ttl_ms = \d+Searchn\d, n\dhit rate [\d.]+ → [\d.]+ \(gain [\d.]+% ± [\d.]+%\)Better/,
+  );
 });

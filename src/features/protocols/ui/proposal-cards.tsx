@@ -46,7 +46,8 @@ const TRIAL_COLUMNS: readonly Column<TrialRow>[] = [
   },
 ];
 
-export function TrialsCard({ trials }: { readonly trials: readonly TrialRow[] }): ReactNode {
+export function TrialsCard({ trials }: Pick<CoordinationData, "trials">): ReactNode {
+  if (trials === null) return null;
   return (
     <Card title="Trials" hint="Each compares new values with the current ones">
       <Table
