@@ -1,7 +1,7 @@
 /** Reads `platform_feature/0` of a simulation module, which gives the options of `defineFeature` in Elixir's spelling. */
 
 import { Raise, type Term } from "../../engine/kernel/index.ts";
-import { traced } from "../runtime/errors.ts";
+import { exitReason, traced } from "../runtime/errors.ts";
 import { CompileError } from "../syntax/compile-error.ts";
 import type { SourceFile } from "../syntax/read-source.ts";
 import { stringOf, textOf } from "../terms/binaries.ts";
@@ -111,7 +111,7 @@ export function featureOptionsOf(
   try {
     return { ...convert(observe(simulation, FUNCTION, [], { program, callsMax: CALLS_MAX })), refuse };
   } catch (thrown) {
-    if (thrown instanceof Raise) return refuse(describeCrash(traced(thrown).reason) ?? "it has crashed");
+    if (thrown instanceof Raise) return refuse(describeCrash(exitReason(traced(thrown))) ?? "it has crashed");
     return refuse((thrown as Error).message);
   }
 }

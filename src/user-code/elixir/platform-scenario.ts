@@ -21,6 +21,8 @@ import { messagesOf } from "./application-views.ts";
 /** The first with live variables. */
 const EDITION = 2;
 const ENVIRONMENT = "application_env";
+/** The application's first process. When it ends, the application starts again. */
+const INIT = "application_init";
 const STARTER = "elixir_starter";
 /** The named processes of an earlier start, which take the others with them. */
 const LEFT_OVER = ["workload", "application_controller", REX];
@@ -40,7 +42,7 @@ const environment: Service<null> = {
 };
 
 const STARTER_CHILD: ChildSpec = {
-  id: "application",
+  id: INIT,
   start: [STARTER, "start_link", []],
   shutdown: "brutal_kill",
 };
@@ -54,6 +56,7 @@ function starterOf({ boot }: Application): Module {
         const earlier = LEFT_OVER.flatMap((name) => ctx.whereis(name) ?? []);
         for (const pid of earlier) ctx.exit(pid, "kill");
         if (earlier.length > 0) yield* receiveWithin(RESTART_US, () => false);
+        ctx.register(INIT, ctx.self);
         return become(...boot);
       },
     },

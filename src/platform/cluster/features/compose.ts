@@ -3,10 +3,10 @@
 import { assert, err, mistake, ok, type Result } from "../../../engine/base/index.ts";
 import { EDITION_PARAMETER, editionSpec } from "../../../engine/world/edition.ts";
 import type { InputRecord } from "../../../engine/world/input.ts";
-import { type Parameters, type Scenario, variablesIn } from "../../../engine/world/scenario.ts";
+import { type Parameters, type Resources, type Scenario, variablesIn } from "../../../engine/world/scenario.ts";
 import type { ScenarioSummary } from "../../../engine/world/scenario-summary.ts";
 import { withReport } from "../readings/table-scores.ts";
-import { clusterCode } from "../setup/cluster.ts";
+import { clusterCode, whyVariablesMisfit } from "../setup/cluster.ts";
 import { TUNING_PARAMETER } from "../setup/parameters.ts";
 import { variablesOfFeatures } from "../tuning/feature-variable.ts";
 import { targetOf } from "../tuning/targets.ts";
@@ -137,8 +137,8 @@ function composeChecks(base: Scenario, features: readonly PlatformFeature[]): Pa
     checkFiles: (...given) =>
       base.checkFiles?.(...given) ??
       whyVariablesClash(base, features, given[0]) ??
-      whyNoLoop(features, given[0]) ??
-      first(({ check }) => check?.(...given)),
+      first(({ check }) => check?.(...given)) ??
+      whyNotTunable(features, ...given),
     whyExpected: (...given) =>
       first(({ whyExpected }) => whyExpected?.(...given)) ?? base.whyExpected?.(...given),
     ...(startUps.length > 0 && {
@@ -161,11 +161,16 @@ function whyVariablesClash(
   return undefined;
 }
 
-function whyNoLoop(features: readonly PlatformFeature[], parameters: Parameters): string | undefined {
+function whyNotTunable(
+  features: readonly PlatformFeature[],
+  parameters: Parameters,
+  resources: Resources,
+): string | undefined {
   const live = features
     .flatMap(({ variables = [] }) => variables)
     .find(({ objective }) => objective !== undefined);
-  if (live === undefined || hasLoop(parameters)) return undefined;
+  if (live === undefined) return undefined;
+  if (hasLoop(parameters)) return whyVariablesMisfit(parameters, resources, features);
   return `the variable ${live.name} has an objective, which needs edition 2; use definePlatform({ edition: 2 }) or --set edition=2`;
 }
 

@@ -261,6 +261,31 @@ function shardCount(parameters: BootParameters, { train }: LearningTask): number
   return Math.min(trainingOf(parameters).trainingShards, agents, Math.ceil(train.rows / SHARD_ROWS_MIN));
 }
 
+function withTuning(
+  given: Parameters,
+  { extension, variables }: Pick<ReturnType<typeof extendCluster>, "extension" | "variables">,
+): ReturnType<typeof withLoop> {
+  const parameters = typed(given);
+  const settings = [...settingsOf(parameters, extension), ...foundationSettings(parameters.nodes)];
+  const metrics = [...STANDARD_METRICS, ...metricsOf(parameters, extension)];
+  return withLoop({ parameters: given, variables, settings, metrics }, extension);
+}
+
+/** Why a live variable does not fit the settings and metrics of this run. */
+export function whyVariablesMisfit(
+  given: Parameters,
+  resources: Resources,
+  features: readonly PlatformFeature[],
+): string | undefined {
+  const extended = extendCluster(features, given, resources);
+  try {
+    withTuning(given, extended);
+    return undefined;
+  } catch (error) {
+    return (error as Error).message;
+  }
+}
+
 export function clusterCode(
   given: Parameters,
   resources: Resources,
@@ -269,9 +294,7 @@ export function clusterCode(
   const parameters = typed(given);
   const { task, extension, guards, variables } = extendCluster(features, given, resources);
   const { nodes, agentsPerNode } = parameters;
-  const settings = [...settingsOf(parameters, extension), ...foundationSettings(nodes)];
-  const metrics = [...STANDARD_METRICS, ...metricsOf(parameters, extension)];
-  const tuned = withLoop({ parameters: given, variables, settings, metrics }, extension);
+  const tuned = withTuning(given, { extension, variables });
   const added = withProtocolEngine(given, withGossipBarrier(given, tuned.added));
   const extended = [
     withPlaceholders(agentModule),
