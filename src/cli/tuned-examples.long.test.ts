@@ -1,5 +1,6 @@
 // The two caches that agents tune by live metrics, through the real command.
 
+import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -83,4 +84,18 @@ test("an Elixir application starts again after a kill, with one workload and the
   expect(summary.caching["cache.reads"]).toSatisfy((reads: number) => reads > 500 && reads <= 600);
   // With the initial 50 ms, one read in ten is a hit.
   expect(summary.caching["cache.hits"]).toBeGreaterThan(300);
+});
+
+test("the Elixir cache runs on the BEAM as it is, and follows its environment", () => {
+  const [server] = readFileSync("examples/tuned-cache.ex", "utf8").split("defmodule Cache.Simulation");
+  // The Hex package :telemetry is not installed.
+  const script = `defmodule :telemetry, do: def(execute(_event, %{hit: hit}), do: IO.write(hit))
+${server}
+Cache.start_link([])
+for ttl_ms <- [0, 0, 3_600_000] do
+  Application.put_env(:cache, :ttl_ms, ttl_ms)
+  Cache.get(1)
+end`;
+  writeFileSync(join(folder, "beam.exs"), script);
+  expect(execFileSync("elixir", [join(folder, "beam.exs")], { encoding: "utf8" })).toBe("001");
 });

@@ -51,7 +51,7 @@ export const VariablesCard = memo(function VariablesCard(props: VariablesCardPro
     </>
   );
   return (
-    <Card title="Variables" action={header}>
+    <Card title="Variables" hint={quorum === "committing" ? standingText(tuning) : ""} action={header}>
       <Values {...{ tuning, select }} />
       <div className="ballot" data-open={!isProposing && proposal?.state === "open"}>
         {isProposing ? (
@@ -72,6 +72,15 @@ export const VariablesCard = memo(function VariablesCard(props: VariablesCardPro
   );
 });
 
+/** What is on probation, or else what was rolled back. */
+function standingText({ variables }: Tuning): string {
+  for (const wanted of ["on probation", "rolled back"]) {
+    const names = variables.flatMap(({ name, standing }) => (standing === wanted ? name : []));
+    if (names.length > 0) return `${names.length === 1 ? names[0] : `${names.length} variables`} ${wanted}`;
+  }
+  return "";
+}
+
 function Values({
   tuning: { variables, subject },
   select,
@@ -91,7 +100,7 @@ function Values({
           <span>
             <b className="number">{valueText(value)}</b>{" "}
             <span className="platform-quiet">
-              {standing ?? `v${version}${appliedBy < agents ? ` · ${appliedBy} of ${agents}` : ""}`}
+              {`v${version}${appliedBy < agents ? ` · ${appliedBy} of ${agents}` : ""}`}
             </span>
           </span>
         </button>

@@ -30,7 +30,7 @@ const PROPOSAL_COLUMNS: readonly Column<ProposalRow>[] = [
 
 const TRIAL_COLUMNS: readonly Column<TrialRow>[] = [
   { title: "No.", value: ({ number }) => number, numeric: true, widthPx: 56 },
-  { title: "Values", value: ({ values }) => values, render: ({ values }) => wrapped(values) },
+  { title: "Values", value: ({ values }) => values, render: ({ values }) => wrapped(values), widthPx: 230 },
   { title: "Purpose", value: ({ purpose }) => purpose, widthPx: 92 },
   { title: "Runs on", value: ({ where }) => where, widthPx: 92 },
   { title: "Pooled result", value: ({ result }) => result, render: ({ result }) => wrapped(result) },

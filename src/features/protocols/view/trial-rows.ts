@@ -31,8 +31,8 @@ function pooledText({ pooled, metric }: Trial): string {
   if (pooled === null) return "–";
   const { current, candidate, gain, margin } = pooled;
   const [from, to] = [current, candidate].map((value) => Number(value.toPrecision(3)));
-  const doubt = margin === null ? "" : ` ± ${percentText(Math.abs(margin), 1)}`;
-  return `${metric.name} ${from} → ${to} (${gain < 0 ? "loss" : "gain"} ${percentText(Math.abs(gain), 1)}${doubt})`;
+  const doubt = margin === null || margin === 0 ? "" : ` ± ${percentText(Math.abs(margin), 1)}`;
+  return `${metric.name} ${from} → ${to} (${percentText(Math.abs(gain), 1)}${doubt} ${gain < 0 ? "worse" : "better"})`;
 }
 
 /** Newest first. */
