@@ -18,6 +18,7 @@ import { type LastGood, lastGoodOf, withLastGood } from "./state.ts";
 export function keepLastGood(ctx: Context, before: AgentState, agent: AgentState): AgentState {
   const view = localView(ctx);
   const known = lastGoodOf(agent.learnt);
+  const tasks = before.learnt.tasks + (before.training === null ? 0 : 1);
   const { model, lastAccuracy, controlAccuracy } = before.learnt;
   const behind = Math.max(0, (controlAccuracy ?? 0) - (lastAccuracy ?? 0));
   const added = view.proposals
@@ -25,7 +26,7 @@ export function keepLastGood(ctx: Context, before: AgentState, agent: AgentState
       const isNew = ({ variable, version }: (typeof changes)[number]): boolean =>
         sourceOf(loopOf(ctx), variable) === "training" &&
         agent.learnt.applied[variable]?.version === version &&
-        (before.learnt.applied[variable]?.version ?? version) < version;
+        (before.learnt.applied[variable]?.version ?? 0) < version;
       return (
         state === "active" &&
         probation !== undefined &&
@@ -33,7 +34,7 @@ export function keepLastGood(ctx: Context, before: AgentState, agent: AgentState
         known.every((one) => one.proposal !== id)
       );
     })
-    .map(({ id }): LastGood => ({ proposal: id, model, behind }));
+    .map(({ id }): LastGood => ({ proposal: id, model, behind, tasks }));
   if (added.length === 0) return agent;
   const next = withLastGood(agent, [...known, ...added]);
   saveAgent(ctx, next.learnt, true);

@@ -45,6 +45,8 @@ export type Member = {
 export type LastGood = {
   readonly proposal: string;
   readonly model: Plain<PackedModel>;
+  /** How many tasks the agent had begun by then. */
+  readonly tasks: number;
   /** By how much accuracy it was behind the control model already. */
   readonly behind: number;
 };
@@ -74,7 +76,7 @@ export function inheritLastGood(
   checkpoint: AgentState["learnt"],
   from: AgentState["learnt"],
 ): AgentState["learnt"] {
-  const known = lastGoodOf(from);
+  const known = lastGoodOf(from).map((one) => ({ ...one, tasks: checkpoint.tasks }));
   return known.length === 0 ? checkpoint : ({ ...checkpoint, [FIELD]: known } as AgentState["learnt"]);
 }
 

@@ -11,8 +11,8 @@ import {
 import { observe } from "./apply-studies.ts";
 import { TUNING_BUGS } from "./bugs.ts";
 import type { TrialRequest, TuningCommand } from "./commands.ts";
-import { criteriaOf, definitionOf, sourceOfAll } from "./config.ts";
-import { addTrial, type Draft, endTrial, putTrial, reviseStudy, runningTrial } from "./draft.ts";
+import { criteriaOf, definitionOf, pathOf, sourceOfAll } from "./config.ts";
+import { addTrial, type Draft, endTrial, holdBack, putTrial, reviseStudy, runningTrial } from "./draft.ts";
 import { judgeByAgents, withReport } from "./pool-agents.ts";
 import { excessOf, judgeByNodes, sidesOf, watchNodes, withWindow } from "./pool-nodes.ts";
 import {
@@ -20,6 +20,7 @@ import {
   areCurrent,
   isCurrent,
   isKnownHarm,
+  isOverridden,
   isProbation,
   isRunning,
   isSameChange,
@@ -85,10 +86,12 @@ export function cancelLiveSearch(draft: Draft): void {
 }
 
 /** One change of related variables is under way at a time, since it would make the others stale. */
-function maySearch({ state, hasDefect }: Draft, source: Source, { changes }: TrialRequest): boolean {
+function maySearch({ state, loop, hasDefect }: Draft, source: Source, { changes }: TrialRequest): boolean {
   const tuning = state[TUNING];
   if (isKnownHarm(state, valuesOf(changes)) && !hasDefect(TUNING_BUGS.forgetsHarm)) return false;
   if (changes.some(({ variable }) => variableOf(state, variable)?.isFrozen)) return false;
+  if (changes.some(({ variable, baseVersion }) => isOverridden(tuning, pathOf(loop, variable), baseVersion)))
+    return false;
   const related = changes.flatMap(({ variable }) => [variable, ...studyOf(tuning, variable).reads]);
   const isRelated = (other: { readonly changes: Trial["changes"] }): boolean =>
     other.changes.some(({ variable }) => related.includes(variable));
@@ -181,13 +184,9 @@ export function applyWindows(draft: Draft, { trial: number, windows }: Command<"
 
 /** A holdback finds out whether the change is the cause. One node has nothing to compare with, so there the suspicion decides. */
 function followSuspicion(draft: Draft, trial: Trial, suspects: readonly number[]): void {
-  const { source, changes, by, proposal, pooled } = trial;
-  if (draft.loop.nodes === 1 || draft.hasDefect(TUNING_BUGS.blamesWithoutControl)) {
-    endTrial(draft, trial, pooled === null && suspects.length === 0 ? "harmless" : "harmful");
-    return;
-  }
-  endTrial(draft, trial, "suspect");
-  addTrial(draft, { source, purpose: "holdback", changes, by, proposal, leased: suspects });
+  if (draft.loop.nodes === 1 || draft.hasDefect(TUNING_BUGS.blamesWithoutControl))
+    endTrial(draft, trial, trial.pooled === null && suspects.length === 0 ? "harmless" : "harmful");
+  else holdBack(draft, trial, suspects);
 }
 
 function keepObservations(draft: Draft, trial: Trial): void {
