@@ -74,7 +74,8 @@ test.each([
 });
 
 test("an Elixir application starts again after a kill, with one workload and the agreed environment", async () => {
-  const plan = "at 1 s: configure cache.ttl_ms = 10000\nat 2 s: kill n1:Cache\nat 3 s: kill n1:application_init";
+  const plan =
+    "at 1 s: configure cache.ttl_ms = 10000\nat 2 s: kill n1:Cache\nat 3 s: kill n1:application_init";
   writeFileSync(join(folder, "plan.txt"), plan);
   const options = "--until 6s --faults plan.txt --set nodes=1,agentsPerNode=1,tuning=off --summary --json";
   const { exitCode, stdout, stderr } = await mabeam("tuned-cache.ex", options);

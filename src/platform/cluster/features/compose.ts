@@ -3,7 +3,12 @@
 import { assert, err, mistake, ok, type Result } from "../../../engine/base/index.ts";
 import { EDITION_PARAMETER, editionSpec } from "../../../engine/world/edition.ts";
 import type { InputRecord } from "../../../engine/world/input.ts";
-import { type Parameters, type Resources, type Scenario, variablesIn } from "../../../engine/world/scenario.ts";
+import {
+  type Parameters,
+  type Resources,
+  type Scenario,
+  variablesIn,
+} from "../../../engine/world/scenario.ts";
 import type { ScenarioSummary } from "../../../engine/world/scenario-summary.ts";
 import { withReport } from "../readings/table-scores.ts";
 import { clusterCode, whyVariablesMisfit } from "../setup/cluster.ts";
