@@ -20,17 +20,18 @@ import {
 import { OwnExperiments, ProtocolSettings } from "./settings.tsx";
 import "./decisions.css";
 
+const NO_PLATFORM = (
+  <EmptyState
+    title="This scenario does not run the platform"
+    reason="Open the scenario “Multi-agent platform” to use this page."
+  />
+);
+
 export function PageComponent(props: PageProps<"coordination">): ReactNode {
   const { assigns, act, params, setParams, playing, drawTimeUs } = props;
   const session = useSession();
   const { data } = assigns;
-  if (data === null)
-    return (
-      <EmptyState
-        title="This scenario does not run the platform"
-        reason="Open the scenario “Multi-agent platform” to use this page."
-      />
-    );
+  if (data === null) return NO_PLATFORM;
   const { shown, proposals } = data;
   const voted = shown !== null && shown.voters.length > 0 ? shown : null;
   const onShow = (proposal: string): void => setParams({ proposal });
@@ -75,7 +76,7 @@ export function PageComponent(props: PageProps<"coordination">): ReactNode {
           }
         />
       )}
-      {data.trials === null ? null : <TrialsCard trials={data.trials} />}
+      <TrialsCard trials={data.trials} />
       <Details title="Votes and recent proposals">
         <Grid columnMinPx={480}>
           {voted === null ? null : <ExplanationCard explanation={voted.explanation} />}
