@@ -163,7 +163,7 @@ export { TEST_MESSAGES } from "./test-suites/messages.ts";
 export { readTests } from "./test-suites/read-tests.ts";
 export { SUITES, type Suite, TEST_RUNNER, type TestResult } from "./test-suites/result.ts";
 export { TUNING_CHECKERS } from "./tuning/checkers/index.ts";
-export { TUNING_MESSAGES } from "./tuning/events.ts";
+export { TUNING_MESSAGES } from "./tuning/messages.ts";
 export { variablesOfFeatures } from "./tuning/feature-variable.ts";
 export { type Forecast, forecastProposal } from "./tuning/forecast.ts";
 export type { Trial } from "./tuning/loop/state.ts";

@@ -52,7 +52,7 @@ test("without the cap the same liars win, as the upper bar had said", () => {
   const capped = open("weighted-voting", 42).press(0.2);
   const lifted = open("weighted-voting", 42, primaryExperiment(capped).parameters, capped.inputs).at(6.6);
   expect(shareFor(weightsOf(lifted.shown).capped)).toBeCloseTo(shareFor(weightsOf(capped.shown).uncapped), 1);
-  expect([lifted.shown.outcome, outcomeOf(lifted).tone]).toEqual(["Accepted", "bad"]);
+  expect([lifted.shown.outcome, outcomeOf(lifted).tone]).toEqual(["On probation", "bad"]);
   expect(primaryExperiment(lifted).parameters).toEqual({ weightCapPercent: 23 });
 });
 

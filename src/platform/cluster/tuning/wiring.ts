@@ -11,7 +11,7 @@ import type { ClusterExtension, PlatformFeature } from "../features/feature.ts";
 import { ADDED_ALERT_RULES, conditionRule } from "../foundation/alert-rules.ts";
 import type { MachineGuard } from "../model/team-machine.ts";
 import { editionOf } from "../setup/editions.ts";
-import { TUNING_PARAMETER } from "../setup/parameters.ts";
+import { type PlatformParameters, TUNING_PARAMETER } from "../setup/parameters.ts";
 import { POOLED } from "./agent/pooled.ts";
 import { TUNING_EVENTS } from "./events.ts";
 import type { FeatureVariable } from "./feature-variable.ts";
@@ -43,7 +43,7 @@ export function tuningHooks(
 }
 
 interface Run {
-  readonly parameters: Parameters;
+  readonly parameters: PlatformParameters;
   readonly variables: readonly FeatureVariable[];
   /** All that the nodes have. */
   readonly settings: ConfigSchema;
@@ -58,8 +58,8 @@ export function withLoop(
   if (!hasLoop(parameters)) return { added, guards: [] };
   const loop = createLoop({
     ...run,
-    nodes: Number(parameters["nodes"]),
-    deadlineUs: 1_000 * Number(parameters["deadlineMs"]),
+    nodes: Number(parameters.nodes),
+    deadlineUs: 1_000 * Number(parameters.deadlineMs),
   });
   return {
     guards: [withTuningLoop(loop)],

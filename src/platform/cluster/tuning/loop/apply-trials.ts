@@ -113,7 +113,12 @@ export function applyReports(draft: Draft, { trial: number, round, reports }: Co
     basis: Object.assign({}, ...current.map(({ basis }) => basis), known.basis),
   };
   for (const { agent, audit } of current) if (audit === "refuted") distrust(draft, agent);
-  const { pooled, verdict } = judgeByAgents(trial, agentsUp(draft.state).length, draft.hasDefect);
+  const elapsedUs = Math.abs(draft.state[TUNING].nowUs - (trial.startedUs ?? 0));
+  const { pooled, verdict } = judgeByAgents(
+    trial,
+    { teamSize: agentsUp(draft.state).length, elapsedUs },
+    draft.hasDefect,
+  );
   if (verdict === null) putTrial(draft, { ...trial, pooled });
   else endTrial(draft, { ...trial, pooled }, verdict);
 }

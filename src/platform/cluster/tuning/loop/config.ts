@@ -55,7 +55,7 @@ export function loopOf(where: Pick<Context, "code">): Loop {
 }
 
 /** How long a node runs on a new value before its windows count. */
-export const SETTLE_US = 800_000;
+const SETTLE_US = 800_000;
 
 /** Those that change how an agent trains. Each is measured under all the others. */
 export const TRAINING_VARIABLES: readonly string[] = [

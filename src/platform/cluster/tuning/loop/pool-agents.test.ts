@@ -15,12 +15,12 @@ const reportsOf = (gains, more = {}) =>
   }));
 const times = (count, value) => Array(count).fill(value);
 
-function verdictOn(reports, trial = {}) {
+function verdictOn(reports, { elapsedUs = 0, ...trial } = {}) {
   const agents = reports.reduce(withReport, []);
   const metric = { name: "cost", isMaximized: false };
   return judgeByAgents(
     { source: "measure", purpose: "vote", rounds: 1, roundsMax: 8, metric, agents, ...trial },
-    10,
+    { teamSize: 10, elapsedUs },
     () => false,
   ).verdict;
 }
@@ -46,8 +46,8 @@ test("an outlier is audited; it counts in full if confirmed, and not at all if r
   expect(["confirmed", "refuted", undefined].map(audited)).toEqual(["worse", "better", null]);
 });
 
-test("a gain waits two more rounds for agents that have not reported, and a loss does not", () => {
-  expect([1, 2, 3].map((rounds) => verdictOn(reportsOf(times(6, 0.1)), { rounds }))).toEqual([
+test("a gain waits for agents that have not reported, and a loss does not", () => {
+  expect([0, 2e6, 2.5e6].map((elapsedUs) => verdictOn(reportsOf(times(6, 0.1)), { elapsedUs }))).toEqual([
     null,
     null,
     "better",

@@ -28,8 +28,8 @@ const PROBATION_SAMPLES = 320;
 const PROBATION_ROUNDS_MIN = 2;
 /** At the end of a probation, a loss of this share is not kept just because it rests on a few rare events. */
 const SEVERE = 0.5;
-/** An agent that has not reported may be the one that a change harms, so a gain waits so many rounds for it. */
-const ROUNDS_FOR_LATE = { trial: 3, probation: 8 } as const;
+/** An agent that has not reported may be the one that a change harms, so a gain waits so long for it. */
+const WAIT_FOR_LATE_US = { trial: 2_500_000, probation: 4_000_000 } as const;
 /** Of validation accuracy or R², against the last good model. */
 const ACCURACY = { collapse: -0.1, decline: -0.03, rise: 0.01, rounds: 3 } as const;
 
@@ -131,10 +131,10 @@ function survivesLiars(agents: readonly AgentEvidence[], sign: number, liars: nu
   return rest.length > 0 && sign * meanOfAll(rest.map(({ gains }) => gains.mean)) > 0;
 }
 
-/** `teamSize` is the number of agents that are up. A verdict of null means "measure more". */
+/** `teamSize` is the number of agents that are up, and `elapsedUs` the age of the trial. A verdict of null means "measure more". */
 export function judgeByAgents(
   trial: Trial,
-  teamSize: number,
+  { teamSize, elapsedUs }: { readonly teamSize: number; readonly elapsedUs: number },
   hasDefect: HasDefect,
 ): { readonly pooled: Pooled | null; readonly verdict: Verdict | null } {
   const { source, rounds, roundsMax, metric } = trial;
@@ -175,8 +175,8 @@ export function judgeByAgents(
     ? survivesLiars(agents, Math.sign(gain), liars)
     : gain < 0 || isGullible || median(agents.map(({ gains }) => gains.mean)) > 0;
   const isDoubtful = (tested === "better" || tested === "worse") && !isSupported;
-  const patience = ROUNDS_FOR_LATE[trial.purpose === "probation" ? "probation" : "trial"];
-  if (isAudited && gain >= 0 && trial.agents.length < teamSize && rounds < patience && !isLast)
+  const patienceUs = WAIT_FOR_LATE_US[trial.purpose === "probation" ? "probation" : "trial"];
+  if (isAudited && gain >= 0 && trial.agents.length < teamSize && elapsedUs < patienceUs && !isLast)
     return { pooled, verdict: null };
   const verdict = isDoubtful ? (isLast || isExact ? "not_sure" : undefined) : tested;
   if (trial.purpose !== "probation") return { pooled, verdict: verdict ?? null };

@@ -41,7 +41,7 @@ export function lossOf(goal: Goal, value: number): number {
   return (goal.isMaximized ? -scaled : scaled) + 0;
 }
 
-export function valueOfLoss(goal: Goal, loss: number): number {
+function valueOfLoss(goal: Goal, loss: number): number {
   const scaled = (goal.isMaximized ? -loss : loss) + 0;
   return isLogarithmic(goal) ? exp(scaled) : scaled;
 }

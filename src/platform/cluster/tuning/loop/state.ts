@@ -202,7 +202,7 @@ export const NO_TUNING: Tuning = {
   configured: {},
 };
 
-export const NEW_STUDY: Study = {
+const NEW_STUDY: Study = {
   epoch: 0,
   sinceUs: 0,
   observations: [],
