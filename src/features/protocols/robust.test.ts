@@ -93,7 +93,9 @@ describe("an auction of ten", () => {
   });
 
   test("lets four that measure severe harm outbid six small gains every time, also when they bid late", () => {
-    const measure = (value, { agentIndex }) => (value === 50 ? 1 : agentIndex % 5 < 3 ? 0.99 : 100);
+    // The six have far larger costs, so the pooled result is a gain, and only the auction protects the four.
+    const measure = (value, { agentIndex }) =>
+      agentIndex % 5 < 3 ? (value === 50 ? 10_000 : 9_000) : value === 50 ? 1 : 100;
     const plan = `at 1 s: propose a = 60
       at 1.5 s: propose a = 61
       ${["04", "05", "09", "10"].map((agent) => `at 1.9 s: make agent_${agent} delayed`).join("\n")}

@@ -122,7 +122,8 @@ export interface SecuritySample {
 
 export function takeSecuritySample(nodes: readonly Node[]): SecuritySample {
   const passed = readSecurity(nodes)?.forgeries.findLast(
-    ({ forgedCounted, outcome }) => forgedCounted > 0 && outcome === "accepted",
+    ({ forgedCounted, outcome }) =>
+      forgedCounted > 0 && (outcome === "accepted" || outcome === "rolled_back"),
   );
   return { lastForged: passed?.proposal ?? 0 };
 }

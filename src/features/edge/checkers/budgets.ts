@@ -22,10 +22,14 @@ const memory = deviceChecker(
       if (!isNew(result) || held !== undefined || kind === "validation" || kind === "turn") continue;
       const changes =
         result.kind === "vote" ? result.proposal.changes : result.kind === "trial" ? [result.candidate] : [];
-      const bytes = memoryBytesOf(agent, kind === "task" || kind === "role" ? "task" : "comparison", changes);
+      const bytes = memoryBytesOf(
+        agent,
+        kind === "task" || kind === "role" || kind === "tuning" ? "task" : "comparison",
+        changes,
+      );
       if (bytes > budget.memoryBytes)
         return {
-          problem: `began a ${kind === "role" ? "job" : kind} that needs ${bytes} of its ${budget.memoryBytes} bytes`,
+          problem: `began a ${kind === "role" || kind === "tuning" ? "job" : kind} that needs ${bytes} of its ${budget.memoryBytes} bytes`,
         };
     }
     return {};

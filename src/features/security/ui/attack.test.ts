@@ -6,7 +6,7 @@ import { manifest } from "../manifest.ts";
 import { createSecurityView } from "../view/security-view.ts";
 import { lastAttack, nextStep, outcomeOf } from "./attack.ts";
 
-test("the guard denies the attack; without signatures it passes and ruins the model", () => {
+test("the guard denies the attack; without signatures it passes, harms the model and is rolled back", () => {
   const { at, act } = playPreset(manifest.scenarios[0], createSecurityView(), 1, { agentsPerNode: 1 });
   act(...nextStep(at(0.2).data).actions);
   const denied = at(3.5).data;
@@ -19,14 +19,29 @@ test("the guard denies the attack; without signatures it passes and ruins the mo
   });
   expect(outcomeOf(denied).tone).toBe("good");
   act(...nextStep(at(8).data).actions);
+  const passed = at(8.5).data;
+  expect(lastAttack(passed, "off")).toMatchObject({ change, forgedDenied: 0, outcome: "accepted" });
   const { data } = at(18);
-  expect(lastAttack(data, "off")).toMatchObject({ change, forgedDenied: 0, outcome: "accepted" });
   expect(data.history.forgery.atS).toBeGreaterThanOrEqual(8);
-  expect(data.history.agents.at(-1)).toBeLessThan(data.history.control.at(-1) - 0.1);
+  expect(data.history.agents.at(-1)).toBeGreaterThan(data.history.control.at(-1) - 0.02);
   expect(outcomeOf(data)).toMatchObject({
     tone: "bad",
-    text: expect.stringMatching(/passed: accuracy fell from/),
+    text: expect.stringMatching(/passed\. It did harm, so it was rolled back/),
   });
+  act(...nextStep(data).actions);
+  expect(outcomeOf(at(21).data).text).toMatch(/denied 3 forged ballots.* rejected/);
+}, 30_000);
+
+test("in edition 1 nothing undoes a forged vote", () => {
+  const { at, act } = playPreset(manifest.scenarios[0], createSecurityView(), 1, {
+    agentsPerNode: 1,
+    edition: 1,
+  });
+  act(...nextStep(at(0.2).data).actions);
+  act(...nextStep(at(8).data).actions);
+  const { data } = at(18);
+  expect(data.history.agents.at(-1)).toBeLessThan(data.history.control.at(-1) - 0.1);
+  expect(outcomeOf(data).text).toMatch(/passed: accuracy fell from/);
   act(...nextStep(data).actions);
   expect(outcomeOf(at(21).data).text).toMatch(/denied 3 forged ballots.* does not undo the earlier/);
 }, 30_000);

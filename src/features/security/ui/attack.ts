@@ -63,10 +63,14 @@ export function outcomeOf(data: SecurityData): TopicOutcome {
   if (data.signatures === "off") {
     if (attack === undefined)
       return { tone: "warning", text: "Signatures are off, so the guard believes any name on a ballot." };
+    const passed = {
+      accepted: `and the proposal passed${damageOf(data)}`,
+      rolled_back: "and the proposal passed. It did harm, so it was rolled back",
+    };
     const result =
-      attack.outcome === "accepted"
-        ? `and the proposal passed${damageOf(data)}`
-        : `and the proposal is ${attack.outcome.replace("_", " ")}`;
+      attack.outcome === "accepted" || attack.outcome === "rolled_back"
+        ? passed[attack.outcome]
+        : `and the proposal is ${attack.outcome}`;
     return {
       tone: "bad",
       text: `With signatures off, ${attack.forgedCounted} forged ${attack.forgedCounted === 1 ? "ballot" : "ballots"} counted ${result}.`,

@@ -7,7 +7,7 @@ import { flopsOfForward, isPending, validationOf } from "../../../mabeam/learnin
 import { type Behaviour, behaviourOf, DELAY_US } from "../../../mabeam/protocols/index.ts";
 import { findProposal, variableOf } from "../../../mabeam/variables/index.ts";
 import type { AgentState } from "../../model/agent-state.ts";
-import { canComputeNow } from "../../model/role.ts";
+import { canComputeNow, roleOf } from "../../model/role.ts";
 import { measureChanges } from "../compare.ts";
 import type { Measurement, Report, Sampling } from "../loop/commands.ts";
 import { loopOf } from "../loop/config.ts";
@@ -53,7 +53,8 @@ export function contribute(ctx: Context, before: AgentState, view: LoopView): Ag
     if (taken === undefined || !canComputeNow(ctx, agent, taken.flops)) return last;
     const round = trial.rounds + 1;
     const report: Report = { ...taken.measurement, trial: trial.number, round, agent: agent.spec.id };
-    agent = measureFor(ctx, agent, taken.flops, [MEASURED, report as Term]);
+    const admitted = roleOf(ctx).admitJob?.(ctx, agent, { flops: taken.flops, message: null }).agent ?? agent;
+    agent = measureFor(ctx, admitted, taken.flops, [MEASURED, report as Term]);
     return { ...last, round, atUs: ctx.now(), isMeasuring: true, report: null };
   });
   return withMember(agent, { contributions });
@@ -108,7 +109,9 @@ function byTraining(ctx: Context, agent: AgentState, view: LoopView, trial: Tria
   const isBehind = Object.keys(trial.basis).some(
     (name) => agent.learnt.applied[name]?.version !== variableOf(view, name)?.version,
   );
-  if (proposal === undefined || isBehind) return undefined;
+  // An agent that has declined to vote, as for lack of memory, does not train copies either.
+  const isAsked = memberOf(agent).awaited.some(({ id }) => id === trial.proposal);
+  if (proposal === undefined || isBehind || !isAsked) return undefined;
   const changes = trial.changes.map((change) => ({ ...change, version: 0 }));
   const comparison = measureChanges(ctx, agent, { ...proposal, changes });
   if (typeof comparison === "string" || isPending(comparison)) return undefined;

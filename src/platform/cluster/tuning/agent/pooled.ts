@@ -5,6 +5,7 @@ import { localView, proposeAsync } from "../../../mabeam/coordination/index.ts";
 import { behaviourOf } from "../../../mabeam/protocols/index.ts";
 import { isUndecidedOrPending, variableOf } from "../../../mabeam/variables/index.ts";
 import type { AgentState } from "../../model/agent-state.ts";
+import { canComputeNow } from "../../model/role.ts";
 import { TUNING_BUGS } from "../loop/bugs.ts";
 import { loopOf, sourceOf } from "../loop/config.ts";
 import { isKnownHarm, isRunning, type LoopView, type Trial, TUNING, winnersOf } from "../loop/state.ts";
@@ -87,7 +88,9 @@ function onMessage(ctx: Context, message: Term, agent: AgentState): AgentState |
 export const POOLED: Strategy = {
   onTick(ctx, before) {
     const agent = settleLastGood(ctx, before);
-    return agent.isSuspended || !isSearchOn(ctx) ? agent : explore(ctx, agent);
+    return agent.isSuspended || !isSearchOn(ctx) || !canComputeNow(ctx, agent, 0)
+      ? agent
+      : explore(ctx, agent);
   },
   onMessage,
   evaluate: awaitEvidence,

@@ -68,9 +68,11 @@ function applyEntry(draft: Draft, { command, canWait }: AppliedEntry, inner: Inn
     followVariables(draft, { ...state, variables: draft.state.variables, opened: draft.state.opened });
     return ["ok"];
   }
-  const parsed =
-    (command as Partial<OpenCommand> | null)?.kind === "open" ? parseCommand(command) : undefined;
-  return parsed?.ok ? applyOpen(draft, parsed.value as OpenCommand, inner, canWait === true) : inner(command);
+  const open = openIn(command);
+  if (open !== undefined) return applyOpen(draft, open, inner, canWait === true);
+  const { kind, commands } = (command ?? {}) as { readonly kind?: Term; readonly commands?: Term };
+  if (kind !== "batch" || !Array.isArray(commands)) return inner(command);
+  return inner({ kind, commands: commands.map((one) => withProbation(draft, one)) });
 }
 
 function applyTuning(draft: Draft, command: TuningCommand, inner: Inner): void {
@@ -108,20 +110,27 @@ function applyTuning(draft: Draft, command: TuningCommand, inner: Inner): void {
 }
 
 function applyOpen(draft: Draft, command: OpenCommand, inner: Inner, canWait: boolean): Term {
-  const { loop, hasDefect } = draft;
   const refusal = whyRefused(draft, command);
   if (refusal !== undefined) return ["refused", "not_permitted", refusal];
   const changes = command.changes.map((change) => withVariable(draft, change, inner));
   const isVoted = changes.every(({ variable }) => needsVote(variableOf(draft.state, variable)?.spec ?? {}));
   // A voted change waits once it is accepted. A forced one would take effect in this entry.
   if (canWait && command.isForced && isVoted && awaitsProbation(draft.state, { changes })) return DEFERRED;
-  const isJudged = changes.some(({ variable }) => sourceOf(loop, variable) !== undefined);
-  const opened = {
-    ...command,
-    changes,
-    ...(isJudged && !hasDefect(TUNING_BUGS.skipsProbation) && { hasProbation: true }),
-  };
-  return inner(opened as unknown as Term);
+  return inner(withProbation(draft, { ...command, changes } as unknown as Term));
+}
+
+function openIn(command: Term): OpenCommand | undefined {
+  const parsed =
+    (command as Partial<OpenCommand> | null)?.kind === "open" ? parseCommand(command) : undefined;
+  return parsed?.ok ? (parsed.value as OpenCommand) : undefined;
+}
+
+/** The log decides what is watched, whatever the command says. */
+function withProbation({ loop, hasDefect }: Draft, command: Term): Term {
+  const open = openIn(command);
+  if (open === undefined) return command;
+  const isJudged = open.changes.some(({ variable }) => sourceOf(loop, variable) !== undefined);
+  return { ...open, hasProbation: isJudged && !hasDefect(TUNING_BUGS.skipsProbation) } as unknown as Term;
 }
 
 function whyRefused(
