@@ -19,7 +19,8 @@ function at(run, seconds, ...actions) {
 }
 
 test("Multi-Krum rejects the poisoned updates that ruin the baseline, until the plain mean lets them in", () => {
-  const run = open();
+  // A rollback of the agents' own change would bring the good model back for a moment.
+  const run = open({ tuning: "off" });
   expect(nextStepOf(at(run, 0.3))).toBe("poison");
   const held = at(run, 7.8, { kind: "poison_updates", agents: 2 });
   expect(tallyOf(held)).toEqual({ kept: 8, poisonedKept: 0, rejected: 2, poisonedRejected: 2 });

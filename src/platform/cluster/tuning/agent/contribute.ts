@@ -1,9 +1,16 @@
 /** An agent's part in the trials that agents measure: one report in each round, sent to the coordinator. */
 
+import { memoizeByObject } from "../../../../engine/base/index.ts";
 import type { Context, Term } from "../../../../engine/kernel/index.ts";
 import { getDataset } from "../../../mabeam/agents/index.ts";
 import { localView } from "../../../mabeam/coordination/index.ts";
-import { flopsOfForward, isPending, validationOf } from "../../../mabeam/learning/index.ts";
+import {
+  type Dataset,
+  flopsOfForward,
+  isPending,
+  type PackedModel,
+  validationOf,
+} from "../../../mabeam/learning/index.ts";
 import { type Behaviour, behaviourOf, DELAY_US } from "../../../mabeam/protocols/index.ts";
 import { findProposal, variableOf } from "../../../mabeam/variables/index.ts";
 import type { AgentState } from "../../model/agent-state.ts";
@@ -125,17 +132,31 @@ function byTraining(ctx: Context, agent: AgentState, view: LoopView, trial: Tria
   };
 }
 
-/** Both models are scored on today's validation rows, so that a drift of the data is not blamed on the change. */
+/** The models from before a change are asked about in every round. */
+const scoresOf = memoizeByObject((_model: PackedModel) => new WeakMap<Dataset, number>());
+
+function accuracyOf(model: PackedModel, heldOut: Dataset): number {
+  const accuracy = scoresOf(model).get(heldOut) ?? validationOf(model, heldOut).evaluation.accuracy;
+  scoresOf(model).set(heldOut, accuracy);
+  return accuracy;
+}
+
+/** All models are scored on today's validation rows, so that a drift of the data is not blamed on the change. */
 function againstLastGood(ctx: Context, { learnt, spec }: AgentState, trial: Trial): Taken | undefined {
   const lastGood = lastGoodOf(learnt).find(({ proposal }) => proposal === trial.proposal);
   // A model that has not been trained with the new values says nothing about them.
   if (lastGood === undefined || learnt.tasks <= lastGood.tasks) return undefined;
   const heldOut = getDataset(ctx, spec.config.heldOut);
-  const [before, after, control] = [lastGood.model, learnt.model, learnt.control.model].map(
-    (model) => validationOf(model, heldOut).evaluation.accuracy,
-  ) as [number, number, number];
+  const [before, after] = [accuracyOf(lastGood.model, heldOut), accuracyOf(learnt.model, heldOut)];
+  const [controlBefore, control] = [
+    accuracyOf(lastGood.control, heldOut),
+    accuracyOf(learnt.control.model, heldOut),
+  ];
+  // What the control has lost too is not the change's doing.
+  const overPast = after - before + Math.max(0, controlBefore - control);
   // A young model beats its own past with almost any values, so falling far behind the control counts as harm too.
-  const gain = Math.min(after - before, after - control + lastGood.behind + CONTROL_SLACK);
+  const overControl = after - control + Math.max(0, controlBefore - before) + CONTROL_SLACK;
+  const gain = Math.min(overPast, overControl);
   const measurement = {
     baseLoss: -before,
     gain,

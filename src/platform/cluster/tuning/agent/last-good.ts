@@ -19,8 +19,7 @@ export function keepLastGood(ctx: Context, before: AgentState, agent: AgentState
   const view = localView(ctx);
   const known = lastGoodOf(agent.learnt);
   const tasks = before.learnt.tasks + (before.training === null ? 0 : 1);
-  const { model, lastAccuracy, controlAccuracy } = before.learnt;
-  const behind = Math.max(0, (controlAccuracy ?? 0) - (lastAccuracy ?? 0));
+  const { model, control } = before.learnt;
   const added = view.proposals
     .filter(({ id, state, probation, changes }) => {
       const isNew = ({ variable, version }: (typeof changes)[number]): boolean =>
@@ -34,7 +33,7 @@ export function keepLastGood(ctx: Context, before: AgentState, agent: AgentState
         known.every((one) => one.proposal !== id)
       );
     })
-    .map(({ id }): LastGood => ({ proposal: id, model, behind, tasks }));
+    .map(({ id }): LastGood => ({ proposal: id, model, control: control.model, tasks }));
   if (added.length === 0) return agent;
   const next = withLastGood(agent, [...known, ...added]);
   saveAgent(ctx, next.learnt, true);

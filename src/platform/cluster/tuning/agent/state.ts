@@ -47,8 +47,8 @@ export type LastGood = {
   readonly model: Plain<PackedModel>;
   /** How many tasks the agent had begun by then. */
   readonly tasks: number;
-  /** By how much accuracy it was behind the control model already. */
-  readonly behind: number;
+  /** The control model of the same moment. */
+  readonly control: Plain<PackedModel>;
 };
 
 const FIELD = "tuningLoop";
