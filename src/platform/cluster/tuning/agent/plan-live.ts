@@ -23,9 +23,16 @@ import { positionOf, valueNear } from "../steps.ts";
 import { contextAt, type Sampler } from "./sample.ts";
 import { choicesOf, isNumeric, suggest } from "./space.ts";
 
-/** Shares of a variable's range: the first step, and the gap to a tried value that is not worth another trial. */
+/** The first step, as a share of a variable's range. */
 const STEP = 0.25;
-const RESOLUTION = 0.16;
+/**
+ * The smallest gap to a tried value that is worth another trial, and the share of it that the trial covers. A short trial
+ * misses the rare failures close to a broken constraint, so the search keeps its distance from one.
+ */
+const REFINING = {
+  plain: { gapMin: 0.16, share: 1 / 2 },
+  towardsLimit: { gapMin: 0.22, share: 1 / 3 },
+} as const;
 /** A share of the objective: a value that differs by less, and has not won or lost, makes no difference. */
 const FLAT = 0.15;
 /** A better value is proposed after at most so many further trials. */
@@ -108,7 +115,7 @@ function triedBeside(
   { observations, centre, study }: Search,
   { spec }: FeatureVariable,
   side: number,
-): readonly { readonly gap: number; readonly isFlat: boolean }[] {
+): readonly { readonly gap: number; readonly isFlat: boolean; readonly isOutside: boolean }[] {
   const best = observations.find(({ values }) => includesValues(values, centre));
   if (!isNumeric(spec) || best === undefined) return [];
   const isFlat = ({ loss, verdict }: Observation): boolean =>
@@ -119,6 +126,7 @@ function triedBeside(
     .map((one) => ({
       gap: side * (positionOf(spec, Number(one.values[spec.name])) - from),
       isFlat: isFlat(one),
+      isOutside: (one.excess ?? 0) > 0,
     }))
     .filter(({ gap }) => gap > 0)
     .sort((a, b) => a.gap - b.gap);
@@ -155,7 +163,7 @@ function neighbours(search: Search, variable: FeatureVariable): readonly Variabl
   });
 }
 
-/** Halfway to the nearest tried value on each side. On a plateau, coming closer to its edge would gain nothing. */
+/** Part of the way to the nearest tried value on each side. On a plateau, coming closer to its edge would gain nothing. */
 function refinements(search: Search, variable: FeatureVariable): readonly VariableValue[] {
   if (variable.candidates !== undefined) return [];
   const nearest = [1, -1].flatMap((side) =>
@@ -164,9 +172,10 @@ function refinements(search: Search, variable: FeatureVariable): readonly Variab
       .map((one) => ({ ...one, side })),
   );
   if (nearest.some(({ isFlat }) => isFlat)) return [];
-  return nearest
-    .filter(({ gap }) => gap > RESOLUTION)
-    .flatMap(({ gap, side }) => valueBeside(search, variable, (side * gap) / 2));
+  return nearest.flatMap(({ gap, side, isOutside }) => {
+    const { gapMin, share } = REFINING[isOutside ? "towardsLimit" : "plain"];
+    return gap > gapMin ? valueBeside(search, variable, side * gap * share) : [];
+  });
 }
 
 /** Where no variable helps alone: all numbers a step up, all a step down, and then the sampler's points. */

@@ -152,6 +152,10 @@ export function watchConditions(
     return undefined;
   const known = observations.find((one) => includesValues(one.values, values));
   if (known === undefined || (load !== undefined && knownLoad === null)) {
+    // Traffic that has only just begun would look like a change of load a moment later.
+    const isLoaded = ({ windows }: Heard): boolean =>
+      (windows.at(-RECENT.windows - 1)?.values[study.load?.key ?? ""] ?? 1) > 0;
+    if (!heard.some(isLoaded)) return undefined;
     const excess = sumBy(study.constraints, (goal) =>
       excessOf(goal, mergeAll(recent.map((one) => sampleOf(goal, one)))),
     );
