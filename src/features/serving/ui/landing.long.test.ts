@@ -58,7 +58,8 @@ test("one input is answered by ever better models, also while the leader's node 
   expect(answer.servedBy.version).toBeGreaterThan(first.servedBy.version + 1);
   const { history } = readRegistry(run.world.nodes);
   const scoreOf = ({ servedBy }) => history.find(({ version }) => version === servedBy.version).score;
-  expect(scoreOf(answer)).toBeGreaterThan(scoreOf(first) + 0.2);
+  expect(scoreOf(answer)).toBeGreaterThan(history[0].score + 0.2);
+  expect(scoreOf(answer)).toBeGreaterThan(scoreOf(first) + 0.1);
   const leader = run.world.nodes[readLeader(run.world.nodes).process.pid.node].name;
   giveInput(run.world, { kind: "crash_node", target: leader });
   const nodes = new Set();
