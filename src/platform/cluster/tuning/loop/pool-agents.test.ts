@@ -58,7 +58,7 @@ test("a gain waits for agents that have not reported, and a loss does not", () =
 test.each([
   [[...times(3, 10), ...times(7, -0.1)], "worse"],
   [[...times(3, -10), ...times(7, 0.1)], "better"],
-  [[...times(4, 10), ...times(6, -0.1)], "not_sure"],
+  [[...times(4, 10), ...times(6, -0.1)], "worse"],
   [[...times(4, -10), ...times(6, 0.1)], "worse"],
 ])("comparisons of training %j are %s", (gains, verdict) => {
   expect(verdictOn(reportsOf(gains), { source: "training", rounds: 8 })).toBe(verdict);

@@ -23,6 +23,8 @@ import { type AgentEvidence, liarsTolerated, type Pooled, type Trial, type Verdi
 const GAIN_MIN = { exact: 1e-12, measure: 0.001, training: 0.02 } as const;
 /** Agents draw their validation rows from one set, which holds about so many independent samples. */
 export const INDEPENDENT_AGENTS_MAX = 3;
+/** A pooled gain so far above the agents' median is no chance difference between honest agents. */
+const IMPLAUSIBLE_SPREADS = 10;
 /** So many samples see a cost that comes one time in 50 with a chance of 99.8%. */
 const PROBATION_SAMPLES = 320;
 const PROBATION_ROUNDS_MIN = 2;
@@ -104,6 +106,13 @@ function winsorisedMean(values: readonly number[], count: number): number {
   return meanOfAll(sorted.map((value) => Math.max(low, Math.min(high, value))));
 }
 
+/** More liars than are trimmed may still be a minority. A gain that only they claim gives way to the median. */
+function gainOfTraining(gains: readonly number[], liars: number, error: number): number {
+  const [mean, centre] = [winsorisedMean(gains, liars), median(gains)];
+  const spread = Math.max(error, median(gains.map((gain) => Math.abs(gain - centre))));
+  return mean - centre > IMPLAUSIBLE_SPREADS * spread ? centre : mean;
+}
+
 function errorOfMeasure(agents: readonly AgentEvidence[]): number | null {
   if (agents.some(({ variance }) => variance === null)) {
     const all = agents.reduce((merged, { gains }) => mergeMoments(merged, gains), EMPTY_MOMENTS);
@@ -151,9 +160,11 @@ export function judgeByAgents(
       : source === "training"
         ? winsorisedMean(values, liars)
         : median(values);
-  const gain = centreOf(agents.map(({ gains }) => gains.mean));
   const baseLoss = centreOf(agents.map((one) => one.baseLoss));
   const error = isAudited ? errorOfMeasure(agents) : errorOfTraining(agents);
+  const means = agents.map(({ gains }) => gains.mean);
+  const gain =
+    source === "training" && !isGullible ? gainOfTraining(means, liars, error ?? 0) : centreOf(means);
   const size = Math.abs(baseLoss) || Math.abs(gain) || 1;
   const sign = metric.isMaximized ? -1 : 1;
   const pooled = {
@@ -173,7 +184,7 @@ export function judgeByAgents(
   const tested = testGain({ gain, error }, { gainMin, rounds, roundsMax });
   const isSupported = isAudited
     ? survivesLiars(agents, Math.sign(gain), liars)
-    : gain < 0 || isGullible || median(agents.map(({ gains }) => gains.mean)) > 0;
+    : gain < 0 || isGullible || median(means) > 0;
   const isDoubtful = (tested === "better" || tested === "worse") && !isSupported;
   const patienceUs = WAIT_FOR_LATE_US[trial.purpose === "probation" ? "probation" : "trial"];
   if (isAudited && gain >= 0 && trial.agents.length < teamSize && elapsedUs < patienceUs && !isLast)
