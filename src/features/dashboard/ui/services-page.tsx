@@ -68,6 +68,13 @@ function actionOf(
 
 const ALERTS_SHOWN = 3;
 
+/** Firing alerts come first, and among them one of each rule, so that one rule's many subjects hide no other. */
+function alertsToShow(alerts: ServicesData["alerts"]): ServicesData["alerts"] {
+  const firing = alerts.filter(({ resolvedAtUs }) => resolvedAtUs === null);
+  const firsts = firing.filter((alert) => firing.find(({ rule }) => rule === alert.rule) === alert);
+  return [...new Set([...firsts, ...firing, ...alerts])].slice(0, ALERTS_SHOWN);
+}
+
 function Alerts({ alerts, nodes }: Pick<ServicesData, "alerts" | "nodes">): ReactNode {
   const firing = alerts.filter(({ resolvedAtUs }) => resolvedAtUs === null).length;
   return (
@@ -77,7 +84,7 @@ function Alerts({ alerts, nodes }: Pick<ServicesData, "alerts" | "nodes">): Reac
         {firing > ALERTS_SHOWN ? <small> The Alerts tab has them all.</small> : null}
       </h3>
       <ul>
-        {alerts.slice(0, ALERTS_SHOWN).map((alert) => (
+        {alertsToShow(alerts).map((alert) => (
           <li
             key={`${alert.rule} ${alert.subject} ${alert.firedAtUs}`}
             data-firing={alert.resolvedAtUs === null}
