@@ -55,7 +55,13 @@ test("agents do not return to a value that a user has rolled back", async () => 
 test.each([
   [4, "refused", [], "search worse"],
   [2, "refused", [], "search worse"],
-  [1, "rolled back, if that one is 2 s late", liars(1, "delayed"), "probation harmful"],
+  [1, "refused, although that one is 2 s late", liars(1, "delayed"), "search worse"],
+  [
+    1,
+    "rolled back when forced, although that one is 2 s late",
+    [...liars(1, "delayed"), "at 1500 ms: force short_timeout = true"],
+    "probation harmful",
+  ],
 ])("a small gain that costs %i agents a hundredfold is %s", async (harmed, _title, faults, result) => {
   const measure = (isShort, { agentIndex }) => (!isShort ? 1 : agentIndex < harmed ? 100 : 0.99);
   const feature = featureWith({

@@ -93,7 +93,11 @@ const SUGGESTIONS: Readonly<Record<string, Suggestion>> = {
   },
   "weighted-voting": {
     label: /^Let 2 agents overstate/,
-    effect: logs(/^variables.proposal_decided .*value=0.0001 .*rejected accepts=2 /),
+    effect: logs(
+      /^variables.vote_cast .*decision=accept .*forged measurement/,
+      /^variables.proposal_decided .*value=0.0001 .*rejected .*rejects=3 /,
+    ),
+    takesS: 1.5,
   },
   "iterative-refinement": {
     label: /^Propose learning_rate/,

@@ -10,7 +10,7 @@ import { outcomeOf } from "./outcome.ts";
 const { preset } = manifest.scenarios[0];
 
 function open(changes = {}) {
-  return openRun("automl", 1, { ...optionsFor("automl", 1, { ...preset, ...changes }), checks: false });
+  return openRun("automl", 42, { ...optionsFor("automl", 42, { ...preset, ...changes }), checks: false });
 }
 
 function at(run, seconds, ...actions) {
@@ -35,8 +35,8 @@ test("five rounds raise the weak pipeline one step at a time, beside a random se
     data.search.rounds.reduce((sum, round) => sum + fitsOf(round), 0),
   );
   expect(outcomeOf(data)).toEqual({
-    tone: "good",
-    text: expect.stringMatching(/raised the pipeline .* Random search does about as well/),
+    tone: "warning",
+    text: expect.stringMatching(/raised the pipeline .* Random search does better with as many/),
   });
 }, 60_000);
 
