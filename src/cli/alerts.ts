@@ -12,7 +12,7 @@ import { decodeText, err, type Result } from "../engine/base/index.ts";
 import { readBytes } from "../host/node/files.ts";
 import { startProgress } from "../host/node/progress.ts";
 import { PLAN_USAGE, type RunPlan } from "../host/node/run-options.ts";
-import { fail, note, parseOptions, type Subcommand } from "../host/node/subcommand.ts";
+import { type CommandBody, fail, note, parseOptions } from "../host/node/subcommand.ts";
 import { PROMETHEUS_RULES } from "../platform/cluster/index.ts";
 import { notesOf, openPlan, planOf, planOptions } from "./run-plan.ts";
 
@@ -31,9 +31,7 @@ Exit code 0, whether or not alerts fired; 1 when a rule failed to evaluate; 2 fo
 
 const OPTIONS = planOptions({ values: ["rules", "prometheus"], flags: ["skip-refused", "export", "json"] });
 
-export const alertsCommand: Subcommand = {
-  name: "alerts",
-  summary: "evaluate Prometheus alert rules on a run's metrics, or export the platform's rules",
+export const alertsCommand: CommandBody = {
   usage: USAGE,
   async run(args) {
     const parsed = parseOptions(args, OPTIONS);

@@ -1,30 +1,22 @@
 /** A user's TypeScript or Python file, or Elixir project, on the command line. There is no sandbox here: the file runs with the user's own rights. */
 
 import { getEnvironmentData, setEnvironmentData } from "node:worker_threads";
-import { LABS } from "../catalog/labs.ts";
 import { findScenario } from "../catalog/scenarios.ts";
 import { bundleOf } from "../elixir/project/bundle.ts";
 import { isElixirFile, isErlangFile } from "../elixir/project/files.ts";
-import { decodeBytes, err, ok, type Result } from "../engine/base/index.ts";
+import { err, ok, type Result } from "../engine/base/index.ts";
 import { fileNameOf } from "../engine/world/attachments.ts";
 import type { Journal } from "../engine/world/journal.ts";
 import type { Scenario } from "../engine/world/scenario.ts";
 import { namesFolder } from "../host/node/files.ts";
-import { attachText, hasResource, readResource } from "../host/node/resources.ts";
+import { attachText, hasResource } from "../host/node/resources.ts";
 import { parseSettings } from "../host/node/run-options.ts";
 import { note, type ParsedOptions } from "../host/node/subcommand.ts";
 import { codeIn, isPython, type UserCode } from "../host/user-code.ts";
 import { LAB_PARAMETER, labFileName, labIdIn, labIn } from "../teaching/labs/host/lab-files.ts";
-import { loadLab, loadSolution } from "../teaching/labs/loader/load-lab.ts";
-import { restrictBuiltIns } from "../user-code/built-ins.ts";
-import { checkCode } from "../user-code/check.ts";
 import { CodeError } from "../user-code/code-error.ts";
-import { installScenario } from "../user-code/install.ts";
-import { loadCode } from "../user-code/load.ts";
-import { loadPython } from "../user-code/python/load-python.ts";
 import { readProject } from "./elixir-project.ts";
-import { attachEmbedded, attachFile } from "./file-parameters.ts";
-import { pythonThread } from "./python/python-thread.ts";
+import { attachEmbedded, attachFile, codeOf } from "./file-parameters.ts";
 
 const INHERITED = "mabeam:code";
 
@@ -102,13 +94,14 @@ export function loadedCode(): string | undefined {
 /** In a thread of `worker`: loads the file that a command on another machine has loaded. It must be attached. */
 export async function adoptCode(loaded: string): Promise<Scenario> {
   const [reference = "", lab] = loaded.split("+");
-  return installScenario(await load(codeOf(reference), lab, loadCode), reference, lab);
+  return (await import("./install-code.ts")).installCode(reference, lab, false);
 }
 
 /** The reference of the built-in lab that a solution names; undefined for a file that is no solution. */
 async function builtInLabOf({ fileName, text }: UserCode): Promise<string | undefined> {
   const id = labIdIn(text);
   if (id === undefined) return undefined;
+  const { LABS } = await import("../catalog/labs.ts");
   const entry = LABS.find((one) => one.id === id);
   if (entry !== undefined) return attachText(labFileName(id), await entry.lab());
   const ids = LABS.map((one) => one.id).join(", ");
@@ -121,9 +114,8 @@ async function install(reference: string, origin: string, givenLab?: string): Pr
   if (!isElixirFile(fileNameOf(reference)) || givenLab !== undefined)
     note(`running ${origin} with your user's rights, without a sandbox`);
   try {
-    const code = codeOf(reference);
-    const lab = givenLab ?? (await builtInLabOf(code));
-    const scenario = installScenario(await load(code, lab, checkCode), reference, lab);
+    const lab = givenLab ?? (await builtInLabOf(codeOf(reference)));
+    const scenario = await (await import("./install-code.ts")).installCode(reference, lab, true);
     for (const text of scenario.loadNotes ?? []) note(text);
     setEnvironmentData(INHERITED, lab === undefined ? reference : `${reference}+${lab}`);
     return ok(scenario);
@@ -131,22 +123,4 @@ async function install(reference: string, origin: string, givenLab?: string): Pr
     if (error instanceof CodeError) return err(error.message);
     throw error;
   }
-}
-
-async function load(
-  code: UserCode,
-  lab: string | undefined,
-  loadTypeScript: (code: UserCode) => Scenario,
-): Promise<Scenario> {
-  if (lab !== undefined) {
-    restrictBuiltIns();
-    return (await loadSolution(loadLab(codeOf(lab)), code)).scenario;
-  }
-  if (isElixirFile(code.fileName))
-    return (await import("../user-code/elixir/load-elixir.ts")).scenarioOfElixir(code);
-  return isPython(code.fileName) ? loadPython(code, pythonThread) : loadTypeScript(code);
-}
-
-function codeOf(reference: string): UserCode {
-  return { fileName: fileNameOf(reference), text: decodeBytes(readResource(reference)) };
 }

@@ -5,7 +5,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { ENGINE_VERSION } from "../engine/world/engine.ts";
-import { main, SUBCOMMANDS } from "./main.ts";
+import { main } from "./main.ts";
+import { SUBCOMMANDS } from "./subcommands.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "mabeam-cli-"));
 const SHORT = "run consensus-five --until 1s";

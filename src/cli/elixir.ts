@@ -3,7 +3,7 @@
 import { writeSync } from "node:fs";
 import { decodeBytes, err, INPUT_LIMITS, ok, type Result } from "../engine/base/index.ts";
 import { readBytes } from "../host/node/files.ts";
-import { fail, parseOptions, type Subcommand, wholeNumbers } from "../host/node/subcommand.ts";
+import { type CommandBody, fail, parseOptions, wholeNumbers } from "../host/node/subcommand.ts";
 
 const USAGE = `usage: mabeam elixir FILE.exs [--seed N]
        mabeam elixir -e EXPRESSION
@@ -63,9 +63,7 @@ export async function runElixir(args: readonly string[], write: typeof writeNow)
   }
 }
 
-export const elixirCommand: Subcommand = {
-  name: "elixir",
-  summary: "run an Elixir script on a simulated node",
+export const elixirCommand: CommandBody = {
   usage: USAGE,
   run: (args) => runElixir(args, writeNow),
 };

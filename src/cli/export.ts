@@ -13,12 +13,12 @@ import { err, ok, type Result } from "../engine/base/index.ts";
 import { isFolder, namesFolder, outputFolder, outputPath, userPath } from "../host/node/files.ts";
 import { PLAN_USAGE } from "../host/node/run-options.ts";
 import {
+  type CommandBody,
   fail,
   messageOf,
   note,
   type ParsedOptions,
   parseOptions,
-  type Subcommand,
 } from "../host/node/subcommand.ts";
 import { exportOf } from "../host/run-export.ts";
 import { notesOf, openPlan, planOf, planOptions, runPlan } from "./run-plan.ts";
@@ -41,9 +41,7 @@ Exit code 0 when written, 1 when writing failed, 2 for a usage error, such as an
 
 const OPTIONS = planOptions({ values: ["format", "out"], flags: [] });
 
-export const exportCommand: Subcommand = {
-  name: "export",
-  summary: "export a run: replay page, Perfetto, ShiViz, CSV, Prometheus, OTLP, ONNX, MLflow",
+export const exportCommand: CommandBody = {
   usage: USAGE,
   async run(args) {
     const parsed = parseOptions(args, OPTIONS);

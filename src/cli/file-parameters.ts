@@ -5,9 +5,10 @@ import { ATTACHMENT_BYTES_MAX, decodeBytes, err, ok, type Result } from "../engi
 import { type Attachments, fileNameOf, isReference } from "../engine/world/attachments.ts";
 import type { Parameters, Scenario } from "../engine/world/scenario.ts";
 import { readBytes, userPath } from "../host/node/files.ts";
-import { attachText, hasResource, readResources } from "../host/node/resources.ts";
+import { attachText, hasResource, readResource, readResources } from "../host/node/resources.ts";
 import type { ParsedOptions } from "../host/node/subcommand.ts";
 import { readTableText } from "../host/node/table-text.ts";
+import type { UserCode } from "../host/user-code.ts";
 import { attachTree } from "./tree-option.ts";
 
 /** Options that set the parameter of their name, which is a file or describes one, each with the scenario that it implies. */
@@ -74,4 +75,9 @@ export function fileProblem(scenario: Scenario, parameters: Parameters): string 
     return `the run needs the file ${fileName}, which the journal does not hold unchanged; give it with --set ${name}=FILE`;
   }
   return scenario.checkFiles?.(parameters, readResources(scenario, parameters));
+}
+
+/** The name and text of an attached file. */
+export function codeOf(reference: string): UserCode {
+  return { fileName: fileNameOf(reference), text: decodeBytes(readResource(reference)) };
 }

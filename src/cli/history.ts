@@ -14,12 +14,12 @@ import type { Scenario } from "../engine/world/scenario.ts";
 import { startProgress } from "../host/node/progress.ts";
 import { PLAN_USAGE } from "../host/node/run-options.ts";
 import {
+  type CommandBody,
   durationOption,
   fail,
   note,
   noteUnused,
   parseOptions,
-  type Subcommand,
 } from "../host/node/subcommand.ts";
 import { askInPage } from "./browser/workers-in-page.ts";
 import type { Judged, JudgeOrder } from "./history.worker.ts";
@@ -48,9 +48,7 @@ Exit code 0; with --check 1 when the history is not linearizable or cannot be de
 
 const OPTIONS = planOptions({ values: ["lag"], flags: ["check", "browser", "json"] });
 
-export const historyCommand: Subcommand = {
-  name: "history",
-  summary: "export a run's client history as JSON lines, or check it for linearizability",
+export const historyCommand: CommandBody = {
   usage: USAGE,
   async run(args) {
     const parsed = parseOptions(args, OPTIONS);

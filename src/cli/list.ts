@@ -2,7 +2,7 @@
 
 import type { ScenarioEntry } from "../analysis/catalog.ts";
 import { byTopic, findScenarios, RECOMMENDED } from "../catalog/gallery.ts";
-import { fail, parseOptions, type Subcommand } from "../host/node/subcommand.ts";
+import { type CommandBody, fail, parseOptions } from "../host/node/subcommand.ts";
 import { featuresText, listFeatures, listParameters } from "./list-features.ts";
 
 const USAGE = `usage: mabeam list [TEXT] [options]
@@ -18,9 +18,7 @@ as the gallery's filter does.
 
 Exit code 1 when nothing matches, 2 for a wrong command.`;
 
-export const listCommand: Subcommand = {
-  name: "list",
-  summary: "list or search the scenarios, and show features and their parameters",
+export const listCommand: CommandBody = {
   usage: USAGE,
   async run(args) {
     const isWord = (index: number): boolean => !args[index]?.startsWith("-") && args[index - 1] !== "--with";

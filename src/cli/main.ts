@@ -1,107 +1,15 @@
 /**
  * The headless runtime: the same worlds without a screen. Every subcommand documents itself with --help, speaks JSON
  * with --json, and exits non-zero on failure. The formats are public interfaces.
+ *
+ * Invariant: the static imports of this file hold no subcommand and no simulator, because every start pays for them.
  */
 
-import { COMMAND_LISTS } from "../catalog/generated/commands.ts";
-import { nearestName } from "../engine/base/index.ts";
 import { ENGINE_VERSION } from "../engine/world/engine.ts";
-import { loadSimd } from "../host/load-simd.ts";
-import { type CommandBody, fail, messageOf, type Subcommand } from "../host/node/subcommand.ts";
-import { labCommand } from "../teaching/labs/commands/lab-command.ts";
-import { alertsCommand } from "./alerts.ts";
-import { campaignCommand } from "./campaign/campaign.ts";
+import type { CommandBody, Subcommand } from "../host/node/subcommand.ts";
 import { NeedsCheckout } from "./checkout.ts";
-import { COMMAND_CONTEXT } from "./command-context.ts";
-import { elixirCommand } from "./elixir.ts";
-import { testCommand } from "./ex-unit/test-command.ts";
-import { exportCommand } from "./export.ts";
-import { historyCommand } from "./history.ts";
-import { iexCommand } from "./iex/iex.ts";
-import { listCommand } from "./list.ts";
 import { VERSION } from "./nats/job.ts";
-import { workerCommand } from "./nats/worker-command.ts";
-import { optimiseCommand } from "./optimise.ts";
-import { runCommand } from "./run.ts";
-import { serveCommand } from "./serve.ts";
-
-interface Entry extends Pick<Subcommand, "name" | "summary"> {
-  readonly load: () => Promise<CommandBody>;
-}
-
-const OF_FEATURES = COMMAND_LISTS.flat().map((command) => ({
-  ...command,
-  run: (args: readonly string[]) => command.run(args, COMMAND_CONTEXT),
-}));
-
-function withFollowers(subcommand: Subcommand): readonly Entry[] {
-  const { name, summary } = subcommand;
-  const followers = OF_FEATURES.filter(({ listedAfter }) => listedAfter === name);
-  return [{ name, summary, load: async () => subcommand }, ...followers.flatMap(withFollowers)];
-}
-
-const FOR_USERS: readonly Entry[] = [
-  listCommand,
-  runCommand,
-  iexCommand,
-  elixirCommand,
-  testCommand,
-  labCommand,
-  serveCommand,
-  exportCommand,
-  campaignCommand,
-  optimiseCommand,
-  workerCommand,
-  alertsCommand,
-  historyCommand,
-  ...OF_FEATURES.filter(({ listedAfter }) => listedAfter === undefined),
-].flatMap(withFollowers);
-
-/** Loaded on demand, so that the product does not depend on `dev/`. */
-const FOR_CONTRIBUTORS: readonly Entry[] = [
-  {
-    name: "conformance",
-    summary: "run OTP scenarios from standard input and write their traces",
-    load: async () => (await import("../dev/commands/conformance-command.ts")).conformanceCommand,
-  },
-  {
-    name: "raft",
-    summary: "drive a Raft cluster from a script, one command at a time",
-    load: async () => (await import("../dev/commands/raft.ts")).raftCommand,
-  },
-  {
-    name: "bench",
-    summary: "benchmark messages, calls, spawns, restarts, timers and ETS tables against the BEAM",
-    load: async () => (await import("../dev/commands/bench/bench.ts")).benchCommand,
-  },
-  {
-    name: "speed",
-    summary: "measure a scenario's speed against real time, with and without invariant checks",
-    load: async () => (await import("../dev/commands/speed.ts")).speedCommand,
-  },
-  {
-    name: "experiments",
-    summary: "benchmark the background worker pool, or the shrinking of seeded bugs",
-    load: async () => (await import("../dev/commands/experiments/experiments.ts")).experimentsCommand,
-  },
-  {
-    name: "workers",
-    summary: "shard one simulation across workers: check hashes, measure speedup and break-even",
-    load: async () => (await import("../dev/commands/workers/workers.ts")).workersCommand,
-  },
-  {
-    name: "engines",
-    summary: "check that Node, Chromium, Firefox and WebKit give identical hashes",
-    load: async () => (await import("../dev/commands/engines/engines.ts")).enginesCommand,
-  },
-  {
-    name: "travel",
-    summary: "benchmark time travel (seek, step back) and check that it preserves the state hash",
-    load: async () => (await import("../dev/commands/travel.ts")).travelCommand,
-  },
-];
-
-export const SUBCOMMANDS: readonly Entry[] = [...FOR_USERS, ...FOR_CONTRIBUTORS];
+import { FOR_CONTRIBUTORS, FOR_USERS, SUBCOMMANDS } from "./subcommands.ts";
 
 /** For a subcommand that was waiting to write when its reader left. */
 const EXIT_SIGPIPE = 141;
@@ -116,6 +24,7 @@ export async function main(argv: readonly string[]): Promise<number> {
   if (entry === undefined) {
     const wantsHelp = name === undefined || ["--help", "-h", "help"].includes(name);
     if (!wantsHelp) {
+      const { nearestName } = await import("../engine/base/index.ts");
       const nearest = nearestName(
         name,
         SUBCOMMANDS.map((known) => known.name),
@@ -130,7 +39,12 @@ export async function main(argv: readonly string[]): Promise<number> {
     process.stdout.write(`${subcommand.usage}\n`);
     return 0;
   }
-  await loadSimd();
+  return run(entry.name, subcommand, args);
+}
+
+async function run(name: string, subcommand: CommandBody, args: readonly string[]): Promise<number> {
+  const { fail, messageOf } = await import("../host/node/subcommand.ts");
+  await (await import("../host/load-simd.ts")).loadSimd();
   try {
     return await subcommand.run(args);
   } catch (error) {
@@ -143,7 +57,7 @@ export async function main(argv: readonly string[]): Promise<number> {
 }
 
 function overview(): string {
-  const table = (subcommands: readonly Entry[]): string =>
+  const table = (subcommands: readonly Subcommand[]): string =>
     subcommands.map(({ name, summary }) => `  ${name.padEnd(14)}${summary}`).join("\n");
   return `usage: mabeam SUBCOMMAND [options]
        mabeam --version

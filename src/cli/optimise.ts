@@ -3,7 +3,7 @@
 import { err, ok, type Result } from "../engine/base/index.ts";
 import { outputPath } from "../host/node/files.ts";
 import { NATS_OPTIONS, natsServerOf, natsUsage } from "../host/node/nats-options.ts";
-import { fail, noteUnused, parseOptions, type Subcommand, wholeNumbers } from "../host/node/subcommand.ts";
+import { type CommandBody, fail, noteUnused, parseOptions, wholeNumbers } from "../host/node/subcommand.ts";
 import { type Found, OBJECTIVES, type Objective, SAMPLERS } from "../platform/mabeam/objectives/index.ts";
 import { isCodeFile } from "./code-file.ts";
 import { writeTrials } from "./optimise-csv.ts";
@@ -34,9 +34,7 @@ const OPTIONS = {
 };
 const WORK_MAX = 10_000_000;
 
-export const optimiseCommand: Subcommand = {
-  name: "optimise",
-  summary: "benchmark hyperparameter samplers on test functions: regret per trial over many seeds",
+export const optimiseCommand: CommandBody = {
   usage: USAGE,
   async run(args) {
     const parsed = parseOptions(args, OPTIONS);

@@ -9,7 +9,7 @@ import { tryReading } from "../engine/world/console-errors.ts";
 import { withElapsedTime } from "../host/node/progress.ts";
 import { readResources } from "../host/node/resources.ts";
 import { PLAN_USAGE, type RunPlan } from "../host/node/run-options.ts";
-import { fail, note, type ParsedOptions, parseOptions, type Subcommand } from "../host/node/subcommand.ts";
+import { type CommandBody, fail, note, type ParsedOptions, parseOptions } from "../host/node/subcommand.ts";
 import { codeIn, ELIXIR_APPLICATION, TESTS_SCENARIO } from "../host/user-code.ts";
 import type { PlatformParameters } from "../platform/cluster/index.ts";
 import { labIn } from "../teaching/labs/host/lab-files.ts";
@@ -43,9 +43,7 @@ Exit code 0 when every invariant held (and the hash equals the journal's, if thi
 
 const OPTIONS = planOptions({ values: ["workers"], flags: ["json", "summary", "verbose", "no-checks"] });
 
-export const runCommand: Subcommand = {
-  name: "run",
-  summary: "run a scenario or replay a journal at full speed and print its hash",
+export const runCommand: CommandBody = {
   usage: USAGE,
   async run(args) {
     const parsed = parseOptions(args, OPTIONS);

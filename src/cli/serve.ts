@@ -1,7 +1,7 @@
 /** `serve`: the dashboard on a local web server. */
 
 import { resolve } from "node:path";
-import { fail, messageOf, parseOptions, type Subcommand, wholeNumbers } from "../host/node/subcommand.ts";
+import { type CommandBody, fail, messageOf, parseOptions, wholeNumbers } from "../host/node/subcommand.ts";
 import type { ServerExtension } from "../teaching/class/relay/class-site.ts";
 import { loadTool } from "./browser/load-tool.ts";
 import { isCheckout } from "./checkout.ts";
@@ -26,9 +26,7 @@ interface StaticServer {
   ): Promise<void>;
 }
 
-export const serveCommand: Subcommand = {
-  name: "serve",
-  summary: "serve the dashboard on this machine",
+export const serveCommand: CommandBody = {
   usage: USAGE,
   async run(args) {
     const parsed = parseOptions(args, { values: ["port", "host"], lists: ["origin"], flags: ["class"] });

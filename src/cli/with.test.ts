@@ -7,7 +7,7 @@ import { afterAll, expect, it } from "vitest";
 import { COMMAND_LISTS } from "../catalog/generated/commands.ts";
 import { runCli } from "../dev/testkit/released.ts";
 import { findFailingSeed, measureScenario, runScenario } from "../index.ts";
-import { SUBCOMMANDS } from "./main.ts";
+import { SUBCOMMANDS } from "./subcommands.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "mabeam-with-"));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -4,7 +4,7 @@ import { writeFileSync } from "node:fs";
 import { describeIdle, IdleCheckers } from "../../analysis/campaign/idle-checkers.ts";
 import { natsUsage } from "../../host/node/nats-options.ts";
 import { startProgress } from "../../host/node/progress.ts";
-import { fail, noteUnused, parseOptions, type Subcommand } from "../../host/node/subcommand.ts";
+import { type CommandBody, fail, noteUnused, parseOptions } from "../../host/node/subcommand.ts";
 import type { Block, SeedReport } from "./block.ts";
 import { proveCatalogue } from "./catalogue.ts";
 import { coverageOf, coverageText, type Drawn } from "./draw.ts";
@@ -44,9 +44,7 @@ const REPORTS_MAX = 5;
 /** Small enough that a campaign ends on time, and large enough that threads seldom wait. */
 const BLOCK_SEEDS = 5;
 
-export const campaignCommand: Subcommand = {
-  name: "campaign",
-  summary: "fuzz many seeds with random faults while checking all invariants",
+export const campaignCommand: CommandBody = {
   usage: USAGE,
   async run(args) {
     const parsed = parseOptions(args, OPTIONS);

@@ -2,7 +2,7 @@
 
 import { SEED_MAX } from "../../engine/world/journal.ts";
 import { namesFolder, outputPath } from "../../host/node/files.ts";
-import { fail, parseOptions, type Subcommand, wholeNumbers } from "../../host/node/subcommand.ts";
+import { type CommandBody, fail, parseOptions, wholeNumbers } from "../../host/node/subcommand.ts";
 import { countOf, failureText, summaryText, type TestResult } from "./report.ts";
 import { targetsOf } from "./targets.ts";
 
@@ -87,9 +87,7 @@ async function runTests(args: readonly string[]): Promise<number> {
   return failed > 0 ? 1 : 0;
 }
 
-export const testCommand: Subcommand = {
-  name: "test",
-  summary: "run ExUnit tests under many schedules, to find races",
+export const testCommand: CommandBody = {
   usage: USAGE,
   run: runTests,
 };

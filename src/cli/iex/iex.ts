@@ -11,12 +11,12 @@ import { loadConsole } from "../../host/load-console.ts";
 import { outputPath } from "../../host/node/files.ts";
 import { PLAN_USAGE, type RunPlan } from "../../host/node/run-options.ts";
 import {
+  type CommandBody,
   durationOption,
   fail,
   note,
   type ParsedOptions,
   parseOptions,
-  type Subcommand,
 } from "../../host/node/subcommand.ts";
 import { readLeader, readServer } from "../../platform/foundation/consensus/index.ts";
 import { notesOf, openPlan, planOf, planOptions, runPlan } from "../run-plan.ts";
@@ -103,9 +103,7 @@ export async function runIex(args: readonly string[], { stdin, stdout, stderr }:
   return session.exitCode ?? (run.checks.firstViolation === undefined ? 0 : 1);
 }
 
-export const iexCommand: Subcommand = {
-  name: "iex",
-  summary: "open an Elixir console on a node of a running scenario",
+export const iexCommand: CommandBody = {
   usage: USAGE,
   run: (args) => runIex(args, process),
 };

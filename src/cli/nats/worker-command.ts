@@ -3,7 +3,7 @@
 import { availableParallelism } from "node:os";
 import type { Result } from "../../engine/base/index.ts";
 import { NATS_OPTIONS, natsServerOf } from "../../host/node/nats-options.ts";
-import { fail, note, parseOptions, type Subcommand, wholeNumbers } from "../../host/node/subcommand.ts";
+import { type CommandBody, fail, note, parseOptions, wholeNumbers } from "../../host/node/subcommand.ts";
 import { type JobMessage, type RemoteJob, VERSION } from "./job.ts";
 
 const USAGE = `usage: mabeam worker --nats URL [options]
@@ -22,9 +22,7 @@ A password or token goes in NATS_USER and NATS_PASSWORD, or NATS_TOKEN. The URL 
 campaign, optimise and roadmap take the same --nats options. Ctrl+C hands unfinished jobs back.
 Exit code 0 when stopped, 1 when the server cannot be used, 2 for a usage error.`;
 
-export const workerCommand: Subcommand = {
-  name: "worker",
-  summary: "take jobs of campaign, optimise and roadmap from a NATS server",
+export const workerCommand: CommandBody = {
   usage: USAGE,
   async run(args) {
     const parsed = parseOptions(args, {

@@ -11,9 +11,13 @@ import type { NatsServer } from "./nats-options.ts";
 import type { Configured, RunPlan } from "./run-options.ts";
 import type { OptionSpec, ParsedOptions, Subcommand } from "./subcommand.ts";
 
-export interface FeatureCommand extends Omit<Subcommand, "run"> {
+export interface FeatureCommand extends Subcommand<FeatureCommandBody> {
   /** The subcommand that it follows in the overview. Without it, it comes last. */
   readonly listedAfter?: string;
+}
+
+export interface FeatureCommandBody {
+  readonly usage: string;
   /** Exit code: 0 success, 1 the run failed, 2 the command was wrong. */
   readonly run: (args: readonly string[], cli: CommandContext) => Promise<number>;
 }

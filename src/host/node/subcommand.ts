@@ -10,9 +10,11 @@ export interface CommandBody {
   readonly run: (args: readonly string[]) => Promise<number>;
 }
 
-export interface Subcommand extends CommandBody {
+/** What the overview lists. Only the body of the subcommand that runs is loaded. */
+export interface Subcommand<Body = CommandBody> {
   readonly name: string;
   readonly summary: string;
+  readonly load: () => Promise<Body>;
 }
 
 export interface ParsedOptions {

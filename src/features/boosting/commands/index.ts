@@ -1,7 +1,18 @@
 /** The subcommands that train a model on a CSV file and apply it to another. */
 
 import type { FeatureCommand } from "../../../host/node/feature-command.ts";
-import { predictCommand } from "./predict.ts";
-import { trainCommand } from "./train.ts";
 
-export const COMMANDS: readonly FeatureCommand[] = [trainCommand, predictCommand];
+export const COMMANDS: readonly FeatureCommand[] = [
+  {
+    name: "train",
+    summary: "train a model on a CSV or .xlsx file, report its scores and write it",
+    listedAfter: "run",
+    load: async () => (await import("./train.ts")).trainCommand,
+  },
+  {
+    name: "predict",
+    summary: "add a trained model's predictions to the rows of a CSV or .xlsx file",
+    listedAfter: "train",
+    load: async () => (await import("./predict.ts")).predictCommand,
+  },
+];

@@ -1,7 +1,7 @@
 /** `predict MODEL FILE`: the rows of a CSV file with a model's predictions. */
 
 import { err, ok, type Result } from "../../../engine/base/index.ts";
-import type { FeatureCommand } from "../../../host/node/feature-command.ts";
+import type { FeatureCommandBody } from "../../../host/node/feature-command.ts";
 import { fail, note, type ParsedOptions, parseOptions } from "../../../host/node/subcommand.ts";
 import { printable } from "../../../platform/mabeam/scoring/index.ts";
 import type { NewFileOptions } from "../../../platform/mabeam/tables/index.ts";
@@ -34,10 +34,7 @@ are reported on standard error. So is the score, if FILE has the target.
 
 Exit code 0 when every row was written, 1 when writing failed, 2 for a usage error or a file that cannot be read.`;
 
-export const predictCommand: FeatureCommand = {
-  name: "predict",
-  summary: "add a trained model's predictions to the rows of a CSV or .xlsx file",
-  listedAfter: "train",
+export const predictCommand: FeatureCommandBody = {
   usage: USAGE,
   async run(args) {
     const spec = {

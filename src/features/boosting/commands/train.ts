@@ -4,7 +4,7 @@ import { basename } from "node:path";
 import { outcomesOf } from "../../../analysis/run/input-outcomes.ts";
 import { type Run, SECOND_US } from "../../../analysis/run/run.ts";
 import { ATTACHMENT_BYTES_MAX, err, mistake, ok, type Result } from "../../../engine/base/index.ts";
-import type { CommandContext, FeatureCommand } from "../../../host/node/feature-command.ts";
+import type { CommandContext, FeatureCommandBody } from "../../../host/node/feature-command.ts";
 import { attachText } from "../../../host/node/resources.ts";
 import { parseSettings, type RunPlan } from "../../../host/node/run-options.ts";
 import { fail, note, type ParsedOptions, parseOptions } from "../../../host/node/subcommand.ts";
@@ -72,10 +72,7 @@ const OPTIONS = {
   takesScenario: true,
 };
 
-export const trainCommand: FeatureCommand = {
-  name: "train",
-  summary: "train a model on a CSV or .xlsx file, report its scores and write it",
-  listedAfter: "run",
+export const trainCommand: FeatureCommandBody = {
   usage: USAGE,
   async run(args, cli) {
     const parsed = parseOptions(args, OPTIONS);

@@ -4,10 +4,10 @@ import { randomInt } from "node:crypto";
 import { ok, type Result } from "../../../engine/base/index.ts";
 import { SEED_MAX } from "../../../engine/world/journal.ts";
 import {
+  type CommandBody,
   fail,
   type ParsedOptions,
   parseOptions,
-  type Subcommand,
   wholeNumbers,
 } from "../../../host/node/subcommand.ts";
 import { check } from "./check.ts";
@@ -67,9 +67,7 @@ const VERBS = new Map([
   ["grade", { words: ["ID", "FOLDER"], values: [...CHECKING, "out", "jobs"], flags: ["json"] }],
 ]);
 
-export const labCommand: Subcommand = {
-  name: "lab",
-  summary: "list the labs, check a solution, or grade a class",
+export const labCommand: CommandBody = {
   usage: USAGE,
   async run([verb = "", ...args]) {
     const spec = VERBS.get(verb);

@@ -1,0 +1,145 @@
+/** The subcommands, in the order of the overview. Listing them loads none of their code. */
+
+import { COMMAND_LISTS } from "../catalog/generated/commands.ts";
+import type { FeatureCommand } from "../host/node/feature-command.ts";
+import type { Subcommand } from "../host/node/subcommand.ts";
+
+const OWN: readonly Subcommand[] = [
+  {
+    name: "list",
+    summary: "list or search the scenarios, and show features and their parameters",
+    load: async () => (await import("./list.ts")).listCommand,
+  },
+  {
+    name: "run",
+    summary: "run a scenario or replay a journal at full speed and print its hash",
+    load: async () => (await import("./run.ts")).runCommand,
+  },
+  {
+    name: "iex",
+    summary: "open an Elixir console on a node of a running scenario",
+    load: async () => (await import("./iex/iex.ts")).iexCommand,
+  },
+  {
+    name: "elixir",
+    summary: "run an Elixir script on a simulated node",
+    load: async () => (await import("./elixir.ts")).elixirCommand,
+  },
+  {
+    name: "test",
+    summary: "run ExUnit tests under many schedules, to find races",
+    load: async () => (await import("./ex-unit/test-command.ts")).testCommand,
+  },
+  {
+    name: "lab",
+    summary: "list the labs, check a solution, or grade a class",
+    load: async () => (await import("../teaching/labs/commands/lab-command.ts")).labCommand,
+  },
+  {
+    name: "serve",
+    summary: "serve the dashboard on this machine",
+    load: async () => (await import("./serve.ts")).serveCommand,
+  },
+  {
+    name: "export",
+    summary: "export a run: replay page, Perfetto, ShiViz, CSV, Prometheus, OTLP, ONNX, MLflow",
+    load: async () => (await import("./export.ts")).exportCommand,
+  },
+  {
+    name: "campaign",
+    summary: "fuzz many seeds with random faults while checking all invariants",
+    load: async () => (await import("./campaign/campaign.ts")).campaignCommand,
+  },
+  {
+    name: "optimise",
+    summary: "benchmark hyperparameter samplers on test functions: regret per trial over many seeds",
+    load: async () => (await import("./optimise.ts")).optimiseCommand,
+  },
+  {
+    name: "worker",
+    summary: "take jobs of campaign, optimise and roadmap from a NATS server",
+    load: async () => (await import("./nats/worker-command.ts")).workerCommand,
+  },
+  {
+    name: "alerts",
+    summary: "evaluate Prometheus alert rules on a run's metrics, or export the platform's rules",
+    load: async () => (await import("./alerts.ts")).alertsCommand,
+  },
+  {
+    name: "history",
+    summary: "export a run's client history as JSON lines, or check it for linearizability",
+    load: async () => (await import("./history.ts")).historyCommand,
+  },
+];
+
+function withContext({ name, summary, load }: FeatureCommand): Subcommand {
+  return {
+    name,
+    summary,
+    async load() {
+      const { usage, run } = await load();
+      return {
+        usage,
+        run: async (args) => run(args, (await import("./command-context.ts")).COMMAND_CONTEXT),
+      };
+    },
+  };
+}
+
+function listedAfter(name: string | undefined): readonly Subcommand[] {
+  return COMMAND_LISTS.flat()
+    .filter((command) => command.listedAfter === name)
+    .map(withContext)
+    .flatMap(withFollowers);
+}
+
+function withFollowers(subcommand: Subcommand): readonly Subcommand[] {
+  return [subcommand, ...listedAfter(subcommand.name)];
+}
+
+export const FOR_USERS: readonly Subcommand[] = [...OWN.flatMap(withFollowers), ...listedAfter(undefined)];
+
+export const FOR_CONTRIBUTORS: readonly Subcommand[] = [
+  {
+    name: "conformance",
+    summary: "run OTP scenarios from standard input and write their traces",
+    load: async () => (await import("../dev/commands/conformance-command.ts")).conformanceCommand,
+  },
+  {
+    name: "raft",
+    summary: "drive a Raft cluster from a script, one command at a time",
+    load: async () => (await import("../dev/commands/raft.ts")).raftCommand,
+  },
+  {
+    name: "bench",
+    summary: "benchmark messages, calls, spawns, restarts, timers and ETS tables against the BEAM",
+    load: async () => (await import("../dev/commands/bench/bench.ts")).benchCommand,
+  },
+  {
+    name: "speed",
+    summary: "measure a scenario's speed against real time, with and without invariant checks",
+    load: async () => (await import("../dev/commands/speed.ts")).speedCommand,
+  },
+  {
+    name: "experiments",
+    summary: "benchmark the background worker pool, or the shrinking of seeded bugs",
+    load: async () => (await import("../dev/commands/experiments/experiments.ts")).experimentsCommand,
+  },
+  {
+    name: "workers",
+    summary: "shard one simulation across workers: check hashes, measure speedup and break-even",
+    load: async () => (await import("../dev/commands/workers/workers.ts")).workersCommand,
+  },
+  {
+    name: "engines",
+    summary: "check that Node, Chromium, Firefox and WebKit give identical hashes",
+    load: async () => (await import("../dev/commands/engines/engines.ts")).enginesCommand,
+  },
+  {
+    name: "travel",
+    summary: "benchmark time travel (seek, step back) and check that it preserves the state hash",
+    load: async () => (await import("../dev/commands/travel.ts")).travelCommand,
+  },
+];
+
+export const SUBCOMMANDS: readonly Subcommand[] = [...FOR_USERS, ...FOR_CONTRIBUTORS];

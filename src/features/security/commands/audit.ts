@@ -1,0 +1,94 @@
+/** `audit export` and `audit verify`: the audit log of a run as a file, and the check that such a file is untouched. */
+
+import { writeFileSync } from "node:fs";
+import { outcomesOf } from "../../../analysis/run/input-outcomes.ts";
+import { decodeBytes } from "../../../engine/base/index.ts";
+import type { CommandContext, FeatureCommandBody } from "../../../host/node/feature-command.ts";
+import { outputPath, readBytes } from "../../../host/node/files.ts";
+import { PLAN_USAGE } from "../../../host/node/run-options.ts";
+import { fail, note, parseOptions } from "../../../host/node/subcommand.ts";
+import {
+  AUDIT_FILE_BYTES_MAX,
+  readAuditLog,
+  verifyAuditFile,
+  writeAuditFile,
+} from "../../../platform/security/audit/index.ts";
+import { manifest } from "../manifest.ts";
+
+const USAGE = `usage: mabeam audit export security [options]
+       mabeam audit export platform --with security,… [options]
+       mabeam audit verify FILE [--head HASH] [--json]
+
+export runs the scenario and writes its audit log as JSON Lines.
+
+  --out FILE        write to this file instead of standard output
+${PLAN_USAGE}
+
+verify checks the hash chain and the signed header, and names the first entry that was edited, moved or removed.
+
+  --head HASH       a hash that you noted earlier and that the log must contain; exposes an older export
+  --json            print one JSON object
+
+Exit code 0 when written or intact, 1 when the log was tampered with or an invariant broke, 2 for a usage error or a
+file that is no audit log.`;
+
+const EXIT_CODES = { intact: 0, tampered: 1, unreadable: 2 } as const;
+
+export const auditCommand: FeatureCommandBody = {
+  usage: USAGE,
+  async run([verb, ...args], cli) {
+    if (verb === "export") return exportLog(cli, args);
+    if (verb === "verify") return verifyLog(args);
+    if (verb?.startsWith("-")) return fail(`there is no option ${verb} before "export" or "verify"`);
+    const stray = verb === undefined ? "" : `unexpected argument "${verb}"; `;
+    return fail(`${stray}audit takes "export" or "verify"; see --help`);
+  },
+};
+
+async function exportLog(cli: CommandContext, args: readonly string[]): Promise<number> {
+  const parsed = parseOptions(args, cli.planOptions({ values: ["out"], flags: [] }));
+  if (!parsed.ok) return fail(parsed.error);
+  const out = outputPath("out", parsed.value.values.get("out"));
+  if (!out.ok) return fail(out.error);
+  const plan = await cli.planOf(parsed.value);
+  if (!plan.ok) return fail(plan.error);
+  const { id, features } = plan.value.scenario;
+  if (!features?.some((feature) => feature.id === manifest.platformFeature.id))
+    return fail(`the scenario ${id} keeps no audit log; security does, and platform --with security`);
+  const run = cli.openPlan(plan.value, { checks: true, isLean: true });
+  cli.runPlan(run, plan.value);
+  for (const text of cli.notesOf(plan.value, outcomesOf(run), run)) note(text);
+  const log = readAuditLog(run.world.nodes);
+  if (log === undefined)
+    return fail("no Raft server is running at the end of the run, so the audit log cannot be read");
+  if (out.value === undefined) process.stdout.write(writeAuditFile(log));
+  else {
+    writeFileSync(out.value, writeAuditFile(log));
+    process.stderr.write(`wrote ${out.value}\n`);
+  }
+  const violation = run.checks.firstViolation;
+  if (violation !== undefined) note(`the log ends where ${violation.checker} broke: ${violation.text}`);
+  return violation === undefined ? 0 : 1;
+}
+
+function verifyLog(args: readonly string[]): number {
+  const parsed = parseOptions(args, { values: ["head"], flags: ["json"], takesScenario: true });
+  if (!parsed.ok) return fail(parsed.error);
+  const {
+    positional: [file],
+    values,
+    flags,
+  } = parsed.value;
+  if (file === undefined)
+    return fail("audit verify needs a FILE; write one with: audit export security --out FILE");
+  const head = values.get("head")?.toLowerCase();
+  if (head !== undefined && !/^[0-9a-f]{64}$/.test(head))
+    return fail(`--head takes 64 hexadecimal digits; got "${head}"`);
+  const bytes = readBytes(file, AUDIT_FILE_BYTES_MAX);
+  if (!bytes.ok) return fail(`${file}: ${bytes.error}`);
+  const verdict = verifyAuditFile(decodeBytes(bytes.value), head);
+  if (flags.has("json")) process.stdout.write(`${JSON.stringify(verdict)}\n`);
+  else if (verdict.status === "unreadable") return fail(`${file}: ${verdict.message}`);
+  else process.stdout.write(`${verdict.message}\n`);
+  return EXIT_CODES[verdict.status];
+}

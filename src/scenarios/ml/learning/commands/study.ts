@@ -1,0 +1,152 @@
+/**
+ * `study`: does agreeing on a value help? Each seed runs twice for the same virtual time: once normally, and once with
+ * experiments switched off, so that the start value stays. The agreed value is better if the agents' final validation
+ * accuracy is higher than with the start value on the same seed.
+ */
+
+import { Run } from "../../../../analysis/run/run.ts";
+import { SEED_MAX } from "../../../../engine/world/journal.ts";
+import { type Parameters, resolveParameters } from "../../../../engine/world/scenario.ts";
+import type { FeatureCommandBody } from "../../../../host/node/feature-command.ts";
+import { startProgress } from "../../../../host/node/progress.ts";
+import { readResources } from "../../../../host/node/resources.ts";
+import type { Configured } from "../../../../host/node/run-options.ts";
+import {
+  durationOption,
+  fail,
+  parseNumber,
+  parseOptions,
+  wholeNumbers,
+} from "../../../../host/node/subcommand.ts";
+import { readVariables, variableOf } from "../../../../platform/mabeam/variables/index.ts";
+
+const USAGE = `usage: mabeam study [options]
+
+  --scenario ID  default learning-cluster
+  --preset       start from the gallery's parameters
+  --set K=V      a parameter of the scenario
+  --with A,B     add features to the platform
+  --seeds N      how many seeds (default 20), starting at 1
+  --until TIME   virtual time of each run (default 60s)
+  --accuracy A   validation accuracy to reach (default 0.9)
+  --need N       seeds that must reach it and end with a better value (default 19 of 20, in proportion)
+  --json         one JSON object
+
+Exit code 0 when enough seeds did, 1 otherwise.`;
+
+const OPTIONS = {
+  values: ["scenario", "seeds", "until", "accuracy", "need"],
+  lists: ["with", "set"],
+  flags: ["preset", "json"],
+};
+const NO_TRIALS: Parameters = { trialEveryTasks: 0 };
+
+export const studyCommand: FeatureCommandBody = {
+  usage: USAGE,
+  async run(args, cli) {
+    const parsed = parseOptions(args, OPTIONS);
+    if (!parsed.ok) return fail(parsed.error);
+    const { values, flags } = parsed.value;
+    const found = cli.findScenario(
+      values.get("scenario") ?? cli.impliedScenario(values) ?? "learning-cluster",
+    );
+    if (!found.ok) return fail(found.error);
+    const configured = await cli.configure(found.value, parsed.value);
+    if (!configured.ok) return fail(configured.error);
+    if (!resolveParameters(found.value, NO_TRIALS).ok)
+      return fail(`${found.value.id} has no agents that tune a learning rate; try learning-cluster`);
+    const until = durationOption(values, "until", "60s", 1);
+    if (!until.ok) return fail(until.error);
+    const counts = wholeNumbers(values, { seeds: { initial: 20, min: 1, max: SEED_MAX } });
+    if (!counts.ok) return fail(counts.error);
+    const { seeds } = counts.value;
+    const need = wholeNumbers(values, { need: { initial: Math.ceil(0.95 * seeds), min: 0, max: seeds } });
+    if (!need.ok) return fail(need.error);
+    const accuracy = parseNumber(values.get("accuracy") ?? "0.9");
+    if (!(accuracy >= 0 && accuracy <= 1))
+      return fail(`--accuracy must be a number from 0 to 1; got "${values.get("accuracy")}"`);
+    return study(configured.value, {
+      untilUs: until.value,
+      seeds,
+      accuracy,
+      ...need.value,
+      isJson: flags.has("json"),
+    });
+  },
+};
+
+interface Plan {
+  readonly untilUs: number;
+  readonly seeds: number;
+  readonly accuracy: number;
+  readonly need: number;
+  readonly isJson: boolean;
+}
+
+interface SeedResult {
+  readonly seed: number;
+  readonly accuracy: number;
+  readonly startAccuracy: number;
+  readonly startValue: number;
+  readonly agreedValue: number;
+  readonly version: number;
+  readonly reached: boolean;
+  readonly better: boolean;
+}
+
+function study(configured: Configured, plan: Plan): number {
+  const results: SeedResult[] = [];
+  const progress = startProgress(plan.seeds, "seeds");
+  for (let seed = 1; seed <= plan.seeds; seed++) {
+    progress.update(seed - 1);
+    const result = studySeed(configured, seed, plan);
+    progress.clear();
+    results.push(result);
+    if (!plan.isJson) process.stdout.write(`${lineOf(result)}\n`);
+  }
+  const good = results.filter(({ reached, better }) => reached && better).length;
+  if (plan.isJson) process.stdout.write(`${JSON.stringify({ results, good, need: plan.need })}\n`);
+  else
+    process.stdout.write(
+      `${good} of ${plan.seeds} seeds reached ${plan.accuracy} and agreed on a better value; ${plan.need} needed\n`,
+    );
+  return good >= plan.need ? 0 : 1;
+}
+
+function studySeed(configured: Configured, seed: number, plan: Plan): SeedResult {
+  const agreed = finish(configured, seed, {}, plan.untilUs);
+  const fixed = finish(configured, seed, NO_TRIALS, plan.untilUs);
+  const variable = variableOf(readVariables(agreed.world.nodes), "learning_rate");
+  const startValue = Number(variable?.spec.initial);
+  const agreedValue = Number(variable?.value);
+  const accuracy = agreed.scoreboard.accuracy()?.mean ?? 0;
+  const startAccuracy = fixed.scoreboard.accuracy()?.mean ?? 0;
+  return {
+    seed,
+    accuracy,
+    startAccuracy,
+    startValue,
+    agreedValue,
+    version: variable?.version ?? 1,
+    reached: accuracy >= plan.accuracy,
+    better: agreedValue !== startValue && accuracy > startAccuracy,
+  };
+}
+
+function finish({ scenario, parameters }: Configured, seed: number, given: Parameters, untilUs: number): Run {
+  const run = new Run({
+    scenario,
+    seed,
+    parameters: { ...parameters, ...given },
+    resources: readResources(scenario, parameters),
+    checks: false,
+  });
+  run.advance(untilUs, Number.POSITIVE_INFINITY);
+  return run;
+}
+
+function lineOf(result: SeedResult): string {
+  const { seed, accuracy, startAccuracy, startValue, agreedValue, version, reached, better } = result;
+  const verdict = `${reached ? "reached" : "MISSED"}, ${better ? "better" : "NOT better"}`;
+  return `seed ${seed}: accuracy ${accuracy.toFixed(3)} (with the initial value: ${startAccuracy.toFixed(3)}), learning_rate ${startValue} → ${Number(agreedValue.toPrecision(3))} (version ${version}): ${verdict}`;
+}
