@@ -16,19 +16,9 @@
 import { type Context, exit, isDamaged, type Term } from "../../../engine/kernel/index.ts";
 import { reportError } from "../errors/index.ts";
 import { mayWrite, writeUnlessRefused } from "../service/index.ts";
+import { COMMIT_KEY, END_KEY, entryKey, META_COPY_KEY, META_KEY } from "./disk-keys.ts";
 import type { Snapshot } from "./entry.ts";
 import type { Writes } from "./turn.ts";
-
-/** Key of the term and the vote. */
-export const META_KEY = "raft/meta";
-export const META_COPY_KEY = "raft/meta/copy";
-export const COMMIT_KEY = "raft/commit";
-export const END_KEY = "raft/end";
-
-/** Key of the entry at `index`. */
-export function entryKey(index: number): string {
-  return `raft/log/${index}`;
-}
 
 const SNAPSHOT_KEYS = ["raft/snapshot/0", "raft/snapshot/1"] as const;
 

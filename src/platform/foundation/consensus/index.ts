@@ -8,7 +8,7 @@ export { lastRequestWins } from "./checkers/request-order.ts";
 export type { CurrentRead, LocalRead, ReadOptions, SubmitResult } from "./client.ts";
 export { logTimeUs, readCurrentAsync, submitAsync, subscribe } from "./client.ts";
 export { consensusModule } from "./consensus-server.ts";
-export { META_KEY } from "./durable.ts";
+export { META_KEY } from "./disk-keys.ts";
 export type {
   Configuration,
   LogEntry,

@@ -7,7 +7,8 @@
  */
 
 import type { Context } from "../../../engine/kernel/index.ts";
-import { COMMIT_KEY, END_KEY, entryKey, intact, META_COPY_KEY, META_KEY, newestSnapshot } from "./durable.ts";
+import { COMMIT_KEY, END_KEY, entryKey, META_COPY_KEY, META_KEY } from "./disk-keys.ts";
+import { intact, newestSnapshot } from "./durable.ts";
 import type { LogEntry, Snapshot } from "./entry.ts";
 import { appendEntries, EMPTY_LOG, lastIndexOf, type RaftLog, startLog } from "./log.ts";
 import type { Durable } from "./raft-state.ts";

@@ -6,9 +6,9 @@ export { PLACEMENT_EVENTS } from "./events.ts";
 export type { Placement, PlacementState } from "./placement.ts";
 export { childOf, initialPlacements, NO_PLACEMENTS } from "./placement.ts";
 export { PLACEMENT, PLACEMENT_MACHINE } from "./placement-machine.ts";
-export { readPlacedNodes } from "./read-placed-nodes.ts";
-export type { SupervisionView } from "./supervision-client.ts";
-export { readSupervision, startChild, whichChildren } from "./supervision-client.ts";
+export type { SupervisionView } from "./read-supervision.ts";
+export { readPlacedNodes, readSupervision } from "./read-supervision.ts";
+export { startChild, whichChildren } from "./supervision-client.ts";
 export type { SupervisionConfig } from "./supervision-state.ts";
 export {
   DISTRIBUTED_SUPERVISOR,

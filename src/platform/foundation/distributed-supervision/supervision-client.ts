@@ -1,13 +1,13 @@
-/** The client API and read-only view of distributed supervision. */
+/** The client API of distributed supervision. */
 
 import { err, ok, type Result } from "../../../engine/base/index.ts";
-import type { Blocking, Context, Pid, Process, Term } from "../../../engine/kernel/index.ts";
-import { serverStateOf, tryCall } from "../../../engine/otp/index.ts";
+import type { Blocking, Context, Term } from "../../../engine/kernel/index.ts";
+import { tryCall } from "../../../engine/otp/index.ts";
 import { submit } from "../consensus/index.ts";
 import type { ClusterChild } from "./cluster-child.ts";
-import type { NodeRecord, Placement, PlacementStatus } from "./placement.ts";
+import type { PlacementStatus } from "./placement.ts";
 import { PLACEMENT } from "./placement-machine.ts";
-import { type Copy, DISTRIBUTED_SUPERVISOR, type SupervisionState } from "./supervision-state.ts";
+import { DISTRIBUTED_SUPERVISOR } from "./supervision-state.ts";
 
 /**
  * Why a request failed. After `timeout` it may have been, or may still be, executed; retrying is safe. After `no_leader`,
@@ -56,34 +56,4 @@ export interface ChildPlace {
 export function* whichChildren(ctx: Context): Blocking<readonly ChildPlace[] | undefined> {
   const answer = yield* tryCall(ctx, DISTRIBUTED_SUPERVISOR, "which_children");
   return answer.ok ? (answer.value as unknown as readonly ChildPlace[]) : undefined;
-}
-
-/** A distributed supervisor as data for a screen and for checkers. */
-export interface SupervisionView {
-  readonly node: number;
-  /** Session the cluster has granted; null: none. */
-  readonly session: number | null;
-  readonly hasLease: boolean;
-  readonly leaseUntilUs: number;
-  readonly isLogLeader: boolean;
-  /** The agreed placements, as far as this node knows. */
-  readonly children: readonly Placement[];
-  readonly nodes: readonly NodeRecord[];
-  /** The copies that run on this node. */
-  readonly copies: readonly {
-    readonly id: string;
-    readonly epoch: number;
-    readonly phase: Copy["phase"];
-    readonly pid: Pid | null;
-  }[];
-}
-
-/** The view of a distributed supervisor; undefined for any other process. Does not touch the run. */
-export function readSupervision(process: Process): SupervisionView | undefined {
-  const server = serverStateOf(process);
-  if (server?.module !== DISTRIBUTED_SUPERVISOR) return undefined;
-  const { node, granted, hasLease, leaseUntilUs, isLogLeader, placements, copies } =
-    server.state as SupervisionState;
-  const { nodes, children } = placements;
-  return { node, session: granted, hasLease, leaseUntilUs, isLogLeader, nodes, children, copies };
 }

@@ -5,8 +5,8 @@ import { type Blocking, type Context, receiveWithin } from "../../../engine/kern
 import { tryCall } from "../../../engine/otp/index.ts";
 import { findProposal, isUndecidedOrPending, type Proposal, type RefusalCode } from "../variables/index.ts";
 import { localView, type ProposeResult } from "./client.ts";
-import { VARIABLES } from "./coordinator-state.ts";
 import type { RequestedChange } from "./propose.ts";
+import { VARIABLES } from "./server-name.ts";
 
 export const DECISION_TIMEOUT_US = 30_000_000;
 export const DECISION_TIMEOUT_MAX_US = 600_000_000;

@@ -9,8 +9,9 @@ import {
   type VariableValue,
   variableOf,
 } from "../variables/index.ts";
-import { GIVE_UP_TICKS, STATE_ROW, TICK_US, VARIABLES, VARIABLES_TABLE } from "./coordinator-state.ts";
+import { GIVE_UP_TICKS, STATE_ROW, TICK_US, VARIABLES_TABLE } from "./coordinator-state.ts";
 import type { ProposeRequest } from "./propose.ts";
+import { VARIABLES } from "./server-name.ts";
 
 /**
  * `ok`: the proposal is in the log under this id and its electorate is frozen. `refused`, with a message: no vote is held.

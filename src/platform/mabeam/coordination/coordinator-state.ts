@@ -14,9 +14,7 @@ import {
   type VariablesState,
 } from "../variables/index.ts";
 import type { LocalAgent } from "./local-agent.ts";
-
-/** Name of the module, and the name the server is registered under on its node. */
-export const VARIABLES = "variables";
+import { VARIABLES } from "./server-name.ts";
 
 /** Table of the node with one row, the newest copy of the replicated state; everybody may read it. */
 export const VARIABLES_TABLE = "variables_current";

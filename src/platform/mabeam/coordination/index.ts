@@ -4,7 +4,7 @@ export { DECISION_TIMEOUT_MAX_US, DECISION_TIMEOUT_US, endingOf, proposeAndAwait
 export { COORDINATION_HELPERS } from "./carriers.ts";
 export { current, localView, propose, proposeAsync, readLocalView } from "./client.ts";
 export type { CoordinatorState, VariablesArgs } from "./coordinator-state.ts";
-export { TICK_US, VARIABLES } from "./coordinator-state.ts";
+export { TICK_US } from "./coordinator-state.ts";
 export { COORDINATION_HEALTH_EVENTS } from "./events.ts";
 export type {
   AgentAway,
@@ -21,6 +21,7 @@ export {
 export type { ProposeRequest } from "./propose.ts";
 export type { ReadLevel } from "./reads.ts";
 export { read } from "./reads.ts";
+export { VARIABLES } from "./server-name.ts";
 export type { Phase, SessionStatus, SessionTrace, TracedMessage } from "./session-trace.ts";
 export {
   installSessionTrace,

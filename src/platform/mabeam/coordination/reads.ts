@@ -24,9 +24,9 @@ import {
   RESUBMIT_TICKS,
   revised,
   TICK_US,
-  VARIABLES,
   VARIABLES_TABLE,
 } from "./coordinator-state.ts";
+import { VARIABLES } from "./server-name.ts";
 
 /** Tag of the answers to reads. */
 export const READ = "read";

@@ -33,7 +33,6 @@ import {
   revised,
   STATE_ROW,
   TICK_US,
-  VARIABLES,
   VARIABLES_TABLE,
   type VariablesArgs,
 } from "./coordinator-state.ts";
@@ -52,6 +51,7 @@ import { narrate } from "./narrate.ts";
 import { beginRollback, submitRequests } from "./orders.ts";
 import { beginProposal, type ProposeRequest, proposalIn } from "./propose.ts";
 import { beginRead, READ, readAnswered, renewed } from "./reads.ts";
+import { VARIABLES } from "./server-name.ts";
 import { answered, pursue, resubmit } from "./submissions.ts";
 import { forgetDecided, tellAgents } from "./tell-agents.ts";
 import { counted } from "./ticks.ts";

@@ -4,7 +4,7 @@
  * They go to the process registered as "variables" on the first running node that has one.
  */
 
-import { type Node, sendFromOutside, type Term } from "../../../engine/kernel/index.ts";
+import { sendFromOutside, type Term } from "../../../engine/kernel/index.ts";
 import type { Action, ActionOf, ProposalValue } from "../../../engine/world/faults/action.ts";
 import {
   type ActionSpec,
@@ -18,6 +18,7 @@ import { requestsTo } from "../../../engine/world/faults/request-action.ts";
 import { readSetting } from "../../../engine/world/faults/settings.ts";
 import { unknownName } from "../../../engine/world/faults/unknown-name.ts";
 import type { Scenario, VariableAction } from "../../../engine/world/scenario.ts";
+import { TAKER, takesProposals } from "./taker.ts";
 
 declare module "../../../engine/world/faults/action.ts" {
   interface ActionsByKind {
@@ -33,8 +34,6 @@ declare module "../../../engine/world/faults/action.ts" {
 }
 
 type ChangeAction = ActionOf<"propose"> | ActionOf<"force">;
-
-const TAKER = "variables";
 
 export const variablesService = requestsTo({ server: TAKER }, "a variables server");
 
@@ -196,10 +195,6 @@ export function forceAction(whyImpossible: (world: Affected) => string | undefin
       de: (action, who) => `${who} ${changeText(action)} erzwungen`,
     },
   });
-}
-
-export function takesProposals(node: Node): boolean {
-  return node.up && !node.paused && node.names.has(TAKER);
 }
 
 function whyInvalid({ variables, takesSettings }: Scenario, action: VariableAction): string | undefined {

@@ -1,11 +1,6 @@
 /** Universal variables and the state machine by which agents agree on them. */
 
-export {
-  forceAction,
-  takesProposals,
-  VARIABLE_ACTIONS,
-  variablesService,
-} from "./actions.ts";
+export { forceAction, VARIABLE_ACTIONS, variablesService } from "./actions.ts";
 export { closeAsStale } from "./apply-closing.ts";
 export type { MachineBug } from "./bugs.ts";
 export {
@@ -49,6 +44,7 @@ export {
 } from "./replicated-state.ts";
 export { endProbation } from "./settle.ts";
 export { structuredText } from "./structured.ts";
+export { takesProposals } from "./taker.ts";
 export type {
   FloatSpec,
   IntegerSpec,

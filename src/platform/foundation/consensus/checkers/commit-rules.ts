@@ -1,7 +1,7 @@
 /** R7 and R8: what may be declared committed. */
 
 import { Cell } from "../../../../engine/world/checkers/memory/memory.ts";
-import { entryKey } from "../durable.ts";
+import { entryKey } from "../disk-keys.ts";
 import type { LogEntry } from "../entry.ts";
 import { termAt } from "../log.ts";
 import { isQuorum } from "../quorum.ts";

@@ -5,7 +5,7 @@ import type { WorldView } from "../../../../engine/world/checkers/checker.ts";
 import type { Memory } from "../../../../engine/world/checkers/memory/memory.ts";
 import { oneForEachWorld } from "../../../../engine/world/checkers/shared-reader.ts";
 import type { ChangeDetector } from "../../../../engine/world/checkers/subscriptions.ts";
-import { META_KEY } from "../durable.ts";
+import { META_KEY } from "../disk-keys.ts";
 import type { RaftState } from "../raft-state.ts";
 import { CONSENSUS, type ConsensusState } from "../server-state.ts";
 import { consensusStateOf } from "../state-of.ts";

@@ -5,7 +5,7 @@
 
 import type { Node } from "../../../../engine/kernel/index.ts";
 import { Cell } from "../../../../engine/world/checkers/memory/memory.ts";
-import { META_KEY } from "../durable.ts";
+import { META_KEY } from "../disk-keys.ts";
 import { CHANGE } from "./change-bits.ts";
 import { raftChecker } from "./raft-checker.ts";
 

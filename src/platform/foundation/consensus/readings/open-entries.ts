@@ -4,7 +4,7 @@
  */
 
 import type { Node } from "../../../../engine/kernel/index.ts";
-import { COMMIT_KEY, entryKey } from "../durable.ts";
+import { COMMIT_KEY, entryKey } from "../disk-keys.ts";
 import { lastIndexOf, termAt } from "../log.ts";
 import { consensusStateOf } from "../state-of.ts";
 import { readServer } from "./cluster.ts";
