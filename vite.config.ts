@@ -4,14 +4,22 @@
 // dist/.vite/manifest.json exists, because the bundle budget (tools/bundle-budget.mjs) reads it.
 import react from "@vitejs/plugin-react";
 import { defineConfig } from "vitest/config";
-import { DEFAULT_SCENARIO } from "./src/catalog/summaries.ts";
+import * as outlines from "./src/catalog/outlines.ts";
+import { DEFAULT_SCENARIO } from "./src/catalog/provided.ts";
 import { firstPageOf } from "./src/web/pages/index.ts";
 import { assembled } from "./tools/assembly-plugin.mjs";
 import { chunkFileName, pageChunks, workerChunks } from "./tools/chunks.mjs";
 import { parserWithoutFiles, sandboxScripts, typeService, typescriptLicence } from "./tools/code-plugins.mjs";
+import { firstScreen } from "./tools/first-screen/plugin.mjs";
 import { joinPage } from "./tools/join-plugin.mjs";
 import { manual } from "./tools/manual/plugin.mjs";
-import { contentSecurityPolicy, offline, styleInPage, workerAtOnce } from "./tools/page-plugins.mjs";
+import {
+  contentSecurityPolicy,
+  evaluated,
+  offline,
+  styleInPage,
+  workerAtOnce,
+} from "./tools/page-plugins.mjs";
 import { pythonFiles } from "./tools/python-plugin.mjs";
 import { testProjects } from "./tools/test-projects.mjs";
 
@@ -26,6 +34,7 @@ export default defineConfig(({ isSsrBuild, mode }) => ({
   plugins: [
     react(),
     assembled(),
+    evaluated("src/catalog/outlines.ts", outlines),
     sandboxScripts({ optimization, checks }),
     typeService(),
     typescriptLicence(),
@@ -35,6 +44,7 @@ export default defineConfig(({ isSsrBuild, mode }) => ({
     styleInPage(),
     workerAtOnce(DEFAULT_SCENARIO.id, firstPageOf(DEFAULT_SCENARIO.id)),
     contentSecurityPolicy(),
+    firstScreen(),
     offline(),
   ],
   worker: {

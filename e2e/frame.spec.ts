@@ -1,7 +1,7 @@
 // The frame around the pages: parameters in the link, the navigation, menus by keyboard, and what a link locks.
 
 import { expect, test } from "playwright/test";
-import { DEFAULT_SCENARIO } from "../src/catalog/summaries.ts";
+import { DEFAULT_SCENARIO } from "../src/catalog/provided.ts";
 import { firstPageOf } from "../src/web/pages/index.ts";
 import { openPopover } from "./frame.ts";
 import { readRun } from "./page.ts";

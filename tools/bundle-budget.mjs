@@ -2,21 +2,22 @@
 //
 // First load = the entry chunks of dist/.vite/manifest.json, all they import statically, the workers that this
 // code starts (Vite leaves workers out of its manifest, so they are found by their file name inside the code), and
-// what those workers import statically. A feature's code is the chunks named after it (tools/chunks.mjs).
+// what those workers import statically, and the prerendered first screen in index.html. A feature's code is the chunks named after it (tools/chunks.mjs).
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { optionalParts } from "./chunks.mjs";
+import { firstScreenOf } from "./first-screen/plugin.mjs";
 import { topicFolders } from "./topic-folders.mjs";
 
-/** JavaScript of the first load, gzipped. 1 kB = 1000 bytes. */
+/** The scripts of the first load and the prerendered first screen, gzipped. 1 kB = 1000 bytes. */
 export const firstLoadBytesMax = 250_000;
 
 /** The shared lazy libraries, which are the chunks named `vendor-*`, together and gzipped. */
 export const vendorBytesMax = 200_000;
 
-/** The lazy code of one feature, in page and workers together, gzipped. */
+/** The lazy code of one feature, in page and workers together, gzipped. The platform that they share has the same limit. */
 export const featureBytesMax = 100_000;
 
 /** The join page of a live class, with its script and style, gzipped. */
@@ -94,6 +95,9 @@ export function weigh(dist) {
   );
   const manifest = JSON.parse(readFileSync(manifestFile, "utf8"));
   const first = firstLoadFiles(manifest, sources);
+  const screen = "index.html#first-screen";
+  sources.set(screen, firstScreenOf(readFileSync(join(dist, "index.html"), "utf8")));
+  first.add(screen);
   return [...sources]
     .map(([file, code]) => ({
       file,
@@ -145,6 +149,11 @@ export function budgets(weights, features = [...topicFolders().keys()], parts = 
       title: "Shared libraries",
       bytes: sum(({ file }) => file.startsWith("assets/vendor-")),
       bytesMax: vendorBytesMax,
+    },
+    {
+      title: "Platform",
+      bytes: sum(({ file }) => file.startsWith("assets/platform-")),
+      bytesMax: featureBytesMax,
     },
     ...features.map((id) => ({
       title: `Feature ${id}`,

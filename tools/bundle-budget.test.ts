@@ -51,10 +51,18 @@ describe("firstLoadFiles", () => {
 describe("budgetReport", () => {
   const weight = (gzipBytes: number, first: boolean) => ({ file: "assets/a.js", bytes: 1, gzipBytes, first });
   const vendor = (gzipBytes: number) => ({ ...weight(gzipBytes, false), file: "assets/vendor-charts-x.js" });
+  const platform = (gzipBytes: number) => ({ ...weight(gzipBytes, false), file: "assets/platform-x.js" });
+  const report: typeof budgetReport = (weights, ...more) => budgetReport([...weights, platform(1)], ...more);
+
+  it("limits the platform like a feature, and fails when there is none", () => {
+    const within = (...sizes: number[]) =>
+      budgetReport([weight(1, true), vendor(1), ...sizes.map(platform)], [], []).withinBudget;
+    expect([within(featureBytesMax), within(featureBytesMax + 1), within()]).toEqual([true, false, false]);
+  });
 
   it("limits the shared libraries together, and fails when there is none", () => {
     const within = (...sizes: number[]) =>
-      budgetReport([weight(1, true), ...sizes.map(vendor)], [], []).withinBudget;
+      report([weight(1, true), ...sizes.map(vendor)], [], []).withinBudget;
     expect([within(vendorBytesMax - 1, 1), within(vendorBytesMax, 1), within()]).toEqual([
       true,
       false,
@@ -63,13 +71,13 @@ describe("budgetReport", () => {
   });
 
   it("passes at the limit and fails one byte over it", () => {
-    expect(budgetReport([weight(firstLoadBytesMax, true), vendor(1)], [], []).withinBudget).toBe(true);
-    expect(budgetReport([weight(firstLoadBytesMax + 1, true), vendor(1)], [], []).withinBudget).toBe(false);
+    expect(report([weight(firstLoadBytesMax, true), vendor(1)], [], []).withinBudget).toBe(true);
+    expect(report([weight(firstLoadBytesMax + 1, true), vendor(1)], [], []).withinBudget).toBe(false);
   });
 
   it("limits each feature by itself, and fails one that matches no file", () => {
     const within = (...more: readonly object[]) =>
-      budgetReport(
+      report(
         [weight(1000, true), vendor(1), ...more.map((one) => ({ ...weight(0, false), ...one }))],
         ["a", "b"],
         [],
@@ -86,12 +94,12 @@ describe("budgetReport", () => {
       file: "assets/optional.editor.a-x.js",
     });
     const within = (...sizes: number[]) =>
-      budgetReport([weight(1, true), vendor(1), ...sizes.map(editor)], [], [{ id: "editor", bytesMax: 10 }])
+      report([weight(1, true), vendor(1), ...sizes.map(editor)], [], [{ id: "editor", bytesMax: 10 }])
         .withinBudget;
     expect([within(9, 1), within(10, 1), within()]).toEqual([true, false, false]);
   });
 
   it("does not call a page light when its entry was not found", () => {
-    expect(budgetReport([weight(1000, false), vendor(1)], [], []).withinBudget).toBe(false);
+    expect(report([weight(1000, false), vendor(1)], [], []).withinBudget).toBe(false);
   });
 });

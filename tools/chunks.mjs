@@ -39,11 +39,12 @@ export const workerChunks = [
       /\/src\/(analysis\/exports\/(scrape|prometheus-names)|host\/simd\/compute-in-simd)\./,
     ),
   },
-  // The running platform, with its first view.
+  // The running platform, on which every feature builds.
+  { name: "platform", test: /\/src\/platform\/cluster\// },
+  // The default scenario, with its first view.
   {
     name: "run",
     test: anyOf(
-      /\/src\/platform\/cluster\//,
       /\/src\/features\/dashboard\/scenarios\//,
       /\/src\/features\/dashboard\/view\/overview-view\./,
     ),
@@ -60,12 +61,14 @@ export const workerChunks = [
 
 /**
  * The files, without their hashes, that the worker needs for its first event. The page requests them all at once, because
- * the worker would discover them one round trip at a time. Each list adds to the one before.
+ * the worker would discover them one round trip at a time.
  */
 export const workerStartFiles = {
   everyRun: ["engine", "runtime"],
-  defaultScenario: ["services", "feature.dashboard.run", "digits"],
+  defaultScenario: ["services", "platform", "feature.dashboard.run"],
   landing: ["feature.serving.landing"],
+  /** Of the default scenario. It comes after all code, which is compiled while it arrives. */
+  data: ["digits"],
 };
 
 /** @type {Group[]} */
@@ -85,6 +88,8 @@ export const pageChunks = [
   },
   { name: "overview-page", test: /\/src\/features\/dashboard\/ui\/overview-page\./ },
   { name: "overview-extension", test: /\/src\/features\/serving\/ui\/overview-extension\./ },
+  // For the menus and the search.
+  { name: "manifests", test: /\/src\/catalog\/summaries\./ },
   // Small packages that several libraries use. Inside one library's chunk they would make the others load it.
   { name: "vendor-shared", test: /\/node_modules\/(clsx|use-sync-external-store)\// },
   { name: "vendor-aria", test: /\/node_modules\/react-aria-components\// },

@@ -5,6 +5,7 @@
 import { createHash } from "node:crypto";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, relative, sep } from "node:path";
+import { isDeepStrictEqual } from "node:util";
 import { workerStartFiles } from "./chunks.mjs";
 
 const serviceWorker = new URL("./service-worker.js", import.meta.url);
@@ -42,7 +43,8 @@ export function relayOfBuild(given = process.env["MABEAM_RELAY"] ?? "") {
 }
 
 /**
- * The page with its policy in a meta element, so that a host without settings of its own keeps it too.
+ * The page with its policy in a meta element, so that a host without settings of its own keeps it too. An earlier
+ * policy is replaced.
  *
  * @param {string} html
  * @param {URL} [relay] the one other origin that it may connect to
@@ -56,10 +58,9 @@ export function withPolicy(html, relay) {
     .replace(" RELAY", relay === undefined ? "" : ` ${relay.origin}`);
   const charset = '<meta charset="utf-8" />';
   if (!html.includes(charset)) throw new Error(`index.html must hold ${charset}: the policy follows it`);
-  return html.replace(
-    charset,
-    `${charset}\n    <meta http-equiv="Content-Security-Policy" content="${content}" />`,
-  );
+  return html
+    .replace(/\s*<meta http-equiv="Content-Security-Policy"[^>]*>/, "")
+    .replace(charset, `${charset}\n    <meta http-equiv="Content-Security-Policy" content="${content}" />`);
 }
 
 /** @returns {import("vite").Plugin} */
@@ -127,6 +128,7 @@ export function withWorker(html, files, { scenario, pageFiles }) {
     const paths = [...names.map((name) => hashedFile(name, files)), ...others];
     return `${JSON.stringify(paths.map((path) => `./${path}`))}.forEach(prefetch);`;
   };
+  const { everyRun, defaultScenario, landing, data } = workerStartFiles;
   const lines = [
     "var earlyWorker;",
     "const whole = (response) => response.arrayBuffer();",
@@ -134,9 +136,9 @@ export function withWorker(html, files, { scenario, pageFiles }) {
     "const startOthers = () => {",
     `  earlyWorker = new Worker("./${file}", { type: "module", name: "simulation" });`,
     "  earlyWorker.onerror = () => { earlyWorker = undefined; };",
-    `  ${prefetch(workerStartFiles.everyRun)}`,
-    `  if (["", "#/run/${scenario}"].includes(location.hash.split("?")[0])) ${prefetch(workerStartFiles.defaultScenario)}`,
-    `  if (location.hash === "") ${prefetch(workerStartFiles.landing, pageFiles)}`,
+    '  const isLanding = ["", "#/"].includes(location.hash);',
+    `  if (isLanding) ${prefetch([...defaultScenario, ...landing, ...data], pageFiles)}`,
+    `  if (location.hash.split("?")[0] === "#/run/${scenario}") ${prefetch([...defaultScenario, ...data])}`,
     "};",
     `const fetched = fetch("${entry}").then((response) => {`,
     // This page is from the HTTP cache and older than the host's files. A reload asks the host, and is not repeated.
@@ -145,15 +147,19 @@ export function withWorker(html, files, { scenario, pageFiles }) {
     "  startOthers();",
     "  return whole(response);",
     "}).catch(() => {});",
+    // These keep the connection busy while this thread lays out the first screen, and cannot ask for more.
+    prefetch(everyRun),
     "const painted = new Promise((resolve) => {",
     // Nothing is painted in a tab that nobody looks at.
     '  if (document.hidden || !PerformanceObserver.supportedEntryTypes.includes("paint")) resolve();',
     '  else new PerformanceObserver(resolve).observe({ type: "paint", buffered: true });',
     "});",
     `Promise.all([fetched, painted]).then(() => import("${entry}"))`,
-    '  .catch(() => { document.getElementById("still-sentence").textContent = "The program of this page did not arrive. Reload to try again."; });',
+    '  .catch(() => { globalThis.firstScreen?.remove(); document.getElementById("still-sentence").textContent = "The program of this page did not arrive. Reload to try again."; });',
   ];
-  return html.replace(script, () => `<script>${lines.join("\n")}</script>`);
+  // It comes before the other scripts, which read storage and so wait for the browser.
+  const at = html.indexOf("<script");
+  return `${html.slice(0, at)}<script>${lines.join("\n")}</script>${html.slice(at).replace(script, "")}`;
 }
 
 /**
@@ -218,6 +224,27 @@ export function workerAtOnce(scenario, firstPage) {
           pageFiles: filesOfPage(firstPage, Object.values(bundle)),
         }),
     },
+  };
+}
+
+/**
+ * Replaces a module of plain data by its values, so that the page does not load what they were computed from.
+ *
+ * @param {string} file its path in the repository
+ * @param {Readonly<Record<string, unknown>>} exported
+ * @returns {import("vite").Plugin}
+ */
+export function evaluated(file, exported) {
+  const lines = Object.entries(exported).map(([name, value]) => {
+    const json = JSON.stringify(value);
+    if (json === undefined || !isDeepStrictEqual(JSON.parse(json), value))
+      throw new Error(`${name} of ${file} must be plain data that JSON can hold`);
+    return `export const ${name} = ${json};`;
+  });
+  return {
+    name: "evaluated",
+    apply: "build",
+    load: (id) => (id.endsWith(`/${file}`) ? lines.join("\n") : undefined),
   };
 }
 

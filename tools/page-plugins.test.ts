@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { workerStartFiles } from "./chunks.mjs";
 import {
+  evaluated,
   filesOfPage,
   relayOfBuild,
   serviceWorkerFor,
@@ -56,6 +57,13 @@ describe("style in the page", () => {
     expect(() => withStyle(page, () => "p{background:url(./a.png)}")).toThrow("refers to files");
     expect(withStyle(page, () => "p{background:url(data:,)}")).toContain("<style>");
   });
+});
+
+test("a module is replaced by its values, unless JSON would change them", () => {
+  const { load } = evaluated("src/a.ts", { A: [{ speed: 1 }] });
+  expect([load("/x/src/a.ts"), load("/x/src/b.ts")]).toEqual(['export const A = [{"speed":1}];', undefined]);
+  for (const A of [Number.POSITIVE_INFINITY, () => 1])
+    expect(() => evaluated("src/a.ts", { A })).toThrow("plain data");
 });
 
 describe("the beginning of the page", () => {
@@ -111,11 +119,15 @@ describe("the beginning of the page", () => {
 
   test("its script comes first, the worker and the front door's data behind it; it runs after the first paint", async () => {
     const { log, answer } = begin("");
-    expect(log).toEqual(["fetch ./a.js"]);
+    expect(log.splice(0)).toEqual(["fetch ./a.js", ...fetches(workerStartFiles.everyRun)]);
     await answer("./a.js");
-    expect(log.slice(1)).toEqual([
+    expect(log).toEqual([
       "worker ./assets/sim.worker-x_-1.js",
-      ...fetches(Object.values(workerStartFiles).flat()),
+      ...fetches([
+        ...workerStartFiles.defaultScenario,
+        ...workerStartFiles.landing,
+        ...workerStartFiles.data,
+      ]),
       "fetch ./assets/stage-page-1.js",
     ]);
     await answer("paint");
@@ -123,14 +135,15 @@ describe("the beginning of the page", () => {
   });
 
   test.each([
-    ["#/run/million", workerStartFiles.everyRun],
-    ["#/run/platform?seed=7", [...workerStartFiles.everyRun, ...workerStartFiles.defaultScenario]],
+    ["#/run/million", []],
+    ["#/run/platform?seed=7", [...workerStartFiles.defaultScenario, ...workerStartFiles.data]],
   ])("the link %s fetches nothing that it may not want", async (hash, wanted) => {
     const { log, answer } = begin(hash);
     await answer("paint");
     await answer("./a.js");
     expect(log).toEqual([
       "fetch ./a.js",
+      ...fetches(workerStartFiles.everyRun),
       "worker ./assets/sim.worker-x_-1.js",
       ...fetches(wanted),
       "run ./a.js",

@@ -57,7 +57,7 @@ export interface PageEntry {
   readonly processesMin?: number;
 }
 
-/** Plain data only: every manifest is part of the first load. */
+/** Plain data only: the catalog loads every manifest, and the first load holds their outlines. */
 export interface FeatureManifest {
   /** The name of the feature's folder. */
   readonly id: string;

@@ -16,7 +16,6 @@ import type { Completions } from "../engine/world/console.ts";
 import type { Action, InputRecord } from "../engine/world/input.ts";
 import type { Journal } from "../engine/world/journal.ts";
 import type { Parameters } from "../engine/world/scenario.ts";
-import type { ScenarioSummary } from "../engine/world/scenario-summary.ts";
 import type { ViewName } from "./assigns/views.ts";
 import type { Patch } from "./diff.ts";
 
@@ -28,7 +27,6 @@ export type {
   InputRecord,
   Journal,
   Parameters,
-  ScenarioSummary,
 };
 
 export const PROTOCOL_VERSION = 1;

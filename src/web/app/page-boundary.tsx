@@ -1,5 +1,6 @@
 /** The top-level error boundary. If the shell itself fails to render, it shows the error and a way to recover. */
 import { Component, type ReactNode } from "react";
+import { removePlaceholder } from "./placeholder.ts";
 
 interface PageBoundaryState {
   readonly error: Error | null;
@@ -14,7 +15,7 @@ export class PageBoundary extends Component<{ readonly children: ReactNode }, Pa
   }
 
   override componentDidCatch(): void {
-    document.getElementById("still")?.remove();
+    removePlaceholder();
   }
 
   override render(): ReactNode {

@@ -1,20 +1,79 @@
-/** Removes the skeleton in index.html once the page behind it shows the run, or the reason why it cannot. */
+/**
+ * Removes the skeleton in index.html once the page behind it shows the run, or the reason why it cannot. On the landing
+ * page the skeleton holds the prerendered first screen, whose focus, scroll positions and presses go to the live page.
+ */
+import { whenDrawn } from "../state/drawing.ts";
 import type { RunStore } from "../state/run-store.ts";
 
+/** What tools/first-screen/show.js has recorded. */
+interface FirstScreen {
+  readonly remove: () => void;
+  /** Resolves when no pointer or key is held on it. A press that began there would be lost with it. */
+  readonly released: () => Promise<void>;
+  readonly presses: () => readonly Element[];
+  readonly scrolled: ReadonlySet<Element>;
+  readonly nameOf: (control: Element) => string;
+}
+
+declare global {
+  var firstScreen: FirstScreen | undefined;
+}
+
 export function removePlaceholderWhenLive(runStore: RunStore): void {
-  const still = document.getElementById("still");
-  if (still === null) return;
-  const isReady = (): boolean => {
+  if (document.getElementById("still") === null) return;
+  const observer = new MutationObserver(async () => {
     const { connection, assigns } = runStore.getState();
-    if (connection.kind !== "connecting" && connection.kind !== "live") return true;
-    if (document.querySelector(".load-failure, .notice-problem .button") !== null) return true;
-    const page = document.querySelector("main");
-    return assigns.run !== undefined && page !== null && page.querySelector(".page-waiting") === null;
-  };
-  const observer = new MutationObserver(() => {
-    if (!isReady()) return;
+    const hasFailed =
+      (connection.kind !== "connecting" && connection.kind !== "live") ||
+      document.querySelector(".load-failure, .notice-problem .button") !== null;
+    const page = document.querySelector("#root main");
+    if (!hasFailed && (assigns.run === undefined || page === null || page.querySelector(".page-waiting")))
+      return;
     observer.disconnect();
-    still.remove();
+    if (hasFailed || globalThis.firstScreen === undefined) return removePlaceholder();
+    // Pictures are drawn after their page, once they are measured.
+    await new Promise<void>(whenDrawn);
+    await globalThis.firstScreen?.released();
+    await takeOver(globalThis.firstScreen);
   });
   observer.observe(document.body, { childList: true, subtree: true });
+}
+
+export function removePlaceholder(): void {
+  globalThis.firstScreen?.remove();
+  document.getElementById("still")?.remove();
+}
+
+async function takeOver(first: FirstScreen | undefined): Promise<void> {
+  if (first === undefined) return removePlaceholder();
+  const liveOf = (element: Element | null): HTMLElement | undefined => counterpart(element, first);
+  const focused = liveOf(document.activeElement);
+  const pressed = first.presses().map(liveOf);
+  for (const element of first.scrolled) liveOf(element)?.scrollTo(element.scrollLeft, element.scrollTop);
+  removePlaceholder();
+  focused?.focus({ preventScroll: true });
+  for (const control of pressed) {
+    control?.dispatchEvent(new MouseEvent("click", { bubbles: true, cancelable: true }));
+    // React renders the result of a click in a microtask.
+    await Promise.resolve();
+  }
+}
+
+/** The live element with the same tag and class: the one whose name is the same or has only grown, or else the one in the same position. */
+function counterpart(element: Element | null, { nameOf }: FirstScreen): HTMLElement | undefined {
+  if (!element?.closest("#first-screen")) return undefined;
+  const name = nameOf(element);
+  for (const isAlike of [
+    (other: string) => other === name,
+    (other: string) => other.startsWith(name),
+    () => true,
+  ]) {
+    const [own = [], live = []] = ["first-screen", "root"].map((id) =>
+      [...document.querySelectorAll<HTMLElement>(`#${id} ${element.localName}`)].filter(
+        (other) => other.getAttribute("class") === element.getAttribute("class") && isAlike(nameOf(other)),
+      ),
+    );
+    if (own.length === live.length) return live[own.indexOf(element as HTMLElement)];
+  }
+  return undefined;
 }

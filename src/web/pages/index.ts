@@ -2,8 +2,8 @@
 
 import type { PageEntry } from "../../analysis/catalog.ts";
 import type { RunOutline } from "../../catalog/folders.ts";
-import { MANIFESTS } from "../../catalog/generated/manifests.ts";
-import { providedBy, SUMMARIES } from "../../catalog/summaries.ts";
+import { FEATURE_OUTLINES, SCENARIO_OUTLINES } from "../../catalog/outlines.ts";
+import { providedBy } from "../../catalog/provided.ts";
 import type { ViewName } from "../../host/assigns/views.ts";
 
 /** The views that can be opened as a page; `run`, `timeline` and `inspector` are always mounted. */
@@ -98,7 +98,7 @@ const SHARED_PAGES: readonly PageEntry[] = [
   },
 ];
 
-const FEATURE_PAGES = MANIFESTS.flatMap(({ id, pages = [] }) =>
+const FEATURE_PAGES = FEATURE_OUTLINES.flatMap(({ id, pages }) =>
   pages.map((page) => ({ needs: [id], ...page })),
 );
 
@@ -120,7 +120,7 @@ export function pathOf(id: PageId): string {
 
 /** The page that a scenario opens on when the link names none. */
 export function firstPageOf(scenario: string): PageId {
-  const opensWith = SUMMARIES.find(({ id }) => id === scenario)?.opensWith;
+  const opensWith = SCENARIO_OUTLINES.find(({ id }) => id === scenario)?.opensWith;
   return PAGE_IDS.find((id) => id === opensWith) ?? "stage";
 }
 

@@ -1,6 +1,7 @@
 /** Opens the run that an address describes, with the views that are on the screen. */
 
-import { DEFAULT_SCENARIO, SUMMARIES } from "../../catalog/summaries.ts";
+import { SCENARIO_OUTLINES } from "../../catalog/outlines.ts";
+import { DEFAULT_SCENARIO } from "../../catalog/provided.ts";
 import { referencesIn } from "../../engine/world/attachments.ts";
 import { EDITION_PARAMETER } from "../../engine/world/edition.ts";
 import { storedBytes } from "../../host/attachments/store.ts";
@@ -79,7 +80,8 @@ export async function openAddress(
 }
 
 function requestOf(address: Address, playing: boolean): OpenRequest {
-  const speed = address.speed ?? SUMMARIES.find((entry) => entry.id === address.scenario)?.defaultSpeed;
+  const speed =
+    address.speed ?? SCENARIO_OUTLINES.find((entry) => entry.id === address.scenario)?.defaultSpeed;
   return {
     scenario: address.scenario,
     seed: address.seed,

@@ -11,9 +11,10 @@
  */
 
 import { createStore, type StoreApi } from "zustand/vanilla";
+import type { ScenarioOutline } from "../../catalog/outlines.ts";
 import type { AssignsByView, ViewName } from "../../host/assigns/views.ts";
 import { applyPatch } from "../../host/diff.ts";
-import type { FrameMessage, HaltMessage, ScenarioSummary } from "../../host/protocol.ts";
+import type { FrameMessage, HaltMessage } from "../../host/protocol.ts";
 
 /** The worker's status, with the details that the user needs to recover from a failure. */
 export type Connection =
@@ -28,7 +29,7 @@ export type Connection =
 
 export interface RunState {
   readonly connection: Connection;
-  readonly scenarios: readonly ScenarioSummary[];
+  readonly scenarios: readonly ScenarioOutline[];
   /** Version of the engine that runs; null until the worker has said it. */
   readonly engineVersion: string | null;
   readonly assigns: Partial<AssignsByView>;

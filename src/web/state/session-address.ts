@@ -10,7 +10,8 @@
  * - Following the URL (Back, Forward, a pasted link) adds no entry, and the URL is not written meanwhile.
  */
 
-import { DEFAULT_SCENARIO, SUMMARIES } from "../../catalog/summaries.ts";
+import { SCENARIO_OUTLINES } from "../../catalog/outlines.ts";
+import { DEFAULT_SCENARIO } from "../../catalog/provided.ts";
 import { defaultsOf } from "../../engine/world/edition.ts";
 import { programsIn } from "../../host/user-code.ts";
 import type { PlatformParameters } from "../../platform/cluster/index.ts";
@@ -24,7 +25,7 @@ import type { SessionOptions } from "./session.ts";
 import { addNotice, type UiState } from "./ui-store.ts";
 import { type Address, type ParsedAddress, parseAddress, writeAddress } from "./url-state.ts";
 
-export const CATALOG_IDS: readonly string[] = SUMMARIES.map(({ id }) => id);
+export const CATALOG_IDS: readonly string[] = SCENARIO_OUTLINES.map(({ id }) => id);
 /** What a link with fields but no scenario (`#/?seed=7`) means. Such links are out there, so it never changes. */
 const IMPLIED_SCENARIO = "learning-cluster";
 export const DEFAULT_SEED = 42;
@@ -224,7 +225,7 @@ export function resolveLink(
   const fallback = defaultAddress(/^#\/?\?./.test(hash) ? [IMPLIED_SCENARIO] : scenarios);
   const { address, ...remarks } = parseAddress(hash, scenarios, fallback, engineVersion);
   const lens = /[?&]lens=/.test(hash) ? address.lens : firstPageOf(address.scenario);
-  const preset = /^#?\/?$/.test(hash) && SUMMARIES.find(({ id }) => id === address.scenario)?.preset;
+  const preset = /^#?\/?$/.test(hash) && SCENARIO_OUTLINES.find(({ id }) => id === address.scenario)?.preset;
   return { address: { ...address, lens, ...(preset && { parameters: preset }) }, ...remarks };
 }
 

@@ -10,7 +10,7 @@
  * - The address bar is written when page, selection, pause, step or intervention change, never per frame.
  */
 
-import { SUMMARIES } from "../../catalog/summaries.ts";
+import { SCENARIO_OUTLINES } from "../../catalog/outlines.ts";
 import { EDITION_PARAMETER } from "../../engine/world/edition.ts";
 import type { InspectorAction } from "../../host/assigns/views.ts";
 import type { Client } from "../../host/client.ts";
@@ -235,7 +235,7 @@ async function begin(
   const opening = problems.length === 0 ? open({ ...address, runId: options.readRunId?.() }) : undefined;
   const hello = await starting;
   if (!hello.ok) return;
-  runStore.setState({ scenarios: SUMMARIES, engineVersion: hello.value.engineVersion });
+  runStore.setState({ scenarios: SCENARIO_OUTLINES, engineVersion: hello.value.engineVersion });
   if (opening === undefined) return openRunOfBar();
   tellAboutLink(readAddress(options, CATALOG_IDS));
   await opening;
@@ -260,7 +260,7 @@ async function importJournal(
 
 /** The address of another scenario or seed, from the start. Parameters, seeded bugs and selection are kept only within a scenario. */
 function addressOfFreshRun({ parameters, defects, ...now }: Address, run: RunChange): Address {
-  const preset = SUMMARIES.find(({ id }) => id === run.scenario)?.preset;
+  const preset = SCENARIO_OUTLINES.find(({ id }) => id === run.scenario)?.preset;
   // A scenario that is named is the gallery's, also where the open run has a user's code or an older edition.
   const isOfGallery =
     codeIn(parameters) === undefined && parameters?.[EDITION_PARAMETER] === preset?.[EDITION_PARAMETER];

@@ -2,7 +2,8 @@
 
 import type { Process } from "../../../engine/kernel/index.ts";
 import { serverStateOf } from "../../../engine/otp/index.ts";
-import { type CoordinatorState, VARIABLES } from "../../../platform/mabeam/coordination/coordinator-state.ts";
+import type { CoordinatorState } from "../../../platform/mabeam/coordination/coordinator-state.ts";
+import { VARIABLES } from "../../../platform/mabeam/coordination/server-name.ts";
 import {
   type AgentRecord,
   agentsOf,

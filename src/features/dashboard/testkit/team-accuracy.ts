@@ -2,7 +2,7 @@
 
 import { expect } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
-import { DEFAULT_SCENARIO } from "../../../catalog/summaries.ts";
+import { DEFAULT_SCENARIO } from "../../../catalog/provided.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { summarizePlatform } from "../../../platform/cluster/index.ts";
 import { readHistory } from "../view/history.ts";

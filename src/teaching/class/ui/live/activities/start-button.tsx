@@ -1,7 +1,7 @@
 /** The button that opens an activity which needs the feature `classroom`, and gets the run ready for it. */
 
 import type { ReactNode } from "react";
-import { DEFAULT_SCENARIO } from "../../../../../catalog/summaries.ts";
+import { DEFAULT_SCENARIO } from "../../../../../catalog/provided.ts";
 import type { PlatformParameters } from "../../../../../platform/cluster/index.ts";
 import { addedFeatures } from "../../../../../web/state/feature-choices.ts";
 import { runStore, useAssigns, useRun } from "../../../../../web/state/hooks.ts";

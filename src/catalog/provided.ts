@@ -1,0 +1,22 @@
+/** The default scenario, and what a run provides. Both are known in the first load. */
+
+import { ensure } from "../engine/base/index.ts";
+import { foldersOf, type RunOutline } from "./folders.ts";
+import { FEATURE_OUTLINES, SCENARIO_OUTLINES, type ScenarioOutline } from "./outlines.ts";
+
+/** What the page opens when the link names nothing. */
+export const DEFAULT_SCENARIO: ScenarioOutline = ensure(SCENARIO_OUTLINES[0], "the catalog has no scenario");
+
+/** What a run has for pages to show. */
+export function providedBy(run: RunOutline): ReadonlySet<string> {
+  const ofScenario = SCENARIO_OUTLINES.find(({ id }) => id === run.scenario)?.provides ?? [];
+  // For a feature that a user's file brings, and that is therefore in no manifest.
+  const ofFeatures = run.features?.map(({ id }) => `feature:${id}`) ?? [];
+  const provided = new Set([...foldersOf(run), ...ofScenario, ...ofFeatures]);
+  if (run.isLab === true) provided.add("lab");
+  // The loop also visits what it adds.
+  for (const name of provided)
+    for (const inherited of FEATURE_OUTLINES.find(({ id }) => id === name)?.provides ?? [])
+      provided.add(inherited);
+  return provided;
+}
