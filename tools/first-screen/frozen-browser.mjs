@@ -1,13 +1,16 @@
 // Turns this Node process into a browser in which time stands still, so that the built page and its worker run in it
 // without a real browser.
 //
-// Invariant: the clock never moves, only timers without a delay fire, and nothing is painted. The page therefore comes to
-// rest at the run's first frame, whatever the speed of the machine.
+// Invariant: the clock moves and the page is painted only when told to, and only after the page has come to rest. What it
+// shows therefore does not depend on the speed of the machine.
 import { readFile } from "node:fs/promises";
 import { Window } from "happy-dom";
 
 /** @typedef {{ width: number, height: number }} Size */
 /** @typedef {(event: object) => void} Listener */
+/** @typedef {{ callback: (nowMs: number) => void, dueMs: number }} Timer */
+
+const FRAME_MS = 16;
 
 /** Node has these too, depending on its version. */
 const REPLACED = ["navigator", "localStorage", "sessionStorage", "Event", "CustomEvent"];
@@ -59,7 +62,7 @@ export function openFrozenBrowser(size) {
   for (let owner = window; owner !== null; owner = Object.getPrototypeOf(owner))
     for (const name of Object.getOwnPropertyNames(owner))
       if (REPLACED.includes(name) || !(name in globalThis)) define({ [name]: ofWindow[name] });
-  stopTime();
+  const passFrame = stopTime();
   hostWorker(window);
   /** @type {Set<string>} */
   const styleSheets = new Set();
@@ -70,7 +73,7 @@ export function openFrozenBrowser(size) {
       setImmediate(() => link.dispatchEvent(new window.Event("load")));
     },
   });
-  return { window, styleSheets, ...fakeMedia(window), ...fakeLayout(window, size) };
+  return { window, styleSheets, passFrame, ...fakeMedia(window), ...fakeLayout(window, size) };
 }
 
 /** @param {Record<string, unknown>} globals */
@@ -79,17 +82,37 @@ function define(globals) {
     Object.defineProperty(globalThis, name, { value, configurable: true, writable: true });
 }
 
+/** Returns a function that paints, and then lets the time of one display frame pass. */
 function stopTime() {
-  const never = () => 0;
-  performance.now = never;
+  let nowMs = 0;
+  /** @type {Set<Timer>} */
+  const timers = new Set();
+  /** @type {Set<Timer>} */
+  const paints = new Set();
+  /** @type {(waiting: Set<Timer>, timer: Timer) => void} */
+  const fire = (waiting, timer) => void (waiting.delete(timer) && timer.callback(nowMs));
+  /** @type {(waiting: Set<Timer>, callback: Timer["callback"], delayMs: number) => Timer} */
+  const add = (waiting, callback, delayMs) => {
+    const timer = { callback, dueMs: nowMs + delayMs };
+    waiting.add(timer);
+    if (waiting === timers && delayMs <= 0) setImmediate(fire, timers, timer);
+    return timer;
+  };
+  performance.now = () => nowMs;
   define({
-    setTimeout: (/** @type {() => void} */ callback, delayMs = 0) =>
-      delayMs > 0 ? 0 : setImmediate(callback),
-    clearTimeout: (/** @type {NodeJS.Immediate | 0} */ timer) => timer && clearImmediate(timer),
-    setInterval: never,
-    requestAnimationFrame: never,
-    cancelAnimationFrame: never,
+    setTimeout: (/** @type {() => void} */ callback, delayMs = 0) => add(timers, callback, delayMs),
+    clearTimeout: (/** @type {Timer} */ timer) => timers.delete(timer),
+    setInterval: () => 0,
+    requestAnimationFrame: (/** @type {Timer["callback"]} */ callback) => add(paints, callback, 0),
+    cancelAnimationFrame: (/** @type {Timer} */ timer) => paints.delete(timer),
   });
+  return async () => {
+    for (const paint of [...paints]) fire(paints, paint);
+    await idle();
+    nowMs += FRAME_MS;
+    for (const timer of [...timers]) if (timer.dueMs <= nowMs) fire(timers, timer);
+    await idle();
+  };
 }
 
 /**

@@ -1,5 +1,5 @@
 // `node prerender.mjs ENTRY`: starts the built page from its entry script, without a link, and prints what it shows at the
-// first frame of its run, as JSON. It needs a process of its own, because it replaces the globals.
+// first event of its run, as JSON. It needs a process of its own, because it replaces the globals.
 import { pathToFileURL } from "node:url";
 import { fittedPart, HEIGHTS, WIDTHS } from "./fitted-part.mjs";
 import { idle, openFrozenBrowser } from "./frozen-browser.mjs";
@@ -13,6 +13,8 @@ const VIEWPORTS = [
   { width: 820, height: 1180 },
   { width: 1440, height: 900 },
 ];
+/** The first event comes within two or three display frames. */
+const FRAMES_MAX = 20;
 const USUAL_SIZE = { width: 640, height: 400 };
 
 const entry = pathToFileURL(process.argv[2] ?? "");
@@ -25,10 +27,12 @@ const root = /** @type {Element} */ (document.getElementById("root"));
 await import(entry.href);
 await idle();
 const { runStore, uiStore } = Reflect.get(browser.window, "mabeam");
+for (let frame = 0; frame < FRAMES_MAX && !runStore.getState().assigns.run?.events; frame++)
+  await browser.passFrame();
 const { connection, assigns } = runStore.getState();
 const isTroubled = root.querySelector('[role="alert"], .notice-problem, .load-failure') !== null;
-if (document.getElementById("still") !== null || connection.kind !== "live" || !assigns.run || isTroubled)
-  throw new Error(`The landing page did not reach its first frame. It shows: ${root.textContent}`);
+if (document.getElementById("still") !== null || connection.kind !== "live" || !assigns.run?.events || isTroubled)
+  throw new Error(`The landing page did not reach its first event. It shows: ${root.textContent}`);
 
 /** @type {import("./show.js").Screen} */
 const screen = { level: uiStore.getState().level, widths: WIDTHS, heights: HEIGHTS, parts: [], layouts: [] };

@@ -29,6 +29,8 @@ export function removePlaceholderWhenLive(runStore: RunStore): void {
     const page = document.querySelector("#root main");
     if (!hasFailed && (assigns.run === undefined || page === null || page.querySelector(".page-waiting")))
       return;
+    // The first screen already shows the run's first events.
+    if (!hasFailed && globalThis.firstScreen !== undefined && assigns.run?.events === 0) return;
     observer.disconnect();
     if (hasFailed || globalThis.firstScreen === undefined) return removePlaceholder();
     // Pictures are drawn after their page, once they are measured.
@@ -36,7 +38,7 @@ export function removePlaceholderWhenLive(runStore: RunStore): void {
     await globalThis.firstScreen?.released();
     await takeOver(globalThis.firstScreen);
   });
-  observer.observe(document.body, { childList: true, subtree: true });
+  observer.observe(document.body, { childList: true, characterData: true, subtree: true });
 }
 
 export function removePlaceholder(): void {
