@@ -43,7 +43,9 @@ function watchTakeover(): void {
       return [left, top, right, bottom];
     });
   const measure = (within: string) => ({
-    boxes: edgesIn(`${within} :is(.top-bar, nav, .headline, main, .transport, .part-card, .picture, .button-primary)`),
+    boxes: edgesIn(
+      `${within} :is(.top-bar, nav, .headline, main, .transport, .part-card, .picture, .button-primary)`,
+    ),
     nodes: edgesIn(`${within} [data-node] circle.picture-body`),
   });
   const before = measure("#first-screen");

@@ -97,7 +97,8 @@ test("an embedded run that stands at its start, and the join page, register the 
 test("a page whose program does not arrive says so instead of standing still", async ({ page }) => {
   await page.route("**/assets/index-*.js", (route) => route.fulfill({ status: 404 }));
   await page.goto(address);
-  await expect(page.getByRole("status")).toContainText("Reload to try again");
+  await expect(page.getByRole("status").filter({ hasText: "Reload to try again" })).toBeVisible();
+  await expect(page.getByText("Starting the cluster")).toHaveCount(0);
 });
 
 test("a page that cannot be put together says so as well", async ({ page }) => {
@@ -111,5 +112,6 @@ test("a page that cannot be put together says so as well", async ({ page }) => {
     };
   });
   await page.goto(address);
-  await expect(page.getByRole("status")).toContainText("could not start");
+  await expect(page.getByRole("status").filter({ hasText: "could not start" })).toBeVisible();
+  await expect(page.getByText("Starting the cluster")).toHaveCount(0);
 });

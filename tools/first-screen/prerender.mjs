@@ -31,11 +31,23 @@ for (let frame = 0; frame < FRAMES_MAX && !runStore.getState().assigns.run?.even
   await browser.passFrame();
 const { connection, assigns } = runStore.getState();
 const isTroubled = root.querySelector('[role="alert"], .notice-problem, .load-failure') !== null;
-if (document.getElementById("still") !== null || connection.kind !== "live" || !assigns.run?.events || isTroubled)
+if (
+  document.getElementById("still") !== null ||
+  connection.kind !== "live" ||
+  !assigns.run?.events ||
+  isTroubled
+)
   throw new Error(`The landing page did not reach its first event. It shows: ${root.textContent}`);
 
 /** @type {import("./show.js").Screen} */
-const screen = { level: uiStore.getState().level, widths: WIDTHS, heights: HEIGHTS, parts: [], layouts: [] };
+const screen = {
+  nowUs: assigns.run.nowUs,
+  level: uiStore.getState().level,
+  widths: WIDTHS,
+  heights: HEIGHTS,
+  parts: [],
+  layouts: [],
+};
 for (const viewport of VIEWPORTS) {
   await browser.setDevice(viewport, "light");
   const light = root.innerHTML;

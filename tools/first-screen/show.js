@@ -9,7 +9,7 @@
  * @typedef {{ texts: string[], steps: number[][] }} Template markup with gaps, and each gap's differences over the grid of sizes
  * @typedef {{ templates: Template[], templateAt: number[] }} Part a template's index for each size of the grid
  * @typedef {{ media: Record<string, boolean>, html: string }} Layout
- * @typedef {{ level: string, widths: number[], heights: number[], parts: Part[], layouts: Layout[] }} Screen
+ * @typedef {{ nowUs: number, level: string, widths: number[], heights: number[], parts: Part[], layouts: Layout[] }} Screen
  */
 const screen = /** @type {Screen & { style: string }} */ (JSON.parse("{}"));
 
@@ -35,6 +35,7 @@ function show() {
   for (const [index, part] of parts.entries()) part.innerHTML = fitted[index] ?? "";
   const input = recordInput(view);
   globalThis.firstScreen = {
+    nowUs: screen.nowUs,
     remove() {
       globalThis.firstScreen = undefined;
       view.remove();

@@ -4,9 +4,12 @@
  */
 import { whenDrawn } from "../state/drawing.ts";
 import type { RunStore } from "../state/run-store.ts";
+import { afterPaint } from "./after-paint.ts";
 
 /** What tools/first-screen/show.js has recorded. */
 interface FirstScreen {
+  /** The virtual time that it shows. */
+  readonly nowUs: number;
   readonly remove: () => void;
   /** Resolves when no pointer or key is held on it. A press that began there would be lost with it. */
   readonly released: () => Promise<void>;
@@ -29,11 +32,13 @@ export function removePlaceholderWhenLive(runStore: RunStore): void {
     const page = document.querySelector("#root main");
     if (!hasFailed && (assigns.run === undefined || page === null || page.querySelector(".page-waiting")))
       return;
-    // The first screen already shows the run's first events.
-    if (!hasFailed && globalThis.firstScreen !== undefined && assigns.run?.events === 0) return;
+    // Time must not jump back from the moment of the first screen.
+    if (!hasFailed && assigns.run?.playing && assigns.run.nowUs < (globalThis.firstScreen?.nowUs ?? 0))
+      return;
     observer.disconnect();
     if (hasFailed || globalThis.firstScreen === undefined) return removePlaceholder();
     // Pictures are drawn after their page, once they are measured.
+    await new Promise<void>(afterPaint);
     await new Promise<void>(whenDrawn);
     await globalThis.firstScreen?.released();
     await takeOver(globalThis.firstScreen);
