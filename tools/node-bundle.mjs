@@ -25,6 +25,18 @@ const bundlesKeptMax = 8;
 /** The starters and the lab itself, as a model for a teacher's own. The solutions beside them stay out. */
 const labFile = /^(features|scenarios)[\\/].+[\\/]labs[\\/][^\\/]+[\\/](lab\.ts|starter\.(ts|ex))$/;
 
+/**
+ * Node takes about a millisecond for each file, and left alone the bundler splits a run into 400. Each group takes its
+ * modules with all their imports that no earlier group has taken.
+ */
+const groups = [
+  { name: "version", test: /\/src\/(engine\/world\/engine|cli\/checkout)\.ts/ },
+  { name: "engine", test: /\/src\/engine\// },
+  { name: "services", test: /\/src\/platform\// },
+  { name: "scenarios", test: /\/src\/catalog\/scenarios\.ts/ },
+  { name: "run", test: /\/src\/cli\/run\.ts/ },
+];
+
 const src = join(root, "src");
 const cache = join(root, "node_modules", ".cache", "mabeam-cli");
 const sources = ["src", "vite.config.ts", "package.json", "package-lock.json", "tools/node-bundle.mjs"];
@@ -66,7 +78,12 @@ export async function bundleForNode(folder, { entries = {}, sourcemap }) {
           ...Object.fromEntries(workers.map((file) => [basename(file, ".ts"), file])),
           ...entries,
         },
-        output: { entryFileNames: "[name].js", chunkFileNames: "[name]-[hash].js" },
+        output: {
+          entryFileNames: "[name].js",
+          chunkFileNames: "[name]-[hash].js",
+          comments: { annotation: false, jsdoc: false },
+          codeSplitting: { groups },
+        },
       },
     },
   });

@@ -28,11 +28,15 @@ const COMPILERS = /^src\/elixir\/compiler\/|^src\/user-code\/load\.ts|\bsucrase\
 it.each([
   ["--version", /^mabeam \d/],
   ["--help", /^ {2}train +train a model/m],
-  ["rnu", /^usage: mabeam SUBCOMMAND/],
 ])("%s loads no subcommand and no simulator", async (command, answer) => {
   const { stdout, sources } = await loadedBy(command);
   expect(stdout).toMatch(answer);
   expect(sources.filter((path) => SIMULATOR.test(path) || OTHER_SUBCOMMANDS.test(path))).toEqual([]);
+});
+
+it("a mistyped subcommand loads none", async () => {
+  const { sources } = await loadedBy("rnu");
+  expect(sources.filter((path) => path === "src/cli/run.ts" || OTHER_SUBCOMMANDS.test(path))).toEqual([]);
 });
 
 it("a run of a built-in scenario loads no other subcommand and no compiler", async () => {

@@ -15,6 +15,7 @@ const SOLUTIONS = "src/scenarios/otp/supervision/labs/supervised-counter/solutio
 export const TASKS = {
   async landing(tab) {
     await tab.open("");
+    await tab.waitFor('document.getElementById("still")', /^null$/);
     await tab.waitFor(`${RUN}.leader`, /^n\d$/);
     const leader = await tab.evaluate(`${RUN}.leader`);
     await tab.click(`//button[contains(., "Crash the leader")]`);
