@@ -19,15 +19,7 @@ import type { Parameters } from "../engine/world/scenario.ts";
 import type { ViewName } from "./assigns/views.ts";
 import type { Patch } from "./diff.ts";
 
-export type {
-  Action,
-  BranchPlan,
-  Completions,
-  ExportFile,
-  InputRecord,
-  Journal,
-  Parameters,
-};
+export type { Action, BranchPlan, Completions, ExportFile, InputRecord, Journal, Parameters };
 
 export const PROTOCOL_VERSION = 1;
 
