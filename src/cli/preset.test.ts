@@ -30,7 +30,9 @@ test("run platform --preset has the hash of the landing page", async () => {
     readResource(name),
   );
   run.advance(1_000_000, Number.POSITIVE_INFINITY);
-  expect(JSON.parse((await cli("run platform --preset --until 1s --json")).stdout).hash).toBe(run.hash);
+  expect(JSON.parse((await cli("run platform --preset --until 1s --json")).stdout).hash).toBe(
+    run.world.hash(),
+  );
 });
 
 test("runs and campaigns get the gallery's parameters of every scenario", async () => {

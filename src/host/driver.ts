@@ -7,6 +7,7 @@
  * Invariants
  * - Budgets, speed and checkpoints decide how far a tick goes, never what happens.
  * - A run that reaches its `untilUs`, violates an invariant, or has nothing left to do pauses by itself.
+ * - A run that has come to rest is hashed: at once, or after a seek into the past by the next tick.
  */
 
 import type { Run } from "../analysis/run/run.ts";
@@ -21,8 +22,8 @@ import { createPacer, EVENTS_PER_SLICE, FRAME_BUDGET_MS, type Pacer } from "./pa
 import type { BranchesRequest, Reply, Transport } from "./protocol.ts";
 import { type Going, percentOf, regrowth, type Seek, seekOf } from "./seek-commands.ts";
 
-/** A seek's ticks start short, so that a drag of the timeline gets frames, and grow, so that a long seek loses little time. */
-const SEEK_BUDGET = { firstMs: 16, growth: 1.2, maxMs: 80 };
+/** Most seeks arrive within one tick, and so spend nothing on frames of the moments on their way. */
+const SEEK_BUDGET_MS = 100;
 /** A run that has had no command or action for this long keeps fewer checkpoints. */
 const UNATTENDED_AFTER_MS = 5 * 60_000;
 /** Work between two checkpoints. With rendering, a seek then takes half the delay that still feels instant. */
@@ -56,7 +57,10 @@ export class Driver {
   #legs: Iterator<Seek> | undefined;
   #wantsToPlay: boolean;
   #holds = false;
-  #seekBudgetMs = SEEK_BUDGET.maxMs;
+  #hashesSeconds = false;
+  #isHashDue = false;
+  #seekId: number | undefined;
+  #isOverBudget = false;
   #usedAtMs: number;
 
   constructor(options: DriverOptions) {
@@ -86,10 +90,28 @@ export class Driver {
     return this.timeline.run;
   }
 
+  /** Whether the last tick ran out of time before its goal, so that the next one should follow at once. */
+  get isOverBudget(): boolean {
+    return this.#isOverBudget;
+  }
+
+  /** Whether the run is seeking, or cannot keep up with its speed. */
+  get isBehind(): boolean {
+    return this.#going !== undefined || this.#pacer.isBehind(this.run.world.nowUs);
+  }
+
+  /** Whether the next tick will hash the state at which a seek has arrived. */
+  get isHashDue(): boolean {
+    return this.#isHashDue && this.#going === undefined && !this.#pacer.playing;
+  }
+
   /** Runs one slice; true when there is more to do without being asked. Playback goes no further than `limitUs`. */
   tick(limitUs = Number.POSITIVE_INFINITY): boolean {
     return this.#meter.measure(() => {
+      this.#isOverBudget = false;
+      this.run.hashesSeconds = this.#hashesSeconds && this.#pacer.playing;
       if (this.#going !== undefined) return this.#go(this.#going);
+      if (this.isHashDue) this.#rest();
       if (!this.#pacer.playing) return false;
       const { run } = this;
       const { world } = run;
@@ -138,6 +160,7 @@ export class Driver {
       ...(this.#holds && { holds: true }),
       untilUs: Number.isFinite(this.#untilUs) ? this.#untilUs : null,
       seekPercent: this.#going === undefined ? null : percentOf(this.timeline, this.#going),
+      ...(this.#seekId !== undefined && { seekId: this.#seekId }),
       eventsPerSecond: playing ? this.#rate.perSecond() : 0,
       ...(this.#id !== undefined && this.#legs === undefined && { runId: this.#id }),
     };
@@ -165,6 +188,9 @@ export class Driver {
         return undefined;
       case "holds":
         this.#holds = transport.isOn;
+        return undefined;
+      case "hash_seconds":
+        this.#hashesSeconds = transport.isOn;
         return undefined;
       case "speed":
       case "slow_motion":
@@ -199,7 +225,7 @@ export class Driver {
     if (!seeking.ok) return seeking.error;
     this.#pacer.stop();
     this.#wantsToPlay = playsOn;
-    this.#seekBudgetMs = SEEK_BUDGET.firstMs;
+    if (transport.kind === "seek") this.#seekId = transport.id ?? this.#seekId;
     this.#going = seeking.value === undefined ? undefined : { ...seeking.value, fromUs };
     if (this.#going === undefined) this.#rest();
     return undefined;
@@ -209,20 +235,21 @@ export class Driver {
     const { run, timeline } = this;
     const { target, onArrival } = going;
     let isThere = false;
-    this.#slice(this.#seekBudgetMs, (events) => {
+    this.#slice(SEEK_BUDGET_MS, (events) => {
       isThere = timeline.goTowards(target, events);
       return isThere || run.stopped || this.#isOutOfReach(target) ? 0 : events;
     });
-    this.#seekBudgetMs = Math.min(SEEK_BUDGET.maxMs, SEEK_BUDGET.growth * this.#seekBudgetMs);
     if (this.#legs !== undefined && run.stopped) run.goOn();
     const goesOn = !isThere && !run.stopped && !this.#isOutOfReach(target);
     if (goesOn) return true;
     this.#going = undefined;
     if (isThere) onArrival?.();
-    this.#rest();
+    // At the frontier the branch needs the hash, and an older hash of the same microsecond would pass for the new one.
+    if (timeline.isPast && run.hashAtUs !== run.world.nowUs) this.#isHashDue = true;
+    else this.#rest();
     if (this.#nextLeg()) return true;
     if (this.#wantsToPlay) this.#play();
-    return this.#pacer.playing;
+    return this.#pacer.playing || this.#isHashDue;
   }
 
   #nextLeg(): boolean {
@@ -279,6 +306,7 @@ export class Driver {
   }
 
   #rest(): void {
+    this.#isHashDue = false;
     this.run.refreshHash();
     this.timeline.rest();
   }
@@ -290,8 +318,9 @@ export class Driver {
     do {
       const handled = move(EVENTS_PER_SLICE);
       events += handled;
-      if (handled < EVENTS_PER_SLICE) break;
+      if (handled < EVENTS_PER_SLICE) return events;
     } while (this.#clock() < endMs);
+    this.#isOverBudget = true;
     return events;
   }
 }

@@ -6,18 +6,24 @@
  * - In slow motion, and after a fault or cure, the run waits until the page has answered the frame, because the page sets
  *   the speed from it.
  * - A paused run, and the answer to a request, are rendered at once.
+ * - A run that is behind gets fewer frames, so that its time goes to the simulation.
  */
 
 import type { Driving } from "./live-view.ts";
 
 /** At the speed of slow motion's first phase this is less than the notice that a story gives of the votes. */
 const LEAD_MAX_MS = 250;
-/** Figures that change faster cannot be read, and pictures move between frames by themselves. */
-const FRAME_INTERVAL_MS = 100;
+/**
+ * From the start of a frame to the next. Figures that change more than ten times a second cannot be read, and most pictures
+ * move between frames by themselves.
+ */
+const INTERVAL_MS = { smooth: 0, usual: 100, behind: 200 };
 /** A costly frame is followed by this many times its cost, which is left to the simulation. */
 const REST_FACTOR = 4;
 
-type Playback = Pick<Driving, "playing" | "speed" | "slowMotion">;
+export type Cadence = keyof typeof INTERVAL_MS;
+
+type Playback = Pick<Driving, "playing" | "speed" | "slowMotion" | "seekPercent">;
 
 export class FramePacer {
   readonly #clock: () => number;
@@ -51,19 +57,17 @@ export class FramePacer {
 
   /** A run that has reached its limit has nothing to do but wait for the frame. */
   isDue(playback: Playback, nowUs: number): boolean {
+    if (playback.seekPercent !== null) return this.#clock() >= this.#dueMs;
     return !playback.playing || this.#clock() >= this.#dueMs || nowUs >= this.limitUs(playback, nowUs, false);
   }
 
-  /** Renders the frame for `nowUs`. `isSmooth`: the next one may follow without the usual interval. */
-  measure<T>(nowUs: number, isSmooth: boolean, render: () => T): T {
+  /** Renders the frame for `nowUs`. `cadence` says how soon the next one may follow. */
+  measure<T>(nowUs: number, cadence: Cadence, render: () => T): T {
     const startMs = this.#clock();
     const frame = render();
     const endMs = this.#clock();
     this.#shownUs = nowUs;
-    this.#dueMs = Math.max(
-      startMs + (isSmooth ? 0 : FRAME_INTERVAL_MS),
-      endMs + REST_FACTOR * (endMs - startMs),
-    );
+    this.#dueMs = Math.max(startMs + INTERVAL_MS[cadence], endMs + REST_FACTOR * (endMs - startMs));
     return frame;
   }
 }

@@ -24,6 +24,8 @@ export interface Driving extends InputFacts {
   readonly holds?: true;
   readonly untilUs: number | null;
   readonly seekPercent: number | null;
+  /** See `RunAssigns`. */
+  readonly seekId?: number;
   readonly eventsPerSecond: number;
   /** See `TimelineAssigns`. */
   readonly runId?: string;

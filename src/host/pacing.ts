@@ -9,7 +9,9 @@
  */
 
 export const CATCH_UP_MAX_MS = 250;
-/** Work per frame: leaves the worker time to answer and the machine time to paint. */
+/** A smaller backlog is made up for within a frame or two. */
+const BEHIND_MS = 100;
+/** Work between two looks at the worker's messages. */
 export const FRAME_BUDGET_MS = 10;
 export const EVENTS_PER_SLICE = 256;
 
@@ -23,6 +25,8 @@ export interface Pacer {
   setSlowMotion(limit: number | null): void;
   /** Virtual time up to which to run now. */
   goalUs(wallMs: number, nowUs: number): number;
+  /** Whether a playing run is well short of its last goal. At unlimited speed it always is. */
+  isBehind(nowUs: number): boolean;
   readonly speed: number;
   /** The limit, while it is below the speed. */
   readonly slowMotion: number | undefined;
@@ -59,6 +63,10 @@ export function createPacer(initialSpeed: number): Pacer {
     },
     setSlowMotion(next) {
       limit = next ?? Number.POSITIVE_INFINITY;
+    },
+    isBehind(nowUs) {
+      const rate = Math.min(speed, limit);
+      return playing && (rate === Number.POSITIVE_INFINITY || owedUs - nowUs > BEHIND_MS * 1_000 * rate);
     },
     goalUs(wallMs, nowUs) {
       const elapsedMs = Math.min(Math.max(wallMs - lastWallMs, 0), CATCH_UP_MAX_MS);

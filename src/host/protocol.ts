@@ -81,8 +81,11 @@ export type Transport =
   | { readonly kind: "step_event_back" }
   /** `us` below 0 goes back. */
   | { readonly kind: "step_time"; readonly us: number }
-  /** Seeks to a time on the open branch and pauses. Beyond the frontier, the run is simulated at full speed. */
-  | { readonly kind: "seek"; readonly us: number }
+  /**
+   * Seeks to a time on the open branch and pauses. Beyond the frontier, the run is simulated at full speed. `id` comes back
+   * as the run's `seekId`.
+   */
+  | { readonly kind: "seek"; readonly us: number; readonly id?: number }
   /** To just after an event ("n1#2041") of the open branch, paused. */
   | { readonly kind: "seek_event"; readonly event: string }
   /** To the previous or next mark of the timeline that is at least this important. */
@@ -100,6 +103,8 @@ export type Transport =
   | { readonly kind: "run_until"; readonly us: number }
   /** While on, a playing run pauses at each `nextHoldUs` of its scenario. Opening a run switches it off. */
   | { readonly kind: "holds"; readonly isOn: boolean }
+  /** While on, a playing run is hashed at each whole second. Opening a run switches it off. */
+  | { readonly kind: "hash_seconds"; readonly isOn: boolean }
   /** It also ends slow motion. */
   | { readonly kind: "speed"; readonly speed: number }
   /** Plays no faster than this, without changing the chosen speed; null ends it. */

@@ -107,6 +107,48 @@ describe("run host", () => {
     expect(page.run()).toMatchObject({ playing: false, nowUs: 2_000_000, hashAtUs: 2_000_000 });
   });
 
+  test("hashes a playing run only on request, with the values of a pause", async () => {
+    const page = await opened();
+    page.pass(1_500);
+    expect(page.run().hashAtUs).toBe(0);
+    await page.host.transport({ kind: "hash_seconds", isOn: true });
+    page.pass(1_000);
+    const { hash, hashAtUs } = page.run();
+    expect(hashAtUs).toBe(2_000_000);
+
+    const before = page.messages.length;
+    await page.host.transport({ kind: "seek", us: 1_500_000 });
+    page.pass(16);
+    expect(page.run()).toMatchObject({ nowUs: 1_500_000, seekPercent: null, hashAtUs: 0 });
+    page.pass(100);
+    expect([page.run().hashAtUs, page.messages.length - before]).toEqual([1_500_000, 2]);
+    await page.host.transport({ kind: "seek", us: hashAtUs });
+    page.pass(100);
+    expect(page.run()).toMatchObject({ hash, hashAtUs });
+  });
+
+  test("a run that is behind does not sleep, gets fewer frames, and still obeys", async () => {
+    const delaysMs: number[] = [];
+    const page = openHost(
+      (options) =>
+        new RunHost({
+          ...options,
+          defer(callback, delayMs) {
+            delaysMs.push(delayMs);
+            options.defer(callback, delayMs);
+          },
+        }),
+      { msPerReading: 0.5 },
+    );
+    await page.host.open({ ...BASICS, speed: Number.POSITIVE_INFINITY }, [{ view: "run", params: {} }]);
+    page.pass(450);
+    expect(delaysMs.length).toBeGreaterThan(20);
+    expect([Math.max(...delaysMs), page.messages.length]).toEqual([0, 3]);
+    await page.host.transport({ kind: "speed", speed: 1 });
+    page.pass(50);
+    expect([page.run().speed, delaysMs.at(-1) > 0]).toEqual([1, true]);
+  });
+
   test("opens at a moment by replaying: inputs included, the same hash as playing there", async () => {
     const played = await opened({ ...BASICS, speed: Number.POSITIVE_INFINITY, untilUs: 1_000_000 });
     played.pass(1_000);

@@ -42,7 +42,7 @@ import type {
   Transport,
   WorkerApi,
 } from "./protocol.ts";
-import { createTicker, type HostOptions, type Ticker } from "./ticker.ts";
+import { createTicker, type HostOptions, type NextSlice, type Ticker } from "./ticker.ts";
 import { codeIn } from "./user-code.ts";
 import { loadView } from "./views/index.ts";
 
@@ -64,6 +64,8 @@ export class RunHost implements WorkerApi {
   #driver: Driver | undefined;
   #port: MessagePort | undefined;
   #halted = false;
+  /** Whether the views have been rendered since the last tick. */
+  #isRendered = false;
 
   constructor(options: HostOptions) {
     this.#options = options;
@@ -208,15 +210,19 @@ export class RunHost implements WorkerApi {
     this.#ticker.wake();
   }
 
-  #slice(): boolean {
+  #slice(): NextSlice {
     const goesOn = !this.#halted && this.#guarded(() => this.#tick()) === true;
     this.#guarded(() => this.#post());
-    return goesOn;
+    if (!goesOn) return "on_wake";
+    return this.#driver?.isOverBudget === true ? "now" : "next_frame";
   }
 
   #tick(): boolean {
     const driver = this.#driver;
     if (driver === undefined) return false;
+    // The frame of a seek's arrival goes before its hash. The page's acknowledgement wakes the ticker.
+    if (driver.isHashDue && !this.#isRendered) return !this.#frames.isAwaited();
+    this.#isRendered = false;
     return driver.tick(
       this.#pacer.limitUs(driver.driving(), driver.run.world.nowUs, this.#frames.isAwaited()),
     );
@@ -230,8 +236,10 @@ export class RunHost implements WorkerApi {
     if (this.#frames.isAwaited() || !this.#pacer.isDue(driver.driving(), nowUs)) return;
     const driving = (): Driving => ({ ...driver.driving(), ...inputFacts(run) });
     // The first event is what a visitor waits for.
-    const isSmooth = events === 0 || this.#frames.isSmooth();
-    const frame = this.#pacer.measure(nowUs, isSmooth, () => this.#frames.take({ run, timeline, driving }));
+    const isSmooth = events === 0 || (this.#frames.isSmooth() && !driver.isBehind);
+    const cadence = isSmooth ? "smooth" : driver.isBehind ? "behind" : "usual";
+    const frame = this.#pacer.measure(nowUs, cadence, () => this.#frames.take({ run, timeline, driving }));
+    this.#isRendered = true;
     if (frame !== undefined) this.#port.postMessage(frame.message, frame.transfer);
   }
 

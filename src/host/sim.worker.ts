@@ -8,6 +8,7 @@ import { loadCode } from "./load-code.ts";
 import { loadSimd } from "./load-simd.ts";
 import { loadResource } from "./resources.ts";
 import { RunHost } from "./run-host.ts";
+import { createYield } from "./ticker.ts";
 
 const clock = (): number => performance.now();
 
@@ -28,7 +29,12 @@ else if (self.name === "experiment")
 else if (self.name === "shard") become(loadCode(() => import("./become-shard.ts"))).catch(reportError);
 else {
   expose(
-    new RunHost({ clock, loadResource, defer: (callback, delayMs) => void setTimeout(callback, delayMs) }),
+    new RunHost({
+      clock,
+      loadResource,
+      defer: (callback, delayMs) => void setTimeout(callback, delayMs),
+      yieldTo: createYield(),
+    }),
   );
   void loadSimd();
 }

@@ -1,10 +1,12 @@
-/** Runs work in slices, one per frame, so that the worker can answer requests in between. */
+/** Runs work in slices, so that the worker can answer requests in between: one per frame, or without a pause while work is overdue. */
 
 export interface HostOptions {
   /** Wall clock in milliseconds; only budgets and rates read it. */
   readonly clock: () => number;
   readonly loadResource: (name: string) => Promise<Uint8Array>;
   readonly defer: (callback: () => void, delayMs: number) => void;
+  /** Calls back after the messages that are waiting; see `createYield`. Without it, `defer` is used. */
+  readonly yieldTo?: (callback: () => void) => void;
 }
 
 const FRAME_MS = 16;
@@ -14,20 +16,38 @@ export interface Ticker {
   wake(): void;
 }
 
-/** `slice` does some work and returns whether more remains. */
+/** When the next slice is wanted. */
+export type NextSlice = "now" | "next_frame" | "on_wake";
+
 export function createTicker(
-  { clock, defer }: Pick<HostOptions, "clock" | "defer">,
-  slice: () => boolean,
+  { clock, defer, yieldTo = (callback) => defer(callback, 0) }: Omit<HostOptions, "loadResource">,
+  slice: () => NextSlice,
 ): Ticker {
   let isComing = false;
-  const wake = (delayMs: number): void => {
-    if (isComing) return;
+  const run = (): void => {
+    isComing = false;
+    const startMs = clock();
+    const next = slice();
+    if (next === "on_wake" || isComing) return;
     isComing = true;
-    defer(() => {
-      isComing = false;
-      const startMs = clock();
-      if (slice()) wake(Math.max(0, FRAME_MS - (clock() - startMs)));
-    }, delayMs);
+    if (next === "now") yieldTo(run);
+    else defer(run, Math.max(0, FRAME_MS - (clock() - startMs)));
   };
-  return { wake: () => wake(0) };
+  return {
+    wake() {
+      if (isComing) return;
+      isComing = true;
+      defer(run, 0);
+    },
+  };
+}
+
+/** Browsers delay a nested timer by at least 4 ms, but not a message. One callback may wait at a time. */
+export function createYield(): (callback: () => void) => void {
+  let channel: MessageChannel | undefined;
+  return (callback) => {
+    channel ??= new MessageChannel();
+    channel.port1.onmessage = callback;
+    channel.port2.postMessage(null);
+  };
 }

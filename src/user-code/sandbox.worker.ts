@@ -15,6 +15,7 @@ import type { Reply } from "../host/protocol.ts";
 import { RunHost } from "../host/run-host.ts";
 import type { ExtraScript, SandboxSignal, SandboxStart, SandboxStatus } from "../host/sandbox/protocol.ts";
 import { serveShard, type Wire } from "../host/shard-server.ts";
+import { createYield } from "../host/ticker.ts";
 import type { UserCode } from "../host/user-code.ts";
 import { isLabFile } from "../host/user-code.ts";
 import { loadLab, loadSolution } from "../teaching/labs/loader/load-lab.ts";
@@ -47,7 +48,8 @@ function serve({ role, resources }: SandboxStart, port: MessagePort): void {
       "the sandbox was not given this file",
     );
   const defer = (callback: () => void, delayMs: number): void => void setTimeout(callback, delayMs);
-  if (role === "simulation") expose(new RunHost({ clock, loadResource, defer }), port);
+  if (role === "simulation")
+    expose(new RunHost({ clock, loadResource, defer, yieldTo: createYield() }), port);
   else if (role === "compare") expose(new CompareHost({ clock, loadResource }), port);
   else if (role === "shard") serveShard({ wire: wireOf(port), nowMs: clock, wireOf });
   else {

@@ -27,14 +27,18 @@ const RECENT_US = 15_000_000;
 
 type Start = DomainEvent<"placement.copy_started">;
 
-export function readClusterPicture({ world, domain }: Pick<Run, "world" | "domain">): ClusterPictureData {
+/** A caller that has read the status and the agents of this moment passes them on. */
+export function readClusterPicture(
+  { world, domain }: Pick<Run, "world" | "domain">,
+  status = readStatus(world),
+  agents = readAgents(world.nodes),
+): ClusterPictureData {
   const events = domain.withArchive();
-  const agents = readAgents(world.nodes);
-  const status = readStatus(world);
   const { leader = null, state = "lost" } = readQuorumStatus(world) ?? {};
   const elections = events.filter((event) => event.name === "raft.leader_elected");
   const election = elections.length > 1 ? elections.at(-1) : undefined;
   const isNew = election?.node === leader && world.nowUs - (election?.atUs ?? 0) < RECENT_US;
+  const hung = world.nodes.map(hungOn);
   const all = world.nodes.map((node): PictureNode => {
     const isReporting = status.word !== "Starting" && status.nodes[node.index] === "up";
     const services = status.services.filter((row) => isReporting && row.node === node.name);
@@ -45,7 +49,7 @@ export function readClusterPicture({ world, domain }: Pick<Run, "world" | "domai
       ...electionOn(world, node),
       isCutOff: status.nodes[node.index] === "cut_off",
       electedWith: isNew && election?.node === node.index ? election.data.votes : null,
-      hung: hungOn(node).filter((name) => !agents.some(({ agent }) => agent === name)),
+      hung: (hung[node.index] ?? []).filter((name) => !agents.some(({ agent }) => agent === name)),
       unhealthy: services.filter(({ status }) => status === "unhealthy").map(({ name }) => name),
       orphans: readCensus([node]).orphans.length,
     };
@@ -61,7 +65,7 @@ export function readClusterPicture({ world, domain }: Pick<Run, "world" | "domai
     metric: readMetric(world.nodes),
     nodes,
     ...(outside && { outside: { ...outside, cutFrom } }),
-    agents: agents.map((agent) => agentOf(world, agent, nodes, starts)),
+    agents: agents.map((agent) => agentOf(world, agent, nodes, { starts, hung })),
     cuts: nodes.flatMap((_, a) =>
       nodes.flatMap((__, b) => (a < b && world.network.isCut(a, b) ? [[a, b] as const] : [])),
     ),
@@ -120,7 +124,7 @@ function agentOf(
   world: World,
   { agent, status, node, home, pid, accuracy, staleCopies }: AgentReading,
   nodes: readonly PictureNode[],
-  starts: readonly Start[],
+  { starts, hung }: { readonly starts: readonly Start[]; readonly hung: readonly (readonly string[])[] },
 ): PictureAgent {
   // A node that replays the log may briefly start a copy of an old epoch.
   const own = starts.filter(({ data }) => data.id === agent).sort((a, b) => a.data.epoch - b.data.epoch);
@@ -130,7 +134,6 @@ function agentOf(
   const isAway = node !== home && (nodes[home]?.status !== "up" || nodes[home].isCutOff);
   const from = previous !== undefined && previous !== node ? previous : isAway ? home : null;
   const behaviour = readBehaviour(world.nodes, agent);
-  const host = world.nodes[node];
   return {
     name: agent,
     status,
@@ -139,7 +142,7 @@ function agentOf(
     score: accuracy === null ? null : Math.round(100 * accuracy) / 100,
     movedFrom: from,
     staleCopies,
-    isHung: host !== undefined && hungOn(host).includes(agent),
+    isHung: hung[node]?.includes(agent) === true,
     isRestarted: pid !== null && previous === node,
     byzantine: behaviour === "correct" ? null : behaviour,
   };

@@ -4,8 +4,9 @@
  * Everything here only reads the world: the hash is the same with and without a run around it.
  *
  * Invariants
- * - Samples and the shown hash are taken exactly when every event up to a whole second has been handled, so they do
- *   not depend on how the run was sliced. A world of very many processes is hashed less often; `hashAtUs` says when.
+ * - Samples are taken exactly when every event up to a whole second has been handled, so they do not depend on how the
+ *   run was sliced.
+ * - The state is hashed only on demand; `hashAtUs` says when that was.
  * - After the first violation the run stops at that event until told to go on.
  * - capture() holds all restorable state: restore() and the same events lead to the same run, whatever was done in between.
  */
@@ -34,14 +35,13 @@ import { Scoreboard } from "./scoreboard.ts";
 import { traceTailsOf } from "./trace-tails.ts";
 
 export const SECOND_US = 1_000_000;
-const KNOWN_HASHES_UNTIL_US = 10_000 * SECOND_US;
 const SAMPLES_MAX = 1_200;
 /** Process counts above which the state is hashed only when the run pauses, and above which it is not hashed even then. */
 const HASH_EACH_SECOND_MAX = 20_000;
 const HASH_AT_REST_MAX = 250_000;
 
 export interface RunOptions extends WorldOptions {
-  /** Inputs of a journal, applied at their own times. With `isLean` no samples and hashes are taken at whole seconds. */
+  /** Inputs of a journal, applied at their own times. With `isLean` no samples are taken at whole seconds. */
   readonly inputs?: readonly InputRecord[];
   /** Whether invariants are checked after every event. On unless speed alone is measured. */
   readonly checks?: boolean;
@@ -64,8 +64,8 @@ export class Run {
   readonly checks: Checks;
   hash: string;
   hashAtUs = 0;
-  /** Hashes at whole seconds, by time, which a replay of the same inputs need not compute again. */
-  knownHashes: Map<number, string> | undefined = undefined;
+  /** Whether `hash` is refreshed with each sample. That walks the whole state, so set it only while somebody reads it. */
+  hashesSeconds = false;
   /** Finds the sample of a second that is being replayed. */
   knownSample: ((atUs: number) => Sample | undefined) | undefined = undefined;
   #samples: readonly Sample[];
@@ -186,7 +186,7 @@ export class Run {
     return [...totalsOf(readings), ...readings.filter(({ kind }) => kind === "gauge")];
   }
 
-  /** Hashes the current state, for a run that pauses between seconds. Skipped if the world is too large. */
+  /** Hashes the current state. Skipped if the world is too large. */
   refreshHash(processesMax = HASH_AT_REST_MAX): void {
     if (processesOf(this.world) > processesMax) return;
     this.hash = this.world.hash();
@@ -273,15 +273,7 @@ export class Run {
       tryReading(this.world, () => takeSample(this.world, this.scoreboard.accuracy()));
     if (sample !== undefined)
       this.#samples = [...this.#samples.toSpliced(1, this.#samples.length < SAMPLES_MAX ? 0 : 1), sample];
-    this.#hashSecond(untilUs);
-  }
-
-  #hashSecond(atUs: number): void {
-    const { knownHashes } = this;
-    const known = knownHashes?.get(atUs);
-    if (known !== undefined) [this.hash, this.hashAtUs] = [known, atUs];
-    else this.refreshHash(HASH_EACH_SECOND_MAX);
-    if (this.hashAtUs === atUs && atUs <= KNOWN_HASHES_UNTIL_US) knownHashes?.set(atUs, this.hash);
+    if (this.hashesSeconds) this.refreshHash(HASH_EACH_SECOND_MAX);
   }
 }
 

@@ -34,8 +34,6 @@ export interface Branch {
   /** Where the branch was when another was opened. */
   left: Moment;
   readonly checkpoints: Checkpoints;
-  /** See `Run.knownHashes`. */
-  readonly hashes: Map<number, string>;
   readonly density: Density;
   marks: readonly Mark[];
 }
@@ -55,7 +53,6 @@ export function makeBranch(run: Run, id: string, name: string, parent: Branch | 
     hash: undefined,
     left: now,
     checkpoints: new Checkpoints(),
-    hashes: new Map([...(parent?.hashes ?? [])].filter(([atUs]) => atUs < now.nowUs)),
     density: parent === undefined ? new Density() : parent.density.until(now.nowUs, world.events),
     marks: parent?.marks.filter(({ atUs }) => atUs <= now.nowUs) ?? [],
   };

@@ -1,4 +1,4 @@
-import { expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { resolveParameters } from "../../engine/world/scenario.ts";
 import { supervisionBasics as scenario } from "../../scenarios/otp/supervision/scenarios/supervision-basics.ts";
 import { Run } from "../run/run.ts";
@@ -38,25 +38,6 @@ test("one pause of the machine in the last checkpoint does not make all steps ba
 
 test("checkpoints that have become expensive for good are left less often", () => {
   expect(leavesNearOne([1, 1_000, 1_000, 1_000, 1_000])).toBe(false);
-});
-
-test("a replay shows the hashes of the first run without computing them, and a branch has its own", () => {
-  const timeline = new Timeline({ run: openRun(), interval: 1e9 });
-  const { run } = timeline;
-  const hashAt = (us: number): string => {
-    timeline.seek({ kind: "time", us });
-    timeline.advance(us, Number.POSITIVE_INFINITY);
-    return run.hash;
-  };
-  hashAt(4e6);
-  const computed = vi.spyOn(run.world, "hash");
-  const shown = hashAt(3e6);
-  expect(computed).not.toHaveBeenCalled();
-  expect(shown).toBe(run.world.hash());
-  hashAt(1.5e6);
-  expect(timeline.act({ kind: "slow_node", target: "n1", factor: 2 }).ok).toBe(true);
-  expect(hashAt(3e6)).toBe(run.world.hash());
-  expect(run.hash).not.toBe(shown);
 });
 
 function recordWithExpensiveMeasuring(budgetBytes: number) {

@@ -42,7 +42,6 @@ function viewport({ run, branch }: Timeline) {
     notes,
     checks: checks.states(),
     accuracy: scoreboard.accuracy(),
-    shownHash: [run.hash, run.hashAtUs],
     inputs: branch.given,
     newest: world.nodes.map((node) => node.trace.read(node.trace.seq)),
   };

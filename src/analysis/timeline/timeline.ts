@@ -50,7 +50,6 @@ export class Timeline {
   constructor({ run, interval = INTERVAL_EVENTS, budgetBytes = budgetOf(run), ...more }: TimelineOptions) {
     this.run = run;
     this.#branch = makeBranch(run, "main", "main", undefined);
-    run.knownHashes = this.#branch.hashes;
     this.branches.push(this.#branch);
     run.knownSample = (atUs) => sampleAt(this.#branch, atUs);
     const meter = more.meter ?? (() => run.world.events);
@@ -186,7 +185,6 @@ export class Timeline {
     const parent = this.#branch;
     parent.left = momentOf(this.run);
     this.#branch = makeBranch(this.run, `b${this.branches.length + 1}`, name, parent);
-    this.run.knownHashes = this.#branch.hashes;
     this.branches.push(this.#branch);
     this.#recorder.take(this.#branch, parent.checkpoints.previous(momentOf(this.run)));
     return this.#branch;
@@ -197,7 +195,6 @@ export class Timeline {
     const from = this.#branch;
     from.left = momentOf(this.run);
     this.#branch = branch;
-    this.run.knownHashes = branch.hashes;
     const target: Target = us === undefined ? { kind: "moment", moment: branch.left } : { kind: "time", us };
     const best = this.#nearest((checkpoint) => isAhead(target, checkpoint)) ?? firstOf(this.#branch);
     this.#restore(best, commonSeqs(from, branch));

@@ -13,6 +13,7 @@ import { PageArea } from "../../web/shell/page-area.tsx";
 import { SessionProvider } from "../../web/shell/session-context.tsx";
 import { runStore, uiStore } from "../../web/state/hooks.ts";
 import { applyFrame, EMPTY_RUN } from "../../web/state/run-store.ts";
+import { afterScrub } from "../../web/state/scrubbing.ts";
 import { createSession } from "../../web/state/session.ts";
 import { type Machine, openHost } from "./host-fixture.ts";
 import { recordingClient } from "./session-fixture.ts";
@@ -55,7 +56,7 @@ export async function openLivePage(
   });
   const address = { readHash: () => "", writeHash: () => undefined };
   const session = createSession({
-    client: clientOf(worker.host),
+    client: afterScrub(clientOf(worker.host), runStore),
     runStore,
     uiStore,
     drawTimeUs: () => 0,

@@ -62,6 +62,7 @@ export interface DomainLogCapture {
 const CHUNK = 128;
 const KEPT = 4096;
 const ARCHIVED_PER_NAME = 20;
+const NONE: readonly DomainEvent[] = [];
 
 export class DomainLog {
   #chunks: readonly (readonly DomainEvent[])[] = [];
@@ -86,13 +87,13 @@ export class DomainLog {
     if (wanted <= 0) return [];
     if (wanted <= this.#tail.length) return this.#tail.slice(-wanted);
     const older = Math.ceil((wanted - this.#tail.length) / CHUNK);
-    const found = [...this.#chunks.slice(-older).flat(), ...this.#tail];
+    const found = NONE.concat(...this.#chunks.slice(-older), this.#tail);
     return found.length > wanted ? found.slice(-wanted) : found;
   }
 
   /** Everything that is still kept, oldest first. Unlike `since`, the older part has gaps. */
   withArchive(): DomainEvent[] {
-    return [...this.#archive, ...this.since(0)];
+    return this.#archive.concat(...this.#chunks, this.#tail);
   }
 
   capture(): DomainLogCapture {

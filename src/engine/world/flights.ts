@@ -28,7 +28,9 @@ export class Flights {
 
   add(flight: Omit<Flight, "id">): void {
     if (!this.recording) return;
-    this.#ring[this.#count % CAPACITY] = { ...flight, id: this.#count };
+    const { from, to, sentUs, arriveUs, lost, signal } = flight;
+    // A spread would cost several times as much, here and in every scan of the ring.
+    this.#ring[this.#count % CAPACITY] = { from, to, sentUs, arriveUs, lost, signal, id: this.#count };
     this.#count++;
   }
 

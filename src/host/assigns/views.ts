@@ -100,10 +100,15 @@ export interface RunAssigns extends InputFacts {
   readonly untilUs: number | null;
   /** Percent done while a replay or seek runs; null otherwise. */
   readonly seekPercent: number | null;
+  /** The `id` of the newest seek that had one. It tells the frames that follow that seek from those that were under way. */
+  readonly seekId?: number;
   readonly events: number;
   readonly eventsPerSecond: number;
   readonly processes: number;
-  /** Hash of the whole state at `hashAtUs` (the last whole second passed, or the moment of the pause). */
+  /**
+   * Hash of the whole state at `hashAtUs`: the last pause, or with `hash_seconds` the last whole second. After a seek into
+   * the past it comes one frame later.
+   */
   readonly hash: string;
   readonly hashAtUs: number;
   readonly leader: string | null;

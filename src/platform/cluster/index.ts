@@ -102,7 +102,13 @@ export {
   type VoteReading,
 } from "./readings/proposals.ts";
 export { replayEqualsLive } from "./readings/replay-checker.ts";
-export { type PlatformSample, readAccuracy, readMetric, takePlatformSample } from "./readings/sample.ts";
+export {
+  type PlatformSample,
+  readAccuracy,
+  readMetric,
+  readRestarts,
+  takePlatformSample,
+} from "./readings/sample.ts";
 export { type ClusterStatus, type Outage, readOutage, readStatus } from "./readings/status.ts";
 export type { StoredAgent, StoredHistory, StoredVariable } from "./readings/stored-history.ts";
 export { readStoredHistory } from "./readings/stored-history.ts";
@@ -163,10 +169,10 @@ export { TEST_MESSAGES } from "./test-suites/messages.ts";
 export { readTests } from "./test-suites/read-tests.ts";
 export { SUITES, type Suite, TEST_RUNNER, type TestResult } from "./test-suites/result.ts";
 export { TUNING_CHECKERS } from "./tuning/checkers/index.ts";
-export { TUNING_MESSAGES } from "./tuning/messages.ts";
 export { variablesOfFeatures } from "./tuning/feature-variable.ts";
 export { type Forecast, forecastProposal } from "./tuning/forecast.ts";
 export type { Trial } from "./tuning/loop/state.ts";
+export { TUNING_MESSAGES } from "./tuning/messages.ts";
 export { changeText, resultText } from "./tuning/node/narrate.ts";
 export { changesForPolicy, currentValue, decodedValue } from "./tuning/values.ts";
 export { hasLoop } from "./tuning/wiring.ts";

@@ -1,6 +1,6 @@
 /** Waiting for the browser to have painted the present state of the page; a hidden page does not paint. */
 
-import { scrubbingStore } from "../state/scrubbing.ts";
+import { runStore } from "../state/hooks.ts";
 
 export function afterPaint(callback: () => void): void {
   requestAnimationFrame(() => setTimeout(callback, 0));
@@ -17,7 +17,7 @@ const SLOW_MS = 40;
  * painting begins, so that the worker prepares the next frame meanwhile.
  */
 export function afterPaintAndPause(callback: () => void): void {
-  if (scrubbingStore.getState()) {
+  if (runStore.getState().scrub !== undefined) {
     requestAnimationFrame(callback);
     return;
   }

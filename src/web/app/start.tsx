@@ -20,6 +20,7 @@ import { experimentStore } from "../state/experiment-store.ts";
 import { guardConsole } from "../state/guard-console.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { applyFrame, type RunStore } from "../state/run-store.ts";
+import { afterScrub } from "../state/scrubbing.ts";
 import { createSession, type Session } from "../state/session.ts";
 import { CATALOG_IDS, resolveLink } from "../state/session-address.ts";
 import type { UiStore } from "../state/ui-store.ts";
@@ -95,6 +96,9 @@ export async function startPage(element: HTMLElement | null): Promise<void> {
 
 function createRun(bar: AddressBar): { readonly client: Client; readonly session: Session } {
   const clock = createDrawClock(() => performance.now());
+  runStore.subscribe(({ assigns: { run } }, before) => {
+    if (run !== undefined && run !== before.assigns.run) clock.observe(run);
+  });
   const unguarded = createClient({
     startWorker: startSimWorker,
     async startSandbox(parameters) {
@@ -107,15 +111,11 @@ function createRun(bar: AddressBar): { readonly client: Client; readonly session
         opened: { scenario, seed, id, with: parameters?.["with" satisfies keyof PlatformParameters] },
       }),
     afterPaint: (callback) => afterPaintAndPause(() => whenDrawn(callback)),
-    onFrame(frame) {
-      applyFrame(runStore, frame);
-      const { run } = runStore.getState().assigns;
-      if (run !== undefined) clock.observe(run);
-    },
+    onFrame: (frame) => applyFrame(runStore, frame),
     onHalt: (halt) => runStore.setState({ connection: { kind: "halted", halt } }),
     onStatus: (connection) => runStore.setState({ connection }),
   });
-  const client = guardConsole({ client: withRunIds(unguarded), runStore, uiStore });
+  const client = guardConsole({ client: afterScrub(withRunIds(unguarded), runStore), runStore, uiStore });
   const session = createSession({
     client,
     runStore,

@@ -4,11 +4,9 @@
  */
 
 import { memo, type ReactNode, useEffect, useState } from "react";
-import { useStore } from "zustand";
 import { LoadFailure } from "../loading/load-failure.tsx";
 import { type Loader, preload, useCode } from "../loading/use-code.ts";
 import { useRun } from "../state/hooks.ts";
-import { scrubbingStore } from "../state/scrubbing.ts";
 import { useIsOnScreen } from "../widgets/use-is-on-screen.ts";
 import type * as Plots from "./plots/index.ts";
 import { useWidth } from "./use-width.ts";
@@ -25,10 +23,9 @@ export function LazyPlot({ height, children }: LazyPlotProps): ReactNode {
   const { ref, width } = useWidth<HTMLDivElement>();
   const isOnScreen = useIsOnScreen(ref);
   const hasTurn = useTurn(isOnScreen);
-  const isScrubbing = useStore(scrubbingStore);
   return (
     <div className="chart-plot" ref={ref} style={{ height }}>
-      {hasTurn ? <LoadedPlot isFrozen={isScrubbing || !isOnScreen} width={width} draw={children} /> : null}
+      {hasTurn ? <LoadedPlot isFrozen={!isOnScreen} width={width} draw={children} /> : null}
     </div>
   );
 }

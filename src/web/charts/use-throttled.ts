@@ -4,14 +4,20 @@
  * contradict the rest of the frame.
  */
 import { useEffect, useRef, useState } from "react";
+import { useRunState } from "../state/hooks.ts";
 
 export const CHART_INTERVAL_MS = 250;
 
-/** A change of `urgent` bypasses the throttle, so that user actions show at once. */
+/** A change of `urgent` bypasses the throttle, so that user actions show at once. So does a drag of the timeline. */
 export function useThrottled<T>(value: T, intervalMs: number = CHART_INTERVAL_MS, urgent: unknown = null): T {
-  const [shown, setShown] = useState({ value, urgent });
+  const isScrubbing = useRunState(({ scrub }) => scrub !== undefined);
+  const [shown, setShown] = useState<{ readonly value: T; readonly urgent: unknown } | null>({
+    value,
+    urgent,
+  });
   const shownAt = useRef(Number.NEGATIVE_INFINITY);
   useEffect(() => {
+    if (isScrubbing) return setShown(null);
     const wait = shownAt.current + intervalMs - performance.now();
     const show = () => {
       shownAt.current = performance.now();
@@ -23,6 +29,6 @@ export function useThrottled<T>(value: T, intervalMs: number = CHART_INTERVAL_MS
     }
     const timer = setTimeout(show, wait);
     return () => clearTimeout(timer);
-  }, [value, urgent, intervalMs]);
-  return Object.is(shown.urgent, urgent) ? shown.value : value;
+  }, [value, urgent, intervalMs, isScrubbing]);
+  return !isScrubbing && shown !== null && Object.is(shown.urgent, urgent) ? shown.value : value;
 }

@@ -2,10 +2,12 @@
  * The tab for choosing a fault, filling in its parameters and previewing its description. The fault is injected now, at a
  * given time, or on each thing selected next (paint mode).
  */
+
 import { useEffect, useRef, useState } from "react";
 import type { FaultFacade, FaultFacts } from "../../host/fault-facade.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { runStore, uiStore, useAssigns, useRun, useUi } from "../state/hooks.ts";
+import { exactNowUs } from "../state/scrubbing.ts";
 import { addNotice } from "../state/ui-store.ts";
 import { Button } from "../widgets/button.tsx";
 import { type Draft, draftOf, EXAMPLE, type Fault, fits, meaningOf } from "./draft.ts";
@@ -147,7 +149,7 @@ function useHappen(facade: FaultFacade): (fault: Fault) => Promise<void> {
       await session.act(action, forUs ?? undefined);
       return;
     }
-    const nowUs = runStore.getState().assigns.run?.nowUs ?? 0;
+    const nowUs = exactNowUs(runStore.getState()) ?? 0;
     const coming = (inputs ?? []).filter((input) => input.atUs > nowUs);
     const planned = facade.compile([{ atUs, action, ...(forUs !== null && { forUs }) }]);
     const all = [...coming, ...planned].sort((a, b) => a.atUs - b.atUs);

@@ -10,6 +10,7 @@ import type { FaultFacade } from "../../host/fault-facade.ts";
 import { saveFile } from "../shell/save-file.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { runStore, uiStore, useAssigns, useRun } from "../state/hooks.ts";
+import { exactNowUs } from "../state/scrubbing.ts";
 import { dismissNotice } from "../state/ui-store.ts";
 import { Button } from "../widgets/button.tsx";
 import { formatTime } from "../widgets/format.ts";
@@ -28,7 +29,7 @@ export function PlanTab({ facade }: { readonly facade: FaultFacade }) {
   const apply = async () => {
     const plan = facade.read(edited ?? ahead);
     if (!plan.ok) return setProblem(plan.error);
-    const nowUs = runStore.getState().assigns.run?.nowUs ?? 0;
+    const nowUs = exactNowUs(runStore.getState()) ?? 0;
     const late = plan.value.find(({ atUs }) => atUs <= nowUs);
     if (late !== undefined) return setProblem(lateText(late.line, facade.sentence(late), nowUs));
     setProblem(null);

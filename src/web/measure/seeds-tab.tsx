@@ -4,6 +4,7 @@ import { type FormEvent, useId, useState } from "react";
 import { useStore } from "zustand";
 import { experimentStore, type MeasureRun } from "../state/experiment-store.ts";
 import { runStore, useRun, useRunState } from "../state/hooks.ts";
+import { exactNowUs } from "../state/scrubbing.ts";
 import { parseTime } from "../state/url-state.ts";
 import { writeSeconds } from "../state/virtual-time.ts";
 import { Button } from "../widgets/button.tsx";
@@ -104,7 +105,7 @@ function SeedsForm({ figure, setFigure }: SeedsFormProps) {
 
 /** The current time, but at least the minimum horizon. It is rounded to milliseconds, so that it can be retyped. */
 function defaultHorizon(): string {
-  const nowUs = runStore.getState().assigns.run?.nowUs ?? 0;
+  const nowUs = exactNowUs(runStore.getState()) ?? 0;
   return writeSeconds(Math.max(HORIZON_MIN_US, Math.floor(nowUs / 1000) * 1000));
 }
 

@@ -1,6 +1,7 @@
 /** Copies a link to the current moment of the run, or the code that embeds it. */
 import { fileNameOf, referencesIn } from "../../engine/world/attachments.ts";
 import { WHOLE_PAGE } from "../state/display.ts";
+import { runStore } from "../state/hooks.ts";
 import { writeLinkFiles } from "../state/link-files.ts";
 import { packInputs } from "../state/packed-inputs.ts";
 import type { Session } from "../state/session.ts";
@@ -14,6 +15,7 @@ const TOO_LONG =
 
 export async function copyLink(session: Session, uiStore: UiStore): Promise<void> {
   const hash = session.linkHash();
+  const atUs = runStore.getState().scrub?.us ?? session.drawTimeUs();
   if (withoutCode(hash).length > LINK_LENGTH_MAX) return addNotice(uiStore, "problem", TOO_LONG);
   const link = `${location.href.split("#")[0] ?? ""}${hash}`;
   try {
@@ -21,7 +23,7 @@ export async function copyLink(session: Session, uiStore: UiStore): Promise<void
     addNotice(
       uiStore,
       "info",
-      `Link copied. It opens this run at ${formatTime(session.drawTimeUs())}, paused.${fileNote(hash)}`,
+      `Link copied. It opens this run at ${formatTime(atUs)}, paused.${fileNote(hash)}`,
     );
   } catch {
     addNotice(uiStore, "problem", `The browser blocked clipboard access. The link is ${link}`);

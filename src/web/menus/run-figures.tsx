@@ -1,6 +1,7 @@
 /** Run statistics: event count and rate, frame rate, and the state hash. */
-import { useRef } from "react";
-import { useRun } from "../state/hooks.ts";
+import { useEffect, useRef } from "react";
+import { useSession } from "../shell/session-context.tsx";
+import { useAssigns, useRun } from "../state/hooks.ts";
 import { formatCount, formatNumber, formatTime } from "../widgets/format.ts";
 import { useAnimationFrame } from "../widgets/use-animation-frame.ts";
 
@@ -13,6 +14,7 @@ export function RunFigures() {
   const planted = useRun((run) => run.defects) ?? [];
   const hash = useRun((run) => run.hash) ?? "";
   const hashAtUs = useRun((run) => run.hashAtUs);
+  useHashEachSecond();
   return (
     <dl className="run-figures">
       <div>
@@ -43,6 +45,17 @@ export function RunFigures() {
       </div>
     </dl>
   );
+}
+
+/** The worker hashes a playing run only while it is asked to, and each run that is opened must be asked anew. */
+function useHashEachSecond(): void {
+  const { client } = useSession();
+  const runId = useAssigns("timeline", (timeline) => timeline.runId) ?? null;
+  useEffect(() => {
+    if (runId === null) return undefined;
+    void client.transport({ kind: "hash_seconds", isOn: true });
+    return () => void client.transport({ kind: "hash_seconds", isOn: false });
+  }, [client, runId]);
 }
 
 /** Painted frames per second. It is written directly to the DOM, because it changes too often for a React render. */

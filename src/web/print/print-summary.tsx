@@ -5,6 +5,7 @@
  */
 import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
+import type { RunAssigns } from "../../host/assigns/views.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { addressOfHash } from "../state/run-spec.ts";
 import type { Session } from "../state/session.ts";
@@ -14,6 +15,7 @@ import { runPicture } from "./run-picture.ts";
 import { SummarySheet } from "./summary-sheet.tsx";
 
 export async function printSummary(session: Session): Promise<void> {
+  await runStore.getState().scrub?.settle();
   const { run } = runStore.getState().assigns;
   const hash = session.linkHash();
   const address = addressOfHash(hash, runStore);
@@ -21,6 +23,7 @@ export async function printSummary(session: Session): Promise<void> {
     addNotice(uiStore, "problem", "No run is open yet; there is nothing to print.");
     return;
   }
+  const hashed = await withFreshHash(run, session);
   const metrics = await session.exportRun("metrics-csv");
   const picture = await runPicture(run);
   const place = document.createElement("div");
@@ -31,7 +34,9 @@ export async function printSummary(session: Session): Promise<void> {
   const link = new URL(hash, location.href).href;
   // Render synchronously, before the browser lays out the page for printing.
   flushSync(() =>
-    root.render(<SummarySheet run={run} address={address} figures={figures} picture={picture} link={link} />),
+    root.render(
+      <SummarySheet run={hashed} address={address} figures={figures} picture={picture} link={link} />,
+    ),
   );
   document.documentElement.dataset["print"] = "summary";
   const clean = (): void => {
@@ -42,4 +47,10 @@ export async function printSummary(session: Session): Promise<void> {
   // In some browsers `print()` returns while the dialog is still open, so clean up on `afterprint`.
   window.addEventListener("afterprint", clean, { once: true });
   window.print();
+}
+
+/** A playing run is not hashed by itself. */
+async function withFreshHash(run: RunAssigns, { client }: Session): Promise<RunAssigns> {
+  const journal = run.hashAtUs === run.nowUs ? undefined : await client.journal();
+  return journal?.ok ? { ...run, hash: journal.value.hash, hashAtUs: journal.value.untilUs } : run;
 }

@@ -10,6 +10,8 @@ import { saveFile } from "./save-file.ts";
 
 /** Returns the saved file's name, or null when no page is open. The capture code loads on first use. */
 export async function savePicture(ending: "png" | "svg"): Promise<string | null> {
+  // React draws the exact state in the microtask before this one.
+  await runStore.getState().scrub?.settle();
   const { run } = runStore.getState().assigns;
   const part = document.querySelector<HTMLElement>(".page-container");
   if (run === undefined || part === null) return null;

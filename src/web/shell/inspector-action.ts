@@ -7,6 +7,7 @@
 
 import type { InspectorAssigns } from "../../host/assigns/views.ts";
 import { isSameRunAs, type RunStore } from "../state/run-store.ts";
+import { whenExact } from "../state/scrubbing.ts";
 import type { Session } from "../state/session.ts";
 import { addNotice, type UiStore } from "../state/ui-store.ts";
 
@@ -26,13 +27,15 @@ export function pressInspectorAction(context: Context, key: string): void {
   withInspector(context, (inspector) => press(context, inspector, key));
 }
 
-/** Calls `use` once the inspector shows the selection, unless the selection or the run changes first. */
-export function withInspector(
-  { runStore, uiStore }: Context,
-  use: (inspector: InspectorAssigns) => void,
-): void {
+/** Calls `use` once the inspector shows the selection in the exact state, unless the selection or the run changes first. */
+export function withInspector(context: Context, use: (inspector: InspectorAssigns) => void): void {
+  const { runStore, uiStore } = context;
   const { selection } = uiStore.getState();
   const before = runStore.getState();
+  if (before.scrub !== undefined) {
+    whenExact(runStore, () => uiStore.getState().selection === selection && withInspector(context, use));
+    return;
+  }
   if (before.assigns.inspector?.target === selection) {
     use(before.assigns.inspector);
     return;

@@ -8,10 +8,10 @@ import { recordingSession } from "../../dev/testkit/session-fixture.ts";
 import type { TimelineAssigns } from "../../host/assigns/views.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { EMPTY_RUN } from "../state/run-store.ts";
-import { scrubbingStore } from "../state/scrubbing.ts";
 import type { Session } from "../state/session.ts";
 import { INITIAL_UI } from "../state/ui-store.ts";
 import { NarrationLine } from "./narration-line.tsx";
+import { REST_MS } from "./scrubber.ts";
 import { SessionProvider } from "./session-context.tsx";
 import { keyTargetUs } from "./strip-input.ts";
 import { TransportBar } from "./transport-bar.tsx";
@@ -41,7 +41,12 @@ afterEach(() => {
 });
 
 async function show(timeline: Partial<TimelineAssigns> = {}) {
-  const { subject: session, calls } = recordingSession();
+  const { subject, calls } = recordingSession();
+  const transport: Session["client"]["transport"] = async (command) => {
+    await subject.transport(command);
+    return { ok: true, value: null };
+  };
+  const session = { ...subject, client: { ...subject.client, transport } };
   const full = { ...timelineFixture(10 * S), frontierUs: 24 * S, ...timeline };
   const run = { ...runFixture(), playing: false, nowUs: full.nowUs };
   runStore.setState({ connection: { kind: "live" }, assigns: { run, timeline: full } });
@@ -78,7 +83,7 @@ const change = (timeline: Partial<TimelineAssigns>, playing = false) =>
 const strip = () => screen.getByRole("slider", { name: "Timeline position" });
 const seeks = (calls: readonly (readonly unknown[])[]) =>
   calls.map(([, command]) => (command as { kind: string; us: number }).us / S);
-const pace = () => act(() => vi.advanceTimersByTimeAsync(50));
+const pace = () => act(() => vi.advanceTimersByTimeAsync(REST_MS));
 const plain = (text: string | null) => (text ?? "").replaceAll("\u00a0", " ");
 const pointer = (kind: "pointerDown" | "pointerMove" | "pointerUp", second: number, y = 20) =>
   fireEvent[kind](strip(), { clientX: xOfSecond(second), clientY: y, button: 0, pointerId: 1 });
@@ -117,7 +122,8 @@ describe("as a slider", () => {
 
   test("held, a key counts from where it wants to be, and asks at the pace of the worker", async () => {
     const calls = await show();
-    for (let presses = 0; presses < 5; presses++) fireEvent.keyDown(strip(), { key: "ArrowLeft" });
+    for (let presses = 0; presses < 5; presses++)
+      fireEvent.keyDown(strip(), { key: "ArrowLeft", repeat: presses > 0 });
     await pace();
     expect(seeks(calls)).toEqual([9.9, 9.5]);
   });
@@ -146,13 +152,13 @@ describe("by hand", () => {
     expect(seeks(calls)).toEqual([20, 12, 8]);
   });
 
-  test("charts do not stay frozen when the strip is removed during a drag", async () => {
+  test("no recorded frame stays when the strip is removed during a drag", async () => {
     await show();
     pointer("pointerDown", 20);
     pointer("pointerMove", 12);
-    expect(scrubbingStore.getState()).toBe(true);
+    expect(runStore.getState().scrub?.us).toBe(12 * S);
     cleanup();
-    expect(scrubbingStore.getState()).toBe(false);
+    expect(runStore.getState().assigns.run?.seekPercent).toBeNull();
   });
 
   test("a press on a mark goes to exactly its moment, with an unsteady hand too", async () => {

@@ -12,6 +12,7 @@ import { toggleMeasure } from "../measure/measure-slot.tsx";
 import { PAGE_ENTRIES, PAGE_IDS, type PageId, pathOf } from "../pages/index.ts";
 import { compareStore, toggleCompare, toggleGhosts } from "../state/compare-store.ts";
 import type { RunStore } from "../state/run-store.ts";
+import { whenExact } from "../state/scrubbing.ts";
 import type { Session } from "../state/session.ts";
 import {
   select,
@@ -251,7 +252,7 @@ function openWhy(context: ShortcutContext): void {
     setPage(uiStore, "events");
   };
   const { selection } = uiStore.getState();
-  if (selection === null || selection.includes("#")) explain(selection);
+  if (selection === null || selection.includes("#")) whenExact(runStore, () => explain(selection));
   else withInspector(context, ({ why }) => explain(why?.event));
 }
 

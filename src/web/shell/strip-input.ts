@@ -6,11 +6,10 @@
  * - A drag stays within the simulated range, so it cannot run the simulation by accident.
  */
 import { type KeyboardEvent, type PointerEvent, useRef } from "react";
-import type { TimelineAssigns } from "../../host/assigns/views.ts";
-import { scrubbingStore } from "../state/scrubbing.ts";
+import { runStore } from "../state/hooks.ts";
 import type { Session } from "../state/session.ts";
+import type { Scrubber } from "./scrubber.ts";
 import type { Place, Probe, StripScene } from "./strip-scene.ts";
-import type { Seeker } from "./strip-seek.ts";
 
 const ARROW_US = 100_000;
 const PAGE_US = 1_000_000;
@@ -38,26 +37,24 @@ export function keyTargetUs(key: string, atUs: number, frontierUs: number): numb
 
 export interface StripInput {
   readonly session: Session;
-  readonly timeline: () => TimelineAssigns | undefined;
   /** The scene exists once the strip is on the page. */
   readonly scene: () => StripScene | null;
-  readonly seeker: Seeker;
+  readonly scrubber: Scrubber;
 }
 
-export function useStripInput({ session, timeline, scene, seeker }: StripInput) {
+export function useStripInput({ session, scene, scrubber }: StripInput) {
   /** Where the pointer went down, whether that was within the simulated range, and whether it has moved since. */
   const drag = useRef<{ readonly x: number; readonly isKnown: boolean; isMoving: boolean } | null>(null);
-  const seek = (us: number) => {
-    seeker.seek(us);
-    scene()?.refresh(us);
-  };
+  const frontierUs = () => runStore.getState().assigns.timeline?.frontierUs ?? 0;
   const onPress = (event: PointerEvent<HTMLElement>, probe: Probe) => {
     const { lane, mark, us, isKnown } = probe;
     if (lane !== null && event.pointerType !== "touch")
       return void session.transport({ kind: "branch", id: lane.id, us: Math.min(us, lane.toUs) });
     drag.current = { x: event.clientX, isKnown, isMoving: false };
     event.currentTarget.setPointerCapture(event.pointerId);
-    seek(mark?.mark.atUs ?? us);
+    const targetUs = mark?.mark.atUs ?? us;
+    if (targetUs > frontierUs()) return void session.transport({ kind: "seek", us: targetUs });
+    scrubber.jumpTo(targetUs);
   };
   const onDrag = (event: PointerEvent<HTMLElement>, { us, isKnown }: Probe) => {
     if (drag.current === null) return;
@@ -65,21 +62,24 @@ export function useStripInput({ session, timeline, scene, seeker }: StripInput) 
     if (!drag.current.isKnown && !drag.current.isMoving && !isKnown) return;
     drag.current.isMoving ||= Math.abs(event.clientX - drag.current.x) >= DRAG_PX_MIN;
     if (!drag.current.isMoving) return;
-    scrubbingStore.setState(true);
-    seek(Math.min(us, timeline()?.frontierUs ?? 0));
+    scrubber.moveTo(Math.min(us, frontierUs()));
   };
   const endDrag = () => {
     drag.current = null;
+    scrubber.seekNow();
   };
   return {
     onKeyDown(event: KeyboardEvent<HTMLElement>) {
-      const facts = timeline();
+      const { assigns, scrub } = runStore.getState();
+      const facts = assigns.timeline;
       if (facts === undefined || event.ctrlKey || event.metaKey || event.altKey || event.shiftKey) return;
-      const target = keyTargetUs(event.key, seeker.targetUs() ?? facts.nowUs, facts.frontierUs);
+      const target = keyTargetUs(event.key, scrub?.us ?? facts.nowUs, facts.frontierUs);
       if (target === null) return;
       event.preventDefault();
-      seek(target);
+      if (event.repeat) scrubber.moveTo(target);
+      else scrubber.jumpTo(target);
     },
+    onKeyUp: () => scrubber.seekNow(),
     onPointerDown(event: PointerEvent<HTMLElement>) {
       const probe = scene()?.probe(placeOf(event)) ?? null;
       if (event.button === 0 && probe !== null) onPress(event, probe);

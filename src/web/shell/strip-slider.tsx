@@ -5,19 +5,16 @@
  * Invariant: React renders it only for a new branch or theme; per-frame updates bypass React (strip-scene.ts).
  */
 import { useEffect, useMemo, useRef } from "react";
-import { runStore, useAssigns, useUi } from "../state/hooks.ts";
-import { scrubbingStore } from "../state/scrubbing.ts";
+import { runStore, uiStore, useAssigns, useUi } from "../state/hooks.ts";
 import { themeOf } from "../state/ui-store.ts";
 import { PHONE, useMedia } from "../widgets/use-media.ts";
+import { Scrubber } from "./scrubber.ts";
 import { useSession } from "./session-context.tsx";
 import { useStripInput } from "./strip-input.ts";
 import { createStripScene, type StripScene } from "./strip-scene.ts";
-import { createSeeker } from "./strip-seek.ts";
 
 const LANES_MAX = 2;
 const LANES_MAX_PHONE = 1;
-
-const timelineNow = () => runStore.getState().assigns.timeline;
 
 export function StripSlider() {
   const session = useSession();
@@ -30,23 +27,14 @@ export function StripSlider() {
   const now = useRef<HTMLDivElement>(null);
   const tip = useRef<HTMLDivElement>(null);
   const scene = useRef<StripScene>(null);
-  const seeker = useMemo(
-    () =>
-      createSeeker(
-        (us) => session.transport({ kind: "seek", us }),
-        () => {
-          scrubbingStore.setState(false);
-          scene.current?.refresh(null);
-        },
-      ),
-    [session],
-  );
+  const scrubber = useMemo(() => new Scrubber({ session, runStore, uiStore }), [session]);
+  useEffect(() => scrubber.start(), [scrubber]);
   useEffect(() => {
     if (!slider.current || !canvas.current || !now.current || !tip.current) return;
     const elements = { slider: slider.current, canvas: canvas.current, now: now.current, tip: tip.current };
     const made = createStripScene(elements, runStore, lanesMax);
     scene.current = made;
-    const refresh = () => made.refresh(seeker.targetUs());
+    const refresh = () => made.refresh(runStore.getState().scrub?.us ?? null);
     const resize = new ResizeObserver(() => {
       made.repaint();
       refresh();
@@ -54,18 +42,18 @@ export function StripSlider() {
     resize.observe(slider.current);
     refresh();
     const stop = runStore.subscribe((state, before) => {
-      if (state.assigns.timeline !== before.assigns.timeline) refresh();
+      if (state.assigns.timeline !== before.assigns.timeline || state.scrub?.us !== before.scrub?.us)
+        refresh();
     });
     return () => {
       stop();
       resize.disconnect();
       scene.current = null;
-      scrubbingStore.setState(false);
     };
-  }, [seeker, lanesMax]);
+  }, [lanesMax]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: another theme means other colours under the same names.
   useEffect(() => scene.current?.repaint(), [theme]);
-  const input = useStripInput({ session, timeline: timelineNow, scene: () => scene.current, seeker });
+  const input = useStripInput({ session, scene: () => scene.current, scrubber });
   return (
     <div
       ref={slider}

@@ -189,11 +189,15 @@ function SpeedPicker() {
 export function VirtualTime() {
   const nowUs = useRun((run) => run.nowUs);
   const seekPercent = useRun((run) => run.seekPercent);
+  const scrubPercent = useRunState(({ scrub }) => scrub && (scrub.live.run?.seekPercent ?? null));
+  const percent = scrubPercent === undefined ? seekPercent : scrubPercent;
   return (
     <output className="transport-time data" aria-live="off" aria-label="Virtual time">
       {formatTime(nowUs)}
       {seekPercent === null ? null : (
-        <span className="transport-seek"> replaying {Math.round(seekPercent)}%</span>
+        <span className="transport-seek">
+          {percent === null ? " recorded" : ` replaying ${Math.round(percent)}%`}
+        </span>
       )}
     </output>
   );

@@ -1,6 +1,6 @@
 /** Holds back an action during a seek, because the worker refuses inputs until it has arrived. */
 
-import { isSameRunAs, type RunState, type RunStore } from "./run-store.ts";
+import { isSameRunAs, liveAssigns, type RunState, type RunStore } from "./run-store.ts";
 import { addNotice, dismissNotice, type UiStore } from "./ui-store.ts";
 
 const isSeeking = ({ assigns, connection }: RunState): boolean =>
@@ -21,7 +21,9 @@ export function afterSeek(
   act: () => Promise<boolean>,
 ): Promise<boolean> {
   const before = runStore.getState();
-  if (!isSeeking(before)) return act();
+  // Unless the worker is in a long seek, the client's own wait for the end of a scrub needs no notice.
+  if (!isSeeking({ ...before, assigns: liveAssigns(before) })) return act();
+  void before.scrub?.settle();
   return new Promise((resolve) => {
     const end = (isWanted: boolean): void => {
       stop();

@@ -5,7 +5,8 @@
  * in the UI store, which frames never touch.
  *
  * Invariants
- * - Assigns change only by patches from the worker and are all dropped when another worker takes over.
+ * - Assigns change only by patches from the worker and are all dropped when another worker takes over. During a scrub
+ *   that holds for `scrub.live`, and `assigns` are those of a recorded frame.
  * - Unchanged parts keep their identity from frame to frame (applyPatch shares them), so narrow selectors are enough
  *   to avoid re-renders.
  */
@@ -26,12 +27,26 @@ export type Connection =
   /** The worker died, hangs or refused to start. `cause` is a sentence. */
   | { readonly kind: "lost"; readonly cause: string; readonly lastEvents: readonly string[] };
 
+/** A drag of the timeline, until the worker has arrived where the pointer rests. */
+export interface Scrub {
+  /** The time at the pointer. The frame on the screen is only near it. */
+  readonly us: number;
+  /** The worker's assigns. */
+  readonly live: Partial<AssignsByView>;
+  /**
+   * Seeks to the pointer now. Resolves when the exact state is shown, or to false if it never will be. With `isReplaced`
+   * the caller is about to seek elsewhere, so the scrub just ends, unless something is waiting for it.
+   */
+  readonly settle: (isReplaced?: boolean) => Promise<boolean>;
+}
+
 export interface RunState {
   readonly connection: Connection;
   readonly scenarios: readonly ScenarioSummary[];
   /** Version of the engine that runs; null until the worker has said it. */
   readonly engineVersion: string | null;
   readonly assigns: Partial<AssignsByView>;
+  readonly scrub?: Scrub | undefined;
   /** The reference of the open run's code. Unlike the assigns, it is known even if the run fails before its first frame. */
   readonly code?: string | undefined;
   /** The run that was opened last. Until its first frame arrives, the assigns are those of the run before. */
@@ -68,19 +83,28 @@ export function createRunStore(): RunStore {
  * skipped; the view's next mount starts with a full snapshot.
  */
 export function applyFrame(store: RunStore, frame: FrameMessage): void {
-  const assigns: Partial<Record<ViewName, unknown>> = { ...store.getState().assigns };
+  const assigns: Partial<Record<ViewName, unknown>> = { ...liveAssigns(store.getState()) };
   for (const { view, patch } of frame.patches) {
     if (patch.kind === "merge" && assigns[view] === undefined) continue;
     assigns[view] = applyPatch(assigns[view], patch);
   }
-  store.setState({ assigns: assigns as Partial<AssignsByView> });
+  setLive(store, assigns as Partial<AssignsByView>);
+}
+
+/** The worker's assigns, whether or not a recorded frame is shown in their place. */
+export function liveAssigns({ scrub, assigns }: RunState): Partial<AssignsByView> {
+  return scrub?.live ?? assigns;
+}
+
+function setLive(store: RunStore, live: Partial<AssignsByView>): void {
+  store.setState(({ scrub }) => (scrub === undefined ? { assigns: live } : { scrub: { ...scrub, live } }));
 }
 
 /** Drops the assigns of one view, so that a reopened page never shows stale data. */
 export function dropView(store: RunStore, view: ViewName): void {
-  const assigns = { ...store.getState().assigns };
+  const assigns = { ...liveAssigns(store.getState()) };
   delete assigns[view];
-  store.setState({ assigns });
+  setLive(store, assigns);
 }
 
 /** Call before asking the worker for another run, so that actions held for the current one are dropped. */
@@ -95,5 +119,5 @@ export function isSameRunAs(before: RunState, now: RunState): boolean {
 
 /** Forgets all assigns: the next worker starts from nothing. */
 export function dropAllViews(store: RunStore): void {
-  store.setState({ assigns: {} });
+  setLive(store, {});
 }

@@ -20,6 +20,7 @@ import { WHOLE_PAGE } from "./display.ts";
 import { INPUTS_MAX, TOO_MANY_INPUTS } from "./input-codec.ts";
 import { withEndCheck } from "./link-fields.ts";
 import type { RunState } from "./run-store.ts";
+import { exactNowUs } from "./scrubbing.ts";
 import type { SessionOptions } from "./session.ts";
 import { addNotice, type UiState } from "./ui-store.ts";
 import { type Address, type ParsedAddress, parseAddress, writeAddress } from "./url-state.ts";
@@ -231,15 +232,15 @@ export function resolveLink(
 /** The link to this very moment, also of a run that plays. */
 export function linkToNow(options: SessionOptions): string {
   const address = withoutDefaults(currentAddress(options), options);
-  const { assigns, engineVersion } = options.runStore.getState();
-  const atUs = assigns.run?.nowUs ?? address.atUs;
-  return withEndCheck(writeAddress({ ...address, atUs }, engineVersion ?? undefined));
+  const state = options.runStore.getState();
+  const atUs = exactNowUs(state) ?? address.atUs;
+  return withEndCheck(writeAddress({ ...address, atUs }, state.engineVersion ?? undefined));
 }
 
 /** The address of what is on the screen; the moment belongs to it only while the run is paused. */
 export function currentAddress(options: SessionOptions): Address {
   const { client, runStore, uiStore } = options;
-  const { assigns, scenarios } = runStore.getState();
+  const { assigns, scenarios, scrub } = runStore.getState();
   const { lens, selection, display, lesson, labs, carried } = uiStore.getState();
   const ids = scenarios.map((scenario) => scenario.id);
   const { run } = assigns;
@@ -254,7 +255,7 @@ export function currentAddress(options: SessionOptions): Address {
     seed: run.seed,
     lens,
     selection,
-    atUs: run.playing ? null : run.nowUs,
+    atUs: run.playing ? null : (scrub?.us ?? run.nowUs),
     untilUs: run.untilUs,
     speed: run.speed,
     inputs: client.inputs(),

@@ -93,8 +93,8 @@ export interface Session {
   drawTimeUs(): number;
   /** For the console and the editor's output, which mount their own views. */
   readonly console: Pick<Client, "mount" | "unmount" | "completeEntry" | "stepToAnswer">;
-  /** For a live class, which reports refusals to the student whose input it was. */
-  readonly client: Pick<Client, "act" | "inputs" | "mount" | "unmount" | "transport">;
+  /** For callers that handle refusals themselves, such as a live class, which tells the student whose input it was. */
+  readonly client: Pick<Client, "act" | "inputs" | "journal" | "mount" | "unmount" | "transport">;
   end(): void;
 }
 

@@ -19,6 +19,7 @@ export function goldenTrace(run: Run, settings: string, seconds: number): string
     if (!seen.has(name)) lines.push(line);
     seen.add(name);
   };
+  run.hashesSeconds = true;
   for (let second = 1; second <= seconds; second++) {
     run.advance(second * SECOND_US, Number.POSITIVE_INFINITY);
     const domain = `${run.domain.count} domain events ${digest.copy().digest("hex").slice(0, 8)}`;

@@ -5,14 +5,16 @@ import { readStory } from "../../../analysis/cluster/story.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { type LiveView, textParam, type ViewParams } from "../../../host/live-view.ts";
 import {
+  type AgentReading,
   type ClusterStatus,
+  readAccuracy,
   readAgents,
   readAlertHistory,
   readMetric,
   readPlacement,
+  readRestarts,
   readStage,
   readStatus,
-  takePlatformSample,
 } from "../../../platform/cluster/index.ts";
 import { readQuorumStatus } from "../../../platform/foundation/consensus/index.ts";
 import type { Figures, OverviewData } from "./assigns.ts";
@@ -39,12 +41,12 @@ function readOverview(run: Run, params: ViewParams): OverviewData {
   const { nodes } = run.world;
   const agents = readAgents(nodes);
   const health = readStatus(run.world);
-  const picture = readClusterPicture(run);
+  const picture = readClusterPicture(run, health, agents);
   const { stage = 0, flags = {} } = readStage(nodes) ?? {};
   const flagsOff = Object.values(flags).filter((isOn) => !isOn).length;
   return {
     debt: flagsOff === 0 ? null : { stage, flagsOff },
-    figures: figuresOf(run, health),
+    figures: figuresOf(run, health, agents),
     history: readHistory(run, NETWORK_VARIABLES),
     picture,
     story: readStory(run, picture),
@@ -52,20 +54,20 @@ function readOverview(run: Run, params: ViewParams): OverviewData {
   };
 }
 
-function figuresOf({ world }: Run, health: ClusterStatus): Figures {
+function figuresOf({ world }: Run, health: ClusterStatus, agents: readonly AgentReading[]): Figures {
   const { nodes } = world;
-  const sample = takePlatformSample(nodes, world);
-  const placement = readPlacement(nodes);
+  const { accuracy, baseline } = readAccuracy(nodes);
+  const placement = readPlacement(nodes, agents);
   return {
     metric: readMetric(nodes),
     health: healthFigure(health),
     alertsFiring: readAlertHistory(nodes).filter(({ resolvedAtUs }) => resolvedAtUs === null).length,
-    accuracy: sample.accuracy?.mean ?? null,
-    baseline: sample.baseline?.mean ?? null,
+    accuracy: accuracy?.mean ?? null,
+    baseline: baseline?.mean ?? null,
     running: placement.running,
     agents: placement.agents,
     failed: placement.waiting.length,
-    restarts: sample.restarts,
+    restarts: readRestarts(nodes),
     stale: placement.stale,
     quorum: readQuorumStatus(world) ?? null,
   };

@@ -6,6 +6,7 @@ import type { Parameters } from "../../../engine/world/scenario.ts";
 import type { RunAssigns } from "../../../host/assigns/views.ts";
 import { runStore } from "../../../web/state/hooks.ts";
 import type { RunState } from "../../../web/state/run-store.ts";
+import { exactNowUs } from "../../../web/state/scrubbing.ts";
 import type { Session } from "../../../web/state/session.ts";
 import type { CoordinationData } from "../view/assigns.ts";
 import { type Experiment, mustWait, schedule } from "./experiments.ts";
@@ -94,7 +95,7 @@ function timeAtRest(fromUs = 0): Promise<number> {
     const finish = (): void => {
       stop();
       clearTimeout(timer);
-      resolve(runStore.getState().assigns.run?.nowUs ?? 0);
+      resolve(exactNowUs(runStore.getState()) ?? 0);
     };
     const isAtRest = ({ assigns: { run } }: RunState): boolean =>
       run === undefined || (!run.playing && run.nowUs >= fromUs);

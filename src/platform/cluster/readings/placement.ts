@@ -41,8 +41,7 @@ const NOT_WAITING: readonly AgentReading["status"][] = [
 ];
 
 /** It only regroups `readAgents`, so that the two cannot disagree. */
-export function readPlacement(nodes: readonly Node[]): PlacementReading {
-  const agents = readAgents(nodes);
+export function readPlacement(nodes: readonly Node[], agents = readAgents(nodes)): PlacementReading {
   const instances = agents.flatMap(({ agent, node: placed, pid, home, staleCopies, status }) => {
     const instanceOn = (node: number, state: AgentInstance["state"]): AgentInstance => {
       const accuracy = readServerState<AgentState>(nodes[node], agent)?.learnt.lastAccuracy ?? null;

@@ -48,7 +48,7 @@ export function takePlatformSample(nodes: readonly Node[], world?: Partial<Obser
     health: readStatus(observedIn(nodes, world)).score,
     running: readPlacement(nodes).running,
     agents: team.roster.filter(({ desired }) => desired !== "retired").length,
-    restarts: checkpoints.reduce((sum, { restarts }) => sum + restarts, 0),
+    restarts: readRestarts(nodes),
     tasks: checkpoints.reduce((sum, { tasks }) => sum + tasks, 0),
     examples: checkpoints.reduce((sum, { examples }) => sum + examples, 0),
     proposals: team.opened,
@@ -64,6 +64,11 @@ export function readAccuracy(nodes: readonly Node[]): AccuracyReading {
     accuracy: rangeOf(checkpoints.flatMap(({ lastAccuracy }) => lastAccuracy ?? [])) ?? untrained,
     baseline: rangeOf(checkpoints.flatMap(({ controlAccuracy }) => controlAccuracy ?? [])) ?? untrained,
   };
+}
+
+/** Of all agents that have a process. */
+export function readRestarts(nodes: readonly Node[]): number {
+  return [...readAgentStates(nodes).values()].reduce((sum, { learnt }) => sum + learnt.restarts, 0);
 }
 
 /** What the accuracies of this run are. */

@@ -6,6 +6,7 @@ import type { Language } from "../../../../analysis/narration/language.ts";
 import { useSession } from "../../../../web/shell/session-context.tsx";
 import { runStore, useRun } from "../../../../web/state/hooks.ts";
 import type { LessonPlace } from "../../../../web/state/lesson-place.ts";
+import { exactNowUs } from "../../../../web/state/scrubbing.ts";
 import { type Sheet, sheetSeal } from "../../../../web/state/teach/sheet.ts";
 import { Button } from "../../../../web/widgets/button.tsx";
 import { formatTime } from "../../../../web/widgets/format.ts";
@@ -42,7 +43,7 @@ export function ClassQuestions({ sheet, language }: Props) {
   const finishStep = (change: Partial<Work>): void => {
     changeWork(id, change);
     const coming = nextStep(sheet, { ...work, ...change });
-    const nowUs = runStore.getState().assigns.run?.nowUs ?? 0;
+    const nowUs = exactNowUs(runStore.getState()) ?? 0;
     if (coming === undefined && step?.kind === "question") void session.transport({ kind: "play" });
     else if (coming !== undefined && coming.atUs > nowUs) void session.goOn(coming.atUs, false);
   };

@@ -4,12 +4,14 @@
  * Invariants: only the inspections that the player made are requested from the worker; time advances only when the player
  * lets it, and never goes back.
  */
+
 import { useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
 import { progressStore } from "../../../../../teaching/lessons/ui/progress.ts";
 import { useSession } from "../../../../../web/shell/session-context.tsx";
 import { runStore, useRun } from "../../../../../web/state/hooks.ts";
 import type { IncidentPlace } from "../../../../../web/state/incident-place.ts";
+import { exactNowUs } from "../../../../../web/state/scrubbing.ts";
 import { Button } from "../../../../../web/widgets/button.tsx";
 import { formatTime } from "../../../../../web/widgets/format.ts";
 import type { IncidentAssigns } from "../../view/incident-assigns.ts";
@@ -138,7 +140,7 @@ function useRest(calledUs: number): readonly [restUs: number | null, letPass: ()
   useEffect(() => {
     if (isGoing) return;
     // A player who returns to an incident resumes at the time at which they left it.
-    const nowUs = runStore.getState().assigns.run?.nowUs ?? 0;
+    const nowUs = exactNowUs(runStore.getState()) ?? 0;
     if (restUs === null) setRestUs(isPlaying ? calledUs : Math.max(calledUs, nowUs));
     else if (isPlaying) void session.goOn(restUs, true);
   }, [isPlaying, isGoing, restUs, calledUs, session]);

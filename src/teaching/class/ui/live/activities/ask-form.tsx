@@ -1,8 +1,10 @@
 /** Where a prediction comes from: typed on the spot, from the presenter's quiz, or from a lesson by way of the quiz. */
+
 import { type FormEvent, useState } from "react";
 import { useStore } from "zustand";
 import type { Part } from "../../../../../web/state/display.ts";
 import { runStore, useRun } from "../../../../../web/state/hooks.ts";
+import { exactNowUs } from "../../../../../web/state/scrubbing.ts";
 import type { Question } from "../../../../../web/state/teach/sheet.ts";
 import { Button } from "../../../../../web/widgets/button.tsx";
 import { formatTime } from "../../../../../web/widgets/format.ts";
@@ -24,7 +26,7 @@ async function ask(
   question: Question,
   hide: readonly Part[],
 ): Promise<void> {
-  const nowUs = runStore.getState().assigns.run?.nowUs ?? 0;
+  const nowUs = exactNowUs(runStore.getState()) ?? 0;
   const isElsewhere = Math.abs(nowUs - question.atUs) > SAME_TIME_US;
   await session.client.transport(isElsewhere ? { kind: "seek", us: question.atUs } : { kind: "pause" });
   update((state) => asked(state, question, hide));
@@ -35,7 +37,7 @@ export function AskForm({ context }: Props) {
   const submit = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault();
     const form = new FormData(event.currentTarget);
-    const atUs = runStore.getState().assigns.run?.nowUs ?? 0;
+    const atUs = exactNowUs(runStore.getState()) ?? 0;
     const options = String(form.get("options")).trim() || "Yes\nNo";
     const question = questionOf({ ...NEW_QUESTION, atUs, text: String(form.get("text")), options });
     if (question.ok) void ask(context, question.value, []);
