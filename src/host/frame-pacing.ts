@@ -17,7 +17,7 @@ const LEAD_MAX_MS = 250;
  * From the start of a frame to the next. Figures that change more than ten times a second cannot be read, and most pictures
  * move between frames by themselves.
  */
-const INTERVAL_MS = { smooth: 0, usual: 100, behind: 200 };
+const INTERVAL_MS = { smooth: 0, usual: 100, behind: 150 };
 /** A costly frame is followed by this many times its cost, which is left to the simulation. */
 const REST_FACTOR = 4;
 

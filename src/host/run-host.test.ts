@@ -141,7 +141,7 @@ describe("run host", () => {
       { msPerReading: 0.5 },
     );
     await page.host.open({ ...BASICS, speed: Number.POSITIVE_INFINITY }, [{ view: "run", params: {} }]);
-    page.pass(450);
+    page.pass(400);
     expect(delaysMs.length).toBeGreaterThan(20);
     expect([Math.max(...delaysMs), page.messages.length]).toEqual([0, 3]);
     await page.host.transport({ kind: "speed", speed: 1 });

@@ -60,7 +60,10 @@ export function ChartPicture({ title, unit, data, height, cursor, format }: Char
         onKeyDown={onKeyDown}
         onBlur={clear}
       >
-        <LazyPlot height={height}>
+        <LazyPlot
+          height={height}
+          sketch={({ TimeSketch }, width) => <TimeSketch {...{ data, unit, width, height }} />}
+        >
           {({ TimePlot }, width) => <TimePlot {...{ data, unit, width, height, cursor, isPointed }} />}
         </LazyPlot>
       </div>

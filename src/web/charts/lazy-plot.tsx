@@ -6,7 +6,7 @@
 import { memo, type ReactNode, useEffect, useState } from "react";
 import { LoadFailure } from "../loading/load-failure.tsx";
 import { type Loader, preload, useCode } from "../loading/use-code.ts";
-import { useRun } from "../state/hooks.ts";
+import { useRun, useRunState } from "../state/hooks.ts";
 import { useIsOnScreen } from "../widgets/use-is-on-screen.ts";
 import type * as Plots from "./plots/index.ts";
 import { useWidth } from "./use-width.ts";
@@ -15,28 +15,44 @@ import "./chart.css";
 interface LazyPlotProps {
   readonly height: number;
   readonly children: (plots: typeof Plots, width: number) => ReactNode;
+  /** A cheaper picture of the same data, shown instead while the timeline is dragged. */
+  readonly sketch?: LazyPlotProps["children"] | undefined;
 }
 
 const loadPlots: Loader<typeof Plots> = () => import("./plots/index.ts");
 
-export function LazyPlot({ height, children }: LazyPlotProps): ReactNode {
+export function LazyPlot({ height, children, sketch }: LazyPlotProps): ReactNode {
   const { ref, width } = useWidth<HTMLDivElement>();
   const isOnScreen = useIsOnScreen(ref);
   const hasTurn = useTurn(isOnScreen);
   return (
     <div className="chart-plot" ref={ref} style={{ height }}>
-      {hasTurn ? <LoadedPlot isFrozen={!isOnScreen} width={width} draw={children} /> : null}
+      {hasTurn ? <LoadedPlot isFrozen={!isOnScreen} width={width} draw={children} sketch={sketch} /> : null}
     </div>
   );
 }
 
 function LoadedPlot({
   draw,
+  sketch,
   ...props
-}: Omit<PlotProps, "children"> & { readonly draw: LazyPlotProps["children"] }): ReactNode {
+}: Omit<PlotProps, "children"> &
+  Pick<LazyPlotProps, "sketch"> & { readonly draw: LazyPlotProps["children"] }): ReactNode {
   const { code: plots, failure } = useCode(loadPlots);
+  const isSketched =
+    useRunState(({ scrub }) => scrub !== undefined) && sketch !== undefined && !props.isFrozen;
   if (failure !== undefined) return <LoadFailure subject="The chart" failure={failure} />;
-  return plots !== undefined && props.width > 0 ? <Plot {...props}>{draw(plots, props.width)}</Plot> : null;
+  if (plots === undefined || props.width <= 0) return null;
+  return (
+    <>
+      {isSketched ? sketch(plots, props.width) : null}
+      <div hidden={isSketched}>
+        <Plot width={props.width} isFrozen={props.isFrozen || isSketched}>
+          {draw(plots, props.width)}
+        </Plot>
+      </div>
+    </>
+  );
 }
 
 interface PlotProps {

@@ -133,7 +133,7 @@ test("views that were not recorded are never taken from another moment, and keys
   await dragTo(2.2);
   expect(shown().inspector).toBeUndefined();
   const pressed = vi.spyOn(session, "actFromInspector");
-  pressInspectorAction({ session, runStore, uiStore }, "C");
+  pressInspectorAction({ session, runStore, uiStore }, "X");
   expect(pressed).not.toHaveBeenCalled();
   pressed.mockResolvedValue(true);
   await settle();

@@ -3,7 +3,7 @@
  * values, and repaints the canvas when needed.
  *
  * Invariants
- * - The playhead follows every frame; the canvas is painted at most every `PAINT_EVERY_MS` while the run plays.
+ * - The playhead follows every frame; the canvas is painted at most every `PAINT_EVERY_MS` while the run plays or is dragged.
  * - During a drag, the playhead follows the pointer.
  * - The size is read on resize only, because reading it every frame would force a layout during rendering.
  * - Playback does not make the focused slider speak: its value text changes only on pause or when the user moves it.
@@ -71,7 +71,8 @@ export function createStripScene(elements: StripElements, store: RunStore, lanes
     pending = 0;
     const facts = timeline();
     if (facts === undefined || painter === null) return;
-    if (isPlaying() && timeMs - paintedMs < PAINT_EVERY_MS) {
+    const isMoving = isPlaying() || store.getState().scrub !== undefined;
+    if (isMoving && timeMs - paintedMs < PAINT_EVERY_MS) {
       schedule();
       return;
     }

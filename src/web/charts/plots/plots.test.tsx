@@ -5,7 +5,7 @@ import type { ReactNode } from "react";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { type ChartData, LINEAR_FROM_ZERO, type XyData } from "../chart-types.ts";
 import { createChartCursor } from "../cursor.ts";
-import { BarPlot, TimePlot, XyPlot } from "./index.ts";
+import { BarPlot, TimePlot, TimeSketch, XyPlot } from "./index.ts";
 
 afterEach(cleanup);
 
@@ -34,6 +34,26 @@ async function draw(plot: ReactNode) {
 function drawTime(over: Partial<ChartData>, cursor = createChartCursor("test")) {
   return draw(<TimePlot {...SIZE} data={{ ...DATA, ...over }} unit="ms" cursor={cursor} isPointed={false} />);
 }
+
+test.each<Partial<ChartData>>([
+  {},
+  { stepped: true },
+  {
+    lines: [{ id: "a", label: "a", values: [2, 10, 100, 50, 900] }],
+    scale: { ...LINEAR_FROM_ZERO, kind: "log" },
+  },
+  {
+    lines: [{ id: "a", label: "a", values: [93, 97, 91, 95, 96] }],
+    scale: { ...LINEAR_FROM_ZERO, zeroBased: false },
+  },
+])("a sketch has the line and the ticks of its plot (%#)", async (over) => {
+  const plot = await drawTime(over);
+  const sketch = await draw(<TimeSketch {...SIZE} data={{ ...DATA, ...over }} unit="ms" />);
+  const numbersOf = (path: string) => path.match(/[\d.]+/g).map(Number);
+  const line = numbersOf(sketch.all("path[fill=none]")[0].getAttribute("d"));
+  expect(line).toEqual(numbersOf(plot.lines()[0]).map((value) => expect.closeTo(value, 0)));
+  expect(sketch.texts("svg").sort()).toEqual(plot.texts("svg").sort());
+});
 
 describe("TimePlot", () => {
   test("draws a line through its samples from zero, with a gap where one is missing", async () => {

@@ -25,7 +25,7 @@ import { CHART, GRID, LABEL, LINE, X_AXIS, Y_AXIS } from "./style.ts";
 import { thinData } from "./thin.ts";
 import { CHAR_WIDTH_PX, decadeTicks, labelledMarks, tickText, timeTicks } from "./ticks.ts";
 
-interface TimePlotProps {
+export interface TimePlotProps {
   readonly data: ChartData;
   readonly unit: string;
   readonly width: number;
@@ -36,7 +36,7 @@ interface TimePlotProps {
 }
 
 /** `values` holds the lines, then the ghosts. */
-interface Row {
+export interface Row {
   readonly timeS: number;
   readonly values: readonly (number | null)[];
   readonly bands: readonly (readonly [number, number] | null)[];
@@ -70,11 +70,7 @@ const SYNC_HOLDING = syncBy(holdingIndex);
 export const TimePlot = memo(function TimePlot(props: TimePlotProps): ReactNode {
   const { data, unit, width, height, cursor, isPointed } = props;
   const rows = useMemo(() => rowsOf(thinData(data)), [data]);
-  const [fromS, lastS] = data.spanS ?? [data.timeS[0] ?? 0, endOf(data)];
-  const toS = lastS > fromS ? lastS : fromS + 1;
-  const chars = Math.max(data.axisCharsMin, ...(data.scale.categories ?? []).map((name) => name.length));
-  const axisWidth = Math.min(120, Math.max(Y_AXIS.width, chars * CHAR_WIDTH_PX + 16));
-  const plotWidth = width - axisWidth - CHART.margin.right;
+  const { fromS, toS, axisWidth, plotWidth, ticksS, tickCount } = layOut(data, width, height);
   return (
     <ComposedChart
       {...CHART}
@@ -89,11 +85,11 @@ export const TimePlot = memo(function TimePlot(props: TimePlotProps): ReactNode 
         dataKey="timeS"
         type="number"
         domain={[fromS, toS]}
-        ticks={timeTicks(fromS, toS, Math.max(2, Math.floor(plotWidth / TICK_DISTANCE_PX)))}
+        ticks={ticksS}
         interval={0}
         tickFormatter={secondsTick}
       />
-      <YAxis {...Y_AXIS} {...valueAxis(data, rows)} width={axisWidth} tickCount={height < 120 ? 3 : 5} />
+      <YAxis {...Y_AXIS} {...valueAxis(data, rows)} width={axisWidth} tickCount={tickCount} />
       <text {...LABEL} x={0} y={10} fill="var(--text-hint)">
         {unit}
       </text>
@@ -104,6 +100,20 @@ export const TimePlot = memo(function TimePlot(props: TimePlotProps): ReactNode 
     </ComposedChart>
   );
 });
+
+export function layOut(data: ChartData, width: number, height: number) {
+  const [fromS, lastS] = data.spanS ?? [data.timeS[0] ?? 0, endOf(data)];
+  const toS = lastS > fromS ? lastS : fromS + 1;
+  const chars = Math.max(data.axisCharsMin, ...(data.scale.categories ?? []).map((name) => name.length));
+  const axisWidth = Math.min(120, Math.max(Y_AXIS.width, chars * CHAR_WIDTH_PX + 16));
+  const plotWidth = width - axisWidth - CHART.margin.right;
+  const ticksS = timeTicks(fromS, toS, Math.max(2, Math.floor(plotWidth / TICK_DISTANCE_PX)));
+  return { fromS, toS, axisWidth, plotWidth, ticksS, tickCount: height < 120 ? 3 : 5 };
+}
+
+export function markStyleOf({ faultUntilS }: ChartData["marks"][number]): typeof MARK | typeof FAULT {
+  return faultUntilS === undefined ? MARK : FAULT;
+}
 
 /** The axis ends at the last sample, or at a fault that the next sample has yet to follow. */
 function endOf({ timeS, marks }: ChartData): number {
@@ -128,8 +138,9 @@ function Marks({ marks, fromS, toS, plotWidth }: MarksProps): ReactNode {
         const [x1, x2] = [Math.max(atS, fromS), Math.min(faultUntilS, toS)];
         return x1 < x2 && <ReferenceArea key={id} {...{ x1, x2 }} fill="var(--danger)" fillOpacity={0.08} />;
       })}
-      {lines.map(({ id, atS, label, faultUntilS }) => {
-        const style = faultUntilS === undefined ? MARK : FAULT;
+      {lines.map((mark) => {
+        const { id, atS, label } = mark;
+        const style = markStyleOf(mark);
         const dx = -(shifts.get(id) ?? 0);
         return (
           <ReferenceLine
@@ -199,7 +210,7 @@ function Cursor({ cursor, isPointed, stepped }: CursorProps): ReactNode {
   return drawnS === null ? null : <ReferenceLine {...CURSOR} x={drawnS} />;
 }
 
-function rowsOf({ timeS, lines, ghosts = [], bands }: ChartData): Row[] {
+export function rowsOf({ timeS, lines, ghosts = [], bands }: ChartData): Row[] {
   const finite = (value: number | null | undefined) => (Number.isFinite(value) ? (value as number) : null);
   return timeS.map((atS, index) => ({
     timeS: atS,
@@ -215,7 +226,20 @@ function isLoneSample(rows: readonly Row[], index: number): boolean {
   return rows.filter(({ values }) => values[index] !== null).length === 1;
 }
 
-function valueAxis({ scale }: ChartData, rows: readonly Row[]): YAxisProps {
+export function valueRange(rows: readonly Row[]): readonly [low: number, high: number] {
+  let [low, high] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
+  const add = (value: number | null): void => {
+    low = Math.min(low, value ?? low);
+    high = Math.max(high, value ?? high);
+  };
+  for (const { values, bands } of rows) {
+    values.forEach(add);
+    for (const band of bands) band?.forEach(add);
+  }
+  return [low, high];
+}
+
+export function valueAxis({ scale }: ChartData, rows: readonly Row[]): YAxisProps {
   const { categories } = scale;
   if (categories !== null) {
     const ticks = categories.map((_, index) => index);
@@ -225,10 +249,7 @@ function valueAxis({ scale }: ChartData, rows: readonly Row[]): YAxisProps {
       tickFormatter: (index) => categories[index] ?? "",
     };
   }
-  const values = rows
-    .flatMap((row) => [...row.values, ...row.bands.flat()])
-    .filter((value) => value !== null);
-  const [low, high] = [Math.min(...values), Math.max(...values)];
+  const [low, high] = valueRange(rows);
   if (scale.kind === "log" && low > 0) {
     const ticks = decadeTicks(low, high);
     return { scale: "log", domain: [ticks[0] ?? low, ticks.at(-1) ?? high], ticks, tickFormatter: tickText };
