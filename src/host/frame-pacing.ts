@@ -20,6 +20,8 @@ const LEAD_MAX_MS = 250;
 const INTERVAL_MS = { smooth: 0, usual: 100, behind: 150 };
 /** A costly frame is followed by this many times its cost, which is left to the simulation. */
 const REST_FACTOR = 4;
+/** While the run is behind, as long as that leaves at least two frames a second. */
+const BEHIND_REST = { factor: 14, maxMs: 500 };
 
 export type Cadence = keyof typeof INTERVAL_MS;
 
@@ -66,8 +68,10 @@ export class FramePacer {
     const startMs = this.#clock();
     const frame = render();
     const endMs = this.#clock();
+    const costMs = endMs - startMs;
+    const behindMs = cadence === "behind" ? Math.min(BEHIND_REST.maxMs, BEHIND_REST.factor * costMs) : 0;
     this.#shownUs = nowUs;
-    this.#dueMs = Math.max(startMs + INTERVAL_MS[cadence], endMs + REST_FACTOR * (endMs - startMs));
+    this.#dueMs = Math.max(startMs + INTERVAL_MS[cadence], endMs + Math.max(REST_FACTOR * costMs, behindMs));
     return frame;
   }
 }
