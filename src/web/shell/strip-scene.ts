@@ -71,8 +71,7 @@ export function createStripScene(elements: StripElements, store: RunStore, lanes
     pending = 0;
     const facts = timeline();
     if (facts === undefined || painter === null) return;
-    const isMoving = isPlaying() || store.getState().scrub !== undefined;
-    if (isMoving && timeMs - paintedMs < PAINT_EVERY_MS) {
+    if ((isPlaying() || store.getState().scrub !== undefined) && timeMs - paintedMs < PAINT_EVERY_MS) {
       schedule();
       return;
     }
