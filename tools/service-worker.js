@@ -40,6 +40,7 @@ scope.addEventListener("activate", (event) => event.waitUntil(activate()));
 
 scope.addEventListener("message", (event) => {
   if (event.data === "activate") void scope.skipWaiting();
+  if (event.data === "closed") event.waitUntil(removeCheckpoints().catch(() => undefined));
   const { keep: parts, read } = /** @type {{ keep?: unknown, read?: unknown } | null} */ (event.data) ?? {};
   if (Array.isArray(read)) event.waitUntil(keepManual(read));
   if (Array.isArray(parts)) event.waitUntil(keep(parts));
@@ -169,4 +170,16 @@ async function otherVersions() {
  */
 async function assetsOf(page) {
   return (await page.text()).match(/(?<="\.\/)assets\/[^"]+/g) ?? [];
+}
+
+/** Removes the checkpoint files that no tab holds, once the closing tab's worker has ended (src/host/checkpoint-cache/slots.ts). */
+async function removeCheckpoints() {
+  await new Promise((resolve) => setTimeout(resolve, 3_000));
+  const slots = await (await navigator.storage.getDirectory()).getDirectoryHandle("checkpoints");
+  const names = [];
+  for await (const slot of slots.keys()) names.push(slot);
+  /** @param {string} slot */
+  const remove = (slot) =>
+    navigator.locks.request(`mabeam.checkpoints.${slot}`, { ifAvailable: true }, (lock) => lock && slots.removeEntry(slot));
+  await Promise.allSettled(names.map(remove));
 }

@@ -97,6 +97,7 @@ export class RunHost implements WorkerApi {
     const isFirst = this.#driver === undefined && codeIn(request.parameters) === undefined;
     if (isFirst && (await areViewsLoaded) === false) return refuse(NOT_LOADED);
     this.#driver = this.#drive(run.value, request);
+    this.#options.cacheCheckpoints?.(this.#driver.timeline);
     this.#frames.reset();
     this.#pacer = new FramePacer(this.#options.clock);
     for (const view of views) void this.mount(view);

@@ -4,12 +4,24 @@
  */
 
 import { expose } from "comlink";
-import { loadCode } from "./load-code.ts";
+import type { Timeline } from "../analysis/timeline/timeline.ts";
+import { loadCode, prefetchCode } from "./load-code.ts";
 import { loadSimd } from "./load-simd.ts";
 import { loadResource } from "./resources.ts";
 import { RunHost } from "./run-host.ts";
 
 const clock = (): number => performance.now();
+
+let newest: Timeline | undefined;
+
+/** The run starts without waiting, and stays in memory if the code does not arrive. */
+async function cacheCheckpoints(timeline: Timeline): Promise<void> {
+  // Browsers offer storage in secure contexts only.
+  if (globalThis.navigator?.storage === undefined) return;
+  newest = timeline;
+  const code = await prefetchCode(() => import("./checkpoint-cache/in-worker.ts"));
+  if (timeline === newest) code?.cacheOnDisk(timeline, clock);
+}
 
 /** Buffers the messages that arrive while the job's code loads, and dispatches them afterwards. */
 async function become(loading: Promise<{ readonly begin: () => void }>): Promise<void> {
@@ -28,7 +40,7 @@ else if (self.name === "experiment")
 else if (self.name === "shard") become(loadCode(() => import("./become-shard.ts"))).catch(reportError);
 else {
   expose(
-    new RunHost({ clock, loadResource, defer: (callback, delayMs) => void setTimeout(callback, delayMs) }),
+    new RunHost({ clock, loadResource, defer: (callback, delayMs) => void setTimeout(callback, delayMs), cacheCheckpoints }),
   );
   void loadSimd();
 }

@@ -1,10 +1,14 @@
 /** Runs work in slices, one per frame, so that the worker can answer requests in between. */
 
+import type { Timeline } from "../analysis/timeline/timeline.ts";
+
 export interface HostOptions {
   /** Wall clock in milliseconds; only budgets and rates read it. */
   readonly clock: () => number;
   readonly loadResource: (name: string) => Promise<Uint8Array>;
   readonly defer: (callback: () => void, delayMs: number) => void;
+  /** Called for each run that is opened. Without it, all checkpoints stay in memory. */
+  readonly cacheCheckpoints?: (timeline: Timeline) => void;
 }
 
 const FRAME_MS = 16;

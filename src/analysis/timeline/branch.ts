@@ -5,7 +5,7 @@
 
 import type { InputRecord } from "../../engine/world/input.ts";
 import type { Run } from "../run/run.ts";
-import { type Moment, momentOf } from "./checkpoint.ts";
+import { type Moment, momentOf, type StoredCheckpoint } from "./checkpoint.ts";
 import { Checkpoints } from "./checkpoints.ts";
 import { Density } from "./density.ts";
 import type { Mark } from "./marks.ts";
@@ -34,6 +34,8 @@ export interface Branch {
   /** Where the branch was when another was opened. */
   left: Moment;
   readonly checkpoints: Checkpoints;
+  /** Its checkpoints on disk, in time order. They belong to the `CheckpointCache`. */
+  readonly stored: StoredCheckpoint[];
   /** See `Run.knownHashes`. */
   readonly hashes: Map<number, string>;
   readonly density: Density;
@@ -55,6 +57,7 @@ export function makeBranch(run: Run, id: string, name: string, parent: Branch | 
     hash: undefined,
     left: now,
     checkpoints: new Checkpoints(),
+    stored: [],
     hashes: new Map([...(parent?.hashes ?? [])].filter(([atUs]) => atUs < now.nowUs)),
     density: parent === undefined ? new Density() : parent.density.until(now.nowUs, world.events),
     marks: parent?.marks.filter(({ atUs }) => atUs <= now.nowUs) ?? [],

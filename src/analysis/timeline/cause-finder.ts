@@ -15,8 +15,8 @@ import { World } from "../../engine/world/world.ts";
 import type { Lost } from "../narration/chain-ends.ts";
 import { type GrowingChain, growChain, originOf, type WhyChain } from "../narration/why.ts";
 import type { Branch } from "./branch.ts";
-import type { Checkpoint } from "./checkpoint.ts";
-import { firstOf, nearestIn } from "./past.ts";
+import type { Place } from "./checkpoint.ts";
+import { firstOf, loaded, nearestIn } from "./past.ts";
 import type { Timeline } from "./timeline.ts";
 
 export interface FoundChain extends WhyChain {
@@ -129,14 +129,15 @@ export class CauseFinder {
   }
 
   #bringBefore(event: EventId): void {
-    const isEarlyEnough = ({ traceSeqs }: Checkpoint): boolean => (traceSeqs[event.node] ?? 0) < event.seq;
+    const isEarlyEnough = ({ traceSeqs }: Place): boolean => (traceSeqs[event.node] ?? 0) < event.seq;
     const from = nearestIn(this.#branch, isEarlyEnough) ?? firstOf(this.#branch);
     const known = this.#world;
     const seq = known?.nodes[event.node]?.trace.seq ?? event.seq;
     if (known !== undefined && seq < event.seq && known.steps >= from.steps) return;
     const world = known ?? this.#openWorld();
-    world.restore(from.capture.world);
-    for (const [i, node] of world.nodes.entries()) node.trace.putBack(from.capture.traces[i] as TraceTail);
+    const { capture } = loaded(this.#branch, from);
+    world.restore(capture.world);
+    for (const [i, node] of world.nodes.entries()) node.trace.putBack(capture.traces[i] as TraceTail);
     world.replaceGiven(this.#branch.given);
   }
 

@@ -9,12 +9,22 @@ export interface Moment {
   readonly steps: number;
 }
 
-export interface Checkpoint extends Moment {
+/** Where a checkpoint lies. */
+export interface Place extends Moment {
   readonly events: number;
   /** Cumulative work along its branch, in the unit of the recorder's meter. */
   readonly work: number;
   /** Per node the newest event in its trace. */
   readonly traceSeqs: readonly number[];
+}
+
+/** A checkpoint on disk. */
+export interface StoredCheckpoint extends Place {
+  /** Undefined if it cannot be read. It has then been removed from its branch. */
+  load(): Checkpoint | undefined;
+}
+
+export interface Checkpoint extends Place {
   readonly capture: RunCapture;
   /** Estimated size in bytes, excluding what it shares with the previous checkpoint. */
   readonly bytes: number;

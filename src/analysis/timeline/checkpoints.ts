@@ -58,10 +58,10 @@ export class Checkpoints {
     return this.#line.find((other) => isBefore(moment, other));
   }
 
-  /** The best candidate for eviction: its index and the gap it would leave. Undefined when none can be evicted. */
-  cheapest(): { readonly at: number; readonly gap: number } | undefined {
+  /** The best of the oldest `count` candidates for eviction: its index and the gap it would leave. Undefined when there is none. */
+  cheapest(count = Number.POSITIVE_INFINITY): { readonly at: number; readonly gap: number } | undefined {
     let best: { readonly at: number; readonly gap: number } | undefined;
-    for (let at = 1; at < this.#line.length - 1; at++) {
+    for (let at = 1; at < this.#line.length - 1 && at <= count; at++) {
       const gap = replayCost(this.#line[at - 1] as Checkpoint, this.#line[at + 1] as Checkpoint);
       if (best === undefined || gap < best.gap) best = { at, gap };
     }

@@ -7,7 +7,7 @@
 
 import { type Run, SECOND_US } from "../run/run.ts";
 import type { Branch } from "./branch.ts";
-import { type Checkpoint, isBefore, markPlace, momentOf } from "./checkpoint.ts";
+import { type Checkpoint, isBefore, markPlace, momentOf, type Place } from "./checkpoint.ts";
 
 const NEAR_MAX = 6;
 
@@ -29,7 +29,7 @@ export class Near {
   leave(
     run: Run,
     branch: Branch,
-    previous: Checkpoint | undefined,
+    previous: Place | undefined,
     { work, gap }: { work: number; gap: number },
   ): void {
     const now = momentOf(run);

@@ -1,11 +1,12 @@
 /**
- * Decides when to take a checkpoint, and keeps all checkpoints within a memory budget.
+ * Decides when to take a checkpoint, and keeps those in memory within a budget. With a `CheckpointCache`, most go to disk,
+ * and memory holds only the latest of those in between.
  *
  * Checkpoints are spaced by work, not by virtual time: seeking back costs the work since the previous checkpoint, and a
  * second of virtual time may hold ten events or a hundred thousand.
  *
  * Invariants
- * - All checkpoints together stay within the budget; evictions are counted, never silent.
+ * - All checkpoints in memory together stay within the budget; evictions are counted, never silent.
  * - Taking checkpoints costs at most a twentieth of the work of the run, and so does measuring their size. Measuring
  *   can cost several times as much as taking; between measurements, sizes are extrapolated.
  */
@@ -13,8 +14,10 @@
 import type { Run } from "../run/run.ts";
 import type { Branch } from "./branch.ts";
 import { captureBytes, historyBytes } from "./capture-bytes.ts";
-import { type Checkpoint, isBefore, markPlace, momentOf, type Weigh } from "./checkpoint.ts";
+import { type Checkpoint, isBefore, markPlace, momentOf, type Place, type Weigh } from "./checkpoint.ts";
+import type { CheckpointCache, DiskRecording } from "./checkpoint-cache.ts";
 import { Near } from "./near.ts";
+import { nearestInMemory } from "./past.ts";
 import { TraceTrimmer } from "./trace-trimmer.ts";
 
 export interface RecorderOptions {
@@ -35,6 +38,7 @@ export interface Recording {
   readonly budgetBytes: number;
   readonly thinned: number;
   readonly off: string | null;
+  readonly disk?: DiskRecording;
 }
 
 /** Capturing more processes than this would cause a noticeable pause, and one capture would fill the budget. */
@@ -55,11 +59,17 @@ const SPACING_MAX = 25;
 /** At the budget, new checkpoints are at most this much denser than old ones, so that the latest moments stay quick to reach. */
 const RECENT_DENSITY = 4;
 
+/** Writing to the cache may cost a sixth of the work. */
+const STORE_COST_SHARE = 6;
+/** Beside a sufficient cache: the share of the budget that memory may use, and the intervals between its checkpoints. */
+const BESIDE_CACHE = { budgetShare: 1 / 8, spacing: 8 };
+
 export function budgetOf({ world }: Run): number {
   return world.scenario.checkpointBudgetBytes ?? BUDGET_BYTES;
 }
 
 export class Recorder {
+  cache: CheckpointCache | undefined = undefined;
   readonly #run: Run;
   readonly #options: RecorderOptions;
   readonly #branches: readonly Branch[];
@@ -74,6 +84,9 @@ export class Recorder {
   #costs: readonly number[] = [];
   /** Reading of the meter from which the next measurement of a size is affordable. */
   #weighFrom = Number.NEGATIVE_INFINITY;
+  /** What the last write to the cache has cost, and the reading of the meter from which the next is affordable. */
+  #storeCost = 0;
+  #storeFrom = Number.NEGATIVE_INFINITY;
   /** Size of the newest checkpoint when it was taken. */
   #newestBytes: number | undefined;
 
@@ -94,19 +107,36 @@ export class Recorder {
   }
 
   /** Takes a checkpoint if enough has been done since the last one. */
-  afterWork(branch: Branch, previous: Checkpoint | undefined): void {
+  afterWork(branch: Branch, previous: Place | undefined): void {
     const { interval } = this.#options;
     const gap = this.#work() - (previous?.work ?? 0);
     if (gap < Math.max(interval, COST_SHARE * this.#cost())) return;
     this.#trimmer?.trim();
-    if (gap < this.#spacing(branch)) return;
-    const isKnown = isBefore(momentOf(this.#run), branch.frontier);
+    const now = momentOf(this.#run);
+    const isKnown = isBefore(now, branch.frontier);
+    if ((!isKnown && this.#store(branch)) || gap < this.#spacing(branch)) return;
     if (isKnown && this.#bytes() > ROOM_SHARE * this.#budgetBytes()) return;
-    this.take(branch, previous);
+    this.take(
+      branch,
+      nearestInMemory(branch, (one) => !isBefore(now, one)),
+    );
+  }
+
+  /** Writes a checkpoint to the cache if one is due. Returns whether it did. */
+  #store(branch: Branch): boolean {
+    const { meter } = this.#options;
+    const startedAt = meter();
+    if (startedAt < this.#storeFrom || !this.cache?.isDue(branch, this.#run.world.nowUs)) return false;
+    if (this.#isTooLarge()) return false;
+    const isStored = this.cache.add(branch, markPlace(this.#run, this.#work()));
+    const cost = meter() - startedAt;
+    this.#storeFrom = startedAt + STORE_COST_SHARE * Math.min(cost, this.#storeCost);
+    this.#storeCost = cost;
+    return isStored;
   }
 
   /** Takes a temporary checkpoint if enough work has been replayed since the last one. */
-  afterReplay(branch: Branch, previous: Checkpoint | undefined): void {
+  afterReplay(branch: Branch, previous: Place | undefined): void {
     if (this.#off !== null) return;
     const gap = Math.max(this.#options.interval * NEAR_SHARE, NEAR_COST_SHARE * this.#cost());
     this.#near.leave(this.#run, branch, previous, { work: this.#work(), gap });
@@ -151,6 +181,7 @@ export class Recorder {
   #spacing({ checkpoints }: Branch): number {
     const { interval, isUnattended } = this.#options;
     if (isUnattended?.()) return SPACING_MAX * interval;
+    if (this.cache?.isSufficient) return BESIDE_CACHE.spacing * interval;
     const hasRoom = this.#bytes() + 2 * (this.#newestBytes ?? 0) <= this.#budgetBytes();
     return hasRoom ? 0 : Math.min(checkpoints.meanGap() / RECENT_DENSITY, SPACING_MAX * interval);
   }
@@ -166,7 +197,8 @@ export class Recorder {
   recording(): Recording {
     const checkpoints = this.#branches.reduce((sum, branch) => sum + branch.checkpoints.count, 0);
     const { budgetBytes } = this.#options;
-    return { checkpoints, bytes: this.#bytes(), budgetBytes, thinned: this.#thinned, off: this.#off };
+    const inMemory = { checkpoints, bytes: this.#bytes(), budgetBytes, thinned: this.#thinned, off: this.#off };
+    return this.cache === undefined ? inMemory : { ...inMemory, disk: this.cache.recording() };
   }
 
   #isTooLarge(): boolean {
@@ -181,7 +213,8 @@ export class Recorder {
 
   #budgetBytes(): number {
     const { budgetBytes, isUnattended } = this.#options;
-    return isUnattended?.() ? Math.min(budgetBytes, UNATTENDED_BUDGET_BYTES) : budgetBytes;
+    const bytes = this.cache?.isSufficient ? BESIDE_CACHE.budgetShare * budgetBytes : budgetBytes;
+    return isUnattended?.() ? Math.min(bytes, UNATTENDED_BUDGET_BYTES) : bytes;
   }
 
   #bytes(): number {
@@ -189,16 +222,18 @@ export class Recorder {
   }
 
   #keepWithinBudget(): void {
+    // The cache covers the older past, so the oldest go first, and nothing is thinned.
+    const isCovered = this.cache?.isSufficient === true;
     while (this.#bytes() > this.#budgetBytes()) {
       const candidates = this.#branches.flatMap(({ checkpoints }) => {
-        const cheapest = checkpoints.cheapest();
+        const cheapest = checkpoints.cheapest(isCovered ? 1 : undefined);
         return cheapest === undefined ? [] : [{ checkpoints, ...cheapest }];
       });
       const [first, ...others] = candidates;
       if (first === undefined) return;
       const { checkpoints, at } = others.reduce((best, one) => (one.gap < best.gap ? one : best), first);
       checkpoints.giveUp(at, this.#weigh);
-      this.#thinned++;
+      if (!isCovered) this.#thinned++;
     }
   }
 }

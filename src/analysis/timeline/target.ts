@@ -1,7 +1,7 @@
 /** Where to go in a run: a time, an exact place, or just after an event of a node's trace. */
 
 import type { Run } from "../run/run.ts";
-import { type Checkpoint, isBefore, type Moment, momentOf } from "./checkpoint.ts";
+import { isBefore, type Moment, momentOf, type Place } from "./checkpoint.ts";
 
 export type Target =
   /** Everything up to this time has happened. */
@@ -21,7 +21,7 @@ export function isReached(target: Target, run: Run): boolean {
 }
 
 /** Whether the target can be reached by running forward from the checkpoint. */
-export function isAhead(target: Target, checkpoint: Checkpoint): boolean {
+export function isAhead(target: Target, checkpoint: Place): boolean {
   switch (target.kind) {
     case "time":
       return checkpoint.nowUs <= target.us;

@@ -7,7 +7,7 @@
  * Invariants
  * - The state at a moment of a branch does not depend on how it was reached: same hash, same samples, same checks.
  * - The run's trace never holds a record that is not in the past of the present moment.
- * - Neither meter nor budget changes anything but how long a move takes.
+ * - Neither meter, budget nor cache changes anything but how long a move takes.
  */
 
 import { err, ok, type Result } from "../../engine/base/index.ts";
@@ -16,11 +16,12 @@ import { type Action, describeAction, type InputRecord } from "../../engine/worl
 import type { Run } from "../run/run.ts";
 import { aimedAtLiving } from "../run/successor.ts";
 import { type Branch, commonSeqs, makeBranch } from "./branch.ts";
-import { type Checkpoint, isBefore, type Moment, momentOf } from "./checkpoint.ts";
+import { type Checkpoint, isBefore, type Moment, momentOf, type Place, type StoredCheckpoint } from "./checkpoint.ts";
+import type { CheckpointCache } from "./checkpoint-cache.ts";
 import { pushFrontier } from "./frontier.ts";
 import { startOfLast } from "./joined-inputs.ts";
 import { isApproaching } from "./near.ts";
-import { firstOf, nearestIn, sampleAt } from "./past.ts";
+import { firstOf, loaded, nearestIn, sampleAt } from "./past.ts";
 import { budgetOf, Recorder, type RecorderOptions, type Recording } from "./recorder.ts";
 import { goTowards, isAhead, isBehind, isReached, type Target } from "./target.ts";
 
@@ -69,6 +70,11 @@ export class Timeline {
 
   recording(): Recording {
     return this.#recorder.recording();
+  }
+
+  /** From now on, most checkpoints go to this cache. */
+  useCache(cache: CheckpointCache): void {
+    this.#recorder.cache = cache;
   }
 
   /** Runs up to `goalUs` or for `maxEvents` events, whichever comes first; the number of events handled. */
@@ -121,7 +127,7 @@ export class Timeline {
     if (from === undefined || this.recording().off !== null) return false;
     let stop = this.#lastStop(from, now.steps, now);
     while (stop === undefined && from.steps > 0) {
-      const later: Checkpoint = from;
+      const later: Place = from;
       from = this.#nearest((checkpoint) => isBefore(checkpoint, later)) ?? firstOf(this.#branch);
       stop = this.#lastStop(from, later.steps, now);
     }
@@ -132,7 +138,7 @@ export class Timeline {
   }
 
   /** The last moment before `now` that follows a traced event, searching from a checkpoint up to `endSteps`. */
-  #lastStop(from: Checkpoint, endSteps: number, now: Moment): Moment | undefined {
+  #lastStop(from: Checkpoint | StoredCheckpoint, endSteps: number, now: Moment): Moment | undefined {
     const { run } = this;
     this.#restore(from, undefined);
     let stop: Moment | undefined;
@@ -264,7 +270,7 @@ export class Timeline {
   }
 
   /** The latest regular or temporary checkpoint that satisfies the predicate. */
-  #nearest(isEarlyEnough: (checkpoint: Checkpoint) => boolean): Checkpoint | undefined {
+  #nearest(isEarlyEnough: (checkpoint: Place) => boolean): Checkpoint | StoredCheckpoint | undefined {
     const kept = nearestIn(this.#branch, isEarlyEnough);
     const near = this.#recorder.nearest(this.#branch, isEarlyEnough);
     return near === undefined || (kept !== undefined && isBefore(near, kept)) ? kept : near;
@@ -277,7 +283,8 @@ export class Timeline {
     return given.slice(0, given.length - world.controls.pendingInputsAfter(scripted));
   }
 
-  #restore(checkpoint: Checkpoint, knownSeqs: readonly number[] | undefined): void {
+  #restore(from: Checkpoint | StoredCheckpoint, knownSeqs: readonly number[] | undefined): void {
+    const checkpoint = loaded(this.#branch, from);
     this.run.restore(checkpoint.capture, knownSeqs);
     this.run.world.replaceGiven(this.#branch.given);
     this.#recorder.resume(checkpoint);

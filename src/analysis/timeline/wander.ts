@@ -11,6 +11,7 @@ import type { Action, InputRecord } from "../../engine/world/input.ts";
 import type { Run } from "../run/run.ts";
 import type { Branch } from "./branch.ts";
 import { isBefore, type Moment, momentOf } from "./checkpoint.ts";
+import type { CheckpointCache } from "./checkpoint-cache.ts";
 import { goTowards, isReached, type Target } from "./target.ts";
 import { type Move, Timeline } from "./timeline.ts";
 
@@ -24,6 +25,7 @@ export interface WanderPlan {
   /** Events between two checkpoints. */
   readonly interval: number;
   readonly budgetBytes: number;
+  readonly cache?: CheckpointCache | undefined;
 }
 
 export const WANDER_KINDS = ["seek", "step", "back", "act", "fork", "undo", "redo", "branch"] as const;
@@ -58,8 +60,9 @@ interface Way {
   readonly differing: string[];
 }
 
-export function wander({ open, seed, moves, untilUs, interval, budgetBytes }: WanderPlan): WanderReport {
+export function wander({ open, seed, moves, untilUs, interval, budgetBytes, cache }: WanderPlan): WanderReport {
   const timeline = new Timeline({ run: open([]), interval, budgetBytes });
+  if (cache !== undefined) timeline.useCache(cache);
   const differing: string[] = [];
   const way: Way = { timeline, chance: createPrng(seed, 0, "travel", 0), untilUs, differing };
   const made: Record<WanderKind, number> = {

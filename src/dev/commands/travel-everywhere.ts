@@ -5,6 +5,7 @@
 
 import { WANDER_KINDS, type WanderKind, type WanderReport, wander } from "../../analysis/timeline/wander.ts";
 import { sum } from "../../engine/numeric/index.ts";
+import type { DiskCache } from "../../host/checkpoint-cache/disk-cache.ts";
 
 /** Opens the run of a seed with inputs. */
 export type OpenSeed = (seed: number) => Parameters<typeof wander>[0]["open"];
@@ -16,6 +17,7 @@ export interface EverywherePlan {
   readonly moves: number;
   readonly untilUs: number;
   readonly budgetBytes: number;
+  readonly openCache: () => DiskCache | undefined;
 }
 
 /** Moves per seed, limited so that branches and memory stay small. */
@@ -42,6 +44,7 @@ export function travelEverywhere(plan: EverywherePlan): EverywhereResult {
   let moves = 0;
   // Impossible moves are not counted, so reaching the total may take a few extra seeds.
   for (let seed = plan.firstSeed; moves < plan.moves; seed++) {
+    const cache = plan.openCache();
     const report = wander({
       open: plan.open(seed),
       seed,
@@ -49,7 +52,9 @@ export function travelEverywhere(plan: EverywherePlan): EverywhereResult {
       untilUs: plan.untilUs,
       interval: CHECKPOINT_EVERY_EVENTS,
       budgetBytes: plan.budgetBytes,
+      cache,
     });
+    cache?.close();
     reports.push(report);
     moves += sum(WANDER_KINDS.map((kind) => report.made[kind]));
     differing.push(...report.differing.map((text) => `seed ${seed}: ${text}`));

@@ -13,6 +13,8 @@ import { configure, impliedScenario } from "../../cli/settings.ts";
 import { createPrng } from "../../engine/base/index.ts";
 import type { InputRecord } from "../../engine/world/input.ts";
 import { SEED_MAX } from "../../engine/world/journal.ts";
+import { DiskCache } from "../../host/checkpoint-cache/disk-cache.ts";
+import { openTemporaryFile } from "../../host/node/temporary-file.ts";
 import { startProgress } from "../../host/node/progress.ts";
 import { readResources } from "../../host/node/resources.ts";
 import type { Configured } from "../../host/node/run-options.ts";
@@ -36,6 +38,7 @@ const USAGE = `usage: mabeam travel SCENARIO [options]
   --events N    run at least N events first, however long that takes
   --moves N     random moves (default 400): half seeks, half single steps back
   --budget MB   memory budget for checkpoints (default 64; 128 for platform)
+  --no-disk     keep all checkpoints in memory, as for your own code; otherwise most go to a temporary file
   --every-kind  not timed: seek, step, step back, act, fork, undo, redo and branch switch at random, 200 moves per
                 seed from --seed on; every revisited point must have the same hash (--until defaults to 3s)
   --json        one JSON object
@@ -45,7 +48,7 @@ Exit code 0 when the hash after all moves is unchanged, 1 otherwise.`;
 const OPTIONS = {
   values: ["seed", "until", "events", "moves", "budget"],
   lists: ["with", "set"],
-  flags: ["preset", "json", "every-kind"],
+  flags: ["preset", "json", "every-kind", "no-disk"],
   takesScenario: true,
   takesSeveral: isProjectPath,
 };
@@ -53,12 +56,15 @@ const OPTIONS = {
 const CHECKPOINT_EVERY_MS = 40;
 const EVENTS_PER_SLICE = 256;
 
+const clock = (): number => performance.now();
+
 interface Plan extends Configured {
   readonly seed: number;
   readonly untilUs: number;
   readonly events: number;
   readonly moves: number;
   readonly budgetBytes: number;
+  readonly cache: DiskCache | undefined;
 }
 
 export const travelCommand: CommandBody = {
@@ -83,6 +89,10 @@ export const travelCommand: CommandBody = {
     if (!counts.ok) return fail(counts.error);
     const { seed, events, moves, budget } = counts.value;
     const budgetBytes = budget * 1024 * 1024;
+    // Users' code may recognise its constants by identity, which a copy from disk does not have.
+    const hasCode = [id, ...(values["with"]?.split(",") ?? [])].some(isCodeFile);
+    const openCache = (isUnpaced: boolean): DiskCache | undefined =>
+      hasCode || flags.has("no-disk") ? undefined : new DiskCache({ open: openTemporaryFile, clock, isUnpaced });
     if (flags.has("every-kind")) {
       noteUnused(parsed.value, ["events"], "with --every-kind");
       const all = travelEverywhere({
@@ -92,18 +102,14 @@ export const travelCommand: CommandBody = {
         moves,
         untilUs: until.value,
         budgetBytes,
+        openCache: () => openCache(true),
       });
       process.stdout.write(flags.has("json") ? `${JSON.stringify(all)}\n` : everywhereText(all));
       return all.differing.length === 0 ? 0 : 1;
     }
-    const result = travel({
-      ...configured.value,
-      seed,
-      untilUs: until.value,
-      events,
-      moves,
-      budgetBytes,
-    });
+    const cache = openCache(false);
+    const result = travel({ ...configured.value, seed, untilUs: until.value, events, moves, budgetBytes, cache });
+    cache?.close();
     process.stdout.write(flags.has("json") ? `${JSON.stringify(result)}\n` : report(result));
     return result.isSame ? 0 : 1;
   },
@@ -112,17 +118,17 @@ export const travelCommand: CommandBody = {
 function travel(plan: Plan) {
   const { scenario, seed, budgetBytes } = plan;
   const run = openRun(plan, seed, []);
-  const meter = (): number => performance.now();
-  const timeline = new Timeline({ run, meter, interval: CHECKPOINT_EVERY_MS, budgetBytes, trimsTrace: true });
-  const startMs = meter();
+  const timeline = new Timeline({ run, meter: clock, interval: CHECKPOINT_EVERY_MS, budgetBytes, trimsTrace: true });
+  if (plan.cache !== undefined) timeline.useCache(plan.cache);
+  const startMs = clock();
   const progress = startProgress(plan.untilUs / 1e6, "virtual s");
   run.onDomainEvent = ({ atUs }) => progress.update(Math.min(atUs, plan.untilUs) / 1e6);
-  timeline.advance(plan.untilUs, Number.POSITIVE_INFINITY);
+  while (timeline.advance(plan.untilUs, EVENTS_PER_SLICE) === EVENTS_PER_SLICE);
   run.onDomainEvent = undefined;
   progress.clear();
   while (run.world.events < plan.events && !run.stopped && Number.isFinite(run.world.nextTimeUs()))
     timeline.advance(run.world.nowUs + 1_000_000, Number.POSITIVE_INFINITY);
-  const runMs = meter() - startMs;
+  const runMs = clock() - startMs;
   const endUs = run.world.nowUs;
   const hash = run.world.hash();
   const { seeks, steps, differing } = move(timeline, plan, endUs);
@@ -137,6 +143,10 @@ function travel(plan: Plan) {
     checkpoints: recording.checkpoints,
     checkpointMb: round1(recording.bytes / 1024 / 1024),
     thinned: recording.thinned,
+    diskCheckpoints: recording.disk?.checkpoints ?? 0,
+    diskMb: round1((recording.disk?.bytes ?? 0) / 1024 / 1024),
+    writtenMb: round1((recording.disk?.writtenBytes ?? 0) / 1024 / 1024),
+    diskProblem: recording.disk?.problem ?? null,
     seekMs: quantiles(seeks),
     stepBackMs: quantiles(steps),
     differing,
@@ -197,6 +207,9 @@ function report(result: ReturnType<typeof travel>): string {
   return [
     `${result.scenario}, seed ${result.seed}: ${result.events} events in ${result.virtualS} s, run in ${result.runMs} ms`,
     `checkpoints  ${result.checkpoints}, ${result.checkpointMb} MB, ${result.thinned} thinned`,
+    result.diskProblem === null
+      ? `on disk      ${result.diskCheckpoints}, ${result.diskMb} MB, ${result.writtenMb} MB written`
+      : `on disk      none (temporary file: ${result.diskProblem})`,
     `seek         median ${seekMs.p50} ms, p95 ${seekMs.p95} ms, longest ${seekMs.max} ms`,
     `step back    median ${stepBackMs.p50} ms, p95 ${stepBackMs.p95} ms, longest ${stepBackMs.max} ms`,
     result.isSame

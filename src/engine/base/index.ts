@@ -3,6 +3,7 @@
 export { AssertionError, assert, ensure, mistake, unreachable } from "./assert.ts";
 export { decodeBytes, decodeText, normaliseText, utf16Of } from "./decode-text.ts";
 export type { Draft } from "./draft.ts";
+export { createMarkSet, IDENTITIES, keepIdentity, MARK_SETS } from "./identity.ts";
 export {
   ATTACHMENT_BYTES_MAX,
   INPUT_LIMITS,

@@ -96,3 +96,4 @@ export {
 } from "./term.ts";
 export type { EventId, EventKind, TraceRecord, TraceTail } from "./trace.ts";
 export { EVENT_KIND, INPUT_NODE, Trace } from "./trace.ts";
+export { SNAPSHOT_CLASSES } from "./snapshot.ts";

@@ -1,9 +1,10 @@
 /** The items of a node's timed queue: actions scheduled for a later time. */
 
+import { keepIdentity } from "../base/index.ts";
 import type { Pid } from "./term.ts";
 
 /** Stands for every timer in the timed queue; what it sends is in the timer table, under the same handle. */
-export const TIMER = { kind: "timer" } as const;
+export const TIMER = keepIdentity({ kind: "timer" } as const);
 
 /** What a node has to do at a later time. Plain data, shared with snapshots. */
 export type Later =

@@ -10,12 +10,15 @@ import type { HeldSignal } from "./barrier.ts";
 import type { Clock } from "./clock.ts";
 import { Disk, type DiskSnapshot } from "./disk.ts";
 import { type ArmedFault, patchModules } from "./fault-points.ts";
+import { Frame } from "./frame.ts";
 import type { Incoming } from "./inbound.ts";
 import { type Later, TIMER } from "./later.ts";
+import { Mailbox } from "./mailbox.ts";
 import type { Node } from "./node.ts";
 import { ObservationStore, type Observations } from "./observations.ts";
 import { copyPids } from "./pid-set.ts";
 import { Process, ProcessParts } from "./process.ts";
+import { Rows } from "./rows.ts";
 import type { StreamsSnapshot } from "./streams.ts";
 import { Table, type TableSnapshot } from "./table.ts";
 import { Tables } from "./tables.ts";
@@ -56,6 +59,9 @@ export interface NodeSnapshot {
   readonly traceSeq: number;
   readonly observations: Observations;
 }
+
+/** The containers in a snapshot. All their state is in public or `private` fields, and they can be constructed without arguments. */
+export const SNAPSHOT_CLASSES = [Process, ProcessParts, Frame, Mailbox, Rows] as const;
 
 const COUNTERS = [
   "nowUs",

@@ -6,6 +6,7 @@
  * undoing an intervention, opens another and keeps the old one whole.
  */
 
+import type { DiskRecording } from "../../analysis/timeline/checkpoint-cache.ts";
 import type { InputRecord } from "../../engine/world/input.ts";
 
 export interface TimelineAssigns {
@@ -79,4 +80,6 @@ export interface RecordingFacts {
   readonly thinned: number;
   /** Why there are no checkpoints, as a sentence (a world too large for them); null when there are. */
   readonly off: string | null;
+  /** The further checkpoints on disk. Absent for users' code, and until the cache's code has loaded. */
+  readonly disk?: DiskRecording;
 }

@@ -7,6 +7,7 @@
  * - A restored run opens like a link, so its code and console lines need the same approval.
  */
 
+import { removeFilesOnLeaving } from "../../host/checkpoint-cache/slots.ts";
 import type { RunAssigns, TimelineAssigns } from "../../host/assigns/views.ts";
 import { branchesOf } from "../../host/known-branches.ts";
 import type { BranchesRequest, BranchPlan, InputRecord } from "../../host/protocol.ts";
@@ -35,6 +36,7 @@ const saved = new Map<string, { readonly link: string; readonly structure: strin
 
 export function followRuns(session: Pick<Session, "linkHash">): void {
   announceTab();
+  removeFilesOnLeaving();
   let last: Shown | undefined;
   let resting: ReturnType<typeof setTimeout> | undefined;
   // The Labs screen has a link that says nothing of the run behind it.

@@ -9,6 +9,7 @@
 import { err, ok, type Result } from "../../engine/base/index.ts";
 import type { Attachment } from "../../host/attachments/reference.ts";
 import { storeAttachment, storedBytes } from "../../host/attachments/store.ts";
+import { freeCheckpointFiles } from "../../host/checkpoint-cache/slots.ts";
 import { uiStore } from "../state/hooks.ts";
 import { addNotice } from "../state/ui-store.ts";
 import { deleteRecords, getFile, getRecords, hasFile, type ItemId, putItem, type Write } from "./database.ts";
@@ -78,7 +79,10 @@ function enqueue(next: PendingWrite): void {
 
 async function attempt(write: PendingWrite): Promise<void> {
   const { key, checksum } = write.item;
-  const problem = await putItem(write).then(() => undefined, problemOf);
+  const put = (): Promise<string | undefined> => putItem(write).then(() => undefined, problemOf);
+  let problem = await put();
+  // Saved work gets the space before checkpoints do.
+  if (problem === FULL) problem = await freeCheckpointFiles().then(put);
   const isLost =
     problem !== undefined &&
     write.isEssential &&

@@ -3,6 +3,7 @@
  * way into the log. Plain data.
  */
 
+import { keepIdentity } from "../../../engine/base/index.ts";
 import type { Context, Ref, Term } from "../../../engine/kernel/index.ts";
 import type { From } from "../../../engine/otp/index.ts";
 import { NO_REQUESTS, type Order, type RequestQueue } from "../../foundation/consensus/index.ts";
@@ -54,7 +55,7 @@ export type VariablesArgs = {
 };
 
 /** An empty set of tick counters. */
-export const NO_TICKS: { readonly [subject: string]: number } = {};
+export const NO_TICKS: { readonly [subject: string]: number } = keepIdentity({});
 
 /** How often duties are looked at: the leader's tick of F1. */
 export const TICK_US = 200_000;

@@ -3,6 +3,7 @@
  * previous snapshot and compares. An installed snapshot must be the one that the leader took at that index.
  */
 
+import { createMarkSet } from "../../../../engine/base/index.ts";
 import type { Node, Term } from "../../../../engine/kernel/index.ts";
 import { Cell } from "../../../../engine/world/checkers/memory/memory.ts";
 import type { Snapshot } from "../entry.ts";
@@ -16,7 +17,7 @@ import { raftChecker } from "./raft-checker.ts";
 import { isUnchanged } from "./unchanged.ts";
 
 /** Snapshots that were verified when taken, or that a server started with. They may be installed at any later time, in any branch. */
-const taken = new WeakSet<Snapshot>();
+const taken = createMarkSet<Snapshot>();
 
 export const snapshotFidelity = raftChecker(
   {

@@ -1,0 +1,53 @@
+// Every scenario continues from a checkpoint on disk exactly as it did the first time, with random faults.
+
+import { expect, test } from "vitest";
+import { Run } from "../analysis/run/run.ts";
+import { markPlace } from "../analysis/timeline/checkpoint.ts";
+import { Timeline } from "../analysis/timeline/timeline.ts";
+import { optionsFor, scenarioNamed } from "../dev/testkit/sim/open-run.ts";
+import { drawFaults } from "../dev/testkit/sim/random-faults.ts";
+import { DiskCache } from "../host/checkpoint-cache/disk-cache.ts";
+import { openTemporaryFile } from "../host/node/temporary-file.ts";
+import { SCENARIOS } from "./scenarios.ts";
+
+const PHASES = { faultsUs: 3_000_000, healthyUs: 1_000_000, meanGapUs: 250_000 };
+/** The stretches between checkpoints, in the order of their replays. */
+const REPLAY_ORDER = [2, 0, 3, 1];
+const CUTS = REPLAY_ORDER.length;
+
+const RUNS = SCENARIOS.flatMap(({ id }) => {
+  const { campaignParameters = {}, parameters } = scenarioNamed(id);
+  const hasEditions = id === "platform" && parameters.some(({ name }) => name === "edition");
+  const newest = { ...campaignParameters, edition: 2, with: "serving" };
+  return [[id, id, campaignParameters], ...(hasEditions ? [[`${id} in edition 2`, id, newest]] : [])];
+});
+
+function factsOf(run: Run) {
+  const { world, checks, domain, samples, notes, scoreboard } = run;
+  const events = domain.since(domain.count - 200);
+  return { hash: world.hash(), checks: checks.states(), events, samples, notes, scores: scoreboard.capture() };
+}
+
+test.each(RUNS)("%s continues from disk", (_title, id, parameters) => {
+  const options = optionsFor(id, 7, parameters);
+  const { inputs, events } = drawFaults(options, PHASES);
+  const run = new Run({ ...options, inputs });
+  const runTo = (cut: number): void => {
+    while (run.world.events < (events * (cut + 1)) / (CUTS + 1) && run.step());
+  };
+  const { branch } = new Timeline({ run });
+  const cache = new DiskCache({ open: openTemporaryFile, clock: () => 0, isUnpaced: true });
+  const seen = Array.from({ length: CUTS + 1 }, (_, cut) => {
+    runTo(cut);
+    expect(cache.isDue(branch, run.world.nowUs) && cache.add(branch, markPlace(run, 0))).toBe(true);
+    return { ...factsOf(run), notes: run.notes.slice() };
+  });
+
+  for (const cut of REPLAY_ORDER) {
+    run.restore(branch.stored[cut].load().capture);
+    expect(factsOf(run), `restored to cut ${cut}`).toEqual(seen[cut]);
+    runTo(cut + 1);
+    expect(factsOf(run), `replayed from cut ${cut}`).toEqual(seen[cut + 1]);
+  }
+  cache.close();
+});

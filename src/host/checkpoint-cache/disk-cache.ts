@@ -1,0 +1,182 @@
+/**
+ * Decides which checkpoints of a timeline are written to disk, and which are dropped when space runs out.
+ *
+ * Invariants
+ * - It is only a cache. After any failure it drops all its checkpoints, and the timeline goes on with those in memory.
+ * - Writes are spaced by their size, so the rate depends on neither the scenario nor the machine.
+ */
+
+import type { Branch } from "../../analysis/timeline/branch.ts";
+import type { Checkpoint, StoredCheckpoint } from "../../analysis/timeline/checkpoint.ts";
+import type { CheckpointCache, DiskRecording } from "../../analysis/timeline/checkpoint-cache.ts";
+import type { CacheFile, CacheProblem, FileOwner, OpenCacheFile } from "./cache-file.ts";
+import { CaptureStore, type Draft, type StoredCapture } from "./capture-store.ts";
+import { TooDeepError } from "./graph-codec.ts";
+import { PageStore } from "./page-store.ts";
+
+const MINUTE_US = 60_000_000;
+/** A branch's first minutes are those that people rewind. At this rate they just fit into the cache. */
+const DENSE = { untilUs: 10.5 * MINUTE_US, bytesPerMinute: 46e6 };
+/** After that, a page may be left playing for days. This rate holds in wall time too. */
+const SETTLED_BYTES_PER_MINUTE = 6e6;
+/** Space is asked for this far ahead, because it is granted asynchronously. */
+const RESERVE_BYTES = 12e6;
+/** Larger checkpoints are too far apart on disk to replace those in memory. So are those of a cache that is full at this size. */
+const SUFFICIENT = { checkpointBytesMax: 6e6, cacheBytesMin: 120e6 };
+/** Bound the memory that stored checkpoints keep: their pids, references and lists of pages. */
+const CHECKPOINTS_MAX = 1_000;
+const KEPT_VALUES_MAX = 600_000;
+
+export interface DiskCacheOptions {
+  readonly open: OpenCacheFile;
+  /** Wall clock in milliseconds. */
+  readonly clock: () => number;
+  /** Writes every checkpoint that is offered, for tests of time travel. */
+  readonly isUnpaced?: boolean;
+}
+
+export class DiskCache implements CheckpointCache, FileOwner {
+  readonly #options: DiskCacheOptions;
+  readonly #file: CacheFile;
+  readonly #pages: PageStore;
+  #captures: CaptureStore;
+  readonly #stored = new Map<StoredCheckpoint, StoredCapture>();
+  readonly #branches = new Set<Branch>();
+  #keptValues = 0;
+  #thinned = 0;
+  #problem: CacheProblem | null = null;
+  /** The last attempt to write. */
+  #last: { branch: Branch; nowUs: number; atMs: number; bytes: number; isWritten: boolean } | undefined;
+  /** A step back restores the same checkpoint twice. */
+  #loaded: { readonly from: StoredCheckpoint; readonly checkpoint: Checkpoint } | undefined;
+
+  constructor(options: DiskCacheOptions) {
+    this.#options = options;
+    this.#file = options.open(this);
+    this.#pages = new PageStore(this.#file);
+    this.#captures = new CaptureStore(this.#pages);
+  }
+
+  get isSufficient(): boolean {
+    if (this.#problem !== null || !this.#last?.isWritten) return false;
+    const isCramped = this.#thinned > 0 && this.#file.limitBytes < SUFFICIENT.cacheBytesMin;
+    return this.#last.bytes <= SUFFICIENT.checkpointBytesMax && !isCramped;
+  }
+
+  isDue(branch: Branch, nowUs: number): boolean {
+    if (this.#problem !== null) return false;
+    const last = this.#last;
+    this.#file.reserve(this.#pages.bytes + RESERVE_BYTES + 4 * (last?.bytes ?? 0));
+    if (this.#file.limitBytes === 0) return false;
+    if (last?.branch !== branch || this.#options.isUnpaced) return true;
+    const minutes = (nowUs - last.nowUs) / MINUTE_US;
+    if (nowUs - branch.fork.nowUs < DENSE.untilUs) return minutes * DENSE.bytesPerMinute >= last.bytes;
+    const wallMinutes = (this.#options.clock() - last.atMs) / 60_000;
+    return Math.min(minutes, wallMinutes) * SETTLED_BYTES_PER_MINUTE >= last.bytes;
+  }
+
+  add(branch: Branch, checkpoint: Checkpoint): boolean {
+    // A state that cannot be written is tried again as seldom as a large one.
+    const bytes = SUFFICIENT.checkpointBytesMax;
+    const last = { branch, nowUs: checkpoint.nowUs, atMs: this.#options.clock(), bytes, isWritten: false };
+    this.#last = last;
+    try {
+      const draft = this.#captures.draft(checkpoint.capture);
+      last.bytes = draft.bytes;
+      last.isWritten = this.#makeRoom(draft);
+      if (last.isWritten) this.#list(branch, checkpoint, draft.write());
+      else draft.discard();
+    } catch (error) {
+      if (!(error instanceof TooDeepError)) this.fail("full");
+      return false;
+    }
+    return last.isWritten;
+  }
+
+  recording(): DiskRecording {
+    const { bytes, writtenBytes } = this.#pages;
+    return { checkpoints: this.#stored.size, bytes, writtenBytes, problem: this.#problem };
+  }
+
+  shrink(limitBytes: number): void {
+    while (this.#pages.bytes > limitBytes && this.#thin());
+    try {
+      this.#pages.compact(limitBytes);
+    } catch {
+      this.fail("damaged");
+    }
+  }
+
+  fail(problem: CacheProblem): void {
+    if (this.#problem !== null) return;
+    this.#problem = problem;
+    this.close();
+  }
+
+  /** Drops all checkpoints and deletes the file. */
+  close(): void {
+    this.#problem ??= "refused";
+    for (const { stored } of this.#branches) stored.length = 0;
+    this.#stored.clear();
+    this.#loaded = undefined;
+    this.#pages.clear();
+    this.#captures = new CaptureStore(this.#pages);
+    this.#file.close();
+  }
+
+  #list(branch: Branch, { nowUs, steps, events, work, traceSeqs }: Checkpoint, capture: StoredCapture): void {
+    const stored: StoredCheckpoint = { nowUs, steps, events, work, traceSeqs, load: () => this.#load(stored) };
+    branch.stored.push(stored);
+    this.#branches.add(branch);
+    this.#stored.set(stored, capture);
+    this.#keptValues += capture.kept.length;
+    this.#loaded = undefined;
+    while ((this.#stored.size > CHECKPOINTS_MAX || this.#keptValues > KEPT_VALUES_MAX) && this.#thin());
+  }
+
+  #load(from: StoredCheckpoint): Checkpoint | undefined {
+    const stored = this.#stored.get(from);
+    if (stored === undefined) return undefined;
+    try {
+      if (this.#loaded?.from !== from) {
+        const { load: _, ...place } = from;
+        const checkpoint = { ...place, capture: this.#captures.read(stored), bytes: 0, stateBytes: 0 };
+        this.#loaded = { from, checkpoint };
+      }
+      return this.#loaded.checkpoint;
+    } catch {
+      this.fail("damaged");
+      return undefined;
+    }
+  }
+
+  /** False if it does not fit, or would displace most of the others. */
+  #makeRoom({ bytes }: Draft): boolean {
+    const { limitBytes } = this.#file;
+    const isOver = (): boolean => this.#pages.bytes + bytes > limitBytes;
+    while (isOver() && 3 * bytes <= limitBytes && this.#thin());
+    return !isOver();
+  }
+
+  /** Drops the checkpoint that leaves the smallest gap for its age, so that gaps grow with the square root of age. */
+  #thin(): boolean {
+    let best: { readonly branch: Branch; readonly at: number; readonly cost: number } | undefined;
+    for (const branch of this.#branches) {
+      const { stored, fork, frontier } = branch;
+      for (const [at, { nowUs }] of stored.entries()) {
+        // The newest one leaves a gap that is still growing.
+        const gap = (stored[at + 1]?.steps ?? Number.MAX_SAFE_INTEGER) - (stored[at - 1] ?? fork).steps;
+        const cost = gap / Math.sqrt(MINUTE_US + frontier.nowUs - nowUs);
+        if (best === undefined || cost < best.cost) best = { branch, at, cost };
+      }
+    }
+    const [gone] = best?.branch.stored.splice(best.at, 1) ?? [];
+    if (gone === undefined) return false;
+    const { pages, kept } = this.#stored.get(gone) as StoredCapture;
+    this.#stored.delete(gone);
+    this.#pages.release(pages);
+    this.#keptValues -= kept.length;
+    this.#thinned++;
+    return true;
+  }
+}
