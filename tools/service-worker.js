@@ -180,6 +180,10 @@ async function removeCheckpoints() {
   for await (const slot of slots.keys()) names.push(slot);
   /** @param {string} slot */
   const remove = (slot) =>
-    navigator.locks.request(`mabeam.checkpoints.${slot}`, { ifAvailable: true }, (lock) => lock && slots.removeEntry(slot));
+    navigator.locks.request(
+      `mabeam.checkpoints.${slot}`,
+      { ifAvailable: true },
+      (lock) => lock && slots.removeEntry(slot),
+    );
   await Promise.allSettled(names.map(remove));
 }

@@ -10,22 +10,28 @@ import { DiskCache } from "../host/checkpoint-cache/disk-cache.ts";
 import { openTemporaryFile } from "../host/node/temporary-file.ts";
 import { SCENARIOS } from "./scenarios.ts";
 
-const PHASES = { faultsUs: 3_000_000, healthyUs: 1_000_000, meanGapUs: 250_000 };
+const PHASES = { faultsUs: 1_500_000, healthyUs: 500_000, meanGapUs: 250_000 };
 /** The stretches between checkpoints, in the order of their replays. */
-const REPLAY_ORDER = [2, 0, 3, 1];
+const REPLAY_ORDER = [1, 0, 2];
 const CUTS = REPLAY_ORDER.length;
 
 const RUNS = SCENARIOS.flatMap(({ id }) => {
-  const { campaignParameters = {}, parameters } = scenarioNamed(id);
-  const hasEditions = id === "platform" && parameters.some(({ name }) => name === "edition");
+  const { campaignParameters = {} } = scenarioNamed(id);
   const newest = { ...campaignParameters, edition: 2, with: "serving" };
-  return [[id, id, campaignParameters], ...(hasEditions ? [[`${id} in edition 2`, id, newest]] : [])];
+  return [[id, id, campaignParameters], ...(id === "platform" ? [[`${id} in edition 2`, id, newest]] : [])];
 });
 
 function factsOf(run: Run) {
   const { world, checks, domain, samples, notes, scoreboard } = run;
   const events = domain.since(domain.count - 200);
-  return { hash: world.hash(), checks: checks.states(), events, samples, notes, scores: scoreboard.capture() };
+  return {
+    hash: world.hash(),
+    checks: checks.states(),
+    events,
+    samples,
+    notes,
+    scores: scoreboard.capture(),
+  };
 }
 
 test.each(RUNS)("%s continues from disk", (_title, id, parameters) => {

@@ -40,7 +40,12 @@ else if (self.name === "experiment")
 else if (self.name === "shard") become(loadCode(() => import("./become-shard.ts"))).catch(reportError);
 else {
   expose(
-    new RunHost({ clock, loadResource, defer: (callback, delayMs) => void setTimeout(callback, delayMs), cacheCheckpoints }),
+    new RunHost({
+      clock,
+      loadResource,
+      defer: (callback, delayMs) => void setTimeout(callback, delayMs),
+      cacheCheckpoints,
+    }),
   );
   void loadSimd();
 }

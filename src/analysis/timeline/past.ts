@@ -26,7 +26,10 @@ function search<T>(
   let fork: Moment | undefined;
   for (const one of lineOf(branch)) {
     const limit = fork;
-    const found = latestOf(one, (place) => isEarlyEnough(place) && (limit === undefined || !isBefore(limit, place)));
+    const found = latestOf(
+      one,
+      (place) => isEarlyEnough(place) && (limit === undefined || !isBefore(limit, place)),
+    );
     if (found !== undefined) return found;
     fork = fork === undefined || isBefore(one.fork, fork) ? one.fork : fork;
   }

@@ -59,8 +59,8 @@ const SPACING_MAX = 25;
 /** At the budget, new checkpoints are at most this much denser than old ones, so that the latest moments stay quick to reach. */
 const RECENT_DENSITY = 4;
 
-/** Writing to the cache may cost a sixth of the work. */
-const STORE_COST_SHARE = 6;
+/** Writing to the cache may cost an eighth of the work. */
+const STORE_COST_SHARE = 8;
 /** Beside a sufficient cache: the share of the budget that memory may use, and the intervals between its checkpoints. */
 const BESIDE_CACHE = { budgetShare: 1 / 8, spacing: 8 };
 
@@ -197,7 +197,13 @@ export class Recorder {
   recording(): Recording {
     const checkpoints = this.#branches.reduce((sum, branch) => sum + branch.checkpoints.count, 0);
     const { budgetBytes } = this.#options;
-    const inMemory = { checkpoints, bytes: this.#bytes(), budgetBytes, thinned: this.#thinned, off: this.#off };
+    const inMemory = {
+      checkpoints,
+      bytes: this.#bytes(),
+      budgetBytes,
+      thinned: this.#thinned,
+      off: this.#off,
+    };
     return this.cache === undefined ? inMemory : { ...inMemory, disk: this.cache.recording() };
   }
 

@@ -16,7 +16,14 @@ import { type Action, describeAction, type InputRecord } from "../../engine/worl
 import type { Run } from "../run/run.ts";
 import { aimedAtLiving } from "../run/successor.ts";
 import { type Branch, commonSeqs, makeBranch } from "./branch.ts";
-import { type Checkpoint, isBefore, type Moment, momentOf, type Place, type StoredCheckpoint } from "./checkpoint.ts";
+import {
+  type Checkpoint,
+  isBefore,
+  type Moment,
+  momentOf,
+  type Place,
+  type StoredCheckpoint,
+} from "./checkpoint.ts";
 import type { CheckpointCache } from "./checkpoint-cache.ts";
 import { pushFrontier } from "./frontier.ts";
 import { startOfLast } from "./joined-inputs.ts";
@@ -73,7 +80,7 @@ export class Timeline {
   }
 
   /** From now on, most checkpoints go to this cache. */
-  useCache(cache: CheckpointCache): void {
+  attachCache(cache: CheckpointCache): void {
     this.#recorder.cache = cache;
   }
 

@@ -60,9 +60,17 @@ interface Way {
   readonly differing: string[];
 }
 
-export function wander({ open, seed, moves, untilUs, interval, budgetBytes, cache }: WanderPlan): WanderReport {
+export function wander({
+  open,
+  seed,
+  moves,
+  untilUs,
+  interval,
+  budgetBytes,
+  cache,
+}: WanderPlan): WanderReport {
   const timeline = new Timeline({ run: open([]), interval, budgetBytes });
-  if (cache !== undefined) timeline.useCache(cache);
+  if (cache !== undefined) timeline.attachCache(cache);
   const differing: string[] = [];
   const way: Way = { timeline, chance: createPrng(seed, 0, "travel", 0), untilUs, differing };
   const made: Record<WanderKind, number> = {

@@ -14,7 +14,6 @@ import { createPrng } from "../../engine/base/index.ts";
 import type { InputRecord } from "../../engine/world/input.ts";
 import { SEED_MAX } from "../../engine/world/journal.ts";
 import { DiskCache } from "../../host/checkpoint-cache/disk-cache.ts";
-import { openTemporaryFile } from "../../host/node/temporary-file.ts";
 import { startProgress } from "../../host/node/progress.ts";
 import { readResources } from "../../host/node/resources.ts";
 import type { Configured } from "../../host/node/run-options.ts";
@@ -26,6 +25,7 @@ import {
   parseOptions,
   wholeNumbers,
 } from "../../host/node/subcommand.ts";
+import { openTemporaryFile } from "../../host/node/temporary-file.ts";
 import { everywhereText, travelEverywhere } from "./travel-everywhere.ts";
 
 const USAGE = `usage: mabeam travel SCENARIO [options]
@@ -90,9 +90,10 @@ export const travelCommand: CommandBody = {
     const { seed, events, moves, budget } = counts.value;
     const budgetBytes = budget * 1024 * 1024;
     // Users' code may recognise its constants by identity, which a copy from disk does not have.
-    const hasCode = [id, ...(values["with"]?.split(",") ?? [])].some(isCodeFile);
     const openCache = (isUnpaced: boolean): DiskCache | undefined =>
-      hasCode || flags.has("no-disk") ? undefined : new DiskCache({ open: openTemporaryFile, clock, isUnpaced });
+      isCodeFile(id) || flags.has("no-disk")
+        ? undefined
+        : new DiskCache({ open: openTemporaryFile, clock, isUnpaced });
     if (flags.has("every-kind")) {
       noteUnused(parsed.value, ["events"], "with --every-kind");
       const all = travelEverywhere({
@@ -108,7 +109,15 @@ export const travelCommand: CommandBody = {
       return all.differing.length === 0 ? 0 : 1;
     }
     const cache = openCache(false);
-    const result = travel({ ...configured.value, seed, untilUs: until.value, events, moves, budgetBytes, cache });
+    const result = travel({
+      ...configured.value,
+      seed,
+      untilUs: until.value,
+      events,
+      moves,
+      budgetBytes,
+      cache,
+    });
     cache?.close();
     process.stdout.write(flags.has("json") ? `${JSON.stringify(result)}\n` : report(result));
     return result.isSame ? 0 : 1;
@@ -118,8 +127,14 @@ export const travelCommand: CommandBody = {
 function travel(plan: Plan) {
   const { scenario, seed, budgetBytes } = plan;
   const run = openRun(plan, seed, []);
-  const timeline = new Timeline({ run, meter: clock, interval: CHECKPOINT_EVERY_MS, budgetBytes, trimsTrace: true });
-  if (plan.cache !== undefined) timeline.useCache(plan.cache);
+  const timeline = new Timeline({
+    run,
+    meter: clock,
+    interval: CHECKPOINT_EVERY_MS,
+    budgetBytes,
+    trimsTrace: true,
+  });
+  if (plan.cache !== undefined) timeline.attachCache(plan.cache);
   const startMs = clock();
   const progress = startProgress(plan.untilUs / 1e6, "virtual s");
   run.onDomainEvent = ({ atUs }) => progress.update(Math.min(atUs, plan.untilUs) / 1e6);

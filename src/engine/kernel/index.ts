@@ -80,7 +80,7 @@ export { Rows } from "./rows.ts";
 export type { RemoteSignal, SignalKind } from "./signal.ts";
 export { SIGNAL } from "./signal.ts";
 export type { NodeSnapshot } from "./snapshot.ts";
-export { restoreSnapshot, takeSnapshot } from "./snapshot.ts";
+export { restoreSnapshot, SNAPSHOT_CLASSES, takeSnapshot } from "./snapshot.ts";
 export { snapshotBytes } from "./snapshot-size.ts";
 export { mixNode, mixSignal } from "./state-digest.ts";
 export type { TableKey } from "./table-key.ts";
@@ -96,4 +96,3 @@ export {
 } from "./term.ts";
 export type { EventId, EventKind, TraceRecord, TraceTail } from "./trace.ts";
 export { EVENT_KIND, INPUT_NODE, Trace } from "./trace.ts";
-export { SNAPSHOT_CLASSES } from "./snapshot.ts";

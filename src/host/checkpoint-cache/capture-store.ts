@@ -2,33 +2,21 @@
  * Captures of a run in a `PageStore`.
  *
  * The world and the checkers' memory are one graph, because checkers compare what they remember with the world by identity.
- * Long vectors, full chunks of the domain log and groups of samples are *parts*: each is written once, and shared by all
- * captures that hold it.
+ * Long vectors, full chunks of the domain log and groups of samples are `Part`s, which captures share.
  */
 
 import type { RunCapture } from "../../analysis/run/run-capture.ts";
 import type { Sample } from "../../analysis/run/samples.ts";
-import { bytesOf } from "./bytes.ts";
 import { PAGE_BYTES } from "./cache-file.ts";
-import { decodeGraph, encodeGraph, type VectorType, vectorTypeOf } from "./graph-codec.ts";
-import { type Extent, type Page, type PageStore, pagesOf } from "./page-store.ts";
+import { decodeGraph, encodeGraph, vectorTypeOf } from "./graph-codec.ts";
+import type { Extent, Page, PageStore } from "./page-store.ts";
+import { encodeParts, Part } from "./parts.ts";
 
 const SAMPLE_GROUP_US = 32_000_000;
 
-/** Stands for a vector or a graph among the kept values of a capture. */
-class Part {
-  readonly extent: Extent;
-  /** A vector's type, or a graph's kept values. */
-  readonly content: VectorType | readonly unknown[];
-
-  constructor(extent: Extent, content: Part["content"]) {
-    this.extent = extent;
-    this.content = content;
-  }
-}
-
 export interface StoredCapture {
   readonly extent: Extent;
+  /** With a `Part` in place of each value that is on disk. */
   readonly kept: readonly unknown[];
   /** All that it refers to, including those that earlier captures have written. */
   readonly pages: readonly Page[];
@@ -62,11 +50,19 @@ export class CaptureStore {
     const metrics = new Set(capture.samples.flatMap(({ scrape }) => (scrape ? [scrape.metrics] : [])));
     const { bytes, kept } = encodeGraph({ ...capture, samples }, [...history, ...inputs]);
     const values = kept.filter((one): one is object => history.has(one as object) || !!vectorTypeOf(one));
-    const known = new Map(values.flatMap((value) => this.#onDisk(value)));
-    const fresh = values
-      .filter((value) => !known.has(value))
-      .map((value) => ({ value, ...serialised(value, metrics) }));
-    const shared = [...new Set([...known.values()].flatMap(({ extent }) => pagesOf(extent)))];
+    const known = new Map<object, Part>();
+    const [needed, visited] = [new Set<Page>(), new Set<Part>()];
+    for (const value of values) {
+      const part = this.#parts.get(value);
+      if (!part?.isOnDisk()) continue;
+      known.set(value, part);
+      part.collectPages(needed, visited);
+    }
+    const fresh = encodeParts(
+      values.filter((value) => !known.has(value)),
+      metrics,
+    );
+    const shared = [...needed];
     this.#pages.retain(shared);
     const length = fresh.reduce((sum, part) => sum + part.bytes.length, bytes.length);
     return {
@@ -76,8 +72,10 @@ export class CaptureStore {
         const [extent, ...extents] = this.#pages.write([bytes, ...fresh.map((part) => part.bytes)]);
         const { pages } = extent as Extent;
         this.#pages.retain(pages);
-        for (const [i, { value, content }] of fresh.entries())
-          known.set(value, new Part(extents[i] as Extent, content));
+        for (const [i, { value, part }] of fresh.entries()) {
+          part.extent = extents[i] as Extent;
+          known.set(value, part);
+        }
         this.#makeResident(known);
         const named = kept.map((one) => known.get(one as object) ?? one);
         return { extent: extent as Extent, kept: named, pages: [...shared, ...pages] };
@@ -91,7 +89,7 @@ export class CaptureStore {
     const parts = new Map<object, Part>();
     const values = kept.map((one) => {
       if (!(one instanceof Part)) return one;
-      const value = this.#resident.get(one) ?? this.#readPart(one);
+      const value = one.value(this.#resident, (own) => this.#pages.read(own));
       parts.set(value, one);
       return value;
     });
@@ -101,19 +99,6 @@ export class CaptureStore {
     };
     for (const group of capture.samples) this.#sampleGroups.set(group.at(-1) as Sample, group);
     return { ...capture, samples: capture.samples.flat() };
-  }
-
-  #onDisk(value: object): readonly (readonly [object, Part])[] {
-    const part = this.#parts.get(value);
-    return part !== undefined && pagesOf(part.extent).every(({ references }) => references > 0)
-      ? [[value, part]]
-      : [];
-  }
-
-  #readPart({ extent, content }: Part): object {
-    const bytes = this.#pages.read(extent);
-    if (typeof content === "function") return new content(bytes.buffer);
-    return decodeGraph({ bytes, kept: content }) as object;
   }
 
   #makeResident(parts: ReadonlyMap<object, Part>): void {
@@ -139,11 +124,4 @@ export class CaptureStore {
       return group;
     });
   }
-}
-
-function serialised(value: object, keep: Iterable<object>): { bytes: Uint8Array; content: Part["content"] } {
-  const type = vectorTypeOf(value);
-  if (type !== undefined) return { bytes: bytesOf(value as ArrayBufferView), content: type };
-  const { bytes, kept } = encodeGraph(value, keep, Number.POSITIVE_INFINITY);
-  return { bytes, content: kept };
 }

@@ -15,14 +15,14 @@ import { TooDeepError } from "./graph-codec.ts";
 import { PageStore } from "./page-store.ts";
 
 const MINUTE_US = 60_000_000;
-/** A branch's first minutes are those that people rewind. At this rate they just fit into the cache. */
-const DENSE = { untilUs: 10.5 * MINUTE_US, bytesPerMinute: 46e6 };
+/** A branch's first minutes are those that people rewind. At this rate they fit into the cache. */
+const DENSE = { untilUs: 10.5 * MINUTE_US, bytesPerMinute: 38e6 };
 /** After that, a page may be left playing for days. This rate holds in wall time too. */
-const SETTLED_BYTES_PER_MINUTE = 6e6;
+const SETTLED_BYTES_PER_MINUTE = 7e6;
 /** Space is asked for this far ahead, because it is granted asynchronously. */
 const RESERVE_BYTES = 12e6;
 /** Larger checkpoints are too far apart on disk to replace those in memory. So are those of a cache that is full at this size. */
-const SUFFICIENT = { checkpointBytesMax: 6e6, cacheBytesMin: 120e6 };
+const SUFFICIENT = { checkpointBytesMax: 4e6, cacheBytesMin: 120e6 };
 /** Bound the memory that stored checkpoints keep: their pids, references and lists of pages. */
 const CHECKPOINTS_MAX = 1_000;
 const KEPT_VALUES_MAX = 600_000;
@@ -125,7 +125,14 @@ export class DiskCache implements CheckpointCache, FileOwner {
   }
 
   #list(branch: Branch, { nowUs, steps, events, work, traceSeqs }: Checkpoint, capture: StoredCapture): void {
-    const stored: StoredCheckpoint = { nowUs, steps, events, work, traceSeqs, load: () => this.#load(stored) };
+    const stored: StoredCheckpoint = {
+      nowUs,
+      steps,
+      events,
+      work,
+      traceSeqs,
+      load: () => this.#load(stored),
+    };
     branch.stored.push(stored);
     this.#branches.add(branch);
     this.#stored.set(stored, capture);

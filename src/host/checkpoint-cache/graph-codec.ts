@@ -44,7 +44,11 @@ export function vectorTypeOf(value: unknown): VectorType | undefined {
 }
 
 /** The objects of `keep` are kept wherever they occur, and so are typed arrays of `vectorBytesMin` or more. */
-export function encodeGraph(root: unknown, keep: Iterable<object>, vectorBytesMin = VECTOR_BYTES_MIN): Encoded {
+export function encodeGraph(
+  root: unknown,
+  keep: Iterable<object>,
+  vectorBytesMin = VECTOR_BYTES_MIN,
+): Encoded {
   const encoder = new Encoder([...IDENTITIES, ...keep], vectorBytesMin);
   encoder.put(root, 0);
   const tables = new TextEncoder().encode(JSON.stringify([[...encoder.strings.keys()], encoder.shapes]));

@@ -18,5 +18,5 @@ export function cacheOnDisk(timeline: Timeline, clock: () => number): void {
   }
   current?.close();
   current = new DiskCache({ open: (owner) => new OpfsFile(owner, clock), clock });
-  timeline.useCache(current);
+  timeline.attachCache(current);
 }

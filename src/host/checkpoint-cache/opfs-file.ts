@@ -41,7 +41,8 @@ export class OpfsFile implements CacheFile {
 
   reserve(bytes: number): void {
     const isAtLimit = this.#slots.length === SLOTS.length;
-    if (bytes <= this.limitBytes || isAtLimit || this.#isGrowing || this.#clock() < this.#pausedUntilMs) return;
+    if (bytes <= this.limitBytes || isAtLimit || this.#isGrowing || this.#clock() < this.#pausedUntilMs)
+      return;
     this.#isGrowing = true;
     this.#grow().then(
       (hasGrown) => {

@@ -124,7 +124,8 @@ export class PageStore {
     if (page === this.#buffered) return;
     this.#buffered = undefined;
     const read = this.#file.read(this.#buffer, page.index * PAGE_BYTES);
-    if (read !== PAGE_BYTES || checksumOf(this.#buffer) !== page.checksum) throw new Error("a page is damaged");
+    if (read !== PAGE_BYTES || checksumOf(this.#buffer) !== page.checksum)
+      throw new Error("a page is damaged");
     this.#buffered = page;
   }
 }

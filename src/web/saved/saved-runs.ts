@@ -7,8 +7,8 @@
  * - A restored run opens like a link, so its code and console lines need the same approval.
  */
 
-import { removeFilesOnLeaving } from "../../host/checkpoint-cache/slots.ts";
 import type { RunAssigns, TimelineAssigns } from "../../host/assigns/views.ts";
+import { removeFilesOnLeaving } from "../../host/checkpoint-cache/slots.ts";
 import { branchesOf } from "../../host/known-branches.ts";
 import type { BranchesRequest, BranchPlan, InputRecord } from "../../host/protocol.ts";
 import { runStore, uiStore } from "../state/hooks.ts";

@@ -15,7 +15,7 @@ import {
   type Ref,
   type Term,
 } from "../../../engine/kernel/index.ts";
-import { type ChildSpec, defineServer, noreply, started } from "../../../engine/otp/index.ts";
+import { type ChildSpec, defineServer, noreply, sameTerm, started } from "../../../engine/otp/index.ts";
 import type { LearningTask } from "../../../platform/cluster/index.ts";
 import { recordMetrics } from "../../../platform/foundation/telemetry/index.ts";
 import { type Attempt, HANDLER_DEADLINE_US, type Route } from "./attempts.ts";
@@ -87,7 +87,7 @@ export function createGateway(config: GatewayConfig, initial: GatewaySettings): 
       }),
     handleInfo(ctx, message, before) {
       const settings = (ctx.hasDefect(CACHES_SETTINGS) ? undefined : liveSettings(ctx)) ?? before.settings;
-      const state = dropExpired(ctx, settings === before.settings ? before : { ...before, settings });
+      const state = dropExpired(ctx, sameTerm(settings, before.settings) ? before : { ...before, settings });
       return noreply(startBatches(ctx, handle(ctx, message, state, config)));
     },
   });
