@@ -169,13 +169,15 @@ test("the sandbox reaches neither a server nor storage, and its messages are val
       () => { const request = new XMLHttpRequest(); request.open("GET", "http://${host}/xhr", false); request.send(); },
       () => indexedDB.open("mine"),
       () => caches.keys(),
+      () => navigator.storage.getDirectory(),
+      () => navigator.locks.query(),
     ].map(async (attempt) => attempt())).then((all) => console.warn("sandbox", origin, all.map((one) => one.status).join()))`;
     // Refusals are errors on the console, so `openPage` is not used. `Function` gets past the replaced globals.
     await page.goto(`./${START}`);
     await page.getByRole("button", { name: "Edit code" }).click();
     const outcome = page.waitForEvent("console", (message) => message.text().startsWith("sandbox"));
     await run(page, `Function(${JSON.stringify(attempts)})();\n${example("gen-server.ts")}`);
-    expect((await outcome).text()).toBe(`sandbox null ${Array(7).fill("rejected").join()}`);
+    expect((await outcome).text()).toBe(`sandbox null ${Array(9).fill("rejected").join()}`);
     await fetch(`http://${host}/control`);
     expect(requests).toEqual(["/control"]);
   } finally {

@@ -8,6 +8,7 @@ import { KEYS } from "./webdriver.mjs";
 /** @typedef {import("./webdriver.mjs").Tab} Tab */
 
 const RUN = "mabeam.runStore.getState().assigns.run";
+const DISK = "mabeam.runStore.getState().assigns.timeline.recording.disk";
 const PAUSED = "#/run/supervision-basics?t=0.1";
 const SOLUTIONS = "src/scenarios/otp/supervision/labs/supervised-counter/solutions";
 
@@ -19,6 +20,33 @@ export const TASKS = {
     const leader = await tab.evaluate(`${RUN}.leader`);
     await tab.click(`//button[contains(., "Crash the leader")]`);
     await tab.waitFor(`${RUN}.leader`, new RegExp(`^(?!${leader})n\\d$`));
+  },
+
+  async disk(tab) {
+    const args = ["tools/cli.mjs", "run", "learning-cluster", "--until", "12s", "--json"];
+    const { hash } = JSON.parse(execFileSync(process.execPath, args, { cwd: root, encoding: "utf8" }));
+    const rewindAndCompare = async () => {
+      for (const us of [1e3, 9e6, 3e6, 6e6]) await seek(tab, us);
+      await seek(tab, 12e6);
+      await tab.waitFor(`${RUN}.hash`, new RegExp(`^${hash}$`));
+    };
+    await tab.open("#/run/learning-cluster?t=0.1");
+    await tab.waitFor(`${DISK}.problem`, /^null$/);
+    await seek(tab, 12e6);
+    await rewindAndCompare();
+    await tab.waitFor(`[${DISK}.problem, ${DISK}.checkpoints > 2]`, /^,true$/);
+    await waitForFiles(tab, 1);
+
+    // What a tab sends when its saved work does not fit.
+    await tab.evaluate('new BroadcastChannel("mabeam.checkpoints").postMessage({ kind: "yield" })');
+    await waitForFiles(tab, 0);
+    await rewindAndCompare();
+    await tab.waitFor(`[${DISK}.problem, ${DISK}.checkpoints]`, /^yielded,0$/);
+
+    await tab.open("#/run/learning-cluster?t=12");
+    await waitForFiles(tab, 1);
+    await tab.open(PAUSED);
+    await waitForFiles(tab, 0);
   },
 
   async demo(tab) {
@@ -64,6 +92,20 @@ export const TASKS = {
     await tab.waitForText(".lab-footer", /Score 100 of 100/);
   },
 };
+
+/** @type {(tab: Tab, us: number) => Promise<void>} */
+async function seek(tab, us) {
+  await tab.evaluate('mabeam.session.transport({ kind: "seek", us: arguments[0] })', us);
+  await tab.waitFor(`[${RUN}.nowUs, ${RUN}.hashAtUs]`, new RegExp(`^${us},${us}$`));
+}
+
+/** @type {(tab: Tab, count: number) => Promise<void>} */
+function waitForFiles(tab, count) {
+  const names = `navigator.storage.getDirectory()
+    .then((root) => root.getDirectoryHandle("checkpoints", { create: true }))
+    .then((folder) => Array.fromAsync(folder.keys()))`;
+  return tab.waitFor(`${names}.then(({ length }) => length)`, new RegExp(`^${count}$`));
+}
 
 /** @type {(tab: Tab, file: string) => Promise<void>} */
 async function runAndCompareWithNode(tab, file) {

@@ -9,6 +9,8 @@ import { markPlace } from "../../analysis/timeline/checkpoint.ts";
 import { Timeline } from "../../analysis/timeline/timeline.ts";
 import { wander } from "../../analysis/timeline/wander.ts";
 import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { MARK_SETS } from "../../engine/base/index.ts";
+import { consensusStateOf, readServer } from "../../platform/foundation/consensus/index.ts";
 import { openTemporaryFile } from "../node/temporary-file.ts";
 import { CACHE_BYTES_MAX, PAGE_BYTES } from "./cache-file.ts";
 import { DiskCache } from "./disk-cache.ts";
@@ -124,12 +126,10 @@ describe("a run with a cache", () => {
   });
 });
 
-test("a follower can install a Raft snapshot that was verified before the checkpoint", async () => {
-  const { MARK_SETS } = await import("../../engine/base/index.ts");
-  const { readServer } = await import("../../platform/foundation/consensus/index.ts");
-  const run = new Run(optionsFor("partition-3-2", 1));
-  const snapshotOf = () => readServer(run.world.nodes[0])?.durable.snapshot ?? null;
-  while (snapshotOf() === null && run.world.nowUs < 60 * SECOND) run.advance(run.world.nowUs + SECOND, 1e9);
+test("a Raft snapshot that the checker has verified stays verified, so that a follower can install it", () => {
+  const run = new Run(optionsFor("registers", 1, { snapshotEntries: 8 }));
+  const snapshotOf = () => consensusStateOf(readServer(run.world.nodes[0]).process).raft.durable.snapshot;
+  run.advance(2 * SECOND, Number.POSITIVE_INFINITY);
   const [original, { branch }] = [snapshotOf(), new Timeline({ run })];
   new DiskCache({ open: () => fileInMemory(), clock: () => 0 }).add(branch, markPlace(run, 0));
   run.restore(branch.stored[0].load().capture);
