@@ -4,6 +4,7 @@ import { randomBytes } from "node:crypto";
 import { expect, type Page, test } from "playwright/test";
 import type { DiskRecording } from "../src/analysis/timeline/checkpoint-cache.ts";
 import { lockOf, SLOTS } from "../src/host/checkpoint-cache/slots.ts";
+import { openPopover } from "./frame.ts";
 import { inPage } from "./page.ts";
 import { openPaused, seek } from "./virtual-time.ts";
 
@@ -69,8 +70,7 @@ test("a tab waits for a slot that other tabs hold, and says when storage is refu
     await worker.evaluate("navigator.storage.getDirectory = () => Promise.reject(new DOMException('', 'SecurityError')), 0");
   await openPaused(page, `${RUN}&seed=2`);
   await runUntil(page, ({ problem }) => problem === "refused");
-  await page.getByRole("button", { name: /^Run details/ }).click();
-  await expect(page.locator(".recording-note")).toContainText("None are on disk, because the browser refuses storage.");
+  await expect(await openPopover(page, "Run details")).toContainText("None are on disk, because the browser refuses storage.");
 });
 
 test("saved work takes the space of every tab's checkpoints", async ({ page, context, baseURL }) => {

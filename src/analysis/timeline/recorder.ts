@@ -59,8 +59,6 @@ const SPACING_MAX = 25;
 /** At the budget, new checkpoints are at most this much denser than old ones, so that the latest moments stay quick to reach. */
 const RECENT_DENSITY = 4;
 
-/** Writing to the cache may cost an eighth of the work. */
-const STORE_COST_SHARE = 8;
 /** Beside a sufficient cache: the share of the budget that memory may use, and the intervals between its checkpoints. */
 const BESIDE_CACHE = { budgetShare: 1 / 8, spacing: 8 };
 
@@ -84,9 +82,6 @@ export class Recorder {
   #costs: readonly number[] = [];
   /** Reading of the meter from which the next measurement of a size is affordable. */
   #weighFrom = Number.NEGATIVE_INFINITY;
-  /** What the last write to the cache has cost, and the reading of the meter from which the next is affordable. */
-  #storeCost = 0;
-  #storeFrom = Number.NEGATIVE_INFINITY;
   /** Size of the newest checkpoint when it was taken. */
   #newestBytes: number | undefined;
 
@@ -124,15 +119,8 @@ export class Recorder {
 
   /** Writes a checkpoint to the cache if one is due. Returns whether it did. */
   #store(branch: Branch): boolean {
-    const { meter } = this.#options;
-    const startedAt = meter();
-    if (startedAt < this.#storeFrom || !this.cache?.isDue(branch, this.#run.world.nowUs)) return false;
-    if (this.#isTooLarge()) return false;
-    const isStored = this.cache.add(branch, markPlace(this.#run, this.#work()));
-    const cost = meter() - startedAt;
-    this.#storeFrom = startedAt + STORE_COST_SHARE * Math.min(cost, this.#storeCost);
-    this.#storeCost = cost;
-    return isStored;
+    if (!this.cache?.isDue(branch, this.#run.world.nowUs) || this.#isTooLarge()) return false;
+    return this.cache.add(branch, markPlace(this.#run, this.#work()));
   }
 
   /** Takes a temporary checkpoint if enough work has been replayed since the last one. */

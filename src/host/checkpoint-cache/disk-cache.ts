@@ -3,7 +3,7 @@
  *
  * Invariants
  * - It is only a cache. After any failure it drops all its checkpoints, and the timeline goes on with those in memory.
- * - Writes are spaced by their size, so the rate depends on neither the scenario nor the machine.
+ * - Writes are spaced by their size, so the rate has the same bound for every scenario and machine.
  */
 
 import type { Branch } from "../../analysis/timeline/branch.ts";
@@ -19,6 +19,8 @@ const MINUTE_US = 60_000_000;
 const DENSE = { untilUs: 10.5 * MINUTE_US, bytesPerMinute: 38e6 };
 /** After that, a page may be left playing for days. This rate holds in wall time too. */
 const SETTLED_BYTES_PER_MINUTE = 7e6;
+/** Writing may take a sixth of the time. */
+const COST_SHARE = 6;
 /** Space is asked for this far ahead, because it is granted asynchronously. */
 const RESERVE_BYTES = 12e6;
 /** Larger checkpoints are too far apart on disk to replace those in memory. So are those of a cache that is full at this size. */
@@ -47,6 +49,8 @@ export class DiskCache implements CheckpointCache, FileOwner {
   #problem: CacheProblem | null = null;
   /** The last attempt to write. */
   #last: { branch: Branch; nowUs: number; atMs: number; bytes: number; isWritten: boolean } | undefined;
+  /** What the last two writes have cost. The lower one counts, so that a garbage collection delays nothing. */
+  #costsMs: readonly [number, number] = [0, 0];
   /** A step back restores the same checkpoint twice. */
   #loaded: { readonly from: StoredCheckpoint; readonly checkpoint: Checkpoint } | undefined;
 
@@ -69,10 +73,11 @@ export class DiskCache implements CheckpointCache, FileOwner {
     this.#file.reserve(this.#pages.bytes + RESERVE_BYTES + 4 * (last?.bytes ?? 0));
     if (this.#file.limitBytes === 0) return false;
     if (last?.branch !== branch || this.#options.isUnpaced) return true;
+    const elapsedMs = this.#options.clock() - last.atMs;
+    if (elapsedMs < COST_SHARE * Math.min(...this.#costsMs)) return false;
     const minutes = (nowUs - last.nowUs) / MINUTE_US;
     if (nowUs - branch.fork.nowUs < DENSE.untilUs) return minutes * DENSE.bytesPerMinute >= last.bytes;
-    const wallMinutes = (this.#options.clock() - last.atMs) / 60_000;
-    return Math.min(minutes, wallMinutes) * SETTLED_BYTES_PER_MINUTE >= last.bytes;
+    return Math.min(minutes, elapsedMs / 60_000) * SETTLED_BYTES_PER_MINUTE >= last.bytes;
   }
 
   add(branch: Branch, checkpoint: Checkpoint): boolean {
@@ -90,6 +95,7 @@ export class DiskCache implements CheckpointCache, FileOwner {
       if (!(error instanceof TooDeepError)) this.fail("full");
       return false;
     }
+    this.#costsMs = [this.#options.clock() - last.atMs, this.#costsMs[0]];
     return last.isWritten;
   }
 
