@@ -9,6 +9,7 @@ import { loadCode, prefetchCode } from "./load-code.ts";
 import { loadSimd } from "./load-simd.ts";
 import { loadResource } from "./resources.ts";
 import { RunHost } from "./run-host.ts";
+import { createYield } from "./ticker.ts";
 
 const clock = (): number => performance.now();
 
@@ -45,6 +46,7 @@ else {
       loadResource,
       defer: (callback, delayMs) => void setTimeout(callback, delayMs),
       cacheCheckpoints,
+      yieldTo: createYield(),
     }),
   );
   void loadSimd();

@@ -36,8 +36,6 @@ export interface Branch {
   readonly checkpoints: Checkpoints;
   /** Its checkpoints on disk, in time order. They belong to the `CheckpointCache`. */
   readonly stored: StoredCheckpoint[];
-  /** See `Run.knownHashes`. */
-  readonly hashes: Map<number, string>;
   readonly density: Density;
   marks: readonly Mark[];
 }
@@ -58,7 +56,6 @@ export function makeBranch(run: Run, id: string, name: string, parent: Branch | 
     left: now,
     checkpoints: new Checkpoints(),
     stored: [],
-    hashes: new Map([...(parent?.hashes ?? [])].filter(([atUs]) => atUs < now.nowUs)),
     density: parent === undefined ? new Density() : parent.density.until(now.nowUs, world.events),
     marks: parent?.marks.filter(({ atUs }) => atUs <= now.nowUs) ?? [],
   };
