@@ -3,6 +3,11 @@
 import { beforeAll, describe, expect, test } from "vitest";
 import { readTranscript } from "../analysis/console/transcript.ts";
 import type { Run } from "../analysis/run/run.ts";
+import { markPlace } from "../analysis/timeline/checkpoint.ts";
+import { Timeline } from "../analysis/timeline/timeline.ts";
+import { isConsoleProcess } from "../engine/kernel/index.ts";
+import { DiskCache } from "./checkpoint-cache/disk-cache.ts";
+import { openTemporaryFile } from "./node/temporary-file.ts";
 import { runScenario } from "../api/run-scenario.ts";
 import { openHost } from "../dev/testkit/host-fixture.ts";
 import { openRun } from "../dev/testkit/sim/open-run.ts";
@@ -160,6 +165,20 @@ describe("a run with entries", () => {
     again.advance(500_000, ALL);
     while (again.world.nextTimeUs() <= run.world.nowUs && again.step()) again.restore(again.capture());
     expect([again.world.hash(), linesOf(again)]).toEqual([run.world.hash(), linesOf(run)]);
+  });
+
+  test("continues from disk, where its processes still belong to the console", () => {
+    const run = started();
+    enter(run, counter("n"));
+    enter(run, "{:ok, pid} = GenServer.start(Counter, 7, name: :counter); next = fn -> GenServer.call(pid, :next) end");
+    const { branch } = new Timeline({ run });
+    const cache = new DiskCache({ open: openTemporaryFile, clock: () => 0 });
+    expect(cache.isDue(branch, 0) && cache.add(branch, markPlace(run, 0))).toBe(true);
+    const first = [enter(run, "{next.(), next.()}"), run.world.hash()];
+    run.restore(branch.stored[0].load().capture);
+    cache.close();
+    expect(isConsoleProcess(run.world.nodes[0].names.get("counter"))).toBe(true);
+    expect([enter(run, "{next.(), next.()}"), run.world.hash()]).toEqual(["{7, 8}", first[1]]);
   });
 
   test("forgets its entries and modules when it is rewound", () => {
