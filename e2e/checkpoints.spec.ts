@@ -24,7 +24,11 @@ function filesOf(page: Page): Promise<number> {
 
 /** Runs on until the cache is as wanted. Checkpoints are spaced by work, so that takes longer on a fast machine. */
 async function runUntil(page: Page, isDone: (disk: DiskRecording) => boolean): Promise<number> {
-  for (let second = 1 + Math.floor(await inPage<number>(page, "runStore.getState().assigns.run.nowUs / 1e6")); ; second++) {
+  for (
+    let second = 1 + Math.floor(await inPage<number>(page, "runStore.getState().assigns.run.nowUs / 1e6"));
+    ;
+    second++
+  ) {
     await seek(page, second);
     const disk = await diskOf(page);
     if (disk !== undefined && isDone(disk)) return second;
@@ -33,7 +37,10 @@ async function runUntil(page: Page, isDone: (disk: DiskRecording) => boolean): P
 
 const hasSome = ({ checkpoints }: DiskRecording): boolean => checkpoints >= 3;
 
-test("rewinding reads the disk, goes on when that is damaged, and a closed tab's file is removed", async ({ page, context }) => {
+test("rewinding reads the disk, goes on when that is damaged, and a closed tab's file is removed", async ({
+  page,
+  context,
+}) => {
   await openPaused(page, RUN);
   const second = await runUntil(page, hasSome);
   const { hash } = await seek(page, second + 1);
@@ -60,17 +67,23 @@ test("a tab waits for a slot that other tabs hold, and says when storage is refu
   await openPaused(page, RUN);
   await page.evaluate((locks) => {
     const asked = new Promise((resolve) => {
-      Object.assign(window, { channel: Object.assign(new BroadcastChannel("mabeam.checkpoints"), { onmessage: resolve }) });
+      Object.assign(window, {
+        channel: Object.assign(new BroadcastChannel("mabeam.checkpoints"), { onmessage: resolve }),
+      });
     });
     for (const lock of locks) void navigator.locks.request(lock, () => asked);
   }, SLOTS.map(lockOf));
   await runUntil(page, hasSome);
 
   for (const worker of page.workers())
-    await worker.evaluate("navigator.storage.getDirectory = () => Promise.reject(new DOMException('', 'SecurityError')), 0");
+    await worker.evaluate(
+      "navigator.storage.getDirectory = () => Promise.reject(new DOMException('', 'SecurityError')), 0",
+    );
   await openPaused(page, `${RUN}&seed=2`);
   await runUntil(page, ({ problem }) => problem === "refused");
-  await expect(await openPopover(page, "Run details")).toContainText("None are on disk, because the browser refuses storage.");
+  await expect(await openPopover(page, "Run details")).toContainText(
+    "None are on disk, because the browser refuses storage.",
+  );
 });
 
 test("saved work takes the space of every tab's checkpoints", async ({ page, context, baseURL }) => {
@@ -84,15 +97,22 @@ test("saved work takes the space of every tab's checkpoints", async ({ page, con
   await devtools.send("Storage.overrideQuotaForOrigin", { origin, quotaSize: usage + 100_000 });
 
   // Random, because the browser compresses what it stores.
-  const text = ["x,y", ...Array.from({ length: 300 }, (_, row) => `${row},${randomBytes(600).toString("hex")}`)].join("\n");
+  const text = [
+    "x,y",
+    ...Array.from({ length: 300 }, (_, row) => `${row},${randomBytes(600).toString("hex")}`),
+  ].join("\n");
   const dataTransfer = await page.evaluateHandle((content) => {
     const transfer = new DataTransfer();
     transfer.items.add(new File([content], "big.csv"));
     return transfer;
   }, text);
   await page.locator("body").dispatchEvent("drop", { dataTransfer });
-  await expect.poll(() => seek(other, 1).then(() => diskOf(other))).toMatchObject({ problem: "yielded", bytes: 0 });
-  await expect.poll(() => page.evaluate(() => dispatchEvent(new Event("beforeunload", { cancelable: true })))).toBe(true);
+  await expect
+    .poll(() => seek(other, 1).then(() => diskOf(other)))
+    .toMatchObject({ problem: "yielded", bytes: 0 });
+  await expect
+    .poll(() => page.evaluate(() => dispatchEvent(new Event("beforeunload", { cancelable: true }))))
+    .toBe(true);
   await page.reload();
   await expect(page.getByRole("dialog", { name: "Use your own data" })).toContainText("big.csv, 300 rows");
 });

@@ -5,15 +5,15 @@ import { readTranscript } from "../analysis/console/transcript.ts";
 import type { Run } from "../analysis/run/run.ts";
 import { markPlace } from "../analysis/timeline/checkpoint.ts";
 import { Timeline } from "../analysis/timeline/timeline.ts";
-import { isConsoleProcess } from "../engine/kernel/index.ts";
-import { DiskCache } from "./checkpoint-cache/disk-cache.ts";
-import { openTemporaryFile } from "./node/temporary-file.ts";
 import { runScenario } from "../api/run-scenario.ts";
 import { openHost } from "../dev/testkit/host-fixture.ts";
 import { openRun } from "../dev/testkit/sim/open-run.ts";
+import { isConsoleProcess } from "../engine/kernel/index.ts";
 import { consoleRuntime, ENTRY_LENGTH_MAX } from "../engine/world/console.ts";
 import { giveInput } from "../engine/world/give-input.ts";
+import { DiskCache } from "./checkpoint-cache/disk-cache.ts";
 import { loadConsole } from "./load-console.ts";
+import { openTemporaryFile } from "./node/temporary-file.ts";
 import { RunHost } from "./run-host.ts";
 
 const ALL = Number.POSITIVE_INFINITY;
@@ -170,7 +170,10 @@ describe("a run with entries", () => {
   test("continues from disk, where its processes still belong to the console", () => {
     const run = started();
     enter(run, counter("n"));
-    enter(run, "{:ok, pid} = GenServer.start(Counter, 7, name: :counter); next = fn -> GenServer.call(pid, :next) end");
+    enter(
+      run,
+      "{:ok, pid} = GenServer.start(Counter, 7, name: :counter); next = fn -> GenServer.call(pid, :next) end",
+    );
     const { branch } = new Timeline({ run });
     const cache = new DiskCache({ open: openTemporaryFile, clock: () => 0 });
     expect(cache.isDue(branch, 0) && cache.add(branch, markPlace(run, 0))).toBe(true);

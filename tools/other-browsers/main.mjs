@@ -4,6 +4,7 @@ import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
+import { machine } from "node:os";
 import { join } from "node:path";
 import { dist, ensureBuilt } from "../build.mjs";
 import { ensureInstalled } from "../install.mjs";
@@ -13,7 +14,14 @@ import { installCommand } from "../system-packages.mjs";
 import { TASKS } from "./tasks.mjs";
 import { eventually, request, Tab } from "./webdriver.mjs";
 
-/** @typedef {{ driver: readonly [string, ...string[]], capabilities: object, install: string }} Browser */
+/** @typedef {{ driver: readonly [string, ...string[]], capabilities: object, install: string, tasks?: string[] }} Browser */
+
+/** @type {Browser} */
+const WEBKIT = {
+  driver: ["xvfb-run", "--auto-servernum", "WebKitWebDriver"],
+  capabilities: {},
+  install: installCommand(["webkit2gtk-driver", "xvfb", "xauth"]),
+};
 
 /** @type {Readonly<Record<string, Browser>>} */
 const BROWSERS = {
@@ -27,10 +35,17 @@ const BROWSERS = {
     },
     install: `${installCommand(["firefox-esr"])}; conda-forge has geckodriver`,
   },
-  webkit: {
-    driver: ["xvfb-run", "--auto-servernum", "WebKitWebDriver"],
-    capabilities: {},
-    install: installCommand(["webkit2gtk-driver", "xvfb", "xauth"]),
+  webkit: WEBKIT,
+  // Safari has the origin private file system. In WebKitGTK it is off by default.
+  "webkit-opfs": {
+    ...WEBKIT,
+    capabilities: {
+      "webkitgtk:browserOptions": {
+        binary: `/usr/lib/${machine()}-linux-gnu/webkit2gtk-4.1/MiniBrowser`,
+        args: ["--automation", "--features=+StorageAPI,+StorageAPIEstimate,+FileSystem,+AccessHandle"],
+      },
+    },
+    tasks: ["disk"],
   },
 };
 
@@ -65,17 +80,19 @@ function chosenFrom(all) {
 }
 
 /** @type {(name: string, browser: Browser) => Promise<void>} */
-async function tryBrowser(name, { driver, capabilities }) {
+async function tryBrowser(name, { driver, capabilities, tasks }) {
+  const chosen = chosenFrom(TASKS).filter(([task]) => tasks?.includes(task) ?? true);
+  if (chosen.length === 0) return;
   const url = await startDriver(driver);
   const session = await request("POST", `${url}/session`, { capabilities: { alwaysMatch: capabilities } });
   const tab = new Tab(`${url}/session/${session.sessionId}`, site.url.replace("localhost", "127.0.0.1"));
   await tab.send("window/rect", { width: 1280, height: 860 });
-  for (const [task, run] of chosenFrom(TASKS)) {
+  for (const [task, run] of chosen) {
     const result = await run(tab).then(
-      () => "passed",
+      (note) => (note ? `passed (${note})` : "passed"),
       (error) => `failed: ${error.message}`,
     );
-    if (result !== "passed") process.exitCode = 1;
+    if (!result.startsWith("passed")) process.exitCode = 1;
     process.stdout.write(`${name} ${session.capabilities.browserVersion}  ${task}  ${result}\n`);
     writeFileSync(join(screenshots, `${name}-${task}.png`), await tab.screenshot());
   }

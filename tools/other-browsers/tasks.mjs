@@ -1,4 +1,4 @@
-// What is tried in each browser. A task rejects if the page does not get to the expected result.
+// What is tried in each browser. A task rejects if the page does not get to the expected result, and may return a note.
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -12,7 +12,7 @@ const DISK = "mabeam.runStore.getState().assigns.timeline.recording.disk";
 const PAUSED = "#/run/supervision-basics?t=0.1";
 const SOLUTIONS = "src/scenarios/otp/supervision/labs/supervised-counter/solutions";
 
-/** @type {Readonly<Record<string, (tab: Tab) => Promise<void>>>} */
+/** @type {Readonly<Record<string, (tab: Tab) => Promise<string | void>>>} */
 export const TASKS = {
   async landing(tab) {
     await tab.open("");
@@ -31,9 +31,11 @@ export const TASKS = {
       await tab.waitFor(`${RUN}.hash`, new RegExp(`^${hash}$`));
     };
     await tab.open("#/run/learning-cluster?t=0.1");
-    await tab.waitFor(`${DISK}.problem`, /^null$/);
+    const hasStorage = await tab.evaluate("navigator.storage !== undefined");
+    await tab.waitFor(hasStorage ? `${DISK}.problem` : `${RUN}.seekPercent`, /^null$/);
     await seek(tab, 12e6);
     await rewindAndCompare();
+    if (!hasStorage) return "from memory, because this browser has no OPFS";
     await tab.waitFor(`[${DISK}.problem, ${DISK}.checkpoints > 2]`, /^,true$/);
     await waitForFiles(tab, 1);
 
@@ -47,6 +49,7 @@ export const TASKS = {
     await waitForFiles(tab, 1);
     await tab.open(PAUSED);
     await waitForFiles(tab, 0);
+    return "on disk, and from memory";
   },
 
   async demo(tab) {

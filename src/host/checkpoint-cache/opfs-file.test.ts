@@ -14,7 +14,12 @@ function origin(quota = 1e10): Set<string> {
   const request = async (name, { ifAvailable }, work) => {
     if (ifAvailable && held.has(name)) return work(null);
     while (held.has(name)) await held.get(name);
-    held.set(name, Promise.resolve({}).then(work).finally(() => held.delete(name)));
+    held.set(
+      name,
+      Promise.resolve({})
+        .then(work)
+        .finally(() => held.delete(name)),
+    );
     return held.get(name);
   };
   const handle = { truncate() {}, close() {} };

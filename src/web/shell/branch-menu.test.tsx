@@ -101,7 +101,9 @@ describe("the recording", () => {
   test("says what is on disk, or why nothing is", () => {
     const disk = { checkpoints: 190, bytes: 315e6, writtenBytes: 315e6, problem: null };
     expect(plain(recordingWords({ ...facts, disk }))).toMatch(/64 MB\. 190 more on disk, 300\.4 MB\.$/);
-    expect(recordingWords({ ...facts, disk: { ...disk, problem: "full" } })).toMatch(/because storage is full\.$/);
+    expect(recordingWords({ ...facts, disk: { ...disk, problem: "full" } })).toMatch(
+      /because storage is full\.$/,
+    );
   });
 
   test("that there are no checkpoints is said in the menu and on its button", async () => {
