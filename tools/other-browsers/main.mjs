@@ -36,7 +36,7 @@ const BROWSERS = {
     install: `${installCommand(["firefox-esr"])}; conda-forge has geckodriver`,
   },
   webkit: WEBKIT,
-  // Safari has the origin private file system. In WebKitGTK it is off by default.
+  // Safari has the origin private file system. In WebKitGTK it is off by default, and a private session refuses it.
   "webkit-opfs": {
     ...WEBKIT,
     capabilities: {

@@ -31,11 +31,16 @@ export const TASKS = {
       await tab.waitFor(`${RUN}.hash`, new RegExp(`^${hash}$`));
     };
     await tab.open("#/run/learning-cluster?t=0.1");
-    const hasStorage = await tab.evaluate("navigator.storage !== undefined");
-    await tab.waitFor(hasStorage ? `${DISK}.problem` : `${RUN}.seekPercent`, /^null$/);
+    const opfs = await tab.evaluate(
+      'navigator.storage?.getDirectory().then(() => "open", ({ name }) => name) ?? "absent"',
+    );
+    await tab.waitFor(opfs === "open" ? `${DISK}.problem` : `${RUN}.seekPercent`, /^null$/);
     await seek(tab, 12e6);
     await rewindAndCompare();
-    if (!hasStorage) return "from memory, because this browser has no OPFS";
+    if (opfs !== "open") {
+      await tab.waitFor(`${DISK}?.problem`, opfs === "absent" ? /^null$/ : /^refused$/);
+      return `from memory only; OPFS: ${opfs}`;
+    }
     await tab.waitFor(`[${DISK}.problem, ${DISK}.checkpoints > 2]`, /^,true$/);
     await waitForFiles(tab, 1);
 
