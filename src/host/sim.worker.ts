@@ -4,13 +4,25 @@
  */
 
 import { expose } from "comlink";
-import { loadCode } from "./load-code.ts";
+import type { Timeline } from "../analysis/timeline/timeline.ts";
+import { loadCode, prefetchCode } from "./load-code.ts";
 import { loadSimd } from "./load-simd.ts";
 import { loadResource } from "./resources.ts";
 import { RunHost } from "./run-host.ts";
 import { createYield } from "./ticker.ts";
 
 const clock = (): number => performance.now();
+
+let newest: Timeline | undefined;
+
+/** The run starts without waiting, and stays in memory if the code does not arrive. */
+async function cacheCheckpoints(timeline: Timeline): Promise<void> {
+  // Browsers offer storage in secure contexts only.
+  if (globalThis.navigator?.storage === undefined) return;
+  newest = timeline;
+  const code = await prefetchCode(() => import("./checkpoint-cache/in-worker.ts"));
+  if (timeline === newest) code?.cacheOnDisk(timeline, clock);
+}
 
 /** Buffers the messages that arrive while the job's code loads, and dispatches them afterwards. */
 async function become(loading: Promise<{ readonly begin: () => void }>): Promise<void> {
@@ -33,6 +45,7 @@ else {
       clock,
       loadResource,
       defer: (callback, delayMs) => void setTimeout(callback, delayMs),
+      cacheCheckpoints,
       yieldTo: createYield(),
     }),
   );

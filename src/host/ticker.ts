@@ -1,10 +1,14 @@
 /** Runs work in slices, so that the worker can answer requests in between: one per frame, or without a pause while work is overdue. */
 
+import type { Timeline } from "../analysis/timeline/timeline.ts";
+
 export interface HostOptions {
   /** Wall clock in milliseconds; only budgets and rates read it. */
   readonly clock: () => number;
   readonly loadResource: (name: string) => Promise<Uint8Array>;
   readonly defer: (callback: () => void, delayMs: number) => void;
+  /** Called for each run that is opened. Without it, all checkpoints stay in memory. */
+  readonly cacheCheckpoints?: (timeline: Timeline) => void;
   /** Calls back after the messages that are waiting; see `createYield`. Without it, `defer` is used. */
   readonly yieldTo?: (callback: () => void) => void;
 }

@@ -1,4 +1,4 @@
-// What is tried in each browser. A task rejects if the page does not get to the expected result.
+// What is tried in each browser. A task rejects if the page does not get to the expected result, and may return a note.
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -8,10 +8,11 @@ import { KEYS } from "./webdriver.mjs";
 /** @typedef {import("./webdriver.mjs").Tab} Tab */
 
 const RUN = "mabeam.runStore.getState().assigns.run";
+const DISK = "mabeam.runStore.getState().assigns.timeline.recording.disk";
 const PAUSED = "#/run/supervision-basics?t=0.1";
 const SOLUTIONS = "src/scenarios/otp/supervision/labs/supervised-counter/solutions";
 
-/** @type {Readonly<Record<string, (tab: Tab) => Promise<void>>>} */
+/** @type {Readonly<Record<string, (tab: Tab) => Promise<string | void>>>} */
 export const TASKS = {
   async landing(tab) {
     await tab.open("");
@@ -20,6 +21,41 @@ export const TASKS = {
     const leader = await tab.evaluate(`${RUN}.leader`);
     await tab.click(`//button[contains(., "Crash the leader")]`);
     await tab.waitFor(`${RUN}.leader`, new RegExp(`^(?!${leader})n\\d$`));
+  },
+
+  async disk(tab) {
+    const args = ["tools/cli.mjs", "run", "learning-cluster", "--until", "12s", "--json"];
+    const { hash } = JSON.parse(execFileSync(process.execPath, args, { cwd: root, encoding: "utf8" }));
+    const rewindAndCompare = async () => {
+      for (const us of [1e3, 9e6, 3e6, 6e6]) await seek(tab, us);
+      await seek(tab, 12e6);
+      await tab.waitFor(`${RUN}.hash`, new RegExp(`^${hash}$`));
+    };
+    await tab.open("#/run/learning-cluster?t=0.1");
+    const opfs = await tab.evaluate(
+      'navigator.storage?.getDirectory().then(() => "open", ({ name }) => name) ?? "absent"',
+    );
+    await tab.waitFor(opfs === "open" ? `${DISK}.problem` : `${RUN}.seekPercent`, /^null$/);
+    await seek(tab, 12e6);
+    await rewindAndCompare();
+    if (opfs !== "open") {
+      await tab.waitFor(`${DISK}?.problem`, opfs === "absent" ? /^null$/ : /^refused$/);
+      return `from memory only; OPFS: ${opfs}`;
+    }
+    await tab.waitFor(`[${DISK}.problem, ${DISK}.checkpoints > 2]`, /^,true$/);
+    await waitForFiles(tab, 1);
+
+    // What a tab sends when its saved work does not fit.
+    await tab.evaluate('new BroadcastChannel("mabeam.checkpoints").postMessage({ kind: "yield" })');
+    await waitForFiles(tab, 0);
+    await rewindAndCompare();
+    await tab.waitFor(`[${DISK}.problem, ${DISK}.checkpoints]`, /^yielded,0$/);
+
+    await tab.open("#/run/learning-cluster?t=12");
+    await waitForFiles(tab, 1);
+    await tab.open(PAUSED);
+    await waitForFiles(tab, 0);
+    return "on disk, and from memory";
   },
 
   async demo(tab) {
@@ -65,6 +101,20 @@ export const TASKS = {
     await tab.waitForText(".lab-footer", /Score 100 of 100/);
   },
 };
+
+/** @type {(tab: Tab, us: number) => Promise<void>} */
+async function seek(tab, us) {
+  await tab.evaluate('mabeam.session.transport({ kind: "seek", us: arguments[0] })', us);
+  await tab.waitFor(`[${RUN}.nowUs, ${RUN}.hashAtUs]`, new RegExp(`^${us},${us}$`));
+}
+
+/** @type {(tab: Tab, count: number) => Promise<void>} */
+function waitForFiles(tab, count) {
+  const names = `navigator.storage.getDirectory()
+    .then((root) => root.getDirectoryHandle("checkpoints", { create: true }))
+    .then((folder) => Array.fromAsync(folder.keys()))`;
+  return tab.waitFor(`${names}.then(({ length }) => length)`, new RegExp(`^${count}$`));
+}
 
 /** @type {(tab: Tab, file: string) => Promise<void>} */
 async function runAndCompareWithNode(tab, file) {

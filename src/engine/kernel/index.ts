@@ -80,7 +80,7 @@ export { Rows } from "./rows.ts";
 export type { RemoteSignal, SignalKind } from "./signal.ts";
 export { SIGNAL } from "./signal.ts";
 export type { NodeSnapshot } from "./snapshot.ts";
-export { restoreSnapshot, takeSnapshot } from "./snapshot.ts";
+export { restoreSnapshot, SNAPSHOT_CLASSES, takeSnapshot } from "./snapshot.ts";
 export { snapshotBytes } from "./snapshot-size.ts";
 export { mixNode, mixSignal } from "./state-digest.ts";
 export type { TableKey } from "./table-key.ts";
