@@ -7,6 +7,7 @@ import { cpus } from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
 import { chromium } from "playwright";
 import { WebSocket } from "ws";
+import { medianOf, quantileOf } from "../src/dev/commands/measuring/statistics.ts";
 import { newPhone, Phone } from "../src/teaching/class/model/phone.ts";
 import { findBrowser, launchArguments } from "./browser.mjs";
 import { root } from "./project.mjs";
@@ -145,7 +146,7 @@ async function overRounds(play) {
   const results = [];
   for (let round = 1; round <= rounds; round++) results.push(await play(round));
   return {
-    delaysMs: results.flatMap(({ delaysMs }) => delaysMs).sort((a, b) => a - b),
+    delaysMs: results.flatMap(({ delaysMs }) => delaysMs),
     rate: results.reduce((sum, { frames }) => sum + frames, 0) / measuredSeconds,
   };
 }
@@ -216,9 +217,7 @@ async function measure(browser, url, count) {
 
 /** @param {string} name @param {Awaited<ReturnType<typeof overRounds>>} result @returns {[text: string, isMet: boolean][]} */
 function linesOf(name, { delaysMs, rate }) {
-  const [p50, p95 = Number.NaN] = [0.5, 0.95].map(
-    (share) => delaysMs[Math.ceil(share * delaysMs.length) - 1],
-  );
+  const [p50, p95] = [medianOf(delaysMs), quantileOf(delaysMs, 0.95)];
   return [
     [
       `${name}: ${delaysMs.length} votes, sent to shown: p50 ${p50} ms, p95 ${p95} ms (goal ${goals.p95Ms} ms)`,

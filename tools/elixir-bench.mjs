@@ -3,6 +3,8 @@
 import { spawn } from "node:child_process";
 import { delimiter, join } from "node:path";
 import { createInterface } from "node:readline";
+import { geometricMean } from "../src/dev/commands/measuring/statistics.ts";
+import { printTable } from "../src/dev/commands/measuring/table.ts";
 import { referenceElixirFolder } from "./elixir.mjs";
 import { root } from "./project.mjs";
 
@@ -48,8 +50,8 @@ const rows = [...real].map(([name, beam]) => {
     ratio: Number((ms / beam.ms).toFixed(1)),
   };
 });
-console.table(rows);
+printTable(rows);
 const sequential = rows.filter(({ name }) => name !== callCase);
-const mean = Math.exp(sequential.reduce((sum, { ratio }) => sum + Math.log(ratio), 0) / sequential.length);
+const mean = geometricMean(sequential.map(({ ratio }) => ratio));
 console.log(`Sequential code, geometric mean: ${mean.toFixed(1)} times the BEAM's time (goal: at most 10)`);
 console.log(`GenServer call: ${rows.find(({ name }) => name === callCase)?.ratio} times (goal: at most 2)`);

@@ -6,6 +6,8 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import Papa from "papaparse";
+import { meanOf } from "../src/dev/commands/measuring/statistics.ts";
+import { markdownRow } from "../src/dev/commands/measuring/table.ts";
 import { root } from "./project.mjs";
 
 /** @typedef {{ target: string, metric: string, ignore: string[], linear: number, boosting: number }} Baseline */
@@ -58,11 +60,6 @@ function scoreOf(csv, { target, metric }) {
   return 1 - error / meanOf(pairs.map(({ actual }) => (Number(actual) - mean) ** 2));
 }
 
-/** @param {readonly number[]} values */
-function meanOf(values) {
-  return values.reduce((sum, value) => sum + value, 0) / values.length;
-}
-
 /**
  * @param {string} name
  * @param {{ score: number, linear: number, boosting: number }} scores
@@ -70,15 +67,24 @@ function meanOf(values) {
  */
 function printRow(name, { score, linear, boosting }, rest) {
   const figures = [score, linear, boosting, score - Math.max(linear, boosting)].map((one) => one.toFixed(4));
-  console.log(`| ${[name, ...figures, ...rest].join(" | ")} |`);
+  console.log(markdownRow([name, ...figures, ...rest]));
 }
 
 /** @type {Record<string, Baseline>} */
 const baselines = JSON.parse(readFileSync(listing, "utf8"));
 const scratch = mkdtempSync(join(tmpdir(), "mabeam-tables-"));
 const model = join(scratch, "model.json");
-console.log("| table | predict | linear | boosting | lead on the better | metric | model | train, wall s |");
-console.log("|---|---|---|---|---|---|---|---|");
+const heading = [
+  "table",
+  "predict",
+  "linear",
+  "boosting",
+  "lead on the better",
+  "metric",
+  "model",
+  "train, wall s",
+];
+for (const cells of [heading, heading.map(() => "---")]) console.log(markdownRow(cells));
 try {
   const results = (names.length > 0 ? names : Object.keys(baselines)).map((name) => {
     const baseline = baselines[name];

@@ -4,6 +4,7 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { appendFileSync, existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { printTable } from "../../src/dev/commands/measuring/table.ts";
 import { bundleForNode } from "../node-bundle.mjs";
 import { root } from "../project.mjs";
 
@@ -101,7 +102,7 @@ function compareSpeed() {
     if (Math.abs(leaves / reference["leaves"] - 1) > 0.05 || Math.abs(score - reference["score"]) > 0.005)
       fail("The trees differ too much from scikit-learn's for the times to be compared.");
     console.log(`${task}: ${trainingRows} rows × ${table.columns} columns, ${SETTINGS.rounds} trees`);
-    console.table(
+    printTable(
       Object.entries({ [`scikit-learn ${reference["version"]}`]: reference, ...ours }).map(([side, one]) => ({
         side,
         "CPU s": rounded(one["seconds"], 1),
@@ -129,7 +130,7 @@ function measureScaling() {
     }));
   });
   console.log(`${table.columns} columns, ${settings.rounds} trees`);
-  console.table(results);
+  printTable(results);
 }
 
 try {

@@ -1,4 +1,5 @@
 // Updates the tables of docs/benchmarks.md. A new measurement replaces the old row.
+import { markdownRow } from "../../src/dev/commands/measuring/table.ts";
 
 const NO = "**no**";
 const HEADINGS = { Goals: "## The page", Pages: "## Lighthouse" };
@@ -21,7 +22,7 @@ export function renewed(text, rows, machine) {
  * @param {import("./main.mjs").Row} row
  */
 function withRow(text, { table, name, cells, holds }) {
-  const line = `| ${[name, ...cells, holds ? "yes" : NO].join(" | ")} |`;
+  const line = markdownRow([name, ...cells, holds ? "yes" : NO]);
   const lines = text.split("\n");
   const heading = lines.indexOf(HEADINGS[table]);
   if (heading < 0) throw new Error(`docs/benchmarks.md has no heading "${HEADINGS[table]}"`);

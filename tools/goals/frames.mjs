@@ -1,4 +1,5 @@
 // Helpers for the per-page performance goals: frame rate during pointer input, and the result rows.
+import { medianOf } from "../../src/dev/commands/measuring/statistics.ts";
 
 const COUNT_MS = 2_000;
 
@@ -52,7 +53,7 @@ export function isAtRest(untilUs) {
  * @returns {import("./main.mjs").Row}
  */
 export function timeRow(name, timesMs, maxMs) {
-  const ms = median(timesMs);
+  const ms = medianOf(timesMs);
   return { table: "Goals", name, cells: [`≤ ${maxMs} ms`, `${Math.round(ms)} ms`], holds: ms <= maxMs };
 }
 
@@ -63,12 +64,7 @@ export function timeRow(name, timesMs, maxMs) {
  * @returns {import("./main.mjs").Row}
  */
 export function framesRow(name, rates, least) {
-  const rate = median(rates);
+  const rate = medianOf(rates);
   const cells = [`≥ ${least} frames/s`, `${Math.round(rate)} frames/s`];
   return { table: "Goals", name, cells, holds: rate >= least };
-}
-
-/** @param {readonly number[]} values */
-function median(values) {
-  return values.toSorted((a, b) => a - b)[values.length >> 1] ?? Number.NaN;
 }

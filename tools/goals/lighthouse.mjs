@@ -4,18 +4,16 @@
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { quantileOf } from "../../src/dev/commands/measuring/statistics.ts";
+import { navigationOf } from "../../src/web/pages/navigation-pages.ts";
+import { defaultAddress, LANDING_RUN } from "../../src/web/state/session-address.ts";
+import { writeAddress } from "../../src/web/state/url-state.ts";
 import { launchArguments } from "../browser.mjs";
 import { run } from "../project.mjs";
 
 /** The newest that runs on Node 20. */
 const LIGHTHOUSE = "lighthouse@12.8.2";
 const RUNS = 3;
-
-// Imported dynamically, because Node can read TypeScript only once the hooks are registered.
-await import("../typescript.mjs");
-const { navigationOf } = await import("../../src/web/pages/navigation-pages.ts");
-const { defaultAddress, LANDING_RUN } = await import("../../src/web/state/session-address.ts");
-const { writeAddress } = await import("../../src/web/state/url-state.ts");
 
 /**
  * The nine pages of the landing run. The first is opened without a link, as a new visitor does.
@@ -101,8 +99,11 @@ export async function measurePage(browser, url, { name, hash }) {
 async function middleReport(browser, address, options) {
   const reports = [];
   for (let run = 0; run < RUNS; run++) reports.push(await report(browser, address, options));
-  reports.sort((a, b) => a.performance - b.performance);
-  return /** @type {Report} */ (reports[(RUNS - 1) / 2]);
+  const middle = quantileOf(
+    reports.map(({ performance }) => performance),
+    0.5,
+  );
+  return /** @type {Report} */ (reports.find(({ performance }) => performance === middle));
 }
 
 /**

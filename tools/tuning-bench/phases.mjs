@@ -1,4 +1,7 @@
 // One run through normal traffic, tenfold traffic, normal traffic again and slow nodes, and the table that compares such runs.
+
+import { quantileOf } from "../../src/dev/commands/measuring/statistics.ts";
+import { printTable } from "../../src/dev/commands/measuring/table.ts";
 import { GATEWAY } from "../../src/features/serving/model/names.ts";
 import { SETTINGS } from "../../src/features/serving/model/settings.ts";
 import { countsBetween, latencyQuantileMs } from "../../src/features/serving/read-clients.ts";
@@ -7,7 +10,6 @@ import { readLeader } from "../../src/platform/foundation/consensus/index.ts";
 import { AIMD_RULES } from "./aimd.mjs";
 import { act, advance, enter, openLanding, showMs } from "./landing-run.mjs";
 import { measureGrid, NEAR_BEST } from "./rows/grid.mjs";
-import { printTable } from "./table.mjs";
 
 /** @typedef {import("./landing-run.mjs").Run} Run */
 /** @typedef {{ isTuning: boolean, batchSize?: number, rule?: keyof typeof AIMD_RULES }} Policy */
@@ -72,7 +74,7 @@ export async function playPhases({ phaseS, hasFaults, phases, rule, ...options }
       p95Ms: p95Of(all),
       lateOrFailed: all.late + all.failed,
       // The median, because a minority of the nodes may be on trial.
-      batchSize: sizes.sort((a, b) => a - b)[sizes.length >> 1],
+      batchSize: quantileOf(sizes, 0.5),
     };
   });
   return { phases: results, violation: run.checks.firstViolation?.checker };

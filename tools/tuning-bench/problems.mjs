@@ -158,12 +158,6 @@ export async function solve({ problem, seed, seconds, parameters, faults = [], s
   };
 }
 
-/** @param {readonly number[]} values */
-export function medianOf(values) {
-  const sorted = values.toSorted((a, b) => a - b);
-  return ((sorted[(sorted.length - 1) >> 1] ?? Number.NaN) + (sorted[sorted.length >> 1] ?? Number.NaN)) / 2;
-}
-
 /** @param {number} share */
 export function percent(share) {
   return String(Number((100 * share).toPrecision(2)));

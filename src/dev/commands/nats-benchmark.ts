@@ -6,7 +6,8 @@ import { handOut } from "../../cli/nats/hand-out.ts";
 import { VERSION } from "../../cli/nats/job.ts";
 import { startWorker } from "../../cli/nats/take-jobs.ts";
 import type { NatsServer } from "../../host/node/nats-options.ts";
-import { quantileOf } from "./bench/statistics.ts";
+import { measurePairs, timeMs } from "./measuring/pairs.ts";
+import { medianOf } from "./measuring/statistics.ts";
 
 /** Even, because the two sides take turns in going first. */
 const ROUNDS = 4;
@@ -29,14 +30,14 @@ export async function benchmark(server: NatsServer, threads: number, asJson: boo
     ...JOB,
     first: 1 + i * JOB.count,
   }));
-  const ratios: number[] = [];
   const jobMs: number[] = [];
   const hear = ({ ms }: BlockReport): boolean => jobMs.push(ms) > 0;
-  for (let round = 0; round < ROUNDS; round++) {
-    const remoteFirstMs = round % 2 === 1 ? await throughServer(server, threads, blocks) : undefined;
-    const localMs = await timed(() => employ({ threads, nats: undefined, parameters: {} }, blocks, hear));
-    ratios.push(localMs / (remoteFirstMs ?? (await throughServer(server, threads, blocks))));
-  }
+  const pairs = await measurePairs(
+    ROUNDS,
+    () => timeMs(() => employ({ threads, nats: undefined, parameters: {} }, blocks, hear)),
+    () => throughServer(server, threads, blocks),
+  );
+  const ratios = pairs.map(([localMs, remoteMs]) => localMs / remoteMs);
   const empty = Array.from({ length: EMPTY_JOBS }, (_, first) => ({
     ...JOB,
     scenario: "supervision-basics",
@@ -46,8 +47,8 @@ export async function benchmark(server: NatsServer, threads: number, asJson: boo
   const emptyJobsPerSecond = Math.round((EMPTY_JOBS * 1_000) / (await throughServer(server, threads, empty)));
   const report = {
     threads,
-    jobMs: Math.round(quantileOf(jobMs, 0.5)),
-    ratio: quantileOf(ratios, 0.5),
+    jobMs: Math.round(medianOf(jobMs)),
+    ratio: medianOf(ratios),
     ratios,
     emptyJobsPerSecond,
   };
@@ -65,13 +66,7 @@ async function throughServer(server: NatsServer, threads: number, jobs: readonly
   const version = `${VERSION} benchmark`;
   const worker = await startWorker(server, { version, threads, allowsCode: false });
   const toRemote = (block: Block) => ({ kind: "block", block }) as const;
-  return timed(() =>
+  return timeMs(() =>
     handOut(server, { jobs, toRemote, files: { attachments: {} }, hear: () => true, version }),
   ).finally(worker.stop);
-}
-
-async function timed(work: () => Promise<void>): Promise<number> {
-  const startedMs = performance.now();
-  await work();
-  return performance.now() - startedMs;
 }

@@ -10,7 +10,8 @@ import { openPlan, planOf } from "../../cli/run-plan.ts";
 import { runName } from "../../cli/settings.ts";
 import { startProgress } from "../../host/node/progress.ts";
 import { type CommandBody, fail, parseOptions } from "../../host/node/subcommand.ts";
-import { quantileOf } from "./bench/statistics.ts";
+import { measurePairs, timeMs } from "./measuring/pairs.ts";
+import { quartilesOf } from "./measuring/statistics.ts";
 
 const USAGE = `usage: mabeam speed SCENARIO [options]
 
@@ -24,11 +25,6 @@ const USAGE = `usage: mabeam speed SCENARIO [options]
 Exit code 0 when every invariant held and checkers changed no hash, 1 when not, 2 for a usage error.`;
 
 const LEGS = 40;
-
-interface Leg {
-  readonly checkedMs: number;
-  readonly bareMs: number;
-}
 
 export const speedCommand: CommandBody = {
   usage: USAGE,
@@ -45,7 +41,7 @@ export const speedCommand: CommandBody = {
     if (plan.value.untilUs < LEGS) return fail(`--until must be at least ${LEGS}us`);
     const checked = openPlan(plan.value, { checks: true, isLean: true });
     const bare = openPlan(plan.value, { checks: false, isLean: true });
-    const report = measureSpeed(checked, bare, plan.value.untilUs);
+    const report = await measureSpeed(checked, bare, plan.value.untilUs);
     const name = runName(report.scenario, checked.world.parameters);
     process.stdout.write(
       `${parsed.value.flags.has("json") ? JSON.stringify(report) : asText(name, report)}\n`,
@@ -54,37 +50,28 @@ export const speedCommand: CommandBody = {
   },
 };
 
-function measureSpeed(checked: Run, bare: Run, untilUs: number) {
+async function measureSpeed(checked: Run, bare: Run, untilUs: number) {
   const progress = startProgress(untilUs / 1e6, "virtual s");
-  const legs = Array.from({ length: LEGS }, (_, i): Leg => {
+  const timeLeg = (run: Run) => (leg: number) => {
     progress.update(checked.world.nowUs / 1e6);
-    const endUs = Math.round((untilUs * (i + 1)) / LEGS);
-    // Alternate the order, because the second to run benefits from warm caches.
-    if (i % 2 === 0) return { checkedMs: timeMs(checked, endUs), bareMs: timeMs(bare, endUs) };
-    return { bareMs: timeMs(bare, endUs), checkedMs: timeMs(checked, endUs) };
-  });
+    return timeMs(() => run.advance(Math.round((untilUs * (leg + 1)) / LEGS), Number.POSITIVE_INFINITY));
+  };
+  const legs = await measurePairs(LEGS, timeLeg(checked), timeLeg(bare));
   progress.clear();
-  const quartiles = (of: (leg: Leg) => number) => [0.25, 0.5, 0.75].map((p) => quantileOf(legs.map(of), p));
   const virtualMs = untilUs / 1000;
   return {
     scenario: checked.world.scenario.id,
     untilUs,
     events: checked.world.events,
-    timesRealTime: quartiles(({ checkedMs }) => virtualMs / LEGS / checkedMs),
-    timesRealTimeInAll: virtualMs / legs.reduce((sum, { checkedMs }) => sum + checkedMs, 0),
-    checkersPercent: quartiles(({ checkedMs, bareMs }) => 100 * (1 - bareMs / checkedMs)),
+    timesRealTime: quartilesOf(legs.map(([checkedMs]) => virtualMs / LEGS / checkedMs)),
+    timesRealTimeInAll: virtualMs / legs.reduce((sum, [checkedMs]) => sum + checkedMs, 0),
+    checkersPercent: quartilesOf(legs.map(([checkedMs, bareMs]) => 100 * (1 - bareMs / checkedMs))),
     violation: checked.checks.firstViolation?.text ?? null,
     isEqual: checked.world.hash() === bare.world.hash(),
   };
 }
 
-function timeMs(run: Run, untilUs: number): number {
-  const startedMs = performance.now();
-  run.advance(untilUs, Number.POSITIVE_INFINITY);
-  return performance.now() - startedMs;
-}
-
-function asText(name: string, report: ReturnType<typeof measureSpeed>): string {
+function asText(name: string, report: Awaited<ReturnType<typeof measureSpeed>>): string {
   if (report.violation !== null)
     return `Nothing was measured, because an invariant is violated: ${report.violation}`;
   const spread = (quartiles: readonly number[]): string => {

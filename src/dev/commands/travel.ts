@@ -24,6 +24,7 @@ import {
   parseOptions,
   wholeNumbers,
 } from "../../host/node/subcommand.ts";
+import { highestOf, medianOf, quantileOf } from "./measuring/statistics.ts";
 import { everywhereText, travelEverywhere } from "./travel-everywhere.ts";
 
 const USAGE = `usage: mabeam travel SCENARIO [options]
@@ -181,11 +182,13 @@ function timed(work: () => unknown): number {
   return performance.now() - startMs;
 }
 
-function quantiles(values: number[]) {
-  const sorted = values.sort((a, b) => a - b);
-  const at = (share: number): number =>
-    round1(sorted[Math.min(sorted.length - 1, Math.floor(share * sorted.length))] ?? 0);
-  return { p50: at(0.5), p95: at(0.95), max: at(1) };
+function quantiles(values: readonly number[]) {
+  if (values.length === 0) return { p50: 0, p95: 0, max: 0 };
+  return {
+    p50: round1(medianOf(values)),
+    p95: round1(quantileOf(values, 0.95)),
+    max: round1(highestOf(values)),
+  };
 }
 
 function round1(value: number): number {

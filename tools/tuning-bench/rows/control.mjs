@@ -1,9 +1,9 @@
 // The tuned model against its control, which keeps the initial hyperparameters: in a federation, and after a drift of the data.
 import { openPlan, planOf } from "../../../src/cli/run-plan.ts";
+import { printTable } from "../../../src/dev/commands/measuring/table.ts";
 import { loadSimd } from "../../../src/host/load-simd.ts";
 import { readAccuracy, readProposals } from "../../../src/platform/cluster/index.ts";
 import { act } from "../landing-run.mjs";
-import { printTable } from "../table.mjs";
 
 const TRAINING_S = 30;
 /** By then the agents have tuned for the original handwriting. */

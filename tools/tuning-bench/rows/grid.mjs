@@ -1,7 +1,8 @@
 // The clients' p95 at each fixed batch size. Its best values are what the other serving rows must come close to.
+
+import { printTable } from "../../../src/dev/commands/measuring/table.ts";
 import { countsBetween, latencyQuantileMs } from "../../../src/features/serving/read-clients.ts";
 import { advance, enter, openLanding, showMs } from "../landing-run.mjs";
-import { printTable } from "../table.mjs";
 
 /** @typedef {Record<import("../landing-run.mjs").Condition, number>} ByCondition */
 

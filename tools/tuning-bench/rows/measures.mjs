@@ -1,7 +1,8 @@
 // Users' variables with a `measure`: how close the team comes to the best, what it refuses, and what more agents gain.
 import { spawnSync } from "node:child_process";
-import { medianOf, percent, solve } from "../problems.mjs";
-import { printTable } from "../table.mjs";
+import { medianOf } from "../../../src/dev/commands/measuring/statistics.ts";
+import { printTable } from "../../../src/dev/commands/measuring/table.ts";
+import { percent, solve } from "../problems.mjs";
 
 /** @typedef {import("./index.mjs").Row} Row */
 /** @typedef {Parameters<typeof solve>[0]} Input */

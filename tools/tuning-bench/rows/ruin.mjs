@@ -1,9 +1,9 @@
 // Six of ten agents collude for three seconds, and pass values that ruin the model.
 import { openPlan, planOf } from "../../../src/cli/run-plan.ts";
+import { printTable } from "../../../src/dev/commands/measuring/table.ts";
 import { loadSimd } from "../../../src/host/load-simd.ts";
 import { readAccuracy, summarizePlatform } from "../../../src/platform/cluster/index.ts";
 import { act } from "../landing-run.mjs";
-import { printTable } from "../table.mjs";
 
 const PROPOSED_S = 20;
 const WITHIN = { seconds: 10, points: 2 };

@@ -1,8 +1,8 @@
 /** Parses the output of the BEAM benchmarks into one value per metric over all rounds. */
 
+import { medianOf } from "../measuring/statistics.ts";
 import { BEAM_PROCESS_BYTES, BEAM_SHAPES, type BeamShape } from "./beam-cases.ts";
 import type { Reading } from "./goals.ts";
-import { quantileOf } from "./statistics.ts";
 import type { BeamValue } from "./verdict.ts";
 
 /** One metric of one run: the unit is the metric's own. */
@@ -45,10 +45,7 @@ export function beamValue(
   if (shape === undefined) return undefined;
   const found = runs.filter(({ metric }) => metric === shape.metric);
   if (found.length > 0) {
-    const value = quantileOf(
-      found.map(({ median, cpu }) => (clock === "cpu" ? cpu : median)),
-      0.5,
-    );
+    const value = medianOf(found.map(({ median, cpu }) => (clock === "cpu" ? cpu : median)));
     return { value: shape.secondsFor === undefined ? value : shape.secondsFor / value, isMeasured: true };
   }
   return shape.published === undefined ? undefined : { value: shape.published[1], isMeasured: false };

@@ -14,8 +14,7 @@ import { ordersFor } from "./orders.ts";
 import { reportOf } from "./report.ts";
 import { meanRatio, rowsOf } from "./rows.ts";
 import { runSession } from "./session.ts";
-import { geometricMean, quantileOf, spreadOf } from "./statistics.ts";
-import { figureText, renderTable } from "./table.ts";
+import { figureText } from "./table.ts";
 import { levelValue, ratioOf, verdictOf } from "./verdict.ts";
 
 const ids = BENCH_CASES.map(({ id }) => id);
@@ -110,12 +109,6 @@ describe("figures", () => {
       { engine: "b", figures: [figure("x", 1, "1"), figure("y", 1, "2"), figure("z", 1, "1 2")] },
     ];
     expect(differingShapes(engines)).toEqual(["y", "z"]);
-  });
-
-  test("rest on quantiles that are values themselves, and on means of ratios", () => {
-    expect([0, 0.5, 0.99, 1].map((share) => quantileOf([3, 1, 2, 4], share))).toEqual([1, 2, 4, 4]);
-    expect(spreadOf([2, 9, 4])).toEqual({ median: 4, low: 2, high: 9 });
-    expect(geometricMean([4, 0.25, 8])).toBeCloseTo(2);
   });
 });
 
@@ -352,14 +345,8 @@ describe("the report", () => {
     expect(meanRatio(rows, "Node 20", "wall")).toEqual({ mean: 2, shapes: 1 });
   });
 
-  test("writes rates with three digits, and columns of one width", () => {
+  test("writes rates with three digits", () => {
     expect([12_345_678, 999_800, 456_000, 78].map(figureText)).toEqual(["12.3 M", "1.00 M", "456 k", "78.0"]);
-    expect(
-      renderTable([
-        ["a", "bb"],
-        ["ccc", "d"],
-      ]),
-    ).toBe("a    bb\nccc  d");
   });
 
   test("names a browser by its kind and version", () => {

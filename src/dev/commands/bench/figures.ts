@@ -1,7 +1,7 @@
 /** Reduces the samples of several rounds to one result per benchmark case. */
 
+import { medianOf, type Spread, spreadOf } from "../measuring/statistics.ts";
 import type { Pass, Sample, Slices } from "./measure.ts";
-import { quantileOf, type Spread, spreadOf } from "./statistics.ts";
 
 /** The result of one case in one engine. Rates are operations per second. */
 export interface Figure {
@@ -46,7 +46,7 @@ export function figureOf(samples: readonly Sample[]): Figure {
       : {}),
     hash: Array.from(new Set(samples.map(({ hash }) => hash))).join(" "),
     eventsPerOperation: first.eventsPerOperation,
-    ...(bytes.length > 0 ? { bytesPerProcess: quantileOf(bytes, 0.5) } : {}),
+    ...(bytes.length > 0 ? { bytesPerProcess: medianOf(bytes) } : {}),
     ...(slices.length > 0 ? { slices: slicesOf(slices) } : {}),
   };
 }
@@ -54,19 +54,13 @@ export function figureOf(samples: readonly Sample[]): Figure {
 function ratesOf(samples: readonly Sample[], rate: (pass: Pass) => number): Spread {
   const byRun = samples.map(({ passes }) => passes.map(rate));
   if (byRun.length === 1) return spreadOf(byRun[0] ?? []);
-  return spreadOf(byRun.map((rates) => quantileOf(rates, 0.5)));
+  return spreadOf(byRun.map((rates) => medianOf(rates)));
 }
 
 function slicesOf(slices: readonly Slices[]): Slices {
   return {
-    p99Ms: quantileOf(
-      slices.map(({ p99Ms }) => p99Ms),
-      0.5,
-    ),
-    worstMs: quantileOf(
-      slices.map(({ worstMs }) => worstMs),
-      0.5,
-    ),
+    p99Ms: medianOf(slices.map(({ p99Ms }) => p99Ms)),
+    worstMs: medianOf(slices.map(({ worstMs }) => worstMs)),
   };
 }
 

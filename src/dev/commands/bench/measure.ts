@@ -8,7 +8,7 @@
 
 import { ensure, retainShape } from "../../../engine/base/index.ts";
 import { BENCH_CASES, type BenchCase, type PreparedCase } from "../../bench/index.ts";
-import { highestOf, quantileOf } from "./statistics.ts";
+import { highestOf, medianOf, quantileOf } from "../measuring/statistics.ts";
 
 /** The clocks and memory readings that an engine provides. */
 export interface Host {
@@ -89,7 +89,7 @@ export async function measure(order: Order, host: Host): Promise<Sample> {
     passes: measured.map(({ pass }) => pass),
     hash: Array.from(new Set(taken.map(({ hash }) => hash))).join(" "),
     eventsPerOperation: taken[0]?.eventsPerOperation ?? 0,
-    ...(bytes.length > 0 ? { bytesPerProcess: quantileOf(bytes, 0.5) } : {}),
+    ...(bytes.length > 0 ? { bytesPerProcess: medianOf(bytes) } : {}),
     ...(slices.length > 0 ? { slices: middleSlices(slices) } : {}),
   };
 }
@@ -149,13 +149,7 @@ function time(
 /** Takes the median over the passes, so that one long stall of the machine is not blamed on the engine. */
 function middleSlices(slices: readonly Slices[]): Slices {
   return {
-    p99Ms: quantileOf(
-      slices.map(({ p99Ms }) => p99Ms),
-      0.5,
-    ),
-    worstMs: quantileOf(
-      slices.map(({ worstMs }) => worstMs),
-      0.5,
-    ),
+    p99Ms: medianOf(slices.map(({ p99Ms }) => p99Ms)),
+    worstMs: medianOf(slices.map(({ worstMs }) => worstMs)),
   };
 }

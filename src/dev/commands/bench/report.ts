@@ -1,5 +1,6 @@
 /** The answer of `bench`, as JSON or as text. */
 
+import { renderTable } from "../measuring/table.ts";
 import type { BeamRuns } from "./beam-metrics.ts";
 import { differingShapes, figureOf } from "./figures.ts";
 import type { Sample } from "./measure.ts";
@@ -7,7 +8,7 @@ import type { BenchOptions } from "./options.ts";
 import { rowsOf, type Session } from "./rows.ts";
 import type { SessionOutcome } from "./session.ts";
 import { slopeRows, slopesOf } from "./slopes.ts";
-import { remarks, renderTable, tableRows } from "./table.ts";
+import { remarks, tableRows } from "./table.ts";
 
 /**
  * Version of the JSON format: 2 = {version, method, beam, engines, rows, differing} or, for slopes, {version, method,

@@ -1,9 +1,9 @@
 /** A session's results as rows: one per case and quantity, with the BEAM's value, the goal and each engine's value. */
 
+import { geometricMean, type Spread } from "../measuring/statistics.ts";
 import { type BeamRuns, beamValue, type ClockName } from "./beam-metrics.ts";
 import type { EngineFigures, Figure } from "./figures.ts";
 import { GOALS, type Goal, goalFor, type Reading } from "./goals.ts";
-import { geometricMean, type Spread } from "./statistics.ts";
 import { type BeamValue, ratioOf, type Verdict, verdictOf } from "./verdict.ts";
 
 /** One engine's result in a row. */

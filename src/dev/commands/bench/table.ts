@@ -1,11 +1,11 @@
 /** Formats the benchmark results as a text table with notes. */
 
+import type { Spread } from "../measuring/statistics.ts";
 import { BEAM_SHAPES } from "./beam-cases.ts";
 import type { BeamRuns, ClockName } from "./beam-metrics.ts";
 import type { EngineFigures } from "./figures.ts";
 import type { Level, Reading } from "./goals.ts";
 import { meanRatio, payloadCost, type Row } from "./rows.ts";
-import type { Spread } from "./statistics.ts";
 
 /** 12.3 M, 456 k, 78.0: three digits of any figure. */
 export function figureText(figure: number): string {
@@ -98,19 +98,4 @@ export function remarks(
   }
   const noted = rows.filter(({ reading, shape }) => reading === "rate" && BEAM_SHAPES[shape]?.note);
   return [...lines, ...noted.map(({ shape }) => `${shape}: ${BEAM_SHAPES[shape]?.note}.`)];
-}
-
-/** Columns aligned with spaces. */
-export function renderTable(rows: readonly (readonly string[])[]): string {
-  const widths = (rows[0] ?? []).map((_, column) =>
-    Math.max(...rows.map((row) => (row[column] ?? "").length)),
-  );
-  return rows
-    .map((row) =>
-      row
-        .map((cell, i) => cell.padEnd(widths[i] ?? 0))
-        .join("  ")
-        .trimEnd(),
-    )
-    .join("\n");
 }

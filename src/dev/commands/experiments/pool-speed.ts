@@ -10,7 +10,8 @@ import {
   type ExperimentWorker,
 } from "../../../host/experiment-pool.ts";
 import { measureSeeds, searchSeeds } from "../../../host/experiments.ts";
-import { quantileOf } from "../bench/statistics.ts";
+import { measurePairs, undisturbed } from "../measuring/pairs.ts";
+import { quartilesOf } from "../measuring/statistics.ts";
 
 /** The time that an experiment took. */
 export interface Taken {
@@ -68,11 +69,13 @@ export async function measurePool(
     return taken();
   };
   try {
-    const play = async (): Promise<PoolRound> => ({ alone: await time(alone), shared: await time(shared) });
-    const first = await play();
-    const rounds: PoolRound[] = [];
-    while (rounds.length < plan.rounds) rounds.push(await play());
-    return { ...summaryOf(rounds), firstRatio: ratioOf(first), isEqual: answers.size === 1 };
+    const pairs = await measurePairs(
+      1 + plan.rounds,
+      () => time(alone),
+      () => time(shared),
+    );
+    const [first, ...rounds] = pairs.map(([alone, shared]): PoolRound => ({ alone, shared }));
+    return { ...summaryOf(rounds), firstRatio: ratioOf(first as PoolRound), isEqual: answers.size === 1 };
   } finally {
     alone.rest();
     shared.rest();
@@ -90,15 +93,9 @@ function work(pool: ExperimentPool, plan: PoolPlan): Promise<unknown> {
 }
 
 function summaryOf(rounds: readonly PoolRound[]): Omit<PoolSpeed, "firstRatio" | "isEqual"> {
-  const calm = rounds.filter(({ alone, shared }) => alone.isCalm && shared.isCalm);
-  const ratios = (calm.length === 0 ? rounds : calm).map(ratioOf);
-  return {
-    ratio: quantileOf(ratios, 0.5),
-    range: [quantileOf(ratios, 0.25), quantileOf(ratios, 0.75)],
-    rounds,
-    disturbed: calm.length === 0 ? 0 : rounds.length - calm.length,
-    isCalm: calm.length > 0,
-  };
+  const { kept, ...noise } = undisturbed(rounds, ({ alone, shared }) => alone.isCalm && shared.isCalm);
+  const [low, ratio, high] = quartilesOf(kept.map(ratioOf));
+  return { ratio, range: [low, high], rounds, ...noise };
 }
 
 function ratioOf({ alone, shared }: PoolRound): number {

@@ -7,7 +7,8 @@ import { breakEvenEvents } from "../../../engine/world/shards/mode.ts";
 import type { WorldOrder } from "../../../engine/world/shards/order.ts";
 import { measureExchangeUs } from "../../../host/mode-choice.ts";
 import { isCalm } from "../bench/neighbours.ts";
-import { quantileOf } from "../bench/statistics.ts";
+import { measurePair, undisturbed } from "../measuring/pairs.ts";
+import { medianOf, quartilesOf } from "../measuring/statistics.ts";
 import { type LegSample, openTimedWorld } from "./measure.ts";
 
 export interface SpeedPlan {
@@ -62,7 +63,12 @@ export async function measureSpeed(plan: SpeedPlan): Promise<SpeedFigures> {
     const startedMs = performance.now();
     while (legs.filter(isCalmLeg).length < LEGS && performance.now() - startedMs < LATEST_MS) {
       reachedUs += Math.ceil(plan.untilUs / LEGS);
-      legs.push({ alone: await alone.advance(reachedUs), spread: await spread.advance(reachedUs) });
+      const pair = await measurePair(
+        legs.length,
+        () => alone.advance(reachedUs),
+        () => spread.advance(reachedUs),
+      );
+      legs.push({ alone: pair[0], spread: pair[1] });
     }
     const hashes = [await alone.hash(), await spread.hash()] as const;
     return { ...summaryOf(legs), reachedUs, hash: hashes[0], isEqual: hashes[0] === hashes[1] };
@@ -76,21 +82,18 @@ function isCalmLeg({ alone, spread }: Leg): boolean {
   return isCalm(alone.others) && isCalm(spread.others);
 }
 
-/** If every leg was disturbed, all are used. */
 function summaryOf(all: readonly Leg[]): Omit<SpeedFigures, "reachedUs" | "hash" | "isEqual"> {
-  const calm = all.filter(isCalmLeg);
-  const legs = calm.length === 0 ? all : calm;
-  const ratios = legs.map(({ alone, spread }) => alone.wallMs / spread.wallMs);
+  const { kept: legs, ...noise } = undisturbed(all, isCalmLeg);
+  const [low, wallRatio, high] = quartilesOf(legs.map(({ alone, spread }) => alone.wallMs / spread.wallMs));
   const cpuRatios = legs.flatMap(({ alone, spread }) =>
     alone.cpuMs === undefined || spread.cpuMs === undefined ? [] : [alone.cpuMs / spread.cpuMs],
   );
   return {
     legs,
-    wallRatio: quantileOf(ratios, 0.5),
-    wallRange: [quantileOf(ratios, 0.25), quantileOf(ratios, 0.75)],
-    cpuRatio: cpuRatios.length === 0 ? undefined : quantileOf(cpuRatios, 0.5),
-    disturbed: all.length - legs.length,
-    isCalm: calm.length > 0,
+    wallRatio,
+    wallRange: [low, high],
+    cpuRatio: cpuRatios.length === 0 ? undefined : medianOf(cpuRatios),
+    ...noise,
   };
 }
 
