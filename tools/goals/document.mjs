@@ -22,6 +22,7 @@ export function renewed(text, rows, machine) {
  * @param {import("./main.mjs").Row} row
  */
 function withRow(text, { table, name, cells, holds }) {
+  if (table === undefined) return text;
   const line = markdownRow([name, ...cells, holds ? "yes" : NO]);
   const lines = text.split("\n");
   const heading = lines.indexOf(HEADINGS[table]);

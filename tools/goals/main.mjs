@@ -9,24 +9,25 @@ import { join } from "node:path";
 import { findBrowser } from "../browser.mjs";
 import { build, dist, isBuilt } from "../build.mjs";
 import { budgets, weigh } from "../bundle-budget.mjs";
+import { choose } from "../compare-bench/options.mjs";
+import { PAGE_BENCHMARKS } from "../compare-bench/page.mjs";
+import { runBenchmark } from "../compare-bench/report.mjs";
 import { ensureInstalled } from "../install.mjs";
 import { root } from "../project.mjs";
 import { serve } from "../static-server.mjs";
 import { axeGoal } from "./axe.mjs";
 import { crowdGoals } from "./crowd.mjs";
 import { renewed } from "./document.mjs";
-import { dragGoals } from "./drag.mjs";
 import { measurePage, PAGES } from "./lighthouse.mjs";
 import { liveGoals } from "./live.mjs";
-import { memoryGoals } from "./memory.mjs";
 import { pbftGoals } from "./pbft.mjs";
 import { pictureGoals } from "./pictures.mjs";
 import { spacetimeGoals } from "./spacetime.mjs";
 
 /**
- * A row of the document: what was measured, and what came of it.
+ * A row of the document: what was measured, and what came of it. One without a table is only printed.
  *
- * @typedef {{ table: "Goals" | "Pages", name: string, cells: readonly string[], holds: boolean }} Row
+ * @typedef {{ table?: "Goals" | "Pages", name: string, cells: readonly string[], holds: boolean }} Row
  * @typedef {{ name: string, measure: () => Promise<readonly Row[]> }} Measurement
  */
 
@@ -85,14 +86,32 @@ function measurements(browser, url) {
     { name: "Crowd", measure: () => crowdGoals(browser, url) },
     { name: "PBFT", measure: () => pbftGoals(browser, url) },
     { name: "Pictures", measure: () => pictureGoals(browser, url) },
-    { name: "Memory", measure: () => memoryGoals(browser, url) },
-    { name: "Drag", measure: () => dragGoals(browser, url) },
+    { name: "Seek, drag and memory", measure: rewindGoals },
     { name: "Axe", measure: async () => [await axeGoal()] },
     ...PAGES.map((page) => ({
       name: `Page: ${page.name}`,
       measure: async () => [await measurePage(browser, url, page)],
     })),
   ];
+}
+
+/**
+ * The document has these figures in the comparison of versions.
+ *
+ * @returns {Promise<readonly Row[]>}
+ */
+async function rewindGoals() {
+  const seconds = Number(process.env["DRAG_GOAL_SECONDS"] ?? process.env["MEMORY_GOAL_SECONDS"] ?? 600);
+  const rows = [];
+  for (const benchmark of choose(PAGE_BENCHMARKS, "preset:seek,preset:drag,preset:memory")) {
+    const holds = await runBenchmark(
+      benchmark,
+      { own: { dist, binary: "" } },
+      { pairs: 1, length: seconds / 600 },
+    );
+    rows.push({ name: "Seek in the landing run", cells: ["see above"], holds });
+  }
+  return rows;
 }
 
 /** All features have the same budget, so the largest stands for them. */
