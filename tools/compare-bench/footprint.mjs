@@ -43,10 +43,19 @@ async function collectedMb(send) {
  * @param {string} method
  */
 async function askWorker(browser, sessionId, method) {
-  /** @type {Promise<{ message: string }>} */
-  const answer = new Promise((resolve) => browser.once("Target.receivedMessageFromTarget", resolve));
+  /** @type {Promise<{ result?: unknown, error?: { message: string } }>} */
+  const answer = new Promise((resolve) => {
+    const onMessage = (/** @type {{ message: string }} */ { message }) => {
+      const parsed = JSON.parse(message);
+      // The worker also sends notifications, which have no id.
+      if (parsed.id === undefined) return;
+      browser.off("Target.receivedMessageFromTarget", onMessage);
+      resolve(parsed);
+    };
+    browser.on("Target.receivedMessageFromTarget", onMessage);
+  });
   await browser.send("Target.sendMessageToTarget", { sessionId, message: JSON.stringify({ id: 1, method }) });
-  const { result, error } = JSON.parse((await answer).message);
+  const { result, error } = await answer;
   if (result === undefined) throw new Error(`${method} failed in the worker: ${error?.message}`);
   return result;
 }

@@ -113,7 +113,11 @@ async function dragFromEnd(page, endUs) {
   return { dragMs: quantileOf(gapsMs, 0.95), dragS: quantileOf(distancesS, 0.95) };
 }
 
-/** A smaller budget takes effect with the next checkpoint, so the run has to go on. @type {(page: Page, fromUs: number, untilUs: number) => Promise<void>} */
+/**
+ * A smaller budget takes effect with the next checkpoint, so the run has to go on.
+ *
+ * @type {(page: Page, fromUs: number, untilUs: number) => Promise<void>}
+ */
 async function playUntouched(page, fromUs, untilUs) {
   await leavePlaying(page, { fromUs, untilUs, speed: Number.POSITIVE_INFINITY });
   await page.waitForFunction((us) => window.mabeam?.runStore.getState().assigns.run?.nowUs === us, untilUs, {
@@ -122,7 +126,11 @@ async function playUntouched(page, fromUs, untilUs) {
   });
 }
 
-/** The surge begins as soon as the page is live, while the code is still cold. @type {(page: Page, forMs: number) => Promise<Sample>} */
+/**
+ * The surge begins as soon as the page is live, while the code is still cold.
+ *
+ * @type {(page: Page, forMs: number) => Promise<Sample>}
+ */
 async function surge(page, forMs) {
   await send(page, { kind: "speed", speed: 1 });
   const speed = await page.evaluate(async (ms) => {
