@@ -137,8 +137,8 @@ async function surge(page, forMs) {
     const { session, runStore } = /** @type {NonNullable<Window["mabeam"]>} */ (window.mabeam);
     const run = () => runStore.getState().assigns.run;
     const requests = 10 * Number(run()?.parameters["requestsPerSecond"]);
-    const action = /** @type {never} */ ({ kind: "set_inference_load", requests });
-    if (!(await session.act(action))) throw new Error(`a load of ${requests} requests a second was refused`);
+    if (!(await session.act({ kind: "set_inference_load", target: "network", requests })))
+      throw new Error(`a load of ${requests} requests a second was refused`);
     const [fromUs, startedMs] = [Number(run()?.nowUs), performance.now()];
     await new Promise((resolve) => setTimeout(resolve, ms));
     return (Number(run()?.nowUs) - fromUs) / 1_000 / (performance.now() - startedMs);
