@@ -67,7 +67,10 @@ export async function startPage(element: HTMLElement | null): Promise<void> {
   followPreferences(uiStore);
   if (!("clipboard" in navigator))
     void prefetchCode(async () => (await loadCode(() => import("./clipboard-fallback.ts"))).addClipboard());
-  markFirstLiveEvent(runStore, () => runStore.setState({ hasBeenLive: true }));
+  markFirstLiveEvent(runStore, () => {
+    runStore.setState({ hasBeenLive: true });
+    void describeScenarios();
+  });
   removePlaceholderWhenLive(runStore);
   await nextTask();
   const openLink = (open: () => Promise<void>): Promise<void> =>
@@ -92,6 +95,12 @@ export async function startPage(element: HTMLElement | null): Promise<void> {
       </PageBoundary>,
     ),
   );
+}
+
+/** The first load has only the scenarios' outlines, and scripts read their descriptions from `window.mabeam`. */
+async function describeScenarios(): Promise<void> {
+  const catalog = await prefetchCode(() => import("../../catalog/summaries.ts"));
+  if (catalog !== undefined) runStore.setState({ scenarios: catalog.SUMMARIES });
 }
 
 function createRun(bar: AddressBar): { readonly client: Client; readonly session: Session } {
