@@ -40,6 +40,15 @@ test("on skewed shards the search raises a low rate, and the global model beats 
   expect(global.accuracy).toBeGreaterThan(global.controlAccuracy + 0.05);
 });
 
+test("the search tries other steps than a switch to Adam", () => {
+  const { run } = play({ ...QUICK, networkVariables: "on", learningRate: 0.01, trialEveryTasks: 2 }, "", 3);
+  const tried = run.domain
+    .withArchive()
+    .flatMap(({ name, data }) => (name === "agent.trial_finished" ? data.variable : []));
+  expect(tried).not.toEqual([]);
+  expect(tried).not.toContain("optimiser");
+});
+
 test.each(["majority", "negotiation"])(
   "under %s a user's proposal waits for its trial, and only the value that helps the global model passes",
   (protocol) => {

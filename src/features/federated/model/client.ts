@@ -75,6 +75,10 @@ export function clientRole(parameters: RoundParameters, shardCount: number, work
       };
     },
     ownsModel: true,
+    beforeTrial: (_ctx, agent, candidate) => ({
+      agent,
+      candidate: candidate.value === "adam" && !workload.searchesAdam ? undefined : candidate,
+    }),
     // Until the next request the agent holds the model of no particular round.
     afterRestore: (_ctx, agent, proposal) =>
       HELD.withSaved(offerLastGood(agent, proposal, heldRound(agent) ?? 0), 0),

@@ -7,6 +7,7 @@ const JOBS_MAX = 2;
 
 export const EDITION_1_WORKLOAD: Workload = {
   retryUs: null,
+  searchesAdam: true,
   isBusy: ({ jobs }) => jobs.length >= JOBS_MAX,
   stepsOf: (_agent, localSteps) => localSteps,
   compute: computeThen,
