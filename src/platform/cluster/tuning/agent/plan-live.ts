@@ -27,12 +27,16 @@ import { choicesOf, isNumeric, suggest } from "./space.ts";
 const STEP = 0.25;
 /**
  * The smallest gap to a tried value that is worth another trial, and the share of it that the trial covers. A short trial
- * misses the rare failures close to a broken constraint, so the search keeps its distance from one.
+ * misses the rare failures close to a broken constraint, so the search keeps its distance from one. A value that began
+ * to end an overload was measured with the backlog that it inherited, so it may be far better than it looked.
  */
 const REFINING = {
   plain: { gapMin: 0.16, share: 1 / 2 },
   towardsLimit: { gapMin: 0.22, share: 1 / 3 },
+  towardsRecovery: { gapMin: 0.1, share: 2 / 3 },
 } as const;
+/** The share of the objective that a value must have gained on one that breaks a constraint, to count as a recovery. */
+const RECOVERY = 0.5;
 /** A share of the objective: a value that differs by less, and has not won or lost, makes no difference. */
 const FLAT = 0.15;
 /** A better value is proposed after at most so many further trials. */
@@ -115,18 +119,25 @@ function triedBeside(
   { observations, centre, study }: Search,
   { spec }: FeatureVariable,
   side: number,
-): readonly { readonly gap: number; readonly isFlat: boolean; readonly isOutside: boolean }[] {
+): readonly { readonly gap: number; readonly isFlat: boolean; readonly kind: keyof typeof REFINING }[] {
   const best = observations.find(({ values }) => includesValues(values, centre));
   if (!isNumeric(spec) || best === undefined) return [];
   const isFlat = ({ loss, verdict }: Observation): boolean =>
     (verdict === "no_gain" || verdict === "not_sure") &&
     Math.abs(gainBetween(study.objective, best.loss, loss).gain) < FLAT;
+  const isRecovery = ({ loss, verdict }: Observation): boolean =>
+    verdict === "better" &&
+    observations.some(
+      (other) => (other.excess ?? 0) > 0 && gainBetween(study.objective, other.loss, loss).gain > RECOVERY,
+    );
+  const kindOf = (one: Observation): keyof typeof REFINING =>
+    isRecovery(one) ? "towardsRecovery" : (one.excess ?? 0) > 0 ? "towardsLimit" : "plain";
   const from = positionOf(spec, Number(centre[spec.name]));
   return observations
     .map((one) => ({
       gap: side * (positionOf(spec, Number(one.values[spec.name])) - from),
       isFlat: isFlat(one),
-      isOutside: (one.excess ?? 0) > 0,
+      kind: kindOf(one),
     }))
     .filter(({ gap }) => gap > 0)
     .sort((a, b) => a.gap - b.gap);
@@ -172,8 +183,8 @@ function refinements(search: Search, variable: FeatureVariable): readonly Variab
       .map((one) => ({ ...one, side })),
   );
   if (nearest.some(({ isFlat }) => isFlat)) return [];
-  return nearest.flatMap(({ gap, side, isOutside }) => {
-    const { gapMin, share } = REFINING[isOutside ? "towardsLimit" : "plain"];
+  return nearest.flatMap(({ gap, side, kind }) => {
+    const { gapMin, share } = REFINING[kind];
     return gap > gapMin ? valueBeside(search, variable, side * gap * share) : [];
   });
 }
