@@ -79,6 +79,6 @@ test("agents tune an Elixir GenServer, and the Decisions page lists its trials",
   await show(page, "Overview", "cache_ttl_ms");
   await goTo(page, "Decisions", "Proposals");
   await expect(page.getByRole("region", { name: "Trials" }).first()).toContainText(
-    /cache_ttl_ms = \d+Searchn\d, n\dhit rate [\d.]+ → [\d.]+ \([\d.]+% ± [\d.]+% better\)Better/,
+    /cache_ttl_ms \d+ → \d+Betterhit rate [\d.]+ → [\d.]+ \([\d.]+% ± [\d.]+% better\)Searchn\d, n\d/,
   );
 });

@@ -56,7 +56,7 @@ function specOf(action: CustomAction): ActionSpec {
 }
 
 function facadeFor(actions: ActionSet) {
-  const faults = faultsOf(actions);
+  const faults = faultsOf(actions, ({ keywords }) => keywords !== undefined);
   return {
     faults,
     shapes: SHAPES as Readonly<Record<string, (nodes: readonly string[]) => readonly string[]>>,

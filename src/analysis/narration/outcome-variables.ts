@@ -10,6 +10,7 @@ import type { World } from "../../engine/world/world.ts";
 import { reachedFrom, readLeader, readQuorum } from "../../platform/foundation/consensus/index.ts";
 import {
   findProposal,
+  type Proposal,
   readVariables,
   takesProposals,
   variableOf,
@@ -52,35 +53,19 @@ export function proposed(
   }
   const own = events.filter((event) => textOf(event as EventWith<"proposal">, "proposal") === id);
   const decided = own.findLast((event) => event.name === "variables.proposal_decided");
+  const agreed = decided === undefined ? settings : settingsText(decided);
+  // A change without a vote has no event for its decision.
+  const decidedUs = (decided ?? answer ?? note.record).atUs;
+  const after = spanText(decidedUs - note.record.atUs);
+  const isForced = note.record.action.kind === "force";
+  const change = { whose, settings: agreed, after, decidedUs, isForced };
+  const later = afterDecision(findProposal(readVariables(world.nodes), id), own, change, say);
+  if (later !== undefined) return later;
   if (decided === undefined) {
     const state = replicated?.id === id ? replicated.transitions[1]?.state : undefined;
     if (state === undefined) return waiting(say("voting", { settings }));
     return final(say("proposal_ended", { whose, settings, state: stateText(state, say) }), toneOf(state));
   }
-  const agreed = settingsText(decided);
-  const undone = rollbacksIn(own, "guard");
-  if (undone[0] !== undefined) {
-    const [later, complaints] = [spanText(undone[0].atUs - decided.atUs), textOf(undone[0], "complaints")];
-    return final(
-      say("taken_back", { whose, settings: agreed, later, complaints, back: settingsOf(undone, id) }),
-      "warning",
-    );
-  }
-  const failed = rollbacksIn(own, "probation");
-  if (failed[0] !== undefined) {
-    const later = spanText(failed[0].atUs - decided.atUs);
-    return final(
-      say("failed_probation", { settings: agreed, later, back: settingsOf(failed, id) }),
-      "warning",
-    );
-  }
-  const after = spanText(decided.atUs - note.record.atUs);
-  const { state: now, probation } = findProposal(readVariables(world.nodes), id) ?? {};
-  // The events of a rollback follow a moment after the verdict.
-  if (probation !== undefined && probation !== "passed" && now === "active")
-    return waiting(say("on_probation", { settings: agreed, after }));
-  if (isAccepted(decided) && note.record.action.kind === "force")
-    return final(say("forced", { settings: agreed, after }), "good");
   if (isAccepted(decided) && own.some((event) => numberOf(event as EventWith<"electors">, "electors") === 0))
     return final(say("set_without_vote", { settings: agreed, after }), "good");
   const [accepts, rejects] = [textOf(decided, "accepts"), textOf(decided, "rejects")];
@@ -91,6 +76,45 @@ export function proposed(
     agreed === settings ? say("proposal_decided", verdict) : say("proposal_amended", { ...verdict, agreed }),
     toneOf(textOf(decided, "state")),
   );
+}
+
+interface DecidedChange {
+  readonly whose: string;
+  readonly settings: string;
+  readonly after: string;
+  readonly decidedUs: number;
+  readonly isForced: boolean;
+}
+
+/** A rollback, a probation or a forced change; undefined if the vote is all there is to tell. */
+function afterDecision(
+  proposal: Proposal | undefined,
+  own: readonly DomainEvent[],
+  { whose, settings, after, decidedUs, isForced }: DecidedChange,
+  say: Say,
+): OutcomeText | undefined {
+  const rollbacks = [...rollbacksIn(own, "guard"), ...rollbacksIn(own, "probation")];
+  const [first] = rollbacks;
+  if (first !== undefined) {
+    const back = settingsOf(rollbacks, textOf(first, "proposal"));
+    const facts = { settings, later: spanText(first.atUs - decidedUs), back };
+    if (textOf(first, "reason") === "guard")
+      return final(
+        say("taken_back", { ...facts, whose, complaints: textOf(first, "complaints") }),
+        "warning",
+      );
+    return final(say(isForced ? "forced_failed_probation" : "failed_probation", facts), "warning");
+  }
+  const { state, probation } = proposal ?? {};
+  // Only a leader emits events, so a change of leader can leave a rollback without any.
+  if (state === "rolled_back") return final(say("since_rolled_back", { settings }), "warning");
+  // The events of a rollback follow a moment after the verdict.
+  if (probation !== undefined && probation !== "passed" && state === "active")
+    return waiting(say(isForced ? "forced_on_probation" : "on_probation", { settings, after }));
+  if (!isForced) return undefined;
+  if (state === "accepted") return waiting(say("forced_waits", { settings }));
+  const hasTakenEffect = state === undefined || state === "active" || state === "settled";
+  return hasTakenEffect ? final(say("forced", { settings, after }), "good") : undefined;
 }
 
 /** A burst or a herd: how many of its proposals were put to a vote, refused or lost. */

@@ -79,7 +79,9 @@ export const manifest = {
       title: "Services",
       hint: "Every service on every node, firing alerts and six charts",
       keywords: [
+        "objectives",
         "health",
+        "SLO",
         "ConfigServer",
         "EventStore",
         "dependencies",

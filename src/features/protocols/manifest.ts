@@ -53,7 +53,7 @@ export const manifest = {
       title: "Proposals",
       needs: ["dashboard"],
       hint: "Each proposal with its vote and its messages, and all protocols compared",
-      keywords: ["coordination", "coordinator", "protocol", "vote", "quorum", "Byzantine"],
+      keywords: ["trials", "coordination", "coordinator", "protocol", "vote", "quorum", "Byzantine"],
       page: "Decisions",
       position: 1,
     },

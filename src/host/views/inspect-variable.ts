@@ -1,7 +1,9 @@
 /** The inspector's pages of a variable and of a proposal. */
 
+import { tellEvent } from "../../analysis/narration/narrate.ts";
 import { isYourProposal } from "../../analysis/run/proposers.ts";
 import type { Run } from "../../analysis/run/run.ts";
+import { isNamed } from "../../engine/world/domain-log.ts";
 import {
   type Change,
   changeOf,
@@ -52,7 +54,7 @@ export function inspectVariable(context: WhyContext, target: string): InspectorA
         title: "Proposals",
         rows: proposals.map((proposal) => ({
           text: `${proposal.changes.map(changeText).join(", ")} by ${proposerText(run, proposal)}`,
-          detail: proposal.state,
+          detail: stateText(proposal.state),
           target: proposal.id,
         })),
         empty: "No proposals yet.",
@@ -70,13 +72,14 @@ export function inspectProposal(context: WhyContext, target: string): InspectorA
   const times = run.scoreboard.proposals.get(target);
   const opened = times === undefined ? "before the retained events" : formatAt(times.openedAtUs);
   const news = newsAbout(run, ["proposal"], target) ?? times?.opened;
+  const withoutVote = whyWithoutVote(readVariables(run.world.nodes), proposal);
   const took =
     times?.decidedAtUs === undefined ? "not decided" : formatUs(times.decidedAtUs - times.openedAtUs);
   return {
     target,
     kind: "proposal",
     title: `Proposal ${proposal.number}: ${proposal.changes.map(({ variable, value }) => `${variable} = ${typeof value === "number" ? round3(value) : String(value)}`).join(", ")}`,
-    subtitle: proposal.state,
+    subtitle: stateText(proposal.state),
     gone: null,
     facts: [
       ...proposal.changes.map((change) => ({
@@ -87,13 +90,12 @@ export function inspectProposal(context: WhyContext, target: string): InspectorA
       { name: "Proposer", value: proposerText(run, proposal), target: null },
       {
         name: "Voting rule",
-        value:
-          whyWithoutVote(readVariables(run.world.nodes), proposal) ??
-          `${proposal.protocol ?? proposal.rule} of ${proposal.electorate.length} agents`,
+        value: withoutVote ?? `${proposal.protocol ?? proposal.rule} of ${proposal.electorate.length} agents`,
         target: null,
       },
       { name: "Opened", value: opened, target: null },
-      { name: "Decided after", value: took, target: null },
+      ...(withoutVote === null ? [{ name: "Decided after", value: took, target: null }] : []),
+      ...rollbackFacts(run, proposal, times?.openedAtUs),
     ],
     sections: [
       votesOf(proposal, metricOf(readVariables(run.world.nodes), proposal)),
@@ -102,6 +104,41 @@ export function inspectProposal(context: WhyContext, target: string): InspectorA
     actions: [],
     why: news === undefined ? null : whyOf(context, news),
   };
+}
+
+function stateText(state: string): string {
+  return state.replace("_", " ");
+}
+
+/** What the trial that ended a failed probation has measured. */
+function rollbackFacts(
+  run: Run,
+  { state, probation, changes }: Proposal,
+  openedUs: number | undefined,
+): InspectorAssigns["facts"] {
+  if (state !== "rolled_back" || probation !== "failed" || openedUs === undefined) return [];
+  const settings = changes.map(({ variable, value }) => `${variable} = ${String(value).slice(0, 60)}`);
+  const ended = run.domain
+    .withArchive()
+    .filter(isNamed("tuning.trial_ended"))
+    .find(
+      ({ atUs, data: { verdict, purpose, change } }) =>
+        atUs >= openedUs &&
+        verdict === "harmful" &&
+        (purpose === "probation" || purpose === "holdback") &&
+        String(change)
+          .split(" with ")
+          .some((one) => settings.includes(one)),
+    );
+  return ended === undefined
+    ? []
+    : [
+        {
+          name: "Rolled back",
+          value: tellEvent(ended, String, "operator", run.world.scenario.messages),
+          target: null,
+        },
+      ];
 }
 
 function proposerText(run: Run, { proposer, id }: Proposal): string {
@@ -134,7 +171,7 @@ function transitionsOf(proposal: Proposal): InspectorSection {
   return {
     title: "History",
     rows: proposal.transitions.map(({ state, index }) => ({
-      text: state,
+      text: stateText(state),
       detail: `log entry ${index}`,
       target: null,
     })),

@@ -116,7 +116,7 @@ export { summarizePlatform } from "./readings/summary.ts";
 export { provideTableScorer, readBaselines, readReport } from "./readings/table-scores.ts";
 export { readAgentStates, readServerState, readTeam } from "./readings/team.ts";
 export { readBestModel, trainedModelOf } from "./readings/trained-model.ts";
-export { type RollbackRow, readTuning, type TrialRow } from "./readings/trials.ts";
+export { type RollbackRow, readGoals, readTuning, type TrialRow } from "./readings/trials.ts";
 export type { BenchState } from "./registry/bench.ts";
 export {
   DRILL_RESULTS,
@@ -153,7 +153,7 @@ export {
 export { networkOf } from "./setup/training-parameters.ts";
 export { greenWhileMissed, OUTCOME_CHECKERS } from "./slo/checkers.ts";
 export { OBJECTIVE_DEFAULTS, SERVICE_LEVEL_OBJECTIVES, type ServiceLevelObjective } from "./slo/objective.ts";
-export { type ObjectiveReading, readObjectives } from "./slo/read-objectives.ts";
+export { type ObjectiveRow, readObjectiveRows, readObjectives } from "./slo/read-objectives.ts";
 export { reportOutcomes } from "./slo/report.ts";
 export { RESERVED_OBJECTIVE_IDS } from "./slo/wiring.ts";
 export { HOT_CALLS } from "./stages/call-flags.ts";
@@ -173,6 +173,5 @@ export { variablesOfFeatures } from "./tuning/feature-variable.ts";
 export { type Forecast, forecastProposal } from "./tuning/forecast.ts";
 export type { Trial } from "./tuning/loop/state.ts";
 export { TUNING_MESSAGES } from "./tuning/messages.ts";
-export { changeText, resultText } from "./tuning/node/narrate.ts";
 export { changesForPolicy, currentValue, decodedValue } from "./tuning/values.ts";
 export { hasLoop } from "./tuning/wiring.ts";

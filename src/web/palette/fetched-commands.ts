@@ -45,12 +45,13 @@ export function useFetchedCommands(): readonly Command[] {
 }
 
 /** Opens the fault panel at this fault, where its target is chosen. */
-function faultCommand({ id, title, what }: FaultFacade["faults"][number]): Command {
+function faultCommand({ id, title, what, keywords }: FaultFacade["faults"][number]): Command {
   return {
     id: `fault ${id}`,
     group: "Fault",
     text: title,
     description: what,
+    ...(keywords && { keywords, bias: 6 }),
     run: ({ uiStore }) =>
       uiStore.setState({ breakOpen: true, lesson: null, teachOpen: false, wantedFault: id }),
   };

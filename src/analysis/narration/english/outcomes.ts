@@ -100,6 +100,11 @@ export const OUTCOMES = {
     "{whose} proposal {settings} was amended to {agreed} and {state} {after} later ({accepts} for, {rejects} against).",
   set_without_vote: "{settings} was set {after} later, without a vote: this variable needs none.",
   forced: "{settings} was forced {after} later, without a vote.",
+  forced_waits: "{settings} was forced, and waits to take effect…",
+  forced_on_probation: "{settings} was forced {after} later, without a vote, and is on probation…",
+  forced_failed_probation:
+    "{settings} was forced, did harm, and was rolled back after {later}: {back} again.",
+  since_rolled_back: "{settings} took effect, and was then rolled back.",
   on_probation: "{settings} took effect {after} later, and is on probation…",
   failed_probation:
     "{settings} did harm during its probation, and was rolled back after {later}: {back} again.",

@@ -106,6 +106,11 @@ export const GERMAN_OUTCOMES: OutcomeMessages = {
     "{whose} Vorschlag {settings} wurde zu {agreed} geändert und {after} später {state} ({accepts} dafür, {rejects} dagegen).",
   set_without_vote: "{settings} wurde {after} später ohne Abstimmung gesetzt: Diese Variable braucht keine.",
   forced: "{settings} wurde {after} später ohne Abstimmung erzwungen.",
+  forced_waits: "{settings} wurde erzwungen und tritt noch nicht in Kraft…",
+  forced_on_probation: "{settings} wurde {after} später ohne Abstimmung erzwungen und ist in der Probezeit…",
+  forced_failed_probation:
+    "{settings} wurde erzwungen, hat geschadet und wurde nach {later} zurückgerollt: wieder {back}.",
+  since_rolled_back: "{settings} trat in Kraft und wurde dann zurückgerollt.",
   on_probation: "{settings} trat {after} später in Kraft und ist in der Probezeit…",
   failed_probation:
     "{settings} hat in der Probezeit geschadet und wurde nach {later} zurückgerollt: wieder {back}.",

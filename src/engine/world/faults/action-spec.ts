@@ -64,6 +64,8 @@ export interface ActionSpec<A = Action> {
   readonly title: string;
   /** What happens, in one sentence. */
   readonly what: string;
+  /** Words by which the search finds it. With them, the fault panel offers it even if it is no fault. */
+  readonly keywords?: readonly string[];
   readonly target: TargetKind;
   readonly fields: readonly FieldSpec[];
   /** True when at least one of the optional fields has to be given. */

@@ -3,7 +3,7 @@
 import { err, type Result } from "../../base/index.ts";
 import type { Action } from "./action.ts";
 import type { ActionSet } from "./action-set.ts";
-import type { FaultFamily, FieldSpec, TargetKind } from "./action-spec.ts";
+import type { ActionSpec, FaultFamily, FieldSpec, TargetKind } from "./action-spec.ts";
 import { parseAction } from "./parse-action.ts";
 
 export type FaultParameter = FieldSpec;
@@ -19,12 +19,17 @@ export interface FaultFacts {
   readonly parameters: readonly FaultParameter[];
   /** Whether the fault accepts a duration, after which a plan ends it. */
   readonly canLast: boolean;
+  readonly keywords?: readonly string[];
 }
 
-export function faultsOf(actions: ActionSet): readonly FaultFacts[] {
+/** `isWanted` admits actions of other roles too. */
+export function faultsOf(
+  actions: ActionSet,
+  isWanted?: (spec: ActionSpec) => boolean,
+): readonly FaultFacts[] {
   return actions.specs
-    .filter(({ role }) => role === "fault")
-    .map(({ kind, family, title, what, target, fields, end }) => ({
+    .filter((spec) => spec.role === "fault" || isWanted?.(spec))
+    .map(({ kind, family, title, what, target, fields, end, keywords }) => ({
       id: kind,
       family,
       title,
@@ -32,6 +37,7 @@ export function faultsOf(actions: ActionSet): readonly FaultFacts[] {
       target,
       parameters: fields,
       canLast: end !== undefined,
+      ...(keywords && { keywords }),
     }));
 }
 

@@ -1,9 +1,12 @@
 // `force`: a user's change without a vote, from the plan line to what the pages and the summary say of it.
 
 import { expect, test } from "vitest";
+import { outcomeOf } from "../../../analysis/narration/outcome.ts";
 import { outcomesOf } from "../../../analysis/run/input-outcomes.ts";
 import { playFeatures } from "../../../dev/testkit/sim/play-features.ts";
 import { checkAction } from "../../../engine/world/check-action.ts";
+import { inspectProposal } from "../../../host/views/inspect-variable.ts";
+import { readHistory } from "../view/history.ts";
 import { createTuningReading } from "../view/tuning.ts";
 
 const SMALL = {
@@ -24,11 +27,28 @@ test("a forced value needs no vote, is on probation, and is rolled back when it 
   };
   expect(summaryAt(5.2).variables).toMatchObject({ learning_rate: { value: 1 }, momentum: { value: 0.99 } });
   expect(card()).toEqual(["on probation", true]);
+  const banner = () => outcomeOf(run.world, run.notes[0], run.inputEffects);
+  expect(banner()).toMatchObject({
+    pending: true,
+    text: expect.stringMatching(/was forced .* on probation/),
+  });
+  expect(readHistory(run, ["learning_rate", "momentum"]).markers.map(({ label }) => label)).toEqual([
+    "lr 1, momentum 0.99",
+  ]);
   const { variables, proposals, rollbacks } = summaryAt(9);
   expect(variables.learning_rate).toEqual({ value: 0.1, version: 3 });
   expect(proposals[0]).toMatchObject({ by: "user", for: 0, against: 0, outcome: "rolled_back" });
   expect(rollbacks).toHaveLength(1);
   expect(card()).toEqual(["rolled back", false]);
+  expect(banner()).toMatchObject({
+    tone: "warning",
+    text: expect.stringMatching(/was forced, did harm, and was rolled back after .*: learning_rate = 0.1/),
+  });
+  const { id } = createTuningReading()(run, {}).proposal;
+  const { subtitle, facts } = inspectProposal({ run, timeline: undefined, params: {} }, id);
+  const factsByName = Object.fromEntries(facts.map(({ name, value }) => [name, value]));
+  expect([subtitle, factsByName["Decided after"]]).toEqual(["rolled back", undefined]);
+  expect(factsByName["Rolled back"]).toMatch(/failed its probation: .* is [\d.]+, against [\d.]+/);
   expect(outcomesOf(run).map(({ status }) => status)).toEqual(["done"]);
 });
 
@@ -43,6 +63,16 @@ test("the card shows the live variables, and the form offers the settings that c
   const names = variables.map(({ name }) => name);
   expect(names).toEqual(expect.arrayContaining(["agents.task_interval_ms", "serving.batch_wait_ms"]));
   expect(names.filter((name) => /^(health\.|events\.|cluster\.|serving\.batch_size)/.test(name))).toEqual([]);
+});
+
+test("nobody is suspected while the voters wait for a live trial", () => {
+  const plan = "at 3 s: propose inference_batch_size = 3";
+  const { run, summaryAt } = playFeatures({ ...SMALL, edition: 2, with: "serving", tuning: "off" }, plan);
+  const [trial] = summaryAt(7).trials;
+  expect((trial.endedAtUs ?? 7e6) - trial.startedAtUs).toBeGreaterThan(1_600_000);
+  expect(
+    run.domain.withArchive().filter(({ name }) => name === "coordination.participant_suspected"),
+  ).toEqual([]);
 });
 
 test("edition 1 refuses it", () => {

@@ -17,21 +17,27 @@ interface BallotProps {
 export function Ballot({ proposal, select }: BallotProps): ReactNode {
   const { id, state, changes, by, votes, withoutVote } = proposal;
   const isLabelled = votes.length <= LABELLED_VOTES_MAX;
+  const isUndone = state === "rolled_back";
+  const restored = changes.map((one) => `${one.variable} is ${valueText(one.baseValue)} again`).join(", ");
   const wanted = changes
     .map(
       (one) =>
         `${one.variable} ${valueText(one.baseValue)} → ${valueText(one.value)}${one.proposedValue === undefined ? "" : ` (proposed: ${valueText(one.proposedValue)})`}`,
     )
     .join(", ");
-  const author = `by ${by === "user" ? "you" : by}`;
-  const isPlainWrite = withoutVote !== null && !proposal.isOnProbation && state !== "rolled_back";
+  const who = by === "user" ? "you" : by;
+  const change = isUndone ? restored : wanted;
+  const author = isUndone
+    ? `(${who} had asked for ${changes.map((one) => valueText(one.value)).join(", ")})`
+    : `by ${who}`;
+  const isPlainWrite = withoutVote !== null && !proposal.isOnProbation && !isUndone;
   const tally = tallyText(proposal);
   return (
     <>
       <div className="ballot-line">
-        <p title={`${wanted} ${author}`}>
+        <p title={`${change} ${author}`}>
           <b>{isPlainWrite ? "Set without a vote" : stateText(proposal)}:</b>{" "}
-          <span className="data">{wanted}</span> <span className="platform-quiet">{author}</span>
+          <span className="data">{change}</span> <span className="platform-quiet">{author}</span>
         </p>
         <button type="button" className="platform-link" onClick={() => select(id)}>
           Why?

@@ -8,7 +8,7 @@ import { capitalised } from "../view/messages.ts";
 
 /** "config_server" becomes "config server"; "agent_01" is a name and stays. */
 export function plainWords(text: string): string {
-  return text.replace(/_(?!\d)/g, " ");
+  return text.replace(/_(?!\d)/g, " ").replace(/\bslo\b/g, "SLO");
 }
 
 export function serviceName(name: string): string {

@@ -1,7 +1,7 @@
 /** The service-level objectives, with how fast each uses its error budget. */
 
-import type { ReactNode } from "react";
-import type { ObjectiveReading } from "../../../platform/cluster/index.ts";
+import { type ReactNode, useMemo } from "react";
+import type { ObjectiveRow } from "../../../platform/cluster/index.ts";
 import { Card } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { Status } from "./page-elements.tsx";
@@ -10,48 +10,80 @@ function percent(share: number | null): string {
   return share === null ? "–" : `${Number((100 * share).toFixed(2))}%`;
 }
 
-function goodShare({ good, bad }: ObjectiveReading): number | null {
+function goodShare({ good, bad }: ObjectiveRow): number | null {
   return good + bad === 0 ? null : good / (good + bad);
 }
 
-function burnColumn(title: string, rate: (row: ObjectiveReading) => number | null): Column<ObjectiveReading> {
-  const render = (row: ObjectiveReading): string => rate(row)?.toFixed(1).concat("×") ?? "–";
-  return { title, value: rate, render, numeric: true, widthPx: 120 };
+function burnColumn(title: string, rate: (row: ObjectiveRow) => number | null): Column<ObjectiveRow> {
+  const render = (row: ObjectiveRow): string => rate(row)?.toFixed(1).concat("×") ?? "–";
+  return { title, value: rate, render, numeric: true, widthPx: 136 };
 }
 
-const COLUMNS: readonly Column<ObjectiveReading>[] = [
-  { title: "Objective", value: ({ title }) => title, widthPx: 170 },
-  {
-    title: "State",
-    value: ({ status }) => status,
-    render: ({ status }) =>
-      status === "met" ? status : <Status tone="bad">{status.replace("_", " ")}</Status>,
-    widthPx: 96,
-  },
-  { title: "Goal", value: ({ goal }) => goal },
-  {
-    title: "Target",
-    value: ({ target }) => target,
-    render: ({ target }) => percent(target),
-    numeric: true,
-    widthPx: 88,
-  },
-  { title: "Actual", value: goodShare, render: (row) => percent(goodShare(row)), numeric: true, widthPx: 88 },
-  burnColumn("Burn, short", ({ shortBurnRate }) => shortBurnRate),
-  burnColumn("Burn, long", ({ longBurnRate }) => longBurnRate),
-];
+/** An objective can be below its target before its alert fires, and after it has resolved. */
+function stateOf(row: ObjectiveRow): string {
+  if (row.status !== "met") return row.status.replace("_", " ");
+  return (goodShare(row) ?? 1) < row.target ? "at risk" : "met";
+}
 
-export function ObjectivesTable({
-  objectives,
-}: {
-  readonly objectives: readonly ObjectiveReading[];
-}): ReactNode {
+/** "8 s", or `otherwise` if the objectives' windows differ. */
+function windowText(windowsUs: readonly number[], otherwise: string): string {
+  return new Set(windowsUs).size === 1 ? `${(windowsUs[0] ?? 0) / 1e6} s` : otherwise;
+}
+
+/** The first three fit a phone. */
+function columnsOf(short: string, long: string): readonly Column<ObjectiveRow>[] {
+  return [
+    { title: "Objective", value: ({ title }) => title, widthPx: 144 },
+    {
+      title: "State",
+      value: stateOf,
+      render: (row) =>
+        stateOf(row) === "met" ? (
+          "met"
+        ) : (
+          <Status tone={row.status === "met" ? "warning" : "bad"}>{stateOf(row)}</Status>
+        ),
+      widthPx: 80,
+    },
+    {
+      title: `Actual, ${long}`,
+      value: goodShare,
+      render: (row) => percent(goodShare(row)),
+      numeric: true,
+      widthPx: 100,
+    },
+    {
+      title: "Target",
+      value: ({ target }) => target,
+      render: ({ target }) => percent(target),
+      numeric: true,
+      widthPx: 88,
+    },
+    { title: "Goal", value: ({ goal }) => goal },
+    burnColumn(`Burn rate, ${short}`, ({ shortBurnRate }) => shortBurnRate),
+    burnColumn(`Burn rate, ${long}`, ({ longBurnRate }) => longBurnRate),
+  ];
+}
+
+export function ObjectivesTable({ objectives }: { readonly objectives: readonly ObjectiveRow[] }): ReactNode {
+  const short = windowText(
+    objectives.map(({ shortWindowUs }) => shortWindowUs),
+    "short",
+  );
+  const long = windowText(
+    objectives.map(({ longWindowUs }) => longWindowUs),
+    "long",
+  );
+  const columns = useMemo(() => columnsOf(short, long === short ? "long" : long), [short, long]);
   if (objectives.length === 0) return null;
   return (
-    <Card title="Service-level objectives" hint="A burn rate of 1× uses the error budget exactly">
+    <Card
+      title="Service-level objectives"
+      hint="At risk: below target. Missed: both windows burn the error budget too fast (by default 2×)"
+    >
       <Table
         label="Objectives"
-        columns={COLUMNS}
+        columns={columns}
         rows={objectives}
         rowId={({ id }) => id}
         visibleRowsMax={8}

@@ -12,7 +12,7 @@ import type { Run } from "../../../analysis/run/run.ts";
 import type { Sample } from "../../../analysis/run/samples.ts";
 import type { AssignsByView } from "../../../host/assigns/views.ts";
 import { type LiveView, textParam, type ViewParams } from "../../../host/live-view.ts";
-import { alertRulesIn, readAlertHistory, readObjectives } from "../../../platform/cluster/index.ts";
+import { alertRulesIn, readAlertHistory, readObjectiveRows } from "../../../platform/cluster/index.ts";
 import { hasPlatform } from "./has-platform.ts";
 import type { MetricRow, PrometheusData, RuleRow } from "./prometheus-assigns.ts";
 
@@ -31,7 +31,7 @@ export function createAlertsView(): LiveView<"alerts"> {
     const version = PROMETHEUS_VERSIONS.find((one) => one === params["prometheus"]) ?? DEFAULT_VERSION;
     if (imported?.text !== text || imported.version !== version)
       imported = { text, version, read: createRulesReader(text, version) };
-    const objectives = readObjectives(world.nodes);
+    const objectives = readObjectiveRows(world.nodes);
     return {
       objectives,
       rules: world.nodes

@@ -10,7 +10,7 @@ import type {
   ClusterStatus,
   ConfigReading,
   EventTotals,
-  ObjectiveReading,
+  ObjectiveRow,
   Outage,
   PredictionsReading,
   ProposalReading,
@@ -140,7 +140,7 @@ export interface ServicesData {
   readonly hung: readonly { readonly pid: string; readonly canResume: boolean }[];
   /** The firing ones, then the recently resolved ones; newest first. */
   readonly alerts: readonly AlertRecord[];
-  readonly objectives: readonly ObjectiveReading[];
+  readonly objectives: readonly ObjectiveRow[];
   readonly charts: HealthCharts;
   readonly config: ConfigReading;
   readonly fallback: Fallback;
@@ -152,7 +152,7 @@ export interface ServicesData {
 export type Fallback = Readonly<Record<"live" | "behind" | "cache" | "expired" | "waiting", number>>;
 
 export interface AlertsData {
-  readonly objectives: readonly ObjectiveReading[];
+  readonly objectives: readonly ObjectiveRow[];
   /** Without those of the objectives. */
   readonly rules: readonly { readonly id: string; readonly title: string }[];
   /** Newest first. */

@@ -81,10 +81,15 @@ export function readHistory(run: Run, variables: readonly string[]): History {
 
 function changeMarkers(run: Run, shown: readonly string[]): History["markers"] {
   const { variables } = readTeam(run.world.nodes);
-  return run.scoreboard.activations.flatMap(({ variable, version, atUs }) => {
+  const changes = run.scoreboard.activations.flatMap(({ variable, version, atUs }) => {
     const value = variables[variable]?.history.find((one) => one.version === version)?.value;
     if (version === 1 || value === undefined || !shown.includes(variable)) return [];
     const label = variable === "optimiser" ? String(value) : `${SHORT_NAMES[variable] ?? variable} ${value}`;
     return { atS: atUs / 1_000_000, label };
   });
+  // Variables that changed together share one marker, since the chart has room for one label at a time.
+  const labels = new Map<number, string>();
+  for (const { atS, label } of changes)
+    labels.set(atS, labels.has(atS) ? `${labels.get(atS)}, ${label}` : label);
+  return Array.from(labels, ([atS, label]) => ({ atS, label }));
 }

@@ -28,28 +28,35 @@ const PROPOSAL_COLUMNS: readonly Column<ProposalRow>[] = [
   { title: "Messages", value: ({ messages }) => messages, numeric: true, widthPx: 92 },
 ];
 
+/** The first two fit a phone. */
 const TRIAL_COLUMNS: readonly Column<TrialRow>[] = [
-  { title: "No.", value: ({ number }) => number, numeric: true, widthPx: 56 },
-  { title: "Values", value: ({ values }) => values, render: ({ values }) => wrapped(values), widthPx: 230 },
-  { title: "Purpose", value: ({ purpose }) => purpose, widthPx: 92 },
-  { title: "Runs on", value: ({ where }) => where, widthPx: 92 },
-  { title: "Pooled result", value: ({ result }) => result, render: ({ result }) => wrapped(result) },
+  { title: "Change", value: ({ values }) => values, render: ({ values }) => wrapped(values), widthPx: 216 },
   {
     title: "Verdict",
     value: ({ verdict }) => verdict,
-    render: ({ verdict, explanation }) => (
-      <span className="decisions-cell" title={explanation}>
-        {verdict}
-      </span>
-    ),
-    widthPx: 200,
+    render: ({ verdict }) => wrapped(verdict),
+    widthPx: 104,
   },
+  { title: "Pooled result", value: ({ result }) => result, render: ({ result }) => wrapped(result) },
+  { title: "Purpose", value: ({ purpose }) => purpose, widthPx: 92 },
+  { title: "Runs on", value: ({ where }) => where, widthPx: 92 },
+  {
+    title: "Started",
+    value: ({ startedUs }) => startedUs,
+    render: ({ startedUs }) => (startedUs === null ? "–" : `${(startedUs / 1e6).toFixed(1)} s`),
+    numeric: true,
+    widthPx: 84,
+  },
+  { title: "No.", value: ({ number }) => number, numeric: true, widthPx: 64 },
 ];
 
 export function TrialsCard({ trials }: Pick<CoordinationData, "trials">): ReactNode {
   if (trials === null) return null;
+  const count = trials[0]?.number ?? 0;
+  const kept = count > trials.length ? `, the newest ${trials.length} listed` : "";
+  const metricNotes = new Set(trials.flatMap(({ metricNote }) => metricNote ?? []));
   return (
-    <Card title="Trials" hint="Each compares new values with the current ones">
+    <Card title="Trials" hint={`${count} so far${kept}. Each compares new values with the current ones`}>
       <Table
         label="Trials"
         columns={TRIAL_COLUMNS}
@@ -58,7 +65,13 @@ export function TrialsCard({ trials }: Pick<CoordinationData, "trials">): ReactN
         visibleRowsMax={8}
         empty="No trials yet."
       />
+      {Array.from(metricNotes, (note) => (
+        <p key={note} className="decisions-note">
+          {note}
+        </p>
+      ))}
       <p className="decisions-note">
+        “No gain”: any gain is too small to matter. “Needs more data”: the trial ended before it could tell.
         The margin is that of 95% confidence. A holdback gives a few nodes the old value again, to see whether
         a change on probation is the cause of harm.
       </p>

@@ -23,11 +23,12 @@ export interface TrialRow {
   readonly purpose: string;
   /** The nodes or agents that measured it. */
   readonly where: string;
-  /** The pooled metric with the old and the new values. */
+  readonly startedUs: number | null;
+  /** The pooled metric with the old and the new values, or the constraint that decided. */
   readonly result: string;
   readonly verdict: string;
-  /** The verdict as a sentence. */
-  readonly explanation: string;
+  /** What a live metric measures, such as how failed requests count in it. */
+  readonly metricNote: string | null;
 }
 
 export interface Lane {

@@ -24,3 +24,20 @@ test("the promotion of a canary that measured worse names the tolerance, unless 
   );
   expect(told(BY_USER)).toBe("Model version 3 was promoted: requested by the user.");
 });
+
+test("a trial's result names failed requests in words, and explains their penalty", () => {
+  const ended = (result: string): string =>
+    tellEvent(
+      { name: "tuning.trial_ended", node: 0, seq: 1, atUs: 0, data: { change: "x = 1", result } },
+      String,
+      "operator",
+      { en },
+    );
+  expect(ended("is better, judged by serving.failed per serving.response_ms")).toBe(
+    "x = 1 is better, judged by the share of failed requests.",
+  );
+  expect(ended("is worse: p95 latency (ms) is 2990, against 85 with the old value")).toBe(
+    "x = 1 is worse: p95 latency (ms) is 2990, against 85 with the old value (a failed request counts as 3 s).",
+  );
+  expect(ended("is worse: p95 latency (ms) is 172, against 85 with the old value")).not.toContain("failed");
+});

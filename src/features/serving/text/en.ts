@@ -1,11 +1,29 @@
 /** English sentences for the events of this feature. */
 
 import type { MessagesFor } from "../../../engine/world/messages.ts";
+import { TUNING_MESSAGES } from "../../../platform/cluster/index.ts";
 import { TOLERANCE } from "../model/canary-analysis.ts";
 import type { REQUEST_EVENTS, SERVING_EVENTS } from "../model/events.ts";
+import { FAILURE_PENALTY_US, METRICS } from "../model/metrics.ts";
 import { BY_USER } from "../model/registry.ts";
 
+/** A percentile is read from a histogram, so the penalty comes out slightly lower. */
+const PENALTY_MS_MIN = (0.98 * FAILURE_PENALTY_US) / 1_000;
+
+/** A trial's result with the constraint on failures in words, and with the penalty explained. */
+function plainResult(result: string): string {
+  const constraint = `${METRICS.failed.id} per ${METRICS.responseMs.id}`;
+  const latenciesMs = /p95 latency \(ms\) is ([\d.]+), against ([\d.]+)/.exec(result)?.slice(1) ?? [];
+  const isPenalty = latenciesMs.some((ms) => Number(ms) >= PENALTY_MS_MIN);
+  const note = isPenalty ? ` (a failed request counts as ${FAILURE_PENALTY_US / 1_000_000} s)` : "";
+  return `${result.replace(constraint, "the share of failed requests")}${note}`;
+}
+
 export const en = {
+  "tuning.trial_ended": {
+    ...TUNING_MESSAGES["tuning.trial_ended"],
+    fields: ({ data }) => ({ change: data.change, result: plainResult(String(data.result)) }),
+  },
   "serving.first_version": "Model version {version} from {source} is live.",
   "serving.canary_started":
     "Model version {version} from {source} is the canary, with {percent}% of the requests.",
@@ -30,4 +48,6 @@ export const en = {
   "serving.answered": "Your inference request got status {status} after {latencyUs}: {result}.",
   "serving.request_received": "An inference request reached {node}.",
   "serving.request_ended": "An inference request on {node} ended after {responseUs} ({outcome}).",
-} satisfies MessagesFor<typeof SERVING_EVENTS & typeof REQUEST_EVENTS>;
+} satisfies MessagesFor<
+  typeof SERVING_EVENTS & typeof REQUEST_EVENTS & Pick<typeof TUNING_MESSAGES, "tuning.trial_ended">
+>;

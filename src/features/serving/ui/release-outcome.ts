@@ -32,7 +32,24 @@ function ofPromoted(subject: ReleasedVersion, { peakError }: Release): TopicOutc
   };
 }
 
-export function releaseOutcome(release: Release, requestsPerSecond: number): TopicOutcome {
+/** The error budget of the objective on request errors. */
+const FAILED_SHARE_MAX = 0.01;
+
+/** Failing requests come first, whatever the release does. `lastSecond` is what the clients got. */
+export function releaseOutcome(
+  release: Release,
+  requestsPerSecond: number,
+  lastSecond?: { readonly succeeded: number; readonly failed: number } | null,
+): TopicOutcome {
+  const outcome = ofRelease(release, requestsPerSecond);
+  const { succeeded = 0, failed = 0 } = lastSecond ?? {};
+  if (release.stable === null || failed <= FAILED_SHARE_MAX * (succeeded + failed)) return outcome;
+  const failures = `${percentText(failed / (succeeded + failed))} of the requests fail: ${failed} of ${succeeded + failed} in the last second.`;
+  const text = release.subject?.flaw == null ? failures : `${failures} ${outcome.text}`;
+  return { tone: outcome.tone === "bad" ? "bad" : "warning", text };
+}
+
+function ofRelease(release: Release, requestsPerSecond: number): TopicOutcome {
   const { stable, canary, subject } = release;
   if (stable === null)
     return { tone: "pending", text: "No model is live yet: the agents are training the first one." };

@@ -69,7 +69,7 @@ export function ReleaseScene(props: ReleasePictureProps): ReactNode {
         <Label at={{ x, y: y - (isNarrow ? 9 : 20) }} size={15} isBold>
           Gateway
         </Label>
-        <Label at={{ x, y: y + (isNarrow ? 10 : 2) }}>{`${answersPerSecond} requests a second`}</Label>
+        <Label at={{ x, y: y + (isNarrow ? 10 : 2) }}>{`${answersPerSecond} answers a second`}</Label>
         {isNarrow ? null : (
           <Label at={{ x, y: y + 21 }} size={12} tone="quiet">
             checks every answer

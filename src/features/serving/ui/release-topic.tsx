@@ -41,7 +41,7 @@ export function ReleaseTopic({ assigns, act, playing, drawTimeUs }: ServingProps
     },
     wait: undefined,
   };
-  const outcome = releaseOutcome(release, settings.requestsPerSecond);
+  const outcome = releaseOutcome(release, settings.requestsPerSecond, lastSecond);
   const scene = { release, deploy, withdraw, canaryPercent: settings.canaryPercent };
   const action = isWaiting
     ? { label: "Waiting for the first model…", onPress: undefined }

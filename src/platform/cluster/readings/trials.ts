@@ -2,11 +2,13 @@
 
 import type { Node } from "../../../engine/kernel/index.ts";
 import { findProposal } from "../../mabeam/variables/index.ts";
+import { type Goal, LOOP } from "../tuning/loop/config.ts";
 import {
   type LoopView,
   NO_TUNING,
   type Purpose,
   type Source,
+  type Trial,
   TUNING,
   type Tuning,
   type Values,
@@ -19,6 +21,17 @@ import { readTeam } from "./team.ts";
 /** Empty in an edition without the loop. */
 export function readTuning(nodes: readonly Node[]): Tuning {
   return (readTeam(nodes) as Partial<LoopView>)[TUNING] ?? NO_TUNING;
+}
+
+/** The metrics that judge a live trial: its objective, and the constraint that decided it in the objective's place. */
+export function readGoals(
+  nodes: readonly Node[],
+  { study, decidedBy }: Trial,
+): { readonly objective: Goal | undefined; readonly decisive: Goal | undefined } {
+  const loop = nodes[0] && LOOP.valuesIn(nodes[0])[0];
+  const own = loop?.studies.find(({ id }) => id === study);
+  const goals = [...(own?.constraints ?? []), ...(loop?.goals ?? [])];
+  return { objective: own?.objective, decisive: goals.find(({ key }) => key === decidedBy) };
 }
 
 /** A row of `summary.trials`. */

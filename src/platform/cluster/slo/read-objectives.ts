@@ -78,3 +78,21 @@ export function readObjectives(
     };
   });
 }
+
+/** For pages, which name the windows. */
+export interface ObjectiveRow extends ObjectiveReading {
+  readonly shortWindowUs: number;
+  readonly longWindowUs: number;
+}
+
+export function readObjectiveRows(nodes: readonly Node[]): readonly ObjectiveRow[] {
+  const readings = readObjectives(nodes);
+  return nodes
+    .slice(0, 1)
+    .flatMap(objectivesIn)
+    .map(({ shortWindowUs, longWindowUs }, at) => ({
+      ...(readings[at] as ObjectiveReading),
+      shortWindowUs,
+      longWindowUs,
+    }));
+}

@@ -3,6 +3,7 @@
  *
  * It judges from the replicated state, and only where its node leads: the copy of a node that is cut off would make
  * everybody look silent. A participant owes a vote while the proposal is open, and an acknowledgement once it is active.
+ * Voters that wait for a trial owe nothing until it has ended.
  * Where a protocol decides, votes reach the log only at the end, so the monitor asks for the status of the session.
  */
 
@@ -59,9 +60,17 @@ export type MonitorState = {
   readonly proposals: readonly ProposalHealth[];
 };
 
+/** Until when the voters on a proposal wait for its trial: Infinity while that runs, undefined without one. */
+type TrialEnd = (ctx: Context, proposal: string) => number | undefined;
+
 /** By the number of the proposal. */
 type Statuses = ReadonlyMap<number, SessionStatus | undefined>;
 const NO_SESSIONS: Statuses = new Map();
+
+interface Sources {
+  readonly sessions: Statuses;
+  readonly trialEndUs: TrialEnd;
+}
 
 function hasAnswered(
   view: VariablesState,
@@ -80,12 +89,14 @@ function judge(
   ctx: Context,
   view: VariablesState,
   proposal: Proposal,
-  { known, sessions }: { readonly known?: ProposalHealth; readonly sessions: Statuses },
+  { known, sessions, trialEndUs }: Sources & { readonly known?: ProposalHealth },
 ): ProposalHealth {
   const { id, number, state, electorate } = proposal;
   const sinceUs = known?.state === state && !ctx.hasDefect(RESTARTS_CLOCK) ? known.sinceUs : ctx.now();
   const session = sessions.get(number);
-  const silentUs = ctx.now() - (session?.phases.at(-1)?.startUs ?? sinceUs);
+  const askedUs = session?.phases.at(-1)?.startUs ?? sinceUs;
+  const isLate = state === "open" && ctx.now() - askedUs >= SUSPECT_AFTER_US;
+  const silentUs = ctx.now() - Math.max(askedUs, (isLate ? trialEndUs(ctx, id) : undefined) ?? askedUs);
   const suspicions = (known?.suspicions ?? []).map((one) => {
     if (one.hasAnswered || !hasAnswered(view, proposal, one, session)) return one;
     record(ctx, "coordination.participant_answered", {
@@ -110,17 +121,17 @@ function judge(
   return { id, number, state, sinceUs, status, participants: electorate.length, suspicions };
 }
 
-function look(ctx: Context, known: readonly ProposalHealth[], sessions: Statuses): readonly ProposalHealth[] {
+function look(ctx: Context, known: readonly ProposalHealth[], sources: Sources): readonly ProposalHealth[] {
   const view = localView(ctx);
   const updated = known.flatMap((one) => {
     if (one.status === "ended") return [one];
     const proposal = findProposal(view, one.id);
-    return proposal === undefined ? [] : [judge(ctx, view, proposal, { known: one, sessions })];
+    return proposal === undefined ? [] : [judge(ctx, view, proposal, { ...sources, known: one })];
   });
   const fresh = view.proposals.filter(
     ({ id, state }) => !isTerminal(state) && !known.some((one) => one.id === id),
   );
-  return [...updated, ...fresh.map((one) => judge(ctx, view, one, { sessions }))].slice(-PROPOSALS_KEPT);
+  return [...updated, ...fresh.map((one) => judge(ctx, view, one, sources))].slice(-PROPOSALS_KEPT);
 }
 
 /** The timer runs only while there is something to do, so followers are idle. */
@@ -139,10 +150,10 @@ function isWatching(ctx: Context, { isLeader }: MonitorState): boolean {
   return isLeader && !isFlagOff(ctx, "coordination_health");
 }
 
-function handle(ctx: Context, message: Term, state: MonitorState, sessions = NO_SESSIONS): MonitorState {
+function handle(ctx: Context, message: Term, state: MonitorState, sources: Sources): MonitorState {
   if (isTagged(message, "timeout")) {
     const proposals = isWatching(ctx, state)
-      ? look(ctx, state.proposals, sessions)
+      ? look(ctx, state.proposals, sources)
       : state.proposals.filter(({ status }) => status === "ended");
     return connected(ctx, { ...state, timer: null, proposals });
   }
@@ -155,25 +166,29 @@ function handle(ctx: Context, message: Term, state: MonitorState, sessions = NO_
 /** `statusOf` asks the protocol engine about the session of a proposal, and may wait. */
 export function createCoordinationMonitor(
   statusOf: (ctx: Context, proposalNumber: number) => Blocking<SessionStatus | undefined>,
+  trialEndUs: TrialEnd,
 ): Module {
+  const withoutSessions = { sessions: NO_SESSIONS, trialEndUs };
   function* askFirst(ctx: Context, message: Term, state: MonitorState, open: readonly Proposal[]) {
     const sessions = new Map<number, SessionStatus | undefined>();
     for (const { number } of open) sessions.set(number, yield* statusOf(ctx, number));
-    return noreply(armed(ctx, handle(ctx, message, state, sessions)));
+    return noreply(armed(ctx, handle(ctx, message, state, { sessions, trialEndUs })));
   }
   return defineServer<MonitorState>(COORDINATION_MONITOR, {
     init: (ctx) =>
       started(armed(ctx, connected(ctx, { consensus: null, isLeader: false, timer: null, proposals: [] }))),
     handleCall(ctx, request: Term, _from, state) {
       if (request !== "assess") return reply(["error", "unknown_request"], state);
-      const proposals = isWatching(ctx, state) ? look(ctx, state.proposals, NO_SESSIONS) : state.proposals;
+      const proposals = isWatching(ctx, state)
+        ? look(ctx, state.proposals, withoutSessions)
+        : state.proposals;
       return reply(proposals, { ...state, proposals });
     },
     handleInfo(ctx, message, state) {
       const watched = isTagged(message, "timeout") && isWatching(ctx, state) ? localView(ctx).proposals : [];
       const open = watched.filter((one) => one.state === "open" && one.protocol !== undefined);
       if (open.length > 0) return askFirst(ctx, message, state, open);
-      return noreply(armed(ctx, handle(ctx, message, state)));
+      return noreply(armed(ctx, handle(ctx, message, state, withoutSessions)));
     },
   });
 }

@@ -1,7 +1,8 @@
 /** A node's copy of the loop's replicated state, and the way to its coordinator. */
 
 import type { Context, Term } from "../../../../engine/kernel/index.ts";
-import { type LoopView, NO_TUNING, TUNER, TUNING } from "../loop/state.ts";
+import { LOOP } from "../loop/config.ts";
+import { isProbation, type LoopView, NO_TUNING, TUNER, TUNING } from "../loop/state.ts";
 import type { ToCoordinator } from "./coordinator.ts";
 
 export const VIEW_ROW = "view";
@@ -13,6 +14,15 @@ export const NUDGE = "tuning_nudge";
 
 export function loopView(ctx: Context): LoopView {
   return (ctx.tableExists(TUNER) && (ctx.tableGet(TUNER, VIEW_ROW) as LoopView | undefined)) || NO_VIEW;
+}
+
+/** When the trial that the voters on a proposal wait for has ended: Infinity while it runs, undefined without one. */
+export function trialEndUs(ctx: Context, proposal: string): number | undefined {
+  if (LOOP.valuesIn(ctx).length === 0) return undefined;
+  const trial = loopView(ctx)[TUNING].trials.findLast(
+    (one) => one.proposal === proposal && !isProbation(one),
+  );
+  return trial && (trial.endedUs ?? Number.POSITIVE_INFINITY);
 }
 
 /** It may be lost. */
