@@ -27,6 +27,7 @@ export const TUNING_MESSAGES = {
       by: "cause",
       cases: {
         load: "The load has changed, so the agents drop their evidence on {study} and measure again.",
+        nodes: "Nodes have returned, so the agents drop their evidence on {study} and measure again.",
         level: "The objective of {study} has moved, so the agents drop their evidence and measure again.",
       },
       otherwise: "The evidence on {study} is old, so the agents measure again.",

@@ -69,11 +69,11 @@ export function applyConditions(draft: Draft, { study: id, epoch, cause }: Comma
     cause,
   });
   if (cause === "aged") return;
-  revise(draft, { harms: harms.filter(({ study }) => study !== id) });
+  if (cause !== "nodes") revise(draft, { harms: harms.filter(({ study }) => study !== id) });
   const isLive = draft.loop.studies.some((one) => one.id === id);
   // A paired comparison holds under any conditions, so only a search of a measure is started again.
   const isAffected = (trial: Trial): boolean =>
-    isLive
+    isLive && cause !== "nodes"
       ? trial.source === "live" && (cause === "load" || !isProbation(trial))
       : trial.study === id && trial.purpose === "search";
   const isTried = ({ proposal }: Trial): boolean =>

@@ -94,6 +94,6 @@ export type TuningCommand =
       readonly kind: "conditions";
       readonly study: string;
       readonly epoch: number;
-      readonly cause: "load" | "level" | "aged";
+      readonly cause: "load" | "level" | "nodes" | "aged";
     }
   | { readonly kind: "configured"; readonly path: string; readonly override: Override };

@@ -139,7 +139,7 @@ export type Study = {
   readonly epoch: number;
   readonly sinceUs: number;
   /** What began this epoch: another load, another level of the objective, or only the age of the evidence. */
-  readonly cause?: "load" | "level" | "aged";
+  readonly cause?: "load" | "level" | "nodes" | "aged";
   readonly observations: readonly Observation[];
   /** Events per second and node, for a live study that names its load. */
   readonly load: number | null;

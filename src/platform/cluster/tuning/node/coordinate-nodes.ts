@@ -127,6 +127,15 @@ export function watchConditions(
   const { epoch, sinceUs, load: knownLoad, observations } = studyOf(view[TUNING], id);
   const ageUs = Math.abs(ctx.systemTimeUs() - sinceUs);
   if (ageUs < RECENT.afterUs) return undefined;
+  // Agents move between nodes when some fail and when they return, which a trial would put down to its candidate.
+  const lackedNodes = view[TUNING].trials.some(
+    (one) =>
+      one.study === id &&
+      one.purpose === "search" &&
+      (one.startedUs ?? sinceUs) > sinceUs &&
+      one.nodes.length < heard.length,
+  );
+  if (lackedNodes) return { kind: "conditions", study: id, epoch, cause: "nodes" };
   const load = loadOf(study, heard);
   if (load !== undefined && knownLoad !== null) {
     const [low, high] = [Math.min(load.rate, knownLoad), Math.max(load.rate, knownLoad)];
