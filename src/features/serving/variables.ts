@@ -16,7 +16,10 @@ const TUNED = [
 
 const FAILED_SHARE_MAX = 0.01;
 
-export function liveVariables({ maxBatchSize, latencyObjectiveMs }: ServingParameters): readonly VariableDefinition[] {
+export function liveVariables({
+  maxBatchSize,
+  latencyObjectiveMs,
+}: ServingParameters): readonly VariableDefinition[] {
   const initial = { ...INITIAL_LIMITS, batchSize: Number(maxBatchSize) };
   return TUNED.map(({ name, setting }) => ({
     name,
@@ -28,9 +31,16 @@ export function liveVariables({ maxBatchSize, latencyObjectiveMs }: ServingParam
     setting: SETTINGS[setting].path,
     metric: "p95 latency (ms)",
     objective: { metric: METRICS.responseMs.id, statistic: "p95", target: Number(latencyObjectiveMs) },
-    constraints: setting === "batchSize" ? [{ metric: METRICS.failed.id, per: METRICS.responseMs.id, atMost: FAILED_SHARE_MAX }] : [],
+    constraints:
+      setting === "batchSize"
+        ? [{ metric: METRICS.failed.id, per: METRICS.responseMs.id, atMost: FAILED_SHARE_MAX }]
+        : [],
     load: METRICS.requests.id,
   }));
 }
 
-export const VARIABLE_TARGETS: readonly ScenarioVariable[] = TUNED.map(({ name, example }) => ({ name, example, existsWith: hasLoop }));
+export const VARIABLE_TARGETS: readonly ScenarioVariable[] = TUNED.map(({ name, example }) => ({
+  name,
+  example,
+  existsWith: hasLoop,
+}));
