@@ -77,7 +77,7 @@ export const manifest = {
     {
       id: "services",
       title: "Services",
-      hint: "Every service on every node, firing alerts and six charts",
+      hint: "Every service on every node, firing alerts and objectives",
       keywords: [
         "objectives",
         "health",
@@ -87,6 +87,10 @@ export const manifest = {
         "dependencies",
         "reset the configuration",
         "settings",
+        "service-level objectives",
+        "service level",
+        "burn rate",
+        "error budget",
       ],
       page: "Health",
       position: 1,

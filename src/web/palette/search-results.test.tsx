@@ -58,6 +58,8 @@ test.each([
   ["trials", "page coordination"],
   ["objective", "page services"],
   ["SLO", "page services"],
+  ["service-level objectives", "page services"],
+  ["error budget", "page services"],
   ["train", "page data"],
   ["predict", "page data"],
   ["CSV", "page data"],

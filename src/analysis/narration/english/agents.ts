@@ -69,7 +69,7 @@ export const AGENTS_MESSAGES: DeclaredMessages = {
       by: "decision",
       cases: {
         accept: "{agent} votes for the proposal: the measurements speak for it.",
-        reject: "{agent} votes against the proposal: the measurements show no gain.",
+        reject: "{agent} votes against the proposal: the measurements do not speak for it.",
       },
       otherwise: "{agent} abstains from this vote.",
     },

@@ -18,7 +18,7 @@ export function Ballot({ proposal, select }: BallotProps): ReactNode {
   const { id, state, changes, by, votes, withoutVote } = proposal;
   const isLabelled = votes.length <= LABELLED_VOTES_MAX;
   const isUndone = state === "rolled_back";
-  const restored = changes.map((one) => `${one.variable} is ${valueText(one.baseValue)} again`).join(", ");
+  const restored = changes.map((one) => `${one.variable} returned to ${valueText(one.baseValue)}`).join(", ");
   const wanted = changes
     .map(
       (one) =>

@@ -46,7 +46,7 @@ function columnsOf(short: string, long: string): readonly Column<ObjectiveRow>[]
       widthPx: 80,
     },
     {
-      title: `Actual, ${long}`,
+      title: `Good, ${long}`,
       value: goodShare,
       render: (row) => percent(goodShare(row)),
       numeric: true,
@@ -77,10 +77,7 @@ export function ObjectivesTable({ objectives }: { readonly objectives: readonly 
   const columns = useMemo(() => columnsOf(short, long === short ? "long" : long), [short, long]);
   if (objectives.length === 0) return null;
   return (
-    <Card
-      title="Service-level objectives"
-      hint="At risk: below target. Missed: both windows burn the error budget too fast (by default 2×)"
-    >
+    <Card title="Service-level objectives" hint="The share of good events, against its target">
       <Table
         label="Objectives"
         columns={columns}
@@ -89,6 +86,10 @@ export function ObjectivesTable({ objectives }: { readonly objectives: readonly 
         visibleRowsMax={8}
         empty=""
       />
+      <p className="platform-quiet">
+        The target leaves an error budget, which a burn rate of 1× uses exactly. An objective is at risk below
+        its target, and missed when both burn rates are too high (by default 2×).
+      </p>
     </Card>
   );
 }

@@ -39,7 +39,7 @@ const TRIAL_COLUMNS: readonly Column<TrialRow>[] = [
   },
   { title: "Pooled result", value: ({ result }) => result, render: ({ result }) => wrapped(result) },
   { title: "Purpose", value: ({ purpose }) => purpose, widthPx: 92 },
-  { title: "Runs on", value: ({ where }) => where, widthPx: 92 },
+  { title: "Runs on", value: ({ where }) => where, render: ({ where }) => wrapped(where), widthPx: 92 },
   {
     title: "Started",
     value: ({ startedUs }) => startedUs,
@@ -72,8 +72,9 @@ export function TrialsCard({ trials }: Pick<CoordinationData, "trials">): ReactN
       ))}
       <p className="decisions-note">
         “No gain”: any gain is too small to matter. “Needs more data”: the trial ended before it could tell.
-        The margin is that of 95% confidence. A holdback gives a few nodes the old value again, to see whether
-        a change on probation is the cause of harm.
+        “Stale”: a value that it depends on has changed. “Conditions changed”: the load or the cluster has.
+        “Suspect”: things got worse during a probation, so a holdback gives a few nodes the old value again,
+        to see whether the change is the cause. The margin is that of 95% confidence.
       </p>
     </Card>
   );

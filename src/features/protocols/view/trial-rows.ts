@@ -32,7 +32,9 @@ function verdictText({ verdict, purpose }: Trial): string {
 function whereText({ source, purpose, startedUs, leased, agents }: Trial): string {
   if (source !== "live") return agents.length === 1 ? "1 agent" : `${agents.length} agents`;
   if (startedUs === null) return "–";
-  return purpose === "probation" ? "all nodes" : leased.map((node) => `n${node + 1}`).join(", ");
+  if (purpose === "probation") return "all nodes";
+  const names = leased.map((node) => `n${node + 1}`).join(", ");
+  return purpose === "holdback" ? `all but ${names}` : names;
 }
 
 function pooledText({ pooled, metric }: Trial): string {
