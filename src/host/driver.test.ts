@@ -101,3 +101,23 @@ test("a run has its id only once its branches are rebuilt, so that the page neve
   while (driver.tick());
   expect(driver.driving().runId).toBe("mine");
 });
+
+test("a seek gets 400 ms before its first frame, and 100 ms between later ones", () => {
+  let nowMs = 0;
+  const options = { speed: 1, playing: false, seekUs: 0, untilUs: undefined };
+  const run = openRun("learning-cluster", 1);
+  const advance = run.advance.bind(run);
+  run.advance = (goalUs, maxEvents) => {
+    const handled = advance(goalUs, maxEvents);
+    nowMs += handled / 8;
+    return handled;
+  };
+  const driver = new Driver({ ...options, run, clock: () => nowMs });
+  driver.command({ kind: "seek", us: 60e6 });
+  const tickMs = () => {
+    const startMs = nowMs;
+    driver.tick();
+    return 100 * Math.floor((nowMs - startMs) / 100);
+  };
+  expect([tickMs(), tickMs()]).toEqual([400, 100]);
+});

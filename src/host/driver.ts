@@ -22,8 +22,8 @@ import { createPacer, EVENTS_PER_SLICE, FRAME_BUDGET_MS, type Pacer } from "./pa
 import type { BranchesRequest, Reply, Transport } from "./protocol.ts";
 import { type Going, percentOf, regrowth, type Seek, seekOf } from "./seek-commands.ts";
 
-/** Most seeks arrive within one tick, and so spend nothing on frames of the moments on their way. */
-const SEEK_BUDGET_MS = 100;
+/** Most seeks arrive within their first tick, so their last frame does not wait while the page draws a moment on the way. */
+const SEEK_BUDGET_MS = { first: 400, later: 100 };
 /** A run that has had no command or action for this long keeps fewer checkpoints. */
 const UNATTENDED_AFTER_MS = 5 * 60_000;
 /** Work between two checkpoints. With rendering, a seek then takes half the delay that still feels instant. */
@@ -53,6 +53,8 @@ export class Driver {
   readonly #id: string | undefined;
   #untilUs: number;
   #going: Going | undefined;
+  /** Whether a command has begun a seek that has not had a tick yet. */
+  #isSeekNew = false;
   /** The remaining seeks while branches are being rebuilt. */
   #legs: Iterator<Seek> | undefined;
   #wantsToPlay: boolean;
@@ -227,6 +229,7 @@ export class Driver {
     this.#wantsToPlay = playsOn;
     if (transport.kind === "seek") this.#seekId = transport.id ?? this.#seekId;
     this.#going = seeking.value === undefined ? undefined : { ...seeking.value, fromUs };
+    this.#isSeekNew = this.#going !== undefined;
     if (this.#going === undefined) this.#rest();
     return undefined;
   }
@@ -235,7 +238,9 @@ export class Driver {
     const { run, timeline } = this;
     const { target, onArrival } = going;
     let isThere = false;
-    this.#slice(SEEK_BUDGET_MS, (events) => {
+    const budgetMs = this.#isSeekNew ? SEEK_BUDGET_MS.first : SEEK_BUDGET_MS.later;
+    this.#isSeekNew = false;
+    this.#slice(budgetMs, (events) => {
       isThere = timeline.goTowards(target, events);
       return isThere || run.stopped || this.#isOutOfReach(target) ? 0 : events;
     });

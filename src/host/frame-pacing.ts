@@ -20,8 +20,8 @@ const LEAD_MAX_MS = 250;
 const INTERVAL_MS = { smooth: 0, usual: 100, behind: 150 };
 /** A costly frame is followed by this many times its cost, which is left to the simulation. */
 const REST_FACTOR = 4;
-/** While the run is behind, as long as that leaves at least two frames a second. */
-const BEHIND_REST = { factor: 14, maxMs: 500 };
+/** While the run is behind, as long as that leaves two frames a second, and a drag of the timeline one for every two virtual seconds. */
+const BEHIND_REST = { factor: 14, maxMs: 500, maxUs: 2_000_000 };
 
 export type Cadence = keyof typeof INTERVAL_MS;
 
@@ -34,6 +34,8 @@ export class FramePacer {
   /** When a fault or cure takes effect that the page has not answered yet. */
   #faultUs = Number.POSITIVE_INFINITY;
   #dueMs = Number.NEGATIVE_INFINITY;
+  /** The end of the longer rest of a run that is behind. */
+  #restedMs = Number.NEGATIVE_INFINITY;
 
   constructor(clock: () => number) {
     this.#clock = clock;
@@ -42,6 +44,7 @@ export class FramePacer {
   /** Makes the next frame due now. */
   hurry(): void {
     this.#dueMs = Number.NEGATIVE_INFINITY;
+    this.#restedMs = Number.NEGATIVE_INFINITY;
   }
 
   /** Holds the run at this time until the page has seen it. */
@@ -59,8 +62,10 @@ export class FramePacer {
 
   /** A run that has reached its limit has nothing to do but wait for the frame. */
   isDue(playback: Playback, nowUs: number): boolean {
-    if (playback.seekPercent !== null) return this.#clock() >= this.#dueMs;
-    return !playback.playing || this.#clock() >= this.#dueMs || nowUs >= this.limitUs(playback, nowUs, false);
+    const isFar = nowUs - (this.#shownUs ?? nowUs) >= BEHIND_REST.maxUs && playback.seekPercent === null;
+    const hasRested = this.#clock() >= (isFar ? this.#dueMs : Math.max(this.#dueMs, this.#restedMs));
+    if (playback.seekPercent !== null) return hasRested;
+    return !playback.playing || hasRested || nowUs >= this.limitUs(playback, nowUs, false);
   }
 
   /** Renders the frame for `nowUs`. `cadence` says how soon the next one may follow. */
@@ -71,7 +76,8 @@ export class FramePacer {
     const costMs = endMs - startMs;
     const behindMs = cadence === "behind" ? Math.min(BEHIND_REST.maxMs, BEHIND_REST.factor * costMs) : 0;
     this.#shownUs = nowUs;
-    this.#dueMs = Math.max(startMs + INTERVAL_MS[cadence], endMs + Math.max(REST_FACTOR * costMs, behindMs));
+    this.#dueMs = Math.max(startMs + INTERVAL_MS[cadence], endMs + REST_FACTOR * costMs);
+    this.#restedMs = endMs + behindMs;
     return frame;
   }
 }

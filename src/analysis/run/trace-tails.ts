@@ -7,7 +7,11 @@ import type { World } from "../../engine/world/world.ts";
 const TAIL_RECORDS = 1_024;
 const TAIL_RECORDS_MIN = 8;
 
-export function traceTailsOf({ nodes }: World): readonly TraceTail[] {
-  const count = Math.max(TAIL_RECORDS_MIN, Math.floor(TAIL_RECORDS / nodes.length));
-  return nodes.map((node) => node.trace.tail(count));
+/** Records for each node. */
+export function tailLengthOf({ nodes }: World): number {
+  return Math.max(TAIL_RECORDS_MIN, Math.floor(TAIL_RECORDS / nodes.length));
+}
+
+export function traceTailsOf(world: World): readonly TraceTail[] {
+  return world.nodes.map((node) => node.trace.tail(tailLengthOf(world)));
 }

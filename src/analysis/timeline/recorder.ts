@@ -7,7 +7,7 @@
  *
  * Invariants
  * - All checkpoints in memory together stay within the budget; evictions are counted, never silent.
- * - Taking checkpoints costs at most a twentieth of the work of the run, and so does measuring their size. Measuring
+ * - Taking checkpoints costs at most a twentieth of the work of the run, and measuring their size a sixtieth. Measuring
  *   can cost several times as much as taking; between measurements, sizes are extrapolated.
  */
 
@@ -44,6 +44,7 @@ export interface Recording {
 /** Capturing more processes than this would cause a noticeable pause, and one capture would fill the budget. */
 const PROCESSES_MAX = 50_000;
 const COST_SHARE = 20;
+const WEIGH_COST_SHARE = 60;
 /** During replay, temporary checkpoints are taken more densely and may cost an eighth of the work. */
 const NEAR_SHARE = 0.1;
 const NEAR_COST_SHARE = 8;
@@ -101,12 +102,16 @@ export class Recorder {
     this.#trimmer?.resume();
   }
 
+  /** Must be called when the run is paused. */
+  rest(): void {
+    this.#trimmer?.trim();
+  }
+
   /** Takes a checkpoint if enough has been done since the last one. */
   afterWork(branch: Branch, previous: Place | undefined): void {
     const { interval } = this.#options;
     const gap = this.#work() - (previous?.work ?? 0);
     if (gap < Math.max(interval, COST_SHARE * this.#cost())) return;
-    this.#trimmer?.trim();
     const now = momentOf(this.#run);
     const isKnown = isBefore(now, branch.frontier);
     if ((!isKnown && this.#store(branch)) || gap < this.#spacing(branch)) return;
@@ -120,6 +125,7 @@ export class Recorder {
   /** Writes a checkpoint to the cache if one is due. Returns whether it did. */
   #store(branch: Branch): boolean {
     if (!this.cache?.isDue(branch, this.#run.world.nowUs) || this.#isTooLarge()) return false;
+    this.#trimmer?.trimTails();
     return this.cache.add(branch, markPlace(this.#run, this.#work()));
   }
 
@@ -138,6 +144,7 @@ export class Recorder {
   /** Takes a checkpoint now, unless the world is too large. */
   take(branch: Branch, previous: Checkpoint | undefined): void {
     if (this.#isTooLarge()) return;
+    this.#trimmer?.trimTails();
     const startedAt = this.#options.meter();
     const checkpoint = markPlace(this.#run, this.#work());
     this.#costs = [this.#options.meter() - startedAt, ...this.#costs].slice(0, COSTS_KEPT);
@@ -153,7 +160,7 @@ export class Recorder {
     let stateBytes = guessBytes;
     if (stateBytes === undefined || startedAt >= this.#weighFrom) {
       stateBytes = captureBytes(checkpoint.capture, previous?.capture);
-      this.#weighFrom = startedAt + COST_SHARE * (meter() - startedAt);
+      this.#weighFrom = startedAt + WEIGH_COST_SHARE * (meter() - startedAt);
     }
     return {
       ...checkpoint,

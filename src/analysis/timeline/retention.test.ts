@@ -16,11 +16,23 @@ function payloadsOf({ world }: Run): readonly Term[] {
 test("a trimmed trace reads as before without its models, and the hash stays", () => {
   const [plain, run] = [openRun("learning-cluster", 1), openRun("learning-cluster", 1)];
   plain.advance(3e6, ALL);
-  new Timeline({ run, interval: 1, trimsTrace: true }).advance(3e6, ALL);
+  const timeline = new Timeline({ run, interval: ALL, trimsTrace: true });
+  timeline.advance(3e6, ALL);
+  timeline.rest();
   const [before, after] = [payloadsOf(plain), payloadsOf(run)];
   expect(after.map((one) => formatTerm(one))).toEqual(before.map((one) => formatTerm(one)));
   expect(reachableBytes(after, new Set())).toBeLessThan(reachableBytes(before, new Set()) - 50_000);
   expect(run.world.hash()).toBe(plain.world.hash());
+});
+
+test("a checkpoint of a playing run holds no models in its trace", () => {
+  const [plain, trimmed] = [false, true].map((trimsTrace) => {
+    const timeline = new Timeline({ run: openRun("learning-cluster", 1), interval: ALL, trimsTrace });
+    timeline.advance(3e6, ALL);
+    const { traces } = timeline.fork("fork").checkpoints.latest(() => true).capture;
+    return reachableBytes(traces, new Set());
+  });
+  expect(trimmed).toBeLessThan(plain - 20_000);
 });
 
 test("recorded flights lose their models too, and their receivers do not", () => {
@@ -29,6 +41,7 @@ test("recorded flights lose their models too, and their receivers do not", () =>
   plain.advance(3e6, ALL);
   const timeline = new Timeline({ run, interval: 1, trimsTrace: true });
   while (run.world.nowUs < 3e6) timeline.advance(3e6, 20);
+  timeline.rest();
   const [before, after] = [plain, run].map(({ world }) => world.flights.since(0));
   const texts = (flights) => flights.map(({ id, signal }) => `${id} ${formatTerm(signal.body)}`);
   expect(texts(after)).toEqual(texts(before));

@@ -260,6 +260,7 @@ export class Timeline {
   /** Must be called when the run is paused and its hash is up to date. */
   rest(): void {
     const { run } = this;
+    this.#recorder.rest();
     if (!this.isPast && run.hashAtUs === run.world.nowUs) this.#branch.hash = run.hash;
   }
 

@@ -8,6 +8,7 @@
 
 import { formatTerm, type Term } from "../../engine/kernel/index.ts";
 import type { World } from "../../engine/world/world.ts";
+import { tailLengthOf } from "../run/trace-tails.ts";
 
 const VECTOR_LENGTH_MIN = 256;
 /** Bounds the search in one payload, which may be a long log or a deep tree. */
@@ -25,15 +26,25 @@ export class TraceTrimmer {
     this.#world = world;
   }
 
-  /** Trims the records that were added since the last call of either method. */
+  /** Trims the records that were added since the last call of this method or of `resume`. */
   trim(): void {
+    this.#trimNewest(Number.POSITIVE_INFINITY);
+    this.resume();
+  }
+
+  /** Trims only what a capture brings along. While the run goes on, the other records are soon overwritten. */
+  trimTails(): void {
+    this.#trimNewest(tailLengthOf(this.#world));
+  }
+
+  #trimNewest(count: number): void {
     for (const { trace, index } of this.#world.nodes)
-      trace.mapPayloads(this.#seqs[index] ?? 0, (payload) => this.#trimmed(payload));
+      trace.mapPayloads(Math.max(this.#seqs[index] ?? 0, trace.seq - count), (one) => this.#trimmed(one));
     this.#world.flights.mapSignals(this.#flightId, (signal) => {
       const body = this.#trimmed(signal.body);
       return body === signal.body ? signal : { ...signal, body };
     });
-    this.resume();
+    this.#flightId = this.#world.flights.count;
   }
 
   /** Must be called after the world is restored. */

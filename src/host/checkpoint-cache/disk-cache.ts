@@ -16,7 +16,7 @@ import { PageStore } from "./page-store.ts";
 
 const MINUTE_US = 60_000_000;
 /** A branch's first minutes are those that people rewind. At this rate they fit into the cache. */
-const DENSE = { untilUs: 10.5 * MINUTE_US, bytesPerMinute: 38e6 };
+const DENSE = { untilUs: 10.5 * MINUTE_US, bytesPerMinute: 44e6 };
 /** After that, a page may be left playing for days. This rate holds in wall time too. */
 const SETTLED_BYTES_PER_MINUTE = 7e6;
 /** Writing may take a sixth of the time. */

@@ -6,8 +6,12 @@
  * two-bit size codes of all words come first.
  */
 
-const SIZES = [0, 2, 3, 4] as const;
-const MASKS = [0, 0xffff, 0xff_ffff, -1] as const;
+const SIZES = Int32Array.of(0, 2, 3, 4);
+const MASKS = Int32Array.of(0, 0xffff, 0xff_ffff, -1);
+/** The size code of a delta, by its leading zeros. A lookup is faster than comparisons whose outcome cannot be predicted. */
+const CODES = Uint8Array.from({ length: 33 }, (_, zeros) =>
+  zeros === 32 ? 0 : Math.max(1, 3 - (zeros >> 3)),
+);
 /** A base is chosen by this many words. */
 const PROBES = 48;
 
@@ -21,9 +25,8 @@ function deltaAt(words: Int32Array, base: Int32Array, i: number): number {
   return (difference << 1) ^ (difference >> 31);
 }
 
-function sizeCodeOf(delta: number): 0 | 1 | 2 | 3 {
-  if (delta >>> 16 === 0) return delta === 0 ? 0 : 1;
-  return delta >>> 24 === 0 ? 2 : 3;
+function sizeCodeOf(delta: number): number {
+  return CODES[Math.clz32(delta)] as number;
 }
 
 /** The index of the candidate that is estimated to give the fewest bytes, or -1 if none beats a base of zeros. */
@@ -36,7 +39,7 @@ export function bestBase(words: Int32Array, candidates: readonly Int32Array[]): 
   for (const [index, base] of candidates.entries()) {
     let bytes = 0;
     for (let i = 0; i < words.length && bytes < fewest; i += stride)
-      bytes += SIZES[sizeCodeOf(deltaAt(words, base, i))];
+      bytes += SIZES[sizeCodeOf(deltaAt(words, base, i))] as number;
     if (bytes < fewest) [best, fewest] = [index, bytes];
   }
   return best;
@@ -53,7 +56,7 @@ export function packWords(words: Int32Array, base: Int32Array = new Int32Array(w
     const code = sizeCodeOf(delta);
     bytes[i >> 2] = (bytes[i >> 2] as number) | (code << (2 * (i & 3)));
     view.setInt32(at, delta, true);
-    at += SIZES[code];
+    at += SIZES[code] as number;
   }
   return bytes.subarray(0, at + 4);
 }
@@ -63,10 +66,10 @@ export function unpackWords(bytes: Uint8Array, count: number, base?: Int32Array)
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   let at = Math.ceil(count / 4);
   for (let i = 0; i < count; i++) {
-    const code = (((bytes[i >> 2] as number) >> (2 * (i & 3))) & 3) as 0 | 1 | 2 | 3;
-    const delta = view.getInt32(at, true) & MASKS[code];
+    const code = ((bytes[i >> 2] as number) >> (2 * (i & 3))) & 3;
+    const delta = view.getInt32(at, true) & (MASKS[code] as number);
     words[i] = (words[i] as number) + ((delta >>> 1) ^ -(delta & 1));
-    at += SIZES[code];
+    at += SIZES[code] as number;
   }
   return words;
 }

@@ -1,16 +1,24 @@
 // @vitest-environment happy-dom
-import { render, screen } from "@testing-library/react";
-import { afterEach, expect, test, vi } from "vitest";
+import { act, render, screen } from "@testing-library/react";
+import { expect, test, vi } from "vitest";
+import { runStore } from "../state/hooks.ts";
 import { LazyPlot } from "./lazy-plot.tsx";
 
-afterEach(() => vi.restoreAllMocks());
+vi.mock("./use-width.ts", () => ({ useWidth: () => ({ ref: { current: null }, width: 300 }) }));
+vi.mock("./plots/index.ts", () => ({}));
 
-test("a plot that is removed while it waits for a frame does not hold up the next", async () => {
-  vi.spyOn(HTMLElement.prototype, "clientWidth", "get").mockReturnValue(400);
-  const frame = vi.spyOn(globalThis, "requestAnimationFrame").mockReturnValueOnce(0);
-  const first = render(<LazyPlot height={10}>{() => "first"}</LazyPlot>);
-  await vi.waitFor(() => expect(frame).toHaveBeenCalled(), 30_000);
-  first.unmount();
-  render(<LazyPlot height={10}>{() => "second"}</LazyPlot>);
-  expect(await screen.findByText("second")).toBeDefined();
+test("the sketch stands in while the run plays at full speed, and the plot returns when it pauses", async () => {
+  const show = (playing: boolean, speed: number) => {
+    act(() => runStore.setState({ assigns: { run: { events: 1, playing, speed } } }));
+    return [screen.queryByText("sketch") !== null, screen.getByText("plot").closest("[hidden]") === null];
+  };
+  render(
+    <LazyPlot height={100} sketch={() => <p>sketch</p>}>
+      {() => <p>plot</p>}
+    </LazyPlot>,
+  );
+  await screen.findByText("plot", {}, { timeout: 60_000 });
+  expect(show(true, 8)).toEqual([false, true]);
+  expect(show(true, Number.POSITIVE_INFINITY)).toEqual([true, false]);
+  expect(show(false, Number.POSITIVE_INFINITY)).toEqual([false, true]);
 });

@@ -15,7 +15,7 @@ import "./chart.css";
 interface LazyPlotProps {
   readonly height: number;
   readonly children: (plots: typeof Plots, width: number) => ReactNode;
-  /** A cheaper picture of the same data, shown instead while the timeline is dragged. */
+  /** A cheaper picture of the same data, shown instead while the timeline is dragged or the run plays at full speed. */
   readonly sketch?: LazyPlotProps["children"] | undefined;
 }
 
@@ -39,8 +39,11 @@ function LoadedPlot({
 }: Omit<PlotProps, "children"> &
   Pick<LazyPlotProps, "sketch"> & { readonly draw: LazyPlotProps["children"] }): ReactNode {
   const { code: plots, failure } = useCode(loadPlots);
-  const isSketched =
-    useRunState(({ scrub }) => scrub !== undefined) && sketch !== undefined && !props.isFrozen;
+  const isHurried = useRunState(
+    ({ scrub, assigns: { run } }) =>
+      scrub !== undefined || (run?.playing === true && run.speed === Number.POSITIVE_INFINITY),
+  );
+  const isSketched = isHurried && sketch !== undefined && !props.isFrozen;
   if (failure !== undefined) return <LoadFailure subject="The chart" failure={failure} />;
   if (plots === undefined || props.width <= 0) return null;
   return (

@@ -37,8 +37,8 @@ interface Drag {
   readonly waiting: ((hasArrived: boolean) => void)[];
 }
 
-/** The worker is asked once the pointer has found no other frame for this long. */
-export const REST_MS = 80;
+/** The worker is asked once the pointer has found no other frame for this long. One slow paint must not count as a rest. */
+export const REST_MS = 120;
 
 /** Unique in the page, because the worker outlives a scrubber. */
 let seekId = 0;

@@ -1,5 +1,5 @@
 /**
- * A `TimePlot` as plain SVG, without cursor and mark labels. It stands in while the timeline is dragged, because redrawing
+ * A `TimePlot` as plain SVG, without cursor and mark labels. It stands in during a drag and at full speed, because redrawing
  * one plot with recharts takes as long as the whole rest of a page.
  */
 import type { ReactNode } from "react";
