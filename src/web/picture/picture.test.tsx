@@ -8,7 +8,7 @@ import { runStore } from "../state/hooks.ts";
 import { Control } from "./control.tsx";
 import { betweenRims, pointOn } from "./geometry.ts";
 import { Flow, Token } from "./links.tsx";
-import { MotionContext } from "./motion.ts";
+import { MotionContext, useMotion } from "./motion.ts";
 import { Picture } from "./picture.tsx";
 import { Details, TopicBar } from "./topic.tsx";
 
@@ -92,4 +92,22 @@ test.each([
 test("closed details render nothing", () => {
   render(<Details title="Prices">table</Details>);
   expect(screen.queryByText("table")).toBeNull();
+});
+
+test("a playing picture is not drawn again while its time stands still", async () => {
+  let nowUs = 0;
+  const draw = vi.fn();
+  const Probe = () => void useMotion(draw);
+  const frames: FrameRequestCallback[] = [];
+  vi.stubGlobal("requestAnimationFrame", (callback: FrameRequestCallback) => frames.push(callback));
+  render(
+    <Picture label="Probe" description="" playing drawTimeUs={() => nowUs}>
+      {() => <Probe />}
+    </Picture>,
+  );
+  await vi.waitUntil(() => draw.mock.calls.length > 0);
+  draw.mockClear();
+  for (nowUs of [5, 5, 6, 6]) for (const frame of frames.splice(0)) frame(0);
+  vi.unstubAllGlobals();
+  expect(draw.mock.calls.map(([us]) => us)).toEqual([5, 6]);
 });

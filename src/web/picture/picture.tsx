@@ -45,8 +45,12 @@ export function Picture(props: PictureProps): ReactNode {
   const size = useContainerSize(container, true);
   const isReduced = useMedia("(prefers-reduced-motion: reduce)");
   const motion = useMemo(() => ({ drawTimeUs, isReduced, draws: new Set<Draw>() }), [drawTimeUs, isReduced]);
+  const drawnUs = useRef(Number.NaN);
   useAnimationFrame(() => {
     const nowUs = drawTimeUs();
+    // At full speed the time stands still between two frames, and a repaint would only compete with the worker.
+    if (nowUs === drawnUs.current) return;
+    drawnUs.current = nowUs;
     for (const draw of motion.draws) draw(nowUs);
   }, playing && !isReduced);
   const canvas =
