@@ -9,7 +9,7 @@ import {
 import { createProtocolModules } from "../../mabeam/protocols/index.ts";
 import { variableOf } from "../../mabeam/variables/index.ts";
 import { MAX_LEARNING_RATE } from "../model/hyperparameters.ts";
-import { trialEndUs } from "../tuning/node/view.ts";
+import { awaitedTrial } from "../tuning/node/view.ts";
 import { hotCall, type Operation, waitUnlessCured } from "./hot-call.ts";
 
 export const SESSION_STATUS: Operation<number, SessionStatus | undefined> = {
@@ -20,7 +20,7 @@ export const SESSION_STATUS: Operation<number, SessionStatus | undefined> = {
 export const coordinationMonitorModule: Module = createCoordinationMonitor(function* (ctx, proposalNumber) {
   const status = yield* hotCall(ctx, SESSION_STATUS, proposalNumber);
   return status.ok ? status.value : undefined;
-}, trialEndUs);
+}, awaitedTrial);
 
 export const PROTOCOL_MODULES: readonly Module[] = createProtocolModules({
   afterStart: (ctx, wait) => waitUnlessCured(ctx, "async_protocols", wait),

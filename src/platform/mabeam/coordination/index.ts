@@ -15,6 +15,7 @@ export type {
 } from "./local-agent.ts";
 export type { MonitorState, ProposalHealth } from "./participant-monitor.ts";
 export {
+  type AwaitedTrial,
   COORDINATION_MONITOR,
   createCoordinationMonitor,
 } from "./participant-monitor.ts";

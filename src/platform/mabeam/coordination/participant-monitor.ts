@@ -3,7 +3,7 @@
  *
  * It judges from the replicated state, and only where its node leads: the copy of a node that is cut off would make
  * everybody look silent. A participant owes a vote while the proposal is open, and an acknowledgement once it is active.
- * Voters that wait for a trial owe nothing until it has ended.
+ * Voters that wait for a trial owe nothing until it has ended, unless it asks for their measurements and has had none.
  * Where a protocol decides, votes reach the log only at the end, so the monitor asks for the status of the session.
  */
 
@@ -60,8 +60,21 @@ export type MonitorState = {
   readonly proposals: readonly ProposalHealth[];
 };
 
-/** Until when the voters on a proposal wait for its trial: Infinity while that runs, undefined without one. */
-type TrialEnd = (ctx: Context, proposal: string) => number | undefined;
+export interface AwaitedTrial {
+  readonly startedUs: number | null;
+  readonly endedUs: number | null;
+  /** While agents measure it, and once its first round has closed: those that have reported. */
+  readonly reporters: readonly string[] | undefined;
+}
+
+type TrialOf = (ctx: Context, proposal: string) => AwaitedTrial | undefined;
+
+/** From when a voter has no reason to be silent. Without an agent: one that has done its part of the trial. */
+function excusedUntilUs(trial: AwaitedTrial | undefined, agent?: string): number {
+  if (trial === undefined) return 0;
+  const isAbsent = agent !== undefined && trial.reporters?.includes(agent) === false;
+  return (isAbsent ? trial.startedUs : trial.endedUs) ?? Number.POSITIVE_INFINITY;
+}
 
 /** By the number of the proposal. */
 type Statuses = ReadonlyMap<number, SessionStatus | undefined>;
@@ -69,7 +82,7 @@ const NO_SESSIONS: Statuses = new Map();
 
 interface Sources {
   readonly sessions: Statuses;
-  readonly trialEndUs: TrialEnd;
+  readonly trialOf: TrialOf;
 }
 
 function hasAnswered(
@@ -89,14 +102,16 @@ function judge(
   ctx: Context,
   view: VariablesState,
   proposal: Proposal,
-  { known, sessions, trialEndUs }: Sources & { readonly known?: ProposalHealth },
+  { known, sessions, trialOf }: Sources & { readonly known?: ProposalHealth },
 ): ProposalHealth {
   const { id, number, state, electorate } = proposal;
   const sinceUs = known?.state === state && !ctx.hasDefect(RESTARTS_CLOCK) ? known.sinceUs : ctx.now();
   const session = sessions.get(number);
   const askedUs = session?.phases.at(-1)?.startUs ?? sinceUs;
   const isLate = state === "open" && ctx.now() - askedUs >= SUSPECT_AFTER_US;
-  const silentUs = ctx.now() - Math.max(askedUs, (isLate ? trialEndUs(ctx, id) : undefined) ?? askedUs);
+  const nowUs = ctx.now();
+  const trial = isLate ? trialOf(ctx, id) : undefined;
+  const silenceOf = (agent?: string): number => nowUs - Math.max(askedUs, excusedUntilUs(trial, agent));
   const suspicions = (known?.suspicions ?? []).map((one) => {
     if (one.hasAnswered || !hasAnswered(view, proposal, one, session)) return one;
     record(ctx, "coordination.participant_answered", {
@@ -109,15 +124,16 @@ function judge(
   });
   const owes = state === "open" ? "vote" : "acknowledgement";
   const isAsked = state === "open" && (proposal.protocol === undefined || session !== undefined);
-  const isOverdue = silentUs >= SUSPECT_AFTER_US && (isAsked || state === "active");
-  for (const { agent } of isOverdue ? electorate : []) {
+  for (const { agent } of isAsked || state === "active" ? electorate : []) {
+    const silentUs = silenceOf(agent);
+    if (silentUs < SUSPECT_AFTER_US) continue;
     const isKnown = suspicions.some((one) => one.agent === agent && one.owes === owes);
     if (isKnown || hasAnswered(view, proposal, { agent, owes }, session)) continue;
     record(ctx, "coordination.participant_suspected", { proposal: id, number, agent, owes, silentUs });
     suspicions.push({ agent, owes, delayUs: silentUs, hasAnswered: false });
   }
   const health = suspicions.some((one) => !one.hasAnswered) ? "at risk" : "healthy";
-  const status = isTerminal(state) ? "ended" : silentUs >= 2 * SUSPECT_AFTER_US ? "stalled" : health;
+  const status = isTerminal(state) ? "ended" : silenceOf() >= 2 * SUSPECT_AFTER_US ? "stalled" : health;
   return { id, number, state, sinceUs, status, participants: electorate.length, suspicions };
 }
 
@@ -166,13 +182,13 @@ function handle(ctx: Context, message: Term, state: MonitorState, sources: Sourc
 /** `statusOf` asks the protocol engine about the session of a proposal, and may wait. */
 export function createCoordinationMonitor(
   statusOf: (ctx: Context, proposalNumber: number) => Blocking<SessionStatus | undefined>,
-  trialEndUs: TrialEnd,
+  trialOf: TrialOf,
 ): Module {
-  const withoutSessions = { sessions: NO_SESSIONS, trialEndUs };
+  const withoutSessions = { sessions: NO_SESSIONS, trialOf };
   function* askFirst(ctx: Context, message: Term, state: MonitorState, open: readonly Proposal[]) {
     const sessions = new Map<number, SessionStatus | undefined>();
     for (const { number } of open) sessions.set(number, yield* statusOf(ctx, number));
-    return noreply(armed(ctx, handle(ctx, message, state, { sessions, trialEndUs })));
+    return noreply(armed(ctx, handle(ctx, message, state, { sessions, trialOf })));
   }
   return defineServer<MonitorState>(COORDINATION_MONITOR, {
     init: (ctx) =>

@@ -1,6 +1,7 @@
 /** A node's copy of the loop's replicated state, and the way to its coordinator. */
 
 import type { Context, Term } from "../../../../engine/kernel/index.ts";
+import type { AwaitedTrial } from "../../../mabeam/coordination/index.ts";
 import { LOOP } from "../loop/config.ts";
 import { isProbation, type LoopView, NO_TUNING, TUNER, TUNING } from "../loop/state.ts";
 import type { ToCoordinator } from "./coordinator.ts";
@@ -16,13 +17,16 @@ export function loopView(ctx: Context): LoopView {
   return (ctx.tableExists(TUNER) && (ctx.tableGet(TUNER, VIEW_ROW) as LoopView | undefined)) || NO_VIEW;
 }
 
-/** When the trial that the voters on a proposal wait for has ended: Infinity while it runs, undefined without one. */
-export function trialEndUs(ctx: Context, proposal: string): number | undefined {
+/** The trial that the voters on a proposal wait for. */
+export function awaitedTrial(ctx: Context, proposal: string): AwaitedTrial | undefined {
   if (LOOP.valuesIn(ctx).length === 0) return undefined;
   const trial = loopView(ctx)[TUNING].trials.findLast(
     (one) => one.proposal === proposal && !isProbation(one),
   );
-  return trial && (trial.endedUs ?? Number.POSITIVE_INFINITY);
+  if (trial === undefined) return undefined;
+  const { source, rounds, agents, startedUs, endedUs } = trial;
+  const isAsking = source !== "live" && rounds > 0 && endedUs === null;
+  return { startedUs, endedUs, reporters: isAsking ? agents.map(({ agent }) => agent) : undefined };
 }
 
 /** It may be lost. */
