@@ -6,6 +6,8 @@ import { CheckedWorld } from "../dev/testkit/sim/checked-world.ts";
 import { optionsFor, scenarioNamed } from "../dev/testkit/sim/open-run.ts";
 import { drawFaults } from "../dev/testkit/sim/random-faults.ts";
 import { createChecks } from "../engine/world/checks.ts";
+import { scriptOf } from "../engine/world/fault-script.ts";
+import { TUNING_CHECKERS } from "../platform/cluster/index.ts";
 import { SCENARIOS } from "./scenarios.ts";
 
 const SECOND = 1_000_000;
@@ -25,8 +27,36 @@ const RUNS = [
   ...IN_COMBINATION.map(({ scenario, added }) => [`${scenario} with ${added}`, scenario, added]),
 ];
 
+type Storm = { options: RunOptions; events: number };
+
+const OF_EDITION_2 = [
+  "replay_equals_live_state",
+  "serving_follows_settings",
+  "serving_requests_end",
+  "serving_score_is_current",
+  ...TUNING_CHECKERS.map(({ id }) => id),
+];
+
+const TUNED = `at 1 s: make agent_03 forging
+at 1.5 s: propose momentum = 0.8
+at 3 s: force learning_rate = 0.023
+at 3 s: force inference_batch_size = 32
+at 4.5 s: roll back learning_rate
+at 8 s: change the handwriting
+at 10 s: generate 600 inference requests per second
+at 13 s: crash n3 for 0.2 s`;
+
+function planned(plan: string, seconds: number, tuning: string): Storm {
+  const preset = SCENARIOS.find(({ id }) => id === "platform").preset;
+  const bare = optionsFor("platform", 7, { ...preset, agentsPerNode: 1, tuning });
+  const options = { ...bare, inputs: plan === "" ? [] : scriptOf(plan, bare.scenario.actions) };
+  const { world } = new CheckedWorld(options);
+  world.runUntil(seconds * SECOND, Number.POSITIVE_INFINITY);
+  return { options, events: world.events };
+}
+
 /** A short run of a scenario with random faults, to be replayed from its inputs. */
-function stormOf(scenario: string, added: string, seed: number): { options: RunOptions; events: number } {
+function stormOf(scenario: string, added: string, seed: number): Storm {
   const phases = { faultsUs: 3 * SECOND, healthyUs: SECOND, meanGapUs: SECOND / 4 };
   const features = added === "" ? {} : { with: added };
   const parameters = { ...scenarioNamed(scenario, features).campaignParameters, ...features };
@@ -41,7 +71,10 @@ function movableChecks(first: CheckedWorld) {
   const nodes = [...world.nodes];
   const view = {
     nodes,
-    network: { peek: (from, to) => world.network.peek(from, to) },
+    network: {
+      peek: (from, to) => world.network.peek(from, to),
+      isBlocked: (from, to) => world.network.isBlocked(from, to),
+    },
     get nowUs() {
       return world.nowUs;
     },
@@ -64,8 +97,8 @@ function movableChecks(first: CheckedWorld) {
   return { checks, watch };
 }
 
-test.each(RUNS)("the checkers of %s travel in time", (_title, id, added) => {
-  const { options, events } = stormOf(id, added, 7);
+/** Returns the checkers that had nothing to look at. */
+function travelInTime({ options, events }: Storm, otherStorm: Storm): string[] {
   const here = new CheckedWorld(options);
   const movable = movableChecks(here);
   const beginning = movable.checks.capture();
@@ -80,10 +113,6 @@ test.each(RUNS)("the checkers of %s travel in time", (_title, id, added) => {
   const end = here.checks.states();
   expect(movable.checks.states(), "capturing changes nothing").toEqual(end);
 
-  const idle = IN_COMBINATION.filter((one) => one.scenario === id && one.added !== added);
-  const withoutChecks = end.filter(({ checked }) => checked === 0).map((checker) => checker.id);
-  expect(withoutChecks, "each has something to look at").toEqual(idle.map(({ checker }) => checker));
-
   for (const cut of REPLAY_ORDER) {
     here.restore(moments[cut]);
     expect(here.checks.states(), `restored to cut ${cut}`).toEqual(moments[cut].states);
@@ -96,9 +125,25 @@ test.each(RUNS)("the checkers of %s travel in time", (_title, id, added) => {
   there.runToEvent(events);
   expect(there.checks.states(), "continued to the end in another world").toEqual(end);
 
-  const otherStorm = stormOf(id, added, 8);
   const other = new CheckedWorld(otherStorm.options);
   movable.checks.restore(beginning);
   movable.watch(other, () => other.runToEvent(otherStorm.events));
   expect(movable.checks.states(), "put back to the beginning, in another run").toEqual(other.checks.states());
+  return end.filter(({ checked }) => checked === 0).map((checker) => checker.id);
+}
+
+test.each(RUNS)("the checkers of %s travel in time", (_title, id, added) => {
+  const withoutChecks = travelInTime(stormOf(id, added, 7), stormOf(id, added, 8));
+  const idle = IN_COMBINATION.filter((one) => one.scenario === id && one.added !== added);
+  expect(
+    withoutChecks.filter((checker) => !OF_EDITION_2.includes(checker)),
+    "each has something to look at",
+  ).toEqual(idle.map(({ checker }) => checker));
+});
+
+test("the checkers of edition 2 travel in time", () => {
+  const [tuned, untuned] = [planned(TUNED, 16, "on"), planned("", 2, "off")];
+  const [idle, idleWithoutTuning] = [travelInTime(tuned, untuned), travelInTime(untuned, untuned)];
+  const neverChecked = OF_EDITION_2.filter((id) => idle.includes(id) && idleWithoutTuning.includes(id));
+  expect(neverChecked, "each has something to look at").toEqual([]);
 });
