@@ -172,6 +172,7 @@ export { TUNING_CHECKERS } from "./tuning/checkers/index.ts";
 export { variablesOfFeatures } from "./tuning/feature-variable.ts";
 export { type Forecast, forecastProposal } from "./tuning/forecast.ts";
 export type { Trial } from "./tuning/loop/state.ts";
+export { TUNER } from "./tuning/loop/state.ts";
 export { TUNING_MESSAGES } from "./tuning/messages.ts";
 export { changesForPolicy, currentValue, decodedValue } from "./tuning/values.ts";
 export { hasLoop } from "./tuning/wiring.ts";

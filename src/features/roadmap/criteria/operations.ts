@@ -188,7 +188,7 @@ export const OPERATIONS_CRITERIA: readonly Criterion[] = [
     id: "graceful_degradation",
     title: "Graceful degradation",
     method:
-      "Every server is suspended on all nodes for 20 s, in three groups, while the agents search. The value is the worst task rate of any group, or the worst accuracy while Raft is up, against the undisturbed run. Proposals must still be decided while Raft is up. With Raft and the variables servers down, tasks go on, but nothing is decided and accuracy stays far below the undisturbed run's. The value leaves that loss out: there an alert must fire, and accuracy must catch up within 40 s of their return.",
+      "Every server is suspended on all nodes for 20 s, in three groups, while the agents search. The value is the worst task rate of any group, or the worst accuracy while Raft is up, against the undisturbed run. Proposals must still be decided while Raft is up. With Raft, the variables servers and the tuning servers that pool the evidence down, tasks go on, but nothing is decided and accuracy stays far below the undisturbed run's. The value leaves that loss out: there an alert must fire, and accuracy must catch up within 40 s of their return.",
     unit: "% kept while Raft is up",
     target: { comparison: ">=", value: 80 },
     flags: [],

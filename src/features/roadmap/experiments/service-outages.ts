@@ -6,7 +6,7 @@
  */
 
 import type { EventName } from "../../../engine/kernel/index.ts";
-import { readAccuracy, SEARCH_STALLED } from "../../../platform/cluster/index.ts";
+import { readAccuracy, SEARCH_STALLED, TUNER } from "../../../platform/cluster/index.ts";
 import { CONSENSUS } from "../../../platform/foundation/consensus/index.ts";
 import { HEALTH_MONITOR } from "../../../platform/foundation/health/index.ts";
 import { VARIABLES } from "../../../platform/mabeam/coordination/index.ts";
@@ -17,7 +17,7 @@ import { ratio } from "./test-results.ts";
 const FORK_S = 1.5;
 const OUTAGE_S = 20;
 /** Without these on any node nothing may be decided, so the search can only catch up afterwards. */
-const DECIDERS = [CONSENSUS, VARIABLES];
+const DECIDERS = [CONSENSUS, VARIABLES, TUNER];
 const CATCH_UP = { share: 0.9, withinS: 40 };
 
 const parameters = { nodes: 3, agentsPerNode: 1, trialEveryTasks: 3, taskEveryMs: 1_000 };

@@ -29,6 +29,9 @@ import { DATA_POOL } from "../calls/names.ts";
 import { AGENT_REPLICAS, replicasHere } from "../model/replicas.ts";
 import { AGENT_MANAGER } from "../model/requests.ts";
 import { desiredStatus } from "../model/roster-server.ts";
+import { SLO_MONITOR } from "../slo/report.ts";
+import { TUNER, TUNING } from "../tuning/loop/state.ts";
+import { loopView } from "../tuning/node/view.ts";
 import { sleep } from "./result.ts";
 
 /** The module, and the name under which its operations leave their traces. */
@@ -168,6 +171,16 @@ function* listPlacements(ctx: Context): Blocking<boolean> {
   return ((yield* whichChildren(ctx)) ?? []).length > 0;
 }
 
+/** An empty batch takes the path of a real one, and changes no objective. */
+function countOutcomes(ctx: Context): Blocking<boolean> {
+  cast(ctx, SLO_MONITOR, ["count", {}]);
+  return answersHealthCheck(ctx, SLO_MONITOR);
+}
+
+function* findTrialCoordinator(ctx: Context): Blocking<boolean> {
+  return (yield* answersHealthCheck(ctx, TUNER)) && loopView(ctx)[TUNING].coordinator !== null;
+}
+
 export const SERVICE_OPERATIONS: ReadonlyMap<string, ServiceOperation> = new Map([
   [CONSENSUS, readThroughRaft],
   [VARIABLES, readVariable],
@@ -187,6 +200,8 @@ export const SERVICE_OPERATIONS: ReadonlyMap<string, ServiceOperation> = new Map
   [AGENT_STATES, answersWithList(AGENT_STATES, ACCURACIES)],
   [DISTRIBUTED_SUPERVISOR, listPlacements],
   [COORDINATION_MONITOR, answersWithList(COORDINATION_MONITOR, "assess")],
+  [SLO_MONITOR, countOutcomes],
+  [TUNER, findTrialCoordinator],
 ]);
 
 /** Their operations cross the network. */
