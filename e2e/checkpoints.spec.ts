@@ -22,6 +22,15 @@ function filesOf(page: Page): Promise<number> {
   });
 }
 
+function unlockedFilesOf(page: Page): Promise<string[]> {
+  return page.evaluate(async (prefix) => {
+    const folder = await (await navigator.storage.getDirectory()).getDirectoryHandle("checkpoints");
+    const { held } = await navigator.locks.query();
+    const slots = await Array.fromAsync(folder.keys());
+    return slots.filter((slot) => !held.some(({ name }) => name === prefix + slot));
+  }, lockOf(""));
+}
+
 /** Runs on until the cache is as wanted. Checkpoints are spaced by work, so that takes longer on a fast machine. */
 async function runUntil(page: Page, isDone: (disk: DiskRecording) => boolean): Promise<number> {
   for (
@@ -58,9 +67,14 @@ test("rewinding reads the disk, goes on when that is damaged, and a closed tab's
   expect((await seek(other, second + 1)).hash).toBe(hash);
   await expect.poll(() => filesOf(page)).toBe(1);
 
+  // The reloaded tab may take over the closed one's slot, so a crashed tab's file lies in the last slot too.
   await page.close();
+  await other.evaluate(async (slot) => {
+    const folder = await (await navigator.storage.getDirectory()).getDirectoryHandle("checkpoints");
+    await folder.getFileHandle(slot, { create: true });
+  }, SLOTS.at(-1));
   await other.reload();
-  await expect.poll(() => filesOf(other)).toBe(0);
+  await expect.poll(() => unlockedFilesOf(other)).toEqual([]);
 });
 
 test("a tab waits for a slot that other tabs hold, and says when storage is refused", async ({ page }) => {
