@@ -151,6 +151,7 @@ export const ACTIONS: readonly ActionSpec[] = [
     target: "world",
     title: "Inference load",
     keywords: ["traffic", "load", "requests", "request rate", "surge"],
+    retunes: "live",
     what: "Sets how many requests the load generators send in all. One that restarts returns to the initial rate.",
     fields: [
       numberField("requests", "Requests per second", [0, 400, REQUESTS_PER_SECOND_MAX], { whole: true }),

@@ -116,7 +116,7 @@ export { summarizePlatform } from "./readings/summary.ts";
 export { provideTableScorer, readBaselines, readReport } from "./readings/table-scores.ts";
 export { readAgentStates, readServerState, readTeam } from "./readings/team.ts";
 export { readBestModel, trainedModelOf } from "./readings/trained-model.ts";
-export { type RollbackRow, readGoals, readTuning, type TrialRow } from "./readings/trials.ts";
+export { type RollbackRow, readGoals, readSource, readTuning, type TrialRow } from "./readings/trials.ts";
 export type { BenchState } from "./registry/bench.ts";
 export {
   DRILL_RESULTS,
@@ -171,7 +171,7 @@ export { SUITES, type Suite, TEST_RUNNER, type TestResult } from "./test-suites/
 export { TUNING_CHECKERS } from "./tuning/checkers/index.ts";
 export { variablesOfFeatures } from "./tuning/feature-variable.ts";
 export { type Forecast, forecastProposal } from "./tuning/forecast.ts";
-export type { Trial } from "./tuning/loop/state.ts";
+export type { Source, Trial } from "./tuning/loop/state.ts";
 export { TUNING_MESSAGES } from "./tuning/messages.ts";
 export { changesForPolicy, currentValue, decodedValue } from "./tuning/values.ts";
 export { hasLoop } from "./tuning/wiring.ts";

@@ -2,7 +2,7 @@
 
 import type { Node } from "../../../engine/kernel/index.ts";
 import { findProposal } from "../../mabeam/variables/index.ts";
-import { type Goal, LOOP } from "../tuning/loop/config.ts";
+import { type Goal, LOOP, sourceOf } from "../tuning/loop/config.ts";
 import {
   type LoopView,
   NO_TUNING,
@@ -21,6 +21,12 @@ import { readTeam } from "./team.ts";
 /** Empty in an edition without the loop. */
 export function readTuning(nodes: readonly Node[]): Tuning {
   return (readTeam(nodes) as Partial<LoopView>)[TUNING] ?? NO_TUNING;
+}
+
+/** Where the evidence on a variable comes from. Undefined without the loop, and if nothing measures it. */
+export function readSource([node]: readonly Node[], name: string): Source | undefined {
+  const loop = node && LOOP.valuesIn(node)[0];
+  return loop && sourceOf(loop, name);
 }
 
 /** The metrics that judge a live trial: its objective, and the constraint that decided it in the objective's place. */

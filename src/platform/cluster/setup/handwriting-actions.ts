@@ -25,6 +25,7 @@ function slanting(isSlanted: boolean, already: string) {
   return {
     family: "load",
     target: "world",
+    retunes: "training",
     fields: [],
     samples: [],
     whyImpossible,

@@ -1,0 +1,122 @@
+/** Which variable the pages show by themselves, with the trial or the decision that is under way on it. */
+
+import { readSource, readTeam, readTuning, type Source, type Trial } from "../../platform/cluster/index.ts";
+import { isUndecidedOrPending, type Proposal, variableOf } from "../../platform/mabeam/variables/index.ts";
+import type { InputNote } from "../run/input-note.ts";
+import type { Run } from "../run/run.ts";
+
+export interface InPlay {
+  readonly variable: string;
+  /** Undefined in edition 1, and for a variable that nothing measures. */
+  readonly source: Source | undefined;
+  /** The proposal's newest trial, or one of the agents' search. */
+  readonly trial: Trial | undefined;
+  readonly proposal: Proposal | undefined;
+  /** When the user did what has brought it into play; null if the agents did. */
+  readonly cueUs: number | null;
+}
+
+/** A proposal with its trials, or one trial of a search. `endUs` is infinite while it is under way. */
+interface Episode extends Pick<InPlay, "trial" | "proposal"> {
+  readonly variables: readonly string[];
+  readonly startUs: number;
+  readonly endUs: number;
+}
+
+/**
+ * How long something stays in play after its end: a decision although the next has begun, a decision although the search
+ * goes on, the user's own change, and the variables whose conditions the user has changed.
+ */
+const HOLD_US = { result: 2_000_000, decision: 6_000_000, own: 12_000_000, conditions: 30_000_000 } as const;
+const PROPOSALS_SEARCHED = 30;
+
+/** Null until the variables are declared. With `chosen`, it is what is in play on that variable. */
+export function readInPlay(run: Run, chosen?: string): InPlay | null {
+  const { nodes, nowUs } = run.world;
+  const episodes = episodesOf(run);
+  const cue = cueOf(run, episodes);
+  const named = chosen ?? cue?.variable;
+  const subject = subjectOf(run);
+  const ofSource = subject.filter((name) => readSource(nodes, name) === cue?.source);
+  const names = named !== undefined ? [named] : cue !== undefined && ofSource.length > 0 ? ofSource : subject;
+  const fromUs = cue !== undefined && (chosen === undefined || chosen === cue.variable) ? cue.atUs : 0;
+  const related = episodes.filter(
+    (one) => one.endUs >= fromUs && one.variables.some((v) => names.includes(v)),
+  );
+  const decisions = related.filter(({ proposal }) => proposal !== undefined);
+  const last = (all: readonly Episode[]) =>
+    all.toSorted((a, b) => Number(a.endUs > b.endUs) - Number(a.endUs < b.endUs)).at(-1);
+  const shown =
+    (cue?.variable === named ? cue?.episode : undefined) ??
+    decisions.find(({ endUs }) => nowUs - endUs < HOLD_US.result) ??
+    last(decisions.filter(({ endUs }) => nowUs - endUs < HOLD_US.decision)) ??
+    last(related);
+  const variable = shown?.variables.find((name) => names.includes(name)) ?? names[0];
+  if (variable === undefined) return null;
+  const { trial, proposal } = shown ?? {};
+  return { variable, source: readSource(nodes, variable), trial, proposal, cueUs: cue?.atUs ?? null };
+}
+
+/** The variables that agents search. Where they tune a feature's own, the network's are left out. */
+function subjectOf({ world: { nodes, scenario } }: Run): readonly string[] {
+  const team = readTeam(nodes);
+  const own = (scenario.features ?? [])
+    .flatMap(({ variables = [] }) => variables.map(({ name }) => name))
+    .filter((name) => variableOf(team, name)?.spec.metric !== undefined);
+  // A setting that a user has proposed is a variable too, named by its path. One with a conflict rule is written without a vote.
+  const searched = Object.values(team.variables)
+    .map(({ spec }) => spec)
+    .filter(({ name, conflictRule }) => !name.includes(".") && conflictRule === undefined)
+    .filter(({ name }) => own.length === 0 || readSource(nodes, name) === "live");
+  return [...new Set([...own, ...searched.map(({ name }) => name)])];
+}
+
+/** Proposals first, each kind oldest first. */
+function episodesOf({ world: { nodes }, scoreboard }: Run): readonly Episode[] {
+  const { trials } = readTuning(nodes);
+  const namesIn = ({ changes }: Trial | Proposal): readonly string[] =>
+    changes.map(({ variable }) => variable);
+  const decisions = readTeam(nodes)
+    .proposals.slice(-PROPOSALS_SEARCHED)
+    .map((proposal): Episode => {
+      const { id, state, probation = "passed" } = proposal;
+      const trial = trials.findLast((one) => one.proposal === id);
+      const { openedAtUs = trial?.startedUs ?? 0, decidedAtUs = 0 } = scoreboard.proposals.get(id) ?? {};
+      const isUnderWay = isUndecidedOrPending(state) || (state === "active" && probation !== "passed");
+      const endUs = isUnderWay ? Infinity : Math.max(openedAtUs, decidedAtUs, trial?.endedUs ?? 0);
+      return { proposal, trial, variables: namesIn(proposal), startUs: openedAtUs, endUs };
+    });
+  const searches = trials
+    .filter(({ proposal }) => proposal === null)
+    .map((trial) => {
+      const [startUs, endUs] = [trial.startedUs ?? 0, trial.endedUs ?? Infinity];
+      return { proposal: undefined, trial, variables: namesIn(trial), startUs, endUs };
+    });
+  return [...decisions, ...searches];
+}
+
+interface Cue {
+  readonly atUs: number;
+  readonly variable?: string;
+  readonly source?: Source | undefined;
+  /** The change that the user has asked for. */
+  readonly episode?: Episode | undefined;
+}
+
+/** The user's newest action on a variable or on the conditions, while it holds. */
+function cueOf({ notes, world }: Run, episodes: readonly Episode[]): Cue | undefined {
+  const specOf = ({ record }: InputNote) => world.actions.find(record.action.kind);
+  const note = notes.findLast((one) => specOf(one)?.target === "variable" || specOf(one)?.retunes);
+  if (note === undefined || note.number <= (world.scenario.script?.length ?? 0)) return undefined;
+  const { atUs, action } = note.record;
+  const source = specOf(note)?.retunes;
+  if (source !== undefined) return world.nowUs - atUs < HOLD_US.conditions ? { atUs, source } : undefined;
+  const episode = episodes.find(
+    ({ proposal, startUs, variables }) =>
+      proposal?.proposer === "person" && startUs >= atUs && variables.includes(action.target),
+  );
+  const isKnown = variableOf(readTeam(world.nodes), action.target) !== undefined;
+  return isKnown && world.nowUs - (episode?.endUs ?? atUs) < HOLD_US.own
+    ? { atUs, variable: action.target, episode }
+    : undefined;
+}
