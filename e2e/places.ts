@@ -65,10 +65,13 @@ export const PLATFORM_PLACES: readonly Place[] = [
   platformPage("Events"),
   platformPage("Overview"),
   {
-    name: "Propose a value",
-    open: (page) => page.getByRole("button", { name: "Propose a value" }).click(),
-    sign: (page) => page.getByRole("form", { name: "Propose a value" }),
-    leaveKey: "Shift",
+    name: "Type a value",
+    async open(page) {
+      await page.getByRole("button", { name: /^More for / }).click();
+      await page.getByRole("menuitem", { name: /^Type a value/ }).click();
+    },
+    sign: (page) => page.getByRole("form", { name: /^Propose a value for/ }),
+    leaveKey: "Escape",
   },
   {
     name: "Inspector of an agent",

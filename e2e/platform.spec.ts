@@ -35,22 +35,30 @@ test("a value out of bounds is refused, every agent votes on batch_size = 128, a
   page,
 }) => {
   await openPlatform(page);
-  await page.getByRole("button", { name: "Propose a value" }).click();
-  await advanceUntil(page.getByText(/of \d+ agents measured a gain/), { stepSeconds: 0.5 });
-  await page.getByRole("combobox", { name: "Variable" }).selectOption("batch_size");
-  await page.getByRole("textbox", { name: "New value" }).fill("0.01");
+  const search = page.getByRole("region", { name: "The search" });
+  const choose = async (entry: RegExp): Promise<void> => {
+    await search.getByRole("button", { name: "More for batch_size" }).click();
+    await page.getByRole("menuitem", { name: entry }).click();
+  };
+  await search.getByRole("combobox", { name: "Variable" }).selectOption("batch_size");
+  await choose(/^Suggest a value/);
+  await expect(search).toContainText(/of \d+ agents measured a gain/);
+  await choose(/^Type a value/);
+  const form = page.getByRole("form", { name: "Propose a value for batch_size" });
+  await form.getByRole("textbox", { name: "New value" }).fill("0.01");
   await page.keyboard.press("Enter");
-  await expect(page.getByText("Enter a whole number, 4 to 256.")).toBeVisible();
+  await expect(form.getByText("Enter a whole number.")).toBeVisible();
   expect((await readRun(page))?.outcome).toBeNull();
 
-  await page.getByRole("textbox", { name: "New value" }).fill("128");
-  await page.getByRole("button", { name: "Propose", exact: true }).click();
+  await form.getByRole("textbox", { name: "New value" }).fill("128");
+  await form.getByRole("button", { name: "Propose", exact: true }).click();
   await advance(page, 0.5);
-  const variables = page.getByRole("region", { name: "Variables" });
-  await expect(variables).toContainText(/batch_size \d+ → 128 by you/);
-  await expect(variables.getByText(/^agent_\d+ votes (for|against).*validation loss/)).toHaveCount(10);
+  await expect(search).toContainText("You proposed 128.");
+  await expect(search.getByRole("figure", { name: "Evidence for 128" }).locator("figcaption")).toHaveText(
+    /validation loss\. (agent_\d+ [^,]+, ){9}agent_10 /,
+  );
 
-  await variables.getByRole("button", { name: "Follow events" }).click();
+  await choose(/^Follow events/);
   await expect(page.getByRole("heading", { name: /^Proposal \d+/ })).toBeVisible();
   await expect(page.getByRole("main").getByText("You proposed batch_size = 128")).toBeVisible();
   await expect(page.getByRole("main").getByText(/votes (for|against) batch_size = 128/)).toHaveCount(10);

@@ -78,7 +78,7 @@ export const pageChunks = [
   {
     name: "parts",
     test: anyOf(
-      /\/src\/web\/(widgets\/(?!why-)|charts\/(?!plots\/)|picture\/cluster\/)/,
+      /\/src\/web\/(widgets\/(?!why-)|charts\/(?!plots\/)|picture\/(cluster|search)\/)/,
       /\/src\/web\/picture\/(picture|score)\./,
       /\/src\/web\/parts\/(form|form-fields|page|stat-cards|time-series)\./,
       /\/src\/web\/report\/(score-series|use-baselines)\./,

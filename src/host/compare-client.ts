@@ -60,6 +60,7 @@ export function createCompareClient(
     advance: (untilUs) => ask((remote) => remote.advance(untilUs)),
     facts: () => ask((remote) => remote.facts()),
     look: (request) => ask((remote) => remote.look(request)),
+    followUntuned: (spec, untilUs) => ask((remote) => remote.followUntuned(spec, untilUs)),
     end: () => end("The comparison was closed."),
   };
 }

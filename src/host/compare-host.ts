@@ -20,12 +20,14 @@ import type {
   LookRequest,
   RunCurves,
   RunSpec,
+  UntunedCurves,
   Variations,
 } from "./compare-protocol.ts";
 import { CompareViewport } from "./compare-viewport.ts";
 import type { Driving } from "./live-view.ts";
 import { type LoadResource, openSpec } from "./open-spec.ts";
 import type { CarriedParameters, FeatureChange, Parameters, Reply } from "./protocol.ts";
+import { UntunedRun } from "./untuned-run.ts";
 import { bugProblem, variationsOf } from "./variations.ts";
 import { eventRow } from "./views/event-rows.ts";
 import { loadView } from "./views/index.ts";
@@ -47,6 +49,7 @@ const NONE_OPEN = { ok: false, error: "Nothing is being compared; choose what to
 
 export class CompareHost implements CompareApi {
   readonly #options: CompareHostOptions;
+  readonly #untuned: UntunedRun;
   #lockstep: Lockstep | undefined;
   /** The specification of run B, and a viewport on it that is created on first use. */
   #b: RunSpec | undefined;
@@ -54,6 +57,7 @@ export class CompareHost implements CompareApi {
 
   constructor(options: CompareHostOptions) {
     this.#options = options;
+    this.#untuned = new UntunedRun(options.loadResource);
   }
 
   async variations(scenario: string, parameters?: Parameters): Promise<Reply<Variations>> {
@@ -109,6 +113,14 @@ export class CompareHost implements CompareApi {
     }
     const sight = this.#viewport;
     return this.#with(() => ({ ok: true, value: sight.look(request, PIECE_MS) }));
+  }
+
+  async followUntuned(spec: RunSpec, untilUs: number): Promise<Reply<UntunedCurves>> {
+    const { clock } = this.#options;
+    const endMs = clock() + PIECE_MS;
+    return this.#untuned
+      .follow(spec, untilUs, () => clock() < endMs)
+      .catch((error: unknown) => ({ ok: false, error: error instanceof Error ? error.message : String(error) }));
   }
 
   #with<T>(work: (lockstep: Lockstep) => Reply<T>): Reply<T> {

@@ -9,6 +9,7 @@ import type { DifferenceRow } from "../analysis/compare/difference.ts";
 import type { FieldDifference } from "../analysis/compare/field-difference.ts";
 import type { InputRecord } from "../engine/world/input.ts";
 import type { ParameterSpec } from "../engine/world/scenario.ts";
+import type { CurvePoint } from "../platform/cluster/index.ts";
 import type {
   AssignsByView,
   EventRow,
@@ -80,6 +81,17 @@ export interface Look {
   readonly assigns: AssignsByView[ViewName] | null;
 }
 
+/** The objectives of a run without tuning, over the 40 s before a time. */
+export interface UntunedCurves {
+  /** How far they reach. */
+  readonly atUs: number;
+  readonly isThere: boolean;
+  /** The models' validation score, from 0 to 1. */
+  readonly score: readonly CurvePoint[];
+  /** By the objective's id. */
+  readonly objectives: Readonly<Record<string, readonly CurvePoint[]>>;
+}
+
 export interface CompareApi {
   /** The parameters say which features the scenario has, and whether it comes from a user's code. */
   variations(scenario: string, parameters?: Parameters): Promise<Reply<Variations>>;
@@ -92,4 +104,6 @@ export interface CompareApi {
   facts(): Promise<Reply<CompareFacts>>;
   /** Seeks towards the requested time for about 100 ms, in a copy of B separate from the two compared runs. */
   look(request: LookRequest): Promise<Reply<Look>>;
+  /** Advances this run's copy with `tuning=off` for about 100 ms. It is independent of the two compared runs. */
+  followUntuned(spec: RunSpec, untilUs: number): Promise<Reply<UntunedCurves>>;
 }

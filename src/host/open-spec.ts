@@ -1,6 +1,6 @@
 /** Opens a run from its specification, or reports what is invalid in it. */
 
-import { Run } from "../analysis/run/run.ts";
+import { Run, type RunOptions } from "../analysis/run/run.ts";
 import { loadScenario } from "../catalog/load-scenario.ts";
 import { resourceNamesOf } from "../engine/world/attachments.ts";
 import { actionsOf } from "../engine/world/faults/core-actions.ts";
@@ -14,7 +14,7 @@ import { loadViewExtensions } from "./views/index.ts";
 
 export type LoadResource = (name: string) => Promise<Uint8Array>;
 
-export async function openSpec(spec: RunSpec, loadResource: LoadResource): Promise<Reply<Run>> {
+export async function openSpec(spec: RunSpec, loadResource: LoadResource, how: Pick<RunOptions, "checks" | "isLean"> = {}): Promise<Reply<Run>> {
   const [found] = await Promise.all([loadScenario(spec.scenario, spec.parameters), loadViewExtensions(spec)]);
   if (!found.ok) return found;
   const scenario = found.value;
@@ -50,7 +50,7 @@ export async function openSpec(spec: RunSpec, loadResource: LoadResource): Promi
     inputs: inputs.value,
     knownActions,
   };
-  return { ok: true, value: new Run({ ...options, resources: resources.value }) };
+  return { ok: true, value: new Run({ ...options, ...how, resources: resources.value }) };
 }
 
 async function resourcesOf(

@@ -29,6 +29,7 @@ export function startComparing(): CompareClient {
     advance: (untilUs) => latest().advance(untilUs),
     facts: () => latest().facts(),
     look: (request) => latest().look(request),
+    followUntuned: (spec, untilUs) => clientFor(spec.parameters).followUntuned(spec, untilUs),
     end: () => current?.client.end(),
   };
 }

@@ -12,6 +12,8 @@ export interface InPlay {
   /** The proposal's newest trial, or one of the agents' search. */
   readonly trial: Trial | undefined;
   readonly proposal: Proposal | undefined;
+  /** The trial or the proposal is under way, or has only just ended. */
+  readonly isRecent: boolean;
   /** When the user did what has brought it into play; null if the agents did. */
   readonly cueUs: number | null;
 }
@@ -54,7 +56,8 @@ export function readInPlay(run: Run, chosen?: string): InPlay | null {
   const variable = shown?.variables.find((name) => names.includes(name)) ?? names[0];
   if (variable === undefined) return null;
   const { trial, proposal } = shown ?? {};
-  return { variable, source: readSource(nodes, variable), trial, proposal, cueUs: cue?.atUs ?? null };
+  const isRecent = shown !== undefined && (shown === cue?.episode || nowUs - shown.endUs < HOLD_US.decision);
+  return { variable, source: readSource(nodes, variable), trial, proposal, isRecent, cueUs: cue?.atUs ?? null };
 }
 
 /** The variables that agents search. Where they tune a feature's own, the network's are left out. */

@@ -68,6 +68,7 @@ const exportFile = v.pipe(
 
 const divergence = v.nullable(v.object({ atUs: number, node: text, common: number }));
 const progress = { atUs: number, content: divergence, course: divergence };
+const curve = v.array(v.tuple([number, number]));
 const curves = v.object({ telemetry: v.object({}), variables: v.object({}) });
 
 /** By method. All others answer with null. */
@@ -83,6 +84,7 @@ const RESULTS: Readonly<Record<string, v.GenericSchema>> = {
   variations: v.object({ parameters: parameterSpecs, defects: v.array(v.object({ id: text })) }),
   advance: v.object(progress),
   facts: v.object({ ...progress, rows: v.array(v.object({})), a: curves, b: curves }),
+  followUntuned: v.object({ atUs: number, isThere: v.boolean(), score: curve, objectives: v.record(text, curve) }),
   look: v.object({ atUs: number, assigns: v.nullable(v.object({})) }),
 };
 

@@ -6,6 +6,7 @@ import { outcomesOf } from "../../../analysis/run/input-outcomes.ts";
 import { playFeatures } from "../../../dev/testkit/sim/play-features.ts";
 import { checkAction } from "../../../engine/world/check-action.ts";
 import { inspectProposal } from "../../../host/views/inspect-variable.ts";
+import { readVariableValues } from "../../../platform/cluster/index.ts";
 import { readHistory } from "../view/history.ts";
 import { createTuningReading } from "../view/tuning.ts";
 
@@ -22,11 +23,12 @@ test("a forced value needs no vote, is on probation, and is rolled back when it 
   const plan = "at 5 s: force learning_rate = 1 together with momentum = 0.99";
   const { run, summaryAt } = playFeatures({ ...SMALL, edition: 2 }, plan);
   const card = () => {
-    const { variables, proposal } = createTuningReading()(run, {});
-    return [variables.find(({ name }) => name === "momentum")?.standing, proposal?.isOnProbation];
+    const { search } = createTuningReading()(run, {});
+    const { standing } = readVariableValues(run.world.nodes).find(({ name }) => name === "momentum");
+    return [standing, search.candidate];
   };
   expect(summaryAt(5.2).variables).toMatchObject({ learning_rate: { value: 1 }, momentum: { value: 0.99 } });
-  expect(card()).toEqual(["on probation", true]);
+  expect(card()).toEqual(["on probation", { place: [1, 0.99], standing: "forced" }]);
   const banner = () => outcomeOf(run.world, run.notes[0], run.inputEffects);
   expect(banner()).toMatchObject({
     pending: true,
@@ -39,12 +41,12 @@ test("a forced value needs no vote, is on probation, and is rolled back when it 
   expect(variables.learning_rate).toEqual({ value: 0.1, version: 3 });
   expect(proposals[0]).toMatchObject({ by: "user", for: 0, against: 0, outcome: "rolled_back" });
   expect(rollbacks).toHaveLength(1);
-  expect(card()).toEqual(["rolled back", false]);
+  expect(card()).toEqual(["rolled back", { place: [1, 0.99], standing: "rolled back" }]);
   expect(banner()).toMatchObject({
     tone: "warning",
     text: expect.stringMatching(/was forced, did harm, and was rolled back after .*: learning_rate = 0.1/),
   });
-  const { id } = createTuningReading()(run, {}).proposal;
+  const id = createTuningReading()(run, {}).proposal;
   const { subtitle, facts } = inspectProposal({ run, timeline: undefined, params: {} }, id);
   const factsByName = Object.fromEntries(facts.map(({ name, value }) => [name, value]));
   expect([subtitle, factsByName["Decided after"]]).toEqual(["rolled back", undefined]);
@@ -52,16 +54,12 @@ test("a forced value needs no vote, is on probation, and is rolled back when it 
   expect(outcomesOf(run).map(({ status }) => status)).toEqual(["done"]);
 });
 
-test("the card shows the live variables, and the form offers the settings that can be proposed", () => {
+test("the card offers the live variables, and the settings that can be proposed", () => {
   const { run, summaryAt } = playFeatures({ ...SMALL, edition: 2, with: "serving" }, "");
   summaryAt(1.5);
-  const { subject, variables } = createTuningReading()(run, {});
-  expect(subject).toEqual([
-    ...["learning_rate", "momentum", "batch_size"],
-    ...["inference_batch_size", "inference_timeout_ms", "inference_pool_size"],
-  ]);
+  const { variables } = createTuningReading()(run, {});
   const names = variables.map(({ name }) => name);
-  expect(names).toEqual(expect.arrayContaining(["agents.task_interval_ms", "serving.batch_wait_ms"]));
+  expect(names).toEqual(expect.arrayContaining(["momentum", "inference_pool_size", "agents.task_interval_ms", "serving.batch_wait_ms"]));
   expect(names.filter((name) => /^(health\.|events\.|cluster\.|serving\.batch_size)/.test(name))).toEqual([]);
 });
 

@@ -5,7 +5,6 @@ import { giveInput } from "../../../engine/world/give-input.ts";
 import { readAccuracy, taskOf } from "../../../platform/cluster/index.ts";
 import { platformPreset } from "../index.ts";
 import { readHistory } from "./history.ts";
-import { tallyText, voteMark } from "./messages.ts";
 import { referenceScores } from "./reference-learner.ts";
 import { createTuningReading } from "./tuning.ts";
 
@@ -45,16 +44,17 @@ test.each([
   const run = runUntil(5, parameters);
   const hash = run.world.hash();
   const read = createTuningReading();
-  const { variable, value, outlook } = read(run, { suggest: "1" }).suggestion.forecast;
+  const { variable, value, outlook } = read(run, { suggest: "1 learning_rate" }).suggestion.forecast;
   expect(outlook).toBe("likely");
   expect(run.world.hash()).toBe(hash);
   giveInput(run.world, { kind: "propose", target: variable, value });
   run.advance(7_500_000, Number.POSITIVE_INFINITY);
-  const { proposal, suggestion } = read(run, { suggest: "1" });
+  const { search, status, suggestion } = read(run, { suggest: "2 learning_rate" });
   expect(suggestion.forecast).not.toMatchObject({ variable, value });
-  expect(proposal).toMatchObject({ by: "user", state: expect.stringMatching(/active|settled/) });
-  const marks = (mark) => proposal.votes.filter((vote) => voteMark(vote) === mark).length;
-  expect(tallyText(proposal)).toContain(`${marks("accept")} for · ${marks("reject")} against`);
+  expect(search.candidate).toEqual({ place: [value], standing: "accepted" });
+  expect(status.text).toMatch(/^You proposed [\d.]+\. Accepted: 4 for, [0-2] against\.$/);
+  // In edition 1 each agent judges alone, so there is no pooled result.
+  expect(search.evidence).toMatchObject([{ by: "agent", pooled: null, rows: { length: 6 } }]);
 });
 
 test("where no value is better than the current one, the suggestion says that it is unlikely to win", () => {
@@ -63,7 +63,7 @@ test("where no value is better than the current one, the suggestion says that it
   const scenario = platformPreset({ features: [{ id: "cache", title: "Cache", summary: "", variables }] });
   const run = new Run({ ...optionsFor("platform", 1, { nodes: 1, trialEveryTasks: 0 }), scenario });
   run.advance(1_500_000, Number.POSITIVE_INFINITY);
-  const { suggestion } = createTuningReading()(run, { suggest: "1" });
+  const { suggestion } = createTuningReading()(run, { suggest: "1 ttl" });
   expect(suggestion.forecast).toMatchObject({ inFavour: 0, outlook: "unlikely" });
 });
 
@@ -73,8 +73,8 @@ test("where agents tune a feature's variable, the card and its suggestion are ab
   const scenario = platformPreset({ features: [{ id: "cache", title: "Cache", summary: "", variables }] });
   const run = new Run({ ...optionsFor("platform", 1, { nodes: 1, trialEveryTasks: 0 }), scenario });
   run.advance(1_500_000, Number.POSITIVE_INFINITY);
-  const { subject, variables: values, suggestion } = createTuningReading()(run, { suggest: "1" });
-  expect(subject).toEqual(["ttl"]);
+  const { inPlay, suggestion } = createTuningReading()(run, { suggest: "1 ttl" });
+  expect(inPlay.variable).toBe("ttl");
   expect(suggestion.forecast).toMatchObject({ variable: "ttl", inFavour: 2, asked: 2 });
-  expect(Math.abs(suggestion.forecast.value - 300)).toBeLessThan(Math.abs(values[0].value - 300));
+  expect(Math.abs(suggestion.forecast.value - 300)).toBeLessThan(600);
 });

@@ -48,20 +48,8 @@ export const STATE_WORDS: Readonly<Record<ProposalReading["state"], string>> = {
   stale: "Superseded",
 };
 
-export function stateText({
-  state,
-  isOnProbation,
-}: Pick<ProposalReading, "state" | "isOnProbation">): string {
-  return isOnProbation ? "On probation" : STATE_WORDS[state];
-}
-
 export function voteKind({ stage, decision }: VoteReading): keyof typeof VOTE_WORDS {
   return decision ?? (stage === "evaluating" ? stage : "silent");
-}
-
-/** A late vote gets neither a tick nor a cross, because the tally does not count it. */
-export function voteMark(vote: VoteReading): keyof typeof VOTE_WORDS | "late" {
-  return vote.stage === "late" ? "late" : voteKind(vote);
 }
 
 function evaluationText({
@@ -93,31 +81,4 @@ export function lossChangeText({ evaluation }: VoteReading): string {
     return `${signed < 0 ? "−" : "+"}${Number(Math.abs(signed).toPrecision(2))}`;
   }
   return `${change < 0 ? "−" : "+"}${Math.abs(change).toFixed(Math.abs(change) < 1 ? 3 : 1)}`;
-}
-
-export function tallyText({
-  votes,
-  needed,
-  against,
-  for: inFavour,
-  protocol,
-  source,
-}: ProposalReading): string {
-  const count = (stage: VoteReading["stage"]): number => votes.filter((vote) => vote.stage === stage).length;
-  const others = [
-    [
-      votes.filter(({ stage, decision }) => stage === "counted" && decision === "abstain").length,
-      "abstained",
-    ],
-    [count("evaluating"), source === "live" ? "wait for the trial" : "evaluating"],
-    [count("late"), "after the decision"],
-    [count("silent"), "did not vote"],
-  ] as const;
-  const more = others.filter(([number]) => number > 0).map((parts) => parts.join(" "));
-  return [
-    `${inFavour} for`,
-    `${against} against`,
-    ...more,
-    protocol === "majority" ? `${needed} needed` : `protocol: ${protocol}`,
-  ].join(" · ");
 }

@@ -1,83 +1,103 @@
-/** What the overview's variables card shows. */
+/** The overview's right-hand column: the objective in play over time, and the search on its variable. */
 
-import { withAuthor } from "../../../analysis/run/proposers.ts";
 import type { Run } from "../../../analysis/run/run.ts";
+import { type InPlay, readInPlay } from "../../../analysis/tuning/in-play.ts";
+import { readSearch } from "../../../analysis/tuning/read-search.ts";
+import type { SearchData } from "../../../analysis/tuning/search-data.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import { textParam, type ViewParams } from "../../../host/live-view.ts";
 import {
   type Forecast,
   forecastProposal,
-  type ProposalReading,
-  proposerName,
+  hasLoop,
+  type ObjectiveReading,
+  readObjective,
   readProposableSettings,
-  readProposals,
   readTeam,
   readVariableValues,
   type VariableReading,
 } from "../../../platform/cluster/index.ts";
-import { readQuorumStatus } from "../../../platform/foundation/consensus/index.ts";
+import { variableOf } from "../../../platform/mabeam/variables/index.ts";
+import { type ChartMark, readChartMarks } from "./chart-marks.ts";
+import { readSearchStatus, type SearchStatus } from "./search-status.ts";
 
 export interface Tuning {
-  /** Those that the form offers: the features' variables, the network's, the live ones and the settings. */
-  readonly variables: readonly VariableReading[];
-  /** The card's subject. Where agents tune a feature's own variable, the network's are left out. */
-  readonly subject: readonly string[];
-  readonly proposal: ProposalReading | null;
-  readonly quorum: "committing" | "electing" | "lost";
+  /** All that a user can choose: the variables, and the settings that can be proposed. */
+  readonly variables: readonly Pick<VariableReading, "name" | "spec" | "value" | "isLive">[];
+  readonly inPlay: Pick<InPlay, "variable" | "cueUs">;
+  /** Of the chosen variable, or else of the one in play. */
+  readonly search: SearchData;
+  readonly status: SearchStatus;
+  readonly proposal: string | null;
+  readonly isFrozen: boolean;
+  readonly canForce: boolean;
+  readonly chart: ObjectiveChartData;
   /** The answer to the parameter `suggest`; `forecast` is null where the agents can measure no other value. */
   readonly suggestion: { readonly request: string; readonly forecast: Forecast | null } | null;
 }
 
+export interface ObjectiveChartData {
+  readonly spanS: readonly [from: number, to: number];
+  /** Null where it is the models' validation score. */
+  readonly objective: ObjectiveReading | null;
+  readonly marks: readonly ChartMark[];
+  /** False in a run whose tuning is off already. */
+  readonly canCompare: boolean;
+}
+
 export const NETWORK_VARIABLES = ["learning_rate", "momentum", "batch_size", "optimiser", "hidden_units"];
 
-/** So long the agents' own proposals do not push the user's away. */
-const USERS_SHOWN_US = 15_000_000;
-const PROPOSALS_SEARCHED = 10;
+const SPAN_S = { min: 10, max: 30 } as const;
 
 /**
- * Parameter `suggest`: `COUNT` or `COUNT VARIABLE`. A forecast is costly, so it is made once for each
- * value of it, and again when the agents have changed a variable meanwhile.
+ * Parameters `variable` and `held`: the one that the user has chosen, and the one whose handle they move, to show in the place
+ * of the one in play. Parameter `suggest`: `COUNT VARIABLE`. A forecast is costly, so it is made once for each value of it.
+ * The reading is null until the variables are declared.
  */
-export function createTuningReading(): (run: Run, params: ViewParams) => Tuning {
+export function createTuningReading(): (run: Run, params: ViewParams) => Tuning | null {
   let suggestion: Tuning["suggestion"] = null;
-  let forecastVersions = "";
   return (run, params) => {
-    const { world } = run;
-    const { nodes, nowUs, scenario } = world;
-    const values = readVariableValues(nodes);
-    const own = scenario.features?.flatMap(({ variables = [] }) => variables.map(({ name }) => name)) ?? [];
-    const names = [...new Set([...own, ...NETWORK_VARIABLES])].filter(
-      (name) => own.includes(name) || values.some((one) => one.name === name),
-    );
-    const live = values.filter(({ name, isLive }) => isLive && !own.includes(name));
-    const hasOwn = values.some(({ name, spec }) => spec.metric !== undefined && own.includes(name));
-    // A setting that a user has proposed is a variable too, named by its path, but no agent searches it.
-    const searched = live.flatMap(({ name }) => (name.includes(".") ? [] : name));
-    const subject = [...(hasOwn ? own : names), ...searched];
+    const { nodes, nowUs, parameters } = run.world;
+    const inPlay = readInPlay(run);
+    if (inPlay === null) return null;
+    const variables = [...readVariableValues(nodes), ...readProposableSettings(nodes)];
+    const chosen = variables.find(({ name }) => name === (textParam(params, "held") || textParam(params, "variable")))?.name;
+    const { focus, search } = searchOn(run, (chosen !== undefined && readInPlay(run, chosen)) || inPlay);
+    if (search === null) return null;
     const request = textParam(params, "suggest");
-    const versions = values.flatMap(({ name, version }) => (subject.includes(name) ? version : [])).join();
     if (request === "") suggestion = null;
-    else if (suggestion?.request !== request || versions !== forecastVersions) {
-      forecastVersions = versions;
-      const [, variable] = request.split(" ");
-      suggestion = {
-        request,
-        forecast: forecastOrNull(nodes, variable === undefined ? subject : [variable]),
-      };
-    }
-    const proposal = shownProposal(nodes, nowUs, subject);
+    else if (suggestion?.request !== request)
+      suggestion = { request, forecast: forecastOrNull(nodes, request.split(" ").slice(1)) };
+    // In half seconds, so that the chart is drawn again only when it has a new point.
+    const toS = Math.max(SPAN_S.min, Math.ceil(nowUs / 500_000) / 2);
+    const fromS = Math.max(0, toS - SPAN_S.max);
     return {
-      variables: [
-        ...names.flatMap((wanted) => values.filter(({ name }) => name === wanted)),
-        ...live,
-        ...readProposableSettings(nodes),
-      ],
-      subject,
-      proposal: proposal && withAuthor(run, proposal),
-      quorum: readQuorumStatus(world)?.state ?? "electing",
+      variables: variables.map(({ name, spec, value, isLive }) => ({ name, spec, value, ...(isLive && { isLive }) })),
+      inPlay: { variable: inPlay.variable, cueUs: inPlay.cueUs },
+      search,
+      status: readSearchStatus(run, focus),
+      proposal: focus.proposal?.id ?? null,
+      isFrozen: variableOf(readTeam(nodes), focus.variable)?.isFrozen === true,
+      canForce: hasLoop(parameters),
+      chart: {
+        spanS: [fromS, toS],
+        objective: readObjective(nodes, focus.variable) ?? null,
+        marks: readChartMarks(run, focus.variable, fromS * 1_000_000),
+        canCompare: parameters["tuning"] === "on",
+      },
       suggestion,
     };
   };
+}
+
+/** A past decision gives way to what agents have tried alone since, and to a value that was set in another way. */
+function searchOn(run: Run, inPlay: InPlay): { readonly focus: InPlay; readonly search: SearchData | null } {
+  const search = readSearch(run, inPlay);
+  if (search?.candidate == null || inPlay.isRecent) return { focus: inPlay, search };
+  const focus = { ...inPlay, trial: undefined, proposal: undefined };
+  const present = readSearch(run, focus);
+  const isSuperseded = !search.base.isCurrent && present?.base.place[0] !== search.candidate.place[0];
+  return isSuperseded || present?.evidence.length ? { focus, search: present } : { focus: inPlay, search };
 }
 
 /** A user's `measure` may throw for a value that no agent has tried. A vote on that value would report it. */
@@ -87,23 +107,4 @@ function forecastOrNull(nodes: readonly Node[], names: readonly string[]): Forec
   } catch {
     return null;
   }
-}
-
-/** The user's while it is recent, and otherwise the newest vote on the subject. */
-function shownProposal(
-  nodes: readonly Node[],
-  nowUs: number,
-  subject: readonly string[],
-): ProposalReading | null {
-  const newestFirst = readTeam(nodes).proposals.toReversed();
-  const readAt = (index: number) => (index < 0 ? undefined : readProposals(nodes, index + 1)[index]);
-  const own = readAt(
-    newestFirst.slice(0, PROPOSALS_SEARCHED).findIndex(({ proposer }) => proposerName(proposer) === "user"),
-  );
-  if (own !== undefined && nowUs - (own.decidedUs ?? nowUs) < USERS_SHOWN_US) return own;
-  return (
-    readAt(
-      newestFirst.findIndex(({ changes }) => changes.some(({ variable }) => subject.includes(variable))),
-    ) ?? null
-  );
 }

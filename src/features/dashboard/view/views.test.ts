@@ -72,22 +72,23 @@ describe("three seconds after the user's proposal", () => {
   });
 
   test("every accepted change has a marker", () => {
-    const { data, tuning } = show(createOverviewView, run);
-    const [history, variables] = [data?.history, tuning.variables];
+    const history = show(createOverviewView, run).data?.history;
+    const variables = Object.values(readTeam(run.world.nodes).variables).filter(({ spec }) => !spec.conflictRule);
     const changes = variables.reduce((sum, { version }) => sum + version - 1, 0);
     expect(changes).toBeGreaterThan(0);
     expect(history?.markers).toHaveLength(changes);
   });
 
   test("the user's proposal stays in view, with every agent's evaluation, although agents have proposed since", () => {
-    const { proposal } = show(createOverviewView, run).tuning;
-    expect(proposal).toMatchObject({ by: "user", changes: [{ variable: "batch_size", value: 128 }] });
-    expect(proposal?.number).toBeLessThan(readTeam(run.world.nodes).opened);
-    expect(proposal?.votes.filter(({ evaluation }) => evaluation !== null)).toHaveLength(10);
+    const { proposal, search, status } = show(createOverviewView, run).tuning;
+    expect(status.text).toMatch(/^You proposed 128\./);
+    expect(search).toMatchObject({ specs: [{ name: "batch_size" }], candidate: { place: [128] } });
+    expect(proposal).not.toBe(readTeam(run.world.nodes).proposals.at(-1)?.id);
+    expect(search.evidence[0].rows).toHaveLength(10);
   });
 
   test("the proposal's correlation id leads from its opening through all votes", () => {
-    const correlation = show(createOverviewView, run).tuning.proposal?.id;
+    const correlation = show(createOverviewView, run).tuning.proposal;
     const { rows = [], isProposal } =
       createEventsExtension()(run, { tab: "store", correlation }, context).store ?? {};
     expect(isProposal).toBe(true);

@@ -17,6 +17,7 @@ import {
   SequenceCard,
   TrialsCard,
 } from "./proposal-cards.tsx";
+import { SearchCard } from "./search-card.tsx";
 import { OwnExperiments, ProtocolSettings } from "./settings.tsx";
 import "./decisions.css";
 
@@ -63,6 +64,7 @@ export function PageComponent(props: PageProps<"coordination">): ReactNode {
       >
         <VotePicture {...{ data, playing, drawTimeUs, onExperiment }} />
       </Topic>
+      {shown?.search ? <SearchCard number={shown.number} search={shown.search} /> : null}
       {voted === null ? null : (
         <SequenceCard
           shown={voted}

@@ -98,7 +98,7 @@ export function SequenceCard({
         empty={
           arrows === null
             ? `${messages} messages are too many to draw.`
-            : "No running node has traced a message of this proposal."
+            : "No message of this proposal is traced. Those of the newest 20 are kept."
         }
       />
       {hiddenLanes === 0 ? null : (

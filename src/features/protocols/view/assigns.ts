@@ -1,5 +1,6 @@
 /** What the proposals tab of the Decisions page draws. */
 
+import type { SearchData } from "../../../analysis/tuning/search-data.ts";
 import type { InputRecord } from "../../../engine/world/input.ts";
 import type { Outage, SessionCosts, SessionReading, VoteReading } from "../../../platform/cluster/index.ts";
 import type { TracedMessage } from "../../../platform/mabeam/coordination/index.ts";
@@ -14,7 +15,8 @@ export interface ProposalRow {
   readonly change: string;
   readonly outcome: string;
   readonly durationUs: number | null;
-  readonly messages: number;
+  /** Null once they are no longer traced. */
+  readonly messages: number | null;
 }
 
 export interface TrialRow {
@@ -122,6 +124,8 @@ export interface ShownProposal
   readonly arrows: readonly TracedMessage[] | null;
   readonly phases: readonly ShownPhase[];
   readonly explanation: Explanation;
+  /** As it was when the proposal was decided. */
+  readonly search: SearchData | null;
 }
 
 export interface CoordinationData {

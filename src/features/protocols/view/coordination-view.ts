@@ -3,6 +3,7 @@
 import { outcomesOf } from "../../../analysis/run/input-outcomes.ts";
 import { isYourProposal } from "../../../analysis/run/proposers.ts";
 import type { Run } from "../../../analysis/run/run.ts";
+import { readSearch } from "../../../analysis/tuning/read-search.ts";
 import { parsePid } from "../../../engine/world/faults/targets.ts";
 import type { InputRecord } from "../../../engine/world/input.ts";
 import type { LiveView } from "../../../host/live-view.ts";
@@ -78,6 +79,7 @@ function readCoordination(run: Run, wanted: unknown): CoordinationData | null {
   const { own, isRecent, unopened } = readOwn(run, proposals);
   const shown =
     proposals.find(({ id }) => id === wanted) ??
+    readOlder(run, wanted) ??
     (wanted === "newest" ? proposals[0] : isRecent ? own : undefined) ??
     sessions[0] ??
     proposals[0];
@@ -104,13 +106,26 @@ function readCoordination(run: Run, wanted: unknown): CoordinationData | null {
     })),
     costs: costsOf(sessions),
     metric: readMetric(nodes),
-    proposals: proposals.map(rowOf),
+    proposals: [...proposals.map(rowOf), ...olderRows(run)],
     trials: hasLoop(parameters) ? trialRowsOf(nodes) : null,
     highlights: highlightsOf(sessions, Number(parameters.nodes) * Number(parameters.agentsPerNode)),
     shown: shown === undefined ? null : showProposal(run, shown, shown === own),
     unopened: wanted === undefined && isRecent ? unopened : null,
     inputs: portableInputs(run),
   };
+}
+
+/** A proposal whose messages are no longer traced. */
+function readOlder({ world }: Run, id: unknown): SessionReading | undefined {
+  const [proposal] = typeof id === "string" ? readProposals(world.nodes, 1, id) : [];
+  return proposal && { ...proposal, ...NO_SESSION };
+}
+
+function olderRows({ world }: Run): readonly ProposalRow[] {
+  return readTeam(world.nodes)
+    .proposals.slice(0, -SESSIONS_TRACED)
+    .map((one) => ({ ...rowOf({ ...one, ...NO_SESSION, votes: one.electorate, isOnProbation: false }), messages: null }))
+    .toReversed();
 }
 
 function undecidedIn({ world }: Run, proposals: readonly SessionReading[]): CoordinationData["undecided"] {
@@ -151,12 +166,14 @@ function readOwn(run: Run, proposals: readonly SessionReading[]): OwnProposal {
   };
 }
 
-function outcomeText({ state, votes, isOnProbation }: SessionReading): string {
+type Listed = Pick<SessionReading, "id" | "number" | "changes" | "state" | "isOnProbation" | "durationUs" | "messages"> & { readonly votes: readonly unknown[] };
+
+function outcomeText({ state, votes, isOnProbation }: Listed): string {
   if (isOnProbation) return "On probation";
   return votes.length === 0 && state !== "rolled_back" ? "No vote" : OUTCOMES[state];
 }
 
-function rowOf(proposal: SessionReading): ProposalRow {
+function rowOf(proposal: Listed): ProposalRow {
   const { id, number, changes, durationUs, messages } = proposal;
   const texts = changes.map(({ variable, baseValue, value }) => `${variable} ${baseValue} → ${value}`);
   return {
@@ -177,7 +194,8 @@ function showProposal(run: Run, proposal: SessionReading, isOwn: boolean): Shown
   const lie = readLie(nodes, proposal.number);
   const voters = withRealBallots(votersOf(run, proposal), lie);
   const lanes = lanesOf(proposal, voters);
-  const electorate = readTeam(nodes).proposals.find((one) => one.id === id)?.electorate ?? [];
+  const logged = readTeam(nodes).proposals.find((one) => one.id === id);
+  const electorate = logged?.electorate ?? [];
   return {
     ...rowOf(proposal),
     by: proposal.by === "user" && !isYourProposal(run, id) ? "script" : proposal.by,
@@ -192,6 +210,7 @@ function showProposal(run: Run, proposal: SessionReading, isOwn: boolean): Shown
     arrows: messages.length > TRACED_MESSAGES_MAX ? null : messages,
     phases: phasesOf(proposal),
     explanation: explain(proposal),
+    search: logged ? readSearch(run, { variable: changes[0]?.variable ?? "", proposal: logged, trial: undefined }) : null,
   };
 }
 

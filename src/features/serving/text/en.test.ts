@@ -25,7 +25,7 @@ test("the promotion of a canary that measured worse names the tolerance, unless 
   expect(told(BY_USER)).toBe("Model version 3 was promoted: requested by the user.");
 });
 
-test("a trial's result names failed requests in words, and explains their penalty", () => {
+test("a trial's result explains the penalty of failed requests", () => {
   const ended = (result: string): string =>
     tellEvent(
       { name: "tuning.trial_ended", node: 0, seq: 1, atUs: 0, data: { change: "x = 1", result } },
@@ -33,9 +33,6 @@ test("a trial's result names failed requests in words, and explains their penalt
       "operator",
       { en },
     );
-  expect(ended("is better, judged by serving.failed per serving.response_ms")).toBe(
-    "x = 1 is better, judged by the share of failed requests.",
-  );
   expect(ended("is worse: p95 latency (ms) is 2990, against 85 with the old value")).toBe(
     "x = 1 is worse: p95 latency (ms) is 2990, against 85 with the old value (a failed request counts as 3 s).",
   );

@@ -4,19 +4,18 @@ import type { MessagesFor } from "../../../engine/world/messages.ts";
 import { TUNING_MESSAGES } from "../../../platform/cluster/index.ts";
 import { TOLERANCE } from "../model/canary-analysis.ts";
 import type { REQUEST_EVENTS, SERVING_EVENTS } from "../model/events.ts";
-import { FAILURE_PENALTY_US, METRICS } from "../model/metrics.ts";
+import { FAILURE_PENALTY_US } from "../model/metrics.ts";
 import { BY_USER } from "../model/registry.ts";
 
 /** A percentile is read from a histogram, so the penalty comes out slightly lower. */
 const PENALTY_MS_MIN = (0.98 * FAILURE_PENALTY_US) / 1_000;
 
-/** A trial's result with the constraint on failures in words, and with the penalty explained. */
+/** A trial's result with the penalty for failures explained. */
 function plainResult(result: string): string {
-  const constraint = `${METRICS.failed.id} per ${METRICS.responseMs.id}`;
   const latenciesMs = /p95 latency \(ms\) is ([\d.]+), against ([\d.]+)/.exec(result)?.slice(1) ?? [];
   const isPenalty = latenciesMs.some((ms) => Number(ms) >= PENALTY_MS_MIN);
   const note = isPenalty ? ` (a failed request counts as ${FAILURE_PENALTY_US / 1_000_000} s)` : "";
-  return `${result.replace(constraint, "the share of failed requests")}${note}`;
+  return `${result}${note}`;
 }
 
 export const en = {

@@ -25,6 +25,7 @@ import {
   variableOf,
   variablesOf,
 } from "../../mabeam/variables/index.ts";
+import { observeSoloTrial } from "../tuning/evidence-log.ts";
 import { strategyOf } from "../tuning/strategy.ts";
 import type { AgentState, Candidate, PlatformAgentSpec, TrialResult } from "./agent-state.ts";
 import { MAX_LEARNING_RATE } from "./hyperparameters.ts";
@@ -116,6 +117,7 @@ export function isWorthProposing(comparison: Comparison): boolean {
 
 export function finishTrial(ctx: Context, state: AgentState, result: TrialResult): AgentState {
   const next = reportTrial(ctx, state, result);
+  observeSoloTrial(ctx, state.spec.id, result);
   const { candidate, comparison } = result;
   const proposer = state.spec.id;
   const score = comparison.kind === "scored" ? comparison.score : 0;

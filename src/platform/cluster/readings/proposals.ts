@@ -50,7 +50,7 @@ export interface VariableReading {
   readonly standing?: "on probation" | "rolled back";
 }
 
-function loopOn([node]: readonly Node[]): Loop | undefined {
+export function loopOn([node]: readonly Node[]): Loop | undefined {
   return node && LOOP.valuesIn(node)[0];
 }
 
@@ -184,15 +184,16 @@ export interface ProposalReading {
   readonly decidedUs: number | null;
 }
 
-/** The newest `limit` proposals, newest first. */
+/** The newest `limit` proposals, newest first. With `wantedId`, only that one. */
 export function readProposals(
   nodes: readonly Node[],
   limit = Number.POSITIVE_INFINITY,
+  wantedId?: string,
 ): readonly ProposalReading[] {
   const team = readTeam(nodes);
   const states = readAgentStates(nodes, team);
   const trials = (team as Partial<LoopView>)[TUNING]?.trials ?? [];
-  const newest = team.proposals.toReversed().slice(0, limit);
+  const newest = team.proposals.filter(({ id }) => id === (wantedId ?? id)).toReversed().slice(0, limit);
   return newest.map((proposal) => {
     const { id, number, changes, proposer, state, votes, electorate } = proposal;
     const source = sourceOn(nodes, changes);

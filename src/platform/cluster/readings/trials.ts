@@ -2,7 +2,7 @@
 
 import type { Node } from "../../../engine/kernel/index.ts";
 import { findProposal } from "../../mabeam/variables/index.ts";
-import { type Goal, LOOP, sourceOf } from "../tuning/loop/config.ts";
+import { type Loop, sourceOf } from "../tuning/loop/config.ts";
 import {
   type LoopView,
   NO_TUNING,
@@ -16,6 +16,7 @@ import {
   valuesOf,
 } from "../tuning/loop/state.ts";
 import { changeText, resultText } from "../tuning/node/narrate.ts";
+import { loopOn } from "./proposals.ts";
 import { readTeam } from "./team.ts";
 
 /** Empty in an edition without the loop. */
@@ -24,20 +25,14 @@ export function readTuning(nodes: readonly Node[]): Tuning {
 }
 
 /** Where the evidence on a variable comes from. Undefined without the loop, and if nothing measures it. */
-export function readSource([node]: readonly Node[], name: string): Source | undefined {
-  const loop = node && LOOP.valuesIn(node)[0];
+export function readSource(nodes: readonly Node[], name: string): Source | undefined {
+  const loop = loopOn(nodes);
   return loop && sourceOf(loop, name);
 }
 
-/** The metrics that judge a live trial: its objective, and the constraint that decided it in the objective's place. */
-export function readGoals(
-  nodes: readonly Node[],
-  { study, decidedBy }: Trial,
-): { readonly objective: Goal | undefined; readonly decisive: Goal | undefined } {
-  const loop = nodes[0] && LOOP.valuesIn(nodes[0])[0];
-  const own = loop?.studies.find(({ id }) => id === study);
-  const goals = [...(own?.constraints ?? []), ...(loop?.goals ?? [])];
-  return { objective: own?.objective, decisive: goals.find(({ key }) => key === decidedBy) };
+/** What the metric of a live trial's objective measures. */
+export function readObjectiveHint(nodes: readonly Node[], { study }: Trial): string | undefined {
+  return loopOn(nodes)?.studies.find(({ id }) => id === study)?.objective.metric.hint;
 }
 
 /** A row of `summary.trials`. */
@@ -93,7 +88,7 @@ export function readRollbacks(nodes: readonly Node[]): readonly RollbackRow[] {
   const { rollbacks, trials } = readTuning(nodes);
   return rollbacks.map(({ proposal, changes, trial: number, atUs }) => {
     const trial = trials.find((one) => one.number === number);
-    const reason = `${changeText({ changes })} ${trial === undefined ? "has failed its probation" : resultText(trial)}`;
+    const reason = `${changeText({ changes })} ${trial === undefined ? "has failed its probation" : resultText(loopOn(nodes) as Loop, trial)}`;
     return { proposal, values: valuesOf(changes), restored: valuesOf(changes, "baseValue"), atUs, reason };
   });
 }

@@ -3,29 +3,30 @@
  * range and validation errors, and never submits a value outside the bounds.
  */
 import { type FormEvent, type KeyboardEvent, useEffect, useId, useRef, useState } from "react";
-import type { VariableRow } from "../../../host/assigns/views.ts";
 import { Button } from "../../widgets/button.tsx";
 import {
   choicesOf,
   isText,
   parseOthers,
   parseProposal,
+  type ProposedVariable,
   type VariableValue,
   valueText,
 } from "./variable-values.ts";
+import "./propose-form.css";
 
-const NOBODY: readonly VariableRow[] = [];
+const NOBODY: readonly ProposedVariable[] = [];
 
 export interface ProposeFormProps {
-  readonly variable: VariableRow;
+  readonly variable: ProposedVariable;
   /** Variables that may be changed in the same proposal. */
-  readonly others?: readonly VariableRow[];
+  readonly others?: readonly ProposedVariable[];
   /** `also`: the others that change with it, as settings of the action. */
   readonly onPropose: (value: VariableValue, also: readonly string[]) => void;
   readonly onClose: () => void;
 }
 
-function suggestionFor(variable: VariableRow): string {
+function suggestionFor(variable: ProposedVariable): string {
   const current = String(variable.value);
   return isText(variable) ? current : (choicesOf(variable)?.find((choice) => choice !== current) ?? "");
 }
@@ -102,7 +103,7 @@ export function ProposeForm({ variable, others = NOBODY, onPropose, onClose }: P
 }
 
 interface OthersProps {
-  readonly others: readonly VariableRow[];
+  readonly others: readonly ProposedVariable[];
   readonly texts: Readonly<Record<string, string>>;
   readonly onChange: (texts: Readonly<Record<string, string>>) => void;
   readonly onKeyDown: (event: KeyboardEvent) => void;

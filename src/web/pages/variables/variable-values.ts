@@ -13,6 +13,9 @@ export type ParsedValue =
 
 type ValueType = Pick<VariableRow, "type" | "min" | "max" | "choices">;
 
+/** What the form that proposes a value needs to know of a variable. */
+export type ProposedVariable = ValueType & Pick<VariableRow, "name" | "value" | "bounds">;
+
 const SIGNIFICANT_DIGITS = 4;
 /** Bounds further apart than this factor are read in orders of magnitude, not in equal steps. */
 const LOG_RATIO_MIN = 100;
@@ -25,7 +28,7 @@ export function valueText(value: VariableValue): string {
 }
 
 /** What a typed text proposes for this variable, or why it cannot be proposed. */
-export function parseProposal(variable: VariableRow, text: string): ParsedValue {
+export function parseProposal(variable: ProposedVariable, text: string): ParsedValue {
   const parsed = parseByType(variable, text.trim());
   if (parsed.ok && String(parsed.value) === String(variable.value)) {
     return refuse(`${variable.name} is ${valueText(variable.value)} already; propose another value.`);
@@ -35,7 +38,7 @@ export function parseProposal(variable: VariableRow, text: string): ParsedValue 
 
 /** Parses the other variables of a proposal, skipping empty fields. Returns the first error if one is invalid. */
 export function parseOthers(
-  others: readonly VariableRow[],
+  others: readonly ProposedVariable[],
   texts: Readonly<Record<string, string>>,
 ):
   | { readonly ok: true; readonly also: readonly string[] }
@@ -108,7 +111,7 @@ function refuse(message: string): ParsedValue {
 }
 
 /** The choices of a variable that has some; null for numbers. */
-export function choicesOf(variable: VariableRow): readonly string[] | null {
+export function choicesOf(variable: ValueType): readonly string[] | null {
   if (variable.type === "boolean") return ["true", "false"];
   return variable.type === "categorical" ? (variable.choices ?? []) : null;
 }

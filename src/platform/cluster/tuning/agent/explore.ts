@@ -14,6 +14,7 @@ import { roleOf } from "../../model/role.ts";
 import { reportTrial } from "../../model/search.ts";
 import { trialPauseTasks } from "../../model/settings.ts";
 import { COST_US, SAMPLES, scored } from "../compare.ts";
+import { levelLog } from "../evidence-log.ts";
 import type { FeatureVariable } from "../feature-variable.ts";
 import { TUNING_BUGS } from "../loop/bugs.ts";
 import type { Exploration, Measurement } from "../loop/commands.ts";
@@ -349,6 +350,7 @@ export function onExplored(ctx: Context, before: AgentState, message: Term): Age
   const behaviour = behaviourOf(ctx, agent.spec.id);
   if (agent.isSuspended || behaviour === "silent") return agent;
   const baseLoss = exploration.observations[0]?.loss.mean ?? 0;
+  ctx.observe(levelLog(exploration.study), "now", baseLoss);
   const observations = exploration.observations.map((one, at) => {
     const gain = at === 0 ? undefined : forgedGain(behaviour, { baseLoss, gain: baseLoss - one.loss.mean });
     return gain === undefined ? one : { ...one, loss: { ...one.loss, mean: baseLoss - gain } };

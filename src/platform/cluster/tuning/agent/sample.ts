@@ -25,9 +25,15 @@ export interface Sampler {
   readonly sampling: Sampling;
 }
 
+/** What a call of `measure` needs, which an observer has in every edition. */
+interface Caller extends Pick<Sampler, "sampling"> {
+  readonly loop: Pick<Loop, "variables">;
+  readonly view: Pick<LoopView, "variables">;
+}
+
 /** What a feature's function is given, with `values` in place of the agreed ones. `onRead` hears of each variable that it uses. */
 export function contextAt(
-  { loop, view, sampling: { agent, agentIndex, nowUs } }: Sampler,
+  { loop, view, sampling: { agent, agentIndex, nowUs } }: Caller,
   values: Values,
   onRead: (name: string) => void = () => {},
 ): Omit<TuningContext, "parameters" | "random"> {
@@ -45,7 +51,7 @@ export function contextAt(
 
 /** Equal samplings give every point the same random numbers. */
 export function sampleLosses(
-  sampler: Sampler,
+  sampler: Caller,
   { definition, spec, measure }: FeatureVariable,
   values: Values,
 ): Losses {

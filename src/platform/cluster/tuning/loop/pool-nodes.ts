@@ -26,12 +26,12 @@ const SEVERE = 0.5;
 const ROLLBACK_MIN = 0.1;
 const SUSPICIOUS = { loss: 0.2, z: 2.5 } as const;
 /** Consecutive windows of a queue are correlated. */
-const CORRELATION = 1.2;
+export const CORRELATION = 1.2;
 const ROUNDS_MIN = { worse: 2, better: 3, guardrail: 4, harmless: 6 } as const;
 /** After so many rounds a search goes on only with a candidate that looks better by this many standard errors. */
 const PROMISING = { rounds: 8, z: 1.5 } as const;
 
-function isLogarithmic({ statistic }: Goal): boolean {
+export function isLogarithmic({ statistic }: Goal): boolean {
   return statistic.startsWith("p");
 }
 
@@ -41,7 +41,7 @@ export function lossOf(goal: Goal, value: number): number {
   return (goal.isMaximized ? -scaled : scaled) + 0;
 }
 
-function valueOfLoss(goal: Goal, loss: number): number {
+export function valueOfLoss(goal: Goal, loss: number): number {
   const scaled = (goal.isMaximized ? -loss : loss) + 0;
   return isLogarithmic(goal) ? exp(scaled) : scaled;
 }
@@ -90,7 +90,7 @@ export interface Sides extends Estimate {
 }
 
 /** A node that stood out before the trial, such as a slow one, is compared with itself. */
-function levelled(goal: Goal, nodes: readonly NodeEvidence[]): (node: NodeEvidence) => Sample {
+export function levelled(goal: Goal, nodes: readonly NodeEvidence[]): (node: NodeEvidence) => Sample {
   const known = nodes.map(({ before }) => sampleOf(goal, before)).filter(({ count }) => count >= 2);
   const usual = known.toSorted((a, b) => a.mean - b.mean)[Math.floor((known.length - 1) / 2)];
   return (node) => {

@@ -2,6 +2,9 @@
 
 import type { Context } from "../../../../engine/kernel/index.ts";
 import { record } from "../../../foundation/telemetry/index.ts";
+import { type Goal, type Loop, loopOf } from "../loop/config.ts";
+import { decisiveGoal, goalText } from "../loop/goal-text.ts";
+import { sidesOf, valueOfLoss } from "../loop/pool-nodes.ts";
 import { isProbation, type LoopView, studyOf, type Trial, TUNING, type Verdict } from "../loop/state.ts";
 
 export function changeText({ changes }: Pick<Trial, "changes">): string {
@@ -30,12 +33,23 @@ const OF_PROBATION: Partial<typeof OF_TRIAL> = {
   cancelled: "is no longer on probation",
 };
 
+function constraintText(goal: Goal, trial: Trial): string {
+  const { name, unit, scale } = goalText(goal);
+  const { old, next } = sidesOf(goal, trial);
+  const [candidate, current] = [next, old].map(({ mean }) => {
+    const figure = Number((scale * valueOfLoss(goal, mean)).toPrecision(3));
+    return unit === "%" || unit === "" ? `${figure}${unit}` : `${figure} ${unit}`;
+  });
+  return `the ${name} is ${candidate}, against ${current} with the old value`;
+}
+
 /** The rest of a sentence that begins with the trial's values. */
-export function resultText(trial: Trial): string {
-  const { verdict, pooled, metric, decidedBy } = trial;
+export function resultText(loop: Loop, trial: Trial): string {
+  const { verdict, pooled, metric } = trial;
   if (verdict === null) return isProbation(trial) ? "is on probation" : "is being tried";
   const said = (isProbation(trial) ? OF_PROBATION[verdict] : undefined) ?? OF_TRIAL[verdict];
-  if (decidedBy !== undefined) return `${said}, judged by ${decidedBy}`;
+  const decisive = decisiveGoal(loop, trial);
+  if (decisive !== undefined) return `${said}: ${constraintText(decisive, trial)}`;
   if (pooled === null || ["stale", "conditions_changed", "cancelled", "no_data"].includes(verdict))
     return said;
   const [candidate, current] = [pooled.candidate, pooled.current].map((value) =>
@@ -61,6 +75,6 @@ export function narrate(ctx: Context, before: LoopView, after: LoopView): void {
         nodes: leased.map((node) => `n${node + 1}`).join(" and "),
       });
     if (verdict !== null && (known?.verdict ?? null) === null)
-      record(ctx, "tuning.trial_ended", { ...what, verdict, result: resultText(trial) });
+      record(ctx, "tuning.trial_ended", { ...what, verdict, result: resultText(loopOf(ctx), trial) });
   }
 }

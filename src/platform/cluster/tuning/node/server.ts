@@ -10,6 +10,7 @@ import { asService, HEALTHY, type HealthCheck } from "../../../foundation/servic
 import { localView } from "../../../mabeam/coordination/index.ts";
 import { agentsUp } from "../../../mabeam/variables/index.ts";
 import { plannerOf } from "../agent/turns.ts";
+import { observeStep, WINDOW_LOG } from "../evidence-log.ts";
 import { loopOf } from "../loop/config.ts";
 import { isRunning, type LoopView, TUNER, TUNING, winnersOf } from "../loop/state.ts";
 import {
@@ -47,6 +48,8 @@ function tick(ctx: Context, before: TuningServer): TuningServer {
   let recorder = notePoint(ctx, loop, view, state.recorder);
   if (Math.floor(ticks / 2) > Math.floor(before.ticks / 2)) {
     recorder = closeWindow(ctx, loop, recorder);
+    const window = recorder.windows.at(-1);
+    if (loop.studies.length > 0 && window?.endUs === recorder.startUs) ctx.observe(WINDOW_LOG, "now", window);
     const isWanted =
       loop.studies.length > 0 || view[TUNING].trials.some((one) => isRunning(one) && one.source === "live");
     if (isWanted) tellCoordinator(ctx, view, ["windows", ctx.node, recorder.windows]);
@@ -90,7 +93,10 @@ function onLog(ctx: Context, before: TuningServer, { log, news }: LogStep): Tuni
       .join();
   if (hasMoved(tuning) !== hasMoved(before.view[TUNING])) nudgeAgents(ctx, view);
   if (!log.isLeader) return { ...state, view };
-  if (news.kind === "notice" && log.index > before.log.index) narrate(ctx, before.view, view);
+  if (news.kind === "notice" && log.index > before.log.index) {
+    narrate(ctx, before.view, view);
+    observeStep(ctx, before.view, view);
+  }
   return startLiveTrials(ctx, gather(ctx, { ...state, view }));
 }
 

@@ -21,6 +21,7 @@ import type { AgentState, SearchProgress, TrialResult } from "../../model/agent-
 import { queueJob } from "../../model/jobs.ts";
 import { roleOf } from "../../model/role.ts";
 import { isWorthProposing, reportTrial } from "../../model/search.ts";
+import { observeSoloTrial } from "../evidence-log.ts";
 import { trialPauseTasks } from "../../model/settings.ts";
 import { compareByMeasure, contextOf } from "../compare.ts";
 import { FEATURE_VARIABLES, type FeatureVariable } from "../feature-variable.ts";
@@ -80,6 +81,7 @@ export function tryNext(ctx: Context, before: AgentState, name: string): AgentSt
 
 export function finishVariableTrial(ctx: Context, before: AgentState, result: TrialResult): AgentState {
   const agent = reportTrial(ctx, before, result);
+  observeSoloTrial(ctx, agent.spec.id, result);
   const { candidate, comparison } = result;
   const isCurrent = changeable(localView(ctx), candidate.variable)?.version === candidate.baseVersion;
   if (agent.isSuspended || !isCurrent) return agent;

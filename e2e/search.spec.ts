@@ -1,0 +1,82 @@
+// Playing against the agents on the landing run, through the handle, and the run without tuning beside it.
+
+import { expect, type Page, test } from "playwright/test";
+import { axeFindingsInBothThemes } from "./axe.ts";
+import { goTo } from "./page.ts";
+import { advance, advanceUntil, openPaused, seek } from "./virtual-time.ts";
+
+test.use({ viewport: { width: 1280, height: 720 } });
+
+const card = (page: Page) => page.getByRole("region", { name: "The search", exact: true });
+const status = (page: Page) => card(page).locator(".search-status > p").first();
+
+async function openOnBatchSize(page: Page): Promise<void> {
+  await openPaused(page, "");
+  await seek(page, 5);
+  await card(page).getByRole("combobox", { name: "Variable" }).selectOption("inference_batch_size");
+}
+
+test("a value that is forced by keys does harm and is rolled back, and Decisions keeps its picture", async ({ page }) => {
+  await openOnBatchSize(page);
+  await card(page).getByRole("slider", { name: "Your value of inference_batch_size" }).press("End");
+  await page.keyboard.press("Tab");
+  await expect(card(page).getByRole("button", { name: "Propose 32" })).toBeFocused();
+  expect(await axeFindingsInBothThemes(page)).toEqual([]);
+  await page.keyboard.press("Tab");
+  await page.keyboard.press("Enter");
+  await expect(status(page)).toHaveText("Paused. Press Play to force inference_batch_size = 32.");
+  await advanceUntil(status(page), { text: "It did harm, and was rolled back to 2." });
+  await expect(card(page).getByRole("figure", { name: "Holdback of 32" })).toContainText("Pooled: failed");
+  await expect(page.getByRole("figure", { name: "p95 latency over time" })).toContainText(/you forced 32.*back to 2/);
+  await expect(card(page)).toBeInViewport({ ratio: 1 });
+
+  await card(page).getByRole("button", { name: "More for inference_batch_size" }).click();
+  await page.getByRole("menuitem", { name: /^Show the vote/ }).click();
+  const past = page.getByRole("region", { name: /^The search behind proposal/ });
+  await expect(past.getByRole("figure", { name: "Tried values" })).toContainText("32 is rolled back");
+  await advance(page, 2);
+  await goTo(page, "Health", "Alerts");
+  await expect(page.getByRole("main")).toContainText("Change rolled back");
+});
+
+test("a dragged value is tried on two nodes and voted on, unless the variable is frozen", async ({ page }) => {
+  await openOnBatchSize(page);
+  const handle = card(page).getByRole("slider", { name: "Your value of inference_batch_size" });
+  const drag = async (): Promise<void> => {
+    const { x = 0, y = 0, width = 0 } = (await handle.boundingBox()) ?? {};
+    await page.mouse.move(x + 0.2 * width, y + 12);
+    await page.mouse.down();
+    await page.mouse.move(x + 0.8 * width, y + 40, { steps: 3 });
+    await page.mouse.up();
+    await card(page).getByRole("button", { name: "Propose 16" }).click();
+  };
+  await drag();
+  await advanceUntil(status(page), { text: /You proposed 16\. It is being measured on n\d and n\d/, stepSeconds: 0.5 });
+  await advanceUntil(status(page), { text: /Rejected: 0 for, \d+ against/ });
+  await expect(card(page).getByRole("figure", { name: "Evidence for 16" })).toContainText(/n\d \+\d+ ms, n\d \+\d+ ms/);
+
+  await card(page).getByRole("button", { name: "More for inference_batch_size" }).click();
+  await page.getByRole("menuitem", { name: /^Freeze/ }).click();
+  await advanceUntil(status(page), { text: /^Frozen/, stepSeconds: 0.2 });
+  await drag();
+  await advanceUntil(status(page), { text: /^Refused: inference_batch_size is frozen/, stepSeconds: 0.2 });
+});
+
+test("the run without tuning follows the run, also back in time", async ({ page }) => {
+  await openPaused(page, "");
+  await seek(page, 4);
+  await card(page).getByRole("combobox", { name: "Variable" }).selectOption("optimiser");
+  await page.getByRole("button", { name: "Compare without tuning" }).click();
+  const difference = page.getByText(/^Mean of the last 3 s/);
+  const figures = async (): Promise<number[]> =>
+    [...((await difference.textContent()) ?? "").matchAll(/([\d.]+)%/g)].map(([, one]) => Number(one));
+  await expect(difference).toContainText(/% with tuning, [\d.]+% without/);
+  await advance(page, 3);
+  await expect(page.getByRole("figure", { name: "Validation accuracy over time" })).toContainText("without tuning at");
+  const [tuned = 0, untuned = 0] = await figures();
+  expect(tuned).toBeGreaterThan(untuned + 3);
+  await seek(page, 1);
+  await expect.poll(async () => (await figures())[0]).toBeLessThan(untuned);
+  await page.getByRole("button", { name: "Compare without tuning" }).click();
+  await expect(difference).toBeHidden();
+});

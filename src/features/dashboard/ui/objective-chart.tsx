@@ -1,0 +1,213 @@
+/** The objective of the variable in play over the last half minute, with the user's actions and the run without tuning. */
+import { memo, type ReactNode, useEffect } from "react";
+import { figureText } from "../../../analysis/tuning/wording.ts";
+import type { CurvePoint } from "../../../platform/cluster/index.ts";
+import type { VariableValue } from "../../../platform/mabeam/variables/index.ts";
+import { differenceStore, type Untuned, useUntuned } from "../../../web/compare/untuned-store.ts";
+import { Card } from "../../../web/parts/page.tsx";
+import { TimeAxis } from "../../../web/picture/axes.tsx";
+import { type Canvas, Picture } from "../../../web/picture/picture.tsx";
+import { FigureGrid, MARGIN } from "../../../web/picture/search/figure-grid.tsx";
+import { figureAxis, fitted, textWidth, withoutOverlap } from "../../../web/picture/search/scales.ts";
+import { NO_MOTION } from "../../../web/picture/search/search-layout.ts";
+import { Label } from "../../../web/picture/shapes.tsx";
+import { useBaselineLines } from "../../../web/report/use-baselines.ts";
+import type { History } from "../view/assigns.ts";
+import { capitalised } from "../view/messages.ts";
+import type { ObjectiveChartData } from "../view/tuning.ts";
+import { type Curve, type Curves, differenceText, objectiveCurves, scoreCurves } from "./objective-curves.ts";
+
+interface ObjectiveChartProps {
+  readonly chart: ObjectiveChartData;
+  /** Present where the objective is the validation score. */
+  readonly history: History | null;
+  readonly variable: string;
+  readonly value: VariableValue;
+  readonly isCompared: boolean;
+  readonly push: (params: Readonly<Record<string, unknown>>) => void;
+}
+
+/** Above the plot for the labels of actions, and at its right for those of the curves. */
+const [TOP, LABELS_WIDTH] = [15, 104];
+const NO_TIMES: readonly number[] = [];
+
+export const ObjectiveChart = memo(function ObjectiveChart(props: ObjectiveChartProps): ReactNode {
+  const { chart, history, push } = props;
+  const isCompared = props.isCompared && chart.canCompare;
+  const untuned = useUntuned(isCompared);
+  const baselines = useBaselineLines(history?.timeS ?? NO_TIMES, history?.baselines) ?? {};
+  const other = isCompared ? untuned.curves : null;
+  const shown = chart.objective
+    ? objectiveCurves(chart.objective, props, other)
+    : history && scoreCurves(history, baselines, other);
+  if (shown === null) return null;
+  const { name, unit } = shown.quantity;
+  const title = /^p\d/.test(name) ? name : capitalised(name);
+  const where = chart.objective?.source === "live" ? ", at the nodes" : "";
+  const toggle = (
+    <button type="button" className="platform-link" aria-pressed={isCompared} onClick={() => push({ untuned: !isCompared })}>
+      Compare without tuning
+    </button>
+  );
+  return (
+    <Card title={title} hint={`${unit === "%" ? "" : unit}${where}`.replace(/^, /, "")} action={chart.canCompare ? toggle : null}>
+      <Picture label={`${title} over time`} description={describe(shown, chart)} isFluid {...NO_MOTION}>
+        {(canvas) => <Scene {...{ canvas, chart, shown }} />}
+      </Picture>
+      {isCompared ? <Difference {...{ untuned, shown }} toS={chart.spanS[1]} /> : null}
+    </Card>
+  );
+});
+
+interface DifferenceProps {
+  readonly untuned: Untuned;
+  readonly shown: Curves;
+  readonly toS: number;
+}
+
+function Difference({ untuned: { curves, problem }, shown, toS }: DifferenceProps): ReactNode {
+  const atS = Math.min(toS, (curves?.atUs ?? 0) / 1_000_000);
+  // While the run plays, the copy is often a step or two behind.
+  const isBehind = curves === null || (!curves.isThere && toS - atS > 3);
+  const difference = isBehind ? null : differenceText(shown, atS);
+  useEffect(() => {
+    differenceStore.setState(difference, true);
+    return () => differenceStore.setState(null, true);
+  }, [difference]);
+  const waiting = isBehind ? `Replaying the same run without tuning: at ${Math.floor(atS)} s…` : "Nothing has been measured yet.";
+  return (
+    <p className="objective-difference" data-trouble={problem !== null}>
+      {problem === null ? (difference ?? waiting) : `The run without tuning has failed: ${problem}`}
+    </p>
+  );
+}
+
+function describe({ quantity, target, curves }: Curves, { marks, spanS }: ObjectiveChartData): string {
+  const figures = curves.flatMap(({ points, label, role }) => {
+    const [atS = -1, value = 0] = points.at(-1) ?? [];
+    return atS < spanS[0] ? [] : `${role === "trial" ? `trial ${label}`.trim() : label} at ${figureText(value, quantity.unit)}`;
+  });
+  const goal = target === null ? [] : [`objective ${figureText(target, quantity.unit)}`];
+  const marked = marks.flatMap(({ atS, label }) => (label === "" ? [] : `${label} at ${atS.toFixed(1)} s`));
+  return `${[...figures, ...goal, ...marked].join("; ") || "Nothing has been measured yet"}.`;
+}
+
+interface SceneProps {
+  readonly canvas: Canvas;
+  readonly chart: ObjectiveChartData;
+  readonly shown: Curves;
+}
+
+function Scene({ canvas, chart, shown: { quantity, target, gapS, curves: all } }: SceneProps): ReactNode {
+  const [fromS, toS] = chart.spanS;
+  const [right, bottom] = [canvas.width - LABELS_WIDTH, canvas.height - 17];
+  const curves = all
+    .map((curve) => ({ ...curve, points: within(curve, chart.spanS, gapS) }))
+    .filter(({ points }) => points.length > 0);
+  const figures = curves.flatMap(({ points }) => points.map(([, value]) => value));
+  const axis = figureAxis(target === null ? figures : [...figures, target], { top: TOP, bottom, mayBeLog: quantity.isLog });
+  const xOf = (atS: number): number => MARGIN.left + ((right - MARGIN.left) * (atS - fromS)) / (toS - fromS);
+  const pathOf = (points: readonly CurvePoint[]): string =>
+    points
+      .map(([atS, value], at) => {
+        const place = `${xOf(atS).toFixed(1)} ${axis.yOf(value).toFixed(1)}`;
+        return at > 0 && atS - (points[at - 1]?.[0] ?? 0) <= gapS ? `L${place}` : `M${place}h0`;
+      })
+      .join("");
+  const nowS = curves[0]?.points.at(-1)?.[0] ?? toS;
+  const ends = curves.map((curve) => {
+    const [atS = 0, value = 0] = curve.points.at(-1) ?? [];
+    return { ...curve, value, x: xOf(atS), y: axis.yOf(value), isOver: curve.role === "trial" && (gapS > 1 || atS < nowS) };
+  });
+  const past = ends.filter(({ isOver, label }) => isOver && label !== "").toReversed();
+  return (
+    <g className="search-scene">
+      <path className="search-axis" d={`M${MARGIN.left} ${bottom}H${right}`} />
+      <TimeAxis left={MARGIN.left} y={bottom} {...{ right, fromS, toS }} />
+      <Marks {...{ chart, xOf, bottom }} width={canvas.width} />
+      <FigureGrid {...{ axis, right, target }} unit={quantity.unit} />
+      {ends.toReversed().map(({ points, tone, role, label, x, y }) => (
+        <g key={`${role}${label}${points[0]}`} data-tone={tone}>
+          <path className="search-curve" data-tone={tone} data-dashed={role === "untuned"} d={pathOf(points)} />
+          {role === "baseline" ? null : <circle className="search-solid" cx={x} cy={y} r={role === "main" ? 4 : 2.5} />}
+        </g>
+      ))}
+      {withoutOverlap(past.map((end) => ({ ...end, from: end.x - textWidth(end.label) / 2, to: end.x + textWidth(end.label) / 2 }))).map(({ x, y, label }) => (
+        <Label key={x} at={{ x, y: y > TOP + 14 ? y - 10 : y + 11 }} size={11} tone="good">
+          {label}
+        </Label>
+      ))}
+      <EndLabels ends={ends.filter(({ isOver }) => !isOver)} x={right + 9} height={canvas.height} unit={quantity.unit} />
+    </g>
+  );
+}
+
+/** A figure that is measured now and then holds until the next measurement. */
+function within({ points, role }: Curve, [fromS, toS]: ObjectiveChartData["spanS"], gapS: number): readonly CurvePoint[] {
+  const inside = points.filter(([atS]) => atS >= fromS && atS <= toS);
+  const before = role === "main" && gapS > 1 ? points.findLast(([atS]) => atS < fromS) : undefined;
+  return before === undefined ? inside : [[fromS, before[1]], ...inside];
+}
+
+interface MarksProps {
+  readonly chart: ObjectiveChartData;
+  readonly xOf: (atS: number) => number;
+  readonly bottom: number;
+  readonly width: number;
+}
+
+function Marks({ chart, xOf, bottom, width }: MarksProps): ReactNode {
+  const marks = chart.marks.toReversed().map((mark) => {
+    const [x, length] = [xOf(mark.atS), textWidth(mark.label)];
+    // An action's label goes to the left, where there is room, since the change that answers it comes later.
+    const isLeft = mark.kind === "action" ? x - length > 4 : x + length > width;
+    const tone = mark.kind === "action" ? "warning" : "vote";
+    return { ...mark, x, tone, from: isLeft ? x - length - 3 : x + 3, to: isLeft ? x - 3 : x + length + 3, isLeft } as const;
+  });
+  const labelled = marks.filter(({ label }) => label !== "").toSorted((a, b) => a.kind.localeCompare(b.kind));
+  return (
+    <>
+      {marks.map(({ x, kind, tone, label }) => (
+        <path key={`${kind}${x}${label}`} className="search-mark" data-tone={tone} d={`M${x} ${label === "" ? bottom - 8 : 1}V${bottom}`} />
+      ))}
+      {withoutOverlap(labelled).map(({ x, label, tone, isLeft }) => (
+        <Label key={`${x}${label}`} at={{ x: x + (isLeft ? -3 : 3), y: 7 }} anchor={isLeft ? "end" : "start"} size={11} isBold tone={tone}>
+          {label}
+        </Label>
+      ))}
+    </>
+  );
+}
+
+interface EndLabelsProps {
+  readonly ends: readonly (Curve & { readonly value: number; readonly y: number })[];
+  readonly x: number;
+  readonly height: number;
+  readonly unit: string;
+}
+
+/** Each beside its curve's end, as far as they leave each other room. */
+function EndLabels({ ends, x, height, unit }: EndLabelsProps): ReactNode {
+  const heightOf = ({ role }: Curve): number => (role === "baseline" ? 12 : 26);
+  const sorted = ends.toSorted((a, b) => a.y - b.y);
+  let free = TOP - 3;
+  return sorted.map((end, at) => {
+    const { role, tone, label, value } = end;
+    const needed = sorted.slice(at).reduce((sum, one) => sum + heightOf(one), 0);
+    const top = Math.max(free, Math.min(end.y - 7, height - needed));
+    free = top + heightOf(end);
+    const figure = figureText(value, unit);
+    return (
+      <g key={`${role}${label}`}>
+        <Label at={{ x, y: top + 6 }} anchor="start" tone={tone} size={role === "baseline" ? 10 : 13} isBold={role !== "baseline"}>
+          {role === "baseline" ? `${figure} ${label}` : figure}
+        </Label>
+        {role === "baseline" ? null : (
+          <Label at={{ x, y: top + 19 }} anchor="start" tone={tone} size={11}>
+            {fitted(role === "trial" ? `trial${label && `: ${label}`}` : label, LABELS_WIDTH - 9)}
+          </Label>
+        )}
+      </g>
+    );
+  });
+}

@@ -1,0 +1,57 @@
+// "Compare without tuning" must give what a run with `tuning=off` and the same inputs gives, however it got there.
+
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { SMALL_SERVICE } from "../dev/testkit/sim/play-features.ts";
+import { readAccuracy, readObjective, readTuning } from "../platform/cluster/index.ts";
+import { CompareHost } from "./compare-host.ts";
+import type { RunSpec } from "./compare-protocol.ts";
+import { openSpec } from "./open-spec.ts";
+
+const DIGITS = new URL("../platform/mabeam/learning/data/digits.bin", import.meta.url);
+const loadResource = async () => new Uint8Array(readFileSync(DIGITS));
+const parameters = { ...SMALL_SERVICE, edition: 2, with: "serving", trialEveryTasks: 1 };
+const ID = "inference_batch_size";
+
+function specWith(...loads: readonly [atS: number, requests: number][]): RunSpec {
+  const inputs = loads.map(([atS, requests]) => ({
+    atUs: atS * 1_000_000,
+    action: { kind: "set_inference_load", target: "network", requests },
+  }));
+  return { scenario: "platform", seed: 1, parameters, inputs };
+}
+
+async function direct(spec: RunSpec, tuning: string) {
+  const run = (await openSpec({ ...spec, parameters: { ...parameters, tuning } }, loadResource)).value;
+  run.advance(6_000_000, Number.POSITIVE_INFINITY);
+  const { nodes } = run.world;
+  const [latency, score] = [readObjective(nodes, ID).current, readAccuracy(nodes).accuracy.mean];
+  return { curves: { latency, score }, trials: readTuning(nodes).trials.length };
+}
+
+test("it follows added inputs without starting again, a seek back without work, and another branch from the start", async () => {
+  let [opened, nowMs] = [0, 0];
+  const host = new CompareHost({ clock: () => (nowMs += 34), loadResource: () => (opened++, loadResource()) });
+  const follow = async (spec: RunSpec, seconds: number) => {
+    for (;;) {
+      const { value } = await host.followUntuned(spec, seconds * 1_000_000);
+      if (value.isThere) return { latency: value.objectives[ID], score: value.score.at(-1)[1] };
+    }
+  };
+  const [surge, lull] = [specWith([3.2, 200]), specWith([2.7, 10])];
+  await follow(specWith(), 3);
+  const [off, on] = [await direct(surge, "off"), await direct(surge, "on")];
+  expect([off.trials, on.trials > 0]).toEqual([0, true]);
+  expect(on.curves).not.toEqual(off.curves);
+  expect(await follow(surge, 6)).toEqual(off.curves);
+  expect((await follow(surge, 4)).latency).toEqual(off.curves.latency.filter(([atS]) => atS <= 4));
+  expect(opened).toBe(1);
+  expect(await follow(lull, 6)).toEqual((await direct(lull, "off")).curves);
+  expect(opened).toBe(2);
+});
+
+test("a scenario that cannot run without tuning says so", async () => {
+  const host = new CompareHost({ clock: () => 0, loadResource });
+  const reply = await host.followUntuned({ scenario: "partition-3-2", seed: 1, inputs: [] }, 1);
+  expect(reply).toMatchObject({ ok: false, error: expect.stringContaining("tuning") });
+});

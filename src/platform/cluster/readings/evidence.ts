@@ -1,0 +1,144 @@
+/** The evidence of one trial as a forest plot shows it: what each node or agent has measured, and the pooled result. */
+
+import type { Node } from "../../../engine/kernel/index.ts";
+import type { VariableMetric } from "../../mabeam/variables/index.ts";
+import { criteriaOf, type Goal, type Loop } from "../tuning/loop/config.ts";
+import { decisiveGoal, goalText } from "../tuning/loop/goal-text.ts";
+import { ownEstimate } from "../tuning/loop/pool-agents.ts";
+import {
+  gainBetween,
+  isLogarithmic,
+  levelled,
+  mergeAll,
+  sampleOf,
+  sidesOf,
+  valueOfLoss,
+} from "../tuning/loop/pool-nodes.ts";
+import { Z_95 } from "../tuning/loop/sequential.ts";
+import { isProbation, type Purpose, type Sample, type Trial, type Verdict } from "../tuning/loop/state.ts";
+import { loopOn } from "./proposals.ts";
+import { readMetric } from "./sample.ts";
+
+/** What an axis shows. */
+export interface Quantity extends VariableMetric {
+  readonly unit: string;
+  /** It is pooled by its logarithm, as a quantile is. */
+  readonly isLog: boolean;
+}
+
+export interface Effect {
+  /** The figures with the old and with the new values. */
+  readonly before: number;
+  readonly after: number;
+  /** Their difference, of the logarithms if the quantity is pooled so, and the half-width of its 95% interval if that is known. */
+  readonly size: number;
+  readonly margin: number | null;
+}
+
+export interface EvidenceRow extends Effect {
+  readonly name: string;
+  /** The coordinator has measured it again with another result, so it does not count. */
+  readonly isRefuted?: true;
+}
+
+export interface Evidence {
+  readonly purpose: Purpose;
+  readonly quantity: Quantity;
+  /** Present if a constraint has decided: its limit, or null for a guardrail. */
+  readonly limit?: number | null;
+  readonly by: "node" | "agent";
+  readonly rows: readonly EvidenceRow[];
+  readonly pooled: Effect | null;
+  /** Null where each agent judges alone. */
+  readonly verdict: Verdict | "running" | null;
+}
+
+/** `named` is the name that a variable has given to its objective, such as "p95 latency (ms)". */
+export function quantityOf(goal: Goal, named = goal.key): Quantity {
+  const { name, unit } = goalText(goal);
+  const own = named === goal.key || named === goal.metric.id ? name : named.replace(` (${unit})`, "");
+  return { name: own, unit, isMaximized: goal.isMaximized, isLog: isLogarithmic(goal) };
+}
+
+export function figureOf(goal: Goal, loss: number): number {
+  return goalText(goal).scale * valueOfLoss(goal, loss);
+}
+
+/** A live trial's samples of one goal with the old and the new values. A probation compares the nodes with their own past. */
+export function samplesOf(goal: Goal, trial: Trial): readonly [old: Sample, next: Sample] {
+  if (trial.purpose !== "probation") {
+    const { old, next } = sidesOf(goal, trial);
+    return [old, next];
+  }
+  const all = (field: "before" | "during"): Sample =>
+    mergeAll(trial.nodes.map((one) => sampleOf(goal, one[field])));
+  return [all("before"), all("during")];
+}
+
+function effectBetween(goal: Goal, old: Sample, next: Sample): Effect | null {
+  if (old.count === 0 || next.count === 0) return null;
+  const { error } = gainBetween(goal, old, next);
+  const share = isLogarithmic(goal) ? 1 : Math.max(Math.abs(old.mean), Math.abs(next.mean)) || 1;
+  return {
+    before: figureOf(goal, old.mean),
+    after: figureOf(goal, next.mean),
+    size: (goal.isMaximized ? -1 : 1) * (next.mean - old.mean) + 0,
+    margin: error === null ? null : Z_95 * error * share,
+  };
+}
+
+function byNodes(loop: Loop, trial: Trial): Omit<Evidence, "purpose" | "verdict"> {
+  const { study, constraints } = criteriaOf(loop, trial.changes);
+  const decisive = decisiveGoal(loop, trial);
+  const goal = decisive ?? study?.objective ?? (constraints[0] as Goal);
+  const [old, next] = samplesOf(goal, trial);
+  const sampleAt = levelled(goal, trial.nodes);
+  const rows = trial.nodes.flatMap((one) => {
+    const hasNew = trial.leased.includes(one.node) !== isProbation(trial);
+    const effect =
+      trial.purpose === "probation"
+        ? effectBetween(goal, sampleOf(goal, one.before), sampleOf(goal, one.during))
+        : effectBetween(goal, old, sampleAt(one));
+    return hasNew && effect !== null ? { name: `n${one.node + 1}`, ...effect } : [];
+  });
+  return {
+    quantity: quantityOf(goal, decisive === undefined ? trial.metric.name : undefined),
+    ...(decisive && { limit: decisive.limit && decisive.limit * goalText(decisive).scale }),
+    by: "node",
+    rows,
+    pooled: effectBetween(goal, old, next),
+  };
+}
+
+function byAgents(nodes: readonly Node[], trial: Trial): Omit<Evidence, "purpose" | "verdict"> {
+  const { metric, pooled, agents } = trial;
+  const isScore = trial.source === "training" && trial.purpose === "probation";
+  const isPercent = isScore && readMetric(nodes) === "accuracy";
+  const scale = (isPercent ? 100 : 1) * (metric.isMaximized ? -1 : 1);
+  const effectOf = (baseLoss: number, gain: number, margin: number | null): Effect => ({
+    before: scale * baseLoss + 0,
+    after: scale * (baseLoss - gain) + 0,
+    size: -scale * gain + 0,
+    // A probation of training counts the agents whose models have got worse. It has no intervals.
+    margin: margin === null || isScore ? null : Math.abs(scale) * margin,
+  });
+  const rows = agents.map((one): EvidenceRow => {
+    const { gain, error } = ownEstimate(one);
+    const effect = effectOf(one.baseLoss, gain, error === null ? null : Z_95 * error);
+    return { name: one.agent, ...effect, ...(one.audit === "refuted" && { isRefuted: true }) };
+  });
+  const sign = Math.sign(scale);
+  const gain = pooled === null ? 0 : sign * (pooled.current - pooled.candidate);
+  const size = Math.abs(pooled?.current ?? 0) || Math.abs(gain) || 1;
+  return {
+    quantity: { ...metric, ...(isScore && !isPercent && { name: "R²" }), unit: isPercent ? "%" : "", isLog: false },
+    by: "agent",
+    rows: rows.toSorted((a, b) => (a.name < b.name ? -1 : 1)),
+    pooled: pooled && effectOf(sign * pooled.current, gain, pooled.margin && pooled.margin * size),
+  };
+}
+
+export function readEvidence(nodes: readonly Node[], trial: Trial): Evidence {
+  const measured = trial.source === "live" ? byNodes(loopOn(nodes) as Loop, trial) : byAgents(nodes, trial);
+  return { purpose: trial.purpose, ...measured, verdict: trial.verdict ?? "running" };
+}

@@ -1,0 +1,125 @@
+/** The objective of a live or a measured variable over time. */
+
+import type { Node } from "../../../engine/kernel/index.ts";
+import { sumBy } from "../../../engine/numeric/index.ts";
+import { variableOf } from "../../mabeam/variables/index.ts";
+import { sampleLosses } from "../tuning/agent/sample.ts";
+import { levelLog, readFacts, WINDOW_LOG } from "../tuning/evidence-log.ts";
+import { FEATURE_VARIABLES, type FeatureVariable } from "../tuning/feature-variable.ts";
+import type { Window } from "../tuning/loop/commands.ts";
+import { criteriaOf, type LiveStudy, type Loop, sourceOf } from "../tuning/loop/config.ts";
+import { ROUND_US } from "../tuning/loop/draft.ts";
+import { goalText } from "../tuning/loop/goal-text.ts";
+import { lossOf } from "../tuning/loop/pool-nodes.ts";
+import { agreedValues, includesValues, type Values, valuesOf } from "../tuning/loop/state.ts";
+import { figureOf, type Quantity, quantityOf } from "./evidence.ts";
+import { loopOn } from "./proposals.ts";
+import { readTeam } from "./team.ts";
+import { readTuning } from "./trials.ts";
+
+export type CurvePoint = readonly [atS: number, value: number];
+
+export interface ObjectiveReading {
+  /** The same for all variables that share it. */
+  readonly id: string;
+  readonly source: "live" | "measure";
+  readonly quantity: Quantity;
+  readonly target: number | null;
+  /** With the agreed values: on most nodes, or as agents have measured it. */
+  readonly current: readonly CurvePoint[];
+  /** With other values: on a minority of the nodes, or in a trial of a measure. */
+  readonly trials: readonly { readonly values: Values; readonly points: readonly CurvePoint[] }[];
+}
+
+/** Undefined for a variable that is judged by the models' score, or by nothing. */
+export function readObjective(nodes: readonly Node[], name: string): ObjectiveReading | undefined {
+  const measured = measuredVariable(nodes, name);
+  if (measured !== undefined) return ofMeasure(nodes, measured);
+  const loop = loopOn(nodes);
+  if (loop === undefined || sourceOf(loop, name) !== "live") return undefined;
+  // A plain setting has no objective of its own, but must not harm the others.
+  const study = criteriaOf(loop, [{ variable: name }]).study ?? loop.studies[0];
+  return study && ofStudy(nodes, loop, study);
+}
+
+function measuredVariable([node]: readonly Node[], name: string): FeatureVariable | undefined {
+  return node && FEATURE_VARIABLES.valuesIn(node).find(({ spec, measure }) => measure && spec.name === name);
+}
+
+/** By half second. */
+function inRounds<Fact>(facts: readonly (readonly [number, Fact])[]): ReadonlyMap<number, readonly Fact[]> {
+  const rounds = new Map<number, Fact[]>();
+  for (const [atUs, fact] of facts) {
+    const atS = (Math.floor(atUs / ROUND_US) * ROUND_US) / 1_000_000;
+    rounds.set(atS, [...(rounds.get(atS) ?? []), fact]);
+  }
+  return rounds;
+}
+
+function ofStudy(nodes: readonly Node[], loop: Loop, study: LiveStudy): ObjectiveReading {
+  const { objective: goal, id, target, variables } = study;
+  const names = Object.keys(readTeam(nodes).variables).filter((name) => sourceOf(loop, name) === "live");
+  const differing = (a: Values, b: Values): readonly string[] => names.filter((name) => a[name] !== b[name]);
+  const meanOf = (windows: readonly Window[], atS: number): readonly CurvePoint[] => {
+    const losses = windows.flatMap(({ values }) => values[goal.key] ?? []).map((one) => lossOf(goal, one));
+    return losses.length === 0 ? [] : [[atS, figureOf(goal, sumBy(losses, (one) => one) / losses.length)]];
+  };
+  const current: CurvePoint[] = [];
+  const trials: { values: Values; points: CurvePoint[] }[] = [];
+  let usual: Values = {};
+  for (const [atS, windows] of inRounds(readFacts<Window>(nodes, WINDOW_LOG))) {
+    const on = (point: Values): readonly Window[] =>
+      windows.filter((one) => differing(one.point, point).length === 0);
+    // Of two equal halves, the one that has kept its values is the current one.
+    for (const { point } of windows) if (on(point).length > on(usual).length) usual = point;
+    current.push(...meanOf(on(usual), atS));
+    const other = windows.find(({ point }) => differing(point, usual).length > 0)?.point;
+    if (other === undefined) continue;
+    const values = Object.fromEntries(differing(other, usual).map((name) => [name, other[name] ?? ""]));
+    const last = trials.at(-1);
+    const goesOn = last && includesValues(last.values, values) && atS - (last.points.at(-1)?.[0] ?? 0) <= 1;
+    if (goesOn) last.points.push(...meanOf(on(other), atS));
+    else trials.push({ values, points: [...meanOf(on(other), atS)] });
+  }
+  const quantity = quantityOf(goal, variables[0]?.spec.metric?.name);
+  return { id, source: "live", quantity, target: target && target * goalText(goal).scale, current, trials };
+}
+
+function ofMeasure(nodes: readonly Node[], { spec }: FeatureVariable): ObjectiveReading {
+  const { name: id, metric = { name: "cost", isMaximized: false } } = spec;
+  const sign = metric.isMaximized ? -1 : 1;
+  const ended = readTuning(nodes).trials.flatMap(({ changes, pooled, endedUs, purpose }) =>
+    changes.length === 1 && changes[0]?.variable === id && pooled !== null && endedUs !== null
+      ? { changes, pooled, endedUs, isAgreed: purpose === "probation" }
+      : [],
+  );
+  const levels = [
+    ...readFacts<number>(nodes, levelLog(id)).map(([atUs, loss]) => [atUs, sign * loss] as const),
+    ...ended.map(({ endedUs, pooled, isAgreed }) => [endedUs, pooled[isAgreed ? "candidate" : "current"]] as const),
+  ].sort((a, b) => a[0] - b[0]);
+  return {
+    id,
+    source: "measure",
+    quantity: { ...metric, unit: "", isLog: false },
+    target: null,
+    current: Array.from(inRounds(levels), ([atS, all]) => [atS, sumBy(all, (one) => one) / all.length]),
+    trials: ended.flatMap(({ changes, pooled, endedUs, isAgreed }) =>
+      isAgreed ? [] : { values: valuesOf(changes), points: [[endedUs / 1_000_000, pooled.candidate] as const] },
+    ),
+  };
+}
+
+const AGENTS_ASKED = 10;
+
+/** Calls a variable's `measure` at the agreed values as its agents would, for a run in which they do not. */
+export function measureAgreed(nodes: readonly Node[], name: string, nowUs: number): number | undefined {
+  const [variable, view] = [measuredVariable(nodes, name), readTeam(nodes)];
+  if (variable === undefined || variableOf(view, name) === undefined || view.roster.length === 0) return undefined;
+  const loop = { variables: FEATURE_VARIABLES.valuesIn(nodes[0] as Node) };
+  const means = view.roster.slice(0, AGENTS_ASKED).map(({ agent }, agentIndex) => {
+    const sampling = { agent, agentIndex, nowUs, seed: nowUs + agentIndex };
+    const { losses } = sampleLosses({ loop, view, sampling }, variable, agreedValues(view, [name]));
+    return sumBy(losses, (one) => one) / losses.length;
+  });
+  return ((variable.spec.metric?.isMaximized ? -1 : 1) * sumBy(means, (one) => one)) / means.length;
+}

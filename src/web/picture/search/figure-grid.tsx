@@ -1,0 +1,40 @@
+/** The horizontal lines of a plot: its ticks, and the objective. */
+import type { ReactNode } from "react";
+import { figureText } from "../../../analysis/tuning/wording.ts";
+import { Label } from "../shapes.tsx";
+import type { FigureAxis } from "./scales.ts";
+import "./search.css";
+
+/** The room at the sides of a plot. The handle below it has the same. */
+export const MARGIN = { left: 40, right: 18 } as const;
+
+interface FigureGridProps {
+  readonly axis: FigureAxis;
+  readonly right: number;
+  readonly target: number | null;
+  readonly unit: string;
+}
+
+export function FigureGrid({ axis: { ticks, yOf }, right, target, unit }: FigureGridProps): ReactNode {
+  const { left } = MARGIN;
+  return (
+    <>
+      {ticks.map((tick) => (
+        <g key={tick}>
+          <path className="search-grid" d={`M${left} ${yOf(tick)}H${right}`} />
+          <Label at={{ x: left - 6, y: yOf(tick) }} anchor="end" size={11} tone="quiet">
+            {figureText(tick, unit === "%" ? unit : "", 4)}
+          </Label>
+        </g>
+      ))}
+      {target === null ? null : (
+        <>
+          <path className="search-target" d={`M${left} ${yOf(target)}H${right}`} />
+          <Label at={{ x: left + 2, y: yOf(target) - 8 }} anchor="start" size={11}>
+            {`objective ${figureText(target, unit)}`}
+          </Label>
+        </>
+      )}
+    </>
+  );
+}

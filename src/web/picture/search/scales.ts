@@ -1,0 +1,98 @@
+/** Where values stand in the pictures of a search: a variable along its axis, and a measured figure along the other. */
+
+import type { VariableSpec, VariableValue } from "../../../platform/mabeam/variables/index.ts";
+import { valueText } from "../../pages/variables/variable-values.ts";
+
+export interface VariableAxis {
+  /** From 0 to 1. */
+  readonly shareOf: (value: VariableValue) => number;
+  /** The values that a user can point at, in order. */
+  readonly stops: readonly VariableValue[];
+  readonly isNumeric: boolean;
+}
+
+const STOPS = 64;
+/** The built-in sizes have no scale, but agents halve and double them. */
+const WIDE_RATIO = 50;
+
+/** `known` are values that have been used. They are the categories of a text, and further stops of a number. */
+export function variableAxis(spec: VariableSpec, known: readonly VariableValue[]): VariableAxis {
+  if (spec.type !== "float" && spec.type !== "integer") {
+    const stops = "choices" in spec ? spec.choices : spec.type === "boolean" ? [false, true] : [...new Set(known)];
+    const shareOf = (value: VariableValue): number =>
+      (stops.findIndex((one) => one === value) + 0.5) / stops.length;
+    return { shareOf, stops, isNumeric: false };
+  }
+  const { min, max, scale, type, metric } = spec;
+  const isLog = scale === "log" || (metric === undefined && min > 0 && max / min >= WIDE_RATIO);
+  const shareOf = (value: VariableValue): number =>
+    (isLog ? Math.log(Number(value) / min) / Math.log(max / min) : (Number(value) - min) / (max - min)) || 0;
+  const step = 10 ** Math.floor(Math.log10((max - min) / STOPS || 1));
+  const isListed = type === "integer" && max - min <= STOPS;
+  const values = Array.from({ length: isListed ? max - min : STOPS }, (_, at) => {
+    if (isListed) return min + at;
+    const exact = isLog ? min * (max / min) ** (at / STOPS) : min + ((max - min) * at) / STOPS;
+    const short = Number((isLog ? exact : Math.round(exact / step) * step).toPrecision(isLog ? 2 : 12));
+    return type === "integer" ? Math.round(short) : short;
+  });
+  const stops = [...new Set([min, max, ...values, ...known.map(Number)])].filter((one) => one >= min && one <= max);
+  return { shareOf, stops: stops.sort((a, b) => a - b), isNumeric: true };
+}
+
+export function nearestStop({ stops, shareOf }: VariableAxis, share: number): VariableValue {
+  return stops.reduce((best, one) => (Math.abs(shareOf(one) - share) < Math.abs(shareOf(best) - share) ? one : best));
+}
+
+export interface FigureAxis {
+  /** A figure beyond the axis stands at its end. */
+  readonly yOf: (figure: number) => number;
+  readonly ticks: readonly number[];
+}
+
+interface FigureAxisOptions {
+  readonly top: number;
+  readonly bottom: number;
+  /** The axis is logarithmic if the figures are far apart, and otherwise begins at 0. */
+  readonly mayBeLog?: boolean;
+}
+
+const LOG_RATIO_MIN = 12;
+const TICK_GAP = 20;
+
+export function figureAxis(figures: readonly number[], { top, bottom, mayBeLog }: FigureAxisOptions): FigureAxis {
+  const [least, most] = figures.length === 0 ? [0, 1] : [Math.min(...figures), Math.max(...figures)];
+  const isLog = mayBeLog === true && least > 0 && most / least > LOG_RATIO_MIN;
+  const scaled = (figure: number): number => (isLog ? Math.log10(Math.max(figure, 1e-9)) : figure);
+  const margin = 0.07 * (scaled(most) - scaled(least) || Math.abs(most) || 1);
+  const isFromZero = !isLog && least >= 0 && (mayBeLog === true || least < most / 3);
+  const [low, high] = [isFromZero ? 0 : scaled(least) - margin, scaled(most) + margin];
+  const yOf = (figure: number): number =>
+    bottom - (bottom - top) * Math.max(0, Math.min(1, (scaled(figure) - low) / (high - low)));
+  const leastStep = (high - low) / Math.max(2, Math.min(4, (bottom - top) / TICK_GAP));
+  const unit = 10 ** Math.floor(Math.log10(leastStep));
+  const step = isLog ? Math.ceil(leastStep - 0.3) || 1 : unit * ([1, 2, 5].find((one) => one * unit >= leastStep) ?? 10);
+  const first = Math.ceil(low / step);
+  const ticks = Array.from({ length: Math.max(0, Math.floor(high / step) - first + 1) }, (_, at) => (first + at) * step);
+  return { yOf, ticks: isLog ? ticks.map((one) => 10 ** one) : ticks };
+}
+
+/** An estimate, for labels that must not overlap. */
+export function textWidth(text: string, size = 11): number {
+  return 0.6 * size * text.length;
+}
+
+export function fitted(text: string, width: number, size = 11): string {
+  const length = Math.floor(width / (0.56 * size));
+  return text.length <= length ? text : `${text.slice(0, Math.max(0, length - 1))}…`;
+}
+
+export function placeText(place: readonly VariableValue[]): string {
+  return place.map((value) => fitted(valueText(value), 90)).join(", ");
+}
+
+/** Those that fit beside each other, the first ones first. */
+export function withoutOverlap<T extends { readonly from: number; readonly to: number }>(spans: readonly T[]): readonly T[] {
+  const kept: T[] = [];
+  for (const span of spans) if (kept.every(({ from, to }) => span.to < from || span.from > to)) kept.push(span);
+  return kept;
+}
