@@ -16,7 +16,9 @@ async function openOnBatchSize(page: Page): Promise<void> {
   await card(page).getByRole("combobox", { name: "Variable" }).selectOption("inference_batch_size");
 }
 
-test("a value that is forced by keys does harm and is rolled back, and Decisions keeps its picture", async ({ page }) => {
+test("a value that is forced by keys does harm and is rolled back, and Decisions keeps its picture", async ({
+  page,
+}) => {
   await openOnBatchSize(page);
   await card(page).getByRole("slider", { name: "Your value of inference_batch_size" }).press("End");
   await page.keyboard.press("Tab");
@@ -27,7 +29,9 @@ test("a value that is forced by keys does harm and is rolled back, and Decisions
   await expect(status(page)).toHaveText("Paused. Press Play to force inference_batch_size = 32.");
   await advanceUntil(status(page), { text: "It did harm, and was rolled back to 2." });
   await expect(card(page).getByRole("figure", { name: "Holdback of 32" })).toContainText("Pooled: failed");
-  await expect(page.getByRole("figure", { name: "p95 latency over time" })).toContainText(/you forced 32.*back to 2/);
+  await expect(page.getByRole("figure", { name: "p95 latency over time" })).toContainText(
+    /you forced 32.*back to 2/,
+  );
   await expect(card(page)).toBeInViewport({ ratio: 1 });
 
   await card(page).getByRole("button", { name: "More for inference_batch_size" }).click();
@@ -39,7 +43,9 @@ test("a value that is forced by keys does harm and is rolled back, and Decisions
   await expect(page.getByRole("main")).toContainText("Change rolled back");
 });
 
-test("a dragged value is tried on two nodes and voted on, unless the variable is frozen", async ({ page }) => {
+test("a dragged value is tried on two nodes and voted on, unless the variable is frozen", async ({
+  page,
+}) => {
   await openOnBatchSize(page);
   const handle = card(page).getByRole("slider", { name: "Your value of inference_batch_size" });
   const drag = async (): Promise<void> => {
@@ -51,9 +57,14 @@ test("a dragged value is tried on two nodes and voted on, unless the variable is
     await card(page).getByRole("button", { name: "Propose 16" }).click();
   };
   await drag();
-  await advanceUntil(status(page), { text: /You proposed 16\. It is being measured on n\d and n\d/, stepSeconds: 0.5 });
+  await advanceUntil(status(page), {
+    text: /You proposed 16\. It is being measured on n\d and n\d/,
+    stepSeconds: 0.5,
+  });
   await advanceUntil(status(page), { text: /Rejected: 0 for, \d+ against/ });
-  await expect(card(page).getByRole("figure", { name: "Evidence for 16" })).toContainText(/n\d \+\d+ ms, n\d \+\d+ ms/);
+  await expect(card(page).getByRole("figure", { name: "Evidence for 16" })).toContainText(
+    /n\d \+\d+ ms, n\d \+\d+ ms/,
+  );
 
   await card(page).getByRole("button", { name: "More for inference_batch_size" }).click();
   await page.getByRole("menuitem", { name: /^Freeze/ }).click();
@@ -72,7 +83,9 @@ test("the run without tuning follows the run, also back in time", async ({ page 
     [...((await difference.textContent()) ?? "").matchAll(/([\d.]+)%/g)].map(([, one]) => Number(one));
   await expect(difference).toContainText(/% with tuning, [\d.]+% without/);
   await advance(page, 3);
-  await expect(page.getByRole("figure", { name: "Validation accuracy over time" })).toContainText("without tuning at");
+  await expect(page.getByRole("figure", { name: "Validation accuracy over time" })).toContainText(
+    "without tuning at",
+  );
   const [tuned = 0, untuned = 0] = await figures();
   expect(tuned).toBeGreaterThan(untuned + 3);
   await seek(page, 1);

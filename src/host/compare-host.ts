@@ -120,7 +120,10 @@ export class CompareHost implements CompareApi {
     const endMs = clock() + PIECE_MS;
     return this.#untuned
       .follow(spec, untilUs, () => clock() < endMs)
-      .catch((error: unknown) => ({ ok: false, error: error instanceof Error ? error.message : String(error) }));
+      .catch((error: unknown) => ({
+        ok: false,
+        error: error instanceof Error ? error.message : String(error),
+      }));
   }
 
   #with<T>(work: (lockstep: Lockstep) => Reply<T>): Reply<T> {

@@ -14,7 +14,11 @@ import { loadViewExtensions } from "./views/index.ts";
 
 export type LoadResource = (name: string) => Promise<Uint8Array>;
 
-export async function openSpec(spec: RunSpec, loadResource: LoadResource, how: Pick<RunOptions, "checks" | "isLean"> = {}): Promise<Reply<Run>> {
+export async function openSpec(
+  spec: RunSpec,
+  loadResource: LoadResource,
+  how: Pick<RunOptions, "checks" | "isLean"> = {},
+): Promise<Reply<Run>> {
   const [found] = await Promise.all([loadScenario(spec.scenario, spec.parameters), loadViewExtensions(spec)]);
   if (!found.ok) return found;
   const scenario = found.value;

@@ -31,7 +31,13 @@ async function direct(spec: RunSpec, tuning: string) {
 
 test("it follows added inputs without starting again, a seek back without work, and another branch from the start", async () => {
   let [opened, nowMs] = [0, 0];
-  const host = new CompareHost({ clock: () => (nowMs += 34), loadResource: () => (opened++, loadResource()) });
+  const host = new CompareHost({
+    clock: () => (nowMs += 34),
+    loadResource: () => {
+      opened++;
+      return loadResource();
+    },
+  });
   const follow = async (spec: RunSpec, seconds: number) => {
     for (;;) {
       const { value } = await host.followUntuned(spec, seconds * 1_000_000);

@@ -58,7 +58,8 @@ export class UntunedRun {
     const known = open.spec.inputs.length;
     const added = spec.inputs.slice(known);
     const { world } = open.run;
-    const isSamePast = JSON.stringify({ ...spec, inputs: spec.inputs.slice(0, known) }) === JSON.stringify(open.spec);
+    const isSamePast =
+      JSON.stringify({ ...spec, inputs: spec.inputs.slice(0, known) }) === JSON.stringify(open.spec);
     const lastUs = Math.max(world.nowUs + 1, ...open.spec.inputs.map(({ atUs }) => atUs));
     // A console line needs its code loaded, which opening does.
     const isPlain = added.every(({ atUs }) => atUs >= lastUs) && !needsConsole(added);

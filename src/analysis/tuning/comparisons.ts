@@ -58,12 +58,18 @@ export function readSoloTrials({ world }: Run, { spec, history }: Variable): rea
 }
 
 /** Of agents who each judge alone. */
-export function unpooled(quantity: Quantity, rows: readonly EvidenceRow[], purpose: "vote" | "search"): Evidence {
+export function unpooled(
+  quantity: Quantity,
+  rows: readonly EvidenceRow[],
+  purpose: "vote" | "search",
+): Evidence {
   return { purpose, quantity, by: "agent", rows, pooled: null, verdict: null };
 }
 
 export function rowsOfVotes(votes: readonly VoteReading[]): readonly EvidenceRow[] {
-  return votes.flatMap(({ agent, evaluation }) => (evaluation ? { name: agent, ...effectOf(evaluation) } : []));
+  return votes.flatMap(({ agent, evaluation }) =>
+    evaluation ? { name: agent, ...effectOf(evaluation) } : [],
+  );
 }
 
 /** When the data, or another variable of the same kind, last changed before `untilUs`. */
@@ -90,7 +96,10 @@ interface Compared {
   readonly untilUs: number;
 }
 
-export function triedInComparisons(run: Run, { variable, solos, agreed, team, untilUs }: Compared): TriedValues {
+export function triedInComparisons(
+  run: Run,
+  { variable, solos, agreed, team, untilUs }: Compared,
+): TriedValues {
   const { name, metric } = variable.spec;
   const isRelative = metric === undefined;
   const sinceUs = changedUs(run, variable, untilUs);
@@ -105,7 +114,8 @@ export function triedInComparisons(run: Run, { variable, solos, agreed, team, un
   // Without a pooled result there is no interval of the team, so its median is shown without one.
   const middle = (field: "before" | "after"): number => median(rows.map((row) => row[field]));
   const joint =
-    pooled ?? (rows.length === 0 ? null : { before: middle("before"), after: middle("after"), size: 0, margin: null });
+    pooled ??
+    (rows.length === 0 ? null : { before: middle("before"), after: middle("after"), size: 0, margin: null });
   const own = comparedQuantity(variable);
   const ofTeam = team && joint && quantity?.name === own.name ? [pointOf(team.values, joint, false)] : [];
   const base = ofTeam.length > 0 ? joint : shown.findLast(({ baseValue }) => baseValue === agreed[name]);

@@ -57,7 +57,14 @@ export function readInPlay(run: Run, chosen?: string): InPlay | null {
   if (variable === undefined) return null;
   const { trial, proposal } = shown ?? {};
   const isRecent = shown !== undefined && (shown === cue?.episode || nowUs - shown.endUs < HOLD_US.decision);
-  return { variable, source: readSource(nodes, variable), trial, proposal, isRecent, cueUs: cue?.atUs ?? null };
+  return {
+    variable,
+    source: readSource(nodes, variable),
+    trial,
+    proposal,
+    isRecent,
+    cueUs: cue?.atUs ?? null,
+  };
 }
 
 /** The variables that agents search. Where they tune a feature's own, the network's are left out. */

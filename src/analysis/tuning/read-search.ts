@@ -19,7 +19,13 @@ import {
   variableOf,
 } from "../../platform/mabeam/variables/index.ts";
 import type { Run } from "../run/run.ts";
-import { comparedQuantity, readSoloTrials, rowsOfVotes, triedInComparisons, unpooled } from "./comparisons.ts";
+import {
+  comparedQuantity,
+  readSoloTrials,
+  rowsOfVotes,
+  triedInComparisons,
+  unpooled,
+} from "./comparisons.ts";
 import type { InPlay } from "./in-play.ts";
 import type { Place, SearchData, SearchPoint, Standing } from "./search-data.ts";
 
@@ -73,7 +79,8 @@ export function readSearch(run: Run, focus: Focus): SearchData | null {
   const trials = trialsIn(run, focus);
   const untilUs = run.scoreboard.proposals.get(proposal?.id ?? "")?.decidedAtUs ?? nowUs;
   const solos = readSoloTrials(run, variable);
-  const voted = proposal && trials.length === 0 ? rowsOfVotes(readProposals(nodes, 1, proposal.id)[0]?.votes ?? []) : [];
+  const voted =
+    proposal && trials.length === 0 ? rowsOfVotes(readProposals(nodes, 1, proposal.id)[0]?.votes ?? []) : [];
   const evidence: readonly Evidence[] =
     voted.length > 0
       ? [unpooled(comparedQuantity(variable), voted, "vote")]
@@ -90,11 +97,14 @@ export function readSearch(run: Run, focus: Focus): SearchData | null {
   const other = variableOf(readTeam(nodes), second ?? "");
   const specs: SearchData["specs"] =
     other && hasAxis(other.spec) && hasAxis(variable.spec) ? [variable.spec, other.spec] : [variable.spec];
-  const placeOf = (values: Values): Place => specs.map((spec) => values[spec.name] ?? agreed[spec.name] ?? spec.initial);
+  const placeOf = (values: Values): Place =>
+    specs.map((spec) => values[spec.name] ?? agreed[spec.name] ?? spec.initial);
   const place = placeOf(valuesIn("value"));
   const latest = changes.length === 0 ? solos.filter(({ baseValue }) => baseValue === variable.value) : [];
   const value = latest.at(-1)?.value;
-  const alone = [...new Map(latest.filter((one) => one.value === value).map((one) => [one.name, one])).values()];
+  const alone = [
+    ...new Map(latest.filter((one) => one.value === value).map((one) => [one.name, one])).values(),
+  ];
   return {
     specs,
     quantity: tried.quantity,
@@ -120,7 +130,11 @@ function pointsOf(
   specs: SearchData["specs"],
   placeOf: (values: Values) => Place,
 ): readonly SearchPoint[] {
-  const [present, earlier, elsewhere] = [0, 1, 2].map(() => new Map<string, SearchPoint>()) as [Points, Points, Points];
+  const [present, earlier, elsewhere] = [0, 1, 2].map(() => new Map<string, SearchPoint>()) as [
+    Points,
+    Points,
+    Points,
+  ];
   for (const { values, ...point } of points) {
     const isElsewhere = Object.keys(values).some(
       (name) => name in agreed && values[name] !== agreed[name] && specs.every((spec) => spec.name !== name),
@@ -129,7 +143,9 @@ function pointsOf(
     const group = isElsewhere ? elsewhere : point.isEarlier ? earlier : present;
     group.set(JSON.stringify(place), { ...point, place, isEarlier: group !== present });
   }
-  const others = [...elsewhere].flatMap(([key, point]) => (present.has(key) || earlier.has(key) ? [] : point));
+  const others = [...elsewhere].flatMap(([key, point]) =>
+    present.has(key) || earlier.has(key) ? [] : point,
+  );
   return [...[...others, ...earlier.values()].slice(-EARLIER_POINTS_MAX), ...present.values()];
 }
 

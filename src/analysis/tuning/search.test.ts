@@ -12,7 +12,10 @@ const pointAt = ({ points }, value, isEarlier = false) =>
 
 test("a live vote shows the nodes' measurements, and reads the same after the conditions have changed", async () => {
   const faults = "at 3 s: propose size = 10\nat 12 s: configure work.load = 5";
-  const { run, at, until } = await openTuned([workFeature({ load: "work.jobs" })], { faults, parameters: { nodes: 5 } });
+  const { run, at, until } = await openTuned([workFeature({ load: "work.jobs" })], {
+    faults,
+    parameters: { nodes: 5 },
+  });
   const { trials } = until(11, ({ results }) => results.includes("probation harmless"));
   const hash = run.world.hash();
   const decided = shown(run);
@@ -27,15 +30,23 @@ test("a live vote shows the nodes' measurements, and reads the same after the co
   for (const ms of [10, 20]) {
     const { mean, interval } = pointAt(decided, ms);
     expect(mean / ms).toBeCloseTo(1, 1);
-    expect([interval[0] < mean, mean < interval[1], interval[1] - interval[0] < 3]).toEqual([true, true, true]);
+    expect([interval[0] < mean, mean < interval[1], interval[1] - interval[0] < 3]).toEqual([
+      true,
+      true,
+      true,
+    ]);
   }
   const [{ rows, pooled }] = decided.evidence;
   expect(rows.map(({ name }) => name)).toEqual(trials[0].nodes);
   expect([pooled.before, pooled.after]).toEqual([trials[0].current, trials[0].candidate]);
-  for (const { size, margin } of rows) expect([Math.round(size / 5), margin > pooled.margin]).toEqual([-2, true]);
+  for (const { size, margin } of rows)
+    expect([Math.round(size / 5), margin > pooled.margin]).toEqual([-2, true]);
 
   const objective = readObjective(run.world.nodes, "size");
-  expect([objective.current[2][1] / 20, objective.current.at(-1)[1] / 10]).toEqual([expect.closeTo(1, 1), expect.closeTo(1, 1)]);
+  expect([objective.current[2][1] / 20, objective.current.at(-1)[1] / 10]).toEqual([
+    expect.closeTo(1, 1),
+    expect.closeTo(1, 1),
+  ]);
   expect(objective.trials[0].values).toEqual({ size: 10 });
   expect(objective.trials[0].points.at(-1)[1] / 10).toBeCloseTo(1, 1);
 
@@ -48,12 +59,18 @@ test("a live vote shows the nodes' measurements, and reads the same after the co
 });
 
 test("a forced value that does harm is shown with the holdback that convicts it", async () => {
-  const { run, until } = await openTuned([workFeature()], { faults: "at 3 s: force size = 90", parameters: { nodes: 3 } });
+  const { run, until } = await openTuned([workFeature()], {
+    faults: "at 3 s: force size = 90",
+    parameters: { nodes: 3 },
+  });
   until(4, ({ states }) => states[0] === "active");
   expect(shown(run).candidate).toEqual({ place: [90], standing: "forced" });
   until(10, ({ states }) => states[0] === "rolled_back");
   const search = shown(run);
-  expect(search).toMatchObject({ base: { place: [20], isCurrent: true }, candidate: { standing: "rolled back" } });
+  expect(search).toMatchObject({
+    base: { place: [20], isCurrent: true },
+    candidate: { standing: "rolled back" },
+  });
   expect(search.evidence.map(({ purpose, verdict, rows }) => [purpose, verdict, rows.length])).toEqual([
     ["probation", "suspect", 3],
     ["holdback", "harmful", 2],
@@ -63,7 +80,14 @@ test("a forced value that does harm is shown with the holdback that convicts it"
 
 test("two measures that read each other get a map, whose points are what the measure returns", async () => {
   const gain = (a, b) => Math.min(a, b, 40) - 0.1 * (a + b);
-  const common = { type: "integer", min: 1, max: 64, initial: 4, direction: "maximize", trialEveryTasks: 1 } as const;
+  const common = {
+    type: "integer",
+    min: 1,
+    max: 64,
+    initial: 4,
+    direction: "maximize",
+    trialEveryTasks: 1,
+  } as const;
   const pair = featureWith(
     { name: "a", ...common, measure: (a, { variables }) => gain(a, Number(variables.b)) },
     { name: "b", ...common, measure: (b, { variables }) => gain(Number(variables.a), b) },

@@ -84,7 +84,12 @@ const RESULTS: Readonly<Record<string, v.GenericSchema>> = {
   variations: v.object({ parameters: parameterSpecs, defects: v.array(v.object({ id: text })) }),
   advance: v.object(progress),
   facts: v.object({ ...progress, rows: v.array(v.object({})), a: curves, b: curves }),
-  followUntuned: v.object({ atUs: number, isThere: v.boolean(), score: curve, objectives: v.record(text, curve) }),
+  followUntuned: v.object({
+    atUs: number,
+    isThere: v.boolean(),
+    score: curve,
+    objectives: v.record(text, curve),
+  }),
   look: v.object({ atUs: number, assigns: v.nullable(v.object({})) }),
 };
 

@@ -89,10 +89,19 @@ export { votingPolicyModule } from "./model/voting-policy.ts";
 export { costsOf, readSessions, type SessionCosts, type SessionReading } from "./protocols/read-sessions.ts";
 export { type AgentReading, readAgents } from "./readings/agents.ts";
 export { describeAgentEvent, isDescribedAgentEvent } from "./readings/events.ts";
-export { type Effect, type Evidence, type EvidenceRow, type Quantity, readEvidence } from "./readings/evidence.ts";
-export { type CurvePoint, measureAgreed, type ObjectiveReading, readObjective } from "./readings/objective.ts";
-export { readTrialsOf, readTriedValues, type TriedValue, type TriedValues } from "./readings/tried-values.ts";
-export { readFacts, type SoloFact, soloLog } from "./tuning/evidence-log.ts";
+export {
+  type Effect,
+  type Evidence,
+  type EvidenceRow,
+  type Quantity,
+  readEvidence,
+} from "./readings/evidence.ts";
+export {
+  type CurvePoint,
+  measureAgreed,
+  type ObjectiveReading,
+  readObjective,
+} from "./readings/objective.ts";
 export { readPlacement } from "./readings/placement.ts";
 export { type PredictionsReading, readPredictions } from "./readings/predictions.ts";
 export {
@@ -120,7 +129,14 @@ export { summarizePlatform } from "./readings/summary.ts";
 export { provideTableScorer, readBaselines, readReport } from "./readings/table-scores.ts";
 export { readAgentStates, readServerState, readTeam } from "./readings/team.ts";
 export { readBestModel, trainedModelOf } from "./readings/trained-model.ts";
-export { type RollbackRow, readObjectiveHint, readSource, readTuning, type TrialRow } from "./readings/trials.ts";
+export {
+  type RollbackRow,
+  readObjectiveHint,
+  readSource,
+  readTuning,
+  type TrialRow,
+} from "./readings/trials.ts";
+export { readTrialsOf, readTriedValues, type TriedValue, type TriedValues } from "./readings/tried-values.ts";
 export type { BenchState } from "./registry/bench.ts";
 export {
   DRILL_RESULTS,
@@ -173,6 +189,7 @@ export { TEST_MESSAGES } from "./test-suites/messages.ts";
 export { readTests } from "./test-suites/read-tests.ts";
 export { SUITES, type Suite, TEST_RUNNER, type TestResult } from "./test-suites/result.ts";
 export { TUNING_CHECKERS } from "./tuning/checkers/index.ts";
+export { readFacts, type SoloFact, soloLog } from "./tuning/evidence-log.ts";
 export { variablesOfFeatures } from "./tuning/feature-variable.ts";
 export { type Forecast, forecastProposal } from "./tuning/forecast.ts";
 export type { Source, Trial, Values } from "./tuning/loop/state.ts";

@@ -60,7 +60,10 @@ function follow(session: Session): () => void {
     if (isStopped || run === undefined || untunedStore.getState().problem !== null) return;
     const now = [run.scenario, run.seed, run.parameters, timeline?.runId, timeline?.branch, timeline?.inputs];
     if (now.some((part, at) => part !== identity[at])) {
-      const [spec, untilUs] = [specOfHash(session.linkHash(), runStore), untunedStore.getState().curves?.atUs ?? 0];
+      const [spec, untilUs] = [
+        specOfHash(session.linkHash(), runStore),
+        untunedStore.getState().curves?.atUs ?? 0,
+      ];
       if (pastOf(spec, untilUs) !== pastOf(followed, untilUs)) untunedStore.setState(NOTHING);
       [identity, followed, askedStep] = [now, spec, -1];
     }
@@ -70,7 +73,10 @@ function follow(session: Session): () => void {
     client ??= loadCompare();
     const reply = await client
       .then((one) => one.followUntuned(spec, step * STEP_US))
-      .catch((error: unknown) => ({ ok: false, error: error instanceof Error ? error.message : String(error) }) as const);
+      .catch(
+        (error: unknown) =>
+          ({ ok: false, error: error instanceof Error ? error.message : String(error) }) as const,
+      );
     isBusy = false;
     if (isStopped) return;
     if (spec === followed) {

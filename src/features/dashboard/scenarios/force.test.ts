@@ -59,7 +59,14 @@ test("the card offers the live variables, and the settings that can be proposed"
   summaryAt(1.5);
   const { variables } = createTuningReading()(run, {});
   const names = variables.map(({ name }) => name);
-  expect(names).toEqual(expect.arrayContaining(["momentum", "inference_pool_size", "agents.task_interval_ms", "serving.batch_wait_ms"]));
+  expect(names).toEqual(
+    expect.arrayContaining([
+      "momentum",
+      "inference_pool_size",
+      "agents.task_interval_ms",
+      "serving.batch_wait_ms",
+    ]),
+  );
   expect(names.filter((name) => /^(health\.|events\.|cluster\.|serving\.batch_size)/.test(name))).toEqual([]);
 });
 

@@ -25,7 +25,9 @@ export function LearningColumn(props: PageProps<"overview"> & { readonly data: O
             <p className="platform-quiet">What the agents try to improve, over time.</p>
           </Card>
           <Card title="The search">
-            <p className="platform-quiet">The values that they try appear here, once the cluster has agreed on its variables.</p>
+            <p className="platform-quiet">
+              The values that they try appear here, once the cluster has agreed on its variables.
+            </p>
           </Card>
         </>
       ) : (

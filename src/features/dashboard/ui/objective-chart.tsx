@@ -45,12 +45,21 @@ export const ObjectiveChart = memo(function ObjectiveChart(props: ObjectiveChart
   const title = /^p\d/.test(name) ? name : capitalised(name);
   const where = chart.objective?.source === "live" ? ", at the nodes" : "";
   const toggle = (
-    <button type="button" className="platform-link" aria-pressed={isCompared} onClick={() => push({ untuned: !isCompared })}>
+    <button
+      type="button"
+      className="platform-link"
+      aria-pressed={isCompared}
+      onClick={() => push({ untuned: !isCompared })}
+    >
       Compare without tuning
     </button>
   );
   return (
-    <Card title={title} hint={`${unit === "%" ? "" : unit}${where}`.replace(/^, /, "")} action={chart.canCompare ? toggle : null}>
+    <Card
+      title={title}
+      hint={`${unit === "%" ? "" : unit}${where}`.replace(/^, /, "")}
+      action={chart.canCompare ? toggle : null}
+    >
       <Picture label={`${title} over time`} description={describe(shown, chart)} isFluid {...NO_MOTION}>
         {(canvas) => <Scene {...{ canvas, chart, shown }} />}
       </Picture>
@@ -74,7 +83,9 @@ function Difference({ untuned: { curves, problem }, shown, toS }: DifferenceProp
     differenceStore.setState(difference, true);
     return () => differenceStore.setState(null, true);
   }, [difference]);
-  const waiting = isBehind ? `Replaying the same run without tuning: at ${Math.floor(atS)} s…` : "Nothing has been measured yet.";
+  const waiting = isBehind
+    ? `Replaying the same run without tuning: at ${Math.floor(atS)} s…`
+    : "Nothing has been measured yet.";
   return (
     <p className="objective-difference" data-trouble={problem !== null}>
       {problem === null ? (difference ?? waiting) : `The run without tuning has failed: ${problem}`}
@@ -85,7 +96,9 @@ function Difference({ untuned: { curves, problem }, shown, toS }: DifferenceProp
 function describe({ quantity, target, curves }: Curves, { marks, spanS }: ObjectiveChartData): string {
   const figures = curves.flatMap(({ points, label, role }) => {
     const [atS = -1, value = 0] = points.at(-1) ?? [];
-    return atS < spanS[0] ? [] : `${role === "trial" ? `trial ${label}`.trim() : label} at ${figureText(value, quantity.unit)}`;
+    return atS < spanS[0]
+      ? []
+      : `${role === "trial" ? `trial ${label}`.trim() : label} at ${figureText(value, quantity.unit)}`;
   });
   const goal = target === null ? [] : [`objective ${figureText(target, quantity.unit)}`];
   const marked = marks.flatMap(({ atS, label }) => (label === "" ? [] : `${label} at ${atS.toFixed(1)} s`));
@@ -105,7 +118,11 @@ function Scene({ canvas, chart, shown: { quantity, target, gapS, curves: all } }
     .map((curve) => ({ ...curve, points: within(curve, chart.spanS, gapS) }))
     .filter(({ points }) => points.length > 0);
   const figures = curves.flatMap(({ points }) => points.map(([, value]) => value));
-  const axis = figureAxis(target === null ? figures : [...figures, target], { top: TOP, bottom, mayBeLog: quantity.isLog });
+  const axis = figureAxis(target === null ? figures : [...figures, target], {
+    top: TOP,
+    bottom,
+    mayBeLog: quantity.isLog,
+  });
   const xOf = (atS: number): number => MARGIN.left + ((right - MARGIN.left) * (atS - fromS)) / (toS - fromS);
   const pathOf = (points: readonly CurvePoint[]): string =>
     points
@@ -117,7 +134,13 @@ function Scene({ canvas, chart, shown: { quantity, target, gapS, curves: all } }
   const nowS = curves[0]?.points.at(-1)?.[0] ?? toS;
   const ends = curves.map((curve) => {
     const [atS = 0, value = 0] = curve.points.at(-1) ?? [];
-    return { ...curve, value, x: xOf(atS), y: axis.yOf(value), isOver: curve.role === "trial" && (gapS > 1 || atS < nowS) };
+    return {
+      ...curve,
+      value,
+      x: xOf(atS),
+      y: axis.yOf(value),
+      isOver: curve.role === "trial" && (gapS > 1 || atS < nowS),
+    };
   });
   const past = ends.filter(({ isOver, label }) => isOver && label !== "").toReversed();
   return (
@@ -128,22 +151,44 @@ function Scene({ canvas, chart, shown: { quantity, target, gapS, curves: all } }
       <FigureGrid {...{ axis, right, target }} unit={quantity.unit} />
       {ends.toReversed().map(({ points, tone, role, label, x, y }) => (
         <g key={`${role}${label}${points[0]}`} data-tone={tone}>
-          <path className="search-curve" data-tone={tone} data-dashed={role === "untuned"} d={pathOf(points)} />
-          {role === "baseline" ? null : <circle className="search-solid" cx={x} cy={y} r={role === "main" ? 4 : 2.5} />}
+          <path
+            className="search-curve"
+            data-tone={tone}
+            data-dashed={role === "untuned"}
+            d={pathOf(points)}
+          />
+          {role === "baseline" ? null : (
+            <circle className="search-solid" cx={x} cy={y} r={role === "main" ? 4 : 2.5} />
+          )}
         </g>
       ))}
-      {withoutOverlap(past.map((end) => ({ ...end, from: end.x - textWidth(end.label) / 2, to: end.x + textWidth(end.label) / 2 }))).map(({ x, y, label }) => (
+      {withoutOverlap(
+        past.map((end) => ({
+          ...end,
+          from: end.x - textWidth(end.label) / 2,
+          to: end.x + textWidth(end.label) / 2,
+        })),
+      ).map(({ x, y, label }) => (
         <Label key={x} at={{ x, y: y > TOP + 14 ? y - 10 : y + 11 }} size={11} tone="good">
           {label}
         </Label>
       ))}
-      <EndLabels ends={ends.filter(({ isOver }) => !isOver)} x={right + 9} height={canvas.height} unit={quantity.unit} />
+      <EndLabels
+        ends={ends.filter(({ isOver }) => !isOver)}
+        x={right + 9}
+        height={canvas.height}
+        unit={quantity.unit}
+      />
     </g>
   );
 }
 
 /** A figure that is measured now and then holds until the next measurement. */
-function within({ points, role }: Curve, [fromS, toS]: ObjectiveChartData["spanS"], gapS: number): readonly CurvePoint[] {
+function within(
+  { points, role }: Curve,
+  [fromS, toS]: ObjectiveChartData["spanS"],
+  gapS: number,
+): readonly CurvePoint[] {
   const inside = points.filter(([atS]) => atS >= fromS && atS <= toS);
   const before = role === "main" && gapS > 1 ? points.findLast(([atS]) => atS < fromS) : undefined;
   return before === undefined ? inside : [[fromS, before[1]], ...inside];
@@ -162,16 +207,35 @@ function Marks({ chart, xOf, bottom, width }: MarksProps): ReactNode {
     // An action's label goes to the left, where there is room, since the change that answers it comes later.
     const isLeft = mark.kind === "action" ? x - length > 4 : x + length > width;
     const tone = mark.kind === "action" ? "warning" : "vote";
-    return { ...mark, x, tone, from: isLeft ? x - length - 3 : x + 3, to: isLeft ? x - 3 : x + length + 3, isLeft } as const;
+    return {
+      ...mark,
+      x,
+      tone,
+      from: isLeft ? x - length - 3 : x + 3,
+      to: isLeft ? x - 3 : x + length + 3,
+      isLeft,
+    } as const;
   });
   const labelled = marks.filter(({ label }) => label !== "").toSorted((a, b) => a.kind.localeCompare(b.kind));
   return (
     <>
       {marks.map(({ x, kind, tone, label }) => (
-        <path key={`${kind}${x}${label}`} className="search-mark" data-tone={tone} d={`M${x} ${label === "" ? bottom - 8 : 1}V${bottom}`} />
+        <path
+          key={`${kind}${x}${label}`}
+          className="search-mark"
+          data-tone={tone}
+          d={`M${x} ${label === "" ? bottom - 8 : 1}V${bottom}`}
+        />
       ))}
       {withoutOverlap(labelled).map(({ x, label, tone, isLeft }) => (
-        <Label key={`${x}${label}`} at={{ x: x + (isLeft ? -3 : 3), y: 7 }} anchor={isLeft ? "end" : "start"} size={11} isBold tone={tone}>
+        <Label
+          key={`${x}${label}`}
+          at={{ x: x + (isLeft ? -3 : 3), y: 7 }}
+          anchor={isLeft ? "end" : "start"}
+          size={11}
+          isBold
+          tone={tone}
+        >
           {label}
         </Label>
       ))}
@@ -199,7 +263,13 @@ function EndLabels({ ends, x, height, unit }: EndLabelsProps): ReactNode {
     const figure = figureText(value, unit);
     return (
       <g key={`${role}${label}`}>
-        <Label at={{ x, y: top + 6 }} anchor="start" tone={tone} size={role === "baseline" ? 10 : 13} isBold={role !== "baseline"}>
+        <Label
+          at={{ x, y: top + 6 }}
+          anchor="start"
+          tone={tone}
+          size={role === "baseline" ? 10 : 13}
+          isBold={role !== "baseline"}
+        >
           {role === "baseline" ? `${figure} ${label}` : figure}
         </Label>
         {role === "baseline" ? null : (

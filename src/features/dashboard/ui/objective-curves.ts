@@ -46,7 +46,12 @@ export function objectiveCurves(
     target,
     gapS: source === "live" ? 1 : Infinity,
     curves: [
-      { points: current, tone: isMissed ? "bad" : "accent", label: `current: ${placeText([value])}`, role: "main" },
+      {
+        points: current,
+        tone: isMissed ? "bad" : "accent",
+        label: `current: ${placeText([value])}`,
+        role: "main",
+      },
       ...tried,
       ...(untuned ? [{ ...UNTUNED, points: untuned.objectives[id] ?? [] }] : []),
     ],
@@ -54,7 +59,11 @@ export function objectiveCurves(
 }
 
 /** `baselines` are those of `history`, with a table's own. */
-export function scoreCurves(history: History, baselines: History["baselines"], untuned: UntunedCurves | null): Curves {
+export function scoreCurves(
+  history: History,
+  baselines: History["baselines"],
+  untuned: UntunedCurves | null,
+): Curves {
   const { name, unit, scale } = METRICS[history.metric];
   const { Agents: agents = [], ...learner } = history.lines;
   const pointsOf = (values: readonly (number | null)[]): readonly CurvePoint[] =>
@@ -62,12 +71,14 @@ export function scoreCurves(history: History, baselines: History["baselines"], u
   const others = Object.entries({ ...learner, ...baselines })
     // The control stands in for the run without tuning.
     .filter(([label]) => untuned === null || label !== "Control")
-    .map(([label, values]): Curve => ({
-      points: pointsOf(values),
-      tone: "quiet",
-      label: SHORT_NAMES[label] ?? label.toLowerCase(),
-      role: "baseline",
-    }));
+    .map(
+      ([label, values]): Curve => ({
+        points: pointsOf(values),
+        tone: "quiet",
+        label: SHORT_NAMES[label] ?? label.toLowerCase(),
+        role: "baseline",
+      }),
+    );
   const score = untuned?.score.map(([atS, value]) => [atS, scale * value] as const);
   return {
     quantity: { name: `validation ${name}`, unit, isMaximized: true, isLog: false },
@@ -89,7 +100,9 @@ export function differenceText({ quantity, curves }: Curves, nowS: number): stri
     const values = (recent.length > 0 ? recent : known.slice(-1)).map(([, value]) => value);
     return values.length === 0 ? undefined : values.reduce((sum, value) => sum + value) / values.length;
   };
-  const [tuned, untuned] = [curves[0], curves.find(({ role }) => role === "untuned")].map((one) => recentMean(one?.points));
+  const [tuned, untuned] = [curves[0], curves.find(({ role }) => role === "untuned")].map((one) =>
+    recentMean(one?.points),
+  );
   if (tuned === undefined || untuned === undefined) return null;
   const [own, other] = [tuned, untuned].map((value) => figureText(value, quantity.unit));
   const figures = own === other ? `${own} with and without tuning` : `${own} with tuning, ${other} without`;

@@ -43,7 +43,16 @@ export const SearchCard = memo(function SearchCard(props: SearchCardProps): Reac
   const header = (
     <>
       <VariableChoice {...props} drafting={drafting} />
-      <button ref={more} type="button" className="icon-button" aria-label={`More for ${spec.name}`} title="More" aria-haspopup="menu" aria-expanded={overlay !== null} onClick={() => onOverlay({ kind: "menu", name: spec.name })}>
+      <button
+        ref={more}
+        type="button"
+        className="icon-button"
+        aria-label={`More for ${spec.name}`}
+        title="More"
+        aria-haspopup="menu"
+        aria-expanded={overlay !== null}
+        onClick={() => onOverlay({ kind: "menu", name: spec.name })}
+      >
         <span aria-hidden="true">⋯</span>
       </button>
     </>
@@ -61,9 +70,15 @@ export const SearchCard = memo(function SearchCard(props: SearchCardProps): Reac
           onRelease={release}
         />
       )}
-      {evidence ? <ForestPlot evidence={evidence} /> : <p className="search-empty platform-quiet">{NO_TRIAL}</p>}
+      {evidence ? (
+        <ForestPlot evidence={evidence} />
+      ) : (
+        <p className="search-empty platform-quiet">{NO_TRIAL}</p>
+      )}
       <StatusRow tuning={tuning} drafting={{ ...drafting, send }} />
-      {overlay && <SearchMenu {...{ tuning, act, select, overlay, onOverlay, onSuggest }} triggerRef={more} />}
+      {overlay && (
+        <SearchMenu {...{ tuning, act, select, overlay, onOverlay, onSuggest }} triggerRef={more} />
+      )}
     </Card>
   );
 });
@@ -72,18 +87,29 @@ const NO_TRIAL = "No trial under the present conditions yet.";
 
 /** What a decision rests on, unless its probation has found harm or there was no trial. */
 function leadingEvidence({ evidence }: SearchData): SearchData["evidence"][number] | undefined {
-  const isAlarming = evidence.some(({ purpose, verdict }) => purpose === "holdback" || (purpose === "probation" && verdict === "harmful"));
+  const isAlarming = evidence.some(
+    ({ purpose, verdict }) => purpose === "holdback" || (purpose === "probation" && verdict === "harmful"),
+  );
   return (isAlarming ? evidence.findLast(({ pooled }) => pooled !== null) : undefined) ?? evidence[0];
 }
 
-function VariableChoice({ tuning, chosen, push, drafting }: SearchCardProps & { readonly drafting: Drafting }): ReactNode {
+function VariableChoice({
+  tuning,
+  chosen,
+  push,
+  drafting,
+}: SearchCardProps & { readonly drafting: Drafting }): ReactNode {
   const names = tuning.variables.map(({ name }) => name);
   const choose = (variable: string): void => {
     drafting.release();
     push({ variable });
   };
   return (
-    <select aria-label="Variable" value={[drafting.held, chosen].find((name) => names.includes(name)) ?? ""} onChange={({ target }) => choose(target.value)}>
+    <select
+      aria-label="Variable"
+      value={[drafting.held, chosen].find((name) => names.includes(name)) ?? ""}
+      onChange={({ target }) => choose(target.value)}
+    >
       <optgroup label="Follow what is in play">
         <option value="">{tuning.inPlay.variable}</option>
       </optgroup>
@@ -96,7 +122,13 @@ function VariableChoice({ tuning, chosen, push, drafting }: SearchCardProps & { 
   );
 }
 
-function StatusRow({ tuning, drafting }: { readonly tuning: Tuning; readonly drafting: Drafting }): ReactNode {
+function StatusRow({
+  tuning,
+  drafting,
+}: {
+  readonly tuning: Tuning;
+  readonly drafting: Drafting;
+}): ReactNode {
   const { status, canForce } = tuning;
   const { note, isMoved, place, send } = drafting;
   const choice = `The agents try a proposal and vote.${canForce ? " Force skips both." : ""}`;
@@ -108,9 +140,15 @@ function StatusRow({ tuning, drafting }: { readonly tuning: Tuning; readonly dra
       <p className="visually-hidden" role="status">
         {note ?? (status.isObstacle || tuning.inPlay.cueUs !== null ? status.text : "")}
       </p>
-      {isMoved ? <Button variant="primary" onPress={() => send("propose")}>{`Propose ${placeText(place)}`}</Button> : null}
+      {isMoved ? (
+        <Button variant="primary" onPress={() => send("propose")}>{`Propose ${placeText(place)}`}</Button>
+      ) : null}
       {isMoved && canForce ? (
-        <Button variant="danger" hint="No trial and no vote. It is rolled back if it does harm" onPress={() => send("force")}>
+        <Button
+          variant="danger"
+          hint="No trial and no vote. It is rolled back if it does harm"
+          onPress={() => send("force")}
+        >
           Force
         </Button>
       ) : null}

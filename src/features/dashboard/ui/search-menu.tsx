@@ -37,9 +37,17 @@ export function SearchMenu(props: SearchMenuProps): ReactNode {
   const { name, isLive } = variable;
   const shared = { triggerRef, isOpen: true, onOpenChange: () => onOverlay(null) };
   if (overlay.kind === "menu")
-    return <Menu {...shared} label={`More for ${name}`} groups={[{ title: name, entries: entriesOf(props, variable) }]} />;
+    return (
+      <Menu
+        {...shared}
+        label={`More for ${name}`}
+        groups={[{ title: name, entries: entriesOf(props, variable) }]}
+      />
+    );
   // A live variable cannot change together with one of another source, and the settings are too many to list.
-  const others = tuning.variables.filter((one) => one !== variable && one.isLive === isLive && !one.name.includes("."));
+  const others = tuning.variables.filter(
+    (one) => one !== variable && one.isLive === isLive && !one.name.includes("."),
+  );
   return (
     <Popover {...shared} label={`Type a value of ${name}`} placement="bottom end">
       <div className="search-form">
@@ -62,19 +70,51 @@ function entriesOf(
   { name, isLive }: Tuning["variables"][number],
 ): readonly MenuEntry[] {
   const target = name;
-  const suggestion = { title: "Suggest a value", description: "Tries values on copies, and moves the handle to the best", run: onSuggest };
+  const suggestion = {
+    title: "Suggest a value",
+    description: "Tries values on copies, and moves the handle to the best",
+    run: onSuggest,
+  };
   const ofProposal = [
-    { title: "Show the vote", description: "Each agent's vote and its messages, on Decisions", run: () => openPage("coordination", { proposal }) },
-    { title: "Follow events", description: "The stored events of this proposal", run: () => openPage("events", { tab: "store", correlation: proposal }) },
+    {
+      title: "Show the vote",
+      description: "Each agent's vote and its messages, on Decisions",
+      run: () => openPage("coordination", { proposal }),
+    },
+    {
+      title: "Follow events",
+      description: "The stored events of this proposal",
+      run: () => openPage("events", { tab: "store", correlation: proposal }),
+    },
   ];
   return [
-    { title: "Type a value", description: "An exact one, or together with other variables", run: () => onOverlay({ kind: "form", name }) },
+    {
+      title: "Type a value",
+      description: "An exact one, or together with other variables",
+      run: () => onOverlay({ kind: "form", name }),
+    },
     ...(isLive ? [] : [suggestion]),
-    { title: "Roll back", description: "Brings back the value before the last change", run: () => act({ kind: "rollback", target }) },
+    {
+      title: "Roll back",
+      description: "Brings back the value before the last change",
+      run: () => act({ kind: "rollback", target }),
+    },
     isFrozen
-      ? { title: "Unfreeze", description: "Allows proposals again", run: () => act({ kind: "release", target }) }
-      : { title: "Freeze", description: "Refuses all proposals, the agents' and yours", run: () => act({ kind: "freeze", target }) },
-    { title: "Versions", description: "Its values and proposals so far, in the inspector", run: () => select(name) },
+      ? {
+          title: "Unfreeze",
+          description: "Allows proposals again",
+          run: () => act({ kind: "release", target }),
+        }
+      : {
+          title: "Freeze",
+          description: "Refuses all proposals, the agents' and yours",
+          run: () => act({ kind: "freeze", target }),
+        },
+    {
+      title: "Versions",
+      description: "Its values and proposals so far, in the inspector",
+      run: () => select(name),
+    },
     ...(proposal === null ? [] : ofProposal),
   ];
 }

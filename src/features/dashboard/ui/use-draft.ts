@@ -55,7 +55,9 @@ export function useDraft({ tuning, act, playing, push }: DraftSource, menuFor: s
   const { name } = search.specs[0];
   const [draft, setDraft] = useState<Draft | null>(null);
   const [cueUs, setCueUs] = useState(inPlay.cueUs);
-  const current = search.specs.map((spec) => variables.find((one) => one.name === spec.name)?.value ?? spec.initial);
+  const current = search.specs.map(
+    (spec) => variables.find((one) => one.name === spec.name)?.value ?? spec.initial,
+  );
   // The user's next action lets the picture follow again.
   if (inPlay.cueUs !== null && inPlay.cueUs !== cueUs) {
     setCueUs(inPlay.cueUs);
@@ -75,8 +77,10 @@ export function useDraft({ tuning, act, playing, push }: DraftSource, menuFor: s
     place,
     isMoved: changes.length > 0,
     note: own?.note,
-    move: (next) => setDraft(next.every((value, at) => value === current[at]) ? { name } : { name, place: next }),
-    suggest: () => setDraft({ name, request: `${++requests} ${name}`, note: "Trying values on copies of the agents…" }),
+    move: (next) =>
+      setDraft(next.every((value, at) => value === current[at]) ? { name } : { name, place: next }),
+    suggest: () =>
+      setDraft({ name, request: `${++requests} ${name}`, note: "Trying values on copies of the agents…" }),
     release: () => setDraft(null),
     send(kind) {
       const [first, ...others] = changes;

@@ -27,7 +27,16 @@ const STEPS: Readonly<Record<string, number>> = {
   End: Infinity,
 };
 
-export function ValueHandle({ ref, name, axis, value, isMoved, onChange, onEnter, onRelease }: ValueHandleProps): ReactNode {
+export function ValueHandle({
+  ref,
+  name,
+  axis,
+  value,
+  isMoved,
+  onChange,
+  onEnter,
+  onRelease,
+}: ValueHandleProps): ReactNode {
   const { stops, shareOf } = axis;
   const share = shareOf(value);
   const index = stops.indexOf(nearestStop(axis, share));
@@ -63,7 +72,10 @@ export function ValueHandle({ ref, name, axis, value, isMoved, onChange, onEnter
       onLostPointerCapture={() => isMoved || onRelease()}
     >
       {/* At the right end it moves inwards, to stay within the card. */}
-      <span className="value-handle-thumb" style={{ left: `${100 * share}%`, translate: `${-50 - 300 * Math.max(0, share - 0.9)}%` }}>
+      <span
+        className="value-handle-thumb"
+        style={{ left: `${100 * share}%`, translate: `${-50 - 300 * Math.max(0, share - 0.9)}%` }}
+      >
         {`‹ ${placeText([value])} ›`}
       </span>
       {isMoved ? null : (

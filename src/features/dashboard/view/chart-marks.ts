@@ -21,8 +21,10 @@ function actionLabel(run: Run, { record: { action, atUs } }: InputNote): string 
   const { actions } = run.world;
   const spec = actions.find(action.kind);
   if (spec === undefined) return undefined;
-  if (action.kind in VERBS) return `you ${VERBS[action.kind]} ${String(fieldOf(action, "value")).slice(0, 12)}`;
-  if (spec.retunes !== undefined) return [spec.title, ...spec.fields.map(({ name }) => fieldOf(action, name))].join(" ");
+  if (action.kind in VERBS)
+    return `you ${VERBS[action.kind]} ${String(fieldOf(action, "value")).slice(0, 12)}`;
+  if (spec.retunes !== undefined)
+    return [spec.title, ...spec.fields.map(({ name }) => fieldOf(action, name))].join(" ");
   if (spec.target !== "variable" && roleOf(action, actions) === "order") return undefined;
   return faultSpansOf(run).find(({ fromUs }) => fromUs === atUs)?.label ?? spec.title;
 }
@@ -40,7 +42,8 @@ export function readChartMarks(run: Run, name: string, fromUs: number): readonly
     .flatMap(({ variable, version, atUs }): readonly ChartMark[] => {
       const { history, spec } = variableOf(readTeam(nodes), variable) ?? {};
       const entry = history?.find((one) => one.version === version);
-      const isRelated = readSource(nodes, variable) === readSource(nodes, name) && spec?.conflictRule === undefined;
+      const isRelated =
+        readSource(nodes, variable) === readSource(nodes, name) && spec?.conflictRule === undefined;
       if (entry === undefined || version === 1 || (variable !== name && !isRelated)) return [];
       const label = `${entry.rollback ? "back" : "set"} to ${String(entry.value).slice(0, 12)}`;
       return [{ atS: atUs / 1_000_000, kind: "change", label: variable === name ? label : "" }];

@@ -27,17 +27,25 @@ test("a frozen variable, an open proposal, a running trial and a lost quorum are
   );
   expect(read(2.4)).toMatchObject({ isFrozen: true, status: { text: expect.stringMatching(/^Frozen/) } });
   expect(read(2.9).status.text).toMatch(/^Refused: size is frozen/);
-  expect(read(3.5).status.text).toMatch(/^You proposed 10\. It is being measured on n\d; then the agents vote/);
+  expect(read(3.5).status.text).toMatch(
+    /^You proposed 10\. It is being measured on n\d; then the agents vote/,
+  );
   expect(read(3.79).status.text).toMatch(/^Refused: proposal 1 on size is still open/);
   expect(read(4.1).status.text).toBe("You proposed 2. Another trial is running, so its own has to wait.");
-  expect(read(5.5).status).toMatchObject({ isObstacle: true, text: expect.stringMatching(/^No quorum: your request waits/) });
+  expect(read(5.5).status).toMatchObject({
+    isObstacle: true,
+    text: expect.stringMatching(/^No quorum: your request waits/),
+  });
 });
 
 test("a forced value is marked in the chart, and so is its rollback", async () => {
   const { read } = await open("at 3 s: force size = 90");
   expect(read(3.5).status.text).toBe("You set 90 without a vote. It is on probation: harm rolls it back.");
   const { status, chart } = read(9);
-  expect(status).toEqual({ text: "You set 90 without a vote. It did harm, and was rolled back to 20.", isTrouble: true });
+  expect(status).toEqual({
+    text: "You set 90 without a vote. It did harm, and was rolled back to 20.",
+    isTrouble: true,
+  });
   expect(chart.marks.map(({ label }) => label)).toEqual(["you forced 90", "set to 90", "back to 20"]);
   expect(read(9, { variable: "momentum" })).toMatchObject({
     inPlay: { variable: "size" },

@@ -24,13 +24,19 @@ export interface SearchStatus {
 
 const REFUSAL_SHOWN_US = 10_000_000;
 
-export function readSearchStatus(run: Run, focus: Pick<InPlay, "variable" | "trial" | "proposal">): SearchStatus {
+export function readSearchStatus(
+  run: Run,
+  focus: Pick<InPlay, "variable" | "trial" | "proposal">,
+): SearchStatus {
   const { nodes } = run.world;
   const obstacle = obstacleOf(run, focus.variable);
   if (obstacle !== undefined) return { text: obstacle, isTrouble: true, isObstacle: true };
   const [proposal] = focus.proposal ? readProposals(nodes, 1, focus.proposal.id) : [];
   if (proposal !== undefined)
-    return { text: decisionText(run, withAuthor(run, proposal), focus.trial), isTrouble: proposal.probation === "failed" };
+    return {
+      text: decisionText(run, withAuthor(run, proposal), focus.trial),
+      isTrouble: proposal.probation === "failed",
+    };
   const resting =
     run.world.parameters["tuning"] === "off"
       ? "Tuning is off: the agents only judge the values that you propose."
@@ -49,9 +55,15 @@ function obstacleOf(run: Run, name: string): string | undefined {
   const quorum = readQuorumStatus(run.world)?.state ?? "lost";
   if (quorum === "lost") return `No quorum: ${waiting} until a majority of the nodes is connected again.`;
   if (quorum === "electing") return `No leader: ${waiting} for the election.`;
-  if (isPending && request.action.kind === "force" && awaitsProbation(team, { changes: [{ variable: name }] }))
+  if (
+    isPending &&
+    request.action.kind === "force" &&
+    awaitsProbation(team, { changes: [{ variable: name }] })
+  )
     return "Your value waits until the last change has ended its probation.";
-  return variableOf(team, name)?.isFrozen ? `Frozen: nobody can propose or force a value of ${name}.` : undefined;
+  return variableOf(team, name)?.isFrozen
+    ? `Frozen: nobody can propose or force a value of ${name}.`
+    : undefined;
 }
 
 function valuesText({ changes }: Pick<Trial, "changes">, field: "value" | "baseValue" = "value"): string {
@@ -67,8 +79,12 @@ function whereText({ source, leased }: Trial): string {
 
 function searchText(trial: Trial): string {
   const { by, verdict } = trial;
-  if (verdict === null) return `${by} asked for a trial of ${valuesText(trial)}. It is being measured ${whereText(trial)}.`;
-  const outcome = verdict === "better" ? "It won, and the best winner goes to a vote." : "It did not win, so there is no vote.";
+  if (verdict === null)
+    return `${by} asked for a trial of ${valuesText(trial)}. It is being measured ${whereText(trial)}.`;
+  const outcome =
+    verdict === "better"
+      ? "It won, and the best winner goes to a vote."
+      : "It did not win, so there is no vote.";
   return `${valuesText(trial)} was measured ${whereText(trial)}. ${outcome}`;
 }
 
@@ -81,13 +97,18 @@ function decisionText(run: Run, proposal: ProposalReading, trial: Trial | undefi
       return `${who} proposed ${values}. Vote: ${tally}${protocol === "majority" ? `, ${needed} needed` : ""}.`;
     const isQueued =
       trial.startedUs === null &&
-      readTuning(run.world.nodes).trials.some((one) => one.verdict === null && one.startedUs !== null && one.leased.length > 0);
+      readTuning(run.world.nodes).trials.some(
+        (one) => one.verdict === null && one.startedUs !== null && one.leased.length > 0,
+      );
     return isQueued
       ? `${who} proposed ${values}. Another trial is running, so its own has to wait.`
       : `${who} proposed ${values}. It is being measured ${whereText(trial)}; then the agents vote.`;
   }
   const outcome = state === "rolled_back" ? "Accepted" : STATE_WORDS[state];
-  const decided = withoutVote === null ? `${who} proposed ${values}. ${outcome}: ${tally}.` : `${who} set ${values} without a vote.`;
+  const decided =
+    withoutVote === null
+      ? `${who} proposed ${values}. ${outcome}: ${tally}.`
+      : `${who} set ${values} without a vote.`;
   return `${decided} ${aftermathText(proposal, trial)}`.trim();
 }
 
@@ -96,7 +117,8 @@ function aftermathText(proposal: ProposalReading, trial: Trial | undefined): str
   if (state === "accepted") return "It waits for the last change's probation.";
   if (state === "rolled_back")
     return `${probation === "failed" ? "It did harm, and" : "It"} was rolled back to ${valuesText(proposal, "baseValue")}.`;
-  if (!isOnProbation) return probation === "passed" && trial?.verdict === "harmless" ? "It passed its probation." : "";
+  if (!isOnProbation)
+    return probation === "passed" && trial?.verdict === "harmless" ? "It passed its probation." : "";
   return trial?.purpose === "holdback"
     ? `It looks harmful, so the old value runs ${whereText(trial)} to check.`
     : "It is on probation: harm rolls it back.";

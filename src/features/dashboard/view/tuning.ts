@@ -61,7 +61,9 @@ export function createTuningReading(): (run: Run, params: ViewParams) => Tuning 
     const inPlay = readInPlay(run);
     if (inPlay === null) return null;
     const variables = [...readVariableValues(nodes), ...readProposableSettings(nodes)];
-    const chosen = variables.find(({ name }) => name === (textParam(params, "held") || textParam(params, "variable")))?.name;
+    const chosen = variables.find(
+      ({ name }) => name === (textParam(params, "held") || textParam(params, "variable")),
+    )?.name;
     const { focus, search } = searchOn(run, (chosen !== undefined && readInPlay(run, chosen)) || inPlay);
     if (search === null) return null;
     const request = textParam(params, "suggest");
@@ -72,7 +74,12 @@ export function createTuningReading(): (run: Run, params: ViewParams) => Tuning 
     const toS = Math.max(SPAN_S.min, Math.ceil(nowUs / 500_000) / 2);
     const fromS = Math.max(0, toS - SPAN_S.max);
     return {
-      variables: variables.map(({ name, spec, value, isLive }) => ({ name, spec, value, ...(isLive && { isLive }) })),
+      variables: variables.map(({ name, spec, value, isLive }) => ({
+        name,
+        spec,
+        value,
+        ...(isLive && { isLive }),
+      })),
       inPlay: { variable: inPlay.variable, cueUs: inPlay.cueUs },
       search,
       status: readSearchStatus(run, focus),

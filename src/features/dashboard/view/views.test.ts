@@ -73,7 +73,9 @@ describe("three seconds after the user's proposal", () => {
 
   test("every accepted change has a marker", () => {
     const history = show(createOverviewView, run).data?.history;
-    const variables = Object.values(readTeam(run.world.nodes).variables).filter(({ spec }) => !spec.conflictRule);
+    const variables = Object.values(readTeam(run.world.nodes).variables).filter(
+      ({ spec }) => !spec.conflictRule,
+    );
     const changes = variables.reduce((sum, { version }) => sum + version - 1, 0);
     expect(changes).toBeGreaterThan(0);
     expect(history?.markers).toHaveLength(changes);

@@ -124,7 +124,10 @@ function readOlder({ world }: Run, id: unknown): SessionReading | undefined {
 function olderRows({ world }: Run): readonly ProposalRow[] {
   return readTeam(world.nodes)
     .proposals.slice(0, -SESSIONS_TRACED)
-    .map((one) => ({ ...rowOf({ ...one, ...NO_SESSION, votes: one.electorate, isOnProbation: false }), messages: null }))
+    .map((one) => ({
+      ...rowOf({ ...one, ...NO_SESSION, votes: one.electorate, isOnProbation: false }),
+      messages: null,
+    }))
     .toReversed();
 }
 
@@ -166,7 +169,10 @@ function readOwn(run: Run, proposals: readonly SessionReading[]): OwnProposal {
   };
 }
 
-type Listed = Pick<SessionReading, "id" | "number" | "changes" | "state" | "isOnProbation" | "durationUs" | "messages"> & { readonly votes: readonly unknown[] };
+type Listed = Pick<
+  SessionReading,
+  "id" | "number" | "changes" | "state" | "isOnProbation" | "durationUs" | "messages"
+> & { readonly votes: readonly unknown[] };
 
 function outcomeText({ state, votes, isOnProbation }: Listed): string {
   if (isOnProbation) return "On probation";
@@ -210,7 +216,9 @@ function showProposal(run: Run, proposal: SessionReading, isOwn: boolean): Shown
     arrows: messages.length > TRACED_MESSAGES_MAX ? null : messages,
     phases: phasesOf(proposal),
     explanation: explain(proposal),
-    search: logged ? readSearch(run, { variable: changes[0]?.variable ?? "", proposal: logged, trial: undefined }) : null,
+    search: logged
+      ? readSearch(run, { variable: changes[0]?.variable ?? "", proposal: logged, trial: undefined })
+      : null,
   };
 }
 

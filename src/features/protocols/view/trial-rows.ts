@@ -23,7 +23,8 @@ function resultText(nodes: readonly Node[], trial: Trial): string {
   const { name, unit } = quantity;
   const figures = `${name} ${effectText(effect, unit)}`;
   if (limit !== undefined) return limit === null ? figures : `${figures} (limit ${figureText(limit, unit)})`;
-  if (figureText(effect.before) === figureText(effect.after)) return `${name} ${figureText(effect.before, unit)} with both values`;
+  if (figureText(effect.before) === figureText(effect.after))
+    return `${name} ${figureText(effect.before, unit)} with both values`;
   const { gain = 0, margin } = trial.pooled ?? {};
   const doubt = margin ? ` ± ${percentText(Math.abs(margin), 1)}` : "";
   return `${figures} (${percentText(Math.abs(gain), 1)}${doubt} ${gain < 0 ? "worse" : "better"})`;

@@ -131,7 +131,12 @@ function byAgents(nodes: readonly Node[], trial: Trial): Omit<Evidence, "purpose
   const gain = pooled === null ? 0 : sign * (pooled.current - pooled.candidate);
   const size = Math.abs(pooled?.current ?? 0) || Math.abs(gain) || 1;
   return {
-    quantity: { ...metric, ...(isScore && !isPercent && { name: "R²" }), unit: isPercent ? "%" : "", isLog: false },
+    quantity: {
+      ...metric,
+      ...(isScore && !isPercent && { name: "R²" }),
+      unit: isPercent ? "%" : "",
+      isLog: false,
+    },
     by: "agent",
     rows: rows.toSorted((a, b) => (a.name < b.name ? -1 : 1)),
     pooled: pooled && effectOf(sign * pooled.current, gain, pooled.margin && pooled.margin * size),

@@ -95,7 +95,9 @@ function ofMeasure(nodes: readonly Node[], { spec }: FeatureVariable): Objective
   );
   const levels = [
     ...readFacts<number>(nodes, levelLog(id)).map(([atUs, loss]) => [atUs, sign * loss] as const),
-    ...ended.map(({ endedUs, pooled, isAgreed }) => [endedUs, pooled[isAgreed ? "candidate" : "current"]] as const),
+    ...ended.map(
+      ({ endedUs, pooled, isAgreed }) => [endedUs, pooled[isAgreed ? "candidate" : "current"]] as const,
+    ),
   ].sort((a, b) => a[0] - b[0]);
   return {
     id,
@@ -104,7 +106,9 @@ function ofMeasure(nodes: readonly Node[], { spec }: FeatureVariable): Objective
     target: null,
     current: Array.from(inRounds(levels), ([atS, all]) => [atS, sumBy(all, (one) => one) / all.length]),
     trials: ended.flatMap(({ changes, pooled, endedUs, isAgreed }) =>
-      isAgreed ? [] : { values: valuesOf(changes), points: [[endedUs / 1_000_000, pooled.candidate] as const] },
+      isAgreed
+        ? []
+        : { values: valuesOf(changes), points: [[endedUs / 1_000_000, pooled.candidate] as const] },
     ),
   };
 }
@@ -114,7 +118,8 @@ const AGENTS_ASKED = 10;
 /** Calls a variable's `measure` at the agreed values as its agents would, for a run in which they do not. */
 export function measureAgreed(nodes: readonly Node[], name: string, nowUs: number): number | undefined {
   const [variable, view] = [measuredVariable(nodes, name), readTeam(nodes)];
-  if (variable === undefined || variableOf(view, name) === undefined || view.roster.length === 0) return undefined;
+  if (variable === undefined || variableOf(view, name) === undefined || view.roster.length === 0)
+    return undefined;
   const loop = { variables: FEATURE_VARIABLES.valuesIn(nodes[0] as Node) };
   const means = view.roster.slice(0, AGENTS_ASKED).map(({ agent }, agentIndex) => {
     const sampling = { agent, agentIndex, nowUs, seed: nowUs + agentIndex };

@@ -193,7 +193,10 @@ export function readProposals(
   const team = readTeam(nodes);
   const states = readAgentStates(nodes, team);
   const trials = (team as Partial<LoopView>)[TUNING]?.trials ?? [];
-  const newest = team.proposals.filter(({ id }) => id === (wantedId ?? id)).toReversed().slice(0, limit);
+  const newest = team.proposals
+    .filter(({ id }) => id === (wantedId ?? id))
+    .toReversed()
+    .slice(0, limit);
   return newest.map((proposal) => {
     const { id, number, changes, proposer, state, votes, electorate } = proposal;
     const source = sourceOn(nodes, changes);

@@ -2,7 +2,13 @@
 
 import type { Node } from "../../../engine/kernel/index.ts";
 import { mergeMoments, varianceOf } from "../../../engine/numeric/index.ts";
-import { DECISION_LOG, type DecisionFact, DROPPED_LOG, type DroppedFact, readFacts } from "../tuning/evidence-log.ts";
+import {
+  DECISION_LOG,
+  type DecisionFact,
+  DROPPED_LOG,
+  type DroppedFact,
+  readFacts,
+} from "../tuning/evidence-log.ts";
 import { criteriaOf, definitionOf, type Goal, type Loop, sourceOf } from "../tuning/loop/config.ts";
 import { goalText } from "../tuning/loop/goal-text.ts";
 import { CORRELATION, excessOf } from "../tuning/loop/pool-nodes.ts";
@@ -110,7 +116,11 @@ function merged(observations: readonly Observation[]): readonly Observation[] {
 }
 
 /** `scale` is a live goal, or the sign of a measure. */
-function pointOf({ values, loss, excess = 0 }: Observation, isEarlier: boolean, scale: Goal | 1 | -1): TriedValue {
+function pointOf(
+  { values, loss, excess = 0 }: Observation,
+  isEarlier: boolean,
+  scale: Goal | 1 | -1,
+): TriedValue {
   const isLive = typeof scale !== "number";
   const figure = (one: number): number => (isLive ? figureOf(scale, one) : scale * one + 0);
   const { mean, count } = loss;
@@ -138,5 +148,7 @@ function pooledPoint({ pooled, changes }: Trial, agreed: Values, isEarlier: bool
   const { candidate: mean, current } = pooled;
   const margin = pooled.margin && pooled.margin * (Math.abs(current) || Math.abs(mean) || 1);
   const interval = margin ? ([mean - margin, mean + margin] as const) : null;
-  return [{ values: { ...agreed, ...valuesOf(changes) }, mean, interval, isEarlier, breaksConstraint: false }];
+  return [
+    { values: { ...agreed, ...valuesOf(changes) }, mean, interval, isEarlier, breaksConstraint: false },
+  ];
 }

@@ -7,9 +7,9 @@ import { Button } from "../../widgets/button.tsx";
 import {
   choicesOf,
   isText,
+  type ProposedVariable,
   parseOthers,
   parseProposal,
-  type ProposedVariable,
   type VariableValue,
   valueText,
 } from "./variable-values.ts";

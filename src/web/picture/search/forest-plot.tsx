@@ -15,7 +15,12 @@ const HEAD = 17;
 const FOOT = 17;
 /** Lower rows have no room for their names. */
 const LABELLED_ROW_MIN = 10;
-const TITLES = { search: "Evidence for", vote: "Evidence for", probation: "Probation of", holdback: "Holdback of" } as const;
+const TITLES = {
+  search: "Evidence for",
+  vote: "Evidence for",
+  probation: "Probation of",
+  holdback: "Holdback of",
+} as const;
 const TONES: Partial<Record<NonNullable<Shown["verdict"]>, Tone>> = {
   better: "good",
   harmless: "good",
@@ -39,7 +44,9 @@ function resultText({ verdict, purpose }: Shown): string {
 
 function describe(evidence: Shown): string {
   const { rows, pooled, quantity } = evidence;
-  const each = rows.map((row) => `${row.name} ${changeText(row, quantity.unit)}${row.isRefuted ? " (refuted)" : ""}`);
+  const each = rows.map(
+    (row) => `${row.name} ${changeText(row, quantity.unit)}${row.isRefuted ? " (refuted)" : ""}`,
+  );
   const figures = pooled === null ? "" : `, ${effectText(pooled, quantity.unit)}`;
   return `${titleOf(evidence)}: ${quantityText(evidence)}. ${each.join(", ") || "No measurements"}. ${resultText(evidence)}${figures}.`;
 }
@@ -87,10 +94,16 @@ function Scene({ evidence, canvas }: { readonly evidence: Shown; readonly canvas
           {hints.find((hint) => fitted(hint, room) === hint) ?? fitted(quantityText(evidence), room)}
         </tspan>
       </Label>
-      {rows.length === 0 ? null : <path className="search-zero" d={`M${xOf(0)} ${HEAD}V${footY + (pooled ? 7 : -7)}`} />}
+      {rows.length === 0 ? null : (
+        <path className="search-zero" d={`M${xOf(0)} ${HEAD}V${footY + (pooled ? 7 : -7)}`} />
+      )}
       {isLabelled && rows.length > 0 ? null : (
         <Label at={{ x: 0, y: (HEAD + footY - FOOT / 2) / 2 }} anchor="start" size={11} tone="neutral">
-          {rows.length > 0 ? `${rows.length} ${by}s` : verdict === "running" ? "Waiting for measurements" : "No measurements"}
+          {rows.length > 0
+            ? `${rows.length} ${by}s`
+            : verdict === "running"
+              ? "Waiting for measurements"
+              : "No measurements"}
         </Label>
       )}
       {rows.map((row, at) => {
@@ -99,8 +112,19 @@ function Scene({ evidence, canvas }: { readonly evidence: Shown; readonly canvas
         return (
           <g key={name} className="search-point" data-tone="neutral" data-earlier={isRefuted}>
             <path d={`M${xOf(size - (margin ?? 0))} ${y}H${xOf(size + (margin ?? 0))}`} />
-            <path className="search-solid" d={`M${xOf(size) - half} ${y - half}h${2 * half}v${2 * half}h${-2 * half}z`} />
-            {isLabelled ? <RowLabels y={y} width={width} size={Math.min(11, rowHeight)} name={by === "node" ? `node ${name}` : name} figures={isRefuted ? "refuted" : changeText(row, quantity.unit)} /> : null}
+            <path
+              className="search-solid"
+              d={`M${xOf(size) - half} ${y - half}h${2 * half}v${2 * half}h${-2 * half}z`}
+            />
+            {isLabelled ? (
+              <RowLabels
+                y={y}
+                width={width}
+                size={Math.min(11, rowHeight)}
+                name={by === "node" ? `node ${name}` : name}
+                figures={isRefuted ? "refuted" : changeText(row, quantity.unit)}
+              />
+            ) : null}
           </g>
         );
       })}
@@ -151,7 +175,12 @@ function Diamond({ pooled: { size, margin }, xOf, y, tone }: DiamondProps): Reac
       <path className="search-pooled" d={`M${x} ${HEAD}V${y}`} />
       <path className="search-solid" d={`M${from} ${y}L${x} ${y - 6}L${to} ${y}L${x} ${y + 6}z`} />
       {gap < 62 ? null : (
-        <Label at={{ x: zero + (size < 0 ? -4 : 4), y }} anchor={size < 0 ? "end" : "start"} size={10} tone="quiet">
+        <Label
+          at={{ x: zero + (size < 0 ? -4 : 4), y }}
+          anchor={size < 0 ? "end" : "start"}
+          size={10}
+          tone="quiet"
+        >
           no change
         </Label>
       )}

@@ -7,7 +7,8 @@ import { placeText, textWidth, withoutOverlap } from "./scales.ts";
 import { FEW, type Layout, TOP, toneAt } from "./search-layout.ts";
 
 function legendOf({ points, specs, quantity }: SearchData): readonly string[] {
-  const better = specs.length === 2 ? "larger is better" : `${quantity.isMaximized ? "higher" : "lower"} is better`;
+  const better =
+    specs.length === 2 ? "larger is better" : `${quantity.isMaximized ? "higher" : "lower"} is better`;
   return [
     ...(points.some(({ isEarlier }) => isEarlier) ? ["grey: earlier conditions"] : []),
     ...(points.some(({ breaksConstraint }) => breaksConstraint) ? ["✕ breaks a limit"] : []),
@@ -16,12 +17,20 @@ function legendOf({ points, specs, quantity }: SearchData): readonly string[] {
 }
 
 /** The labels of the current and the proposed value above the plot, and as much of the legend as fits beside them. */
-export function Markers({ layout, yOf }: { readonly layout: Layout; readonly yOf: (place: Place) => number }): ReactNode {
+export function Markers({
+  layout,
+  yOf,
+}: {
+  readonly layout: Layout;
+  readonly yOf: (place: Place) => number;
+}): ReactNode {
   const { search, right, xOf } = layout;
   const { base, candidate } = search;
   const marks = [
     { place: base.place, text: `${base.isCurrent ? "current" : "was"} ${placeText(base.place)}` },
-    ...(candidate ? [{ place: candidate.place, text: `${candidate.standing} ${placeText(candidate.place)}` }] : []),
+    ...(candidate
+      ? [{ place: candidate.place, text: `${candidate.standing} ${placeText(candidate.place)}` }]
+      : []),
   ]
     .map((mark) => ({ ...mark, x: xOf(mark.place), width: textWidth(mark.text) + 14, from: 0 }))
     .sort((a, b) => a.x - b.x);
@@ -30,7 +39,8 @@ export function Markers({ layout, yOf }: { readonly layout: Layout; readonly yOf
   for (const [at, mark] of marks.entries()) {
     const needed = marks.slice(at).reduce((sum, { width }) => sum + width + 4, -4);
     const next = marks[at + 1];
-    const crowding = next === undefined ? 0 : Math.max(0, (mark.width + next.width) / 2 + 4 - (next.x - mark.x)) / 2;
+    const crowding =
+      next === undefined ? 0 : Math.max(0, (mark.width + next.width) / 2 + 4 - (next.x - mark.x)) / 2;
     mark.from = Math.max(free, Math.min(mark.x - mark.width / 2 - crowding, end - needed));
     free = mark.from + mark.width + 4;
   }
@@ -38,14 +48,20 @@ export function Markers({ layout, yOf }: { readonly layout: Layout; readonly yOf
   for (const text of legendOf(search)) {
     const width = textWidth(text, 9.5);
     const starts = [end - width, 1, ...taken.flatMap(({ from, to }) => [to + 8, from - width - 8])];
-    const from = starts.find((x) => x >= 1 && x + width <= end && taken.every((one) => x + width + 4 < one.from || x - 4 > one.to));
+    const from = starts.find(
+      (x) => x >= 1 && x + width <= end && taken.every((one) => x + width + 4 < one.from || x - 4 > one.to),
+    );
     if (from !== undefined) taken.push({ text, from, to: from + width });
   }
   return (
     <>
       {marks.map(({ place, text, x, from, width }) => (
         <g key={text}>
-          <path className="search-leader" data-tone={toneAt(search, place)} d={`M${Math.max(from + 8, Math.min(from + width - 8, x))} 18L${x} ${TOP - 2}V${yOf(place)}`} />
+          <path
+            className="search-leader"
+            data-tone={toneAt(search, place)}
+            d={`M${Math.max(from + 8, Math.min(from + width - 8, x))} 18L${x} ${TOP - 2}V${yOf(place)}`}
+          />
           <Box at={{ x: from, y: 1 }} {...{ width }} height={17} tone={toneAt(search, place)} fill="tint">
             <Label at={{ x: width / 2, y: 8.5 }} size={11} isBold tone={toneAt(search, place)}>
               {text}
@@ -62,10 +78,17 @@ export function Markers({ layout, yOf }: { readonly layout: Layout; readonly yOf
   );
 }
 
-export function ValueTicks({ layout: { search, axes, bottom, xOf } }: { readonly layout: Layout }): ReactNode {
+export function ValueTicks({
+  layout: { search, axes, bottom, xOf },
+}: {
+  readonly layout: Layout;
+}): ReactNode {
   const { base, candidate, points } = search;
   const { stops = [], isNumeric } = axes[0] ?? {};
-  const tried = points.length > FEW || axes.length === 2 ? stops.filter((_, at) => at % 16 === 0).map((value) => [value]) : points.map(({ place }) => place).toReversed();
+  const tried =
+    points.length > FEW || axes.length === 2
+      ? stops.filter((_, at) => at % 16 === 0).map((value) => [value])
+      : points.map(({ place }) => place).toReversed();
   const ends = (isNumeric ? [...stops.slice(0, 1), ...stops.slice(-1)] : stops).map((value) => [value]);
   const ticks = [base.place, ...(candidate ? [candidate.place] : []), ...ends, ...tried].map((place, at) => {
     const text = placeText(place.slice(0, 1));
@@ -73,7 +96,13 @@ export function ValueTicks({ layout: { search, axes, bottom, xOf } }: { readonly
     return { place, text, x, from: x - half, to: x + half, isMarked: at <= (candidate ? 1 : 0) };
   });
   return withoutOverlap(ticks).map(({ place, text, x, isMarked }) => (
-    <Label key={x} at={{ x, y: bottom + 10 }} size={11} isBold={isMarked} tone={isMarked ? toneAt(search, place) : "quiet"}>
+    <Label
+      key={x}
+      at={{ x, y: bottom + 10 }}
+      size={11}
+      isBold={isMarked}
+      tone={isMarked ? toneAt(search, place) : "quiet"}
+    >
       {text}
     </Label>
   ));

@@ -18,9 +18,10 @@ const WIDE_RATIO = 50;
 /** `known` are values that have been used. They are the categories of a text, and further stops of a number. */
 export function variableAxis(spec: VariableSpec, known: readonly VariableValue[]): VariableAxis {
   if (spec.type !== "float" && spec.type !== "integer") {
-    const stops = "choices" in spec ? spec.choices : spec.type === "boolean" ? [false, true] : [...new Set(known)];
+    const stops: readonly VariableValue[] =
+      "choices" in spec ? spec.choices : spec.type === "boolean" ? [false, true] : [...new Set(known)];
     const shareOf = (value: VariableValue): number =>
-      (stops.findIndex((one) => one === value) + 0.5) / stops.length;
+      (stops.indexOf(value) + 0.5) / stops.length;
     return { shareOf, stops, isNumeric: false };
   }
   const { min, max, scale, type, metric } = spec;
@@ -35,12 +36,16 @@ export function variableAxis(spec: VariableSpec, known: readonly VariableValue[]
     const short = Number((isLog ? exact : Math.round(exact / step) * step).toPrecision(isLog ? 2 : 12));
     return type === "integer" ? Math.round(short) : short;
   });
-  const stops = [...new Set([min, max, ...values, ...known.map(Number)])].filter((one) => one >= min && one <= max);
+  const stops = [...new Set([min, max, ...values, ...known.map(Number)])].filter(
+    (one) => one >= min && one <= max,
+  );
   return { shareOf, stops: stops.sort((a, b) => a - b), isNumeric: true };
 }
 
 export function nearestStop({ stops, shareOf }: VariableAxis, share: number): VariableValue {
-  return stops.reduce((best, one) => (Math.abs(shareOf(one) - share) < Math.abs(shareOf(best) - share) ? one : best));
+  return stops.reduce((best, one) =>
+    Math.abs(shareOf(one) - share) < Math.abs(shareOf(best) - share) ? one : best,
+  );
 }
 
 export interface FigureAxis {
@@ -59,7 +64,10 @@ interface FigureAxisOptions {
 const LOG_RATIO_MIN = 12;
 const TICK_GAP = 20;
 
-export function figureAxis(figures: readonly number[], { top, bottom, mayBeLog }: FigureAxisOptions): FigureAxis {
+export function figureAxis(
+  figures: readonly number[],
+  { top, bottom, mayBeLog }: FigureAxisOptions,
+): FigureAxis {
   const [least, most] = figures.length === 0 ? [0, 1] : [Math.min(...figures), Math.max(...figures)];
   const isLog = mayBeLog === true && least > 0 && most / least > LOG_RATIO_MIN;
   const scaled = (figure: number): number => (isLog ? Math.log10(Math.max(figure, 1e-9)) : figure);
@@ -70,9 +78,14 @@ export function figureAxis(figures: readonly number[], { top, bottom, mayBeLog }
     bottom - (bottom - top) * Math.max(0, Math.min(1, (scaled(figure) - low) / (high - low)));
   const leastStep = (high - low) / Math.max(2, Math.min(4, (bottom - top) / TICK_GAP));
   const unit = 10 ** Math.floor(Math.log10(leastStep));
-  const step = isLog ? Math.ceil(leastStep - 0.3) || 1 : unit * ([1, 2, 5].find((one) => one * unit >= leastStep) ?? 10);
+  const step = isLog
+    ? Math.ceil(leastStep - 0.3) || 1
+    : unit * ([1, 2, 5].find((one) => one * unit >= leastStep) ?? 10);
   const first = Math.ceil(low / step);
-  const ticks = Array.from({ length: Math.max(0, Math.floor(high / step) - first + 1) }, (_, at) => (first + at) * step);
+  const ticks = Array.from(
+    { length: Math.max(0, Math.floor(high / step) - first + 1) },
+    (_, at) => (first + at) * step,
+  );
   return { yOf, ticks: isLog ? ticks.map((one) => 10 ** one) : ticks };
 }
 
@@ -91,8 +104,11 @@ export function placeText(place: readonly VariableValue[]): string {
 }
 
 /** Those that fit beside each other, the first ones first. */
-export function withoutOverlap<T extends { readonly from: number; readonly to: number }>(spans: readonly T[]): readonly T[] {
+export function withoutOverlap<T extends { readonly from: number; readonly to: number }>(
+  spans: readonly T[],
+): readonly T[] {
   const kept: T[] = [];
-  for (const span of spans) if (kept.every(({ from, to }) => span.to < from || span.from > to)) kept.push(span);
+  for (const span of spans)
+    if (kept.every(({ from, to }) => span.to < from || span.from > to)) kept.push(span);
   return kept;
 }

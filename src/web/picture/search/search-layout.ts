@@ -40,7 +40,10 @@ export function axesOf({ specs, points, base, candidate }: SearchData): readonly
   return specs.map((spec, at) => {
     const isText = spec.type === "string" || spec.type === "structured";
     const places = isText ? [...marked, ...points.map(({ place }) => place)] : marked;
-    return variableAxis(spec, places.flatMap((place) => place[at] ?? []));
+    return variableAxis(
+      spec,
+      places.flatMap((place) => place[at] ?? []),
+    );
   });
 }
 
@@ -68,4 +71,3 @@ export function toneAt(search: SearchData, place: Place): Tone {
 export function meanText(search: SearchData, { mean }: SearchPoint): string {
   return Number.isFinite(mean) ? figureText(mean, unitOf(search)) : "diverged";
 }
-

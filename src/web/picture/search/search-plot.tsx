@@ -9,14 +9,27 @@ import { Label } from "../shapes.tsx";
 import { FigureGrid, MARGIN } from "./figure-grid.tsx";
 import { Markers, ValueTicks } from "./plot-labels.tsx";
 import { type FigureAxis, figureAxis, fitted, nearestStop, placeText, type VariableAxis } from "./scales.ts";
-import { axesOf, FEW, isAt, type Layout, meanText, NO_MOTION, pointAt, quantityText, TONES, TOP, toneAt, unitOf } from "./search-layout.ts";
+import {
+  axesOf,
+  FEW,
+  isAt,
+  type Layout,
+  meanText,
+  NO_MOTION,
+  pointAt,
+  quantityText,
+  TONES,
+  TOP,
+  toneAt,
+  unitOf,
+} from "./search-layout.ts";
 
 interface SearchPlotProps {
   readonly search: SearchData;
   /** What the user is about to propose. */
   readonly draft?: Place | undefined;
   /** A click on a map chooses both values. */
-  readonly onPick?: (place: Place) => void;
+  readonly onPick?: ((place: Place) => void) | undefined;
 }
 
 /** In percent. A diverged model would flatten all other points. */
@@ -30,8 +43,12 @@ function describe(search: SearchData): string {
     `${base.isCurrent ? "Current" : "Before"}: ${placeText(base.place)}.`,
     candidate === null ? "" : `${placeText(candidate.place)} is ${candidate.standing}.`,
     target === null ? "" : `Objective: ${figureText(target, unitOf(search))}.`,
-    tried.length === 0 ? "Nothing has been measured under the present conditions." : `Measured: ${tried.join("; ")}.`,
-    present.length < points.length ? `${points.length - present.length} measured under earlier conditions.` : "",
+    tried.length === 0
+      ? "Nothing has been measured under the present conditions."
+      : `Measured: ${tried.join("; ")}.`,
+    present.length < points.length
+      ? `${points.length - present.length} measured under earlier conditions.`
+      : "",
   ].join(" ");
 }
 
@@ -46,26 +63,41 @@ export function SearchPlot(props: SearchPlotProps): ReactNode {
 function Scene({ search, draft, onPick, canvas }: SearchPlotProps & { readonly canvas: Canvas }): ReactNode {
   const axes = axesOf(search);
   const [right, bottom] = [canvas.width - MARGIN.right, canvas.height - 17];
-  const xOf = ([value = 0]: Place): number => MARGIN.left + (right - MARGIN.left) * (axes[0]?.shareOf(value) ?? 0);
+  const xOf = ([value = 0]: Place): number =>
+    MARGIN.left + (right - MARGIN.left) * (axes[0]?.shareOf(value) ?? 0);
   const layout = { search, right, bottom, axes, xOf };
   return (
     <g className="search-scene">
       <path className="search-axis" d={`M${MARGIN.left} ${bottom}H${right}`} />
       {axes.length === 2 ? <TwoVariables {...{ layout, draft, onPick }} /> : <OneVariable layout={layout} />}
-      {draft === undefined ? null : <path className="search-draft" d={`M${xOf(draft)} ${TOP}V${canvas.height}`} />}
+      {draft === undefined ? null : (
+        <path className="search-draft" d={`M${xOf(draft)} ${TOP}V${canvas.height}`} />
+      )}
       <ValueTicks layout={layout} />
     </g>
   );
 }
 
 /** It has room for all means. The interval of two or three samples is very wide, and runs off the plot. */
-function axisFor({ search: { points, target, quantity, isRelative }, bottom }: Layout, isBars: boolean): FigureAxis {
-  const means = [...points.map(({ mean }) => (isRelative ? Math.min(mean, CHANGE_MAX) : mean)), ...(target === null ? [] : [target])];
+function axisFor(
+  { search: { points, target, quantity, isRelative }, bottom }: Layout,
+  isBars: boolean,
+): FigureAxis {
+  const means = [
+    ...points.map(({ mean }) => (isRelative ? Math.min(mean, CHANGE_MAX) : mean)),
+    ...(target === null ? [] : [target]),
+  ];
   const [least, most] = [Math.min(...means), Math.max(...means)];
   const slack = 0.3 * (most - least || Math.abs(most) || 10);
   const floor = quantity.isLog ? least / 1.5 : least - slack;
-  const ends = points.flatMap(({ interval }) => interval ?? []).map((end) => Math.max(floor, Math.min(most + slack, end)));
-  return figureAxis([...means, ...ends, ...(isBars ? [0] : [])], { top: TOP, bottom, mayBeLog: quantity.isLog && !isBars });
+  const ends = points
+    .flatMap(({ interval }) => interval ?? [])
+    .map((end) => Math.max(floor, Math.min(most + slack, end)));
+  return figureAxis([...means, ...ends, ...(isBars ? [0] : [])], {
+    top: TOP,
+    bottom,
+    mayBeLog: quantity.isLog && !isBars,
+  });
 }
 
 function OneVariable({ layout }: { readonly layout: Layout }): ReactNode {
@@ -73,17 +105,24 @@ function OneVariable({ layout }: { readonly layout: Layout }): ReactNode {
   const { points, target } = search;
   const isBars = axes[0]?.isNumeric === false;
   const axis = axisFor(layout, isBars);
-  const present = points.filter(({ isEarlier }) => !isEarlier).toSorted((a, b) => xOf(a.place) - xOf(b.place));
+  const present = points
+    .filter(({ isEarlier }) => !isEarlier)
+    .toSorted((a, b) => xOf(a.place) - xOf(b.place));
   const barWidth = isBars ? Math.min(44, (0.6 * (right - MARGIN.left)) / (axes[0]?.stops.length ?? 1)) : 0;
   const line = present.map(({ place, mean }) => `${xOf(place)} ${axis.yOf(mean)}`).join("L");
   const isCrowded = present.length > FEW;
   return (
     <>
-      {points.length === 0 && target === null ? null : <FigureGrid {...{ axis, right, target }} unit={unitOf(search)} />}
+      {points.length === 0 && target === null ? null : (
+        <FigureGrid {...{ axis, right, target }} unit={unitOf(search)} />
+      )}
       {isBars || present.length < 2 || isCrowded ? null : <path className="search-line" d={`M${line}`} />}
       <Markers layout={layout} yOf={(place) => axis.yOf(pointAt(search, place)?.mean ?? -Infinity)} />
       {points.map((point) => (
-        <TriedValue key={`${point.place}${point.isEarlier}`} {...{ layout, axis, point, barWidth, isCrowded }} />
+        <TriedValue
+          key={`${point.place}${point.isEarlier}`}
+          {...{ layout, axis, point, barWidth, isCrowded }}
+        />
       ))}
     </>
   );
@@ -98,23 +137,43 @@ interface TriedValueProps {
   readonly isCrowded: boolean;
 }
 
-function TriedValue({ layout: { search, right, xOf }, axis: { yOf }, point, barWidth, isCrowded }: TriedValueProps): ReactNode {
+function TriedValue({
+  layout: { search, right, xOf },
+  axis: { yOf },
+  point,
+  barWidth,
+  isCrowded,
+}: TriedValueProps): ReactNode {
   const { place, mean, interval, isEarlier } = point;
   const { base, candidate, isRelative } = search;
   const [x, y] = [xOf(place), yOf(mean)];
   const isMarked = !isEarlier && (isAt(place, base.place) || isAt(place, candidate?.place));
   const radius = isMarked ? 5 : isEarlier || isCrowded ? 2.5 : 4;
   const [isOff, isBar] = [isRelative && mean > CHANGE_MAX, barWidth > 0 && !isEarlier];
-  const hasFigure = !isEarlier && (isMarked || (isBar && barWidth > 30) || isOff) && !(isRelative && mean === 0);
+  const hasFigure =
+    !isEarlier && (isMarked || (isBar && barWidth > 30) || isOff) && !(isRelative && mean === 0);
   // The figures of the two marked values stand on their outer sides.
   const other = xOf(isAt(place, base.place) ? (candidate?.place ?? place) : base.place);
   const isLeft = x > right - 45 || (other > x && other - x < 60 && x > MARGIN.left + 45);
   const away = (isLeft ? -1 : 1) * Math.max(9, barWidth / 2 + 4);
   return (
-    <g className="search-point" data-tone={toneAt(search, place)} data-earlier={isEarlier} data-faint={radius < 4}>
-      {isBar ? <path className="search-bar" d={`M${x - barWidth / 2} ${yOf(0)}V${y}h${barWidth}V${yOf(0)}z`} /> : null}
-      {interval === null || isOff ? null : <path d={whisker(x, yOf(interval[0]), yOf(interval[1]), radius < 4 ? 0 : 3)} />}
-      {isOff ? <path className="search-solid" d={`M${x} ${y - 4}l5 8h-10z`} /> : <Dot at={{ x, y }} {...{ radius, point }} />}
+    <g
+      className="search-point"
+      data-tone={toneAt(search, place)}
+      data-earlier={isEarlier}
+      data-faint={radius < 4}
+    >
+      {isBar ? (
+        <path className="search-bar" d={`M${x - barWidth / 2} ${yOf(0)}V${y}h${barWidth}V${yOf(0)}z`} />
+      ) : null}
+      {interval === null || isOff ? null : (
+        <path d={whisker(x, yOf(interval[0]), yOf(interval[1]), radius < 4 ? 0 : 3)} />
+      )}
+      {isOff ? (
+        <path className="search-solid" d={`M${x} ${y - 4}l5 8h-10z`} />
+      ) : (
+        <Dot at={{ x, y }} {...{ radius, point }} />
+      )}
       {hasFigure ? (
         <Label at={{ x: x + away, y }} anchor={isLeft ? "end" : "start"} size={11} isBold>
           {meanText(search, point)}
@@ -128,24 +187,41 @@ function whisker(x: number, low: number, high: number, cap: number): string {
   return `M${x} ${low}V${high}M${x - cap} ${low}h${2 * cap}M${x - cap} ${high}h${2 * cap}`;
 }
 
-function Dot({ at: { x, y }, radius, point }: { readonly at: Point; readonly radius: number; readonly point: SearchPoint }): ReactNode {
+function Dot({
+  at: { x, y },
+  radius,
+  point,
+}: {
+  readonly at: Point;
+  readonly radius: number;
+  readonly point: SearchPoint;
+}): ReactNode {
   const side = 2 * radius;
   return point.breaksConstraint ? (
-    <path className="search-cross" d={`M${x - radius} ${y - radius}l${side} ${side}m0 ${-side}l${-side} ${side}`} />
+    <path
+      className="search-cross"
+      d={`M${x - radius} ${y - radius}l${side} ${side}m0 ${-side}l${-side} ${side}`}
+    />
   ) : (
     <circle className="search-solid" cx={x} cy={y} r={radius} />
   );
 }
 
 /** A point is the larger and the more solid, the better its rank. */
-function TwoVariables({ layout, draft, onPick }: Omit<SearchPlotProps, "search"> & { readonly layout: Layout }): ReactNode {
+function TwoVariables({
+  layout,
+  draft,
+  onPick,
+}: Omit<SearchPlotProps, "search"> & { readonly layout: Layout }): ReactNode {
   const { search, right, bottom, axes, xOf } = layout;
   const { points, base, candidate, quantity, specs } = search;
   const [across, up] = axes as [VariableAxis, VariableAxis];
   const yOf = ([, value = 0]: Place): number => bottom - (bottom - TOP) * up.shareOf(value);
   const at = (place: Place): Point => ({ x: xOf(place), y: yOf(place) });
   const sign = quantity.isMaximized ? 1 : -1;
-  const ranked = points.toSorted((a, b) => Number(b.isEarlier) - Number(a.isEarlier) || sign * (a.mean - b.mean));
+  const ranked = points.toSorted(
+    (a, b) => Number(b.isEarlier) - Number(a.isEarlier) || sign * (a.mean - b.mean),
+  );
   const present = ranked.filter(({ isEarlier }) => !isEarlier);
   return (
     <>
@@ -159,7 +235,13 @@ function TwoVariables({ layout, draft, onPick }: Omit<SearchPlotProps, "search">
         }}
       />
       {[up.stops[0] ?? 0, up.stops.at(-1) ?? 0].map((value) => (
-        <Label key={String(value)} at={{ x: MARGIN.left - 6, y: yOf([0, value]) }} anchor="end" size={11} tone="quiet">
+        <Label
+          key={String(value)}
+          at={{ x: MARGIN.left - 6, y: yOf([0, value]) }}
+          anchor="end"
+          size={11}
+          tone="quiet"
+        >
           {fitted(placeText([value]), MARGIN.left - 4)}
         </Label>
       ))}
@@ -169,18 +251,34 @@ function TwoVariables({ layout, draft, onPick }: Omit<SearchPlotProps, "search">
       {ranked.map((point) => {
         const rank = point.isEarlier ? 0 : (1 + present.indexOf(point)) / present.length;
         return (
-          <g key={`${point.place}${point.isEarlier}`} className="search-point" data-tone="accent" data-earlier={point.isEarlier} opacity={point.isEarlier ? 1 : 0.25 + 0.75 * rank}>
+          <g
+            key={`${point.place}${point.isEarlier}`}
+            className="search-point"
+            data-tone="accent"
+            data-earlier={point.isEarlier}
+            opacity={point.isEarlier ? 1 : 0.25 + 0.75 * rank}
+          >
             <Dot at={at(point.place)} radius={2.5 + 3 * rank} point={point} />
           </g>
         );
       })}
       <Markers {...{ layout, yOf }} />
-      {candidate === null ? null : <Link from={at(base.place)} to={at(candidate.place)} tone={TONES[candidate.standing]} hasArrow />}
+      {candidate === null ? null : (
+        <Link from={at(base.place)} to={at(candidate.place)} tone={TONES[candidate.standing]} hasArrow />
+      )}
       {[base.place, ...(candidate ? [candidate.place] : [])].map((place) => (
-        <circle key={String(place)} className="search-ring" data-tone={toneAt(search, place)} cx={xOf(place)} cy={yOf(place)} r={7} />
+        <circle
+          key={String(place)}
+          className="search-ring"
+          data-tone={toneAt(search, place)}
+          cx={xOf(place)}
+          cy={yOf(place)}
+          r={7}
+        />
       ))}
-      {draft === undefined ? null : <path className="search-draft" d={`M${MARGIN.left} ${yOf(draft)}H${right}`} />}
+      {draft === undefined ? null : (
+        <path className="search-draft" d={`M${MARGIN.left} ${yOf(draft)}H${right}`} />
+      )}
     </>
   );
 }
-

@@ -21,9 +21,9 @@ import type { AgentState, SearchProgress, TrialResult } from "../../model/agent-
 import { queueJob } from "../../model/jobs.ts";
 import { roleOf } from "../../model/role.ts";
 import { isWorthProposing, reportTrial } from "../../model/search.ts";
-import { observeSoloTrial } from "../evidence-log.ts";
 import { trialPauseTasks } from "../../model/settings.ts";
 import { compareByMeasure, contextOf } from "../compare.ts";
+import { observeSoloTrial } from "../evidence-log.ts";
 import { FEATURE_VARIABLES, type FeatureVariable } from "../feature-variable.ts";
 import { stepFrom } from "../steps.ts";
 
