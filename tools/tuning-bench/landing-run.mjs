@@ -17,7 +17,7 @@ export const CONDITIONS = {
 };
 
 /**
- * `mabeam run platform --preset`. Only a run that tunes has its invariants checked.
+ * `mabeam run platform --preset`, with steady traffic. Only a run that tunes has its invariants checked.
  *
  * @param {{ seed: number, isTuning: boolean, batchSize?: number | undefined }} options
  */
@@ -34,6 +34,7 @@ export async function openLanding({ seed, isTuning, batchSize }) {
   };
   const canTune = "tuning" in (await planWith([])).parameters;
   const plan = await planWith([
+    "trafficPattern=steady",
     ...(canTune && !isTuning ? ["tuning=off"] : []),
     ...(batchSize === undefined ? [] : [`maxBatchSize=${batchSize}`]),
   ]);

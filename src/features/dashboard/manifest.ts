@@ -32,6 +32,7 @@ export const manifest = {
         warmUpTasks: 2,
         // The sequential test needs about 700 answers for two equal models. With less traffic, an early model is served for long.
         requestsPerSecond: 100,
+        trafficPattern: "varying",
         maxBatchSize: 2,
         canaryPercent: 50,
         canaryRequests: 30,

@@ -151,7 +151,7 @@ export const ACTIONS: readonly ActionSpec[] = [
     target: "world",
     title: "Inference load",
     keywords: ["traffic", "load", "requests", "request rate", "surge"],
-    what: "Sets how many requests the load generators send in all. One that restarts returns to the initial rate.",
+    what: "Sets how many requests the load generators send in all, in place of a varying pattern. One that restarts returns to the initial traffic.",
     fields: [
       numberField("requests", "Requests per second", [0, 400, REQUESTS_PER_SECOND_MAX], { whole: true }),
     ],

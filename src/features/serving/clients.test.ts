@@ -136,3 +136,12 @@ test("a failed request is infinitely slow in an interval's quantiles", () => {
   expect(latencyQuantileMs(interval, 0.95)).toBe(Number.POSITIVE_INFINITY);
   expect(latencyQuantileMs(countsBetween(before, before), 0.95)).toBeNull();
 });
+
+test("varying traffic changes by itself, until a plan line sets a rate", () => {
+  const sentIn = ({ servingAt }, fromS: number) => -servingAt(fromS).sent + servingAt(fromS + 2).sent;
+  const varying = { trafficPattern: "varying", trialEveryTasks: 0 };
+  const alone = play("", varying);
+  expect(sentIn(alone, 5)).toBeGreaterThan(55);
+  expect(sentIn(alone, 8)).toBeLessThan(50);
+  expect(sentIn(play("at 1 ms: generate 40 inference requests per second", varying), 8)).toBeGreaterThan(55);
+});

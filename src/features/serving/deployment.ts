@@ -50,7 +50,7 @@ export function callerModules({ parameters, task }: PlatformSetup<ServingParamet
     latencyObjectiveUs: 1_000 * Number(parameters.latencyObjectiveMs),
   };
   return hasOutsideClients(parameters)
-    ? [balancerModule, createClient(config)]
+    ? [balancerModule, createClient({ ...config, isVarying: parameters.trafficPattern === "varying" })]
     : [legacyBalancerModule, createLegacyClient(config, Number(parameters.nodes))];
 }
 

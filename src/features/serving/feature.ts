@@ -76,6 +76,12 @@ const PARAMETERS = [
     max: 10_000,
     isWhole: true,
   },
+  {
+    name: "trafficPattern",
+    title: "Traffic (from edition 2)",
+    initial: "steady",
+    choices: ["steady", "varying"],
+  },
 ] as const satisfies readonly ParameterSpec[];
 
 export type ServingParameters = PlatformParameters & ParametersOf<typeof PARAMETERS>;

@@ -32,6 +32,7 @@ import {
   failedValidOf,
   NO_COUNTS,
 } from "./traffic.ts";
+import { varyingRate } from "./traffic-pattern.ts";
 
 /** Requests that are sent in the same slot share a deadline, so that none needs a timer or a record of its own. */
 export const SLOT_US = 250_000;
@@ -51,6 +52,8 @@ export const CLIENTS_COUNT = defineHook<true>("serving_clients_count");
 export type Client = Caller & {
   /** Whether there has ever been an endpoint. The load begins then, and goes on whether or not there is one. */
   readonly isLaunched: boolean;
+  /** Whether the rate follows the varying pattern. An action that sets a rate ends that. */
+  readonly isVarying?: boolean;
   readonly arrival: { readonly timer: Ref; readonly dueUs: number } | null;
   readonly balancer: Pid | null;
   readonly counts: ClientCounts;
@@ -67,6 +70,7 @@ export type Client = Caller & {
 
 export interface ClientConfig {
   readonly requestsPerSecond: number;
+  readonly isVarying: boolean;
   readonly validationRows: number;
   readonly latencyObjectiveUs: number;
 }
@@ -90,6 +94,14 @@ function scheduleArrival(
 
 function restartLoad(ctx: Context, state: Client): Client {
   return { ...state, arrival: scheduleArrival(ctx, state, ctx.now()) };
+}
+
+function followPattern(ctx: Context, state: Client, config: ClientConfig): Client {
+  if (state.isVarying !== true) return state;
+  const requestsPerSecond = varyingRate(config.requestsPerSecond, ctx.now());
+  return requestsPerSecond === state.requestsPerSecond
+    ? state
+    : restartLoad(ctx, { ...state, requestsPerSecond });
 }
 
 /** A monitor stands for the connection. Null while no load balancer is running. */
@@ -196,10 +208,14 @@ function handle(ctx: Context, message: Term, state: Client, config: ClientConfig
     const sent = send(ctx, state, ctx.drawBetween(CLIENT, 0, config.validationRows - 1));
     return { ...sent, arrival: scheduleArrival(ctx, state, state.arrival.dueUs) };
   }
-  if (message === "tick") return tick(ctx, state);
+  if (message === "tick") return tick(ctx, followPattern(ctx, state, config));
   if (message === "ready") return launch(ctx, state);
   if (isTagged(message, "set_load"))
-    return restartLoad(ctx, { ...state, requestsPerSecond: Number(message[1]) });
+    return restartLoad(ctx, {
+      ...state,
+      requestsPerSecond: Number(message[1]),
+      ...(state.isVarying && { isVarying: false }),
+    });
   if (isTagged(message, "DOWN"))
     return giveUp(ctx, { ...state, balancer: null }, Number.POSITIVE_INFINITY, "connection");
   return handleExchange(ctx, message, state, TO_BALANCER);
@@ -214,6 +230,7 @@ export function createClient(config: ClientConfig): Module {
       return started(
         restartLoad(ctx, {
           requestsPerSecond: config.requestsPerSecond,
+          ...(config.isVarying && { isVarying: true }),
           isLaunched: getDoubleWritten(ctx, CLIENT) === true,
           ...{ exchanges: [], arrival: null, balancer: null, waiting: [], log },
           ...{ counts: NO_COUNTS, atTick: NO_COUNTS, atWindow: NO_COUNTS, atLastWindow: NO_COUNTS },
