@@ -38,8 +38,8 @@ export function readInPlay(run: Run, chosen?: string): InPlay | null {
   const episodes = episodesOf(run);
   const cue = cueOf(run, episodes);
   const named = chosen ?? cue?.variable;
-  const subject = subjectOf(run);
-  const ofSource = subject.filter((name) => readSource(nodes, name) === cue?.source);
+  const { searched, subject } = variablesOf(run);
+  const ofSource = searched.filter((name) => readSource(nodes, name) === cue?.source);
   const names = named !== undefined ? [named] : cue !== undefined && ofSource.length > 0 ? ofSource : subject;
   const fromUs = cue !== undefined && (chosen === undefined || chosen === cue.variable) ? cue.atUs : 0;
   const related = episodes.filter(
@@ -67,8 +67,8 @@ export function readInPlay(run: Run, chosen?: string): InPlay | null {
   };
 }
 
-/** The variables that agents search. Where they tune a feature's own, the network's are left out. */
-function subjectOf({ world: { nodes, scenario } }: Run): readonly string[] {
+/** The variables that agents search, and those that come into play by themselves: not the network's, if a feature has its own. */
+function variablesOf({ world: { nodes, scenario } }: Run): Record<"searched" | "subject", readonly string[]> {
   const team = readTeam(nodes);
   const own = (scenario.features ?? [])
     .flatMap(({ variables = [] }) => variables.map(({ name }) => name))
@@ -77,8 +77,9 @@ function subjectOf({ world: { nodes, scenario } }: Run): readonly string[] {
   const searched = Object.values(team.variables)
     .map(({ spec }) => spec)
     .filter(({ name, conflictRule }) => !name.includes(".") && conflictRule === undefined)
-    .filter(({ name }) => own.length === 0 || readSource(nodes, name) === "live");
-  return [...new Set([...own, ...searched.map(({ name }) => name)])];
+    .map(({ name }) => name);
+  const others = searched.filter((name) => own.length === 0 || readSource(nodes, name) === "live");
+  return { searched, subject: [...new Set([...own, ...others])] };
 }
 
 /** Proposals first, each kind oldest first. */

@@ -142,7 +142,9 @@ function Scene({ canvas, chart, shown: { quantity, target, gapS, curves: all } }
       isOver: curve.role === "trial" && (gapS > 1 || atS < nowS),
     };
   });
-  const past = ends.filter(({ isOver, label }) => isOver && label !== "").toReversed();
+  const past = ends
+    .filter(({ isOver, label }) => isOver && label !== "")
+    .map((end) => ({ ...end, from: end.x - textWidth(end.label) / 2, to: end.x + textWidth(end.label) / 2 }));
   return (
     <g className="search-scene">
       <path className="search-axis" d={`M${MARGIN.left} ${bottom}H${right}`} />
@@ -162,13 +164,7 @@ function Scene({ canvas, chart, shown: { quantity, target, gapS, curves: all } }
           )}
         </g>
       ))}
-      {withoutOverlap(
-        past.map((end) => ({
-          ...end,
-          from: end.x - textWidth(end.label) / 2,
-          to: end.x + textWidth(end.label) / 2,
-        })),
-      ).map(({ x, y, label }) => (
+      {withoutOverlap(past.toReversed()).map(({ x, y, label }) => (
         <Label key={x} at={{ x, y: y > TOP + 14 ? y - 10 : y + 11 }} size={11} tone="good">
           {label}
         </Label>

@@ -5,6 +5,7 @@ import { withAuthor } from "../../../analysis/run/proposers.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import type { InPlay } from "../../../analysis/tuning/in-play.ts";
 import {
+  type PlatformParameters,
   type ProposalReading,
   readProposals,
   readTeam,
@@ -38,7 +39,7 @@ export function readSearchStatus(
       isTrouble: proposal.probation === "failed",
     };
   const resting =
-    run.world.parameters["tuning"] === "off"
+    (run.world.parameters as PlatformParameters).tuning === "off"
       ? "Tuning is off: the agents only judge the values that you propose."
       : "The agents propose a value when a trial shows that it is better.";
   return { text: focus.trial === undefined ? resting : searchText(focus.trial), isTrouble: false };

@@ -11,6 +11,7 @@ import {
   forecastProposal,
   hasLoop,
   type ObjectiveReading,
+  type PlatformParameters,
   readObjective,
   readProposableSettings,
   readTeam,
@@ -90,7 +91,7 @@ export function createTuningReading(): (run: Run, params: ViewParams) => Tuning 
         spanS: [fromS, toS],
         objective: readObjective(nodes, focus.variable) ?? null,
         marks: readChartMarks(run, focus.variable, fromS * 1_000_000),
-        canCompare: parameters["tuning"] === "on",
+        canCompare: (parameters as PlatformParameters).tuning === "on",
       },
       suggestion,
     };

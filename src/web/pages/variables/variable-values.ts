@@ -81,7 +81,7 @@ function parseByType(variable: ValueType, text: string): ParsedValue {
   }
 }
 
-export function parseJson(text: string): ParsedValue {
+function parseJson(text: string): ParsedValue {
   try {
     return { ok: true, value: JSON.stringify(JSON.parse(text)) };
   } catch {

@@ -214,7 +214,7 @@ function TwoVariables({
   onPick,
 }: Omit<SearchPlotProps, "search"> & { readonly layout: Layout }): ReactNode {
   const { search, right, bottom, axes, xOf } = layout;
-  const { points, base, candidate, quantity, specs } = search;
+  const { points, base, candidate, quantity } = search;
   const [across, up] = axes as [VariableAxis, VariableAxis];
   const yOf = ([, value = 0]: Place): number => bottom - (bottom - TOP) * up.shareOf(value);
   const at = (place: Place): Point => ({ x: xOf(place), y: yOf(place) });
@@ -234,20 +234,7 @@ function TwoVariables({
           onPick?.([nearestStop(across, (clientX - x) / width), nearestStop(up, 1 - (clientY - y) / height)]);
         }}
       />
-      {[up.stops[0] ?? 0, up.stops.at(-1) ?? 0].map((value) => (
-        <Label
-          key={String(value)}
-          at={{ x: MARGIN.left - 6, y: yOf([0, value]) }}
-          anchor="end"
-          size={11}
-          tone="quiet"
-        >
-          {fitted(placeText([value]), MARGIN.left - 4)}
-        </Label>
-      ))}
-      <Label at={{ x: MARGIN.left + 4, y: TOP + 8 }} anchor="start" size={11} tone="quiet">
-        {`↑ ${specs[1]?.name}`}
-      </Label>
+      <SecondAxis {...{ layout, yOf }} />
       {ranked.map((point) => {
         const rank = point.isEarlier ? 0 : (1 + present.indexOf(point)) / present.length;
         return (
@@ -279,6 +266,28 @@ function TwoVariables({
       {draft === undefined ? null : (
         <path className="search-draft" d={`M${MARGIN.left} ${yOf(draft)}H${right}`} />
       )}
+    </>
+  );
+}
+
+function SecondAxis({ layout: { search, axes }, yOf }: { readonly layout: Layout; readonly yOf: (place: Place) => number }): ReactNode {
+  const stops = axes[1]?.stops ?? [];
+  return (
+    <>
+      {[stops[0] ?? 0, stops.at(-1) ?? 0].map((value) => (
+        <Label
+          key={String(value)}
+          at={{ x: MARGIN.left - 6, y: yOf([0, value]) }}
+          anchor="end"
+          size={11}
+          tone="quiet"
+        >
+          {fitted(placeText([value]), MARGIN.left - 4)}
+        </Label>
+      ))}
+      <Label at={{ x: MARGIN.left + 4, y: TOP + 8 }} anchor="start" size={11} tone="quiet">
+        {`↑ ${search.specs[1]?.name}`}
+      </Label>
     </>
   );
 }
