@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { SMALL_SERVICE } from "../dev/testkit/sim/play-features.ts";
-import { readAccuracy, readObjective, readTuning } from "../platform/cluster/index.ts";
+import { readAccuracy, readObjectiveSeries, readTuning } from "../platform/cluster/index.ts";
 import { CompareHost } from "./compare-host.ts";
 import type { RunSpec } from "./compare-protocol.ts";
 import { openSpec } from "./open-spec.ts";
@@ -25,7 +25,7 @@ async function direct(spec: RunSpec, tuning: string) {
   const run = (await openSpec({ ...spec, parameters: { ...parameters, tuning } }, loadResource)).value;
   run.advance(6_000_000, Number.POSITIVE_INFINITY);
   const { nodes } = run.world;
-  const [latency, score] = [readObjective(nodes, ID).current, readAccuracy(nodes).accuracy.mean];
+  const [latency, score] = [readObjectiveSeries(nodes, ID).current, readAccuracy(nodes).accuracy.mean];
   return { curves: { latency, score }, trials: readTuning(nodes).trials.length };
 }
 

@@ -5,7 +5,7 @@
 
 import type { Run } from "../analysis/run/run.ts";
 import { needsConsole } from "../engine/world/console.ts";
-import { measureAgreed, readAccuracy, readObjective, readTeam } from "../platform/cluster/index.ts";
+import { measureAgreed, readAccuracy, readObjectiveSeries, readTeam } from "../platform/cluster/index.ts";
 import type { RunSpec, UntunedCurves } from "./compare-protocol.ts";
 import { type LoadResource, openSpec } from "./open-spec.ts";
 import type { Reply } from "./protocol.ts";
@@ -77,7 +77,7 @@ function record({ world: { nodes, nowUs } }: Run, curves: Map<string, Map<number
   const nowS = nowUs / 1_000_000;
   put(SCORE_CURVE, nowS, readAccuracy(nodes).accuracy?.mean);
   for (const name of Object.keys(readTeam(nodes).variables)) {
-    const objective = readObjective(nodes, name);
+    const objective = readObjectiveSeries(nodes, name);
     if (objective?.id !== name) continue;
     // Nobody calls a measure while tuning is off.
     if (objective.source === "measure") put(name, nowS, measureAgreed(nodes, name, nowUs));

@@ -16,7 +16,7 @@ import {
   type Values,
   type VoteReading,
 } from "../../platform/cluster/index.ts";
-import { type Variable, type VariableValue, variableOf } from "../../platform/mabeam/variables/index.ts";
+import { needsVote, type Variable, type VariableValue, variableOf } from "../../platform/mabeam/variables/index.ts";
 import type { Run } from "../run/run.ts";
 
 /** One agent's comparison of a candidate with the value of that moment. */
@@ -78,7 +78,7 @@ function changedUs({ notes, scoreboard, world }: Run, { spec }: Variable, untilU
   const isTraining = spec.metric === undefined;
   const changes = scoreboard.activations.filter(({ variable }) => {
     const other = variableOf(team, variable)?.spec;
-    const isSameKind = (other?.metric === undefined) === isTraining && other?.conflictRule === undefined;
+    const isSameKind = (other?.metric === undefined) === isTraining && needsVote(other ?? {});
     return variable !== spec.name && isSameKind;
   });
   const drifts = notes

@@ -1,7 +1,7 @@
 /** Which variable the pages show by themselves, with the trial or the decision that is under way on it. */
 
 import { readSource, readTeam, readTuning, type Source, type Trial } from "../../platform/cluster/index.ts";
-import { isUndecidedOrPending, type Proposal, variableOf } from "../../platform/mabeam/variables/index.ts";
+import { isUndecidedOrPending, needsVote, type Proposal, variableOf } from "../../platform/mabeam/variables/index.ts";
 import type { InputNote } from "../run/input-note.ts";
 import type { Run } from "../run/run.ts";
 
@@ -73,10 +73,10 @@ function variablesOf({ world: { nodes, scenario } }: Run): Record<"searched" | "
   const own = (scenario.features ?? [])
     .flatMap(({ variables = [] }) => variables.map(({ name }) => name))
     .filter((name) => variableOf(team, name)?.spec.metric !== undefined);
-  // A setting that a user has proposed is a variable too, named by its path. One with a conflict rule is written without a vote.
+  // A setting that a user has proposed is a variable too, named by its path.
   const searched = Object.values(team.variables)
     .map(({ spec }) => spec)
-    .filter(({ name, conflictRule }) => !name.includes(".") && conflictRule === undefined)
+    .filter((spec) => !spec.name.includes(".") && needsVote(spec))
     .map(({ name }) => name);
   const others = searched.filter((name) => own.length === 0 || readSource(nodes, name) === "live");
   return { searched, subject: [...new Set([...own, ...others])] };

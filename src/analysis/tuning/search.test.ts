@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { featureWith, openTuned, workFeature } from "../../dev/testkit/sim/tuned-platform.ts";
-import { readObjective, readTeam } from "../../platform/cluster/index.ts";
+import { readObjectiveSeries, readTeam } from "../../platform/cluster/index.ts";
 import { readInPlay } from "./in-play.ts";
 import { readSearch } from "./read-search.ts";
 
@@ -42,7 +42,7 @@ test("a live vote shows the nodes' measurements, and reads the same after the co
   for (const { size, margin } of rows)
     expect([Math.round(size / 5), margin > pooled.margin]).toEqual([-2, true]);
 
-  const objective = readObjective(run.world.nodes, "size");
+  const objective = readObjectiveSeries(run.world.nodes, "size");
   expect([objective.current[2][1] / 20, objective.current.at(-1)[1] / 10]).toEqual([
     expect.closeTo(1, 1),
     expect.closeTo(1, 1),

@@ -99,8 +99,8 @@ export {
 export {
   type CurvePoint,
   measureAgreed,
-  type ObjectiveReading,
-  readObjective,
+  type ObjectiveSeries,
+  readObjectiveSeries,
 } from "./readings/objective.ts";
 export { readPlacement } from "./readings/placement.ts";
 export { type PredictionsReading, readPredictions } from "./readings/predictions.ts";

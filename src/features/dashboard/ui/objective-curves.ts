@@ -1,7 +1,7 @@
 /** The curves of the objective's chart, and the sentence that compares them with the run without tuning. */
 import { figureText } from "../../../analysis/tuning/wording.ts";
 import type { UntunedCurves } from "../../../host/compare-protocol.ts";
-import type { CurvePoint, ObjectiveReading, Quantity } from "../../../platform/cluster/index.ts";
+import type { CurvePoint, ObjectiveSeries, Quantity } from "../../../platform/cluster/index.ts";
 import type { VariableValue } from "../../../platform/mabeam/variables/index.ts";
 import { placeText } from "../../../web/picture/search/scales.ts";
 import type { Tone } from "../../../web/picture/tone.ts";
@@ -31,7 +31,7 @@ const SHORT_NAMES: Readonly<Record<string, string>> = { "One well-tuned learner"
 const COMPARED_S = 3;
 
 export function objectiveCurves(
-  { id, source, quantity, target, current, trials }: ObjectiveReading,
+  { id, source, quantity, target, current, trials }: ObjectiveSeries,
   { variable, value }: { readonly variable: string; readonly value: VariableValue },
   untuned: UntunedCurves | null,
 ): Curves {

@@ -58,7 +58,7 @@ export const SearchCard = memo(function SearchCard(props: SearchCardProps): Reac
     </>
   );
   return (
-    <Card title="The search" hint={`${quantityText(search)} by`} action={header}>
+    <Card title="The search" hint={`${quantityText(search)} against`} action={header}>
       <SearchPlot search={search} draft={isMoved ? place : undefined} onPick={move} />
       {isText(spec) || axis === undefined ? (
         <Button onPress={() => onOverlay({ kind: "form", name: spec.name })}>Type a value of your own</Button>

@@ -6,7 +6,7 @@ import type { Run } from "../../../analysis/run/run.ts";
 import { fieldOf } from "../../../engine/world/faults/action.ts";
 import { faultSpansOf } from "../../../host/views/fault-spans.ts";
 import { readSource, readTeam } from "../../../platform/cluster/index.ts";
-import { variableOf } from "../../../platform/mabeam/variables/index.ts";
+import { needsVote, variableOf } from "../../../platform/mabeam/variables/index.ts";
 
 export interface ChartMark {
   readonly atS: number;
@@ -43,7 +43,7 @@ export function readChartMarks(run: Run, name: string, fromUs: number): readonly
       const { history, spec } = variableOf(readTeam(nodes), variable) ?? {};
       const entry = history?.find((one) => one.version === version);
       const isRelated =
-        readSource(nodes, variable) === readSource(nodes, name) && spec?.conflictRule === undefined;
+        readSource(nodes, variable) === readSource(nodes, name) && needsVote(spec ?? {});
       if (entry === undefined || version === 1 || (variable !== name && !isRelated)) return [];
       const label = `${entry.rollback ? "back" : "set"} to ${String(entry.value).slice(0, 12)}`;
       return [{ atS: atUs / 1_000_000, kind: "change", label: variable === name ? label : "" }];

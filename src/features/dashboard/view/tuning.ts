@@ -10,9 +10,9 @@ import {
   type Forecast,
   forecastProposal,
   hasLoop,
-  type ObjectiveReading,
+  type ObjectiveSeries,
   type PlatformParameters,
-  readObjective,
+  readObjectiveSeries,
   readProposableSettings,
   readTeam,
   readVariableValues,
@@ -40,7 +40,7 @@ export interface Tuning {
 export interface ObjectiveChartData {
   readonly spanS: readonly [from: number, to: number];
   /** Null where it is the models' validation score. */
-  readonly objective: ObjectiveReading | null;
+  readonly objective: ObjectiveSeries | null;
   readonly marks: readonly ChartMark[];
   /** False in a run whose tuning is off already. */
   readonly canCompare: boolean;
@@ -89,7 +89,7 @@ export function createTuningReading(): (run: Run, params: ViewParams) => Tuning 
       canForce: hasLoop(parameters),
       chart: {
         spanS: [fromS, toS],
-        objective: readObjective(nodes, focus.variable) ?? null,
+        objective: readObjectiveSeries(nodes, focus.variable) ?? null,
         marks: readChartMarks(run, focus.variable, fromS * 1_000_000),
         canCompare: (parameters as PlatformParameters).tuning === "on",
       },

@@ -1,6 +1,6 @@
 /** The trials of the tuning loop, as rows of a table. */
 
-import { effectText, figureText, verdictText } from "../../../analysis/tuning/wording.ts";
+import { changeText, effectText, figureText, verdictText } from "../../../analysis/tuning/wording.ts";
 import { percentText } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import { readEvidence, readObjectiveHint, readTuning, type Trial } from "../../../platform/cluster/index.ts";
@@ -18,9 +18,10 @@ function whereText({ source, purpose, startedUs, leased, agents }: Trial): strin
 
 /** A constraint that has decided stands in the place of the objective. */
 function resultText(nodes: readonly Node[], trial: Trial): string {
-  const { quantity, limit, pooled: effect } = readEvidence(nodes, trial);
+  const { quantity, limit, isAdjusted, pooled: effect } = readEvidence(nodes, trial);
   if (effect === null) return "–";
   const { name, unit } = quantity;
+  if (isAdjusted) return `${name} ${changeText(effect, unit)}, adjusted by the control`;
   const figures = `${name} ${effectText(effect, unit)}`;
   if (limit !== undefined) return limit === null ? figures : `${figures} (limit ${figureText(limit, unit)})`;
   if (figureText(effect.before) === figureText(effect.after))

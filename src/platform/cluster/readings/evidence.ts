@@ -46,6 +46,8 @@ export interface Evidence {
   readonly quantity: Quantity;
   /** Present if a constraint has decided: its limit, or null for a guardrail. */
   readonly limit?: number | null;
+  /** Only the changes mean something: they leave out what the control models have lost too. */
+  readonly isAdjusted?: true;
   readonly by: "node" | "agent";
   readonly rows: readonly EvidenceRow[];
   readonly pooled: Effect | null;
@@ -137,6 +139,7 @@ function byAgents(nodes: readonly Node[], trial: Trial): Omit<Evidence, "purpose
       unit: isPercent ? "%" : "",
       isLog: false,
     },
+    ...(isScore && { isAdjusted: true }),
     by: "agent",
     rows: rows.toSorted((a, b) => (a.name < b.name ? -1 : 1)),
     pooled: pooled && effectOf(sign * pooled.current, gain, pooled.margin && pooled.margin * size),

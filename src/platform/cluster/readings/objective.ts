@@ -19,7 +19,7 @@ import { readTuning } from "./trials.ts";
 
 export type CurvePoint = readonly [atS: number, value: number];
 
-export interface ObjectiveReading {
+export interface ObjectiveSeries {
   /** The same for all variables that share it. */
   readonly id: string;
   readonly source: "live" | "measure";
@@ -32,7 +32,7 @@ export interface ObjectiveReading {
 }
 
 /** Undefined for a variable that is judged by the models' score, or by nothing. */
-export function readObjective(nodes: readonly Node[], name: string): ObjectiveReading | undefined {
+export function readObjectiveSeries(nodes: readonly Node[], name: string): ObjectiveSeries | undefined {
   const measured = measuredVariable(nodes, name);
   if (measured !== undefined) return ofMeasure(nodes, measured);
   const loop = loopOn(nodes);
@@ -56,7 +56,7 @@ function inRounds<Fact>(facts: readonly (readonly [number, Fact])[]): ReadonlyMa
   return rounds;
 }
 
-function ofStudy(nodes: readonly Node[], loop: Loop, study: LiveStudy): ObjectiveReading {
+function ofStudy(nodes: readonly Node[], loop: Loop, study: LiveStudy): ObjectiveSeries {
   const { objective: goal, id, target, variables } = study;
   const names = Object.keys(readTeam(nodes).variables).filter((name) => sourceOf(loop, name) === "live");
   const differing = (a: Values, b: Values): readonly string[] => names.filter((name) => a[name] !== b[name]);
@@ -85,7 +85,7 @@ function ofStudy(nodes: readonly Node[], loop: Loop, study: LiveStudy): Objectiv
   return { id, source: "live", quantity, target: target && target * goalText(goal).scale, current, trials };
 }
 
-function ofMeasure(nodes: readonly Node[], { spec }: FeatureVariable): ObjectiveReading {
+function ofMeasure(nodes: readonly Node[], { spec }: FeatureVariable): ObjectiveSeries {
   const { name: id, metric = { name: "cost", isMaximized: false } } = spec;
   const sign = metric.isMaximized ? -1 : 1;
   const ended = readTuning(nodes).trials.flatMap(({ changes, pooled, endedUs, purpose }) =>

@@ -33,12 +33,17 @@ function titleOf({ purpose, place }: Shown): string {
   return `${TITLES[purpose]} ${placeText(place)}`;
 }
 
-function quantityText({ quantity: { name, unit }, limit }: Shown): string {
+function quantityText({ quantity: { name, unit }, limit, isAdjusted }: Shown): string {
+  if (isAdjusted) return `change in ${name}, adjusted by the control`;
   return typeof limit === "number" ? `${name}, limit ${figureText(limit, unit)}` : `change in ${name}`;
 }
 
+function pooledText({ quantity, isAdjusted }: Shown, pooled: Effect): string {
+  return (isAdjusted ? changeText : effectText)(pooled, quantity.unit);
+}
+
 function resultText({ verdict, purpose }: Shown): string {
-  if (verdict === null) return "Each agent judges alone";
+  if (verdict === null) return purpose === "search" ? "Tried alone, not yet by the team" : "Each agent judges alone";
   return verdict === "running" ? "Pooled so far" : `Pooled: ${verdictText(verdict, purpose).toLowerCase()}`;
 }
 
@@ -47,7 +52,7 @@ function describe(evidence: Shown): string {
   const each = rows.map(
     (row) => `${row.name} ${changeText(row, quantity.unit)}${row.isRefuted ? " (refuted)" : ""}`,
   );
-  const figures = pooled === null ? "" : `, ${effectText(pooled, quantity.unit)}`;
+  const figures = pooled === null ? "" : `, ${pooledText(evidence, pooled)}`;
   return `${titleOf(evidence)}: ${quantityText(evidence)}. ${each.join(", ") || "No measurements"}. ${resultText(evidence)}${figures}.`;
 }
 
@@ -76,7 +81,7 @@ function Scene({ evidence, canvas }: { readonly evidence: Shown; readonly canvas
   const { rows, pooled, quantity, verdict, by } = evidence;
   const { width, height } = canvas;
   const [title, result] = [titleOf(evidence), resultText(evidence)];
-  const figures = pooled === null ? "" : effectText(pooled, quantity.unit);
+  const figures = pooled === null ? "" : pooledText(evidence, pooled);
   const left = pooled === null ? 70 : Math.max(70, textWidth(result) + 12);
   const xOf = scaleOf(evidence, left, width - Math.max(72, textWidth(figures) + 12));
   const rowHeight = Math.min(22, (height - HEAD - FOOT) / Math.max(1, rows.length));
@@ -169,15 +174,17 @@ interface DiamondProps {
 function Diamond({ pooled: { size, margin }, xOf, y, tone }: DiamondProps): ReactNode {
   const [x, zero] = [xOf(size), xOf(0)];
   const [from, to] = [Math.min(x - 3, xOf(size - (margin ?? 0))), Math.max(x + 3, xOf(size + (margin ?? 0)))];
-  const gap = size < 0 ? zero - to : from - zero;
+  // The label of the zero line stands on the side that has room.
+  const isLeft = zero - (to < zero ? to : from > zero ? xOf(-Infinity) : zero) > 58;
+  const isRight = (from > zero ? from : to < zero ? xOf(Infinity) : zero) - zero > 58;
   return (
     <g className="search-point" data-tone={tone}>
       <path className="search-pooled" d={`M${x} ${HEAD}V${y}`} />
       <path className="search-solid" d={`M${from} ${y}L${x} ${y - 6}L${to} ${y}L${x} ${y + 6}z`} />
-      {gap < 62 ? null : (
+      {!isLeft && !isRight ? null : (
         <Label
-          at={{ x: zero + (size < 0 ? -4 : 4), y }}
-          anchor={size < 0 ? "end" : "start"}
+          at={{ x: zero + (isLeft ? -4 : 4), y }}
+          anchor={isLeft ? "end" : "start"}
           size={10}
           tone="quiet"
         >

@@ -15,8 +15,12 @@ const STOPS = 64;
 /** The built-in sizes have no scale, but agents halve and double them. */
 const WIDE_RATIO = 50;
 
-/** `known` are values that have been used. They are the categories of a text, and further stops of a number. */
-export function variableAxis(spec: VariableSpec, known: readonly VariableValue[]): VariableAxis {
+/** A logarithmic axis that is wider than this shows only the powers of ten around the tried values. */
+const ZOOM_RATIO = 2_000;
+
+/** `marked` are stops of the axis. With `tried` they are the categories of a text. */
+export function variableAxis(spec: VariableSpec, marked: readonly VariableValue[], tried: readonly VariableValue[]): VariableAxis {
+  const known = [...marked, ...tried];
   if (spec.type !== "float" && spec.type !== "integer") {
     const stops: readonly VariableValue[] =
       "choices" in spec ? spec.choices : spec.type === "boolean" ? [false, true] : [...new Set(known)];
@@ -24,8 +28,12 @@ export function variableAxis(spec: VariableSpec, known: readonly VariableValue[]
       (stops.indexOf(value) + 0.5) / stops.length;
     return { shareOf, stops, isNumeric: false };
   }
-  const { min, max, scale, type, metric } = spec;
-  const isLog = scale === "log" || (metric === undefined && min > 0 && max / min >= WIDE_RATIO);
+  const { scale, type, metric } = spec;
+  const isLog = scale === "log" || (metric === undefined && spec.min > 0 && spec.max / spec.min >= WIDE_RATIO);
+  const isZoomed = isLog && spec.max / spec.min > ZOOM_RATIO;
+  const powers = known.map((value) => Math.log10(Number(value)));
+  const min = isZoomed ? Math.max(spec.min, Number(`1e${Math.floor(Math.min(...powers)) - 1}`)) : spec.min;
+  const max = isZoomed ? Math.min(spec.max, Number(`1e${Math.ceil(Math.max(...powers)) + 1}`)) : spec.max;
   const shareOf = (value: VariableValue): number =>
     (isLog ? Math.log(Number(value) / min) / Math.log(max / min) : (Number(value) - min) / (max - min)) || 0;
   const step = 10 ** Math.floor(Math.log10((max - min) / STOPS || 1));
@@ -36,7 +44,7 @@ export function variableAxis(spec: VariableSpec, known: readonly VariableValue[]
     const short = Number((isLog ? exact : Math.round(exact / step) * step).toPrecision(isLog ? 2 : 12));
     return type === "integer" ? Math.round(short) : short;
   });
-  const stops = [...new Set([min, max, ...values, ...known.map(Number)])].filter(
+  const stops = [...new Set([min, max, ...values, ...marked.map(Number)])].filter(
     (one) => one >= min && one <= max,
   );
   return { shareOf, stops: stops.sort((a, b) => a - b), isNumeric: true };

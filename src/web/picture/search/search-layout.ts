@@ -38,12 +38,8 @@ export function isAt(a: Place, b: Place | undefined): boolean {
 export function axesOf({ specs, points, base, candidate }: SearchData): readonly VariableAxis[] {
   const marked = [base.place, ...(candidate ? [candidate.place] : [])];
   return specs.map((spec, at) => {
-    const isText = spec.type === "string" || spec.type === "structured";
-    const places = isText ? [...marked, ...points.map(({ place }) => place)] : marked;
-    return variableAxis(
-      spec,
-      places.flatMap((place) => place[at] ?? []),
-    );
+    const valuesIn = (places: readonly Place[]) => places.flatMap((place) => place[at] ?? []);
+    return variableAxis(spec, valuesIn(marked), valuesIn(points.map(({ place }) => place)));
   });
 }
 
@@ -69,5 +65,6 @@ export function toneAt(search: SearchData, place: Place): Tone {
 }
 
 export function meanText(search: SearchData, { mean }: SearchPoint): string {
-  return Number.isFinite(mean) ? figureText(mean, unitOf(search)) : "diverged";
+  if (!Number.isFinite(mean)) return "diverged";
+  return `${search.isRelative && mean > 0 ? "+" : ""}${figureText(mean, unitOf(search))}`;
 }
