@@ -1,12 +1,15 @@
 // Packs the handwritten digits into the small binary file that the page loads.
 //
-//   node tools/pack-digits.mjs PATH/TO/digits.csv.gz
+//   node --import ./tools/typescript.mjs tools/pack-digits.mjs [PATH/TO/digits.csv.gz]
 //
-// Input: gzipped CSV, 64 integers 0–16 (8×8 grey values, row by row) and the label per line.
+// Input: gzipped CSV, 64 integers 0–16 (8×8 grey values, row by row) and the label per line. Without it, the scanned digits
+// of the present file stay. The rows of drawn-digits.mjs follow them.
 // Output: src/platform/mabeam/learning/data/digits.bin, the same bytes for the same input. The format is specified and read by
 // src/platform/mabeam/learning/digits-format.ts and digits-reader.ts: what is expected there must be expected here, number by number.
 import { readFileSync, writeFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
+import { decodeDigits } from "../src/platform/mabeam/learning/index.ts";
+import { drawnRows } from "./drawn-digits.mjs";
 
 const WIDTH = 8;
 const PIXELS = WIDTH * WIDTH;
@@ -14,6 +17,7 @@ const PIXEL_MAX = 16;
 const REST_BITS = 4;
 const NODES = 1 << REST_BITS;
 const CLASSES = 10;
+const SCANNED_ROWS = 1797;
 const SHADES = 5;
 const VERSION = 2;
 const HEADER_BYTES = 16;
@@ -22,14 +26,24 @@ const DOUBT = 32;
 const OUTPUT = new URL("../src/platform/mabeam/learning/data/digits.bin", import.meta.url);
 
 const input = process.argv[2];
-if (input === undefined) {
-  console.error("usage: node tools/pack-digits.mjs PATH/TO/digits.csv.gz");
-  process.exit(2);
-}
-const rows = parseRows(gunzipSync(readFileSync(input)).toString("utf8"));
+const scanned =
+  input === undefined ? presentRows() : parseRows(gunzipSync(readFileSync(input)).toString("utf8"));
+if (scanned.length !== SCANNED_ROWS) throw new Error(`${scanned.length} digits instead of ${SCANNED_ROWS}`);
+const rows = [...scanned, ...drawnRows()];
 const packed = pack(rows);
 writeFileSync(OUTPUT, packed);
 console.log(`digits.bin: ${rows.length} rows, ${packed.length} bytes`);
+
+/** @returns {Row[]} */
+function presentRows() {
+  const decoded = decodeDigits(new Uint8Array(readFileSync(OUTPUT)));
+  if (!decoded.ok) throw new Error(`digits.bin is damaged (${decoded.error.kind}); give the CSV file`);
+  const { features, labels } = decoded.value;
+  return Array.from(labels.subarray(0, SCANNED_ROWS), (label, row) => ({
+    label,
+    pixels: Array.from(features.subarray(row * PIXELS, (row + 1) * PIXELS), (value) => value * PIXEL_MAX),
+  }));
+}
 
 /**
  * Lines of the CSV as integers, each checked.

@@ -28,6 +28,7 @@ export const manifest = {
         networkVariables: "on",
         initialHiddenUnits: 48,
         trainingShards: 1,
+        drawnDigits: "on",
         examplesPerTask: 192,
         warmUpTasks: 2,
         // The sequential test needs about 700 answers for two equal models. With less traffic, an early model is served for long.

@@ -91,8 +91,9 @@ export function checkData(parameters: PlatformParameters, resources: Resources):
 /** With all rows, also those that a feature has reserved. Readers of a run use `taskOf`. */
 export function learningTaskOf(parameters: PlatformParameters, resources: Resources): LearningTask {
   const task = readGiven(parameters, resources);
-  if (task === undefined) return { name: "digits", ...digitsOf(resources) };
-  return task.ok ? { name: "table", ...task.value } : mistake(task.error);
+  if (task !== undefined) return task.ok ? { name: "table", ...task.value } : mistake(task.error);
+  const { train, augmented, heldOut } = digitsOf(resources);
+  return { name: "digits", train: parameters.drawnDigits === "on" ? augmented : train, heldOut };
 }
 
 const TASK_MODULE = "learning_task";

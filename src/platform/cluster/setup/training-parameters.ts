@@ -14,6 +14,7 @@ const DEFAULTS = {
   trainingShards: 10,
   examplesPerTask: 96,
   validateAveraged: "off" as "off" | "on",
+  drawnDigits: "off" as "off" | "on",
 };
 
 export type Training = Readonly<typeof DEFAULTS>;
@@ -25,6 +26,7 @@ const SPECS = [
   { name: "trainingShards", title: "Shards (1: every agent has all rows)", min: 1, max: 10, isWhole: true },
   { name: "examplesPerTask", title: "Examples per task", min: 16, max: 1_024, isWhole: true },
   { name: "validateAveraged", title: "Validate after averaging with a peer", choices: ["off", "on"] },
+  { name: "drawnDigits", title: "Also train on drawn digits", choices: ["off", "on"] },
 ] as const;
 
 export const TRAINING_PARAMETERS: readonly ParameterSpec[] = SPECS.map((spec) => ({

@@ -10,6 +10,10 @@ function digits() {
   return decoded.value;
 }
 
+function scanned() {
+  return takeRows(digits(), [...new Array(1797).keys()]);
+}
+
 /** A copy of the first bytes of the file with one byte changed. */
 function altered(at: number, value: number, length = file.length): Uint8Array {
   const copy = file.slice(0, length);
@@ -18,8 +22,8 @@ function altered(at: number, value: number, length = file.length): Uint8Array {
 }
 
 describe("digits.bin", () => {
-  test("holds 1,797 images of 64 pixels in ten classes of nearly equal size", () => {
-    const { rows, featureCount, classCount, labels } = digits();
+  test("begins with 1,797 scanned images of 64 pixels in ten classes of nearly equal size", () => {
+    const { rows, featureCount, classCount, labels } = scanned();
     expect([rows, featureCount, classCount]).toEqual([1797, 64, 10]);
     const counts = new Array<number>(10).fill(0);
     for (const label of labels) counts[label] = (counts[label] as number) + 1;
@@ -40,7 +44,7 @@ describe("digits.bin", () => {
   });
 
   test("holds the very same numbers as its source, to the last one", () => {
-    const { features, labels } = digits();
+    const { features, labels } = scanned();
     const sum = features.reduce((total, value, at) => (total + value * 16 * (at + 1)) % 1_000_003, 0);
     expect([sum, labels.at(-1)]).toEqual([48_683, 8]);
   });
@@ -59,7 +63,7 @@ describe("bytes that are no digits file are refused with the reason", () => {
     ["another magic", altered(0, 0x20), { kind: "wrong_magic" }],
     ["another version", altered(4, 1), { kind: "wrong_version", version: 1 }],
     ["another shape", altered(7, 65), { kind: "wrong_shape", featureCount: 65, classCount: 10 }],
-    ["more rows than any file of ours", altered(9, 1), { kind: "wrong_number_of_rows", rows: 67_333 }],
+    ["more rows than any file of ours", altered(9, 1), { kind: "wrong_number_of_rows", rows: 67_783 }],
     ["a truncated file", file.slice(0, -9), { kind: "wrong_checksum" }],
     ["one wrong byte in the middle", altered(20_000, 0x55), { kind: "wrong_checksum" }],
     ["another checksum", altered(12, 0), { kind: "wrong_checksum" }],
@@ -79,8 +83,14 @@ describe("dividing a dataset", () => {
     const { train, heldOut } = splitDigits(digits());
     expect([train.rows, heldOut.rows]).toEqual([1197, 600]);
     const sumOf = (values: Iterable<number>): number => [...values].reduce((sum, value) => sum + value, 0);
-    expect(sumOf(train.features) + sumOf(heldOut.features)).toBe(sumOf(digits().features));
-    expect(sumOf(train.labels) + sumOf(heldOut.labels)).toBe(sumOf(digits().labels));
+    expect(sumOf(train.features) + sumOf(heldOut.features)).toBe(sumOf(scanned().features));
+    expect(sumOf(train.labels) + sumOf(heldOut.labels)).toBe(sumOf(scanned().labels));
+  });
+
+  test("the augmented set has the training rows and the 450 drawn ones", () => {
+    const { train, augmented } = splitDigits(digits());
+    expect(augmented.labels).toEqual(Uint8Array.from([...train.labels, ...digits().labels.subarray(1797)]));
+    expect(augmented.rows).toBe(1197 + 450);
   });
 
   test("the split is the same every time", () => {
@@ -98,7 +108,7 @@ describe("dividing a dataset", () => {
   });
 
   test("rows and shards outside the dataset are programmer errors", () => {
-    expect(() => takeRows(digits(), [1797])).toThrow("inside the dataset");
+    expect(() => takeRows(scanned(), [1797])).toThrow("inside the dataset");
     expect(() => shard(digits(), 3, 3)).toThrow("index is below");
     expect(() => splitDigits(digits(), 1797)).toThrow("both parts");
   });

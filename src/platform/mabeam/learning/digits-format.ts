@@ -1,5 +1,6 @@
 /**
- * Reading `digits.bin`: 1,797 handwritten digits of 8×8 grey values (source and licence: `data/LICENSE.md`).
+ * Reading `digits.bin`: 1,797 scanned digits of 8×8 grey values (source and licence: `data/LICENSE.md`), then the
+ * drawn ones of `tools/drawn-digits.mjs`.
  *
  *   bytes 0–3    "MLDG"
  *   byte  4      version, 2
@@ -36,6 +37,7 @@ const HEADER_BYTES = 16;
 /** A larger row count means an invalid file, which is rejected before memory is allocated for it. */
 const ROWS_MAX = 10_000;
 
+const SCANNED_ROWS = 1797;
 /** Rows used for training by the reference figure; the other 600 are held out. */
 const TRAIN_ROWS = 1197;
 
@@ -84,18 +86,23 @@ function withValue(checksum: number, value: number): number {
 }
 
 /**
- * Splits into `trainRows` training rows and a held-out rest. The shuffle is fixed, so that accuracies are comparable across runs
+ * Splits the scanned digits into `trainRows` training rows and a held-out rest. The shuffle is fixed, so that accuracies are comparable across runs
  * and seeds. It is needed because the file is ordered by writer: holding out its last rows would test on unseen writers and cost
- * four points of accuracy.
+ * four points of accuracy. `augmented` has the training rows and the drawn ones.
  */
-export function splitDigits(dataset: Dataset, trainRows = TRAIN_ROWS): { train: Dataset; heldOut: Dataset } {
+export function splitDigits(
+  dataset: Dataset,
+  trainRows = TRAIN_ROWS,
+): { train: Dataset; heldOut: Dataset; augmented: Dataset } {
   assert(
-    Number.isInteger(trainRows) && trainRows > 0 && trainRows < dataset.rows,
+    Number.isInteger(trainRows) && trainRows > 0 && trainRows < SCANNED_ROWS,
     "both parts of a split have rows",
   );
-  const order = shuffledIndices(dataset.rows, createPrng("digits", "split"));
+  const order = shuffledIndices(SCANNED_ROWS, createPrng("digits", "split"));
+  const drawn = [...dataset.labels.keys()].slice(SCANNED_ROWS);
   return {
     train: takeRows(dataset, order.subarray(0, trainRows)),
     heldOut: takeRows(dataset, order.subarray(trainRows)),
+    augmented: takeRows(dataset, [...order.subarray(0, trainRows), ...drawn]),
   };
 }

@@ -9,7 +9,7 @@ type Digits = ReturnType<typeof splitDigits>;
 /** Decoding takes as long as seconds of a run, and a thread builds many worlds from the same file. */
 let last: { readonly file: Uint8Array; readonly digits: Digits } | undefined;
 
-/** The training set and the held-out set. */
+/** The training set, without and with the drawn digits, and the held-out set. */
 export function digitsOf(resources: Resources): Digits {
   const file = resources["digits"] ?? new Uint8Array();
   if (last !== undefined && isSameVector(last.file, file)) return last.digits;
