@@ -6,7 +6,7 @@
 import { type DeclaredEvents, type EventName, isTagged, type Term } from "../../../engine/kernel/index.ts";
 import type { Applied, AppliedEntry, StateMachine } from "../../../platform/foundation/consensus/index.ts";
 import type { ModelShape } from "../../../platform/mabeam/learning/index.ts";
-import { addTally, type CanaryRules, judgeCanary, NO_TALLIES, type Tallies } from "./canary-analysis.ts";
+import { addTally, type CanaryRules, judgeCanary, NO_TALLIES, TOLERANCE, type Tallies } from "./canary-analysis.ts";
 import type { SERVING_EVENTS } from "./events.ts";
 import { type Labelled, withExample } from "./labelled.ts";
 import { IGNORES_VERDICT, MODEL_REGISTRY, OVERWRITES_VERSION } from "./names.ts";
@@ -29,7 +29,7 @@ type Rescored = { readonly score: number; readonly isScoredOnDrift: boolean };
 export type ModelVersion = Candidate & { readonly version: number; readonly isScoredOnDrift?: boolean };
 
 export type VersionRecord = Pick<ModelVersion, "version" | "source" | "score"> & {
-  /** `archived` was stable once; `replaced` is a canary that a user's version took the place of. */
+  /** `archived` was stable once; `replaced` is a canary that a user's version took the place of, or that a drift has outdated. */
   readonly status: "stable" | "canary" | "archived" | "replaced" | "rolled_back";
   readonly reason: string | null;
   /** What an automatic verdict rested on. */
@@ -198,10 +198,13 @@ function rescore(before: Registry, version: number, rescored: Rescored): Step {
   const { stable } = before;
   if (stable?.version !== version) return "that version is no longer the stable one";
   const { score } = rescored;
-  const history = withStatus(before, stable, { score });
+  const scored = { ...before, history: withStatus(before, stable, { score }), stable: { ...stable, ...rescored } };
+  // The canary has learnt the old data too. Telling two equally bad models apart would hold up a good one for long.
+  const isCanaryOutdated = (stable.score ?? score) - score > TOLERANCE;
+  const history = withStatus(scored, before.canary, { status: "replaced" });
   const hasChanged = Math.abs(score - (stable.score ?? score)) >= SCORE_GAIN_MIN;
   return {
-    registry: { ...before, history, stable: { ...stable, ...rescored } },
+    registry: isCanaryOutdated ? { ...scored, history, canary: null } : scored,
     events: hasChanged ? [["serving.rescored", { version, percent: Math.round(100 * score) }]] : [],
   };
 }

@@ -78,6 +78,20 @@ const EAGER_TASKS = 4;
 /** Of many trials some look better by luck, so a proposer needs more evidence than a voter. */
 const PROPOSAL_MARGINS = 1.5;
 
+/**
+ * For so long after the data have changed, an agent tries a step after every task. The best values are then different for
+ * only a few seconds, so it proposes a likely gain, and leaves the proof to the team's pooled trial.
+ */
+const AFTER_DRIFT = { forUs: 8_000_000, margins: 0.5 } as const;
+
+function isAfterDrift(ctx: Context, { validationRows }: AgentState): boolean {
+  return validationRows !== undefined && ctx.now() - validationRows.sinceUs < AFTER_DRIFT.forUs;
+}
+
+function atNextTask(state: AgentState): AgentState {
+  return { ...state, trials: { ...state.trials, dueTask: state.learnt.tasks + 1 } };
+}
+
 /** Begins a trial, if this is a good moment for one. */
 export function startTrial(ctx: Context, before: AgentState): AgentState {
   const view = localView(ctx);
@@ -85,15 +99,14 @@ export function startTrial(ctx: Context, before: AgentState): AgentState {
   if (before.isSuspended || options === undefined || !isQuiet(view, before)) return retryLater(ctx, before);
   const next = candidateOf(view, before);
   const when = next && strategyOf(ctx).mayTry?.(ctx, next);
-  if (when === "later") return { ...before, trials: { ...before.trials, dueTask: before.learnt.tasks + 1 } };
+  if (when === "later") return atNextTask(before);
   if (when === "never") return failed(ctx, before);
   const chosen = next && roleOf(ctx).beforeTrial?.(ctx, before, next);
   const { agent: state, candidate } = chosen ?? { agent: before, candidate: next };
   const proposed = candidate && optionsWith(options, candidate.variable, candidate.value);
   if (candidate === undefined || proposed === undefined) return failed(ctx, state);
   const comparison = compareUntimed(ctx, state, options, proposed);
-  if (isPending(comparison))
-    return { ...state, trials: { ...state.trials, dueTask: state.learnt.tasks + 1 } };
+  if (isPending(comparison)) return atNextTask(state);
   const raisesLearningRate = proposed.learningRate > options.learningRate;
   const result = { kind: "trial", candidate, comparison, raisesLearningRate, opened: view.opened } as const;
   return queueJob(ctx, state, comparison.flops, result);
@@ -110,8 +123,8 @@ export function reportTrial(ctx: Context, before: AgentState, result: TrialResul
   return publishAsAgent(ctx, state, "agent.trial_finished", { variable, value, score, verdict });
 }
 
-export function isWorthProposing(comparison: Comparison): boolean {
-  return comparison.kind === "scored" && comparison.score > PROPOSAL_MARGINS * comparison.margin;
+export function isWorthProposing(comparison: Comparison, margins = PROPOSAL_MARGINS): boolean {
+  return comparison.kind === "scored" && comparison.score > margins * comparison.margin;
 }
 
 export function finishTrial(ctx: Context, state: AgentState, result: TrialResult): AgentState {
@@ -124,7 +137,8 @@ export function finishTrial(ctx: Context, state: AgentState, result: TrialResult
     const changes = [{ variable: MAX_LEARNING_RATE, value: roundTo2Digits(Number(candidate.value) / 2) }];
     proposeAsync(ctx, { changes, proposer });
   }
-  if (!isWorthProposing(comparison)) return failed(ctx, next);
+  const margins = isAfterDrift(ctx, state) ? AFTER_DRIFT.margins : PROPOSAL_MARGINS;
+  if (!isWorthProposing(comparison, margins)) return failed(ctx, next);
   // Not if another proposal was opened meanwhile: two steps at once may overshoot.
   if (localView(ctx).opened === result.opened) proposeAsync(ctx, { changes: [candidate], proposer });
   return retryLater(ctx, { ...next, trials: { ...next.trials, failures: 0 } });
@@ -134,8 +148,7 @@ export function finishTrial(ctx: Context, state: AgentState, result: TrialResult
 export function retryLater(ctx: Context, state: AgentState): AgentState {
   const { spec, learnt, trials } = state;
   const isEager = spec.index < EAGER_AGENTS && learnt.tasks < EAGER_TASKS && trials.failures === 0;
-  if (!isEager) return postponed(ctx, state, trials);
-  return { ...state, trials: { ...trials, dueTask: learnt.tasks + 1 } };
+  return isEager || isAfterDrift(ctx, state) ? atNextTask(state) : postponed(ctx, state, trials);
 }
 
 /** No vote or trial is under way, and the agent trains with the newest versions. */
@@ -162,6 +175,7 @@ function candidateOf(view: VariablesState, { spec, trials }: AgentState): Candid
 function failed(ctx: Context, state: AgentState): AgentState {
   const { factor, failures } = state.trials;
   const next = (factor + 1) % searchStepsOf(state.spec).length;
+  if (isAfterDrift(ctx, state)) return atNextTask({ ...state, trials: { ...state.trials, factor: next } });
   const trials = { ...state.trials, factor: next, failures: failures + 1 };
   return postponed(ctx, state, trials);
 }

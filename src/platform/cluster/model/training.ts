@@ -132,7 +132,11 @@ export function validate(ctx: Context, state: AgentState): AgentState {
   const hasNewRows = isDrifted !== undefined && isDrifted !== state.validationRows?.isDrifted;
   const next: AgentState = {
     ...state,
-    ...(hasNewRows && { validationRows: { isDrifted, sinceUs: ctx.now() } }),
+    ...(hasNewRows && {
+      validationRows: { isDrifted, sinceUs: ctx.now() },
+      // Steps that failed on the old rows may help on the new ones.
+      trials: { ...state.trials, failures: 0, dueTask: tasks },
+    }),
     learnt: { ...learnt, lastAccuracy: accuracy, validationLoss: loss, controlAccuracy },
     // A copy, because the memory of a process counts a shared array only once.
     predictions: predictions.slice(),
