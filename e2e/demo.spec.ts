@@ -52,7 +52,7 @@ test("after the demo, the run that it replaced comes back with its interventions
 }) => {
   await openPaused(page, "");
   await seek(page, 1);
-  await page.getByRole("button", { name: "Crash the leader's machine" }).click();
+  await page.getByRole("button", { name: "Crash the leader" }).click();
   await expect(page).toHaveURL(/:kill:n\d/);
   const before = await seek(page, 1.5);
   await page.keyboard.press("f");

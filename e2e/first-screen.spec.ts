@@ -4,7 +4,7 @@ import { expect, type Locator, type Page, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { inPage, readRun, waitForRun } from "./page.ts";
 
-const CRASH = { name: "Crash the leader's machine" };
+const CRASH = { name: "Crash the leader" };
 const PHONE = { width: 390, height: 844 };
 
 interface Held {
@@ -100,6 +100,15 @@ test("an impatient double press crashes one machine", async ({ page }) => {
   await expect(screen.getByText(`“${CRASH.name}” will follow.`)).toBeVisible();
   await start();
   expect(await crashesAfterElection(page)).toBe(1);
+});
+
+test("the three actions are kept together", async ({ page }) => {
+  const { screen, start } = await openHeld(page);
+  for (const name of ["10× traffic", "Change the handwriting", CRASH.name])
+    await screen.getByRole("button", { name }).click();
+  await start();
+  for (const name of ["Normal traffic", "Restore the handwriting", /^Restart n\d$/])
+    await expect(page.getByRole("button", { name })).toBeVisible();
 });
 
 test("presses by key are kept in order, and so is the focus", async ({ page }) => {

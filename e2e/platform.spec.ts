@@ -61,7 +61,7 @@ test("a value out of bounds is refused, every agent votes on batch_size = 128, a
 test("the leader's crash is told in slow motion, and the speed returns", async ({ page }) => {
   await openPage(page, "#/run/platform?seed=42&speed=0.5&t=2");
   const { leader } = await waitForRun(page, (run) => run.nowUs >= 2_000_000 && run.seekPercent === null);
-  const crash = page.getByRole("button", { name: "Crash the leader's machine" });
+  const crash = page.getByRole("button", { name: "Crash the leader" });
   await crash.click();
   await expect(page.getByText(/^Slow motion 0/)).toBeVisible();
   await expect(page.getByRole("button", { name: `${leader} crashed` })).toBeVisible();
@@ -75,7 +75,9 @@ test("the leader's crash is told in slow motion, and the speed returns", async (
 
   await page.getByRole("button", { name: "Pause", exact: true }).click();
   await waitForRun(page, (run) => !run.playing);
-  await crash.click();
+  await expect(page.getByRole("button", { name: `Restart ${leader}` })).toBeVisible();
+  await page.getByRole("button", { name: "Other faults" }).click();
+  await page.getByRole("menuitem", { name: /^Crash the leader too/ }).click();
   await expect(story).toContainText("not yet");
   await page.getByRole("button", { name: "Skip", exact: true }).click();
   await expect(page.getByText(/^Slow motion 0/)).toBeHidden();

@@ -31,6 +31,28 @@ test("a fault that is given for a time begins at once, and ends by itself", () =
   expect(run.world.nodes[0].paused).toBe(false);
 });
 
+test("slow motion that awaits an event begins right after it, however far a tick may go", () => {
+  const run = openRun("learning-cluster", 1, { checks: false });
+  const driver = new Driver({
+    run,
+    clock: () => 0,
+    speed: Infinity,
+    playing: true,
+    seekUs: 0,
+    untilUs: 2_000_000,
+  });
+  driver.command({
+    kind: "slow_motion",
+    speed: 0.025,
+    from: { name: "raft.leader_elected", data: { term: 1 } },
+  });
+  expect(driver.driving().slowMotion).toBeUndefined();
+  driver.tick();
+  const elected = run.domain.withArchive().find(({ name }) => name === "raft.leader_elected");
+  expect(driver.driving().slowMotion).toBe(0.025);
+  expect(run.world.nowUs - elected.atUs).toBeLessThan(20_000);
+});
+
 describe("a violation", () => {
   test("stops the run at its event, also after a person has stepped before", () => {
     const driver = brokenRun();

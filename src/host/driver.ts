@@ -13,6 +13,7 @@
 import type { Run } from "../analysis/run/run.ts";
 import type { Target } from "../analysis/timeline/target.ts";
 import { Timeline } from "../analysis/timeline/timeline.ts";
+import type { EventPattern } from "../engine/world/domain-log.ts";
 import { compilePlan } from "../engine/world/faults/plan.ts";
 import type { Action, InputRecord } from "../engine/world/input.ts";
 import { limitsOfPlay } from "./holds.ts";
@@ -24,6 +25,8 @@ import { type Going, percentOf, regrowth, type Seek, seekOf } from "./seek-comma
 
 /** Most seeks arrive within their first tick, so their last frame does not wait while the page draws a moment on the way. */
 const SEEK_BUDGET_MS = { first: 400, later: 100 };
+/** So many events may pass after the one at which slow motion is to begin. */
+const EVENTS_PER_LOOK = 16;
 /** A run that has had no command or action for this long keeps fewer checkpoints. */
 const UNATTENDED_AFTER_MS = 5 * 60_000;
 /** Work between two checkpoints. With rendering, a seek then takes half the delay that still feels instant. */
@@ -57,6 +60,8 @@ export class Driver {
   #isSeekNew = false;
   /** The remaining seeks while branches are being rebuilt. */
   #legs: Iterator<Seek> | undefined;
+  /** Slow motion that waits for its event. A vote is over before the page could answer a frame of it. */
+  #awaited: (EventPattern & { readonly speed: number | null }) | undefined;
   #wantsToPlay: boolean;
   #holds = false;
   #hashesSeconds = false;
@@ -120,7 +125,7 @@ export class Driver {
       if (world.nowUs >= limitUs) return true;
       const { stopUs, knownUs } = limitsOfPlay(this.timeline, this.#untilUs, this.#holds);
       const goalUs = Math.min(this.#pacer.goalUs(this.#clock(), world.nowUs), stopUs, knownUs, limitUs);
-      this.#rate.add(this.#slice(FRAME_BUDGET_MS, (events) => this.timeline.advance(goalUs, events)));
+      this.#rate.add(this.#slice(FRAME_BUDGET_MS, (events) => this.#playTowards(goalUs, events)));
       if (world.nowUs >= stopUs || run.stopped || !Number.isFinite(world.nextTimeUs())) this.#pause();
       return this.#pacer.playing;
     });
@@ -168,6 +173,32 @@ export class Driver {
     };
   }
 
+  /** Returns the number of events handled. */
+  #playTowards(goalUs: number, eventsMax: number): number {
+    const { domain, world } = this.run;
+    const awaited = this.#awaited;
+    if (awaited === undefined) return this.timeline.advance(goalUs, eventsMax);
+    const wanted = Object.entries(awaited.data);
+    let handled = 0;
+    for (let more = EVENTS_PER_LOOK; more >= EVENTS_PER_LOOK && handled < eventsMax; handled += more) {
+      const from = domain.count;
+      more = this.timeline.advance(goalUs, EVENTS_PER_LOOK);
+      const hasCome = domain
+        .since(from)
+        .some(
+          ({ name, data }) =>
+            name === awaited.name &&
+            wanted.every(([key, value]) => (data as EventPattern["data"])[key] === value),
+        );
+      if (!hasCome) continue;
+      this.#awaited = undefined;
+      this.#pacer.setSlowMotion(awaited.speed);
+      this.#pacer.start(this.#clock(), world.nowUs);
+      return 0;
+    }
+    return handled;
+  }
+
   /** Schedules the input that ends this action after `forUs`. */
   #endAfter({ atUs, action }: InputRecord, forUs: number): void {
     const [, end] = compilePlan([{ atUs, forUs, action }], this.run.world.actions);
@@ -197,8 +228,9 @@ export class Driver {
       case "speed":
       case "slow_motion":
         if (transport.speed !== null && !(transport.speed > 0)) return "speed must be above 0";
+        this.#awaited = "from" in transport ? { ...transport.from, speed: transport.speed } : undefined;
         if (transport.kind === "speed") this.#pacer.setSpeed(transport.speed);
-        else this.#pacer.setSlowMotion(transport.speed);
+        else this.#pacer.setSlowMotion(this.#awaited ? null : transport.speed);
         if (this.#pacer.playing) this.#pacer.start(this.#clock(), this.run.world.nowUs);
         return undefined;
       case "run_until":

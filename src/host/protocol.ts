@@ -13,6 +13,7 @@
 import type { ExportFile } from "../analysis/exports/export-format.ts";
 import type { BranchPlan } from "../analysis/timeline/regrow.ts";
 import type { Completions } from "../engine/world/console.ts";
+import type { EventPattern } from "../engine/world/domain-log.ts";
 import type { Action, InputRecord } from "../engine/world/input.ts";
 import type { Journal } from "../engine/world/journal.ts";
 import type { Parameters } from "../engine/world/scenario.ts";
@@ -97,8 +98,8 @@ export type Transport =
   | { readonly kind: "hash_seconds"; readonly isOn: boolean }
   /** It also ends slow motion. */
   | { readonly kind: "speed"; readonly speed: number }
-  /** Plays no faster than this, without changing the chosen speed; null ends it. */
-  | { readonly kind: "slow_motion"; readonly speed: number | null };
+  /** Plays no faster than this, without changing the chosen speed; null ends it. With `from` it begins at the next such event. */
+  | { readonly kind: "slow_motion"; readonly speed: number | null; readonly from?: EventPattern };
 
 export interface FeatureChange extends Pick<RunSettings, "parameters"> {
   readonly scenario: string;

@@ -82,4 +82,36 @@ export interface PictureRequests {
   /** In the last minute, or in the whole run if a load balancer counts them. */
   readonly failed: number;
   readonly countedBy: "clients" | "balancer" | "gateways";
+  /** Absent in edition 1, whose clients count nothing. */
+  readonly clients?: PictureClients;
+}
+
+/** What the clients outside the cluster send and get. Measurements are of the last whole second. */
+export interface PictureClients {
+  readonly sentPerSecond: number;
+  /** The rate that the load generator is set to, the run's normal one, and the highest possible. */
+  readonly load: { readonly perSecond: number; readonly normal: number; readonly max: number };
+  /** Of the requests that were answered; null without any. */
+  readonly p95Ms: number | null;
+  readonly objectiveMs: number;
+  readonly succeeded: number;
+  readonly failed: number;
+  /** The response time that a trial counts for a failed request. */
+  readonly penaltyMs: number;
+  /** The validation score of the stable version. */
+  readonly servedScore: number | null;
+  /** By node; null without a gateway. */
+  readonly queues: readonly (PictureQueue | null)[];
+}
+
+export interface PictureQueue {
+  readonly waiting: number;
+  /** The requests that the node holds at once, with those in batches. */
+  readonly capacity: number;
+  readonly batchSize: number;
+  /** In the batch that is being computed. */
+  readonly computing: number;
+  /** As the node measured them in its last second, without the network. */
+  readonly p95Ms: number | null;
+  readonly failedShare: number;
 }

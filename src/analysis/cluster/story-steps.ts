@@ -8,17 +8,24 @@ import type { FaultEffects } from "../run/fault-effects.ts";
 import type { ClusterPictureData } from "./picture-data.ts";
 
 export interface StoryStep {
+  /** Its place in the story of a decision. `missed` takes the place of `cause` when the harm shows. */
+  readonly id?: "cause" | "missed" | "trial" | "evidence" | "vote" | "probation" | "result";
   /** Names a node or an agent only once it has happened. */
   readonly label: string;
+  /** Its figures, in a few words. */
+  readonly detail?: string | undefined;
   /** Null until it has happened. */
   readonly atUs: number | null;
-  readonly kind: "fault" | "election" | "detection" | "recovery";
+  readonly kind: "fault" | "election" | "detection" | "recovery" | "ongoing" | "done";
   /** The id of the event that is this step, for "Why?". */
-  readonly event?: string;
+  readonly event?: string | undefined;
 }
 
-/** What the cluster is doing. `timeout`: election timers run down. `voting`: votes are, or are about to be, under way. */
-export type StoryPhase = "timeout" | "voting" | "detection" | "recovery";
+/** What the cluster is doing about a fault. `timeout`: election timers run down. `voting`: votes are, or are about to be, under way. */
+export type FaultPhase = "timeout" | "voting" | "detection" | "recovery";
+
+/** In a decision, `deciding` is the moment of its vote or its rollback, and `watching` its probation. */
+export type StoryPhase = FaultPhase | "searching" | "deciding" | "watching";
 
 /** Consecutive steps, and the sentence about them. A chapter with a `phase` is still going on. */
 export interface Chapter {

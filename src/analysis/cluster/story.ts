@@ -4,6 +4,7 @@
  * Invariant: a step that has not happened in this run has no time and no place.
  */
 
+import type { EventPattern } from "../../engine/world/domain-log.ts";
 import type { Action } from "../../engine/world/input.ts";
 import type { OutcomeTone } from "../../engine/world/messages.ts";
 import { readPlacement, readStage } from "../../platform/cluster/index.ts";
@@ -34,6 +35,8 @@ export interface Story {
   readonly tone: OutcomeTone;
   /** Null when nothing more is under way. */
   readonly phase: StoryPhase | null;
+  /** The event with which the phase `deciding` may begin next. */
+  readonly decidingEvent?: EventPattern | undefined;
 }
 
 const NO_MAJORITY = "No majority of the voters is left, so no leader can be elected and no agent can move.";

@@ -10,6 +10,7 @@ import { CLUSTER_RULES } from "./rules-cluster.ts";
 import { featureRule } from "./rules-features.ts";
 import { PROPOSAL_RULES } from "./rules-proposals.ts";
 import { SERVICE_RULES } from "./rules-services.ts";
+import { TUNING_RULES } from "./rules-tuning.ts";
 import { causeInTrace } from "./trace-cause.ts";
 
 const STEPS_MAX = 5;
@@ -17,7 +18,7 @@ const STEPS_MAX = 5;
 const CAUSES_MAX = 24;
 
 const RULES: ReadonlyMap<string, Rule> = new Map(
-  Object.entries({ ...CLUSTER_RULES, ...PROPOSAL_RULES, ...SERVICE_RULES } as ByEvent<Rule>),
+  Object.entries({ ...CLUSTER_RULES, ...PROPOSAL_RULES, ...SERVICE_RULES, ...TUNING_RULES } as ByEvent<Rule>),
 );
 
 export interface Explanation {

@@ -7,9 +7,10 @@ import type { Run } from "../run/run.ts";
 
 /**
  * Why nothing comes before a step. `start`: the run began with it. `timer`: a timer triggered it. `no_fault`: it is a timeout
- * that no injected fault explains. `forgotten`: the earlier events are no longer retained.
+ * that no injected fault explains. `forgotten`: the earlier events are no longer retained. `search`: the agents try values
+ * by themselves. `conditions`: the load or the objective has moved without an input.
  */
-export type Origin = "start" | "timer" | "no_fault" | "forgotten";
+export type Origin = "start" | "timer" | "no_fault" | "forgotten" | "search" | "conditions";
 
 /** A domain event, an input by its number, or the end of the search. */
 export type Cause = DomainEvent | number | Origin;

@@ -5,6 +5,7 @@ import { numberOf, textOf } from "../narration/facts.ts";
 import { requestBehind } from "../run/proposers.ts";
 import { faultBehind } from "./faults.ts";
 import { lastOf, type Past, type Rule, type RuleOn, type Rules } from "./past.ts";
+import { driftBehind, evidenceFor } from "./rules-tuning.ts";
 
 /** The newest earlier event about the same proposal, of the first of these kinds that has one. */
 function after(...names: readonly EventWith<"proposal">["name"][]): RuleOn<"proposal"> {
@@ -27,7 +28,9 @@ const opened: Rule<"variables.proposal_opened" | "variables.proposal_refused"> =
   const request = requestBehind(past.run, event);
   const agent = textOf(event, "proposer");
   const trial = lastOf(past, "agent.trial_finished", { agent }) ?? lastOf(past, "agent.tried", { agent });
-  return request?.number ?? trial;
+  const won = evidenceFor(event, past);
+  const isWinner = won?.name === "tuning.trial_ended" && won.data.purpose === "search";
+  return request?.number ?? (isWinner ? won : trial);
 };
 
 const suspected: Rule<"coordination.participant_suspected"> = (event, past) => {
@@ -45,10 +48,18 @@ const suspected: Rule<"coordination.participant_suspected"> = (event, past) => {
 const decided: Rule<"variables.proposal_decided"> = (event, past) =>
   textOf(event, "state") === "expired"
     ? after("coordination.participant_suspected")(event, past)
-    : after("variables.vote_cast")(event, past);
+    : (evidenceFor(event, past) ?? after("variables.vote_cast")(event, past));
+
+const rolledBack: Rule<"variables.rolled_back"> = (event, past) => {
+  const reason = textOf(event, "reason");
+  if (reason === "probation") return lastOf(past, "tuning.trial_ended", { verdict: "harmful" });
+  return reason === "guard"
+    ? after("variables.activated")(event, past)
+    : requestFor(textOf(event, "variable"), event, past, /rollback/);
+};
 
 export const PROPOSAL_RULES: Rules = {
-  "agent.trial_finished": () => "timer",
+  "agent.trial_finished": (event, past) => driftBehind(event, past) ?? "timer",
   "agent.tried": () => "timer",
   "variables.proposal_opened": opened,
   "variables.proposal_refused": opened,
@@ -57,10 +68,7 @@ export const PROPOSAL_RULES: Rules = {
   "variables.activated": after("variables.proposal_decided"),
   "variables.settled": after("variables.activated"),
   "variables.health_reported": after("variables.activated"),
-  "variables.rolled_back": (event, past) =>
-    textOf(event, "reason") === "guard"
-      ? after("variables.activated")(event, past)
-      : requestFor(textOf(event, "variable"), event, past, /rollback/),
+  "variables.rolled_back": rolledBack,
   "variables.frozen": (event, past) => requestFor(textOf(event, "variable"), event, past, /freeze|release/),
   "agent.applied": (event, past) =>
     lastOf(past, ["variables.activated", "variables.rolled_back"], {

@@ -6,6 +6,7 @@ import { textOf } from "../narration/facts.ts";
 import { cureBehind, faultBehind, faultOfProcess } from "./faults.ts";
 import { lastOf, type Past, type Rule, type RuleOn, type Rules } from "./past.ts";
 import { leaderSilence } from "./rules-cluster.ts";
+import { objectiveMissed } from "./rules-tuning.ts";
 
 function stalled<Field extends string>(name: Field): RuleOn<NoInfer<Field>> {
   return (event, past) =>
@@ -36,6 +37,10 @@ function subjectOf(
 
 const ALERTS: Readonly<Record<string, Rule<"alerts.raised">>> = {
   no_leader: leaderSilence,
+  accuracy: objectiveMissed,
+  request_errors: objectiveMissed,
+  request_latency: objectiveMissed,
+  change_rolled_back: (_, past) => lastOf(past, "variables.rolled_back", { reason: "probation" }),
   proposal_stalled: (event, past) =>
     lastOf(past, "coordination.participant_suspected") ?? leaderSilence(event, past),
   search_stalled: (event, past) =>

@@ -35,12 +35,16 @@ const ORIGINS = {
     timer: "A timer set this off. No earlier event is known to have led to it.",
     no_fault: "A timeout expired, although no injected fault was in force there.",
     forgotten: "What led to this is not retained at this point of the run.",
+    search: "The agents keep trying other values by themselves.",
+    conditions: "The conditions changed without an action of yours.",
   },
   de: {
     start: "Das gehört zum Start des Laufs.",
     timer: "Ein Timer hat das ausgelöst. Ein früheres Ereignis als Ursache ist nicht bekannt.",
     no_fault: "Ein Timeout lief ab, obwohl dort kein injizierter Fehler wirkte.",
     forgotten: "Was dazu führte, ist an dieser Stelle des Laufs nicht gespeichert.",
+    search: "Die Agenten probieren von sich aus laufend andere Werte.",
+    conditions: "Die Bedingungen haben sich ohne einen Eingriff geändert.",
   },
 } as const;
 

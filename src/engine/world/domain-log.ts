@@ -37,6 +37,12 @@ export type FieldValues<Name extends EventName> = {
   readonly [Field in FieldOf<DomainEvent<Name>> | "node"]?: string | number;
 };
 
+/** The events of this name that have these values. */
+export interface EventPattern {
+  readonly name: EventName;
+  readonly data: Readonly<Record<string, string | number>>;
+}
+
 /** A table with entries for some of the declared events. */
 export type ByEvent<Value> = { readonly [Name in EventName]?: Value };
 

@@ -138,7 +138,7 @@ export {
 } from "./setup/cluster.ts";
 export { editionOf } from "./setup/editions.ts";
 export { CLUSTER_EVENTS } from "./setup/events.ts";
-export { currentTaskOf } from "./setup/handwriting.ts";
+export { currentTaskOf, readDriftedDigits } from "./setup/handwriting.ts";
 export { MAX_VOTERS, RESERVED_AGENTS, SUPERVISION_SETTINGS } from "./setup/hooks.ts";
 export { DEFAULT_NODES, PARAMETERS, type PlatformParameters } from "./setup/parameters.ts";
 export {
@@ -153,7 +153,12 @@ export {
 export { networkOf } from "./setup/training-parameters.ts";
 export { greenWhileMissed, OUTCOME_CHECKERS } from "./slo/checkers.ts";
 export { OBJECTIVE_DEFAULTS, SERVICE_LEVEL_OBJECTIVES, type ServiceLevelObjective } from "./slo/objective.ts";
-export { type ObjectiveRow, readObjectiveRows, readObjectives } from "./slo/read-objectives.ts";
+export {
+  type ObjectiveReading,
+  type ObjectiveRow,
+  readObjectiveRows,
+  readObjectives,
+} from "./slo/read-objectives.ts";
 export { reportOutcomes } from "./slo/report.ts";
 export { RESERVED_OBJECTIVE_IDS } from "./slo/wiring.ts";
 export { HOT_CALLS } from "./stages/call-flags.ts";

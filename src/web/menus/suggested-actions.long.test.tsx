@@ -6,6 +6,7 @@ import { expect, test, vi } from "vitest";
 import type { Run } from "../../analysis/run/run.ts";
 import { SUMMARIES } from "../../catalog/summaries.ts";
 import { openLivePage } from "../../dev/testkit/live-page.tsx";
+import { readClients } from "../../features/serving/read-clients.ts";
 import { uiStore } from "../state/hooks.ts";
 
 /** What the world must show afterwards. `events` are those since the press, as name and data in one line. */
@@ -57,9 +58,9 @@ const CUT_OFF: Suggestion = { label: /^Cut off n\d and n\d$/, effect: isolates, 
 
 const SUGGESTIONS: Readonly<Record<string, Suggestion>> = {
   platform: {
-    label: /^Crash the leader's machine$/,
-    effect: ({ run, leader }) => expect(downIn(run)).toEqual([leader]),
-    takesS: 0.01,
+    label: /^10× traffic$/,
+    effect: ({ run }) => expect(readClients(run.world.nodes).failed).toBeGreaterThan(100),
+    takesS: 2,
   },
   "learning-cluster": KILL_LEADER,
   "tune-together": { ...KILL_LEADER, page: "stage" },

@@ -20,7 +20,7 @@ test("a crash is drawn in the frame that announces it, and the votes play in slo
   expect(worker.run().nowUs).toBeLessThanOrEqual(2_000_000);
 
   const { leader } = worker.run();
-  fireEvent.click(screen.getByRole("button", { name: "Crash the leader's machine" }));
+  fireEvent.click(screen.getByRole("button", { name: "Crash the leader" }));
   worker.pass(1_000, false);
   const frames = [];
   while (frames.at(-1)?.phase !== "detection" && frames.length < 200) {

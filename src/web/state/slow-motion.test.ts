@@ -15,9 +15,9 @@ function setUp({ isAutomatic = true, inputs = [] as readonly InputRecord[] } = {
   const [runStore, { subject: session, calls }] = [createRunStore(), recordingSession()];
   let story: Story | null = null;
   let timeline = { inputs } as TimelineAssigns;
-  const frame = (run: Partial<RunAssigns>, phase?: Story["phase"]): void => {
+  const frame = (run: Partial<RunAssigns>, phase?: Story["phase"], more: Partial<Story> = {}): void => {
     if (phase !== undefined)
-      story = { id: "input 1", atUs: FAULT_US, steps: [], text: "", tone: "bad", phase };
+      story = { id: "input 1", atUs: FAULT_US, steps: [], text: "", tone: "bad", phase, ...more };
     runStore.setState({
       assigns: { run: { ...runFixture(), seekPercent: null, speed: 1, ...run }, timeline },
     });
@@ -37,6 +37,7 @@ function setUp({ isAutomatic = true, inputs = [] as readonly InputRecord[] } = {
     controller,
     frame,
     give,
+    commands: () => calls.map(([, command]) => command),
     speeds: () => calls.map(([, command]) => (command as { speed: unknown }).speed),
   };
 }
@@ -79,7 +80,40 @@ test("a link's fault, a command, and any fault while it is turned off leave the 
     setUp({ isAutomatic: false }),
   ];
   linked.frame({ nowUs: 1_010_000 }, "timeout");
-  ordered.give({ kind: "propose", target: "batch_size", value: 64 });
+  ordered.give({ kind: "freeze", target: "batch_size" });
   off.give(CRASH);
   expect([linked, ordered, off].flatMap(({ speeds }) => speeds())).toEqual([]);
+});
+
+const SURGE: Action = { kind: "set_inference_load", target: "network", requests: 1_000 };
+const from = { name: "variables.proposal_opened", data: { variable: "size" } } as const;
+
+test("after a surge the worker is told at which event to slow down, and only for the first vote", () => {
+  const { frame, give, commands } = setUp();
+  give(SURGE);
+  frame({ nowUs: 3_000_000 }, "searching", { decidingEvent: from });
+  frame({ nowUs: 9_000_000, slowMotion: 0.025 }, "deciding");
+  frame({ nowUs: 9_120_000, slowMotion: 0.025 }, "watching", { decidingEvent: from });
+  frame({ nowUs: 20_000_000 }, "deciding");
+  expect(commands()).toEqual(
+    [{ speed: 0.025, from }, { speed: 0.025 }, { speed: null }].map((one) => ({
+      kind: "slow_motion",
+      ...one,
+    })),
+  );
+});
+
+test("an event that decides nothing is awaited again, and a stalled vote ends the slow motion", () => {
+  const { frame, give, commands } = setUp();
+  give(SURGE);
+  frame({ nowUs: 3_000_000 }, "searching", { decidingEvent: from });
+  frame({ nowUs: 4_000_000, slowMotion: 0.025 }, "searching", { decidingEvent: from });
+  frame({ nowUs: 9_000_000 }, "deciding");
+  frame({ nowUs: 9_300_000 }, "deciding");
+  expect(commands().map(({ speed, from }) => from?.name ?? speed)).toEqual([
+    from.name,
+    from.name,
+    0.025,
+    null,
+  ]);
 });

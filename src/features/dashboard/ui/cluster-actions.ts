@@ -1,7 +1,9 @@
-/** The faults and cures that the overview offers in the cluster's present state. */
-import type { ClusterPictureData } from "../../../analysis/cluster/picture-data.ts";
+/** The actions, faults and cures that the overview offers in the cluster's present state. */
+import type { ClusterPictureData, PictureClients } from "../../../analysis/cluster/picture-data.ts";
+import type { TuningData } from "../../../analysis/cluster/tuning-data.ts";
 import type { Action } from "../../../host/protocol.ts";
 import { partitionOf } from "../../../web/picture/cluster/cuts.ts";
+import { surgeOf } from "../../../web/picture/cluster/decision-words.ts";
 
 export interface Offer {
   readonly title: string;
@@ -9,7 +11,58 @@ export interface Offer {
   readonly action: Action | undefined;
 }
 
-export function crashOfLeader({ nodes, leader }: ClusterPictureData): Action | undefined {
+/** A button that turns into its reverse. */
+export interface Toggle extends Offer {
+  readonly hint: string;
+  readonly isReverse: boolean;
+}
+
+/** The preset's own traffic stays below this multiple of the normal rate. */
+const SURGE_FACTOR = 2;
+
+/** Undefined without clients, and where the normal rate leaves no room for a surge. */
+export function trafficToggle(clients: PictureClients | undefined): Toggle | undefined {
+  if (clients === undefined) return undefined;
+  const { perSecond, normal } = clients.load;
+  const surge = surgeOf(clients.load);
+  if (surge.perSecond <= SURGE_FACTOR * normal) return undefined;
+  const isReverse = perSecond > SURGE_FACTOR * normal;
+  const requests = isReverse ? Math.round(normal) : surge.perSecond;
+  return {
+    title: isReverse ? "Normal traffic" : surge.label,
+    hint: `The clients send ${requests} requests a second`,
+    action: { kind: "set_inference_load", target: "network", requests },
+    isReverse,
+  };
+}
+
+export function handwritingToggle(loop: TuningData | null): Toggle | undefined {
+  if (loop?.handwriting == null) return undefined;
+  const isReverse = loop.handwriting.digits.length > 0;
+  return {
+    title: `${isReverse ? "Restore" : "Change"} the handwriting`,
+    hint: isReverse
+      ? "All digits are upright again"
+      : "All digits slant, and the models have to learn them again",
+    action: { kind: isReverse ? "restore_handwriting" : "change_handwriting", target: "network" },
+    isReverse,
+  };
+}
+
+/** While any node is down, it restarts that. */
+export function crashToggle(picture: ClusterPictureData): Toggle {
+  const restart = cures(picture).find(({ action }) => action.kind === "restart_node");
+  return restart === undefined
+    ? {
+        title: "Crash the leader",
+        hint: "Its machine orders every decision",
+        action: crashOfLeader(picture),
+        isReverse: false,
+      }
+    : { ...restart, hint: "The machine starts again from its disk", isReverse: true };
+}
+
+function crashOfLeader({ nodes, leader }: ClusterPictureData): Action | undefined {
   const target = nodes[leader ?? -1]?.name;
   return target === undefined ? undefined : { kind: "crash_node", target };
 }
@@ -30,7 +83,14 @@ export function otherFaults(
   const on = (node: number | null | undefined, action: (name: string) => Action): Action | undefined =>
     node == null ? undefined : action(`n${node + 1}`);
   const unhung = [...followers, ...working].find((node) => nodes[node]?.hung.length === 0);
+  // While a node is down, the button of this fault restarts it.
+  const crash = {
+    title: "Crash the leader too",
+    description: "Another machine is down already",
+    action: crashOfLeader(picture),
+  };
   return [
+    ...(crashToggle(picture).isReverse ? [crash] : []),
     {
       title: "Cut off the leader",
       description: "A partition: its machine runs on, but reaches no other",

@@ -1,8 +1,9 @@
-/** The cluster: the faults that can be injected, the story of the last one, and the picture. */
+/** The cluster: what a user can do to it, the story of the newest action or decision, and the picture. */
 
-import { type ReactNode, useCallback, useEffect, useRef, useState } from "react";
-import type { ClusterPictureData } from "../../../analysis/cluster/picture-data.ts";
+import { type ReactNode, useCallback, useEffect, useMemo, useRef, useState } from "react";
+import type { ClusterPictureData, PictureClients } from "../../../analysis/cluster/picture-data.ts";
 import { nodesText } from "../../../analysis/cluster/story-steps.ts";
+import type { Action } from "../../../host/protocol.ts";
 import { lazyComponent } from "../../../web/loading/lazy-component.tsx";
 import type { PageProps } from "../../../web/page.ts";
 import { Card } from "../../../web/parts/page.tsx";
@@ -10,14 +11,25 @@ import { ClusterPicture } from "../../../web/picture/cluster/cluster-picture.tsx
 import { CutLayer } from "../../../web/picture/cluster/cut-layer.tsx";
 import { incompleteCut, partitionOf } from "../../../web/picture/cluster/cuts.ts";
 import type { ClusterLayout } from "../../../web/picture/cluster/layout.ts";
+import { storyOf, toldNow } from "../../../web/picture/cluster/overview-story.ts";
 import { StoryLine } from "../../../web/picture/cluster/story-line.tsx";
+import { marksOf } from "../../../web/picture/cluster/tuning-marks.ts";
 import { useRun } from "../../../web/state/hooks.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { formatSpeed } from "../../../web/widgets/format.ts";
 import { Icon } from "../../../web/widgets/icon.tsx";
 import { usePush } from "../../../web/widgets/use-push.ts";
 import type { OverviewData } from "../view/assigns.ts";
-import { crashOfLeader, cures, otherFaults } from "./cluster-actions.ts";
+import {
+  crashToggle,
+  cures,
+  handwritingToggle,
+  type Offer,
+  otherFaults,
+  type Toggle,
+  trafficToggle,
+} from "./cluster-actions.ts";
+import { ClusterCaption } from "./cluster-caption.tsx";
 import { type SlowMotionControls, useStory } from "./use-story.ts";
 import "./cluster-card.css";
 
@@ -28,13 +40,19 @@ const Menu = lazyComponent(async () => (await import("../../../web/aria/menu.tsx
 });
 
 /** Further cures are in the menu. */
-const CURES_SHOWN = 2;
+const CURES_SHOWN = 1;
 
 type ActProps = Pick<PageProps<"overview">, "act"> & { readonly picture: ClusterPictureData };
 
 export function ClusterCard(props: PageProps<"overview"> & { readonly data: OverviewData }): ReactNode {
   const { data, assigns, act, select, selection, playing, drawTimeUs } = props;
-  const { picture, story } = data;
+  const { picture, loop } = data;
+  const { requests } = assigns;
+  const { story, told, marks } = useMemo(() => {
+    const now = toldNow({ data, requests });
+    const marks = data.loop === null ? undefined : marksOf(data.picture, data.loop, now);
+    return { story: storyOf({ data, requests }), told: now, marks };
+  }, [data, requests]);
   const slowMotion = useStory(story);
   const speed = useRun((run) => run.slowMotion ?? run.speed) ?? 1;
   const push = usePush(props);
@@ -48,34 +66,25 @@ export function ClusterCard(props: PageProps<"overview"> & { readonly data: Over
   const { cuts } = picture;
   const ground = useCallback((layout: ClusterLayout) => <CutLayer {...{ layout, cuts, act }} />, [cuts, act]);
   const buttons = (
-    <div className="cluster-buttons">
-      {cures(picture)
-        .slice(0, CURES_SHOWN)
-        .map(({ title, action }) => (
-          <Button key={action.kind} onPress={() => act(action)}>
-            {title}
-          </Button>
-        ))}
-      <FaultMenu {...{ picture, act, slowMotion }} />
-      <CrashButton {...{ picture, act }} isStarting={data.figures.health.word === "Starting"} />
-    </div>
+    <Actions
+      {...{ picture, loop, act, slowMotion }}
+      clients={requests?.clients}
+      isStarting={data.figures.health.word === "Starting"}
+    />
   );
   return (
     <Card title="Cluster" action={buttons}>
-      {story === null ? (
-        <p className="cluster-invitation">
-          The leader orders every decision, and moves agents off lost machines. Crash it, or drag across the
-          links to cut them.
-        </p>
+      {told === null ? (
+        <p className="cluster-invitation">{INVITATIONS[loop === null ? "faults" : "tuning"]}</p>
       ) : (
-        <StoryLine story={story} onWhy={select} />
+        <StoryLine story={told.story} onWhy={select} />
       )}
+      {loop === null ? null : <ClusterCaption {...{ loop, told }} clients={requests?.clients} />}
       <div className="cluster-container">
         <ClusterPicture
           data={picture}
-          requests={assigns.requests}
           onNode={select}
-          {...{ onAgent, selection, playing, drawTimeUs, speed, ground }}
+          {...{ requests, marks, onAgent, selection, playing, drawTimeUs, speed, ground }}
         />
         <SlowMotionBar {...slowMotion} />
       </div>
@@ -84,25 +93,88 @@ export function ClusterCard(props: PageProps<"overview"> & { readonly data: Over
   );
 }
 
-/** Pressed before the first election, it waits for the leader. */
-function CrashButton({ picture, act, isStarting }: ActProps & { readonly isStarting: boolean }): ReactNode {
-  const [isWaiting, setIsWaiting] = useState(false);
-  const crash = crashOfLeader(picture);
-  useEffect(() => {
-    if (!isWaiting || crash === undefined) return;
-    setIsWaiting(false);
-    act(crash);
-  }, [isWaiting, crash, act]);
+const INVITATIONS = {
+  faults:
+    "The leader orders every decision, and moves agents off lost machines. Crash it, or drag across the links to cut them.",
+  tuning:
+    "The agents try other settings, pool what they measure, and vote. Give them a problem with a button above, or drag across the links to cut them.",
+} as const;
+
+interface ActionsProps extends ActProps, Pick<OverviewData, "loop"> {
+  readonly clients: PictureClients | undefined;
+  readonly isStarting: boolean;
+  readonly slowMotion: SlowMotionControls;
+}
+
+function Actions({ picture, loop, clients, act, isStarting, slowMotion }: ActionsProps): ReactNode {
+  const traffic = trafficToggle(clients);
+  const give = (action: Action | undefined): void => void (action && act(action));
   return (
-    // Not `disabled` during the election that it causes: the button would lose the focus.
+    <div className="cluster-buttons">
+      {otherCures(picture)
+        .slice(0, CURES_SHOWN)
+        .map(({ title, action }) => (
+          <Button key={action.kind} onPress={() => act(action)}>
+            {title}
+          </Button>
+        ))}
+      <ToggleButton toggle={traffic} act={give} isPrimary />
+      <ToggleButton toggle={handwritingToggle(loop)} act={give} />
+      <CrashButton {...{ picture, act, isStarting }} isPrimary={traffic === undefined} />
+      <FaultMenu {...{ picture, act, slowMotion }} />
+    </div>
+  );
+}
+
+/** A restart is the reverse of the crash, and has its button. */
+function otherCures(picture: ClusterPictureData): readonly (Offer & { readonly action: Action })[] {
+  return cures(picture).filter(({ action }) => action.kind !== "restart_node");
+}
+
+interface ToggleProps {
+  readonly toggle: Toggle | undefined;
+  readonly act: (action: Action | undefined) => void;
+  readonly isPrimary?: boolean;
+  readonly isUnavailable?: boolean;
+}
+
+function ToggleButton({ toggle, act, isPrimary = false, isUnavailable }: ToggleProps): ReactNode {
+  if (toggle === undefined) return null;
+  return (
+    // Not `disabled` during an election: the button would lose the focus.
     <button
       type="button"
-      className="button button-primary"
-      aria-disabled={isWaiting || (crash === undefined && !isStarting)}
-      onClick={() => (crash === undefined ? setIsWaiting(isStarting) : act(crash))}
+      className={`button button-${isPrimary || toggle.isReverse ? "primary" : "plain"}`}
+      title={toggle.hint}
+      data-action={toggle.action?.kind}
+      aria-disabled={isUnavailable}
+      // The second click of a double click would undo the first.
+      onClick={({ detail }) => detail < 2 && act(toggle.action)}
     >
-      Crash the leader's machine
+      {toggle.title}
     </button>
+  );
+}
+
+/** Pressed before the first election, it waits for the leader. */
+function CrashButton(
+  props: ActProps & { readonly isStarting: boolean; readonly isPrimary: boolean },
+): ReactNode {
+  const { picture, act, isStarting, isPrimary } = props;
+  const [isWaiting, setIsWaiting] = useState(false);
+  const toggle = crashToggle(picture);
+  const { action } = toggle;
+  useEffect(() => {
+    if (!isWaiting || action === undefined) return;
+    setIsWaiting(false);
+    act(action);
+  }, [isWaiting, action, act]);
+  return (
+    <ToggleButton
+      {...{ toggle, isPrimary }}
+      act={(chosen) => (chosen === undefined ? setIsWaiting(isStarting) : act(chosen))}
+      isUnavailable={isWaiting || (action === undefined && !isStarting)}
+    />
   );
 }
 
@@ -120,10 +192,10 @@ function FaultMenu({
   }));
   const pace = {
     title: `Turn slow motion ${slowMotion.isWanted ? "off" : "on"}`,
-    description: "Whether time slows by itself after your faults",
+    description: "Whether time slows by itself after your actions",
     run: () => slowMotion.setWanted(!slowMotion.isWanted),
   };
-  const repairs = cures(picture)
+  const repairs = otherCures(picture)
     .slice(CURES_SHOWN)
     .map(({ title, action }) => ({ title, description: action.target, run: () => act(action) }));
   const groups = [

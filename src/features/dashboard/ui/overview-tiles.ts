@@ -1,6 +1,6 @@
 /** The overview's four tiles. Each is neutral while all is well. */
 
-import type { PictureRequests } from "../../../analysis/cluster/picture-data.ts";
+import type { PictureClients, PictureRequests } from "../../../analysis/cluster/picture-data.ts";
 import type { TableBaselines } from "../../../platform/mabeam/scoring/index.ts";
 import type { Stat } from "../../../web/parts/stat-cards.tsx";
 import { baselinesText } from "../../../web/picture/score.ts";
@@ -16,15 +16,50 @@ export function tilesOf(
   baselines?: TableBaselines,
 ): readonly Stat[] {
   const { health, alertsFiring } = figures;
+  const healthTile = {
+    ...healthStat(health),
+    detail: causeOf(health) ?? `${counted(alertsFiring, "alert")} firing`,
+  };
+  if (requests?.clients !== undefined)
+    return [
+      healthTile,
+      latencyTile(requests.clients),
+      failuresTile(requests, requests.clients),
+      agentsTile(figures),
+    ];
   return [
     leaderTile(figures),
-    {
-      ...healthStat(health),
-      detail: health.cause ?? `${counted(alertsFiring, "alert")} firing`,
-    },
+    healthTile,
     agentsTile(figures),
     requests === undefined ? scoreTile(figures, baselines) : requestsTile(requests),
   ];
+}
+
+/** The tiles beside it say which objectives. */
+function causeOf({ cause }: Figures["health"]): string | undefined {
+  return cause?.replace(/^request \w+ objective missed.*/, "objective missed");
+}
+
+function latencyTile({ p95Ms, objectiveMs }: PictureClients): Stat {
+  const isLate = p95Ms !== null && p95Ms > objectiveMs;
+  return {
+    label: "p95 latency",
+    value: p95Ms === null ? "–" : `${formatCount(Math.round(p95Ms))}\u00a0ms`,
+    detail: `${isLate ? "over" : "objective"} ${objectiveMs} ms`,
+    hint: "95% of the answers that the clients got in the last second came within this time",
+    tone: isLate ? "bad" : undefined,
+  };
+}
+
+function failuresTile(requests: PictureRequests, { failed, succeeded }: PictureClients): Stat {
+  const earlier = `${formatCount(requests.failed)} in 60 s`;
+  return {
+    label: "Failed requests",
+    value: `${failed === 0 ? 0 : Math.max(1, Math.round((100 * failed) / (failed + succeeded)))}%`,
+    detail: failed > 0 ? `${formatCount(failed)} a second` : earlier,
+    hint: `In the last second, as the clients outside the cluster count them; ${earlier}`,
+    tone: failed > 0 ? "bad" : undefined,
+  };
 }
 
 function leaderTile({ quorum, health }: Figures): Stat {
@@ -77,8 +112,7 @@ function scoreTile({ metric, accuracy, baseline }: Figures, baselines: TableBase
   };
 }
 
-const REQUEST_HINTS: Readonly<Record<PictureRequests["countedBy"], string>> = {
-  clients: "As the clients outside the cluster count them",
+const REQUEST_HINTS: Readonly<Partial<Record<PictureRequests["countedBy"], string>>> = {
   balancer: "As the load balancer counts them",
   gateways:
     "Each node has its own clients, which stop with it. The others' requests go to the replicas that still answer.",

@@ -1,6 +1,7 @@
 /** Connects the overview's story to the shell: it sets the pace of the run, and its sentence is the headline. */
 import { useEffect, useLayoutEffect, useRef, useState } from "react";
 import type { Story } from "../../../analysis/cluster/story.ts";
+import { storyOf } from "../../../web/picture/cluster/overview-story.ts";
 import { pageOutcome } from "../../../web/shell/page-outcome.ts";
 import { useSession } from "../../../web/shell/session-context.tsx";
 import { runStore, uiStore } from "../../../web/state/hooks.ts";
@@ -26,7 +27,7 @@ export function useStory(story: Story | null): SlowMotionControls {
     const controller = createSlowMotion({
       session,
       runStore,
-      storyIn: ({ assigns }) => assigns.overview?.data?.story,
+      storyIn: ({ assigns }) => storyOf(assigns.overview),
       isAutomatic: () => wanted.current && !uiStore.getState().display.lock.includes("speed"),
     });
     slowMotion.current = controller;

@@ -2,6 +2,7 @@
 
 import type { ClusterPictureData, PictureRequests } from "../../../analysis/cluster/picture-data.ts";
 import type { Story } from "../../../analysis/cluster/story.ts";
+import type { TuningData } from "../../../analysis/cluster/tuning-data.ts";
 import type { OverviewAdditions } from "../../../host/assigns/overview.ts";
 import type {
   AgentReading,
@@ -45,7 +46,10 @@ export interface OverviewData {
   /** Null while all flags of the roadmap are on. */
   readonly debt: { readonly stage: number; readonly flagsOff: number } | null;
   readonly picture: ClusterPictureData;
+  /** Of the newest fault or cure. */
   readonly story: Story | null;
+  /** Null in edition 1. */
+  readonly loop: TuningData | null;
   readonly predictions: Predictions | null;
 }
 

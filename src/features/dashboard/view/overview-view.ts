@@ -1,6 +1,7 @@
 /** The overview: headline figures, the cluster with the story of its last fault, variables and predictions. */
 
 import { readClusterPicture } from "../../../analysis/cluster/read-picture.ts";
+import { readTuningData } from "../../../analysis/cluster/read-tuning-data.ts";
 import { readStory } from "../../../analysis/cluster/story.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { type LiveView, textParam, type ViewParams } from "../../../host/live-view.ts";
@@ -50,6 +51,7 @@ function readOverview(run: Run, params: ViewParams): OverviewData {
     history: readHistory(run, NETWORK_VARIABLES),
     picture,
     story: readStory(run, picture),
+    loop: readTuningData(run),
     predictions: predictionsOf(nodes, agents, textParam(params, "agent"), PREDICTIONS_SHOWN),
   };
 }

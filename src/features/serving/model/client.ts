@@ -70,7 +70,7 @@ export type Client = Caller & {
 
 export interface ClientConfig {
   readonly requestsPerSecond: number;
-  readonly isVarying: boolean;
+  readonly isVarying?: boolean;
   readonly validationRows: number;
   readonly latencyObjectiveUs: number;
 }

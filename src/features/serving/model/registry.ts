@@ -6,7 +6,14 @@
 import { type DeclaredEvents, type EventName, isTagged, type Term } from "../../../engine/kernel/index.ts";
 import type { Applied, AppliedEntry, StateMachine } from "../../../platform/foundation/consensus/index.ts";
 import type { ModelShape } from "../../../platform/mabeam/learning/index.ts";
-import { addTally, type CanaryRules, judgeCanary, NO_TALLIES, TOLERANCE, type Tallies } from "./canary-analysis.ts";
+import {
+  addTally,
+  type CanaryRules,
+  judgeCanary,
+  NO_TALLIES,
+  type Tallies,
+  TOLERANCE,
+} from "./canary-analysis.ts";
 import type { SERVING_EVENTS } from "./events.ts";
 import { type Labelled, withExample } from "./labelled.ts";
 import { IGNORES_VERDICT, MODEL_REGISTRY, OVERWRITES_VERSION } from "./names.ts";
@@ -198,7 +205,11 @@ function rescore(before: Registry, version: number, rescored: Rescored): Step {
   const { stable } = before;
   if (stable?.version !== version) return "that version is no longer the stable one";
   const { score } = rescored;
-  const scored = { ...before, history: withStatus(before, stable, { score }), stable: { ...stable, ...rescored } };
+  const scored = {
+    ...before,
+    history: withStatus(before, stable, { score }),
+    stable: { ...stable, ...rescored },
+  };
   // The canary has learnt the old data too. Telling two equally bad models apart would hold up a good one for long.
   const isCanaryOutdated = (stable.score ?? score) - score > TOLERANCE;
   const history = withStatus(scored, before.canary, { status: "replaced" });

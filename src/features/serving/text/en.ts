@@ -1,5 +1,6 @@
 /** English sentences for the events of this feature. */
 
+import type { Term } from "../../../engine/kernel/index.ts";
 import type { MessagesFor } from "../../../engine/world/messages.ts";
 import { TUNING_MESSAGES } from "../../../platform/cluster/index.ts";
 import { TOLERANCE } from "../model/canary-analysis.ts";
@@ -19,6 +20,11 @@ function plainResult(result: string): string {
   return `${result.replace(constraint, "the share of failed requests")}${note}`;
 }
 
+/** A version is not judged by the wait in the queue, so its "late responses" can be 0% while the clients' are not. */
+function verdictFields(version: Term, reason: Term): Readonly<Record<string, Term>> {
+  return { version, reason: String(reason).replace("late responses", "slow inference") };
+}
+
 export const en = {
   "tuning.trial_ended": {
     ...TUNING_MESSAGES["tuning.trial_ended"],
@@ -29,13 +35,18 @@ export const en = {
     "Model version {version} from {source} is the canary, with {percent}% of the requests.",
   "serving.promoted": {
     importance: 2,
+    fields: ({ data }) => verdictFields(data.version, data.reason),
     operator: {
       by: "reason",
       cases: { [BY_USER]: "Model version {version} was promoted: {reason}." },
       otherwise: `Model version {version} was promoted: {reason}. The tolerance is at most ${100 * TOLERANCE} percentage points.`,
     },
   },
-  "serving.rolled_back": { operator: "Model version {version} was rolled back: {reason}.", importance: 3 },
+  "serving.rolled_back": {
+    operator: "Model version {version} was rolled back: {reason}.",
+    importance: 3,
+    fields: ({ data }) => verdictFields(data.version, data.reason),
+  },
   "serving.rescored":
     "The data have changed: model version {version} now has a validation accuracy of {percent}%.",
   "serving.labelled": "The agents now also train on your example, with the label {label}.",

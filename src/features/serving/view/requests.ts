@@ -1,22 +1,31 @@
 /** The clients' requests as the overview draws and counts them. */
 
-import type { PictureRequests } from "../../../analysis/cluster/picture-data.ts";
-import { readObservations } from "../../../engine/kernel/index.ts";
+import type {
+  PictureClients,
+  PictureQueue,
+  PictureRequests,
+} from "../../../analysis/cluster/picture-data.ts";
+import { type Node, readObservations } from "../../../engine/kernel/index.ts";
 import { sumBy } from "../../../engine/numeric/index.ts";
 import type { World } from "../../../engine/world/world.ts";
 import type { ViewExtension } from "../../../host/live-view.ts";
 import { outsideNode, readServerState } from "../../../platform/cluster/index.ts";
-import { RECENT_FAILURES } from "../model/client.ts";
+import type { ServingParameters } from "../feature.ts";
+import { type Client, RECENT_FAILURES } from "../model/client.ts";
+import type { Gateway } from "../model/gateway.ts";
 import { type GatewayCounts, MISHAPS, WINDOW_US } from "../model/gateway-counts.ts";
-import { GATEWAY } from "../model/names.ts";
-import { clientNode } from "../read-clients.ts";
-import { readTraffic } from "../readings.ts";
+import { FAILURE_PENALTY_US } from "../model/metrics.ts";
+import { CLIENT, GATEWAY, REQUESTS_PER_SECOND_MAX } from "../model/names.ts";
+import { NO_COUNTS } from "../model/traffic.ts";
+import { clientNode, latencyQuantileMs, readLastSecond } from "../read-clients.ts";
+import { readRegistry, readTraffic } from "../readings.ts";
 
 export function createRequestsExtension(): ViewExtension<"overview"> {
   return ({ world }) => ({ requests: readRequests(world) });
 }
 
-function readRequests({ nodes, nowUs, network }: World): PictureRequests {
+function readRequests(world: World): PictureRequests {
+  const { nodes, nowUs, network } = world;
   const outside = nodes[0] && outsideNode(nodes[0]);
   const source = nodes[outside ?? -1];
   const answered = nodes.map((node) => {
@@ -39,10 +48,49 @@ function readRequests({ nodes, nowUs, network }: World): PictureRequests {
     const counts = Array.from({ length: RECENT_FAILURES.keysKept }, (_, ago) =>
       readObservations<number>([clients], RECENT_FAILURES, ownSecond - ago),
     );
-    return { answered, retried, failed: sumBy(counts.flat(), (count) => count), countedBy: "clients" };
+    const failed = sumBy(counts.flat(), (count) => count);
+    return { answered, retried, failed, countedBy: "clients", clients: clientsOn(clients, world) };
   }
   const balanced = readTraffic(nodes);
   return balanced === undefined
     ? { answered, retried, failed: mishaps.length - retried, countedBy: "gateways" }
     : { answered, retried, failed: balanced.failed, countedBy: "balancer" };
+}
+
+/** In standard deviations of a Poisson count. */
+const BEYOND_CHANCE = 4;
+
+function clientsOn(node: Node, { nodes, nowUs, parameters }: World): PictureClients {
+  const { requestsPerSecond, latencyObjectiveMs } = parameters as ServingParameters;
+  const last = readLastSecond(nodes, nowUs) ?? NO_COUNTS;
+  const perSecond = readServerState<Client>(node, CLIENT)?.requestsPerSecond ?? Number(requestsPerSecond);
+  // The count lags a new rate by up to two seconds, in which the queues already show it.
+  const isOutdated = last.sent > 0 && Math.abs(last.sent - perSecond) > BEYOND_CHANCE * Math.sqrt(perSecond);
+  return {
+    sentPerSecond: isOutdated ? Math.round(perSecond) : last.sent,
+    load: { perSecond, normal: Number(requestsPerSecond), max: REQUESTS_PER_SECOND_MAX },
+    p95Ms: latencyQuantileMs({ ...last, failed: 0 }, 0.95),
+    objectiveMs: Number(latencyObjectiveMs),
+    succeeded: last.latencyUs.count,
+    failed: last.failed,
+    penaltyMs: FAILURE_PENALTY_US / 1_000,
+    servedScore: readRegistry(nodes)?.stable?.score ?? null,
+    queues: nodes.map(queueOn),
+  };
+}
+
+function queueOn(node: Node): PictureQueue | null {
+  const gateway = readServerState<Gateway>(node, GATEWAY);
+  if (gateway === undefined) return null;
+  const { queue, sent, settings, lastWindow } = gateway;
+  const latenciesUs = lastWindow.flatMap((one) => (one.isFailed ? [] : one.latencyUs)).sort((a, b) => a - b);
+  const p95Us = latenciesUs[Math.ceil(0.95 * latenciesUs.length) - 1];
+  return {
+    waiting: queue.length,
+    capacity: settings.poolSize,
+    batchSize: settings.batchSize,
+    computing: sent.find(({ isComputing }) => isComputing)?.requests.length ?? 0,
+    p95Ms: p95Us === undefined ? null : Math.round(p95Us / 1_000),
+    failedShare: (lastWindow.length - latenciesUs.length) / (lastWindow.length || 1),
+  };
 }

@@ -2,8 +2,8 @@
 
 import { memoizeByObject } from "../../../engine/base/index.ts";
 import type { HookValue } from "../../foundation/hooks/index.ts";
-import { currentRows, type DataReader, DRIFT } from "../../mabeam/agents/index.ts";
-import { slanted } from "../../mabeam/learning/index.ts";
+import { currentRows, type DataReader, DRIFT, hasDrifted } from "../../mabeam/agents/index.ts";
+import { type Dataset, slanted } from "../../mabeam/learning/index.ts";
 import { whyHandwritingIsFixed } from "./handwriting-actions.ts";
 import type { PlatformParameters } from "./parameters.ts";
 import { type LearningTask, taskOf } from "./task.ts";
@@ -26,4 +26,26 @@ export function handwritingHooks(parameters: PlatformParameters): readonly HookV
 export function currentTaskOf(where: DataReader | undefined): LearningTask {
   const task = taskOf(where);
   return where === undefined || currentRows(where, task.heldOut) === task.heldOut ? task : slantedTask(task);
+}
+
+/** Those that are plain to read at 8 × 8 pixels, upright and slanted. */
+const SHOWN_LABELS = [0, 1, 4];
+
+/** One hexadecimal digit of ink for each pixel. */
+function pixelsOf({ features, featureCount }: Dataset, row: number): string {
+  const inks = features.subarray(row * featureCount, (row + 1) * featureCount);
+  return Array.from(inks, (ink) => Math.round(15 * ink).toString(16)).join("");
+}
+
+/** A few validation rows in both handwritings: none while it is the original one, and undefined where it cannot change. */
+export function readDriftedDigits(
+  [node]: readonly DataReader[],
+  parameters: PlatformParameters,
+): readonly { readonly label: number; readonly before: string; readonly after: string }[] | undefined {
+  if (node === undefined || whyHandwritingIsFixed(parameters) !== undefined) return undefined;
+  const { heldOut } = taskOf(node);
+  return (hasDrifted(node) ? SHOWN_LABELS : []).map((label) => {
+    const row = heldOut.labels.indexOf(label);
+    return { label, before: pixelsOf(heldOut, row), after: pixelsOf(slantedOnce(heldOut), row) };
+  });
 }

@@ -5,7 +5,7 @@ import { Control } from "../control.tsx";
 import { betweenRims, type Point, pathData, pointOn } from "../geometry.ts";
 import { Flow, Link, Token } from "../links.tsx";
 import { Badge, Box, Label } from "../shapes.tsx";
-import { CLIENT_BOX, type ClusterLayout, linkPath, movePath } from "./layout.ts";
+import { CLIENT_BOX, type ClusterLayout, linkPath, movePath, type Sides } from "./layout.ts";
 import { outsideTrouble } from "./wording.ts";
 
 interface LayerProps {
@@ -24,7 +24,32 @@ const GRANTED = <Badge at={{ x: 0, y: 0 }} sign="tick" tone="vote" radius={8} />
 /** With more nodes, the strokes through the cut links would fill the picture. */
 const STRUCK_NODES_MAX = 9;
 
-export function Links({ data, layout, speed }: MovingProps): ReactNode {
+/** A pale ground under each side of a partition. */
+export function SideGrounds({ data, layout, sides }: LayerProps & { readonly sides: Sides }): ReactNode {
+  if (sides.length === 1) return null;
+  return sides.map((side) => {
+    const points = side.map((node) => layout.points[node] as Point);
+    const d = points.flatMap((a) => points.map((b) => `M${a.x} ${a.y}L${b.x} ${b.y}`)).join("");
+    const hasLeader = data.leader !== null && side.includes(data.leader);
+    return (
+      <path
+        key={side.join()}
+        className="cluster-side"
+        data-tone={hasLeader ? "neutral" : "warning"}
+        d={d}
+        strokeWidth={2 * layout.radius + 18}
+      />
+    );
+  });
+}
+
+/** Without `hasHeartbeats` the links are left to other messages. */
+export function Links({
+  data,
+  layout,
+  speed,
+  hasHeartbeats,
+}: MovingProps & { readonly hasHeartbeats: boolean }): ReactNode {
   const { nodes, cuts, leader } = data;
   const cut = new Set(cuts.map((pair) => pair.join()));
   const isUp = (index: number): boolean => nodes[index]?.status !== "down";
@@ -38,7 +63,8 @@ export function Links({ data, layout, speed }: MovingProps): ReactNode {
   const candidates = nodes.flatMap(({ role, status, isCutOff }, i) =>
     role === "candidate" && status === "up" && !isCutOff ? i : [],
   );
-  const followers = leader === null ? [] : peersOf(leader).filter((to) => nodes[to]?.timer === null);
+  const followers =
+    leader === null || !hasHeartbeats ? [] : peersOf(leader).filter((to) => nodes[to]?.timer === null);
   return (
     <>
       <path className="cluster-mesh" d={pathOf(pairs.filter(([a, b]) => isOpen(a, b)))} />

@@ -11,12 +11,14 @@ import type { Point } from "../geometry.ts";
 import { AgentShape, Badge, type Fill, Label, NodeShape, type Sign } from "../shapes.tsx";
 import type { Tone } from "../tone.ts";
 import { type ClusterLayout, layoutAgents } from "./layout.ts";
+import type { TuningMarks } from "./tuning-marks.ts";
 import { numberOf, scoreText, stateOf } from "./wording.ts";
 
 export interface NodeProps {
   readonly data: ClusterPictureData;
   readonly layout: ClusterLayout;
   readonly index: number;
+  readonly marks?: TuningMarks | undefined;
   /** The name of a node or an agent. */
   readonly selection?: string | null | undefined;
   readonly onNode?: ((name: string) => void) | undefined;
@@ -36,25 +38,35 @@ const NODE_LOOKS: Readonly<Record<string, Look>> = {
 const ORIGIN: Point = { x: 0, y: 0 };
 /** A smaller node has room for its name only. */
 const ROOMY_RADIUS = 42;
+const LEADER_RADIUS = 34;
 /** A smaller agent has no text, and is too small to press. */
 const AGENT_TEXT_RADIUS = 12;
 
-export function ClusterNode({ data, layout, index, selection, onNode, onAgent }: NodeProps): ReactNode {
+export function ClusterNode({
+  data,
+  layout,
+  index,
+  marks,
+  selection,
+  onNode,
+  onAgent,
+}: NodeProps): ReactNode {
   const { name, timer, status, isCutOff } = data.nodes[index] as PictureNode;
   const [at, radius, state] = [layout.points[index] as Point, layout.radius, stateOf(data, index)];
   const [tone, fill] =
     isCutOff && status === "up" ? (["warning", "plain"] as const) : (NODE_LOOKS[state] ?? []);
-  const isRoomy = radius >= ROOMY_RADIUS;
+  const isTrial = marks?.trial?.nodes.includes(index) === true && status === "up";
+  const isNamed = state !== "" && radius >= (state === "leader" ? LEADER_RADIUS : ROOMY_RADIUS);
   const body = (
-    <NodeShape {...{ at, radius, tone, fill }}>
+    <NodeShape {...{ at, radius, fill }} tone={tone ?? (isTrial ? "good" : undefined)}>
       {selection === name ? <circle className="cluster-selected" r={radius - 4} /> : null}
       <Label at={{ x: 0, y: 0.54 * radius }} size={Math.max(9, Math.min(13, 0.22 * radius))}>
         <tspan fontWeight={700}>{name}</tspan>
-        {isRoomy && state !== "" ? <tspan fontWeight={fill === undefined ? 400 : 700}> {state}</tspan> : null}
+        {isNamed ? <tspan fontWeight={fill === undefined ? 400 : 700}> {state}</tspan> : null}
       </Label>
     </NodeShape>
   );
-  const figures = figuresOn(data, index);
+  const figures = figuresOn(data, index, marks);
   const places = layoutAgents(radius, figures.length);
   return (
     <g data-node={name} data-state={state}>
@@ -102,10 +114,15 @@ interface Figure {
   readonly state: string;
   readonly look: Look;
   readonly sign?: Sign;
+  readonly signTone?: Tone;
 }
 
 /** The node's own agents, its stale copies, and on a crashed node those that died with it. */
-function figuresOn(data: ClusterPictureData, index: number): readonly Figure[] {
+function figuresOn(
+  data: ClusterPictureData,
+  index: number,
+  marks: TuningMarks | undefined,
+): readonly Figure[] {
   const { status } = data.nodes[index] as PictureNode;
   return data.agents.flatMap((agent): Figure | [] => {
     const numbered = { name: agent.name, text: numberOf(agent) };
@@ -114,8 +131,19 @@ function figuresOn(data: ClusterPictureData, index: number): readonly Figure[] {
     if (agent.staleCopies.includes(index))
       return { ...numbered, state: "stale copy, fenced", look: ["warning", "dashed"] };
     if (agent.node !== index) return [];
-    return { ...numbered, ...(status === "paused" ? PAUSED : figureOf(agent, data.metric)) };
+    if (status === "paused") return { ...numbered, ...PAUSED };
+    return withMarks({ ...numbered, ...figureOf(agent, data.metric) }, agent, marks);
   });
+}
+
+function withMarks(figure: Figure, { name, score }: PictureAgent, marks: TuningMarks | undefined): Figure {
+  if (marks === undefined || figure.sign !== undefined) return figure;
+  const isLow = score !== null && score < (marks.lowScore ?? Number.NEGATIVE_INFINITY);
+  const scored: Figure = isLow ? { ...figure, look: ["bad", "tint"] } : figure;
+  const { decision } = marks.votes.find(({ agent, stage }) => agent === name && stage === "counted") ?? {};
+  if (decision !== "accept" && decision !== "reject") return scored;
+  const [side, sign] = decision === "accept" ? (["for", "tick"] as const) : (["against", "cross"] as const);
+  return { ...scored, state: `${figure.state}, voted ${side}`, sign, signTone: "vote" };
 }
 
 const PAUSED = { state: "paused with its node", look: ["quiet", "tint"] } as const;
@@ -139,7 +167,7 @@ function figureOf(
 function Agent(
   props: Figure & Pick<NodeProps, "selection" | "onAgent"> & { readonly at: Point; readonly radius: number },
 ): ReactNode {
-  const { name, text, state, look, sign, at, radius, selection, onAgent } = props;
+  const { name, text, state, look, sign, signTone, at, radius, selection, onAgent } = props;
   const hasText = radius >= AGENT_TEXT_RADIUS;
   const shape = (
     <AgentShape {...{ at, radius }} tone={look[0]} fill={look[1]}>
@@ -149,7 +177,9 @@ function Agent(
           {text}
         </Label>
       ) : null}
-      {sign && hasText ? <Badge at={{ x: 0.6 * radius, y: -0.8 * radius }} sign={sign} radius={7} /> : null}
+      {sign && hasText ? (
+        <Badge at={{ x: 0.6 * radius, y: -0.8 * radius }} sign={sign} tone={signTone} radius={7} />
+      ) : null}
     </AgentShape>
   );
   if (onAgent === undefined || !hasText) return <g pointerEvents="none">{shape}</g>;

@@ -1,18 +1,30 @@
 /** The platform's nodes with their agents, elections and faults. It reads no store, so two can stand side by side. */
 import { memo, type ReactNode } from "react";
-import type { ClusterPictureData, PictureRequests } from "../../../analysis/cluster/picture-data.ts";
+import type { PictureRequests } from "../../../analysis/cluster/picture-data.ts";
 import { Ring } from "../gauges.tsx";
 import type { Point } from "../geometry.ts";
 import { Link } from "../links.tsx";
 import { type LegendEntry, Picture } from "../picture.tsx";
-import { AgentShape, Box, Label } from "../shapes.tsx";
-import { HEARTBEAT, Links, Moves, Requests, VOTE_REQUEST, Votes } from "./cluster-links.tsx";
+import { AgentShape, Badge, Box, Label } from "../shapes.tsx";
+import { HEARTBEAT, Links, Moves, Requests, SideGrounds, VOTE_REQUEST, Votes } from "./cluster-links.tsx";
 import { ClusterNode, type NodeProps } from "./cluster-node.tsx";
-import { type ClusterLayout, layoutCluster, layoutNotes, NOTE_HEIGHT } from "./layout.ts";
+import { sidesOf } from "./cuts.ts";
+import { Clients, Lanes } from "./lanes.tsx";
+import {
+  type ClusterLayout,
+  layoutBetween,
+  layoutCluster,
+  layoutLanes,
+  layoutNotes,
+  NOTE_HEIGHT,
+  type Sides,
+} from "./layout.ts";
+import { MEASUREMENT, TuningLayer } from "./tuning-layer.tsx";
+import { useGlide } from "./use-glide.ts";
 import { describeCluster, type Note, notesOn } from "./wording.ts";
 import "./cluster.css";
 
-interface ClusterPictureProps extends Pick<NodeProps, "data" | "selection" | "onNode" | "onAgent"> {
+interface ClusterPictureProps extends Pick<NodeProps, "data" | "marks" | "selection" | "onNode" | "onAgent"> {
   readonly label?: string;
   readonly requests?: PictureRequests | undefined;
   readonly playing: boolean;
@@ -29,28 +41,46 @@ interface ClusterPictureProps extends Pick<NodeProps, "data" | "selection" | "on
 
 /** It fills the container that its parent gives to `.picture`. */
 export const ClusterPicture = memo(function ClusterPicture(props: ClusterPictureProps): ReactNode {
-  const { data, requests, playing, drawTimeUs, selection, onNode, onAgent, speed = 1 } = props;
+  const { data, marks, requests, playing, drawTimeUs, selection, onNode, onAgent, speed = 1 } = props;
+  const clients = requests?.clients;
+  const sides = sidesOf(data.nodes.length, data.cuts);
+  const glide = useGlide(sides);
+  const hasHeartbeats = marks === undefined || (marks.measuring.length === 0 && !marks.isVoting);
   return (
     <Picture
       label={props.label ?? "Nodes and agents"}
-      description={describeCluster(data)}
-      legend={props.isCompact ? [] : legendOf(data, requests !== undefined)}
+      description={describeCluster(data, marks?.notes, clients)}
+      legend={props.isCompact ? [] : legendOf(props, hasHeartbeats)}
       isFluid
       {...{ playing, drawTimeUs }}
     >
       {(canvas) => {
-        const layout = layoutCluster(canvas, data.nodes.length, requests !== undefined);
+        const layoutOf = (some: Sides): ClusterLayout =>
+          clients
+            ? layoutLanes(canvas, some)
+            : layoutCluster(canvas, data.nodes.length, requests !== undefined, some);
+        const layout =
+          glide.share < 1
+            ? layoutBetween(layoutOf(glide.from), layoutOf(sides), glide.share)
+            : layoutOf(sides);
+        const { lanes } = layout;
         return (
           <>
-            <Links {...{ data, layout, speed }} />
-            {requests && <Requests {...{ data, layout, speed, requests, onNode }} />}
+            <SideGrounds {...{ data, layout, sides }} />
+            {requests && clients && lanes && (
+              <Lanes {...{ data, layout, lanes, requests, clients, speed }} trial={marks?.trial} />
+            )}
+            <Links {...{ data, layout, speed, hasHeartbeats }} />
+            {requests && !clients && <Requests {...{ data, layout, speed, requests, onNode }} />}
+            {marks && <TuningLayer {...{ data, layout, marks, speed }} />}
             <Moves {...{ data, layout }} />
             {props.ground?.(layout)}
+            {clients && lanes && <Clients {...{ data, layout, lanes, clients, onNode }} />}
             {data.nodes.map(({ name }, index) => (
-              <ClusterNode key={name} {...{ data, layout, index, selection, onNode, onAgent }} />
+              <ClusterNode key={name} {...{ data, layout, index, marks, selection, onNode, onAgent }} />
             ))}
             <g pointerEvents="none">
-              <Notes {...{ data, layout }} moreNotes={props.moreNotes} />
+              <Notes {...{ data, layout, marks }} moreNotes={props.moreNotes} />
               <Votes {...{ data, layout }} />
             </g>
           </>
@@ -61,10 +91,14 @@ export const ClusterPicture = memo(function ClusterPicture(props: ClusterPicture
 });
 
 function Notes(
-  props: Pick<NodeProps, "data" | "layout"> & Pick<ClusterPictureProps, "moreNotes">,
+  props: Pick<NodeProps, "data" | "layout" | "marks"> & Pick<ClusterPictureProps, "moreNotes">,
 ): ReactNode {
-  const { data, layout, moreNotes } = props;
-  const notes = data.nodes.map((_, index) => [...(moreNotes?.(index) ?? []), ...notesOn(data, index)]);
+  const { data, layout, marks, moreNotes } = props;
+  const notes = data.nodes.map((_, index) => [
+    ...(moreNotes?.(index) ?? []),
+    ...notesOn(data, index),
+    ...(marks?.notes[index] ?? []),
+  ]);
   return layoutNotes(layout, notes).map(({ key, at, width, text, note: { tone } }) => (
     <Box key={key} height={NOTE_HEIGHT} radius={9} {...{ at, width, tone }}>
       <Label at={{ x: width / 2, y: NOTE_HEIGHT / 2 }} size={11} tone={tone} isBold>
@@ -79,15 +113,39 @@ const ACROSS = { from: { x: -10, y: 0 }, to: { x: 10, y: 0 } };
 
 /** Only what the picture shows now. */
 function legendOf(
-  { metric, nodes, agents, cuts, leader }: ClusterPictureData,
-  hasRequests: boolean,
+  { data, requests, marks }: ClusterPictureProps,
+  hasHeartbeats: boolean,
 ): readonly LegendEntry[] {
+  const { metric, nodes, agents, cuts, leader } = data;
   const entry = (isShown: boolean, text: string, mark: ReactNode): LegendEntry | [] =>
     isShown ? { text, mark } : [];
   return [
     entry(true, `agent, ${metric === "r2" ? "R²" : metric}`, <AgentShape at={ORIGIN} radius={9} />),
-    entry(hasRequests, "request", <circle className="picture-dot" data-tone="accent" r={6} />),
-    entry(leader !== null, "heartbeat", <g data-tone="neutral">{HEARTBEAT}</g>),
+    entry(
+      requests !== undefined,
+      "request",
+      <rect
+        className="picture-dot"
+        data-tone="accent"
+        x={-6}
+        y={-6}
+        width={12}
+        height={12}
+        rx={requests?.clients ? 2 : 6}
+      />,
+    ),
+    entry(leader !== null && hasHeartbeats, "heartbeat", <g data-tone="neutral">{HEARTBEAT}</g>),
+    entry(
+      marks !== undefined && marks.measuring.length > 0,
+      "measurements, pooled by the leader",
+      <g data-tone="neutral">{MEASUREMENT}</g>,
+    ),
+    entry(marks?.isVoting === true, "vote on its way", <g data-tone="vote">{VOTE_REQUEST}</g>),
+    entry(
+      marks?.votes.some(({ stage }) => stage === "counted") === true,
+      "vote counted",
+      <Badge at={ORIGIN} sign="tick" tone="vote" />,
+    ),
     entry(
       nodes.some(({ timer }) => timer !== null),
       "election timer",

@@ -1,8 +1,8 @@
 // The geometry of the cluster picture, and what a stroke across it cuts.
 import { expect, test } from "vitest";
 import type { PictureNode } from "../../../analysis/cluster/picture-data.ts";
-import { actionOf, incompleteCut } from "./cuts.ts";
-import { layoutAgents, layoutCluster } from "./layout.ts";
+import { actionOf, incompleteCut, sidesOf } from "./cuts.ts";
+import { layoutAgents, layoutCluster, layoutLanes } from "./layout.ts";
 
 test.each([
   [660, 300],
@@ -43,4 +43,48 @@ test("a stroke that stops short cuts only what it crosses, and the hint names th
   const cutsOf = (others: readonly number[]) => others.map((other) => [0, other] as const);
   expect(incompleteCut({ nodes, cuts: cutsOf([3, 4]) })).toEqual({ bridges: [1, 2], group: [0] });
   expect(incompleteCut({ nodes, cuts: cutsOf([1, 2, 3, 4]) })).toBeUndefined();
+});
+
+const cutOff = (group: readonly number[], count: number) =>
+  Array.from({ length: count }, (_, a) => a).flatMap((a) =>
+    group.flatMap((b) => (group.includes(a) ? [] : [[Math.min(a, b), Math.max(a, b)] as const])),
+  );
+
+test.each([
+  [650, 320],
+  [780, 460],
+  [350, 300],
+])(
+  "in %i × %i, each of up to 20 nodes has a lane that passes no other node, also in a partition",
+  (width, height) => {
+    for (let count = 1; count <= 20; count++)
+      for (const group of count < 4 ? [[]] : [[], [0, 3]]) {
+        const { points, radius, lanes } = layoutLanes(
+          { width, height },
+          sidesOf(count, cutOff(group, count)),
+        );
+        for (const [index, { x, y }] of points.entries()) {
+          expect(Math.min(x - lanes.left - lanes.width, y, width - x, height - y)).toBeGreaterThan(radius);
+          for (const other of points.slice(0, index)) {
+            expect(Math.abs(y - other.y)).toBeGreaterThan(radius);
+            expect(Math.hypot(x - other.x, y - other.y)).toBeGreaterThan(2 * radius);
+          }
+        }
+      }
+  },
+);
+
+test("the sides of a partition move apart, and an incomplete cut moves nothing", () => {
+  expect(sidesOf(5, cutOff([0, 3], 5).slice(1))).toHaveLength(1);
+  const sides = sidesOf(5, cutOff([0, 3], 5));
+  expect(sides).toEqual([
+    [0, 3],
+    [1, 2, 4],
+  ]);
+  const size = { width: 780, height: 460 };
+  const rows = layoutLanes(size, sides).points.map(({ y }) => y);
+  expect(rows[1] - rows[3]).toBeGreaterThan(1.5 * (rows[3] - rows[0]));
+  const ring = layoutCluster({ width: 460, height: 460 }, 5, false, sides).points;
+  const apart = (a: number, b: number) => Math.hypot(ring[a].x - ring[b].x, ring[a].y - ring[b].y);
+  expect(Math.min(apart(0, 1), apart(0, 4), apart(3, 1), apart(3, 4))).toBeGreaterThan(1.5 * apart(0, 3));
 });

@@ -3,6 +3,7 @@ import type { ClusterPictureData } from "../../../analysis/cluster/picture-data.
 import type { Action } from "../../../host/protocol.ts";
 import { type Segment, segmentsCross, turn } from "../../pages/topology/plane.ts";
 import type { Point } from "../geometry.ts";
+import type { Sides } from "./layout.ts";
 
 type Cuts = ClusterPictureData["cuts"];
 
@@ -12,6 +13,21 @@ function isCut(cuts: Cuts, a: number, b: number): boolean {
 
 function nameOf(node: number): string {
   return `n${node + 1}`;
+}
+
+/** In the order of their middle, so that a side moves to the end of the picture that it is nearer to. */
+export function sidesOf(count: number, cuts: Cuts): Sides {
+  let sides: Sides = [];
+  for (let node = 0; node < count; node++) {
+    const reached = sides.filter((side) => side.some((other) => !isCut(cuts, node, other)));
+    sides = [
+      ...sides.filter((side) => !reached.includes(side)),
+      [...reached.flat(), node].sort((a, b) => a - b),
+    ];
+  }
+  const middleOf = (side: readonly number[]): number =>
+    side.reduce((sum, node) => sum + node, 0) / side.length;
+  return sides.toSorted((a, b) => middleOf(a) - middleOf(b) || b.length - a.length);
 }
 
 export function partitionOf(nodes: readonly number[]): Action {

@@ -14,9 +14,27 @@ export interface ClusterLayout extends Size {
   /** Centres, in node order. */
   readonly points: readonly Point[];
   readonly radius: number;
-  /** The centre of the clients' box. */
+  /** The centre of the ring, where the clients' box is in a picture without lanes. */
   readonly client: Point;
+  /** Whether the nodes stand evenly on a ring, in their order. */
+  readonly isRegular: boolean;
+  readonly lanes?: Lanes;
 }
+
+/** Each node has a row of its own, with its queue to the left of all nodes. */
+export interface Lanes {
+  /** Of the queues. */
+  readonly left: number;
+  readonly width: number;
+  readonly batchX: number;
+  /** From one row to the next. */
+  readonly pitch: number;
+  /** The clients are above the queues, and there is no room for batches. */
+  readonly isNarrow: boolean;
+}
+
+/** The groups of nodes that no open link connects. A whole cluster is one. */
+export type Sides = readonly (readonly number[])[];
 
 const RADIUS_MAX = 70;
 const RADIUS_MIN = 4;
@@ -26,28 +44,107 @@ const ASPECT_MAX = 3.4;
 
 export const CLIENT_BOX: Size = { width: 76, height: 36 };
 
-export function layoutCluster(container: Size, count: number, hasClient = false): ClusterLayout {
-  let layout = withRadius(container, count, RADIUS_MAX);
+function whole(count: number): Sides {
+  return [Array.from({ length: count }, (_, node) => node)];
+}
+
+export function layoutCluster(
+  container: Size,
+  count: number,
+  hasClient = false,
+  sides = whole(count),
+): ClusterLayout {
+  let layout = withRadius(container, sides, RADIUS_MAX);
   while (layout.radius > RADIUS_MIN && !fits(layout, hasClient))
-    layout = withRadius(container, count, layout.radius - 1);
+    layout = withRadius(container, sides, layout.radius - 1);
   return layout;
 }
 
-function withRadius({ width, height }: Size, count: number, radius: number): ClusterLayout {
+/** By node, its place in a row in which each side is followed by a gap. */
+function placesOf(sides: Sides, gap: number): readonly number[] {
+  const order = sides.flat();
+  return order.map((_, node) => order.indexOf(node) + gap * sides.findIndex((side) => side.includes(node)));
+}
+
+function withRadius({ width, height }: Size, sides: Sides, radius: number): ClusterLayout {
   const spanY = height - 2 * (radius + MARGIN.y);
   const spanX = Math.min(width - 2 * (radius + MARGIN.x), ASPECT_MAX * Math.max(spanY, radius));
   const [left, top] = [(width - spanX) / 2, radius + MARGIN.y];
+  const [count, isRegular] = [sides.flat().length, sides.length === 1];
   if (count <= 2) {
     const points = (count === 1 ? [width / 2] : [left, left + spanX]).map((x) => ({ x, y: top }));
-    return { width, height, points, radius, client: { x: width / 2, y: height - 30 } };
+    return { width, height, points, radius, isRegular, client: { x: width / 2, y: height - 30 } };
   }
-  const unit = Array.from({ length: count }, (_, i) => onEllipse({ x: 0, y: 0 }, { x: 1, y: 1 }, i, count));
-  const [right, bottom] = [Math.max(...unit.map(({ x }) => x)), Math.max(...unit.map(({ y }) => y))];
+  const gap = isRegular ? 0 : Math.max(1, count / 6);
+  const turns = placesOf(sides, gap).map((place) => place / (count + gap * sides.length));
+  // The ring is turned so that the nodes move as little as possible.
+  const offset = turns.reduce((sum, turn, node) => sum + node / count - turn, 0) / count;
+  const unit = turns.map((turn) => onEllipse({ x: 0, y: 0 }, { x: 1, y: 1 }, turn + offset, 1));
+  const [shareX, shareY] = [shareAmong(unit.map(({ x }) => x)), shareAmong(unit.map(({ y }) => y))];
   const place = ({ x, y }: Point): Point => ({
-    x: Math.round(left + (spanX * (x + right)) / (2 * right)),
-    y: Math.round(top + (spanY * (y + 1)) / (bottom + 1)),
+    x: Math.round(left + spanX * shareX(x)),
+    y: Math.round(top + spanY * shareY(y)),
   });
-  return { width, height, points: unit.map(place), radius, client: place({ x: 0, y: 0 }) };
+  return { width, height, points: unit.map(place), radius, isRegular, client: place({ x: 0, y: 0 }) };
+}
+
+/** From 0 at the lowest of the values to 1 at the highest. */
+function shareAmong(values: readonly number[]): (value: number) => number {
+  const [low, high] = [Math.min(...values), Math.max(...values)];
+  return (value) => (high - low < 1e-6 ? 0.5 : (value - low) / (high - low));
+}
+
+const LANE_RADIUS_MAX = 56;
+const NARROW_PX = 520;
+/** In rows. */
+const LANE_GAP = 0.9;
+
+/** The nodes stand on an ellipse, to the left and the right in turn, so that a stroke can separate any two rows. */
+export function layoutLanes({ width, height }: Size, sides: Sides): ClusterLayout {
+  const isNarrow = width < NARROW_PX;
+  const ringLeft = Math.round(isNarrow ? 0.36 * width : width - Math.max(240, Math.min(420, 0.45 * width)));
+  const [rows, order] = [placesOf(sides, LANE_GAP), sides.flat()];
+  const shareY = shareAmong(rows);
+  const across = rows.map(
+    (row, node) =>
+      (order.indexOf(node) % 2 === 0 ? -1 : 1) * Math.sqrt(1 - 0.94 * (2 * shareY(row) - 1) ** 2),
+  );
+  const shareX = shareAmong(across);
+  const left = isNarrow ? 12 : 132;
+  const queueWidth = isNarrow ? ringLeft - left - 14 : Math.min(200, ringLeft - left - 88);
+  for (let radius = LANE_RADIUS_MAX; ; radius--) {
+    const top = Math.max(radius + MARGIN.y, isNarrow ? 46 : 0);
+    const [spanX, spanY] = [
+      width - ringLeft - 2 * radius - MARGIN.x,
+      height - top - Math.max(radius + MARGIN.y, 30),
+    ];
+    const points = rows.map((row, node) => ({
+      x: Math.round(ringLeft + radius + spanX * shareX(across[node] as number)),
+      y: Math.round(top + spanY * shareY(row)),
+    }));
+    const pitch = Math.round(rows.length === 1 ? height : spanY / Math.max(...rows));
+    const isApart = points.every((a, i) => points.slice(i + 1).every((b) => apart(a, b) >= 2.3 * radius));
+    if (radius > RADIUS_MIN && !(isApart && pitch >= radius + 4)) continue;
+    const lanes = {
+      left,
+      width: queueWidth,
+      batchX: Math.round((left + queueWidth + ringLeft) / 2),
+      pitch,
+      isNarrow,
+    };
+    const client = { x: Math.round((ringLeft + width) / 2), y: Math.round(top + spanY / 2) };
+    return { width, height, points, radius, client, isRegular: false, lanes };
+  }
+}
+
+/** `share` is 0 at `from` and 1 at `to`. */
+export function layoutBetween(from: ClusterLayout, to: ClusterLayout, share: number): ClusterLayout {
+  const mixed = (a: number, b: number): number => a + share * (b - a);
+  const points = to.points.map(({ x, y }, node) => {
+    const start = from.points[node] ?? { x, y };
+    return { x: mixed(start.x, x), y: mixed(start.y, y) };
+  });
+  return { ...to, points, radius: mixed(from.radius, to.radius) };
 }
 
 function apart(a: Point, b: Point): number {
@@ -97,7 +194,7 @@ interface PlacedNote<Note> {
 
 /** Up to two notes lie on a node's rim, the first on its outer side. One that would cover another is shortened or left out. */
 export function layoutNotes<Note extends { readonly text: string; readonly short: string }>(
-  { points, radius, client, width: containerWidth }: ClusterLayout,
+  { points, radius, client, lanes, width: containerWidth }: ClusterLayout,
   notes: readonly (readonly Note[])[],
 ): readonly PlacedNote<Note>[] {
   const placed: PlacedNote<Note>[] = [];
@@ -125,15 +222,15 @@ export function layoutNotes<Note extends { readonly text: string; readonly short
             at: { x: left, y: y + side * (radius + 3) - NOTE_HEIGHT / 2 },
           };
         })
-        .find((one) => one.width <= 3.6 * radius && isFree(one));
+        .find((one) => one.width <= (lanes === undefined ? 3.6 : 4.2) * radius && isFree(one));
       if (fitting !== undefined) placed.push(fitting);
     }
   return placed;
 }
 
 /** From rim to rim. A link between opposite nodes curves around the centre, where it would cross the others. */
-export function linkPath({ points, radius }: ClusterLayout, from: number, to: number): Path {
-  const isOpposite = points.length > 2 && 2 * Math.abs(from - to) === points.length;
+export function linkPath({ points, radius, isRegular }: ClusterLayout, from: number, to: number): Path {
+  const isOpposite = isRegular && points.length > 2 && 2 * Math.abs(from - to) === points.length;
   const bend = isOpposite ? Math.sign(to - from) * 0.75 * radius : 0;
   return betweenRims({ from: points[from] as Point, to: points[to] as Point, bend }, radius + 3);
 }

@@ -1,4 +1,4 @@
-/** The steps of a fault's story from left to right. Those still to come are hollow and have no time. */
+/** The steps of a story from left to right. Those still to come are hollow and have no time. */
 import type { ReactNode } from "react";
 import type { Story } from "../../../analysis/cluster/story.ts";
 import { durationText, type StoryStep } from "../../../analysis/cluster/story-steps.ts";
@@ -11,6 +11,8 @@ const LOOKS: Readonly<Record<StoryStep["kind"], readonly [Tone, Sign]>> = {
   election: ["vote", "tick"],
   detection: ["warning", "alert"],
   recovery: ["good", "tick"],
+  ongoing: ["accent", "wait"],
+  done: ["neutral", "tick"],
 };
 
 interface StoryLineProps {
@@ -19,15 +21,26 @@ interface StoryLineProps {
   readonly onWhy: (event: string) => void;
 }
 
+/** The agents' own story has the run's times, and offers Why? only at its newest step, which leads back through the others. */
 export function StoryLine({ story, onWhy }: StoryLineProps): ReactNode {
-  const current = story.steps.findLastIndex(({ atUs }) => atUs !== null);
+  const { steps } = story;
+  const newestUs = Math.max(...steps.map(({ atUs }) => atUs ?? -1));
+  const current = steps.findLastIndex(({ atUs }) => atUs === newestUs);
+  const isUsers = story.id !== "";
+  const newestEvent = steps.findLast(({ event }) => event !== undefined)?.event;
+  const timeOf = (atUs: number): string =>
+    isUsers
+      ? `${atUs > story.atUs ? "+" : ""}${durationText(atUs - story.atUs)}`
+      : `at ${durationText(atUs)}`;
   return (
     <ol className="story-line picture" aria-label="What happened">
-      {story.steps.map(({ label, atUs, kind, event }, index) => {
+      {steps.map(({ id, label, detail, atUs, kind, event }, index) => {
         const [tone, sign] = LOOKS[kind];
+        const hasWhy = event !== undefined && (isUsers || event === newestEvent);
         return (
           <li
-            key={label}
+            key={id ?? label}
+            data-step={id}
             data-tone={atUs === null ? "quiet" : tone}
             aria-current={index === current ? "step" : undefined}
           >
@@ -39,22 +52,23 @@ export function StoryLine({ story, onWhy }: StoryLineProps): ReactNode {
               )}
             </svg>
             <b>{label}</b>
+            {detail === undefined ? null : <span className="story-detail">{detail}</span>}
             <span className="number">
-              {atUs === null ? "not yet" : `${index === 0 ? "" : "+"}${durationText(atUs - story.atUs)}`}
-              {event === undefined ? null : (
+              {atUs === null ? "not yet" : timeOf(atUs)}
+              {hasWhy ? (
                 <span className="story-why" aria-hidden="true">
                   Why?
                 </span>
-              )}
+              ) : null}
             </span>
-            {event === undefined ? null : (
+            {hasWhy ? (
               <button
                 type="button"
                 aria-label="Why?"
                 title={`Show what caused this: ${label}`}
                 onClick={() => onWhy(event)}
               />
-            )}
+            ) : null}
           </li>
         );
       })}

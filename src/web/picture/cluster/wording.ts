@@ -2,6 +2,7 @@
 import type {
   ClusterPictureData,
   PictureAgent,
+  PictureClients,
   PictureNode,
 } from "../../../analysis/cluster/picture-data.ts";
 import type { Tone } from "../tone.ts";
@@ -104,13 +105,21 @@ export function outsideTrouble({ outside }: ClusterPictureData): string | undefi
   return outside.hung.length > 0 ? `${outside.name} hangs` : undefined;
 }
 
-export function describeCluster(data: ClusterPictureData): string {
+export function describeCluster(
+  data: ClusterPictureData,
+  moreNotes: readonly (readonly Note[])[] = [],
+  clients?: PictureClients,
+): string {
   const nodes = data.nodes.map(({ name }, index) => {
     const agents = data.agents.filter(({ node, status }) => node === index && status === "running").length;
-    const notes = notesOn(data, index).map(({ text }) => text);
+    const queue = clients?.queues[index];
+    const notes = [
+      ...[...notesOn(data, index), ...(moreNotes[index] ?? [])].map(({ text }) => text),
+      ...(queue ? [`requests waiting: ${queue.waiting}, in batches of ${queue.batchSize}`] : []),
+    ];
     return `${[`${name} ${stateOf(data, index)}`.trim(), `agents running: ${agents}`, ...notes].join(", ")}.`;
   });
-  const trouble = outsideTrouble(data);
+  const trouble = outsideTrouble(data) ?? (clients && `${clients.sentPerSecond} requests a second`);
   return [...nodes, ...(trouble ? [`Clients: ${trouble}.`] : []), `Links cut: ${data.cuts.length}.`].join(
     " ",
   );

@@ -1,0 +1,48 @@
+// The landing page's picture under its actions, with keys and with a pointer.
+
+import { expect, type Page, test } from "playwright/test";
+import { axeFindings } from "./axe.ts";
+import { advance, advanceUntil, openPaused, seek } from "./virtual-time.ts";
+
+test.use({ viewport: { width: 1440, height: 900 } });
+
+const cluster = (page: Page) => page.getByRole("region", { name: "Cluster", exact: true });
+
+test("the three actions combine by keys alone, and each button keeps the focus as its reverse", async ({
+  page,
+}) => {
+  await openPaused(page, "");
+  const { leader } = await seek(page, 2.5);
+  await page.getByRole("button", { name: "10× traffic" }).focus();
+  for (const reverse of ["Normal traffic", "Restore the handwriting", `Restart ${leader}`]) {
+    await page.keyboard.press("Enter");
+    await advance(page, 0.1);
+    await expect(page.getByRole("button", { name: reverse })).toBeFocused();
+    await page.keyboard.press("Tab");
+  }
+  await advanceUntil(cluster(page).locator("[data-trial]").first());
+  await expect(cluster(page)).toContainText(/\d\d waiting/);
+  await expect(cluster(page).locator(`[data-lane="${leader}"]`)).toContainText("no requests");
+  expect(await axeFindings(page)).toEqual([]);
+});
+
+test("a stroke between two rows is a partition, whose sides move apart", async ({ page }) => {
+  await openPaused(page, "");
+  await seek(page, 2.5);
+  const middleOf = async (name: string) => {
+    const box = await cluster(page).locator(`[data-node="${name}"] circle.picture-body`).boundingBox();
+    if (box === null) throw new Error(`${name} is not drawn`);
+    return { x: box.x + box.width / 2, y: box.y + box.height / 2, radius: box.width / 2 };
+  };
+  const [n3, n4] = [await middleOf("n3"), await middleOf("n4")];
+  await page.mouse.move(n3.x - 2 * n3.radius, (n3.y + n4.y) / 2);
+  await page.mouse.down();
+  await page.mouse.move(n4.x + n4.radius, (n3.y + n4.y) / 2, { steps: 4 });
+  await page.mouse.up();
+  await expect(cluster(page)).toContainText("Links cut: 6.");
+  await expect
+    .poll(async () => (await middleOf("n4")).y - (await middleOf("n3")).y)
+    .toBeGreaterThan(1.4 * (n4.y - n3.y));
+  await page.getByRole("button", { name: "Heal", exact: true }).click();
+  await expect.poll(async () => Math.round((await middleOf("n4")).y)).toBe(Math.round(n4.y));
+});

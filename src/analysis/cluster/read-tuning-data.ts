@@ -1,0 +1,236 @@
+/**
+ * Reads the overview's account of the tuning loop from the replicated state. Events only add ids for "Why?", and what the
+ * state has no record of.
+ *
+ * Invariant: once a change has been accepted for the user's action, only a later accepted one takes its place.
+ */
+
+import { readObservations } from "../../engine/kernel/index.ts";
+import { sumBy } from "../../engine/numeric/index.ts";
+import { type DomainEvent, eventsNamed } from "../../engine/world/domain-log.ts";
+import {
+  CAST_VOTES,
+  type CastVote,
+  hasLoop,
+  type ObjectiveReading,
+  type ProposalReading,
+  readDriftedDigits,
+  readObjectives,
+  readProposals,
+  readTuning,
+  type Source,
+  type Trial,
+} from "../../platform/cluster/index.ts";
+import { isScripted } from "../narration/outcome.ts";
+import { eventIdText } from "../narration/why.ts";
+import type { InputNote } from "../run/input-note.ts";
+import type { Run } from "../run/run.ts";
+import { readInPlay } from "../tuning/in-play.ts";
+import type { ChangeData, Dip, Episode, Moment, TrialData, TuningData, VoteData } from "./tuning-data.ts";
+
+/** How long an action has an account, and how long a proposal counts as its effect. */
+const TOLD_US = 60_000_000;
+const EFFECT_US = { live: 40_000_000, training: 12_000_000 } as const;
+/** How long an agent's own trial stays marked. */
+const MARKED_US = 1_500_000;
+const PROPOSALS_SEARCHED = 24;
+/** Shares of the validation rows: a fall that is no noise, and the distance from the earlier score that counts as recovered. */
+const DIP = { fall: 0.05, recovery: 0.03 } as const;
+
+interface Facts {
+  readonly run: Run;
+  readonly events: readonly DomainEvent[];
+  readonly trials: readonly Trial[];
+  readonly objectives: readonly ObjectiveReading[];
+}
+
+/** Null in an edition without the loop. */
+export function readTuningData(run: Run): TuningData | null {
+  const { nodes, nowUs, parameters, actions } = run.world;
+  if (!hasLoop(parameters)) return null;
+  const { trials } = readTuning(nodes);
+  const events = run.domain.withArchive().filter(({ atUs }) => nowUs - atUs < 1.5 * TOLD_US);
+  const facts = { run, events, trials, objectives: readObjectives(nodes) };
+  const note = run.notes.findLast(
+    ({ record: { action } }) => actions.find(action.kind)?.retunes || /^(propose|force)$/.test(action.kind),
+  );
+  const isTold = note !== undefined && !isScripted(run.world, note) && nowUs - note.record.atUs < TOLD_US;
+  const { trial, proposal, source } = readInPlay(run) ?? {};
+  // A limit that agents write without a vote is no decision.
+  const proposals = readProposals(nodes, isTold ? PROPOSALS_SEARCHED : 3).filter(
+    ({ needed, by }) => needed > 0 || by === "user",
+  );
+  const inPlay = proposals.find(({ id }) => id === proposal?.id);
+  const leased = trials.find(
+    (one) => one.verdict === null && one.startedUs !== null && one.leased.length > 0,
+  );
+  const open = proposals.find(({ state }) => state === "open");
+  const digits = readDriftedDigits(nodes, parameters);
+  return {
+    requested: isTold ? requestedBy(facts, note, proposals) : null,
+    inPlay: (inPlay ?? trial) ? episodeOf(facts, { source, trial, proposal: inPlay }) : null,
+    vote: open ? voteOf(facts, open) : null,
+    leased: leased ? trialOf(facts, leased) : null,
+    isSearching: parameters["tuning"] !== "off" && parameters["trialEveryTasks"] !== 0,
+    handwriting: digits ? { digits } : null,
+  };
+}
+
+function requestedBy(facts: Facts, note: InputNote, proposals: readonly ProposalReading[]): Episode | null {
+  const { run, trials } = facts;
+  const { atUs, action } = note.record;
+  if (run.reports.about(note.number)?.refusal !== undefined) return null;
+  const retuned = run.world.actions.find(action.kind)?.retunes as keyof typeof EFFECT_US | undefined;
+  const later = proposals.filter(({ openedUs }) => (openedUs ?? 0) >= atUs);
+  const effects = later.filter(
+    ({ by, source, openedUs }) =>
+      retuned && by !== "user" && source === retuned && (openedUs ?? 0) < atUs + EFFECT_US[retuned],
+  );
+  const proposal = retuned
+    ? (effects.find(({ probation }) => probation !== undefined) ?? effects[0])
+    : later.findLast(({ by }) => by === "user");
+  if (!retuned && proposal === undefined) return null;
+  const trial = trials.findLast(
+    ({ source, purpose, startedUs }) =>
+      source === retuned && purpose === "search" && (startedUs ?? 0) >= atUs,
+  );
+  return episodeOf(facts, { note, source: retuned ?? proposal?.source, trial, proposal });
+}
+
+interface Subject {
+  readonly note?: InputNote;
+  readonly source: Source | undefined;
+  readonly trial: Trial | undefined;
+  readonly proposal: ProposalReading | undefined;
+}
+
+function episodeOf(facts: Facts, { note, source, trial: searched, proposal }: Subject): Episode {
+  const { run, events, trials, objectives } = facts;
+  const isEvidence = (one: Trial): boolean => one.proposal === proposal?.id && !isWatch(one);
+  const trial = proposal ? trials.findLast(isEvidence) : searched;
+  const startUs = trial?.startedUs ?? run.world.nowUs;
+  const shift = eventsNamed(events, "tuning.conditions_changed").findLast(
+    ({ atUs, data }) => data.cause === "load" && data.study === trial?.study && atUs <= startUs,
+  );
+  const fromUs = note?.record.atUs ?? shift?.atUs ?? startUs;
+  const since = events.filter(({ atUs }) => atUs >= fromUs);
+  const missed = eventsNamed(since, "alerts.raised").find(({ data }) =>
+    objectives.some(({ id }) => id === data.rule),
+  );
+  const isDrift = note?.record.action.kind.endsWith("_handwriting") === true;
+  const agentTrials = isDrift ? eventsNamed(since, "agent.trial_finished") : [];
+  const action = note?.record.action;
+  const variable = trial && changeOf(trial).variable;
+  const tried = trials
+    .filter((one) => one.purpose === "search" && (one.startedUs ?? 0) >= fromUs)
+    .filter((one) => (one.startedUs ?? 0) <= (proposal?.openedUs ?? startUs))
+    .map(changeOf)
+    .filter((one) => one.variable === variable);
+  return {
+    cue:
+      note && action
+        ? {
+            id: `input ${note.number}`,
+            atUs: fromUs,
+            kind: action.kind,
+            requests: "requests" in action ? Number(action.requests) : undefined,
+          }
+        : null,
+    shift: momentOf(shift),
+    missed: missed
+      ? { ...(momentOf(missed) as Moment), isFiring: objectives.some(({ status }) => status === "missed") }
+      : null,
+    dip: isDrift ? dipOf(events, fromUs) : null,
+    agentTrials: {
+      count: agentTrials.filter(({ atUs }) => atUs <= (proposal?.openedUs ?? fromUs + EFFECT_US.training))
+        .length,
+      firstUs: agentTrials[0]?.atUs ?? null,
+      recent: agentTrials
+        .filter(({ atUs }) => run.world.nowUs - atUs < MARKED_US)
+        .map(({ atUs, node, data }) => ({
+          atUs,
+          node,
+          variable: String(data.variable),
+          value: String(data.value),
+          verdict: String(data.verdict),
+        })),
+    },
+    source,
+    trial: trial ? trialOf(facts, trial) : null,
+    tried: [...new Set(tried.map(({ candidate }) => candidate))],
+    vote: proposal ? voteOf(facts, proposal) : null,
+  };
+}
+
+function isWatch({ purpose }: Trial): boolean {
+  return purpose === "probation" || purpose === "holdback";
+}
+
+/** The state's time counts where there is one, because a leader that crashes takes its events with it. */
+function momentOf(event: DomainEvent | undefined, atUs: number | null = event?.atUs ?? null): Moment | null {
+  return atUs === null ? null : { atUs, ...(event && { event: eventIdText(event.node, event.seq) }) };
+}
+
+function changeOf({ changes }: Pick<Trial, "changes">): ChangeData {
+  const joined = (field: "variable" | "baseValue" | "value"): string =>
+    changes.map((one) => one[field]).join(", ");
+  return { variable: joined("variable"), current: joined("baseValue"), candidate: joined("value") };
+}
+
+function trialOf({ events }: Facts, trial: Trial): TrialData {
+  const { number, source, purpose, leased, pooled, verdict, metric, startedUs, endedUs } = trial;
+  const eventOf = (name: "tuning.trial_started" | "tuning.trial_ended") =>
+    eventsNamed(events, name).find(({ data }) => data.trial === number);
+  return {
+    ...{ ...changeOf(trial), source, purpose, leased, pooled, verdict, metric: metric.name },
+    started: momentOf(eventOf("tuning.trial_started"), startedUs),
+    ended: momentOf(eventOf("tuning.trial_ended"), endedUs),
+  };
+}
+
+function voteOf(facts: Facts, proposal: ProposalReading): VoteData {
+  const { id, number, state, against, needed, openedUs, decidedUs, probation } = proposal;
+  const eventOf = (name: "variables.proposal_decided" | "variables.rolled_back") =>
+    eventsNamed(facts.events, name).find(({ data }) => data.proposal === id);
+  const cast = readObservations<CastVote>(facts.run.world.nodes, CAST_VOTES, number);
+  const watches = facts.trials.filter((one) => one.proposal === id && isWatch(one));
+  const rollback = eventOf("variables.rolled_back");
+  return {
+    ...{ ...changeOf(proposal), state, for: proposal.for, against, needed, openedUs: openedUs ?? 0 },
+    votes: proposal.votes.map(({ agent, stage, decision }) => {
+      const sent = stage === "evaluating" ? cast.find((one) => one.agent === agent) : undefined;
+      return sent ? { agent, stage: "sent", decision: sent.decision } : { agent, stage, decision };
+    }),
+    decided:
+      state === "open"
+        ? null
+        : momentOf(eventOf("variables.proposal_decided"), decidedUs ?? facts.run.world.nowUs),
+    isWatched: probation !== undefined,
+    watches: watches.map((one) => trialOf(facts, one)),
+    rolledBack:
+      state === "rolled_back"
+        ? momentOf(rollback, rollback?.atUs ?? watches.at(-1)?.endedUs ?? decidedUs)
+        : null,
+  };
+}
+
+/** The samples of a run are a second apart, and would miss the lowest point. */
+function dipOf(events: readonly DomainEvent[], fromUs: number): Dip | null {
+  const scores = new Map<unknown, number>();
+  let dip: Dip | null = null;
+  for (const event of eventsNamed(events, "agent.evaluated")) {
+    scores.set(event.data.agent, Number(event.data.accuracy));
+    const now = sumBy([...scores.values()], (score) => score) / scores.size;
+    if (dip === null || event.atUs < fromUs) {
+      dip = { before: now, lowest: now, now, fell: null, recovered: null };
+      continue;
+    }
+    const { before, lowest, fell, recovered }: Dip = dip;
+    dip = {
+      ...{ before, now, lowest: Math.min(lowest, now) },
+      fell: fell ?? (before - now > DIP.fall ? momentOf(event) : null),
+      recovered: recovered ?? (fell && before - now < DIP.recovery ? momentOf(event) : null),
+    };
+  }
+  return dip;
+}

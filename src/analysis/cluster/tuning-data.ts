@@ -1,0 +1,102 @@
+/** What the overview tells and draws of the tuning loop: one moment, as plain data. The page words it. */
+
+import type { ProposalReading, Source, Trial, VoteReading } from "../../platform/cluster/index.ts";
+
+export interface TuningData {
+  /** What has followed the user's newest change of the traffic, the data or a variable, for a minute. */
+  readonly requested: Episode | null;
+  /** What is in play, whoever began it. */
+  readonly inPlay: Episode | null;
+  /** The newest proposal, while it is voted on. */
+  readonly vote: VoteData | null;
+  /** The trial that some nodes run beside the others. */
+  readonly leased: TrialData | null;
+  /** Whether agents start trials by themselves. */
+  readonly isSearching: boolean;
+  /** Null on a user's table. While it has changed, `digits` has a few, with one hexadecimal digit of ink for each pixel. */
+  readonly handwriting: { readonly digits: readonly DriftedDigit[] } | null;
+}
+
+export interface DriftedDigit {
+  readonly label: number;
+  readonly before: string;
+  readonly after: string;
+}
+
+export interface Moment {
+  readonly atUs: number;
+  /** The id of its event, while that is retained. */
+  readonly event?: string;
+}
+
+export interface ChangeData {
+  /** Several variables that change together, and their values, are joined with commas. */
+  readonly variable: string;
+  readonly current: string;
+  readonly candidate: string;
+}
+
+export interface TrialData
+  extends ChangeData,
+    Pick<Trial, "source" | "purpose" | "leased" | "pooled" | "verdict"> {
+  readonly metric: string;
+  readonly started: Moment | null;
+  readonly ended: Moment | null;
+}
+
+export interface VoteData extends ChangeData, Pick<ProposalReading, "state" | "for" | "against" | "needed"> {
+  /** `sent`: cast, and not counted yet. */
+  readonly votes: readonly (Pick<VoteReading, "agent" | "decision"> & {
+    readonly stage: VoteReading["stage"] | "sent";
+  })[];
+  readonly openedUs: number;
+  readonly decided: Moment | null;
+  readonly isWatched: boolean;
+  /** Its probation, and the holdback that may have followed. */
+  readonly watches: readonly TrialData[];
+  readonly rolledBack: Moment | null;
+}
+
+/** The agents' mean validation score around a change of the data. */
+export interface Dip {
+  readonly before: number;
+  readonly lowest: number;
+  readonly now: number;
+  readonly fell: Moment | null;
+  readonly recovered: Moment | null;
+}
+
+/** A step that one agent has tried on copies of its own model. */
+export interface AgentTrial extends Moment {
+  readonly node: number;
+  readonly variable: string;
+  readonly value: string;
+  readonly verdict: string;
+}
+
+/** The way from a change of conditions, or a request, to one decision. */
+export interface Episode {
+  /** The user's action; `id` is that of its outcome. Null for the agents' own work. */
+  readonly cue: {
+    readonly id: string;
+    readonly atUs: number;
+    readonly kind: string;
+    readonly requests: number | undefined;
+  } | null;
+  /** When the loop noticed another load. */
+  readonly shift: Moment | null;
+  /** The first alert on an objective, and whether one is still firing. */
+  readonly missed: (Moment & { readonly isFiring: boolean }) | null;
+  readonly dip: Dip | null;
+  readonly agentTrials: {
+    readonly count: number;
+    readonly firstUs: number | null;
+    readonly recent: readonly AgentTrial[];
+  };
+  readonly source: Source | undefined;
+  /** The proposal's evidence, or else the newest trial of the search. */
+  readonly trial: TrialData | null;
+  /** The values of that trial's variable that the search has tried. */
+  readonly tried: readonly string[];
+  readonly vote: VoteData | null;
+}

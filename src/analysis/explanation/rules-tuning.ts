@@ -1,0 +1,92 @@
+/** The causes of trials, of their verdicts, and of the missed objectives that lead to them. */
+
+import { type DomainEvent, eventsNamed } from "../../engine/world/domain-log.ts";
+import { textOf } from "../narration/facts.ts";
+import { type Cause, lastOf, type Past, type Rule, type Rules, since } from "./past.ts";
+
+/** An objective's alert, and the loop, notice a change within this time. */
+const NOTICED_US = 5_000_000;
+/** For so long the agents' trials on training are a reaction to new data. */
+const DRIFT_US = 12_000_000;
+
+/** The user's newest change of the load or of the data, if it is recent. */
+function retuning(
+  source: string,
+  withinUs: number,
+  { atUs }: DomainEvent,
+  { run }: Past,
+): number | undefined {
+  return run.notes.findLast(
+    ({ record }) =>
+      record.atUs <= atUs &&
+      atUs - record.atUs < withinUs &&
+      run.world.actions.find(record.action.kind)?.retunes === source,
+  )?.number;
+}
+
+export function driftBehind(event: DomainEvent, past: Past): number | undefined {
+  return retuning("training", DRIFT_US, event, past);
+}
+
+/** A trial's event names its values as "a = 1 with b = 2", and a proposal's its variables as "a, b". */
+function isAbout(
+  { data }: DomainEvent<"tuning.trial_started" | "tuning.trial_ended">,
+  proposal: DomainEvent,
+): boolean {
+  const [variable, ...others] = textOf(proposal as DomainEvent<"variables.activated">, "variable").split(
+    ", ",
+  );
+  const value = textOf(proposal as DomainEvent<"variables.activated">, "value").slice(0, 60);
+  return others.length > 0
+    ? String(data.change).startsWith(`${variable} = `)
+    : data.change === `${variable} = ${value}`;
+}
+
+/** The trial that the votes on this proposal followed. Edition 1 has none. */
+export function evidenceFor(proposal: DomainEvent, { events }: Past): DomainEvent | undefined {
+  return eventsNamed(events, "tuning.trial_ended").findLast(
+    (one) => /search|vote/.test(textOf(one, "purpose")) && isAbout(one, proposal),
+  );
+}
+
+/** A missed objective follows from a recent change of a variable, or else of the load or the data. */
+export const objectiveMissed: Rule<"alerts.raised"> = (event, past) => {
+  const activated = since(event.atUs - NOTICED_US, lastOf(past, "variables.activated"));
+  const input = retuning(textOf(event, "rule") === "accuracy" ? "training" : "live", NOTICED_US, event, past);
+  const newest = past.run.notes.findLast(
+    ({ record }) =>
+      record.atUs <= event.atUs && past.run.world.actions.find(record.action.kind)?.family !== "load",
+  );
+  const isForced = newest?.record.action.kind === "force" && activated !== undefined;
+  if (isForced && newest.number > (input ?? 0)) return activated;
+  // After a later fault, either may be the cause.
+  return (newest?.number ?? 0) > (input ?? 0) ? undefined : input;
+};
+
+/** What has made the agents search: a missed objective, or other conditions. */
+function searchBehind({ atUs }: DomainEvent, past: Past): Cause {
+  const alert = eventsNamed(past.events, "alerts.raised").findLast(({ data }) =>
+    /^request_/.test(String(data.rule)),
+  );
+  const isFiring =
+    alert && !since(alert.atUs, lastOf(past, "alerts.resolved", { rule: textOf(alert, "rule") }));
+  const changed = lastOf(past, "tuning.conditions_changed", { cause: "load" });
+  return (isFiring ? alert : since(atUs - 6 * NOTICED_US, changed)) ?? "search";
+}
+
+const trial: Rule<"tuning.trial_started" | "tuning.trial_ended"> = (event, past) => {
+  const purpose = textOf(event, "purpose");
+  const newest = (...names: readonly string[]): DomainEvent | undefined =>
+    past.events.findLast((one) => names.includes(one.name) && isAbout(event, one));
+  if (purpose === "search") return textOf(event, "source") === "live" ? searchBehind(event, past) : "search";
+  if (purpose === "vote") return newest("variables.proposal_opened");
+  if (purpose === "probation") return newest("variables.proposal_decided", "variables.proposal_opened");
+  return lastOf(past, "tuning.trial_ended", { change: textOf(event, "change"), verdict: "suspect" });
+};
+
+export const TUNING_RULES: Rules = {
+  "tuning.trial_started": trial,
+  "tuning.trial_ended": trial,
+  "tuning.conditions_changed": (event, past) => retuning("live", NOTICED_US, event, past) ?? "conditions",
+  "agent.evaluated": driftBehind,
+};

@@ -1,0 +1,147 @@
+/** The line above the cluster picture: what is being compared, the changed handwriting, and the tally of the vote. */
+import type { ReactNode } from "react";
+import type { PictureClients } from "../../../analysis/cluster/picture-data.ts";
+import type { DriftedDigit, TrialData, TuningData, VoteData } from "../../../analysis/cluster/tuning-data.ts";
+import {
+  changeText,
+  comparisonOf,
+  isAccepted,
+  isForced,
+  isKept,
+  nodeList,
+  percentOf,
+  tallyOf,
+  valueText,
+} from "../../../web/picture/cluster/decision-words.ts";
+import type { Told } from "../../../web/picture/cluster/overview-story.ts";
+import { voteShown } from "../../../web/picture/cluster/tuning-marks.ts";
+import { Digit } from "./digit.tsx";
+import "./cluster-caption.css";
+
+interface CaptionProps {
+  readonly loop: TuningData;
+  readonly told: Told | null;
+  readonly clients: PictureClients | undefined;
+}
+
+/** More votes would not fit as marks. */
+const MARKS_MAX = 20;
+
+export function ClusterCaption({ loop, told, clients }: CaptionProps): ReactNode {
+  const vote = voteShown(loop, told);
+  const episode = told?.episode;
+  const digits = loop.handwriting?.digits ?? [];
+  const watch = vote?.watches.findLast(({ pooled }) => pooled !== null);
+  const trial = watch ?? episode?.trial ?? (episode?.cue || told?.story.phase ? null : loop.leased);
+  // The changed handwriting gives way only to the evidence on another action of the user's.
+  const showsDigits = digits.length > 0 && (trial === null || episode?.cue == null || episode.dip !== null);
+  return (
+    <div className="cluster-caption picture">
+      {showsDigits ? (
+        <Handwriting digits={digits} servedScore={clients?.servedScore ?? null} />
+      ) : (
+        trial && <Compared {...{ trial, clients }} />
+      )}
+      {vote !== null && !isForced(vote) ? (
+        <Tally vote={vote} isNamed={showsDigits || trial === null} />
+      ) : null}
+    </div>
+  );
+}
+
+function Handwriting({
+  digits,
+  servedScore,
+}: {
+  readonly digits: readonly DriftedDigit[];
+  readonly servedScore: number | null;
+}): ReactNode {
+  const row = (field: "before" | "after"): ReactNode =>
+    digits.map((digit) => <Digit key={digit.label} pixels={digit[field]} label={digit.label} />);
+  return (
+    <p className="cluster-digits">
+      <span>Before</span>
+      {row("before")}
+      <span>Now</span>
+      {row("after")}
+      {servedScore === null ? null : (
+        <span className="cluster-served">
+          clients get <b>{percentOf(servedScore)} right</b>
+        </span>
+      )}
+    </p>
+  );
+}
+
+function Compared({
+  trial,
+  clients,
+}: {
+  readonly trial: TrialData;
+  readonly clients: PictureClients | undefined;
+}): ReactNode {
+  const compared = comparisonOf(trial, clients);
+  const { purpose, leased, verdict } = trial;
+  const isWatch = purpose === "probation" || purpose === "holdback";
+  const where = leased.length > 0 ? ` on ${nodeList(leased)}` : "";
+  const [old, next] = isWatch
+    ? [purpose === "holdback" ? `old value${where}` : "before", "new value"]
+    : ["current", `trial${where}`];
+  const isBad =
+    verdict === "harmful" ||
+    verdict === "worse" ||
+    verdict === "suspect" ||
+    compared?.candidate === "failing";
+  const side = (title: string, value: string, figure: string | undefined, tone: string): ReactNode => (
+    <span className="cluster-compared" data-tone={tone}>
+      <span>
+        {title}: <b>{valueText(value)}</b>
+      </span>
+      <b>{figure ?? "measuring…"}</b>
+    </span>
+  );
+  return (
+    <p>
+      <span className="cluster-subject">
+        <code>{trial.variable}</code>
+        <span>judged by {compared?.metric ?? trial.metric.replace(/ \(\w+\)$/, "")}</span>
+      </span>
+      {side(old, trial.current, compared?.current, compared?.current === "failing" ? "bad" : "neutral")}
+      {side(next, trial.candidate, compared?.candidate, isBad ? "bad" : "good")}
+    </p>
+  );
+}
+
+function Tally({ vote, isNamed }: { readonly vote: VoteData; readonly isNamed: boolean }): ReactNode {
+  const change = isNamed ? changeText(vote) : valueText(vote.candidate);
+  const countOf = (wanted: string): number => vote.votes.filter(({ stage }) => stage === wanted).length;
+  const ended = vote.rolledBack
+    ? "Rolled back"
+    : isKept(vote)
+      ? "Kept"
+      : isAccepted(vote)
+        ? "Accepted"
+        : "Not accepted";
+  const [sent, late] = [countOf("sent"), countOf("late")];
+  const more =
+    sent > 0 ? `, ${sent} on the way` : late > 0 ? `, ${late} after the decision` : `, ${vote.needed} needed`;
+  const order = ["counted", "sent", "late", "evaluating", "silent"];
+  return (
+    <p className="cluster-tally" data-tone="vote">
+      <b>{vote.state === "open" ? `Use ${change} everywhere?` : `${ended}: ${change}`}</b>
+      {vote.votes.length > MARKS_MAX ? null : (
+        <span className="cluster-marks" aria-hidden="true">
+          {vote.votes
+            .toSorted((a, b) => order.indexOf(a.stage) - order.indexOf(b.stage))
+            .map(({ agent, stage, decision }) => (
+              <i key={agent} data-stage={stage} data-decision={decision} />
+            ))}
+        </span>
+      )}
+      <span>
+        {tallyOf(vote)}
+        <span className="cluster-more">{more}</span>
+      </span>
+    </p>
+  );
+}

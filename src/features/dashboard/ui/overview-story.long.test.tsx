@@ -1,0 +1,152 @@
+// @vitest-environment happy-dom
+// The overview's three actions through their buttons, on a small landing run.
+
+import { fireEvent, screen } from "@testing-library/react";
+import { expect, test } from "vitest";
+import { openLivePage } from "../../../dev/testkit/live-page.tsx";
+import { storyOf as whyOf } from "../../../host/views/why-story.ts";
+import { storyOf } from "../../../web/picture/cluster/overview-story.ts";
+import { runStore } from "../../../web/state/hooks.ts";
+
+/** Each node gets as many requests as on the landing page. */
+const SMALL = { nodes: 3, agentsPerNode: 2, requestsPerSecond: 60 };
+
+const textsOf = (selector: string): string[] =>
+  [...document.querySelectorAll(selector)].map((one) => (one.textContent ?? "").replaceAll("\u00a0", " "));
+const headline = () => textsOf(".headline-outcome")[0];
+const steps = () => textsOf(".story-line b");
+const tile = (label: string) => textsOf(".stat-card").find((text) => text.startsWith(label));
+const assigns = () => runStore.getState().assigns;
+const story = () => storyOf(assigns().overview);
+
+async function open(atUs: number, set = {}) {
+  const page = await openLivePage("platform", atUs, { set: { ...SMALL, ...set } });
+  await page.session.transport({ kind: "play" });
+  return {
+    ...page,
+    async press(name: string | RegExp): Promise<void> {
+      fireEvent.click(screen.getByRole("button", { name }));
+      await page.pass(20);
+      await page.pass(100);
+    },
+    /** Plays in frames that are further apart than a vote lasts. */
+    async until(isReached: () => boolean): Promise<void> {
+      for (let frames = 0; !isReached(); frames++) {
+        expect(frames, headline()).toBeLessThan(250);
+        await page.pass(250);
+      }
+    },
+    why(step: string): string[] {
+      const [node, seq] = story()
+        .steps.find(({ id }) => id === step)
+        .event.match(/\d+/g)
+        .map(Number);
+      const run = page.run();
+      const read = (id) => run.world.nodes[id.node]?.trace.read(id.seq);
+      const told = whyOf(run, { node: node - 1, seq }, "operator", read);
+      return [...(told.origin ? [told.origin] : []), ...told.steps.map(({ text }) => text)];
+    },
+  };
+}
+
+test("a surge is told from the full queues to the kept value, and a forced value to its rollback", async () => {
+  const { press, until, why, session, pass } = await open(3_000_000);
+  await press("10× traffic");
+  await until(() => steps()[0] === "Objective missed" && assigns().overview.data.loop.leased?.pooled != null);
+  const { sentPerSecond, succeeded, queues } = assigns().overview.requests.clients;
+  expect(sentPerSecond).toBeGreaterThan(500);
+  expect(succeeded).toBeLessThan(500);
+  expect(Math.max(...queues.map((queue) => queue?.waiting ?? 0))).toBeGreaterThan(30);
+  expect(tile("Failed requests")).toMatch(/\d\d%/);
+  expect(headline()).toMatch(
+    /Ten times the traffic filled the queues\. The agents are trying inference_batch_size = \d+ on n\d/,
+  );
+  expect(assigns().run.slowMotion).toBeUndefined();
+
+  await until(() => assigns().run.slowMotion !== undefined);
+  expect(story().phase).toBe("deciding");
+  expect(textsOf(".cluster-tally")[0]).toMatch(/^Use \d+ everywhere\?0 for/);
+  const stages = new Set();
+  await until(() => {
+    for (const { stage } of assigns().overview.data.loop.requested.vote.votes) stages.add(stage);
+    return assigns().run.slowMotion === undefined;
+  });
+  expect([...stages]).toEqual(expect.arrayContaining(["evaluating", "sent", "counted"]));
+  await until(() => {
+    expect(assigns().run.slowMotion).toBeUndefined();
+    return story().phase === null && !assigns().overview.data.loop.requested.missed.isFiring;
+  });
+  expect(steps()).toEqual([
+    "Objective missed",
+    expect.stringMatching(/^Trial on n\d$/),
+    "Evidence pooled",
+    "Vote won",
+    "Probation",
+    "Kept",
+  ]);
+  expect(tile("Failed requests")).toContain("0%");
+  expect(why("result")).toEqual(
+    [
+      /^You set the load to 600/,
+      /objective missed/,
+      /is better/,
+      /accepted|agreed/,
+      /passed its probation/,
+    ].map(expect.stringMatching),
+  );
+
+  await session.act({ kind: "force", target: "inference_batch_size", value: 1 });
+  await pass(20);
+  await until(() => assigns().run.slowMotion !== undefined);
+  expect(headline()).toMatch(
+    /You forced inference_batch_size = 1\. It did harm on probation.* is being rolled back/,
+  );
+  await until(() => story().phase === null);
+  expect(steps().at(-1)).toBe("Rolled back");
+  expect(textsOf("figcaption").join()).toContain("rolled back to");
+  const causes = why("result");
+  expect(causes[0]).toMatch(/^You forced/);
+  expect(causes.at(-2)).toContain("failed its probation");
+
+  await press("Normal traffic");
+  expect(assigns().overview.requests.clients.load).toMatchObject({ perSecond: 60 });
+  expect(screen.getByRole("button", { name: "10× traffic" })).toBeDefined();
+});
+
+test("the leader dies during the vote that follows a new handwriting, and each button turns into its reverse", async () => {
+  const { press, until, why, worker } = await open(6_000_000, { requestsPerSecond: 10 });
+  await press("Change the handwriting");
+  expect(document.querySelectorAll(".cluster-digits svg")).toHaveLength(6);
+  await until(() => steps()[0] === "Accuracy fell");
+  expect(why("missed")[0]).toMatch(/^You changed the handwriting/);
+  await until(() => assigns().run.slowMotion !== undefined);
+  expect(steps()[3]).toMatch(/^Vote \d of 6$/);
+  const { leader } = worker.run();
+  await press("Crash the leader");
+  expect(headline()).toMatch(/crashed\..* The open vote on \w+ = \S+ is kept in the replicated log/);
+  await until(() => steps().includes("Accuracy back") && story().steps.at(-1).atUs !== null);
+  expect(steps()).toContain(`${leader} crashed`);
+  expect(headline()).toMatch(
+    /accuracy fell from \d+% to \d+%; training has brought it back.* was elected leader, and the decision went on/,
+  );
+
+  await press("Restore the handwriting");
+  await press(`Restart ${leader}`);
+  expect(textsOf(".cluster-buttons button").slice(0, 3)).toEqual([
+    "10× traffic",
+    "Change the handwriting",
+    "Crash the leader",
+  ]);
+  expect(document.querySelector(".cluster-digits")).toBeNull();
+});
+
+test("the agents' own decision is told without slow motion, and leaves the headline alone", async () => {
+  const { until } = await open(1_000_000, { requestsPerSecond: 10 });
+  await until(() => {
+    expect(assigns().run.slowMotion).toBeUndefined();
+    return steps().includes("Kept");
+  });
+  expect(steps()).toContain("Vote won");
+  expect(headline()).toBeUndefined();
+  expect(document.querySelectorAll(".story-line button")).toHaveLength(1);
+});

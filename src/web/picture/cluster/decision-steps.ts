@@ -1,0 +1,180 @@
+/**
+ * The steps of a decision, from its cause to its result.
+ *
+ * Invariant: a step that has not happened has no time, and one that will not happen is left out.
+ */
+import type { PictureClients } from "../../../analysis/cluster/picture-data.ts";
+import type { StoryStep } from "../../../analysis/cluster/story-steps.ts";
+import type { Episode, Moment, VoteData } from "../../../analysis/cluster/tuning-data.ts";
+import {
+  comparisonOf,
+  isAccepted,
+  isForced,
+  isKept,
+  nodeList,
+  percentOf,
+  rateText,
+  surgeOf,
+  tallyOf,
+  valueText,
+  verdictText,
+} from "./decision-words.ts";
+
+const VALUES_LISTED = 4;
+
+function step(
+  id: NonNullable<StoryStep["id"]>,
+  kind: StoryStep["kind"],
+  moment: Moment | null | undefined,
+  [label, detail]: readonly [string, (string | undefined)?],
+): StoryStep {
+  return { id, kind, label, detail, atUs: moment?.atUs ?? null, event: moment?.event };
+}
+
+export function decisionSteps(episode: Episode, clients: PictureClients | undefined): readonly StoryStep[] {
+  const { vote, dip } = episode;
+  const first = opening(episode, clients);
+  if (vote !== null && isForced(vote)) return [first, ...forcedSteps(episode, vote, clients), result(vote)];
+  const isTried = episode.source !== undefined;
+  const isDeclined = vote !== null && vote.state !== "open" && !isAccepted(vote);
+  const isWatched =
+    vote === null || vote.state === "open" ? isTried : vote.isWatched || vote.state === "accepted";
+  return [
+    first,
+    ...(isTried ? [trialStep(episode), evidenceStep(episode, clients)] : []),
+    voteStep(vote),
+    ...(isWatched && !isDeclined ? [probation(vote)] : []),
+    dip === null || vote?.rolledBack
+      ? result(vote)
+      : step("result", "recovery", dip.recovered, ["Accuracy back", `now ${percentOf(dip.now)}`]),
+  ];
+}
+
+function opening(
+  { cue, shift, missed, dip, vote, trial }: Episode,
+  clients: PictureClients | undefined,
+): StoryStep {
+  if (dip?.fell)
+    return step("missed", "fault", dip.fell, [
+      "Accuracy fell",
+      `${percentOf(dip.before)} → ${percentOf(dip.lowest)}`,
+    ]);
+  if (cue === null) {
+    if (missed !== null) return step("missed", "fault", missed, ["Objective missed"]);
+    return shift === null
+      ? step("cause", "done", { atUs: trial?.started?.atUs ?? vote?.openedUs ?? 0 }, ["Routine search"])
+      : step("cause", "done", shift, ["Traffic changed", clients && rateText(clients.load.perSecond)]);
+  }
+  if (cue.requests !== undefined && clients !== undefined) {
+    const surge = surgeOf(clients.load);
+    const other = cue.requests === clients.load.normal ? "Normal traffic" : "Traffic changed";
+    const label = cue.requests === surge.perSecond ? surge.label : other;
+    return missed === null
+      ? step("cause", "done", cue, [label, rateText(cue.requests)])
+      : step("missed", "fault", missed, [
+          "Objective missed",
+          `under ${label === surge.label ? label : rateText(cue.requests)}`,
+        ]);
+  }
+  if (vote === null || cue.kind.endsWith("_handwriting"))
+    return step("cause", "done", cue, ["New handwriting"]);
+  const change = `${valueText(vote.current)} → ${valueText(vote.candidate)}`;
+  return step("cause", "done", cue, [isForced(vote) ? "You forced it" : "You proposed it", change]);
+}
+
+function trialStep({ trial, tried, agentTrials, source }: Episode): StoryStep {
+  if (agentTrials.firstUs !== null)
+    return step("trial", "done", { atUs: agentTrials.firstUs }, [
+      "Trials on copies",
+      `${agentTrials.count} by the agents`,
+    ]);
+  if (trial?.started == null) return step("trial", "done", null, ["Trial"]);
+  const values = (tried.length > 0 ? tried : [trial.candidate])
+    .slice(-VALUES_LISTED)
+    .map(valueText)
+    .join(", ");
+  const label =
+    source === "live" && trial.leased.length > 0
+      ? `Trial on ${nodeList(trial.leased)}`
+      : "Trial by all agents";
+  return step("trial", trial.ended === null ? "ongoing" : "done", trial.started, [label, `tried ${values}`]);
+}
+
+function evidenceStep({ trial }: Episode, clients: PictureClients | undefined): StoryStep {
+  const compared = comparisonOf(trial, clients);
+  const detail = trial?.verdict
+    ? `${valueText(trial.candidate)} is ${verdictText(trial.verdict)}`
+    : compared && `${compared.current} → ${compared.candidate}`;
+  return step("evidence", "done", trial?.ended, ["Evidence pooled", detail]);
+}
+
+function voteStep(vote: VoteData | null): StoryStep {
+  if (vote === null) return step("vote", "election", null, ["Vote"]);
+  if (vote.decided !== null) {
+    const label = isAccepted(vote) ? "Vote won" : vote.state === "rejected" ? "Vote lost" : "No decision";
+    return step("vote", isAccepted(vote) ? "election" : "detection", vote.decided, [label, tallyOf(vote)]);
+  }
+  return step("vote", "ongoing", null, [
+    `Vote ${vote.for + vote.against} of ${vote.votes.length}`,
+    `${vote.needed} needed`,
+  ]);
+}
+
+function probation(vote: VoteData | null): StoryStep {
+  const [first, last] = [vote?.watches[0], vote?.watches.at(-1)];
+  if (last === undefined) return step("probation", "ongoing", null, ["Probation"]);
+  if (last.verdict === "harmful") return step("probation", "fault", last.ended, ["Probation", "failed"]);
+  if (last.verdict === null || last.verdict === "suspect")
+    return step("probation", "ongoing", first?.started, [
+      "Probation",
+      last.purpose === "holdback" ? "looks worse" : "on all nodes",
+    ]);
+  return step("probation", "done", first?.started, [
+    "Probation",
+    last.verdict === "harmless" ? "no harm seen" : "cut short",
+  ]);
+}
+
+/** Only a comparison with nodes on the old value blames a live change. */
+function forcedSteps(
+  { missed }: Episode,
+  vote: VoteData,
+  clients: PictureClients | undefined,
+): readonly StoryStep[] {
+  const [first, last] = [vote.watches[0], vote.watches.at(-1)];
+  if (!vote.isWatched && vote.state !== "accepted") return [];
+  const compared = comparisonOf(last, clients);
+  const detail = compared && `${compared.current} → ${compared.candidate}`;
+  const happened = [
+    step("probation", first?.ended ? "done" : "ongoing", first?.started, ["Probation", "no trial, no vote"]),
+    ...(missed === null ? [] : [step("missed", "fault", missed, ["Objective missed", "alert raised"])]),
+    ...(last?.purpose === "holdback" && last.started
+      ? [
+          step("trial", last.ended ? "done" : "ongoing", last.started, [
+            `Old value on ${nodeList(last.leased)}`,
+            "to compare",
+          ]),
+        ]
+      : []),
+    step(
+      "evidence",
+      last?.verdict === "harmful" ? "fault" : "done",
+      last?.verdict === "suspect" ? null : last?.ended,
+      ["Evidence pooled", detail],
+    ),
+  ];
+  return happened.toSorted((a, b) => (a.atUs ?? Number.MAX_VALUE) - (b.atUs ?? Number.MAX_VALUE));
+}
+
+function result(vote: VoteData | null): StoryStep {
+  if (vote?.rolledBack)
+    return step("result", "detection", vote.rolledBack, ["Rolled back", `${valueText(vote.current)} again`]);
+  if (vote !== null && isKept(vote))
+    return step("result", "recovery", vote.watches.at(-1)?.ended ?? vote.decided, [
+      "Kept",
+      `${valueText(vote.candidate)} everywhere`,
+    ]);
+  return vote?.decided && !isAccepted(vote)
+    ? step("result", "done", vote.decided, ["Not changed", `${valueText(vote.current)} stays`])
+    : step("result", "recovery", null, ["Keep or undo"]);
+}

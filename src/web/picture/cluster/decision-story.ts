@@ -1,0 +1,200 @@
+/** The story of one decision: its steps, its phase, and a sentence about where it stands. */
+import type { PictureClients } from "../../../analysis/cluster/picture-data.ts";
+import type { Story } from "../../../analysis/cluster/story.ts";
+import { nodesText } from "../../../analysis/cluster/story-steps.ts";
+import type { Episode, TrialData, VoteData } from "../../../analysis/cluster/tuning-data.ts";
+import { formatCount } from "../../widgets/format.ts";
+import { decisionSteps } from "./decision-steps.ts";
+import {
+  changeText,
+  comparisonOf,
+  isAccepted,
+  isForced,
+  isKept,
+  percentOf,
+  tallyOf,
+  valueText,
+  verdictText,
+} from "./decision-words.ts";
+
+export interface Situation {
+  readonly nowUs: number;
+  readonly hasQuorum: boolean;
+  /** Whether agents start trials by themselves. */
+  readonly isSearching: boolean;
+  readonly clients: PictureClients | undefined;
+}
+
+type Standing = Pick<Story, "text" | "tone" | "phase" | "decidingEvent">;
+
+/** The result of a vote or a rollback stays in slow motion until it has reached the nodes. */
+const SPREADING_US = 60_000;
+/** A search that has led to no proposal by then has found nothing. */
+const SEARCH_US = { live: 40_000_000, training: 12_000_000 } as const;
+
+export function decisionStory(episode: Episode, situation: Situation): Story {
+  const { cue, missed, dip } = episode;
+  const steps = decisionSteps(episode, situation.clients);
+  const standing = standingOf(episode, situation);
+  const isStuck = standing.phase !== null && !situation.hasQuorum;
+  const isHarmed = missed?.isFiring === true || (dip?.fell != null && dip.recovered === null);
+  // A vote that is lost after a drift is followed by others, and the story goes on until accuracy is back.
+  const isRecovering = standing.phase === null && dip !== null && isHarmed;
+  const now = isStuck ? "No majority of the nodes is left, so nothing can be decided." : standing.text;
+  const isVoting = standing.phase === "deciding" && episode.vote?.state === "open";
+  return {
+    ...standing,
+    id: cue?.id ?? "",
+    atUs: cue?.atUs ?? 0,
+    isHeadline: cue !== null,
+    steps: steps
+      .filter(({ atUs }) => atUs !== null || standing.phase !== null || isRecovering)
+      .map((one) => (one.id === "vote" && isVoting ? { ...one, atUs: votingSince(episode) } : one)),
+    text: `${causeText(episode, situation)} ${now}`.trim(),
+    tone: isStuck ? "bad" : isHarmed ? "warning" : standing.tone,
+    phase: isRecovering ? "watching" : standing.phase,
+  };
+}
+
+function votingSince({ vote, trial }: Episode): number {
+  return Math.max(vote?.openedUs ?? 0, trial?.ended?.atUs ?? 0);
+}
+
+function causeText({ cue, missed, dip, vote }: Episode, { clients }: Situation): string {
+  if (cue === null) return "";
+  if (cue.requests !== undefined) {
+    const rate = `${formatCount(cue.requests)} requests a second`;
+    const normal = clients?.load.normal ?? cue.requests;
+    if (cue.requests <= normal)
+      return `Traffic is ${cue.requests === normal ? "normal" : "low"}, at ${rate}.`;
+    const more = cue.requests === 10 * normal ? "Ten times the traffic" : `Traffic of ${rate}`;
+    return missed === null ? `${more} is coming in.` : `${more} filled the queues.`;
+  }
+  if (cue.kind.endsWith("_handwriting")) {
+    const change =
+      cue.kind === "change_handwriting" ? "The digits now slant" : "The digits are upright again";
+    if (dip?.fell == null) return `${change}.`;
+    const back = dip.recovered === null ? "" : `; training has brought it back to ${percentOf(dip.now)}`;
+    return `${change}, so accuracy fell from ${percentOf(dip.before)} to ${percentOf(dip.lowest)}${back}.`;
+  }
+  return vote === null ? "" : `You ${isForced(vote) ? "forced" : "proposed"} ${changeText(vote)}.`;
+}
+
+/** ": p95 latency 92 ms, against 400 ms with 2". */
+function figuresText(trial: TrialData | null | undefined, { clients }: Situation): string {
+  const compared = comparisonOf(trial, clients);
+  if (trial == null || compared === undefined) return "";
+  const { metric, current, candidate } = compared;
+  const old = valueText(trial.current);
+  if (candidate.startsWith("failing"))
+    return candidate === current
+      ? ""
+      : `: ${current === "failing" ? "fewer requests fail than" : "requests fail, and do not"} with ${old}`;
+  return `: ${metric} ${candidate}, ${current === "failing" ? "where requests failed" : `against ${current}`} with ${old}`;
+}
+
+function standingOf(episode: Episode, situation: Situation): Standing {
+  const { vote, trial, cue } = episode;
+  if (vote === null) return searching(episode, situation);
+  // The user's own change has just been named.
+  const change = cue?.kind === "propose" || cue?.kind === "force" ? "It" : changeText(vote);
+  if (isAccepted(vote)) return accepted(vote, change, situation);
+  const evidence = trial?.verdict
+    ? `${change} measured ${verdictText(trial.verdict)}${figuresText(trial, situation)}. `
+    : "";
+  if (vote.state !== "open") {
+    const end =
+      vote.state === "rejected"
+        ? `The agents voted it down (${tallyOf(vote)})`
+        : "The vote ended without a decision";
+    const phase = isSpreading(vote.decided?.atUs, situation) ? "deciding" : null;
+    return {
+      text: `${evidence}${end}, so ${valueText(vote.current)} stays.`,
+      tone: episode.dip?.recovered ? "good" : "neutral",
+      phase,
+    };
+  }
+  if (episode.source === undefined || trial?.verdict != null)
+    return {
+      text: `${evidence}The agents are voting on whether to use it everywhere.`,
+      tone: "pending",
+      phase: "deciding",
+    };
+  return {
+    text: `${change} is being tried ${whereText(trial)} before the vote.`,
+    tone: "pending",
+    phase: "searching",
+    decidingEvent: endOfVotersTrial(episode.source),
+  };
+}
+
+/** The votes on a proposal that is tried while it is open follow at once. */
+function endOfVotersTrial(source: string): Story["decidingEvent"] {
+  return { name: "tuning.trial_ended", data: { purpose: "vote", source } };
+}
+
+function isSpreading(atUs: number | undefined, { nowUs }: Situation): boolean {
+  return atUs !== undefined && nowUs - atUs < SPREADING_US;
+}
+
+function whereText(trial: TrialData | null): string {
+  return trial !== null && trial.leased.length > 0 ? `on ${nodesText(trial.leased)}` : "by all agents";
+}
+
+function searching({ cue, trial, source, agentTrials }: Episode, situation: Situation): Standing {
+  if (!situation.isSearching)
+    return { text: "Tuning is off, so the agents change no value.", tone: "neutral", phase: null };
+  const sinceUs = cue === null ? 0 : situation.nowUs - cue.atUs;
+  if (sinceUs > SEARCH_US[source === "training" ? source : "live"])
+    return { text: "The agents found no better value.", tone: "neutral", phase: null };
+  const going = { tone: "pending", phase: "searching" } as const;
+  if (trial === null) {
+    const text =
+      agentTrials.count > 0
+        ? "Each agent is trying other training values on copies of its model."
+        : "The agents are measuring the new conditions.";
+    return { ...going, text, decidingEvent: source === "training" ? endOfVotersTrial(source) : undefined };
+  }
+  const text =
+    trial.verdict === null
+      ? `The agents are trying ${changeText(trial)} ${whereText(trial)}, beside ${valueText(trial.current)} on the others.`
+      : `${changeText(trial)} was ${verdictText(trial.verdict)}${figuresText(trial, situation)}.`;
+  return {
+    ...going,
+    text,
+    decidingEvent: { name: "variables.proposal_opened", data: { variable: trial.variable } },
+  };
+}
+
+function accepted(vote: VoteData, change: string, situation: Situation): Standing {
+  const watch = vote.watches.at(-1);
+  const old = valueText(vote.current);
+  const figures = figuresText(watch, situation);
+  if (vote.rolledBack !== null || watch?.verdict === "harmful") {
+    const why = watch?.verdict === "harmful" ? `${change} did harm on probation${figures}. So it` : change;
+    const isOver = vote.rolledBack !== null && !isSpreading(vote.rolledBack.atUs, situation);
+    return {
+      text: `${why} ${isOver ? "was" : "is being"} rolled back to ${old}.`,
+      tone: "warning",
+      phase: isOver ? null : "deciding",
+    };
+  }
+  const chosen = isForced(vote) ? change : `${change} won the vote (${tallyOf(vote)}) and`;
+  if (isKept(vote)) {
+    const end = watch?.verdict === "harmless" ? `passed its probation${figures}` : "is kept";
+    return { text: `${chosen} ${end}.`, tone: "good", phase: null };
+  }
+  const text =
+    watch?.purpose === "holdback" && watch.started !== null
+      ? `The nodes do worse now. To see whether the change is the cause, the old value ${old} runs on ${nodesText(watch.leased)}.`
+      : `${chosen} is on probation: it is rolled back if it does harm.`;
+  return {
+    text,
+    tone: "pending",
+    phase: !isForced(vote) && isSpreading(vote.decided?.atUs, situation) ? "deciding" : "watching",
+    decidingEvent: watch && {
+      name: "tuning.trial_ended",
+      data: { source: watch.source, verdict: "harmful" },
+    },
+  };
+}

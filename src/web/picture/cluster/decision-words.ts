@@ -1,0 +1,102 @@
+/** The words for trials, votes and traffic that the story line, the headline and the picture share. */
+import type { PictureClients } from "../../../analysis/cluster/picture-data.ts";
+import type { ChangeData, TrialData, VoteData } from "../../../analysis/cluster/tuning-data.ts";
+import { formatCount } from "../../widgets/format.ts";
+import { shortened } from "../../widgets/words.ts";
+
+const VALUE_LENGTH_MAX = 24;
+/** A quantile is read from a histogram, so the penalty of a failed request comes out slightly lower. */
+const PENALTY_SHARE = 0.9;
+
+const VERDICTS: Readonly<Record<string, string>> = {
+  better: "better",
+  worse: "worse",
+  harmful: "harmful",
+  no_gain: "no better",
+  no_difference: "no better",
+  not_sure: "not clearly better",
+  harmless: "harmless",
+  suspect: "suspected of harm",
+  no_data: "not measured",
+  diverged: "unstable",
+};
+
+/** A trial that ended for another reason says nothing about its value. */
+export function verdictText(verdict: string): string {
+  return VERDICTS[verdict] ?? "interrupted";
+}
+
+export function valueText(value: string): string {
+  return shortened(value, VALUE_LENGTH_MAX);
+}
+
+/** "batch_size = 12". */
+export function changeText({ variable, candidate }: ChangeData): string {
+  return `${variable} = ${valueText(candidate)}`;
+}
+
+export function percentOf(share: number): string {
+  return `${Math.round(100 * share)}%`;
+}
+
+/** "n3, n4", or "5 nodes". */
+export function nodeList(nodes: readonly number[]): string {
+  return nodes.length > 3 ? `${nodes.length} nodes` : nodes.map((node) => `n${node + 1}`).join(", ");
+}
+
+export interface Comparison {
+  /** Without its unit. */
+  readonly metric: string;
+  readonly current: string;
+  readonly candidate: string;
+}
+
+/** The pooled metric with the old and with the new value; undefined before both have been measured. */
+export function comparisonOf(
+  trial: TrialData | null | undefined,
+  clients: PictureClients | undefined,
+): Comparison | undefined {
+  if (trial?.pooled == null) return undefined;
+  const [, metric = trial.metric, unit = ""] = /^(.+) \((\w+)\)$/.exec(trial.metric) ?? [];
+  const penaltyMs = metric === "p95 latency" ? clients?.penaltyMs : undefined;
+  const textOf = (value: number): string => {
+    if (penaltyMs !== undefined && value >= PENALTY_SHARE * penaltyMs) return "failing";
+    if (metric === "accuracy") return `${(100 * value).toFixed(1)}%`;
+    return `${Number(value.toPrecision(3))} ${unit}`.trim();
+  };
+  const [current, candidate] = [textOf(trial.pooled.current), textOf(trial.pooled.candidate)];
+  const failsLess = current === "failing" && candidate === current && trial.verdict === "better";
+  return { metric, current, candidate: failsLess ? "failing less" : candidate };
+}
+
+export function isAccepted({ state }: VoteData): boolean {
+  return state === "accepted" || state === "active" || state === "settled" || state === "rolled_back";
+}
+
+/** A forced value needs no votes. */
+export function isForced({ needed }: VoteData): boolean {
+  return needed === 0;
+}
+
+export function tallyOf(vote: VoteData): string {
+  return `${vote.for} for, ${vote.against} against`;
+}
+
+export function isKept({ state, isWatched, watches }: VoteData): boolean {
+  const verdict = watches.at(-1)?.verdict;
+  const hasPassed = verdict != null && verdict !== "harmful" && verdict !== "suspect";
+  return state === "settled" || (state === "active" && (!isWatched || hasPassed));
+}
+
+/** The surge is ten times the normal rate, as far as the load generator goes. */
+export function surgeOf({ normal, max }: PictureClients["load"]): {
+  readonly perSecond: number;
+  readonly label: string;
+} {
+  const perSecond = Math.min(max, Math.round(10 * normal));
+  return { perSecond, label: `${Math.round(perSecond / normal)}× traffic` };
+}
+
+export function rateText(perSecond: number): string {
+  return `${formatCount(perSecond)} req/s`;
+}

@@ -1,0 +1,239 @@
+/** The way of the requests: from the clients outside the cluster through each node's queue, and in batches into the node. */
+import type { ReactNode } from "react";
+import type {
+  ClusterPictureData,
+  PictureClients,
+  PictureQueue,
+  PictureRequests,
+} from "../../../analysis/cluster/picture-data.ts";
+import { shortened } from "../../widgets/words.ts";
+import { Control } from "../control.tsx";
+import type { Point } from "../geometry.ts";
+import { Flow } from "../links.tsx";
+import { Badge, Box, Label } from "../shapes.tsx";
+import type { Tone } from "../tone.ts";
+import { percentOf, rateText } from "./decision-words.ts";
+import type { ClusterLayout, Lanes as LaneLayout } from "./layout.ts";
+import type { TuningMarks } from "./tuning-marks.ts";
+import { outsideTrouble } from "./wording.ts";
+
+interface LanesProps {
+  readonly data: ClusterPictureData;
+  readonly layout: ClusterLayout;
+  readonly lanes: LaneLayout;
+  readonly requests: PictureRequests;
+  readonly clients: PictureClients;
+  readonly trial: TuningMarks["trial"] | undefined;
+  readonly speed: number;
+}
+
+/** The distance between two lanes from which a queue has a line of text below it, and from which it has one above. */
+const PITCH = { below: 36, above: 70 } as const;
+const CLIENTS = { width: 92, height: 92 } as const;
+const CHARACTER_WIDTH = 7;
+
+export function Lanes(props: LanesProps): ReactNode {
+  return props.data.nodes.map(({ name, isExtra }, index) =>
+    isExtra ? null : <Lane key={name} {...props} index={index} />,
+  );
+}
+
+function Lane(props: LanesProps & { readonly index: number }): ReactNode {
+  const { layout, lanes, requests, clients, trial, speed, index } = props;
+  const { left, width, batchX, pitch, isNarrow } = lanes;
+  const { x, y } = layout.points[index] as Point;
+  const queue = clients.queues[index] ?? null;
+  const isLost = requests.answered[index] === null || queue === null;
+  const isTrial = trial?.nodes.includes(index) === true;
+  const height = Math.max(8, Math.min(32, pitch - 28));
+  const source = isNarrow
+    ? `M4 22V${y}`
+    : `M${CLIENTS.width} ${layout.client.y}C${left - 8} ${layout.client.y} ${CLIENTS.width + 8} ${y} ${left - 8} ${y}`;
+  const reach = Math.min(pitch / 2 - 1, 42);
+  return (
+    <g data-lane={`n${index + 1}`} data-trial={isTrial || undefined}>
+      {isTrial ? (
+        <rect
+          className="cluster-trial"
+          x={left - 5}
+          y={y - reach}
+          width={x - left}
+          height={2 * reach}
+          rx={8}
+        />
+      ) : null}
+      {isTrial && pitch >= PITCH.above ? (
+        <Label at={{ x: left, y: y - height / 2 - 12 }} anchor="start" size={12} tone="good" isBold>
+          {shortened(trial.text, Math.floor((x - layout.radius - left) / CHARACTER_WIDTH))}
+        </Label>
+      ) : null}
+      <path
+        className="cluster-lane"
+        data-lost={isLost || undefined}
+        d={`${source}H${x - layout.radius}`}
+        strokeWidth={clients.sentPerSecond > 2 * clients.load.normal ? 4 : 2}
+      />
+      {isLost ? (
+        <>
+          <Badge at={{ x: left + 8, y }} sign="cross" radius={7} />
+          {pitch < PITCH.below ? null : (
+            <Label at={{ x: left, y: y + 17 }} anchor="start" size={11} tone="bad">
+              no requests
+            </Label>
+          )}
+        </>
+      ) : (
+        <>
+          <Flow
+            from={{ x: left + width, y }}
+            to={{ x: x - layout.radius - 4, y }}
+            count={requests.answered[index] === 0 ? 0 : 1}
+            speed={speed}
+          >
+            <rect className="picture-dot" x={-4} y={-4} width={8} height={8} rx={2} />
+          </Flow>
+          <Queue {...{ queue, height, isTrial, lanes }} at={{ x: left, y }} />
+          {isNarrow || pitch < PITCH.below ? null : (
+            <Batch queue={queue} at={{ x: batchX, y }} labelY={y + height / 2 + 10} />
+          )}
+        </>
+      )}
+    </g>
+  );
+}
+
+/** Squares in columns that fill from the right. They are one path, so that a request costs no element. */
+function cells(count: number, rows: number, side: number, right: number): string {
+  const size = (0.8 * side).toFixed(1);
+  return Array.from({ length: count }, (_, at) => {
+    const [x, y] = [right - (Math.floor(at / rows) + 0.9) * side, ((at % rows) - rows / 2 + 0.1) * side];
+    return `M${x.toFixed(1)} ${y.toFixed(1)}h${size}v${size}h-${size}z`;
+  }).join("");
+}
+
+interface QueueProps {
+  readonly queue: PictureQueue;
+  /** The middle of its left side. */
+  readonly at: Point;
+  readonly height: number;
+  readonly lanes: LaneLayout;
+  readonly isTrial: boolean;
+}
+
+function Queue({ queue, at, height, lanes: { width, pitch, isNarrow }, isTrial }: QueueProps): ReactNode {
+  const { waiting, capacity, batchSize, p95Ms, failedShare } = queue;
+  const room = Math.max(1, waiting, capacity - batchSize);
+  const rows = Math.max(1, Math.round(Math.sqrt((room * (height - 4)) / (width - 6))));
+  const side = Math.min((height - 4) / rows, (width - 6) / Math.ceil(room / rows));
+  const isLong = waiting > 3 * batchSize + 2;
+  const trouble: Tone | undefined = failedShare > 0 ? "bad" : isLong ? "warning" : undefined;
+  const result =
+    failedShare > 0
+      ? `${percentOf(Math.max(0.01, failedShare))} fail`
+      : p95Ms === null
+        ? ""
+        : `${isNarrow ? "" : "p95 "}${p95Ms} ms`;
+  const y = at.y + height / 2 + 10;
+  return (
+    <>
+      <Box at={{ x: at.x, y: at.y - height / 2 }} {...{ width, height }} radius={4} tone={trouble}>
+        <path
+          className="cluster-cells"
+          data-tone={trouble ?? (isTrial ? "good" : "accent")}
+          transform={`translate(0 ${height / 2})`}
+          d={cells(waiting, rows, side, width - 3)}
+        />
+      </Box>
+      {pitch < PITCH.below ? null : (
+        <>
+          <Label
+            at={{ x: at.x, y }}
+            anchor="start"
+            size={isNarrow ? 10 : 12}
+            tone={trouble ?? "neutral"}
+            isBold={trouble !== undefined}
+          >
+            {waiting} {isNarrow ? "wait" : "waiting"}
+          </Label>
+          <Label
+            at={{ x: at.x + width, y }}
+            anchor="end"
+            size={isNarrow ? 10 : 12}
+            tone={trouble ?? "neutral"}
+          >
+            {result}
+          </Label>
+        </>
+      )}
+    </>
+  );
+}
+
+/** A place for each request that a batch can hold; those of the batch that is being computed are filled. */
+function Batch({
+  queue: { batchSize, computing },
+  at,
+  labelY,
+}: {
+  readonly queue: PictureQueue;
+  readonly at: Point;
+  readonly labelY: number;
+}): ReactNode {
+  const rows = batchSize <= 2 ? 1 : batchSize <= 8 ? 2 : batchSize <= 18 ? 3 : 4;
+  const side = rows < 4 ? 8 : 6.5;
+  const [width, height] = [Math.ceil(batchSize / rows) * side + 6, rows * side + 6];
+  return (
+    <>
+      <Box at={{ x: at.x - width / 2, y: at.y - height / 2 }} {...{ width, height }} radius={4} tone="accent">
+        <g data-tone="accent" transform={`translate(0 ${height / 2})`}>
+          <path className="cluster-cells" opacity={0.2} d={cells(batchSize, rows, side, width - 3)} />
+          <path className="cluster-cells" d={cells(Math.min(batchSize, computing), rows, side, width - 3)} />
+        </g>
+      </Box>
+      <Label at={{ x: at.x, y: Math.max(labelY, at.y + height / 2 + 8) }} size={11} tone="accent">
+        {batchSize} at a time
+      </Label>
+    </>
+  );
+}
+
+export function Clients(
+  props: Pick<LanesProps, "data" | "layout" | "lanes" | "clients"> & {
+    readonly onNode?: ((name: string) => void) | undefined;
+  },
+): ReactNode {
+  const { data, layout, lanes, clients, onNode } = props;
+  const { sentPerSecond, load } = clients;
+  const [{ outside }, trouble] = [data, outsideTrouble(data)];
+  const tone = trouble ? "bad" : sentPerSecond > 2 * load.normal ? "warning" : undefined;
+  const usual = load.perSecond === load.normal ? "" : `normally ${load.normal}`;
+  const rate = trouble ?? rateText(sentPerSecond);
+  const middle = CLIENTS.width / 2;
+  const box = lanes.isNarrow ? (
+    <Box at={{ x: 1, y: 1 }} width={lanes.width + 34} height={24} radius={6} tone={tone} fill="tint">
+      <Label at={{ x: 6, y: 12 }} anchor="start" size={11}>
+        Clients <tspan fontWeight={700}>{rate}</tspan>
+      </Label>
+    </Box>
+  ) : (
+    <Box at={{ x: 1, y: layout.client.y - CLIENTS.height / 2 }} {...CLIENTS} tone={tone} fill="tint">
+      <path className="cluster-laptop" d={`M${middle - 13} 10h26v17h-26zm-4 21h34`} />
+      <Label at={{ x: middle, y: 45 }} isBold>
+        Clients
+      </Label>
+      <Label at={{ x: middle, y: 63 }} size={12} isBold={tone !== undefined}>
+        {rate}
+      </Label>
+      <Label at={{ x: middle, y: 79 }} size={11}>
+        {usual}
+      </Label>
+    </Box>
+  );
+  return outside && onNode ? (
+    <Control label={`Clients on ${outside.name}`} onPress={() => onNode(outside.name)}>
+      {box}
+    </Control>
+  ) : (
+    box
+  );
+}

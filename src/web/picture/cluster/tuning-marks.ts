@@ -1,0 +1,107 @@
+/** What the cluster picture marks of the tuning loop at one moment. */
+import type { ClusterPictureData } from "../../../analysis/cluster/picture-data.ts";
+import type { Episode, TrialData, TuningData, VoteData } from "../../../analysis/cluster/tuning-data.ts";
+import { changeText, isAccepted, isForced, isKept, valueText, verdictText } from "./decision-words.ts";
+import type { Told } from "./overview-story.ts";
+import type { Note } from "./wording.ts";
+
+export interface TuningMarks {
+  /** The nodes that run another value than the rest. */
+  readonly trial: { readonly nodes: readonly number[]; readonly text: string } | null;
+  /** The nodes whose measurements go to the leader. */
+  readonly measuring: readonly number[];
+  readonly votes: VoteData["votes"];
+  /** Whether the votes are cast now, or were a moment ago. */
+  readonly isVoting: boolean;
+  /** An agent's score below this is marked. */
+  readonly lowScore: number | null;
+  /** By node. */
+  readonly notes: readonly (readonly Note[])[];
+}
+
+/** At normal speed a vote is over within a frame, so its paths stay this long. */
+const VOTE_SHOWN_US = 1_500_000;
+const ROLLBACK_SHOWN_US = 5_000_000;
+const SCORE_TOLERANCE = 0.05;
+
+/** The vote that the picture and its caption are about. */
+export function voteShown({ vote: open }: TuningData, told: Told | null): VoteData | null {
+  const episode = told?.episode;
+  return episode?.vote ?? (episode?.cue ? null : open);
+}
+
+/** The search never rests. Its trials are left unmarked while they would distract from the user's story. */
+function trialShown({ leased }: TuningData, told: Told | null, nowUs: number): TrialData | null {
+  if (leased?.purpose !== "search" || told === null) return leased;
+  const { story, episode } = told;
+  if (episode === null) return story.phase === null ? leased : null;
+  const isAboutOther = episode.cue !== null && episode.source !== "live" && episode.missed?.isFiring !== true;
+  return isAboutOther || isJustRolledBack(episode.vote, nowUs) ? null : leased;
+}
+
+function isJustRolledBack(vote: VoteData | null, nowUs: number): boolean {
+  return vote?.rolledBack != null && nowUs - vote.rolledBack.atUs < ROLLBACK_SHOWN_US;
+}
+
+export function marksOf(picture: ClusterPictureData, loop: TuningData, told: Told | null): TuningMarks {
+  const { nowUs, leader } = picture;
+  const [vote, leased, episode] = [voteShown(loop, told), trialShown(loop, told, nowUs), told?.episode];
+  const watch = vote?.watches.find(({ verdict }) => verdict === null);
+  const isVoting = vote !== null && !isForced(vote) && nowUs - (vote.decided?.atUs ?? nowUs) < VOTE_SHOWN_US;
+  const isCast = isVoting && vote.votes.some(({ stage }) => stage !== "evaluating");
+  const isMeasured = leased !== null || watch !== undefined || episode?.trial?.verdict === null;
+  const isHoldback = leased?.purpose === "holdback";
+  const working = picture.nodes.flatMap(({ status, isExtra, isCutOff }, node) =>
+    status === "up" && !isExtra && !isCutOff ? node : [],
+  );
+  const isOver =
+    vote === null || vote.rolledBack !== null || (vote.state !== "open" && !isAccepted(vote)) || isKept(vote);
+  const notesOn = (node: number): readonly Note[] =>
+    [
+      leased?.leased.includes(node) === true && leaseNote(leased),
+      working.includes(node) && vote !== null && voteNote(vote, nowUs),
+      agentTrialNote(episode, node),
+    ]
+      .flatMap((note) => note || [])
+      .slice(0, 1);
+  return {
+    trial: leased && {
+      nodes: leased.leased,
+      text: isHoldback
+        ? `Old value: ${leased.variable} = ${valueText(leased.current)}`
+        : `Trial: ${changeText(leased)}`,
+    },
+    measuring: isMeasured && !isCast && leader !== null ? working : [],
+    votes: vote !== null && (isVoting || !isOver) ? vote.votes : [],
+    isVoting: isCast,
+    lowScore: episode?.dip ? episode.dip.before - SCORE_TOLERANCE : null,
+    notes: picture.nodes.map((_, node) => notesOn(node)),
+  };
+}
+
+function leaseNote({ purpose, current, candidate }: TrialData): Note {
+  const [old, next] = [valueText(current), valueText(candidate)];
+  return purpose === "holdback"
+    ? { tone: "good", text: `old value ${old}, not ${next}`, short: `old ${old}` }
+    : { tone: "good", text: `trial: ${next}, not ${old}`, short: `trial ${next}` };
+}
+
+function voteNote(vote: VoteData, nowUs: number): Note | false {
+  const [old, next] = [valueText(vote.current), valueText(vote.candidate)];
+  if (isJustRolledBack(vote, nowUs))
+    return { tone: "warning", text: `rolled back to ${old}`, short: `back to ${old}` };
+  const isWatched = vote.watches.some(({ verdict }) => verdict === null);
+  return isWatched && { tone: "accent", text: `${next} on probation`, short: "probation" };
+}
+
+function agentTrialNote(episode: Episode | null | undefined, node: number): Note | false {
+  const isQuiet = episode?.dip?.recovered != null || episode?.vote?.state === "open";
+  const tried = isQuiet ? undefined : episode?.agentTrials.recent.findLast((one) => one.node === node);
+  if (tried === undefined) return false;
+  const short = `${tried.variable} ${valueText(tried.value)}`;
+  return {
+    tone: tried.verdict === "better" ? "good" : "neutral",
+    text: `${short}: ${verdictText(tried.verdict)}`,
+    short,
+  };
+}
