@@ -5,7 +5,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { expect, type Page, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
-import { chooseFromMenu } from "./frame.ts";
+import { chooseFromMenu, openTool } from "./frame.ts";
 import { headless } from "./headless.ts";
 import { inPage, openPage, waitForRun } from "./page.ts";
 import { StaticHost } from "./static-host.ts";
@@ -20,7 +20,7 @@ const waitFor = (page: Page, scenario: string) =>
 
 async function openEditor(page: Page, { plays = false } = {}): Promise<void> {
   await (plays ? openPage(page, START) : openPaused(page, START));
-  await page.getByRole("button", { name: "Edit code" }).click();
+  await openTool(page, "Edit code");
   await expect(editor(page).getByRole("textbox")).toBeVisible();
 }
 
@@ -54,7 +54,7 @@ test("the editor completes and checks types, shows errors at their line, and kee
   await expect(editor(page).getByRole("alert")).toContainText(/gen-server.ts:\d+: endless loop/);
   await expect(page.locator(".editor-error-line")).toContainText("while (count > 5)");
   await page.reload();
-  await page.getByRole("button", { name: "Edit code" }).click();
+  await openTool(page, "Edit code");
   await expect(editor(page).getByRole("textbox")).toContainText("while (count > 5)");
 });
 
@@ -95,13 +95,13 @@ test("seed search, shrinking, Compare, shards and exports work on a user's code"
   await editor(page).getByRole("button", { name: "Close the editor" }).click();
   await seek(page, 1);
 
-  await chooseFromMenu(page, "Analyse", "Compare");
+  await chooseFromMenu(page, "Tools", "Compare");
   const compare = page.getByRole("main", { name: "Compare" });
   await compare.getByRole("button", { name: "Compare", exact: true }).click();
   await expect(compare.getByText(/^Both /)).toBeVisible();
   await compare.press("Escape");
 
-  await chooseFromMenu(page, "Analyse", "Measure");
+  await chooseFromMenu(page, "Tools", "Measure");
   const panel = page.getByRole("complementary", { name: "Measure" });
   await panel.getByRole("button", { name: "Run 10 seeds" }).click();
   await expect(panel.getByRole("progressbar", { name: "Seeds" })).toHaveAttribute(
@@ -174,7 +174,7 @@ test("the sandbox reaches neither a server nor storage, and its messages are val
     ].map(async (attempt) => attempt())).then((all) => console.warn("sandbox", origin, all.map((one) => one.status).join()))`;
     // Refusals are errors on the console, so `openPage` is not used. `Function` gets past the replaced globals.
     await page.goto(`./${START}`);
-    await page.getByRole("button", { name: "Edit code" }).click();
+    await openTool(page, "Edit code");
     const outcome = page.waitForEvent("console", (message) => message.text().startsWith("sandbox"));
     await run(page, `Function(${JSON.stringify(attempts)})();\n${example("gen-server.ts")}`);
     expect((await outcome).text()).toBe(`sandbox null ${Array(9).fill("rejected").join()}`);
@@ -232,7 +232,7 @@ test.describe("offline", () => {
         navigator.serviceWorker.register("./sw.js").then(() => navigator.serviceWorker.ready),
       );
       expect(await cachedParts()).toEqual([]);
-      await page.getByRole("button", { name: "Edit code" }).click();
+      await openTool(page, "Edit code");
       const built =
         readFileSync("dist/sw.js", "utf8").match(/optional\.(editor|types|sandbox)\.[^"/]+\.js/g) ?? [];
       await expect.poll(async () => (await cachedParts()).sort()).toEqual([...built].sort());
@@ -241,7 +241,7 @@ test.describe("offline", () => {
     }
     await context.setOffline(true);
     await page.reload();
-    await page.getByRole("button", { name: "Edit code" }).click();
+    await openTool(page, "Edit code");
     await run(page);
     await waitFor(page, "counter");
     await expect(editor(page).getByRole("status")).toContainText("No type errors");

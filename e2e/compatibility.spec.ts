@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, type Page, test } from "playwright/test";
-import { chooseFromMenu } from "./frame.ts";
+import { chooseFromMenu, openTool } from "./frame.ts";
 import { openPage, waitForRun } from "./page.ts";
 
 interface ReleasedLink {
@@ -172,7 +172,7 @@ test("local storage of 504deaa5 is read", async ({ page }) => {
     page.getByRole("button", { name: worded("Continue: Restart strategies and restart intensity") }),
   ).toBeVisible();
   await page.keyboard.press("Escape");
-  await page.getByRole("button", { name: worded("Edit code") }).click();
+  await openTool(page, worded("Edit code"));
   await expect(page.locator(".cm-content")).toContainText('return "accept", state');
   const files = page.getByRole("combobox", { name: worded("Template or draft") });
   await expect(files).toHaveValue("my_policy.py");
@@ -188,7 +188,7 @@ test("local storage of c27d7183 is read", async ({ page }) => {
   await expect(page.getByRole("textbox", { name: worded("Explanation") })).toHaveValue(/Größe zählt\.$/);
   await page.keyboard.press("Escape");
 
-  await page.getByRole("button", { name: worded("Console"), exact: true }).click();
+  await openTool(page, worded("Console"));
   const entry = page.getByRole("complementary", { name: worded("Console") }).getByRole("textbox");
   await entry.press("ArrowUp");
   await expect(entry).toHaveValue('String.upcase("grüße")');

@@ -2,6 +2,7 @@
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, type Page, test } from "playwright/test";
+import { openTool } from "./frame.ts";
 import { axeFindings } from "./axe.ts";
 import { headless } from "./headless.ts";
 import { inPage, openPage, waitForRun } from "./page.ts";
@@ -46,7 +47,7 @@ test("the snippets run on the landing page, rewind, and travel in a link and a j
   await expect(results(page).nth(3)).toHaveText('"GRÖSSE %20"');
   expect(await axeFindings(page)).toEqual([]);
   await page.keyboard.press("Escape");
-  await expect(page.getByRole("button", { name: "Console", exact: true })).toBeFocused();
+  await expect(page.getByRole("button", { name: "Tools", exact: true })).toBeFocused();
 
   const { hash, nowUs } = await waitForRun(page, (run) => !run.playing && run.hashAtUs === run.nowUs);
   const isThere = (run: { readonly hashAtUs: number }): boolean => run.hashAtUs === nowUs;
@@ -57,7 +58,7 @@ test("the snippets run on the landing page, rewind, and travel in a link and a j
 
   await page.reload();
   expect((await waitForRun(page, isThere)).hash).toBe(hash);
-  await page.getByRole("button", { name: "Console" }).click();
+  await openTool(page, "Console");
   await expect(results(page)).toHaveCount(4);
   await page.keyboard.press("ArrowUp");
   await expect(panel(page).getByRole("textbox")).toHaveValue('String.upcase(\n"größe %20")');
@@ -82,11 +83,11 @@ test("the snippets run on the landing page, rewind, and travel in a link and a j
 
 test("a sandboxed run has a console, whose waiting entry can be interrupted", async ({ page }) => {
   await openPage(page, "#/run/supervision-basics?t=0.1");
-  await page.getByRole("button", { name: "Edit code" }).click();
+  await openTool(page, "Edit code");
   const editor = page.getByRole("complementary", { name: "Code editor" });
   await editor.getByRole("button", { name: "Run", exact: true }).click();
   await expect(editor.getByRole("status")).toContainText("This is the code of the open run");
-  await page.getByRole("button", { name: "Console" }).click();
+  await openTool(page, "Console");
   await press(page, /^List a supervisor/);
   await expect(results(page)).toHaveText([/#PID/]);
   await enter(page, "receive do: (:never -> 1)");
@@ -113,19 +114,19 @@ test.describe("without a network", () => {
     try {
       await context.route("**/optional.elixir.*", (route) => route.abort());
       await page.goto(address);
-      await page.getByRole("button", { name: "Console" }).click();
+      await openTool(page, "Console");
       await expect(panel(page)).toContainText("Elixir could not be loaded");
       await context.unrouteAll();
       await page.reload();
       await page.evaluate(() => navigator.serviceWorker.register("./sw.js").then(() => undefined));
-      await page.getByRole("button", { name: "Console" }).click();
+      await openTool(page, "Console");
       for (const part of ["console", "elixir"]) await expect.poll(isCached(part)).toBe(true);
     } finally {
       host.stop();
     }
     await context.setOffline(true);
     await page.reload();
-    await page.getByRole("button", { name: "Console" }).click();
+    await openTool(page, "Console");
     await enter(page, "6 * 7");
     await expect(results(page)).toHaveText(["42"]);
   });

@@ -3,6 +3,7 @@
 import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, type Page, test } from "playwright/test";
+import { openTool } from "./frame.ts";
 import { axeFindings } from "./axe.ts";
 import { headless } from "./headless.ts";
 import { inPage, waitForRun } from "./page.ts";
@@ -35,7 +36,7 @@ test("pasted Elixir has Node's hash, also from a link, and only it fetches Elixi
   const fetched: string[] = [];
   page.on("request", (request) => void (/sandbox.elixir/.test(request.url()) && fetched.push(request.url())));
   await openPaused(page, START);
-  await page.getByRole("button", { name: "Edit code" }).click();
+  await openTool(page, "Edit code");
   await run(page);
   await isRunning(page);
   expect(fetched).toEqual([]);

@@ -2,6 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { expect, type Page, test } from "playwright/test";
+import { openTool, openPopover } from "./frame.ts";
 import { axeFindings } from "./axe.ts";
 import { headless } from "./headless.ts";
 import { waitForRun } from "./page.ts";
@@ -13,7 +14,7 @@ const pageButton = (page: Page, name: string) =>
   page.getByRole("navigation", { name: "Pages" }).getByRole("button", { name, exact: true });
 
 async function toggleFeatures(page: Page, ...titles: RegExp[]): Promise<void> {
-  await page.getByRole("button", { name: /^Features/ }).press("Enter");
+  await openPopover(page, "Features");
   for (const name of titles) await page.getByRole("switch", { name }).press("Space");
   await page.getByRole("button", { name: "Apply and restart" }).press("Enter");
 }
@@ -29,7 +30,7 @@ test("a switch brings a feature's code, page and parameters, and takes them away
   await pageButton(page, "Federation").click();
   expect([...fetched]).toEqual(["dashboard", "federated"]);
 
-  await page.getByRole("button", { name: "Parameters" }).click();
+  await openPopover(page, "Parameters");
   const form = page.getByRole("form", { name: "Scenario parameters" });
   await expect(form.getByLabel("Features")).toHaveCount(0);
   await form.locator("summary", { hasText: /^Federated/ }).click();
@@ -43,7 +44,7 @@ test("a switch brings a feature's code, page and parameters, and takes them away
     .poll(() => /set=([^&]*)/.exec(page.url())?.[1]?.split(";").sort())
     .toEqual(["agentsPerNode:1", "edition:2", "nodes:3", "with:kubernetes"]);
   await expect(pageButton(page, "Federation")).toHaveCount(0);
-  await page.getByRole("button", { name: /^Features/ }).click();
+  await openPopover(page, "Features");
   const edge = page.getByRole("switch", { name: /^Edge/ });
   await expect(edge).toBeDisabled();
   await expect(edge).toHaveAccessibleDescription(/Switch Kubernetes off first/);
@@ -95,7 +96,7 @@ for (const name of ["voting-policy.py", "own-variable.ts"])
     const file = `examples/${name}`;
     const { hash } = headless("run", file, "--with", "federated", "--until", "1s");
     await openPaused(page, "#/run/python-policy?t=0.1");
-    await page.getByRole("button", { name: "Edit code" }).click();
+    await openTool(page, "Edit code");
     const editor = page.getByRole("complementary", { name: "Code editor" });
     await editor
       .locator("input[type=file]")

@@ -54,8 +54,8 @@ test("a panel opened from a menu by keyboard takes the focus and gives it back; 
   page,
 }) => {
   await openPaused(page, "#/run/supervision-basics?t=1");
-  const learn = page.getByRole("button", { name: "Learn", exact: true });
-  await learn.press("ArrowDown");
+  const course = page.getByRole("button", { name: "Course", exact: true });
+  await course.press("ArrowDown");
   await expect(page.getByRole("menuitem", { name: "Lessons" })).toBeFocused();
   await page.keyboard.press("ArrowDown");
   await expect(page.getByRole("menuitem", { name: "Labs" })).toBeFocused();
@@ -66,7 +66,7 @@ test("a panel opened from a menu by keyboard takes the focus and gives it back; 
   await page.keyboard.press("ArrowRight");
   await expect(page.getByRole("tabpanel", { name: "Link" })).toBeVisible();
   await page.keyboard.press("e");
-  await expect(learn).toBeFocused();
+  await expect(course).toBeFocused();
   expect((await readRun(page))?.nowUs).toBe(1_000_000);
 });
 
@@ -80,7 +80,11 @@ test("a link to a page that does not apply opens it", async ({ page }) => {
 
 test("a locked scenario locks its parameters too", async ({ page }) => {
   await openPaused(page, "#/run/bottleneck?lock=scenario");
-  await expect(page.getByRole("button", { name: /^(Scenario|Parameters)/ })).toHaveCount(0);
+  await expect(page.getByRole("button", { name: /^Scenario/ })).toHaveCount(0);
+  await page.getByRole("button", { name: "Tools" }).click();
+  await expect(page.getByRole("menuitem", { name: /^Run details/ })).toBeVisible();
+  await expect(page.getByRole("menuitem", { name: /^Parameters/ })).toHaveCount(0);
+  await page.keyboard.press("Escape");
   await page.evaluate(() => window.mabeam?.session.openRun({ parameters: { serviceMs: 3 } }));
   await expect(page.getByText("has locked the scenario")).toBeVisible();
 });

@@ -2,18 +2,28 @@
 
 import { expect, type Locator, type Page } from "playwright/test";
 
-/** Presses an entry of a menu in the top bar. */
+/** Presses an entry of a menu in the top bar. A narrow window has all menus in one. */
 export async function chooseFromMenu(
   page: Page,
-  menu: "Analyse" | "Learn" | "Share",
+  menu: "Course" | "Tools" | "Share",
   entry: string | RegExp,
 ): Promise<void> {
-  await page.getByRole("banner").getByRole("button", { name: menu, exact: true }).click();
+  await page
+    .getByRole("banner")
+    .getByRole("button", { name: new RegExp(`^(${menu}|Menu)$`) })
+    .click();
   await page.getByRole("menuitem", { name: entry }).click();
 }
 
-export async function openPopover(page: Page, name: "Parameters" | "Run details"): Promise<Locator> {
-  await page.getByRole("button", { name, exact: true }).click();
+export function openTool(page: Page, title: string): Promise<void> {
+  return chooseFromMenu(page, "Tools", new RegExp(`^${title}`));
+}
+
+export async function openPopover(
+  page: Page,
+  name: "Features" | "Parameters" | "Run details" | "Key events",
+): Promise<Locator> {
+  await openTool(page, name);
   const popover = page.getByRole("dialog", { name });
   await expect(popover).toBeVisible();
   return popover;

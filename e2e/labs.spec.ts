@@ -176,7 +176,7 @@ test("drafts and hints survive a reload, Reset can be undone, and the history ha
   page,
 }) => {
   await openPage(page, "#/run/rate-limiting?t=1");
-  await chooseFromMenu(page, "Learn", "Labs");
+  await chooseFromMenu(page, "Course", "Labs");
   await expect(page).toHaveURL(/#\/labs$/);
   await page.goBack();
   await expect(page.getByRole("main", { name: "Labs" })).toHaveCount(0);
@@ -260,7 +260,7 @@ test.describe("offline", () => {
         navigator.serviceWorker.register("./sw.js").then(() => navigator.serviceWorker.ready),
       );
       expect(await cachedParts()).toEqual([]);
-      await chooseFromMenu(page, "Learn", "Labs");
+      await chooseFromMenu(page, "Course", "Labs");
       const parts = /optional\.(labs|editor|sandbox|sandbox_elixir)\.[^"/]+\.js/g;
       const built = readFileSync("dist/sw.js", "utf8").match(parts) ?? [];
       await expect.poll(cachedParts).toEqual(expect.arrayContaining([...built]));

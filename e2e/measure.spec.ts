@@ -33,7 +33,7 @@ test("many seeds give a table with intervals, and each seed opens at the state t
 
 test("a hunt finds a seeded bug, and shrinks its inputs to ten or fewer", async ({ page }) => {
   await openPage(page, "#/run/supervision-basics?seed=1&t=1");
-  await chooseFromMenu(page, "Analyse", "Measure");
+  await chooseFromMenu(page, "Tools", "Measure");
   const panel = page.getByRole("complementary", { name: "Measure" });
   await panel.getByRole("tab", { name: "Seed search" }).click();
   await panel.getByLabel("Seeded bug").selectOption("supervisor_orphans_child");
@@ -53,7 +53,7 @@ test("a hunt finds a seeded bug, and shrinks its inputs to ten or fewer", async 
 
 test("a hunt can be stopped, and what it has seen stays", async ({ page }) => {
   await openPage(page, "#/run/supervision-basics?seed=1&t=1");
-  await chooseFromMenu(page, "Analyse", "Measure");
+  await chooseFromMenu(page, "Tools", "Measure");
   const panel = page.getByRole("complementary", { name: "Measure" });
   await panel.getByRole("tab", { name: "Seed search" }).click();
   await panel.getByLabel("At most").selectOption("10000");
@@ -77,7 +77,7 @@ test("a world is measured on one worker and on two, and the page says which serv
   );
   await openPage(page, "#/run/supervision-strategies?seed=7&t=1");
   expect(await page.evaluate(() => crossOriginIsolated)).toBe(false);
-  await chooseFromMenu(page, "Analyse", "Measure");
+  await chooseFromMenu(page, "Tools", "Measure");
   const panel = page.getByRole("complementary", { name: "Measure" });
   await panel.getByRole("tab", { name: "Multi-seed run" }).press("ArrowLeft");
   const tab = panel.getByRole("tabpanel", { name: "Workers" });

@@ -1,12 +1,13 @@
 /** A user's services and agent behaviour show on the dashboard without any UI code. */
 
 import { expect, type Page, test } from "playwright/test";
+import { openTool } from "./frame.ts";
 import { goTo, inPage, openDetails, waitForRun } from "./page.ts";
 import { openPaused, seek } from "./virtual-time.ts";
 
 async function runTemplate(page: Page, fileName: string): Promise<void> {
   await openPaused(page, "#/run/supervision-basics?t=0.1");
-  await page.getByRole("button", { name: "Edit code" }).click();
+  await openTool(page, "Edit code");
   const editor = page.getByRole("complementary", { name: "Code editor" });
   await editor.getByRole("combobox").selectOption(fileName);
   if (fileName.endsWith(".ts")) await expect(editor.getByRole("status")).toContainText("No type errors");
@@ -26,7 +27,7 @@ test("a service shows with its action, metrics and events, and links and journal
 }) => {
   await runTemplate(page, "own-service.ts");
   await seek(page, 2);
-  await page.getByRole("button", { name: "Inject fault" }).click();
+  await openTool(page, "Inject fault");
   const panel = page.getByRole("complementary", { name: "Inject fault" });
   await panel.getByRole("button", { name: /^Flush a cache/ }).click();
   await panel.getByLabel("Target node").fill("n2");
@@ -63,7 +64,7 @@ test("a service shows with its action, metrics and events, and links and journal
 test("an agent's action is read from a plan, and its event is told", async ({ page }) => {
   await runTemplate(page, "own-agent.ts");
   await seek(page, 1);
-  await page.getByRole("button", { name: "Inject fault" }).click();
+  await openTool(page, "Inject fault");
   const panel = page.getByRole("complementary", { name: "Inject fault" });
   await panel.getByRole("tab", { name: "Plan" }).click();
   await panel.getByRole("textbox").fill("at 2 s: have agent_02 lower the rate");

@@ -1,6 +1,7 @@
 /** Lists every page, panel, menu and dialog that can be opened on a run, and how to open it, for checks that apply to all. */
 
 import { expect, type Locator, type Page } from "playwright/test";
+import { openTool } from "./frame.ts";
 import { goTo, openPage, waitForRun } from "./page.ts";
 
 export interface Place {
@@ -104,6 +105,8 @@ const popover = (name: string | RegExp): Place => ({
   leaveKey: "Escape",
 });
 
+const tool = (name: string): Place => ({ ...popover(name), open: (page) => openTool(page, name) });
+
 /** On a narrow screen these menus are merged into one. */
 const menu = (name: string): Place => ({
   name,
@@ -132,8 +135,9 @@ export const OTHER_PLACES: readonly Place[] = [
   panel(/^Measure/, "m"),
   dialog("Help", "?"),
   dialog("Command palette", "Control+k"),
-  ...["Analyse", "Learn", "Share"].map(menu),
-  ...[/^Scenario/, /^Parameters$/, /^Key events/, /^Invariants/, /^Run details$/].map(popover),
+  ...["Course", "Tools", "Share"].map(menu),
+  ...[/^Scenario/, /^Invariants/].map(popover),
+  ...["Parameters", "Key events", "Run details"].map(tool),
   {
     name: "Menu of the stage",
     open: async (page) => {

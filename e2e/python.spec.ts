@@ -2,6 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { expect, type Page, test } from "playwright/test";
+import { openTool } from "./frame.ts";
 import { axeFindings } from "./axe.ts";
 import { headless } from "./headless.ts";
 import { inPage, waitForRun } from "./page.ts";
@@ -25,7 +26,7 @@ test.describe("in another time zone and locale", () => {
   test("the hash is that of Node, also after a rewind and from a link", async ({ page, context }) => {
     const { hash } = headless("run", NONDETERMINISTIC, "--until", "3s");
     await openPaused(page, `${START}?lang=en`);
-    await page.getByRole("button", { name: "Edit code" }).click();
+    await openTool(page, "Edit code");
     await runFile(page, "mine.py", readFileSync(NONDETERMINISTIC, "utf8"));
     await expect(page).toHaveURL(/code:mine/);
     expect((await seek(page, 3)).hash).toBe(hash);
@@ -46,7 +47,7 @@ test("a file that does not load shows its line, and the clock stops one that tak
 }) => {
   await page.clock.install();
   await openPaused(page, START);
-  await page.getByRole("button", { name: "Edit code" }).click();
+  await openTool(page, "Edit code");
   await runFile(page, "arrays.py", "\nimport numpy");
   await expect(editor(page).getByRole("alert")).toContainText(
     /arrays.py:2: .*Only Python's standard library/,

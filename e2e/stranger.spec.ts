@@ -49,7 +49,7 @@ test("kill the leader, undo, a lesson with a wrong prediction, and the same fram
   await openPaused(page, "#/run/learning-cluster?t=1");
   await breakAndUndo(page);
 
-  await chooseFromMenu(page, "Learn", "Lessons");
+  await chooseFromMenu(page, "Course", "Lessons");
   const lesson = lessons(page);
   await lesson
     .getByRole("button", { name: /Raft under a network partition/ })

@@ -73,7 +73,7 @@ export const TASKS = {
 
   async editor(tab) {
     await tab.open(PAUSED);
-    await tab.clickButton("Edit code");
+    await openEditor(tab);
     await tab.waitForText(".editor", /No type errors/);
     await runAndCompareWithNode(tab, "examples/gen-server.ts");
     await replaceCode(tab, 'export const count: number = "one";');
@@ -82,7 +82,7 @@ export const TASKS = {
 
   async elixir(tab) {
     await tab.open(PAUSED);
-    await tab.clickButton("Edit code");
+    await openEditor(tab);
     await tab.click(`//option[contains(@value, "supervised-app")]`);
     await tab.waitForText(".cm-content", /defmodule/);
     await runAndCompareWithNode(tab, "examples/supervised-app.ex");
@@ -101,6 +101,12 @@ export const TASKS = {
     await tab.waitForText(".lab-footer", /Score 100 of 100/);
   },
 };
+
+/** @type {(tab: Tab) => Promise<void>} */
+async function openEditor(tab) {
+  await tab.clickButton("Tools");
+  await tab.click(`//*[@role="menuitem"][contains(., "Edit code")]`);
+}
 
 /** @type {(tab: Tab, us: number) => Promise<void>} */
 async function seek(tab, us) {

@@ -12,7 +12,7 @@ export const manifest = {
       title: "Multi-agent platform",
       group: "Multi-agent ML",
       summary:
-        "Supervised agents on a simulated Elixir/OTP cluster train a neural network and vote on its hyperparameters through Raft.",
+        "A team of agents on simulated machines trains a model. They try better settings, vote on each change, and survive crashes.",
       keywords: ["MABEAM", "agent", "health", "fault injection", "batch_size", "voting", "telemetry"],
       position: 5,
       defaultSpeed: 1,

@@ -10,6 +10,8 @@ export interface MenuEntry {
   readonly description: string;
   /** The key that does the same outside the menu. */
   readonly shortcut?: string;
+  /** Synonyms, for Search. */
+  readonly keywords?: readonly string[];
   readonly isDisabled?: boolean;
   readonly run: () => unknown;
 }

@@ -25,7 +25,7 @@ export function ConsolePanel(): ReactNode {
   const offer = useUi((state) => state.lineOffer);
   const [wantsExamples, setWantsExamples] = useState(false);
   const assigns = useConsoleView(wantsExamples);
-  const panel = usePanelFocus(close, ".console-button");
+  const panel = usePanelFocus(close, ".tools-button");
   const field = useRef<HTMLTextAreaElement>(null);
   const isPrompting = offer === null && assigns !== undefined;
   useEffect(() => keepParts("console"), []);

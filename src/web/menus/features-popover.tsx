@@ -12,7 +12,7 @@ import "./panels.css";
 
 export function FeaturesPopover(overlay: OverlayProps): ReactNode {
   return (
-    <Popover {...overlay} placement="bottom start">
+    <Popover {...overlay} placement="bottom end">
       <FeaturesForm close={() => overlay.onOpenChange(false)} />
     </Popover>
   );

@@ -8,7 +8,7 @@ import { InvariantList } from "./invariant-list.tsx";
 import { MomentList } from "./moment-list.tsx";
 import { ParametersPopover } from "./parameters-popover.tsx";
 import { ScenarioGallery } from "./scenario-gallery.tsx";
-import { AllToolsMenu, AnalyseMenu, LearnMenu, ShareMenu } from "./tool-menus.tsx";
+import { AllToolsMenu, CourseMenu, ShareMenu, ToolsMenu } from "./tool-menus.tsx";
 
 const OVERLAYS = {
   scenarios: (overlay) => (
@@ -18,8 +18,8 @@ const OVERLAYS = {
   ),
   features: FeaturesPopover,
   parameters: ParametersPopover,
-  analyse: AnalyseMenu,
-  learn: LearnMenu,
+  course: CourseMenu,
+  tools: ToolsMenu,
   share: ShareMenu,
   allTools: AllToolsMenu,
   moments: (overlay) => (

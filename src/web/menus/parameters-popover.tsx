@@ -20,7 +20,7 @@ const SEED: Field = { name: "run seed", label: "Seed", type: "integer", min: 0, 
 
 export function ParametersPopover(overlay: OverlayProps): ReactNode {
   return (
-    <Popover {...overlay} placement="bottom start">
+    <Popover {...overlay} placement="bottom end">
       <div className="menu-panel">
         <ParametersForm close={() => overlay.onOpenChange(false)} />
       </div>

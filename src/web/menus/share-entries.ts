@@ -7,8 +7,7 @@ import type { MenuEntry, MenuGroup } from "../aria/menu.tsx";
 import { openSavedWork } from "../saved/open-list.ts";
 import { chooseJournalFile } from "../shell/journal-input.tsx";
 import { saveFile } from "../shell/save-file.ts";
-import { useSession } from "../shell/session-context.tsx";
-import { uiStore, useRun } from "../state/hooks.ts";
+import { runStore, uiStore } from "../state/hooks.ts";
 import type { Session } from "../state/session.ts";
 import { addNotice } from "../state/ui-store.ts";
 import { copyEmbedCode, copyLink } from "./copy-link.ts";
@@ -16,11 +15,10 @@ import { copyEmbedCode, copyLink } from "./copy-link.ts";
 /** Resolves to the name of the saved file, or to null when there is none to report. */
 type Save = () => Promise<string | null>;
 
-export function useShareGroups(): readonly MenuGroup[] {
-  const session = useSession();
-  const isDisabled = useRun(() => false) ?? true;
-  const trainsModel = useRun((run) => run.trainsModel) === true;
-  const features = useRun((run) => run.features);
+export function shareGroups(session: Session): readonly MenuGroup[] {
+  const { run } = runStore.getState().assigns;
+  const isDisabled = run === undefined;
+  const { trainsModel, features } = run ?? {};
   const modelFormats = [
     ...OF_FEATURES.filter(
       ({ isModel, feature }) => isModel === true && features?.some(({ id }) => id === feature),
@@ -55,6 +53,7 @@ export function useShareGroups(): readonly MenuGroup[] {
         {
           title: "Saved work",
           description: "Branches, tables and models on this device",
+          keywords: ["my branches", "my tables", "my models", "storage", "restore", "recent", "delete"],
           run: openSavedWork,
         },
       ],

@@ -1,28 +1,27 @@
 /**
  * The commands available now, as one flat list: shortcuts, actions of the selection, scenarios, branches, speeds,
- * exports, glossary terms, and a time or seed typed into the field.
+ * menu entries, glossary terms, and a time or seed typed into the field.
  *
  * Invariant: the list is built from the same tables as keys, menus and buttons, so it offers exactly what they offer.
  */
 
-import { EXPORT_FORMATS, type FormatFacts, MODEL_FORMATS } from "../../analysis/exports/formats.ts";
 import type { GlossaryTerm } from "../../analysis/glossary/term.ts";
 import type { Searchable } from "../../analysis/search/match.ts";
 import { searchableScenario } from "../../catalog/gallery.ts";
 import { SUMMARIES } from "../../catalog/summaries.ts";
 import { NEWEST_EDITION } from "../../engine/world/edition.ts";
 import type { Level } from "../../host/assigns/views.ts";
-import { copyEmbedCode, copyLink } from "../menus/copy-link.ts";
+import { shareGroups } from "../menus/share-entries.ts";
+import { COURSE, toolGroups } from "../menus/tool-entries.ts";
 import { PAGE_ENTRIES, PAGE_IDS, pagesOf } from "../pages/index.ts";
-import { openSavedWork } from "../saved/open-list.ts";
+import { startDemo } from "../shell/demo-slot.tsx";
 import { openElixirEditor } from "../shell/open-editor.ts";
-import { saveFile } from "../shell/save-file.ts";
 import { SHORTCUTS, type Shortcut } from "../shell/shortcuts.ts";
 import { WHOLE_PAGE } from "../state/display.ts";
 import { incidentHash } from "../state/incident-place.ts";
 import type { RunStore } from "../state/run-store.ts";
 import type { Session } from "../state/session.ts";
-import { addNotice, select, setPage, type UiStore } from "../state/ui-store.ts";
+import { select, setPage, type UiStore } from "../state/ui-store.ts";
 import { parseSeed, parseTime, SPEEDS } from "../state/url-state.ts";
 import { formatTime } from "../widgets/format.ts";
 
@@ -62,8 +61,7 @@ export function commandsOf(context: CommandContext): readonly Command[] {
     ...branchCommands(context),
     ...openCommands(context),
     ...thingCommands(context),
-    ...EXPORT_FORMATS.map(exportCommand),
-    ...(context.runStore.getState().assigns.run?.trainsModel ? MODEL_FORMATS.map(exportCommand) : []),
+    ...menuCommands(context),
     ...LEVELS.map(levelCommand),
     ...frameCommands(context),
   ];
@@ -215,45 +213,34 @@ function thingCommands({ runStore }: CommandContext): readonly Command[] {
   }));
 }
 
-function exportCommand({ id, title }: FormatFacts): Command {
-  return {
-    id: `export ${id}`,
-    group: "Export",
-    text: title,
-    async run({ session, uiStore }) {
-      const file = await session.exportRun(id);
-      if (file === null) return;
-      saveFile(file.fileName, new Blob([file.bytes ?? file.text], { type: file.mime }));
-      addNotice(uiStore, "info", `Saved ${file.fileName}.`);
-    },
-  };
+/** An entry with a key is listed as that shortcut. */
+function menuCommands({ session }: CommandContext): readonly Command[] {
+  return [...toolGroups(session), COURSE, ...shareGroups(session)].flatMap(({ title: group, entries }) =>
+    entries
+      .filter(({ shortcut, isDisabled }) => shortcut === undefined && isDisabled !== true)
+      .map(({ title, ...entry }) => ({
+        ...entry,
+        id: `menu ${group} ${title}`,
+        group: group.startsWith("Export") ? "Export" : group,
+        text: title,
+        bias: group === COURSE.title ? 3 : 0,
+      })),
+  );
 }
 
-/** Commands for presenting and embedding. */
+/** Commands that no menu has. */
 function frameCommands({ uiStore }: CommandContext): readonly Command[] {
-  const isWhole = uiStore.getState().display.frame === "page";
-  const show = (frame: "page" | "present"): void =>
-    uiStore.setState({ display: frame === "page" ? WHOLE_PAGE : { ...WHOLE_PAGE, frame } });
+  const leave = (): void => uiStore.setState({ display: WHOLE_PAGE });
   return [
-    isWhole
-      ? { id: "present", group: "Page", text: "Presentation mode", run: () => show("present") }
-      : { id: "whole", group: "Page", text: "Leave presentation mode", run: () => show("page") },
+    ...(uiStore.getState().display.frame === "page"
+      ? []
+      : [{ id: "whole", group: "Page", text: "Leave presentation mode", run: leave }]),
+    { id: "demo", group: "Page", text: "3-minute demo", keywords: ["guided tour"], run: startDemo },
     {
-      id: "editor",
-      group: "Page",
-      text: "Edit code",
-      keywords: [
-        "editor",
-        "TypeScript",
-        "own code",
-        "template",
-        "example",
-        "own variable",
-        "cache TTL",
-        "own agent",
-        "own service",
-      ],
-      run: () => uiStore.setState({ editorOpen: true }),
+      id: "invariants",
+      group: "This run",
+      text: "Invariants of this run",
+      run: () => uiStore.setState({ popover: { name: "invariants", label: "Invariants" } }),
     },
     {
       id: "elixir",
@@ -261,26 +248,6 @@ function frameCommands({ uiStore }: CommandContext): readonly Command[] {
       text: "Run my Elixir code",
       keywords: ["own application", "Mix project", "paste", "drop", "folder", "ExUnit", ".ex", ".exs"],
       run: openElixirEditor,
-    },
-    {
-      id: "saved",
-      group: "Page",
-      text: "Saved work",
-      keywords: ["my branches", "my tables", "my models", "storage", "restore", "recent", "delete"],
-      description: "Open or delete what is kept on this device",
-      run: openSavedWork,
-    },
-    {
-      id: "embed",
-      group: "Page",
-      text: "Copy embed code",
-      run: ({ session }) => copyEmbedCode(session, uiStore),
-    },
-    {
-      id: "link",
-      group: "Page",
-      text: "Copy link to this moment",
-      run: ({ session }) => copyLink(session, uiStore),
     },
   ];
 }

@@ -9,25 +9,14 @@ import { useGlossary } from "../glossary/use-glossary.ts";
 import { openLabs } from "../state/open-labs.ts";
 import { type Command, wordCommands } from "./command.ts";
 
-const LAB_COMMANDS: readonly Command[] = [
-  {
-    id: "labs",
-    group: "Page",
-    text: "Labs",
-    keywords: ["exercise", "assignment", "homework", "autograder"],
-    description: "Write a protocol and have it checked under faults",
-    bias: 3,
-    run: () => openLabs(),
-  },
-  ...LABS.map(({ id, title, summary }) => ({
-    id: `lab ${id}`,
-    group: "Lab",
-    text: title,
-    description: summary,
-    bias: -8,
-    run: () => openLabs({ id }),
-  })),
-];
+const LAB_COMMANDS: readonly Command[] = LABS.map(({ id, title, summary }) => ({
+  id: `lab ${id}`,
+  group: "Lab",
+  text: title,
+  description: summary,
+  bias: -8,
+  run: () => openLabs({ id }),
+}));
 
 export function useFetchedCommands(): readonly Command[] {
   const faults = useFetched(loadFaults);

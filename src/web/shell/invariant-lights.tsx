@@ -15,7 +15,7 @@ export function InvariantLights() {
     <PopoverButton
       label={`Invariants: ${text}`}
       overlay="invariants"
-      className={`button invariants-${overall}`}
+      className={`button button-quiet invariants-${overall}`}
     >
       <Icon name={LIGHT_ICONS[overall]} size={16} />
       <span className="invariants-word">Invariants</span> <span className="number">{figure}</span>

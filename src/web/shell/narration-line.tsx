@@ -9,7 +9,7 @@ import { type Language, languageOf } from "../../analysis/narration/language.ts"
 import type { NarrationLine as Line } from "../../host/assigns/views.ts";
 import { lazyComponent } from "../loading/lazy-component.tsx";
 import { uiStore, useRun, useUi } from "../state/hooks.ts";
-import { select, setPage, toggleConsole } from "../state/ui-store.ts";
+import { select, setPage } from "../state/ui-store.ts";
 import { formatTime, unbroken } from "../widgets/format.ts";
 import { Icon } from "../widgets/icon.tsx";
 import { LevelSwitch } from "../widgets/level-switch.tsx";
@@ -28,7 +28,6 @@ export function NarrationLine() {
   const lines = useRun((run) => run.narration) ?? [];
   const isSpoken = useRun((run) => run.speed <= SPOKEN_SPEED_MAX || !run.playing) ?? true;
   const isOpen = useUi((state) => state.narrationOpen);
-  const isConsoleOpen = useUi((state) => state.consoleOpen);
   const isPhone = useMedia(PHONE);
   const level = useUi((state) => state.level);
   const latest = latestSentence(lines);
@@ -65,17 +64,6 @@ export function NarrationLine() {
       >
         <span className="narration-toggle-text">History</span>
         <Icon name={isOpen ? "chevronDown" : "chevronUp"} size={14} />
-      </button>
-      <button
-        type="button"
-        className="button console-button"
-        title="Run Elixir on a node (R)"
-        aria-keyshortcuts="R"
-        aria-expanded={isConsoleOpen}
-        onClick={() => toggleConsole(uiStore)}
-      >
-        <Icon path="M4 5.5L8.5 10 4 14.5M10.5 15h6" size={14} />
-        Console
       </button>
     </section>
   );

@@ -6,7 +6,7 @@
 import { type KeyboardEvent, type ReactNode, useRef, useState } from "react";
 import { lazyComponent } from "../loading/lazy-component.tsx";
 import type { OverlayName } from "../menus/index.tsx";
-import { useRunState } from "../state/hooks.ts";
+import { uiStore, useRunState, useUi } from "../state/hooks.ts";
 import "../widgets/button.css";
 
 const Overlay = lazyComponent(async () => (await import("../menus/index.tsx")).Overlay, {
@@ -23,13 +23,16 @@ interface PopoverButtonProps {
   readonly className?: string;
   readonly overlay: OverlayName;
   readonly isMenu?: boolean;
+  /** Whether the popovers that a menu or Search opens hang from this button. */
+  readonly isAnchor?: boolean;
   readonly children: ReactNode;
 }
 
 export function PopoverButton(props: PopoverButtonProps): ReactNode {
-  const { label, hint, className = "button", overlay, isMenu = false, children } = props;
+  const { label, hint, className = "button", overlay, isMenu = false, isAnchor = false, children } = props;
   const [isOpen, setIsOpen] = useState(false);
   const isLive = useRunState((state) => state.hasBeenLive);
+  const chosen = useUi((state) => (isAnchor ? state.popover : null));
   const button = useRef<HTMLButtonElement>(null);
   const onKeyDown = (event: KeyboardEvent): void => {
     // Escape arrives here only while the overlay is still being fetched.
@@ -57,6 +60,9 @@ export function PopoverButton(props: PopoverButtonProps): ReactNode {
       {isLive || isOpen ? (
         <Overlay name={overlay} label={label} triggerRef={button} isOpen={isOpen} onOpenChange={setIsOpen} />
       ) : null}
+      {chosen === null ? null : (
+        <Overlay {...chosen} triggerRef={button} isOpen onOpenChange={() => uiStore.setState({ popover: null })} />
+      )}
     </>
   );
 }

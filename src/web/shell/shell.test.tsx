@@ -51,6 +51,11 @@ const openPopover = (name: string | RegExp) => {
   fireEvent.click(screen.getByRole("button", { name }));
   return screen.findByRole("dialog", { name });
 };
+const openTool = async (name: string) => {
+  fireEvent.click(screen.getByRole("button", { name: "Tools" }));
+  fireEvent.click(await screen.findByRole("menuitem", { name: new RegExp(`^${name}`) }));
+  return screen.findByRole("dialog", { name });
+};
 const plain = (text: string | null) => (text ?? "").replaceAll("\u00a0", " ");
 
 describe("first contact", () => {
@@ -166,7 +171,7 @@ describe("transport", () => {
 
   test("run until takes seconds and refuses anything else in words", async () => {
     const calls = show({ untilUs: null });
-    const field = within(await openPopover("Run details")).getByLabelText("Run until");
+    const field = within(await openTool("Run details")).getByLabelText("Run until");
     fireEvent.change(field, { target: { value: "soon" } });
     fireEvent.submit(field);
     expect(screen.getByRole("alert").textContent).toContain('"soon" is not a time');
@@ -229,7 +234,7 @@ describe("run", () => {
 
   test("the seed field opens another seed, and says what a seed is", async () => {
     const calls = show();
-    const field = within(await openPopover("Run details")).getByLabelText("Seed");
+    const field = within(await openTool("Run details")).getByLabelText("Seed");
     fireEvent.change(field, { target: { value: "-3" } });
     fireEvent.submit(field);
     expect(screen.getByRole("alert").textContent).toContain("a whole number from 0 to 4294967295");

@@ -1,119 +1,75 @@
-/** The top bar: the scenario, its features and parameters, search, and the tools. A narrow window has the tools in one menu. */
+/** The top bar: the scenario, three menus, search and the demo. A narrow window has the menus and search in one menu. */
 import type { ReactNode } from "react";
-import { uiStore, useRun, useUi } from "../state/hooks.ts";
-import { toggleBreak } from "../state/ui-store.ts";
+import { uiStore, useRun } from "../state/hooks.ts";
 import { Icon } from "../widgets/icon.tsx";
 import { NARROW, useMedia } from "../widgets/use-media.ts";
 import { startDemo } from "./demo-slot.tsx";
-import { toggleEditor } from "./editor-slot.tsx";
 import { JournalInput } from "./journal-input.tsx";
 import { PopoverButton } from "./popover-button.tsx";
 import "./top-bar.css";
-
-const MENUS = [
-  ["analyse", "Analyse"],
-  ["learn", "Learn"],
-  ["share", "Share"],
-] as const;
-
-/** A longer title does not fit beside the full labels of the tools. */
-const SHORT_TITLE_LENGTH = 20;
 
 export function TopBar(): ReactNode {
   const title = useRun((run) => run.scenarioTitle) ?? "–";
   const isNarrow = useMedia(NARROW);
   return (
-    <header className="top-bar" data-long-title={title.length > SHORT_TITLE_LENGTH}>
+    <header className="top-bar">
       <h1 className="top-bar-brand">MABEAM Live</h1>
       <PopoverButton label={`Scenario: ${title}`} overlay="scenarios" className="button scenario-button">
         <span className="scenario-title">{title}</span>
         <Icon name="chevronDown" size={14} />
       </PopoverButton>
-      <FeaturesButton />
-      <PopoverButton label="Parameters" overlay="parameters" className="button parameters-button">
-        <Icon name="sliders" size={16} />
-        <span>Parameters</span>
-      </PopoverButton>
       <div className="top-bar-tools">
+        {isNarrow ? null : <Menus />}
+        <button
+          type="button"
+          className="button demo-button"
+          aria-label="3-minute demo"
+          title="A guided tour: overload, a crash and a bad change"
+          onClick={startDemo}
+        >
+          <Icon name="play" size={14} />
+          <span>3-minute</span> demo
+        </button>
         {isNarrow ? (
-          <PopoverButton label="Menu" overlay="allTools" isMenu={true} className="icon-button">
+          <PopoverButton label="Menu" overlay="allTools" className="icon-button tools-button" isMenu isAnchor>
             <Icon name="menu" />
           </PopoverButton>
-        ) : (
-          <Tools />
-        )}
+        ) : null}
         <JournalInput />
       </div>
     </header>
   );
 }
 
-function FeaturesButton(): ReactNode {
-  const titles = useRun((run) => run.features)?.map(({ title }) => title);
-  if (titles === undefined) return null;
-  return (
+function Menus(): ReactNode {
+  const menu = (overlay: "course" | "tools" | "share", title: string): ReactNode => (
     <PopoverButton
-      label={titles.length === 0 ? "Features" : `Features ${titles.length}`}
-      hint={titles.join(", ") || "Add serving, security, Kubernetes and more to this run"}
-      overlay="features"
-      className="button features-button"
+      label={title}
+      overlay={overlay}
+      className={`button button-quiet ${overlay}-button`}
+      isMenu
+      isAnchor={overlay === "tools"}
     >
-      <Icon name="toggle" size={16} />
-      <span>Features</span> {titles.length === 0 ? null : <b>{titles.length}</b>}
+      {title}
+      <Icon name="chevronDown" size={14} />
     </PopoverButton>
   );
-}
-
-function Tools(): ReactNode {
-  const isFaultPanelOpen = useUi((state) => state.breakOpen);
-  const isEditorOpen = useUi((state) => state.editorOpen);
   return (
     <>
+      {menu("course", "Course")}
       <button
         type="button"
-        className="button search-button"
-        title="Every command, scenario and term by name"
+        className="button button-quiet"
+        title="Every command, scenario and term by name (Ctrl K)"
         aria-haspopup="dialog"
         aria-keyshortcuts="Control+K"
         onClick={() => uiStore.setState({ paletteOpen: true })}
       >
-        Search <kbd>Ctrl K</kbd>
+        <Icon path="M9 3a6 6 0 1 0 0 12A6 6 0 0 0 9 3zM13.5 13.5L17 17" size={16} />
+        Search
       </button>
-      <button
-        type="button"
-        className="button"
-        title="Crashes, partitions and delays, now or as a plan (D)"
-        aria-keyshortcuts="D"
-        aria-expanded={isFaultPanelOpen}
-        onClick={() => toggleBreak(uiStore)}
-      >
-        Inject fault
-      </button>
-      <button
-        type="button"
-        className="button"
-        title="Write and run your own code"
-        aria-expanded={isEditorOpen}
-        onClick={toggleEditor}
-      >
-        Edit code
-      </button>
-      {MENUS.map(([overlay, title]) => (
-        <PopoverButton key={overlay} label={title} overlay={overlay} isMenu={true}>
-          {title}
-          <Icon name="chevronDown" size={14} />
-        </PopoverButton>
-      ))}
-      <button
-        type="button"
-        className="button demo-button"
-        aria-label="3-minute demo"
-        title="Learning, a crash and a replay, with captions"
-        onClick={startDemo}
-      >
-        <Icon name="play" size={14} />
-        <span>3-minute</span> demo
-      </button>
+      {menu("tools", "Tools")}
+      {menu("share", "Share")}
     </>
   );
 }

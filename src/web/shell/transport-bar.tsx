@@ -1,7 +1,8 @@
-/** The bottom bar: play, step, speed, the timeline, undo, invariants, and the button for the details of the run. */
+/** The bottom bar: play, step, speed, the timeline, undo and invariants. */
 import { useState } from "react";
 import type { Transport } from "../../host/protocol.ts";
-import { runStore, useAssigns, useRun, useRunState } from "../state/hooks.ts";
+import { partsOff } from "../state/display.ts";
+import { runStore, useAssigns, useRun, useRunState, useUi } from "../state/hooks.ts";
 import { SPEEDS } from "../state/url-state.ts";
 import { IconButton } from "../widgets/button.tsx";
 import { formatSpeed, formatTime } from "../widgets/format.ts";
@@ -19,6 +20,8 @@ import "./transport-bar.css";
 export function TransportBar() {
   const isPhone = useMedia(PHONE);
   const [isExpanded, setIsExpanded] = useState(false);
+  // The Tools menu has the key events and the run's details, unless a link takes that menu away.
+  const lacksTools = useUi(({ display }) => partsOff(display).some((part) => part.endsWith("tools")));
   return (
     <section className="transport" aria-label="Transport" data-compact={isPhone && !isExpanded}>
       <div className="transport-controls">
@@ -32,20 +35,17 @@ export function TransportBar() {
       </div>
       <div className="transport-timeline">
         <OverviewStrip />
-        <Moments />
+        {lacksTools ? <Moments /> : null}
         <BranchMenu />
       </div>
       <div className="transport-status">
         <UndoControls />
         <InvariantLights />
-        <PopoverButton
-          label="Run details"
-          hint="Run details: seed, stop time, hash, branches, narration style and theme"
-          overlay="details"
-          className="icon-button details-button"
-        >
-          <Icon name="info" />
-        </PopoverButton>
+        {lacksTools ? (
+          <PopoverButton label="Run details" overlay="details" className="icon-button details-button">
+            <Icon name="info" />
+          </PopoverButton>
+        ) : null}
       </div>
       {isPhone ? (
         <IconButton
@@ -137,7 +137,7 @@ function UndoControls() {
   const undo = useAssigns("timeline", (timeline) => timeline.undo);
   const redo = useAssigns("timeline", (timeline) => timeline.redo);
   return (
-    <div className="transport-group">
+    <div className="transport-group transport-undo">
       <IconButton
         label={undo === null ? "No intervention to undo" : `Undo: ${undo}`}
         shortcut="Ctrl/⌘ Z"
@@ -145,13 +145,13 @@ function UndoControls() {
         disabled={!isOpen || undo === null}
         onPress={() => void session.transport({ kind: "undo" })}
       />
-      <IconButton
-        label={redo === null ? "No intervention to redo" : `Redo: ${redo}`}
+      {redo === null ? null : <IconButton
+        label={`Redo: ${redo}`}
         shortcut="Ctrl/⌘ Shift Z"
         icon={<Icon name="redo" />}
-        disabled={!isOpen || redo === null}
+        disabled={!isOpen}
         onPress={() => void session.transport({ kind: "redo" })}
-      />
+      />}
     </div>
   );
 }
@@ -171,6 +171,7 @@ function SpeedPicker() {
       aria-label="Speed, virtual seconds per second"
       aria-keyshortcuts="[ ]"
       title="Speed ([ slower, ] faster)"
+      data-slow={(speed ?? 1) < 1}
       disabled={speed === null}
       value={String(speed ?? 1)}
       onChange={(event) =>

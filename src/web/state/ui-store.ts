@@ -16,6 +16,7 @@ import { CATALOGUE, type LessonPlace } from "./lesson-place.ts";
 
 export type ThemeChoice = "light" | "dark" | "system";
 
+import type { OverlayName } from "../menus/index.tsx";
 import type { PageId } from "../pages/index.ts";
 
 export type Params = Readonly<Record<string, unknown>>;
@@ -71,6 +72,8 @@ export interface UiState {
   readonly narrationOpen: boolean;
   readonly helpOpen: boolean;
   readonly paletteOpen: boolean;
+  /** The popover that a menu or Search has opened. */
+  readonly popover: { readonly name: OverlayName; readonly label: string } | null;
   readonly savedWorkOpen: boolean;
   /** Why some of the user's work is not saved, as sentences; null while all of it is. */
   readonly saveProblem: string | null;
@@ -119,6 +122,7 @@ export const INITIAL_UI: UiState = {
   narrationOpen: false,
   helpOpen: false,
   paletteOpen: false,
+  popover: null,
   savedWorkOpen: false,
   saveProblem: null,
   explained: null,

@@ -2,15 +2,20 @@
 import { type ReactNode, useMemo } from "react";
 import type { ExtensionProps } from "../../../web/page.ts";
 import { PredictionSlot } from "../../../web/pages/prediction-slot.ts";
+import { AccuracyTrend } from "./accuracy-trend.tsx";
 import { PredictionCard } from "./prediction-card.tsx";
 
 export function Extension({ Base, ...props }: ExtensionProps<"overview">): ReactNode {
   const { act, playing } = props;
-  const { prediction } = props.assigns;
-  const card = useMemo(
-    () => prediction && <PredictionCard {...{ prediction, act, playing }} />,
-    [prediction, act, playing],
-  );
+  const { prediction, data } = props.assigns;
+  const [history, storyUs] = [data?.history, data?.story?.atUs];
+  const card = useMemo(() => {
+    const markS = storyUs === undefined ? undefined : storyUs / 1_000_000;
+    const trend = history && (
+      <AccuracyTrend timeS={history.timeS} accuracy={history.lines["Agents"] ?? []} markS={markS} />
+    );
+    return prediction && <PredictionCard {...{ prediction, act, playing, trend }} />;
+  }, [prediction, act, playing, history, storyUs]);
   return (
     <PredictionSlot value={card}>
       <Base {...props} />

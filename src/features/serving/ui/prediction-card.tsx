@@ -15,12 +15,13 @@ import { DrawingPad } from "./drawing-pad.tsx";
 import { firstAnswerText, resultText, statusOf } from "./prediction-status.ts";
 import { RowInput } from "./row-input.tsx";
 import "./prediction-card.css";
-import "./prediction-card-narrow.css";
 
 interface PredictionCardProps {
   readonly prediction: PredictionAssigns;
   readonly act: (action: Action) => void;
   readonly playing: boolean;
+  /** Stands beside a digit's answer. The classes are then shown only on request. */
+  readonly trend?: ReactNode;
 }
 
 interface Drawing {
@@ -33,6 +34,11 @@ interface Drawing {
 
 /** Outside the component, so that a drawing outlives a change of page, a rewind and a restart of the run. */
 const useDrawing = create<Drawing>(() => ({ strokes: [], request: null, cleared: null }));
+
+// The demo begins with an empty pad.
+uiStore.subscribe(({ demoOpen }, before) => {
+  if (demoOpen && !before.demoOpen) useDrawing.setState(useDrawing.getInitialState());
+});
 
 const CLASSES_SHOWN = 3;
 const target = "network";
@@ -49,10 +55,11 @@ function pixelsIn(request: string | null): readonly number[] | null {
   return pixels?.length === SIDE * SIDE ? pixels : null;
 }
 
-function DigitCard({ prediction, act, playing }: PredictionCardProps): ReactNode {
+function DigitCard({ prediction, act, playing, trend }: PredictionCardProps): ReactNode {
   const { inputs, canLabel } = prediction;
   const { strokes, request: own, cleared } = useDrawing();
   const [sample, setSample] = useState(0);
+  const [isCorrecting, setCorrecting] = useState(false);
   const running = prediction.watched?.request ?? null;
   const request = strokes.length > 0 || own !== null ? own : running === cleared ? null : running;
   const watched = request === running ? prediction.watched : null;
@@ -67,33 +74,36 @@ function DigitCard({ prediction, act, playing }: PredictionCardProps): ReactNode
     if (drawn.length > 0) send(JSON.stringify(pixelsOf(drawn)));
   };
   const sendSample = (): void => {
-    draw([]);
     setSample(sample + 1);
     send(JSON.stringify(inputs.examples[sample % inputs.examples.length]?.values));
   };
+  const isEmpty = strokes.length === 0 && request === null;
+  const isFolded = trend !== undefined;
   const buttons = (
     <>
-      <LinkButton onPress={sendSample}>Sample</LinkButton>
-      <LinkButton onPress={() => draw([])}>Clear</LinkButton>
+      {isFolded && watched !== null ? (
+        <LinkButton onPress={() => setCorrecting(!isCorrecting)} expanded={isCorrecting}>
+          Wrong?
+        </LinkButton>
+      ) : null}
+      <LinkButton onPress={isEmpty ? sendSample : () => draw([])}>{isEmpty ? "Sample" : "Clear"}</LinkButton>
     </>
   );
+  const hasClasses = !isFolded || (isCorrecting && watched !== null);
   const actual = inputs.examples.find(({ values }) => JSON.stringify(values) === request)?.actual;
-  const hint =
-    actual !== undefined && watched?.label == null
-      ? `a validation sample: ${actual}`
-      : (hintOf(watched, canLabel, "digit") ?? "with the mouse or a finger");
+  const sampleHint = actual === undefined || watched?.label != null ? undefined : `a sample: ${actual}`;
+  const hint = sampleHint ?? hintOf(watched, canLabel && hasClasses, "digit") ?? "";
   const pixels = strokes.length > 0 ? null : pixelsIn(request);
   return (
-    <Card title="Predict a digit" hint={hint} action={buttons}>
-      <div className="predict-digit">
-        <DrawingPad {...{ strokes, pixels }} isFinished={own !== null} onDraw={draw} onFinish={finish} />
-        <Result watched={watched} />
-        <Classes {...{ watched, canLabel, act }} classes={[...inputs.classes.entries()]} />
-      </div>
+    <Card title="Draw a digit" hint={hint} action={buttons}>
+      <DrawingPad {...{ strokes, pixels }} isFinished={own !== null} onDraw={draw} onFinish={finish} />
+      <Result watched={watched} />
+      {trend}
+      {hasClasses ? <Classes {...{ watched, canLabel, act }} classes={[...inputs.classes.entries()]} /> : null}
       <StatusLine {...{ watched, playing }}>
         {request === null ? (
           <LinkButton onPress={() => setPage(uiStore, "data")}>
-            Use your own data: train a model and predict
+            Use your own data
           </LinkButton>
         ) : (
           <>
@@ -136,19 +146,21 @@ function RowCard({
 }
 
 function hintOf(watched: WatchedPrediction | null, canLabel: boolean, noun: string): string | undefined {
-  if (watched?.label != null) return `agents train on your ${watched.label}`;
-  return canLabel && watched?.answer?.status === 200 ? `wrong? press the right ${noun}` : undefined;
+  if (watched?.label != null) return `training on your ${watched.label}`;
+  return canLabel && watched?.answer?.status === 200 ? `press the right ${noun}` : undefined;
 }
 
 function LinkButton({
   onPress,
+  expanded,
   children,
 }: {
   readonly onPress: () => void;
+  readonly expanded?: boolean;
   readonly children: string;
 }): ReactNode {
   return (
-    <button type="button" className="predict-link" onClick={onPress}>
+    <button type="button" className="predict-link" aria-expanded={expanded} onClick={onPress}>
       {children}
     </button>
   );

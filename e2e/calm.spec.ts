@@ -1,0 +1,96 @@
+// The first screen is calm: few controls, no scrolling, and everything else in a menu and in Search.
+
+import { expect, type Page, test } from "playwright/test";
+import { closePopover, openPopover } from "./frame.ts";
+import { advance, openPaused, seek } from "./virtual-time.ts";
+
+test.use({ viewport: { width: 1440, height: 900 } });
+
+const CONTROLS_MAX = 40;
+
+/** The names of all that can be pressed, dragged or typed in, also if it is disabled, without nodes and agents. */
+function controlsOf(page: Page): Promise<readonly string[]> {
+  return page.evaluate(() => {
+    const roles = ["button", "link", "slider", "tab", "switch", "checkbox", "radio", "application"];
+    const selector = `button, a[href], input, select, textarea, summary, ${roles.map((role) => `[role=${role}]`)}`;
+    return [...document.querySelectorAll(selector)]
+      .filter((element) => element.checkVisibility({ visibilityProperty: true }))
+      .map((element) => element.getAttribute("aria-label") ?? element.textContent)
+      .filter((name) => !/^(n\d+ |agent_\d+,)/.test(name));
+  });
+}
+
+async function expectCalm(page: Page): Promise<void> {
+  const controls = await controlsOf(page);
+  expect(controls).toEqual(expect.arrayContaining(["Drawing pad", "3-minute demo", "Roadmap"]));
+  expect(controls.length, controls.join(" | ")).toBeLessThanOrEqual(CONTROLS_MAX);
+  const overview = page.getByRole("region", { name: "Overview", exact: true });
+  for (const size of [
+    { width: 1280, height: 720 },
+    { width: 1440, height: 900 },
+  ]) {
+    await page.setViewportSize(size);
+    await expect.poll(() => overview.evaluate((area) => area.scrollHeight - area.clientHeight)).toBe(0);
+    await expect(page.getByRole("region", { name: "Draw a digit" })).toBeInViewport({ ratio: 1 });
+  }
+}
+
+test("at most 40 controls and no scrolling, at rest and during a surge; on a phone the essentials come first", async ({
+  page,
+}) => {
+  await openPaused(page, "");
+  await seek(page, 3);
+  await expect(page.locator(".headline-sentence")).not.toContainText(/OTP|Raft|Elixir|supervis|hyperparam/i);
+  await expectCalm(page);
+
+  await page.setViewportSize({ width: 390, height: 844 });
+  const agents = page.getByRole("button", { name: /^agent_\d+,/ });
+  await expect(agents).toHaveCount(10);
+  const surge = page.getByRole("button", { name: "10× traffic" });
+  for (const control of [...(await agents.all()), surge, page.getByRole("button", { name: "3-minute demo" })])
+    await expect(control).toBeInViewport({ ratio: 0.99 });
+
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await page.getByRole("button", { name: "Sample", exact: true }).click();
+  await surge.click();
+  await advance(page, 5);
+  await expectCalm(page);
+
+  await page.getByRole("button", { name: "Wrong?" }).click();
+  await page.getByRole("button", { name: /^Label it 7/ }).click();
+  await advance(page, 0.5);
+  await expect(page.getByText("training on your 7")).toBeVisible();
+});
+
+test("Search has every entry of every menu, and opens the popovers that Tools opens", async ({ page }) => {
+  await openPaused(page, "");
+  const titles = ["3-minute demo", "Invariants of this run"];
+  for (const menu of ["Course", "Tools", "Share"]) {
+    await page.getByRole("banner").getByRole("button", { name: menu }).click();
+    await expect(page.getByRole("menuitem").first()).toBeVisible();
+    titles.push(...(await page.locator(".menu-item-title").allTextContents()));
+    await page.keyboard.press("Escape");
+    await expect(page.getByRole("menu")).toHaveCount(0);
+  }
+  expect(titles).toEqual(
+    expect.arrayContaining(["Lessons", "Labs", "Features", "Parameters", "Inject fault", "Edit code"]),
+  );
+  expect(titles).toEqual(expect.arrayContaining(["Console", "Run details", "Key events", "Narration"]));
+  await page.getByRole("button", { name: "Search" }).click();
+  const field = page.getByRole("combobox", { name: "Command" });
+  for (const title of titles) {
+    await field.fill(title);
+    const found = await page.locator(".palette-text").allTextContents();
+    expect(
+      found.slice(0, 5).some((text) => text.startsWith(title)),
+      `${title}: ${found.slice(0, 5)}`,
+    ).toBe(true);
+  }
+  await field.fill("parameters");
+  await field.press("Enter");
+  const parameters = page.getByRole("dialog", { name: "Parameters" });
+  await expect(parameters).toBeFocused();
+  await closePopover(parameters);
+  await closePopover(await openPopover(page, "Features"));
+  await expect(page.getByRole("button", { name: "Tools" })).toBeFocused();
+});

@@ -1,0 +1,145 @@
+/** The entries of the Tools and Course menus. Search offers them too. */
+import type { MenuEntry, MenuGroup } from "../aria/menu.tsx";
+import { toggleMeasure } from "../measure/measure-slot.tsx";
+import { toggleEditor } from "../shell/editor-slot.tsx";
+import { openDataDialog } from "../shell/open-data-dialog.ts";
+import { compareStore, toggleCompare } from "../state/compare-store.ts";
+import { partsOff } from "../state/display.ts";
+import { runStore, uiStore } from "../state/hooks.ts";
+import { openLabs } from "../state/open-labs.ts";
+import type { Session } from "../state/session.ts";
+import { toggleBreak, toggleConsole, toggleLessons, toggleTeach } from "../state/ui-store.ts";
+import type { OverlayName } from "./index.tsx";
+
+function popover(name: OverlayName, title: string, description: string): MenuEntry {
+  return { title, description, run: () => uiStore.setState({ popover: { name, label: title } }) };
+}
+
+/** Without those that the run lacks, or that its link hides or locks. */
+function runEntries(): readonly MenuEntry[] {
+  const off = partsOff(uiStore.getState().display);
+  const unless = (parts: readonly string[], entry: MenuEntry): readonly MenuEntry[] =>
+    parts.some((part) => off.includes(part)) ? [] : [entry];
+  const features = runStore.getState().assigns.run?.features?.map(({ title }) => title);
+  const active = features?.length ? `On: ${features.join(", ")}` : "Add serving, security, Kubernetes and more";
+  return [
+    ...(features === undefined ? [] : unless(["lock-scenario"], popover("features", "Features", active))),
+    ...unless(["lock-scenario"], popover("parameters", "Parameters", "Change them and restart the run")),
+    ...unless(["transport"], popover("details", "Run details", "Seed, stop time, hash, branches and theme")),
+    ...unless(
+      ["transport", "strip", "lock-time"],
+      popover("moments", "Key events", "The marks of the timeline, as a list"),
+    ),
+    ...unless(["narration"], {
+      title: "Narration",
+      description: "What has happened so far, in sentences",
+      run: () => uiStore.setState({ narrationOpen: true }),
+    }),
+  ];
+}
+
+function changeEntries(session: Session): readonly MenuEntry[] {
+  return [
+    {
+      title: "Inject fault",
+      description: "Crashes, partitions and delays, now or as a plan",
+      shortcut: "D",
+      run: () => toggleBreak(uiStore),
+    },
+    {
+      title: "Use your own data",
+      description: "Train a model on a table, and predict with it",
+      run: () => openDataDialog(session),
+    },
+    {
+      title: "Edit code",
+      description: "Write and run your own Elixir, TypeScript or Python",
+      keywords: [
+        "editor",
+        "TypeScript",
+        "own code",
+        "template",
+        "example",
+        "own variable",
+        "cache TTL",
+        "own agent",
+        "own service",
+      ],
+      run: toggleEditor,
+    },
+    {
+      title: "Console",
+      description: "Run Elixir on a node of this cluster",
+      shortcut: "R",
+      run: () => toggleConsole(uiStore),
+    },
+  ];
+}
+
+const ANALYSE: MenuGroup = {
+  title: "Analyse",
+  entries: [
+    {
+      title: "Measure",
+      description: "Statistics over many seeds, and seed search",
+      shortcut: "M",
+      run: toggleMeasure,
+    },
+    {
+      title: "Compare",
+      description: "This run against a variant with one change",
+      shortcut: "B",
+      run: () => toggleCompare(compareStore),
+    },
+  ],
+};
+
+export function toolGroups(session: Session): readonly MenuGroup[] {
+  const groups = [
+    { title: "Experiment", entries: changeEntries(session) },
+    ANALYSE,
+    { title: "This run", entries: runEntries() },
+  ];
+  return groups.filter(({ entries }) => entries.length > 0);
+}
+
+export const COURSE: MenuGroup = {
+  title: "Course",
+  entries: [
+    {
+      title: "Lessons",
+      description: "Predict, run, explain",
+      shortcut: "L",
+      run: () => toggleLessons(uiStore),
+    },
+    {
+      title: "Labs",
+      description: "Write a protocol and have it checked under faults",
+      keywords: ["exercise", "assignment", "homework", "autograder"],
+      run: () => openLabs(),
+    },
+    {
+      title: "Teach",
+      description: "Quizzes, talks, and a live class with phones",
+      shortcut: "E",
+      run: () => toggleTeach(uiStore),
+    },
+    {
+      title: "Presentation mode",
+      description: "Large text and no tools, for a projector",
+      // What a link has locked stays locked.
+      run: () => uiStore.setState(({ display }) => ({ display: { ...display, frame: "present" } })),
+    },
+    {
+      title: "Manual",
+      description: "Guides and reference, in a new tab",
+      run: () => window.open("./manual/index.html", "_blank", "noopener"),
+    },
+    {
+      title: "Help and keyboard",
+      description: "Shortcuts, symbols and pages",
+      shortcut: "?",
+      run: () => uiStore.setState({ helpOpen: true }),
+    },
+  ],
+};
