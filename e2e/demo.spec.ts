@@ -1,50 +1,98 @@
-// The 3-minute demo, from its one button to the result, with the keys of a presenter's remote.
+// The 3-minute demo, from its one button to the ways to go on: once by doing what it asks, and once with keys only.
 
-import { expect, test } from "playwright/test";
+import { expect, type Page, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
-import { openPage, readRun, waitForRun } from "./page.ts";
+import { openPage, readRun } from "./page.ts";
 import { openPaused, seek } from "./virtual-time.ts";
 
-test.use({ viewport: { width: 1280, height: 720 }, reducedMotion: "no-preference" });
+test.use({ viewport: { width: 1280, height: 720 } });
 
-test("a drawn digit is answered, the leader dies, and the same crash replays beside stage 0", async ({
+const scene = (page: Page, id: string) => page.locator(`.demo[data-scene="${id}"] .demo-caption`);
+const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
+
+/** Only an action or a key then ends a scene, so the test does not depend on the machine's speed. */
+async function startDemo(page: Page): Promise<void> {
+  await openPage(page, "#/run/supervision-basics?t=0.1");
+  await button(page, "3-minute demo").press("Enter");
+  await button(page, "Take over").press("Enter");
+  await expect(scene(page, "draw")).toContainText("Draw one digit");
+}
+
+/** Presses Page Down in each of these scenes. */
+async function pass(page: Page, ...ids: string[]): Promise<void> {
+  for (const id of ids) {
+    await expect(scene(page, id)).toBeVisible();
+    await page.keyboard.press("PageDown");
+  }
+}
+
+test("doing what each caption asks advances the demo, up to both comparisons and a way to go on", async ({
   page,
 }) => {
-  await openPage(page, "#/run/supervision-basics?t=0.1");
-  await page.getByRole("button", { name: "3-minute demo" }).click();
-  const caption = page.locator(".demo-caption");
-  await expect(caption).toContainText("Draw one digit");
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  await startDemo(page);
+  const { x = 0, y = 0, width = 0 } = (await page.getByRole("application").boundingBox()) ?? {};
+  expect(width).toBeGreaterThan(280);
+  await page.mouse.move(x + 0.25 * width, y + 0.15 * width);
+  await page.mouse.down();
+  await page.mouse.move(x + 0.75 * width, y + 0.15 * width, { steps: 3 });
+  await page.mouse.move(x + 0.42 * width, y + 0.85 * width, { steps: 3 });
+  await page.mouse.up();
+  await pass(page, "answer");
+  await expect(scene(page, "surge")).toContainText("press “10× traffic”");
+  await button(page, "10× traffic").click();
+  await pass(page, "overload", "trial");
+
+  await expect(scene(page, "vote")).toContainText(/voting on a batch size of \d+.*time is stopped/);
+  await expect(page.getByRole("status", { name: "Prediction" })).toHaveText("7");
+  const leader = (await readRun(page))?.leader;
+  expect(await axeFindings(page)).toEqual([]);
+  await button(page, "Crash the leader").click();
+  await expect(scene(page, "election")).toContainText(`${leader} has crashed`);
+  await pass(page, "election");
+  await expect(scene(page, "decision")).toContainText("The decision survived");
+  await pass(page, "decision", "kept");
+
+  await expect(scene(page, "force")).toContainText("press “Force”");
+  await page.getByRole("region", { name: "The search" }).getByRole("slider").press("Home");
+  await button(page, "Force").press("Enter");
+  await pass(page, "harm");
+  await expect(scene(page, "undone")).toContainText("undid it by itself");
+  await pass(page, "undone");
+
+  await expect(scene(page, "rewind")).toContainText("before the mistake");
+  await button(page, "Compare without tuning").click();
+  await expect(scene(page, "untuned")).toContainText(/with tuning, .* without\./);
+  await pass(page, "untuned", "failover");
+  await expect(page.locator(".demo-replay .topic-outcome")).toContainText(
+    new RegExp(`${leader} crashes.*without failover they stay dead; with failover they restart`),
+  );
+  expect(await axeFindings(page)).toEqual([]);
+  await button(page, "Take a lesson").click();
+  await expect(page.getByRole("complementary", { name: "Lessons" })).toBeVisible();
+  await expect(page).not.toHaveURL(/:kill:n\d/);
+});
+
+test("with keys only, a digit is drawn, the notes follow, and Escape leaves the run as it is", async ({ page }) => {
+  await startDemo(page);
+  expect(await axeFindings(page)).toEqual([]);
   const [notes] = await Promise.all([page.waitForEvent("popup"), page.keyboard.press("n")]);
   await expect(notes.getByText("Ask someone to draw")).toBeVisible();
   await expect(page.getByText("Ask someone to draw")).toHaveCount(0);
-
-  await page.getByRole("button", { name: "Sample", exact: true }).click();
-  await expect(page.getByRole("button", { name: "Run by itself" })).toBeVisible();
+  const pad = page.getByRole("application", { name: "Drawing pad" });
+  for (const key of ["Space", "ArrowDown", "ArrowDown", "ArrowDown", "Enter"]) await pad.press(key);
+  await expect(scene(page, "answer")).toContainText(/reads it as \d/);
   await notes.keyboard.press("PageDown");
-  await expect(caption).toContainText(/reads it as \d/);
-  await expect(notes.getByRole("heading")).toHaveText("2/6 The cluster learns");
+  await expect(notes.getByRole("heading")).toHaveText("2/6 Traffic surges, and the agents retune");
   await notes.close();
-  await expect(page.getByRole("button", { name: "Notes" })).toHaveAttribute("aria-pressed", "false");
-  expect(await axeFindings(page)).toEqual([]);
-
-  await page.keyboard.press("PageDown");
-  const leader = (await readRun(page))?.leader;
-  await page.keyboard.press("PageDown");
-  await expect(page.getByText(/^Slow motion/)).toBeVisible();
-  await expect(caption).toContainText(new RegExp(`${leader}, crashed.*Predictions keep coming`));
-  await waitForRun(page, (run) => run.leader !== null && run.leader !== leader);
-
-  await page.keyboard.press("PageDown");
-  await expect(caption).toContainText(`before ${leader} crashes, with 10 of 10 agents`);
-  await page.keyboard.press("PageDown");
-  await expect(page.locator(".demo-replay .topic-outcome")).toContainText(
-    new RegExp(`${leader} crashes.*stage 0 they stay dead; at stage 4 they restart`),
-  );
+  await expect(button(page, "Notes")).toHaveAttribute("aria-pressed", "false");
+  await pass(page, "surge");
+  await expect(scene(page, "overload")).toContainText("Now 1");
 
   await page.keyboard.press("Escape");
   await expect(page.getByRole("navigation", { name: "Pages" })).toBeVisible();
-  await expect(page.getByRole("button", { name: "3-minute demo" })).toBeFocused();
-  await expect(page).toHaveURL(new RegExp(`:kill:${leader}`));
+  await expect(button(page, "3-minute demo")).toBeFocused();
+  await expect(button(page, "Normal traffic")).toBeVisible();
 });
 
 test("after the demo, the run that it replaced comes back with its interventions and branches", async ({

@@ -63,12 +63,11 @@ export const TASKS = {
     await tab.clickButton("3-minute demo");
     await tab.waitForText(".demo-caption", /Draw one digit/);
     await tab.clickButton("Sample");
-    for (const caption of [/reads it as \d/, /./, /crashed.*Predictions keep coming/, /10 of 10 agents/]) {
-      await tab.press(KEYS.pageDown);
-      await tab.waitForText(".demo-caption", caption);
-    }
-    await tab.press(KEYS.pageDown);
-    await tab.waitForText(".demo-replay .topic-outcome", /stage 0 they stay dead; at stage 4 they restart/);
+    await tab.waitForText(".demo-caption", /reads it as \d/);
+    await tab.clickButton("Take over");
+    // Each press is one scene, and the last is the comparison of failover.
+    for (let scene = 0; scene < 13; scene++) await tab.press(KEYS.pageDown);
+    await tab.waitForText(".demo-replay .topic-outcome", /without failover they stay dead; with failover they restart/);
   },
 
   async editor(tab) {

@@ -40,13 +40,15 @@ function clientOf(host: RunHost): Client {
 interface Options extends Pick<Machine, "msPerReading"> {
   /** Parameters besides the gallery's. */
   readonly set?: Parameters;
+  /** False leaves the page out: only the stores follow the run. */
+  readonly isDrawn?: boolean;
 }
 
 /** Opens a scenario as the gallery does, and pauses it at `atUs`. */
 export async function openLivePage(
   scenario: string,
   atUs: number,
-  { msPerReading = 0, set = {} }: Options = {},
+  { msPerReading = 0, set = {}, isDrawn = true }: Options = {},
 ) {
   runStore.setState({ ...EMPTY_RUN, scenarios: SUMMARIES }, true);
   uiStore.setState(uiStore.getInitialState(), true);
@@ -84,7 +86,7 @@ export async function openLivePage(
   const parameters = { ...SUMMARIES.find(({ id }) => id === scenario)?.preset, ...set };
   await session.openRun({ scenario, seed: 42, parameters });
   await vi.dynamicImportSettled();
-  render(
+  if (isDrawn) render(
     <SessionProvider session={session}>
       <Headline />
       <PageArea />

@@ -1,73 +1,181 @@
-/** The demo's captions. Every figure in them is read from the run on the screen. */
+/**
+ * The demo's captions. Each figure and each outcome in them is read from the run on the screen, which the visitor may have
+ * changed. A term is explained by the first caption that needs it.
+ */
 
+import type { ChangeData, VoteData } from "../../../../analysis/cluster/tuning-data.ts";
 import { percentText } from "../../../../engine/base/index.ts";
-import type { AssignsByView } from "../../../../host/assigns/views.ts";
-import type { InputRecord } from "../../../../host/protocol.ts";
-import { secondsText } from "../../../../web/widgets/words.ts";
-import type { StepId } from "./steps.ts";
+import { comparisonOf, isAccepted, isKept } from "../../../../web/picture/cluster/decision-words.ts";
+import { formatCount } from "../../../../web/widgets/format.ts";
+import { listed, secondsText } from "../../../../web/widgets/words.ts";
+import { type Facts, newestInput } from "./facts.ts";
 
-export interface Facts {
-  readonly overview: AssignsByView["overview"] | undefined;
-  readonly nowUs: number;
-  readonly crash: InputRecord | undefined;
+const SETTINGS: Readonly<Record<string, (value: string) => string>> = {
+  inference_batch_size: (value) => `a batch size of ${value}`,
+  inference_timeout_ms: (value) => `a time limit of ${value}\u00a0ms`,
+  inference_pool_size: (value) => `a queue limit of ${value}`,
+};
+
+function settingText({ variable, candidate }: ChangeData, value = candidate): string {
+  return SETTINGS[variable]?.(value) ?? `${variable} = ${value}`;
 }
 
-type Watched = NonNullable<NonNullable<AssignsByView["overview"]["prediction"]>["watched"]>;
-
-function readingOf(answer: Watched["answer"]): string | undefined {
-  if (answer?.servedBy == null) return undefined;
-  const confidence = percentText(Math.max(...answer.probabilities));
-  return `model v${answer.servedBy.version} reads it as ${answer.result} (${confidence} sure)`;
+function machinesText(nodes: readonly number[]): string {
+  return listed(nodes.map((node) => `n${node + 1}`));
 }
 
-function answerText(watched: Watched | null | undefined): string {
-  if (watched == null) return "No digit has been sent.";
-  if (watched.isSilent) return "The cluster has stopped answering.";
-  const now = readingOf(watched.answer);
-  if (now === undefined) return "No model answers yet.";
-  const { first } = watched;
-  if (first?.servedBy == null || first.servedBy.version === watched.answer?.servedBy?.version)
-    return `The served ${now}.`;
-  return `The first answer was ${first.result} (${percentText(Math.max(...first.probabilities))} sure); now ${now}.`;
+function serviceText({ clients: { p95Ms, failed, succeeded } }: Facts): string {
+  if (p95Ms === null) return "No request is being answered.";
+  const latency = `The p95 latency is ${formatCount(Math.round(p95Ms))}\u00a0ms`;
+  const share = Math.max(1, Math.round((100 * failed) / (failed + succeeded)));
+  return failed === 0 ? `${latency}, and no request fails.` : `${latency}, and ${share}% of the requests fail.`;
 }
 
-function labelText(watched: Watched | null | undefined): string {
-  if (watched?.label == null)
-    return `${answerText(watched)} Wrong? Press the right digit to add it to the training.`;
-  const share = watched.answer?.probabilities[Number(watched.label)];
-  const effect =
-    share === undefined
-      ? "No model answers just now."
-      : `The served model now gives that ${percentText(share)}.`;
-  return `The agents train on the drawing as a ${watched.label}. ${effect}`;
+function countText(vote: VoteData): string {
+  return `${vote.for + vote.against} of ${vote.votes.length} votes`;
 }
 
-function trafficText({ requests }: AssignsByView["overview"]): string {
-  const perSecond = requests?.answered.reduce((sum: number, count) => sum + (count ?? 0), 0) ?? 0;
-  if (requests === undefined || perSecond === 0) return "No predictions are being answered.";
-  return `Predictions keep coming: ${perSecond} a second, ${requests.failed} failed.`;
+export function drawCaption({ figures, machines }: Facts): string {
+  const team = figures.agents === 0 ? "Programs" : `${figures.agents} programs`;
+  const score = figures.accuracy === null ? "" : ` So far they get ${percentText(figures.accuracy)} right.`;
+  return `${team} called agents are learning to read handwriting, on ${machines} simulated machines.${score} Draw one digit.`;
 }
 
-export function captionOf(step: StepId, { overview, nowUs, crash }: Facts): string {
-  if (step === "compare")
-    return crash === undefined
-      ? "No machine has crashed in this run."
-      : "Same seed, same inputs, same crash. Only the stage differs.";
-  if (overview?.data == null) return "Starting the cluster…";
-  const { figures, story } = overview.data;
-  const watched = overview.prediction?.watched;
-  switch (step) {
-    case "draw":
-      return `Draw one digit, with the mouse or a finger. So far the agents' accuracy is ${percentText(figures.accuracy)}.`;
-    case "learn":
-      return `After ${secondsText(nowUs)} of training, accuracy is ${percentText(figures.accuracy)}. ${answerText(watched)}`;
-    case "label":
-      return labelText(watched);
-    case "crash":
-      return `${story?.text ?? "All machines are up."} ${trafficText(overview)}`;
-    case "rewind":
-      return crash !== undefined && nowUs <= crash.atUs
-        ? `Back at ${secondsText(nowUs)}, before ${crash.action.target} crashes, with ${figures.running} of ${figures.agents} agents running. What would stage 0 of the roadmap do?`
-        : `Rewinding: ${secondsText(nowUs)}.`;
+export function answerCaption({ prediction: { watched } }: Facts): string {
+  if (watched === null) return "No digit has been sent.";
+  if (watched.isSilent) return "The machines have stopped answering.";
+  const { answer, first } = watched;
+  if (answer?.servedBy == null) return "The digit is on its way to the machines. None has answered yet.";
+  const sure = percentText(Math.max(...answer.probabilities));
+  const earlier = first?.servedBy != null && first.result !== answer.result ? ` The first answer was ${first.result}.` : "";
+  return `Machine ${answer.servedBy.node} reads it as ${answer.result}, and is ${sure} sure.${earlier} As the agents learn, they release better versions of their model and ask again: this is version ${answer.servedBy.version}.`;
+}
+
+export function surgeCaption({ clients: { load, p95Ms } }: Facts): string {
+  const speed =
+    p95Ms === null
+      ? ""
+      : ` 95% of the answers take at most ${Math.round(p95Ms)}\u00a0ms; that figure is called the p95 latency.`;
+  return `Clients send ${formatCount(load.perSecond)} such requests a second.${speed} Give the agents a problem: press “10× traffic”.`;
+}
+
+export function overloadCaption(facts: Facts): string {
+  const { load, queues } = facts.clients;
+  const size = queues.find((queue) => queue !== null)?.batchSize;
+  const batches = size === undefined ? "" : ` Each machine takes them from its queue ${size} at a time: its batch size.`;
+  return `Now ${formatCount(load.perSecond)} requests come each second.${batches} ${serviceText(facts)}`;
+}
+
+export function trialCaption({ trial, episode, clients }: Facts): string {
+  const shown = episode?.vote ? episode.trial : (trial ?? episode?.trial);
+  if (shown == null) return "Nobody tells the agents what to do. So far they have tried no other setting.";
+  const verb = shown.verdict === null ? "are trying" : "have tried";
+  const where = shown.leased.length === 0 ? "" : ` on ${machinesText(shown.leased)} only`;
+  const compared = comparisonOf(shown, clients);
+  const figureText = (figure: string): string =>
+    figure.startsWith("failing")
+      ? `${figure === "failing" ? "" : "fewer "}requests fail`
+      : `the ${compared?.metric} is ${figure}`;
+  const result =
+    compared === undefined
+      ? "They compare it with the other machines."
+      : `There ${figureText(compared.candidate)}; on the others ${figureText(compared.current)}.`;
+  return `Nobody tells the agents what to do. In a trial, they ${verb} ${settingText(shown)}${where}. ${result}`;
+}
+
+export function voteCaption({ episode, leader }: Facts): string {
+  const vote = episode?.vote;
+  const ask = "Press “Crash the leader”.";
+  if (vote?.state !== "open") return `No vote is open. One machine, the leader, keeps the record of all decisions. ${ask}`;
+  const counter = leader === undefined ? "One machine" : `Machine ${leader}`;
+  return `The agents are voting on ${settingText(vote)} for all machines. ${counter}, the leader, has counted ${countText(vote)}, and time is stopped. ${ask}`;
+}
+
+export function electionCaption({ inputs, episode, leader }: Facts): string {
+  const crashed = newestInput(inputs, "crash_node")?.action.target;
+  if (crashed === undefined) return "No machine has crashed.";
+  const vote = episode?.vote;
+  if (leader === undefined) {
+    const waiting = vote?.state === "open" ? `, and nobody counts the votes. The open vote is` : ". Its record is";
+    return `${crashed} has crashed${waiting} also stored on the other machines, which now have to elect a new leader.`;
   }
+  const count = vote == null ? "" : ` It goes on with the same vote, and has counted ${countText(vote)}.`;
+  return `${crashed} has crashed, and ${leader} is the leader now.${count}`;
+}
+
+export function decisionCaption({ inputs, episode }: Facts): string {
+  const vote = episode?.vote;
+  if (vote == null) return "The agents have not voted on a change.";
+  if (vote.decided === null) return `The vote is still open, with ${countText(vote)} counted.`;
+  if (!isAccepted(vote)) return `The vote has ended, and ${settingText(vote)} was not accepted.`;
+  const afterUs = vote.decided.atUs - (newestInput(inputs, "crash_node")?.atUs ?? Number.POSITIVE_INFINITY);
+  const won = `${settingText(vote)} won with ${vote.for} of ${vote.votes.length} votes`;
+  const result =
+    afterUs > 0 ? `The decision survived: ${won}, ${secondsText(afterUs)} after the crash.` : `Earlier, ${won}.`;
+  return `${result} Every change begins on probation: it is watched, and undone if it does harm.`;
+}
+
+export function keptCaption(facts: Facts): string {
+  const { running, agents } = facts.figures;
+  const vote = facts.episode?.vote;
+  const verdict =
+    vote == null || !isAccepted(vote)
+      ? "No change is on probation."
+      : vote.rolledBack !== null
+        ? "The change did harm, and was undone."
+        : isKept(vote)
+          ? "The change has passed its probation, and stays."
+          : "The change is still on probation.";
+  return `${verdict} ${serviceText(facts)} ${running} of ${agents} agents are running.`;
+}
+
+export function forceCaption(): string {
+  return "Now make a mistake on purpose. In “The search”, drag the blue handle to a batch size of 1, and press “Force”. That skips the trial and the vote.";
+}
+
+export function harmCaption(facts: Facts): string {
+  const vote = facts.episode?.vote;
+  if (vote == null) return `The change is on its way to the machines. ${serviceText(facts)}`;
+  if (vote.rolledBack !== null) return `The change did harm, and has been undone. ${serviceText(facts)}`;
+  if (vote.state === "accepted") return "The change waits until an earlier one has finished its probation.";
+  if (!isAccepted(vote)) return "The change did not take effect.";
+  const holdback = vote.watches.find(({ purpose, leased }) => purpose === "holdback" && leased.length > 0);
+  const check =
+    holdback === undefined
+      ? "A forced change gets a probation too."
+      : `Is the change to blame? To find out, the old value is tried on ${machinesText(holdback.leased)}.`;
+  return `You have forced ${settingText(vote)}. ${serviceText(facts)} ${check}`;
+}
+
+export function undoneCaption(facts: Facts): string {
+  const vote = facts.episode?.vote;
+  if (vote?.rolledBack != null) {
+    const after = secondsText(vote.rolledBack.atUs - vote.openedUs);
+    return `The change did harm, so after ${after} the system undid it by itself, and went back to ${settingText(vote, vote.current)}. ${serviceText(facts)}`;
+  }
+  if (vote == null || !isKept(vote)) return `No change has been undone. ${serviceText(facts)}`;
+  return `The probation found no harm in ${settingText(vote)}, so it stays. ${serviceText(facts)}`;
+}
+
+export function rewindCaption({ nowUs, inputs }: Facts): string {
+  const isBefore = nowUs < (newestInput(inputs, "force")?.atUs ?? 0);
+  const moment = `This is the run at ${secondsText(nowUs)}${isBefore ? ", before the mistake" : ""}.`;
+  return `Any moment can be restored exactly. ${moment} What if the agents did no tuning, and never changed a setting? Press “Compare without tuning”.`;
+}
+
+/** `difference` is the chart's own sentence, once the second run has caught up. */
+export function untunedCaption(_: Facts, difference: string | null): string {
+  return difference === null
+    ? "The same run is being computed again, with the same requests and the same crash, but without tuning…"
+    : `The dashed line is the same run, with the same crash, but without tuning. ${difference}`;
+}
+
+export function failoverCaption({ inputs }: Facts): string {
+  return newestInput(inputs, "crash_node") === undefined
+    ? "No machine has crashed in this run."
+    : "Failover restarts the agents of a lost machine on the others. Here is the same crash twice: without failover, and with it.";
+}
+
+export function endCaption(): string {
+  return "The machines were simulated; the learning, the trials and the votes were real. Where would you like to go on?";
 }

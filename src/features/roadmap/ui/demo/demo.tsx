@@ -1,144 +1,188 @@
-/** The 3-minute demo: a caption bar over the live Overview, which stays usable, and at the end the crash beside stage 0. */
+/** The 3-minute demo: a caption bar over the live Overview, which stays usable, and at the end the crash without failover. */
 
-import { type ReactNode, useEffect, useRef } from "react";
-import type { InputRecord } from "../../../../host/protocol.ts";
+import { type ReactNode, useEffect, useRef, useState } from "react";
+import { useStore } from "zustand";
 import { Spotlight } from "../../../../teaching/class/ui/teach/spotlight.tsx";
+import { useUntunedSentence } from "../../../../web/compare/untuned-store.ts";
+import { openDataDialog } from "../../../../web/shell/open-data-dialog.ts";
 import { useSession } from "../../../../web/shell/session-context.tsx";
 import { uiStore, useAssigns, useRunState } from "../../../../web/state/hooks.ts";
 import { LANDING_RUN } from "../../../../web/state/session-address.ts";
+import { toggleLessons } from "../../../../web/state/ui-store.ts";
 import { Button, IconButton } from "../../../../web/widgets/button.tsx";
 import { Icon } from "../../../../web/widgets/icon.tsx";
+import { useMedia } from "../../../../web/widgets/use-media.ts";
 import { CrashReplay } from "../replay/crash-replay.tsx";
-import { type Crash, orderOfCrash } from "../replay/pair-order.ts";
+import { orderOfCrash } from "../replay/pair-order.ts";
 import { useRecordings } from "../replay/use-recordings.ts";
-import { captionOf } from "./captions.ts";
-import { crashIn, createDirector, type Director } from "./director.ts";
+import { createDirector, type Director } from "./director.ts";
+import { factsOf } from "./facts.ts";
+import { failoverComparison } from "./failover.ts";
 import { NotesWindow, useNotesPlace } from "./notes-window.tsx";
 import { rememberRun } from "./replaced-run.ts";
-import { STEPS, type StepId } from "./steps.ts";
-import { type Pace, usePace } from "./use-pace.ts";
+import { SCENES, type Scene } from "./scenes.ts";
+import { STEPS } from "./steps.ts";
+import { useKeys } from "./use-keys.ts";
 import "./demo.css";
 
 /** The run stays as it is, on the whole dashboard. */
 function end(): void {
   uiStore.setState(({ display }) => ({ demoOpen: false, display: { ...display, frame: "page" } }));
-  // The top bar is visible again only after the next render. On a phone the demo's button is in its menu.
-  requestAnimationFrame(() =>
-    document.querySelector<HTMLElement>(".demo-button, .top-bar-tools > .icon-button")?.focus(),
-  );
+  // The top bar is visible again only after the next render. A panel that the visitor has chosen keeps the focus.
+  requestAnimationFrame(() => {
+    if (document.activeElement === document.body) document.querySelector<HTMLElement>(".demo-button")?.focus();
+  });
 }
 
 export function Demo(): ReactNode {
   const session = useSession();
-  const [notesPlace, toggleNotes] = useNotesPlace();
-  const popup = notesPlace === "page" ? null : notesPlace;
-  const pace = usePace(end, toggleNotes, popup);
-  const { index, isAutomatic } = pace;
-  const { id, title, notes, spotlight, subject, seconds } = STEPS[index] ?? STEPS[0];
-  const director = useRef<Director>(null);
-  const bar = useRef<HTMLElement>(null);
+  const [director, setDirector] = useState<Director>();
   useEffect(() => rememberRun(session), [session]);
   useEffect(() => {
-    director.current = createDirector(session);
-    bar.current?.focus();
-    return director.current.close;
+    const created = createDirector(session);
+    setDirector(created);
+    return created.close;
   }, [session]);
-  useEffect(() => director.current?.enter(id), [id]);
+  return director && <Playing director={director} />;
+}
+
+function Playing({ director }: { readonly director: Director }): ReactNode {
+  const { index, isAutomatic, waits } = useStore(director.progress);
+  const [notesPlace, toggleNotes] = useNotesPlace();
+  const popup = notesPlace === "page" ? null : notesPlace;
+  useKeys(director, end, toggleNotes, popup);
+  const scene = SCENES[index] ?? SCENES[0];
+  const { id, step, subject, seconds, ask } = scene;
+  const { title, notes } = STEPS[step] ?? STEPS[0];
+  const bar = useRef<HTMLElement>(null);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a scene can take away the control that had the focus.
   useEffect(() => {
-    if (subject !== undefined) document.querySelector(subject)?.scrollIntoView({ block: "center" });
-  }, [subject]);
-  const crash = useCrash();
-  const isLast = index === STEPS.length - 1;
+    if (document.activeElement?.checkVisibility?.() !== true || document.activeElement === document.body)
+      bar.current?.focus();
+    if (subject !== undefined) document.querySelector(subject)?.scrollIntoView({ block: "start" });
+  }, [id, subject]);
+  const caption = <Caption scene={scene} />;
   return (
     <>
-      <section className="demo" aria-label="Demo" ref={bar} tabIndex={-1}>
-        <h1 aria-live="polite">{`${index + 1}/${STEPS.length} ${title}`}</h1>
-        <Controls pace={pace} hasNotes={notesPlace !== null} toggleNotes={toggleNotes} />
-        <Caption step={id} />
+      <section className="demo" aria-label="Demo" data-scene={id} data-step={step} ref={bar} tabIndex={-1}>
+        <h1>{`${step + 1}/${STEPS.length} ${title}`}</h1>
+        <Controls {...{ director, scene, isAutomatic, toggleNotes }} hasNotes={notesPlace !== null} />
+        {caption}
+        <Announcement scene={scene} />
+        {id === "end" ? <WaysOn /> : null}
         {notesPlace === "page" ? <p className="demo-notes">{notes}</p> : null}
-        {isAutomatic && !isLast ? (
-          <i key={id} className="demo-timer" style={{ animationDuration: `${seconds}s` }} />
+        {isAutomatic && ask && waits > 0 ? (
+          <i key={waits} className="demo-timer" style={{ animationDuration: `${seconds}s` }} />
         ) : null}
       </section>
-      {popup === null ? null : <NotesWindow {...{ popup, pace }} caption={<Caption step={id} />} />}
-      {spotlight === undefined ? null : <Spotlight target={spotlight} />}
-      {crash === undefined ? null : isLast ? (
-        <main className="demo-replay" aria-label="The crash at stages 0 and 4">
-          <h2 className="visually-hidden">The two runs</h2>
-          <CrashReplay crash={crash} isAutoplay />
-        </main>
-      ) : (
-        <EarlyRecording crash={crash} />
-      )}
+      {popup === null ? null : <NotesWindow {...{ popup, step, isAutomatic, caption }} turn={director.turn} />}
+      {ask && subject !== undefined ? <Spotlight target={subject} /> : null}
+      {step < 3 ? null : <Failover isShown={subject === undefined} />}
     </>
   );
 }
 
 interface ControlsProps {
-  readonly pace: Pace;
+  readonly director: Director;
+  readonly scene: Scene;
+  readonly isAutomatic: boolean;
   readonly hasNotes: boolean;
   readonly toggleNotes: () => void;
 }
 
-function Controls({
-  pace: { index, isAutomatic, setAutomatic, turn },
-  hasNotes,
-  toggleNotes,
-}: ControlsProps): ReactNode {
+function Controls({ director, scene, isAutomatic, hasNotes, toggleNotes }: ControlsProps): ReactNode {
+  const isLast = scene.id === "end";
   return (
     <div className="demo-controls">
-      {index === STEPS.length - 1 ? null : (
-        <Button onPress={() => setAutomatic(!isAutomatic)} hint="Any click or key also takes over">
+      {isLast ? null : (
+        <Button
+          onPress={() => director.progress.setState({ isAutomatic: !isAutomatic })}
+          hint="Whether the captions change by themselves"
+        >
           {isAutomatic ? "Take over" : "Run by itself"}
         </Button>
       )}
-      <Button
-        onPress={toggleNotes}
-        pressed={hasNotes}
-        hint="Speaker notes, in a window of their own"
-        shortcut="N"
-      >
+      <Button onPress={toggleNotes} pressed={hasNotes} hint="Speaker notes, in a window of their own" shortcut="N">
         Notes
       </Button>
-      <IconButton
-        label="Previous step"
-        shortcut="←"
-        icon={<Icon name="chevronLeft" />}
-        onPress={() => turn(-1)}
-      />
-      <IconButton
-        label="Next step"
-        shortcut="→"
-        icon={<Icon name="chevronRight" />}
-        onPress={() => turn(1)}
-      />
+      <IconButton label="Back" shortcut="←" icon={<Icon name="chevronLeft" />} onPress={() => director.turn(-1)} />
+      {isLast ? null : (
+        <Button onPress={() => director.turn(1)} shortcut="→">
+          {scene.ask ? "Do it for me" : "Next"}
+        </Button>
+      )}
       <IconButton label="End the demo" shortcut="Esc" icon={<Icon name="close" />} onPress={end} />
     </div>
   );
 }
 
-function Caption({ step }: { readonly step: StepId }): ReactNode {
-  const text = useRunState((state) =>
-    captionOf(step, {
-      overview: state.assigns.overview,
-      nowUs: state.assigns.run?.nowUs ?? 0,
-      crash: crashIn(state),
-    }),
+function useCaption({ caption }: Scene): string | undefined {
+  const difference = useUntunedSentence();
+  return useRunState((state) => {
+    const facts = factsOf(state);
+    return facts && caption(facts, difference);
+  });
+}
+
+function Caption({ scene }: { readonly scene: Scene }): ReactNode {
+  return <p className="demo-caption">{useCaption(scene) ?? "Starting the machines…"}</p>;
+}
+
+const SPOKEN_AFTER_MS = 2_000;
+
+/** A caption's figures change too often to be spoken, so a screen reader hears it once, when the scene has settled. */
+function Announcement({ scene }: { readonly scene: Scene }): ReactNode {
+  const caption = useRef<string>(undefined);
+  caption.current = useCaption(scene);
+  const hasDifference = useUntunedSentence() !== null;
+  const [spoken, setSpoken] = useState("");
+  // biome-ignore lint/correctness/useExhaustiveDependencies: these are what makes it speak again.
+  useEffect(() => {
+    const timer = setTimeout(() => setSpoken(caption.current ?? ""), SPOKEN_AFTER_MS);
+    return () => clearTimeout(timer);
+  }, [scene, hasDifference]);
+  return (
+    <p className="visually-hidden" role="status">
+      {spoken}
+    </p>
   );
-  return <p className="demo-caption">{text}</p>;
 }
 
-/** The live run's crash, with all else that was done to the run before it. */
-function useCrash(): Crash | undefined {
-  const inputs: readonly InputRecord[] = useAssigns("timeline", (timeline) => timeline.inputs) ?? [];
-  const crash = useRunState(crashIn);
-  if (crash === undefined) return undefined;
-  const before = inputs.slice(0, inputs.indexOf(crash));
-  return { ...LANDING_RUN, inputs: before, crashUs: crash.atUs, node: crash.action.target, stages: [0, 4] };
+function WaysOn(): ReactNode {
+  const session = useSession();
+  /** On a new landing run, since the demo's is overloaded and has lost a machine. */
+  const afresh = (open?: () => unknown) => (): void => {
+    end();
+    void session.openRun(LANDING_RUN).then(open);
+  };
+  return (
+    <div className="demo-ways">
+      <Button variant="primary" onPress={afresh()}>
+        Try it yourself
+      </Button>
+      <Button onPress={end}>Explore this run</Button>
+      <Button onPress={afresh(() => toggleLessons(uiStore))}>Take a lesson</Button>
+      <Button onPress={afresh(() => openDataDialog(session))}>Use your own data</Button>
+      <Button onPress={afresh(() => uiStore.setState({ editorOpen: true }))}>Write your own code</Button>
+    </div>
+  );
 }
 
-/** Records both stages in the background, so that the last step need not wait for them. */
-function EarlyRecording({ crash }: { readonly crash: Crash }): ReactNode {
-  useRecordings(orderOfCrash(crash));
+/** Both runs are recorded in the background before they are shown, so that the scene need not wait for them. */
+function Failover({ isShown }: { readonly isShown: boolean }): ReactNode {
+  const crash = failoverComparison(useAssigns("timeline", ({ inputs }) => inputs) ?? []);
+  const isReduced = useMedia("(prefers-reduced-motion: reduce)");
+  if (crash === undefined) return null;
+  if (!isShown) return <EarlyRecording order={orderOfCrash(crash)} />;
+  return (
+    <main className="demo-replay" aria-label="The crash without and with failover">
+      <h2 className="visually-hidden">The two runs</h2>
+      <CrashReplay crash={crash} isAutoplay={!isReduced} />
+    </main>
+  );
+}
+
+function EarlyRecording({ order }: { readonly order: ReturnType<typeof orderOfCrash> }): ReactNode {
+  useRecordings(order);
   return null;
 }

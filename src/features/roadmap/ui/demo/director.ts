@@ -1,147 +1,195 @@
 /**
- * Does to the open run what each step of the demo needs, through the same commands as a user.
+ * Plays the demo's scenes on the open run, through the same commands as a user.
  *
- * Invariant: a step starts from whatever state the run is in, since the presenter may have acted or gone back.
+ * Invariants
+ * - Doing what a scene asks ends it at once. A scene that is skipped is carried out first, so the next finds what it needs.
+ * - No scene waits for ever: the visitor may have changed the run so that its event never comes.
  */
 
-import type { InputRecord } from "../../../../host/protocol.ts";
+import { createStore, type StoreApi } from "zustand/vanilla";
 import { runStore, uiStore } from "../../../../web/state/hooks.ts";
-import type { RunState } from "../../../../web/state/run-store.ts";
 import type { Session } from "../../../../web/state/session.ts";
 import { LANDING_RUN } from "../../../../web/state/session-address.ts";
-import { createSlowMotion } from "../../../../web/state/slow-motion.ts";
-import type { StepId } from "./steps.ts";
+import { setParams } from "../../../../web/state/ui-store.ts";
+import { type Facts, factsOf } from "./facts.ts";
+import { SCENES, type Scene } from "./scenes.ts";
+
+/** The landing run, but only the demo changes the traffic. */
+export const DEMO_RUN = { ...LANDING_RUN, parameters: { ...LANDING_RUN.parameters, trafficPattern: "steady" } };
 
 /** The cluster has a leader, and has hardly trained. */
 const START_US = 600_000;
-/** Every agent has a checkpoint to restart from. */
-const CRASH_EARLIEST_US = 5_000_000;
-const BEFORE_CRASH_US = 500_000;
-const REWIND_HOPS = 6;
-const HOP_MS = 300;
-const POLL_MS = 50;
-/** A seek that a violation or the presenter has stopped never arrives. */
-const POLLS_MAX = 400;
+const POLL_MS = 100;
+/** How long a scene waits for its event: in the run, and on the clock if the scene has paused the run. */
+const PATIENCE = { us: 20_000_000, ms: 60_000 } as const;
+const SKIP_US = 500_000;
+const REWIND = { hops: 6, hopMs: 300, fromUs: 1_000_000 } as const;
+
+export interface Progress {
+  readonly index: number;
+  /** Whether scenes end by themselves. */
+  readonly isAutomatic: boolean;
+  /** Counts the times that a scene's wait has begun. */
+  readonly waits: number;
+}
 
 export interface Director {
-  /** Steps are carried out one after another. Those that a newer one has overtaken are left out. */
-  enter(step: StepId): void;
+  readonly progress: StoreApi<Progress>;
+  /** To the next scene, or back to the beginning of a step. */
+  turn(by: 1 | -1): void;
+  /** The visitor is busy, so the scene's wait begins again. */
+  postpone(): void;
   close(): void;
 }
 
-/** The newest crash of a machine on the open branch, also while it lies ahead. */
-export function crashIn({ assigns }: RunState): InputRecord | undefined {
-  return assigns.timeline?.inputs.findLast(({ action }) => action.kind === "crash_node");
+interface Stage {
+  readonly session: Session;
+  readonly progress: StoreApi<Progress>;
+  /** Presses that have not been carried out yet. */
+  readonly turns: (1 | -1)[];
+  isClosed: boolean;
 }
 
-const assigns = (): RunState["assigns"] => runStore.getState().assigns;
-const nowUs = (): number => assigns().run?.nowUs ?? 0;
+const facts = (): Facts | undefined => factsOf(runStore.getState());
+const run = () => runStore.getState().assigns.run;
+const nowUs = (): number => run()?.nowUs ?? 0;
 const wait = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
 export function createDirector(session: Session): Director {
-  const slowMotion = createSlowMotion({
-    session,
-    runStore,
-    storyIn: (state) => state.assigns.overview?.data?.story,
-    isAutomatic: () => true,
-  });
-  let [queue, newest, isClosed, isOpening] = [Promise.resolve(), 0, false, false];
-  const until = async (isReached: () => boolean): Promise<void> => {
-    for (let poll = 0; poll < POLLS_MAX && !isClosed && !isReached(); poll++) await wait(POLL_MS);
-  };
-  const seek = async (us: number): Promise<void> => {
-    await session.transport({ kind: "seek", us });
-    await until(() => nowUs() === us && assigns().run?.seekPercent === null);
-  };
-  const play = async (speed: number): Promise<void> => {
-    await session.transport({ kind: "speed", speed });
-    await session.transport({ kind: "play" });
-  };
-  const commands = { session, until, seek, play, replay: slowMotion.replay };
+  const progress = createStore<Progress>(() => ({ index: 0, isAutomatic: true, waits: 0 }));
+  const stage: Stage = { session, progress, turns: [], isClosed: false };
+  const played = play(stage);
   return {
-    enter(step) {
-      const turn = ++newest;
-      const isCurrent = (): boolean => turn === newest && !isClosed;
-      // The first step opens the run that the others need.
-      isOpening ||= step === "draw";
-      queue = queue.then(async () => {
-        if (isCurrent() || step === "draw") await carryOut(step, commands, isCurrent);
-        if (step === "draw") isOpening = false;
-      });
+    progress,
+    turn(by) {
+      stage.turns.push(by);
+      // Otherwise it would leave the step again by itself.
+      if (by < 0) progress.setState({ isAutomatic: false });
     },
+    postpone: () => restartWait(stage),
     close() {
-      isClosed = true;
-      slowMotion.close();
+      stage.isClosed = true;
+      setParams(uiStore, "overview", { ...uiStore.getState().params.overview, variable: "" });
       void session.transport({ kind: "speed", speed: 1 });
       // Left paused before anything has happened, the dashboard would look hung.
-      if (isOpening || nowUs() === START_US) void queue.then(() => session.transport({ kind: "play" }));
+      if (progress.getState().waits === 0) void played.then(() => session.transport({ kind: "play" }));
     },
   };
 }
 
-interface Commands {
-  readonly session: Session;
-  readonly until: (isReached: () => boolean) => Promise<void>;
-  readonly seek: (us: number) => Promise<void>;
-  readonly play: (speed: number) => Promise<void>;
-  readonly replay: (atUs: number) => Promise<void>;
+function restartWait({ progress }: Stage): void {
+  progress.setState(({ waits }) => ({ waits: waits + 1 }));
 }
 
-async function carryOut(step: StepId, commands: Commands, isCurrent: () => boolean): Promise<void> {
-  const { session, until, seek, play, replay } = commands;
-  if (step === "draw") {
-    const start = {
-      lens: "overview",
-      selection: null,
-      atUs: START_US,
-      untilUs: null,
-      speed: 1,
-      inputs: [],
-    } as const;
-    await session.openLink({ ...LANDING_RUN, ...start }, false);
-    return until(() => nowUs() === START_US && assigns().overview?.prediction !== undefined);
+async function play(stage: Stage): Promise<void> {
+  const { session, progress } = stage;
+  const start = { lens: "overview", selection: null, atUs: START_US, untilUs: null, speed: 1, inputs: [] } as const;
+  await session.openLink({ ...DEMO_RUN, ...start }, false);
+  await until(stage, () => facts()?.nowUs === START_US);
+  const startsUs: number[] = [];
+  for (let index = 0; !stage.isClosed; ) {
+    const scene = SCENES[index] ?? SCENES[0];
+    progress.setState({ index });
+    const sinceUs = await begin(stage, scene);
+    startsUs[index] = sinceUs;
+    const by = await watch(stage, scene, sinceUs);
+    if (by > 0) {
+      await complete(stage, scene, sinceUs);
+      index++;
+    } else if (by < 0) {
+      const { step } = SCENES[index - 1] ?? scene;
+      index = SCENES.findIndex((one) => one.step === step);
+      await seek(stage, startsUs[index] ?? START_US);
+      if (SCENES[index]?.id !== "rewind") await dropLaterInputs(stage);
+    }
   }
-  uiStore.setState({ lens: "overview" });
-  await until(() => assigns().overview !== undefined);
-  const known = crashIn(runStore.getState());
-  if (step === "learn" || step === "label") {
-    if (known !== undefined) await takeBack(known, commands);
-    await sendSample(commands);
-    return play(step === "learn" ? 0.25 : 0.5);
+}
+
+/** Resolves to the time at which the scene starts. */
+async function begin(stage: Stage, { startUs, params = {}, speed, subject }: Scene): Promise<number> {
+  const { session } = stage;
+  if (stage.isClosed) return nowUs();
+  if (subject !== undefined) {
+    uiStore.setState({ lens: "overview" });
+    setParams(uiStore, "overview", params);
   }
-  const crash = known ?? (await crashLeader(commands));
-  if (crash === undefined) return;
-  if (step === "crash") return known === undefined ? undefined : replay(crash.atUs);
-  const [fromUs, toUs] = [nowUs(), Math.max(0, crash.atUs - BEFORE_CRASH_US)];
-  const hops = step === "rewind" && fromUs > toUs ? REWIND_HOPS : 1;
-  for (let hop = 1; hop <= hops && isCurrent(); hop++)
-    await Promise.all([seek(Math.round(fromUs + ((toUs - fromUs) * hop) / hops)), wait(HOP_MS)]);
+  const known = facts();
+  const toUs = known && startUs?.(known);
+  if (toUs !== undefined) await goTo(stage, toUs);
+  const sinceUs = nowUs();
+  if (stage.isClosed) return sinceUs;
+  if (speed > 0 && speed !== run()?.speed) await session.transport({ kind: "speed", speed });
+  await session.transport({ kind: speed > 0 ? "play" : "pause" });
+  restartWait(stage);
+  return sinceUs;
 }
 
-/** Goes back to before the crash, and drops it with all that came after. */
-async function takeBack({ atUs }: InputRecord, { session, seek, until }: Commands): Promise<void> {
-  await seek(Math.max(0, atUs - BEFORE_CRASH_US));
-  await session.plan([]);
-  await until(() => crashIn(runStore.getState()) === undefined);
+function isOver(scene: Scene, sinceUs: number): boolean {
+  const known = facts();
+  return known !== undefined && scene.isOver(known, sinceUs);
 }
 
-/** Only if nobody has drawn a digit. */
-async function sendSample({ session }: Commands): Promise<void> {
-  const { overview, timeline } = assigns();
-  const sample = overview?.prediction?.inputs.examples[0]?.values;
-  if (sample === undefined || timeline?.inputs.some(({ action }) => action.kind === "watch_prediction"))
-    return;
-  await session.act({ kind: "watch_prediction", target: "network", request: JSON.stringify(sample) });
+/** Waits until the scene has ended, and resolves to the direction in which to go on, or to 0 if the demo was closed. */
+async function watch(stage: Stage, scene: Scene, sinceUs: number): Promise<number> {
+  const isLast = scene === SCENES.at(-1);
+  let [waitedMs, waits, wasOver] = [0, 0, false];
+  while (!stage.isClosed) {
+    const turn = stage.turns.shift();
+    if (turn !== undefined && (turn < 0 || !isLast)) return turn;
+    const progress = stage.progress.getState();
+    const over = isOver(scene, sinceUs);
+    if (over && scene.ask) return 1;
+    const isNews = over && !wasOver;
+    if (isNews && scene.holds) await stage.session.transport({ kind: "pause" });
+    // In a paused scene, the result that it waited for needs its own time to be read.
+    if (progress.waits !== waits || !progress.isAutomatic || (isNews && scene.speed === 0)) waitedMs = 0;
+    [waits, wasOver] = [progress.waits, wasOver || over];
+    const isOverdue = nowUs() - sinceUs > PATIENCE.us || (scene.speed === 0 && waitedMs > PATIENCE.ms);
+    if (!isLast && waitedMs >= 1_000 * scene.seconds && (wasOver || isOverdue || scene.ask)) return 1;
+    await wait(POLL_MS);
+    // A hidden page's run waits, so its demo does too.
+    if (!document.hidden) waitedMs += POLL_MS;
+  }
+  return 0;
 }
 
-async function crashLeader(commands: Commands): Promise<InputRecord | undefined> {
-  const { session, seek, play, until } = commands;
-  await sendSample(commands);
-  if (nowUs() < CRASH_EARLIEST_US) await seek(CRASH_EARLIEST_US);
-  await play(1);
-  await until(() => assigns().run?.leader != null && assigns().run?.playing === true);
-  const target = assigns().run?.leader;
-  if (target == null || !(await session.act({ kind: "crash_node", target }))) return undefined;
-  await until(() => crashIn(runStore.getState()) !== undefined);
-  return crashIn(runStore.getState());
+/** Does what the visitor has not done, or runs ahead to what has not happened yet. */
+async function complete(stage: Stage, scene: Scene, sinceUs: number): Promise<void> {
+  await until(stage, () => run()?.seekPercent === null);
+  const known = facts();
+  if (known === undefined || stage.isClosed || isOver(scene, sinceUs)) return;
+  const action = scene.ask?.(known);
+  if (action !== undefined && (await stage.session.act(action))) await until(stage, () => isOver(scene, sinceUs));
+  if (scene.ask || scene.speed === 0) return;
+  for (let us = nowUs() + SKIP_US; us - sinceUs <= PATIENCE.us && !isOver(scene, sinceUs); us += SKIP_US)
+    if (!(await seek(stage, us))) return;
+}
+
+/** A long way back is taken in hops, so that it looks like rewinding. */
+async function goTo(stage: Stage, toUs: number): Promise<void> {
+  const fromUs = nowUs();
+  const isShown = fromUs - toUs > REWIND.fromUs && !matchMedia("(prefers-reduced-motion: reduce)").matches;
+  for (let hop = 1; isShown && hop < REWIND.hops && stage.turns.length === 0; hop++)
+    await Promise.all([seek(stage, Math.round(fromUs + ((toUs - fromUs) * hop) / REWIND.hops)), wait(REWIND.hopMs)]);
+  await seek(stage, toUs);
+}
+
+async function dropLaterInputs(stage: Stage): Promise<void> {
+  const isDropped = (): boolean => facts()?.inputs.every(({ atUs }) => atUs <= nowUs()) ?? true;
+  if (!stage.isClosed && !isDropped() && (await stage.session.plan([]))) await until(stage, isDropped);
+}
+
+/** Resolves to false if a violation or the visitor has stopped it. */
+async function seek(stage: Stage, us: number): Promise<boolean> {
+  if (stage.isClosed) return false;
+  await stage.session.transport({ kind: "seek", us });
+  return until(stage, () => nowUs() === us && run()?.seekPercent === null);
+}
+
+async function until(stage: Stage, isReached: () => boolean): Promise<boolean> {
+  for (let ms = 0; ms < PATIENCE.ms / 3 && !stage.isClosed; ms += POLL_MS / 2) {
+    if (isReached()) return true;
+    await wait(POLL_MS / 2);
+  }
+  return false;
 }

@@ -6,7 +6,6 @@
 import { type ReactNode, useCallback, useEffect, useState } from "react";
 import { createPortal } from "react-dom";
 import { STEPS } from "./steps.ts";
-import type { Pace } from "./use-pace.ts";
 
 /** "page" where no window can be opened. Null while they are hidden. */
 type NotesPlace = Window | "page" | null;
@@ -47,30 +46,32 @@ export function useNotesPlace(): readonly [NotesPlace, toggle: () => void] {
 
 interface Props {
   readonly popup: Window;
-  readonly pace: Pace;
+  readonly step: number;
+  readonly isAutomatic: boolean;
+  readonly turn: (by: 1 | -1) => void;
   /** What the audience reads now. */
   readonly caption: ReactNode;
 }
 
-export function NotesWindow({ popup, pace: { index, isAutomatic, turn }, caption }: Props): ReactNode {
-  const { title, notes, seconds } = STEPS[index] ?? STEPS[0];
-  const next = STEPS[index + 1];
+export function NotesWindow({ popup, step, isAutomatic, turn, caption }: Props): ReactNode {
+  const { title, notes } = STEPS[step] ?? STEPS[0];
+  const next = STEPS[step + 1];
   return createPortal(
     <main>
       <style>{STYLE}</style>
-      <h1>{`${index + 1}/${STEPS.length} ${title}`}</h1>
+      <h1>{`${step + 1}/${STEPS.length} ${title}`}</h1>
       <p>{notes}</p>
       {caption}
       <footer>
         <p>
           {next === undefined ? "This is the last step." : `Next: ${next.title}.`}
-          {isAutomatic && next !== undefined ? ` This step ends by itself after ${seconds} s.` : ""}
+          {isAutomatic && next !== undefined ? " The demo goes on by itself until you press “Take over”." : ""}
         </p>
         <button type="button" onClick={() => turn(-1)}>
-          Previous step
+          Back
         </button>
         <button type="button" onClick={() => turn(1)}>
-          Next step
+          Next
         </button>
       </footer>
     </main>,

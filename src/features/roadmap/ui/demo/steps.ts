@@ -1,68 +1,33 @@
-/** The steps of the 3-minute demo: what each is called, what it points at, and what to say. */
+/** The steps of the 3-minute demo as the audience counts them, and what a speaker can say. */
 
-export type StepId = "draw" | "learn" | "label" | "crash" | "rewind" | "compare";
-
-export interface Step {
-  readonly id: StepId;
-  readonly title: string;
-  /** How long it lasts while the demo runs by itself. */
-  readonly seconds: number;
-  /** A CSS selector. */
-  readonly spotlight?: string;
-  /** A CSS selector for what a small screen scrolls to, in a step that dims nothing. */
-  readonly subject?: string;
-  readonly notes: string;
-}
-
-const PREDICTION = '.part-card[aria-label="Predict a digit"]';
-const CLUSTER = ".cluster-container";
-
-export const STEPS: readonly [Step, ...Step[]] = [
+export const STEPS = [
   {
-    id: "draw",
     title: "Draw a digit",
-    seconds: 25,
-    spotlight: PREDICTION,
     notes:
-      "Ask someone to draw one large digit. Ten agents on five machines are about to learn handwriting from nothing. Time and network are simulated; the training, the votes and the Raft log are real. Without a drawing, the demo uses a sample.",
+      "Ask someone to draw one large digit. Time and network are simulated; the training, the votes and the replicated log are real. The first models are barely trained, so an early answer may be wrong and correct itself. If it stays wrong, press “Wrong?” and the right digit: the agents then train on the drawing. Without a drawing, the demo uses a sample.",
   },
   {
-    id: "learn",
-    title: "The cluster learns",
-    seconds: 40,
-    spotlight: ".learning-column",
+    title: "Traffic surges, and the agents retune",
     notes:
-      "The same drawing is asked again and again. Whenever an agent has a better model, it is tried on part of the traffic and then released. The agents also vote on their own hyperparameters. Point at the line for one well-tuned learner: the team is built to survive failures, not to beat it.",
+      "Small batches answer soonest while it is quiet, but waste time under load. The agents are not told that. They run another value on a few machines while the others keep the old one, pool their measurements, and go on until a statistical test is sure. Point at the queues, and at the tried values on the right.",
   },
   {
-    id: "label",
-    title: "Correct it",
-    seconds: 20,
-    spotlight: PREDICTION,
+    title: "The leader dies during a vote",
     notes:
-      "If the answer is wrong or unsure, press the right digit in the bar chart. The drawing then becomes a training example on every agent, and the next released model has seen it.",
+      "A vote takes a tenth of a second, so the demo stops time in the middle of it. The proposal is already in the Raft log, which a majority of the machines holds. The rings are election timers: the first to run out asks the others to make it leader. Agents send their votes again, and the new leader finishes the count. The lost agents restart elsewhere from their checkpoints.",
   },
   {
-    id: "crash",
-    title: "The leader's machine dies",
-    seconds: 35,
-    subject: CLUSTER,
+    title: "A bad change is undone",
     notes:
-      "Time slows down. The rings are election timers: the first to run out asks the others for votes, and a majority makes it leader. It waits until the machine is declared lost, then restarts its agents elsewhere from their checkpoints. Watch the prediction: the other machines keep answering.",
+      "An operator may skip the trial and the vote, but not the probation. Getting worse is no proof, since the traffic may have changed too. So a few machines get the old value back, and the change is undone only if they do better over the same seconds.",
   },
   {
-    id: "rewind",
-    title: "Rewind",
-    seconds: 15,
-    subject: CLUSTER,
+    title: "Rewind and compare",
     notes:
-      "A run depends only on its seed and its inputs, so any moment can be restored exactly. That makes a fair experiment possible: the same crash again, with one thing changed.",
+      "A run depends only on its seed and its inputs, so any moment can be restored, and a fair experiment is possible: the same run with one thing switched off. First that is the agents' tuning, then the failover of agents. The machines elect a leader either way. Drag the clock to compare any moment of the crash.",
   },
   {
-    id: "compare",
-    title: "The same crash, before and after the roadmap",
-    seconds: 45,
-    notes:
-      "Stage 0 is the platform with its technical debts, and stage 4 is the run that you have just seen. Raft keeps a leader in both. Only stage 4 supervises agents across machines. Drag the clock to compare any moment, then press Escape and let the audience break something.",
+    title: "Over to you",
+    notes: "Press Escape, and let the audience break something: change the handwriting, or drag across the links to cut them.",
   },
-];
+] as const;

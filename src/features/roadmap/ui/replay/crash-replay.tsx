@@ -3,7 +3,7 @@ import { type ReactNode, useMemo } from "react";
 import { TopicBar, type TopicOutcome } from "../../../../web/picture/topic.tsx";
 import { retryJobs } from "../background-jobs.ts";
 import { crashOutcome, crashScene } from "./crash-scene.ts";
-import { type Crash, orderOfCrash } from "./pair-order.ts";
+import { type Crash, namesOf, orderOfCrash } from "./pair-order.ts";
 import { StagePair } from "./stage-pair.tsx";
 import { useClock } from "./use-clock.ts";
 import { useRecordings } from "./use-recordings.ts";
@@ -20,6 +20,7 @@ interface CrashReplayProps {
 export function CrashReplay({ crash, isAutoplay, controls }: CrashReplayProps): ReactNode {
   const order = orderOfCrash(crash);
   const { fromUs, crashUs, untilUs, stages } = order;
+  const names = namesOf(order);
   const { pair, problem } = useRecordings(order);
   const scene = useMemo(
     () => pair && crashScene(pair[0].victim, fromUs, crashUs, untilUs),
@@ -28,7 +29,7 @@ export function CrashReplay({ crash, isAutoplay, controls }: CrashReplayProps): 
   const clock = useClock(scene, isAutoplay);
   const waiting: TopicOutcome =
     problem === null
-      ? { tone: "pending", text: `Running the same crash at stages ${stages.join(" and ")}…` }
+      ? { tone: "pending", text: `Running the same crash ${names ? "twice" : `at stages ${stages.join(" and ")}`}…` }
       : { tone: "bad", text: `The runs could not be recorded: ${problem}` };
   const replay = {
     label: "Replay the crash",
@@ -37,14 +38,14 @@ export function CrashReplay({ crash, isAutoplay, controls }: CrashReplayProps): 
   return (
     <div className="roadmap-frame">
       <TopicBar
-        outcome={pair === null ? waiting : crashOutcome(pair, crashUs)}
+        outcome={pair === null ? waiting : crashOutcome(pair, crashUs, names)}
         action={{
           ...(problem === null ? replay : { label: "Try again", onPress: retryJobs }),
           leavesClock: true,
         }}
         controls={controls}
       />
-      <StagePair {...{ stages, pair, scene, clock }} />
+      <StagePair {...{ stages, names, pair, scene, clock }} />
     </div>
   );
 }

@@ -95,7 +95,7 @@ export function SpaceForm({ onStarted }: { readonly onStarted: () => void }): Re
           Add parameter
         </Button>
         <span>
-          The code is kept under Edit code, where the objective can be any function. Choose the sampler under
+          The code is kept under Tools → Edit code, where the objective can be any function. Choose the sampler under
           Parameters.
         </span>
       </div>

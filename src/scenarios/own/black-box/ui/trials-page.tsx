@@ -61,7 +61,7 @@ function Study({
       value: `${count("complete")} of ${study.trialsMax}`,
       detail: `${count("fail")} failed`,
     },
-    { label: "Sampler", value: study.sampler, detail: "change it under Parameters" },
+    { label: "Sampler", value: study.sampler, detail: "change it under Tools → Parameters" },
   ];
   const point = Object.entries(best?.point ?? {}).map(([name, value]) => `${name} = ${textOf(value)}`);
   return (

@@ -78,7 +78,7 @@ export function PageComponent({ assigns, params, setParams }: PageProps<"lab">):
       ) : (
         <EmptyState
           title="No lab history"
-          reason="This page shows a lab’s run once its stage has begun. A failed Check under Learn → Labs opens one."
+          reason="This page shows a lab’s run once its stage has begun. A failed Check under Course → Labs opens one."
         />
       )}
       <div ref={ref}>{hasBegun && width > 0 && <HistoryPicture {...{ assigns, range, width }} />}</div>

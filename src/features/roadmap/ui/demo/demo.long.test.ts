@@ -1,0 +1,116 @@
+// The demo's script on the real session and run host, with a manual clock: what it promises has to happen in the run.
+// @vitest-environment happy-dom
+
+import { expect, onTestFinished, test, vi } from "vitest";
+import { openLivePage } from "../../../../dev/testkit/live-page.tsx";
+import { scriptedDigits } from "../../../../dev/testkit/scripted-digits.ts";
+import { testSeeds } from "../../../../dev/testkit/seeds.ts";
+import { createPrng } from "../../../../engine/base/index.ts";
+import { pixelsOf } from "../../../../platform/drawing.ts";
+import { differenceStore } from "../../../../web/compare/untuned-store.ts";
+import { runStore } from "../../../../web/state/hooks.ts";
+import { createDirector } from "./director.ts";
+import { factsOf } from "./facts.ts";
+import { failoverComparison } from "./failover.ts";
+import { SCENES } from "./scenes.ts";
+
+const TICK_MS = 200;
+const LEFT_ALONE = 0;
+const JARGON = /Raft|OTP|stage|roadmap|node|quorum|holdback|hyperparam|\w_\w|undefined|NaN|null/i;
+
+async function openDemo() {
+  const { session, pass, run } = await openLivePage("platform", 1_000, { isDrawn: false });
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+  const director = createDirector(session);
+  onTestFinished(() => {
+    director.close();
+    vi.useRealTimers();
+    differenceStore.setState(null, true);
+  });
+  const tick = async () => {
+    await pass(TICK_MS);
+    await vi.advanceTimersByTimeAsync(TICK_MS);
+    return [SCENES[director.progress.getState().index], factsOf(runStore.getState())];
+  };
+  return { session, director, tick, run };
+}
+
+/** With any other seed than `LEFT_ALONE`, a visitor draws a digit and does what is asked, each after a random time. */
+async function watchDemo({ session, tick }, seed) {
+  const prng = createPrng("visitor", seed);
+  const { digit, strokes } = scriptedDigits(100)[seed % 100];
+  const drawing = { kind: "watch_prediction", target: "network", request: JSON.stringify(pixelsOf(strokes)) };
+  const seen = {};
+  let ms = 0;
+  for (; seen.end === undefined && ms < 400_000; ms += TICK_MS) {
+    const [scene, facts] = await tick();
+    if (facts === undefined) continue;
+    seen[scene.id] ??= { captions: [], obeysMs: ms + TICK_MS * (3 + prng.nextBelow(40)) };
+    const own = seen[scene.id];
+    own.captions.push(scene.caption(facts, null).replaceAll("\u00a0", " "));
+    own.facts = facts;
+    const action = scene.id === "draw" ? drawing : scene.ask?.(facts);
+    if (seed !== LEFT_ALONE && ms === own.obeysMs && action) await session.act(action);
+    // The chart says this, and it is not drawn here.
+    if (scene.id === "untuned") differenceStore.setState("It has caught up.", true);
+  }
+  const sample = seen.draw.facts.prediction.inputs.examples[0].actual;
+  return { seen, seconds: ms / 1_000, digit: seed === LEFT_ALONE ? sample : digit };
+}
+
+test.each(testSeeds([LEFT_ALONE]))("the demo's story happens, and its captions say so (seed %i)", async (seed) => {
+  const demo = await openDemo();
+  const { seen, seconds, digit } = await watchDemo(demo, seed);
+  const said = (id) => [...new Set(seen[id].captions)].join("\n");
+  if (process.env.SHOW) console.log(seconds, Object.entries(seen).map(([id, o]) => `${id} ${o.captions.length / 5}s t=${o.facts.nowUs / 1e6}\n  ${[...new Set(o.captions.filter((c, i, a) => c.replace(/[\d,.]/g, "") !== a[i + 1]?.replace(/[\d,.]/g, "")))].join("\n  ")}`).join("\n"));
+  expect(Object.keys(seen)).toEqual(SCENES.map(({ id }) => id));
+  expect(seconds).toBeGreaterThan(seed === LEFT_ALONE ? 155 : 90);
+  expect(seconds).toBeLessThan(205);
+  expect(Object.keys(seen).map(said).join("\n")).not.toMatch(JARGON);
+  expect(demo.run().checks.firstViolation).toBeUndefined();
+
+  expect(seen.answer.captions.at(-1)).toContain(`reads it as ${digit},`);
+  const { objectiveMs, p95Ms: overloadedMs } = seen.overload.facts.clients;
+  expect(overloadedMs).toBeGreaterThan(objectiveMs);
+  expect(said("trial")).toMatch(/trying a batch size of \d+ on n\d.* only\. There /);
+
+  const { leader, episode } = seen.vote.facts;
+  expect(episode.vote.state).toBe("open");
+  expect(said("vote")).toContain(`a batch size of ${episode.vote.candidate} for all machines. Machine ${leader}`);
+  const crash = failoverComparison(seen.end.facts.inputs);
+  const kept = seen.kept.facts;
+  expect(crash.node).toBe(leader);
+  expect(kept.leader).not.toBe(leader);
+  expect(kept.episode.vote.openedUs).toBe(episode.vote.openedUs);
+  expect(kept.episode.vote.decided.atUs).toBeGreaterThan(crash.crashUs);
+  expect(said("election")).toContain("nobody counts the votes");
+  expect(said("decision")).toContain("The decision survived");
+  expect(seen.kept.captions.at(-1)).toMatch(/passed its probation.*no request fails\. 10 of 10 agents/);
+  expect(kept.clients.p95Ms).toBeLessThan(overloadedMs);
+
+  expect(said("harm")).toMatch(/forced a batch size of 1\..*of the requests fail/);
+  expect(seen.undone.captions.at(-1)).toMatch(/undid it by itself.*no request fails/);
+  expect(seen.rewind.captions.at(-1)).toContain("before the mistake");
+
+  // A caption claims nothing that did not happen.
+  const captionOf = (id, vote) =>
+    SCENES.find((scene) => scene.id === id).caption({ ...kept, episode: vote && { ...episode, vote } }, null);
+  const early = { ...kept.episode.vote, decided: { atUs: crash.crashUs - 1 } };
+  for (const vote of [null, early, { ...kept.episode.vote, state: "rejected" }])
+    expect(captionOf("decision", vote)).not.toContain("survived");
+  for (const vote of [null, early]) expect(captionOf("undone", vote)).not.toContain("undid");
+
+  // Going back takes back the later actions, and stops the captions from moving on.
+  for (const [id, kinds] of [
+    ["rewind", ["watch_prediction", "set_inference_load", "crash_node", "force"]],
+    ["force", ["watch_prediction", "set_inference_load", "crash_node"]],
+    ["vote", ["watch_prediction", "set_inference_load"]],
+  ]) {
+    demo.director.turn(-1);
+    for (let i = 0; i < 20; i++) await demo.tick();
+    const [scene, { inputs }] = await demo.tick();
+    expect([scene.id, inputs.map(({ action }) => action.kind)]).toEqual([id, kinds]);
+  }
+  expect((await demo.tick())[1].episode.vote.state).toBe("open");
+  expect(demo.director.progress.getState().isAutomatic).toBe(false);
+});

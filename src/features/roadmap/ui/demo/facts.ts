@@ -1,0 +1,47 @@
+/** What the demo knows of the run on the screen. Its captions and its waiting use nothing else. */
+
+import type { PictureClients } from "../../../../analysis/cluster/picture-data.ts";
+import type { Episode, TrialData } from "../../../../analysis/cluster/tuning-data.ts";
+import type { AssignsByView } from "../../../../host/assigns/views.ts";
+import type { InputRecord } from "../../../../host/protocol.ts";
+import type { RunState } from "../../../../web/state/run-store.ts";
+
+type Overview = AssignsByView["overview"];
+
+export interface Facts {
+  readonly nowUs: number;
+  /** Those of the open branch, also if they lie ahead. */
+  readonly inputs: readonly InputRecord[];
+  readonly figures: NonNullable<Overview["data"]>["figures"];
+  readonly machines: number;
+  readonly leader: string | undefined;
+  readonly clients: PictureClients;
+  readonly prediction: NonNullable<Overview["prediction"]>;
+  /** What has followed the surge or the forced change, whichever came last. */
+  readonly episode: Episode | null;
+  /** The trial that some machines are running. */
+  readonly trial: TrialData | null;
+}
+
+/** Undefined while the Overview of a run with clients is not on the screen. */
+export function factsOf({ assigns: { run, timeline, overview } }: RunState): Facts | undefined {
+  const { data, prediction, requests } = overview ?? {};
+  if (run === undefined || data?.loop == null || prediction === undefined || requests?.clients === undefined)
+    return undefined;
+  const { figures, picture, loop } = data;
+  return {
+    nowUs: run.nowUs,
+    inputs: timeline?.inputs ?? [],
+    figures,
+    machines: picture.nodes.length,
+    leader: picture.nodes[picture.leader ?? -1]?.name,
+    clients: requests.clients,
+    prediction,
+    episode: loop.requested,
+    trial: loop.leased,
+  };
+}
+
+export function newestInput(inputs: readonly InputRecord[], kind: string): InputRecord | undefined {
+  return inputs.findLast(({ action }) => action.kind === kind);
+}
