@@ -9,14 +9,23 @@ import { root } from "./project.mjs";
 import { serve } from "./static-server.mjs";
 import { openGallery } from "./topics.mjs";
 
-/** Each step is filmed between two texts on the page, for at least `frames` shots, and then thinned to that number. */
-const STEPS = [
-  { frames: 0, until: /accuracy is \d/ },
-  { frames: 8, from: /reads it as/, until: /reads it as 2/ },
-  { frames: 0, until: /Correct it/ },
-  { frames: 14, until: /agents restarted on.*Predictions keep coming/ },
-  { frames: 1, until: /crashes, with 10 of 10 agents/ },
-  { frames: 10, from: /at stage 4 they restart/, until: /Recovered in/ },
+/** Each scene is filmed until a text is on the page, for at least `frames` shots, and then thinned to that number. */
+const SCENES = [
+  { frames: 0, until: /Draw one digit/ },
+  { frames: 3, from: /reads it as/, until: /reads it as/ },
+  { frames: 0, until: /Give the agents a problem/ },
+  { frames: 4, until: /of the requests fail/ },
+  { frames: 6, until: /they have tried.*There the/ },
+  { frames: 1, until: /time is stopped/ },
+  { frames: 6, until: /is the leader now/ },
+  { frames: 2, until: /The decision survived/ },
+  { frames: 1, until: /10 of 10 agents are running/ },
+  { frames: 0, until: /make a mistake/ },
+  { frames: 5, until: /has been undone/ },
+  { frames: 1, until: /undid it by itself/ },
+  { frames: 0, until: /before the mistake/ },
+  { frames: 1, until: /The dashed line/ },
+  { frames: 5, from: /with failover they restart/, until: /Recovered in/ },
 ];
 const SHOT_EVERY_MS = 700;
 const SHOTS_MAX = 200;
@@ -40,8 +49,8 @@ try {
   // A real click would leave the presenter's pointer ring in every frame.
   await page.getByRole("button", { name: "Take over" }).dispatchEvent("click");
   const frames = [];
-  for (const step of STEPS) {
-    frames.push(...(await film(page, step)));
+  for (const scene of SCENES) {
+    frames.push(...(await film(page, scene)));
     await page.keyboard.press("PageDown");
   }
   await page.close();
@@ -53,7 +62,7 @@ try {
 
 /**
  * @param {import("playwright").Page} page
- * @param {{ frames: number, from?: RegExp, until: RegExp }} step
+ * @param {{ frames: number, from?: RegExp, until: RegExp }} scene
  * @returns {Promise<Frame[]>}
  */
 async function film(page, { frames, from, until }) {

@@ -96,7 +96,7 @@ export function SpaceForm({ onStarted }: { readonly onStarted: () => void }): Re
         </Button>
         <span>
           The code is kept under Tools → Edit code, where the objective can be any function. Choose the sampler under
-          Parameters.
+          Tools → Parameters.
         </span>
       </div>
     </form>
