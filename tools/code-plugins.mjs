@@ -60,9 +60,13 @@ const withoutBuiltInScenarios = {
   },
 };
 
+/** Modules that run only with other transforms than the loader's "typescript" and "imports". */
+const otherTransforms =
+  /\/sucrase\/dist\/esm\/(parser\/plugins\/flow|transformers\/(ESMImport|Flow|JSX|JestHoist|OptionalChainingNullish|React\w+)Transformer)\.js$/;
+
 /**
- * Two parts of sucrase that the loader does not need: source maps, and the schema that validates options. The loader's
- * options are constants, which the command line's tests put through that validation.
+ * The parts of sucrase that the loader does not need: other transforms, source maps, and the schema that validates options. The
+ * loader's options are constants, which the command line's tests put through that validation.
  *
  * @type {import("vite").Plugin}
  */
@@ -70,6 +74,11 @@ const withoutUnusedSucrase = {
   name: "without-unused-sucrase",
   load(id) {
     if (id.endsWith("/sucrase/dist/esm/Options.js")) return "export function validateOptions() {}";
+    if (otherTransforms.test(id)) {
+      const names = [...readFileSync(id, "utf8").matchAll(/^export function (\w+)/gm)].map(([, name]) => name);
+      const exported = ["default", ...names].map((name) => `absent as ${name}`).join();
+      return `function absent() { throw new Error("The sandbox compiles only TypeScript."); } export { ${exported} };`;
+    }
     if (!id.endsWith("/sucrase/dist/esm/computeSourceMap.js")) return undefined;
     return 'export default function () { throw new Error("The sandbox makes no source maps."); }';
   },
