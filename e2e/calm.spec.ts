@@ -8,22 +8,23 @@ test.use({ viewport: { width: 1440, height: 900 } });
 
 const CONTROLS_MAX = 40;
 
-/** The names of all that can be pressed, dragged or typed in, also if it is disabled, without nodes and agents. */
+/** The names of all that can be pressed, dragged or typed in, also if it is disabled. */
 function controlsOf(page: Page): Promise<readonly string[]> {
   return page.evaluate(() => {
     const roles = ["button", "link", "slider", "tab", "switch", "checkbox", "radio", "application"];
     const selector = `button, a[href], input, select, textarea, summary, ${roles.map((role) => `[role=${role}]`)}`;
     return [...document.querySelectorAll(selector)]
       .filter((element) => element.checkVisibility({ visibilityProperty: true }))
-      .map((element) => element.getAttribute("aria-label") ?? element.textContent)
-      .filter((name) => !/^(n\d+ |agent_\d+,)/.test(name));
+      .map((element) => element.getAttribute("aria-label") ?? element.textContent);
   });
 }
 
 async function expectCalm(page: Page): Promise<void> {
   const controls = await controlsOf(page);
   expect(controls).toEqual(expect.arrayContaining(["Drawing pad", "3-minute demo", "Roadmap"]));
-  expect(controls.length, controls.join(" | ")).toBeLessThanOrEqual(CONTROLS_MAX);
+  const nodesAndAgents = page.getByRole("button", { name: /^(n\d \w+|agent_\d+,)/ });
+  await expect(nodesAndAgents).toHaveCount(15);
+  expect(controls.length - 15, controls.join(" | ")).toBeLessThanOrEqual(CONTROLS_MAX);
   const overview = page.getByRole("region", { name: "Overview", exact: true });
   for (const size of [
     { width: 1280, height: 720 },

@@ -43,7 +43,7 @@ test("doing what each caption asks advances the demo, up to both comparisons and
   await button(page, "10× traffic").click();
   await pass(page, "overload", "trial");
 
-  await expect(scene(page, "vote")).toContainText(/voting on a batch size of \d+.*time is stopped/);
+  await expect(scene(page, "vote")).toContainText(/voting on a batch size of \d+.*Time is stopped/);
   await expect(page.getByRole("status", { name: "Prediction" })).toHaveText("7");
   const leader = (await readRun(page))?.leader;
   expect(await axeFindings(page)).toEqual([]);
@@ -73,7 +73,9 @@ test("doing what each caption asks advances the demo, up to both comparisons and
   await expect(page).not.toHaveURL(/:kill:n\d/);
 });
 
-test("with keys only, a digit is drawn, the notes follow, and Escape leaves the run as it is", async ({ page }) => {
+test("with keys only, a digit is drawn, the notes follow, and Escape leaves the run as it is", async ({
+  page,
+}) => {
   await startDemo(page);
   expect(await axeFindings(page)).toEqual([]);
   const [notes] = await Promise.all([page.waitForEvent("popup"), page.keyboard.press("n")]);

@@ -3,8 +3,8 @@
 import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, type Page, test } from "playwright/test";
-import { openTool } from "./frame.ts";
 import { axeFindings } from "./axe.ts";
+import { openTool } from "./frame.ts";
 import { headless } from "./headless.ts";
 import { inPage, waitForRun } from "./page.ts";
 import { advanceUntil, openPaused, seek } from "./virtual-time.ts";

@@ -2,8 +2,8 @@
 
 import { readFileSync } from "node:fs";
 import { expect, type Page, test } from "playwright/test";
-import { openTool, openPopover } from "./frame.ts";
 import { axeFindings } from "./axe.ts";
+import { openPopover, openTool } from "./frame.ts";
 import { headless } from "./headless.ts";
 import { waitForRun } from "./page.ts";
 import { openPaused, seek } from "./virtual-time.ts";

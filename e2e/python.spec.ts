@@ -2,8 +2,8 @@
 
 import { readFileSync } from "node:fs";
 import { expect, type Page, test } from "playwright/test";
-import { openTool } from "./frame.ts";
 import { axeFindings } from "./axe.ts";
+import { openTool } from "./frame.ts";
 import { headless } from "./headless.ts";
 import { inPage, waitForRun } from "./page.ts";
 import { StaticHost } from "./static-host.ts";

@@ -16,7 +16,7 @@ const SCENES = [
   { frames: 0, until: /Give the agents a problem/ },
   { frames: 4, until: /of the requests fail/ },
   { frames: 6, until: /they have tried.*There the/ },
-  { frames: 1, until: /time is stopped/ },
+  { frames: 1, until: /Time is stopped/ },
   { frames: 6, until: /is the leader now/ },
   { frames: 2, until: /The decision survived/ },
   { frames: 1, until: /10 of 10 agents are running/ },
@@ -24,7 +24,7 @@ const SCENES = [
   { frames: 5, until: /has been undone/ },
   { frames: 1, until: /undid it by itself/ },
   { frames: 0, until: /before the mistake/ },
-  { frames: 1, until: /The dashed line/ },
+  { frames: 1, until: /The chart now also has/ },
   { frames: 5, from: /with failover they restart/, until: /Recovered in/ },
 ];
 const SHOT_EVERY_MS = 700;

@@ -67,7 +67,10 @@ export const TASKS = {
     await tab.clickButton("Take over");
     // Each press is one scene, and the last is the comparison of failover.
     for (let scene = 0; scene < 13; scene++) await tab.press(KEYS.pageDown);
-    await tab.waitForText(".demo-replay .topic-outcome", /without failover they stay dead; with failover they restart/);
+    await tab.waitForText(
+      ".demo-replay .topic-outcome",
+      /without failover they stay dead; with failover they restart/,
+    );
   },
 
   async editor(tab) {

@@ -86,12 +86,13 @@ export async function openLivePage(
   const parameters = { ...SUMMARIES.find(({ id }) => id === scenario)?.preset, ...set };
   await session.openRun({ scenario, seed: 42, parameters });
   await vi.dynamicImportSettled();
-  if (isDrawn) render(
-    <SessionProvider session={session}>
-      <Headline />
-      <PageArea />
-    </SessionProvider>,
-  );
+  if (isDrawn)
+    render(
+      <SessionProvider session={session}>
+        <Headline />
+        <PageArea />
+      </SessionProvider>,
+    );
   await seek(atUs);
   await pass(100);
   return { worker, session, pass, seek, run: (): Run => (ticks.mock.contexts.at(-1) as Driver).run };

@@ -21,7 +21,9 @@ function runEntries(): readonly MenuEntry[] {
   const unless = (parts: readonly string[], entry: MenuEntry): readonly MenuEntry[] =>
     parts.some((part) => off.includes(part)) ? [] : [entry];
   const features = runStore.getState().assigns.run?.features?.map(({ title }) => title);
-  const active = features?.length ? `On: ${features.join(", ")}` : "Add serving, security, Kubernetes and more";
+  const active = features?.length
+    ? `On: ${features.join(", ")}`
+    : "Add serving, security, Kubernetes and more";
   return [
     ...(features === undefined ? [] : unless(["lock-scenario"], popover("features", "Features", active))),
     ...unless(["lock-scenario"], popover("parameters", "Parameters", "Change them and restart the run")),

@@ -28,6 +28,11 @@ export function ShareMenu(overlay: OverlayProps): ReactNode {
 
 export function AllToolsMenu(overlay: OverlayProps): ReactNode {
   const session = useSession();
-  const groups = [{ title: "Find", entries: [SEARCH] }, ...toolGroups(session), COURSE, ...shareGroups(session)];
+  const groups = [
+    { title: "Find", entries: [SEARCH] },
+    ...toolGroups(session),
+    COURSE,
+    ...shareGroups(session),
+  ];
   return <Menu {...overlay} groups={groups} />;
 }

@@ -61,7 +61,12 @@ export function PopoverButton(props: PopoverButtonProps): ReactNode {
         <Overlay name={overlay} label={label} triggerRef={button} isOpen={isOpen} onOpenChange={setIsOpen} />
       ) : null}
       {chosen === null ? null : (
-        <Overlay {...chosen} triggerRef={button} isOpen onOpenChange={() => uiStore.setState({ popover: null })} />
+        <Overlay
+          {...chosen}
+          triggerRef={button}
+          isOpen
+          onOpenChange={() => uiStore.setState({ popover: null })}
+        />
       )}
     </>
   );

@@ -145,13 +145,15 @@ function UndoControls() {
         disabled={!isOpen || undo === null}
         onPress={() => void session.transport({ kind: "undo" })}
       />
-      {redo === null ? null : <IconButton
-        label={`Redo: ${redo}`}
-        shortcut="Ctrl/⌘ Shift Z"
-        icon={<Icon name="redo" />}
-        disabled={!isOpen}
-        onPress={() => void session.transport({ kind: "redo" })}
-      />}
+      {redo === null ? null : (
+        <IconButton
+          label={`Redo: ${redo}`}
+          shortcut="Ctrl/⌘ Shift Z"
+          icon={<Icon name="redo" />}
+          disabled={!isOpen}
+          onPress={() => void session.transport({ kind: "redo" })}
+        />
+      )}
     </div>
   );
 }

@@ -17,7 +17,10 @@ export function AccuracyTrend({ timeS, accuracy, markS }: AccuracyTrendProps): R
   );
   const now = accuracy.at(-1);
   return (
-    <p className="predict-trend" title="The agents' mean accuracy on digits that they do not train on, from 0 to 100%">
+    <p
+      className="predict-trend"
+      title="The agents' mean accuracy on digits that they do not train on, from 0 to 100%"
+    >
       Accuracy <b>{now == null ? "–" : `${Math.round(now)}%`}</b>
       <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
         {markS === undefined ? null : <line x1={x(markS)} x2={x(markS)} y1="0" y2="100" />}

@@ -15,6 +15,7 @@ import { DrawingPad } from "./drawing-pad.tsx";
 import { firstAnswerText, resultText, statusOf } from "./prediction-status.ts";
 import { RowInput } from "./row-input.tsx";
 import "./prediction-card.css";
+import "./digit-card.css";
 
 interface PredictionCardProps {
   readonly prediction: PredictionAssigns;
@@ -30,10 +31,17 @@ interface Drawing {
   readonly request: string | null;
   /** The run's request, while the user has cleared it from the pad. */
   readonly cleared: string | null;
+  /** Whether the user has asked for the classes. */
+  readonly isCorrecting: boolean;
 }
 
 /** Outside the component, so that a drawing outlives a change of page, a rewind and a restart of the run. */
-const useDrawing = create<Drawing>(() => ({ strokes: [], request: null, cleared: null }));
+const useDrawing = create<Drawing>(() => ({
+  strokes: [],
+  request: null,
+  cleared: null,
+  isCorrecting: false,
+}));
 
 // The demo begins with an empty pad.
 uiStore.subscribe(({ demoOpen }, before) => {
@@ -57,9 +65,8 @@ function pixelsIn(request: string | null): readonly number[] | null {
 
 function DigitCard({ prediction, act, playing, trend }: PredictionCardProps): ReactNode {
   const { inputs, canLabel } = prediction;
-  const { strokes, request: own, cleared } = useDrawing();
+  const { strokes, request: own, cleared, isCorrecting } = useDrawing();
   const [sample, setSample] = useState(0);
-  const [isCorrecting, setCorrecting] = useState(false);
   const running = prediction.watched?.request ?? null;
   const request = strokes.length > 0 || own !== null ? own : running === cleared ? null : running;
   const watched = request === running ? prediction.watched : null;
@@ -68,7 +75,7 @@ function DigitCard({ prediction, act, playing, trend }: PredictionCardProps): Re
     if (text !== running) act({ kind: "watch_prediction", target, request: text });
   };
   const draw = (next: readonly Stroke[]): void =>
-    useDrawing.setState({ strokes: next, request: null, cleared: running });
+    useDrawing.setState({ strokes: next, request: null, cleared: running, isCorrecting: false });
   const finish = (): void => {
     const drawn = useDrawing.getState().strokes;
     if (drawn.length > 0) send(JSON.stringify(pixelsOf(drawn)));
@@ -82,7 +89,10 @@ function DigitCard({ prediction, act, playing, trend }: PredictionCardProps): Re
   const buttons = (
     <>
       {isFolded && watched !== null ? (
-        <LinkButton onPress={() => setCorrecting(!isCorrecting)} expanded={isCorrecting}>
+        <LinkButton
+          onPress={() => useDrawing.setState({ isCorrecting: !isCorrecting })}
+          expanded={isCorrecting}
+        >
           Wrong?
         </LinkButton>
       ) : null}
@@ -99,12 +109,12 @@ function DigitCard({ prediction, act, playing, trend }: PredictionCardProps): Re
       <DrawingPad {...{ strokes, pixels }} isFinished={own !== null} onDraw={draw} onFinish={finish} />
       <Result watched={watched} />
       {trend}
-      {hasClasses ? <Classes {...{ watched, canLabel, act }} classes={[...inputs.classes.entries()]} /> : null}
+      {hasClasses ? (
+        <Classes {...{ watched, canLabel, act }} classes={[...inputs.classes.entries()]} />
+      ) : null}
       <StatusLine {...{ watched, playing }}>
         {request === null ? (
-          <LinkButton onPress={() => setPage(uiStore, "data")}>
-            Use your own data
-          </LinkButton>
+          <LinkButton onPress={() => setPage(uiStore, "data")}>Use your own data</LinkButton>
         ) : (
           <>
             {playing ? "" : "Paused. "}

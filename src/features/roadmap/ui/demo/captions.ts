@@ -5,7 +5,12 @@
 
 import type { ChangeData, VoteData } from "../../../../analysis/cluster/tuning-data.ts";
 import { percentText } from "../../../../engine/base/index.ts";
-import { comparisonOf, isAccepted, isKept } from "../../../../web/picture/cluster/decision-words.ts";
+import {
+  type Comparison,
+  comparisonOf,
+  isAccepted,
+  isKept,
+} from "../../../../web/picture/cluster/decision-words.ts";
 import { formatCount } from "../../../../web/widgets/format.ts";
 import { listed, secondsText } from "../../../../web/widgets/words.ts";
 import { type Facts, newestInput } from "./facts.ts";
@@ -28,7 +33,9 @@ function serviceText({ clients: { p95Ms, failed, succeeded } }: Facts): string {
   if (p95Ms === null) return "No request is being answered.";
   const latency = `The p95 latency is ${formatCount(Math.round(p95Ms))}\u00a0ms`;
   const share = Math.max(1, Math.round((100 * failed) / (failed + succeeded)));
-  return failed === 0 ? `${latency}, and no request fails.` : `${latency}, and ${share}% of the requests fail.`;
+  return failed === 0
+    ? `${latency}, and no request fails.`
+    : `${latency}, and ${share}% of the requests fail.`;
 }
 
 function countText(vote: VoteData): string {
@@ -47,7 +54,8 @@ export function answerCaption({ prediction: { watched } }: Facts): string {
   const { answer, first } = watched;
   if (answer?.servedBy == null) return "The digit is on its way to the machines. None has answered yet.";
   const sure = percentText(Math.max(...answer.probabilities));
-  const earlier = first?.servedBy != null && first.result !== answer.result ? ` The first answer was ${first.result}.` : "";
+  const earlier =
+    first?.servedBy != null && first.result !== answer.result ? ` The first answer was ${first.result}.` : "";
   return `Machine ${answer.servedBy.node} reads it as ${answer.result}, and is ${sure} sure.${earlier} As the agents learn, they release better versions of their model and ask again: this is version ${answer.servedBy.version}.`;
 }
 
@@ -62,8 +70,19 @@ export function surgeCaption({ clients: { load, p95Ms } }: Facts): string {
 export function overloadCaption(facts: Facts): string {
   const { load, queues } = facts.clients;
   const size = queues.find((queue) => queue !== null)?.batchSize;
-  const batches = size === undefined ? "" : ` Each machine takes them from its queue ${size} at a time: its batch size.`;
+  const batches =
+    size === undefined ? "" : ` Each machine takes them from its queue ${size} at a time: its batch size.`;
   return `Now ${formatCount(load.perSecond)} requests come each second.${batches} ${serviceText(facts)}`;
+}
+
+function comparisonText(compared: Comparison | undefined): string {
+  if (compared === undefined) return "They compare it with the other machines.";
+  const { metric, current, candidate } = compared;
+  if (candidate === "failing less") return "There fewer requests fail than on the others.";
+  if (candidate === "failing" && current === "failing") return "There requests fail too.";
+  const figureText = (figure: string): string =>
+    figure === "failing" ? "requests fail" : `the ${metric} is ${figure}`;
+  return `There ${figureText(candidate)}; on the others ${figureText(current)}.`;
 }
 
 export function trialCaption({ trial, episode, clients }: Facts): string {
@@ -71,24 +90,18 @@ export function trialCaption({ trial, episode, clients }: Facts): string {
   if (shown == null) return "Nobody tells the agents what to do. So far they have tried no other setting.";
   const verb = shown.verdict === null ? "are trying" : "have tried";
   const where = shown.leased.length === 0 ? "" : ` on ${machinesText(shown.leased)} only`;
-  const compared = comparisonOf(shown, clients);
-  const figureText = (figure: string): string =>
-    figure.startsWith("failing")
-      ? `${figure === "failing" ? "" : "fewer "}requests fail`
-      : `the ${compared?.metric} is ${figure}`;
-  const result =
-    compared === undefined
-      ? "They compare it with the other machines."
-      : `There ${figureText(compared.candidate)}; on the others ${figureText(compared.current)}.`;
+  const result = comparisonText(comparisonOf(shown, clients));
   return `Nobody tells the agents what to do. In a trial, they ${verb} ${settingText(shown)}${where}. ${result}`;
 }
 
 export function voteCaption({ episode, leader }: Facts): string {
   const vote = episode?.vote;
   const ask = "Press “Crash the leader”.";
-  if (vote?.state !== "open") return `No vote is open. One machine, the leader, keeps the record of all decisions. ${ask}`;
+  if (vote?.state !== "open")
+    return `No vote is open. One machine, the leader, keeps the record of all decisions. ${ask}`;
+  const sent = vote.votes.filter(({ stage }) => stage === "sent").length;
   const counter = leader === undefined ? "One machine" : `Machine ${leader}`;
-  return `The agents are voting on ${settingText(vote)} for all machines. ${counter}, the leader, has counted ${countText(vote)}, and time is stopped. ${ask}`;
+  return `The agents are voting on ${settingText(vote)} for all machines. ${counter}, the leader, has counted ${countText(vote)}${sent > 1 ? `, and ${sent} are on their way` : ""}. Time is stopped. ${ask}`;
 }
 
 export function electionCaption({ inputs, episode, leader }: Facts): string {
@@ -96,7 +109,8 @@ export function electionCaption({ inputs, episode, leader }: Facts): string {
   if (crashed === undefined) return "No machine has crashed.";
   const vote = episode?.vote;
   if (leader === undefined) {
-    const waiting = vote?.state === "open" ? `, and nobody counts the votes. The open vote is` : ". Its record is";
+    const waiting =
+      vote?.state === "open" ? `, and nobody counts the votes. The open vote is` : ". Its record is";
     return `${crashed} has crashed${waiting} also stored on the other machines, which now have to elect a new leader.`;
   }
   const count = vote == null ? "" : ` It goes on with the same vote, and has counted ${countText(vote)}.`;
@@ -111,7 +125,9 @@ export function decisionCaption({ inputs, episode }: Facts): string {
   const afterUs = vote.decided.atUs - (newestInput(inputs, "crash_node")?.atUs ?? Number.POSITIVE_INFINITY);
   const won = `${settingText(vote)} won with ${vote.for} of ${vote.votes.length} votes`;
   const result =
-    afterUs > 0 ? `The decision survived: ${won}, ${secondsText(afterUs)} after the crash.` : `Earlier, ${won}.`;
+    afterUs > 0
+      ? `The decision survived: ${won}, ${secondsText(afterUs)} after the crash.`
+      : `Earlier, ${won}.`;
   return `${result} Every change begins on probation: it is watched, and undone if it does harm.`;
 }
 
@@ -158,16 +174,17 @@ export function undoneCaption(facts: Facts): string {
 }
 
 export function rewindCaption({ nowUs, inputs }: Facts): string {
-  const isBefore = nowUs < (newestInput(inputs, "force")?.atUs ?? 0);
-  const moment = `This is the run at ${secondsText(nowUs)}${isBefore ? ", before the mistake" : ""}.`;
+  const forceUs = newestInput(inputs, "force")?.atUs;
+  if (forceUs !== undefined && nowUs >= forceUs) return `Rewinding: ${secondsText(nowUs)}.`;
+  const moment = `This is the run at ${secondsText(nowUs)}${forceUs === undefined ? "" : ", before the mistake"}.`;
   return `Any moment can be restored exactly. ${moment} What if the agents did no tuning, and never changed a setting? Press “Compare without tuning”.`;
 }
 
 /** `difference` is the chart's own sentence, once the second run has caught up. */
-export function untunedCaption(_: Facts, difference: string | null): string {
+export function untunedCaption({ clients }: Facts, difference: string | null): string {
   return difference === null
     ? "The same run is being computed again, with the same requests and the same crash, but without tuning…"
-    : `The dashed line is the same run, with the same crash, but without tuning. ${difference}`;
+    : `The chart now also has the same run without tuning. ${difference} A failed request counts as ${clients.penaltyMs}\u00a0ms.`;
 }
 
 export function failoverCaption({ inputs }: Facts): string {

@@ -14,7 +14,7 @@ import { factsOf } from "./facts.ts";
 import { failoverComparison } from "./failover.ts";
 import { SCENES } from "./scenes.ts";
 
-const TICK_MS = 200;
+const TICK_MS = 500;
 const LEFT_ALONE = 0;
 const JARGON = /Raft|OTP|stage|roadmap|node|quorum|holdback|hyperparam|\w_\w|undefined|NaN|null/i;
 
@@ -45,7 +45,7 @@ async function watchDemo({ session, tick }, seed) {
   for (; seen.end === undefined && ms < 400_000; ms += TICK_MS) {
     const [scene, facts] = await tick();
     if (facts === undefined) continue;
-    seen[scene.id] ??= { captions: [], obeysMs: ms + TICK_MS * (3 + prng.nextBelow(40)) };
+    seen[scene.id] ??= { captions: [], obeysMs: ms + TICK_MS * (2 + prng.nextBelow(16)) };
     const own = seen[scene.id];
     own.captions.push(scene.caption(facts, null).replaceAll("\u00a0", " "));
     own.facts = facts;
@@ -58,59 +58,76 @@ async function watchDemo({ session, tick }, seed) {
   return { seen, seconds: ms / 1_000, digit: seed === LEFT_ALONE ? sample : digit };
 }
 
-test.each(testSeeds([LEFT_ALONE]))("the demo's story happens, and its captions say so (seed %i)", async (seed) => {
-  const demo = await openDemo();
-  const { seen, seconds, digit } = await watchDemo(demo, seed);
-  const said = (id) => [...new Set(seen[id].captions)].join("\n");
-  if (process.env.SHOW) console.log(seconds, Object.entries(seen).map(([id, o]) => `${id} ${o.captions.length / 5}s t=${o.facts.nowUs / 1e6}\n  ${[...new Set(o.captions.filter((c, i, a) => c.replace(/[\d,.]/g, "") !== a[i + 1]?.replace(/[\d,.]/g, "")))].join("\n  ")}`).join("\n"));
-  expect(Object.keys(seen)).toEqual(SCENES.map(({ id }) => id));
-  expect(seconds).toBeGreaterThan(seed === LEFT_ALONE ? 155 : 90);
-  expect(seconds).toBeLessThan(205);
-  expect(Object.keys(seen).map(said).join("\n")).not.toMatch(JARGON);
-  expect(demo.run().checks.firstViolation).toBeUndefined();
+test.each(testSeeds([LEFT_ALONE]))(
+  "the demo's story happens, and its captions say so (seed %i)",
+  async (seed) => {
+    const demo = await openDemo();
+    const { seen, seconds, digit } = await watchDemo(demo, seed);
+    const said = (id) => [...new Set(seen[id].captions)].join("\n");
+    if (process.env.SHOW)
+      console.log(
+        seconds,
+        Object.entries(seen)
+          .map(
+            ([id, o]) =>
+              `${id} ${o.captions.length / 2}s t=${o.facts.nowUs / 1e6}\n  ${[...new Set(o.captions.filter((c, i, a) => c.replace(/[\d,.]/g, "") !== a[i + 1]?.replace(/[\d,.]/g, "")))].join("\n  ")}`,
+          )
+          .join("\n"),
+      );
+    expect(Object.keys(seen)).toEqual(SCENES.map(({ id }) => id));
+    expect(seconds).toBeGreaterThan(seed === LEFT_ALONE ? 165 : 90);
+    expect(seconds).toBeLessThan(205);
+    expect(Object.keys(seen).map(said).join("\n")).not.toMatch(JARGON);
+    expect(demo.run().checks.firstViolation).toBeUndefined();
 
-  expect(seen.answer.captions.at(-1)).toContain(`reads it as ${digit},`);
-  const { objectiveMs, p95Ms: overloadedMs } = seen.overload.facts.clients;
-  expect(overloadedMs).toBeGreaterThan(objectiveMs);
-  expect(said("trial")).toMatch(/trying a batch size of \d+ on n\d.* only\. There /);
+    expect(seen.answer.captions.at(-1)).toContain(`reads it as ${digit},`);
+    const { objectiveMs, p95Ms: overloadedMs } = seen.overload.facts.clients;
+    expect(overloadedMs).toBeGreaterThan(objectiveMs);
+    expect(said("trial")).toMatch(/trying a batch size of \d+ on n\d.* only\. There /);
 
-  const { leader, episode } = seen.vote.facts;
-  expect(episode.vote.state).toBe("open");
-  expect(said("vote")).toContain(`a batch size of ${episode.vote.candidate} for all machines. Machine ${leader}`);
-  const crash = failoverComparison(seen.end.facts.inputs);
-  const kept = seen.kept.facts;
-  expect(crash.node).toBe(leader);
-  expect(kept.leader).not.toBe(leader);
-  expect(kept.episode.vote.openedUs).toBe(episode.vote.openedUs);
-  expect(kept.episode.vote.decided.atUs).toBeGreaterThan(crash.crashUs);
-  expect(said("election")).toContain("nobody counts the votes");
-  expect(said("decision")).toContain("The decision survived");
-  expect(seen.kept.captions.at(-1)).toMatch(/passed its probation.*no request fails\. 10 of 10 agents/);
-  expect(kept.clients.p95Ms).toBeLessThan(overloadedMs);
+    const { leader, episode } = seen.vote.facts;
+    expect(episode.vote.state).toBe("open");
+    expect(said("vote")).toContain(
+      `a batch size of ${episode.vote.candidate} for all machines. Machine ${leader}`,
+    );
+    const crash = failoverComparison(seen.end.facts.inputs);
+    const kept = seen.kept.facts;
+    expect(crash.node).toBe(leader);
+    expect(kept.leader).not.toBe(leader);
+    expect(kept.episode.vote.openedUs).toBe(episode.vote.openedUs);
+    expect(kept.episode.vote.decided.atUs).toBeGreaterThan(crash.crashUs);
+    expect(said("election")).toContain("nobody counts the votes");
+    expect(said("decision")).toContain("The decision survived");
+    expect(seen.kept.captions.at(-1)).toMatch(/passed its probation.*no request fails\. 10 of 10 agents/);
+    expect(kept.clients.p95Ms).toBeLessThan(overloadedMs);
 
-  expect(said("harm")).toMatch(/forced a batch size of 1\..*of the requests fail/);
-  expect(seen.undone.captions.at(-1)).toMatch(/undid it by itself.*no request fails/);
-  expect(seen.rewind.captions.at(-1)).toContain("before the mistake");
+    expect(said("harm")).toMatch(/forced a batch size of 1\..*of the requests fail/);
+    expect(seen.undone.captions.at(-1)).toMatch(/undid it by itself.*no request fails/);
+    expect(seen.rewind.captions.at(-1)).toContain("before the mistake");
 
-  // A caption claims nothing that did not happen.
-  const captionOf = (id, vote) =>
-    SCENES.find((scene) => scene.id === id).caption({ ...kept, episode: vote && { ...episode, vote } }, null);
-  const early = { ...kept.episode.vote, decided: { atUs: crash.crashUs - 1 } };
-  for (const vote of [null, early, { ...kept.episode.vote, state: "rejected" }])
-    expect(captionOf("decision", vote)).not.toContain("survived");
-  for (const vote of [null, early]) expect(captionOf("undone", vote)).not.toContain("undid");
+    // A caption claims nothing that did not happen.
+    const captionOf = (id, vote) =>
+      SCENES.find((scene) => scene.id === id).caption(
+        { ...kept, episode: vote && { ...episode, vote } },
+        null,
+      );
+    const early = { ...kept.episode.vote, decided: { atUs: crash.crashUs - 1 } };
+    for (const vote of [null, early, { ...kept.episode.vote, state: "rejected" }])
+      expect(captionOf("decision", vote)).not.toContain("survived");
+    for (const vote of [null, early]) expect(captionOf("undone", vote)).not.toContain("undid");
 
-  // Going back takes back the later actions, and stops the captions from moving on.
-  for (const [id, kinds] of [
-    ["rewind", ["watch_prediction", "set_inference_load", "crash_node", "force"]],
-    ["force", ["watch_prediction", "set_inference_load", "crash_node"]],
-    ["vote", ["watch_prediction", "set_inference_load"]],
-  ]) {
-    demo.director.turn(-1);
-    for (let i = 0; i < 20; i++) await demo.tick();
-    const [scene, { inputs }] = await demo.tick();
-    expect([scene.id, inputs.map(({ action }) => action.kind)]).toEqual([id, kinds]);
-  }
-  expect((await demo.tick())[1].episode.vote.state).toBe("open");
-  expect(demo.director.progress.getState().isAutomatic).toBe(false);
-});
+    // Going back takes back the later actions, and stops the captions from moving on.
+    for (const [id, kinds] of [
+      ["rewind", ["watch_prediction", "set_inference_load", "crash_node", "force"]],
+      ["force", ["watch_prediction", "set_inference_load", "crash_node"]],
+      ["vote", ["watch_prediction", "set_inference_load"]],
+    ]) {
+      demo.director.turn(-1);
+      for (let i = 0; i < 6; i++) await demo.tick();
+      const [scene, { inputs }] = await demo.tick();
+      expect([scene.id, inputs.map(({ action }) => action.kind)]).toEqual([id, kinds]);
+    }
+    expect((await demo.tick())[1].episode.vote.state).toBe("open");
+    expect(demo.director.progress.getState().isAutomatic).toBe(false);
+  },
+);

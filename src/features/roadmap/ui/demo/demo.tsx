@@ -11,7 +11,7 @@ import { LANDING_RUN } from "../../../../web/state/session-address.ts";
 import { toggleLessons } from "../../../../web/state/ui-store.ts";
 import { Button, IconButton } from "../../../../web/widgets/button.tsx";
 import { Icon } from "../../../../web/widgets/icon.tsx";
-import { useMedia } from "../../../../web/widgets/use-media.ts";
+import { PHONE, useMedia } from "../../../../web/widgets/use-media.ts";
 import { CrashReplay } from "../replay/crash-replay.tsx";
 import { orderOfCrash } from "../replay/pair-order.ts";
 import { useRecordings } from "../replay/use-recordings.ts";
@@ -30,7 +30,8 @@ function end(): void {
   uiStore.setState(({ display }) => ({ demoOpen: false, display: { ...display, frame: "page" } }));
   // The top bar is visible again only after the next render. A panel that the visitor has chosen keeps the focus.
   requestAnimationFrame(() => {
-    if (document.activeElement === document.body) document.querySelector<HTMLElement>(".demo-button")?.focus();
+    if (document.activeElement === document.body)
+      document.querySelector<HTMLElement>(".demo-button")?.focus();
   });
 }
 
@@ -54,13 +55,15 @@ function Playing({ director }: { readonly director: Director }): ReactNode {
   const scene = SCENES[index] ?? SCENES[0];
   const { id, step, subject, seconds, ask } = scene;
   const { title, notes } = STEPS[step] ?? STEPS[0];
+  const isPhone = useMedia(PHONE);
+  const hasBegun = waits > 0;
   const bar = useRef<HTMLElement>(null);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a scene can take away the control that had the focus.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a scene can take away the control that had the focus, and its subject appears or moves later.
   useEffect(() => {
     if (document.activeElement?.checkVisibility?.() !== true || document.activeElement === document.body)
       bar.current?.focus();
     if (subject !== undefined) document.querySelector(subject)?.scrollIntoView({ block: "start" });
-  }, [id, subject]);
+  }, [id, subject, hasBegun, isPhone]);
   const caption = <Caption scene={scene} />;
   return (
     <>
@@ -71,11 +74,13 @@ function Playing({ director }: { readonly director: Director }): ReactNode {
         <Announcement scene={scene} />
         {id === "end" ? <WaysOn /> : null}
         {notesPlace === "page" ? <p className="demo-notes">{notes}</p> : null}
-        {isAutomatic && ask && waits > 0 ? (
+        {isAutomatic && ask && hasBegun ? (
           <i key={waits} className="demo-timer" style={{ animationDuration: `${seconds}s` }} />
         ) : null}
       </section>
-      {popup === null ? null : <NotesWindow {...{ popup, step, isAutomatic, caption }} turn={director.turn} />}
+      {popup === null ? null : (
+        <NotesWindow {...{ popup, step, isAutomatic, caption }} turn={director.turn} />
+      )}
       {ask && subject !== undefined ? <Spotlight target={subject} /> : null}
       {step < 3 ? null : <Failover isShown={subject === undefined} />}
     </>
@@ -102,10 +107,20 @@ function Controls({ director, scene, isAutomatic, hasNotes, toggleNotes }: Contr
           {isAutomatic ? "Take over" : "Run by itself"}
         </Button>
       )}
-      <Button onPress={toggleNotes} pressed={hasNotes} hint="Speaker notes, in a window of their own" shortcut="N">
+      <Button
+        onPress={toggleNotes}
+        pressed={hasNotes}
+        hint="Speaker notes, in a window of their own"
+        shortcut="N"
+      >
         Notes
       </Button>
-      <IconButton label="Back" shortcut="←" icon={<Icon name="chevronLeft" />} onPress={() => director.turn(-1)} />
+      <IconButton
+        label="Back"
+        shortcut="←"
+        icon={<Icon name="chevronLeft" />}
+        onPress={() => director.turn(-1)}
+      />
       {isLast ? null : (
         <Button onPress={() => director.turn(1)} shortcut="→">
           {scene.ask ? "Do it for me" : "Next"}

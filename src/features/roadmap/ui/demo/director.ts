@@ -15,7 +15,10 @@ import { type Facts, factsOf } from "./facts.ts";
 import { SCENES, type Scene } from "./scenes.ts";
 
 /** The landing run, but only the demo changes the traffic. */
-export const DEMO_RUN = { ...LANDING_RUN, parameters: { ...LANDING_RUN.parameters, trafficPattern: "steady" } };
+export const DEMO_RUN = {
+  ...LANDING_RUN,
+  parameters: { ...LANDING_RUN.parameters, trafficPattern: "steady" },
+};
 
 /** The cluster has a leader, and has hardly trained. */
 const START_US = 600_000;
@@ -82,15 +85,21 @@ function restartWait({ progress }: Stage): void {
 }
 
 async function play(stage: Stage): Promise<void> {
-  const { session, progress } = stage;
-  const start = { lens: "overview", selection: null, atUs: START_US, untilUs: null, speed: 1, inputs: [] } as const;
+  const { session } = stage;
+  const start = {
+    lens: "overview",
+    selection: null,
+    atUs: START_US,
+    untilUs: null,
+    speed: 1,
+    inputs: [],
+  } as const;
   await session.openLink({ ...DEMO_RUN, ...start }, false);
   await until(stage, () => facts()?.nowUs === START_US);
   const startsUs: number[] = [];
   for (let index = 0; !stage.isClosed; ) {
     const scene = SCENES[index] ?? SCENES[0];
-    progress.setState({ index });
-    const sinceUs = await begin(stage, scene);
+    const sinceUs = await begin(stage, scene, index);
     startsUs[index] = sinceUs;
     const by = await watch(stage, scene, sinceUs);
     if (by > 0) {
@@ -106,7 +115,11 @@ async function play(stage: Stage): Promise<void> {
 }
 
 /** Resolves to the time at which the scene starts. */
-async function begin(stage: Stage, { startUs, params = {}, speed, subject }: Scene): Promise<number> {
+async function begin(
+  stage: Stage,
+  { startUs, params = {}, speed, subject }: Scene,
+  index: number,
+): Promise<number> {
   const { session } = stage;
   if (stage.isClosed) return nowUs();
   if (subject !== undefined) {
@@ -115,7 +128,13 @@ async function begin(stage: Stage, { startUs, params = {}, speed, subject }: Sce
   }
   const known = facts();
   const toUs = known && startUs?.(known);
-  if (toUs !== undefined) await goTo(stage, toUs);
+  // A caption is shown once the run is at its moment, unless the way there is part of the scene.
+  if (toUs !== undefined && nowUs() - toUs > REWIND.fromUs) {
+    stage.progress.setState({ index });
+    await hopBack(stage, toUs);
+  }
+  if (toUs !== undefined) await seek(stage, toUs);
+  stage.progress.setState({ index });
   const sinceUs = nowUs();
   if (stage.isClosed) return sinceUs;
   if (speed > 0 && speed !== run()?.speed) await session.transport({ kind: "speed", speed });
@@ -159,19 +178,22 @@ async function complete(stage: Stage, scene: Scene, sinceUs: number): Promise<vo
   const known = facts();
   if (known === undefined || stage.isClosed || isOver(scene, sinceUs)) return;
   const action = scene.ask?.(known);
-  if (action !== undefined && (await stage.session.act(action))) await until(stage, () => isOver(scene, sinceUs));
+  if (action !== undefined && (await stage.session.act(action)))
+    await until(stage, () => isOver(scene, sinceUs));
   if (scene.ask || scene.speed === 0) return;
   for (let us = nowUs() + SKIP_US; us - sinceUs <= PATIENCE.us && !isOver(scene, sinceUs); us += SKIP_US)
     if (!(await seek(stage, us))) return;
 }
 
 /** A long way back is taken in hops, so that it looks like rewinding. */
-async function goTo(stage: Stage, toUs: number): Promise<void> {
+async function hopBack(stage: Stage, toUs: number): Promise<void> {
   const fromUs = nowUs();
-  const isShown = fromUs - toUs > REWIND.fromUs && !matchMedia("(prefers-reduced-motion: reduce)").matches;
+  const isShown = !matchMedia("(prefers-reduced-motion: reduce)").matches;
   for (let hop = 1; isShown && hop < REWIND.hops && stage.turns.length === 0; hop++)
-    await Promise.all([seek(stage, Math.round(fromUs + ((toUs - fromUs) * hop) / REWIND.hops)), wait(REWIND.hopMs)]);
-  await seek(stage, toUs);
+    await Promise.all([
+      seek(stage, Math.round(fromUs + ((toUs - fromUs) * hop) / REWIND.hops)),
+      wait(REWIND.hopMs),
+    ]);
 }
 
 async function dropLaterInputs(stage: Stage): Promise<void> {

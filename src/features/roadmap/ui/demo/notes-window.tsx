@@ -65,7 +65,9 @@ export function NotesWindow({ popup, step, isAutomatic, turn, caption }: Props):
       <footer>
         <p>
           {next === undefined ? "This is the last step." : `Next: ${next.title}.`}
-          {isAutomatic && next !== undefined ? " The demo goes on by itself until you press “Take over”." : ""}
+          {isAutomatic && next !== undefined
+            ? " The demo goes on by itself until you press “Take over”."
+            : ""}
         </p>
         <button type="button" onClick={() => turn(-1)}>
           Back

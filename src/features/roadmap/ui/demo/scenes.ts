@@ -40,6 +40,8 @@ const BATCH_SIZE = "inference_batch_size";
 const TRAINED_SCORE = 0.92;
 /** By then the first votes are on their way. */
 const INTO_VOTE_US = 30_000;
+/** The comparison without tuning takes its means over this time before the mistake. */
+const SETTLED_US = 3_000_000;
 const BEFORE_MISTAKE_US = 100_000;
 
 const target = "network";
@@ -70,16 +72,23 @@ export const SCENES: readonly [Scene, ...Scene[]] = [
     }),
   },
   {
-    ...{ id: "answer", step: 0, caption: captions.answerCaption, seconds: 10, speed: 0.75, subject: DIGIT },
+    ...{ id: "answer", step: 0, caption: captions.answerCaption, seconds: 12, speed: 0.75, subject: DIGIT },
     isOver: ({ clients }) => (clients.servedScore ?? 0) >= TRAINED_SCORE,
   },
   {
-    ...{ id: "surge", step: 1, caption: captions.surgeCaption, seconds: 11, speed: 0.5, subject: CLUSTER },
+    ...{ id: "surge", step: 1, caption: captions.surgeCaption, seconds: 12, speed: 0.5, subject: CLUSTER },
     isOver: ({ clients: { load } }) => load.perSecond >= surgeOf(load).perSecond,
     ask: ({ clients }) => ({ kind: "set_inference_load", target, requests: surgeOf(clients.load).perSecond }),
   },
   {
-    ...{ id: "overload", step: 1, caption: captions.overloadCaption, seconds: 8, speed: 0.5, subject: CLUSTER },
+    ...{
+      id: "overload",
+      step: 1,
+      caption: captions.overloadCaption,
+      seconds: 8,
+      speed: 0.5,
+      subject: CLUSTER,
+    },
     isOver: ({ episode }) => episode?.missed != null && episode.trial !== null,
   },
   {
@@ -88,22 +97,37 @@ export const SCENES: readonly [Scene, ...Scene[]] = [
     holds: true,
   },
   {
-    ...{ id: "vote", step: 2, caption: captions.voteCaption, seconds: 12, speed: 0, subject: CLUSTER },
+    ...{ id: "vote", step: 2, caption: captions.voteCaption, seconds: 13, speed: 0, subject: CLUSTER },
     startUs: midVoteUs,
     isOver: isGiven("crash_node"),
     ask: ({ leader }) => (leader === undefined ? undefined : { kind: "crash_node", target: leader }),
   },
   {
-    ...{ id: "election", step: 2, caption: captions.electionCaption, seconds: 7, speed: 0.5, subject: CLUSTER },
+    ...{
+      id: "election",
+      step: 2,
+      caption: captions.electionCaption,
+      seconds: 8,
+      speed: 0.5,
+      subject: CLUSTER,
+    },
     isOver: ({ episode, leader }) => leader !== undefined && episode?.vote?.state !== "open",
   },
   {
-    ...{ id: "decision", step: 2, caption: captions.decisionCaption, seconds: 10, speed: 0.5, subject: CLUSTER },
+    ...{
+      id: "decision",
+      step: 2,
+      caption: captions.decisionCaption,
+      seconds: 10,
+      speed: 0.5,
+      subject: CLUSTER,
+    },
     isOver: (facts) => facts.episode?.vote == null || isProbationOver(facts),
   },
   {
-    ...{ id: "kept", step: 2, caption: captions.keptCaption, seconds: 7, speed: 0.5, subject: CLUSTER },
-    isOver: ({ figures }) => figures.running === figures.agents,
+    ...{ id: "kept", step: 2, caption: captions.keptCaption, seconds: 8, speed: 0.5, subject: CLUSTER },
+    isOver: ({ figures, nowUs }, sinceUs) =>
+      figures.running === figures.agents && nowUs - sinceUs >= SETTLED_US,
   },
   {
     ...{ id: "force", step: 3, caption: captions.forceCaption, seconds: 12, speed: 0, subject: SEARCH },
@@ -116,11 +140,11 @@ export const SCENES: readonly [Scene, ...Scene[]] = [
     isOver: isProbationOver,
   },
   {
-    ...{ id: "undone", step: 3, caption: captions.undoneCaption, seconds: 9, speed: 0.5, subject: CLUSTER },
+    ...{ id: "undone", step: 3, caption: captions.undoneCaption, seconds: 10, speed: 0.5, subject: CLUSTER },
     isOver: ({ clients }) => clients.failed === 0,
   },
   {
-    ...{ id: "rewind", step: 4, caption: captions.rewindCaption, seconds: 11, speed: 0, subject: CHART },
+    ...{ id: "rewind", step: 4, caption: captions.rewindCaption, seconds: 12, speed: 0, subject: CHART },
     params: { variable: BATCH_SIZE },
     startUs: ({ inputs }) => {
       const force = newestInput(inputs, "force");
@@ -131,10 +155,10 @@ export const SCENES: readonly [Scene, ...Scene[]] = [
     ask: () => undefined,
   },
   {
-    ...{ id: "untuned", step: 4, caption: captions.untunedCaption, seconds: 10, speed: 0, subject: CHART },
+    ...{ id: "untuned", step: 4, caption: captions.untunedCaption, seconds: 13, speed: 0, subject: CHART },
     params: { variable: BATCH_SIZE, untuned: true },
     isOver: () => differenceStore.getState() !== null,
   },
-  { id: "failover", step: 4, caption: captions.failoverCaption, seconds: 14, speed: 0, isOver: () => true },
+  { id: "failover", step: 4, caption: captions.failoverCaption, seconds: 17, speed: 0, isOver: () => true },
   { id: "end", step: 5, caption: captions.endCaption, seconds: 0, speed: 0, isOver: () => true },
 ];

@@ -28,6 +28,7 @@ export const STEPS = [
   },
   {
     title: "Over to you",
-    notes: "Press Escape, and let the audience break something: change the handwriting, or drag across the links to cut them.",
+    notes:
+      "Press Escape, and let the audience break something: change the handwriting, or drag across the links to cut them.",
   },
 ] as const;

@@ -7,11 +7,17 @@ const TURNS: Readonly<Record<string, 1 | -1>> = { ArrowRight: 1, PageDown: 1, Ar
 const USES_ARROWS = "input, select, [role=slider], [role=menu], [role=application]";
 
 /** The keys also work in `popup`, which has the focus while the presenter reads it. */
-export function useKeys(director: Director, onEnd: () => void, onNotes: () => void, popup: Window | null): void {
+export function useKeys(
+  director: Director,
+  onEnd: () => void,
+  onNotes: () => void,
+  popup: Window | null,
+): void {
   useEffect(() => {
     const onKey = (event: KeyboardEvent): void => {
       const { key, target, ctrlKey, metaKey, altKey, repeat } = event;
-      const within = (selector: string): boolean => target instanceof Element && target.closest(selector) !== null;
+      const within = (selector: string): boolean =>
+        target instanceof Element && target.closest(selector) !== null;
       const isTaken =
         ctrlKey ||
         metaKey ||

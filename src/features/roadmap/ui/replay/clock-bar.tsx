@@ -50,7 +50,10 @@ export function ClockBar({ names, pair, scene, clock }: Props): ReactNode {
       </div>
       <div className="replay-track" ref={track}>
         {pair.map(({ stage }, side) => (
-          <ol key={names?.[side] ?? stage} aria-label={`States ${names?.[side]?.toLowerCase() ?? `at stage ${stage}`}`}>
+          <ol
+            key={names?.[side] ?? stage}
+            aria-label={`States ${names?.[side]?.toLowerCase() ?? `at stage ${stage}`}`}
+          >
             {bands[side]?.map((band) => (
               <li
                 key={band.fromUs}

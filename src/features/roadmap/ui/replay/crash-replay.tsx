@@ -29,7 +29,10 @@ export function CrashReplay({ crash, isAutoplay, controls }: CrashReplayProps): 
   const clock = useClock(scene, isAutoplay);
   const waiting: TopicOutcome =
     problem === null
-      ? { tone: "pending", text: `Running the same crash ${names ? "twice" : `at stages ${stages.join(" and ")}`}…` }
+      ? {
+          tone: "pending",
+          text: `Running the same crash ${names ? "twice" : `at stages ${stages.join(" and ")}`}…`,
+        }
       : { tone: "bad", text: `The runs could not be recorded: ${problem}` };
   const replay = {
     label: "Replay the crash",

@@ -44,8 +44,13 @@ test("both stages lose the leader's node, and only stage 4 gets its agent back",
 });
 
 test("with only the failover switched off, the agent stays dead, and the sentence names no stage", () => {
-  const { outcome } = replay({ stages: [4, 4], without: { flag: "distributed_supervision", name: "failover" } });
-  expect(outcome.text).toMatch(/with 1 agent: without failover it stays dead; with failover it restarts on n\d/);
+  const { outcome } = replay({
+    stages: [4, 4],
+    without: { flag: "distributed_supervision", name: "failover" },
+  });
+  expect(outcome.text).toMatch(
+    /with 1 agent: without failover it stays dead; with failover it restarts on n\d/,
+  );
 });
 
 test("without a majority neither stage recovers, and the sentence says so", () => {

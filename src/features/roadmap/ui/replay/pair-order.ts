@@ -12,7 +12,13 @@ export interface PairOrder extends Omit<RecordingJob, "kind" | "stage" | "victim
   readonly without?: { readonly flag: string; readonly name: string };
 }
 
-export function recordingJobsOf({ scenario: _, stages, node, without, ...run }: PairOrder): readonly RecordingJob[] {
+export function recordingJobsOf({
+  scenario: _,
+  stages,
+  node,
+  without,
+  ...run
+}: PairOrder): readonly RecordingJob[] {
   return stages.map((stage, side) => ({
     kind: "recording",
     ...run,

@@ -26,7 +26,13 @@ export function StagePair({ stages, names, pair, scene, clock }: PairProps): Rea
   return (
     <div className="replay" aria-busy={!isReady}>
       {isReady
-        ? pair.map((recording, side) => <Panel key={names?.[side] ?? recording.stage} name={names?.[side]} {...{ recording, scene, clock }} />)
+        ? pair.map((recording, side) => (
+            <Panel
+              key={names?.[side] ?? recording.stage}
+              name={names?.[side]}
+              {...{ recording, scene, clock }}
+            />
+          ))
         : stages.map((stage, side) => (
             <div key={names?.[side] ?? stage} className="replay-panel">
               <header>
