@@ -13,7 +13,7 @@
 import type { Run } from "../analysis/run/run.ts";
 import type { Target } from "../analysis/timeline/target.ts";
 import { Timeline } from "../analysis/timeline/timeline.ts";
-import type { EventPattern } from "../engine/world/domain-log.ts";
+import { type EventPattern, matches } from "../engine/world/domain-log.ts";
 import { compilePlan } from "../engine/world/faults/plan.ts";
 import type { Action, InputRecord } from "../engine/world/input.ts";
 import { limitsOfPlay } from "./holds.ts";
@@ -178,19 +178,11 @@ export class Driver {
     const { domain, world } = this.run;
     const awaited = this.#awaited;
     if (awaited === undefined) return this.timeline.advance(goalUs, eventsMax);
-    const wanted = Object.entries(awaited.data);
     let handled = 0;
     for (let more = EVENTS_PER_LOOK; more >= EVENTS_PER_LOOK && handled < eventsMax; handled += more) {
       const from = domain.count;
       more = this.timeline.advance(goalUs, EVENTS_PER_LOOK);
-      const hasCome = domain
-        .since(from)
-        .some(
-          ({ name, data }) =>
-            name === awaited.name &&
-            wanted.every(([key, value]) => (data as EventPattern["data"])[key] === value),
-        );
-      if (!hasCome) continue;
+      if (!domain.since(from).some((event) => matches(event, awaited))) continue;
       this.#awaited = undefined;
       this.#pacer.setSlowMotion(awaited.speed);
       this.#pacer.start(this.#clock(), world.nowUs);

@@ -111,7 +111,7 @@ export interface PictureQueue {
   readonly batchSize: number;
   /** In the batch that is being computed. */
   readonly computing: number;
-  /** As the node measured them in its last second, without the network. */
+  /** Of the newest requests, as the node measured them: without the network. */
   readonly p95Ms: number | null;
   readonly failedShare: number;
 }

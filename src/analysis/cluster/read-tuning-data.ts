@@ -13,6 +13,7 @@ import {
   type CastVote,
   hasLoop,
   type ObjectiveReading,
+  type PlatformParameters,
   type ProposalReading,
   readDriftedDigits,
   readObjectives,
@@ -65,13 +66,14 @@ export function readTuningData(run: Run): TuningData | null {
     (one) => one.verdict === null && one.startedUs !== null && one.leased.length > 0,
   );
   const open = proposals.find(({ state }) => state === "open");
+  const { tuning, trialEveryTasks }: PlatformParameters & { readonly tuning?: unknown } = parameters;
   const digits = readDriftedDigits(nodes, parameters);
   return {
     requested: isTold ? requestedBy(facts, note, proposals) : null,
     inPlay: (inPlay ?? trial) ? episodeOf(facts, { source, trial, proposal: inPlay }) : null,
     vote: open ? voteOf(facts, open) : null,
     leased: leased ? trialOf(facts, leased) : null,
-    isSearching: parameters["tuning"] !== "off" && parameters["trialEveryTasks"] !== 0,
+    isSearching: tuning !== "off" && trialEveryTasks !== 0,
     handwriting: digits ? { digits } : null,
   };
 }

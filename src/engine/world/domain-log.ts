@@ -43,6 +43,12 @@ export interface EventPattern {
   readonly data: Readonly<Record<string, string | number>>;
 }
 
+export function matches(event: AnyEvent, { name, data }: EventPattern): boolean {
+  if (event.name !== name) return false;
+  const fields = new Map(Object.entries(event.data ?? {}));
+  return Object.entries(data).every(([key, value]) => fields.get(key) === value);
+}
+
 /** A table with entries for some of the declared events. */
 export type ByEvent<Value> = { readonly [Name in EventName]?: Value };
 

@@ -57,7 +57,7 @@ export function Headline() {
         </p>
       ) : (
         <>
-          <OutcomeSentence {...{ outcome, hint }} />
+          <OutcomeSentence {...{ outcome, hint }} isStory={told !== null} />
           {outcome.pending && told === null ? null : <Offers outcome={outcome} replay={told?.replay} />}
         </>
       )}
@@ -93,13 +93,22 @@ function useIsClipped(section: RefObject<HTMLElement | null>, text: string): boo
   return isClipped;
 }
 
-function OutcomeSentence({ outcome, hint }: { readonly outcome: Outcome; readonly hint: string }) {
+/** A story's first sentence says what went wrong, and stands out. */
+function OutcomeSentence(props: {
+  readonly outcome: Outcome;
+  readonly hint: string;
+  readonly isStory: boolean;
+}) {
+  const { outcome, hint, isStory } = props;
+  const text = unbroken(outcome.text);
+  const end = isStory ? text.indexOf(". ") + 1 : 0;
   return (
     <p className="headline-outcome" data-pending={outcome.pending} data-tone={outcome.tone} role="status">
       <Icon name={ICONS[outcome.tone]} size={18} />
       <span>
         <span className="headline-time data">{formatTime(outcome.eventAtUs ?? outcome.atUs)}</span>{" "}
-        {unbroken(outcome.text)}
+        {end > 0 ? <b>{text.slice(0, end)}</b> : null}
+        {text.slice(end)}
         {hint === "" ? null : <b> {hint}</b>}
       </span>
     </p>

@@ -92,12 +92,9 @@ export function createSlowMotion({ session, runStore, storyIn, isAutomatic }: Sl
   };
   const stop = runStore.subscribe((state, before) => {
     const { run } = state.assigns;
-    const given = isAutomatic() ? newInputs(state, before) : [];
-    const [fault, cue] = [FAULT_KINDS, DECISION_KINDS].map((kinds) =>
-      given.findLast(({ action }) => kinds.test(action.kind)),
-    );
-    if (cue !== undefined) decision = { atUs: cue.atUs };
-    if (fault !== undefined) return slowFor(fault.atUs);
+    const [fault, cue] = [FAULT_KINDS, DECISION_KINDS].map((kinds) => newInput(kinds, state, before));
+    if (cue !== undefined && isAutomatic()) decision = { atUs: cue.atUs };
+    if (fault !== undefined && isAutomatic()) return slowFor(fault.atUs);
     if (faultUs === null && decision === null) return;
     const isLeft = run === undefined || state.opened !== before.opened || run.seekPercent !== null;
     const newestUs = Math.max(faultUs ?? 0, decision?.atUs ?? 0);
@@ -133,14 +130,18 @@ export function createSlowMotion({ session, runStore, storyIn, isAutomatic }: Sl
   };
 }
 
-/** The inputs that were given just now. Those of a link or a journal are there from the first frame. */
-function newInputs(state: RunState, before: RunState): readonly InputRecord[] {
-  const [inputs = [], known] = [state.assigns.timeline?.inputs, before.assigns.timeline?.inputs];
+/** The input of these kinds that was given just now. Those of a link or a journal are there from the first frame. */
+function newInput(kinds: RegExp, state: RunState, before: RunState): InputRecord | undefined {
+  const [inputs, known] = [state.assigns.timeline?.inputs, before.assigns.timeline?.inputs];
   const [run, was] = [state.assigns.run, before.assigns.run];
   if (inputs === known || known === undefined || run?.seekPercent !== null || was?.seekPercent !== null)
-    return [];
-  return inputs.filter(
-    ({ atUs }) => atUs >= was.nowUs && atUs <= run.nowUs + 1 && !known.some((one) => one.atUs === atUs),
+    return undefined;
+  return inputs?.findLast(
+    ({ atUs, action }) =>
+      atUs >= was.nowUs &&
+      atUs <= run.nowUs + 1 &&
+      kinds.test(action.kind) &&
+      !known.some((one) => one.atUs === atUs),
   );
 }
 

@@ -14,7 +14,7 @@ import {
   valueText,
 } from "../../../web/picture/cluster/decision-words.ts";
 import type { Told } from "../../../web/picture/cluster/overview-story.ts";
-import { voteShown } from "../../../web/picture/cluster/tuning-marks.ts";
+import { SCORE_TOLERANCE, voteShown } from "../../../web/picture/cluster/tuning-marks.ts";
 import { Digit } from "./digit.tsx";
 import "./cluster-caption.css";
 
@@ -32,13 +32,17 @@ export function ClusterCaption({ loop, told, clients }: CaptionProps): ReactNode
   const episode = told?.episode;
   const digits = loop.handwriting?.digits ?? [];
   const watch = vote?.watches.findLast(({ pooled }) => pooled !== null);
-  const trial = watch ?? episode?.trial ?? (episode?.cue || told?.story.phase ? null : loop.leased);
+  const trial = watch ?? episode?.trial ?? null;
   // The changed handwriting gives way only to the evidence on another action of the user's.
   const showsDigits = digits.length > 0 && (trial === null || episode?.cue == null || episode.dip !== null);
   return (
     <div className="cluster-caption picture">
       {showsDigits ? (
-        <Handwriting digits={digits} servedScore={clients?.servedScore ?? null} />
+        <Handwriting
+          digits={digits}
+          servedScore={clients?.servedScore ?? null}
+          usualScore={episode?.dip?.before}
+        />
       ) : (
         trial && <Compared {...{ trial, clients }} />
       )}
@@ -49,13 +53,13 @@ export function ClusterCaption({ loop, told, clients }: CaptionProps): ReactNode
   );
 }
 
-function Handwriting({
-  digits,
-  servedScore,
-}: {
+interface HandwritingProps {
   readonly digits: readonly DriftedDigit[];
   readonly servedScore: number | null;
-}): ReactNode {
+  readonly usualScore: number | undefined;
+}
+
+function Handwriting({ digits, servedScore, usualScore = 0 }: HandwritingProps): ReactNode {
   const row = (field: "before" | "after"): ReactNode =>
     digits.map((digit) => <Digit key={digit.label} pixels={digit[field]} label={digit.label} />);
   return (
@@ -65,7 +69,10 @@ function Handwriting({
       <span>Now</span>
       {row("after")}
       {servedScore === null ? null : (
-        <span className="cluster-served">
+        <span
+          className="cluster-served"
+          data-tone={servedScore < usualScore - SCORE_TOLERANCE ? "bad" : "neutral"}
+        >
           clients get <b>{percentOf(servedScore)} right</b>
         </span>
       )}

@@ -107,7 +107,7 @@ interface ActionsProps extends ActProps, Pick<OverviewData, "loop"> {
 }
 
 function Actions({ picture, loop, clients, act, isStarting, slowMotion }: ActionsProps): ReactNode {
-  const traffic = trafficToggle(clients);
+  const [traffic, handwriting] = [trafficToggle(clients), handwritingToggle(loop)];
   const give = (action: Action | undefined): void => void (action && act(action));
   return (
     <div className="cluster-buttons">
@@ -118,8 +118,12 @@ function Actions({ picture, loop, clients, act, isStarting, slowMotion }: Action
             {title}
           </Button>
         ))}
-      <ToggleButton toggle={traffic} act={give} isPrimary />
-      <ToggleButton toggle={handwritingToggle(loop)} act={give} />
+      <ToggleButton
+        toggle={traffic}
+        act={give}
+        isPrimary={!handwriting?.isReverse && !crashToggle(picture).isReverse}
+      />
+      <ToggleButton toggle={handwriting} act={give} />
       <CrashButton {...{ picture, act, isStarting }} isPrimary={traffic === undefined} />
       <FaultMenu {...{ picture, act, slowMotion }} />
     </div>

@@ -92,7 +92,7 @@ test("a surge is told from the full queues to the kept value, and a forced value
       /is better/,
       /accepted|agreed/,
       /passed its probation/,
-    ].map(expect.stringMatching),
+    ].map((pattern) => expect.stringMatching(pattern)),
   );
 
   await session.act({ kind: "force", target: "inference_batch_size", value: 1 });
@@ -127,7 +127,7 @@ test("the leader dies during the vote that follows a new handwriting, and each b
   await until(() => steps().includes("Accuracy back") && story().steps.at(-1).atUs !== null);
   expect(steps()).toContain(`${leader} crashed`);
   expect(headline()).toMatch(
-    /accuracy fell from \d+% to \d+%; training has brought it back.* was elected leader, and the decision went on/,
+    /accuracy fell from \d+% to \d+%\. Training brought it back.* was elected leader, and the decision went on/,
   );
 
   await press("Restore the handwriting");

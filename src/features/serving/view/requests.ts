@@ -59,6 +59,8 @@ function readRequests(world: World): PictureRequests {
 
 /** In standard deviations of a Poisson count. */
 const BEYOND_CHANCE = 4;
+/** The fewest requests that a queue's figures are read from. */
+const RECENT_MIN = 8;
 
 function clientsOn(node: Node, { nodes, nowUs, parameters }: World): PictureClients {
   const { requestsPerSecond, latencyObjectiveMs } = parameters as ServingParameters;
@@ -82,8 +84,10 @@ function clientsOn(node: Node, { nodes, nowUs, parameters }: World): PictureClie
 function queueOn(node: Node): PictureQueue | null {
   const gateway = readServerState<Gateway>(node, GATEWAY);
   if (gateway === undefined) return null;
-  const { queue, sent, settings, lastWindow } = gateway;
-  const latenciesUs = lastWindow.flatMap((one) => (one.isFailed ? [] : one.latencyUs)).sort((a, b) => a - b);
+  const { queue, sent, settings, window, lastWindow } = gateway;
+  // A trial moves to other nodes every two seconds, so a whole second would often describe another batch size.
+  const recent = [...lastWindow, ...window].slice(-Math.max(RECENT_MIN, Math.ceil(lastWindow.length / 3)));
+  const latenciesUs = recent.flatMap((one) => (one.isFailed ? [] : one.latencyUs)).sort((a, b) => a - b);
   const p95Us = latenciesUs[Math.ceil(0.95 * latenciesUs.length) - 1];
   return {
     waiting: queue.length,
@@ -91,6 +95,6 @@ function queueOn(node: Node): PictureQueue | null {
     batchSize: settings.batchSize,
     computing: sent.find(({ isComputing }) => isComputing)?.requests.length ?? 0,
     p95Ms: p95Us === undefined ? null : Math.round(p95Us / 1_000),
-    failedShare: (lastWindow.length - latenciesUs.length) / (lastWindow.length || 1),
+    failedShare: (recent.length - latenciesUs.length) / (recent.length || 1),
   };
 }

@@ -56,8 +56,13 @@ export function Links({
   const isOpen = (a: number, b: number): boolean =>
     a !== b && isUp(a) && isUp(b) && !cut.has([Math.min(a, b), Math.max(a, b)].join());
   const pairs = nodes.flatMap((_, a) => nodes.slice(0, a).map((__, b) => [b, a] as const));
-  const pathOf = (some: typeof pairs): string =>
-    some.map(([a, b]) => pathData(linkPath(layout, a, b))).join("");
+  // A straight link runs from centre to centre, under the nodes. The prerendered first screen then has no numbers for its ends.
+  const lineOf = (a: number, b: number): string => {
+    const [path, from, to] = [linkPath(layout, a, b), layout.points[a] as Point, layout.points[b] as Point];
+    return path.bend ? pathData(path) : `M${from.x} ${from.y}L${to.x} ${to.y}`;
+  };
+  const pathOf = (some: typeof pairs): string => some.map(([a, b]) => lineOf(a, b)).join("");
+  const { borders = [] } = layout.lanes ?? {};
   const peersOf = (from: number): readonly number[] =>
     nodes.flatMap(({ role }, to) => (role !== null && isOpen(from, to) ? to : []));
   const candidates = nodes.flatMap(({ role, status, isCutOff }, i) =>
@@ -69,7 +74,16 @@ export function Links({
     <>
       <path className="cluster-mesh" d={pathOf(pairs.filter(([a, b]) => isOpen(a, b)))} />
       <path className="cluster-mesh" data-lost d={pathOf(pairs.filter(([a, b]) => !isUp(a) || !isUp(b)))} />
-      {cuts.map(([a, b]) => (
+      {borders.length > 0 ? <path className="cluster-mesh" data-lost d={pathOf([...cuts])} /> : null}
+      {borders.map((y) => (
+        <g key={y}>
+          <Link from={{ x: layout.lanes?.ringLeft ?? 0, y }} to={{ x: layout.width, y }} isBroken width={3} />
+          <Label at={{ x: (layout.lanes?.ringLeft ?? 0) - 6, y }} anchor="end" size={12} tone="bad" isBold>
+            partition
+          </Label>
+        </g>
+      ))}
+      {(borders.length > 0 ? [] : cuts).map(([a, b]) => (
         <Link
           key={`${a} ${b}`}
           {...linkPath(layout, a, b)}

@@ -7,7 +7,7 @@ import type {
 } from "../../../analysis/cluster/picture-data.ts";
 import { Control } from "../control.tsx";
 import { Ring } from "../gauges.tsx";
-import type { Point } from "../geometry.ts";
+import { type Point, translate } from "../geometry.ts";
 import { AgentShape, Badge, type Fill, Label, NodeShape, type Sign } from "../shapes.tsx";
 import type { Tone } from "../tone.ts";
 import { type ClusterLayout, layoutAgents } from "./layout.ts";
@@ -38,7 +38,7 @@ const NODE_LOOKS: Readonly<Record<string, Look>> = {
 const ORIGIN: Point = { x: 0, y: 0 };
 /** A smaller node has room for its name only. */
 const ROOMY_RADIUS = 42;
-const LEADER_RADIUS = 34;
+const LEADER_RADIUS = 30;
 /** A smaller agent has no text, and is too small to press. */
 const AGENT_TEXT_RADIUS = 12;
 
@@ -52,13 +52,15 @@ export function ClusterNode({
   onAgent,
 }: NodeProps): ReactNode {
   const { name, timer, status, isCutOff } = data.nodes[index] as PictureNode;
-  const [at, radius, state] = [layout.points[index] as Point, layout.radius, stateOf(data, index)];
+  const [centre, radius, state] = [layout.points[index] as Point, layout.radius, stateOf(data, index)];
   const [tone, fill] =
     isCutOff && status === "up" ? (["warning", "plain"] as const) : (NODE_LOOKS[state] ?? []);
   const isTrial = marks?.trial?.nodes.includes(index) === true && status === "up";
-  const isNamed = state !== "" && radius >= (state === "leader" ? LEADER_RADIUS : ROOMY_RADIUS);
+  // Where the picture is about tuning, only the roles that stand out are named.
+  const isPlain = state === "" || (state === "follower" && marks !== undefined && timer === null);
+  const isNamed = !isPlain && radius >= (state === "leader" ? LEADER_RADIUS : ROOMY_RADIUS);
   const body = (
-    <NodeShape {...{ at, radius, fill }} tone={tone ?? (isTrial ? "good" : undefined)}>
+    <NodeShape at={ORIGIN} {...{ radius, fill }} tone={tone ?? (isTrial ? "good" : undefined)}>
       {selection === name ? <circle className="cluster-selected" r={radius - 4} /> : null}
       <Label at={{ x: 0, y: 0.54 * radius }} size={Math.max(9, Math.min(13, 0.22 * radius))}>
         <tspan fontWeight={700}>{name}</tspan>
@@ -69,10 +71,10 @@ export function ClusterNode({
   const figures = figuresOn(data, index, marks);
   const places = layoutAgents(radius, figures.length);
   return (
-    <g data-node={name} data-state={state}>
+    <g data-node={name} data-state={state} transform={translate(centre)}>
       {timer === null ? null : (
         <Ring
-          at={at}
+          at={ORIGIN}
           radius={radius + 4}
           share={timer.leftUs / timer.timeoutUs}
           tone={state === "candidate" && !isCutOff ? "vote" : "warning"}
@@ -85,21 +87,18 @@ export function ClusterNode({
           {body}
         </Control>
       )}
-      {figures.map((figure, place) => {
-        const { x, y } = places.points[place] ?? ORIGIN;
-        return (
-          <Agent
-            key={figure.name}
-            {...figure}
-            at={{ x: at.x + x, y: at.y + y }}
-            radius={places.radius}
-            {...{ selection, onAgent }}
-          />
-        );
-      })}
+      {figures.map((figure, place) => (
+        <Agent
+          key={figure.name}
+          {...figure}
+          at={places.points[place] ?? ORIGIN}
+          radius={places.radius}
+          {...{ selection, onAgent }}
+        />
+      ))}
       {status === "up" ? null : (
         <Badge
-          at={{ x: at.x + 0.8 * radius, y: at.y - 0.6 * radius }}
+          at={{ x: 0.8 * radius, y: -0.6 * radius }}
           sign={status === "down" ? "cross" : "pause"}
           radius={Math.max(6, 0.21 * radius)}
         />
@@ -185,7 +184,7 @@ function Agent(
   if (onAgent === undefined || !hasText) return <g pointerEvents="none">{shape}</g>;
   return (
     <Control label={`${name}, ${state}`} onPress={() => onAgent(name)}>
-      {radius < 16 ? null : <circle className="cluster-touch" cx={at.x} cy={at.y} r={23} />}
+      <circle className="cluster-touch" cx={at.x} cy={at.y} r={radius < 16 ? radius : 23} />
       {shape}
     </Control>
   );

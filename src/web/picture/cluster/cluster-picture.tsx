@@ -73,7 +73,7 @@ export const ClusterPicture = memo(function ClusterPicture(props: ClusterPicture
             <Links {...{ data, layout, speed, hasHeartbeats }} />
             {requests && !clients && <Requests {...{ data, layout, speed, requests, onNode }} />}
             {marks && <TuningLayer {...{ data, layout, marks, speed }} />}
-            <Moves {...{ data, layout }} />
+            {sides.length === 1 && <Moves {...{ data, layout }} />}
             {props.ground?.(layout)}
             {clients && lanes && <Clients {...{ data, layout, lanes, clients, onNode }} />}
             {data.nodes.map(({ name }, index) => (
@@ -158,7 +158,7 @@ function legendOf(
     ),
     entry(cuts.length > 0, "cut link", <Link {...ACROSS} isBroken />),
     entry(
-      agents.some(({ movedFrom }) => movedFrom !== null),
+      agents.some(({ movedFrom }) => movedFrom !== null) && sidesOf(nodes.length, cuts).length === 1,
       "agent moved",
       <Link {...ACROSS} tone="accent" hasArrow />,
     ),

@@ -46,7 +46,10 @@ export function decisionSteps(episode: Episode, clients: PictureClients | undefi
     ...(isWatched && !isDeclined ? [probation(vote)] : []),
     dip === null || vote?.rolledBack
       ? result(vote)
-      : step("result", "recovery", dip.recovered, ["Accuracy back", `now ${percentOf(dip.now)}`]),
+      : step("result", "recovery", dip.recovered, [
+          "Accuracy back",
+          `${dip.recovered ? "to" : "now"} ${percentOf(dip.now)}`,
+        ]),
   ];
 }
 
@@ -85,8 +88,8 @@ function opening(
 function trialStep({ trial, tried, agentTrials, source }: Episode): StoryStep {
   if (agentTrials.firstUs !== null)
     return step("trial", "done", { atUs: agentTrials.firstUs }, [
-      "Trials on copies",
-      `${agentTrials.count} by the agents`,
+      "Agents try values",
+      `${agentTrials.count} trials`,
     ]);
   if (trial?.started == null) return step("trial", "done", null, ["Trial"]);
   const values = (tried.length > 0 ? tried : [trial.candidate])
@@ -94,9 +97,7 @@ function trialStep({ trial, tried, agentTrials, source }: Episode): StoryStep {
     .map(valueText)
     .join(", ");
   const label =
-    source === "live" && trial.leased.length > 0
-      ? `Trial on ${nodeList(trial.leased)}`
-      : "Trial by all agents";
+    source === "live" && trial.leased.length > 0 ? `Trial on ${nodeList(trial.leased)}` : "Team trial";
   return step("trial", trial.ended === null ? "ongoing" : "done", trial.started, [label, `tried ${values}`]);
 }
 
@@ -125,7 +126,7 @@ function probation(vote: VoteData | null): StoryStep {
   if (last === undefined) return step("probation", "ongoing", null, ["Probation"]);
   if (last.verdict === "harmful") return step("probation", "fault", last.ended, ["Probation", "failed"]);
   if (last.verdict === null || last.verdict === "suspect")
-    return step("probation", "ongoing", first?.started, [
+    return step("probation", "ongoing", first?.started ?? vote?.decided, [
       "Probation",
       last.purpose === "holdback" ? "looks worse" : "on all nodes",
     ]);
@@ -146,13 +147,16 @@ function forcedSteps(
   const compared = comparisonOf(last, clients);
   const detail = compared && `${compared.current} → ${compared.candidate}`;
   const happened = [
-    step("probation", first?.ended ? "done" : "ongoing", first?.started, ["Probation", "no trial, no vote"]),
+    step("probation", first?.ended ? "done" : "ongoing", first?.started ?? vote?.decided, [
+      "Probation",
+      "no trial, no vote",
+    ]),
     ...(missed === null ? [] : [step("missed", "fault", missed, ["Objective missed", "alert raised"])]),
     ...(last?.purpose === "holdback" && last.started
       ? [
           step("trial", last.ended ? "done" : "ongoing", last.started, [
-            `Old value on ${nodeList(last.leased)}`,
-            "to compare",
+            "Old value tried",
+            `on ${nodeList(last.leased)}`,
           ]),
         ]
       : []),

@@ -74,7 +74,7 @@ function causeText({ cue, missed, dip, vote }: Episode, { clients }: Situation):
     const change =
       cue.kind === "change_handwriting" ? "The digits now slant" : "The digits are upright again";
     if (dip?.fell == null) return `${change}.`;
-    const back = dip.recovered === null ? "" : `; training has brought it back to ${percentOf(dip.now)}`;
+    const back = dip.recovered === null ? "" : `. Training brought it back to ${percentOf(dip.now)}`;
     return `${change}, so accuracy fell from ${percentOf(dip.before)} to ${percentOf(dip.lowest)}${back}.`;
   }
   return vote === null ? "" : `You ${isForced(vote) ? "forced" : "proposed"} ${changeText(vote)}.`;
@@ -85,12 +85,12 @@ function figuresText(trial: TrialData | null | undefined, { clients }: Situation
   const compared = comparisonOf(trial, clients);
   if (trial == null || compared === undefined) return "";
   const { metric, current, candidate } = compared;
-  const old = valueText(trial.current);
+  const old = trial.purpose === "probation" ? "before" : `with ${valueText(trial.current)}`;
   if (candidate.startsWith("failing"))
     return candidate === current
       ? ""
-      : `: ${current === "failing" ? "fewer requests fail than" : "requests fail, and do not"} with ${old}`;
-  return `: ${metric} ${candidate}, ${current === "failing" ? "where requests failed" : `against ${current}`} with ${old}`;
+      : `: ${current === "failing" ? "fewer requests fail than" : "requests fail, unlike"} ${old}`;
+  return `: ${metric} ${candidate}, ${current === "failing" ? "where requests failed" : `against ${current}`} ${old}`;
 }
 
 function standingOf(episode: Episode, situation: Situation): Standing {
@@ -116,7 +116,7 @@ function standingOf(episode: Episode, situation: Situation): Standing {
   }
   if (episode.source === undefined || trial?.verdict != null)
     return {
-      text: `${evidence}The agents are voting on whether to use it everywhere.`,
+      text: `${evidence}The agents are voting on it.`,
       tone: "pending",
       phase: "deciding",
     };
@@ -142,7 +142,7 @@ function whereText(trial: TrialData | null): string {
 }
 
 function searching({ cue, trial, source, agentTrials }: Episode, situation: Situation): Standing {
-  if (!situation.isSearching)
+  if (!situation.isSearching && trial === null)
     return { text: "Tuning is off, so the agents change no value.", tone: "neutral", phase: null };
   const sinceUs = cue === null ? 0 : situation.nowUs - cue.atUs;
   if (sinceUs > SEARCH_US[source === "training" ? source : "live"])

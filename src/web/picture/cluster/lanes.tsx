@@ -28,9 +28,10 @@ interface LanesProps {
 }
 
 /** The distance between two lanes from which a queue has a line of text below it, and from which it has one above. */
-const PITCH = { below: 36, above: 70 } as const;
+const PITCH = { below: 36, above: 66 } as const;
 const CLIENTS = { width: 92, height: 92 } as const;
 const CHARACTER_WIDTH = 7;
+const WIDE_QUEUE_PX = 160;
 
 export function Lanes(props: LanesProps): ReactNode {
   return props.data.nodes.map(({ name, isExtra }, index) =>
@@ -38,6 +39,7 @@ export function Lanes(props: LanesProps): ReactNode {
   );
 }
 
+/** It is drawn around y = 0, so that all lanes have nearly the same markup. That keeps the prerendered first screen small. */
 function Lane(props: LanesProps & { readonly index: number }): ReactNode {
   const { layout, lanes, requests, clients, trial, speed, index } = props;
   const { left, width, batchX, pitch, isNarrow } = lanes;
@@ -45,39 +47,40 @@ function Lane(props: LanesProps & { readonly index: number }): ReactNode {
   const queue = clients.queues[index] ?? null;
   const isLost = requests.answered[index] === null || queue === null;
   const isTrial = trial?.nodes.includes(index) === true;
-  const height = Math.max(8, Math.min(32, pitch - 28));
+  const height = Math.max(8, Math.min(32, pitch - (pitch < PITCH.above ? 25 : 42)));
+  const [clientY, rimX] = [layout.client.y - y, x - layout.radius];
   const source = isNarrow
-    ? `M4 22V${y}`
-    : `M${CLIENTS.width} ${layout.client.y}C${left - 8} ${layout.client.y} ${CLIENTS.width + 8} ${y} ${left - 8} ${y}`;
-  const reach = Math.min(pitch / 2 - 1, 42);
+    ? `M4 ${22 - y}V0`
+    : `M${CLIENTS.width} ${clientY}C${left - 8} ${clientY} ${CLIENTS.width + 8} 0 ${left - 8} 0`;
+  const [above, below] = [pitch < PITCH.above ? 3 : 20, pitch < PITCH.below ? 3 : 19];
   return (
-    <g data-lane={`n${index + 1}`} data-trial={isTrial || undefined}>
+    <g data-lane={`n${index + 1}`} data-trial={isTrial || undefined} transform={`translate(0 ${y})`}>
       {isTrial ? (
         <rect
           className="cluster-trial"
           x={left - 5}
-          y={y - reach}
+          y={-height / 2 - above}
           width={x - left}
-          height={2 * reach}
+          height={height + above + below}
           rx={8}
         />
       ) : null}
       {isTrial && pitch >= PITCH.above ? (
-        <Label at={{ x: left, y: y - height / 2 - 12 }} anchor="start" size={12} tone="good" isBold>
-          {shortened(trial.text, Math.floor((x - layout.radius - left) / CHARACTER_WIDTH))}
+        <Label at={{ x: left, y: -height / 2 - 11 }} anchor="start" size={12} tone="good" isBold>
+          {shortened(trial.text, Math.floor((rimX - left) / CHARACTER_WIDTH))}
         </Label>
       ) : null}
       <path
         className="cluster-lane"
         data-lost={isLost || undefined}
-        d={`${source}H${x - layout.radius}`}
+        d={`${source}H${rimX}`}
         strokeWidth={clients.sentPerSecond > 2 * clients.load.normal ? 4 : 2}
       />
       {isLost ? (
         <>
-          <Badge at={{ x: left + 8, y }} sign="cross" radius={7} />
+          <Badge at={{ x: left + 8, y: 0 }} sign="cross" radius={7} />
           {pitch < PITCH.below ? null : (
-            <Label at={{ x: left, y: y + 17 }} anchor="start" size={11} tone="bad">
+            <Label at={{ x: left, y: 17 }} anchor="start" size={11} tone="bad">
               no requests
             </Label>
           )}
@@ -85,16 +88,16 @@ function Lane(props: LanesProps & { readonly index: number }): ReactNode {
       ) : (
         <>
           <Flow
-            from={{ x: left + width, y }}
-            to={{ x: x - layout.radius - 4, y }}
+            from={{ x: left + width, y: 0 }}
+            to={{ x: rimX - 4, y: 0 }}
             count={requests.answered[index] === 0 ? 0 : 1}
             speed={speed}
           >
             <rect className="picture-dot" x={-4} y={-4} width={8} height={8} rx={2} />
           </Flow>
-          <Queue {...{ queue, height, isTrial, lanes }} at={{ x: left, y }} />
-          {isNarrow || pitch < PITCH.below ? null : (
-            <Batch queue={queue} at={{ x: batchX, y }} labelY={y + height / 2 + 10} />
+          <Queue {...{ queue, height, isTrial, lanes }} />
+          {isNarrow || pitch < PITCH.below || queue.p95Ms === null ? null : (
+            <Batch queue={queue} x={batchX} labelY={height / 2 + 10} />
           )}
         </>
       )}
@@ -113,53 +116,48 @@ function cells(count: number, rows: number, side: number, right: number): string
 
 interface QueueProps {
   readonly queue: PictureQueue;
-  /** The middle of its left side. */
-  readonly at: Point;
   readonly height: number;
   readonly lanes: LaneLayout;
   readonly isTrial: boolean;
 }
 
-function Queue({ queue, at, height, lanes: { width, pitch, isNarrow }, isTrial }: QueueProps): ReactNode {
+function Queue({ queue, height, lanes: { left, width, pitch, isNarrow }, isTrial }: QueueProps): ReactNode {
   const { waiting, capacity, batchSize, p95Ms, failedShare } = queue;
-  const room = Math.max(1, waiting, capacity - batchSize);
+  const room = Math.max(waiting, capacity);
   const rows = Math.max(1, Math.round(Math.sqrt((room * (height - 4)) / (width - 6))));
   const side = Math.min((height - 4) / rows, (width - 6) / Math.ceil(room / rows));
   const isLong = waiting > 3 * batchSize + 2;
-  const trouble: Tone | undefined = failedShare > 0 ? "bad" : isLong ? "warning" : undefined;
+  const trouble: Tone | undefined =
+    failedShare > 0 && waiting >= batchSize ? "bad" : isLong ? "warning" : undefined;
   const result =
     failedShare > 0
       ? `${percentOf(Math.max(0.01, failedShare))} fail`
-      : p95Ms === null
-        ? ""
-        : `${isNarrow ? "" : "p95 "}${p95Ms} ms`;
-  const y = at.y + height / 2 + 10;
+      : `${width < WIDE_QUEUE_PX ? "" : "p95 "}${p95Ms} ms`;
+  const [y, size] = [height / 2 + 10, isNarrow ? 10 : 12];
   return (
     <>
-      <Box at={{ x: at.x, y: at.y - height / 2 }} {...{ width, height }} radius={4} tone={trouble}>
-        <path
-          className="cluster-cells"
-          data-tone={trouble ?? (isTrial ? "good" : "accent")}
-          transform={`translate(0 ${height / 2})`}
-          d={cells(waiting, rows, side, width - 3)}
-        />
-      </Box>
-      {pitch < PITCH.below ? null : (
+      <Box at={{ x: left, y: -height / 2 }} {...{ width, height }} radius={4} tone={trouble} />
+      <path
+        className="cluster-cells"
+        data-tone={trouble ?? (isTrial ? "good" : "accent")}
+        d={cells(waiting, rows, side, left + width - 3)}
+      />
+      {pitch < PITCH.below || (p95Ms === null && failedShare === 0) ? null : (
         <>
           <Label
-            at={{ x: at.x, y }}
+            at={{ x: left, y }}
             anchor="start"
-            size={isNarrow ? 10 : 12}
+            size={size}
             tone={trouble ?? "neutral"}
             isBold={trouble !== undefined}
           >
             {waiting} {isNarrow ? "wait" : "waiting"}
           </Label>
           <Label
-            at={{ x: at.x + width, y }}
+            at={{ x: left + width, y }}
             anchor="end"
-            size={isNarrow ? 10 : 12}
-            tone={trouble ?? "neutral"}
+            size={size}
+            tone={failedShare > 0 ? "bad" : "neutral"}
           >
             {result}
           </Label>
@@ -170,30 +168,25 @@ function Queue({ queue, at, height, lanes: { width, pitch, isNarrow }, isTrial }
 }
 
 /** A place for each request that a batch can hold; those of the batch that is being computed are filled. */
-function Batch({
-  queue: { batchSize, computing },
-  at,
-  labelY,
-}: {
+function Batch(props: {
   readonly queue: PictureQueue;
-  readonly at: Point;
+  readonly x: number;
   readonly labelY: number;
 }): ReactNode {
+  const { batchSize, computing } = props.queue;
   const rows = batchSize <= 2 ? 1 : batchSize <= 8 ? 2 : batchSize <= 18 ? 3 : 4;
   const side = rows < 4 ? 8 : 6.5;
   const [width, height] = [Math.ceil(batchSize / rows) * side + 6, rows * side + 6];
+  const right = props.x + width / 2 - 3;
   return (
-    <>
-      <Box at={{ x: at.x - width / 2, y: at.y - height / 2 }} {...{ width, height }} radius={4} tone="accent">
-        <g data-tone="accent" transform={`translate(0 ${height / 2})`}>
-          <path className="cluster-cells" opacity={0.2} d={cells(batchSize, rows, side, width - 3)} />
-          <path className="cluster-cells" d={cells(Math.min(batchSize, computing), rows, side, width - 3)} />
-        </g>
-      </Box>
-      <Label at={{ x: at.x, y: Math.max(labelY, at.y + height / 2 + 8) }} size={11} tone="accent">
+    <g data-tone="accent">
+      <Box at={{ x: props.x - width / 2, y: -height / 2 }} {...{ width, height }} radius={4} tone="accent" />
+      <path className="cluster-cells" opacity={0.2} d={cells(batchSize, rows, side, right)} />
+      <path className="cluster-cells" d={cells(Math.min(batchSize, computing), rows, side, right)} />
+      <Label at={{ x: props.x, y: Math.max(props.labelY, height / 2 + 8) }} size={11} tone="accent">
         {batchSize} at a time
       </Label>
-    </>
+    </g>
   );
 }
 

@@ -27,6 +27,9 @@ export interface Lanes {
   readonly left: number;
   readonly width: number;
   readonly batchX: number;
+  readonly ringLeft: number;
+  /** The y of the gaps between the sides of a partition. */
+  readonly borders: readonly number[];
   /** From one row to the next. */
   readonly pitch: number;
   /** The clients are above the queues, and there is no room for batches. */
@@ -94,10 +97,10 @@ function shareAmong(values: readonly number[]): (value: number) => number {
   return (value) => (high - low < 1e-6 ? 0.5 : (value - low) / (high - low));
 }
 
-const LANE_RADIUS_MAX = 56;
+const LANE_RADIUS_MAX = 52;
 const NARROW_PX = 520;
 /** In rows. */
-const LANE_GAP = 0.9;
+const LANE_GAP = 1.6;
 
 /** The nodes stand on an ellipse, to the left and the right in turn, so that a stroke can separate any two rows. */
 export function layoutLanes({ width, height }: Size, sides: Sides): ClusterLayout {
@@ -125,7 +128,11 @@ export function layoutLanes({ width, height }: Size, sides: Sides): ClusterLayou
     const pitch = Math.round(rows.length === 1 ? height : spanY / Math.max(...rows));
     const isApart = points.every((a, i) => points.slice(i + 1).every((b) => apart(a, b) >= 2.3 * radius));
     if (radius > RADIUS_MIN && !(isApart && pitch >= radius + 4)) continue;
+    const yOf = (node = 0): number => points[node]?.y ?? 0;
+    const borders = sides.slice(1).map((side, at) => (yOf(side[0]) + yOf(sides[at]?.at(-1))) / 2);
     const lanes = {
+      ringLeft,
+      borders,
       left,
       width: queueWidth,
       batchX: Math.round((left + queueWidth + ringLeft) / 2),
@@ -205,24 +212,30 @@ export function layoutNotes<Note extends { readonly text: string; readonly short
         at.x > other.at.x + other.width ||
         other.at.x > at.x + width,
     );
+  // Beside lanes, the nodes stand so close that a note could hide a neighbour's agents.
+  const hidesNode = ({ at, width }: PlacedNote<Note>, own: number): boolean =>
+    lanes !== undefined &&
+    points.some(({ x, y }, node) => {
+      const nearest = { x: Math.max(at.x, Math.min(at.x + width, x)), y: at.y + NOTE_HEIGHT / 2 };
+      return node !== own && apart(nearest, { x, y }) < 0.85 * radius;
+    });
   for (const rank of [0, 1])
     for (const [node, { x, y }] of points.entries()) {
       const note = notes[node]?.[rank];
       if (note === undefined) continue;
-      const side = y > client.y + radius === (rank === 0) ? 1 : -1;
-      const fitting = [note.text, note.short]
-        .map((text): PlacedNote<Note> => {
-          const width = CHARACTER_WIDTH * text.length + 14;
-          const left = Math.max(1, Math.min(x - width / 2, containerWidth - width - 1));
-          return {
-            key: `${node} ${rank}`,
-            note,
-            text,
-            width,
-            at: { x: left, y: y + side * (radius + 3) - NOTE_HEIGHT / 2 },
-          };
-        })
-        .find((one) => one.width <= (lanes === undefined ? 3.6 : 4.2) * radius && isFree(one));
+      const outer = y > client.y + radius === (rank === 0) ? 1 : -1;
+      const placeOf = (side: number, text: string): PlacedNote<Note> => {
+        const width = CHARACTER_WIDTH * text.length + 14;
+        const left = Math.max(1, Math.min(x - width / 2, containerWidth - width - 1));
+        const at = { x: left, y: y + side * (radius + 3) - NOTE_HEIGHT / 2 };
+        return { key: `${node} ${rank}`, note, text, width, at };
+      };
+      const fitting = (lanes === undefined ? [outer] : [outer, -outer])
+        .flatMap((side) => [placeOf(side, note.text), placeOf(side, note.short)])
+        .find(
+          (one) =>
+            one.width <= (lanes === undefined ? 3.6 : 4.2) * radius && isFree(one) && !hidesNode(one, node),
+        );
       if (fitting !== undefined) placed.push(fitting);
     }
   return placed;

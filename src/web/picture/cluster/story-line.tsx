@@ -25,7 +25,9 @@ interface StoryLineProps {
 export function StoryLine({ story, onWhy }: StoryLineProps): ReactNode {
   const { steps } = story;
   const newestUs = Math.max(...steps.map(({ atUs }) => atUs ?? -1));
-  const current = steps.findLastIndex(({ atUs }) => atUs === newestUs);
+  const current = steps.findLastIndex(
+    ({ atUs }) => atUs === newestUs || (story.phase === null && atUs !== null),
+  );
   const isUsers = story.id !== "";
   const newestEvent = steps.findLast(({ event }) => event !== undefined)?.event;
   const timeOf = (atUs: number): string =>
@@ -35,7 +37,8 @@ export function StoryLine({ story, onWhy }: StoryLineProps): ReactNode {
   return (
     <ol className="story-line picture" aria-label="What happened">
       {steps.map(({ id, label, detail, atUs, kind, event }, index) => {
-        const [tone, sign] = LOOKS[kind];
+        const [usual, sign] = LOOKS[kind];
+        const tone = id === "vote" && kind === "ongoing" ? "vote" : usual;
         const hasWhy = event !== undefined && (isUsers || event === newestEvent);
         return (
           <li

@@ -22,7 +22,8 @@ export interface TuningMarks {
 /** At normal speed a vote is over within a frame, so its paths stay this long. */
 const VOTE_SHOWN_US = 1_500_000;
 const ROLLBACK_SHOWN_US = 5_000_000;
-const SCORE_TOLERANCE = 0.05;
+/** A score that is further below the one from before a drift is marked. */
+export const SCORE_TOLERANCE = 0.05;
 
 /** The vote that the picture and its caption are about. */
 export function voteShown({ vote: open }: TuningData, told: Told | null): VoteData | null {
@@ -31,21 +32,17 @@ export function voteShown({ vote: open }: TuningData, told: Told | null): VoteDa
 }
 
 /** The search never rests. Its trials are left unmarked while they would distract from the user's story. */
-function trialShown({ leased }: TuningData, told: Told | null, nowUs: number): TrialData | null {
+function trialShown({ leased }: TuningData, told: Told | null): TrialData | null {
   if (leased?.purpose !== "search" || told === null) return leased;
-  const { story, episode } = told;
-  if (episode === null) return story.phase === null ? leased : null;
+  const { episode } = told;
+  if (episode === null) return null;
   const isAboutOther = episode.cue !== null && episode.source !== "live" && episode.missed?.isFiring !== true;
-  return isAboutOther || isJustRolledBack(episode.vote, nowUs) ? null : leased;
-}
-
-function isJustRolledBack(vote: VoteData | null, nowUs: number): boolean {
-  return vote?.rolledBack != null && nowUs - vote.rolledBack.atUs < ROLLBACK_SHOWN_US;
+  return isAboutOther ? null : leased;
 }
 
 export function marksOf(picture: ClusterPictureData, loop: TuningData, told: Told | null): TuningMarks {
   const { nowUs, leader } = picture;
-  const [vote, leased, episode] = [voteShown(loop, told), trialShown(loop, told, nowUs), told?.episode];
+  const [vote, leased, episode] = [voteShown(loop, told), trialShown(loop, told), told?.episode];
   const watch = vote?.watches.find(({ verdict }) => verdict === null);
   const isVoting = vote !== null && !isForced(vote) && nowUs - (vote.decided?.atUs ?? nowUs) < VOTE_SHOWN_US;
   const isCast = isVoting && vote.votes.some(({ stage }) => stage !== "evaluating");
@@ -59,8 +56,8 @@ export function marksOf(picture: ClusterPictureData, loop: TuningData, told: Tol
   const notesOn = (node: number): readonly Note[] =>
     [
       leased?.leased.includes(node) === true && leaseNote(leased),
-      working.includes(node) && vote !== null && voteNote(vote, nowUs),
-      agentTrialNote(episode, node),
+      working.includes(node) && vote !== null && voteNote(vote, nowUs, episode?.cue != null),
+      !isCast && agentTrialNote(episode, node),
     ]
       .flatMap((note) => note || [])
       .slice(0, 1);
@@ -86,16 +83,17 @@ function leaseNote({ purpose, current, candidate }: TrialData): Note {
     : { tone: "good", text: `trial: ${next}, not ${old}`, short: `trial ${next}` };
 }
 
-function voteNote(vote: VoteData, nowUs: number): Note | false {
+/** The agents' own probations are too frequent to be marked on every node. */
+function voteNote(vote: VoteData, nowUs: number, isUsers: boolean): Note | false {
   const [old, next] = [valueText(vote.current), valueText(vote.candidate)];
-  if (isJustRolledBack(vote, nowUs))
+  if (vote.rolledBack !== null && nowUs - vote.rolledBack.atUs < ROLLBACK_SHOWN_US)
     return { tone: "warning", text: `rolled back to ${old}`, short: `back to ${old}` };
   const isWatched = vote.watches.some(({ verdict }) => verdict === null);
-  return isWatched && { tone: "accent", text: `${next} on probation`, short: "probation" };
+  return isUsers && isWatched && { tone: "accent", text: `${next} on probation`, short: "probation" };
 }
 
 function agentTrialNote(episode: Episode | null | undefined, node: number): Note | false {
-  const isQuiet = episode?.dip?.recovered != null || episode?.vote?.state === "open";
+  const isQuiet = episode?.dip?.recovered != null;
   const tried = isQuiet ? undefined : episode?.agentTrials.recent.findLast((one) => one.node === node);
   if (tried === undefined) return false;
   const short = `${tried.variable} ${valueText(tried.value)}`;
