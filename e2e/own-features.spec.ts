@@ -79,7 +79,7 @@ test("agents tune an Elixir GenServer, and the Decisions page lists its trials",
   await seek(page, 7);
   await show(page, "Overview", /hit rate against cache_ttl_ms\..*Measured: \d+: [\d.]+%/);
   await page.getByRole("button", { name: "Compare without tuning" }).click();
-  await expect(page.getByText(/^Mean of the last 3 s: [\d.]+% with/)).toBeVisible();
+  await expect(page.getByText(/^Last 3 s: [\d.]+% with/)).toBeVisible();
   await goTo(page, "Decisions", "Proposals");
   await expect(page.getByRole("region", { name: "Trials" }).first()).toContainText(
     /cache_ttl_ms \d+ → \d+Betterhit rate [\d.]+% → [\d.]+% \([\d.]+% ± [\d.]+% better\)Searchn\d, n\d/,

@@ -78,7 +78,7 @@ test("the run without tuning follows the run, also back in time", async ({ page 
   await seek(page, 4);
   await card(page).getByRole("combobox", { name: "Variable" }).selectOption("optimiser");
   await page.getByRole("button", { name: "Compare without tuning" }).click();
-  const difference = page.getByText(/^Mean of the last 3 s/);
+  const difference = page.getByText(/^Last 3 s/);
   const figures = async (): Promise<number[]> =>
     [...((await difference.textContent()) ?? "").matchAll(/([\d.]+)%/g)].map(([, one]) => Number(one));
   await expect(difference).toContainText(/% with tuning, [\d.]+% without/);

@@ -38,10 +38,15 @@ const viewsOfBuiltInScenarios = [
   "auctions",
   "backpressure",
   "own-tree",
+  "parallel-search",
   "pbft",
   "rate-limiting",
   "replication",
+  "studies",
 ];
+
+/** The loaders of two more such views, in features that also have views for any scenario. */
+const loadersOfBuiltInViews = /^.*import\("\.\/(fencing|client-history)-view\.ts"\).*$/m;
 
 /**
  * A sandbox runs only the scenario of the user's file, so the built-in scenarios and lessons stay out of its script.
@@ -53,6 +58,7 @@ const withoutBuiltInScenarios = {
   load(id) {
     if (id.endsWith("/view/index.ts") && viewsOfBuiltInScenarios.includes(topicOf(id) ?? ""))
       return "export const VIEWS = {};";
+    if (id.endsWith("/view/index.ts")) return readFileSync(id, "utf8").replace(loadersOfBuiltInViews, "");
     // The roadmap's jobs always run the built-in platform, and so in ordinary workers.
     if (id.endsWith("/src/features/roadmap/jobs.ts")) return "export const JOB_RUNNER = undefined;";
     const name = builtInLoaders.get(id.split("/src/catalog/generated/")[1] ?? "");

@@ -29,6 +29,8 @@ interface ObjectiveChartProps {
 
 /** Above the plot for the labels of actions, and at its right for those of the curves. */
 const [TOP, LABELS_WIDTH] = [15, 104];
+/** In a lower plot the labels of past trials would hide the curves. */
+const LABELLED_HEIGHT_MIN = 60;
 const NO_TIMES: readonly number[] = [];
 
 export const ObjectiveChart = memo(function ObjectiveChart(props: ObjectiveChartProps): ReactNode {
@@ -131,6 +133,8 @@ function Scene({ canvas, chart, shown: { quantity, target, gapS, curves: all } }
         return at > 0 && atS - (points[at - 1]?.[0] ?? 0) <= gapS ? `L${place}` : `M${place}h0`;
       })
       .join("");
+  const goalY = axis.yOf(target ?? 0);
+  const missed = target === null ? null : quantity.isMaximized ? { y: goalY, height: canvas.height } : { y: 0, height: goalY };
   const nowS = curves[0]?.points.at(-1)?.[0] ?? toS;
   const ends = curves.map((curve) => {
     const [atS = 0, value = 0] = curve.points.at(-1) ?? [];
@@ -143,7 +147,7 @@ function Scene({ canvas, chart, shown: { quantity, target, gapS, curves: all } }
     };
   });
   const past = ends
-    .filter(({ isOver, label }) => isOver && label !== "")
+    .filter(({ isOver, label }) => isOver && label !== "" && bottom - TOP > LABELLED_HEIGHT_MIN)
     .map((end) => ({ ...end, from: end.x - textWidth(end.label) / 2, to: end.x + textWidth(end.label) / 2 }));
   return (
     <g className="search-scene">
@@ -151,18 +155,8 @@ function Scene({ canvas, chart, shown: { quantity, target, gapS, curves: all } }
       <TimeAxis left={MARGIN.left} y={bottom} {...{ right, fromS, toS }} />
       <Marks {...{ chart, xOf, bottom }} width={canvas.width} />
       <FigureGrid {...{ axis, right, target }} unit={quantity.unit} />
-      {ends.toReversed().map(({ points, tone, role, label, x, y }) => (
-        <g key={`${role}${label}${points[0]}`} data-tone={tone}>
-          <path
-            className="search-curve"
-            data-tone={tone}
-            data-dashed={role === "untuned"}
-            d={pathOf(points)}
-          />
-          {role === "baseline" ? null : (
-            <circle className="search-solid" cx={x} cy={y} r={role === "main" ? 4 : 2.5} />
-          )}
-        </g>
+      {ends.toReversed().map((end) => (
+        <Line key={`${end.role}${end.label}${end.points[0]}`} {...end} path={pathOf(end.points)} missed={missed} />
       ))}
       {withoutOverlap(past.toReversed()).map(({ x, y, label }) => (
         <Label key={x} at={{ x, y: y > TOP + 14 ? y - 10 : y + 11 }} size={11} tone="good">
@@ -175,6 +169,31 @@ function Scene({ canvas, chart, shown: { quantity, target, gapS, curves: all } }
         height={canvas.height}
         unit={quantity.unit}
       />
+    </g>
+  );
+}
+
+interface LineProps extends Pick<Curve, "tone" | "role"> {
+  readonly path: string;
+  /** Its end. */
+  readonly x: number;
+  readonly y: number;
+  /** The band in which the objective is missed. */
+  readonly missed: { readonly y: number; readonly height: number } | null;
+}
+
+function Line({ tone, role, path, x, y, missed }: LineProps): ReactNode {
+  const isMain = role === "main";
+  return (
+    <g data-tone={tone}>
+      <path className="search-curve" data-tone={isMain ? "accent" : tone} data-dashed={role === "untuned"} d={path} />
+      {isMain && missed !== null ? (
+        // biome-ignore lint/a11y/noSvgWithoutTitle: it only clips the curve.
+        <svg y={missed.y} height={missed.height}>
+          <path className="search-curve" data-tone="bad" transform={`translate(0 ${-missed.y})`} d={path} />
+        </svg>
+      ) : null}
+      {role === "baseline" ? null : <circle className="search-solid" cx={x} cy={y} r={isMain ? 4 : 2.5} />}
     </g>
   );
 }

@@ -106,5 +106,5 @@ export function differenceText({ quantity, curves }: Curves, nowS: number): stri
   if (tuned === undefined || untuned === undefined) return null;
   const [own, other] = [tuned, untuned].map((value) => figureText(value, quantity.unit));
   const figures = own === other ? `${own} with and without tuning` : `${own} with tuning, ${other} without`;
-  return `Mean of the last ${COMPARED_S} s: ${figures}.`;
+  return `Last ${COMPARED_S} s: ${figures}.`;
 }

@@ -7,7 +7,7 @@ import { isText } from "../../../web/pages/variables/variable-values.ts";
 import { Card } from "../../../web/parts/page.tsx";
 import { ForestPlot } from "../../../web/picture/search/forest-plot.tsx";
 import { placeText } from "../../../web/picture/search/scales.ts";
-import { axesOf, quantityText } from "../../../web/picture/search/search-layout.ts";
+import { axesOf } from "../../../web/picture/search/search-layout.ts";
 import { SearchPlot } from "../../../web/picture/search/search-plot.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
 import type { Tuning } from "../view/tuning.ts";
@@ -58,7 +58,7 @@ export const SearchCard = memo(function SearchCard(props: SearchCardProps): Reac
     </>
   );
   return (
-    <Card title="The search" hint={`${quantityText(search)} against`} action={header}>
+    <Card title="The search" hint={search.quantity.name} action={header}>
       <SearchPlot search={search} draft={isMoved ? place : undefined} onPick={move} />
       {isText(spec) || axis === undefined ? (
         <Button onPress={() => onOverlay({ kind: "form", name: spec.name })}>Type a value of your own</Button>
@@ -70,11 +70,9 @@ export const SearchCard = memo(function SearchCard(props: SearchCardProps): Reac
           onRelease={release}
         />
       )}
-      {evidence ? (
-        <ForestPlot evidence={evidence} />
-      ) : (
-        <p className="search-empty platform-quiet">{NO_TRIAL}</p>
-      )}
+      <div className="search-evidence" data-live={tuning.chart.objective?.source === "live"}>
+        {evidence ? <ForestPlot evidence={evidence} /> : <p className="platform-quiet">{NO_TRIAL}</p>}
+      </div>
       <StatusRow tuning={tuning} drafting={{ ...drafting, send }} />
       {overlay && (
         <SearchMenu {...{ tuning, act, select, overlay, onOverlay, onSuggest }} triggerRef={more} />

@@ -23,8 +23,7 @@ function actionLabel(run: Run, { record: { action, atUs } }: InputNote): string 
   if (spec === undefined) return undefined;
   if (action.kind in VERBS)
     return `you ${VERBS[action.kind]} ${String(fieldOf(action, "value")).slice(0, 12)}`;
-  if (spec.retunes !== undefined)
-    return [spec.title, ...spec.fields.map(({ name }) => fieldOf(action, name))].join(" ");
+  if (spec.retunes === "live") return `traffic ${String(fieldOf(action, spec.fields[0]?.name ?? ""))}/s`;
   if (spec.target !== "variable" && roleOf(action, actions) === "order") return undefined;
   return faultSpansOf(run).find(({ fromUs }) => fromUs === atUs)?.label ?? spec.title;
 }

@@ -15,6 +15,7 @@ import {
   readObjectiveSeries,
   readProposableSettings,
   readTeam,
+  readTuning,
   readVariableValues,
   type VariableReading,
 } from "../../../platform/cluster/index.ts";
@@ -101,11 +102,22 @@ export function createTuningReading(): (run: Run, params: ViewParams) => Tuning 
 /** A past decision gives way to what agents have tried alone since, and to a value that was set in another way. */
 function searchOn(run: Run, inPlay: InPlay): { readonly focus: InPlay; readonly search: SearchData | null } {
   const search = readSearch(run, inPlay);
+  if (search !== null && inPlay.proposal === undefined && inPlay.trial?.pooled === null)
+    return { focus: inPlay, search: withEarlierEvidence(run, inPlay, search) };
   if (search?.candidate == null || inPlay.isRecent) return { focus: inPlay, search };
   const focus = { ...inPlay, trial: undefined, proposal: undefined };
   const present = readSearch(run, focus);
   const isSuperseded = !search.base.isCurrent && present?.base.place[0] !== search.candidate.place[0];
   return isSuperseded || present?.evidence.length ? { focus, search: present } : { focus: inPlay, search };
+}
+
+/** A live trial has no measurements for more than half of its time. Meanwhile those of the trial before it stay. */
+function withEarlierEvidence(run: Run, inPlay: InPlay, search: SearchData): SearchData {
+  const { epoch, study, number = 0 } = inPlay.trial ?? {};
+  const trial = readTuning(run.world.nodes).trials.findLast((one) => one.number < number && one.study === study);
+  const isRelated = trial?.epoch === epoch && trial?.changes.some(({ variable }) => variable === inPlay.variable);
+  const earlier = isRelated && trial?.purpose === "search" && trial.pooled !== null && readSearch(run, { ...inPlay, trial });
+  return earlier ? { ...search, evidence: earlier.evidence } : search;
 }
 
 /** A user's `measure` may throw for a value that no agent has tried. A vote on that value would report it. */

@@ -134,7 +134,7 @@ function Scene({ evidence, canvas }: { readonly evidence: Shown; readonly canvas
         );
       })}
       {pooled === null ? null : <Diamond {...{ pooled, xOf, tone }} y={footY} />}
-      <RowLabels y={footY} name={result} {...{ width, figures, tone }} size={11} />
+      {rows.length === 0 && verdict === "running" ? null : <RowLabels y={footY} name={result} {...{ width, figures, tone }} size={11} />}
     </g>
   );
 }

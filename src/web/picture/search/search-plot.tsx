@@ -138,7 +138,7 @@ interface TriedValueProps {
 }
 
 function TriedValue({
-  layout: { search, right, xOf },
+  layout: { search, right, bottom, xOf },
   axis: { yOf },
   point,
   barWidth,
@@ -155,7 +155,9 @@ function TriedValue({
   // The figures of the two marked values stand on their outer sides.
   const other = xOf(isAt(place, base.place) ? (candidate?.place ?? place) : base.place);
   const isLeft = x > right - 45 || (other > x && other - x < 60 && x > MARGIN.left + 45);
-  const away = (isLeft ? -1 : 1) * Math.max(9, barWidth / 2 + 4);
+  // Other points lie along the line, so the figure stands below it where there is room.
+  const isBelow = barWidth === 0 && y + 17 < bottom;
+  const at = { x: x + (isLeft ? -1 : 1) * (isBelow ? 5 : Math.max(9, barWidth / 2 + 4)), y: isBelow ? y + 11 : y };
   return (
     <g
       className="search-point"
@@ -175,7 +177,7 @@ function TriedValue({
         <Dot at={{ x, y }} {...{ radius, point }} />
       )}
       {hasFigure ? (
-        <Label at={{ x: x + away, y }} anchor={isLeft ? "end" : "start"} size={11} isBold>
+        <Label at={at} anchor={isLeft ? "end" : "start"} size={11} isBold>
           {meanText(search, point)}
         </Label>
       ) : null}
