@@ -234,8 +234,9 @@ describe("step back, undo, redo", () => {
 
   test("what cannot be done cannot be pressed", async () => {
     await show({ nowUs: 0, undo: null, redo: null });
-    for (const name of ["Step back", "Back 100 ms", "No intervention to undo", "No intervention to redo"])
+    for (const name of ["Step back", "Back 100 ms", "No intervention to undo"])
       expect(screen.getByRole("button", { name }).hasAttribute("disabled")).toBe(true);
+    expect(screen.queryByRole("button", { name: /redo/i })).toBeNull();
   });
 
   test("by key, also while the strip has the focus", async () => {
