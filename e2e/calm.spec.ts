@@ -7,6 +7,8 @@ import { advance, openPaused, seek } from "./virtual-time.ts";
 test.use({ viewport: { width: 1440, height: 900 } });
 
 const CONTROLS_MAX = 40;
+/** Five nodes with two agents each, and the clients' node. */
+const NODES_AND_AGENTS = 16;
 
 /** The names of all that can be pressed, dragged or typed in, also if it is disabled. */
 function controlsOf(page: Page): Promise<readonly string[]> {
@@ -22,9 +24,9 @@ function controlsOf(page: Page): Promise<readonly string[]> {
 async function expectCalm(page: Page): Promise<void> {
   const controls = await controlsOf(page);
   expect(controls).toEqual(expect.arrayContaining(["Drawing pad", "3-minute demo", "Roadmap"]));
-  const nodesAndAgents = page.getByRole("button", { name: /^(n\d \w+|agent_\d+,)/ });
-  await expect(nodesAndAgents).toHaveCount(15);
-  expect(controls.length - 15, controls.join(" | ")).toBeLessThanOrEqual(CONTROLS_MAX);
+  const nodesAndAgents = page.getByRole("button", { name: /^(n\d \w+|Clients on n\d|agent_\d+,)/ });
+  await expect(nodesAndAgents).toHaveCount(NODES_AND_AGENTS);
+  expect(controls.length - NODES_AND_AGENTS, controls.join(" | ")).toBeLessThanOrEqual(CONTROLS_MAX);
   const overview = page.getByRole("region", { name: "Overview", exact: true });
   for (const size of [
     { width: 1280, height: 720 },

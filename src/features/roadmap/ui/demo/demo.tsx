@@ -28,11 +28,8 @@ import "./demo.css";
 /** The run stays as it is, on the whole dashboard. */
 function end(): void {
   uiStore.setState(({ display }) => ({ demoOpen: false, display: { ...display, frame: "page" } }));
-  // The top bar is visible again only after the next render. A panel that the visitor has chosen keeps the focus.
-  requestAnimationFrame(() => {
-    if (document.activeElement === document.body)
-      document.querySelector<HTMLElement>(".demo-button")?.focus();
-  });
+  // The top bar is visible again only after the next render.
+  requestAnimationFrame(() => document.querySelector<HTMLElement>(".demo-button")?.focus());
 }
 
 export function Demo(): ReactNode {
