@@ -86,7 +86,7 @@ export function ClusterCard(props: PageProps<"overview"> & { readonly data: Over
           onNode={select}
           {...{ requests, marks, onAgent, selection, playing, drawTimeUs, speed, ground }}
         />
-        <SlowMotionBar {...slowMotion} />
+        <SlowMotionBar {...slowMotion} place={loop === null ? "corners" : told?.episode ? "legend" : "caption"} />
       </div>
       <CutHint {...{ picture, act }} />
     </Card>
@@ -226,11 +226,13 @@ function FaultMenu({
   );
 }
 
-function SlowMotionBar({ skip, setWanted, isWanted }: SlowMotionControls): ReactNode {
+/** `place` is what has room for it: a fault fills the legend, and a decision the caption. */
+function SlowMotionBar(props: SlowMotionControls & { readonly place: "corners" | "caption" | "legend" }): ReactNode {
+  const { skip, setWanted, isWanted, place } = props;
   const speed = useRun((run) => run.slowMotion);
   if (speed == null) return null;
   return (
-    <div className="cluster-pace">
+    <div className="cluster-pace" data-place={place}>
       <span className="cluster-chip">Slow motion {formatSpeed(speed)}</span>
       <Button onPress={skip} hint="Go on at normal speed">
         Skip

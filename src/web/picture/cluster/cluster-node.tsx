@@ -57,7 +57,7 @@ export function ClusterNode({
     isCutOff && status === "up" ? (["warning", "plain"] as const) : (NODE_LOOKS[state] ?? []);
   const isTrial = marks?.trial?.nodes.includes(index) === true && status === "up";
   // Where the picture is about tuning, only the roles that stand out are named.
-  const isPlain = state === "" || (state === "follower" && marks !== undefined && timer === null);
+  const isPlain = state === "" || (state === "follower" && marks !== undefined);
   const isNamed = !isPlain && radius >= (state === "leader" ? LEADER_RADIUS : ROOMY_RADIUS);
   const body = (
     <NodeShape at={ORIGIN} {...{ radius, fill }} tone={tone ?? (isTrial ? "good" : undefined)}>

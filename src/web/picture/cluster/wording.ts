@@ -44,7 +44,7 @@ function namesText([first, ...others]: readonly string[]): string {
 }
 
 function electionNote(
-  { ballot, timer, electedWith, isCutOff }: PictureNode,
+  { ballot, timer, term, electedWith, isCutOff }: PictureNode,
   hasQuorum: boolean,
 ): Note | false {
   if (isCutOff) return note("warning", hasQuorum ? "cut off from majority" : "cut off", "cut off");
@@ -54,7 +54,8 @@ function electionNote(
     const count = `${ballot.granted} of ${ballot.needed}`;
     return note("vote", `${count} ${ballot.isPreVote ? "pre-votes" : "votes"}`, count);
   }
-  if (timer !== null) {
+  // Before the first election nothing is wrong, and the rings are enough.
+  if (timer !== null && term > 0) {
     const left = `${10 * Math.ceil(timer.leftUs / 10_000)} ms`;
     return note("warning", `timeout in ${left}`, left);
   }
