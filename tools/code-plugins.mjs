@@ -81,7 +81,9 @@ const withoutUnusedSucrase = {
   load(id) {
     if (id.endsWith("/sucrase/dist/esm/Options.js")) return "export function validateOptions() {}";
     if (otherTransforms.test(id)) {
-      const names = [...readFileSync(id, "utf8").matchAll(/^export function (\w+)/gm)].map(([, name]) => name);
+      const names = [...readFileSync(id, "utf8").matchAll(/^export function (\w+)/gm)].map(
+        ([, name]) => name,
+      );
       const exported = ["default", ...names].map((name) => `absent as ${name}`).join();
       return `function absent() { throw new Error("The sandbox compiles only TypeScript."); } export { ${exported} };`;
     }

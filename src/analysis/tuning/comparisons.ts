@@ -16,7 +16,12 @@ import {
   type Values,
   type VoteReading,
 } from "../../platform/cluster/index.ts";
-import { needsVote, type Variable, type VariableValue, variableOf } from "../../platform/mabeam/variables/index.ts";
+import {
+  needsVote,
+  type Variable,
+  type VariableValue,
+  variableOf,
+} from "../../platform/mabeam/variables/index.ts";
 import type { Run } from "../run/run.ts";
 
 /** One agent's comparison of a candidate with the value of that moment. */

@@ -134,7 +134,12 @@ function Scene({ canvas, chart, shown: { quantity, target, gapS, curves: all } }
       })
       .join("");
   const goalY = axis.yOf(target ?? 0);
-  const missed = target === null ? null : quantity.isMaximized ? { y: goalY, height: canvas.height } : { y: 0, height: goalY };
+  const missed =
+    target === null
+      ? null
+      : quantity.isMaximized
+        ? { y: goalY, height: canvas.height }
+        : { y: 0, height: goalY };
   const nowS = curves[0]?.points.at(-1)?.[0] ?? toS;
   const ends = curves.map((curve) => {
     const [atS = 0, value = 0] = curve.points.at(-1) ?? [];
@@ -156,7 +161,12 @@ function Scene({ canvas, chart, shown: { quantity, target, gapS, curves: all } }
       <Marks {...{ chart, xOf, bottom }} width={canvas.width} />
       <FigureGrid {...{ axis, right, target }} unit={quantity.unit} />
       {ends.toReversed().map((end) => (
-        <Line key={`${end.role}${end.label}${end.points[0]}`} {...end} path={pathOf(end.points)} missed={missed} />
+        <Line
+          key={`${end.role}${end.label}${end.points[0]}`}
+          {...end}
+          path={pathOf(end.points)}
+          missed={missed}
+        />
       ))}
       {withoutOverlap(past.toReversed()).map(({ x, y, label }) => (
         <Label key={x} at={{ x, y: y > TOP + 14 ? y - 10 : y + 11 }} size={11} tone="good">
@@ -186,7 +196,12 @@ function Line({ tone, role, path, x, y, missed }: LineProps): ReactNode {
   const isMain = role === "main";
   return (
     <g data-tone={tone}>
-      <path className="search-curve" data-tone={isMain ? "accent" : tone} data-dashed={role === "untuned"} d={path} />
+      <path
+        className="search-curve"
+        data-tone={isMain ? "accent" : tone}
+        data-dashed={role === "untuned"}
+        d={path}
+      />
       {isMain && missed !== null ? (
         // biome-ignore lint/a11y/noSvgWithoutTitle: it only clips the curve.
         <svg y={missed.y} height={missed.height}>

@@ -41,8 +41,7 @@ export function readChartMarks(run: Run, name: string, fromUs: number): readonly
     .flatMap(({ variable, version, atUs }): readonly ChartMark[] => {
       const { history, spec } = variableOf(readTeam(nodes), variable) ?? {};
       const entry = history?.find((one) => one.version === version);
-      const isRelated =
-        readSource(nodes, variable) === readSource(nodes, name) && needsVote(spec ?? {});
+      const isRelated = readSource(nodes, variable) === readSource(nodes, name) && needsVote(spec ?? {});
       if (entry === undefined || version === 1 || (variable !== name && !isRelated)) return [];
       const label = `${entry.rollback ? "back" : "set"} to ${String(entry.value).slice(0, 12)}`;
       return [{ atS: atUs / 1_000_000, kind: "change", label: variable === name ? label : "" }];

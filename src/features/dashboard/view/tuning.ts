@@ -114,9 +114,16 @@ function searchOn(run: Run, inPlay: InPlay): { readonly focus: InPlay; readonly 
 /** A live trial has no measurements for more than half of its time. Meanwhile those of the trial before it stay. */
 function withEarlierEvidence(run: Run, inPlay: InPlay, search: SearchData): SearchData {
   const { epoch, study, number = 0 } = inPlay.trial ?? {};
-  const trial = readTuning(run.world.nodes).trials.findLast((one) => one.number < number && one.study === study);
-  const isRelated = trial?.epoch === epoch && trial?.changes.some(({ variable }) => variable === inPlay.variable);
-  const earlier = isRelated && trial?.purpose === "search" && trial.pooled !== null && readSearch(run, { ...inPlay, trial });
+  const trial = readTuning(run.world.nodes).trials.findLast(
+    (one) => one.number < number && one.study === study,
+  );
+  const isRelated =
+    trial?.epoch === epoch && trial?.changes.some(({ variable }) => variable === inPlay.variable);
+  const earlier =
+    isRelated &&
+    trial?.purpose === "search" &&
+    trial.pooled !== null &&
+    readSearch(run, { ...inPlay, trial });
   return earlier ? { ...search, evidence: earlier.evidence } : search;
 }
 

@@ -43,7 +43,8 @@ function pooledText({ quantity, isAdjusted }: Shown, pooled: Effect): string {
 }
 
 function resultText({ verdict, purpose }: Shown): string {
-  if (verdict === null) return purpose === "search" ? "Tried alone, not yet by the team" : "Each agent judges alone";
+  if (verdict === null)
+    return purpose === "search" ? "Tried alone, not yet by the team" : "Each agent judges alone";
   return verdict === "running" ? "Pooled so far" : `Pooled: ${verdictText(verdict, purpose).toLowerCase()}`;
 }
 
@@ -134,7 +135,9 @@ function Scene({ evidence, canvas }: { readonly evidence: Shown; readonly canvas
         );
       })}
       {pooled === null ? null : <Diamond {...{ pooled, xOf, tone }} y={footY} />}
-      {rows.length === 0 && verdict === "running" ? null : <RowLabels y={footY} name={result} {...{ width, figures, tone }} size={11} />}
+      {rows.length === 0 && verdict === "running" ? null : (
+        <RowLabels y={footY} name={result} {...{ width, figures, tone }} size={11} />
+      )}
     </g>
   );
 }

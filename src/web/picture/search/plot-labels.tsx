@@ -90,7 +90,11 @@ export function ValueTicks({
       ? stops.filter((_, at) => at % 16 === 0).map((value) => [value])
       : points.map(({ place }) => place).toReversed();
   const ends = (isNumeric ? [...stops.slice(0, 1), ...stops.slice(-1)] : stops).map((value) => [value]);
-  const ticks = [base.place, ...(candidate ? [candidate.place] : []), ...(points.length > FEW ? [...ends, ...tried] : [...tried, ...ends])].map((place, at) => {
+  const ticks = [
+    base.place,
+    ...(candidate ? [candidate.place] : []),
+    ...(points.length > FEW ? [...ends, ...tried] : [...tried, ...ends]),
+  ].map((place, at) => {
     const text = placeText(place.slice(0, 1));
     const [x, half] = [xOf(place), textWidth(text) / 2 + 2];
     return { place, text, x, from: x - half, to: x + half, isMarked: at <= (candidate ? 1 : 0) };

@@ -19,17 +19,21 @@ const WIDE_RATIO = 50;
 const ZOOM_RATIO = 2_000;
 
 /** `marked` are stops of the axis. With `tried` they are the categories of a text. */
-export function variableAxis(spec: VariableSpec, marked: readonly VariableValue[], tried: readonly VariableValue[]): VariableAxis {
+export function variableAxis(
+  spec: VariableSpec,
+  marked: readonly VariableValue[],
+  tried: readonly VariableValue[],
+): VariableAxis {
   const known = [...marked, ...tried];
   if (spec.type !== "float" && spec.type !== "integer") {
     const stops: readonly VariableValue[] =
       "choices" in spec ? spec.choices : spec.type === "boolean" ? [false, true] : [...new Set(known)];
-    const shareOf = (value: VariableValue): number =>
-      (stops.indexOf(value) + 0.5) / stops.length;
+    const shareOf = (value: VariableValue): number => (stops.indexOf(value) + 0.5) / stops.length;
     return { shareOf, stops, isNumeric: false };
   }
   const { scale, type, metric } = spec;
-  const isLog = scale === "log" || (metric === undefined && spec.min > 0 && spec.max / spec.min >= WIDE_RATIO);
+  const isLog =
+    scale === "log" || (metric === undefined && spec.min > 0 && spec.max / spec.min >= WIDE_RATIO);
   const isZoomed = isLog && spec.max / spec.min > ZOOM_RATIO;
   const powers = known.map((value) => Math.log10(Number(value)));
   const min = isZoomed ? Math.max(spec.min, Number(`1e${Math.floor(Math.min(...powers)) - 1}`)) : spec.min;

@@ -157,7 +157,10 @@ function TriedValue({
   const isLeft = x > right - 45 || (other > x && other - x < 60 && x > MARGIN.left + 45);
   // Other points lie along the line, so the figure stands below it where there is room.
   const isBelow = barWidth === 0 && y + 17 < bottom;
-  const at = { x: x + (isLeft ? -1 : 1) * (isBelow ? 5 : Math.max(9, barWidth / 2 + 4)), y: isBelow ? y + 11 : y };
+  const at = {
+    x: x + (isLeft ? -1 : 1) * (isBelow ? 5 : Math.max(9, barWidth / 2 + 4)),
+    y: isBelow ? y + 11 : y,
+  };
   return (
     <g
       className="search-point"
@@ -272,7 +275,13 @@ function TwoVariables({
   );
 }
 
-function SecondAxis({ layout: { search, axes }, yOf }: { readonly layout: Layout; readonly yOf: (place: Place) => number }): ReactNode {
+function SecondAxis({
+  layout: { search, axes },
+  yOf,
+}: {
+  readonly layout: Layout;
+  readonly yOf: (place: Place) => number;
+}): ReactNode {
   const stops = axes[1]?.stops ?? [];
   return (
     <>
