@@ -55,7 +55,7 @@ export function readInPlay(run: Run, chosen?: string): InPlay | null {
     all.toSorted((a, b) => Number(a.endUs > b.endUs) - Number(a.endUs < b.endUs)).at(-1);
   const shown =
     (cue?.variable === named ? cue?.episode : undefined) ??
-    decisions.find(({ endUs }) => nowUs - endUs < HOLD_US.result) ??
+    decisions.find((one, at) => nowUs - one.endUs < HOLD_US.result && !isReplaced(one, decisions.slice(at + 1))) ??
     last(decisions.filter(({ endUs }) => nowUs - endUs < HOLD_US.decision)) ??
     last(related);
   const variable = shown?.variables.find((name) => names.includes(name)) ?? names[0];
@@ -70,6 +70,11 @@ export function readInPlay(run: Run, chosen?: string): InPlay | null {
     isRecent,
     cueUs: cue?.atUs ?? null,
   };
+}
+
+/** A decision that has ended is no longer worth showing once the next on its variable has begun. */
+function isReplaced({ endUs, variables }: Episode, later: readonly Episode[]): boolean {
+  return endUs < Infinity && later.some((one) => one.variables.some((name) => variables.includes(name)));
 }
 
 /** The variables that agents search, and those that come into play by themselves: not the network's, if a feature has its own. */

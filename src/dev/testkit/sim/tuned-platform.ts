@@ -110,7 +110,7 @@ const worker: Service<Worker> = {
 
 /** `configure work.load = 5` is a surge. With `trialEveryTasks` the agents search for the size themselves. */
 export function workFeature(
-  given: { readonly trialEveryTasks?: number; readonly load?: string } = {},
+  given: Pick<Variables[number], "trialEveryTasks" | "load" | "constraints"> = {},
 ): Feature {
   return defineFeature({
     id: "work",

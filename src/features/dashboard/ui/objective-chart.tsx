@@ -41,7 +41,7 @@ export const ObjectiveChart = memo(function ObjectiveChart(props: ObjectiveChart
   const other = isCompared ? untuned.curves : null;
   const shown = chart.objective
     ? objectiveCurves(chart.objective, props, other)
-    : history && scoreCurves(history, baselines, other);
+    : history && scoreCurves(history, chart, baselines, other);
   if (shown === null) return null;
   const { name, unit } = shown.quantity;
   const title = /^p\d/.test(name) ? name : capitalised(name);

@@ -7,6 +7,7 @@ import { placeText } from "../../../web/picture/search/scales.ts";
 import type { Tone } from "../../../web/picture/tone.ts";
 import type { History } from "../view/assigns.ts";
 import { METRICS } from "../view/messages.ts";
+import type { ObjectiveChartData } from "../view/tuning.ts";
 
 export interface Curve {
   readonly points: readonly CurvePoint[];
@@ -32,10 +33,11 @@ const COMPARED_S = 3;
 
 export function objectiveCurves(
   { id, source, quantity, target, current, trials }: ObjectiveSeries,
-  { variable, value }: { readonly variable: string; readonly value: VariableValue },
+  { variable, value, chart }: { readonly variable: string; readonly value: VariableValue; readonly chart: ObjectiveChartData },
   untuned: UntunedCurves | null,
 ): Curves {
-  const last = current.at(-1)?.[1];
+  const [lastS = 0, last] = current.at(-1) ?? [];
+  const isOutdated = chart.marks.some(({ kind, label, atS }) => kind === "change" && label !== "" && atS > lastS);
   const isMissed = target !== null && last !== undefined && last > target !== quantity.isMaximized;
   const tried = trials.map(({ values, points }): Curve => {
     const own = values[variable];
@@ -49,7 +51,7 @@ export function objectiveCurves(
       {
         points: current,
         tone: isMissed ? "bad" : "accent",
-        label: `current: ${placeText([value])}`,
+        label: isOutdated ? "old value" : `current: ${placeText([value])}`,
         role: "main",
       },
       ...tried,
@@ -60,7 +62,7 @@ export function objectiveCurves(
 
 /** `baselines` are those of `history`, with a table's own. */
 export function scoreCurves(
-  history: History,
+  history: History, { hasDrifted }: ObjectiveChartData,
   baselines: History["baselines"],
   untuned: UntunedCurves | null,
 ): Curves {
@@ -68,7 +70,7 @@ export function scoreCurves(
   const { Agents: agents = [], ...learner } = history.lines;
   const pointsOf = (values: readonly (number | null)[]): readonly CurvePoint[] =>
     values.flatMap((value, at) => (value === null ? [] : [[history.timeS[at] ?? 0, value] as const]));
-  const others = Object.entries({ ...learner, ...baselines })
+  const others = Object.entries({ ...(!hasDrifted && learner), ...baselines })
     // The control stands in for the run without tuning.
     .filter(([label]) => untuned === null || label !== "Control")
     .map(

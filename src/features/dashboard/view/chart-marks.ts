@@ -24,16 +24,19 @@ function actionLabel(run: Run, { record: { action, atUs } }: InputNote): string 
   if (action.kind in VERBS)
     return `you ${VERBS[action.kind]} ${String(fieldOf(action, "value")).slice(0, 12)}`;
   if (spec.retunes === "live") return `traffic ${String(fieldOf(action, spec.fields[0]?.name ?? ""))}/s`;
-  if (spec.target !== "variable" && roleOf(action, actions) === "order") return undefined;
+  if (spec.target !== "variable" && spec.retunes === undefined && roleOf(action, actions) === "order") return undefined;
   return faultSpansOf(run).find(({ fromUs }) => fromUs === atUs)?.label ?? spec.title;
 }
 
 export function readChartMarks(run: Run, name: string, fromUs: number): readonly ChartMark[] {
   const { nodes, scenario } = run.world;
+  const isOfSameSource = (other: string): boolean => readSource(nodes, other) === readSource(nodes, name);
   const actions = run.notes
     .filter(({ number, record }) => number > (scenario.script?.length ?? 0) && record.atUs >= fromUs)
     .flatMap((note): readonly ChartMark[] => {
-      const label = actionLabel(run, note);
+      const { kind, target } = note.record.action;
+      const isUnrelated = run.world.actions.find(kind)?.target === "variable" && !isOfSameSource(target);
+      const label = isUnrelated ? undefined : actionLabel(run, note);
       return label === undefined ? [] : [{ atS: note.record.atUs / 1_000_000, kind: "action", label }];
     });
   const changes = run.scoreboard.activations
@@ -41,7 +44,7 @@ export function readChartMarks(run: Run, name: string, fromUs: number): readonly
     .flatMap(({ variable, version, atUs }): readonly ChartMark[] => {
       const { history, spec } = variableOf(readTeam(nodes), variable) ?? {};
       const entry = history?.find((one) => one.version === version);
-      const isRelated = readSource(nodes, variable) === readSource(nodes, name) && needsVote(spec ?? {});
+      const isRelated = isOfSameSource(variable) && needsVote(spec ?? {});
       if (entry === undefined || version === 1 || (variable !== name && !isRelated)) return [];
       const label = `${entry.rollback ? "back" : "set"} to ${String(entry.value).slice(0, 12)}`;
       return [{ atS: atUs / 1_000_000, kind: "change", label: variable === name ? label : "" }];

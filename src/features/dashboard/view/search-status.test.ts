@@ -39,7 +39,7 @@ test("a frozen variable, an open proposal, a running trial and a lost quorum are
 });
 
 test("a forced value is marked in the chart, and so is its rollback", async () => {
-  const { read } = await open("at 3 s: force size = 90");
+  const { read } = await open("at 3 s: force size = 90", "at 9.2 s: change the handwriting");
   expect(read(3.5).status.text).toBe("You set 90 without a vote. It is on probation: harm rolls it back.");
   const { status, chart } = read(9);
   expect(status).toEqual({
@@ -52,4 +52,5 @@ test("a forced value is marked in the chart, and so is its rollback", async () =
     search: { specs: [{ name: "momentum" }] },
     chart: { objective: null },
   });
+  expect(read(9.5).chart).toMatchObject({ marks: [{ label: "Change the handwriting" }], hasDrifted: true });
 });

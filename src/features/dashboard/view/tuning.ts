@@ -43,13 +43,15 @@ export interface ObjectiveChartData {
   /** Null where it is the models' validation score. */
   readonly objective: ObjectiveSeries | null;
   readonly marks: readonly ChartMark[];
+  /** The data have changed, which the single learner beside the run knows nothing of. */
+  readonly hasDrifted: boolean;
   /** False in a run whose tuning is off already. */
   readonly canCompare: boolean;
 }
 
 export const NETWORK_VARIABLES = ["learning_rate", "momentum", "batch_size", "optimiser", "hidden_units"];
 
-const SPAN_S = { min: 10, max: 30 } as const;
+const SPAN_S = { min: 10, max: 30, beforeAction: 5 } as const;
 
 /**
  * Parameters `variable` and `held`: the one that the user has chosen, and the one whose handle they move, to show in the place
@@ -72,9 +74,7 @@ export function createTuningReading(): (run: Run, params: ViewParams) => Tuning 
     if (request === "") suggestion = null;
     else if (suggestion?.request !== request)
       suggestion = { request, forecast: forecastOrNull(nodes, request.split(" ").slice(1)) };
-    // In half seconds, so that the chart is drawn again only when it has a new point.
-    const toS = Math.max(SPAN_S.min, Math.ceil(nowUs / 500_000) / 2);
-    const fromS = Math.max(0, toS - SPAN_S.max);
+    const spanS = spanOf(nowUs, inPlay.cueUs);
     return {
       variables: variables.map(({ name, spec, value, isLive }) => ({
         name,
@@ -89,14 +89,22 @@ export function createTuningReading(): (run: Run, params: ViewParams) => Tuning 
       isFrozen: variableOf(readTeam(nodes), focus.variable)?.isFrozen === true,
       canForce: hasLoop(parameters),
       chart: {
-        spanS: [fromS, toS],
+        spanS,
         objective: readObjectiveSeries(nodes, focus.variable) ?? null,
-        marks: readChartMarks(run, focus.variable, fromS * 1_000_000),
+        marks: readChartMarks(run, focus.variable, spanS[0] * 1_000_000),
+        hasDrifted: run.notes.some(({ record }) => run.world.actions.find(record.action.kind)?.retunes === "training"),
         canCompare: (parameters as PlatformParameters).tuning === "on",
       },
       suggestion,
     };
   };
+}
+
+/** It begins shortly before the user's action, and moves in half seconds, so that the chart is drawn again only for a new point. */
+function spanOf(nowUs: number, cueUs: number | null): ObjectiveChartData["spanS"] {
+  const nowS = Math.ceil(nowUs / 500_000) / 2;
+  const fromS = Math.max(0, nowS - SPAN_S.max, Math.floor((cueUs ?? 0) / 1_000_000) - SPAN_S.beforeAction);
+  return [fromS, Math.max(nowS, fromS + SPAN_S.min)];
 }
 
 /** A past decision gives way to what agents have tried alone since, and to a value that was set in another way. */

@@ -1,7 +1,7 @@
 /** The evidence of one trial as a forest plot shows it: what each node or agent has measured, and the pooled result. */
 
 import type { Node } from "../../../engine/kernel/index.ts";
-import type { VariableMetric } from "../../mabeam/variables/index.ts";
+import { RELATIVE_COST, type VariableMetric } from "../../mabeam/variables/index.ts";
 import { criteriaOf, type Goal, type Loop } from "../tuning/loop/config.ts";
 import { decisiveGoal, goalText } from "../tuning/loop/goal-text.ts";
 import { ownEstimate } from "../tuning/loop/pool-agents.ts";
@@ -114,10 +114,13 @@ function byNodes(loop: Loop, trial: Trial): Omit<Evidence, "purpose" | "verdict"
 
 function byAgents(nodes: readonly Node[], trial: Trial): Omit<Evidence, "purpose" | "verdict"> {
   const { metric, pooled, agents } = trial;
+  const isRelative = metric.name === RELATIVE_COST.name;
   const isScore = trial.source === "training" && trial.purpose === "probation";
-  const isPercent = isScore && readMetric(nodes) === "accuracy";
+  const isPercent = isScore ? readMetric(nodes) === "accuracy" : isRelative;
   const scale = (isPercent ? 100 : 1) * (metric.isMaximized ? -1 : 1);
-  const effectOf = (baseLoss: number, gain: number, margin: number | null): Effect => ({
+  // Several measures are pooled by the mean of their relative gains, so the figure before is no gain at all.
+  const shownAs = (effect: Effect): Effect => (isRelative ? { ...effect, before: 0, after: -effect.size, size: -effect.size } : effect);
+  const effectOf = (baseLoss: number, gain: number, margin: number | null): Effect => shownAs({
     before: scale * baseLoss + 0,
     after: scale * (baseLoss - gain) + 0,
     size: -scale * gain + 0,
@@ -136,6 +139,7 @@ function byAgents(nodes: readonly Node[], trial: Trial): Omit<Evidence, "purpose
     quantity: {
       ...metric,
       ...(isScore && !isPercent && { name: "R²" }),
+      ...(isRelative && { name: "mean relative gain", isMaximized: true }),
       unit: isPercent ? "%" : "",
       isLog: false,
     },

@@ -8,7 +8,7 @@ import { FEW, type Layout, TOP, toneAt } from "./search-layout.ts";
 
 function legendOf({ points, specs, quantity }: SearchData): readonly string[] {
   const better =
-    specs.length === 2 ? "larger is better" : `${quantity.isMaximized ? "higher" : "lower"} is better`;
+    specs.length === 2 ? "larger dot is better" : `${quantity.isMaximized ? "higher" : "lower"} is better`;
   return [
     ...(points.some(({ isEarlier }) => isEarlier) ? ["grey: earlier conditions"] : []),
     ...(points.some(({ breaksConstraint }) => breaksConstraint) ? ["✕ breaks a limit"] : []),

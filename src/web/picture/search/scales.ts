@@ -83,7 +83,10 @@ export function figureAxis(
   const [least, most] = figures.length === 0 ? [0, 1] : [Math.min(...figures), Math.max(...figures)];
   const isLog = mayBeLog === true && least > 0 && most / least > LOG_RATIO_MIN;
   const scaled = (figure: number): number => (isLog ? Math.log10(Math.max(figure, 1e-9)) : figure);
-  const margin = 0.07 * (scaled(most) - scaled(least) || Math.abs(most) || 1);
+  // Noise must not fill the plot as if it were a change.
+  const spanMin = isLog ? 0 : 0.08 * (Math.abs(most) || 1);
+  const span = scaled(most) - scaled(least);
+  const margin = Math.max(0.07 * span, (spanMin - span) / 2);
   const isFromZero = !isLog && least >= 0 && (mayBeLog === true || least < most / 3);
   const [low, high] = [isFromZero ? 0 : scaled(least) - margin, scaled(most) + margin];
   const yOf = (figure: number): number =>

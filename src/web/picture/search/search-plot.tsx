@@ -259,14 +259,7 @@ function TwoVariables({
         <Link from={at(base.place)} to={at(candidate.place)} tone={TONES[candidate.standing]} hasArrow />
       )}
       {[base.place, ...(candidate ? [candidate.place] : [])].map((place) => (
-        <circle
-          key={String(place)}
-          className="search-ring"
-          data-tone={toneAt(search, place)}
-          cx={xOf(place)}
-          cy={yOf(place)}
-          r={7}
-        />
+        <Ring key={String(place)} {...{ layout, place }} at={at(place)} />
       ))}
       {draft === undefined ? null : (
         <path className="search-draft" d={`M${MARGIN.left} ${yOf(draft)}H${right}`} />
@@ -299,6 +292,21 @@ function SecondAxis({
       <Label at={{ x: MARGIN.left + 4, y: TOP + 8 }} anchor="start" size={11} tone="quiet">
         {`↑ ${search.specs[1]?.name}`}
       </Label>
+    </>
+  );
+}
+
+/** Around the current or the proposed values on a map, with their figure. */
+function Ring({ layout: { search, bottom }, place, at: { x, y } }: { readonly layout: Layout; readonly place: Place; readonly at: Point }): ReactNode {
+  const point = pointAt(search, place);
+  return (
+    <>
+      <circle className="search-ring" data-tone={toneAt(search, place)} cx={x} cy={y} r={7} />
+      {point === undefined ? null : (
+        <Label at={{ x, y: y + (y + 21 < bottom ? 15 : -15) }} size={11} isBold>
+          {meanText(search, point)}
+        </Label>
+      )}
     </>
   );
 }
