@@ -1,6 +1,7 @@
 /** Lists every page, panel, menu and dialog that can be opened on a run, and how to open it, for checks that apply to all. */
 
 import { expect, type Locator, type Page } from "playwright/test";
+import { openTool } from "./frame.ts";
 import { goTo, openPage, waitForRun } from "./page.ts";
 
 export interface Place {
@@ -65,10 +66,13 @@ export const PLATFORM_PLACES: readonly Place[] = [
   platformPage("Events"),
   platformPage("Overview"),
   {
-    name: "Propose a value",
-    open: (page) => page.getByRole("button", { name: "Propose a value" }).click(),
-    sign: (page) => page.getByRole("form", { name: "Propose a value" }),
-    leaveKey: "Shift",
+    name: "Type a value",
+    async open(page) {
+      await page.getByRole("button", { name: /^More for / }).click();
+      await page.getByRole("menuitem", { name: /^Type a value/ }).click();
+    },
+    sign: (page) => page.getByRole("form", { name: /^Propose a value for/ }),
+    leaveKey: "Escape",
   },
   {
     name: "Inspector of an agent",
@@ -104,6 +108,8 @@ const popover = (name: string | RegExp): Place => ({
   leaveKey: "Escape",
 });
 
+const tool = (name: string): Place => ({ ...popover(name), open: (page) => openTool(page, name) });
+
 /** On a narrow screen these menus are merged into one. */
 const menu = (name: string): Place => ({
   name,
@@ -132,8 +138,9 @@ export const OTHER_PLACES: readonly Place[] = [
   panel(/^Measure/, "m"),
   dialog("Help", "?"),
   dialog("Command palette", "Control+k"),
-  ...["Analyse", "Learn", "Share"].map(menu),
-  ...[/^Scenario/, /^Parameters$/, /^Key events/, /^Invariants/, /^Run details$/].map(popover),
+  ...["Course", "Tools", "Share"].map(menu),
+  ...[/^Scenario/, /^Invariants/].map(popover),
+  ...["Parameters", "Key events", "Run details"].map(tool),
   {
     name: "Menu of the stage",
     open: async (page) => {

@@ -1,7 +1,12 @@
 /** Which variable the pages show by themselves, with the trial or the decision that is under way on it. */
 
 import { readSource, readTeam, readTuning, type Source, type Trial } from "../../platform/cluster/index.ts";
-import { isUndecidedOrPending, type Proposal, variableOf } from "../../platform/mabeam/variables/index.ts";
+import {
+  isUndecidedOrPending,
+  needsVote,
+  type Proposal,
+  variableOf,
+} from "../../platform/mabeam/variables/index.ts";
 import type { InputNote } from "../run/input-note.ts";
 import type { Run } from "../run/run.ts";
 
@@ -12,6 +17,8 @@ export interface InPlay {
   /** The proposal's newest trial, or one of the agents' search. */
   readonly trial: Trial | undefined;
   readonly proposal: Proposal | undefined;
+  /** The trial or the proposal is under way, or has only just ended. */
+  readonly isRecent: boolean;
   /** When the user did what has brought it into play; null if the agents did. */
   readonly cueUs: number | null;
 }
@@ -36,8 +43,8 @@ export function readInPlay(run: Run, chosen?: string): InPlay | null {
   const episodes = episodesOf(run);
   const cue = cueOf(run, episodes);
   const named = chosen ?? cue?.variable;
-  const subject = subjectOf(run);
-  const ofSource = subject.filter((name) => readSource(nodes, name) === cue?.source);
+  const { searched, subject } = variablesOf(run);
+  const ofSource = searched.filter((name) => readSource(nodes, name) === cue?.source);
   const names = named !== undefined ? [named] : cue !== undefined && ofSource.length > 0 ? ofSource : subject;
   const fromUs = cue !== undefined && (chosen === undefined || chosen === cue.variable) ? cue.atUs : 0;
   const related = episodes.filter(
@@ -48,27 +55,41 @@ export function readInPlay(run: Run, chosen?: string): InPlay | null {
     all.toSorted((a, b) => Number(a.endUs > b.endUs) - Number(a.endUs < b.endUs)).at(-1);
   const shown =
     (cue?.variable === named ? cue?.episode : undefined) ??
-    decisions.find(({ endUs }) => nowUs - endUs < HOLD_US.result) ??
+    decisions.find((one, at) => nowUs - one.endUs < HOLD_US.result && !isReplaced(one, decisions.slice(at + 1))) ??
     last(decisions.filter(({ endUs }) => nowUs - endUs < HOLD_US.decision)) ??
     last(related);
   const variable = shown?.variables.find((name) => names.includes(name)) ?? names[0];
   if (variable === undefined) return null;
   const { trial, proposal } = shown ?? {};
-  return { variable, source: readSource(nodes, variable), trial, proposal, cueUs: cue?.atUs ?? null };
+  const isRecent = shown !== undefined && (shown === cue?.episode || nowUs - shown.endUs < HOLD_US.decision);
+  return {
+    variable,
+    source: readSource(nodes, variable),
+    trial,
+    proposal,
+    isRecent,
+    cueUs: cue?.atUs ?? null,
+  };
 }
 
-/** The variables that agents search. Where they tune a feature's own, the network's are left out. */
-function subjectOf({ world: { nodes, scenario } }: Run): readonly string[] {
+/** A decision that has ended is no longer worth showing once the next on its variable has begun. */
+function isReplaced({ endUs, variables }: Episode, later: readonly Episode[]): boolean {
+  return endUs < Infinity && later.some((one) => one.variables.some((name) => variables.includes(name)));
+}
+
+/** The variables that agents search, and those that come into play by themselves: not the network's, if a feature has its own. */
+function variablesOf({ world: { nodes, scenario } }: Run): Record<"searched" | "subject", readonly string[]> {
   const team = readTeam(nodes);
   const own = (scenario.features ?? [])
     .flatMap(({ variables = [] }) => variables.map(({ name }) => name))
     .filter((name) => variableOf(team, name)?.spec.metric !== undefined);
-  // A setting that a user has proposed is a variable too, named by its path. One with a conflict rule is written without a vote.
+  // A setting that a user has proposed is a variable too, named by its path.
   const searched = Object.values(team.variables)
     .map(({ spec }) => spec)
-    .filter(({ name, conflictRule }) => !name.includes(".") && conflictRule === undefined)
-    .filter(({ name }) => own.length === 0 || readSource(nodes, name) === "live");
-  return [...new Set([...own, ...searched.map(({ name }) => name)])];
+    .filter((spec) => !spec.name.includes(".") && needsVote(spec))
+    .map(({ name }) => name);
+  const others = searched.filter((name) => own.length === 0 || readSource(nodes, name) === "live");
+  return { searched, subject: [...new Set([...own, ...others])] };
 }
 
 /** Proposals first, each kind oldest first. */
