@@ -86,7 +86,10 @@ export function ClusterCard(props: PageProps<"overview"> & { readonly data: Over
           onNode={select}
           {...{ requests, marks, onAgent, selection, playing, drawTimeUs, speed, ground }}
         />
-        <SlowMotionBar {...slowMotion} place={loop === null ? "corners" : told?.episode ? "legend" : "caption"} />
+        <SlowMotionBar
+          {...slowMotion}
+          place={loop === null ? "corners" : told?.episode ? "legend" : "caption"}
+        />
       </div>
       <CutHint {...{ picture, act }} />
     </Card>
@@ -227,7 +230,9 @@ function FaultMenu({
 }
 
 /** `place` is what has room for it: a fault fills the legend, and a decision the caption. */
-function SlowMotionBar(props: SlowMotionControls & { readonly place: "corners" | "caption" | "legend" }): ReactNode {
+function SlowMotionBar(
+  props: SlowMotionControls & { readonly place: "corners" | "caption" | "legend" },
+): ReactNode {
   const { skip, setWanted, isWanted, place } = props;
   const speed = useRun((run) => run.slowMotion);
   if (speed == null) return null;
