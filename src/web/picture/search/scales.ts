@@ -19,17 +19,21 @@ const WIDE_RATIO = 50;
 const ZOOM_RATIO = 2_000;
 
 /** `marked` are stops of the axis. With `tried` they are the categories of a text. */
-export function variableAxis(spec: VariableSpec, marked: readonly VariableValue[], tried: readonly VariableValue[]): VariableAxis {
+export function variableAxis(
+  spec: VariableSpec,
+  marked: readonly VariableValue[],
+  tried: readonly VariableValue[],
+): VariableAxis {
   const known = [...marked, ...tried];
   if (spec.type !== "float" && spec.type !== "integer") {
     const stops: readonly VariableValue[] =
       "choices" in spec ? spec.choices : spec.type === "boolean" ? [false, true] : [...new Set(known)];
-    const shareOf = (value: VariableValue): number =>
-      (stops.indexOf(value) + 0.5) / stops.length;
+    const shareOf = (value: VariableValue): number => (stops.indexOf(value) + 0.5) / stops.length;
     return { shareOf, stops, isNumeric: false };
   }
   const { scale, type, metric } = spec;
-  const isLog = scale === "log" || (metric === undefined && spec.min > 0 && spec.max / spec.min >= WIDE_RATIO);
+  const isLog =
+    scale === "log" || (metric === undefined && spec.min > 0 && spec.max / spec.min >= WIDE_RATIO);
   const isZoomed = isLog && spec.max / spec.min > ZOOM_RATIO;
   const powers = known.map((value) => Math.log10(Number(value)));
   const min = isZoomed ? Math.max(spec.min, Number(`1e${Math.floor(Math.min(...powers)) - 1}`)) : spec.min;
@@ -79,7 +83,10 @@ export function figureAxis(
   const [least, most] = figures.length === 0 ? [0, 1] : [Math.min(...figures), Math.max(...figures)];
   const isLog = mayBeLog === true && least > 0 && most / least > LOG_RATIO_MIN;
   const scaled = (figure: number): number => (isLog ? Math.log10(Math.max(figure, 1e-9)) : figure);
-  const margin = 0.07 * (scaled(most) - scaled(least) || Math.abs(most) || 1);
+  // Noise must not fill the plot as if it were a change.
+  const spanMin = isLog ? 0 : 0.08 * (Math.abs(most) || 1);
+  const span = scaled(most) - scaled(least);
+  const margin = Math.max(0.07 * span, (spanMin - span) / 2);
   const isFromZero = !isLog && least >= 0 && (mayBeLog === true || least < most / 3);
   const [low, high] = [isFromZero ? 0 : scaled(least) - margin, scaled(most) + margin];
   const yOf = (figure: number): number =>

@@ -157,7 +157,10 @@ function TriedValue({
   const isLeft = x > right - 45 || (other > x && other - x < 60 && x > MARGIN.left + 45);
   // Other points lie along the line, so the figure stands below it where there is room.
   const isBelow = barWidth === 0 && y + 17 < bottom;
-  const at = { x: x + (isLeft ? -1 : 1) * (isBelow ? 5 : Math.max(9, barWidth / 2 + 4)), y: isBelow ? y + 11 : y };
+  const at = {
+    x: x + (isLeft ? -1 : 1) * (isBelow ? 5 : Math.max(9, barWidth / 2 + 4)),
+    y: isBelow ? y + 11 : y,
+  };
   return (
     <g
       className="search-point"
@@ -256,14 +259,7 @@ function TwoVariables({
         <Link from={at(base.place)} to={at(candidate.place)} tone={TONES[candidate.standing]} hasArrow />
       )}
       {[base.place, ...(candidate ? [candidate.place] : [])].map((place) => (
-        <circle
-          key={String(place)}
-          className="search-ring"
-          data-tone={toneAt(search, place)}
-          cx={xOf(place)}
-          cy={yOf(place)}
-          r={7}
-        />
+        <Ring key={String(place)} {...{ layout, place }} at={at(place)} />
       ))}
       {draft === undefined ? null : (
         <path className="search-draft" d={`M${MARGIN.left} ${yOf(draft)}H${right}`} />
@@ -272,7 +268,13 @@ function TwoVariables({
   );
 }
 
-function SecondAxis({ layout: { search, axes }, yOf }: { readonly layout: Layout; readonly yOf: (place: Place) => number }): ReactNode {
+function SecondAxis({
+  layout: { search, axes },
+  yOf,
+}: {
+  readonly layout: Layout;
+  readonly yOf: (place: Place) => number;
+}): ReactNode {
   const stops = axes[1]?.stops ?? [];
   return (
     <>
@@ -290,6 +292,21 @@ function SecondAxis({ layout: { search, axes }, yOf }: { readonly layout: Layout
       <Label at={{ x: MARGIN.left + 4, y: TOP + 8 }} anchor="start" size={11} tone="quiet">
         {`↑ ${search.specs[1]?.name}`}
       </Label>
+    </>
+  );
+}
+
+/** Around the current or the proposed values on a map, with their figure. */
+function Ring({ layout: { search, bottom }, place, at: { x, y } }: { readonly layout: Layout; readonly place: Place; readonly at: Point }): ReactNode {
+  const point = pointAt(search, place);
+  return (
+    <>
+      <circle className="search-ring" data-tone={toneAt(search, place)} cx={x} cy={y} r={7} />
+      {point === undefined ? null : (
+        <Label at={{ x, y: y + (y + 21 < bottom ? 15 : -15) }} size={11} isBold>
+          {meanText(search, point)}
+        </Label>
+      )}
     </>
   );
 }
