@@ -55,7 +55,9 @@ export function readInPlay(run: Run, chosen?: string): InPlay | null {
     all.toSorted((a, b) => Number(a.endUs > b.endUs) - Number(a.endUs < b.endUs)).at(-1);
   const shown =
     (cue?.variable === named ? cue?.episode : undefined) ??
-    decisions.find((one, at) => nowUs - one.endUs < HOLD_US.result && !isReplaced(one, decisions.slice(at + 1))) ??
+    decisions.find(
+      (one, at) => nowUs - one.endUs < HOLD_US.result && !isReplaced(one, decisions.slice(at + 1)),
+    ) ??
     last(decisions.filter(({ endUs }) => nowUs - endUs < HOLD_US.decision)) ??
     last(related);
   const variable = shown?.variables.find((name) => names.includes(name)) ?? names[0];

@@ -33,11 +33,17 @@ const COMPARED_S = 3;
 
 export function objectiveCurves(
   { id, source, quantity, target, current, trials }: ObjectiveSeries,
-  { variable, value, chart }: { readonly variable: string; readonly value: VariableValue; readonly chart: ObjectiveChartData },
+  {
+    variable,
+    value,
+    chart,
+  }: { readonly variable: string; readonly value: VariableValue; readonly chart: ObjectiveChartData },
   untuned: UntunedCurves | null,
 ): Curves {
   const [lastS = 0, last] = current.at(-1) ?? [];
-  const isOutdated = chart.marks.some(({ kind, label, atS }) => kind === "change" && label !== "" && atS > lastS);
+  const isOutdated = chart.marks.some(
+    ({ kind, label, atS }) => kind === "change" && label !== "" && atS > lastS,
+  );
   const isMissed = target !== null && last !== undefined && last > target !== quantity.isMaximized;
   const tried = trials.map(({ values, points }): Curve => {
     const own = values[variable];
@@ -62,7 +68,8 @@ export function objectiveCurves(
 
 /** `baselines` are those of `history`, with a table's own. */
 export function scoreCurves(
-  history: History, { hasDrifted }: ObjectiveChartData,
+  history: History,
+  { hasDrifted }: ObjectiveChartData,
   baselines: History["baselines"],
   untuned: UntunedCurves | null,
 ): Curves {

@@ -51,6 +51,7 @@ export function SearchMenu(props: SearchMenuProps): ReactNode {
   return (
     <Popover {...shared} label={`Type a value of ${name}`} placement="bottom end">
       <div className="search-form">
+        <b className="data">{name}</b>
         <ProposeForm
           variable={formVariable(variable)}
           others={others.map(formVariable)}

@@ -24,7 +24,8 @@ function actionLabel(run: Run, { record: { action, atUs } }: InputNote): string 
   if (action.kind in VERBS)
     return `you ${VERBS[action.kind]} ${String(fieldOf(action, "value")).slice(0, 12)}`;
   if (spec.retunes === "live") return `traffic ${String(fieldOf(action, spec.fields[0]?.name ?? ""))}/s`;
-  if (spec.target !== "variable" && spec.retunes === undefined && roleOf(action, actions) === "order") return undefined;
+  if (spec.target !== "variable" && spec.retunes === undefined && roleOf(action, actions) === "order")
+    return undefined;
   return faultSpansOf(run).find(({ fromUs }) => fromUs === atUs)?.label ?? spec.title;
 }
 

@@ -92,7 +92,9 @@ export function createTuningReading(): (run: Run, params: ViewParams) => Tuning 
         spanS,
         objective: readObjectiveSeries(nodes, focus.variable) ?? null,
         marks: readChartMarks(run, focus.variable, spanS[0] * 1_000_000),
-        hasDrifted: run.notes.some(({ record }) => run.world.actions.find(record.action.kind)?.retunes === "training"),
+        hasDrifted: run.notes.some(
+          ({ record }) => run.world.actions.find(record.action.kind)?.retunes === "training",
+        ),
         canCompare: (parameters as PlatformParameters).tuning === "on",
       },
       suggestion,

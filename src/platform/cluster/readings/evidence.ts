@@ -119,14 +119,16 @@ function byAgents(nodes: readonly Node[], trial: Trial): Omit<Evidence, "purpose
   const isPercent = isScore ? readMetric(nodes) === "accuracy" : isRelative;
   const scale = (isPercent ? 100 : 1) * (metric.isMaximized ? -1 : 1);
   // Several measures are pooled by the mean of their relative gains, so the figure before is no gain at all.
-  const shownAs = (effect: Effect): Effect => (isRelative ? { ...effect, before: 0, after: -effect.size, size: -effect.size } : effect);
-  const effectOf = (baseLoss: number, gain: number, margin: number | null): Effect => shownAs({
-    before: scale * baseLoss + 0,
-    after: scale * (baseLoss - gain) + 0,
-    size: -scale * gain + 0,
-    // A probation of training counts the agents whose models have got worse. It has no intervals.
-    margin: margin === null || isScore ? null : Math.abs(scale) * margin,
-  });
+  const shownAs = (effect: Effect): Effect =>
+    isRelative ? { ...effect, before: 0, after: -effect.size, size: -effect.size } : effect;
+  const effectOf = (baseLoss: number, gain: number, margin: number | null): Effect =>
+    shownAs({
+      before: scale * baseLoss + 0,
+      after: scale * (baseLoss - gain) + 0,
+      size: -scale * gain + 0,
+      // A probation of training counts the agents whose models have got worse. It has no intervals.
+      margin: margin === null || isScore ? null : Math.abs(scale) * margin,
+    });
   const rows = agents.map((one): EvidenceRow => {
     const { gain, error } = ownEstimate(one);
     const effect = effectOf(one.baseLoss, gain, error === null ? null : Z_95 * error);

@@ -297,7 +297,15 @@ function SecondAxis({
 }
 
 /** Around the current or the proposed values on a map, with their figure. */
-function Ring({ layout: { search, bottom }, place, at: { x, y } }: { readonly layout: Layout; readonly place: Place; readonly at: Point }): ReactNode {
+function Ring({
+  layout: { search, bottom },
+  place,
+  at: { x, y },
+}: {
+  readonly layout: Layout;
+  readonly place: Place;
+  readonly at: Point;
+}): ReactNode {
   const point = pointAt(search, place);
   return (
     <>
