@@ -5,7 +5,7 @@ import { Run } from "../../analysis/run/run.ts";
 import { DEFAULT_SCENARIO } from "../../catalog/provided.ts";
 import { scriptedDigits } from "../../dev/testkit/scripted-digits.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
-import { taskOf } from "../../platform/cluster/index.ts";
+import { readAccuracy, taskOf } from "../../platform/cluster/index.ts";
 import { pixelsOf } from "../../platform/drawing.ts";
 import { applyLayers, slanted } from "../../platform/mabeam/learning/index.ts";
 import { largestOf } from "./model/measurement.ts";
@@ -37,14 +37,14 @@ test("after 20 s the landing page reads 95 of 100 drawings, and a changed handwr
   const options = optionsFor(DEFAULT_SCENARIO.id, 42, DEFAULT_SCENARIO.preset);
   const run = new Run({ ...options, checks: false, isLean: true });
   run.advance(20_000_000, Number.POSITIVE_INFINITY);
-  const { layers, metrics } = run.world.scenario.trainedModel(run.world.nodes, run.world).value;
+  const { layers } = run.world.scenario.trainedModel(run.world.nodes, run.world).value;
   const read = (features) => largestOf(applyLayers(layers, features));
   const misread = DRAWINGS.flatMap(({ digit, strokes }, index) => {
     const answer = read(pixelsOf(strokes).map((pixel) => pixel / 16));
     return answer === digit ? [] : `drawing ${index}: ${digit} as ${answer}`;
   });
   expect(misread.length, misread.join("\n")).toBeLessThanOrEqual(5);
-  expect(metrics.validation_accuracy).toBeGreaterThan(0.96);
+  expect(readAccuracy(run.world.nodes).accuracy.mean).toBeGreaterThan(0.96);
   const { features, labels } = slanted(taskOf(run.world.nodes[0]).heldOut);
   const right = labels.filter((label, row) => read(features.subarray(64 * row, 64 * row + 64)) === label);
   expect(right.length / labels.length).toBeLessThan(0.6);

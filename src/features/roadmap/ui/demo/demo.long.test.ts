@@ -64,16 +64,6 @@ test.each(testSeeds([LEFT_ALONE]))(
     const demo = await openDemo();
     const { seen, seconds, digit } = await watchDemo(demo, seed);
     const said = (id) => [...new Set(seen[id].captions)].join("\n");
-    if (process.env.SHOW)
-      console.log(
-        seconds,
-        Object.entries(seen)
-          .map(
-            ([id, o]) =>
-              `${id} ${o.captions.length / 2}s t=${o.facts.nowUs / 1e6}\n  ${[...new Set(o.captions.filter((c, i, a) => c.replace(/[\d,.]/g, "") !== a[i + 1]?.replace(/[\d,.]/g, "")))].join("\n  ")}`,
-          )
-          .join("\n"),
-      );
     expect(Object.keys(seen)).toEqual(SCENES.map(({ id }) => id));
     expect(seconds).toBeGreaterThan(seed === LEFT_ALONE ? 165 : 90);
     expect(seconds).toBeLessThan(205);
@@ -130,4 +120,6 @@ test.each(testSeeds([LEFT_ALONE]))(
     expect((await demo.tick())[1].episode.vote.state).toBe("open");
     expect(demo.director.progress.getState().isAutomatic).toBe(false);
   },
+  // It only ends a test that hangs.
+  600_000,
 );
