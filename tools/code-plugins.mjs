@@ -38,10 +38,15 @@ const viewsOfBuiltInScenarios = [
   "auctions",
   "backpressure",
   "own-tree",
+  "parallel-search",
   "pbft",
   "rate-limiting",
   "replication",
+  "studies",
 ];
+
+/** The loaders of two more such views, in features that also have views for any scenario. */
+const loadersOfBuiltInViews = /^.*import\("\.\/(fencing|client-history)-view\.ts"\).*$/m;
 
 /**
  * A sandbox runs only the scenario of the user's file, so the built-in scenarios and lessons stay out of its script.
@@ -53,6 +58,7 @@ const withoutBuiltInScenarios = {
   load(id) {
     if (id.endsWith("/view/index.ts") && viewsOfBuiltInScenarios.includes(topicOf(id) ?? ""))
       return "export const VIEWS = {};";
+    if (id.endsWith("/view/index.ts")) return readFileSync(id, "utf8").replace(loadersOfBuiltInViews, "");
     // The roadmap's jobs always run the built-in platform, and so in ordinary workers.
     if (id.endsWith("/src/features/roadmap/jobs.ts")) return "export const JOB_RUNNER = undefined;";
     const name = builtInLoaders.get(id.split("/src/catalog/generated/")[1] ?? "");
@@ -60,9 +66,13 @@ const withoutBuiltInScenarios = {
   },
 };
 
+/** Modules that run only with other transforms than the loader's "typescript" and "imports". */
+const otherTransforms =
+  /\/sucrase\/dist\/esm\/(parser\/plugins\/flow|transformers\/(ESMImport|Flow|JSX|JestHoist|OptionalChainingNullish|React\w+)Transformer)\.js$/;
+
 /**
- * Two parts of sucrase that the loader does not need: source maps, and the schema that validates options. The loader's
- * options are constants, which the command line's tests put through that validation.
+ * The parts of sucrase that the loader does not need: other transforms, source maps, and the schema that validates options. The
+ * loader's options are constants, which the command line's tests put through that validation.
  *
  * @type {import("vite").Plugin}
  */
@@ -70,6 +80,13 @@ const withoutUnusedSucrase = {
   name: "without-unused-sucrase",
   load(id) {
     if (id.endsWith("/sucrase/dist/esm/Options.js")) return "export function validateOptions() {}";
+    if (otherTransforms.test(id)) {
+      const names = [...readFileSync(id, "utf8").matchAll(/^export function (\w+)/gm)].map(
+        ([, name]) => name,
+      );
+      const exported = ["default", ...names].map((name) => `absent as ${name}`).join();
+      return `function absent() { throw new Error("The sandbox compiles only TypeScript."); } export { ${exported} };`;
+    }
     if (!id.endsWith("/sucrase/dist/esm/computeSourceMap.js")) return undefined;
     return 'export default function () { throw new Error("The sandbox makes no source maps."); }';
   },

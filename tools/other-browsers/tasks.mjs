@@ -63,17 +63,19 @@ export const TASKS = {
     await tab.clickButton("3-minute demo");
     await tab.waitForText(".demo-caption", /Draw one digit/);
     await tab.clickButton("Sample");
-    for (const caption of [/reads it as \d/, /./, /crashed.*Predictions keep coming/, /10 of 10 agents/]) {
-      await tab.press(KEYS.pageDown);
-      await tab.waitForText(".demo-caption", caption);
-    }
-    await tab.press(KEYS.pageDown);
-    await tab.waitForText(".demo-replay .topic-outcome", /stage 0 they stay dead; at stage 4 they restart/);
+    await tab.waitForText(".demo-caption", /reads it as \d/);
+    await tab.clickButton("Take over");
+    // Each press is one scene, and the last is the comparison of failover.
+    for (let scene = 0; scene < 13; scene++) await tab.press(KEYS.pageDown);
+    await tab.waitForText(
+      ".demo-replay .topic-outcome",
+      /without failover they stay dead; with failover they restart/,
+    );
   },
 
   async editor(tab) {
     await tab.open(PAUSED);
-    await tab.clickButton("Edit code");
+    await openEditor(tab);
     await tab.waitForText(".editor", /No type errors/);
     await runAndCompareWithNode(tab, "examples/gen-server.ts");
     await replaceCode(tab, 'export const count: number = "one";');
@@ -82,7 +84,7 @@ export const TASKS = {
 
   async elixir(tab) {
     await tab.open(PAUSED);
-    await tab.clickButton("Edit code");
+    await openEditor(tab);
     await tab.click(`//option[contains(@value, "supervised-app")]`);
     await tab.waitForText(".cm-content", /defmodule/);
     await runAndCompareWithNode(tab, "examples/supervised-app.ex");
@@ -101,6 +103,12 @@ export const TASKS = {
     await tab.waitForText(".lab-footer", /Score 100 of 100/);
   },
 };
+
+/** @type {(tab: Tab) => Promise<void>} */
+async function openEditor(tab) {
+  await tab.clickButton("Tools");
+  await tab.click(`//*[@role="menuitem"][contains(., "Edit code")]`);
+}
 
 /** @type {(tab: Tab, us: number) => Promise<void>} */
 async function seek(tab, us) {

@@ -37,6 +37,18 @@ export type FieldValues<Name extends EventName> = {
   readonly [Field in FieldOf<DomainEvent<Name>> | "node"]?: string | number;
 };
 
+/** The events of this name that have these values. */
+export interface EventPattern {
+  readonly name: EventName;
+  readonly data: Readonly<Record<string, string | number>>;
+}
+
+export function matches(event: AnyEvent, { name, data }: EventPattern): boolean {
+  if (event.name !== name) return false;
+  const fields = new Map(Object.entries(event.data ?? {}));
+  return Object.entries(data).every(([key, value]) => fields.get(key) === value);
+}
+
 /** A table with entries for some of the declared events. */
 export type ByEvent<Value> = { readonly [Name in EventName]?: Value };
 

@@ -234,8 +234,9 @@ describe("step back, undo, redo", () => {
 
   test("what cannot be done cannot be pressed", async () => {
     await show({ nowUs: 0, undo: null, redo: null });
-    for (const name of ["Step back", "Back 100 ms", "No intervention to undo", "No intervention to redo"])
+    for (const name of ["Step back", "Back 100 ms", "No intervention to undo"])
       expect(screen.getByRole("button", { name }).hasAttribute("disabled")).toBe(true);
+    expect(screen.queryByRole("button", { name: /redo/i })).toBeNull();
   });
 
   test("by key, also while the strip has the focus", async () => {
@@ -268,6 +269,8 @@ test("a held key waits for its answer, so that letting go of it stops at once", 
 describe("the list of moments", () => {
   async function open() {
     vi.useRealTimers();
+    // Without the Tools menu, the list has a button in the bar.
+    uiStore.setState(({ display }) => ({ display: { ...display, hide: ["tools"] } }));
     const calls = await show();
     fireEvent.click(screen.getByRole("button", { name: "Key events: 2" }));
     return { calls, list: await screen.findByRole("list", { name: "Key events, oldest first" }, PATIENT) };

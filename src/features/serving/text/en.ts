@@ -1,22 +1,27 @@
 /** English sentences for the events of this feature. */
 
+import type { Term } from "../../../engine/kernel/index.ts";
 import type { MessagesFor } from "../../../engine/world/messages.ts";
 import { TUNING_MESSAGES } from "../../../platform/cluster/index.ts";
 import { TOLERANCE } from "../model/canary-analysis.ts";
 import type { REQUEST_EVENTS, SERVING_EVENTS } from "../model/events.ts";
-import { FAILURE_PENALTY_US, METRICS } from "../model/metrics.ts";
+import { FAILURE_PENALTY_US } from "../model/metrics.ts";
 import { BY_USER } from "../model/registry.ts";
 
 /** A percentile is read from a histogram, so the penalty comes out slightly lower. */
 const PENALTY_MS_MIN = (0.98 * FAILURE_PENALTY_US) / 1_000;
 
-/** A trial's result with the constraint on failures in words, and with the penalty explained. */
+/** A trial's result with the penalty for failures explained. */
 function plainResult(result: string): string {
-  const constraint = `${METRICS.failed.id} per ${METRICS.responseMs.id}`;
   const latenciesMs = /p95 latency \(ms\) is ([\d.]+), against ([\d.]+)/.exec(result)?.slice(1) ?? [];
   const isPenalty = latenciesMs.some((ms) => Number(ms) >= PENALTY_MS_MIN);
   const note = isPenalty ? ` (a failed request counts as ${FAILURE_PENALTY_US / 1_000_000} s)` : "";
-  return `${result.replace(constraint, "the share of failed requests")}${note}`;
+  return `${result}${note}`;
+}
+
+/** A version is not judged by the wait in the queue, so its "late responses" can be 0% while the clients' are not. */
+function verdictFields(version: Term, reason: Term): Readonly<Record<string, Term>> {
+  return { version, reason: String(reason).replace("late responses", "slow inference") };
 }
 
 export const en = {
@@ -29,13 +34,18 @@ export const en = {
     "Model version {version} from {source} is the canary, with {percent}% of the requests.",
   "serving.promoted": {
     importance: 2,
+    fields: ({ data }) => verdictFields(data.version, data.reason),
     operator: {
       by: "reason",
       cases: { [BY_USER]: "Model version {version} was promoted: {reason}." },
       otherwise: `Model version {version} was promoted: {reason}. The tolerance is at most ${100 * TOLERANCE} percentage points.`,
     },
   },
-  "serving.rolled_back": { operator: "Model version {version} was rolled back: {reason}.", importance: 3 },
+  "serving.rolled_back": {
+    operator: "Model version {version} was rolled back: {reason}.",
+    importance: 3,
+    fields: ({ data }) => verdictFields(data.version, data.reason),
+  },
   "serving.rescored":
     "The data have changed: model version {version} now has a validation accuracy of {percent}%.",
   "serving.labelled": "The agents now also train on your example, with the label {label}.",
