@@ -224,12 +224,12 @@ function dipOf(events: readonly DomainEvent[], fromUs: number): Dip | null {
     scores.set(event.data.agent, Number(event.data.accuracy));
     const now = sumBy([...scores.values()], (score) => score) / scores.size;
     if (dip === null || event.atUs < fromUs) {
-      dip = { before: now, lowest: now, now, fell: null, recovered: null };
+      dip = { before: now, lowest: now, lowestUs: event.atUs, now, fell: null, recovered: null };
       continue;
     }
-    const { before, lowest, fell, recovered }: Dip = dip;
+    const { before, lowest, lowestUs, fell, recovered }: Dip = dip;
     dip = {
-      ...{ before, now, lowest: Math.min(lowest, now) },
+      ...{ before, now, lowest: Math.min(lowest, now), lowestUs: now < lowest ? event.atUs : lowestUs },
       fell: fell ?? (before - now > DIP.fall ? momentOf(event) : null),
       recovered: recovered ?? (fell && before - now < DIP.recovery ? momentOf(event) : null),
     };

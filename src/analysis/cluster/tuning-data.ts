@@ -61,6 +61,7 @@ export interface VoteData extends ChangeData, Pick<ProposalReading, "state" | "f
 export interface Dip {
   readonly before: number;
   readonly lowest: number;
+  readonly lowestUs: number;
   readonly now: number;
   readonly fell: Moment | null;
   readonly recovered: Moment | null;

@@ -53,8 +53,10 @@ export function readInPlay(run: Run, chosen?: string): InPlay | null {
   const decisions = related.filter(({ proposal }) => proposal !== undefined);
   const last = (all: readonly Episode[]) =>
     all.toSorted((a, b) => Number(a.endUs > b.endUs) - Number(a.endUs < b.endUs)).at(-1);
+  const own = cue?.variable === named ? cue?.episode : undefined;
+  const isOwnOver = own !== undefined && nowUs - own.endUs > HOLD_US.decision && decisions.at(-1) !== own;
   const shown =
-    (cue?.variable === named ? cue?.episode : undefined) ??
+    (isOwnOver ? undefined : own) ??
     decisions.find(
       (one, at) => nowUs - one.endUs < HOLD_US.result && !isReplaced(one, decisions.slice(at + 1)),
     ) ??

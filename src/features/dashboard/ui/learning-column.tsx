@@ -35,6 +35,7 @@ export function LearningColumn(props: PageProps<"overview"> & { readonly data: O
           <ObjectiveChart
             chart={tuning.chart}
             history={tuning.chart.objective === null ? history : null}
+            dip={props.data.loop?.requested?.dip ?? null}
             variable={variable ?? ""}
             value={tuning.variables.find(({ name }) => name === variable)?.value ?? ""}
             isCompared={params["untuned"] === true}

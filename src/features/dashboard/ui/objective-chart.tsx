@@ -1,5 +1,6 @@
 /** The objective of the variable in play over the last half minute, with the user's actions and the run without tuning. */
 import { memo, type ReactNode, useEffect } from "react";
+import type { Dip } from "../../../analysis/cluster/tuning-data.ts";
 import { figureText } from "../../../analysis/tuning/wording.ts";
 import type { CurvePoint } from "../../../platform/cluster/index.ts";
 import type { VariableValue } from "../../../platform/mabeam/variables/index.ts";
@@ -21,6 +22,7 @@ interface ObjectiveChartProps {
   readonly chart: ObjectiveChartData;
   /** Present where the objective is the validation score. */
   readonly history: History | null;
+  readonly dip: Dip | null;
   readonly variable: string;
   readonly value: VariableValue;
   readonly isCompared: boolean;
@@ -41,7 +43,7 @@ export const ObjectiveChart = memo(function ObjectiveChart(props: ObjectiveChart
   const other = isCompared ? untuned.curves : null;
   const shown = chart.objective
     ? objectiveCurves(chart.objective, props, other)
-    : history && scoreCurves(history, chart, baselines, other);
+    : history && scoreCurves(history, props, baselines, other);
   if (shown === null) return null;
   const { name, unit } = shown.quantity;
   const title = /^p\d/.test(name) ? name : capitalised(name);

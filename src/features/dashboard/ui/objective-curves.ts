@@ -1,4 +1,5 @@
 /** The curves of the objective's chart, and the sentence that compares them with the run without tuning. */
+import type { Dip } from "../../../analysis/cluster/tuning-data.ts";
 import { figureText } from "../../../analysis/tuning/wording.ts";
 import type { UntunedCurves } from "../../../host/compare-protocol.ts";
 import type { CurvePoint, ObjectiveSeries, Quantity } from "../../../platform/cluster/index.ts";
@@ -69,7 +70,7 @@ export function objectiveCurves(
 /** `baselines` are those of `history`, with a table's own. */
 export function scoreCurves(
   history: History,
-  { hasDrifted }: ObjectiveChartData,
+  { chart: { hasDrifted }, dip }: { readonly chart: ObjectiveChartData; readonly dip: Dip | null },
   baselines: History["baselines"],
   untuned: UntunedCurves | null,
 ): Curves {
@@ -88,13 +89,16 @@ export function scoreCurves(
         role: "baseline",
       }),
     );
+  // The lowest score after a change of the data lies between two samples.
+  const lowest = dip?.fell ? [[dip.lowestUs / 1_000_000, scale * dip.lowest] as const] : [];
+  const own = [...pointsOf(agents), ...lowest].sort((a, b) => a[0] - b[0]);
   const score = untuned?.score.map(([atS, value]) => [atS, scale * value] as const);
   return {
     quantity: { name: `validation ${name}`, unit, isMaximized: true, isLog: false },
     target: null,
     gapS: Infinity,
     curves: [
-      { points: pointsOf(agents), tone: "accent", label: "the agents", role: "main" },
+      { points: own, tone: "accent", label: "the agents", role: "main" },
       ...others,
       ...(score ? [{ ...UNTUNED, points: score }] : []),
     ],

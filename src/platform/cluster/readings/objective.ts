@@ -1,5 +1,6 @@
 /** The objective of a live or a measured variable over time. */
 
+import { memoizeByObject } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import { sumBy } from "../../../engine/numeric/index.ts";
 import { variableOf } from "../../mabeam/variables/index.ts";
@@ -60,6 +61,8 @@ function ofStudy(nodes: readonly Node[], loop: Loop, study: LiveStudy): Objectiv
   const { objective: goal, id, target, variables } = study;
   const names = Object.keys(readTeam(nodes).variables).filter((name) => sourceOf(loop, name) === "live");
   const differing = (a: Values, b: Values): readonly string[] => names.filter((name) => a[name] !== b[name]);
+  // A node's windows share their point until a value changes.
+  const keyOf = memoizeByObject((point: Values) => JSON.stringify(names.map((name) => point[name])));
   const meanOf = (windows: readonly Window[], atS: number): readonly CurvePoint[] => {
     const losses = windows.flatMap(({ values }) => values[goal.key] ?? []).map((one) => lossOf(goal, one));
     return losses.length === 0 ? [] : [[atS, figureOf(goal, sumBy(losses, (one) => one) / losses.length)]];
@@ -69,11 +72,12 @@ function ofStudy(nodes: readonly Node[], loop: Loop, study: LiveStudy): Objectiv
   let usual: Values = {};
   for (const [atS, windows] of inRounds(readFacts<Window>(nodes, WINDOW_LOG))) {
     const on = (point: Values): readonly Window[] =>
-      windows.filter((one) => differing(one.point, point).length === 0);
+      windows.filter((one) => keyOf(one.point) === keyOf(point));
     // Of two equal halves, the one that has kept its values is the current one.
-    for (const { point } of windows) if (on(point).length > on(usual).length) usual = point;
+    for (const { point } of windows)
+      if (keyOf(point) !== keyOf(usual) && on(point).length > on(usual).length) usual = point;
     current.push(...meanOf(on(usual), atS));
-    const other = windows.find(({ point }) => differing(point, usual).length > 0)?.point;
+    const other = windows.find(({ point }) => keyOf(point) !== keyOf(usual))?.point;
     if (other === undefined) continue;
     const values = Object.fromEntries(differing(other, usual).map((name) => [name, other[name] ?? ""]));
     const last = trials.at(-1);
