@@ -3,7 +3,7 @@
 import { expect, type Page, test } from "playwright/test";
 import { openTool } from "./frame.ts";
 import { goTo, inPage, openDetails, waitForRun } from "./page.ts";
-import { openPaused, seek } from "./virtual-time.ts";
+import { advanceUntil, openPaused, seek } from "./virtual-time.ts";
 
 async function runTemplate(page: Page, fileName: string): Promise<void> {
   await openPaused(page, "#/run/supervision-basics?t=0.1");
@@ -84,4 +84,15 @@ test("agents tune an Elixir GenServer, and the Decisions page lists its trials",
   await expect(page.getByRole("region", { name: "Trials" }).first()).toContainText(
     /cache_ttl_ms \d+ → \d+Betterhit rate [\d.]+% → [\d.]+% \([\d.]+% ± [\d.]+% better\)Searchn\d, n\d/,
   );
+});
+
+test("a proposal for a measured variable of one's own is told and drawn on the Overview", async ({ page }) => {
+  await runTemplate(page, "own-variable.ts");
+  await seek(page, 2);
+  await goTo(page, "Overview");
+  await inPage(page, 'session.act({ kind: "propose", target: "cache_ttl_ms", value: 123 })');
+  const cluster = page.getByRole("region", { name: "Cluster", exact: true });
+  await advanceUntil(cluster.locator('[data-step="vote"]'), { text: /Vote (won|lost)|No decision/ });
+  await expect(cluster).toContainText(/You proposed it.*123.*cache_ttl_msjudged by/);
+  await expect(page.locator(".headline-outcome")).toContainText("You proposed cache_ttl_ms");
 });

@@ -44,7 +44,7 @@ export function ClusterCaption({ loop, told, clients }: CaptionProps): ReactNode
           usualScore={episode?.dip?.before}
         />
       ) : (
-        trial && <Compared {...{ trial, clients }} />
+        trial && <Compared {...{ trial, clients }} isReplaced={vote !== null && isAccepted(vote)} />
       )}
       {vote !== null && !isForced(vote) ? (
         <Tally vote={vote} isNamed={showsDigits || trial === null} />
@@ -80,20 +80,20 @@ function Handwriting({ digits, servedScore, usualScore = 0 }: HandwritingProps):
   );
 }
 
-function Compared({
-  trial,
-  clients,
-}: {
+interface ComparedProps extends Pick<CaptionProps, "clients"> {
   readonly trial: TrialData;
-  readonly clients: PictureClients | undefined;
-}): ReactNode {
+  /** Whether the candidate has become the agreed value. */
+  readonly isReplaced: boolean;
+}
+
+function Compared({ trial, clients, isReplaced }: ComparedProps): ReactNode {
   const compared = comparisonOf(trial, clients);
   const { purpose, leased, verdict } = trial;
   const isWatch = purpose === "probation" || purpose === "holdback";
   const where = leased.length > 0 ? ` on ${nodeList(leased)}` : "";
   const [old, next] = isWatch
     ? [purpose === "holdback" ? `old value${where}` : "before", "new value"]
-    : ["current", `trial${where}`];
+    : [isReplaced ? "before" : "current", `trial${where}`];
   const isBad =
     verdict === "harmful" ||
     verdict === "worse" ||

@@ -40,12 +40,12 @@ function causeOf({ cause }: Figures["health"]): string | undefined {
   return cause?.replace(/^request \w+ objective missed.*/, "objective missed");
 }
 
-function latencyTile({ p95Ms, objectiveMs }: PictureClients): Stat {
+function latencyTile({ p95Ms, objectiveMs, failed }: PictureClients): Stat {
   const isLate = p95Ms !== null && p95Ms > objectiveMs;
   return {
     label: "p95 latency",
     value: p95Ms === null ? "–" : `${formatCount(Math.round(p95Ms))}\u00a0ms`,
-    detail: `${isLate ? "over" : "objective"} ${objectiveMs} ms`,
+    detail: failed > 0 ? "of the answered" : `${isLate ? "over" : "objective"} ${objectiveMs} ms`,
     hint: "95% of the answers that the clients got in the last second came within this time",
     tone: isLate ? "bad" : undefined,
   };

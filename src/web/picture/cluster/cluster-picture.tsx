@@ -140,7 +140,11 @@ function legendOf(
       "measurements, pooled by the leader",
       <g data-tone="neutral">{MEASUREMENT}</g>,
     ),
-    entry(marks?.isVoting === true, "vote on its way", <g data-tone="vote">{VOTE_REQUEST}</g>),
+    entry(
+      marks?.isVoting === true && leader !== null,
+      "vote on its way",
+      <g data-tone="vote">{VOTE_REQUEST}</g>,
+    ),
     entry(
       marks?.votes.some(({ stage }) => stage === "counted") === true,
       "vote counted",

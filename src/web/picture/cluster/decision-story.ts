@@ -41,6 +41,7 @@ export function decisionStory(episode: Episode, situation: Situation): Story {
   // A vote that is lost after a drift is followed by others, and the story goes on until accuracy is back.
   const isRecovering = standing.phase === null && dip !== null && isHarmed;
   const now = isStuck ? "No majority of the nodes is left, so nothing can be decided." : standing.text;
+  const isStillMissed = standing.tone === "good" && missed?.isFiring === true;
   const isVoting = standing.phase === "deciding" && episode.vote?.state === "open";
   return {
     ...standing,
@@ -50,7 +51,7 @@ export function decisionStory(episode: Episode, situation: Situation): Story {
     steps: steps
       .filter(({ atUs }) => atUs !== null || standing.phase !== null || isRecovering)
       .map((one) => (one.id === "vote" && isVoting ? { ...one, atUs: votingSince(episode) } : one)),
-    text: `${causeText(episode, situation)} ${now}`.trim(),
+    text: `${causeText(episode, situation)} ${now}${isStillMissed ? " An objective's alert is firing, and the search goes on." : ""}`.trim(),
     tone: isStuck ? "bad" : isHarmed ? "warning" : standing.tone,
     phase: isRecovering ? "watching" : standing.phase,
   };

@@ -105,12 +105,12 @@ function Lane(props: LanesProps & { readonly index: number }): ReactNode {
   );
 }
 
-/** Squares in columns that fill from the right. They are one path, so that a request costs no element. */
-function cells(count: number, rows: number, side: number, right: number): string {
-  const size = (0.8 * side).toFixed(1);
+/** Cells in columns that fill from the right. They are one path, so that a request costs no element. */
+function cells(count: number, rows: number, side: number, right: number, stepX = side): string {
+  const [across, down] = [(0.8 * stepX).toFixed(1), (0.8 * side).toFixed(1)];
   return Array.from({ length: count }, (_, at) => {
-    const [x, y] = [right - (Math.floor(at / rows) + 0.9) * side, ((at % rows) - rows / 2 + 0.1) * side];
-    return `M${x.toFixed(1)} ${y.toFixed(1)}h${size}v${size}h-${size}z`;
+    const [x, y] = [right - (Math.floor(at / rows) + 0.9) * stepX, ((at % rows) - rows / 2 + 0.1) * side];
+    return `M${x.toFixed(1)} ${y.toFixed(1)}h${across}v${down}h-${across}z`;
   }).join("");
 }
 
@@ -125,10 +125,10 @@ function Queue({ queue, height, lanes: { left, width, pitch, isNarrow }, isTrial
   const { waiting, capacity, batchSize, p95Ms, failedShare } = queue;
   const room = Math.max(waiting, capacity);
   const rows = Math.max(1, Math.round(Math.sqrt((room * (height - 4)) / (width - 6))));
-  const side = Math.min((height - 4) / rows, (width - 6) / Math.ceil(room / rows));
+  const stepX = (width - 6) / Math.ceil(room / rows);
   const isLong = waiting > 3 * batchSize + 2;
   const trouble: Tone | undefined =
-    failedShare > 0 && waiting >= batchSize ? "bad" : isLong ? "warning" : undefined;
+    failedShare > 0 && waiting > 2 * batchSize ? "bad" : isLong ? "warning" : undefined;
   const result =
     failedShare > 0
       ? `${percentOf(Math.max(0.01, failedShare))} fail`
@@ -140,7 +140,7 @@ function Queue({ queue, height, lanes: { left, width, pitch, isNarrow }, isTrial
       <path
         className="cluster-cells"
         data-tone={trouble ?? (isTrial ? "good" : "accent")}
-        d={cells(waiting, rows, side, left + width - 3)}
+        d={cells(waiting, rows, (height - 4) / rows, left + width - 3, stepX)}
       />
       {pitch < PITCH.below || (p95Ms === null && failedShare === 0) ? null : (
         <>

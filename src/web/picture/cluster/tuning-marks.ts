@@ -66,7 +66,7 @@ export function marksOf(picture: ClusterPictureData, loop: TuningData, told: Tol
       nodes: leased.leased,
       text: isHoldback
         ? `Old value: ${leased.variable} = ${valueText(leased.current)}`
-        : `Trial: ${changeText(leased)}`,
+        : `${vote?.decided ? "Next trial" : "Trial"}: ${changeText(leased)}`,
     },
     measuring: isMeasured && !isCast && leader !== null ? working : [],
     votes: vote !== null && (isVoting || !isOver) ? vote.votes : [],
