@@ -106,10 +106,10 @@ function Lane(props: LanesProps & { readonly index: number }): ReactNode {
 }
 
 /** Cells in columns that fill from the right. They are one path, so that a request costs no element. */
-function cells(count: number, rows: number, side: number, right: number, stepX = side): string {
-  const [across, down] = [(0.8 * stepX).toFixed(1), (0.8 * side).toFixed(1)];
+function cells(count: number, rows: number, step: Point, right: number): string {
+  const [across, down] = [(0.8 * step.x).toFixed(1), (0.8 * step.y).toFixed(1)];
   return Array.from({ length: count }, (_, at) => {
-    const [x, y] = [right - (Math.floor(at / rows) + 0.9) * stepX, ((at % rows) - rows / 2 + 0.1) * side];
+    const [x, y] = [right - (Math.floor(at / rows) + 0.9) * step.x, ((at % rows) - rows / 2 + 0.1) * step.y];
     return `M${x.toFixed(1)} ${y.toFixed(1)}h${across}v${down}h-${across}z`;
   }).join("");
 }
@@ -125,7 +125,7 @@ function Queue({ queue, height, lanes: { left, width, pitch, isNarrow }, isTrial
   const { waiting, capacity, batchSize, p95Ms, failedShare } = queue;
   const room = Math.max(waiting, capacity);
   const rows = Math.max(1, Math.round(Math.sqrt((room * (height - 4)) / (width - 6))));
-  const stepX = (width - 6) / Math.ceil(room / rows);
+  const step = { x: (width - 6) / Math.ceil(room / rows), y: (height - 4) / rows };
   const isLong = waiting > 3 * batchSize + 2;
   const trouble: Tone | undefined =
     failedShare > 0 && waiting > 2 * batchSize ? "bad" : isLong ? "warning" : undefined;
@@ -140,7 +140,7 @@ function Queue({ queue, height, lanes: { left, width, pitch, isNarrow }, isTrial
       <path
         className="cluster-cells"
         data-tone={trouble ?? (isTrial ? "good" : "accent")}
-        d={cells(waiting, rows, (height - 4) / rows, left + width - 3, stepX)}
+        d={cells(waiting, rows, step, left + width - 3)}
       />
       {pitch < PITCH.below || (p95Ms === null && failedShare === 0) ? null : (
         <>
@@ -181,8 +181,8 @@ function Batch(props: {
   return (
     <g data-tone="accent">
       <Box at={{ x: props.x - width / 2, y: -height / 2 }} {...{ width, height }} radius={4} tone="accent" />
-      <path className="cluster-cells" opacity={0.2} d={cells(batchSize, rows, side, right)} />
-      <path className="cluster-cells" d={cells(Math.min(batchSize, computing), rows, side, right)} />
+      <path className="cluster-cells" opacity={0.2} d={cells(batchSize, rows, { x: side, y: side }, right)} />
+      <path className="cluster-cells" d={cells(Math.min(batchSize, computing), rows, { x: side, y: side }, right)} />
       <Label at={{ x: props.x, y: Math.max(props.labelY, height / 2 + 8) }} size={11} tone="accent">
         {batchSize} at a time
       </Label>
