@@ -32,6 +32,9 @@ export interface ObjectiveSeries {
   readonly trials: readonly { readonly values: Values; readonly points: readonly CurvePoint[] }[];
 }
 
+/** A page asks in every frame, and the nodes' logs change twice a second. A log that was read is never changed. */
+const newestSeries = new WeakMap<LiveStudy, { logs: readonly unknown[]; series: ObjectiveSeries }>();
+
 /** Undefined for a variable that is judged by the models' score, or by nothing. */
 export function readObjectiveSeries(nodes: readonly Node[], name: string): ObjectiveSeries | undefined {
   const measured = measuredVariable(nodes, name);
@@ -40,7 +43,14 @@ export function readObjectiveSeries(nodes: readonly Node[], name: string): Objec
   if (loop === undefined || sourceOf(loop, name) !== "live") return undefined;
   // A plain setting has no objective of its own, but must not harm the others.
   const study = criteriaOf(loop, [{ variable: name }]).study ?? loop.studies[0];
-  return study && ofStudy(nodes, loop, study);
+  if (study === undefined) return undefined;
+  const logs = nodes.map(({ observations }) => observations.read()[WINDOW_LOG.name]);
+  const known = newestSeries.get(study);
+  if (known?.logs.length === logs.length && logs.every((log, at) => log === known.logs[at]))
+    return known.series;
+  const series = ofStudy(nodes, loop, study);
+  newestSeries.set(study, { logs, series });
+  return series;
 }
 
 function measuredVariable([node]: readonly Node[], name: string): FeatureVariable | undefined {
