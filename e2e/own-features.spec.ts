@@ -86,7 +86,9 @@ test("agents tune an Elixir GenServer, and the Decisions page lists its trials",
   );
 });
 
-test("a proposal for a measured variable of one's own is told and drawn on the Overview", async ({ page }) => {
+test("a proposal for a measured variable of one's own is told and drawn on the Overview", async ({
+  page,
+}) => {
   await runTemplate(page, "own-variable.ts");
   await seek(page, 2);
   await goTo(page, "Overview");

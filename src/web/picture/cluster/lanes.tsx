@@ -182,7 +182,10 @@ function Batch(props: {
     <g data-tone="accent">
       <Box at={{ x: props.x - width / 2, y: -height / 2 }} {...{ width, height }} radius={4} tone="accent" />
       <path className="cluster-cells" opacity={0.2} d={cells(batchSize, rows, { x: side, y: side }, right)} />
-      <path className="cluster-cells" d={cells(Math.min(batchSize, computing), rows, { x: side, y: side }, right)} />
+      <path
+        className="cluster-cells"
+        d={cells(Math.min(batchSize, computing), rows, { x: side, y: side }, right)}
+      />
       <Label at={{ x: props.x, y: Math.max(props.labelY, height / 2 + 8) }} size={11} tone="accent">
         {batchSize} at a time
       </Label>
