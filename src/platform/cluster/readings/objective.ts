@@ -1,5 +1,6 @@
 /** The objective of a live or a measured variable over time. */
 
+import { memoizeByObject } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import { sumBy } from "../../../engine/numeric/index.ts";
 import { variableOf } from "../../mabeam/variables/index.ts";
@@ -31,6 +32,9 @@ export interface ObjectiveSeries {
   readonly trials: readonly { readonly values: Values; readonly points: readonly CurvePoint[] }[];
 }
 
+/** A page asks in every frame, and the nodes' logs change twice a second. A log that was read is never changed. */
+const newestSeries = new WeakMap<LiveStudy, { logs: readonly unknown[]; series: ObjectiveSeries }>();
+
 /** Undefined for a variable that is judged by the models' score, or by nothing. */
 export function readObjectiveSeries(nodes: readonly Node[], name: string): ObjectiveSeries | undefined {
   const measured = measuredVariable(nodes, name);
@@ -39,7 +43,14 @@ export function readObjectiveSeries(nodes: readonly Node[], name: string): Objec
   if (loop === undefined || sourceOf(loop, name) !== "live") return undefined;
   // A plain setting has no objective of its own, but must not harm the others.
   const study = criteriaOf(loop, [{ variable: name }]).study ?? loop.studies[0];
-  return study && ofStudy(nodes, loop, study);
+  if (study === undefined) return undefined;
+  const logs = nodes.map(({ observations }) => observations.read()[WINDOW_LOG.name]);
+  const known = newestSeries.get(study);
+  if (known?.logs.length === logs.length && logs.every((log, at) => log === known.logs[at]))
+    return known.series;
+  const series = ofStudy(nodes, loop, study);
+  newestSeries.set(study, { logs, series });
+  return series;
 }
 
 function measuredVariable([node]: readonly Node[], name: string): FeatureVariable | undefined {
@@ -60,6 +71,8 @@ function ofStudy(nodes: readonly Node[], loop: Loop, study: LiveStudy): Objectiv
   const { objective: goal, id, target, variables } = study;
   const names = Object.keys(readTeam(nodes).variables).filter((name) => sourceOf(loop, name) === "live");
   const differing = (a: Values, b: Values): readonly string[] => names.filter((name) => a[name] !== b[name]);
+  // A node's windows share their point until a value changes.
+  const keyOf = memoizeByObject((point: Values) => JSON.stringify(names.map((name) => point[name])));
   const meanOf = (windows: readonly Window[], atS: number): readonly CurvePoint[] => {
     const losses = windows.flatMap(({ values }) => values[goal.key] ?? []).map((one) => lossOf(goal, one));
     return losses.length === 0 ? [] : [[atS, figureOf(goal, sumBy(losses, (one) => one) / losses.length)]];
@@ -69,11 +82,12 @@ function ofStudy(nodes: readonly Node[], loop: Loop, study: LiveStudy): Objectiv
   let usual: Values = {};
   for (const [atS, windows] of inRounds(readFacts<Window>(nodes, WINDOW_LOG))) {
     const on = (point: Values): readonly Window[] =>
-      windows.filter((one) => differing(one.point, point).length === 0);
+      windows.filter((one) => keyOf(one.point) === keyOf(point));
     // Of two equal halves, the one that has kept its values is the current one.
-    for (const { point } of windows) if (on(point).length > on(usual).length) usual = point;
+    for (const { point } of windows)
+      if (keyOf(point) !== keyOf(usual) && on(point).length > on(usual).length) usual = point;
     current.push(...meanOf(on(usual), atS));
-    const other = windows.find(({ point }) => differing(point, usual).length > 0)?.point;
+    const other = windows.find(({ point }) => keyOf(point) !== keyOf(usual))?.point;
     if (other === undefined) continue;
     const values = Object.fromEntries(differing(other, usual).map((name) => [name, other[name] ?? ""]));
     const last = trials.at(-1);
