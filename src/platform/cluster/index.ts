@@ -197,7 +197,7 @@ export { TUNING_CHECKERS } from "./tuning/checkers/index.ts";
 export { readFacts, type SoloFact, soloLog } from "./tuning/evidence-log.ts";
 export { variablesOfFeatures } from "./tuning/feature-variable.ts";
 export { type Forecast, forecastProposal } from "./tuning/forecast.ts";
-export type { Source, Trial, Trial, Values } from "./tuning/loop/state.ts";
+export type { Source, Trial, Values } from "./tuning/loop/state.ts";
 export { TUNER } from "./tuning/loop/state.ts";
 export { TUNING_MESSAGES } from "./tuning/messages.ts";
 export { changesForPolicy, currentValue, decodedValue } from "./tuning/values.ts";
