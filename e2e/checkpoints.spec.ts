@@ -100,6 +100,13 @@ test("a tab waits for a slot that other tabs hold, and says when storage is refu
   );
 });
 
+const FIRST_REMOVAL_FAILS = `((prototype, original) => {
+  prototype.removeEntry = () => {
+    prototype.removeEntry = original;
+    return Promise.reject(new DOMException("", "NoModificationAllowedError"));
+  };
+})(FileSystemDirectoryHandle.prototype, FileSystemDirectoryHandle.prototype.removeEntry)`;
+
 test("saved work takes the space of every tab's checkpoints", async ({ page, context, baseURL }) => {
   const other = await context.newPage();
   await openPaused(other, RUN);
@@ -109,6 +116,9 @@ test("saved work takes the space of every tab's checkpoints", async ({ page, con
   const origin = new URL(baseURL ?? "").origin;
   const { usage } = await devtools.send("Storage.getUsageAndQuota", { origin });
   await devtools.send("Storage.overrideQuotaForOrigin", { origin, quotaSize: usage + 100_000 });
+
+  // A file that has only just been closed cannot always be removed at once.
+  for (const realm of [page, ...other.workers()]) await realm.evaluate(FIRST_REMOVAL_FAILS);
 
   // Random, because the browser compresses what it stores.
   const text = [

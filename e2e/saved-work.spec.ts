@@ -141,7 +141,8 @@ test("a table, its model, the report and new rows come back, also in a new tab, 
   await expect(dialog.getByRole("status")).toContainText("from 6 columns");
   await expect(dialog).toContainText("stay on this device");
   await dialog.getByRole("button", { name: "Train a model" }).click();
-  await expect(dialog.getByRole("region", { name: "Confusion matrix" })).toBeVisible();
+  // The matrix is drawn once its container has been measured.
+  await expect(dialog.getByRole("region", { name: "Confusion matrix" })).toContainText("Adelie predicted as");
   const report = await dialog.getByRole("tabpanel").textContent();
   await dialog.getByRole("tab", { name: "3. Predict" }).click();
   await drop(dialog.getByText("New rows:"), "new.csv", PENGUINS.split("\n").slice(0, 4).join("\n"));

@@ -116,8 +116,9 @@ test("a journal keeps an override that equals the default of edition 1", async (
 test("a released journal is edition 1, and replays in another without its old defaults or its hash", async () => {
   const file = "fixtures/released/c27d7183/journals/01-landing.journal.json";
   const { parameters: recorded, hash } = JSON.parse(readFileSync(file, "utf8"));
-  // It names neither the split nor tuning, whose defaults are the released behaviour.
-  const parameters = { ...recorded, split: "auto", tuning: "on" };
+  // It names none of these, whose defaults are the released behaviour.
+  const later = { split: "auto", tuning: "on", drawnDigits: "off", trafficPattern: "steady" };
+  const parameters = { ...recorded, ...later };
   const [same, newer] = [await plan("--input", file), await plan("--set edition=2 --input", file)];
   expect([same.parameters, same.expectedHash]).toEqual([{ ...parameters, edition: 1 }, hash]);
   expect(newer.parameters).toEqual({

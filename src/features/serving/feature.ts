@@ -143,6 +143,7 @@ function cluster(setup: ClusterSetup<ServingParameters>): ClusterExtension {
 export const FEATURE: PlatformFeature<ServingParameters> = {
   ...manifest.platformFeature,
   parameters: PARAMETERS,
+  unhashedParameters: ["trafficPattern"],
   campaignParameters: {
     requestsPerSecond: 40,
     canaryPercent: 50,

@@ -27,8 +27,8 @@ export async function openFolder(create: boolean): Promise<FileSystemDirectoryHa
 }
 
 /** Removes the files of closed and crashed tabs. */
-export function removeOrphans(): Promise<void> {
-  return removeFiles({ ifAvailable: true });
+export async function removeOrphans(): Promise<void> {
+  await removeFiles({ ifAvailable: true });
 }
 
 /** For the page. Its worker ends with it, so the service worker removes the files. */
@@ -36,23 +36,28 @@ export function removeFilesOnLeaving(): void {
   addEventListener("pagehide", () => navigator.serviceWorker?.controller?.postMessage("closed"));
 }
 
-/** Makes every tab give up its checkpoints on disk, and resolves when their files are gone. It never rejects. */
-export async function freeCheckpointFiles(): Promise<void> {
+/** Makes every tab give up its checkpoints on disk, and removes their files. False if there were none. It never rejects. */
+export async function freeCheckpointFiles(): Promise<boolean> {
   const channel = new BroadcastChannel(CHANNEL);
-  channel.postMessage({ kind: "yield" } satisfies SlotMessage);
-  await removeFiles({ signal: AbortSignal.timeout(YIELD_WAIT_MS) });
+  const askTabs = (): void => channel.postMessage({ kind: "yield" } satisfies SlotMessage);
+  const found = await removeFiles({ signal: AbortSignal.timeout(YIELD_WAIT_MS) }, askTabs);
   channel.close();
+  return found > 0;
 }
 
-async function removeFiles(options: LockOptions): Promise<void> {
+/** Resolves to the number of files that it has found. */
+async function removeFiles(options: LockOptions, onListed?: () => void): Promise<number> {
   try {
     const folder = await openFolder(false);
+    const slots: string[] = [];
+    for await (const slot of folder.keys()) slots.push(slot);
+    onListed?.();
     const remove = (slot: string): Promise<unknown> =>
       navigator.locks.request(lockOf(slot), options, (lock) => lock && folder.removeEntry(slot));
-    const removing: Promise<unknown>[] = [];
-    for await (const slot of folder.keys()) removing.push(remove(slot).catch(() => undefined));
-    await Promise.all(removing);
+    await Promise.allSettled(slots.map(remove));
+    return slots.length;
   } catch {
     // There is no folder, or storage is refused.
+    return 0;
   }
 }

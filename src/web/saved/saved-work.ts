@@ -20,6 +20,8 @@ import { randomId, setAtRisk, tabId } from "./tab.ts";
 const FULL = "The browser's storage for this site is full.";
 const REFUSED = "The browser refuses storage for this site.";
 const NOT_SAVED = "Some of your work is not saved, and is lost when you reload or close this tab.";
+/** The browser closes a file, and counts its space as free, some time after it has been told to. */
+const FREEING_PAUSES_MS = [200, 1_000, 4_000];
 
 interface PendingWrite extends Write {
   /** Whether work is lost if it fails. */
@@ -82,7 +84,14 @@ async function attempt(write: PendingWrite): Promise<void> {
   const put = (): Promise<string | undefined> => putItem(write).then(() => undefined, problemOf);
   let problem = await put();
   // Saved work gets the space before checkpoints do.
-  if (problem === FULL) problem = await freeCheckpointFiles().then(put);
+  if (problem === FULL && (await freeCheckpointFiles())) {
+    problem = await put();
+    for (const pauseMs of FREEING_PAUSES_MS) {
+      if (problem !== FULL) break;
+      await new Promise((resolve) => setTimeout(resolve, pauseMs));
+      problem = await freeCheckpointFiles().then(put);
+    }
+  }
   const isLost =
     problem !== undefined &&
     write.isEssential &&
