@@ -85,7 +85,7 @@ test("a drag shows recorded frames, and a key pressed during it acts at the poin
     return { shownUs: assigns?.run?.nowUs, pointerUs: scrub?.us };
   });
   expect(Math.abs(shownUs - pointerUs)).toBeLessThan(300_000);
-  await expect(page.getByRole("status", { name: "Virtual time" })).toContainText("recorded");
+  await expect(page.getByRole("status", { name: "Virtual time" })).toContainText("preview");
   await page.keyboard.press("x");
   await page.clock.resume();
   await expect.poll(async () => (await timelineOf(page)).branchOrder).toEqual(["main", "b2"]);

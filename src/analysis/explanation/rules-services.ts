@@ -38,6 +38,7 @@ function subjectOf(
 const ALERTS: Readonly<Record<string, Rule<"alerts.raised">>> = {
   no_leader: leaderSilence,
   accuracy: objectiveMissed,
+  served_accuracy: objectiveMissed,
   request_errors: objectiveMissed,
   request_latency: objectiveMissed,
   change_rolled_back: (_, past) => lastOf(past, "variables.rolled_back", { reason: "probation" }),

@@ -52,7 +52,12 @@ export function evidenceFor(proposal: DomainEvent, { events }: Past): DomainEven
 /** A missed objective follows from a recent change of a variable, or else of the load or the data. */
 export const objectiveMissed: Rule<"alerts.raised"> = (event, past) => {
   const activated = since(event.atUs - NOTICED_US, lastOf(past, "variables.activated"));
-  const input = retuning(textOf(event, "rule") === "accuracy" ? "training" : "live", NOTICED_US, event, past);
+  const input = retuning(
+    textOf(event, "rule").endsWith("accuracy") ? "training" : "live",
+    NOTICED_US,
+    event,
+    past,
+  );
   const newest = past.run.notes.findLast(
     ({ record }) =>
       record.atUs <= event.atUs && past.run.world.actions.find(record.action.kind)?.family !== "load",

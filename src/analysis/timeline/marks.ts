@@ -28,6 +28,7 @@ const MARKS_MAX = 400;
 const KINDS: ByEvent<MarkKind> = {
   "raft.leader_elected": "election",
   "variables.activated": "version",
+  "variables.proposal_decided": "version",
   "otp.child_restarted": "restart",
 };
 /** Lowers the importance of events that matter in the narration, but are so frequent that they would hide other marks. */

@@ -50,13 +50,18 @@ export function readInPlay(run: Run, chosen?: string): InPlay | null {
   const related = episodes.filter(
     (one) => one.endUs >= fromUs && one.variables.some((v) => names.includes(v)),
   );
-  const decisions = related.filter(({ proposal }) => proposal !== undefined);
+  // A proposal that another has overtaken would take the picture from the one that the story tells.
+  const decisions = related.filter(({ proposal }) => proposal !== undefined && proposal.state !== "stale");
+  const watched = decisions.findLast(
+    ({ proposal, endUs }) => proposal?.state === "active" && endUs === Infinity,
+  );
   const last = (all: readonly Episode[]) =>
     all.toSorted((a, b) => Number(a.endUs > b.endUs) - Number(a.endUs < b.endUs)).at(-1);
   const own = cue?.variable === named ? cue?.episode : undefined;
   const isOwnOver = own !== undefined && nowUs - own.endUs > HOLD_US.decision && decisions.at(-1) !== own;
   const shown =
     (isOwnOver ? undefined : own) ??
+    (cue?.source === undefined ? undefined : watched) ??
     decisions.find(
       (one, at) => nowUs - one.endUs < HOLD_US.result && !isReplaced(one, decisions.slice(at + 1)),
     ) ??

@@ -4,6 +4,7 @@ import type { Blocking, Context, Module } from "../../engine/kernel/index.ts";
 import { type ChildSpec, namedServer, tryCall } from "../../engine/otp/index.ts";
 import {
   editionOf,
+  OUTCOME_SAMPLERS,
   OUTSIDE_CLIENTS,
   outsideNode,
   type PlatformSetup,
@@ -18,7 +19,7 @@ import { CLIENTS_COUNT, createClient } from "./model/client.ts";
 import { legacyBalancerModule } from "./model/edition-1/balancer.ts";
 import { createLegacyClient } from "./model/edition-1/client.ts";
 import { BALANCER, CLIENT, GATEWAY } from "./model/names.ts";
-import { servingObjectives } from "./model/objectives.ts";
+import { sampleServedAccuracy, servingObjectives } from "./model/objectives.ts";
 import { localRegistry } from "./model/registry-server.ts";
 import { failedValidOf, NO_TRAFFIC } from "./model/traffic.ts";
 import { readTraffic } from "./readings.ts";
@@ -59,7 +60,9 @@ export function deploymentHooks({ parameters }: PlatformSetup<ServingParameters>
     SERVICE_LEVEL_OBJECTIVES.add,
   );
   return [
-    ...(hasOutsideClients(parameters) ? [CLIENTS_COUNT.add(true), ...objectives] : []),
+    ...(hasOutsideClients(parameters)
+      ? [CLIENTS_COUNT.add(true), OUTCOME_SAMPLERS.add(sampleServedAccuracy), ...objectives]
+      : []),
     OUTSIDE_CLIENTS.add({
       children: [BALANCER, CLIENT].map((name) =>
         hasOutsideClients(parameters) ? withoutCost(name) : namedServer(name),

@@ -8,7 +8,7 @@ import { afterAll, expect, test } from "vitest";
 import { runCli } from "../../dev/testkit/released.ts";
 import { playFeatures } from "../../dev/testkit/sim/play-features.ts";
 import { checkAction } from "../../engine/world/check-action.ts";
-import { readAccuracy, readAgents, readPredictions } from "../../platform/cluster/index.ts";
+import { readAccuracy, readAgents, readAlertHistory, readPredictions } from "../../platform/cluster/index.ts";
 import { readRegistry } from "./readings.ts";
 import { createPredictionReading } from "./view/prediction.ts";
 
@@ -70,6 +70,13 @@ test.each([
     measured ? measured.stable.errorSum / measured.stable.scored : [],
   );
   expect(Math.max(...errors)).toBeGreaterThan(0.3);
+  summaryAt(14);
+  expect(readAlertHistory(nodes).filter(({ rule }) => rule === "served_accuracy")).toMatchObject([
+    {
+      firedAtUs: expect.toSatisfy((us) => us > 5_000_000 && us < 8_000_000),
+      resolvedAtUs: expect.any(Number),
+    },
+  ]);
   expect(run.checks.firstViolation).toBeUndefined();
 });
 

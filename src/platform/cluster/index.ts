@@ -172,14 +172,19 @@ export {
 } from "./setup/task.ts";
 export { networkOf } from "./setup/training-parameters.ts";
 export { greenWhileMissed, OUTCOME_CHECKERS } from "./slo/checkers.ts";
-export { OBJECTIVE_DEFAULTS, SERVICE_LEVEL_OBJECTIVES, type ServiceLevelObjective } from "./slo/objective.ts";
+export {
+  OBJECTIVE_DEFAULTS,
+  OUTCOME_SAMPLERS,
+  SERVICE_LEVEL_OBJECTIVES,
+  type ServiceLevelObjective,
+} from "./slo/objective.ts";
 export {
   type ObjectiveReading,
   type ObjectiveRow,
   readObjectiveRows,
   readObjectives,
 } from "./slo/read-objectives.ts";
-export { reportOutcomes } from "./slo/report.ts";
+export { type Outcomes, reportOutcomes } from "./slo/report.ts";
 export { RESERVED_OBJECTIVE_IDS } from "./slo/wiring.ts";
 export { HOT_CALLS } from "./stages/call-flags.ts";
 export { type Flag, LAST_STAGE } from "./stages/flag.ts";

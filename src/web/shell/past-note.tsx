@@ -21,7 +21,7 @@ export function PastNote({ isNarrow = false }: { readonly isNarrow?: boolean }) 
       <p>
         {words === null ? null : <span className="number">{words};</span>}{" "}
         <span role="status">
-          {words === null ? "" : `acting here ${isNarrow ? "forks" : "starts a new branch"}`}
+          {words === null ? "" : `acting ${isNarrow ? "starts a branch" : "here starts a new branch"}`}
         </span>
       </p>
       {words === null ? null : (

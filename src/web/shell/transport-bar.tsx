@@ -199,7 +199,7 @@ export function VirtualTime() {
       {formatTime(nowUs)}
       {seekPercent === null ? null : (
         <span className="transport-seek">
-          {percent === null ? " recorded" : ` replaying ${Math.round(percent)}%`}
+          {percent === null ? " preview" : ` seeking ${Math.round(percent)}%`}
         </span>
       )}
     </output>

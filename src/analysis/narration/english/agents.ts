@@ -68,8 +68,8 @@ export const AGENTS_MESSAGES: DeclaredMessages = {
     novice: {
       by: "decision",
       cases: {
-        accept: "{agent} votes for the proposal: the measurements speak for it.",
-        reject: "{agent} votes against the proposal: the measurements do not speak for it.",
+        accept: "{agent} votes for the proposal: the measurements show a gain.",
+        reject: "{agent} votes against the proposal: the measurements show no gain.",
       },
       otherwise: "{agent} abstains from this vote.",
     },

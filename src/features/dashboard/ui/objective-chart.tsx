@@ -1,4 +1,5 @@
 /** The objective of the variable in play over the last half minute, with the user's actions and the run without tuning. */
+
 import { memo, type ReactNode, useEffect } from "react";
 import type { Dip } from "../../../analysis/cluster/tuning-data.ts";
 import { figureText } from "../../../analysis/tuning/wording.ts";
@@ -7,6 +8,7 @@ import type { VariableValue } from "../../../platform/mabeam/variables/index.ts"
 import { differenceStore, type Untuned, useUntuned } from "../../../web/compare/untuned-store.ts";
 import { Card } from "../../../web/parts/page.tsx";
 import { TimeAxis } from "../../../web/picture/axes.tsx";
+import { isPenalty } from "../../../web/picture/cluster/decision-words.ts";
 import { type Canvas, Picture } from "../../../web/picture/picture.tsx";
 import { FigureGrid, MARGIN } from "../../../web/picture/search/figure-grid.tsx";
 import { figureAxis, fitted, textWidth, withoutOverlap } from "../../../web/picture/search/scales.ts";
@@ -25,6 +27,8 @@ interface ObjectiveChartProps {
   readonly dip: Dip | null;
   readonly variable: string;
   readonly value: VariableValue;
+  /** The response time that serving counts for a failed request. */
+  readonly penaltyMs: number | undefined;
   readonly isCompared: boolean;
   readonly push: (params: Readonly<Record<string, unknown>>) => void;
 }
@@ -45,9 +49,8 @@ export const ObjectiveChart = memo(function ObjectiveChart(props: ObjectiveChart
     ? objectiveCurves(chart.objective, props, other)
     : history && scoreCurves(history, props, baselines, other);
   if (shown === null) return null;
-  const { name, unit } = shown.quantity;
+  const { name } = shown.quantity;
   const title = /^p\d/.test(name) ? name : capitalised(name);
-  const where = chart.objective?.source === "live" ? ", at the nodes" : "";
   const toggle = (
     <button
       type="button"
@@ -59,11 +62,7 @@ export const ObjectiveChart = memo(function ObjectiveChart(props: ObjectiveChart
     </button>
   );
   return (
-    <Card
-      title={title}
-      hint={`${unit === "%" ? "" : unit}${where}`.replace(/^, /, "")}
-      action={chart.canCompare ? toggle : null}
-    >
+    <Card title={title} hint={hintOf(shown, props)} action={chart.canCompare ? toggle : null}>
       <Picture label={`${title} over time`} description={describe(shown, chart)} isFluid {...NO_MOTION}>
         {(canvas) => <Scene {...{ canvas, chart, shown }} />}
       </Picture>
@@ -71,6 +70,20 @@ export const ObjectiveChart = memo(function ObjectiveChart(props: ObjectiveChart
     </Card>
   );
 });
+
+/** The latency tile leaves failed requests out, so the chart says when it shows their penalty. */
+function hintOf(
+  { quantity: { name, unit }, curves }: Curves,
+  { chart, penaltyMs }: ObjectiveChartProps,
+): string {
+  const hasPenalty = curves.some(({ points }) =>
+    points.some(([atS, value]) => atS >= chart.spanS[0] && isPenalty(name, value, penaltyMs)),
+  );
+  if (hasPenalty) return `failed = ${penaltyMs} ms`;
+  return [unit === "%" ? "" : unit, chart.objective?.source === "live" ? "at the nodes" : ""]
+    .filter(Boolean)
+    .join(", ");
+}
 
 interface DifferenceProps {
   readonly untuned: Untuned;

@@ -73,7 +73,7 @@ export function TrialsCard({ trials }: Pick<CoordinationData, "trials">): ReactN
       <p className="decisions-note">
         “No gain”: any gain is too small to matter. “Needs more data”: the trial ended before it could tell.
         “Stale”: a value that it depends on has changed. “Conditions changed”: the load or the cluster has.
-        “Suspect”: things got worse during a probation, so a holdback gives a few nodes the old value again,
+        “Suspect”: a metric worsened during a probation, so a holdback gives a few nodes the old value again,
         to see whether the change is the cause. The margin is that of 95% confidence.
       </p>
     </Card>

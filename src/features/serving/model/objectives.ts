@@ -1,12 +1,19 @@
-/** Serving's service-level objectives, which the clients feed with what they saw. */
+/** Serving's service-level objectives. The clients feed two with what they saw, and the nodes one with the served model's score. */
 
 import type { Context } from "../../../engine/kernel/index.ts";
-import { reportOutcomes, type ServiceLevelObjective } from "../../../platform/cluster/index.ts";
+import {
+  type Outcomes,
+  reportOutcomes,
+  type ServiceLevelObjective,
+} from "../../../platform/cluster/index.ts";
+import { TOLERANCE } from "./canary-analysis.ts";
 import { HIDES_LATE } from "./names.ts";
+import { localRegistry } from "./registry-server.ts";
 import { type ClientCounts, failedValidOf } from "./traffic.ts";
 
 const ERRORS = "request_errors";
 const LATENCY = "request_latency";
+const ACCURACY = "served_accuracy";
 
 export function servingObjectives(latencyObjectiveMs: number): readonly ServiceLevelObjective[] {
   return [
@@ -17,6 +24,13 @@ export function servingObjectives(latencyObjectiveMs: number): readonly ServiceL
       goal: `Predictions come within ${latencyObjectiveMs} ms`,
       target: 0.95,
     },
+    {
+      id: ACCURACY,
+      title: "Served accuracy",
+      goal: `The served model is within ${100 * TOLERANCE} points of its score at release`,
+      target: 0.99,
+      maxSilenceUs: null,
+    },
   ];
 }
 
@@ -26,4 +40,12 @@ export function reportToObjectives(ctx: Context, before: ClientCounts, now: Clie
   const late = ctx.hasDefect(HIDES_LATE) ? 0 : now.late - before.late;
   reportOutcomes(ctx, ERRORS, { good: succeeded, bad: failedValidOf(now) - failedValidOf(before) });
   reportOutcomes(ctx, LATENCY, { good: succeeded - late, bad: late });
+}
+
+/** After a drift the agents recover sooner than their new model passes its canary, and clients get the old one meanwhile. */
+export function sampleServedAccuracy(ctx: Context): { readonly [objective: string]: Outcomes } {
+  const { score, releasedScore = score } = localRegistry(ctx)?.stable ?? {};
+  if (score == null || releasedScore == null) return {};
+  const isLost = releasedScore - score > TOLERANCE;
+  return { [ACCURACY]: { good: Number(!isLost), bad: Number(isLost) } };
 }

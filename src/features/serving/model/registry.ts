@@ -33,7 +33,12 @@ export type Candidate = StoredModel & {
 /** A score that the registry's server has measured after the data changed; see `rescoring.ts`. */
 type Rescored = { readonly score: number; readonly isScoredOnDrift: boolean };
 
-export type ModelVersion = Candidate & { readonly version: number; readonly isScoredOnDrift?: boolean };
+export type ModelVersion = Candidate & {
+  readonly version: number;
+  readonly isScoredOnDrift?: boolean;
+  /** Its first score, once it has been scored again. */
+  readonly releasedScore?: number;
+};
 
 export type VersionRecord = Pick<ModelVersion, "version" | "source" | "score"> & {
   /** `archived` was stable once; `replaced` is a canary that a user's version took the place of, or that a drift has outdated. */
@@ -208,7 +213,7 @@ function rescore(before: Registry, version: number, rescored: Rescored): Step {
   const scored = {
     ...before,
     history: withStatus(before, stable, { score }),
-    stable: { ...stable, ...rescored },
+    stable: { ...stable, ...rescored, releasedScore: stable.releasedScore ?? stable.score ?? score },
   };
   // The canary has learnt the old data too. Telling two equally bad models apart would hold up a good one for long.
   const isCanaryOutdated = (stable.score ?? score) - score > TOLERANCE;

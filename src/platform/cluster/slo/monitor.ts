@@ -10,7 +10,7 @@ import { cast, defineServer, noreply, started } from "../../../engine/otp/index.
 import { openCircuits } from "../../foundation/circuit-breaker/index.ts";
 import { asService, type Condition, HEALTHY, isDiskRefusing } from "../../foundation/service/index.ts";
 import { addOutcomes, evaluated, NO_OUTCOMES, newTrack, type Track, withReport } from "./burn-rate.ts";
-import { objectivesIn } from "./objective.ts";
+import { OUTCOME_SAMPLERS, objectivesIn } from "./objective.ts";
 import { evaluatorsOf, type Outcomes, SLO_MONITOR } from "./report.ts";
 import { CIRCUIT_OPEN, DISK_REFUSES_WRITES, OBJECTIVE_NO_DATA } from "./rules.ts";
 import { sampleTraining } from "./training.ts";
@@ -48,7 +48,8 @@ function received(ctx: Context, state: SloState, batch: Batch): SloState {
 function tick(ctx: Context, before: SloState): SloState {
   ctx.sendAfter(TICK_US, ctx.self, "tick");
   const nowUs = ctx.now();
-  const batch = merged(before.unsent, sampleTraining(ctx));
+  const samplers = [sampleTraining, ...OUTCOME_SAMPLERS.valuesIn(ctx)];
+  const batch = samplers.reduce((sum, sample) => merged(sum, sample(ctx)), before.unsent);
   const evaluators = evaluatorsOf(ctx);
   for (const node of evaluators)
     if (node !== ctx.node) cast(ctx, { name: SLO_MONITOR, node }, ["batch", batch]);

@@ -9,7 +9,7 @@
 
 import type { Context } from "../../../engine/kernel/index.ts";
 import { defineHook } from "../../foundation/hooks/index.ts";
-import { hasObjectives } from "./report.ts";
+import { hasObjectives, type Outcomes } from "./report.ts";
 
 export interface ServiceLevelObjective {
   /** Also the id of its alert rule. */
@@ -32,6 +32,10 @@ export interface ServiceLevelObjective {
 
 /** Only an edition that judges health by outcomes evaluates them; in others, reports are dropped. */
 export const SERVICE_LEVEL_OBJECTIVES = defineHook<ServiceLevelObjective>("service_level_objectives");
+
+/** For outcomes that a member node's tables show. Its monitor calls each twice a second, and gets them by objective. */
+export const OUTCOME_SAMPLERS =
+  defineHook<(ctx: Context) => { readonly [objective: string]: Outcomes }>("outcome_samplers");
 
 export const OBJECTIVE_DEFAULTS = {
   burnRate: 2,

@@ -51,10 +51,16 @@ export function decisionStory(episode: Episode, situation: Situation): Story {
     steps: steps
       .filter(({ atUs }) => atUs !== null || standing.phase !== null || isRecovering)
       .map((one) => (one.id === "vote" && isVoting ? { ...one, atUs: votingSince(episode) } : one)),
-    text: `${causeText(episode, situation)} ${now}${isStillMissed ? " An objective's alert is firing, and the search goes on." : ""}`.trim(),
+    text: `${causeText(episode, situation)} ${now}${isStillMissed ? stillMissedText(episode) : ""}`.trim(),
     tone: isStuck ? "bad" : isHarmed ? "warning" : standing.tone,
     phase: isRecovering ? "watching" : standing.phase,
   };
+}
+
+function stillMissedText({ dip }: Episode): string {
+  return dip === null
+    ? " An objective's alert is firing, and the search goes on."
+    : " An objective's alert is still firing.";
 }
 
 function votingSince({ vote, trial }: Episode): number {

@@ -44,6 +44,11 @@ export function nodeList(nodes: readonly number[]): string {
   return nodes.length > 3 ? `${nodes.length} nodes` : nodes.map((node) => `n${node + 1}`).join(", ");
 }
 
+/** Whether a figure stands for failed requests. */
+export function isPenalty(metric: string, value: number, penaltyMs: number | undefined): boolean {
+  return metric === "p95 latency" && penaltyMs !== undefined && value >= PENALTY_SHARE * penaltyMs;
+}
+
 export interface Comparison {
   /** Without its unit. */
   readonly metric: string;
@@ -58,9 +63,8 @@ export function comparisonOf(
 ): Comparison | undefined {
   if (trial?.pooled == null) return undefined;
   const [, metric = trial.metric, unit = ""] = /^(.+) \((\w+)\)$/.exec(trial.metric) ?? [];
-  const penaltyMs = metric === "p95 latency" ? clients?.penaltyMs : undefined;
   const textOf = (value: number): string => {
-    if (penaltyMs !== undefined && value >= PENALTY_SHARE * penaltyMs) return "failing";
+    if (isPenalty(metric, value, clients?.penaltyMs)) return "failing";
     if (metric === "accuracy") return `${(100 * value).toFixed(1)}%`;
     return `${Number(value.toPrecision(3))} ${unit}`.trim();
   };

@@ -1,0 +1,23 @@
+// The story line and the search's picture on the landing run.
+
+import { expect, test } from "vitest";
+import { readTuningData } from "../../../analysis/cluster/read-tuning-data.ts";
+import { Run } from "../../../analysis/run/run.ts";
+import { readInPlay } from "../../../analysis/tuning/in-play.ts";
+import { DEFAULT_SCENARIO } from "../../../catalog/provided.ts";
+import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { readTeam } from "../../../platform/cluster/index.ts";
+
+test("after a drift the picture shows the change on probation, not the proposal that it has overtaken", () => {
+  const run = new Run({ ...optionsFor("platform", 42, DEFAULT_SCENARIO.preset), checks: false });
+  run.world.schedule({ atUs: 12_000_001, action: { kind: "change_handwriting", target: "network" } });
+  const shown = [];
+  for (let us = 12_500_000; us <= 18_000_000; us += 250_000) {
+    run.advance(us, Number.POSITIVE_INFINITY);
+    const { vote } = readTuningData(run).requested;
+    if (vote?.watches.at(-1)?.verdict === null) shown.push([vote.variable, readInPlay(run).variable]);
+  }
+  expect(readTeam(run.world.nodes).proposals.map(({ state }) => state)).toContain("stale");
+  expect(shown.length).toBeGreaterThan(0);
+  expect(shown.filter(([told, drawn]) => told !== drawn)).toEqual([]);
+});
