@@ -39,8 +39,9 @@ test("on a phone, a plot below the screen is fetched and drawn only when it is s
   await page.setViewportSize({ width: 390, height: 844 });
   const fetched: string[] = [];
   page.on("request", (request) => fetched.push(request.url()));
-  await openPaused(page, "");
+  await openPaused(page, "#/run/platform?lens=variables");
   await advance(page, 3);
+  await expect(page.locator(".chart-plot").first()).toBeAttached();
   expect(fetched.filter((url) => url.includes("vendor-charts"))).toEqual([]);
   await page.locator(".chart-plot").first().scrollIntoViewIfNeeded();
   await expect(page.locator(".recharts-line-curve").first()).toBeAttached();

@@ -40,11 +40,12 @@ test("doing what each caption asks advances the demo, up to both comparisons and
   await page.mouse.up();
   await pass(page, "answer");
   await expect(scene(page, "surge")).toContainText("press “10× traffic”");
+  // Under overload its requests may fail too.
+  await expect(page.getByRole("status", { name: "Prediction" })).toHaveText("7");
   await button(page, "10× traffic").click();
   await pass(page, "overload", "trial");
 
   await expect(scene(page, "vote")).toContainText(/voting on a batch size of \d+.*Time is stopped/);
-  await expect(page.getByRole("status", { name: "Prediction" })).toHaveText("7");
   const leader = (await readRun(page))?.leader;
   expect(await axeFindings(page)).toEqual([]);
   await button(page, "Crash the leader").click();

@@ -142,6 +142,7 @@ function episodeOf(facts: Facts, { note, source, trial: searched, proposal }: Su
     missed: missed
       ? { ...(momentOf(missed) as Moment), isFiring: objectives.some(({ status }) => status === "missed") }
       : null,
+    isOverloaded: objectives.some(({ id, status }) => id.startsWith("request_") && status === "missed"),
     dip: isDrift ? dipOf(events, fromUs) : null,
     agentTrials: {
       count: agentTrials.filter(({ atUs }) => atUs <= (proposal?.openedUs ?? fromUs + EFFECT_US.training))

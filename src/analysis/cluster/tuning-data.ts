@@ -88,6 +88,8 @@ export interface Episode {
   readonly shift: Moment | null;
   /** The first alert on an objective, and whether one is still firing. */
   readonly missed: (Moment & { readonly isFiring: boolean }) | null;
+  /** Whether an objective on requests is missed now. */
+  readonly isOverloaded: boolean;
   readonly dip: Dip | null;
   readonly agentTrials: {
     readonly count: number;

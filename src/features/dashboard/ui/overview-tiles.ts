@@ -35,9 +35,11 @@ export function tilesOf(
   ];
 }
 
-/** The tiles beside it say which objectives. */
+/** The tile has room for two words. Those beside it say which objective on requests is missed. */
 function causeOf({ cause }: Figures["health"]): string | undefined {
-  return cause?.replace(/^request \w+ objective missed.*/, "objective missed");
+  return cause
+    ?.replace(/^request \w+ objective missed.*/, "objective missed")
+    .replace(/^(served )?accuracy objective missed.*/, "accuracy lost");
 }
 
 function latencyTile({ p95Ms, objectiveMs, failed }: PictureClients): Stat {

@@ -36,7 +36,7 @@ function trialShown({ leased }: TuningData, told: Told | null): TrialData | null
   if (leased?.purpose !== "search" || told === null) return leased;
   const { episode } = told;
   if (episode === null) return null;
-  const isAboutOther = episode.cue !== null && episode.source !== "live" && episode.missed?.isFiring !== true;
+  const isAboutOther = episode.cue !== null && episode.source !== "live" && !episode.isOverloaded;
   return isAboutOther ? null : leased;
 }
 
