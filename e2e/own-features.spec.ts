@@ -77,12 +77,12 @@ test("an agent's action is read from a plan, and its event is told", async ({ pa
 test("agents tune an Elixir GenServer, and the Decisions page lists its trials", async ({ page }) => {
   await runTemplate(page, "tuned-cache.ex");
   await seek(page, 7);
-  await show(page, "Overview", /hit rate against cache_ttl_ms\..*Measured: \d+: [\d.]+%/);
+  await show(page, "Overview", /hit rate against cache_ttl_ms\..*Measured: \d+: [\d.]+;/);
   await page.getByRole("button", { name: "Compare without tuning" }).click();
-  await expect(page.getByText(/^Last 3 s: [\d.]+% with/)).toBeVisible();
+  await expect(page.getByText(/^Last 3 s: [\d.]+ with/)).toBeVisible();
   await goTo(page, "Decisions", "Proposals");
   await expect(page.getByRole("region", { name: "Trials" }).first()).toContainText(
-    /cache_ttl_ms \d+ → \d+Betterhit rate [\d.]+% → [\d.]+% \([\d.]+% ± [\d.]+% better\)Searchn\d, n\d/,
+    /cache_ttl_ms \d+ → \d+Betterhit rate [\d.]+ → [\d.]+ \([\d.]+% ± [\d.]+% better\)Searchn\d, n\d/,
   );
 });
 

@@ -34,6 +34,7 @@ const TOLD_US = 60_000_000;
 const EFFECT_US = { live: 40_000_000, training: 12_000_000 } as const;
 /** How long an agent's own trial stays marked. */
 const MARKED_US = 1_500_000;
+const ACCEPTED_STATES = ["accepted", "active", "settled", "rolled_back"];
 const PROPOSALS_SEARCHED = 24;
 /** Shares of the validation rows: a fall that is no noise, and the distance from the earlier score that counts as recovered. */
 const DIP = { fall: 0.05, recovery: 0.03 } as const;
@@ -89,7 +90,7 @@ function requestedBy(facts: Facts, note: InputNote, proposals: readonly Proposal
       retuned && by !== "user" && source === retuned && (openedUs ?? 0) < atUs + EFFECT_US[retuned],
   );
   const proposal = retuned
-    ? (effects.find(({ probation }) => probation !== undefined) ?? effects[0])
+    ? (effects.find(({ state }) => ACCEPTED_STATES.includes(state)) ?? effects[0])
     : later.findLast(({ by }) => by === "user");
   if (!retuned && proposal === undefined) return null;
   const trial = trials.findLast(

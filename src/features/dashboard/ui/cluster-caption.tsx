@@ -60,6 +60,7 @@ interface HandwritingProps {
 }
 
 function Handwriting({ digits, servedScore, usualScore = 0 }: HandwritingProps): ReactNode {
+  const isLow = servedScore !== null && servedScore < usualScore - SCORE_TOLERANCE;
   const row = (field: "before" | "after"): ReactNode =>
     digits.map((digit) => <Digit key={digit.label} pixels={digit[field]} label={digit.label} />);
   return (
@@ -69,11 +70,8 @@ function Handwriting({ digits, servedScore, usualScore = 0 }: HandwritingProps):
       <span>Now</span>
       {row("after")}
       {servedScore === null ? null : (
-        <span
-          className="cluster-served"
-          data-tone={servedScore < usualScore - SCORE_TOLERANCE ? "bad" : "neutral"}
-        >
-          clients get <b>{percentOf(servedScore)} right</b>
+        <span className="cluster-served" data-tone={isLow ? "bad" : "neutral"}>
+          {isLow ? "old model, still served:" : "served model:"} <b>{percentOf(servedScore)} right</b>
         </span>
       )}
     </p>
@@ -131,7 +129,7 @@ function Tally({ vote, isNamed }: { readonly vote: VoteData; readonly isNamed: b
         : "Not accepted";
   const [sent, late] = [countOf("sent"), countOf("late")];
   const more =
-    sent > 0 ? `, ${sent} on the way` : late > 0 ? `, ${late} after the decision` : `, ${vote.needed} needed`;
+    sent > 0 ? `, ${sent} on the way` : late > 0 ? `, ${late} came later` : `, ${vote.needed} needed`;
   const order = ["counted", "sent", "late", "evaluating", "silent"];
   return (
     <p className="cluster-tally" data-tone="vote">

@@ -37,6 +37,8 @@ interface ObjectiveChartProps {
 const [TOP, LABELS_WIDTH] = [15, 104];
 /** In a lower plot the labels of past trials would hide the curves. */
 const LABELLED_HEIGHT_MIN = 60;
+/** The label of the objective's line reaches this far. */
+const TARGET_LABEL_END = MARGIN.left + 104;
 const NO_TIMES: readonly number[] = [];
 
 export const ObjectiveChart = memo(function ObjectiveChart(props: ObjectiveChartProps): ReactNode {
@@ -66,7 +68,7 @@ export const ObjectiveChart = memo(function ObjectiveChart(props: ObjectiveChart
       <Picture label={`${title} over time`} description={describe(shown, chart)} isFluid {...NO_MOTION}>
         {(canvas) => <Scene {...{ canvas, chart, shown }} />}
       </Picture>
-      {isCompared ? <Difference {...{ untuned, shown }} toS={chart.spanS[1]} /> : null}
+      {isCompared ? <Difference {...{ untuned, shown, chart }} /> : null}
     </Card>
   );
 });
@@ -88,10 +90,11 @@ function hintOf(
 interface DifferenceProps {
   readonly untuned: Untuned;
   readonly shown: Curves;
-  readonly toS: number;
+  readonly chart: ObjectiveChartData;
 }
 
-function Difference({ untuned: { curves, problem }, shown, toS }: DifferenceProps): ReactNode {
+function Difference({ untuned: { curves, problem }, shown, chart }: DifferenceProps): ReactNode {
+  const toS = chart.spanS[1];
   const atS = Math.min(toS, (curves?.atUs ?? 0) / 1_000_000);
   // While the run plays, the copy is often a step or two behind.
   const isBehind = curves === null || (!curves.isThere && toS - atS > 3);
@@ -106,6 +109,7 @@ function Difference({ untuned: { curves, problem }, shown, toS }: DifferenceProp
   return (
     <p className="objective-difference" data-trouble={problem !== null}>
       {problem === null ? (difference ?? waiting) : `The run without tuning has failed: ${problem}`}
+      {difference !== null && chart.hasOwnChange ? " Your own changes are in both." : ""}
     </p>
   );
 }
@@ -168,7 +172,9 @@ function Scene({ canvas, chart, shown: { quantity, target, gapS, curves: all } }
   });
   const past = ends
     .filter(({ isOver, label }) => isOver && label !== "" && bottom - TOP > LABELLED_HEIGHT_MIN)
-    .map((end) => ({ ...end, from: end.x - textWidth(end.label) / 2, to: end.x + textWidth(end.label) / 2 }));
+    .map((end) => ({ ...end, from: end.x - textWidth(end.label) / 2, to: end.x + textWidth(end.label) / 2 }))
+    .map((end) => ({ ...end, y: end.y > TOP + 14 ? end.y - 10 : end.y + 11 }))
+    .filter(({ from, y }) => target === null || from > TARGET_LABEL_END || Math.abs(y - goalY + 8) > 11);
   return (
     <g className="search-scene">
       <path className="search-axis" d={`M${MARGIN.left} ${bottom}H${right}`} />
@@ -184,7 +190,7 @@ function Scene({ canvas, chart, shown: { quantity, target, gapS, curves: all } }
         />
       ))}
       {withoutOverlap(past.toReversed()).map(({ x, y, label }) => (
-        <Label key={x} at={{ x, y: y > TOP + 14 ? y - 10 : y + 11 }} size={11} tone="good">
+        <Label key={x} at={{ x, y }} size={11} tone="good">
           {label}
         </Label>
       ))}

@@ -28,7 +28,10 @@ export interface Curves {
 }
 
 const UNTUNED = { tone: "second", label: "without tuning", role: "untuned" } as const;
-const SHORT_NAMES: Readonly<Record<string, string>> = { "One well-tuned learner": "one learner" };
+const SHORT_NAMES: Readonly<Record<string, string>> = {
+  "One well-tuned learner": "one learner",
+  Control: "untuned",
+};
 /** The two runs are compared by their means over so long. */
 const COMPARED_S = 3;
 
@@ -58,7 +61,7 @@ export function objectiveCurves(
       {
         points: current,
         tone: isMissed ? "bad" : "accent",
-        label: isOutdated ? "old value" : `current: ${placeText([value])}`,
+        label: isOutdated ? "until the change" : `current: ${placeText([value])}`,
         role: "main",
       },
       ...tried,

@@ -39,7 +39,8 @@ export function tilesOf(
 function causeOf({ cause }: Figures["health"]): string | undefined {
   return cause
     ?.replace(/^request \w+ objective missed.*/, "objective missed")
-    .replace(/^(served )?accuracy objective missed.*/, "accuracy lost");
+    .replace(/^(served )?accuracy objective missed.*/, "accuracy lost")
+    .replace(/^change rolled back.*/i, "change rolled back");
 }
 
 function latencyTile({ p95Ms, objectiveMs, failed }: PictureClients): Stat {
@@ -58,7 +59,12 @@ function failuresTile(requests: PictureRequests, { failed, succeeded }: PictureC
   return {
     label: "Failed requests",
     value: `${failed === 0 ? 0 : Math.max(1, Math.round((100 * failed) / (failed + succeeded)))}%`,
-    detail: failed > 0 ? `${formatCount(failed)} a second` : earlier,
+    detail:
+      failed > 0
+        ? `${formatCount(failed)} a second`
+        : requests.failed > 0
+          ? `${formatCount(requests.failed)} earlier`
+          : earlier,
     hint: `In the last second, as the clients outside the cluster count them; ${earlier}`,
     tone: failed > 0 ? "bad" : undefined,
   };

@@ -18,8 +18,8 @@ interface Draft {
   readonly note?: string;
   /** The forecast that it waits for. */
   readonly request?: string;
-  /** It was sent while the run is paused. */
-  readonly isSent?: true;
+  /** It was sent while the run is paused, and this proposal was in view. */
+  readonly sent?: Pick<Tuning, "proposal">;
 }
 
 export interface Drafting {
@@ -49,6 +49,11 @@ function suggested(name: string, current: Place, forecast: Forecast | null): Dra
   return { name, place: [value, ...current.slice(1)], note };
 }
 
+/** A paused run can also be stepped until the cluster has the request. */
+function isAnswered({ proposal, status }: Tuning, sent: Pick<Tuning, "proposal">): boolean {
+  return status.isObstacle === true || (proposal !== null && proposal !== sent.proposal);
+}
+
 /** `menuFor` is the variable whose menu is open. */
 export function useDraft({ tuning, act, playing, push }: DraftSource, menuFor: string | undefined): Drafting {
   const { search, variables, inPlay, suggestion } = tuning;
@@ -61,8 +66,8 @@ export function useDraft({ tuning, act, playing, push }: DraftSource, menuFor: s
   // The user's next action lets the picture follow again.
   if (inPlay.cueUs !== null && inPlay.cueUs !== cueUs) {
     setCueUs(inPlay.cueUs);
-    setDraft(null);
-  } else if (draft?.isSent && playing) setDraft(null);
+    if (draft?.sent === undefined) setDraft(null);
+  } else if (draft?.sent !== undefined && (playing || isAnswered(tuning, draft.sent))) setDraft(null);
   else if (draft?.request !== undefined && draft.request === suggestion?.request)
     setDraft(suggested(draft.name, current, suggestion.forecast));
   const [held, request] = [draft?.name ?? menuFor ?? "", draft?.request ?? ""];
@@ -88,7 +93,7 @@ export function useDraft({ tuning, act, playing, push }: DraftSource, menuFor: s
       const also = others.map(({ target, value }) => `${target}=${JSON.stringify(value)}`);
       act({ kind, ...first, ...(also.length > 0 && { also }) });
       const note = `Paused. Press Play to ${kind} ${first.target} = ${placeText([first.value])}.`;
-      setDraft(playing ? null : { name, note, isSent: true });
+      setDraft(playing ? null : { name, note, sent: { proposal: tuning.proposal } });
     },
   };
 }

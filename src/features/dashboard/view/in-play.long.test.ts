@@ -12,9 +12,10 @@ test("after a drift the picture shows the change on probation, not the proposal 
   const run = new Run({ ...optionsFor("platform", 42, DEFAULT_SCENARIO.preset), checks: false });
   run.world.schedule({ atUs: 12_000_001, action: { kind: "change_handwriting", target: "network" } });
   const shown = [];
-  for (let us = 12_500_000; us <= 18_000_000; us += 250_000) {
+  for (let us = 12_500_000; us <= 20_000_000; us += 250_000) {
     run.advance(us, Number.POSITIVE_INFINITY);
     const { vote } = readTuningData(run).requested;
+    if (vote?.state === "open") expect(shown, "a later proposal has replaced the accepted one").toEqual([]);
     if (vote?.watches.at(-1)?.verdict === null) shown.push([vote.variable, readInPlay(run).variable]);
   }
   expect(readTeam(run.world.nodes).proposals.map(({ state }) => state)).toContain("stale");

@@ -45,6 +45,8 @@ export interface ObjectiveChartData {
   readonly marks: readonly ChartMark[];
   /** The data have changed, which the single learner beside the run knows nothing of. */
   readonly hasDrifted: boolean;
+  /** The user has proposed or forced a value, which the run without tuning gets too. */
+  readonly hasOwnChange: boolean;
   /** False in a run whose tuning is off already. */
   readonly canCompare: boolean;
 }
@@ -95,6 +97,7 @@ export function createTuningReading(): (run: Run, params: ViewParams) => Tuning 
         hasDrifted: run.notes.some(
           ({ record }) => run.world.actions.find(record.action.kind)?.retunes === "training",
         ),
+        hasOwnChange: run.notes.some(({ record }) => /^(propose|force)$/.test(record.action.kind)),
         canCompare: (parameters as PlatformParameters).tuning === "on",
       },
       suggestion,

@@ -42,7 +42,7 @@ export function ProposeForm({ variable, others = NOBODY, onPropose, onClose }: P
   const together = parseOthers(others, more);
   const error = !tried ? null : !parsed.ok ? parsed.message : together.ok ? null : together.message;
   useEffect(() => field.current?.focus(), []);
-  const submit = (event?: FormEvent) => {
+  const submit = (event?: FormEvent | KeyboardEvent) => {
     event?.preventDefault();
     setTried(true);
     if (parsed.ok && together.ok) onPropose(parsed.value, together.also);
@@ -51,6 +51,8 @@ export function ProposeForm({ variable, others = NOBODY, onPropose, onClose }: P
   const onKeyDown = (event: KeyboardEvent) => {
     event.stopPropagation();
     if (event.key === "Escape") onClose();
+    // A browser submits a form without a submit button only if it has a single field.
+    if (event.key === "Enter") submit(event);
   };
   const shared = {
     ref: field,

@@ -132,7 +132,7 @@ function probation(vote: VoteData | null): StoryStep {
     ]);
   return step("probation", "done", first?.started, [
     "Probation",
-    last.verdict === "harmless" ? "no harm seen" : "cut short",
+    last.verdict === "harmless" ? "no harm seen" : "ended early",
   ]);
 }
 

@@ -191,6 +191,12 @@ function accepted(vote: VoteData, change: string, situation: Situation): Standin
     const end = watch?.verdict === "harmless" ? `passed its probation${figures}` : "is kept";
     return { text: `${chosen} ${end}.`, tone: "good", phase: null };
   }
+  if (vote.state === "accepted")
+    return {
+      text: `${chosen} waits until an earlier change has ended its probation.`,
+      tone: "pending",
+      phase: !isForced(vote) && isSpreading(vote.decided?.atUs, situation) ? "deciding" : "watching",
+    };
   const text =
     watch?.purpose === "holdback" && watch.started !== null
       ? `The nodes do worse now. To see whether the change is the cause, the old value ${old} runs on ${nodesText(watch.leased)}.`

@@ -32,6 +32,8 @@ const PITCH = { below: 36, above: 66 } as const;
 const CLIENTS = { width: 92, height: 92 } as const;
 const CHARACTER_WIDTH = 7;
 const WIDE_QUEUE_PX = 160;
+const TIGHT_QUEUE_PX = 135;
+const UNLABELLED_QUEUE_PX = 92;
 
 export function Lanes(props: LanesProps): ReactNode {
   return props.data.nodes.map(({ name, isExtra }, index) =>
@@ -133,7 +135,8 @@ function Queue({ queue, height, lanes: { left, width, pitch, isNarrow }, isTrial
     failedShare > 0
       ? `${percentOf(Math.max(0.01, failedShare))} fail`
       : `${width < WIDE_QUEUE_PX ? "" : "p95 "}${p95Ms} ms`;
-  const [y, size] = [height / 2 + 10, isNarrow ? 10 : 12];
+  const isTight = isNarrow || width < TIGHT_QUEUE_PX;
+  const [y, size] = [height / 2 + 10, isTight ? 10 : 12];
   return (
     <>
       <Box at={{ x: left, y: -height / 2 }} {...{ width, height }} radius={4} tone={trouble} />
@@ -151,7 +154,7 @@ function Queue({ queue, height, lanes: { left, width, pitch, isNarrow }, isTrial
             tone={trouble ?? "neutral"}
             isBold={trouble !== undefined}
           >
-            {waiting} {isNarrow ? "wait" : "waiting"}
+            {waiting} {width < UNLABELLED_QUEUE_PX ? "" : isTight ? "wait" : "waiting"}
           </Label>
           <Label
             at={{ x: left + width, y }}

@@ -140,9 +140,13 @@ export function keptCaption(facts: Facts): string {
       : vote.rolledBack !== null
         ? "The change did harm, and was undone."
         : isKept(vote)
-          ? "The change has passed its probation, and stays."
+          ? "The probation has found no harm, so the change stays."
           : "The change is still on probation.";
-  return `${verdict} ${serviceText(facts)} ${running} of ${agents} agents are running.`;
+  const search =
+    facts.trial?.purpose === "search" && facts.clients.failed > 0
+      ? " With a machine less, the agents try other sizes again, and a poor one costs requests."
+      : "";
+  return `${verdict} ${serviceText(facts)}${search} ${running} of ${agents} agents are running.`;
 }
 
 export function forceCaption(): string {
