@@ -61,7 +61,7 @@ export function objectiveCurves(
       {
         points: current,
         tone: isMissed ? "bad" : "accent",
-        label: isOutdated ? "until the change" : `current: ${placeText([value])}`,
+        label: isOutdated ? "before change" : `current: ${placeText([value])}`,
         role: "main",
       },
       ...tried,

@@ -113,10 +113,11 @@ const ACROSS = { from: { x: -10, y: 0 }, to: { x: 10, y: 0 } };
 
 /** Only what the picture shows now. */
 function legendOf(
-  { data, requests, marks }: ClusterPictureProps,
+  { data, requests, marks, ground }: ClusterPictureProps,
   hasHeartbeats: boolean,
 ): readonly LegendEntry[] {
   const { metric, nodes, agents, cuts, leader } = data;
+  const isUndisturbed = marks !== undefined && hasHeartbeats && leader !== null && cuts.length === 0;
   const entry = (isShown: boolean, text: string, mark: ReactNode): LegendEntry | [] =>
     isShown ? { text, mark } : [];
   return [
@@ -161,6 +162,7 @@ function legendOf(
       <g data-tone="vote">{VOTE_REQUEST}</g>,
     ),
     entry(cuts.length > 0, "cut link", <Link {...ACROSS} isBroken />),
+    entry(isUndisturbed && ground !== undefined, "drag across links to cut them", <Link {...ACROSS} />),
     entry(
       agents.some(({ movedFrom }) => movedFrom !== null) && sidesOf(nodes.length, cuts).length === 1,
       "agent moved",
