@@ -21,6 +21,7 @@ import {
 import { initialModelOf } from "../../../platform/mabeam/agents/index.ts";
 import {
   type BatchCursor,
+  type Dataset,
   evaluate,
   flopsOfForward,
   type PackedModel,
@@ -68,7 +69,13 @@ function nextStop(examples: number): number {
   return examples + Math.max(STRIDE_MIN, batchSize * Math.floor((STRIDE_SHARE * examples) / batchSize));
 }
 
-function trainedUpTo(start: Learner, { train, heldOut }: LearningTask, examplesMax: number): Learner {
+/** Generated drawings help with the pad, but cost half a point on the validation rows, and would weaken the baseline. */
+function rowsOf({ train, originalTrain = train }: LearningTask): Dataset {
+  return originalTrain;
+}
+
+function trainedUpTo(start: Learner, task: LearningTask, examplesMax: number): Learner {
+  const [train, heldOut] = [rowsOf(task), task.heldOut];
   let learner = start;
   for (let seen = examplesOf(start); nextStop(seen) <= examplesMax; seen = nextStop(seen)) {
     let learningRate = learner.chosen?.learningRate ?? 0;
@@ -93,7 +100,8 @@ function trainedUpTo(start: Learner, { train, heldOut }: LearningTask, examplesM
   return learner;
 }
 
-function untrained({ train, heldOut }: LearningTask): Learner {
+function untrained(task: LearningTask): Learner {
+  const [train, heldOut] = [rowsOf(task), task.heldOut];
   const model = initialModelOf({ shape: shapeFor(train), modelName: MODEL_NAME });
   const { accuracy: score, loss } = evaluate(model, heldOut);
   const cursor = startBatches(train.rows, createPrng("reference learner"));

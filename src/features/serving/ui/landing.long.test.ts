@@ -79,12 +79,13 @@ test("a label changes the served answer, reaches the control too, and replays", 
   giveInput(run.world, { kind: "watch_prediction", target, request });
   expect(advance(run, 8).answer.result).not.toBe("4");
   giveInput(run.world, { kind: "label_example", target, request, label: "4" });
-  expect(advance(run, 8)).toMatchObject({ label: "4", answer: { result: "4" } });
+  // Traffic is quiet meanwhile, so a canary takes long to collect its answers.
+  expect(advance(run, 26)).toMatchObject({ label: "4", answer: { result: "4" } });
   for (const { learnt } of readAgentStates(run.world.nodes).values())
     expect(learnt.control.model.weights).toEqual(learnt.model.weights);
   const options = optionsFor(DEFAULT_SCENARIO.id, 1, { ...DEFAULT_SCENARIO.preset, ...SMALL });
   const replay = new Run({ ...options, inputs: journalOf(run.world).inputs });
-  advance(replay, 16.1);
+  advance(replay, 34.1);
   expect(replay.world.hash()).toBe(run.world.hash());
 });
 

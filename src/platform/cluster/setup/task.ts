@@ -61,6 +61,8 @@ export interface LearningTask extends Pick<TableTask, "frameTask" | "heldOutFram
   readonly name: string;
   readonly train: Dataset;
   readonly heldOut: Dataset;
+  /** The training rows without the generated ones, if there are any. */
+  readonly originalTrain?: Dataset;
   /** Absent for the digits. */
   readonly preprocessing?: Preprocessing;
   readonly notes?: readonly string[];
@@ -93,7 +95,9 @@ export function learningTaskOf(parameters: PlatformParameters, resources: Resour
   const task = readGiven(parameters, resources);
   if (task !== undefined) return task.ok ? { name: "table", ...task.value } : mistake(task.error);
   const { train, augmented, heldOut } = digitsOf(resources);
-  return { name: "digits", train: parameters.drawnDigits === "on" ? augmented : train, heldOut };
+  return parameters.drawnDigits === "on"
+    ? { name: "digits", train: augmented, originalTrain: train, heldOut }
+    : { name: "digits", train, heldOut };
 }
 
 const TASK_MODULE = "learning_task";

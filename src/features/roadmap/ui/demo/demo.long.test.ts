@@ -88,7 +88,9 @@ test.each(testSeeds([LEFT_ALONE]))(
     expect(kept.episode.vote.decided.atUs).toBeGreaterThan(crash.crashUs);
     expect(said("election")).toContain("nobody counts the votes");
     expect(said("decision")).toContain("The decision survived");
-    expect(seen.kept.captions.at(-1)).toMatch(/passed its probation.*no request fails\. 10 of 10 agents/);
+    expect(seen.kept.captions.at(-1)).toMatch(
+      /found no harm, so the change stays.*no request fails\. 10 of 10 agents/,
+    );
     expect(kept.clients.p95Ms).toBeLessThan(overloadedMs);
 
     expect(said("harm")).toMatch(/forced a batch size of 1\..*of the requests fail/);

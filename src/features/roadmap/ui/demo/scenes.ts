@@ -76,7 +76,7 @@ export const SCENES: readonly [Scene, ...Scene[]] = [
     isOver: ({ clients }) => (clients.servedScore ?? 0) >= TRAINED_SCORE,
   },
   {
-    ...{ id: "surge", step: 1, caption: captions.surgeCaption, seconds: 12, speed: 0.5, subject: CLUSTER },
+    ...{ id: "surge", step: 1, caption: captions.surgeCaption, seconds: 12, speed: 0.75, subject: CLUSTER },
     isOver: ({ clients: { load } }) => load.perSecond >= surgeOf(load).perSecond,
     ask: ({ clients }) => ({ kind: "set_inference_load", target, requests: surgeOf(clients.load).perSecond }),
   },
@@ -86,13 +86,13 @@ export const SCENES: readonly [Scene, ...Scene[]] = [
       step: 1,
       caption: captions.overloadCaption,
       seconds: 8,
-      speed: 0.5,
+      speed: 0.75,
       subject: CLUSTER,
     },
     isOver: ({ episode }) => episode?.missed != null && episode.trial !== null,
   },
   {
-    ...{ id: "trial", step: 1, caption: captions.trialCaption, seconds: 10, speed: 0.5, subject: CLUSTER },
+    ...{ id: "trial", step: 1, caption: captions.trialCaption, seconds: 10, speed: 0.75, subject: CLUSTER },
     isOver: ({ episode }) => episode?.vote != null,
     holds: true,
   },
@@ -108,7 +108,7 @@ export const SCENES: readonly [Scene, ...Scene[]] = [
       step: 2,
       caption: captions.electionCaption,
       seconds: 8,
-      speed: 0.5,
+      speed: 0.75,
       subject: CLUSTER,
     },
     isOver: ({ episode, leader }) => leader !== undefined && episode?.vote?.state !== "open",
@@ -119,15 +119,16 @@ export const SCENES: readonly [Scene, ...Scene[]] = [
       step: 2,
       caption: captions.decisionCaption,
       seconds: 10,
-      speed: 0.5,
+      speed: 0.75,
       subject: CLUSTER,
     },
     isOver: (facts) => facts.episode?.vote == null || isProbationOver(facts),
   },
   {
-    ...{ id: "kept", step: 2, caption: captions.keptCaption, seconds: 8, speed: 0.5, subject: CLUSTER },
-    isOver: ({ figures, nowUs }, sinceUs) =>
-      figures.running === figures.agents && nowUs - sinceUs >= SETTLED_US,
+    ...{ id: "kept", step: 2, caption: captions.keptCaption, seconds: 8, speed: 0.75, subject: CLUSTER },
+    isOver: ({ figures, clients, nowUs }, sinceUs) =>
+      figures.running === figures.agents && clients.failed === 0 && nowUs - sinceUs >= SETTLED_US,
+    holds: true,
   },
   {
     ...{ id: "force", step: 3, caption: captions.forceCaption, seconds: 12, speed: 0, subject: SEARCH },
@@ -136,11 +137,11 @@ export const SCENES: readonly [Scene, ...Scene[]] = [
     ask: () => ({ kind: "force", target: BATCH_SIZE, value: 1 }),
   },
   {
-    ...{ id: "harm", step: 3, caption: captions.harmCaption, seconds: 6, speed: 0.5, subject: CLUSTER },
+    ...{ id: "harm", step: 3, caption: captions.harmCaption, seconds: 6, speed: 0.75, subject: CLUSTER },
     isOver: isProbationOver,
   },
   {
-    ...{ id: "undone", step: 3, caption: captions.undoneCaption, seconds: 10, speed: 0.5, subject: CLUSTER },
+    ...{ id: "undone", step: 3, caption: captions.undoneCaption, seconds: 10, speed: 0.75, subject: CLUSTER },
     isOver: ({ clients }) => clients.failed === 0,
   },
   {
