@@ -20,8 +20,7 @@ try {
   await page.getByRole("button", { name: "Sample", exact: true }).click();
   await skipAhead(page, 9);
   await primaryButton(page).click();
-  await skipAhead(page, 4);
-  await page.locator(".recharts-line-curve").first().waitFor();
+  await skipAhead(page, 6);
   // Charts and cards follow the run with a short delay.
   await page.waitForTimeout(1_000);
   await page.screenshot({ path: join(root, "docs/images/overview.png") });

@@ -21,7 +21,7 @@ import { renewed } from "./document.mjs";
 import { measurePage, PAGES } from "./lighthouse.mjs";
 import { liveGoals } from "./live.mjs";
 import { pbftGoals } from "./pbft.mjs";
-import { pictureGoals } from "./pictures.mjs";
+import { overviewGoals, pictureGoals } from "./pictures.mjs";
 import { spacetimeGoals } from "./spacetime.mjs";
 
 /**
@@ -85,6 +85,7 @@ function measurements(browser, url) {
     { name: "Space-time", measure: () => spacetimeGoals(browser, url) },
     { name: "Crowd", measure: () => crowdGoals(browser, url) },
     { name: "PBFT", measure: () => pbftGoals(browser, url) },
+    { name: "Overview", measure: () => overviewGoals(browser, url) },
     { name: "Pictures", measure: () => pictureGoals(browser, url) },
     { name: "Seek, drag and memory", measure: rewindGoals },
     { name: "Axe", measure: async () => [await axeGoal()] },
