@@ -170,11 +170,7 @@ function Scene({ canvas, chart, shown: { quantity, target, gapS, curves: all } }
       isOver: curve.role === "trial" && (gapS > 1 || atS < nowS),
     };
   });
-  const past = ends
-    .filter(({ isOver, label }) => isOver && label !== "" && bottom - TOP > LABELLED_HEIGHT_MIN)
-    .map((end) => ({ ...end, from: end.x - textWidth(end.label) / 2, to: end.x + textWidth(end.label) / 2 }))
-    .map((end) => ({ ...end, y: end.y > TOP + 14 ? end.y - 10 : end.y + 11 }))
-    .filter(({ from, y }) => target === null || from > TARGET_LABEL_END || Math.abs(y - goalY + 8) > 11);
+  const past = ends.filter(({ isOver }) => isOver && bottom - TOP > LABELLED_HEIGHT_MIN);
   return (
     <g className="search-scene">
       <path className="search-axis" d={`M${MARGIN.left} ${bottom}H${right}`} />
@@ -189,11 +185,7 @@ function Scene({ canvas, chart, shown: { quantity, target, gapS, curves: all } }
           missed={missed}
         />
       ))}
-      {withoutOverlap(past.toReversed()).map(({ x, y, label }) => (
-        <Label key={x} at={{ x, y }} size={11} tone="good">
-          {label}
-        </Label>
-      ))}
+      <TrialLabels ends={past} goalY={target === null ? null : goalY} />
       <EndLabels
         ends={ends.filter(({ isOver }) => !isOver)}
         x={right + 9}
@@ -202,6 +194,25 @@ function Scene({ canvas, chart, shown: { quantity, target, gapS, curves: all } }
       />
     </g>
   );
+}
+
+interface TrialLabelsProps {
+  readonly ends: readonly { readonly label: string; readonly x: number; readonly y: number }[];
+  readonly goalY: number | null;
+}
+
+/** The values of past trials, where they cover neither each other nor the objective's label. */
+function TrialLabels({ ends, goalY }: TrialLabelsProps): ReactNode {
+  const placed = ends
+    .filter(({ label }) => label !== "")
+    .map((end) => ({ ...end, from: end.x - textWidth(end.label) / 2, to: end.x + textWidth(end.label) / 2 }))
+    .map((end) => ({ ...end, y: end.y > TOP + 14 ? end.y - 10 : end.y + 11 }))
+    .filter(({ from, y }) => goalY === null || from > TARGET_LABEL_END || Math.abs(y - goalY + 8) > 11);
+  return withoutOverlap(placed.toReversed()).map(({ x, y, label }) => (
+    <Label key={x} at={{ x, y }} size={11} tone="good">
+      {label}
+    </Label>
+  ));
 }
 
 interface LineProps extends Pick<Curve, "tone" | "role"> {

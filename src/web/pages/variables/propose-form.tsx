@@ -26,6 +26,18 @@ export interface ProposeFormProps {
   readonly onClose: () => void;
 }
 
+/** A browser submits a form without a submit button only if it has a single field, so Enter is handled here. */
+function fieldKeys(
+  submit: (event: KeyboardEvent) => void,
+  close: () => void,
+): (event: KeyboardEvent) => void {
+  return (event) => {
+    event.stopPropagation();
+    if (event.key === "Escape") close();
+    if (event.key === "Enter") submit(event);
+  };
+}
+
 function suggestionFor(variable: ProposedVariable): string {
   const current = String(variable.value);
   return isText(variable) ? current : (choicesOf(variable)?.find((choice) => choice !== current) ?? "");
@@ -48,12 +60,7 @@ export function ProposeForm({ variable, others = NOBODY, onPropose, onClose }: P
     if (parsed.ok && together.ok) onPropose(parsed.value, together.also);
     else if (!parsed.ok) field.current?.focus();
   };
-  const onKeyDown = (event: KeyboardEvent) => {
-    event.stopPropagation();
-    if (event.key === "Escape") onClose();
-    // A browser submits a form without a submit button only if it has a single field.
-    if (event.key === "Enter") submit(event);
-  };
+  const onKeyDown = fieldKeys(submit, onClose);
   const shared = {
     ref: field,
     id,
