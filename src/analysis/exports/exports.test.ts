@@ -14,6 +14,7 @@ import { readLeader } from "../../platform/foundation/consensus/readings/cluster
 import type { Run } from "../run/run.ts";
 import { EXPORTS, exportRun } from "./exports.ts";
 import { nodePhases } from "./node-phases.ts";
+import { replayData } from "./replay-data.ts";
 import { SHIVIZ_LINE } from "./shiviz.ts";
 import { readWindow } from "./trace-window.ts";
 import { vectorClocks } from "./vector-clocks.ts";
@@ -383,6 +384,20 @@ describe("replay page", () => {
     const data = /<script type="application\/json" id="run">(.*)<\/script>/.exec(text)?.[1] ?? "";
     expect(data).not.toContain("<");
     expect((JSON.parse(data) as { moments: unknown[] }).moments.length).toBeGreaterThan(5);
+  });
+
+  test("opens on the outcome and the story, and keeps the parameters for the end", () => {
+    const text = write("html");
+    const { outcome, story } = replayData(run);
+    const crashed = run.world.inputs[0]?.action.target ?? "";
+    const places = [`<p class="outcome">${outcome}`, 'id="story"', 'id="slider"', "<details><summary>Seed"];
+    const found = [...places, 'class="figures"'].map((part) => text.indexOf(part));
+    expect(found).toEqual(found.filter((at) => at >= 0).sort((a, b) => a - b));
+    expect(outcome).toMatch(/^All 5 nodes agree again/);
+    expect(story.length).toBeLessThanOrEqual(8);
+    expect(story.map((moment) => moment.text).join("\n")).toMatch(
+      new RegExp(`^Input: crash node ${crashed}.*became the leader.*Input: restart node ${crashed}`, "s"),
+    );
   });
 
   test("knows who led, who was down, and that both end", () => {

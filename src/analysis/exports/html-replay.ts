@@ -1,5 +1,5 @@
 /**
- * Exports a run as one self-contained HTML page, with its narration, a time slider and the journal to reproduce it.
+ * Exports a run as one self-contained HTML page, with its story, a time slider and the journal to reproduce it.
  *
  * Invariants
  * - Its content security policy allows nothing from anywhere: no request leaves the page.
@@ -31,9 +31,11 @@ export function writeHtmlReplay(run: Run): string {
 <header>
 <h1>${title}</h1>
 <p>${escapeText(data.scenario.summary)}</p>
-${figures(data, run.world.events)}
+${data.outcome === null ? "" : `<p class="outcome">${escapeText(data.outcome)}</p>`}
 </header>
 <main>
+${data.story.length === 0 ? "" : "<h2>What happened</h2>"}
+<div class="moments"><ol id="story"></ol></div>
 <div class="bar" role="group" aria-label="Time">
 <output id="time" for="slider">t 0 s</output>
 <button type="button" id="earlier">Previous event</button>
@@ -49,7 +51,7 @@ ${phaseKey()}
 <div class="head"><h2>Metrics</h2><output id="value"></output><label>Show <select id="curve"></select></label></div>
 <svg id="chart" role="img" aria-label="The selected metric over virtual time; its value at the selected time is shown above"></svg>
 </section>
-<h2>Key events</h2>
+<h2>All key events</h2>
 ${data.momentsLeftOut > 0 ? `<p>${data.momentsLeftOut} older events are omitted.</p>` : ""}
 <div class="moments" role="region" aria-label="Key events" tabindex="0"><ol id="moments"></ol></div>
 <h2>Invariants</h2>
@@ -59,6 +61,7 @@ ${invariantList(data)}
 in MABEAM Live with “Open a journal file”, or replay it with the CLI, and the same run ends with the same hash.</p>
 <p><a class="button" id="journal" download="${escapeText(journalName(data))}" href="#journal">Save the journal</a></p>
 <p><code>mabeam run --input ${escapeText(journalName(data))}</code></p>
+<details><summary>Seed, parameters and hash</summary>${figures(data, run.world.events)}</details>
 </main>
 <script type="application/json" id="run">${jsonForScript(data)}</script>
 <script>${REPLAY_SCRIPT}</script>

@@ -2,9 +2,11 @@
 
 import type { Pid } from "../../engine/kernel/index.ts";
 import { describeExpectedFailure } from "../../engine/world/checks.ts";
+import { tryReading } from "../../engine/world/console-errors.ts";
 import { describeAction } from "../../engine/world/input.ts";
 import { type Journal, journalOf } from "../../engine/world/journal.ts";
 import { narrate } from "../narration/narrate.ts";
+import { outcomeOf } from "../narration/outcome.ts";
 import { eventIdText } from "../narration/why.ts";
 import { statusOf } from "../run/input-outcomes.ts";
 import type { Run } from "../run/run.ts";
@@ -13,6 +15,7 @@ import { processNames } from "./trace-window.ts";
 
 /** A much longer list is unreadable. The newest moments are kept. */
 const MOMENTS_MAX = 1_500;
+const STORY_MAX = 8;
 
 export interface Moment {
   readonly atUs: number;
@@ -32,6 +35,10 @@ export interface ReplayCurve {
 export interface ReplayData {
   readonly scenario: { readonly id: string; readonly title: string; readonly summary: string };
   readonly nodes: readonly { readonly name: string; readonly phases: readonly PhaseStart[] }[];
+  /** What came of the last input; null if there was none. */
+  readonly outcome: string | null;
+  /** The few moments that tell what happened. */
+  readonly story: readonly Moment[];
   readonly moments: readonly Moment[];
   /** Number of older moments dropped from the list. */
   readonly momentsLeftOut: number;
@@ -45,11 +52,21 @@ export interface ReplayData {
 export function replayData(run: Run): ReplayData {
   const { world } = run;
   const { id, title, summary } = world.scenario;
-  const moments = momentsOf(run);
+  const names = processNames(world, []);
+  const nameOf = (pid: Pid): string => names(pid.node, pid.serial);
+  const moments = momentsOf(run, nameOf);
+  const note = run.notes.at(-1);
+  const outcome =
+    note &&
+    tryReading(world, () =>
+      outcomeOf(world, note, run.inputEffects, { nameOf, outcome: statusOf(run, note) }),
+    );
   const phases = nodePhases(run);
   return {
     scenario: { id, title, summary },
     nodes: world.nodes.map(({ name, index }) => ({ name, phases: phases[index] ?? [] })),
+    outcome: outcome?.text ?? null,
+    story: storyOf(moments),
     moments: moments.slice(-MOMENTS_MAX),
     momentsLeftOut: Math.max(0, moments.length - MOMENTS_MAX),
     sampleTimesUs: run.samples.map(({ atUs }) => atUs),
@@ -65,10 +82,27 @@ export function replayData(run: Run): ReplayData {
   };
 }
 
-function momentsOf(run: Run): Moment[] {
+/** A violation, the inputs, and what followed each first: important events before others, and newer inputs before older ones. */
+function storyOf(moments: readonly Moment[]): Moment[] {
+  const start = moments.findIndex(({ kind }) => kind === "input");
+  let laterInputs = moments.filter(({ kind }) => kind === "input").length;
+  let distance = 0;
+  return moments
+    .flatMap((moment, index) => {
+      if (moment.kind === "violation") return { moment, index, rank: -1 };
+      if (index < start) return [];
+      if (moment.kind === "input") [distance, laterInputs] = [0, laterInputs - 1];
+      else distance++;
+      return { moment, index, rank: laterInputs + distance * (moment.importance === 3 ? 1 : 4) };
+    })
+    .sort((a, b) => a.rank - b.rank || b.index - a.index)
+    .slice(0, STORY_MAX)
+    .sort((a, b) => a.index - b.index)
+    .map(({ moment }) => moment);
+}
+
+function momentsOf(run: Run, nameOf: (pid: Pid) => string): Moment[] {
   const { world } = run;
-  const names = processNames(world, []);
-  const nameOf = (pid: Pid): string => names(pid.node, pid.serial);
   const moments: Moment[] = run.notes.flatMap((note) => {
     const {
       number,

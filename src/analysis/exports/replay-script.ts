@@ -8,7 +8,7 @@ export const REPLAY_SCRIPT = `
 (() => {
   const data = JSON.parse(document.getElementById("run").textContent);
   const byId = (id) => document.getElementById(id);
-  const { journal, moments, nodes, sampleTimesUs, curves } = data;
+  const { journal, story, moments, nodes, sampleTimesUs, curves } = data;
   const endUs = Math.max(1, journal.untilUs);
   const seconds = (us) => "t " + (us / 1e6).toFixed(3) + "\\u00a0s";
   const NAMES = { up: "follower", leader: "leader", candidate: "candidate", paused: "paused", down: "down" };
@@ -107,7 +107,7 @@ export const REPLAY_SCRIPT = `
   });
 
   const list = byId("moments");
-  const buttons = moments.map((moment) => {
+  const buttonsIn = (list, moments) => moments.map((moment) => {
     const item = html("li");
     const button = html("button");
     button.type = "button";
@@ -118,6 +118,16 @@ export const REPLAY_SCRIPT = `
     list.append(item);
     return button;
   });
+  const buttons = buttonsIn(list, moments);
+  const steps = buttonsIn(byId("story"), story);
+  const mark = (buttons, moments, atUs) => {
+    const current = lastAt(moments, atUs, (moment) => moment.atUs);
+    buttons.forEach((button, i) => {
+      button.dataset.future = String(i > current);
+      button.setAttribute("aria-current", i === current);
+    });
+    return current;
+  };
 
   const rows = nodes.map((node) => {
     const row = html("tr");
@@ -145,12 +155,8 @@ export const REPLAY_SCRIPT = `
       const phase = node.phases[lastAt(node.phases, atUs, ({ fromUs }) => fromUs)];
       rows[i].textContent = NAMES[phase.phase] + " since " + seconds(phase.fromUs);
     });
-    const current = lastAt(moments, atUs, (moment) => moment.atUs);
-    buttons.forEach((button, i) => {
-      button.dataset.future = String(i > current);
-      if (i === current) button.setAttribute("aria-current", "true");
-      else button.removeAttribute("aria-current");
-    });
+    mark(steps, story, atUs);
+    const current = mark(buttons, moments, atUs);
     byId("now").textContent = current < 0 ? "No events yet." : moments[current].text;
     const box = list.parentElement;
     const focus = buttons[Math.max(0, current)];

@@ -38,6 +38,7 @@ button, select, .button {
 }
 button:hover, .button:hover { background: var(--sunken); }
 :focus-visible { outline: 2px solid var(--accent); outline-offset: 2px; }
+.outcome { max-width: none; padding: 12px; border-left: 3px solid var(--accent); background: var(--sunken); color: var(--text); font-size: 16px; font-weight: 600; }
 .now { min-height: 3em; margin: 12px 0 0; font-size: 16px; color: var(--text); max-width: none; }
 svg { display: block; width: 100%; height: auto; overflow: visible; }
 svg text { fill: var(--second); font-size: 12px; }
@@ -55,6 +56,7 @@ th, td { padding: 3px 12px 3px 0; border-bottom: 1px solid var(--line); vertical
 td:first-child, th:first-child { white-space: nowrap; }
 #states td + td, #states th + th { width: 100%; }
 .moments { max-height: 460px; overflow: auto; border: 1px solid var(--line); border-radius: 6px; }
+.moments:has(ol:empty) { display: none; }
 .moments ol { margin: 0; padding: 0; list-style: none; }
 .moments button {
   display: grid; grid-template-columns: 96px 1fr; gap: 12px; width: 100%; padding: 5px 12px; border: 0; border-radius: 0;
