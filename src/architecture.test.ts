@@ -114,7 +114,7 @@ const architecture: Architecture = {
     web: layer(
       "(web|teaching/[^/]+/ui)/",
       [...models, "catalog", "host", "class", "elixir files"],
-      [...screen, ...editor, "idb", "valibot", "@noble/hashes"],
+      [...screen, ...editor, "fflate", "gifenc", "mediabunny", "idb", "valibot", "@noble/hashes"],
     ),
     api: layer("(api/|index\\.ts$)", [...models, "catalog", "host", "node host"], []),
     "user code": layer(

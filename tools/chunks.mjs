@@ -128,6 +128,9 @@ export const optionalParts = [
   },
   // The page, the table worker and the prediction worker each have a copy, and a visitor fetches those in use.
   { id: "workbook", test: /\/node_modules\/read-excel-file\//, bytesMax: 100_000 },
+  // The encoders of a figure's video. A browser fetches one of them.
+  { id: "video", test: /\/node_modules\/mediabunny\//, bytesMax: 80_000 },
+  { id: "gif", test: /\/node_modules\/gifenc\//, bytesMax: 10_000 },
   { id: "console", test: /\/src\/web\/console\//, bytesMax: 15_000 },
   // Not chunks, but a folder of files (tools/python-plugin.mjs).
   { id: "python", bytesMax: 6_600_000 },

@@ -17,7 +17,7 @@ const policy = [
   "worker-src 'self'",
   // The sandbox for users' code.
   "frame-src 'self'",
-  // Pictures that are exported carry their style with them.
+  // The page's style sheet is inline.
   "style-src 'self' 'unsafe-inline'",
   "img-src 'self' data: blob:",
   "connect-src 'self' RELAY",

@@ -4,6 +4,7 @@ import { EXPORT_FORMATS, type FormatFacts, MODEL_FORMATS } from "../../analysis/
 import { OF_FEATURES } from "../../catalog/export-formats.ts";
 import { loadCode } from "../../host/load-code.ts";
 import type { MenuEntry, MenuGroup } from "../aria/menu.tsx";
+import { FIGURE_FILES, type FigureFileKind } from "../figure-export/entries.ts";
 import { openSavedWork } from "../saved/open-list.ts";
 import { chooseJournalFile } from "../shell/journal-input.tsx";
 import { saveFile } from "../shell/save-file.ts";
@@ -59,17 +60,22 @@ export function shareGroups(session: Session): readonly MenuGroup[] {
       ],
     },
     {
-      title: "Export this page",
+      title: "Use this figure",
+      entries: FIGURE_FILES.map(({ kind, title, description, keywords }) => ({
+        ...saving(title, description, () => saveFigure(session, kind)),
+        keywords,
+      })),
+    },
+    ...(trainsModel ? [{ title: "Export the trained model", entries: modelFormats.map(exporting) }] : []),
+    {
+      title: "Export the run so far",
       entries: [
-        saving("Image, PNG", "At 2× resolution, for slides and documents", () => savePicture("png")),
-        saving("Image, SVG", "Scalable, for any browser", () => savePicture("svg")),
         saving("Printable summary", "One page with image, interventions, outcome, link and QR code", () =>
           print(session),
         ),
+        ...EXPORT_FORMATS.map(exporting),
       ],
     },
-    ...(trainsModel ? [{ title: "Export the trained model", entries: modelFormats.map(exporting) }] : []),
-    { title: "Export the run so far", entries: EXPORT_FORMATS.map(exporting) },
   ];
 }
 
@@ -90,8 +96,8 @@ async function saveRun(session: Session, format: string): Promise<string | null>
   return file.fileName;
 }
 
-async function savePicture(format: "png" | "svg"): Promise<string | null> {
-  return (await loadCode(() => import("../shell/export-picture.ts"))).savePicture(format);
+async function saveFigure(session: Session, kind: FigureFileKind): Promise<string | null> {
+  return (await loadCode(() => import("../figure-export/save-page-figure.ts"))).savePageFigure(kind, session);
 }
 
 async function print(session: Session): Promise<null> {

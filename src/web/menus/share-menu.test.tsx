@@ -44,12 +44,12 @@ async function open(session: Session): Promise<void> {
 }
 
 describe("the Share menu", () => {
-  test("offers every format and two pictures, each with the programs that open it", async () => {
+  test("offers every format with the programs that open it, and the files of a figure", async () => {
     await open(recordingSession().subject);
     for (const { title, opensIn } of EXPORT_FORMATS)
       expect(screen.getByRole("menuitem", { name: `${title} ${opensIn}` })).toBeDefined();
-    expect(screen.getByRole("menuitem", { name: /^Image, PNG/ })).toBeDefined();
-    expect(screen.getByRole("menuitem", { name: /^Image, SVG/ })).toBeDefined();
+    for (const name of [/^SVG/, /^PNG/, /^Steps for slides/, /^Video/])
+      expect(screen.getByRole("menuitem", { name })).toBeDefined();
   });
 
   test("saves the file, says its name, closes, and gives the focus back to its button", async () => {

@@ -25,7 +25,7 @@ export async function printSummary(session: Session): Promise<void> {
   }
   const hashed = await withFreshHash(run, session);
   const metrics = await session.exportRun("metrics-csv");
-  const picture = await runPicture(run);
+  const picture = await runPicture();
   const place = document.createElement("div");
   place.className = "print-place";
   document.body.append(place);

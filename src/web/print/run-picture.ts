@@ -1,26 +1,35 @@
-/** The open page as a printable image on white, or null if it cannot be captured. */
+/** The first figure of the open page as a printable image on white. */
 
-import type { RunAssigns } from "../../host/assigns/views.ts";
-import { takePicture } from "../shell/page-picture.ts";
-import { pictureAddress, pictureFile } from "../state/picture-file.ts";
+import { figuresIn, readDrawing } from "../figure-export/drawing.ts";
+import { addressOf, measureText } from "../figure-export/raster.ts";
+import { pictureFile } from "../figure-export/svg-file.ts";
 
 export interface PrintedPicture {
   readonly address: string;
-  readonly width: number;
-  readonly height: number;
+  readonly label: string;
 }
 
-export async function runPicture(run: RunAssigns): Promise<PrintedPicture | null> {
-  const part = document.querySelector<HTMLElement>(".page-container");
-  if (part === null || part.querySelector(":scope > .page-waiting") !== null) return null;
-  const picture = takePicture(part, "light", run.scenarioTitle);
-  const { width, height } = picture;
-  const image = new Image(width, height);
-  image.src = pictureAddress(pictureFile(picture));
+/** Null if the page has no figure. */
+export async function runPicture(): Promise<PrintedPicture | null> {
+  const page = document.querySelector(".page-container");
+  const figure = page && figuresIn(page)[0];
+  if (!figure) return null;
+  const drawing = inLightTheme(() => readDrawing(figure));
+  const image = new Image();
+  image.src = addressOf(pictureFile(drawing, measureText));
+  // It must be ready when the page is laid out for printing.
+  await image.decode();
+  return { address: image.src, label: drawing.label };
+}
+
+/** The theme is back before the next paint. */
+function inLightTheme<T>(read: () => T): T {
+  const { dataset } = document.documentElement;
+  const { theme = "light" } = dataset;
+  dataset["theme"] = "light";
   try {
-    await image.decode();
-    return { address: image.src, width, height };
-  } catch {
-    return null;
+    return read();
+  } finally {
+    dataset["theme"] = theme;
   }
 }

@@ -1,4 +1,4 @@
-/** The printed summary: the run's settings, a screenshot, its interventions, its results and a link to it. */
+/** The printed summary: the run's settings, a picture, its interventions, its results and a link to it. */
 
 import type { ReactNode } from "react";
 import type { RunAssigns } from "../../host/assigns/views.ts";
@@ -32,7 +32,7 @@ export function SummarySheet({ run, address, figures, picture, link }: Props) {
         <h1>{run.scenarioTitle}</h1>
         <p>{run.headline}</p>
       </header>
-      {picture === null ? null : <img src={picture.address} alt="The current page" />}
+      {picture === null ? null : <img src={picture.address} alt={picture.label} />}
       <div className="print-columns">
         <div>
           <Facts run={run} address={address} />

@@ -1,0 +1,105 @@
+/** Reads a picture or a chart as it is drawn now, with its legend and the colours of the theme. Nothing in the page changes. */
+import { plainContents, resolveColour } from "./plain-svg.ts";
+
+/** Plain SVG, with the rectangle that it is drawn in. */
+export interface Shapes {
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+  readonly height: number;
+  readonly markup: string;
+}
+
+export interface Drawing {
+  readonly label: string;
+  /** The text alternative; empty if there is none. */
+  readonly description: string;
+  readonly shapes: Shapes;
+  readonly legend: readonly { readonly mark: Shapes; readonly text: string }[];
+  readonly colours: { readonly surface: string; readonly text: string; readonly secondary: string };
+}
+
+/** Each kind of figure: the element with its name, what it is drawn on, and the entries of its legend. */
+const KINDS = [
+  { figure: "figure.picture", plot: ".picture-container > svg", legend: ".picture-legend li" },
+  { figure: "figure.chart", plot: ".recharts-wrapper > svg", legend: ".chart-readout-value" },
+  { figure: ".spacetime-frame", plot: "canvas", legend: ".spacetime-key li", legendIn: "main" },
+  { figure: ".density-frame", plot: "canvas" },
+] as const satisfies readonly Kind[];
+
+interface Kind {
+  readonly figure: string;
+  readonly plot: string;
+  readonly legend?: string;
+  /** The ancestor that holds the legend, if the figure does not. */
+  readonly legendIn?: string;
+}
+
+/** The figures that are drawn in a part of the page: pictures before charts, and each kind in reading order. */
+export function figuresIn(part: Element): readonly Element[] {
+  return KINDS.flatMap(({ figure, plot }) =>
+    [...part.querySelectorAll(figure)].filter(
+      (one) => (one.querySelector(plot)?.getBoundingClientRect().width ?? 0) > 0,
+    ),
+  );
+}
+
+export function labelOf(figure: Element): string {
+  return figure.getAttribute("aria-label") ?? "Figure";
+}
+
+/** `figure` is one of `figuresIn`. */
+export function readDrawing(figure: Element): Drawing {
+  const kind: Kind | undefined = KINDS.find((one) => figure.matches(one.figure));
+  const plot = kind && figure.querySelector(kind.plot);
+  if (kind === undefined || !plot?.isConnected) throw new Error("the picture is no longer on the page");
+  const holder = kind.legendIn === undefined ? figure : figure.closest(kind.legendIn);
+  const entries = kind.legend === undefined ? [] : [...(holder?.querySelectorAll(kind.legend) ?? [])];
+  return {
+    label: labelOf(figure),
+    description: figure.querySelector("figcaption.visually-hidden")?.textContent ?? "",
+    shapes: plot instanceof HTMLCanvasElement ? canvasShapes(plot) : svgShapes(plot as SVGSVGElement),
+    legend: entries.flatMap((entry) => {
+      const mark = entry.querySelector("svg");
+      return mark === null ? [] : { mark: svgShapes(mark), text: textOf(entry) };
+    }),
+    colours: themeColours(figure),
+  };
+}
+
+function svgShapes(svg: SVGSVGElement): Shapes {
+  const { width, height } = svg.getBoundingClientRect();
+  const [x = 0, y = 0, ...size] = svg.getAttribute("viewBox")?.split(" ").map(Number) ?? [];
+  return { x, y, width: size[0] ?? width, height: size[1] ?? height, markup: plainContents(svg) };
+}
+
+function canvasShapes(canvas: HTMLCanvasElement): Shapes {
+  const { clientWidth: width, clientHeight: height } = canvas;
+  const markup = `<image width="${width}" height="${height}" href="${canvas.toDataURL()}"/>`;
+  return { x: 0, y: 0, width, height, markup };
+}
+
+/** Without the text of its mark. A chart's entry has a name and a value. */
+function textOf(entry: Element): string {
+  const copy = entry.cloneNode(true) as Element;
+  copy.querySelector("svg")?.remove();
+  copy.querySelector("dd")?.prepend(": ");
+  return copy.textContent ?? "";
+}
+
+function themeColours(figure: Element): Drawing["colours"] {
+  const probe = document.createElement("span");
+  probe.hidden = true;
+  figure.append(probe);
+  const colourOf = (token: string): string => {
+    probe.style.color = `var(${token})`;
+    return resolveColour(getComputedStyle(probe).color).hex;
+  };
+  const colours = {
+    surface: colourOf("--surface"),
+    text: colourOf("--text"),
+    secondary: colourOf("--text-secondary"),
+  };
+  probe.remove();
+  return colours;
+}
