@@ -67,6 +67,12 @@ test("the replay page opens from a file, asks nothing of any network, and moves 
   });
   await replay.goto(pathToFileURL(path).href);
   await expect(replay.getByRole("heading", { level: 1 })).toHaveText(/, seed 7$/);
+  await expect(replay.locator(".outcome")).toHaveText(/lead/);
+  await expect(replay.locator("#story li").last()).toBeInViewport();
+  await expect(replay.getByText("interventions", { exact: true })).toBeHidden();
+  await replay.locator("#story button").first().click();
+  await expect(replay.locator("#time")).toHaveText(/^t 1\.000\ss$/);
+  await replay.locator("#story button").last().click();
   const slider = replay.getByRole("slider", { name: "Virtual time" });
   const late = await replay.locator("#now").textContent();
   await slider.focus();
@@ -84,49 +90,6 @@ test("the replay page opens from a file, asks nothing of any network, and moves 
   expect(await axeFindings(replay)).toEqual([]);
   expect(wrong).toEqual([]);
 });
-
-test("a picture of a page is one that a browser decodes, with something on it", async ({ page }, info) => {
-  await openPage(page, "#/run/learning-cluster?seed=7&t=6");
-  for (const [key, title] of [
-    ["1", "Topology"],
-    ["7", "Process map"],
-    ["5", "Telemetry"],
-  ] as const) {
-    await page.keyboard.press(key);
-    await expect(page.getByRole("main", { name: `${title} page` })).toBeVisible();
-    await expect(page.locator(".page-container > :not(.page-waiting)").first()).toBeVisible();
-    const box = await page.locator(".page-container").boundingBox();
-    for (const ending of ["PNG", "SVG"] as const) {
-      const path = info.outputPath(`${title}.${ending.toLowerCase()}`);
-      await exportFrom(page, new RegExp(`^Image, ${ending}`), path);
-      const type = ending === "PNG" ? "image/png" : "image/svg+xml";
-      const address = `data:${type};base64,${readFileSync(path).toString("base64")}`;
-      const seen = await page.evaluate(decode, address);
-      const scale = ending === "PNG" ? 2 : 1;
-      expect(seen.width).toBe(Math.round(box?.width ?? 0) * scale);
-      expect(seen.height).toBe(Math.round(box?.height ?? 0) * scale);
-      expect(seen.colours, path).toBeGreaterThan(8);
-    }
-  }
-});
-
-/** Decodes an image in the browser and returns its size and the number of colours in a coarse sample. */
-async function decode(address: string): Promise<{ width: number; height: number; colours: number }> {
-  const image = new Image();
-  image.src = address;
-  await image.decode();
-  const { naturalWidth: width, naturalHeight: height } = image;
-  const canvas = document.createElement("canvas");
-  canvas.width = width;
-  canvas.height = height;
-  const context = canvas.getContext("2d");
-  context?.drawImage(image, 0, 0);
-  const { data } = context?.getImageData(0, 0, width, height) ?? { data: new Uint8ClampedArray(0) };
-  const colours = new Set<number>();
-  for (let i = 0; i < data.length; i += 4)
-    colours.add(((data[i] ?? 0) << 16) | ((data[i + 1] ?? 0) << 8) | (data[i + 2] ?? 0));
-  return { width, height, colours: colours.size };
-}
 
 test("the export menu is reachable by keyboard and closes with Escape", async ({ page }) => {
   await openPage(page, "#/run/supervision-basics?t=0.1");

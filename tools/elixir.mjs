@@ -1,8 +1,7 @@
 // Makes sure that the long suite has Elixir, which it compares the simulated supervisors and the compiler with.
 import { spawnSync } from "node:child_process";
-import { existsSync } from "node:fs";
-import { dirname, join } from "node:path";
-import { root } from "./project.mjs";
+import { dirname } from "node:path";
+import { condaFolder } from "./conda-forge.mjs";
 import { installCommand, installPackages } from "./system-packages.mjs";
 
 /** @type {(command: string, ...args: string[]) => boolean} */
@@ -27,11 +26,5 @@ export function referenceElixirFolder() {
   const version = spawnSync("elixir", ["--short-version"], { encoding: "utf8" }).stdout ?? "";
   if (version.startsWith(`${referenceVersion}.`))
     return dirname(spawnSync("which", ["elixir"], { encoding: "utf8" }).stdout.trim());
-  const prefix = join(root, "node_modules", ".cache", `elixir-${referenceVersion}`);
-  const create = ["create", "-y", "-q", "-p", prefix, "-c", "conda-forge", `elixir=${referenceVersion}`];
-  if (existsSync(join(prefix, "bin", "elixir")) || succeeds("micromamba", ...create))
-    return join(prefix, "bin");
-  throw new Error(
-    `Elixir ${referenceVersion} was not found and could not be fetched. Put it, or micromamba, on PATH.`,
-  );
+  return condaFolder("elixir", referenceVersion);
 }

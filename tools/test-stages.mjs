@@ -9,6 +9,7 @@ import { build, checkBudget } from "./build.mjs";
 import { ensureElixir, referenceElixirFolder } from "./elixir.mjs";
 import { platformModulesOf } from "./feature-modules.mjs";
 import { installed, root, run } from "./project.mjs";
+import { svgRenderers } from "./svg-renderers.mjs";
 import { runCli, runPlaywright, runVitest } from "./test-commands.mjs";
 import { pathWithTestPrograms } from "./test-programs.mjs";
 import { countStage } from "./test-report.mjs";
@@ -71,7 +72,14 @@ const longStages = [
     },
   ],
   ["campaign", runCampaigns],
-  ["long-browser", (file) => runPlaywright(file, longSpecs)],
+  [
+    "long-browser",
+    async (file) => {
+      // Once, so that two specs do not install them at the same time.
+      await svgRenderers();
+      return runPlaywright(file, longSpecs);
+    },
+  ],
   ["engines", () => runCli(["engines", "--engine", "chromium,all", "--runs", String(engineRuns)])],
 ];
 

@@ -1,0 +1,176 @@
+// The SVG and PNG files of figures, rendered by librsvg and resvg and compared with what the browser shows.
+
+import { execFileSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { expect, type Locator, type Page, test } from "playwright/test";
+import { SCENARIO_OUTLINES } from "../src/catalog/outlines.ts";
+import { SANS } from "../src/web/figure-export/plain-svg.ts";
+import { firstPageOf } from "../src/web/pages/index.ts";
+import { svgRenderers } from "../tools/svg-renderers.mjs";
+import { choose, primaryButton } from "../tools/topics.mjs";
+import { axeFindings } from "./axe.ts";
+import { chooseFromMenu } from "./frame.ts";
+import { inPage } from "./page.ts";
+import { type Area, inkOf, mismatch, type Pixels, readPng } from "./pixels.ts";
+import { advance, openPaused } from "./virtual-time.ts";
+
+/** The file's, around the picture. */
+const MARGIN = 16;
+const MISMATCH_MAX = 0.12;
+
+const PICTURES = "main figure.picture:has(.picture-container > svg)";
+
+let renderers: Awaited<ReturnType<typeof svgRenderers>>;
+
+test.beforeAll(async () => {
+  renderers = await svgRenderers();
+});
+
+function render(svg: string, name: keyof typeof renderers): Pixels {
+  const [command, ...args] = renderers[name];
+  return readPng(execFileSync(command, args, { input: svg, maxBuffer: 2 ** 26, stdio: "pipe" }));
+}
+
+/** Saves a figure through Share. A page with several asks which. */
+async function save(page: Page, format: "SVG" | "PNG", label: string): Promise<Buffer> {
+  const download = page.waitForEvent("download");
+  await chooseFromMenu(page, "Share", new RegExp(`^${format}`));
+  const dialog = page.getByRole("dialog", { name: `Save as ${format}` });
+  await expect(dialog.or(page.getByText(/^Saved mabeam-/))).toBeVisible();
+  if (await dialog.isVisible()) await dialog.getByRole("button", { name: label, exact: true }).first().click();
+  const file = readFileSync(await (await download).path());
+  await inPage(page, "uiStore.setState({ notices: [] })");
+  return file;
+}
+
+/** The live picture at its own size, where the file has it, and in the file's font. */
+async function screenshotOf(picture: Locator): Promise<{ readonly shown: Pixels; readonly area: Area }> {
+  const container = picture.locator(".picture-container");
+  const area = await container.evaluate(
+    (element: HTMLElement, [margin, font]) => {
+      const { width = 0, height = 0 } = element.querySelector("svg")?.viewBox.baseVal ?? {};
+      element.popover = "manual";
+      element.style.cssText = `position:fixed;inset:0;margin:0;padding:0;box-sizing:content-box;overflow:hidden;color:inherit;width:${width}px;height:${height}px;border:${margin}px solid var(--surface);background:var(--surface);font-family:${font}`;
+      element.showPopover();
+      return { x: margin, y: margin, width, height };
+    },
+    [MARGIN, SANS] as const,
+  );
+  const clip = { x: 0, y: 0, width: area.width + MARGIN, height: area.height + MARGIN };
+  await picture.page().mouse.move(0, 0);
+  const shown = readPng(await picture.page().screenshot({ clip }));
+  await container.evaluate((element: HTMLElement) => {
+    element.popover = null;
+    element.style.cssText = "";
+  });
+  return { shown, area };
+}
+
+async function expectFaithfulSvg(picture: Locator): Promise<{ svg: string; shown: Pixels; area: Area }> {
+  const label = (await picture.getAttribute("aria-label")) ?? "";
+  const svg = (await save(picture.page(), "SVG", label)).toString();
+  expect(svg.replace(/>[^<]+</g, "><"), label).not.toMatch(
+    /foreignObject|<style|<script|class=|style=|var\(|color(-mix)?\(|dominant-baseline|href="(?!#)|url\((?!#)/,
+  );
+  const legend = await picture.locator(".picture-legend li").count();
+  const { shown, area } = await screenshotOf(picture);
+  for (const name of ["librsvg", "resvg"] as const) {
+    const image = render(svg, name);
+    if (process.env["SHOW"]) console.log(label, name, mismatch(image, shown, area).toFixed(3)); // CALIBRATION
+    expect.soft(mismatch(image, shown, area), `${label} in ${name}`).toBeLessThan(MISMATCH_MAX);
+    const y = area.height + MARGIN + MARGIN / 2;
+    const below = inkOf(image, { ...area, y, height: image.height - y });
+    expect.soft(below > 0, `the legend of ${label} in ${name}`).toBe(legend > 0);
+  }
+  return { svg, shown, area };
+}
+
+test.use({ viewport: { width: 1440, height: 900 } });
+
+for (const theme of ["light", "dark"] as const)
+  test(`the cluster's picture is the same in librsvg, in resvg and as PNG: ${theme}`, async ({ page }) => {
+    await page.emulateMedia({ colorScheme: theme });
+    await openPaused(page, "#/run/supervision-basics");
+    await choose(page, "platform");
+    await advance(page, 1);
+    await page.getByRole("button", { name: /^Crash/ }).click();
+    await advance(page, 0.4);
+    const picture = page.getByRole("figure", { name: "Nodes and agents" });
+    const png = readPng(await save(page, "PNG", "Nodes and agents"));
+    const { svg, shown, area } = await expectFaithfulSvg(picture);
+    const scale = png.width / (area.width + 2 * MARGIN);
+    expect(scale).toBeGreaterThanOrEqual(2);
+    expect(mismatch(png, shown, area, scale)).toBeLessThan(MISMATCH_MAX);
+    for (const text of await picture.locator(".picture-legend li").allTextContents())
+      expect(svg).toContain(`>${text}</text>`);
+
+    // The comparison notices each way in which a renderer can lose the picture.
+    const broken = {
+      blank: svg.replace(/<clipPath id="picture-area">.*<\/svg>/s, "</svg>"),
+      unstyled: svg.replace(/(?<!<rect width="\d+" height="\d+") (fill|stroke)="[^"]*"/g, ""),
+      "without text": svg.replace(/<text.*?<\/text>/g, ""),
+      "text off its centre": svg.replace(/(<text[^>]*)translate\(0 [\d.]+\)/g, "$1translate(0 0)"),
+    };
+    for (const [name, text] of Object.entries(broken)) {
+      if (process.env["SHOW"]) console.log(name, mismatch(render(text, "librsvg"), shown, area)); // CALIBRATION
+      expect(mismatch(render(text, "librsvg"), shown, area), name).toBeGreaterThan(MISMATCH_MAX);
+    }
+    if (theme === "light")
+      for (const other of (await page.locator(PICTURES).all()).slice(1)) await expectFaithfulSvg(other);
+  });
+
+/** One scenario for each page that a scenario opens on. */
+const OPENINGS = [...new Map(SCENARIO_OUTLINES.toReversed().map(({ id }) => [firstPageOf(id), id])).values()];
+
+for (const [half, theme] of (["light", "dark"] as const).entries())
+  test(`the pictures that scenarios open on are the same in librsvg and resvg: ${theme} half`, async ({ page }) => {
+    await page.emulateMedia({ colorScheme: theme });
+    await openPaused(page, "#/run/supervision-basics");
+    let compared = 0;
+    for (const id of OPENINGS.filter((_, index) => index % 2 === half)) {
+      await choose(page, id);
+      await advance(page, 1);
+      if ((await page.locator(PICTURES).count()) === 0) continue;
+      // A button that leaves the run as it is may open a dialog instead.
+      if (await primaryButton(page).isVisible()) await primaryButton(page).click();
+      await page.keyboard.press("Escape");
+      await advance(page, 1);
+      await test.step(id, () => expectFaithfulSvg(page.locator(PICTURES).first()));
+      compared++;
+    }
+    expect(compared).toBeGreaterThan(5);
+  });
+
+test("charts and canvases can be saved too, and a page without a figure says so", async ({ page }) => {
+  await openPaused(page, "#/run/learning-cluster/telemetry?seed=7&t=3");
+  const chart = page.locator("figure.chart:has(.recharts-wrapper)");
+  await expect(chart.nth(1)).toBeVisible();
+  const label = (await chart.first().getAttribute("aria-label")) ?? "";
+  const svg = (await save(page, "SVG", label)).toString();
+  const files = [svg];
+  for (const text of await chart.first().locator("svg text").allTextContents()) expect(svg).toContain(text);
+  await chooseFromMenu(page, "Share", /^PNG/);
+  const choice = page.getByRole("dialog", { name: "Save as PNG" });
+  await expect(choice.getByRole("button", { name: label })).toBeFocused();
+  expect(await axeFindings(page, "dialog")).toEqual([]);
+  await page.keyboard.press("Escape");
+  await expect(page.getByRole("button", { name: "Share" })).toBeFocused();
+
+  for (const lens of ["spacetime", "density"]) {
+    await inPage(page, `uiStore.setState({ lens: "${lens}" })`);
+    await expect(page.locator(`.${lens}-frame canvas`)).toBeVisible();
+    await advance(page, 0.1);
+    files.push((await save(page, "SVG", "")).toString());
+  }
+  for (const file of files) {
+    const [librsvg, resvg] = [render(file, "librsvg"), render(file, "resvg")];
+    const whole = { x: 0, y: 0, width: resvg.width, height: resvg.height };
+    expect(inkOf(resvg, whole)).toBeGreaterThan(1_000);
+    expect(mismatch(librsvg, resvg, whole)).toBeLessThan(MISMATCH_MAX);
+  }
+
+  await inPage(page, `uiStore.setState({ lens: "processes" })`);
+  await expect(page.getByRole("grid")).toBeVisible();
+  await chooseFromMenu(page, "Share", /^SVG/);
+  await expect(page.getByRole("dialog").getByRole("alert")).toContainText("no picture or chart");
+});
