@@ -11,6 +11,7 @@
 import type { ComponentType } from "react";
 import type { AssignsByView, ViewName } from "../host/assigns/views.ts";
 import type { Action } from "../host/protocol.ts";
+import type { TopicOf } from "./picture/contract.ts";
 
 export interface PageProps<V extends ViewName> {
   readonly assigns: AssignsByView[V];
@@ -31,8 +32,15 @@ export interface ExtensionProps<V extends ViewName> extends PageProps<V> {
   readonly Base: ComponentType<PageProps<V>>;
 }
 
+/** A page or an extension with a picture exports it as `topicOf`, so that figures and embeds can show it too. */
+interface WithTopic<V extends ViewName> {
+  readonly topicOf?: TopicOf<V>;
+}
+
 export type PageLoaders = {
-  readonly [V in ViewName]?: () => Promise<{ readonly PageComponent: ComponentType<PageProps<V>> }>;
+  readonly [V in ViewName]?: () => Promise<
+    WithTopic<V> & { readonly PageComponent: ComponentType<PageProps<V>> }
+  >;
 };
 
 /** What a feature's `ui/index.ts` exports. It is part of the first load, so it holds only loaders. */
@@ -45,6 +53,8 @@ export interface FeaturePages {
   readonly extendsEveryRun?: boolean;
   /** Wrappers for other features' pages. They apply in this feature's scenarios and wherever its platform feature is on. */
   readonly extensions?: {
-    readonly [V in ViewName]?: () => Promise<{ readonly Extension: ComponentType<ExtensionProps<V>> }>;
+    readonly [V in ViewName]?: () => Promise<
+      WithTopic<V> & { readonly Extension: ComponentType<ExtensionProps<V>> }
+    >;
   };
 }

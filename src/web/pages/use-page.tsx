@@ -4,6 +4,7 @@ import { foldersOf, type RunOutline } from "../../catalog/folders.ts";
 import { FEATURE_PAGES } from "../../catalog/generated/pages.ts";
 import { type Code, type Loader, preload, useCode } from "../loading/use-code.ts";
 import type { ExtensionProps, PageLoaders, PageProps } from "../page.ts";
+import type { TopicOf } from "../picture/contract.ts";
 import { useRun } from "../state/hooks.ts";
 import type { PageId } from "./index.ts";
 
@@ -37,11 +38,21 @@ function extendersOf(id: PageId, run: RunOutline): string {
     .join();
 }
 
-async function fetchPage(id: PageId, extenders: string): Promise<AnyPage> {
-  const [page, ...extensions] = await Promise.all([
+function fetchModules(id: PageId, extenders: string) {
+  return Promise.all([
     LOADERS[id]?.(),
     ...extenders.split(",").map((folder) => FEATURE_PAGES[folder]?.extensions?.[id]?.()),
   ]);
+}
+
+/** The picture of a page in this run: that of its outermost extension with one. Call it through `loadCode`. */
+export async function loadTopic(id: PageId, run: RunOutline): Promise<TopicOf<PageId> | undefined> {
+  const modules = await fetchModules(id, extendersOf(id, run));
+  return modules.findLast((module) => module?.topicOf)?.topicOf as TopicOf<PageId> | undefined;
+}
+
+async function fetchPage(id: PageId, extenders: string): Promise<AnyPage> {
+  const [page, ...extensions] = await fetchModules(id, extenders);
   return extensions.reduce((Base: AnyPage, extension): AnyPage => {
     const Extension = extension?.Extension as ComponentType<ExtensionProps<PageId>> | undefined;
     return Extension === undefined ? Base : (props) => <Extension {...props} Base={Base} />;

@@ -51,7 +51,7 @@ export function Token(
     place(token.current, props, isReduced && share >= 0 && share <= 1 ? 0.5 : share);
   });
   return (
-    <g ref={token} data-tone={tone}>
+    <g ref={token} data-tone={tone} visibility="hidden">
       {children}
     </g>
   );
@@ -79,7 +79,9 @@ export function Flow(props: FlowProps): ReactNode {
   return (
     <g ref={tokens} data-tone={tone}>
       {offsets.map((offset) => (
-        <g key={offset}>{children}</g>
+        <g key={offset} visibility="hidden">
+          {children}
+        </g>
       ))}
     </g>
   );

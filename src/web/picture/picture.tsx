@@ -1,5 +1,5 @@
 /** The frame of a live picture: an SVG that scales to its container, with a text alternative and a legend. */
-import { type ReactNode, useMemo, useRef } from "react";
+import { createContext, type ReactNode, use, useMemo, useRef } from "react";
 import { useAnimationFrame } from "../widgets/use-animation-frame.ts";
 import { useContainerSize } from "../widgets/use-container-size.ts";
 import { useMedia } from "../widgets/use-media.ts";
@@ -39,10 +39,22 @@ export interface PictureProps {
 const WIDE: Size = { width: 960, height: 400 };
 const NARROW: Size = { width: 360, height: 440 };
 
+/**
+ * In a figure, the width in pixels that the picture has. It then takes its height from its own aspect ratio, measures
+ * nothing, and is complete in its first render. Without it, a picture fits into its container.
+ */
+export const PictureWidth = createContext<number | null>(null);
+
+/** Below this scale the text of the wide layout is too small to read. */
+const SCALE_MIN = 0.72;
+/** The narrow layout is tall, so it does not grow with a figure's width beyond this. */
+const NARROW_SCALE_MAX = 1.25;
+
 export function Picture(props: PictureProps): ReactNode {
   const { label, description, legend = [], playing, drawTimeUs, wide = WIDE, narrow = NARROW } = props;
   const container = useRef<HTMLDivElement>(null);
-  const size = useContainerSize(container, true);
+  const widthPx = use(PictureWidth);
+  const size = useContainerSize(container, widthPx === null);
   const isReduced = useMedia("(prefers-reduced-motion: reduce)");
   const motion = useMemo(() => ({ drawTimeUs, isReduced, draws: new Set<Draw>() }), [drawTimeUs, isReduced]);
   const drawnUs = useRef(Number.NaN);
@@ -53,11 +65,14 @@ export function Picture(props: PictureProps): ReactNode {
     drawnUs.current = nowUs;
     for (const draw of motion.draws) draw(nowUs);
   }, playing && !isReduced);
+  const box = widthPx === null ? size : naturalSize(widthPx, wide, narrow);
   const canvas =
-    size && (props.isFluid ? { ...size, isNarrow: size.width < size.height } : canvasFor(size, wide, narrow));
+    box && (props.isFluid ? { ...box, isNarrow: box.width < box.height } : canvasFor(box, wide, narrow));
+  const style =
+    widthPx === null ? undefined : { flex: "none", aspectRatio: `${box?.width} / ${box?.height}` };
   return (
     <figure className="picture" aria-label={label}>
-      <div className="picture-container" ref={container}>
+      <div className="picture-container" ref={container} style={style}>
         {canvas === null ? null : (
           // biome-ignore lint/a11y/noSvgWithoutTitle: the figure has the name and the caption; a title would be a tooltip everywhere.
           <svg viewBox={`0 0 ${canvas.width} ${canvas.height}`}>
@@ -82,10 +97,19 @@ export function Picture(props: PictureProps): ReactNode {
   );
 }
 
+function naturalSize(width: number, wide: Size, narrow: Size): Size {
+  const wideScale = width / wide.width;
+  const narrowScale = Math.min(NARROW_SCALE_MAX, width / narrow.width);
+  return {
+    width,
+    height: Math.ceil(wideScale < SCALE_MIN ? narrow.height * narrowScale : wide.height * wideScale),
+  };
+}
+
 /** Chooses the wide layout while its text stays readable in the container, and otherwise the one that scales larger. */
 function canvasFor(container: Size, wide: Size, narrow: Size): Canvas {
   const scaleOf = ({ width, height }: Size): number =>
     Math.min(container.width / width, container.height / height);
-  const isNarrow = scaleOf(wide) < 0.75 && scaleOf(narrow) > scaleOf(wide);
+  const isNarrow = scaleOf(wide) < SCALE_MIN && scaleOf(narrow) > scaleOf(wide);
   return { ...(isNarrow ? narrow : wide), isNarrow };
 }

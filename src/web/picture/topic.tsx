@@ -2,25 +2,12 @@
 import { type ReactNode, use, useState } from "react";
 import { SessionContext } from "../shell/session-context.tsx";
 import { runStore } from "../state/hooks.ts";
+import type { TopicAction, TopicOutcome } from "./contract.ts";
 import { Badge, type Sign } from "./shapes.tsx";
 import "./picture.css";
 import "./topic.css";
 
-export interface TopicOutcome {
-  /** `good` is a good outcome that the run has produced. Before anything has happened it is `neutral`. */
-  readonly tone: "neutral" | "pending" | "good" | "warning" | "bad";
-  readonly text: string;
-  /** Set it if the sentence has no live figures, so that a screen reader hears each change. */
-  readonly isSteady?: boolean;
-}
-
-export interface TopicAction {
-  readonly label: string;
-  /** Undefined while it cannot be pressed. The button keeps the focus meanwhile. */
-  readonly onPress: (() => void) | undefined;
-  /** A press plays a paused run, so that its effect shows. Set this if it has no effect on the run, or plays it itself. */
-  readonly leavesClock?: boolean;
-}
+export type { TopicAction, TopicOutcome };
 
 interface TopicProps {
   readonly outcome: TopicOutcome;

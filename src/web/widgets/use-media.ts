@@ -15,7 +15,7 @@ const sources = new Map<string, MediaSource>();
 
 export function useMedia(query: string): boolean {
   const source = sourceOf(query);
-  return useSyncExternalStore(source.subscribe, source.matches);
+  return useSyncExternalStore(source.subscribe, source.matches, source.matches);
 }
 
 function sourceOf(query: string): MediaSource {

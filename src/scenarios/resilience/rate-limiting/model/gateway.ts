@@ -26,8 +26,8 @@ declare module "../../../../engine/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof GATEWAY_EVENTS> {}
 }
 
-const WINDOW_US = 1_000_000;
-const BURST_US = 400_000;
+export const WINDOW_US = 1_000_000;
+export const BURST_US = 400_000;
 const PERIOD_US = 2 * WINDOW_US;
 
 export type GatewayOptions = {

@@ -5,7 +5,12 @@ import type { PageProps } from "../../../../web/page.ts";
 import { Card, Page } from "../../../../web/parts/page.tsx";
 import { StatCards } from "../../../../web/parts/stat-cards.tsx";
 import { type Column, Table } from "../../../../web/parts/table.tsx";
+import type { TopicInput, TopicOutcome, TopicParts } from "../../../../web/picture/contract.ts";
+import { PageTopic } from "../../../../web/picture/page-topic.tsx";
+import { Details } from "../../../../web/picture/topic.tsx";
+import { GATEWAY } from "../model/names.ts";
 import type { GatewayRow } from "../view/rate-limits-view.ts";
+import { RateLimitsPicture } from "./rate-limits-picture.tsx";
 
 const COLUMNS: readonly Column<GatewayRow>[] = [
   { title: "Algorithm", value: (row) => row.algorithm },
@@ -15,7 +20,35 @@ const COLUMNS: readonly Column<GatewayRow>[] = [
   { title: "Refused", value: (row) => row.refused, numeric: true },
 ];
 
-export function PageComponent({ assigns: { rows }, selection, select }: PageProps<"rate-limits">): ReactNode {
+function outcomeOf(rows: readonly GatewayRow[]): TopicOutcome {
+  const [worst] = [...rows].sort((a, b) => b.allowedUs.length - a.allowedUs.length);
+  if (worst === undefined) return { tone: "bad", text: "No gateway is running." };
+  const { algorithm, allowedUs, limit } = worst;
+  if (allowedUs.length === 0) return { tone: "neutral", text: "No request has been allowed yet." };
+  if (allowedUs.length <= limit)
+    return { tone: "neutral", text: `No algorithm has allowed more than ${limit} requests of this burst.` };
+  const text = `${algorithm} allowed ${allowedUs.length} requests of one burst, although the limit is ${limit} a second.`;
+  return { tone: "warning", text };
+}
+
+export function topicOf({ assigns, act, playing, drawTimeUs }: TopicInput<"rate-limits">): TopicParts {
+  const { limit = 0, burstSize = 0 } = assigns.rows[0] ?? {};
+  const requests = burstSize > limit ? limit : 4 * limit;
+  const resize = (): void => {
+    for (const { node } of assigns.rows)
+      act({ kind: "set_burst_size", target: `${node}:${GATEWAY}`, requests });
+  };
+  const outcome = outcomeOf(assigns.rows);
+  return {
+    outcome,
+    action: { label: `Send bursts of ${requests}`, onPress: assigns.rows.length > 0 ? resize : undefined },
+    picture: <RateLimitsPicture description={outcome.text} {...{ assigns, playing, drawTimeUs }} />,
+  };
+}
+
+export function PageComponent(page: PageProps<"rate-limits">): ReactNode {
+  const { assigns, selection, select } = page;
+  const { rows } = assigns;
   const stats = rows.map(({ algorithm, peak, limit }) => ({
     label: algorithm,
     value: `${peak} requests`,
@@ -23,18 +56,21 @@ export function PageComponent({ assigns: { rows }, selection, select }: PageProp
   }));
   return (
     <Page label="Rate limits">
-      <StatCards label="Largest burst allowed" stats={stats} />
-      <Card title="Requests">
-        <Table
-          label="Gateways"
-          columns={COLUMNS}
-          rows={rows}
-          rowId={(row) => row.node}
-          selected={selection}
-          onSelect={(row) => select(row.node)}
-          empty="No gateway is running."
-        />
-      </Card>
+      <PageTopic of={topicOf} page={page} />
+      <Details title="Totals">
+        <StatCards label="Largest burst allowed" stats={stats} />
+        <Card title="Requests">
+          <Table
+            label="Gateways"
+            columns={COLUMNS}
+            rows={rows}
+            rowId={(row) => row.node}
+            selected={selection}
+            onSelect={(row) => select(row.node)}
+            empty="No gateway is running."
+          />
+        </Card>
+      </Details>
     </Page>
   );
 }

@@ -1,0 +1,41 @@
+/** What a menu, an export or a chapter can do with a figure. */
+
+import type { StoryStep, TopicOutcome } from "../picture/contract.ts";
+import type { FigureSpec } from "./spec.ts";
+
+/** What a figure shows now. */
+export interface FigureMoment {
+  /** The run with all its inputs, those after `nowUs` included, and the scrubber's present range. */
+  readonly spec: FigureSpec;
+  readonly nowUs: number;
+  readonly outcome: TopicOutcome;
+  /** Up to `nowUs`. */
+  readonly steps: readonly StoryStep[];
+}
+
+/** What "Use this figure" gets, from a figure and from a page of the dashboard. */
+export interface FigureSource {
+  readonly title: string;
+  /** Null until the run has loaded. */
+  moment(): FigureMoment | null;
+  /** The `.picture` element on the screen, with the SVG and the legend. */
+  picture(): HTMLElement | null;
+}
+
+/** Each command resolves when its result is shown, or has failed with a message in the figure. */
+export interface FigureHandle extends FigureSource {
+  /** Presses the primary button. */
+  press(): Promise<void>;
+  play(): Promise<void>;
+  pause(): Promise<void>;
+  seek(us: number): Promise<void>;
+  /** Back to the start, without the reader's actions. */
+  reset(): Promise<void>;
+}
+
+/** A picture on a private run, drawn off screen at any time. */
+export interface FrameRenderer {
+  /** `picture` is the same element each time, and shows this moment until the next call. It rejects with a sentence for the user. */
+  frameAt(us: number): Promise<FigureMoment & { readonly picture: HTMLElement }>;
+  close(): void;
+}

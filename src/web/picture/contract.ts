@@ -1,0 +1,55 @@
+/**
+ * The contract between a page's picture and those who show it: the dashboard, a figure, an embed and an export.
+ *
+ * A page module exports `topicOf`. It is a plain function without hooks that reads nothing but its input, because
+ * several runs live on one page and tests call it without a browser. The same holds for the components of its picture,
+ * which may use hooks of their own, but neither the page's stores nor its session.
+ */
+
+import type { ReactNode } from "react";
+import type { RunAssigns, ViewName } from "../../host/assigns/views.ts";
+import type { Parameters, Transport } from "../../host/protocol.ts";
+import type { PageProps } from "../page.ts";
+
+export interface TopicOutcome {
+  /** `good` is a good outcome that the run has produced. Before anything has happened it is `neutral`. */
+  readonly tone: "neutral" | "pending" | "good" | "warning" | "bad";
+  readonly text: string;
+  /** Set it if the sentence has no live figures, so that a screen reader hears each change. */
+  readonly isSteady?: boolean;
+}
+
+export interface TopicAction {
+  readonly label: string;
+  /** Undefined while it cannot be pressed. The button keeps the focus meanwhile. */
+  readonly onPress: (() => void) | undefined;
+  /** A press plays a paused run, so that its effect shows. Set this if it has no effect on the run, or plays it itself. */
+  readonly leavesClock?: boolean;
+}
+
+/** Something that has happened in the run. The picture at `atUs` shows it. */
+export interface StoryStep {
+  readonly atUs: number;
+  readonly caption: string;
+}
+
+export interface TopicInput<V extends ViewName> extends Omit<PageProps<V>, "theme"> {
+  /** Time, speed, parameters, narration and inputs, at the same moment as `assigns`. */
+  readonly run: RunAssigns;
+  /** Starts the run again, with the same seed and these parameters changed. */
+  readonly rerun: (changes: Parameters) => void;
+  /** For an action that first skips ahead, or plays in slow motion. */
+  readonly transport: (command: Transport) => void;
+}
+
+export interface TopicParts {
+  readonly outcome: TopicOutcome;
+  readonly action: TopicAction;
+  /** An element that renders exactly one `Picture`. */
+  readonly picture: ReactNode;
+  /** The story so far, oldest first. Without it, the steps are taken from the run's inputs and narration. */
+  readonly steps?: readonly StoryStep[];
+}
+
+/** Null if the run has nothing for this page. */
+export type TopicOf<V extends ViewName> = (input: TopicInput<V>) => TopicParts | null;
