@@ -19,6 +19,8 @@ let newest: Timeline | undefined;
 async function cacheCheckpoints(timeline: Timeline): Promise<void> {
   // Browsers offer storage in secure contexts only.
   if (globalThis.navigator?.storage === undefined) return;
+  // A figure's run is short, and its worker is shared with other runs.
+  if (self.name === "figure") return;
   newest = timeline;
   const code = await prefetchCode(() => import("./checkpoint-cache/in-worker.ts"));
   if (timeline === newest) code?.cacheOnDisk(timeline, clock);

@@ -7,6 +7,8 @@ import type { FigureSpec } from "./spec.ts";
 export interface FigureMoment {
   /** The run with all its inputs, those after `nowUs` included, and the scrubber's present range. */
   readonly spec: FigureSpec;
+  /** The figure as it opens, without the reader's actions. */
+  readonly opening: FigureSpec;
   readonly nowUs: number;
   readonly outcome: TopicOutcome;
   /** Up to `nowUs`. */
@@ -31,11 +33,15 @@ export interface FigureHandle extends FigureSource {
   seek(us: number): Promise<void>;
   /** Back to the start, without the reader's actions. */
   reset(): Promise<void>;
+  /** Presses the button unless the reader has, and goes to the end at once. It also works off screen, as for printing. */
+  showEnd(): Promise<void>;
 }
 
 /** A picture on a private run, drawn off screen at any time. */
 export interface FrameRenderer {
-  /** `picture` is the same element each time, and shows this moment until the next call. It rejects with a sentence for the user. */
+  /** `picture` is the same element each time, and shows this moment until the next call. It stops at an invariant violation. It rejects with a sentence for the user. */
   frameAt(us: number): Promise<FigureMoment & { readonly picture: HTMLElement }>;
+  /** Presses the primary button at the moment of the last frame. False if it cannot be pressed. */
+  press(): Promise<boolean>;
   close(): void;
 }

@@ -22,13 +22,16 @@ export interface FigureSpec {
   readonly endUs: number;
   /** Virtual seconds per second. */
   readonly speed: number;
+  /** The label of a button that only plays, in place of the picture's own action. */
+  readonly button?: string | undefined;
 }
 
 export type FigureOptions = Pick<FigureSpec, "scenario"> & {
   readonly [K in keyof FigureSpec]?: FigureSpec[K] | undefined;
 };
 
-const SPAN_US = 10_000_000;
+/** How long a figure lasts, unless it says otherwise. */
+export const SPAN_US = 10_000_000;
 
 /** Fills in what the gallery would open the scenario with. `parameters` are added to its preset. */
 export function figureSpec(options: FigureOptions): FigureSpec {
@@ -40,5 +43,17 @@ export function figureSpec(options: FigureOptions): FigureSpec {
     speed = outline?.defaultSpeed ?? 1,
   } = options;
   const parameters = { ...outline?.preset, ...options.parameters };
-  return { scenario, seed, parameters, defects, inputs, page, params, startUs, endUs, speed };
+  return {
+    scenario,
+    seed,
+    parameters,
+    defects,
+    inputs,
+    page,
+    params,
+    startUs,
+    endUs,
+    speed,
+    button: options.button,
+  };
 }

@@ -1,5 +1,6 @@
 /** Copies a link to the current moment of the run, or the code that embeds it. */
 import { fileNameOf, referencesIn } from "../../engine/world/attachments.ts";
+import { embedCode } from "../figures/embed-code.ts";
 import { WHOLE_PAGE } from "../state/display.ts";
 import { runStore } from "../state/hooks.ts";
 import { writeLinkFiles } from "../state/link-files.ts";
@@ -54,7 +55,7 @@ export async function copyEmbedCode(session: Session, uiStore: UiStore): Promise
   uiStore.setState({ display: { ...WHOLE_PAGE, frame: "embed" } });
   const address = new URL(session.linkHash(), location.href).href;
   uiStore.setState({ display });
-  const code = `<iframe src="${address}" width="720" height="480" style="border:0" title="MABEAM Live"></iframe>`;
+  const code = embedCode(address, runStore.getState().assigns.run?.scenarioTitle ?? "MABEAM Live");
   try {
     await navigator.clipboard.writeText(code);
     addNotice(uiStore, "info", "Copied. Paste it into the source of your page.");

@@ -8,7 +8,7 @@
 
 import type { ReactNode } from "react";
 import type { RunAssigns, ViewName } from "../../host/assigns/views.ts";
-import type { Parameters, Transport } from "../../host/protocol.ts";
+import type { Action, InputRecord, Parameters, Transport } from "../../host/protocol.ts";
 import type { PageProps } from "../page.ts";
 
 export interface TopicOutcome {
@@ -33,13 +33,26 @@ export interface StoryStep {
   readonly caption: string;
 }
 
-export interface TopicInput<V extends ViewName> extends Omit<PageProps<V>, "theme"> {
-  /** Time, speed, parameters, narration and inputs, at the same moment as `assigns`. */
-  readonly run: RunAssigns;
+/** What a new run has in place of the figure's own inputs and the run's seeded bugs. */
+export interface Restart {
+  readonly inputs?: readonly InputRecord[];
+  readonly defects?: readonly string[];
+}
+
+export interface TopicCommands {
+  /** With `forUs`, a lasting fault ends by itself after that time. */
+  readonly act: (action: Action, forUs?: number) => void;
+  /** Goes back or ahead to the first of these inputs, gives them all, and plays. "Now" is `run.nowUs + 1`. */
+  readonly plan: (inputs: readonly InputRecord[]) => void;
   /** Starts the run again, with the same seed and these parameters changed. */
-  readonly rerun: (changes: Parameters) => void;
+  readonly rerun: (changes: Parameters, restart?: Restart) => void;
   /** For an action that first skips ahead, or plays in slow motion. */
   readonly transport: (command: Transport) => void;
+}
+
+export interface TopicInput<V extends ViewName> extends Omit<PageProps<V>, "theme" | "act">, TopicCommands {
+  /** Time, speed, parameters, narration and inputs, at the same moment as `assigns`. */
+  readonly run: RunAssigns;
 }
 
 export interface TopicParts {

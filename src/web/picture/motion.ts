@@ -17,6 +17,9 @@ export const MotionContext = createContext<Motion>({
   draws: new Set(),
 });
 
+/** True while a picture is drawn for a file. Only the virtual clock may move it then, whatever motion the user prefers. */
+export const IsOffScreen = createContext(false);
+
 /** Calls `draw` after every render and on every animation frame. It writes to elements, and must not set state. */
 export function useMotion(draw: (nowUs: number, isReduced: boolean) => void): void {
   const { drawTimeUs, isReduced, draws } = useContext(MotionContext);

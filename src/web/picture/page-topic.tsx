@@ -1,11 +1,14 @@
 /** A page's topic on the dashboard's run. */
-import type { ReactNode } from "react";
-import type { ViewName } from "../../host/assigns/views.ts";
+import { type ReactNode, useRef } from "react";
+import type { RunAssigns, ViewName } from "../../host/assigns/views.ts";
+import type { Parameters } from "../../host/protocol.ts";
+import { commandsOnDashboard, momentOfDashboard } from "../figures/dashboard-run.ts";
+import type { FigureSource } from "../figures/handle.ts";
+import { UseFigureButton } from "../figures/use-figure-button.tsx";
 import type { PageProps } from "../page.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { useRun } from "../state/hooks.ts";
-import { reopenWith } from "../state/reopen-with.ts";
-import type { TopicInput, TopicOf } from "./contract.ts";
+import type { TopicAction, TopicOf } from "./contract.ts";
 import { Topic } from "./topic.tsx";
 
 interface PageTopicProps<V extends ViewName> {
@@ -13,25 +16,52 @@ interface PageTopicProps<V extends ViewName> {
   readonly page: PageProps<V>;
   /** A few secondary controls, above the picture. Figures do not have them, so they may use the session. */
   readonly controls?: ReactNode;
-  /** In place of a plain restart, such as that of `useRerun`. */
-  readonly rerun?: TopicInput<V>["rerun"];
+  /** In place of a plain restart with other parameters, such as that of `useRerun`. */
+  readonly rerun?: (changes: Parameters) => void;
 }
 
-export function PageTopic<V extends ViewName>({ of, page, controls, rerun }: PageTopicProps<V>): ReactNode {
-  const session = useSession();
+export function PageTopic<V extends ViewName>(props: PageTopicProps<V>): ReactNode {
   const run = useRun((all) => all);
-  const parts =
-    run &&
-    of({
-      ...page,
-      run,
-      rerun: rerun ?? ((changes) => void reopenWith(session, changes)),
-      transport: (command) => void session.transport(command),
-    });
+  return run === null ? null : <TopicOfRun {...props} run={run} />;
+}
+
+function TopicOfRun<V extends ViewName>(props: PageTopicProps<V> & { readonly run: RunAssigns }): ReactNode {
+  const { of, page, controls, rerun, run } = props;
+  const session = useSession();
+  const footer = useRef<HTMLDivElement>(null);
+  const commands = commandsOnDashboard(session, run);
+  let hasPlanned = false;
+  const parts = of({
+    ...page,
+    ...commands,
+    run,
+    act: (action, forUs) => (forUs === undefined ? page.act(action) : commands.act(action, forUs)),
+    plan(inputs) {
+      hasPlanned = true;
+      commands.plan(inputs);
+    },
+    rerun: (changes, restart) =>
+      rerun && restart === undefined ? rerun(changes) : commands.rerun(changes, restart),
+  });
   if (parts === null) return null;
+  const action: TopicAction = {
+    ...parts.action,
+    // It is read after the press. A plan plays the run itself, once its inputs are given.
+    get leavesClock() {
+      return hasPlanned || parts.action.leavesClock === true;
+    },
+  };
+  const source: FigureSource = {
+    title: run.scenarioTitle,
+    moment: () => momentOfDashboard(session, run, parts),
+    picture: () => footer.current?.parentElement?.querySelector("figure.picture") ?? null,
+  };
   return (
-    <Topic outcome={parts.outcome} action={parts.action} controls={controls}>
+    <Topic outcome={parts.outcome} action={action} controls={controls}>
       {parts.picture}
+      <div ref={footer} className="topic-footer">
+        <UseFigureButton source={source} isOnDashboard />
+      </div>
     </Topic>
   );
 }

@@ -1,9 +1,9 @@
 /** The frame of a live picture: an SVG that scales to its container, with a text alternative and a legend. */
-import { createContext, type ReactNode, use, useMemo, useRef } from "react";
+import { createContext, type ReactNode, use, useEffect, useEffectEvent, useMemo, useRef } from "react";
 import { useAnimationFrame } from "../widgets/use-animation-frame.ts";
 import { useContainerSize } from "../widgets/use-container-size.ts";
 import { useMedia } from "../widgets/use-media.ts";
-import { type Draw, MotionContext } from "./motion.ts";
+import { type Draw, IsOffScreen, MotionContext } from "./motion.ts";
 import "./picture.css";
 
 interface Size {
@@ -45,6 +45,9 @@ const NARROW: Size = { width: 360, height: 440 };
  */
 export const PictureWidth = createContext<number | null>(null);
 
+/** In an embed, it is told by how many pixels the picture's container is lower than its natural size; negative if it is higher. */
+export const OnMissingHeight = createContext<((missingPx: number) => void) | null>(null);
+
 /** Below this scale the text of the wide layout is too small to read. */
 const SCALE_MIN = 0.72;
 /** The narrow layout is tall, so it does not grow with a figure's width beyond this. */
@@ -55,7 +58,8 @@ export function Picture(props: PictureProps): ReactNode {
   const container = useRef<HTMLDivElement>(null);
   const widthPx = use(PictureWidth);
   const size = useContainerSize(container, widthPx === null);
-  const isReduced = useMedia("(prefers-reduced-motion: reduce)");
+  const isOffScreen = use(IsOffScreen);
+  const isReduced = useMedia("(prefers-reduced-motion: reduce)") && !isOffScreen;
   const motion = useMemo(() => ({ drawTimeUs, isReduced, draws: new Set<Draw>() }), [drawTimeUs, isReduced]);
   const drawnUs = useRef(Number.NaN);
   useAnimationFrame(() => {
@@ -66,8 +70,14 @@ export function Picture(props: PictureProps): ReactNode {
     for (const draw of motion.draws) draw(nowUs);
   }, playing && !isReduced);
   const box = widthPx === null ? size : naturalSize(widthPx, wide, narrow);
+  const onMissingHeight = use(OnMissingHeight);
+  const report = useEffectEvent(({ width, height }: Size) =>
+    onMissingHeight?.(naturalSize(width, wide, narrow).height - height),
+  );
+  useEffect(() => void (size && report(size)), [size]);
+  const isFigure = widthPx !== null || onMissingHeight !== null;
   const canvas =
-    box && (props.isFluid ? { ...box, isNarrow: box.width < box.height } : canvasFor(box, wide, narrow));
+    box && (props.isFluid ? fluidCanvas(box, isFigure ? wide : box) : canvasFor(box, wide, narrow));
   const style =
     widthPx === null ? undefined : { flex: "none", aspectRatio: `${box?.width} / ${box?.height}` };
   return (
@@ -95,6 +105,12 @@ export function Picture(props: PictureProps): ReactNode {
       <figcaption className="visually-hidden">{description}</figcaption>
     </figure>
   );
+}
+
+/** Beyond `largest`, the picture is scaled up, so that its text grows with it. */
+function fluidCanvas({ width, height }: Size, largest: Size): Canvas {
+  const scale = Math.max(1, Math.min(width / largest.width, height / largest.height));
+  return { width: Math.round(width / scale), height: Math.round(height / scale), isNarrow: width < height };
 }
 
 function naturalSize(width: number, wide: Size, narrow: Size): Size {

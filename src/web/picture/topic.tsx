@@ -48,12 +48,7 @@ export function TopicBar(props: Omit<TopicProps, "children">): ReactNode {
   };
   return (
     <div className="topic-bar" data-tone={outcome.tone}>
-      <OutcomeSign tone={outcome.tone} />
-      <p className="topic-outcome">{outcome.text}</p>
-      {/* The sentence has live figures. A screen reader hears it only when the kind of outcome changes. */}
-      <span className="visually-hidden" role="status">
-        <Announcement key={outcome.isSteady ? outcome.text : outcome.tone} text={outcome.text} />
-      </span>
+      <OutcomeText outcome={outcome} />
       {controls}
       <button
         type="button"
@@ -64,6 +59,19 @@ export function TopicBar(props: Omit<TopicProps, "children">): ReactNode {
         {action.label}
       </button>
     </div>
+  );
+}
+
+export function OutcomeText({ outcome }: Pick<TopicProps, "outcome">): ReactNode {
+  return (
+    <>
+      <OutcomeSign tone={outcome.tone} />
+      <p className="topic-outcome">{outcome.text}</p>
+      {/* The sentence has live figures. A screen reader hears it only when the kind of outcome changes. */}
+      <span className="visually-hidden" role="status">
+        <Announcement key={outcome.isSteady ? outcome.text : outcome.tone} text={outcome.text} />
+      </span>
+    </>
   );
 }
 

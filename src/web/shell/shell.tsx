@@ -33,9 +33,12 @@ import { useShortcuts } from "./use-shortcuts.ts";
 import "./shell.css";
 import "./frame.css";
 
-const FrameBar = lazyComponent(async () => (await import("./frame-bar.tsx")).FrameBar, {
+const Presenter = lazyComponent(async () => (await import("./frame-bar.tsx")).Presenter, {
   subject: "The controls",
   place: "floating",
+});
+const Embed = lazyComponent(async () => (await import("../figures/embed.tsx")).Embed, {
+  subject: "This figure",
 });
 
 export function Shell({ session }: { readonly session: Session }) {
@@ -64,7 +67,7 @@ function Frame() {
       <Headline />
       <LabsSlot />
       <DemoSlot />
-      <PageArea />
+      {display.frame === "embed" ? <Embed /> : <PageArea />}
       <CompareSlot />
       <ConsoleSlot />
       <Inspector />
@@ -76,7 +79,7 @@ function Frame() {
       <LiveSlot />
       <NarrationLine />
       <TransportBar />
-      {display.frame === "page" ? null : <FrameBar frame={display.frame} />}
+      {display.frame === "present" ? <Presenter /> : null}
       <Notices />
       <HelpSheet />
       <PaletteSheet />

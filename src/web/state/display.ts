@@ -26,25 +26,28 @@ export const PARTS = [
 export type Part = (typeof PARTS)[number];
 
 export interface Display {
-  /** `embed`: only the page, play and time. `present`: large, without rail and inspector. */
+  /** `embed`: only the page's picture and a figure's controls. `present`: large, without rail and inspector. */
   readonly frame: "page" | "embed" | "present";
   readonly lock: readonly Lock[];
   readonly hide: readonly Part[];
   /** Null keeps the user's own choice. */
   readonly theme: "light" | "dark" | null;
+  /** An embed acts and plays by itself, again and again. */
+  readonly loop?: true;
 }
 
 export const WHOLE_PAGE: Display = { frame: "page", lock: [], hide: [], theme: null };
 
-export const DISPLAY_KEYS: readonly string[] = ["embed", "present", "lock", "hide", "theme"];
+export const DISPLAY_KEYS: readonly string[] = ["embed", "present", "lock", "hide", "theme", "loop"];
 
 /** The URL parameters for a display; none for the default. */
-export function writeDisplay({ frame, lock, hide, theme }: Display): readonly string[] {
+export function writeDisplay({ frame, lock, hide, theme, loop }: Display): readonly string[] {
   return [
     frame === "page" ? "" : `${frame}=1`,
     lock.length === 0 ? "" : `lock=${lock.join(",")}`,
     hide.length === 0 ? "" : `hide=${hide.join(",")}`,
     theme === null ? "" : `theme=${theme}`,
+    loop ? "loop=1" : "",
   ].filter(Boolean);
 }
 
@@ -62,6 +65,7 @@ export function parseDisplay(fields: ReadonlyMap<string, string>, problems: stri
     lock: words("lock", LOCKS),
     hide: words("hide", PARTS),
     theme: words("theme", ["light", "dark"] as const)[0] ?? null,
+    ...(isOn("loop") && { loop: true }),
   };
 }
 

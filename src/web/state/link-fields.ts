@@ -20,7 +20,7 @@ const CUT_OFF = "This link was cut off, so parts of it are missing. Ask for the 
 const SHORTENED = "This link ends in “…” and may have been cut off. If so, ask for the whole link.";
 const UNKNOWN_KEYS_NAMED = 5;
 /** Keys that mean something without a value. */
-const FLAGS: readonly string[] = ["embed", "present"];
+const FLAGS: readonly string[] = ["embed", "present", "loop"];
 /** Encoded characters of pids, links, event ids and exit reasons, encoded once more. */
 const DOUBLED = /%(?:25)+(?=20|23|2C|3[ACE]|7[BD])/g;
 
@@ -76,6 +76,7 @@ function restoreValue(key: string, value: string): string {
     case "do":
       return restoreInputs(value);
     case "set":
+    case "show":
     case "guess":
       return decodeUntilColon(value)
         .replace(DOUBLED, "%")

@@ -14,7 +14,7 @@ import { firstPageOf } from "../pages/index.ts";
 import { isRunSaved } from "../saved/tab.ts";
 import { countOpenRequest, type RunStore } from "./run-store.ts";
 import type { SessionOptions } from "./session.ts";
-import type { UiState, UiStore } from "./ui-store.ts";
+import { setParams, type UiState, type UiStore } from "./ui-store.ts";
 import type { Address } from "./url-state.ts";
 
 export async function openAddress(
@@ -60,6 +60,7 @@ export async function openAddress(
   const isSaved = runId !== undefined && isRunSaved(runId);
   const saved = isSaved ? await unlessOvertaken(runStore, savedRunOf(runId, address, report)) : { value: {} };
   if (saved === undefined) return false;
+  if (address.viewParams !== undefined) setParams(uiStore, lens, address.viewParams);
   const { level } = uiStore.getState();
   const params = withoutQuestion(uiStore.getState().params, selection);
   const views: readonly MountRequest[] = [

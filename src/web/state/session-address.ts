@@ -78,7 +78,9 @@ export function followAddress(options: SessionOptions): AddressFollower {
   let written: Address | undefined;
   let catchingUp = 0;
   // While a link's code waits for approval, the address stays that link.
+  // An embed keeps its link too: it resets and reloads to that, and its history is the host's.
   const isSettled = (): boolean =>
+    options.uiStore.getState().display.frame !== "embed" &&
     catchingUp === 0 &&
     showsOpenedRun(options.runStore.getState()) &&
     offerOf(options.uiStore.getState()) === null;

@@ -94,7 +94,10 @@ export interface Session {
   /** For the console and the editor's output, which mount their own views. */
   readonly console: Pick<Client, "mount" | "unmount" | "completeEntry" | "stepToAnswer">;
   /** For callers that handle refusals themselves, such as a live class, which tells the student whose input it was. */
-  readonly client: Pick<Client, "act" | "inputs" | "journal" | "mount" | "unmount" | "transport">;
+  readonly client: Pick<
+    Client,
+    "act" | "plan" | "inputs" | "settings" | "journal" | "mount" | "unmount" | "transport"
+  >;
   end(): void;
 }
 
@@ -293,6 +296,8 @@ function pageThatApplies({ scenario, parameters, lens }: Address): PageId {
 function waitWhileHidden({ client, runStore, uiStore }: SessionOptions): (hidden: boolean) => void {
   let isWaiting = false;
   return (hidden) => {
+    // An embed's player does this itself.
+    if (uiStore.getState().display.frame === "embed") return;
     if (hidden && runStore.getState().assigns.run?.playing === true) {
       isWaiting = true;
       void client.transport({ kind: "pause" });

@@ -24,7 +24,10 @@ export function readParameters(
 }
 
 /** `set=taskEveryMs:2000;agentsPerNode:1`. Which names and values a scenario knows is the worker's to judge. */
-function readSettings(text: string | undefined, problems: string[]): { readonly parameters?: Parameters } {
+export function readSettings(
+  text: string | undefined,
+  problems: string[],
+): { readonly parameters?: Parameters } {
   if (text === undefined || text === "") return {};
   const parameters: Record<string, number | string | boolean> = {};
   for (const part of text.split(";")) {

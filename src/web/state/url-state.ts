@@ -35,7 +35,7 @@ import { readLinkFields } from "./link-fields.ts";
 import { writeLinkFiles } from "./link-files.ts";
 import { guardEnd, splitLink } from "./link-repair.ts";
 import { packInputs, unpackInputs } from "./packed-inputs.ts";
-import { decode, readParameters, writeSetting } from "./settings-codec.ts";
+import { decode, readParameters, readSettings, writeSetting } from "./settings-codec.ts";
 import { parseSeconds, TIME_MAX_S, writeSeconds } from "./virtual-time.ts";
 
 export interface Address {
@@ -43,6 +43,8 @@ export interface Address {
   readonly seed: number;
   /** The open page. The name is public, through links and `window.mabeam`. */
   readonly lens: PageId;
+  /** Parameters of that page's view, such as which picture it shows. They apply when the link is opened, and the address bar does not keep them. */
+  readonly viewParams?: Parameters;
   readonly selection: string | null;
   /** The moment to open at, paused; null plays from the start. */
   readonly atUs: number | null;
@@ -84,7 +86,7 @@ const SPEED_MAX = 100;
 export const LINK_LENGTH_MAX = 2_000;
 
 const KEYS: readonly string[] = [
-  ...["v", "seed", "lens", "sel", "t", "until", "speed", "set", "with", "plant", "do", "x", "file"],
+  ...["v", "seed", "lens", "sel", "t", "until", "speed", "set", "with", "plant", "do", "x", "file", "show"],
   ...DISPLAY_KEYS,
   ...LESSON_KEYS,
   ...CARRIED_KEYS,
@@ -104,6 +106,8 @@ export function writeAddress(address: Address, engineVersion?: string): string {
   parts.push(...writeDisplay(address.display ?? WHOLE_PAGE), ...writeLesson(address.lesson));
   const settings = Object.entries(address.parameters ?? {});
   if (settings.length > 0) parts.push(`set=${settings.map(writeSetting).join(";")}`);
+  const shown = Object.entries(address.viewParams ?? {});
+  if (shown.length > 0) parts.push(`show=${shown.map(writeSetting).join(";")}`);
   const { inputs, defects = [] } = address;
   if (defects.length > 0) parts.push(`plant=${defects.map(encodeURIComponent).join(";")}`);
   if (inputs.length > READABLE_MAX) parts.push(`x=${packInputs(inputs)}`);
@@ -145,7 +149,9 @@ export function parseAddress(
     problems.push(value);
     return otherwise;
   };
+  const viewParams = readSettings(fields.get("show"), problems).parameters;
   const address: Address = {
+    ...(viewParams && { viewParams }),
     scenario,
     seed: read("seed", parseSeed, fallback.seed),
     lens: readPageId(fields.get("lens"), fallback.lens, problems),

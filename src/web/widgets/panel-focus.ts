@@ -4,6 +4,11 @@
  */
 import { type RefObject, useEffect, useRef } from "react";
 
+/** Inside another page's frame it does nothing until the reader is there, because the host would scroll and lose its keys. */
+export function takeFocus(element: HTMLElement | null): void {
+  if (window.parent === window || document.hasFocus()) element?.focus();
+}
+
 /**
  * The panel's element takes the reference and a `tabIndex` of -1. `close` must be the same function each time.
  * `fallback` selects what gets the focus back if nothing had it, as after a shortcut.
@@ -18,7 +23,7 @@ export function usePanelFocus(close: () => void, fallback?: string): RefObject<H
       event.preventDefault();
       close();
     };
-    element?.focus();
+    takeFocus(element);
     element?.addEventListener("keydown", onKeyDown);
     return () => {
       element?.removeEventListener("keydown", onKeyDown);

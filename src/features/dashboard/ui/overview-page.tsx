@@ -11,6 +11,8 @@ import { tilesOf } from "./overview-tiles.ts";
 import { NoPlatform } from "./page-elements.tsx";
 import "./overview.css";
 
+export { topicOf } from "./overview-topic.tsx";
+
 export function PageComponent(props: PageProps<"overview">): ReactNode {
   const { data, requests } = props.assigns;
   const baselines = useBaselines();

@@ -2,11 +2,13 @@
  * An open lesson: predict, run, explain. The rest of the dashboard stays usable, with a button that returns to the
  * lesson's run.
  */
+
 import { useEffect, useRef, useState } from "react";
 import { Terms } from "../../../web/glossary/terms.tsx";
 import { useSession } from "../../../web/shell/session-context.tsx";
 import { useRun } from "../../../web/state/hooks.ts";
 import { Button } from "../../../web/widgets/button.tsx";
+import { takeFocus } from "../../../web/widgets/panel-focus.ts";
 import type { LessonFacade } from "../host/lesson-facade.ts";
 import { GateField } from "./gate-field.tsx";
 import { readGuesses } from "./guess.ts";
@@ -46,7 +48,7 @@ export function LessonPlayer({ facade }: { readonly facade: LessonFacade }) {
     };
   }, [step, session, lesson, go]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: each step begins at the question.
-  useEffect(() => heading.current?.focus(), [shown]);
+  useEffect(() => takeFocus(heading.current), [shown]);
   return (
     <>
       <ol className="lesson-steps" data-step={shown}>

@@ -52,6 +52,7 @@ export const ClusterPicture = memo(function ClusterPicture(props: ClusterPicture
       description={describeCluster(data, marks?.notes, clients)}
       legend={props.isCompact ? [] : legendOf(props, hasHeartbeats)}
       isFluid
+      wide={{ width: 700, height: 340 }}
       {...{ playing, drawTimeUs }}
     >
       {(canvas) => {

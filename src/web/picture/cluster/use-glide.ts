@@ -1,13 +1,15 @@
 /** Moves the nodes to their new places when a partition begins or ends, so that the eye can follow each. */
-import { useEffect, useState } from "react";
+import { use, useEffect, useState } from "react";
 import { useMedia } from "../../widgets/use-media.ts";
+import { IsOffScreen } from "../motion.ts";
 import type { Sides } from "./layout.ts";
 
 const GLIDE_MS = 450;
 
 /** The sides before the last change, and how far the nodes have come from there: 1 at rest. */
 export function useGlide(sides: Sides): { readonly from: Sides; readonly share: number } {
-  const isReduced = useMedia("(prefers-reduced-motion: reduce)");
+  const isOffScreen = use(IsOffScreen);
+  const isReduced = useMedia("(prefers-reduced-motion: reduce)") || isOffScreen;
   const [glide, setGlide] = useState({ from: sides, to: sides, share: 1 });
   const key = sides.join("|");
   if (glide.to.join("|") !== key) {

@@ -52,9 +52,11 @@ function describe(search: SearchData): string {
   ].join(" ");
 }
 
+const SIZES = { wide: { width: 560, height: 220 }, narrow: { width: 360, height: 240 } };
+
 export function SearchPlot(props: SearchPlotProps): ReactNode {
   return (
-    <Picture label="Tried values" description={describe(props.search)} isFluid {...NO_MOTION}>
+    <Picture label="Tried values" description={describe(props.search)} isFluid {...SIZES} {...NO_MOTION}>
       {(canvas) => <Scene {...props} canvas={canvas} />}
     </Picture>
   );

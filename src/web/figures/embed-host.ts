@@ -1,0 +1,67 @@
+/** What an embed tells the page around it, and hears from it. docs/teaching.md lists the messages. */
+import { useEffect, useState } from "react";
+
+/** The keys that turn slides, with the codes by which reveal.js knows them. */
+const SLIDE_KEYS: Readonly<Record<string, number>> = {
+  Escape: 27,
+  " ": 32,
+  PageUp: 33,
+  PageDown: 34,
+  ArrowLeft: 37,
+  ArrowUp: 38,
+  ArrowRight: 39,
+  ArrowDown: 40,
+};
+
+const TYPING = "input:not([type=range]), textarea, select, [contenteditable=true]";
+const PRESSABLE = "button, summary, [role=button]";
+
+/** Any site may embed a figure, and a message holds nothing but a height or a slide key. */
+function tell(message: unknown): void {
+  if (window.parent !== window) window.parent.postMessage(message, "*");
+}
+
+export function tellHeight(height: number): void {
+  tell({ type: "mabeam:height", height });
+}
+
+/** A presenter's remote sends Page Up and Page Down, so these turn slides even from the scrubber. */
+function isUsedBy(target: EventTarget | null, key: string): boolean {
+  if (!(target instanceof Element) || key.startsWith("Page")) return false;
+  if (target.matches(TYPING) || target.closest("dialog, .popover") !== null) return true;
+  return key === " "
+    ? target.closest(PRESSABLE) !== null
+    : key !== "Escape" && target.matches("[type=range]");
+}
+
+function forwardKey(event: KeyboardEvent): void {
+  const { key, target } = event;
+  const code = SLIDE_KEYS[key];
+  if (code === undefined || event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
+  // The dashboard's shortcuts listen on the window.
+  event.stopPropagation();
+  if (isUsedBy(target, key)) return;
+  if (target instanceof HTMLInputElement) event.preventDefault();
+  tell({ type: "mabeam:key", key });
+  tell(JSON.stringify({ method: "triggerKey", args: [code] }));
+}
+
+/** Forwards the slide keys. Returns false while the host says that the embed's slide is not shown. */
+export function useHost(): boolean {
+  const [isShown, setIsShown] = useState(true);
+  useEffect(() => {
+    if (window.parent === window) return undefined;
+    const onMessage = ({ source, data }: MessageEvent): void => {
+      if (source !== window.parent || (data !== "slide:start" && data !== "slide:stop")) return;
+      setIsShown(data === "slide:start");
+      if (data === "slide:stop" && document.hasFocus()) window.parent.focus();
+    };
+    document.addEventListener("keydown", forwardKey);
+    window.addEventListener("message", onMessage);
+    return () => {
+      document.removeEventListener("keydown", forwardKey);
+      window.removeEventListener("message", onMessage);
+    };
+  }, []);
+  return isShown;
+}

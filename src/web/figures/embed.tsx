@@ -1,0 +1,136 @@
+/** The frame of `embed=1`: the page's picture as a figure that fits the frame, or else the whole page, above a figure's controls. */
+import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
+import { useStore } from "zustand";
+import type { TopicParts } from "../picture/contract.ts";
+import { OnMissingHeight } from "../picture/picture.tsx";
+import { ErrorBoundary } from "../shell/error-boundary.tsx";
+import { PageArea } from "../shell/page-area.tsx";
+import { useSession } from "../shell/session-context.tsx";
+import { WHOLE_PAGE } from "../state/display.ts";
+import { uiStore, useAssigns, useRunState, useUi } from "../state/hooks.ts";
+import type { Session } from "../state/session.ts";
+import { Button } from "../widgets/button.tsx";
+import { useMedia } from "../widgets/use-media.ts";
+import { tellHeight, useHost } from "./embed-host.ts";
+import { followEmbed } from "./embed-player.ts";
+import { FigureBar, FigureOutcome, FigureProblem } from "./figure-parts.tsx";
+import { dashboardLink, openInNewTab } from "./links.ts";
+import type { Player } from "./player.ts";
+import { SPAN_US } from "./spec.ts";
+import { useIsVisible } from "./use-is-visible.ts";
+import "./embed.css";
+
+/** A loop rests on its outcome for this long. */
+const LOOP_REST_MS = 2_500;
+
+export function Embed(): ReactNode {
+  const session = useSession();
+  const [player, setPlayer] = useState<Player>();
+  useEffect(() => followEmbed(session, setPlayer), [session]);
+  const isShown = useHost();
+  const isVisible = useIsVisible(useRef(document.documentElement)) && isShown;
+  useEffect(() => player?.setVisible(isVisible), [player, isVisible]);
+  const isTroubled = useRunState(({ connection: { kind } }) => kind !== "connecting" && kind !== "live");
+  const needsPage = useUi(
+    ({ lesson, notices }) => lesson !== null || notices.some(({ coversPage }) => coversPage),
+  );
+  const isPage = isTroubled || needsPage;
+  if (player === undefined) return isPage ? <PageArea /> : null;
+  return <Playing {...{ player, isPage }} />;
+}
+
+function Playing({ player, isPage }: { readonly player: Player; readonly isPage: boolean }): ReactNode {
+  const session = useSession();
+  const state = useStore(player.store);
+  const { spec, frame, problem } = state;
+  const { lock: locks, loop = false } = useUi(({ display }) => display);
+  const reachedUs = useAssigns("timeline", ({ frontierUs }) => frontierUs) ?? 0;
+  const topic = useMemo(() => (isPage ? null : player.topic(state)), [player, state, isPage]);
+  useLoop(player, loop && frame !== undefined, locks.includes("faults"));
+  if (frame === undefined && problem === undefined) return isPage ? <PageArea /> : null;
+  const range = Number.isFinite(spec.endUs)
+    ? ([spec.startUs, spec.endUs] as const)
+    : ([0, SPAN_US * Math.ceil((reachedUs + 1) / SPAN_US)] as const);
+  const openDashboard = (): void =>
+    openInNewTab(
+      topic === null || frame === undefined
+        ? linkToPage(session)
+        : dashboardLink({ spec, nowUs: frame.run.nowUs }),
+    );
+  return (
+    <>
+      {topic === null ? <PageArea /> : <EmbeddedFigure topic={topic} />}
+      <section className="embed-bar" aria-label="Playback controls">
+        <h1 className="visually-hidden">{frame?.run.scenarioTitle}</h1>
+        {problem === undefined ? null : <FigureProblem player={player} text={problem} />}
+        <FigureBar {...{ player, state, topic, range, locks }}>
+          <Button onPress={openDashboard} hint="Open the full dashboard at this time in a new tab">
+            Open dashboard
+          </Button>
+        </FigureBar>
+      </section>
+    </>
+  );
+}
+
+/** With the selection and the lesson, which a figure does not have. */
+function linkToPage(session: Session): string {
+  const { display } = uiStore.getState();
+  uiStore.setState({ display: WHOLE_PAGE });
+  const hash = session.linkHash();
+  uiStore.setState({ display });
+  return new URL(hash, location.href).href;
+}
+
+function EmbeddedFigure({ topic }: { readonly topic: TopicParts }): ReactNode {
+  const main = useRef<HTMLElement>(null);
+  const told = useRef({ width: 0, height: 0 });
+  const [attempt, setAttempt] = useState(0);
+  // The height only grows at one width, so that the host's text does not move up and down with the outcome.
+  const onMissingHeight = (missingPx: number): void => {
+    const { scrollHeight = 0, clientHeight = 0 } = main.current ?? {};
+    const height = Math.ceil(innerHeight + scrollHeight - clientHeight + missingPx);
+    if (innerWidth === told.current.width && height <= told.current.height) return;
+    told.current = { width: innerWidth, height };
+    tellHeight(height);
+  };
+  return (
+    <main ref={main} className="embed-figure" id="page" tabIndex={-1}>
+      <ErrorBoundary
+        key={attempt}
+        title="This figure failed to render"
+        onRetry={() => setAttempt(attempt + 1)}
+      >
+        <FigureOutcome topic={topic} />
+        <OnMissingHeight value={onMissingHeight}>{topic.picture}</OnMissingHeight>
+      </ErrorBoundary>
+    </main>
+  );
+}
+
+/** It begins with a press of the primary button, unless the link has interventions of its own. With reduced motion it waits for the reader. */
+function useLoop(player: Player, loops: boolean, isLocked: boolean): void {
+  const isOn = !useMedia("(prefers-reduced-motion: reduce)") && loops;
+  useEffect(() => {
+    if (!isOn) return undefined;
+    const { inputs, startUs } = player.opening;
+    const begin = async (): Promise<void> => {
+      const isScripted = isLocked || inputs.some(({ atUs }) => atUs > startUs);
+      if (isScripted || !(await player.press())) await player.play();
+    };
+    void begin();
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const again = (): void => {
+      void player.seek(player.store.getState().spec.startUs);
+      void player.play();
+    };
+    const stop = player.store.subscribe((now, before) => {
+      if (now.endings > before.endings) timer = setTimeout(again, LOOP_REST_MS);
+      else if (now.isPlaying || now.frame?.run.nowUs !== before.frame?.run.nowUs) clearTimeout(timer);
+    });
+    return () => {
+      stop();
+      clearTimeout(timer);
+    };
+  }, [player, isOn, isLocked]);
+}

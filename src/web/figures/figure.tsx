@@ -1,0 +1,173 @@
+/** A picture on its own run, with its action, play, reset and a scrubber. It needs neither a session nor the dashboard's run. */
+import {
+  type ReactNode,
+  type Ref,
+  type RefObject,
+  useEffect,
+  useEffectEvent,
+  useImperativeHandle,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+} from "react";
+import { useStore } from "zustand";
+import { isLoadFailure, naming } from "../../host/load-code.ts";
+import { startFigureWorker } from "../../host/start-figure-worker.ts";
+import { afterPaint } from "../app/after-paint.ts";
+import { prefetchPage } from "../pages/use-page.tsx";
+import { PictureWidth } from "../picture/picture.tsx";
+import { ErrorBoundary } from "../shell/error-boundary.tsx";
+import { useContainerSize } from "../widgets/use-container-size.ts";
+import { useMedia } from "../widgets/use-media.ts";
+import { connect } from "./connection.ts";
+import { FigureBar, FigureOutcome, FigureProblem } from "./figure-parts.tsx";
+import type { FigureHandle } from "./handle.ts";
+import { Player, type PlayerState } from "./player.ts";
+import { createPool } from "./pool.ts";
+import type { FigureSpec } from "./spec.ts";
+import { UseFigureButton } from "./use-figure-button.tsx";
+import { useIsVisible } from "./use-is-visible.ts";
+
+interface FigureProps {
+  /** Another spec starts another run; an equal one does not. */
+  readonly spec: FigureSpec;
+  /** Its accessible name, and the name of exported files. */
+  readonly title: string;
+  /** Its number, such as "Figure 2.1". */
+  readonly label?: string | undefined;
+  /** It plays when it is first seen, unless the reader prefers reduced motion. */
+  readonly autoplay?: boolean | undefined;
+  readonly ref?: Ref<FigureHandle> | undefined;
+  /** After the reader has pressed the primary button. */
+  readonly onPress?: (() => void) | undefined;
+  /** Each time that it has played to its end, or to an invariant violation. */
+  readonly onEnd?: (() => void) | undefined;
+}
+
+const pool = createPool(() => connect({ startWorker: startFigureWorker, afterPaint }));
+
+/** A figure loads shortly before it is scrolled into view, so that the text does not move under the reader's eyes. */
+const LOADS_WITHIN = "200px";
+
+export function Figure(props: FigureProps): ReactNode {
+  return <FigureOfSpec key={JSON.stringify(props.spec)} {...props} />;
+}
+
+function FigureOfSpec(props: FigureProps): ReactNode {
+  const { title, label, autoplay = false, ref, onEnd } = props;
+  const [player] = useState(() => new Player(props.spec, pool));
+  const root = useRef<HTMLElement>(null);
+  const [isNear, isVisible] = [useIsVisible(root, LOADS_WITHIN), useIsVisible(root)];
+  const playsByItself = !useMedia("(prefers-reduced-motion: reduce)") && autoplay;
+  const [attempt, setAttempt] = useState(0);
+  const handle = useMemo(() => handleOf(player, title, root), [player, title]);
+  useImperativeHandle(ref, () => handle, [handle]);
+  useEffect(() => () => player.close(), [player]);
+  useEffect(() => player.setVisible(isVisible), [player, isVisible]);
+  useEffect(() => {
+    if (!isNear) return;
+    prefetchPage(player.opening.page);
+    void player.load();
+  }, [player, isNear]);
+  useEffect(() => void (playsByItself && player.play()), [player, playsByItself]);
+  const reportEnd = useEffectEvent(() => onEnd?.());
+  useEffect(
+    () => player.store.subscribe((now, before) => now.endings > before.endings && reportEnd()),
+    [player],
+  );
+  useHeightThatNeverShrinks(root);
+  return (
+    <section ref={root} className="figure" aria-label={label === undefined ? title : `${label}: ${title}`}>
+      <ErrorBoundary
+        key={attempt}
+        title="This figure failed to render"
+        onRetry={() => setAttempt(attempt + 1)}
+      >
+        <Contents {...props} {...{ player, handle }} />
+      </ErrorBoundary>
+    </section>
+  );
+}
+
+function handleOf(player: Player, title: string, root: RefObject<HTMLElement | null>): FigureHandle {
+  return {
+    title,
+    moment: () => player.moment(),
+    picture: () => root.current?.querySelector("figure.picture") ?? null,
+    press: async () => void (await player.press()),
+    play: () => player.play(),
+    pause: () => player.pause(),
+    seek: (us) => player.seek(us),
+    reset: () => player.reset(),
+    showEnd: () => player.showEnd(),
+  };
+}
+
+function Contents(
+  props: FigureProps & { readonly player: Player; readonly handle: FigureHandle },
+): ReactNode {
+  const { player, handle, title, label, onPress } = props;
+  const state = useStore(player.store);
+  const topic = useMemo(() => player.topic(state), [player, state]);
+  const ruler = useRef<HTMLDivElement>(null);
+  const width = useContainerSize(ruler, true)?.width;
+  const problem = problemOf(state, topic !== null);
+  return (
+    <>
+      {topic === null ? (
+        <p className="figure-waiting">
+          <span className="figure-label">{label}</span> <b>{title}</b>
+        </p>
+      ) : (
+        <FigureOutcome {...{ label, topic }} />
+      )}
+      <div
+        className="figure-picture"
+        aria-busy={topic === null && problem === undefined}
+        data-empty={topic === null}
+      >
+        <div ref={ruler} className="figure-ruler" />
+        {width === undefined ? null : <PictureWidth value={width}>{topic?.picture}</PictureWidth>}
+        {problem === undefined ? null : <FigureProblem player={player} text={problem} />}
+      </div>
+      <FigureBar {...{ player, state, topic, onPress }} range={[state.spec.startUs, state.spec.endUs]}>
+        <UseFigureButton source={handle} isDisabled={topic === null} />
+      </FigureBar>
+    </>
+  );
+}
+
+function problemOf({ problem, frame, spec }: PlayerState, hasPicture: boolean): string | undefined {
+  if (problem !== undefined && isLoadFailure(problem)) return naming("This figure", problem);
+  if (problem !== undefined)
+    return `This figure could not ${frame === undefined ? "be opened" : "go on"}: ${problem}`;
+  return frame === undefined || hasPicture
+    ? undefined
+    : `The page “${spec.page}” has no picture of “${spec.scenario}”.`;
+}
+
+/** The outcome and the legend change their number of lines. The controls and the text below must not move up and down with them. */
+function useHeightThatNeverShrinks(root: RefObject<HTMLElement | null>): void {
+  useLayoutEffect(() => {
+    const element = root.current;
+    if (element === null) return undefined;
+    let width = 0;
+    let frame = 0;
+    const hold = (): void => {
+      const isFree = element.offsetWidth !== width || element.querySelector("[data-empty=true]") !== null;
+      width = element.offsetWidth;
+      element.style.minHeight = isFree ? "" : `${element.getBoundingClientRect().height}px`;
+    };
+    // Changing the size inside the observer's callback would be reported as an error.
+    const observer = new ResizeObserver(() => {
+      cancelAnimationFrame(frame);
+      frame = requestAnimationFrame(hold);
+    });
+    observer.observe(element);
+    return () => {
+      observer.disconnect();
+      cancelAnimationFrame(frame);
+    };
+  }, [root]);
+}

@@ -1,0 +1,45 @@
+/** Links to what a figure shows. */
+
+import { ENGINE_VERSION } from "../../engine/world/engine.ts";
+import { WHOLE_PAGE } from "../state/display.ts";
+import { withEndCheck } from "../state/link-fields.ts";
+import { type Address, writeAddress } from "../state/url-state.ts";
+import type { FigureMoment } from "./handle.ts";
+import type { FigureSpec } from "./spec.ts";
+
+function isSetting(entry: [string, unknown]): entry is [string, string | number | boolean] {
+  return entry[1] !== "" && ["string", "number", "boolean"].includes(typeof entry[1]);
+}
+
+function linkTo(spec: FigureSpec, view: Pick<Address, "atUs" | "untilUs" | "display">): string {
+  const { scenario, seed, page: lens, speed, inputs, parameters, defects } = spec;
+  const viewParams = Object.fromEntries(Object.entries(spec.params).filter(isSetting));
+  const address = {
+    scenario,
+    seed,
+    lens,
+    speed,
+    inputs,
+    parameters,
+    defects,
+    viewParams,
+    selection: null,
+    ...view,
+  };
+  return new URL(withEndCheck(writeAddress(address, ENGINE_VERSION)), location.href).href;
+}
+
+export function dashboardLink({ spec, nowUs }: Pick<FigureMoment, "spec" | "nowUs">): string {
+  return linkTo(spec, { atUs: nowUs, untilUs: null });
+}
+
+/** The figure as it opens, for its readers to act on. A loop replays the actions that have been taken, if there are any. */
+export function embedLink({ spec, opening }: FigureMoment, loops: boolean): string {
+  const shown = loops && spec.inputs.some(({ atUs }) => atUs > spec.startUs) ? spec : opening;
+  const display = { ...WHOLE_PAGE, frame: "embed", ...(loops && { loop: true }) } as const;
+  return linkTo(shown, { atUs: shown.startUs, untilUs: shown.endUs, display });
+}
+
+export function openInNewTab(link: string): void {
+  window.open(link, "_blank", "noopener");
+}

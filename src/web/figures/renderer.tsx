@@ -1,0 +1,59 @@
+/** Draws a picture off screen, at any time of a private run, for exports. */
+import { flushSync } from "react-dom";
+import { createRoot } from "react-dom/client";
+import { startFigureWorker } from "../../host/start-figure-worker.ts";
+import { IsOffScreen } from "../picture/motion.ts";
+import { PictureWidth } from "../picture/picture.tsx";
+import { connect } from "./connection.ts";
+import type { FrameRenderer } from "./handle.ts";
+import { Player } from "./player.ts";
+import { createPool } from "./pool.ts";
+import type { FigureSpec } from "./spec.ts";
+
+/** It has a worker of its own, which does not wait for paints, so that it also works in a hidden tab. */
+export function openRenderer(spec: FigureSpec, widthPx: number): FrameRenderer {
+  const pool = createPool(() =>
+    connect({ startWorker: startFigureWorker, afterPaint: (callback) => callback() }),
+  );
+  const player = new Player(spec, pool);
+  const element = document.createElement("div");
+  element.inert = true;
+  element.style.cssText = `position:fixed;top:0;left:${-2 * widthPx}px;width:${widthPx}px`;
+  document.body.append(element);
+  let failure: string | undefined;
+  const root = createRoot(element, {
+    onUncaughtError: (error) => (failure = `The picture failed to render: ${error}`),
+  });
+  const check = (): void => {
+    const problem = failure ?? player.store.getState().problem;
+    if (problem !== undefined) throw new Error(problem);
+  };
+  return {
+    async frameAt(us) {
+      await player.seek(us);
+      check();
+      flushSync(() =>
+        root.render(
+          <IsOffScreen value>
+            <PictureWidth value={widthPx}>{player.topic()?.picture}</PictureWidth>
+          </IsOffScreen>,
+        ),
+      );
+      check();
+      const [moment, picture] = [player.moment(), element.querySelector<HTMLElement>("figure.picture")];
+      if (moment === null || picture === null) throw new Error("This page has no picture of this run.");
+      return { ...moment, picture };
+    },
+    async press() {
+      const isPressed = await player.press(false);
+      check();
+      return isPressed;
+    },
+    close() {
+      failure = "The export was cancelled.";
+      player.close();
+      root.unmount();
+      element.remove();
+    },
+  };
+}

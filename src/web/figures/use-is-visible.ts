@@ -1,0 +1,23 @@
+/** Whether the reader can see an element. It also works inside a frame of another site. */
+import { type RefObject, useEffect, useState, useSyncExternalStore } from "react";
+
+function onVisibilityChange(listener: () => void): () => void {
+  document.addEventListener("visibilitychange", listener);
+  return () => document.removeEventListener("visibilitychange", listener);
+}
+
+/** False in a hidden tab. `rootMargin` widens the screen, as for an `IntersectionObserver`. */
+export function useIsVisible(element: RefObject<Element | null>, rootMargin = "0px"): boolean {
+  const [isOnScreen, setIsOnScreen] = useState(false);
+  const isHidden = useSyncExternalStore(onVisibilityChange, () => document.hidden);
+  useEffect(() => {
+    if (element.current === null) return undefined;
+    const observer = new IntersectionObserver(
+      (entries) => setIsOnScreen(entries.at(-1)?.isIntersecting === true),
+      { rootMargin },
+    );
+    observer.observe(element.current);
+    return () => observer.disconnect();
+  }, [element, rootMargin]);
+  return isOnScreen && !isHidden;
+}
