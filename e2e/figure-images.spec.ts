@@ -11,7 +11,7 @@ import { choose, primaryButton } from "../tools/topics.mjs";
 import { axeFindings } from "./axe.ts";
 import { chooseFromMenu } from "./frame.ts";
 import { inPage } from "./page.ts";
-import { type Area, inkOf, mismatch, type Pixels, readPng } from "./pixels.ts";
+import { type Area, inkOf, mismatch, type Pixels, readPng, worstBlock } from "./pixels.ts";
 import { advance, openPaused } from "./virtual-time.ts";
 
 /** The file's, around the picture. */
@@ -76,7 +76,7 @@ async function expectFaithfulSvg(picture: Locator): Promise<{ svg: string; shown
   const { shown, area } = await screenshotOf(picture);
   for (const name of ["librsvg", "resvg"] as const) {
     const image = render(svg, name);
-    if (process.env["SHOW"]) console.log(label, name, mismatch(image, shown, area).toFixed(3)); // CALIBRATION
+    if (process.env["SHOW"]) console.log(label, name, mismatch(image, shown, area).toFixed(3), worstBlock(image, shown, area)); { const fs = await import("node:fs"); const { PNG } = await import("pngjs"); const at = `/tmp/w/scratch-export/out/${label.replace(/\W+/g, "-")}-${shown.data[0]}`; fs.writeFileSync(`${at}.svg`, svg); fs.writeFileSync(`${at}-${name}.png`, PNG.sync.write(image as never)); fs.writeFileSync(`${at}-shown.png`, PNG.sync.write(shown as never)); } // CALIBRATION
     expect.soft(mismatch(image, shown, area), `${label} in ${name}`).toBeLessThan(MISMATCH_MAX);
     const y = area.height + MARGIN + MARGIN / 2;
     const below = inkOf(image, { ...area, y, height: image.height - y });
@@ -93,8 +93,9 @@ for (const theme of ["light", "dark"] as const)
     await openPaused(page, "#/run/supervision-basics");
     await choose(page, "platform");
     await advance(page, 1);
-    await page.getByRole("button", { name: /^Crash/ }).click();
-    await advance(page, 0.4);
+    await page.getByRole("button", { name: "Crash the leader" }).click();
+    // Election timers are running.
+    await advance(page, 0.15);
     const picture = page.getByRole("figure", { name: "Nodes and agents" });
     const png = readPng(await save(page, "PNG", "Nodes and agents"));
     const { svg, shown, area } = await expectFaithfulSvg(picture);
@@ -108,12 +109,13 @@ for (const theme of ["light", "dark"] as const)
     const broken = {
       blank: svg.replace(/<clipPath id="picture-area">.*<\/svg>/s, "</svg>"),
       unstyled: svg.replace(/(?<!<rect width="\d+" height="\d+") (fill|stroke)="[^"]*"/g, ""),
+      "timers without their dashes": svg.replace(/(<circle[^>]*) stroke-dasharray="[^"]*"/g, "$1"),
       "without text": svg.replace(/<text.*?<\/text>/g, ""),
       "text off its centre": svg.replace(/(<text[^>]*)translate\(0 [\d.]+\)/g, "$1translate(0 0)"),
     };
     for (const [name, text] of Object.entries(broken)) {
-      if (process.env["SHOW"]) console.log(name, mismatch(render(text, "librsvg"), shown, area)); // CALIBRATION
-      expect(mismatch(render(text, "librsvg"), shown, area), name).toBeGreaterThan(MISMATCH_MAX);
+      if (process.env["SHOW"]) console.log(name, mismatch(render(text, "librsvg"), shown, area), worstBlock(render(text, "librsvg"), shown, area)); // CALIBRATION
+      expect.soft(mismatch(render(text, "librsvg"), shown, area), name).toBeGreaterThan(MISMATCH_MAX);
     }
     if (theme === "light")
       for (const other of (await page.locator(PICTURES).all()).slice(1)) await expectFaithfulSvg(other);
@@ -142,7 +144,7 @@ for (const [half, theme] of (["light", "dark"] as const).entries())
   });
 
 test("charts and canvases can be saved too, and a page without a figure says so", async ({ page }) => {
-  await openPaused(page, "#/run/learning-cluster/telemetry?seed=7&t=3");
+  await openPaused(page, "#/run/learning-cluster?lens=telemetry&seed=7&t=3");
   const chart = page.locator("figure.chart:has(.recharts-wrapper)");
   await expect(chart.nth(1)).toBeVisible();
   const label = (await chart.first().getAttribute("aria-label")) ?? "";
@@ -152,6 +154,7 @@ test("charts and canvases can be saved too, and a page without a figure says so"
   await chooseFromMenu(page, "Share", /^PNG/);
   const choice = page.getByRole("dialog", { name: "Save as PNG" });
   await expect(choice.getByRole("button", { name: label })).toBeFocused();
+  await page.screenshot({ path: "/tmp/w/scratch-export/out/choice.png" }); // CALIBRATION
   expect(await axeFindings(page, "dialog")).toEqual([]);
   await page.keyboard.press("Escape");
   await expect(page.getByRole("button", { name: "Share" })).toBeFocused();
@@ -164,6 +167,7 @@ test("charts and canvases can be saved too, and a page without a figure says so"
   }
   for (const file of files) {
     const [librsvg, resvg] = [render(file, "librsvg"), render(file, "resvg")];
+    (await import("node:fs")).writeFileSync(`/tmp/w/scratch-export/out/other-${files.indexOf(file)}.svg`, file); // CALIBRATION
     const whole = { x: 0, y: 0, width: resvg.width, height: resvg.height };
     expect(inkOf(resvg, whole)).toBeGreaterThan(1_000);
     expect(mismatch(librsvg, resvg, whole)).toBeLessThan(MISMATCH_MAX);

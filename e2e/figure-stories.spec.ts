@@ -12,19 +12,26 @@ import { mismatch, type Pixels, readPng } from "./pixels.ts";
 import { advance, openPaused } from "./virtual-time.ts";
 
 /** A short story, so that few frames are drawn. */
-const EMBED = "#/run/rate-limiting?embed=1&t=1&until=2";
+const EMBED = "#/run/platform?embed=1&t=1&until=1.9";
 /** Where a slide of 1280 × 720 has its picture. */
 const PICTURE = { x: 36, y: 132, width: 1200, height: 480 };
 
 async function useFigure(page: Page, entry: RegExp): Promise<void> {
   await page.getByRole("button", { name: "Use this figure" }).click();
+  await page.getByRole("menuitem", { name: entry }).waitFor(); await page.screenshot({ path: `/tmp/w/scratch-export/out/menu-${page.url().includes("embed")}.png` }); // CALIBRATION
   await page.getByRole("menuitem", { name: entry }).click();
+}
+
+async function privateRuns(page: Page): Promise<number> {
+  const names = await Promise.allSettled(page.workers().map((worker) => worker.evaluate(() => self.name)));
+  return names.filter((name) => name.status === "fulfilled" && name.value === "figure").length;
 }
 
 async function downloaded(page: Page, ask: () => Promise<void>): Promise<[Download, Buffer]> {
   const waiting = page.waitForEvent("download");
   await ask();
   const download = await waiting;
+  await download.saveAs(`/tmp/w/scratch-export/out/${download.suggestedFilename()}`); // CALIBRATION
   return [download, readFileSync(await download.path())];
 }
 
@@ -99,7 +106,7 @@ test("the Overview's story becomes slides through Share, and the run stays as it
     expect(/<desc>[^<]*(down|crashed)/.test(svg), captions[index]).toBe(index > 0);
   }
   expect(readPng(images[0] ?? new Uint8Array())).toMatchObject({ width: 1920, height: 1080 });
-  await expect.poll(() => page.workers().length).toBe(1);
+  await expect.poll(() => privateRuns(page)).toBe(0);
 });
 
 for (const format of ["video", "gif"] as const)
@@ -142,23 +149,25 @@ test("a video shows its progress, and Cancel ends it without a file", async ({ p
   await useFigure(page, /^Video/);
   const dialog = page.getByRole("dialog", { name: "Save a video" });
   await expect(dialog).toContainText(/Frame ([2-9]|\d\d+) of \d+/);
+  expect(await privateRuns(page)).toBe(1);
+  await page.screenshot({ path: "/tmp/w/scratch-export/out/progress.png" }); // CALIBRATION
   await expect(dialog.getByRole("button", { name: "Cancel" })).toBeFocused();
   await page.keyboard.press("Enter");
   await expect(dialog).toHaveCount(0);
   await expect(page.getByRole("button", { name: "Use this figure" })).toBeFocused();
-  await expect.poll(() => page.workers().length).toBe(1);
+  await expect.poll(() => privateRuns(page)).toBe(0);
   await expect(page.locator("figure.picture")).toHaveCount(1);
   const [image] = await downloaded(page, () => useFigure(page, /^SVG/));
   expect(downloads).toEqual([image]);
 });
 
 test("a page without a picture has no story, and says so", async ({ page }) => {
-  await openPaused(page, "#/run/rate-limiting/processes?t=1");
+  await openPaused(page, "#/run/rate-limiting?lens=processes&t=1");
   await chooseFromMenu(page, "Share", /^Video/);
   await expect(page.getByRole("dialog").getByRole("alert")).toContainText("no picture");
   expect(await axeFindings(page, "dialog")).toEqual([]);
   await page.getByRole("button", { name: "Close" }).click();
-  await expect.poll(() => page.workers().length).toBe(1);
+  await expect.poll(() => privateRuns(page)).toBe(0);
 });
 
 test("the encoders are not precached, and their licences are shipped", async ({ request }) => {

@@ -52,3 +52,9 @@ export function mismatch(actual: Pixels, expected: Pixels, area: Area, scale = 1
   const wanted = blocksOf(expected, area, 1);
   return distance(blocksOf(actual, area, scale), (i) => wanted[i]) / inkOf(expected, area);
 }
+
+/** The largest difference of a channel in any block, from 0 to 255. It finds one wrong detail in a large picture. */
+export function worstBlock(actual: Pixels, expected: Pixels, area: Area): number {
+  const wanted = blocksOf(expected, area, 1);
+  return blocksOf(actual, area, 1).reduce((worst, value, i) => Math.max(worst, Math.abs(value - (wanted[i] ?? Number.NaN))), 0);
+}

@@ -16,8 +16,10 @@ const SHAPES = ["path", "rect", "circle", "ellipse", "line", "polyline", "polygo
 const DEFINITIONS = ["defs", "clipPath", "mask", "marker", "pattern", "linearGradient", "radialGradient"];
 const ELEMENTS = new Set([...SHAPES, ...DEFINITIONS, "g", "svg", "text", "tspan", "stop", "use"]);
 
+const NUMBER = /-?[\d.]+(?:e-?\d+)?/g;
+
 const GEOMETRY =
-  /^(id|d|points|[cdfr]?[xy]|[xy][12]|r|width|height|transform|rotate|offset|orient|ref[XY]|viewBox|preserveAspectRatio|textLength|lengthAdjust|spreadMethod|marker(Width|Height)|\w+(Units|Transform))$/;
+  /^(id|mask|d|points|[cdfr]?[xy]|[xy][12]|r|width|height|transform|rotate|offset|orient|ref[XY]|viewBox|preserveAspectRatio|textLength|lengthAdjust|spreadMethod|marker(Width|Height)|\w+(Units|Transform))$/;
 
 /** With their initial values. An element names one only where it differs from its parent's. */
 const INHERITED: Attributes = {
@@ -44,7 +46,7 @@ const INHERITED: Attributes = {
   "text-anchor": "start",
 };
 
-const NOT_INHERITED: Attributes = { opacity: "1", "clip-path": "none", mask: "none" };
+const NOT_INHERITED: Attributes = { opacity: "1", "clip-path": "none" };
 
 /** How far below its `y` the alphabetic baseline of a text lies, in ems. librsvg ignores `dominant-baseline`. */
 const BASELINES: Readonly<Record<string, number>> = {
@@ -74,7 +76,7 @@ function plainElement(element: Element, ofParent: Attributes): string {
   if (!ELEMENTS.has(name)) return "";
   const computed = getComputedStyle(element);
   if (computed.display === "none" || computed.visibility === "hidden") return "";
-  const style = inheritedOf(computed);
+  const style = withRealDashes(inheritedOf(computed), element);
   const isUnpainted = style["fill"] === "none" && style["stroke"] === "none";
   if (isUnpainted && SHAPES.includes(name) && element.closest("clipPath") === null) return "";
   const children = childrenOf(element, style);
@@ -86,6 +88,18 @@ function plainElement(element: Element, ofParent: Attributes): string {
     ...particularTo(element, computed),
   });
   return children === "" ? `<${name}${attributes}/>` : `<${name}${attributes}>${children}</${name}>`;
+}
+
+/** Neither librsvg nor resvg scales dashes by `pathLength`. */
+function withRealDashes(style: Attributes, element: Element): Attributes {
+  const declared = Number(element.getAttribute("pathLength"));
+  if (!(declared > 0 && element instanceof SVGGeometryElement)) return style;
+  const scale = element.getTotalLength() / declared;
+  const scaled = (name: string): readonly [string, string] => [
+    name,
+    (style[name] ?? "").replace(NUMBER, (length) => (scale * Number(length)).toFixed(2)),
+  ];
+  return { ...style, ...Object.fromEntries(["stroke-dasharray", "stroke-dashoffset"].map(scaled)) };
 }
 
 function geometryOf({ attributes }: Element): Attributes {
@@ -101,7 +115,7 @@ function particularTo(element: Element, computed: CSSStyleDeclaration): Attribut
     case "marker":
       return { overflow: computed.overflow };
     case "stop": {
-      const [colour, opacity] = paintOf(computed.stopColor, computed.stopOpacity);
+      const [colour, opacity] = paintOf(computed.stopColor, computed.stopOpacity, computed);
       return { "stop-color": colour === "none" ? "#000000" : colour, "stop-opacity": opacity };
     }
     case "text": {
@@ -120,8 +134,8 @@ function particularTo(element: Element, computed: CSSStyleDeclaration): Attribut
 
 function inheritedOf(computed: CSSStyleDeclaration): Attributes {
   const values = valuesOf(computed, INHERITED);
-  const [fill, fillOpacity] = paintOf(values["fill"] ?? "none", computed.fillOpacity);
-  const [stroke, strokeOpacity] = paintOf(values["stroke"] ?? "none", computed.strokeOpacity);
+  const [fill, fillOpacity] = paintOf(values["fill"] ?? "none", computed.fillOpacity, computed);
+  const [stroke, strokeOpacity] = paintOf(values["stroke"] ?? "none", computed.strokeOpacity, computed);
   return {
     ...values,
     fill,
@@ -146,9 +160,9 @@ function differences(values: Attributes, known: Attributes): Attributes {
 }
 
 /** A paint and its opacity. SVG 1.1 has no colours with alpha. */
-function paintOf(paint: string, opacity: string): readonly [string, string] {
+function paintOf(paint: string, opacity: string, computed: CSSStyleDeclaration): readonly [string, string] {
   if (paint === "none" || paint.startsWith("url(")) return [paint, opacity];
-  const { hex, alpha } = resolveColour(paint);
+  const { hex, alpha } = resolveColour(paint === "currentcolor" ? computed.color : paint);
   return [alpha === 0 ? "none" : hex, String(Number((alpha * Number(opacity)).toFixed(3)))];
 }
 
@@ -164,7 +178,7 @@ export function resolveColour(computed: string): Colour {
   const known = colours.get(computed);
   if (known !== undefined) return known;
   if (!/^(rgba?\(|color\(srgb )/.test(computed)) throw new Error(`the colour ${computed} is not in sRGB`);
-  const [red = 0, green = 0, blue = 0, alpha = 1] = computed.match(/-?[\d.]+(e-?\d+)?/g)?.map(Number) ?? [];
+  const [red = 0, green = 0, blue = 0, alpha = 1] = computed.match(NUMBER)?.map(Number) ?? [];
   const scale = computed.startsWith("color") ? 255 : 1;
   const digits = [red, green, blue].map((channel) =>
     Math.round(Math.min(255, Math.max(0, channel * scale)))

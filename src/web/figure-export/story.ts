@@ -1,5 +1,5 @@
 /** A figure's story on a private run, from which slides and videos are drawn. The run on the screen is not touched. */
-import type { FrameRenderer } from "../figures/handle.ts";
+import type { FigureMoment, FrameRenderer } from "../figures/handle.ts";
 import type { FigureSpec } from "../figures/spec.ts";
 import type { StoryStep } from "../picture/contract.ts";
 import { formatTime } from "../widgets/format.ts";
@@ -15,12 +15,13 @@ export interface Story {
   slideAt(us: number, step?: StoryStep): Promise<SvgFile>;
 }
 
-export interface StoryRequest {
+/** The story of an untouched figure begins with a press of its primary button. */
+export interface StoryRequest extends Pick<FigureMoment, "spec" | "isUntouched"> {
   readonly title: string;
-  readonly spec: FigureSpec;
-  /** Nobody has acted yet, so the story begins with a press of the primary button. */
-  readonly isUntouched: boolean;
 }
+
+/** Interventions that follow each other more closely are told as one. */
+const CHAPTER_MIN_US = 500_000;
 
 export async function readStory(renderer: FrameRenderer, request: StoryRequest): Promise<Story> {
   let { spec } = request;
@@ -29,12 +30,14 @@ export async function readStory(renderer: FrameRenderer, request: StoryRequest):
     if (await renderer.press()) ({ spec } = await renderer.frameAt(nowUs));
   }
   const first = await renderer.frameAt(spec.startUs);
-  const last = await renderer.frameAt(spec.endUs);
-  const steps = withEnds(
-    { atUs: first.nowUs, caption: first.outcome.text },
-    last.steps,
-    { atUs: last.nowUs, caption: last.outcome.text },
-  );
+  const told: StoryStep[] = [];
+  let last = first;
+  for (const endUs of chapterEnds(spec)) {
+    const sinceUs = last === first ? first.nowUs : last.nowUs + 1;
+    last = await renderer.frameAt(endUs);
+    told.push(...last.steps.filter(({ atUs }) => atUs >= sinceUs));
+  }
+  const steps = withEnds({ atUs: first.nowUs, caption: first.outcome.text }, told, { atUs: last.nowUs, caption: last.outcome.text });
   const source = `${request.title} · seed ${spec.seed} · MABEAM Live`;
   return {
     steps,
@@ -46,6 +49,13 @@ export async function readStory(renderer: FrameRenderer, request: StoryRequest):
       return slideFile(readDrawing(picture), texts, measureText);
     },
   };
+}
+
+/** A picture may tell only of the newest intervention, so its steps are read before each further one, and at the end. */
+function chapterEnds({ inputs, startUs, endUs }: FigureSpec): readonly number[] {
+  const times = inputs.map(({ atUs }) => atUs).filter((atUs) => atUs > startUs && atUs <= endUs);
+  const later = times.filter((atUs, index) => atUs - (times[index - 1] ?? atUs) >= CHAPTER_MIN_US);
+  return [...later.map((atUs) => atUs - 1), endUs];
 }
 
 /** Steps of one instant have one picture, so they share a caption. An end gets a step if it has none. */

@@ -10,7 +10,7 @@ import { reopenWith } from "../state/reopen-with.ts";
 import type { Session } from "../state/session.ts";
 import { isLocked } from "../state/ui-store.ts";
 import type { FigureMoment } from "./handle.ts";
-import { type FigureSpec, SPAN_US } from "./spec.ts";
+import { type FigureSpec, figureSpec, SPAN_US } from "./spec.ts";
 import { stepsOf } from "./steps.ts";
 
 /** A story begins this long before the first intervention. */
@@ -38,14 +38,25 @@ export function specOfDashboard(session: Session, run: RunAssigns): FigureSpec {
   };
 }
 
-/** Its range is the story so far: from before the first intervention until now. Without one, it is what comes next. */
+/** The story runs from before the first intervention until now, or until the last has had its effect. Without one, it is what comes next. */
+export function storyOfDashboard(session: Session, run: RunAssigns): Pick<FigureMoment, "spec" | "isUntouched"> {
+  const spec = specOfDashboard(session, run);
+  const [first, last] = [spec.inputs[0], spec.inputs.at(-1)];
+  if (first === undefined || last === undefined) {
+    // A primary button may also have restarted the run with other parameters.
+    const { parameters } = figureSpec({ scenario: run.scenario });
+    const isPreset = Object.entries(spec.parameters).every(([name, value]) => parameters[name] === value);
+    return { spec, isUntouched: isPreset && spec.defects.length === 0 };
+  }
+  const startUs = Math.min(run.nowUs, Math.max(0, first.atUs - LEAD_US));
+  const endUs = Math.max(run.nowUs, last.atUs + spec.endUs - spec.startUs);
+  return { spec: { ...spec, startUs, endUs }, isUntouched: false };
+}
+
 export function momentOfDashboard(session: Session, run: RunAssigns, topic: TopicParts): FigureMoment {
-  const opening = specOfDashboard(session, run);
-  const { nowUs } = run;
-  const firstUs = opening.inputs[0]?.atUs ?? nowUs;
-  const spec =
-    firstUs < nowUs ? { ...opening, startUs: Math.max(0, firstUs - LEAD_US), endUs: nowUs } : opening;
-  return { spec, opening, nowUs, outcome: topic.outcome, steps: stepsOf(topic, run, spec.startUs) };
+  const story = storyOfDashboard(session, run);
+  const steps = stepsOf(topic, run, story.spec.startUs);
+  return { ...story, opening: specOfDashboard(session, run), nowUs: run.nowUs, outcome: topic.outcome, steps };
 }
 
 /** `run` is the moment that the picture shows. */

@@ -14,14 +14,19 @@ import { useMedia } from "../widgets/use-media.ts";
 import { tellHeight, useHost } from "./embed-host.ts";
 import { followEmbed } from "./embed-player.ts";
 import { FigureBar, FigureOutcome, FigureProblem } from "./figure-parts.tsx";
+import type { FigureSource } from "./handle.ts";
 import { dashboardLink, openInNewTab } from "./links.ts";
 import type { Player } from "./player.ts";
 import { SPAN_US } from "./spec.ts";
+import { UseFigureButton } from "./use-figure-button.tsx";
 import { useIsVisible } from "./use-is-visible.ts";
 import "./embed.css";
 
 /** A loop rests on its outcome for this long. */
 const LOOP_REST_MS = 2_500;
+
+/** In a smaller frame the menu would not fit. Its entries are on the dashboard too. */
+const ROOM_FOR_MENU = "(min-width: 800px) and (min-height: 360px)";
 
 export function Embed(): ReactNode {
   const session = useSession();
@@ -46,6 +51,7 @@ function Playing({ player, isPage }: { readonly player: Player; readonly isPage:
   const { lock: locks, loop = false } = useUi(({ display }) => display);
   const reachedUs = useAssigns("timeline", ({ frontierUs }) => frontierUs) ?? 0;
   const topic = useMemo(() => (isPage ? null : player.topic(state)), [player, state, isPage]);
+  const hasRoom = useMedia(ROOM_FOR_MENU);
   useLoop(player, loop && frame !== undefined, locks.includes("faults"));
   if (frame === undefined && problem === undefined) return isPage ? <PageArea /> : null;
   const range = Number.isFinite(spec.endUs)
@@ -67,10 +73,29 @@ function Playing({ player, isPage }: { readonly player: Player; readonly isPage:
           <Button onPress={openDashboard} hint="Open the full dashboard at this time in a new tab">
             Open dashboard
           </Button>
+          {topic === null || !hasRoom || locks.includes("tools") ? null : (
+            <UseFigureButton source={sourceOf(player, frame?.run.scenarioTitle ?? "")} />
+          )}
         </FigureBar>
       </section>
     </>
   );
+}
+
+/** A link may have no end, and its own interventions are a story without a press. */
+function sourceOf(player: Player, title: string): FigureSource {
+  return {
+    title,
+    picture: () => document.querySelector(".embed-figure figure.picture"),
+    moment() {
+      const moment = player.moment();
+      if (moment === null) return null;
+      const { spec, nowUs } = moment;
+      const lastUs = Math.max(spec.startUs, spec.inputs.at(-1)?.atUs ?? 0);
+      const endUs = Number.isFinite(spec.endUs) ? spec.endUs : Math.max(nowUs, lastUs + SPAN_US);
+      return { ...moment, spec: { ...spec, endUs }, isUntouched: moment.isUntouched && lastUs === spec.startUs };
+    },
+  };
 }
 
 /** With the selection and the lesson, which a figure does not have. */

@@ -9,6 +9,8 @@ export interface FigureMoment {
   readonly spec: FigureSpec;
   /** The figure as it opens, without the reader's actions. */
   readonly opening: FigureSpec;
+  /** The reader has not acted yet, so the figure's story is still to come. */
+  readonly isUntouched: boolean;
   readonly nowUs: number;
   readonly outcome: TopicOutcome;
   /** Up to `nowUs`. */

@@ -97,7 +97,8 @@ export class Player implements Holder {
     const topic = this.topic();
     if (frame === undefined || topic === null) return null;
     const steps = stepsOf(topic, frame.run, spec.startUs);
-    return { spec, opening: this.opening, nowUs: frame.run.nowUs, outcome: topic.outcome, steps };
+    const isUntouched = !this.#isPressed;
+    return { spec, opening: this.opening, isUntouched, nowUs: frame.run.nowUs, outcome: topic.outcome, steps };
   }
 
   /** Computes the frame, if there is none yet or the last attempt has failed. */

@@ -2,6 +2,7 @@
 import { type ReactNode, useId, useState } from "react";
 import { Menu, type MenuEntry } from "../aria/menu.tsx";
 import { type OverlayProps, Popover } from "../aria/popover.tsx";
+import { figureFileEntries } from "../figure-export/entries.ts";
 import { Button } from "../widgets/button.tsx";
 import { embedCode } from "./embed-code.ts";
 import type { FigureMoment, FigureSource } from "./handle.ts";
@@ -28,7 +29,7 @@ export function UseFigureMenu({ source, isOnDashboard, ...overlay }: UseFigureMe
     description: "The live figure, for slides or your own page",
     run: () => setEmbedded(source.moment()),
   };
-  const groups = [{ title: "Live", entries: isOnDashboard ? [embed] : [openDashboard, embed] }];
+  const groups = [{ title: "Live", entries: isOnDashboard ? [embed] : [openDashboard, embed] }, { title: "Files", entries: figureFileEntries(source) }];
   return (
     <>
       <Menu {...overlay} groups={groups} />

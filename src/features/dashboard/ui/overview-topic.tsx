@@ -30,8 +30,10 @@ export function topicOf(input: TopicInput<"overview">): TopicParts | null {
   const { data, requests, tuning } = assigns;
   if (data === null) return null;
   const showsTuning = params["picture"] === "tuning" || params["picture"] === "search";
-  const told = showsTuning ? toldNow(assigns) : null;
-  const story = told?.story ?? storyOf(assigns);
+  // The story of a decision cannot be seen without its trials and votes.
+  const hasMarks = showsTuning || storyOf(assigns)?.steps.some(({ id }) => id !== undefined) === true;
+  const told = hasMarks ? toldNow(assigns) : null;
+  const story = (showsTuning ? told?.story : undefined) ?? storyOf(assigns);
   const [crash, traffic, handwriting] = [
     crashToggle(data.picture),
     trafficToggle(requests?.clients),
@@ -39,7 +41,7 @@ export function topicOf(input: TopicInput<"overview">): TopicParts | null {
   ];
   const chosen = new Map(Object.entries({ crash, traffic, handwriting })).get(String(params["action"]));
   const { title: label, action } = chosen ?? (showsTuning ? (traffic ?? handwriting) : undefined) ?? crash;
-  const marks = showsTuning && data.loop !== null ? marksOf(data.picture, data.loop, told) : undefined;
+  const marks = hasMarks && data.loop !== null ? marksOf(data.picture, data.loop, told) : undefined;
   const speed = run.slowMotion ?? run.speed;
   return {
     outcome: story === null ? outcomeAtRest(data) : { tone: story.tone, text: story.text },
