@@ -30,7 +30,7 @@ export async function show({ client, store }: Connection, us: number): Promise<R
   return arriveAt(store, us, async (command) => void accepted(await client.transport(command)));
 }
 
-const startSandbox: ClientOptions["startSandbox"] = async (parameters) => {
+const startSandbox: NonNullable<ClientOptions["startSandbox"]> = async (parameters) => {
   if (!programsIn(parameters).every(isApproved))
     return { ok: false, error: "It runs a user's code. Open that in the dashboard and approve it first." };
   const code = await tryLoadCode(() => import("../../host/sandbox/prepare.ts"));

@@ -1,7 +1,7 @@
 /** Links to what a figure shows. */
 
 import { ENGINE_VERSION } from "../../engine/world/engine.ts";
-import { WHOLE_PAGE } from "../state/display.ts";
+import { type Display, WHOLE_PAGE } from "../state/display.ts";
 import { withEndCheck } from "../state/link-fields.ts";
 import { type Address, writeAddress } from "../state/url-state.ts";
 import type { FigureMoment } from "./handle.ts";
@@ -36,7 +36,7 @@ export function dashboardLink({ spec, nowUs }: Pick<FigureMoment, "spec" | "nowU
 /** The figure as it opens, for its readers to act on. A loop replays the actions that have been taken, if there are any. */
 export function embedLink({ spec, opening }: FigureMoment, loops: boolean): string {
   const shown = loops && spec.inputs.some(({ atUs }) => atUs > spec.startUs) ? spec : opening;
-  const display = { ...WHOLE_PAGE, frame: "embed", ...(loops && { loop: true }) } as const;
+  const display: Display = { ...WHOLE_PAGE, frame: "embed", ...(loops && { loop: true }) };
   return linkTo(shown, { atUs: shown.startUs, untilUs: shown.endUs, display });
 }
 
