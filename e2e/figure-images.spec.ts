@@ -16,7 +16,9 @@ import { advance, openPaused } from "./virtual-time.ts";
 
 /** The file's, around the picture. */
 const MARGIN = 16;
-const MISMATCH_MAX = 0.12;
+/** Anti-aliasing alone causes about half of each. */
+const MISMATCH_MAX = 0.06;
+const BLOCK_ERROR_MAX = 80;
 
 const PICTURES = "main figure.picture:has(.picture-container > svg)";
 
@@ -72,12 +74,13 @@ async function expectFaithfulSvg(picture: Locator): Promise<{ svg: string; shown
   expect(svg.replace(/>[^<]+</g, "><"), label).not.toMatch(
     /foreignObject|<style|<script|class=|style=|var\(|color(-mix)?\(|dominant-baseline|href="(?!#)|url\((?!#)/,
   );
-  const legend = await picture.locator(".picture-legend li").count();
+  expect(svg, label).not.toMatch(/>[^<]*Click a[^<]*<\/text>/);
+  const legend = await picture.locator(".picture-legend li", { hasNotText: /^(Click|Drag)/ }).count();
   const { shown, area } = await screenshotOf(picture);
   for (const name of ["librsvg", "resvg"] as const) {
     const image = render(svg, name);
-    if (process.env["SHOW"]) console.log(label, name, mismatch(image, shown, area).toFixed(3), worstBlock(image, shown, area)); { const fs = await import("node:fs"); const { PNG } = await import("pngjs"); const at = `/tmp/w/scratch-export/out/${label.replace(/\W+/g, "-")}-${shown.data[0]}`; fs.writeFileSync(`${at}.svg`, svg); fs.writeFileSync(`${at}-${name}.png`, PNG.sync.write(image as never)); fs.writeFileSync(`${at}-shown.png`, PNG.sync.write(shown as never)); } // CALIBRATION
     expect.soft(mismatch(image, shown, area), `${label} in ${name}`).toBeLessThan(MISMATCH_MAX);
+    expect.soft(worstBlock(image, shown, area), `a detail of ${label} in ${name}`).toBeLessThan(BLOCK_ERROR_MAX);
     const y = area.height + MARGIN + MARGIN / 2;
     const below = inkOf(image, { ...area, y, height: image.height - y });
     expect.soft(below > 0, `the legend of ${label} in ${name}`).toBe(legend > 0);
@@ -99,6 +102,8 @@ for (const theme of ["light", "dark"] as const)
     const picture = page.getByRole("figure", { name: "Nodes and agents" });
     const png = readPng(await save(page, "PNG", "Nodes and agents"));
     const { svg, shown, area } = await expectFaithfulSvg(picture);
+    // This is close enough to notice a lost space in "n2 crashed".
+    expect.soft(worstBlock(render(svg, "librsvg"), shown, area)).toBeLessThan(BLOCK_ERROR_MAX / 2);
     const scale = png.width / (area.width + 2 * MARGIN);
     expect(scale).toBeGreaterThanOrEqual(2);
     expect(mismatch(png, shown, area, scale)).toBeLessThan(MISMATCH_MAX);
@@ -110,13 +115,11 @@ for (const theme of ["light", "dark"] as const)
       blank: svg.replace(/<clipPath id="picture-area">.*<\/svg>/s, "</svg>"),
       unstyled: svg.replace(/(?<!<rect width="\d+" height="\d+") (fill|stroke)="[^"]*"/g, ""),
       "timers without their dashes": svg.replace(/(<circle[^>]*) stroke-dasharray="[^"]*"/g, "$1"),
-      "without text": svg.replace(/<text.*?<\/text>/g, ""),
+      "without text": svg.replace(/<text[ >].*?<\/text>/g, ""),
       "text off its centre": svg.replace(/(<text[^>]*)translate\(0 [\d.]+\)/g, "$1translate(0 0)"),
     };
-    for (const [name, text] of Object.entries(broken)) {
-      if (process.env["SHOW"]) console.log(name, mismatch(render(text, "librsvg"), shown, area), worstBlock(render(text, "librsvg"), shown, area)); // CALIBRATION
-      expect.soft(mismatch(render(text, "librsvg"), shown, area), name).toBeGreaterThan(MISMATCH_MAX);
-    }
+    for (const [name, text] of Object.entries(broken))
+      expect.soft(worstBlock(render(text, "librsvg"), shown, area), name).toBeGreaterThan(BLOCK_ERROR_MAX);
     if (theme === "light")
       for (const other of (await page.locator(PICTURES).all()).slice(1)) await expectFaithfulSvg(other);
   });
@@ -150,11 +153,11 @@ test("charts and canvases can be saved too, and a page without a figure says so"
   const label = (await chart.first().getAttribute("aria-label")) ?? "";
   const svg = (await save(page, "SVG", label)).toString();
   const files = [svg];
+  expect(svg).toContain(`>${label}</text>`);
   for (const text of await chart.first().locator("svg text").allTextContents()) expect(svg).toContain(text);
   await chooseFromMenu(page, "Share", /^PNG/);
   const choice = page.getByRole("dialog", { name: "Save as PNG" });
   await expect(choice.getByRole("button", { name: label })).toBeFocused();
-  await page.screenshot({ path: "/tmp/w/scratch-export/out/choice.png" }); // CALIBRATION
   expect(await axeFindings(page, "dialog")).toEqual([]);
   await page.keyboard.press("Escape");
   await expect(page.getByRole("button", { name: "Share" })).toBeFocused();
@@ -167,7 +170,6 @@ test("charts and canvases can be saved too, and a page without a figure says so"
   }
   for (const file of files) {
     const [librsvg, resvg] = [render(file, "librsvg"), render(file, "resvg")];
-    (await import("node:fs")).writeFileSync(`/tmp/w/scratch-export/out/other-${files.indexOf(file)}.svg`, file); // CALIBRATION
     const whole = { x: 0, y: 0, width: resvg.width, height: resvg.height };
     expect(inkOf(resvg, whole)).toBeGreaterThan(1_000);
     expect(mismatch(librsvg, resvg, whole)).toBeLessThan(MISMATCH_MAX);

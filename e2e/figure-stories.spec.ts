@@ -18,7 +18,6 @@ const PICTURE = { x: 36, y: 132, width: 1200, height: 480 };
 
 async function useFigure(page: Page, entry: RegExp): Promise<void> {
   await page.getByRole("button", { name: "Use this figure" }).click();
-  await page.getByRole("menuitem", { name: entry }).waitFor(); await page.screenshot({ path: `/tmp/w/scratch-export/out/menu-${page.url().includes("embed")}.png` }); // CALIBRATION
   await page.getByRole("menuitem", { name: entry }).click();
 }
 
@@ -31,7 +30,6 @@ async function downloaded(page: Page, ask: () => Promise<void>): Promise<[Downlo
   const waiting = page.waitForEvent("download");
   await ask();
   const download = await waiting;
-  await download.saveAs(`/tmp/w/scratch-export/out/${download.suggestedFilename()}`); // CALIBRATION
   return [download, readFileSync(await download.path())];
 }
 
@@ -128,10 +126,8 @@ for (const format of ["video", "gif"] as const)
     const frames = await endsOf(page, file, format === "gif" ? "image/gif" : `video/${ending}`);
     const slides = [images[0], images.at(-1)].map((image) => readPng(image ?? new Uint8Array()));
     for (const [i, frame] of frames.entries())
-      for (const [j, slide] of slides.entries()) {
-        if (process.env["SHOW"]) console.log(ending, file.length, i, j, mismatch(slide, frame, PICTURE, 1.5)); // CALIBRATION
+      for (const [j, slide] of slides.entries())
         expect(mismatch(slide, frame, PICTURE, 1.5) < 0.1, `frame ${i} and slide ${j}`).toBe(i === j);
-      }
     await expect(page.locator(".topic-outcome")).toHaveText(said ?? "");
     if (format === "gif") return;
     const track = await new Input({ source: new BufferSource(file), formats: ALL_FORMATS }).getPrimaryVideoTrack();
@@ -150,7 +146,6 @@ test("a video shows its progress, and Cancel ends it without a file", async ({ p
   const dialog = page.getByRole("dialog", { name: "Save a video" });
   await expect(dialog).toContainText(/Frame ([2-9]|\d\d+) of \d+/);
   expect(await privateRuns(page)).toBe(1);
-  await page.screenshot({ path: "/tmp/w/scratch-export/out/progress.png" }); // CALIBRATION
   await expect(dialog.getByRole("button", { name: "Cancel" })).toBeFocused();
   await page.keyboard.press("Enter");
   await expect(dialog).toHaveCount(0);

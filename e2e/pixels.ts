@@ -39,7 +39,10 @@ function blocksOf({ data, width }: Pixels, area: Area, scale: number): number[] 
 }
 
 function distance(values: readonly number[], other: (index: number) => number | undefined): number {
-  return values.reduce((sum, value, i) => sum + Math.max(0, Math.abs(value - (other(i) ?? Number.NaN)) - NOISE), 0);
+  return values.reduce(
+    (sum, value, i) => sum + Math.max(0, Math.abs(value - (other(i) ?? Number.NaN)) - NOISE),
+    0,
+  );
 }
 
 /** How much an area differs from the background, which is the colour of the first pixel. */
@@ -56,5 +59,8 @@ export function mismatch(actual: Pixels, expected: Pixels, area: Area, scale = 1
 /** The largest difference of a channel in any block, from 0 to 255. It finds one wrong detail in a large picture. */
 export function worstBlock(actual: Pixels, expected: Pixels, area: Area): number {
   const wanted = blocksOf(expected, area, 1);
-  return blocksOf(actual, area, 1).reduce((worst, value, i) => Math.max(worst, Math.abs(value - (wanted[i] ?? Number.NaN))), 0);
+  return blocksOf(actual, area, 1).reduce(
+    (worst, value, i) => Math.max(worst, Math.abs(value - (wanted[i] ?? Number.NaN))),
+    0,
+  );
 }

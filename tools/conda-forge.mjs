@@ -14,7 +14,12 @@ import { root } from "./project.mjs";
 export function condaFolder(name, version) {
   const prefix = join(root, "node_modules", ".cache", `${name}-${version}`);
   const create = ["create", "-y", "-q", "-p", prefix, "-c", "conda-forge", `${name}=${version}`];
-  if (existsSync(join(prefix, "bin", name)) || spawnSync("micromamba", create, { stdio: "ignore" }).status === 0)
+  if (
+    existsSync(join(prefix, "bin", name)) ||
+    spawnSync("micromamba", create, { stdio: "ignore" }).status === 0
+  )
     return join(prefix, "bin");
-  throw new Error(`${name} ${version} was not found and could not be fetched. Put it, or micromamba, on PATH.`);
+  throw new Error(
+    `${name} ${version} was not found and could not be fetched. Put it, or micromamba, on PATH.`,
+  );
 }

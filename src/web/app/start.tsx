@@ -12,6 +12,7 @@ import { loadCode, prefetchCode, tryLoadCode } from "../../host/load-code.ts";
 import { startSimWorker } from "../../host/start-worker.ts";
 import { codeIn } from "../../host/user-code.ts";
 import type { PlatformParameters } from "../../platform/cluster/index.ts";
+import { setRendererLoader } from "../figure-export/renderer-loader.ts";
 import { prefetchPage } from "../pages/use-page.tsx";
 import { Shell } from "../shell/shell.tsx";
 import { createDrawClock } from "../state/draw-clock.ts";
@@ -65,6 +66,7 @@ export async function startPage(element: HTMLElement | null): Promise<void> {
   keepRuns(session, runStore, uiStore);
   window.mabeam = { client, session, runStore, uiStore };
   followPreferences(uiStore);
+  setRendererLoader(async () => (await loadCode(() => import("../figures/renderer.tsx"))).openRenderer);
   if (!("clipboard" in navigator))
     void prefetchCode(async () => (await loadCode(() => import("./clipboard-fallback.ts"))).addClipboard());
   markFirstLiveEvent(runStore, () => {

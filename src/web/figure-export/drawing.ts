@@ -12,6 +12,8 @@ export interface Shapes {
 
 export interface Drawing {
   readonly label: string;
+  /** A chart's title, without which its axes say nothing. Empty for a picture. */
+  readonly heading: string;
   /** The text alternative; empty if there is none. */
   readonly description: string;
   readonly shapes: Shapes;
@@ -57,11 +59,12 @@ export function readDrawing(figure: Element): Drawing {
   const entries = kind.legend === undefined ? [] : [...(holder?.querySelectorAll(kind.legend) ?? [])];
   return {
     label: labelOf(figure),
+    heading: figure.querySelector(".chart-title")?.textContent ?? "",
     description: figure.querySelector("figcaption.visually-hidden")?.textContent ?? "",
     shapes: plot instanceof HTMLCanvasElement ? canvasShapes(plot) : svgShapes(plot as SVGSVGElement),
     legend: entries.flatMap((entry) => {
-      const mark = entry.querySelector("svg");
-      return mark === null ? [] : { mark: svgShapes(mark), text: textOf(entry) };
+      const [mark, text] = [entry.querySelector("svg"), textOf(entry)];
+      return mark === null || text === "" ? [] : { mark: svgShapes(mark), text };
     }),
     colours: themeColours(figure),
   };
@@ -79,12 +82,15 @@ function canvasShapes(canvas: HTMLCanvasElement): Shapes {
   return { x: 0, y: 0, width, height, markup };
 }
 
+/** A file cannot be clicked. */
+const INSTRUCTION = /(^|(?<=\.) )(Click|Drag|Press|Tap) [^.]*\.?/g;
+
 /** Without the text of its mark. A chart's entry has a name and a value. */
 function textOf(entry: Element): string {
   const copy = entry.cloneNode(true) as Element;
   copy.querySelector("svg")?.remove();
   copy.querySelector("dd")?.prepend(": ");
-  return copy.textContent ?? "";
+  return (copy.textContent ?? "").replace(INSTRUCTION, "").trim();
 }
 
 function themeColours(figure: Element): Drawing["colours"] {

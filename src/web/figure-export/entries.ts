@@ -4,10 +4,30 @@ import type { FigureSource } from "../figures/handle.ts";
 import { withCode } from "../loading/retry.ts";
 
 export const FIGURE_FILES = [
-  { kind: "svg", title: "SVG", description: "The picture at this moment, to scale or edit", keywords: ["image", "vector"] },
-  { kind: "png", title: "PNG", description: "The picture at this moment, for any document", keywords: ["image", "screenshot"] },
-  { kind: "steps", title: "Steps for slides", description: "One captioned image for each step, in a zip", keywords: ["story"] },
-  { kind: "video", title: "Video", description: "The whole story, with captions", keywords: ["mp4", "gif", "animation", "movie"] },
+  {
+    kind: "svg",
+    title: "SVG",
+    description: "The picture at this moment, to scale or edit",
+    keywords: ["image", "vector"],
+  },
+  {
+    kind: "png",
+    title: "PNG",
+    description: "The picture at this moment, for any document",
+    keywords: ["image", "screenshot"],
+  },
+  {
+    kind: "steps",
+    title: "Steps for slides",
+    description: "One captioned image for each step, in a zip",
+    keywords: ["story"],
+  },
+  {
+    kind: "video",
+    title: "Video",
+    description: "The whole story, with captions",
+    keywords: ["mp4", "gif", "animation", "movie"],
+  },
 ] as const;
 
 export type FigureFileKind = (typeof FIGURE_FILES)[number]["kind"];

@@ -68,7 +68,10 @@ export function createDialog(title: string): ExportDialog {
   };
 }
 
-function Choices(props: { readonly labels: readonly string[]; readonly onChoose: (index: number) => void }): ReactNode {
+function Choices(props: {
+  readonly labels: readonly string[];
+  readonly onChoose: (index: number) => void;
+}): ReactNode {
   return (
     <>
       <p>Which figure of this page?</p>

@@ -80,7 +80,7 @@ function plainElement(element: Element, ofParent: Attributes): string {
   const isUnpainted = style["fill"] === "none" && style["stroke"] === "none";
   if (isUnpainted && SHAPES.includes(name) && element.closest("clipPath") === null) return "";
   const children = childrenOf(element, style);
-  if (name === "g" && children === "") return "";
+  if ((name === "g" || name === "text") && children === "") return "";
   const attributes = written({
     ...geometryOf(element),
     ...differences(style, ofParent),
@@ -121,9 +121,11 @@ function particularTo(element: Element, computed: CSSStyleDeclaration): Attribut
     case "text": {
       const drop = (BASELINES[computed.dominantBaseline] ?? 0) * Number.parseFloat(computed.fontSize);
       const transform = `${element.getAttribute("transform") ?? ""} translate(0 ${drop.toFixed(1)})`.trim();
+      // librsvg would drop a space at the edge of a `tspan`.
+      const keepsSpaces = element.childElementCount > 0 || computed.whiteSpace.startsWith("pre");
       return {
         ...(drop !== 0 && { transform }),
-        ...(computed.whiteSpace.startsWith("pre") && { "xml:space": "preserve" }),
+        ...(keepsSpaces && { "xml:space": "preserve" }),
         ...(computed.textDecorationLine !== "none" && { "text-decoration": computed.textDecorationLine }),
       };
     }

@@ -67,5 +67,11 @@ async function inDialog(
 function stemOf({ scenario, seed }: RunName, title: string): string {
   const words = title.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
   const subject = [...words.slice(0, 6).join("-")].slice(0, 48).join("");
-  return ["mabeam", scenario, "seed", seed, ...(subject === "" || subject === scenario ? [] : [subject])].join("-");
+  return [
+    "mabeam",
+    scenario,
+    "seed",
+    seed,
+    ...(subject === "" || subject === scenario ? [] : [subject]),
+  ].join("-");
 }

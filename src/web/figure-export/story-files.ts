@@ -1,9 +1,9 @@
 /** Writes a figure's story as a zip of slides or as a video. */
 import { strToU8, type Zippable, zipSync } from "fflate";
-import { openRenderer } from "../figures/renderer.tsx";
 import type { ExportDialog } from "./export-dialog.tsx";
 import { videoFrames } from "./pacing.ts";
 import { paint, pngOf } from "./raster.ts";
+import { loadRenderer } from "./renderer-loader.ts";
 import { readStory, type Story, type StoryRequest } from "./story.ts";
 import { SLIDE_PICTURE } from "./svg-file.ts";
 import { openEncoder } from "./video-encoder.ts";
@@ -19,7 +19,12 @@ type Progress = Pick<ExportDialog, "signal" | "showProgress">;
 const PNG_SCALE = 1.5;
 
 /** It rejects soon after the signal, and its worker ends in any case. */
-export async function storyFile(kind: "steps" | "video", request: StoryRequest, progress: Progress): Promise<StoryFile> {
+export async function storyFile(
+  kind: "steps" | "video",
+  request: StoryRequest,
+  progress: Progress,
+): Promise<StoryFile> {
+  const openRenderer = await loadRenderer();
   progress.signal.throwIfAborted();
   const renderer = openRenderer(request.spec, SLIDE_PICTURE.width);
   progress.signal.addEventListener("abort", renderer.close);
@@ -55,7 +60,10 @@ async function videoFile(story: Story, { showProgress }: Progress): Promise<Stor
   try {
     const stepsUs = story.steps.map(({ atUs }) => atUs);
     const frames = videoFrames(stepsUs, story.speed, encoder.framesPerSecond);
-    const format = encoder.ending === "gif" ? "a GIF, because this browser cannot encode video" : encoder.ending.toUpperCase();
+    const format =
+      encoder.ending === "gif"
+        ? "a GIF, because this browser cannot encode video"
+        : encoder.ending.toUpperCase();
     for (const [index, frame] of frames.entries()) {
       showProgress(`Frame ${index + 1} of ${frames.length}, as ${format}`, index, frames.length);
       await paint(encoder.context, await story.slideAt(frame.atUs));

@@ -37,7 +37,10 @@ export async function readStory(renderer: FrameRenderer, request: StoryRequest):
     last = await renderer.frameAt(endUs);
     told.push(...last.steps.filter(({ atUs }) => atUs >= sinceUs));
   }
-  const steps = withEnds({ atUs: first.nowUs, caption: first.outcome.text }, told, { atUs: last.nowUs, caption: last.outcome.text });
+  const steps = withEnds({ atUs: first.nowUs, caption: first.outcome.text }, told, {
+    atUs: last.nowUs,
+    caption: last.outcome.text,
+  });
   const source = `${request.title} · seed ${spec.seed} · MABEAM Live`;
   return {
     steps,
@@ -59,7 +62,11 @@ function chapterEnds({ inputs, startUs, endUs }: FigureSpec): readonly number[] 
 }
 
 /** Steps of one instant have one picture, so they share a caption. An end gets a step if it has none. */
-export function withEnds(start: StoryStep, steps: readonly StoryStep[], end: StoryStep): readonly StoryStep[] {
+export function withEnds(
+  start: StoryStep,
+  steps: readonly StoryStep[],
+  end: StoryStep,
+): readonly StoryStep[] {
   const within = steps.filter(({ atUs }) => atUs >= start.atUs && atUs <= end.atUs);
   const times = new Set([start, ...within, end].map(({ atUs }) => atUs).sort((a, b) => a - b));
   return [...times].map((atUs) => {

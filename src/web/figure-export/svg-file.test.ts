@@ -9,6 +9,7 @@ const mark = { x: -11, y: -11, width: 22, height: 22, markup: '<circle r="9"/>' 
 
 const drawing: Drawing = {
   label: "Nodes",
+  heading: "",
   description: "n1 leads.",
   shapes: { x: 0, y: 0, width: 360, height: 200, markup: '<rect width="9" height="9"/>' },
   legend: [],
@@ -74,7 +75,13 @@ describe("a slide", () => {
 
   test("stands for each instant of the story, and for both of its ends", () => {
     const step = (atUs: number, caption: string) => ({ atUs, caption });
-    const steps = [step(1, "Too early"), step(9, "n3 elected"), step(6, "n2 crashed"), step(6, "No leader."), step(99, "Too late")];
+    const steps = [
+      step(1, "Too early"),
+      step(9, "n3 elected"),
+      step(6, "n2 crashed"),
+      step(6, "No leader."),
+      step(99, "Too late"),
+    ];
     expect(withEnds(step(5, "All is well."), steps, step(20, "Recovered."))).toEqual([
       step(5, "All is well."),
       step(6, "n2 crashed. No leader."),

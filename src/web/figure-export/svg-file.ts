@@ -19,18 +19,22 @@ export interface SlideTexts {
 export type Measure = (text: string, size: number, isBold?: boolean) => number;
 
 const MARGIN = 16;
+const HEADING = { size: 14, height: 24 } as const;
 const LEGEND = { size: 12, mark: 18, gap: 4, spacing: 16, row: 22 } as const;
 
 /** The picture at its own size. */
 export function pictureFile(drawing: Drawing, measure: Measure): SvgFile {
-  const { shapes } = drawing;
-  const legend = legendOf(drawing, shapes.width, measure);
+  const { shapes, heading, colours } = drawing;
+  const top = heading === "" ? MARGIN : MARGIN + HEADING.height;
+  const width = Math.max(shapes.width, measure(heading, HEADING.size, true));
+  const legend = legendOf(drawing, width, measure);
   const size = {
-    width: Math.ceil(shapes.width) + 2 * MARGIN,
-    height: Math.ceil(shapes.height) + legend.height + 2 * MARGIN,
+    width: Math.ceil(width) + 2 * MARGIN,
+    height: top + Math.ceil(shapes.height) + legend.height + MARGIN,
   };
   return fileOf(drawing, size, [
-    clipped(shapes, MARGIN, MARGIN, 1),
+    ...(heading === "" ? [] : [`<g font-size="${HEADING.size}" font-weight="700" fill="${colours.text}">${text(heading, MARGIN, MARGIN + HEADING.size)}</g>`]),
+    clipped(shapes, MARGIN, top, 1),
     `<g transform="translate(${MARGIN} ${size.height - legend.height - MARGIN / 2})">${legend.markup}</g>`,
   ]);
 }

@@ -39,7 +39,10 @@ export function specOfDashboard(session: Session, run: RunAssigns): FigureSpec {
 }
 
 /** The story runs from before the first intervention until now, or until the last has had its effect. Without one, it is what comes next. */
-export function storyOfDashboard(session: Session, run: RunAssigns): Pick<FigureMoment, "spec" | "isUntouched"> {
+export function storyOfDashboard(
+  session: Session,
+  run: RunAssigns,
+): Pick<FigureMoment, "spec" | "isUntouched"> {
   const spec = specOfDashboard(session, run);
   const [first, last] = [spec.inputs[0], spec.inputs.at(-1)];
   if (first === undefined || last === undefined) {
@@ -56,7 +59,13 @@ export function storyOfDashboard(session: Session, run: RunAssigns): Pick<Figure
 export function momentOfDashboard(session: Session, run: RunAssigns, topic: TopicParts): FigureMoment {
   const story = storyOfDashboard(session, run);
   const steps = stepsOf(topic, run, story.spec.startUs);
-  return { ...story, opening: specOfDashboard(session, run), nowUs: run.nowUs, outcome: topic.outcome, steps };
+  return {
+    ...story,
+    opening: specOfDashboard(session, run),
+    nowUs: run.nowUs,
+    outcome: topic.outcome,
+    steps,
+  };
 }
 
 /** `run` is the moment that the picture shows. */

@@ -93,7 +93,11 @@ function sourceOf(player: Player, title: string): FigureSource {
       const { spec, nowUs } = moment;
       const lastUs = Math.max(spec.startUs, spec.inputs.at(-1)?.atUs ?? 0);
       const endUs = Number.isFinite(spec.endUs) ? spec.endUs : Math.max(nowUs, lastUs + SPAN_US);
-      return { ...moment, spec: { ...spec, endUs }, isUntouched: moment.isUntouched && lastUs === spec.startUs };
+      return {
+        ...moment,
+        spec: { ...spec, endUs },
+        isUntouched: moment.isUntouched && lastUs === spec.startUs,
+      };
     },
   };
 }

@@ -98,7 +98,14 @@ export class Player implements Holder {
     if (frame === undefined || topic === null) return null;
     const steps = stepsOf(topic, frame.run, spec.startUs);
     const isUntouched = !this.#isPressed;
-    return { spec, opening: this.opening, isUntouched, nowUs: frame.run.nowUs, outcome: topic.outcome, steps };
+    return {
+      spec,
+      opening: this.opening,
+      isUntouched,
+      nowUs: frame.run.nowUs,
+      outcome: topic.outcome,
+      steps,
+    };
   }
 
   /** Computes the frame, if there is none yet or the last attempt has failed. */

@@ -29,7 +29,10 @@ export function UseFigureMenu({ source, isOnDashboard, ...overlay }: UseFigureMe
     description: "The live figure, for slides or your own page",
     run: () => setEmbedded(source.moment()),
   };
-  const groups = [{ title: "Live", entries: isOnDashboard ? [embed] : [openDashboard, embed] }, { title: "Files", entries: figureFileEntries(source) }];
+  const groups = [
+    { title: "Live", entries: isOnDashboard ? [embed] : [openDashboard, embed] },
+    { title: "Files", entries: figureFileEntries(source) },
+  ];
   return (
     <>
       <Menu {...overlay} groups={groups} />
