@@ -39,7 +39,8 @@ async function save(page: Page, format: "SVG" | "PNG", label: string): Promise<B
   await chooseFromMenu(page, "Share", new RegExp(`^${format}`));
   const dialog = page.getByRole("dialog", { name: `Save as ${format}` });
   await expect(dialog.or(page.getByText(/^Saved mabeam-/))).toBeVisible();
-  if (await dialog.isVisible()) await dialog.getByRole("button", { name: label, exact: true }).first().click();
+  if (await dialog.isVisible())
+    await dialog.getByRole("button", { name: label, exact: true }).first().click();
   const file = readFileSync(await (await download).path());
   await inPage(page, "uiStore.setState({ notices: [] })");
   return file;
@@ -80,7 +81,9 @@ async function expectFaithfulSvg(picture: Locator): Promise<{ svg: string; shown
   for (const name of ["librsvg", "resvg"] as const) {
     const image = render(svg, name);
     expect.soft(mismatch(image, shown, area), `${label} in ${name}`).toBeLessThan(MISMATCH_MAX);
-    expect.soft(worstBlock(image, shown, area), `a detail of ${label} in ${name}`).toBeLessThan(BLOCK_ERROR_MAX);
+    expect
+      .soft(worstBlock(image, shown, area), `a detail of ${label} in ${name}`)
+      .toBeLessThan(BLOCK_ERROR_MAX);
     const y = area.height + MARGIN + MARGIN / 2;
     const below = inkOf(image, { ...area, y, height: image.height - y });
     expect.soft(below > 0, `the legend of ${label} in ${name}`).toBe(legend > 0);
@@ -128,7 +131,9 @@ for (const theme of ["light", "dark"] as const)
 const OPENINGS = [...new Map(SCENARIO_OUTLINES.toReversed().map(({ id }) => [firstPageOf(id), id])).values()];
 
 for (const [half, theme] of (["light", "dark"] as const).entries())
-  test(`the pictures that scenarios open on are the same in librsvg and resvg: ${theme} half`, async ({ page }) => {
+  test(`the pictures that scenarios open on are the same in librsvg and resvg: ${theme} half`, async ({
+    page,
+  }) => {
     await page.emulateMedia({ colorScheme: theme });
     await openPaused(page, "#/run/supervision-basics");
     let compared = 0;

@@ -33,9 +33,15 @@ async function downloaded(page: Page, ask: () => Promise<void>): Promise<[Downlo
   return [download, readFileSync(await download.path())];
 }
 
-function slidesIn(zip: Buffer): { readonly captions: string[]; readonly images: Uint8Array[]; readonly svgs: string[] } {
+function slidesIn(zip: Buffer): {
+  readonly captions: string[];
+  readonly images: Uint8Array[];
+  readonly svgs: string[];
+} {
   const files = unzipSync(zip);
-  const lines = strFromU8(files["captions.txt"] ?? new Uint8Array()).trim().split("\n");
+  const lines = strFromU8(files["captions.txt"] ?? new Uint8Array())
+    .trim()
+    .split("\n");
   const names = lines.map((line) => line.slice(0, line.indexOf(":")));
   expect(Object.keys(files)).toHaveLength(2 * names.length + 1);
   return {
@@ -108,10 +114,14 @@ test("the Overview's story becomes slides through Share, and the run stays as it
 });
 
 for (const format of ["video", "gif"] as const)
-  test(`an untouched figure's ${format} shows its action, from the first slide to the last`, async ({ page }) => {
+  test(`an untouched figure's ${format} shows its action, from the first slide to the last`, async ({
+    page,
+  }) => {
     if (format === "gif") await page.addInitScript(() => Reflect.deleteProperty(window, "VideoEncoder"));
     const parts: string[] = [];
-    page.on("request", (request) => parts.push(...(/optional\.(video|gif)\./.exec(request.url())?.slice(1) ?? [])));
+    page.on("request", (request) =>
+      parts.push(...(/optional\.(video|gif)\./.exec(request.url())?.slice(1) ?? [])),
+    );
     await openPaused(page, EMBED);
     const said = await page.locator(".topic-outcome").textContent();
     const { captions, images } = slidesIn((await downloaded(page, () => useFigure(page, /^Steps/)))[1]);
@@ -130,7 +140,10 @@ for (const format of ["video", "gif"] as const)
         expect(mismatch(slide, frame, PICTURE, 1.5) < 0.1, `frame ${i} and slide ${j}`).toBe(i === j);
     await expect(page.locator(".topic-outcome")).toHaveText(said ?? "");
     if (format === "gif") return;
-    const track = await new Input({ source: new BufferSource(file), formats: ALL_FORMATS }).getPrimaryVideoTrack();
+    const track = await new Input({
+      source: new BufferSource(file),
+      formats: ALL_FORMATS,
+    }).getPrimaryVideoTrack();
     expect([track?.displayWidth, track?.displayHeight]).toEqual([1280, 720]);
     // A second for each step, and the pauses at both ends, however slow this machine is.
     const seconds = captions.length - 1 + 3;
@@ -167,7 +180,8 @@ test("a page without a picture has no story, and says so", async ({ page }) => {
 
 test("the encoders are not precached, and their licences are shipped", async ({ request }) => {
   const worker = await (await request.get("./sw.js")).text();
-  const [, precached = "", optional = ""] = /const files = (\[.*?\]);.*const optionalFiles = (\[.*?\]);/s.exec(worker) ?? [];
+  const [, precached = "", optional = ""] =
+    /const files = (\[.*?\]);.*const optionalFiles = (\[.*?\]);/s.exec(worker) ?? [];
   expect(optional.match(/encode-(webcodecs|gif)/g)?.sort()).toEqual(["encode-gif", "encode-webcodecs"]);
   expect(precached).not.toMatch(/encode-|mediabunny|gifenc/);
   const licences = readFileSync(new URL("../dist/.vite/license.md", import.meta.url), "utf8");

@@ -14,4 +14,5 @@ export function setRendererLoader(given: LoadRenderer): void {
   load = given;
 }
 
-export const loadRenderer: LoadRenderer = () => ensure(load, "the page sets the renderer's loader at its start")();
+export const loadRenderer: LoadRenderer = () =>
+  ensure(load, "the page sets the renderer's loader at its start")();

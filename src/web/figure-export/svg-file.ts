@@ -33,7 +33,11 @@ export function pictureFile(drawing: Drawing, measure: Measure): SvgFile {
     height: top + Math.ceil(shapes.height) + legend.height + MARGIN,
   };
   return fileOf(drawing, size, [
-    ...(heading === "" ? [] : [`<g font-size="${HEADING.size}" font-weight="700" fill="${colours.text}">${text(heading, MARGIN, MARGIN + HEADING.size)}</g>`]),
+    ...(heading === ""
+      ? []
+      : [
+          `<g font-size="${HEADING.size}" font-weight="700" fill="${colours.text}">${text(heading, MARGIN, MARGIN + HEADING.size)}</g>`,
+        ]),
     clipped(shapes, MARGIN, top, 1),
     `<g transform="translate(${MARGIN} ${size.height - legend.height - MARGIN / 2})">${legend.markup}</g>`,
   ]);
