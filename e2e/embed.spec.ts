@@ -1,17 +1,25 @@
-// A run embedded in a third-party page: it works cross-origin without special headers, and locked controls stay locked.
+// A run embedded in a third-party page: it works cross-origin without special headers, fits its frame, leaves the host its
+// focus and keys, and locked controls stay locked.
 
+import { readFileSync } from "node:fs";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
-import { expect, test } from "playwright/test";
+import { expect, type Frame, type Page, test } from "playwright/test";
+import { embedCode } from "../src/web/figures/embed-code.ts";
 import { closePopover, openPopover } from "./frame.ts";
 import { openPage, readRun, waitForRun } from "./page.ts";
 
 let server: Server;
-let frame = "";
+let body = "";
 test.beforeAll(async () => {
-  server = createServer((_request, response) => {
-    response.writeHead(200, { "content-type": "text/html" });
-    response.end(`<!doctype html><title>A textbook</title><h1>Leaders</h1>${frame}`);
+  server = createServer(({ url }, response) => {
+    const type = { "/reveal.js": "text/javascript", "/reveal.css": "text/css" }[url ?? ""];
+    response.writeHead(200, { "content-type": type ?? "text/html; charset=utf-8" });
+    response.end(
+      type === undefined
+        ? `<!doctype html><title>A textbook</title><body style="margin:0">${body}`
+        : readFileSync(new URL(`../node_modules/reveal.js/dist${url}`, import.meta.url)),
+    );
   });
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
 });
@@ -20,29 +28,138 @@ test.afterAll(() => {
   server.close();
 });
 
-test("in a frame of another page: page, play, time, and the whole page one press away", async ({
-  page,
-  baseURL,
-  context,
-}) => {
-  const hash = "#/run/learning-cluster?seed=42&t=2&embed=1&lock=faults&theme=dark";
-  frame = `<iframe src="${baseURL}${hash}" width="720" height="480" title="A cluster"></iframe>`;
-  const errors: string[] = [];
-  page.on("console", (message) => message.type() === "error" && errors.push(message.text()));
+/** Opens a page of another origin with this HTML, and waits for the embed in it. An error in either fails the test. */
+async function openHost(page: Page, html: string): Promise<Frame> {
+  body = html;
+  page.on("console", (message) => expect(message.type(), message.text()).not.toBe("error"));
+  page.on("pageerror", (error) => expect(error).toBeUndefined());
   await page.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`);
-  const figure = page.frameLocator("iframe");
+  await expect(page.frameLocator("iframe").getByRole("slider", { name: "Time" })).toBeVisible();
+  const frame = page.mainFrame().childFrames()[0] as Frame;
+  await expect(frame.locator("#still")).toHaveCount(0);
+  return frame;
+}
+
+function runIn(frame: Frame): Promise<{ nowUs: number; playing: boolean; inputs: number }> {
+  return frame.evaluate(() => {
+    const { nowUs = 0, playing = false, inputs = [] } = window.mabeam?.runStore.getState().assigns.run ?? {};
+    return { nowUs, playing, inputs: inputs.length };
+  });
+}
+
+test("a released link: page, time, and the whole page one press away", async ({ page, baseURL, context }) => {
+  const hash = "#/run/learning-cluster?seed=42&lens=processes&t=2&embed=1&lock=faults&theme=dark";
+  const figure = await openHost(page, `<iframe src="${baseURL}${hash}" width="720" height="480" title="A cluster"></iframe>`);
   const time = figure.getByRole("status", { name: "Virtual time" });
   await expect(time).toHaveText("t 2.000 s");
+  await expect(figure.getByRole("grid")).toBeVisible();
   await expect(figure.getByRole("navigation")).toBeHidden();
   await expect(figure.getByRole("banner")).toBeHidden();
-  await figure.getByRole("button", { name: "Forward 100 ms" }).click();
+  await figure.getByRole("slider", { name: "Time" }).press("ArrowRight");
   await expect(time).toHaveText("t 2.100 s");
   const opened = context.waitForEvent("page");
   await figure.getByRole("button", { name: "Open dashboard" }).click();
   const full = await opened;
   await waitForRun(full, (run) => !run.playing && run.nowUs === 2_100_000);
   await expect(full.getByRole("navigation", { name: "Pages" })).toBeVisible();
-  expect(errors.filter((text) => !text.includes("favicon"))).toEqual([]);
+});
+
+/** Runs in the embed. The texts and controls that reach beyond the frame, and the size of the smallest text of the picture. */
+function measureFit(): { cropped: string[]; textPx: number } {
+  const isCropped = (element: Element): boolean => {
+    const { left, top, right, bottom } = element.getBoundingClientRect();
+    return Math.min(left, top) < -1 || right > innerWidth + 1 || bottom > innerHeight + 1;
+  };
+  const texts = [...document.querySelectorAll<SVGTextElement>(".picture-container text")];
+  const parts = [...texts, ...document.querySelectorAll(".topic-outcome, .picture-legend li, .embed-bar :is(button, input)")];
+  const sizes = texts.map((text) => Number.parseFloat(getComputedStyle(text).fontSize) * (text.getScreenCTM()?.a ?? 0));
+  return { cropped: parts.filter(isCropped).map(({ outerHTML }) => outerHTML), textPx: Math.min(...sizes) };
+}
+
+test("it fits from 360 to 1,200 px, gets the height that it asks for, and takes no focus", async ({ page, baseURL }) => {
+  const link = `${baseURL}#/run/platform?seed=42&t=1&until=2&embed=1`;
+  const figure = await openHost(page, `<input aria-label="Notes" autofocus>${embedCode(link, "A cluster")}`);
+  const heights = new Set<string | null>();
+  for (const width of [360, 720, 1_200]) {
+    await page.setViewportSize({ width, height: 900 });
+    await expect.poll(() => figure.evaluate(() => innerWidth)).toBe(width);
+    await expect.poll(async () => heights.has(await page.locator("iframe").getAttribute("height"))).toBe(false);
+    await expect.poll(async () => (await figure.evaluate(measureFit)).cropped).toEqual([]);
+    await expect.poll(async () => (await figure.evaluate(measureFit)).textPx).toBeGreaterThanOrEqual(8);
+    heights.add(await page.locator("iframe").getAttribute("height"));
+  }
+  // A host that ignores the message still shows all of it.
+  await page.locator("iframe").evaluate((frame) => frame.style.setProperty("height", "300px"));
+  await expect.poll(() => figure.evaluate(() => innerHeight)).toBe(300);
+  await expect.poll(async () => (await figure.evaluate(measureFit)).cropped).toEqual([]);
+  await expect(page.getByLabel("Notes")).toBeFocused();
+});
+
+test("Use this figure gives an embed that acts, resets and leaves the host's history alone", async ({ page, context }) => {
+  await openPage(page, "#/run/rate-limiting?seed=42&t=1.5&speed=max");
+  await page.getByRole("button", { name: "Use this figure" }).press("Enter");
+  await page.getByRole("menuitem", { name: /^Embed/ }).press("Enter");
+  const code = await page.getByRole("dialog", { name: "Embed" }).getByRole("textbox").inputValue();
+  const host = await context.newPage();
+  const figure = await openHost(host, code.replace("speed=1", "speed=max"));
+  const [address, entries] = [figure.url(), await host.evaluate(() => history.length)];
+  const opening = await page.locator(".topic-outcome").innerText();
+  await expect(figure.locator(".topic-outcome")).toHaveText(opening);
+  await figure.locator(".button-primary").click();
+  await expect(figure.getByRole("status", { name: "Virtual time" })).toHaveText("t 11.500 s");
+  await expect(figure.locator(".topic-outcome")).not.toHaveText(opening);
+  await figure.getByRole("button", { name: "Reset" }).click();
+  await expect.poll(() => runIn(figure)).toEqual({ nowUs: 1_500_000, playing: false, inputs: 0 });
+  await expect(figure.locator(".topic-outcome")).toHaveText(opening);
+  expect([figure.url(), await host.evaluate(() => history.length)]).toEqual([address, entries]);
+});
+
+test.describe("with motion", () => {
+  test.use({ reducedMotion: "no-preference" });
+
+  test("a loop acts by itself, starts again, and stops while it is scrolled away", async ({ page, baseURL }) => {
+    const link = `${baseURL}#/run/rate-limiting?seed=42&t=1&until=3&embed=1&loop=1`;
+    const figure = await openHost(page, `${embedCode(link, "Limits")}<div style="height:300vh"></div>`);
+    const poll = () => expect.poll(() => runIn(figure), { intervals: [50] });
+    await poll().toMatchObject({ nowUs: 3_000_000 });
+    const { inputs } = await runIn(figure);
+    expect(inputs).toBeGreaterThan(0);
+    await page.evaluate(() => scrollTo(0, 1_500));
+    // It goes back to its start, and waits there.
+    await poll().toMatchObject({ nowUs: 1_000_000, playing: false });
+    await expect(figure.getByRole("button", { name: "Pause" })).toBeAttached();
+    await page.waitForTimeout(500);
+    expect(await runIn(figure)).toMatchObject({ nowUs: 1_000_000, playing: false });
+    await page.evaluate(() => scrollTo(0, 0));
+    await poll().toMatchObject({ nowUs: 3_000_000, inputs });
+  });
+});
+
+test("in reveal.js the slide keys work after a click in the figure, and it stops on another slide", async ({ page, baseURL }) => {
+  const link = `${baseURL}#/run/rate-limiting?seed=42&t=1&embed=1`;
+  const figure = await openHost(
+    page,
+    `<link rel="stylesheet" href="/reveal.css"><script src="/reveal.js"></script>
+    <div class="reveal"><div class="slides"><section>${embedCode(link, "Limits")}</section><section>Next</section></div></div>
+    <script>Reveal.initialize({ transition: "fade", preventIframeAutoFocus: false })</script>`,
+  );
+  const slide = () => page.evaluate("Reveal.getIndices().h");
+  const isPlaying = async () => (await runIn(figure)).playing;
+  await figure.getByRole("button", { name: "Play" }).click();
+  await expect.poll(isPlaying).toBe(true);
+  await page.keyboard.press("ArrowRight");
+  await expect.poll(slide).toBe(1);
+  await expect.poll(isPlaying).toBe(false);
+  await page.keyboard.press("ArrowLeft");
+  await expect.poll(slide).toBe(0);
+  await expect.poll(isPlaying).toBe(true);
+  // The scrubber keeps its arrows, but not the keys of a presenter's remote.
+  const scrubber = figure.getByRole("slider", { name: "Time" });
+  await scrubber.press("ArrowRight");
+  await expect.poll(isPlaying).toBe(false);
+  expect(await slide()).toBe(0);
+  await scrubber.press("PageDown");
+  await expect.poll(slide).toBe(1);
 });
 
 test("locks hold against keys and buttons, and say whose they are", async ({ page }) => {

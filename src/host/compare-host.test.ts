@@ -59,6 +59,7 @@ test("shows B as a page does at any moment, forwards and backwards, as a run of 
   };
   const first = await lookAt(1_000_000);
   expect(first.atUs).toBe(1_000_000);
+  expect(first.run).toMatchObject({ seed: 43, nowUs: 1_000_000 });
   const later = await lookAt(2_000_000);
   expect(later.assigns).not.toEqual(first.assigns);
   expect(await lookAt(1_000_000)).toEqual(first);

@@ -79,6 +79,8 @@ export interface Look {
   readonly atUs: number;
   /** Null while B is still seeking; the caller then asks again. */
   readonly assigns: AssignsByView[ViewName] | null;
+  /** A page's outcome may be read from it. It comes with `assigns`. */
+  readonly run?: AssignsByView["run"];
 }
 
 /** The objectives of a run without tuning, over the 40 s before a time. */

@@ -9,7 +9,7 @@
 import type { Run } from "../analysis/run/run.ts";
 import type { Target } from "../analysis/timeline/target.ts";
 import { Timeline } from "../analysis/timeline/timeline.ts";
-import type { ViewName } from "./assigns/views.ts";
+import type { RunAssigns, ViewName } from "./assigns/views.ts";
 import type { Look, LookRequest } from "./compare-protocol.ts";
 import type { Driving, LiveView } from "./live-view.ts";
 import { createView } from "./views/index.ts";
@@ -57,10 +57,9 @@ export class CompareViewport {
       isThere = timeline.goTowards(target, EVENTS_PER_SLICE);
     } while (!isThere && this.#clock() < endMs);
     const { nowUs } = this.run.world;
-    return {
-      atUs: nowUs,
-      assigns: isThere ? (this.#viewOf(view)?.render(this.run, AT_REST, params) ?? null) : null,
-    };
+    if (!isThere) return { atUs: nowUs, assigns: null };
+    const render = (name: ViewName) => this.#viewOf(name)?.render(this.run, AT_REST, name === view ? params : {});
+    return { atUs: nowUs, assigns: render(view) ?? null, run: render("run") as RunAssigns };
   }
 
   #viewOf(name: ViewName): LiveView<ViewName> | undefined {

@@ -9,6 +9,7 @@ import type { Action } from "../../host/protocol.ts";
 import { TabList, TabPanel, Tabs } from "../aria/tabs.tsx";
 import type { PageId } from "../pages/index.ts";
 import { PAGE_ENTRIES } from "../pages/index.ts";
+import { ReadOnlyRun } from "../picture/page-topic.tsx";
 import { useSession } from "../shell/session-context.tsx";
 import { compareStore, useCompare } from "../state/compare-store.ts";
 import { followViewport } from "../state/compare-viewport.ts";
@@ -81,7 +82,9 @@ function PageOfB({ page }: { readonly page: PageId }) {
     <>
       <SideTitle side="b" page={page} atUs={current?.atUs ?? null} />
       <div className="compare-page">
-        <PagePane page={page} assigns={current?.assigns ?? null} act={refuse} />
+        <ReadOnlyRun value={current?.run ?? null}>
+          <PagePane page={page} assigns={current?.assigns ?? null} act={refuse} />
+        </ReadOnlyRun>
       </div>
     </>
   );

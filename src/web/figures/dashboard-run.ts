@@ -23,7 +23,7 @@ export function specOfDashboard(session: Session, run: RunAssigns): FigureSpec {
   const parameters = session.client.settings().parameters ?? {};
   const range = {
     startUs: nowUs,
-    endUs: nowUs + SPAN_US * Math.min(1, speed),
+    endUs: nowUs + Math.round(SPAN_US * Math.min(1, speed)),
     speed: Number.isFinite(speed) ? speed : 1,
   };
   return {

@@ -1,5 +1,5 @@
 /** A page's topic on the dashboard's run. */
-import { type ReactNode, useRef } from "react";
+import { createContext, type ReactNode, use, useRef } from "react";
 import type { RunAssigns, ViewName } from "../../host/assigns/views.ts";
 import type { Parameters } from "../../host/protocol.ts";
 import { commandsOnDashboard, momentOfDashboard } from "../figures/dashboard-run.ts";
@@ -8,6 +8,7 @@ import { UseFigureButton } from "../figures/use-figure-button.tsx";
 import type { PageProps } from "../page.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { useRun } from "../state/hooks.ts";
+import { EmptyState } from "../widgets/empty-state.tsx";
 import type { TopicAction, TopicOf } from "./contract.ts";
 import { Topic } from "./topic.tsx";
 
@@ -20,9 +21,27 @@ interface PageTopicProps<V extends ViewName> {
   readonly rerun?: (changes: Parameters) => void;
 }
 
+/** Set around a page that shows another run than the dashboard's, as in a comparison. That page's `act` refuses with a notice. */
+export const ReadOnlyRun = createContext<RunAssigns | null>(null);
+
 export function PageTopic<V extends ViewName>(props: PageTopicProps<V>): ReactNode {
   const run = useRun((all) => all);
+  const other = use(ReadOnlyRun);
+  if (other !== null) return <ReadOnlyTopic {...props} run={other} />;
   return run === null ? null : <TopicOfRun {...props} run={run} />;
+}
+
+const NOTHING = <EmptyState title="Nothing to show" reason="This run does not have what this page is about." />;
+
+function ReadOnlyTopic<V extends ViewName>({ of, page, run }: PageTopicProps<V> & { readonly run: RunAssigns }): ReactNode {
+  const ignore = (): void => undefined;
+  const parts = of({ ...page, run, plan: ignore, rerun: ignore, transport: ignore });
+  if (parts === null) return NOTHING;
+  return (
+    <Topic outcome={parts.outcome} action={{ label: parts.action.label, onPress: undefined }}>
+      {parts.picture}
+    </Topic>
+  );
 }
 
 function TopicOfRun<V extends ViewName>(props: PageTopicProps<V> & { readonly run: RunAssigns }): ReactNode {
@@ -43,7 +62,7 @@ function TopicOfRun<V extends ViewName>(props: PageTopicProps<V> & { readonly ru
     rerun: (changes, restart) =>
       rerun && restart === undefined ? rerun(changes) : commands.rerun(changes, restart),
   });
-  if (parts === null) return null;
+  if (parts === null) return NOTHING;
   const action: TopicAction = {
     ...parts.action,
     // It is read after the press. A plan plays the run itself, once its inputs are given.

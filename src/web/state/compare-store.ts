@@ -61,6 +61,7 @@ export interface Viewport {
   readonly page: PageId;
   readonly atUs: number;
   readonly assigns: AssignsByView[PageId];
+  readonly run?: AssignsByView["run"] | undefined;
 }
 
 export type CompareStore = StoreApi<CompareState>;

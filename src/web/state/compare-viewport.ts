@@ -55,10 +55,10 @@ async function follow(options: ViewportOptions, memory: Memory): Promise<void> {
     if (memory.hasEnded) return;
     if (options.store.getState().b !== b) continue;
     if (!reply.ok) break;
-    const { assigns } = reply.value;
+    const { assigns, run } = reply.value;
     if (assigns === null) continue;
     memory.shown = wanted;
-    options.store.setState({ sight: { page: view, atUs: reply.value.atUs, assigns: assigns as never } });
+    options.store.setState({ sight: { page: view, atUs: reply.value.atUs, assigns: assigns as never, run } });
   }
   memory.isBusy = false;
 }
