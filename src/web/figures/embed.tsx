@@ -89,6 +89,8 @@ function EmbeddedFigure({ topic }: { readonly topic: TopicParts }): ReactNode {
   // The height only grows at one width, so that the host's text does not move up and down with the outcome.
   const onMissingHeight = (missingPx: number): void => {
     const { scrollHeight = 0, clientHeight = 0 } = main.current ?? {};
+    // A frame that is not displayed has no size to go by.
+    if (clientHeight === 0) return;
     const height = Math.ceil(innerHeight + scrollHeight - clientHeight + missingPx);
     if (innerWidth === told.current.width && height <= told.current.height) return;
     told.current = { width: innerWidth, height };

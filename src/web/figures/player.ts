@@ -14,7 +14,7 @@ import { loadCode } from "../../host/load-code.ts";
 import type { PageId } from "../pages/index.ts";
 import { loadTopic } from "../pages/use-page.tsx";
 import type { TopicInput, TopicOf, TopicParts } from "../picture/contract.ts";
-import { failureOf, untilState } from "../state/arrival.ts";
+import { failureOf } from "../state/arrival.ts";
 import { createDrawClock } from "../state/draw-clock.ts";
 import type { RunState } from "../state/run-store.ts";
 import { accepted, type Connection, show } from "./connection.ts";
@@ -212,7 +212,6 @@ export class Player implements Holder {
     this.#queue = this.#queue.then(async () => {
       try {
         if (this.#isClosed) return;
-        if (this.store.getState().problem !== undefined) this.store.setState({ problem: undefined });
         await work();
         await this.#playOrPause();
       } catch (error) {
@@ -234,13 +233,11 @@ export class Player implements Holder {
   async #playOrPause(): Promise<void> {
     const shouldPlay = this.store.getState().isPlaying && this.#isVisible;
     if (shouldPlay === (this.#playsFromUs !== undefined)) return;
-    const { client, store } = await this.#connect();
     if (!shouldPlay) {
-      this.#playsFromUs = undefined;
-      accepted(await client.transport({ kind: "pause" }));
-      await untilState(store, ({ assigns }) => assigns.run?.playing === false);
+      await this.#hold();
       return;
     }
+    const { client } = await this.#connect();
     const { spec, frame } = this.store.getState();
     const nowUs = frame?.run.nowUs ?? 0;
     if (nowUs >= spec.endUs) return this.#end();
@@ -250,6 +247,15 @@ export class Player implements Holder {
         Number.isFinite(spec.endUs) ? { kind: "run_until", us: spec.endUs } : { kind: "play" },
       ),
     );
+  }
+
+  /** Pauses at the moment on the screen, which a playing run is a little ahead of. Resolves to whether the reader has gone back to it. */
+  async #hold(): Promise<boolean> {
+    const shownUs = this.store.getState().frame?.run.nowUs ?? 0;
+    const isRewound = shownUs < this.#reachedUs;
+    await this.#show(shownUs);
+    if (!isRewound) this.#reachedUs = shownUs;
+    return isRewound;
   }
 
   #end(): void {
@@ -277,7 +283,7 @@ export class Player implements Holder {
     const topicOf = (await loadCode(() => loadTopic(spec.page, run))) ?? null;
     if (isAnotherRun) this.#reachedUs = 0;
     this.#unsubscribe = connection.store.subscribe((state) => this.#receive(state, {}));
-    this.#receive(connection.store.getState(), { topicOf, ...(isAnotherRun && { spec }) });
+    this.#receive(connection.store.getState(), { topicOf, problem: undefined, ...(isAnotherRun && { spec }) });
   }
 
   async #show(us: number): Promise<number> {
@@ -312,15 +318,12 @@ export class Player implements Holder {
     }
   }
 
-  /** The effects apply to the moment on the screen, although a playing run is a little ahead of it. */
   #perform(effects: readonly Effect[], plays: boolean): Promise<void> {
     if (!effects.every(this.#options.allows ?? (() => true))) return Promise.resolve();
     [this.#isUsed, this.#isPressed] = [true, true];
     return this.#enqueue(async () => {
       const connection = await this.#connect();
-      const shownUs = this.store.getState().frame?.run.nowUs ?? 0;
-      const isRewound = shownUs < this.#reachedUs;
-      await this.#show(shownUs);
+      const isRewound = await this.#hold();
       const { spec, frame } = this.store.getState();
       const before = { opening: this.opening, spec, run: frame?.run as RunAssigns, isRewound };
       const after = await applyEffects(effects, this.#targetOn(connection), before);

@@ -12,9 +12,11 @@ export function useIsVisible(element: RefObject<Element | null>, rootMargin = "0
   const isHidden = useSyncExternalStore(onVisibilityChange, () => document.hidden);
   useEffect(() => {
     if (element.current === null) return undefined;
+    // The first applies to the window, and the second to a scrolling element inside it.
+    const margins = { rootMargin, scrollMargin: rootMargin };
     const observer = new IntersectionObserver(
       (entries) => setIsOnScreen(entries.at(-1)?.isIntersecting === true),
-      { rootMargin },
+      margins,
     );
     observer.observe(element.current);
     return () => observer.disconnect();
