@@ -19,9 +19,33 @@ import { type FigureOptions, figureSpec } from "./spec.ts";
 
 const workers = { started: 0, alive: 0, opens: 0 };
 
+/** The test's window has no `MessageChannel`. */
+class Port {
+  other: Port;
+  onmessage: ((event: unknown) => void) | null = null;
+  readonly #listeners = new Set<(event: unknown) => void>();
+  addEventListener = (type: string, listener) => type === "message" && this.#listeners.add(listener);
+  removeEventListener = (_type: string, listener) => this.#listeners.delete(listener);
+  close = () => this.#listeners.clear();
+  postMessage(data: unknown): void {
+    const { other } = this;
+    setTimeout(() => {
+      for (const listener of [other.onmessage, ...other.#listeners]) listener?.({ data });
+    });
+  }
+}
+
+class Channel {
+  readonly port1 = new Port();
+  readonly port2 = new Port();
+  constructor() {
+    [this.port1.other, this.port2.other] = [this.port2, this.port1];
+  }
+}
+
 vi.mock("../../host/start-figure-worker.ts", () => ({
   startFigureWorker() {
-    const { port1, port2 } = new MessageChannel();
+    const { port1, port2 } = new Channel();
     let isAlive = true;
     const host = new RunHost({
       clock: () => performance.now(),
@@ -72,6 +96,7 @@ const observers = new Map<Element, IntersectionObserverCallback[]>();
 
 beforeEach(() => {
   Object.assign(workers, { started: 0, opens: 0 });
+  vi.stubGlobal("MessageChannel", Channel);
   vi.stubGlobal(
     "IntersectionObserver",
     class {

@@ -77,13 +77,10 @@ export function followAddress(options: SessionOptions): AddressFollower {
   let timer: ReturnType<typeof setTimeout> | undefined;
   let written: Address | undefined;
   let catchingUp = 0;
-  // While a link's code waits for approval, the address stays that link.
-  // An embed keeps its link too: it resets and reloads to that, and its history is the host's.
   const isSettled = (): boolean =>
-    options.uiStore.getState().display.frame !== "embed" &&
     catchingUp === 0 &&
     showsOpenedRun(options.runStore.getState()) &&
-    offerOf(options.uiStore.getState()) === null;
+    !keepsItsLink(options.uiStore.getState());
   const write = (): void => {
     const { assigns, engineVersion, opened } = options.runStore.getState();
     if (!isSettled()) return;
@@ -147,6 +144,11 @@ export function followAddress(options: SessionOptions): AddressFollower {
 }
 
 const offerOf = ({ codeOffer, lineOffer }: UiState): object | null => codeOffer ?? lineOffer;
+
+/** A link's code may be waiting for approval. An embed resets and reloads to its link, and its history is the host's. */
+function keepsItsLink(state: UiState): boolean {
+  return offerOf(state) !== null || state.display.frame === "embed";
+}
 
 /** Features count, because they change the defaults of other parameters. */
 function showsOpenedRun({ assigns: { run }, opened }: RunState): boolean {
