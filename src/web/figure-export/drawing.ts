@@ -46,10 +46,6 @@ export function figuresIn(part: Element): readonly Element[] {
   );
 }
 
-export function labelOf(figure: Element): string {
-  return figure.getAttribute("aria-label") ?? "Figure";
-}
-
 /** `figure` is one of `figuresIn`. */
 export function readDrawing(figure: Element): Drawing {
   const kind: Kind | undefined = KINDS.find((one) => figure.matches(one.figure));
@@ -58,7 +54,7 @@ export function readDrawing(figure: Element): Drawing {
   const holder = kind.legendIn === undefined ? figure : figure.closest(kind.legendIn);
   const entries = kind.legend === undefined ? [] : [...(holder?.querySelectorAll(kind.legend) ?? [])];
   return {
-    label: labelOf(figure),
+    label: figure.getAttribute("aria-label") ?? "Figure",
     heading: figure.querySelector(".chart-title")?.textContent ?? "",
     description: figure.querySelector("figcaption.visually-hidden")?.textContent ?? "",
     shapes: plot instanceof HTMLCanvasElement ? canvasShapes(plot) : svgShapes(plot as SVGSVGElement),
