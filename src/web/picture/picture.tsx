@@ -1,9 +1,9 @@
 /** The frame of a live picture: an SVG that scales to its container, with a text alternative and a legend. */
-import { type ReactNode, useMemo, useRef } from "react";
+import { createContext, type ReactNode, use, useEffect, useEffectEvent, useMemo, useRef } from "react";
 import { useAnimationFrame } from "../widgets/use-animation-frame.ts";
 import { useContainerSize } from "../widgets/use-container-size.ts";
 import { useMedia } from "../widgets/use-media.ts";
-import { type Draw, MotionContext } from "./motion.ts";
+import { type Draw, IsOffScreen, MotionContext } from "./motion.ts";
 import "./picture.css";
 
 interface Size {
@@ -39,11 +39,27 @@ export interface PictureProps {
 const WIDE: Size = { width: 960, height: 400 };
 const NARROW: Size = { width: 360, height: 440 };
 
+/**
+ * In a figure, the width in pixels that the picture has. It then takes its height from its own aspect ratio, measures
+ * nothing, and is complete in its first render. Without it, a picture fits into its container.
+ */
+export const PictureWidth = createContext<number | null>(null);
+
+/** In an embed, it is told by how many pixels the picture's container is lower than its natural size; negative if it is higher. */
+export const OnMissingHeight = createContext<((missingPx: number) => void) | null>(null);
+
+/** Below this scale the text of the wide layout is too small to read. */
+const SCALE_MIN = 0.72;
+/** The narrow layout is tall, so it does not grow with a figure's width beyond this. */
+const NARROW_SCALE_MAX = 1.25;
+
 export function Picture(props: PictureProps): ReactNode {
   const { label, description, legend = [], playing, drawTimeUs, wide = WIDE, narrow = NARROW } = props;
   const container = useRef<HTMLDivElement>(null);
-  const size = useContainerSize(container, true);
-  const isReduced = useMedia("(prefers-reduced-motion: reduce)");
+  const widthPx = use(PictureWidth);
+  const size = useContainerSize(container, widthPx === null);
+  const isOffScreen = use(IsOffScreen);
+  const isReduced = useMedia("(prefers-reduced-motion: reduce)") && !isOffScreen;
   const motion = useMemo(() => ({ drawTimeUs, isReduced, draws: new Set<Draw>() }), [drawTimeUs, isReduced]);
   const drawnUs = useRef(Number.NaN);
   useAnimationFrame(() => {
@@ -53,11 +69,20 @@ export function Picture(props: PictureProps): ReactNode {
     drawnUs.current = nowUs;
     for (const draw of motion.draws) draw(nowUs);
   }, playing && !isReduced);
+  const box = widthPx === null ? size : naturalSize(widthPx, wide, narrow);
+  const onMissingHeight = use(OnMissingHeight);
+  const report = useEffectEvent(({ width, height }: Size) =>
+    onMissingHeight?.(naturalSize(width, wide, narrow).height - height),
+  );
+  useEffect(() => void (size && report(size)), [size]);
+  const isFigure = widthPx !== null || onMissingHeight !== null;
   const canvas =
-    size && (props.isFluid ? { ...size, isNarrow: size.width < size.height } : canvasFor(size, wide, narrow));
+    box && (props.isFluid ? fluidCanvas(box, isFigure ? wide : box) : canvasFor(box, wide, narrow));
+  const style =
+    widthPx === null ? undefined : { flex: "none", aspectRatio: `${box?.width} / ${box?.height}` };
   return (
     <figure className="picture" aria-label={label}>
-      <div className="picture-container" ref={container}>
+      <div className="picture-container" ref={container} style={style}>
         {canvas === null ? null : (
           // biome-ignore lint/a11y/noSvgWithoutTitle: the figure has the name and the caption; a title would be a tooltip everywhere.
           <svg viewBox={`0 0 ${canvas.width} ${canvas.height}`}>
@@ -82,10 +107,25 @@ export function Picture(props: PictureProps): ReactNode {
   );
 }
 
+/** Beyond `largest`, the picture is scaled up, so that its text grows with it. */
+function fluidCanvas({ width, height }: Size, largest: Size): Canvas {
+  const scale = Math.max(1, Math.min(width / largest.width, height / largest.height));
+  return { width: Math.round(width / scale), height: Math.round(height / scale), isNarrow: width < height };
+}
+
+function naturalSize(width: number, wide: Size, narrow: Size): Size {
+  const wideScale = width / wide.width;
+  const narrowScale = Math.min(NARROW_SCALE_MAX, width / narrow.width);
+  return {
+    width,
+    height: Math.ceil(wideScale < SCALE_MIN ? narrow.height * narrowScale : wide.height * wideScale),
+  };
+}
+
 /** Chooses the wide layout while its text stays readable in the container, and otherwise the one that scales larger. */
 function canvasFor(container: Size, wide: Size, narrow: Size): Canvas {
   const scaleOf = ({ width, height }: Size): number =>
     Math.min(container.width / width, container.height / height);
-  const isNarrow = scaleOf(wide) < 0.75 && scaleOf(narrow) > scaleOf(wide);
+  const isNarrow = scaleOf(wide) < SCALE_MIN && scaleOf(narrow) > scaleOf(wide);
   return { ...(isNarrow ? narrow : wide), isNarrow };
 }

@@ -2,25 +2,12 @@
 import { type ReactNode, use, useState } from "react";
 import { SessionContext } from "../shell/session-context.tsx";
 import { runStore } from "../state/hooks.ts";
+import type { TopicAction, TopicOutcome } from "./contract.ts";
 import { Badge, type Sign } from "./shapes.tsx";
 import "./picture.css";
 import "./topic.css";
 
-export interface TopicOutcome {
-  /** `good` is a good outcome that the run has produced. Before anything has happened it is `neutral`. */
-  readonly tone: "neutral" | "pending" | "good" | "warning" | "bad";
-  readonly text: string;
-  /** Set it if the sentence has no live figures, so that a screen reader hears each change. */
-  readonly isSteady?: boolean;
-}
-
-export interface TopicAction {
-  readonly label: string;
-  /** Undefined while it cannot be pressed. The button keeps the focus meanwhile. */
-  readonly onPress: (() => void) | undefined;
-  /** A press plays a paused run, so that its effect shows. Set this if it has no effect on the run, or plays it itself. */
-  readonly leavesClock?: boolean;
-}
+export type { TopicAction, TopicOutcome };
 
 interface TopicProps {
   readonly outcome: TopicOutcome;
@@ -61,12 +48,7 @@ export function TopicBar(props: Omit<TopicProps, "children">): ReactNode {
   };
   return (
     <div className="topic-bar" data-tone={outcome.tone}>
-      <OutcomeSign tone={outcome.tone} />
-      <p className="topic-outcome">{outcome.text}</p>
-      {/* The sentence has live figures. A screen reader hears it only when the kind of outcome changes. */}
-      <span className="visually-hidden" role="status">
-        <Announcement key={outcome.isSteady ? outcome.text : outcome.tone} text={outcome.text} />
-      </span>
+      <OutcomeText outcome={outcome} />
       {controls}
       <button
         type="button"
@@ -77,6 +59,19 @@ export function TopicBar(props: Omit<TopicProps, "children">): ReactNode {
         {action.label}
       </button>
     </div>
+  );
+}
+
+export function OutcomeText({ outcome }: Pick<TopicProps, "outcome">): ReactNode {
+  return (
+    <>
+      <OutcomeSign tone={outcome.tone} />
+      <p className="topic-outcome">{outcome.text}</p>
+      {/* The sentence has live figures. A screen reader hears it only when the kind of outcome changes. */}
+      <span className="visually-hidden" role="status">
+        <Announcement key={outcome.isSteady ? outcome.text : outcome.tone} text={outcome.text} />
+      </span>
+    </>
   );
 }
 

@@ -1,0 +1,78 @@
+/** A figure's story on a private run, from which slides and videos are drawn. The run on the screen is not touched. */
+import type { FigureMoment, FrameRenderer } from "../figures/handle.ts";
+import type { FigureSpec } from "../figures/spec.ts";
+import type { StoryStep } from "../picture/contract.ts";
+import { formatTime } from "../widgets/format.ts";
+import { readDrawing } from "./drawing.ts";
+import { measureText } from "./raster.ts";
+import { type SvgFile, slideFile } from "./svg-file.ts";
+
+export interface Story {
+  /** In order of time, each at a time of its own. The first is the start, and the last is the end. */
+  readonly steps: readonly StoryStep[];
+  readonly speed: number;
+  /** Without a step, the caption is the outcome at that time. */
+  slideAt(us: number, step?: StoryStep): Promise<SvgFile>;
+}
+
+/** The story of an untouched figure begins with a press of its primary button. */
+export interface StoryRequest extends Pick<FigureMoment, "spec" | "isUntouched"> {
+  readonly title: string;
+}
+
+/** Interventions that follow each other more closely are told as one. */
+const CHAPTER_MIN_US = 500_000;
+
+export async function readStory(renderer: FrameRenderer, request: StoryRequest): Promise<Story> {
+  let { spec } = request;
+  if (request.isUntouched) {
+    const { nowUs } = await renderer.frameAt(spec.startUs);
+    if (await renderer.press()) ({ spec } = await renderer.frameAt(nowUs));
+  }
+  const first = await renderer.frameAt(spec.startUs);
+  const told: StoryStep[] = [];
+  let last = first;
+  for (const endUs of chapterEnds(spec)) {
+    const sinceUs = last === first ? first.nowUs : last.nowUs + 1;
+    last = await renderer.frameAt(endUs);
+    told.push(...last.steps.filter(({ atUs }) => atUs >= sinceUs));
+  }
+  const steps = withEnds({ atUs: first.nowUs, caption: first.outcome.text }, told, {
+    atUs: last.nowUs,
+    caption: last.outcome.text,
+  });
+  const source = `${request.title} · seed ${spec.seed} · MABEAM Live`;
+  return {
+    steps,
+    speed: spec.speed,
+    async slideAt(us, step) {
+      const { picture, outcome, nowUs } = await renderer.frameAt(us);
+      const count = step === undefined ? "" : `Step ${steps.indexOf(step) + 1} of ${steps.length} · `;
+      const texts = { caption: step?.caption ?? outcome.text, source, position: count + formatTime(nowUs) };
+      return slideFile(readDrawing(picture), texts, measureText);
+    },
+  };
+}
+
+/** A picture may tell only of the newest intervention, so its steps are read before each further one, and at the end. */
+function chapterEnds({ inputs, startUs, endUs }: FigureSpec): readonly number[] {
+  const times = inputs.map(({ atUs }) => atUs).filter((atUs) => atUs > startUs && atUs <= endUs);
+  const later = times.filter((atUs, index) => atUs - (times[index - 1] ?? atUs) >= CHAPTER_MIN_US);
+  return [...later.map((atUs) => atUs - 1), endUs];
+}
+
+/** Steps of one instant have one picture, so they share a caption. An end gets a step if it has none. */
+export function withEnds(
+  start: StoryStep,
+  steps: readonly StoryStep[],
+  end: StoryStep,
+): readonly StoryStep[] {
+  const within = steps.filter(({ atUs }) => atUs >= start.atUs && atUs <= end.atUs);
+  const times = new Set([start, ...within, end].map(({ atUs }) => atUs).sort((a, b) => a - b));
+  return [...times].map((atUs) => {
+    const captions = within.filter((step) => step.atUs === atUs).map(({ caption }) => caption);
+    if (captions.length === 0) return atUs === end.atUs ? end : start;
+    const ended = captions.map((text) => (captions.length > 1 && !/[.!?]$/.test(text) ? `${text}.` : text));
+    return { atUs, caption: [...new Set(ended)].join(" ") };
+  });
+}
