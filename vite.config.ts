@@ -8,6 +8,7 @@ import * as outlines from "./src/catalog/outlines.ts";
 import { DEFAULT_SCENARIO } from "./src/catalog/provided.ts";
 import { firstPageOf } from "./src/web/pages/index.ts";
 import { assembled } from "./tools/assembly-plugin.mjs";
+import { chapters } from "./tools/chapters.mjs";
 import { chunkFileName, pageChunks, workerChunks } from "./tools/chunks.mjs";
 import { parserWithoutFiles, sandboxScripts, typeService, typescriptLicence } from "./tools/code-plugins.mjs";
 import { firstScreen } from "./tools/first-screen/plugin.mjs";
@@ -35,6 +36,7 @@ export default defineConfig(({ isSsrBuild, mode }) => ({
     react(),
     assembled(),
     evaluated("src/catalog/outlines.ts", outlines),
+    chapters(),
     sandboxScripts({ optimization, checks }),
     typeService(),
     typescriptLicence(),

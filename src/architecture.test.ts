@@ -18,7 +18,7 @@ const toOtp = ["base", "numeric", "kernel", "otp"];
 const engine = [...toOtp, "world"];
 const platform = [...engine, "foundation", "mabeam", "tables", "security", "cluster", "drawing"];
 const analysis = [...platform, "analysis", "promql"];
-const models = [...analysis, "teaching model"];
+const models = [...analysis, "teaching model", "course model"];
 const belowCli = [
   ...models,
   "catalog",
@@ -80,6 +80,8 @@ const architecture: Architecture = {
     },
     analysis: layer("analysis/", platform),
     "teaching model": layer("teaching/(labs|lessons)/model/", analysis),
+    "course model": { ...layer("teaching/course/model/", [...analysis, "teaching model"]), npm: ["marked"] },
+    chapter: layer("teaching/course/chapters/", []),
     "feature ui": layer(
       `${topic}/ui/`,
       [...models, "feature", "feature view", "host", "web", "elixir files"],
@@ -100,7 +102,7 @@ const architecture: Architecture = {
     "command catalog": layer("catalog/generated/commands\\.ts", ["feature commands", "node host"], []),
     catalog: layer(
       "catalog/",
-      [...models, "feature", "feature view", "feature ui", "lab", "host", "web"],
+      [...models, "feature", "feature view", "feature ui", "lab", "chapter", "host", "web"],
       [],
     ),
     "node host": layer("host/node/", [...analysis, "host"], ["node:*"]),

@@ -20,7 +20,7 @@ const sources = [
   ...["index.html", "src", "public", "vite.config.ts", "package.json", "package-lock.json"],
   ...["tools/assembly-plugin.mjs", "tools/chunks.mjs", "tools/page-plugins.mjs", "tools/service-worker.js"],
   ...["examples", "tools/code-plugins.mjs", "tools/declarations.mjs", "tools/python-plugin.mjs"],
-  ...["tools/join-plugin.mjs", "tools/topic-folders.mjs", "tools/first-screen"],
+  ...["tools/chapters.mjs", "tools/join-plugin.mjs", "tools/topic-folders.mjs", "tools/first-screen"],
   ...["tools/manual", "docs", "README.md", "CHANGELOG.md", "CONTRIBUTING.md"],
 ];
 

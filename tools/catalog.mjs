@@ -30,6 +30,8 @@ export async function generateCatalog() {
   });
   return {
     ...Object.fromEntries(lists),
+    // It imports TypeScript, which Node can load only by now.
+    "chapters.ts": (await import("./chapters.mjs")).renderChapters(),
     "folders.ts": await renderFolders(features),
     "labs.ts": await renderLabs(features),
   };

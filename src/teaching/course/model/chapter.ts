@@ -1,0 +1,154 @@
+/** A chapter of the course as plain data. docs/writing-chapters.md describes the file that it is read from. */
+
+import type { Parameters } from "../../../engine/world/scenario.ts";
+import type { Check } from "./check.ts";
+
+/** Takes a mistake in a chapter's file. */
+export type Report = (line: number, cause: string) => void;
+
+/** Words of the prose that a figure's run must bear out. */
+export interface Claim {
+  readonly line: number;
+  readonly figure: string;
+  readonly words: string;
+  readonly check: Check;
+}
+
+export type Inline =
+  | { readonly kind: "text" | "code"; readonly text: string; readonly line: number }
+  | { readonly kind: "strong" | "emphasis"; readonly parts: readonly Inline[] }
+  | { readonly kind: "link"; readonly href: string; readonly parts: readonly Inline[] }
+  | { readonly kind: "claim"; readonly claim: Claim; readonly parts: readonly Inline[] }
+  /** Without parts it reads "figure 2.1". */
+  | {
+      readonly kind: "reference";
+      readonly figure: string;
+      readonly line: number;
+      readonly parts: readonly Inline[];
+    };
+
+export type Prose =
+  | { readonly kind: "paragraph" | "heading"; readonly parts: readonly Inline[] }
+  | { readonly kind: "listing"; readonly text: string }
+  | { readonly kind: "quote"; readonly blocks: readonly Prose[] }
+  | { readonly kind: "list"; readonly isOrdered: boolean; readonly items: readonly (readonly Prose[])[] }
+  /** The first row is the header. */
+  | { readonly kind: "table"; readonly rows: readonly (readonly (readonly Inline[])[])[] };
+
+interface Directive {
+  readonly id: string;
+  readonly line: number;
+}
+
+export interface FigureBlock extends Directive {
+  readonly kind: "figure";
+  readonly title: string;
+  readonly scenario: string;
+  readonly seed: number;
+  readonly page: string | undefined;
+  /** They are added to the scenario's preset. */
+  readonly parameters: Parameters;
+  readonly defects: readonly string[];
+  readonly plan: readonly { readonly line: number; readonly text: string }[];
+  readonly fromUs: number;
+  readonly untilUs: number;
+  readonly speed: number;
+  readonly button: string | undefined;
+}
+
+export type Question =
+  | { readonly kind: "lesson"; readonly lesson: string; readonly gate: string }
+  | {
+      readonly kind: "choice";
+      readonly text: string;
+      readonly options: readonly string[];
+      readonly right: number;
+    }
+  | {
+      readonly kind: "number";
+      readonly text: string;
+      readonly min: number;
+      readonly max: number;
+      readonly step: number;
+      readonly unit: string;
+      readonly answer: number;
+      readonly tolerance: number;
+    };
+
+export interface PredictionBlock extends Directive {
+  readonly kind: "predict";
+  readonly question: Question;
+  /** It is shown once the reader has answered, and is no block of the section. */
+  readonly figure: FigureBlock | undefined;
+  /** Proves the answer to a question of the chapter's own. */
+  readonly proof: Claim | undefined;
+  readonly because: readonly Inline[];
+}
+
+export interface Program {
+  readonly line: number;
+  /** Empty where the code is that of `lesson`. */
+  readonly code: string;
+  readonly lesson?: string;
+  readonly output: string;
+}
+
+export interface ExerciseBlock extends Directive {
+  readonly kind: "exercise";
+  readonly title: string;
+  readonly task: readonly Inline[];
+  readonly answer: readonly Inline[];
+  readonly coding: { readonly starter: string; readonly solution: Program } | undefined;
+}
+
+export interface CardBlock extends Directive {
+  readonly kind: "lesson" | "lab";
+  readonly text: readonly Inline[];
+  readonly minutes: number | undefined;
+}
+
+export type Block =
+  | Prose
+  | FigureBlock
+  | PredictionBlock
+  | ExerciseBlock
+  | CardBlock
+  | ({ readonly kind: "elixir" } & Program);
+
+export interface Section {
+  readonly id: string;
+  readonly title: string;
+  readonly blocks: readonly Block[];
+}
+
+export interface Chapter {
+  readonly file: string;
+  readonly id: string;
+  readonly number: number;
+  readonly title: string;
+  readonly summary: string;
+  readonly minutes: number;
+  /** Words of the glossary that this chapter uses only in their everyday sense. */
+  readonly everyday: readonly string[];
+  /** What comes before the first section. */
+  readonly lead: readonly Block[];
+  readonly sections: readonly Section[];
+}
+
+/** What the outline and the progress record need to know of a section. */
+export interface SectionEntry {
+  readonly id: string;
+  readonly title: string;
+  readonly predictions: readonly string[];
+  readonly exercises: readonly string[];
+  readonly labs: readonly string[];
+}
+
+/** What the catalog knows of a chapter without loading it. */
+export interface ChapterEntry
+  extends Pick<Chapter, "file" | "id" | "number" | "title" | "summary" | "minutes"> {
+  readonly lessons: readonly string[];
+  readonly labs: readonly string[];
+  readonly sections: readonly SectionEntry[];
+  readonly text: () => Promise<string>;
+}

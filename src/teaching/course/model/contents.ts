@@ -1,0 +1,93 @@
+/** What a chapter contains, in reading order. */
+
+import type {
+  Block,
+  Chapter,
+  ChapterEntry,
+  Claim,
+  FigureBlock,
+  Inline,
+  Program,
+  SectionEntry,
+} from "./chapter.ts";
+
+export function blocksOf({ lead, sections }: Chapter): readonly Block[] {
+  return [...lead, ...sections.flatMap(({ blocks }) => blocks)];
+}
+
+export function idsOf(blocks: readonly Block[], kind: Block["kind"]): readonly string[] {
+  return blocks.flatMap((block) => (block.kind === kind && "id" in block ? block.id : []));
+}
+
+export function figuresOf(chapter: Chapter): readonly FigureBlock[] {
+  return blocksOf(chapter).flatMap((block) =>
+    block.kind === "figure" ? block : block.kind === "predict" ? (block.figure ?? []) : [],
+  );
+}
+
+/** "2.1" for the first figure of chapter 2. */
+export function figureNumber(chapter: Chapter, id: string): string {
+  return `${chapter.number}.${figuresOf(chapter).findIndex((figure) => figure.id === id) + 1}`;
+}
+
+export function programsOf(chapter: Chapter): readonly Program[] {
+  return blocksOf(chapter).flatMap((block) =>
+    block.kind === "elixir" ? block : block.kind === "exercise" ? (block.coding?.solution ?? []) : [],
+  );
+}
+
+/** The sentences of a block, one list of parts for each paragraph, cell or question. Titles and code are left out. */
+export function passagesOf(block: Block): readonly (readonly Inline[])[] {
+  switch (block.kind) {
+    case "paragraph":
+      return [block.parts];
+    case "quote":
+      return block.blocks.flatMap(passagesOf);
+    case "list":
+      return block.items.flat().flatMap(passagesOf);
+    case "table":
+      return block.rows.flat();
+    case "predict": {
+      const { question, line, because } = block;
+      const options = question.kind === "choice" ? question.options : [];
+      const asked = question.kind === "lesson" ? [] : [question.text, ...options];
+      return [...asked.map((text): readonly Inline[] => [{ kind: "text", text, line }]), because];
+    }
+    case "exercise":
+      return [block.task, block.answer];
+    case "lesson":
+    case "lab":
+      return [block.text];
+    default:
+      return [];
+  }
+}
+
+/** Every part of the chapter's sentences, those inside others too. */
+export function partsOf(chapter: Chapter): readonly Inline[] {
+  const withInner = (part: Inline): readonly Inline[] => [
+    part,
+    ...("parts" in part ? part.parts.flatMap(withInner) : []),
+  ];
+  return blocksOf(chapter).flatMap(passagesOf).flat().flatMap(withInner);
+}
+
+export function claimsOf(chapter: Chapter): readonly Claim[] {
+  const inProse = partsOf(chapter).flatMap((part) => (part.kind === "claim" ? part.claim : []));
+  const proofs = blocksOf(chapter).flatMap((block) => (block.kind === "predict" ? (block.proof ?? []) : []));
+  return [...inProse, ...proofs];
+}
+
+export function entryOf(chapter: Chapter): Omit<ChapterEntry, "text"> {
+  const { file, id, number, title, summary, minutes } = chapter;
+  const sections = chapter.sections.map(
+    ({ blocks, ...section }): SectionEntry => ({
+      ...section,
+      predictions: idsOf(blocks, "predict"),
+      exercises: idsOf(blocks, "exercise"),
+      labs: idsOf(blocks, "lab"),
+    }),
+  );
+  const [lessons, labs] = [idsOf(blocksOf(chapter), "lesson"), idsOf(blocksOf(chapter), "lab")];
+  return { file, id, number, title, summary, minutes, lessons, labs, sections };
+}

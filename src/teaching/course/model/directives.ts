@@ -1,0 +1,216 @@
+/** Reads the fenced blocks of a chapter that are more than code: figures, predictions, Elixir, lessons, labs and exercises. */
+
+import { nearestName } from "../../../engine/base/index.ts";
+import type { Parameters } from "../../../engine/world/scenario.ts";
+import type { Block, CardBlock, Claim, FigureBlock, Program, Question, Report } from "./chapter.ts";
+import { readCheck } from "./check.ts";
+import { type Field, type Fields, readFields } from "./fields.ts";
+import { readInline, wordsOf } from "./prose.ts";
+
+export interface Fence {
+  /** The words after the backticks. */
+  readonly words: readonly string[];
+  readonly body: string;
+  readonly line: number;
+}
+
+export interface Reader {
+  readonly report: Report;
+  /** Takes the block that comes next, if it is a fence that begins with these words. */
+  readonly take: (...words: readonly string[]) => Fence | undefined;
+}
+
+const SEED_MAX = 4_294_967_295;
+/** As many as a live class takes. */
+const OPTIONS_MAX = 10;
+
+function idOf({ words: [kind, id = "", ...more], line }: Fence, report: Report): string {
+  if (!/^[a-z0-9][\w-]*$/i.test(id) || more.length > 0)
+    report(line, `“${kind}” must be followed by one id of letters, digits and hyphens`);
+  return id;
+}
+
+function parametersOf(settings: readonly Field[], report: Report): Parameters {
+  const entries = settings.flatMap(({ text, line }) => {
+    const [, name, value] = /^([\w.]+) *= *(\S.*)$/.exec(text) ?? [];
+    if (name === undefined || value === undefined) {
+      report(line, `“${text}” is not a setting: write name = value`);
+      return [];
+    }
+    if (value === "true" || value === "false") return [[name, value === "true"]];
+    return [[name, Number.isFinite(Number(value)) ? Number(value) : value]];
+  });
+  return Object.fromEntries(entries);
+}
+
+function readFigure(fence: Fence, { report }: Reader): FigureBlock {
+  const keys = {
+    required: ["title", "scenario", "until"],
+    optional: ["seed", "from", "speed", "page", "button"],
+    repeated: ["set", "bug", "plan"],
+  };
+  const fields = readFields(fence.body, fence.line, keys, report);
+  const [fromUs = 0, untilUs] = [fields.timeUs("from"), fields.timeUs("until")];
+  if (untilUs !== undefined && untilUs <= fromUs)
+    report(fields.one("until")?.line ?? fence.line, "“until” must be later than “from”");
+  return {
+    kind: "figure",
+    id: idOf(fence, report),
+    line: fence.line,
+    title: wordsOf(fields.prose("title")),
+    scenario: fields.text("scenario") ?? "",
+    seed: fields.number("seed", 0, SEED_MAX, true) ?? 1,
+    page: fields.text("page"),
+    parameters: parametersOf(fields.all("set"), report),
+    defects: fields.all("bug").map(({ text }) => text),
+    plan: fields.all("plan").map(({ text, line }) => ({ text: text.replaceAll("\n", " "), line })),
+    fromUs,
+    untilUs: untilUs ?? 0,
+    speed: fields.number("speed", 0.01, 100) ?? 1,
+    button: fields.text("button"),
+  };
+}
+
+function choiceOf(fields: Fields, line: number, report: Report): Question {
+  const given = fields.all("option", "right");
+  if (given.length < 2 || given.length > OPTIONS_MAX)
+    report(line, `a question needs 2 to ${OPTIONS_MAX} lines of “option:” and “right:”, or an “answer:”`);
+  else if (fields.one("right") === undefined) report(line, "“right:” is missing");
+  return {
+    kind: "choice",
+    text: wordsOf(fields.prose("question")),
+    options: given.map(({ text, line: at }) => wordsOf(readInline(text, at, report))),
+    right: given.findIndex(({ key }) => key === "right"),
+  };
+}
+
+function numberOf(fields: Fields, line: number, report: Report): Question {
+  const given = fields.text("answer") ?? "";
+  const [, digits, decimals = "", unit = ""] = /^(-?\d[\d,]*(?:\.(\d+))?) *(.*)$/.exec(given) ?? [];
+  const ends = /^(-?[\d,.]+) to (-?[\d,.]+)$/.exec(fields.text("range") ?? "") ?? [];
+  const [answer = 0, min = 0, max = 0] = [digits, ends[1], ends[2]].map((text) =>
+    Number(text?.replaceAll(",", "")),
+  );
+  if (!(min <= answer && answer <= max && min < max))
+    report(
+      fields.one("answer")?.line ?? line,
+      "write an answer such as “520 ms”, and a range around it such as “0 to 1000”",
+    );
+  const tolerance = fields.number("tolerance", 0, max > min ? max - min : Number.POSITIVE_INFINITY) ?? 0;
+  const step = Number(`1e-${decimals.length}`);
+  return { kind: "number", text: wordsOf(fields.prose("question")), min, max, step, unit, answer, tolerance };
+}
+
+function proofOf(fields: Fields, report: Report): Claim | undefined {
+  const given = fields.one("check");
+  const words = fields.text("answer") ?? fields.text("right");
+  if (given === undefined || words === undefined) return undefined;
+  const check = readCheck(given.text, words);
+  if (check.ok) return { line: given.line, figure: fields.text("figure") ?? "", words, check: check.value };
+  report(given.line, check.error);
+  return undefined;
+}
+
+const QUESTION_KEYS = {
+  lesson: { required: ["lesson", "gate"], optional: ["figure", "because"] },
+  answer: {
+    required: ["question", "answer", "range", "figure", "check"],
+    optional: ["tolerance", "because"],
+  },
+  choice: { required: ["question", "figure", "check"], optional: ["right", "because"], repeated: ["option"] },
+} as const;
+
+function readPrediction(fence: Fence, reader: Reader): Block {
+  const { body, line } = fence;
+  const { report, take } = reader;
+  const form = (/^(lesson|answer):/m.exec(body)?.[1] ?? "choice") as keyof typeof QUESTION_KEYS;
+  const fields = readFields(body, line, QUESTION_KEYS[form], report);
+  const question: Question =
+    form === "lesson"
+      ? { kind: "lesson", lesson: fields.text("lesson") ?? "", gate: fields.text("gate") ?? "" }
+      : (form === "answer" ? numberOf : choiceOf)(fields, line, report);
+  const named = fields.one("figure");
+  const figure = named && take("figure", named.text);
+  if (named !== undefined && figure === undefined)
+    report(named.line, `the block “figure ${named.text}” must come right after this prediction`);
+  return {
+    kind: "predict",
+    id: idOf(fence, report),
+    line,
+    question,
+    figure: figure && readFigure(figure, reader),
+    proof: proofOf(fields, report),
+    because: fields.prose("because"),
+  };
+}
+
+function programOf({ body, line }: Fence, { report, take }: Reader): Program {
+  const output = take("output");
+  if (output === undefined)
+    report(line, "an “output” block with what this code prints must come right after it");
+  return { line, code: body, output: output?.body ?? "" };
+}
+
+function readElixir(fence: Fence, reader: Reader): Block {
+  const { words, body, line } = fence;
+  const [, mode, lesson] = words;
+  if (mode !== "run")
+    reader.report(line, "write “elixir run”; a starter and a solution come right after an exercise");
+  else if ((lesson === undefined) === (body.trim() === ""))
+    reader.report(line, "“elixir run” needs either code or the id of a lesson");
+  return { kind: "elixir", ...programOf(fence, reader), ...(lesson !== undefined && { lesson }) };
+}
+
+function readExercise(fence: Fence, reader: Reader): Block {
+  const { report, take } = reader;
+  const { body, line } = fence;
+  const fields = readFields(body, line, { required: ["title", "task"], optional: ["answer"] }, report);
+  const starter = take("elixir", "starter");
+  const solution = take("elixir", "solution");
+  const program = solution && programOf(solution, reader);
+  const coding = starter && program && { starter: starter.body, solution: program };
+  if (coding === undefined && (starter ?? solution ?? !fields.one("answer")))
+    report(
+      line,
+      "an exercise needs an “answer:”, or the blocks “elixir starter”, “elixir solution” and “output”",
+    );
+  const [title, task, answer] = [
+    wordsOf(fields.prose("title")),
+    fields.prose("task"),
+    fields.prose("answer"),
+  ];
+  return { kind: "exercise", id: idOf(fence, report), line, title, task, answer, coding };
+}
+
+function readCard(fence: Fence, { report }: Reader): CardBlock {
+  const kind = fence.words[0] === "lab" ? "lab" : "lesson";
+  const optional = kind === "lab" ? ["text", "minutes"] : ["text"];
+  const fields = readFields(fence.body, fence.line, { required: [], optional }, report);
+  const minutes = fields.number("minutes", 1, 1_000, true);
+  return { kind, id: idOf(fence, report), line: fence.line, text: fields.prose("text"), minutes };
+}
+
+const DIRECTIVES: ReadonlyMap<string, (fence: Fence, reader: Reader) => Block> = new Map([
+  ["figure", readFigure],
+  ["predict", readPrediction],
+  ["elixir", readElixir],
+  ["exercise", readExercise],
+  ["lesson", readCard],
+  ["lab", readCard],
+]);
+
+/** A fence with the name of a language, or with none, is a listing. */
+export function readFence(fence: Fence, reader: Reader): Block {
+  const { words, body, line } = fence;
+  const [name = ""] = words;
+  const read = name === "elixir" && words.length === 1 ? undefined : DIRECTIVES.get(name);
+  if (read !== undefined) return read(fence, reader);
+  if (name === "output")
+    reader.report(line, "“output” must come right after “elixir run” or “elixir solution”");
+  else if (words.length > 1)
+    reader.report(
+      line,
+      `there is no directive “${name}”; did you mean “${nearestName(name, DIRECTIVES.keys())}”?`,
+    );
+  return { kind: "listing", text: body };
+}

@@ -1,0 +1,135 @@
+/** Reads a chapter's Markdown file. Every mistake is reported, each as `FILE:LINE: cause`. */
+
+import { err, nearestName, normaliseText, ok, type Result } from "../../../engine/base/index.ts";
+import type { Block, Chapter, Report, Section } from "./chapter.ts";
+import { blocksOf, claimsOf, figuresOf, partsOf } from "./contents.ts";
+import { type Fence, readFence } from "./directives.ts";
+import { readFields } from "./fields.ts";
+import { blockTokensOf, type Located, proseOf, readInline, wordsOf } from "./prose.ts";
+
+/** About ten times the longest chapter. */
+const LENGTH_MAX = 200_000;
+const HEADER = /^\s*---[ \t]*\n(.*?)\n---[ \t]*(?:\n|$)/s;
+const HEADER_KEYS = { required: ["title", "summary", "minutes"], optional: ["everyday"] };
+
+/** Collects mistakes, and lists them in the order of their lines. */
+export function createReport(file: string): { readonly report: Report; readonly list: () => string[] } {
+  const found: (readonly [line: number, cause: string])[] = [];
+  return {
+    report: (line, cause) => void found.push([line, cause]),
+    list: () => [
+      ...new Set(found.sort(([a], [b]) => a - b).map(([line, cause]) => `${file}:${line}: ${cause}`)),
+    ],
+  };
+}
+
+/** `file` is the path, whose last part gives the chapter's number and id. */
+export function readChapter(file: string, given: string): Result<Chapter> {
+  const [, number, id] = /(?:^|\/)(\d+)-([a-z0-9-]+)\.md$/.exec(file) ?? [];
+  if (id === undefined)
+    return err(
+      `${file}:1: name the file NUMBER-ID.md, with lower-case letters, digits and hyphens in the id`,
+    );
+  if (given.length > LENGTH_MAX) return err(`${file}:1: a chapter has at most ${LENGTH_MAX} characters`);
+  const text = normaliseText(given).replace(/[ \t]+$/gm, "");
+  const [header, body] = HEADER.exec(text) ?? [];
+  if (header === undefined || body === undefined)
+    return err(
+      `${file}:1: a chapter begins with “title:”, “summary:” and “minutes:” between two lines of ---`,
+    );
+  const { report, list } = createReport(file);
+  const lineAt = (index: number): number => text.slice(0, index).split("\n").length;
+  const fields = readFields(body, lineAt(header.indexOf("---")), HEADER_KEYS, report);
+  const chapter: Chapter = {
+    file,
+    id,
+    number: Number(number),
+    title: unquoted(fields.text("title")),
+    summary: unquoted(fields.text("summary")),
+    minutes: fields.number("minutes", 1, 1_000, true) ?? 0,
+    everyday: (fields.text("everyday") ?? "").split(",").flatMap((word) => word.trim().toLowerCase() || []),
+    ...readSections(blockTokensOf(text.slice(header.length), lineAt(header.length)), report),
+  };
+  checkIds(chapter, report);
+  const mistakes = list();
+  return mistakes.length === 0 ? ok(chapter) : err(mistakes.join("\n"));
+}
+
+/** Editors that take the header for YAML put quotes around a value. */
+function unquoted(text = ""): string {
+  return /^"([^"]*)"$/.exec(text)?.[1] ?? text;
+}
+
+function fenceOf(located: Located | undefined): Fence | undefined {
+  if (located?.token.type !== "code") return undefined;
+  const { lang = "", text } = located.token;
+  return { words: lang.split(/\s+/).filter(Boolean), body: text, line: located.line };
+}
+
+function sectionId(title: string): string {
+  const words = title.toLowerCase().match(/[\p{L}\p{N}]+/gu);
+  return words?.join("-") ?? "section";
+}
+
+function readSections(tokens: readonly Located[], report: Report): Pick<Chapter, "lead" | "sections"> {
+  const coming = tokens.filter(({ token }) => token.type !== "space").reverse();
+  const take = (...words: readonly string[]): Fence | undefined => {
+    const fence = fenceOf(coming.at(-1));
+    return words.every((word, i) => fence?.words[i] === word) ? fenceOf(coming.pop()) : undefined;
+  };
+  const lead: Block[] = [];
+  const sections: Section[] = [];
+  let blocks = lead;
+  for (let next = coming.pop(); next !== undefined; next = coming.pop()) {
+    const { token, line } = next;
+    const fence = fenceOf(next);
+    if (token.type === "heading" && token.depth <= 2) {
+      const title = wordsOf(readInline(token.text, line, report));
+      const id = sectionId(title);
+      if (token.depth === 1) report(line, "the title comes from the header; begin a section with ##");
+      else if (sections.some((other) => other.id === id))
+        report(line, `there is already a section “${title}”`);
+      blocks = [];
+      sections.push({ id, title, blocks });
+      continue;
+    }
+    if (fence !== undefined && isUnclosed(token.raw)) report(line, "this block has no closing ```");
+    const block = fence === undefined ? proseOf(next, report) : readFence(fence, { report, take });
+    if (block === undefined) continue;
+    if (blocks === lead && ["predict", "exercise", "lab"].includes(block.kind))
+      report(line, `“${block.kind}” belongs in a section, after a ## heading`);
+    blocks.push(block);
+  }
+  if (sections.length === 0) report(tokens[0]?.line ?? 1, "a chapter needs a section, which begins with ##");
+  return { lead, sections };
+}
+
+/** Such a block runs to the end of the file, or swallows the start of the next one. */
+function isUnclosed(raw: string): boolean {
+  const [first = "", ...rows] = raw.trim().split("\n");
+  const fence = /^(`{3,}|~{3,})/.exec(first)?.[0];
+  if (fence === undefined) return false;
+  return rows.length === 0 || rows.findIndex((row) => row.trim().startsWith(fence)) !== rows.length - 1;
+}
+
+function checkIds(chapter: Chapter, report: Report): void {
+  const figures = figuresOf(chapter);
+  const seen = new Set<string>();
+  for (const block of [...figures, ...blocksOf(chapter).filter(({ kind }) => kind !== "figure")]) {
+    if (!("id" in block)) continue;
+    const name = `${block.kind} ${block.id}`;
+    if (seen.has(name)) report(block.line, `there is already a “${name}”`);
+    seen.add(name);
+  }
+  const ids = figures.map(({ id }) => id);
+  const references = partsOf(chapter).filter((part) => part.kind === "reference");
+  for (const { figure, line } of [...claimsOf(chapter), ...references]) {
+    const hint = ids.length === 0 ? "" : `; did you mean “${nearestName(figure, ids)}”?`;
+    if (!ids.includes(figure)) report(line, `there is no figure “${figure}”${hint}`);
+  }
+  for (const { figure: id, check, line } of claimsOf(chapter)) {
+    const figure = figures.find((one) => one.id === id);
+    if (figure && check.atUs !== undefined && (check.atUs < figure.fromUs || check.atUs > figure.untilUs))
+      report(line, `the time of this check is not between “from” and “until” of the figure “${id}”`);
+  }
+}
