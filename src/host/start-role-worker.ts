@@ -13,9 +13,11 @@ export function startRoleWorker(
   parameters: Parameters = {},
 ): WorkerLike {
   if (codeIn(parameters) !== undefined) return new Sandbox(role, parameters);
-  return serveAttachments(
-    new Worker(new URL("./sim.worker.ts", import.meta.url), { type: "module", name: role }),
-  );
+  return serveAttachments(startPlainWorker(role));
+}
+
+export function startPlainWorker(role: SandboxRole | "program"): Worker {
+  return new Worker(new URL("./sim.worker.ts", import.meta.url), { type: "module", name: role });
 }
 
 export interface Listeners<M> {

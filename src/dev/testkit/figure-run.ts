@@ -1,5 +1,6 @@
 /** A figure without a browser or a worker: its outcome, action and steps at any time, on the same driver and views as in the page. */
 
+import type { Run } from "../../analysis/run/run.ts";
 import { ensure } from "../../engine/base/index.ts";
 import { overridesAfter } from "../../engine/world/edition.ts";
 import type { RunAssigns } from "../../host/assigns/views.ts";
@@ -21,6 +22,7 @@ export interface FigureReading extends Required<TopicParts> {
 
 export interface HeadlessFigure {
   readonly spec: FigureSpec;
+  simulation(): Run;
   read(): FigureReading;
   seek(us: number): FigureReading;
   /** Presses the primary button now, and goes on for `forUs`: by default to where the figure would stop. */
@@ -92,5 +94,5 @@ export async function openFigure(options: FigureOptions): Promise<HeadlessFigure
     restart = undefined;
     return seek(driver.run.world.nowUs + forUs);
   };
-  return { spec, read, seek, press };
+  return { spec, simulation: () => driver.run, read, seek, press };
 }

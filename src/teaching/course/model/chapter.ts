@@ -17,7 +17,7 @@ export interface Claim {
 export type Inline =
   | { readonly kind: "text" | "code"; readonly text: string; readonly line: number }
   | { readonly kind: "strong" | "emphasis"; readonly parts: readonly Inline[] }
-  | { readonly kind: "link"; readonly href: string; readonly parts: readonly Inline[] }
+  | { readonly kind: "link"; readonly href: string; readonly line: number; readonly parts: readonly Inline[] }
   | { readonly kind: "claim"; readonly claim: Claim; readonly parts: readonly Inline[] }
   /** Without parts it reads "figure 2.1". */
   | {
@@ -48,6 +48,8 @@ export interface FigureBlock extends Directive {
   readonly page: string | undefined;
   /** They are added to the scenario's preset. */
   readonly parameters: Parameters;
+  /** Of the page's view, which may choose among its pictures. */
+  readonly params: Parameters;
   readonly defects: readonly string[];
   readonly plan: readonly { readonly line: number; readonly text: string }[];
   readonly fromUs: number;

@@ -56,7 +56,7 @@ function plain(text: string): string {
     .replaceAll(" %", "%");
 }
 
-function valueOf(text: string): number {
+function toNumber(text: string): number {
   const word = NUMBER_WORDS.indexOf(text);
   return word >= 0 ? word : (OTHER_WORDS[text] ?? Number(text.replaceAll(",", "")));
 }
@@ -70,7 +70,7 @@ function numbersIn(words: string): readonly Stated[] {
 }
 
 function fits({ text, relation }: Stated, actual: number): boolean {
-  const stated = valueOf(text);
+  const stated = toNumber(text);
   if (relation === "at least") return actual >= stated;
   if (relation === "at most") return actual <= stated;
   if (relation === "more than") return actual > stated;
@@ -100,7 +100,7 @@ function whyUnbound({ kind, text }: Check, words: string): string | undefined {
   for (const [i, { text: number, unit }] of stated.entries()) {
     if (unit !== undefined && units[i] !== undefined && unit !== units[i])
       return `“${words}” gives ${number} in ${unit}, and the check reads it in ${units[i]}`;
-    const isRead = i < units.length || numbersIn(text).some((own) => valueOf(own.text) === valueOf(number));
+    const isRead = i < units.length || numbersIn(text).some((own) => toNumber(own.text) === toNumber(number));
     if (!isRead && /\d/.test(number))
       return `the check does not read ${number} in “${words}”: put # in its place`;
   }
@@ -136,7 +136,7 @@ function compare({ kind, text }: Check, stated: readonly Stated[], facts: Facts)
   const matches = found.flat();
   const seen = [...new Set(matches.map(([whole]) => `“${whole}”`))].slice(0, 5).join(", ");
   return [
-    matches.some(([, ...numbers]) => areStated(numbers.map(valueOf))),
+    matches.some(([, ...numbers]) => areStated(numbers.map(toNumber))),
     kind === "outcome" ? `it is “${facts.outcome}”` : `found ${seen || "nothing"}`,
   ];
 }

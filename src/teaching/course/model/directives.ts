@@ -47,7 +47,7 @@ function readFigure(fence: Fence, { report }: Reader): FigureBlock {
   const keys = {
     required: ["title", "scenario", "until"],
     optional: ["seed", "from", "speed", "page", "button"],
-    repeated: ["set", "bug", "plan"],
+    repeated: ["set", "show", "bug", "plan"],
   };
   const fields = readFields(fence.body, fence.line, keys, report);
   const [fromUs = 0, untilUs] = [fields.timeUs("from"), fields.timeUs("until")];
@@ -62,6 +62,7 @@ function readFigure(fence: Fence, { report }: Reader): FigureBlock {
     seed: fields.number("seed", 0, SEED_MAX, true) ?? 1,
     page: fields.text("page"),
     parameters: parametersOf(fields.all("set"), report),
+    params: parametersOf(fields.all("show"), report),
     defects: fields.all("bug").map(({ text }) => text),
     plan: fields.all("plan").map(({ text, line }) => ({ text: text.replaceAll("\n", " "), line })),
     fromUs,

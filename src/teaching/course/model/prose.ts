@@ -88,7 +88,7 @@ function linkOf(token: Tokens.Link, line: number, report: Report): Inline {
   const parts = inlineOf(token, line, report);
   const [, scheme, figure = ""] = /^(claim|figure):(.*)$/.exec(href) ?? [];
   if (scheme === "figure") return { kind: "reference", figure, line, parts };
-  if (ALLOWED_LINK.test(href)) return { kind: "link", href, parts };
+  if (ALLOWED_LINK.test(href)) return { kind: "link", href, line, parts };
   if (scheme === "claim") {
     const words = wordsOf(parts);
     const check = readCheck(title ?? "", words);

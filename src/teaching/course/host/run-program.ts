@@ -1,0 +1,37 @@
+/** Runs a chapter's Elixir as `mabeam elixir` runs a script. */
+
+import { CompileError, loadElixir, runScript } from "../../../elixir/index.ts";
+
+export interface ProgramResult {
+  /** Standard output and standard error, in the order in which they were written. */
+  readonly output: string;
+  readonly isOk: boolean;
+}
+
+const OUTPUT_BYTES_MAX = 20_000;
+
+function textOf(bytes: string): string {
+  return new TextDecoder().decode(Uint8Array.from(bytes, (byte) => byte.charCodeAt(0)));
+}
+
+/** A program that prints too much may never end, so `onOverflow` gets its result so far, and can end the thread. */
+export async function runProgram(
+  code: string,
+  onOverflow?: (result: ProgramResult) => void,
+): Promise<ProgramResult> {
+  let bytes = "";
+  const write = (_device: string, more: string): void => {
+    if (bytes.length > OUTPUT_BYTES_MAX) return;
+    bytes += more;
+    if (bytes.length <= OUTPUT_BYTES_MAX) return;
+    bytes = `${bytes.slice(0, OUTPUT_BYTES_MAX)}\nStopped: the program printed more than ${OUTPUT_BYTES_MAX / 1000} kB.`;
+    onOverflow?.({ output: textOf(bytes), isOk: false });
+  };
+  try {
+    const exitCode = runScript((await loadElixir()).compile({ file: "example.exs", text: code }), { write });
+    return { output: textOf(bytes), isOk: exitCode === 0 };
+  } catch (error) {
+    if (!(error instanceof CompileError)) throw error;
+    return { output: error.message, isOk: false };
+  }
+}

@@ -1,0 +1,42 @@
+/** Turns a chapter's figure into the options of a `Figure`. */
+
+import { SCENARIO_OUTLINES } from "../../../catalog/outlines.ts";
+import { err, nearestName, ok, type Result } from "../../../engine/base/index.ts";
+import type { InputRecord } from "../../../engine/world/input.ts";
+import { loadFaults } from "../../../host/load-faults.ts";
+import type { FigureOptions } from "../../../web/figures/spec.ts";
+import { PAGE_IDS } from "../../../web/pages/index.ts";
+import type { FigureBlock } from "../model/chapter.ts";
+
+export interface Mistake {
+  readonly line: number;
+  readonly cause: string;
+}
+
+export function unknownName(what: string, name: string, known: readonly string[]): string {
+  return `there is no ${what} “${name}”; did you mean “${nearestName(name, known)}”?`;
+}
+
+async function inputsOf({ plan }: FigureBlock): Promise<Result<readonly InputRecord[], Mistake>> {
+  const inputs: InputRecord[] = [];
+  for (const { line, text } of plan) {
+    const read = (await loadFaults()).read(text);
+    if (!read.ok) return err({ line, cause: read.error.replace(/^line 1[:,] */i, "") });
+    inputs.push(...read.value.map(({ atUs, action }) => ({ atUs, action })));
+  }
+  return ok(inputs.sort((a, b) => a.atUs - b.atUs));
+}
+
+/** It rejects if the reader of plans cannot be fetched. */
+export async function figureOptions(block: FigureBlock): Promise<Result<FigureOptions, Mistake>> {
+  const { line, scenario, seed, parameters, defects, params, fromUs, untilUs, speed } = block;
+  const scenarios = SCENARIO_OUTLINES.map(({ id }) => id);
+  if (!scenarios.includes(scenario)) return err({ line, cause: unknownName("scenario", scenario, scenarios) });
+  const page = PAGE_IDS.find((id) => id === block.page);
+  if (block.page !== undefined && page === undefined)
+    return err({ line, cause: unknownName("page", block.page, PAGE_IDS) });
+  const inputs = await inputsOf(block);
+  if (!inputs.ok) return inputs;
+  const range = { startUs: fromUs, endUs: untilUs, speed };
+  return ok({ scenario, seed, parameters, defects, inputs: inputs.value, page, params, ...range });
+}

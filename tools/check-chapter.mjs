@@ -1,0 +1,31 @@
+// `npm run chapter -- ID [--facts]`: checks one chapter of the course, and brings the catalog's list up to date.
+import { writeFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import { readChapters, renderChapters } from "./chapters.mjs";
+import { installed, root, run } from "./project.mjs";
+
+/**
+ * @param {readonly string[]} args
+ * @returns {Promise<number>} the exit code
+ */
+async function main(args) {
+  const { chapters, mistakes } = readChapters();
+  if (mistakes.length > 0) {
+    process.stderr.write(`${mistakes.join("\n")}\n`);
+    return 1;
+  }
+  const [name = "", ...others] = args.filter((arg) => arg !== "--facts");
+  const chapter = chapters.find(
+    ({ id, number, file }) => [id, String(number), basename(file)].includes(basename(name)),
+  );
+  if (chapter === undefined || others.length > 0) {
+    const ids = chapters.map(({ id }) => id).join(", ");
+    process.stderr.write(`usage: npm run chapter -- ID [--facts]\nID is one of: ${ids}\n`);
+    return 2;
+  }
+  writeFileSync(join(root, "src/catalog/generated/chapters.ts"), renderChapters());
+  const env = { CHAPTER: chapter.id, CHAPTER_FACTS: args.includes("--facts") ? "1" : "" };
+  return run(installed("vitest", ["run", "--maxWorkers=1", "src/teaching/course/course."]), { env });
+}
+
+process.exitCode = await main(process.argv.slice(2));
