@@ -1,0 +1,47 @@
+// Each kind of check, with words that the facts bear out and words that they do not.
+import { expect, test } from "vitest";
+import { type Facts, readCheck, whyFalse } from "./check.ts";
+
+const FACTS: Facts = {
+  outcome: "n2 leads after 523\u00a0ms, with 13 of 15 votes.",
+  shows: ["1,200 waiting", "error 2.46 %", "Three restarts"],
+  story: ["Restarted b.", "Restarted b.", "Gave up after 3.5 s."],
+  charts: { "queue/length": 40 },
+  invariants: ["one_leader", "durable"],
+  violated: ["durable"],
+};
+
+function holds(words: string, text: string): boolean {
+  const check = readCheck(text, words);
+  if (!check.ok) throw new Error(check.error);
+  return whyFalse(check.value, words, FACTS) === undefined;
+}
+
+test.each([
+  ["outcome: after # ms", ["523 ms", "about 500 ms", "at least 523", "less than 600"], ["524 ms", "23 ms", "about 400", "more than 523", "at most 500"]],
+  ["outcome: leads * # of # votes", ["13 of 15", "thirteen of fifteen"], ["3 of 15", "15 of 13", "13 of 1"]],
+  ["shows: # waiting", ["1,200", "1200"], ["200", "1"]],
+  ["shows: error #%", ["2.5%", "2.46 %", "2%"], ["2.4%", "46%"]],
+  ["shows: # restarts", ["3", "three"], ["two"]],
+  ["count: restarted b", ["twice", "2 restarts"], ["three restarts", "no restart"]],
+  ["count: restarted a", ["no restart"], ["once"]],
+  ["chart: queue/length", ["40 messages"], ["41 messages"]],
+])("%s", (text, right, wrong) => {
+  expect([...right, ...wrong].filter((words) => holds(words, text))).toEqual(right);
+});
+
+test.each([
+  ["story: gave up", true],
+  ["story: n2 leads", false],
+  ["not story: restarted a", true],
+  ["not story: restarted b", false],
+  ["outcome: 3 of 15", false],
+  ["outcome: 13 of 1", false],
+  ["story: after 3", false],
+  ["invariants: durable", true],
+  ["invariants: one_leader", false],
+  ["invariants: hold", false],
+  ["not invariants: one_leeder", false],
+])("%s is %s", (text, expected) => {
+  expect(holds("so it is", text)).toBe(expected);
+});

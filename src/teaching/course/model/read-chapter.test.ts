@@ -1,0 +1,133 @@
+// Reading a chapter: what it makes of a good file, and what it says about a bad one.
+import { describe, expect, test } from "vitest";
+import { GLOSSARY } from "../../../catalog/glossary.ts";
+import { chapterOf, reviewChapter } from "../testkit/chapters.ts";
+import { claimsOf, entryOf, figureNumber, partsOf } from "./contents.ts";
+import { wordsOf } from "./prose.ts";
+import { readChapter } from "./read-chapter.ts";
+import { sectionTextsOf } from "./search-text.ts";
+import { earlyUses } from "./terms.ts";
+
+const fence = (info: string, ...lines: string[]) => [`\`\`\`${info}`, ...lines, "```"].join("\n");
+const HEAD = "---\ntitle: Grüße\nsummary: A test.\nminutes: 10\n---\n\n## First steps\n\n";
+const figure = (id: string, ...more: string[]) =>
+  fence(`figure ${id}`, "title: A figure", "scenario: rate-limiting", "until: 2 s", ...more);
+const QUESTION = ["question: Who wins?", "option: n1", "right: n2", "figure: b", "check: story: n2 won"];
+const GOOD = [
+  `${HEAD}It takes [about\n12 ms](claim:a "at 1.5 s, shows: after # ms"), as [](figure:b) shows.`,
+  figure("a", "set: limit = 3", "set: mode = fast", "plan: at 1 s: crash n1"),
+  fence("predict who", ...QUESTION, "because: It is", "  faster."),
+  figure("b"),
+  "## Zum Üben",
+  fence("exercise x", "title: Print", "task: Print 1."),
+  fence("elixir starter", "nil"),
+  fence("elixir solution", "IO.puts(1)"),
+  fence("output", "1"),
+  fence("lab raft-store"),
+].join("\n\n");
+
+describe("a good file", () => {
+  const chapter = chapterOf(GOOD, "chapters/12-extra.md");
+
+  test("gives the outline, the figures' numbers and the claims with their lines", () => {
+    expect(entryOf(chapter)).toMatchObject({
+      ...{ id: "extra", number: 12, title: "Grüße", labs: ["raft-store"] },
+      sections: [
+        { id: "first-steps", predictions: ["who"] },
+        { id: "zum-uben", exercises: ["x"] },
+      ],
+    });
+    expect(figureNumber(chapter, "b")).toBe("12.2");
+    expect(chapter.sections[0]?.blocks[1]).toMatchObject({ parameters: { limit: 3, mode: "fast" }, untilUs: 2e6 });
+    expect(claimsOf(chapter)).toMatchObject([
+      { line: 9, figure: "a", check: { kind: "shows", atUs: 1_500_000 } },
+      { line: 26, figure: "b", words: "n2" },
+    ]);
+  });
+
+  test.each([
+    ["a byte order mark and CRLF", `\uFEFF${GOOD.replaceAll("\n", "\r\n")}`],
+    ["CR", GOOD.replaceAll("\n", "\r")],
+    ["spaces at the ends of lines", GOOD.replaceAll("\n", "  \n")],
+    ["blank lines at its end", `${GOOD}\n\n\n`],
+    ["a quoted title", GOOD.replace("title: Grüße", 'title: "Grüße"')],
+  ])("reads the same with %s", (_how, text) => {
+    expect(chapterOf(text, "chapters/12-extra.md")).toEqual(chapter);
+  });
+
+  test("gives the search its questions, but not their answers", () => {
+    const [first] = sectionTextsOf(chapter, GOOD);
+    expect(first?.text).toMatch(/^It takes about 12 ms.*Who wins\?$/);
+  });
+});
+
+test("HTML and pids stay text", () => {
+  const text = '<script>alert(1)</script> <img src=x onerror="alert(1)"> <n1.14> ~5 ms or ~6 ms';
+  const parts = partsOf(chapterOf(HEAD + text));
+  expect(parts.every(({ kind }) => kind === "text")).toBe(true);
+  expect(wordsOf(parts)).toBe(text);
+});
+
+// The text begins in line 9.
+test.each([
+  ["[x](javascript:alert(1))", 9, "a link must begin with"],
+  ["[x](data:text/html,hi)", 9, "a link must begin with"],
+  ["one\ntwo ![x](https://example.org/x.png)", 10, "no images"],
+  [`- a\n- b\n  [x](claim:nope "story: y")\n\n${figure("note")}`, 11, "no figure “nope”; did you mean “note”"],
+  [`| a |\n|---|\n| b |\n| [](figure:z) |`, 12, "no figure “z”"],
+  [`[7 ms](claim:a "story: done")\n\n${figure("a")}`, 9, "does not read 7"],
+  [`[7 s](claim:a "story: after # ms")\n\n${figure("a")}`, 9, "gives 7 in s"],
+  [`[soon](claim:a "story: after # ms")\n\n${figure("a")}`, 9, "reads more numbers"],
+  [`[x](claim:a "says: y")\n\n${figure("a")}`, 9, "is not a check"],
+  [`[x](claim:a "story: "y"" z)\n\n${figure("a")}`, 9, "not complete"],
+  [`[x](claim:a "at 3 s, story: y")\n\n${figure("a")}`, 9, "not between"],
+  [figure("a", "sede: 3"), 13, "did you mean “seed”"],
+  [figure("a", "seed: -1"), 13, "whole number"],
+  [figure("a", "from: soon"), 13, "is not a time"],
+  [figure("a", "from: 3 s"), 12, "later than"],
+  [figure("a", "until: 3 s"), 13, "given twice"],
+  [figure("a", "set: limit"), 13, "name = value"],
+  [figure("a", "more text"), 13, "key: value"],
+  [fence("figure a", "title: x", "until: 1 s"), 9, "“scenario:” is missing"],
+  [`${figure("a")}\n\n${figure("a")}`, 15, "already a “figure a”"],
+  [fence("figur a"), 9, "did you mean “figure”"],
+  [fence("lab"), 9, "one id"],
+  ["```lesson overload\n\nMore text.", 9, "no closing"],
+  [fence("predict p", ...QUESTION), 13, "right after this prediction"],
+  [`${fence("predict p", ...QUESTION.with(2, "option: n2"))}\n${figure("b")}`, 9, "“right:” is missing"],
+  [fence("predict p", "answer: 5 ms", "range: 10 to 20"), 10, "a range around it"],
+  [fence("elixir run", "1"), 9, "“output” block"],
+  [fence("output", "1"), 9, "right after"],
+  [fence("exercise x", "title: a", "task: b"), 9, "needs an “answer:”"],
+  ["## First steps", 9, "already a section"],
+])("%j is refused at line %i: %s", (text, line, cause) => {
+  const read = readChapter("01-a.md", HEAD + text);
+  const mistakes = read.ok ? [] : read.error.split("\n");
+  expect(mistakes.find((mistake) => mistake.includes(cause))).toMatch(new RegExp(`^01-a\\.md:${line}: `));
+});
+
+test.each([
+  ["My chapter.md", GOOD, "name the file"],
+  ["01-a.md", "", "a chapter begins with"],
+  ["01-a.md", "x".repeat(1_000_000), "at most"],
+])("the file %s is refused as a whole", (file, text, cause) => {
+  expect(readChapter(file, text)).toEqual({ ok: false, error: expect.stringContaining(cause) });
+});
+
+test("a review names what a chapter lacks, and what does not exist", () => {
+  const blocks = [fence("lesson overlode"), fence("predict p", "lesson: overload", "gate: los"), "[x](#/course/no)"];
+  expect(reviewChapter(chapterOf(HEAD + blocks.join("\n\n")))).toEqual([
+    "01-example.md:1: a chapter needs at least three figures",
+    "01-example.md:1: a chapter needs a lab or an exercise",
+    "01-example.md:9: there is no lesson “overlode”; did you mean “overload”?",
+    "01-example.md:12: there is no gate “los”; did you mean “loss”?",
+    "01-example.md:17: there is no chapter “no”",
+  ]);
+});
+
+test("a term counts as explained from where it is bold, in later chapters too", () => {
+  const first = chapterOf(`${HEAD}A \`quorum\` in code.\nThe supervisor of a **process**. A **supervisor**.`);
+  const second = chapterOf(`${HEAD.replace("minutes", "everyday: term\nminutes")}Supervisors, a term, a quorum.`);
+  const uses = earlyUses([first, second], GLOSSARY).map(({ line, word }) => `${line} ${word}`);
+  expect(uses).toEqual(["10 supervisor", "10 quorum"]);
+});
