@@ -67,8 +67,8 @@ test("at most 40 controls and no scrolling, at rest and during a surge; on a pho
 
 test("Search has every entry of every menu, and opens the popovers that Tools opens", async ({ page }) => {
   await openPaused(page, "");
-  const titles = ["3-minute demo", "Invariants of this run"];
-  for (const menu of ["Course", "Tools", "Share"]) {
+  const titles = ["3-minute demo", "Invariants of this run", "Course", "Labs"];
+  for (const menu of ["Tools", "Share"]) {
     await page.getByRole("banner").getByRole("button", { name: menu }).click();
     await expect(page.getByRole("menuitem").first()).toBeVisible();
     titles.push(...(await page.locator(".menu-item-title").allTextContents()));
@@ -76,7 +76,7 @@ test("Search has every entry of every menu, and opens the popovers that Tools op
     await expect(page.getByRole("menu")).toHaveCount(0);
   }
   expect(titles).toEqual(
-    expect.arrayContaining(["Lessons", "Labs", "Features", "Parameters", "Inject fault", "Edit code"]),
+    expect.arrayContaining(["Teach", "Manual", "Features", "Parameters", "Inject fault", "Edit code"]),
   );
   expect(titles).toEqual(expect.arrayContaining(["Console", "Run details", "Key events", "Narration"]));
   await page.getByRole("button", { name: "Search" }).click();

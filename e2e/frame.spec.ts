@@ -54,19 +54,21 @@ test("a panel opened from a menu by keyboard takes the focus and gives it back; 
   page,
 }) => {
   await openPaused(page, "#/run/supervision-basics?t=1");
-  const course = page.getByRole("button", { name: "Course", exact: true });
-  await course.press("ArrowDown");
-  await expect(page.getByRole("menuitem", { name: "Lessons" })).toBeFocused();
-  await page.keyboard.press("ArrowDown");
-  await expect(page.getByRole("menuitem", { name: "Labs" })).toBeFocused();
-  await page.keyboard.press("ArrowDown");
+  const tools = page.getByRole("button", { name: "Tools", exact: true });
+  await tools.press("ArrowDown");
+  await expect(page.getByRole("menuitem", { name: "Inject fault" })).toBeFocused();
+  await page.keyboard.press("End");
+  for (const name of ["Help and keyboard", "Manual", "Presentation mode"]) {
+    await expect(page.getByRole("menuitem", { name })).toBeFocused();
+    await page.keyboard.press("ArrowUp");
+  }
   await page.keyboard.press("Enter");
   await expect(page.getByRole("complementary", { name: "Teach" })).toBeFocused();
   await page.keyboard.press("Tab");
   await page.keyboard.press("ArrowRight");
   await expect(page.getByRole("tabpanel", { name: "Link" })).toBeVisible();
   await page.keyboard.press("e");
-  await expect(course).toBeFocused();
+  await expect(tools).toBeFocused();
   expect((await readRun(page))?.nowUs).toBe(1_000_000);
 });
 

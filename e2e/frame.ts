@@ -5,7 +5,7 @@ import { expect, type Locator, type Page } from "playwright/test";
 /** Presses an entry of a menu in the top bar. A narrow window has all menus in one. */
 export async function chooseFromMenu(
   page: Page,
-  menu: "Course" | "Tools" | "Share",
+  menu: "Tools" | "Share",
   entry: string | RegExp,
 ): Promise<void> {
   await page
@@ -13,6 +13,12 @@ export async function chooseFromMenu(
     .getByRole("button", { name: new RegExp(`^(${menu}|Menu)$`) })
     .click();
   await page.getByRole("menuitem", { name: entry }).click();
+}
+
+/** Follows a link of the course's first page. It needs a wide window. */
+export async function chooseFromCourse(page: Page, link: string): Promise<void> {
+  await page.getByRole("banner").getByRole("button", { name: "Course" }).click();
+  await page.getByRole("link", { name: link, exact: true }).click();
 }
 
 export function openTool(page: Page, title: string): Promise<void> {

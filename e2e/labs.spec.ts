@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { expect, type Page, test } from "playwright/test";
 import { journalOfFailure } from "../src/teaching/labs/host/lab-files.ts";
 import { axeFindings } from "./axe.ts";
-import { chooseFromMenu } from "./frame.ts";
+import { chooseFromCourse, chooseFromMenu } from "./frame.ts";
 import { openPage, readRun, waitForRun } from "./page.ts";
 import { StaticHost } from "./static-host.ts";
 import { seek } from "./virtual-time.ts";
@@ -79,9 +79,9 @@ for (const [language, extension] of [
     await expect(status(page)).toHaveText("Score 100 of 100. Full marks.");
     await page.reload();
     await expect(status(page)).toHaveText("Score 100 of 100. Full marks.");
-    await button(page, "Next lab").click();
-    await expect(page.getByRole("heading", { name: /^Lab 2/ })).toBeFocused();
-    await button(page, "All labs").click();
+    await button(page, "Back to the chapter").click();
+    await expect(page.getByRole("region", { name: "Lab: Supervised counter" })).toContainText("Best score 100");
+    await page.getByRole("link", { name: "Labs", exact: true }).click();
     await expect(page.getByRole("link", { name: /Supervised counter/ })).toContainText("100 / 100");
     expect(await axeFindings(page)).toEqual([]);
   });
@@ -176,9 +176,10 @@ test("drafts and hints survive a reload, Reset can be undone, and the history ha
   page,
 }) => {
   await openPage(page, "#/run/rate-limiting?t=1");
-  await chooseFromMenu(page, "Course", "Labs");
+  await chooseFromCourse(page, "Labs");
   await expect(page).toHaveURL(/#\/labs$/);
   await page.goBack();
+  await expect(page.getByRole("main", { name: "Course" })).toBeVisible();
   await expect(page.getByRole("main", { name: "Labs" })).toHaveCount(0);
   await page.keyboard.press("ControlOrMeta+k");
   await page.getByRole("combobox", { name: "Command" }).fill("supervised counter");
@@ -260,7 +261,7 @@ test.describe("offline", () => {
         navigator.serviceWorker.register("./sw.js").then(() => navigator.serviceWorker.ready),
       );
       expect(await cachedParts()).toEqual([]);
-      await chooseFromMenu(page, "Course", "Labs");
+      await chooseFromCourse(page, "Labs");
       const parts = /optional\.(labs|editor|sandbox|sandbox_elixir)\.[^"/]+\.js/g;
       const built = readFileSync("dist/sw.js", "utf8").match(parts) ?? [];
       await expect.poll(cachedParts).toEqual(expect.arrayContaining([...built]));

@@ -47,9 +47,9 @@ test("a word that somebody does not know is explained where it stands, and in th
   ).toBeVisible();
 });
 
-test("axe finds nothing in catalogue, questions and answers, in both themes", async ({ page }) => {
-  await openPaused(page, "#/?lesson=all");
-  await expect(panel(page).getByRole("heading", { name: "Learning paths" })).toBeVisible();
+test("axe finds nothing in the related lessons, questions and answers, in both themes", async ({ page }) => {
+  await openPaused(page, "#/run/eight-agents?lesson=all");
+  await expect(panel(page).getByRole("heading", { name: "Related to this run" })).toBeVisible();
   expect(await axeFindingsInBothThemes(page)).toEqual([]);
   await panel(page)
     .getByRole("button", { name: /Parallel learning-rate search/ })

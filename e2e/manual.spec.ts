@@ -22,7 +22,7 @@ test("the Course menu opens the manual, which fits a phone and leads back to the
   });
   const [manual] = await Promise.all([
     context.waitForEvent("page"),
-    chooseFromMenu(page, "Course", "Manual"),
+    chooseFromMenu(page, "Tools", "Manual"),
   ]);
   await manual.setViewportSize({ width: 390, height: 844 });
   await manual.getByRole("link", { name: "Contents" }).click();

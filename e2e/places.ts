@@ -138,7 +138,7 @@ export const OTHER_PLACES: readonly Place[] = [
   panel(/^Measure/, "m"),
   dialog("Help", "?"),
   dialog("Command palette", "Control+k"),
-  ...["Course", "Tools", "Share"].map(menu),
+  ...["Tools", "Share"].map(menu),
   ...[/^Scenario/, /^Invariants/].map(popover),
   ...["Parameters", "Key events", "Run details"].map(tool),
   {

@@ -3,7 +3,7 @@
 
 import { expect, type Page, test } from "playwright/test";
 import { anotherPerson, closeOthers } from "./another-person.ts";
-import { chooseFromMenu, closePopover, openPopover } from "./frame.ts";
+import { chooseFromCourse, closePopover, openPopover } from "./frame.ts";
 import { advance, openPaused } from "./virtual-time.ts";
 
 test.afterEach(closeOthers);
@@ -49,12 +49,8 @@ test("kill the leader, undo, a lesson with a wrong prediction, and the same fram
   await openPaused(page, "#/run/learning-cluster?t=1");
   await breakAndUndo(page);
 
-  await chooseFromMenu(page, "Course", "Lessons");
+  await chooseFromCourse(page, "Raft under a network partition");
   const lesson = lessons(page);
-  await lesson
-    .getByRole("button", { name: /Raft under a network partition/ })
-    .first()
-    .click();
   await predictWrongly(page);
   await lesson.getByRole("button", { name: "Show the result now" }).click();
   const writers = lesson.getByRole("region", { name: /Which servers commit/ });

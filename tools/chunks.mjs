@@ -120,10 +120,10 @@ export const optionalParts = [
     test: /\/src\/elixir\/(compiler|natives|library|platform)\/|\/web-tree-sitter\//,
     bytesMax: 800_000,
   },
-  // The screens, and the texts of the built-in labs.
+  // The screens, and the texts of the built-in labs. The course shows the stored scores, also offline.
   {
     id: "labs",
-    test: /\/src\/teaching\/labs\/ui\/(?!history\/)|\/labs\/[^/]+\/(lab|starter)\.\w+\?raw/,
+    test: /\/src\/teaching\/labs\/ui\/(?!history\/|storage\.)|\/labs\/[^/]+\/(lab|starter)\.\w+\?raw/,
     bytesMax: 100_000,
   },
   // The page, the table worker and the prediction worker each have a copy, and a visitor fetches those in use.

@@ -9,7 +9,6 @@ import { LANGUAGES } from "../analysis/narration/language.ts";
 import { measureOf, play } from "../dev/testkit/sim/measure-lesson.ts";
 import { findProcess } from "../engine/world/find-process.ts";
 import type { Text } from "../teaching/lessons/model/lesson.ts";
-import { pathsOf } from "../teaching/lessons/model/paths.ts";
 import { MEASURE_LOADERS } from "./generated/lesson-measures.ts";
 import { FEATURE_LESSONS } from "./generated/lessons.ts";
 import { LESSONS } from "./lessons.ts";
@@ -70,20 +69,6 @@ it("keeps the German of the lessons that were released with it", () => {
 
 it("calls things in German as the story of a run does", () => {
   expect(JSON.stringify(LESSONS)).not.toMatch(/Arbeiter|Klient|Aufseher|Batchgröße|Protokoll/);
-});
-
-it("lists the lessons of a topic path in curriculum order", () => {
-  const numbers = pathsOf(LESSONS).map(({ title, lessons }) => [
-    title.en,
-    lessons.map(({ number }) => number),
-  ]);
-  expect(numbers).toEqual([
-    ["OTP", [1, 2, 3, 4, 5, 6, 13, 15]],
-    ["Distributed systems", [7, 8, 9, 16, 18, 19, 21, 22, 23, 24, 27]],
-    ["Learning agents", [9, 10, 11, 12, 17, 20, 25, 26]],
-    ["Operations", [3, 5, 13, 14, 26, 27]],
-    ["A 90-minute class", [1, 3, 7, 10, 14]],
-  ]);
 });
 
 /** The file and all that it imports at run time. */

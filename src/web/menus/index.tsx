@@ -8,7 +8,7 @@ import { InvariantList } from "./invariant-list.tsx";
 import { MomentList } from "./moment-list.tsx";
 import { ParametersPopover } from "./parameters-popover.tsx";
 import { ScenarioGallery } from "./scenario-gallery.tsx";
-import { AllToolsMenu, CourseMenu, ShareMenu, ToolsMenu } from "./tool-menus.tsx";
+import { AllToolsMenu, ShareMenu, ToolsMenu } from "./tool-menus.tsx";
 
 const OVERLAYS = {
   scenarios: (overlay) => (
@@ -18,7 +18,6 @@ const OVERLAYS = {
   ),
   features: FeaturesPopover,
   parameters: ParametersPopover,
-  course: CourseMenu,
   tools: ToolsMenu,
   share: ShareMenu,
   allTools: AllToolsMenu,

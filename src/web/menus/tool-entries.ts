@@ -6,9 +6,10 @@ import { openDataDialog } from "../shell/open-data-dialog.ts";
 import { compareStore, toggleCompare } from "../state/compare-store.ts";
 import { partsOff } from "../state/display.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
+import { openCourse } from "../state/open-course.ts";
 import { openLabs } from "../state/open-labs.ts";
 import type { Session } from "../state/session.ts";
-import { toggleBreak, toggleConsole, toggleLessons, toggleTeach } from "../state/ui-store.ts";
+import { toggleBreak, toggleConsole, toggleTeach } from "../state/ui-store.ts";
 import type { OverlayName } from "./index.tsx";
 
 function popover(name: OverlayName, title: string, description: string): MenuEntry {
@@ -105,21 +106,9 @@ export function toolGroups(session: Session): readonly MenuGroup[] {
   return groups.filter(({ entries }) => entries.length > 0);
 }
 
-export const COURSE: MenuGroup = {
-  title: "Course",
+export const TEACH: MenuGroup = {
+  title: "Teaching and help",
   entries: [
-    {
-      title: "Lessons",
-      description: "Predict, run, explain",
-      shortcut: "L",
-      run: () => toggleLessons(uiStore),
-    },
-    {
-      title: "Labs",
-      description: "Write a protocol and have it checked under faults",
-      keywords: ["exercise", "assignment", "homework", "autograder"],
-      run: () => openLabs(),
-    },
     {
       title: "Teach",
       description: "Quizzes, talks, and a live class with phones",
@@ -143,5 +132,25 @@ export const COURSE: MenuGroup = {
       shortcut: "?",
       run: () => uiStore.setState({ helpOpen: true }),
     },
+  ],
+};
+
+/** For the search and a narrow window. A wide one has Course in the top bar. */
+export const COURSE: MenuGroup = {
+  title: "Course",
+  entries: [
+    {
+      title: "Course",
+      description: "Chapters with live figures, lessons and labs",
+      keywords: ["learn", "tutorial", "lessons", "progress"],
+      run: () => openCourse(),
+    },
+    {
+      title: "Labs",
+      description: "Write a protocol and have it checked under faults",
+      keywords: ["exercise", "assignment", "homework", "autograder"],
+      run: () => openLabs(),
+    },
+    ...TEACH.entries,
   ],
 };

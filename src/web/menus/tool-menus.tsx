@@ -5,7 +5,7 @@ import type { OverlayProps } from "../aria/popover.tsx";
 import { useSession } from "../shell/session-context.tsx";
 import { uiStore } from "../state/hooks.ts";
 import { shareGroups } from "./share-entries.ts";
-import { COURSE, toolGroups } from "./tool-entries.ts";
+import { COURSE, TEACH, toolGroups } from "./tool-entries.ts";
 
 const SEARCH = {
   title: "Search",
@@ -14,12 +14,8 @@ const SEARCH = {
   run: () => uiStore.setState({ paletteOpen: true }),
 };
 
-export function CourseMenu(overlay: OverlayProps): ReactNode {
-  return <Menu {...overlay} groups={[COURSE]} />;
-}
-
 export function ToolsMenu(overlay: OverlayProps): ReactNode {
-  return <Menu {...overlay} groups={toolGroups(useSession())} />;
+  return <Menu {...overlay} groups={[...toolGroups(useSession()), TEACH]} />;
 }
 
 export function ShareMenu(overlay: OverlayProps): ReactNode {
@@ -30,8 +26,8 @@ export function AllToolsMenu(overlay: OverlayProps): ReactNode {
   const session = useSession();
   const groups = [
     { title: "Find", entries: [SEARCH] },
-    ...toolGroups(session),
     COURSE,
+    ...toolGroups(session),
     ...shareGroups(session),
   ];
   return <Menu {...overlay} groups={groups} />;

@@ -7,6 +7,7 @@
  * - A restored run opens like a link, so its code and console lines need the same approval.
  */
 
+import { isCovered } from "../state/session-address.ts";
 import type { RunAssigns, TimelineAssigns } from "../../host/assigns/views.ts";
 import { removeFilesOnLeaving } from "../../host/checkpoint-cache/slots.ts";
 import { branchesOf } from "../../host/known-branches.ts";
@@ -39,9 +40,8 @@ export function followRuns(session: Pick<Session, "linkHash">): void {
   removeFilesOnLeaving();
   let last: Shown | undefined;
   let resting: ReturnType<typeof setTimeout> | undefined;
-  // The Labs screen has a link that says nothing of the run behind it.
   const link = (): string | undefined =>
-    shownIn(runStore.getState())?.id === last?.id && uiStore.getState().labs === null
+    shownIn(runStore.getState())?.id === last?.id && !isCovered(uiStore.getState())
       ? session.linkHash()
       : undefined;
   const saveTimes = (): void => {

@@ -107,7 +107,7 @@ const PAGE: readonly Shortcut[] = [
     key: "l",
     face: "L",
     group: "General",
-    text: "Lessons: predict, run, explain",
+    text: "Lessons related to this run",
     run: ({ uiStore }) => toggleLessons(uiStore),
   },
   {

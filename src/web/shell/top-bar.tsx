@@ -1,6 +1,7 @@
-/** The top bar: the scenario, three menus, search and the demo. A narrow window has the menus and search in one menu. */
+/** The top bar: the scenario, the course, two menus, search and the demo. A narrow window has the menus and search in one menu. */
 import type { ReactNode } from "react";
-import { uiStore, useRun } from "../state/hooks.ts";
+import { uiStore, useRun, useUi } from "../state/hooks.ts";
+import { openCourse } from "../state/open-course.ts";
 import { Icon } from "../widgets/icon.tsx";
 import { NARROW, useMedia } from "../widgets/use-media.ts";
 import { startDemo } from "./demo-slot.tsx";
@@ -42,7 +43,8 @@ export function TopBar(): ReactNode {
 }
 
 function Menus(): ReactNode {
-  const menu = (overlay: "course" | "tools" | "share", title: string): ReactNode => (
+  const isInCourse = useUi((state) => state.course !== null);
+  const menu = (overlay: "tools" | "share", title: string): ReactNode => (
     <PopoverButton
       label={title}
       overlay={overlay}
@@ -56,7 +58,14 @@ function Menus(): ReactNode {
   );
   return (
     <>
-      {menu("course", "Course")}
+      <button
+        type="button"
+        className="button button-quiet course-button"
+        aria-current={isInCourse ? "page" : undefined}
+        onClick={() => openCourse()}
+      >
+        Course
+      </button>
       <button
         type="button"
         className="button button-quiet"

@@ -9,8 +9,8 @@ export interface LabPlace {
 
 export const LAB_LIST: LabPlace = { id: null };
 
-/** The page needs some run, so a link to the labs opens a small one, paused. */
-export const BEHIND_LABS = { scenario: "supervision-basics", atUs: 0 } as const;
+/** The page needs some run, so a link to the labs or the course opens a small one, paused. */
+export const BEHIND_SCREEN = { scenario: "supervision-basics", atUs: 0 } as const;
 
 export function writeLabPlace({ id, file }: LabPlace): string {
   return `#/labs${id === null ? "" : `/${id}`}${file === undefined ? "" : `?file=${file}`}`;

@@ -113,6 +113,7 @@ export function followAddress(options: SessionOptions): AddressFollower {
       !isSame ||
       state.carried !== carried ||
       state.labs !== before.labs ||
+      state.course !== before.course ||
       offerOf(state) !== offerOf(before)
     )
       schedule();
@@ -123,7 +124,7 @@ export function followAddress(options: SessionOptions): AddressFollower {
   });
   return {
     resumePoint: () =>
-      isSettled() && options.uiStore.getState().labs === null ? resumePointOf(options) : undefined,
+      isSettled() && !isCovered(options.uiStore.getState()) ? resumePointOf(options) : undefined,
     async catchUp(go) {
       catchingUp++;
       try {
@@ -142,6 +143,11 @@ export function followAddress(options: SessionOptions): AddressFollower {
       stopRun();
     },
   };
+}
+
+/** The labs and the course have links that say nothing of the run behind them. */
+export function isCovered({ labs, course }: Pick<Address, "labs" | "course"> | UiState): boolean {
+  return Boolean(labs ?? course);
 }
 
 const offerOf = ({ codeOffer, lineOffer }: UiState): object | null => codeOffer ?? lineOffer;
@@ -177,6 +183,7 @@ export function withoutDefaults(address: Address, { runStore }: SessionOptions):
 
 /** Whether the change is a navigation, which Back should undo. Time and interventions have their own controls. */
 function isElsewhere(one: Address, other: Address): boolean {
+  if (one.course || other.course) return !one.course || !other.course || one.course.chapter !== other.course.chapter;
   // A lab file that waited for approval is not a place to return to.
   if (one.labs || other.labs) return other.labs?.file === undefined && one.labs?.id !== other.labs?.id;
   return one.lens !== other.lens || !isSameRun(one, other);
@@ -242,7 +249,7 @@ export function linkToNow(options: SessionOptions): string {
 export function currentAddress(options: SessionOptions): Address {
   const { client, runStore, uiStore } = options;
   const { assigns, scenarios, scrub } = runStore.getState();
-  const { lens, selection, display, lesson, labs, carried } = uiStore.getState();
+  const { lens, selection, display, lesson, labs, course, carried } = uiStore.getState();
   const ids = scenarios.map((scenario) => scenario.id);
   const { run } = assigns;
   if (run === undefined) return readAddress(options, ids).address;
@@ -251,6 +258,7 @@ export function currentAddress(options: SessionOptions): Address {
     ...(display !== WHOLE_PAGE && { display }),
     ...(lesson !== null && { lesson }),
     ...(labs !== null && { labs }),
+    ...(course !== null && { course }),
     ...(carried !== NOTHING_CARRIED && { carried }),
     scenario: run.scenario,
     seed: run.seed,

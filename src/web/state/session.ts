@@ -31,6 +31,7 @@ import {
   CATALOG_IDS,
   currentAddress,
   followAddress,
+  isCovered,
   isSameRun,
   linkToNow,
   type ResumePoint,
@@ -105,14 +106,18 @@ export function createSession(options: SessionOptions): Session {
     dismissRunProblems(uiStore);
     return openAddress(options, address, report, isPlaying);
   };
+  const show: typeof open = (...request) => {
+    uiStore.setState({ course: null });
+    return open(...request);
+  };
   const stopViews = followViews(client, runStore, uiStore);
   const follower = followAddress(options);
 
   const openRunOfBar = async (): Promise<void> => {
     const link = readBar(options);
-    // The labs cover the run that is open, and do not replace it.
-    const isCovered = link.address.labs && runStore.getState().assigns.run;
-    const opening = isCovered ? undefined : open({ ...link.address, runId: options.readRunId?.() });
+    // The labs and the course cover the run that is open, and do not replace it.
+    const isKept = isCovered(link.address) && runStore.getState().assigns.run;
+    const opening = isKept ? undefined : open({ ...link.address, runId: options.readRunId?.() });
     tellAboutLink(link);
     await opening;
   };
@@ -127,20 +132,21 @@ export function createSession(options: SessionOptions): Session {
     async navigate() {
       const { address } = readBar(options);
       // While another run is being opened, the one on screen is stale and cannot be compared with the URL.
-      if (follower.isCatchingUp() || address.labs || !isOpen(address, options))
+      if (follower.isCatchingUp() || isCovered(address) || !isOpen(address, options))
         return session.openAddressBar();
       const { lens, selection } = address;
-      await follower.catchUp(async () => uiStore.setState({ lens, selection, labs: null }));
+      const uncovered = uiStore.getState().course === null ? { labs: null } : standing(address);
+      await follower.catchUp(async () => uiStore.setState({ lens, selection, ...uncovered }));
     },
-    openLink: open,
+    openLink: show,
     returnTo: (hash, runId) => returnTo(options, session, hash, runId),
     async openRun(run) {
       follower.writeFirst();
       const fresh = addressOfFreshRun(currentAddress(options), run);
-      await open(run.scenario === undefined ? fresh : { ...fresh, lens: firstPageOf(run.scenario) });
+      await show(run.scenario === undefined ? fresh : { ...fresh, lens: firstPageOf(run.scenario) });
     },
     setFeatures: async (features) =>
-      (await loadCode(() => import("./set-features.ts"))).setFeatures(options, features, { open, report }),
+      (await loadCode(() => import("./set-features.ts"))).setFeatures(options, features, { open: show, report }),
     act: (action, forUs) => afterSeek(options, async () => report(await client.act(action, forUs))),
     plan: async (coming) => report(await client.plan(coming)),
     actFromInspector: (entry) => session.act(entry.action as unknown as Action),
@@ -154,7 +160,7 @@ export function createSession(options: SessionOptions): Session {
       const reply = await client.exportRun(format);
       return report(reply) && reply.ok ? reply.value : null;
     },
-    importJournal: (text) => importJournal(options, text, open),
+    importJournal: (text) => importJournal(options, text, show),
     reopen: (untilUs) => reopen(options, session, untilUs),
     setHidden: waitWhileHidden(options),
     drawTimeUs: options.drawTimeUs,
@@ -276,9 +282,9 @@ function addressOfFreshRun({ parameters, defects, ...now }: Address, run: RunCha
  * The UI state that is independent of the run. It is applied at once, because a run takes a while to open and a lesson
  * answer given meanwhile must not be overwritten.
  */
-function standing(address: Address): Pick<UiState, "display" | "lesson" | "labs" | "carried"> {
-  const { display = WHOLE_PAGE, lesson = null, labs = null, carried = NOTHING_CARRIED } = address;
-  return { display, lesson, labs, carried };
+function standing(address: Address): Pick<UiState, "display" | "lesson" | "labs" | "course" | "carried"> {
+  const { display = WHOLE_PAGE, lesson = null, labs = null, course = null, carried = NOTHING_CARRIED } = address;
+  return { display, lesson, labs, course, carried };
 }
 
 /** The features of a user's code are not known before it has run, so its page stays. */

@@ -10,6 +10,7 @@ import { createStore, type StoreApi } from "zustand/vanilla";
 import type { Language } from "../../analysis/narration/language.ts";
 import type { Level, ViewName } from "../../host/assigns/views.ts";
 import { type Carried, NOTHING_CARRIED } from "./carried.ts";
+import type { CoursePlace } from "./course-place.ts";
 import { type Display, type Lock, lockSentence, WHOLE_PAGE } from "./display.ts";
 import type { LabPlace } from "./lab-place.ts";
 import { CATALOGUE, type LessonPlace } from "./lesson-place.ts";
@@ -92,6 +93,8 @@ export interface UiState {
   readonly lesson: LessonPlace | null;
   /** The Labs screen, which covers the run; null while it is closed. */
   readonly labs: LabPlace | null;
+  /** The course, which is shown in place of the dashboard; null while it is closed. */
+  readonly course: CoursePlace | null;
   /** Whether the teacher's panel (questions, answers, talks) is open. */
   readonly teachOpen: boolean;
   /** This tab presents a live class. */
@@ -135,6 +138,7 @@ export const INITIAL_UI: UiState = {
   display: WHOLE_PAGE,
   lesson: null,
   labs: null,
+  course: null,
   teachOpen: false,
   isClassLive: false,
   editorOpen: false,

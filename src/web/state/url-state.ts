@@ -18,6 +18,7 @@ import { ENGINES_WITH_SAME_MOMENTS } from "../../engine/world/engine.ts";
 import type { Parameters } from "../../host/protocol.ts";
 import { PAGE_IDS, type PageId } from "../pages/index.ts";
 import { CARRIED_KEYS, type Carried, NOTHING_CARRIED, parseCarried, writeCarried } from "./carried.ts";
+import { type CoursePlace, parseCoursePlace, writeCoursePlace } from "./course-place.ts";
 import { parseTarget, writeTarget } from "./codec-words.ts";
 import {
   DISPLAY_KEYS,
@@ -29,7 +30,7 @@ import {
   writeDisplay,
 } from "./display.ts";
 import { parseInputs, type TimedAction, writeInputs } from "./input-codec.ts";
-import { BEHIND_LABS, type LabPlace, parseLabPlace, writeLabPlace } from "./lab-place.ts";
+import { BEHIND_SCREEN, type LabPlace, parseLabPlace, writeLabPlace } from "./lab-place.ts";
 import { LESSON_KEYS, LESSON_STEPS, type LessonPlace, parseLesson, writeLesson } from "./lesson-place.ts";
 import { readLinkFields } from "./link-fields.ts";
 import { writeLinkFiles } from "./link-files.ts";
@@ -62,6 +63,8 @@ export interface Address {
   readonly lesson?: LessonPlace;
   /** The Labs screen. Its link says nothing of the run behind it. */
   readonly labs?: LabPlace;
+  /** Like `labs`. */
+  readonly course?: CoursePlace;
   /** Omitted when the link has no questions, talk or incident. */
   readonly carried?: Carried;
   /** The run to go on with, if it has been saved. It is never part of a link. */
@@ -95,6 +98,7 @@ const READABLE_MAX = 6;
 /** `engineVersion`: of the engine that runs it; left out while it is not known. */
 export function writeAddress(address: Address, engineVersion?: string): string {
   if (address.labs !== undefined) return guardEnd(writeLabPlace(address.labs));
+  if (address.course !== undefined) return writeCoursePlace(address.course);
   const parts = [`seed=${address.seed}`, `lens=${address.lens}`];
   if (engineVersion !== undefined) parts.unshift(`v=${encodeURIComponent(engineVersion)}`);
   if (address.selection !== null) parts.push(`sel=${writeTarget(address.selection)}`);
@@ -133,7 +137,9 @@ export function parseAddress(
   const { path, fields, lastKey, problems: ofLink } = readLinkFields(hash, KEYS);
   const problems = [...ofLink];
   const labs = parseLabPlace(path, fields.get("file"));
-  if (labs !== undefined) return { address: { ...fallback, ...BEHIND_LABS, labs }, problems };
+  if (labs !== undefined) return { address: { ...fallback, ...BEHIND_SCREEN, labs }, problems };
+  const course = parseCoursePlace(path);
+  if (course !== undefined) return { address: { ...fallback, ...BEHIND_SCREEN, course }, problems };
   // A user's code defines its own scenario.
   const own = /(?:^|;)code:/.test(fields.get("set") ?? "") ? [path.slice("/run/".length)] : [];
   const scenario = parseScenario(path, [...scenarios, ...own], fallback.scenario, problems);

@@ -1,7 +1,6 @@
 /** The lesson on truthful bidding: a learning agent that overbids gets the best model. Is it better off? */
 
 import type { Lesson, LessonRun, Option } from "../../../teaching/lessons/model/lesson.ts";
-import { LEARNING_AGENTS_PATH } from "../../../teaching/lessons/model/paths.ts";
 import { biddingAt, OVERBID_PERCENT, SCENARIO, SHADE_PERCENT, UNTIL_US } from "./truthful-bidding-setup.ts";
 
 const run: LessonRun = {
@@ -23,7 +22,6 @@ const DIRECTIONS: readonly Option[] = [
 export const truthfulBiddingLesson: Lesson = {
   id: "truthful-bidding",
   number: 20,
-  paths: [LEARNING_AGENTS_PATH],
   minutes: 8,
   after: ["set_bid", "set_auction"],
   title: { en: "Does truthful bidding pay?", de: "Lohnt sich ehrliches Bieten?" },

@@ -1,7 +1,6 @@
 /** Lesson 25, poisoning in federated learning: how much can two of ten clients do to an average? */
 
 import type { Lesson, LessonRun } from "../../../teaching/lessons/model/lesson.ts";
-import { LEARNING_AGENTS_PATH } from "../../../teaching/lessons/model/paths.ts";
 import { ATTACK_US, ATTACKS, END_US, ESCALATE_US, PARAMETERS, poison } from "./model-poisoning-setup.ts";
 
 const run: LessonRun = {
@@ -21,7 +20,6 @@ const PERCENT = { kind: "number", min: 0, max: 100, step: 5, tolerance: 10 } as 
 export const modelPoisoningLesson: Lesson = {
   id: "model-poisoning",
   number: 25,
-  paths: [LEARNING_AGENTS_PATH],
   minutes: 6,
   after: ["poison_updates", "poison_client", "set_aggregator"],
   title: { en: "Poisoning in federated learning" },

@@ -1,7 +1,6 @@
 /** Lesson 27, readiness probes against quorum: a rolling update waits for Ready, whatever that has been made to mean. */
 
 import type { Lesson, LessonRun } from "../../../teaching/lessons/model/lesson.ts";
-import { DISTRIBUTED_SYSTEMS_PATH, OPERATIONS_PATH } from "../../../teaching/lessons/model/paths.ts";
 import { END_US, PARAMETERS, PORT_US, RAFT_US, ROLLOUTS, rollOut } from "./readiness-probes-setup.ts";
 
 const run: LessonRun = {
@@ -24,7 +23,6 @@ const withPortProbe: LessonRun = {
 export const readinessProbesLesson: Lesson = {
   id: "readiness-probes",
   number: 27,
-  paths: [DISTRIBUTED_SYSTEMS_PATH, OPERATIONS_PATH],
   minutes: 7,
   after: ["roll_out_pods", "drain_workers", "set_disruption_budget"],
   title: { en: "Kubernetes probes and quorum" },

@@ -1,7 +1,6 @@
 /** Lesson 19: what does a hierarchy of representatives save against a flat vote, and what does it cost? */
 
 import type { Lesson } from "../../../teaching/lessons/model/lesson.ts";
-import { DISTRIBUTED_SYSTEMS_PATH } from "../../../teaching/lessons/model/paths.ts";
 import { ALL_TO_ALL, HIERARCHY, STAR } from "./flat-or-hierarchical-setup.ts";
 
 function withSilent(run: Lesson["run"], agents: readonly string[]): Lesson["run"] {
@@ -17,7 +16,6 @@ const ALL_BUT_SIX = ["04", "05", "09", "10", "11", "12", "13", "14", "15"];
 export const flatOrHierarchicalLesson: Lesson = {
   id: "flat-or-hierarchical",
   number: 19,
-  paths: [DISTRIBUTED_SYSTEMS_PATH],
   minutes: 6,
   after: [],
   title: {

@@ -1,7 +1,6 @@
 /** Lesson 26, canary releases: a smaller share of the traffic slows the harm down, and the verdict with it. */
 
 import type { Lesson, LessonRun } from "../../../teaching/lessons/model/lesson.ts";
-import { LEARNING_AGENTS_PATH, OPERATIONS_PATH } from "../../../teaching/lessons/model/paths.ts";
 import {
   canary,
   DIRECT_US,
@@ -29,7 +28,6 @@ const run: LessonRun = {
 export const canaryReleaseLesson: Lesson = {
   id: "canary-release",
   number: 26,
-  paths: [LEARNING_AGENTS_PATH, OPERATIONS_PATH],
   minutes: 6,
   after: ["deploy_model", "promote_model", "roll_back_model", "set_canary_split"],
   title: { en: "Canary releases" },

@@ -32,7 +32,7 @@ export function classSite(origins: readonly string[]): ServerExtension {
       const [first, ...others] = currentUrls();
       const none = isWildcard(address) ? NO_NETWORK : LOOPBACK_ONLY;
       const lines = [
-        "To start a live class, open it and choose Course → Teach → Live.",
+        "To start a live class, open it and choose Tools → Teach → Live.",
         first === undefined ? none : `Phones join at ${[first, ...others].join(" or ")}`,
       ];
       return lines.map((line) => `${line}\n`).join("");

@@ -143,6 +143,7 @@ export interface SectionEntry {
   readonly title: string;
   readonly predictions: readonly string[];
   readonly exercises: readonly string[];
+  readonly lessons: readonly string[];
   readonly labs: readonly string[];
 }
 

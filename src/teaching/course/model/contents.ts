@@ -85,6 +85,7 @@ export function entryOf(chapter: Chapter): Omit<ChapterEntry, "text"> {
       ...section,
       predictions: idsOf(blocks, "predict"),
       exercises: idsOf(blocks, "exercise"),
+      lessons: idsOf(blocks, "lesson"),
       labs: idsOf(blocks, "lab"),
     }),
   );

@@ -66,9 +66,10 @@ function fenceOf(located: Located | undefined): Fence | undefined {
   return { words: lang.split(/\s+/).filter(Boolean), body: text, line: located.line };
 }
 
-function sectionId(title: string): string {
-  const words = title.toLowerCase().match(/[\p{L}\p{N}]+/gu);
-  return words?.join("-") ?? "section";
+/** It is part of a link, so it has only ASCII. */
+function sectionId(title: string, number: number): string {
+  const letters = title.normalize("NFKD").replace(/\p{M}/gu, "");
+  return letters.toLowerCase().match(/[a-z0-9]+/g)?.join("-") ?? `section-${number}`;
 }
 
 function readSections(tokens: readonly Located[], report: Report): Pick<Chapter, "lead" | "sections"> {
@@ -85,7 +86,7 @@ function readSections(tokens: readonly Located[], report: Report): Pick<Chapter,
     const fence = fenceOf(next);
     if (token.type === "heading" && token.depth <= 2) {
       const title = wordsOf(readInline(token.text, line, report));
-      const id = sectionId(title);
+      const id = sectionId(title, sections.length + 1);
       if (token.depth === 1) report(line, "the title comes from the header; begin a section with ##");
       else if (sections.some((other) => other.id === id))
         report(line, `there is already a section “${title}”`);

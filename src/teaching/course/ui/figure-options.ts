@@ -29,7 +29,7 @@ async function inputsOf({ plan }: FigureBlock): Promise<Result<readonly InputRec
 
 /** It rejects if the reader of plans cannot be fetched. */
 export async function figureOptions(block: FigureBlock): Promise<Result<FigureOptions, Mistake>> {
-  const { line, scenario, seed, parameters, defects, params, fromUs, untilUs, speed } = block;
+  const { line, scenario, seed, parameters, defects, params, fromUs, untilUs, speed, button } = block;
   const scenarios = SCENARIO_OUTLINES.map(({ id }) => id);
   if (!scenarios.includes(scenario)) return err({ line, cause: unknownName("scenario", scenario, scenarios) });
   const page = PAGE_IDS.find((id) => id === block.page);
@@ -38,5 +38,5 @@ export async function figureOptions(block: FigureBlock): Promise<Result<FigureOp
   const inputs = await inputsOf(block);
   if (!inputs.ok) return inputs;
   const range = { startUs: fromUs, endUs: untilUs, speed };
-  return ok({ scenario, seed, parameters, defects, inputs: inputs.value, page, params, ...range });
+  return ok({ scenario, seed, parameters, defects, inputs: inputs.value, page, params, button, ...range });
 }

@@ -5,6 +5,7 @@ import { useStore } from "zustand";
 import { LABS } from "../../../catalog/labs.ts";
 import { saveFile } from "../../../web/shell/save-file.ts";
 import { uiStore } from "../../../web/state/hooks.ts";
+import { placeOfLabFile } from "../../../web/state/lab-file.ts";
 import { writeLabPlace } from "../../../web/state/lab-place.ts";
 import { openLabs } from "../../../web/state/open-labs.ts";
 import { addNotice } from "../../../web/state/ui-store.ts";
@@ -67,6 +68,20 @@ function AddedRow({ id, lab }: { readonly id: string; readonly lab: AddedLab }):
   );
 }
 
+/** It goes from the list once the same text has been approved. */
+function OfferedRow({ name }: { readonly name: string }): ReactNode {
+  const kept = useStore(keptStore);
+  const lab = recordOf(kept, "offered", name);
+  if (lab === undefined || recordOf(kept, "file", name.replace(/\.\d+$/, ""))?.text === lab.text) return null;
+  return (
+    <li className="labs-warning">
+      <span>{`“${lab.title}” came with a progress file.`}</span>
+      <Button onPress={() => openLabs(placeOfLabFile(lab.text))}>Review and add</Button>
+      <Button onPress={() => forget("offered", name)}>Discard</Button>
+    </li>
+  );
+}
+
 export function LabList(): ReactNode {
   const kept = useStore(keptStore);
   const next = LABS.find(({ id }) => progressOf(kept, id).best !== 100);
@@ -94,6 +109,9 @@ export function LabList(): ReactNode {
           const lab = recordOf(kept, "file", id);
           return lab && <AddedRow key={id} id={id} lab={lab} />;
         })}
+        {namesOf(kept, "offered").map((name) => (
+          <OfferedRow key={name} name={name} />
+        ))}
       </ul>
       <div className="lab-intro">
         <p className="lab-aside">

@@ -2,11 +2,11 @@
 
 import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
-import { LABS } from "../../../catalog/labs.ts";
+import { chapterWith } from "../../../catalog/chapters.ts";
 import type { Result } from "../../../engine/base/index.ts";
 import { isLoadFailure } from "../../../host/load-code.ts";
 import { LoadFailure } from "../../../web/loading/load-failure.tsx";
-import { openLabs } from "../../../web/state/open-labs.ts";
+import { openCourse } from "../../../web/state/open-course.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import type { LabInfo, LabLanguage, LabResult, StageResult } from "../model/results.ts";
 import { FailureCard } from "./failure-card.tsx";
@@ -124,13 +124,13 @@ function Workspace({ lab }: { readonly lab: OpenLab }): ReactNode {
   );
 }
 
-/** The best score so far. Full marks in a built-in lab lead on to the next. */
+/** The best score so far. Full marks in a built-in lab lead back to its chapter. */
 function Best({ id, score }: { readonly id: string; readonly score: number }): ReactNode {
-  const next = LABS.find((_, index) => LABS[index - 1]?.id === id);
+  const chapter = chapterWith("labs", id);
   return (
     <>
       <span className="lab-aside number">Best {score}</span>
-      {score === 100 && next && <Button onPress={() => openLabs({ id: next.id })}>Next lab</Button>}
+      {score === 100 && chapter && <Button onPress={() => openCourse(chapter.place)}>Back to the chapter</Button>}
     </>
   );
 }

@@ -4,8 +4,10 @@ import { type DragEvent, type ReactNode, useEffect, useRef } from "react";
 import { useStore } from "zustand";
 import { LABS } from "../../../catalog/labs.ts";
 import { keepParts } from "../../../host/keep-offline.ts";
-import { useSession } from "../../../web/shell/session-context.tsx";
-import { uiStore, useRun, useUi } from "../../../web/state/hooks.ts";
+import { chapterWith } from "../../../catalog/chapters.ts";
+import { usePausedRun } from "../../../web/shell/use-paused-run.ts";
+import { openCourse } from "../../../web/state/open-course.ts";
+import { uiStore, useUi } from "../../../web/state/hooks.ts";
 import { placeOfLabFile } from "../../../web/state/lab-file.ts";
 import { LAB_LIST, type LabPlace, writeLabPlace } from "../../../web/state/lab-place.ts";
 import { withEndCheck } from "../../../web/state/link-fields.ts";
@@ -46,12 +48,15 @@ async function copyLink({ id }: LabPlace): Promise<void> {
   }
 }
 
-function usePausedRun(): void {
-  const session = useSession();
-  const isPlaying = useRun((run) => run.playing);
-  useEffect(() => {
-    if (isPlaying) void session.transport({ kind: "pause" });
-  }, [session, isPlaying]);
+/** A built-in lab leads back to its chapter, an added one to the list, and the list to the course. */
+function WayBack({ id, file }: LabPlace): ReactNode {
+  const chapter = file === undefined ? chapterWith("labs", id) : undefined;
+  const isAdded = chapter === undefined && (id !== null || file !== undefined);
+  return (
+    <Button hint={chapter?.title ?? ""} onPress={() => (isAdded ? openLabs() : openCourse(chapter?.place))}>
+      <Icon name="chevronLeft" /> {isAdded ? "All labs" : chapter ? `Chapter ${chapter.number}` : "Course"}
+    </Button>
+  );
 }
 
 export function LabsScreen(): ReactNode {
@@ -72,11 +77,7 @@ export function LabsScreen(): ReactNode {
   return (
     <main className="labs" aria-label="Labs" onDropCapture={drop}>
       <header className="labs-header">
-        {(id !== null || file !== undefined) && (
-          <Button onPress={() => openLabs()}>
-            <Icon name="chevronLeft" /> All labs
-          </Button>
-        )}
+        <WayBack {...place} />
         <h1 ref={heading} tabIndex={-1}>
           {title}
         </h1>

@@ -10,6 +10,7 @@ import { Button } from "../../../web/widgets/button.tsx";
 import type { LabInfo, LabLanguage } from "../model/results.ts";
 import { LANGUAGES, solutionName } from "./lab-library.ts";
 import { OpenFileButton, replaceDraft } from "./open-file.tsx";
+import { SpareDrafts } from "./spare-drafts.tsx";
 import { changeProgress, keepDraft } from "./storage.ts";
 
 interface SolutionProps {
@@ -75,6 +76,7 @@ export function SolutionEditor({ info, language, text, error, cause, onCheck }: 
   return (
     <section className="lab-editor" aria-label="Your solution">
       <Toolbar info={info} language={language} text={text} />
+      <SpareDrafts id={info.id} language={language} text={text} />
       <CodeView
         key={fileName}
         text={text}

@@ -39,11 +39,15 @@ export interface AddedLab {
   readonly text: string;
 }
 
-interface Records {
+export interface Records {
   readonly draft: { readonly text: string };
+  /** Other code for the same lab and language, from a progress file. Its name ends in a number. */
+  readonly spare: { readonly text: string };
   readonly progress: Progress;
   readonly checked: Checked;
   readonly file: AddedLab;
+  /** A lab from a progress file, which the user has not approved here. Its name ends in a number. */
+  readonly offered: AddedLab;
 }
 
 type Kind = keyof Records;
@@ -54,6 +58,7 @@ const areTexts = (...values: readonly unknown[]): boolean =>
 
 const IS_VALID: Readonly<Record<Kind, (fields: Fields) => boolean>> = {
   draft: ({ text }) => areTexts(text),
+  spare: ({ text }) => areTexts(text),
   progress: ({ language, hints, best }) =>
     (language === "elixir" || language === "typescript") &&
     Number.isSafeInteger(hints) &&
@@ -61,6 +66,7 @@ const IS_VALID: Readonly<Record<Kind, (fields: Fields) => boolean>> = {
     (best === null || typeof best === "number"),
   checked: ({ code, lab, result }) => areTexts(code, lab) && isLabResult(result),
   file: ({ title, summary, text }) => areTexts(title, summary, text),
+  offered: ({ title, summary, text }) => areTexts(title, summary, text),
 };
 
 /** All keys are without the prefix. */
@@ -71,10 +77,21 @@ export interface Kept {
   readonly unreadable: Readonly<Record<string, string>>;
 }
 
+export type NamedRecord = {
+  [K in Kind]: { readonly kind: K; readonly name: string; readonly record: Records[K] };
+}[Kind];
+
+/** Undefined if it is damaged, or of another version. */
+export function readRecord(key: string, given: unknown): NamedRecord | undefined {
+  const [kind = "", ...name] = key.split(".");
+  const record = (given ?? {}) as Fields;
+  const isValid = Object.hasOwn(IS_VALID, kind) && record["version"] === VERSION && IS_VALID[kind as Kind](record);
+  return isValid ? ({ kind, name: name.join("."), record } as unknown as NamedRecord) : undefined;
+}
+
 function parse(key: string, text: string): Fields | undefined {
   try {
-    const fields = JSON.parse(text) as Fields;
-    return fields["version"] === VERSION && IS_VALID[key.split(".")[0] as Kind](fields) ? fields : undefined;
+    return readRecord(key, JSON.parse(text))?.record as Fields | undefined;
   } catch {
     return undefined;
   }

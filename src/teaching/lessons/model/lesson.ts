@@ -138,13 +138,6 @@ export interface SeedSearchMetrics {
 /** Runs a seed search for `measure`, as the page does but in one thread. */
 export type SearchSeeds = (search: LessonSeedSearch & Pick<LessonRun, "scenario">) => SeedSearchMetrics;
 
-/** A sequence of lessons on one topic. */
-export interface LessonPath {
-  readonly title: Text;
-  /** Paths are listed in this order. */
-  readonly position: number;
-}
-
 /** The simulation code of a lesson. */
 export interface LessonMeasure {
   /** The id of its lesson. */
@@ -160,7 +153,6 @@ export interface Lesson {
   readonly id: string;
   /** Its place in the curriculum: L7. */
   readonly number: number;
-  readonly paths?: readonly LessonPath[];
   readonly minutes: number;
   /** The lesson is offered first after one of these actions, and in every run of its scenario. */
   readonly after: readonly Action["kind"][];

@@ -1,5 +1,7 @@
 /** The last step of a lesson: predictions against measurements, misconceptions, explanation and variations. */
 import { useEffect } from "react";
+import { chapterWith } from "../../../catalog/chapters.ts";
+import { openCourse } from "../../../web/state/open-course.ts";
 import { Terms } from "../../../web/glossary/terms.tsx";
 import { useSession } from "../../../web/shell/session-context.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
@@ -58,7 +60,7 @@ export function LessonExplanation({ facade, measurement: { figures, done, of, er
         <pre tabIndex={0}>{lesson.elixir.code}</pre>
         <Filled text={lesson.elixir.text} figures={figures} />
       </section>
-      <Onwards facade={facade} />
+      <Onwards />
     </>
   );
 }
@@ -110,11 +112,9 @@ function OpenRun({ run, label }: { readonly run: LessonRun; readonly label: stri
   return <Button onPress={() => void openLessonRun(session, run, true)}>{label}</Button>;
 }
 
-function Onwards({ facade }: { readonly facade: LessonFacade }) {
+function Onwards() {
   const { lesson, messages, go } = useLesson();
-  const text = useText();
   const session = useSession();
-  const next = facade.lessons[facade.lessons.indexOf(lesson) + 1];
   return (
     <div className="lesson-verbs">
       <Button
@@ -124,11 +124,7 @@ function Onwards({ facade }: { readonly facade: LessonFacade }) {
         {messages.share}
       </Button>
       <Button onPress={() => go({ step: null, guesses: {} })}>{messages.again}</Button>
-      {next === undefined ? null : (
-        <Button onPress={() => go({ id: next.id, step: null, guesses: {} })}>
-          {`${messages.nextLesson}: ${text(next.title)}`}
-        </Button>
-      )}
+      <Button onPress={() => openCourse(chapterWith("lessons", lesson.id)?.place)}>{messages.toChapter}</Button>
     </div>
   );
 }

@@ -1,5 +1,5 @@
 /**
- * The lesson panel: the catalogue, or an open lesson. Not modal: the run stays visible and usable.
+ * The lesson panel: the lessons related to the run, or an open lesson. Not modal: the run stays visible and usable.
  *
  * Invariants: the focus goes to the panel when it opens and back to where it was when it closes; Escape closes it. The
  * position in a lesson is kept in the URL and, until the lesson is finished, in local storage.
@@ -8,6 +8,8 @@
 import { type ReactNode, useCallback, useEffect, useMemo, useState } from "react";
 import { useStore } from "zustand";
 import type { Language } from "../../../analysis/narration/language.ts";
+import { chapterWith } from "../../../catalog/chapters.ts";
+import { openCourse } from "../../../web/state/open-course.ts";
 import { checkForUpdate } from "../../../host/load-code.ts";
 import { LoadFailure } from "../../../web/loading/load-failure.tsx";
 import { useCode } from "../../../web/loading/use-code.ts";
@@ -37,10 +39,7 @@ export function LessonPanel() {
   const panel = usePanelFocus(close);
   const messages = MESSAGES[language];
   const [isCollapsed, setIsCollapsed] = useState(false);
-  const showAll = (): void => {
-    setIsCollapsed(false);
-    uiStore.setState({ lesson: CATALOGUE });
-  };
+  const chapter = chapterWith("lessons", place.id);
   const size = isCollapsed ? "bar" : place.step === "run" ? "caption" : "full";
   return (
     <aside
@@ -52,7 +51,13 @@ export function LessonPanel() {
       aria-label={messages.lessons}
     >
       <header className="lesson-header">
-        {place.id === null ? <h2>{messages.lessons}</h2> : <Button onPress={showAll}>{messages.all}</Button>}
+        {chapter === undefined ? (
+          <h2>{messages.lessons}</h2>
+        ) : (
+          <Button hint={chapter.title} onPress={() => openCourse(chapter.place)}>
+            <Icon name="chevronLeft" size={16} /> {`${messages.chapter} ${chapter.number}`}
+          </Button>
+        )}
         <LanguageSwitch language={language} label={messages.language} />
         <CollapseButton language={language} isCollapsed={isCollapsed} onChange={setIsCollapsed} />
         <IconButton label={messages.close} shortcut="Esc" icon={<Icon name="close" />} onPress={close} />
@@ -97,7 +102,13 @@ function OpenLesson({ facade, place, language: wanted }: ContentProps) {
   useEffect(() => {
     if (lesson === undefined) void checkForUpdate();
   }, [lesson]);
-  if (context === null) return <p role="status">{messages.unknown}</p>;
+  if (context === null)
+    return (
+      <>
+        <p role="status">{messages.unknown}</p>
+        <Button onPress={() => openCourse()}>{messages.all}</Button>
+      </>
+    );
   return (
     <LessonContext value={context}>
       {language === wanted ? null : <p className="lesson-hint">{MESSAGES[wanted].onlyEnglish}</p>}

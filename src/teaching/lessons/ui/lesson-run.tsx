@@ -5,17 +5,22 @@ import { useSession } from "../../../web/shell/session-context.tsx";
 import { uiStore, useAssigns, useRun } from "../../../web/state/hooks.ts";
 import type { Session } from "../../../web/state/session.ts";
 import { addNotice } from "../../../web/state/ui-store.ts";
+import type { Address } from "../../../web/state/url-state.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import type { Lesson, LessonRun } from "../model/lesson.ts";
 import { useLesson } from "./lesson-context.ts";
 
-/** Opens a lesson's run at its start time, paused or playing. */
-export function openLessonRun(session: Session, run: LessonRun, isPlaying: boolean): Promise<boolean> {
+export function addressOf(run: LessonRun): Address {
   const { fromUs, inputs = [], page, selection = null, parameters, defects, ...rest } = run;
   const { scenario, seed, untilUs, speed } = rest;
   const settings = { ...(parameters && { parameters }), ...(defects && { defects }) };
   const place = { lens: page as PageId, selection, atUs: fromUs, untilUs, speed, inputs };
-  return session.openLink({ scenario, seed, ...settings, ...place }, isPlaying);
+  return { scenario, seed, ...settings, ...place };
+}
+
+/** Opens a lesson's run at its start time, paused or playing. */
+export function openLessonRun(session: Session, run: LessonRun, isPlaying: boolean): Promise<boolean> {
+  return session.openLink(addressOf(run), isPlaying);
 }
 
 /** The lesson's run, paused at a time that does not reveal the answers. */

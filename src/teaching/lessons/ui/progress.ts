@@ -1,5 +1,5 @@
 /**
- * Lesson progress, kept only in this browser; it can be saved to and loaded from a file.
+ * The lessons' part of the progress record, kept in this browser.
  *
  * Invariant: rubbish in the storage, or none at all, is an empty progress; nothing here throws.
  */
@@ -19,7 +19,7 @@ export interface Progress {
 
 const STORAGE_KEY = "mabeam.lessons";
 
-export function emptyProgress(): Progress {
+function emptyProgress(): Progress {
   const isGerman = typeof navigator !== "undefined" && /^de\b/i.test(navigator.language);
   return { language: isGerman ? "de" : "en", open: null, taken: {} };
 }
@@ -28,7 +28,18 @@ export const progressStore: StoreApi<Progress> = createStore<Progress>(
   () => parseProgress(readKept(STORAGE_KEY)) ?? emptyProgress(),
 );
 
-progressStore.subscribe((progress) => writeKept(STORAGE_KEY, JSON.stringify(progress)));
+let isTakingOver = false;
+
+progressStore.subscribe((progress) => isTakingOver || writeKept(STORAGE_KEY, JSON.stringify(progress)));
+
+// A chapter and its lesson may be open in two tabs.
+globalThis.addEventListener?.("storage", ({ key, newValue }) => {
+  const stored = key === STORAGE_KEY ? parseProgress(newValue) : null;
+  if (stored === null) return;
+  isTakingOver = true;
+  progressStore.setState({ taken: stored.taken });
+  isTakingOver = false;
+});
 
 /** Keeps every lesson of both, each with its better score. A browser that has progress keeps its language and open lesson. */
 export function mergeProgress(own: Progress, loaded: Progress): Progress {

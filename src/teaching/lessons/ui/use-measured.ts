@@ -16,14 +16,17 @@ const complete = new Map<string, Measurement>();
 /** Begins when the lesson runs, so that the answer is there when the run ends. */
 export function useMeasured(facade: LessonFacade, lesson: Lesson, isWanted: boolean): Measurement {
   const [state, setState] = useState(NOTHING_YET);
-  const known = complete.get(lesson.id);
+  // A chapter asks for only one of the figures.
+  const key = [lesson.id, ...Object.keys(lesson.figures)].join();
+  const known = complete.get(key);
   const isNeeded = isWanted && known === undefined;
   useEffect(() => {
     if (!isNeeded) return undefined;
     let isCurrent = true;
+    setState(NOTHING_YET);
     const show = (progress: LessonMeasurement): void => {
       const measurement = { ...progress, error: null };
-      if (progress.done === progress.of) complete.set(lesson.id, measurement);
+      if (progress.done === progress.of) complete.set(key, measurement);
       if (isCurrent) setState(measurement);
     };
     void facade.measure(lesson, show).then((reply) => {
@@ -33,6 +36,6 @@ export function useMeasured(facade: LessonFacade, lesson: Lesson, isWanted: bool
       isCurrent = false;
       facade.rest();
     };
-  }, [facade, lesson, isNeeded]);
+  }, [facade, lesson, key, isNeeded]);
   return known ?? state;
 }

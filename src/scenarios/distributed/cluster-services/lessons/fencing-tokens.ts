@@ -1,7 +1,6 @@
 /** Lesson 23, fencing tokens: a correct lock does not stop a holder that was paused beyond its lease. */
 
 import type { Lesson, LessonRun } from "../../../../teaching/lessons/model/lesson.ts";
-import { DISTRIBUTED_SYSTEMS_PATH } from "../../../../teaching/lessons/model/paths.ts";
 import { END_US, FENCED, PAUSE_US, RESUME_US, UNFENCED } from "./fencing-tokens-setup.ts";
 
 const run: LessonRun = {
@@ -17,7 +16,6 @@ const run: LessonRun = {
 export const fencingTokensLesson: Lesson = {
   id: "fencing-tokens",
   number: 23,
-  paths: [DISTRIBUTED_SYSTEMS_PATH],
   minutes: 6,
   after: ["pause_node", "resume_node"],
   title: { en: "Locks, leases and fencing tokens" },

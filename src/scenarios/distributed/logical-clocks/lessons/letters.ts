@@ -1,7 +1,6 @@
 /** Lesson 8, before, after, or neither: which events could have influenced this one, and what do their time stamps say? */
 
 import type { Lesson, LessonRun, Text } from "../../../../teaching/lessons/model/lesson.ts";
-import { DISTRIBUTED_SYSTEMS_PATH } from "../../../../teaching/lessons/model/paths.ts";
 import { ALL_READ_US, EVENTS, scenario, wrongClocks, X } from "./letters-setup.ts";
 
 const run: LessonRun = {
@@ -29,7 +28,6 @@ const EVENT_TEXTS: Readonly<Record<(typeof EVENTS)[number], Text>> = {
 export const lettersLesson: Lesson = {
   id: "letters",
   number: 8,
-  paths: [DISTRIBUTED_SYSTEMS_PATH],
   minutes: 7,
   after: ["clock"],
   title: { en: "Logical clocks and causality", de: "Logische Uhren und Kausalität" },

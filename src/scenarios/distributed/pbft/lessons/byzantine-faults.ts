@@ -1,7 +1,6 @@
 /** Byzantine faults and 3f + 1: how many liars can seven replicas tolerate, and what does that cost? */
 
 import type { Lesson, LessonRun } from "../../../../teaching/lessons/model/lesson.ts";
-import { DISTRIBUTED_SYSTEMS_PATH } from "../../../../teaching/lessons/model/paths.ts";
 
 function runWith(replicas: number, faulty: number, behaviour: string, untilUs = 2_000_000): LessonRun {
   const parameters = { replicas, faulty, behaviour };
@@ -21,7 +20,6 @@ const threeColluders: LessonRun = { ...runWith(7, 3, "colluding"), speed: run.sp
 export const byzantineFaultsLesson: Lesson = {
   id: "byzantine-faults",
   number: 18,
-  paths: [DISTRIBUTED_SYSTEMS_PATH],
   minutes: 7,
   after: ["turn_replica"],
   title: { en: "Byzantine faults and 3f + 1", de: "Byzantinische Fehler und 3f + 1" },

@@ -1,7 +1,6 @@
 /** Lesson 21, the CAP theorem: a node that is cut off can answer or be linearizable, but not both. */
 
 import type { Lesson, LessonRun } from "../../../../teaching/lessons/model/lesson.ts";
-import { DISTRIBUTED_SYSTEMS_PATH } from "../../../../teaching/lessons/model/paths.ts";
 import { CUT_US, END_US, HEAL_US, PARAMETERS, PARTITION } from "./cap-theorem-setup.ts";
 
 const run: LessonRun = {
@@ -18,7 +17,6 @@ const run: LessonRun = {
 export const capTheoremLesson: Lesson = {
   id: "cap-theorem",
   number: 21,
-  paths: [DISTRIBUTED_SYSTEMS_PATH],
   minutes: 7,
   after: ["partition", "split"],
   title: { en: "CAP and linearizability" },

@@ -2,7 +2,6 @@
 
 import type { InputRecord } from "../../../../engine/world/input.ts";
 import type { Lesson, LessonRun } from "../../../../teaching/lessons/model/lesson.ts";
-import { DISTRIBUTED_SYSTEMS_PATH } from "../../../../teaching/lessons/model/paths.ts";
 import { A_FEW_FAULTS, CALM, CUT_US, MANY_FAULTS, SEEDED_BUG } from "./green-for-years-setup.ts";
 
 const scenario = "green-for-years";
@@ -27,7 +26,6 @@ const aroundCut = { ...run, fromUs: CUT_US - 20_000, untilUs: 1_400_000, speed: 
 export const greenForYearsLesson: Lesson = {
   id: scenario,
   number: 16,
-  paths: [DISTRIBUTED_SYSTEMS_PATH],
   minutes: 10,
   after: [],
   title: { en: "Deterministic simulation testing", de: "Deterministische Simulationstests" },

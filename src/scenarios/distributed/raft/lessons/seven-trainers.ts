@@ -1,7 +1,6 @@
 /** Lesson 9, nobody moves alone: what does agreement buy when seven nodes change one setting? */
 
 import type { Lesson, LessonRun } from "../../../../teaching/lessons/model/lesson.ts";
-import { DISTRIBUTED_SYSTEMS_PATH, LEARNING_AGENTS_PATH } from "../../../../teaching/lessons/model/paths.ts";
 import { CHANGE_US, DEAD_IN_RUN, END_US, inputsWith } from "./seven-trainers-setup.ts";
 
 const run: LessonRun = {
@@ -17,7 +16,6 @@ const run: LessonRun = {
 export const sevenTrainersLesson: Lesson = {
   id: "seven-trainers",
   number: 9,
-  paths: [DISTRIBUTED_SYSTEMS_PATH, LEARNING_AGENTS_PATH],
   minutes: 8,
   after: ["propose", "pause_node", "slow_node"],
   title: { en: "Quorums and fault tolerance", de: "Quoren und Fehlertoleranz" },

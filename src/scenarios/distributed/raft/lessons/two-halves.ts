@@ -2,7 +2,6 @@
 
 import type { InputRecord } from "../../../../engine/world/input.ts";
 import type { Lesson, LessonRun } from "../../../../teaching/lessons/model/lesson.ts";
-import { DISTRIBUTED_SYSTEMS_PATH, ONE_CLASS_PATH } from "../../../../teaching/lessons/model/paths.ts";
 import { CUT_US, HEAL_US } from "./two-halves-setup.ts";
 
 const scenario = "two-halves";
@@ -30,7 +29,6 @@ const unhealed: LessonRun = { ...run, inputs: [cut("n1", "n2")], untilUs: 1_900_
 export const twoHalvesLesson: Lesson = {
   id: "two-halves",
   number: 7,
-  paths: [DISTRIBUTED_SYSTEMS_PATH, ONE_CLASS_PATH],
   minutes: 7,
   after: ["partition", "split", "cut_link", "cut_links", "crash_node"],
   title: { en: "Raft under a network partition", de: "Raft bei einer Netzwerkpartition" },

@@ -1,7 +1,6 @@
 /** Lesson 24, CRDTs: replicas converge without coordination, which does not keep an invariant. */
 
 import type { Lesson, LessonRun } from "../../../../teaching/lessons/model/lesson.ts";
-import { DISTRIBUTED_SYSTEMS_PATH } from "../../../../teaching/lessons/model/paths.ts";
 import { CUT_US, END_US, HEAL_US } from "./crdt-counter-setup.ts";
 
 const run: LessonRun = {
@@ -16,7 +15,6 @@ const run: LessonRun = {
 export const crdtCounterLesson: Lesson = {
   id: "crdt-counter",
   number: 24,
-  paths: [DISTRIBUTED_SYSTEMS_PATH],
   minutes: 6,
   after: ["partition", "split", "heal_all"],
   title: { en: "CRDTs: convergence and invariants" },

@@ -2,7 +2,6 @@
 
 import type { InputRecord } from "../../../../engine/world/input.ts";
 import type { Lesson, LessonRun } from "../../../../teaching/lessons/model/lesson.ts";
-import { DISTRIBUTED_SYSTEMS_PATH } from "../../../../teaching/lessons/model/paths.ts";
 import { END_US, RESTART_US } from "./two-phase-commit-setup.ts";
 
 /** With seed 1, n2 coordinates a sale that is prepared everywhere at this time, and not yet decided. */
@@ -30,7 +29,6 @@ const run: LessonRun = {
 export const twoPhaseCommitLesson: Lesson = {
   id: "two-phase-commit",
   number: 22,
-  paths: [DISTRIBUTED_SYSTEMS_PATH],
   minutes: 6,
   after: ["crash_node"],
   title: { en: "Two-phase commit" },

@@ -1,7 +1,6 @@
 /** Lesson 11, who gets the GPU: which rule wastes least, which is fairest, and under which does it pay to lie? */
 
 import type { Lesson, LessonRun } from "../../../../teaching/lessons/model/lesson.ts";
-import { LEARNING_AGENTS_PATH } from "../../../../teaching/lessons/model/paths.ts";
 
 const run: LessonRun = {
   scenario: "who-gets-the-gpu",
@@ -16,7 +15,6 @@ const run: LessonRun = {
 export const whoGetsTheGpuLesson: Lesson = {
   id: "who-gets-the-gpu",
   number: 11,
-  paths: [LEARNING_AGENTS_PATH],
   minutes: 8,
   after: ["set_rule", "shade_bids"],
   title: { en: "Auctions and truthful bidding", de: "Auktionen und wahrheitsgemäßes Bieten" },

@@ -1,7 +1,6 @@
 /** Lesson 12, the slowest of eight: what does one slow worker cost, and is the training that waits for nobody the best? */
 
 import type { Lesson, LessonRun } from "../../../../teaching/lessons/model/lesson.ts";
-import { LEARNING_AGENTS_PATH } from "../../../../teaching/lessons/model/paths.ts";
 
 const run: LessonRun = {
   scenario: "straggler",
@@ -15,7 +14,6 @@ const run: LessonRun = {
 export const stragglerLesson: Lesson = {
   id: "straggler",
   number: 12,
-  paths: [LEARNING_AGENTS_PATH],
   minutes: 7,
   after: ["slow_node"],
   title: { en: "Stragglers in data-parallel SGD", de: "Straggler bei datenparallelem SGD" },

@@ -1,7 +1,6 @@
 /** Lesson 10, eight agents, one learning rate: does a team that shares what it knows beat luck? */
 
 import type { Lesson, LessonRun, Text } from "../../../../teaching/lessons/model/lesson.ts";
-import { LEARNING_AGENTS_PATH, ONE_CLASS_PATH } from "../../../../teaching/lessons/model/paths.ts";
 import type { StrategyName } from "../model/index.ts";
 import { END_US, LOOKS, scenario, TRIALS } from "./eight-agents-setup.ts";
 
@@ -31,7 +30,6 @@ const trials = (team: StrategyName, median: readonly [number, number]) => ({
 export const eightAgentsLesson: Lesson = {
   id: "eight-agents",
   number: 10,
-  paths: [LEARNING_AGENTS_PATH, ONE_CLASS_PATH],
   minutes: 7,
   after: ["propose", "burst"],
   title: { en: "Parallel learning-rate search", de: "Parallele Suche nach der Lernrate" },

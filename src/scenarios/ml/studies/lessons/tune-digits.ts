@@ -1,7 +1,6 @@
 /** Lesson 17, twenty networks of which one is kept: when may one give up on the others? */
 
 import type { Lesson, LessonRun } from "../../../../teaching/lessons/model/lesson.ts";
-import { LEARNING_AGENTS_PATH } from "../../../../teaching/lessons/model/paths.ts";
 import { END_US, NETWORKS, parametersOf, scenario } from "./tune-digits-setup.ts";
 
 const run: LessonRun = {
@@ -19,7 +18,6 @@ const patient: LessonRun = { ...run, parameters: parametersOf("none"), untilUs: 
 export const tuneDigitsLesson: Lesson = {
   id: "tune-digits",
   number: 17,
-  paths: [LEARNING_AGENTS_PATH],
   minutes: 7,
   after: [],
   title: { en: "Pruning hyperparameter trials", de: "Pruning in der Hyperparametersuche" },

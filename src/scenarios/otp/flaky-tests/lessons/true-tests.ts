@@ -1,7 +1,6 @@
 /** Lesson 15, flaky tests: what can be concluded from a test that sleeps, that ran only ten times, or that leaks a process? */
 
 import type { Lesson, LessonRun } from "../../../../teaching/lessons/model/lesson.ts";
-import { OTP_PATH } from "../../../../teaching/lessons/model/paths.ts";
 import { MINUTE_US } from "./true-tests-setup.ts";
 
 const run: LessonRun = {
@@ -16,7 +15,6 @@ const run: LessonRun = {
 export const trueTestsLesson: Lesson = {
   id: "true-tests",
   number: 15,
-  paths: [OTP_PATH],
   minutes: 7,
   after: [],
   title: { en: "Flaky tests", de: "Flaky Tests" },

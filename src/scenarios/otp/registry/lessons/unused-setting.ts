@@ -1,7 +1,6 @@
 /** Lesson 2, the abstraction nobody calls: a setting is changed, everything stays green, and on one node nothing has happened. */
 
 import type { Lesson, LessonRun } from "../../../../teaching/lessons/model/lesson.ts";
-import { OTP_PATH } from "../../../../teaching/lessons/model/paths.ts";
 import { SWITCH_US } from "./unused-setting-setup.ts";
 
 const run: LessonRun = {
@@ -16,7 +15,6 @@ const run: LessonRun = {
 export const unusedSettingLesson: Lesson = {
   id: "unused-setting",
   number: 2,
-  paths: [OTP_PATH],
   minutes: 7,
   after: [],
   title: { en: "Registry backends: GenServer or ETS", de: "Registry-Backends: GenServer oder ETS" },

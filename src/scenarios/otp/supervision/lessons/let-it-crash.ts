@@ -1,7 +1,6 @@
 /** Lesson 6, restart strategies and intensity: which siblings restart with b, and when does a supervisor give up? */
 
 import type { Figure, Lesson, LessonRun, PickGate, Text } from "../../../../teaching/lessons/model/lesson.ts";
-import { OTP_PATH } from "../../../../teaching/lessons/model/paths.ts";
 import { END_US, inputs, scenario } from "./let-it-crash-setup.ts";
 
 const run: LessonRun = {
@@ -34,7 +33,6 @@ const restarted = (figure: string, is: readonly string[]): Figure => ({
 export const letItCrashLesson: Lesson = {
   id: "let-it-crash",
   number: 6,
-  paths: [OTP_PATH],
   minutes: 6,
   after: ["kill_process", "exit_process", "fail_next"],
   title: { en: "Restart strategies and restart intensity", de: "Neustartstrategien und Neustartintensität" },

@@ -1,7 +1,6 @@
 /** Lesson 1, who noticed: what happens to background work that nobody supervises? */
 
 import type { Lesson, LessonRun } from "../../../../teaching/lessons/model/lesson.ts";
-import { ONE_CLASS_PATH, OTP_PATH } from "../../../../teaching/lessons/model/paths.ts";
 
 const run: LessonRun = {
   scenario: "who-noticed",
@@ -15,7 +14,6 @@ const run: LessonRun = {
 export const whoNoticedLesson: Lesson = {
   id: "who-noticed",
   number: 1,
-  paths: [OTP_PATH, ONE_CLASS_PATH],
   minutes: 6,
   after: ["kill_process", "exit_process"],
   title: { en: "Why processes need supervisors", de: "Warum Prozesse Supervisoren brauchen" },

@@ -1,7 +1,6 @@
 /** Lesson 14, wake me when it matters: which threshold calls in time, which cries wolf, and why the mean sleeps through it all? */
 
 import type { Lesson, LessonRun } from "../../../../teaching/lessons/model/lesson.ts";
-import { ONE_CLASS_PATH, OPERATIONS_PATH } from "../../../../teaching/lessons/model/paths.ts";
 import { THRESHOLDS } from "./wake-me-setup.ts";
 
 const run: LessonRun = {
@@ -18,7 +17,6 @@ const x = { title: { en: "threshold in ms", de: "Schwelle in ms" }, values: THRE
 export const wakeMeLesson: Lesson = {
   id: "wake-me",
   number: 14,
-  paths: [OPERATIONS_PATH, ONE_CLASS_PATH],
   minutes: 8,
   after: ["set_threshold", "silence_alert"],
   title: { en: "Alert thresholds and false alarms", de: "Alarmschwellen und Fehlalarme" },

@@ -1,7 +1,6 @@
 /** Lesson 3, one process to serve them all: where is the knee, and how long before anybody complains is it too late? */
 
 import type { Lesson, LessonRun } from "../../../../teaching/lessons/model/lesson.ts";
-import { ONE_CLASS_PATH, OPERATIONS_PATH, OTP_PATH } from "../../../../teaching/lessons/model/paths.ts";
 import { LOADS } from "./bottleneck-setup.ts";
 
 const run: LessonRun = {
@@ -16,7 +15,6 @@ const run: LessonRun = {
 export const bottleneckLesson: Lesson = {
   id: "bottleneck",
   number: 3,
-  paths: [OTP_PATH, OPERATIONS_PATH, ONE_CLASS_PATH],
   minutes: 7,
   after: ["flood_process", "slow_node", "suspend_process"],
   title: { en: "The GenServer bottleneck", de: "Der GenServer als Engpass" },

@@ -1,7 +1,6 @@
 /** Lesson 5, backpressure and load shedding: when demand exceeds capacity, who bears the cost under each policy? */
 
 import type { Lesson, LessonRun } from "../../../../teaching/lessons/model/lesson.ts";
-import { OPERATIONS_PATH, OTP_PATH } from "../../../../teaching/lessons/model/paths.ts";
 import { SERVERS } from "./overload-setup.ts";
 
 const run: LessonRun = {
@@ -19,7 +18,6 @@ const PIDS = ["<n1.5>", "<n1.8>", "<n1.11>", "<n1.14>"];
 export const overloadLesson: Lesson = {
   id: "overload",
   number: 5,
-  paths: [OTP_PATH, OPERATIONS_PATH],
   minutes: 7,
   after: ["limit_process", "flood_process"],
   title: { en: "Backpressure and load shedding", de: "Backpressure und Lastabwurf" },

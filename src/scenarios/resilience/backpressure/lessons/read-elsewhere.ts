@@ -1,7 +1,6 @@
 /** Lesson 4, reading from a table: a server that only handles writes has little left to do. What does that cost? */
 
 import type { Lesson, LessonRun } from "../../../../teaching/lessons/model/lesson.ts";
-import { OTP_PATH } from "../../../../teaching/lessons/model/paths.ts";
 
 const run: LessonRun = {
   scenario: "read-elsewhere",
@@ -17,7 +16,6 @@ const charts: LessonRun = { ...run, page: "telemetry" };
 export const readElsewhereLesson: Lesson = {
   id: "read-elsewhere",
   number: 4,
-  paths: [OTP_PATH],
   minutes: 7,
   after: [],
   title: { en: "ETS reads and CQRS", de: "Lesen aus ETS und CQRS" },

@@ -1,7 +1,6 @@
 /** Lesson 13, fail fast, fall back: why does a healthy service die of a sick one, and what saves it? */
 
 import type { Lesson, LessonRun } from "../../../../teaching/lessons/model/lesson.ts";
-import { OPERATIONS_PATH, OTP_PATH } from "../../../../teaching/lessons/model/paths.ts";
 import { SILENT_FROM_US, SILENT_TO_US } from "./fail-fast-setup.ts";
 
 const run: LessonRun = {
@@ -16,7 +15,6 @@ const run: LessonRun = {
 export const failFastLesson: Lesson = {
   id: "fail-fast",
   number: 13,
-  paths: [OTP_PATH, OPERATIONS_PATH],
   minutes: 8,
   after: ["hang_process"],
   title: { en: "Circuit breakers and fallbacks", de: "Circuit Breaker und Fallbacks" },

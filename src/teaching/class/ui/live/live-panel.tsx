@@ -1,5 +1,5 @@
 /** The presenter's panel beside the running simulation: the class code, the activities and the roster. */
-import { useEffect, useRef, useState } from "react";
+import { useCallback, useEffect, useRef, useState } from "react";
 import { useStore } from "zustand";
 import { TabList, TabPanel, Tabs } from "../../../../web/aria/tabs.tsx";
 import { useSession } from "../../../../web/shell/session-context.tsx";
@@ -8,6 +8,7 @@ import { keepFocus } from "../../model/keep-focus.ts";
 import { spacedCode } from "../../model/protocol.ts";
 import { ACTIVITIES } from "./activities/index.ts";
 import type { AnyActivity } from "./activity.ts";
+import { currentClass } from "./current-class.ts";
 import { JoinDialog } from "./join-dialog.tsx";
 import { forgetClass, type LiveClass, openClass } from "./live-class.ts";
 import { Roster } from "./roster.tsx";
@@ -38,6 +39,13 @@ export function LivePanel() {
   return live === undefined ? null : <Panel live={live} />;
 }
 
+function useCurrentClass(live: LiveClass, show: (activity: string) => void): void {
+  useEffect(() => {
+    currentClass.setState({ live, show });
+    return () => currentClass.setState({}, true);
+  }, [live, show]);
+}
+
 function Panel({ live }: { readonly live: LiveClass }) {
   const { store } = live;
   const status = useStore(store, (view) => view.status);
@@ -50,10 +58,11 @@ function Panel({ live }: { readonly live: LiveClass }) {
   const activity = ACTIVITIES.find(({ id }) => id === tab);
   const panel = useRef<HTMLElement>(null);
   useEffect(() => keepFocus(panel.current as HTMLElement, ".lesson-content"), []);
-  const show = (id: string): void => {
+  const show = useCallback((id: string): void => {
     setTab(id);
     setIsCompact(false);
-  };
+  }, []);
+  useCurrentClass(live, show);
   const hideCode = (): void => {
     setShowsCode(false);
     panel.current?.focus();

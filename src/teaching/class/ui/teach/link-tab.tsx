@@ -101,7 +101,7 @@ const NOT_FOR_MARKS =
 const TOO_LONG =
   "Some mail and chat apps may truncate a link this long. Use fewer or shorter questions, or put the link on a web page.";
 const ONLY_HERE =
-  "This link points to your own machine. To share it with a class, host the app; see Deployment under Course → Manual.";
+  "This link points to your own machine. To share it with a class, host the app; see Deployment under Tools → Manual.";
 
 interface BoxesProps<T extends string> {
   readonly title: string;

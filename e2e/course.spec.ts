@@ -1,0 +1,155 @@
+// The course as a reader and a teacher use it: a chapter from end to end, on a phone, on paper, offline and with a class.
+
+import { expect, type Locator, type Page, test } from "playwright/test";
+import { axeFindings, axeFindingsInBothThemes } from "./axe.ts";
+import { joinClass, startRelay } from "./live-class.ts";
+import { openPage, readRun, waitForRun } from "./page.ts";
+import { StaticHost } from "./static-host.ts";
+
+const CHAPTER = "#/course/finding-bugs";
+
+const button = (place: Page | Locator, name: string): Locator => place.getByRole("button", { name, exact: true });
+const figure = (page: Page, number: number): Locator => page.getByRole("region", { name: `Figure 10.${number}` });
+const prediction = (page: Page, text: string): Locator =>
+  page.getByRole("form", { name: "Predict" }).filter({ hasText: text });
+const outline = (page: Page): Locator => page.getByRole("navigation", { name: "Course outline" });
+
+async function open(page: Page, address: string): Promise<void> {
+  page.on("pageerror", (error) => {
+    throw error;
+  });
+  await page.goto(address.startsWith("http") ? address : `./${address}`);
+  await expect(page.locator("#still")).toHaveCount(0);
+  await expect(page.locator(".chapter h1")).toBeVisible();
+}
+
+test("a chapter from end to end, and its progress on another computer", async ({ page, browser }) => {
+  const fetched: string[] = [];
+  page.on("request", (request) => fetched.push(request.url()));
+  await open(page, CHAPTER);
+  await expect(figure(page, 1).locator("svg text").first()).toBeVisible();
+  expect(await readRun(page)).toMatchObject({ scenario: "supervision-basics", playing: false });
+  expect(fetched.filter((url) => /optional\.|\/platform-|digits/.test(url))).toEqual([]);
+
+  await expect(figure(page, 2)).toHaveCount(0);
+  await page.getByRole("radio", { name: "It is just as good" }).check();
+  await button(prediction(page, "200 ms"), "Run it and see").click();
+  await expect(page.getByRole("region", { name: /^You keep the sleep/ })).toContainText("Not quite");
+  await expect(figure(page, 2)).toContainText("costs 200 ms");
+  await page.getByRole("radio", { name: /almost at once/ }).check();
+  await button(prediction(page, "single follower"), "Run it and see").click();
+  await expect(page.getByRole("region", { name: /^The bug is still in/ })).toContainText("Correct");
+
+  const example = page.locator(".chapter-example");
+  await button(example, "Run").click();
+  await expect(example.getByRole("status")).toHaveText("[:cut_off_leader, :write]");
+  await example.getByRole("textbox").fill("Stream.cycle([1]) |> Enum.each(&Process.sleep/1)");
+  await button(example, "Run").click();
+  await button(example, "Stop").click();
+  await expect(example.getByRole("status")).toHaveText("Stopped.");
+  const exercise = page.getByRole("region", { name: /^Exercise:/ });
+  const code = exercise.getByRole("textbox");
+  await button(exercise, "Run").click();
+  await expect(exercise.getByRole("status")).toContainText("not the expected output");
+  const repaired = (await code.inputValue()).replace("Process.sleep(50)", "").replace("0 ->", "999 ->");
+  await code.fill(repaired);
+  await code.press("ControlOrMeta+Enter");
+  await expect(exercise.getByRole("status")).toContainText("Correct");
+  await page.getByRole("link", { name: /^Course overview/ }).scrollIntoViewIfNeeded();
+  await expect(outline(page).getByRole("link", { name: "Exercise done" })).toBeVisible();
+  expect(await axeFindingsInBothThemes(page)).toEqual([]);
+
+  await outline(page).getByRole("link", { name: "Course", exact: true }).click();
+  const [download] = await Promise.all([page.waitForEvent("download"), button(page, "Save progress").click()]);
+  const other = await browser.newPage({ baseURL: page.url() });
+  await open(other, "#/course");
+  await other.getByLabel("Progress file").setInputFiles(await download.path());
+  await expect(other.getByText("The progress in the file was added")).toBeVisible();
+  expect(await axeFindings(other)).toEqual([]);
+  await outline(other).getByRole("link", { name: /Finding bugs/ }).click();
+  await expect(other.getByRole("region", { name: /^Exercise:/ }).getByRole("textbox")).toHaveValue(repaired);
+  await expect(other.getByRole("radio", { name: "It is just as good" })).toBeChecked();
+  await other.close();
+});
+
+test("the course pauses the run, Back returns to it, and a lesson leads back to its chapter", async ({ page }) => {
+  await openPage(page, "#/run/two-halves");
+  await button(page.getByRole("banner"), "Course").click();
+  await expect(page).toHaveURL(/#\/course$/);
+  await waitForRun(page, (run) => !run.playing);
+  await page.goBack();
+  await expect(outline(page)).toHaveCount(0);
+  expect(await readRun(page)).toMatchObject({ scenario: "two-halves" });
+  await page.goForward();
+  await page.getByRole("link", { name: "Flaky tests", exact: true }).click();
+  await expect(page.getByRole("complementary", { name: "Lessons" }).getByRole("slider").first()).toBeVisible();
+  await button(page, "Chapter 10").click();
+  await expect(page.getByRole("heading", { name: "A test that fails for no reason" })).toBeFocused();
+  await button(outline(page), "Teach").click();
+  await expect(page.getByRole("complementary", { name: "Teach" })).toBeVisible();
+  await page.goto("./#/course/nothing");
+  await expect(page.getByRole("alert")).toContainText("There is no chapter “nothing”");
+});
+
+test("on a phone nothing is wider than the screen, and on paper every figure is at its end", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.addInitScript('window.print = () => { document.body.dataset.printed = "yes"; }');
+  await open(page, CHAPTER);
+  await button(page, "Contents").click();
+  await outline(page).getByRole("link", { name: "Inject faults" }).click();
+  await expect(page.getByRole("heading", { name: "Inject faults" })).toBeInViewport();
+  await page.keyboard.press("ControlOrMeta+p");
+  await expect(page.locator("body")).toHaveAttribute("data-printed", "yes");
+  expect(await page.getByRole("main").evaluate((main) => main.scrollWidth - main.clientWidth)).toBe(0);
+  await page.emulateMedia({ media: "print" });
+  await expect(page.locator(".figure .picture-container > svg:visible")).toHaveCount(5);
+  await expect(figure(page, 1)).toContainText("fails in");
+  await expect(page.getByText("Answer: An invariant is violated")).toBeVisible();
+  await expect(page.locator("button:visible")).toHaveCount(0);
+  await page.emulateMedia({ media: "screen" });
+  await page.evaluate(() => dispatchEvent(new Event("afterprint")));
+  await expect(figure(page, 2)).toHaveCount(0);
+});
+
+test("a class answers a chapter's prediction, and the reveal runs its figure", async ({ page, browser }) => {
+  const relay = await startRelay();
+  try {
+    await open(page, `${relay.url}#/course`);
+    await button(page, "Start a live class").click();
+    const dialog = page.getByRole("dialog", { name: "Join the class" });
+    const code = (await dialog.locator(".live-code").innerText()).replace(" ", "");
+    await page.keyboard.press("Escape");
+    const phone = await joinClass(browser, relay.url, code);
+    await page.getByRole("main").getByRole("link", { name: /Finding bugs/ }).last().click();
+    await button(prediction(page, "single follower"), "Ask the class").click();
+    await button(phone, "An invariant is violated almost at once").click();
+    await expect(page.getByText("1 of 1 answered")).toBeVisible();
+    await button(page, "Reveal and continue").click();
+    await expect(phone.getByText(/with only two copies/)).toBeVisible();
+    await expect(page.getByRole("region", { name: /^The bug is still in/ })).toBeVisible();
+    await phone.context().close();
+  } finally {
+    await relay.stop();
+  }
+});
+
+test.describe(() => {
+  test.use({ serviceWorkers: "allow" });
+
+  test("a chapter that was never opened works offline, with its figures and predictions", async ({ page, context }) => {
+    const host = new StaticHost();
+    const address = await host.start();
+    try {
+      await open(page, `${address}#/course`);
+      await page.evaluate(() => navigator.serviceWorker.register("./sw.js").then(() => navigator.serviceWorker.ready));
+    } finally {
+      host.stop();
+    }
+    await context.setOffline(true);
+    await open(page, `${address}?again${CHAPTER}`);
+    await button(prediction(page, "single follower"), "Skip prediction").click();
+    await expect(page.getByRole("region", { name: /^The bug is still in/ })).toBeVisible();
+    await button(page.locator(".chapter-example"), "Run").click();
+    await expect(page.getByText("It needs the network on first use")).toBeVisible();
+  });
+});

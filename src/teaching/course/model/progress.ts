@@ -1,0 +1,62 @@
+/** How far a reader is in a chapter, and when a section or a chapter is done. */
+
+import type { ChapterEntry, SectionEntry } from "./chapter.ts";
+
+export interface ChapterProgress {
+  /** The sections whose end the reader has seen. */
+  readonly read: readonly string[];
+  /** By prediction, the guess in the form that links use; null where it was skipped. */
+  readonly answers: Readonly<Record<string, string | null>>;
+  readonly solved: readonly string[];
+  /** By exercise, the reader's code. */
+  readonly code: Readonly<Record<string, string>>;
+}
+
+export const NOT_BEGUN: ChapterProgress = { read: [], answers: {}, solved: [], code: {} };
+
+export interface Standing {
+  readonly doneSections: readonly string[];
+  readonly isDone: boolean;
+}
+
+/** A chapter is done when it is read, its predictions are made, and one of its labs or exercises is passed. */
+export function standingIn(
+  { sections }: Pick<ChapterEntry, "sections">,
+  { read, answers, solved }: ChapterProgress,
+  hasPassed: (lab: string) => boolean,
+): Standing {
+  const isStudied = ({ id, predictions }: SectionEntry): boolean =>
+    read.includes(id) && predictions.every((prediction) => Object.hasOwn(answers, prediction));
+  const isPractised = (among: readonly SectionEntry[]): boolean => {
+    const tasks = among.flatMap(({ exercises, labs }) => [
+      ...exercises.map((id) => solved.includes(id)),
+      ...labs.map(hasPassed),
+    ]);
+    return tasks.length === 0 || tasks.includes(true);
+  };
+  return {
+    doneSections: sections.filter((one) => isStudied(one) && isPractised([one])).map(({ id }) => id),
+    isDone: sections.every(isStudied) && isPractised(sections),
+  };
+}
+
+const OTHER_CODE = "# From the progress file:";
+
+/** Where both have code for an exercise, the other's is kept below as a comment. */
+function mergeCode(own: string, other: string): string {
+  const comment = `${OTHER_CODE}\n${other.replace(/^/gm, "# ")}`;
+  if (own.startsWith(other) || own.includes(comment)) return own;
+  return other.startsWith(own) ? other : `${own}\n\n${comment}`;
+}
+
+export function mergeChapter(own: ChapterProgress, other: ChapterProgress): ChapterProgress {
+  const code = new Map(Object.entries(other.code));
+  for (const [id, text] of Object.entries(own.code)) code.set(id, mergeCode(text, code.get(id) ?? ""));
+  const guessed = Object.entries(own.answers).filter(([, guess]) => guess !== null);
+  return {
+    read: [...new Set([...own.read, ...other.read])],
+    answers: { ...own.answers, ...other.answers, ...Object.fromEntries(guessed) },
+    solved: [...new Set([...own.solved, ...other.solved])],
+    code: Object.fromEntries(code),
+  };
+}

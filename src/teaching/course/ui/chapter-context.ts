@@ -1,0 +1,20 @@
+/** React context of the open chapter. */
+
+import { createContext, use } from "react";
+import { ensure } from "../../../engine/base/index.ts";
+import type { FigureHandle } from "../../../web/figures/handle.ts";
+import type { Chapter } from "../model/chapter.ts";
+
+export interface OpenChapter {
+  readonly chapter: Chapter;
+  /** The figures on the page. Each is a promise, because its plan may still be on its way. */
+  readonly figures: Map<string, Promise<FigureHandle | undefined>>;
+  /** Paper cannot be asked, so the figures and answers of predictions are shown. */
+  readonly isPrinting: boolean;
+}
+
+export const ChapterContext = createContext<OpenChapter | undefined>(undefined);
+
+export function useChapter(): OpenChapter {
+  return ensure(use(ChapterContext), "useChapter must be used inside a chapter");
+}

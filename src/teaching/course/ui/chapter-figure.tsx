@@ -1,0 +1,45 @@
+/** A figure of the chapter, with its number. */
+
+import { type ReactNode, useCallback, useLayoutEffect, useMemo } from "react";
+import { Figure } from "../../../web/figures/figure.tsx";
+import type { FigureHandle } from "../../../web/figures/handle.ts";
+import { figureSpec } from "../../../web/figures/spec.ts";
+import { LoadFailure } from "../../../web/loading/load-failure.tsx";
+import { useCode } from "../../../web/loading/use-code.ts";
+import type { FigureBlock } from "../model/chapter.ts";
+import { figureNumber } from "../model/contents.ts";
+import { useChapter } from "./chapter-context.ts";
+import { figureOptions } from "./figure-options.ts";
+import { MistakeNote } from "./prose-view.tsx";
+
+interface ChapterFigureProps {
+  readonly block: FigureBlock;
+  readonly onEnd?: () => void;
+}
+
+function handleToCome() {
+  let give: (handle: FigureHandle | undefined) => void = () => undefined;
+  const handle = new Promise<FigureHandle | undefined>((resolve) => {
+    give = resolve;
+  });
+  return { handle, give };
+}
+
+export function ChapterFigure({ block, onEnd }: ChapterFigureProps): ReactNode {
+  const { chapter, figures } = useChapter();
+  const { code: options, failure } = useCode(useCallback(() => figureOptions(block), [block]));
+  const isBroken = failure !== undefined || options?.ok === false;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a figure that loads at the second attempt has another handle
+  const { handle, give } = useMemo(handleToCome, [isBroken]);
+  useLayoutEffect(() => {
+    figures.set(block.id, handle);
+    if (isBroken) give(undefined);
+    return () => void figures.delete(block.id);
+  }, [figures, block, handle, give, isBroken]);
+  const label = `Figure ${figureNumber(chapter, block.id)}`;
+  if (failure !== undefined) return <LoadFailure subject={label} failure={failure} />;
+  if (options === undefined) return <div className="chapter-figure-waiting" />;
+  if (!options.ok) return <MistakeNote {...options.error} />;
+  const ref = (given: FigureHandle | null): void => void (given && give(given));
+  return <Figure spec={figureSpec(options.value)} title={block.title} {...{ label, ref, onEnd }} />;
+}

@@ -1,0 +1,138 @@
+/** One chapter: its sections, and the way to the chapters before and after it. */
+
+// biome-ignore-all lint/suspicious/noArrayIndexKey: the blocks of a chapter have no other identity
+import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
+import { CHAPTERS } from "../../../catalog/chapters.ts";
+import { LoadFailure } from "../../../web/loading/load-failure.tsx";
+import { useCode } from "../../../web/loading/use-code.ts";
+import { type CoursePlace, writeCoursePlace } from "../../../web/state/course-place.ts";
+import { Button } from "../../../web/widgets/button.tsx";
+import type { Block, Chapter, ChapterEntry, Section } from "../model/chapter.ts";
+import { readChapter } from "../model/read-chapter.ts";
+import { ChapterContext, type OpenChapter } from "./chapter-context.ts";
+import { ChapterFigure } from "./chapter-figure.tsx";
+import { mark } from "./chapter-progress.ts";
+import { LabCard, LessonCard } from "./lesson-parts.tsx";
+import { Prediction } from "./prediction.tsx";
+import { Exercise, ProgramView } from "./program.tsx";
+import { Listing, ProseView } from "./prose-view.tsx";
+import { usePrinting } from "./use-printing.ts";
+
+interface ChapterPageProps {
+  readonly entry: ChapterEntry;
+  /** Each new object moves the reader there. */
+  readonly place: CoursePlace;
+  /** Called with the section that the reader has scrolled to. */
+  readonly onSection: (id: string) => void;
+}
+
+export function ChapterPage(props: ChapterPageProps): ReactNode {
+  const { file, text: load } = props.entry;
+  const { code: text, failure } = useCode(load);
+  const chapter = useMemo(() => (text === undefined ? undefined : readChapter(file, text)), [file, text]);
+  if (failure !== undefined) return <LoadFailure subject="This chapter" failure={failure} />;
+  if (chapter === undefined) return <p className="page-waiting">Loading the chapter…</p>;
+  return chapter.ok ? <Article {...props} chapter={chapter.value} /> : <Listing text={chapter.error} />;
+}
+
+function BlockView({ block }: { readonly block: Block }): ReactNode {
+  switch (block.kind) {
+    case "figure":
+      return <ChapterFigure block={block} />;
+    case "predict":
+      return <Prediction block={block} />;
+    case "elixir":
+      return <ProgramView program={block} />;
+    case "exercise":
+      return <Exercise block={block} />;
+    case "lesson":
+      return <LessonCard block={block} />;
+    case "lab":
+      return <LabCard block={block} />;
+    default:
+      return <ProseView block={block} />;
+  }
+}
+
+/** The section that crosses this band, near the top of the window, is the current one. */
+const READING_BAND = "-25% 0px -74% 0px";
+
+function SectionView(props: Pick<ChapterPageProps, "entry" | "onSection"> & { readonly section: Section }): ReactNode {
+  const { entry, section, onSection } = props;
+  const [whole, end] = [useRef<HTMLElement>(null), useRef<HTMLDivElement>(null)];
+  useEffect(() => {
+    const watch = (element: Element | null, rootMargin: string, onSeen: () => void): IntersectionObserver => {
+      const observer = new IntersectionObserver((all) => all.at(-1)?.isIntersecting && onSeen(), { rootMargin });
+      if (element !== null) observer.observe(element);
+      return observer;
+    };
+    const observers = [
+      watch(whole.current, READING_BAND, () => onSection(section.id)),
+      watch(end.current, "0px", () => mark(entry.id, "read", section.id)),
+    ];
+    return () => {
+      for (const observer of observers) observer.disconnect();
+    };
+  }, [entry, section, onSection, whole, end]);
+  return (
+    <section ref={whole} className="chapter-section">
+      <h2 tabIndex={-1} data-section={section.id}>
+        {section.title}
+      </h2>
+      {section.blocks.map((block, index) => (
+        <BlockView key={index} block={block} />
+      ))}
+      <div ref={end} className="chapter-section-end" />
+    </section>
+  );
+}
+
+export function lengthOf({ minutes, labs }: ChapterEntry): string {
+  const practice = labs.length === 0 ? "" : labs.length === 1 ? ", then a lab" : `, then ${labs.length} labs`;
+  return `${minutes} minutes${practice}`;
+}
+
+function Article({ entry, chapter, place, onSection }: ChapterPageProps & { readonly chapter: Chapter }): ReactNode {
+  const [figures] = useState((): OpenChapter["figures"] => new Map());
+  const { isPrinting, print } = usePrinting(figures);
+  const context = useMemo(() => ({ chapter, figures, isPrinting }), [chapter, figures, isPrinting]);
+  const article = useRef<HTMLElement>(null);
+  useEffect(() => {
+    const headings = [...(article.current?.querySelectorAll<HTMLElement>("h1, h2") ?? [])];
+    const heading = headings.find(({ dataset }) => dataset["section"] === place.section) ?? headings[0];
+    heading?.focus({ preventScroll: true });
+    (heading === headings[0] ? article.current : heading)?.scrollIntoView();
+  }, [place]);
+  return (
+    <article className="chapter" ref={article}>
+      <header className="chapter-header">
+        <p className="lesson-hint">{`Chapter ${chapter.number} · ${lengthOf(entry)}`}</p>
+        <Button onPress={print}>{isPrinting ? "Preparing the figures… Cancel" : "Print"}</Button>
+        <h1 tabIndex={-1}>{chapter.title}</h1>
+      </header>
+      <ChapterContext value={context}>
+        {chapter.lead.map((block, index) => (
+          <BlockView key={index} block={block} />
+        ))}
+        {chapter.sections.map((section) => (
+          <SectionView key={section.id} {...{ entry, section, onSection }} />
+        ))}
+      </ChapterContext>
+      <Neighbours entry={entry} />
+    </article>
+  );
+}
+
+function Neighbours({ entry }: Pick<ChapterPageProps, "entry">): ReactNode {
+  const [previous, next] = [-1, 1].map((step) => CHAPTERS[CHAPTERS.indexOf(entry) + step]);
+  return (
+    <nav className="chapter-neighbours" aria-label="Previous and next chapter">
+      {previous && (
+        <a rel="prev" href={writeCoursePlace({ chapter: previous.id })}>{`← ${previous.number} ${previous.title}`}</a>
+      )}
+      <a rel="next" href={writeCoursePlace({ chapter: next?.id })}>
+        {next ? `${next.number} ${next.title} →` : "Course overview →"}
+      </a>
+    </nav>
+  );
+}

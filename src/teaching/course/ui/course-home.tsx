@@ -1,0 +1,117 @@
+/** The course's first page: where to go on, each chapter with its lessons and labs, the progress record and the live class. */
+
+import { type ReactNode, useEffect, useRef } from "react";
+import { useStore } from "zustand";
+import { CHAPTERS } from "../../../catalog/chapters.ts";
+import { LABS } from "../../../catalog/labs.ts";
+import { useCode } from "../../../web/loading/use-code.ts";
+import { writeCoursePlace } from "../../../web/state/course-place.ts";
+import { writeLabPlace } from "../../../web/state/lab-place.ts";
+import { LiveTab } from "../../class/ui/live/live-tab.tsx";
+import { keptStore, progressOf } from "../../labs/ui/storage.ts";
+import { loadLessons } from "../../lessons/host/load-lessons.ts";
+import { progressStore } from "../../lessons/ui/progress.ts";
+import { languageOfLesson, textIn } from "../../lessons/ui/text.ts";
+import type { ChapterEntry } from "../model/chapter.ts";
+import { lengthOf } from "./chapter-page.tsx";
+import { FULL_MARKS, useStandings } from "./chapter-progress.ts";
+import { lessonLink } from "./lesson-parts.tsx";
+import { ProgressActions } from "./progress-actions.tsx";
+
+function Practice({ chapter }: { readonly chapter: ChapterEntry }): ReactNode {
+  const lessons = useCode(loadLessons, false).code?.lessons ?? [];
+  const { language, taken } = useStore(progressStore);
+  const kept = useStore(keptStore);
+  return (
+    <ul className="course-practice">
+      {lessons.map((lesson) => {
+        const score = taken[lesson.id];
+        return (
+          chapter.lessons.includes(lesson.id) && (
+            <li key={lesson.id}>
+              {"Lesson: "}
+              <a href={lessonLink(lesson)} lang={languageOfLesson(lesson, language)}>
+                {textIn(lesson.title, language)}
+              </a>
+              {score && ` · ${score.right} of ${score.of} right`}
+            </li>
+          )
+        );
+      })}
+      {LABS.filter(({ id }) => chapter.labs.includes(id)).map(({ id, title }) => {
+        const { best } = progressOf(kept, id);
+        return (
+          <li key={id}>
+            Lab: <a href={writeLabPlace({ id })}>{title}</a>
+            {best !== null && ` · ${best} of ${FULL_MARKS}`}
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
+
+/** The first open section of the first chapter that is not done. */
+function GoOn(): ReactNode {
+  const standingIn = useStandings();
+  const next = CHAPTERS.find((chapter) => !standingIn(chapter).isDone);
+  if (next === undefined) return <p className="course-done">You have finished the course.</p>;
+  const { doneSections } = standingIn(next);
+  const isBegun = doneSections.length > 0;
+  const section = isBegun ? next.sections.find(({ id }) => !doneSections.includes(id))?.id : undefined;
+  return (
+    <a className="button button-primary" href={writeCoursePlace({ chapter: next.id, section })}>
+      {`${isBegun ? "Continue" : "Start"} chapter ${next.number}: ${next.title}`}
+    </a>
+  );
+}
+
+export function CourseHome({ unknown }: { readonly unknown: string | undefined }): ReactNode {
+  const heading = useRef<HTMLHeadingElement>(null);
+  useEffect(() => heading.current?.focus(), []);
+  return (
+    <article className="chapter">
+      <h1 ref={heading} tabIndex={-1}>
+        Course
+      </h1>
+      {unknown && <p className="chapter-mistake" role="alert">{`There is no chapter “${unknown}”. Choose one below.`}</p>}
+      <p className="chapter-prose">
+        How to build systems that keep working when their parts fail, from one process to a cluster that learns. Every
+        figure is a simulation that you can run, break and rewind.
+      </p>
+      <div className="course-actions">
+        <GoOn />
+      </div>
+      <ol className="course-overview">
+        {CHAPTERS.map((chapter) => (
+          <li key={chapter.id}>
+            <h2>
+              <a href={writeCoursePlace({ chapter: chapter.id })}>{`${chapter.number} ${chapter.title}`}</a>
+            </h2>
+            <span className="lesson-hint">{lengthOf(chapter)}</span>
+            <p>{chapter.summary}</p>
+            <Practice chapter={chapter} />
+          </li>
+        ))}
+      </ol>
+      <section className="chapter-card">
+        <h2>Your progress</h2>
+        <p>
+          It stays in this browser. To go on elsewhere, save it and load it there: the file has your chapters, lessons,
+          lab scores and lab code. Loading adds to what is there.
+        </p>
+        <ProgressActions />
+      </section>
+      <section className="chapter-card">
+        <h2>With a class</h2>
+        <LiveTab />
+        <p>
+          During a live class, the chapters’ predictions have the button “Ask the class”.{" "}
+          <a href="./manual/teaching.html" target="_blank" rel="noreferrer">
+            More for teachers
+          </a>
+        </p>
+      </section>
+    </article>
+  );
+}

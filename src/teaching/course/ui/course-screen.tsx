@@ -1,0 +1,87 @@
+/** The course, in the place of the dashboard, whose run stays paused behind it. */
+
+import { type DragEvent, type ReactNode, useEffect, useRef, useState } from "react";
+import { CHAPTERS } from "../../../catalog/chapters.ts";
+import { usePausedRun } from "../../../web/shell/use-paused-run.ts";
+import { compareStore } from "../../../web/state/compare-store.ts";
+import type { CoursePlace } from "../../../web/state/course-place.ts";
+import { experimentStore } from "../../../web/state/experiment-store.ts";
+import { uiStore, useUi } from "../../../web/state/hooks.ts";
+import { releaseWorker } from "../host/program-client.ts";
+import { ChapterPage } from "./chapter-page.tsx";
+import { CourseHome } from "./course-home.tsx";
+import { Outline } from "./outline.tsx";
+import { loadProgress } from "./progress-actions.tsx";
+import "../../lessons/ui/lessons.css";
+import "../../lessons/ui/verdict.css";
+import "./course.css";
+import "./chapter.css";
+
+const HOME: CoursePlace = {};
+
+/** What the menus and the search can open in the dashboard. */
+const DASHBOARD_PARTS = [
+  ...["lensBefore", "selection", "display", "lesson", "labs"],
+  ...["breakOpen", "teachOpen", "editorOpen", "consoleOpen", "demoOpen", "narrationOpen"],
+] as const;
+
+function closeWhenDashboardIsWanted(): () => void {
+  const close = (): void => uiStore.setState({ course: null });
+  const stops = [
+    uiStore.subscribe((now, before) => {
+      const isWanted = DASHBOARD_PARTS.some((part) => now[part] && now[part] !== before[part]);
+      if (isWanted && now.course === before.course) close();
+    }),
+    compareStore.subscribe((now, before) => now.isOpen && !before.isOpen && close()),
+    experimentStore.subscribe((now, before) => now.isOpen && !before.isOpen && close()),
+  ];
+  return () => {
+    for (const stop of stops) stop();
+  };
+}
+
+/** Where the reader was when a lesson or a lab took the screen, so that Back does not lead to the chapter's top. */
+let left: { readonly place: CoursePlace; readonly section: string | undefined } | undefined;
+
+function usePlace(): readonly [place: CoursePlace, section: string | undefined, onSection: (id: string) => void] {
+  const given = useUi((state) => state.course) ?? HOME;
+  const [first] = useState(() => {
+    const isBack = left !== undefined && left.place.chapter === given.chapter && left.place.section === given.section;
+    return { given, place: isBack ? { ...given, section: left?.section } : given };
+  });
+  const [section, setSection] = useState<string>();
+  useEffect(() => {
+    if (given !== HOME) left = { place: given, section };
+  }, [given, section]);
+  return [given === first.given ? first.place : given, section, setSection];
+}
+
+function takeProgressFile(event: DragEvent): void {
+  const files = [...event.dataTransfer.files].filter(({ name }) => /\.json$/i.test(name));
+  if (files.length > 0) event.preventDefault();
+  for (const file of files) void loadProgress(file);
+}
+
+export function CourseScreen(): ReactNode {
+  const [place, section, onSection] = usePlace();
+  const entry = CHAPTERS.find(({ id }) => id === place.chapter);
+  usePausedRun();
+  useEffect(closeWhenDashboardIsWanted, []);
+  useEffect(() => releaseWorker, []);
+  const firstTitle = useRef(document.title);
+  useEffect(() => {
+    const before = firstTitle.current;
+    document.title = `${entry?.title ?? "Course"} · ${before}`;
+    return () => {
+      document.title = before;
+    };
+  }, [entry]);
+  return (
+    <div className="course" onDropCapture={takeProgressFile}>
+      <Outline place={place} section={section} />
+      <main id="page" key={entry?.id} className="course-page" aria-label="Course" tabIndex={-1}>
+        {entry ? <ChapterPage {...{ entry, place, onSection }} /> : <CourseHome unknown={place.chapter} />}
+      </main>
+    </div>
+  );
+}

@@ -1,0 +1,109 @@
+/** What a chapter shows of lessons and labs: cards that lead to them, with the reader's scores. */
+
+import { type ReactNode, useCallback } from "react";
+import { useStore } from "zustand";
+import { LABS } from "../../../catalog/labs.ts";
+import { LoadFailure } from "../../../web/loading/load-failure.tsx";
+import { useCode } from "../../../web/loading/use-code.ts";
+import { writeLabPlace } from "../../../web/state/lab-place.ts";
+import { writeAddress } from "../../../web/state/url-state.ts";
+import { Icon } from "../../../web/widgets/icon.tsx";
+import { keptStore, progressOf, recordOf } from "../../labs/ui/storage.ts";
+import type { LessonFacade } from "../../lessons/host/lesson-facade.ts";
+import { loadLessons } from "../../lessons/host/load-lessons.ts";
+import type { Lesson } from "../../lessons/model/lesson.ts";
+import { addressOf, runToPredict } from "../../lessons/ui/lesson-run.tsx";
+import { progressStore } from "../../lessons/ui/progress.ts";
+import { languageOfLesson, textIn } from "../../lessons/ui/text.ts";
+import type { CardBlock } from "../model/chapter.ts";
+import { FULL_MARKS } from "./chapter-progress.ts";
+import { unknownName } from "./figure-options.ts";
+import { MistakeNote, Words } from "./prose-view.tsx";
+
+interface WithLessonProps {
+  readonly id: string;
+  readonly line: number;
+  readonly children: (lesson: Lesson, facade: LessonFacade) => ReactNode;
+}
+
+export function WithLesson({ id, line, children }: WithLessonProps): ReactNode {
+  // A facade of its own, because one that has finished measuring stops all its workers.
+  const { code: facade, failure } = useCode(useCallback(() => loadLessons(), []));
+  if (failure !== undefined) return <LoadFailure subject="The lesson" failure={failure} />;
+  if (facade === undefined) return <div className="chapter-card" aria-busy="true" />;
+  const lesson = facade.lessons.find((one) => one.id === id);
+  const ids = facade.lessons.map((one) => one.id);
+  return lesson ? children(lesson, facade) : <MistakeNote line={line} cause={unknownName("lesson", id, ids)} />;
+}
+
+/** It names the lesson's run too, so that one Back returns to the chapter. */
+export function lessonLink(lesson: Lesson): string {
+  const { open } = progressStore.getState();
+  const guesses = open?.id === lesson.id && open.step === "predict" ? open.guesses : {};
+  return writeAddress({ ...addressOf(runToPredict(lesson)), lesson: { id: lesson.id, step: "predict", guesses } });
+}
+
+export function LessonCard({ block: { id, line, text } }: { readonly block: CardBlock }): ReactNode {
+  const { language, taken } = useStore(progressStore);
+  const score = taken[id];
+  return (
+    <WithLesson id={id} line={line}>
+      {(lesson) => (
+        <section className="chapter-card" aria-label={`Lesson: ${lesson.title.en}`}>
+          <p className="chapter-card-kind">
+            Lesson <span className="lesson-hint">{`about ${lesson.minutes} minutes, in the dashboard`}</span>
+            {score && <span className="course-done">{`${score.right} of ${score.of} predictions right`}</span>}
+          </p>
+          <h3 lang={languageOfLesson(lesson, language)}>{textIn(lesson.title, language)}</h3>
+          <p>{text.length > 0 ? <Words parts={text} /> : lesson.question.en}</p>
+          <div className="course-actions">
+            <a className="button" href={lessonLink(lesson)}>
+              {score ? "Retake the lesson" : "Take the lesson"}
+            </a>
+          </div>
+        </section>
+      )}
+    </WithLesson>
+  );
+}
+
+export function LabCard({ block: { id, line, text, minutes } }: { readonly block: CardBlock }): ReactNode {
+  const kept = useStore(keptStore);
+  const lab = LABS.find((one) => one.id === id);
+  const ids = LABS.map((one) => one.id);
+  if (lab === undefined) return <MistakeNote line={line} cause={unknownName("lab", id, ids)} />;
+  const { best, language } = progressOf(kept, id);
+  const stages = recordOf(kept, "checked", `${id}.${language}`)?.result.stages ?? [];
+  return (
+    <section className="chapter-card chapter-task chapter-lab" aria-label={`Lab: ${lab.title}`}>
+      <div>
+        <p className="chapter-card-kind">
+          Lab {minutes && <span className="lesson-hint">{`about ${minutes} minutes`}</span>}
+        </p>
+        <h3>{lab.title}</h3>
+        <p>{text.length > 0 ? <Words parts={text} /> : lab.summary}</p>
+        <div className="course-actions">
+          <a className="button button-primary" href={writeLabPlace({ id })}>
+            {best === FULL_MARKS ? "Open the lab" : recordOf(kept, "progress", id) ? "Continue the lab" : "Start the lab"}
+          </a>
+        </div>
+      </div>
+      <div className="chapter-lab-score">
+        <p className="lesson-hint">
+          {best === null
+            ? "You write it in Elixir or TypeScript, and it is checked under faults. Not checked yet."
+            : `Best score ${best} of ${FULL_MARKS}`}
+        </p>
+        <ul aria-label="Stages of the last check">
+          {stages.map(({ id: stage, title, passed }) => (
+            <li key={stage} data-passed={passed}>
+              <Icon name={passed ? "check" : "close"} size={16} />
+              {title}
+              <span className="visually-hidden">{passed ? ": passed" : ": failed"}</span>
+            </li>
+          ))}
+        </ul>
+      </div>
+    </section>
+  );
+}

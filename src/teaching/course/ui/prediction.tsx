@@ -1,0 +1,193 @@
+/** A prediction: the question, then the figure or the lesson's measurement that answers it, then the verdict. */
+
+import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
+import { Button } from "../../../web/widgets/button.tsx";
+import type { LessonFacade } from "../../lessons/host/lesson-facade.ts";
+import { grade } from "../../lessons/model/grade.ts";
+import type { Gate, Lesson } from "../../lessons/model/lesson.ts";
+import { GateField } from "../../lessons/ui/gate-field.tsx";
+import { readGuess } from "../../lessons/ui/guess.ts";
+import { LessonContext, type LessonContextValue } from "../../lessons/ui/lesson-context.ts";
+import { MESSAGES } from "../../lessons/ui/messages.ts";
+import { type Measurement, useMeasured } from "../../lessons/ui/use-measured.ts";
+import { Verdict } from "../../lessons/ui/verdict.tsx";
+import type { PredictionBlock, Question } from "../model/chapter.ts";
+import { wordsOf } from "../model/prose.ts";
+import { AskClass } from "./ask-class.tsx";
+import { useChapter } from "./chapter-context.ts";
+import { ChapterFigure } from "./chapter-figure.tsx";
+import { changeChapter, courseStore, progressIn } from "./chapter-progress.ts";
+import { unknownName } from "./figure-options.ts";
+import { WithLesson } from "./lesson-parts.tsx";
+import { ownQuestion } from "./own-question.ts";
+import { MistakeNote, Words } from "./prose-view.tsx";
+
+interface BlockProps {
+  readonly block: PredictionBlock;
+}
+
+export function Prediction({ block }: BlockProps): ReactNode {
+  const { question, line } = block;
+  if (question.kind !== "lesson") return <OwnPrediction block={block} question={question} />;
+  return (
+    <WithLesson id={question.lesson} line={line}>
+      {(lesson, facade) => {
+        const gates = lesson.gates.map(({ figure }) => figure);
+        if (gates.includes(question.gate)) return <LessonPrediction {...{ block, lesson, facade }} gate={question.gate} />;
+        return <MistakeNote line={line} cause={unknownName("gate", question.gate, gates)} />;
+      }}
+    </WithLesson>
+  );
+}
+
+function OwnPrediction(props: BlockProps & { readonly question: Exclude<Question, { kind: "lesson" }> }): ReactNode {
+  const { lesson, figures, answerText } = useMemo(() => ownQuestion(props.question), [props.question]);
+  const measurement = { figures, done: 1, of: 1, error: null };
+  return <Asking block={props.block} {...{ lesson, measurement, answerText }} onMeasure={() => undefined} />;
+}
+
+interface LessonPredictionProps extends BlockProps {
+  readonly lesson: Lesson;
+  readonly facade: LessonFacade;
+  readonly gate: string;
+}
+
+function LessonPrediction({ block, lesson: whole, facade, gate }: LessonPredictionProps): ReactNode {
+  // With only this figure, the other seeds are run only if it is a mean.
+  const lesson = useMemo(
+    () => ({
+      ...whole,
+      gates: whole.gates.filter(({ figure }) => figure === gate),
+      figures: Object.fromEntries(Object.entries(whole.figures).filter(([id]) => id === gate)),
+    }),
+    [whole, gate],
+  );
+  const [isWanted, setIsWanted] = useState(false);
+  const measurement = useMeasured(facade, lesson, isWanted);
+  useEffect(() => {
+    if (measurement.error !== null) setIsWanted(false);
+  }, [measurement]);
+  return <Asking {...{ block, lesson, measurement }} onMeasure={() => setIsWanted(true)} />;
+}
+
+interface AskingProps extends BlockProps {
+  /** It has one gate. */
+  readonly lesson: Lesson;
+  readonly measurement: Measurement;
+  readonly onMeasure: () => void;
+  /** For paper, where the answer is known without measuring. */
+  readonly answerText?: string;
+}
+
+/** `recalled`: it was answered on an earlier visit, and a lesson's answer would have to be measured again. */
+type Phase = "asking" | "recalled" | "playing" | "answered";
+
+function useAnswer({ block, lesson, measurement, onMeasure }: AskingProps) {
+  const { chapter, figures } = useChapter();
+  const gate = lesson.gates[0] as Gate;
+  const [stored] = useState(() => new Map(Object.entries(progressIn(courseStore.getState(), chapter.id).answers)));
+  const [guess, setGuess] = useState(stored.get(block.id) ?? undefined);
+  const recalled = measurement.figures === null ? "recalled" : "answered";
+  const [phase, setPhase] = useState<Phase>(stored.has(block.id) ? recalled : "asking");
+  const hasGuess = readGuess(gate, guess) !== undefined;
+  const run = (): void => {
+    changeChapter(chapter.id, ({ answers }) => ({ answers: { ...answers, [block.id]: hasGuess ? (guess ?? null) : null } }));
+    onMeasure();
+    setPhase(block.figure === undefined ? "answered" : "playing");
+  };
+  const figure = block.figure?.id ?? "";
+  useEffect(() => {
+    if (phase === "playing") void figures.get(figure)?.then((handle) => handle?.reset().then(handle.press));
+  }, [phase, figures, figure]);
+  const finish = (): void => {
+    setPhase("answered");
+    void figures.get(figure)?.then((handle) => handle?.showEnd());
+  };
+  const context: LessonContextValue = {
+    ...{ lesson, language: "en", messages: MESSAGES.en },
+    place: { id: lesson.id, step: null, guesses: guess === undefined ? {} : { [gate.figure]: guess } },
+    go: ({ guesses }) => setGuess(guesses?.[gate.figure]),
+  };
+  return { gate, phase, setPhase, hasGuess, run, finish, context };
+}
+
+function Asking(props: AskingProps): ReactNode {
+  const { block, lesson, measurement, onMeasure, answerText } = props;
+  const { isPrinting } = useChapter();
+  const { gate, phase, setPhase, hasGuess, run, finish, context } = useAnswer(props);
+  const outcome = useRef<HTMLDivElement>(null);
+  const isOpen = phase === "asking" || phase === "recalled";
+  const begin = (): void => {
+    run();
+    // The button goes, and the figure plays only while it is in view.
+    requestAnimationFrame(() => {
+      outcome.current?.focus({ preventScroll: true });
+      outcome.current?.scrollIntoView({ block: "nearest" });
+    });
+  };
+  const figures = measurement.done === measurement.of ? measurement.figures : null;
+  return (
+    <LessonContext value={context}>
+      <form className="chapter-card chapter-predict" aria-label="Predict" onSubmit={(event) => event.preventDefault()}>
+        <p className="chapter-card-kind">Predict</p>
+        {lesson.setting.en === "" ? null : <p className="lesson-hint">{lesson.setting.en}</p>}
+        <fieldset disabled={!isOpen}>
+          <GateField gate={gate} />
+        </fieldset>
+        <div className="course-actions">
+          {isOpen && (
+            <Button variant="primary" disabled={!hasGuess} onPress={begin}>
+              Run it and see
+            </Button>
+          )}
+          {isOpen && !hasGuess && <Button onPress={begin}>Skip prediction</Button>}
+          {phase === "answered" && <Button onPress={() => setPhase("asking")}>Predict again</Button>}
+          <AskClass {...{ lesson, figures, onMeasure }} explanation={wordsOf(block.because)} onReveal={begin} />
+          {phase === "recalled" && <span className="lesson-hint">You have answered this before.</span>}
+        </div>
+      </form>
+      <div className="chapter-outcome" ref={outcome} tabIndex={-1}>
+        {block.figure && (phase !== "asking" || isPrinting) && (
+          <ChapterFigure block={block.figure} onEnd={() => phase === "playing" && setPhase("answered")} />
+        )}
+        {phase === "playing" && (
+          <div className="course-actions">
+            <Button onPress={finish}>Show the result now</Button>
+          </div>
+        )}
+        <div role="status">{phase === "answered" && <Result {...props} gate={gate} />}</div>
+        {phase !== "answered" && isPrinting && (answerText !== undefined || block.because.length > 0) && (
+          <p className="chapter-prose">
+            <b>Answer: </b>
+            {answerText && `${answerText.replace(/\.$/, "")}. `}
+            <Words parts={block.because} />
+          </p>
+        )}
+      </div>
+    </LessonContext>
+  );
+}
+
+function Result({ block, lesson, measurement, gate, onMeasure }: AskingProps & { readonly gate: Gate }): ReactNode {
+  const { figures, done, of, error } = measurement;
+  const [figure, stated] = [lesson.figures[gate.figure], figures?.[gate.figure]];
+  if (error !== null)
+    return (
+      <p className="chapter-mistake">
+        {`The answer could not be measured: ${error} `}
+        <Button onPress={onMeasure}>Try again</Button>
+      </p>
+    );
+  if (figure === undefined || stated === undefined || done < of)
+    return <p className="lesson-hint">{of > 1 ? `Measuring: ${done} of ${of} runs` : "Measuring…"}</p>;
+  return (
+    <div className="chapter-result">
+      <Verdict gate={gate} figure={figure} stated={stated} gradeOf={grade} />
+      {block.because.length > 0 && (
+        <p className="chapter-prose">
+          <Words parts={block.because} />
+        </p>
+      )}
+    </div>
+  );
+}

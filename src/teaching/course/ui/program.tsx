@@ -1,0 +1,134 @@
+/** Elixir that the reader can change and run in place, on its own or as an exercise. */
+
+import { type ReactNode, useEffect, useRef, useState } from "react";
+import { useStore } from "zustand";
+import { Button } from "../../../web/widgets/button.tsx";
+import { Icon } from "../../../web/widgets/icon.tsx";
+import { runInWorker } from "../host/program-client.ts";
+import type { ProgramResult } from "../host/run-program.ts";
+import type { ExerciseBlock, Program } from "../model/chapter.ts";
+import { isSameOutput } from "../model/output.ts";
+import { useChapter } from "./chapter-context.ts";
+import { changeChapter, courseStore, mark, progressIn } from "./chapter-progress.ts";
+import { WithLesson } from "./lesson-parts.tsx";
+import { Listing, Words } from "./prose-view.tsx";
+
+interface EditorProps {
+  readonly original: string;
+  readonly code: string;
+  readonly onChange: (code: string) => void;
+  /** A sentence about the result. */
+  readonly judge?: (result: ProgramResult) => string;
+}
+
+function Editor({ original, code, onChange, judge }: EditorProps): ReactNode {
+  const [result, setResult] = useState<ProgramResult & { readonly verdict: string | undefined }>();
+  const [running, setRunning] = useState<AbortController>();
+  const [replaced, setReplaced] = useState<string>();
+  const field = useRef<HTMLTextAreaElement>(null);
+  useEffect(() => () => running?.abort(), [running]);
+  const run = async (): Promise<void> => {
+    if (running !== undefined) return;
+    const controller = new AbortController();
+    setRunning(controller);
+    setResult(undefined);
+    const answer = await runInWorker(code, controller.signal);
+    setRunning(undefined);
+    setResult({ ...answer, verdict: judge?.(answer) });
+  };
+  const isOriginal = code === original;
+  const swap = (): void => {
+    setReplaced(isOriginal ? undefined : code);
+    onChange(isOriginal ? (replaced ?? code) : original);
+    field.current?.focus();
+  };
+  return (
+    <div className="program">
+      <textarea
+        ref={field}
+        aria-label="Elixir code"
+        value={code}
+        rows={code.split("\n").length}
+        {...{ wrap: "off", spellCheck: false, autoCapitalize: "off", autoCorrect: "off" }}
+        onChange={(event) => onChange(event.currentTarget.value)}
+        onKeyDown={(event) => void (event.key === "Enter" && (event.ctrlKey || event.metaKey) && run())}
+      />
+      <pre className="course-printed">{code}</pre>
+      <div className="course-actions">
+        <Button variant="primary" hint="Ctrl+Enter" onPress={() => (running ? running.abort() : void run())}>
+          {running ? "Stop" : "Run"}
+        </Button>
+        {isOriginal && replaced === undefined ? null : <Button onPress={swap}>{isOriginal ? "Undo reset" : "Reset"}</Button>}
+        <span className="lesson-hint">{running ? "Running…" : "Elixir. You can change it."}</span>
+      </div>
+      <div className="program-output" role="status" data-ok={result?.isOk}>
+        {result && <Listing text={result.output.trimEnd() || "It printed nothing."} />}
+        {result?.verdict && <p>{result.verdict}</p>}
+      </div>
+    </div>
+  );
+}
+
+function Example({ original, output }: { readonly original: string; readonly output: string }): ReactNode {
+  const [code, setCode] = useState(original);
+  return (
+    <div className="chapter-example">
+      <Editor original={original} code={code} onChange={setCode} />
+      {code === original && <pre className="course-printed">{`It prints:\n${output}`}</pre>}
+    </div>
+  );
+}
+
+export function ProgramView({ program: { code, lesson, output, line } }: { readonly program: Program }): ReactNode {
+  if (lesson === undefined) return <Example original={code} output={output} />;
+  return (
+    <WithLesson id={lesson} line={line}>
+      {({ elixir }) => <Example original={elixir.code} output={output} />}
+    </WithLesson>
+  );
+}
+
+export function Exercise({ block: { id, title, task, answer, coding } }: { readonly block: ExerciseBlock }): ReactNode {
+  const chapter = useChapter().chapter.id;
+  const { solved, code } = useStore(courseStore, (course) => progressIn(course, chapter));
+  const judge = ({ output }: ProgramResult): string => {
+    if (!isSameOutput(output, coding?.solution.output ?? "")) return "That is not the expected output yet.";
+    mark(chapter, "solved", id);
+    return "Correct: that is the expected output.";
+  };
+  return (
+    <section className="chapter-card chapter-task" aria-label={`Exercise: ${title}`}>
+      <p className="chapter-card-kind">
+        Exercise
+        {solved.includes(id) && (
+          <span className="course-done">
+            <Icon name="check" size={16} /> Done
+          </span>
+        )}
+      </p>
+      <h3>{title}</h3>
+      <p>
+        <Words parts={task} />
+      </p>
+      {coding && (
+        <>
+          <Editor
+            original={coding.starter}
+            code={(Object.hasOwn(code, id) ? code[id] : undefined) ?? coding.starter}
+            onChange={(text) => changeChapter(chapter, (now) => ({ code: { ...now.code, [id]: text } }))}
+            judge={judge}
+          />
+          <p className="lesson-hint">Expected output</p>
+          <Listing text={coding.solution.output} />
+        </>
+      )}
+      <details onToggle={({ currentTarget }) => coding === undefined && currentTarget.open && mark(chapter, "solved", id)}>
+        <summary>{coding ? "Show a solution" : "Compare with your answer"}</summary>
+        <p>
+          <Words parts={answer} />
+        </p>
+        {coding && <Listing text={coding.solution.code} />}
+      </details>
+    </section>
+  );
+}

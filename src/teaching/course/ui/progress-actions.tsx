@@ -1,0 +1,78 @@
+/** Saves the progress record as a file, merges one in, or starts again. */
+
+import { type ReactNode, useRef } from "react";
+import { decodeBytes } from "../../../engine/base/index.ts";
+import { saveFile } from "../../../web/shell/save-file.ts";
+import { uiStore } from "../../../web/state/hooks.ts";
+import { addNotice } from "../../../web/state/ui-store.ts";
+import { Button } from "../../../web/widgets/button.tsx";
+import { keptStore } from "../../labs/ui/storage.ts";
+import { progressStore } from "../../lessons/ui/progress.ts";
+import { NOT_BEGUN } from "../model/progress.ts";
+import { courseStore, keepChapters } from "./chapter-progress.ts";
+import { type Merged, mergeRecord, writeRecord } from "./progress-record.ts";
+
+/** Twice what a browser's local storage holds. */
+const FILE_BYTES_MAX = 10_000_000;
+
+function save(): void {
+  saveFile("mabeam-progress.json", new Blob([writeRecord()], { type: "application/json" }));
+}
+
+function tell({ spareDrafts, offeredLabs, unreadable }: Merged): void {
+  const labs = [...new Set(spareDrafts.map((name) => name.split(".")[0]))];
+  const sentences = [
+    "The progress in the file was added to yours.",
+    labs.length > 0 && `It has other code for ${labs.join(", ")}; you can switch to it in the lab.`,
+    offeredLabs > 0 && "Its added labs wait for your approval under Labs.",
+  ];
+  addNotice(uiStore, "info", sentences.filter(Boolean).join(" "));
+  if (unreadable > 0)
+    addNotice(uiStore, "problem", `Left out as damaged or from a newer version: ${unreadable} of the file’s lab records.`);
+  if (keptStore.getState().unsaved.length > 0)
+    addNotice(uiStore, "problem", "The browser’s storage is full or switched off. Keep the file: a reload would lose the labs’ part.");
+}
+
+export async function loadProgress(file: File): Promise<void> {
+  const refuse = (cause: string): void => addNotice(uiStore, "problem", `${file.name} was not loaded: ${cause}`);
+  if (file.size > FILE_BYTES_MAX) return refuse(`it is larger than ${FILE_BYTES_MAX / 1e6} MB.`);
+  const bytes = await file.arrayBuffer().catch(() => undefined);
+  if (bytes === undefined) return refuse("it cannot be read.");
+  const merged = mergeRecord(decodeBytes(new Uint8Array(bytes)));
+  return merged.ok ? tell(merged.value) : refuse(merged.error);
+}
+
+function reset(): void {
+  const { chapters } = courseStore.getState();
+  const { taken, open } = progressStore.getState();
+  const before = JSON.stringify({ taken, open, chapters });
+  keepChapters(Object.fromEntries(Object.entries(chapters).map(([id, { code }]) => [id, { ...NOT_BEGUN, code }])));
+  progressStore.setState({ taken: {}, open: null });
+  addNotice(uiStore, "info", "Chapters and lessons were reset. Your code and lab scores are kept.", {
+    label: "Undo",
+    press: () => void mergeRecord(before),
+  });
+}
+
+export function ProgressActions(): ReactNode {
+  const picker = useRef<HTMLInputElement>(null);
+  return (
+    <div className="course-actions">
+      <Button onPress={save}>Save progress</Button>
+      <Button onPress={() => picker.current?.click()}>Load progress</Button>
+      <Button onPress={reset}>Reset progress</Button>
+      <input
+        ref={picker}
+        type="file"
+        accept=".json,application/json"
+        hidden
+        aria-label="Progress file"
+        onChange={({ currentTarget: input }) => {
+          for (const file of input.files ?? []) void loadProgress(file);
+          // Otherwise choosing the same file again would do nothing.
+          input.value = "";
+        }}
+      />
+    </div>
+  );
+}

@@ -1,0 +1,113 @@
+/**
+ * The one record of a reader's progress in chapters, lessons and labs, and its file (docs/formats.md).
+ *
+ * Invariants
+ * - Loading a file takes nothing away: scores only rise, and where two drafts differ both are kept.
+ * - Loading the same file again changes nothing.
+ * - A teacher's lab in a file is only offered. It runs once the user has approved it in this browser.
+ */
+
+import * as v from "valibot";
+import { err, ok, parseJson, type Result } from "../../../engine/base/index.ts";
+import { keep, keptStore, namesOf, type Records, readRecord, recordOf } from "../../labs/ui/storage.ts";
+import { mergeProgress, parseProgress, progressStore } from "../../lessons/ui/progress.ts";
+import { mergeChapter } from "../model/progress.ts";
+import { CHAPTERS_SCHEMA, courseStore, keepChapters, progressIn } from "./chapter-progress.ts";
+
+const FORMAT = "mabeam-progress";
+const VERSION = 1;
+
+/** The lessons' fields are at the top, as in the files that hold nothing else. */
+export function writeRecord(): string {
+  const { chapters } = courseStore.getState();
+  const labs = keptStore.getState().records;
+  return JSON.stringify({ format: FORMAT, version: VERSION, ...progressStore.getState(), chapters, labs }, null, 2);
+}
+
+const RECORD = v.object({
+  format: v.optional(v.literal(FORMAT)),
+  version: v.optional(v.number(), VERSION),
+  chapters: v.optional(CHAPTERS_SCHEMA, {}),
+  labs: v.optional(v.record(v.string(), v.unknown()), {}),
+});
+
+export interface Merged {
+  /** The labs, as `ID.LANGUAGE`, for which the file had other code than this browser. */
+  readonly spareDrafts: readonly string[];
+  readonly offeredLabs: number;
+  readonly unreadable: number;
+}
+
+export function mergeRecord(text: string): Result<Merged> {
+  const json = parseJson(text);
+  if (!json.ok) return err(`it is not a whole JSON file (${json.error}).`);
+  const { version } = (json.value ?? {}) as { readonly version?: unknown };
+  const lessons = parseProgress(text);
+  if (text.includes(`"${FORMAT}"`) && typeof version === "number" && version > VERSION)
+    return err("it is from a newer version of the app.");
+  if (lessons === null) return err("it contains no progress.");
+  const record = v.safeParse(RECORD, json.value);
+  if (!record.success) return err(`it is damaged at “${v.getDotPath(record.issues[0])}”.`);
+  progressStore.setState(mergeProgress(progressStore.getState(), lessons));
+  const course = courseStore.getState();
+  const merged = Object.entries(record.output.chapters).map(([id, other]) => [
+    id,
+    mergeChapter(progressIn(course, id), other),
+  ]);
+  keepChapters({ ...course.chapters, ...Object.fromEntries(merged) });
+  return ok(mergeLabs(record.output.labs));
+}
+
+const own = <K extends keyof Records>(kind: K, name: string): Records[K] | undefined =>
+  recordOf(keptStore.getState(), kind, name);
+
+/** Keeps a record under the next free number, unless one with its text is there. */
+function keepNumbered<K extends "spare" | "offered">(kind: K, name: string, record: Records[K]): boolean {
+  const taken = namesOf(keptStore.getState(), kind).filter((other) => other.startsWith(`${name}.`));
+  if (taken.some((other) => own(kind, other)?.text === record.text)) return false;
+  let number = 1;
+  while (taken.includes(`${name}.${number}`)) number++;
+  keep(kind, `${name}.${number}`, record);
+  return true;
+}
+
+function mergeLabs(given: Readonly<Record<string, unknown>>): Merged {
+  const records = Object.entries(given).flatMap(([key, fields]) => readRecord(key, fields) ?? []);
+  const spareDrafts = new Set<string>();
+  let offeredLabs = 0;
+  const addDraft = (name: string, text: string): void => {
+    const draft = own("draft", name);
+    if (draft === undefined) keep("draft", name, { text });
+    else if (draft.text !== text && keepNumbered("spare", name, { text })) spareDrafts.add(name);
+  };
+  const unnumbered = (name: string): string => name.replace(/\.\d+$/, "");
+  // Progress first, since it asks which drafts this browser had. Then the drafts, which come before spare code.
+  const order: readonly string[] = ["progress", "draft"];
+  for (const entry of records.sort((a, b) => rank(order, a.kind) - rank(order, b.kind))) {
+    const { kind, name, record } = entry;
+    if (kind === "progress") keep(kind, name, mergeLabProgress(name, record));
+    else if (kind === "draft" || kind === "spare") addDraft(unnumbered(name), record.text);
+    else if (kind === "checked") {
+      const checked = own(kind, name);
+      if (checked === undefined) keep(kind, name, record);
+      else if (checked.code !== record.code) addDraft(name, record.code);
+    } else if (own("file", unnumbered(name))?.text !== record.text)
+      offeredLabs += Number(keepNumbered("offered", unnumbered(name), record));
+  }
+  return { spareDrafts: [...spareDrafts], offeredLabs, unreadable: Object.keys(given).length - records.length };
+}
+
+function rank(order: readonly string[], kind: string): number {
+  return order.includes(kind) ? order.indexOf(kind) : order.length;
+}
+
+/** The lab opens in the language in which there is work. */
+function mergeLabProgress(id: string, other: Records["progress"]): Records["progress"] {
+  const known = own("progress", id) ?? other;
+  const scores = [known.best, other.best].filter((best) => best !== null);
+  return {
+    language: own("draft", `${id}.${known.language}`) === undefined ? other.language : known.language,
+    hints: Math.max(known.hints, other.hints),
+    best: scores.length === 0 ? null : Math.max(...scores),
+  };
+}

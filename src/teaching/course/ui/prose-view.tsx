@@ -1,0 +1,106 @@
+/** A chapter's prose. Its text only ever becomes text nodes. */
+
+// biome-ignore-all lint/suspicious/noArrayIndexKey: the parts of one text have no other identity
+import type { ReactNode } from "react";
+import type { Inline, Prose } from "../model/chapter.ts";
+import { figureNumber } from "../model/contents.ts";
+import { useChapter } from "./chapter-context.ts";
+
+export function Words({ parts }: { readonly parts: readonly Inline[] }): ReactNode {
+  return parts.map((part, index) => {
+    const before = parts[index - 1];
+    const beginsSentence = before === undefined || (before.kind === "text" && /[.!?]\s+$/.test(before.text));
+    return <Part key={index} part={part} beginsSentence={beginsSentence} />;
+  });
+}
+
+function Part({ part, beginsSentence }: { readonly part: Inline; readonly beginsSentence: boolean }): ReactNode {
+  const { chapter } = useChapter();
+  if (!("parts" in part)) return part.kind === "code" ? <code>{part.text}</code> : part.text;
+  const words = <Words parts={part.parts} />;
+  switch (part.kind) {
+    case "strong":
+      return <b>{words}</b>;
+    case "emphasis":
+      return <em>{words}</em>;
+    case "claim":
+      return words;
+    case "reference":
+      if (part.parts.length > 0) return words;
+      return `${beginsSentence ? "Figure" : "figure"}\u00a0${figureNumber(chapter, part.figure)}`;
+    case "link":
+      return (
+        <a href={part.href} {...(!part.href.startsWith("#") && { target: "_blank", rel: "noreferrer" })}>
+          {words}
+        </a>
+      );
+  }
+}
+
+export function Listing({ text }: { readonly text: string }): ReactNode {
+  // biome-ignore lint/a11y/noNoninteractiveTabindex: code that scrolls must be reached by keys
+  return <pre tabIndex={0}>{text}</pre>;
+}
+
+function Table({ rows: [head = [], ...rows] }: Extract<Prose, { readonly kind: "table" }>): ReactNode {
+  const cells = (row: readonly (readonly Inline[])[], isHead: boolean): ReactNode =>
+    row.map((parts, index) => {
+      const Cell = isHead && parts.length > 0 ? "th" : "td";
+      return (
+        <Cell key={index}>
+          <Words parts={parts} />
+        </Cell>
+      );
+    });
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a table that scrolls must be reached by keys
+    <div className="chapter-table" tabIndex={0}>
+      <table>
+        <thead>
+          <tr>{cells(head, true)}</tr>
+        </thead>
+        <tbody>
+          {rows.map((row, index) => (
+            <tr key={index}>{cells(row, false)}</tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}
+
+export function ProseView({ block }: { readonly block: Prose }): ReactNode {
+  const inside = (blocks: readonly Prose[]): ReactNode =>
+    blocks.map((one, index) => <ProseView key={index} block={one} />);
+  switch (block.kind) {
+    case "listing":
+      return <Listing text={block.text} />;
+    case "quote":
+      return <blockquote>{inside(block.blocks)}</blockquote>;
+    case "table":
+      return <Table {...block} />;
+    case "list": {
+      const List = block.isOrdered ? "ol" : "ul";
+      return (
+        <List className="chapter-list">
+          {block.items.map((item, index) => (
+            <li key={index}>{inside(item)}</li>
+          ))}
+        </List>
+      );
+    }
+    default: {
+      const Tag = block.kind === "heading" ? "h3" : "p";
+      return (
+        <Tag className="chapter-prose">
+          <Words parts={block.parts} />
+        </Tag>
+      );
+    }
+  }
+}
+
+/** A mistake that shows only when the chapter is opened, such as the name of a lesson that does not exist. */
+export function MistakeNote({ line, cause }: { readonly line: number; readonly cause: string }): ReactNode {
+  return <p className="chapter-mistake" role="alert">{`${useChapter().chapter.file}:${line}: ${cause}`}</p>;
+}

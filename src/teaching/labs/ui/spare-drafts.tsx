@@ -1,0 +1,41 @@
+/** Other code for this lab that came with a progress file. Switching keeps the present draft in its place. */
+
+import type { ReactNode } from "react";
+import { useStore } from "zustand";
+import { uiStore } from "../../../web/state/hooks.ts";
+import { addNotice } from "../../../web/state/ui-store.ts";
+import { Button } from "../../../web/widgets/button.tsx";
+import type { LabLanguage } from "../model/results.ts";
+import { forget, keep, keepDraft, keptStore, namesOf, recordOf } from "./storage.ts";
+
+interface SpareDraftsProps {
+  readonly id: string;
+  readonly language: LabLanguage;
+  readonly text: string;
+}
+
+export function SpareDrafts({ id, language, text }: SpareDraftsProps): ReactNode {
+  const kept = useStore(keptStore);
+  return namesOf(kept, "spare").map((name) => {
+    const spare = recordOf(kept, "spare", name);
+    if (spare === undefined || !name.startsWith(`${id}.${language}.`)) return null;
+    const swap = (): void => {
+      keep("spare", name, { text });
+      keepDraft(id, language, spare.text);
+    };
+    const discard = (): void => {
+      forget("spare", name);
+      addNotice(uiStore, "info", `The other draft ${name} was discarded.`, {
+        label: "Undo",
+        press: () => keep("spare", name, spare),
+      });
+    };
+    return (
+      <p key={name} className="labs-warning">
+        <span>{`Loading a progress file left you with another draft, of ${spare.text.trimEnd().split("\n").length} lines.`}</span>
+        <Button onPress={swap}>Switch drafts</Button>
+        <Button onPress={discard}>Discard the other</Button>
+      </p>
+    );
+  });
+}
