@@ -11,7 +11,7 @@ import { lazyComponent } from "../loading/lazy-component.tsx";
 import { MeasureSlot } from "../measure/measure-slot.tsx";
 import { SavedSlot } from "../saved/saved-slot.tsx";
 import { partsOff } from "../state/display.ts";
-import { useUi } from "../state/hooks.ts";
+import { uiStore, useUi } from "../state/hooks.ts";
 import type { Session } from "../state/session.ts";
 import { ConsoleSlot } from "./console-slot.tsx";
 import { DemoSlot } from "./demo-slot.tsx";
@@ -33,10 +33,18 @@ import { useShortcuts } from "./use-shortcuts.ts";
 import "./shell.css";
 import "./frame.css";
 
-const FrameBar = lazyComponent(async () => (await import("./frame-bar.tsx")).FrameBar, {
+const Presenter = lazyComponent(async () => (await import("./frame-bar.tsx")).Presenter, {
   subject: "The controls",
   place: "floating",
 });
+const Embed = lazyComponent(async () => (await import("../figures/embed.tsx")).Embed, {
+  subject: "This figure",
+});
+
+const CourseScreen = lazyComponent(
+  async () => (await import("../../teaching/course/ui/course-screen.tsx")).CourseScreen,
+  { subject: "The course", place: "screen", close: () => uiStore.setState({ course: null }) },
+);
 
 export function Shell({ session }: { readonly session: Session }) {
   return (
@@ -50,6 +58,7 @@ function Frame() {
   useShortcuts();
   useFileDrop();
   const display = useUi((state) => state.display);
+  const isInCourse = useUi((state) => state.course !== null);
   // Set on the root element, so that the text size also applies to pictures.
   useEffect(() => {
     document.documentElement.dataset["frame"] = display.frame;
@@ -60,11 +69,29 @@ function Frame() {
         Skip to main content
       </button>
       <TopBar />
+      {isInCourse ? <CourseScreen /> : <Dashboard isEmbed={display.frame === "embed"} />}
+      <MeasureSlot />
+      <LiveSlot />
+      {isInCourse ? null : <NarrationLine />}
+      {isInCourse ? null : <TransportBar />}
+      {display.frame === "present" ? <Presenter /> : null}
+      <Notices />
+      <HelpSheet />
+      <PaletteSheet />
+      <SavedSlot />
+      <GlossarySheet />
+    </div>
+  );
+}
+
+function Dashboard({ isEmbed }: { readonly isEmbed: boolean }) {
+  return (
+    <>
       <Navigation />
       <Headline />
       <LabsSlot />
       <DemoSlot />
-      <PageArea />
+      {isEmbed ? <Embed /> : <PageArea />}
       <CompareSlot />
       <ConsoleSlot />
       <Inspector />
@@ -72,17 +99,7 @@ function Frame() {
       <LessonSlot />
       <TeachSlot />
       <EditorSlot />
-      <MeasureSlot />
-      <LiveSlot />
-      <NarrationLine />
-      <TransportBar />
-      {display.frame === "page" ? null : <FrameBar frame={display.frame} />}
-      <Notices />
-      <HelpSheet />
-      <PaletteSheet />
-      <SavedSlot />
-      <GlossarySheet />
-    </div>
+    </>
   );
 }
 

@@ -48,9 +48,8 @@ async function verifyFigure(block: FigureBlock, claims: readonly Claim[], report
   const options = await figureOptions(block);
   if (!options.ok) return report(options.error.line, options.error.cause);
   const figure = await openFigure(options.value);
-  // A button may skip ahead, and the figure then plays for as long from there.
-  const pressedUs = block.button === undefined ? (await figure.press(0)).run.nowUs : block.fromUs;
-  const endUs = pressedUs + block.untilUs - block.fromUs;
+  await figure.press(0);
+  const endUs = figure.endUs();
   const timeOf = ({ check }: Claim): number => check.atUs ?? endUs;
   for (const atUs of [...new Set([...claims.map(timeOf), endUs])].sort((a, b) => a - b)) {
     const reading = figure.seek(atUs);
