@@ -5,23 +5,32 @@ import type { Parameters } from "../engine/world/scenario.ts";
 import type { ScenarioSummary } from "../engine/world/scenario-summary.ts";
 import type { FeatureSummary } from "../platform/cluster/index.ts";
 
-/** What a scenario is about: the menu shows those of one subject together. */
-export type ScenarioGroup =
-  | "Multi-agent ML"
-  | "Agent coordination"
-  | "Training to serving"
-  | "Operations"
-  | "OTP and supervision"
-  | "Raft consensus"
-  | "Distributed systems"
-  | "Load and resilience"
-  | "Monitoring and alerts"
-  | "Auctions and markets"
-  | "Bring your own";
+/** The gallery's sections, in order: the ten chapters of the course, then the user's own work. */
+export const GALLERY_SECTIONS = {
+  processes: "Processes and messages",
+  supervision: "Supervision",
+  overload: "Overload",
+  time: "Time and failure detection",
+  replication: "Replication",
+  raft: "Raft",
+  agents: "Agents that agree",
+  tuning: "Tuning a live system",
+  training: "Training and serving",
+  bugs: "Finding bugs",
+  own: "Bring your own",
+} as const;
+
+export type GallerySectionId = keyof typeof GALLERY_SECTIONS;
+
+/** A scenario is an entry of the gallery, under a chapter, or a variant inside the entry of the scenario that it names. */
+type GalleryPlace =
+  | { readonly chapter: GallerySectionId; readonly variantOf?: undefined }
+  | { readonly variantOf: string; readonly chapter?: undefined };
 
 /** A scenario as menus list it. */
-export interface ScenarioEntry extends ScenarioSummary {
-  readonly group: ScenarioGroup;
+export type ScenarioEntry = ListedScenario & GalleryPlace;
+
+export interface ListedScenario extends ScenarioSummary {
   /** Menus are sorted by it, across all features. The lowest is the default scenario. */
   readonly position: number;
   /** What it has for pages to show, besides what its manifest provides. A preset provides "dashboard". */
@@ -86,4 +95,9 @@ export function summaryIn<M extends FeatureManifest>(
     manifest.scenarios.find((entry) => entry.id === id),
     `the manifest of ${manifest.id} does not list the scenario ${id}`,
   );
+}
+
+/** Whether it was made from a manifest's entry. Of users' scenarios, only those of `defineObjective` and `definePlatform` are. */
+export function isBuiltOnListed(scenario: ScenarioSummary): boolean {
+  return "position" in scenario;
 }

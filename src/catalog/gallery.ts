@@ -1,6 +1,6 @@
 /** The scenarios as the gallery, `mabeam list` and docs/scenarios.md present them. */
 
-import type { ScenarioEntry } from "../analysis/catalog.ts";
+import { GALLERY_SECTIONS, type GallerySectionId, type ScenarioEntry } from "../analysis/catalog.ts";
 import { matching, type Searchable } from "../analysis/search/match.ts";
 import { ensure } from "../engine/base/index.ts";
 import { SUMMARIES } from "./summaries.ts";
@@ -20,19 +20,23 @@ export const RECOMMENDED: readonly ScenarioEntry[] = PATH.map((id) =>
   ),
 );
 
-export function byTopic(scenarios: readonly ScenarioEntry[]): readonly Topic[] {
-  const titles = [...new Set(scenarios.map(({ group }) => group))];
-  return titles.map((title) => ({ title, scenarios: scenarios.filter(({ group }) => group === title) }));
+/** A variant is in the section of its entry. */
+export function sectionOf({ id, chapter, variantOf }: ScenarioEntry): GallerySectionId {
+  return ensure(
+    chapter ?? SUMMARIES.find((entry) => entry.id === variantOf)?.chapter,
+    `${id} is a variant of ${variantOf}, which is no entry of the gallery`,
+  );
 }
 
-export function searchableScenario({
-  id,
-  group,
-  title,
-  subtitle = "",
-  summary,
-  keywords = [],
-}: ScenarioEntry): Searchable {
+export function byTopic(scenarios: readonly ScenarioEntry[]): readonly Topic[] {
+  return Object.entries(GALLERY_SECTIONS)
+    .map(([id, title]) => ({ title, scenarios: scenarios.filter((entry) => sectionOf(entry) === id) }))
+    .filter((topic) => topic.scenarios.length > 0);
+}
+
+export function searchableScenario(entry: ScenarioEntry): Searchable {
+  const { id, title, subtitle = "", summary, keywords = [] } = entry;
+  const group = GALLERY_SECTIONS[sectionOf(entry)];
   return { group, text: title, keywords: [...keywords, id, subtitle], description: summary };
 }
 

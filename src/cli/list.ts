@@ -1,7 +1,7 @@
 /** `list`: the scenario gallery as text, JSON or the page docs/scenarios.md. */
 
-import type { ScenarioEntry } from "../analysis/catalog.ts";
-import { byTopic, findScenarios, RECOMMENDED } from "../catalog/gallery.ts";
+import { GALLERY_SECTIONS, type ScenarioEntry } from "../analysis/catalog.ts";
+import { byTopic, findScenarios, RECOMMENDED, sectionOf } from "../catalog/gallery.ts";
 import { type CommandBody, fail, parseOptions } from "../host/node/subcommand.ts";
 import { featuresText, listFeatures, listParameters } from "./list-features.ts";
 
@@ -42,8 +42,9 @@ export const listCommand: CommandBody = {
 };
 
 function asJson(entry: ScenarioEntry): object {
-  const { id, title, subtitle, group, summary, keywords = [] } = entry;
-  return { id, title, subtitle, topic: group, summary, keywords, isRecommended: RECOMMENDED.includes(entry) };
+  const { id, title, subtitle, summary, keywords = [] } = entry;
+  const topic = GALLERY_SECTIONS[sectionOf(entry)];
+  return { id, title, subtitle, topic, summary, keywords, isRecommended: RECOMMENDED.includes(entry) };
 }
 
 function asText(scenarios: readonly ScenarioEntry[], hasPath: boolean): string {

@@ -1,5 +1,6 @@
 /** Finds state that the guard cannot see, such as a closure's, by starting the same run twice. */
 
+import { isBuiltOnListed } from "../analysis/catalog.ts";
 import { resolveParameters, type Scenario } from "../engine/world/scenario.ts";
 import { World } from "../engine/world/world.ts";
 import type { UserCode } from "../host/user-code.ts";
@@ -13,7 +14,7 @@ const EVENTS_MAX = 3_000;
 export function checkCode(code: UserCode): Scenario {
   const scenario = loadCode(code);
   // Objectives and voting policies are pure functions, which the guard checks call by call.
-  if (scenario.group !== undefined) return scenario;
+  if (isBuiltOnListed(scenario)) return scenario;
   const first = hashOfStart(scenario);
   if (first !== undefined && first !== hashOfStart(scenario)) {
     const message =

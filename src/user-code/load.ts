@@ -1,7 +1,8 @@
 /**
  * Loads a user's TypeScript file, whose default export is a scenario.
  *
- * The file runs with the rights of the calling thread. In the page, only the sandbox may import this module.
+ * The file runs with the rights of the calling thread. In the page, only the sandbox may import { isBuiltOnListed } from "../analysis/catalog.ts";
+import this module.
  */
 
 import { featureOf } from "../catalog/folders.ts";
@@ -91,7 +92,6 @@ function namingProblem(scenario: Scenario): string | undefined {
   if (parameters.some(({ name }) => name === CODE_PARAMETER))
     return `the parameter name "${CODE_PARAMETER}" is reserved`;
   if (!/^[\w-]{1,60}$/.test(id)) return `a scenario's id is up to 60 letters, digits, - and _; got "${id}"`;
-  // Only `defineObjective` and `definePlatform` give a scenario a menu group: that of the one they build on.
-  if (featureOf(id) === undefined || scenario.group !== undefined) return undefined;
+  if (featureOf(id) === undefined || isBuiltOnListed(scenario)) return undefined;
   return `"${id}" is the id of a built-in scenario; choose another`;
 }

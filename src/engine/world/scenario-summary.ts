@@ -7,8 +7,6 @@ export interface ScenarioSummary {
   readonly title: string;
   /** The story that illustrates the topic. */
   readonly subtitle?: string;
-  /** Its heading in the menu; left out by scenarios that are not in it. */
-  readonly group?: string;
   /** One or two plain sentences: what runs and what to try. */
   readonly summary: string;
   /** Search terms and synonyms, the most defining first. */

@@ -15,7 +15,7 @@ export const manifest = {
     {
       id: "agent-memory",
       title: "Vector memory for agents",
-      group: "Training to serving",
+      chapter: "tuning",
       summary:
         "Agents store past trials as vectors and retrieve the nearest before they propose or vote. How many trials does that save?",
       keywords: ["vector database", "nearest neighbours", "retrieval"],

@@ -14,7 +14,7 @@ export const manifest = {
     {
       id: "agent-pools",
       title: "Load balancing and auto-scaling",
-      group: "Agent coordination",
+      chapter: "overload",
       summary:
         "Training and evaluation jobs arrive in waves. Pools of agents grow and shrink, and the agents choose how to balance the load.",
       keywords: ["agent pool", "quota", "restart policy", "capability", "orchestration"],

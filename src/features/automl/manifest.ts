@@ -10,7 +10,7 @@ export const manifest = {
     {
       id: "automl",
       title: "AutoML pipeline search",
-      group: "Training to serving",
+      chapter: "tuning",
       summary:
         "Agents improve a pipeline of preprocessing and a model, one step at a time. Do they beat random search on an unseen test split?",
       keywords: ["model selection", "random forest", "PCA", "data leakage"],

@@ -11,7 +11,7 @@ export const manifest = {
     {
       id: "boosting",
       title: "Distributed gradient boosting",
-      group: "Training to serving",
+      chapter: "training",
       summary: "Agents grow trees from their shards' histograms. Kill one: is the model still the same?",
       keywords: ["XGBoost", "LightGBM"],
       position: 23.5,

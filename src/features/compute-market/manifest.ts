@@ -14,7 +14,7 @@ export const manifest = {
     {
       id: "compute-market",
       title: "Compute market for learning agents",
-      group: "Auctions and markets",
+      variantOf: "who-gets-the-gpu",
       summary:
         "Learning agents bid for training time, trade models and bet on proposals. What they win changes their accuracy.",
       keywords: ["call market", "market maker", "reverse auction", "ledger"],

@@ -10,7 +10,7 @@ export const manifest = {
     {
       id: "platform",
       title: "Multi-agent platform",
-      group: "Multi-agent ML",
+      chapter: "agents",
       summary:
         "A team of agents on simulated machines trains a model. They try better settings, vote on each change, and survive crashes.",
       keywords: ["MABEAM", "agent", "health", "fault injection", "batch_size", "voting", "telemetry"],

@@ -15,7 +15,7 @@ export const manifest = {
     {
       id: "edge",
       title: "Edge agents",
-      group: "Operations",
+      variantOf: "federated",
       summary:
         "Agents with little memory, bandwidth and battery train offline, and catch up when their link returns.",
       keywords: ["edge computing", "IoT", "offline", "battery"],

@@ -14,7 +14,7 @@ export const manifest = {
     {
       id: "federated",
       title: "Federated learning",
-      group: "Training to serving",
+      chapter: "training",
       summary:
         "Clients with different data train one model by FedAvg. Poison two of them, and compare robust aggregation with the plain mean.",
       keywords: ["FedAvg", "Krum", "median", "poisoning", "non-IID"],

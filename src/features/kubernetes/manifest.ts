@@ -15,7 +15,7 @@ export const manifest = {
     {
       id: "kubernetes",
       title: "Kubernetes rollouts and drains",
-      group: "Operations",
+      chapter: "raft",
       summary:
         "The platform runs as a StatefulSet. Does its Raft quorum survive a rolling update or a drain?",
       keywords: ["k8s", "readiness probe", "PodDisruptionBudget", "autoscaling"],

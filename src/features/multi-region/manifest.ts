@@ -14,7 +14,7 @@ export const manifest = {
     {
       id: "multi-region",
       title: "Multi-region deployment",
-      group: "Operations",
+      chapter: "replication",
       summary: "Place the platform in zones and regions, and compare commit latency, availability and cost.",
       keywords: ["availability zone", "outage", "serverless", "cold start"],
       position: 93,

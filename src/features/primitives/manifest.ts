@@ -14,7 +14,7 @@ export const manifest = {
     {
       id: "primitives",
       title: "Lock, barrier, vector clocks and counter",
-      group: "Agent coordination",
+      variantOf: "shared-press",
       summary:
         "Agents average their weights at a barrier, publish under a fenced lock and share a compute budget. Break each and see why it is there.",
       keywords: ["fencing token", "escrow", "CRDT", "straggler", "causality"],

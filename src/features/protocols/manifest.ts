@@ -3,7 +3,6 @@
 import type { FeatureManifest } from "../../analysis/catalog.ts";
 
 const shared = {
-  group: "Agent coordination",
   defaultSpeed: 1,
   opensWith: "coordination",
   provides: ["dashboard"],
@@ -21,6 +20,7 @@ export const manifest = {
       ...shared,
       id: "weighted-voting",
       title: "Weighted voting",
+      chapter: "agents",
       summary:
         "Votes are weighted by measured expertise. When two new agents join, a fairness cap limits the three experienced ones.",
       keywords: ["expertise", "Gini", "entropy"],
@@ -31,6 +31,7 @@ export const manifest = {
       ...shared,
       id: "iterative-refinement",
       title: "Iterative refinement",
+      variantOf: "weighted-voting",
       summary:
         "Agents improve a proposed value in rounds of suggestions and feedback, until a stop rule holds.",
       keywords: ["convergence", "stop rule", "negotiation"],
@@ -40,6 +41,7 @@ export const manifest = {
       ...shared,
       id: "hierarchical-consensus",
       title: "Hierarchical consensus",
+      variantOf: "weighted-voting",
       summary:
         "Nine agents vote in three clusters. Two representatives stop during a vote, and their clusters get new ones.",
       keywords: ["representative", "delegation"],

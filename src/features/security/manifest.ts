@@ -14,7 +14,7 @@ export const manifest = {
     {
       id: "security",
       title: "Access control, signatures and audit log",
-      group: "Operations",
+      chapter: "agents",
       summary:
         "Roles and Ed25519 signatures guard the agents' proposals and votes. An insider forges votes: switch signatures off, and they count.",
       keywords: ["security", "signed votes", "RBAC", "Ed25519", "audit", "hash chain"],

@@ -15,7 +15,7 @@ export const manifest = {
     {
       id: "serving",
       title: "Model serving with canary releases",
-      group: "Training to serving",
+      chapter: "training",
       summary:
         "Agents publish models, and replicas serve them. Ask for a prediction, or deploy a bad version and watch it roll back.",
       keywords: ["inference", "KServe", "model registry", "ONNX", "MLflow"],

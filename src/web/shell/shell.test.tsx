@@ -218,7 +218,7 @@ describe("run", () => {
   test("the picker opens another scenario", async () => {
     const calls = show();
     fireEvent.click(screen.getByRole("button", { name: "Scenario: Learning cluster" }));
-    fireEvent.click(await screen.findByRole("button", { name: "OTP and supervision" }));
+    fireEvent.click(await screen.findByRole("button", { name: "Supervision" }));
     fireEvent.click(screen.getByRole("button", { name: /^Supervision strategies/ }));
     expect(calls).toEqual([["openRun", { scenario: "supervision-strategies" }]]);
   });

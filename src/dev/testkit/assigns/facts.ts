@@ -15,21 +15,18 @@ export const FIXTURE_SCENARIOS: readonly ScenarioSummary[] = [
   {
     id: "learning-cluster",
     title: "Learning cluster",
-    group: "Raft consensus",
     summary: "Five nodes, eight agents, one learning rate to agree on",
     defaultSpeed: 1,
   },
   {
     id: "partition-3-2",
     title: "Two halves of a cluster",
-    group: "Raft consensus",
     summary: "The network splits 3 | 2 with the leader in the small half",
     defaultSpeed: 0.5,
   },
   {
     id: "unsupervised",
     title: "Who noticed?",
-    group: "Raft consensus",
     summary: "Nineteen background workers, with and without a supervisor",
     defaultSpeed: 1,
   },

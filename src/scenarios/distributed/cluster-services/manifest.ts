@@ -10,7 +10,7 @@ export const manifest = {
     {
       id: "cluster-services",
       title: "Failure detection and job failover",
-      group: "Distributed systems",
+      chapter: "time",
       summary:
         "Nodes detect failures, elect a leader and reassign jobs. At 4 s n3 pauses briefly; at 8 s n4 and n5 are partitioned off.",
       keywords: [
@@ -29,7 +29,7 @@ export const manifest = {
     {
       id: "bully-election",
       title: "Bully leader election",
-      group: "Distributed systems",
+      variantOf: "cluster-services",
       summary:
         "The highest-ranked live node leads. n5 crashes at 3 s and takes over again at 8 s; a partition at 13 s produces two leaders.",
       keywords: ["bully algorithm", "leader election", "split brain"],
@@ -41,7 +41,7 @@ export const manifest = {
       id: "shared-press",
       title: "Distributed lock with fencing tokens",
       subtitle: "One press for five",
-      group: "Distributed systems",
+      chapter: "time",
       summary:
         "Five printers meet at a barrier and share one press through a lock. At 3 s n3 pauses for five seconds, possibly while holding the lock.",
       keywords: ["distributed lock", "fencing token", "barrier", "lease", "mutual exclusion", "mutex"],

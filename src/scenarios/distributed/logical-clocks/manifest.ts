@@ -9,7 +9,7 @@ export const manifest = {
     {
       id: "letters",
       title: "Logical clocks and clock skew",
-      group: "Distributed systems",
+      chapter: "time",
       summary:
         "Three nodes exchange messages stamped with their local time. Skew a clock and compare timestamp order with causal order.",
       keywords: ["Lamport clock", "vector clock", "happens-before", "causality", "concurrent events"],

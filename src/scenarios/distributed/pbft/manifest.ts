@@ -9,7 +9,7 @@ export const manifest = {
     {
       id: "pbft",
       title: "Byzantine fault tolerance (PBFT)",
-      group: "Agent coordination",
+      chapter: "agents",
       summary:
         "4 to 100 replicas agree on which trained model to promote while some of them lie. With one liar more than f, agreement breaks. For the platform under PBFT, use Search: “lying coordinator”.",
       keywords: ["PBFT", "Byzantine", "view change", "quorum", "3f + 1", "lying coordinator"],

@@ -9,7 +9,7 @@ export const manifest = {
     {
       id: "registers",
       title: "Linearizable registers",
-      group: "Raft consensus",
+      chapter: "raft",
       summary:
         "Ten clients read, write and compare-and-set registers on five Raft nodes. Inject faults and check the history for linearizability.",
       keywords: ["linearizability", "Jepsen", "compare-and-set", "stale read", "consistency"],
@@ -20,7 +20,7 @@ export const manifest = {
     {
       id: "asymmetric-cut",
       title: "Asymmetric partition",
-      group: "Raft consensus",
+      variantOf: "two-halves",
       summary:
         "At 3 s the leader n1 can send but not receive; at 10 s n5 can receive but not send. Who leads, and who is disrupted?",
       keywords: ["one-way link", "CheckQuorum", "PreVote", "network fault"],
@@ -30,7 +30,7 @@ export const manifest = {
     {
       id: "flapping-link",
       title: "Flapping link",
-      group: "Raft consensus",
+      variantOf: "two-halves",
       summary:
         "The link between the leader and its most likely successor keeps failing and recovering. Does each failure force an election?",
       keywords: ["PreVote", "leader stability", "disruptive server", "network fault"],
@@ -40,7 +40,7 @@ export const manifest = {
     {
       id: "gc-pause-leader",
       title: "GC pause of the leader",
-      group: "Raft consensus",
+      variantOf: "two-halves",
       summary:
         "At 3 s the leader n1 pauses for two seconds. It resumes as a stale leader and steps down when it sees the newer term.",
       keywords: ["garbage collection", "stop-the-world", "stale leader", "term"],
@@ -50,7 +50,7 @@ export const manifest = {
     {
       id: "torn-write",
       title: "Torn writes and crash recovery",
-      group: "Raft consensus",
+      variantOf: "registers",
       summary:
         "Disk writes take 5 ms, and from 3 s nodes crash in the middle of one. Is any acknowledged write lost?",
       keywords: ["durability", "fsync", "write-ahead log", "disk fault"],
@@ -60,7 +60,7 @@ export const manifest = {
     {
       id: "joint-consensus",
       title: "Membership change by joint consensus",
-      group: "Raft consensus",
+      variantOf: "registers",
       summary:
         "Five of seven nodes form the cluster. Two of them, including the leader, are replaced by the other two while clients keep writing.",
       keywords: ["reconfiguration", "membership", "learner"],
@@ -70,7 +70,7 @@ export const manifest = {
     {
       id: "figure-8",
       title: "Raft figure 8: the commit rule",
-      group: "Raft consensus",
+      variantOf: "registers",
       summary:
         "Figure 8 of the Raft paper: an entry reaches three of five servers without being committed, and a later leader overwrites it.",
       keywords: ["commit rule", "Leader Completeness", "log overwrite"],
@@ -82,7 +82,7 @@ export const manifest = {
       id: "two-halves",
       title: "Raft under a network partition",
       subtitle: "Two halves of a cluster",
-      group: "Raft consensus",
+      chapter: "raft",
       summary:
         "Five servers replicate one log, each with a client writing to it. Isolate the leader with one follower: which side can commit?",
       keywords: ["raft", "split brain", "quorum", "netsplit", "leader election", "log replication"],
@@ -93,7 +93,7 @@ export const manifest = {
       id: "green-for-years",
       title: "Deterministic simulation testing",
       subtitle: "Green for years",
-      group: "Raft consensus",
+      chapter: "bugs",
       summary:
         "A Raft test crashes three of five servers in turn and always passes. Enable a seeded bug and search for a seed that exposes it.",
       keywords: ["fault injection", "DST", "fuzzing", "seed search", "shrinking", "chaos testing"],
@@ -103,7 +103,7 @@ export const manifest = {
     {
       id: "seven-trainers",
       title: "Changing the batch size by consensus",
-      group: "Raft consensus",
+      variantOf: "platform",
       summary:
         "Seven training nodes change batch_size through Raft. Propose a new value, then kill nodes until the quorum is lost.",
       keywords: ["batch_size", "quorum", "fault tolerance", "configuration change"],

@@ -10,7 +10,7 @@ export const manifest = {
       id: "last-seats",
       title: "CAP: 2PC, Paxos, Raft, CRDT and LWW",
       subtitle: "The last seats",
-      group: "Distributed systems",
+      chapter: "replication",
       summary:
         "Five box offices sell the same seats under five replication protocols. A partition at 12 s shows which stay available and which oversell.",
       keywords: [

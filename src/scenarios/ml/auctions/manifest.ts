@@ -10,7 +10,7 @@ export const manifest = {
       id: "who-gets-the-gpu",
       title: "GPU allocation by auction",
       subtitle: "Who gets the GPU?",
-      group: "Auctions and markets",
+      chapter: "agents",
       summary:
         "Six agents demand twice the available GPU time. Compare auctions with simple allocation rules, with truthful and strategic bidders.",
       keywords: [
@@ -31,7 +31,7 @@ export const manifest = {
       id: "all-or-nothing",
       title: "Combinatorial auction",
       subtitle: "All or nothing",
-      group: "Auctions and markets",
+      variantOf: "who-gets-the-gpu",
       summary:
         "Each training job needs a block of consecutive GPU hours. Compare selling the hours separately with selling them as bundles.",
       keywords: ["VCG", "bundle", "exposure problem", "winner determination"],
@@ -43,7 +43,7 @@ export const manifest = {
       id: "open-all-hours",
       title: "Continuous double auction",
       subtitle: "Open all hours",
-      group: "Auctions and markets",
+      variantOf: "who-gets-the-gpu",
       summary:
         "Eight agents trade GPU hours through an order book, half of them at random prices. Does the price converge to equilibrium?",
       keywords: [

@@ -10,7 +10,7 @@ export const manifest = {
       id: "straggler",
       title: "Stragglers in data-parallel SGD",
       subtitle: "The slowest of eight",
-      group: "Multi-agent ML",
+      chapter: "training",
       summary:
         "One of eight workers is four times slower. Compare synchronous SGD, backup workers and asynchronous SGD.",
       keywords: ["straggler", "parameter server", "data parallelism", "stale gradient", "asynchronous SGD"],

@@ -10,7 +10,7 @@ export const manifest = {
     {
       id: "learning-cluster",
       title: "Distributed training with Raft voting",
-      group: "Multi-agent ML",
+      variantOf: "platform",
       summary:
         "Ten agents on five nodes train a digit classifier and vote on the learning rate. Kill the leader or partition the network.",
       keywords: ["learning rate", "agent", "proposal", "consensus", "leader election"],
@@ -20,7 +20,7 @@ export const manifest = {
     {
       id: "partition-3-2",
       title: "Network partition during training",
-      group: "Raft consensus",
+      variantOf: "platform",
       summary:
         "At 6 s a partition separates n1 and n2 from n3, n4 and n5; it heals at 14 s. Only the majority can commit proposals.",
       keywords: ["netsplit", "quorum", "majority", "minority"],
@@ -30,7 +30,7 @@ export const manifest = {
     {
       id: "variable-rollback",
       title: "Automatic hyperparameter rollback",
-      group: "Multi-agent ML",
+      chapter: "tuning",
       summary:
         "At 2 s a much larger learning rate is proposed. It wins the vote, then degrades training, and the rollback guard reverts it.",
       keywords: ["rollback", "guard", "regression", "learning rate"],

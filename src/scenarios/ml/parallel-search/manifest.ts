@@ -10,7 +10,7 @@ export const manifest = {
       id: "eight-agents",
       title: "Parallel learning-rate search",
       subtitle: "Eight agents, one learning rate",
-      group: "Multi-agent ML",
+      variantOf: "tune-digits",
       summary:
         "Three teams search for the best learning rate: at random, independently, or by sharing results. Which needs the fewest trials?",
       keywords: ["random search", "hill climbing", "cooperative search", "learning rate"],

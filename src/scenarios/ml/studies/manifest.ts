@@ -9,7 +9,7 @@ export const manifest = {
     {
       id: "tune-digits",
       title: "Hyperparameter optimisation (TPE)",
-      group: "Multi-agent ML",
+      chapter: "tuning",
       summary:
         "Six agents run the trials of a study on a digit classifier. A sampler suggests hyperparameters and a pruner stops poor trials early.",
       keywords: [
@@ -29,7 +29,7 @@ export const manifest = {
     {
       id: "tune-together",
       title: "Tune, then roll out by vote",
-      group: "Multi-agent ML",
+      variantOf: "variable-rollback",
       summary:
         "Ten agents train with too small a learning rate while four others run a study. The best trial's hyperparameters go to a vote.",
       keywords: ["rollout", "tuning", "study", "proposal", "voting"],

@@ -10,7 +10,7 @@ export const manifest = {
       id: "unused-setting",
       title: "Registry backend: GenServer or ETS",
       subtitle: "The unused setting",
-      group: "OTP and supervision",
+      variantOf: "bottleneck",
       summary:
         "Name lookups are slow on two nodes. At 5 s both are configured to use the ETS backend, but only one registry honours the setting.",
       keywords: ["ProcessRegistry", "backend", "lookup", "configuration", "dead code"],
@@ -22,7 +22,7 @@ export const manifest = {
       id: "split-heal-registry",
       title: "Registry conflict after a netsplit",
       subtitle: "One name, two holders",
-      group: "Distributed systems",
+      variantOf: "last-seats",
       summary:
         "Five nodes share a global registry. After a netsplit at 4 s both sides register the same names; the conflicts are resolved at 10 s.",
       keywords: ["global registry", "name conflict", "split brain", "netsplit", "Horde"],

@@ -9,7 +9,7 @@ export const manifest = {
     {
       id: "million",
       title: "A million processes",
-      group: "OTP and supervision",
+      chapter: "processes",
       summary: "One node spawns a million processes. Zoom in to a single process, or kill a whole subtree.",
       keywords: ["scale", "BEAM", "lightweight processes", "process map"],
       position: 390,

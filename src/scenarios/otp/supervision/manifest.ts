@@ -9,7 +9,7 @@ export const manifest = {
     {
       id: "supervision-basics",
       title: "Supervision basics",
-      group: "OTP and supervision",
+      chapter: "supervision",
       summary:
         "Three supervisors run the same workers under one_for_one, one_for_all and rest_for_one. Crash b in each and compare.",
       keywords: ["supervisor", "supervision tree", "restart", "OTP"],
@@ -19,7 +19,7 @@ export const manifest = {
     {
       id: "supervision-strategies",
       title: "Supervision strategies",
-      group: "OTP and supervision",
+      variantOf: "supervision-basics",
       summary:
         "Every restart strategy, restart type and shutdown option in one tree. Predict which children restart with b, then crash it.",
       keywords: [
@@ -40,7 +40,7 @@ export const manifest = {
       id: "who-noticed",
       title: "Supervised and unsupervised processes",
       subtitle: "Who noticed?",
-      group: "OTP and supervision",
+      variantOf: "supervision-basics",
       summary:
         "Nineteen workers crash at random, unsupervised on n1 and supervised on n2. How many are alive after five minutes?",
       keywords: ["spawn", "link", "silent failure", "supervisor"],
@@ -50,7 +50,7 @@ export const manifest = {
     {
       id: "let-it-crash",
       title: "Let it crash: restart intensity",
-      group: "OTP and supervision",
+      chapter: "supervision",
       summary:
         "Workers a, b and c run under three strategies, next to a worker that crashes after every restart. See when a supervisor gives up.",
       keywords: ["max_restarts", "escalation", "crash loop", "supervisor"],

@@ -10,7 +10,7 @@ export const manifest = {
     {
       id: "objective",
       title: "Black-box optimisation",
-      group: "Bring your own",
+      chapter: "own",
       summary:
         "Workers on three nodes evaluate an objective function at the points that a study suggests. Compare samplers, kill a worker, or write your own objective with Edit code.",
       keywords: ["search space", "objective", "trials_dataframe", "sampler", "Optuna", "Branin"],

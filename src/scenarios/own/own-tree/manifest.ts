@@ -10,7 +10,7 @@ export const manifest = {
     {
       id: "own-tree",
       title: "Your own supervision tree",
-      group: "Bring your own",
+      chapter: "own",
       summary:
         "Build a tree in a form, paste Elixir code or import a running application, and see what each crash restarts.",
       keywords: ["import", "paste Elixir", "children", "max_restarts", "blast radius", "dump"],

@@ -9,7 +9,7 @@ export const manifest = {
     {
       id: "python-policy",
       title: "Voting policy in Python",
-      group: "Bring your own",
+      chapter: "own",
       summary: "Write the rule by which the platform's agents vote in Python, and run it in this tab.",
       keywords: ["Python", "Pyodide"],
       position: 186,
@@ -21,7 +21,7 @@ export const manifest = {
     {
       id: "python-objective",
       title: "Objective in Python",
-      group: "Bring your own",
+      variantOf: "objective",
       summary:
         "Optimise a Python function. When it raises or never returns, a supervisor restarts its worker.",
       keywords: ["Python", "traceback"],

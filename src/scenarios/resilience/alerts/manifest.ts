@@ -10,7 +10,7 @@ export const manifest = {
       id: "wake-me",
       title: "Alert rules and false alarms",
       subtitle: "Wake me when it matters",
-      group: "Monitoring and alerts",
+      chapter: "bugs",
       summary:
         "Servers slow down without reporting errors. Compare alert rules by detection time and false alarms.",
       keywords: ["alert", "threshold", "p99", "tail latency", "monitoring", "false positive"],
@@ -22,7 +22,7 @@ export const manifest = {
       id: "on-call",
       title: "Incident diagnosis",
       subtitle: "On call",
-      group: "Monitoring and alerts",
+      variantOf: "wake-me",
       summary:
         "A dispatcher and four servers run normally until latency rises. Use the telemetry to find the fault and the affected server.",
       keywords: ["incident", "root cause", "on-call", "troubleshooting", "SRE"],

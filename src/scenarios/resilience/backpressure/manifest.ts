@@ -9,7 +9,7 @@ export const manifest = {
     {
       id: "bottleneck",
       title: "GenServer bottleneck",
-      group: "Load and resilience",
+      chapter: "processes",
       summary:
         "One GenServer can handle 500 calls/s and receives 600. Its mailbox grows until callers time out.",
       keywords: ["GenServer", "mailbox", "call timeout", "queueing", "throughput", "Little's law"],
@@ -20,7 +20,7 @@ export const manifest = {
     {
       id: "read-elsewhere",
       title: "ETS reads and CQRS",
-      group: "OTP and supervision",
+      variantOf: "bottleneck",
       summary:
         "Clients read a price 600 times a second, through GenServer calls or from an ETS table. Table reads are fast but can be stale.",
       keywords: ["ETS", "CQRS", "read-your-writes", "cache", "stale read"],
@@ -32,7 +32,7 @@ export const manifest = {
       id: "overload",
       title: "Backpressure and load shedding",
       subtitle: "Say no early",
-      group: "Load and resilience",
+      chapter: "overload",
       summary:
         "Four overloaded servers: one has an unbounded mailbox, two shed load and one applies backpressure to its producer.",
       keywords: ["backpressure", "load shedding", "overload", "bounded queue", "GenStage", "demand"],

@@ -10,7 +10,7 @@ export const manifest = {
       id: "fail-fast",
       title: "Circuit breaker, timeout and retry",
       subtitle: "Fail fast",
-      group: "Load and resilience",
+      chapter: "overload",
       summary:
         "Three shops depend on a review service that hangs at 5 s. One waits for the timeout, one retries and one uses a circuit breaker.",
       keywords: ["circuit breaker", "fallback", "retry storm", "cascading failure", "graceful degradation"],

@@ -9,7 +9,7 @@ export const manifest = {
     {
       id: "rate-limiting",
       title: "Rate limiting algorithms",
-      group: "Load and resilience",
+      chapter: "overload",
       summary:
         "Fixed window, sliding log and token bucket enforce the same limit on the same bursts. Which one lets twice the limit through?",
       keywords: ["rate limiter", "token bucket", "sliding window", "fixed window", "throttling"],
