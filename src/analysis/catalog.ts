@@ -16,7 +16,7 @@ export const GALLERY_SECTIONS = {
   agents: "Agents that agree",
   tuning: "Tuning a live system",
   training: "Training and serving",
-  bugs: "Finding bugs",
+  "finding-bugs": "Finding bugs",
   own: "Bring your own",
 } as const;
 

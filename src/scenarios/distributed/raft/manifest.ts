@@ -93,7 +93,7 @@ export const manifest = {
       id: "green-for-years",
       title: "Deterministic simulation testing",
       subtitle: "Green for years",
-      chapter: "bugs",
+      chapter: "finding-bugs",
       summary:
         "A Raft test crashes three of five servers in turn and always passes. Enable a seeded bug and search for a seed that exposes it.",
       keywords: ["fault injection", "DST", "fuzzing", "seed search", "shrinking", "chaos testing"],

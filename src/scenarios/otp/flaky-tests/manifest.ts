@@ -9,7 +9,7 @@ export const manifest = {
     {
       id: "true-tests",
       title: "Flaky tests: sleep or assert_receive",
-      chapter: "bugs",
+      chapter: "finding-bugs",
       summary:
         "One test runs repeatedly in four variants: with a fixed sleep, with assert_receive, against a slower service and with a process leak.",
       keywords: ["flaky test", "ExUnit", "race condition", "test isolation", "process leak"],

@@ -10,7 +10,7 @@ export const manifest = {
       id: "wake-me",
       title: "Alert rules and false alarms",
       subtitle: "Wake me when it matters",
-      chapter: "bugs",
+      chapter: "time",
       summary:
         "Servers slow down without reporting errors. Compare alert rules by detection time and false alarms.",
       keywords: ["alert", "threshold", "p99", "tail latency", "monitoring", "false positive"],
