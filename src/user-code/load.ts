@@ -1,10 +1,10 @@
 /**
  * Loads a user's TypeScript file, whose default export is a scenario.
  *
- * The file runs with the rights of the calling thread. In the page, only the sandbox may import { isBuiltOnListed } from "../analysis/catalog.ts";
-import this module.
+ * The file runs with the rights of the calling thread. In the page, only the sandbox may import this module.
  */
 
+import { isBuiltOnListed } from "../analysis/catalog.ts";
 import { featureOf } from "../catalog/folders.ts";
 import type { Scenario } from "../engine/world/scenario.ts";
 import { CODE_PARAMETER, type UserCode } from "../host/user-code.ts";
