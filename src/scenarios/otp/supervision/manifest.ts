@@ -15,6 +15,8 @@ export const manifest = {
       keywords: ["supervisor", "supervision tree", "restart", "OTP"],
       position: 30,
       defaultSpeed: 1,
+      opensWith: "restarts",
+      preset: { poisonPerMille: 0 },
     },
     {
       id: "supervision-strategies",
@@ -34,7 +36,7 @@ export const manifest = {
       ],
       position: 40,
       defaultSpeed: 1,
-      opensWith: "supervision",
+      opensWith: "restarts",
     },
     {
       id: "who-noticed",
@@ -46,17 +48,20 @@ export const manifest = {
       keywords: ["spawn", "link", "silent failure", "supervisor"],
       position: 50,
       defaultSpeed: 10,
+      opensWith: "restarts",
     },
     {
       id: "let-it-crash",
       title: "Let it crash: restart intensity",
       chapter: "supervision",
       summary:
-        "Workers a, b and c run under three strategies, next to a worker that crashes after every restart. See when a supervisor gives up.",
+        "A supervisor allows three restarts in five seconds. See it give up at the fourth crash, and pass the failure to its own supervisor.",
       keywords: ["max_restarts", "escalation", "crash loop", "supervisor"],
       position: 60,
       defaultSpeed: 0.5,
-      opensWith: "supervision",
+      opensWith: "restarts",
+      preset: { crashLoop: false },
     },
   ],
+  pages: [{ id: "restarts", title: "Restarts", hint: "What crashed, and what its supervisor did about it" }],
 } as const satisfies FeatureManifest;

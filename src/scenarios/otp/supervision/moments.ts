@@ -23,6 +23,6 @@ export const MOMENTS: readonly NamedMoment[] = [
     scenario: "who-noticed",
     seed: 42,
     atUs: 300_000_000,
-    page: "telemetry",
+    page: "restarts",
   },
 ];

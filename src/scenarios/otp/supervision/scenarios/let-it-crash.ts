@@ -1,12 +1,13 @@
 /**
  * let-it-crash: the same three workers a, b, c under each of three strategies, and a fourth branch whose worker fails a second
  * after every start, under a supervisor with a limited restart intensity. Without inputs, only that worker crashes.
+ * Without `crashLoop` it crashes only on the bad jobs that the user sends, and the root restarts its branch.
  *
  * Each c calls b ten times a second, using the pid that b had when c started. This shows what happens to a stale reference.
  */
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
-import { type Module, type Pid, Raise, type Term } from "../../../../engine/kernel/index.ts";
+import { isTagged, type Module, type Pid, Raise, type Term } from "../../../../engine/kernel/index.ts";
 import {
   type ChildSpec,
   defineServer,
@@ -21,12 +22,15 @@ import {
 import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
 import { ROOT } from "../../../../engine/world/root.ts";
 import type { ParameterSpec, ParametersOf, Scenario } from "../../../../engine/world/scenario.ts";
+import { ACTIONS } from "../actions.ts";
 import { manifest } from "../manifest.ts";
+import { FAULTY, INTENSITY_PERIOD_S } from "../model/faulty.ts";
 import { inviteToCrashWorker } from "./invitation.ts";
 
 const STRATEGIES: readonly Strategy[] = ["one_for_one", "rest_for_one", "one_for_all"];
 const ASKS_EVERY_US = 100_000;
 const ANSWER_WITHIN_US = 50_000;
+const BAD_JOB_EVERY_US = 1_000_000;
 
 /** A worker's state: the process that it calls, and how many calls found that process dead. */
 export type Colleague = { readonly friend: Pid | null; readonly inVain: number };
@@ -48,13 +52,17 @@ const colleague = defineServer<Colleague>("colleague", {
   },
 });
 
-/** Starts without complaint and fails after a while, each time: a restart does not cure it. */
-const faulty = defineServer<number>("faulty", {
+/** Starts without complaint and fails after a while, each time: a restart does not cure it. With null it waits for bad jobs. */
+const faulty = defineServer<number>(FAULTY, {
   init(ctx, afterUs) {
-    ctx.sendAfter(afterUs as number, ctx.self, "fail");
+    if (afterUs !== null) ctx.sendAfter(afterUs as number, ctx.self, "fail");
     return started(0);
   },
-  handleInfo(_ctx, message, state) {
+  handleInfo(ctx, message, state) {
+    // Timers that are addressed to the name outlive this process, and reach its successors.
+    if (isTagged(message, "send_bad_jobs"))
+      for (let i = 0; i < Number(message[1]); i++) ctx.sendAfter(i * BAD_JOB_EVERY_US, FAULTY, "bad_job");
+    if (message === "bad_job") throw new Raise("error", "bad_job");
     if (message !== "fail") return noreply(state);
     throw new Raise("error", "bad_configuration");
   },
@@ -71,13 +79,15 @@ const team = defineSupervisor("team", (_ctx, args) => {
   return ["ok", [{ strategy, intensity: 5, period: 5 }, children]];
 });
 
-const budget = defineSupervisor("budget", (_ctx, args) => {
-  const [intensity, failsAfterUs] = args as readonly [number, number];
-  const start = ["gen_server", "start_link", ["faulty", failsAfterUs, {}]] as const;
-  return ["ok", [{ strategy: "one_for_one", intensity, period: 5 }, [{ id: "faulty", start }]]];
+type Budget = readonly [intensity: number, failsAfterUs: number | null];
+
+const budget = defineSupervisor("budget", (_ctx, [intensity, failsAfterUs]: Budget) => {
+  const options: Term = failsAfterUs === null ? { name: FAULTY } : {};
+  const start = ["gen_server", "start_link", [FAULTY, failsAfterUs, options]] as const;
+  return ["ok", [{ strategy: "one_for_one", intensity, period: INTENSITY_PERIOD_S }, [{ id: FAULTY, start }]]];
 });
 
-const office = defineSupervisor("office", (_ctx, args) => {
+const office = defineSupervisor("office", (_ctx, args: Budget) => {
   const branch = (id: string, module: string, given: Term): ChildSpec => ({
     id,
     type: "supervisor",
@@ -85,9 +95,10 @@ const office = defineSupervisor("office", (_ctx, args) => {
     start: ["supervisor", "start_link", [module, given, {}]],
   });
   const teams = STRATEGIES.map((strategy) => branch(strategy, "team", strategy));
-  // Temporary, so that it stays down after giving up and the result can be inspected.
-  const hopeless: ChildSpec = { ...branch("budget", "budget", args), restart: "temporary" };
-  return ["ok", [{ strategy: "one_for_one", intensity: 3, period: 30 }, [...teams, hopeless]]];
+  const limited = branch("budget", "budget", args);
+  // With a crash loop it is temporary, so that it stays down after giving up and the result can be inspected.
+  const last: ChildSpec = args[1] === null ? limited : { ...limited, restart: "temporary" };
+  return ["ok", [{ strategy: "one_for_one", intensity: 3, period: 30 }, [...teams, last]]];
 });
 
 const MODULES: readonly Module[] = [...PLATFORM_MODULES, ROOT, office, team, budget, colleague, faulty];
@@ -95,6 +106,7 @@ const MODULES: readonly Module[] = [...PLATFORM_MODULES, ROOT, office, team, bud
 const PARAMETERS = [
   { name: "intensity", title: "Max restarts in 5 s", initial: 3, min: 0, max: 1_000, isWhole: true },
   { name: "failsAfterMs", title: "Time from start to crash (ms)", initial: 1_000, min: 1, max: 60_000 },
+  { name: "crashLoop", title: "The worker crashes after every start", initial: true },
 ] as const satisfies readonly ParameterSpec[];
 
 type LetItCrashParameters = ParametersOf<typeof PARAMETERS>;
@@ -108,11 +120,12 @@ export const letItCrash: Scenario<LetItCrashParameters> = {
   parameters: PARAMETERS,
   resources: [],
   checkers: SUPERVISION_CHECKERS,
+  actions: ACTIONS,
   code: () => MODULES,
-  boot: (_node, { intensity, failsAfterMs }) => [
+  boot: (_node, { intensity, failsAfterMs, crashLoop }) => [
     "root",
     "start",
-    ["office", [Number(intensity), Math.round(Number(failsAfterMs) * 1_000)]],
+    ["office", [Number(intensity), crashLoop === false ? null : Math.round(Number(failsAfterMs) * 1_000)]],
   ],
   invitation: inviteToCrashWorker,
 };

@@ -1,16 +1,19 @@
 /**
  * who-noticed: nineteen background workers that crash now and then, on each of two nodes. On the first they are merely spawned,
  * as in the original Foundation; on the second they are supervised. Same code, same crashes: what is left after five minutes?
+ *
+ * With `counters`, each node has a single counter instead, which shows that a restart loses the state.
  */
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
-import { type Blocking, type Context, type Module, Raise } from "../../../../engine/kernel/index.ts";
+import { type Blocking, type Context, type Module, type Node, Raise } from "../../../../engine/kernel/index.ts";
 import { sampleDurationUs } from "../../../../engine/numeric/index.ts";
 import {
   defineServer,
   defineSupervisor,
   noreply,
   PLATFORM_MODULES,
+  serverStateOf,
   start,
   started,
 } from "../../../../engine/otp/index.ts";
@@ -29,6 +32,7 @@ import {
   meterOf,
 } from "../../../../platform/foundation/telemetry/index.ts";
 import { manifest } from "../manifest.ts";
+import { type Care, type Duty, measureLives, WORKER } from "../model/lives.ts";
 
 /** The nineteen places at which the Foundation spawned a process and forgot it. */
 const DUTIES = [
@@ -53,11 +57,19 @@ const DUTIES = [
   "barrier_wait",
 ] as const;
 
-const CARE = ["merely spawned", "supervised"] as const;
-type Care = (typeof CARE)[number];
+const CARE: readonly Care[] = ["merely spawned", "supervised"];
+const COUNT_EVERY_US = 1_000_000;
+
+/** It counts the processes, because a worker that is killed cannot take itself off the meter. */
+function alive(nodes: readonly Node[]): Readonly<Record<string, number>> {
+  const servers = nodes.flatMap(({ slots }) => slots.map((process) => process && serverStateOf(process)));
+  const under = (care: string): number =>
+    servers.filter((server) => server?.module === WORKER && (server.state as Duty).care === care).length;
+  return Object.fromEntries(Object.keys(meterOf("alive")(nodes)).map((care) => [care, under(care)]));
+}
 
 const CHARTS: readonly ScenarioChart[] = [
-  { id: "alive", title: "Workers alive", unit: "", kind: "level", read: meterOf("alive") },
+  { id: "alive", title: "Workers alive", unit: "", kind: "level", read: alive },
   { id: "crashed", title: "Total crashes", unit: "", kind: "level", read: meterOf("crashed") },
   {
     id: "noticed",
@@ -68,20 +80,23 @@ const CHARTS: readonly ScenarioChart[] = [
   },
 ];
 
-type Duty = { readonly name: string; readonly care: Care; readonly meanLifeUs: number };
-
 /** Works until it crashes, after an exponentially distributed (memoryless) time. */
-const worker = defineServer<Duty>("background_worker", {
+const worker = defineServer<Duty>(WORKER, {
   init(ctx, duty: Duty) {
     const source = { nextUint32: () => ctx.draw(`life of ${duty.name}`) };
     const lifeUs = sampleDurationUs({ kind: "exponential", mean: duty.meanLifeUs }, source);
-    ctx.sendAfter(lifeUs, ctx.self, "mistake");
+    if (duty.count === undefined) ctx.sendAfter(lifeUs, ctx.self, "mistake");
+    else ctx.sendAfter(COUNT_EVERY_US, ctx.self, "count");
     addToMeter(ctx, "alive", duty.care);
     // A restart implies that the crash was noticed.
     if (addToMeter(ctx, "starts", duty.name) > 1) addToMeter(ctx, "noticed", duty.care);
     return started(duty);
   },
   handleInfo(ctx, message, duty) {
+    if (message === "count") {
+      ctx.sendAfter(COUNT_EVERY_US, ctx.self, "count");
+      return noreply({ ...duty, count: (duty.count ?? 0) + 1 });
+    }
     if (message !== "mistake") return noreply(duty);
     const { care } = duty;
     addToMeter(ctx, "alive", care, -1);
@@ -90,13 +105,16 @@ const worker = defineServer<Duty>("background_worker", {
   },
 });
 
-type Team = { readonly care: Care; readonly meanLifeUs: number };
+/** `count` is absent unless the run has counters, because the team is hashed. */
+type Team = Omit<Duty, "name">;
+
+const namesOf = ({ count }: Team): readonly string[] => (count === undefined ? DUTIES : ["counter"]);
 
 /** Spawns the workers without linking to them. */
 const spawner = defineServer<number>("bare_spawner", {
   *init(ctx: Context, team: Team): Blocking<ReturnType<typeof started<number>>> {
-    for (const name of DUTIES) yield* start(ctx, "background_worker", { name, ...team }, { label: name });
-    return started(DUTIES.length);
+    for (const name of namesOf(team)) yield* start(ctx, WORKER, { name, ...team }, { label: name });
+    return started(namesOf(team).length);
   },
   handleInfo: (_ctx, _message, state) => noreply(state),
 });
@@ -105,9 +123,9 @@ const workersSupervisor = defineSupervisor("workers_sup", (_ctx, team: Team) => 
   "ok",
   [
     { strategy: "one_for_one", intensity: DUTIES.length, period: 10 },
-    DUTIES.map((name) => ({
+    namesOf(team).map((name) => ({
       id: name,
-      start: ["gen_server", "start_link", ["background_worker", { name, ...team }, {}]] as const,
+      start: ["gen_server", "start_link", [WORKER, { name, ...team }, {}]] as const,
     })),
   ],
 ]);
@@ -143,6 +161,7 @@ const MODULES: readonly Module[] = [
 const PARAMETERS = [
   { name: "meanLifeS", title: "Mean time to crash (s)", initial: 60, min: 1, max: 3_600 },
   { name: "adopted", title: "Supervise the workers on n1 too", initial: false },
+  { name: "counters", title: "One counter on each node in place of the workers", initial: false },
 ] as const satisfies readonly ParameterSpec[];
 
 type WhoNoticedParameters = ParametersOf<typeof PARAMETERS>;
@@ -157,15 +176,13 @@ export const whoNoticed: Scenario<WhoNoticedParameters> = {
   campaignParameters: { meanLifeS: 30 },
   resources: [],
   charts: CHARTS,
+  measure: measureLives,
   // The orphan checker is left out, because this scenario is about unsupervised processes.
   checkers: [permanentChildrenRun, intensityKept],
   code: () => MODULES,
-  boot(node, { meanLifeS, adopted }) {
+  boot(node, { meanLifeS, adopted, counters }) {
     const care = adopted === true ? "supervised" : (CARE[node] ?? "supervised");
-    return [
-      "root",
-      "start",
-      ["noticed_root", { care, meanLifeUs: Math.round(Number(meanLifeS) * 1_000_000) }],
-    ];
+    const meanLifeUs = Math.round(Number(meanLifeS) * 1_000_000);
+    return ["root", "start", ["noticed_root", { care, meanLifeUs, ...(counters === true && { count: 0 }) }]];
   },
 };

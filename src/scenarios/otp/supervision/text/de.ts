@@ -11,6 +11,6 @@ export const de: Translation = {
     "who-noticed":
       "Neunzehn Worker stürzen zufällig ab, auf n1 ohne Supervisor, auf n2 mit. Wie viele leben nach fünf Minuten?",
     "let-it-crash":
-      "Die Worker a, b und c laufen unter drei Strategien, daneben ein Worker, der nach jedem Neustart abstürzt. Wann gibt ein Supervisor auf?",
+      "Ein Supervisor erlaubt drei Neustarts in fünf Sekunden. Beim vierten Absturz gibt er auf und reicht den Fehler an seinen eigenen Supervisor weiter.",
   },
 };
