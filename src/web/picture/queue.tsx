@@ -17,6 +17,8 @@ interface QueueProps {
   /** How many at the head are beyond saving. They are red. */
   readonly doomed?: number;
   readonly tone?: Tone;
+  /** For queues that share a scale, which their legend states. Otherwise each finds its own, and its caption says so. */
+  readonly perSquare?: number;
   /** It stands below the box, and takes 18 units. */
   readonly caption: string;
 }
@@ -25,14 +27,14 @@ const PITCH = 11;
 const PADDING = 3;
 
 /** How wide the box is, and how many items one square stands for: 1, 2, 5, 10, 20 and so on. */
-export function queueLayout(props: Pick<QueueProps, "width" | "rows" | "count" | "limit">): {
+export function queueLayout(props: Pick<QueueProps, "width" | "rows" | "count" | "limit" | "perSquare">): {
   readonly width: number;
   readonly perSquare: number;
 } {
   const { width, rows = 3, count, limit = null } = props;
   const columnsMax = Math.max(1, Math.floor((width - 2 * PADDING) / PITCH));
   const most = Math.max(count, limit ?? 0);
-  let perSquare = 1;
+  let perSquare = props.perSquare ?? 1;
   while (most > perSquare * columnsMax * rows) perSquare *= String(perSquare).startsWith("2") ? 2.5 : 2;
   const columns = limit === null ? columnsMax : Math.ceil(most / perSquare / rows);
   return { width: columns * PITCH + 2 * PADDING, perSquare };
@@ -57,7 +59,7 @@ export function Queue(props: QueueProps): ReactNode {
       <path className="picture-fill" data-tone={tone} d={squares(doomed, count)} />
       <path className="picture-vacant" d={squares(count, limit ?? 0)} />
       <Label at={{ x: width / 2, y: height + 10 }} size={12} tone={tone === "accent" ? "neutral" : tone}>
-        {perSquare === 1 ? caption : `${caption} (${formatCount(perSquare)} a square)`}
+        {perSquare === (props.perSquare ?? 1) ? caption : `${caption} (${formatCount(perSquare)} a square)`}
       </Label>
     </Box>
   );

@@ -15,7 +15,8 @@ export const manifest = {
       keywords: ["flaky test", "ExUnit", "race condition", "test isolation", "process leak"],
       position: 380,
       defaultSpeed: 1,
-      opensWith: "telemetry",
+      opensWith: "test-runs",
     },
   ],
+  pages: [{ id: "test-runs", title: "Test runs", hint: "Each run of the test, and why some fail" }],
 } as const satisfies FeatureManifest;

@@ -12,11 +12,12 @@ export const manifest = {
       subtitle: "The unused setting",
       variantOf: "bottleneck",
       summary:
-        "Name lookups are slow on two nodes. At 5 s both are configured to use the ETS backend, but only one registry honours the setting.",
+        "Name lookups are slow on two nodes. Both are configured to use the ETS backend, but only one registry honours the setting.",
       keywords: ["ProcessRegistry", "backend", "lookup", "configuration", "dead code"],
       position: 70,
       defaultSpeed: 1,
-      opensWith: "telemetry",
+      opensWith: "names",
+      preset: { lookupsPerSecond: 48, serverMs: 20, switchAtS: 3_600 },
     },
     {
       id: "split-heal-registry",
@@ -24,11 +25,14 @@ export const manifest = {
       subtitle: "One name, two holders",
       variantOf: "last-seats",
       summary:
-        "Five nodes share a global registry. After a netsplit at 4 s both sides register the same names; the conflicts are resolved at 10 s.",
+        "Five nodes share a global registry. In a netsplit both sides register the same names, and the conflicts are resolved when it heals.",
       keywords: ["global registry", "name conflict", "split brain", "netsplit", "Horde"],
       position: 340,
       defaultSpeed: 0.5,
-      opensWith: "cluster",
+      opensWith: "names",
+      provides: ["membership"],
+      preset: { scripted: false },
     },
   ],
+  pages: [{ id: "names", title: "Names", hint: "Who holds each name, and how it is looked up" }],
 } as const satisfies FeatureManifest;

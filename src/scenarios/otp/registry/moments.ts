@@ -12,6 +12,6 @@ export const MOMENTS: readonly NamedMoment[] = [
     scenario: "split-heal-registry",
     seed: 42,
     atUs: 9_500_000,
-    page: "cluster",
+    page: "names",
   },
 ];

@@ -16,7 +16,7 @@ export const manifest = {
       keywords: ["alert", "threshold", "p99", "tail latency", "monitoring", "false positive"],
       position: 120,
       defaultSpeed: 20,
-      opensWith: "telemetry",
+      opensWith: "alarms",
     },
     {
       id: "on-call",
@@ -28,7 +28,8 @@ export const manifest = {
       keywords: ["incident", "root cause", "on-call", "troubleshooting", "SRE"],
       position: 130,
       defaultSpeed: 5,
-      opensWith: "telemetry",
+      opensWith: "alarms",
     },
   ],
+  pages: [{ id: "alarms", title: "Alarms", hint: "What went wrong, and which alerts it raised" }],
 } as const satisfies FeatureManifest;

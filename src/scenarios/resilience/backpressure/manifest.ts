@@ -11,22 +11,24 @@ export const manifest = {
       title: "GenServer bottleneck",
       chapter: "processes",
       summary:
-        "One GenServer can handle 500 calls/s and receives 600. Its mailbox grows until callers time out.",
+        "One GenServer handles one call at a time. When calls arrive faster than that, its mailbox grows until callers time out.",
       keywords: ["GenServer", "mailbox", "call timeout", "queueing", "throughput", "Little's law"],
       position: 80,
       defaultSpeed: 2,
       opensWith: "queues",
+      preset: { callsPerSecond: 8, serviceMs: 100, timeoutMs: 2_000 },
     },
     {
       id: "read-elsewhere",
       title: "ETS reads and CQRS",
       variantOf: "bottleneck",
       summary:
-        "Clients read a price 600 times a second, through GenServer calls or from an ETS table. Table reads are fast but can be stale.",
+        "Clients read a price through GenServer calls or from an ETS table. Table reads are fast but can be stale.",
       keywords: ["ETS", "CQRS", "read-your-writes", "cache", "stale read"],
       position: 90,
       defaultSpeed: 1,
-      opensWith: "telemetry",
+      opensWith: "queues",
+      preset: { peoplePerSecond: 30, serviceMs: 25 },
     },
     {
       id: "overload",
@@ -34,11 +36,12 @@ export const manifest = {
       subtitle: "Say no early",
       chapter: "overload",
       summary:
-        "Four overloaded servers: one has an unbounded mailbox, two shed load and one applies backpressure to its producer.",
+        "Four servers under the same overload: one has an unbounded mailbox, two shed load and one applies backpressure to its producer.",
       keywords: ["backpressure", "load shedding", "overload", "bounded queue", "GenStage", "demand"],
       position: 100,
       defaultSpeed: 1,
       opensWith: "queues",
+      preset: { callsPerSecond: 8, serviceMs: 100, waitingMax: 6 },
     },
   ],
   pages: [

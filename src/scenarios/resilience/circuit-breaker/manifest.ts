@@ -12,11 +12,13 @@ export const manifest = {
       subtitle: "Fail fast",
       chapter: "overload",
       summary:
-        "Three shops depend on a review service that hangs at 5 s. One waits for the timeout, one retries and one uses a circuit breaker.",
+        "Three shops depend on a review service that hangs. One waits for the timeout, one retries and one uses a circuit breaker.",
       keywords: ["circuit breaker", "fallback", "retry storm", "cascading failure", "graceful degradation"],
       position: 110,
       defaultSpeed: 1,
-      opensWith: "telemetry",
+      opensWith: "shops",
+      preset: { sickForS: 0 },
     },
   ],
+  pages: [{ id: "shops", title: "Shops", hint: "Each shop's connection pool and circuit breaker" }],
 } as const satisfies FeatureManifest;

@@ -16,6 +16,7 @@ export const manifest = {
       position: 95,
       defaultSpeed: 1,
       opensWith: "rate-limits",
+      preset: { burstSize: 8 },
     },
   ],
   pages: [

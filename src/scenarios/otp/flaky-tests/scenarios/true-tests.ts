@@ -10,7 +10,6 @@ import {
   type Context,
   isTagged,
   type Module,
-  type Node,
   type Pid,
   receiveWithin,
 } from "../../../../engine/kernel/index.ts";
@@ -23,7 +22,6 @@ import {
   noreply,
   PLATFORM_MODULES,
   reply,
-  serverStateOf,
   started,
   startLink,
   stopServer,
@@ -37,10 +35,10 @@ import type {
   ScenarioChart,
 } from "../../../../engine/world/scenario.ts";
 import { manifest } from "../manifest.ts";
+import { measureSleeps, type Plan, SERVICE, TESTER, type Tester, testerOf } from "../model/tester.ts";
 
 const WAYS = ["sleeps", "is told", "is told, slower service", "leaves things behind"] as const;
 
-const TESTER = "tester";
 const MS_US = 1_000;
 const PAUSE_US = 5 * MS_US;
 const PATIENCE_US = 5_000_000;
@@ -49,25 +47,8 @@ const READY = { kind: "lognormal", median: 20 * MS_US, sigma: 0.6 } as const;
 const FEW = 10;
 const MANY = 200;
 
-type Plan = {
-  /** Null if the test waits for the service's ready message instead of sleeping. */
-  readonly sleepUs: number | null;
-  /** How many times as long the service takes. */
-  readonly slowness: number;
-  readonly cleansUp: boolean;
-};
-
-type Tester = {
-  readonly plan: Plan;
-  readonly tests: number;
-  readonly failed: number;
-  readonly left: number;
-  /** How long the newest tests took, in µs. */
-  readonly tookUs: readonly number[];
-};
-
 /** Starts at once but becomes ready later, like a service that has to fetch something first. Then it notifies its starter. */
-const service = defineServer<boolean>("slow_starter", {
+const service = defineServer<boolean>(SERVICE, {
   init(ctx: Context, slowness: number) {
     const us = sampleDurationUs(READY, { nextUint32: () => ctx.draw("ready") });
     ctx.sendAfter(Math.round(us * slowness), ctx.self, "fetched");
@@ -106,7 +87,7 @@ const tester = defineServer<Tester>(TESTER, {
 });
 
 function* test(ctx: Context, { sleepUs, slowness, cleansUp }: Plan): Blocking<boolean> {
-  const begun = yield* startLink(ctx, "slow_starter", slowness);
+  const begun = yield* startLink(ctx, SERVICE, slowness);
   if (!isTagged(begun, "ok")) return false;
   const pid = begun[1] as Pid;
   if (sleepUs === null)
@@ -132,13 +113,6 @@ function eachWay(pick: (state: Tester) => number | undefined): ScenarioChart["re
     if (values.includes(undefined)) return {};
     return Object.fromEntries(WAYS.map((way, node) => [way, values[node] as number]));
   };
-}
-
-function testerOf(node: Node): Tester | undefined {
-  const pid = node.names.get(TESTER);
-  const process = pid === undefined ? undefined : node.find(pid);
-  const server = process === undefined ? undefined : serverStateOf(process);
-  return server?.module === TESTER ? (server.state as unknown as Tester) : undefined;
 }
 
 /** The mean duration of the last `count` tests in ms; undefined until that many have run. */
@@ -190,6 +164,7 @@ export const trueTests: Scenario<TrueTestsParameters> = {
   parameters: PARAMETERS,
   resources: [],
   charts: CHARTS,
+  measure: measureSleeps,
   // The orphan checker is left out, because a test starts its service without a supervisor.
   checkers: [permanentChildrenRun, intensityKept],
   code: () => MODULES,

@@ -54,7 +54,7 @@ declare module "../../../../engine/kernel/events.ts" {
  * `done` counts pieces of work, including those handed over. `holder` is the monitored process that has the name, as far as
  * this candidate knows; work that arrives late is forwarded to it.
  */
-type Desk = {
+export type Desk = {
   readonly desk: string;
   readonly isHolder: boolean;
   readonly holder: Pid | null;

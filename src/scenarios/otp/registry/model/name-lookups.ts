@@ -15,8 +15,8 @@ import {
   registryChild,
 } from "../../../../platform/foundation/process-registry/index.ts";
 import { noteLookup, noteSetting, openFigures } from "./lookup-figures.ts";
+import { ADMIN } from "./names.ts";
 
-export const ADMIN = "registry_admin";
 export const MEMBERS = "members";
 export const CALLERS = "callers";
 

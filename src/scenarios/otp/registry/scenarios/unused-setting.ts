@@ -25,9 +25,11 @@ import {
   REGISTRY_MODULES,
   registryChild,
 } from "../../../../platform/foundation/process-registry/index.ts";
+import { ACTIONS } from "../actions.ts";
 import { manifest } from "../manifest.ts";
 import type { LookupFigures } from "../model/lookup-figures.ts";
-import { ADMIN, BACKENDS, CALLERS, LOOKUP_MODULES, type LookupPlan, MEMBERS } from "../model/name-lookups.ts";
+import { BACKENDS, CALLERS, LOOKUP_MODULES, type LookupPlan, MEMBERS } from "../model/name-lookups.ts";
+import { ADMIN } from "../model/names.ts";
 import { readLookups } from "../readings/lookups.ts";
 
 /** One figure of each node, by its name; null where there is none yet. */
@@ -137,6 +139,7 @@ export const unusedSetting: Scenario<UnusedSettingParameters> = {
   laterProcesses: ["registry_tables"],
   resources: [],
   charts: CHARTS,
+  actions: ACTIONS,
   checkers: [...REGISTRY_CHECKERS, ...SUPERVISION_CHECKERS],
   code: ({ switchBy }) => [
     ...PLATFORM_MODULES,

@@ -5,9 +5,9 @@ import type { Translation } from "../../../../engine/world/messages.ts";
 export const de: Translation = {
   headlines: {
     "unused-setting":
-      "Lookups sind auf zwei Knoten langsam. Bei 5 s werden beide auf das ETS-Backend umgestellt, aber nur eine Registry beachtet die Einstellung.",
+      "Lookups sind auf zwei Knoten langsam. Beide werden auf das ETS-Backend umgestellt, aber nur eine Registry beachtet die Einstellung.",
     "split-heal-registry":
-      "Fünf Knoten teilen eine globale Registry. Nach einem Netsplit bei 4 s registrieren beide Seiten dieselben Namen; bei 10 s werden die Konflikte aufgelöst.",
+      "Fünf Knoten teilen eine globale Registry. In einem Netsplit registrieren beide Seiten dieselben Namen; danach werden die Konflikte aufgelöst.",
   },
   events: {
     "desk.taken": {

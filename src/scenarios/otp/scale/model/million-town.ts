@@ -85,6 +85,11 @@ export function keeperName(district: number): string {
   return `district ${district}`;
 }
 
+/** Whether it replaces a keeper that has exited. Only such a one takes its time to fill the district. */
+export function isSuccessor({ batchUs }: KeeperState): boolean {
+  return batchUs === Math.ceil(RESETTLE_US / BATCHES);
+}
+
 const district = defineServer<KeeperState>("district", {
   init(ctx, args) {
     const [plan, number] = args as readonly [TownPlan, number];

@@ -5,7 +5,7 @@ import type { Translation } from "../../../../engine/world/messages.ts";
 export const de: Translation = {
   headlines: {
     million:
-      "Ein Knoten startet eine Million Prozesse. Zoome bis zu einem einzelnen hinein oder beende einen ganzen Teilbaum.",
+      "Ein Knoten startet eine Million Prozesse. Beende einen ganzen Teilbaum oder zoome in der Prozesskarte bis zu einem einzelnen hinein.",
   },
   events: {
     "town.built": {

@@ -226,6 +226,7 @@ export const wakeMe: Scenario<WakeMeParameters> = {
   campaignParameters: { windowS: 1, lookEveryS: 1, illEveryS: 4, illForS: 2, lightMs: 60 },
   resources: [],
   charts: CHARTS,
+  sample: readDrill,
   actions: ALERT_ACTIONS,
   checkers: [...ALERT_CHECKERS, ...SUPERVISION_CHECKERS],
   code: () => [

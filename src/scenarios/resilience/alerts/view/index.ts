@@ -1,7 +1,8 @@
-/** What this feature adds to the telemetry view, loaded on demand. */
+/** This feature's view, and what it adds to the telemetry view, loaded on demand. */
 
 import type { FeatureViews } from "../../../../host/live-view.ts";
 
 export const VIEWS: FeatureViews = {
+  views: { alarms: async () => (await import("./alarms-view.ts")).createAlarmsView },
   extensions: { telemetry: async () => (await import("./incident-extension.ts")).createIncidentExtension },
 };

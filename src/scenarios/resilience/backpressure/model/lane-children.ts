@@ -4,7 +4,8 @@ import type { Limits, Module } from "../../../../engine/kernel/index.ts";
 import { type ChildSpec, defineServer, namedServer, started } from "../../../../engine/otp/index.ts";
 import type { LanePlan } from "./lane.ts";
 import { LANES } from "./lane-table.ts";
-import { SOURCE, type SourceArgs, sourceModule } from "./source.ts";
+import { SOURCE } from "./names.ts";
+import { type SourceArgs, sourceModule } from "./source.ts";
 import { STATION, stationModule } from "./station.ts";
 
 const METER = "load_meter";

@@ -26,6 +26,7 @@ import {
 } from "../../../../engine/otp/index.ts";
 import { emptyLane, type LanePlan, withSent, withServed } from "./lane.ts";
 import { readLane, writeLane } from "./lane-table.ts";
+import { CROWD } from "./names.ts";
 import { noteLook, noteOpened, noteSent, noteShown, PRICE_FIGURES } from "./price-figures.ts";
 
 /** `read_versions` gives read-your-writes: a client that does not find its own change in the table calls the server. */
@@ -82,7 +83,7 @@ type Crowd = {
   readonly people: number;
 };
 
-const crowd = defineServer<Crowd>("price_crowd", {
+const crowd = defineServer<Crowd>(CROWD, {
   init(ctx, state: Crowd) {
     writeLane(ctx, emptyLane(state.plan.lane, ctx.now()));
     noteOpened(ctx, state.plan.build);
@@ -92,6 +93,12 @@ const crowd = defineServer<Crowd>("price_crowd", {
   handleInfo(ctx, message, state) {
     const { plan } = state;
     if (message === "next") return noreply(come(ctx, state));
+    if (isTagged(message, "set_arrival_rate")) {
+      const lane = { ...plan.lane, ratePerSecond: Number(message[1]) };
+      const measured = readLane(ctx, plan.build);
+      if (measured !== undefined) writeLane(ctx, { ...measured, plan: lane });
+      return noreply({ ...state, plan: { ...plan, lane } });
+    }
     if (isTagged(message, "look")) look(ctx, plan, Number(message[1]));
     else if (Array.isArray(message) && message[0] instanceof Ref) {
       const [seen, sinceUs, own] = message[1] as readonly [number, number, number];

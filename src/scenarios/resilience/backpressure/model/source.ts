@@ -11,9 +11,8 @@ import { type Distribution, sampleDurationUs } from "../../../../engine/numeric/
 import { cast, defineServer, noreply, started } from "../../../../engine/otp/index.ts";
 import { emptyLane, inSystem, type Lane, type LanePlan, withSent } from "./lane.ts";
 import { readLane, writeLane } from "./lane-table.ts";
+import { SOURCE } from "./names.ts";
 import type { Job } from "./station.ts";
-
-export const SOURCE = "load_source";
 
 const SECOND_US = 1_000_000;
 /** A source that is later than this for its next call counts as having been blocked. */
@@ -37,16 +36,23 @@ const TELL_FROM = 100;
 
 export const sourceModule = defineServer<State>(SOURCE, {
   init(ctx, args: SourceArgs) {
-    const { plan } = args;
-    if (readLane(ctx, plan.name) === undefined) writeLane(ctx, emptyLane(plan, ctx.now()));
+    const lane = readLane(ctx, args.plan.name);
+    if (lane === undefined) writeLane(ctx, emptyLane(args.plan, ctx.now()));
+    // The table's plan has the arrival rate that was set last.
+    const plan = lane?.plan ?? args.plan;
     return started(
-      scheduled(ctx, { ...args, dueUs: ctx.now(), tellAt: TELL_FROM, wasHeld: false }, ctx.now()),
+      scheduled(ctx, { ...args, plan, dueUs: ctx.now(), tellAt: TELL_FROM, wasHeld: false }, ctx.now()),
     );
   },
   handleInfo(ctx, message, state) {
     if (message === "next") return noreply(sent(ctx, state));
     const lane = readLane(ctx, state.plan.name);
     if (lane === undefined) return noreply(state);
+    if (isTagged(message, "set_arrival_rate")) {
+      const plan = { ...state.plan, ratePerSecond: Number(message[1]) };
+      writeLane(ctx, { ...lane, plan });
+      return noreply({ ...state, plan });
+    }
     if (isTagged(message, "give_up")) giveUp(ctx, lane, message as readonly ["give_up", Ref, number]);
     else if (Array.isArray(message) && message[0] instanceof Ref)
       writeLane(ctx, { ...lane, answered: lane.answered + 1 });

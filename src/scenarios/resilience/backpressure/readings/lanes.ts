@@ -13,6 +13,8 @@ export interface LaneReading extends Lane {
   readonly waiting: number;
   /** How long the oldest of them has waited; 0 if the mailbox is empty. */
   readonly oldestUs: number;
+  /** Those of them whose callers have timed out. */
+  readonly abandoned: number;
 }
 
 /** In the order in which the lanes were opened; empty in a world without any. */
@@ -32,7 +34,10 @@ function readingOf(node: Node, lane: Lane): LaneReading {
   const mailbox = process?.mailbox;
   const waiting = mailbox?.length ?? 0;
   const oldestUs = waiting === 0 ? 0 : node.nowUs - (mailbox?.atUs(0) ?? node.nowUs);
-  return { ...lane, node: node.name, pid: pid?.toString(), waiting, oldestUs };
+  const { timeoutUs } = lane.plan;
+  let abandoned = 0;
+  if (timeoutUs > 0) while (abandoned < waiting && node.nowUs - (mailbox?.atUs(abandoned) ?? 0) >= timeoutUs) abandoned++;
+  return { ...lane, node: node.name, pid: pid?.toString(), waiting, oldestUs, abandoned };
 }
 
 /** The theoretical queue length and wait of an unbounded lane, `atUs` after its first call. */

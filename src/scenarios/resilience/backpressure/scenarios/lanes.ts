@@ -5,6 +5,7 @@ import type { Module, Term } from "../../../../engine/kernel/index.ts";
 import { type ChildSpec, defineSupervisor, PLATFORM_MODULES } from "../../../../engine/otp/index.ts";
 import { ROOT } from "../../../../engine/world/root.ts";
 import type { Scenario } from "../../../../engine/world/scenario.ts";
+import { ACTIONS } from "../actions.ts";
 import type { LanePlan } from "../model/lane.ts";
 import { LOAD_MODULES, laneChildren, loadMeterChild } from "../model/lane-children.ts";
 import { readLanes } from "../readings/lanes.ts";
@@ -37,6 +38,7 @@ export const LANES_NODE = {
   schedulers: 16,
   handlerCostUs: 0,
   resources: [],
+  actions: ACTIONS,
   sample: readLanes,
   code: () => MODULES,
 } as const satisfies Partial<Scenario>;

@@ -24,6 +24,7 @@ import type {
 } from "../../../../engine/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import { LOAD_MODULES, loadMeterChild } from "../model/lane-children.ts";
+import { CROWD } from "../model/names.ts";
 import {
   BOARD_MODULES,
   type BoardPlan,
@@ -64,7 +65,7 @@ const board = defineSupervisor("board", (_ctx, { plan, words }: BoardArgs) => {
         namedServer(name, kept, "price_server"),
         {
           id: "people",
-          start: ["gen_server", "start_link", ["price_crowd", { plan, words, people: 0 } as never, {}]],
+          start: ["gen_server", "start_link", [CROWD, { plan, words, people: 0 } as never, {}]],
         },
       ],
     ],

@@ -5,11 +5,11 @@ import type { Translation } from "../../../../engine/world/messages.ts";
 export const de: Translation = {
   headlines: {
     bottleneck:
-      "Ein GenServer schafft 500 Aufrufe pro Sekunde und erhält 600. Seine Mailbox wächst, bis die Aufrufe in den Timeout laufen.",
+      "Ein GenServer bearbeitet einen Aufruf nach dem anderen. Kommen mehr, als er schafft, wächst seine Mailbox, bis die Aufrufe in den Timeout laufen.",
     "read-elsewhere":
-      "Clients lesen 600-mal pro Sekunde einen Preis, per GenServer-Aufruf oder aus einer ETS-Tabelle. Die Tabelle ist schnell, kann aber veraltet sein.",
+      "Clients lesen einen Preis, per GenServer-Aufruf oder aus einer ETS-Tabelle. Die Tabelle ist schnell, kann aber veraltet sein.",
     overload:
-      "Vier überlastete Server: Einer hat eine unbegrenzte Mailbox, zwei werfen Last ab, einer bremst seinen Producer per Backpressure.",
+      "Vier Server unter derselben Überlast: Einer hat eine unbegrenzte Mailbox, zwei werfen Last ab, einer bremst seinen Producer per Backpressure.",
   },
   events: {
     "load.backlog_grew": {

@@ -1,45 +1,84 @@
-/**
- * The queues page: each lane's mailbox drawn as a vessel, and below them charts of queue length, wait, throughput, losses and
- * timeouts. Where there is a closed form, it is drawn as a dashed line behind the measured one.
- */
-import { useMemo } from "react";
+/** The queues: their picture, and below it each lane's figures and charts. Where there is a closed form, it is a dashed line. */
+import { type ReactNode, useMemo } from "react";
 import { Chart } from "../../../../web/charts/chart.tsx";
 import { ChartGroup } from "../../../../web/charts/chart-group.tsx";
 import { type ChartData, LINEAR_FROM_ZERO } from "../../../../web/charts/chart-types.ts";
 import type { PageProps } from "../../../../web/page.ts";
-import { EmptyState } from "../../../../web/widgets/empty-state.tsx";
-import type { QueueSeries } from "../view/queues-assigns.ts";
-import { LaneCard } from "./lane-card.tsx";
-import { scaleOf } from "./queue-messages.ts";
-import "./queues.css";
+import { Card, Grid, Page } from "../../../../web/parts/page.tsx";
+import { type Column, Table } from "../../../../web/parts/table.tsx";
+import type { TopicAction, TopicInput, TopicParts } from "../../../../web/picture/contract.ts";
+import { PageTopic } from "../../../../web/picture/page-topic.tsx";
+import { Details } from "../../../../web/picture/topic.tsx";
+import { RATE_MAX } from "../model/names.ts";
+import type { QueueLane, QueueSeries, QueuesAssigns } from "../view/queues-assigns.ts";
+import { isOverloaded, lanesOutcome } from "./lane-words.ts";
+import { LanesPicture } from "./lanes-picture.tsx";
+import { ReadsPicture, readsOutcome } from "./reads-picture.tsx";
 
-export function PageComponent({ assigns, selection, select }: PageProps<"queues">) {
-  const { order, lanes, timeS, series } = assigns;
-  const shown = order.flatMap((id) => lanes[id] ?? []);
-  if (shown.length === 0) return <NoQueues />;
-  const scale = scaleOf(shown);
+/** Of a server's capacity. */
+const NORMAL_LOAD = 0.8;
+
+const COLUMNS: readonly Column<QueueLane>[] = [
+  { title: "Server", value: (lane) => lane.id },
+  { title: "Waiting", value: (lane) => lane.waiting, numeric: true },
+  { title: "Oldest (ms)", value: (lane) => lane.oldestMs, numeric: true },
+  { title: "Arrivals/s", value: (lane) => lane.sentPerSecond, numeric: true },
+  { title: "Throughput/s", value: (lane) => lane.servedPerSecond, numeric: true },
+  { title: "Dropped", value: (lane) => lane.lost, numeric: true },
+  { title: "Timeouts", value: (lane) => lane.timedOut, numeric: true },
+];
+
+const lanesIn = ({ order, lanes }: QueuesAssigns): readonly QueueLane[] => order.flatMap((id) => lanes[id] ?? []);
+
+function actionOf(lane: QueueLane | undefined, act: TopicInput<"queues">["act"]): TopicAction {
+  if (lane === undefined) return { label: "Double the traffic", onPress: undefined };
+  const [label, perSecond] = isOverloaded(lane)
+    ? ["Normal traffic", Math.max(1, Math.floor(NORMAL_LOAD * lane.ceilingPerSecond))]
+    : ["Double the traffic", 2 * lane.offeredPerSecond];
+  const onPress = (): void => act({ kind: "set_arrival_rate", target: "network", perSecond });
+  return { label, onPress: perSecond <= RATE_MAX ? onPress : undefined };
+}
+
+export function topicOf({ assigns, run, act, playing, drawTimeUs }: TopicInput<"queues">): TopicParts | null {
+  if (!["bottleneck", "overload", "read-elsewhere"].includes(run.scenario)) return null;
+  const lanes = lanesIn(assigns);
+  const hasReads = run.scenario === "read-elsewhere";
+  const outcome = hasReads ? readsOutcome(lanes) : lanesOutcome(lanes);
+  const frame = { lanes, playing, drawTimeUs };
+  return {
+    outcome,
+    action: actionOf(lanes[0], act),
+    picture: hasReads ? <ReadsPicture {...frame} /> : <LanesPicture {...frame} isSingle={run.scenario === "bottleneck"} />,
+  };
+}
+
+export function PageComponent(page: PageProps<"queues">): ReactNode {
+  const { assigns, selection, select } = page;
+  const lanes = lanesIn(assigns);
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable with the keyboard.
-    <section className="queues-page" aria-label="Queues" tabIndex={0}>
-      <ul className="queue-lanes" aria-label="Servers">
-        {shown.map((lane) => (
-          <LaneCard
-            key={lane.id}
-            lane={lane}
-            scale={scale}
-            isSelected={lane.pid !== null && lane.pid === selection}
-            select={select}
+    <Page label="Queues">
+      <PageTopic of={topicOf} page={page} />
+      <Details title="Servers and charts">
+        <Card title="Servers">
+          <Table
+            label="Servers"
+            columns={COLUMNS}
+            rows={lanes}
+            rowId={({ id }) => id}
+            selected={lanes.find(({ pid }) => pid !== null && pid === selection)?.id ?? null}
+            onSelect={({ pid }) => select(pid)}
+            empty="This run measures no queues."
           />
-        ))}
-      </ul>
-      <ChartGroup>
-        <div className="queue-charts">
-          {Object.values(series).map((one) => (
-            <QueueChart key={one.id} series={one} timeS={timeS} />
-          ))}
-        </div>
-      </ChartGroup>
-    </section>
+        </Card>
+        <ChartGroup>
+          <Grid>
+            {Object.values(assigns.series).map((series) => (
+              <QueueChart key={series.id} series={series} timeS={assigns.timeS} />
+            ))}
+          </Grid>
+        </ChartGroup>
+      </Details>
+    </Page>
   );
 }
 
@@ -71,20 +110,3 @@ function chartData({ lines, expected }: QueueSeries, timeS: readonly number[]): 
   };
 }
 
-/** A link that opens this page in a scenario that measures its queue. */
-const SCENARIO_WITH_QUEUE = "#/run/bottleneck?lens=queues";
-
-function NoQueues() {
-  const open = () => {
-    location.hash = SCENARIO_WITH_QUEUE;
-  };
-  return (
-    <section className="queues-page" aria-label="Queues">
-      <EmptyState
-        title="This scenario measures no queues"
-        reason="Open a load scenario to see queue length, latency and throughput."
-        action={{ label: "Open the GenServer bottleneck", onPress: open }}
-      />
-    </section>
-  );
-}

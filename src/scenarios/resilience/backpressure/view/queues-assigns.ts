@@ -21,17 +21,26 @@ export interface QueueLane {
   readonly waitingMax: number | null;
   readonly waiting: number;
   readonly oldestMs: number;
+  /** Waiting calls whose callers have timed out. */
+  readonly abandoned: number;
+  /** What its producer or callers want to send. */
+  readonly offeredPerSecond: number;
   /** The callers' timeout; null if they expect no reply. */
   readonly timeoutMs: number | null;
   /** Rates in the last whole second; null before there is one. */
   readonly sentPerSecond: number | null;
   readonly servedPerSecond: number | null;
+  readonly lostPerSecond: number | null;
   /** The server's maximum throughput. */
   readonly ceilingPerSecond: number;
   /** Since the start. */
   readonly sent: number;
   readonly lost: number;
   readonly timedOut: number;
+  /** Since the start, in a lane whose clients read a price: all reads, and those that waited for the server. */
+  readonly reads: { readonly count: number; readonly waited: number } | null;
+  /** Likewise, the clients that read after their own write, and those of them that saw the old price. */
+  readonly ownWrites: { readonly count: number; readonly missed: number } | null;
 }
 
 export interface QueueSeries extends MetricSeries {

@@ -8,6 +8,7 @@ import type { Sample } from "../../../../analysis/run/samples.ts";
 import type { LiveView } from "../../../../host/live-view.ts";
 import { manifest } from "../manifest.ts";
 import { expectedLane, type LaneReading, readLanes } from "../readings/lanes.ts";
+import { readPriceFigures } from "../readings/prices.ts";
 import type { QueueLane, QueueSeries, QueuesAssigns } from "./queues-assigns.ts";
 
 const POINTS_MAX = 300;
@@ -39,7 +40,8 @@ export function createQueuesView(): LiveView<"queues"> {
 }
 
 function laneOf(lane: LaneReading, run: Run): QueueLane {
-  const { plan, node, waiting, oldestUs, sent, lost, timedOut } = lane;
+  const { plan, node, waiting, oldestUs, abandoned, sent, lost, timedOut } = lane;
+  const prices = readPriceFigures(run.world.nodes).get(plan.name);
   const [before, last] = run.samples.slice(-2).map((sample) => laneIn(sample, plan.name));
   const inLastSecond = (pick: (lane: LaneReading) => number): number | null =>
     last === undefined ? null : pick(last) - (before === undefined ? 0 : pick(before));
@@ -51,13 +53,18 @@ function laneOf(lane: LaneReading, run: Run): QueueLane {
     waitingMax: plan.policy === "unbounded" ? null : plan.waitingMax,
     waiting,
     oldestMs: Math.round(oldestUs / US_PER_MS),
+    abandoned,
+    offeredPerSecond: plan.ratePerSecond,
     timeoutMs: plan.timeoutUs === 0 ? null : plan.timeoutUs / US_PER_MS,
     sentPerSecond: inLastSecond((one) => one.sent),
     servedPerSecond: inLastSecond((one) => one.served),
+    lostPerSecond: inLastSecond((one) => one.lost),
     ceilingPerSecond: US_PER_S / plan.serviceUs,
     sent,
     lost,
     timedOut,
+    reads: prices ? { count: prices.took.count, waited: prices.waited } : null,
+    ownWrites: prices ? { count: prices.changers, missed: prices.misled } : null,
   };
 }
 
@@ -76,11 +83,16 @@ function curvesOf(samples: readonly Sample[]): Curves {
     const lines = Object.fromEntries(names.map((name) => [name, lineOf(shown, name, measure)]));
     const [only] = names;
     // The theoretical curve is drawn only for a single lane, because it would clutter a chart with several.
-    const isAlone = names.length === 1 && only !== undefined && expect !== undefined;
+    const isAlone = names.length === 1 && only !== undefined && expect !== undefined && hasOneRate(samples);
     const expected = isAlone ? { expected: expectedLine(shown, only, expect, isMean) } : {};
     series[id] = { id, title, unit, lines, expected };
   }
   return { timeS: shown.map(({ atUs }) => atUs / US_PER_S), series };
+}
+
+/** The theory assumes a constant arrival rate. */
+function hasOneRate(samples: readonly Sample[]): boolean {
+  return new Set(samples.flatMap((sample) => lanesIn(sample).map(({ plan }) => plan.ratePerSecond))).size === 1;
 }
 
 type Measure = (now: LaneReading, before: LaneReading, seconds: number) => number | null;

@@ -69,18 +69,22 @@ export const SHOP_CHARTS: readonly ScenarioChart[] = [
 ];
 
 const SECOND_US = 1_000_000;
-const BREAKER: BreakerConfig = { failuresMax: 5, windowUs: 10_000_000, openUs: 5_000_000, trials: 1 };
+export const BREAKER: BreakerConfig = { failuresMax: 5, windowUs: 10_000_000, openUs: 5_000_000, trials: 1 };
+
+export function isSick({ sickUs }: ServicePlan, nowUs: number): boolean {
+  return sickUs !== null && nowUs >= sickUs[0] && nowUs < sickUs[1];
+}
 
 /** Handles any number of calls concurrently, each after its service time. During its outage it answers none. */
 const service = defineServer<ServicePlan>("shop_service", {
   init: (_ctx, plan: ServicePlan) => started(plan),
   handleCall(ctx, _request, from, plan) {
-    const [fromUs, toUs] = plan.sickUs ?? [0, 0];
-    const isSick = ctx.now() >= fromUs && ctx.now() < toUs;
-    if (!isSick) ctx.sendAfter(plan.answerUs, ctx.self, ["answer", from as unknown as Term]);
+    if (!isSick(plan, ctx.now())) ctx.sendAfter(plan.answerUs, ctx.self, ["answer", from as unknown as Term]);
     return noreply(plan);
   },
   handleInfo(ctx, message, plan) {
+    if (isTagged(message, "set_review_service"))
+      return noreply({ ...plan, sickUs: message[1] === "hanging" ? [0, Number.MAX_SAFE_INTEGER] : null });
     if (isTagged(message, "answer")) replyTo(ctx, message[1] as unknown as From, "fine");
     return noreply(plan);
   },

@@ -12,8 +12,10 @@ import type { ParameterSpec, ParametersOf, Scenario } from "../../../../engine/w
 import { circuitChild, circuitModule } from "../../../../platform/foundation/circuit-breaker/index.ts";
 import { poolChild, poolModule } from "../../../../platform/foundation/pool/index.ts";
 import { meterChild, meterModule } from "../../../../platform/foundation/telemetry/index.ts";
+import { ACTIONS } from "../actions.ts";
 import { manifest } from "../manifest.ts";
 import { CONNECTIONS, SHOP_CHARTS, SHOP_MODULES, SHOPS, type ShopPlan } from "../model/fail-fast-shop.ts";
+import { REVIEWS } from "../model/names.ts";
 
 const SECOND_US = 1_000_000;
 const MS_US = 1_000;
@@ -27,7 +29,7 @@ const shopRoot = defineSupervisor("shop_root", (_ctx, plan: ShopPlan) => [
       circuitChild(),
       poolChild(CONNECTIONS, { size: plan.connections }),
       namedServer("stock", plan.stock, "shop_service"),
-      namedServer("reviews", plan.reviews, "shop_service"),
+      namedServer(REVIEWS, plan.reviews, "shop_service"),
       namedServer("shop", plan),
     ],
   ],
@@ -74,6 +76,7 @@ export const failFast: Scenario<FailFastParameters> = {
   campaignParameters: { pagesPerSecond: 10, connections: 4, sickFromS: 2, sickForS: 3 },
   resources: [],
   charts: SHOP_CHARTS,
+  actions: ACTIONS,
   checkers: SUPERVISION_CHECKERS,
   code: () => [...PLATFORM_MODULES, ROOT, shopRoot, meterModule, circuitModule, poolModule, ...SHOP_MODULES],
   boot: (node, parameters) => ["root", "start", ["shop_root", planOf(node, parameters)]],

@@ -5,6 +5,6 @@ import type { Translation } from "../../../../engine/world/messages.ts";
 export const de: Translation = {
   headlines: {
     "fail-fast":
-      "Drei Shops hängen von einem Bewertungsdienst ab, der ab 5 s nicht mehr antwortet. Einer wartet auf den Timeout, einer macht Retrys, einer hat einen Circuit Breaker.",
+      "Drei Shops hängen von einem Bewertungsdienst ab, der nicht mehr antwortet. Einer wartet auf den Timeout, einer macht Retrys, einer hat einen Circuit Breaker.",
   },
 };

@@ -9,6 +9,7 @@ import { rateLimiterChild, rateLimiterModule } from "../../../../platform/founda
 import { ACTIONS } from "../actions.ts";
 import { burstBounded } from "../checkers.ts";
 import { manifest } from "../manifest.ts";
+import { measureBursts } from "../model/bursts.ts";
 import { ALGORITHMS, type GatewayOptions, gatewayModule } from "../model/gateway.ts";
 import { GATEWAY } from "../model/names.ts";
 import { en } from "../text/en.ts";
@@ -39,6 +40,7 @@ const rateLimiting: Scenario<RateLimitingParameters> = {
   resources: [],
   checkers: [burstBounded, ...SUPERVISION_CHECKERS],
   actions: ACTIONS,
+  measure: measureBursts,
   messages: { en },
   code: () => [...PLATFORM_MODULES, ROOT, supervisor, rateLimiterModule, gatewayModule],
   boot: (node, { limit, burstSize }) => [

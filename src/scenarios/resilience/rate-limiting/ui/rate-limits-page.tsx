@@ -10,7 +10,7 @@ import { PageTopic } from "../../../../web/picture/page-topic.tsx";
 import { Details } from "../../../../web/picture/topic.tsx";
 import { GATEWAY } from "../model/names.ts";
 import type { GatewayRow } from "../view/rate-limits-view.ts";
-import { RateLimitsPicture } from "./rate-limits-picture.tsx";
+import { allowedIn, RateLimitsPicture } from "./rate-limits-picture.tsx";
 
 const COLUMNS: readonly Column<GatewayRow>[] = [
   { title: "Algorithm", value: (row) => row.algorithm },
@@ -21,28 +21,28 @@ const COLUMNS: readonly Column<GatewayRow>[] = [
 ];
 
 function outcomeOf(rows: readonly GatewayRow[]): TopicOutcome {
-  const [worst] = [...rows].sort((a, b) => b.allowedUs.length - a.allowedUs.length);
-  if (worst === undefined) return { tone: "bad", text: "No gateway is running." };
-  const { algorithm, allowedUs, limit } = worst;
-  if (allowedUs.length === 0) return { tone: "neutral", text: "No request has been allowed yet." };
-  if (allowedUs.length <= limit)
-    return { tone: "neutral", text: `No algorithm has allowed more than ${limit} requests of this burst.` };
-  const text = `${algorithm} allowed ${allowedUs.length} requests of one burst, although the limit is ${limit} a second.`;
+  const [worst] = rows.toSorted((a, b) => allowedIn(b) - allowedIn(a));
+  if (worst === undefined) return { tone: "neutral", text: "No gateway is running." };
+  const { algorithm, burst, limit } = worst;
+  if (burst.length === 0) return { tone: "neutral", text: `Each algorithm allows ${limit} requests a second. No burst has come yet.` };
+  if (allowedIn(worst) <= limit)
+    return { tone: "neutral", text: `No algorithm allowed more than ${limit} requests of the last burst.` };
+  const text = `${algorithm} allowed ${allowedIn(worst)} requests of one burst, although the limit is ${limit} a second.`;
   return { tone: "warning", text };
 }
 
-export function topicOf({ assigns, act, playing, drawTimeUs }: TopicInput<"rate-limits">): TopicParts {
+export function topicOf({ assigns, run, act, playing, drawTimeUs }: TopicInput<"rate-limits">): TopicParts | null {
+  if (run.scenario !== "rate-limiting") return null;
   const { limit = 0, burstSize = 0 } = assigns.rows[0] ?? {};
   const requests = burstSize > limit ? limit : 4 * limit;
   const resize = (): void => {
     for (const { node } of assigns.rows)
       act({ kind: "set_burst_size", target: `${node}:${GATEWAY}`, requests });
   };
-  const outcome = outcomeOf(assigns.rows);
   return {
-    outcome,
+    outcome: { ...outcomeOf(assigns.rows), isSteady: true },
     action: { label: `Send bursts of ${requests}`, onPress: assigns.rows.length > 0 ? resize : undefined },
-    picture: <RateLimitsPicture description={outcome.text} {...{ assigns, playing, drawTimeUs }} />,
+    picture: <RateLimitsPicture {...{ assigns, playing, drawTimeUs }} />,
   };
 }
 

@@ -1,70 +1,95 @@
-/** The newest burst on a time axis, and which of its requests each algorithm allowed. */
+/** The last burst on a time axis: which of its requests each algorithm allowed, and by what rule. */
 
 import type { ReactNode } from "react";
 import type { TopicInput } from "../../../../web/picture/contract.ts";
 import { Link } from "../../../../web/picture/links.tsx";
-import { type Canvas, Picture } from "../../../../web/picture/picture.tsx";
-import { Box, Label } from "../../../../web/picture/shapes.tsx";
+import { Panel, type Verdict } from "../../../../web/picture/panel.tsx";
+import { type Canvas, type LegendEntry, Picture } from "../../../../web/picture/picture.tsx";
+import { Badge, Box, Label, NodeShape } from "../../../../web/picture/shapes.tsx";
 import type { GatewayRow } from "../view/rate-limits-view.ts";
 
-const LANE_HEIGHT = 54;
-const TOP = 26;
+type Assigns = TopicInput<"rate-limits">["assigns"];
 
-interface LaneProps {
-  readonly row: GatewayRow;
-  readonly y: number;
-  readonly width: number;
-  readonly xOf: (atUs: number) => number;
+const PANEL = 80;
+const HEIGHT = 3 * (PANEL + 5) + 18;
+const REQUESTS_Y = 41;
+
+function Request({ x = 0, y = 0, radius = 6, isAllowed }: { readonly x?: number; readonly y?: number; readonly radius?: number; readonly isAllowed: boolean }): ReactNode {
+  return isAllowed ? <NodeShape at={{ x, y }} radius={radius} tone="accent" fill="solid" /> : <Badge at={{ x, y }} radius={radius + 1} sign="cross" tone="quiet" />;
 }
 
-function Lane({ row, y, width, xOf }: LaneProps): ReactNode {
-  const { algorithm, allowedUs, limit } = row;
-  const isOver = allowedUs.length > limit;
+const LEGEND: readonly LegendEntry[] = [
+  { mark: <Request isAllowed />, text: "request allowed" },
+  { mark: <Request isAllowed={false} />, text: "refused" },
+];
+
+export const allowedIn = ({ burst }: Pick<GatewayRow, "burst">): number => burst.filter(({ isAllowed }) => isAllowed).length;
+
+function verdictOf(row: GatewayRow): Verdict {
+  const { burst, limit } = row;
+  if (burst.length === 0) return { text: "no burst yet", tone: "neutral" };
+  return { text: `allowed ${allowedIn(row)} of ${burst.length}, limit ${limit}`, tone: allowedIn(row) > limit ? "warning" : "neutral" };
+}
+
+/** The spans of time over which the algorithm counts, each with its rule. */
+function spansOf(row: GatewayRow, fromUs: number, { windowUs, burstUs }: Assigns) {
+  const { policy, limit, burst } = row;
+  const toUs = fromUs + burstUs;
+  if (policy === "slidingLog") return [{ fromUs, toUs, text: `at most ${limit} in any one second` }];
+  if (policy === "tokenBucket")
+    return [{ fromUs, toUs, text: `${limit} saved tokens, then one more every ${Math.round(windowUs / limit / 1_000)} ms` }];
+  const resetUs = Math.min(toUs, Math.ceil(fromUs / windowUs) * windowUs);
+  const first = allowedIn({ burst: burst.filter(({ atUs }) => atUs < resetUs) });
+  return [
+    { fromUs, toUs: resetUs, text: `${first} in this second` },
+    { fromUs: resetUs, toUs, text: `count reset: ${allowedIn(row) - first} in the next` },
+  ].filter((span) => span.toUs - span.fromUs > burstUs / 10);
+}
+
+function Lane({ row, assigns, width }: { readonly row: GatewayRow; readonly assigns: Assigns; readonly width: number }): ReactNode {
+  const fromUs = row.burst[0]?.atUs;
+  if (fromUs === undefined) return null;
+  const xOf = (us: number): number => 10 + ((width - 20) * (us - fromUs)) / assigns.burstUs;
+  const radius = Math.max(1.5, Math.min(6, (0.36 * width) / row.burst.length));
   return (
-    <Box at={{ x: 1, y }} width={width - 2} height={LANE_HEIGHT - 6} tone="quiet">
-      <Label at={{ x: 10, y: 14 }} anchor="start" isBold>
-        {algorithm}
-      </Label>
-      <Label at={{ x: width - 12, y: 14 }} anchor="end" isBold tone={isOver ? "warning" : "neutral"}>
-        {`${allowedUs.length} allowed, limit ${limit}`}
-      </Label>
-      <Link from={{ x: 10, y: 35 }} to={{ x: width - 12, y: 35 }} width={0.5} />
-      {allowedUs.map((atUs, index) => (
-        <g key={atUs} data-tone={index < limit ? "accent" : "warning"}>
-          <circle className="picture-dot" cx={xOf(atUs)} cy={35} r={width < 500 ? 4 : 6} />
-        </g>
+    <>
+      {spansOf(row, fromUs, assigns).map((span) => (
+        <Box key={span.fromUs} at={{ x: xOf(span.fromUs) - 2, y: 29 }} width={xOf(span.toUs) - xOf(span.fromUs) - 2} height={44} radius={4} tone="accent" fill="tint">
+          <Label at={{ x: (xOf(span.toUs) - xOf(span.fromUs)) / 2, y: 33 }} size={width < 400 ? 11 : 12}>
+            {span.text}
+          </Label>
+        </Box>
       ))}
-    </Box>
+      {row.burst.map(({ atUs, isAllowed }) => (
+        <Request key={atUs} x={xOf(atUs) + radius} y={REQUESTS_Y} {...{ radius, isAllowed }} />
+      ))}
+    </>
   );
 }
 
-export function RateLimitsPicture(
-  props: Pick<TopicInput<"rate-limits">, "assigns" | "playing" | "drawTimeUs"> & {
-    readonly description: string;
-  },
-): ReactNode {
-  const { assigns, ...frame } = props;
-  const { rows, boundaryUs, burstUs } = assigns;
-  const height = TOP + 3 * LANE_HEIGHT;
-  const draw = ({ width }: Canvas): ReactNode => {
-    const xOf = (atUs: number): number => width / 2 + ((atUs - boundaryUs) / burstUs) * (width - 40);
-    return (
-      <>
-        {rows.map((row, index) => (
-          <Lane key={row.node} y={TOP + index * LANE_HEIGHT} {...{ row, width, xOf }} />
-        ))}
-        <Link from={{ x: width / 2, y: 4 }} to={{ x: width / 2, y: height - 4 }} isDashed tone="neutral" />
-        <Label at={{ x: width / 2 - 8, y: 12 }} anchor="end" tone="neutral">
-          {`last ${burstUs / 2_000} ms of a second`}
-        </Label>
-        <Label at={{ x: width / 2 + 8, y: 12 }} anchor="start" tone="neutral">
-          {`first ${burstUs / 2_000} ms of the next`}
-        </Label>
-      </>
-    );
-  };
+export function RateLimitsPicture({ assigns, ...clock }: Pick<TopicInput<"rate-limits">, "assigns" | "playing" | "drawTimeUs">): ReactNode {
+  const draw = ({ width }: Canvas): ReactNode => (
+    <>
+      {assigns.rows.map((row, index) => (
+        <Panel key={row.node} at={{ x: 1, y: 1 + index * (PANEL + 5) }} width={width - 2} height={PANEL} title={row.algorithm} verdict={verdictOf(row)}>
+          <Lane {...{ row, assigns }} width={width - 2} />
+        </Panel>
+      ))}
+      <Label at={{ x: 10, y: HEIGHT - 8 }} anchor="start" size={12} tone="neutral">
+        {`the last burst, ${assigns.burstUs / 1_000} ms long`}
+      </Label>
+      <Link from={{ x: 180, y: HEIGHT - 8 }} to={{ x: width - 10, y: HEIGHT - 8 }} width={1} hasArrow />
+    </>
+  );
   return (
-    <Picture label="Rate limiters" wide={{ width: 720, height }} narrow={{ width: 360, height }} {...frame}>
+    <Picture
+      label="Rate limiters"
+      description={assigns.rows.map((row) => `${row.algorithm}: ${verdictOf(row).text}.`).join(" ")}
+      legend={LEGEND}
+      wide={{ width: 720, height: HEIGHT }}
+      narrow={{ width: 360, height: HEIGHT }}
+      {...clock}
+    >
       {draw}
     </Picture>
   );

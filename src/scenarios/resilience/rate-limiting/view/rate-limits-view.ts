@@ -1,21 +1,21 @@
 /** Reads the gateways into the rows that the page shows. */
 
 import type { LiveView } from "../../../../host/live-view.ts";
+import { type Burst, lastBurstOn } from "../model/bursts.ts";
 import { ALGORITHMS, BURST_US, type Gateway, readGateway, WINDOW_US } from "../model/gateway.ts";
 
-export interface GatewayRow extends Pick<Gateway, "limit" | "burstSize" | "allowed" | "refused" | "peak"> {
+export interface GatewayRow extends Pick<Gateway, "policy" | "limit" | "burstSize" | "allowed" | "refused" | "peak"> {
   readonly node: string;
   readonly algorithm: string;
-  /** When the requests of the newest burst were allowed. */
-  readonly allowedUs: readonly number[];
+  /** The last complete one. */
+  readonly burst: Burst;
 }
 
 declare module "../../../../host/assigns/views.ts" {
   interface AssignsByView {
     readonly "rate-limits": {
       readonly rows: readonly GatewayRow[];
-      /** The start of the window in the middle of the newest burst, and how long a burst lasts. */
-      readonly boundaryUs: number;
+      readonly windowUs: number;
       readonly burstUs: number;
     };
   }
@@ -24,19 +24,17 @@ declare module "../../../../host/assigns/views.ts" {
 export function createRateLimitsView(): LiveView<"rate-limits"> {
   return {
     name: "rate-limits",
-    render: ({ world }) => {
-      const gateways = world.nodes.map(readGateway);
-      const newestUs = Math.max(0, ...gateways.map((gateway) => gateway?.recentUs.at(-1) ?? 0));
-      const boundaryUs = Math.round(newestUs / WINDOW_US) * WINDOW_US;
-      const rows = world.nodes.flatMap((node) => {
-        const gateway = gateways[node.index];
+    render: ({ world }) => ({
+      rows: (world.scenario.id === "rate-limiting" ? world.nodes : []).flatMap((node) => {
+        const gateway = readGateway(node);
         const algorithm = ALGORITHMS[node.index]?.title;
         if (gateway === undefined || algorithm === undefined) return [];
-        const { limit, burstSize, allowed, refused, peak } = gateway;
-        const allowedUs = gateway.recentUs.filter((atUs) => Math.abs(atUs - boundaryUs) <= BURST_US / 2);
-        return [{ node: node.name, algorithm, limit, burstSize, allowed, refused, peak, allowedUs }];
-      });
-      return { rows, boundaryUs, burstUs: BURST_US };
-    },
+        const { policy, limit, burstSize, allowed, refused, peak } = gateway;
+        const burst = lastBurstOn(world, node.index);
+        return [{ node: node.name, algorithm, policy, limit, burstSize, allowed, refused, peak, burst }];
+      }),
+      windowUs: WINDOW_US,
+      burstUs: BURST_US,
+    }),
   };
 }

@@ -1,0 +1,138 @@
+/** Each run of the test as a bar: how long its service took to be ready, against how long the test waited. */
+
+import type { ReactNode } from "react";
+import type { PageProps } from "../../../../web/page.ts";
+import { Page } from "../../../../web/parts/page.tsx";
+import type { TopicAction, TopicInput, TopicOutcome, TopicParts } from "../../../../web/picture/contract.ts";
+import { Link } from "../../../../web/picture/links.tsx";
+import { PageTopic } from "../../../../web/picture/page-topic.tsx";
+import { Panel, type Verdict } from "../../../../web/picture/panel.tsx";
+import { type Canvas, type LegendEntry, Picture } from "../../../../web/picture/picture.tsx";
+import { Message, Queue } from "../../../../web/picture/queue.tsx";
+import { Badge, Label } from "../../../../web/picture/shapes.tsx";
+import { formatCount } from "../../../../web/widgets/format.ts";
+import { counted } from "../../../../web/widgets/words.ts";
+import type { Variant } from "../view/test-runs-view.ts";
+
+const PANELS = [
+  { y: 1, height: 112 },
+  { y: 118, height: 88 },
+  { y: 211, height: 88 },
+  { y: 304, height: 78 },
+] as const;
+const HEIGHT = 384;
+/** Bars stay in place and are overwritten from left to right, because dozens of tests a second would scroll too fast. */
+const SLOTS = 40;
+const BAR_HEIGHT = 56;
+const SLEEPS_MS = [25, 200, 50] as const;
+
+const LEGEND: readonly LegendEntry[] = [
+  { mark: <Message tone="accent" />, text: "one test: time until the service was ready" },
+  { mark: <Badge at={{ x: 0, y: 0 }} sign="cross" />, text: "failed: not ready yet" },
+];
+
+const msText = (us: number | null): string => `${Math.round((us ?? 0) / 1_000)}\u00a0ms`;
+const percentFailed = ({ failed, tests }: Variant): string => `${Math.round((100 * failed) / Math.max(1, tests))}%`;
+
+function verdictOf(variant: Variant): Verdict {
+  const { tests, failed, leaked, meanUs } = variant;
+  if (leaked > 0) return { text: `${counted(leaked, "process", "processes")} leaked`, tone: "warning" };
+  if (failed > 0) return { text: `${formatCount(failed)} of ${formatCount(tests)} fail (${percentFailed(variant)})`, tone: "bad" };
+  return tests === 0 ? { text: "no test yet", tone: "neutral" } : { text: `none fails, ${msText(meanUs)} each`, tone: "good" };
+}
+
+function outcomeOf([sleeping, told]: readonly Variant[], sleepMs: number): TopicOutcome {
+  if (!sleeping?.tests || !told?.tests) return { tone: "neutral", text: "One test runs again and again, in four variants." };
+  const other = `waiting for a message takes ${msText(told.meanUs)} and ${told.failed === 0 ? "has never failed" : `fails in ${percentFailed(told)}`}`;
+  if (sleeping.failed === 0)
+    return { tone: "neutral", text: `Sleeping has not failed yet, but costs ${sleepMs} ms every time; ${other}.` };
+  return { tone: "warning", text: `The test that sleeps ${sleepMs} ms fails in ${percentFailed(sleeping)} of its runs, although the service is correct; ${other}.` };
+}
+
+interface BarsProps {
+  readonly variant: Variant;
+  readonly width: number;
+  readonly bottom: number;
+  /** The time at the top of the plot. */
+  readonly topUs: number;
+  readonly sleepUs: number | null;
+}
+
+function Bars({ variant: { readyUs, tests }, width, bottom, topUs, sleepUs }: BarsProps): ReactNode {
+  const pitch = (width - 20) / SLOTS;
+  const yOf = (us: number): number => bottom - BAR_HEIGHT * Math.min(1, us / topUs);
+  const checkY = yOf(sleepUs ?? topUs);
+  return (
+    <>
+      {readyUs.map((us, index) => {
+        const slot = (tests - readyUs.length + index) % SLOTS;
+        const x = 10 + (slot + 0.5) * pitch;
+        return (
+          <g key={slot}>
+            <Link from={{ x, y: bottom }} to={{ x, y: us === null ? checkY : yOf(us) }} tone={us === null ? "bad" : "accent"} width={0.6 * pitch} />
+            {us === null ? <Badge at={{ x, y: checkY }} sign="cross" radius={Math.min(7, 0.6 * pitch)} /> : null}
+          </g>
+        );
+      })}
+      <Link from={{ x: 10, y: bottom }} to={{ x: width - 10, y: bottom }} width={1} />
+      {sleepUs === null ? null : (
+        <>
+          <Link from={{ x: 10, y: checkY }} to={{ x: width - 10, y: checkY }} tone="neutral" isDashed />
+          <Label at={{ x: 10, y: checkY - 15 }} anchor="start" size={12} tone="neutral">
+            {`the test wakes up and checks at ${msText(sleepUs)}`}
+          </Label>
+        </>
+      )}
+    </>
+  );
+}
+
+function actionOf(sleepMs: number, rerun: TopicInput<"test-runs">["rerun"]): TopicAction {
+  const next = SLEEPS_MS[SLEEPS_MS.findIndex((ms) => ms === sleepMs) + 1] ?? SLEEPS_MS[0];
+  return { label: `Sleep ${next} ms instead`, onPress: () => rerun({ sleepMs: next }) };
+}
+
+export function topicOf({ assigns: { variants }, run, rerun, playing, drawTimeUs }: TopicInput<"test-runs">): TopicParts | null {
+  if (variants.length === 0) return null;
+  const sleepMs = Number(run.parameters["sleepMs"]);
+  const titles = [`Sleep ${sleepMs} ms`, "Wait for a message", `${run.parameters["slowerPercent"]}% slower service`, "No cleanup"];
+  const notes = ["Process.sleep", "assert_receive", "assert_receive", "the test leaves its service running"];
+  const topUs = 1_000 * Math.max(60, sleepMs);
+  const draw = ({ width, isNarrow }: Canvas): ReactNode =>
+    PANELS.map(({ y, height }, node) => {
+      const variant = variants[node] as Variant;
+      return (
+        <Panel key={y} at={{ x: 1, y }} width={width - 2} height={height} title={titles[node] ?? ""} note={isNarrow ? undefined : notes[node]} verdict={verdictOf(variant)}>
+          {node === PANELS.length - 1 ? (
+            <Queue head={{ x: width - 12, y: 42 }} width={width - 22} rows={2} count={variant.leaked} tone="warning" caption="services still running" />
+          ) : (
+            <Bars {...{ variant, topUs }} width={width - 2} bottom={height - 6} sleepUs={node === 0 ? 1_000 * sleepMs : null} />
+          )}
+        </Panel>
+      );
+    });
+  return {
+    outcome: outcomeOf(variants, sleepMs),
+    action: actionOf(sleepMs, rerun),
+    picture: (
+      <Picture
+        label="Test runs"
+        description={variants.map((variant, node) => `${titles[node]}: ${verdictOf(variant).text}.`).join(" ")}
+        legend={LEGEND}
+        wide={{ width: 720, height: HEIGHT }}
+        narrow={{ width: 360, height: HEIGHT }}
+        {...{ playing, drawTimeUs }}
+      >
+        {draw}
+      </Picture>
+    ),
+  };
+}
+
+export function PageComponent(page: PageProps<"test-runs">): ReactNode {
+  return (
+    <Page label="Test runs">
+      <PageTopic of={topicOf} page={page} />
+    </Page>
+  );
+}

@@ -1,0 +1,131 @@
+/** The front end and its four servers: where the fault is, what it looks like from outside, and whether the alert fires. */
+
+import type { ReactNode } from "react";
+import type { TopicAction, TopicInput, TopicOutcome, TopicParts } from "../../../../web/picture/contract.ts";
+import { Flow, Link } from "../../../../web/picture/links.tsx";
+import { Pill } from "../../../../web/picture/panel.tsx";
+import { type Canvas, Picture } from "../../../../web/picture/picture.tsx";
+import { Queue } from "../../../../web/picture/queue.tsx";
+import { Badge, Box, Label } from "../../../../web/picture/shapes.tsx";
+import { formatCount } from "../../../../web/widgets/format.ts";
+import type { Outage, ServerSymptoms } from "../view/read-outage.ts";
+
+const TOP = 46;
+const ROW = 72;
+const HEIGHT = TOP + 4 * ROW;
+/** By then the alert has had its time to fire. */
+const SHOWN_AFTER_US = 8_000_000;
+
+const FAULTS: Readonly<Record<string, string>> = {
+  slow_node: "the node has become slow",
+  suspend_process: "the server is suspended",
+  flood_process: "junk floods the mailbox",
+  cut_link: "the link is cut",
+  loss: "the link loses messages",
+  pause_node: "the node stalled briefly",
+};
+
+const alertText = ({ p99Ms, isFiring }: Outage): string =>
+  `${isFiring ? "Alert fires" : "No alert"}${p99Ms === null ? "" : `: p99 latency ${formatCount(p99Ms)} ms`}`;
+
+function outcomeOf({ fault, servers, isFiring }: Outage): TopicOutcome {
+  const failing = servers.find(({ node }) => node === fault?.node)?.lost;
+  const alert = isFiring ? "the latency alert fires" : "no alert fires";
+  if (fault === null) return { tone: isFiring ? "warning" : "neutral", text: `A front end spreads its calls over four servers, and ${alert}.` };
+  const cause = `On ${fault.node}, ${FAULTS[fault.kind]}`;
+  if (fault.cure === null)
+    return isFiring || failing
+      ? { tone: "pending", text: `The fault on ${fault.node} is over, but its slow calls are still in the alert's window.` }
+      : { tone: "good", text: `The fault on ${fault.node} is over, and ${alert}.` };
+  return { tone: failing || isFiring ? "bad" : "warning", text: `${cause}${failing ? ", so calls to it time out," : ","} and ${alert}.` };
+}
+
+interface ServerProps {
+  readonly server: ServerSymptoms;
+  readonly fault: Outage["fault"];
+  readonly y: number;
+  readonly canvas: Canvas;
+}
+
+function Server({ server, fault, y, canvas: { width, isNarrow } }: ServerProps): ReactNode {
+  const { node, asked, lost, waiting, signs } = server;
+  const own = fault?.node === node ? fault : null;
+  const kind = own?.cure ? own.kind : undefined;
+  const [frontEnd, tail, head] = isNarrow ? [50, 168, 262] : [110, 340, 540];
+  const link = { from: { x: frontEnd, y }, to: { x: tail, y } };
+  const pill = isNarrow ? 80 : 130;
+  const isOnLink = kind === "cut_link" || kind === "loss";
+  return (
+    <>
+      <Link {...link} isBroken={isOnLink} hasArrow />
+      <Flow {...link} count={kind === "cut_link" ? 0 : 2} />
+      <Label at={{ x: (frontEnd + tail) / 2, y: y + 17 }} size={12} tone={lost > 0 ? "bad" : "neutral"} isBold={lost > 0}>
+        {lost > 0 ? `${lost} of ${asked} time out` : "all answered"}
+      </Label>
+      <Queue head={{ x: head, y }} width={head - tail} rows={1} count={waiting} tone={waiting > 5 ? "bad" : "accent"} perSquare={Math.ceil((12 * waiting) / (head - tail - 12)) || 1} caption={`mailbox: ${formatCount(waiting)}`} />
+      <Link from={{ x: head, y }} to={{ x: width - pill - 2, y }} />
+      <Pill at={{ x: width - pill / 2 - 2, y }} width={pill} text={`server ${node}`} tone={kind && !isOnLink ? "bad" : "accent"} fill="tint" />
+      <Label at={{ x: width - 2, y: y + 34 }} anchor="end" size={12} tone="warning">
+        {signs.join(", ")}
+      </Label>
+      {own && (
+        <Label at={{ x: frontEnd + 8, y: y - 21 }} anchor="start" tone={kind ? "bad" : "neutral"} isBold>
+          {`${kind ? "fault" : "over"}: ${FAULTS[own.kind]}`}
+        </Label>
+      )}
+    </>
+  );
+}
+
+function Service({ outage, canvas }: { readonly outage: Outage; readonly canvas: Canvas }): ReactNode {
+  const { servers, fault, isFiring } = outage;
+  const width = canvas.isNarrow ? 49 : 109;
+  return (
+    <>
+      <Box at={{ x: 1, y: 1 }} width={canvas.width - 2} height={32} tone={isFiring ? "bad" : "quiet"} fill={isFiring ? "tint" : "plain"}>
+        {isFiring ? <Badge at={{ x: 18, y: 16 }} sign="alert" tone="bad" /> : null}
+        <Label at={{ x: isFiring ? 34 : 12, y: 16 }} anchor="start" isBold>
+          {alertText(outage)}
+        </Label>
+      </Box>
+      <Link from={{ x: width / 2, y: TOP }} to={{ x: width / 2, y: 34 }} />
+      <Box at={{ x: 1, y: TOP }} width={width} height={4 * ROW - 8} tone="accent" fill="tint">
+        {["front", "end"].map((word, index) => (
+          <Label key={word} at={{ x: width / 2, y: 2 * ROW - 12 + 16 * index }} isBold>
+            {word}
+          </Label>
+        ))}
+      </Box>
+      {servers.map((server, index) => (
+        <Server key={server.node} {...{ server, fault, canvas }} y={TOP + 28 + index * ROW} />
+      ))}
+    </>
+  );
+}
+
+function actionOf({ fault, faultAtUs }: Outage, { run, act, rerun, transport }: TopicInput<"alarms">): TopicAction {
+  const skip = (): void => transport({ kind: "seek", us: faultAtUs + SHOWN_AFTER_US });
+  if (fault === null) return { label: "Skip to the incident", onPress: run.seekPercent === null ? skip : undefined, leavesClock: true };
+  const { cure } = fault;
+  return cure === null ? { label: "Start again", onPress: () => rerun({}) } : { label: "Repair the fault", onPress: () => act(cure) };
+}
+
+export function outageTopic(outage: Outage, input: TopicInput<"alarms">): TopicParts {
+  const { playing, drawTimeUs } = input;
+  const describe = ({ node, asked, lost, waiting }: ServerSymptoms): string => `${node}: ${lost} of ${asked} calls time out, mailbox ${waiting}.`;
+  return {
+    outcome: { ...outcomeOf(outage), isSteady: true },
+    action: actionOf(outage, input),
+    picture: (
+      <Picture
+        label="Front end and servers"
+        description={[`${alertText(outage)}.`, ...outage.servers.map(describe)].join(" ")}
+        wide={{ width: 720, height: HEIGHT }}
+        narrow={{ width: 360, height: HEIGHT }}
+        {...{ playing, drawTimeUs }}
+      >
+        {(canvas) => <Service {...{ outage, canvas }} />}
+      </Picture>
+    ),
+  };
+}

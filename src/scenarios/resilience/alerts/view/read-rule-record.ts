@@ -1,0 +1,77 @@
+/** The last quarter of an hour of `wake-me`, from its samples: latency, incidents, and what each rule made of them. */
+
+import type { Run } from "../../../../analysis/run/run.ts";
+import type { Sample } from "../../../../analysis/run/samples.ts";
+import { type DrillState, NO_SCORE } from "../model/wake-me-drill.ts";
+
+export interface Mark {
+  readonly atS: number;
+  readonly kind: "detected" | "missed" | "false";
+}
+
+export interface RuleRow {
+  readonly measure: "p99" | "mean";
+  readonly thresholdMs: number;
+  readonly marks: readonly Mark[];
+}
+
+export interface RuleRecord {
+  readonly fromS: number;
+  readonly toS: number;
+  readonly points: readonly { readonly atS: number; readonly p99: number; readonly mean: number }[];
+  /** Each lasts until it has left the rules' window. */
+  readonly incidents: readonly { readonly fromS: number; readonly toS: number }[];
+  readonly rules: readonly RuleRow[];
+}
+
+const SHOWN_S = 900;
+/** The rules' usual interval. */
+const POINT_EVERY_S = 5;
+const RULES = { light: "p99", fair: "p99", deep: "p99", mean: "mean" } as const;
+
+const secondOf = ({ atUs }: Sample): number => atUs / 1_000_000;
+const drillIn = (sample: Sample | undefined): DrillState | undefined => sample?.custom as DrillState | undefined;
+
+function marksOf(rule: string, samples: readonly Sample[]): readonly Mark[] {
+  return samples.flatMap((sample, i): Mark[] => {
+    const [before, now] = [drillIn(samples[i - 1]), drillIn(sample)];
+    if (before === undefined || now === undefined || before === now) return [];
+    const [was, is] = [before.scores[rule] ?? NO_SCORE, now.scores[rule] ?? NO_SCORE];
+    const atS = secondOf(sample);
+    const { current } = before;
+    const isDetected = is.found > was.found;
+    const isMissed = current && current.fromUs !== now.current?.fromUs && !current.foundBy.includes(rule) && !isDetected;
+    return [
+      ...(isDetected ? [{ atS, kind: "detected" } as const] : []),
+      ...(isMissed ? [{ atS: (Math.max(current.fromUs, samples[0]?.atUs ?? 0) / 1_000_000 + atS) / 2, kind: "missed" } as const] : []),
+      ...(is.falseCalls > was.falseCalls ? [{ atS, kind: "false" } as const] : []),
+    ];
+  });
+}
+
+export function readRuleRecord({ samples: all, world }: Run): RuleRecord {
+  const last = all.at(-1) as Sample;
+  const toS = secondOf(last);
+  // The record does not begin within an incident, whose detection would be cut off.
+  const samples = all.slice(Math.max(0, all.findLastIndex((sample) => secondOf(sample) <= toS - SHOWN_S && !drillIn(sample)?.current)));
+  const incidents = new Map<number, number>();
+  for (const sample of samples) {
+    const fromUs = drillIn(sample)?.current?.fromUs;
+    if (fromUs !== undefined) incidents.set(fromUs / 1_000_000, secondOf(sample));
+  }
+  return {
+    fromS: secondOf(samples[0] ?? last),
+    toS,
+    points: samples.flatMap((sample) => {
+      const [p99, mean] = [sample.charts["slowest"]?.["p99"], sample.charts["mean"]?.["answer"]];
+      const atS = secondOf(sample);
+      return p99 && mean && atS % POINT_EVERY_S === 0 ? { atS, p99: Math.round(p99), mean: Math.round(mean) } : [];
+    }),
+    incidents: Array.from(incidents, ([fromS, toS]) => ({ fromS, toS })),
+    rules: Object.entries(RULES).map(([id, measure]) => ({
+      measure,
+      thresholdMs: last.charts[measure === "p99" ? "slowest" : "mean"]?.[id] ?? Number(world.parameters[`${id}Ms`]),
+      marks: marksOf(id, samples),
+    })),
+  };
+}

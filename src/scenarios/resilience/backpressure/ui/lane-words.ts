@@ -1,0 +1,78 @@
+/** What the page says of one lane, and of all of them. */
+
+import type { TopicOutcome } from "../../../../web/picture/contract.ts";
+import type { Verdict } from "../../../../web/picture/panel.tsx";
+import { formatCount } from "../../../../web/widgets/format.ts";
+import { counted, secondsText } from "../../../../web/widgets/words.ts";
+import type { QueueLane } from "../view/queues-assigns.ts";
+
+/** Random arrivals alone keep a few messages waiting. */
+const SHORT_QUEUE = 5;
+
+export const isOverloaded = (lane: QueueLane): boolean => lane.offeredPerSecond > lane.ceilingPerSecond;
+
+export const isFull = ({ waiting, waitingMax }: QueueLane): boolean =>
+  waitingMax !== null && waiting >= waitingMax - 1 && waiting > 0;
+
+/** Far longer than the server needs for one message. */
+export const hasBacklog = (lane: QueueLane): boolean => (lane.oldestMs / 1_000) * lane.ceilingPerSecond > SHORT_QUEUE;
+
+/** Messages wait, but it has taken none for a whole second and for far longer than one takes. */
+export const isStalled = (lane: QueueLane): boolean =>
+  lane.servedPerSecond === 0 && lane.oldestMs > 1_000 && hasBacklog(lane);
+
+export const isDropping = (lane: QueueLane): boolean => (lane.lostPerSecond ?? 0) > 0;
+
+export const isHolding = (lane: QueueLane): boolean => lane.policy === "back_pressure" && isFull(lane);
+
+export const rateText = (perSecond: number): string =>
+  perSecond >= 100 ? formatCount(Math.round(perSecond)) : String(Number(perSecond.toFixed(1)));
+
+export const waitText = ({ oldestMs }: QueueLane): string =>
+  oldestMs < 100 ? `${oldestMs}\u00a0ms` : secondsText(oldestMs * 1_000);
+
+export function verdictOf(lane: QueueLane): Verdict {
+  const waits = `waits ${waitText(lane)}`;
+  if (lane.pid === null) return { text: "down", tone: "bad" };
+  if (lane.abandoned > 0) return { text: `${waits}, callers time out`, tone: "bad" };
+  if (isDropping(lane)) return { text: `${waits}, drops some`, tone: "warning" };
+  if (isHolding(lane)) return { text: `${waits}, none lost`, tone: "good" };
+  if (lane.waiting === 0) return { text: "no wait", tone: "neutral" };
+  if (lane.waitingMax === null && isOverloaded(lane)) return { text: `${waits}, and rising`, tone: "bad" };
+  return { text: waits, tone: hasBacklog(lane) ? "warning" : "neutral" };
+}
+
+function singleOutcome(lane: QueueLane): TopicOutcome {
+  const { offeredPerSecond, ceilingPerSecond, waiting, timedOut } = lane;
+  const arrive = `Calls arrive at ${rateText(offeredPerSecond)} a second`;
+  const capacity = rateText(ceilingPerSecond);
+  const queued = `its mailbox holds ${counted(waiting, "call")}`;
+  const timeouts = timedOut > 0 ? ` So far ${counted(timedOut, "caller")} timed out.` : "";
+  if (lane.pid === null) return { tone: "bad", text: "The server is down." };
+  if (isStalled(lane)) return { tone: "bad", text: `The server is not taking any calls, so ${queued}.${timeouts}` };
+  if (isOverloaded(lane))
+    return {
+      tone: lane.abandoned > 0 ? "bad" : "warning",
+      text: `${arrive} and the server handles only ${capacity}, so ${queued}.${timeouts}`,
+    };
+  if (hasBacklog(lane))
+    return { tone: "warning", text: `${arrive} and the server can handle ${capacity}, but ${queued}.${timeouts}` };
+  return { tone: "neutral", text: `${arrive} and the server can handle ${capacity}, so it keeps up.${timeouts}` };
+}
+
+export function lanesOutcome(lanes: readonly QueueLane[]): TopicOutcome {
+  const [open, ...bounded] = lanes;
+  if (open === undefined) return { tone: "neutral", text: "No server is running." };
+  if (bounded.length === 0) return singleOutcome(open);
+  const rates = `Each producer sends ${rateText(open.offeredPerSecond)} messages a second and each consumer can handle ${rateText(open.ceilingPerSecond)}`;
+  if (!isOverloaded(open))
+    return lanes.some(hasBacklog)
+      ? { tone: "warning", text: `${rates}, but messages still wait: ${formatCount(open.waiting)} in the mailbox without a limit.` }
+      : { tone: "neutral", text: `${rates}, so all four keep up.` };
+  if (!bounded.every(isFull)) return { tone: "warning", text: `${rates}, so the mailboxes are filling up.` };
+  const slowest = bounded.reduce((a, b) => (b.oldestMs > a.oldestMs ? b : a));
+  return {
+    tone: "warning",
+    text: `Without a limit the wait is ${waitText(open)} and keeps growing; dropping messages or slowing the producer holds it at ${waitText(slowest)}.`,
+  };
+}

@@ -1,0 +1,103 @@
+/** The same reads in three designs: calls to the server, its ETS table, and the table with a check of the version. */
+
+import type { ReactNode } from "react";
+import type { TopicInput, TopicOutcome } from "../../../../web/picture/contract.ts";
+import { Panel, type Verdict } from "../../../../web/picture/panel.tsx";
+import { type Canvas, Picture } from "../../../../web/picture/picture.tsx";
+import { CallPath, READ_PATH_HEIGHT, READ_PATH_LEGEND, TablePath } from "../../../../web/picture/read-paths.tsx";
+import { Label } from "../../../../web/picture/shapes.tsx";
+import { formatCount } from "../../../../web/widgets/format.ts";
+import type { QueueLane } from "../view/queues-assigns.ts";
+import { hasBacklog, isOverloaded, rateText, verdictOf, waitText } from "./lane-words.ts";
+
+const TITLES: Readonly<Record<string, readonly [title: string, note: string]>> = {
+  ask_server: ["Call the server", "ask_server: one read at a time"],
+  read_table: ["Read its ETS table", "read_table: all reads at once"],
+  read_versions: ["Table and versions", "read_versions: call if your own write is missing"],
+};
+
+const STEP = READ_PATH_HEIGHT + 5;
+const HEIGHT = 3 * STEP;
+
+const usesTable = ({ id }: QueueLane): boolean => id !== "ask_server";
+
+function callsPercentOf({ reads }: QueueLane): number {
+  return reads === null || reads.count === 0 ? 0 : Math.round((100 * reads.waited) / reads.count);
+}
+
+function readVerdictOf(lane: QueueLane): Verdict {
+  if (!usesTable(lane) || lane.pid === null) return verdictOf(lane);
+  const percent = callsPercentOf(lane);
+  return { text: percent === 0 ? "no wait" : `no wait for ${100 - percent}%`, tone: "good" };
+}
+
+function ownWritesOf({ ownWrites }: QueueLane): Verdict {
+  const { count = 0, missed = 0 } = ownWrites ?? {};
+  return {
+    text: `${formatCount(missed)} of ${formatCount(count)} writers read an old price back`,
+    tone: missed > 0 ? "warning" : "neutral",
+  };
+}
+
+export function readsOutcome([asked]: readonly QueueLane[]): TopicOutcome {
+  if (asked === undefined) return { tone: "neutral", text: "No server is running." };
+  if (!isOverloaded(asked) && !hasBacklog(asked))
+    return {
+      tone: "neutral",
+      text: `Requests arrive at ${rateText(asked.offeredPerSecond)} a second and a server can handle ${rateText(asked.ceilingPerSecond)}, so all three designs keep up.`,
+    };
+  return {
+    tone: "warning",
+    text: `Reads through the server wait ${waitText(asked)} in its mailbox; reads from an ETS table do not queue.`,
+  };
+}
+
+function Design({ lane, width }: { readonly lane: QueueLane; readonly width: number }): ReactNode {
+  const { waiting, offeredPerSecond: readsPerSecond, ceilingPerSecond } = lane;
+  const path = { width, waiting, readsPerSecond, isServerDown: lane.pid === null };
+  const own = ownWritesOf(lane);
+  return (
+    <>
+      {usesTable(lane) ? (
+        <TablePath {...path} serverNote={`handles ${rateText(lane.servedPerSecond ?? 0)}/s`} callsPercent={callsPercentOf(lane)} />
+      ) : (
+        <CallPath {...path} serverNote={`max ${rateText(ceilingPerSecond)}/s`} tone={hasBacklog(lane) ? "bad" : "accent"} />
+      )}
+      <Label at={{ x: width / 2, y: READ_PATH_HEIGHT - 11 }} size={12} tone={own.tone}>
+        {own.text}
+      </Label>
+    </>
+  );
+}
+
+export function ReadsPicture({
+  lanes,
+  ...clock
+}: Pick<TopicInput<"queues">, "playing" | "drawTimeUs"> & { readonly lanes: readonly QueueLane[] }): ReactNode {
+  const draw = ({ width, isNarrow }: Canvas): ReactNode =>
+    lanes.map((lane, index) => (
+      <Panel
+        key={lane.id}
+        at={{ x: 1, y: 1 + index * STEP }}
+        width={width - 2}
+        height={READ_PATH_HEIGHT}
+        title={TITLES[lane.id]?.[0] ?? lane.id}
+        note={isNarrow ? undefined : TITLES[lane.id]?.[1]}
+        verdict={readVerdictOf(lane)}
+      >
+        <Design lane={lane} width={width - 2} />
+      </Panel>
+    ));
+  return (
+    <Picture
+      label="Calls or an ETS table"
+      description={lanes.map((lane) => `${TITLES[lane.id]?.[0]}: ${readVerdictOf(lane).text}; ${ownWritesOf(lane).text}.`).join(" ")}
+      legend={READ_PATH_LEGEND}
+      wide={{ width: 720, height: HEIGHT }}
+      narrow={{ width: 360, height: HEIGHT }}
+      {...clock}
+    >
+      {draw}
+    </Picture>
+  );
+}

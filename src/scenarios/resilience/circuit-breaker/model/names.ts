@@ -1,0 +1,3 @@
+/** The name that the action needs without loading the model. */
+
+export const REVIEWS = "reviews";

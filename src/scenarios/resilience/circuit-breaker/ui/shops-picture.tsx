@@ -1,0 +1,159 @@
+/** Each shop's pool of connections, its calls to the review service, and the breaker as a switch in that line. */
+
+import type { ReactNode } from "react";
+import type { TopicInput } from "../../../../web/picture/contract.ts";
+import type { Path } from "../../../../web/picture/geometry.ts";
+import { Flow, Link } from "../../../../web/picture/links.tsx";
+import { Panel, type Verdict } from "../../../../web/picture/panel.tsx";
+import { type Canvas, type LegendEntry, Picture } from "../../../../web/picture/picture.tsx";
+import { Message, Queue } from "../../../../web/picture/queue.tsx";
+import { Badge, Box, Label, NodeShape } from "../../../../web/picture/shapes.tsx";
+import type { Tone } from "../../../../web/picture/tone.ts";
+import { formatCount } from "../../../../web/widgets/format.ts";
+import { counted } from "../../../../web/widgets/words.ts";
+import type { Shop } from "../view/shops-view.ts";
+
+export interface ShopSettings {
+  readonly pagesPerSecond: number;
+  readonly connections: number;
+  readonly retries: number;
+}
+
+const PANEL = 108;
+const HEIGHT = 3 * (PANEL + 5);
+const LINE_Y = 48;
+const ORIGIN = { x: 0, y: 0 };
+
+const dot = (tone: Tone): ReactNode => <NodeShape at={ORIGIN} radius={4} tone={tone} fill="solid" />;
+
+const LEGEND: readonly LegendEntry[] = [
+  { mark: <Message tone="accent" />, text: "connection in use" },
+  { mark: <Message tone="bad" />, text: "in use, and none is free" },
+  { mark: dot("accent"), text: "review call" },
+  { mark: dot("warning"), text: "retry" },
+];
+
+export const isExhausted = ({ busy, queued }: Shop, { connections }: ShopSettings): boolean => busy >= connections || queued > 0;
+
+function titleOf({ kind }: Shop, { retries }: ShopSettings): string {
+  return kind === "waits" ? "Timeout only" : kind === "fails fast" ? "Circuit breaker" : counted(retries, "retry", "retries");
+}
+
+/** A page is sold if the stock service, which never fails, has answered. */
+function verdictOf(shop: Shop, settings: ShopSettings): Verdict {
+  const { pagesPerSecond } = settings;
+  if (!shop.isUp) return { text: "down", tone: "bad" };
+  if (shop.stockPerSecond === null) return { text: "starting", tone: "neutral" };
+  const sold = Math.min(shop.stockPerSecond, pagesPerSecond);
+  const tone = sold < 0.9 * pagesPerSecond - 1 ? "bad" : shop.isServiceHanging ? "good" : "neutral";
+  return { text: `serves ${formatCount(sold)} of ${formatCount(pagesPerSecond)} pages/s`, tone };
+}
+
+function breakerText({ phase, probeInUs }: NonNullable<Shop["breaker"]>): string {
+  if (phase === "closed") return "closed: calls pass";
+  return phase === "open" ? `open: probes in ${Math.ceil(probeInUs / 1e6)} s` : "half-open: one probe";
+}
+
+function Breaker({ breaker, from, to }: Path & { readonly breaker: NonNullable<Shop["breaker"]> }): ReactNode {
+  const { phase } = breaker;
+  const hinge = { x: (from.x + to.x) / 2 - 10, y: from.y };
+  const contact = { x: hinge.x + 32, y: from.y };
+  const lift = { closed: 0, half_open: 8, open: 18 }[phase];
+  const isClosed = phase === "closed";
+  return (
+    <>
+      <Link from={from} to={hinge} />
+      <Link from={contact} to={to} isDashed={!isClosed} hasArrow={phase !== "open"} />
+      <Flow from={from} to={isClosed ? to : hinge} count={isClosed ? 4 : 2} />
+      <Link from={hinge} to={{ x: contact.x - lift / 5, y: from.y - lift }} tone="neutral" width={3.5} />
+      <NodeShape at={hinge} radius={4} fill="solid" />
+      <NodeShape at={contact} radius={4} />
+      {isClosed ? null : (
+        <>
+          <Link from={{ ...hinge, y: from.y + 5 }} to={{ x: from.x + 2, y: from.y + 10 }} bend={5} tone="good" hasArrow />
+          <Label at={{ x: (from.x + hinge.x) / 2 + 14, y: from.y + 27 }} size={12} tone="good">
+            cached reviews
+          </Label>
+        </>
+      )}
+      <Label at={{ x: (from.x + to.x) / 2, y: from.y + 46 }} size={12} isBold={!isClosed}>
+        {breakerText(breaker)}
+      </Label>
+    </>
+  );
+}
+
+function Calls({ shop, settings, from, to }: Path & { readonly shop: Shop; readonly settings: ShopSettings }): ReactNode {
+  const attempts = shop.attemptsPerSecond ?? 0;
+  const times = Math.round(attempts / settings.pagesPerSecond);
+  const lines = Math.min(4, Math.max(1, times));
+  return (
+    <>
+      {Array.from({ length: lines }, (_, index) => {
+        const y = from.y + (index - (lines - 1) / 2) * 11;
+        const path = { from: { ...from, y }, to: { ...to, y }, tone: index === 0 ? "accent" : "warning" } as const;
+        return (
+          <g key={y}>
+            <Link {...path} width={1} hasArrow />
+            <Flow {...path} count={shop.isUp ? 4 + (index % 2) : 0} />
+          </g>
+        );
+      })}
+      <Label at={{ x: (from.x + to.x) / 2, y: from.y + 46 }} size={12} tone={times > 1 ? "warning" : "neutral"} isBold={times > 1}>
+        {`${formatCount(attempts)} attempts/s${times > 1 ? ` (${times}×)` : ""}`}
+      </Label>
+    </>
+  );
+}
+
+function Service({ x, width, isHanging }: { readonly x: number; readonly width: number; readonly isHanging: boolean }): ReactNode {
+  const at = (y: number) => ({ x: width / 2, y: HEIGHT / 2 + y });
+  return (
+    <Box at={{ x, y: 1 }} width={width} height={HEIGHT - 5} tone={isHanging ? "bad" : "accent"} fill={isHanging ? "down" : "tint"}>
+      {isHanging ? <Badge at={at(-46)} sign="wait" tone="bad" radius={14} /> : null}
+      {["Review", "service", isHanging ? "hangs" : "is up"].map((word, index) => (
+        <Label key={word} at={at(index * 18 - 16)} size={width < 70 ? 12 : 14} isBold={index < 2}>
+          {word}
+        </Label>
+      ))}
+    </Box>
+  );
+}
+
+interface ShopsProps extends Pick<TopicInput<"shops">, "playing" | "drawTimeUs"> {
+  readonly shops: readonly Shop[];
+  readonly settings: ShopSettings;
+  readonly isHanging: boolean;
+}
+
+export function ShopsPicture({ shops, settings, isHanging, ...clock }: ShopsProps): ReactNode {
+  const { connections } = settings;
+  const poolText = ({ busy }: Shop): string => `${busy} of ${connections} in use`;
+  const draw = ({ width: whole, isNarrow }: Canvas): ReactNode => {
+    const service = isNarrow ? 56 : 100;
+    const width = whole - service - 8;
+    const poolEnd = isNarrow ? 126 : 180;
+    const line = { from: { x: poolEnd + 2, y: LINE_Y }, to: { x: width + 4, y: LINE_Y } };
+    return (
+      <>
+        {shops.map((shop, index) => (
+          <Panel key={shop.kind} at={{ x: 1, y: 1 + index * (PANEL + 5) }} width={width} height={PANEL} title={titleOf(shop, settings)} verdict={verdictOf(shop, settings)}>
+            <Queue head={{ x: poolEnd, y: LINE_Y }} width={118} rows={2} count={shop.busy} limit={connections} tone={isExhausted(shop, settings) ? "bad" : "accent"} caption={poolText(shop)} />
+            <Label at={{ x: poolEnd - 58, y: LINE_Y + 42 }} size={12} tone={shop.queued > 0 ? "bad" : "neutral"}>
+              {shop.queued > 0 ? `${counted(shop.queued, "call waits", "calls wait")}${isNarrow ? "" : " for a connection"}` : "connection pool"}
+            </Label>
+            {shop.breaker === null ? <Calls {...{ shop, settings }} {...line} /> : <Breaker breaker={shop.breaker} {...line} />}
+          </Panel>
+        ))}
+        <Service x={width + 6} width={service} isHanging={isHanging} />
+      </>
+    );
+  };
+  const describe = (shop: Shop): string =>
+    `${titleOf(shop, settings)}: ${verdictOf(shop, settings).text}, connections ${poolText(shop)}${shop.breaker ? `, ${breakerText(shop.breaker)}` : ""}.`;
+  return (
+    <Picture label="Three shops" description={shops.map(describe).join(" ")} legend={LEGEND} wide={{ width: 720, height: HEIGHT }} narrow={{ width: 360, height: HEIGHT }} {...clock}>
+      {draw}
+    </Picture>
+  );
+}

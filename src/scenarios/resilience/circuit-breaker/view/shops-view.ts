@@ -1,0 +1,67 @@
+/** Each shop's connection pool and circuit breaker now, and its rates in the last whole second. */
+
+import type { Run } from "../../../../analysis/run/run.ts";
+import type { Node } from "../../../../engine/kernel/index.ts";
+import { serverStateOf } from "../../../../engine/otp/index.ts";
+import { processAt } from "../../../../engine/world/process-at.ts";
+import type { LiveView } from "../../../../host/live-view.ts";
+import { breakerOn } from "../../../../platform/foundation/circuit-breaker/index.ts";
+import type { PoolState } from "../../../../platform/foundation/pool/index.ts";
+import { BREAKER, CONNECTIONS, isSick, type ServicePlan, SHOPS } from "../model/fail-fast-shop.ts";
+import { REVIEWS } from "../model/names.ts";
+
+export interface Shop {
+  readonly kind: (typeof SHOPS)[number];
+  readonly isUp: boolean;
+  readonly isServiceHanging: boolean;
+  /** Connections in use, and calls that wait for one. */
+  readonly busy: number;
+  readonly queued: number;
+  /** Replies from the stock service, and attempts to call the review service. Null in the first second. */
+  readonly stockPerSecond: number | null;
+  readonly attemptsPerSecond: number | null;
+  /** Null in a shop that has none. `probeInUs` is the time until an open one lets a call through. */
+  readonly breaker: { readonly phase: "closed" | "open" | "half_open"; readonly probeInUs: number } | null;
+}
+
+declare module "../../../../host/assigns/views.ts" {
+  interface AssignsByView {
+    readonly shops: { readonly shops: readonly Shop[] };
+  }
+}
+
+function shopOn(node: Node, kind: Shop["kind"], { samples, world }: Run): Shop {
+  const [pool, service] = [CONNECTIONS, REVIEWS].map((name) => processAt(node, name));
+  const { held = [], waiting = [] } = (pool && (serverStateOf(pool)?.state as PoolState | undefined)) ?? {};
+  const plan = service && (serverStateOf(service)?.state as ServicePlan | undefined);
+  const isStuck = service !== undefined && (service.isHung || service.suspensions > 0);
+  const breaker = kind === "fails fast" ? breakerOn(node, REVIEWS) : undefined;
+  const perSecond = (chart: string): number | null => {
+    const [before, last] = samples.slice(-2).map(({ charts }) => charts[chart]?.[kind] ?? 0);
+    // A count starts again when its node restarts.
+    return last === undefined ? null : Math.max(0, last - (before ?? 0));
+  };
+  return {
+    kind,
+    isUp: node.up,
+    isServiceHanging: isStuck || (plan !== undefined && isSick(plan, world.nowUs)),
+    busy: held.length,
+    queued: waiting.length,
+    stockPerSecond: perSecond("stock"),
+    attemptsPerSecond: perSecond("asked"),
+    breaker: breaker
+      ? { phase: breaker.phase, probeInUs: Math.max(0, breaker.sinceUs + BREAKER.openUs - world.nowUs) }
+      : null,
+  };
+}
+
+export function createShopsView(): LiveView<"shops"> {
+  return {
+    name: "shops",
+    render(run) {
+      const { scenario, nodes } = run.world;
+      const kinds = scenario.id === "fail-fast" ? SHOPS : [];
+      return { shops: kinds.map((kind, index) => shopOn(nodes[index] as Node, kind, run)) };
+    },
+  };
+}
