@@ -25,17 +25,17 @@ test("pasted code becomes a tree that can be edited, crashed and shared", async 
     Supervisor.init([Db] ++ jobs ++ extra(), strategy: :rest_for_one)`);
   await page.getByRole("button", { name: "Import", exact: true }).click();
   await expect(page.getByText(/left out the children from extra\(\)/)).toBeVisible();
-  await expect(page.getByRole("radio", { name: "Application" })).toBeInViewport();
+  await expect(page.getByRole("button", { name: "Select Application" })).toBeInViewport();
   const jobs = page.getByRole("group", { name: /"JOBS"/ });
   await jobs.getByRole("radio", { name: "is set (adds Jobs)" }).click();
   await expect(jobs.getByRole("radio", { name: "is set (assumed now)" })).toBeChecked();
 
   await openDetails(page, "Edit the selected process");
-  await page.getByRole("radio", { name: "Application" }).check();
+  await page.getByRole("button", { name: "Select Application" }).press("Enter");
   await page.getByLabel("max_restarts").fill("1");
   await pressToPlay(page.getByRole("button", { name: "Apply and restart" }));
   await advance(page, 1);
-  await page.getByRole("radio", { name: "Db" }).check();
+  await page.getByRole("button", { name: "Select Db" }).press("Enter");
   const sentence = "A crash of Db restarts Db, Jobs. 2 crashes in a row bring the application down.";
   await expect(page.locator(".topic-outcome")).toHaveText(sentence);
   await expect(page.locator(".topic-bar [role=status]")).toHaveText(sentence);
@@ -47,7 +47,7 @@ test("pasted code becomes a tree that can be edited, crashed and shared", async 
   const other = await anotherPerson(browser);
   await other.goto(page.url());
   await openDetails(other, "Edit the selected process");
-  await other.getByRole("radio", { name: "Application" }).check();
+  await other.getByRole("button", { name: "Select Application" }).press("Enter");
   await expect(other.getByLabel("max_restarts")).toHaveValue("1");
   // The link holds the tree and its assumptions, but no code that could be evaluated again.
   await expect(other.getByText(/"JOBS"\) is set/)).toBeVisible();

@@ -15,7 +15,7 @@ const STAY_PAUSED = ["platform", "agent-memory"];
 async function expectFirstScreen(page: Page): Promise<void> {
   await expect(page.locator("main .button-primary")).toHaveCount(1);
   await expect(page.locator("main .button-primary")).toBeInViewport({ ratio: 1 });
-  await expect(page.locator(".picture-container, figure.restarts").first()).toBeInViewport({ ratio: 0.99 });
+  await expect(page.locator(".picture-container").first()).toBeInViewport({ ratio: 0.99 });
 }
 
 /**
@@ -31,7 +31,7 @@ export async function tryTopic(page: Page, id: string): Promise<void> {
   const { speed } = await waitForRun(page, (run) => run.scenario === id);
   // By then `serving` has a model to deploy.
   await advance(page, 4 * speed);
-  const caption = page.locator("main figcaption, figure.restarts").first();
+  const caption = page.locator("main figcaption").first();
   const before = await caption.textContent();
   const outcome = page.locator(".topic-outcome, .headline:visible").first();
   const said = await outcome.textContent();

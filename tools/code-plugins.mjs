@@ -37,12 +37,17 @@ const viewsOfBuiltInScenarios = [
   "alerts",
   "auctions",
   "backpressure",
+  "circuit-breaker",
+  "flaky-tests",
   "own-tree",
   "parallel-search",
   "pbft",
   "rate-limiting",
+  "registry",
   "replication",
+  "scale",
   "studies",
+  "supervision",
 ];
 
 /** The loaders of two more such views, in features that also have views for any scenario. */

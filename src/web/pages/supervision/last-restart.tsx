@@ -12,7 +12,7 @@ import { MARK_WORDS } from "./row-messages.ts";
 import { ViewSwitch, type ViewSwitchProps } from "./view-switch.tsx";
 
 export function LastRestart(props: PageProps<"supervision"> & ViewSwitchProps): ReactNode {
-  const { assigns, act, select, params, setParams } = props;
+  const { assigns, act, select, params, setParams, playing, drawTimeUs } = props;
   const { rows, preview } = assigns;
   // A node that is down has no tree to draw a restart in.
   const isDrawable = rows[assigns.restart?.steps[0]?.row.split("/")[0] ?? ""]?.state !== "down";
@@ -53,11 +53,10 @@ export function LastRestart(props: PageProps<"supervision"> & ViewSwitchProps): 
         }
       >
         <RestartPicture
-          {...{ lanes, restart }}
+          {...{ lanes, restart, playing, drawTimeUs }}
           forecast={Object.fromEntries(forecast)}
           chosen={chosen?.id}
           onChoose={setWanted}
-          onCrash={crash}
         />
       </Topic>
     </Page>

@@ -1,168 +1,183 @@
 /**
- * A supervision tree with a lifeline beside each process: where it ended, why, and in which order it came back. It is
- * HTML and not a scaled drawing, because a tree may have hundreds of rows with long names.
- *
- * A restart takes microseconds, so the axis is the order of the steps, and a kill is replayed on the wall clock.
+ * A supervision tree with a lifeline beside each process: where it ended, why, and in which order it came back. A restart
+ * takes microseconds, so the axis is the order of the steps. Of a large tree it draws the rows that matter, and counts the rest.
  */
-import { type CSSProperties, type ReactNode, useEffect, useId, useRef } from "react";
+import type { ReactNode } from "react";
 import type { Restart } from "../../../host/assigns/supervision.ts";
-import { formatDuration, formatTime } from "../../widgets/format.ts";
+import { Control } from "../../picture/control.tsx";
+import { Lifeline } from "../../picture/lifeline.tsx";
+import { type Canvas, Picture, type PictureProps } from "../../picture/picture.tsx";
+import { Box, Label } from "../../picture/shapes.tsx";
+import type { Tone } from "../../picture/tone.ts";
+import { formatDuration } from "../../widgets/format.ts";
+import { counted, shortened } from "../../widgets/words.ts";
 import type { Lane } from "./restart-lanes.ts";
-import "./restart-picture.css";
 
-interface RestartPictureProps {
+interface RestartPictureProps extends Pick<PictureProps, "playing" | "drawTimeUs"> {
   readonly lanes: readonly Lane[];
   readonly restart: Restart | null;
   /** What a crash of the chosen process would do, by process; drawn while there is no restart. */
   readonly forecast: Readonly<Record<string, string>>;
   readonly chosen: string | undefined;
   readonly onChoose: (id: string) => void;
-  readonly onCrash: (id: string) => void;
 }
 
-const STEP_MS = 650;
-const REPLAY_MAX_MS = 4_500;
+const ROWS_MAX = 12;
+const ROW = { wide: 36, narrow: 40 } as const;
+const TOP = 34;
+/** About the width of a letter in the picture's small type. */
+const LETTER = 6.6;
 
-export function RestartPicture(props: RestartPictureProps): ReactNode {
-  const { lanes, restart, forecast, chosen, onChoose, onCrash } = props;
-  const group = useId();
-  const list = useRef<HTMLOListElement>(null);
-  const steps = Math.max(1, ...lanes.flatMap(({ end, startStep }) => [end?.step ?? 0, startStep ?? 0]));
-  const stepMs = restart?.steps[0]?.reason === "killed" ? Math.min(STEP_MS, REPLAY_MAX_MS / steps) : 0;
-  const guides = guidesOf(lanes);
-  const killId = stepMs > 0 ? restart?.id : undefined;
-  useEffect(() => {
-    const row = list.current?.querySelector<HTMLElement>(killId ? "[data-first=true]" : "[data-chosen=true]");
-    if (row) list.current?.scrollTo({ top: row.offsetTop - list.current.clientHeight / 2 });
-  }, [killId]);
+const POLICIES: Readonly<Record<string, string>> = { permanent: "", dynamic: "on demand" };
+
+/** The rows to draw, in the tree's order: the crashed and the chosen process, the affected ones, their neighbours. Each comes with its ancestors. */
+export function rowsToDraw(props: Pick<RestartPictureProps, "lanes" | "restart" | "forecast" | "chosen">): readonly Lane[] {
+  const { lanes, restart, forecast, chosen } = props;
+  const byId = new Map<string | null | undefined, Lane>(lanes.map((lane) => [lane.id, lane]));
+  const first = byId.get(restart?.steps[0]?.row ?? chosen);
+  const at = first === undefined ? 0 : lanes.indexOf(first);
+  const nearest = lanes.map((lane, index) => ({ lane, distance: Math.abs(index - at) })).sort((a, b) => a.distance - b.distance).map(({ lane }) => lane);
+  const affected = nearest.filter(({ id, end }) => (restart === null ? id in forecast : end !== null));
+  const kept = new Set<Lane>();
+  for (const wanted of [first, byId.get(chosen), ...affected, ...nearest]) {
+    const path: Lane[] = [];
+    for (let lane = wanted; lane !== undefined && !kept.has(lane); lane = byId.get(lane.parent)) path.push(lane);
+    // Of a very deep tree, the first process brings only its nearest ancestors.
+    if (kept.size === 0 || kept.size + path.length <= ROWS_MAX) for (const lane of path.slice(0, ROWS_MAX)) kept.add(lane);
+  }
+  return lanes.filter((lane) => kept.has(lane));
+}
+
+function Mark(props: { readonly x: number; readonly y: number; readonly width: number; readonly tone: Tone; readonly text: string }): ReactNode {
+  const { x, y, width, tone, text } = props;
   return (
-    <figure
-      className="restarts"
-      aria-label="Supervision tree"
-      style={{ "--step": `${stepMs}ms`, "--rows": lanes.length } as CSSProperties}
-    >
-      <p className="restarts-axis">
-        <span>Supervisors and their children</span>
-        <span>
-          {restart === null
-            ? "If the selected process crashes"
-            : `Steps in order, from ${formatTime(restart.atUs)}; they took ${formatDuration(restart.tookUs)} →`}
-        </span>
-      </p>
-      <ol ref={list}>
-        {lanes.map((lane, index) => (
-          <li key={lane.id} data-first={lane.id === restart?.steps[0]?.row} data-chosen={lane.id === chosen}>
-            <div className="restarts-process">
-              {[...(guides.get(lane.id) ?? "")].map((guide, level) => (
-                // biome-ignore lint/suspicious/noArrayIndexKey: the position is the level in the tree.
-                <i key={level} data-guide={guide} />
-              ))}
-              <span data-parent={lanes[index + 1]?.parent === lane.id}>
-                <label data-kind={lane.kind} data-running={lane.isRunning}>
-                  <input
-                    type="radio"
-                    name={group}
-                    checked={lane.id === chosen}
-                    onChange={() => onChoose(lane.id)}
-                  />
-                  {lane.label}
-                </label>
-              </span>
-              <small title={policyOf(lane)}>{policyOf(lane)}</small>
-            </div>
-            <Lifeline
-              key={restart?.id}
-              lane={lane}
-              steps={steps}
-              forecast={restart ? null : (forecast[lane.id] ?? "")}
-            />
-            <button
-              type="button"
-              className="restarts-crash"
-              aria-label={`Crash ${lane.label} now`}
-              tabIndex={-1}
-              disabled={!lane.isRunning}
-              onClick={() => onCrash(lane.id)}
-            >
-              Crash
-            </button>
-          </li>
-        ))}
-      </ol>
-    </figure>
+    <Box at={{ x: x - width / 2, y: y - 10 }} width={width} height={20} radius={10} tone={tone} fill={tone === "accent" ? "dashed" : "solid"}>
+      <Label at={{ x: width / 2, y: 10 }} size={12} isBold>
+        {text}
+      </Label>
+    </Box>
   );
 }
 
-const POLICIES: Readonly<Record<string, string>> = {
-  dynamic: "starts children on demand",
-  permanent: "",
-  temporary: "temporary: its supervisor leaves it down",
-  transient: "transient: restarted if it crashes",
-};
-
-function policyOf({ strategy, restart }: Lane): string {
-  const policy = strategy ?? restart ?? "";
-  return POLICIES[policy] ?? policy;
-}
-
-/** One character per level: a trunk that passes, none, a branch with siblings below (T), or the last branch (L). */
-function guidesOf(lanes: readonly Lane[]): ReadonlyMap<string, string> {
-  const lastChildren = new Map(lanes.map(({ id, parent }) => [parent, id]));
-  const guides = new Map<string, string>();
-  for (const { id, parent } of lanes) {
-    const above = parent === null ? undefined : guides.get(parent)?.replace("T", "|").replace("L", " ");
-    guides.set(id, above === undefined ? "" : above + (lastChildren.get(parent) === id ? "L" : "T"));
-  }
-  return guides;
-}
-
-interface LifelineProps {
+interface LifeProps {
   readonly lane: Lane;
+  readonly y: number;
+  readonly left: number;
   readonly steps: number;
   /** Null while a restart is drawn. */
   readonly forecast: string | null;
+  readonly canvas: Canvas;
 }
 
-function Lifeline({
-  lane: { end, startStep, isRunning, caption },
-  steps,
-  forecast,
-}: LifelineProps): ReactNode {
-  if (end === null)
-    return (
-      <div className="restarts-life">
-        <div className="restarts-line" data-running={isRunning}>
-          <span style={{ flexGrow: 1 }} />
-          {forecast ? <b data-mark="forecast">{forecast}</b> : null}
-          <span style={{ flexGrow: 2 }} />
-          <small>{isRunning ? (forecast === null ? "kept running" : "running") : "down"}</small>
-        </div>
-        {isRunning && caption ? <p data-rule="true">{caption}</p> : null}
-      </div>
-    );
-  const at = (step: number, flexGrow?: number): CSSProperties =>
-    ({ "--at": step, flexGrow }) as CSSProperties;
+function Life({ lane: { end, startStep, isRunning }, y, left, steps, forecast, canvas }: LifeProps): ReactNode {
+  const right = canvas.width - (canvas.isNarrow ? 2 : 84);
+  const width = 88;
+  const at = (x: number) => ({ x, y });
+  const xOf = (step: number): number => left + 10 + width / 2 + ((right - left - 20 - width) * (step - 1)) / Math.max(1, steps - 1);
+  // The two marks of one process keep clear of each other, however many steps there are.
+  const endX = end === null ? right : Math.min(xOf(end.step), startStep === null ? right : right - 1.5 * width - 12);
+  const startX = startStep === null ? right : Math.max(xOf(startStep), endX + width + 2);
+  const untouched = forecast === null ? "kept running" : "running";
+  const state = startStep !== null ? "new process" : !isRunning ? "down" : end === null ? untouched : "starting";
   return (
-    <div className="restarts-life">
-      <div className="restarts-line">
-        <span style={{ flexGrow: end.step }} />
-        <b data-mark={end.isOwn ? "crashed" : "stopped"} style={at(end.step)}>
-          <i>{end.step}</i> {end.word}
-        </b>
-        <span data-part="gap" style={at(end.step, (startStep ?? steps + 1) - end.step)} />
-        {startStep === null ? null : (
-          <>
-            <b data-mark="restarted" style={at(startStep)}>
-              <i>{startStep}</i> restarted
-            </b>
-            <span data-part="again" style={at(startStep, steps + 1 - startStep)} />
-          </>
-        )}
-        <small>{startStep !== null ? "new process" : isRunning ? "starting" : "down"}</small>
-      </div>
-      <p style={at(end.step)} data-own={end.isOwn}>
-        {caption}
-      </p>
-    </div>
+    <>
+      <Lifeline from={at(left)} to={at(endX)} life={end === null && !isRunning ? "down" : "first"} />
+      {forecast ? <Mark x={(left + right) / 2} y={y} width={forecast.length * LETTER + 30} tone="accent" text={forecast} /> : null}
+      {end === null ? null : (
+        <>
+          <Lifeline from={at(endX)} to={at(startX)} life="down" />
+          <Lifeline from={at(startX)} to={at(right)} life="new" />
+          <Mark x={endX} {...{ y, width }} tone={end.isOwn ? "bad" : "warning"} text={`${end.step} ${end.word}`} />
+          {startStep === null ? null : <Mark x={startX} {...{ y, width }} tone="good" text={`${startStep} restarted`} />}
+        </>
+      )}
+      {canvas.isNarrow ? null : (
+        <Label at={at(right + 6)} anchor="start" size={12} tone="neutral">
+          {state}
+        </Label>
+      )}
+    </>
+  );
+}
+
+function Name(props: { readonly lane: Lane; readonly x: number; readonly y: number; readonly room: number; readonly isChosen: boolean }): ReactNode {
+  const { lane, x, y, room, isChosen } = props;
+  const name = shortened(lane.label, Math.floor((room - 10) / (LETTER + 0.4)));
+  const width = Math.min(room, name.length * (LETTER + 0.4) + 18);
+  const policy = POLICIES[lane.strategy ?? lane.restart ?? ""] ?? lane.strategy ?? lane.restart ?? "";
+  return (
+    <>
+      <Box at={{ x, y: y - 12 }} width={width} height={24} radius={lane.kind === "worker" ? 12 : 3} tone={isChosen ? "accent" : "neutral"} fill={!lane.isRunning ? "down" : isChosen ? "solid" : "plain"}>
+        <Label at={{ x: width / 2, y: 12 }} size={12}>
+          {name}
+        </Label>
+      </Box>
+      {width + policy.length * 6 + 6 > room ? null : (
+        <Label at={{ x: x + width + 5, y }} anchor="start" size={11} tone="quiet">
+          {policy}
+        </Label>
+      )}
+    </>
+  );
+}
+
+function Tree(props: RestartPictureProps & { readonly rows: readonly Lane[]; readonly canvas: Canvas }): ReactNode {
+  const { rows, lanes, restart, forecast, chosen, onChoose, canvas } = props;
+  const { width, height, isNarrow } = canvas;
+  const left = isNarrow ? 150 : 250;
+  const steps = Math.max(1, ...lanes.flatMap(({ end, startStep }) => [end?.step ?? 0, startStep ?? 0]));
+  const places = new Map<string | null, { readonly x: number; readonly y: number }>();
+  for (const [index, { id, parent }] of rows.entries()) {
+    const x = Math.min(left / 2, (places.get(parent)?.x ?? 2 - (isNarrow ? 13 : 20)) + (isNarrow ? 13 : 20));
+    places.set(id, { x, y: TOP + index * (isNarrow ? ROW.narrow : ROW.wide) });
+  }
+  const hidden = lanes.filter((lane) => !places.has(lane.id));
+  const affected = hidden.filter(({ id, end }) => (restart === null ? id in forecast : end !== null)).length;
+  return (
+    <>
+      <Label at={{ x: width - 2, y: 8 }} anchor="end" size={12} tone="neutral">
+        {restart === null ? "If the selected process crashes" : `The numbered steps took ${formatDuration(restart.tookUs)}`}
+      </Label>
+      {rows.map((lane) => {
+        const { x = 0, y = 0 } = places.get(lane.id) ?? {};
+        const above = places.get(lane.parent);
+        const captionX = isNarrow ? x + 12 : left;
+        // The count of restarts is the first to go where the rule does not fit.
+        const room = Math.floor((width - captionX) / 5.7);
+        const caption = shortened(lane.caption.length > room ? lane.caption.replace(/ \(restart .*/, "") : lane.caption, room);
+        return (
+          <g key={lane.id}>
+            {above && <path className="picture-link" data-tone="quiet" d={`M${above.x + 6} ${above.y + 12}V${y}H${x}`} />}
+            <Life {...{ lane, y, left, steps, canvas }} forecast={restart ? null : (forecast[lane.id] ?? "")} />
+            <Control label={`Select ${lane.label}`} onPress={() => onChoose(lane.id)}>
+              <Name {...{ lane, x, y }} room={left - x - 4} isChosen={lane.id === chosen} />
+            </Control>
+            <Label at={{ x: captionX, y: y + (isNarrow ? 20 : 18) }} anchor="start" size={11} tone={lane.end === null ? undefined : lane.end.isOwn ? "bad" : "warning"}>
+              {caption}
+            </Label>
+          </g>
+        );
+      })}
+      {hidden.length === 0 ? null : (
+        <Label at={{ x: 2, y: height - 8 }} anchor="start" size={12} tone={affected > 0 ? "warning" : "neutral"}>
+          {`Not drawn: ${counted(hidden.length, "more process", "more processes")}, ${affected} of them affected`}
+        </Label>
+      )}
+    </>
+  );
+}
+
+export function RestartPicture(props: RestartPictureProps): ReactNode {
+  const { lanes, restart, forecast, playing, drawTimeUs } = props;
+  const rows = rowsToDraw(props);
+  const heightAt = (row: number): number => TOP + Math.max(5, Math.min(ROWS_MAX, lanes.length)) * row + (lanes.length > ROWS_MAX ? 6 : -8);
+  const told = rows.flatMap(({ id, label, caption }) => {
+    const text = restart === null ? forecast[id] : caption;
+    return text ? `${label}: ${text}.` : [];
+  });
+  return (
+    <Picture label="Supervision tree" description={told.join(" ")} wide={{ width: 800, height: heightAt(ROW.wide) }} narrow={{ width: 360, height: heightAt(ROW.narrow) }} {...{ playing, drawTimeUs }}>
+      {(canvas) => <Tree {...props} {...{ rows, canvas }} />}
+    </Picture>
   );
 }

@@ -6,33 +6,44 @@ import { attach } from "../../../../host/attachments/attach.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Card, Page } from "../../../../web/parts/page.tsx";
 import { PlainTable } from "../../../../web/parts/plain-table.tsx";
+import { PageTopic } from "../../../../web/picture/page-topic.tsx";
 import { Details } from "../../../../web/picture/topic.tsx";
 import { useSession } from "../../../../web/shell/session-context.tsx";
 import { processesOf, type Tree } from "../model/tree.ts";
 import { crashesText, listText } from "./impact-text.ts";
 import { ImportCard } from "./import-card.tsx";
 import { ProcessEditor } from "./process-editor.tsx";
-import { preselected } from "./tree-outcome.ts";
-import { TreeTopic } from "./tree-topic.tsx";
+import { chosenIn, paramsChoosing, topicOf } from "./tree-topic.tsx";
 import "./tree-page.css";
 
-export function PageComponent({ assigns, act, params, setParams }: PageProps<"tree-editor">): ReactNode {
+export { topicOf };
+
+export function PageComponent(page: PageProps<"tree-editor">): ReactNode {
+  const { assigns, setParams } = page;
   const { tree, impacts } = assigns;
   const session = useSession();
-  const processes = processesOf(tree);
-  const find = (wanted: unknown) => processes.find(({ spec }) => spec.id === wanted);
-  const chosen = find(params["chosen"]) ?? find(preselected(assigns)) ?? { spec: tree, parent: undefined };
+  const chosen = chosenIn(page);
   const { id } = chosen.spec;
-  const choose = (chosenId: string): void => setParams({ ...params, chosen: chosenId });
   const apply = (changed: Result<Tree>, chosenId = id): string | undefined => {
     if (!changed.ok) return changed.error;
-    choose(chosenId);
+    setParams({ chosen: chosenId });
     void session.openRun({ parameters: { tree: attach("tree.json", JSON.stringify(changed.value)) } });
     return undefined;
   };
+  // The picture of a large tree leaves processes out.
+  const picker = (
+    <label>
+      Selected process{" "}
+      <select value={id} onChange={(event) => setParams(paramsChoosing(event.target.value, page))}>
+        {processesOf(tree).map(({ spec }) => (
+          <option key={spec.id}>{spec.id}</option>
+        ))}
+      </select>
+    </label>
+  );
   return (
     <Page label="Tree editor">
-      <TreeTopic {...{ assigns, act, chosen, choose }} />
+      <PageTopic of={topicOf} page={page} controls={picker} />
       <ImportCard tree={tree} apply={apply} />
       <Details title="Edit the selected process">
         <ProcessEditor key={id} tree={tree} placed={chosen} apply={apply} />

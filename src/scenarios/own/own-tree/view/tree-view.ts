@@ -1,5 +1,7 @@
 /** The tree with its measured crash impacts, which of its processes run now, and the last restart. */
 
+import { enterRestart, readSupervisor } from "../../../../engine/otp/index.ts";
+import { processAt } from "../../../../engine/world/process-at.ts";
 import type { World } from "../../../../engine/world/world.ts";
 import type { Restart } from "../../../../host/assigns/supervision.ts";
 import type { LiveView } from "../../../../host/live-view.ts";
@@ -18,6 +20,8 @@ declare module "../../../../host/assigns/views.ts" {
     readonly "tree-editor": Measured & {
       readonly running: readonly string[];
       readonly restart: Restart | null;
+      /** When to kill the process of that restart again, counted from now, for its supervisor to give up; null if that will not do. */
+      readonly killsToGiveUpUs: readonly number[] | null;
     };
   }
 }
@@ -34,6 +38,30 @@ function measure({ parameters, resources }: World): Measured {
   return fresh;
 }
 
+/** A supervisor that allows more restarts takes too long to wear out. */
+const KILLS_MAX = 11;
+/** From the end of one restart to the next kill. */
+const PAUSE_US = 150_000;
+
+/** Only for a kill that the supervisor has absorbed. */
+function killsToGiveUp({ nodes: [node], nowUs }: World, restart: Restart | null, parent: string | undefined): readonly number[] | null {
+  const [first] = restart?.steps ?? [];
+  const process = node && parent !== undefined ? processAt(node, parent) : undefined;
+  const supervisor = process && readSupervisor(process);
+  if (!restart || !supervisor || first?.reason !== "killed" || restart.steps.some(({ kind }) => kind === "gave_up")) return null;
+  if (!restart.steps.some(({ kind, row }) => kind === "restarted" && row === first.row)) return null;
+  let restartsUs: readonly number[] = supervisor.restartsUs.toSorted((a, b) => b - a);
+  const kills: number[] = [];
+  while (kills.length < KILLS_MAX) {
+    const afterUs = kills.length * (restart.tookUs + PAUSE_US);
+    const window = enterRestart(restartsUs, nowUs + afterUs, supervisor);
+    kills.push(afterUs);
+    if (window.exceeded) return kills;
+    restartsUs = window.restartsUs;
+  }
+  return null;
+}
+
 export function createTreeView(): LiveView<"tree-editor"> {
   const restarts = new RestartLog();
   return {
@@ -47,7 +75,8 @@ export function createTreeView(): LiveView<"tree-editor"> {
         if (typeof id !== "string" || !parents.has(id)) return undefined;
         return kind === "gave_up" ? parents.get(id) : id;
       });
-      return { tree, impacts, running, restart };
+      const killsToGiveUpUs = killsToGiveUp(run.world, restart, parents.get(restart?.steps[0]?.row ?? ""));
+      return { tree, impacts, running, restart, killsToGiveUpUs };
     },
   };
 }

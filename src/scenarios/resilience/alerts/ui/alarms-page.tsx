@@ -5,8 +5,7 @@ import type { PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";
 import type { TopicInput, TopicParts } from "../../../../web/picture/contract.ts";
 import { PageTopic } from "../../../../web/picture/page-topic.tsx";
-import { incidentHash } from "../../../../web/state/incident-place.ts";
-import { Button } from "../../../../web/widgets/button.tsx";
+import { IncidentLink } from "../../../../web/widgets/incident-link.tsx";
 import { outageTopic } from "./outage-topic.tsx";
 import { rulesTopic } from "./rules-topic.tsx";
 
@@ -16,13 +15,10 @@ export function topicOf(input: TopicInput<"alarms">): TopicParts | null {
 }
 
 export function PageComponent(page: PageProps<"alarms">): ReactNode {
-  const diagnose = (): void => {
-    location.hash = incidentHash(null);
-  };
-  const controls = page.assigns.outage && <Button onPress={diagnose}>Diagnose a hidden fault yourself</Button>;
+  const controls = page.assigns.outage ? <IncidentLink>Diagnose a hidden fault yourself</IncidentLink> : undefined;
   return (
     <Page label="Alarms">
-      <PageTopic of={topicOf} page={page} controls={controls ?? undefined} />
+      <PageTopic of={topicOf} page={page} controls={controls} />
     </Page>
   );
 }
