@@ -8,8 +8,10 @@ import { StaticHost } from "./static-host.ts";
 
 const CHAPTER = "#/course/finding-bugs";
 
-const button = (place: Page | Locator, name: string): Locator => place.getByRole("button", { name, exact: true });
-const figure = (page: Page, number: number): Locator => page.getByRole("region", { name: `Figure 10.${number}` });
+const button = (place: Page | Locator, name: string): Locator =>
+  place.getByRole("button", { name, exact: true });
+const figure = (page: Page, number: number): Locator =>
+  page.getByRole("region", { name: `Figure 10.${number}` });
 const prediction = (page: Page, text: string): Locator =>
   page.getByRole("form", { name: "Predict" }).filter({ hasText: text });
 const outline = (page: Page): Locator => page.getByRole("navigation", { name: "Course outline" });
@@ -60,19 +62,26 @@ test("a chapter from end to end, and its progress on another computer", async ({
   expect(await axeFindingsInBothThemes(page)).toEqual([]);
 
   await outline(page).getByRole("link", { name: "Course", exact: true }).click();
-  const [download] = await Promise.all([page.waitForEvent("download"), button(page, "Save progress").click()]);
+  const [download] = await Promise.all([
+    page.waitForEvent("download"),
+    button(page, "Save progress").click(),
+  ]);
   const other = await browser.newPage({ baseURL: page.url() });
   await open(other, "#/course");
   await other.getByLabel("Progress file").setInputFiles(await download.path());
   await expect(other.getByText("The progress in the file was added")).toBeVisible();
   expect(await axeFindings(other)).toEqual([]);
-  await outline(other).getByRole("link", { name: /Finding bugs/ }).click();
+  await outline(other)
+    .getByRole("link", { name: /Finding bugs/ })
+    .click();
   await expect(other.getByRole("region", { name: /^Exercise:/ }).getByRole("textbox")).toHaveValue(repaired);
   await expect(other.getByRole("radio", { name: "It is just as good" })).toBeChecked();
   await other.close();
 });
 
-test("the course pauses the run, Back returns to it, and a lesson leads back to its chapter", async ({ page }) => {
+test("the course pauses the run, Back returns to it, and a lesson leads back to its chapter", async ({
+  page,
+}) => {
   await openPage(page, "#/run/two-halves");
   await button(page.getByRole("banner"), "Course").click();
   await expect(page).toHaveURL(/#\/course$/);
@@ -82,7 +91,9 @@ test("the course pauses the run, Back returns to it, and a lesson leads back to 
   expect(await readRun(page)).toMatchObject({ scenario: "two-halves" });
   await page.goForward();
   await page.getByRole("link", { name: "Flaky tests", exact: true }).click();
-  await expect(page.getByRole("complementary", { name: "Lessons" }).getByRole("slider").first()).toBeVisible();
+  await expect(
+    page.getByRole("complementary", { name: "Lessons" }).getByRole("slider").first(),
+  ).toBeVisible();
   await button(page, "Chapter 10").click();
   await expect(page.getByRole("heading", { name: "A test that fails for no reason" })).toBeFocused();
   await button(outline(page), "Teach").click();
@@ -91,7 +102,9 @@ test("the course pauses the run, Back returns to it, and a lesson leads back to 
   await expect(page.getByRole("alert")).toContainText("There is no chapter “nothing”");
 });
 
-test("on a phone nothing is wider than the screen, and on paper every figure is at its end", async ({ page }) => {
+test("on a phone nothing is wider than the screen, and on paper every figure is at its end", async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.addInitScript('window.print = () => { document.body.dataset.printed = "yes"; }');
   await open(page, CHAPTER);
@@ -120,7 +133,11 @@ test("a class answers a chapter's prediction, and the reveal runs its figure", a
     const code = (await dialog.locator(".live-code").innerText()).replace(" ", "");
     await page.keyboard.press("Escape");
     const phone = await joinClass(browser, relay.url, code);
-    await page.getByRole("main").getByRole("link", { name: /Finding bugs/ }).last().click();
+    await page
+      .getByRole("main")
+      .getByRole("link", { name: /Finding bugs/ })
+      .last()
+      .click();
     await button(prediction(page, "single follower"), "Ask the class").click();
     await button(phone, "An invariant is violated almost at once").click();
     await expect(page.getByText("1 of 1 answered")).toBeVisible();
@@ -136,12 +153,17 @@ test("a class answers a chapter's prediction, and the reveal runs its figure", a
 test.describe(() => {
   test.use({ serviceWorkers: "allow" });
 
-  test("a chapter that was never opened works offline, with its figures and predictions", async ({ page, context }) => {
+  test("a chapter that was never opened works offline, with its figures and predictions", async ({
+    page,
+    context,
+  }) => {
     const host = new StaticHost();
     const address = await host.start();
     try {
       await open(page, `${address}#/course`);
-      await page.evaluate(() => navigator.serviceWorker.register("./sw.js").then(() => navigator.serviceWorker.ready));
+      await page.evaluate(() =>
+        navigator.serviceWorker.register("./sw.js").then(() => navigator.serviceWorker.ready),
+      );
     } finally {
       host.stop();
     }

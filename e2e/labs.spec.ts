@@ -80,7 +80,9 @@ for (const [language, extension] of [
     await page.reload();
     await expect(status(page)).toHaveText("Score 100 of 100. Full marks.");
     await button(page, "Back to the chapter").click();
-    await expect(page.getByRole("region", { name: "Lab: Supervised counter" })).toContainText("Best score 100");
+    await expect(page.getByRole("region", { name: "Lab: Supervised counter" })).toContainText(
+      "Best score 100",
+    );
     await page.getByRole("link", { name: "Labs", exact: true }).click();
     await expect(page.getByRole("link", { name: /Supervised counter/ })).toContainText("100 / 100");
     expect(await axeFindings(page)).toEqual([]);

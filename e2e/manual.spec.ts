@@ -20,10 +20,7 @@ test("the Course menu opens the manual, which fits a phone and leads back to the
     await navigator.serviceWorker.register("./sw.js");
     await navigator.serviceWorker.ready;
   });
-  const [manual] = await Promise.all([
-    context.waitForEvent("page"),
-    chooseFromMenu(page, "Tools", "Manual"),
-  ]);
+  const [manual] = await Promise.all([context.waitForEvent("page"), chooseFromMenu(page, "Tools", "Manual")]);
   await manual.setViewportSize({ width: 390, height: 844 });
   await manual.getByRole("link", { name: "Contents" }).click();
   await manual.getByRole("navigation").getByRole("link", { name: "Model report" }).click();

@@ -15,8 +15,8 @@ async function main(args) {
     return 1;
   }
   const [name = "", ...others] = args.filter((arg) => arg !== "--facts");
-  const chapter = chapters.find(
-    ({ id, number, file }) => [id, String(number), basename(file)].includes(basename(name)),
+  const chapter = chapters.find(({ id, number, file }) =>
+    [id, String(number), basename(file)].includes(basename(name)),
   );
   if (chapter === undefined || others.length > 0) {
     const ids = chapters.map(({ id }) => id).join(", ");

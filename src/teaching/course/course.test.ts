@@ -4,7 +4,7 @@ import { CHAPTERS } from "../../catalog/chapters.ts";
 import { GLOSSARY } from "../../catalog/glossary.ts";
 import { LABS } from "../../catalog/labs.ts";
 import { LESSONS } from "../../catalog/lessons.ts";
-import { earlyUses } from "./model/terms.ts";
+import { earlyUses } from "./testkit/terms.ts";
 import { CHOSEN, COURSE, reviewChapter } from "./testkit/chapters.ts";
 
 describe.each(CHOSEN)("chapter $id", (chapter) => {
@@ -14,7 +14,9 @@ describe.each(CHOSEN)("chapter $id", (chapter) => {
 
   test("explains each term of the glossary before it uses it", () => {
     const uses = earlyUses(COURSE, GLOSSARY).filter((use) => use.chapter === chapter);
-    const lines = uses.map(({ line, word }) => `${chapter.file}:${line}: “${word}” has not been explained yet`);
+    const lines = uses.map(
+      ({ line, word }) => `${chapter.file}:${line}: “${word}” has not been explained yet`,
+    );
     expect(lines.join("\n")).toBe("");
   });
 });

@@ -74,9 +74,17 @@ test("a wrong number, answer, plan, parameter, output and starter are each repor
 });
 
 test("a program that fails or floods says so", async () => {
-  expect(await runProgram("IO.puts(")).toEqual({ isOk: false, output: expect.stringContaining("example.exs:1") });
-  expect(await runProgram('raise "no"')).toEqual({ isOk: false, output: expect.stringContaining("RuntimeError") });
+  expect(await runProgram("IO.puts(")).toEqual({
+    isOk: false,
+    output: expect.stringContaining("example.exs:1"),
+  });
+  expect(await runProgram('raise "no"')).toEqual({
+    isOk: false,
+    output: expect.stringContaining("RuntimeError"),
+  });
   const stopped: string[] = [];
-  await runProgram('for _ <- 1..30, do: IO.puts(String.duplicate("x", 999))', ({ output }) => stopped.push(output));
+  await runProgram('for _ <- 1..30, do: IO.puts(String.duplicate("x", 999))', ({ output }) =>
+    stopped.push(output),
+  );
   expect(stopped).toEqual([expect.stringMatching(/printed more than 20 kB\.$/)]);
 });

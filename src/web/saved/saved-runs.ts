@@ -7,7 +7,6 @@
  * - A restored run opens like a link, so its code and console lines need the same approval.
  */
 
-import { isCovered } from "../state/session-address.ts";
 import type { RunAssigns, TimelineAssigns } from "../../host/assigns/views.ts";
 import { removeFilesOnLeaving } from "../../host/checkpoint-cache/slots.ts";
 import { branchesOf } from "../../host/known-branches.ts";
@@ -16,6 +15,7 @@ import { runStore, uiStore } from "../state/hooks.ts";
 import { filesNotInLink } from "../state/link-files.ts";
 import type { RunState } from "../state/run-store.ts";
 import type { Session } from "../state/session.ts";
+import { isCovered } from "../state/session-address.ts";
 import { addNotice } from "../state/ui-store.ts";
 import type { Address } from "../state/url-state.ts";
 import { counted } from "../widgets/words.ts";

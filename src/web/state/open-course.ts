@@ -6,6 +6,12 @@ import { isLocked } from "./ui-store.ts";
 
 export function openCourse(course: CoursePlace = {}): void {
   if (isLocked(uiStore, "tools")) return;
-  const closed = { breakOpen: false, teachOpen: false, editorOpen: false, consoleOpen: false, demoOpen: false };
+  const closed = {
+    breakOpen: false,
+    teachOpen: false,
+    editorOpen: false,
+    consoleOpen: false,
+    demoOpen: false,
+  };
   uiStore.setState({ course, labs: null, ...closed });
 }

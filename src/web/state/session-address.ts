@@ -72,6 +72,8 @@ export interface AddressFollower {
   readonly stop: () => void;
 }
 
+const IN_ADDRESS = ["lens", "selection", "lesson", "carried", "labs", "course"] as const;
+
 /** Writes the URL shortly after any state that it holds has changed. */
 export function followAddress(options: SessionOptions): AddressFollower {
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -109,16 +111,7 @@ export function followAddress(options: SessionOptions): AddressFollower {
     timer = setTimeout(write, ADDRESS_DELAY_MS);
   };
   const stopUi = options.uiStore.subscribe((state, before) => {
-    const { lens, selection, lesson, carried } = before;
-    const isSame = state.lens === lens && state.selection === selection && state.lesson === lesson;
-    if (
-      !isSame ||
-      state.carried !== carried ||
-      state.labs !== before.labs ||
-      state.course !== before.course ||
-      offerOf(state) !== offerOf(before)
-    )
-      schedule();
+    if (IN_ADDRESS.some((key) => state[key] !== before[key]) || offerOf(state) !== offerOf(before)) schedule();
   });
   const stopRun = options.runStore.subscribe((state, before) => {
     if (state.opened !== before.opened || addressChanged(state, before) || branchChanged(state, before))
@@ -185,7 +178,8 @@ export function withoutDefaults(address: Address, { runStore }: SessionOptions):
 
 /** Whether the change is a navigation, which Back should undo. Time and interventions have their own controls. */
 function isElsewhere(one: Address, other: Address): boolean {
-  if (one.course || other.course) return !one.course || !other.course || one.course.chapter !== other.course.chapter;
+  if (one.course || other.course)
+    return !one.course || !other.course || one.course.chapter !== other.course.chapter;
   // A lab file that waited for approval is not a place to return to.
   if (one.labs || other.labs) return other.labs?.file === undefined && one.labs?.id !== other.labs?.id;
   return one.lens !== other.lens || !isSameRun(one, other);

@@ -104,26 +104,9 @@ export interface Session {
 
 export function createSession(options: SessionOptions): Session {
   const { client, runStore, uiStore } = options;
-  const { report, tellAboutLink } = reportersOf(uiStore);
-  const open = (address: Address, isPlaying?: boolean): Promise<boolean> => {
-    dismissRunProblems(uiStore);
-    return openAddress(options, address, report, isPlaying);
-  };
-  const show: typeof open = (...request) => {
-    uiStore.setState({ course: null });
-    return open(...request);
-  };
+  const { report, tellAboutLink, open, show, openRunOfBar } = openersOf(options);
   const stopViews = followViews(client, runStore, uiStore);
   const follower = followAddress(options);
-
-  const openRunOfBar = async (): Promise<void> => {
-    const link = readBar(options);
-    // The labs and the course cover the run that is open, and do not replace it.
-    const isKept = isCovered(link.address) && runStore.getState().assigns.run;
-    const opening = isKept ? undefined : open({ ...link.address, runId: options.readRunId?.() });
-    tellAboutLink(link);
-    await opening;
-  };
 
   const session: Session = {
     begin: (isPlaying) =>
@@ -149,7 +132,10 @@ export function createSession(options: SessionOptions): Session {
       await show(run.scenario === undefined ? fresh : { ...fresh, lens: firstPageOf(run.scenario) });
     },
     setFeatures: async (features) =>
-      (await loadCode(() => import("./set-features.ts"))).setFeatures(options, features, { open: show, report }),
+      (await loadCode(() => import("./set-features.ts"))).setFeatures(options, features, {
+        open: show,
+        report,
+      }),
     act: (action, forUs) => afterSeek(options, async () => report(await client.act(action, forUs))),
     plan: async (coming) => report(await client.plan(coming)),
     actFromInspector: (entry) => session.act(entry.action as unknown as Action),
@@ -176,6 +162,29 @@ export function createSession(options: SessionOptions): Session {
     },
   };
   return withLocks(session, uiStore);
+}
+
+function openersOf(options: SessionOptions) {
+  const { runStore, uiStore } = options;
+  const { report, tellAboutLink } = reportersOf(uiStore);
+  const open = (address: Address, isPlaying?: boolean): Promise<boolean> => {
+    dismissRunProblems(uiStore);
+    return openAddress(options, address, report, isPlaying);
+  };
+  // Only a link to the course opens a run behind it.
+  const show: typeof open = (...request) => {
+    uiStore.setState({ course: null });
+    return open(...request);
+  };
+  const openRunOfBar = async (): Promise<void> => {
+    const link = readBar(options);
+    // The labs and the course cover the run that is open, and do not replace it.
+    const isKept = isCovered(link.address) && runStore.getState().assigns.run;
+    const opening = isKept ? undefined : open({ ...link.address, runId: options.readRunId?.() });
+    tellAboutLink(link);
+    await opening;
+  };
+  return { report, tellAboutLink, open, show, openRunOfBar };
 }
 
 function returnTo(options: SessionOptions, session: Session, hash: string, runId?: string): Promise<void> {
@@ -286,7 +295,13 @@ function addressOfFreshRun({ parameters, defects, ...now }: Address, run: RunCha
  * answer given meanwhile must not be overwritten.
  */
 function standing(address: Address): Pick<UiState, "display" | "lesson" | "labs" | "course" | "carried"> {
-  const { display = WHOLE_PAGE, lesson = null, labs = null, course = null, carried = NOTHING_CARRIED } = address;
+  const {
+    display = WHOLE_PAGE,
+    lesson = null,
+    labs = null,
+    course = null,
+    carried = NOTHING_CARRIED,
+  } = address;
   return { display, lesson, labs, course, carried };
 }
 

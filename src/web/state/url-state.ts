@@ -18,8 +18,8 @@ import { ENGINES_WITH_SAME_MOMENTS } from "../../engine/world/engine.ts";
 import type { Parameters } from "../../host/protocol.ts";
 import { PAGE_IDS, type PageId } from "../pages/index.ts";
 import { CARRIED_KEYS, type Carried, NOTHING_CARRIED, parseCarried, writeCarried } from "./carried.ts";
-import { type CoursePlace, parseCoursePlace, writeCoursePlace } from "./course-place.ts";
 import { parseTarget, writeTarget } from "./codec-words.ts";
+import { type CoursePlace, parseCoursePlace, writeCoursePlace } from "./course-place.ts";
 import {
   DISPLAY_KEYS,
   type Display,

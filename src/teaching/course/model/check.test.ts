@@ -1,6 +1,7 @@
 // Each kind of check, with words that the facts bear out and words that they do not.
 import { expect, test } from "vitest";
-import { type Facts, readCheck, whyFalse } from "./check.ts";
+import { type Facts, whyFalse } from "../testkit/judge-claim.ts";
+import { readCheck } from "./check.ts";
 
 const FACTS: Facts = {
   outcome: "n2 leads after 523\u00a0ms, with 13 of 15 votes.",
@@ -18,7 +19,11 @@ function holds(words: string, text: string): boolean {
 }
 
 test.each([
-  ["outcome: after # ms", ["523 ms", "about 500 ms", "at least 523", "less than 600"], ["524 ms", "23 ms", "about 400", "more than 523", "at most 500"]],
+  [
+    "outcome: after # ms",
+    ["523 ms", "about 500 ms", "at least 523", "less than 600"],
+    ["524 ms", "23 ms", "about 400", "more than 523", "at most 500"],
+  ],
   ["outcome: leads * # of # votes", ["13 of 15", "thirteen of fifteen"], ["3 of 15", "15 of 13", "13 of 1"]],
   ["shows: # waiting", ["1,200", "1200"], ["200", "1"]],
   ["shows: error #%", ["2.5%", "2.46 %", "2%"], ["2.4%", "46%"]],

@@ -7,7 +7,6 @@ import type {
   Claim,
   FigureBlock,
   Inline,
-  Program,
   SectionEntry,
 } from "./chapter.ts";
 
@@ -28,12 +27,6 @@ export function figuresOf(chapter: Chapter): readonly FigureBlock[] {
 /** "2.1" for the first figure of chapter 2. */
 export function figureNumber(chapter: Chapter, id: string): string {
   return `${chapter.number}.${figuresOf(chapter).findIndex((figure) => figure.id === id) + 1}`;
-}
-
-export function programsOf(chapter: Chapter): readonly Program[] {
-  return blocksOf(chapter).flatMap((block) =>
-    block.kind === "elixir" ? block : block.kind === "exercise" ? (block.coding?.solution ?? []) : [],
-  );
 }
 
 /** The sentences of a block, one list of parts for each paragraph, cell or question. Titles and code are left out. */

@@ -6,7 +6,7 @@ import { claimsOf, entryOf, figureNumber, partsOf } from "./contents.ts";
 import { wordsOf } from "./prose.ts";
 import { readChapter } from "./read-chapter.ts";
 import { sectionTextsOf } from "./search-text.ts";
-import { earlyUses } from "./terms.ts";
+import { earlyUses } from "../testkit/terms.ts";
 
 const fence = (info: string, ...lines: string[]) => [`\`\`\`${info}`, ...lines, "```"].join("\n");
 const HEAD = "---\ntitle: Grüße\nsummary: A test.\nminutes: 10\n---\n\n## First steps\n\n";
@@ -38,7 +38,10 @@ describe("a good file", () => {
       ],
     });
     expect(figureNumber(chapter, "b")).toBe("12.2");
-    expect(chapter.sections[0]?.blocks[1]).toMatchObject({ parameters: { limit: 3, mode: "fast" }, untilUs: 2e6 });
+    expect(chapter.sections[0]?.blocks[1]).toMatchObject({
+      parameters: { limit: 3, mode: "fast" },
+      untilUs: 2e6,
+    });
     expect(claimsOf(chapter)).toMatchObject([
       { line: 9, figure: "a", check: { kind: "shows", atUs: 1_500_000 } },
       { line: 26, figure: "b", words: "n2" },
@@ -73,7 +76,11 @@ test.each([
   ["[x](javascript:alert(1))", 9, "a link must begin with"],
   ["[x](data:text/html,hi)", 9, "a link must begin with"],
   ["one\ntwo ![x](https://example.org/x.png)", 10, "no images"],
-  [`- a\n- b\n  [x](claim:nope "story: y")\n\n${figure("note")}`, 11, "no figure “nope”; did you mean “note”"],
+  [
+    `- a\n- b\n  [x](claim:nope "story: y")\n\n${figure("note")}`,
+    11,
+    "no figure “nope”; did you mean “note”",
+  ],
   [`| a |\n|---|\n| b |\n| [](figure:z) |`, 12, "no figure “z”"],
   [`[7 ms](claim:a "story: done")\n\n${figure("a")}`, 9, "does not read 7"],
   [`[7 s](claim:a "story: after # ms")\n\n${figure("a")}`, 9, "gives 7 in s"],
@@ -115,7 +122,11 @@ test.each([
 });
 
 test("a review names what a chapter lacks, and what does not exist", () => {
-  const blocks = [fence("lesson overlode"), fence("predict p", "lesson: overload", "gate: los"), "[x](#/course/no)"];
+  const blocks = [
+    fence("lesson overlode"),
+    fence("predict p", "lesson: overload", "gate: los"),
+    "[x](#/course/no)",
+  ];
   expect(reviewChapter(chapterOf(HEAD + blocks.join("\n\n")))).toEqual([
     "01-example.md:1: a chapter needs at least three figures",
     "01-example.md:1: a chapter needs a lab or an exercise",
@@ -127,7 +138,9 @@ test("a review names what a chapter lacks, and what does not exist", () => {
 
 test("a term counts as explained from where it is bold, in later chapters too", () => {
   const first = chapterOf(`${HEAD}A \`quorum\` in code.\nThe supervisor of a **process**. A **supervisor**.`);
-  const second = chapterOf(`${HEAD.replace("minutes", "everyday: term\nminutes")}Supervisors, a term, a quorum.`);
+  const second = chapterOf(
+    `${HEAD.replace("minutes", "everyday: term\nminutes")}Supervisors, a term, a quorum.`,
+  );
   const uses = earlyUses([first, second], GLOSSARY).map(({ line, word }) => `${line} ${word}`);
   expect(uses).toEqual(["10 supervisor", "10 quorum"]);
 });

@@ -69,7 +69,12 @@ function fenceOf(located: Located | undefined): Fence | undefined {
 /** It is part of a link, so it has only ASCII. */
 function sectionId(title: string, number: number): string {
   const letters = title.normalize("NFKD").replace(/\p{M}/gu, "");
-  return letters.toLowerCase().match(/[a-z0-9]+/g)?.join("-") ?? `section-${number}`;
+  return (
+    letters
+      .toLowerCase()
+      .match(/[a-z0-9]+/g)
+      ?.join("-") ?? `section-${number}`
+  );
 }
 
 function readSections(tokens: readonly Located[], report: Report): Pick<Chapter, "lead" | "sections"> {

@@ -9,9 +9,9 @@ import { describeAction } from "../../../engine/world/input.ts";
 import { namesOf } from "../../../host/views/names.ts";
 import { PictureWidth } from "../../../web/picture/picture.tsx";
 import { runProgram } from "../host/run-program.ts";
-import type { Chapter, Claim, FigureBlock, Report } from "../model/chapter.ts";
-import { type Facts, whyFalse } from "../model/check.ts";
-import { blocksOf, claimsOf, figuresOf, programsOf } from "../model/contents.ts";
+import type { Chapter, Claim, FigureBlock, Program, Report } from "../model/chapter.ts";
+import { type Facts, whyFalse } from "./judge-claim.ts";
+import { blocksOf, claimsOf, figuresOf } from "../model/contents.ts";
 import { isSameOutput } from "../model/output.ts";
 import { createReport } from "../model/read-chapter.ts";
 import { figureOptions } from "../ui/figure-options.ts";
@@ -37,10 +37,14 @@ function factsOf(reading: FigureReading, run: Run): Facts {
   return {
     outcome: reading.outcome.text,
     shows: labelsOf(reading),
-    story: run.domain.withArchive().flatMap((event) => narrate(event, nameOf, "operator", messages)?.text ?? []),
+    story: run.domain
+      .withArchive()
+      .flatMap((event) => narrate(event, nameOf, "operator", messages)?.text ?? []),
     charts: Object.fromEntries(lines),
     invariants: lights.map(([id]) => id),
-    violated: lights.flatMap(([id, { violation, expectedFailure }]) => ((violation ?? expectedFailure) ? id : [])),
+    violated: lights.flatMap(([id, { violation, expectedFailure }]) =>
+      (violation ?? expectedFailure) ? id : [],
+    ),
   };
 }
 
@@ -59,7 +63,9 @@ async function verifyFigure(block: FigureBlock, claims: readonly Claim[], report
     for (const { line, check, words } of claims.filter((claim) => timeOf(claim) === atUs)) {
       const needsAll = check.kind === "count" || (check.kind === "story" && check.isNegated);
       const isCut = needsAll && run.domain.since(0).length < run.domain.count;
-      const cause = isCut ? "the run has too many events to count; use “shows:”" : whyFalse(check, words, facts);
+      const cause = isCut
+        ? "the run has too many events to count; use “shows:”"
+        : whyFalse(check, words, facts);
       if (cause !== undefined) report(line, cause);
     }
     if (atUs !== endUs) continue;
@@ -69,6 +75,12 @@ async function verifyFigure(block: FigureBlock, claims: readonly Claim[], report
     if (violation !== undefined && block.defects.length === 0)
       report(block.line, `the run violates the invariant ${violation[0]} without a seeded bug`);
   }
+}
+
+function programsOf(chapter: Chapter): readonly Program[] {
+  return blocksOf(chapter).flatMap((block) =>
+    block.kind === "elixir" ? block : block.kind === "exercise" ? (block.coding?.solution ?? []) : [],
+  );
 }
 
 async function verifyPrograms(chapter: Chapter, report: Report): Promise<void> {
@@ -88,7 +100,9 @@ export async function verifyChapter(chapter: Chapter, onFacts?: OnFacts): Promis
   const { report, list } = createReport(chapter.file);
   for (const block of figuresOf(chapter)) {
     const claims = claimsOf(chapter).filter(({ figure }) => figure === block.id);
-    await verifyFigure(block, claims, report, onFacts).catch((error: Error) => report(block.line, error.message));
+    await verifyFigure(block, claims, report, onFacts).catch((error: Error) =>
+      report(block.line, error.message),
+    );
   }
   await verifyPrograms(chapter, report);
   return list();

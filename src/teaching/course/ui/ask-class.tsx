@@ -3,7 +3,11 @@
 import { type ReactNode, useEffect, useEffectEvent, useState } from "react";
 import { useStore } from "zustand";
 import { Button } from "../../../web/widgets/button.tsx";
-import { asked, PREDICTION_RULES, type PredictionState } from "../../class/ui/live/activities/prediction-rules.ts";
+import {
+  asked,
+  PREDICTION_RULES,
+  type PredictionState,
+} from "../../class/ui/live/activities/prediction-rules.ts";
 import { currentClass } from "../../class/ui/live/current-class.ts";
 import { homeworkOf, questionOf } from "../../class/ui/teach/draft.ts";
 import type { Stated } from "../../lessons/model/figures.ts";

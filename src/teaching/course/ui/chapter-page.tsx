@@ -57,12 +57,16 @@ function BlockView({ block }: { readonly block: Block }): ReactNode {
 /** The section that crosses this band, near the top of the window, is the current one. */
 const READING_BAND = "-25% 0px -74% 0px";
 
-function SectionView(props: Pick<ChapterPageProps, "entry" | "onSection"> & { readonly section: Section }): ReactNode {
+function SectionView(
+  props: Pick<ChapterPageProps, "entry" | "onSection"> & { readonly section: Section },
+): ReactNode {
   const { entry, section, onSection } = props;
   const [whole, end] = [useRef<HTMLElement>(null), useRef<HTMLDivElement>(null)];
   useEffect(() => {
     const watch = (element: Element | null, rootMargin: string, onSeen: () => void): IntersectionObserver => {
-      const observer = new IntersectionObserver((all) => all.at(-1)?.isIntersecting && onSeen(), { rootMargin });
+      const observer = new IntersectionObserver((all) => all.at(-1)?.isIntersecting && onSeen(), {
+        rootMargin,
+      });
       if (element !== null) observer.observe(element);
       return observer;
     };
@@ -92,7 +96,12 @@ export function lengthOf({ minutes, labs }: ChapterEntry): string {
   return `${minutes} minutes${practice}`;
 }
 
-function Article({ entry, chapter, place, onSection }: ChapterPageProps & { readonly chapter: Chapter }): ReactNode {
+function Article({
+  entry,
+  chapter,
+  place,
+  onSection,
+}: ChapterPageProps & { readonly chapter: Chapter }): ReactNode {
   const [figures] = useState((): OpenChapter["figures"] => new Map());
   const { isPrinting, print } = usePrinting(figures);
   const context = useMemo(() => ({ chapter, figures, isPrinting }), [chapter, figures, isPrinting]);
@@ -128,7 +137,10 @@ function Neighbours({ entry }: Pick<ChapterPageProps, "entry">): ReactNode {
   return (
     <nav className="chapter-neighbours" aria-label="Previous and next chapter">
       {previous && (
-        <a rel="prev" href={writeCoursePlace({ chapter: previous.id })}>{`← ${previous.number} ${previous.title}`}</a>
+        <a
+          rel="prev"
+          href={writeCoursePlace({ chapter: previous.id })}
+        >{`← ${previous.number} ${previous.title}`}</a>
       )}
       <a rel="next" href={writeCoursePlace({ chapter: next?.id })}>
         {next ? `${next.number} ${next.title} →` : "Course overview →"}

@@ -33,7 +33,10 @@ function readStored(): CourseProgress {
 
 export const courseStore: StoreApi<CourseProgress> = createStore<CourseProgress>(readStored);
 
-globalThis.addEventListener?.("storage", ({ key }) => key === STORAGE_KEY && courseStore.setState(readStored()));
+globalThis.addEventListener?.(
+  "storage",
+  ({ key }) => key === STORAGE_KEY && courseStore.setState(readStored()),
+);
 
 export function keepChapters(chapters: CourseProgress["chapters"]): void {
   courseStore.setState({ chapters });

@@ -74,10 +74,15 @@ export function CourseHome({ unknown }: { readonly unknown: string | undefined }
       <h1 ref={heading} tabIndex={-1}>
         Course
       </h1>
-      {unknown && <p className="chapter-mistake" role="alert">{`There is no chapter “${unknown}”. Choose one below.`}</p>}
+      {unknown && (
+        <p
+          className="chapter-mistake"
+          role="alert"
+        >{`There is no chapter “${unknown}”. Choose one below.`}</p>
+      )}
       <p className="chapter-prose">
-        How to build systems that keep working when their parts fail, from one process to a cluster that learns. Every
-        figure is a simulation that you can run, break and rewind.
+        How to build systems that keep working when their parts fail, from one process to a cluster that
+        learns. Every figure is a simulation that you can run, break and rewind.
       </p>
       <div className="course-actions">
         <GoOn />
@@ -97,8 +102,8 @@ export function CourseHome({ unknown }: { readonly unknown: string | undefined }
       <section className="chapter-card">
         <h2>Your progress</h2>
         <p>
-          It stays in this browser. To go on elsewhere, save it and load it there: the file has your chapters, lessons,
-          lab scores and lab code. Loading adds to what is there.
+          It stays in this browser. To go on elsewhere, save it and load it there: the file has your chapters,
+          lessons, lab scores and lab code. Loading adds to what is there.
         </p>
         <ProgressActions />
       </section>

@@ -21,7 +21,7 @@ const HOME: CoursePlace = {};
 
 /** What the menus and the search can open in the dashboard. */
 const DASHBOARD_PARTS = [
-  ...["lensBefore", "selection", "display", "lesson", "labs"],
+  ...["lens", "selection", "display", "lesson", "labs"],
   ...["breakOpen", "teachOpen", "editorOpen", "consoleOpen", "demoOpen", "narrationOpen"],
 ] as const;
 
@@ -43,13 +43,20 @@ function closeWhenDashboardIsWanted(): () => void {
 /** Where the reader was when a lesson or a lab took the screen, so that Back does not lead to the chapter's top. */
 let left: { readonly place: CoursePlace; readonly section: string | undefined } | undefined;
 
-function usePlace(): readonly [place: CoursePlace, section: string | undefined, onSection: (id: string) => void] {
+function usePlace(): readonly [
+  place: CoursePlace,
+  section: string | undefined,
+  onSection: (id: string) => void,
+] {
   const given = useUi((state) => state.course) ?? HOME;
   const [first] = useState(() => {
-    const isBack = left !== undefined && left.place.chapter === given.chapter && left.place.section === given.section;
+    const isBack =
+      left !== undefined && left.place.chapter === given.chapter && left.place.section === given.section;
     return { given, place: isBack ? { ...given, section: left?.section } : given };
   });
   const [section, setSection] = useState<string>();
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a chapter opens above its first section
+  useEffect(() => setSection(undefined), [given.chapter]);
   useEffect(() => {
     if (given !== HOME) left = { place: given, section };
   }, [given, section]);

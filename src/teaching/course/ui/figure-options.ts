@@ -31,7 +31,8 @@ async function inputsOf({ plan }: FigureBlock): Promise<Result<readonly InputRec
 export async function figureOptions(block: FigureBlock): Promise<Result<FigureOptions, Mistake>> {
   const { line, scenario, seed, parameters, defects, params, fromUs, untilUs, speed, button } = block;
   const scenarios = SCENARIO_OUTLINES.map(({ id }) => id);
-  if (!scenarios.includes(scenario)) return err({ line, cause: unknownName("scenario", scenario, scenarios) });
+  if (!scenarios.includes(scenario))
+    return err({ line, cause: unknownName("scenario", scenario, scenarios) });
   const page = PAGE_IDS.find((id) => id === block.page);
   if (block.page !== undefined && page === undefined)
     return err({ line, cause: unknownName("page", block.page, PAGE_IDS) });

@@ -33,14 +33,21 @@ export function WithLesson({ id, line, children }: WithLessonProps): ReactNode {
   if (facade === undefined) return <div className="chapter-card" aria-busy="true" />;
   const lesson = facade.lessons.find((one) => one.id === id);
   const ids = facade.lessons.map((one) => one.id);
-  return lesson ? children(lesson, facade) : <MistakeNote line={line} cause={unknownName("lesson", id, ids)} />;
+  return lesson ? (
+    children(lesson, facade)
+  ) : (
+    <MistakeNote line={line} cause={unknownName("lesson", id, ids)} />
+  );
 }
 
 /** It names the lesson's run too, so that one Back returns to the chapter. */
 export function lessonLink(lesson: Lesson): string {
   const { open } = progressStore.getState();
   const guesses = open?.id === lesson.id && open.step === "predict" ? open.guesses : {};
-  return writeAddress({ ...addressOf(runToPredict(lesson)), lesson: { id: lesson.id, step: "predict", guesses } });
+  return writeAddress({
+    ...addressOf(runToPredict(lesson)),
+    lesson: { id: lesson.id, step: "predict", guesses },
+  });
 }
 
 export function LessonCard({ block: { id, line, text } }: { readonly block: CardBlock }): ReactNode {
@@ -52,7 +59,9 @@ export function LessonCard({ block: { id, line, text } }: { readonly block: Card
         <section className="chapter-card" aria-label={`Lesson: ${lesson.title.en}`}>
           <p className="chapter-card-kind">
             Lesson <span className="lesson-hint">{`about ${lesson.minutes} minutes, in the dashboard`}</span>
-            {score && <span className="course-done">{`${score.right} of ${score.of} predictions right`}</span>}
+            {score && (
+              <span className="course-done">{`${score.right} of ${score.of} predictions right`}</span>
+            )}
           </p>
           <h3 lang={languageOfLesson(lesson, language)}>{textIn(lesson.title, language)}</h3>
           <p>{text.length > 0 ? <Words parts={text} /> : lesson.question.en}</p>
@@ -84,7 +93,11 @@ export function LabCard({ block: { id, line, text, minutes } }: { readonly block
         <p>{text.length > 0 ? <Words parts={text} /> : lab.summary}</p>
         <div className="course-actions">
           <a className="button button-primary" href={writeLabPlace({ id })}>
-            {best === FULL_MARKS ? "Open the lab" : recordOf(kept, "progress", id) ? "Continue the lab" : "Start the lab"}
+            {best === FULL_MARKS
+              ? "Open the lab"
+              : recordOf(kept, "progress", id)
+                ? "Continue the lab"
+                : "Start the lab"}
           </a>
         </div>
       </div>

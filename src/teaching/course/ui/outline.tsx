@@ -50,7 +50,12 @@ export function Outline({ place, section }: OutlineProps): ReactNode {
           Course
         </PlaceLink>
         <span className="lesson-hint">{`${chapters.filter(({ isDone }) => isDone).length} of ${chapters.length} chapters done`}</span>
-        <button type="button" className="button" aria-expanded={isUnfolded} onClick={() => setUnfoldedAt(isUnfolded ? undefined : place)}>
+        <button
+          type="button"
+          className="button"
+          aria-expanded={isUnfolded}
+          onClick={() => setUnfoldedAt(isUnfolded ? undefined : place)}
+        >
           Contents <Icon name={isUnfolded ? "chevronUp" : "chevronDown"} size={14} />
         </button>
         <div className="course-bar" aria-hidden="true">

@@ -33,14 +33,17 @@ export function Prediction({ block }: BlockProps): ReactNode {
     <WithLesson id={question.lesson} line={line}>
       {(lesson, facade) => {
         const gates = lesson.gates.map(({ figure }) => figure);
-        if (gates.includes(question.gate)) return <LessonPrediction {...{ block, lesson, facade }} gate={question.gate} />;
+        if (gates.includes(question.gate))
+          return <LessonPrediction {...{ block, lesson, facade }} gate={question.gate} />;
         return <MistakeNote line={line} cause={unknownName("gate", question.gate, gates)} />;
       }}
     </WithLesson>
   );
 }
 
-function OwnPrediction(props: BlockProps & { readonly question: Exclude<Question, { kind: "lesson" }> }): ReactNode {
+function OwnPrediction(
+  props: BlockProps & { readonly question: Exclude<Question, { kind: "lesson" }> },
+): ReactNode {
   const { lesson, figures, answerText } = useMemo(() => ownQuestion(props.question), [props.question]);
   const measurement = { figures, done: 1, of: 1, error: null };
   return <Asking block={props.block} {...{ lesson, measurement, answerText }} onMeasure={() => undefined} />;
@@ -85,13 +88,17 @@ type Phase = "asking" | "recalled" | "playing" | "answered";
 function useAnswer({ block, lesson, measurement, onMeasure }: AskingProps) {
   const { chapter, figures } = useChapter();
   const gate = lesson.gates[0] as Gate;
-  const [stored] = useState(() => new Map(Object.entries(progressIn(courseStore.getState(), chapter.id).answers)));
+  const [stored] = useState(
+    () => new Map(Object.entries(progressIn(courseStore.getState(), chapter.id).answers)),
+  );
   const [guess, setGuess] = useState(stored.get(block.id) ?? undefined);
   const recalled = measurement.figures === null ? "recalled" : "answered";
   const [phase, setPhase] = useState<Phase>(stored.has(block.id) ? recalled : "asking");
   const hasGuess = readGuess(gate, guess) !== undefined;
   const run = (): void => {
-    changeChapter(chapter.id, ({ answers }) => ({ answers: { ...answers, [block.id]: hasGuess ? (guess ?? null) : null } }));
+    changeChapter(chapter.id, ({ answers }) => ({
+      answers: { ...answers, [block.id]: hasGuess ? (guess ?? null) : null },
+    }));
     onMeasure();
     setPhase(block.figure === undefined ? "answered" : "playing");
   };
@@ -128,7 +135,11 @@ function Asking(props: AskingProps): ReactNode {
   const figures = measurement.done === measurement.of ? measurement.figures : null;
   return (
     <LessonContext value={context}>
-      <form className="chapter-card chapter-predict" aria-label="Predict" onSubmit={(event) => event.preventDefault()}>
+      <form
+        className="chapter-card chapter-predict"
+        aria-label="Predict"
+        onSubmit={(event) => event.preventDefault()}
+      >
         <p className="chapter-card-kind">Predict</p>
         {lesson.setting.en === "" ? null : <p className="lesson-hint">{lesson.setting.en}</p>}
         <fieldset disabled={!isOpen}>
@@ -142,7 +153,11 @@ function Asking(props: AskingProps): ReactNode {
           )}
           {isOpen && !hasGuess && <Button onPress={begin}>Skip prediction</Button>}
           {phase === "answered" && <Button onPress={() => setPhase("asking")}>Predict again</Button>}
-          <AskClass {...{ lesson, figures, onMeasure }} explanation={wordsOf(block.because)} onReveal={begin} />
+          <AskClass
+            {...{ lesson, figures, onMeasure }}
+            explanation={wordsOf(block.because)}
+            onReveal={begin}
+          />
           {phase === "recalled" && <span className="lesson-hint">You have answered this before.</span>}
         </div>
       </form>
@@ -168,7 +183,13 @@ function Asking(props: AskingProps): ReactNode {
   );
 }
 
-function Result({ block, lesson, measurement, gate, onMeasure }: AskingProps & { readonly gate: Gate }): ReactNode {
+function Result({
+  block,
+  lesson,
+  measurement,
+  gate,
+  onMeasure,
+}: AskingProps & { readonly gate: Gate }): ReactNode {
   const { figures, done, of, error } = measurement;
   const [figure, stated] = [lesson.figures[gate.figure], figures?.[gate.figure]];
   if (error !== null)

@@ -58,7 +58,9 @@ function Editor({ original, code, onChange, judge }: EditorProps): ReactNode {
         <Button variant="primary" hint="Ctrl+Enter" onPress={() => (running ? running.abort() : void run())}>
           {running ? "Stop" : "Run"}
         </Button>
-        {isOriginal && replaced === undefined ? null : <Button onPress={swap}>{isOriginal ? "Undo reset" : "Reset"}</Button>}
+        {isOriginal && replaced === undefined ? null : (
+          <Button onPress={swap}>{isOriginal ? "Undo reset" : "Reset"}</Button>
+        )}
         <span className="lesson-hint">{running ? "Running…" : "Elixir. You can change it."}</span>
       </div>
       <div className="program-output" role="status" data-ok={result?.isOk}>
@@ -79,7 +81,11 @@ function Example({ original, output }: { readonly original: string; readonly out
   );
 }
 
-export function ProgramView({ program: { code, lesson, output, line } }: { readonly program: Program }): ReactNode {
+export function ProgramView({
+  program: { code, lesson, output, line },
+}: {
+  readonly program: Program;
+}): ReactNode {
   if (lesson === undefined) return <Example original={code} output={output} />;
   return (
     <WithLesson id={lesson} line={line}>
@@ -88,7 +94,11 @@ export function ProgramView({ program: { code, lesson, output, line } }: { reado
   );
 }
 
-export function Exercise({ block: { id, title, task, answer, coding } }: { readonly block: ExerciseBlock }): ReactNode {
+export function Exercise({
+  block: { id, title, task, answer, coding },
+}: {
+  readonly block: ExerciseBlock;
+}): ReactNode {
   const chapter = useChapter().chapter.id;
   const { solved, code } = useStore(courseStore, (course) => progressIn(course, chapter));
   const judge = ({ output }: ProgramResult): string => {
@@ -122,7 +132,11 @@ export function Exercise({ block: { id, title, task, answer, coding } }: { reado
           <Listing text={coding.solution.output} />
         </>
       )}
-      <details onToggle={({ currentTarget }) => coding === undefined && currentTarget.open && mark(chapter, "solved", id)}>
+      <details
+        onToggle={({ currentTarget }) =>
+          coding === undefined && currentTarget.open && mark(chapter, "solved", id)
+        }
+      >
         <summary>{coding ? "Show a solution" : "Compare with your answer"}</summary>
         <p>
           <Words parts={answer} />

@@ -28,13 +28,22 @@ function tell({ spareDrafts, offeredLabs, unreadable }: Merged): void {
   ];
   addNotice(uiStore, "info", sentences.filter(Boolean).join(" "));
   if (unreadable > 0)
-    addNotice(uiStore, "problem", `Left out as damaged or from a newer version: ${unreadable} of the file’s lab records.`);
+    addNotice(
+      uiStore,
+      "problem",
+      `Left out as damaged or from a newer version: ${unreadable} of the file’s lab records.`,
+    );
   if (keptStore.getState().unsaved.length > 0)
-    addNotice(uiStore, "problem", "The browser’s storage is full or switched off. Keep the file: a reload would lose the labs’ part.");
+    addNotice(
+      uiStore,
+      "problem",
+      "The browser’s storage is full or switched off. Keep the file: a reload would lose the labs’ part.",
+    );
 }
 
 export async function loadProgress(file: File): Promise<void> {
-  const refuse = (cause: string): void => addNotice(uiStore, "problem", `${file.name} was not loaded: ${cause}`);
+  const refuse = (cause: string): void =>
+    addNotice(uiStore, "problem", `${file.name} was not loaded: ${cause}`);
   if (file.size > FILE_BYTES_MAX) return refuse(`it is larger than ${FILE_BYTES_MAX / 1e6} MB.`);
   const bytes = await file.arrayBuffer().catch(() => undefined);
   if (bytes === undefined) return refuse("it cannot be read.");
@@ -46,7 +55,9 @@ function reset(): void {
   const { chapters } = courseStore.getState();
   const { taken, open } = progressStore.getState();
   const before = JSON.stringify({ taken, open, chapters });
-  keepChapters(Object.fromEntries(Object.entries(chapters).map(([id, { code }]) => [id, { ...NOT_BEGUN, code }])));
+  keepChapters(
+    Object.fromEntries(Object.entries(chapters).map(([id, { code }]) => [id, { ...NOT_BEGUN, code }])),
+  );
   progressStore.setState({ taken: {}, open: null });
   addNotice(uiStore, "info", "Chapters and lessons were reset. Your code and lab scores are kept.", {
     label: "Undo",

@@ -17,7 +17,9 @@ const STORED = { ...released("c27d7183"), ...released("0e92253") };
 /** Another computer, with this in its storage. */
 function moveTo(storage: Record<string, string> = {}): void {
   keepChapters({});
-  progressStore.setState(parseProgress(storage["mabeam.lessons"] ?? null) ?? { language: "en", open: null, taken: {} });
+  progressStore.setState(
+    parseProgress(storage["mabeam.lessons"] ?? null) ?? { language: "en", open: null, taken: {} },
+  );
   localStorage.clear();
   for (const [key, text] of Object.entries(storage)) localStorage.setItem(key, text);
   readStorage();
@@ -26,7 +28,10 @@ function moveTo(storage: Record<string, string> = {}): void {
 async function load(content: BlobPart): Promise<string> {
   uiStore.setState({ notices: [] });
   await loadProgress(new File([content], "p.json"));
-  return uiStore.getState().notices.map(({ text }) => text).join(" ");
+  return uiStore
+    .getState()
+    .notices.map(({ text }) => text)
+    .join(" ");
 }
 
 const textsOf = (kind: "draft" | "spare" | "file" | "offered") =>
@@ -41,7 +46,8 @@ test("what released versions stored arrives whole on another computer, where an 
   moveTo();
   await load(file);
   for (const [key, text] of Object.entries(STORED))
-    if (/^mabeam\.(lessons|labs\.(?!file))/.test(key)) expect(JSON.parse(localStorage.getItem(key) ?? ""), key).toEqual(JSON.parse(text));
+    if (/^mabeam\.(lessons|labs\.(?!file))/.test(key))
+      expect(JSON.parse(localStorage.getItem(key) ?? ""), key).toEqual(JSON.parse(text));
   expect(localStorage.getItem("mabeam.course")).toContain("elections");
   expect(lab).toHaveLength(1);
   expect([textsOf("file"), textsOf("offered")]).toEqual([[], lab]);
@@ -51,7 +57,11 @@ test("work on both computers is all kept, and loading twice adds nothing", async
   const work = (who: string, best: number, hints: number) => {
     keep("draft", "raft-store.elixir", { text: `${who}'s code` });
     keep("progress", "raft-store", { language: "elixir", hints, best });
-    changeChapter("raft", () => ({ read: [who], answers: { [who]: "1", both: who === "A" ? "2" : null }, code: { x: who } }));
+    changeChapter("raft", () => ({
+      read: [who],
+      answers: { [who]: "1", both: who === "A" ? "2" : null },
+      code: { x: who },
+    }));
     progressStore.setState({ taken: { both: { right: hints, of: 3 } } });
   };
   work("A", 100, 1);
@@ -78,7 +88,9 @@ test.each([
   ["as UTF-16", (text: string) => new Uint8Array(Buffer.from(`\uFEFF${text}`, "utf16le"))],
 ])("a released file of lesson progress loads %s", async (_how, save) => {
   const progress = JSON.parse(STORED["mabeam.lessons"] ?? "");
-  expect(await load(save(JSON.stringify(progress, null, 2)))).toBe("The progress in the file was added to yours.");
+  expect(await load(save(JSON.stringify(progress, null, 2)))).toBe(
+    "The progress in the file was added to yours.",
+  );
   expect(progressStore.getState()).toEqual(progress);
 });
 
@@ -87,7 +99,10 @@ test.each([
   ["null", "no progress"],
   ['{"scenario": "platform"}', "no progress"],
   ['{"format": "mabeam-progress", "version": 2}', "newer version"],
-  ['{"taken": {"a": {"right": 1, "of": 2}}, "chapters": {"raft": {"read": 1}}}', "damaged at “chapters.raft.read”"],
+  [
+    '{"taken": {"a": {"right": 1, "of": 2}}, "chapters": {"raft": {"read": 1}}}',
+    "damaged at “chapters.raft.read”",
+  ],
   [" ".repeat(10_000_001), "larger than 10 MB"],
 ])("a bad file changes nothing, and says why (%#)", async (text, cause) => {
   const before = writeRecord();
@@ -96,8 +111,14 @@ test.each([
 });
 
 test("a damaged lab record is named, and the others are loaded", async () => {
-  const labs = { "draft.a.elixir": { version: 1, text: "kept" }, "draft.b.elixir": { version: 1 }, constructor: {} };
-  expect(await load(JSON.stringify({ taken: {}, labs: { ...labs, "other.x": null } }))).toContain("Left out as damaged");
+  const labs = {
+    "draft.a.elixir": { version: 1, text: "kept" },
+    "draft.b.elixir": { version: 1 },
+    constructor: {},
+  };
+  expect(await load(JSON.stringify({ taken: {}, labs: { ...labs, "other.x": null } }))).toContain(
+    "Left out as damaged",
+  );
   expect(textsOf("draft")).toEqual(["kept"]);
 });
 
@@ -109,7 +130,8 @@ test("a chapter is done when it is read, predicted, and one lab or exercise is p
     { ...none, id: "more", exercises: ["x"] },
   ];
   const studied = { ...NOT_BEGUN, read: ["idea", "lab", "more"], answers: { p: null } };
-  const standing = (change: object, hasPassed: boolean) => standingIn({ sections }, { ...studied, ...change }, () => hasPassed);
+  const standing = (change: object, hasPassed: boolean) =>
+    standingIn({ sections }, { ...studied, ...change }, () => hasPassed);
   expect(standing({}, false)).toEqual({ doneSections: ["idea"], isDone: false });
   expect(standing({}, true)).toEqual({ doneSections: ["idea", "lab"], isDone: true });
   expect(standing({ solved: ["x"] }, false).isDone).toBe(true);

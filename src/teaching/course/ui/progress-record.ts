@@ -21,7 +21,11 @@ const VERSION = 1;
 export function writeRecord(): string {
   const { chapters } = courseStore.getState();
   const labs = keptStore.getState().records;
-  return JSON.stringify({ format: FORMAT, version: VERSION, ...progressStore.getState(), chapters, labs }, null, 2);
+  return JSON.stringify(
+    { format: FORMAT, version: VERSION, ...progressStore.getState(), chapters, labs },
+    null,
+    2,
+  );
 }
 
 const RECORD = v.object({
@@ -94,7 +98,11 @@ function mergeLabs(given: Readonly<Record<string, unknown>>): Merged {
     } else if (own("file", unnumbered(name))?.text !== record.text)
       offeredLabs += Number(keepNumbered("offered", unnumbered(name), record));
   }
-  return { spareDrafts: [...spareDrafts], offeredLabs, unreadable: Object.keys(given).length - records.length };
+  return {
+    spareDrafts: [...spareDrafts],
+    offeredLabs,
+    unreadable: Object.keys(given).length - records.length,
+  };
 }
 
 function rank(order: readonly string[], kind: string): number {

@@ -14,7 +14,13 @@ export function Words({ parts }: { readonly parts: readonly Inline[] }): ReactNo
   });
 }
 
-function Part({ part, beginsSentence }: { readonly part: Inline; readonly beginsSentence: boolean }): ReactNode {
+function Part({
+  part,
+  beginsSentence,
+}: {
+  readonly part: Inline;
+  readonly beginsSentence: boolean;
+}): ReactNode {
   const { chapter } = useChapter();
   if (!("parts" in part)) return part.kind === "code" ? <code>{part.text}</code> : part.text;
   const words = <Words parts={part.parts} />;

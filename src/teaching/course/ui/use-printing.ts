@@ -10,7 +10,10 @@ function isUntouched(figure: FigureHandle): boolean {
   return moment === null || moment.nowUs <= moment.opening.startUs;
 }
 
-export function usePrinting(figures: OpenChapter["figures"]): { readonly isPrinting: boolean; print(): void } {
+export function usePrinting(figures: OpenChapter["figures"]): {
+  readonly isPrinting: boolean;
+  print(): void;
+} {
   const [isPrinting, setIsPrinting] = useState(false);
   useEffect(() => {
     if (!isPrinting) return undefined;

@@ -130,7 +130,9 @@ function Best({ id, score }: { readonly id: string; readonly score: number }): R
   return (
     <>
       <span className="lab-aside number">Best {score}</span>
-      {score === 100 && chapter && <Button onPress={() => openCourse(chapter.place)}>Back to the chapter</Button>}
+      {score === 100 && chapter && (
+        <Button onPress={() => openCourse(chapter.place)}>Back to the chapter</Button>
+      )}
     </>
   );
 }

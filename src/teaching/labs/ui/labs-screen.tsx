@@ -2,15 +2,15 @@
 
 import { type DragEvent, type ReactNode, useEffect, useRef } from "react";
 import { useStore } from "zustand";
+import { chapterWith } from "../../../catalog/chapters.ts";
 import { LABS } from "../../../catalog/labs.ts";
 import { keepParts } from "../../../host/keep-offline.ts";
-import { chapterWith } from "../../../catalog/chapters.ts";
 import { usePausedRun } from "../../../web/shell/use-paused-run.ts";
-import { openCourse } from "../../../web/state/open-course.ts";
 import { uiStore, useUi } from "../../../web/state/hooks.ts";
 import { placeOfLabFile } from "../../../web/state/lab-file.ts";
 import { LAB_LIST, type LabPlace, writeLabPlace } from "../../../web/state/lab-place.ts";
 import { withEndCheck } from "../../../web/state/link-fields.ts";
+import { openCourse } from "../../../web/state/open-course.ts";
 import { openLabs } from "../../../web/state/open-labs.ts";
 import { addNotice } from "../../../web/state/ui-store.ts";
 import { Button, IconButton } from "../../../web/widgets/button.tsx";

@@ -85,7 +85,8 @@ export type NamedRecord = {
 export function readRecord(key: string, given: unknown): NamedRecord | undefined {
   const [kind = "", ...name] = key.split(".");
   const record = (given ?? {}) as Fields;
-  const isValid = Object.hasOwn(IS_VALID, kind) && record["version"] === VERSION && IS_VALID[kind as Kind](record);
+  const isValid =
+    Object.hasOwn(IS_VALID, kind) && record["version"] === VERSION && IS_VALID[kind as Kind](record);
   return isValid ? ({ kind, name: name.join("."), record } as unknown as NamedRecord) : undefined;
 }
 

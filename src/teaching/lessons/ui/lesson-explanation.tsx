@@ -1,9 +1,9 @@
 /** The last step of a lesson: predictions against measurements, misconceptions, explanation and variations. */
 import { useEffect } from "react";
 import { chapterWith } from "../../../catalog/chapters.ts";
-import { openCourse } from "../../../web/state/open-course.ts";
 import { Terms } from "../../../web/glossary/terms.tsx";
 import { useSession } from "../../../web/shell/session-context.tsx";
+import { openCourse } from "../../../web/state/open-course.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { IncidentLink } from "../../../web/widgets/incident-link.tsx";
 import type { LessonFacade } from "../host/lesson-facade.ts";
@@ -124,7 +124,9 @@ function Onwards() {
         {messages.share}
       </Button>
       <Button onPress={() => go({ step: null, guesses: {} })}>{messages.again}</Button>
-      <Button onPress={() => openCourse(chapterWith("lessons", lesson.id)?.place)}>{messages.toChapter}</Button>
+      <Button onPress={() => openCourse(chapterWith("lessons", lesson.id)?.place)}>
+        {messages.toChapter}
+      </Button>
     </div>
   );
 }

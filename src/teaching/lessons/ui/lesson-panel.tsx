@@ -9,12 +9,12 @@ import { type ReactNode, useCallback, useEffect, useMemo, useState } from "react
 import { useStore } from "zustand";
 import type { Language } from "../../../analysis/narration/language.ts";
 import { chapterWith } from "../../../catalog/chapters.ts";
-import { openCourse } from "../../../web/state/open-course.ts";
 import { checkForUpdate } from "../../../host/load-code.ts";
 import { LoadFailure } from "../../../web/loading/load-failure.tsx";
 import { useCode } from "../../../web/loading/use-code.ts";
 import { uiStore, useUi } from "../../../web/state/hooks.ts";
 import { CATALOGUE, type LessonPlace } from "../../../web/state/lesson-place.ts";
+import { openCourse } from "../../../web/state/open-course.ts";
 import { Button, IconButton } from "../../../web/widgets/button.tsx";
 import { Icon } from "../../../web/widgets/icon.tsx";
 import { usePanelFocus } from "../../../web/widgets/panel-focus.ts";

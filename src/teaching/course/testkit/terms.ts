@@ -2,8 +2,8 @@
 
 import { createFinder } from "../../../analysis/glossary/find-terms.ts";
 import type { GlossaryTerm } from "../../../analysis/glossary/term.ts";
-import type { Chapter, Inline } from "./chapter.ts";
-import { blocksOf, passagesOf } from "./contents.ts";
+import type { Chapter, Inline } from "../model/chapter.ts";
+import { blocksOf, passagesOf } from "../model/contents.ts";
 
 export interface EarlyUse {
   readonly chapter: Chapter;
