@@ -31,7 +31,7 @@ function idOf({ words: [kind, id = "", ...more], line }: Fence, report: Report):
 }
 
 function parametersOf(settings: readonly Field[], report: Report): Parameters {
-  const entries = settings.flatMap(({ text, line }) => {
+  const entries = settings.flatMap(({ text, line }): readonly (readonly [string, Parameters[string]])[] => {
     const [, name, value] = /^([\w.]+) *= *(\S.*)$/.exec(text) ?? [];
     if (name === undefined || value === undefined) {
       report(line, `“${text}” is not a setting: write name = value`);

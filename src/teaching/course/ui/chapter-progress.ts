@@ -33,7 +33,7 @@ function readStored(): CourseProgress {
 
 export const courseStore: StoreApi<CourseProgress> = createStore<CourseProgress>(readStored);
 
-globalThis.addEventListener?.(
+globalThis.window?.addEventListener(
   "storage",
   ({ key }) => key === STORAGE_KEY && courseStore.setState(readStored()),
 );

@@ -43,7 +43,7 @@ export function usePrinting(figures: OpenChapter["figures"]): {
     const left = new AbortController();
     const root = document.documentElement.dataset;
     let theme = root["theme"];
-    addEventListener("keydown", (event) => onKeyDown(event), left);
+    window.addEventListener("keydown", (event) => onKeyDown(event), left);
     // The dark theme's pale text would vanish on white paper.
     addEventListener("beforeprint", () => ([theme, root["theme"]] = [root["theme"], "light"]), left);
     addEventListener("afterprint", () => (root["theme"] = theme), left);

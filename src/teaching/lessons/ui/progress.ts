@@ -33,7 +33,7 @@ let isTakingOver = false;
 progressStore.subscribe((progress) => isTakingOver || writeKept(STORAGE_KEY, JSON.stringify(progress)));
 
 // A chapter and its lesson may be open in two tabs.
-globalThis.addEventListener?.("storage", ({ key, newValue }) => {
+globalThis.window?.addEventListener("storage", ({ key, newValue }) => {
   const stored = key === STORAGE_KEY ? parseProgress(newValue) : null;
   if (stored === null) return;
   isTakingOver = true;
