@@ -51,10 +51,16 @@ export function decisionStory(episode: Episode, situation: Situation): Story {
     steps: steps
       .filter(({ atUs }) => atUs !== null || standing.phase !== null || isRecovering)
       .map((one) => (one.id === "vote" && isVoting ? { ...one, atUs: votingSince(episode) } : one)),
-    text: `${causeText(episode, situation)} ${now}${isStillMissed ? " An objective's alert is firing, and the search goes on." : ""}`.trim(),
+    text: `${causeText(episode, situation)} ${now}${isStillMissed ? stillMissedText(episode) : ""}`.trim(),
     tone: isStuck ? "bad" : isHarmed ? "warning" : standing.tone,
     phase: isRecovering ? "watching" : standing.phase,
   };
+}
+
+function stillMissedText({ dip }: Episode): string {
+  return dip === null
+    ? " An objective's alert is firing, and the search goes on."
+    : " An objective's alert is still firing.";
 }
 
 function votingSince({ vote, trial }: Episode): number {
@@ -185,6 +191,12 @@ function accepted(vote: VoteData, change: string, situation: Situation): Standin
     const end = watch?.verdict === "harmless" ? `passed its probation${figures}` : "is kept";
     return { text: `${chosen} ${end}.`, tone: "good", phase: null };
   }
+  if (vote.state === "accepted")
+    return {
+      text: `${chosen} waits until an earlier change has ended its probation.`,
+      tone: "pending",
+      phase: !isForced(vote) && isSpreading(vote.decided?.atUs, situation) ? "deciding" : "watching",
+    };
   const text =
     watch?.purpose === "holdback" && watch.started !== null
       ? `The nodes do worse now. To see whether the change is the cause, the old value ${old} runs on ${nodesText(watch.leased)}.`
