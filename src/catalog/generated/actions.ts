@@ -4,7 +4,9 @@ import { ACTIONS as of_agent_memory } from "../../features/agent-memory/actions.
 import { ACTIONS as of_agent_pools } from "../../features/agent-pools/actions.ts";
 import { ACTIONS as of_auctions } from "../../scenarios/ml/auctions/actions.ts";
 import { ACTIONS as of_automl } from "../../features/automl/actions.ts";
+import { ACTIONS as of_backpressure } from "../../scenarios/resilience/backpressure/actions.ts";
 import { ACTIONS as of_boosting } from "../../features/boosting/actions.ts";
+import { ACTIONS as of_circuit_breaker } from "../../scenarios/resilience/circuit-breaker/actions.ts";
 import { ACTIONS as of_classroom } from "../../features/classroom/actions.ts";
 import { ACTIONS as of_cluster_services } from "../../scenarios/distributed/cluster-services/actions.ts";
 import { ACTIONS as of_compute_market } from "../../features/compute-market/actions.ts";
@@ -17,15 +19,19 @@ import { ACTIONS as of_multi_region } from "../../features/multi-region/actions.
 import { ACTIONS as of_pbft } from "../../scenarios/distributed/pbft/actions.ts";
 import { ACTIONS as of_primitives } from "../../features/primitives/actions.ts";
 import { ACTIONS as of_rate_limiting } from "../../scenarios/resilience/rate-limiting/actions.ts";
+import { ACTIONS as of_registry } from "../../scenarios/otp/registry/actions.ts";
 import { ACTIONS as of_security } from "../../features/security/actions.ts";
 import { ACTIONS as of_serving } from "../../features/serving/actions.ts";
+import { ACTIONS as of_supervision } from "../../scenarios/otp/supervision/actions.ts";
 
 export const ACTION_LISTS: ReadonlyArray<readonly ActionSpec[]> = [
   of_agent_memory,
   of_agent_pools,
   of_auctions,
   of_automl,
+  of_backpressure,
   of_boosting,
+  of_circuit_breaker,
   of_classroom,
   of_cluster_services,
   of_compute_market,
@@ -38,6 +44,8 @@ export const ACTION_LISTS: ReadonlyArray<readonly ActionSpec[]> = [
   of_pbft,
   of_primitives,
   of_rate_limiting,
+  of_registry,
   of_security,
   of_serving,
+  of_supervision,
 ];

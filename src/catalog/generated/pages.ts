@@ -8,11 +8,13 @@ import { PAGES as of_automl } from "../../features/automl/ui/index.ts";
 import { PAGES as of_backpressure } from "../../scenarios/resilience/backpressure/ui/index.ts";
 import { PAGES as of_black_box } from "../../scenarios/own/black-box/ui/index.ts";
 import { PAGES as of_boosting } from "../../features/boosting/ui/index.ts";
+import { PAGES as of_circuit_breaker } from "../../scenarios/resilience/circuit-breaker/ui/index.ts";
 import { PAGES as of_cluster_services } from "../../scenarios/distributed/cluster-services/ui/index.ts";
 import { PAGES as of_compute_market } from "../../features/compute-market/ui/index.ts";
 import { PAGES as of_dashboard } from "../../features/dashboard/ui/index.ts";
 import { PAGES as of_edge } from "../../features/edge/ui/index.ts";
 import { PAGES as of_federated } from "../../features/federated/ui/index.ts";
+import { PAGES as of_flaky_tests } from "../../scenarios/otp/flaky-tests/ui/index.ts";
 import { PAGES as of_kubernetes } from "../../features/kubernetes/ui/index.ts";
 import { PAGES as of_ml_sessions } from "../../features/ml-sessions/ui/index.ts";
 import { PAGES as of_multi_region } from "../../features/multi-region/ui/index.ts";
@@ -24,11 +26,14 @@ import { PAGES as of_protocols } from "../../features/protocols/ui/index.ts";
 import { PAGES as of_python } from "../../scenarios/own/python/ui/index.ts";
 import { PAGES as of_raft } from "../../scenarios/distributed/raft/ui/index.ts";
 import { PAGES as of_rate_limiting } from "../../scenarios/resilience/rate-limiting/ui/index.ts";
+import { PAGES as of_registry } from "../../scenarios/otp/registry/ui/index.ts";
 import { PAGES as of_replication } from "../../scenarios/distributed/replication/ui/index.ts";
 import { PAGES as of_roadmap } from "../../features/roadmap/ui/index.ts";
+import { PAGES as of_scale } from "../../scenarios/otp/scale/ui/index.ts";
 import { PAGES as of_security } from "../../features/security/ui/index.ts";
 import { PAGES as of_serving } from "../../features/serving/ui/index.ts";
 import { PAGES as of_studies } from "../../scenarios/ml/studies/ui/index.ts";
+import { PAGES as of_supervision } from "../../scenarios/otp/supervision/ui/index.ts";
 
 export const FEATURE_PAGES: Readonly<Record<string, FeaturePages>> = {
   "agent-memory": of_agent_memory,
@@ -39,11 +44,13 @@ export const FEATURE_PAGES: Readonly<Record<string, FeaturePages>> = {
   "backpressure": of_backpressure,
   "black-box": of_black_box,
   "boosting": of_boosting,
+  "circuit-breaker": of_circuit_breaker,
   "cluster-services": of_cluster_services,
   "compute-market": of_compute_market,
   "dashboard": of_dashboard,
   "edge": of_edge,
   "federated": of_federated,
+  "flaky-tests": of_flaky_tests,
   "kubernetes": of_kubernetes,
   "ml-sessions": of_ml_sessions,
   "multi-region": of_multi_region,
@@ -55,9 +62,12 @@ export const FEATURE_PAGES: Readonly<Record<string, FeaturePages>> = {
   "python": of_python,
   "raft": of_raft,
   "rate-limiting": of_rate_limiting,
+  "registry": of_registry,
   "replication": of_replication,
   "roadmap": of_roadmap,
+  "scale": of_scale,
   "security": of_security,
   "serving": of_serving,
   "studies": of_studies,
+  "supervision": of_supervision,
 };

@@ -8,12 +8,14 @@ import { VIEWS as of_automl } from "../../features/automl/view/index.ts";
 import { VIEWS as of_backpressure } from "../../scenarios/resilience/backpressure/view/index.ts";
 import { VIEWS as of_black_box } from "../../scenarios/own/black-box/view/index.ts";
 import { VIEWS as of_boosting } from "../../features/boosting/view/index.ts";
+import { VIEWS as of_circuit_breaker } from "../../scenarios/resilience/circuit-breaker/view/index.ts";
 import { VIEWS as of_classroom } from "../../features/classroom/view/index.ts";
 import { VIEWS as of_cluster_services } from "../../scenarios/distributed/cluster-services/view/index.ts";
 import { VIEWS as of_compute_market } from "../../features/compute-market/view/index.ts";
 import { VIEWS as of_dashboard } from "../../features/dashboard/view/index.ts";
 import { VIEWS as of_edge } from "../../features/edge/view/index.ts";
 import { VIEWS as of_federated } from "../../features/federated/view/index.ts";
+import { VIEWS as of_flaky_tests } from "../../scenarios/otp/flaky-tests/view/index.ts";
 import { VIEWS as of_kubernetes } from "../../features/kubernetes/view/index.ts";
 import { VIEWS as of_ml_sessions } from "../../features/ml-sessions/view/index.ts";
 import { VIEWS as of_multi_region } from "../../features/multi-region/view/index.ts";
@@ -25,11 +27,14 @@ import { VIEWS as of_protocols } from "../../features/protocols/view/index.ts";
 import { VIEWS as of_python } from "../../scenarios/own/python/view/index.ts";
 import { VIEWS as of_raft } from "../../scenarios/distributed/raft/view/index.ts";
 import { VIEWS as of_rate_limiting } from "../../scenarios/resilience/rate-limiting/view/index.ts";
+import { VIEWS as of_registry } from "../../scenarios/otp/registry/view/index.ts";
 import { VIEWS as of_replication } from "../../scenarios/distributed/replication/view/index.ts";
 import { VIEWS as of_roadmap } from "../../features/roadmap/view/index.ts";
+import { VIEWS as of_scale } from "../../scenarios/otp/scale/view/index.ts";
 import { VIEWS as of_security } from "../../features/security/view/index.ts";
 import { VIEWS as of_serving } from "../../features/serving/view/index.ts";
 import { VIEWS as of_studies } from "../../scenarios/ml/studies/view/index.ts";
+import { VIEWS as of_supervision } from "../../scenarios/otp/supervision/view/index.ts";
 
 export const FEATURE_VIEWS: Readonly<Record<string, FeatureViews>> = {
   "agent-memory": of_agent_memory,
@@ -40,12 +45,14 @@ export const FEATURE_VIEWS: Readonly<Record<string, FeatureViews>> = {
   "backpressure": of_backpressure,
   "black-box": of_black_box,
   "boosting": of_boosting,
+  "circuit-breaker": of_circuit_breaker,
   "classroom": of_classroom,
   "cluster-services": of_cluster_services,
   "compute-market": of_compute_market,
   "dashboard": of_dashboard,
   "edge": of_edge,
   "federated": of_federated,
+  "flaky-tests": of_flaky_tests,
   "kubernetes": of_kubernetes,
   "ml-sessions": of_ml_sessions,
   "multi-region": of_multi_region,
@@ -57,9 +64,12 @@ export const FEATURE_VIEWS: Readonly<Record<string, FeatureViews>> = {
   "python": of_python,
   "raft": of_raft,
   "rate-limiting": of_rate_limiting,
+  "registry": of_registry,
   "replication": of_replication,
   "roadmap": of_roadmap,
+  "scale": of_scale,
   "security": of_security,
   "serving": of_serving,
   "studies": of_studies,
+  "supervision": of_supervision,
 };

@@ -43,7 +43,12 @@ function Ends(props: PathProps & { readonly callers: Tone; readonly server: Tone
       <Label at={{ x: 10, y: 108 }} anchor="start" size={12} tone="neutral">
         {`${formatCount(readsPerSecond)}/s`}
       </Label>
-      <NodeShape at={serverAt(width)} radius={SERVER_RADIUS} tone={props.server} fill={isServerDown ? "down" : "tint"}>
+      <NodeShape
+        at={serverAt(width)}
+        radius={SERVER_RADIUS}
+        tone={props.server}
+        fill={isServerDown ? "down" : "tint"}
+      >
         <Label at={ORIGIN} size={12} isBold>
           {isServerDown ? "down" : "server"}
         </Label>
@@ -76,7 +81,13 @@ export function CallPath(props: PathProps & { readonly tone: Tone }): ReactNode 
       <Flow {...toServer} count={isServerDown ? 0 : 1}>
         <Message />
       </Flow>
-      <Queue head={head} width={head.x - tail.x} count={waiting} tone={tone} caption={`mailbox: ${formatCount(waiting)}`} />
+      <Queue
+        head={head}
+        width={head.x - tail.x}
+        count={waiting}
+        tone={tone}
+        caption={`mailbox: ${formatCount(waiting)}`}
+      />
       <Ends {...props} callers={waiting > 0 ? "warning" : "accent"} server={tone} />
     </>
   );
@@ -112,7 +123,13 @@ export function TablePath(props: PathProps & { readonly callsPercent?: number })
       </Label>
       {callsPercent > 0 ? (
         <>
-          <Link from={{ x: table.x + 74, y: 78 }} to={{ ...server, x: server.x + 3, y: 78 }} tone="accent" width={1} hasArrow />
+          <Link
+            from={{ x: table.x + 74, y: 78 }}
+            to={{ ...server, x: server.x + 3, y: 78 }}
+            tone="accent"
+            width={1}
+            hasArrow
+          />
           <Label at={{ x: middleX, y: 89 }} size={12} tone="accent">
             {`${callsPercent}% call`}
           </Label>

@@ -10,13 +10,16 @@ export const manifest = {
       id: "million",
       title: "A million processes",
       chapter: "processes",
-      summary: "One node spawns a million processes. Kill a whole subtree, or zoom in to a single process on the process map.",
+      summary:
+        "One node spawns a million processes. Kill a whole subtree, or zoom in to a single process on the process map.",
       keywords: ["scale", "BEAM", "lightweight processes", "process map"],
       position: 390,
       defaultSpeed: 1,
       opensWith: "districts",
     },
   ],
-  pages: [{ id: "districts", title: "Districts", hint: "The groups of linked processes under one supervisor" }],
+  pages: [
+    { id: "districts", title: "Districts", hint: "The groups of linked processes under one supervisor" },
+  ],
   unlistedScenarios: ["thousand-nodes"],
 } as const satisfies FeatureManifest;

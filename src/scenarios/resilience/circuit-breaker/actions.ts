@@ -26,12 +26,14 @@ export const ACTIONS: readonly ActionSpec[] = [
       { words: "let the review service answer", when: { state: "answering" } },
     ],
     samples: [],
-    whySkipped: ({ nodes }) => (nodes.some(hasService) ? undefined : "no running node has the review service"),
+    whySkipped: ({ nodes }) =>
+      nodes.some(hasService) ? undefined : "no running node has the review service",
     apply({ nodes }, { kind, state }, inputSeq) {
       for (const node of nodes.filter(hasService)) sendFromOutside(node, REVIEWS, [kind, state], inputSeq);
     },
     narration: {
-      en: ({ state }, who) => (state === "hanging" ? `${who} made the review service hang` : `${who} repaired the review service`),
+      en: ({ state }, who) =>
+        state === "hanging" ? `${who} made the review service hang` : `${who} repaired the review service`,
     },
   }),
 ];

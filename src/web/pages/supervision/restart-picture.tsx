@@ -31,27 +31,47 @@ const LETTER = 6.6;
 const POLICIES: Readonly<Record<string, string>> = { permanent: "", dynamic: "on demand" };
 
 /** The rows to draw, in the tree's order: the crashed and the chosen process, the affected ones, their neighbours. Each comes with its ancestors. */
-export function rowsToDraw(props: Pick<RestartPictureProps, "lanes" | "restart" | "forecast" | "chosen">): readonly Lane[] {
+export function rowsToDraw(
+  props: Pick<RestartPictureProps, "lanes" | "restart" | "forecast" | "chosen">,
+): readonly Lane[] {
   const { lanes, restart, forecast, chosen } = props;
   const byId = new Map<string | null | undefined, Lane>(lanes.map((lane) => [lane.id, lane]));
   const first = byId.get(restart?.steps[0]?.row ?? chosen);
   const at = first === undefined ? 0 : lanes.indexOf(first);
-  const nearest = lanes.map((lane, index) => ({ lane, distance: Math.abs(index - at) })).sort((a, b) => a.distance - b.distance).map(({ lane }) => lane);
+  const nearest = lanes
+    .map((lane, index) => ({ lane, distance: Math.abs(index - at) }))
+    .sort((a, b) => a.distance - b.distance)
+    .map(({ lane }) => lane);
   const affected = nearest.filter(({ id, end }) => (restart === null ? id in forecast : end !== null));
   const kept = new Set<Lane>();
   for (const wanted of [first, byId.get(chosen), ...affected, ...nearest]) {
     const path: Lane[] = [];
-    for (let lane = wanted; lane !== undefined && !kept.has(lane); lane = byId.get(lane.parent)) path.push(lane);
+    for (let lane = wanted; lane !== undefined && !kept.has(lane); lane = byId.get(lane.parent))
+      path.push(lane);
     // Of a very deep tree, the first process brings only its nearest ancestors.
-    if (kept.size === 0 || kept.size + path.length <= ROWS_MAX) for (const lane of path.slice(0, ROWS_MAX)) kept.add(lane);
+    if (kept.size === 0 || kept.size + path.length <= ROWS_MAX)
+      for (const lane of path.slice(0, ROWS_MAX)) kept.add(lane);
   }
   return lanes.filter((lane) => kept.has(lane));
 }
 
-function Mark(props: { readonly x: number; readonly y: number; readonly width: number; readonly tone: Tone; readonly text: string }): ReactNode {
+function Mark(props: {
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+  readonly tone: Tone;
+  readonly text: string;
+}): ReactNode {
   const { x, y, width, tone, text } = props;
   return (
-    <Box at={{ x: x - width / 2, y: y - 10 }} width={width} height={20} radius={10} tone={tone} fill={tone === "accent" ? "dashed" : "solid"}>
+    <Box
+      at={{ x: x - width / 2, y: y - 10 }}
+      width={width}
+      height={20}
+      radius={10}
+      tone={tone}
+      fill={tone === "accent" ? "dashed" : "solid"}
+    >
       <Label at={{ x: width / 2, y: 10 }} size={12} isBold>
         {text}
       </Label>
@@ -69,26 +89,51 @@ interface LifeProps {
   readonly canvas: Canvas;
 }
 
-function Life({ lane: { end, startStep, isRunning }, y, left, steps, forecast, canvas }: LifeProps): ReactNode {
+function Life({
+  lane: { end, startStep, isRunning },
+  y,
+  left,
+  steps,
+  forecast,
+  canvas,
+}: LifeProps): ReactNode {
   const right = canvas.width - (canvas.isNarrow ? 2 : 84);
   const width = 88;
   const at = (x: number) => ({ x, y });
-  const xOf = (step: number): number => left + 10 + width / 2 + ((right - left - 20 - width) * (step - 1)) / Math.max(1, steps - 1);
+  const xOf = (step: number): number =>
+    left + 10 + width / 2 + ((right - left - 20 - width) * (step - 1)) / Math.max(1, steps - 1);
   // The two marks of one process keep clear of each other, however many steps there are.
-  const endX = end === null ? right : Math.min(xOf(end.step), startStep === null ? right : right - 1.5 * width - 12);
+  const endX =
+    end === null ? right : Math.min(xOf(end.step), startStep === null ? right : right - 1.5 * width - 12);
   const startX = startStep === null ? right : Math.max(xOf(startStep), endX + width + 2);
   const untouched = forecast === null ? "kept running" : "running";
-  const state = startStep !== null ? "new process" : !isRunning ? "down" : end === null ? untouched : "starting";
+  const state =
+    startStep !== null ? "new process" : !isRunning ? "down" : end === null ? untouched : "starting";
   return (
     <>
       <Lifeline from={at(left)} to={at(endX)} life={end === null && !isRunning ? "down" : "first"} />
-      {forecast ? <Mark x={(left + right) / 2} y={y} width={forecast.length * LETTER + 30} tone="accent" text={forecast} /> : null}
+      {forecast ? (
+        <Mark
+          x={(left + right) / 2}
+          y={y}
+          width={forecast.length * LETTER + 30}
+          tone="accent"
+          text={forecast}
+        />
+      ) : null}
       {end === null ? null : (
         <>
           <Lifeline from={at(endX)} to={at(startX)} life="down" />
           <Lifeline from={at(startX)} to={at(right)} life="new" />
-          <Mark x={endX} {...{ y, width }} tone={end.isOwn ? "bad" : "warning"} text={`${end.step} ${end.word}`} />
-          {startStep === null ? null : <Mark x={startX} {...{ y, width }} tone="good" text={`${startStep} restarted`} />}
+          <Mark
+            x={endX}
+            {...{ y, width }}
+            tone={end.isOwn ? "bad" : "warning"}
+            text={`${end.step} ${end.word}`}
+          />
+          {startStep === null ? null : (
+            <Mark x={startX} {...{ y, width }} tone="good" text={`${startStep} restarted`} />
+          )}
         </>
       )}
       {canvas.isNarrow ? null : (
@@ -100,14 +145,27 @@ function Life({ lane: { end, startStep, isRunning }, y, left, steps, forecast, c
   );
 }
 
-function Name(props: { readonly lane: Lane; readonly x: number; readonly y: number; readonly room: number; readonly isChosen: boolean }): ReactNode {
+function Name(props: {
+  readonly lane: Lane;
+  readonly x: number;
+  readonly y: number;
+  readonly room: number;
+  readonly isChosen: boolean;
+}): ReactNode {
   const { lane, x, y, room, isChosen } = props;
   const name = shortened(lane.label, Math.floor((room - 10) / (LETTER + 0.4)));
   const width = Math.min(room, name.length * (LETTER + 0.4) + 18);
   const policy = POLICIES[lane.strategy ?? lane.restart ?? ""] ?? lane.strategy ?? lane.restart ?? "";
   return (
     <>
-      <Box at={{ x, y: y - 12 }} width={width} height={24} radius={lane.kind === "worker" ? 12 : 3} tone={isChosen ? "accent" : "neutral"} fill={!lane.isRunning ? "down" : isChosen ? "solid" : "plain"}>
+      <Box
+        at={{ x, y: y - 12 }}
+        width={width}
+        height={24}
+        radius={lane.kind === "worker" ? 12 : 3}
+        tone={isChosen ? "accent" : "neutral"}
+        fill={!lane.isRunning ? "down" : isChosen ? "solid" : "plain"}
+      >
         <Label at={{ x: width / 2, y: 12 }} size={12}>
           {name}
         </Label>
@@ -121,7 +179,9 @@ function Name(props: { readonly lane: Lane; readonly x: number; readonly y: numb
   );
 }
 
-function Tree(props: RestartPictureProps & { readonly rows: readonly Lane[]; readonly canvas: Canvas }): ReactNode {
+function Tree(
+  props: RestartPictureProps & { readonly rows: readonly Lane[]; readonly canvas: Canvas },
+): ReactNode {
   const { rows, lanes, restart, forecast, chosen, onChoose, canvas } = props;
   const { width, height, isNarrow } = canvas;
   const left = isNarrow ? 150 : 250;
@@ -136,7 +196,9 @@ function Tree(props: RestartPictureProps & { readonly rows: readonly Lane[]; rea
   return (
     <>
       <Label at={{ x: width - 2, y: 8 }} anchor="end" size={12} tone="neutral">
-        {restart === null ? "If the selected process crashes" : `The numbered steps took ${formatDuration(restart.tookUs)}`}
+        {restart === null
+          ? "If the selected process crashes"
+          : `The numbered steps took ${formatDuration(restart.tookUs)}`}
       </Label>
       {rows.map((lane) => {
         const { x = 0, y = 0 } = places.get(lane.id) ?? {};
@@ -144,22 +206,44 @@ function Tree(props: RestartPictureProps & { readonly rows: readonly Lane[]; rea
         const captionX = isNarrow ? x + 12 : left;
         // The count of restarts is the first to go where the rule does not fit.
         const room = Math.floor((width - captionX) / 5.7);
-        const caption = shortened(lane.caption.length > room ? lane.caption.replace(/ \(restart .*/, "") : lane.caption, room);
+        const caption = shortened(
+          lane.caption.length > room ? lane.caption.replace(/ \(restart .*/, "") : lane.caption,
+          room,
+        );
         return (
           <g key={lane.id}>
-            {above && <path className="picture-link" data-tone="quiet" d={`M${above.x + 6} ${above.y + 12}V${y}H${x}`} />}
-            <Life {...{ lane, y, left, steps, canvas }} forecast={restart ? null : (forecast[lane.id] ?? "")} />
+            {above && (
+              <path
+                className="picture-link"
+                data-tone="quiet"
+                d={`M${above.x + 6} ${above.y + 12}V${y}H${x}`}
+              />
+            )}
+            <Life
+              {...{ lane, y, left, steps, canvas }}
+              forecast={restart ? null : (forecast[lane.id] ?? "")}
+            />
             <Control label={`Select ${lane.label}`} onPress={() => onChoose(lane.id)}>
               <Name {...{ lane, x, y }} room={left - x - 4} isChosen={lane.id === chosen} />
             </Control>
-            <Label at={{ x: captionX, y: y + (isNarrow ? 20 : 18) }} anchor="start" size={11} tone={lane.end === null ? undefined : lane.end.isOwn ? "bad" : "warning"}>
+            <Label
+              at={{ x: captionX, y: y + (isNarrow ? 20 : 18) }}
+              anchor="start"
+              size={11}
+              tone={lane.end === null ? undefined : lane.end.isOwn ? "bad" : "warning"}
+            >
               {caption}
             </Label>
           </g>
         );
       })}
       {hidden.length === 0 ? null : (
-        <Label at={{ x: 2, y: height - 8 }} anchor="start" size={12} tone={affected > 0 ? "warning" : "neutral"}>
+        <Label
+          at={{ x: 2, y: height - 8 }}
+          anchor="start"
+          size={12}
+          tone={affected > 0 ? "warning" : "neutral"}
+        >
           {`Not drawn: ${counted(hidden.length, "more process", "more processes")}, ${affected} of them affected`}
         </Label>
       )}
@@ -170,13 +254,20 @@ function Tree(props: RestartPictureProps & { readonly rows: readonly Lane[]; rea
 export function RestartPicture(props: RestartPictureProps): ReactNode {
   const { lanes, restart, forecast, playing, drawTimeUs } = props;
   const rows = rowsToDraw(props);
-  const heightAt = (row: number): number => TOP + Math.max(5, Math.min(ROWS_MAX, lanes.length)) * row + (lanes.length > ROWS_MAX ? 6 : -8);
+  const heightAt = (row: number): number =>
+    TOP + Math.max(5, Math.min(ROWS_MAX, lanes.length)) * row + (lanes.length > ROWS_MAX ? 6 : -8);
   const told = rows.flatMap(({ id, label, caption }) => {
     const text = restart === null ? forecast[id] : caption;
     return text ? `${label}: ${text}.` : [];
   });
   return (
-    <Picture label="Supervision tree" description={told.join(" ")} wide={{ width: 800, height: heightAt(ROW.wide) }} narrow={{ width: 360, height: heightAt(ROW.narrow) }} {...{ playing, drawTimeUs }}>
+    <Picture
+      label="Supervision tree"
+      description={told.join(" ")}
+      wide={{ width: 800, height: heightAt(ROW.wide) }}
+      narrow={{ width: 360, height: heightAt(ROW.narrow) }}
+      {...{ playing, drawTimeUs }}
+    >
       {(canvas) => <Tree {...props} {...{ rows, canvas }} />}
     </Picture>
   );

@@ -32,21 +32,35 @@ const LEGEND: readonly LegendEntry[] = [
 ];
 
 const msText = (us: number | null): string => `${Math.round((us ?? 0) / 1_000)}\u00a0ms`;
-const percentFailed = ({ failed, tests }: Variant): string => `${Math.round((100 * failed) / Math.max(1, tests))}%`;
+const percentFailed = ({ failed, tests }: Variant): string =>
+  `${Math.round((100 * failed) / Math.max(1, tests))}%`;
 
 function verdictOf(variant: Variant): Verdict {
   const { tests, failed, leaked, meanUs } = variant;
   if (leaked > 0) return { text: `${counted(leaked, "process", "processes")} leaked`, tone: "warning" };
-  if (failed > 0) return { text: `${formatCount(failed)} of ${formatCount(tests)} fail (${percentFailed(variant)})`, tone: "bad" };
-  return tests === 0 ? { text: "no test yet", tone: "neutral" } : { text: `none fails, ${msText(meanUs)} each`, tone: "good" };
+  if (failed > 0)
+    return {
+      text: `${formatCount(failed)} of ${formatCount(tests)} fail (${percentFailed(variant)})`,
+      tone: "bad",
+    };
+  return tests === 0
+    ? { text: "no test yet", tone: "neutral" }
+    : { text: `none fails, ${msText(meanUs)} each`, tone: "good" };
 }
 
 function outcomeOf([sleeping, told]: readonly Variant[], sleepMs: number): TopicOutcome {
-  if (!sleeping?.tests || !told?.tests) return { tone: "neutral", text: "One test runs again and again, in four variants." };
+  if (!sleeping?.tests || !told?.tests)
+    return { tone: "neutral", text: "One test runs again and again, in four variants." };
   const other = `waiting for a message takes ${msText(told.meanUs)} and ${told.failed === 0 ? "has never failed" : `fails in ${percentFailed(told)}`}`;
   if (sleeping.failed === 0)
-    return { tone: "neutral", text: `Sleeping has not failed yet, but costs ${sleepMs} ms every time; ${other}.` };
-  return { tone: "warning", text: `The test that sleeps ${sleepMs} ms fails in ${percentFailed(sleeping)} of its runs, although the service is correct; ${other}.` };
+    return {
+      tone: "neutral",
+      text: `Sleeping has not failed yet, but costs ${sleepMs} ms every time; ${other}.`,
+    };
+  return {
+    tone: "warning",
+    text: `The test that sleeps ${sleepMs} ms fails in ${percentFailed(sleeping)} of its runs, although the service is correct; ${other}.`,
+  };
 }
 
 interface BarsProps {
@@ -69,8 +83,15 @@ function Bars({ variant: { readyUs, tests }, width, bottom, topUs, sleepUs }: Ba
         const x = 10 + (slot + 0.5) * pitch;
         return (
           <g key={slot}>
-            <Link from={{ x, y: bottom }} to={{ x, y: us === null ? checkY : yOf(us) }} tone={us === null ? "bad" : "accent"} width={0.6 * pitch} />
-            {us === null ? <Badge at={{ x, y: checkY }} sign="cross" radius={Math.min(7, 0.6 * pitch)} /> : null}
+            <Link
+              from={{ x, y: bottom }}
+              to={{ x, y: us === null ? checkY : yOf(us) }}
+              tone={us === null ? "bad" : "accent"}
+              width={0.6 * pitch}
+            />
+            {us === null ? (
+              <Badge at={{ x, y: checkY }} sign="cross" radius={Math.min(7, 0.6 * pitch)} />
+            ) : null}
           </g>
         );
       })}
@@ -92,21 +113,52 @@ function actionOf(sleepMs: number, rerun: TopicInput<"test-runs">["rerun"]): Top
   return { label: `Sleep ${next} ms instead`, onPress: () => rerun({ sleepMs: next }) };
 }
 
-export function topicOf({ assigns: { variants }, run, rerun, playing, drawTimeUs }: TopicInput<"test-runs">): TopicParts | null {
+export function topicOf({
+  assigns: { variants },
+  run,
+  rerun,
+  playing,
+  drawTimeUs,
+}: TopicInput<"test-runs">): TopicParts | null {
   if (variants.length === 0) return null;
   const sleepMs = Number(run.parameters["sleepMs"]);
-  const titles = [`Sleep ${sleepMs} ms`, "Wait for a message", `${run.parameters["slowerPercent"]}% slower service`, "No cleanup"];
+  const titles = [
+    `Sleep ${sleepMs} ms`,
+    "Wait for a message",
+    `${run.parameters["slowerPercent"]}% slower service`,
+    "No cleanup",
+  ];
   const notes = ["Process.sleep", "assert_receive", "assert_receive", "the test leaves its service running"];
   const topUs = 1_000 * Math.max(60, sleepMs);
   const draw = ({ width, isNarrow }: Canvas): ReactNode =>
     PANELS.map(({ y, height }, node) => {
       const variant = variants[node] as Variant;
       return (
-        <Panel key={y} at={{ x: 1, y }} width={width - 2} height={height} title={titles[node] ?? ""} note={isNarrow ? undefined : notes[node]} verdict={verdictOf(variant)}>
+        <Panel
+          key={y}
+          at={{ x: 1, y }}
+          width={width - 2}
+          height={height}
+          title={titles[node] ?? ""}
+          note={isNarrow ? undefined : notes[node]}
+          verdict={verdictOf(variant)}
+        >
           {node === PANELS.length - 1 ? (
-            <Queue head={{ x: width - 12, y: 42 }} width={width - 22} rows={2} count={variant.leaked} tone="warning" caption="services still running" />
+            <Queue
+              head={{ x: width - 12, y: 42 }}
+              width={width - 22}
+              rows={2}
+              count={variant.leaked}
+              tone="warning"
+              caption="services still running"
+            />
           ) : (
-            <Bars {...{ variant, topUs }} width={width - 2} bottom={height - 6} sleepUs={node === 0 ? 1_000 * sleepMs : null} />
+            <Bars
+              {...{ variant, topUs }}
+              width={width - 2}
+              bottom={height - 6}
+              sleepUs={node === 0 ? 1_000 * sleepMs : null}
+            />
           )}
         </Panel>
       );
@@ -117,7 +169,9 @@ export function topicOf({ assigns: { variants }, run, rerun, playing, drawTimeUs
     picture: (
       <Picture
         label="Test runs"
-        description={variants.map((variant, node) => `${titles[node]}: ${verdictOf(variant).text}.`).join(" ")}
+        description={variants
+          .map((variant, node) => `${titles[node]}: ${verdictOf(variant).text}.`)
+          .join(" ")}
         legend={LEGEND}
         wide={{ width: 720, height: HEIGHT }}
         narrow={{ width: 360, height: HEIGHT }}

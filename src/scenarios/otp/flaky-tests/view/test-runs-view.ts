@@ -26,8 +26,10 @@ export function createTestRunsView(): LiveView<"test-runs"> {
     render: ({ world }) => ({
       variants: (world.scenario.id === "true-tests" ? world.nodes : []).map((node): Variant => {
         const { tests = 0, failed = 0, left = 0, tookUs = [], plan } = testerOf(node) ?? {};
-        const meanUs = tests === 0 ? null : Math.round(tookUs.reduce((sum, us) => sum + us, 0) / tookUs.length);
-        const readyUs = typeof plan?.sleepUs === "number" ? sleepsIn(world).readyUs : tookUs.slice(-TESTS_KEPT);
+        const meanUs =
+          tests === 0 ? null : Math.round(tookUs.reduce((sum, us) => sum + us, 0) / tookUs.length);
+        const readyUs =
+          typeof plan?.sleepUs === "number" ? sleepsIn(world).readyUs : tookUs.slice(-TESTS_KEPT);
         return { tests, failed, leaked: left, meanUs, readyUs };
       }),
     }),

@@ -29,18 +29,32 @@ function verdictOf({ holders }: NameRow): Verdict {
 
 function outcomeOf(data: SharedNames): TopicOutcome {
   const isSplit = sidesOf(data).length > 1;
-  const namesWith = (has: (row: NameRow) => boolean): string => listed(data.names.filter(has).map(({ name }) => name));
-  const [twice, resolved] = [namesWith(({ holders }) => holders.length > 1), namesWith(({ handover }) => handover !== null)];
+  const namesWith = (has: (row: NameRow) => boolean): string =>
+    listed(data.names.filter(has).map(({ name }) => name));
+  const [twice, resolved] = [
+    namesWith(({ holders }) => holders.length > 1),
+    namesWith(({ handover }) => handover !== null),
+  ];
   if (twice !== "")
     return isSplit
-      ? { tone: "bad", text: `Each side of the partition took the names that it could not reach: more than one process holds ${twice}.` }
+      ? {
+          tone: "bad",
+          text: `Each side of the partition took the names that it could not reach: more than one process holds ${twice}.`,
+        }
       : { tone: "pending", text: `The sides have met again, and more than one process holds ${twice}.` };
-  if (isSplit) return { tone: "warning", text: "The network is split, and no side has taken a name from another yet." };
+  if (isSplit)
+    return { tone: "warning", text: "The network is split, and no side has taken a name from another yet." };
   if (resolved !== "")
-    return { tone: "good", text: `The partition has healed. One holder of ${resolved} stepped down and handed over its work.` };
+    return {
+      tone: "good",
+      text: `The partition has healed. One holder of ${resolved} stepped down and handed over its work.`,
+    };
   const free = namesWith(({ holders }) => holders.length === 0);
   if (free !== "") return { tone: "pending", text: `No process holds ${free} yet.` };
-  return { tone: "neutral", text: "Every node has a candidate for each name, and exactly one of them holds it." };
+  return {
+    tone: "neutral",
+    text: "Every node has a candidate for each name, and exactly one of them holds it.",
+  };
 }
 
 interface RowProps {
@@ -68,7 +82,12 @@ function Row({ row, y, xs, isNarrow }: RowProps): ReactNode {
         x === null ? null : (
           <g key={x}>
             {holders.includes(node) ? (
-              <Badge at={{ x, y }} radius={13} sign={isShared ? "alert" : "tick"} tone={isShared ? "bad" : "accent"} />
+              <Badge
+                at={{ x, y }}
+                radius={13}
+                sign={isShared ? "alert" : "tick"}
+                tone={isShared ? "bad" : "accent"}
+              />
             ) : (
               <NodeShape at={{ x, y }} radius={4} />
             )}
@@ -82,7 +101,13 @@ function Row({ row, y, xs, isNarrow }: RowProps): ReactNode {
       )}
       {from && to ? (
         <>
-          <Link from={{ x: from, y: y - 5 }} to={{ x: to + Math.sign(from - to) * 12, y: y - 8 }} bend={from < to ? 12 : -12} tone="good" hasArrow />
+          <Link
+            from={{ x: from, y: y - 5 }}
+            to={{ x: to + Math.sign(from - to) * 12, y: y - 8 }}
+            bend={from < to ? 12 : -12}
+            tone="good"
+            hasArrow
+          />
           <Label at={{ x: from, y: y + 23 }} size={12} tone="good">
             {isNarrow ? "yielded" : "stepped down"}
           </Label>
@@ -92,21 +117,36 @@ function Row({ row, y, xs, isNarrow }: RowProps): ReactNode {
   );
 }
 
-function Grid({ data, canvas: { width, isNarrow } }: { readonly data: SharedNames; readonly canvas: Canvas }): ReactNode {
+function Grid({
+  data,
+  canvas: { width, isNarrow },
+}: {
+  readonly data: SharedNames;
+  readonly canvas: Canvas;
+}): ReactNode {
   const sides = sidesOf(data);
   const left = isNarrow ? 68 : 90;
   const gap = (isNarrow ? 28 : 80) / Math.max(1, sides.length - 1);
   const column = (width - 2 - left - gap * (sides.length - 1)) / data.nodes.length;
   const order = data.nodes.toSorted((a, b) => a.side - b.side);
-  const xOf = (node: (typeof order)[number]): number => left + (order.indexOf(node) + 0.5) * column + sides.indexOf(node.side) * gap;
+  const xOf = (node: (typeof order)[number]): number =>
+    left + (order.indexOf(node) + 0.5) * column + sides.indexOf(node.side) * gap;
   return (
     <>
       {sides.map((side, index) => {
         const members = order.filter((node) => node.side === side);
         const x = Math.min(...members.map(xOf)) - column / 2;
         return (
-          <Box key={side} at={{ x, y: 24 }} width={members.length * column} height={HEIGHT - 26} tone={sides.length > 1 ? "warning" : "quiet"}>
-            {index === 0 ? null : <Link from={{ x: -gap, y: NODES_Y - 24 }} to={{ x: 0, y: NODES_Y - 24 }} isBroken />}
+          <Box
+            key={side}
+            at={{ x, y: 24 }}
+            width={members.length * column}
+            height={HEIGHT - 26}
+            tone={sides.length > 1 ? "warning" : "quiet"}
+          >
+            {index === 0 ? null : (
+              <Link from={{ x: -gap, y: NODES_Y - 24 }} to={{ x: 0, y: NODES_Y - 24 }} isBroken />
+            )}
             {index === 1 ? (
               <Label at={{ x: -gap / 2, y: -13 }} tone="bad" isBold>
                 {isNarrow ? "partition" : "partition: neither side can reach the other's holders"}
@@ -116,20 +156,33 @@ function Grid({ data, canvas: { width, isNarrow } }: { readonly data: SharedName
         );
       })}
       {order.map((node) => (
-        <NodeShape key={node.name} at={{ x: xOf(node), y: NODES_Y }} radius={18} fill={node.isUp ? "plain" : "down"}>
+        <NodeShape
+          key={node.name}
+          at={{ x: xOf(node), y: NODES_Y }}
+          radius={18}
+          fill={node.isUp ? "plain" : "down"}
+        >
           <Label at={ORIGIN} isBold>
             {node.name}
           </Label>
         </NodeShape>
       ))}
       {data.names.map((row, index) => (
-        <Row key={row.name} {...{ row, isNarrow }} y={ROW.first + index * ROW.step} xs={data.nodes.map((node) => (node.isUp ? xOf(node) : null))} />
+        <Row
+          key={row.name}
+          {...{ row, isNarrow }}
+          y={ROW.first + index * ROW.step}
+          xs={data.nodes.map((node) => (node.isUp ? xOf(node) : null))}
+        />
       ))}
     </>
   );
 }
 
-export function holdersTopic(data: SharedNames, { act, playing, drawTimeUs }: TopicInput<"names">): TopicParts {
+export function holdersTopic(
+  data: SharedNames,
+  { act, playing, drawTimeUs }: TopicInput<"names">,
+): TopicParts {
   const holdersText = ({ name, holders }: NameRow): string =>
     `${name} is held on ${listed(holders.map((node) => `n${node + 1}`)) || "no node"}.`;
   return {
@@ -137,7 +190,10 @@ export function holdersTopic(data: SharedNames, { act, playing, drawTimeUs }: To
     action:
       sidesOf(data).length > 1
         ? { label: "Heal the partition", onPress: () => act({ kind: "heal_all", target: "network" }) }
-        : { label: `Cut off ${listed(MINORITY)}`, onPress: () => act({ kind: "partition", target: "network", group: MINORITY }) },
+        : {
+            label: `Cut off ${listed(MINORITY)}`,
+            onPress: () => act({ kind: "partition", target: "network", group: MINORITY }),
+          },
     picture: (
       <Picture
         label="Holders of global names"

@@ -4,7 +4,12 @@ import type { ReactNode } from "react";
 import type { TopicInput, TopicOutcome, TopicParts } from "../../../../web/picture/contract.ts";
 import { Panel, type Verdict } from "../../../../web/picture/panel.tsx";
 import { type Canvas, Picture } from "../../../../web/picture/picture.tsx";
-import { CallPath, READ_PATH_HEIGHT, READ_PATH_LEGEND, TablePath } from "../../../../web/picture/read-paths.tsx";
+import {
+  CallPath,
+  READ_PATH_HEIGHT,
+  READ_PATH_LEGEND,
+  TablePath,
+} from "../../../../web/picture/read-paths.tsx";
 import { Label } from "../../../../web/picture/shapes.tsx";
 import { formatDuration } from "../../../../web/widgets/format.ts";
 import { counted } from "../../../../web/widgets/words.ts";
@@ -19,14 +24,20 @@ function verdictOf(node: LookupNode): Verdict {
   if (node.isDown) return { text: "down", tone: "bad" };
   if (usesTable(node)) return { text: "no wait", tone: "good" };
   if (node.tookUs === null) return { text: "no lookup yet", tone: "neutral" };
-  return { text: `a lookup takes ${formatDuration(node.tookUs)}`, tone: ignoresSetting(node) ? "bad" : "neutral" };
+  return {
+    text: `a lookup takes ${formatDuration(node.tookUs)}`,
+    tone: ignoresSetting(node) ? "bad" : "neutral",
+  };
 }
 
 function noteOf(node: LookupNode): Verdict {
   if (ignoresSetting(node))
     return { text: `its code ignores the setting: ${counted(node.direct, "lookup")} from ETS`, tone: "bad" };
   if (usesTable(node))
-    return { text: `${counted(node.direct, "lookup")} from ETS; ${node.failed} failed in the move`, tone: "neutral" };
+    return {
+      text: `${counted(node.direct, "lookup")} from ETS; ${node.failed} failed in the move`,
+      tone: "neutral",
+    };
   return { text: node.isSetToEts ? "moving its names to ETS" : "every lookup is a call", tone: "neutral" };
 }
 
@@ -39,15 +50,20 @@ function outcomeOf(nodes: readonly LookupNode[]): TopicOutcome {
       tone: "warning",
       text: `Both nodes are set to ETS, but only ${heeding.node} uses it; lookups on ${ignoring.node} still queue in the server's mailbox.`,
     };
-  if (heeding !== undefined) return { tone: "good", text: `Lookups on ${heeding.node} read an ETS table, and do not queue.` };
+  if (heeding !== undefined)
+    return { tone: "good", text: `Lookups on ${heeding.node} read an ETS table, and do not queue.` };
   if (nodes.some(({ isSetToEts }) => isSetToEts))
     return { tone: "pending", text: "The setting is now ETS, but no lookup has come from a table yet." };
-  return { tone: "neutral", text: "On both nodes, every lookup of a name is a call that queues in the registry's mailbox." };
+  return {
+    tone: "neutral",
+    text: "On both nodes, every lookup of a name is a call that queues in the registry's mailbox.",
+  };
 }
 
 export function lookupsTopic(nodes: readonly LookupNode[], input: TopicInput<"names">): TopicParts {
   const { run, act, rerun, playing, drawTimeUs } = input;
-  const titleOf = ({ node, isSetToEts }: LookupNode): string => `${node}, set to ${isSetToEts ? "ETS" : "GenServer"}`;
+  const titleOf = ({ node, isSetToEts }: LookupNode): string =>
+    `${node}, set to ${isSetToEts ? "ETS" : "GenServer"}`;
   const draw = (canvas: Canvas): ReactNode =>
     nodes.map((node, index) => {
       const width = canvas.width - 2;
@@ -55,13 +71,29 @@ export function lookupsTopic(nodes: readonly LookupNode[], input: TopicInput<"na
       const path = { width, readsPerSecond, waiting: node.waiting, isServerDown: node.isDown };
       const note = noteOf(node);
       return (
-        <Panel key={node.node} at={{ x: 1, y: 1 + index * STEP }} width={width} height={READ_PATH_HEIGHT} title={titleOf(node)} verdict={verdictOf(node)}>
+        <Panel
+          key={node.node}
+          at={{ x: 1, y: 1 + index * STEP }}
+          width={width}
+          height={READ_PATH_HEIGHT}
+          title={titleOf(node)}
+          verdict={verdictOf(node)}
+        >
           {usesTable(node) ? (
             <TablePath {...path} serverNote="only writes" />
           ) : (
-            <CallPath {...path} serverNote={`${run.parameters["serverMs"]} ms a call`} tone={ignoresSetting(node) ? "bad" : "accent"} />
+            <CallPath
+              {...path}
+              serverNote={`${run.parameters["serverMs"]} ms a call`}
+              tone={ignoresSetting(node) ? "bad" : "accent"}
+            />
           )}
-          <Label at={{ x: width / 2, y: READ_PATH_HEIGHT - 11 }} size={12} tone={note.tone} isBold={note.tone === "bad"}>
+          <Label
+            at={{ x: width / 2, y: READ_PATH_HEIGHT - 11 }}
+            size={12}
+            tone={note.tone}
+            isBold={note.tone === "bad"}
+          >
             {note.text}
           </Label>
         </Panel>
@@ -75,7 +107,9 @@ export function lookupsTopic(nodes: readonly LookupNode[], input: TopicInput<"na
     picture: (
       <Picture
         label="Lookups on two nodes"
-        description={nodes.map((node) => `${titleOf(node)}: ${verdictOf(node).text}; ${noteOf(node).text}.`).join(" ")}
+        description={nodes
+          .map((node) => `${titleOf(node)}: ${verdictOf(node).text}; ${noteOf(node).text}.`)
+          .join(" ")}
         legend={READ_PATH_LEGEND}
         wide={{ width: 720, height: 2 * STEP }}
         narrow={{ width: 360, height: 2 * STEP }}

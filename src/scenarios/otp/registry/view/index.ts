@@ -3,5 +3,5 @@
 import type { FeatureViews } from "../../../../host/live-view.ts";
 
 export const VIEWS: FeatureViews = {
-  views: { "names": async () => (await import("./names-view.ts")).createNamesView },
+  views: { names: async () => (await import("./names-view.ts")).createNamesView },
 };

@@ -72,7 +72,11 @@ function lookupsOn(node: Node): LookupNode {
 
 function sharedNames({ world: { nodes, network }, domain }: Run): SharedNames {
   // A node that is down stays on the side that its links put it on.
-  const sides = islandsOf(nodes.length, () => true, (a, b) => network.isCut(a, b) || network.isCut(b, a));
+  const sides = islandsOf(
+    nodes.length,
+    () => true,
+    (a, b) => network.isCut(a, b) || network.isCut(b, a),
+  );
   const events = domain.withArchive().filter(isNamed("desk.taken", "desk.handed_over"));
   const rowOf = (name: string): NameRow => {
     const holders = nodes.filter((node) => stateOf<Desk>(node, name)?.isHolder).map(({ index }) => index);

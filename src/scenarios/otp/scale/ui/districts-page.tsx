@@ -26,39 +26,71 @@ function outcomeOf({ processes, percents, focus }: Town): TopicOutcome {
   if (focus?.isReplaced) {
     const lost = `District ${focus.number} lost its keeper and every process linked to it`;
     return focus.residents < focus.houses
-      ? { tone: "pending", text: `${lost}; a new keeper has started ${formatCount(focus.residents)} of ${formatCount(focus.houses)}.` }
+      ? {
+          tone: "pending",
+          text: `${lost}; a new keeper has started ${formatCount(focus.residents)} of ${formatCount(focus.houses)}.`,
+        }
       : { tone: "good", text: `${lost}. It is full again, and the node runs ${total}.` };
   }
   const isBuilt = percents.every((percent) => percent === 100);
-  return { tone: "neutral", text: `One node runs ${total}${isBuilt ? `, in ${percents.length} districts` : ", and is starting more"}.` };
+  return {
+    tone: "neutral",
+    text: `One node runs ${total}${isBuilt ? `, in ${percents.length} districts` : ", and is starting more"}.`,
+  };
 }
 
 function Districts({ town: { processes, percents, focus } }: { readonly town: Town }): ReactNode {
   const columns = Math.ceil(Math.sqrt((percents.length * GRID.width) / GRID.height));
   const pitch = Math.min(GRID.width / columns, GRID.height / Math.ceil(percents.length / columns));
   const left = GRID.x + (GRID.width - columns * pitch) / 2;
-  const cornerOf = (index: number): Point => ({ x: left + (index % columns) * pitch, y: GRID.y + Math.floor(index / columns) * pitch });
+  const cornerOf = (index: number): Point => ({
+    x: left + (index % columns) * pitch,
+    y: GRID.y + Math.floor(index / columns) * pitch,
+  });
   const size = 0.82 * pitch;
   const others = percents.filter((percent, index) => percent !== null && index + 1 !== focus?.number).length;
   return (
-    <Panel at={{ x: 1, y: 1 }} {...PANEL} title="One node" verdict={{ text: counted(processes, "process", "processes"), tone: "neutral" }}>
-      <Branches from={{ x: PANEL.width / 2, y: 56 }} to={Array.from({ length: columns }, (_, i) => ({ x: cornerOf(i).x + size / 2, y: GRID.y }))} />
+    <Panel
+      at={{ x: 1, y: 1 }}
+      {...PANEL}
+      title="One node"
+      verdict={{ text: counted(processes, "process", "processes"), tone: "neutral" }}
+    >
+      <Branches
+        from={{ x: PANEL.width / 2, y: 56 }}
+        to={Array.from({ length: columns }, (_, i) => ({ x: cornerOf(i).x + size / 2, y: GRID.y }))}
+      />
       <Pill at={{ x: PANEL.width / 2, y: 43 }} width={100} text="supervisor" />
       {percents.map((percent, index) => {
         const at = cornerOf(index);
         const isFocus = index + 1 === focus?.number;
         const tone = isFocus && focus.isReplaced ? "good" : "accent";
         const fill = percent === null ? "dashed" : isFocus ? "solid" : percent === 100 ? "tint" : "plain";
-        return <Box key={`${at.x} ${at.y}`} width={size} height={size} radius={2} tone={percent === null ? "quiet" : tone} {...{ at, fill }} />;
+        return (
+          <Box
+            key={`${at.x} ${at.y}`}
+            width={size}
+            height={size}
+            radius={2}
+            tone={percent === null ? "quiet" : tone}
+            {...{ at, fill }}
+          />
+        );
       })}
       <Label at={{ x: PANEL.width / 2, y: PANEL.height - 14 }} size={12} tone="neutral">
-        {focus?.isReplaced ? `the other ${counted(others, "district")} kept running` : "each square is a district"}
+        {focus?.isReplaced
+          ? `the other ${counted(others, "district")} kept running`
+          : "each square is a district"}
       </Label>
     </Panel>
   );
 }
 
-function Generation(props: { readonly x: number; readonly focus: Focus; readonly kind: "first" | "dead" | "new" }): ReactNode {
+function Generation(props: {
+  readonly x: number;
+  readonly focus: Focus;
+  readonly kind: "first" | "dead" | "new";
+}): ReactNode {
   const { x, focus, kind } = props;
   const tone = ({ first: "accent", dead: "bad", new: "good" } as const)[kind];
   const lines = {
@@ -70,11 +102,29 @@ function Generation(props: { readonly x: number; readonly focus: Focus; readonly
   return (
     <>
       <Branches from={{ x, y: 70 }} to={[-33, -11, 11, 33].map((dx) => ({ x: x + dx, y: 96 }))} />
-      <Pill at={{ x, y: 58 }} width={kind === "first" ? 84 : 110} tone={tone} fill="tint" text={{ first: "keeper", dead: "keeper killed", new: "new keeper" }[kind]} />
-      <Queue head={{ x: x + 47, y: 143 }} width={94} rows={8} count={kind === "dead" ? focus.houses : focus.residents} caption="" {...{ tone, perSquare }} />
+      <Pill
+        at={{ x, y: 58 }}
+        width={kind === "first" ? 84 : 110}
+        tone={tone}
+        fill="tint"
+        text={{ first: "keeper", dead: "keeper killed", new: "new keeper" }[kind]}
+      />
+      <Queue
+        head={{ x: x + 47, y: 143 }}
+        width={94}
+        rows={8}
+        count={kind === "dead" ? focus.houses : focus.residents}
+        caption=""
+        {...{ tone, perSquare }}
+      />
       {kind === "dead" ? <Badge at={{ x, y: 143 }} sign="cross" radius={16} /> : null}
       {lines.map((line, index) => (
-        <Label key={line} at={{ x, y: 204 + 16 * index }} size={12} tone={kind === "first" ? "neutral" : tone}>
+        <Label
+          key={line}
+          at={{ x, y: 204 + 16 * index }}
+          size={12}
+          tone={kind === "first" ? "neutral" : tone}
+        >
           {line}
         </Label>
       ))}
@@ -85,7 +135,16 @@ function Generation(props: { readonly x: number; readonly focus: Focus; readonly
 function District({ focus, at }: { readonly focus: Focus; readonly at: Point }): ReactNode {
   const { number, isReplaced } = focus;
   return (
-    <Panel at={at} {...PANEL} title={`District ${number}`} verdict={isReplaced ? { text: "restarted by the supervisor", tone: "good" } : { text: "running", tone: "neutral" }}>
+    <Panel
+      at={at}
+      {...PANEL}
+      title={`District ${number}`}
+      verdict={
+        isReplaced
+          ? { text: "restarted by the supervisor", tone: "good" }
+          : { text: "running", tone: "neutral" }
+      }
+    >
       {isReplaced ? (
         <>
           <Generation x={84} focus={focus} kind="dead" />
@@ -99,14 +158,24 @@ function District({ focus, at }: { readonly focus: Focus; readonly at: Point }):
   );
 }
 
-export function topicOf({ assigns: { town }, act, playing, drawTimeUs }: TopicInput<"districts">): TopicParts | null {
+export function topicOf({
+  assigns: { town },
+  act,
+  playing,
+  drawTimeUs,
+}: TopicInput<"districts">): TopicParts | null {
   if (town === null) return null;
   const { focus } = town;
   const outcome = outcomeOf(town);
   const draw = ({ isNarrow }: Canvas): ReactNode => (
     <>
       <Districts town={town} />
-      {focus && <District focus={focus} at={isNarrow ? { x: 1, y: PANEL.height + 6 } : { x: PANEL.width + 7, y: 1 }} />}
+      {focus && (
+        <District
+          focus={focus}
+          at={isNarrow ? { x: 1, y: PANEL.height + 6 } : { x: PANEL.width + 7, y: 1 }}
+        />
+      )}
     </>
   );
   return {
@@ -116,7 +185,13 @@ export function topicOf({ assigns: { town }, act, playing, drawTimeUs }: TopicIn
       onPress: focus ? () => act({ kind: "kill_process", target: focus.keeper, reason: "kill" }) : undefined,
     },
     picture: (
-      <Picture label="Districts" description={outcome.text} wide={{ width: 720, height: PANEL.height + 2 }} narrow={{ width: 360, height: 2 * PANEL.height + 8 }} {...{ playing, drawTimeUs }}>
+      <Picture
+        label="Districts"
+        description={outcome.text}
+        wide={{ width: 720, height: PANEL.height + 2 }}
+        narrow={{ width: 360, height: 2 * PANEL.height + 8 }}
+        {...{ playing, drawTimeUs }}
+      >
         {draw}
       </Picture>
     ),

@@ -2,4 +2,4 @@
 
 import type { FeaturePages } from "../../../../web/page.ts";
 
-export const PAGES: FeaturePages = { pages: { "districts": () => import("./districts-page.tsx") } };
+export const PAGES: FeaturePages = { pages: { districts: () => import("./districts-page.tsx") } };

@@ -35,7 +35,13 @@ function townIn({ nodes: [node], parameters }: World): Town | null {
     const state = process && (serverStateOf(process)?.state as KeeperState | undefined);
     if (process === undefined || state === undefined) return null;
     const [residents, houses] = [state.born - state.died, housesOf(plan, index + 1)];
-    const district = { number: index + 1, keeper: String(process.pid), residents, houses, isReplaced: isSuccessor(state) };
+    const district = {
+      number: index + 1,
+      keeper: String(process.pid),
+      residents,
+      houses,
+      isReplaced: isSuccessor(state),
+    };
     return { district, sinceUs: process.spawnedAtUs };
   });
   const open = districts.filter((one) => one !== null);

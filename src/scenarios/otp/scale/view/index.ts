@@ -3,5 +3,5 @@
 import type { FeatureViews } from "../../../../host/live-view.ts";
 
 export const VIEWS: FeatureViews = {
-  views: { "districts": async () => (await import("./districts-view.ts")).createDistrictsView },
+  views: { districts: async () => (await import("./districts-view.ts")).createDistrictsView },
 };

@@ -48,7 +48,8 @@ export function measureLives(world: World): readonly WorkerLife[] {
     const duty = running.get(life.pid)?.duty;
     running.delete(life.pid);
     if (duty === undefined) lives = lives.with(i, { ...life, toUs: world.nowUs });
-    else if ((duty.count ?? null) !== life.count) lives = lives.with(i, { ...life, count: duty.count ?? null });
+    else if ((duty.count ?? null) !== life.count)
+      lives = lives.with(i, { ...life, count: duty.count ?? null });
   }
   for (const [pid, { node, duty }] of running) {
     const { name, care, count = null } = duty;

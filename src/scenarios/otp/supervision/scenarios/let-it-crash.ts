@@ -84,7 +84,10 @@ type Budget = readonly [intensity: number, failsAfterUs: number | null];
 const budget = defineSupervisor("budget", (_ctx, [intensity, failsAfterUs]: Budget) => {
   const options: Term = failsAfterUs === null ? { name: FAULTY } : {};
   const start = ["gen_server", "start_link", [FAULTY, failsAfterUs, options]] as const;
-  return ["ok", [{ strategy: "one_for_one", intensity, period: INTENSITY_PERIOD_S }, [{ id: FAULTY, start }]]];
+  return [
+    "ok",
+    [{ strategy: "one_for_one", intensity, period: INTENSITY_PERIOD_S }, [{ id: FAULTY, start }]],
+  ];
 });
 
 const office = defineSupervisor("office", (_ctx, args: Budget) => {

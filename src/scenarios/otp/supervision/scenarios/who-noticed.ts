@@ -6,7 +6,13 @@
  */
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
-import { type Blocking, type Context, type Module, type Node, Raise } from "../../../../engine/kernel/index.ts";
+import {
+  type Blocking,
+  type Context,
+  type Module,
+  type Node,
+  Raise,
+} from "../../../../engine/kernel/index.ts";
 import { sampleDurationUs } from "../../../../engine/numeric/index.ts";
 import {
   defineServer,

@@ -46,7 +46,8 @@ function outcomeOf(counters: readonly Counter[]): TopicOutcome {
   const back = "The supervised counter is back, but it starts again from 0.";
   const down = "Nothing has restarted the other, so it stays down.";
   if (isBack) return { tone: isDown ? "warning" : "good", text: isDown ? `${back} ${down}` : back };
-  if (isDown) return { tone: "bad", text: "A counter crashed and stays down, because nothing has restarted it." };
+  if (isDown)
+    return { tone: "bad", text: "A counter crashed and stays down, because nothing has restarted it." };
   return { tone: "neutral", text: "Two processes count the seconds. Each keeps its count in its own state." };
 }
 
@@ -62,12 +63,17 @@ interface CountsProps {
 function Counts({ life, left, right, y, isNew }: CountsProps): ReactNode {
   const count = life.count ?? 0;
   const skipped = Math.max(0, count - COUNTS_SHOWN);
-  const xOf = (value: number): number => left + 8 + ((right - left - 8) * (value - skipped)) / (COUNTS_SHOWN + 0.8);
+  const xOf = (value: number): number =>
+    left + 8 + ((right - left - 8) * (value - skipped)) / (COUNTS_SHOWN + 0.8);
   const tone = isNew ? "good" : "accent";
   const counts = Array.from({ length: count - skipped }, (_, index) => skipped + index + 1);
   return (
     <>
-      <Lifeline from={{ x: left, y }} to={{ x: life.toUs === null ? xOf(count) : right, y }} life={isNew ? "new" : "first"} />
+      <Lifeline
+        from={{ x: left, y }}
+        to={{ x: life.toUs === null ? xOf(count) : right, y }}
+        life={isNew ? "new" : "first"}
+      />
       <NodeShape at={{ x: left, y }} radius={15} tone={tone} fill={isNew ? "solid" : "tint"}>
         <Label at={{ x: 0, y: 0 }} isBold>
           {isNew ? 0 : skipped}
@@ -84,7 +90,15 @@ function Counts({ life, left, right, y, isNew }: CountsProps): ReactNode {
   );
 }
 
-function Story({ counter, y, canvas }: { readonly counter: Counter; readonly y: number; readonly canvas: Canvas }): ReactNode {
+function Story({
+  counter,
+  y,
+  canvas,
+}: {
+  readonly counter: Counter;
+  readonly y: number;
+  readonly canvas: Canvas;
+}): ReactNode {
   const { crashed, running } = counter;
   const { width, isNarrow } = canvas;
   const [crashX, newX] = isNarrow ? [128, 232] : [270, 450];
@@ -93,12 +107,26 @@ function Story({ counter, y, canvas }: { readonly counter: Counter; readonly y: 
   const [middle, top] = [(crashX + newX) / 2, y - 44];
   return (
     <>
-      {first === undefined ? null : <Counts life={first} left={isNarrow ? 24 : 40} right={crashX} y={y} isNew={false} />}
+      {first === undefined ? null : (
+        <Counts life={first} left={isNarrow ? 24 : 40} right={crashX} y={y} isNew={false} />
+      )}
       {hasRoom ? <Pill at={{ x: middle, y: top }} width={84} text="supervisor" /> : null}
       {hasRoom && crashed && running ? (
         <>
-          <Link from={{ x: crashX, y }} to={{ x: middle - (isNarrow ? 30 : 43), y: top + (isNarrow ? 14 : 0) }} bend={isNarrow ? 0 : 12} tone="bad" hasArrow />
-          <Link from={{ x: middle + 43, y: top }} to={{ x: newX, y: y - 17 }} bend={isNarrow ? 3 : 10} tone="good" hasArrow />
+          <Link
+            from={{ x: crashX, y }}
+            to={{ x: middle - (isNarrow ? 30 : 43), y: top + (isNarrow ? 14 : 0) }}
+            bend={isNarrow ? 0 : 12}
+            tone="bad"
+            hasArrow
+          />
+          <Link
+            from={{ x: middle + 43, y: top }}
+            to={{ x: newX, y: y - 17 }}
+            bend={isNarrow ? 3 : 10}
+            tone="good"
+            hasArrow
+          />
           <Label at={{ x: crashX - 2, y: y - 28 }} anchor="end" size={12} tone="bad">
             exit signal
           </Label>
@@ -107,7 +135,9 @@ function Story({ counter, y, canvas }: { readonly counter: Counter; readonly y: 
           </Label>
         </>
       ) : null}
-      {crashed && !running ? <Lifeline from={{ x: crashX, y }} to={{ x: width - 14, y }} life="down" /> : null}
+      {crashed && !running ? (
+        <Lifeline from={{ x: crashX, y }} to={{ x: width - 14, y }} life="down" />
+      ) : null}
       {crashed && running ? <Counts life={running} left={newX} right={width - 8} y={y} isNew /> : null}
       {crashed ? <Badge at={{ x: crashX, y }} sign="cross" radius={12} /> : null}
     </>
@@ -126,14 +156,24 @@ export function countersTopic(lives: readonly WorkerLife[], input: TopicInput<"r
     PANELS.map(({ y, height }, node) => {
       const counter = counters[node] as Counter;
       return (
-        <Panel key={y} at={{ x: 1, y }} width={canvas.width - 2} height={height} title={titleOf(counter)} verdict={verdictOf(counter)}>
+        <Panel
+          key={y}
+          at={{ x: 1, y }}
+          width={canvas.width - 2}
+          height={height}
+          title={titleOf(counter)}
+          verdict={verdictOf(counter)}
+        >
           <Story {...{ counter, canvas }} y={height - 34} />
         </Panel>
       );
     });
   return {
     outcome: { ...outcomeOf(counters), isSteady: true },
-    action: { label: pids.length === 1 ? "Crash it again" : "Crash both", onPress: pids.length > 0 ? crash : undefined },
+    action: {
+      label: pids.length === 1 ? "Crash it again" : "Crash both",
+      onPress: pids.length > 0 ? crash : undefined,
+    },
     picture: (
       <Picture
         label="Two counters"

@@ -20,7 +20,9 @@ const SPAN_US = 7_000_000;
 /** Bad jobs come once a second, so no more of them fit into the supervisor's period. */
 const JOBS_MAX = 6;
 
-const arrow = (tone: "bad" | "good"): ReactNode => <Link from={{ x: -10, y: 0 }} to={{ x: 10, y: 0 }} tone={tone} hasArrow />;
+const arrow = (tone: "bad" | "good"): ReactNode => (
+  <Link from={{ x: -10, y: 0 }} to={{ x: 10, y: 0 }} tone={tone} hasArrow />
+);
 
 const LEGEND: readonly LegendEntry[] = [
   CRASHED,
@@ -36,13 +38,20 @@ function outcomeOf(data: Intensity): TopicOutcome {
   if (exit !== null) {
     const cause = exit.hasGivenUp ? `${times}, so its supervisor gave up` : "The supervisor crashed";
     if (!isRootRunning) return { tone: "bad", text: `${cause}, and root is down too.` };
-    if (isSupervisorRunning) return { tone: "warning", text: `${cause}, and root restarted the whole branch.` };
+    if (isSupervisorRunning)
+      return { tone: "warning", text: `${cause}, and root restarted the whole branch.` };
     return { tone: "bad", text: `${cause}. It is a temporary child, which root does not restart.` };
   }
   if (!isRootRunning) return { tone: "neutral", text: "No supervisor is running." };
   if (last === undefined)
-    return { tone: "neutral", text: `The supervisor restarts its worker, but at most ${counted(limit, "time")} in ${periodS} s.` };
-  return { tone: "good", text: `${times} and is back: that was restart ${last.counted} of the ${limit} allowed.` };
+    return {
+      tone: "neutral",
+      text: `The supervisor restarts its worker, but at most ${counted(limit, "time")} in ${periodS} s.`,
+    };
+  return {
+    tone: "good",
+    text: `${times} and is back: that was restart ${last.counted} of the ${limit} allowed.`,
+  };
 }
 
 /** The time on show. It stays with the latest crashes, and zooms in on a fast crash loop. */
@@ -70,17 +79,37 @@ function ExitAndRestart({ x, child, parent, isRestarted }: RestartProps): ReactN
   return (
     <>
       <Link from={{ x, y: child }} to={{ x, y: parent + 13 }} tone="bad" hasArrow />
-      {isRestarted ? <Link from={{ x: x + 6, y: parent + 10 }} to={{ x: x + RESTART_OFFSET, y: child - 4 }} tone="good" hasArrow /> : null}
+      {isRestarted ? (
+        <Link
+          from={{ x: x + 6, y: parent + 10 }}
+          to={{ x: x + RESTART_OFFSET, y: child - 4 }}
+          tone="good"
+          hasArrow
+        />
+      ) : null}
     </>
   );
 }
 
-function Count({ x, crash, isOver }: { readonly x: number; readonly crash: Crash; readonly isOver: boolean }): ReactNode {
+function Count({
+  x,
+  crash,
+  isOver,
+}: {
+  readonly x: number;
+  readonly crash: Crash;
+  readonly isOver: boolean;
+}): ReactNode {
   return (
     <>
       <ExitAndRestart x={x} child={ROWS.worker} parent={ROWS.supervisor} isRestarted={!isOver} />
       <Badge at={{ x, y: ROWS.worker }} sign="cross" />
-      <NodeShape at={{ x, y: ROWS.supervisor }} radius={12} tone={isOver ? "bad" : "warning"} fill={isOver ? "solid" : "tint"}>
+      <NodeShape
+        at={{ x, y: ROWS.supervisor }}
+        radius={12}
+        tone={isOver ? "bad" : "warning"}
+        fill={isOver ? "solid" : "tint"}
+      >
         <Label at={{ x: 0, y: 0 }} size={crash.counted > 99 ? 10 : 13} isBold>
           {crash.counted}
         </Label>
@@ -103,34 +132,70 @@ function Life({ y, left, right, exits, isRunning }: LifeProps): ReactNode {
     const isDown = index === exits.length && !isRunning;
     const from = index === 0 || isDown ? start : start + RESTART_OFFSET - 3;
     const life = isDown ? "down" : index === 0 ? "first" : "new";
-    return <Lifeline key={`${start} ${life}`} from={{ x: from, y }} to={{ x: Math.max(from, exits[index] ?? right), y }} life={life} />;
+    return (
+      <Lifeline
+        key={`${start} ${life}`}
+        from={{ x: from, y }}
+        to={{ x: Math.max(from, exits[index] ?? right), y }}
+        life={life}
+      />
+    );
   });
 }
 
-function Escalation({ data, x, width }: { readonly data: Intensity; readonly x: number; readonly width: number }): ReactNode {
+function Escalation({
+  data,
+  x,
+  width,
+}: {
+  readonly data: Intensity;
+  readonly x: number;
+  readonly width: number;
+}): ReactNode {
   const { exit, isRootRunning, isSupervisorRunning: isRestarted } = data;
   const answer = isRestarted ? "root restarts the whole branch" : "root leaves this branch down";
   return (
     <>
       <ExitAndRestart x={x} child={ROWS.supervisor - 10} parent={ROWS.root - 8} isRestarted={isRestarted} />
-      {isRestarted ? <Link from={{ x: x + RESTART_OFFSET, y: ROWS.supervisor }} to={{ x: x + RESTART_OFFSET, y: ROWS.worker - 4 }} tone="good" hasArrow /> : null}
+      {isRestarted ? (
+        <Link
+          from={{ x: x + RESTART_OFFSET, y: ROWS.supervisor }}
+          to={{ x: x + RESTART_OFFSET, y: ROWS.worker - 4 }}
+          tone="good"
+          hasArrow
+        />
+      ) : null}
       {exit?.hasGivenUp ? null : <Badge at={{ x, y: ROWS.supervisor }} sign="cross" />}
       <Label at={{ x: x - 8, y: 66 }} anchor="end" tone="bad" isBold>
         {exit?.hasGivenUp ? "gives up and exits" : "crashed"}
       </Label>
-      <Label at={{ x: Math.min(x + 150, width - 2), y: 18 }} anchor="end" tone={isRestarted ? "good" : "bad"} isBold>
+      <Label
+        at={{ x: Math.min(x + 150, width - 2), y: 18 }}
+        anchor="end"
+        tone={isRestarted ? "good" : "bad"}
+        isBold
+      >
         {isRootRunning ? answer : "root is down too"}
       </Label>
     </>
   );
 }
 
-function Branch({ data, nowUs, canvas }: { readonly data: Intensity; readonly nowUs: number; readonly canvas: Canvas }): ReactNode {
+function Branch({
+  data,
+  nowUs,
+  canvas,
+}: {
+  readonly data: Intensity;
+  readonly nowUs: number;
+  readonly canvas: Canvas;
+}): ReactNode {
   const { limit, periodS, crashes, exit } = data;
   const pill = canvas.isNarrow ? 82 : 104;
   const [left, right] = [pill + 8, canvas.width - 4];
   const [fromUs, toUs] = spanOf(data, nowUs);
-  const xOf = (us: number): number => left + ((right - left) * (Math.min(us, toUs) - fromUs)) / (toUs - fromUs);
+  const xOf = (us: number): number =>
+    left + ((right - left) * (Math.min(us, toUs) - fromUs)) / (toUs - fromUs);
   const xs = crashes.map(({ atUs }) => xOf(atUs));
   const exits = exit === null ? [] : [xOf(exit.atUs)];
   const line = { left, right: xOf(nowUs), isRunning: data.isSupervisorRunning };
@@ -140,9 +205,21 @@ function Branch({ data, nowUs, canvas }: { readonly data: Intensity; readonly no
     <>
       <Link from={{ x: pill / 2, y: ROWS.root }} to={{ x: pill / 2, y: ROWS.worker }} />
       {Object.entries(ROWS).map(([name, y]) => (
-        <Pill key={name} at={{ x: pill / 2 + 1, y }} width={pill} text={name} {...(name === "worker" && { tone: "accent", fill: "tint" })} />
+        <Pill
+          key={name}
+          at={{ x: pill / 2 + 1, y }}
+          width={pill}
+          text={name}
+          {...(name === "worker" && { tone: "accent", fill: "tint" })}
+        />
       ))}
-      <Box at={{ x: boxLeft, y: 84 }} width={boxWidth} height={148} tone={xs.length > 0 ? "warning" : "quiet"} fill={xs.length > 0 ? "tint" : "plain"}>
+      <Box
+        at={{ x: boxLeft, y: 84 }}
+        width={boxWidth}
+        height={148}
+        tone={xs.length > 0 ? "warning" : "quiet"}
+        fill={xs.length > 0 ? "tint" : "plain"}
+      >
         <Label at={{ x: 8, y: 14 }} anchor="start" size={12}>
           {`limit: ${counted(limit, "restart")} in ${periodS} s`}
         </Label>
@@ -165,8 +242,12 @@ function Branch({ data, nowUs, canvas }: { readonly data: Intensity; readonly no
   );
 }
 
-function actionOf({ limit, takesJobs, isRootRunning }: Intensity, { act, rerun, run }: TopicInput<"restarts">): TopicAction {
-  if (run.parameters["crashLoop"] === true) return { label: "Replay the crash loop", onPress: () => rerun({}) };
+function actionOf(
+  { limit, takesJobs, isRootRunning }: Intensity,
+  { act, rerun, run }: TopicInput<"restarts">,
+): TopicAction {
+  if (run.parameters["crashLoop"] === true)
+    return { label: "Replay the crash loop", onPress: () => rerun({}) };
   if (!isRootRunning && run.inputs.length > 0) return { label: "Start again", onPress: () => rerun({}) };
   const count = Math.min(limit + 1, JOBS_MAX);
   const onPress = (): void => act({ kind: "send_bad_jobs", target: `n1:${FAULTY}`, count });

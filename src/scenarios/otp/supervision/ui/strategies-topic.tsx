@@ -33,15 +33,24 @@ function outcomeOf(trees: readonly StrategyTree[]): TopicOutcome {
   const recent = trees.filter(({ atUs }) => atUs !== null && newestUs - atUs < TOGETHER_US);
   const [first] = recent;
   if (first === undefined)
-    return { tone: "neutral", text: "Three supervisors run the same workers a, b and c, each with another restart strategy." };
+    return {
+      tone: "neutral",
+      text: "Three supervisors run the same workers a, b and c, each with another restart strategy.",
+    };
   const replaced = recent.find(({ ownExit }) => ownExit !== null);
   if (replaced !== undefined) {
     const cause = replaced.ownExit === "gave up" ? "had too many crashes and gave up" : "crashed";
-    return { tone: "warning", text: `The ${replaced.strategy} supervisor ${cause}, so it and all its workers are new.` };
+    return {
+      tone: "warning",
+      text: `The ${replaced.strategy} supervisor ${cause}, so it and all its workers are new.`,
+    };
   }
   const same = recent.filter((tree) => crashedIn(tree) === crashedIn(first));
   if (same.some(({ children }) => children.some(({ pid }) => pid === null)))
-    return { tone: "pending", text: `${crashedIn(first)} crashed, and its supervisor is restarting workers.` };
+    return {
+      tone: "pending",
+      text: `${crashedIn(first)} crashed, and its supervisor is restarting workers.`,
+    };
   const effects = same.map((tree) => `${tree.strategy} restarted ${restartedIn(tree)}`);
   return { tone: "good", text: `${crashedIn(first)} crashed and is back: ${effects.join("; ")}.` };
 }
@@ -52,7 +61,13 @@ interface ChildProps {
   readonly radius: number;
 }
 
-function Worker({ child, x, y, radius, isNew }: ChildProps & { readonly y: number; readonly isNew: boolean }): ReactNode {
+function Worker({
+  child,
+  x,
+  y,
+  radius,
+  isNew,
+}: ChildProps & { readonly y: number; readonly isNew: boolean }): ReactNode {
   return (
     <NodeShape at={{ x, y }} radius={radius} tone={isNew ? "good" : "accent"} fill={isNew ? "solid" : "tint"}>
       <Label at={{ x: 0, y: 0 }} isBold>
@@ -70,9 +85,17 @@ function ChildLife(props: ChildProps & { readonly label: string; readonly crash:
       <Lifeline from={{ x, y: ROWS.before }} to={{ x, y: isNew ? ROWS.crash : ROWS.now }} life="first" />
       <Worker {...{ child, x, radius }} y={ROWS.before} isNew={false} />
       {isNew && child.pid !== null ? (
-        <Link from={{ x, y: ROWS.crash }} to={{ x, y: ROWS.now - radius - 2 }} tone="good" isDashed hasArrow />
+        <Link
+          from={{ x, y: ROWS.crash }}
+          to={{ x, y: ROWS.now - radius - 2 }}
+          tone="good"
+          isDashed
+          hasArrow
+        />
       ) : null}
-      {isNew ? <Badge at={{ x, y: ROWS.crash }} sign={child.fate === "crashed" ? "cross" : "pause"} radius={11} /> : null}
+      {isNew ? (
+        <Badge at={{ x, y: ROWS.crash }} sign={child.fate === "crashed" ? "cross" : "pause"} radius={11} />
+      ) : null}
       {child.pid === null ? (
         <NodeShape at={{ x, y: ROWS.now }} radius={radius} tone="bad" fill="dashed" />
       ) : (
@@ -106,23 +129,46 @@ function Trees({ trees, canvas: { width, isNarrow }, crash }: TreesProps): React
 
   return (
     <>
-      {Object.entries(ROWS).map(([name, y]) =>
-(
-          <Label key={name} at={{ x: 0, y }} anchor="start" size={12} tone="neutral">
-{name === "jobs" && !isNarrow ? "jobs done" : name}
-          </Label>
-        ),
-      )}
+      {Object.entries(ROWS).map(([name, y]) => (
+        <Label key={name} at={{ x: 0, y }} anchor="start" size={12} tone="neutral">
+          {name === "jobs" && !isNarrow ? "jobs done" : name}
+        </Label>
+      ))}
       {trees.map((tree, index) => {
         const [verb, whom] = captionOf(tree);
         return (
-          <Box key={tree.strategy} at={{ x: left + index * (panel + gap), y: 1 }} width={panel} height={HEIGHT - 2} tone="quiet">
-            <Branches from={{ x: panel / 2, y: 36 }} to={tree.children.map((_, i) => ({ x: xOf(i), y: ROWS.before - 12 }))} />
-            <Pill at={{ x: panel / 2, y: 23 }} width={Math.min(130, panel - 6)} text={tree.strategy} fill={tree.isRunning ? "plain" : "down"} />
+          <Box
+            key={tree.strategy}
+            at={{ x: left + index * (panel + gap), y: 1 }}
+            width={panel}
+            height={HEIGHT - 2}
+            tone="quiet"
+          >
+            <Branches
+              from={{ x: panel / 2, y: 36 }}
+              to={tree.children.map((_, i) => ({ x: xOf(i), y: ROWS.before - 12 }))}
+            />
+            <Pill
+              at={{ x: panel / 2, y: 23 }}
+              width={Math.min(130, panel - 6)}
+              text={tree.strategy}
+              fill={tree.isRunning ? "plain" : "down"}
+            />
             {tree.children.map((child, i) => (
-              <ChildLife key={child.id} child={child} x={xOf(i)} radius={isNarrow ? 13 : 17} label={`Crash ${child.id} under ${tree.strategy}`} crash={() => crash(child)} />
+              <ChildLife
+                key={child.id}
+                child={child}
+                x={xOf(i)}
+                radius={isNarrow ? 13 : 17}
+                label={`Crash ${child.id} under ${tree.strategy}`}
+                crash={() => crash(child)}
+              />
             ))}
-            <Label at={{ x: panel / 2, y: isNarrow ? 237 : 246 }} size={isNarrow ? 12 : 14} tone={tree.ownExit === null ? undefined : "warning"}>
+            <Label
+              at={{ x: panel / 2, y: isNarrow ? 237 : 246 }}
+              size={isNarrow ? 12 : 14}
+              tone={tree.ownExit === null ? undefined : "warning"}
+            >
               {verb}
               <tspan fontWeight={700} {...(isNarrow && { x: panel / 2, dy: 15 })}>
                 {isNarrow ? whom : ` ${whom}`}
@@ -142,11 +188,16 @@ export function strategiesTopic(trees: readonly StrategyTree[], input: TopicInpu
   };
   const middles = trees.map(({ children }) => children[1]).filter((child) => child?.pid);
   const outcome = outcomeOf(trees);
-  const jobs = trees.map(({ strategy, children }) =>
-    `Jobs done under ${strategy}: ${children.map(({ id, count }) => `${id} ${formatCount(count)}`).join(", ")}.`);
+  const jobs = trees.map(
+    ({ strategy, children }) =>
+      `Jobs done under ${strategy}: ${children.map(({ id, count }) => `${id} ${formatCount(count)}`).join(", ")}.`,
+  );
   return {
     outcome: { ...outcome, isSteady: true },
-    action: { label: "Crash b in all three", onPress: middles.length > 0 ? () => middles.forEach(crash) : undefined },
+    action: {
+      label: "Crash b in all three",
+      onPress: middles.length > 0 ? () => middles.forEach(crash) : undefined,
+    },
     picture: (
       <Picture
         label="Three restart strategies"

@@ -18,7 +18,13 @@ const ROW = 7;
 const SPAN_US = { min: 30_000_000, max: 360_000_000 } as const;
 
 const LEGEND: readonly LegendEntry[] = [
-  ...([["first", "one worker"], ["new", "restarted"], ["down", "stays down"]] as const).map(([life, text]) => ({
+  ...(
+    [
+      ["first", "one worker"],
+      ["new", "restarted"],
+      ["down", "stays down"],
+    ] as const
+  ).map(([life, text]) => ({
     mark: <Lifeline from={{ x: -10, y: 0 }} to={{ x: 10, y: 0 }} life={life} />,
     text,
   })),
@@ -57,7 +63,10 @@ function outcomeOf(teams: readonly Team[]): TopicOutcome {
   const clauses = teams.map(
     (team) => `${team.isSupervised ? "with" : "without"} a supervisor, ${team.node} has ${tallyOf(team)}`,
   );
-  return { tone: teams.some(hasLosses) ? "warning" : "good", text: `Workers crash on both nodes: ${clauses.join("; ")}.` };
+  return {
+    tone: teams.some(hasLosses) ? "warning" : "good",
+    text: `Workers crash on both nodes: ${clauses.join("; ")}.`,
+  };
 }
 
 interface RowProps {
@@ -75,15 +84,31 @@ function Row({ lives, y, fromUs, nowUs, xOf }: RowProps): ReactNode {
   return (
     <>
       {shown.map(({ pid, generation, fromUs, toUs }) => (
-        <Lifeline key={pid} from={at(fromUs)} to={at(toUs ?? nowUs)} life={generation === 0 ? "first" : "new"} width={4} />
+        <Lifeline
+          key={pid}
+          from={at(fromUs)}
+          to={at(toUs ?? nowUs)}
+          life={generation === 0 ? "first" : "new"}
+          width={4}
+        />
       ))}
       {endUs === null ? null : <Lifeline from={at(endUs)} to={at(nowUs)} life="down" />}
-      {shown.map(({ pid, toUs }) => (toUs === null ? null : <Badge key={pid} at={at(toUs)} sign="cross" radius={5} />))}
+      {shown.map(({ pid, toUs }) =>
+        toUs === null ? null : <Badge key={pid} at={at(toUs)} sign="cross" radius={5} />,
+      )}
     </>
   );
 }
 
-function Teams({ teams, nowUs, canvas }: { readonly teams: readonly Team[]; readonly nowUs: number; readonly canvas: Canvas }): ReactNode {
+function Teams({
+  teams,
+  nowUs,
+  canvas,
+}: {
+  readonly teams: readonly Team[];
+  readonly nowUs: number;
+  readonly canvas: Canvas;
+}): ReactNode {
   const { width, isNarrow } = canvas;
   const [left, right] = [isNarrow ? 102 : 130, width - 12];
   const [fromUs, toUs] = [Math.max(0, nowUs - SPAN_US.max), Math.max(nowUs, SPAN_US.min)];
@@ -99,11 +124,20 @@ function Teams({ teams, nowUs, canvas }: { readonly teams: readonly Team[]; read
           height={PANEL_HEIGHT}
           title={team.isSupervised ? "Supervised" : "On their own"}
           note={isNarrow ? undefined : `${team.workers.length} workers on ${team.node}`}
-          verdict={{ text: tallyOf(team), tone: hasLosses(team) ? "bad" : team.restarts > 0 ? "good" : "neutral" }}
+          verdict={{
+            text: tallyOf(team),
+            tone: hasLosses(team) ? "bad" : team.restarts > 0 ? "good" : "neutral",
+          }}
         >
           {team.workers.map((lives, row) => (
             <g key={lives[0]?.name}>
-              {team.isSupervised ? <Link from={{ x: owner.x + 40, y: owner.y }} to={{ x: left, y: 31 + row * ROW }} width={0.5} /> : null}
+              {team.isSupervised ? (
+                <Link
+                  from={{ x: owner.x + 40, y: owner.y }}
+                  to={{ x: left, y: 31 + row * ROW }}
+                  width={0.5}
+                />
+              ) : null}
               <Row {...{ lives, fromUs, nowUs, xOf }} y={31 + row * ROW} />
             </g>
           ))}

@@ -27,7 +27,6 @@ export interface Intensity {
 const BRANCH = "budget";
 const CRASHES_MAX = 8;
 
-
 export function readIntensity({ world, domain }: Run): Intensity {
   const [node] = world.nodes;
   const rows = node?.up ? readTree(node).rows : [];

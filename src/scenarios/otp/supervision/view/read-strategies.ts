@@ -43,7 +43,8 @@ export function readStrategies(run: Run): readonly StrategyTree[] {
     const restart = first < 0 ? [] : own.slice(first);
     const lastExit = restart.length === 0 ? row?.child?.lastExit : undefined;
     // The log may have forgotten the restarts since then, which the children still count.
-    const isReplaced = lastExit !== undefined && !row?.supervisor?.children.some(({ restarts }) => restarts > 0);
+    const isReplaced =
+      lastExit !== undefined && !row?.supervisor?.children.some(({ restarts }) => restarts > 0);
     const childOf = (id: string): StrategyChild => {
       const process = childRow(rows, row, id)?.process;
       const fate = isReplaced ? "stopped" : fateIn(restart, id);

@@ -21,7 +21,13 @@ export function paramsChoosing(chosen: string, { assigns, params }: Choosing): I
 }
 
 function actionOf(id: string, isRestartShown: boolean, input: Input): TopicAction {
-  const { assigns: { running, restart, killsToGiveUpUs }, run, act, plan, rerun } = input;
+  const {
+    assigns: { running, restart, killsToGiveUpUs },
+    run,
+    act,
+    plan,
+    rerun,
+  } = input;
   const action: Action = { kind: "kill_process", target: `n1:${id}`, reason: "kill" };
   if (!running.includes(id) && (restart !== null || running.length === 0))
     return { label: "Start the application again", onPress: () => rerun({}) };

@@ -44,11 +44,21 @@ const KILLS_MAX = 11;
 const PAUSE_US = 150_000;
 
 /** Only for a kill that the supervisor has absorbed. */
-function killsToGiveUp({ nodes: [node], nowUs }: World, restart: Restart | null, parent: string | undefined): readonly number[] | null {
+function killsToGiveUp(
+  { nodes: [node], nowUs }: World,
+  restart: Restart | null,
+  parent: string | undefined,
+): readonly number[] | null {
   const [first] = restart?.steps ?? [];
   const process = node && parent !== undefined ? processAt(node, parent) : undefined;
   const supervisor = process && readSupervisor(process);
-  if (!restart || !supervisor || first?.reason !== "killed" || restart.steps.some(({ kind }) => kind === "gave_up")) return null;
+  if (
+    !restart ||
+    !supervisor ||
+    first?.reason !== "killed" ||
+    restart.steps.some(({ kind }) => kind === "gave_up")
+  )
+    return null;
   if (!restart.steps.some(({ kind, row }) => kind === "restarted" && row === first.row)) return null;
   let restartsUs: readonly number[] = supervisor.restartsUs.toSorted((a, b) => b - a);
   const kills: number[] = [];

@@ -15,7 +15,9 @@ export function topicOf(input: TopicInput<"alarms">): TopicParts | null {
 }
 
 export function PageComponent(page: PageProps<"alarms">): ReactNode {
-  const controls = page.assigns.outage ? <IncidentLink>Diagnose a hidden fault yourself</IncidentLink> : undefined;
+  const controls = page.assigns.outage ? (
+    <IncidentLink>Diagnose a hidden fault yourself</IncidentLink>
+  ) : undefined;
   return (
     <Page label="Alarms">
       <PageTopic of={topicOf} page={page} controls={controls} />

@@ -2,4 +2,7 @@
 
 import type { FeaturePages } from "../../../../web/page.ts";
 
-export const PAGES: FeaturePages = { pages: { alarms: () => import("./alarms-page.tsx") }, extensions: { telemetry: () => import("./incident-extension.tsx") } };
+export const PAGES: FeaturePages = {
+  pages: { alarms: () => import("./alarms-page.tsx") },
+  extensions: { telemetry: () => import("./incident-extension.tsx") },
+};

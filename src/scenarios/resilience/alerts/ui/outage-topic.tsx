@@ -31,13 +31,23 @@ const alertText = ({ p99Ms, isFiring }: Outage): string =>
 function outcomeOf({ fault, servers, isFiring }: Outage): TopicOutcome {
   const failing = servers.find(({ node }) => node === fault?.node)?.lost;
   const alert = isFiring ? "the latency alert fires" : "no alert fires";
-  if (fault === null) return { tone: isFiring ? "warning" : "neutral", text: `A front end spreads its calls over four servers, and ${alert}.` };
+  if (fault === null)
+    return {
+      tone: isFiring ? "warning" : "neutral",
+      text: `A front end spreads its calls over four servers, and ${alert}.`,
+    };
   const cause = `On ${fault.node}, ${FAULTS[fault.kind]}`;
   if (fault.cure === null)
     return isFiring || failing
-      ? { tone: "pending", text: `The fault on ${fault.node} is over, but its slow calls are still in the alert's window.` }
+      ? {
+          tone: "pending",
+          text: `The fault on ${fault.node} is over, but its slow calls are still in the alert's window.`,
+        }
       : { tone: "good", text: `The fault on ${fault.node} is over, and ${alert}.` };
-  return { tone: failing || isFiring ? "bad" : "warning", text: `${cause}${failing ? ", so calls to it time out," : ","} and ${alert}.` };
+  return {
+    tone: failing || isFiring ? "bad" : "warning",
+    text: `${cause}${failing ? ", so calls to it time out," : ","} and ${alert}.`,
+  };
 }
 
 interface ServerProps {
@@ -59,12 +69,31 @@ function Server({ server, fault, y, canvas: { width, isNarrow } }: ServerProps):
     <>
       <Link {...link} isBroken={isOnLink} hasArrow />
       <Flow {...link} count={kind === "cut_link" ? 0 : 2} />
-      <Label at={{ x: (frontEnd + tail) / 2, y: y + 17 }} size={12} tone={lost > 0 ? "bad" : "neutral"} isBold={lost > 0}>
+      <Label
+        at={{ x: (frontEnd + tail) / 2, y: y + 17 }}
+        size={12}
+        tone={lost > 0 ? "bad" : "neutral"}
+        isBold={lost > 0}
+      >
         {lost > 0 ? `${lost} of ${asked} time out` : "all answered"}
       </Label>
-      <Queue head={{ x: head, y }} width={head - tail} rows={1} count={waiting} tone={waiting > 5 ? "bad" : "accent"} perSquare={Math.ceil((12 * waiting) / (head - tail - 12)) || 1} caption={`mailbox: ${formatCount(waiting)}`} />
+      <Queue
+        head={{ x: head, y }}
+        width={head - tail}
+        rows={1}
+        count={waiting}
+        tone={waiting > 5 ? "bad" : "accent"}
+        perSquare={Math.ceil((12 * waiting) / (head - tail - 12)) || 1}
+        caption={`mailbox: ${formatCount(waiting)}`}
+      />
       <Link from={{ x: head, y }} to={{ x: width - pill - 2, y }} />
-      <Pill at={{ x: width - pill / 2 - 2, y }} width={pill} text={`server ${node}`} tone={kind && !isOnLink ? "bad" : "accent"} fill="tint" />
+      <Pill
+        at={{ x: width - pill / 2 - 2, y }}
+        width={pill}
+        text={`server ${node}`}
+        tone={kind && !isOnLink ? "bad" : "accent"}
+        fill="tint"
+      />
       <Label at={{ x: width - 2, y: y + 34 }} anchor="end" size={12} tone="warning">
         {signs.join(", ")}
       </Label>
@@ -82,7 +111,13 @@ function Service({ outage, canvas }: { readonly outage: Outage; readonly canvas:
   const width = canvas.isNarrow ? 49 : 109;
   return (
     <>
-      <Box at={{ x: 1, y: 1 }} width={canvas.width - 2} height={32} tone={isFiring ? "bad" : "quiet"} fill={isFiring ? "tint" : "plain"}>
+      <Box
+        at={{ x: 1, y: 1 }}
+        width={canvas.width - 2}
+        height={32}
+        tone={isFiring ? "bad" : "quiet"}
+        fill={isFiring ? "tint" : "plain"}
+      >
         {isFiring ? <Badge at={{ x: 18, y: 16 }} sign="alert" tone="bad" /> : null}
         <Label at={{ x: isFiring ? 34 : 12, y: 16 }} anchor="start" isBold>
           {alertText(outage)}
@@ -103,16 +138,27 @@ function Service({ outage, canvas }: { readonly outage: Outage; readonly canvas:
   );
 }
 
-function actionOf({ fault, faultAtUs }: Outage, { run, act, rerun, transport }: TopicInput<"alarms">): TopicAction {
+function actionOf(
+  { fault, faultAtUs }: Outage,
+  { run, act, rerun, transport }: TopicInput<"alarms">,
+): TopicAction {
   const skip = (): void => transport({ kind: "seek", us: faultAtUs + SHOWN_AFTER_US });
-  if (fault === null) return { label: "Skip to the incident", onPress: run.seekPercent === null ? skip : undefined, leavesClock: true };
+  if (fault === null)
+    return {
+      label: "Skip to the incident",
+      onPress: run.seekPercent === null ? skip : undefined,
+      leavesClock: true,
+    };
   const { cure } = fault;
-  return cure === null ? { label: "Start again", onPress: () => rerun({}) } : { label: "Repair the fault", onPress: () => act(cure) };
+  return cure === null
+    ? { label: "Start again", onPress: () => rerun({}) }
+    : { label: "Repair the fault", onPress: () => act(cure) };
 }
 
 export function outageTopic(outage: Outage, input: TopicInput<"alarms">): TopicParts {
   const { playing, drawTimeUs } = input;
-  const describe = ({ node, asked, lost, waiting }: ServerSymptoms): string => `${node}: ${lost} of ${asked} calls time out, mailbox ${waiting}.`;
+  const describe = ({ node, asked, lost, waiting }: ServerSymptoms): string =>
+    `${node}: ${lost} of ${asked} calls time out, mailbox ${waiting}.`;
   return {
     outcome: { ...outcomeOf(outage), isSteady: true },
     action: actionOf(outage, input),

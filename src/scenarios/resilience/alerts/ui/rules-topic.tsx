@@ -24,16 +24,24 @@ const CURVES = [
 ] as const;
 
 const LEGEND: readonly LegendEntry[] = [
-  ...CURVES.map(({ tone, text }) => ({ mark: <Link from={{ x: -10, y: 0 }} to={{ x: 10, y: 0 }} tone={tone} width={2} />, text })),
-  { mark: <Box at={{ x: -8, y: -8 }} width={16} height={16} radius={0} tone="quiet" fill="tint" />, text: "incident: a slow server" },
+  ...CURVES.map(({ tone, text }) => ({
+    mark: <Link from={{ x: -10, y: 0 }} to={{ x: 10, y: 0 }} tone={tone} width={2} />,
+    text,
+  })),
+  {
+    mark: <Box at={{ x: -8, y: -8 }} width={16} height={16} radius={0} tone="quiet" fill="tint" />,
+    text: "incident: a slow server",
+  },
   { mark: <Badge at={ORIGIN} sign="tick" />, text: "detected" },
   { mark: <Badge at={ORIGIN} sign="cross" />, text: "missed" },
   { mark: <Badge at={ORIGIN} sign="alert" />, text: "false alarm" },
 ];
 
-const countOf = ({ marks }: RuleRow, kind: Mark["kind"]): number => marks.filter((mark) => mark.kind === kind).length;
+const countOf = ({ marks }: RuleRow, kind: Mark["kind"]): number =>
+  marks.filter((mark) => mark.kind === kind).length;
 const mistakesOf = (rule: RuleRow): number => countOf(rule, "missed") + countOf(rule, "false");
-const titleOf = ({ measure, thresholdMs }: RuleRow): string => `${measure} above ${formatCount(thresholdMs)} ms`;
+const titleOf = ({ measure, thresholdMs }: RuleRow): string =>
+  `${measure} above ${formatCount(thresholdMs)} ms`;
 
 function tallyOf(rule: RuleRow): string {
   const detected = countOf(rule, "detected");
@@ -41,12 +49,21 @@ function tallyOf(rule: RuleRow): string {
 }
 
 function outcomeOf({ rules, incidents }: RuleRecord): TopicOutcome {
-  const ranked = rules.toSorted((a, b) => mistakesOf(a) - mistakesOf(b) || countOf(b, "detected") - countOf(a, "detected"));
+  const ranked = rules.toSorted(
+    (a, b) => mistakesOf(a) - mistakesOf(b) || countOf(b, "detected") - countOf(a, "detected"),
+  );
   const [best, worst] = [ranked[0], ranked.at(-1)];
   if (best === undefined || worst === undefined || rules.every(({ marks }) => marks.length === 0))
-    return { tone: "neutral", text: `Four alert rules watch the same latencies. ${incidents.length > 0 ? "A server is slow, but none has fired yet" : "No server has been slow yet"}.` };
+    return {
+      tone: "neutral",
+      text: `Four alert rules watch the same latencies. ${incidents.length > 0 ? "A server is slow, but none has fired yet" : "No server has been slow yet"}.`,
+    };
   const first = `“${titleOf(best)}” does best: ${tallyOf(best)}.`;
-  if (mistakesOf(worst) === mistakesOf(best)) return { tone: "neutral", text: `No rule has made fewer mistakes than another. “${titleOf(best)}”: ${tallyOf(best)}.` };
+  if (mistakesOf(worst) === mistakesOf(best))
+    return {
+      tone: "neutral",
+      text: `No rule has made fewer mistakes than another. “${titleOf(best)}”: ${tallyOf(best)}.`,
+    };
   return { tone: "warning", text: `${first} “${titleOf(worst)}” does worst: ${tallyOf(worst)}.` };
 }
 
@@ -56,7 +73,13 @@ function yOf(ms: number): number {
   return PLOT.bottom - (PLOT.bottom - PLOT.top) * Math.min(1, share);
 }
 
-function Timeline({ record, canvas: { width, isNarrow } }: { readonly record: RuleRecord; readonly canvas: Canvas }): ReactNode {
+function Timeline({
+  record,
+  canvas: { width, isNarrow },
+}: {
+  readonly record: RuleRecord;
+  readonly canvas: Canvas;
+}): ReactNode {
   const { fromS, points, incidents, rules } = record;
   const toS = Math.max(record.toS, fromS + SPAN_MIN_S);
   const [left, right] = [56, width - 8];
@@ -64,7 +87,15 @@ function Timeline({ record, canvas: { width, isNarrow } }: { readonly record: Ru
   return (
     <>
       {incidents.map((incident) => (
-        <Box key={incident.fromS} at={{ x: xOf(incident.fromS), y: PLOT.top - 4 }} width={xOf(incident.toS) - xOf(incident.fromS)} height={AXIS_Y - PLOT.top + 4} radius={0} tone="quiet" fill="tint">
+        <Box
+          key={incident.fromS}
+          at={{ x: xOf(incident.fromS), y: PLOT.top - 4 }}
+          width={xOf(incident.toS) - xOf(incident.fromS)}
+          height={AXIS_Y - PLOT.top + 4}
+          radius={0}
+          tone="quiet"
+          fill="tint"
+        >
           {xOf(incident.toS) - xOf(incident.fromS) < 22 ? null : (
             <Label at={{ x: (xOf(incident.toS) - xOf(incident.fromS)) / 2, y: -9 }} size={11} tone="neutral">
               incident
@@ -81,7 +112,15 @@ function Timeline({ record, canvas: { width, isNarrow } }: { readonly record: Ru
         </g>
       ))}
       {CURVES.map(({ measure, tone }) => (
-        <polyline key={measure} className="picture-link" data-tone={tone} strokeWidth={1.5} points={points.map((point) => `${xOf(point.atS).toFixed(1)},${yOf(point[measure]).toFixed(1)}`).join(" ")} />
+        <polyline
+          key={measure}
+          className="picture-link"
+          data-tone={tone}
+          strokeWidth={1.5}
+          points={points
+            .map((point) => `${xOf(point.atS).toFixed(1)},${yOf(point[measure]).toFixed(1)}`)
+            .join(" ")}
+        />
       ))}
       {rules.map((rule, index) => {
         const y = PLOT.bottom + index * ROW + 16;
@@ -90,12 +129,23 @@ function Timeline({ record, canvas: { width, isNarrow } }: { readonly record: Ru
             <Label at={{ x: 0, y }} anchor="start" size={isNarrow ? 12 : 13} isBold>
               {titleOf(rule)}
             </Label>
-            <Label at={{ x: right, y }} anchor="end" size={isNarrow ? 12 : 13} tone={mistakesOf(rule) > 0 ? "warning" : "neutral"} isBold>
+            <Label
+              at={{ x: right, y }}
+              anchor="end"
+              size={isNarrow ? 12 : 13}
+              tone={mistakesOf(rule) > 0 ? "warning" : "neutral"}
+              isBold
+            >
               {tallyOf(rule)}
             </Label>
             <Link from={{ x: left, y: y + 19 }} to={{ x: right, y: y + 19 }} width={0.5} />
             {rule.marks.map(({ atS, kind }) => (
-              <Badge key={`${kind} ${atS}`} at={{ x: xOf(atS), y: y + 19 }} sign={SIGNS[kind]} radius={isNarrow ? 7 : 9} />
+              <Badge
+                key={`${kind} ${atS}`}
+                at={{ x: xOf(atS), y: y + 19 }}
+                sign={SIGNS[kind]}
+                radius={isNarrow ? 7 : 9}
+              />
             ))}
           </g>
         );
@@ -105,11 +155,18 @@ function Timeline({ record, canvas: { width, isNarrow } }: { readonly record: Ru
   );
 }
 
-export function rulesTopic(record: RuleRecord, { run, transport, playing, drawTimeUs }: TopicInput<"alarms">): TopicParts {
+export function rulesTopic(
+  record: RuleRecord,
+  { run, transport, playing, drawTimeUs }: TopicInput<"alarms">,
+): TopicParts {
   const skip = (): void => transport({ kind: "seek", us: run.nowUs + SKIP_MINUTES * 60_000_000 });
   return {
     outcome: { ...outcomeOf(record), isSteady: true },
-    action: { label: `Skip ahead ${SKIP_MINUTES} minutes`, onPress: run.seekPercent === null ? skip : undefined, leavesClock: true },
+    action: {
+      label: `Skip ahead ${SKIP_MINUTES} minutes`,
+      onPress: run.seekPercent === null ? skip : undefined,
+      leavesClock: true,
+    },
     picture: (
       <Picture
         label="Alert rules"

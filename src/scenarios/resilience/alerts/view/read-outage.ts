@@ -55,7 +55,8 @@ function faultOf({ world, notes }: Run): Outage["fault"] {
   // A flood has no end, but a restart empties the mailbox.
   const cure: Action = world.actions.endOf(first.action) ?? { kind: "kill_process", target, reason: "kill" };
   const isOver = notes.some(
-    ({ record: { atUs, action } }) => atUs > first.atUs && action.kind === cure.kind && action.target === cure.target,
+    ({ record: { atUs, action } }) =>
+      atUs > first.atUs && action.kind === cure.kind && action.target === cure.target,
   );
   return { kind, node, cure: isOver ? null : cure };
 }

@@ -30,7 +30,8 @@ const POINT_EVERY_S = 5;
 const RULES = { light: "p99", fair: "p99", deep: "p99", mean: "mean" } as const;
 
 const secondOf = ({ atUs }: Sample): number => atUs / 1_000_000;
-const drillIn = (sample: Sample | undefined): DrillState | undefined => sample?.custom as DrillState | undefined;
+const drillIn = (sample: Sample | undefined): DrillState | undefined =>
+  sample?.custom as DrillState | undefined;
 
 function marksOf(rule: string, samples: readonly Sample[]): readonly Mark[] {
   return samples.flatMap((sample, i): Mark[] => {
@@ -40,10 +41,18 @@ function marksOf(rule: string, samples: readonly Sample[]): readonly Mark[] {
     const atS = secondOf(sample);
     const { current } = before;
     const isDetected = is.found > was.found;
-    const isMissed = current && current.fromUs !== now.current?.fromUs && !current.foundBy.includes(rule) && !isDetected;
+    const isMissed =
+      current && current.fromUs !== now.current?.fromUs && !current.foundBy.includes(rule) && !isDetected;
     return [
       ...(isDetected ? [{ atS, kind: "detected" } as const] : []),
-      ...(isMissed ? [{ atS: (Math.max(current.fromUs, samples[0]?.atUs ?? 0) / 1_000_000 + atS) / 2, kind: "missed" } as const] : []),
+      ...(isMissed
+        ? [
+            {
+              atS: (Math.max(current.fromUs, samples[0]?.atUs ?? 0) / 1_000_000 + atS) / 2,
+              kind: "missed",
+            } as const,
+          ]
+        : []),
       ...(is.falseCalls > was.falseCalls ? [{ atS, kind: "false" } as const] : []),
     ];
   });
@@ -53,7 +62,12 @@ export function readRuleRecord({ samples: all, world }: Run): RuleRecord {
   const last = all.at(-1) as Sample;
   const toS = secondOf(last);
   // The record does not begin within an incident, whose detection would be cut off.
-  const samples = all.slice(Math.max(0, all.findLastIndex((sample) => secondOf(sample) <= toS - SHOWN_S && !drillIn(sample)?.current)));
+  const samples = all.slice(
+    Math.max(
+      0,
+      all.findLastIndex((sample) => secondOf(sample) <= toS - SHOWN_S && !drillIn(sample)?.current),
+    ),
+  );
   const incidents = new Map<number, number>();
   for (const sample of samples) {
     const fromUs = drillIn(sample)?.current?.fromUs;
@@ -65,12 +79,15 @@ export function readRuleRecord({ samples: all, world }: Run): RuleRecord {
     points: samples.flatMap((sample) => {
       const [p99, mean] = [sample.charts["slowest"]?.["p99"], sample.charts["mean"]?.["answer"]];
       const atS = secondOf(sample);
-      return p99 && mean && atS % POINT_EVERY_S === 0 ? { atS, p99: Math.round(p99), mean: Math.round(mean) } : [];
+      return p99 && mean && atS % POINT_EVERY_S === 0
+        ? { atS, p99: Math.round(p99), mean: Math.round(mean) }
+        : [];
     }),
     incidents: Array.from(incidents, ([fromS, toS]) => ({ fromS, toS })),
     rules: Object.entries(RULES).map(([id, measure]) => ({
       measure,
-      thresholdMs: last.charts[measure === "p99" ? "slowest" : "mean"]?.[id] ?? Number(world.parameters[`${id}Ms`]),
+      thresholdMs:
+        last.charts[measure === "p99" ? "slowest" : "mean"]?.[id] ?? Number(world.parameters[`${id}Ms`]),
       marks: marksOf(id, samples),
     })),
   };

@@ -36,7 +36,8 @@ function readingOf(node: Node, lane: Lane): LaneReading {
   const oldestUs = waiting === 0 ? 0 : node.nowUs - (mailbox?.atUs(0) ?? node.nowUs);
   const { timeoutUs } = lane.plan;
   let abandoned = 0;
-  if (timeoutUs > 0) while (abandoned < waiting && node.nowUs - (mailbox?.atUs(abandoned) ?? 0) >= timeoutUs) abandoned++;
+  if (timeoutUs > 0)
+    while (abandoned < waiting && node.nowUs - (mailbox?.atUs(abandoned) ?? 0) >= timeoutUs) abandoned++;
   return { ...lane, node: node.name, pid: pid?.toString(), waiting, oldestUs, abandoned };
 }
 

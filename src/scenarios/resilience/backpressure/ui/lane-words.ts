@@ -15,7 +15,8 @@ export const isFull = ({ waiting, waitingMax }: QueueLane): boolean =>
   waitingMax !== null && waiting >= waitingMax - 1 && waiting > 0;
 
 /** Far longer than the server needs for one message. */
-export const hasBacklog = (lane: QueueLane): boolean => (lane.oldestMs / 1_000) * lane.ceilingPerSecond > SHORT_QUEUE;
+export const hasBacklog = (lane: QueueLane): boolean =>
+  (lane.oldestMs / 1_000) * lane.ceilingPerSecond > SHORT_QUEUE;
 
 /** Messages wait, but it has taken none for a whole second and for far longer than one takes. */
 export const isStalled = (lane: QueueLane): boolean =>
@@ -49,15 +50,22 @@ function singleOutcome(lane: QueueLane): TopicOutcome {
   const queued = `its mailbox holds ${counted(waiting, "call")}`;
   const timeouts = timedOut > 0 ? ` So far ${counted(timedOut, "caller")} timed out.` : "";
   if (lane.pid === null) return { tone: "bad", text: "The server is down." };
-  if (isStalled(lane)) return { tone: "bad", text: `The server is not taking any calls, so ${queued}.${timeouts}` };
+  if (isStalled(lane))
+    return { tone: "bad", text: `The server is not taking any calls, so ${queued}.${timeouts}` };
   if (isOverloaded(lane))
     return {
       tone: lane.abandoned > 0 ? "bad" : "warning",
       text: `${arrive} and the server handles only ${capacity}, so ${queued}.${timeouts}`,
     };
   if (hasBacklog(lane))
-    return { tone: "warning", text: `${arrive} and the server can handle ${capacity}, but ${queued}.${timeouts}` };
-  return { tone: "neutral", text: `${arrive} and the server can handle ${capacity}, so it keeps up.${timeouts}` };
+    return {
+      tone: "warning",
+      text: `${arrive} and the server can handle ${capacity}, but ${queued}.${timeouts}`,
+    };
+  return {
+    tone: "neutral",
+    text: `${arrive} and the server can handle ${capacity}, so it keeps up.${timeouts}`,
+  };
 }
 
 export function lanesOutcome(lanes: readonly QueueLane[]): TopicOutcome {
@@ -67,7 +75,10 @@ export function lanesOutcome(lanes: readonly QueueLane[]): TopicOutcome {
   const rates = `Each producer sends ${rateText(open.offeredPerSecond)} messages a second and each consumer can handle ${rateText(open.ceilingPerSecond)}`;
   if (!isOverloaded(open))
     return lanes.some(hasBacklog)
-      ? { tone: "warning", text: `${rates}, but messages still wait: ${formatCount(open.waiting)} in the mailbox without a limit.` }
+      ? {
+          tone: "warning",
+          text: `${rates}, but messages still wait: ${formatCount(open.waiting)} in the mailbox without a limit.`,
+        }
       : { tone: "neutral", text: `${rates}, so all four keep up.` };
   if (!bounded.every(isFull)) return { tone: "warning", text: `${rates}, so the mailboxes are filling up.` };
   const slowest = bounded.reduce((a, b) => (b.oldestMs > a.oldestMs ? b : a));

@@ -12,7 +12,15 @@ import type { Tone } from "../../../../web/picture/tone.ts";
 import { formatCount } from "../../../../web/widgets/format.ts";
 import { secondsText } from "../../../../web/widgets/words.ts";
 import type { QueueLane } from "../view/queues-assigns.ts";
-import { hasBacklog, isDropping, isHolding, isOverloaded, isStalled, rateText, verdictOf } from "./lane-words.ts";
+import {
+  hasBacklog,
+  isDropping,
+  isHolding,
+  isOverloaded,
+  isStalled,
+  rateText,
+  verdictOf,
+} from "./lane-words.ts";
 
 const TITLES: Readonly<Record<QueueLane["policy"], readonly [title: string, note: string]>> = {
   unbounded: ["No limit", "keep_all"],
@@ -39,7 +47,12 @@ function roomIn({ width, isNarrow }: Canvas): { readonly headX: number; readonly
   return isNarrow ? { headX: width - 96, width: 160 } : { headX: width - 140, width: 400 };
 }
 
-function Note(props: { readonly at: Point; readonly tone?: Tone; readonly text: string; readonly isEnd?: boolean }): ReactNode {
+function Note(props: {
+  readonly at: Point;
+  readonly tone?: Tone;
+  readonly text: string;
+  readonly isEnd?: boolean;
+}): ReactNode {
   const { at, tone = "neutral", text, isEnd } = props;
   return (
     <Label at={at} anchor={isEnd ? "end" : "middle"} size={12} tone={tone} isBold={tone !== "neutral"}>
@@ -49,23 +62,47 @@ function Note(props: { readonly at: Point; readonly tone?: Tone; readonly text: 
 }
 
 /** What a full mailbox does: it drops at its tail or its head, or it stops its producer. */
-function Overflow({ lane, tail, head, senderX }: { readonly lane: QueueLane; readonly tail: Point; readonly head: Point; readonly senderX: number }): ReactNode {
+function Overflow({
+  lane,
+  tail,
+  head,
+  senderX,
+}: {
+  readonly lane: QueueLane;
+  readonly tail: Point;
+  readonly head: Point;
+  readonly senderX: number;
+}): ReactNode {
   const y = tail.y + 29;
   if (isHolding(lane))
     return (
       <>
-        <Link from={{ x: tail.x, y: tail.y + 13 }} to={{ x: senderX, y: tail.y + 11 }} bend={5} tone="vote" hasArrow />
+        <Link
+          from={{ x: tail.x, y: tail.y + 13 }}
+          to={{ x: senderX, y: tail.y + 11 }}
+          bend={5}
+          tone="vote"
+          hasArrow
+        />
         <Note at={{ x: (tail.x + senderX) / 2, y }} tone="vote" text="full: wait" />
       </>
     );
   if (!isDropping(lane)) return null;
   const bin = { x: Math.min(tail.x - 22, (tail.x + head.x) / 2 - 42), y };
-  const from = { x: lane.policy === "drop" ? tail.x - 4 : head.x - 8, y: tail.y + (lane.policy === "drop" ? 0 : 11) };
+  const from = {
+    x: lane.policy === "drop" ? tail.x - 4 : head.x - 8,
+    y: tail.y + (lane.policy === "drop" ? 0 : 11),
+  };
   return (
     <>
       <Link from={from} to={{ x: bin.x + 8, y: y - 5 }} tone="bad" hasArrow />
       <Badge at={bin} sign="cross" radius={7} />
-      <Note at={{ x: bin.x - 11, y }} tone="bad" text={`${rateText(lane.lostPerSecond ?? 0)}/s dropped`} isEnd />
+      <Note
+        at={{ x: bin.x - 11, y }}
+        tone="bad"
+        text={`${rateText(lane.lostPerSecond ?? 0)}/s dropped`}
+        isEnd
+      />
     </>
   );
 }
@@ -81,7 +118,10 @@ function Lane({ lane, layout: { y, rows, sender, receiver }, canvas, perSquare }
   const queue = { width: room.width, rows, count: lane.waiting, limit: lane.waitingMax, perSquare };
   const head = { x: room.headX, y };
   const tail = { x: head.x - queueLayout(queue).width, y };
-  const [senderAt, receiverAt] = [{ x: 8 + pill / 2, y }, { x: canvas.width - 10 - pill / 2, y }];
+  const [senderAt, receiverAt] = [
+    { x: 8 + pill / 2, y },
+    { x: canvas.width - 10 - pill / 2, y },
+  ];
   const arriving = { from: { x: 8 + pill, y }, to: tail };
   const leaving = { from: head, to: { x: receiverAt.x - pill / 2, y } };
   const isHeld = isHolding(lane);
@@ -100,10 +140,23 @@ function Lane({ lane, layout: { y, rows, sender, receiver }, canvas, perSquare }
         <Message />
       </Flow>
       <Pill at={senderAt} width={pill} text={sender} tone={isHeld ? "warning" : "accent"} fill="tint" />
-      <Note at={{ ...senderAt, y: y + 27 }} tone={isHeld || isOverloaded(lane) ? "warning" : "neutral"} text={`${isHeld ? "only " : ""}${rateText(sent)}/s`} />
+      <Note
+        at={{ ...senderAt, y: y + 27 }}
+        tone={isHeld || isOverloaded(lane) ? "warning" : "neutral"}
+        text={`${isHeld ? "only " : ""}${rateText(sent)}/s`}
+      />
       <Pill at={receiverAt} width={pill} text={receiver} tone="accent" fill={isIdle ? "down" : "tint"} />
-      <Note at={{ ...receiverAt, y: y + 27 }} text={isIdle ? "stopped" : `max ${rateText(lane.ceilingPerSecond)}/s`} />
-      <Queue {...queue} head={head} doomed={lane.abandoned} tone={isPiling ? "warning" : "accent"} caption={captionOf(lane)} />
+      <Note
+        at={{ ...receiverAt, y: y + 27 }}
+        text={isIdle ? "stopped" : `max ${rateText(lane.ceilingPerSecond)}/s`}
+      />
+      <Queue
+        {...queue}
+        head={head}
+        doomed={lane.abandoned}
+        tone={isPiling ? "warning" : "accent"}
+        caption={captionOf(lane)}
+      />
       <Overflow {...{ lane, tail, head }} senderX={arriving.from.x + 2} />
       {lane.timeoutMs === null ? null : (
         <Note
@@ -125,7 +178,8 @@ export function LanesPicture({ lanes, isSingle, ...clock }: LanesProps): ReactNo
   const layout = isSingle ? LAYOUTS.single : LAYOUTS.several;
   const height = (isSingle ? 1 : 4) * (layout.height + GAP);
   const most = Math.max(0, ...lanes.flatMap(({ waiting, waitingMax }) => [waiting, 2 * (waitingMax ?? 0)]));
-  const titleOf = (lane: QueueLane) => (isSingle ? (["One server", "takes one call at a time"] as const) : TITLES[lane.policy]);
+  const titleOf = (lane: QueueLane) =>
+    isSingle ? (["One server", "takes one call at a time"] as const) : TITLES[lane.policy];
   const legend: readonly LegendEntry[] = [
     { mark: <Message tone="accent" />, text: "message" },
     { mark: <Message tone="warning" />, text: "waits long" },
@@ -157,7 +211,9 @@ export function LanesPicture({ lanes, isSingle, ...clock }: LanesProps): ReactNo
   return (
     <Picture
       label="Mailboxes"
-      description={lanes.map((lane) => `${titleOf(lane)[0]}: ${verdictOf(lane).text}; ${captionOf(lane)}.`).join(" ")}
+      description={lanes
+        .map((lane) => `${titleOf(lane)[0]}: ${verdictOf(lane).text}; ${captionOf(lane)}.`)
+        .join(" ")}
       legend={legend}
       wide={{ width: 720, height: height + 12 }}
       narrow={{ width: 360, height: height + 12 }}

@@ -28,7 +28,8 @@ const COLUMNS: readonly Column<QueueLane>[] = [
   { title: "Timeouts", value: (lane) => lane.timedOut, numeric: true },
 ];
 
-const lanesIn = ({ order, lanes }: QueuesAssigns): readonly QueueLane[] => order.flatMap((id) => lanes[id] ?? []);
+const lanesIn = ({ order, lanes }: QueuesAssigns): readonly QueueLane[] =>
+  order.flatMap((id) => lanes[id] ?? []);
 
 function actionOf(lane: QueueLane | undefined, act: TopicInput<"queues">["act"]): TopicAction {
   if (lane === undefined) return { label: "Double the traffic", onPress: undefined };
@@ -48,7 +49,11 @@ export function topicOf({ assigns, run, act, playing, drawTimeUs }: TopicInput<"
   return {
     outcome,
     action: actionOf(lanes[0], act),
-    picture: hasReads ? <ReadsPicture {...frame} /> : <LanesPicture {...frame} isSingle={run.scenario === "bottleneck"} />,
+    picture: hasReads ? (
+      <ReadsPicture {...frame} />
+    ) : (
+      <LanesPicture {...frame} isSingle={run.scenario === "bottleneck"} />
+    ),
   };
 }
 
@@ -109,4 +114,3 @@ function chartData({ lines, expected }: QueueSeries, timeS: readonly number[]): 
     stepped: false,
   };
 }
-

@@ -4,7 +4,12 @@ import type { ReactNode } from "react";
 import type { TopicInput, TopicOutcome } from "../../../../web/picture/contract.ts";
 import { Panel, type Verdict } from "../../../../web/picture/panel.tsx";
 import { type Canvas, Picture } from "../../../../web/picture/picture.tsx";
-import { CallPath, READ_PATH_HEIGHT, READ_PATH_LEGEND, TablePath } from "../../../../web/picture/read-paths.tsx";
+import {
+  CallPath,
+  READ_PATH_HEIGHT,
+  READ_PATH_LEGEND,
+  TablePath,
+} from "../../../../web/picture/read-paths.tsx";
 import { Label } from "../../../../web/picture/shapes.tsx";
 import { formatCount } from "../../../../web/widgets/format.ts";
 import type { QueueLane } from "../view/queues-assigns.ts";
@@ -59,9 +64,17 @@ function Design({ lane, width }: { readonly lane: QueueLane; readonly width: num
   return (
     <>
       {usesTable(lane) ? (
-        <TablePath {...path} serverNote={`handles ${rateText(lane.servedPerSecond ?? 0)}/s`} callsPercent={callsPercentOf(lane)} />
+        <TablePath
+          {...path}
+          serverNote={`handles ${rateText(lane.servedPerSecond ?? 0)}/s`}
+          callsPercent={callsPercentOf(lane)}
+        />
       ) : (
-        <CallPath {...path} serverNote={`max ${rateText(ceilingPerSecond)}/s`} tone={hasBacklog(lane) ? "bad" : "accent"} />
+        <CallPath
+          {...path}
+          serverNote={`max ${rateText(ceilingPerSecond)}/s`}
+          tone={hasBacklog(lane) ? "bad" : "accent"}
+        />
       )}
       <Label at={{ x: width / 2, y: READ_PATH_HEIGHT - 11 }} size={12} tone={own.tone}>
         {own.text}
@@ -73,7 +86,9 @@ function Design({ lane, width }: { readonly lane: QueueLane; readonly width: num
 export function ReadsPicture({
   lanes,
   ...clock
-}: Pick<TopicInput<"queues">, "playing" | "drawTimeUs"> & { readonly lanes: readonly QueueLane[] }): ReactNode {
+}: Pick<TopicInput<"queues">, "playing" | "drawTimeUs"> & {
+  readonly lanes: readonly QueueLane[];
+}): ReactNode {
   const draw = ({ width, isNarrow }: Canvas): ReactNode =>
     lanes.map((lane, index) => (
       <Panel
@@ -91,7 +106,9 @@ export function ReadsPicture({
   return (
     <Picture
       label="Calls or an ETS table"
-      description={lanes.map((lane) => `${TITLES[lane.id]?.[0]}: ${readVerdictOf(lane).text}; ${ownWritesOf(lane).text}.`).join(" ")}
+      description={lanes
+        .map((lane) => `${TITLES[lane.id]?.[0]}: ${readVerdictOf(lane).text}; ${ownWritesOf(lane).text}.`)
+        .join(" ")}
       legend={READ_PATH_LEGEND}
       wide={{ width: 720, height: HEIGHT }}
       narrow={{ width: 360, height: HEIGHT }}

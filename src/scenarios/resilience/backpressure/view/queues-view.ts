@@ -92,7 +92,9 @@ function curvesOf(samples: readonly Sample[]): Curves {
 
 /** The theory assumes a constant arrival rate. */
 function hasOneRate(samples: readonly Sample[]): boolean {
-  return new Set(samples.flatMap((sample) => lanesIn(sample).map(({ plan }) => plan.ratePerSecond))).size === 1;
+  return (
+    new Set(samples.flatMap((sample) => lanesIn(sample).map(({ plan }) => plan.ratePerSecond))).size === 1
+  );
 }
 
 type Measure = (now: LaneReading, before: LaneReading, seconds: number) => number | null;

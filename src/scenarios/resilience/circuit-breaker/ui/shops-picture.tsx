@@ -33,10 +33,15 @@ const LEGEND: readonly LegendEntry[] = [
   { mark: dot("warning"), text: "retry" },
 ];
 
-export const isExhausted = ({ busy, queued }: Shop, { connections }: ShopSettings): boolean => busy >= connections || queued > 0;
+export const isExhausted = ({ busy, queued }: Shop, { connections }: ShopSettings): boolean =>
+  busy >= connections || queued > 0;
 
 function titleOf({ kind }: Shop, { retries }: ShopSettings): string {
-  return kind === "waits" ? "Timeout only" : kind === "fails fast" ? "Circuit breaker" : counted(retries, "retry", "retries");
+  return kind === "waits"
+    ? "Timeout only"
+    : kind === "fails fast"
+      ? "Circuit breaker"
+      : counted(retries, "retry", "retries");
 }
 
 /** A page is sold if the stock service, which never fails, has answered. */
@@ -54,7 +59,11 @@ function breakerText({ phase, probeInUs }: NonNullable<Shop["breaker"]>): string
   return phase === "open" ? `open: probes in ${Math.ceil(probeInUs / 1e6)} s` : "half-open: one probe";
 }
 
-function Breaker({ breaker, from, to }: Path & { readonly breaker: NonNullable<Shop["breaker"]> }): ReactNode {
+function Breaker({
+  breaker,
+  from,
+  to,
+}: Path & { readonly breaker: NonNullable<Shop["breaker"]> }): ReactNode {
   const { phase } = breaker;
   const hinge = { x: (from.x + to.x) / 2 - 10, y: from.y };
   const contact = { x: hinge.x + 32, y: from.y };
@@ -70,7 +79,13 @@ function Breaker({ breaker, from, to }: Path & { readonly breaker: NonNullable<S
       <NodeShape at={contact} radius={4} />
       {isClosed ? null : (
         <>
-          <Link from={{ ...hinge, y: from.y + 5 }} to={{ x: from.x + 2, y: from.y + 10 }} bend={5} tone="good" hasArrow />
+          <Link
+            from={{ ...hinge, y: from.y + 5 }}
+            to={{ x: from.x + 2, y: from.y + 10 }}
+            bend={5}
+            tone="good"
+            hasArrow
+          />
           <Label at={{ x: (from.x + hinge.x) / 2 + 14, y: from.y + 27 }} size={12} tone="good">
             cached reviews
           </Label>
@@ -83,7 +98,12 @@ function Breaker({ breaker, from, to }: Path & { readonly breaker: NonNullable<S
   );
 }
 
-function Calls({ shop, settings, from, to }: Path & { readonly shop: Shop; readonly settings: ShopSettings }): ReactNode {
+function Calls({
+  shop,
+  settings,
+  from,
+  to,
+}: Path & { readonly shop: Shop; readonly settings: ShopSettings }): ReactNode {
   const attempts = shop.attemptsPerSecond ?? 0;
   const times = Math.round(attempts / settings.pagesPerSecond);
   const lines = Math.min(4, Math.max(1, times));
@@ -91,7 +111,11 @@ function Calls({ shop, settings, from, to }: Path & { readonly shop: Shop; reado
     <>
       {Array.from({ length: lines }, (_, index) => {
         const y = from.y + (index - (lines - 1) / 2) * 11;
-        const path = { from: { ...from, y }, to: { ...to, y }, tone: index === 0 ? "accent" : "warning" } as const;
+        const path = {
+          from: { ...from, y },
+          to: { ...to, y },
+          tone: index === 0 ? "accent" : "warning",
+        } as const;
         return (
           <g key={y}>
             <Link {...path} width={1} hasArrow />
@@ -99,17 +123,36 @@ function Calls({ shop, settings, from, to }: Path & { readonly shop: Shop; reado
           </g>
         );
       })}
-      <Label at={{ x: (from.x + to.x) / 2, y: from.y + 46 }} size={12} tone={times > 1 ? "warning" : "neutral"} isBold={times > 1}>
+      <Label
+        at={{ x: (from.x + to.x) / 2, y: from.y + 46 }}
+        size={12}
+        tone={times > 1 ? "warning" : "neutral"}
+        isBold={times > 1}
+      >
         {`${formatCount(attempts)} attempts/s${times > 1 ? ` (${times}×)` : ""}`}
       </Label>
     </>
   );
 }
 
-function Service({ x, width, isHanging }: { readonly x: number; readonly width: number; readonly isHanging: boolean }): ReactNode {
+function Service({
+  x,
+  width,
+  isHanging,
+}: {
+  readonly x: number;
+  readonly width: number;
+  readonly isHanging: boolean;
+}): ReactNode {
   const at = (y: number) => ({ x: width / 2, y: HEIGHT / 2 + y });
   return (
-    <Box at={{ x, y: 1 }} width={width} height={HEIGHT - 5} tone={isHanging ? "bad" : "accent"} fill={isHanging ? "down" : "tint"}>
+    <Box
+      at={{ x, y: 1 }}
+      width={width}
+      height={HEIGHT - 5}
+      tone={isHanging ? "bad" : "accent"}
+      fill={isHanging ? "down" : "tint"}
+    >
       {isHanging ? <Badge at={at(-46)} sign="wait" tone="bad" radius={14} /> : null}
       {["Review", "service", isHanging ? "hangs" : "is up"].map((word, index) => (
         <Label key={word} at={at(index * 18 - 16)} size={width < 70 ? 12 : 14} isBold={index < 2}>
@@ -137,12 +180,37 @@ export function ShopsPicture({ shops, settings, isHanging, ...clock }: ShopsProp
     return (
       <>
         {shops.map((shop, index) => (
-          <Panel key={shop.kind} at={{ x: 1, y: 1 + index * (PANEL + 5) }} width={width} height={PANEL} title={titleOf(shop, settings)} verdict={verdictOf(shop, settings)}>
-            <Queue head={{ x: poolEnd, y: LINE_Y }} width={118} rows={2} count={shop.busy} limit={connections} tone={isExhausted(shop, settings) ? "bad" : "accent"} caption={poolText(shop)} />
-            <Label at={{ x: poolEnd - 58, y: LINE_Y + 42 }} size={12} tone={shop.queued > 0 ? "bad" : "neutral"}>
-              {shop.queued > 0 ? `${counted(shop.queued, "call waits", "calls wait")}${isNarrow ? "" : " for a connection"}` : "connection pool"}
+          <Panel
+            key={shop.kind}
+            at={{ x: 1, y: 1 + index * (PANEL + 5) }}
+            width={width}
+            height={PANEL}
+            title={titleOf(shop, settings)}
+            verdict={verdictOf(shop, settings)}
+          >
+            <Queue
+              head={{ x: poolEnd, y: LINE_Y }}
+              width={118}
+              rows={2}
+              count={shop.busy}
+              limit={connections}
+              tone={isExhausted(shop, settings) ? "bad" : "accent"}
+              caption={poolText(shop)}
+            />
+            <Label
+              at={{ x: poolEnd - 58, y: LINE_Y + 42 }}
+              size={12}
+              tone={shop.queued > 0 ? "bad" : "neutral"}
+            >
+              {shop.queued > 0
+                ? `${counted(shop.queued, "call waits", "calls wait")}${isNarrow ? "" : " for a connection"}`
+                : "connection pool"}
             </Label>
-            {shop.breaker === null ? <Calls {...{ shop, settings }} {...line} /> : <Breaker breaker={shop.breaker} {...line} />}
+            {shop.breaker === null ? (
+              <Calls {...{ shop, settings }} {...line} />
+            ) : (
+              <Breaker breaker={shop.breaker} {...line} />
+            )}
           </Panel>
         ))}
         <Service x={width + 6} width={service} isHanging={isHanging} />
@@ -152,7 +220,14 @@ export function ShopsPicture({ shops, settings, isHanging, ...clock }: ShopsProp
   const describe = (shop: Shop): string =>
     `${titleOf(shop, settings)}: ${verdictOf(shop, settings).text}, connections ${poolText(shop)}${shop.breaker ? `, ${breakerText(shop.breaker)}` : ""}.`;
   return (
-    <Picture label="Three shops" description={shops.map(describe).join(" ")} legend={LEGEND} wide={{ width: 720, height: HEIGHT }} narrow={{ width: 360, height: HEIGHT }} {...clock}>
+    <Picture
+      label="Three shops"
+      description={shops.map(describe).join(" ")}
+      legend={LEGEND}
+      wide={{ width: 720, height: HEIGHT }}
+      narrow={{ width: 360, height: HEIGHT }}
+      {...clock}
+    >
       {draw}
     </Picture>
   );

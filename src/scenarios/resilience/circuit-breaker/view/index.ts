@@ -3,5 +3,5 @@
 import type { FeatureViews } from "../../../../host/live-view.ts";
 
 export const VIEWS: FeatureViews = {
-  views: { "shops": async () => (await import("./shops-view.ts")).createShopsView },
+  views: { shops: async () => (await import("./shops-view.ts")).createShopsView },
 };

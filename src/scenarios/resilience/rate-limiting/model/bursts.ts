@@ -14,9 +14,11 @@ interface Seen {
 
 const NOTHING: Seen = { allowed: 0, refused: 0, previous: [], newest: [] };
 
-const seenOn = ({ measured }: World, node: number): Seen => (measured as readonly Seen[] | undefined)?.[node] ?? NOTHING;
+const seenOn = ({ measured }: World, node: number): Seen =>
+  (measured as readonly Seen[] | undefined)?.[node] ?? NOTHING;
 
-const isOver = ([first]: Burst, nowUs: number): boolean => first !== undefined && nowUs - first.atUs >= BURST_US;
+const isOver = ([first]: Burst, nowUs: number): boolean =>
+  first !== undefined && nowUs - first.atUs >= BURST_US;
 
 export function measureBursts(world: World): readonly Seen[] {
   return world.nodes.map((node) => {

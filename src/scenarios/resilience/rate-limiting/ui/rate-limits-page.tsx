@@ -24,14 +24,24 @@ function outcomeOf(rows: readonly GatewayRow[]): TopicOutcome {
   const [worst] = rows.toSorted((a, b) => allowedIn(b) - allowedIn(a));
   if (worst === undefined) return { tone: "neutral", text: "No gateway is running." };
   const { algorithm, burst, limit } = worst;
-  if (burst.length === 0) return { tone: "neutral", text: `Each algorithm allows ${limit} requests a second. No burst has come yet.` };
+  if (burst.length === 0)
+    return {
+      tone: "neutral",
+      text: `Each algorithm allows ${limit} requests a second. No burst has come yet.`,
+    };
   if (allowedIn(worst) <= limit)
     return { tone: "neutral", text: `No algorithm allowed more than ${limit} requests of the last burst.` };
   const text = `${algorithm} allowed ${allowedIn(worst)} requests of one burst, although the limit is ${limit} a second.`;
   return { tone: "warning", text };
 }
 
-export function topicOf({ assigns, run, act, playing, drawTimeUs }: TopicInput<"rate-limits">): TopicParts | null {
+export function topicOf({
+  assigns,
+  run,
+  act,
+  playing,
+  drawTimeUs,
+}: TopicInput<"rate-limits">): TopicParts | null {
   if (run.scenario !== "rate-limiting") return null;
   const { limit = 0, burstSize = 0 } = assigns.rows[0] ?? {};
   const requests = burstSize > limit ? limit : 4 * limit;

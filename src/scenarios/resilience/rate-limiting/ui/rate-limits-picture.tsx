@@ -14,8 +14,22 @@ const PANEL = 80;
 const HEIGHT = 3 * (PANEL + 5) + 18;
 const REQUESTS_Y = 41;
 
-function Request({ x = 0, y = 0, radius = 6, isAllowed }: { readonly x?: number; readonly y?: number; readonly radius?: number; readonly isAllowed: boolean }): ReactNode {
-  return isAllowed ? <NodeShape at={{ x, y }} radius={radius} tone="accent" fill="solid" /> : <Badge at={{ x, y }} radius={radius + 1} sign="cross" tone="quiet" />;
+function Request({
+  x = 0,
+  y = 0,
+  radius = 6,
+  isAllowed,
+}: {
+  readonly x?: number;
+  readonly y?: number;
+  readonly radius?: number;
+  readonly isAllowed: boolean;
+}): ReactNode {
+  return isAllowed ? (
+    <NodeShape at={{ x, y }} radius={radius} tone="accent" fill="solid" />
+  ) : (
+    <Badge at={{ x, y }} radius={radius + 1} sign="cross" tone="quiet" />
+  );
 }
 
 const LEGEND: readonly LegendEntry[] = [
@@ -23,12 +37,16 @@ const LEGEND: readonly LegendEntry[] = [
   { mark: <Request isAllowed={false} />, text: "refused" },
 ];
 
-export const allowedIn = ({ burst }: Pick<GatewayRow, "burst">): number => burst.filter(({ isAllowed }) => isAllowed).length;
+export const allowedIn = ({ burst }: Pick<GatewayRow, "burst">): number =>
+  burst.filter(({ isAllowed }) => isAllowed).length;
 
 function verdictOf(row: GatewayRow): Verdict {
   const { burst, limit } = row;
   if (burst.length === 0) return { text: "no burst yet", tone: "neutral" };
-  return { text: `allowed ${allowedIn(row)} of ${burst.length}, limit ${limit}`, tone: allowedIn(row) > limit ? "warning" : "neutral" };
+  return {
+    text: `allowed ${allowedIn(row)} of ${burst.length}, limit ${limit}`,
+    tone: allowedIn(row) > limit ? "warning" : "neutral",
+  };
 }
 
 /** The spans of time over which the algorithm counts, each with its rule. */
@@ -37,7 +55,13 @@ function spansOf(row: GatewayRow, fromUs: number, { windowUs, burstUs }: Assigns
   const toUs = fromUs + burstUs;
   if (policy === "slidingLog") return [{ fromUs, toUs, text: `at most ${limit} in any one second` }];
   if (policy === "tokenBucket")
-    return [{ fromUs, toUs, text: `${limit} saved tokens, then one more every ${Math.round(windowUs / limit / 1_000)} ms` }];
+    return [
+      {
+        fromUs,
+        toUs,
+        text: `${limit} saved tokens, then one more every ${Math.round(windowUs / limit / 1_000)} ms`,
+      },
+    ];
   const resetUs = Math.min(toUs, Math.ceil(fromUs / windowUs) * windowUs);
   const first = allowedIn({ burst: burst.filter(({ atUs }) => atUs < resetUs) });
   return [
@@ -46,7 +70,15 @@ function spansOf(row: GatewayRow, fromUs: number, { windowUs, burstUs }: Assigns
   ].filter((span) => span.toUs - span.fromUs > burstUs / 10);
 }
 
-function Lane({ row, assigns, width }: { readonly row: GatewayRow; readonly assigns: Assigns; readonly width: number }): ReactNode {
+function Lane({
+  row,
+  assigns,
+  width,
+}: {
+  readonly row: GatewayRow;
+  readonly assigns: Assigns;
+  readonly width: number;
+}): ReactNode {
   const fromUs = row.burst[0]?.atUs;
   if (fromUs === undefined) return null;
   const xOf = (us: number): number => 10 + ((width - 20) * (us - fromUs)) / assigns.burstUs;
@@ -54,7 +86,15 @@ function Lane({ row, assigns, width }: { readonly row: GatewayRow; readonly assi
   return (
     <>
       {spansOf(row, fromUs, assigns).map((span) => (
-        <Box key={span.fromUs} at={{ x: xOf(span.fromUs) - 2, y: 29 }} width={xOf(span.toUs) - xOf(span.fromUs) - 2} height={44} radius={4} tone="accent" fill="tint">
+        <Box
+          key={span.fromUs}
+          at={{ x: xOf(span.fromUs) - 2, y: 29 }}
+          width={xOf(span.toUs) - xOf(span.fromUs) - 2}
+          height={44}
+          radius={4}
+          tone="accent"
+          fill="tint"
+        >
           <Label at={{ x: (xOf(span.toUs) - xOf(span.fromUs)) / 2, y: 33 }} size={width < 400 ? 11 : 12}>
             {span.text}
           </Label>
@@ -67,11 +107,21 @@ function Lane({ row, assigns, width }: { readonly row: GatewayRow; readonly assi
   );
 }
 
-export function RateLimitsPicture({ assigns, ...clock }: Pick<TopicInput<"rate-limits">, "assigns" | "playing" | "drawTimeUs">): ReactNode {
+export function RateLimitsPicture({
+  assigns,
+  ...clock
+}: Pick<TopicInput<"rate-limits">, "assigns" | "playing" | "drawTimeUs">): ReactNode {
   const draw = ({ width }: Canvas): ReactNode => (
     <>
       {assigns.rows.map((row, index) => (
-        <Panel key={row.node} at={{ x: 1, y: 1 + index * (PANEL + 5) }} width={width - 2} height={PANEL} title={row.algorithm} verdict={verdictOf(row)}>
+        <Panel
+          key={row.node}
+          at={{ x: 1, y: 1 + index * (PANEL + 5) }}
+          width={width - 2}
+          height={PANEL}
+          title={row.algorithm}
+          verdict={verdictOf(row)}
+        >
           <Lane {...{ row, assigns }} width={width - 2} />
         </Panel>
       ))}

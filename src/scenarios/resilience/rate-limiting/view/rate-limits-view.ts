@@ -4,7 +4,8 @@ import type { LiveView } from "../../../../host/live-view.ts";
 import { type Burst, lastBurstOn } from "../model/bursts.ts";
 import { ALGORITHMS, BURST_US, type Gateway, readGateway, WINDOW_US } from "../model/gateway.ts";
 
-export interface GatewayRow extends Pick<Gateway, "policy" | "limit" | "burstSize" | "allowed" | "refused" | "peak"> {
+export interface GatewayRow
+  extends Pick<Gateway, "policy" | "limit" | "burstSize" | "allowed" | "refused" | "peak"> {
   readonly node: string;
   readonly algorithm: string;
   /** The last complete one. */
