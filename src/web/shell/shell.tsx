@@ -11,7 +11,7 @@ import { lazyComponent } from "../loading/lazy-component.tsx";
 import { MeasureSlot } from "../measure/measure-slot.tsx";
 import { SavedSlot } from "../saved/saved-slot.tsx";
 import { partsOff } from "../state/display.ts";
-import { useUi } from "../state/hooks.ts";
+import { uiStore, useUi } from "../state/hooks.ts";
 import type { Session } from "../state/session.ts";
 import { ConsoleSlot } from "./console-slot.tsx";
 import { DemoSlot } from "./demo-slot.tsx";
@@ -41,6 +41,11 @@ const Embed = lazyComponent(async () => (await import("../figures/embed.tsx")).E
   subject: "This figure",
 });
 
+const CourseScreen = lazyComponent(
+  async () => (await import("../../teaching/course/ui/course-screen.tsx")).CourseScreen,
+  { subject: "The course", place: "screen", close: () => uiStore.setState({ course: null }) },
+);
+
 export function Shell({ session }: { readonly session: Session }) {
   return (
     <SessionProvider session={session}>
@@ -53,6 +58,7 @@ function Frame() {
   useShortcuts();
   useFileDrop();
   const display = useUi((state) => state.display);
+  const isInCourse = useUi((state) => state.course !== null);
   // Set on the root element, so that the text size also applies to pictures.
   useEffect(() => {
     document.documentElement.dataset["frame"] = display.frame;
@@ -63,22 +69,11 @@ function Frame() {
         Skip to main content
       </button>
       <TopBar />
-      <Navigation />
-      <Headline />
-      <LabsSlot />
-      <DemoSlot />
-      {display.frame === "embed" ? <Embed /> : <PageArea />}
-      <CompareSlot />
-      <ConsoleSlot />
-      <Inspector />
-      <BreakSlot />
-      <LessonSlot />
-      <TeachSlot />
-      <EditorSlot />
+      {isInCourse ? <CourseScreen /> : <Dashboard isEmbed={display.frame === "embed"} />}
       <MeasureSlot />
       <LiveSlot />
-      <NarrationLine />
-      <TransportBar />
+      {isInCourse ? null : <NarrationLine />}
+      {isInCourse ? null : <TransportBar />}
       {display.frame === "present" ? <Presenter /> : null}
       <Notices />
       <HelpSheet />
@@ -86,6 +81,25 @@ function Frame() {
       <SavedSlot />
       <GlossarySheet />
     </div>
+  );
+}
+
+function Dashboard({ isEmbed }: { readonly isEmbed: boolean }) {
+  return (
+    <>
+      <Navigation />
+      <Headline />
+      <LabsSlot />
+      <DemoSlot />
+      {isEmbed ? <Embed /> : <PageArea />}
+      <CompareSlot />
+      <ConsoleSlot />
+      <Inspector />
+      <BreakSlot />
+      <LessonSlot />
+      <TeachSlot />
+      <EditorSlot />
+    </>
   );
 }
 
