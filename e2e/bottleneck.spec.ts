@@ -2,19 +2,18 @@
 
 import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
-import { openPage, waitForRun } from "./page.ts";
+import { openDetails, openPage, waitForRun } from "./page.ts";
 
 test("the queue grows before anybody complains", async ({ page }) => {
   await openPage(page, "#/run/bottleneck?seed=42&t=31");
-  const lanes = page.getByRole("list", { name: "Servers" });
-  await expect(lanes.getByRole("listitem")).toHaveCount(1);
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 31_000_000 && !playing);
-  await expect(lanes.getByRole("listitem")).toContainText(/waiting3.1\d\d/);
+  await expect(page.locator(".topic-outcome")).toContainText(/its mailbox holds 3.1\d\d calls/);
   await expect(page.getByRole("region", { name: "Narration" })).toContainText(
     /First call to counter timed out after 5\ss/,
   );
   expect(await axeFindings(page)).toEqual([]);
-  // The server's label opens it in the inspector.
-  await lanes.getByRole("button", { name: "counter" }).press("Enter");
+  // The server's row opens it in the inspector.
+  await openDetails(page, "Servers and charts");
+  await page.getByRole("row", { name: /counter/ }).click();
   await expect(page.getByRole("complementary").getByText("counter").first()).toBeVisible();
 });

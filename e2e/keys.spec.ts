@@ -122,8 +122,10 @@ test("variables and telemetry: each chart is read by samples, and as a table", a
 test("queues: lanes open by Enter, and their charts are read", async ({ page }) => {
   await openAtRest(page, "bottleneck", 6);
   await enter(page, "0");
-  await tabTo(page, page.getByRole("list", { name: "Servers" }).getByRole("button"));
+  await tabTo(page, page.locator("summary", { hasText: "Servers and charts" }));
   await press(page, "Enter");
+  await tabTo(page, page.getByRole("grid", { name: "Servers" }));
+  await press(page, "ArrowDown", "Enter");
   await opened(page, /<n\d\.\d+>/);
   await readChart(page);
 });

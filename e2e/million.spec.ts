@@ -54,7 +54,7 @@ const paused = (page: Page, untilUs: number) =>
 const picture = (page: Page) => page.getByRole("application", { name: "Process map" });
 
 test("million opens as a picture of all processes, to the hash of the headless runtime", async ({ page }) => {
-  await openPage(page, "#/run/million?set=processes:2000&speed=max&until=8");
+  await openPage(page, "#/run/million?set=processes:2000&speed=max&until=8&lens=density");
   const run = await paused(page, 8_000_000);
   await expect(page.getByRole("button", { name: /Process map/ })).toHaveAttribute("aria-current", "true");
   const density = await waitForAssigns<DensityFacts>(page, "density", ({ total }) => total > 2_000);
@@ -69,7 +69,7 @@ test("million opens as a picture of all processes, to the hash of the headless r
 });
 
 test("from all of them down to one by the keyboard, and the inspector opens on it", async ({ page }) => {
-  await openPage(page, "#/run/million?set=processes:2000&t=8");
+  await openPage(page, "#/run/million?set=processes:2000&t=8&lens=density");
   await paused(page, 8_000_000);
   await picture(page).focus();
   for (let i = 0; i < 8; i++) await page.keyboard.press("+");
@@ -89,7 +89,7 @@ test("from all of them down to one by the keyboard, and the inspector opens on i
 });
 
 test("a wheel zooms at the pointer, and a press opens who lives there", async ({ page }) => {
-  await openPage(page, "#/run/million?set=processes:2000&t=8");
+  await openPage(page, "#/run/million?set=processes:2000&t=8&lens=density");
   await paused(page, 8_000_000);
   const box = await picture(page).boundingBox();
   await page.mouse.move(
@@ -105,7 +105,7 @@ test("a wheel zooms at the pointer, and a press opens who lives there", async ({
 });
 
 test("a killed district dies whole, and is settled anew", async ({ page }) => {
-  await openPaused(page, "#/run/million?set=processes:2000&t=5.5");
+  await openPaused(page, "#/run/million?set=processes:2000&t=5.5&lens=density");
   const before = await waitForAssigns<DensityFacts>(page, "density", ({ total }) => total >= 2_000);
   await page.getByRole("button", { name: /^Kill district/ }).click();
   await advance(page, 0.01);
@@ -116,7 +116,7 @@ test("a killed district dies whole, and is settled anew", async ({ page }) => {
 });
 
 test("axe finds nothing on the picture and its table, in both themes", async ({ page }) => {
-  await openPage(page, "#/run/million?set=processes:1000&t=7");
+  await openPage(page, "#/run/million?set=processes:1000&t=7&lens=density");
   await paused(page, 7_000_000);
   await page.getByLabel("Colour by").selectOption("handled");
   await page.getByRole("button", { name: "Table" }).click();
@@ -129,7 +129,7 @@ test("on a phone the picture, its legend and the figures have room, and a finger
 }) => {
   const context = await browser.newContext({ viewport: { width: 390, height: 844 }, hasTouch: true });
   const page = await context.newPage();
-  await openPage(page, "#/run/million?set=processes:1000&t=7");
+  await openPage(page, "#/run/million?set=processes:1000&t=7&lens=density");
   await paused(page, 7_000_000);
   expect(
     await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth),

@@ -7,7 +7,7 @@ import { openPaused, seek } from "./virtual-time.ts";
 test("crashing a worker shows who restarted it, when, and how much of the budget is used", async ({
   page,
 }) => {
-  await openPaused(page, "#/run/supervision-basics");
+  await openPaused(page, "#/run/supervision-basics?lens=stage");
   // A worker fails by itself at the very start, and has another pid after that.
   await seek(page, 0.6);
   await page.getByRole("button", { name: "Crash worker b" }).click();

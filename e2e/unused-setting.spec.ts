@@ -5,7 +5,7 @@ import { openPage, waitForRun } from "./page.ts";
 import { openPaused } from "./virtual-time.ts";
 
 test("a setting changes what one node does, and what the other one says", async ({ page }) => {
-  await openPage(page, "#/run/unused-setting?seed=42&t=12");
+  await openPage(page, "#/run/unused-setting?seed=42&t=12&lens=telemetry");
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 12_000_000 && !playing);
   const tables = page.getByRole("figure", { name: "Lookups served from ETS" });
   await expect(tables).toContainText(/n1\s*0/);

@@ -6,7 +6,7 @@ import { runUntil } from "./frame.ts";
 import { openPage, waitForRun } from "./page.ts";
 
 test("an alert says why it called, and its rule is changed while the run goes on", async ({ page }) => {
-  await openPage(page, "#/run/wake-me?seed=1&speed=max&t=790");
+  await openPage(page, "#/run/wake-me?seed=1&speed=max&t=790&lens=telemetry");
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 790_000_000 && !playing);
   const alerts = page.getByRole("region", { name: "Alerts", exact: true });
   await expect(alerts.getByRole("listitem").filter({ hasText: "deep since" })).toContainText(/above 1\ss/);

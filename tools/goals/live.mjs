@@ -5,7 +5,7 @@ import { DESKTOP_LIVE_MAX_MS, PHONE_PICTURE_MAX_MS, visit, visitByPhone } from "
 import { timeRow } from "./frames.mjs";
 
 const VISITS = 5;
-const THOUSAND = "#/run/million?set=processes:1000&speed=1";
+const THOUSAND = "#/run/million?set=processes:1000&speed=1&lens=density";
 /** Shortcuts that switch pages, mixed with keys that select things and pause or play the run. */
 const KEYS = [
   "2",

@@ -56,6 +56,12 @@ const CRASH_WORKER: Suggestion = {
 };
 const CUT_OFF: Suggestion = { label: /^Cut off n\d and n\d$/, effect: isolates, takesS: 0.01 };
 
+const says = (label: RegExp, outcome: RegExp, takesS = 0.5): Suggestion => ({
+  label,
+  effect: () => expect(sentence()).toMatch(outcome),
+  takesS,
+});
+
 const SUGGESTIONS: Readonly<Record<string, Suggestion>> = {
   platform: {
     label: /^10× traffic$/,
@@ -72,7 +78,7 @@ const SUGGESTIONS: Readonly<Record<string, Suggestion>> = {
   "torn-write": KILL_LEADER,
   "joint-consensus": KILL_LEADER,
   "seven-trainers": KILL_LEADER,
-  "supervision-basics": CRASH_WORKER,
+  "supervision-basics": { ...CRASH_WORKER, page: "stage" },
   "supervision-strategies": { ...CRASH_WORKER, page: "stage" },
   "let-it-crash": { ...CRASH_WORKER, page: "stage" },
   "two-halves": CUT_OFF,
@@ -81,8 +87,18 @@ const SUGGESTIONS: Readonly<Record<string, Suggestion>> = {
   "bully-election": CUT_OFF,
   "split-heal-registry": CUT_OFF,
   "shared-press": CUT_OFF,
+  "who-noticed": says(/^Crash a worker on each node$/, /n2 has 19 of 19 running, \d+ restart/),
+  bottleneck: says(/^Double the traffic$/, /handles only 10/),
+  overload: says(/^Double the traffic$/, /^Without a limit/, 4),
+  "read-elsewhere": says(/^Double the traffic$/, /^Reads through the server wait/),
+  "unused-setting": says(/^Set both to ETS$/, /only n2 uses it/, 4),
+  "fail-fast": says(/^Hang the review service$/, /the breaker stops calling/, 2),
+  "rate-limiting": says(/^Send bursts of 40$/, /^Fixed window allowed 20/, 2),
+  "true-tests": says(/^Sleep 25 ms instead$/, /^The test that sleeps 25 ms fails/),
+  "wake-me": says(/^Skip ahead/, /does best/),
+  "on-call": says(/^Suspend the server on n3$/, /calls to it time out/, 2),
   million: {
-    label: /^Kill district/,
+    label: /^Kill a district/,
     effect: logs(/^otp.child_terminated .*district.*killed/),
     atS: 5.3,
     takesS: 0.01,

@@ -66,6 +66,7 @@ const GAINED: Readonly<Record<string, readonly string[]>> = {
   registers: ["client-history"],
   "last-seats": ["two-phase-commit", "counters"],
   "shared-press": ["fencing"],
+  "split-heal-registry": ["names"],
 };
 
 test.each(SCENARIOS)("$id keeps its pages, and gains only the listed ones", ({ id, features }) => {

@@ -31,7 +31,7 @@ const LETTER = 6.6;
 const POLICIES: Readonly<Record<string, string>> = { permanent: "", dynamic: "on demand" };
 
 /** The rows to draw, in the tree's order: the crashed and the chosen process, the affected ones, their neighbours. Each comes with its ancestors. */
-export function rowsToDraw(
+function rowsToDraw(
   props: Pick<RestartPictureProps, "lanes" | "restart" | "forecast" | "chosen">,
 ): readonly Lane[] {
   const { lanes, restart, forecast, chosen } = props;
@@ -179,12 +179,18 @@ function Name(props: {
   );
 }
 
+/** A supervisor's rule loses its count of restarts first, and then some words. */
+function shorterRule(caption: string, room: number): string {
+  const bare = caption.replace(/ \(restart .*/, "");
+  return [caption, bare].find(({ length }) => length <= room) ?? bare.replace("the crashed child and", "it and");
+}
+
 function Tree(
   props: RestartPictureProps & { readonly rows: readonly Lane[]; readonly canvas: Canvas },
 ): ReactNode {
   const { rows, lanes, restart, forecast, chosen, onChoose, canvas } = props;
   const { width, height, isNarrow } = canvas;
-  const left = isNarrow ? 150 : 250;
+  const left = isNarrow ? 150 : 224;
   const steps = Math.max(1, ...lanes.flatMap(({ end, startStep }) => [end?.step ?? 0, startStep ?? 0]));
   const places = new Map<string | null, { readonly x: number; readonly y: number }>();
   for (const [index, { id, parent }] of rows.entries()) {
@@ -204,10 +210,9 @@ function Tree(
         const { x = 0, y = 0 } = places.get(lane.id) ?? {};
         const above = places.get(lane.parent);
         const captionX = isNarrow ? x + 12 : left;
-        // The count of restarts is the first to go where the rule does not fit.
         const room = Math.floor((width - captionX) / 5.7);
         const caption = shortened(
-          lane.caption.length > room ? lane.caption.replace(/ \(restart .*/, "") : lane.caption,
+          shorterRule(lane.caption, room),
           room,
         );
         return (
@@ -264,7 +269,7 @@ export function RestartPicture(props: RestartPictureProps): ReactNode {
     <Picture
       label="Supervision tree"
       description={told.join(" ")}
-      wide={{ width: 800, height: heightAt(ROW.wide) }}
+      wide={{ width: 720, height: heightAt(ROW.wide) }}
       narrow={{ width: 360, height: heightAt(ROW.narrow) }}
       {...{ playing, drawTimeUs }}
     >

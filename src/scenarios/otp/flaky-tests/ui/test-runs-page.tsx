@@ -24,7 +24,8 @@ const HEIGHT = 384;
 /** Bars stay in place and are overwritten from left to right, because dozens of tests a second would scroll too fast. */
 const SLOTS = 40;
 const BAR_HEIGHT = 56;
-const SLEEPS_MS = [25, 200, 50] as const;
+/** The button goes through them in turn. */
+const SLEEPS_MS: readonly [number, ...number[]] = [25, 200, 50];
 
 const LEGEND: readonly LegendEntry[] = [
   { mark: <Message tone="accent" />, text: "one test: time until the service was ready" },
@@ -109,7 +110,7 @@ function Bars({ variant: { readyUs, tests }, width, bottom, topUs, sleepUs }: Ba
 }
 
 function actionOf(sleepMs: number, rerun: TopicInput<"test-runs">["rerun"]): TopicAction {
-  const next = SLEEPS_MS[SLEEPS_MS.findIndex((ms) => ms === sleepMs) + 1] ?? SLEEPS_MS[0];
+  const next = SLEEPS_MS[SLEEPS_MS.indexOf(sleepMs) + 1] ?? SLEEPS_MS[0];
   return { label: `Sleep ${next} ms instead`, onPress: () => rerun({ sleepMs: next }) };
 }
 

@@ -35,7 +35,7 @@ function noteOf(node: LookupNode): Verdict {
     return { text: `its code ignores the setting: ${counted(node.direct, "lookup")} from ETS`, tone: "bad" };
   if (usesTable(node))
     return {
-      text: `${counted(node.direct, "lookup")} from ETS; ${node.failed} failed in the move`,
+      text: `${counted(node.direct, "lookup")} from ETS`,
       tone: "neutral",
     };
   return { text: node.isSetToEts ? "moving its names to ETS" : "every lookup is a call", tone: "neutral" };

@@ -20,9 +20,8 @@ export interface LookupNode {
   readonly isSetToEts: boolean;
   /** Whether its code acts on the setting. */
   readonly isHeeded: boolean;
-  /** Lookups so far: those from ETS, and those that found nothing. */
+  /** Lookups so far that came from ETS. */
   readonly direct: number;
-  readonly failed: number;
   /** In the registry server's mailbox. */
   readonly waiting: number;
   /** The median since the setting last changed. */
@@ -64,7 +63,6 @@ function lookupsOn(node: Node): LookupNode {
     isSetToEts: figures?.setting === BACKENDS.after,
     isHeeded: stateOf<LookupPlan>(node, ADMIN)?.isHeeded === true,
     direct: figures?.direct ?? 0,
-    failed: figures?.failed ?? 0,
     waiting: server?.mailboxLength ?? 0,
     tookUs: figures?.took.count ? Math.round(quantileOfHistogram(figures.took, 0.5)) : null,
   };

@@ -220,7 +220,7 @@ function Branch({
         tone={xs.length > 0 ? "warning" : "quiet"}
         fill={xs.length > 0 ? "tint" : "plain"}
       >
-        <Label at={{ x: 8, y: 14 }} anchor="start" size={12}>
+        <Label at={{ x: 8, y: 14 }} anchor="start" size={canvas.isNarrow ? 11 : 12}>
           {`limit: ${counted(limit, "restart")} in ${periodS} s`}
         </Label>
         <Label at={{ x: boxWidth / 2, y: 136 }} size={12} isBold>

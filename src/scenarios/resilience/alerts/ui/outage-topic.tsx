@@ -8,13 +8,13 @@ import { type Canvas, Picture } from "../../../../web/picture/picture.tsx";
 import { Queue } from "../../../../web/picture/queue.tsx";
 import { Badge, Box, Label } from "../../../../web/picture/shapes.tsx";
 import { formatCount } from "../../../../web/widgets/format.ts";
-import type { Outage, ServerSymptoms } from "../view/read-outage.ts";
+import type { Fault, Outage, ServerSymptoms } from "../view/read-outage.ts";
 
 const TOP = 46;
 const ROW = 72;
 const HEIGHT = TOP + 4 * ROW;
-/** By then the alert has had its time to fire. */
-const SHOWN_AFTER_US = 8_000_000;
+/** The server that the button suspends. */
+const VICTIM = "n3";
 
 const FAULTS: Readonly<Record<string, string>> = {
   slow_node: "the node has become slow",
@@ -28,7 +28,11 @@ const FAULTS: Readonly<Record<string, string>> = {
 const alertText = ({ p99Ms, isFiring }: Outage): string =>
   `${isFiring ? "Alert fires" : "No alert"}${p99Ms === null ? "" : `: p99 latency ${formatCount(p99Ms)} ms`}`;
 
-function outcomeOf({ fault, servers, isFiring }: Outage): TopicOutcome {
+/** The newest that lasts, or else the newest. */
+const mainOf = (faults: readonly Fault[]): Fault | null => faults.findLast(({ cure }) => cure !== null) ?? faults.at(-1) ?? null;
+
+function outcomeOf({ faults, servers, isFiring }: Outage): TopicOutcome {
+  const fault = mainOf(faults);
   const failing = servers.find(({ node }) => node === fault?.node)?.lost;
   const alert = isFiring ? "the latency alert fires" : "no alert fires";
   if (fault === null)
@@ -52,16 +56,16 @@ function outcomeOf({ fault, servers, isFiring }: Outage): TopicOutcome {
 
 interface ServerProps {
   readonly server: ServerSymptoms;
-  readonly fault: Outage["fault"];
+  readonly faults: readonly Fault[];
   readonly y: number;
   readonly canvas: Canvas;
 }
 
-function Server({ server, fault, y, canvas: { width, isNarrow } }: ServerProps): ReactNode {
+function Server({ server, faults, y, canvas: { width, isNarrow } }: ServerProps): ReactNode {
   const { node, asked, lost, waiting, signs } = server;
-  const own = fault?.node === node ? fault : null;
+  const own = mainOf(faults.filter((fault) => fault.node === node));
   const kind = own?.cure ? own.kind : undefined;
-  const [frontEnd, tail, head] = isNarrow ? [50, 168, 262] : [110, 340, 540];
+  const [frontEnd, tail, head] = isNarrow ? [50, 172, 262] : [110, 340, 540];
   const link = { from: { x: frontEnd, y }, to: { x: tail, y } };
   const pill = isNarrow ? 80 : 130;
   const isOnLink = kind === "cut_link" || kind === "loss";
@@ -75,7 +79,7 @@ function Server({ server, fault, y, canvas: { width, isNarrow } }: ServerProps):
         tone={lost > 0 ? "bad" : "neutral"}
         isBold={lost > 0}
       >
-        {lost > 0 ? `${lost} of ${asked} time out` : "all answered"}
+        {lost > 0 ? `${lost} of ${asked} time out` : "none times out"}
       </Label>
       <Queue
         head={{ x: head, y }}
@@ -107,7 +111,7 @@ function Server({ server, fault, y, canvas: { width, isNarrow } }: ServerProps):
 }
 
 function Service({ outage, canvas }: { readonly outage: Outage; readonly canvas: Canvas }): ReactNode {
-  const { servers, fault, isFiring } = outage;
+  const { servers, faults, isFiring } = outage;
   const width = canvas.isNarrow ? 49 : 109;
   return (
     <>
@@ -132,27 +136,16 @@ function Service({ outage, canvas }: { readonly outage: Outage; readonly canvas:
         ))}
       </Box>
       {servers.map((server, index) => (
-        <Server key={server.node} {...{ server, fault, canvas }} y={TOP + 28 + index * ROW} />
+        <Server key={server.node} {...{ server, faults, canvas }} y={TOP + 28 + index * ROW} />
       ))}
     </>
   );
 }
 
-function actionOf(
-  { fault, faultAtUs }: Outage,
-  { run, act, rerun, transport }: TopicInput<"alarms">,
-): TopicAction {
-  const skip = (): void => transport({ kind: "seek", us: faultAtUs + SHOWN_AFTER_US });
-  if (fault === null)
-    return {
-      label: "Skip to the incident",
-      onPress: run.seekPercent === null ? skip : undefined,
-      leavesClock: true,
-    };
-  const { cure } = fault;
-  return cure === null
-    ? { label: "Start again", onPress: () => rerun({}) }
-    : { label: "Repair the fault", onPress: () => act(cure) };
+function actionOf({ faults }: Outage, { act }: TopicInput<"alarms">): TopicAction {
+  const cure = mainOf(faults)?.cure;
+  if (cure) return { label: "Repair the fault", onPress: () => act(cure) };
+  return { label: `Suspend the server on ${VICTIM}`, onPress: () => act({ kind: "suspend_process", target: `${VICTIM}:server` }) };
 }
 
 export function outageTopic(outage: Outage, input: TopicInput<"alarms">): TopicParts {

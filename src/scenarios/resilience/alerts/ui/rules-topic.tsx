@@ -96,7 +96,7 @@ function Timeline({
           tone="quiet"
           fill="tint"
         >
-          {xOf(incident.toS) - xOf(incident.fromS) < 22 ? null : (
+          {xOf(incident.toS) - xOf(incident.fromS) < 48 ? null : (
             <Label at={{ x: (xOf(incident.toS) - xOf(incident.fromS)) / 2, y: -9 }} size={11} tone="neutral">
               incident
             </Label>
@@ -126,7 +126,7 @@ function Timeline({
         const y = PLOT.bottom + index * ROW + 16;
         return (
           <g key={y}>
-            <Label at={{ x: 0, y }} anchor="start" size={isNarrow ? 12 : 13} isBold>
+            <Label at={{ x: 2, y }} anchor="start" size={isNarrow ? 12 : 13} isBold>
               {titleOf(rule)}
             </Label>
             <Label

@@ -1,11 +1,11 @@
-/** The incident of `on-call` with nothing hidden: its fault, every server's symptoms, and the alert. */
+/** The incident of `on-call` with nothing hidden: its faults, every server's symptoms, and the alert. */
 
 import type { Run } from "../../../../analysis/run/run.ts";
 import type { Action } from "../../../../engine/world/faults/action.ts";
 import { readAlertServers } from "../../../../platform/foundation/alerts/index.ts";
 import { lookInto } from "../incidents/look.ts";
 import { ALL_CALLS, type Side, WELL } from "../incidents/suspects.ts";
-import { SERVER_NODES } from "../model/on-call-shop.ts";
+import { SERVER, SERVER_NODES } from "../model/on-call-shop.ts";
 
 export interface ServerSymptoms {
   readonly node: string;
@@ -21,10 +21,19 @@ export interface Outage {
   readonly servers: readonly ServerSymptoms[];
   readonly p99Ms: number | null;
   readonly isFiring: boolean;
-  readonly faultAtUs: number;
-  /** Null before it strikes. `cure` is null once it is over. */
-  readonly fault: { readonly kind: string; readonly node: string; readonly cure: Action | null } | null;
+  /** Oldest first. */
+  readonly faults: readonly Fault[];
 }
+
+export interface Fault {
+  readonly kind: string;
+  readonly node: string;
+  /** Null once it is over. */
+  readonly cure: Action | null;
+}
+
+const ON_PROCESS = ["suspend_process", "flood_process"];
+const ON_NODE_OR_LINK = ["slow_node", "pause_node", "cut_link", "loss"];
 
 const SIGNS: Readonly<Record<string, string>> = {
   "work slow": "works slowly",
@@ -47,18 +56,22 @@ function symptomsOf(run: Run): readonly ServerSymptoms[] {
   });
 }
 
-function faultOf({ world, notes }: Run): Outage["fault"] {
-  const [first] = world.scenario.script ?? [];
-  if (first === undefined || world.nowUs <= first.atUs) return null;
-  const { kind, target } = first.action;
-  const node = SERVER_NODES.find((name) => target.includes(name)) ?? target;
-  // A flood has no end, but a restart empties the mailbox.
-  const cure: Action = world.actions.endOf(first.action) ?? { kind: "kill_process", target, reason: "kill" };
-  const isOver = notes.some(
-    ({ record: { atUs, action } }) =>
-      atUs > first.atUs && action.kind === cure.kind && action.target === cure.target,
-  );
-  return { kind, node, cure: isOver ? null : cure };
+/** The script's fault and the user's alike. */
+function faultsIn({ world, notes }: Run): readonly Fault[] {
+  let faults: readonly Fault[] = [];
+  for (const { action } of notes.map(({ record }) => record)) {
+    const { kind, target } = action;
+    const cured = faults.find(({ cure }) => cure?.kind === kind && cure.target === target);
+    const node = SERVER_NODES.find((name) => target.includes(name));
+    const isFault = ON_NODE_OR_LINK.includes(kind) || (ON_PROCESS.includes(kind) && target === `${node}:${SERVER}`);
+    if (cured !== undefined) faults = faults.map((fault) => (fault === cured ? { ...fault, cure: null } : fault));
+    else if (isFault && node !== undefined) {
+      // A flood has no end, but a restart empties the mailbox.
+      const cure: Action = world.actions.endOf(action) ?? { kind: "kill_process", target, reason: "kill" };
+      faults = [...faults, { kind, node, cure }];
+    }
+  }
+  return faults;
 }
 
 export function readOutage(run: Run): Outage {
@@ -68,7 +81,6 @@ export function readOutage(run: Run): Outage {
     servers: symptomsOf(run),
     p99Ms: p99Ms === null ? null : Math.round(p99Ms),
     isFiring: (alerts?.book.open.length ?? 0) > 0,
-    faultAtUs: run.world.scenario.script?.[0]?.atUs ?? 0,
-    fault: faultOf(run),
+    faults: faultsIn(run),
   };
 }

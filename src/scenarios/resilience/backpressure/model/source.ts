@@ -48,7 +48,7 @@ export const sourceModule = defineServer<State>(SOURCE, {
     if (message === "next") return noreply(sent(ctx, state));
     const lane = readLane(ctx, state.plan.name);
     if (lane === undefined) return noreply(state);
-    if (isTagged(message, "set_arrival_rate")) {
+    if (Array.isArray(message) && message[0] === "set_arrival_rate") {
       const plan = { ...state.plan, ratePerSecond: Number(message[1]) };
       writeLane(ctx, { ...lane, plan });
       return noreply({ ...state, plan });

@@ -11,7 +11,7 @@ const SHORT_QUEUE = 5;
 
 export const isOverloaded = (lane: QueueLane): boolean => lane.offeredPerSecond > lane.ceilingPerSecond;
 
-export const isFull = ({ waiting, waitingMax }: QueueLane): boolean =>
+const isFull = ({ waiting, waitingMax }: QueueLane): boolean =>
   waitingMax !== null && waiting >= waitingMax - 1 && waiting > 0;
 
 /** Far longer than the server needs for one message. */
@@ -24,7 +24,13 @@ export const isStalled = (lane: QueueLane): boolean =>
 
 export const isDropping = (lane: QueueLane): boolean => (lane.lostPerSecond ?? 0) > 0;
 
-export const isHolding = (lane: QueueLane): boolean => lane.policy === "back_pressure" && isFull(lane);
+/** A held producer waits until the mailbox is half empty, so the mailbox is not full at every moment. */
+export function isHolding(lane: QueueLane): boolean {
+  const { policy, waiting, waitingMax, sentPerSecond, servedPerSecond, offeredPerSecond } = lane;
+  const isSaturated = (servedPerSecond ?? 0) >= 0.9 * lane.ceilingPerSecond;
+  const isSlowed = isOverloaded(lane) && isSaturated && (sentPerSecond ?? 0) < offeredPerSecond;
+  return policy === "back_pressure" && (isFull(lane) || (isSlowed && 2 * (waiting + 1) >= (waitingMax ?? 0)));
+}
 
 export const rateText = (perSecond: number): string =>
   perSecond >= 100 ? formatCount(Math.round(perSecond)) : String(Number(perSecond.toFixed(1)));
@@ -80,7 +86,7 @@ export function lanesOutcome(lanes: readonly QueueLane[]): TopicOutcome {
           text: `${rates}, but messages still wait: ${formatCount(open.waiting)} in the mailbox without a limit.`,
         }
       : { tone: "neutral", text: `${rates}, so all four keep up.` };
-  if (!bounded.every(isFull)) return { tone: "warning", text: `${rates}, so the mailboxes are filling up.` };
+  if (!bounded.every((lane) => isFull(lane) || isDropping(lane) || isHolding(lane))) return { tone: "warning", text: `${rates}, so the mailboxes are filling up.` };
   const slowest = bounded.reduce((a, b) => (b.oldestMs > a.oldestMs ? b : a));
   return {
     tone: "warning",

@@ -10,7 +10,7 @@ import { Message, Queue, queueLayout } from "../../../../web/picture/queue.tsx";
 import { Badge, Label } from "../../../../web/picture/shapes.tsx";
 import type { Tone } from "../../../../web/picture/tone.ts";
 import { formatCount } from "../../../../web/widgets/format.ts";
-import { secondsText } from "../../../../web/widgets/words.ts";
+import { counted, secondsText } from "../../../../web/widgets/words.ts";
 import type { QueueLane } from "../view/queues-assigns.ts";
 import {
   hasBacklog,
@@ -108,8 +108,8 @@ function Overflow({
 }
 
 function captionOf({ waiting, waitingMax, abandoned }: QueueLane): string {
-  if (waitingMax !== null) return `${formatCount(waiting)} of ${formatCount(waitingMax)}`;
-  return `mailbox: ${formatCount(waiting)}${abandoned > 0 ? `, ${formatCount(abandoned)} timed out` : ""}`;
+  if (waitingMax !== null) return `${formatCount(waiting)}/${formatCount(waitingMax)}`;
+  return `mailbox: ${formatCount(waiting)}${abandoned > 0 ? ` (${formatCount(abandoned)} too late)` : ""}`;
 }
 
 function Lane({ lane, layout: { y, rows, sender, receiver }, canvas, perSquare }: LaneProps): ReactNode {
@@ -162,7 +162,7 @@ function Lane({ lane, layout: { y, rows, sender, receiver }, canvas, perSquare }
         <Note
           at={{ x: canvas.width / 2, y: y + 68 }}
           tone={lane.abandoned > 0 ? "bad" : "neutral"}
-          text={`a caller gives up after ${secondsText(lane.timeoutMs * 1_000)}; ${formatCount(lane.timedOut)} have`}
+          text={`timeout ${secondsText(lane.timeoutMs * 1_000)}: ${counted(lane.timedOut, "caller has", "callers have")} given up`}
         />
       )}
     </>

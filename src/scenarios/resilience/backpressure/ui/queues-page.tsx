@@ -9,6 +9,9 @@ import { type Column, Table } from "../../../../web/parts/table.tsx";
 import type { TopicAction, TopicInput, TopicParts } from "../../../../web/picture/contract.ts";
 import { PageTopic } from "../../../../web/picture/page-topic.tsx";
 import { Details } from "../../../../web/picture/topic.tsx";
+import { EmptyState } from "../../../../web/widgets/empty-state.tsx";
+import { useRun } from "../../../../web/state/hooks.ts";
+import { manifest } from "../manifest.ts";
 import { RATE_MAX } from "../model/names.ts";
 import type { QueueLane, QueueSeries, QueuesAssigns } from "../view/queues-assigns.ts";
 import { isOverloaded, lanesOutcome } from "./lane-words.ts";
@@ -31,6 +34,8 @@ const COLUMNS: readonly Column<QueueLane>[] = [
 const lanesIn = ({ order, lanes }: QueuesAssigns): readonly QueueLane[] =>
   order.flatMap((id) => lanes[id] ?? []);
 
+const hasQueues = (scenario: string | null): boolean => manifest.scenarios.some(({ id }) => id === scenario);
+
 function actionOf(lane: QueueLane | undefined, act: TopicInput<"queues">["act"]): TopicAction {
   if (lane === undefined) return { label: "Double the traffic", onPress: undefined };
   const [label, perSecond] = isOverloaded(lane)
@@ -41,7 +46,7 @@ function actionOf(lane: QueueLane | undefined, act: TopicInput<"queues">["act"])
 }
 
 export function topicOf({ assigns, run, act, playing, drawTimeUs }: TopicInput<"queues">): TopicParts | null {
-  if (!["bottleneck", "overload", "read-elsewhere"].includes(run.scenario)) return null;
+  if (!hasQueues(run.scenario)) return null;
   const lanes = lanesIn(assigns);
   const hasReads = run.scenario === "read-elsewhere";
   const outcome = hasReads ? readsOutcome(lanes) : lanesOutcome(lanes);
@@ -60,6 +65,7 @@ export function topicOf({ assigns, run, act, playing, drawTimeUs }: TopicInput<"
 export function PageComponent(page: PageProps<"queues">): ReactNode {
   const { assigns, selection, select } = page;
   const lanes = lanesIn(assigns);
+  if (!hasQueues(useRun((run) => run.scenario))) return <NoQueues />;
   return (
     <Page label="Queues">
       <PageTopic of={topicOf} page={page} />
@@ -72,7 +78,7 @@ export function PageComponent(page: PageProps<"queues">): ReactNode {
             rowId={({ id }) => id}
             selected={lanes.find(({ pid }) => pid !== null && pid === selection)?.id ?? null}
             onSelect={({ pid }) => select(pid)}
-            empty="This run measures no queues."
+            empty="No server is running."
           />
         </Card>
         <ChartGroup>
@@ -113,4 +119,20 @@ function chartData({ lines, expected }: QueueSeries, timeS: readonly number[]): 
     axisCharsMin: 4,
     stepped: false,
   };
+}
+
+/** The page's key opens it in any scenario. */
+function NoQueues(): ReactNode {
+  const open = (): void => {
+    location.hash = "#/run/bottleneck?lens=queues";
+  };
+  return (
+    <Page label="Queues">
+      <EmptyState
+        title="This scenario measures no queues"
+        reason="Open a load scenario to see queue length, latency and throughput."
+        action={{ label: "Open the GenServer bottleneck", onPress: open }}
+      />
+    </Page>
+  );
 }

@@ -69,6 +69,7 @@ export const SHOP_CHARTS: readonly ScenarioChart[] = [
 ];
 
 const SECOND_US = 1_000_000;
+const FOR_EVER = [0, Number.MAX_SAFE_INTEGER] as const;
 export const BREAKER: BreakerConfig = { failuresMax: 5, windowUs: 10_000_000, openUs: 5_000_000, trials: 1 };
 
 export function isSick({ sickUs }: ServicePlan, nowUs: number): boolean {
@@ -84,7 +85,7 @@ const service = defineServer<ServicePlan>("shop_service", {
   },
   handleInfo(ctx, message, plan) {
     if (isTagged(message, "set_review_service"))
-      return noreply({ ...plan, sickUs: message[1] === "hanging" ? [0, Number.MAX_SAFE_INTEGER] : null });
+      return noreply<ServicePlan>({ ...plan, sickUs: message[1] === "hanging" ? FOR_EVER : null });
     if (isTagged(message, "answer")) replyTo(ctx, message[1] as unknown as From, "fine");
     return noreply(plan);
   },

@@ -4,7 +4,7 @@ import type { ReactNode } from "react";
 import type { TopicInput } from "../../../../web/picture/contract.ts";
 import type { Path } from "../../../../web/picture/geometry.ts";
 import { Flow, Link } from "../../../../web/picture/links.tsx";
-import { Panel, type Verdict } from "../../../../web/picture/panel.tsx";
+import { Panel, Pill, type Verdict } from "../../../../web/picture/panel.tsx";
 import { type Canvas, type LegendEntry, Picture } from "../../../../web/picture/picture.tsx";
 import { Message, Queue } from "../../../../web/picture/queue.tsx";
 import { Badge, Box, Label, NodeShape } from "../../../../web/picture/shapes.tsx";
@@ -45,13 +45,13 @@ function titleOf({ kind }: Shop, { retries }: ShopSettings): string {
 }
 
 /** A page is sold if the stock service, which never fails, has answered. */
-function verdictOf(shop: Shop, settings: ShopSettings): Verdict {
+function verdictOf(shop: Shop, settings: ShopSettings, isShort = false): Verdict {
   const { pagesPerSecond } = settings;
   if (!shop.isUp) return { text: "down", tone: "bad" };
   if (shop.stockPerSecond === null) return { text: "starting", tone: "neutral" };
   const sold = Math.min(shop.stockPerSecond, pagesPerSecond);
   const tone = sold < 0.9 * pagesPerSecond - 1 ? "bad" : shop.isServiceHanging ? "good" : "neutral";
-  return { text: `serves ${formatCount(sold)} of ${formatCount(pagesPerSecond)} pages/s`, tone };
+  return { text: `${isShort ? "" : "serves "}${formatCount(sold)} of ${formatCount(pagesPerSecond)} pages/s`, tone };
 }
 
 function breakerText({ phase, probeInUs }: NonNullable<Shop["breaker"]>): string {
@@ -110,7 +110,7 @@ function Calls({
   return (
     <>
       {Array.from({ length: lines }, (_, index) => {
-        const y = from.y + (index - (lines - 1) / 2) * 11;
+        const y = from.y + (index - (lines - 1) / 2) * 9;
         const path = {
           from: { ...from, y },
           to: { ...to, y },
@@ -175,7 +175,7 @@ export function ShopsPicture({ shops, settings, isHanging, ...clock }: ShopsProp
   const draw = ({ width: whole, isNarrow }: Canvas): ReactNode => {
     const service = isNarrow ? 56 : 100;
     const width = whole - service - 8;
-    const poolEnd = isNarrow ? 126 : 180;
+    const poolEnd = isNarrow ? 126 : 190;
     const line = { from: { x: poolEnd + 2, y: LINE_Y }, to: { x: width + 4, y: LINE_Y } };
     return (
       <>
@@ -186,9 +186,10 @@ export function ShopsPicture({ shops, settings, isHanging, ...clock }: ShopsProp
             width={width}
             height={PANEL}
             title={titleOf(shop, settings)}
-            verdict={verdictOf(shop, settings)}
+            verdict={verdictOf(shop, settings, isNarrow)}
           >
-            <Queue
+            {isNarrow ? null : <Pill at={{ x: 38, y: LINE_Y }} width={52} text="shop" tone="accent" fill="tint" />}
+<Queue
               head={{ x: poolEnd, y: LINE_Y }}
               width={118}
               rows={2}
@@ -203,7 +204,7 @@ export function ShopsPicture({ shops, settings, isHanging, ...clock }: ShopsProp
               tone={shop.queued > 0 ? "bad" : "neutral"}
             >
               {shop.queued > 0
-                ? `${counted(shop.queued, "call waits", "calls wait")}${isNarrow ? "" : " for a connection"}`
+                ? `${counted(shop.queued, "call waits", "calls wait")}${isNarrow ? "" : ", also for the stock"}`
                 : "connection pool"}
             </Label>
             {shop.breaker === null ? (

@@ -81,7 +81,7 @@ function Lane({
 }): ReactNode {
   const fromUs = row.burst[0]?.atUs;
   if (fromUs === undefined) return null;
-  const xOf = (us: number): number => 10 + ((width - 20) * (us - fromUs)) / assigns.burstUs;
+  const xOf = (us: number): number => 10 + ((width - 24) * (us - fromUs)) / assigns.burstUs;
   const radius = Math.max(1.5, Math.min(6, (0.36 * width) / row.burst.length));
   return (
     <>
@@ -89,7 +89,7 @@ function Lane({
         <Box
           key={span.fromUs}
           at={{ x: xOf(span.fromUs) - 2, y: 29 }}
-          width={xOf(span.toUs) - xOf(span.fromUs) - 2}
+          width={xOf(span.toUs) - xOf(span.fromUs) + (span.toUs - fromUs === assigns.burstUs ? 8 : 0)}
           height={44}
           radius={4}
           tone="accent"

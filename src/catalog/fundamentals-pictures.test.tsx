@@ -1,0 +1,172 @@
+// @vitest-environment happy-dom
+// The pictures of the OTP and resilience scenarios against real runs: what they say before and after their button, and under
+// faults that the button does not make. They share one file, because loading the pages costs more than the runs.
+
+import { renderToStaticMarkup } from "react-dom/server";
+import { expect, test } from "vitest";
+import { type FigureReading, openFigure } from "../dev/testkit/figure-run.ts";
+import { scriptOf } from "../engine/world/fault-script.ts";
+import type { Parameters } from "../host/protocol.ts";
+import { RestartPicture } from "../web/pages/supervision/restart-picture.tsx";
+import { lanesOf } from "../web/pages/supervision/restart-lanes.ts";
+import { PictureWidth } from "../web/picture/picture.tsx";
+import { ALL_ACTIONS } from "./actions.ts";
+
+const S = 1_000_000;
+const plain = (text: string): string => text.replace(/\s+/g, " ").trim();
+const said = ({ outcome }: FigureReading): string => plain(outcome.text);
+
+/** The labels and the text alternative. Both layouts must be drawable. */
+function shown({ picture }: Pick<FigureReading, "picture">): string {
+  const [wide = "", narrow] = [720, 360].map((width) => renderToStaticMarkup(<PictureWidth value={width}>{picture}</PictureWidth>));
+  expect(wide + narrow).not.toMatch(/NaN|undefined|Infinity|null/);
+  return plain(wide.replace(/<\/?tspan.*?>/g, "").replace(/(<.*?>)+/g, " | "));
+}
+
+function open(scenario: string, atS: number, parameters: Parameters = {}, plan = "") {
+  const inputs = plan === "" ? [] : scriptOf(plan, ALL_ACTIONS.specs);
+  return openFigure({ scenario, parameters, inputs, startUs: atS * S, endUs: (atS + 1) * S });
+}
+
+test.each(["supervision-basics", "supervision-strategies"])("%s: the strategy decides who restarts with b", async (id) => {
+  const figure = await open(id, 2);
+  expect(shown(figure.read())).toContain("no crash yet");
+  const after = await figure.press(1_000);
+  expect(said(after)).toBe(
+    "b crashed and is back: one_for_one restarted only b; one_for_all restarted a, b and c; rest_for_one restarted b and c.",
+  );
+  expect(shown(after)).toMatch(/one_for_one: a [1-9]\d*, b 0, c [1-9]\d*\..*one_for_all: a 0, b 0, c 0\..*rest_for_one: a [1-9]\d*, b 0, c 0\./);
+  for (let presses = 1; presses < 4; presses++) await figure.press(1_000);
+  expect(said(await figure.press(1_000))).toMatch(/had too many crashes and gave up/);
+});
+
+test("a supervisor gives up at one crash more than its limit, and root restarts only a permanent one", async () => {
+  const figure = await open("let-it-crash", 1);
+  expect(said(await figure.press(2.5 * S))).toMatch(/restart 3 of the 3 allowed/);
+  const after = figure.seek(14 * S);
+  expect(said(after)).toMatch(/crashed 4 times within 5 s, so its supervisor gave up, and root restarted/);
+  expect(shown(after)).toMatch(/gives up and exits.* 1 \| 2 \| 3 \| 4 /);
+  const loop = (await open("let-it-crash", 1, { crashLoop: true, failsAfterMs: 1 })).read();
+  expect(said(loop)).toMatch(/gave up\. It is a temporary child/);
+  expect(shown(loop)).toContain("root leaves this branch down");
+});
+
+test("the lifelines agree with the processes, also for a worker that was killed", async () => {
+  const figure = await open("who-noticed", 1);
+  const after = await figure.press(59 * S);
+  const { alive, noticed } = figure.simulation().samples.at(-1)?.charts ?? {};
+  expect(alive?.["supervised"]).toBe(19);
+  expect(shown(after)).toContain(`| ${alive?.["merely spawned"]} of 19 running |`);
+  expect(shown(after)).toContain(`| 19 of 19 running, ${noticed?.["supervised"]} restarts |`);
+  const counters = await (await open("who-noticed", 7.5, { counters: true })).press(2.2 * S);
+  expect(shown(counters)).toMatch(/crashed at 7, stays down.*crashed at 7, back from 0.* 0 \| 1 \| 2 /);
+});
+
+test("a bottleneck queues the excess, serves calls that have timed out, and recovers", async () => {
+  // The new rate outlives a restart.
+  const killed = await open("bottleneck", 3, {}, "at 1 s: let 16 requests arrive per second\nat 2 s: kill n1:counter");
+  expect(said(killed.read())).toMatch(/^Calls arrive at 16 a second/);
+  const doubled = await open("bottleneck", 2);
+  // Six a second for nine seconds, and those of more than two seconds ago have timed out.
+  expect(shown(await doubled.press(9 * S))).toContain("mailbox: 54 (22 too late)");
+  expect(said(await doubled.press(30 * S))).toMatch(/^Calls arrive at 8 a second.*keeps up/);
+});
+
+test("only the mailbox without a limit keeps growing", async () => {
+  const after = await (await open("overload", 2)).press(10 * S);
+  expect(said(after)).toMatch(/^Without a limit the wait is 3.7 s .* holds it at 0.6 s/);
+  expect(shown(after)).toMatch(/mailbox: 60.*6\/s dropped.*6\/s dropped.*only 10\/s/);
+  // A mailbox of 100 swings between half and full under backpressure.
+  const large = await open("overload", 2, { callsPerSecond: 600, serviceMs: 2, waitingMax: 100 });
+  for (const atS of [2.1, 2.3, 2.5, 2.7]) expect(shown(large.seek(atS * S))).toContain("full: wait");
+});
+
+test("reads from a table do not queue, and only versions keep a writer from reading an old price", async () => {
+  const after = await (await open("read-elsewhere", 2)).press(5 * S);
+  expect(said(after)).toMatch(/^Reads through the server wait 1.8 s/);
+  expect(shown(after)).toMatch(/ETS table: no wait; (\d+) of \1 writers.*versions: no wait for 9\d%; 0 of [1-9]/);
+});
+
+test("only one node acts on the setting", async () => {
+  const figure = await open("unused-setting", 3);
+  expect(shown(figure.read())).not.toContain("ETS table");
+  expect(shown(await figure.press(5 * S))).toMatch(/n1, set to ETS: a lookup takes .*: 0 lookups from ETS\. n2, set to ETS: no wait/);
+});
+
+test("a partition doubles the holders, and healing leaves one of each", async () => {
+  const figure = await open("split-heal-registry", 2);
+  expect(shown(await figure.press(9 * S)).match(/2 holders/g)).toHaveLength(3);
+  const healed = await figure.press(3 * S);
+  expect(healed.outcome.tone).toBe("good");
+  expect(shown(healed).match(/1 holder\b|stepped down/g)).toHaveLength(6);
+});
+
+test("the breaker keeps its shop's connections free, and closes after the repair", async () => {
+  const figure = await open("fail-fast", 1, { pagesPerSecond: 10, connections: 4 });
+  expect(shown(await figure.press(3.5 * S))).toMatch(
+    /Timeout only: serves [1-8] of 10 pages\/s, connections 4 of 4.*Circuit breaker: serves 10 of 10 pages\/s, connections [01] of 4 in use, open/,
+  );
+  expect(said(await figure.press(0.5 * S))).toMatch(/closes once a probe has succeeded/);
+  expect(said(figure.seek(9 * S))).toMatch(/all three shops have connections to spare/);
+});
+
+test("each failure of the sleeping test is a bar that reaches its check", async () => {
+  const after = await (await open("true-tests", 0.1)).press(S);
+  const [sleeping] = (after.assigns as { variants: { failed: number; tests: number; readyUs: (number | null)[] }[] }).variants;
+  expect(sleeping?.readyUs).toHaveLength(sleeping?.tests ?? 0);
+  expect(sleeping?.readyUs.filter((us) => us === null)).toHaveLength(sleeping?.failed || -1);
+  expect(Math.max(...(sleeping?.readyUs.map(Number) ?? []))).toBeLessThan(25_200);
+  expect(said(after)).toMatch(/sleeps 25 ms fails in \d\d%/);
+});
+
+test("a killed keeper takes its own district, which fills up again", async () => {
+  const figure = await open("million", 5.5, { processes: 1_000, rumourEveryS: 0 });
+  expect(said(await figure.press(S))).toMatch(/^District 8 lost its keeper.*has started \d+ of 63/);
+  expect(shown(figure.seek(9 * S))).toMatch(/the other 15 districts kept running.*63 new processes/);
+});
+
+test("the marks of each alert rule add up to its score", async () => {
+  const figure = await open("wake-me", 120, { illEveryS: 30, illForS: 10, windowS: 10, callsPerSecond: 10 });
+  const { found, for_nothing } = figure.simulation().samples.at(-1)?.charts ?? {};
+  for (const [rule, title] of [["light", "p99 above 85"], ["fair", "p99 above 400"], ["mean", "mean above 400"]] as const)
+    expect(shown(figure.read())).toContain(`${title} ms: ${found?.[rule]} of 4 found, ${for_nothing?.[rule]} false alarm`);
+  expect(found?.["fair"]).toBeGreaterThan(0);
+});
+
+test("a suspended server shows its symptoms, raises the alert, and can be repaired", async () => {
+  const figure = await open("on-call", 1);
+  const after = await figure.press(16 * S);
+  expect(said(after)).toBe("On n3, the server is suspended, so calls to it time out, and the latency alert fires.");
+  expect(shown(after)).toContain("handles nothing");
+  expect(said(await figure.press(S))).toMatch(/^The fault on n3 is over/);
+});
+
+test("the user's tree is crashed until its supervisor gives up, however long ago the first crash was", async () => {
+  for (const waitS of [0.5, 8]) {
+    const figure = await open("own-tree", 1);
+    expect((await figure.press(waitS * S)).action.label).toBe("Crash it until its supervisor gives up");
+    expect(said(await figure.press(2 * S))).toMatch(/Shop.Orders exceeded its restart limit and gave up/);
+  }
+});
+
+test("of a large tree, the chosen process is drawn with its ancestors, and the rest is counted", () => {
+  const process = (id: string, parent: string | null) =>
+    ({ id, parent, label: id, kind: "worker", strategy: null, restart: null, isRunning: true }) as const;
+  const lanes = lanesOf([process("root", null), ...Array.from({ length: 99 }, (_, i) => process(`w${i}`, "root"))], null);
+  const clock = { playing: false, drawTimeUs: () => 0, onChoose: () => undefined };
+  const forecast = Object.fromEntries(lanes.slice(70).map(({ id }) => [id, "would restart"]));
+  const picture = <RestartPicture {...{ lanes, forecast, ...clock }} restart={null} chosen="w69" />;
+  expect(shown({ picture })).toMatch(/Select root.*Select w69.*Not drawn: 88 more processes, 19 of them affected/);
+});
+
+test.each([
+  ...["supervision-basics", "let-it-crash", "who-noticed", "bottleneck", "overload", "read-elsewhere", "unused-setting"],
+  ...["split-heal-registry", "fail-fast", "rate-limiting", "true-tests", "million", "wake-me", "on-call", "own-tree"],
+])("%s has a picture before it has started, and while its first node is down", async (id) => {
+  const figure = await open(id, 0, id === "million" ? { processes: 1_000 } : {}, "at 0.2 s: crash n1");
+  for (const reading of [figure.read(), figure.seek(0.3 * S)]) {
+    expect(shown(reading)).toMatch(/\w/);
+    expect(said(reading)).not.toMatch(/^$|NaN|undefined/);
+    expect(reading.outcome.tone).not.toBe("good");
+  }
+});
