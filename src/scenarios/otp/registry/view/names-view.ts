@@ -20,9 +20,8 @@ export interface LookupNode {
   readonly isSetToEts: boolean;
   /** Whether its code acts on the setting. */
   readonly isHeeded: boolean;
-  /** Lookups so far: those from ETS, and those that found nothing. */
+  /** Lookups so far that came from ETS. */
   readonly direct: number;
-  readonly failed: number;
   /** In the registry server's mailbox. */
   readonly waiting: number;
   /** The median since the setting last changed. */
@@ -64,7 +63,6 @@ function lookupsOn(node: Node): LookupNode {
     isSetToEts: figures?.setting === BACKENDS.after,
     isHeeded: stateOf<LookupPlan>(node, ADMIN)?.isHeeded === true,
     direct: figures?.direct ?? 0,
-    failed: figures?.failed ?? 0,
     waiting: server?.mailboxLength ?? 0,
     tookUs: figures?.took.count ? Math.round(quantileOfHistogram(figures.took, 0.5)) : null,
   };
@@ -72,7 +70,11 @@ function lookupsOn(node: Node): LookupNode {
 
 function sharedNames({ world: { nodes, network }, domain }: Run): SharedNames {
   // A node that is down stays on the side that its links put it on.
-  const sides = islandsOf(nodes.length, () => true, (a, b) => network.isCut(a, b) || network.isCut(b, a));
+  const sides = islandsOf(
+    nodes.length,
+    () => true,
+    (a, b) => network.isCut(a, b) || network.isCut(b, a),
+  );
   const events = domain.withArchive().filter(isNamed("desk.taken", "desk.handed_over"));
   const rowOf = (name: string): NameRow => {
     const holders = nodes.filter((node) => stateOf<Desk>(node, name)?.isHolder).map(({ index }) => index);
