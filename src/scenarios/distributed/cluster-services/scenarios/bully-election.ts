@@ -4,20 +4,15 @@
  */
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
-import { scriptOf } from "../../../../engine/world/fault-script.ts";
+import { optionalScript } from "../../../../engine/world/fault-script.ts";
 import type { Scenario } from "../../../../engine/world/scenario.ts";
 import { manifest } from "../manifest.ts";
-import { type ClusterServicesParameters, clusterServices } from "./cluster-services.ts";
+import { clusterServices, PARAMETERS } from "./cluster-services.ts";
 
 export const bullyElection: Scenario = {
   ...clusterServices,
   ...summaryIn(manifest, "bully-election"),
-  parameters: clusterServices.parameters.map((spec) =>
-    spec.name === ("election" satisfies keyof ClusterServicesParameters)
-      ? { ...spec, initial: "bully" }
-      : spec,
-  ),
-  script: scriptOf(`
+  ...optionalScript(PARAMETERS.map((spec) => spec.name === "election" ? { ...spec, initial: "bully" } : spec), `
     at 3 s: crash n5 for 5 s
     at 13 s: cut off n4, n5 for 5 s
   `),

@@ -9,7 +9,7 @@
 import { summaryIn } from "../../../../analysis/catalog.ts";
 import { type ChildSpec, defineSupervisor, PLATFORM_MODULES } from "../../../../engine/otp/index.ts";
 import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
-import { scriptOf } from "../../../../engine/world/fault-script.ts";
+import { optionalScript } from "../../../../engine/world/fault-script.ts";
 import { ROOT } from "../../../../engine/world/root.ts";
 import type { ParameterSpec, ParametersOf, Scenario } from "../../../../engine/world/scenario.ts";
 import { SERVICE_CHECKERS } from "../../../../platform/foundation/checkers/index.ts";
@@ -73,7 +73,7 @@ const servicesRoot = defineSupervisor("services_root", (_ctx, parameters: Cluste
   ];
 });
 
-const PARAMETERS = [
+export const PARAMETERS = [
   { name: "election", title: "Election protocol", initial: "terms", choices: ["terms", "bully"] },
   {
     name: "leaseMs",
@@ -84,7 +84,7 @@ const PARAMETERS = [
   },
 ] as const satisfies readonly ParameterSpec[];
 
-export type ClusterServicesParameters = ParametersOf<typeof PARAMETERS>;
+type ClusterServicesParameters = ParametersOf<typeof PARAMETERS>;
 
 export const clusterServices: Scenario<ClusterServicesParameters> = {
   ...summaryIn(manifest, "cluster-services"),
@@ -92,7 +92,6 @@ export const clusterServices: Scenario<ClusterServicesParameters> = {
   link: { latencyUs: { kind: "shifted_exponential", shift: 2_000, mean: 3_000 }, minUs: 2_000, lossPpm: 0 },
   schedulers: 2,
   handlerCostUs: 20,
-  parameters: PARAMETERS,
   laterProcesses: JOBS,
   resources: [],
   actions: [...CONSENSUS_ACTIONS, ...ACTIONS],
@@ -110,8 +109,8 @@ export const clusterServices: Scenario<ClusterServicesParameters> = {
     operatorModule,
   ],
   election: readElectionOn,
-  boot: (_node, parameters) => ["root", "start", ["services_root", parameters]],
-  script: scriptOf(`
+  boot: (_node, { election, leaseMs }) => ["root", "start", ["services_root", { election, leaseMs }]],
+  ...optionalScript(PARAMETERS, `
     at 1 s: disturb n2-n5, copies 20 %, replay within 300 ms
     at 4 s: pause n3 for 700 ms
     at 8 s: cut off n4, n5 for 8 s

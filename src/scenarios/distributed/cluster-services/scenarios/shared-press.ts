@@ -7,7 +7,7 @@
 import { summaryIn } from "../../../../analysis/catalog.ts";
 import { type ChildSpec, defineSupervisor, PLATFORM_MODULES } from "../../../../engine/otp/index.ts";
 import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
-import { scriptOf } from "../../../../engine/world/fault-script.ts";
+import { optionalScript } from "../../../../engine/world/fault-script.ts";
 import { ROOT } from "../../../../engine/world/root.ts";
 import type { ParameterSpec, ParametersOf, Scenario } from "../../../../engine/world/scenario.ts";
 import {
@@ -95,7 +95,6 @@ export const sharedPress: Scenario<SharedPressParameters> = {
   link: { latencyUs: { kind: "shifted_exponential", shift: 2_000, mean: 3_000 }, minUs: 2_000, lossPpm: 0 },
   schedulers: 2,
   handlerCostUs: 20,
-  parameters: PARAMETERS,
   // Long turns, so that faults occur in the middle of one.
   campaignParameters: { thinkMs: 50, printMs: 1_500 },
   laterProcesses: JOBS,
@@ -127,12 +126,10 @@ export const sharedPress: Scenario<SharedPressParameters> = {
       : undefined,
   measure: recordPress,
   // Boot arguments are hashed, so the default is left out of them.
-  boot: (_node, { fencing, ...rest }) => [
+  boot: (_node, { thinkMs, printMs, fencing }) => [
     "root",
     "start",
-    ["press_root", fencing === false ? { ...rest, fencing } : rest],
+    ["press_root", fencing === false ? { thinkMs, printMs, fencing } : { thinkMs, printMs }],
   ],
-  script: scriptOf(`
-    at 3 s: pause n3 for 5 s
-  `),
+  ...optionalScript(PARAMETERS, "at 3 s: pause n3 for 5 s"),
 };

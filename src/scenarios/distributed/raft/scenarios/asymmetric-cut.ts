@@ -4,7 +4,7 @@
  */
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
-import { scriptOf } from "../../../../engine/world/fault-script.ts";
+import { optionalScript } from "../../../../engine/world/fault-script.ts";
 import type { Scenario } from "../../../../engine/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import { registersUnderFire } from "./under-fire.ts";
@@ -12,7 +12,7 @@ import { registersUnderFire } from "./under-fire.ts";
 export const asymmetricCut: Scenario = {
   ...registersUnderFire,
   ...summaryIn(manifest, "asymmetric-cut"),
-  script: scriptOf(`
+  ...optionalScript(registersUnderFire.parameters, `
     at 3 s: cut the links n2>n1, n3>n1, n4>n1, n5>n1 for 4 s
     at 10 s: cut the links n5>n1, n5>n2, n5>n3, n5>n4 for 4 s
   `),

@@ -4,7 +4,7 @@
  */
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
-import { scriptOf } from "../../../../engine/world/fault-script.ts";
+import { optionalScript } from "../../../../engine/world/fault-script.ts";
 import type { Scenario } from "../../../../engine/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import { registersUnderFire } from "./under-fire.ts";
@@ -12,7 +12,7 @@ import { registersUnderFire } from "./under-fire.ts";
 export const flappingLink: Scenario = {
   ...registersUnderFire,
   ...summaryIn(manifest, "flapping-link"),
-  script: scriptOf(`
+  ...optionalScript(registersUnderFire.parameters, `
     at 3 s: flap n1 - n2 every 700 ms, 10 times
     at 12 s: flap n1 - n3 every 300 ms, 20 times
   `),

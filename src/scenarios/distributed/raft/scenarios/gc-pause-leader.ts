@@ -4,7 +4,7 @@
  */
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
-import { scriptOf } from "../../../../engine/world/fault-script.ts";
+import { optionalScript } from "../../../../engine/world/fault-script.ts";
 import type { Scenario } from "../../../../engine/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import { registersUnderFire } from "./under-fire.ts";
@@ -12,7 +12,7 @@ import { registersUnderFire } from "./under-fire.ts";
 export const gcPauseLeader: Scenario = {
   ...registersUnderFire,
   ...summaryIn(manifest, "gc-pause-leader"),
-  script: scriptOf(`
+  ...optionalScript(registersUnderFire.parameters, `
     at 3 s: pause n1 for 2 s
     at 9 s: pause n2 for 250 ms
   `),

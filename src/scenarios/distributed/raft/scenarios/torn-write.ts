@@ -4,20 +4,23 @@
  */
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
-import { scriptOf } from "../../../../engine/world/fault-script.ts";
+import { optionalScript } from "../../../../engine/world/fault-script.ts";
 import type { Scenario } from "../../../../engine/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import { registersUnderFire } from "./under-fire.ts";
 
+const SLOW_DISKS = `
+  at 100 ms: disk of n1 is slow, sync 5 ms
+  at 100 ms: disk of n2 is slow, sync 5 ms
+  at 100 ms: disk of n3 is slow, sync 5 ms
+  at 100 ms: disk of n4 is slow, sync 5 ms
+  at 100 ms: disk of n5 is slow, sync 5 ms
+`;
+
 export const tornWrite: Scenario = {
   ...registersUnderFire,
   ...summaryIn(manifest, "torn-write"),
-  script: scriptOf(`
-    at 100 ms: disk of n1 is slow, sync 5 ms
-    at 100 ms: disk of n2 is slow, sync 5 ms
-    at 100 ms: disk of n3 is slow, sync 5 ms
-    at 100 ms: disk of n4 is slow, sync 5 ms
-    at 100 ms: disk of n5 is slow, sync 5 ms
+  ...optionalScript(registersUnderFire.parameters, `
     at 3 s: crash n1, disk torn for 400 ms
     at 5 s: crash n3, disk torn for 100 ms
     at 5.002 s: crash n4, disk torn for 150 ms
@@ -26,5 +29,5 @@ export const tornWrite: Scenario = {
     at 9 s: crash n1, disk torn for 200 ms
     at 9.001 s: crash n2, disk torn for 200 ms
     at 9.003 s: crash n3, disk torn for 200 ms
-  `),
+  `, SLOW_DISKS),
 };

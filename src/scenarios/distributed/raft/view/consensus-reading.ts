@@ -8,6 +8,7 @@
 import { EVENT_KIND, type Node } from "../../../../engine/kernel/index.ts";
 import { serverStateOf } from "../../../../engine/otp/index.ts";
 import { readServer } from "../../../../platform/foundation/consensus/index.ts";
+import type { ConsensusMembership } from "./consensus-assigns.ts";
 
 export interface EntryReading {
   readonly kind: string;
@@ -23,6 +24,12 @@ export interface ConfigurationReading {
   readonly voters: readonly number[];
   readonly outgoing?: readonly number[];
   readonly learners?: readonly number[];
+}
+
+export function membershipOf(configuration: ConfigurationReading, id: number): ConsensusMembership {
+  if (configuration.voters.includes(id)) return "voter";
+  if (configuration.outgoing?.includes(id)) return "outgoing";
+  return configuration.learners?.includes(id) ? "learner" : "none";
 }
 
 export interface ProgressReading {

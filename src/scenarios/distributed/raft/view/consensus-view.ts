@@ -13,7 +13,6 @@ import {
   CONSENSUS_CHUNK,
   CONSENSUS_LETTER,
   type ConsensusAssigns,
-  type ConsensusMembership,
   type ConsensusServer,
   type ConsensusVariable,
 } from "./consensus-assigns.ts";
@@ -22,10 +21,10 @@ import { askedEntry, kindOf, rowsIn } from "./consensus-entries.ts";
 import { historyOf } from "./consensus-history.ts";
 import { configurationAssigns, nameOf, sidesOf, standingOf, whyOf } from "./consensus-messages.ts";
 import {
-  type ConfigurationReading,
   type DiskMemory,
   type EntryReading,
   type Lane,
+  membershipOf,
   readLane,
   timerOf,
 } from "./consensus-reading.ts";
@@ -135,12 +134,6 @@ function serverOf(lane: Lane, context: Context, window: ConsensusAssigns["window
     isFromDisk: raft === undefined,
     waiting,
   };
-}
-
-function membershipOf(configuration: ConfigurationReading, id: number): ConsensusMembership {
-  if (configuration.voters.includes(id)) return "voter";
-  if (configuration.outgoing?.includes(id)) return "outgoing";
-  return configuration.learners?.includes(id) ? "learner" : "none";
 }
 
 function progressOf(leader: Lane | undefined, id: number): ConsensusServer["progress"] {

@@ -6,7 +6,7 @@
 import { summaryIn } from "../../../../analysis/catalog.ts";
 import { defineSupervisor, PLATFORM_MODULES } from "../../../../engine/otp/index.ts";
 import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
-import { scriptOf } from "../../../../engine/world/fault-script.ts";
+import { optionalScript } from "../../../../engine/world/fault-script.ts";
 import { ROOT } from "../../../../engine/world/root.ts";
 import type {
   ParameterSpec,
@@ -19,6 +19,7 @@ import { manifest } from "../manifest.ts";
 import { PEOPLE_MODULES, peopleChild } from "../model/box-offices.ts";
 import { PROTOCOL_NAMES, type ProtocolName, REPLICA_MODULES, replicaChild } from "../model/index.ts";
 import { readSales, type SaleReading } from "../readings/box-offices.ts";
+import { recordSales } from "../readings/sale-record.ts";
 
 const MEMBERS = [0, 1, 2, 3, 4];
 const SECOND_US = 1_000_000;
@@ -89,12 +90,12 @@ export const lastSeats: Scenario<LastSeatsParameters> = {
   link: { latencyUs: { kind: "shifted_exponential", shift: 8_000, mean: 5_000 }, minUs: 8_000, lossPpm: 0 },
   schedulers: 2,
   handlerCostUs: 20,
-  parameters: PARAMETERS,
   campaignParameters: { seats: 40, peoplePerSecond: 10 },
   resources: [],
   charts: CHARTS,
   checkers: [...AGREEMENT_CHECKERS, ...SUPERVISION_CHECKERS],
   code: () => [...PLATFORM_MODULES, ROOT, hallRoot, ...REPLICA_MODULES, ...PEOPLE_MODULES],
-  boot: (_node, parameters) => ["root", "start", ["hall_root", parameters]],
-  script: scriptOf("at 12 s: cut off n4, n5 for 14 s"),
+  measure: recordSales,
+  boot: (_node, { seats, peoplePerSecond, patienceMs }) => ["root", "start", ["hall_root", { seats, peoplePerSecond, patienceMs }]],
+  ...optionalScript(PARAMETERS, "at 12 s: cut off n4, n5 for 14 s"),
 };

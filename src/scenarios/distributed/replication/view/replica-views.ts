@@ -1,53 +1,102 @@
-/** The views of the two pages that look inside one protocol: two-phase commit, and the counters that gossip. */
+/** The views of the box offices: the hall on the two sides of a partition, one two-phase commit, and the counters that gossip. */
 
+import type { Run } from "../../../../analysis/run/run.ts";
 import type { World } from "../../../../engine/world/world.ts";
 import type { LiveView } from "../../../../host/live-view.ts";
 import { readSales } from "../readings/box-offices.ts";
-import { type CommitReading, readCommit, readCounters } from "../readings/replicas.ts";
-import { rowOf } from "./sales.ts";
-import type { SaleRow } from "./sales-assigns.ts";
+import { readCounters } from "../readings/replicas.ts";
+import { isOpen, type Sale, type SaleRecord, saleRecordIn } from "../readings/sale-record.ts";
+import { salesOf } from "./sales.ts";
+import type { SalesAssigns } from "./sales-assigns.ts";
 
 interface Offices {
-  readonly names: readonly string[];
+  /** Null in a run without box offices. */
+  readonly sales: SalesAssigns | null;
   /** By node: the nodes whose messages do not reach it. */
   readonly cuts: readonly (readonly number[])[];
-  readonly protocols: Readonly<Record<string, SaleRow>>;
 }
 
-export interface CommitAssigns extends Offices {
-  readonly replicas: readonly Pick<CommitReading, "phase" | "coordinator">[];
+/** The offices on one side of the latest partition, or of the one that the button would make. */
+export interface HallSide {
+  readonly names: readonly string[];
+  /** By protocol: the tickets that they have sold, and their buyers who left without an answer. */
+  readonly sold: Readonly<Record<string, number>>;
+  readonly refused: Readonly<Record<string, number>>;
+}
+
+export interface SeatsAssigns extends Offices {
+  readonly majority: HallSide;
+  readonly minority: HallSide;
+  readonly wasCut: boolean;
+}
+
+export interface CommitAssigns extends Offices, Pick<SaleRecord, "inDoubt"> {
+  readonly down: readonly boolean[];
+  readonly sale: Sale | null;
 }
 
 export interface CounterAssigns extends Offices {
-  readonly stock: number;
   readonly counters: ReturnType<typeof readCounters>;
 }
 
 declare module "../../../../host/assigns/views.ts" {
   interface AssignsByView {
+    readonly seats: SeatsAssigns;
     readonly "two-phase-commit": CommitAssigns;
     readonly counters: CounterAssigns;
   }
 }
 
-function officesOf({ nodes, network }: World): Offices & { readonly stock: number } {
-  const sales = readSales(nodes);
-  const indices = nodes.map(({ index }) => index);
-  return {
-    names: nodes.map(({ name }) => name),
-    cuts: indices.map((a) => indices.filter((b) => network.isCut(b, a))),
-    protocols: Object.fromEntries(sales.map((sale) => [sale.protocol, rowOf(sale)])),
-    stock: sales[0]?.stock ?? 0,
-  };
+function officesOf(world: World): Offices {
+  const indices = world.nodes.map(({ index }) => index);
+  return { sales: salesOf(world), cuts: indices.map((a) => indices.filter((b) => world.network.isCut(b, a))) };
+}
+
+function sidesOf({ notes, world: { nodes } }: Run): Omit<SeatsAssigns, keyof Offices> {
+  const cut = notes.findLast(({ record }) => record.action.kind === "partition")?.record.action;
+  const group = cut?.kind === "partition" ? cut.group : nodes.slice(-2).map(({ name }) => name);
+  const [minority, majority] = [true, false]
+    .map((isInGroup): HallSide => {
+      const own = nodes.filter(({ name }) => group.includes(name) === isInGroup);
+      const sales = readSales(own);
+      return {
+        names: own.map(({ name }) => name),
+        sold: Object.fromEntries(sales.map(({ protocol, sold, late }) => [protocol, sold + late])),
+        refused: Object.fromEntries(sales.map(({ protocol, left, late }) => [protocol, left - late])),
+      };
+    })
+    .sort((a, b) => a.names.length - b.names.length) as [HallSide, HallSide];
+  return { majority, minority, wasCut: cut !== undefined };
+}
+
+export function createSeatsView(): LiveView<"seats"> {
+  return { name: "seats", render: (run) => ({ ...officesOf(run.world), ...sidesOf(run) }) };
+}
+
+/** A sale without a fault is over well within this time. */
+const STUCK_US = 150_000;
+/** How long a sale that was stuck stays in view after its end. */
+const LINGER_US = 2_500_000;
+
+/** The stuck sale that locks most nodes, or else the one that ended last. Sales in passing are too quick to read. */
+function shownSaleOf({ sales }: SaleRecord, nowUs: number): Sale | null {
+  const startOf = (sale: Sale): number => sale.lockedUs[sale.coordinator] ?? 0;
+  const endOf = (sale: Sale): number => (isOpen(sale) ? nowUs : Math.max(...sale.unlockedUs.map((us) => us ?? 0)));
+  const reachOf = ({ lockedUs }: Sale): number => lockedUs.filter((us) => us !== null).length;
+  const lasted = (sale: Sale): number => endOf(sale) - startOf(sale);
+  const stuck = sales.filter((sale) => (isOpen(sale) ? lasted(sale) > STUCK_US : lasted(sale) > 1_000_000 && nowUs - endOf(sale) < LINGER_US));
+  const ended = sales.filter((sale) => !isOpen(sale)).sort((a, b) => endOf(a) - endOf(b));
+  return stuck.sort((a, b) => reachOf(b) - reachOf(a))[0] ?? ended.at(-1) ?? sales[0] ?? null;
 }
 
 export function createCommitView(): LiveView<"two-phase-commit"> {
   return {
     name: "two-phase-commit",
-    render: ({ world }) => ({
-      ...officesOf(world),
-      replicas: world.nodes.map(readCommit).map(({ phase, coordinator }) => ({ phase, coordinator })),
-    }),
+    render({ world }) {
+      const record = saleRecordIn(world);
+      const down = world.nodes.map(({ up }) => !up);
+      return { ...officesOf(world), down, sale: shownSaleOf(record, world.nowUs), inDoubt: record.inDoubt };
+    },
   };
 }
 

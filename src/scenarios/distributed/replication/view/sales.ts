@@ -1,40 +1,24 @@
-/** The view of one stock sold by several protocols, for the consensus page. */
+/** What each protocol has made of the same stock and the same buyers. */
 
-import type { Run } from "../../../../analysis/run/run.ts";
-import type { Sample } from "../../../../analysis/run/samples.ts";
-import { scenarioSeries, shownSamples, timeOf } from "../../../../host/views/scenario-series.ts";
-import { readSales } from "../readings/box-offices.ts";
+import type { World } from "../../../../engine/world/world.ts";
+import { readSales, type SaleReading } from "../readings/box-offices.ts";
 import type { SaleRow, SalesAssigns } from "./sales-assigns.ts";
-
-type Curves = Pick<SalesAssigns, "timeS" | "series">;
 
 const US_PER_MS = 1_000;
 
-/** Null in a run in which nothing is sold. */
-export function createSales(): (run: Run) => SalesAssigns | null {
-  let sampled: Sample | undefined;
-  let curves: Curves = { timeS: [], series: {} };
-  return (run) => {
-    const { nodes } = run.world;
-    const sales = readSales(nodes);
-    if (sales.length === 0) return null;
-    if (run.samples.at(-1) !== sampled) {
-      sampled = run.samples.at(-1);
-      const shown = shownSamples(run.samples);
-      curves = { timeS: timeOf(shown), series: scenarioSeries(run, shown) };
-    }
-    return {
-      stock: sales[0]?.stock ?? 0,
-      order: sales.map(({ protocol }) => protocol),
-      protocols: Object.fromEntries(sales.map((sale) => [sale.protocol, rowOf(sale)])),
-      offices: nodes.map(({ name }) => name),
-      ...curves,
-    };
+/** Null in a run without box offices. */
+export function salesOf({ nodes, scenario, parameters }: World): SalesAssigns | null {
+  if (scenario.id !== "last-seats") return null;
+  const stock = Number(parameters["seats"]);
+  return {
+    stock,
+    protocols: Object.fromEntries(readSales(nodes).map((sale) => [sale.protocol, rowOf(sale, stock)])),
+    offices: nodes.map(({ name }) => name),
   };
 }
 
-export function rowOf(sale: ReturnType<typeof readSales>[number]): SaleRow {
-  const { protocol, stock, left, medianWaitUs, sent, known } = sale;
+function rowOf(sale: SaleReading, stock: number): SaleRow {
+  const { protocol, left, medianWaitUs, sent, known } = sale;
   const sold = sale.sold + sale.late;
   return {
     protocol,

@@ -1,0 +1,135 @@
+/** The last seconds of a cluster: whom one node has heard and suspected, who has led, and where jobs stopped and started. */
+
+import type { Run } from "../../../../analysis/run/run.ts";
+import type { Node } from "../../../../engine/kernel/index.ts";
+import type { DomainEvent } from "../../../../engine/world/domain-log.ts";
+import { clusterNodes } from "../../../../engine/world/scenario.ts";
+import type { LiveView } from "../../../../host/live-view.ts";
+import { type OutageWindow, outageWindowOf } from "../../../../host/views/outages.ts";
+import { readServices } from "../../../../platform/foundation/checkers/index.ts";
+import type { ClusterAssigns } from "./cluster-assigns.ts";
+import { createClusterView } from "./cluster-view.ts";
+
+/** From the last heartbeat that the observer got of a node, over its suspicion, to the next. */
+export interface Silence {
+  readonly node: string;
+  readonly heardUs: number;
+  readonly suspectedUs: number;
+  /** Null while it lasts. */
+  readonly untilUs: number | null;
+}
+
+export interface Lead {
+  readonly node: string;
+  readonly term: number;
+  readonly fromUs: number;
+  readonly toUs: number;
+}
+
+/** A node starts jobs, or stops all of its jobs because its lease has ended. */
+export interface JobChange {
+  readonly node: string;
+  readonly atUs: number;
+  readonly kind: "started" | "lease_ended";
+  readonly count: number;
+}
+
+export interface FailoverHistory extends OutageWindow {
+  /** The node whose failure detector is shown: one that no fault has hit, if there is any. */
+  readonly observer: string;
+  readonly silences: readonly Silence[];
+  readonly leads: readonly Lead[];
+  readonly jobChanges: readonly JobChange[];
+}
+
+export interface FailoverAssigns {
+  readonly cluster: ClusterAssigns;
+  /** Null without a failure detector. */
+  readonly history: FailoverHistory | null;
+}
+
+declare module "../../../../host/assigns/views.ts" {
+  interface AssignsByView {
+    readonly failover: FailoverAssigns;
+  }
+}
+
+const WINDOW_US = 8_000_000;
+/** Jobs that start within this time of each other are drawn as one change. */
+const TOGETHER_US = 700_000;
+
+export function createFailoverView(): LiveView<"failover"> {
+  const cluster = createClusterView();
+  return {
+    name: "failover",
+    render(run, driving) {
+      const hasDetector = run.world.scenario.parameters.some(({ name }) => name === "election");
+      return { cluster: cluster.render(run, driving, {}), history: hasDetector ? historyOf(run) : null };
+    },
+  };
+}
+
+const nameOf = (node: number): string => `n${node + 1}`;
+
+function historyOf(run: Run): FailoverHistory {
+  const window = outageWindowOf(run, WINDOW_US);
+  const nodes = clusterNodes(run.world);
+  const running = nodes.filter(({ up, paused }) => up && !paused);
+  const spared = running.find(({ name }) => !window.outages.some((outage) => outage.nodes.includes(name)));
+  const observer = (spared ?? running[0] ?? nodes[0]) as Node;
+  const events = run.domain.withArchive();
+  return {
+    ...window,
+    observer: observer.name,
+    silences: silencesOf(events, observer, window),
+    leads: nodes.flatMap((node) => leadsOf(events, node, window)),
+    jobChanges: jobChangesOf(events, window),
+  };
+}
+
+function silencesOf(events: readonly DomainEvent[], observer: Node, { fromUs }: OutageWindow): readonly Silence[] {
+  const ended: Silence[] = [];
+  const open = new Map<number, Pick<Silence, "heardUs" | "suspectedUs">>();
+  // The log may have lost the start of a long suspicion.
+  const startOf = (peer: number): Pick<Silence, "heardUs" | "suspectedUs"> =>
+    open.get(peer) ?? { heardUs: fromUs, suspectedUs: fromUs };
+  for (const { name, data, node, atUs } of events) {
+    if (node !== observer.index) continue;
+    if (name === "detector.suspected") open.set(data.peer, { heardUs: atUs - data.silenceUs, suspectedUs: atUs });
+    if (name !== "detector.trusted") continue;
+    if (atUs > fromUs) ended.push({ node: nameOf(data.peer), ...startOf(data.peer), untilUs: atUs });
+    open.delete(data.peer);
+  }
+  const suspects = readServices(observer).detector?.peers.filter(({ isSuspected }) => isSuspected) ?? [];
+  return [...ended, ...suspects.map(({ node }) => ({ node: nameOf(node), ...startOf(node), untilUs: null }))];
+}
+
+/** A lead ends with the node's next election event, or with its crash. */
+function leadsOf(events: readonly DomainEvent[], node: Node, window: OutageWindow): readonly Lead[] {
+  const own = events.filter((event) => event.node === node.index && event.name.startsWith("election."));
+  const crashes = window.outages.filter(({ kind, nodes }) => kind === "crashed" && nodes.includes(node.name));
+  const now = readServices(node).election;
+  return own.flatMap(({ name, data, atUs }, i): Lead | [] => {
+    if (name !== "election.leader_elected") return [];
+    const isLeading = now?.leader === node.index && now.term === data.term;
+    const ends = [own[i + 1]?.atUs, crashes.find(({ fromUs }) => fromUs >= atUs)?.fromUs];
+    const toUs = isLeading ? window.nowUs : Math.min(...ends.filter((us) => us !== undefined));
+    return Number.isFinite(toUs) && toUs > window.fromUs ? { node: node.name, term: data.term, fromUs: atUs, toUs } : [];
+  });
+}
+
+/** Only those since the first outage: the placement at the start is no failover. */
+function jobChangesOf(events: readonly DomainEvent[], { outages, fromUs }: OutageWindow): readonly JobChange[] {
+  const sinceUs = Math.max(fromUs, outages[0]?.fromUs ?? Number.POSITIVE_INFINITY);
+  const changes: JobChange[] = [];
+  for (const { name, data, atUs, node: index } of events) {
+    if (atUs < sinceUs) continue;
+    const node = nameOf(index);
+    if (name === "placement.lease_lost") changes.push({ node, atUs, kind: "lease_ended", count: data.copies });
+    if (name !== "placement.copy_started") continue;
+    const near = changes.find((one) => one.node === node && one.kind === "started" && atUs - one.atUs < TOGETHER_US);
+    if (near === undefined) changes.push({ node, atUs, kind: "started", count: 1 });
+    else changes[changes.indexOf(near)] = { ...near, count: near.count + 1 };
+  }
+  return changes;
+}

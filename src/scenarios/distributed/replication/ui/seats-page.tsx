@@ -1,0 +1,61 @@
+/** The CAP page: one hall sold through Raft and through counters that merge, and below it all five protocols in figures. */
+
+import type { ReactNode } from "react";
+import type { PageProps } from "../../../../web/page.ts";
+import { Page } from "../../../../web/parts/page.tsx";
+import type { TopicInput, TopicOutcome, TopicParts } from "../../../../web/picture/contract.ts";
+import { PageTopic } from "../../../../web/picture/page-topic.tsx";
+import { Details } from "../../../../web/picture/topic.tsx";
+import { counted, listed } from "../../../../web/widgets/words.ts";
+import type { SeatsAssigns } from "../view/replica-views.ts";
+import type { SalesAssigns } from "../view/sales-assigns.ts";
+import { NoSales } from "./no-sales.tsx";
+import { partitionAction } from "./partition-action.ts";
+import { Sales } from "./sales.tsx";
+import { hallOf, SeatsPicture } from "./seats-picture.tsx";
+
+export function topicOf(input: TopicInput<"seats">): TopicParts | null {
+  const { assigns, playing, drawTimeUs } = input;
+  const { sales } = assigns;
+  if (sales === null) return null;
+  return {
+    outcome: outcomeOf(assigns, sales),
+    action: partitionAction(input, sales),
+    picture: <SeatsPicture {...{ assigns, sales, playing, drawTimeUs }} />,
+  };
+}
+
+function outcomeOf(assigns: SeatsAssigns, sales: SalesAssigns): TopicOutcome {
+  const [strict, loose] = [hallOf(assigns, sales, "raft_log"), hallOf(assigns, sales, "merged_counters")];
+  const [refuse, oversell] = [counted(strict.refused, "buyer"), counted(loose.oversold, "seat")];
+  const minority = listed(assigns.minority.names);
+  if (strict.isCut && loose.oversold > 0)
+    return { tone: "bad", text: `Cut off from the others, ${minority} either refuse ${refuse}, or go on selling: ${oversell} oversold.` };
+  if (strict.isCut)
+    return {
+      tone: "warning",
+      text: `Cut off from the others, ${minority} either refuse buyers (${strict.refused} so far), or sell without knowing what is left.`,
+    };
+  if (loose.oversold > 0) {
+    const when = assigns.wasCut ? "The partition is over, but its cost stays." : "Merging takes time even without a partition.";
+    return { tone: "bad", text: `${when} Raft refused ${refuse}; selling first oversold ${oversell}.` };
+  }
+  if (strict.refused > 0) return { tone: "warning", text: `Raft refused ${refuse} while it had no majority for them.` };
+  return {
+    tone: "neutral",
+    text: `${sales.offices.length} connected box offices sell ${counted(sales.stock, "seat")}, and so far both designs work equally well.`,
+  };
+}
+
+export function PageComponent(page: PageProps<"seats">): ReactNode {
+  const { sales } = page.assigns;
+  if (sales === null) return <NoSales />;
+  return (
+    <Page label="CAP">
+      <PageTopic of={topicOf} page={page} />
+      <Details title="All five protocols: sales, latency and messages">
+        <Sales sales={sales} />
+      </Details>
+    </Page>
+  );
+}

@@ -1,0 +1,189 @@
+/**
+ * The same hall under two designs. Tickets are not numbered, so those of the majority fill the seats from the left and those
+ * of the minority from the right. Where the two overlap, the hall is oversold.
+ */
+
+import type { ReactNode } from "react";
+import { type Point, translate } from "../../../../web/picture/geometry.ts";
+import { Link } from "../../../../web/picture/links.tsx";
+import { Panel, Pill, type Verdict } from "../../../../web/picture/panel.tsx";
+import { type Canvas, type LegendEntry, Picture, type PictureProps } from "../../../../web/picture/picture.tsx";
+import { Badge, Box, Label } from "../../../../web/picture/shapes.tsx";
+import type { Tone } from "../../../../web/picture/tone.ts";
+import { counted } from "../../../../web/widgets/words.ts";
+import type { SeatsAssigns } from "../view/replica-views.ts";
+import type { SalesAssigns } from "../view/sales-assigns.ts";
+
+const MARKS_MAX = 20;
+const HEIGHTS = { wide: 156, narrow: 186 };
+
+const DESIGNS = [
+  { protocol: "raft_log", title: "Consistent", notes: ["Raft: a majority agrees on each sale", "Raft"] },
+  { protocol: "merged_counters", title: "Available", notes: ["sell first, merge the counts later", "sell first"] },
+] as const;
+
+const SEATS = {
+  0: { tone: "neutral", fill: "plain" },
+  1: { tone: "good", fill: "solid" },
+  2: { tone: "bad", fill: "solid" },
+} as const;
+
+const ORIGIN = { x: 0, y: 0 };
+
+const LEGEND: readonly LegendEntry[] = [
+  { mark: <Buyer at={ORIGIN} tone="accent" />, text: "buyer with a ticket" },
+  { mark: <Buyer at={ORIGIN} tone="warning" />, text: "refused" },
+  { mark: <Seat at={ORIGIN} size={16} tickets={0} />, text: "free seat" },
+  { mark: <Seat at={ORIGIN} size={16} tickets={1} />, text: "sold once" },
+  { mark: <Seat at={ORIGIN} size={16} tickets={2} />, text: "sold twice" },
+];
+
+export interface Hall {
+  readonly isCut: boolean;
+  /** Of the majority and of the minority. */
+  readonly sold: readonly [number, number];
+  readonly refused: number;
+  readonly refusedInMinority: number;
+  readonly oversold: number;
+}
+
+export function hallOf({ majority, minority, cuts }: SeatsAssigns, { protocols }: SalesAssigns, protocol: string): Hall {
+  const refusedInMinority = minority.refused[protocol] ?? 0;
+  return {
+    isCut: cuts.some((cut) => cut.length > 0),
+    sold: [majority.sold[protocol] ?? 0, minority.sold[protocol] ?? 0],
+    refused: refusedInMinority + (majority.refused[protocol] ?? 0),
+    refusedInMinority,
+    oversold: protocols[protocol]?.tooMany ?? 0,
+  };
+}
+
+function verdictOf({ oversold, refused, sold }: Hall, stock: number): Verdict {
+  if (oversold > 0) return { tone: "bad", text: `${counted(oversold, "seat")} oversold` };
+  if (refused > 0) return { tone: "warning", text: `${counted(refused, "buyer")} refused` };
+  return { tone: "neutral", text: `${sold[0] + sold[1]} of ${stock} sold` };
+}
+
+interface Props extends Pick<PictureProps, "playing" | "drawTimeUs"> {
+  readonly assigns: SeatsAssigns;
+  readonly sales: SalesAssigns;
+}
+
+export function SeatsPicture({ assigns, sales, ...clock }: Props): ReactNode {
+  const { stock } = sales;
+  const halls = DESIGNS.map((design) => ({ ...design, hall: hallOf(assigns, sales, design.protocol) }));
+  const description = halls
+    .map(({ title, hall }) => `${title}: ${hall.sold[0] + hall.sold[1]} tickets for ${stock} seats, ${hall.oversold} oversold, ${hall.refused} buyers refused.`)
+    .join(" ");
+  const perMark = Math.ceil(stock / MARKS_MAX);
+  return (
+    <Picture
+      label="One hall, sold consistently and sold without coordination"
+      description={description}
+      legend={perMark === 1 ? LEGEND : [...LEGEND, { mark: null, text: `Each stands for ${perMark}.` }]}
+      wide={{ width: 720, height: 2 * HEIGHTS.wide + 10 }}
+      narrow={{ width: 360, height: 2 * HEIGHTS.narrow + 10 }}
+      {...clock}
+    >
+      {(canvas) =>
+        halls.map(({ protocol, title, notes, hall }, row) => {
+          const height = canvas.isNarrow ? HEIGHTS.narrow : HEIGHTS.wide;
+          return (
+            <Panel key={protocol} at={{ x: 1, y: 1 + row * (height + 8) }} width={canvas.width - 2} {...{ height, title }} note={notes[canvas.isNarrow ? 1 : 0]} verdict={verdictOf(hall, stock)}>
+              <Offices {...{ assigns, hall, canvas }} isStrict={protocol === "raft_log"} />
+              <Seats {...{ hall, canvas, stock, perMark }} />
+            </Panel>
+          );
+        })
+      }
+    </Picture>
+  );
+}
+
+interface PartProps {
+  readonly hall: Hall;
+  readonly canvas: Canvas;
+}
+
+const seatsYOf = ({ isNarrow }: Canvas): number => (isNarrow ? 96 : 82);
+
+function Offices({ assigns, hall, canvas, isStrict }: PartProps & { readonly assigns: SeatsAssigns; readonly isStrict: boolean }): ReactNode {
+  const { isCut, sold } = hall;
+  const [top, bottom] = [assigns.majority, assigns.minority].map(({ names }) => names.join(", ")) as [string, string];
+  const y = seatsYOf(canvas);
+  const link = isCut ? "partition" : assigns.wasCut ? "healed" : "connected";
+  const why = !isCut ? "" : isStrict ? "no majority here, so no sale" : "neither side sees the other's sales";
+  if (canvas.isNarrow)
+    return (
+      <>
+        <Label at={{ x: 10, y: 40 }} anchor="start" size={12} isBold>{`${top}: sold ${sold[0]}`}</Label>
+        <Label at={{ x: 10, y: y + 58 }} anchor="start" size={12} tone={isCut ? "warning" : undefined} isBold>
+          {`${bottom}${isCut ? ", cut off" : ""}: sold ${sold[1]}`}
+        </Label>
+        <Label at={{ x: 10, y: y + 75 }} anchor="start" size={12} tone="warning">{why}</Label>
+      </>
+    );
+  return (
+    <>
+      <Link from={{ x: 36, y: y - 20 }} to={{ x: 36, y: y + 20 }} isBroken={isCut} />
+      <Label at={{ x: 50, y }} anchor="start" size={12} tone={isCut ? "bad" : "neutral"}>{link}</Label>
+      <Pill at={{ x: 66, y: y - 33 }} width={112} text={top} tone="accent" fill="tint" />
+      <Pill at={{ x: 66, y: y + 33 }} width={112} text={bottom} tone={isCut ? "warning" : "accent"} fill="tint" />
+      {sold.map((count, side) => (
+        <Label key={side === 0 ? top : bottom} at={{ x: 128, y: y + (side === 0 ? -33 : 33) }} anchor="start" size={12}>{`sold ${count}`}</Label>
+      ))}
+      <Label at={{ x: 190, y: y + 59 }} anchor="start" size={12} tone="warning" isBold>{why}</Label>
+    </>
+  );
+}
+
+function Seats({ hall, canvas, stock, perMark }: PartProps & { readonly stock: number; readonly perMark: number }): ReactNode {
+  const marks = Math.ceil(stock / perMark);
+  const marksOf = (count: number): number => Math.min(marks, Math.ceil(count / perMark));
+  const above = marksOf(hall.sold[0]);
+  // Rounding up must not make an overlap where the hall is not oversold.
+  const below = Math.min(marksOf(hall.sold[1]), hall.oversold > 0 ? marks : marks - above);
+  const refused = Math.min(marksOf(hall.refusedInMinority), marks - below);
+  const left = canvas.isNarrow ? 8 : 188;
+  const pitch = Math.min(44, (canvas.width - 10 - left) / marks);
+  const y = seatsYOf(canvas);
+  const places = Array.from({ length: marks }, (_, mark) => mark);
+  return places.map((mark) => {
+    const x = left + (mark + 0.5) * pitch;
+    const sides = [...(mark < above ? [-1] : []), ...(mark >= marks - below ? [1] : [])];
+    return (
+      <g key={mark}>
+        {sides.map((side) => (
+          <g key={side}>
+            <Link from={{ x, y }} to={{ x, y: y + 24 * side }} tone="accent" />
+            <Buyer at={{ x, y: y + 33 * side }} tone="accent" />
+          </g>
+        ))}
+        <Seat at={{ x, y }} size={Math.min(22, pitch - 3)} tickets={sides.length as 0 | 1 | 2} />
+        {mark < refused ? (
+          <>
+            <Buyer at={{ x, y: y + 33 }} tone="warning" />
+            <Badge at={{ x: x + 6, y: y + 27 }} radius={5} sign="cross" tone="warning" />
+          </>
+        ) : null}
+      </g>
+    );
+  });
+}
+
+function Seat({ at, size, tickets }: { readonly at: Point; readonly size: number; readonly tickets: 0 | 1 | 2 }): ReactNode {
+  return (
+    <Box at={{ x: at.x - size / 2, y: at.y - size / 2 }} width={size} height={size} radius={4} {...SEATS[tickets]}>
+      {tickets === 2 ? <Label at={{ x: size / 2, y: size / 2 }} size={11} isBold>2</Label> : null}
+    </Box>
+  );
+}
+
+function Buyer({ at, tone }: { readonly at: Point; readonly tone: Tone }): ReactNode {
+  return (
+    <g className="picture-fill" data-tone={tone} transform={translate(at)}>
+      <circle cy={-5} r={4} />
+      <path d="M-7 9a7 8 0 0 1 14 0z" />
+    </g>
+  );
+}

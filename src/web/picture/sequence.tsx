@@ -1,0 +1,62 @@
+/** Diagrams with time from left to right: a lane for each participant, and stretches of time on it. */
+import type { ReactNode } from "react";
+import { Link } from "./links.tsx";
+import { Box, type Fill, Label } from "./shapes.tsx";
+import type { Tone } from "./tone.ts";
+
+interface LaneProps {
+  /** It stands to the left of `left`. */
+  readonly name: string;
+  readonly y: number;
+  readonly left: number;
+  readonly right: number;
+}
+
+export function Lane({ name, y, left, right }: LaneProps): ReactNode {
+  return (
+    <>
+      <Label at={{ x: left - 6, y }} anchor="end" isBold>
+        {name}
+      </Label>
+      <Link from={{ x: left, y }} to={{ x: right, y }} width={0.75} />
+    </>
+  );
+}
+
+interface SpanProps {
+  readonly left: number;
+  readonly right: number;
+  /** The middle. */
+  readonly y: number;
+  readonly height?: number;
+  readonly tone: Tone;
+  readonly fill: Fill;
+  /** From the longest wording to the shortest. The first that fits is drawn. */
+  readonly texts?: readonly string[];
+}
+
+const TEXT_SIZE = 11;
+const CHARACTER_WIDTH = 0.58 * TEXT_SIZE;
+
+export function Span({ left, right, y, height = 18, texts = [], tone, fill }: SpanProps): ReactNode {
+  const width = Math.max(2, right - left);
+  const text = texts.find(({ length }) => length * CHARACTER_WIDTH + 2 <= width);
+  return (
+    <Box at={{ x: left, y: y - height / 2 }} radius={3} {...{ width, height, tone, fill }}>
+      {text === undefined ? null : (
+        <Label at={{ x: width / 2, y: height / 2 }} size={TEXT_SIZE}>
+          {text}
+        </Label>
+      )}
+    </Box>
+  );
+}
+
+/** Maps the times of a window to x. Earlier times go to its left edge. */
+export function timeScale(
+  { fromUs, toUs }: { readonly fromUs: number; readonly toUs: number },
+  left: number,
+  right: number,
+): (us: number) => number {
+  return (us) => left + ((right - left) * Math.max(0, us - fromUs)) / (toUs - fromUs);
+}
