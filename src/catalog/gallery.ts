@@ -5,9 +5,17 @@ import { matching, type Searchable } from "../analysis/search/match.ts";
 import { ensure } from "../engine/base/index.ts";
 import { SUMMARIES } from "./summaries.ts";
 
-export interface Topic {
+export interface GalleryEntry {
+  readonly scenario: ScenarioEntry;
+  readonly variants: readonly ScenarioEntry[];
+}
+
+export interface GallerySection {
+  readonly id: GallerySectionId;
   readonly title: string;
-  readonly scenarios: readonly ScenarioEntry[];
+  /** Of its chapter in the course; null for a section that has none. */
+  readonly number: number | null;
+  readonly entries: readonly GalleryEntry[];
 }
 
 const PATH = ["platform", "supervision-basics", "two-halves", "overload", "tune-digits", "own-tree"];
@@ -20,23 +28,35 @@ export const RECOMMENDED: readonly ScenarioEntry[] = PATH.map((id) =>
   ),
 );
 
-/** A variant is in the section of its entry. */
-export function sectionOf({ id, chapter, variantOf }: ScenarioEntry): GallerySectionId {
-  return ensure(
-    chapter ?? SUMMARIES.find((entry) => entry.id === variantOf)?.chapter,
-    `${id} is a variant of ${variantOf}, which is no entry of the gallery`,
+export const GALLERY: readonly GallerySection[] = Object.entries(GALLERY_SECTIONS).map(([id, title], index) => ({
+  id: id as GallerySectionId,
+  title,
+  number: id === "own" ? null : index + 1,
+  entries: SUMMARIES.filter(({ chapter }) => chapter === id).map((scenario) => ({
+    scenario,
+    variants: SUMMARIES.filter(({ variantOf }) => variantOf === scenario.id),
+  })),
+}));
+
+/** The entry's own scenario, then its variants. */
+export function scenariosOf({ scenario, variants }: GalleryEntry): readonly ScenarioEntry[] {
+  return [scenario, ...variants];
+}
+
+/** Where the gallery has a scenario; undefined for a user's own. */
+export function placeOf(id: string): { readonly section: GallerySection; readonly entry: GalleryEntry } | undefined {
+  return GALLERY.flatMap((section) => section.entries.map((entry) => ({ section, entry }))).find(({ entry }) =>
+    scenariosOf(entry).some((scenario) => scenario.id === id),
   );
 }
 
-export function byTopic(scenarios: readonly ScenarioEntry[]): readonly Topic[] {
-  return Object.entries(GALLERY_SECTIONS)
-    .map(([id, title]) => ({ title, scenarios: scenarios.filter((entry) => sectionOf(entry) === id) }))
-    .filter((topic) => topic.scenarios.length > 0);
+export function sectionOf({ id, variantOf }: ScenarioEntry): GallerySection {
+  return ensure(placeOf(id), `${id} is a variant of ${variantOf}, which is no entry of the gallery`).section;
 }
 
 export function searchableScenario(entry: ScenarioEntry): Searchable {
   const { id, title, subtitle = "", summary, keywords = [] } = entry;
-  const group = GALLERY_SECTIONS[sectionOf(entry)];
+  const group = sectionOf(entry).title;
   return { group, text: title, keywords: [...keywords, id, subtitle], description: summary };
 }
 

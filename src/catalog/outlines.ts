@@ -7,12 +7,17 @@ import type { FeatureManifest, ListedScenario } from "../analysis/catalog.ts";
 import { MANIFESTS } from "./generated/manifests.ts";
 import { SUMMARIES } from "./summaries.ts";
 
-export type ScenarioOutline = Omit<ListedScenario, "subtitle" | "summary" | "keywords" | "position">;
+export interface ScenarioOutline extends Omit<ListedScenario, "subtitle" | "summary" | "keywords" | "position"> {
+  /** Its entry of the gallery has several scenarios. */
+  readonly hasVariants?: true;
+}
 
 /** In menu order. */
 export const SCENARIO_OUTLINES: readonly ScenarioOutline[] = SUMMARIES.map(
-  ({ subtitle: _, summary: _s, keywords: _k, chapter: _c, variantOf: _v, position: _p, ...outline }) =>
-    outline,
+  ({ subtitle: _, summary: _s, keywords: _k, chapter: _c, position: _p, variantOf, ...outline }) =>
+    variantOf !== undefined || SUMMARIES.some((other) => other.variantOf === outline.id)
+      ? { ...outline, hasVariants: true }
+      : outline,
 );
 
 export const FEATURE_OUTLINES: readonly Required<Pick<FeatureManifest, "id" | "pages" | "provides">>[] =

@@ -19,9 +19,17 @@ test("the scenario catalog of the manual is up to date", async () => {
 
 test("list prints every scenario, and searches by several words", async () => {
   const { stdout } = await list();
-  for (const { title, summary } of SUMMARIES)
-    expect(stdout).toMatch(new RegExp(`${escaped(title)}\\n +${escaped(summary)}`));
+  for (const { title, summary, variantOf } of SUMMARIES) {
+    const line = variantOf === undefined ? title : `${title} (variant of ${variantOf})`;
+    expect(stdout).toMatch(new RegExp(`${escaped(line)}\\n +${escaped(summary)}`));
+  }
   expect(JSON.parse((await list("circuit", "breaker", "--json")).stdout)[0].id).toBe("fail-fast");
+  expect(JSON.parse((await list("flapping", "--json")).stdout)[0]).toMatchObject({
+    id: "flapping-link",
+    topic: "Raft",
+    chapter: "raft",
+    variantOf: "two-halves",
+  });
   expect(await list("zebra", "--json")).toEqual({ code: 1, stdout: "[]\n" });
 });
 

@@ -9,6 +9,7 @@ import { MomentList } from "./moment-list.tsx";
 import { ParametersPopover } from "./parameters-popover.tsx";
 import { ScenarioGallery } from "./scenario-gallery.tsx";
 import { AllToolsMenu, CourseMenu, ShareMenu, ToolsMenu } from "./tool-menus.tsx";
+import { VariantsMenu } from "./variants-menu.tsx";
 
 const OVERLAYS = {
   scenarios: (overlay) => (
@@ -16,6 +17,7 @@ const OVERLAYS = {
       <ScenarioGallery close={() => overlay.onOpenChange(false)} />
     </Popover>
   ),
+  variants: VariantsMenu,
   features: FeaturesPopover,
   parameters: ParametersPopover,
   course: CourseMenu,

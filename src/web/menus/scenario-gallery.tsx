@@ -1,40 +1,58 @@
 /**
- * Everything there is to open: a path for newcomers, the scenarios by topic, and moments worth seeing, with a filter.
+ * Everything there is to open: a path for newcomers, the entries of each chapter with their variants, and moments worth
+ * seeing, with a filter.
  *
  * Invariant: a moment is an ordinary link: it opens through the address, and can be copied or opened in another tab.
  */
 import { type ReactNode, useEffect, useState } from "react";
 import type { ScenarioEntry } from "../../analysis/catalog.ts";
-import { byTopic, findScenarios, RECOMMENDED } from "../../catalog/gallery.ts";
-import { SUMMARIES } from "../../catalog/summaries.ts";
+import {
+  findScenarios,
+  GALLERY,
+  type GalleryEntry,
+  type GallerySection,
+  placeOf,
+  RECOMMENDED,
+} from "../../catalog/gallery.ts";
 import { openElixirEditor } from "../shell/open-editor.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { uiStore, useRun, useRunState } from "../state/hooks.ts";
 import { loadMomentLinks, type MomentLink } from "../state/moment-links.ts";
 import { addNotice } from "../state/ui-store.ts";
 import { Button } from "../widgets/button.tsx";
+import { counted } from "../widgets/words.ts";
 import "./scenario-gallery.css";
 
 const START = "Start here";
 const MOMENTS = "Moments worth seeing";
-const TOPICS = [{ title: START, scenarios: RECOMMENDED }, ...byTopic(SUMMARIES)];
+const TABS = [{ title: START, number: null }, ...GALLERY, { title: MOMENTS, number: null }];
 
-function scenariosOf(topic: string): readonly ScenarioEntry[] {
-  return TOPICS.find(({ title }) => title === topic)?.scenarios ?? [];
+/** The tab on which the open run can be seen, with its variants. */
+function firstTab(current: string): string {
+  return RECOMMENDED.some(({ id }) => id === current) ? START : (placeOf(current)?.section.title ?? START);
+}
+
+/** Outside the chapters, only the open run has its variants. */
+function entriesOf(scenarios: readonly ScenarioEntry[], current?: string): readonly GalleryEntry[] {
+  const open = placeOf(current ?? "")?.entry;
+  return scenarios.map((scenario) => (scenario === open?.scenario ? open : { scenario, variants: [] }));
 }
 
 export function ScenarioGallery({ close }: { readonly close: () => void }): ReactNode {
   const session = useSession();
-  const current = useRun((run) => run.scenario);
+  const current = useRun((run) => run.scenario) ?? "";
   const [filter, setFilter] = useState("");
-  const [chosen, setChosen] = useState(
-    () => TOPICS.find(({ scenarios }) => scenarios.some(({ id }) => id === current))?.title ?? START,
-  );
-  const isFiltered = filter.trim() !== "";
-  const shown = isFiltered ? findScenarios(filter) : scenariosOf(chosen);
+  const [tab, setTab] = useState(() => firstTab(current));
+  const found = filter.trim() === "" ? undefined : findScenarios(filter);
+  const shown = found === undefined ? tab : "Results";
+  const section = GALLERY.find(({ title }) => title === shown);
   const open = (scenario: string): void => {
     close();
     void session.openRun({ scenario });
+  };
+  const choose = (title: string): void => {
+    setTab(title);
+    setFilter("");
   };
   return (
     <div className="gallery">
@@ -42,54 +60,68 @@ export function ScenarioGallery({ close }: { readonly close: () => void }): Reac
         className="gallery-filter"
         type="search"
         aria-label="Filter scenarios"
-        placeholder={`Filter ${SUMMARIES.length} scenarios: Raft, GenServer, auction …`}
+        placeholder="Filter the scenarios: Raft, GenServer, auction …"
         // biome-ignore lint/a11y/noAutofocus: the popover has just opened, and the filter is its first control.
         autoFocus={matchMedia("(pointer: fine)").matches}
         value={filter}
         onChange={({ target }) => setFilter(target.value)}
         onKeyDown={(event) => {
-          if (event.key !== "Enter" || !isFiltered || shown[0] === undefined) return;
+          if (event.key !== "Enter" || found?.[0] === undefined) return;
           // Otherwise the key would also press the button that gets the focus back.
           event.preventDefault();
-          open(shown[0].id);
+          open(found[0].id);
         }}
       />
-      <nav className="gallery-topics" aria-label="Topics">
-        {[...TOPICS.map(({ title }) => title), MOMENTS].map((title) => (
-          <button
-            key={title}
-            type="button"
-            aria-pressed={!isFiltered && title === chosen}
-            onClick={() => {
-              setChosen(title);
-              setFilter("");
-            }}
-          >
-            {title}
-          </button>
-        ))}
-      </nav>
-      <section className="gallery-results" aria-label={isFiltered ? "Results" : chosen}>
-        <p role="status">
-          {isFiltered
-            ? resultsText(shown.length, filter)
-            : chosen === START
-              ? "New here? Take these in order."
-              : chosen}
-        </p>
-        {!isFiltered && chosen === MOMENTS ? (
+      <Tabs {...{ shown, choose }} />
+      <section className="gallery-results" aria-label={shown}>
+        <div className="gallery-heading">
+          <p role="status">{found ? resultsText(found.length, filter) : headingOf(tab, section)}</p>
+          {section?.number == null ? null : (
+            <a href={`#/course/${section.id}`} onClick={close}>
+              Read the chapter
+            </a>
+          )}
+        </div>
+        {shown === MOMENTS ? (
           <Moments close={close} />
         ) : (
-          <Scenarios
-            scenarios={shown}
-            current={current}
-            isNumbered={!isFiltered && chosen === START}
-            open={open}
+          <Entries
+            entries={section?.entries ?? (found ? entriesOf(found) : entriesOf(RECOMMENDED, current))}
+            isNumbered={shown === START}
+            {...{ current, open }}
           />
         )}
       </section>
       <OwnElixir close={close} />
     </div>
+  );
+}
+
+function headingOf(tab: string, section: GallerySection | undefined): string {
+  if (tab === START) return "New here? Take these in order.";
+  return section?.number == null ? tab : `Chapter ${section.number}: ${tab}`;
+}
+
+/** On a phone the row scrolls. */
+function reveal(tab: HTMLElement | null): void {
+  tab?.scrollIntoView({ block: "nearest", inline: "nearest" });
+}
+
+function Tabs({ shown, choose }: { readonly shown: string; readonly choose: (title: string) => void }): ReactNode {
+  return (
+    <nav className="gallery-topics" aria-label="Chapters">
+      {TABS.map(({ title, number }) => (
+        <button
+          key={title}
+          ref={title === shown ? reveal : undefined}
+          type="button"
+          aria-pressed={title === shown}
+          onClick={() => choose(title)}
+        >
+          {number === null ? null : <span className="gallery-number">{number}</span>} {title}
+        </button>
+      ))}
+    </nav>
   );
 }
 
@@ -107,22 +139,21 @@ function OwnElixir({ close }: { readonly close: () => void }): ReactNode {
 }
 
 function resultsText(count: number, filter: string): string {
-  if (count === 0)
-    return `No scenario matches “${filter}”. Search also covers lessons, pages and the glossary.`;
-  return count === 1 ? "1 scenario" : `${count} scenarios`;
+  if (count === 0) return `No scenario matches “${filter}”. Search also covers the course and the manual.`;
+  return counted(count, "scenario");
 }
 
-interface ScenariosProps {
-  readonly scenarios: readonly ScenarioEntry[];
-  readonly current: string | null;
+interface EntriesProps {
+  readonly entries: readonly GalleryEntry[];
+  readonly current: string;
   readonly isNumbered: boolean;
   readonly open: (id: string) => void;
 }
 
-function Scenarios({ scenarios, current, isNumbered, open }: ScenariosProps): ReactNode {
+function Entries({ entries, current, isNumbered, open }: EntriesProps): ReactNode {
   return (
     <ul className="scenario-list">
-      {scenarios.map(({ id, title, summary }, i) => (
+      {entries.map(({ scenario: { id, title, summary }, variants }, i) => (
         <li key={id}>
           <button
             type="button"
@@ -134,6 +165,22 @@ function Scenarios({ scenarios, current, isNumbered, open }: ScenariosProps): Re
             <span className="scenario-name">{isNumbered ? `${i + 1}. ${title}` : title}</span>
             <span className="scenario-summary">{summary}</span>
           </button>
+          {variants.length === 0 ? null : (
+            <ul className="scenario-variants" aria-label={`Variants of ${title}`}>
+              {variants.map((variant) => (
+                <li key={variant.id}>
+                  <button
+                    type="button"
+                    title={variant.summary}
+                    aria-current={variant.id === current}
+                    onClick={() => open(variant.id)}
+                  >
+                    {variant.title}
+                  </button>
+                </li>
+              ))}
+            </ul>
+          )}
         </li>
       ))}
     </ul>

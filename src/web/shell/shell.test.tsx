@@ -218,9 +218,24 @@ describe("run", () => {
   test("the picker opens another scenario", async () => {
     const calls = show();
     fireEvent.click(screen.getByRole("button", { name: "Scenario: Learning cluster" }));
-    fireEvent.click(await screen.findByRole("button", { name: "Supervision" }));
-    fireEvent.click(screen.getByRole("button", { name: /^Supervision strategies/ }));
+    fireEvent.click(await screen.findByRole("button", { name: "2 Supervision" }));
+    expect(screen.getByRole("link", { name: "Read the chapter" }).getAttribute("href")).toBe("#/course/supervision");
+    const variants = within(screen.getByRole("list", { name: /^Variants of Supervision/ }));
+    fireEvent.click(variants.getByRole("button", { name: /^Supervision strategies/ }));
     expect(calls).toEqual([["openRun", { scenario: "supervision-strategies" }]]);
+  });
+
+  test("a variant leads to its entry and to the other variants", async () => {
+    const calls = show();
+    fireEvent.click(screen.getByRole("button", { name: "Variants" }));
+    const items = await screen.findAllByRole("menuitem");
+    expect(items.map((item) => item.dataset.key)).toEqual([
+      "Multi-agent platform",
+      "Network partition during training",
+      "Changing the batch size by consensus",
+    ]);
+    fireEvent.click(items[1]);
+    expect(calls).toEqual([["openRun", { scenario: "partition-3-2" }]]);
   });
 
   test("the gallery's filter opens its best match on Enter", async () => {

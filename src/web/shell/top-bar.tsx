@@ -1,5 +1,7 @@
 /** The top bar: the scenario, three menus, search and the demo. A narrow window has the menus and search in one menu. */
 import type { ReactNode } from "react";
+import { SCENARIO_OUTLINES } from "../../catalog/outlines.ts";
+import { DEFAULT_SCENARIO } from "../../catalog/provided.ts";
 import { uiStore, useRun } from "../state/hooks.ts";
 import { Icon } from "../widgets/icon.tsx";
 import { NARROW, useMedia } from "../widgets/use-media.ts";
@@ -18,6 +20,7 @@ export function TopBar(): ReactNode {
         <span className="scenario-title">{title}</span>
         <Icon name="chevronDown" size={14} />
       </PopoverButton>
+      <VariantsButton />
       <div className="top-bar-tools">
         {isNarrow ? null : <Menus />}
         <button
@@ -39,6 +42,18 @@ export function TopBar(): ReactNode {
       </div>
     </header>
   );
+}
+
+/** The landing page has as few controls as it can, so there, as on a phone, the gallery offers the variants. */
+function VariantsButton(): ReactNode {
+  const scenario = useRun((run) => run.scenario);
+  const outline = SCENARIO_OUTLINES.find(({ id }) => id === scenario);
+  return outline?.hasVariants && outline.id !== DEFAULT_SCENARIO.id ? (
+    <PopoverButton label="Variants" overlay="variants" className="button button-quiet variants-button" isMenu>
+      Variants
+      <Icon name="chevronDown" size={14} />
+    </PopoverButton>
+  ) : null;
 }
 
 function Menus(): ReactNode {

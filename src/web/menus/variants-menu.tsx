@@ -1,0 +1,21 @@
+/** The other scenarios of the open run's entry in the gallery. */
+import type { ReactNode } from "react";
+import { placeOf, scenariosOf } from "../../catalog/gallery.ts";
+import { Menu } from "../aria/menu.tsx";
+import type { OverlayProps } from "../aria/popover.tsx";
+import { useSession } from "../shell/session-context.tsx";
+import { useRun } from "../state/hooks.ts";
+
+export function VariantsMenu(overlay: OverlayProps): ReactNode {
+  const session = useSession();
+  const current = useRun((run) => run.scenario) ?? "";
+  const entry = placeOf(current)?.entry;
+  const entries = (entry === undefined ? [] : scenariosOf(entry))
+    .filter(({ id }) => id !== current)
+    .map(({ id, title, summary }) => ({
+      title,
+      description: summary,
+      run: () => session.openRun({ scenario: id }),
+    }));
+  return <Menu {...overlay} groups={[{ title: "Variants", entries }]} />;
+}
