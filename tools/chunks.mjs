@@ -79,10 +79,10 @@ export const pageChunks = [
     name: "parts",
     test: anyOf(
       /\/src\/web\/(widgets\/(?!why-)|charts\/(?!plots\/)|picture\/(cluster|search)\/)/,
-      /\/src\/web\/picture\/(picture|score)\./,
+      /\/src\/web\/picture\/(picture|score|segments|use-cut-drag)\./,
       /\/src\/web\/parts\/(form|form-fields|page|stat-cards|time-series)\./,
       /\/src\/web\/report\/(score-series|use-baselines)\./,
-      /\/src\/web\/pages\/(prediction-slot|topology\/(plane|use-cut-drag)|variables\/variable-values)\./,
+      /\/src\/web\/pages\/(prediction-slot|variables\/variable-values)\./,
       /\/src\/(web\/state\/slow-motion|platform\/drawing|engine\/base\/percent|analysis\/cluster\/story-steps)\./,
     ),
   },

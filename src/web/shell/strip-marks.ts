@@ -22,7 +22,7 @@ export interface MarkStyle {
 export const MARK_STYLES: Readonly<Record<MarkKind, MarkStyle>> = {
   input: above("M-4.5-3.5h9L0 4.5z", "--text", ["intervention", "interventions"]),
   fault: above("M-3.5-3.5l7 7M3.5-3.5l-7 7", "--state-crashed", ["fault", "faults"], true),
-  election: above("M-4 0a4 4 0 1 0 8 0a4 4 0 1 0-8 0z", "--state-leader", ["election", "elections"]),
+  election: above("M-4 0a4 4 0 1 0 8 0a4 4 0 1 0-8 0z", "--accent", ["election", "elections"]),
   version: above("M0-4.5L4.5 0 0 4.5-4.5 0z", "--series-4", ["version", "versions"]),
   alert: below("M0-4.5L4.5 3.5h-9z", "--warning", ["alert", "alerts"]),
   restart: below(

@@ -33,7 +33,7 @@ export function glyphCross(r: number): string {
 export const GLYPH_COLOUR: Readonly<Record<GlyphState, string>> = {
   running: "--state-running",
   waiting: "--state-waiting",
-  leader: "--state-leader",
+  leader: "--accent",
   candidate: "--state-candidate",
   crashed: "--state-crashed",
   suspended: "--state-suspended",

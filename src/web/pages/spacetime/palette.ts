@@ -52,7 +52,7 @@ const MARK_TOKENS: Readonly<Record<keyof typeof SPACETIME_MARK, string>> = {
   send: "--text-secondary",
   receive: "--text-secondary",
   timer: "--text-secondary",
-  start: "--state-leader",
+  start: "--state-healthy",
   end: "--state-crashed",
   crash: "--danger",
   connection: "--flight-control",

@@ -1,42 +1,42 @@
-/**
- * The menu of things that can be done to an entity: the keyboard's equal of right click, long press and drag. It is
- * built on React Aria, which is fetched after the first live event or when the menu is first opened.
- */
-
-import type { ReactNode } from "react";
+/** What can be done to an entity, after a right click, a long press or M. */
+import { type ReactNode, useEffect, useState } from "react";
+import { createPortal } from "react-dom";
+import type { StageAssigns } from "../../../host/assigns/views.ts";
 import type { Action } from "../../../host/protocol.ts";
-import type { ContextMenuProps } from "../../aria/context-menu.tsx";
 import { lazyComponent } from "../../loading/lazy-component.tsx";
-import { useRunState } from "../../state/hooks.ts";
-import type { Point } from "./plane.ts";
-import type { StageAction } from "./stage-actions.ts";
+import type { Point } from "../../picture/geometry.ts";
+import { actionsFor, findProcess } from "./actions.ts";
 
-interface ActionMenuProps {
-  /** Top left corner inside the stage's container; null while the menu is closed. */
-  readonly at: Point | null;
-  /** What the menu acts on: "node n3". */
-  readonly title: string;
-  readonly actions: readonly StageAction[];
-  readonly onAct: (action: Action) => void;
+const ContextMenu = lazyComponent(async () => (await import("../../aria/context-menu.tsx")).ContextMenu, {
+  subject: "The menu",
+  place: "floating",
+  close: ({ onClose }) => onClose(),
+});
+
+export interface MenuPlace {
+  /** Null for the network. */
+  readonly target: string | null;
+  /** In the window's pixels. */
+  readonly at: Point;
+}
+
+interface ActionMenuProps extends MenuPlace {
+  readonly stage: StageAssigns;
+  readonly act: (action: Action) => void;
   readonly onClose: () => void;
 }
 
-const LazyMenu = lazyComponent(
-  async () => {
-    const { ContextMenu } = await import("../../aria/context-menu.tsx");
-    return ({ menu }: { readonly menu: ContextMenuProps | null }) => menu && <ContextMenu {...menu} />;
-  },
-  {
-    subject: "The menu",
-    place: "floating",
-    close: ({ menu }) => menu?.onClose(),
-    isNeeded: ({ menu }) => menu !== null,
-  },
-);
-
-export function ActionMenu({ at, title, actions, onAct, onClose }: ActionMenuProps): ReactNode {
-  const isLive = useRunState((state) => state.hasBeenLive);
-  const entries = actions.map((entry) => ({ ...entry, run: () => onAct(entry.action) }));
-  const menu = at && { at, title, entries, onClose };
-  return isLive || menu !== null ? <LazyMenu menu={menu} /> : null;
+export function ActionMenu({ target, at, stage, act, onClose }: ActionMenuProps): ReactNode {
+  const [opener] = useState(() => document.activeElement);
+  // React Aria restores the focus only a frame later, and a key pressed meanwhile would be lost.
+  useEffect(() => () => void (opener instanceof SVGElement && opener.focus()), [opener]);
+  const label = target === null ? undefined : findProcess(target, stage)?.label;
+  const title = label === undefined ? (target ?? "the network") : `${label} ${target}`;
+  const entries = actionsFor(target, stage).map((entry) => ({ ...entry, run: () => act(entry.action) }));
+  return createPortal(
+    <div className="topology-menu">
+      <ContextMenu {...{ title, entries, at, onClose }} />
+    </div>,
+    document.body,
+  );
 }

@@ -1,7 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { type MoveKey, moveFrom, type Neighbourhood, type Spot, spotOf } from "./neighbourhood.ts";
-import { planSlots } from "./process-slots.ts";
 
 const KEYS: readonly MoveKey[] = ["ArrowLeft", "ArrowRight", "ArrowUp", "ArrowDown", "Home", "End", "Escape"];
 
@@ -12,8 +11,10 @@ function mesh(counts: readonly number[]): Neighbourhood {
   const links: Record<string, Neighbourhood["links"][string]> = {};
   counts.forEach((count, i) => {
     const id = `n${i + 1}`;
-    const plan = planSlots(80, count);
-    processes[id] = plan.slots.map((at, k) => ({ pid: `<${id}.${k}>`, row: plan.rows[k] ?? 0, at }));
+    processes[id] = Array.from({ length: count }, (_, k) => {
+      const row = Math.floor(k / 5);
+      return { pid: `<${id}.${k}>`, row, at: { x: k % 5, y: row } };
+    });
     links[id] = order
       .filter((other) => other !== id)
       .map((other) => ({ id: id < other ? `${id}-${other}` : `${other}-${id}`, other }));

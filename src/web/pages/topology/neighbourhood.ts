@@ -1,5 +1,5 @@
 /**
- * Moving through the stage by keyboard: by neighbourhood, never by reading order of the drawing.
+ * Moving through the topology by keyboard: by neighbourhood, never by reading order of the drawing.
  *
  *   node     ← → the next node round the ring · ↓ into its processes · ↑ out to its links
  *   process  ← → the next process · ↓ ↑ the process below or above · ↑ from the top row back to the node
@@ -9,7 +9,7 @@
  * Invariants (neighbourhood.test.ts): a move never leads to a thing that is not drawn; every drawn thing can be
  * reached from every other one.
  */
-import type { Point } from "./plane.ts";
+import type { Point } from "../../picture/geometry.ts";
 
 export interface ProcessPlace {
   readonly pid: string;

@@ -1,43 +1,33 @@
 // @vitest-environment happy-dom
-import { cleanup, fireEvent, render, screen, waitFor, within } from "@testing-library/react";
-import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { act as inAct, cleanup, fireEvent, render, screen, waitFor, within } from "@testing-library/react";
+import { afterEach, describe, expect, test, vi } from "vitest";
 import { runFixture } from "../../../dev/testkit/assigns/run.ts";
 import { stageFixture } from "../../../dev/testkit/assigns/stage.ts";
-import type { StageAssigns, StageLink, StageNode } from "../../../host/assigns/views.ts";
+import { openFigure } from "../../../dev/testkit/figure-run.ts";
+import { FLIGHT_CLASS, type StageAssigns, type StageLink, type StageNode } from "../../../host/assigns/views.ts";
 import "../../aria/context-menu.tsx";
-import type { PageProps } from "../../page.ts";
-import { runStore } from "../../state/hooks.ts";
-import { EMPTY_RUN } from "../../state/run-store.ts";
-import { layoutRing } from "./ring-layout.ts";
-import { PageComponent } from "./stage-page.tsx";
+import type { TopicInput } from "../../picture/contract.ts";
+import { layoutNodes } from "./layout.ts";
+import { topicOf } from "./stage-page.tsx";
+import { TopologyTables } from "./tables.tsx";
 
 const fixture = stageFixture();
-/** Without layout, as in these tests, the topology falls back to this size (use-container-size.ts). */
-const ring = layoutRing({ width: 900, height: 600 }, 5);
+/** Without layout, as in these tests, a picture falls back to this size (use-container-size.ts). */
+const ring = layoutNodes({ width: 900, height: 600 }, 5);
 
-beforeEach(() => runStore.setState({ ...EMPTY_RUN, assigns: { run: runFixture() } }, true));
-afterEach(() => {
-  cleanup();
-  runStore.setState(EMPTY_RUN, true);
-});
+afterEach(cleanup);
 
-function renderPage(over: Partial<PageProps<"stage">> = {}) {
-  const given: PageProps<"stage"> = {
-    assigns: fixture,
-    selection: null,
-    select: vi.fn(),
-    act: vi.fn(),
-    params: {},
-    setParams: vi.fn(),
-    drawTimeUs: () => fixture.nowUs,
-    playing: false,
-    theme: "light",
-    ...over,
-  };
-  const view = render(<PageComponent {...given} />);
+function inputOf(over: Partial<TopicInput<"stage">> = {}): TopicInput<"stage"> {
+  const still = { selection: null, playing: false, drawTimeUs: () => fixture.nowUs };
+  return { assigns: fixture, run: runFixture(), select: vi.fn(), act: vi.fn(), ...still, ...over };
+}
+
+function renderPage(over: Partial<TopicInput<"stage">> = {}) {
+  const given = inputOf(over);
+  const view = render(topicOf(given).picture);
   return {
     ...given,
-    show: (next: Partial<PageProps<"stage">>) => view.rerender(<PageComponent {...given} {...next} />),
+    show: (next: Partial<TopicInput<"stage">>) => view.rerender(topicOf({ ...given, ...next }).picture),
   };
 }
 
@@ -46,6 +36,7 @@ const thing = (id: string): HTMLElement => {
   if (element === null) throw new Error(`${id} is not drawn`);
   return element;
 };
+const focus = (id: string) => inAct(() => thing(id).focus());
 const words = (id: string) => thing(id).getAttribute("aria-label");
 const focused = () => document.activeElement?.getAttribute("data-entity");
 /** The menu, once its code has been fetched and it has the focus. */
@@ -66,7 +57,7 @@ function drag(from: { x: number; y: number }, to: { x: number; y: number }, rele
   fireEvent.click(picture(), at(to));
 }
 
-describe("what the stage tells", () => {
+describe("what the picture tells", () => {
   test("nodes: status, role, log and load", () => {
     renderPage();
     expect(words("n1")).toMatch(
@@ -86,7 +77,7 @@ describe("what the stage tells", () => {
   });
   test("the whole in one line", () => {
     renderPage();
-    expect(screen.getByText("4 of 5 nodes up · leader n1 · term 4 · 1 link cut")).toBeTruthy();
+    expect(screen.getByText(/^4 of 5 nodes up · leader n1 · term 4 · 1 link cut/)).toBeTruthy();
   });
   test("who leads the log, where a service elects somebody else", () => {
     const { n1, n2 } = fixture.nodes as Record<string, StageNode>;
@@ -97,7 +88,7 @@ describe("what the stage tells", () => {
     };
     renderPage({ assigns: { ...fixture, nodes } });
     expect(
-      screen.getByText("4 of 5 nodes up · leader n2 · term 4 · n1 is the Raft leader · 1 link cut"),
+      screen.getByText(/^4 of 5 nodes up · leader n2 · term 4 · n1 is the Raft leader · 1 link cut/),
     ).toBeTruthy();
     expect([words("n1"), words("n2")]).toEqual([
       expect.stringMatching(/^n1 Raft leader, /),
@@ -107,12 +98,21 @@ describe("what the stage tells", () => {
   test("islands by name when the network is parted", () => {
     renderPage({ assigns: parted() });
     expect(screen.getByText("partition A: n1 n2")).toBeTruthy();
-    expect(screen.getByText("partition B: n4 n5")).toBeTruthy();
+    expect(screen.getByText("partition B: n4 n5, no leader")).toBeTruthy();
     expect(words("n4")).toMatch(/partition B$/);
   });
-  test("an empty stage says why", () => {
-    renderPage({ assigns: { ...fixture, order: [], nodes: {}, links: {} } });
-    expect(screen.getByText("No nodes yet")).toBeTruthy();
+  test("a message is where the clock says, and leaves a trail once it has arrived", () => {
+    const drawn = (nowUs: number, selector: string) => {
+      const flights = Float64Array.of(1, 2, 3, 1_000, 3_000, FLIGHT_CLASS.work, 0);
+      renderPage({ assigns: { ...fixture, flights }, drawTimeUs: () => nowUs });
+      const d = document.querySelector(`.topology-messages [data-tone=accent] ${selector}`).getAttribute("d");
+      cleanup();
+      return d;
+    };
+    expect(drawn(2_000, ".picture-dot")).toMatch(/^M450\.0 /);
+    expect([drawn(500, ".picture-dot"), drawn(3_500, ".picture-dot")]).toEqual(["", ""]);
+    expect(drawn(3_500, ".topology-trail")).not.toBe("");
+    expect(drawn(3_000 + fixture.trailUs, ".topology-trail")).toBe("");
   });
 });
 
@@ -120,7 +120,7 @@ describe("the keyboard", () => {
   test("one tab stop, arrows by neighbourhood, Enter selects", () => {
     const { select } = renderPage();
     expect(document.querySelectorAll("[data-entity][tabindex='0']")).toHaveLength(1);
-    thing("n1").focus();
+    focus("n1");
     press("ArrowRight");
     expect(focused()).toBe("n2");
     press("ArrowDown");
@@ -134,7 +134,7 @@ describe("the keyboard", () => {
   });
   test("M opens the menu, arrows move in it, Escape gives the focus back", async () => {
     renderPage();
-    thing("n2").focus();
+    focus("n2");
     press("m");
     const menu = await findMenu("Actions on n2");
     const items = [...menu.querySelectorAll("[role=menuitem]")];
@@ -149,10 +149,10 @@ describe("the keyboard", () => {
   });
   test("keys of the actions work on the focused thing and inside the menu", async () => {
     const { act } = renderPage();
-    thing("n1-n2").focus();
+    focus("n1-n2");
     press("c");
     expect(act).toHaveBeenLastCalledWith({ kind: "cut_link", target: "n1-n2" });
-    thing("<n2.11>").focus();
+    focus("<n2.11>");
     press("m");
     await findMenu();
     press("k");
@@ -161,14 +161,14 @@ describe("the keyboard", () => {
   });
   test("Space and digits are left to the page", () => {
     renderPage();
-    thing("n1").focus();
+    focus("n1");
     expect(press(" ")).toBe(true);
     expect(press("2")).toBe(true);
     expect(press("ArrowLeft")).toBe(false);
   });
   test("when the focused process dies its node gets the focus", () => {
     const { show } = renderPage();
-    thing("<n2.18>").focus();
+    focus("<n2.18>");
     const n2 = fixture.nodes["n2"] as StageNode;
     const processes = n2.processes.filter(({ pid }) => pid !== "<n2.18>");
     const nodes = { ...fixture.nodes, n2: { ...n2, processes, processCount: processes.length } };
@@ -207,62 +207,77 @@ describe("the pointer", () => {
     const y = ((ring.points[1]?.y ?? 0) + (ring.points[2]?.y ?? 0)) / 2;
     drag({ x: 5, y }, { x: 895, y }, false);
     expect(screen.getByText("cut off n3 n4")).toBeTruthy();
-    expect(document.querySelectorAll("[data-doomed=true]").length).toBe(6);
+    expect(document.querySelectorAll(".topology-stroke > .picture-link").length, "six links and the stroke").toBe(7);
     fireEvent.keyDown(window, { key: "Escape" });
     fireEvent.pointerUp(picture(), { clientX: 895, clientY: y, button: 0, isPrimary: true });
     expect(act).not.toHaveBeenCalled();
   });
 });
 
-describe("selection", () => {
-  test("of a process marks the process and its node", () => {
-    renderPage({ selection: "<n2.11>" });
-    expect(thing("<n2.11>").getAttribute("aria-selected")).toBe("true");
-    expect(thing("n2").getAttribute("aria-selected")).toBe("false");
-    expect(thing("n2").closest(".stage-group")?.getAttribute("data-owner")).toBe("true");
-    expect(document.querySelectorAll("[data-owner=true]")).toHaveLength(1);
+test("the selected process is marked, and drawn even if its node has no room for all", () => {
+  const processes = Array.from({ length: 40 }, (_, i) => ({ ...fixture.nodes["n2"].processes[1], pid: `<n2.${i}>` }));
+  const nodes = { ...large(9).nodes, n2: { ...fixture.nodes["n2"], processes, processCount: 5_000 } };
+  renderPage({ assigns: { ...large(9), nodes }, selection: "<n2.39>" });
+  expect(thing("<n2.39>").getAttribute("aria-selected")).toBe("true");
+  expect(thing("n2").getAttribute("aria-selected")).toBe("false");
+  expect(document.querySelectorAll("[aria-level='2']").length).toBeLessThan(40);
+  expect(screen.getByText("+5K")).toBeTruthy();
+});
+
+describe("the sentence and the button", () => {
+  const calm = { ...runFixture(), invariants: {}, invitation: null, outcome: null };
+
+  test("the scenario's suggestion comes first", () => {
+    const input = inputOf();
+    const { action } = topicOf(input);
+    action.onPress();
+    expect([action.label, input.act.mock.calls]).toEqual(["Kill the leader", [[{ kind: "crash_node", target: "n1" }]]]);
+  });
+  test("without an intervention, the sentence tells what is broken, and the button repairs it", () => {
+    const { outcome, action } = topicOf(inputOf({ run: calm }));
+    expect(outcome).toMatchObject({ tone: "warning", text: expect.stringMatching(/^n3 is down\. 1 link is cut\./) });
+    expect(action.label).toBe("Heal all links");
+    expect(topicOf(inputOf({ run: calm, assigns: { ...fixture, links: {} } })).action.label).toBe("Restart n3");
+  });
+  test("a violated invariant outweighs a good outcome", () => {
+    const violation = { atUs: 1, text: "two leaders in term 4", event: null };
+    const run = { ...runFixture(), invariants: { one: { title: "One leader", checked: 1, violation } } };
+    expect(topicOf(inputOf({ run })).outcome).toMatchObject({
+      tone: "bad",
+      text: "“One leader” is violated: two leaders in term 4",
+    });
+  });
+  test("a run that suggests nothing gets a crash, whose effect is told and drawn", async () => {
+    const figure = await openFigure({ scenario: "bottleneck", page: "stage", startUs: 100_000 });
+    const { action, outcome } = figure.read();
+    expect([action.label, outcome.tone]).toEqual([expect.stringMatching(/^Crash \w/), "neutral"]);
+    const after = await figure.press(100_000);
+    expect(after.outcome.text).toMatch(/restarted/);
+    render(after.picture);
+    expect(screen.getAllByText(/restarted$/).length).toBeGreaterThan(0);
   });
 });
 
-describe("the invitation", () => {
-  test("is a button on its object that does what it says", () => {
-    const { act } = renderPage();
-    fireEvent.click(screen.getByRole("button", { name: "Kill the leader" }));
-    expect(act).toHaveBeenCalledWith({ kind: "crash_node", target: "n1" });
-  });
-  test("is not there when there is nothing to suggest", () => {
-    runStore.setState({ assigns: { run: { ...runFixture(), invitation: null } } });
-    renderPage();
-    expect(screen.queryByRole("button", { name: "Kill the leader" })).toBeNull();
-  });
+test("the tables tell nodes, links and processes, and their rows select", () => {
+  const input = inputOf();
+  render(<TopologyTables {...input} />);
+  const grid = (name: string) => within(screen.getByRole("grid", { name }));
+  expect(grid("Nodes").getByText("leader")).toBeTruthy();
+  expect(grid("Processes").getByText("<n1.11>")).toBeTruthy();
+  fireEvent.click(grid("Links").getByText("n1 – n2"));
+  expect(input.select).toHaveBeenCalledWith("n1-n2");
 });
 
-describe("the list twin", () => {
-  test("tells nodes, links and processes as tables", () => {
-    renderPage({ selection: "n1" });
-    fireEvent.click(screen.getByRole("button", { name: "List" }));
-    const [nodes, links, processes] = [...document.querySelectorAll("table")];
-    expect(nodes?.querySelectorAll("tbody tr")).toHaveLength(5);
-    expect(nodes?.querySelector("[data-selected=true]")?.textContent).toContain("leader");
-    expect(links?.textContent).toContain("cut");
-    expect(processes?.textContent).toContain("<n5.18>");
-  });
-  test("its rows select, and open the same menu", async () => {
-    const { select, act } = renderPage();
-    fireEvent.click(screen.getByRole("button", { name: "List" }));
-    fireEvent.click(screen.getByRole("button", { name: "n2" }));
-    expect(select).toHaveBeenCalledWith("n2");
-    fireEvent.click(screen.getByRole("button", { name: "Actions on n1 – n2" }));
-    fireEvent.click(within(await findMenu()).getByText("Cut link"));
-    expect(act).toHaveBeenCalledWith({ kind: "cut_link", target: "n1-n2" });
-  });
-});
-
-test("a cluster of fifty draws its 1 225 links as one path, and a cut one by itself", () => {
-  renderPage({ assigns: large(50) });
-  expect(document.querySelectorAll(".stage-node")).toHaveLength(50);
-  expect(document.querySelectorAll(".stage-link")).toHaveLength(1);
-  expect(words("n1-n2")).toContain("cut");
+test("a cluster of fifty draws its 1,225 links as two paths, and the keys still reach each link", () => {
+  const { act } = renderPage({ assigns: large(50) });
+  expect(document.querySelectorAll("[data-node]")).toHaveLength(50);
+  expect(document.querySelectorAll(".topology-link")).toHaveLength(0);
+  expect(document.querySelector(".topology-mesh[data-tone=bad]").getAttribute("d").match(/M/g)).toHaveLength(1);
+  focus("n1");
+  press("ArrowUp");
+  expect([focused(), words("n1-n2")]).toEqual(["n1-n2", expect.stringContaining("cut")]);
+  press("c");
+  expect(act).toHaveBeenCalledWith({ kind: "heal_link", target: "n1-n2" });
 });
 
 function parted(): StageAssigns {

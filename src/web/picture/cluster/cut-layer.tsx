@@ -2,7 +2,7 @@
 import { type ReactNode, useRef } from "react";
 import type { ClusterPictureData } from "../../../analysis/cluster/picture-data.ts";
 import type { Action } from "../../../host/protocol.ts";
-import { useCutDrag } from "../../pages/topology/use-cut-drag.ts";
+import { useCutDrag } from "../use-cut-drag.ts";
 import { Link } from "../links.tsx";
 import { actionOf, crossedBy } from "./cuts.ts";
 import { type ClusterLayout, linkPath } from "./layout.ts";

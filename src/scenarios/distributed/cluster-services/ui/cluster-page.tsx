@@ -3,16 +3,16 @@
 import type { ReactNode } from "react";
 import type { PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";
-import { ClusterPicture } from "../../../../web/picture/cluster/cluster-picture.tsx";
 import { Details, Topic } from "../../../../web/picture/topic.tsx";
 import { EmptyState } from "../../../../web/widgets/empty-state.tsx";
 import { clusterAction } from "./cluster-action.ts";
 import { clusterOutcome } from "./cluster-outcome.ts";
 import { NodeViews } from "./node-views.tsx";
+import { PlacementPicture } from "./placement-picture.tsx";
 import { ServicesPicture } from "./services-picture.tsx";
 
 export function PageComponent(props: PageProps<"cluster">): ReactNode {
-  const { selection, select, act, playing, drawTimeUs } = props;
+  const { selection, select, act } = props;
   const { assigns } = props;
   if (!assigns.hasServices && !assigns.platform) return <NoServices />;
   const { label, action } = clusterAction(assigns);
@@ -20,12 +20,7 @@ export function PageComponent(props: PageProps<"cluster">): ReactNode {
     <Page label="Cluster">
       <Topic outcome={clusterOutcome(assigns)} action={{ label, onPress: () => act(action) }}>
         {assigns.platform ? (
-          <ClusterPicture
-            data={assigns.platform.picture}
-            onNode={select}
-            onAgent={select}
-            {...{ selection, playing, drawTimeUs }}
-          />
+          <PlacementPicture {...props} data={assigns.platform.picture} />
         ) : (
           <ServicesPicture {...props} />
         )}

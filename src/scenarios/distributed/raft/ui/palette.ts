@@ -35,7 +35,7 @@ export function readPalette(element: Element): Palette {
     danger: token("--danger"),
     timer: token("--text-hint"),
     timerLate: token("--state-candidate"),
-    heartbeat: token("--state-leader"),
+    heartbeat: token("--accent"),
     terms: [1, 3, 4, 2, 5].map((series) => token(`--series-${series}`)),
     fontData: token("--font-data") || "monospace",
   };

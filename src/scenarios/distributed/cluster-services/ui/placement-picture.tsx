@@ -1,0 +1,154 @@
+/** The platform's failover: a column for each node with what the others think of it, and a row for each agent with its copies. */
+
+import type { ReactNode } from "react";
+import type { ClusterPictureData, PictureAgent } from "../../../../analysis/cluster/picture-data.ts";
+import type { PageProps } from "../../../../web/page.ts";
+import { describeCluster, stateOf } from "../../../../web/picture/cluster/wording.ts";
+import { Control } from "../../../../web/picture/control.tsx";
+import { Link } from "../../../../web/picture/links.tsx";
+import { type Canvas, type LegendEntry, Picture } from "../../../../web/picture/picture.tsx";
+import { AgentShape, Box, type Fill, Label } from "../../../../web/picture/shapes.tsx";
+import type { Tone } from "../../../../web/picture/tone.ts";
+import type { ClusterNode } from "../view/cluster-assigns.ts";
+import { doubtersOf } from "../view/cluster-messages.ts";
+
+type Props = PageProps<"cluster"> & { readonly data: ClusterPictureData };
+
+interface Grid {
+  /** The middle of a node's column, by its index. */
+  readonly xOf: (node: number) => number;
+  readonly columnWidth: number;
+  readonly rowHeight: number;
+  readonly height: number;
+}
+
+const HEAD_HEIGHT = 62;
+/** A narrower column has no room for remarks. */
+const ROOMY_COLUMN = 130;
+const ORIGIN = { x: 0, y: 0 };
+
+const LEGEND: readonly LegendEntry[] = [
+  { text: "runs at home", mark: <AgentShape at={ORIGIN} radius={9} /> },
+  { text: "runs elsewhere", mark: <AgentShape at={ORIGIN} radius={9} fill="solid" /> },
+  { text: "not running here", mark: <AgentShape at={ORIGIN} radius={9} tone="neutral" fill="dashed" /> },
+  { text: "stale copy", mark: <AgentShape at={ORIGIN} radius={9} tone="warning" fill="solid" /> },
+];
+
+export function PlacementPicture(props: Props): ReactNode {
+  const { data, playing, drawTimeUs } = props;
+  return (
+    <Picture label="Where each agent runs" description={describeCluster(data)} legend={LEGEND} isFluid {...{ playing, drawTimeUs }}>
+      {(canvas) => <Placement {...props} canvas={canvas} />}
+    </Picture>
+  );
+}
+
+function Placement({ data, assigns, select, canvas }: Props & { readonly canvas: Canvas }): ReactNode {
+  const members = data.nodes.flatMap(({ isExtra }, index) => (isExtra ? [] : index));
+  const left = canvas.isNarrow ? 58 : 80;
+  const columnWidth = (canvas.width - left) / members.length;
+  const grid: Grid = {
+    xOf: (node) => left + (members.indexOf(node) + 0.5) * columnWidth,
+    columnWidth,
+    rowHeight: Math.min(44, (canvas.height - HEAD_HEIGHT - 6) / Math.max(1, data.agents.length)),
+    height: canvas.height,
+  };
+  return (
+    <>
+      {members.map((index) => {
+        const { name = "" } = data.nodes[index] ?? {};
+        return (
+          <Control key={name} label={`Inspect ${name}`} onPress={() => select(name)}>
+            <NodeColumn {...{ name, grid }} x={grid.xOf(index)} state={stateOf(data, index)} seen={assigns.nodes[name]} />
+          </Control>
+        );
+      })}
+      <g pointerEvents="none">
+        {data.agents.map((agent, row) => (
+          <AgentRow key={agent.name} {...{ agent, data, grid }} y={HEAD_HEIGHT + (row + 0.5) * grid.rowHeight} />
+        ))}
+      </g>
+    </>
+  );
+}
+
+const NODE_LOOKS: Readonly<Record<string, readonly [Tone, Fill]>> = {
+  crashed: ["bad", "tint"],
+  paused: ["warning", "tint"],
+  "cut off": ["warning", "tint"],
+  "old leader": ["warning", "tint"],
+  leader: ["accent", "tint"],
+};
+
+interface NodeColumnProps {
+  readonly name: string;
+  readonly state: string;
+  readonly seen: ClusterNode | undefined;
+  readonly x: number;
+  readonly grid: Grid;
+}
+
+function NodeColumn({ name, state, seen, x, grid }: NodeColumnProps): ReactNode {
+  const [tone, fill] = NODE_LOOKS[state] ?? ["quiet", "plain"];
+  const width = grid.columnWidth - Math.min(8, grid.columnWidth / 10);
+  const doubters = seen === undefined ? [] : doubtersOf(seen);
+  const by = doubters.length > 3 ? `${doubters.length} nodes` : doubters.join(" ");
+  const opinion = doubters.length === 0 ? "seen as alive" : `suspected by ${by}`;
+  const line = (text: string, y: number, size: number, textTone?: Tone): ReactNode => {
+    const fitted = Math.min(size, (width - 2) / (0.56 * text.length));
+    return fitted < 8.5 ? null : (
+      <Label at={{ x: width / 2, y }} size={fitted} tone={textTone} isBold={y < 20 || textTone !== undefined}>
+        {text}
+      </Label>
+    );
+  };
+  return (
+    <Box at={{ x: x - width / 2, y: 1 }} height={grid.height - 2} radius={Math.min(8, width / 4)} {...{ width, tone, fill }}>
+      {line(name, 14, 14)}
+      {line(state, 31, 12, state in NODE_LOOKS ? tone : undefined)}
+      {doubters.length > 0 ? (line(opinion, 48, 12, "warning") ?? line("suspected", 48, 12, "warning")) : (line(opinion, 48, 12) ?? line("alive", 48, 12))}
+    </Box>
+  );
+}
+
+interface AgentRowProps {
+  readonly agent: PictureAgent;
+  readonly data: ClusterPictureData;
+  readonly grid: Grid;
+  readonly y: number;
+}
+
+function AgentRow({ agent, data, grid, y }: AgentRowProps): ReactNode {
+  const { name, node, home, status, staleCopies } = agent;
+  const radius = Math.min(12, 0.46 * grid.rowHeight, 0.4 * grid.columnWidth);
+  const hasText = grid.rowHeight >= 12;
+  const isRunning = status === "running" && data.nodes[node]?.status === "up";
+  const at = (index: number, dx = 0) => ({ x: grid.xOf(index) + dx, y });
+  const towards = Math.sign(node - home) * (radius + 3);
+  // The arrow keeps the side that faces the other column.
+  const remark = (index: number, other: number, text: string, tone: Tone): ReactNode =>
+    hasText && grid.columnWidth >= ROOMY_COLUMN ? (
+      <Label at={at(index, (other > index ? -1 : 1) * (radius + 4))} anchor={other > index ? "end" : "start"} size={11} tone={tone} isBold>
+        {text}
+      </Label>
+    ) : null;
+  return (
+    <>
+      {hasText ? (
+        <Label at={{ x: 0, y }} anchor="start" size={Math.min(12, grid.rowHeight - 2)}>
+          {name}
+        </Label>
+      ) : null}
+      {node === home ? null : <Link from={at(home, towards)} to={at(node, -towards)} tone="accent" hasArrow={radius > 5} />}
+      {node === home || staleCopies.includes(home) ? null : <AgentShape at={at(home)} radius={radius} tone="neutral" fill="dashed" />}
+      <AgentShape at={at(node)} radius={radius} tone={isRunning ? "accent" : "neutral"} fill={!isRunning ? "dashed" : node === home ? "tint" : "solid"} />
+      {isRunning ? node !== home && remark(node, home, "moved", "accent") : remark(node, home, status === "running" ? "stopped" : status, "warning")}
+      {staleCopies.map((index) => (
+        <g key={index}>
+          <AgentShape at={at(index)} radius={radius} tone="warning" fill="solid" />
+          {remark(index, node, "fenced", "warning")}
+        </g>
+      ))}
+    </>
+  );
+}
