@@ -37,6 +37,7 @@ const viewsOfBuiltInScenarios = [
   "alerts",
   "auctions",
   "backpressure",
+  "logical-clocks",
   "own-tree",
   "parallel-search",
   "pbft",
@@ -45,8 +46,8 @@ const viewsOfBuiltInScenarios = [
   "studies",
 ];
 
-/** The loaders of two more such views, in features that also have views for any scenario. */
-const loadersOfBuiltInViews = /^.*import\("\.\/(fencing|client-history)-view\.ts"\).*$/m;
+/** The loaders of more such views, in features that also have views for any scenario. */
+const loadersOfBuiltInViews = /^.*import\("\.\/(fencing|failover|client-history|raft)-view\.ts"\).*$/m;
 
 /**
  * A sandbox runs only the scenario of the user's file, so the built-in scenarios and lessons stay out of its script.

@@ -5,7 +5,9 @@ import type { PageProps } from "../../../web/page.ts";
 import { Card, Grid, Page } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { TimeSeries } from "../../../web/parts/time-series.tsx";
-import { Details, Topic } from "../../../web/picture/topic.tsx";
+import type { TopicInput, TopicParts } from "../../../web/picture/contract.ts";
+import { PageTopic } from "../../../web/picture/page-topic.tsx";
+import { Details } from "../../../web/picture/topic.tsx";
 import { saveFile } from "../../../web/shell/save-file.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { formatDuration, formatTime } from "../../../web/widgets/format.ts";
@@ -98,16 +100,8 @@ function Operations({ operations }: Pick<PodsData, "operations">): ReactNode {
   );
 }
 
-export function PageComponent({
-  assigns,
-  selection,
-  select,
-  act,
-  playing,
-  drawTimeUs,
-}: PageProps<"pods">): ReactNode {
-  const { data } = assigns;
-  if (data === null) return <Page label="Pods">{null}</Page>;
+export function topicOf({ assigns: { data }, act, playing, drawTimeUs }: TopicInput<"pods">): TopicParts | null {
+  if (data === null) return null;
   const { probe, label } = nextRollout(data);
   const last = data.operations.at(-1);
   // Operations that overlap share the blame for a lost quorum, which would spoil the comparison.
@@ -121,11 +115,16 @@ export function PageComponent({
       target: "network",
       worker,
     });
+  return { outcome: outcomeOf(data), action, picture: <PodsPicture {...{ data, toggleDrain, playing, drawTimeUs }} /> };
+}
+
+export function PageComponent(page: PageProps<"pods">): ReactNode {
+  const { assigns, selection, select, act } = page;
+  const { data } = assigns;
+  if (data === null) return <Page label="Pods">{null}</Page>;
   return (
     <Page label="Pods">
-      <Topic outcome={outcomeOf(data)} action={action}>
-        <PodsPicture {...{ data, toggleDrain, playing, drawTimeUs }} />
-      </Topic>
+      <PageTopic of={topicOf} page={page} />
       <Details title="Rollouts, drains and autoscaling">
         <Experiments data={data} act={act} />
         <Operations operations={data.operations} />

@@ -6,7 +6,9 @@ import { Card, Grid, Page } from "../../../web/parts/page.tsx";
 import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { TimeSeries } from "../../../web/parts/time-series.tsx";
-import { Details, Topic } from "../../../web/picture/topic.tsx";
+import type { TopicInput, TopicParts } from "../../../web/picture/contract.ts";
+import { PageTopic } from "../../../web/picture/page-topic.tsx";
+import { Details } from "../../../web/picture/topic.tsx";
 import { useSession } from "../../../web/shell/session-context.tsx";
 import { useRun } from "../../../web/state/hooks.ts";
 import { reopenWith } from "../../../web/state/reopen-with.ts";
@@ -93,30 +95,27 @@ function Placements({ data: { placements, nodes } }: { readonly data: RegionsDat
   );
 }
 
-export function PageComponent({
-  assigns,
-  selection,
-  select,
-  act,
-  playing,
-  drawTimeUs,
-}: PageProps<"regions">): ReactNode {
+export function topicOf({ assigns: { data }, act, playing, drawTimeUs }: TopicInput<"regions">): TopicParts | null {
+  if (data === null) return null;
+  const toggle = ({ level, name, isDown }: Domain): void =>
+    act({ kind: isDown ? "end_outage" : "begin_outage", target: "network", level, name });
+  const next = (outagesIn(data.nodes)[0] ?? domainsIn(data.nodes, "region")[0]) as Domain;
+  return {
+    outcome: outcomeOf(data),
+    action: { label: toggleLabel(next), onPress: () => toggle(next) },
+    picture: <RegionsPicture {...{ data, toggle, playing, drawTimeUs }} />,
+  };
+}
+
+export function PageComponent(page: PageProps<"regions">): ReactNode {
+  const { assigns, selection, select, act } = page;
   const { data } = assigns;
   const parameters = useRun((run) => run.parameters);
   if (data === null || parameters === null) return <Page label="Regions">{null}</Page>;
   const invoke = (): void => act({ kind: "request_on_demand_tasks", target: "network", count: 3 });
-  const toggle = ({ level, name, isDown }: Domain): void =>
-    act({ kind: isDown ? "end_outage" : "begin_outage", target: "network", level, name });
-  const next = (outagesIn(data.nodes)[0] ?? domainsIn(data.nodes, "region")[0]) as Domain;
   return (
     <Page label="Regions">
-      <Topic
-        outcome={outcomeOf(data)}
-        action={{ label: toggleLabel(next), onPress: () => toggle(next) }}
-        controls={<Placements data={data} />}
-      >
-        <RegionsPicture {...{ data, toggle, playing, drawTimeUs }} />
-      </Topic>
+      <PageTopic of={topicOf} page={page} controls={<Placements data={data} />} />
       <Details title="Latency, availability and cost">
         <StatCards label="This placement" stats={statsOf(data)} />
         <ComparisonCard data={data} parameters={parameters} />

@@ -5,12 +5,13 @@ import type { PageProps } from "../../../web/page.ts";
 import { Form } from "../../../web/parts/form.tsx";
 import type { Field } from "../../../web/parts/form-fields.ts";
 import { Card, Page } from "../../../web/parts/page.tsx";
-import { Details, Topic, type TopicAction } from "../../../web/picture/topic.tsx";
+import type { TopicAction, TopicInput, TopicParts } from "../../../web/picture/contract.ts";
+import { PageTopic } from "../../../web/picture/page-topic.tsx";
+import { Details } from "../../../web/picture/topic.tsx";
 import { useSession } from "../../../web/shell/session-context.tsx";
 import { useRun } from "../../../web/state/hooks.ts";
 import { reopenWith } from "../../../web/state/reopen-with.ts";
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
-import { usePush } from "../../../web/widgets/use-push.ts";
 import type { Safeguard } from "../model/names.ts";
 import { ARRIVALS, arrivalsUsOf, TASKS_PER_MINUTE } from "../parameters.ts";
 import type { PrimitivesData } from "../view/primitives-view.ts";
@@ -25,55 +26,55 @@ import { PrimitivesPicture, SAFEGUARDS, WORDING } from "./primitives-picture.tsx
 const PAUSE_MS = 6_000;
 const FAULT_US = 12_000_000;
 
-export function PageComponent(props: PageProps<"primitives">): ReactNode {
-  const { data } = props.assigns;
-  if (data !== null) return <Primitives {...props} data={data} />;
-  return (
-    <EmptyState
-      title="The primitives are not running"
-      reason="They need the feature “Coordination primitives” and a running node."
-    />
-  );
-}
-
-function Primitives(props: PageProps<"primitives"> & { readonly data: PrimitivesData }): ReactNode {
-  const { data, act, playing, drawTimeUs } = props;
-  const session = useSession();
-  const push = usePush(props);
-  const shown = SAFEGUARDS.find((one) => one === props.params["primitive"]) ?? "fencing";
-  const outcome = VERDICT_OF[shown](data);
-  const isOff = data.off.includes(shown);
-  const target = "network";
-  const toggle = (): void =>
-    act({ kind: "set_safeguard", target, safeguard: shown, state: isOff ? "on" : "off" });
-  const pause = (): void => act({ kind: "pause_lock_holder", target, ms: PAUSE_MS });
-  const crash = (node: string): void => void session.act({ kind: "crash_node", target: node }, FAULT_US);
-  const cut = (node: string): void =>
-    void session.act({ kind: "partition", target, group: [node] }, FAULT_US);
-  const action = primaryActionOf(data, shown, { toggle, pause, crash, cut });
+export function PageComponent(page: PageProps<"primitives">): ReactNode {
+  if (page.assigns.data === null)
+    return (
+      <EmptyState
+        title="The primitives are not running"
+        reason="They need the feature “Coordination primitives” and a running node."
+      />
+    );
   return (
     <Page label="Primitives">
-      <Topic {...{ outcome, action }}>
-        <PrimitivesPicture
-          {...{ data, shown, playing, drawTimeUs }}
-          onShow={(primitive) => push({ primitive })}
-          onSwitch={toggle}
-        >
-          {(area) =>
-            ({
-              fencing: <LockPanel {...{ data, area }} />,
-              barrier: <BarrierPanel {...{ data, area }} />,
-              clocks: <ClocksPanel order={data.order} area={area} onSelect={(event) => push({ event })} />,
-              escrow: <BudgetPanel {...{ data, area }} onCut={cut} />,
-            })[shown]
-          }
-        </PrimitivesPicture>
-      </Topic>
+      <PageTopic of={topicOf} page={page} />
       <Details title="Stragglers and budget">
         <Settings />
       </Details>
     </Page>
   );
+}
+
+export function topicOf(input: TopicInput<"primitives">): TopicParts | null {
+  const { assigns, params, setParams, act, playing, drawTimeUs } = input;
+  const { data } = assigns;
+  if (data === null) return null;
+  const shown = SAFEGUARDS.find((one) => one === params["primitive"]) ?? "fencing";
+  const isOff = data.off.includes(shown);
+  const target = "network";
+  const toggle = (): void => act({ kind: "set_safeguard", target, safeguard: shown, state: isOff ? "on" : "off" });
+  const pause = (): void => act({ kind: "pause_lock_holder", target, ms: PAUSE_MS });
+  const crash = (node: string): void => act({ kind: "crash_node", target: node }, FAULT_US);
+  const cut = (node: string): void => act({ kind: "partition", target, group: [node] }, FAULT_US);
+  return {
+    outcome: VERDICT_OF[shown](data),
+    action: primaryActionOf(data, shown, { toggle, pause, crash, cut }),
+    picture: (
+      <PrimitivesPicture
+        {...{ data, shown, playing, drawTimeUs }}
+        onShow={(primitive) => setParams({ ...params, primitive })}
+        onSwitch={toggle}
+      >
+        {(area) =>
+          ({
+            fencing: <LockPanel {...{ data, area }} />,
+            barrier: <BarrierPanel {...{ data, area }} />,
+            clocks: <ClocksPanel order={data.order} area={area} onSelect={(event) => setParams({ ...params, event })} />,
+            escrow: <BudgetPanel {...{ data, area }} onCut={cut} />,
+          })[shown]
+        }
+      </PrimitivesPicture>
+    ),
+  };
 }
 
 interface Moves {

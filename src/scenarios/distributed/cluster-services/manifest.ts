@@ -12,7 +12,7 @@ export const manifest = {
       title: "Failure detection and job failover",
       chapter: "time",
       summary:
-        "Nodes detect failures, elect a leader and reassign jobs. At 4 s n3 pauses briefly; at 8 s n4 and n5 are partitioned off.",
+        "Nodes detect failures, elect a leader and reassign jobs. A node that is only cut off looks like a dead one.",
       keywords: [
         "failure detector",
         "gossip",
@@ -24,18 +24,22 @@ export const manifest = {
       ],
       position: 300,
       defaultSpeed: 0.5,
-      opensWith: "cluster",
+      provides: ["failover"],
+      opensWith: "failover",
+      preset: { scripted: false },
     },
     {
       id: "bully-election",
       title: "Bully leader election",
       variantOf: "cluster-services",
       summary:
-        "The highest-ranked live node leads. n5 crashes at 3 s and takes over again at 8 s; a partition at 13 s produces two leaders.",
+        "The highest-ranked live node leads. It takes over again after a crash, and a partition produces two leaders.",
       keywords: ["bully algorithm", "leader election", "split brain"],
       position: 310,
       defaultSpeed: 0.5,
-      opensWith: "cluster",
+      provides: ["failover"],
+      opensWith: "failover",
+      preset: { scripted: false },
     },
     {
       id: "shared-press",
@@ -43,15 +47,17 @@ export const manifest = {
       subtitle: "One press for five",
       chapter: "time",
       summary:
-        "Five printers meet at a barrier and share one press through a lock. At 3 s n3 pauses for five seconds, possibly while holding the lock.",
+        "Five printers meet at a barrier and share one press through a lock. Pause the holder until its lease has expired: does its late write get through?",
       keywords: ["distributed lock", "fencing token", "barrier", "lease", "mutual exclusion", "mutex"],
       position: 350,
       provides: ["press"],
       defaultSpeed: 0.5,
-      opensWith: "cluster",
+      opensWith: "fencing",
+      preset: { printMs: 400, scripted: false },
     },
   ],
   pages: [
+    { id: "failover", title: "Failover", needs: ["failover"], hint: "Suspicions, leaders and jobs", page: "Overview" },
     {
       id: "cluster",
       title: "Cluster",
@@ -67,8 +73,7 @@ export const manifest = {
       title: "Fencing",
       needs: ["press"],
       hint: "Lock holders, their leases and their writes",
-      page: "Cluster",
-      position: 2,
+      page: "Overview",
     },
   ],
 } as const satisfies FeatureManifest;

@@ -15,7 +15,8 @@ export const manifest = {
       keywords: ["Lamport clock", "vector clock", "happens-before", "causality", "concurrent events"],
       position: 370,
       defaultSpeed: 0.05,
-      opensWith: "spacetime",
+      opensWith: "clocks",
     },
   ],
+  pages: [{ id: "clocks", title: "Clocks", hint: "Wall clocks and vector clocks" }],
 } as const satisfies FeatureManifest;

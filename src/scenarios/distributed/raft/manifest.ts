@@ -11,21 +11,24 @@ export const manifest = {
       title: "Linearizable registers",
       chapter: "raft",
       summary:
-        "Ten clients read, write and compare-and-set registers on five Raft nodes. Inject faults and check the history for linearizability.",
+        "Clients read and write registers on five Raft nodes, through the log or from the local copy. Cut the network: which reads are stale?",
       keywords: ["linearizability", "Jepsen", "compare-and-set", "stale read", "consistency"],
       position: 220,
       provides: ["registers"],
       defaultSpeed: 0.5,
+      opensWith: "raft",
     },
     {
       id: "asymmetric-cut",
       title: "Asymmetric partition",
       variantOf: "two-halves",
       summary:
-        "At 3 s the leader n1 can send but not receive; at 10 s n5 can receive but not send. Who leads, and who is disrupted?",
+        "The leader can send but not receive. Its heartbeats keep the followers from an election, yet it can commit nothing.",
       keywords: ["one-way link", "CheckQuorum", "PreVote", "network fault"],
       position: 230,
       defaultSpeed: 0.5,
+      opensWith: "raft",
+      preset: { scripted: false },
     },
     {
       id: "flapping-link",
@@ -36,26 +39,32 @@ export const manifest = {
       keywords: ["PreVote", "leader stability", "disruptive server", "network fault"],
       position: 240,
       defaultSpeed: 0.5,
+      opensWith: "raft",
+      preset: { scripted: false },
     },
     {
       id: "gc-pause-leader",
       title: "GC pause of the leader",
       variantOf: "two-halves",
       summary:
-        "At 3 s the leader n1 pauses for two seconds. It resumes as a stale leader and steps down when it sees the newer term.",
+        "The leader pauses, as in a long garbage collection. It resumes as a stale leader and steps down when it sees the newer term.",
       keywords: ["garbage collection", "stop-the-world", "stale leader", "term"],
       position: 250,
       defaultSpeed: 0.5,
+      opensWith: "raft",
+      preset: { scripted: false },
     },
     {
       id: "torn-write",
       title: "Torn writes and crash recovery",
       variantOf: "registers",
       summary:
-        "Disk writes take 5 ms, and from 3 s nodes crash in the middle of one. Is any acknowledged write lost?",
+        "Disk writes take 5 ms, and nodes crash in the middle of one. Is any acknowledged write lost?",
       keywords: ["durability", "fsync", "write-ahead log", "disk fault"],
       position: 260,
       defaultSpeed: 0.5,
+      opensWith: "raft",
+      preset: { scripted: false },
     },
     {
       id: "joint-consensus",
@@ -66,6 +75,7 @@ export const manifest = {
       keywords: ["reconfiguration", "membership", "learner"],
       position: 270,
       defaultSpeed: 0.5,
+      opensWith: "raft",
     },
     {
       id: "figure-8",
@@ -76,7 +86,7 @@ export const manifest = {
       keywords: ["commit rule", "Leader Completeness", "log overwrite"],
       position: 280,
       defaultSpeed: 0.1,
-      opensWith: "consensus",
+      opensWith: "raft",
     },
     {
       id: "two-halves",
@@ -88,6 +98,7 @@ export const manifest = {
       keywords: ["raft", "split brain", "quorum", "netsplit", "leader election", "log replication"],
       position: 320,
       defaultSpeed: 0.1,
+      opensWith: "raft",
     },
     {
       id: "green-for-years",
@@ -99,6 +110,7 @@ export const manifest = {
       keywords: ["fault injection", "DST", "fuzzing", "seed search", "shrinking", "chaos testing"],
       position: 330,
       defaultSpeed: 0.5,
+      opensWith: "raft",
     },
     {
       id: "seven-trainers",
@@ -109,10 +121,12 @@ export const manifest = {
       keywords: ["batch_size", "quorum", "fault tolerance", "configuration change"],
       position: 360,
       defaultSpeed: 0.2,
+      opensWith: "raft",
     },
   ],
   unlistedScenarios: ["consensus-five", "membership-changes"],
   pages: [
+    { id: "raft", title: "Raft", needs: ["registers"], hint: "Leader, majority and logs", page: "Overview" },
     {
       id: "consensus",
       title: "Replication",
@@ -127,8 +141,8 @@ export const manifest = {
       title: "Client history",
       needs: ["registers"],
       hint: "Each call of the clients: answered, unanswered or stale",
-      page: "Raft log",
-      position: 2,
+      page: "Overview",
+      position: 0,
     },
   ],
 } as const satisfies FeatureManifest;

@@ -12,7 +12,7 @@ export const manifest = {
       subtitle: "The last seats",
       chapter: "replication",
       summary:
-        "Five box offices sell the same seats under five replication protocols. A partition at 12 s shows which stay available and which oversell.",
+        "Five box offices sell the same seats under five replication protocols. A partition shows which stay available and which oversell.",
       keywords: [
         "CRDT",
         "two-phase commit",
@@ -24,22 +24,24 @@ export const manifest = {
       ],
       position: 290,
       defaultSpeed: 1,
-      opensWith: "consensus",
+      opensWith: "seats",
+      preset: { seats: 16, peoplePerSecond: 2, patienceMs: 1_000, scripted: false },
     },
   ],
   pages: [
+    { id: "seats", title: "CAP", hint: "Refused buyers and oversold seats", page: "Box offices" },
     {
       id: "two-phase-commit",
-      title: "2PC locks",
-      hint: "The coordinator, and the participants that are locked",
-      page: "Raft log",
+      title: "Two-phase commit",
+      hint: "The messages and locks of one sale",
+      page: "Box offices",
       position: 3,
     },
     {
       id: "counters",
       title: "CRDT counters",
       hint: "Each replica's count against the tickets sold",
-      page: "Raft log",
+      page: "Box offices",
       position: 4,
     },
   ],

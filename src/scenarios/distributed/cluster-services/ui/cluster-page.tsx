@@ -3,7 +3,9 @@
 import type { ReactNode } from "react";
 import type { PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";
-import { Details, Topic } from "../../../../web/picture/topic.tsx";
+import type { TopicInput, TopicParts } from "../../../../web/picture/contract.ts";
+import { PageTopic } from "../../../../web/picture/page-topic.tsx";
+import { Details } from "../../../../web/picture/topic.tsx";
 import { EmptyState } from "../../../../web/widgets/empty-state.tsx";
 import { clusterAction } from "./cluster-action.ts";
 import { clusterOutcome } from "./cluster-outcome.ts";
@@ -11,20 +13,23 @@ import { NodeViews } from "./node-views.tsx";
 import { PlacementPicture } from "./placement-picture.tsx";
 import { ServicesPicture } from "./services-picture.tsx";
 
-export function PageComponent(props: PageProps<"cluster">): ReactNode {
-  const { selection, select, act } = props;
-  const { assigns } = props;
-  if (!assigns.hasServices && !assigns.platform) return <NoServices />;
+export function topicOf(input: TopicInput<"cluster">): TopicParts | null {
+  const { assigns, act } = input;
+  if (!assigns.hasServices && !assigns.platform) return null;
   const { label, action } = clusterAction(assigns);
+  return {
+    outcome: clusterOutcome(assigns),
+    action: { label, onPress: () => act(action) },
+    picture: assigns.platform ? <PlacementPicture {...input} data={assigns.platform.picture} /> : <ServicesPicture {...input} />,
+  };
+}
+
+export function PageComponent(page: PageProps<"cluster">): ReactNode {
+  const { assigns, selection, select } = page;
+  if (!assigns.hasServices && !assigns.platform) return <NoServices />;
   return (
     <Page label="Cluster">
-      <Topic outcome={clusterOutcome(assigns)} action={{ label, onPress: () => act(action) }}>
-        {assigns.platform ? (
-          <PlacementPicture {...props} data={assigns.platform.picture} />
-        ) : (
-          <ServicesPicture {...props} />
-        )}
-      </Topic>
+      <PageTopic of={topicOf} page={page} />
       <Details title="What each node believes">
         <NodeViews {...{ assigns, selection, select }} />
       </Details>

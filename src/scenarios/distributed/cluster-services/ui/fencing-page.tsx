@@ -7,12 +7,17 @@ import { TimeAxis } from "../../../../web/picture/axes.tsx";
 import { Link } from "../../../../web/picture/links.tsx";
 import { type Canvas, Picture } from "../../../../web/picture/picture.tsx";
 import { Badge, Box, Label, NodeShape } from "../../../../web/picture/shapes.tsx";
-import { Topic, type TopicOutcome } from "../../../../web/picture/topic.tsx";
+import type { TopicAction, TopicInput, TopicOutcome, TopicParts } from "../../../../web/picture/contract.ts";
+import { PageTopic } from "../../../../web/picture/page-topic.tsx";
+import type { InputRecord } from "../../../../host/protocol.ts";
+import { Lane, timeScale } from "../../../../web/picture/sequence.tsx";
 import { EmptyState } from "../../../../web/widgets/empty-state.tsx";
 import type { FencingAssigns, Holding } from "../view/fencing-view.ts";
 
 const WINDOW_US = 10_000_000;
-const LEFT = 56;
+/** Long enough for the lease to expire and others to write, also after an election. */
+const PAUSE_US = 6_000_000;
+const LEFT = 50;
 const BAR = 22;
 const swatch = { at: { x: -9, y: -7 }, width: 18, height: 14, radius: 2 };
 
@@ -22,40 +27,69 @@ const LEGEND = [
   { mark: <NodeShape at={{ x: 0, y: 0 }} radius={4} tone="accent" fill="solid" />, text: "write accepted" },
 ];
 
-export function PageComponent({ assigns: data, act, playing, drawTimeUs }: PageProps<"fencing">): ReactNode {
-  if (!data.hasPress)
-    return (
-      <EmptyState
-        title="No press is running"
-        reason="This page shows the lock of the scenario shared-press."
-      />
-    );
-  const { names, pauses, holdings } = data;
+export function topicOf(input: TopicInput<"fencing">): TopicParts | null {
+  const { assigns: data, playing, drawTimeUs } = input;
+  if (!data.isPress) return null;
   const outcome = outcomeOf(data);
-  const paused = names[pauses.find(({ untilUs }) => untilUs === null)?.node ?? -1];
-  const holder = names[holdings.at(-1)?.node ?? -1];
-  const action =
-    paused === undefined
-      ? {
-          label: "Pause the lock holder",
-          onPress: holder === undefined ? undefined : () => act({ kind: "pause_node", target: holder }),
-        }
-      : { label: `Resume ${paused}`, onPress: () => act({ kind: "resume_node", target: paused }) };
+  return {
+    outcome,
+    action: actionOf(input),
+    picture: (
+      <Picture
+        label="Lock holders and writes"
+        description={outcome.text}
+        legend={LEGEND}
+        wide={{ width: 720, height: 380 }}
+        narrow={{ width: 360, height: 400 }}
+        {...{ playing, drawTimeUs }}
+      >
+        {(canvas) => <Lanes {...{ data, canvas }} />}
+      </Picture>
+    ),
+  };
+}
+
+export function PageComponent(page: PageProps<"fencing">): ReactNode {
+  if (!page.assigns.isPress)
+    return <EmptyState title="No press is running" reason="This page shows the lock of the scenario shared-press." />;
   return (
     <Page label="Fencing">
-      <Topic {...{ outcome, action }}>
-        <Picture
-          label="Lock holders and writes"
-          description={outcome.text}
-          legend={LEGEND}
-          wide={{ width: 760, height: 420 }}
-          {...{ playing, drawTimeUs }}
-        >
-          {(canvas) => <Lanes {...{ data, canvas }} />}
-        </Picture>
-      </Topic>
+      <PageTopic of={topicOf} page={page} />
     </Page>
   );
+}
+
+function pauseOf(target: string, fromUs: number, untilUs: number): readonly InputRecord[] {
+  return [
+    { atUs: fromUs, action: { kind: "pause_node", target } },
+    { atUs: untilUs, action: { kind: "resume_node", target } },
+  ];
+}
+
+/** First a pause beyond the lease, and after the late write the same pause with the press's check switched over. */
+function actionOf({ assigns: data, run, act, plan, rerun }: TopicInput<"fencing">): TopicAction {
+  const { nowUs, names, pauses, holdings, writes, refusals, pressNode } = data;
+  const nameOf = (node: number): string => names[node] ?? "";
+  const paused = pauses.find(({ untilUs }) => untilUs === null);
+  if (paused !== undefined) {
+    const target = nameOf(paused.node);
+    return { label: `Resume ${target}`, onPress: () => act({ kind: "resume_node", target }) };
+  }
+  if (refusals.length > 0 || writes.some(({ isStale }) => isStale)) {
+    const fencing = run.parameters["fencing"] === false;
+    const inputs = pauses.flatMap(({ node, fromUs, untilUs }) => pauseOf(nameOf(node), fromUs, untilUs ?? nowUs));
+    return {
+      label: `Repeat ${fencing ? "with" : "without"} fencing`,
+      onPress: () => rerun({ fencing, scripted: false }, { inputs: inputs.toSorted((a, b) => a.atUs - b.atUs) }),
+    };
+  }
+  // The press would stop with its own node. If the latest holder has already written, the run goes back to its grant.
+  const holding = holdings.findLast(({ node }) => node !== pressNode);
+  const label = "Pause the lock holder";
+  if (holding === undefined) return { label, onPress: undefined };
+  const hasWritten = holding.untilUs !== undefined || writes.some(({ token }) => token === holding.token);
+  const atUs = (hasWritten || holding.expiredUs !== undefined ? holding.fromUs : nowUs) + 1;
+  return { label, onPress: () => plan(pauseOf(nameOf(holding.node), atUs, atUs + PAUSE_US)) };
 }
 
 function outcomeOf({ nowUs, names, holdings, writes, refusals, pauses }: FencingAssigns): TopicOutcome {
@@ -96,18 +130,13 @@ function Lanes({ data, canvas }: { readonly data: FencingAssigns; readonly canva
   const { nowUs, names, holdings, pauses } = data;
   const [right, bottom] = [canvas.width - 10, canvas.height - 20];
   const fromUs = Math.max(0, nowUs - WINDOW_US);
-  const xOf = (us: number): number => LEFT + ((right - LEFT) * Math.max(0, us - fromUs)) / WINDOW_US;
-  const yOf = (lane: number): number => ((lane + 0.6) * bottom) / (names.length + 1.4);
+  const xOf = timeScale({ fromUs, toUs: fromUs + WINDOW_US }, LEFT, right);
+  const yOf = (lane: number): number => ((lane + 0.6) * bottom) / (names.length + 1.6);
   const scale = { fromUs, xOf, yOf };
   return (
     <>
       {[...names, "press"].map((name, lane) => (
-        <g key={name}>
-          <Label at={{ x: LEFT - 6, y: yOf(lane) }} anchor="end" size={14} isBold>
-            {name}
-          </Label>
-          <Link from={{ x: LEFT, y: yOf(lane) }} to={{ x: right, y: yOf(lane) }} width={0.5} />
-        </g>
+        <Lane key={name} name={name} y={yOf(lane)} left={LEFT} right={right} />
       ))}
       {pauses.map(({ node, fromUs: startUs, untilUs }) => {
         const width = xOf(untilUs ?? nowUs) - xOf(startUs);
@@ -175,12 +204,12 @@ function Turn({ holding, data, scale: { xOf, yOf } }: PartProps & { readonly hol
 function Writes({ data, scale: { fromUs, xOf, yOf } }: PartProps): ReactNode {
   const y = yOf(data.names.length);
   const all = [
-    ...data.writes.map((write) => ({ ...write, isRefused: false })),
+    ...data.writes.map((write, i) => ({ ...write, newest: Math.max(...data.writes.slice(Math.max(0, i - 4), i).map(({ token }) => token)), isRefused: false })),
     ...data.refusals.map((refusal) => ({ ...refusal, isStale: true, isRefused: true })),
   ];
   return all
     .filter(({ atUs }) => atUs > fromUs)
-    .map(({ atUs, token, isStale, isRefused }) => {
+    .map(({ atUs, token, newest, isStale, isRefused }) => {
       const x = xOf(atUs);
       const node = data.holdings.find((holding) => holding.token === token)?.node;
       const tone = isStale ? (isRefused ? "good" : "bad") : "quiet";
@@ -198,8 +227,11 @@ function Writes({ data, scale: { fromUs, xOf, yOf } }: PartProps): ReactNode {
           {isStale ? (
             <>
               <Badge at={{ x, y }} sign={isRefused ? "tick" : "cross"} radius={11} />
-              <Label at={{ x: x + 10, y: y + 25 }} anchor="end" size={14} tone={tone} isBold>
+              <Label at={{ x: Math.max(x + 10, 300), y: y + 23 }} anchor="end" tone={tone} isBold>
                 {`stale token ${token} ${isRefused ? "refused" : "accepted"}`}
+              </Label>
+              <Label at={{ x: Math.max(x + 10, 300), y: y + 39 }} anchor="end" size={12} tone={tone}>
+                {isRefused ? `the press has already seen token ${newest}` : `it overwrites the work of token ${newest}`}
               </Label>
             </>
           ) : (

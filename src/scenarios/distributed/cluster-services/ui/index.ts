@@ -1,7 +1,7 @@
-/** This feature's page, loaded on demand. */
+/** This feature's pages, loaded on demand. */
 
 import type { FeaturePages } from "../../../../web/page.ts";
 
 export const PAGES: FeaturePages = {
-  pages: { cluster: () => import("./cluster-page.tsx"), fencing: () => import("./fencing-page.tsx") },
+  pages: { failover: () => import("./failover-page.tsx"), cluster: () => import("./cluster-page.tsx"), fencing: () => import("./fencing-page.tsx") },
 };

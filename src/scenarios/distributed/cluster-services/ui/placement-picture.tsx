@@ -2,7 +2,7 @@
 
 import type { ReactNode } from "react";
 import type { ClusterPictureData, PictureAgent } from "../../../../analysis/cluster/picture-data.ts";
-import type { PageProps } from "../../../../web/page.ts";
+import type { TopicInput } from "../../../../web/picture/contract.ts";
 import { describeCluster, stateOf } from "../../../../web/picture/cluster/wording.ts";
 import { Control } from "../../../../web/picture/control.tsx";
 import { Link } from "../../../../web/picture/links.tsx";
@@ -12,7 +12,7 @@ import type { Tone } from "../../../../web/picture/tone.ts";
 import type { ClusterNode } from "../view/cluster-assigns.ts";
 import { doubtersOf } from "../view/cluster-messages.ts";
 
-type Props = PageProps<"cluster"> & { readonly data: ClusterPictureData };
+type Props = TopicInput<"cluster"> & { readonly data: ClusterPictureData };
 
 interface Grid {
   /** The middle of a node's column, by its index. */

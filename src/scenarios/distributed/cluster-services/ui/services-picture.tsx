@@ -1,7 +1,7 @@
 /** The nodes of a cluster without agents: who leads, who is suspected, and the jobs, names and locks on each. */
 
 import type { ReactNode } from "react";
-import type { PageProps } from "../../../../web/page.ts";
+import type { TopicInput } from "../../../../web/picture/contract.ts";
 import { Control } from "../../../../web/picture/control.tsx";
 import { onEllipse, type Point } from "../../../../web/picture/geometry.ts";
 import { Link } from "../../../../web/picture/links.tsx";
@@ -23,7 +23,7 @@ const LINE_HEIGHT = 20;
 /** Of the font size. */
 const CHARACTER_WIDTH = 0.58;
 
-export function ServicesPicture({ assigns, select, playing, drawTimeUs }: PageProps<"cluster">): ReactNode {
+export function ServicesPicture({ assigns, select, playing, drawTimeUs }: TopicInput<"cluster">): ReactNode {
   const { order, cuts } = assigns;
   const nodes = order.flatMap((id) => assigns.nodes[id] ?? []);
   const described = nodes.map((node) => [titleOf(node), ...linesOf(assigns, node).map(({ text }) => text)]);
@@ -115,7 +115,7 @@ function NodeBox({ node, lines, centre, size }: NodeBoxProps): ReactNode {
       at={{ x: centre.x - size.x / 2, y: centre.y - size.y / 2 }}
       width={size.x}
       height={size.y}
-      tone={isDown ? "bad" : isAdrift ? "warning" : election?.leader === id ? "good" : "neutral"}
+      tone={isDown ? "bad" : isAdrift ? "warning" : election?.leader === id ? "accent" : "neutral"}
       fill={isDown ? "down" : isAdrift || election?.leader === id ? "tint" : "plain"}
     >
       <Label at={{ x: size.x / 2, y: HEAD_HEIGHT / 2 + 1 }} size={fitted(titleOf(node), 15) - 1} isBold>

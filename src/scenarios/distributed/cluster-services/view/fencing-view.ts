@@ -2,7 +2,8 @@
 
 import type { DomainEvent } from "../../../../engine/world/domain-log.ts";
 import type { LiveView } from "../../../../host/live-view.ts";
-import { type Pause, type PressWrite, pressRecordIn } from "../model/press-record.ts";
+import { type Pause, type PressWrite, pressRecordIn, recordPress } from "../model/press-record.ts";
+import { PRESS_NODE } from "../model/press.ts";
 
 /** From the grant until the printer gives the lock back, which may be long after its lease expired. */
 export interface Holding {
@@ -14,13 +15,15 @@ export interface Holding {
 }
 
 export interface FencingAssigns {
-  readonly hasPress: boolean;
+  /** False in every other scenario. */
+  readonly isPress: boolean;
+  readonly pressNode: number;
   readonly nowUs: number;
   readonly names: readonly string[];
   readonly holdings: readonly Holding[];
   readonly pauses: readonly Pause[];
   readonly writes: readonly PressWrite[];
-  readonly refusals: readonly Omit<PressWrite, "isStale">[];
+  readonly refusals: readonly (Omit<PressWrite, "isStale"> & { readonly newest: number })[];
 }
 
 declare module "../../../../host/assigns/views.ts" {
@@ -34,7 +37,7 @@ function locksIn(events: readonly DomainEvent[]): Pick<FencingAssigns, "holdings
   const refusals = [];
   for (const { name, data, node, atUs } of events) {
     if (name === "lock.acquired") holdings.set(data.token, { node, token: data.token, fromUs: atUs });
-    if (name === "press.refused") refusals.push({ atUs, token: data.token });
+    if (name === "press.refused") refusals.push({ atUs, token: data.token, newest: data.newest });
     if (name !== "client.invoked" && name !== "lock.freed") continue;
     const holding = holdings.get(name === "client.invoked" ? data.value : data.token);
     if (holding === undefined) continue;
@@ -48,16 +51,17 @@ export function createFencingView(): LiveView<"fencing"> {
   return {
     name: "fencing",
     render({ world, domain }) {
-      const { state, writes, pauses } = pressRecordIn(world);
-      const hasPress = state !== undefined;
+      const { writes, pauses } = pressRecordIn(world);
+      const isPress = world.scenario.measure === recordPress;
       const names = world.nodes.map(({ name }) => name);
       return {
-        hasPress,
+        isPress,
+        pressNode: PRESS_NODE,
         nowUs: world.nowUs,
         names,
         writes,
         pauses,
-        ...locksIn(hasPress ? domain.since(0) : []),
+        ...locksIn(isPress ? domain.since(0) : []),
       };
     },
   };

@@ -4,6 +4,7 @@ import type { FeatureViews } from "../../../../host/live-view.ts";
 
 export const VIEWS: FeatureViews = {
   views: {
+    failover: async () => (await import("./failover-view.ts")).createFailoverView,
     cluster: async () => (await import("./cluster-view.ts")).createClusterView,
     fencing: async () => (await import("./fencing-view.ts")).createFencingView,
   },

@@ -7,37 +7,15 @@ import { Form } from "../../../../web/parts/form.tsx";
 import type { Field } from "../../../../web/parts/form-fields.ts";
 import { Card, Grid } from "../../../../web/parts/page.tsx";
 import { useSession } from "../../../../web/shell/session-context.tsx";
-import { runStore, useRun } from "../../../../web/state/hooks.ts";
-import type { Session } from "../../../../web/state/session.ts";
+import { useRun } from "../../../../web/state/hooks.ts";
 import { REPLICA_BEHAVIOURS, type ReplicaBehaviour, replicaName } from "../model/names.ts";
 import type { PbftParameters } from "../scenarios/index.ts";
-import type { PbftAssigns } from "../view/pbft-view.ts";
-import { type Change, inputsFromStart, isBroken, turnsFor } from "./changes.ts";
 
 const SETUP_FIELDS: readonly (Field & { readonly name: keyof PbftParameters })[] = [
   { name: "replicas", label: "Replicas", type: "integer", min: 4, max: 100 },
   { name: "faulty", label: "Byzantine replicas", type: "integer", min: 0 },
   { name: "behaviour", label: "Their behaviour", type: "choice", choices: [...BEHAVIOURS, "mixed"] },
 ];
-
-/** Replicas that have disagreed never agree again, so after a safety violation the run starts afresh. */
-export async function applyChange(session: Session, assigns: PbftAssigns, change: Change): Promise<void> {
-  const { run } = runStore.getState().assigns;
-  if (run === undefined) return;
-  if (isBroken(assigns)) {
-    const { scenario, seed, defects, speed } = run;
-    const place = { lens: "pbft", selection: null, atUs: null, untilUs: null, speed } as const;
-    const parameters = { ...run.parameters, faulty: 0 };
-    await session.openLink(
-      { scenario, seed, defects, parameters, inputs: inputsFromStart(assigns, change), ...place },
-      true,
-    );
-    return;
-  }
-  for (const action of turnsFor(assigns, change)) if (!(await session.act(action))) return;
-  await session.transport({ kind: "join_inputs", fromUs: run.nowUs });
-  await session.transport({ kind: "play" });
-}
 
 interface ControlsProps extends Pick<PageProps<"pbft">, "act" | "setParams"> {
   readonly replicas: number;

@@ -8,13 +8,14 @@ import { MessageSequence } from "../../../../web/parts/message-sequence.tsx";
 import { Card, Page } from "../../../../web/parts/page.tsx";
 import { type Stat, StatCards } from "../../../../web/parts/stat-cards.tsx";
 import { type Column, Table } from "../../../../web/parts/table.tsx";
-import { Details, Topic } from "../../../../web/picture/topic.tsx";
-import { useSession } from "../../../../web/shell/session-context.tsx";
+import type { TopicInput, TopicParts } from "../../../../web/picture/contract.ts";
+import { PageTopic } from "../../../../web/picture/page-topic.tsx";
+import { Details } from "../../../../web/picture/topic.tsx";
 import { Button } from "../../../../web/widgets/button.tsx";
 import type { PbftAssigns, ReplicaRow, RequestRow } from "../view/pbft-view.ts";
-import { type Change, primaryChange } from "./changes.ts";
+import { type Change, inputsFromStart, isBroken, primaryChange, turnsFor } from "./changes.ts";
 import { outcomeOf, STALLED_S } from "./outcome.ts";
-import { applyChange, Controls } from "./pbft-controls.tsx";
+import { Controls } from "./pbft-controls.tsx";
 import { QuorumPicture } from "./quorum-picture.tsx";
 
 const REQUEST_COLUMNS: readonly Column<RequestRow>[] = [
@@ -89,7 +90,7 @@ export function PageComponent(props: PageProps<"pbft">): ReactNode {
   const { assigns } = props;
   return (
     <Page label="PBFT">
-      <Agreement {...props} />
+      <PageTopic of={topicOf} page={props} />
       <Details title="Messages of one request">
         <Messages {...props} />
       </Details>
@@ -104,18 +105,25 @@ export function PageComponent(props: PageProps<"pbft">): ReactNode {
   );
 }
 
-function Agreement({ assigns, setParams, playing, drawTimeUs }: PageProps<"pbft">): ReactNode {
-  const session = useSession();
+export function topicOf(input: TopicInput<"pbft">): TopicParts {
+  const { assigns, run, setParams, act, transport, rerun, playing, drawTimeUs } = input;
   const onChange = (change: Change): void => {
     setParams({});
-    void applyChange(session, assigns, change);
+    // Replicas that have disagreed never agree again, so after a safety violation the run starts afresh.
+    if (isBroken(assigns)) {
+      rerun({ faulty: 0 }, { inputs: inputsFromStart(assigns, change) });
+      return;
+    }
+    for (const action of turnsFor(assigns, change)) act(action);
+    transport({ kind: "join_inputs", fromUs: run.nowUs });
+    transport({ kind: "play" });
   };
   const primary = primaryChange(assigns);
-  return (
-    <Topic outcome={outcomeOf(assigns)} action={{ label: primary.label, onPress: () => onChange(primary) }}>
-      <QuorumPicture {...{ assigns, playing, drawTimeUs, onChange }} />
-    </Topic>
-  );
+  return {
+    outcome: outcomeOf(assigns),
+    action: { label: primary.label, onPress: () => onChange(primary) },
+    picture: <QuorumPicture {...{ assigns, playing, drawTimeUs, onChange }} />,
+  };
 }
 
 function Messages({ assigns, params, setParams }: PageProps<"pbft">): ReactNode {

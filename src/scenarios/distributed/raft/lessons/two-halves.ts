@@ -22,7 +22,7 @@ const run: LessonRun = {
   fromUs: CUT_US - 20_000,
   untilUs: END_US,
   speed: 0.1,
-  page: "stage",
+  page: "raft",
 };
 /** The same without the healing. */
 const unhealed: LessonRun = { ...run, inputs: [cut("n1", "n2")], untilUs: 1_900_000 };

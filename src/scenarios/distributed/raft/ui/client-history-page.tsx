@@ -6,8 +6,10 @@ import { Page } from "../../../../web/parts/page.tsx";
 import { TimeAxis } from "../../../../web/picture/axes.tsx";
 import { type Canvas, Picture } from "../../../../web/picture/picture.tsx";
 import { Badge, Box, Label } from "../../../../web/picture/shapes.tsx";
-import { Topic, type TopicOutcome } from "../../../../web/picture/topic.tsx";
-import { useRun } from "../../../../web/state/hooks.ts";
+import type { TopicInput, TopicOutcome, TopicParts } from "../../../../web/picture/contract.ts";
+import { PageTopic } from "../../../../web/picture/page-topic.tsx";
+import { timeScale } from "../../../../web/picture/sequence.tsx";
+import type { RunAssigns } from "../../../../host/assigns/views.ts";
 import type { ClientCall } from "../model/client-calls.ts";
 import type { ClientHistory } from "../view/client-history-view.ts";
 
@@ -20,30 +22,34 @@ const LEGEND = [
   { mark: <FaultBand x={-9} y={-9} width={18} height={18} />, text: "partition or other fault" },
 ];
 
-export function PageComponent({
-  assigns: history,
-  act,
-  playing,
-  drawTimeUs,
-}: PageProps<"client-history">): ReactNode {
+export function topicOf({ assigns: history, run, act, playing, drawTimeUs }: TopicInput<"client-history">): TopicParts {
   const outcome = outcomeOf(history);
   const group = history.nodes.slice(-2).map(({ name }) => name);
   const action = history.nodes.some(({ isCutOff }) => isCutOff)
     ? { label: "Heal the partition", onPress: () => act({ kind: "heal_all", target }) }
     : { label: `Cut off ${group.join(" and ")}`, onPress: () => act({ kind: "partition", target, group }) };
+  return {
+    outcome,
+    action,
+    picture: (
+      <Picture
+        label="Calls by node"
+        description={outcome.text}
+        legend={LEGEND}
+        wide={{ width: 720, height: 360 }}
+        narrow={{ width: 360, height: 400 }}
+        {...{ playing, drawTimeUs }}
+      >
+        {(canvas) => <Lanes {...{ history, run, canvas }} />}
+      </Picture>
+    ),
+  };
+}
+
+export function PageComponent(page: PageProps<"client-history">): ReactNode {
   return (
     <Page label="Client history">
-      <Topic {...{ outcome, action }}>
-        <Picture
-          label="Calls by node"
-          description={outcome.text}
-          legend={LEGEND}
-          wide={{ width: 760, height: 420 }}
-          {...{ playing, drawTimeUs }}
-        >
-          {(canvas) => <Lanes {...{ history, canvas }} />}
-        </Picture>
-      </Topic>
+      <PageTopic of={topicOf} page={page} />
     </Page>
   );
 }
@@ -63,12 +69,25 @@ function outcomeOf({ calls }: ClientHistory): TopicOutcome {
       };
 }
 
-function Lanes({ history, canvas }: { readonly history: ClientHistory; readonly canvas: Canvas }): ReactNode {
+/** Of a node that is cut off. */
+function remarkOf(calls: readonly ClientCall[], isNarrow: boolean): string {
+  const isStale = calls.some(({ outcome }) => outcome === "stale");
+  if (!isStale) return "no majority, so no answer";
+  return isNarrow ? "no answer, or an old value" : "no majority: Raft gives no answer, and the local copy is out of date";
+}
+
+interface LanesProps {
+  readonly history: ClientHistory;
+  readonly run: RunAssigns;
+  readonly canvas: Canvas;
+}
+
+function Lanes({ history, run, canvas }: LanesProps): ReactNode {
   const { fromUs, toUs, nodes, calls } = history;
   const [left, right, bottom] = [canvas.isNarrow ? 104 : 136, canvas.width - 10, canvas.height - 20];
   const pitch = bottom / nodes.length;
-  const xOf = (us: number): number => left + ((right - left) * Math.max(0, us - fromUs)) / (toUs - fromUs);
-  const yOf = (node: number, isLocal: boolean): number => (node + (isLocal ? 0.66 : 0.26)) * pitch;
+  const xOf = timeScale(history, left, right);
+  const yOf = (node: number, isLocal: boolean): number => (node + (isLocal ? 0.54 : 0.21)) * pitch;
   return (
     <>
       {nodes.map(({ name, isCutOff }, node) => (
@@ -101,7 +120,7 @@ function Lanes({ history, canvas }: { readonly history: ClientHistory; readonly 
           ))}
         </g>
       ))}
-      <Faults {...{ history, xOf, bottom }} />
+      <Faults {...{ history, run, xOf, bottom }} />
       {calls.map(({ node, isLocal, callUs, returnUs, outcome }) => (
         <Call
           key={`${node} ${callUs} ${returnUs}`}
@@ -111,21 +130,24 @@ function Lanes({ history, canvas }: { readonly history: ClientHistory; readonly 
           width={xOf(returnUs) - xOf(callUs)}
         />
       ))}
+      {nodes.map(({ name, isCutOff }, node) => (
+        <Label key={name} at={{ x: right - 2, y: (node + 0.77) * pitch }} anchor="end" size={11} tone="bad" isBold>
+          {isCutOff ? remarkOf(calls.filter((call) => call.node === node), canvas.isNarrow) : null}
+        </Label>
+      ))}
       <TimeAxis {...{ left, right }} y={bottom} fromS={fromUs / 1e6} toS={toUs / 1e6} />
     </>
   );
 }
 
-interface FaultsProps {
-  readonly history: ClientHistory;
+interface FaultsProps extends Omit<LanesProps, "canvas"> {
   readonly xOf: (us: number) => number;
   readonly bottom: number;
 }
 
 /** A band behind the calls for as long as each fault lasts, as in the charts. */
-function Faults({ history: { fromUs, toUs }, xOf, bottom }: FaultsProps): ReactNode {
-  const faults = useRun((run) => run.faults) ?? [];
-  const nowUs = useRun((run) => run.nowUs) ?? toUs;
+function Faults({ history: { fromUs, toUs }, run, xOf, bottom }: FaultsProps): ReactNode {
+  const { faults = [], nowUs } = run;
   return faults.map((fault) => {
     const endUs = Math.min(fault.toUs ?? nowUs, toUs);
     if (endUs <= Math.max(fault.fromUs, fromUs)) return null;

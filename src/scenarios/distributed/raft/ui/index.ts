@@ -1,9 +1,10 @@
-/** This feature's page, loaded on demand. */
+/** This feature's pages, loaded on demand. */
 
 import type { FeaturePages } from "../../../../web/page.ts";
 
 export const PAGES: FeaturePages = {
   pages: {
+    raft: () => import("./raft-page.tsx"),
     consensus: () => import("./consensus-page.tsx"),
     "client-history": () => import("./client-history-page.tsx"),
   },

@@ -22,7 +22,7 @@ export interface CommitReading {
   readonly book: readonly string[];
 }
 
-function coreAt<S extends Term>(node: Node, protocol: ProtocolName): S | undefined {
+export function coreAt<S extends Term>(node: Node, protocol: ProtocolName): S | undefined {
   return (officeAt(node, protocol) as ReplicaState<S> | undefined)?.core;
 }
 

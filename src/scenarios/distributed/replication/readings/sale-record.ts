@@ -30,7 +30,7 @@ export function saleRecordIn({ scenario, measured }: World): SaleRecord {
   return scenario.measure === recordSales && measured !== undefined ? (measured as SaleRecord) : EMPTY;
 }
 
-export function isLocked({ lockedUs, unlockedUs }: Sale, node: number): boolean {
+function isLocked({ lockedUs, unlockedUs }: Sale, node: number): boolean {
   return lockedUs[node] !== null && unlockedUs[node] === null;
 }
 

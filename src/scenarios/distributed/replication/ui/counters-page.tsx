@@ -6,11 +6,13 @@ import { Page } from "../../../../web/parts/page.tsx";
 import { Link } from "../../../../web/picture/links.tsx";
 import { type Canvas, Picture } from "../../../../web/picture/picture.tsx";
 import { Box, Label } from "../../../../web/picture/shapes.tsx";
-import { Topic, type TopicOutcome } from "../../../../web/picture/topic.tsx";
+import type { TopicInput, TopicOutcome, TopicParts } from "../../../../web/picture/contract.ts";
+import { PageTopic } from "../../../../web/picture/page-topic.tsx";
 import type { CounterAssigns } from "../view/replica-views.ts";
+import type { SalesAssigns } from "../view/sales-assigns.ts";
 import { NoSales } from "./no-sales.tsx";
+import { partitionAction } from "./partition-action.ts";
 
-const target = "network";
 const PITCH = 29;
 const BAR = 21;
 const LEFT = 50;
@@ -30,34 +32,44 @@ const LEGEND = [
   },
 ];
 
-export function PageComponent({ assigns: data, act, playing, drawTimeUs }: PageProps<"counters">): ReactNode {
-  if (Object.keys(data.protocols).length === 0) return <NoSales />;
+type Counts = CounterAssigns & SalesAssigns;
+
+export function topicOf(input: TopicInput<"counters">): TopicParts | null {
+  const { assigns, playing, drawTimeUs } = input;
+  if (assigns.sales === null) return null;
+  const data = { ...assigns, ...assigns.sales };
   const outcome = outcomeOf(data);
-  const group = data.names.slice(-2);
-  const action = data.cuts.some((cut) => cut.length > 0)
-    ? { label: "Heal the partition", onPress: () => act({ kind: "heal_all", target }) }
-    : { label: `Cut off ${group.join(" and ")}`, onPress: () => act({ kind: "partition", target, group }) };
+  return {
+    outcome,
+    action: partitionAction(input, assigns.sales),
+    picture: (
+      <Picture
+        label="Counts on each replica"
+        description={outcome.text}
+        legend={LEGEND}
+        wide={{ width: 720, height: 420 }}
+        narrow={{ width: 360, height: 420 }}
+        {...{ playing, drawTimeUs }}
+      >
+        {(canvas) => <Rows {...{ data, canvas }} />}
+      </Picture>
+    ),
+  };
+}
+
+export function PageComponent(page: PageProps<"counters">): ReactNode {
+  if (page.assigns.sales === null) return <NoSales />;
   return (
     <Page label="CRDT counters">
-      <Topic {...{ outcome, action }}>
-        <Picture
-          label="Counts on each replica"
-          description={outcome.text}
-          legend={LEGEND}
-          wide={{ width: 720, height: 440 }}
-          {...{ playing, drawTimeUs }}
-        >
-          {(canvas) => <Counts {...{ data, canvas }} />}
-        </Picture>
-      </Topic>
+      <PageTopic of={topicOf} page={page} />
     </Page>
   );
 }
 
-function outcomeOf({ protocols, stock }: CounterAssigns): TopicOutcome {
+function outcomeOf({ protocols, stock }: Counts): TopicOutcome {
   const { sold = 0, tooMany = 0, known = [] } = protocols["merged_counters"] ?? {};
   const counts = known.filter((count) => count !== null);
-  if (counts.length === 0) return { tone: "pending", text: "No replica is running." };
+  if (counts.length === 0) return { tone: "pending", text: "No replica has counted a sale yet." };
   const [low, high] = [Math.min(...counts), Math.max(...counts)];
   const counted =
     low === high
@@ -81,7 +93,7 @@ interface Row {
   readonly note?: string;
 }
 
-function rowsOf({ names, counters, cuts, protocols, stock }: CounterAssigns): readonly Row[] {
+function rowsOf({ offices: names, counters, cuts, protocols, stock }: Counts): readonly Row[] {
   const soldBy = (protocol: string): Row => {
     const { sold = 0, tooMany = 0 } = protocols[protocol] ?? {};
     const seated: Part = { id: "seated", count: Math.min(sold, stock), tone: "neutral", fill: "tint" };
@@ -124,10 +136,10 @@ function rowsOf({ names, counters, cuts, protocols, stock }: CounterAssigns): re
 
 const totalOf = (parts: readonly Part[] = []): number => parts.reduce((sum, { count }) => sum + count, 0);
 
-function Counts({ data, canvas }: { readonly data: CounterAssigns; readonly canvas: Canvas }): ReactNode {
+function Rows({ data, canvas }: { readonly data: Counts; readonly canvas: Canvas }): ReactNode {
   const rows = rowsOf(data);
   const unit =
-    (canvas.width - LEFT - 70) / Math.max(1, 1.4 * data.stock, ...rows.map(({ parts }) => totalOf(parts)));
+    (canvas.width - LEFT - 84) / Math.max(1, 1.4 * data.stock, ...rows.map(({ parts }) => totalOf(parts)));
   const limit = LEFT + unit * data.stock;
   let [y, section] = [0, ""];
   return (

@@ -4,6 +4,7 @@ import type { FeaturePages } from "../../../../web/page.ts";
 
 export const PAGES: FeaturePages = {
   pages: {
+    seats: () => import("./seats-page.tsx"),
     "two-phase-commit": () => import("./commit-page.tsx"),
     counters: () => import("./counters-page.tsx"),
   },

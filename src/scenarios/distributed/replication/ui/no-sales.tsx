@@ -1,4 +1,4 @@
-/** What the pages of single protocols show before the first customer, and in other scenarios. */
+/** What the pages of the box offices show in other scenarios. */
 
 import type { ReactNode } from "react";
 import { EmptyState } from "../../../../web/widgets/empty-state.tsx";
@@ -6,8 +6,8 @@ import { EmptyState } from "../../../../web/widgets/empty-state.tsx";
 export function NoSales(): ReactNode {
   return (
     <EmptyState
-      title="No seats have been asked for"
-      reason="This page shows the box offices of the scenario last-seats, from their first customer on."
+      title="No seats are for sale"
+      reason="This page shows the box offices of the scenario last-seats."
     />
   );
 }

@@ -3,11 +3,8 @@
  * the stock is oversold.
  */
 
-import { ChartGroup } from "../../../../web/charts/chart-group.tsx";
-import { SeriesChart } from "../../../../web/pages/telemetry/series-chart.tsx";
 import { formatCount, formatNumber } from "../../../../web/widgets/format.ts";
 import type { SaleRow, SalesAssigns } from "../view/sales-assigns.ts";
-import "../../../../web/charts/chart.css";
 import "./sales.css";
 
 const WORDS: Readonly<Record<string, readonly [name: string, how: string]>> = {
@@ -19,8 +16,8 @@ const WORDS: Readonly<Record<string, readonly [name: string, how: string]>> = {
 };
 
 export function Sales({ sales }: { readonly sales: SalesAssigns }) {
-  const { stock, order, protocols, offices, timeS, series } = sales;
-  const rows = order.flatMap((id) => protocols[id] ?? []);
+  const { stock, protocols, offices } = sales;
+  const rows = Object.keys(WORDS).flatMap((id) => protocols[id] ?? []);
   const scale = Math.max(stock, ...rows.map(({ sold }) => sold));
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable with the keyboard.
@@ -33,13 +30,6 @@ export function Sales({ sales }: { readonly sales: SalesAssigns }) {
           <Sale key={row.protocol} row={row} offices={offices} stock={stock} scale={scale} />
         ))}
       </ul>
-      <ChartGroup>
-        <div className="sales-charts">
-          {Object.values(series).map((one) => (
-            <SeriesChart key={one.id} series={one} timeS={timeS} />
-          ))}
-        </div>
-      </ChartGroup>
     </section>
   );
 }

@@ -4,6 +4,7 @@ import type { FeatureViews } from "../../../../host/live-view.ts";
 
 export const VIEWS: FeatureViews = {
   views: {
+    seats: async () => (await import("./replica-views.ts")).createSeatsView,
     "two-phase-commit": async () => (await import("./replica-views.ts")).createCommitView,
     counters: async () => (await import("./replica-views.ts")).createCountersView,
   },

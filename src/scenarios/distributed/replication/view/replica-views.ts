@@ -78,7 +78,7 @@ const STUCK_US = 150_000;
 /** How long a sale that was stuck stays in view after its end. */
 const LINGER_US = 2_500_000;
 
-/** The stuck sale that locks most nodes, or else the one that ended last. Sales in passing are too quick to read. */
+/** The stuck sale that locks most nodes, or one that all have voted for, or else the one that ended last. */
 function shownSaleOf({ sales }: SaleRecord, nowUs: number): Sale | null {
   const startOf = (sale: Sale): number => sale.lockedUs[sale.coordinator] ?? 0;
   const endOf = (sale: Sale): number => (isOpen(sale) ? nowUs : Math.max(...sale.unlockedUs.map((us) => us ?? 0)));
@@ -86,7 +86,8 @@ function shownSaleOf({ sales }: SaleRecord, nowUs: number): Sale | null {
   const lasted = (sale: Sale): number => endOf(sale) - startOf(sale);
   const stuck = sales.filter((sale) => (isOpen(sale) ? lasted(sale) > STUCK_US : lasted(sale) > 1_000_000 && nowUs - endOf(sale) < LINGER_US));
   const ended = sales.filter((sale) => !isOpen(sale)).sort((a, b) => endOf(a) - endOf(b));
-  return stuck.sort((a, b) => reachOf(b) - reachOf(a))[0] ?? ended.at(-1) ?? sales[0] ?? null;
+  const prepared = sales.find((sale) => isOpen(sale) && !sale.lockedUs.includes(null));
+  return stuck.sort((a, b) => reachOf(b) - reachOf(a))[0] ?? prepared ?? ended.at(-1) ?? sales[0] ?? null;
 }
 
 export function createCommitView(): LiveView<"two-phase-commit"> {

@@ -1,17 +1,12 @@
 /** Assigns of a run in which one stock is sold by several protocols at once. Conventions: host/assigns/views.ts. */
 
-import type { MetricSeries } from "../../../../host/assigns/platform.ts";
-
 export interface SalesAssigns {
   /** The number of units for sale. */
   readonly stock: number;
-  readonly order: readonly string[];
+  /** Empty before the first customer. */
   readonly protocols: Readonly<Record<string, SaleRow>>;
   /** Nodes with a replica, as the columns of `known`. */
   readonly offices: readonly string[];
-  /** Shared time axis of all series, in virtual seconds. */
-  readonly timeS: readonly number[];
-  readonly series: Readonly<Record<string, MetricSeries>>;
 }
 
 export interface SaleRow {
@@ -31,7 +26,7 @@ export interface SaleRow {
 
 declare module "../../raft/view/consensus-assigns.ts" {
   interface ConsensusAssigns {
-    /** Null until the replicas have started. */
+    /** Null in a run without box offices. */
     readonly sales?: SalesAssigns | null;
   }
 }
