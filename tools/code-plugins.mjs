@@ -37,13 +37,18 @@ const viewsOfBuiltInScenarios = [
   "alerts",
   "auctions",
   "backpressure",
+  "circuit-breaker",
+  "flaky-tests",
   "logical-clocks",
   "own-tree",
   "parallel-search",
   "pbft",
   "rate-limiting",
+  "registry",
   "replication",
+  "scale",
   "studies",
+  "supervision",
 ];
 
 /** The loaders of more such views, in features that also have views for any scenario. */

@@ -23,6 +23,8 @@ export interface FigureReading extends Required<TopicParts> {
 export interface HeadlessFigure {
   readonly spec: FigureSpec;
   simulation(): Run;
+  /** Where it would stop now; a press may have moved that. */
+  endUs(): number;
   read(): FigureReading;
   seek(us: number): FigureReading;
   /** Presses the primary button now, and goes on for `forUs`: by default to where the figure would stop. */
@@ -102,5 +104,5 @@ export async function openFigure(options: FigureOptions): Promise<HeadlessFigure
     spec = after.spec;
     return seek(forUs === undefined ? spec.endUs : after.nowUs + forUs);
   };
-  return { spec, simulation: () => driver.run, read, seek, press };
+  return { spec, simulation: () => driver.run, endUs: () => spec.endUs, read, seek, press };
 }
