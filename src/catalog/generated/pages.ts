@@ -16,6 +16,7 @@ import { PAGES as of_edge } from "../../features/edge/ui/index.ts";
 import { PAGES as of_federated } from "../../features/federated/ui/index.ts";
 import { PAGES as of_flaky_tests } from "../../scenarios/otp/flaky-tests/ui/index.ts";
 import { PAGES as of_kubernetes } from "../../features/kubernetes/ui/index.ts";
+import { PAGES as of_logical_clocks } from "../../scenarios/distributed/logical-clocks/ui/index.ts";
 import { PAGES as of_ml_sessions } from "../../features/ml-sessions/ui/index.ts";
 import { PAGES as of_multi_region } from "../../features/multi-region/ui/index.ts";
 import { PAGES as of_own_tree } from "../../scenarios/own/own-tree/ui/index.ts";
@@ -52,6 +53,7 @@ export const FEATURE_PAGES: Readonly<Record<string, FeaturePages>> = {
   "federated": of_federated,
   "flaky-tests": of_flaky_tests,
   "kubernetes": of_kubernetes,
+  "logical-clocks": of_logical_clocks,
   "ml-sessions": of_ml_sessions,
   "multi-region": of_multi_region,
   "own-tree": of_own_tree,
