@@ -20,7 +20,7 @@ const TARGET_PX = 24;
 const TARGET_TOUCH_PX = 44;
 
 /** Links between nodes are exempt: a pointer near the line hits it, however short the line is. */
-const LINE = ".stage-link";
+const LINE = ".topology-link";
 
 const SWEEPS = [
   ["page", PAGE_PLACES, openAtRest],
@@ -92,7 +92,7 @@ test("the words of a run that is told in German are German to a screen reader", 
 });
 
 test.describe("on a phone", () => {
-  // Entities drawn in the topology picture are exempt: its list view, which is checked too, has the same targets.
+  // Entities drawn in the topology picture are exempt: its tables, which are checked too, have the same targets.
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
   for (const [name, places, open] of SWEEPS)

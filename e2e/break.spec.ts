@@ -21,8 +21,7 @@ test("a fault now, painted, and planned as sentences; the link brings all of it 
   await panel.getByRole("button", { name: /^Pause a node/ }).click();
   await panel.getByLabel("Duration").fill("0.5");
   await panel.getByRole("button", { name: "Click to inject" }).click();
-  await page.getByRole("button", { name: "List" }).click();
-  await page.getByRole("main").getByText("n3", { exact: true }).first().click();
+  await page.getByRole("treeitem", { name: /^n3\b/ }).getByText("n3").click();
   await waitForRun(page, (run) => run.nowUs === 3_000_002);
 
   await panel.getByRole("tab", { name: "Plan" }).click();

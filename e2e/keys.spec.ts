@@ -62,9 +62,9 @@ test("stage: to a neighbour, into a process, its menu, and all as a list", async
   await press(page, "Escape", "Escape", "ArrowUp", "Enter");
   await opened(page, /Link n\d-n\d/);
   await enter(page, "1");
-  await tabTo(page, page.getByRole("button", { name: "List", exact: true }));
+  await tabTo(page, page.locator("summary", { hasText: "as tables" }));
   await press(page, "Enter");
-  await expect(page.getByRole("region", { name: "Topology as tables" })).toBeVisible();
+  await expect(page.getByRole("grid", { name: "Nodes" })).toBeVisible();
 });
 
 test("supervision, processes and events are lists already: arrows move, Enter opens", async ({ page }) => {

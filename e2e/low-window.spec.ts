@@ -9,7 +9,7 @@ test("every page can be reached, nodes show processes, tables keep names and but
   await waitForRun(page, (run) => !run.playing && run.nowUs >= 2_000_000);
   const buttons = page.getByRole("navigation", { name: "Pages" }).getByRole("listitem").getByRole("button");
   for (const button of await buttons.all()) await expect(button).toBeInViewport({ ratio: 0.9 });
-  await expect(page.locator(".stage-process").first()).toBeVisible();
+  await expect(page.locator("[role=treeitem][aria-level='2']").first()).toBeVisible();
 
   await page.keyboard.press("3");
   await expect(page.getByRole("grid", { name: "Processes" }).getByRole("row").nth(3)).toBeInViewport({

@@ -3,7 +3,7 @@
 import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { chooseFromMenu } from "./frame.ts";
-import { openPage } from "./page.ts";
+import { openPage, waitForRun } from "./page.ts";
 import { StaticHost } from "./static-host.ts";
 
 const host = new StaticHost();
@@ -37,4 +37,37 @@ test("the Course menu opens the manual, which fits a phone and leads back to the
     "href",
     address,
   );
+});
+
+test("both searches find the manual's text, also offline, and a scenario's id opens its run", async ({
+  page,
+}) => {
+  const address = await host.start();
+  await page.goto(`${address}manual/index.html`);
+  await page.evaluate(() => navigator.serviceWorker.ready);
+  const find = async (words: string) => {
+    await page.keyboard.press("Control+k");
+    await page.keyboard.type(words);
+    return page.getByRole("dialog", { name: "Search" }).getByRole("link");
+  };
+  await expect((await find("grading")).first()).toContainText("Checking and grading labs");
+  expect(await axeFindings(page)).toEqual([]);
+  await page.keyboard.press("Enter");
+  await page.waitForURL(`${address}manual/grading.html`);
+
+  await page.goto(`${address}manual/scenarios.html`);
+  await page.getByRole("link", { name: "weighted-voting", exact: true }).click();
+  expect((await waitForRun(page, (run) => run.scenario === "weighted-voting")).parameters).toMatchObject({
+    edition: 2,
+  });
+
+  await expect
+    .poll(() =>
+      page.evaluate(async () => (await caches.match("manual/search-index.json", { ignoreVary: true }))?.ok),
+    )
+    .toBe(true);
+  host.stop();
+  await page.keyboard.press("Control+k");
+  await page.getByRole("combobox", { name: "Command" }).fill("grading");
+  await expect(page.getByRole("option", { name: /^Manual\s*Checking and grading labs/ }).first()).toBeVisible();
 });

@@ -124,12 +124,12 @@ const menu = (name: string): Place => ({
 
 export const OTHER_PLACES: readonly Place[] = [
   {
-    name: "Stage as a list",
+    name: "Topology as tables",
     open: async (page) => {
       await page.keyboard.press("1");
-      await page.getByRole("button", { name: "List", exact: true }).click();
+      await page.getByText("Nodes, links and processes as tables").click();
     },
-    sign: (page) => page.getByRole("region", { name: "Topology as tables" }),
+    sign: (page) => page.getByRole("grid", { name: "Nodes" }),
     leaveKey: "2",
   },
   panel("Inject fault", "d"),

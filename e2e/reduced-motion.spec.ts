@@ -1,4 +1,4 @@
-// With reduced motion the run is shown in steps: messages in flight are a count on their link, and nothing on the page moves.
+// With reduced motion the run is shown in steps: messages in flight stand still on their link, and nothing on the page moves.
 
 import { expect, type Page, test } from "playwright/test";
 import { openPage, waitForRun } from "./page.ts";
@@ -34,8 +34,8 @@ async function pictureAt(page: Page, us: number): Promise<string> {
   return page.evaluate(
     () =>
       new Promise<string>((resolve) => {
-        const canvas = document.querySelector<HTMLCanvasElement>(".stage-flights canvas");
-        requestAnimationFrame(() => requestAnimationFrame(() => resolve(canvas?.toDataURL() ?? "")));
+        const drawn = () => document.querySelector(".topology-messages")?.innerHTML ?? "";
+        requestAnimationFrame(() => requestAnimationFrame(() => resolve(drawn())));
       }),
   );
 }
@@ -50,7 +50,7 @@ for (const [reducedMotion, words, isStill] of [
     await waitForRun(page, (run) => !run.playing && run.nowUs === 956_000);
     const [early, late] = await momentsOfOneFlight(page);
     const pictures = [await pictureAt(page, early), await pictureAt(page, late)];
-    expect(pictures[0]?.length).toBeGreaterThan(1_000);
+    expect(pictures[0]).toMatch(/class="picture-dot" d="M/);
     expect(pictures[0] === pictures[1]).toBe(isStill);
   });
 

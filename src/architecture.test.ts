@@ -116,7 +116,7 @@ const architecture: Architecture = {
     web: layer(
       "(web|teaching/[^/]+/ui)/",
       [...models, "catalog", "host", "class", "elixir files"],
-      [...screen, ...editor, "idb", "valibot", "@noble/hashes"],
+      [...screen, ...editor, "idb", "minisearch", "valibot", "@noble/hashes"],
     ),
     api: layer("(api/|index\\.ts$)", [...models, "catalog", "host", "node host"], []),
     "user code": layer(
@@ -143,6 +143,7 @@ const architecture: Architecture = {
   entryPoints: [
     "src/web/app/main.tsx",
     "src/teaching/class/phone/main.ts",
+    "src/web/search/manual-search.ts",
     "src/host/sim.worker.ts",
     "src/user-code/sandbox.worker.ts",
     "src/cli/main.ts",

@@ -1,12 +1,5 @@
 // Opens a scenario as a visitor does, from the gallery, for the tools that look at its picture.
 
-/** The scenarios whose page opens on an outcome, a primary button and a picture. */
-export const TOPICS = [
-  ...["serving", "own-tree", "pbft", "federated", "kubernetes", "security", "edge", "agent-pools"],
-  ...["hierarchical-consensus", "weighted-voting", "compute-market", "ml-sessions", "automl", "agent-memory"],
-  ...["multi-region", "primitives", "boosting"],
-];
-
 /**
  * @typedef {{ scenario: string, nowUs: number, speed: number, playing: boolean, seekPercent: number | null }} Run
  * @typedef {{ assigns: { run?: Run }, scenarios: readonly { id: string }[] }} RunState
@@ -65,6 +58,39 @@ export async function choose(page, scenario) {
  */
 export function primaryButton(page) {
   return page.locator("main .button-primary:not([aria-disabled=true])").first();
+}
+
+/**
+ * The sentence at the top of the page. The Overview has it in the shell's headline.
+ *
+ * @param {import("playwright").Page} page
+ */
+export async function outcomeText(page) {
+  return (await page.locator(".topic-outcome, .headline:visible p").first().textContent()) ?? "";
+}
+
+/**
+ * Opens a scenario, presses its primary button after a few seconds, and pauses when the effect has played out.
+ *
+ * @param {import("playwright").Page} page
+ * @param {string} scenario
+ * @returns {Promise<string>} the label of the button
+ */
+export async function pressPrimary(page, scenario) {
+  await choose(page, scenario);
+  const button = primaryButton(page);
+  await skipAhead(page, 4);
+  for (let more = 0; more < 5 && (await button.count()) === 0; more++) await skipAhead(page, 2);
+  if ((await button.count()) === 0) throw new Error(`${scenario} has no primary button that can be pressed.`);
+  const [label, before] = [(await button.textContent()) ?? "", await outcomeText(page)];
+  await button.click();
+  await page.waitForTimeout(1_000);
+  // A button may first start Python or further workers.
+  for (let waited = 0; waited < 20 && (await outcomeText(page)) === before; waited++)
+    await page.waitForTimeout(1_000);
+  await skipAhead(page, 9);
+  await page.mouse.move(0, 0);
+  return label;
 }
 
 /**

@@ -28,15 +28,17 @@ export const RECOMMENDED: readonly ScenarioEntry[] = PATH.map((id) =>
   ),
 );
 
-export const GALLERY: readonly GallerySection[] = Object.entries(GALLERY_SECTIONS).map(([id, title], index) => ({
-  id: id as GallerySectionId,
-  title,
-  number: id === "own" ? null : index + 1,
-  entries: SUMMARIES.filter(({ chapter }) => chapter === id).map((scenario) => ({
-    scenario,
-    variants: SUMMARIES.filter(({ variantOf }) => variantOf === scenario.id),
-  })),
-}));
+export const GALLERY: readonly GallerySection[] = Object.entries(GALLERY_SECTIONS).map(
+  ([id, title], index) => ({
+    id: id as GallerySectionId,
+    title,
+    number: id === "own" ? null : index + 1,
+    entries: SUMMARIES.filter(({ chapter }) => chapter === id).map((scenario) => ({
+      scenario,
+      variants: SUMMARIES.filter(({ variantOf }) => variantOf === scenario.id),
+    })),
+  }),
+);
 
 /** The entry's own scenario, then its variants. */
 export function scenariosOf({ scenario, variants }: GalleryEntry): readonly ScenarioEntry[] {
@@ -44,9 +46,11 @@ export function scenariosOf({ scenario, variants }: GalleryEntry): readonly Scen
 }
 
 /** Where the gallery has a scenario; undefined for a user's own. */
-export function placeOf(id: string): { readonly section: GallerySection; readonly entry: GalleryEntry } | undefined {
-  return GALLERY.flatMap((section) => section.entries.map((entry) => ({ section, entry }))).find(({ entry }) =>
-    scenariosOf(entry).some((scenario) => scenario.id === id),
+export function placeOf(
+  id: string,
+): { readonly section: GallerySection; readonly entry: GalleryEntry } | undefined {
+  return GALLERY.flatMap((section) => section.entries.map((entry) => ({ section, entry }))).find(
+    ({ entry }) => scenariosOf(entry).some((scenario) => scenario.id === id),
   );
 }
 

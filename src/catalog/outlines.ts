@@ -7,7 +7,8 @@ import type { FeatureManifest, ListedScenario } from "../analysis/catalog.ts";
 import { MANIFESTS } from "./generated/manifests.ts";
 import { SUMMARIES } from "./summaries.ts";
 
-export interface ScenarioOutline extends Omit<ListedScenario, "subtitle" | "summary" | "keywords" | "position"> {
+export interface ScenarioOutline
+  extends Omit<ListedScenario, "subtitle" | "summary" | "keywords" | "position"> {
   /** Its entry of the gallery has several scenarios. */
   readonly hasVariants?: true;
 }

@@ -49,7 +49,9 @@ function asJson(entry: ScenarioEntry): object {
 }
 
 /** In the gallery's order, in which variants follow their entry. */
-function bySection(wanted: readonly ScenarioEntry[]): readonly (readonly [string, readonly ScenarioEntry[]])[] {
+function bySection(
+  wanted: readonly ScenarioEntry[],
+): readonly (readonly [string, readonly ScenarioEntry[]])[] {
   return GALLERY.flatMap(({ title, entries }) => {
     const scenarios = entries.flatMap(scenariosOf).filter((scenario) => wanted.includes(scenario));
     return scenarios.length === 0 ? [] : [[title, scenarios] as const];
@@ -77,7 +79,8 @@ Open one from the gallery, by its id on this page of the built manual, or with \
 Start with ${RECOMMENDED.map(({ id }) => `\`${id}\``).join(", ")}.
 `;
   const sections = bySection(scenarios).map(
-    ([title, some]) => `## ${title}\n\n| scenario | id | what it shows |\n|---|---|---|\n${some.map(row).join("")}`,
+    ([title, some]) =>
+      `## ${title}\n\n| scenario | id | what it shows |\n|---|---|---|\n${some.map(row).join("")}`,
   );
   return [head, ...sections].join("\n");
 }

@@ -1,11 +1,16 @@
 // The frame rate of the Overview and of each topic's picture, while the primary button's effect plays out.
 import { chromium } from "playwright";
+import { GALLERY } from "../../src/catalog/gallery.ts";
 import { launchArguments } from "../browser.mjs";
-import { choose, openGallery, primaryButton, TOPICS } from "../topics.mjs";
+import { choose, openGallery, primaryButton } from "../topics.mjs";
 import { framesRow, framesWhile } from "./frames.mjs";
 
 const ROUNDS = 3;
 const FRAMES_MIN = 50;
+/** The Overview is measured first. Python's button would measure the download of the interpreter. */
+const TOPICS = GALLERY.flatMap(({ entries }) => entries.map(({ scenario }) => scenario.id)).filter(
+  (id) => id !== "platform" && !id.startsWith("python"),
+);
 
 /**
  * @param {string} executablePath

@@ -1,4 +1,4 @@
-// The HTML around an article of the manual: header, navigation and the list of its sections.
+// The HTML around an article of the manual: header, search, navigation and the list of its sections.
 import { withPolicy } from "../page-plugins.mjs";
 import { escapeHtml } from "./markdown.mjs";
 
@@ -45,10 +45,12 @@ export function layout(page) {
 <link rel="icon" href="${linkTo("../icon.svg")}" type="image/svg+xml" />
 <link rel="stylesheet" href="${linkTo("manual.css")}" />
 <script>${THEME_SCRIPT}</script>
+<script defer src="${linkTo("search.js")}"></script>
 </head>
 <body>
 <header>
 <a class="brand" href="${linkTo("index.html")}">MABEAM Live manual</a>
+<button type="button" id="manual:open-search" aria-haspopup="dialog" aria-keyshortcuts="Control+K" title="Ctrl K">Search</button>
 <a href="#manual:contents">Contents</a>
 <a href="${linkTo("..")}/" id="manual:app">Dashboard</a>
 </header>
@@ -57,6 +59,11 @@ ${article.html}</main>
 <nav id="manual:contents" aria-label="Contents" tabindex="-1">
 ${navigation(page)}
 </nav>
+<dialog id="manual:search" aria-label="Search">
+<input id="manual:query" type="text" enterkeyhint="search" aria-label="Search" placeholder="Search the manual, the course and the scenarios" autocomplete="off" spellcheck="false" />
+<ul id="manual:results"></ul>
+<p id="manual:status" role="status"></p>
+</dialog>
 <script>${SCROLL_SCRIPT}</script>
 <script>${OFFLINE_SCRIPT}</script>
 </body>

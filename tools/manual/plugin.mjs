@@ -1,38 +1,90 @@
-// Writes the manual into manual/ beside the built page, and serves it under `npm run dev`.
+// Writes the manual and the search index into manual/ beside the built page, and serves them under `npm run dev`.
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { dirname, join, posix } from "node:path";
+import { INDEX_ADDRESS, writeIndex } from "../../src/web/search/text-index.ts";
 import { root } from "../project.mjs";
 import { contentTypeOf } from "../static-server.mjs";
 import { buildManual } from "./site.mjs";
 
 const STYLE_SHEETS = ["src/web/theme/tokens.css", "tools/manual/manual.css"];
 
-/** @param {(message: string) => void} warn */
-function manualFiles(warn) {
-  const { files, brokenLinks } = buildManual(root);
+/** @returns {Promise<typeof import("./catalog-documents.ts")>} */
+async function loadCatalog() {
+  const { runnerImport } = await import("vite");
+  const { module } = await runnerImport(join(root, "tools/manual/catalog-documents.ts"), {
+    root,
+    logLevel: "warn",
+  });
+  return /** @type {typeof import("./catalog-documents.ts")} */ (module);
+}
+
+/** @returns {Promise<string>} */
+async function buildSearchScript() {
+  const { build } = await import("vite");
+  const lib = { entry: join(root, "src/web/search/manual-search.ts"), name: "search" };
+  const built = await build({
+    root,
+    configFile: false,
+    logLevel: "warn",
+    build: {
+      write: false,
+      reportCompressedSize: false,
+      lib: { ...lib, formats: ["iife"] },
+      rolldownOptions: { checks: { bundlerTimings: false } },
+    },
+  });
+  const outputs = [built].flat().flatMap((result) => ("output" in result ? result.output : []));
+  return outputs.map((output) => (output.type === "chunk" ? output.code : "")).join("");
+}
+
+/**
+ * The files by their path. Those of the search are made only when they are read.
+ *
+ * @param {(message: string) => void} warn
+ * @param {typeof import("./catalog-documents.ts")} catalog
+ * @returns {Map<string, string | Uint8Array | (() => Promise<string>)>}
+ */
+function manualFiles(warn, { RUN_LINKS, catalogDocuments }) {
+  const { files, documents, brokenLinks } = buildManual(root, RUN_LINKS);
   for (const link of brokenLinks) warn(`Broken link in ${link}`);
-  return files.set("manual.css", STYLE_SHEETS.map((path) => readFileSync(join(root, path), "utf8")).join(""));
+  /** @type {ReturnType<typeof manualFiles>} */
+  const all = new Map(files);
+  return all
+    .set("manual.css", STYLE_SHEETS.map((path) => readFileSync(join(root, path), "utf8")).join(""))
+    .set("search.js", buildSearchScript)
+    .set(posix.basename(INDEX_ADDRESS), async () =>
+      writeIndex([...(await catalogDocuments()), ...documents]),
+    );
 }
 
 /** @returns {import("vite").Plugin} */
 export function manual() {
   return {
     name: "manual",
-    writeBundle({ dir }, bundle) {
+    async writeBundle({ dir }, bundle) {
       // The command line is built with the same plugins, and has no index.html.
       if (dir === undefined || !("index.html" in bundle)) return;
-      for (const [path, content] of manualFiles((message) => this.warn(message))) {
+      for (const [path, content] of manualFiles((message) => this.warn(message), await loadCatalog())) {
         const file = join(dir, "manual", path);
         mkdirSync(dirname(file), { recursive: true });
-        writeFileSync(file, content);
+        writeFileSync(file, typeof content === "function" ? await content() : content);
       }
     },
     configureServer({ middlewares, config }) {
-      middlewares.use("/manual", ({ url = "/" }, response) => {
-        const path = url.slice(1).replace(/\?.*/, "") || "index.html";
-        const content = manualFiles(config.logger.warnOnce).get(path);
-        response.writeHead(content === undefined ? 404 : 200, { "content-type": contentTypeOf(path) });
-        response.end(content);
+      /** @type {ReturnType<typeof loadCatalog> | undefined} */
+      let catalog;
+      middlewares.use("/manual", async ({ url = "/" }, response, next) => {
+        try {
+          const path = url.slice(1).replace(/\?.*/, "") || "index.html";
+          catalog ??= loadCatalog();
+          const content = manualFiles(config.logger.warnOnce, await catalog).get(path);
+          const body = typeof content === "function" ? await content() : content;
+          response.writeHead(body === undefined ? 404 : 200, { "content-type": contentTypeOf(path) });
+          response.end(body);
+        } catch (error) {
+          catalog = undefined;
+          next(error);
+        }
       });
     },
   };

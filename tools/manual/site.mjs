@@ -6,17 +6,29 @@ import { join, posix } from "node:path";
 import { layout } from "./layout.mjs";
 import { codeBlock, escapeHtml, renderMarkdown } from "./markdown.mjs";
 import { redirectsTo } from "./redirects.mjs";
+import { documentsOf } from "./sections.mjs";
 
 const IMAGE = /\.(gif|png|svg|webp)$/;
 const EXTERNAL = /^[a-z]+:/;
 /** Paths outside the repository, and the labs' solutions, which students must not find on the site. */
 const UNPUBLISHED = /^\.\.(\/|$)|(^|\/)solutions(\/|$)/;
+const SCENARIO_LIST = "docs/scenarios.md";
+/** The search has each scenario by itself, and the changelog tells of what is no longer so. */
+const NOT_SEARCHED = [SCENARIO_LIST, "CHANGELOG.md"];
+
+/**
+ * @typedef {object} Manual
+ * @property {Map<string, string | Uint8Array>} files by their path in the manual's folder
+ * @property {import("../../src/web/search/text-index.ts").SearchDocument[]} documents its sections, for the search
+ * @property {string[]} brokenLinks
+ */
 
 /**
  * @param {string} root the repository, absolute
- * @returns {{ files: Map<string, string | Uint8Array>, brokenLinks: string[] }} files by their path in the manual's folder
+ * @param {ReadonlyMap<string, string>} [runLinks] by scenario, the dashboard's link that opens it
+ * @returns {Manual}
  */
-export function buildManual(root) {
+export function buildManual(root, runLinks = new Map()) {
   const docs = readdirSync(join(root, "docs")).filter((name) => name.endsWith(".md"));
   const sources = new Set(["README.md", ...docs.map((name) => `docs/${name}`)]);
   const sections = sectionsOf(readFileSync(join(root, "README.md"), "utf8"));
@@ -26,6 +38,8 @@ export function buildManual(root) {
   const links = [];
   /** Every published path, alone and with each of its anchors. */
   const targets = new Set();
+  /** @type {Manual["documents"]} */
+  const documents = [];
 
   // The set grows while it is iterated, until no link leads to a new file.
   for (const source of sources) {
@@ -46,12 +60,29 @@ export function buildManual(root) {
       return linkTo(addressOf(path)) + anchor;
     });
     for (const { id } of article.headings) targets.add(`${source}#${id}`);
+    // The READMEs beside the source rank below the guides.
+    if (source.endsWith(".md") && !NOT_SEARCHED.includes(source))
+      documents.push(...documentsOf(article, address, source.startsWith("src/") ? 0.6 : 1));
+    if (source === SCENARIO_LIST) article.html = withRunLinks(article.html, `${linkTo("..")}/`, runLinks);
     files.set(address, layout({ article, address, sections, linkTo }));
   }
   for (const [address, html] of redirectsTo([...files.keys()]))
     if (!files.has(address)) files.set(address, html);
   const broken = links.filter(({ target }) => !targets.has(target));
-  return { files, brokenLinks: broken.map(({ source, href }) => `${source}: ${href}`) };
+  return { files, documents, brokenLinks: broken.map(({ source, href }) => `${source}: ${href}`) };
+}
+
+/**
+ * Makes each scenario's id a link that opens its run.
+ *
+ * @param {string} html
+ * @param {string} dashboard its address
+ * @param {ReadonlyMap<string, string>} runLinks
+ */
+function withRunLinks(html, dashboard, runLinks) {
+  return html.replace(/<code>([\w-]+)<\/code>/g, (code, id) =>
+    runLinks.has(id) ? `<a href="${escapeHtml(dashboard + runLinks.get(id))}">${code}</a>` : code,
+  );
 }
 
 /** @param {string} source a path in the repository */

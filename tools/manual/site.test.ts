@@ -2,7 +2,11 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
+import { SUMMARIES } from "../../src/catalog/summaries.ts";
+import { readIndex, search, writeIndex } from "../../src/web/search/text-index.ts";
+import { resolveLink } from "../../src/web/state/session-address.ts";
 import { root } from "../project.mjs";
+import { catalogDocuments, RUN_LINKS } from "./catalog-documents.ts";
 import { buildManual } from "./site.mjs";
 
 function manualOf(sources: Record<string, string>) {
@@ -16,7 +20,7 @@ function manualOf(sources: Record<string, string>) {
 }
 
 describe("the project's manual", () => {
-  const { files, brokenLinks } = buildManual(root);
+  const { files, documents, brokenLinks } = buildManual(root, RUN_LINKS);
 
   test("has no broken link or anchor", () => expect(brokenLinks).toEqual([]));
 
@@ -41,7 +45,52 @@ describe("the project's manual", () => {
         const url = new URL(href, `${site}manual/${path}`).href;
         if (!files.has(url.replace(`${site}manual/`, ""))) outside.add(url);
       }
-    expect([...outside].sort()).toEqual([site, `${site}icon.svg`, `${site}manual/manual.css`]);
+    expect([...outside].sort()).toEqual([
+      site,
+      `${site}icon.svg`,
+      `${site}manual/manual.css`,
+      `${site}manual/search.js`,
+    ]);
+  });
+
+  test("each id in the list of scenarios opens the gallery's run", () => {
+    const ids = SUMMARIES.map(({ id }) => id);
+    for (const { id, preset } of SUMMARIES) {
+      const [, link] = new RegExp(`<td><a href="\\.\\./([^"]+)"><code>${id}<`).exec(
+        files.get("scenarios.html"),
+      );
+      const { address, problems } = resolveLink(link, ids);
+      expect([address.scenario, address.parameters, problems]).toEqual([id, preset, []]);
+    }
+  });
+
+  test("the search finds what one would expect, with the words marked", async () => {
+    const index = await readIndex(writeIndex([...(await catalogDocuments()), ...documents]));
+    const first = (query: string, count = 1) =>
+      search(index, query)
+        .slice(0, count)
+        .map(({ address }) => address);
+    for (const query of ["grading", "Grade", "graded"]) expect(first(query)).toEqual(["manual/grading.html"]);
+    expect(first("fencing", 8)).toEqual(
+      expect.arrayContaining([
+        RUN_LINKS.get("shared-press"),
+        "#/?lesson=fencing-tokens",
+        "#/labs/fencing-lock",
+      ]),
+    );
+    expect(first("flapping"), "a variant").toEqual([RUN_LINKS.get("flapping-link")]);
+    expect(first("flaky tests", 4), "a section").toContainEqual(
+      expect.stringMatching(/^#\/course\/finding-bugs\/./),
+    );
+    expect(first("kuberne", 3), "a word that is being typed").toContain(RUN_LINKS.get("kubernetes"));
+    expect(first("kubernates", 3), "a misspelt word").toContain(RUN_LINKS.get("kubernetes"));
+    for (const query of ["", " ", "the", "zzyzx", "(*"]) expect(first(query)).toEqual([]);
+    const { excerpt } = search(index, "grader-error").find(({ address }) =>
+      address.startsWith("manual/grading"),
+    );
+    expect(excerpt.filter(({ isMatch }) => isMatch).map(({ text }) => text)).toEqual(
+      expect.arrayContaining(["grader", "error"]),
+    );
   });
 });
 
@@ -68,4 +117,19 @@ test("publishes neither a lab's solution nor a file outside the repository", () 
   });
   expect([...files.keys()]).toEqual(["index.html", "a.html"]);
   expect(brokenLinks).toHaveLength(2);
+});
+
+test("each heading is a document for the search, with its plain text", () => {
+  const { documents } = manualOf({
+    "docs/a.md": "# A & B\nTop\n## `run --json`\nUse <id> with **care**.\n```\na<b\n```",
+  });
+  expect(documents.slice(1)).toMatchObject([
+    { address: "manual/a.html", title: "A & B", text: "Top" },
+    {
+      address: "manual/a.html#run---json",
+      parent: "A & B",
+      title: "run --json",
+      text: "Use <id> with care. a<b",
+    },
+  ]);
 });

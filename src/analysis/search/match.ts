@@ -31,7 +31,7 @@ export function matching<T extends Searchable>(things: readonly T[], text: strin
 }
 
 /** Without case, punctuation and plurals, and with American spellings made British. */
-function wordsOf(text: string): readonly string[] {
+export function wordsOf(text: string): readonly string[] {
   return (text.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? []).map((word) =>
     word
       .replace(/(?<=\p{L}{3}[iy])z/gu, "s")

@@ -107,7 +107,13 @@ function reveal(tab: HTMLElement | null): void {
   tab?.scrollIntoView({ block: "nearest", inline: "nearest" });
 }
 
-function Tabs({ shown, choose }: { readonly shown: string; readonly choose: (title: string) => void }): ReactNode {
+function Tabs({
+  shown,
+  choose,
+}: {
+  readonly shown: string;
+  readonly choose: (title: string) => void;
+}): ReactNode {
   return (
     <nav className="gallery-topics" aria-label="Chapters">
       {TABS.map(({ title, number }) => (

@@ -1,5 +1,6 @@
 // @vitest-environment happy-dom
-// Opens every entry of the gallery on its real page, presses the suggested action, and looks for its effect in the world.
+// Every entry and variant of the gallery opens on an outcome sentence, one primary button and a picture, and the button has an
+// effect. A row in SUGGESTIONS says which, and when to press.
 
 import { act, fireEvent } from "@testing-library/react";
 import { expect, test, vi } from "vitest";
@@ -18,7 +19,7 @@ interface Suggestion {
   /** The time of the press, and how long the effect may take. */
   readonly atS?: number;
   readonly takesS?: number;
-  /** The page with the button, if the scenario opens on another. */
+  /** The row is about the Topology page, which is then tried besides the scenario's first page. */
   readonly page?: "stage";
 }
 
@@ -157,7 +158,27 @@ const SUGGESTIONS: Readonly<Record<string, Suggestion>> = {
 /** Their buttons start Python or further workers, which needs a browser. */
 const IN_BROWSER_ONLY = ["python-policy", "python-objective", "agent-memory"];
 
-const sentence = (): string => document.querySelector(".topic-outcome")?.textContent ?? "";
+/** The Overview has its sentence in the shell's headline. */
+const sentence = (): string =>
+  document.querySelector(uiStore.getState().lens === "overview" ? ".headline p" : ".topic-outcome")
+    ?.textContent ?? "";
+
+const picture = (): string | undefined =>
+  document.querySelector("main :is(.picture-container > svg, figure.restarts)")?.innerHTML;
+
+/** Returns the primary button. */
+function expectOneLook(): Element {
+  const buttons = document.querySelectorAll("main .button-primary");
+  expect(sentence(), "an outcome sentence").toMatch(/\w+ \w+/);
+  expect(sentence()).not.toMatch(/undefined|NaN|\[object/);
+  expect(picture(), "a picture").toMatch(/<text|<span/);
+  expect(picture()).not.toMatch(/NaN|undefined|Infinity/);
+  expect(
+    [...buttons].map(({ textContent }) => textContent),
+    "one primary button",
+  ).toHaveLength(1);
+  return buttons[0];
+}
 
 /** The text of the page without its charts, which follow on a timer. */
 function pageText(): string {
@@ -184,34 +205,52 @@ function expectOneMoment({ worker, session }): void {
   }
 }
 
-test.each(SUMMARIES.filter(({ id }) => !IN_BROWSER_ONLY.includes(id)))("$id", async ({ id }) => {
-  const suggestion = SUGGESTIONS[id];
-  const { atS = 1.5, takesS = 0.5, page: lens } = suggestion ?? {};
+const CASES = SUMMARIES.filter(({ id }) => !IN_BROWSER_ONLY.includes(id)).flatMap(({ id }) => {
+  const row = SUGGESTIONS[id];
+  const own = { name: id, id, row: row as Suggestion | undefined };
+  return row?.page === undefined
+    ? [own]
+    : [
+        { ...own, row: undefined },
+        { ...own, name: `${id} on Topology` },
+      ];
+});
+
+/** Without a row, the sentence and the picture must have changed by then. */
+const STEPS_S = [0.5, 1, 2, 4, 8];
+
+test.each(CASES)("$name", async ({ id, row }) => {
+  const { atS = 1.5, takesS = 0.5, page: lens } = row ?? {};
   const page = await openLivePage(id, 1e6 * atS, id === "million" ? { set: { processes: 5_000 } } : {});
   if (lens !== undefined) {
     act(() => uiStore.setState({ lens }));
     for (let frame = 0; frame < 2; frame++) await page.pass(20);
   }
-  const button = document.querySelector("main .stage-invitation, main .button-primary");
-  if (suggestion === undefined) {
-    expect([button?.textContent, page.worker.run().invitation], "a suggestion needs a row").toEqual([
-      undefined,
-      null,
-    ]);
-    return expectOneMoment(page);
-  }
-  const [label, { leader }, run] = [button?.textContent, page.worker.run(), page.run()];
-  const [before, given] = [run.domain.count, run.world.inputs.length];
-  expect(label).toMatch(suggestion.label);
+  const button = expectOneLook();
+  const [label, { leader }, opened] = [button.textContent, page.worker.run(), page.run()];
+  const [count, given, said, drawn] = [
+    opened.domain.count,
+    opened.world.inputs.length,
+    sentence(),
+    picture(),
+  ];
+  expect(button.getAttribute("aria-disabled"), `"${label}" cannot be pressed at ${atS} s`).not.toBe("true");
+  expect(label).toMatch(row?.label ?? /\w/);
 
   fireEvent.click(button);
-  // A button may first skip to the moment that it needs.
+  // A button gives an input or starts the run again, and may first skip to the moment that it needs.
+  const hasActed = (): boolean => page.run() !== opened || opened.world.inputs.length > given;
   let frames = 0;
   do await page.pass(1);
-  while (++frames < 3 || (frames < 60 && run.world.inputs.length === given));
+  while (++frames < 3 || (frames < 60 && !hasActed()));
   await page.pass(1);
-  await page.seek(run.world.nowUs + 1e6 * takesS);
-  const events = [...run.domain.since(before)].map(
+  const pressedUs = page.run().world.nowUs;
+  for (const seconds of row === undefined ? STEPS_S : [takesS]) {
+    await page.seek(pressedUs + 1e6 * seconds);
+    if (sentence() !== said && picture() !== drawn) break;
+  }
+  const run = page.run();
+  const events = [...run.domain.since(run === opened ? count : 0)].map(
     ({ name, node, data }) =>
       `${name} on n${node + 1} ${Object.entries(data)
         .map(([key, value]) => `${key}=${value} `)
@@ -219,6 +258,11 @@ test.each(SUMMARIES.filter(({ id }) => !IN_BROWSER_ONLY.includes(id)))("$id", as
   );
   expect(uiStore.getState().notices).toEqual([]);
   expect(page.worker.run().outcome?.isRefusal).toBeUndefined();
-  suggestion.effect({ run, events, label, leader });
+  if (row === undefined) {
+    expect(hasActed(), `"${label}" gave no input and started no other run`).toBe(true);
+    expect(sentence()).not.toBe(said);
+    expect(picture() === drawn, "the picture is as before").toBe(false);
+  } else row.effect({ run, events, label, leader });
+  expectOneLook();
   expectOneMoment(page);
 });

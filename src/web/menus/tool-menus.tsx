@@ -9,7 +9,7 @@ import { COURSE, toolGroups } from "./tool-entries.ts";
 
 const SEARCH = {
   title: "Search",
-  description: "Every command, scenario and term by name",
+  description: "Commands, scenarios, the course and the manual",
   shortcut: "Ctrl K",
   run: () => uiStore.setState({ paletteOpen: true }),
 };

@@ -14,6 +14,7 @@ import type { Level } from "../../host/assigns/views.ts";
 import { shareGroups } from "../menus/share-entries.ts";
 import { COURSE, toolGroups } from "../menus/tool-entries.ts";
 import { PAGE_ENTRIES, PAGE_IDS, pagesOf } from "../pages/index.ts";
+import type { ExcerptPart } from "../search/text-index.ts";
 import { startDemo } from "../shell/demo-slot.tsx";
 import { openElixirEditor } from "../shell/open-editor.ts";
 import { SHORTCUTS, type Shortcut } from "../shell/shortcuts.ts";
@@ -35,6 +36,8 @@ export interface Command extends Searchable {
   readonly id: string;
   /** The key that does the same. */
   readonly face?: string;
+  /** The passage of its text that was found, which is shown in place of the description. */
+  readonly excerpt?: readonly ExcerptPart[];
   readonly run: (context: CommandContext) => unknown;
 }
 

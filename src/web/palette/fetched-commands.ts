@@ -1,5 +1,6 @@
-/** Commands that load when the palette first opens: faults, lessons, labs and glossary terms. */
+/** Commands that load when the palette first opens: faults, chapters, lessons, labs and glossary terms. */
 import { useEffect, useMemo, useState } from "react";
+import { CHAPTERS } from "../../catalog/chapters.ts";
 import { LABS } from "../../catalog/labs.ts";
 import type { FaultFacade } from "../../host/fault-facade.ts";
 import { loadFaults } from "../../host/load-faults.ts";
@@ -18,6 +19,15 @@ const LAB_COMMANDS: readonly Command[] = LABS.map(({ id, title, summary }) => ({
   run: () => openLabs({ id }),
 }));
 
+const CHAPTER_COMMANDS: readonly Command[] = CHAPTERS.map(({ id, title, summary }) => ({
+  id: `chapter ${id}`,
+  group: "Chapter",
+  text: title,
+  description: summary,
+  bias: -3,
+  run: () => location.assign(`#/course/${id}`),
+}));
+
 export function useFetchedCommands(): readonly Command[] {
   const faults = useFetched(loadFaults);
   const lessons = useFetched(loadLessons);
@@ -25,6 +35,7 @@ export function useFetchedCommands(): readonly Command[] {
   return useMemo(
     () => [
       ...(faults?.faults ?? []).map(faultCommand),
+      ...CHAPTER_COMMANDS,
       ...(lessons?.lessons ?? []).map(lessonCommand),
       ...LAB_COMMANDS,
       ...wordCommands(glossary?.terms ?? []),

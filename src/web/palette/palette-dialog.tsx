@@ -1,5 +1,6 @@
 /**
- * The command palette: one field, and below it everything that can be done now. Typing narrows, arrows choose, Enter
+ * The command palette: one field, and below it everything that can be done now. Typing narrows, and adds passages
+ * of the course and the manual; arrows choose, Enter
  * does it.
  *
  * Invariants
@@ -7,11 +8,12 @@
  * - It closes before the command runs, so the command finds the page as it was left.
  */
 import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from "react";
-import { matching } from "../../analysis/search/match.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { runStore, uiStore } from "../state/hooks.ts";
+import { counted } from "../widgets/words.ts";
 import { type Command, commandsOf, typedCommands } from "./command.ts";
 import { useFetchedCommands } from "./fetched-commands.ts";
+import { useResults } from "./text-results.ts";
 import "./palette.css";
 
 const close = () => uiStore.setState({ paletteOpen: false });
@@ -25,7 +27,8 @@ export function PaletteDialog() {
   const context = useMemo(() => ({ session, runStore, uiStore }), [session]);
   const fetched = useFetchedCommands();
   const all = useMemo(() => [...commandsOf(context), ...fetched], [context, fetched]);
-  const found = useMemo(() => [...typedCommands(text), ...matching(all, text)], [all, text]);
+  const results = useResults(all, text);
+  const found = [...typedCommands(text), ...results.found];
   useModal(dialog);
   const run = (command: Command | undefined) => {
     if (command === undefined) return;
@@ -49,7 +52,7 @@ export function PaletteDialog() {
         aria-expanded="true"
         aria-controls={listId}
         aria-activedescendant={found.length === 0 ? undefined : `${listId}-${chosen}`}
-        placeholder="Search scenarios, pages, lessons, actions and terms"
+        placeholder="Search scenarios, commands, the course and the manual"
         autoComplete="off"
         spellCheck={false}
         value={text}
@@ -71,12 +74,16 @@ export function PaletteDialog() {
         ))}
       </div>
       <p className="palette-count" role="status">
-        {found.length === 0
-          ? `No results for “${text}”.`
-          : `${found.length} ${found.length === 1 ? "result" : "results"}`}
+        {statusOf(found.length, text, results.state)}
       </p>
     </dialog>
   );
+}
+
+function statusOf(count: number, text: string, state: "ready" | "loading" | "failed"): string {
+  if (count === 0 && state === "loading") return "Searching …";
+  const found = count === 0 ? `No results for “${text}”.` : counted(count, "result");
+  return state === "failed" ? `${found} (The text of the course and the manual could not be loaded.)` : found;
 }
 
 interface CommandLineProps {
@@ -107,6 +114,12 @@ function CommandLine({ id, command, isChosen, onChoose }: CommandLineProps) {
       <span className="palette-text">
         {command.text}
         {command.description === undefined ? null : <small aria-hidden="true">{command.description}</small>}
+        {command.excerpt === undefined ? null : (
+          <small className="palette-excerpt">
+            {/* biome-ignore lint/suspicious/noArrayIndexKey: the parts of an excerpt have no identity. */}
+            {command.excerpt.map(({ text, isMatch }, i) => (isMatch ? <mark key={i}>{text}</mark> : text))}
+          </small>
+        )}
       </span>
       {command.face === undefined ? null : <kbd>{command.face}</kbd>}
     </div>

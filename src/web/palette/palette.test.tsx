@@ -1,11 +1,12 @@
 // The command palette: what it offers, what typing finds, and that keys alone are enough.
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, render, screen } from "@testing-library/react";
-import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { EXPORT_FORMATS } from "../../analysis/exports/formats.ts";
 import { matching } from "../../analysis/search/match.ts";
 import { assignsFixture } from "../../dev/testkit/assigns/all.ts";
 import { recordingSession } from "../../dev/testkit/session-fixture.ts";
+import { writeIndex } from "../search/text-index.ts";
 import { SessionProvider } from "../shell/session-context.tsx";
 import { SHORTCUTS } from "../shell/shortcuts.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
@@ -17,8 +18,32 @@ import { PaletteDialog } from "./palette-dialog.tsx";
 const { subject: session, calls } = recordingSession();
 const context = { session, runStore, uiStore };
 
-beforeEach(() => runStore.setState({ assigns: assignsFixture() }));
+const INDEX = writeIndex([
+  {
+    id: "m",
+    kind: "Manual",
+    parent: "Grading",
+    title: "Late work",
+    text: "A <b>walrus</b> hands in.",
+    address: "manual/grading.html#late",
+    weight: 1,
+  },
+  {
+    id: "open fail-fast",
+    kind: "Scenario",
+    title: "Circuit breaker",
+    text: "Three narwhals.",
+    address: "#/run/fail-fast",
+    weight: 1,
+  },
+]);
+
+beforeEach(() => {
+  runStore.setState({ assigns: assignsFixture() });
+  vi.stubGlobal("fetch", async () => new Response(INDEX));
+});
 afterEach(() => {
+  vi.unstubAllGlobals();
   cleanup();
   calls.length = 0;
   runStore.setState(EMPTY_RUN, true);
@@ -126,10 +151,32 @@ describe("by keys alone", () => {
     expect(uiStore.getState()).toMatchObject({ breakOpen: false, lesson: { id: "two-halves" } });
   });
 
-  test("what is not there is said, and Enter does nothing", () => {
+  test("a passage of the manual is found with its excerpt, and opens in a new tab", async () => {
+    const opened = vi.fn();
+    vi.stubGlobal("open", opened);
+    const field = open();
+    fireEvent.change(field, { target: { value: "walrus" } });
+    const line = await screen.findByRole("option", { name: /^Manual\s*Grading › Late work/ });
+    expect(line.querySelector("small").innerHTML).toBe("A &lt;b&gt;<mark>walrus</mark>&lt;/b&gt; hands in.");
+    fireEvent.keyDown(field, { key: "Enter" });
+    expect(opened).toHaveBeenCalledWith("manual/grading.html#late", "_blank", "noopener");
+  });
+
+  test("a scenario that only the index finds opens as from the gallery, and none is listed twice", async () => {
+    const field = open();
+    fireEvent.change(field, { target: { value: "narwhal" } });
+    await screen.findByRole("option", { name: /narwhals/ });
+    fireEvent.change(field, { target: { value: "circuit breaker" } });
+    expect(screen.getAllByRole("option", { name: /^Scenario\s*Circuit breaker/ })).toHaveLength(1);
+    fireEvent.change(field, { target: { value: "narwhal" } });
+    fireEvent.keyDown(field, { key: "Enter" });
+    expect(calls).toEqual([["openRun", { scenario: "fail-fast" }]]);
+  });
+
+  test("what is not there is said, and Enter does nothing", async () => {
     const field = open();
     fireEvent.change(field, { target: { value: "zebra" } });
-    expect(screen.getByRole("status").textContent).toBe("No results for “zebra”.");
+    await screen.findByText("No results for “zebra”.");
     fireEvent.keyDown(field, { key: "Enter" });
     expect(calls).toEqual([]);
     expect(uiStore.getState().paletteOpen).toBe(true);

@@ -49,7 +49,9 @@ export function TopicBar(props: Omit<TopicProps, "children">): ReactNode {
   return (
     <div className="topic-bar" data-tone={outcome.tone}>
       <OutcomeSign tone={outcome.tone} />
-      <p className="topic-outcome" lang={outcome.language}>{outcome.text}</p>
+      <p className="topic-outcome" lang={outcome.language}>
+        {outcome.text}
+      </p>
       {/* The sentence has live figures. A screen reader hears it only when the kind of outcome changes. */}
       <span className="visually-hidden" role="status" lang={outcome.language}>
         <Announcement key={outcome.isSteady ? outcome.text : outcome.tone} text={outcome.text} />

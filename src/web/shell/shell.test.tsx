@@ -219,7 +219,9 @@ describe("run", () => {
     const calls = show();
     fireEvent.click(screen.getByRole("button", { name: "Scenario: Learning cluster" }));
     fireEvent.click(await screen.findByRole("button", { name: "2 Supervision" }));
-    expect(screen.getByRole("link", { name: "Read the chapter" }).getAttribute("href")).toBe("#/course/supervision");
+    expect(screen.getByRole("link", { name: "Read the chapter" }).getAttribute("href")).toBe(
+      "#/course/supervision",
+    );
     const variants = within(screen.getByRole("list", { name: /^Variants of Supervision/ }));
     fireEvent.click(variants.getByRole("button", { name: /^Supervision strategies/ }));
     expect(calls).toEqual([["openRun", { scenario: "supervision-strategies" }]]);

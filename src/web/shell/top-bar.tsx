@@ -75,7 +75,7 @@ function Menus(): ReactNode {
       <button
         type="button"
         className="button button-quiet"
-        title="Every command, scenario and term by name (Ctrl K)"
+        title="Commands, scenarios, the course and the manual (Ctrl K)"
         aria-haspopup="dialog"
         aria-keyshortcuts="Control+K"
         onClick={() => uiStore.setState({ paletteOpen: true })}

@@ -24,5 +24,7 @@ export function entityProps(
 }
 
 export function entityOf(target: EventTarget | null): string | null {
-  return target instanceof Element ? (target.closest("[data-entity]")?.getAttribute("data-entity") ?? null) : null;
+  return target instanceof Element
+    ? (target.closest("[data-entity]")?.getAttribute("data-entity") ?? null)
+    : null;
 }

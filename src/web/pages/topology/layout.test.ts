@@ -14,7 +14,8 @@ function expectInsideAndApart(centres: readonly Point[], each: Size, room: Size)
   const slack = 1e-6;
   const outside = centres.filter(
     ({ x, y }) =>
-      Math.min(x, room.width - x) < each.width / 2 - slack || Math.min(y, room.height - y) < each.height / 2 - slack,
+      Math.min(x, room.width - x) < each.width / 2 - slack ||
+      Math.min(y, room.height - y) < each.height / 2 - slack,
   );
   const overlapping = centres.filter((a, i) =>
     centres
@@ -37,14 +38,28 @@ test("every process is drawn in a cell of its own, or counted", () => {
   const styles = new Set<string>();
   for (const canvas of CANVASES)
     for (const nodes of [1, 2, 5])
-      for (const [listed, processCount] of [[1, 1], [9, 9], [23, 23], [40, 40], [40, 41], [40, 1_000_000]]) {
-        const processes = Array.from({ length: listed }, (_, i) => tree[i] ?? { ...tree[1], pid: `<n1.${100 + i}>` });
+      for (const [listed, processCount] of [
+        [1, 1],
+        [9, 9],
+        [23, 23],
+        [40, 40],
+        [40, 41],
+        [40, 1_000_000],
+      ]) {
+        const processes = Array.from(
+          { length: listed },
+          (_, i) => tree[i] ?? { ...tree[1], pid: `<n1.${100 + i}>` },
+        );
         const { box } = layoutNodes(canvas, nodes);
         const { cells, cell, more, style } = layoutProcesses({ processes, processCount }, box, null);
         styles.add(style);
         expect(cells.length + (more?.count ?? 0)).toBe(processCount);
         expect(Math.min(cell.width, cell.height)).toBeGreaterThanOrEqual(24);
-        expectInsideAndApart([...cells, ...(more ? [more] : [])].map(({ at }) => at), cell, box);
+        expectInsideAndApart(
+          [...cells, ...(more ? [more] : [])].map(({ at }) => at),
+          cell,
+          box,
+        );
       }
   expect([...styles].sort()).toEqual(["list", "shapes", "tree"]);
 });

@@ -41,7 +41,10 @@ export function layoutNodes(canvas: Size, count: number): Layout {
   const shares = ringOf(count);
   const largest = ASPECTS.map((aspect) => {
     const withHeight = (height: number): Layout => placed(canvas, { width: aspect * height, height }, shares);
-    let [low, high] = [1, Math.min(BOX_MAX.height, BOX_MAX.width / aspect, inner.height, inner.width / aspect)];
+    let [low, high] = [
+      1,
+      Math.min(BOX_MAX.height, BOX_MAX.width / aspect, inner.height, inner.width / aspect),
+    ];
     while (high - low > 0.5) {
       const middle = (low + high) / 2;
       [low, high] = fits(withHeight(middle)) ? [middle, high] : [low, middle];
@@ -82,11 +85,15 @@ function fits({ points, box }: Layout): boolean {
   const [dx, dy] = [box.width / 2 + 4, box.height / 2 + 4];
   // A line that passes through a box crosses one of its diagonals.
   const passesThrough = (a: Point, b: Point, { x, y }: Point): boolean =>
-    [dy, -dy].some((rise) => segmentsCross({ a, b }, { a: { x: x - dx, y: y - rise }, b: { x: x + dx, y: y + rise } }));
+    [dy, -dy].some((rise) =>
+      segmentsCross({ a, b }, { a: { x: x - dx, y: y - rise }, b: { x: x + dx, y: y + rise } }),
+    );
   const isClear = (a: Point, b: Point): boolean =>
     points.length > CLEAR_LINKS_NODES_MAX ||
     points.every((other) => other === a || other === b || !passesThrough(a, b, other));
-  return points.every((a, index) => points.every((b, other) => other <= index || (areApart(a, b) && isClear(a, b))));
+  return points.every((a, index) =>
+    points.every((b, other) => other <= index || (areApart(a, b) && isClear(a, b))),
+  );
 }
 
 /** The part of the line between two nodes that lies outside their boxes. */

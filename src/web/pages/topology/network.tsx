@@ -1,6 +1,12 @@
 /** What lies between the nodes of the topology: links, the sides of a partition, notes and messages. */
 import { memo, type ReactNode, useRef } from "react";
-import { FLIGHT_CLASS, FLIGHT_STRIDE, type StageAssigns, type StageLink, type StageNode } from "../../../host/assigns/views.ts";
+import {
+  FLIGHT_CLASS,
+  FLIGHT_STRIDE,
+  type StageAssigns,
+  type StageLink,
+  type StageNode,
+} from "../../../host/assigns/views.ts";
 import { type Path, type Point, pathData, pointOn } from "../../picture/geometry.ts";
 import { Link } from "../../picture/links.tsx";
 import { useMotion } from "../../picture/motion.ts";
@@ -26,7 +32,8 @@ export const Links = memo(function Links(props: LinksProps): ReactNode {
   const { order, layout, selection, tabStop } = props;
   const [links, down] = [Object.values(props.links), props.down.split(" ")];
   const pathOf = ({ from, to }: StageLink): Path => linkPath(layout, order.indexOf(from), order.indexOf(to));
-  const isOwn = ({ id }: StageLink): boolean => links.length <= OWN_LINKS_MAX || id === selection || id === tabStop;
+  const isOwn = ({ id }: StageLink): boolean =>
+    links.length <= OWN_LINKS_MAX || id === selection || id === tabStop;
   const shared = (isCut: boolean): string =>
     links.flatMap((link) => (link.cut === isCut && !isOwn(link) ? pathData(pathOf(link)) : [])).join("");
   return (
@@ -68,9 +75,19 @@ export function SideGrounds({ sides, layout: { points, box } }: SidesProps): Rea
     const [width, height] = [box.width + 14, box.height + 14];
     return (
       <g key={letter} className="topology-side" data-tone={isLargest ? "neutral" : "warning"}>
-        <polygon points={centres.map(({ x, y }) => `${x},${y}`).join(" ")} strokeWidth={0.8 * Math.min(width, height)} />
+        <polygon
+          points={centres.map(({ x, y }) => `${x},${y}`).join(" ")}
+          strokeWidth={0.8 * Math.min(width, height)}
+        />
         {centres.map(({ x, y }) => (
-          <rect key={`${x} ${y}`} x={x - width / 2} y={y - height / 2} rx={14} stroke="none" {...{ width, height }} />
+          <rect
+            key={`${x} ${y}`}
+            x={x - width / 2}
+            y={y - height / 2}
+            rx={14}
+            stroke="none"
+            {...{ width, height }}
+          />
         ))}
       </g>
     );
@@ -80,7 +97,11 @@ export function SideGrounds({ sides, layout: { points, box } }: SidesProps): Rea
 const NAMED_SIDES_MAX = 6;
 
 /** A side's name lies on the outer edge of its middle node, and a note on the inner edge of its node. Small nodes have no notes. */
-export function Tags({ nodes, sides, layout }: SidesProps & { readonly nodes: readonly StageNode[] }): ReactNode {
+export function Tags({
+  nodes,
+  sides,
+  layout,
+}: SidesProps & { readonly nodes: readonly StageNode[] }): ReactNode {
   const middle = { x: layout.width / 2, y: layout.height / 2 };
   const isRoomy = hasRoomForProcesses(layout.box);
   const onEdge = (index: number, outwards: number): Point => {
@@ -130,21 +151,31 @@ const MARK_OF_CLASS: Readonly<Record<number, number>> = {
  * Messages are too many for a `Token` each, so those of one kind share a path. Most arrive within one frame of the
  * screen, and so they leave a trail that shrinks towards the receiver.
  */
-export function Messages(props: Pick<StageAssigns, "flights" | "trailUs"> & Pick<SidesProps, "layout">): ReactNode {
+export function Messages(
+  props: Pick<StageAssigns, "flights" | "trailUs"> & Pick<SidesProps, "layout">,
+): ReactNode {
   const { flights, trailUs, layout } = props;
   const group = useRef<SVGGElement>(null);
   useMotion((nowUs, isReduced) => {
     const drawn = MESSAGE_MARKS.map(() => ({ marks: new Set<string>(), trails: new Map<number, string>() }));
     for (let at = 0; at < flights.length; at += FLIGHT_STRIDE) {
-      const [, from = 0, to = 0, sentUs = 0, arrivesUs = 0, kind = 0, isLost] = flights.subarray(at, at + FLIGHT_STRIDE);
+      const [, from = 0, to = 0, sentUs = 0, arrivesUs = 0, kind = 0, isLost] = flights.subarray(
+        at,
+        at + FLIGHT_STRIDE,
+      );
       const index = isLost ? LOST : (MARK_OF_CLASS[kind] ?? 0);
       const [mark, target] = [MESSAGE_MARKS[index], drawn[index]];
-      if (nowUs < sentUs || from === to || Math.max(from, to) >= layout.points.length || !mark || !target) continue;
+      if (nowUs < sentUs || from === to || Math.max(from, to) >= layout.points.length || !mark || !target)
+        continue;
       const point = (share: number): string => onLane(linkPath(layout, from, to), share);
-      const [flown, faded] = [(nowUs - sentUs) / Math.max(1, arrivesUs - sentUs), (nowUs - arrivesUs) / trailUs];
+      const [flown, faded] = [
+        (nowUs - sentUs) / Math.max(1, arrivesUs - sentUs),
+        (nowUs - arrivesUs) / trailUs,
+      ];
       if (isLost) target.marks.add(`M${point(0.3)}${mark.shape}`);
       else if (flown < 1) target.marks.add(`M${point(isReduced ? 0.5 : flown)}${mark.shape}`);
-      else if (faded < 1) target.trails.set(from * layout.points.length + to, `M${point(isReduced ? 0.7 : faded)}L${point(1)}`);
+      else if (faded < 1)
+        target.trails.set(from * layout.points.length + to, `M${point(isReduced ? 0.7 : faded)}L${point(1)}`);
     }
     for (const [index, { marks, trails }] of drawn.entries()) {
       const [trailPath, markPath] = group.current?.children[index]?.children ?? [];

@@ -42,7 +42,11 @@ export const NodeBox = memo(function NodeBox(props: NodeBoxProps): ReactNode {
         <Box at={ORIGIN} {...box} radius={Math.min(10, box.height / 2)} {...{ tone, fill }}>
           {isRoomy ? <Header {...props} /> : <Name {...props} />}
           {status === "up" ? null : isRoomy && status === "down" ? (
-            <Badge at={{ x: box.width / 2, y: (box.height + HEADER_HEIGHT) / 2 - 3 }} sign={sign} radius={12} />
+            <Badge
+              at={{ x: box.width / 2, y: (box.height + HEADER_HEIGHT) / 2 - 3 }}
+              sign={sign}
+              radius={12}
+            />
           ) : (
             <Badge at={{ x: box.width - 2, y: 2 }} sign={sign} radius={Math.min(9, box.height / 3)} />
           )}
@@ -57,10 +61,16 @@ const TIMER_WIDTH = 24;
 
 function Header({ node, box, hasConsensus }: NodeBoxProps): ReactNode {
   const { id, electionShare } = node;
-  const [role, progress, y] = [roleWord(node, hasConsensus), progressWords(node, hasConsensus), HEADER_HEIGHT / 2 + 1];
+  const [role, progress, y] = [
+    roleWord(node, hasConsensus),
+    progressWords(node, hasConsensus),
+    HEADER_HEIGHT / 2 + 1,
+  ];
   const right = box.width - 8 - (electionShare === null ? 0 : TIMER_WIDTH);
   const room = (right - 8) / CHARACTER_WIDTH - id.length - 1;
-  const detail = [progress, progress.split(" · ")[0] ?? ""].find((text) => role.length + text.length + 2 <= room);
+  const detail = [progress, progress.split(" · ")[0] ?? ""].find(
+    (text) => role.length + text.length + 2 <= room,
+  );
   const isProminent = node.status !== "up" || node.role === "leader" || node.role === "candidate";
   return (
     <>
@@ -74,7 +84,12 @@ function Header({ node, box, hasConsensus }: NodeBoxProps): ReactNode {
         </Label>
       )}
       {electionShare === null ? null : (
-        <Ring at={{ x: box.width - 16, y }} radius={6} share={1 - electionShare} tone={node.role === "candidate" ? "vote" : "quiet"} />
+        <Ring
+          at={{ x: box.width - 16, y }}
+          radius={6}
+          share={1 - electionShare}
+          tone={node.role === "candidate" ? "vote" : "quiet"}
+        />
       )}
     </>
   );

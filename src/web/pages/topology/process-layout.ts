@@ -76,7 +76,9 @@ function asTree(processes: readonly StageProcess[], room: Size): ProcessLayout |
   const spots: { process: StageProcess; column: number; row: number }[] = [];
   let columns = 0;
   const place = (process: StageProcess, row: number): number => {
-    const below = processes.filter(({ supervisor }) => supervisor === process.pid).map((child) => place(child, row + 1));
+    const below = processes
+      .filter(({ supervisor }) => supervisor === process.pid)
+      .map((child) => place(child, row + 1));
     const column = below.length === 0 ? columns++ : (Math.min(...below) + Math.max(...below)) / 2;
     spots.push({ process, column, row });
     return column;

@@ -35,7 +35,13 @@ export const Processes = memo(function Processes(props: ProcessesProps): ReactNo
       {style === "tree" ? <path className="topology-stems" d={stemsOf(layout)} /> : null}
       {cells.map((one) => (
         <g key={one.pid} {...entityProps(one.pid, processWords(one.process, props.node), props, 2)}>
-          <rect className="topology-target" x={one.at.x - target.width / 2} y={one.at.y - target.height / 2} {...target} rx={5} />
+          <rect
+            className="topology-target"
+            x={one.at.x - target.width / 2}
+            y={one.at.y - target.height / 2}
+            {...target}
+            rx={5}
+          />
           <ProcessShape {...one.process} at={centreOf(one, layout)} radius={RADII[style]} />
         </g>
       ))}
@@ -95,7 +101,13 @@ export function ProcessShape(props: ShapeProps): ReactNode {
       ) : kind === "worker" ? (
         <NodeShape {...{ at, radius, tone, fill }} />
       ) : (
-        <Box at={{ x: at.x - side / 2, y: at.y - side / 2 }} width={side} height={side} radius={2} {...{ tone, fill }} />
+        <Box
+          at={{ x: at.x - side / 2, y: at.y - side / 2 }}
+          width={side}
+          height={side}
+          radius={2}
+          {...{ tone, fill }}
+        />
       )}
       {mailbox === 0 ? null : (
         <rect
@@ -132,7 +144,9 @@ function Texts({ process, at, style, cell }: TextsProps): ReactNode {
       )}
       {style === "list" ? (
         <Label at={{ x: at.x + 15, y: at.y }} anchor="start" size={11} tone={tone}>
-          {note !== "" && label.length + note.length + 2 <= characters ? `${label}: ${note}` : shortened(label, characters)}
+          {note !== "" && label.length + note.length + 2 <= characters
+            ? `${label}: ${note}`
+            : shortened(label, characters)}
         </Label>
       ) : null}
       {style === "tree" ? (

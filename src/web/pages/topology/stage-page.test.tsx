@@ -1,10 +1,15 @@
 // @vitest-environment happy-dom
-import { act as inAct, cleanup, fireEvent, render, screen, waitFor, within } from "@testing-library/react";
+import { cleanup, fireEvent, act as inAct, render, screen, waitFor, within } from "@testing-library/react";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { runFixture } from "../../../dev/testkit/assigns/run.ts";
 import { stageFixture } from "../../../dev/testkit/assigns/stage.ts";
 import { openFigure } from "../../../dev/testkit/figure-run.ts";
-import { FLIGHT_CLASS, type StageAssigns, type StageLink, type StageNode } from "../../../host/assigns/views.ts";
+import {
+  FLIGHT_CLASS,
+  type StageAssigns,
+  type StageLink,
+  type StageNode,
+} from "../../../host/assigns/views.ts";
 import "../../aria/context-menu.tsx";
 import type { TopicInput } from "../../picture/contract.ts";
 import { layoutNodes } from "./layout.ts";
@@ -207,7 +212,10 @@ describe("the pointer", () => {
     const y = ((ring.points[1]?.y ?? 0) + (ring.points[2]?.y ?? 0)) / 2;
     drag({ x: 5, y }, { x: 895, y }, false);
     expect(screen.getByText("cut off n3 n4")).toBeTruthy();
-    expect(document.querySelectorAll(".topology-stroke > .picture-link").length, "six links and the stroke").toBe(7);
+    expect(
+      document.querySelectorAll(".topology-stroke > .picture-link").length,
+      "six links and the stroke",
+    ).toBe(7);
     fireEvent.keyDown(window, { key: "Escape" });
     fireEvent.pointerUp(picture(), { clientX: 895, clientY: y, button: 0, isPrimary: true });
     expect(act).not.toHaveBeenCalled();
@@ -215,7 +223,10 @@ describe("the pointer", () => {
 });
 
 test("the selected process is marked, and drawn even if its node has no room for all", () => {
-  const processes = Array.from({ length: 40 }, (_, i) => ({ ...fixture.nodes["n2"].processes[1], pid: `<n2.${i}>` }));
+  const processes = Array.from({ length: 40 }, (_, i) => ({
+    ...fixture.nodes["n2"].processes[1],
+    pid: `<n2.${i}>`,
+  }));
   const nodes = { ...large(9).nodes, n2: { ...fixture.nodes["n2"], processes, processCount: 5_000 } };
   renderPage({ assigns: { ...large(9), nodes }, selection: "<n2.39>" });
   expect(thing("<n2.39>").getAttribute("aria-selected")).toBe("true");
@@ -231,13 +242,21 @@ describe("the sentence and the button", () => {
     const input = inputOf();
     const { action } = topicOf(input);
     action.onPress();
-    expect([action.label, input.act.mock.calls]).toEqual(["Kill the leader", [[{ kind: "crash_node", target: "n1" }]]]);
+    expect([action.label, input.act.mock.calls]).toEqual([
+      "Kill the leader",
+      [[{ kind: "crash_node", target: "n1" }]],
+    ]);
   });
   test("without an intervention, the sentence tells what is broken, and the button repairs it", () => {
     const { outcome, action } = topicOf(inputOf({ run: calm }));
-    expect(outcome).toMatchObject({ tone: "warning", text: expect.stringMatching(/^n3 is down\. 1 link is cut\./) });
+    expect(outcome).toMatchObject({
+      tone: "warning",
+      text: expect.stringMatching(/^n3 is down\. 1 link is cut\./),
+    });
     expect(action.label).toBe("Heal all links");
-    expect(topicOf(inputOf({ run: calm, assigns: { ...fixture, links: {} } })).action.label).toBe("Restart n3");
+    expect(topicOf(inputOf({ run: calm, assigns: { ...fixture, links: {} } })).action.label).toBe(
+      "Restart n3",
+    );
   });
   test("a violated invariant outweighs a good outcome", () => {
     const violation = { atUs: 1, text: "two leaders in term 4", event: null };
@@ -272,7 +291,9 @@ test("a cluster of fifty draws its 1,225 links as two paths, and the keys still 
   const { act } = renderPage({ assigns: large(50) });
   expect(document.querySelectorAll("[data-node]")).toHaveLength(50);
   expect(document.querySelectorAll(".topology-link")).toHaveLength(0);
-  expect(document.querySelector(".topology-mesh[data-tone=bad]").getAttribute("d").match(/M/g)).toHaveLength(1);
+  expect(document.querySelector(".topology-mesh[data-tone=bad]").getAttribute("d").match(/M/g)).toHaveLength(
+    1,
+  );
   focus("n1");
   press("ArrowUp");
   expect([focused(), words("n1-n2")]).toEqual(["n1-n2", expect.stringContaining("cut")]);

@@ -10,22 +10,35 @@ import { MAILBOX_LONG, nodesOf, sidesOf } from "./words.ts";
 export function outcomeOf(stage: StageAssigns, run: RunAssigns): TopicOutcome {
   const violated = Object.values(run.invariants).find(({ violation }) => violation !== null);
   if (violated?.violation)
-    return { tone: "bad", text: `“${violated.title}” is violated: ${violated.violation.text}`, isSteady: true };
-  if (run.outcome !== null) return { tone: run.outcome.tone, text: run.outcome.text, isSteady: !run.outcome.pending };
+    return {
+      tone: "bad",
+      text: `“${violated.title}” is violated: ${violated.violation.text}`,
+      isSteady: true,
+    };
+  if (run.outcome !== null)
+    return { tone: run.outcome.tone, text: run.outcome.text, isSteady: !run.outcome.pending };
   return stateOf(stage);
 }
 
 function stateOf(stage: StageAssigns): TopicOutcome {
   const nodes = nodesOf(stage).filter(({ isOutside }) => !isOutside);
   const troubles = troublesOf(stage, nodes);
-  const processes = counted(nodes.reduce((sum, node) => sum + node.processCount, 0), "process", "processes");
+  const processes = counted(
+    nodes.reduce((sum, node) => sum + node.processCount, 0),
+    "process",
+    "processes",
+  );
   const leaders = nodes.filter(({ role, status }) => role === "leader" && status !== "down");
   const leading = leaders.map(({ id, term }) => `${id} leads term ${formatCount(term)}`);
   const [most] = processesOf(nodes).sort((a, b) => b.restarts - a.restarts);
   const sentences = [
-    ...(troubles.length > 0 ? troubles : [`${counted(nodes.length, "node runs", "nodes run")} ${processes}.`]),
+    ...(troubles.length > 0
+      ? troubles
+      : [`${counted(nodes.length, "node runs", "nodes run")} ${processes}.`]),
     ...(stage.hasConsensus ? [leading.length > 0 ? `${listed(leading)}.` : "There is no leader."] : []),
-    ...(most?.restarts ? [`${most.label} on ${most.node} was restarted ${counted(most.restarts, "time")}.`] : []),
+    ...(most?.restarts
+      ? [`${most.label} on ${most.node} was restarted ${counted(most.restarts, "time")}.`]
+      : []),
   ];
   return { tone: troubles.length > 0 ? "warning" : "neutral", text: sentences.join(" ") };
 }
@@ -37,13 +50,16 @@ function troublesOf(stage: StageAssigns, nodes: readonly StageNode[]): readonly 
     return `${names.length > 3 ? `${names.length} nodes` : listed(names)} ${names.length === 1 ? "is" : "are"} ${wanted}.`;
   });
   const [sides, cuts] = [sidesOf(stage).length, Object.values(stage.links).filter(({ cut }) => cut).length];
-  const network = sides > 0 ? `The network is split into ${sides} parts.` : `${counted(cuts, "link is", "links are")} cut.`;
+  const network =
+    sides > 0 ? `The network is split into ${sides} parts.` : `${counted(cuts, "link is", "links are")} cut.`;
   const [fullest] = processesOf(nodes).sort((a, b) => b.mailbox - a.mailbox);
   const isBacklogged = fullest !== undefined && fullest.mailbox >= MAILBOX_LONG;
   return [
     ...stopped,
     ...(cuts > 0 ? [network] : []),
-    ...(isBacklogged ? [`${formatCount(fullest.mailbox)} messages wait for ${fullest.label} on ${fullest.node}.`] : []),
+    ...(isBacklogged
+      ? [`${formatCount(fullest.mailbox)} messages wait for ${fullest.label} on ${fullest.node}.`]
+      : []),
   ];
 }
 
@@ -72,16 +88,27 @@ function repairOf(stage: StageAssigns, nodes: readonly StageNode[]): Suggestion 
       ? { label: `Restart ${target}`, action: { kind: "restart_node", target } }
       : { label: `Resume ${target}`, action: { kind: "resume_node", target } };
   const suspended = processesOf(nodes).find((process) => process.status === "suspended");
-  return suspended && { label: `Resume ${suspended.label}`, action: { kind: "resume_process", target: suspended.pid } };
+  return (
+    suspended && {
+      label: `Resume ${suspended.label}`,
+      action: { kind: "resume_process", target: suspended.pid },
+    }
+  );
 }
 
 function crashOf({ hasConsensus }: StageAssigns, nodes: readonly StageNode[]): Suggestion {
-  const crash = (node: StageNode | undefined): Action | undefined => node && { kind: "crash_node", target: node.id };
+  const crash = (node: StageNode | undefined): Action | undefined =>
+    node && { kind: "crash_node", target: node.id };
   if (hasConsensus) {
     const [leader] = nodes.filter(({ role }) => role === "leader").sort((a, b) => b.term - a.term);
     return { label: "Crash the leader’s node", action: crash(leader) };
   }
-  const worker = processesOf(nodes).find(({ kind, supervisor }) => kind !== "supervisor" && supervisor !== null);
+  const worker = processesOf(nodes).find(
+    ({ kind, supervisor }) => kind !== "supervisor" && supervisor !== null,
+  );
   if (worker === undefined) return { label: `Crash ${nodes[0]?.id ?? "a node"}`, action: crash(nodes[0]) };
-  return { label: `Crash ${worker.label}`, action: { kind: "kill_process", target: worker.pid, reason: "crash" } };
+  return {
+    label: `Crash ${worker.label}`,
+    action: { kind: "kill_process", target: worker.pid, reason: "crash" },
+  };
 }

@@ -6,7 +6,11 @@ import { Card } from "../../parts/page.tsx";
 import { type Column, Table } from "../../parts/table.tsx";
 import { nodesOf, roleWord, sidesOf } from "./words.ts";
 
-type NodeRow = StageNode & { readonly roleText: string; readonly side: string | null; readonly hasLog: boolean };
+type NodeRow = StageNode & {
+  readonly roleText: string;
+  readonly side: string | null;
+  readonly hasLog: boolean;
+};
 
 const NODE_COLUMNS: readonly Column<NodeRow>[] = [
   { title: "Node", value: (node) => node.id, widthPx: 80 },
@@ -44,8 +48,18 @@ export function TopologyTables({ assigns: stage, selection, select }: PageProps<
     side: sides.find(({ indices }) => indices.includes(index))?.letter ?? null,
     hasLog: stage.hasConsensus && node.status !== "down",
   }));
-  const table = <R,>(label: string, columns: readonly Column<R>[], rows: readonly R[], rowId: (row: R) => string) => (
-    <Table {...{ label, columns, rows, rowId }} selected={selection} onSelect={(row) => select(rowId(row))} empty="None." />
+  const table = <R,>(
+    label: string,
+    columns: readonly Column<R>[],
+    rows: readonly R[],
+    rowId: (row: R) => string,
+  ) => (
+    <Table
+      {...{ label, columns, rows, rowId }}
+      selected={selection}
+      onSelect={(row) => select(rowId(row))}
+      empty="None."
+    />
   );
   const processes = nodes.flatMap((node) => node.processes);
   const isComplete = nodes.every((node) => node.processes.length >= node.processCount);
@@ -53,7 +67,10 @@ export function TopologyTables({ assigns: stage, selection, select }: PageProps<
     <>
       <Card title="Nodes">{table("Nodes", NODE_COLUMNS, nodes, ({ id }) => id)}</Card>
       <Card title="Links">{table("Links", LINK_COLUMNS, Object.values(stage.links), ({ id }) => id)}</Card>
-      <Card title="Processes" hint={isComplete ? "" : "The first of each node; the Processes page has them all"}>
+      <Card
+        title="Processes"
+        hint={isComplete ? "" : "The first of each node; the Processes page has them all"}
+      >
         {table("Processes", PROCESS_COLUMNS, processes, ({ pid }) => pid)}
       </Card>
     </>

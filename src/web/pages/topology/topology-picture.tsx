@@ -51,8 +51,14 @@ function Topology({ assigns: stage, selection, select, act, width, height }: Pro
   const layout = useMemo(() => layoutNodes({ width, height }, order.length), [width, height, order.length]);
   const { cuts, linksOf } = useMemo(() => indexLinks(order, links), [order, links]);
   const [nodes, sides] = [nodesOf(stage), sidesOf(stage)];
-  const processes = nodes.map((node) => [node.id, layoutProcesses(node, layout.box, selection).cells] as const);
-  const focus = useFocus(tree, { order, links: linksOf, processes: Object.fromEntries(processes) }, selection);
+  const processes = nodes.map(
+    (node) => [node.id, layoutProcesses(node, layout.box, selection).cells] as const,
+  );
+  const focus = useFocus(
+    tree,
+    { order, links: linksOf, processes: Object.fromEntries(processes) },
+    selection,
+  );
   const { stroke, pointed, handlers } = useInput({
     ...{ stage, ground, focus, selection, select, act },
     onCut(line) {
@@ -70,7 +76,11 @@ function Topology({ assigns: stage, selection, select, act, width, height }: Pro
       <g ref={tree} className="topology-tree" role="tree" aria-label={TREE_LABEL} {...handlers}>
         <rect ref={ground} className="topology-ground" {...{ width, height }} />
         <SideGrounds {...{ sides, layout }} />
-        <Links {...{ order, links, layout, down }} selection={ofLinks(selection)} tabStop={ofLinks(tabStop)} />
+        <Links
+          {...{ order, links, layout, down }}
+          selection={ofLinks(selection)}
+          tabStop={ofLinks(tabStop)}
+        />
         <Messages {...{ flights, trailUs, layout }} />
         {nodes.map((node, index) => (
           <NodeBox
@@ -87,7 +97,9 @@ function Topology({ assigns: stage, selection, select, act, width, height }: Pro
       <g className="topology-texts">
         <Tags {...{ nodes, sides, layout }} />
         {stroke && <Stroke {...{ stroke, layout, cuts }} />}
-        {!stroke && pointed && <Tooltip at={pointed.at} text={tooltipWords(pointed.id, stage)} layout={layout} />}
+        {!stroke && pointed && (
+          <Tooltip at={pointed.at} text={tooltipWords(pointed.id, stage)} layout={layout} />
+        )}
       </g>
       {menu && <ActionMenu {...menu} {...{ stage, act }} onClose={() => setMenu(null)} />}
     </>
@@ -114,7 +126,11 @@ function indexLinks(
 }
 
 /** The stroke that is being dragged, and what it will cut. */
-function Stroke(props: { readonly stroke: Segment; readonly layout: Layout; readonly cuts: Cuts }): ReactNode {
+function Stroke(props: {
+  readonly stroke: Segment;
+  readonly layout: Layout;
+  readonly cuts: Cuts;
+}): ReactNode {
   const { stroke, layout, cuts } = props;
   return (
     <g className="topology-stroke">
@@ -127,7 +143,15 @@ function Stroke(props: { readonly stroke: Segment; readonly layout: Layout; read
   );
 }
 
-function Tooltip({ at, text, layout }: { readonly at: Point; readonly text: string; readonly layout: Size }): ReactNode {
+function Tooltip({
+  at,
+  text,
+  layout,
+}: {
+  readonly at: Point;
+  readonly text: string;
+  readonly layout: Size;
+}): ReactNode {
   if (text === "") return null;
   const scale = Math.min(1, (layout.width - 16) / (CHARACTER_WIDTH * text.length));
   const width = scale * CHARACTER_WIDTH * text.length + 12;
@@ -151,10 +175,12 @@ function legendOf(stage: StageAssigns): readonly LegendEntry[] {
     text,
     mark: <ProcessShape {...IDLE} {...change} at={{ x: change.mailbox ? -3 : 0, y: 0 }} radius={7} />,
   });
-  const messages = MESSAGE_MARKS.filter(({ tone }) => hasConsensus || tone !== "vote").map(({ text, tone, shape }) => ({
-    text,
-    mark: <path className="picture-dot" data-tone={tone} d={`M0 0${shape}`} />,
-  }));
+  const messages = MESSAGE_MARKS.filter(({ tone }) => hasConsensus || tone !== "vote").map(
+    ({ text, tone, shape }) => ({
+      text,
+      mark: <path className="picture-dot" data-tone={tone} d={`M0 0${shape}`} />,
+    }),
+  );
   const cut = <Link from={{ x: -10, y: 0 }} to={{ x: 10, y: 0 }} isBroken />;
   return [
     process("supervisor", { kind: "supervisor" }),
@@ -163,7 +189,9 @@ function legendOf(stage: StageAssigns): readonly LegendEntry[] {
     process("waits for a reply", { status: "blocked" }),
     process("restarted so often", { restarts: 1 }),
     process("mailbox", { mailbox: 8 }),
-    ...(hasConsensus ? [{ text: "election timer", mark: <Ring at={ORIGIN} radius={6} share={0.7} tone="quiet" /> }] : []),
+    ...(hasConsensus
+      ? [{ text: "election timer", mark: <Ring at={ORIGIN} radius={6} share={0.7} tone="quiet" /> }]
+      : []),
     ...(order.length > 1 ? [...messages, { text: "cut link: drag across links", mark: cut }] : []),
   ];
 }

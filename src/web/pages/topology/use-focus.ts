@@ -16,15 +16,22 @@ export interface Focus {
   readonly notice: (id: string | null) => void;
 }
 
-export function useFocus(tree: RefObject<Element | null>, map: Neighbourhood, selection: string | null): Focus {
+export function useFocus(
+  tree: RefObject<Element | null>,
+  map: Neighbourhood,
+  selection: string | null,
+): Focus {
   const [wanted, setWanted] = useState<Spot | null>(null);
   const holdsFocus = useRef(false);
   const isDrawn = wanted !== null && spotOf(wanted.id, map) !== null;
-  const spot = isDrawn ? wanted : (spotOf(wanted?.home ?? selection, map) ?? spotOf(map.order[0] ?? null, map));
+  const spot = isDrawn
+    ? wanted
+    : (spotOf(wanted?.home ?? selection, map) ?? spotOf(map.order[0] ?? null, map));
   const id = spot?.id;
   // In a large cluster, a link has an element only once it has the tab stop.
   useLayoutEffect(() => {
-    if (holdsFocus.current && id !== undefined) tree.current?.querySelector<SVGElement>("[tabindex='0']")?.focus();
+    if (holdsFocus.current && id !== undefined)
+      tree.current?.querySelector<SVGElement>("[tabindex='0']")?.focus();
   }, [tree, id]);
   return {
     spot,

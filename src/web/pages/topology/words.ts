@@ -56,7 +56,9 @@ function namesText(names: readonly string[]): string {
 /** "4 of 5 nodes up · leader n1 · term 4 · 1 link cut". */
 export function describeTopology(stage: StageAssigns): string {
   const nodes = nodesOf(stage).filter(({ isOutside }) => !isOutside);
-  const restarts = nodes.flatMap((node) => node.processes).reduce((sum, process) => sum + process.restarts, 0);
+  const restarts = nodes
+    .flatMap((node) => node.processes)
+    .reduce((sum, process) => sum + process.restarts, 0);
   const up = nodes.filter((node) => node.status === "up").length;
   const leaders = nodes.filter((node) => node.role === "leader" && node.status !== "down");
   const apart = nodes.find(leadsLogOnly);
@@ -151,7 +153,8 @@ export function noteOn({ role, term, status, processes }: StageNode): readonly [
   const suspended = labelsOf((process) => process.status === "suspended");
   const restarted = labelsOf(({ restarts }) => restarts > 0);
   if (suspended !== "") return ["warning", `${suspended} suspended`];
-  if (role === "leader" && status === "up" && term > 1) return ["accent", `elected in term ${formatCount(term)}`];
+  if (role === "leader" && status === "up" && term > 1)
+    return ["accent", `elected in term ${formatCount(term)}`];
   return restarted === "" ? undefined : ["good", `${restarted} exited and restarted`];
 }
 
@@ -159,7 +162,8 @@ export function noteOn({ role, term, status, processes }: StageNode): readonly [
 export function tooltipWords(id: string, stage: StageAssigns): string {
   const [node, link, process] = [stage.nodes[id], stage.links[id], findProcess(id, stage)];
   if (link !== undefined) return linkWords(link);
-  if (node !== undefined) return `${id} ${roleWord(node, stage.hasConsensus)} · ${progressWords(node, stage.hasConsensus)}`;
+  if (node !== undefined)
+    return `${id} ${roleWord(node, stage.hasConsensus)} · ${progressWords(node, stage.hasConsensus)}`;
   if (process === null) return "";
   const restarts = process.restarts > 0 ? ` · ${counted(process.restarts, "restart")}` : "";
   return `${process.label} · ${process.status} · mailbox ${formatCount(process.mailbox)}${restarts}`;
@@ -168,7 +172,9 @@ export function tooltipWords(id: string, stage: StageAssigns): string {
 /** What the stroke that is being dragged will do. */
 export function cutWords(action: Action | undefined): string {
   if (action?.kind === "partition") return `cut off ${namesText(action.group)}`;
-  return action?.kind === "cut_links" ? `cut ${counted(action.links.length, "link")}` : "drag across links to cut them";
+  return action?.kind === "cut_links"
+    ? `cut ${counted(action.links.length, "link")}`
+    : "drag across links to cut them";
 }
 
 const STATUS_WORDS: Readonly<Record<NodeStatus, string>> = {

@@ -2,8 +2,8 @@
 import { type ReactNode, useRef } from "react";
 import type { ClusterPictureData } from "../../../analysis/cluster/picture-data.ts";
 import type { Action } from "../../../host/protocol.ts";
-import { useCutDrag } from "../use-cut-drag.ts";
 import { Link } from "../links.tsx";
+import { useCutDrag } from "../use-cut-drag.ts";
 import { actionOf, crossedBy } from "./cuts.ts";
 import { type ClusterLayout, linkPath } from "./layout.ts";
 

@@ -1,8 +1,8 @@
 /** Turns a stroke across the cluster picture into an action, and finds what an incomplete cut has left connected. */
 import type { ClusterPictureData } from "../../../analysis/cluster/picture-data.ts";
 import type { Action } from "../../../host/protocol.ts";
-import { type Segment, segmentsCross, turn } from "../segments.ts";
 import type { Point } from "../geometry.ts";
+import { type Segment, segmentsCross, turn } from "../segments.ts";
 import type { Sides } from "./layout.ts";
 
 type Cuts = ClusterPictureData["cuts"];
