@@ -16,9 +16,9 @@ test("opens running, invites to kill the leader, and says what that did with the
   const after = await seek(page, 2.5);
   expect(after.outcome?.pending).toBe(false);
   expect(after.term).toBeGreaterThan(before.term);
-  await expect(
-    page.getByText(/became the leader of term \d+, .*(ms|s) after the leader process was killed/).first(),
-  ).toBeVisible();
+  await expect(page.locator(".topic-outcome")).toContainText(
+    /became the leader of term \d+, .*(ms|s) after the leader process was killed/,
+  );
   await expect(page.getByRole("button", { name: "Kill the leader" })).toHaveCount(0);
 });
 

@@ -50,6 +50,8 @@ test("acting on a past moment keeps the old future under its name; undo leads ba
   const past = await settled(page, ({ nowUs }) => nowUs < 4_000_000);
   await page.getByRole("button", { name: "Kill the leader" }).click();
   await expect.poll(async () => (await timelineOf(page)).branchOrder).toEqual(["main", "b2"]);
+  // The button also plays the run.
+  await page.getByRole("button", { name: "Pause", exact: true }).click();
   await settled(page, ({ nowUs }) => nowUs > past.nowUs);
   const forked = await timelineOf(page);
   expect(forked.branches["b2"]?.name).toContain("kill <n");

@@ -28,12 +28,17 @@ export const RECOMMENDED: readonly ScenarioEntry[] = PATH.map((id) =>
   ),
 );
 
+/** A chapter begins with its step of the newcomers' path, and has the small worlds before the whole platform. */
+function rankOf(scenario: ScenarioEntry): number {
+  return RECOMMENDED.includes(scenario) ? 0 : scenario.provides?.includes("dashboard") ? 2 : 1;
+}
+
 export const GALLERY: readonly GallerySection[] = Object.entries(GALLERY_SECTIONS).map(
   ([id, title], index) => ({
     id: id as GallerySectionId,
     title,
     number: id === "own" ? null : index + 1,
-    entries: SUMMARIES.filter(({ chapter }) => chapter === id).map((scenario) => ({
+    entries: SUMMARIES.filter(({ chapter }) => chapter === id).sort((a, b) => rankOf(a) - rankOf(b)).map((scenario) => ({
       scenario,
       variants: SUMMARIES.filter(({ variantOf }) => variantOf === scenario.id),
     })),
