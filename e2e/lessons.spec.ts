@@ -93,7 +93,7 @@ test("the prediction screen shows no answer, and the run shows each node's batch
   await openPaused(page, "#/?lesson=seven-trainers");
   await expect(page.getByRole("main")).toContainText("7 nodes up");
   await expect(page.getByRole("main")).not.toContainText("4 of 7");
-  await expect(page.locator(".headline")).toBeHidden();
+  await expect(page.locator(".headline:visible, .topic-outcome:visible")).toHaveCount(0);
   await panel(page).getByRole("button", { name: "Skip prediction" }).click();
   const sizes = panel(page)
     .getByRole("table", { name: /Batch size/ })
