@@ -1,6 +1,6 @@
 /** Links between the things of a picture, and the tokens that travel on them. */
 import { type ReactNode, useRef } from "react";
-import { headingOn, type Path, pathData, pointOn, translate } from "./geometry.ts";
+import { headingOn, type Path, type Point, pathData, pointOn, translate } from "./geometry.ts";
 import { useMotion } from "./motion.ts";
 import type { Tone } from "./tone.ts";
 
@@ -23,6 +23,23 @@ export function Link(props: LinkProps): ReactNode {
       {isBroken ? <path d="M-6 7l4-14M2 7l4-14" strokeWidth={2.5} transform={placed(0.5)} /> : null}
       {props.hasArrow ? <path className="picture-arrow" d="M0 0l-9-4.5v9z" transform={placed(1)} /> : null}
     </g>
+  );
+}
+
+/** A curve through measured points. */
+export function Polyline(
+  props: Pick<LinkProps, "tone" | "width" | "isDashed"> & { readonly points: readonly Point[] },
+): ReactNode {
+  const { points, tone = "quiet", width = 1.5, isDashed } = props;
+  return (
+    <polyline
+      className="picture-link"
+      data-tone={tone}
+      points={points.map(({ x, y }) => `${x.toFixed(1)},${y.toFixed(1)}`).join(" ")}
+      strokeWidth={width}
+      strokeLinejoin="round"
+      strokeDasharray={isDashed ? "5 4" : undefined}
+    />
   );
 }
 
