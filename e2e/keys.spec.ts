@@ -136,9 +136,8 @@ test("market: the rule and what an agent says are changed by keys, its agents op
   await openAtRest(page, "who-gets-the-gpu", 4);
   await enter(page, "a");
   await tabTo(page, page.getByRole("combobox", { name: "Rule" }));
-  await tabTo(page, page.getByRole("button", { name: /^Show as table/ }));
+  await tabTo(page, page.locator("summary", { hasText: "Agents and their strategies" }));
   await press(page, "Enter");
-  await expect(page.getByRole("region", { name: /as a table$/ })).toBeVisible();
   await tabTo(page, page.getByRole("table").getByRole("button", { name: "agent_1" }));
   await press(page, "Enter");
   await opened(page, /<n2\.\d+>/);

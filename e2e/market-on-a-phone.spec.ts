@@ -1,7 +1,7 @@
 // Every market page fits a phone, with touch targets that are large enough.
 
 import { expect, test } from "playwright/test";
-import { openPage, waitForRun } from "./page.ts";
+import { openDetails, openPage, waitForRun } from "./page.ts";
 import { smallTargets } from "./targets.ts";
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
@@ -11,6 +11,7 @@ test("the markets on a phone", async ({ page }) => {
     await test.step(scenario, async () => {
       await openPage(page, `#/run/${scenario}?seed=42&t=4`);
       await waitForRun(page, ({ nowUs, playing }) => nowUs === 4_000_000 && !playing);
+      await openDetails(page, "Agents and their strategies");
       await expect(page.getByRole("region", { name: "Agents", exact: true })).toBeVisible();
       expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
       expect(await smallTargets(page, 44)).toEqual([]);

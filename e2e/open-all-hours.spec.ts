@@ -3,14 +3,15 @@
 import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { runUntil } from "./frame.ts";
-import { openPage, waitForRun } from "./page.ts";
+import { openDetails, openPage, waitForRun } from "./page.ts";
 
 test("the exchange is killed, and no order is lost", async ({ page }) => {
   await openPage(page, "#/run/open-all-hours?seed=42&speed=max&t=5");
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 5_000_000 && !playing);
   const market = page.getByRole("region", { name: "Market", exact: true });
-  const book = market.getByRole("figure", { name: "Order book" });
-  await expect(book).toContainText(/spread \d+/);
+  const book = market.getByRole("figure", { name: "Trades and order book" });
+  await expect(book).toContainText(/credits from equilibrium/);
+  await openDetails(page, "Agents and their strategies");
   expect(await axeFindings(page)).toEqual([]);
 
   await market.getByRole("combobox", { name: "Strategy of agent_1" }).selectOption("ZIP (adaptive)");

@@ -3,6 +3,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
+import { openDetails } from "./page.ts";
 import { advanceUntil, openPaused, pressToPlay } from "./virtual-time.ts";
 
 test.use({ viewport: { width: 1440, height: 900 } });
@@ -17,6 +18,8 @@ test("a space is refused with its cause, then run, and exported", async ({ page 
   expect(await axeFindings(page)).toEqual([]);
   await low.fill("0.001");
   await pressToPlay(low);
+  await advanceUntil(page.getByRole("figure", { name: "Trials" }), { text: /best: .*lr →/, stepSeconds: 2 });
+  await openDetails(page, "Optimisation history");
   await advanceUntil(page.getByText(/Best is trial \d+: lr = /), { stepSeconds: 2 });
 
   const download = page.waitForEvent("download");

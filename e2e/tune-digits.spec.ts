@@ -3,12 +3,14 @@
 import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { runUntil } from "./frame.ts";
-import { openPage, waitForRun } from "./page.ts";
+import { openDetails, openPage, waitForRun } from "./page.ts";
 
 test("trials are ranked and picked, and the trial of a killed agent is tried again", async ({ page }) => {
   await openPage(page, "#/run/tune-digits?seed=42&speed=max&t=8");
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 8_000_000 && !playing);
-  const region = page.getByRole("region", { name: "Variables", exact: true });
+  const region = page.getByRole("region", { name: "Study", exact: true });
+  await expect(region.getByRole("figure", { name: "Learning curves" })).toContainText(/\d+ steps trained/);
+  await openDetails(page, "Trials, history");
   await expect(region).toContainText("Sampler: TPE");
   await expect(region).toContainText(/failed\s*0/);
   expect(await axeFindings(page)).toEqual([]);

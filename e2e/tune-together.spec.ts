@@ -1,29 +1,23 @@
-// A study's result is put to the vote: each step from the best trial to its adoption is shown and links to its details.
+// A study's result is put to the vote: the page shows its way from the best trial through vote and probation to the gain.
 
 import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
-import { runUntil } from "./frame.ts";
-import { openPage, waitForRun } from "./page.ts";
+import { goTo, openDetails } from "./page.ts";
+import { openPaused, seek } from "./virtual-time.ts";
 
-test("from the best trial to the proposal, its votes and the gain, and back", async ({ page }) => {
-  await openPage(page, "#/run/tune-together?seed=42&speed=max&t=2");
-  await waitForRun(page, ({ nowUs, playing }) => nowUs === 2_000_000 && !playing);
-  const way = page.getByRole("region", { name: "Rollout of the best trial" });
-  await expect(way).toContainText("when the study finishes");
+test("from the best trial to the proposal, its votes and the gain", async ({ page }) => {
+  await openPaused(page, "#/run/tune-together?seed=42&t=2");
+  const outcome = page.locator(".topic-outcome");
+  await expect(outcome).toContainText(/A study looks for a better one: \d+ of 24 trials/);
 
-  await runUntil(page, "12");
-  await waitForRun(page, ({ nowUs, playing }) => nowUs === 12_000_000 && !playing);
-  await expect(way).toContainText("by 10 of 10 agents");
-  await expect(way).toContainText(/accuracy: [345]\d.* before, 9\d.* now/);
+  await seek(page, 12);
+  await expect(outcome).toContainText(/passed its probation, so it stays. Accuracy went from [345]\d% to 9\d%/);
+  await expect(page.getByRole("figure", { name: "Vote and probation" })).toContainText("from the study's best trial");
   expect(await axeFindings(page)).toEqual([]);
 
-  await way.getByRole("button", { name: "Hyperparameters" }).press("Enter");
+  await goTo(page, "Decisions", "Variables");
+  await expect(page.getByRole("figure", { name: "Learning curves" })).toContainText("best: ");
+  await openDetails(page, "Agreed variables");
   await expect(page.getByText("Settled: every live agent has applied it")).toBeVisible();
-  await expect(page.getByRole("complementary").filter({ hasText: "Proposal 1" })).toContainText("study");
   expect(await axeFindings(page)).toEqual([]);
-
-  const best = way.getByRole("button", { name: /^Trial \d+$/ });
-  const name = await best.innerText();
-  await best.press("Enter");
-  await expect(page.getByText(new RegExp(`^${name} on`))).toContainText("learning rate");
 });

@@ -3,12 +3,14 @@
 import { expect, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { runUntil } from "./frame.ts";
-import { openPage, waitForRun } from "./page.ts";
+import { openDetails, openPage, waitForRun } from "./page.ts";
 
 test("the rule is changed and an agent lies while the market goes on", async ({ page }) => {
   await openPage(page, "#/run/who-gets-the-gpu?seed=42&speed=max&t=5");
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 5_000_000 && !playing);
   const market = page.getByRole("region", { name: "Market", exact: true });
+  await expect(market.getByRole("figure", { name: "Bids and allocation" })).toContainText("all pay 16");
+  await openDetails(page, "Agents and their strategies");
   await expect(market).toContainText(/Round 4: 100 of 100 units allocated for 16\scredits each/);
   expect(await axeFindings(page)).toEqual([]);
 

@@ -12,10 +12,12 @@ import { PAGES as of_circuit_breaker } from "../../scenarios/resilience/circuit-
 import { PAGES as of_cluster_services } from "../../scenarios/distributed/cluster-services/ui/index.ts";
 import { PAGES as of_compute_market } from "../../features/compute-market/ui/index.ts";
 import { PAGES as of_dashboard } from "../../features/dashboard/ui/index.ts";
+import { PAGES as of_data_parallel } from "../../scenarios/ml/data-parallel/ui/index.ts";
 import { PAGES as of_edge } from "../../features/edge/ui/index.ts";
 import { PAGES as of_federated } from "../../features/federated/ui/index.ts";
 import { PAGES as of_flaky_tests } from "../../scenarios/otp/flaky-tests/ui/index.ts";
 import { PAGES as of_kubernetes } from "../../features/kubernetes/ui/index.ts";
+import { PAGES as of_learning } from "../../scenarios/ml/learning/ui/index.ts";
 import { PAGES as of_logical_clocks } from "../../scenarios/distributed/logical-clocks/ui/index.ts";
 import { PAGES as of_ml_sessions } from "../../features/ml-sessions/ui/index.ts";
 import { PAGES as of_multi_region } from "../../features/multi-region/ui/index.ts";
@@ -49,10 +51,12 @@ export const FEATURE_PAGES: Readonly<Record<string, FeaturePages>> = {
   "cluster-services": of_cluster_services,
   "compute-market": of_compute_market,
   "dashboard": of_dashboard,
+  "data-parallel": of_data_parallel,
   "edge": of_edge,
   "federated": of_federated,
   "flaky-tests": of_flaky_tests,
   "kubernetes": of_kubernetes,
+  "learning": of_learning,
   "logical-clocks": of_logical_clocks,
   "ml-sessions": of_ml_sessions,
   "multi-region": of_multi_region,

@@ -13,10 +13,12 @@ import { VIEWS as of_classroom } from "../../features/classroom/view/index.ts";
 import { VIEWS as of_cluster_services } from "../../scenarios/distributed/cluster-services/view/index.ts";
 import { VIEWS as of_compute_market } from "../../features/compute-market/view/index.ts";
 import { VIEWS as of_dashboard } from "../../features/dashboard/view/index.ts";
+import { VIEWS as of_data_parallel } from "../../scenarios/ml/data-parallel/view/index.ts";
 import { VIEWS as of_edge } from "../../features/edge/view/index.ts";
 import { VIEWS as of_federated } from "../../features/federated/view/index.ts";
 import { VIEWS as of_flaky_tests } from "../../scenarios/otp/flaky-tests/view/index.ts";
 import { VIEWS as of_kubernetes } from "../../features/kubernetes/view/index.ts";
+import { VIEWS as of_learning } from "../../scenarios/ml/learning/view/index.ts";
 import { VIEWS as of_logical_clocks } from "../../scenarios/distributed/logical-clocks/view/index.ts";
 import { VIEWS as of_ml_sessions } from "../../features/ml-sessions/view/index.ts";
 import { VIEWS as of_multi_region } from "../../features/multi-region/view/index.ts";
@@ -51,10 +53,12 @@ export const FEATURE_VIEWS: Readonly<Record<string, FeatureViews>> = {
   "cluster-services": of_cluster_services,
   "compute-market": of_compute_market,
   "dashboard": of_dashboard,
+  "data-parallel": of_data_parallel,
   "edge": of_edge,
   "federated": of_federated,
   "flaky-tests": of_flaky_tests,
   "kubernetes": of_kubernetes,
+  "learning": of_learning,
   "logical-clocks": of_logical_clocks,
   "ml-sessions": of_ml_sessions,
   "multi-region": of_multi_region,

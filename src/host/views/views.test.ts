@@ -117,8 +117,8 @@ describe("teams that search for a value", () => {
     run.advance(600_000, Number.POSITIVE_INFINITY);
     const { searches = {} } = assigns(run, "variables");
     expect(Object.keys(searches)).toEqual(["random", "alone", "together"]);
-    for (const { trials, places, losses, regrets } of Object.values(searches)) {
-      expect([trials, places.length, losses.length, regrets.length]).toEqual([160, 160, 160, 160]);
+    for (const { trials, places, searchers, regrets } of Object.values(searches)) {
+      expect([trials, places.length, searchers.length, regrets.length]).toEqual([160, 160, 160, 160]);
       expect(regrets).toEqual([...regrets].sort((a, b) => b - a));
     }
   });

@@ -158,29 +158,6 @@ export function variablesFixture(): VariablesAssigns {
   };
 }
 
-/** Two teams that look for a value; one has found it. */
-export function searchFixture(): VariablesAssigns {
-  const team = (places: readonly number[], losses: readonly number[], regrets: readonly number[]) => ({
-    pid: "<n1.12>",
-    agents: 2,
-    trials: places.length,
-    trialsMax: 8,
-    places,
-    losses,
-    regrets,
-    optimum: 0.5,
-  });
-  return {
-    ...variablesFixture(),
-    order: [],
-    variables: {},
-    searches: {
-      random: team([0.9, 0.1, 0.56, 0.2], [1, 0.99, 0.7, 0.98], [1, 0.99, 0.69, 0.69]),
-      together: team([0.33, 0.66, 0.44, 0.501], [0.9, 1, 0.7, 0.01], [0.9, 0.9, 0.69, 0.0006]),
-    },
-  };
-}
-
 /** A study of five trials: two complete, one stopped early, one failed, one running. */
 export function studyFixture(): VariablesAssigns {
   const trial = (number: number, over: Partial<TrialRow>): TrialRow => ({
@@ -210,7 +187,6 @@ export function studyFixture(): VariablesAssigns {
       pid: "<n1.3>",
       sampler: "tpe",
       pruner: "median",
-      proposal: null,
       trialsMax: 50,
       measurementsMax: 3,
       order: ["learning_rate", "momentum"],

@@ -26,6 +26,7 @@ export const manifest = {
       position: 150,
       defaultSpeed: 1,
       opensWith: "market",
+      preset: { mechanism: "pay_as_bid" },
     },
     {
       id: "all-or-nothing",

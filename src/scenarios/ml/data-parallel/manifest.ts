@@ -16,7 +16,15 @@ export const manifest = {
       keywords: ["straggler", "parameter server", "data parallelism", "stale gradient", "asynchronous SGD"],
       position: 140,
       defaultSpeed: 1,
-      opensWith: "telemetry",
+      opensWith: "stragglers",
+    },
+  ],
+  pages: [
+    {
+      id: "stragglers",
+      title: "Workers",
+      hint: "When each worker computes and waits",
+      icon: "M3 5h4M3 10h14M3 15h4",
     },
   ],
 } as const satisfies FeatureManifest;

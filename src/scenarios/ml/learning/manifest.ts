@@ -32,11 +32,23 @@ export const manifest = {
       title: "Automatic hyperparameter rollback",
       chapter: "tuning",
       summary:
-        "At 2 s a much larger learning rate is proposed. It wins the vote, then degrades training, and the rollback guard reverts it.",
+        "Propose a much larger learning rate. It wins the vote, then degrades training, and the rollback guard reverts it.",
       keywords: ["rollback", "guard", "regression", "learning rate"],
       position: 210,
       defaultSpeed: 0.5,
-      opensWith: "variables",
+      opensWith: "rollout",
+      provides: ["guard"],
+      // The models learn so slowly that a large rate looks better to the voters for a long time.
+      preset: { scripted: false, learningRate: 0.000_5 },
+    },
+  ],
+  pages: [
+    {
+      id: "rollout",
+      title: "Rollout",
+      needs: ["guard"],
+      hint: "A change's vote, probation and rollback",
+      page: "Decisions",
     },
   ],
 } as const satisfies FeatureManifest;

@@ -8,7 +8,7 @@ export const manifest = {
   scenarios: [
     {
       id: "tune-digits",
-      title: "Hyperparameter optimisation (TPE)",
+      title: "Hyperparameter search with pruning",
       chapter: "tuning",
       summary:
         "Six agents run the trials of a study on a digit classifier. A sampler suggests hyperparameters and a pruner stops poor trials early.",
@@ -25,6 +25,8 @@ export const manifest = {
       position: 180,
       defaultSpeed: 1,
       opensWith: "variables",
+      // The random sampler tries the same hyperparameters with and without pruning.
+      preset: { sampler: "random", pruner: "none", trials: 20 },
     },
     {
       id: "tune-together",
@@ -35,8 +37,8 @@ export const manifest = {
       keywords: ["rollout", "tuning", "study", "proposal", "voting"],
       position: 190,
       defaultSpeed: 0.5,
-      opensWith: "variables",
-      provides: ["raft"],
+      opensWith: "rollout",
+      provides: ["raft", "variables", "guard"],
     },
   ],
 } as const satisfies FeatureManifest;

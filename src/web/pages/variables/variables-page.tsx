@@ -34,7 +34,7 @@ export function PageComponent(props: PageProps<"variables">) {
 }
 
 /** Shows the agreed values and the proposals that led to them. */
-export function Agreement({ assigns, selection, select, act, params, setParams }: PageProps<"variables">) {
+function Agreement({ assigns, selection, select, act, params, setParams }: PageProps<"variables">) {
   const shown = shownVariable(assigns, selection, params["variable"]);
   const filter = typeof params["filter"] === "string" ? params["filter"] : "";
   const show = (variable: string) => {

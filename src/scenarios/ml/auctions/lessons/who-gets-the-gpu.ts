@@ -33,8 +33,8 @@ export const whoGetsTheGpuLesson: Lesson = {
     {
       atUs: 0,
       text: {
-        en: "Every agent gets an equal share. Look for gaps among the tall bars: valuable jobs that do not run.",
-        de: "Alle bekommen gleich viel. Achte auf Lücken zwischen den hohen Säulen: wertvolle Aufgaben, die nicht laufen.",
+        en: "Every agent gets an equal share. Look for the red bars: valuable jobs that do not run.",
+        de: "Alle bekommen gleich viel. Achte auf die roten Säulen: wertvolle Aufgaben, die nicht laufen.",
       },
     },
     {
@@ -200,8 +200,8 @@ export const whoGetsTheGpuLesson: Lesson = {
         ...run,
         untilUs: 9_500_000,
         look: {
-          en: "There are gaps among the tall bars and filled bars beyond the supply line: the wrong jobs run.",
-          de: "Lücken zwischen den hohen Säulen, gefüllte rechts vom Angebot: Es laufen die falschen Aufgaben.",
+          en: "Tall bars are red, and blue ones stand beyond the supply line: the wrong jobs run.",
+          de: "Hohe Säulen sind rot, und blaue stehen rechts vom Angebot: Es laufen die falschen Aufgaben.",
         },
       },
     },

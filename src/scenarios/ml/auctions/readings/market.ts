@@ -73,7 +73,7 @@ function readAgent(node: Node | undefined, name: string): MarketAgent | undefine
 }
 
 /** An agent's job values in a round; undefined if it missed that round or no longer has it. */
-function jobsOf({ open, finished }: BidderState, round: number): Bid | undefined {
+export function jobsOf({ open, finished }: BidderState, round: number): Bid | undefined {
   if (open?.round === round) return open.jobs;
   return finished?.round === round ? finished.jobs : undefined;
 }

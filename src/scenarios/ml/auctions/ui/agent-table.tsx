@@ -24,12 +24,7 @@ export function AgentTable({ agents, selection, select, act }: AgentTableProps) 
         columns={[
           {
             title: "Agent",
-            cell: (agent, index) => (
-              <>
-                <span className="market-key" style={{ background: `var(--series-${index + 1})` }} />
-                <AgentButton agent={agent} selection={selection} select={select} />
-              </>
-            ),
+            cell: (agent) => <AgentButton agent={agent} selection={selection} select={select} />,
           },
           { title: "Bid strategy", cell: (agent) => <Honesty agent={agent} act={act} /> },
           { title: "Demand", className: "market-aside", cell: ({ wanted }) => formatCount(wanted) },

@@ -1,7 +1,7 @@
 /** The market page's text about rules and rounds. Every number in a sentence comes from the round's data. */
 
 import { formatCount, formatNumber } from "../../../../web/widgets/format.ts";
-import type { MarketRound, UnitBid } from "../view/market-assigns.ts";
+import type { MarketRound } from "../view/market-assigns.ts";
 
 interface RuleWords {
   readonly name: string;
@@ -13,18 +13,18 @@ const RULES: Readonly<Record<string, RuleWords>> = {
   equal_share: { name: "Equal share", what: "Every agent gets the same amount, free of charge." },
   first_come: {
     name: "First come, first served",
-    what: "Agents take all they want in arrival order, free of charge.",
+    what: "Agents take all they want in arrival order, for free.",
   },
   pay_as_bid: { name: "Pay as bid", what: "The highest bids win, and each winner pays its own bid." },
   uniform_price: {
     name: "Uniform price",
     what: "The highest bids win, and all pay the highest losing bid.",
   },
-  vcg: { name: "VCG", what: "The highest bids win, and each winner pays the loss it causes the others." },
+  vcg: { name: "VCG", what: "The highest bids win, and pay the bids that they displace." },
   english: { name: "English auction", what: "The price rises until demand meets supply." },
   dutch: {
     name: "Dutch auction",
-    what: "The price falls, and each unit goes to the first bidder to accept.",
+    what: "The price falls, and the first to accept it gets a unit.",
   },
   hour_by_hour: {
     name: "Separate auctions",
@@ -73,26 +73,6 @@ export function shadeText(percent: number): string {
 /** The shading percentages on offer, including the agent's current one. */
 export function shadesWith(percent: number): readonly number[] {
   return [...new Set([0, 10, 20, 30, 50, percent])].sort((a, b) => a - b);
-}
-
-export interface BidBand {
-  readonly from: number;
-  readonly to: number;
-  readonly wanted: number;
-  readonly won: number;
-}
-
-const BAND = 10;
-
-/** The bids grouped by value, highest first, for the table that stands in for the chart. */
-export function bidBands(bids: readonly UnitBid[]): readonly BidBand[] {
-  const bands = new Map<number, BidBand>();
-  for (const { credits, won } of bids) {
-    const from = Math.floor((credits - 1) / BAND) * BAND + 1;
-    const { wanted, won: before } = bands.get(from) ?? { wanted: 0, won: 0 };
-    bands.set(from, { from, to: from + BAND - 1, wanted: wanted + 1, won: before + (won ? 1 : 0) });
-  }
-  return [...bands.values()].sort((a, b) => b.from - a.from);
 }
 
 const STRATEGIES: Readonly<Record<string, string>> = {

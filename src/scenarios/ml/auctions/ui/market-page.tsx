@@ -1,80 +1,122 @@
-/**
- * The market page: an auction's rule, allocation and efficiency by round, or a continuous exchange. During the run, the user can
- * change the rule and make agents shade their bids or trade at random.
- */
-import { useMemo } from "react";
+/** The market page: an auction's last round, or a continuous exchange. The user can change the rule and how agents bid. */
+import { type ReactNode, useMemo } from "react";
 import type { MetricSeries } from "../../../../host/assigns/views.ts";
 import { ChartGroup } from "../../../../web/charts/chart-group.tsx";
 import type { PageProps } from "../../../../web/page.ts";
 import { SeriesChart } from "../../../../web/pages/telemetry/series-chart.tsx";
+import { Grid, Page } from "../../../../web/parts/page.tsx";
+import type { TopicInput, TopicParts } from "../../../../web/picture/contract.ts";
+import { PageTopic } from "../../../../web/picture/page-topic.tsx";
+import { Details } from "../../../../web/picture/topic.tsx";
+import { useRun } from "../../../../web/state/hooks.ts";
+import { Button } from "../../../../web/widgets/button.tsx";
 import { EmptyState } from "../../../../web/widgets/empty-state.tsx";
+import { PACKAGE_RULES } from "../auction/rule-names.ts";
 import type { MarketAssigns, MarketPath } from "../view/market-assigns.ts";
 import { AgentTable } from "./agent-table.tsx";
-import { DemandCurve } from "./demand-curve.tsx";
-import { ExchangePanels } from "./exchange-panels.tsx";
-import { HoursGrid } from "./hours-grid.tsx";
+import { BidsPicture } from "./bids-picture.tsx";
+import { ExchangePicture } from "./exchange-picture.tsx";
+import { HoursPicture } from "./hours-picture.tsx";
 import { percentText, roundSentence, ruleWords } from "./market-messages.ts";
+import { nextStep, outcomeOf } from "./outcome.ts";
+import { TraderTable } from "./trader-table.tsx";
 import "../../../../web/charts/chart.css";
 import "./market.css";
 
-export function PageComponent({ assigns: market, selection, select, act }: PageProps<"market">) {
-  const { rule, round, order } = market;
-  if (market.exchange !== null)
-    return (
-      // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable with the keyboard.
-      <section className="market-page" aria-label="Market" tabIndex={0}>
-        <ExchangePanels exchange={market.exchange} selection={selection} select={select} act={act}>
-          <Curves market={market} />
-        </ExchangePanels>
-      </section>
-    );
-  if (rule === null) return <NoMarket />;
-  const agents = order.flatMap((name) => market.agents[name] ?? []);
-  const chosen = agents.find(({ pid }) => pid !== null && pid === selection)?.name ?? null;
+type Props = PageProps<"market">;
+
+export function topicOf({
+  assigns: market,
+  run,
+  act,
+  playing,
+  drawTimeUs,
+}: TopicInput<"market">): TopicParts {
+  const { exchange } = market;
+  const outcome = outcomeOf(market);
+  const { label, actions } = nextStep(market);
+  const onPress = (): void => {
+    for (const action of actions) act(action);
+  };
+  const frame = { description: outcome.text, playing, drawTimeUs };
+  const sellsHours = PACKAGE_RULES.some((rule) => rule === run.parameters["mechanism"]);
+  const Auction = sellsHours ? HoursPicture : BidsPicture;
+  return {
+    outcome,
+    action: { label, onPress: actions.length > 0 ? onPress : undefined },
+    picture: exchange ? (
+      <ExchangePicture {...frame} exchange={exchange} />
+    ) : (
+      <Auction {...frame} market={market} />
+    ),
+  };
+}
+
+export function PageComponent(page: Props): ReactNode {
+  const { assigns: market, selection, select, act } = page;
+  const { exchange, round, order } = market;
+  const hasMarket = useRun((run) => run.actionKinds?.includes("set_rule"));
+  if (!hasMarket) return <NoMarket />;
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable with the keyboard.
-    <section className="market-page" aria-label="Market" tabIndex={0}>
-      <header className="market-head">
-        <label>
-          Rule
-          <select
-            value={rule}
-            onChange={(event) =>
-              act({ kind: "set_rule", target: market.target, rule: event.currentTarget.value })
-            }
-          >
-            {market.rules.map((one) => (
-              <option key={one} value={one}>
-                {ruleWords(one).name}
-              </option>
-            ))}
-          </select>
-        </label>
-        <p>{ruleWords(rule).what}</p>
-      </header>
-      <Standing round={round} />
-      <div className="market-round">
-        {round?.hours ? (
-          <HoursGrid hours={round.hours} order={order} />
-        ) : (
-          <DemandCurve round={round} order={order} chosen={chosen} />
+    <Page label="Market">
+      <PageTopic of={topicOf} page={page} controls={<Controls {...page} />} />
+      <Details title="Agents and their strategies">
+        {round && (
+          <p className="part-lead">{`${roundSentence(round)} Fairness (Jain's index): ${percentText(round.jainIndex)}.`}</p>
         )}
-        <AgentTable agents={agents} selection={selection} select={select} act={act} />
-      </div>
-      <CalledPrices path={market.path} />
-      <Curves market={market} />
-    </section>
+        {exchange ? (
+          <TraderTable {...{ exchange, selection, select, act }} />
+        ) : (
+          <AgentTable
+            agents={order.flatMap((name) => market.agents[name] ?? [])}
+            {...{ selection, select, act }}
+          />
+        )}
+      </Details>
+      <Details title="Prices and efficiency over time">
+        <CalledPrices path={market.path} />
+        <Curves market={market} />
+      </Details>
+    </Page>
   );
 }
 
-function Curves({ market: { series, timeS } }: { readonly market: MarketAssigns }) {
+function Controls({ assigns: { exchange, rule, rules, target }, act }: Props): ReactNode {
+  if (exchange !== null)
+    return (
+      <Button
+        disabled={exchange.pid === null}
+        onPress={() => act({ kind: "kill_process", target: exchange.target, reason: "kill" })}
+      >
+        Kill the exchange
+      </Button>
+    );
+  return (
+    <label className="market-rule">
+      Rule
+      <select
+        value={rule ?? ""}
+        disabled={rule === null}
+        onChange={(event) => act({ kind: "set_rule", target, rule: event.currentTarget.value })}
+      >
+        {rules.map((one) => (
+          <option key={one} value={one}>
+            {ruleWords(one).name}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+}
+
+function Curves({ market: { series, timeS } }: { readonly market: MarketAssigns }): ReactNode {
   return (
     <ChartGroup>
-      <div className="market-charts">
+      <Grid columnMinPx={440}>
         {Object.values(series).map((one) => (
           <SeriesChart key={one.id} series={one} timeS={timeS} />
         ))}
-      </div>
+      </Grid>
     </ChartGroup>
   );
 }
@@ -82,49 +124,29 @@ function Curves({ market: { series, timeS } }: { readonly market: MarketAssigns 
 /** A link that opens this page in a scenario that has a market. */
 const SCENARIO_WITH_MARKET = "#/run/who-gets-the-gpu?lens=market";
 
-function NoMarket() {
-  const open = () => {
+function NoMarket(): ReactNode {
+  const open = (): void => {
     location.hash = SCENARIO_WITH_MARKET;
   };
   return (
-    <section className="market-page" aria-label="Market">
-      <EmptyState
-        title="No market is running"
-        reason="This page needs a scenario with a running auctioneer or exchange."
-        action={{ label: "Open the GPU auction", onPress: open }}
-      />
-    </section>
-  );
-}
-
-function Standing({ round }: Pick<MarketAssigns, "round">) {
-  return (
-    <div className="market-standing">
-      <p>{round === null ? "The first round has not finished yet." : roundSentence(round)}</p>
-      <dl>
-        <div>
-          <dt>Efficiency</dt>
-          <dd>{percentText(round?.efficiency ?? null)}</dd>
-        </div>
-        <div>
-          <dt>Fairness (Jain's index)</dt>
-          <dd>{percentText(round?.jainIndex ?? null)}</dd>
-        </div>
-      </dl>
-    </div>
+    <EmptyState
+      title="No market is running"
+      reason="This page needs a scenario with a running auctioneer or exchange."
+      action={{ label: "Open the GPU auction", onPress: open }}
+    />
   );
 }
 
 /** For clock auctions only: each called price and the demand at it. */
-function CalledPrices({ path }: { readonly path: MarketPath }) {
+function CalledPrices({ path }: { readonly path: MarketPath }): ReactNode {
   const series = useMemo(() => calledSeries(path), [path]);
   if (path.timeS.length === 0) return null;
   return (
-    <div className="market-charts">
+    <Grid columnMinPx={440}>
       {series.map((one) => (
         <SeriesChart key={one.id} series={one} timeS={path.timeS} />
       ))}
-    </div>
+    </Grid>
   );
 }
 

@@ -1,11 +1,16 @@
 /** The agents on an exchange: how each finds its prices, what it has, and what trading has brought it. */
+import type { PageProps } from "../../../../web/page.ts";
 import { PlainTable } from "../../../../web/parts/plain-table.tsx";
 import { formatCount } from "../../../../web/widgets/format.ts";
+import type { ExchangeAssigns } from "../view/market-assigns.ts";
 import { AgentButton } from "./agent-table.tsx";
-import type { ExchangeProps } from "./exchange-panels.tsx";
 import { strategyText } from "./market-messages.ts";
 
-export function TraderTable({ exchange, selection, select, act }: ExchangeProps) {
+interface Props extends Pick<PageProps<"market">, "selection" | "select" | "act"> {
+  readonly exchange: ExchangeAssigns;
+}
+
+export function TraderTable({ exchange, selection, select, act }: Props) {
   const traders = exchange.order.flatMap((name) => exchange.traders[name] ?? []);
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable with the keyboard.

@@ -1,6 +1,7 @@
 /** The part of the market view that shows an exchange. While its engine is down, the book is shown as it was left. */
 
 import type { Run } from "../../../../analysis/run/run.ts";
+import { eventsNamed } from "../../../../engine/world/domain-log.ts";
 import {
   MATCHING_ENGINE,
   type Order,
@@ -10,36 +11,75 @@ import {
 import { type ExchangeReading, exchangeFigures, readExchange } from "../readings/exchange.ts";
 import type { ExchangeAssigns, PriceLevel, TraderRow } from "./market-assigns.ts";
 
-/** Few enough to be read as they scroll by. */
-const TRADES_SHOWN = 8;
+/** Longer than a period, so that the picture always has the prices before and after new jobs. */
+const WINDOW_US = 20_000_000;
 
 export function exchangeViewer(): (run: Run) => ExchangeAssigns | null {
   let last: ExchangeReading | undefined;
   return (run) => {
     last = readExchange(run.world.nodes, last);
-    return last === undefined ? null : exchangeOf(last, run.world.nowUs);
+    return last === undefined ? null : exchangeOf(last, run);
   };
 }
 
-function exchangeOf(reading: ExchangeReading, nowUs: number): ExchangeAssigns {
-  const { clearing, traders, seats, pid } = reading;
-  const { book, tape, orderId, credits } = clearing;
+function exchangeOf(reading: ExchangeReading, run: Run): ExchangeAssigns {
+  const { clearing, seats, pid } = reading;
+  const { book } = clearing;
   const figures = exchangeFigures(reading);
   return {
     target: `n1:${MATCHING_ENGINE}`,
     pid,
     bids: levelsOf(book.bids),
     asks: levelsOf(book.asks),
-    trades: tape.slice(-TRADES_SHOWN).reverse(),
-    orderCount: orderId,
-    tradeCount: credits.postedId,
-    unanswered: traders.filter(({ letter }) => letter !== null).length,
+    ...historyOf(run, figures?.competitivePrice),
     competitivePrice: figures?.competitivePrice ?? null,
     gainShare: figures?.gainShare ?? null,
-    newJobsInS: Math.ceil((TRADING_PERIOD_US - (nowUs % TRADING_PERIOD_US)) / 1_000_000),
     order: seats.map(({ name }) => name),
     traders: Object.fromEntries(seats.map((seat) => [seat.name, traderOf(reading, seat)])),
     strategies: TRADING_STRATEGIES,
+  };
+}
+
+type History = Pick<ExchangeAssigns, "fromUs" | "toUs" | "trades" | "equilibria" | "changesUs">;
+
+function historyOf({ world: { nowUs }, domain, samples }: Run, priceNow: number | undefined): History {
+  const fromUs = Math.max(0, nowUs - WINDOW_US);
+  const periodOf = (us: number): number => Math.floor(us / TRADING_PERIOD_US);
+  // The equilibrium follows from the jobs, so it holds for a whole period.
+  const priceIn = (period: number): number | undefined =>
+    period === periodOf(nowUs)
+      ? priceNow
+      : samples.findLast(({ atUs }) => periodOf(atUs) === period)?.charts["price"]?.["competitive"];
+  const periods = Array.from(
+    { length: periodOf(nowUs) - periodOf(fromUs) + 1 },
+    (_, i) => periodOf(fromUs) + i,
+  );
+  const prices = new Map(periods.map((period) => [period, priceIn(period)]));
+  const events = domain.since(0).filter(({ atUs }) => atUs >= fromUs);
+  const switched = eventsNamed(events, "exchange.strategy_changed").at(-1);
+  return {
+    fromUs,
+    toUs: fromUs + WINDOW_US,
+    trades: eventsNamed(events, "exchange.traded").map(({ atUs, data }) => ({
+      ...{ id: data.trade, atUs, price: data.price },
+      equilibrium: prices.get(periodOf(atUs)) ?? null,
+    })),
+    equilibria: periods.flatMap((period) => {
+      const [price, startUs] = [prices.get(period), period * TRADING_PERIOD_US];
+      const span = { fromUs: Math.max(fromUs, startUs), toUs: Math.min(nowUs, startUs + TRADING_PERIOD_US) };
+      return price === undefined ? [] : { ...span, price };
+    }),
+    changesUs: [
+      ...periods.slice(1).map((period) => ({ atUs: period * TRADING_PERIOD_US, text: "new jobs" })),
+      ...(switched
+        ? [
+            {
+              atUs: switched.atUs,
+              text: switched.data.strategy === "zip" ? "traders adapt" : "random quotes",
+            },
+          ]
+        : []),
+    ],
   };
 }
 

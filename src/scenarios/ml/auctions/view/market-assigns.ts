@@ -56,22 +56,40 @@ export interface MarketRound {
   readonly jainIndex: number | null;
   /** Every unit that somebody wanted, the highest bid first. */
   readonly bids: readonly UnitBid[];
-  /** In a package auction, the hours that each agent won; otherwise null. */
-  readonly hours: readonly HoursRow[] | null;
+  readonly shading: Shading | null;
+  /** In a package auction, hour by hour and then in bundles; otherwise null. */
+  readonly sales: readonly HoursSale[] | null;
+}
+
+/** What an agent that bid below its values got of the round, and what truthful bids against the same rivals would have. */
+export interface Shading {
+  readonly agent: string;
+  readonly surplus: number;
+  readonly truthfulSurplus: number;
+}
+
+export interface HoursSale {
+  readonly rule: string;
+  readonly rows: readonly HoursRow[];
 }
 
 export interface HoursRow {
   readonly agent: string;
-  /** The indexes of the hours, from 0. */
+  /** The indexes of the hours in which its job runs, or else of its first choice, from 0. */
+  readonly needed: readonly number[];
+  /** Those that it won. */
   readonly places: readonly number[];
-  /** Whether its training can run in them: otherwise it has paid for nothing. */
-  readonly isWhole: boolean;
+  /** The value of its job if that can run, and otherwise 0. */
+  readonly worth: number;
+  readonly payment: number;
 }
 
 /** `agent` is an index into `order`. */
 export interface UnitBid {
   readonly agent: number;
   readonly credits: number;
+  /** The true value of the job. */
+  readonly value: number;
   readonly won: boolean;
 }
 
@@ -91,19 +109,18 @@ export interface ExchangeAssigns {
   /** The best price first. */
   readonly bids: readonly PriceLevel[];
   readonly asks: readonly PriceLevel[];
-  /** The newest first. */
+  /** The window of the lists below. */
+  readonly fromUs: number;
+  readonly toUs: number;
+  /** The oldest first. */
   readonly trades: readonly TradeRow[];
-  /** Since the start. */
-  readonly orderCount: number;
-  readonly tradeCount: number;
-  /** Trader requests that the engine has not answered yet. */
-  readonly unanswered: number;
+  readonly equilibria: readonly { readonly fromUs: number; readonly toUs: number; readonly price: number }[];
+  /** When the jobs or the traders' strategies changed. */
+  readonly changesUs: readonly { readonly atUs: number; readonly text: string }[];
   /** The price per unit at which demand equals supply. */
   readonly competitivePrice: number | null;
   /** The gains from trade since the jobs changed, as a fraction of the maximum possible. */
   readonly gainShare: number | null;
-  /** Until the jobs change again. */
-  readonly newJobsInS: number;
   readonly order: readonly string[];
   readonly traders: Readonly<Record<string, TraderRow>>;
   readonly strategies: readonly string[];
@@ -114,11 +131,12 @@ export interface PriceLevel {
   readonly units: number;
 }
 
-export interface TradeRow extends PriceLevel {
+export interface TradeRow {
   readonly id: number;
   readonly atUs: number;
-  readonly buyer: string;
-  readonly seller: string;
+  readonly price: number;
+  /** Of its period; null if that has not been sampled. */
+  readonly equilibrium: number | null;
 }
 
 export interface TraderRow {

@@ -51,13 +51,10 @@ test("an exchange is told while its engine is down, as it was left", () => {
   expect(rule).toBeNull();
   const [bid, ask] = [exchange?.bids[0]?.price ?? 0, exchange?.asks[0]?.price ?? 0];
   expect(bid).toBeLessThan(ask);
-  expect(exchange?.trades[0]?.id).toBe(exchange?.tradeCount);
-  expect(exchange?.newJobsInS).toBe(10);
   giveInput(run.world, { kind: "crash_node", target: "n1" });
   run.advance(7_000_000, ALL);
   const down = view.render(run, DRIVING, {}).exchange;
   expect(down).toMatchObject({ pid: null, bids: exchange?.bids, trades: exchange?.trades });
-  expect(down?.unanswered).toBeGreaterThan(exchange?.unanswered ?? 0);
 });
 
 test("where hours are sold, each agent's are told, and whether its training runs in them", () => {
@@ -65,12 +62,12 @@ test("where hours are sold, each agent's are told, and whether its training runs
   run.advance(12_500_000, ALL);
   const { round, agents, rules } = createMarketView().render(run, DRIVING, {});
   expect(rules).toEqual(["hour_by_hour", "together"]);
-  const hours = round?.hours ?? [];
+  const hours = round?.sales?.[0]?.rows ?? [];
   const places = hours.flatMap((row) => row.places);
   expect(places.length).toBe(round?.sold);
   expect(new Set(places).size).toBe(places.length);
-  for (const { agent, places, isWhole } of hours) {
+  for (const { agent, places, worth } of hours) {
     expect(agents[agent]?.units).toBe(places.length);
-    expect(isWhole).toBe(places.length > 0 && places.length === agents[agent]?.wanted);
+    expect(worth > 0).toBe(places.length > 0 && places.length === agents[agent]?.wanted);
   }
 });

@@ -8,25 +8,11 @@ import type { Run } from "../../../../analysis/run/run.ts";
 import type { Sample } from "../../../../analysis/run/samples.ts";
 import type { LiveView } from "../../../../host/live-view.ts";
 import { scenarioSeries, shownSamples, timeOf } from "../../../../host/views/scenario-series.ts";
-import {
-  hoursWanted,
-  isPackageRule,
-  isPackages,
-  placesOf,
-  rulesLike,
-  unitsWon,
-  worthOf,
-} from "../auction/index.ts";
+import { hoursWanted, isPackageRule, isPackages, rulesLike, unitsWon } from "../auction/index.ts";
 import { figuresOf, type MarketReading, pricePath, readMarket } from "../readings/market.ts";
 import { exchangeViewer } from "./exchange-view.ts";
-import type {
-  HoursRow,
-  MarketAgentRow,
-  MarketAssigns,
-  MarketPath,
-  MarketRound,
-  UnitBid,
-} from "./market-assigns.ts";
+import type { MarketAgentRow, MarketAssigns, MarketPath, MarketRound, UnitBid } from "./market-assigns.ts";
+import { bidsOf, salesOf, shadingOf } from "./round-rows.ts";
 
 type Curves = Pick<MarketAssigns, "timeS" | "series">;
 type Closed = MarketReading["closed"];
@@ -53,7 +39,7 @@ export function createMarketView(): LiveView<"market"> {
       const order = market.seats.map(({ name }) => name);
       if (market.closed !== closed) {
         closed = market.closed;
-        bids = closed === null ? [] : bidsOf(closed, order);
+        bids = closed === null ? [] : bidsOf(market, closed, order);
       }
       return {
         rule: market.rule,
@@ -110,28 +96,15 @@ function roundOf(market: MarketReading, closed: NonNullable<Closed>, bids: reado
     efficiency: figures?.efficiency ?? null,
     jainIndex: figures?.jainIndex ?? null,
     bids,
-    hours: isPackageRule(rule) ? hoursOf(market, closed) : null,
+    shading: shadingOf(market, closed),
+    sales: isPackageRule(rule)
+      ? salesOf(
+          market,
+          closed,
+          market.seats.map(({ name }) => name),
+        )
+      : null,
   };
-}
-
-function hoursOf({ agents }: MarketReading, { round, bidders, awards, voidReason }: NonNullable<Closed>) {
-  return bidders.map((name, at): HoursRow => {
-    const units = voidReason === null ? (awards[at]?.units ?? 0) : 0;
-    const finished = agents.find((agent) => agent.name === name)?.finished;
-    const isWhole = finished?.round === round && worthOf(finished.jobs, units) > 0;
-    return { agent: name, places: placesOf(units), isWhole };
-  });
-}
-
-/** Lists the bids unit by unit. An agent's winning units are its highest-valued ones. */
-function bidsOf({ bidders, demands, awards, voidReason }: NonNullable<Closed>, order: readonly string[]) {
-  const bids = demands.flatMap((demand, bidder) => {
-    if (isPackages(demand)) return [];
-    const units = voidReason === null ? (awards[bidder]?.units ?? 0) : 0;
-    const agent = order.indexOf(bidders[bidder] ?? "");
-    return demand.map((credits, i): UnitBid => ({ agent, credits, won: i < units }));
-  });
-  return bids.sort((a, b) => b.credits - a.credits || Number(b.won) - Number(a.won) || a.agent - b.agent);
 }
 
 function pathOf(market: MarketReading): MarketPath {

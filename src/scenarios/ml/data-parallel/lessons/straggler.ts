@@ -169,10 +169,10 @@ export const stragglerLesson: Lesson = {
         ...run,
         untilUs: 3_000_000,
         speed: 0.25,
-        page: "stage",
+        page: "stragglers",
         look: {
-          en: "On n1 seven workers are idle most of the time. Only the straggler is busy.",
-          de: "Auf n1 warten sieben Worker, die meiste Zeit. Nur einer ist beschäftigt.",
+          en: "Seven workers are idle most of the time. Only the straggler is busy.",
+          de: "Sieben Worker warten die meiste Zeit. Nur einer ist beschäftigt.",
         },
       },
     },

@@ -33,6 +33,11 @@ export interface Step<C> {
   readonly isWasted: boolean;
 }
 
+/** How many gradients make one update in a synchronous mode. */
+export function gradientsNeeded(way: Gathering, workers: number): number {
+  return way === "one_backup" ? Math.max(1, workers - 1) : workers;
+}
+
 export function gather<C>(
   way: Gathering,
   workers: number,
@@ -52,8 +57,7 @@ export function gather<C>(
   if (staleness > 0)
     return { next: { version, waiting }, changes: [], feed: [worker], staleness, isWasted: true };
   const all = [...waiting, delivery];
-  const needed = way === "one_backup" ? Math.max(1, workers - 1) : workers;
-  if (all.length < needed)
+  if (all.length < gradientsNeeded(way, workers))
     return { next: { version, waiting: all }, changes: [], feed: [], staleness, isWasted: false };
   return {
     next: { version: version + 1, waiting: [] },

@@ -35,9 +35,7 @@ import {
   type WorkerPlan,
   workerName,
 } from "../model/index.ts";
-
-const WORKERS = 8;
-const STEP_US = 100_000;
+import { STEP_US, WORKERS } from "../model/team.ts";
 
 const WAYS: readonly (readonly [way: Gathering, name: string])[] = [
   ["synchronous", "waits for all"],

@@ -59,6 +59,7 @@ const PARAMETERS = [
     max: 5_000,
   },
   { name: "clients", title: "Run a client on each node that reads and proposes momentum", initial: false },
+  { name: "scripted", title: "Make the proposals at 2 s and 7 s, and roll back at 10 s", initial: true },
 ] as const satisfies readonly ParameterSpec[];
 
 type VariableRollbackParameters = ClusterParameters & ParametersOf<typeof PARAMETERS>;
@@ -90,4 +91,5 @@ export const variableRollback: Scenario<VariableRollbackParameters> = {
   `,
     learningCluster.actions,
   ),
+  withParameters: ({ scripted }) => (scripted === false ? { script: [] } : {}),
 };

@@ -1,10 +1,37 @@
 /** Shows the teams' searches in place of the variables page. */
 
+import type { ReactNode } from "react";
 import type { ExtensionProps } from "../../../../web/page.ts";
-import { SearchView } from "./search-view.tsx";
+import { Page } from "../../../../web/parts/page.tsx";
+import type { TopicInput, TopicParts } from "../../../../web/picture/contract.ts";
+import { PageTopic } from "../../../../web/picture/page-topic.tsx";
+import { Details } from "../../../../web/picture/topic.tsx";
+import { searchOutcome } from "./search-messages.ts";
+import { SearchPicture } from "./search-picture.tsx";
+import { SearchRegret } from "./search-regret.tsx";
+import "../../../../web/charts/chart.css";
+import "./search.css";
 
-export function Extension({ Base, ...props }: ExtensionProps<"variables">) {
-  const { searches = {} } = props.assigns;
-  if (Object.keys(searches).length === 0) return <Base {...props} />;
-  return <SearchView searches={searches} select={props.select} />;
+export function topicOf({ assigns, run, rerun, playing, drawTimeUs }: TopicInput<"variables">): TopicParts {
+  const { searches = {} } = assigns;
+  const outcome = searchOutcome(searches);
+  const agents = Number(run.parameters["agents"]) === 8 ? 4 : 8;
+  return {
+    outcome,
+    action: { label: `Search with teams of ${agents}`, onPress: () => rerun({ agents }) },
+    picture: <SearchPicture description={outcome.text} {...{ searches, playing, drawTimeUs }} />,
+  };
+}
+
+const colourOf = (index: number): string => `var(--series-${index + 1})`;
+
+export function Extension(page: ExtensionProps<"variables">): ReactNode {
+  return (
+    <Page label="Search">
+      <PageTopic of={topicOf} page={page} />
+      <Details title="Regret after each trial">
+        <SearchRegret searches={page.assigns.searches ?? {}} colourOf={colourOf} />
+      </Details>
+    </Page>
+  );
 }

@@ -2,15 +2,13 @@
 
 /** What a team has tried. Lists are aligned: one entry a trial, the first ones of very many. */
 export interface SearchRow {
-  /** Process that keeps the team's notebook. */
-  readonly pid: string;
   readonly agents: number;
   readonly trials: number;
   readonly trialsMax: number;
   /** Where on the scale of the variable, 0 to 1. */
   readonly places: readonly number[];
-  /** Loss measured there, 0 to 1. */
-  readonly losses: readonly number[];
+  /** Which of the team's agents tried it. */
+  readonly searchers: readonly number[];
   /** What the best so far loses against the optimum, 0 to 1. */
   readonly regrets: readonly number[];
   /** Where the optimum is: known to the simulator, not to the teams. */

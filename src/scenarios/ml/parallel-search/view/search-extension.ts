@@ -1,7 +1,8 @@
 /** Adds the teams' trials to the variables view. */
 
+import type { Notebook } from "../model/index.ts";
 import type { ViewExtension } from "../../../../host/live-view.ts";
-import { readSearches, type SearchReading } from "../readings/searches.ts";
+import { readSearches } from "../readings/searches.ts";
 import type { SearchRow } from "./search-assigns.ts";
 
 /** Of a team that tries more, only the first trials are drawn. */
@@ -15,15 +16,14 @@ export function createSearchExtension(): ViewExtension<"variables"> {
   });
 }
 
-function searchRow({ pid, agents, trials, trialsMax, lossOfBest, optimum }: SearchReading): SearchRow {
+function searchRow({ agents, trials, trialsMax, lossOfBest, optimum }: Notebook): SearchRow {
   const shown = trials.slice(0, TRIALS_SHOWN);
   return {
-    pid,
     agents,
     trials: trials.length,
     trialsMax,
     places: shown.map(({ place }) => place),
-    losses: shown.map(({ loss }) => loss),
+    searchers: shown.map(({ agent }) => agent),
     regrets: lossOfBest.slice(0, TRIALS_SHOWN),
     optimum,
   };

@@ -36,15 +36,15 @@ export const tuneDigitsLesson: Lesson = {
     {
       atUs: 400_000,
       text: {
-        en: "Each line under “Learning curves” is one trial. Lower means a smaller validation error.",
-        de: "Jede Linie unter „Learning curves“ ist ein Trial: je tiefer, desto kleiner der Validierungsfehler.",
+        en: "Each line is the learning curve of one trial. Higher means more accurate.",
+        de: "Jede Linie ist die Lernkurve eines Trials: je höher, desto genauer.",
       },
     },
     {
       atUs: 2_000_000,
       text: {
-        en: "Hollow dots are pruned trials. Their agents have already moved on to new trials.",
-        de: "Hohle Punkte sind abgebrochene Trials. Ihre Agenten arbeiten schon an neuen.",
+        en: "Crosses are pruned trials. Their agents have already moved on to new trials.",
+        de: "Kreuze sind abgebrochene Trials. Ihre Agenten arbeiten schon an neuen.",
       },
     },
     {
@@ -172,8 +172,8 @@ export const tuneDigitsLesson: Lesson = {
         ...patient,
         seed: 16,
         look: {
-          en: "No trial is pruned. The best curve is the lowest from the first evaluation on.",
-          de: "Kein Trial wird abgebrochen. Die beste Kurve liegt von der ersten Auswertung an am tiefsten.",
+          en: "No trial is pruned. The best curve is the highest from the first evaluation on.",
+          de: "Kein Trial wird abgebrochen. Die beste Kurve liegt von der ersten Auswertung an am höchsten.",
         },
       },
     },
@@ -203,8 +203,8 @@ export const tuneDigitsLesson: Lesson = {
       counterExample: {
         ...patient,
         look: {
-          en: "More than half of the curves end near the top: fully trained and still useless.",
-          de: "Mehr als die Hälfte der Linien endet weit oben: zu Ende trainiert und doch unbrauchbar.",
+          en: "More than half of the curves end near the bottom: fully trained and still useless.",
+          de: "Mehr als die Hälfte der Linien endet weit unten: zu Ende trainiert und doch unbrauchbar.",
         },
       },
     },
@@ -230,8 +230,8 @@ export const tuneDigitsLesson: Lesson = {
   variations: [
     {
       text: {
-        en: "Pruning can be wrong: here a trial that ranked near the bottom at first ends up among the best. Select the dots to find its curve.",
-        de: "Pruning kann irren: Hier endet ein Trial weit vorn, der anfangs zu den letzten gehörte. Wähle die Punkte, bis du seine Kurve findest.",
+        en: "Pruning can be wrong: here a trial that ranked near the bottom at first ends up among the best. Select trials in the table below the picture to find its curve.",
+        de: "Pruning kann irren: Hier endet ein Trial weit vorn, der anfangs zu den letzten gehörte. Wähle Trials in der Tabelle unter dem Bild, bis du seine Kurve findest.",
       },
       run: { ...patient, seed: 15 },
     },
@@ -249,8 +249,8 @@ export const tuneDigitsLesson: Lesson = {
     },
     {
       text: {
-        en: "Which hyperparameter matters most? Check the importance bars, then try another seed: are twenty trials enough to tell?",
-        de: "Welcher Hyperparameter ist am wichtigsten? Sieh dir die Balken an und probiere einen anderen Seed: Genügen zwanzig Trials für eine Aussage?",
+        en: "Which hyperparameter matters most? Open the importance bars below the picture, then try another seed: are twenty trials enough to tell?",
+        de: "Welcher Hyperparameter ist am wichtigsten? Öffne die Balken unter dem Bild und probiere einen anderen Seed: Genügen zwanzig Trials für eine Aussage?",
       },
       run: { ...patient, fromUs: END_US - 1_000_000 },
     },

@@ -1,51 +1,60 @@
 /** Shows the study on the variables page. */
 
+import type { ReactNode } from "react";
 import type { ExtensionProps, PageProps } from "../../../../web/page.ts";
-import { Agreement } from "../../../../web/pages/variables/variables-page.tsx";
-import type { StudyRow } from "../view/study-assigns.ts";
-import { StudyPath } from "./study-path.tsx";
+import { Page } from "../../../../web/parts/page.tsx";
+import type { TopicInput, TopicParts } from "../../../../web/picture/contract.ts";
+import { PageTopic } from "../../../../web/picture/page-topic.tsx";
+import { Details } from "../../../../web/picture/topic.tsx";
+import { studyOutcome } from "./study-outcome.ts";
+import { StudyPicture } from "./study-picture.tsx";
 import { StudyView } from "./study-view.tsx";
 
-export function Extension({ Base, ...props }: ExtensionProps<"variables">) {
-  const { assigns } = props;
-  const { study = null } = assigns;
-  if (study === null) return <Base {...props} />;
-  return (
-    <section className="variables-page" aria-label="Variables">
-      <Study {...props} study={study} />
-    </section>
-  );
+function pickedIn(params: PageProps<"variables">["params"]): number | null {
+  return typeof params["trial"] === "number" ? params["trial"] : null;
 }
 
-/** The trials of a study; where its best settings are put to the vote, the way there, and a choice of what is seen below. */
-function Study({ study, ...props }: PageProps<"variables"> & { readonly study: StudyRow }) {
-  const { assigns, select, params, setParams } = props;
-  const picked = typeof params["trial"] === "number" ? params["trial"] : null;
-  const isSearch = params["part"] !== "agreed" || assigns.order.length === 0;
-  const show = (part: "trials" | "agreed", more = {}) => setParams({ ...params, ...more, part });
-  const trials = (
-    <StudyView
-      study={study}
-      picked={picked}
-      onPick={({ number }) => setParams({ ...params, trial: number })}
-      select={select}
-    />
-  );
-  if (assigns.order.length === 0) return trials;
-  return (
-    <>
-      <StudyPath
-        assigns={assigns}
-        study={study}
-        isSearch={isSearch}
-        onSwitch={() => show(isSearch ? "agreed" : "trials")}
-        onTrial={(trial) => show("trials", { trial })}
-        onProposal={(id) => {
-          select(id);
-          show("agreed");
-        }}
+export function topicOf(input: TopicInput<"variables">): TopicParts | null {
+  const { assigns, params, rerun, playing, drawTimeUs } = input;
+  const { study } = assigns;
+  if (!study) return null;
+  const outcome = studyOutcome(study);
+  const isPruning = study.pruner !== "none";
+  return {
+    outcome,
+    action: {
+      label: `Search ${isPruning ? "without" : "with"} pruning`,
+      onPress: () => rerun({ pruner: isPruning ? "none" : "successive_halving" }),
+    },
+    picture: (
+      <StudyPicture
+        description={outcome.text}
+        picked={pickedIn(params)}
+        {...{ study, playing, drawTimeUs }}
       />
-      {isSearch ? trials : <Agreement {...props} />}
-    </>
+    ),
+  };
+}
+
+export function Extension({ Base, ...page }: ExtensionProps<"variables">): ReactNode {
+  const { assigns, select, params, setParams } = page;
+  const { study } = assigns;
+  if (!study) return <Base {...page} />;
+  return (
+    <Page label="Study">
+      <PageTopic of={topicOf} page={page} />
+      <Details title="Trials, history and importance of the hyperparameters">
+        <StudyView
+          {...{ study, select }}
+          picked={pickedIn(params)}
+          onPick={({ number }) => setParams({ ...params, trial: number })}
+        />
+      </Details>
+      {assigns.order.length === 0 ? null : (
+        <Details title="Agreed variables and their proposals">
+          <Base {...page} />
+        </Details>
+      )}
+    </Page>
   );
 }

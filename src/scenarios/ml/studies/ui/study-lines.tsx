@@ -5,8 +5,8 @@
  * A click picks the nearest line; arrow keys move through the trials by rank.
  */
 import { type KeyboardEvent, type PointerEvent, useMemo } from "react";
+import type { StudyPartProps } from "./study-history.tsx";
 import { errorPlace, errorText, parameterText, type Told } from "./study-messages.ts";
-import type { StudyPartProps } from "./study-plot.tsx";
 
 const TITLE = "Parallel coordinates";
 /** How each arrow key moves through the ranking. */

@@ -1,6 +1,5 @@
 /** Labels for a study's parts, and the ranking of its trials. */
 
-import type { VariablesAssigns } from "../../../../host/assigns/views.ts";
 import { formatNumber } from "../../../../web/widgets/format.ts";
 import type { StudyRow, TrialRow } from "../view/study-assigns.ts";
 
@@ -49,13 +48,6 @@ export function rankedTrials({ trials }: StudyRow): readonly Told[] {
     (a, b) =>
       Number(a.state === "pruned") - Number(b.state === "pruned") || a.error - b.error || a.number - b.number,
   );
-}
-
-/** The agents' accuracy before `atUs` and now. */
-export function accuracyText(accuracy: VariablesAssigns["accuracy"], atUs: number): string {
-  const before = accuracy.findLast((point) => point.atUs <= atUs);
-  const text = (mean: number | undefined) => formatNumber(mean === undefined ? null : 100 * mean, "%");
-  return `accuracy: ${text(before?.mean)} before, ${text(accuracy.at(-1)?.mean)} now`;
 }
 
 /** The smallest error that the scale distinguishes. Below it, differences come down to single digits of the validation set. */

@@ -3,8 +3,8 @@
 import { useState } from "react";
 import { PlainTable } from "../../../../web/parts/plain-table.tsx";
 import { Button } from "../../../../web/widgets/button.tsx";
+import type { StudyPartProps } from "./study-history.tsx";
 import { errorText, parameterText, STATE_WORDS, valueText } from "./study-messages.ts";
-import type { StudyPartProps } from "./study-plot.tsx";
 
 const SHOWN = 8;
 

@@ -5,7 +5,6 @@
 import { useMemo } from "react";
 import { formatCount } from "../../../../web/widgets/format.ts";
 import type { StudyRow, TrialRow } from "../view/study-assigns.ts";
-import { StudyCurves } from "./study-curves.tsx";
 import { StudyHistory } from "./study-history.tsx";
 import { StudyImportances } from "./study-importances.tsx";
 import { StudyLines } from "./study-lines.tsx";
@@ -56,10 +55,7 @@ export function StudyView({ study, picked, onPick, select }: StudyProps) {
           </>
         )}
       </p>
-      <div className="study-top">
-        <StudyCurves {...parts} />
-        <StudyHistory {...parts} />
-      </div>
+      <StudyHistory {...parts} />
       <div className="study-settings">
         <StudyLines {...parts} />
         <StudyImportances study={study} />

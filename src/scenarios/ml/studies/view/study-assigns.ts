@@ -8,8 +8,6 @@ export interface StudyRow {
   readonly trialsMax: number;
   /** The number of measurements in a completed trial. */
   readonly measurementsMax: number;
-  /** The id of the proposal made from the best trial; null before there is one, and in scenarios without a vote. */
-  readonly proposal: string | null;
   /** Names of the parameters, in the order of the lists below. */
   readonly order: readonly string[];
   readonly parameters: Readonly<Record<string, StudyParameter>>;

@@ -8,15 +8,13 @@ import type { StudyRow, TrialRow } from "./study-assigns.ts";
 const TRIALS_SHOWN = 400;
 
 type Space = ReturnType<typeof spaceOf>;
-/** The fields that come from the study alone, without the proposal made from it. */
-type Row = Omit<StudyRow, "proposal">;
 
 /** While the study server is down, returns its last known state, unless that state is from later than `nowUs`. */
-export function createStudyRow(): (study: StudyReading | undefined, nowUs: number) => Row | null {
+export function createStudyRow(): (study: StudyReading | undefined, nowUs: number) => StudyRow | null {
   const told = new WeakMap<StudyTrial, TrialRow>();
   let weighed: readonly StudyTrial[] | undefined;
   let parameters: StudyRow["parameters"] = {};
-  let last: Row | null = null;
+  let last: StudyRow | null = null;
   let lastUs = 0;
   return (study, nowUs) => {
     if (study === undefined) return last === null || nowUs < lastUs ? null : { ...last, pid: null };

@@ -1,27 +1,31 @@
 /** A study of an objective function: the best point, the optimisation history and every trial. */
 
 import { type ReactNode, useMemo } from "react";
+import type { StudyData, TrialData } from "../../../../analysis/tuning/study-data.ts";
 import { ChartFigure } from "../../../../web/charts/chart-figure.tsx";
 import type { XyData } from "../../../../web/charts/chart-types.ts";
 import { XyChart } from "../../../../web/charts/xy-chart.tsx";
 import type { PageProps } from "../../../../web/page.ts";
 import { Card, Page } from "../../../../web/parts/page.tsx";
-import { StatCards } from "../../../../web/parts/stat-cards.tsx";
 import { type Column, Table } from "../../../../web/parts/table.tsx";
+import type { TopicInput, TopicParts } from "../../../../web/picture/contract.ts";
+import { PageTopic } from "../../../../web/picture/page-topic.tsx";
+import { Details } from "../../../../web/picture/topic.tsx";
+import { valueText } from "../../../../web/picture/trials/trials-picture.tsx";
+import { trialsTopic } from "../../../../web/picture/trials/trials-topic.tsx";
 import { saveFile } from "../../../../web/shell/save-file.ts";
 import { useSession } from "../../../../web/shell/session-context.tsx";
 import { Button } from "../../../../web/widgets/button.tsx";
-import type { StudyAssigns, TrialRow } from "../view/trials-view.ts";
 import { SpaceForm } from "./space-form.tsx";
 
 const CHART_HEIGHT_PX = 220;
 
-function textOf(value: number | string | boolean | null | undefined): string {
-  return typeof value === "number" ? String(Number(value.toPrecision(4))) : String(value ?? "–");
+export function topicOf(input: TopicInput<"trials">): TopicParts {
+  return trialsTopic(input.assigns.study, input);
 }
 
-export function PageComponent({ assigns, select, params, setParams }: PageProps<"trials">): ReactNode {
-  const { study } = assigns;
+export function PageComponent(page: PageProps<"trials">): ReactNode {
+  const { assigns, select, params, setParams } = page;
   const isEditing = params["isEditing"] === true;
   const setEditing = (value: boolean): void => setParams({ ...params, isEditing: value });
   const toggle = (
@@ -31,6 +35,7 @@ export function PageComponent({ assigns, select, params, setParams }: PageProps<
   );
   return (
     <Page label="Trials">
+      <PageTopic of={topicOf} page={page} />
       <Card
         title="Your own search space"
         hint="Float, integer, log, step, categorical and conditional parameters"
@@ -38,7 +43,11 @@ export function PageComponent({ assigns, select, params, setParams }: PageProps<
       >
         {isEditing ? <SpaceForm onStarted={() => setEditing(false)} /> : null}
       </Card>
-      {study === null ? <p>No study is running.</p> : <Study study={study} select={select} />}
+      {assigns.study && (
+        <Details title="Optimisation history and all trials">
+          <Study study={assigns.study} select={select} />
+        </Details>
+      )}
     </Page>
   );
 }
@@ -47,35 +56,27 @@ function Study({
   study,
   select,
 }: {
-  readonly study: StudyAssigns;
+  readonly study: StudyData;
   readonly select: (pid: string) => void;
 }): ReactNode {
-  const { best, trials, parameters } = study;
+  const { trials, parameters } = study;
+  const best = trials[study.best ?? -1];
   const columns = useMemo(() => columnsOf(parameters), [parameters]);
   const history = useMemo(() => historyOf(study), [study]);
-  const count = (state: string): number => trials.filter((trial) => trial.state === state).length;
-  const stats = [
-    { label: "Best value", value: textOf(best?.value), detail: `${study.direction} ${study.id}` },
-    {
-      label: "Trials complete",
-      value: `${count("complete")} of ${study.trialsMax}`,
-      detail: `${count("fail")} failed`,
-    },
-    { label: "Sampler", value: study.sampler, detail: "change it under Tools → Parameters" },
-  ];
-  const point = Object.entries(best?.point ?? {}).map(([name, value]) => `${name} = ${textOf(value)}`);
+  const point = Object.entries(best?.point ?? {}).map(([name, value]) => `${name} = ${valueText(value)}`);
   return (
     <>
-      <StatCards label="Study" stats={stats} />
       <ChartFigure
         title="Optimisation history"
-        hint={
-          best === null ? "No trial is complete yet." : `Best is trial ${best.number}: ${point.join(", ")}`
-        }
+        hint={best ? `Best is trial ${best.number}: ${point.join(", ")}` : "No trial is complete yet."}
       >
         <XyChart data={history} height={CHART_HEIGHT_PX} />
       </ChartFigure>
-      <Card title="All trials" action={<DownloadButton />}>
+      <Card
+        title="All trials"
+        hint={`Sampler: ${study.sampler}. Change it under Tools → Parameters`}
+        action={<DownloadButton />}
+      >
         <Table
           label="Trials"
           columns={columns}
@@ -98,14 +99,20 @@ function DownloadButton(): ReactNode {
   return <Button onPress={() => void download()}>Download CSV</Button>;
 }
 
-function columnsOf(parameters: readonly string[]): readonly Column<TrialRow>[] {
+function columnsOf(parameters: readonly string[]): readonly Column<TrialData>[] {
   return [
     { title: "Trial", value: (trial) => trial.number, numeric: true, widthPx: 80 },
-    { title: "Value", value: (trial) => trial.value, render: (trial) => textOf(trial.value), numeric: true },
+    {
+      title: "Value",
+      value: (trial) => trial.value,
+      render: (trial) => valueText(trial.value),
+      numeric: true,
+    },
     ...parameters.map((name) => ({
       title: name,
-      value: ({ point }: TrialRow) => (typeof point[name] === "number" ? point[name] : textOf(point[name])),
-      render: ({ point }: TrialRow) => textOf(point[name]),
+      value: ({ point }: TrialData) =>
+        typeof point[name] === "number" ? point[name] : valueText(point[name]),
+      render: ({ point }: TrialData) => valueText(point[name]),
       numeric: true,
     })),
     { title: "State", value: (trial) => trial.state },
@@ -113,7 +120,7 @@ function columnsOf(parameters: readonly string[]): readonly Column<TrialRow>[] {
   ];
 }
 
-function historyOf({ trials, trialsMax, direction }: StudyAssigns): XyData {
+function historyOf({ trials, trialsMax, direction }: StudyData): XyData {
   const results = trials.flatMap(({ number, value }) => (value === null ? [] : [{ x: number, y: value }]));
   const values = results.length === 0 ? [0] : results.map(({ y }) => y);
   const [low, high] = [Math.min(...values), Math.max(...values)];
@@ -134,7 +141,7 @@ function historyOf({ trials, trialsMax, direction }: StudyAssigns): XyData {
       id: x,
       x,
       y,
-      label: `Trial ${x}: ${textOf(y)}`,
+      label: `Trial ${x}: ${valueText(y)}`,
       colour: "var(--series-5)",
       radiusPx: 3,
       fillOpacity: 0.6,

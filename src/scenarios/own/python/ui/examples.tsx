@@ -2,15 +2,13 @@
 
 import type { ReactNode } from "react";
 import { withCode } from "../../../../web/loading/retry.ts";
-import { Card } from "../../../../web/parts/page.tsx";
 import { uiStore } from "../../../../web/state/hooks.ts";
 import { Button } from "../../../../web/widgets/button.tsx";
-import type { UserFunction } from "../model/contract.ts";
 
 const EXAMPLES = [
-  { fileName: "voting-policy.py", defines: "vote", label: "Run the voting policy" },
-  { fileName: "objective.py", defines: "objective", label: "Run the objective" },
-  { fileName: "failing-objective.py", defines: null, label: "Run an objective that fails" },
+  { fileName: "voting-policy.py", label: "Run the voting policy" },
+  { fileName: "objective.py", label: "Run the objective" },
+  { fileName: "failing-objective.py", label: "Run an objective that fails" },
 ] as const;
 
 export function runTemplate(fileName: string): void {
@@ -24,25 +22,15 @@ export function runTemplate(fileName: string): void {
   );
 }
 
-/** `first` is the function whose example is the primary button. */
-export function Examples({ first }: { readonly first: UserFunction["name"] }): ReactNode {
+export function Examples(): ReactNode {
   return (
-    <Card title="Start from an example">
-      <div className="python-examples">
-        {EXAMPLES.map(({ fileName, defines, label }) => (
-          <Button
-            key={fileName}
-            {...(defines === first && { variant: "primary" })}
-            onPress={() => runTemplate(fileName)}
-          >
-            {label}
-          </Button>
-        ))}
-        <p>
-          The example opens in the editor. Python runs in this tab and is fetched on first use (6 MB). Only
-          its standard library is available: no NumPy, no pip.
-        </p>
-      </div>
-    </Card>
+    <div className="python-examples">
+      {EXAMPLES.map(({ fileName, label }) => (
+        <Button key={fileName} onPress={() => runTemplate(fileName)}>
+          {label}
+        </Button>
+      ))}
+      <p>Python runs in this tab (6 MB on first use), with its standard library only.</p>
+    </div>
   );
 }

@@ -3,26 +3,36 @@
 import type { ReactNode } from "react";
 import type { PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";
+import type { TopicInput, TopicParts } from "../../../../web/picture/contract.ts";
+import { PageTopic } from "../../../../web/picture/page-topic.tsx";
 import { Button } from "../../../../web/widgets/button.tsx";
 import { Calls } from "./calls.tsx";
 import { runTemplate } from "./examples.tsx";
+import { votesTopic } from "./votes-topic.tsx";
 
-const LEAD = "Each agent measures a proposal, and then calls your vote(ballot, state) for its decision.";
 const NONE =
   "This run has no voting policy in Elixir. The template opens in the editor, where you can change it.";
 
-export function PageComponent({ assigns: { calls } }: PageProps<"policy">): ReactNode {
-  return (
-    <Page label="Voting policy" lead={calls === null ? NONE : LEAD}>
-      {calls === null ? (
+export function topicOf(input: TopicInput<"policy">): TopicParts | null {
+  return input.assigns.calls && votesTopic(input.assigns.calls, input);
+}
+
+export function PageComponent(page: PageProps<"policy">): ReactNode {
+  const { calls } = page.assigns;
+  if (calls === null)
+    return (
+      <Page label="Voting policy" lead={NONE}>
         <div>
           <Button variant="primary" onPress={() => runTemplate("voting-policy.ex")}>
             Run the template
           </Button>
         </div>
-      ) : (
-        <Calls calls={calls} isPython={false} />
-      )}
+      </Page>
+    );
+  return (
+    <Page label="Voting policy">
+      <PageTopic of={topicOf} page={page} />
+      <Calls calls={calls} isPython={false} />
     </Page>
   );
 }

@@ -1,24 +1,33 @@
-/** The calls of the user's Python function, its latest traceback, and examples to start from. */
+/** What the user's Python function does in the run, its calls and latest traceback, and examples to start from. */
 
 import type { ReactNode } from "react";
 import type { PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";
+import type { TopicInput, TopicParts } from "../../../../web/picture/contract.ts";
+import { PageTopic } from "../../../../web/picture/page-topic.tsx";
+import { trialsTopic } from "../../../../web/picture/trials/trials-topic.tsx";
 import { Calls } from "./calls.tsx";
 import { Examples } from "./examples.tsx";
+import { votesTopic } from "./votes-topic.tsx";
 
-const LEADS = {
-  vote: "Each agent measures a proposal, and then calls vote(ballot, state) for its decision.",
-  objective: "Each worker gets a point from the study, and calls objective(point, state) for its value.",
-};
+export function topicOf(input: TopicInput<"python">): TopicParts | null {
+  const { python, study } = input.assigns;
+  if (python === null) return null;
+  return python.name === "vote" ? votesTopic(python, input) : trialsTopic(study, input);
+}
 
-export function PageComponent({ assigns: { python } }: PageProps<"python">): ReactNode {
+export function PageComponent(page: PageProps<"python">): ReactNode {
+  const { python } = page.assigns;
+  if (python === null)
+    return (
+      <Page label="Python" lead="This scenario calls no Python function.">
+        <Examples />
+      </Page>
+    );
   return (
-    <Page
-      label="Python"
-      lead={python === null ? "This scenario calls no Python function." : LEADS[python.name]}
-    >
-      <Examples first={python?.name ?? "vote"} />
-      {python === null ? null : <Calls calls={python} isPython />}
+    <Page label="Python">
+      <PageTopic of={topicOf} page={page} controls={<Examples />} />
+      <Calls calls={python} isPython />
     </Page>
   );
 }

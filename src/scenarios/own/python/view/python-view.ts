@@ -1,7 +1,9 @@
 /** Reads the nodes' call logs into the rows that the page shows. */
 
+import type { StudyData } from "../../../../analysis/tuning/study-data.ts";
 import type { World } from "../../../../engine/world/world.ts";
 import type { LiveView } from "../../../../host/live-view.ts";
+import { createStudyReader } from "../../black-box/index.ts";
 import { type CallTotals, type LoggedCall, readCallLog, readCallTotals } from "../model/call-log.ts";
 import {
   ELIXIR,
@@ -12,6 +14,7 @@ import {
   stateText,
   type UserFunction,
 } from "../model/contract.ts";
+import type { Ballot } from "../model/voter.ts";
 
 const ROWS_MAX = 40;
 const STATE_LENGTH_MAX = 500;
@@ -20,6 +23,8 @@ export interface CallRow extends Pick<LoggedCall, "caller" | "atUs"> {
   readonly id: string;
   readonly pid: string;
   readonly input: string;
+  /** The input of a vote; null for an objective. */
+  readonly ballot: Ballot | null;
   readonly isFailure: boolean;
   /** Or the error. */
   readonly result: string;
@@ -36,13 +41,17 @@ export interface CallsAssigns extends CallTotals, Pick<UserFunction, "name" | "s
 declare module "../../../../host/assigns/views.ts" {
   interface AssignsByView {
     /** Null in other scenarios. */
-    readonly python: { readonly python: CallsAssigns | null };
+    readonly python: { readonly python: CallsAssigns | null; readonly study: StudyData | null };
     readonly policy: { readonly calls: CallsAssigns | null };
   }
 }
 
 export function createPythonView(): LiveView<"python"> {
-  return { name: "python", render: ({ world }) => ({ python: readCalls(world, PYTHON) }) };
+  const readStudy = createStudyReader();
+  return {
+    name: "python",
+    render: ({ world }) => ({ python: readCalls(world, PYTHON), study: readStudy(world) }),
+  };
 }
 
 export function createPolicyView(): LiveView<"policy"> {
@@ -56,17 +65,21 @@ function readCalls({ code, nodes }: World, language: Language): CallsAssigns | n
     .flatMap((node) => readCallLog(node)?.recent ?? [])
     .sort((a, b) => b.atUs - a.atUs)
     .slice(0, ROWS_MAX)
-    .map(rowOf);
+    .map((call) => rowOf(call, called.name));
   return { name: called.name, stepBudget: called.stepBudget, ...readCallTotals(nodes), rows };
 }
 
-function rowOf({ caller, pid, atUs, input, state, outcome }: LoggedCall): CallRow {
+function rowOf(
+  { caller, pid, atUs, input, state, outcome }: LoggedCall,
+  name: UserFunction["name"],
+): CallRow {
   return {
     id: `${pid}@${atUs}`,
     caller,
     pid: pid.toString(),
     atUs,
     input: outcome.inputText ?? JSON.stringify(input),
+    ballot: name === "vote" ? (input as Ballot) : null,
     isFailure: !outcome.ok,
     result: outcome.ok ? resultText(outcome.result) : outcome.error,
     stateBefore: shortened(state),

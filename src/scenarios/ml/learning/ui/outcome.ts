@@ -1,0 +1,111 @@
+/** What became of the proposal in view, and what to propose next. */
+
+import { percentText } from "../../../../engine/base/index.ts";
+import type { Action } from "../../../../host/protocol.ts";
+import type { StoryStep, TopicOutcome } from "../../../../web/picture/contract.ts";
+import { counted, spelled } from "../../../../web/widgets/words.ts";
+import type { RolloutAssigns, ShownProposal } from "../view/rollout-view.ts";
+
+const VARIABLE = "learning_rate";
+/** In the few steps of a vote this looks better than a small rate, and then it makes training unstable. */
+const RISKY_RATE = 0.55;
+const MODERATE_RATE = 0.02;
+
+export function valueText(value: number | string | boolean | undefined): string {
+  return typeof value === "number" ? `${Number(value.toPrecision(2))}` : `${value}`;
+}
+
+function changeText({ changes }: ShownProposal): string {
+  return changes.map(({ variable, to }) => `${spelled(variable)} ${valueText(to)}`).join(" with ");
+}
+
+export function votesFor({ votes }: ShownProposal, wanted: "accept" | "reject"): number {
+  return votes.filter(({ decision }) => decision === wanted).length;
+}
+
+/** The agents whose loss has been over the guard's limit. */
+export function complainersIn({ watch }: ShownProposal): readonly string[] {
+  if (watch === null) return [];
+  return Object.keys(watch.agents).filter((agent) => watch.agents[agent]?.some((rise) => rise > watch.limit));
+}
+
+export function outcomeOf({ shown, learningRate, agents, study }: RolloutAssigns): TopicOutcome {
+  if (learningRate === null) return { tone: "pending", text: "The cluster is electing a leader." };
+  if (shown === null) {
+    const meanwhile = study
+      ? `A study looks for a better one: ${study.text}.`
+      : "Would a much larger one be better?";
+    return {
+      tone: "neutral",
+      text: `${counted(agents.length, "agent")} train with learning rate ${valueText(learningRate.value)}. ${meanwhile}`,
+    };
+  }
+  const { status, versions, accuracy, votes } = shown;
+  const change = changeText(shown).replace(/^./, (first) => first.toUpperCase());
+  switch (status) {
+    case "open":
+    case "accepted":
+      return { tone: "pending", text: `${change} is put to the vote: each agent tries it for a few steps.` };
+    case "active":
+      return {
+        tone: "pending",
+        text: `${change} won the vote, and the guard now watches each agent's loss.`,
+      };
+    case "settled": {
+      const gain =
+        accuracy && ` Accuracy ${accuracy.before === null ? "is" : `went from ${percentText(accuracy.before)} to`} ${percentText(accuracy.now)}.`;
+      return {
+        tone: "good",
+        text: `${change} won the vote and passed its probation, so it stays.${gain ?? ""}`,
+      };
+    }
+    case "rejected":
+      return {
+        tone: "neutral",
+        text: `${change} was rejected: ${votesFor(shown, "reject")} of ${votes.length} agents measured no gain.`,
+      };
+    case "rolled_back": {
+      const restored = versions.at(-1);
+      const back = `rolled it back to ${valueText(restored?.value)}`;
+      return restored?.rollback?.reason === "guard"
+        ? {
+            tone: "warning",
+            text: `${change} won the vote, but then the loss of ${counted(complainersIn(shown).length, "agent")} rose, so the guard ${back}.`,
+          }
+        : { tone: "neutral", text: `${change} won the vote, and an operator ${back}.` };
+    }
+    default:
+      return { tone: "warning", text: `${change} was not decided: the proposal is ${status}.` };
+  }
+}
+
+export function stepsOf({ shown }: RolloutAssigns): readonly StoryStep[] | undefined {
+  if (shown === null) return undefined;
+  const switches = shown.versions.map(({ atUs, value, rollback }) => ({
+    atUs,
+    caption: rollback
+      ? `The ${rollback.reason} rolls it back to ${valueText(value)}.`
+      : "It wins the vote, and the agents switch.",
+  }));
+  return [{ atUs: shown.openedAtUs, caption: `The agents vote on ${changeText(shown)}.` }, ...switches];
+}
+
+export interface NextStep {
+  readonly label: string;
+  /** Undefined while there is nothing to propose. */
+  readonly action: Action | undefined;
+}
+
+export function nextStep({ shown, learningRate, study }: RolloutAssigns): NextStep {
+  if (learningRate?.canRollBack)
+    return { label: "Roll back by hand", action: { kind: "rollback", target: VARIABLE } };
+  if (study !== undefined) {
+    const { [VARIABLE]: value, ...others } = study.best ?? {};
+    const also = Object.entries(others).map(([name, other]) => `${name}=${other}`);
+    const action =
+      value === undefined ? undefined : ({ kind: "propose", target: VARIABLE, value, also } as const);
+    return { label: "Propose the best trial so far", action };
+  }
+  const value = shown?.changes[0]?.to === RISKY_RATE ? MODERATE_RATE : RISKY_RATE;
+  return { label: `Propose learning rate ${value}`, action: { kind: "propose", target: VARIABLE, value } };
+}

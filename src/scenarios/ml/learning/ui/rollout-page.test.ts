@@ -1,0 +1,18 @@
+// @vitest-environment happy-dom
+import { expect, test } from "vitest";
+import { openFigure } from "../../../../dev/testkit/figure-run.ts";
+import { complainersIn } from "./outcome.ts";
+
+test("an early press proposes a rate that wins the vote and is rolled back, and the next one a rate that stays", async () => {
+  const figure = await openFigure({ scenario: "variable-rollback", startUs: 100_000 });
+  const risky = await figure.press(3_500_000);
+  expect(risky.outcome.text).toMatch(
+    /^Learning rate 0.55 won the vote, .* guard rolled it back to 0.0005\.$/,
+  );
+  const { shown } = risky.assigns;
+  expect(complainersIn(shown)).toHaveLength(shown.watch.complaints);
+  expect(shown.versions.map(({ value }) => value)).toEqual([0.55, 0.000_5]);
+  const moderate = await figure.press(4_000_000);
+  expect(moderate.outcome.text).toMatch(/^Learning rate 0.02 won the vote and passed its probation/);
+  expect(moderate.action.label).toBe("Roll back by hand");
+});

@@ -1,0 +1,80 @@
+/** One proposal's way: its votes, the guard's reports after the switch, and the values that came of it. */
+
+import { isYourProposal } from "../../../../analysis/run/proposers.ts";
+import type { Run } from "../../../../analysis/run/run.ts";
+import type { ProposalRow, VersionRow } from "../../../../host/assigns/platform.ts";
+import type { LiveView } from "../../../../host/live-view.ts";
+import { createVariablesView } from "../../../../host/views/variables-view.ts";
+import { type Decision, findProposal, readVariables } from "../../../../platform/mabeam/variables/index.ts";
+
+export interface ShownProposal extends Pick<ProposalRow, "changes" | "status" | "watch" | "proposer"> {
+  /** The decision is null if the agent's vote was not counted. */
+  readonly votes: readonly { readonly agent: string; readonly decision: Decision | null }[];
+  /** The versions of its first variable that it and its rollback made. */
+  readonly versions: readonly VersionRow[];
+  readonly openedAtUs: number;
+  /** The agents' mean accuracy before the decision and now; null before they have measured it. */
+  readonly accuracy: { readonly before: number | null; readonly now: number } | null;
+}
+
+export interface RolloutAssigns {
+  /** Null until the variables are registered. */
+  readonly learningRate: { readonly value: number; readonly canRollBack: boolean } | null;
+  readonly agents: readonly string[];
+  readonly shown: ShownProposal | null;
+  /** Present where a study looks for the values to propose. */
+  readonly study?: {
+    readonly text: string;
+    readonly best: Readonly<Record<string, number | string | boolean>> | null;
+  };
+}
+
+declare module "../../../../host/assigns/views.ts" {
+  interface AssignsByView {
+    readonly rollout: RolloutAssigns;
+  }
+}
+
+/** For so long the user's proposal stays in view, whatever is proposed after it. */
+const OWN_SHOWN_US = 8_000_000;
+
+export function createRolloutView(): LiveView<"rollout"> {
+  const variables = createVariablesView();
+  return {
+    name: "rollout",
+    render(run, driving) {
+      const { proposals, agents, history, accuracy, variables: rows } = variables.render(run, driving, {});
+      const rate = rows["learning_rate"];
+      const row = proposals.find((one) => isRecentAndOwn(run, one)) ?? proposals[0];
+      const proposal = row && findProposal(readVariables(run.world.nodes), row.id);
+      const [before, now] = [
+        accuracy.findLast(({ atUs }) => atUs <= (row?.decidedAtUs ?? 0)),
+        accuracy.at(-1),
+      ];
+      const shown = row &&
+        proposal && {
+          ...{ changes: row.changes, status: row.status, watch: row.watch },
+          ...{ proposer: row.proposer, openedAtUs: row.openedAtUs },
+          votes: proposal.electorate
+            .map(({ agent }) => ({
+              agent,
+              decision: proposal.votes.find((vote) => vote.agent === agent)?.decision ?? null,
+            }))
+            .sort((a, b) => (a.agent < b.agent ? -1 : 1)),
+          versions: history.filter(
+            (one) => one.proposal === row.id && one.variable === row.changes[0]?.variable,
+          ),
+          accuracy: now ? { before: before?.mean ?? null, now: now.mean } : null,
+        };
+      return {
+        learningRate: rate ? { value: Number(rate.value), canRollBack: rate.rollbackTo !== null } : null,
+        agents,
+        shown: shown ?? null,
+      };
+    },
+  };
+}
+
+function isRecentAndOwn(run: Run, { id, openedAtUs }: ProposalRow): boolean {
+  return run.world.nowUs - openedAtUs < OWN_SHOWN_US && isYourProposal(run, id);
+}
