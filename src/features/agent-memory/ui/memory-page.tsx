@@ -8,7 +8,9 @@ import type { PageProps } from "../../../web/page.ts";
 import { Card, Grid, Page } from "../../../web/parts/page.tsx";
 import { TimeSeries } from "../../../web/parts/time-series.tsx";
 import { type Rerun, useRerun } from "../../../web/parts/use-rerun.ts";
-import { Details, Topic, type TopicAction } from "../../../web/picture/topic.tsx";
+import type { TopicAction, TopicInput, TopicParts } from "../../../web/picture/contract.ts";
+import { PageTopic } from "../../../web/picture/page-topic.tsx";
+import { Details } from "../../../web/picture/topic.tsx";
 import { ScoreSeries } from "../../../web/report/score-series.tsx";
 import { saveFile } from "../../../web/shell/save-file.ts";
 import { useSession } from "../../../web/shell/session-context.tsx";
@@ -18,7 +20,7 @@ import { parseMemory, whyTooLarge } from "../memory-file.ts";
 import type { MemoryData } from "../view/memory-view.ts";
 import { type Comparison, nextArms } from "./comparison.ts";
 import { MemoryPicture } from "./memory-picture.tsx";
-import { lookupOf, outcomeOf } from "./outcome.ts";
+import { type Lookup, lookupOf, outcomeOf } from "./outcome.ts";
 import { Retrievals } from "./retrievals.tsx";
 import { useComparison } from "./use-comparison.ts";
 import "../../../web/parts/form.css";
@@ -27,6 +29,36 @@ import "../../../web/parts/form.css";
 const COMPARED_SECONDS = { short: 12, long: 60 } as const;
 /** Several lookups happen in a second, and one takes longer than that to read. */
 const LOOKUP_SHOWN_MS = 3_000;
+
+function chosenIn(params: PageProps<"agent-memory">["params"]): number | undefined {
+  return typeof params["change"] === "number" ? params["change"] : undefined;
+}
+
+/** What only the dashboard has: pool workers for the comparison, and a lookup that is held until it has been read. */
+interface Extras {
+  readonly lookup: Lookup | undefined;
+  readonly comparison: Comparison | undefined;
+  readonly compare: (seconds: number) => void;
+}
+
+export function topicOf(input: TopicInput<"agent-memory">, extras?: Extras): TopicParts | null {
+  const {
+    assigns: { data },
+    params,
+    setParams,
+    playing,
+    drawTimeUs,
+  } = input;
+  if (data === null) return null;
+  const chosen = chosenIn(params);
+  const { lookup, comparison } = extras ?? { lookup: lookupOf(data, chosen), comparison: undefined };
+  const onChoose = (change: number | undefined): void => setParams({ ...params, change: change ?? null });
+  return {
+    outcome: outcomeOf(data, lookup, comparison),
+    action: primaryActionOf(data, input, extras),
+    picture: <MemoryPicture {...{ data, lookup, comparison, chosen, onChoose, playing, drawTimeUs }} />,
+  };
+}
 
 export function PageComponent(props: PageProps<"agent-memory">): ReactNode {
   const { data } = props.assigns;
@@ -39,29 +71,20 @@ export function PageComponent(props: PageProps<"agent-memory">): ReactNode {
   );
 }
 
-function Memory({
-  data,
-  act,
-  playing,
-  drawTimeUs,
-}: PageProps<"agent-memory"> & { readonly data: MemoryData }): ReactNode {
+function Memory({ data, ...page }: PageProps<"agent-memory"> & { readonly data: MemoryData }): ReactNode {
+  const { params, playing } = page;
   const { timeS, trials, accuracy, usesMemory, imported, isRegression, summary } = data;
   const label = usesMemory ? `with ${imported === "" ? "" : "imported "}memory` : "without memory";
   const { rerun, baseline } = useRerun({ label, timeS, curves: { trials, accuracy } });
   const [comparison, compare] = useComparison();
-  const [chosen, setChosen] = useState<number>();
+  const chosen = chosenIn(params);
   const newest = lookupOf(data, chosen);
   const held = useThrottled(newest, LOOKUP_SHOWN_MS, `${chosen} ${newest?.isSkipped} ${playing}`);
   const lookup = playing ? held : newest;
   const line = `This run: ${label}`;
   return (
     <Page label="Memory">
-      <Topic
-        outcome={outcomeOf(data, lookup, comparison)}
-        action={primaryActionOf(data, comparison, { act, compare, rerun })}
-      >
-        <MemoryPicture {...{ data, lookup, comparison, chosen, playing, drawTimeUs }} onChoose={setChosen} />
-      </Topic>
+      <PageTopic of={(input) => topicOf(input, { lookup, comparison, compare })} page={page} rerun={rerun} />
       <Details title="Lookups before trials and votes">
         <p className="part-lead">
           In a vote, an agent pools its own measurement with similar ones. Votes changed so far:{" "}
@@ -165,30 +188,28 @@ function Controls({
   );
 }
 
-interface Commands extends Pick<PageProps<"agent-memory">, "act">, Pick<Rerun, "rerun"> {
-  readonly compare: (seconds: number) => void;
-}
-
 function primaryActionOf(
   data: MemoryData,
-  comparison: Comparison | undefined,
-  { act, compare, rerun }: Commands,
+  { act, rerun }: TopicInput<"agent-memory">,
+  extras?: Extras,
 ): TopicAction {
-  const { usesMemory } = data;
+  if (extras !== undefined) {
+    const { comparison, compare } = extras;
+    const { short, long } = COMPARED_SECONDS;
+    if (comparison === undefined || nextArms(comparison).length > 0)
+      return {
+        label: "Compare with no memory",
+        onPress: comparison?.problem === null ? undefined : () => compare(comparison?.seconds ?? short),
+        leavesClock: true,
+      };
+    if (comparison.seconds < long)
+      return { label: `Compare the first ${long} s`, onPress: () => compare(long), leavesClock: true };
+  }
   const erase = (): void => {
     for (const target of data.agents) act({ kind: "erase_memory", target });
-    compare(0);
+    extras?.compare(0);
   };
-  const { short, long } = COMPARED_SECONDS;
-  if (comparison === undefined || nextArms(comparison).length > 0)
-    return {
-      label: "Compare with no memory",
-      onPress: comparison?.problem === null ? undefined : () => compare(comparison?.seconds ?? short),
-      leavesClock: true,
-    };
-  if (comparison.seconds < long)
-    return { label: `Compare the first ${long} s`, onPress: () => compare(long), leavesClock: true };
-  return usesMemory
+  return data.usesMemory
     ? { label: "Erase every memory", onPress: erase }
     : { label: "Restart with memory", onPress: () => rerun({ useMemory: true }) };
 }

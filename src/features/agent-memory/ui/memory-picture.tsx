@@ -5,7 +5,7 @@ import { Bars } from "../../../web/picture/bars.tsx";
 import type { Point } from "../../../web/picture/geometry.ts";
 import { type LegendEntry, Picture, type PictureProps } from "../../../web/picture/picture.tsx";
 import { scoreText } from "../../../web/picture/score.ts";
-import { Badge, Box, Label } from "../../../web/picture/shapes.tsx";
+import { Box, Label, NodeShape } from "../../../web/picture/shapes.tsx";
 import type { Arm } from "../jobs.ts";
 import { RADIUS } from "../model/vector-store.ts";
 import type { MemoryData } from "../view/memory-view.ts";
@@ -13,8 +13,7 @@ import { hasGained } from "../view/trial-points.ts";
 import { type Comparison, nextArms } from "./comparison.ts";
 import { type Lookup, outcomeOf } from "./outcome.ts";
 import { changeOf } from "./retrievals.tsx";
-import { Dot, QUERY, TrialMap } from "./trial-map.tsx";
-import "./memory.css";
+import { QUERY, TrialMark, TrialRows } from "./trial-rows.tsx";
 
 interface Props extends Pick<PictureProps, "playing" | "drawTimeUs"> {
   readonly data: MemoryData;
@@ -32,10 +31,11 @@ interface Area {
 
 const ORIGIN = { x: 0, y: 0 };
 const LEGEND: readonly LegendEntry[] = [
-  { mark: <Dot at={ORIGIN} hasGained radius={6} />, text: "trial that helped" },
-  { mark: <Dot at={ORIGIN} hasGained={false} radius={6} />, text: "no gain" },
-  { mark: QUERY, text: "query" },
-  { mark: null, text: "Two of the dimensions. Click a row to follow its queries." },
+  { mark: <TrialMark at={ORIGIN} hasGained radius={7} />, text: "trial that helped" },
+  { mark: <TrialMark at={ORIGIN} hasGained={false} radius={7} />, text: "no gain" },
+  { mark: QUERY, text: "the next trial" },
+  { mark: <NodeShape at={ORIGIN} radius={8} tone="accent" />, text: "similar to it" },
+  { mark: null, text: "Click a row to follow its lookups." },
 ];
 
 export function MemoryPicture({ data, lookup, comparison, chosen, onChoose, ...clock }: Props): ReactNode {
@@ -52,7 +52,7 @@ export function MemoryPicture({ data, lookup, comparison, chosen, onChoose, ...c
         const [x, width] = isNarrow ? [2, 356] : [608, 350];
         return (
           <>
-            <TrialMap
+            <TrialRows
               points={data.points}
               {...{ lookup, chosen, onChoose }}
               width={isNarrow ? 360 : 572}
@@ -94,13 +94,11 @@ function Decision({ data, lookup, at, width, isNarrow }: Area & Pick<Props, "dat
         {agent}: try {changeOf(situation)}?
       </Label>
       <Label at={{ x: 12, y: yOf(1) }} anchor="start" size={size - 1} tone="neutral">
-        {neighbours.length === 0
-          ? "Its memory was empty"
-          : `Nearest in its memory (similar: distance ≤ ${RADIUS})`}
+        {neighbours.length === 0 ? "Its memory was empty" : "The nearest trials in its memory"}
       </Label>
       {neighbours.map(({ entry, distance }, i) => (
         <g key={entry.id}>
-          <Dot at={{ x: 18, y: yOf(2 + i) }} hasGained={hasGained(entry)} radius={5.5} />
+          <TrialMark at={{ x: 18, y: yOf(2 + i) }} hasGained={hasGained(entry)} radius={7} />
           <Label
             at={{ x: 34, y: yOf(2 + i) }}
             anchor="start"
@@ -111,17 +109,15 @@ function Decision({ data, lookup, at, width, isNarrow }: Area & Pick<Props, "dat
             {hasGained(entry) ? "helped" : entry.gain < -entry.margin ? "made it worse" : "no gain"}
           </Label>
           <Label at={{ x: width - 12, y: yOf(2 + i) }} anchor="end" size={size - 1} tone="neutral">
-            {distance > RADIUS ? "too far: " : "distance "}
-            {distance.toFixed(2)}
+            {distance > RADIUS ? "not similar" : "similar"}
           </Label>
         </g>
       ))}
-      {isSkipped ? <Badge at={{ x: 18, y: yOf(5) }} sign="tick" radius={8} /> : null}
       <Label
-        at={{ x: 34, y: yOf(5) }}
+        at={{ x: 12, y: yOf(5) }}
         anchor="start"
         size={size + 1}
-        tone={isSkipped ? "good" : undefined}
+        tone={isSkipped ? "accent" : undefined}
         isBold
       >
         {verdict}

@@ -4,7 +4,7 @@ import { giveInput } from "../../../engine/world/give-input.ts";
 import { JOB_RUNNER } from "../jobs.ts";
 import { manifest } from "../manifest.ts";
 import { createMemoryView } from "../view/memory-view.ts";
-import { hasGained, pointOf } from "../view/trial-points.ts";
+import { changeIn, hasGained } from "../view/trial-points.ts";
 import { jobOf, nextArms } from "./comparison.ts";
 import { lookupOf, outcomeOf } from "./outcome.ts";
 
@@ -29,7 +29,7 @@ test("the preset skips known failures, and needs fewer trials than no memory, wh
   const lookup = lookupOf(data);
   const [nearest] = lookup.neighbours;
   expect([lookup.isSkipped, hasGained(nearest.entry)]).toEqual([true, false]);
-  expect(data.points.find(({ id }) => id === nearest.entry.id).change).toBe(pointOf(lookup.situation).change);
+  expect(data.points.find(({ id }) => id === nearest.entry.id).change).toBe(changeIn(lookup.situation));
 
   const options = optionsFor("agent-memory", 1, preset);
   const order = { seed: 1, parameters: options.parameters, untilUs: 12_000_000 };
@@ -41,8 +41,8 @@ test("the preset skips known failures, and needs fewer trials than no memory, wh
   expect(withMemory.trials).toBeLessThan(0.85 * withoutMemory.trials);
   expect(Math.abs(stoppedEarly.trials - withMemory.trials)).toBeLessThan(3);
   expect(outcomeOf(data, lookup, { seconds: 12, ...arms, problem: null })).toEqual({
-    tone: "good",
-    text: expect.stringContaining("stopping early"),
+    tone: "neutral",
+    text: expect.stringContaining("Stopping early ties"),
   });
 
   const erased = at(run, 12.01, ...data.agents.map((target) => ({ kind: "erase_memory", target })));
@@ -66,4 +66,14 @@ test.each([
     text: expect.stringMatching(text),
   });
   expect(nextArms(comparison)).toEqual(next);
+});
+
+test.each([
+  [0.8, "good"],
+  [0.9, "neutral"],
+  [0.95, "warning"],
+])("memory at 0.9 against stopping early at %d is %s", (accuracy, tone) => {
+  const arms = { withMemory: { trials: 30, accuracy: 0.9 }, withoutMemory: { trials: 50, accuracy: 0.9 } };
+  const comparison = { seconds: 12, problem: null, ...arms, stoppedEarly: { trials: 30, accuracy } };
+  expect(outcomeOf({ summary: {} }, undefined, comparison).tone).toBe(tone);
 });

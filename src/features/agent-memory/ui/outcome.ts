@@ -4,7 +4,7 @@ import { scoreText } from "../../../web/picture/score.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
 import { RADIUS } from "../model/vector-store.ts";
 import type { MemoryData, RetrievalRow } from "../view/memory-view.ts";
-import { pointOf } from "../view/trial-points.ts";
+import { changeIn } from "../view/trial-points.ts";
 import type { Comparison } from "./comparison.ts";
 
 export type Lookup = Extract<RetrievalRow, { kind: "trial" }>;
@@ -15,7 +15,7 @@ export function lookupOf({ retrievals, points }: MemoryData, change?: number): L
   const lookups = retrievals.filter(
     (one): one is Lookup =>
       one.kind === "trial" &&
-      (change === undefined || pointOf(one.situation).change === change) &&
+      (change === undefined || changeIn(one.situation) === change) &&
       one.neighbours.every(({ entry, distance }) => distance > RADIUS || known.has(entry.id)),
   );
   return lookups.find(({ isSkipped }) => isSkipped) ?? lookups[0];
@@ -44,8 +44,15 @@ function savingOutcome(
   const saving = `By skipping known failures, memory cut ${withoutMemory.trials} trials to ${withMemory.trials}, and scores ${score(withMemory.accuracy)} against ${score(withoutMemory.accuracy)}.`;
   if (stoppedEarly === undefined) return { tone, text: saving };
   const lead = withMemory.accuracy - stoppedEarly.accuracy;
-  const verdict = Math.abs(lead) <= SCATTER ? "does about as well" : lead > 0 ? "does worse" : "does better";
-  return { tone, text: `${saving} Simply stopping early ${verdict}: ${score(stoppedEarly.accuracy)}.` };
+  const other = score(stoppedEarly.accuracy);
+  if (lead > SCATTER) return { tone, text: `${saving} Simply stopping early does worse: ${other}.` };
+  // Only beating the simplest way to save the same work is a success.
+  return lead < -SCATTER
+    ? { tone: "warning", text: `${saving} Simply stopping early does better: ${other}.` }
+    : {
+        tone: tone === "good" ? "neutral" : tone,
+        text: `${saving} Stopping early ties (${other}), if one knows when to stop.`,
+      };
 }
 
 export function outcomeOf(

@@ -11,11 +11,11 @@ import type { AgentMemoryParameters } from "../feature.ts";
 import { manifest } from "../manifest.ts";
 import type { Retrieval } from "../model/memory.ts";
 import { type MemorySummary, readEntries, readMemories, summarizeMemory } from "../readings.ts";
-import { hasGained, pointOf, type TrialPoint } from "./trial-points.ts";
+import { changeIn, hasGained } from "./trial-points.ts";
 
 export type RetrievalRow = Retrieval & { readonly agent: string };
 
-export type Remembered = TrialPoint & { readonly id: string; readonly hasGained: boolean };
+export type Remembered = { readonly id: string; readonly change: number | null; readonly hasGained: boolean };
 
 export interface MemoryData {
   readonly agents: readonly string[];
@@ -72,7 +72,7 @@ function readPage({ world: { nodes, parameters }, samples }: Run): MemoryData {
     agents: [...memories.keys()],
     points: readEntries(nodes)
       .slice(-POINTS_SHOWN)
-      .map((entry) => ({ id: entry.id, ...pointOf(entry, entry.vector), hasGained: hasGained(entry) })),
+      .map((entry) => ({ id: entry.id, change: changeIn(entry, entry.vector), hasGained: hasGained(entry) })),
     summary: summarizeMemory(nodes),
     usesMemory: (parameters as AgentMemoryParameters).useMemory === true,
     imported: fileNameOf(String((parameters as AgentMemoryParameters).memory)),

@@ -82,7 +82,7 @@ function searchWith(changes) {
 
 test.each([
   [0.97, "warning", "does better"],
-  [0.92, "good", "does about as well"],
+  [0.92, "neutral", "does about as well"],
   [0.8, "good", "does worse"],
 ])("0.9 against a random search's %d is %s: that %s", (validationScore, tone, verdict) => {
   expect(outcomeOf(searchWith({ randomSearch: { validationScore } }))).toEqual({

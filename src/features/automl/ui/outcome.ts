@@ -8,10 +8,25 @@ import type { SearchSummary } from "../readings.ts";
 import type { PipelinesData } from "../view/pipelines-view.ts";
 import { pathToBest } from "./family-tree.ts";
 
-/** Whether a score is ahead of another by more than the sampling error. R² has no such simple error, and gets 0.02. */
-function leadOf({ metric }: SearchSummary, own: number, other: number, rows: number): -1 | 0 | 1 {
-  const margin = metric === "r2" ? 0.02 : 1.96 * Math.sqrt((own * (1 - own) + other * (1 - other)) / rows);
-  return Math.abs(own - other) <= margin ? 0 : own > other ? 1 : -1;
+interface Standing {
+  /** Random search's score, on the same rows as the agents'. */
+  readonly other: number;
+  /** 0 if the gap is within the sampling error. R² has no such simple error, and gets 0.02. */
+  readonly lead: -1 | 0 | 1;
+}
+
+export function standingOf({
+  best,
+  testScore,
+  randomSearch,
+  metric,
+  rows,
+}: SearchSummary): Standing | undefined {
+  const other = testScore === null ? randomSearch?.validationScore : randomSearch?.testScore;
+  if (best === null || other == null) return undefined;
+  const [own, count] = testScore === null ? [best.validationScore, rows.validation] : [testScore, rows.test];
+  const margin = metric === "r2" ? 0.02 : 1.96 * Math.sqrt((own * (1 - own) + other * (1 - other)) / count);
+  return { other, lead: Math.abs(own - other) <= margin ? 0 : own > other ? 1 : -1 };
 }
 
 const VERDICTS = { [-1]: "does better", 0: "does about as well", 1: "does worse" } as const;
@@ -43,7 +58,7 @@ export function exportedText(
 
 function searchOutcomeOf(data: PipelinesData): TopicOutcome {
   const { search } = data;
-  const { best, testScore, randomSearch: random, phase, rows } = search;
+  const { best, testScore, phase, rows } = search;
   const score = (value: number): string => scoreText(value, search.metric === "r2");
   if (search.isStalled) {
     const cause =
@@ -66,17 +81,13 @@ function searchOutcomeOf(data: PipelinesData): TopicOutcome {
       ? `The best pipeline so far is that of round ${best.round}, with ${own}.`
       : `${changes === 1 ? "One change" : `${changes} changes, one step at a time,`} raised the pipeline from ${score(path[0]?.score ?? 0)} to ${own}.`;
   const isOver = phase === "wait" || isTested;
-  const other = isTested ? random?.testScore : random?.validationScore;
   const tone = isOver ? (isTested || changes > 0 ? "good" : "neutral") : "pending";
-  if (other == null) return { tone, text: found };
-  const lead = leadOf(
-    search,
-    testScore ?? best.validationScore,
-    other,
-    isTested ? rows.test : rows.validation,
-  );
+  const standing = standingOf(search);
+  if (standing === undefined) return { tone, text: found };
+  const { lead, other } = standing;
+  // Only beating the baseline is a success.
   return {
-    tone: isOver && lead < 0 ? "warning" : tone,
+    tone: isOver && lead <= 0 ? (lead < 0 ? "warning" : "neutral") : tone,
     text: `${found} Random search ${VERDICTS[lead]} with as many evaluations: ${score(other)}.`,
   };
 }

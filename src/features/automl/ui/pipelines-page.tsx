@@ -10,7 +10,9 @@ import { Card, Page } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { TimeSeries } from "../../../web/parts/time-series.tsx";
 import { type Rerun, useRerun } from "../../../web/parts/use-rerun.ts";
-import { Details, Topic, type TopicAction } from "../../../web/picture/topic.tsx";
+import type { TopicAction, TopicInput, TopicParts } from "../../../web/picture/contract.ts";
+import { PageTopic } from "../../../web/picture/page-topic.tsx";
+import { Details } from "../../../web/picture/topic.tsx";
 import { useBaselines } from "../../../web/report/use-baselines.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
@@ -83,6 +85,30 @@ function candidateColumns(
   ];
 }
 
+export function topicOf(input: TopicInput<"pipelines">): TopicParts | null {
+  const {
+    assigns: { data },
+    act,
+    rerun,
+    playing,
+    drawTimeUs,
+  } = input;
+  if (data === null) return null;
+  const { search } = data;
+  const { phase, settings } = search;
+  const isOpen =
+    phase !== "test" &&
+    phase !== "done" &&
+    settings.test !== "requested" &&
+    search.rounds.length < ROUNDS_MAX;
+  const vary = (round: number): void => act({ kind: "vary_pipeline", target: "network", round });
+  return {
+    outcome: outcomeOf(data),
+    action: primaryActionOf(data, act, rerun),
+    picture: <TreePicture {...{ data, playing, drawTimeUs }} onVary={isOpen ? vary : undefined} />,
+  };
+}
+
 export function PageComponent(props: PageProps<"pipelines">): ReactNode {
   const { data } = props.assigns;
   if (data !== null) return <Pipelines {...props} data={data} />;
@@ -128,32 +154,19 @@ function primaryActionOf(
   };
 }
 
-function Pipelines({
-  data,
-  act,
-  playing,
-  drawTimeUs,
-}: PageProps<"pipelines"> & { readonly data: PipelinesData }): ReactNode {
+function Pipelines({ data, ...page }: PageProps<"pipelines"> & { readonly data: PipelinesData }): ReactNode {
   const { search, timeS, error } = data;
-  const { metric, testScore, phase, settings } = search;
+  const { metric, testScore, settings } = search;
   const label = `${settings.selection}${testScore === null ? "" : `, test ${formatScore(testScore, metric)}`}`;
   const { rerun, baseline } = useRerun({ label, timeS, curves: { error } });
-  const isOpen =
-    phase !== "test" &&
-    phase !== "done" &&
-    settings.test !== "requested" &&
-    search.rounds.length < ROUNDS_MAX;
-  const vary = (round: number): void => act({ kind: "vary_pipeline", target: "network", round });
   const exported = exportedText(data, useBaselines());
   return (
     <Page label="Pipelines">
-      <Topic
-        outcome={outcomeOf(data)}
-        action={primaryActionOf(data, act, rerun)}
+      <PageTopic
+        of={topicOf}
+        {...{ page, rerun }}
         controls={exported && <p className="part-hint">{exported}</p>}
-      >
-        <TreePicture {...{ data, playing, drawTimeUs }} onVary={isOpen ? vary : undefined} />
-      </Topic>
+      />
       {data.report === null ? null : (
         <Details title="Report on the exported pipeline">
           <Report report={data.report} />

@@ -7,9 +7,11 @@ import type { Point } from "../../../web/picture/geometry.ts";
 import { Link } from "../../../web/picture/links.tsx";
 import { type Canvas, type LegendEntry, Picture, type PictureProps } from "../../../web/picture/picture.tsx";
 import { scoreText } from "../../../web/picture/score.ts";
-import { Badge, Box, Label } from "../../../web/picture/shapes.tsx";
+import { Box, Label } from "../../../web/picture/shapes.tsx";
+import { shortened } from "../../../web/widgets/words.ts";
 import type { PipelinesData } from "../view/pipelines-view.ts";
 import { type Block, blocksOf, parentOf, pathToBest, sourceOf, stepsOf } from "./family-tree.ts";
+import { standingOf } from "./outcome.ts";
 
 interface Props extends Pick<PictureProps, "playing" | "drawTimeUs"> {
   readonly data: PipelinesData;
@@ -33,6 +35,14 @@ const swatch = (opacity: number): ReactNode => (
     opacity={opacity}
   />
 );
+/** No tick, because the best of the agents may still lose to random search. */
+const BEST = (
+  <path
+    className="picture-dot"
+    data-tone="accent"
+    d="M0-10l3 6.5 7 .8-5.2 4.8 1.4 7L0 5.6-6.2 9.1l1.4-7L-10-2.7l7-.8z"
+  />
+);
 const LANE_GAP = 14;
 const OPACITY = { lowest: 0.05, highest: 0.45 } as const;
 
@@ -46,7 +56,7 @@ const LEGEND: readonly LegendEntry[] = [
     mark: <Link from={{ x: -10, y: 0 }} to={{ x: 10, y: 0 }} tone="good" width={3} />,
     text: "path to the best",
   },
-  { mark: <Badge at={{ x: 0, y: 0 }} sign="tick" radius={7} />, text: "best" },
+  { mark: BEST, text: "the agents' best" },
 ];
 
 function describe(data: PipelinesData): string {
@@ -69,7 +79,7 @@ export function TreePicture({ data, onVary, ...clock }: Props): ReactNode {
       label="Family tree of pipelines"
       description={describe(data)}
       legend={[...LEGEND, ...hint]}
-      narrow={{ width: 360, height: 470 }}
+      narrow={{ width: 360, height: 484 }}
       {...clock}
     >
       {(canvas) => (
@@ -186,7 +196,7 @@ function PipelineBlock({ data, block, hasArrow, at, width, height }: BlockProps)
       <Label at={{ x: 7, y: 2 + rowHeight / 2 }} anchor="start" size={size} isBold={isBest}>
         {hasArrow || parentRound === null ? `round ${round}` : `${round}, from ${parentRound}`}
       </Label>
-      {isBest ? <Badge at={{ x: width - 4, y: -3 }} sign="tick" radius={7} /> : null}
+      {isBest ? <g transform={`translate(${width - 4} -3)`}>{BEST}</g> : null}
       <Label at={{ x: width - 7, y: 2 + rowHeight / 2 }} anchor="end" size={size + 1} isBold>
         {text}
       </Label>
@@ -212,27 +222,49 @@ function PipelineBlock({ data, block, hasArrow, at, width, height }: BlockProps)
   );
 }
 
+const VERDICTS = {
+  [-1]: ["Random search is ahead", "warning"],
+  0: ["A tie: the gap is within the sampling error", "neutral"],
+  1: ["The agents are ahead", "good"],
+} as const;
+
 function Comparison({ data: { search }, canvas }: Omit<DrawingProps, "onVary">): ReactNode {
-  const { best, randomSearch: random, testScore, rows } = search;
+  const { best, randomSearch: random, testScore, rows, metric } = search;
   if (best === null) return null;
-  const other = testScore === null ? random?.validationScore : random?.testScore;
+  const { width, height, isNarrow } = canvas;
+  const standing = standingOf(search);
   const barOf = (label: string, score: number) => ({
     label,
     share: score,
-    value: scoreText(score, search.metric === "r2"),
+    value: scoreText(score, metric === "r2"),
   });
   const where = testScore === null ? `${rows.validation} validation rows` : `${rows.test} unseen test rows`;
+  const [verdict, tone] = VERDICTS[standing?.lead ?? 0];
+  const found = isNarrow || random === undefined ? "" : `: ${shortened(random.pipeline, 48)}`;
   return (
-    <Bars
-      at={{ x: 2, y: canvas.height - 56 }}
-      width={canvas.width - 4}
-      columns={2}
-      title={`${canvas.isNarrow ? "" : "Best on "}${where}${random === undefined ? "" : `, ${random.fits} evaluations each`}`}
-      bars={[
-        { ...barOf("Agents' search", testScore ?? best.validationScore), tone: "accent" },
-        ...(other == null ? [] : [barOf("Random search", other)]),
-      ]}
-    />
+    <>
+      <Bars
+        at={{ x: 2, y: height - (isNarrow ? 70 : 56) }}
+        width={width - 4}
+        columns={2}
+        title={`${isNarrow ? "" : "Best on "}${where}${random === undefined ? "" : `, ${random.fits} evaluations each`}`}
+        bars={[
+          {
+            ...barOf(
+              isNarrow ? "Agents' search" : "Agents' search, one step at a time",
+              testScore ?? best.validationScore,
+            ),
+            tone: "accent",
+          },
+          ...(standing ? [barOf(`Random search${found}`, standing.other)] : []),
+        ]}
+      />
+      {standing && (
+        <Label at={{ x: width - 2, y: height - (isNarrow ? 8 : 48) }} anchor="end" tone={tone} isBold>
+          {verdict}
+        </Label>
+      )}
+    </>
   );
 }
 

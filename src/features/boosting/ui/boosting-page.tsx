@@ -4,9 +4,10 @@ import type { ReactNode } from "react";
 import type { PageProps } from "../../../web/page.ts";
 import { Card, Grid, Page, Section } from "../../../web/parts/page.tsx";
 import { type PlainColumn, PlainTable } from "../../../web/parts/plain-table.tsx";
-import { Topic } from "../../../web/picture/topic.tsx";
+import type { TopicInput, TopicParts } from "../../../web/picture/contract.ts";
+import { PageTopic } from "../../../web/picture/page-topic.tsx";
 import { ModelReportView } from "../../../web/report/model-report.tsx";
-import { uiStore, useRun } from "../../../web/state/hooks.ts";
+import { uiStore } from "../../../web/state/hooks.ts";
 import { setPage } from "../../../web/state/ui-store.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
@@ -15,6 +16,7 @@ import { spelled } from "../../../web/widgets/words.ts";
 import type { BoostingData } from "../view/boosting-view.ts";
 import { BoostingPicture } from "./boosting-picture.tsx";
 import { LossChart } from "./loss-chart.tsx";
+import { ModelButton } from "./model-button.tsx";
 import { comparisonOf, killHolder, nextStepOf, outcomeOf } from "./outcome.ts";
 import { hyperparametersText } from "./wording.ts";
 import "./boosting.css";
@@ -33,6 +35,29 @@ const TRIAL_COLUMNS: readonly PlainColumn<BoostingData["trials"][number]>[] = [
   { title: "Outcome", cell: ({ outcome }) => spelled(outcome) },
 ];
 
+export function topicOf(input: TopicInput<"boosting">): TopicParts | null {
+  const {
+    assigns: { data },
+    run,
+    act,
+    playing,
+    drawTimeUs,
+  } = input;
+  if (data === null) return null;
+  const comparison = comparisonOf(run.invariants["boosting_matches_one_learner"]);
+  const { label, action } = nextStepOf(data);
+  return {
+    outcome: outcomeOf(data, comparison),
+    action: { label, onPress: action && (() => act(action)) },
+    picture: (
+      <BoostingPicture
+        {...{ data, comparison, playing, drawTimeUs }}
+        onKill={({ shard }) => act(killHolder(shard))}
+      />
+    ),
+  };
+}
+
 export function PageComponent(props: PageProps<"boosting">): ReactNode {
   const { data } = props.assigns;
   if (data !== null) return <Boosting {...props} data={data} />;
@@ -47,21 +72,10 @@ export function PageComponent(props: PageProps<"boosting">): ReactNode {
 type Props = PageProps<"boosting"> & { readonly data: BoostingData };
 
 function Boosting(props: Props): ReactNode {
-  const { data, act, playing, drawTimeUs } = props;
-  const comparison = useRun((run) => comparisonOf(run.invariants["boosting_matches_one_learner"])) ?? "none";
-  const { label, action } = nextStepOf(data);
+  const { data } = props;
   return (
     <Page label="Boosting">
-      <Topic
-        outcome={outcomeOf(data, comparison)}
-        action={{ label, onPress: action && (() => act(action)) }}
-        controls={<Controls {...props} />}
-      >
-        <BoostingPicture
-          {...{ data, comparison, playing, drawTimeUs }}
-          onKill={({ shard }) => act(killHolder(shard))}
-        />
-      </Topic>
+      <PageTopic of={topicOf} page={props} controls={<Controls {...props} />} />
       <Grid>
         <LossChart data={data} />
         <Variables data={data} />
@@ -104,6 +118,7 @@ function Controls({ data, params, setParams }: Props): ReactNode {
           ))}
         </select>
       )}
+      <ModelButton data={data} />
       <Button onPress={() => setPage(uiStore, "data")}>Use your own data</Button>
     </>
   );

@@ -8,6 +8,7 @@ import { Box, Label } from "../../../web/picture/shapes.tsx";
 import { counted } from "../../../web/widgets/words.ts";
 import type { BoostingData, ShardRow } from "../view/boosting-view.ts";
 import type { Area } from "./histogram.tsx";
+import { NodeStrip } from "./node-strip.tsx";
 import type { Comparison } from "./outcome.ts";
 import { LogPanel, ScorePanel, SumPanel, TrialsPanel } from "./panels.tsx";
 import { isTakenOver, ShardCards } from "./shard-cards.tsx";
@@ -23,19 +24,19 @@ interface Props extends Pick<PageProps<"boosting">, "playing" | "drawTimeUs"> {
 const area = (x: number, y: number, width: number, height: number): Area => ({ at: { x, y }, width, height });
 
 const WIDE = {
-  shards: area(1, 26, 306, 372),
-  sum: area(350, 26, 196, 270),
-  tree: area(580, 26, 378, 270),
-  trials: area(350, 26, 608, 372),
-  log: area(350, 336, 608, 62),
+  shards: area(1, 60, 306, 338),
+  sum: area(350, 60, 196, 244),
+  tree: area(580, 60, 378, 244),
+  trials: area(350, 60, 608, 338),
+  log: area(350, 340, 608, 58),
 };
 
 const NARROW = {
-  shards: area(1, 20, 358, 114),
-  sum: area(1, 162, 104, 200),
-  tree: area(112, 162, 247, 200),
-  trials: area(1, 162, 358, 276),
-  log: area(1, 390, 358, 48),
+  shards: area(1, 54, 358, 114),
+  sum: area(1, 196, 104, 190),
+  tree: area(112, 196, 247, 190),
+  trials: area(1, 196, 358, 266),
+  log: area(1, 414, 358, 48),
 };
 
 const swatch = (tone: string): ReactNode => (
@@ -48,7 +49,7 @@ const LEGEND: readonly LegendEntry[] = [
   { mark: swatch("second"), text: "goes right" },
   {
     mark: <Box at={{ x: -8, y: -8 }} width={16} height={16} radius={3} tone="warning" fill="tint" />,
-    text: "first round after a takeover",
+    text: "taken over, and the first round after that",
   },
   { mark: null, text: "Click a shard to kill its agent." },
 ];
@@ -59,9 +60,15 @@ export function BoostingPicture({ playing, drawTimeUs, ...props }: Props): React
       label="Gradient boosting"
       description={describe(props.data)}
       legend={LEGEND}
+      narrow={{ width: 360, height: 464 }}
       {...{ playing, drawTimeUs }}
     >
-      {(canvas) => <Scene {...props} {...canvas} />}
+      {(canvas) => (
+        <>
+          <NodeStrip data={props.data} {...canvas} />
+          <Scene {...props} {...canvas} />
+        </>
+      )}
     </Picture>
   );
 }
@@ -101,7 +108,8 @@ function Scene({
       </>
     );
   const scores = phase === "done" ? report : null;
-  const toSum = { from: { x: 312, y: 161 }, to: { x: 346, y: 161 } };
+  const drawn = data.previousTree ?? tree;
+  const toSum = { from: { x: 312, y: 182 }, to: { x: 346, y: 182 } };
   return (
     <>
       {shards}
@@ -110,7 +118,7 @@ function Scene({
       </Heading>
       {scores ? <ScorePanel {...areas.sum} report={scores} /> : <SumPanel {...areas.sum} data={data} />}
       <Heading over={areas.tree}>{treeTitle(data)}</Heading>
-      {tree === null ? null : <TreeDrawing {...areas.tree} tree={tree} depth={hyperparameters.depth} />}
+      {drawn === null ? null : <TreeDrawing {...areas.tree} tree={drawn} depth={hyperparameters.depth} />}
       <Heading
         over={areas.log}
       >{`4. Raft log, ${data.coordinator === null ? "no leader" : `led by ${data.coordinator}`}: rounds and their hashes`}</Heading>
@@ -119,16 +127,16 @@ function Scene({
         <>
           <Link {...toSum} hasArrow />
           <Flow {...toSum} count={data.shards.some(({ hasAnswered }) => hasAnswered) ? 1 : 0} />
-          <Link from={{ x: 550, y: 161 }} to={{ x: 576, y: 161 }} hasArrow />
+          <Link from={{ x: 550, y: 182 }} to={{ x: 576, y: 182 }} hasArrow />
         </>
       )}
     </>
   );
 }
 
-function treeTitle({ tree, growing, classes, progress }: BoostingData): string {
+function treeTitle({ tree, previousTree, growing, classes, progress }: BoostingData): string {
   const name = classes.length > 2 && tree !== null ? `, class ${classes[tree.output]}` : "";
-  return `3. Tree of round ${growing?.round ?? Math.max(1, progress.done)}${name}`;
+  return `3. Tree of round ${growing === null || previousTree !== null ? Math.max(1, progress.done) : growing.round}${name}`;
 }
 
 function describe(data: BoostingData): string {
@@ -136,6 +144,7 @@ function describe(data: BoostingData): string {
   const rule = tree?.histograms && tree.rules[tree.focus];
   const splits = tree?.rules.filter((one) => one !== null).length ?? 0;
   return [
+    ...data.nodes.flatMap(({ name, isUp }) => (isUp ? [] : `${name} has crashed.`)),
     `The rows are in ${counted(shards.length, "shard")}.`,
     ...shards.flatMap((one) =>
       one.isLost

@@ -73,6 +73,24 @@ test.each([
   expect(after.log).toEqual(undisturbed.log);
   const returned = until(({ shards }) => shards.every(({ owner, holder }) => owner === holder));
   expect(outcomeOf(returned, "same").text).toMatch(/took over .* and gave (it|them) back/);
+  const bare = until(({ tree, growing }) => growing !== null && tree.rules.every((rule) => rule === null));
+  expect(bare.previousTree.rules.some((rule) => rule !== null)).toBe(true);
+});
+
+test("the takeover is told for as long as the crashed node is down", () => {
+  const { run, until } = open({ levelMs: 1_000, treeDepth: 1 });
+  const { action } = nextStepOf(until(({ growing }) => growing !== null));
+  giveInput(run.world, action);
+  const { atUs } = until(({ takeover }) => takeover !== null).takeover;
+  run.advance(atUs + 10_500_000, Number.POSITIVE_INFINITY);
+  expect(
+    outcomeOf(
+      until(() => true),
+      "same",
+    ).text,
+  ).toMatch(new RegExp(`^${action.target} crashed; .* took over`));
+  giveInput(run.world, { kind: "restart_node", target: action.target });
+  expect(until(({ nodes }) => nodes.every(({ isUp }) => isUp)).takeover).toBeNull();
 });
 
 test("the model counts as the same only once the invariant has compared a round, and holds", () => {

@@ -64,7 +64,10 @@ export function outcomeOf(data: BoostingData, comparison: Comparison): TopicOutc
       text: `Lost ${who}: training waits until ${counted(lost.length, "shard is", "shards are")} taken over.`,
     };
   }
-  return takeover === null ? phaseOutcome(data) : takeoverOutcome(takeover, shards, comparison);
+  if (takeover === null) return phaseOutcome(data);
+  const outcome = takeoverOutcome(takeover, shards, comparison);
+  const down = data.nodes.flatMap(({ name, isUp }) => (isUp ? [] : name));
+  return down.length === 0 ? outcome : { ...outcome, text: `${listed(down)} crashed; ${outcome.text}` };
 }
 
 function phaseOutcome({ phase, progress, shards, target, bestRounds }: BoostingData): TopicOutcome {

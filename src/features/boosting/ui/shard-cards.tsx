@@ -41,14 +41,18 @@ interface ShardCardsProps extends Area {
 }
 
 export function ShardCards({
-  data: { shards, tree },
+  data: { shards, tree, takeover },
   at,
   width,
   height,
   onKill,
 }: ShardCardsProps): ReactNode {
   const { columns, rows, cells } = gridOf(shards.length, width, height);
-  const isTroubled = (shard: ShardRow): number => Number(shard.isLost || isTakenOver(shard));
+  // Events count shards from 1.
+  const wasMoved = ({ shard }: ShardRow): boolean =>
+    takeover?.moves.some((move) => move.shard === shard + 1) === true;
+  const isTroubled = (shard: ShardRow): number =>
+    Number(shard.isLost || isTakenOver(shard) || wasMoved(shard));
   const shown = [...shards]
     .sort((a, b) => isTroubled(b) - isTroubled(a))
     .slice(0, cells < shards.length ? cells - 1 : cells)
@@ -79,7 +83,7 @@ export function ShardCards({
             label={`Kill ${shard.holder ?? "the agent"}, which holds shard ${shard.shard + 1}`}
             onPress={() => onKill(shard)}
           >
-            <Card at={placeOf(index)} {...size} shard={shard}>
+            <Card at={placeOf(index)} {...size} shard={shard} wasMoved={wasMoved(shard)}>
               {bars ? (
                 <Histogram {...plot} {...{ bars, leftBars, range }} />
               ) : (
@@ -102,14 +106,20 @@ export function ShardCards({
   );
 }
 
-function Card(props: Area & { readonly shard: ShardRow; readonly children: ReactNode }): ReactNode {
-  const { shard, at, width, height, children } = props;
+function Card(
+  props: Area & { readonly shard: ShardRow; readonly wasMoved: boolean; readonly children: ReactNode },
+): ReactNode {
+  const { shard, wasMoved, at, width, height, children } = props;
   const { owner, holder, holderNode, rows, isLost } = shard;
   const hasMoved = isTakenOver(shard);
-  const tone = isLost ? "bad" : hasMoved ? "warning" : "neutral";
+  const tone = isLost ? "bad" : hasMoved || wasMoved ? "warning" : "neutral";
   const textX = hasMoved ? 72 : 32;
   const place = `${holderNode === null ? "" : `${holderNode}, `}${counted(rows, "row")}`;
-  const texts = hasMoved ? [`took over shard ${shard.shard + 1}`, "took over"] : [place, holderNode ?? ""];
+  const texts = hasMoved
+    ? [`took over shard ${shard.shard + 1}`, "took over"]
+    : wasMoved
+      ? [`back, on ${holderNode}`, "back"]
+      : [place, holderNode ?? ""];
   return (
     <Box {...{ at, width, height, tone }} fill={tone === "neutral" ? "plain" : "tint"} radius={6}>
       {hasMoved ? (
@@ -123,8 +133,8 @@ function Card(props: Area & { readonly shard: ShardRow; readonly children: React
         at={{ x: textX, y: 15 }}
         anchor="start"
         size={12}
-        isBold={hasMoved}
-        tone={hasMoved ? "warning" : "neutral"}
+        isBold={tone === "warning"}
+        tone={tone === "warning" ? tone : "neutral"}
       >
         {texts.find((text) => 6.8 * text.length < width - textX - 2)}
       </Label>

@@ -47,6 +47,8 @@ export interface BoostingData extends Pick<BoostingReading, Passed> {
   readonly classes: readonly string[];
   readonly growing: Omit<NonNullable<BoostingReading["growing"]>, "trees"> | null;
   readonly tree: ShownTree | null;
+  /** The tree of the round before, while `tree` has no split to show. */
+  readonly previousTree: ShownTree | null;
   readonly shards: readonly ShardRow[];
   readonly nodes: readonly { readonly name: string; readonly isUp: boolean }[];
   /** The newest rounds of the fit or refit, each with a hash of its trees. */
@@ -67,7 +69,7 @@ declare module "../../../host/assigns/views.ts" {
 const ROUNDS_SHOWN = 6;
 /** Takeovers that follow each other so closely have one cause. */
 const INCIDENT_US = 2_000_000;
-/** How long the page goes on telling of one. */
+/** How long the page goes on telling of one, if all nodes are up. */
 const TOLD_US = 10_000_000;
 
 export function createBoostingView(): LiveView<"boosting"> {
@@ -82,12 +84,17 @@ export function createBoostingView(): LiveView<"boosting"> {
     const fit = openFit(agreed);
     if (fit !== known.fit) known = { fit, log: fit === null ? [] : logOf(fit) };
     const { target } = reading.task.frame;
+    const treeOf = (of: BoostingReading): ShownTree | null =>
+      shownTree(dataOf(nodes[0] as Node), of, of.growing ? readActive(nodes) : undefined, output);
+    const tree = treeOf(reading);
+    const isBare = growing !== null && progress.done > 0 && !tree?.rules.some((rule) => rule !== null);
     return {
       ...{ phase, progress, hyperparameters, trials, losses, bestRounds, coordinator, isStalled },
       target: target.name,
       classes: target.kind === "classification" ? target.classes : [],
       growing: growing && { round: growing.round, stage: growing.stage, level: growing.level },
-      tree: shownTree(dataOf(nodes[0] as Node), reading, readActive(nodes), output),
+      tree,
+      previousTree: isBare ? treeOf({ ...reading, growing: null }) : null,
       shards: reading.shards.map((shard) => ({ ...shard, isLost: isLost(nodes, shard) })),
       nodes: memberNodes(nodes).map(({ name, up }) => ({ name, isUp: up })),
       log: known.log,
@@ -137,6 +144,7 @@ function followTakeovers(): (run: Run) => Takeover | null {
       };
     }
     read = domain.count;
-    return newest !== null && world.nowUs - newest.atUs < TOLD_US ? newest : null;
+    const isDown = memberNodes(world.nodes).some(({ up }) => !up);
+    return newest !== null && (isDown || world.nowUs - newest.atUs < TOLD_US) ? newest : null;
   };
 }

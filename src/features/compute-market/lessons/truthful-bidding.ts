@@ -168,8 +168,8 @@ export const truthfulBiddingLesson: Lesson = {
       counterExample: {
         ...run,
         look: {
-          en: "The accuracy of agent_01 pulls away from the others.",
-          de: "Die Genauigkeit von agent_01 zieht den anderen davon.",
+          en: "Open “Bidders, rules, resale and accuracy”: the accuracy of agent_01 pulls away from the others.",
+          de: "Öffne „Bidders, rules, resale and accuracy“: Die Genauigkeit von agent_01 zieht den anderen davon.",
         },
       },
     },

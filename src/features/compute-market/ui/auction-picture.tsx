@@ -66,9 +66,7 @@ export function AuctionPicture({ data, toggleBid, playing, drawTimeUs }: Auction
             {...(isNarrow ? NARROW : WIDE)}
             toggleBid={toggleBid}
           />
-          {subject && (
-            <SurplusPanel {...{ subject, isNarrow }} traders={agents} isRegression={data.isRegression} />
-          )}
+          {subject && <SurplusPanel {...{ subject, bids, isNarrow }} />}
         </>
       )}
     </Picture>

@@ -9,7 +9,9 @@ import { Card, Grid, Page } from "../../../web/parts/page.tsx";
 import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { TimeSeries } from "../../../web/parts/time-series.tsx";
-import { Details, Topic } from "../../../web/picture/topic.tsx";
+import type { TopicInput, TopicParts } from "../../../web/picture/contract.ts";
+import { PageTopic } from "../../../web/picture/page-topic.tsx";
+import { Details } from "../../../web/picture/topic.tsx";
 import { ScoreSeries } from "../../../web/report/score-series.tsx";
 import { formatCount } from "../../../web/widgets/format.ts";
 import { BID_PERCENT_MAX, RULES } from "../names.ts";
@@ -127,14 +129,13 @@ function RulesForm({ rules, trader: { agent, bidPercent }, act }: RulesProps): R
   );
 }
 
-export function PageComponent(props: PageProps<"compute-market">): ReactNode {
-  const {
-    assigns: { data },
-    act,
-    playing,
-    drawTimeUs,
-  } = props;
-  if (data === null) return <NoEconomy />;
+export function topicOf({
+  assigns: { data },
+  act,
+  playing,
+  drawTimeUs,
+}: TopicInput<"compute-market">): TopicParts | null {
+  if (data === null) return null;
   const toggleBid = (trader: TraderReading): void =>
     act({ kind: "set_bid", target: trader.agent, percent: nextBid(trader).percent });
   const subject = subjectOf(data.summary.agents);
@@ -142,11 +143,16 @@ export function PageComponent(props: PageProps<"compute-market">): ReactNode {
     label: subject === undefined ? "Let an agent bid double" : nextBid(subject).label,
     onPress: subject && (() => toggleBid(subject)),
   };
+  const picture = <AuctionPicture {...{ data, toggleBid, playing, drawTimeUs }} />;
+  return { outcome: auctionOutcome(data), action, picture };
+}
+
+export function PageComponent(props: PageProps<"compute-market">): ReactNode {
+  const { data } = props.assigns;
+  if (data === null) return <NoEconomy />;
   return (
     <Page label="Auctions">
-      <Topic outcome={auctionOutcome(data)} action={action}>
-        <AuctionPicture {...{ data, toggleBid, playing, drawTimeUs }} />
-      </Topic>
+      <PageTopic of={topicOf} page={props} />
       <Details title="Bidders, rules, resale and accuracy">
         <MarketDetails {...props} data={data} />
       </Details>

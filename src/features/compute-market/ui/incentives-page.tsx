@@ -4,7 +4,9 @@ import type { PageProps } from "../../../web/page.ts";
 import { Form } from "../../../web/parts/form.tsx";
 import type { Field } from "../../../web/parts/form-fields.ts";
 import { Card, Grid, Page } from "../../../web/parts/page.tsx";
-import { Details, Topic } from "../../../web/picture/topic.tsx";
+import type { TopicInput, TopicParts } from "../../../web/picture/contract.ts";
+import { PageTopic } from "../../../web/picture/page-topic.tsx";
+import { Details } from "../../../web/picture/topic.tsx";
 import { MECHANISM_IDS } from "../names.ts";
 import { type IncentiveReading, otherAuctionNote } from "../readings/incentives.ts";
 import type { IncentivesData } from "../view/assigns.ts";
@@ -57,25 +59,33 @@ function Mechanism({ row, note }: { readonly row: IncentiveReading; readonly not
   );
 }
 
-export function PageComponent({
+export function topicOf({
   assigns: { data },
   act,
   playing,
   drawTimeUs,
-}: PageProps<"incentives">): ReactNode {
-  if (data === null) return <NoEconomy />;
+}: TopicInput<"incentives">): TopicParts | null {
+  if (data === null) return null;
   const { label, actions } = nextStep(data);
   const onPress = (): void => {
     for (const action of actions) act(action);
   };
+  return {
+    outcome: incentivesOutcome(data),
+    action: { label, onPress: actions.length > 0 ? onPress : undefined },
+    picture: <IncentivesPicture {...{ data, act, playing, drawTimeUs }} />,
+  };
+}
+
+export function PageComponent(page: PageProps<"incentives">): ReactNode {
+  const {
+    assigns: { data },
+    act,
+  } = page;
+  if (data === null) return <NoEconomy />;
   return (
     <Page label="Incentives">
-      <Topic
-        outcome={incentivesOutcome(data)}
-        action={{ label, onPress: actions.length > 0 ? onPress : undefined }}
-      >
-        <IncentivesPicture {...{ data, act, playing, drawTimeUs }} />
-      </Topic>
+      <PageTopic of={topicOf} page={page} />
       <Details title="Rules of the mechanisms, and who cheats">
         <Grid columnMinPx={320}>
           <Card title="Who cheats" hint="a mechanism's comparison starts again when its cheats change">

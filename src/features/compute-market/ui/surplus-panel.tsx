@@ -1,17 +1,15 @@
 /** An agent's surplus over all auctions, beside what truthful bids against the same rivals would have got it. */
 
 import type { ReactNode } from "react";
-import { percentText } from "../../../engine/base/index.ts";
 import { Link } from "../../../web/picture/links.tsx";
 import { Box, Label } from "../../../web/picture/shapes.tsx";
 import { formatCount } from "../../../web/widgets/format.ts";
 import type { TraderReading } from "../readings/economy.ts";
-import { biddingText } from "./auction-outcome.ts";
+import { biddingText, type SlotBid } from "./auction-outcome.ts";
 
 interface PanelProps {
   readonly subject: TraderReading;
-  readonly traders: readonly TraderReading[];
-  readonly isRegression: boolean;
+  readonly bids: readonly SlotBid[];
   readonly isNarrow: boolean;
 }
 
@@ -79,41 +77,26 @@ export function SurplusPanel(props: PanelProps): ReactNode {
             : "No false bid to compare yet"
           : `False bids ${gain < 0 ? "cost" : "gained"} it ${formatCount(Math.abs(gain))} credits`}
       </Label>
-      {isNarrow ? null : <Purchases {...props} />}
+      {isNarrow ? null : <BadDeal {...props} />}
     </Box>
   );
 }
 
-/** What the credits bought, which is why an overbidder looks like the winner. */
-function Purchases({ subject, traders, isRegression }: PanelProps): ReactNode {
-  const others = traders.filter((one) => one !== subject);
-  const mean = (values: readonly number[]): number | null =>
-    values.length === 0 ? null : values.reduce((sum, value) => sum + value, 0) / values.length;
-  const score = (value: number | null): string =>
-    isRegression ? (value?.toFixed(2) ?? "–") : percentText(value);
-  const rows = [
-    ["", subject.agent, "others"],
-    ["Slots", `${subject.slots}`, mean(others.map(({ slots }) => slots))?.toFixed(0) ?? "–"],
-    [
-      isRegression ? "R²" : "Accuracy",
-      score(subject.accuracy),
-      score(mean(others.flatMap(({ accuracy }) => accuracy ?? []))),
-    ],
-  ] as const;
-  return rows.map(([title, own, ofOthers], index) => {
-    const y = 318 + 24 * index;
-    return (
-      <g key={title}>
-        <Label at={{ x: 16, y }} anchor="start" tone="neutral">
-          {title}
-        </Label>
-        <Label at={{ x: 190, y }} anchor="end" tone="neutral">
-          {own}
-        </Label>
-        <Label at={{ x: 270, y }} anchor="end" tone="neutral">
-          {ofOthers}
-        </Label>
-      </g>
-    );
-  });
+/** Why winning more is no gain: the worst deal of the auction in the picture. */
+function BadDeal({ subject, bids }: PanelProps): ReactNode {
+  const [deal] = bids
+    .filter(({ trader, price, value }) => trader === subject && price !== null && price > value)
+    .sort((a, b) => a.value - b.value);
+  if (deal === undefined) return null;
+  const lines = [
+    "Its high bids win extra slots,",
+    "but at a loss: here it paid",
+    `${deal.price} for a slot that was`,
+    `worth ${deal.value} to it.`,
+  ];
+  return lines.map((text, index) => (
+    <Label key={text} at={{ x: 16, y: 306 + 20 * index }} anchor="start" size={14}>
+      {text}
+    </Label>
+  ));
 }
