@@ -6,7 +6,9 @@ import { Card, Grid, Page } from "../../../web/parts/page.tsx";
 import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { TimeSeries } from "../../../web/parts/time-series.tsx";
-import { Details, Topic } from "../../../web/picture/topic.tsx";
+import type { TopicInput, TopicParts } from "../../../web/picture/contract.ts";
+import { PageTopic } from "../../../web/picture/page-topic.tsx";
+import { Details } from "../../../web/picture/topic.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
 import { formatCount, formatDuration } from "../../../web/widgets/format.ts";
@@ -84,8 +86,23 @@ function statsOf({ traffic, agents, variables }: Pools): readonly Stat[] {
   ];
 }
 
+export function topicOf({
+  assigns: { data },
+  act,
+  playing,
+  drawTimeUs,
+}: TopicInput<"pools">): TopicParts | null {
+  if (data === null) return null;
+  const { label, action } = nextStep(data);
+  return {
+    outcome: poolsOutcome(data),
+    action: { label, onPress: () => act(action) },
+    picture: <PoolsPicture {...{ data, act, playing, drawTimeUs }} />,
+  };
+}
+
 export function PageComponent(props: PageProps<"pools">): ReactNode {
-  const { assigns, act, params, setParams, playing, drawTimeUs } = props;
+  const { assigns, act, params, setParams } = props;
   const { data } = assigns;
   if (data === null)
     return (
@@ -94,13 +111,10 @@ export function PageComponent(props: PageProps<"pools">): ReactNode {
         reason="They need a running node of the scenario “Load balancing and auto-scaling”."
       />
     );
-  const { label, action } = nextStep(data);
   const slider = <LoadSlider rate={data.settings.jobsPerSecond} act={act} />;
   return (
     <Page label="Pools">
-      <Topic outcome={poolsOutcome(data)} action={{ label, onPress: () => act(action) }} controls={slider}>
-        <PoolsPicture {...{ data, act, playing, drawTimeUs }} />
-      </Topic>
+      <PageTopic of={topicOf} page={props} controls={slider} />
       <Details title="Charts, strategies and orchestration variables">
         <Measurements data={data} act={act} />
       </Details>

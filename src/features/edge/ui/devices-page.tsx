@@ -1,6 +1,6 @@
 /** The Devices page: each device's link and budgets, what they cost in accuracy, and the means to change them. */
 
-import { type ReactNode, useEffect, useState } from "react";
+import type { ReactNode } from "react";
 import type { PageProps } from "../../../web/page.ts";
 import { Form } from "../../../web/parts/form.tsx";
 import type { Field } from "../../../web/parts/form-fields.ts";
@@ -8,7 +8,10 @@ import { Card, Grid, Page } from "../../../web/parts/page.tsx";
 import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { TimeSeries } from "../../../web/parts/time-series.tsx";
-import { Details, Topic, type TopicAction } from "../../../web/picture/topic.tsx";
+import type { TopicAction, TopicInput, TopicParts } from "../../../web/picture/contract.ts";
+import { PageTopic } from "../../../web/picture/page-topic.tsx";
+import { Details } from "../../../web/picture/topic.tsx";
+import { useEarlyPress } from "../../../web/picture/use-early-press.ts";
 import { ScoreSeries } from "../../../web/report/score-series.tsx";
 import { useSession } from "../../../web/shell/session-context.tsx";
 import { useRun } from "../../../web/state/hooks.ts";
@@ -132,8 +135,34 @@ function BudgetsForm(): ReactNode {
   );
 }
 
-export function PageComponent({ assigns: { data }, ...props }: PageProps<"devices">): ReactNode {
-  if (data !== null) return <Devices data={data} {...props} />;
+/** A device that is cut off before its agent has started and got the settings could not train. */
+function actionOf(data: DevicesData, act: PageProps<"devices">["act"]): TopicAction {
+  const { label, actions } = nextStep(data);
+  const onPress = (): void => {
+    for (const action of actions) act(action);
+  };
+  return { label, onPress: data.isStarting ? undefined : onPress };
+}
+
+export function topicOf(input: TopicInput<"devices">, deferred?: TopicAction): TopicParts | null {
+  const {
+    assigns: { data },
+    act,
+    playing,
+    drawTimeUs,
+  } = input;
+  return (
+    data && {
+      outcome: outcomeOf(data),
+      action: deferred ?? actionOf(data, act),
+      picture: <DevicesPicture {...{ data, act, playing, drawTimeUs }} />,
+    }
+  );
+}
+
+export function PageComponent(page: PageProps<"devices">): ReactNode {
+  const { data } = page.assigns;
+  if (data !== null) return <Devices {...{ data, page }} />;
   return (
     <EmptyState
       title="There are no devices"
@@ -142,33 +171,20 @@ export function PageComponent({ assigns: { data }, ...props }: PageProps<"device
   );
 }
 
-type DevicesProps = Omit<PageProps<"devices">, "assigns"> & { readonly data: DevicesData };
-
-/** A device that is cut off before its agent has started and got the settings could not train, so an early press waits. */
-function usePrimaryAction(data: DevicesData, act: DevicesProps["act"]): TopicAction {
-  const [isWaiting, setIsWaiting] = useState(false);
-  const { label, actions } = nextStep(data);
-  const run = (): void => {
-    for (const action of actions) act(action);
-  };
-  useEffect(() => {
-    if (!isWaiting || data.isStarting) return;
-    setIsWaiting(false);
-    run();
-  });
-  if (isWaiting) return { label: "Waiting for the agents to start…", onPress: undefined };
-  return { label, onPress: data.isStarting ? () => setIsWaiting(true) : run };
-}
-
-function Devices({ data, selection, select, act, playing, drawTimeUs }: DevicesProps): ReactNode {
+function Devices({
+  data,
+  page,
+}: {
+  readonly data: DevicesData;
+  readonly page: PageProps<"devices">;
+}): ReactNode {
+  const { selection, select, act } = page;
   const { devices, isRegression, timeS, battery, accuracy, team } = data;
   const [title, unit] = isRegression ? ["Validation R²", ""] : ["Validation accuracy", "%"];
-  const action = usePrimaryAction(data, act);
+  const action = useEarlyPress(actionOf(data, act), data.isStarting, "Waiting for the agents to start…");
   return (
     <Page label="Devices">
-      <Topic outcome={outcomeOf(data)} action={action}>
-        <DevicesPicture {...{ data, act, playing, drawTimeUs }} />
-      </Topic>
+      <PageTopic of={(input) => topicOf(input, action)} page={page} />
       <Details title="Agents, accuracy and battery">
         <StatCards label="Summary" stats={statsOf(devices)} />
         <Card title="Agents on devices" hint="Scheduled outages go on, whatever you press">

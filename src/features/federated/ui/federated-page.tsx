@@ -9,7 +9,9 @@ import type { Field, FieldValue } from "../../../web/parts/form-fields.ts";
 import { Card, Grid, Page } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { type Rerun, useRerun } from "../../../web/parts/use-rerun.ts";
-import { Details, Topic, type TopicAction } from "../../../web/picture/topic.tsx";
+import type { TopicAction, TopicInput, TopicParts } from "../../../web/picture/contract.ts";
+import { PageTopic } from "../../../web/picture/page-topic.tsx";
+import { Details } from "../../../web/picture/topic.tsx";
 import { ScoreSeries } from "../../../web/report/score-series.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
@@ -60,6 +62,25 @@ function actionFor([name, value]: readonly [string, FieldValue]): Action {
   return { kind: name === "poisoned" ? "poison_updates" : "delay_updates", target, agents: Number(value) };
 }
 
+export function topicOf(input: TopicInput<"federated">): TopicParts | null {
+  const {
+    assigns: { data },
+    act,
+    rerun,
+    playing,
+    drawTimeUs,
+  } = input;
+  const toggle = (target: string, isPoisoned: boolean): void =>
+    act({ kind: isPoisoned ? "poison_client" : "restore_client", target });
+  return (
+    data && {
+      outcome: outcomeOf(data),
+      action: primaryActionOf(data, act, rerun),
+      picture: <FederationPicture {...{ data, playing, drawTimeUs }} onToggle={toggle} />,
+    }
+  );
+}
+
 export function PageComponent(props: PageProps<"federated">): ReactNode {
   const { data } = props.assigns;
   if (data !== null) return <Federation {...props} data={data} />;
@@ -71,25 +92,17 @@ export function PageComponent(props: PageProps<"federated">): ReactNode {
   );
 }
 
-function Federation({
-  data,
-  act,
-  playing,
-  drawTimeUs,
-}: PageProps<"federated"> & { readonly data: FederatedData }): ReactNode {
+function Federation({ data, ...page }: PageProps<"federated"> & { readonly data: FederatedData }): ReactNode {
+  const { act } = page;
   const { timeS, isRegression, label, teamSize } = data;
   const { aggregator, poisoned, stragglers, dropoutPercent } = data.summary;
   const accuracy = data.accuracy.map(
     (score) => score && Math.round(score * 1_000) / (isRegression ? 1_000 : 10),
   );
   const { rerun, baseline } = useRerun({ label, timeS, curves: { accuracy } });
-  const toggle = (target: string, isPoisoned: boolean): void =>
-    act({ kind: isPoisoned ? "poison_client" : "restore_client", target });
   return (
     <Page label="Federation">
-      <Topic outcome={outcomeOf(data)} action={primaryActionOf(data, act, rerun)}>
-        <FederationPicture {...{ data, playing, drawTimeUs }} onToggle={toggle} />
-      </Topic>
+      <PageTopic of={topicOf} {...{ page, rerun }} />
       {data.warnings.length === 0 ? null : (
         <Card title="Limits of Krum in this run">
           {data.warnings.map((text) => (

@@ -7,7 +7,9 @@ import { Form } from "../../../web/parts/form.tsx";
 import type { Field } from "../../../web/parts/form-fields.ts";
 import { Card, Grid, Page } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
-import { Details, Topic } from "../../../web/picture/topic.tsx";
+import type { TopicInput, TopicParts } from "../../../web/picture/contract.ts";
+import { PageTopic } from "../../../web/picture/page-topic.tsx";
+import { Details } from "../../../web/picture/topic.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
 import { formatDuration } from "../../../web/widgets/format.ts";
@@ -100,14 +102,34 @@ const KIND_FIELDS: readonly Field[] = [
   { name: "kind", label: "Kind of session", type: "choice", choices: KINDS.map((kind) => TEXTS[kind].title) },
 ];
 
-export function PageComponent({
-  assigns,
-  act,
-  params,
-  setParams,
-  playing,
-  drawTimeUs,
-}: PageProps<"ml-sessions">): ReactNode {
+type Commands = Pick<PageProps<"ml-sessions">, "act" | "params" | "setParams">;
+
+function startSessions({ act, params, setParams }: Commands, kinds: readonly Kind[]): void {
+  for (const session of kinds) act({ kind: "start_ml_session", target: "world", session });
+  setParams({ ...params, session: null });
+}
+
+export function topicOf(input: TopicInput<"ml-sessions">): TopicParts | null {
+  const {
+    assigns: { contest },
+    playing,
+    drawTimeUs,
+  } = input;
+  return (
+    contest && {
+      outcome: outcomeOf(contest),
+      action: {
+        label: contest.scores === null ? "Compare tournament and ensemble" : "Compare the newer models",
+        onPress:
+          contest.waitsUntilUs === null ? () => startSessions(input, ["tournament", "ensemble"]) : undefined,
+      },
+      picture: <ContestPicture data={contest} {...{ playing, drawTimeUs }} />,
+    }
+  );
+}
+
+export function PageComponent(page: PageProps<"ml-sessions">): ReactNode {
+  const { assigns, act, params, setParams } = page;
   const { rows, shown, contest } = assigns;
   if (contest === null)
     return (
@@ -116,22 +138,9 @@ export function PageComponent({
         reason="Switch on the feature “ML sessions” to use this page."
       />
     );
-  const start = (kinds: readonly Kind[]): void => {
-    for (const session of kinds) act({ kind: "start_ml_session", target: "world", session });
-    setParams({ ...params, session: null });
-  };
-  const label = contest.scores === null ? "Compare tournament and ensemble" : "Compare the newer models";
   return (
     <Page label="ML sessions">
-      <Topic
-        outcome={outcomeOf(contest)}
-        action={{
-          label,
-          onPress: contest.waitsUntilUs === null ? () => start(["tournament", "ensemble"]) : undefined,
-        }}
-      >
-        <ContestPicture data={contest} {...{ playing, drawTimeUs }} />
-      </Topic>
+      <PageTopic of={topicOf} page={page} />
       <Details title="All sessions: search, fusion and workflows">
         <Card
           title="Sessions"
@@ -142,7 +151,12 @@ export function PageComponent({
             fields={KIND_FIELDS}
             values={{ kind: TEXTS[KINDS[0]].title }}
             submitLabel="Start"
-            onSubmit={({ kind }) => start(KINDS.filter((one) => TEXTS[one].title === kind))}
+            onSubmit={({ kind }) =>
+              startSessions(
+                page,
+                KINDS.filter((one) => TEXTS[one].title === kind),
+              )
+            }
           />
           <Table
             label="Sessions"

@@ -2,12 +2,14 @@
 import type { ReactNode } from "react";
 import type { PageProps } from "../../../web/page.ts";
 import { Grid, Page } from "../../../web/parts/page.tsx";
-import { Details, Topic } from "../../../web/picture/topic.tsx";
+import type { TopicInput, TopicParts } from "../../../web/picture/contract.ts";
+import { PageTopic } from "../../../web/picture/page-topic.tsx";
+import { Details } from "../../../web/picture/topic.tsx";
 import { useSession } from "../../../web/shell/session-context.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
 import { runExperiment } from "./current-run.ts";
-import { type Experiment, primaryExperiment } from "./experiments.ts";
+import { type Experiment, primaryExperiment, schedule } from "./experiments.ts";
 import { outcomeOf } from "./outcome.ts";
 import { VotePicture } from "./pictures/vote-picture.tsx";
 import {
@@ -28,42 +30,61 @@ const NO_PLATFORM = (
   />
 );
 
+/** `carryOut` is the dashboard's way, which also waits for an open vote and makes the experiment one step of Undo. */
+export function topicOf(
+  input: TopicInput<"coordination">,
+  carryOut?: (experiment: Experiment) => void,
+): TopicParts | null {
+  const {
+    assigns: { data },
+    run,
+    plan,
+    rerun,
+    setParams,
+    playing,
+    drawTimeUs,
+  } = input;
+  if (data === null) return null;
+  const onExperiment = (experiment: Experiment): void => {
+    if ("steps" in experiment) setParams({});
+    if (carryOut !== undefined) carryOut(experiment);
+    else if ("steps" in experiment) plan(schedule(data, experiment.steps, run.nowUs).inputs);
+    else rerun(experiment.parameters, { inputs: data.inputs });
+  };
+  const primary = primaryExperiment(data);
+  return {
+    outcome: outcomeOf(data),
+    action: { label: primary.label, onPress: () => onExperiment(primary), leavesClock: "steps" in primary },
+    picture: <VotePicture {...{ data, playing, drawTimeUs, onExperiment }} />,
+  };
+}
+
 export function PageComponent(props: PageProps<"coordination">): ReactNode {
-  const { assigns, act, params, setParams, playing, drawTimeUs } = props;
+  const { assigns, act, params, setParams } = props;
   const session = useSession();
   const { data } = assigns;
   if (data === null) return NO_PLATFORM;
   const { shown, proposals } = data;
   const voted = shown !== null && shown.voters.length > 0 ? shown : null;
   const onShow = (proposal: string): void => setParams({ proposal });
-  const onExperiment = (experiment: Experiment): void => {
-    if ("steps" in experiment) setParams({});
-    void runExperiment(session, data, experiment);
-  };
+  const carryOut = (experiment: Experiment): void => void runExperiment(session, data, experiment);
   const actAndFollow: typeof act = (action) => {
     setParams({});
     act(action);
   };
-  const primary = primaryExperiment(data);
   const isHeld = shown !== null && (params["proposal"] === shown.id || shown.id !== proposals[0]?.id);
   return (
     <Page label="Proposals">
-      <Topic
-        outcome={outcomeOf(data)}
-        action={{
-          label: primary.label,
-          onPress: () => onExperiment(primary),
-          leavesClock: "steps" in primary,
-        }}
+      <PageTopic
+        of={(input) => topicOf(input, carryOut)}
+        page={props}
         controls={
           <>
             <ProposalPicker {...{ data, onShow }} />
             {isHeld ? <Button onPress={() => onShow("newest")}>Follow the newest</Button> : null}
           </>
         }
-      >
-        <VotePicture {...{ data, playing, drawTimeUs, onExperiment }} />
-      </Topic>
+      />
       {shown?.search ? <SearchCard number={shown.number} search={shown.search} /> : null}
       {voted === null ? null : (
         <SequenceCard

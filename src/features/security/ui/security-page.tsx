@@ -5,7 +5,9 @@ import type { PageProps } from "../../../web/page.ts";
 import { Card, Page } from "../../../web/parts/page.tsx";
 import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
-import { Details, Topic } from "../../../web/picture/topic.tsx";
+import type { TopicInput, TopicParts } from "../../../web/picture/contract.ts";
+import { PageTopic } from "../../../web/picture/page-topic.tsx";
+import { Details } from "../../../web/picture/topic.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
 import { FORGER } from "../model/names.ts";
@@ -69,7 +71,26 @@ function statsOf({
   ];
 }
 
-export function PageComponent({ assigns, act, playing, drawTimeUs }: PageProps<"security">): ReactNode {
+export function topicOf({
+  assigns: { data },
+  act,
+  playing,
+  drawTimeUs,
+}: TopicInput<"security">): TopicParts | null {
+  if (data === null) return null;
+  const { label, actions } = nextStep(data);
+  const onPress = (): void => {
+    for (const action of actions) act(action);
+  };
+  return {
+    outcome: outcomeOf(data),
+    action: { label, onPress },
+    picture: <SecurityPicture {...{ data, act, playing, drawTimeUs }} />,
+  };
+}
+
+export function PageComponent(page: PageProps<"security">): ReactNode {
+  const { assigns, act } = page;
   const { data } = assigns;
   if (data === null)
     return (
@@ -78,15 +99,9 @@ export function PageComponent({ assigns, act, playing, drawTimeUs }: PageProps<"
         reason="The policy and the audit log are part of the replicated state."
       />
     );
-  const { label, actions } = nextStep(data);
-  const onPress = (): void => {
-    for (const action of actions) act(action);
-  };
   return (
     <Page label="Security">
-      <Topic outcome={outcomeOf(data)} action={{ label, onPress }}>
-        <SecurityPicture {...{ data, act, playing, drawTimeUs }} />
-      </Topic>
+      <PageTopic of={topicOf} page={page} />
       <Details title="All attacks">
         <StatCards label="Summary" stats={statsOf(data)} />
         <Card

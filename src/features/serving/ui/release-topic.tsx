@@ -1,7 +1,10 @@
 /** The top of the Serving page: a release goes through the canary, or past it. */
-import { type ReactNode, useEffect, useState } from "react";
+import type { ReactNode } from "react";
+import type { PageProps } from "../../../web/page.ts";
+import type { TopicAction, TopicInput, TopicParts } from "../../../web/picture/contract.ts";
+import { PageTopic } from "../../../web/picture/page-topic.tsx";
 import { Picture } from "../../../web/picture/picture.tsx";
-import { Topic } from "../../../web/picture/topic.tsx";
+import { useEarlyPress } from "../../../web/picture/use-early-press.ts";
 import type { ServingProps } from "./props.ts";
 import { nextStep, type ReleaseStep, releaseOutcome } from "./release-outcome.ts";
 import { ReleaseScene } from "./release-picture.tsx";
@@ -15,21 +18,21 @@ const LABELS: Readonly<Record<ReleaseStep, string>> = {
 
 const target = "network";
 
-export function ReleaseTopic({ assigns, act, playing, drawTimeUs }: ServingProps): ReactNode {
+/** A bad model is a copy of the stable one, so there is none before the first release. */
+function deployAction({ assigns, act }: Pick<ServingProps, "assigns" | "act">): TopicAction {
+  const deploy = (): void => act({ kind: "deploy_model", target, flaw: "bad" });
+  return { label: LABELS.deploy, onPress: assigns.release.stable === null ? undefined : deploy };
+}
+
+export function topicOf(input: TopicInput<"serving">, deferred?: TopicAction): TopicParts | null {
+  const { act, playing, drawTimeUs } = input;
+  const assigns = input.assigns.data;
+  if (assigns === null) return null;
   const { release, settings, lastSecond } = assigns;
-  const hasModel = release.stable !== null;
-  // A bad model is a copy of the stable one, so a press before the first release waits for it.
-  const [isWaiting, setWaiting] = useState(false);
-  useEffect(() => {
-    if (!isWaiting || !hasModel) return;
-    setWaiting(false);
-    act({ kind: "deploy_model", target, flaw: "bad" });
-  }, [isWaiting, hasModel, act]);
-  const deploy = (): void => setWaiting(true);
+  const deploying = deferred ?? deployAction({ assigns, act });
   const withdraw = (): void => act({ kind: "roll_back_model", target });
   const step = nextStep(release);
-  const presses: Readonly<Record<ReleaseStep, (() => void) | undefined>> = {
-    deploy,
+  const presses: Readonly<Partial<Record<ReleaseStep, () => void>>> = {
     skip_canary() {
       act({ kind: "deploy_model", target, flaw: release.subject?.flaw ?? "bad" });
       act({ kind: "promote_model", target });
@@ -39,20 +42,30 @@ export function ReleaseTopic({ assigns, act, playing, drawTimeUs }: ServingProps
       if (release.canary !== null) withdraw();
       withdraw();
     },
-    wait: undefined,
   };
   const outcome = releaseOutcome(release, settings.requestsPerSecond, lastSecond);
-  const scene = { release, deploy, withdraw, canaryPercent: settings.canaryPercent };
-  const action = isWaiting
-    ? { label: "Waiting for the first model…", onPress: undefined }
-    : { label: LABELS[step], onPress: presses[step] };
-  return (
-    <Topic {...{ outcome, action }}>
+  const scene = {
+    release,
+    withdraw,
+    deploy: () => deploying.onPress?.(),
+    canaryPercent: settings.canaryPercent,
+  };
+  return {
+    outcome,
+    action: step === "deploy" ? deploying : { label: LABELS[step], onPress: presses[step] },
+    picture: (
       <Picture label="Traffic split" description={outcome.text} {...{ playing, drawTimeUs }}>
         {({ isNarrow }) => (
           <ReleaseScene {...scene} isNarrow={isNarrow} answersPerSecond={lastSecond?.succeeded ?? 0} />
         )}
       </Picture>
-    </Topic>
-  );
+    ),
+  };
+}
+
+export function ReleaseTopic(props: ServingProps): ReactNode {
+  const isEarly = props.assigns.release.stable === null;
+  const deferred = useEarlyPress(deployAction(props), isEarly, "Waiting for the first model…");
+  const page: PageProps<"serving"> = { ...props, assigns: { data: props.assigns } };
+  return <PageTopic of={(input) => topicOf(input, deferred)} page={page} />;
 }

@@ -100,6 +100,8 @@ function statsOf(
   ];
 }
 
+export { topicOf } from "./release-topic.tsx";
+
 export function PageComponent({ assigns: { data }, ...props }: PageProps<"serving">): ReactNode {
   if (data !== null) return <Serving assigns={data} {...props} />;
   return (
