@@ -62,9 +62,9 @@ test("stage: to a neighbour, into a process, its menu, and all as a list", async
   await press(page, "Escape", "Escape", "ArrowUp", "Enter");
   await opened(page, /Link n\d-n\d/);
   await enter(page, "1");
-  await tabTo(page, page.getByRole("button", { name: "List", exact: true }));
+  await tabTo(page, page.locator("summary", { hasText: "as tables" }));
   await press(page, "Enter");
-  await expect(page.getByRole("region", { name: "Topology as tables" })).toBeVisible();
+  await expect(page.getByRole("grid", { name: "Nodes" })).toBeVisible();
 });
 
 test("supervision, processes and events are lists already: arrows move, Enter opens", async ({ page }) => {
@@ -122,8 +122,10 @@ test("variables and telemetry: each chart is read by samples, and as a table", a
 test("queues: lanes open by Enter, and their charts are read", async ({ page }) => {
   await openAtRest(page, "bottleneck", 6);
   await enter(page, "0");
-  await tabTo(page, page.getByRole("list", { name: "Servers" }).getByRole("button"));
+  await tabTo(page, page.locator("summary", { hasText: "Servers and charts" }));
   await press(page, "Enter");
+  await tabTo(page, page.getByRole("grid", { name: "Servers" }));
+  await press(page, "ArrowDown", "Enter");
   await opened(page, /<n\d\.\d+>/);
   await readChart(page);
 });
@@ -134,9 +136,8 @@ test("market: the rule and what an agent says are changed by keys, its agents op
   await openAtRest(page, "who-gets-the-gpu", 4);
   await enter(page, "a");
   await tabTo(page, page.getByRole("combobox", { name: "Rule" }));
-  await tabTo(page, page.getByRole("button", { name: /^Show as table/ }));
+  await tabTo(page, page.locator("summary", { hasText: "Agents and their strategies" }));
   await press(page, "Enter");
-  await expect(page.getByRole("region", { name: /as a table$/ })).toBeVisible();
   await tabTo(page, page.getByRole("table").getByRole("button", { name: "agent_1" }));
   await press(page, "Enter");
   await opened(page, /<n2\.\d+>/);

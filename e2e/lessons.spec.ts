@@ -47,9 +47,9 @@ test("a word that somebody does not know is explained where it stands, and in th
   ).toBeVisible();
 });
 
-test("axe finds nothing in catalogue, questions and answers, in both themes", async ({ page }) => {
-  await openPaused(page, "#/?lesson=all");
-  await expect(panel(page).getByRole("heading", { name: "Learning paths" })).toBeVisible();
+test("axe finds nothing in the related lessons, questions and answers, in both themes", async ({ page }) => {
+  await openPaused(page, "#/run/eight-agents?lesson=all");
+  await expect(panel(page).getByRole("heading", { name: "Related to this run" })).toBeVisible();
   expect(await axeFindingsInBothThemes(page)).toEqual([]);
   await panel(page)
     .getByRole("button", { name: /Parallel learning-rate search/ })
@@ -93,7 +93,7 @@ test("the prediction screen shows no answer, and the run shows each node's batch
   await openPaused(page, "#/?lesson=seven-trainers");
   await expect(page.getByRole("main")).toContainText("7 nodes up");
   await expect(page.getByRole("main")).not.toContainText("4 of 7");
-  await expect(page.locator(".headline")).toBeHidden();
+  await expect(page.locator(".headline:visible, .topic-outcome:visible")).toHaveCount(0);
   await panel(page).getByRole("button", { name: "Skip prediction" }).click();
   const sizes = panel(page)
     .getByRole("table", { name: /Batch size/ })

@@ -50,6 +50,8 @@ test("acting on a past moment keeps the old future under its name; undo leads ba
   const past = await settled(page, ({ nowUs }) => nowUs < 4_000_000);
   await page.getByRole("button", { name: "Kill the leader" }).click();
   await expect.poll(async () => (await timelineOf(page)).branchOrder).toEqual(["main", "b2"]);
+  // The button also plays the run.
+  await page.getByRole("button", { name: "Pause", exact: true }).click();
   await settled(page, ({ nowUs }) => nowUs > past.nowUs);
   const forked = await timelineOf(page);
   expect(forked.branches["b2"]?.name).toContain("kill <n");
@@ -112,7 +114,7 @@ test("a link to a past moment of a branch opens there elsewhere, and the old fut
 });
 
 test("the browser's Back undoes the change of page and leaves the moment alone", async ({ page }) => {
-  await openPage(page, "#/run/supervision-basics?seed=1&t=2");
+  await openPage(page, "#/run/supervision-basics?seed=1&t=2&lens=stage");
   await settled(page, ({ nowUs }) => nowUs === 2_000_000);
   // Wait until the page has written its own URL. Before that there is no history entry to go back to.
   await expect.poll(() => page.url()).toContain("lens=stage");

@@ -18,7 +18,7 @@ const toOtp = ["base", "numeric", "kernel", "otp"];
 const engine = [...toOtp, "world"];
 const platform = [...engine, "foundation", "mabeam", "tables", "security", "cluster", "drawing"];
 const analysis = [...platform, "analysis", "promql"];
-const models = [...analysis, "teaching model"];
+const models = [...analysis, "teaching model", "course model"];
 const belowCli = [
   ...models,
   "catalog",
@@ -80,6 +80,8 @@ const architecture: Architecture = {
     },
     analysis: layer("analysis/", platform),
     "teaching model": layer("teaching/(labs|lessons)/model/", analysis),
+    "course model": { ...layer("teaching/course/model/", [...analysis, "teaching model"]), npm: ["marked"] },
+    chapter: layer("teaching/course/chapters/", []),
     "feature ui": layer(
       `${topic}/ui/`,
       [...models, "feature", "feature view", "host", "web", "elixir files"],
@@ -100,7 +102,7 @@ const architecture: Architecture = {
     "command catalog": layer("catalog/generated/commands\\.ts", ["feature commands", "node host"], []),
     catalog: layer(
       "catalog/",
-      [...models, "feature", "feature view", "feature ui", "lab", "host", "web"],
+      [...models, "feature", "feature view", "feature ui", "lab", "chapter", "host", "web"],
       [],
     ),
     "node host": layer("host/node/", [...analysis, "host"], ["node:*"]),
@@ -114,7 +116,7 @@ const architecture: Architecture = {
     web: layer(
       "(web|teaching/[^/]+/ui)/",
       [...models, "catalog", "host", "class", "elixir files"],
-      [...screen, ...editor, "fflate", "gifenc", "mediabunny", "idb", "valibot", "@noble/hashes"],
+      [...screen, ...editor, "fflate", "gifenc", "mediabunny", "idb", "minisearch", "valibot", "@noble/hashes"],
     ),
     api: layer("(api/|index\\.ts$)", [...models, "catalog", "host", "node host"], []),
     "user code": layer(
@@ -141,6 +143,7 @@ const architecture: Architecture = {
   entryPoints: [
     "src/web/app/main.tsx",
     "src/teaching/class/phone/main.ts",
+    "src/web/search/manual-search.ts",
     "src/host/sim.worker.ts",
     "src/user-code/sandbox.worker.ts",
     "src/cli/main.ts",

@@ -79,10 +79,10 @@ export const pageChunks = [
     name: "parts",
     test: anyOf(
       /\/src\/web\/(widgets\/(?!why-)|charts\/(?!plots\/)|picture\/(cluster|search)\/)/,
-      /\/src\/web\/picture\/(picture|score)\./,
+      /\/src\/web\/picture\/(picture|score|segments|use-cut-drag)\./,
       /\/src\/web\/parts\/(form|form-fields|page|stat-cards|time-series)\./,
       /\/src\/web\/report\/(score-series|use-baselines)\./,
-      /\/src\/web\/pages\/(prediction-slot|topology\/(plane|use-cut-drag)|variables\/variable-values)\./,
+      /\/src\/web\/pages\/(prediction-slot|variables\/variable-values)\./,
       /\/src\/(web\/state\/slow-motion|platform\/drawing|engine\/base\/percent|analysis\/cluster\/story-steps)\./,
     ),
   },
@@ -120,10 +120,10 @@ export const optionalParts = [
     test: /\/src\/elixir\/(compiler|natives|library|platform)\/|\/web-tree-sitter\//,
     bytesMax: 800_000,
   },
-  // The screens, and the texts of the built-in labs.
+  // The screens, and the texts of the built-in labs. The course shows the stored scores, also offline.
   {
     id: "labs",
-    test: /\/src\/teaching\/labs\/ui\/(?!history\/)|\/labs\/[^/]+\/(lab|starter)\.\w+\?raw/,
+    test: /\/src\/teaching\/labs\/ui\/(?!history\/|storage\.)|\/labs\/[^/]+\/(lab|starter)\.\w+\?raw/,
     bytesMax: 100_000,
   },
   // The page, the table worker and the prediction worker each have a copy, and a visitor fetches those in use.

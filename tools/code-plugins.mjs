@@ -37,16 +37,24 @@ const viewsOfBuiltInScenarios = [
   "alerts",
   "auctions",
   "backpressure",
+  "circuit-breaker",
+  "data-parallel",
+  "flaky-tests",
+  "learning",
+  "logical-clocks",
   "own-tree",
   "parallel-search",
   "pbft",
   "rate-limiting",
+  "registry",
   "replication",
+  "scale",
   "studies",
+  "supervision",
 ];
 
-/** The loaders of two more such views, in features that also have views for any scenario. */
-const loadersOfBuiltInViews = /^.*import\("\.\/(fencing|client-history)-view\.ts"\).*$/m;
+/** The loaders of more such views, in features that also have views for any scenario. */
+const loadersOfBuiltInViews = /^.*import\("\.\/(fencing|failover|client-history|raft)-view\.ts"\).*$/m;
 
 /**
  * A sandbox runs only the scenario of the user's file, so the built-in scenarios and lessons stay out of its script.

@@ -1,13 +1,21 @@
 /** The scenarios as the gallery, `mabeam list` and docs/scenarios.md present them. */
 
-import type { ScenarioEntry } from "../analysis/catalog.ts";
+import { GALLERY_SECTIONS, type GallerySectionId, type ScenarioEntry } from "../analysis/catalog.ts";
 import { matching, type Searchable } from "../analysis/search/match.ts";
 import { ensure } from "../engine/base/index.ts";
 import { SUMMARIES } from "./summaries.ts";
 
-export interface Topic {
+export interface GalleryEntry {
+  readonly scenario: ScenarioEntry;
+  readonly variants: readonly ScenarioEntry[];
+}
+
+export interface GallerySection {
+  readonly id: GallerySectionId;
   readonly title: string;
-  readonly scenarios: readonly ScenarioEntry[];
+  /** Of its chapter in the course; null for a section that has none. */
+  readonly number: number | null;
+  readonly entries: readonly GalleryEntry[];
 }
 
 const PATH = ["platform", "supervision-basics", "two-halves", "overload", "tune-digits", "own-tree"];
@@ -20,19 +28,44 @@ export const RECOMMENDED: readonly ScenarioEntry[] = PATH.map((id) =>
   ),
 );
 
-export function byTopic(scenarios: readonly ScenarioEntry[]): readonly Topic[] {
-  const titles = [...new Set(scenarios.map(({ group }) => group))];
-  return titles.map((title) => ({ title, scenarios: scenarios.filter(({ group }) => group === title) }));
+/** A chapter begins with its step of the newcomers' path, and has the small worlds before the whole platform. */
+function rankOf(scenario: ScenarioEntry): number {
+  return RECOMMENDED.includes(scenario) ? 0 : scenario.provides?.includes("dashboard") ? 2 : 1;
 }
 
-export function searchableScenario({
-  id,
-  group,
-  title,
-  subtitle = "",
-  summary,
-  keywords = [],
-}: ScenarioEntry): Searchable {
+export const GALLERY: readonly GallerySection[] = Object.entries(GALLERY_SECTIONS).map(
+  ([id, title], index) => ({
+    id: id as GallerySectionId,
+    title,
+    number: id === "own" ? null : index + 1,
+    entries: SUMMARIES.filter(({ chapter }) => chapter === id).sort((a, b) => rankOf(a) - rankOf(b)).map((scenario) => ({
+      scenario,
+      variants: SUMMARIES.filter(({ variantOf }) => variantOf === scenario.id),
+    })),
+  }),
+);
+
+/** The entry's own scenario, then its variants. */
+export function scenariosOf({ scenario, variants }: GalleryEntry): readonly ScenarioEntry[] {
+  return [scenario, ...variants];
+}
+
+/** Where the gallery has a scenario; undefined for a user's own. */
+export function placeOf(
+  id: string,
+): { readonly section: GallerySection; readonly entry: GalleryEntry } | undefined {
+  return GALLERY.flatMap((section) => section.entries.map((entry) => ({ section, entry }))).find(
+    ({ entry }) => scenariosOf(entry).some((scenario) => scenario.id === id),
+  );
+}
+
+export function sectionOf({ id, variantOf }: ScenarioEntry): GallerySection {
+  return ensure(placeOf(id), `${id} is a variant of ${variantOf}, which is no entry of the gallery`).section;
+}
+
+export function searchableScenario(entry: ScenarioEntry): Searchable {
+  const { id, title, subtitle = "", summary, keywords = [] } = entry;
+  const group = sectionOf(entry).title;
   return { group, text: title, keywords: [...keywords, id, subtitle], description: summary };
 }
 

@@ -3,15 +3,22 @@
  * descriptions and search terms are fetched with the menus. It may therefore export plain data only.
  */
 
-import type { FeatureManifest, ScenarioEntry } from "../analysis/catalog.ts";
+import type { FeatureManifest, ListedScenario } from "../analysis/catalog.ts";
 import { MANIFESTS } from "./generated/manifests.ts";
 import { SUMMARIES } from "./summaries.ts";
 
-export type ScenarioOutline = Omit<ScenarioEntry, "subtitle" | "summary" | "keywords" | "group" | "position">;
+export interface ScenarioOutline
+  extends Omit<ListedScenario, "subtitle" | "summary" | "keywords" | "position"> {
+  /** Its entry of the gallery has several scenarios. */
+  readonly hasVariants?: true;
+}
 
 /** In menu order. */
 export const SCENARIO_OUTLINES: readonly ScenarioOutline[] = SUMMARIES.map(
-  ({ subtitle: _, summary: _s, keywords: _k, group: _g, position: _p, ...outline }) => outline,
+  ({ subtitle: _, summary: _s, keywords: _k, chapter: _c, position: _p, variantOf, ...outline }) =>
+    variantOf !== undefined || SUMMARIES.some((other) => other.variantOf === outline.id)
+      ? { ...outline, hasVariants: true }
+      : outline,
 );
 
 export const FEATURE_OUTLINES: readonly Required<Pick<FeatureManifest, "id" | "pages" | "provides">>[] =

@@ -8,7 +8,8 @@ import { InvariantList } from "./invariant-list.tsx";
 import { MomentList } from "./moment-list.tsx";
 import { ParametersPopover } from "./parameters-popover.tsx";
 import { ScenarioGallery } from "./scenario-gallery.tsx";
-import { AllToolsMenu, CourseMenu, ShareMenu, ToolsMenu } from "./tool-menus.tsx";
+import { AllToolsMenu, ShareMenu, ToolsMenu } from "./tool-menus.tsx";
+import { VariantsMenu } from "./variants-menu.tsx";
 
 const OVERLAYS = {
   scenarios: (overlay) => (
@@ -16,9 +17,9 @@ const OVERLAYS = {
       <ScenarioGallery close={() => overlay.onOpenChange(false)} />
     </Popover>
   ),
+  variants: VariantsMenu,
   features: FeaturesPopover,
   parameters: ParametersPopover,
-  course: CourseMenu,
   tools: ToolsMenu,
   share: ShareMenu,
   allTools: AllToolsMenu,

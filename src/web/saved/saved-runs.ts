@@ -15,6 +15,7 @@ import { runStore, uiStore } from "../state/hooks.ts";
 import { filesNotInLink } from "../state/link-files.ts";
 import type { RunState } from "../state/run-store.ts";
 import type { Session } from "../state/session.ts";
+import { isCovered } from "../state/session-address.ts";
 import { addNotice } from "../state/ui-store.ts";
 import type { Address } from "../state/url-state.ts";
 import { counted } from "../widgets/words.ts";
@@ -39,9 +40,8 @@ export function followRuns(session: Pick<Session, "linkHash">): void {
   removeFilesOnLeaving();
   let last: Shown | undefined;
   let resting: ReturnType<typeof setTimeout> | undefined;
-  // The Labs screen has a link that says nothing of the run behind it.
   const link = (): string | undefined =>
-    shownIn(runStore.getState())?.id === last?.id && uiStore.getState().labs === null
+    shownIn(runStore.getState())?.id === last?.id && !isCovered(uiStore.getState())
       ? session.linkHash()
       : undefined;
   const saveTimes = (): void => {

@@ -1,6 +1,9 @@
-/** The top bar: the scenario, three menus, search and the demo. A narrow window has the menus and search in one menu. */
+/** The top bar: the scenario, the course, two menus, search and the demo. A narrow window has the menus and search in one menu. */
 import type { ReactNode } from "react";
-import { uiStore, useRun } from "../state/hooks.ts";
+import { SCENARIO_OUTLINES } from "../../catalog/outlines.ts";
+import { DEFAULT_SCENARIO } from "../../catalog/provided.ts";
+import { uiStore, useRun, useUi } from "../state/hooks.ts";
+import { openCourse } from "../state/open-course.ts";
 import { Icon } from "../widgets/icon.tsx";
 import { NARROW, useMedia } from "../widgets/use-media.ts";
 import { startDemo } from "./demo-slot.tsx";
@@ -18,6 +21,7 @@ export function TopBar(): ReactNode {
         <span className="scenario-title">{title}</span>
         <Icon name="chevronDown" size={14} />
       </PopoverButton>
+      <VariantsButton />
       <div className="top-bar-tools">
         {isNarrow ? null : <Menus />}
         <button
@@ -41,8 +45,21 @@ export function TopBar(): ReactNode {
   );
 }
 
+/** The landing page has as few controls as it can, so there, as on a phone, the gallery offers the variants. */
+function VariantsButton(): ReactNode {
+  const scenario = useRun((run) => run.scenario);
+  const outline = SCENARIO_OUTLINES.find(({ id }) => id === scenario);
+  return outline?.hasVariants && outline.id !== DEFAULT_SCENARIO.id ? (
+    <PopoverButton label="Variants" overlay="variants" className="button button-quiet variants-button" isMenu>
+      Variants
+      <Icon name="chevronDown" size={14} />
+    </PopoverButton>
+  ) : null;
+}
+
 function Menus(): ReactNode {
-  const menu = (overlay: "course" | "tools" | "share", title: string): ReactNode => (
+  const isInCourse = useUi((state) => state.course !== null);
+  const menu = (overlay: "tools" | "share", title: string): ReactNode => (
     <PopoverButton
       label={title}
       overlay={overlay}
@@ -56,11 +73,18 @@ function Menus(): ReactNode {
   );
   return (
     <>
-      {menu("course", "Course")}
+      <button
+        type="button"
+        className="button button-quiet course-button"
+        aria-current={isInCourse ? "page" : undefined}
+        onClick={() => openCourse()}
+      >
+        Course
+      </button>
       <button
         type="button"
         className="button button-quiet"
-        title="Every command, scenario and term by name (Ctrl K)"
+        title="Commands, scenarios, the course and the manual (Ctrl K)"
         aria-haspopup="dialog"
         aria-keyshortcuts="Control+K"
         onClick={() => uiStore.setState({ paletteOpen: true })}

@@ -72,6 +72,8 @@ export interface AddressFollower {
   readonly stop: () => void;
 }
 
+const IN_ADDRESS = ["lens", "selection", "lesson", "carried", "labs", "course"] as const;
+
 /** Writes the URL shortly after any state that it holds has changed. */
 export function followAddress(options: SessionOptions): AddressFollower {
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -106,15 +108,7 @@ export function followAddress(options: SessionOptions): AddressFollower {
     timer = setTimeout(write, ADDRESS_DELAY_MS);
   };
   const stopUi = options.uiStore.subscribe((state, before) => {
-    const { lens, selection, lesson, carried } = before;
-    const isSame = state.lens === lens && state.selection === selection && state.lesson === lesson;
-    if (
-      !isSame ||
-      state.carried !== carried ||
-      state.labs !== before.labs ||
-      offerOf(state) !== offerOf(before)
-    )
-      schedule();
+    if (IN_ADDRESS.some((key) => state[key] !== before[key]) || offerOf(state) !== offerOf(before)) schedule();
   });
   const stopRun = options.runStore.subscribe((state, before) => {
     if (state.opened !== before.opened || addressChanged(state, before) || branchChanged(state, before))
@@ -122,7 +116,7 @@ export function followAddress(options: SessionOptions): AddressFollower {
   });
   return {
     resumePoint: () =>
-      isSettled() && options.uiStore.getState().labs === null ? resumePointOf(options) : undefined,
+      isSettled() && !isCovered(options.uiStore.getState()) ? resumePointOf(options) : undefined,
     async catchUp(go) {
       catchingUp++;
       try {
@@ -141,6 +135,11 @@ export function followAddress(options: SessionOptions): AddressFollower {
       stopRun();
     },
   };
+}
+
+/** The labs and the course have links that say nothing of the run behind them. */
+export function isCovered({ labs, course }: Pick<Address, "labs" | "course"> | UiState): boolean {
+  return Boolean(labs ?? course);
 }
 
 const offerOf = ({ codeOffer, lineOffer }: UiState): object | null => codeOffer ?? lineOffer;
@@ -181,6 +180,8 @@ export function withoutDefaults(address: Address, { runStore }: SessionOptions):
 
 /** Whether the change is a navigation, which Back should undo. Time and interventions have their own controls. */
 function isElsewhere(one: Address, other: Address): boolean {
+  if (one.course || other.course)
+    return !one.course || !other.course || one.course.chapter !== other.course.chapter;
   // A lab file that waited for approval is not a place to return to.
   if (one.labs || other.labs) return other.labs?.file === undefined && one.labs?.id !== other.labs?.id;
   return one.lens !== other.lens || !isSameRun(one, other);
@@ -246,7 +247,7 @@ export function linkToNow(options: SessionOptions): string {
 export function currentAddress(options: SessionOptions): Address {
   const { client, runStore, uiStore } = options;
   const { assigns, scenarios, scrub } = runStore.getState();
-  const { lens, selection, display, lesson, labs, carried } = uiStore.getState();
+  const { lens, selection, display, lesson, labs, course, carried } = uiStore.getState();
   const ids = scenarios.map((scenario) => scenario.id);
   const { run } = assigns;
   if (run === undefined) return readAddress(options, ids).address;
@@ -255,6 +256,7 @@ export function currentAddress(options: SessionOptions): Address {
     ...(display !== WHOLE_PAGE && { display }),
     ...(lesson !== null && { lesson }),
     ...(labs !== null && { labs }),
+    ...(course !== null && { course }),
     ...(carried !== NOTHING_CARRIED && { carried }),
     scenario: run.scenario,
     seed: run.seed,

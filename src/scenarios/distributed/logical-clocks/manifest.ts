@@ -9,13 +9,14 @@ export const manifest = {
     {
       id: "letters",
       title: "Logical clocks and clock skew",
-      group: "Distributed systems",
+      chapter: "time",
       summary:
         "Three nodes exchange messages stamped with their local time. Skew a clock and compare timestamp order with causal order.",
       keywords: ["Lamport clock", "vector clock", "happens-before", "causality", "concurrent events"],
       position: 370,
       defaultSpeed: 0.05,
-      opensWith: "spacetime",
+      opensWith: "clocks",
     },
   ],
+  pages: [{ id: "clocks", title: "Clocks", hint: "Wall clocks and vector clocks" }],
 } as const satisfies FeatureManifest;

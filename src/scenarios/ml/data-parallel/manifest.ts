@@ -10,13 +10,21 @@ export const manifest = {
       id: "straggler",
       title: "Stragglers in data-parallel SGD",
       subtitle: "The slowest of eight",
-      group: "Multi-agent ML",
+      chapter: "training",
       summary:
         "One of eight workers is four times slower. Compare synchronous SGD, backup workers and asynchronous SGD.",
       keywords: ["straggler", "parameter server", "data parallelism", "stale gradient", "asynchronous SGD"],
       position: 140,
       defaultSpeed: 1,
-      opensWith: "telemetry",
+      opensWith: "stragglers",
+    },
+  ],
+  pages: [
+    {
+      id: "stragglers",
+      title: "Workers",
+      hint: "When each worker computes and waits",
+      icon: "M3 5h4M3 10h14M3 15h4",
     },
   ],
 } as const satisfies FeatureManifest;

@@ -10,7 +10,7 @@ export const manifest = {
     {
       id: "learning-cluster",
       title: "Distributed training with Raft voting",
-      group: "Multi-agent ML",
+      variantOf: "platform",
       summary:
         "Ten agents on five nodes train a digit classifier and vote on the learning rate. Kill the leader or partition the network.",
       keywords: ["learning rate", "agent", "proposal", "consensus", "leader election"],
@@ -20,7 +20,7 @@ export const manifest = {
     {
       id: "partition-3-2",
       title: "Network partition during training",
-      group: "Raft consensus",
+      variantOf: "platform",
       summary:
         "At 6 s a partition separates n1 and n2 from n3, n4 and n5; it heals at 14 s. Only the majority can commit proposals.",
       keywords: ["netsplit", "quorum", "majority", "minority"],
@@ -30,13 +30,25 @@ export const manifest = {
     {
       id: "variable-rollback",
       title: "Automatic hyperparameter rollback",
-      group: "Multi-agent ML",
+      chapter: "tuning",
       summary:
-        "At 2 s a much larger learning rate is proposed. It wins the vote, then degrades training, and the rollback guard reverts it.",
+        "Propose a much larger learning rate. It wins the vote, then degrades training, and the rollback guard reverts it.",
       keywords: ["rollback", "guard", "regression", "learning rate"],
       position: 210,
       defaultSpeed: 0.5,
-      opensWith: "variables",
+      opensWith: "rollout",
+      provides: ["guard"],
+      // The models learn so slowly that a large rate looks better to the voters for a long time.
+      preset: { scripted: false, learningRate: 0.000_5 },
+    },
+  ],
+  pages: [
+    {
+      id: "rollout",
+      title: "Rollout",
+      needs: ["guard"],
+      hint: "A change's vote, probation and rollback",
+      page: "Decisions",
     },
   ],
 } as const satisfies FeatureManifest;

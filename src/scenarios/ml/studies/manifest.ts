@@ -8,8 +8,8 @@ export const manifest = {
   scenarios: [
     {
       id: "tune-digits",
-      title: "Hyperparameter optimisation (TPE)",
-      group: "Multi-agent ML",
+      title: "Hyperparameter search with pruning",
+      chapter: "tuning",
       summary:
         "Six agents run the trials of a study on a digit classifier. A sampler suggests hyperparameters and a pruner stops poor trials early.",
       keywords: [
@@ -25,18 +25,20 @@ export const manifest = {
       position: 180,
       defaultSpeed: 1,
       opensWith: "variables",
+      // The random sampler tries the same hyperparameters with and without pruning.
+      preset: { sampler: "random", pruner: "none", trials: 20 },
     },
     {
       id: "tune-together",
       title: "Tune, then roll out by vote",
-      group: "Multi-agent ML",
+      variantOf: "variable-rollback",
       summary:
         "Ten agents train with too small a learning rate while four others run a study. The best trial's hyperparameters go to a vote.",
       keywords: ["rollout", "tuning", "study", "proposal", "voting"],
       position: 190,
       defaultSpeed: 0.5,
-      opensWith: "variables",
-      provides: ["raft"],
+      opensWith: "rollout",
+      provides: ["raft", "variables", "guard"],
     },
   ],
 } as const satisfies FeatureManifest;

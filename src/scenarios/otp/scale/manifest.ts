@@ -9,13 +9,17 @@ export const manifest = {
     {
       id: "million",
       title: "A million processes",
-      group: "OTP and supervision",
-      summary: "One node spawns a million processes. Zoom in to a single process, or kill a whole subtree.",
+      chapter: "processes",
+      summary:
+        "One node spawns a million processes. Kill a whole subtree, or zoom in to a single process on the process map.",
       keywords: ["scale", "BEAM", "lightweight processes", "process map"],
       position: 390,
       defaultSpeed: 1,
-      opensWith: "density",
+      opensWith: "districts",
     },
+  ],
+  pages: [
+    { id: "districts", title: "Districts", hint: "The groups of linked processes under one supervisor" },
   ],
   unlistedScenarios: ["thousand-nodes"],
 } as const satisfies FeatureManifest;

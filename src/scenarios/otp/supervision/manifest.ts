@@ -9,17 +9,19 @@ export const manifest = {
     {
       id: "supervision-basics",
       title: "Supervision basics",
-      group: "OTP and supervision",
+      chapter: "supervision",
       summary:
         "Three supervisors run the same workers under one_for_one, one_for_all and rest_for_one. Crash b in each and compare.",
       keywords: ["supervisor", "supervision tree", "restart", "OTP"],
       position: 30,
       defaultSpeed: 1,
+      opensWith: "restarts",
+      preset: { poisonPerMille: 0 },
     },
     {
       id: "supervision-strategies",
       title: "Supervision strategies",
-      group: "OTP and supervision",
+      variantOf: "supervision-basics",
       summary:
         "Every restart strategy, restart type and shutdown option in one tree. Predict which children restart with b, then crash it.",
       keywords: [
@@ -34,29 +36,32 @@ export const manifest = {
       ],
       position: 40,
       defaultSpeed: 1,
-      opensWith: "supervision",
+      opensWith: "restarts",
     },
     {
       id: "who-noticed",
       title: "Supervised and unsupervised processes",
       subtitle: "Who noticed?",
-      group: "OTP and supervision",
+      variantOf: "supervision-basics",
       summary:
         "Nineteen workers crash at random, unsupervised on n1 and supervised on n2. How many are alive after five minutes?",
       keywords: ["spawn", "link", "silent failure", "supervisor"],
       position: 50,
       defaultSpeed: 10,
+      opensWith: "restarts",
     },
     {
       id: "let-it-crash",
       title: "Let it crash: restart intensity",
-      group: "OTP and supervision",
+      chapter: "supervision",
       summary:
-        "Workers a, b and c run under three strategies, next to a worker that crashes after every restart. See when a supervisor gives up.",
+        "A supervisor allows three restarts in five seconds. See it give up at the fourth crash, and pass the failure to its own supervisor.",
       keywords: ["max_restarts", "escalation", "crash loop", "supervisor"],
       position: 60,
       defaultSpeed: 0.5,
-      opensWith: "supervision",
+      opensWith: "restarts",
+      preset: { crashLoop: false },
     },
   ],
+  pages: [{ id: "restarts", title: "Restarts", hint: "What crashed, and what its supervisor did about it" }],
 } as const satisfies FeatureManifest;

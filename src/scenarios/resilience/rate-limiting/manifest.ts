@@ -9,13 +9,14 @@ export const manifest = {
     {
       id: "rate-limiting",
       title: "Rate limiting algorithms",
-      group: "Load and resilience",
+      chapter: "overload",
       summary:
         "Fixed window, sliding log and token bucket enforce the same limit on the same bursts. Which one lets twice the limit through?",
       keywords: ["rate limiter", "token bucket", "sliding window", "fixed window", "throttling"],
       position: 95,
       defaultSpeed: 1,
       opensWith: "rate-limits",
+      preset: { burstSize: 8 },
     },
   ],
   pages: [

@@ -1,7 +1,6 @@
 /** Lesson 11, who gets the GPU: which rule wastes least, which is fairest, and under which does it pay to lie? */
 
 import type { Lesson, LessonRun } from "../../../../teaching/lessons/model/lesson.ts";
-import { LEARNING_AGENTS_PATH } from "../../../../teaching/lessons/model/paths.ts";
 
 const run: LessonRun = {
   scenario: "who-gets-the-gpu",
@@ -16,7 +15,6 @@ const run: LessonRun = {
 export const whoGetsTheGpuLesson: Lesson = {
   id: "who-gets-the-gpu",
   number: 11,
-  paths: [LEARNING_AGENTS_PATH],
   minutes: 8,
   after: ["set_rule", "shade_bids"],
   title: { en: "Auctions and truthful bidding", de: "Auktionen und wahrheitsgemäßes Bieten" },
@@ -35,8 +33,8 @@ export const whoGetsTheGpuLesson: Lesson = {
     {
       atUs: 0,
       text: {
-        en: "Every agent gets an equal share. Look for gaps among the tall bars: valuable jobs that do not run.",
-        de: "Alle bekommen gleich viel. Achte auf Lücken zwischen den hohen Säulen: wertvolle Aufgaben, die nicht laufen.",
+        en: "Every agent gets an equal share. Look for the red bars: valuable jobs that do not run.",
+        de: "Alle bekommen gleich viel. Achte auf die roten Säulen: wertvolle Aufgaben, die nicht laufen.",
       },
     },
     {
@@ -202,8 +200,8 @@ export const whoGetsTheGpuLesson: Lesson = {
         ...run,
         untilUs: 9_500_000,
         look: {
-          en: "There are gaps among the tall bars and filled bars beyond the supply line: the wrong jobs run.",
-          de: "Lücken zwischen den hohen Säulen, gefüllte rechts vom Angebot: Es laufen die falschen Aufgaben.",
+          en: "Tall bars are red, and blue ones stand beyond the supply line: the wrong jobs run.",
+          de: "Hohe Säulen sind rot, und blaue stehen rechts vom Angebot: Es laufen die falschen Aufgaben.",
         },
       },
     },

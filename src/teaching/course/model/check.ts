@@ -1,0 +1,82 @@
+/** The language of claims, such as `at 2 s, shows: back after # ms`, and the numbers in a claim's words. */
+
+import { err, ok, type Result } from "../../../engine/base/index.ts";
+import { parseTime } from "../../../engine/world/faults/quantities.ts";
+
+const KINDS = ["outcome", "shows", "story", "count", "chart", "invariants"] as const;
+
+export interface Check {
+  readonly kind: (typeof KINDS)[number];
+  readonly text: string;
+  readonly isNegated: boolean;
+  /** Undefined for the figure's end. */
+  readonly atUs: number | undefined;
+}
+
+const NUMBER_WORDS: readonly string[] = (
+  "zero one two three four five six seven eight nine ten " +
+  "eleven twelve thirteen fourteen fifteen sixteen seventeen eighteen nineteen twenty"
+).split(" ");
+const OTHER_WORDS: Readonly<Record<string, number>> = { no: 0, none: 0, once: 1, twice: 2 };
+
+/** Not the digits in a name, as in n1 or p99, and never a part of a longer number. */
+const DIGITS = String.raw`(?<![\w.]|\d,)-?(?:\d{1,3}(?:,\d{3})+|\d+)(?:\.\d+)?(?![.,]?\d)`;
+export const NUMBER = String.raw`${DIGITS}|\b(?:${[...NUMBER_WORDS, ...Object.keys(OTHER_WORDS)].join("|")})\b`;
+const UNIT = String.raw` ?(%|(?:µs|ms|s|min|h)\b)`;
+const STATED = new RegExp(`(about |at least |at most |more than |less than )?(${NUMBER})(?:${UNIT})?`, "g");
+
+export interface Stated {
+  readonly text: string;
+  readonly relation: string;
+  readonly unit: string | undefined;
+}
+
+export function plain(text: string): string {
+  return text
+    .toLowerCase()
+    .replace(/\s+/g, " ")
+    .replaceAll("−", "-")
+    .replaceAll("’", "'")
+    .replaceAll(" %", "%");
+}
+
+export function toNumber(text: string): number {
+  const word = NUMBER_WORDS.indexOf(text);
+  return word >= 0 ? word : (OTHER_WORDS[text] ?? Number(text.replaceAll(",", "")));
+}
+
+export function numbersIn(words: string): readonly Stated[] {
+  return [...plain(words).matchAll(STATED)].map(([, relation = "", text = "", unit]) => ({
+    text,
+    relation: relation.trim(),
+    unit,
+  }));
+}
+
+/** `words` are those of the prose, whose numbers the check must read. */
+export function readCheck(given: string, words: string): Result<Check> {
+  const [, time, not, name, text] = /^(?:at ([^:]+?), *)?(not )?(\w+): *(\S.*)$/s.exec(given.trim()) ?? [];
+  const kind = KINDS.find((known) => known === name);
+  if (kind === undefined || text === undefined)
+    return err(`“${given}” is not a check: write one of ${KINDS.join(", ")}, then a colon and a text`);
+  const at = time === undefined ? undefined : parseTime(time);
+  if (at?.ok === false) return at;
+  const check = { kind, text, isNegated: not !== undefined, atUs: at?.value };
+  const problem = whyUnbound(check, words);
+  return problem === undefined ? ok(check) : err(problem);
+}
+
+function whyUnbound({ kind, text }: Check, words: string): string | undefined {
+  const stated = numbersIn(words);
+  const gaps = [...plain(text).matchAll(new RegExp(`#(?:${UNIT})?`, "g"))].map(([, unit]) => unit);
+  const units = kind === "count" || kind === "chart" ? [undefined] : gaps;
+  if (stated.length < units.length) return `the check reads more numbers than “${words}” has`;
+  for (const [i, { text: number, unit }] of stated.entries()) {
+    if (unit !== undefined && units[i] !== undefined && unit !== units[i])
+      return `“${words}” gives ${number} in ${unit}, and the check reads it in ${units[i]}`;
+    const isRead = i < units.length || numbersIn(text).some((own) => toNumber(own.text) === toNumber(number));
+    if (!isRead && /\d/.test(number))
+      return `the check does not read ${number} in “${words}”: put # in its place`;
+  }
+  return undefined;
+}
