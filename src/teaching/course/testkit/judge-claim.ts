@@ -29,7 +29,6 @@ function fits({ text, relation }: Stated, actual: number): boolean {
   return Number(actual.toFixed(text.split(".")[1]?.length ?? 0)) === stated;
 }
 
-
 function patternOf(text: string): RegExp {
   const source = plain(text)
     .replace(/[.+?^${}()|[\]\\]/g, "\\$&")
