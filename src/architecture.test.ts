@@ -81,6 +81,7 @@ const architecture: Architecture = {
     analysis: layer("analysis/", platform),
     "teaching model": layer("teaching/(labs|lessons)/model/", analysis),
     "course model": { ...layer("teaching/course/model/", [...analysis, "teaching model"]), npm: ["marked"] },
+    "course testkit": layer("teaching/course/testkit/", [], []),
     chapter: layer("teaching/course/chapters/", []),
     "feature ui": layer(
       `${topic}/ui/`,

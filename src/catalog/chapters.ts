@@ -1,7 +1,7 @@
 /** The chapters of the course, in their order. A chapter's text is fetched when it is opened. */
 
-import type { ChapterEntry } from "../teaching/course/model/chapter.ts";
 import type { CoursePlace } from "../web/state/course-place.ts";
+import type { ChapterEntry } from "./chapter-entry.ts";
 import { CHAPTERS } from "./generated/chapters.ts";
 
 export { CHAPTERS };

@@ -148,10 +148,9 @@ export interface SectionEntry {
 }
 
 /** What the catalog knows of a chapter without loading it. */
-export interface ChapterEntry
+export interface ChapterOutline
   extends Pick<Chapter, "file" | "id" | "number" | "title" | "summary" | "minutes"> {
   readonly lessons: readonly string[];
   readonly labs: readonly string[];
   readonly sections: readonly SectionEntry[];
-  readonly text: () => Promise<string>;
 }

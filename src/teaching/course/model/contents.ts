@@ -3,7 +3,7 @@
 import type {
   Block,
   Chapter,
-  ChapterEntry,
+  ChapterOutline,
   Claim,
   FigureBlock,
   Inline,
@@ -71,7 +71,7 @@ export function claimsOf(chapter: Chapter): readonly Claim[] {
   return [...inProse, ...proofs];
 }
 
-export function entryOf(chapter: Chapter): Omit<ChapterEntry, "text"> {
+export function entryOf(chapter: Chapter): ChapterOutline {
   const { file, id, number, title, summary, minutes } = chapter;
   const sections = chapter.sections.map(
     ({ blocks, ...section }): SectionEntry => ({

@@ -1,6 +1,6 @@
 /** How far a reader is in a chapter, and when a section or a chapter is done. */
 
-import type { ChapterEntry, SectionEntry } from "./chapter.ts";
+import type { ChapterOutline, SectionEntry } from "./chapter.ts";
 
 export interface ChapterProgress {
   /** The sections whose end the reader has seen. */
@@ -21,7 +21,7 @@ export interface Standing {
 
 /** A chapter is done when it is read, its predictions are made, and one of its labs or exercises is passed. */
 export function standingIn(
-  { sections }: Pick<ChapterEntry, "sections">,
+  { sections }: Pick<ChapterOutline, "sections">,
   { read, answers, solved }: ChapterProgress,
   hasPassed: (lab: string) => boolean,
 ): Standing {

@@ -1,6 +1,6 @@
 /** The plain text of a chapter's sections, for the search. */
 
-import type { Block, ChapterEntry } from "./chapter.ts";
+import type { Block, ChapterOutline } from "./chapter.ts";
 import { passagesOf } from "./contents.ts";
 import { wordsOf } from "./prose.ts";
 import { readChapter } from "./read-chapter.ts";
@@ -20,7 +20,7 @@ function textOf(block: Block): readonly string[] {
 }
 
 /** What comes before the first section counts as part of it. */
-export function sectionTextsOf({ file }: Pick<ChapterEntry, "file">, text: string): readonly SectionText[] {
+export function sectionTextsOf({ file }: Pick<ChapterOutline, "file">, text: string): readonly SectionText[] {
   const chapter = readChapter(file, text);
   if (!chapter.ok) return [];
   const { lead, sections } = chapter.value;

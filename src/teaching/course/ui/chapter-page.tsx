@@ -2,12 +2,13 @@
 
 // biome-ignore-all lint/suspicious/noArrayIndexKey: the blocks of a chapter have no other identity
 import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
+import type { ChapterEntry } from "../../../catalog/chapter-entry.ts";
 import { CHAPTERS } from "../../../catalog/chapters.ts";
 import { LoadFailure } from "../../../web/loading/load-failure.tsx";
 import { useCode } from "../../../web/loading/use-code.ts";
 import { type CoursePlace, writeCoursePlace } from "../../../web/state/course-place.ts";
 import { Button } from "../../../web/widgets/button.tsx";
-import type { Block, Chapter, ChapterEntry, Section } from "../model/chapter.ts";
+import type { Block, Chapter, Section } from "../model/chapter.ts";
 import { readChapter } from "../model/read-chapter.ts";
 import { ChapterContext, type OpenChapter } from "./chapter-context.ts";
 import { ChapterFigure } from "./chapter-figure.tsx";

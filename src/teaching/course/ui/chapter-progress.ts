@@ -3,9 +3,9 @@
 import * as v from "valibot";
 import { useStore } from "zustand";
 import { createStore, type StoreApi } from "zustand/vanilla";
+import type { ChapterEntry } from "../../../catalog/chapter-entry.ts";
 import { readKept, writeKept } from "../../../web/state/kept-text.ts";
 import { keptStore, progressOf } from "../../labs/ui/storage.ts";
-import type { ChapterEntry } from "../model/chapter.ts";
 import { type ChapterProgress, NOT_BEGUN, type Standing, standingIn } from "../model/progress.ts";
 
 export interface CourseProgress {

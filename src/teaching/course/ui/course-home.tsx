@@ -2,6 +2,7 @@
 
 import { type ReactNode, useEffect, useRef } from "react";
 import { useStore } from "zustand";
+import type { ChapterEntry } from "../../../catalog/chapter-entry.ts";
 import { CHAPTERS } from "../../../catalog/chapters.ts";
 import { LABS } from "../../../catalog/labs.ts";
 import { useCode } from "../../../web/loading/use-code.ts";
@@ -12,7 +13,6 @@ import { keptStore, progressOf } from "../../labs/ui/storage.ts";
 import { loadLessons } from "../../lessons/host/load-lessons.ts";
 import { progressStore } from "../../lessons/ui/progress.ts";
 import { languageOfLesson, textIn } from "../../lessons/ui/text.ts";
-import type { ChapterEntry } from "../model/chapter.ts";
 import { lengthOf } from "./chapter-page.tsx";
 import { FULL_MARKS, useStandings } from "./chapter-progress.ts";
 import { lessonLink } from "./lesson-parts.tsx";
