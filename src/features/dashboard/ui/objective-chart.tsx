@@ -1,4 +1,5 @@
 /** The objective of the variable in play over the last half minute, with the user's actions and the run without tuning. */
+
 import { memo, type ReactNode, useEffect } from "react";
 import type { Dip } from "../../../analysis/cluster/tuning-data.ts";
 import { figureText } from "../../../analysis/tuning/wording.ts";
@@ -7,6 +8,7 @@ import type { VariableValue } from "../../../platform/mabeam/variables/index.ts"
 import { differenceStore, type Untuned, useUntuned } from "../../../web/compare/untuned-store.ts";
 import { Card } from "../../../web/parts/page.tsx";
 import { TimeAxis } from "../../../web/picture/axes.tsx";
+import { isPenalty } from "../../../web/picture/cluster/decision-words.ts";
 import { type Canvas, Picture } from "../../../web/picture/picture.tsx";
 import { FigureGrid, MARGIN } from "../../../web/picture/search/figure-grid.tsx";
 import { figureAxis, fitted, textWidth, withoutOverlap } from "../../../web/picture/search/scales.ts";
@@ -25,6 +27,8 @@ interface ObjectiveChartProps {
   readonly dip: Dip | null;
   readonly variable: string;
   readonly value: VariableValue;
+  /** The response time that serving counts for a failed request. */
+  readonly penaltyMs: number | undefined;
   readonly isCompared: boolean;
   readonly push: (params: Readonly<Record<string, unknown>>) => void;
 }
@@ -33,6 +37,8 @@ interface ObjectiveChartProps {
 const [TOP, LABELS_WIDTH] = [15, 104];
 /** In a lower plot the labels of past trials would hide the curves. */
 const LABELLED_HEIGHT_MIN = 60;
+/** The label of the objective's line reaches this far. */
+const TARGET_LABEL_END = MARGIN.left + 104;
 const NO_TIMES: readonly number[] = [];
 
 export const ObjectiveChart = memo(function ObjectiveChart(props: ObjectiveChartProps): ReactNode {
@@ -45,9 +51,8 @@ export const ObjectiveChart = memo(function ObjectiveChart(props: ObjectiveChart
     ? objectiveCurves(chart.objective, props, other)
     : history && scoreCurves(history, props, baselines, other);
   if (shown === null) return null;
-  const { name, unit } = shown.quantity;
+  const { name } = shown.quantity;
   const title = /^p\d/.test(name) ? name : capitalised(name);
-  const where = chart.objective?.source === "live" ? ", at the nodes" : "";
   const toggle = (
     <button
       type="button"
@@ -59,26 +64,37 @@ export const ObjectiveChart = memo(function ObjectiveChart(props: ObjectiveChart
     </button>
   );
   return (
-    <Card
-      title={title}
-      hint={`${unit === "%" ? "" : unit}${where}`.replace(/^, /, "")}
-      action={chart.canCompare ? toggle : null}
-    >
+    <Card title={title} hint={hintOf(shown, props)} action={chart.canCompare ? toggle : null}>
       <Picture label={`${title} over time`} description={describe(shown, chart)} isFluid {...NO_MOTION}>
         {(canvas) => <Scene {...{ canvas, chart, shown }} />}
       </Picture>
-      {isCompared ? <Difference {...{ untuned, shown }} toS={chart.spanS[1]} /> : null}
+      {isCompared ? <Difference {...{ untuned, shown, chart }} /> : null}
     </Card>
   );
 });
 
+/** The latency tile leaves failed requests out, so the chart says when it shows their penalty. */
+function hintOf(
+  { quantity: { name, unit }, curves }: Curves,
+  { chart, penaltyMs }: ObjectiveChartProps,
+): string {
+  const hasPenalty = curves.some(({ points }) =>
+    points.some(([atS, value]) => atS >= chart.spanS[0] && isPenalty(name, value, penaltyMs)),
+  );
+  if (hasPenalty) return `failed = ${penaltyMs} ms`;
+  return [unit === "%" ? "" : unit, chart.objective?.source === "live" ? "at the nodes" : ""]
+    .filter(Boolean)
+    .join(", ");
+}
+
 interface DifferenceProps {
   readonly untuned: Untuned;
   readonly shown: Curves;
-  readonly toS: number;
+  readonly chart: ObjectiveChartData;
 }
 
-function Difference({ untuned: { curves, problem }, shown, toS }: DifferenceProps): ReactNode {
+function Difference({ untuned: { curves, problem }, shown, chart }: DifferenceProps): ReactNode {
+  const toS = chart.spanS[1];
   const atS = Math.min(toS, (curves?.atUs ?? 0) / 1_000_000);
   // While the run plays, the copy is often a step or two behind.
   const isBehind = curves === null || (!curves.isThere && toS - atS > 3);
@@ -93,6 +109,7 @@ function Difference({ untuned: { curves, problem }, shown, toS }: DifferenceProp
   return (
     <p className="objective-difference" data-trouble={problem !== null}>
       {problem === null ? (difference ?? waiting) : `The run without tuning has failed: ${problem}`}
+      {difference !== null && chart.hasOwnChange ? " Your own changes are in both." : ""}
     </p>
   );
 }
@@ -155,7 +172,9 @@ function Scene({ canvas, chart, shown: { quantity, target, gapS, curves: all } }
   });
   const past = ends
     .filter(({ isOver, label }) => isOver && label !== "" && bottom - TOP > LABELLED_HEIGHT_MIN)
-    .map((end) => ({ ...end, from: end.x - textWidth(end.label) / 2, to: end.x + textWidth(end.label) / 2 }));
+    .map((end) => ({ ...end, from: end.x - textWidth(end.label) / 2, to: end.x + textWidth(end.label) / 2 }))
+    .map((end) => ({ ...end, y: end.y > TOP + 14 ? end.y - 10 : end.y + 11 }))
+    .filter(({ from, y }) => target === null || from > TARGET_LABEL_END || Math.abs(y - goalY + 8) > 11);
   return (
     <g className="search-scene">
       <path className="search-axis" d={`M${MARGIN.left} ${bottom}H${right}`} />
@@ -171,7 +190,7 @@ function Scene({ canvas, chart, shown: { quantity, target, gapS, curves: all } }
         />
       ))}
       {withoutOverlap(past.toReversed()).map(({ x, y, label }) => (
-        <Label key={x} at={{ x, y: y > TOP + 14 ? y - 10 : y + 11 }} size={11} tone="good">
+        <Label key={x} at={{ x, y }} size={11} tone="good">
           {label}
         </Label>
       ))}
