@@ -7,8 +7,8 @@ import { expect, test } from "vitest";
 import { type FigureReading, openFigure } from "../dev/testkit/figure-run.ts";
 import { scriptOf } from "../engine/world/fault-script.ts";
 import type { Parameters } from "../host/protocol.ts";
-import { RestartPicture } from "../web/pages/supervision/restart-picture.tsx";
 import { lanesOf } from "../web/pages/supervision/restart-lanes.ts";
+import { RestartPicture } from "../web/pages/supervision/restart-picture.tsx";
 import { PictureWidth } from "../web/picture/picture.tsx";
 import { ALL_ACTIONS } from "./actions.ts";
 
@@ -18,7 +18,9 @@ const said = ({ outcome }: FigureReading): string => plain(outcome.text);
 
 /** The labels and the text alternative. Both layouts must be drawable. */
 function shown({ picture }: Pick<FigureReading, "picture">): string {
-  const [wide = "", narrow] = [720, 360].map((width) => renderToStaticMarkup(<PictureWidth value={width}>{picture}</PictureWidth>));
+  const [wide = "", narrow] = [720, 360].map((width) =>
+    renderToStaticMarkup(<PictureWidth value={width}>{picture}</PictureWidth>),
+  );
   expect(wide + narrow).not.toMatch(/NaN|undefined|Infinity|null/);
   return plain(wide.replace(/<\/?tspan.*?>/g, "").replace(/(<.*?>)+/g, " | "));
 }
@@ -28,17 +30,22 @@ function open(scenario: string, atS: number, parameters: Parameters = {}, plan =
   return openFigure({ scenario, parameters, inputs, startUs: atS * S, endUs: (atS + 1) * S });
 }
 
-test.each(["supervision-basics", "supervision-strategies"])("%s: the strategy decides who restarts with b", async (id) => {
-  const figure = await open(id, 2);
-  expect(shown(figure.read())).toContain("no crash yet");
-  const after = await figure.press(1_000);
-  expect(said(after)).toBe(
-    "b crashed and is back: one_for_one restarted only b; one_for_all restarted a, b and c; rest_for_one restarted b and c.",
-  );
-  expect(shown(after)).toMatch(/one_for_one: a [1-9]\d*, b 0, c [1-9]\d*\..*one_for_all: a 0, b 0, c 0\..*rest_for_one: a [1-9]\d*, b 0, c 0\./);
-  for (let presses = 1; presses < 4; presses++) await figure.press(1_000);
-  expect(said(await figure.press(1_000))).toMatch(/had too many crashes and gave up/);
-});
+test.each(["supervision-basics", "supervision-strategies"])(
+  "%s: the strategy decides who restarts with b",
+  async (id) => {
+    const figure = await open(id, 2);
+    expect(shown(figure.read())).toContain("no crash yet");
+    const after = await figure.press(1_000);
+    expect(said(after)).toBe(
+      "b crashed and is back: one_for_one restarted only b; one_for_all restarted a, b and c; rest_for_one restarted b and c.",
+    );
+    expect(shown(after)).toMatch(
+      /one_for_one: a [1-9]\d*, b 0, c [1-9]\d*\..*one_for_all: a 0, b 0, c 0\..*rest_for_one: a [1-9]\d*, b 0, c 0\./,
+    );
+    for (let presses = 1; presses < 4; presses++) await figure.press(1_000);
+    expect(said(await figure.press(1_000))).toMatch(/had too many crashes and gave up/);
+  },
+);
 
 test("a supervisor gives up at one crash more than its limit, and root restarts only a permanent one", async () => {
   const figure = await open("let-it-crash", 1);
@@ -64,7 +71,12 @@ test("the lifelines agree with the processes, also for a worker that was killed"
 
 test("a bottleneck queues the excess, serves calls that have timed out, and recovers", async () => {
   // The new rate outlives a restart.
-  const killed = await open("bottleneck", 3, {}, "at 1 s: let 16 requests arrive per second\nat 2 s: kill n1:counter");
+  const killed = await open(
+    "bottleneck",
+    3,
+    {},
+    "at 1 s: let 16 requests arrive per second\nat 2 s: kill n1:counter",
+  );
   expect(said(killed.read())).toMatch(/^Calls arrive at 16 a second/);
   const doubled = await open("bottleneck", 2);
   // Six a second for nine seconds, and those of more than two seconds ago have timed out.
@@ -84,13 +96,17 @@ test("only the mailbox without a limit keeps growing", async () => {
 test("reads from a table do not queue, and only versions keep a writer from reading an old price", async () => {
   const after = await (await open("read-elsewhere", 2)).press(5 * S);
   expect(said(after)).toMatch(/^Reads through the server wait 1.8 s/);
-  expect(shown(after)).toMatch(/ETS table: no wait; (\d+) of \1 writers.*versions: no wait for 9\d%; 0 of [1-9]/);
+  expect(shown(after)).toMatch(
+    /ETS table: no wait; (\d+) of \1 writers.*versions: no wait for 9\d%; 0 of [1-9]/,
+  );
 });
 
 test("only one node acts on the setting", async () => {
   const figure = await open("unused-setting", 3);
   expect(shown(figure.read())).not.toContain("ETS table");
-  expect(shown(await figure.press(5 * S))).toMatch(/n1, set to ETS: a lookup takes .*: 0 lookups from ETS\. n2, set to ETS: no wait/);
+  expect(shown(await figure.press(5 * S))).toMatch(
+    /n1, set to ETS: a lookup takes .*: 0 lookups from ETS\. n2, set to ETS: no wait/,
+  );
 });
 
 test("a partition doubles the holders, and healing leaves one of each", async () => {
@@ -112,7 +128,9 @@ test("the breaker keeps its shop's connections free, and closes after the repair
 
 test("each failure of the sleeping test is a bar that reaches its check", async () => {
   const after = await (await open("true-tests", 0.1)).press(S);
-  const [sleeping] = (after.assigns as { variants: { failed: number; tests: number; readyUs: (number | null)[] }[] }).variants;
+  const [sleeping] = (
+    after.assigns as { variants: { failed: number; tests: number; readyUs: (number | null)[] }[] }
+  ).variants;
   expect(sleeping?.readyUs).toHaveLength(sleeping?.tests ?? 0);
   expect(sleeping?.readyUs.filter((us) => us === null)).toHaveLength(sleeping?.failed || -1);
   expect(Math.max(...(sleeping?.readyUs.map(Number) ?? []))).toBeLessThan(25_200);
@@ -128,15 +146,23 @@ test("a killed keeper takes its own district, which fills up again", async () =>
 test("the marks of each alert rule add up to its score", async () => {
   const figure = await open("wake-me", 120, { illEveryS: 30, illForS: 10, windowS: 10, callsPerSecond: 10 });
   const { found, for_nothing } = figure.simulation().samples.at(-1)?.charts ?? {};
-  for (const [rule, title] of [["light", "p99 above 85"], ["fair", "p99 above 400"], ["mean", "mean above 400"]] as const)
-    expect(shown(figure.read())).toContain(`${title} ms: ${found?.[rule]} of 4 found, ${for_nothing?.[rule]} false alarm`);
+  for (const [rule, title] of [
+    ["light", "p99 above 85"],
+    ["fair", "p99 above 400"],
+    ["mean", "mean above 400"],
+  ] as const)
+    expect(shown(figure.read())).toContain(
+      `${title} ms: ${found?.[rule]} of 4 found, ${for_nothing?.[rule]} false alarm`,
+    );
   expect(found?.["fair"]).toBeGreaterThan(0);
 });
 
 test("a suspended server shows its symptoms, raises the alert, and can be repaired", async () => {
   const figure = await open("on-call", 1);
   const after = await figure.press(16 * S);
-  expect(said(after)).toBe("On n3, the server is suspended, so calls to it time out, and the latency alert fires.");
+  expect(said(after)).toBe(
+    "On n3, the server is suspended, so calls to it time out, and the latency alert fires.",
+  );
   expect(shown(after)).toContain("handles nothing");
   expect(said(await figure.press(S))).toMatch(/^The fault on n3 is over/);
 });
@@ -152,16 +178,38 @@ test("the user's tree is crashed until its supervisor gives up, however long ago
 test("of a large tree, the chosen process is drawn with its ancestors, and the rest is counted", () => {
   const process = (id: string, parent: string | null) =>
     ({ id, parent, label: id, kind: "worker", strategy: null, restart: null, isRunning: true }) as const;
-  const lanes = lanesOf([process("root", null), ...Array.from({ length: 99 }, (_, i) => process(`w${i}`, "root"))], null);
+  const lanes = lanesOf(
+    [process("root", null), ...Array.from({ length: 99 }, (_, i) => process(`w${i}`, "root"))],
+    null,
+  );
   const clock = { playing: false, drawTimeUs: () => 0, onChoose: () => undefined };
   const forecast = Object.fromEntries(lanes.slice(70).map(({ id }) => [id, "would restart"]));
   const picture = <RestartPicture {...{ lanes, forecast, ...clock }} restart={null} chosen="w69" />;
-  expect(shown({ picture })).toMatch(/Select root.*Select w69.*Not drawn: 88 more processes, 19 of them affected/);
+  expect(shown({ picture })).toMatch(
+    /Select root.*Select w69.*Not drawn: 88 more processes, 19 of them affected/,
+  );
 });
 
 test.each([
-  ...["supervision-basics", "let-it-crash", "who-noticed", "bottleneck", "overload", "read-elsewhere", "unused-setting"],
-  ...["split-heal-registry", "fail-fast", "rate-limiting", "true-tests", "million", "wake-me", "on-call", "own-tree"],
+  ...[
+    "supervision-basics",
+    "let-it-crash",
+    "who-noticed",
+    "bottleneck",
+    "overload",
+    "read-elsewhere",
+    "unused-setting",
+  ],
+  ...[
+    "split-heal-registry",
+    "fail-fast",
+    "rate-limiting",
+    "true-tests",
+    "million",
+    "wake-me",
+    "on-call",
+    "own-tree",
+  ],
 ])("%s has a picture before it has started, and while its first node is down", async (id) => {
   const figure = await open(id, 0, id === "million" ? { processes: 1_000 } : {}, "at 0.2 s: crash n1");
   for (const reading of [figure.read(), figure.seek(0.3 * S)]) {

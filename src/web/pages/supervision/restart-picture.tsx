@@ -182,7 +182,9 @@ function Name(props: {
 /** A supervisor's rule loses its count of restarts first, and then some words. */
 function shorterRule(caption: string, room: number): string {
   const bare = caption.replace(/ \(restart .*/, "");
-  return [caption, bare].find(({ length }) => length <= room) ?? bare.replace("the crashed child and", "it and");
+  return (
+    [caption, bare].find(({ length }) => length <= room) ?? bare.replace("the crashed child and", "it and")
+  );
 }
 
 function Tree(
@@ -211,10 +213,7 @@ function Tree(
         const above = places.get(lane.parent);
         const captionX = isNarrow ? x + 12 : left;
         const room = Math.floor((width - captionX) / 5.7);
-        const caption = shortened(
-          shorterRule(lane.caption, room),
-          room,
-        );
+        const caption = shortened(shorterRule(lane.caption, room), room);
         return (
           <g key={lane.id}>
             {above && (

@@ -153,7 +153,7 @@ const PARAMETERS = [
   { name: "slowerPercent", title: "Slowdown of the service on n3 (%)", initial: 20, min: 0, max: 500 },
 ] as const satisfies readonly ParameterSpec[];
 
-type TrueTestsParameters = ParametersOf<typeof PARAMETERS>;
+export type TrueTestsParameters = ParametersOf<typeof PARAMETERS>;
 
 export const trueTests: Scenario<TrueTestsParameters> = {
   ...summaryIn(manifest, "true-tests"),

@@ -12,6 +12,7 @@ import { Message, Queue } from "../../../../web/picture/queue.tsx";
 import { Badge, Label } from "../../../../web/picture/shapes.tsx";
 import { formatCount } from "../../../../web/widgets/format.ts";
 import { counted } from "../../../../web/widgets/words.ts";
+import type { TrueTestsParameters } from "../scenarios/true-tests.ts";
 import type { Variant } from "../view/test-runs-view.ts";
 
 const PANELS = [
@@ -122,11 +123,11 @@ export function topicOf({
   drawTimeUs,
 }: TopicInput<"test-runs">): TopicParts | null {
   if (variants.length === 0) return null;
-  const sleepMs = Number(run.parameters["sleepMs"]);
+  const { sleepMs = 0, slowerPercent }: TrueTestsParameters = run.parameters;
   const titles = [
     `Sleep ${sleepMs} ms`,
     "Wait for a message",
-    `${run.parameters["slowerPercent"]}% slower service`,
+    `${slowerPercent}% slower service`,
     "No cleanup",
   ];
   const notes = ["Process.sleep", "assert_receive", "assert_receive", "the test leaves its service running"];

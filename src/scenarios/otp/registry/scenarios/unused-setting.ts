@@ -126,7 +126,7 @@ const PARAMETERS = [
   },
 ] as const satisfies readonly ParameterSpec[];
 
-type UnusedSettingParameters = ParametersOf<typeof PARAMETERS>;
+export type UnusedSettingParameters = ParametersOf<typeof PARAMETERS>;
 
 export const unusedSetting: Scenario<UnusedSettingParameters> = {
   ...summaryIn(manifest, "unused-setting"),

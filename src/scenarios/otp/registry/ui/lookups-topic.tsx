@@ -13,6 +13,7 @@ import {
 import { Label } from "../../../../web/picture/shapes.tsx";
 import { formatDuration } from "../../../../web/widgets/format.ts";
 import { counted } from "../../../../web/widgets/words.ts";
+import type { UnusedSettingParameters } from "../scenarios/unused-setting.ts";
 import type { LookupNode } from "../view/names-view.ts";
 
 const STEP = READ_PATH_HEIGHT + 5;
@@ -62,12 +63,12 @@ function outcomeOf(nodes: readonly LookupNode[]): TopicOutcome {
 
 export function lookupsTopic(nodes: readonly LookupNode[], input: TopicInput<"names">): TopicParts {
   const { run, act, rerun, playing, drawTimeUs } = input;
+  const { lookupsPerSecond: readsPerSecond = 0, serverMs }: UnusedSettingParameters = run.parameters;
   const titleOf = ({ node, isSetToEts }: LookupNode): string =>
     `${node}, set to ${isSetToEts ? "ETS" : "GenServer"}`;
   const draw = (canvas: Canvas): ReactNode =>
     nodes.map((node, index) => {
       const width = canvas.width - 2;
-      const readsPerSecond = Number(run.parameters["lookupsPerSecond"]);
       const path = { width, readsPerSecond, waiting: node.waiting, isServerDown: node.isDown };
       const note = noteOf(node);
       return (
@@ -84,7 +85,7 @@ export function lookupsTopic(nodes: readonly LookupNode[], input: TopicInput<"na
           ) : (
             <CallPath
               {...path}
-              serverNote={`${run.parameters["serverMs"]} ms a call`}
+              serverNote={`${serverMs} ms a call`}
               tone={ignoresSetting(node) ? "bad" : "accent"}
             />
           )}

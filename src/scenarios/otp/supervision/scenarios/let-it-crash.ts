@@ -112,7 +112,7 @@ const PARAMETERS = [
   { name: "crashLoop", title: "The worker crashes after every start", initial: true },
 ] as const satisfies readonly ParameterSpec[];
 
-type LetItCrashParameters = ParametersOf<typeof PARAMETERS>;
+export type LetItCrashParameters = ParametersOf<typeof PARAMETERS>;
 
 export const letItCrash: Scenario<LetItCrashParameters> = {
   ...summaryIn(manifest, "let-it-crash"),

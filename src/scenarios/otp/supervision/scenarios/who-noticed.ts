@@ -170,7 +170,7 @@ const PARAMETERS = [
   { name: "counters", title: "One counter on each node in place of the workers", initial: false },
 ] as const satisfies readonly ParameterSpec[];
 
-type WhoNoticedParameters = ParametersOf<typeof PARAMETERS>;
+export type WhoNoticedParameters = ParametersOf<typeof PARAMETERS>;
 
 export const whoNoticed: Scenario<WhoNoticedParameters> = {
   ...summaryIn(manifest, "who-noticed"),

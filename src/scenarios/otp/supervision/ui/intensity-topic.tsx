@@ -10,6 +10,7 @@ import { type Canvas, type LegendEntry, Picture } from "../../../../web/picture/
 import { Badge, Box, Label, NodeShape } from "../../../../web/picture/shapes.tsx";
 import { counted } from "../../../../web/widgets/words.ts";
 import { FAULTY } from "../model/faulty.ts";
+import type { LetItCrashParameters } from "../scenarios/let-it-crash.ts";
 import type { Crash, Intensity } from "../view/read-intensity.ts";
 import { CRASHED } from "./legend.tsx";
 
@@ -246,7 +247,8 @@ function actionOf(
   { limit, takesJobs, isRootRunning }: Intensity,
   { act, rerun, run }: TopicInput<"restarts">,
 ): TopicAction {
-  if (run.parameters["crashLoop"] === true)
+  const { crashLoop }: LetItCrashParameters = run.parameters;
+  if (crashLoop)
     return { label: "Replay the crash loop", onPress: () => rerun({}) };
   if (!isRootRunning && run.inputs.length > 0) return { label: "Start again", onPress: () => rerun({}) };
   const count = Math.min(limit + 1, JOBS_MAX);

@@ -5,6 +5,7 @@ import type { PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";
 import type { TopicInput, TopicParts } from "../../../../web/picture/contract.ts";
 import { PageTopic } from "../../../../web/picture/page-topic.tsx";
+import type { WhoNoticedParameters } from "../scenarios/who-noticed.ts";
 import { countersTopic } from "./counters-topic.tsx";
 import { intensityTopic } from "./intensity-topic.tsx";
 import { strategiesTopic } from "./strategies-topic.tsx";
@@ -15,7 +16,8 @@ export function topicOf(input: TopicInput<"restarts">): TopicParts | null {
   if (trees !== null) return strategiesTopic(trees, input);
   if (intensity !== null) return intensityTopic(intensity, input);
   if (lives === null) return null;
-  return input.run.parameters["counters"] === true ? countersTopic(lives, input) : workersTopic(lives, input);
+  const { counters }: WhoNoticedParameters = input.run.parameters;
+  return counters ? countersTopic(lives, input) : workersTopic(lives, input);
 }
 
 export function PageComponent(page: PageProps<"restarts">): ReactNode {

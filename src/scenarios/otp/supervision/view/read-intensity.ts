@@ -4,6 +4,7 @@ import type { Run } from "../../../../analysis/run/run.ts";
 import { eventsNamed, isNamed } from "../../../../engine/world/domain-log.ts";
 import { readTree } from "../../../../engine/world/read-tree.ts";
 import { FAULTY, INTENSITY_PERIOD_S } from "../model/faulty.ts";
+import type { LetItCrashParameters } from "../scenarios/let-it-crash.ts";
 
 export interface Crash {
   readonly atUs: number;
@@ -39,7 +40,7 @@ export function readIntensity({ world, domain }: Run): Intensity {
       counted: name === "otp.child_restarted" ? data.restartsInWindow : data.restarts,
     }));
   const last = counts.at(-1);
-  const limit = Number(world.parameters["intensity"]);
+  const { intensity: limit = 0 }: LetItCrashParameters = world.parameters;
   const exit = eventsNamed(events, "otp.child_terminated").findLast(({ data }) => data.id === BRANCH);
   const isNewest = exit !== undefined && exit.atUs >= (last?.atUs ?? 0);
   const hasGivenUp = isNewest && exit.data.reason === "shutdown" && (last?.counted ?? 0) > limit;

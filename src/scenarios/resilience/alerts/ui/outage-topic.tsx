@@ -29,7 +29,8 @@ const alertText = ({ p99Ms, isFiring }: Outage): string =>
   `${isFiring ? "Alert fires" : "No alert"}${p99Ms === null ? "" : `: p99 latency ${formatCount(p99Ms)} ms`}`;
 
 /** The newest that lasts, or else the newest. */
-const mainOf = (faults: readonly Fault[]): Fault | null => faults.findLast(({ cure }) => cure !== null) ?? faults.at(-1) ?? null;
+const mainOf = (faults: readonly Fault[]): Fault | null =>
+  faults.findLast(({ cure }) => cure !== null) ?? faults.at(-1) ?? null;
 
 function outcomeOf({ faults, servers, isFiring }: Outage): TopicOutcome {
   const fault = mainOf(faults);
@@ -145,7 +146,10 @@ function Service({ outage, canvas }: { readonly outage: Outage; readonly canvas:
 function actionOf({ faults }: Outage, { act }: TopicInput<"alarms">): TopicAction {
   const cure = mainOf(faults)?.cure;
   if (cure) return { label: "Repair the fault", onPress: () => act(cure) };
-  return { label: `Suspend the server on ${VICTIM}`, onPress: () => act({ kind: "suspend_process", target: `${VICTIM}:server` }) };
+  return {
+    label: `Suspend the server on ${VICTIM}`,
+    onPress: () => act({ kind: "suspend_process", target: `${VICTIM}:server` }),
+  };
 }
 
 export function outageTopic(outage: Outage, input: TopicInput<"alarms">): TopicParts {

@@ -73,6 +73,43 @@ function yOf(ms: number): number {
   return PLOT.bottom - (PLOT.bottom - PLOT.top) * Math.min(1, share);
 }
 
+interface RuleLineProps {
+  readonly rule: RuleRow;
+  readonly y: number;
+  readonly left: number;
+  readonly right: number;
+  readonly xOf: (s: number) => number;
+  readonly isNarrow: boolean;
+}
+
+function RuleLine({ rule, y, left, right, xOf, isNarrow }: RuleLineProps): ReactNode {
+        return (
+          <>
+            <Label at={{ x: 2, y }} anchor="start" size={isNarrow ? 12 : 13} isBold>
+              {titleOf(rule)}
+            </Label>
+            <Label
+              at={{ x: right, y }}
+              anchor="end"
+              size={isNarrow ? 12 : 13}
+              tone={mistakesOf(rule) > 0 ? "warning" : "neutral"}
+              isBold
+            >
+              {tallyOf(rule)}
+            </Label>
+            <Link from={{ x: left, y: y + 19 }} to={{ x: right, y: y + 19 }} width={0.5} />
+            {rule.marks.map(({ atS, kind }) => (
+              <Badge
+                key={`${kind} ${atS}`}
+                at={{ x: xOf(atS), y: y + 19 }}
+                sign={SIGNS[kind]}
+                radius={isNarrow ? 7 : 9}
+              />
+            ))}
+          </>
+        );
+}
+
 function Timeline({
   record,
   canvas: { width, isNarrow },
@@ -122,34 +159,9 @@ function Timeline({
             .join(" ")}
         />
       ))}
-      {rules.map((rule, index) => {
-        const y = PLOT.bottom + index * ROW + 16;
-        return (
-          <g key={y}>
-            <Label at={{ x: 2, y }} anchor="start" size={isNarrow ? 12 : 13} isBold>
-              {titleOf(rule)}
-            </Label>
-            <Label
-              at={{ x: right, y }}
-              anchor="end"
-              size={isNarrow ? 12 : 13}
-              tone={mistakesOf(rule) > 0 ? "warning" : "neutral"}
-              isBold
-            >
-              {tallyOf(rule)}
-            </Label>
-            <Link from={{ x: left, y: y + 19 }} to={{ x: right, y: y + 19 }} width={0.5} />
-            {rule.marks.map(({ atS, kind }) => (
-              <Badge
-                key={`${kind} ${atS}`}
-                at={{ x: xOf(atS), y: y + 19 }}
-                sign={SIGNS[kind]}
-                radius={isNarrow ? 7 : 9}
-              />
-            ))}
-          </g>
-        );
-      })}
+      {rules.map((rule, index) => (
+<RuleLine key={rule.id} y={PLOT.bottom + index * ROW + 16} {...{ rule, left, right, xOf, isNarrow }} />
+))}
       <TimeAxis {...{ left, right, fromS, toS }} y={AXIS_Y} />
     </>
   );

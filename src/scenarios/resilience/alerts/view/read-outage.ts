@@ -63,8 +63,10 @@ function faultsIn({ world, notes }: Run): readonly Fault[] {
     const { kind, target } = action;
     const cured = faults.find(({ cure }) => cure?.kind === kind && cure.target === target);
     const node = SERVER_NODES.find((name) => target.includes(name));
-    const isFault = ON_NODE_OR_LINK.includes(kind) || (ON_PROCESS.includes(kind) && target === `${node}:${SERVER}`);
-    if (cured !== undefined) faults = faults.map((fault) => (fault === cured ? { ...fault, cure: null } : fault));
+    const isFault =
+      ON_NODE_OR_LINK.includes(kind) || (ON_PROCESS.includes(kind) && target === `${node}:${SERVER}`);
+    if (cured !== undefined)
+      faults = faults.map((fault) => (fault === cured ? { ...fault, cure: null } : fault));
     else if (isFault && node !== undefined) {
       // A flood has no end, but a restart empties the mailbox.
       const cure: Action = world.actions.endOf(action) ?? { kind: "kill_process", target, reason: "kill" };

@@ -10,6 +10,7 @@ export interface Mark {
 }
 
 export interface RuleRow {
+  readonly id: string;
   readonly measure: "p99" | "mean";
   readonly thresholdMs: number;
   readonly marks: readonly Mark[];
@@ -85,6 +86,7 @@ export function readRuleRecord({ samples: all, world }: Run): RuleRecord {
     }),
     incidents: Array.from(incidents, ([fromS, toS]) => ({ fromS, toS })),
     rules: Object.entries(RULES).map(([id, measure]) => ({
+      id,
       measure,
       thresholdMs:
         last.charts[measure === "p99" ? "slowest" : "mean"]?.[id] ?? Number(world.parameters[`${id}Ms`]),

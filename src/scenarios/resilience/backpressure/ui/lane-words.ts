@@ -86,7 +86,8 @@ export function lanesOutcome(lanes: readonly QueueLane[]): TopicOutcome {
           text: `${rates}, but messages still wait: ${formatCount(open.waiting)} in the mailbox without a limit.`,
         }
       : { tone: "neutral", text: `${rates}, so all four keep up.` };
-  if (!bounded.every((lane) => isFull(lane) || isDropping(lane) || isHolding(lane))) return { tone: "warning", text: `${rates}, so the mailboxes are filling up.` };
+  if (!bounded.every((lane) => isFull(lane) || isDropping(lane) || isHolding(lane)))
+    return { tone: "warning", text: `${rates}, so the mailboxes are filling up.` };
   const slowest = bounded.reduce((a, b) => (b.oldestMs > a.oldestMs ? b : a));
   return {
     tone: "warning",

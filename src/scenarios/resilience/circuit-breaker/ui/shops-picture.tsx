@@ -51,7 +51,10 @@ function verdictOf(shop: Shop, settings: ShopSettings, isShort = false): Verdict
   if (shop.stockPerSecond === null) return { text: "starting", tone: "neutral" };
   const sold = Math.min(shop.stockPerSecond, pagesPerSecond);
   const tone = sold < 0.9 * pagesPerSecond - 1 ? "bad" : shop.isServiceHanging ? "good" : "neutral";
-  return { text: `${isShort ? "" : "serves "}${formatCount(sold)} of ${formatCount(pagesPerSecond)} pages/s`, tone };
+  return {
+    text: `${isShort ? "" : "serves "}${formatCount(sold)} of ${formatCount(pagesPerSecond)} pages/s`,
+    tone,
+  };
 }
 
 function breakerText({ phase, probeInUs }: NonNullable<Shop["breaker"]>): string {
@@ -129,7 +132,7 @@ function Calls({
         tone={times > 1 ? "warning" : "neutral"}
         isBold={times > 1}
       >
-        {`${formatCount(attempts)} attempts/s${times > 1 ? ` (${times}×)` : ""}`}
+        {`${formatCount(attempts)} attempts/s${to.x - from.x > 250 ? ` for ${formatCount(settings.pagesPerSecond)} pages/s` : ""}`}
       </Label>
     </>
   );
@@ -188,8 +191,10 @@ export function ShopsPicture({ shops, settings, isHanging, ...clock }: ShopsProp
             title={titleOf(shop, settings)}
             verdict={verdictOf(shop, settings, isNarrow)}
           >
-            {isNarrow ? null : <Pill at={{ x: 38, y: LINE_Y }} width={52} text="shop" tone="accent" fill="tint" />}
-<Queue
+            {isNarrow ? null : (
+              <Pill at={{ x: 38, y: LINE_Y }} width={52} text="shop" tone="accent" fill="tint" />
+            )}
+            <Queue
               head={{ x: poolEnd, y: LINE_Y }}
               width={118}
               rows={2}

@@ -4,7 +4,12 @@ import { openFigure } from "../../../../dev/testkit/figure-run.ts";
 import type { AssignsByView } from "../../../../host/assigns/views.ts";
 
 test("a fixed window allows twice the limit, until the bursts are no larger than it", async () => {
-  const figure = await openFigure({ scenario: "rate-limiting", parameters: { burstSize: 40 }, startUs: 1_500_000, endUs: 3_500_000 });
+  const figure = await openFigure({
+    scenario: "rate-limiting",
+    parameters: { burstSize: 40 },
+    startUs: 1_500_000,
+    endUs: 3_500_000,
+  });
   const before = figure.read();
   expect(before.outcome.text).toMatch(/^Fixed window allowed 20 requests of one burst/);
   const { rows } = before.assigns as AssignsByView["rate-limits"];
