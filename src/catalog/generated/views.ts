@@ -17,6 +17,7 @@ import { VIEWS as of_edge } from "../../features/edge/view/index.ts";
 import { VIEWS as of_federated } from "../../features/federated/view/index.ts";
 import { VIEWS as of_flaky_tests } from "../../scenarios/otp/flaky-tests/view/index.ts";
 import { VIEWS as of_kubernetes } from "../../features/kubernetes/view/index.ts";
+import { VIEWS as of_logical_clocks } from "../../scenarios/distributed/logical-clocks/view/index.ts";
 import { VIEWS as of_ml_sessions } from "../../features/ml-sessions/view/index.ts";
 import { VIEWS as of_multi_region } from "../../features/multi-region/view/index.ts";
 import { VIEWS as of_own_tree } from "../../scenarios/own/own-tree/view/index.ts";
@@ -54,6 +55,7 @@ export const FEATURE_VIEWS: Readonly<Record<string, FeatureViews>> = {
   "federated": of_federated,
   "flaky-tests": of_flaky_tests,
   "kubernetes": of_kubernetes,
+  "logical-clocks": of_logical_clocks,
   "ml-sessions": of_ml_sessions,
   "multi-region": of_multi_region,
   "own-tree": of_own_tree,

@@ -10,7 +10,10 @@ function isUntouched(figure: FigureHandle): boolean {
   return moment === null || moment.nowUs <= moment.opening.startUs;
 }
 
-export function usePrinting(figures: OpenChapter["figures"]): { readonly isPrinting: boolean; print(): void } {
+export function usePrinting(figures: OpenChapter["figures"]): {
+  readonly isPrinting: boolean;
+  print(): void;
+} {
   const [isPrinting, setIsPrinting] = useState(false);
   useEffect(() => {
     if (!isPrinting) return undefined;
@@ -40,7 +43,7 @@ export function usePrinting(figures: OpenChapter["figures"]): { readonly isPrint
     const left = new AbortController();
     const root = document.documentElement.dataset;
     let theme = root["theme"];
-    addEventListener("keydown", (event) => onKeyDown(event), left);
+    window.addEventListener("keydown", (event) => onKeyDown(event), left);
     // The dark theme's pale text would vanish on white paper.
     addEventListener("beforeprint", () => ([theme, root["theme"]] = [root["theme"], "light"]), left);
     addEventListener("afterprint", () => (root["theme"] = theme), left);
