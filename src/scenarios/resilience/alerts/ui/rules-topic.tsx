@@ -83,31 +83,31 @@ interface RuleLineProps {
 }
 
 function RuleLine({ rule, y, left, right, xOf, isNarrow }: RuleLineProps): ReactNode {
-        return (
-          <>
-            <Label at={{ x: 2, y }} anchor="start" size={isNarrow ? 12 : 13} isBold>
-              {titleOf(rule)}
-            </Label>
-            <Label
-              at={{ x: right, y }}
-              anchor="end"
-              size={isNarrow ? 12 : 13}
-              tone={mistakesOf(rule) > 0 ? "warning" : "neutral"}
-              isBold
-            >
-              {tallyOf(rule)}
-            </Label>
-            <Link from={{ x: left, y: y + 19 }} to={{ x: right, y: y + 19 }} width={0.5} />
-            {rule.marks.map(({ atS, kind }) => (
-              <Badge
-                key={`${kind} ${atS}`}
-                at={{ x: xOf(atS), y: y + 19 }}
-                sign={SIGNS[kind]}
-                radius={isNarrow ? 7 : 9}
-              />
-            ))}
-          </>
-        );
+  return (
+    <>
+      <Label at={{ x: 2, y }} anchor="start" size={isNarrow ? 12 : 13} isBold>
+        {titleOf(rule)}
+      </Label>
+      <Label
+        at={{ x: right, y }}
+        anchor="end"
+        size={isNarrow ? 12 : 13}
+        tone={mistakesOf(rule) > 0 ? "warning" : "neutral"}
+        isBold
+      >
+        {tallyOf(rule)}
+      </Label>
+      <Link from={{ x: left, y: y + 19 }} to={{ x: right, y: y + 19 }} width={0.5} />
+      {rule.marks.map(({ atS, kind }) => (
+        <Badge
+          key={`${kind} ${atS}`}
+          at={{ x: xOf(atS), y: y + 19 }}
+          sign={SIGNS[kind]}
+          radius={isNarrow ? 7 : 9}
+        />
+      ))}
+    </>
+  );
 }
 
 function Timeline({
@@ -160,8 +160,12 @@ function Timeline({
         />
       ))}
       {rules.map((rule, index) => (
-<RuleLine key={rule.id} y={PLOT.bottom + index * ROW + 16} {...{ rule, left, right, xOf, isNarrow }} />
-))}
+        <RuleLine
+          key={rule.id}
+          y={PLOT.bottom + index * ROW + 16}
+          {...{ rule, left, right, xOf, isNarrow }}
+        />
+      ))}
       <TimeAxis {...{ left, right, fromS, toS }} y={AXIS_Y} />
     </>
   );
