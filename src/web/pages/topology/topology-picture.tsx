@@ -15,7 +15,7 @@ import { type Layout, layoutNodes, linkPath, type Size } from "./layout.ts";
 import type { LinkPlace, Neighbourhood } from "./neighbourhood.ts";
 import { Links, MESSAGE_MARKS, Messages, SideGrounds, Tags } from "./network.tsx";
 import { NodeBox } from "./node-box.tsx";
-import { layoutProcesses } from "./process-layout.ts";
+import { hasRoomForProcesses, layoutProcesses } from "./process-layout.ts";
 import { ProcessShape } from "./processes.tsx";
 import { useFocus } from "./use-focus.ts";
 import { useInput } from "./use-input.ts";
@@ -70,6 +70,7 @@ function Topology({ assigns: stage, selection, select, act, width, height }: Pro
   const tabStop = focus.spot?.id ?? null;
   const ofLinks = (id: string | null): string | null => (id !== null && id in links ? id : null);
   const [selectedNode, focusedNode] = [nodeOf(selection, stage), nodeOf(tabStop, stage)];
+  const isSelfExplaining = (id: string): boolean => id in stage.nodes && hasRoomForProcesses(layout.box);
   const down = nodes.flatMap(({ id, status }) => (status === "down" ? id : [])).join(" ");
   return (
     <>
@@ -97,7 +98,7 @@ function Topology({ assigns: stage, selection, select, act, width, height }: Pro
       <g className="topology-texts">
         <Tags {...{ nodes, sides, layout }} />
         {stroke && <Stroke {...{ stroke, layout, cuts }} />}
-        {!stroke && pointed && (
+        {!stroke && pointed && !isSelfExplaining(pointed.id) && (
           <Tooltip at={pointed.at} text={tooltipWords(pointed.id, stage)} layout={layout} />
         )}
       </g>
