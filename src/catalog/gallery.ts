@@ -38,10 +38,12 @@ export const GALLERY: readonly GallerySection[] = Object.entries(GALLERY_SECTION
     id: id as GallerySectionId,
     title,
     number: id === "own" ? null : index + 1,
-    entries: SUMMARIES.filter(({ chapter }) => chapter === id).sort((a, b) => rankOf(a) - rankOf(b)).map((scenario) => ({
-      scenario,
-      variants: SUMMARIES.filter(({ variantOf }) => variantOf === scenario.id),
-    })),
+    entries: SUMMARIES.filter(({ chapter }) => chapter === id)
+      .sort((a, b) => rankOf(a) - rankOf(b))
+      .map((scenario) => ({
+        scenario,
+        variants: SUMMARIES.filter(({ variantOf }) => variantOf === scenario.id),
+      })),
   }),
 );
 

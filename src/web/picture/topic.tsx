@@ -66,7 +66,9 @@ export function OutcomeText({ outcome }: Pick<TopicProps, "outcome">): ReactNode
   return (
     <>
       <OutcomeSign tone={outcome.tone} />
-      <p className="topic-outcome" lang={outcome.language}>{outcome.text}</p>
+      <p className="topic-outcome" lang={outcome.language}>
+        {outcome.text}
+      </p>
       {/* The sentence has live figures. A screen reader hears it only when the kind of outcome changes. */}
       <span className="visually-hidden" role="status" lang={outcome.language}>
         <Announcement key={outcome.isSteady ? outcome.text : outcome.tone} text={outcome.text} />
