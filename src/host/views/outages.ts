@@ -53,7 +53,8 @@ function outagesOf(run: Run): readonly Outage[] {
 }
 
 function areTogether(a: Outage, b: Outage): boolean {
-  const isNear = (x: number | null, y: number | null): boolean => Math.abs((x ?? 0) - (y ?? 0)) <= TOGETHER_US;
+  const isNear = (x: number | null, y: number | null): boolean =>
+    Math.abs((x ?? 0) - (y ?? 0)) <= TOGETHER_US;
   const isOfNodes = a.kind === "crashed" || a.kind === "paused";
   return isOfNodes && a.kind === b.kind && isNear(a.fromUs, b.fromUs) && isNear(a.toUs, b.toUs);
 }

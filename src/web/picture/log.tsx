@@ -6,12 +6,12 @@ import { Box, type Fill, Label } from "./shapes.tsx";
 import type { Tone } from "./tone.ts";
 
 /** `recent` was committed under the present leader, `unsafe` without a majority, and `dropped` is no longer in the log. */
-export type EntryLook = "committed" | "recent" | "configuration" | "uncommitted" | "unsafe" | "dropped";
+export type EntryLook = "committed" | "recent" | "change" | "uncommitted" | "unsafe" | "dropped";
 
 const LOOKS: Readonly<Record<EntryLook, { readonly tone: Tone; readonly fill: Fill }>> = {
   committed: { tone: "neutral", fill: "solid" },
   recent: { tone: "good", fill: "solid" },
-  configuration: { tone: "vote", fill: "solid" },
+  change: { tone: "vote", fill: "solid" },
   uncommitted: { tone: "neutral", fill: "plain" },
   unsafe: { tone: "bad", fill: "solid" },
   dropped: { tone: "bad", fill: "dashed" },
@@ -30,7 +30,9 @@ export function LogEntry({ at, look, term, size = 19 }: LogEntryProps): ReactNod
   const half = size / 2;
   return (
     <Box at={{ x: at.x - half, y: at.y - half }} width={size} height={size} radius={3} {...LOOKS[look]}>
-      {look === "dropped" ? <Link from={{ x: 0, y: size }} to={{ x: size, y: 0 }} tone="bad" width={1} /> : null}
+      {look === "dropped" ? (
+        <Link from={{ x: 0, y: size }} to={{ x: size, y: 0 }} tone="bad" width={1} />
+      ) : null}
       {term === null ? null : (
         <Label at={{ x: half, y: half }} size={term > 99 ? 9 : 11} isBold>
           {term}

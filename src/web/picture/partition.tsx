@@ -16,7 +16,12 @@ interface SideProps {
   readonly verdict: Verdict;
 }
 
-const SIGNS: Readonly<Partial<Record<Tone, Sign>>> = { good: "tick", warning: "alert", bad: "cross", vote: "wait" };
+const SIGNS: Readonly<Partial<Record<Tone, Sign>>> = {
+  good: "tick",
+  warning: "alert",
+  bad: "cross",
+  vote: "wait",
+};
 
 export function Side({ at, width, height, title, verdict: { text, tone } }: SideProps): ReactNode {
   const sign = SIGNS[tone];

@@ -100,7 +100,12 @@ function Operations({ operations }: Pick<PodsData, "operations">): ReactNode {
   );
 }
 
-export function topicOf({ assigns: { data }, act, playing, drawTimeUs }: TopicInput<"pods">): TopicParts | null {
+export function topicOf({
+  assigns: { data },
+  act,
+  playing,
+  drawTimeUs,
+}: TopicInput<"pods">): TopicParts | null {
   if (data === null) return null;
   const { probe, label } = nextRollout(data);
   const last = data.operations.at(-1);
@@ -115,7 +120,11 @@ export function topicOf({ assigns: { data }, act, playing, drawTimeUs }: TopicIn
       target: "network",
       worker,
     });
-  return { outcome: outcomeOf(data), action, picture: <PodsPicture {...{ data, toggleDrain, playing, drawTimeUs }} /> };
+  return {
+    outcome: outcomeOf(data),
+    action,
+    picture: <PodsPicture {...{ data, toggleDrain, playing, drawTimeUs }} />,
+  };
 }
 
 export function PageComponent(page: PageProps<"pods">): ReactNode {

@@ -95,7 +95,12 @@ function Placements({ data: { placements, nodes } }: { readonly data: RegionsDat
   );
 }
 
-export function topicOf({ assigns: { data }, act, playing, drawTimeUs }: TopicInput<"regions">): TopicParts | null {
+export function topicOf({
+  assigns: { data },
+  act,
+  playing,
+  drawTimeUs,
+}: TopicInput<"regions">): TopicParts | null {
   if (data === null) return null;
   const toggle = ({ level, name, isDown }: Domain): void =>
     act({ kind: isDown ? "end_outage" : "begin_outage", target: "network", level, name });

@@ -51,7 +51,8 @@ export function topicOf(input: TopicInput<"primitives">): TopicParts | null {
   const shown = SAFEGUARDS.find((one) => one === params["primitive"]) ?? "fencing";
   const isOff = data.off.includes(shown);
   const target = "network";
-  const toggle = (): void => act({ kind: "set_safeguard", target, safeguard: shown, state: isOff ? "on" : "off" });
+  const toggle = (): void =>
+    act({ kind: "set_safeguard", target, safeguard: shown, state: isOff ? "on" : "off" });
   const pause = (): void => act({ kind: "pause_lock_holder", target, ms: PAUSE_MS });
   const crash = (node: string): void => act({ kind: "crash_node", target: node }, FAULT_US);
   const cut = (node: string): void => act({ kind: "partition", target, group: [node] }, FAULT_US);
@@ -68,7 +69,13 @@ export function topicOf(input: TopicInput<"primitives">): TopicParts | null {
           ({
             fencing: <LockPanel {...{ data, area }} />,
             barrier: <BarrierPanel {...{ data, area }} />,
-            clocks: <ClocksPanel order={data.order} area={area} onSelect={(event) => setParams({ ...params, event })} />,
+            clocks: (
+              <ClocksPanel
+                order={data.order}
+                area={area}
+                onSelect={(event) => setParams({ ...params, event })}
+              />
+            ),
             escrow: <BudgetPanel {...{ data, area }} onCut={cut} />,
           })[shown]
         }

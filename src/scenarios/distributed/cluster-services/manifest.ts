@@ -57,7 +57,13 @@ export const manifest = {
     },
   ],
   pages: [
-    { id: "failover", title: "Failover", needs: ["failover"], hint: "Suspicions, leaders and jobs", page: "Overview" },
+    {
+      id: "failover",
+      title: "Failover",
+      needs: ["failover"],
+      hint: "Suspicions, leaders and jobs",
+      page: "Overview",
+    },
     {
       id: "cluster",
       title: "Cluster",

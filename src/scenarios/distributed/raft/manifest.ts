@@ -58,8 +58,7 @@ export const manifest = {
       id: "torn-write",
       title: "Torn writes and crash recovery",
       variantOf: "registers",
-      summary:
-        "Disk writes take 5 ms, and nodes crash in the middle of one. Is any acknowledged write lost?",
+      summary: "Disk writes take 5 ms, and nodes crash in the middle of one. Is any acknowledged write lost?",
       keywords: ["durability", "fsync", "write-ahead log", "disk fault"],
       position: 260,
       defaultSpeed: 0.5,

@@ -12,8 +12,11 @@ import { clusterServices, PARAMETERS } from "./cluster-services.ts";
 export const bullyElection: Scenario = {
   ...clusterServices,
   ...summaryIn(manifest, "bully-election"),
-  ...optionalScript(PARAMETERS.map((spec) => spec.name === "election" ? { ...spec, initial: "bully" } : spec), `
+  ...optionalScript(
+    PARAMETERS.map((spec) => (spec.name === "election" ? { ...spec, initial: "bully" } : spec)),
+    `
     at 3 s: crash n5 for 5 s
     at 13 s: cut off n4, n5 for 5 s
-  `),
+  `,
+  ),
 };

@@ -110,9 +110,12 @@ export const clusterServices: Scenario<ClusterServicesParameters> = {
   ],
   election: readElectionOn,
   boot: (_node, { election, leaseMs }) => ["root", "start", ["services_root", { election, leaseMs }]],
-  ...optionalScript(PARAMETERS, `
+  ...optionalScript(
+    PARAMETERS,
+    `
     at 1 s: disturb n2-n5, copies 20 %, replay within 300 ms
     at 4 s: pause n3 for 700 ms
     at 8 s: cut off n4, n5 for 8 s
-  `),
+  `,
+  ),
 };

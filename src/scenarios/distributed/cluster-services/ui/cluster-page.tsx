@@ -20,7 +20,11 @@ export function topicOf(input: TopicInput<"cluster">): TopicParts | null {
   return {
     outcome: clusterOutcome(assigns),
     action: { label, onPress: () => act(action) },
-    picture: assigns.platform ? <PlacementPicture {...input} data={assigns.platform.picture} /> : <ServicesPicture {...input} />,
+    picture: assigns.platform ? (
+      <PlacementPicture {...input} data={assigns.platform.picture} />
+    ) : (
+      <ServicesPicture {...input} />
+    ),
   };
 }
 

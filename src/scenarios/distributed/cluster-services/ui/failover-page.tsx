@@ -14,7 +14,12 @@ import { clusterAction } from "./cluster-action.ts";
 import { causeOf, FailoverPicture, leadersOf } from "./failover-picture.tsx";
 import { NodeViews } from "./node-views.tsx";
 
-export function topicOf({ assigns: { cluster, history }, act, playing, drawTimeUs }: TopicInput<"failover">): TopicParts | null {
+export function topicOf({
+  assigns: { cluster, history },
+  act,
+  playing,
+  drawTimeUs,
+}: TopicInput<"failover">): TopicParts | null {
   if (history === null) return null;
   const { label, action } = clusterAction(cluster);
   const outcome = outcomeOf(cluster, history);
@@ -30,15 +35,24 @@ function outcomeOf(cluster: ClusterAssigns, history: FailoverHistory): TopicOutc
   const jobs = cluster.standing.jobs ?? "";
   const leaders = leadersOf(cluster);
   if (leaders.length > 1)
-    return { tone: "bad", text: `${listed(leaders)} each act as the leader, because each takes the other for dead.` };
+    return {
+      tone: "bad",
+      text: `${listed(leaders)} each act as the leader, because each takes the other for dead.`,
+    };
   const open = silences.filter(({ untilUs }) => untilUs === null);
   if (open.length > 0) {
     const causes = new Set(open.map((silence) => causeOf(history, silence)));
     const [cause] = causes;
     const [them, they] = open.length === 1 ? ["it", "it is"] : ["them", "they are"];
-    const truth = causes.size === 1 && (cause === "paused" || cause === "cut off") ? `, although ${they} only ${cause}` : "";
+    const truth =
+      causes.size === 1 && (cause === "paused" || cause === "cut off")
+        ? `, although ${they} only ${cause}`
+        : "";
     const names = listed(open.map(({ node }) => node));
-    return { tone: "warning", text: `${observer} hears nothing from ${names} and suspects ${them}${truth}. ${jobs}` };
+    return {
+      tone: "warning",
+      text: `${observer} hears nothing from ${names} and suspects ${them}${truth}. ${jobs}`,
+    };
   }
   if (cluster.cuts.length > 0 || Object.values(cluster.nodes).some(({ status }) => status !== "up"))
     return { tone: "warning", text: `The cluster has a fault, but ${observer} suspects nobody so far.` };
@@ -48,7 +62,8 @@ function outcomeOf(cluster: ClusterAssigns, history: FailoverHistory): TopicOutc
       tone: "good",
       text: `${observer} suspected ${last.node} for ${secondsText(last.untilUs - last.suspectedUs)}, and hears every node again. ${jobs}`,
     };
-  if (leaders.length === 0) return { tone: "pending", text: "The nodes exchange heartbeats and elect a leader." };
+  if (leaders.length === 0)
+    return { tone: "pending", text: "The nodes exchange heartbeats and elect a leader." };
   return { tone: "neutral", text: `Heartbeats arrive from every node, and ${leaders[0]} leads. ${jobs}` };
 }
 
@@ -56,7 +71,10 @@ export function PageComponent(page: PageProps<"failover">): ReactNode {
   const { assigns, selection, select } = page;
   if (assigns.history === null)
     return (
-      <EmptyState title="No failure detector to show" reason="This page shows the scenarios cluster-services and bully-election." />
+      <EmptyState
+        title="No failure detector to show"
+        reason="This page shows the scenarios cluster-services and bully-election."
+      />
     );
   return (
     <Page label="Failover">

@@ -8,7 +8,7 @@ import { Control } from "../../../../web/picture/control.tsx";
 import { Link } from "../../../../web/picture/links.tsx";
 import { type LegendEntry, Picture, type PictureProps } from "../../../../web/picture/picture.tsx";
 import { Span, timeScale } from "../../../../web/picture/sequence.tsx";
-import { Badge, Box, Label, NodeShape } from "../../../../web/picture/shapes.tsx";
+import { Badge, type Box, Label, NodeShape } from "../../../../web/picture/shapes.tsx";
 import { counted } from "../../../../web/widgets/words.ts";
 import type { ClusterAssigns, ClusterNode } from "../view/cluster-assigns.ts";
 import type { FailoverHistory, JobChange, Silence } from "../view/failover-view.ts";
@@ -23,12 +23,20 @@ const LEGEND: readonly LegendEntry[] = [
 ];
 
 export function leadersOf({ nodes }: ClusterAssigns): readonly string[] {
-  return Object.values(nodes).flatMap(({ id, status, election }) => (status === "up" && election?.leader === id ? id : []));
+  return Object.values(nodes).flatMap(({ id, status, election }) =>
+    status === "up" && election?.leader === id ? id : [],
+  );
 }
 
 /** What had really happened to the node when it was suspected. */
-export function causeOf({ outages }: FailoverHistory, { node, heardUs, suspectedUs }: Silence): Outage["kind"] | undefined {
-  return outages.findLast(({ nodes, fromUs, toUs }) => nodes.includes(node) && fromUs <= suspectedUs && (toUs ?? suspectedUs) >= heardUs)?.kind;
+export function causeOf(
+  { outages }: FailoverHistory,
+  { node, heardUs, suspectedUs }: Silence,
+): Outage["kind"] | undefined {
+  return outages.findLast(
+    ({ nodes, fromUs, toUs }) =>
+      nodes.includes(node) && fromUs <= suspectedUs && (toUs ?? suspectedUs) >= heardUs,
+  )?.kind;
 }
 
 interface Props extends Pick<PictureProps, "playing" | "drawTimeUs"> {
@@ -37,28 +45,57 @@ interface Props extends Pick<PictureProps, "playing" | "drawTimeUs"> {
   readonly act: (action: Action) => void;
 }
 
-const TOGGLES = { up: ["Crash", "crash_node"], down: ["Restart", "restart_node"], paused: ["Resume", "resume_node"] } as const;
+const TOGGLES = {
+  up: ["Crash", "crash_node"],
+  down: ["Restart", "restart_node"],
+  paused: ["Resume", "resume_node"],
+} as const;
+
+function describe(cluster: ClusterAssigns, { observer, silences }: FailoverHistory): string {
+  const suspicions = silences.map(({ node, suspectedUs, heardUs }) => {
+    const silenceMs = Math.round((suspectedUs - heardUs) / 1_000);
+    return `${observer} suspected ${node} after ${silenceMs} ms of silence.`;
+  });
+  const nodes = Object.values(cluster.nodes);
+  const states = nodes.map((node) => `${node.id}: ${stateOf(cluster, node).join(", ")}.`);
+  return [...suspicions, ...states].join(" ");
+}
 
 export function FailoverPicture({ cluster, history, act, ...clock }: Props): ReactNode {
   const nodes = cluster.order.flatMap((id) => cluster.nodes[id] ?? []);
   const height = TOP + PITCH * nodes.length + 20;
-  const description = [
-    ...history.silences.map(
-      (one) => `${history.observer} suspected ${one.node} after ${Math.round((one.suspectedUs - one.heardUs) / 1_000)} ms of silence.`,
-    ),
-    ...nodes.map((node) => `${node.id}: ${stateOf(cluster, node).join(", ")}.`),
-  ].join(" ");
   return (
-    <Picture label="Heartbeats, suspicions, leaders and jobs" {...{ description }} legend={LEGEND} wide={{ width: 720, height }} narrow={{ width: 360, height }} {...clock}>
+    <Picture
+      label="Heartbeats, suspicions, leaders and jobs"
+      description={describe(cluster, history)}
+      legend={LEGEND}
+      wide={{ width: 720, height }}
+      narrow={{ width: 360, height }}
+      {...clock}
+    >
       {({ width, isNarrow }) => {
         const right = width - (isNarrow ? 84 : 124);
         const xOf = timeScale(history, LEFT, right);
         return (
           <>
-            <Label at={{ x: 4, y: 10 }} anchor="start" isBold>{`Heartbeats that ${history.observer} receives`}</Label>
-            <Label at={{ x: right + 10, y: 10 }} anchor="start" isBold>Now</Label>
+            <Label
+              at={{ x: 4, y: 10 }}
+              anchor="start"
+              isBold
+            >{`Heartbeats that ${history.observer} receives`}</Label>
+            <Label at={{ x: right + 10, y: 10 }} anchor="start" isBold>
+              Now
+            </Label>
             {history.outages.map(({ label, kind, fromUs, toUs }) => (
-              <Span key={`${fromUs} ${label}`} left={xOf(fromUs)} right={xOf(toUs ?? history.nowUs)} y={32} tone="bad" fill="tint" texts={[label, kind]} />
+              <Span
+                key={`${fromUs} ${label}`}
+                left={xOf(fromUs)}
+                right={xOf(toUs ?? history.nowUs)}
+                y={32}
+                tone="bad"
+                fill="tint"
+                texts={[label, kind]}
+              />
             ))}
             {nodes.map((node, row) => {
               const y = TOP + PITCH * (row + 0.5);
@@ -68,14 +105,22 @@ export function FailoverPicture({ cluster, history, act, ...clock }: Props): Rea
                   <NodeLane {...{ history, xOf, y, right }} node={node.id} />
                   <Control label={`${verb} ${node.id}`} onPress={() => act({ kind, target: node.id })}>
                     <NodeShape at={{ x: 19, y }} radius={15} {...lookOf(node)}>
-                      <Label at={{ x: 0, y: 0 }} size={12} isBold>{node.id}</Label>
+                      <Label at={{ x: 0, y: 0 }} size={12} isBold>
+                        {node.id}
+                      </Label>
                     </NodeShape>
                   </Control>
                   <State {...{ cluster, node, y }} x={right + 10} size={isNarrow ? 11 : 13} />
                 </g>
               );
             })}
-            <TimeAxis left={LEFT} right={right} y={height - 18} fromS={history.fromUs / 1e6} toS={history.toUs / 1e6} />
+            <TimeAxis
+              left={LEFT}
+              right={right}
+              y={height - 18}
+              fromS={history.fromUs / 1e6}
+              toS={history.toUs / 1e6}
+            />
           </>
         );
       }}
@@ -85,11 +130,17 @@ export function FailoverPicture({ cluster, history, act, ...clock }: Props): Rea
 
 function lookOf({ id, status, election }: ClusterNode): Pick<Parameters<typeof Box>[0], "tone" | "fill"> {
   if (status === "down") return { tone: "bad", fill: "down" };
-  return { tone: status === "paused" ? "warning" : "accent", fill: election?.leader === id ? "solid" : "tint" };
+  return {
+    tone: status === "paused" ? "warning" : "accent",
+    fill: election?.leader === id ? "solid" : "tint",
+  };
 }
 
 /** Its role, and its jobs. */
-function stateOf(cluster: ClusterAssigns, { id, status, election, hasLease }: ClusterNode): readonly [string, string] {
+function stateOf(
+  cluster: ClusterAssigns,
+  { id, status, election, hasLease }: ClusterNode,
+): readonly [string, string] {
   const count = cluster.jobs.filter(({ copies }) => copies[id] === "running").length;
   const jobs = hasLease === false ? "no lease" : counted(count, "job");
   if (status !== "up") return status === "down" ? ["crashed", "0 jobs"] : ["paused", jobs];
@@ -98,14 +149,27 @@ function stateOf(cluster: ClusterAssigns, { id, status, election, hasLease }: Cl
   return [leader === null ? "no leader" : `follows ${leader}`, jobs];
 }
 
-function State(props: { readonly cluster: ClusterAssigns; readonly node: ClusterNode } & Readonly<Record<"x" | "y" | "size", number>>): ReactNode {
+function State(
+  props: { readonly cluster: ClusterAssigns; readonly node: ClusterNode } & Readonly<
+    Record<"x" | "y" | "size", number>
+  >,
+): ReactNode {
   const { cluster, node, x, y, size } = props;
   const [role, jobs] = stateOf(cluster, node);
   const isRival = leadersOf(cluster).length > 1 && leadersOf(cluster).includes(node.id);
   return (
     <>
-      <Label at={{ x, y: y - 8 }} anchor="start" size={size} tone={isRival ? "bad" : undefined} isBold>{role}</Label>
-      <Label at={{ x, y: y + 9 }} anchor="start" size={size} tone={node.hasLease === false ? "warning" : "neutral"}>{jobs}</Label>
+      <Label at={{ x, y: y - 8 }} anchor="start" size={size} tone={isRival ? "bad" : undefined} isBold>
+        {role}
+      </Label>
+      <Label
+        at={{ x, y: y + 9 }}
+        anchor="start"
+        size={size}
+        tone={node.hasLease === false ? "warning" : "neutral"}
+      >
+        {jobs}
+      </Label>
     </>
   );
 }
@@ -113,7 +177,15 @@ function State(props: { readonly cluster: ClusterAssigns; readonly node: Cluster
 /** The ticks stand for a steady stream, and not each for one heartbeat. */
 function Heartbeats({ left, right, y }: Readonly<Record<"left" | "right" | "y", number>>): ReactNode {
   if (right <= left) return null;
-  return <path className="picture-link" data-tone="neutral" d={`M${left} ${y}H${right}`} strokeWidth={8} strokeDasharray="1.2 5" />;
+  return (
+    <path
+      className="picture-link"
+      data-tone="neutral"
+      d={`M${left} ${y}H${right}`}
+      strokeWidth={8}
+      strokeDasharray="1.2 5"
+    />
+  );
 }
 
 interface LaneProps {
@@ -126,29 +198,68 @@ interface LaneProps {
 
 function NodeLane({ history, node, xOf, y, right }: LaneProps): ReactNode {
   const { nowUs, observer } = history;
-  const own = <T extends { readonly node: string }>(all: readonly T[]): T[] => all.filter((one) => one.node === node);
+  const own = <T extends { readonly node: string }>(all: readonly T[]): T[] =>
+    all.filter((one) => one.node === node);
   const silences = own(history.silences);
   const heardFromUs = [history.fromUs, ...silences.map(({ untilUs }) => untilUs ?? nowUs)];
   return (
     <>
-      {history.outages.filter(({ nodes }) => nodes.includes(node)).map(({ kind, fromUs, toUs }) => (
-        <Span key={`${fromUs} ${kind}`} left={xOf(fromUs)} right={xOf(toUs ?? nowUs)} y={y} height={PITCH - 4} tone="bad" fill="dashed" />
-      ))}
+      {history.outages
+        .filter(({ nodes }) => nodes.includes(node))
+        .map(({ kind, fromUs, toUs }) => (
+          <Span
+            key={`${fromUs} ${kind}`}
+            left={xOf(fromUs)}
+            right={xOf(toUs ?? nowUs)}
+            y={y}
+            height={PITCH - 4}
+            tone="bad"
+            fill="dashed"
+          />
+        ))}
       {node === observer ? (
         <Link from={{ x: LEFT, y }} to={{ x: xOf(nowUs), y }} />
       ) : (
-        heardFromUs.map((us, i) => <Heartbeats key={us} left={xOf(us)} right={xOf(silences[i]?.heardUs ?? nowUs)} y={y} />)
+        heardFromUs.map((us, i) => (
+          <Heartbeats key={us} left={xOf(us)} right={xOf(silences[i]?.heardUs ?? nowUs)} y={y} />
+        ))
       )}
       {silences.map((silence) => {
         const cause = causeOf(history, silence);
-        const texts = cause === "paused" || cause === "cut off" ? ["suspected, but alive", "suspected"] : ["suspected"];
-        return <Span key={silence.suspectedUs} left={xOf(silence.suspectedUs)} right={xOf(silence.untilUs ?? nowUs)} y={y} height={15} tone="warning" fill="solid" texts={texts} />;
+        const texts =
+          cause === "paused" || cause === "cut off" ? ["suspected, but alive", "suspected"] : ["suspected"];
+        return (
+          <Span
+            key={silence.suspectedUs}
+            left={xOf(silence.suspectedUs)}
+            right={xOf(silence.untilUs ?? nowUs)}
+            y={y}
+            height={15}
+            tone="warning"
+            fill="solid"
+            texts={texts}
+          />
+        );
       })}
       {own(history.leads).map(({ term, fromUs, toUs }) => (
-        <Span key={fromUs} left={xOf(fromUs)} right={xOf(toUs)} y={y - 17} height={14} tone="accent" fill="solid" texts={[`leader, term ${term}`, "leader"]} />
+        <Span
+          key={fromUs}
+          left={xOf(fromUs)}
+          right={xOf(toUs)}
+          y={y - 17}
+          height={14}
+          tone="accent"
+          fill="solid"
+          texts={[`leader, term ${term}`, "leader"]}
+        />
       ))}
       {own(history.jobChanges).map((change, i, all) => (
-        <JobMark key={change.atUs} change={change} at={{ x: xOf(change.atUs), y: y + 17 }} end={all[i + 1] ? xOf(all[i + 1]?.atUs ?? 0) - 8 : right} />
+        <JobMark
+          key={change.atUs}
+          change={change}
+          at={{ x: xOf(change.atUs), y: y + 17 }}
+          end={all[i + 1] ? xOf(all[i + 1]?.atUs ?? 0) - 8 : right}
+        />
       ))}
     </>
   );

@@ -1,16 +1,16 @@
 /** The Fencing page: each printer's turns with the lock on a time axis, and below them the writes that reach the press. */
 
 import type { ReactNode } from "react";
+import type { InputRecord } from "../../../../host/protocol.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";
 import { TimeAxis } from "../../../../web/picture/axes.tsx";
-import { Link } from "../../../../web/picture/links.tsx";
-import { type Canvas, Picture } from "../../../../web/picture/picture.tsx";
-import { Badge, Box, Label, NodeShape } from "../../../../web/picture/shapes.tsx";
 import type { TopicAction, TopicInput, TopicOutcome, TopicParts } from "../../../../web/picture/contract.ts";
+import { Link } from "../../../../web/picture/links.tsx";
 import { PageTopic } from "../../../../web/picture/page-topic.tsx";
-import type { InputRecord } from "../../../../host/protocol.ts";
+import { type Canvas, Picture } from "../../../../web/picture/picture.tsx";
 import { Lane, timeScale } from "../../../../web/picture/sequence.tsx";
+import { Badge, Box, Label, NodeShape } from "../../../../web/picture/shapes.tsx";
 import { EmptyState } from "../../../../web/widgets/empty-state.tsx";
 import type { FencingAssigns, Holding } from "../view/fencing-view.ts";
 
@@ -51,7 +51,12 @@ export function topicOf(input: TopicInput<"fencing">): TopicParts | null {
 
 export function PageComponent(page: PageProps<"fencing">): ReactNode {
   if (!page.assigns.isPress)
-    return <EmptyState title="No press is running" reason="This page shows the lock of the scenario shared-press." />;
+    return (
+      <EmptyState
+        title="No press is running"
+        reason="This page shows the lock of the scenario shared-press."
+      />
+    );
   return (
     <Page label="Fencing">
       <PageTopic of={topicOf} page={page} />
@@ -77,10 +82,13 @@ function actionOf({ assigns: data, run, act, plan, rerun }: TopicInput<"fencing"
   }
   if (refusals.length > 0 || writes.some(({ isStale }) => isStale)) {
     const fencing = run.parameters["fencing"] === false;
-    const inputs = pauses.flatMap(({ node, fromUs, untilUs }) => pauseOf(nameOf(node), fromUs, untilUs ?? nowUs));
+    const inputs = pauses.flatMap(({ node, fromUs, untilUs }) =>
+      pauseOf(nameOf(node), fromUs, untilUs ?? nowUs),
+    );
     return {
       label: `Repeat ${fencing ? "with" : "without"} fencing`,
-      onPress: () => rerun({ fencing, scripted: false }, { inputs: inputs.toSorted((a, b) => a.atUs - b.atUs) }),
+      onPress: () =>
+        rerun({ fencing, scripted: false }, { inputs: inputs.toSorted((a, b) => a.atUs - b.atUs) }),
     };
   }
   // The press would stop with its own node. If the latest holder has already written, the run goes back to its grant.
@@ -204,7 +212,11 @@ function Turn({ holding, data, scale: { xOf, yOf } }: PartProps & { readonly hol
 function Writes({ data, scale: { fromUs, xOf, yOf } }: PartProps): ReactNode {
   const y = yOf(data.names.length);
   const all = [
-    ...data.writes.map((write, i) => ({ ...write, newest: Math.max(...data.writes.slice(Math.max(0, i - 4), i).map(({ token }) => token)), isRefused: false })),
+    ...data.writes.map((write, i) => ({
+      ...write,
+      newest: Math.max(...data.writes.slice(Math.max(0, i - 4), i).map(({ token }) => token)),
+      isRefused: false,
+    })),
     ...data.refusals.map((refusal) => ({ ...refusal, isStale: true, isRefused: true })),
   ];
   return all
@@ -231,7 +243,9 @@ function Writes({ data, scale: { fromUs, xOf, yOf } }: PartProps): ReactNode {
                 {`stale token ${token} ${isRefused ? "refused" : "accepted"}`}
               </Label>
               <Label at={{ x: Math.max(x + 10, 300), y: y + 39 }} anchor="end" size={12} tone={tone}>
-                {isRefused ? `the press has already seen token ${newest}` : `it overwrites the work of token ${newest}`}
+                {isRefused
+                  ? `the press has already seen token ${newest}`
+                  : `it overwrites the work of token ${newest}`}
               </Label>
             </>
           ) : (

@@ -3,5 +3,9 @@
 import type { FeaturePages } from "../../../../web/page.ts";
 
 export const PAGES: FeaturePages = {
-  pages: { failover: () => import("./failover-page.tsx"), cluster: () => import("./cluster-page.tsx"), fencing: () => import("./fencing-page.tsx") },
+  pages: {
+    failover: () => import("./failover-page.tsx"),
+    cluster: () => import("./cluster-page.tsx"),
+    fencing: () => import("./fencing-page.tsx"),
+  },
 };

@@ -2,8 +2,8 @@
 
 import type { ReactNode } from "react";
 import type { ClusterPictureData, PictureAgent } from "../../../../analysis/cluster/picture-data.ts";
-import type { TopicInput } from "../../../../web/picture/contract.ts";
 import { describeCluster, stateOf } from "../../../../web/picture/cluster/wording.ts";
+import type { TopicInput } from "../../../../web/picture/contract.ts";
 import { Control } from "../../../../web/picture/control.tsx";
 import { Link } from "../../../../web/picture/links.tsx";
 import { type Canvas, type LegendEntry, Picture } from "../../../../web/picture/picture.tsx";
@@ -37,7 +37,13 @@ const LEGEND: readonly LegendEntry[] = [
 export function PlacementPicture(props: Props): ReactNode {
   const { data, playing, drawTimeUs } = props;
   return (
-    <Picture label="Where each agent runs" description={describeCluster(data)} legend={LEGEND} isFluid {...{ playing, drawTimeUs }}>
+    <Picture
+      label="Where each agent runs"
+      description={describeCluster(data)}
+      legend={LEGEND}
+      isFluid
+      {...{ playing, drawTimeUs }}
+    >
       {(canvas) => <Placement {...props} canvas={canvas} />}
     </Picture>
   );
@@ -59,13 +65,22 @@ function Placement({ data, assigns, select, canvas }: Props & { readonly canvas:
         const { name = "" } = data.nodes[index] ?? {};
         return (
           <Control key={name} label={`Inspect ${name}`} onPress={() => select(name)}>
-            <NodeColumn {...{ name, grid }} x={grid.xOf(index)} state={stateOf(data, index)} seen={assigns.nodes[name]} />
+            <NodeColumn
+              {...{ name, grid }}
+              x={grid.xOf(index)}
+              state={stateOf(data, index)}
+              seen={assigns.nodes[name]}
+            />
           </Control>
         );
       })}
       <g pointerEvents="none">
         {data.agents.map((agent, row) => (
-          <AgentRow key={agent.name} {...{ agent, data, grid }} y={HEAD_HEIGHT + (row + 0.5) * grid.rowHeight} />
+          <AgentRow
+            key={agent.name}
+            {...{ agent, data, grid }}
+            y={HEAD_HEIGHT + (row + 0.5) * grid.rowHeight}
+          />
         ))}
       </g>
     </>
@@ -103,10 +118,17 @@ function NodeColumn({ name, state, seen, x, grid }: NodeColumnProps): ReactNode 
     );
   };
   return (
-    <Box at={{ x: x - width / 2, y: 1 }} height={grid.height - 2} radius={Math.min(8, width / 4)} {...{ width, tone, fill }}>
+    <Box
+      at={{ x: x - width / 2, y: 1 }}
+      height={grid.height - 2}
+      radius={Math.min(8, width / 4)}
+      {...{ width, tone, fill }}
+    >
       {line(name, 14, 14)}
       {line(state, 31, 12, state in NODE_LOOKS ? tone : undefined)}
-      {doubters.length > 0 ? (line(opinion, 48, 12, "warning") ?? line("suspected", 48, 12, "warning")) : (line(opinion, 48, 12) ?? line("alive", 48, 12))}
+      {doubters.length > 0
+        ? (line(opinion, 48, 12, "warning") ?? line("suspected", 48, 12, "warning"))
+        : (line(opinion, 48, 12) ?? line("alive", 48, 12))}
     </Box>
   );
 }
@@ -128,7 +150,13 @@ function AgentRow({ agent, data, grid, y }: AgentRowProps): ReactNode {
   // The arrow keeps the side that faces the other column.
   const remark = (index: number, other: number, text: string, tone: Tone): ReactNode =>
     hasText && grid.columnWidth >= ROOMY_COLUMN ? (
-      <Label at={at(index, (other > index ? -1 : 1) * (radius + 4))} anchor={other > index ? "end" : "start"} size={11} tone={tone} isBold>
+      <Label
+        at={at(index, (other > index ? -1 : 1) * (radius + 4))}
+        anchor={other > index ? "end" : "start"}
+        size={11}
+        tone={tone}
+        isBold
+      >
         {text}
       </Label>
     ) : null;
@@ -139,10 +167,21 @@ function AgentRow({ agent, data, grid, y }: AgentRowProps): ReactNode {
           {name}
         </Label>
       ) : null}
-      {node === home ? null : <Link from={at(home, towards)} to={at(node, -towards)} tone="accent" hasArrow={radius > 5} />}
-      {node === home || staleCopies.includes(home) ? null : <AgentShape at={at(home)} radius={radius} tone="neutral" fill="dashed" />}
-      <AgentShape at={at(node)} radius={radius} tone={isRunning ? "accent" : "neutral"} fill={!isRunning ? "dashed" : node === home ? "tint" : "solid"} />
-      {isRunning ? node !== home && remark(node, home, "moved", "accent") : remark(node, home, status === "running" ? "stopped" : status, "warning")}
+      {node === home ? null : (
+        <Link from={at(home, towards)} to={at(node, -towards)} tone="accent" hasArrow={radius > 5} />
+      )}
+      {node === home || staleCopies.includes(home) ? null : (
+        <AgentShape at={at(home)} radius={radius} tone="neutral" fill="dashed" />
+      )}
+      <AgentShape
+        at={at(node)}
+        radius={radius}
+        tone={isRunning ? "accent" : "neutral"}
+        fill={!isRunning ? "dashed" : node === home ? "tint" : "solid"}
+      />
+      {isRunning
+        ? node !== home && remark(node, home, "moved", "accent")
+        : remark(node, home, status === "running" ? "stopped" : status, "warning")}
       {staleCopies.map((index) => (
         <g key={index}>
           <AgentShape at={at(index)} radius={radius} tone="warning" fill="solid" />

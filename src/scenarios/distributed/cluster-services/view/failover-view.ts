@@ -87,7 +87,11 @@ function historyOf(run: Run): FailoverHistory {
   };
 }
 
-function silencesOf(events: readonly DomainEvent[], observer: Node, { fromUs }: OutageWindow): readonly Silence[] {
+function silencesOf(
+  events: readonly DomainEvent[],
+  observer: Node,
+  { fromUs }: OutageWindow,
+): readonly Silence[] {
   const ended: Silence[] = [];
   const open = new Map<number, Pick<Silence, "heardUs" | "suspectedUs">>();
   // The log may have lost the start of a long suspicion.
@@ -95,7 +99,8 @@ function silencesOf(events: readonly DomainEvent[], observer: Node, { fromUs }: 
     open.get(peer) ?? { heardUs: fromUs, suspectedUs: fromUs };
   for (const { name, data, node, atUs } of events) {
     if (node !== observer.index) continue;
-    if (name === "detector.suspected") open.set(data.peer, { heardUs: atUs - data.silenceUs, suspectedUs: atUs });
+    if (name === "detector.suspected")
+      open.set(data.peer, { heardUs: atUs - data.silenceUs, suspectedUs: atUs });
     if (name !== "detector.trusted") continue;
     if (atUs > fromUs) ended.push({ node: nameOf(data.peer), ...startOf(data.peer), untilUs: atUs });
     open.delete(data.peer);
@@ -114,20 +119,28 @@ function leadsOf(events: readonly DomainEvent[], node: Node, window: OutageWindo
     const isLeading = now?.leader === node.index && now.term === data.term;
     const ends = [own[i + 1]?.atUs, crashes.find(({ fromUs }) => fromUs >= atUs)?.fromUs];
     const toUs = isLeading ? window.nowUs : Math.min(...ends.filter((us) => us !== undefined));
-    return Number.isFinite(toUs) && toUs > window.fromUs ? { node: node.name, term: data.term, fromUs: atUs, toUs } : [];
+    return Number.isFinite(toUs) && toUs > window.fromUs
+      ? { node: node.name, term: data.term, fromUs: atUs, toUs }
+      : [];
   });
 }
 
 /** Only those since the first outage: the placement at the start is no failover. */
-function jobChangesOf(events: readonly DomainEvent[], { outages, fromUs }: OutageWindow): readonly JobChange[] {
+function jobChangesOf(
+  events: readonly DomainEvent[],
+  { outages, fromUs }: OutageWindow,
+): readonly JobChange[] {
   const sinceUs = Math.max(fromUs, outages[0]?.fromUs ?? Number.POSITIVE_INFINITY);
   const changes: JobChange[] = [];
   for (const { name, data, atUs, node: index } of events) {
     if (atUs < sinceUs) continue;
     const node = nameOf(index);
-    if (name === "placement.lease_lost") changes.push({ node, atUs, kind: "lease_ended", count: data.copies });
+    if (name === "placement.lease_lost")
+      changes.push({ node, atUs, kind: "lease_ended", count: data.copies });
     if (name !== "placement.copy_started") continue;
-    const near = changes.find((one) => one.node === node && one.kind === "started" && atUs - one.atUs < TOGETHER_US);
+    const near = changes.find(
+      (one) => one.node === node && one.kind === "started" && atUs - one.atUs < TOGETHER_US,
+    );
     if (near === undefined) changes.push({ node, atUs, kind: "started", count: 1 });
     else changes[changes.indexOf(near)] = { ...near, count: near.count + 1 };
   }

@@ -2,8 +2,8 @@
 
 import type { DomainEvent } from "../../../../engine/world/domain-log.ts";
 import type { LiveView } from "../../../../host/live-view.ts";
-import { type Pause, type PressWrite, pressRecordIn, recordPress } from "../model/press-record.ts";
 import { PRESS_NODE } from "../model/press.ts";
+import { type Pause, type PressWrite, pressRecordIn, recordPress } from "../model/press-record.ts";
 
 /** From the grant until the printer gives the lock back, which may be long after its lease expired. */
 export interface Holding {

@@ -20,13 +20,20 @@ export function topicOf(input: TopicInput<"clocks">): TopicParts | null {
   // They are set just before the next round, so that the effect follows at once.
   const inputs = data.nodes.flatMap(({ name, offsetUs }, node): InputRecord | [] => {
     const offsetMs = isSkewed ? 0 : (SKEW_MS[node] ?? 0);
-    return 1_000 * offsetMs === offsetUs ? [] : { atUs: data.nextUs - 1, action: { kind: "clock", target: name, offsetMs } };
+    return 1_000 * offsetMs === offsetUs
+      ? []
+      : { atUs: data.nextUs - 1, action: { kind: "clock", target: name, offsetMs } };
   });
   const chosen = typeof params["event"] === "number" ? params["event"] : undefined;
   return {
     outcome: outcomeOf(data),
-    action: { label: isSkewed ? "Set the clocks right" : "Set two clocks 50 ms off", onPress: () => plan(inputs) },
-    picture: <ClocksPicture {...{ data, chosen, playing, drawTimeUs }} onChoose={(event) => setParams({ event })} />,
+    action: {
+      label: isSkewed ? "Set the clocks right" : "Set two clocks 50 ms off",
+      onPress: () => plan(inputs),
+    },
+    picture: (
+      <ClocksPicture {...{ data, chosen, playing, drawTimeUs }} onChoose={(event) => setParams({ event })} />
+    ),
   };
 }
 

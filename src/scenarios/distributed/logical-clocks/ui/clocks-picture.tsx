@@ -12,6 +12,8 @@ import type { ClocksData, StampedEvent } from "../view/clocks-view.ts";
 import { isBackwards, type Message, messagesOf, outcomeOf, type Relation, relationOf } from "./order.ts";
 
 const PANEL_HEIGHT = 178;
+const HEIGHT = 2 * PANEL_HEIGHT + 10;
+const WRONG = { tone: "bad", fill: "tint" } as const;
 const [FIRST_LANE_Y, LANE_PITCH] = [46, 54];
 
 const LOOKS = {
@@ -44,25 +46,27 @@ const nameOf = ({ node, isSend, peer }: StampedEvent): string =>
   `n${node + 1} ${isSend ? "sends to" : "receives from"} ${peer}`;
 const wallMsOf = ({ wallUs }: StampedEvent): number => Math.round(wallUs / 1_000);
 
-export function ClocksPicture({ data, chosen, onChoose, ...clock }: Props): ReactNode {
-  const { events } = data;
-  const messages = messagesOf(data);
-  const reference = events[chosen ?? -1] ?? events.find(({ node, isSend }) => node === 1 && isSend);
-  const relationTo = (event: StampedEvent): Relation | undefined => reference && relationOf(event, reference);
-  const told = events.map((event) => {
-    const relation = relationTo(event);
-    return `${nameOf(event)} at ${wallMsOf(event)} ms, vector ${event.vector.join(" ")}${relation ? `, ${relation === "same" ? "chosen" : relation}` : ""}.`;
+function describe(data: ClocksData, reference: StampedEvent | undefined): string {
+  const told = data.events.map((event) => {
+    const relation = reference && relationOf(event, reference);
+    const compared = relation === undefined ? "" : `, ${relation === "same" ? "chosen" : relation}`;
+    return `${nameOf(event)} at ${wallMsOf(event)} ms, vector ${event.vector.join(" ")}${compared}.`;
   });
-  const size = (width: number): { width: number; height: number } => ({ width, height: 2 * PANEL_HEIGHT + 10 });
+  return [outcomeOf(data).text, ...told].join(" ");
+}
+
+export function ClocksPicture({ data, chosen, onChoose, ...clock }: Props): ReactNode {
+  const [{ events }, messages] = [data, messagesOf(data)];
+  const reference = events[chosen ?? -1] ?? events.find(({ node, isSend }) => node === 1 && isSend);
   const backwards = messages.filter(isBackwards);
   const unordered = messages.filter(({ sent, received }) => relationOf(sent, received) !== "before");
   return (
     <Picture
       label="Messages stamped by wall clocks and by vector clocks"
-      description={[outcomeOf(data).text, ...told].join(" ")}
+      description={describe(data, reference)}
       legend={LEGEND}
-      wide={size(720)}
-      narrow={size(360)}
+      wide={{ width: 720, height: HEIGHT }}
+      narrow={{ width: 360, height: HEIGHT }}
       {...clock}
     >
       {({ width, isNarrow }) => {
@@ -70,20 +74,47 @@ export function ClocksPicture({ data, chosen, onChoose, ...clock }: Props): Reac
         const panel = { width: width - 2, height: PANEL_HEIGHT };
         return (
           <>
-            <Panel at={{ x: 1, y: 1 }} {...panel} title="Wall clocks" note={isNarrow ? "ms" : "each node's own time, in ms"} verdict={verdictOf(backwards, messages)}>
+            <Panel
+              at={{ x: 1, y: 1 }}
+              {...panel}
+              title="Wall clocks"
+              note={isNarrow ? "ms" : "each node's own time, in ms"}
+              verdict={verdictOf(backwards, messages)}
+            >
               <Diagram {...{ data, scene }} wrong={backwards} />
               <Offsets {...{ data, scene }} />
               {events.map((event) => (
-                <Stamp key={event.id} at={scene.placeOf(event)} scene={scene} text={`${wallMsOf(event)}`} look={backwards.some(({ received }) => received === event) ? { tone: "bad", fill: "tint" } : undefined} />
+                <Stamp
+                  key={event.id}
+                  at={scene.placeOf(event)}
+                  scene={scene}
+                  text={`${wallMsOf(event)}`}
+                  look={backwards.some(({ received }) => received === event) ? WRONG : undefined}
+                />
               ))}
             </Panel>
-            <Panel at={{ x: 1, y: PANEL_HEIGHT + 9 }} {...panel} title="Vector clocks" note={isNarrow ? undefined : "events known of n1, n2 and n3"} verdict={verdictOf(unordered, messages)}>
+            <Panel
+              at={{ x: 1, y: PANEL_HEIGHT + 9 }}
+              {...panel}
+              title="Vector clocks"
+              note={isNarrow ? undefined : "events known of n1, n2 and n3"}
+              verdict={verdictOf(unordered, messages)}
+            >
               <Diagram {...{ data, scene }} wrong={unordered} />
               {events.map((event, place) => {
-                const relation = relationTo(event);
+                const relation = reference && relationOf(event, reference);
                 return (
-                  <Control key={event.id} label={`Compare with: ${nameOf(event)}`} onPress={() => onChoose(place)}>
-                    <Stamp at={scene.placeOf(event)} scene={scene} text={event.vector.join(" ")} look={relation && LOOKS[relation]} />
+                  <Control
+                    key={event.id}
+                    label={`Compare with: ${nameOf(event)}`}
+                    onPress={() => onChoose(place)}
+                  >
+                    <Stamp
+                      at={scene.placeOf(event)}
+                      scene={scene}
+                      text={event.vector.join(" ")}
+                      look={relation && LOOKS[relation]}
+                    />
                   </Control>
                 );
               })}
@@ -115,7 +146,13 @@ const laneY = (node: number): number => FIRST_LANE_Y + node * LANE_PITCH;
 function sceneOf(data: ClocksData, width: number, isNarrow: boolean): Scene {
   const [left, right, stampWidth] = [32, width - 8, isNarrow ? 39 : 50];
   const xOf = timeScale(data, left + (isNarrow ? 4 : 40), right);
-  return { left, right, isNarrow, stampWidth, placeOf: ({ node, atUs }) => ({ x: xOf(atUs), y: laneY(node) }) };
+  return {
+    left,
+    right,
+    isNarrow,
+    stampWidth,
+    placeOf: ({ node, atUs }) => ({ x: xOf(atUs), y: laneY(node) }),
+  };
 }
 
 interface PartProps {
@@ -136,7 +173,12 @@ function Diagram({ data, scene, wrong }: PartProps & { readonly wrong: readonly 
         const rim = (11 * Math.hypot(to.x - from.x, to.y - from.y)) / Math.abs(to.y - from.y);
         return (
           <g key={received.id}>
-            <Link {...betweenRims({ from, to }, rim)} tone={isWrong ? "bad" : "neutral"} width={isWrong ? 2 : 1.25} hasArrow />
+            <Link
+              {...betweenRims({ from, to }, rim)}
+              tone={isWrong ? "bad" : "neutral"}
+              width={isWrong ? 2 : 1.25}
+              hasArrow
+            />
             {isWrong ? (
               <Label at={{ x: to.x, y: to.y + 17 }} size={isNarrow ? 10 : 11} tone="bad" isBold>
                 {`−${wallMsOf(sent) - wallMsOf(received)}${isNarrow ? "" : " ms"}`}

@@ -33,7 +33,10 @@ export function outcomeOf(data: ClocksData): TopicOutcome {
   const messages = messagesOf(data);
   const backwards = messages.filter(isBackwards).length;
   if (messages.length === 0)
-    return { tone: "pending", text: "Three nodes are about to exchange messages, and stamp each event with their own clock." };
+    return {
+      tone: "pending",
+      text: "Three nodes are about to exchange messages, and stamp each event with their own clock.",
+    };
   if (backwards > 0)
     return {
       tone: "warning",

@@ -39,7 +39,10 @@ const [ROUND_US, FIRST_US, BUSY_US] = [400_000, 94_000, 88_000];
 const EVENTS_READ = 64;
 
 export function createClocksView(): LiveView<"clocks"> {
-  return { name: "clocks", render: (run) => ({ data: run.world.scenario.id === "letters" ? dataOf(run) : null }) };
+  return {
+    name: "clocks",
+    render: (run) => ({ data: run.world.scenario.id === "letters" ? dataOf(run) : null }),
+  };
 }
 
 /** The newest finished round. The first one, and the first after a clock was set, are shown while they happen. */
@@ -73,7 +76,16 @@ function eventsIn({ domain, world }: Run, fromUs: number, toUs: number): readonl
     const vector = world.nodes.map(
       ({ index }) => Math.max(own?.vector[index] ?? 0, received?.vector[index] ?? 0) + Number(index === node),
     );
-    events.push({ id: `n${node + 1}#${seq}`, node, peer: String(data.peer), atUs, wallUs: data.wall, vector, isSend, sending });
+    events.push({
+      id: `n${node + 1}#${seq}`,
+      node,
+      peer: String(data.peer),
+      atUs,
+      wallUs: data.wall,
+      vector,
+      isSend,
+      sending,
+    });
   }
   return events;
 }

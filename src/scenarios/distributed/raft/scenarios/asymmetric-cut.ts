@@ -12,8 +12,11 @@ import { registersUnderFire } from "./under-fire.ts";
 export const asymmetricCut: Scenario = {
   ...registersUnderFire,
   ...summaryIn(manifest, "asymmetric-cut"),
-  ...optionalScript(registersUnderFire.parameters, `
+  ...optionalScript(
+    registersUnderFire.parameters,
+    `
     at 3 s: cut the links n2>n1, n3>n1, n4>n1, n5>n1 for 4 s
     at 10 s: cut the links n5>n1, n5>n2, n5>n3, n5>n4 for 4 s
-  `),
+  `,
+  ),
 };

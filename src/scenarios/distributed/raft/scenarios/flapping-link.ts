@@ -12,8 +12,11 @@ import { registersUnderFire } from "./under-fire.ts";
 export const flappingLink: Scenario = {
   ...registersUnderFire,
   ...summaryIn(manifest, "flapping-link"),
-  ...optionalScript(registersUnderFire.parameters, `
+  ...optionalScript(
+    registersUnderFire.parameters,
+    `
     at 3 s: flap n1 - n2 every 700 ms, 10 times
     at 12 s: flap n1 - n3 every 300 ms, 20 times
-  `),
+  `,
+  ),
 };

@@ -12,8 +12,11 @@ import { registersUnderFire } from "./under-fire.ts";
 export const gcPauseLeader: Scenario = {
   ...registersUnderFire,
   ...summaryIn(manifest, "gc-pause-leader"),
-  ...optionalScript(registersUnderFire.parameters, `
+  ...optionalScript(
+    registersUnderFire.parameters,
+    `
     at 3 s: pause n1 for 2 s
     at 9 s: pause n2 for 250 ms
-  `),
+  `,
+  ),
 };

@@ -20,7 +20,9 @@ const SLOW_DISKS = `
 export const tornWrite: Scenario = {
   ...registersUnderFire,
   ...summaryIn(manifest, "torn-write"),
-  ...optionalScript(registersUnderFire.parameters, `
+  ...optionalScript(
+    registersUnderFire.parameters,
+    `
     at 3 s: crash n1, disk torn for 400 ms
     at 5 s: crash n3, disk torn for 100 ms
     at 5.002 s: crash n4, disk torn for 150 ms
@@ -29,5 +31,7 @@ export const tornWrite: Scenario = {
     at 9 s: crash n1, disk torn for 200 ms
     at 9.001 s: crash n2, disk torn for 200 ms
     at 9.003 s: crash n3, disk torn for 200 ms
-  `, SLOW_DISKS),
+  `,
+    SLOW_DISKS,
+  ),
 };

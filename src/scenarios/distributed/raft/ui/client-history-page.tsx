@@ -1,15 +1,15 @@
 /** The Client history page: every call of the register clients on a time axis, by node and by the way it was served. */
 
 import type { ReactNode } from "react";
+import type { RunAssigns } from "../../../../host/assigns/views.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";
 import { TimeAxis } from "../../../../web/picture/axes.tsx";
-import { type Canvas, Picture } from "../../../../web/picture/picture.tsx";
-import { Badge, Box, Label } from "../../../../web/picture/shapes.tsx";
 import type { TopicInput, TopicOutcome, TopicParts } from "../../../../web/picture/contract.ts";
 import { PageTopic } from "../../../../web/picture/page-topic.tsx";
+import { type Canvas, Picture } from "../../../../web/picture/picture.tsx";
 import { timeScale } from "../../../../web/picture/sequence.tsx";
-import type { RunAssigns } from "../../../../host/assigns/views.ts";
+import { Badge, Box, Label } from "../../../../web/picture/shapes.tsx";
 import type { ClientCall } from "../model/client-calls.ts";
 import type { ClientHistory } from "../view/client-history-view.ts";
 
@@ -22,7 +22,13 @@ const LEGEND = [
   { mark: <FaultBand x={-9} y={-9} width={18} height={18} />, text: "partition or other fault" },
 ];
 
-export function topicOf({ assigns: history, run, act, playing, drawTimeUs }: TopicInput<"client-history">): TopicParts {
+export function topicOf({
+  assigns: history,
+  run,
+  act,
+  playing,
+  drawTimeUs,
+}: TopicInput<"client-history">): TopicParts {
   const outcome = outcomeOf(history);
   const group = history.nodes.slice(-2).map(({ name }) => name);
   const action = history.nodes.some(({ isCutOff }) => isCutOff)
@@ -73,7 +79,9 @@ function outcomeOf({ calls }: ClientHistory): TopicOutcome {
 function remarkOf(calls: readonly ClientCall[], isNarrow: boolean): string {
   const isStale = calls.some(({ outcome }) => outcome === "stale");
   if (!isStale) return "no majority, so no answer";
-  return isNarrow ? "no answer, or an old value" : "no majority: Raft gives no answer, and the local copy is out of date";
+  return isNarrow
+    ? "no answer, or an old value"
+    : "no majority: Raft gives no answer, and the local copy is out of date";
 }
 
 interface LanesProps {
@@ -131,8 +139,20 @@ function Lanes({ history, run, canvas }: LanesProps): ReactNode {
         />
       ))}
       {nodes.map(({ name, isCutOff }, node) => (
-        <Label key={name} at={{ x: right - 2, y: (node + 0.77) * pitch }} anchor="end" size={11} tone="bad" isBold>
-          {isCutOff ? remarkOf(calls.filter((call) => call.node === node), canvas.isNarrow) : null}
+        <Label
+          key={name}
+          at={{ x: right - 2, y: (node + 0.77) * pitch }}
+          anchor="end"
+          size={11}
+          tone="bad"
+          isBold
+        >
+          {isCutOff
+            ? remarkOf(
+                calls.filter((call) => call.node === node),
+                canvas.isNarrow,
+              )
+            : null}
         </Label>
       ))}
       <TimeAxis {...{ left, right }} y={bottom} fromS={fromUs / 1e6} toS={toUs / 1e6} />

@@ -19,7 +19,10 @@ export function actionOf(input: Input, data: RaftData, isViolated: boolean): Top
     return { label: "Start again without the bug", onPress: () => rerun({}, { defects: [], inputs: [] }) };
   if (run.scenario === "green-for-years" && run.defects.length === 0) {
     const inputs = [{ atUs: 1_000_000, action: { kind: "partition", target, group: ["n1", "n2"] } }] as const;
-    return { label: "Seed a bug and cut the network", onPress: () => rerun({}, { defects: [SEEDED_BUG], inputs }) };
+    return {
+      label: "Seed a bug and cut the network",
+      onPress: () => rerun({}, { defects: [SEEDED_BUG], inputs }),
+    };
   }
   if (run.scenario === "figure-8") {
     const isOver = run.nowUs >= FIGURE_8_US.overwritten;
@@ -53,7 +56,10 @@ function repairOf(input: Input, { servers, outages }: RaftData): TopicAction | u
     return { label: "The link is flapping…", onPress: undefined };
   if (servers.some(({ cannotReach }) => cannotReach.length > 0))
     return giving(input, "Heal the partition", [{ kind: "heal_all", target }]);
-  for (const [status, verb] of [["down", "Restart"], ["paused", "Resume"]]) {
+  for (const [status, verb] of [
+    ["down", "Restart"],
+    ["paused", "Resume"],
+  ]) {
     const stopped = servers.filter((server) => server.status === status);
     const names = stopped.length > 2 ? `${stopped.length} nodes` : listed(stopped.map(({ name }) => name));
     if (stopped.length > 0) return giving(input, `${verb} ${names}`, stopped.map(toggleOf));
@@ -74,7 +80,9 @@ function faultOf(input: Input, { servers, leader }: RaftData): TopicAction {
     case "flapping-link": {
       // Of the followers, the first has the shortest election timeout.
       const link = [leader, others[0]].sort().join("-");
-      return giving(input, `Flap the link ${link}`, [{ kind: "flap_link", target: link, periodMs: 1_200, count: 10 }]);
+      return giving(input, `Flap the link ${link}`, [
+        { kind: "flap_link", target: link, periodMs: 1_200, count: 10 },
+      ]);
     }
     case "gc-pause-leader":
       return giving(input, `Pause the leader ${leader}`, [{ kind: "pause_node", target: leader }]);
@@ -85,7 +93,9 @@ function faultOf(input: Input, { servers, leader }: RaftData): TopicAction {
     case "joint-consensus":
       return giving(input, `Crash the leader ${leader}`, [{ kind: "crash_node", target: leader }]);
     default:
-      return giving(input, `Cut off ${leader} and ${next}`, [{ kind: "partition", target, group: [leader, next] }]);
+      return giving(input, `Cut off ${leader} and ${next}`, [
+        { kind: "partition", target, group: [leader, next] },
+      ]);
   }
 }
 
@@ -98,5 +108,8 @@ function trainersActionOf(input: Input, { servers, leader, needed }: RaftData): 
   if (spare === 0) return giving(input, "Crash one node more", victims.map(toggleOf));
   const value = running.some(({ batchSize }) => batchSize === 128) ? 64 : 128;
   const proposal: Action = { kind: "propose", target: "batch_size", value };
-  return giving(input, `Crash ${spare} of ${running.length} and propose ${value}`, [...victims.map(toggleOf), proposal]);
+  return giving(input, `Crash ${spare} of ${running.length} and propose ${value}`, [
+    ...victims.map(toggleOf),
+    proposal,
+  ]);
 }

@@ -56,7 +56,13 @@ export function layOut({ servers, leader }: RaftData, { width, height, isNarrow 
   const [one, two] = isNarrow ? stacked(whole, first.length) : besideEachOther(whole);
   const places = new Map([...placesIn(one, first, isNarrow ? -1 : 1), ...placesIn(two, second, -1)]);
   const gap = isNarrow ? { x: width / 2, y: two.at.y - STACK_GAP / 2 } : { x: width / 2, y: 16 };
-  return { apart: apart.length > 0 ? one : undefined, main: apart.length > 0 ? two : whole, gap, places, historyY };
+  return {
+    apart: apart.length > 0 ? one : undefined,
+    main: apart.length > 0 ? two : whole,
+    gap,
+    places,
+    historyY,
+  };
 }
 
 function stacked(whole: Area, rowsAbove: number): readonly [Area, Area] {
@@ -75,7 +81,11 @@ function besideEachOther(whole: Area): readonly [Area, Area] {
 }
 
 /** A leader stands in the middle of its column, so that its links are short. */
-function placesIn(area: Area, servers: readonly RaftServer[], open: Place["open"]): readonly [string, Place][] {
+function placesIn(
+  area: Area,
+  servers: readonly RaftServer[],
+  open: Place["open"],
+): readonly [string, Place][] {
   const leaders = servers.filter(({ role }) => role === "leader");
   const others = servers.filter(({ role }) => role !== "leader");
   const rows = others.toSpliced(Math.floor(others.length / 2), 0, ...leaders);

@@ -31,7 +31,9 @@ export function topicOf(input: TopicInput<"raft">): TopicParts | null {
 
 export function PageComponent(page: PageProps<"raft">): ReactNode {
   if (page.assigns.data === null)
-    return <EmptyState title="This scenario has no replicated log" reason="Open a Raft scenario to see one." />;
+    return (
+      <EmptyState title="This scenario has no replicated log" reason="Open a Raft scenario to see one." />
+    );
   return (
     <Page label="Raft">
       <PageTopic of={topicOf} page={page} />

@@ -8,7 +8,12 @@ import { betweenRims, type Path } from "../../../../web/picture/geometry.ts";
 import { Flow, Link } from "../../../../web/picture/links.tsx";
 import { type EntryLook, LogEntry } from "../../../../web/picture/log.tsx";
 import { PartitionGap, Side } from "../../../../web/picture/partition.tsx";
-import { type Canvas, type LegendEntry, Picture, type PictureProps } from "../../../../web/picture/picture.tsx";
+import {
+  type Canvas,
+  type LegendEntry,
+  Picture,
+  type PictureProps,
+} from "../../../../web/picture/picture.tsx";
 import { Lane, Span, timeScale } from "../../../../web/picture/sequence.tsx";
 import { Badge, Label, NodeShape } from "../../../../web/picture/shapes.tsx";
 import type { RaftData, RaftEntry, RaftServer } from "../view/raft-assigns.ts";
@@ -23,7 +28,13 @@ const LEGEND: readonly LegendEntry[] = [
   { mark: <LogEntry at={ORIGIN} look="uncommitted" term={1} />, text: "uncommitted" },
   { mark: <Ring at={ORIGIN} radius={7} share={0.6} tone="vote" />, text: "election timeout" },
 ];
-const CONFIGURATION = { mark: <LogEntry at={ORIGIN} look="configuration" term={1} />, text: "change of members" };
+
+function legendOf({ servers }: RaftData): readonly LegendEntry[] {
+  const hasTrainers = servers.some(({ batchSize }) => batchSize !== null);
+  if (!hasTrainers && servers.every(({ isFounder }) => isFounder)) return LEGEND;
+  const text = hasTrainers ? "new batch size" : "change of members";
+  return [...LEGEND, { mark: <LogEntry at={ORIGIN} look="change" term={1} />, text }];
+}
 
 interface Props extends Pick<PictureProps, "playing" | "drawTimeUs"> {
   readonly data: RaftData;
@@ -43,9 +54,14 @@ export function RaftPicture({ data, isViolated, speed, onServer, ...clock }: Pro
     ...sides.map(({ title, verdict }) => `${title}, ${verdict.text}.`),
     ...servers.map((server) => `${server.name}: ${captionOf(data, server)}.`),
   ].join(" ");
-  const legend = servers.every(({ isFounder }) => isFounder) ? LEGEND : [...LEGEND, CONFIGURATION];
+  const legend = legendOf(data);
   return (
-    <Picture label="Raft servers and their logs" {...{ description, legend }} {...sizesOf(servers.length)} {...clock}>
+    <Picture
+      label="Raft servers and their logs"
+      {...{ description, legend }}
+      {...sizesOf(servers.length)}
+      {...clock}
+    >
       {(canvas) => {
         const layout = layOut(data, canvas);
         return (
@@ -85,12 +101,18 @@ function Server({ server, place: { node: at } }: ServerProps): ReactNode {
   const tone = isStanding ? "vote" : membership === "none" ? "neutral" : "accent";
   return (
     <>
-      <NodeShape at={at} radius={NODE_RADIUS} {...(status === "down" ? { tone: "bad", fill: "down" } : { tone, fill })}>
+      <NodeShape
+        at={at}
+        radius={NODE_RADIUS}
+        {...(status === "down" ? { tone: "bad", fill: "down" } : { tone, fill })}
+      >
         <Label at={ORIGIN} size={12} isBold>
           {name}
         </Label>
       </NodeShape>
-      {timeoutShare === null ? null : <Ring at={at} radius={NODE_RADIUS + 3} share={timeoutShare} tone="vote" />}
+      {timeoutShare === null ? null : (
+        <Ring at={at} radius={NODE_RADIUS + 3} share={timeoutShare} tone="vote" />
+      )}
       {status === "up" ? null : (
         <Badge at={{ x: at.x + 12, y: at.y - 12 }} radius={7} sign={status === "down" ? "cross" : "pause"} />
       )}
@@ -98,9 +120,9 @@ function Server({ server, place: { node: at } }: ServerProps): ReactNode {
   );
 }
 
-function lookOf(data: RaftData, { state, term, isConfiguration }: RaftEntry): EntryLook {
+function lookOf(data: RaftData, { state, term, isChange }: RaftEntry): EntryLook {
   if (state !== "committed") return state;
-  if (isConfiguration) return "configuration";
+  if (isChange) return "change";
   return hasNewLeader(data) && term === data.term ? "recent" : "committed";
 }
 
@@ -121,15 +143,30 @@ function Log({ data, server, place: { node, logX } }: ServerProps & { readonly d
       </Label>
       {entries.map(
         (entry, column) =>
-          entry && <LogEntry key={columns[column]} at={{ x: xOf(column), y: node.y }} look={lookOf(data, entry)} term={entry.term} />,
+          entry && (
+            <LogEntry
+              key={columns[column]}
+              at={{ x: xOf(column), y: node.y }}
+              look={lookOf(data, entry)}
+              term={entry.term}
+            />
+          ),
       )}
       {gap >= 0 && entries[gap + 1] ? <Label at={{ x: xOf(gap), y: node.y }}>…</Label> : null}
       {struck.map(({ index, term }, i) => (
         <LogEntry key={index} at={{ x: struckX(i), y: node.y + 20 }} look="dropped" size={15} term={term} />
       ))}
       {struck.length > 0 ? (
-        <Label at={{ x: struckX(struck.length) - 10, y: node.y + 20 }} anchor="start" size={11} tone="bad" isBold>
-          {copies >= data.needed && dropped.length < 3 ? `dropped, despite ${copies} copies` : `${dropped.length} dropped`}
+        <Label
+          at={{ x: struckX(struck.length) - 10, y: node.y + 20 }}
+          anchor="start"
+          size={11}
+          tone="bad"
+          isBold
+        >
+          {copies >= data.needed && dropped.length < 3
+            ? `dropped, despite ${copies} copies`
+            : `${dropped.length} dropped`}
         </Label>
       ) : (
         remark && (
@@ -167,7 +204,8 @@ function Messages({ data: { servers }, layout, speed }: LinksProps & { readonly 
         return <Link key={key} {...pathBetween(layout, b, a)} tone="vote" hasArrow />;
       if (a.role !== "leader") return null;
       const path = pathBetween(layout, a, b);
-      if (a.cannotReach.includes(b.name) || b.cannotReach.includes(a.name)) return <Link key={key} {...path} isBroken />;
+      if (a.cannotReach.includes(b.name) || b.cannotReach.includes(a.name))
+        return <Link key={key} {...path} isBroken />;
       return b.follows === a.name ? (
         <g key={key}>
           <Link {...path} tone="accent" hasArrow />
@@ -182,7 +220,8 @@ function Messages({ data: { servers }, layout, speed }: LinksProps & { readonly 
 function Partition({ data, layout, canvas }: LinksProps & { readonly canvas: Canvas }): ReactNode {
   const running = data.servers.filter(({ status }) => status === "up");
   const apart = running.filter(({ isApart }) => isApart);
-  const hub = apart.find(({ name, role }) => role === "leader" || name === data.sinceOutage?.leader) ?? apart[0];
+  const hub =
+    apart.find(({ name, role }) => role === "leader" || name === data.sinceOutage?.leader) ?? apart[0];
   if (hub === undefined) return null;
   const main = running.filter(({ isApart }) => !isApart);
   const canSend = main.some(({ name }) => !hub.cannotReach.includes(name));
@@ -191,7 +230,11 @@ function Partition({ data, layout, canvas }: LinksProps & { readonly canvas: Can
   const way = canSend ? "sends only" : canHear ? "hears only" : "partition";
   return (
     <>
-      <PartitionGap at={layout.gap} isStacked={canvas.isNarrow} text={canvas.isNarrow && isOneWay ? `${hub.name} ${way}` : way} />
+      <PartitionGap
+        at={layout.gap}
+        isStacked={canvas.isNarrow}
+        text={canvas.isNarrow && isOneWay ? `${hub.name} ${way}` : way}
+      />
       {canvas.isNarrow
         ? null
         : main.map((other) => {
@@ -207,7 +250,15 @@ function Partition({ data, layout, canvas }: LinksProps & { readonly canvas: Can
   );
 }
 
-function History({ data, y, right }: { readonly data: RaftData; readonly y: number; readonly right: number }): ReactNode {
+function History({
+  data,
+  y,
+  right,
+}: {
+  readonly data: RaftData;
+  readonly y: number;
+  readonly right: number;
+}): ReactNode {
   const { outages, leaderships, nowUs, fromUs, toUs } = data;
   const left = 56;
   const xOf = timeScale(data, left, right);

@@ -39,15 +39,29 @@ export function outcomeOf(data: RaftData, violated: string | undefined): TopicOu
   const { servers, state, leader, needed, voters, unsafe, outages } = data;
   if (violated !== undefined) {
     const cause =
-      unsafe && `Entry ${unsafe.index} was committed with ${unsafe.holders.length} copies instead of ${needed}. `;
+      unsafe &&
+      `Entry ${unsafe.index} was committed with ${unsafe.holders.length} copies instead of ${needed}. `;
     return { tone: "bad", text: `${cause ?? ""}An invariant is violated: ${violated}` };
   }
   if (state === "lost")
-    return { tone: "bad", text: `No server reaches ${needed} of the ${voters} voters, so nothing can be committed.` };
+    return {
+      tone: "bad",
+      text: `No server reaches ${needed} of the ${voters} voters, so nothing can be committed.`,
+    };
   const apart = servers.filter((server) => server.isApart);
   if (leader === null) {
     const waiting = `The first server whose election timeout ends asks for votes, and needs ${needed} of ${voters}.`;
-    return { tone: outages.length === 0 ? "pending" : "warning", text: `No leader reaches a majority. ${waiting}` };
+    return {
+      tone: outages.length === 0 ? "pending" : "warning",
+      text: `No leader reaches a majority. ${waiting}`,
+    };
+  }
+  const sizes = new Set(servers.filter(isUp).map(({ batchSize }) => batchSize));
+  const [size] = sizes;
+  if (size && sizes.size === 1 && apart.length > 0 && !apart.some(isUp)) {
+    const count = servers.length - apart.length;
+    const text = `${namesOf(apart)} ${apart.length === 1 ? "is" : "are"} ${stoppedWordOf(apart)}, but the rest are a majority: all ${count} running trainers use batch size ${size}.`;
+    return { tone: "warning", text };
   }
   if (apart.length === 0) return connectedOutcomeOf(data, leader);
   const majority = hasNewLeader(data)
@@ -95,7 +109,10 @@ function connectedOutcomeOf(data: RaftData, leader: string): TopicOutcome {
       text: `${cuts.length === 1 ? `The link ${cuts[0]} is` : `${cuts.length} links are`} cut, but ${leader} reaches a majority, so it stays the leader of term ${term}.`,
     };
   if (servers.some(({ membership }) => membership === "outgoing"))
-    return { tone: "pending", text: "The voters are changing: an entry now needs a majority of the old and of the new." };
+    return {
+      tone: "pending",
+      text: "The voters are changing: an entry now needs a majority of the old and of the new.",
+    };
   const change = voterChangeOf(data);
   if (change !== "")
     return { tone: "good", text: `${change}, by entries in the log. ${leader} commits with the new voters.` };
@@ -123,7 +140,8 @@ export function apartWordsOf({ servers, voters, needed, groups }: RaftData): Sid
     return { title, verdict: { tone: "warning", text: "no heartbeats, votes or new entries" } };
   }
   const stuck = Math.max(...running.map(({ waiting }) => waiting?.count ?? 0));
-  const text = stuck > 0 ? `${entries(stuck)} cannot be committed` : `no commit and no leader without ${needed}`;
+  const text =
+    stuck > 0 ? `${entries(stuck)} cannot be committed` : `no commit and no leader without ${needed}`;
   const isOneGroup = groups === 2 && running.length === apart.length;
   return { title: `${isOneGroup ? "Minority" : "Cut off"}: ${share}`, verdict: { tone: "warning", text } };
 }
@@ -135,14 +153,18 @@ export function mainWordsOf(data: RaftData, isViolated: boolean): SideWords {
   const change = voterChangeOf(data);
   const whole = change === "" ? `Voters: ${share}` : `Voters: ${change}`;
   const title = state === "lost" ? `No majority: ${share}` : isDivided ? `Majority: ${share}` : whole;
-  return { title, verdict: isViolated ? { tone: "bad", text: "an invariant is violated" } : mainVerdictOf(data) };
+  return {
+    title,
+    verdict: isViolated ? { tone: "bad", text: "an invariant is violated" } : mainVerdictOf(data),
+  };
 }
 
 function mainVerdictOf(data: RaftData): Verdict {
   const { servers, state, leader, needed, voters, sinceOutage, outages } = data;
   if (state === "lost") return { tone: "bad", text: `${needed} needed: nothing is committed` };
   if (leader === null) return { tone: "vote", text: `electing a leader: ${needed} votes needed` };
-  if (sinceOutage === null) return { tone: "neutral", text: `an entry is committed with ${needed} of ${voters} copies` };
+  if (sinceOutage === null)
+    return { tone: "neutral", text: `an entry is committed with ${needed} of ${voters} copies` };
   const { committedSince, committedBefore } = sinceOutage;
   if (servers.some(({ isApart }) => isApart))
     return { tone: "good", text: `${entries(committedSince, "new ")} committed` };
@@ -184,10 +206,16 @@ export function remarkOf(data: RaftData, server: RaftServer): Verdict | undefine
   const { name, role, term, waiting, isApart } = server;
   const copies = (count: number): string => counted(count, "copy", "copies");
   if (data.unsafe?.holders[0] === name)
-    return { tone: "bad", text: `committed with ${copies(data.unsafe.holders.length)}, ${data.needed} needed` };
+    return {
+      tone: "bad",
+      text: `committed with ${copies(data.unsafe.holders.length)}, ${data.needed} needed`,
+    };
   if (waiting === null || !(role === "leader" || (isApart && isUp(server)))) return undefined;
   if (waiting.copies < data.needed)
-    return { tone: name === data.leader ? "neutral" : "warning", text: `${copies(waiting.copies)}, ${data.needed} needed` };
+    return {
+      tone: name === data.leader ? "neutral" : "warning",
+      text: `${copies(waiting.copies)}, ${data.needed} needed`,
+    };
   return role === "leader" && waiting.term < term
     ? { tone: "warning", text: `${copies(waiting.copies)}, but of an old term` }
     : undefined;

@@ -11,7 +11,8 @@ export interface RaftEntry {
   readonly term: number | null;
   /** An entry is `committed` once any server knows it to be, and `unsafe` if a majority does not have it even so. */
   readonly state: "committed" | "uncommitted" | "unsafe";
-  readonly isConfiguration: boolean;
+  /** It changes the members, or the trainers' batch size. */
+  readonly isChange: boolean;
 }
 
 export interface RaftServer {

@@ -1,6 +1,7 @@
 /** Compares the servers' logs, and chooses the few indexes at which they tell what has happened. */
 
 import type { InputNote } from "../../../../analysis/run/input-note.ts";
+import { isTagged, type Term } from "../../../../engine/kernel/index.ts";
 import type { Lane } from "./consensus-reading.ts";
 import { LOG_COLUMNS, type RaftData, type RaftEntry, type RaftServer } from "./raft-assigns.ts";
 
@@ -33,7 +34,11 @@ export function waitingOf(lanes: readonly Lane[], lane: Lane): RaftServer["waiti
 }
 
 /** A note records the uncommitted entries at its input. Those that a log has lost since were overwritten or torn. */
-export function droppedOf(lanes: readonly Lane[], lane: Lane, notes: readonly InputNote[]): RaftServer["dropped"] {
+export function droppedOf(
+  lanes: readonly Lane[],
+  lane: Lane,
+  notes: readonly InputNote[],
+): RaftServer["dropped"] {
   const dropped = new Map<number, RaftServer["dropped"][number]>();
   for (const { index, term, nodes } of notes.flatMap(({ open }) => open)) {
     const isGone = index > lane.baseIndex && lane.entryAt(index)?.term !== term;
@@ -79,13 +84,13 @@ export function entryOf(
   index: number,
   unsafe: RaftData["unsafe"],
 ): RaftEntry | null {
-  if (index <= lane.baseIndex) return { term: null, state: "committed", isConfiguration: false };
+  if (index <= lane.baseIndex) return { term: null, state: "committed", isChange: false };
   const entry = lane.entryAt(index);
   if (entry === undefined) return null;
   const isUnsafe = unsafe?.index === index && unsafe.holders.includes(lane.node.name);
   return {
     term: entry.term,
     state: isUnsafe ? "unsafe" : isCommitted(lanes, index, entry.term) ? "committed" : "uncommitted",
-    isConfiguration: entry.kind === "configuration",
+    isChange: entry.kind === "configuration" || isTagged(entry.command as Term, "change"),
   };
 }

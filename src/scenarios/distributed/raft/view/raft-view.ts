@@ -141,7 +141,9 @@ function sinceOutageOf(
   if (note === undefined || reference === undefined) return null;
   // A new leader may have overwritten the end of the longest log, so its entries are counted from the start of its term.
   const isNewTerm = situation.term > note.term;
-  const before = isNewTerm ? Math.min(note.lastIndex, termStartOf(reference, note.term + 1) - 1) : note.lastIndex;
+  const before = isNewTerm
+    ? Math.min(note.lastIndex, termStartOf(reference, note.term + 1) - 1)
+    : note.lastIndex;
   return {
     leader: note.leaderNode === undefined ? null : nameOf(note.leaderNode),
     term: note.term,

@@ -53,14 +53,22 @@ export function recordSales(world: World): SaleRecord {
     const { bound } = core.ledger;
     if (bound?.seller === node.index && !record.sales.some((sale) => isOf(sale, bound))) {
       const never = nodes.map(() => null);
-      const sale = { coordinator: node.index, number: bound.number, votes: [], decision: null, lockedUs: never, unlockedUs: never };
+      const sale = {
+        coordinator: node.index,
+        number: bound.number,
+        votes: [],
+        decision: null,
+        lockedUs: never,
+        unlockedUs: never,
+      };
       const kept = record.sales.filter((one, i) => isOpen(one) || i > record.sales.length - KEPT);
       record = { ...record, sales: [...kept, sale] };
     }
     for (const [i, sale] of record.sales.entries()) {
       const next = advanced(sale, node.index, core, nowUs);
       if (next === sale) continue;
-      const isInDoubt = next.decision === null && next.lockedUs.every((us) => us !== null) && next.lockedUs !== sale.lockedUs;
+      const isInDoubt =
+        next.decision === null && next.lockedUs.every((us) => us !== null) && next.lockedUs !== sale.lockedUs;
       const inDoubt = isInDoubt ? { atUs: nowUs, coordinator: next.coordinator } : record.inDoubt;
       record = { sales: record.sales.with(i, next), inDoubt };
     }

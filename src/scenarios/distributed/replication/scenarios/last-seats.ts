@@ -96,6 +96,10 @@ export const lastSeats: Scenario<LastSeatsParameters> = {
   checkers: [...AGREEMENT_CHECKERS, ...SUPERVISION_CHECKERS],
   code: () => [...PLATFORM_MODULES, ROOT, hallRoot, ...REPLICA_MODULES, ...PEOPLE_MODULES],
   measure: recordSales,
-  boot: (_node, { seats, peoplePerSecond, patienceMs }) => ["root", "start", ["hall_root", { seats, peoplePerSecond, patienceMs }]],
+  boot: (_node, { seats, peoplePerSecond, patienceMs }) => [
+    "root",
+    "start",
+    ["hall_root", { seats, peoplePerSecond, patienceMs }],
+  ],
   ...optionalScript(PARAMETERS, "at 12 s: cut off n4, n5 for 14 s"),
 };

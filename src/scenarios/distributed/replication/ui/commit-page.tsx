@@ -20,14 +20,21 @@ export function topicOf(input: TopicInput<"two-phase-commit">): TopicParts | nul
   return {
     outcome,
     action: actionOf(input),
-    picture: <CommitPicture {...{ assigns, sales, playing, drawTimeUs }} nowUs={run.nowUs} description={outcome.text} />,
+    picture: (
+      <CommitPicture
+        {...{ assigns, sales, playing, drawTimeUs }}
+        nowUs={run.nowUs}
+        description={outcome.text}
+      />
+    ),
   };
 }
 
 /** The moment after the votes lasts a few milliseconds, so the button goes back to the latest one. */
 function actionOf({ assigns: { down, inDoubt }, act, plan }: TopicInput<"two-phase-commit">): TopicAction {
   const target = nameOf(down.indexOf(true));
-  if (down.includes(true)) return { label: `Restart ${target}`, onPress: () => act({ kind: "restart_node", target }) };
+  if (down.includes(true))
+    return { label: `Restart ${target}`, onPress: () => act({ kind: "restart_node", target }) };
   const label = "Crash the coordinator after the votes";
   if (inDoubt === null) return { label, onPress: undefined };
   const crash = { kind: "crash_node", target: nameOf(inDoubt.coordinator) } as const;
@@ -38,11 +45,17 @@ function outcomeOf(assigns: CommitAssigns): TopicOutcome {
   const { down, cuts, sale } = assigns;
   const blocked = blockedOf(assigns).map(nameOf);
   if (blocked.length > 0)
-    return { tone: "bad", text: `${listed(blocked)} voted yes and cannot reach the coordinator, so the seats stay locked.` };
+    return {
+      tone: "bad",
+      text: `${listed(blocked)} voted yes and cannot reach the coordinator, so the seats stay locked.`,
+    };
   if (down.includes(true) || cuts.some((cut) => cut.length > 0))
     return { tone: "warning", text: "Not every replica can vote, so every transaction aborts." };
   if (sale?.decision === "abort" && !sale.lockedUs.includes(null))
-    return { tone: "warning", text: `All had voted yes, but ${nameOf(sale.coordinator)} had not decided, so the sale was aborted.` };
+    return {
+      tone: "warning",
+      text: `All had voted yes, but ${nameOf(sale.coordinator)} had not decided, so the sale was aborted.`,
+    };
   return {
     tone: "neutral",
     text: "The box office that has a customer coordinates the sale, and needs a yes from all the others.",

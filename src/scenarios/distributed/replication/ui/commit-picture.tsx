@@ -50,15 +50,28 @@ export function CommitPicture({ assigns, sales, nowUs, ...rest }: Props): ReactN
     tone: "accent" as const,
   }));
   return (
-    <Picture label="The messages and locks of one sale" wide={{ width: 720, height: 322 }} narrow={{ width: 360, height: 356 }} {...rest}>
+    <Picture
+      label="The messages and locks of one sale"
+      wide={{ width: 720, height: 322 }}
+      narrow={{ width: 360, height: 356 }}
+      {...rest}
+    >
       {(canvas) => (
         <>
           {sale === null ? (
-            <Label at={{ x: canvas.width / 2, y: BARS_Y / 2 }} tone="neutral">No customer has come yet.</Label>
+            <Label at={{ x: canvas.width / 2, y: BARS_Y / 2 }} tone="neutral">
+              No customer has come yet.
+            </Label>
           ) : (
             <Sequence {...{ assigns, sale, nowUs, canvas }} />
           )}
-          <Bars at={{ x: 6, y: BARS_Y }} width={canvas.width - 12} title="The same customers so far" bars={bars} columns={canvas.isNarrow ? 1 : 2} />
+          <Bars
+            at={{ x: 6, y: BARS_Y }}
+            width={canvas.width - 12}
+            title="The same customers so far"
+            bars={bars}
+            columns={canvas.isNarrow ? 1 : 2}
+          />
         </>
       )}
     </Picture>
@@ -78,10 +91,16 @@ function Sequence({ assigns, sale, nowUs, canvas: { width, isNarrow } }: Sequenc
   const heading = { size: isNarrow ? 11 : 13, isBold: true };
   return (
     <>
-      <Label at={{ x: xOf(0), y: 10 }} anchor="start" {...heading}>{isNarrow ? "1. Prepare, vote" : "Phase 1: prepare and vote"}</Label>
-      <Label at={{ x: xOf(0.54), y: 10 }} anchor="start" {...heading}>{isNarrow ? "2. Decide, tell" : "Phase 2: decide and tell everybody"}</Label>
+      <Label at={{ x: xOf(0), y: 10 }} anchor="start" {...heading}>
+        {isNarrow ? "1. Prepare, vote" : "Phase 1: prepare and vote"}
+      </Label>
+      <Label at={{ x: xOf(0.54), y: 10 }} anchor="start" {...heading}>
+        {isNarrow ? "2. Decide, tell" : "Phase 2: decide and tell everybody"}
+      </Label>
       <Link from={{ x: xOf(0.52), y: 2 }} to={{ x: xOf(0.52), y: TOP - 24 }} isDashed />
-      <Label at={{ x: xOf(0), y: TOP - 14 }} anchor="start" size={12} tone="neutral">coordinator</Label>
+      <Label at={{ x: xOf(0), y: TOP - 14 }} anchor="start" size={12} tone="neutral">
+        coordinator
+      </Label>
       <Lane name={`n${coordinator + 1}`} y={TOP} {...{ left, right }} />
       {participants.map((node, row) => (
         <Lock key={node} {...{ assigns, sale, node, nowUs, xOf }} y={TOP + 20 + (row + 1) * PITCH} />
@@ -92,7 +111,13 @@ function Sequence({ assigns, sale, nowUs, canvas: { width, isNarrow } }: Sequenc
       {decision === null ? (
         <Undecided isDown={assigns.down[coordinator] === true} {...{ xOf }} />
       ) : (
-        <Pill at={{ x: xOf(STEPS.decided), y: TOP }} width={64} text={decision} tone={decision === "commit" ? "good" : "warning"} fill="solid" />
+        <Pill
+          at={{ x: xOf(STEPS.decided), y: TOP }}
+          width={64}
+          text={decision}
+          tone={decision === "commit" ? "good" : "warning"}
+          fill="solid"
+        />
       )}
     </>
   );
@@ -118,13 +143,24 @@ interface RowProps {
   readonly xOf: Scale;
 }
 
-function Lock({ assigns, sale, node, nowUs, y, xOf }: RowProps & Pick<Props, "assigns" | "nowUs">): ReactNode {
+function Lock({
+  assigns,
+  sale,
+  node,
+  nowUs,
+  y,
+  xOf,
+}: RowProps & Pick<Props, "assigns" | "nowUs">): ReactNode {
   const [lockedUs = null, unlockedUs = null] = [sale.lockedUs[node], sale.unlockedUs[node]];
   const lane = <Lane name={`n${node + 1}`} y={y} left={xOf(0)} right={xOf(1)} />;
   const span = { left: xOf(STEPS.locked), right: xOf(unlockedUs === null ? 1 : STEPS.told), y: y + 5 };
   if (lockedUs === null) {
     const isOutOfReach = assigns.cuts[node]?.includes(sale.coordinator) === true;
-    const why = assigns.down[node] ? "crashed: no vote" : isOutOfReach ? "cut off: no vote" : "has not voted yes";
+    const why = assigns.down[node]
+      ? "crashed: no vote"
+      : isOutOfReach
+        ? "cut off: no vote"
+        : "has not voted yes";
     return (
       <>
         {lane}
@@ -135,7 +171,9 @@ function Lock({ assigns, sale, node, nowUs, y, xOf }: RowProps & Pick<Props, "as
   const heldUs = (unlockedUs ?? nowUs) - lockedUs;
   const held = `locked for ${heldUs < 1_000_000 ? `${Math.round(heldUs / 1_000)} ms` : secondsText(heldUs)}`;
   const isBlocked = blockedOf(assigns).includes(node);
-  const texts = isBlocked ? [`${held}: voted yes, so it may neither commit nor abort alone`, `${held}, may not decide`] : [held];
+  const texts = isBlocked
+    ? [`${held}: voted yes, so it may neither commit nor abort alone`, `${held}, may not decide`]
+    : [held];
   return (
     <>
       {lane}
@@ -150,15 +188,38 @@ function Exchange({ sale, node, row, y, xOf }: RowProps & { readonly row: number
   const hasArrived = sale.votes.includes(node);
   const [top, bottom] = [TOP + 2, y - 4];
   const label = (share: number, text: string): ReactNode =>
-    row === 0 ? <Label at={{ x: xOf(share), y: (top + bottom) / 2 }} anchor="start" size={11}>{text}</Label> : null;
+    row === 0 ? (
+      <Label at={{ x: xOf(share), y: (top + bottom) / 2 }} anchor="start" size={11}>
+        {text}
+      </Label>
+    ) : null;
   return (
     <>
-      <Link from={{ x: xOf(STEPS.prepare), y: top }} to={{ x: xOf(STEPS.locked), y: bottom }} tone="neutral" width={1} hasArrow />
+      <Link
+        from={{ x: xOf(STEPS.prepare), y: top }}
+        to={{ x: xOf(STEPS.locked), y: bottom }}
+        tone="neutral"
+        width={1}
+        hasArrow
+      />
       {label(STEPS.prepare + 0.115, "prepare")}
-      <Link from={{ x: xOf(STEPS.locked + 0.03), y: bottom }} to={{ x: xOf(STEPS.voted + 0.022 * row), y: top + (hasArrived ? 0 : 10) }} tone="vote" width={1} isDashed={!hasArrived} hasArrow />
+      <Link
+        from={{ x: xOf(STEPS.locked + 0.03), y: bottom }}
+        to={{ x: xOf(STEPS.voted + 0.022 * row), y: top + (hasArrived ? 0 : 10) }}
+        tone="vote"
+        width={1}
+        isDashed={!hasArrived}
+        hasArrow
+      />
       {label(STEPS.voted + 0.06, "yes")}
       {sale.unlockedUs[node] === null || sale.decision === null ? null : (
-        <Link from={{ x: xOf(STEPS.decided + 0.04), y: TOP + 13 }} to={{ x: xOf(STEPS.told), y: bottom }} tone={sale.decision === "commit" ? "good" : "warning"} width={1} hasArrow />
+        <Link
+          from={{ x: xOf(STEPS.decided + 0.04), y: TOP + 13 }}
+          to={{ x: xOf(STEPS.told), y: bottom }}
+          tone={sale.decision === "commit" ? "good" : "warning"}
+          width={1}
+          hasArrow
+        />
       )}
     </>
   );

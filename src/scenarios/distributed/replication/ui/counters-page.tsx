@@ -3,11 +3,11 @@
 import type { ReactNode } from "react";
 import type { PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";
+import type { TopicInput, TopicOutcome, TopicParts } from "../../../../web/picture/contract.ts";
 import { Link } from "../../../../web/picture/links.tsx";
+import { PageTopic } from "../../../../web/picture/page-topic.tsx";
 import { type Canvas, Picture } from "../../../../web/picture/picture.tsx";
 import { Box, Label } from "../../../../web/picture/shapes.tsx";
-import type { TopicInput, TopicOutcome, TopicParts } from "../../../../web/picture/contract.ts";
-import { PageTopic } from "../../../../web/picture/page-topic.tsx";
 import type { CounterAssigns } from "../view/replica-views.ts";
 import type { SalesAssigns } from "../view/sales-assigns.ts";
 import { NoSales } from "./no-sales.tsx";

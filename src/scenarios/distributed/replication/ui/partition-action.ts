@@ -19,5 +19,8 @@ export function partitionAction(
   const names = listed(action.group);
   return (protocols["merged_counters"]?.sold ?? 0) < TOO_LATE * stock
     ? { label: `Cut off ${names}`, onPress: () => act(action) }
-    : { label: `Start again, and cut off ${names}`, onPress: () => rerun({}, { inputs: [{ atUs: CUT_US, action }] }) };
+    : {
+        label: `Start again, and cut off ${names}`,
+        onPress: () => rerun({}, { inputs: [{ atUs: CUT_US, action }] }),
+      };
 }

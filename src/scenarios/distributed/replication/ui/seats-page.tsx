@@ -30,17 +30,23 @@ function outcomeOf(assigns: SeatsAssigns, sales: SalesAssigns): TopicOutcome {
   const [refuse, oversell] = [counted(strict.refused, "buyer"), counted(loose.oversold, "seat")];
   const minority = listed(assigns.minority.names);
   if (strict.isCut && loose.oversold > 0)
-    return { tone: "bad", text: `Cut off from the others, ${minority} either refuse ${refuse}, or go on selling: ${oversell} oversold.` };
+    return {
+      tone: "bad",
+      text: `Cut off from the others, ${minority} either refuse ${refuse}, or go on selling: ${oversell} oversold.`,
+    };
   if (strict.isCut)
     return {
       tone: "warning",
       text: `Cut off from the others, ${minority} either refuse buyers (${strict.refused} so far), or sell without knowing what is left.`,
     };
   if (loose.oversold > 0) {
-    const when = assigns.wasCut ? "The partition is over, but its cost stays." : "Merging takes time even without a partition.";
+    const when = assigns.wasCut
+      ? "The partition is over, but its cost stays."
+      : "Merging takes time even without a partition.";
     return { tone: "bad", text: `${when} Raft refused ${refuse}; selling first oversold ${oversell}.` };
   }
-  if (strict.refused > 0) return { tone: "warning", text: `Raft refused ${refuse} while it had no majority for them.` };
+  if (strict.refused > 0)
+    return { tone: "warning", text: `Raft refused ${refuse} while it had no majority for them.` };
   return {
     tone: "neutral",
     text: `${sales.offices.length} connected box offices sell ${counted(sales.stock, "seat")}, and so far both designs work equally well.`,

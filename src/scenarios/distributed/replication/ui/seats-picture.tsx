@@ -7,7 +7,12 @@ import type { ReactNode } from "react";
 import { type Point, translate } from "../../../../web/picture/geometry.ts";
 import { Link } from "../../../../web/picture/links.tsx";
 import { Panel, Pill, type Verdict } from "../../../../web/picture/panel.tsx";
-import { type Canvas, type LegendEntry, Picture, type PictureProps } from "../../../../web/picture/picture.tsx";
+import {
+  type Canvas,
+  type LegendEntry,
+  Picture,
+  type PictureProps,
+} from "../../../../web/picture/picture.tsx";
 import { Badge, Box, Label } from "../../../../web/picture/shapes.tsx";
 import type { Tone } from "../../../../web/picture/tone.ts";
 import { counted } from "../../../../web/widgets/words.ts";
@@ -19,7 +24,11 @@ const HEIGHTS = { wide: 156, narrow: 186 };
 
 const DESIGNS = [
   { protocol: "raft_log", title: "Consistent", notes: ["Raft: a majority agrees on each sale", "Raft"] },
-  { protocol: "merged_counters", title: "Available", notes: ["sell first, merge the counts later", "sell first"] },
+  {
+    protocol: "merged_counters",
+    title: "Available",
+    notes: ["sell first, merge the counts later", "sell first"],
+  },
 ] as const;
 
 const SEATS = {
@@ -47,7 +56,11 @@ export interface Hall {
   readonly oversold: number;
 }
 
-export function hallOf({ majority, minority, cuts }: SeatsAssigns, { protocols }: SalesAssigns, protocol: string): Hall {
+export function hallOf(
+  { majority, minority, cuts }: SeatsAssigns,
+  { protocols }: SalesAssigns,
+  protocol: string,
+): Hall {
   const refusedInMinority = minority.refused[protocol] ?? 0;
   return {
     isCut: cuts.some((cut) => cut.length > 0),
@@ -73,7 +86,10 @@ export function SeatsPicture({ assigns, sales, ...clock }: Props): ReactNode {
   const { stock } = sales;
   const halls = DESIGNS.map((design) => ({ ...design, hall: hallOf(assigns, sales, design.protocol) }));
   const description = halls
-    .map(({ title, hall }) => `${title}: ${hall.sold[0] + hall.sold[1]} tickets for ${stock} seats, ${hall.oversold} oversold, ${hall.refused} buyers refused.`)
+    .map(
+      ({ title, hall }) =>
+        `${title}: ${hall.sold[0] + hall.sold[1]} tickets for ${stock} seats, ${hall.oversold} oversold, ${hall.refused} buyers refused.`,
+    )
     .join(" ");
   const perMark = Math.ceil(stock / MARKS_MAX);
   return (
@@ -89,7 +105,14 @@ export function SeatsPicture({ assigns, sales, ...clock }: Props): ReactNode {
         halls.map(({ protocol, title, notes, hall }, row) => {
           const height = canvas.isNarrow ? HEIGHTS.narrow : HEIGHTS.wide;
           return (
-            <Panel key={protocol} at={{ x: 1, y: 1 + row * (height + 8) }} width={canvas.width - 2} {...{ height, title }} note={notes[canvas.isNarrow ? 1 : 0]} verdict={verdictOf(hall, stock)}>
+            <Panel
+              key={protocol}
+              at={{ x: 1, y: 1 + row * (height + 8) }}
+              width={canvas.width - 2}
+              {...{ height, title }}
+              note={notes[canvas.isNarrow ? 1 : 0]}
+              verdict={verdictOf(hall, stock)}
+            >
               <Offices {...{ assigns, hall, canvas }} isStrict={protocol === "raft_log"} />
               <Seats {...{ hall, canvas, stock, perMark }} />
             </Panel>
@@ -107,9 +130,17 @@ interface PartProps {
 
 const seatsYOf = ({ isNarrow }: Canvas): number => (isNarrow ? 96 : 82);
 
-function Offices({ assigns, hall, canvas, isStrict }: PartProps & { readonly assigns: SeatsAssigns; readonly isStrict: boolean }): ReactNode {
+function Offices({
+  assigns,
+  hall,
+  canvas,
+  isStrict,
+}: PartProps & { readonly assigns: SeatsAssigns; readonly isStrict: boolean }): ReactNode {
   const { isCut, sold } = hall;
-  const [top, bottom] = [assigns.majority, assigns.minority].map(({ names }) => names.join(", ")) as [string, string];
+  const [top, bottom] = [assigns.majority, assigns.minority].map(({ names }) => names.join(", ")) as [
+    string,
+    string,
+  ];
   const y = seatsYOf(canvas);
   const link = isCut ? "partition" : assigns.wasCut ? "healed" : "connected";
   const why = !isCut ? "" : isStrict ? "no majority here, so no sale" : "neither side sees the other's sales";
@@ -120,24 +151,46 @@ function Offices({ assigns, hall, canvas, isStrict }: PartProps & { readonly ass
         <Label at={{ x: 10, y: y + 58 }} anchor="start" size={12} tone={isCut ? "warning" : undefined} isBold>
           {`${bottom}${isCut ? ", cut off" : ""}: sold ${sold[1]}`}
         </Label>
-        <Label at={{ x: 10, y: y + 75 }} anchor="start" size={12} tone="warning">{why}</Label>
+        <Label at={{ x: 10, y: y + 75 }} anchor="start" size={12} tone="warning">
+          {why}
+        </Label>
       </>
     );
   return (
     <>
       <Link from={{ x: 36, y: y - 20 }} to={{ x: 36, y: y + 20 }} isBroken={isCut} />
-      <Label at={{ x: 50, y }} anchor="start" size={12} tone={isCut ? "bad" : "neutral"}>{link}</Label>
+      <Label at={{ x: 50, y }} anchor="start" size={12} tone={isCut ? "bad" : "neutral"}>
+        {link}
+      </Label>
       <Pill at={{ x: 66, y: y - 33 }} width={112} text={top} tone="accent" fill="tint" />
-      <Pill at={{ x: 66, y: y + 33 }} width={112} text={bottom} tone={isCut ? "warning" : "accent"} fill="tint" />
+      <Pill
+        at={{ x: 66, y: y + 33 }}
+        width={112}
+        text={bottom}
+        tone={isCut ? "warning" : "accent"}
+        fill="tint"
+      />
       {sold.map((count, side) => (
-        <Label key={side === 0 ? top : bottom} at={{ x: 128, y: y + (side === 0 ? -33 : 33) }} anchor="start" size={12}>{`sold ${count}`}</Label>
+        <Label
+          key={side === 0 ? top : bottom}
+          at={{ x: 128, y: y + (side === 0 ? -33 : 33) }}
+          anchor="start"
+          size={12}
+        >{`sold ${count}`}</Label>
       ))}
-      <Label at={{ x: 190, y: y + 59 }} anchor="start" size={12} tone="warning" isBold>{why}</Label>
+      <Label at={{ x: 190, y: y + 59 }} anchor="start" size={12} tone="warning" isBold>
+        {why}
+      </Label>
     </>
   );
 }
 
-function Seats({ hall, canvas, stock, perMark }: PartProps & { readonly stock: number; readonly perMark: number }): ReactNode {
+function Seats({
+  hall,
+  canvas,
+  stock,
+  perMark,
+}: PartProps & { readonly stock: number; readonly perMark: number }): ReactNode {
   const marks = Math.ceil(stock / perMark);
   const marksOf = (count: number): number => Math.min(marks, Math.ceil(count / perMark));
   const above = marksOf(hall.sold[0]);
@@ -171,10 +224,28 @@ function Seats({ hall, canvas, stock, perMark }: PartProps & { readonly stock: n
   });
 }
 
-function Seat({ at, size, tickets }: { readonly at: Point; readonly size: number; readonly tickets: 0 | 1 | 2 }): ReactNode {
+function Seat({
+  at,
+  size,
+  tickets,
+}: {
+  readonly at: Point;
+  readonly size: number;
+  readonly tickets: 0 | 1 | 2;
+}): ReactNode {
   return (
-    <Box at={{ x: at.x - size / 2, y: at.y - size / 2 }} width={size} height={size} radius={4} {...SEATS[tickets]}>
-      {tickets === 2 ? <Label at={{ x: size / 2, y: size / 2 }} size={11} isBold>2</Label> : null}
+    <Box
+      at={{ x: at.x - size / 2, y: at.y - size / 2 }}
+      width={size}
+      height={size}
+      radius={4}
+      {...SEATS[tickets]}
+    >
+      {tickets === 2 ? (
+        <Label at={{ x: size / 2, y: size / 2 }} size={11} isBold>
+          2
+        </Label>
+      ) : null}
     </Box>
   );
 }

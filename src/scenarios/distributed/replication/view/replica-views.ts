@@ -49,7 +49,10 @@ declare module "../../../../host/assigns/views.ts" {
 
 function officesOf(world: World): Offices {
   const indices = world.nodes.map(({ index }) => index);
-  return { sales: salesOf(world), cuts: indices.map((a) => indices.filter((b) => world.network.isCut(b, a))) };
+  return {
+    sales: salesOf(world),
+    cuts: indices.map((a) => indices.filter((b) => world.network.isCut(b, a))),
+  };
 }
 
 function sidesOf({ notes, world: { nodes } }: Run): Omit<SeatsAssigns, keyof Offices> {
@@ -81,10 +84,13 @@ const LINGER_US = 2_500_000;
 /** The stuck sale that locks most nodes, or one that all have voted for, or else the one that ended last. */
 function shownSaleOf({ sales }: SaleRecord, nowUs: number): Sale | null {
   const startOf = (sale: Sale): number => sale.lockedUs[sale.coordinator] ?? 0;
-  const endOf = (sale: Sale): number => (isOpen(sale) ? nowUs : Math.max(...sale.unlockedUs.map((us) => us ?? 0)));
+  const endOf = (sale: Sale): number =>
+    isOpen(sale) ? nowUs : Math.max(...sale.unlockedUs.map((us) => us ?? 0));
   const reachOf = ({ lockedUs }: Sale): number => lockedUs.filter((us) => us !== null).length;
   const lasted = (sale: Sale): number => endOf(sale) - startOf(sale);
-  const stuck = sales.filter((sale) => (isOpen(sale) ? lasted(sale) > STUCK_US : lasted(sale) > 1_000_000 && nowUs - endOf(sale) < LINGER_US));
+  const stuck = sales.filter((sale) =>
+    isOpen(sale) ? lasted(sale) > STUCK_US : lasted(sale) > 1_000_000 && nowUs - endOf(sale) < LINGER_US,
+  );
   const ended = sales.filter((sale) => !isOpen(sale)).sort((a, b) => endOf(a) - endOf(b));
   const prepared = sales.find((sale) => isOpen(sale) && !sale.lockedUs.includes(null));
   return stuck.sort((a, b) => reachOf(b) - reachOf(a))[0] ?? prepared ?? ended.at(-1) ?? sales[0] ?? null;

@@ -1,0 +1,52 @@
+// @vitest-environment happy-dom
+// The failover and fencing pictures on real runs.
+
+import { expect, test } from "vitest";
+import { openFigure } from "../../../../dev/testkit/figure-run.ts";
+import { textsOf } from "../../../../dev/testkit/picture-texts.tsx";
+
+const startUs = 1_500_000;
+
+test("nodes that are cut off are suspected, and their jobs start elsewhere only after their leases end", async () => {
+  const after = await (await openFigure({ scenario: "cluster-services", startUs })).press(4_000_000);
+  expect(after.outcome.text).toMatch(
+    /^n1 hears nothing from n4 and n5 and suspects them, although they are only cut off. 6 of 6 jobs/,
+  );
+  const { silences, jobChanges } = after.assigns.history;
+  for (const { heardUs, suspectedUs } of silences) {
+    expect(Math.abs(heardUs - startUs)).toBeLessThanOrEqual(100_000);
+    expect(suspectedUs).toBeGreaterThan(startUs);
+  }
+  const [stopped, started] = ["lease_ended", "started"].map((kind) =>
+    jobChanges.filter((one) => one.kind === kind),
+  );
+  const total = (changes) => changes.reduce((sum, { count }) => sum + count, 0);
+  expect(stopped.map(({ node }) => node).sort()).toEqual(["n4", "n5"]);
+  expect(total(started)).toBe(total(stopped));
+  expect(started[0].atUs).toBeGreaterThan(stopped[1].atUs);
+  expect(textsOf(after)).toContain("suspected, but alive");
+});
+
+test("under the bully algorithm each side has a leader, until the partition heals", async () => {
+  const figure = await openFigure({ scenario: "bully-election", startUs });
+  const leadersOf = ({ assigns: { history } }) =>
+    history.leads.filter(({ toUs }) => toUs === history.nowUs).map(({ node }) => node);
+  const cut = await figure.press(1_500_000);
+  expect([cut.outcome.tone, leadersOf(cut)]).toEqual(["bad", ["n3", "n5"]]);
+  expect(leadersOf(await figure.press(1_000_000))).toEqual(["n5"]);
+});
+
+test("the paused holder's late write is refused, and accepted when the run is repeated without fencing", async () => {
+  const figure = await openFigure({ scenario: "shared-press", startUs });
+  const fenced = await figure.press(6_200_000);
+  const [{ token, newest }] = fenced.assigns.refusals;
+  expect(textsOf(fenced)).toEqual(
+    expect.arrayContaining([`stale token ${token} refused`, `the press has already seen token ${newest}`]),
+  );
+  expect(fenced.action.label).toBe("Repeat without fencing");
+  await figure.press(0);
+  const unfenced = figure.seek(fenced.run.nowUs);
+  expect(textsOf(unfenced)).toEqual(
+    expect.arrayContaining([`stale token ${token} accepted`, `it overwrites the work of token ${newest}`]),
+  );
+});

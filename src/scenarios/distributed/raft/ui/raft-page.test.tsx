@@ -1,0 +1,100 @@
+// @vitest-environment happy-dom
+// The Raft picture on real runs: what its button does, and what the picture and the sentence then say.
+
+import { expect, test } from "vitest";
+import { openFigure } from "../../../../dev/testkit/figure-run.ts";
+import { textsOf } from "../../../../dev/testkit/picture-texts.tsx";
+
+const startUs = 1_000_000;
+const serversOf = ({ assigns }) => Object.fromEntries(assigns.data.servers.map((one) => [one.name, one]));
+
+test("under a partition only the majority commits, and healing drops exactly what the minority could not", async () => {
+  const figure = await openFigure({ scenario: "two-halves", seed: 1, startUs: 1_500_000 });
+  expect(figure.read().action.label).toBe("Cut off n1 and n2");
+  const cut = await figure.press(700_000);
+  const { n1, n2, n5 } = serversOf(cut);
+  expect([n1.isApart, n2.isApart, n5.isApart]).toEqual([true, true, false]);
+  expect(n1.waiting).toMatchObject({ term: 1, copies: 2 });
+  // At the index of n1's first waiting entry, the new leader has committed one of its own term.
+  const column = n1.entries.findIndex((entry) => entry.state === "uncommitted");
+  expect(n5.entries[column]).toMatchObject({ term: 2, state: "committed" });
+  const { committed, columns, sinceOutage } = cut.assigns.data;
+  expect(sinceOutage.committedSince).toBe(committed - columns[column] + 1);
+  expect(cut.outcome.text).toBe(
+    `The majority elected n5 and keeps committing; n1 and n2 cannot commit ${n1.waiting.count} waiting entries without a majority.`,
+  );
+  expect(textsOf(cut)).toEqual(
+    expect.arrayContaining([
+      "Minority: 2 of 5",
+      "Majority: 3 of 5",
+      "partition",
+      "2 copies, 3 needed",
+      "new leader, term 2",
+    ]),
+  );
+
+  const healed = await figure.press(300_000);
+  expect(healed.outcome.tone).toBe("good");
+  expect(healed.assigns.data.servers.map(({ dropped }) => dropped.length)).toEqual([
+    n1.waiting.count,
+    n2.waiting.count,
+    0,
+    0,
+    0,
+  ]);
+  expect(serversOf(healed).n1.entries[column]).toMatchObject({ term: 2, state: "committed" });
+  expect(figure.seek(cut.run.nowUs).assigns).toEqual(cut.assigns);
+});
+
+test.each([
+  ["asymmetric-cut", 1, /^The majority elected n\d and keeps committing; n1 cannot commit/, "sends only"],
+  [
+    "flapping-link",
+    0.55,
+    /^The link n1–n2 is cut, but n1 reaches a majority, so it stays the leader of term 1/,
+    "asks for votes, is refused",
+  ],
+  [
+    "gc-pause-leader",
+    0.8,
+    /n1 is paused, and does not know that it was replaced/,
+    "paused, old leader, term 1",
+  ],
+  ["torn-write", 0.5, /^No server reaches 3 of the 5 voters/, "5 nodes crashed"],
+  ["seven-trainers", 1.2, /4 running trainers use batch size 128/, "Majority: 4 of 7"],
+])("the button of %s shows its fault", async (scenario, seconds, sentence, label) => {
+  const figure = await openFigure({ scenario, startUs });
+  const after = await figure.press(1e6 * seconds);
+  expect(after.outcome.text).toMatch(sentence);
+  expect(textsOf(after)).toContain(label);
+});
+
+test("the entry of figure 8 is on a majority without being committed, and is then dropped", async () => {
+  const figure = await openFigure({ scenario: "figure-8", startUs: 3_230_000 });
+  expect(textsOf(figure.read())).toContain("3 copies, but of an old term");
+  const after = await figure.press(500_000);
+  expect(serversOf(after).n3.dropped).toEqual([{ index: 2, term: 1, copies: 3 }]);
+});
+
+test("with the seeded bug, the entry that was committed without a majority is marked", async () => {
+  const figure = await openFigure({ scenario: "green-for-years", seed: 1, startUs: 0 });
+  const after = await figure.press(2_000_000);
+  expect(after.assigns.data.unsafe.holders).toEqual(["n1", "n2"]);
+  expect(after.outcome.tone).toBe("bad");
+  expect(textsOf(after)).toContain("committed with 2 copies, 3 needed");
+  expect(after.action.label).toBe("Start again without the bug");
+});
+
+test("a released link, which names no preset, still gets the scenario's own faults", async () => {
+  const at = async (scripted) =>
+    serversOf(
+      (
+        await openFigure({
+          scenario: "gc-pause-leader",
+          parameters: { scripted, clientsPerNode: 1, thinkMs: 5_000 },
+          startUs: 3_010_000,
+        })
+      ).read(),
+    ).n1.status;
+  expect([await at(true), await at(false)]).toEqual(["paused", "up"]);
+});

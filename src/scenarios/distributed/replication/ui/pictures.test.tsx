@@ -1,0 +1,53 @@
+// @vitest-environment happy-dom
+// The pictures of the box offices on real runs.
+
+import { expect, test } from "vitest";
+import { openFigure } from "../../../../dev/testkit/figure-run.ts";
+import { textsOf } from "../../../../dev/testkit/picture-texts.tsx";
+import { twoPhaseCommitLesson } from "../lessons/two-phase-commit.ts";
+
+const options = { scenario: "last-seats", startUs: 1_500_000 };
+
+test("in a partition, Raft refuses the minority's buyers and the counters oversell", async () => {
+  const figure = await openFigure({
+    ...options,
+    parameters: { seats: 8, peoplePerSecond: 4 },
+    startUs: 700_000,
+  });
+  const after = await figure.press(4_000_000);
+  const { majority, minority, sales } = after.assigns;
+  const refused = minority.refused.raft_log + majority.refused.raft_log;
+  const oversold = majority.sold.merged_counters + minority.sold.merged_counters - 8;
+  expect(minority.names).toEqual(["n4", "n5"]);
+  expect(Math.min(minority.refused.raft_log, oversold)).toBeGreaterThan(1);
+  expect([sales.protocols.raft_log.tooMany, minority.refused.merged_counters]).toEqual([0, 0]);
+  expect(after.outcome.text).toContain(
+    `refuse ${refused} buyers, or go on selling: ${oversold} seats oversold`,
+  );
+  // Each seat that is sold twice is marked with a 2, as is the one in the legend.
+  expect(textsOf(after).filter((text) => text === "2")).toHaveLength(oversold + 1);
+  expect((await figure.press(100_000)).action.label).toBe("Start again, and cut off n4 and n5");
+});
+
+test("whenever it is pressed, the button leaves all participants locked; the restart aborts the sale", async () => {
+  const figure = await openFigure({ ...options, page: "two-phase-commit" });
+  expect(figure.read().assigns.sale).toMatchObject({ decision: "commit", votes: { length: 4 } });
+  const blocked = await figure.press(1_500_000);
+  expect(blocked.outcome.text).toMatch(/^n\d, n\d, n\d and n\d voted yes and cannot reach the coordinator/);
+  expect(textsOf(blocked).filter((text) => text.startsWith("locked for 1.5\u00a0s"))).toHaveLength(4);
+  expect(textsOf(blocked)).toContain("crashed before it decided");
+  expect((await figure.press(500_000)).outcome.text).toMatch(/^All had voted yes, but n\d had not decided/);
+});
+
+test("the lesson's question is asked while the coordinator awaits the votes", async () => {
+  const { scenario, seed, page } = twoPhaseCommitLesson.run;
+  const parameters = { seats: 200, peoplePerSecond: 10, patienceMs: 2_000 };
+  const figure = await openFigure({
+    scenario,
+    seed,
+    page,
+    parameters,
+    startUs: twoPhaseCommitLesson.predict.fromUs,
+  });
+  expect(textsOf(figure.read())).toContain("awaits the votes");
+});
