@@ -26,6 +26,18 @@ export interface ProposeFormProps {
   readonly onClose: () => void;
 }
 
+/** A browser submits a form without a submit button only if it has a single field, so Enter is handled here. */
+function fieldKeys(
+  submit: (event: KeyboardEvent) => void,
+  close: () => void,
+): (event: KeyboardEvent) => void {
+  return (event) => {
+    event.stopPropagation();
+    if (event.key === "Escape") close();
+    if (event.key === "Enter") submit(event);
+  };
+}
+
 function suggestionFor(variable: ProposedVariable): string {
   const current = String(variable.value);
   return isText(variable) ? current : (choicesOf(variable)?.find((choice) => choice !== current) ?? "");
@@ -42,16 +54,13 @@ export function ProposeForm({ variable, others = NOBODY, onPropose, onClose }: P
   const together = parseOthers(others, more);
   const error = !tried ? null : !parsed.ok ? parsed.message : together.ok ? null : together.message;
   useEffect(() => field.current?.focus(), []);
-  const submit = (event?: FormEvent) => {
+  const submit = (event?: FormEvent | KeyboardEvent) => {
     event?.preventDefault();
     setTried(true);
     if (parsed.ok && together.ok) onPropose(parsed.value, together.also);
     else if (!parsed.ok) field.current?.focus();
   };
-  const onKeyDown = (event: KeyboardEvent) => {
-    event.stopPropagation();
-    if (event.key === "Escape") onClose();
-  };
+  const onKeyDown = fieldKeys(submit, onClose);
   const shared = {
     ref: field,
     id,
