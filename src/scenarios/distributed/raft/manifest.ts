@@ -16,7 +16,15 @@ export const manifest = {
       position: 220,
       provides: ["registers"],
       defaultSpeed: 0.5,
-      opensWith: "raft",
+      opensWith: "client-history",
+      preset: {
+        clientsPerNode: 1,
+        keys: 1,
+        thinkMs: 70,
+        timeoutMs: 150,
+        staleReadsPercent: 50,
+        leaseReadsPercent: 0,
+      },
     },
     {
       id: "asymmetric-cut",
