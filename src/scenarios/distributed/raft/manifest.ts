@@ -16,7 +16,15 @@ export const manifest = {
       position: 220,
       provides: ["registers"],
       defaultSpeed: 0.5,
-      opensWith: "raft",
+      opensWith: "client-history",
+      preset: {
+        clientsPerNode: 1,
+        keys: 1,
+        thinkMs: 70,
+        timeoutMs: 150,
+        staleReadsPercent: 50,
+        leaseReadsPercent: 0,
+      },
     },
     {
       id: "asymmetric-cut",
@@ -58,8 +66,7 @@ export const manifest = {
       id: "torn-write",
       title: "Torn writes and crash recovery",
       variantOf: "registers",
-      summary:
-        "Disk writes take 5 ms, and nodes crash in the middle of one. Is any acknowledged write lost?",
+      summary: "Disk writes take 5 ms, and nodes crash in the middle of one. Is any acknowledged write lost?",
       keywords: ["durability", "fsync", "write-ahead log", "disk fault"],
       position: 260,
       defaultSpeed: 0.5,

@@ -2,8 +2,8 @@
 
 import type { ReactNode } from "react";
 import type { ClusterPictureData, PictureAgent } from "../../../../analysis/cluster/picture-data.ts";
-import type { TopicInput } from "../../../../web/picture/contract.ts";
 import { describeCluster, stateOf } from "../../../../web/picture/cluster/wording.ts";
+import type { TopicInput } from "../../../../web/picture/contract.ts";
 import { Control } from "../../../../web/picture/control.tsx";
 import { Link } from "../../../../web/picture/links.tsx";
 import { type Canvas, type LegendEntry, Picture } from "../../../../web/picture/picture.tsx";
