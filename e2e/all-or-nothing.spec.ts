@@ -16,5 +16,7 @@ test("hours are sold one by one, then together", async ({ page }) => {
   await market.getByRole("combobox", { name: "Rule" }).selectOption("Combinatorial (VCG)");
   await runUntil(page, "15.5");
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 15_500_000 && !playing);
-  await expect(market.locator(".topic-outcome")).toContainText("With whole bundles every winner can run its job");
+  await expect(market.locator(".topic-outcome")).toContainText(
+    "With whole bundles every winner can run its job",
+  );
 });

@@ -49,7 +49,10 @@ function runIn(frame: Frame): Promise<{ nowUs: number; playing: boolean; inputs:
 
 test("a released link: page, time, and the whole page one press away", async ({ page, baseURL, context }) => {
   const hash = "#/run/learning-cluster?seed=42&lens=processes&t=2&embed=1&lock=faults&theme=dark";
-  const figure = await openHost(page, `<iframe src="${baseURL}${hash}" width="720" height="480" title="A cluster"></iframe>`);
+  const figure = await openHost(
+    page,
+    `<iframe src="${baseURL}${hash}" width="720" height="480" title="A cluster"></iframe>`,
+  );
   const time = figure.getByRole("status", { name: "Virtual time" });
   await expect(time).toHaveText("t 2.000 s");
   await expect(figure.getByRole("grid")).toBeVisible();
@@ -71,19 +74,29 @@ function measureFit(): { cropped: string[]; textPx: number } {
     return Math.min(left, top) < -1 || right > innerWidth + 1 || bottom > innerHeight + 1;
   };
   const texts = [...document.querySelectorAll<SVGTextElement>(".picture-container text")];
-  const parts = [...texts, ...document.querySelectorAll(".topic-outcome, .picture-legend li, .embed-bar :is(button, input)")];
-  const sizes = texts.map((text) => Number.parseFloat(getComputedStyle(text).fontSize) * (text.getScreenCTM()?.a ?? 0));
+  const parts = [
+    ...texts,
+    ...document.querySelectorAll(".topic-outcome, .picture-legend li, .embed-bar :is(button, input)"),
+  ];
+  const sizes = texts.map(
+    (text) => Number.parseFloat(getComputedStyle(text).fontSize) * (text.getScreenCTM()?.a ?? 0),
+  );
   return { cropped: parts.filter(isCropped).map(({ outerHTML }) => outerHTML), textPx: Math.min(...sizes) };
 }
 
-test("it fits from 360 to 1,200 px, gets the height that it asks for, and takes no focus", async ({ page, baseURL }) => {
+test("it fits from 360 to 1,200 px, gets the height that it asks for, and takes no focus", async ({
+  page,
+  baseURL,
+}) => {
   const link = `${baseURL}#/run/platform?seed=42&t=1&until=2&embed=1`;
   const figure = await openHost(page, `<input aria-label="Notes" autofocus>${embedCode(link, "A cluster")}`);
   const heights = new Set<string | null>();
   for (const width of [360, 720, 1_200]) {
     await page.setViewportSize({ width, height: 900 });
     await expect.poll(() => figure.evaluate(() => innerWidth)).toBe(width);
-    await expect.poll(async () => heights.has(await page.locator("iframe").getAttribute("height"))).toBe(false);
+    await expect
+      .poll(async () => heights.has(await page.locator("iframe").getAttribute("height")))
+      .toBe(false);
     await expect.poll(async () => (await figure.evaluate(measureFit)).cropped).toEqual([]);
     await expect.poll(async () => (await figure.evaluate(measureFit)).textPx).toBeGreaterThanOrEqual(8);
     heights.add(await page.locator("iframe").getAttribute("height"));
@@ -95,7 +108,10 @@ test("it fits from 360 to 1,200 px, gets the height that it asks for, and takes 
   await expect(page.getByLabel("Notes")).toBeFocused();
 });
 
-test("Use this figure gives an embed that acts, resets and leaves the host's history alone", async ({ page, context }) => {
+test("Use this figure gives an embed that acts, resets and leaves the host's history alone", async ({
+  page,
+  context,
+}) => {
   await openPage(page, "#/run/rate-limiting?seed=42&t=1.5&speed=max");
   await page.getByRole("button", { name: "Use this figure" }).press("Enter");
   await page.getByRole("menuitem", { name: /^Embed/ }).press("Enter");
@@ -117,7 +133,10 @@ test("Use this figure gives an embed that acts, resets and leaves the host's his
 test.describe("with motion", () => {
   test.use({ reducedMotion: "no-preference" });
 
-  test("a loop acts by itself, starts again, and stops while it is scrolled away", async ({ page, baseURL }) => {
+  test("a loop acts by itself, starts again, and stops while it is scrolled away", async ({
+    page,
+    baseURL,
+  }) => {
     const link = `${baseURL}#/run/rate-limiting?seed=42&t=1&until=3&embed=1&loop=1`;
     const figure = await openHost(page, `${embedCode(link, "Limits")}<div style="height:300vh"></div>`);
     const poll = () => expect.poll(() => runIn(figure), { intervals: [50] });
@@ -135,7 +154,10 @@ test.describe("with motion", () => {
   });
 });
 
-test("in reveal.js the slide keys work after a click in the figure, and it stops on another slide", async ({ page, baseURL }) => {
+test("in reveal.js the slide keys work after a click in the figure, and it stops on another slide", async ({
+  page,
+  baseURL,
+}) => {
   const link = `${baseURL}#/run/rate-limiting?seed=42&t=1&embed=1`;
   const figure = await openHost(
     page,

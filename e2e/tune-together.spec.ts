@@ -11,8 +11,12 @@ test("from the best trial to the proposal, its votes and the gain", async ({ pag
   await expect(outcome).toContainText(/A study looks for a better one: \d+ of 24 trials/);
 
   await seek(page, 12);
-  await expect(outcome).toContainText(/passed its probation, so it stays. Accuracy went from [345]\d% to 9\d%/);
-  await expect(page.getByRole("figure", { name: "Vote and probation" })).toContainText("from the study's best trial");
+  await expect(outcome).toContainText(
+    /passed its probation, so it stays. Accuracy went from [345]\d% to 9\d%/,
+  );
+  await expect(page.getByRole("figure", { name: "Vote and probation" })).toContainText(
+    "from the study's best trial",
+  );
   expect(await axeFindings(page)).toEqual([]);
 
   await goTo(page, "Decisions", "Variables");

@@ -117,7 +117,17 @@ const architecture: Architecture = {
     web: layer(
       "(web|teaching/[^/]+/ui)/",
       [...models, "catalog", "host", "class", "elixir files"],
-      [...screen, ...editor, "fflate", "gifenc", "mediabunny", "idb", "minisearch", "valibot", "@noble/hashes"],
+      [
+        ...screen,
+        ...editor,
+        "fflate",
+        "gifenc",
+        "mediabunny",
+        "idb",
+        "minisearch",
+        "valibot",
+        "@noble/hashes",
+      ],
     ),
     api: layer("(api/|index\\.ts$)", [...models, "catalog", "host", "node host"], []),
     "user code": layer(

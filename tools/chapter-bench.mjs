@@ -69,7 +69,10 @@ async function read(page, weigh) {
     const pause = figure.getByRole("button", { name: "Pause", exact: true });
     // A figure that answers a prediction has started by itself.
     if ((await pause.count()) === 0)
-      await ((await button.isEnabled()) ? button : figure.getByRole("button", { name: "Play", exact: true })).click();
+      await ((await button.isEnabled())
+        ? button
+        : figure.getByRole("button", { name: "Play", exact: true })
+      ).click();
     await pause.waitFor();
     await pause.waitFor({ state: "detached" });
     await weigh();
@@ -84,13 +87,18 @@ const watch = (forMs) => async (page, weigh) => {
   await weigh();
 };
 
-const { values, positionals } = parseArgs({ options: { pairs: { type: "string", default: "3" } }, allowPositionals: true });
+const { values, positionals } = parseArgs({
+  options: { pairs: { type: "string", default: "3" } },
+  allowPositionals: true,
+});
 const chapters = readdirSync(new URL("../src/teaching/course/chapters/", import.meta.url))
   .sort()
   .flatMap((file) => /^\d+-(.+)\.md$/.exec(file)?.[1] ?? []);
 const pairs = Number(values.pairs);
 if (positionals.some((id) => !chapters.includes(id)) || !Number.isInteger(pairs) || pairs < 1) {
-  console.error(`usage: npm run bench:chapters -- [ID…] [--pairs N]\nThe chapters are ${chapters.join(", ")}.`);
+  console.error(
+    `usage: npm run bench:chapters -- [ID…] [--pairs N]\nThe chapters are ${chapters.join(", ")}.`,
+  );
   process.exit(2);
 }
 if (!isBuilt() && (await build()) !== 0) process.exit(1);

@@ -58,7 +58,8 @@ export class CompareViewport {
     } while (!isThere && this.#clock() < endMs);
     const { nowUs } = this.run.world;
     if (!isThere) return { atUs: nowUs, assigns: null };
-    const render = (name: ViewName) => this.#viewOf(name)?.render(this.run, AT_REST, name === view ? params : {});
+    const render = (name: ViewName) =>
+      this.#viewOf(name)?.render(this.run, AT_REST, name === view ? params : {});
     return { atUs: nowUs, assigns: render(view) ?? null, run: render("run") as RunAssigns };
   }
 

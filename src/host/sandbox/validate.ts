@@ -90,7 +90,11 @@ const RESULTS: Readonly<Record<string, v.GenericSchema>> = {
     score: curve,
     objectives: v.record(text, curve),
   }),
-  look: v.object({ atUs: number, assigns: v.nullable(v.object({})), run: v.optional(v.lazy(() => SHELL_VIEWS.get("run") ?? v.never())) }),
+  look: v.object({
+    atUs: number,
+    assigns: v.nullable(v.object({})),
+    run: v.optional(v.lazy(() => SHELL_VIEWS.get("run") ?? v.never())),
+  }),
 };
 
 /** Comlink's envelope. Its other handler, "proxy", would hand the page a port. */

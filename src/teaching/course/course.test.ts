@@ -4,8 +4,8 @@ import { CHAPTERS } from "../../catalog/chapters.ts";
 import { GLOSSARY } from "../../catalog/glossary.ts";
 import { LABS } from "../../catalog/labs.ts";
 import { LESSONS } from "../../catalog/lessons.ts";
-import { earlyUses } from "./testkit/terms.ts";
 import { CHOSEN, COURSE, reviewChapter } from "./testkit/chapters.ts";
+import { earlyUses } from "./testkit/terms.ts";
 
 describe.each(CHOSEN)("chapter $id", (chapter) => {
   test("is complete, and names only what exists", () => {

@@ -70,7 +70,15 @@ vi.mock("../pages/use-page.tsx", () => ({ prefetchPage: () => undefined, loadTop
 const crash = (target: string) => ({ kind: "crash_node", target }) as const;
 
 /** Its sentence tells the run's state, and the parameter `press` chooses what its button does. */
-function topicOf({ run, params, act: give, plan, rerun, playing, drawTimeUs }: TopicInput<"stage">): TopicParts {
+function topicOf({
+  run,
+  params,
+  act: give,
+  plan,
+  rerun,
+  playing,
+  drawTimeUs,
+}: TopicInput<"stage">): TopicParts {
   const presses = {
     act: () => give(crash("n1")),
     plan: () => plan([0, 1].map((i) => ({ atUs: 2_000_000 + i * 100_000, action: crash(`n${i + 1}`) }))),
@@ -89,7 +97,13 @@ function topicOf({ run, params, act: give, plan, rerun, playing, drawTimeUs }: T
   };
 }
 
-const BASE = { scenario: "rate-limiting", page: "stage", startUs: 1_000_000, endUs: 3_000_000, speed: Infinity } as const;
+const BASE = {
+  scenario: "rate-limiting",
+  page: "stage",
+  startUs: 1_000_000,
+  endUs: 3_000_000,
+  speed: Infinity,
+} as const;
 const SCRIPTED = [{ atUs: 2_500_000, action: crash("n3") }];
 const PATIENT = { timeout: 100_000, interval: 10 };
 const observers = new Map<Element, IntersectionObserverCallback[]>();
@@ -104,7 +118,8 @@ beforeEach(() => {
       constructor(callback: IntersectionObserverCallback) {
         this.#callback = callback;
       }
-      observe = (element: Element) => observers.set(element, [...(observers.get(element) ?? []), this.#callback]);
+      observe = (element: Element) =>
+        observers.set(element, [...(observers.get(element) ?? []), this.#callback]);
       disconnect = () => undefined;
     },
   );
@@ -139,21 +154,24 @@ test.each([
   ["act", /^3000000 µs, limit 10.*n1.*n3/],
   ["plan", /^3999999 µs, limit 10.*n1.*n2.*n3/],
   ["rerun", /^3000000 µs, limit 5, \d+ events: [^,]*n3$/],
-])("a press (%s) plays to the end and gives the run that a test reads; Reset undoes it", async (press, end) => {
-  const options = { params: { press }, inputs: SCRIPTED };
-  const headless = await openFigure({ ...BASE, ...options });
-  const [opening, pressed] = [headless.read().outcome.text, (await headless.press()).outcome.text];
-  expect(pressed).toMatch(end);
-  const figure = mount("A", options);
-  figure.scroll(true);
-  await figure.shows(opening);
-  figure.click("Go");
-  await figure.ends();
-  await figure.shows(pressed);
-  figure.click("Reset");
-  await figure.shows(opening);
-  expect(figure.handle.moment().spec).toEqual(figureSpec({ ...BASE, ...options }));
-});
+])(
+  "a press (%s) plays to the end and gives the run that a test reads; Reset undoes it",
+  async (press, end) => {
+    const options = { params: { press }, inputs: SCRIPTED };
+    const headless = await openFigure({ ...BASE, ...options });
+    const [opening, pressed] = [headless.read().outcome.text, (await headless.press()).outcome.text];
+    expect(pressed).toMatch(end);
+    const figure = mount("A", options);
+    figure.scroll(true);
+    await figure.shows(opening);
+    figure.click("Go");
+    await figure.ends();
+    await figure.shows(pressed);
+    figure.click("Reset");
+    await figure.shows(opening);
+    expect(figure.handle.moment().spec).toEqual(figureSpec({ ...BASE, ...options }));
+  },
+);
 
 test("a press after going back replaces the reader's later actions, and keeps the figure's own", async () => {
   const figure = mount("A", { inputs: SCRIPTED });
@@ -170,7 +188,9 @@ test("a press after going back replaces the reader's later actions, and keeps th
 });
 
 test("figures compute only once they are seen, share two workers, and keep their runs when they lose one", async () => {
-  const figures = ["A", "B", "C", "D", "far below"].map((title, seed) => mount(title, { seed, params: { press: "act" } }));
+  const figures = ["A", "B", "C", "D", "far below"].map((title, seed) =>
+    mount(title, { seed, params: { press: "act" } }),
+  );
   const [first, ...others] = figures.slice(0, 4);
   expect(workers.started).toBe(0);
   for (const figure of [first, ...others]) figure.scroll(true);
@@ -222,15 +242,35 @@ test("a renderer draws any time of a private run, and rejects once it is closed"
 });
 
 test("links hold the run, the moment and the choice of picture", () => {
-  const opening = figureSpec({ ...BASE, speed: 0.5, parameters: { limit: 5 }, params: { picture: "a b;c", open: [] } });
-  const moment = { opening, spec: { ...opening, inputs: SCRIPTED }, nowUs: 2_700_000, outcome: null, steps: [] };
+  const opening = figureSpec({
+    ...BASE,
+    speed: 0.5,
+    parameters: { limit: 5 },
+    params: { picture: "a b;c", open: [] },
+  });
+  const moment = {
+    opening,
+    spec: { ...opening, inputs: SCRIPTED },
+    nowUs: 2_700_000,
+    outcome: null,
+    steps: [],
+  };
   const read = (link: string) => resolveLink(new URL(link).hash, CATALOG_IDS);
-  const common = { scenario: "rate-limiting", lens: "stage", speed: 0.5, parameters: { limit: 5 }, viewParams: { picture: "a b;c" } };
+  const common = {
+    scenario: "rate-limiting",
+    lens: "stage",
+    speed: 0.5,
+    parameters: { limit: 5 },
+    viewParams: { picture: "a b;c" },
+  };
   const range = { atUs: 1_000_000, untilUs: 3_000_000 };
   expect([dashboardLink(moment), embedLink(moment, false), embedLink(moment, true)].map(read)).toMatchObject([
     { problems: [], address: { ...common, atUs: 2_700_000, untilUs: null, inputs: SCRIPTED } },
     { problems: [], address: { ...common, ...range, inputs: [], display: { frame: "embed" } } },
-    { problems: [], address: { ...common, ...range, inputs: SCRIPTED, display: { frame: "embed", loop: true } } },
+    {
+      problems: [],
+      address: { ...common, ...range, inputs: SCRIPTED, display: { frame: "embed", loop: true } },
+    },
   ]);
   const code = embedCode("about:blank#a&amp=1", 'A "quoted" <title>');
   expect(code).toContain('src="about:blank#a&amp;amp=1" title="A &quot;quoted&quot; &lt;title>"');

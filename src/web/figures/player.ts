@@ -291,7 +291,11 @@ export class Player implements Holder {
     const topicOf = (await loadCode(() => loadTopic(spec.page, run))) ?? null;
     if (isAnotherRun) this.#reachedUs = 0;
     this.#unsubscribe = connection.store.subscribe((state) => this.#receive(state, {}));
-    this.#receive(connection.store.getState(), { topicOf, problem: undefined, ...(isAnotherRun && { spec }) });
+    this.#receive(connection.store.getState(), {
+      topicOf,
+      problem: undefined,
+      ...(isAnotherRun && { spec }),
+    });
   }
 
   async #show(us: number): Promise<number> {

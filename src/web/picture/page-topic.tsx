@@ -31,9 +31,15 @@ export function PageTopic<V extends ViewName>(props: PageTopicProps<V>): ReactNo
   return run === null ? null : <TopicOfRun {...props} run={run} />;
 }
 
-const NOTHING = <EmptyState title="Nothing to show" reason="This run does not have what this page is about." />;
+const NOTHING = (
+  <EmptyState title="Nothing to show" reason="This run does not have what this page is about." />
+);
 
-function ReadOnlyTopic<V extends ViewName>({ of, page, run }: PageTopicProps<V> & { readonly run: RunAssigns }): ReactNode {
+function ReadOnlyTopic<V extends ViewName>({
+  of,
+  page,
+  run,
+}: PageTopicProps<V> & { readonly run: RunAssigns }): ReactNode {
   const ignore = (): void => undefined;
   const parts = of({ ...page, run, plan: ignore, rerun: ignore, transport: ignore });
   if (parts === null) return NOTHING;

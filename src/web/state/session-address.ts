@@ -108,7 +108,8 @@ export function followAddress(options: SessionOptions): AddressFollower {
     timer = setTimeout(write, ADDRESS_DELAY_MS);
   };
   const stopUi = options.uiStore.subscribe((state, before) => {
-    if (IN_ADDRESS.some((key) => state[key] !== before[key]) || offerOf(state) !== offerOf(before)) schedule();
+    if (IN_ADDRESS.some((key) => state[key] !== before[key]) || offerOf(state) !== offerOf(before))
+      schedule();
   });
   const stopRun = options.runStore.subscribe((state, before) => {
     if (state.opened !== before.opened || addressChanged(state, before) || branchChanged(state, before))

@@ -1,14 +1,6 @@
 /** What a chapter contains, in reading order. */
 
-import type {
-  Block,
-  Chapter,
-  ChapterOutline,
-  Claim,
-  FigureBlock,
-  Inline,
-  SectionEntry,
-} from "./chapter.ts";
+import type { Block, Chapter, ChapterOutline, Claim, FigureBlock, Inline, SectionEntry } from "./chapter.ts";
 
 export function blocksOf({ lead, sections }: Chapter): readonly Block[] {
   return [...lead, ...sections.flatMap(({ blocks }) => blocks)];

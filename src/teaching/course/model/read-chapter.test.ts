@@ -2,11 +2,11 @@
 import { describe, expect, test } from "vitest";
 import { GLOSSARY } from "../../../catalog/glossary.ts";
 import { chapterOf, reviewChapter } from "../testkit/chapters.ts";
+import { earlyUses } from "../testkit/terms.ts";
 import { claimsOf, entryOf, figureNumber, partsOf } from "./contents.ts";
 import { wordsOf } from "./prose.ts";
 import { readChapter } from "./read-chapter.ts";
 import { sectionTextsOf } from "./search-text.ts";
-import { earlyUses } from "../testkit/terms.ts";
 
 const fence = (info: string, ...lines: string[]) => [`\`\`\`${info}`, ...lines, "```"].join("\n");
 const HEAD = "---\ntitle: Grüße\nsummary: A test.\nminutes: 10\n---\n\n## First steps\n\n";

@@ -10,11 +10,11 @@ import { namesOf } from "../../../host/views/names.ts";
 import { PictureWidth } from "../../../web/picture/picture.tsx";
 import { runProgram } from "../host/run-program.ts";
 import type { Chapter, Claim, FigureBlock, Program, Report } from "../model/chapter.ts";
-import { type Facts, whyFalse } from "./judge-claim.ts";
 import { blocksOf, claimsOf, figuresOf } from "../model/contents.ts";
 import { isSameOutput } from "../model/output.ts";
 import { createReport } from "../model/read-chapter.ts";
 import { figureOptions } from "../ui/figure-options.ts";
+import { type Facts, whyFalse } from "./judge-claim.ts";
 
 const COLUMN_PX = 720;
 

@@ -196,7 +196,9 @@ function Loss({ lost, retry, left, right, height, nowUs, xOf, yOf }: LossProps):
   );
   return (
     <>
-      {retry && retry.worker !== lost.worker && <Link from={end} to={{ x: xOf(retry.beganUs), y: yOf(retry.worker) }} tone="good" hasArrow />}
+      {retry && retry.worker !== lost.worker && (
+        <Link from={end} to={{ x: xOf(retry.beganUs), y: yOf(retry.worker) }} tone="good" hasArrow />
+      )}
       <Badge at={{ x: end.x - 3, y: end.y - height / 2 + 3 }} sign="cross" radius={7} />
       {note(end.y - height / 2 - 12, `worker exited: trial ${lost.number} lost`, "bad")}
       {retry && note(yOf(retry.worker) + height / 2 + 10, "the same point, tried again", "good")}

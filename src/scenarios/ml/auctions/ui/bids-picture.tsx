@@ -211,7 +211,8 @@ function Surplus({ market: { agents, order, round }, ...area }: Area): ReactNode
 function shadingLines({ shading, number }: MarketRound): readonly (readonly [text: string, tone: Tone])[] {
   if (shading === null) return [];
   const gain = shading.surplus - shading.truthfulSurplus;
-  const effect = gain === 0 ? "changed nothing" : `${gain > 0 ? "gained" : "cost"} it ${formatCount(Math.abs(gain))}`;
+  const effect =
+    gain === 0 ? "changed nothing" : `${gain > 0 ? "gained" : "cost"} it ${formatCount(Math.abs(gain))}`;
   return [
     [`${shading.agent} in round ${number}: ${formatCount(shading.surplus)}`, "second"],
     [`with truthful bids: ${formatCount(shading.truthfulSurplus)}`, "neutral"],

@@ -132,7 +132,9 @@ function Mode({ mode, assigns, nowUs, at, width, height }: ModeProps): ReactNode
           </Label>
         </>
       )}
-<Label at={{ x: width / 2, y: height - (isLow ? 10 : 14) }} size={12} isBold tone={cost.tone}>{cost.text}</Label>
+      <Label at={{ x: width / 2, y: height - (isLow ? 10 : 14) }} size={12} isBold tone={cost.tone}>
+        {cost.text}
+      </Label>
     </Panel>
   );
 }
@@ -152,7 +154,9 @@ function Updates({ mode: { way, workers, updatesUs }, nowUs, top, bottom, xOf }:
   );
   if (way === "asynchronous")
     return workers.flatMap(({ batches }, index) =>
-      batches.flatMap(({ toUs }) => (toUs < nowUs ? mark(toUs, top + ((bottom - top) * (index + 0.5)) / workers.length) : [])),
+      batches.flatMap(({ toUs }) =>
+        toUs < nowUs ? mark(toUs, top + ((bottom - top) * (index + 0.5)) / workers.length) : [],
+      ),
     );
   return updatesUs.map((us) => (
     <g key={us}>
@@ -207,7 +211,11 @@ function Lane({ lane, y, height, fromUs, nowUs, isLabelled, xOf }: LaneProps): R
     <>
       {isUp ? waits.map((one) => span(one, "warning", isLabelled ? "waits " : undefined)) : null}
       {batches.map((one) =>
-        span(one, one.isSlow ? "bad" : "accent", (one.isSlow || isLabelled) && xOf(nowUs) > 240 ? "" : undefined),
+        span(
+          one,
+          one.isSlow ? "bad" : "accent",
+          (one.isSlow || isLabelled) && xOf(nowUs) > 240 ? "" : undefined,
+        ),
       )}
       {batches.map(({ toUs, isDiscarded }) =>
         isDiscarded ? (

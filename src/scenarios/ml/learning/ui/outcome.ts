@@ -53,7 +53,8 @@ export function outcomeOf({ shown, learningRate, agents, study }: RolloutAssigns
       };
     case "settled": {
       const gain =
-        accuracy && ` Accuracy ${accuracy.before === null ? "is" : `went from ${percentText(accuracy.before)} to`} ${percentText(accuracy.now)}.`;
+        accuracy &&
+        ` Accuracy ${accuracy.before === null ? "is" : `went from ${percentText(accuracy.before)} to`} ${percentText(accuracy.now)}.`;
       return {
         tone: "good",
         text: `${change} won the vote and passed its probation, so it stays.${gain ?? ""}`,

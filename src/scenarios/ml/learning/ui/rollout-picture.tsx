@@ -1,6 +1,5 @@
 /** The values of the variable in a row, above the two tests of a change: the vote, and the probation under the guard. */
 
-import type { Tone } from "../../../../web/picture/tone.ts";
 import type { ReactNode } from "react";
 import { percentText } from "../../../../engine/base/index.ts";
 import type { Point } from "../../../../web/picture/geometry.ts";
@@ -13,6 +12,7 @@ import {
   type PictureProps,
 } from "../../../../web/picture/picture.tsx";
 import { AgentShape, Badge, type Fill, Label } from "../../../../web/picture/shapes.tsx";
+import type { Tone } from "../../../../web/picture/tone.ts";
 import { secondsText, spelled } from "../../../../web/widgets/words.ts";
 import type { RolloutAssigns, ShownProposal } from "../view/rollout-view.ts";
 import { complainersIn, valueText, votesFor } from "./outcome.ts";
@@ -79,7 +79,10 @@ interface ValueBox {
 }
 
 /** The value before, the proposed one, and the restored one, as far as the proposal has come. */
-function boxesOf(shown: ShownProposal | null, current: number | undefined): readonly (ValueBox | undefined)[] {
+function boxesOf(
+  shown: ShownProposal | null,
+  current: number | undefined,
+): readonly (ValueBox | undefined)[] {
   const [change] = shown?.changes ?? [];
   const [active, restored] = shown?.versions ?? [];
   const isKept = shown?.status === "settled";
@@ -157,7 +160,9 @@ function Values({
       {shown?.status === "settled" && shown.accuracy && (
         <>
           <Label at={{ x: 2.5 * step, y: 38 }} tone="good" size={15} isBold>
-            {[shown.accuracy.before, shown.accuracy.now].flatMap((one) => (one === null ? [] : percentText(one))).join(" → ")}
+            {[shown.accuracy.before, shown.accuracy.now]
+              .flatMap((one) => (one === null ? [] : percentText(one)))
+              .join(" → ")}
           </Label>
           <Label at={{ x: 2.5 * step, y: 62 }} size={12} tone="neutral">
             accuracy
@@ -267,7 +272,12 @@ function Probation({ shown, ...area }: Area & Pick<RolloutAssigns, "shown">): Re
     <Panel {...frame}>
       {rule(0, "before", "quiet")}
       {rule(limit, "limit", "bad")}
-      <Label at={{ x: 10, y: 34 }} anchor="start" size={12} tone="neutral">{`If ${complaints} agents go over the limit, the change is undone`}</Label>
+      <Label
+        at={{ x: 10, y: 34 }}
+        anchor="start"
+        size={12}
+        tone="neutral"
+      >{`If ${complaints} agents go over the limit, the change is undone`}</Label>
       {Object.entries(agents).map(([agent, rises]) => {
         const points = [0, ...rises].map(placeOf);
         const over = points[1 + rises.findIndex((rise) => rise > limit)];

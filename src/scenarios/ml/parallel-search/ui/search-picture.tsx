@@ -112,7 +112,11 @@ function Team({ team, search, shown, fewest, at, width, height, isNarrow }: Team
     </Label>
   );
   return (
-    <Panel {...{ at, width, height }} title={TEAM_TITLES[team] ?? team} verdict={{ text: "", tone: "neutral" }}>
+    <Panel
+      {...{ at, width, height }}
+      title={TEAM_TITLES[team] ?? team}
+      verdict={{ text: "", tone: "neutral" }}
+    >
       <Label at={{ x: 10, y: 31 }} anchor="start" size={12} tone="neutral">
         {RULES[team]}
       </Label>

@@ -1,7 +1,7 @@
 /** Adds the teams' trials to the variables view. */
 
-import type { Notebook } from "../model/index.ts";
 import type { ViewExtension } from "../../../../host/live-view.ts";
+import type { Notebook } from "../model/index.ts";
 import { readSearches } from "../readings/searches.ts";
 import type { SearchRow } from "./search-assigns.ts";
 

@@ -248,8 +248,7 @@ function actionOf(
   { act, rerun, run }: TopicInput<"restarts">,
 ): TopicAction {
   const { crashLoop }: LetItCrashParameters = run.parameters;
-  if (crashLoop)
-    return { label: "Replay the crash loop", onPress: () => rerun({}) };
+  if (crashLoop) return { label: "Replay the crash loop", onPress: () => rerun({}) };
   if (!isRootRunning && run.inputs.length > 0) return { label: "Start again", onPress: () => rerun({}) };
   const count = Math.min(limit + 1, JOBS_MAX);
   const onPress = (): void => act({ kind: "send_bad_jobs", target: `n1:${FAULTY}`, count });

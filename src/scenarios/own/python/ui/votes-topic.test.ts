@@ -20,6 +20,8 @@ test("the sentence counts the policy's answers on the user's proposal", () => {
   const count = (decision) => rows.filter(({ result }) => result === decision).length;
   expect(count("accept") + count("reject")).toBeGreaterThan(1);
   expect(outcome.text).toMatch(
-    new RegExp(`→ 0.9, the policy said accept for ${count("accept")} agents? and reject for ${count("reject")}`),
+    new RegExp(
+      `→ 0.9, the policy said accept for ${count("accept")} agents? and reject for ${count("reject")}`,
+    ),
   );
 });

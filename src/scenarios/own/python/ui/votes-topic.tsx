@@ -1,11 +1,11 @@
 /** One vote by a user's policy: what each agent measured, the function that it called, and what that returned. */
 
-import type { Tone } from "../../../../web/picture/tone.ts";
 import type { ReactNode } from "react";
 import type { TopicInput, TopicOutcome, TopicParts } from "../../../../web/picture/contract.ts";
 import { Link } from "../../../../web/picture/links.tsx";
 import { type Canvas, Picture } from "../../../../web/picture/picture.tsx";
 import { AgentShape, Badge, Box, Label, type Sign } from "../../../../web/picture/shapes.tsx";
+import type { Tone } from "../../../../web/picture/tone.ts";
 import { counted, shortened } from "../../../../web/widgets/words.ts";
 import type { Ballot } from "../model/voter.ts";
 import type { CallRow, CallsAssigns } from "../view/python-view.ts";
