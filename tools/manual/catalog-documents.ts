@@ -34,7 +34,7 @@ async function chapterDocuments(chapter: (typeof CHAPTERS)[number]): Promise<rea
   ];
 }
 
-export async function catalogDocuments(): Promise<readonly SearchDocument[]> {
+async function catalogDocuments(): Promise<readonly SearchDocument[]> {
   const scenarios = SUMMARIES.map(
     ({ id, title, subtitle, keywords = [], summary }): SearchDocument => ({
       ...{ id: `open ${id}`, kind: "Scenario", title, text: summary, weight: WEIGHT },
@@ -60,3 +60,6 @@ export async function catalogDocuments(): Promise<readonly SearchDocument[]> {
   );
   return [...scenarios, ...(await Promise.all(CHAPTERS.map(chapterDocuments))).flat(), ...lessons, ...labs];
 }
+
+/** The chapters are read while this module loads, because Vite imports nothing for it afterwards. */
+export const CATALOG_DOCUMENTS: readonly SearchDocument[] = await catalogDocuments();

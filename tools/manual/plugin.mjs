@@ -44,7 +44,7 @@ async function buildSearchScript() {
  * @param {typeof import("./catalog-documents.ts")} catalog
  * @returns {Map<string, string | Uint8Array | (() => Promise<string>)>}
  */
-function manualFiles(warn, { RUN_LINKS, catalogDocuments }) {
+function manualFiles(warn, { RUN_LINKS, CATALOG_DOCUMENTS }) {
   const { files, documents, brokenLinks } = buildManual(root, RUN_LINKS);
   for (const link of brokenLinks) warn(`Broken link in ${link}`);
   /** @type {ReturnType<typeof manualFiles>} */
@@ -52,9 +52,7 @@ function manualFiles(warn, { RUN_LINKS, catalogDocuments }) {
   return all
     .set("manual.css", STYLE_SHEETS.map((path) => readFileSync(join(root, path), "utf8")).join(""))
     .set("search.js", buildSearchScript)
-    .set(posix.basename(INDEX_ADDRESS), async () =>
-      writeIndex([...(await catalogDocuments()), ...documents]),
-    );
+    .set(posix.basename(INDEX_ADDRESS), async () => writeIndex([...CATALOG_DOCUMENTS, ...documents]));
 }
 
 /** @returns {import("vite").Plugin} */

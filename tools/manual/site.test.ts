@@ -6,7 +6,7 @@ import { SUMMARIES } from "../../src/catalog/summaries.ts";
 import { readIndex, search, writeIndex } from "../../src/web/search/text-index.ts";
 import { resolveLink } from "../../src/web/state/session-address.ts";
 import { root } from "../project.mjs";
-import { catalogDocuments, RUN_LINKS } from "./catalog-documents.ts";
+import { CATALOG_DOCUMENTS, RUN_LINKS } from "./catalog-documents.ts";
 import { buildManual } from "./site.mjs";
 
 function manualOf(sources: Record<string, string>) {
@@ -65,7 +65,7 @@ describe("the project's manual", () => {
   });
 
   test("the search finds what one would expect, with the words marked", async () => {
-    const index = await readIndex(writeIndex([...(await catalogDocuments()), ...documents]));
+    const index = await readIndex(writeIndex([...CATALOG_DOCUMENTS, ...documents]));
     const first = (query: string, count = 1) =>
       search(index, query)
         .slice(0, count)

@@ -84,7 +84,11 @@ function Memory({ data, ...page }: PageProps<"agent-memory"> & { readonly data: 
   const line = `This run: ${label}`;
   return (
     <Page label="Memory">
-      <PageTopic of={(input) => topicOf(input, { lookup, comparison, compare })} page={page} rerun={rerun} />
+      <PageTopic<"agent-memory">
+        of={(input) => topicOf(input, { lookup, comparison, compare })}
+        page={page}
+        rerun={rerun}
+      />
       <Details title="Lookups before trials and votes">
         <p className="part-lead">
           In a vote, an agent pools its own measurement with similar ones. Votes changed so far:{" "}
