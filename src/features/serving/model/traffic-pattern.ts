@@ -6,15 +6,14 @@ import { REQUESTS_PER_SECOND_MAX } from "./names.ts";
 const STEADY_UNTIL_US = 8_000_000;
 
 /**
- * Quiet, busy and normal, in multiples of the normal rate. On the landing page, batches of 1 answer sooner while it is quiet,
+ * Quiet and busy, in multiples of the normal rate. On the landing page, batches of 1 answer sooner while it is quiet,
  * and queue up while it is busy, though not so far that answers are late. Each phase leaves time for a trial, a vote and a probation.
  */
 const CYCLE = [
   { factor: 0.4, untilUs: 18_000_000 },
-  { factor: 1.85, untilUs: 42_000_000 },
-  { factor: 1, untilUs: 60_000_000 },
+  { factor: 1.85, untilUs: 60_000_000 },
 ] as const;
-const CYCLE_US = CYCLE[2].untilUs;
+const CYCLE_US = CYCLE[1].untilUs;
 
 export function varyingRate(normalPerSecond: number, nowUs: number): number {
   if (nowUs < STEADY_UNTIL_US) return normalPerSecond;

@@ -11,6 +11,7 @@ import { gainBetween, lossOf } from "../loop/pool-nodes.ts";
 import {
   agreedValues,
   includesValues,
+  isCurrent,
   isKnownHarm,
   type Observation,
   studyOf,
@@ -43,6 +44,9 @@ const FLAT = 0.15;
 const WINNERS_MAX = 4;
 /** The sampler is asked while the study has fewer observations for each variable. */
 const OBSERVATIONS_PER_VARIABLE = 6;
+
+/** Values that look better by at least this share are tried again, up to so many trials in all. */
+const RETRY = { gainMin: 0.04, trials: 3 } as const;
 
 export type Plan = { readonly propose: Trial } | { readonly tryValues: Values };
 
@@ -109,9 +113,39 @@ export function planLive(sampler: Sampler, study: LiveStudy, winners: readonly T
       }
     );
   }
+  const isFree = (values: Values): boolean =>
+    Object.keys(values).every(
+      (name) => values[name] === agreed[name] || variables.some(({ spec }) => spec.name === name),
+    );
+  const again = search.isUrgent ? undefined : secondChances(search, base).find(isFree);
+  if (again !== undefined) return { tryValues: again };
   const single = firstOf(variables.flatMap((one) => [...along(one, neighbours), ...along(one, refinements)]));
   const isStuck = !hasImproved && (search.isUrgent || study.target === null);
   return single ?? (isStuck ? firstOf(jointSteps(search, variables)) : undefined);
+}
+
+/**
+ * Values that did not win their trial, but look better than the current ones do by now. A short trial often misses a queue
+ * that is only beginning to grow.
+ */
+function secondChances(
+  { sampler: { view }, study, agreed, observations }: Search,
+  base: Observation,
+): readonly Values[] {
+  const trials = view[TUNING].trials.filter((one) => one.study === study.id && isCurrent(view, one));
+  const triesOf = (values: Values): number =>
+    trials.filter(({ changes }) => includesValues(values, { ...agreed, ...valuesOf(changes) })).length;
+  return observations
+    .filter(
+      (one) =>
+        one !== base &&
+        (one.verdict === "not_sure" || one.verdict === "no_gain") &&
+        (one.excess ?? 0) === 0 &&
+        gainBetween(study.objective, base.loss, one.loss).gain >= RETRY.gainMin,
+    )
+    .toSorted((a, b) => a.loss.mean - b.loss.mean)
+    .map(({ values }) => values)
+    .filter((values) => triesOf(values) > 0 && triesOf(values) < RETRY.trials && !isKnownHarm(view, values));
 }
 
 /** The tried values of a number on one side of the centre, the nearest first. */

@@ -18,6 +18,7 @@ import {
   type Trial,
   TUNING,
   valuesOf,
+  winnersOf,
 } from "../loop/state.ts";
 import { ranOn } from "./windows.ts";
 
@@ -178,7 +179,11 @@ export function watchConditions(
   }
   const typical = { ...all, mean: median(samples.map(({ mean }) => mean)) };
   const { gain, error } = gainBetween(objective, known.loss, typical);
-  if (error !== null && Math.abs(gain) > Math.max(CHANGE.level, CHANGE.z * error))
+  // Near saturation the level moves by the second. That is no reason to drop a candidate that beats the current values.
+  const isAhead = ({ study: of, pooled }: Trial): boolean =>
+    of === id && pooled !== null && pooled.gain > Math.min(CHANGE.level / 2, pooled.margin ?? 1);
+  const hasRemedy = [...running, ...winnersOf(view, ctx.systemTimeUs())].some(isAhead);
+  if (error !== null && !hasRemedy && Math.abs(gain) > Math.max(CHANGE.level, CHANGE.z * error))
     return { kind: "conditions", study: id, epoch, cause: "level" };
   return ageUs > EVIDENCE_US && running.length === 0
     ? { kind: "conditions", study: id, epoch, cause: "aged" }
