@@ -61,10 +61,21 @@ const RELEASED: Readonly<Record<string, string>> = {
   "seven-trainers": "consensus",
 };
 
-/** The tabs that released scenarios have gained for their lessons. */
+/** The pages that released scenarios have gained for their pictures and lessons. */
 const GAINED: Readonly<Record<string, readonly string[]>> = {
-  registers: ["client-history"],
-  "last-seats": ["two-phase-commit", "counters"],
+  registers: ["client-history", "raft"],
+  "asymmetric-cut": ["raft"],
+  "flapping-link": ["raft"],
+  "gc-pause-leader": ["raft"],
+  "torn-write": ["raft"],
+  "joint-consensus": ["raft"],
+  "figure-8": ["raft"],
+  "two-halves": ["raft"],
+  "green-for-years": ["raft"],
+  "seven-trainers": ["raft"],
+  "cluster-services": ["failover"],
+  "bully-election": ["failover"],
+  "last-seats": ["seats", "two-phase-commit", "counters"],
   "shared-press": ["fencing"],
   "split-heal-registry": ["names"],
   "tune-together": ["rollout"],

@@ -1,7 +1,6 @@
 /** The entries of a replicated log. Each shows its term. */
 import type { ReactNode } from "react";
 import type { Point } from "./geometry.ts";
-import { Link } from "./links.tsx";
 import { Box, type Fill, Label } from "./shapes.tsx";
 import type { Tone } from "./tone.ts";
 
@@ -30,11 +29,13 @@ export function LogEntry({ at, look, term, size = 19 }: LogEntryProps): ReactNod
   const half = size / 2;
   return (
     <Box at={{ x: at.x - half, y: at.y - half }} width={size} height={size} radius={3} {...LOOKS[look]}>
-      {look === "dropped" ? (
-        <Link from={{ x: 0, y: size }} to={{ x: size, y: 0 }} tone="bad" width={1} />
-      ) : null}
       {term === null ? null : (
-        <Label at={{ x: half, y: half }} size={term > 99 ? 9 : 11} isBold>
+        <Label
+          at={{ x: half, y: half }}
+          size={term > 99 ? 9 : 11}
+          tone={look === "dropped" ? "bad" : undefined}
+          isBold
+        >
           {term}
         </Label>
       )}

@@ -26,7 +26,7 @@ const SIGNS: Readonly<Partial<Record<Tone, Sign>>> = {
 export function Side({ at, width, height, title, verdict: { text, tone } }: SideProps): ReactNode {
   const sign = SIGNS[tone];
   return (
-    <Box {...{ at, width, height }} radius={10} tone={sign ? tone : "quiet"} fill={sign ? "tint" : "plain"}>
+    <Box {...{ at, width, height }} radius={10} tone={sign ? tone : "quiet"} fill={sign ? "pale" : "plain"}>
       <Label at={{ x: 12, y: 16 }} anchor="start" isBold>
         {title}
       </Label>

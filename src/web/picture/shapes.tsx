@@ -22,8 +22,8 @@ export function Label({ at, anchor = "middle", size = 13, isBold, tone, children
   );
 }
 
-/** `tint` is a pale fill, `solid` a full one, `dashed` an outline for what is not there, and `down` is dark. */
-export type Fill = "plain" | "tint" | "solid" | "dashed" | "down";
+/** `tint` is a light fill, `pale` a lighter one for large areas, `solid` a full one, `dashed` an outline for what is not there, and `down` is dark. */
+export type Fill = "plain" | "pale" | "tint" | "solid" | "dashed" | "down";
 
 interface ShapeProps {
   readonly at: Point;

@@ -99,7 +99,7 @@ function Hold({
         tone={isLate || endUs === null ? "warning" : "accent"}
         fill={endUs === null ? "dashed" : "tint"}
       >
-        {width < 13 ? null : (
+        {width < 5 + 7 * String(round).length ? null : (
           <Label at={{ x: width / 2, y: BAR_HEIGHT / 2 }} size={area.isNarrow ? 10.5 : 13} isBold={isLate}>
             {text}
           </Label>

@@ -51,7 +51,7 @@ export const manifest = {
       keywords: ["distributed lock", "fencing token", "barrier", "lease", "mutual exclusion", "mutex"],
       position: 350,
       provides: ["press"],
-      defaultSpeed: 0.5,
+      defaultSpeed: 1,
       opensWith: "fencing",
       preset: { printMs: 400, scripted: false },
     },

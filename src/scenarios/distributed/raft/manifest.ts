@@ -31,7 +31,7 @@ export const manifest = {
       title: "Asymmetric partition",
       variantOf: "two-halves",
       summary:
-        "The leader can send but not receive. Its heartbeats keep the followers from an election, yet it can commit nothing.",
+        "The leader can send but not receive, so it commits nothing. Its heartbeats hold off an election until it steps down.",
       keywords: ["one-way link", "CheckQuorum", "PreVote", "network fault"],
       position: 230,
       defaultSpeed: 0.5,
@@ -52,7 +52,7 @@ export const manifest = {
     },
     {
       id: "gc-pause-leader",
-      title: "GC pause of the leader",
+      title: "Garbage-collection pause of the leader",
       variantOf: "two-halves",
       summary:
         "The leader pauses, as in a long garbage collection. It resumes as a stale leader and steps down when it sees the newer term.",
@@ -83,6 +83,7 @@ export const manifest = {
       position: 270,
       defaultSpeed: 0.5,
       opensWith: "raft",
+      preset: { changes: "none", clientsPerNode: 1, thinkMs: 400 },
     },
     {
       id: "figure-8",
@@ -124,7 +125,7 @@ export const manifest = {
       title: "Changing the batch size by consensus",
       variantOf: "platform",
       summary:
-        "Seven training nodes change batch_size through Raft. Propose a new value, then kill nodes until the quorum is lost.",
+        "Seven training nodes change batch_size through Raft. Can they still do so with three nodes down, and with four?",
       keywords: ["batch_size", "quorum", "fault tolerance", "configuration change"],
       position: 360,
       defaultSpeed: 0.2,

@@ -8,7 +8,7 @@ export const manifest = {
   scenarios: [
     {
       id: "last-seats",
-      title: "CAP: 2PC, Paxos, Raft, CRDT and LWW",
+      title: "CAP theorem: consistent or available",
       subtitle: "The last seats",
       chapter: "replication",
       summary:
@@ -16,6 +16,8 @@ export const manifest = {
       keywords: [
         "CRDT",
         "two-phase commit",
+        "2PC",
+        "LWW",
         "CAP theorem",
         "Paxos",
         "last-writer-wins",
@@ -24,6 +26,7 @@ export const manifest = {
       ],
       position: 290,
       defaultSpeed: 1,
+      provides: ["raft"],
       opensWith: "seats",
       preset: { seats: 16, peoplePerSecond: 2, patienceMs: 1_000, scripted: false },
     },

@@ -84,7 +84,7 @@ export const PARAMETERS = [
   },
 ] as const satisfies readonly ParameterSpec[];
 
-type ClusterServicesParameters = ParametersOf<typeof PARAMETERS>;
+export type ClusterServicesParameters = ParametersOf<typeof PARAMETERS>;
 
 export const clusterServices: Scenario<ClusterServicesParameters> = {
   ...summaryIn(manifest, "cluster-services"),

@@ -86,7 +86,7 @@ const PARAMETERS = [
   { name: "fencing", title: "The press checks fencing tokens", initial: true },
 ] as const satisfies readonly ParameterSpec[];
 
-type SharedPressParameters = ParametersOf<typeof PARAMETERS>;
+export type SharedPressParameters = ParametersOf<typeof PARAMETERS>;
 
 export const sharedPress: Scenario<SharedPressParameters> = {
   ...summaryIn(manifest, "shared-press"),

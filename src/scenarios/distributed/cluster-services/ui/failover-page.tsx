@@ -32,7 +32,7 @@ export function topicOf({
 
 function outcomeOf(cluster: ClusterAssigns, history: FailoverHistory): TopicOutcome {
   const { observer, silences } = history;
-  const jobs = cluster.standing.jobs ?? "";
+  const jobs = history.isBully ? "" : (cluster.standing.jobs ?? "");
   const leaders = leadersOf(cluster);
   if (leaders.length > 1)
     return {
@@ -51,7 +51,7 @@ function outcomeOf(cluster: ClusterAssigns, history: FailoverHistory): TopicOutc
     const names = listed(open.map(({ node }) => node));
     return {
       tone: "warning",
-      text: `${observer} hears nothing from ${names} and suspects ${them}${truth}. ${jobs}`,
+      text: `${observer} hears nothing from ${names} and suspects ${them}${truth}. ${jobs}`.trim(),
     };
   }
   if (cluster.cuts.length > 0 || Object.values(cluster.nodes).some(({ status }) => status !== "up"))
@@ -60,11 +60,14 @@ function outcomeOf(cluster: ClusterAssigns, history: FailoverHistory): TopicOutc
   if (last?.untilUs)
     return {
       tone: "good",
-      text: `${observer} suspected ${last.node} for ${secondsText(last.untilUs - last.suspectedUs)}, and hears every node again. ${jobs}`,
+      text: `${observer} suspected ${last.node} for ${secondsText(last.untilUs - last.suspectedUs)}, and hears every node again. ${jobs}`.trim(),
     };
   if (leaders.length === 0)
     return { tone: "pending", text: "The nodes exchange heartbeats and elect a leader." };
-  return { tone: "neutral", text: `Heartbeats arrive from every node, and ${leaders[0]} leads. ${jobs}` };
+  return {
+    tone: "neutral",
+    text: `Heartbeats arrive from every node, and ${leaders[0]} leads. ${jobs}`.trim(),
+  };
 }
 
 export function PageComponent(page: PageProps<"failover">): ReactNode {

@@ -5,7 +5,6 @@ import type { Action } from "../../../../host/protocol.ts";
 import type { Outage } from "../../../../host/views/outages.ts";
 import { TimeAxis } from "../../../../web/picture/axes.tsx";
 import { Control } from "../../../../web/picture/control.tsx";
-import { Link } from "../../../../web/picture/links.tsx";
 import { type LegendEntry, Picture, type PictureProps } from "../../../../web/picture/picture.tsx";
 import { Span, timeScale } from "../../../../web/picture/sequence.tsx";
 import { Badge, type Box, Label, NodeShape } from "../../../../web/picture/shapes.tsx";
@@ -13,14 +12,19 @@ import { counted } from "../../../../web/widgets/words.ts";
 import type { ClusterAssigns, ClusterNode } from "../view/cluster-assigns.ts";
 import type { FailoverHistory, JobChange, Silence } from "../view/failover-view.ts";
 
-const [TOP, PITCH, LEFT] = [46, 56, 42];
+const [TOP, PITCH, LEFT] = [46, 58, 42];
 
 const LEGEND: readonly LegendEntry[] = [
   { mark: <Heartbeats left={-10} right={10} y={0} />, text: "heartbeats arrive" },
-  { mark: <Span left={-9} right={9} y={0} height={12} tone="warning" fill="solid" />, text: "suspected" },
+  {
+    mark: <Span left={-9} right={9} y={0} height={12} tone="warning" fill="solid" />,
+    text: "suspected to be dead",
+  },
   { mark: <Span left={-9} right={9} y={0} height={12} tone="accent" fill="solid" />, text: "acts as leader" },
-  { mark: <Span left={-9} right={9} y={0} tone="bad" fill="dashed" />, text: "the real fault" },
+  { mark: <Span left={-9} right={9} y={0} tone="bad" fill="dashed" />, text: "what really happened" },
 ];
+
+const LEASE: LegendEntry = { mark: null, text: "A lease is a majority's permission to run jobs." };
 
 export function leadersOf({ nodes }: ClusterAssigns): readonly string[] {
   return Object.values(nodes).flatMap(({ id, status, election }) =>
@@ -57,7 +61,9 @@ function describe(cluster: ClusterAssigns, { observer, silences }: FailoverHisto
     return `${observer} suspected ${node} after ${silenceMs} ms of silence.`;
   });
   const nodes = Object.values(cluster.nodes);
-  const states = nodes.map((node) => `${node.id}: ${stateOf(cluster, node).join(", ")}.`);
+  const states = nodes.map(
+    (node) => `${node.id}: ${stateOf(cluster, node, history).filter(Boolean).join(", ")}.`,
+  );
   return [...suspicions, ...states].join(" ");
 }
 
@@ -68,35 +74,19 @@ export function FailoverPicture({ cluster, history, act, ...clock }: Props): Rea
     <Picture
       label="Heartbeats, suspicions, leaders and jobs"
       description={describe(cluster, history)}
-      legend={LEGEND}
+      legend={
+        !history.isBully && nodes.some(({ hasLease }) => hasLease === false) ? [...LEGEND, LEASE] : LEGEND
+      }
       wide={{ width: 720, height }}
       narrow={{ width: 360, height }}
       {...clock}
     >
       {({ width, isNarrow }) => {
-        const right = width - (isNarrow ? 84 : 124);
+        const right = width - (isNarrow ? 88 : 124);
         const xOf = timeScale(history, LEFT, right);
         return (
           <>
-            <Label
-              at={{ x: 4, y: 10 }}
-              anchor="start"
-              isBold
-            >{`Heartbeats that ${history.observer} receives`}</Label>
-            <Label at={{ x: right + 10, y: 10 }} anchor="start" isBold>
-              Now
-            </Label>
-            {history.outages.map(({ label, kind, fromUs, toUs }) => (
-              <Span
-                key={`${fromUs} ${label}`}
-                left={xOf(fromUs)}
-                right={xOf(toUs ?? history.nowUs)}
-                y={32}
-                tone="bad"
-                fill="tint"
-                texts={[label, kind]}
-              />
-            ))}
+            <Heading {...{ cluster, history, xOf, right }} />
             {nodes.map((node, row) => {
               const y = TOP + PITCH * (row + 0.5);
               const [verb, kind] = TOGGLES[node.status];
@@ -110,7 +100,7 @@ export function FailoverPicture({ cluster, history, act, ...clock }: Props): Rea
                       </Label>
                     </NodeShape>
                   </Control>
-                  <State {...{ cluster, node, y }} x={right + 10} size={isNarrow ? 11 : 13} />
+                  <State {...{ cluster, history, node, y }} x={right + 10} size={isNarrow ? 11 : 13} />
                 </g>
               );
             })}
@@ -128,6 +118,43 @@ export function FailoverPicture({ cluster, history, act, ...clock }: Props): Rea
   );
 }
 
+function Heading(props: Pick<Props, "cluster" | "history"> & Pick<LaneProps, "xOf" | "right">): ReactNode {
+  const { cluster, history, xOf, right } = props;
+  const leaders = leadersOf(cluster).length;
+  const running = cluster.jobs.filter(({ copies }) => Object.values(copies).includes("running")).length;
+  const [now, tally] =
+    leaders > 1
+      ? ["Split brain", `${leaders} leaders`]
+      : ["Now", history.isBully ? "" : `${running} of ${cluster.jobs.length} jobs`];
+  const tone = leaders > 1 ? "bad" : undefined;
+  return (
+    <>
+      <Label
+        at={{ x: 4, y: 10 }}
+        anchor="start"
+        isBold
+      >{`Heartbeats that ${history.observer} receives`}</Label>
+      <Label at={{ x: right + 10, y: 10 }} anchor="start" size={12} tone={tone} isBold>
+        {now}
+      </Label>
+      <Label at={{ x: right + 10, y: 27 }} anchor="start" size={12} tone={tone}>
+        {tally}
+      </Label>
+      {history.outages.map(({ label, kind, fromUs, toUs }) => (
+        <Span
+          key={`${fromUs} ${label}`}
+          left={xOf(fromUs)}
+          right={xOf(toUs ?? history.nowUs)}
+          y={32}
+          tone="bad"
+          fill="tint"
+          texts={[label, kind]}
+        />
+      ))}
+    </>
+  );
+}
+
 function lookOf({ id, status, election }: ClusterNode): Pick<Parameters<typeof Box>[0], "tone" | "fill"> {
   if (status === "down") return { tone: "bad", fill: "down" };
   return {
@@ -136,30 +163,37 @@ function lookOf({ id, status, election }: ClusterNode): Pick<Parameters<typeof B
   };
 }
 
-/** Its role, and its jobs. */
+/** Its role, and its jobs. A bully election is about the leaders alone, so its jobs are left out. */
 function stateOf(
   cluster: ClusterAssigns,
   { id, status, election, hasLease }: ClusterNode,
+  { isBully }: FailoverHistory,
 ): readonly [string, string] {
   const count = cluster.jobs.filter(({ copies }) => copies[id] === "running").length;
-  const jobs = hasLease === false ? "no lease" : counted(count, "job");
-  if (status !== "up") return status === "down" ? ["crashed", "0 jobs"] : ["paused", jobs];
+  const jobs = isBully || status === "down" ? "" : hasLease === false ? "no lease" : counted(count, "job");
+  if (status !== "up") return [status === "down" ? "crashed" : "paused", jobs];
   const leader = election?.leader ?? null;
-  if (leader === id) return [leadersOf(cluster).length > 1 ? "also leads" : "leader", jobs];
+  if (leader === id) return ["leader", jobs];
   return [leader === null ? "no leader" : `follows ${leader}`, jobs];
 }
 
 function State(
-  props: { readonly cluster: ClusterAssigns; readonly node: ClusterNode } & Readonly<
-    Record<"x" | "y" | "size", number>
-  >,
+  props: Pick<Props, "cluster" | "history"> & { readonly node: ClusterNode } & Readonly<
+      Record<"x" | "y" | "size", number>
+    >,
 ): ReactNode {
-  const { cluster, node, x, y, size } = props;
-  const [role, jobs] = stateOf(cluster, node);
+  const { cluster, history, node, x, y, size } = props;
+  const [role, jobs] = stateOf(cluster, node, history);
   const isRival = leadersOf(cluster).length > 1 && leadersOf(cluster).includes(node.id);
   return (
     <>
-      <Label at={{ x, y: y - 8 }} anchor="start" size={size} tone={isRival ? "bad" : undefined} isBold>
+      <Label
+        at={{ x, y: jobs === "" ? y : y - 8 }}
+        anchor="start"
+        size={size}
+        tone={isRival ? "bad" : undefined}
+        isBold
+      >
         {role}
       </Label>
       <Label
@@ -212,13 +246,21 @@ function NodeLane({ history, node, xOf, y, right }: LaneProps): ReactNode {
             left={xOf(fromUs)}
             right={xOf(toUs ?? nowUs)}
             y={y}
-            height={PITCH - 4}
+            height={PITCH - 6}
             tone="bad"
             fill="dashed"
           />
         ))}
       {node === observer ? (
-        <Link from={{ x: LEFT, y }} to={{ x: xOf(nowUs), y }} />
+        <Span
+          left={LEFT}
+          right={xOf(nowUs)}
+          y={y}
+          height={15}
+          tone="quiet"
+          fill="plain"
+          texts={["listens to the others", "listens"]}
+        />
       ) : (
         heardFromUs.map((us, i) => (
           <Heartbeats key={us} left={xOf(us)} right={xOf(silences[i]?.heardUs ?? nowUs)} y={y} />
@@ -241,19 +283,19 @@ function NodeLane({ history, node, xOf, y, right }: LaneProps): ReactNode {
           />
         );
       })}
-      {own(history.leads).map(({ term, fromUs, toUs }) => (
+      {own(history.leads).map(({ fromUs, toUs }) => (
         <Span
           key={fromUs}
           left={xOf(fromUs)}
           right={xOf(toUs)}
-          y={y - 17}
+          y={y - 16}
           height={14}
           tone="accent"
           fill="solid"
-          texts={[`leader, term ${term}`, "leader"]}
+          texts={history.isBully ? ["leader: the highest number in reach", "leader"] : ["leader"]}
         />
       ))}
-      {own(history.jobChanges).map((change, i, all) => (
+      {own(history.isBully ? [] : history.jobChanges).map((change, i, all) => (
         <JobMark
           key={change.atUs}
           change={change}

@@ -12,12 +12,17 @@ import { type Canvas, Picture } from "../../../../web/picture/picture.tsx";
 import { Lane, timeScale } from "../../../../web/picture/sequence.tsx";
 import { Badge, Box, Label, NodeShape } from "../../../../web/picture/shapes.tsx";
 import { EmptyState } from "../../../../web/widgets/empty-state.tsx";
+import type { SharedPressParameters } from "../scenarios/shared-press.ts";
 import type { FencingAssigns, Holding } from "../view/fencing-view.ts";
 
 const WINDOW_US = 10_000_000;
+/** The window stretches up to this length to keep the newest pause in view. */
+const WINDOW_MAX_US = 20_000_000;
 /** Long enough for the lease to expire and others to write, also after an election. */
-const PAUSE_US = 6_000_000;
-const LEFT = 50;
+const PAUSE_US = 7_000_000;
+/** A resumed holder that has not written after this time has crashed. */
+const WRITE_WITHIN_US = 3_000_000;
+const [LEFT, TOP] = [50, 24];
 const BAR = 22;
 const swatch = { at: { x: -9, y: -7 }, width: 18, height: 14, radius: 2 };
 
@@ -81,7 +86,7 @@ function actionOf({ assigns: data, run, act, plan, rerun }: TopicInput<"fencing"
     return { label: `Resume ${target}`, onPress: () => act({ kind: "resume_node", target }) };
   }
   if (refusals.length > 0 || writes.some(({ isStale }) => isStale)) {
-    const fencing = run.parameters["fencing"] === false;
+    const fencing = (run.parameters as SharedPressParameters).fencing === false;
     const inputs = pauses.flatMap(({ node, fromUs, untilUs }) =>
       pauseOf(nameOf(node), fromUs, untilUs ?? nowUs),
     );
@@ -94,14 +99,31 @@ function actionOf({ assigns: data, run, act, plan, rerun }: TopicInput<"fencing"
   // The press would stop with its own node. If the latest holder has already written, the run goes back to its grant.
   const holding = holdings.findLast(({ node }) => node !== pressNode);
   const label = "Pause the lock holder";
-  if (holding === undefined) return { label, onPress: undefined };
+  if (holding === undefined || unawareOf(data) !== undefined) return { label, onPress: undefined };
   const hasWritten = holding.untilUs !== undefined || writes.some(({ token }) => token === holding.token);
   const atUs = (hasWritten || holding.expiredUs !== undefined ? holding.fromUs : nowUs) + 1;
   return { label, onPress: () => plan(pauseOf(nameOf(holding.node), atUs, atUs + PAUSE_US)) };
 }
 
-function outcomeOf({ nowUs, names, holdings, writes, refusals, pauses }: FencingAssigns): TopicOutcome {
-  const isShown = ({ atUs }: { readonly atUs: number }): boolean => atUs > nowUs - WINDOW_US;
+/** A holder whose lease expired during a pause, and that has not yet written. */
+function unawareOf({ holdings, pauses, nowUs }: FencingAssigns): Holding | undefined {
+  return holdings.findLast(
+    ({ node, expiredUs, untilUs }) =>
+      expiredUs !== undefined &&
+      untilUs === undefined &&
+      pauses.some((one) => one.node === node && one.fromUs <= expiredUs && nowUs < (one.untilUs ?? nowUs) + WRITE_WITHIN_US),
+  );
+}
+
+function windowOf({ nowUs, pauses }: FencingAssigns): { readonly fromUs: number; readonly toUs: number } {
+  const sinceUs = nowUs - (pauses.at(-1)?.fromUs ?? nowUs) + 1_000_000;
+  const spanUs = Math.min(WINDOW_MAX_US, Math.max(WINDOW_US, sinceUs));
+  return { fromUs: Math.max(0, nowUs - spanUs), toUs: Math.max(nowUs, WINDOW_US) };
+}
+
+function outcomeOf(data: FencingAssigns): TopicOutcome {
+  const { names, holdings, writes, refusals, pauses } = data;
+  const isShown = ({ atUs }: { readonly atUs: number }): boolean => atUs > windowOf(data).fromUs;
   const stale = writes.filter(isShown).findLast(({ isStale }) => isStale);
   if (stale !== undefined)
     return {
@@ -116,13 +138,17 @@ function outcomeOf({ nowUs, names, holdings, writes, refusals, pauses }: Fencing
     };
   const isPaused = ({ node }: Holding): boolean =>
     pauses.some((one) => one.node === node && one.untilUs === null);
-  const expired = holdings.findLast(
-    (one) => one.expiredUs !== undefined && one.untilUs === undefined && isPaused(one),
-  );
+  const expired = unawareOf(data);
   if (expired !== undefined)
     return {
       tone: "warning",
-      text: `The lease of ${names[expired.node]} has expired, but it is paused and does not know.`,
+      text: `The lease of ${names[expired.node]} has expired, but it ${isPaused(expired) ? "is" : "was"} paused and does not know.`,
+    };
+  const holder = holdings.findLast((one) => one.untilUs === undefined && isPaused(one));
+  if (holder !== undefined)
+    return {
+      tone: "pending",
+      text: `${names[holder.node]} is paused with the lock, so the others wait until its lease expires.`,
     };
   return { tone: "neutral", text: "The printers take the lock in turn, and each writes to the press once." };
 }
@@ -137,12 +163,17 @@ interface Scale {
 function Lanes({ data, canvas }: { readonly data: FencingAssigns; readonly canvas: Canvas }): ReactNode {
   const { nowUs, names, holdings, pauses } = data;
   const [right, bottom] = [canvas.width - 10, canvas.height - 20];
-  const fromUs = Math.max(0, nowUs - WINDOW_US);
-  const xOf = timeScale({ fromUs, toUs: fromUs + WINDOW_US }, LEFT, right);
-  const yOf = (lane: number): number => ((lane + 0.6) * bottom) / (names.length + 1.6);
+  const { fromUs, toUs } = windowOf(data);
+  const xOf = timeScale({ fromUs, toUs }, LEFT, right);
+  const yOf = (lane: number): number => TOP + ((lane + 0.6) * (bottom - TOP)) / (names.length + 1.6);
   const scale = { fromUs, xOf, yOf };
   return (
     <>
+      <Label at={{ x: 2, y: 10 }} anchor="start" isBold>
+        {canvas.isNarrow
+          ? "Only the lock's holder should write"
+          : "The press is a shared resource: only the lock's holder should write to it"}
+      </Label>
       {[...names, "press"].map((name, lane) => (
         <Lane key={name} name={name} y={yOf(lane)} left={LEFT} right={right} />
       ))}
@@ -165,11 +196,11 @@ function Lanes({ data, canvas }: { readonly data: FencingAssigns; readonly canva
           </Box>
         );
       })}
+      <Writes {...{ data, scale }} />
       {holdings.map((holding) => (
         <Turn key={holding.token} {...{ holding, data, scale }} />
       ))}
-      <Writes {...{ data, scale }} />
-      <TimeAxis left={LEFT} right={right} y={bottom} fromS={fromUs / 1e6} toS={(fromUs + WINDOW_US) / 1e6} />
+      <TimeAxis left={LEFT} right={right} y={bottom} fromS={fromUs / 1e6} toS={toUs / 1e6} />
     </>
   );
 }
@@ -188,20 +219,19 @@ function Turn({ holding, data, scale: { xOf, yOf } }: PartProps & { readonly hol
   const untilUs = holding.untilUs ?? (pause === undefined ? expiredUs : pause.untilUs) ?? data.nowUs;
   const [start, lapse, end] = [xOf(fromUs), xOf(Math.min(untilUs, expiredUs ?? untilUs)), xOf(untilUs)];
   if (end === LEFT) return null;
-  const y = yOf(node) - BAR / 2;
+  const [y, held] = [yOf(node) - BAR / 2, lapse - start];
   return (
     <>
-      <Box at={{ x: start, y }} width={lapse - start} height={BAR} radius={2} tone="accent" fill="tint">
-        {lapse - start < 7 * String(token).length ? null : (
-          <Label at={{ x: (lapse - start) / 2, y: BAR / 2 }} size={12}>
-            {token}
-          </Label>
-        )}
+      <Box at={{ x: start, y }} width={held} height={BAR} radius={2} tone="accent" fill="tint">
+        {/* A token that does not fit into its bar stands above it. */}
+        <Label at={{ x: held / 2, y: held < 8 * String(token).length ? -7 : BAR / 2 }} size={11}>
+          {held < 90 ? token : `token ${token}`}
+        </Label>
       </Box>
       <Box at={{ x: lapse, y }} width={end - lapse} height={BAR} radius={2} tone="warning" fill="tint">
-        {end - lapse < 80 ? null : (
+        {end - lapse < 50 ? null : (
           <Label at={{ x: (end - lapse) / 2, y: BAR / 2 }} size={12}>
-            lease expired
+            {end - lapse < 90 ? "expired" : "lease expired"}
           </Label>
         )}
       </Box>
@@ -221,6 +251,7 @@ function Writes({ data, scale: { fromUs, xOf, yOf } }: PartProps): ReactNode {
   ];
   return all
     .filter(({ atUs }) => atUs > fromUs)
+    .sort((a, b) => Number(a.isStale) - Number(b.isStale))
     .map(({ atUs, token, newest, isStale, isRefused }) => {
       const x = xOf(atUs);
       const node = data.holdings.find((holding) => holding.token === token)?.node;
@@ -231,14 +262,14 @@ function Writes({ data, scale: { fromUs, xOf, yOf } }: PartProps): ReactNode {
             <Link
               from={{ x, y: yOf(node) + BAR / 2 }}
               to={{ x, y: y - (isStale ? 11 : 0) }}
-              tone={tone}
+              tone={isStale ? "bad" : tone}
               width={isStale ? 2.5 : 0.75}
               hasArrow={isStale}
             />
           )}
           {isStale ? (
             <>
-              <Badge at={{ x, y }} sign={isRefused ? "tick" : "cross"} radius={11} />
+              <Badge at={{ x, y }} sign={isRefused ? "cross" : "alert"} tone="bad" radius={11} />
               <Label at={{ x: Math.max(x + 10, 300), y: y + 23 }} anchor="end" tone={tone} isBold>
                 {`stale token ${token} ${isRefused ? "refused" : "accepted"}`}
               </Label>

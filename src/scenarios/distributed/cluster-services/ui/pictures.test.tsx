@@ -38,7 +38,7 @@ test("under the bully algorithm each side has a leader, until the partition heal
 
 test("the paused holder's late write is refused, and accepted when the run is repeated without fencing", async () => {
   const figure = await openFigure({ scenario: "shared-press", startUs });
-  const fenced = await figure.press(6_200_000);
+  const fenced = await figure.press(8_000_000);
   const [{ token, newest }] = fenced.assigns.refusals;
   expect(textsOf(fenced)).toEqual(
     expect.arrayContaining([`stale token ${token} refused`, `the press has already seen token ${newest}`]),

@@ -7,6 +7,7 @@ import { clusterNodes } from "../../../../engine/world/scenario.ts";
 import type { LiveView } from "../../../../host/live-view.ts";
 import { type OutageWindow, outageWindowOf } from "../../../../host/views/outages.ts";
 import { readServices } from "../../../../platform/foundation/checkers/index.ts";
+import type { ClusterServicesParameters } from "../scenarios/cluster-services.ts";
 import type { ClusterAssigns } from "./cluster-assigns.ts";
 import { createClusterView } from "./cluster-view.ts";
 
@@ -21,7 +22,6 @@ export interface Silence {
 
 export interface Lead {
   readonly node: string;
-  readonly term: number;
   readonly fromUs: number;
   readonly toUs: number;
 }
@@ -37,6 +37,8 @@ export interface JobChange {
 export interface FailoverHistory extends OutageWindow {
   /** The node whose failure detector is shown: one that no fault has hit, if there is any. */
   readonly observer: string;
+  /** The running node with the highest number takes the lead, without asking a majority. */
+  readonly isBully: boolean;
   readonly silences: readonly Silence[];
   readonly leads: readonly Lead[];
   readonly jobChanges: readonly JobChange[];
@@ -54,7 +56,7 @@ declare module "../../../../host/assigns/views.ts" {
   }
 }
 
-const WINDOW_US = 8_000_000;
+const WINDOW_US = 6_000_000;
 /** Jobs that start within this time of each other are drawn as one change. */
 const TOGETHER_US = 700_000;
 
@@ -81,6 +83,7 @@ function historyOf(run: Run): FailoverHistory {
   return {
     ...window,
     observer: observer.name,
+    isBully: (run.world.parameters as ClusterServicesParameters).election === "bully",
     silences: silencesOf(events, observer, window),
     leads: nodes.flatMap((node) => leadsOf(events, node, window)),
     jobChanges: jobChangesOf(events, window),
@@ -119,9 +122,7 @@ function leadsOf(events: readonly DomainEvent[], node: Node, window: OutageWindo
     const isLeading = now?.leader === node.index && now.term === data.term;
     const ends = [own[i + 1]?.atUs, crashes.find(({ fromUs }) => fromUs >= atUs)?.fromUs];
     const toUs = isLeading ? window.nowUs : Math.min(...ends.filter((us) => us !== undefined));
-    return Number.isFinite(toUs) && toUs > window.fromUs
-      ? { node: node.name, term: data.term, fromUs: atUs, toUs }
-      : [];
+    return Number.isFinite(toUs) && toUs > window.fromUs ? { node: node.name, fromUs: atUs, toUs } : [];
   });
 }
 

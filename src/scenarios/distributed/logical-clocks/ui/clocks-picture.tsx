@@ -11,7 +11,7 @@ import { Box, Label } from "../../../../web/picture/shapes.tsx";
 import type { ClocksData, StampedEvent } from "../view/clocks-view.ts";
 import { isBackwards, type Message, messagesOf, outcomeOf, type Relation, relationOf } from "./order.ts";
 
-const PANEL_HEIGHT = 178;
+const PANEL_HEIGHT = 186;
 const HEIGHT = 2 * PANEL_HEIGHT + 10;
 const WRONG = { tone: "bad", fill: "tint" } as const;
 const [FIRST_LANE_Y, LANE_PITCH] = [46, 54];
@@ -97,7 +97,7 @@ export function ClocksPicture({ data, chosen, onChoose, ...clock }: Props): Reac
               at={{ x: 1, y: PANEL_HEIGHT + 9 }}
               {...panel}
               title="Vector clocks"
-              note={isNarrow ? undefined : "events known of n1, n2 and n3"}
+              note={isNarrow ? undefined : "1 2 0: knows of 1 event of n1, 2 of n2 and 0 of n3"}
               verdict={verdictOf(unordered, messages)}
             >
               <Diagram {...{ data, scene }} wrong={unordered} />
@@ -160,6 +160,15 @@ interface PartProps {
   readonly scene: Scene;
 }
 
+/** A message that crosses a lane would seem to pass through an event there, so it bends to the right of it. */
+function bendAround({ events }: ClocksData, { placeOf, stampWidth }: Scene, from: Point, to: Point): number {
+  const [x, y] = [(from.x + to.x) / 2, (from.y + to.y) / 2];
+  const clearance = stampWidth / 2 + 12;
+  const crossed = events.map(placeOf).find((at) => at.y === y && Math.abs(at.x - x) < clearance);
+  if (crossed === undefined) return 0;
+  return ((crossed.x + clearance - x) * (to.y - from.y)) / Math.hypot(to.x - from.x, to.y - from.y);
+}
+
 function Diagram({ data, scene, wrong }: PartProps & { readonly wrong: readonly Message[] }): ReactNode {
   const { left, right, placeOf, isNarrow } = scene;
   return (
@@ -170,11 +179,12 @@ function Diagram({ data, scene, wrong }: PartProps & { readonly wrong: readonly 
       {messagesOf(data).map(({ sent, received }) => {
         const [from, to] = [placeOf(sent), placeOf(received)];
         const isWrong = wrong.some((one) => one.received === received);
+        const bend = bendAround(data, scene, from, to);
         const rim = (11 * Math.hypot(to.x - from.x, to.y - from.y)) / Math.abs(to.y - from.y);
         return (
           <g key={received.id}>
             <Link
-              {...betweenRims({ from, to }, rim)}
+              {...betweenRims({ from, to, bend }, bend === 0 ? rim : 20)}
               tone={isWrong ? "bad" : "neutral"}
               width={isWrong ? 2 : 1.25}
               hasArrow

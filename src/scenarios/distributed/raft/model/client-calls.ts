@@ -10,6 +10,8 @@ export interface ClientCall {
   readonly callUs: number;
   readonly returnUs: number;
   readonly outcome: "answered" | "stale" | "unanswered";
+  /** Of a stale read: how long its value had been known. */
+  readonly ageUs?: number;
 }
 
 interface Register {
@@ -44,20 +46,20 @@ export function clientCallsIn(events: readonly DomainEvent[]): readonly ClientCa
     const { outcome, result } = data;
     calls.push({
       ...{ node, isLocal: call.op === "read_stale", callUs: call.callUs, returnUs: atUs },
-      outcome: outcome === "ok" ? noteAnswer(registerOf(call.key), call, result, atUs) : "unanswered",
+      ...(outcome === "ok" ? noteAnswer(registerOf(call.key), call, result, atUs) : { outcome: "unanswered" }),
     });
   }
   return calls;
 }
 
-function noteAnswer(register: Register, call: Pending, result: Json, atUs: number): ClientCall["outcome"] {
+function noteAnswer(register: Register, call: Pending, result: Json, atUs: number): Pick<ClientCall, "outcome" | "ageUs"> {
   const { op, value, callUs, lastWriteUs } = call;
-  if (op === "cas" && result !== true) return "answered";
+  if (op === "cas" && result !== true) return { outcome: "answered" };
   const isWrite = op === "write" || op === "cas";
   const written = op === "cas" ? ((value as readonly Json[])[1] as Json) : value;
   const held = isWrite ? written : result;
   const knownUs = register.knownUs.get(held) ?? atUs;
   register.knownUs.set(held, knownUs);
   if (isWrite) register.lastWriteUs = Math.max(register.lastWriteUs, callUs);
-  return !isWrite && knownUs < lastWriteUs ? "stale" : "answered";
+  return !isWrite && knownUs < lastWriteUs ? { outcome: "stale", ageUs: atUs - Math.max(0, knownUs) } : { outcome: "answered" };
 }

@@ -11,6 +11,8 @@ export type Rota = {
   readonly steps: readonly (readonly MembershipChange[])[];
   readonly everyUs: number;
   readonly patienceUs: number;
+  /** It does not start over after the last step. */
+  readonly isOnce?: boolean;
 };
 
 /** The steward as a child of a supervisor. */
@@ -26,6 +28,7 @@ export const STEWARD_MODULE: Module = {
     *turn(ctx: Context, rota: Rota, at: number) {
       const { steps, everyUs, patienceUs } = rota;
       yield* receiveWithin(everyUs, () => false);
+      if (rota.isOnce && at === steps.length) return become(STEWARD, "turn", [rota, at]);
       const changes = steps[at % steps.length] as readonly MembershipChange[];
       const [result] = yield* changeMembership(ctx, { changes, timeoutUs: patienceUs });
       return become(STEWARD, "turn", [rota, result === "ok" ? at + 1 : at]);

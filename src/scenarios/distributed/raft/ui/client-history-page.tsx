@@ -6,20 +6,25 @@ import type { PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";
 import { TimeAxis } from "../../../../web/picture/axes.tsx";
 import type { TopicInput, TopicOutcome, TopicParts } from "../../../../web/picture/contract.ts";
+import type { Point } from "../../../../web/picture/geometry.ts";
 import { PageTopic } from "../../../../web/picture/page-topic.tsx";
 import { type Canvas, Picture } from "../../../../web/picture/picture.tsx";
 import { timeScale } from "../../../../web/picture/sequence.tsx";
 import { Badge, Box, Label } from "../../../../web/picture/shapes.tsx";
+import { formatDuration } from "../../../../web/widgets/format.ts";
+import { counted, listed } from "../../../../web/widgets/words.ts";
 import type { ClientCall } from "../model/client-calls.ts";
 import type { ClientHistory } from "../view/client-history-view.ts";
 
 const target = "network";
+/** Of the verdict above the lanes. */
+const TOP = 42;
 
 const LEGEND = [
-  { mark: <Call outcome="answered" x={-2} y={0} width={4} />, text: "answered" },
-  { mark: <Call outcome="unanswered" x={-9} y={0} width={18} />, text: "no answer" },
+  { mark: <Call outcome="answered" x={-2} y={0} width={4} />, text: "answered call" },
+  { mark: <Call outcome="unanswered" x={-9} y={0} width={18} />, text: "no answer: no leader in reach" },
   { mark: <Call outcome="stale" x={0} y={0} width={0} />, text: "stale read" },
-  { mark: <FaultBand x={-9} y={-9} width={18} height={18} />, text: "partition or other fault" },
+  { mark: <FaultBand x={-9} y={-9} width={18} height={18} />, text: "fault" },
 ];
 
 export function topicOf({
@@ -42,11 +47,18 @@ export function topicOf({
         label="Calls by node"
         description={outcome.text}
         legend={LEGEND}
-        wide={{ width: 720, height: 360 }}
-        narrow={{ width: 360, height: 400 }}
+        wide={{ width: 720, height: 380 }}
+        narrow={{ width: 360, height: 430 }}
         {...{ playing, drawTimeUs }}
       >
-        {(canvas) => <Lanes {...{ history, run, canvas }} />}
+        {(canvas) => (
+          <>
+            <Verdict calls={history.calls} isNarrow={canvas.isNarrow} />
+            <g transform={`translate(0 ${TOP})`}>
+              <Lanes {...{ history, run }} canvas={{ ...canvas, height: canvas.height - TOP }} />
+            </g>
+          </>
+        )}
       </Picture>
     ),
   };
@@ -60,28 +72,78 @@ export function PageComponent(page: PageProps<"client-history">): ReactNode {
   );
 }
 
-function outcomeOf({ calls }: ClientHistory): TopicOutcome {
+const having = (calls: readonly ClientCall[], wanted: ClientCall["outcome"]): readonly ClientCall[] =>
+  calls.filter(({ outcome }) => outcome === wanted);
+
+function outcomeOf({ calls, nodes }: ClientHistory): TopicOutcome {
   if (calls.length === 0) return { tone: "pending", text: "No client has finished a call yet." };
-  const count = (wanted: ClientCall["outcome"]): number =>
-    calls.filter(({ outcome }) => outcome === wanted).length;
-  const [stale, unanswered] = [count("stale"), count("unanswered")];
-  const text = `Of these ${calls.length} calls, ${unanswered || "none"} got no answer and ${stale || "none"} read a stale value.`;
-  if (stale > 0) return { tone: "bad", text: `${text} The history is not linearizable.` };
-  return unanswered > 0
-    ? { tone: "warning", text }
-    : {
-        tone: "neutral",
-        text: `All of these ${calls.length} calls were answered, and no read is provably stale.`,
-      };
+  const stale = having(calls, "stale").length;
+  const reads = `${counted(stale, "read")} of a local copy ${stale === 1 ? "was" : "were"} stale, so the history is not linearizable.`;
+  const cutOff = nodes.filter(({ isCutOff }) => isCutOff).map(({ name }) => name);
+  if (cutOff.length > 0) {
+    const refusal = `Without a majority, Raft gives no answer on ${listed(cutOff)}.`;
+    return stale > 0 ? { tone: "bad", text: `${refusal} ${reads}` } : { tone: "warning", text: refusal };
+  }
+  if (stale > 0) return { tone: "warning", text: `A local copy can lag behind the leader: ${reads}` };
+  const answered = having(calls, "answered").length;
+  return {
+    tone: "neutral",
+    text: `${answered} of these ${calls.length} calls were answered, and no read is provably stale.`,
+  };
 }
 
-/** Of a node that is cut off. */
-function remarkOf(calls: readonly ClientCall[], isNarrow: boolean): string {
-  const isStale = calls.some(({ outcome }) => outcome === "stale");
-  if (!isStale) return "no majority, so no answer";
-  return isNarrow
-    ? "no answer, or an old value"
+function Verdict({
+  calls,
+  isNarrow,
+}: {
+  readonly calls: readonly ClientCall[];
+  readonly isNarrow: boolean;
+}): ReactNode {
+  const stale = having(calls, "stale");
+  const oldest = stale.toSorted((a, b) => (b.ageUs ?? 0) - (a.ageUs ?? 0))[0];
+  const [verdict, detail] =
+    oldest === undefined
+      ? ["No stale read so far", "A client on each node reads and writes shared values."]
+      : [
+          `Not linearizable: ${counted(stale.length, "stale read")}`,
+          `n${oldest.node + 1} read a value that was ${formatDuration(oldest.ageUs ?? 0)} old${isNarrow ? "" : ", although a newer write had been acknowledged"}.`,
+        ];
+  return (
+    <>
+      <Label at={{ x: 2, y: 10 }} anchor="start" size={14} tone={oldest && "bad"} isBold>
+        {verdict}
+      </Label>
+      <Label at={{ x: 2, y: 28 }} anchor="start" size={12}>
+        {detail}
+      </Label>
+    </>
+  );
+}
+
+function Remark(props: {
+  readonly calls: readonly ClientCall[];
+  readonly isCutOff: boolean;
+  readonly isNarrow: boolean;
+  readonly at: Point;
+}): ReactNode {
+  const { calls, isCutOff, isNarrow, at } = props;
+  const isStale = having(calls, "stale").length > 0;
+  const cut = isNarrow
+    ? "no majority: no answer, or an old value"
     : "no majority: Raft gives no answer, and the local copy is out of date";
+  const lag = "even connected, a local copy lags a little";
+  if (!isCutOff && !isStale) return null;
+  return (
+    <Label
+      at={at}
+      anchor="end"
+      size={isNarrow ? 11 : 12}
+      tone={isCutOff ? "bad" : "neutral"}
+      isBold={isCutOff}
+    >
+      {!isCutOff ? lag : isStale ? cut : "no majority, so no answer"}
+    </Label>
+  );
 }
 
 interface LanesProps {
@@ -95,7 +157,7 @@ function Lanes({ history, run, canvas }: LanesProps): ReactNode {
   const [left, right, bottom] = [canvas.isNarrow ? 104 : 136, canvas.width - 10, canvas.height - 20];
   const pitch = bottom / nodes.length;
   const xOf = timeScale(history, left, right);
-  const yOf = (node: number, isLocal: boolean): number => (node + (isLocal ? 0.54 : 0.21)) * pitch;
+  const yOf = (node: number, isLocal: boolean): number => (node + (isLocal ? 0.51 : 0.21)) * pitch;
   return (
     <>
       {nodes.map(({ name, isCutOff }, node) => (
@@ -111,7 +173,7 @@ function Lanes({ history, run, canvas }: LanesProps): ReactNode {
             {name}
           </Label>
           {isCutOff ? (
-            <Label at={{ x: 8, y: yOf(node, true) }} anchor="start" size={11} tone="warning">
+            <Label at={{ x: 8, y: (node + 0.77) * pitch }} anchor="start" size={11} tone="warning">
               cut off
             </Label>
           ) : null}
@@ -129,31 +191,24 @@ function Lanes({ history, run, canvas }: LanesProps): ReactNode {
         </g>
       ))}
       <Faults {...{ history, run, xOf, bottom }} />
-      {calls.map(({ node, isLocal, callUs, returnUs, outcome }) => (
-        <Call
-          key={`${node} ${callUs} ${returnUs}`}
-          outcome={outcome}
-          x={xOf(callUs)}
-          y={yOf(node, isLocal)}
-          width={xOf(returnUs) - xOf(callUs)}
-        />
-      ))}
+      {[...calls.filter(({ outcome }) => outcome !== "stale"), ...having(calls, "stale")].map(
+        ({ node, isLocal, callUs, returnUs, outcome }) => (
+          <Call
+            key={`${node} ${callUs} ${returnUs}`}
+            outcome={outcome}
+            x={xOf(callUs)}
+            y={yOf(node, isLocal)}
+            width={xOf(returnUs) - xOf(callUs)}
+          />
+        ),
+      )}
       {nodes.map(({ name, isCutOff }, node) => (
-        <Label
+        <Remark
           key={name}
+          calls={calls.filter((call) => call.node === node)}
+          {...{ isCutOff, isNarrow: canvas.isNarrow }}
           at={{ x: right - 2, y: (node + 0.77) * pitch }}
-          anchor="end"
-          size={11}
-          tone="bad"
-          isBold
-        >
-          {isCutOff
-            ? remarkOf(
-                calls.filter((call) => call.node === node),
-                canvas.isNarrow,
-              )
-            : null}
-        </Label>
+        />
       ))}
       <TimeAxis {...{ left, right }} y={bottom} fromS={fromUs / 1e6} toS={toUs / 1e6} />
     </>
@@ -183,7 +238,7 @@ function FaultBand(box: Readonly<Record<"x" | "y" | "width" | "height", number>>
 type CallProps = Pick<ClientCall, "outcome"> & Readonly<Record<"x" | "y" | "width", number>>;
 
 function Call({ outcome, x, y, width }: CallProps): ReactNode {
-  if (outcome === "stale") return <Badge at={{ x, y }} sign="cross" radius={7} />;
+  if (outcome === "stale") return <Badge at={{ x, y }} sign="cross" radius={6} />;
   const look =
     outcome === "answered"
       ? ({ tone: "accent", fill: "solid" } as const)

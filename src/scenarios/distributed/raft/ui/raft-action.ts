@@ -4,6 +4,7 @@ import type { Action } from "../../../../host/protocol.ts";
 import type { TopicAction, TopicInput } from "../../../../web/picture/contract.ts";
 import { listed } from "../../../../web/widgets/words.ts";
 import { SEEDED_BUG } from "../lessons/green-for-years-setup.ts";
+import type { JointParameters } from "../scenarios/joint-consensus.ts";
 import type { RaftData, RaftServer } from "../view/raft-assigns.ts";
 
 type Input = TopicInput<"raft">;
@@ -32,6 +33,11 @@ export function actionOf(input: Input, data: RaftData, isViolated: boolean): Top
     };
     return { label: isOver ? "Replay from the write" : "Skip to the overwrite", onPress, leavesClock: true };
   }
+  if (run.scenario === "joint-consensus" && (run.parameters as JointParameters).changes === "none")
+    return {
+      label: "Replace n1 and n2 by n6 and n7",
+      onPress: () => rerun({ changes: "once" }, { inputs: [] }),
+    };
   if (run.scenario === "seven-trainers" && data.state !== "lost") return trainersActionOf(input, data);
   return repairOf(input, data) ?? faultOf(input, data);
 }

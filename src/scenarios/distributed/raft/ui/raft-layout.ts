@@ -3,6 +3,7 @@
 import type { Point } from "../../../../web/picture/geometry.ts";
 import type { Canvas } from "../../../../web/picture/picture.tsx";
 import { LOG_COLUMNS, type RaftData, type RaftServer } from "../view/raft-assigns.ts";
+import { isAside } from "./raft-words.ts";
 
 export const NODE_RADIUS = 14;
 export const COLUMN_PITCH = 22;
@@ -29,7 +30,7 @@ export interface Place {
 }
 
 export interface RaftLayout {
-  /** Undefined while all servers run and are connected. */
+  /** Undefined while all servers run, are connected and are members. */
   readonly apart: Area | undefined;
   readonly main: Area;
   readonly gap: Point;
@@ -48,7 +49,7 @@ export function sizesOf(servers: number): Readonly<Record<"wide" | "narrow", Omi
 export function layOut({ servers, leader }: RaftData, { width, height, isNarrow }: Canvas): RaftLayout {
   const historyY = height - HISTORY_HEIGHT;
   const whole = { at: { x: 1, y: 1 }, width: width - 2, height: historyY - 2 };
-  const apart = servers.filter(({ isApart }) => isApart);
+  const apart = servers.filter(isAside);
   const head = servers.find(({ name }) => name === leader) ?? servers.find(({ role }) => role === "leader");
   // Without a second side, the leader has the left half to itself.
   const first = apart.length > 0 || isNarrow ? apart : [head ?? servers[0] ?? []].flat();

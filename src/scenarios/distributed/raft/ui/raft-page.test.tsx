@@ -16,7 +16,7 @@ test("under a partition only the majority commits, and healing drops exactly wha
   expect([n1.isApart, n2.isApart, n5.isApart]).toEqual([true, true, false]);
   expect(n1.waiting).toMatchObject({ term: 1, copies: 2 });
   // At the index of n1's first waiting entry, the new leader has committed one of its own term.
-  const column = n1.entries.findIndex((entry) => entry.state === "uncommitted");
+  const column = n1.entries.findIndex((entry) => entry?.state === "uncommitted");
   expect(n5.entries[column]).toMatchObject({ term: 2, state: "committed" });
   const { committed, columns, sinceOutage } = cut.assigns.data;
   expect(sinceOutage.committedSince).toBe(committed - columns[column] + 1);
@@ -47,7 +47,12 @@ test("under a partition only the majority commits, and healing drops exactly wha
 });
 
 test.each([
-  ["asymmetric-cut", 1, /^The majority elected n\d and keeps committing; n1 cannot commit/, "sends only"],
+  [
+    "asymmetric-cut",
+    1,
+    /^The majority elected n\d and keeps committing; n1 cannot commit/,
+    "n1 sends, but hears no answer",
+  ],
   [
     "flapping-link",
     0.55,
@@ -60,7 +65,7 @@ test.each([
     /n1 is paused, and does not know that it was replaced/,
     "paused, old leader, term 1",
   ],
-  ["torn-write", 0.5, /^No server reaches 3 of the 5 voters/, "5 nodes crashed"],
+  ["torn-write", 0.5, /^No server reaches a majority, 3 of 5/, "5 nodes crashed"],
   ["seven-trainers", 1.2, /4 running trainers use batch size 128/, "Majority: 4 of 7"],
 ])("the button of %s shows its fault", async (scenario, seconds, sentence, label) => {
   const figure = await openFigure({ scenario, startUs });
@@ -73,7 +78,32 @@ test("the entry of figure 8 is on a majority without being committed, and is the
   const figure = await openFigure({ scenario: "figure-8", startUs: 3_230_000 });
   expect(textsOf(figure.read())).toContain("3 copies, but of an old term");
   const after = await figure.press(500_000);
-  expect(serversOf(after).n3.dropped).toEqual([{ index: 2, term: 1, copies: 3 }]);
+  expect(serversOf(after).n3.dropped).toEqual([{ index: 2, term: 1, copies: 3, wasOfOldTerm: true }]);
+  expect(after.outcome.text).toMatch(/^An entry of term 1 had 3 copies, .* n5 could overwrite it/);
+});
+
+test("the button of joint-consensus replaces two members, once", async () => {
+  const figure = await openFigure({ scenario: "joint-consensus", startUs: 500_000 });
+  expect(textsOf(figure.read())).toContain("Not members: n6 and n7");
+  const after = await figure.press(3_000_000);
+  expect(after.outcome.text).toMatch(/^n6 and n7 joined, and n1 and n2 left/);
+  expect(textsOf(after)).toEqual(
+    expect.arrayContaining(["Removed: n1 and n2", "the old and the new majority agreed"]),
+  );
+});
+
+test("the client history counts the stale reads, and names the oldest", async () => {
+  const after = await (await openFigure({ scenario: "registers", startUs })).press(1_500_000);
+  const stale = after.assigns.calls.filter(({ outcome }) => outcome === "stale");
+  // The copies of n4 and n5 stop at the cut, so by the end they are more than a second old.
+  expect(Math.max(...stale.map(({ ageUs }) => ageUs))).toBeGreaterThan(1_000_000);
+  expect(textsOf(after)).toEqual(
+    expect.arrayContaining([
+      `Not linearizable: ${stale.length} stale reads`,
+      expect.stringMatching(/^n[45] read a value that was 1[.\d]*\ss old/),
+    ]),
+  );
+  expect(after.outcome.text).toMatch(/^Without a majority, Raft gives no answer on n4 and n5. \d+ reads/);
 });
 
 test("with the seeded bug, the entry that was committed without a majority is marked", async () => {
@@ -81,7 +111,9 @@ test("with the seeded bug, the entry that was committed without a majority is ma
   const after = await figure.press(2_000_000);
   expect(after.assigns.data.unsafe.holders).toEqual(["n1", "n2"]);
   expect(after.outcome.tone).toBe("bad");
-  expect(textsOf(after)).toContain("committed with 2 copies, 3 needed");
+  expect(textsOf(after)).toEqual(
+    expect.arrayContaining(["committed with 2 copies, 3 needed", "bug: committed without a majority"]),
+  );
   expect(after.action.label).toBe("Start again without the bug");
 });
 

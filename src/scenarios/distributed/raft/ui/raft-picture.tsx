@@ -18,22 +18,38 @@ import { Lane, Span, timeScale } from "../../../../web/picture/sequence.tsx";
 import { Badge, Label, NodeShape } from "../../../../web/picture/shapes.tsx";
 import type { RaftData, RaftEntry, RaftServer } from "../view/raft-assigns.ts";
 import { COLUMN_PITCH, layOut, NODE_RADIUS, type Place, type RaftLayout, sizesOf } from "./raft-layout.ts";
-import { apartWordsOf, captionOf, hasNewLeader, mainWordsOf, remarkOf } from "./raft-words.ts";
+import {
+  asideWordsOf,
+  captionOf,
+  hasNewLeader,
+  hubOf,
+  isAside,
+  mainWordsOf,
+  openWayOf,
+  remarkOf,
+} from "./raft-words.ts";
 
 const ORIGIN = { x: 0, y: 0 };
 
-const LEGEND: readonly LegendEntry[] = [
-  { mark: <LogEntry at={ORIGIN} look="committed" term={1} />, text: "committed entry, with its term" },
-  { mark: <LogEntry at={ORIGIN} look="recent" term={2} />, text: "by the new leader" },
-  { mark: <LogEntry at={ORIGIN} look="uncommitted" term={1} />, text: "uncommitted" },
-  { mark: <Ring at={ORIGIN} radius={7} share={0.6} tone="vote" />, text: "election timeout" },
-];
+const keyOf = (look: EntryLook, text: string, term: number | null = 1): LegendEntry => ({
+  mark: <LogEntry at={ORIGIN} {...{ look, term }} />,
+  text,
+});
 
-function legendOf({ servers }: RaftData): readonly LegendEntry[] {
+/** Unsafe and dropped entries are labelled where they stand. */
+function legendOf(data: RaftData): readonly LegendEntry[] {
+  const { servers } = data;
   const hasTrainers = servers.some(({ batchSize }) => batchSize !== null);
-  if (!hasTrainers && servers.every(({ isFounder }) => isFounder)) return LEGEND;
-  const text = hasTrainers ? "new batch size" : "change of members";
-  return [...LEGEND, { mark: <LogEntry at={ORIGIN} look="change" term={1} />, text }];
+  const hasChanges = hasTrainers || servers.some(({ isFounder }) => !isFounder);
+  const hasSnapshot = servers.some(({ entries }) => entries.some((entry) => entry?.term === null));
+  return [
+    keyOf("committed", "committed entry, with its term"),
+    keyOf("uncommitted", "uncommitted"),
+    { mark: <Ring at={ORIGIN} radius={7} share={0.6} tone="vote" />, text: "election timeout" },
+    hasChanges && keyOf("change", hasTrainers ? "new batch size" : "change of members"),
+    hasNewLeader(data) && keyOf("recent", "by the new leader", data.term),
+    hasSnapshot && keyOf("committed", "in a snapshot", null),
+  ].filter((entry) => entry !== false);
 }
 
 interface Props extends Pick<PictureProps, "playing" | "drawTimeUs"> {
@@ -48,8 +64,8 @@ const VERBS = { up: "Crash", paused: "Resume", down: "Restart" } as const;
 
 export function RaftPicture({ data, isViolated, speed, onServer, ...clock }: Props): ReactNode {
   const { servers } = data;
-  const [main, apart] = [mainWordsOf(data, isViolated), apartWordsOf(data)];
-  const sides = servers.some(({ isApart }) => isApart) ? [apart, main] : [main];
+  const [main, apart] = [mainWordsOf(data, isViolated), asideWordsOf(data)];
+  const sides = servers.some(isAside) ? [apart, main] : [main];
   const description = [
     ...sides.map(({ title, verdict }) => `${title}, ${verdict.text}.`),
     ...servers.map((server) => `${server.name}: ${captionOf(data, server)}.`),
@@ -114,7 +130,7 @@ function Server({ server, place: { node: at } }: ServerProps): ReactNode {
         <Ring at={at} radius={NODE_RADIUS + 3} share={timeoutShare} tone="vote" />
       )}
       {status === "up" ? null : (
-        <Badge at={{ x: at.x + 12, y: at.y - 12 }} radius={7} sign={status === "down" ? "cross" : "pause"} />
+        <Badge at={{ x: at.x + 13, y: at.y - 14 }} radius={7} sign={status === "down" ? "cross" : "pause"} />
       )}
     </>
   );
@@ -130,12 +146,14 @@ function Log({ data, server, place: { node, logX } }: ServerProps & { readonly d
   const { columns } = data;
   const { entries, dropped } = server;
   const xOf = (column: number): number => logX + (column + 0.5) * COLUMN_PITCH;
-  const gap = columns.indexOf(null);
+  const gaps = columns.flatMap((index, column) =>
+    index === null && server.lastIndex > (columns[column - 1] ?? 0) ? column : [],
+  );
   const remark = remarkOf(data, server);
   // The first few stand under the start of the log, where the words fit beside them.
   const struck = dropped.filter(({ index }) => columns.includes(index)).slice(0, 4);
   const copies = Math.max(...dropped.map((entry) => entry.copies));
-  const struckX = (i: number): number => xOf(Math.min(columns.indexOf(struck[0]?.index ?? -1), 2) + i);
+  const struckX = (i: number): number => xOf(Math.min(columns.indexOf(struck[0]?.index ?? -1), 3) + i);
   return (
     <>
       <Label at={{ x: logX + 1, y: node.y - 19 }} anchor="start" size={12} isBold={server.role === "leader"}>
@@ -152,13 +170,17 @@ function Log({ data, server, place: { node, logX } }: ServerProps & { readonly d
             />
           ),
       )}
-      {gap >= 0 && entries[gap + 1] ? <Label at={{ x: xOf(gap), y: node.y }}>…</Label> : null}
+      {gaps.map((column) => (
+        <Label key={column} at={{ x: xOf(column), y: node.y }}>
+          …
+        </Label>
+      ))}
       {struck.map(({ index, term }, i) => (
-        <LogEntry key={index} at={{ x: struckX(i), y: node.y + 20 }} look="dropped" size={15} term={term} />
+        <LogEntry key={index} at={{ x: struckX(i), y: node.y + 19 }} look="dropped" size={14} term={term} />
       ))}
       {struck.length > 0 ? (
         <Label
-          at={{ x: struckX(struck.length) - 10, y: node.y + 20 }}
+          at={{ x: struckX(struck.length) - 10, y: node.y + 19 }}
           anchor="start"
           size={11}
           tone="bad"
@@ -189,7 +211,7 @@ function pathBetween({ places }: RaftLayout, a: RaftServer, b: RaftServer): Path
   const [{ node: from, open }, { node: to }] = [places.get(a.name) as Place, places.get(b.name) as Place];
   const isPassed = ({ node }: Place): boolean => node.x === from.x && (node.y - from.y) * (node.y - to.y) < 0;
   const passed = from.x === to.x ? [...places.values()].filter(isPassed).length : 0;
-  const bend = passed === 0 ? 0 : open * Math.sign(to.y - from.y) * (22 + 8 * passed);
+  const bend = passed === 0 ? 0 : open * Math.sign(to.y - from.y) * (12 + 6 * passed);
   return betweenRims({ from, to, bend }, NODE_RADIUS + 6);
 }
 
@@ -218,27 +240,18 @@ function Messages({ data: { servers }, layout, speed }: LinksProps & { readonly 
 
 /** The cut links between the sides, from the minority's last leader. Where a cut is one-way, an arrow shows what still passes. */
 function Partition({ data, layout, canvas }: LinksProps & { readonly canvas: Canvas }): ReactNode {
-  const running = data.servers.filter(({ status }) => status === "up");
-  const apart = running.filter(({ isApart }) => isApart);
-  const hub =
-    apart.find(({ name, role }) => role === "leader" || name === data.sinceOutage?.leader) ?? apart[0];
+  const hub = hubOf(data);
   if (hub === undefined) return null;
-  const main = running.filter(({ isApart }) => !isApart);
-  const canSend = main.some(({ name }) => !hub.cannotReach.includes(name));
-  const canHear = main.some(({ cannotReach }) => !cannotReach.includes(hub.name));
-  const isOneWay = canSend || canHear;
-  const way = canSend ? "sends only" : canHear ? "hears only" : "partition";
+  const main = data.servers.filter(({ status, isApart }) => status === "up" && !isApart);
+  const way = openWayOf(data, hub);
+  const isOneWay = way !== undefined;
   return (
     <>
-      <PartitionGap
-        at={layout.gap}
-        isStacked={canvas.isNarrow}
-        text={canvas.isNarrow && isOneWay ? `${hub.name} ${way}` : way}
-      />
+      <PartitionGap at={layout.gap} isStacked={canvas.isNarrow} text={isOneWay ? "one-way" : "partition"} />
       {canvas.isNarrow
         ? null
         : main.map((other) => {
-            const [from, to] = canSend ? [hub, other] : [other, hub];
+            const [from, to] = way === "out" ? [hub, other] : [other, hub];
             return (
               <g key={other.name}>
                 <Link {...pathBetween(layout, to, from)} bend={isOneWay ? 7 : 0} isBroken />
@@ -266,17 +279,22 @@ function History({
     <>
       <Lane name="fault" y={y + 18} {...{ left, right }} />
       <Lane name="leader" y={y + 42} {...{ left, right }} />
-      {outages.map(({ label, kind, ...span }) => (
-        <Span
-          key={`${span.fromUs} ${label}`}
-          left={xOf(span.fromUs)}
-          right={xOf(span.toUs ?? nowUs)}
-          y={y + 18}
-          tone="warning"
-          fill="tint"
-          texts={[label, kind, span.nodes.join(" ")]}
-        />
-      ))}
+      {outages.map(({ label, kind, ...span }, i) => {
+        // A fault that is still there when the next begins ends there in the drawing, and the next has a plus.
+        const endUs = Math.min(span.toUs ?? nowUs, outages[i + 1]?.fromUs ?? nowUs);
+        const isAdded = outages.slice(0, i).some(({ toUs }) => (toUs ?? nowUs) > span.fromUs);
+        return endUs < fromUs ? null : (
+          <Span
+            key={`${span.fromUs} ${label}`}
+            left={xOf(span.fromUs)}
+            right={xOf(endUs)}
+            y={y + 18}
+            tone="warning"
+            fill={kind === "link flaps" ? "dashed" : "tint"}
+            texts={[label, kind].map((text) => (isAdded ? `+ ${text}` : text))}
+          />
+        );
+      })}
       {leaderships.map(({ leader, term, ...span }) => (
         <Span
           key={term}

@@ -10,6 +10,21 @@ const entries = (count: number, kind = ""): string => counted(count, `${kind}ent
 const isVoter = ({ membership }: RaftServer): boolean => membership === "voter";
 const isUp = ({ status }: RaftServer): boolean => status === "up";
 
+const isOutsider = ({ membership }: RaftServer): boolean => membership === "none";
+
+/** Whether it is drawn on the side that does not commit. */
+export const isAside = (server: RaftServer): boolean => server.isApart || isOutsider(server);
+
+/** An entry that a majority had, and that a leader of a later term has replaced, as in figure 8 of the Raft paper. */
+function overwrittenOf({ servers, needed }: RaftData): RaftServer["dropped"][number] | undefined {
+  return servers.flatMap(({ dropped }) => dropped).find(({ copies, wasOfOldTerm }) => wasOfOldTerm && copies >= needed);
+}
+
+/** A leader whose oldest uncommitted entry has enough copies, but is of an earlier term. */
+function isHeldBack({ needed }: RaftData, { role, term, waiting }: RaftServer): boolean {
+  return role === "leader" && waiting !== null && waiting.copies >= needed && waiting.term < term;
+}
+
 /** Whether the newest outage led to an election that somebody has won. */
 export function hasNewLeader({ leader, term, sinceOutage }: RaftData): boolean {
   return leader !== null && sinceOutage !== null && term > sinceOutage.term;
@@ -26,29 +41,36 @@ function innerCutsOf({ servers }: RaftData): readonly string[] {
   );
 }
 
-/** How the voters differ from those at the start, such as "n6 joined, n1 left"; "" if they do not. */
+/** How the voters differ from those at the start, such as "n6 joined, and n1 left"; "" if they do not. */
 function voterChangeOf({ servers }: RaftData): string {
   const joined = servers.filter((server) => isVoter(server) && !server.isFounder);
   const left = servers.filter((server) => !isVoter(server) && server.isFounder);
   return [joined.length > 0 && `${namesOf(joined)} joined`, left.length > 0 && `${namesOf(left)} left`]
     .filter((part) => part !== false)
-    .join(", ");
+    .join(", and ");
 }
 
 export function outcomeOf(data: RaftData, violated: string | undefined): TopicOutcome {
   const { servers, state, leader, needed, voters, unsafe, outages } = data;
   if (violated !== undefined) {
-    const cause =
-      unsafe &&
-      `Entry ${unsafe.index} was committed with ${unsafe.holders.length} copies instead of ${needed}. `;
-    return { tone: "bad", text: `${cause ?? ""}An invariant is violated: ${violated}` };
+    const broken = `the invariant “${violated.split(":")[0]}”`;
+    const text = unsafe
+      ? `The leader committed entry ${unsafe.index} with ${unsafe.holders.length} copies instead of ${needed}, which violates ${broken}.`
+      : `The run violates ${broken}.`;
+    return { tone: "bad", text };
   }
   if (state === "lost")
     return {
       tone: "bad",
-      text: `No server reaches ${needed} of the ${voters} voters, so nothing can be committed.`,
+      text: `No server reaches a majority, ${needed} of ${voters}, so nothing can be committed.`,
     };
   const apart = servers.filter((server) => server.isApart);
+  const heldBack = servers.find((server) => isUp(server) && isHeldBack(data, server));
+  if (heldBack?.waiting)
+    return {
+      tone: "pending",
+      text: `An entry of term ${heldBack.waiting.term} has ${heldBack.waiting.copies} copies, but ${heldBack.name} leads term ${heldBack.term}, and may not commit it by counting them.`,
+    };
   if (leader === null) {
     const waiting = `The first server whose election timeout ends asks for votes, and needs ${needed} of ${voters}.`;
     return {
@@ -56,6 +78,12 @@ export function outcomeOf(data: RaftData, violated: string | undefined): TopicOu
       text: `No leader reaches a majority. ${waiting}`,
     };
   }
+  const overwritten = overwrittenOf(data);
+  if (overwritten !== undefined)
+    return {
+      tone: "warning",
+      text: `An entry of term ${overwritten.term} had ${overwritten.copies} copies, but copies do not commit an entry of an old term. So ${leader} could overwrite it.`,
+    };
   const sizes = new Set(servers.filter(isUp).map(({ batchSize }) => batchSize));
   const [size] = sizes;
   if (size && sizes.size === 1 && apart.length > 0 && !apart.some(isUp)) {
@@ -99,7 +127,7 @@ function connectedOutcomeOf(data: RaftData, leader: string): TopicOutcome {
   const dropping = servers.filter(({ dropped }) => dropped.length > 0);
   if (dropping.length > 0) {
     const most = Math.max(...dropping.map(({ dropped }) => dropped.length));
-    const text = `${namesOf(dropping)} dropped ${entries(most, "uncommitted ")}, and the log of the leader ${leader} counts. No committed entry was lost.`;
+    const text = `${namesOf(dropping)} dropped ${entries(most, "uncommitted ")} for those of the leader ${leader}. No committed entry was lost.`;
     return { tone: "good", text };
   }
   const cuts = innerCutsOf(data);
@@ -111,18 +139,24 @@ function connectedOutcomeOf(data: RaftData, leader: string): TopicOutcome {
   if (servers.some(({ membership }) => membership === "outgoing"))
     return {
       tone: "pending",
-      text: "The voters are changing: an entry now needs a majority of the old and of the new.",
+      text: "The members are changing: an entry now needs a majority of the old and of the new.",
     };
   const change = voterChangeOf(data);
   if (change !== "")
-    return { tone: "good", text: `${change}, by entries in the log. ${leader} commits with the new voters.` };
+    return {
+      tone: "good",
+      text: `${change}. A majority of the old members and a majority of the new agreed to it.`,
+    };
   if (outages.length === 0)
     return {
       tone: "neutral",
       text: `${leader} leads term ${term}, and commits an entry once ${needed} of the ${voters} servers have it.`,
     };
   const who = hasNewLeader(data) ? `${leader} was elected for term ${term}` : `${leader} stayed the leader`;
-  return { tone: "good", text: `${who} (fault: ${outages.at(-1)?.label}). No committed entry was lost.` };
+  return {
+    tone: "good",
+    text: `The fault is over, and ${who}. No committed entry was lost, because each was on the disks of a majority.`,
+  };
 }
 
 export interface SideWords {
@@ -130,47 +164,93 @@ export interface SideWords {
   readonly verdict: Verdict;
 }
 
-export function apartWordsOf({ servers, voters, needed, groups }: RaftData): SideWords {
+/** The server that the picture draws the cut links from: the last leader of the side that is cut off. */
+export function hubOf({ servers, sinceOutage }: RaftData): RaftServer | undefined {
+  const apart = servers.filter((server) => server.isApart && isUp(server));
+  return apart.find(({ name, role }) => role === "leader" || name === sinceOutage?.leader) ?? apart[0];
+}
+
+/** In which direction messages still pass between the hub and the main side. */
+export function openWayOf({ servers }: RaftData, hub: RaftServer): "out" | "in" | undefined {
+  const main = servers.filter((server) => !server.isApart && isUp(server));
+  if (main.some(({ name }) => !hub.cannotReach.includes(name))) return "out";
+  return main.some(({ cannotReach }) => !cannotReach.includes(hub.name)) ? "in" : undefined;
+}
+
+const hasUnsafeApart = ({ servers, unsafe }: RaftData): boolean =>
+  servers.some(({ name, isApart }) => isApart && unsafe?.holders.includes(name));
+
+export function asideWordsOf(data: RaftData): SideWords {
+  const { servers, voters, groups } = data;
   const apart = servers.filter(({ isApart }) => isApart);
+  if (apart.length === 0) {
+    const outsiders = servers.filter(isOutsider);
+    const title = `${outsiders.every(({ isFounder }) => isFounder) ? "Removed" : "Not members"}: ${namesOf(outsiders)}`;
+    return { title, verdict: { tone: "neutral", text: "no vote, and no new entries" } };
+  }
   const running = apart.filter(isUp);
   const share = `${apart.filter(isVoter).length} of ${voters}`;
   if (running.length === 0) {
     const word = stoppedWordOf(apart);
     const title = `${word.charAt(0).toUpperCase()}${word.slice(1)}: ${share}`;
-    return { title, verdict: { tone: "warning", text: "no heartbeats, votes or new entries" } };
+    const stale = apart.find(
+      ({ role, status, term }) => role === "leader" && status === "paused" && term < data.term,
+    );
+    const text = stale ? `${stale.name} still believes that it leads` : "no heartbeats, votes or new entries";
+    return { title, verdict: { tone: "warning", text } };
   }
-  const stuck = Math.max(...running.map(({ waiting }) => waiting?.count ?? 0));
-  const text =
-    stuck > 0 ? `${entries(stuck)} cannot be committed` : `no commit and no leader without ${needed}`;
   const isOneGroup = groups === 2 && running.length === apart.length;
-  return { title: `${isOneGroup ? "Minority" : "Cut off"}: ${share}`, verdict: { tone: "warning", text } };
+  return { title: `${isOneGroup ? "Minority" : "Cut off"}: ${share}`, verdict: cutVerdictOf(data, running) };
+}
+
+function cutVerdictOf(data: RaftData, running: readonly RaftServer[]): Verdict {
+  if (hasUnsafeApart(data)) return { tone: "bad", text: "bug: committed without a majority" };
+  const hub = hubOf(data);
+  const way = hub && openWayOf(data, hub);
+  if (hub && way)
+    return {
+      tone: "warning",
+      text: `${hub.name} ${way === "out" ? "sends, but hears no answer" : "hears, but cannot answer"}`,
+    };
+  const stuck = Math.max(...running.map(({ waiting }) => waiting?.count ?? 0));
+  return {
+    tone: "warning",
+    text: stuck > 0 ? `${entries(stuck)} cannot be committed` : "too few to commit or to elect",
+  };
 }
 
 export function mainWordsOf(data: RaftData, isViolated: boolean): SideWords {
   const { servers, state, voters } = data;
   const share = `${servers.filter((one) => !one.isApart && isUp(one) && isVoter(one)).length} of ${voters}`;
   const isDivided = servers.some(({ isApart }) => isApart);
-  const change = voterChangeOf(data);
-  const whole = change === "" ? `Voters: ${share}` : `Voters: ${change}`;
+  const whole = servers.every(isVoter) ? `${voters} servers and their logs` : `Members: ${voters} voters`;
   const title = state === "lost" ? `No majority: ${share}` : isDivided ? `Majority: ${share}` : whole;
-  return {
-    title,
-    verdict: isViolated ? { tone: "bad", text: "an invariant is violated" } : mainVerdictOf(data),
-  };
+  if (!isViolated) return { title, verdict: mainVerdictOf(data) };
+  if (hasUnsafeApart(data))
+    return { title, verdict: { tone: "warning", text: "lacks that entry, and could overwrite it" } };
+  return { title, verdict: { tone: "bad", text: "an invariant is violated" } };
 }
 
 function mainVerdictOf(data: RaftData): Verdict {
   const { servers, state, leader, needed, voters, sinceOutage, outages } = data;
   if (state === "lost") return { tone: "bad", text: `${needed} needed: nothing is committed` };
+  if (servers.some((server) => !server.isApart && isHeldBack(data, server)))
+    return { tone: "vote", text: "only copies of this term's entries count" };
   if (leader === null) return { tone: "vote", text: `electing a leader: ${needed} votes needed` };
+  if (overwrittenOf(data)) return { tone: "good", text: "of an old term, so it was never committed" };
+  if (servers.some(({ membership }) => membership === "outgoing"))
+    return { tone: "vote", text: "the old and the new majority must agree" };
   if (sinceOutage === null)
-    return { tone: "neutral", text: `an entry is committed with ${needed} of ${voters} copies` };
+    return voterChangeOf(data) === ""
+      ? { tone: "neutral", text: `an entry is committed with ${needed} of ${voters} copies` }
+      : { tone: "good", text: "the old and the new majority agreed" };
   const { committedSince, committedBefore } = sinceOutage;
   if (servers.some(({ isApart }) => isApart))
     return { tone: "good", text: `${entries(committedSince, "new ")} committed` };
   if (!hasNewLeader(data) && outages.at(-1)?.nodes.length === 0)
-    return { tone: "good", text: `${leader} keeps its majority: no new term` };
-  return { tone: "good", text: `${entries(committedBefore, "committed ")} kept, ${committedSince} new` };
+    return { tone: "good", text: `a majority still hears ${leader}: no election` };
+  const kept = outages.at(-1)?.kind === "crashed" ? "survived on disk" : "were kept";
+  return { tone: "good", text: `all ${entries(committedBefore, "committed ")} ${kept}` };
 }
 
 /** The line above a server's log. */
@@ -190,33 +270,33 @@ function roleOf(data: RaftData, server: RaftServer): string {
   }
   if (status === "paused") return "paused";
   if (role === "unknown") return "starting";
-  if (membership === "none") return isFounder ? "removed from the cluster" : "not a member";
+  if (membership === "none") return isFounder ? "old member, removed" : "not a member";
   if (membership === "learner") return "learner: copies, does not vote";
-  if (membership === "outgoing") return "old voter, leaving";
+  if (membership === "outgoing") return "old member, leaving";
   if (role === "candidate") return `candidate, term ${term}`;
   if (batchSize !== null) return follows === null ? "no leader" : "follower";
   if (isApart && name === data.sinceOutage?.leader) return "old leader, stepped down";
   if (role === "pre_candidate")
     return isApart || data.leader === null ? "timed out, asks for votes" : "asks for votes, is refused";
-  return follows === null ? "has no leader" : `${isFounder ? "" : "new voter, "}follows ${follows}`;
+  if (data.servers.some((other) => other.name === follows && other.cannotReach.includes(name)))
+    return `hears nothing from ${follows}`;
+  return follows === null ? "has no leader" : `${isFounder ? "" : "new member, "}follows ${follows}`;
 }
 
 /** The line under a server's log: why its newest entries are not committed. */
 export function remarkOf(data: RaftData, server: RaftServer): Verdict | undefined {
-  const { name, role, term, waiting, isApart } = server;
+  const { name, role, waiting, isApart } = server;
   const copies = (count: number): string => counted(count, "copy", "copies");
-  if (data.unsafe?.holders[0] === name)
+  if (data.unsafe?.holders.includes(name))
     return {
       tone: "bad",
       text: `committed with ${copies(data.unsafe.holders.length)}, ${data.needed} needed`,
     };
   if (waiting === null || !(role === "leader" || (isApart && isUp(server)))) return undefined;
-  if (waiting.copies < data.needed)
-    return {
-      tone: name === data.leader ? "neutral" : "warning",
-      text: `${copies(waiting.copies)}, ${data.needed} needed`,
-    };
-  return role === "leader" && waiting.term < term
-    ? { tone: "warning", text: `${copies(waiting.copies)}, but of an old term` }
-    : undefined;
+  if (isHeldBack(data, server))
+    return { tone: "warning", text: `${copies(waiting.copies)}, but of an old term` };
+  if (waiting.copies >= data.needed) return undefined;
+  return name === data.leader
+    ? { tone: "neutral", text: `under way: ${waiting.copies} of ${data.needed} copies` }
+    : { tone: "warning", text: `${copies(waiting.copies)}, ${data.needed} needed` };
 }

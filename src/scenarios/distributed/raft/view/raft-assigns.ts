@@ -32,12 +32,15 @@ export interface RaftServer {
   readonly cannotReach: readonly string[];
   /** How much of its election timeout has passed, from 0 to 1; null where none runs. */
   readonly timeoutShare: number | null;
+  readonly lastIndex: number;
   /** By column; null where it has no entry. */
   readonly entries: readonly (RaftEntry | null)[];
   /** Its uncommitted entries: how many, and the term and the copies of the first. */
   readonly waiting: { readonly count: number; readonly term: number; readonly copies: number } | null;
   /** Uncommitted entries that it had at a fault or a repair, and has no longer. `copies` is how many there were. */
-  readonly dropped: readonly { readonly index: number; readonly term: number; readonly copies: number }[];
+  readonly dropped: readonly { readonly index: number; readonly term: number; readonly copies: number;
+ /** A later term had begun while it waited. */
+ readonly wasOfOldTerm: boolean }[];
   /** The batch size of its trainer, which is 0 while it skips steps; null without a trainer. */
   readonly batchSize: number | null;
 }
@@ -51,7 +54,7 @@ export interface Leadership {
 
 export interface RaftData extends OutageWindow {
   readonly servers: readonly RaftServer[];
-  /** The index of each column; null for the column that stands for the entries left out. */
+  /** The index of each column; null for a column that stands for entries left out. */
   readonly columns: readonly (number | null)[];
   readonly state: "committing" | "electing" | "lost";
   /** The leader that reaches a majority. */

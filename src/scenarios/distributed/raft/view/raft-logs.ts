@@ -40,10 +40,11 @@ export function droppedOf(
   notes: readonly InputNote[],
 ): RaftServer["dropped"] {
   const dropped = new Map<number, RaftServer["dropped"][number]>();
-  for (const { index, term, nodes } of notes.flatMap(({ open }) => open)) {
+  const noted = notes.flatMap((note) => note.open.map((one) => ({ ...one, wasOfOldTerm: one.term < note.term })));
+  for (const { index, term, nodes, wasOfOldTerm } of noted) {
     const isGone = index > lane.baseIndex && lane.entryAt(index)?.term !== term;
     if (isGone && nodes.includes(lane.node.index) && !isCommitted(lanes, index, term))
-      dropped.set(index, { index, term, copies: Math.max(nodes.length, dropped.get(index)?.copies ?? 0) });
+      dropped.set(index, { index, term, wasOfOldTerm, copies: Math.max(nodes.length, dropped.get(index)?.copies ?? 0) });
   }
   return [...dropped.values()].sort((a, b) => a.index - b.index);
 }
@@ -70,12 +71,15 @@ export function termStartOf({ entryAt, baseIndex, lastIndex }: Lane, term: numbe
   return low;
 }
 
-/** The newest entries. If `focus` is too far back to be among them, those around it come first, and then a gap. */
+/** The newest entries. If `focus` is too far back to be among them, those around it come first. Null stands for entries left out. */
 export function columnsOf(focus: number, last: number): RaftData["columns"] {
   const range = (from: number, length: number): number[] => Array.from({ length }, (_, i) => from + i);
+  if (last <= LOG_COLUMNS) return range(1, LOG_COLUMNS);
   const from = Math.max(1, focus - LEAD_IN);
-  if (last - from < LOG_COLUMNS) return range(Math.max(1, last - LOG_COLUMNS + 1), LOG_COLUMNS);
-  return [...range(from, LOG_COLUMNS - TAIL - 1), null, ...range(last - TAIL + 1, TAIL)];
+  if (last - from < LOG_COLUMNS - 1) return [null, ...range(last - LOG_COLUMNS + 2, LOG_COLUMNS - 1)];
+  const before = from > 1 ? [null] : [];
+  const shown = LOG_COLUMNS - before.length - 1 - TAIL;
+  return [...before, ...range(from, shown), null, ...range(last - TAIL + 1, TAIL)];
 }
 
 export function entryOf(

@@ -119,6 +119,7 @@ function serverOf(
     votedFor: votedFor === null ? null : nameOf(votedFor),
     cannotReach: lanes.flatMap((to) => (network.isCutOneWay(node.index, to.node.index) ? to.node.name : [])),
     timeoutShare: timer && Math.round(20 * (1 - (timer.dueUs - nowUs) / timer.spanUs)) / 20,
+    lastIndex: lane.lastIndex,
     waiting: waitingOf(lanes, lane),
     batchSize: batchSizeOn(node),
   };

@@ -82,7 +82,7 @@ const PARAMETERS = [
   },
 ] as const satisfies readonly ParameterSpec[];
 
-type LastSeatsParameters = ParametersOf<typeof PARAMETERS>;
+export type LastSeatsParameters = ParametersOf<typeof PARAMETERS>;
 
 export const lastSeats: Scenario<LastSeatsParameters> = {
   ...summaryIn(manifest, "last-seats"),

@@ -58,7 +58,7 @@ function outcomeOf(assigns: CommitAssigns): TopicOutcome {
     };
   return {
     tone: "neutral",
-    text: "The box office that has a customer coordinates the sale, and needs a yes from all the others.",
+    text: "The box office that has a buyer coordinates the sale, and needs a yes from all the others.",
   };
 }
 

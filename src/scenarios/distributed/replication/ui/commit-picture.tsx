@@ -60,7 +60,7 @@ export function CommitPicture({ assigns, sales, nowUs, ...rest }: Props): ReactN
         <>
           {sale === null ? (
             <Label at={{ x: canvas.width / 2, y: BARS_Y / 2 }} tone="neutral">
-              No customer has come yet.
+              No buyer has come yet.
             </Label>
           ) : (
             <Sequence {...{ assigns, sale, nowUs, canvas }} />
@@ -68,7 +68,7 @@ export function CommitPicture({ assigns, sales, nowUs, ...rest }: Props): ReactN
           <Bars
             at={{ x: 6, y: BARS_Y }}
             width={canvas.width - 12}
-            title="The same customers so far"
+            title="All sales so far, for the same buyers"
             bars={bars}
             columns={canvas.isNarrow ? 1 : 2}
           />
@@ -171,13 +171,15 @@ function Lock({
   const heldUs = (unlockedUs ?? nowUs) - lockedUs;
   const held = `locked for ${heldUs < 1_000_000 ? `${Math.round(heldUs / 1_000)} ms` : secondsText(heldUs)}`;
   const isBlocked = blockedOf(assigns).includes(node);
-  const texts = isBlocked
-    ? [`${held}: voted yes, so it may neither commit nor abort alone`, `${held}, may not decide`]
-    : [held];
+  // The words end with the bar, clear of the votes that cross its start.
+  const why = span.right - span.left > 400 ? ": voted yes, so it must wait" : ": must wait";
   return (
     <>
       {lane}
-      <Span {...span} tone={isBlocked ? "bad" : "accent"} fill="tint" texts={texts} />
+      <Span {...span} tone={isBlocked ? "bad" : "accent"} fill="tint" />
+      <Label at={{ x: span.right - 6, y: span.y }} anchor="end" size={11}>
+        {isBlocked ? held + why : held}
+      </Label>
     </>
   );
 }

@@ -30,6 +30,7 @@ const LEGEND = [
     mark: <Box at={{ x: -9, y: -7 }} width={18} height={14} radius={2} tone="bad" fill="solid" />,
     text: "oversold",
   },
+  { mark: null, text: "“sold” is the true number of tickets." },
 ];
 
 type Counts = CounterAssigns & SalesAssigns;
@@ -45,7 +46,7 @@ export function topicOf(input: TopicInput<"counters">): TopicParts | null {
     picture: (
       <Picture
         label="Counts on each replica"
-        description={outcome.text}
+        description={`${outcome.text} ${lastWriteTextOf(data)}`}
         legend={LEGEND}
         wide={{ width: 720, height: 420 }}
         narrow={{ width: 360, height: 420 }}
@@ -77,6 +78,11 @@ function outcomeOf({ protocols, stock }: Counts): TopicOutcome {
       : `The G-Counter replicas count from ${low} to ${high}.`;
   const sale = `Tickets sold: ${sold} for ${stock} seats${tooMany > 0 ? `, ${tooMany} too many` : ""}.`;
   return { tone: tooMany > 0 ? "bad" : "neutral", text: `${sale} ${counted}` };
+}
+
+function lastWriteTextOf({ protocols }: Counts): string {
+  const { sold = 0, known = [] } = protocols["last_write_wins"] ?? {};
+  return `Last write wins has sold ${sold} tickets, and counts at most ${Math.max(0, ...known.map((count) => count ?? 0))}.`;
 }
 
 interface Part {
@@ -144,12 +150,16 @@ function Rows({ data, canvas }: { readonly data: Counts; readonly canvas: Canvas
   let [y, section] = [0, ""];
   return (
     <>
-      <Link from={{ x: limit, y: 22 }} to={{ x: limit, y: canvas.height - 4 }} isDashed />
-      <Label at={{ x: limit, y: 11 }} tone="quiet">{`${data.stock} seats`}</Label>
+      <Label at={{ x: limit, y: canvas.isNarrow ? 11 : PITCH + 11 }} tone="neutral">{`${data.stock} seats`}</Label>
       {rows.map((row) => {
         if (row.parts === undefined) section = row.name;
         y += row.parts === undefined ? PITCH + 7 : PITCH;
-        return <Count key={section + row.name} {...{ row, y, unit }} />;
+        return (
+          <g key={section + row.name}>
+            {row.parts && <Link from={{ x: limit, y: y - PITCH / 2 }} to={{ x: limit, y: y + PITCH / 2 }} isDashed />}
+            <Count {...{ row, y, unit }} />
+          </g>
+        );
       })}
     </>
   );
@@ -184,7 +194,7 @@ function Count({
           radius={2}
           {...look}
         >
-          {unit * count < 24 || parts.length === 1 ? null : (
+          {unit * count < 16 || count === totalOf(parts) ? null : (
             <Label at={{ x: (unit * count) / 2, y: BAR / 2 }} size={12}>
               {count}
             </Label>

@@ -24,6 +24,7 @@ test("in a partition, Raft refuses the minority's buyers and the counters overse
   expect(after.outcome.text).toContain(
     `refuse ${refused} buyers, or go on selling: ${oversold} seats oversold`,
   );
+  expect(textsOf(after)).toContain(`refused ${minority.refused.raft_log}`);
   // Each seat that is sold twice is marked with a 2, as is the one in the legend.
   expect(textsOf(after).filter((text) => text === "2")).toHaveLength(oversold + 1);
   expect((await figure.press(100_000)).action.label).toBe("Start again, and cut off n4 and n5");

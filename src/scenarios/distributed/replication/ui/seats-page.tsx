@@ -32,12 +32,12 @@ function outcomeOf(assigns: SeatsAssigns, sales: SalesAssigns): TopicOutcome {
   if (strict.isCut && loose.oversold > 0)
     return {
       tone: "bad",
-      text: `Cut off from the others, ${minority} either refuse ${refuse}, or go on selling: ${oversell} oversold.`,
+      text: `With ${minority} cut off, the offices either refuse ${refuse}, or go on selling: ${oversell} oversold.`,
     };
   if (strict.isCut)
     return {
       tone: "warning",
-      text: `Cut off from the others, ${minority} either refuse buyers (${strict.refused} so far), or sell without knowing what is left.`,
+      text: `With ${minority} cut off, the offices either refuse buyers (${strict.refused} so far), or sell without knowing what is left.`,
     };
   if (loose.oversold > 0) {
     const when = assigns.wasCut

@@ -52,7 +52,8 @@ export interface Hall {
   /** Of the majority and of the minority. */
   readonly sold: readonly [number, number];
   readonly refused: number;
-  readonly refusedInMinority: number;
+  /** Of the majority, whose buyers go unanswered only while it has no leader, and of the minority. */
+  readonly refusedBy: readonly [number, number];
   readonly oversold: number;
 }
 
@@ -61,12 +62,12 @@ export function hallOf(
   { protocols }: SalesAssigns,
   protocol: string,
 ): Hall {
-  const refusedInMinority = minority.refused[protocol] ?? 0;
+  const refusedBy = [majority.refused[protocol] ?? 0, minority.refused[protocol] ?? 0] as const;
   return {
     isCut: cuts.some((cut) => cut.length > 0),
     sold: [majority.sold[protocol] ?? 0, minority.sold[protocol] ?? 0],
-    refused: refusedInMinority + (majority.refused[protocol] ?? 0),
-    refusedInMinority,
+    refused: refusedBy[0] + refusedBy[1],
+    refusedBy,
     oversold: protocols[protocol]?.tooMany ?? 0,
   };
 }
@@ -136,20 +137,26 @@ function Offices({
   canvas,
   isStrict,
 }: PartProps & { readonly assigns: SeatsAssigns; readonly isStrict: boolean }): ReactNode {
-  const { isCut, sold } = hall;
+  const { isCut, sold, refusedBy } = hall;
   const [top, bottom] = [assigns.majority, assigns.minority].map(({ names }) => names.join(", ")) as [
     string,
     string,
   ];
   const y = seatsYOf(canvas);
   const link = isCut ? "partition" : assigns.wasCut ? "healed" : "connected";
-  const why = !isCut ? "" : isStrict ? "no majority here, so no sale" : "neither side sees the other's sales";
+  const why = !isCut
+    ? ""
+    : isStrict
+      ? "no majority here, so no sale since the cut"
+      : "neither side sees the other's sales";
+  const refusals = refusedBy.map((count) => (count > 0 ? `refused ${count}` : ""));
+  const tallyOf = (side: 0 | 1): string => `sold ${sold[side]}${refusals[side] && `, ${refusals[side]}`}`;
   if (canvas.isNarrow)
     return (
       <>
-        <Label at={{ x: 10, y: 40 }} anchor="start" size={12} isBold>{`${top}: sold ${sold[0]}`}</Label>
+        <Label at={{ x: 10, y: 40 }} anchor="start" size={12} isBold>{`${top}: ${tallyOf(0)}`}</Label>
         <Label at={{ x: 10, y: y + 58 }} anchor="start" size={12} tone={isCut ? "warning" : undefined} isBold>
-          {`${bottom}${isCut ? ", cut off" : ""}: sold ${sold[1]}`}
+          {`${bottom}${isCut ? ", cut off" : ""}: ${tallyOf(1)}`}
         </Label>
         <Label at={{ x: 10, y: y + 75 }} anchor="start" size={12} tone="warning">
           {why}
@@ -162,21 +169,25 @@ function Offices({
       <Label at={{ x: 50, y }} anchor="start" size={12} tone={isCut ? "bad" : "neutral"}>
         {link}
       </Label>
-      <Pill at={{ x: 66, y: y - 33 }} width={112} text={top} tone="accent" fill="tint" />
+      <Pill at={{ x: 56, y: y - 33 }} width={92} text={top} tone="accent" fill="tint" />
       <Pill
-        at={{ x: 66, y: y + 33 }}
-        width={112}
+        at={{ x: 56, y: y + 33 }}
+        width={92}
         text={bottom}
         tone={isCut ? "warning" : "accent"}
         fill="tint"
       />
-      {sold.map((count, side) => (
-        <Label
-          key={side === 0 ? top : bottom}
-          at={{ x: 128, y: y + (side === 0 ? -33 : 33) }}
-          anchor="start"
-          size={12}
-        >{`sold ${count}`}</Label>
+      {[y - 33, y + 33].map((rowY, side) => (
+        <g key={rowY}>
+          <Label
+            at={{ x: 110, y: rowY - (refusals[side] ? 7 : 0) }}
+            anchor="start"
+            size={12}
+          >{`sold ${sold[side]}`}</Label>
+          <Label at={{ x: 110, y: rowY + 7 }} anchor="start" size={12} tone="warning">
+            {refusals[side]}
+          </Label>
+        </g>
       ))}
       <Label at={{ x: 190, y: y + 59 }} anchor="start" size={12} tone="warning" isBold>
         {why}
@@ -196,7 +207,8 @@ function Seats({
   const above = marksOf(hall.sold[0]);
   // Rounding up must not make an overlap where the hall is not oversold.
   const below = Math.min(marksOf(hall.sold[1]), hall.oversold > 0 ? marks : marks - above);
-  const refused = Math.min(marksOf(hall.refusedInMinority), marks - below);
+  const refusedAbove = Math.min(marksOf(hall.refusedBy[0]), marks - above);
+  const refusedBelow = Math.min(marksOf(hall.refusedBy[1]), marks - below);
   const left = canvas.isNarrow ? 8 : 188;
   const pitch = Math.min(44, (canvas.width - 10 - left) / marks);
   const y = seatsYOf(canvas);
@@ -204,6 +216,7 @@ function Seats({
   return places.map((mark) => {
     const x = left + (mark + 0.5) * pitch;
     const sides = [...(mark < above ? [-1] : []), ...(mark >= marks - below ? [1] : [])];
+    const refusing = [...(mark >= marks - refusedAbove ? [-1] : []), ...(mark < refusedBelow ? [1] : [])];
     return (
       <g key={mark}>
         {sides.map((side) => (
@@ -213,12 +226,12 @@ function Seats({
           </g>
         ))}
         <Seat at={{ x, y }} size={Math.min(22, pitch - 3)} tickets={sides.length as 0 | 1 | 2} />
-        {mark < refused ? (
-          <>
-            <Buyer at={{ x, y: y + 33 }} tone="warning" />
-            <Badge at={{ x: x + 6, y: y + 27 }} radius={5} sign="cross" tone="warning" />
-          </>
-        ) : null}
+        {refusing.map((side) => (
+          <g key={side}>
+            <Buyer at={{ x, y: y + 33 * side }} tone="warning" />
+            <Badge at={{ x: x + 7, y: y + 33 * side - 6 }} radius={5} sign="cross" tone="warning" />
+          </g>
+        ))}
       </g>
     );
   });

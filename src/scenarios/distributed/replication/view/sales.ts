@@ -2,6 +2,7 @@
 
 import type { World } from "../../../../engine/world/world.ts";
 import { readSales, type SaleReading } from "../readings/box-offices.ts";
+import type { LastSeatsParameters } from "../scenarios/last-seats.ts";
 import type { SaleRow, SalesAssigns } from "./sales-assigns.ts";
 
 const US_PER_MS = 1_000;
@@ -9,7 +10,7 @@ const US_PER_MS = 1_000;
 /** Null in a run without box offices. */
 export function salesOf({ nodes, scenario, parameters }: World): SalesAssigns | null {
   if (scenario.id !== "last-seats") return null;
-  const stock = Number(parameters["seats"]);
+  const stock = Number((parameters as LastSeatsParameters).seats);
   return {
     stock,
     protocols: Object.fromEntries(readSales(nodes).map((sale) => [sale.protocol, rowOf(sale, stock)])),
