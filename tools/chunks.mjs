@@ -114,6 +114,7 @@ export const optionalParts = [
   { id: "tree", test: /\/src\/elixir\/tree\//, bytesMax: 800_000 },
   { id: "sandbox_elixir", test: /virtual:sandbox-elixir/, bytesMax: 800_000 },
   { id: "sandbox_alerts", test: /virtual:sandbox-alerts/, bytesMax: 100_000 },
+  { id: "sandbox_roadmap", test: /virtual:sandbox-roadmap/, bytesMax: 40_000 },
   // For ordinary workers. The few modules of src/elixir/ that the page and the views import must stay precached.
   {
     id: "elixir",

@@ -100,13 +100,16 @@ const withoutUnusedSucrase = {
   },
 };
 
+/** The views that are scripts of their own, each in a file NAME-view.ts. */
+const extraViews = ["alerts", "roadmap"];
+
 /**
  * The script that has the code behind a dynamic import, unless it is the first.
  *
  * @param {string} path
  */
 const extraScriptOf = (path) =>
-  path.includes("elixir") ? "elixir" : path.includes("alerts-view") ? "alerts" : undefined;
+  path.includes("elixir") ? "elixir" : extraViews.find((name) => path.includes(`/${name}-view`));
 
 /**
  * In a single script a dynamic import saves no download, but makes the bundler wrap every module behind it in a lazy
@@ -236,13 +239,23 @@ async function buildSandbox(rolldownOptions, minify) {
   if ([...first].some(({ moduleIds }) => moduleIds.some((id) => id.endsWith("/src/elixir/load.ts"))))
     throw new Error('The sandbox may reach Elixir only through import() of a path with "elixir" in it.');
   const later = chunks.filter((chunk) => !first.has(chunk));
-  const alerts = later.filter(({ facadeModuleId }) => facadeModuleId?.endsWith("/alerts-view.ts"));
-  if (alerts.length !== 1 || later.some(({ fileName }) => alerts[0]?.imports.includes(fileName)))
-    throw new Error("The sandbox's alerts view must be one chunk, which imports only from the first script.");
-  return {
+  const views = extraViews.map((name) => {
+    const chunk = later.find(({ facadeModuleId }) => facadeModuleId?.endsWith(`/${name}-view.ts`));
+    if (chunk === undefined || later.some(({ fileName }) => chunk.imports.includes(fileName)))
+      throw new Error(
+        `The sandbox's ${name} view must be one chunk, which imports only from the first script.`,
+      );
+    return { name, chunk };
+  });
+  const elixir = later.filter((chunk) => !views.some((view) => view.chunk === chunk));
+  /** @type {Record<string, string>} */
+  const scripts = {
     script: programOf([...first]),
-    alerts: `(linker) => ${factoriesOf(alerts)}`,
-    elixir: `(linker) => ${factoriesOf(later.filter((chunk) => !alerts.includes(chunk)))}`,
+    elixir: `(linker) => ${factoriesOf(elixir)}`,
+    ...Object.fromEntries(views.map(({ name, chunk }) => [name, `(linker) => ${factoriesOf([chunk])}`])),
+  };
+  return {
+    scripts,
     files: chunks.flatMap(({ moduleIds }) => moduleIds.filter((id) => /\.ts$|\?raw$/.test(id))),
   };
 }
@@ -257,18 +270,18 @@ async function buildSandbox(rolldownOptions, minify) {
 export function sandboxScripts(rolldownOptions, minify = true) {
   /** @type {ReturnType<typeof buildSandbox> | undefined} */
   let building;
-  /** @param {"script" | "elixir" | "alerts"} part */
+  /** @param {string} part */
   const moduleOf = (part) =>
     virtualModule(`virtual:sandbox-${part}`, async (watch) => {
       building ??= buildSandbox(rolldownOptions, minify);
       const built = await building;
       for (const id of built.files) watch(id.replace("?raw", ""));
-      return `export const script = ${JSON.stringify(built[part])};`;
+      return `export const script = ${JSON.stringify(built.scripts[part])};`;
     });
   const watchChange = () => {
     building = undefined;
   };
-  return [moduleOf("script"), moduleOf("alerts"), { ...moduleOf("elixir"), watchChange }];
+  return [moduleOf("script"), ...extraViews.map(moduleOf), { ...moduleOf("elixir"), watchChange }];
 }
 
 /** The lib/ folder of the TypeScript that the editor uses. */

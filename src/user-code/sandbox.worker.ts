@@ -1,6 +1,6 @@
 /**
  * The program of a sandbox (host/sandbox/README.md): loads the user's file, then serves one role as an ordinary worker
- * would. A sandbox can fetch nothing, so this is built as one script, and the page hands over two more on first use.
+ * would. A sandbox can fetch nothing, so this is built as one script, and the page hands over more on first use.
  */
 
 import { expose } from "comlink";

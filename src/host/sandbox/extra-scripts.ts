@@ -1,4 +1,4 @@
-/** Fetches the scripts that a sandbox asks for on first use: Elixir, and the evaluator of Prometheus rules. */
+/** Fetches the scripts that a sandbox asks for on first use: Elixir, the evaluator of Prometheus rules, and the roadmap's criteria. */
 
 import { keepParts } from "../keep-offline.ts";
 import { tryLoadCode } from "../load-code.ts";
@@ -8,6 +8,7 @@ import type { ExtraScript } from "./protocol.ts";
 const SCRIPTS = {
   elixir: { title: "Elixir", load: () => import("virtual:sandbox-elixir") },
   alerts: { title: "The Alerts page", load: () => import("virtual:sandbox-alerts") },
+  roadmap: { title: "The Roadmap page", load: () => import("virtual:sandbox-roadmap") },
 };
 
 export async function loadExtraScript(name: ExtraScript): Promise<Reply<string>> {

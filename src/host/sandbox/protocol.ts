@@ -18,7 +18,7 @@ export interface SandboxStart {
 }
 
 /** The scripts that a sandbox asks for on first use (tools/code-plugins.mjs). */
-export type ExtraScript = "elixir" | "alerts";
+export type ExtraScript = "elixir" | "alerts" | "roadmap";
 
 export type SandboxStatus =
   /** The engine, and Python if needed, have started, and the user's code is about to run. */

@@ -17,3 +17,7 @@ declare module "virtual:python-files" {
 declare module "virtual:sandbox-alerts" {
   export const script: string;
 }
+
+declare module "virtual:sandbox-roadmap" {
+  export const script: string;
+}

@@ -49,7 +49,7 @@ const STATUS = v.variant("kind", [
   v.object({ kind: v.literal("booted") }),
   v.object({ kind: v.literal("loaded"), scenario: scenarioId }),
   v.object({ kind: v.literal("failed"), message: text }),
-  v.object({ kind: v.literal("needs"), name: v.picklist(["elixir", "alerts"]) }),
+  v.object({ kind: v.literal("needs"), name: v.picklist(["elixir", "alerts", "roadmap"]) }),
   v.object({ kind: v.literal("alive") }),
 ]);
 
