@@ -3,6 +3,7 @@
 import { GALLERY_SECTIONS, type GallerySectionId, type ScenarioEntry } from "../analysis/catalog.ts";
 import { matching, type Searchable } from "../analysis/search/match.ts";
 import { ensure } from "../engine/base/index.ts";
+import { releasedTopicOf } from "./released-topics.ts";
 import { SUMMARIES } from "./summaries.ts";
 
 export interface GalleryEntry {
@@ -67,7 +68,7 @@ export function sectionOf({ id, variantOf }: ScenarioEntry): GallerySection {
 
 export function searchableScenario(entry: ScenarioEntry): Searchable {
   const { id, title, subtitle = "", summary, keywords = [] } = entry;
-  const group = sectionOf(entry).title;
+  const group = `${sectionOf(entry).title} ${releasedTopicOf(id) ?? ""}`;
   return { group, text: title, keywords: [...keywords, id, subtitle], description: summary };
 }
 
