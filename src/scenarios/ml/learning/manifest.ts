@@ -22,10 +22,11 @@ export const manifest = {
       title: "Network partition during training",
       variantOf: "platform",
       summary:
-        "At 6 s a partition separates n1 and n2 from n3, n4 and n5; it heals at 14 s. Only the majority can commit proposals.",
+        "Ten agents train on five nodes. Cut off the leader with one follower: only the majority can commit proposals.",
       keywords: ["netsplit", "quorum", "majority", "minority"],
       position: 200,
       defaultSpeed: 0.5,
+      preset: { scripted: false },
     },
     {
       id: "variable-rollback",

@@ -10,6 +10,11 @@ import { manifest } from "../manifest.ts";
 import { learningCluster } from "./learning-cluster.ts";
 
 const SECOND = 1_000_000;
+const SCRIPTED = {
+  name: "scripted",
+  title: "Partition the network from 6 s to 14 s",
+  initial: true,
+} as const;
 
 export const partition32: Scenario = {
   ...learningCluster,
@@ -17,10 +22,12 @@ export const partition32: Scenario = {
   invitation: inviteToCutMinority,
   // Two agents on a node, so that they contend for the turn to experiment.
   campaignParameters: { ...learningCluster.campaignParameters, agentsPerNode: 2 },
+  parameters: [...learningCluster.parameters, SCRIPTED],
   script: [
     { atUs: 3 * SECOND, action: { kind: "propose", target: "learning_rate", value: 0.01 } },
     { atUs: 6 * SECOND, action: { kind: "partition", target: "network", group: ["n1", "n2"] } },
     { atUs: 8 * SECOND, action: { kind: "propose", target: "learning_rate", value: 0.02 } },
     { atUs: 14 * SECOND, action: { kind: "heal_all", target: "network" } },
   ],
+  withParameters: ({ scripted }) => (scripted === false ? { script: [] } : {}),
 };

@@ -7,8 +7,8 @@ export const de: Translation = {
     "learning-cluster":
       "Zehn Agenten auf fünf Knoten trainieren einen Ziffernklassifikator und stimmen über die Lernrate ab. Beende den Leader oder partitioniere das Netz.",
     "partition-3-2":
-      "Bei 6 s trennt eine Partition n1 und n2 von n3, n4 und n5; bei 14 s endet sie. Nur die Mehrheit kann Vorschläge committen.",
+      "Zehn Agenten trainieren auf fünf Knoten. Trenne den Leader mit einem Follower ab: Nur die Mehrheit kann Vorschläge committen.",
     "variable-rollback":
-      "Bei 2 s wird eine viel größere Lernrate vorgeschlagen. Sie gewinnt die Abstimmung, schadet dann dem Training und wird automatisch zurückgerollt.",
+      "Schlage eine viel größere Lernrate vor. Sie gewinnt die Abstimmung, schadet dann dem Training und wird automatisch zurückgerollt.",
   },
 };
