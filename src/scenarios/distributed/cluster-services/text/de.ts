@@ -5,11 +5,11 @@ import type { Translation } from "../../../../engine/world/messages.ts";
 export const de: Translation = {
   headlines: {
     "cluster-services":
-      "Knoten erkennen Ausfälle, wählen einen Leader und verteilen Jobs neu. Bei 4 s pausiert n3 kurz; bei 8 s werden n4 und n5 abgetrennt.",
+      "Knoten erkennen Ausfälle, wählen einen Leader und verteilen Jobs neu. Ein Knoten, der nur abgetrennt ist, sieht aus wie ein toter.",
     "bully-election":
-      "Der ranghöchste lebende Knoten ist Leader. n5 stürzt bei 3 s ab und übernimmt bei 8 s wieder; eine Partition bei 13 s erzeugt zwei Leader.",
+      "Der ranghöchste lebende Knoten ist Leader. Nach einem Absturz übernimmt er wieder, und eine Partition erzeugt zwei Leader.",
     "shared-press":
-      "Fünf Drucker treffen sich an einer Barriere und teilen eine Presse über ein Lock. Bei 3 s pausiert n3 fünf Sekunden, womöglich mit dem Lock.",
+      "Fünf Drucker treffen sich an einer Barriere und teilen eine Presse über ein Lock. Pausiere den Halter, bis seine Lease abgelaufen ist: Kommt sein später Schreibvorgang durch?",
   },
   events: {
     "press.refused": {

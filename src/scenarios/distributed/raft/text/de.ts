@@ -5,15 +5,15 @@ import type { Translation } from "../../../../engine/world/messages.ts";
 export const de: Translation = {
   headlines: {
     registers:
-      "Zehn Clients lesen und schreiben Register auf fünf Raft-Knoten. Injiziere Fehler und prüfe die Historie auf Linearisierbarkeit.",
+      "Clients lesen und schreiben Register auf fünf Raft-Knoten, über das Log oder aus der lokalen Kopie. Trenne das Netz: Welche Lesevorgänge sind veraltet?",
     "asymmetric-cut":
-      "Bei 3 s kann der Leader n1 senden, aber nicht empfangen; bei 10 s kann n5 empfangen, aber nicht senden. Wer ist Leader, und wer wird gestört?",
+      "Der Leader kann senden, aber nicht empfangen. Seine Heartbeats halten die Follower von einer Wahl ab, doch committen kann er nichts.",
     "flapping-link":
       "Die Verbindung zwischen dem Leader und seinem wahrscheinlichsten Nachfolger fällt immer wieder aus. Erzwingt jeder Ausfall eine Wahl?",
     "gc-pause-leader":
-      "Bei 3 s pausiert der Leader n1 für zwei Sekunden. Er läuft als veralteter Leader weiter und tritt zurück, sobald er den neueren Term sieht.",
+      "Der Leader pausiert, wie bei einer langen Garbage Collection. Er läuft als veralteter Leader weiter und tritt zurück, sobald er den neueren Term sieht.",
     "torn-write":
-      "Ein Schreibvorgang auf die Platte dauert 5 ms, und ab 3 s stürzen Knoten mitten darin ab. Geht ein bestätigter Schreibvorgang verloren?",
+      "Ein Schreibvorgang auf die Platte dauert 5 ms, und Knoten stürzen mitten darin ab. Geht ein bestätigter Schreibvorgang verloren?",
     "joint-consensus":
       "Fünf von sieben Knoten bilden den Cluster. Zwei davon, auch der Leader, werden durch die anderen zwei ersetzt, während die Clients weiterschreiben.",
     "figure-8":
