@@ -1,4 +1,4 @@
-/** The platform's failover: a column for each node with what the others think of it, and a row for each agent with its copies. */
+/** The platform's failover: a column for each node, and a row for each agent with its copies. */
 
 import type { ReactNode } from "react";
 import type { ClusterPictureData, PictureAgent } from "../../../../analysis/cluster/picture-data.ts";
@@ -9,8 +9,7 @@ import { Link } from "../../../../web/picture/links.tsx";
 import { type Canvas, type LegendEntry, Picture } from "../../../../web/picture/picture.tsx";
 import { AgentShape, Box, type Fill, Label } from "../../../../web/picture/shapes.tsx";
 import type { Tone } from "../../../../web/picture/tone.ts";
-import type { ClusterNode } from "../view/cluster-assigns.ts";
-import { doubtersOf } from "../view/cluster-messages.ts";
+import { counted } from "../../../../web/widgets/words.ts";
 
 type Props = TopicInput<"cluster"> & { readonly data: ClusterPictureData };
 
@@ -24,14 +23,14 @@ interface Grid {
 
 const HEAD_HEIGHT = 62;
 /** A narrower column has no room for remarks. */
-const ROOMY_COLUMN = 130;
+const ROOMY_COLUMN = 124;
 const ORIGIN = { x: 0, y: 0 };
 
 const LEGEND: readonly LegendEntry[] = [
-  { text: "runs at home", mark: <AgentShape at={ORIGIN} radius={9} /> },
-  { text: "runs elsewhere", mark: <AgentShape at={ORIGIN} radius={9} fill="solid" /> },
+  { text: "runs on its home node", mark: <AgentShape at={ORIGIN} radius={9} /> },
+  { text: "moved to another node", mark: <AgentShape at={ORIGIN} radius={9} fill="solid" /> },
   { text: "not running here", mark: <AgentShape at={ORIGIN} radius={9} tone="neutral" fill="dashed" /> },
-  { text: "stale copy", mark: <AgentShape at={ORIGIN} radius={9} tone="warning" fill="solid" /> },
+  { text: "stale copy, fenced", mark: <AgentShape at={ORIGIN} radius={9} tone="warning" fill="solid" /> },
 ];
 
 export function PlacementPicture(props: Props): ReactNode {
@@ -49,7 +48,7 @@ export function PlacementPicture(props: Props): ReactNode {
   );
 }
 
-function Placement({ data, assigns, select, canvas }: Props & { readonly canvas: Canvas }): ReactNode {
+function Placement({ data, select, canvas }: Props & { readonly canvas: Canvas }): ReactNode {
   const members = data.nodes.flatMap(({ isExtra }, index) => (isExtra ? [] : index));
   const left = canvas.isNarrow ? 58 : 80;
   const columnWidth = (canvas.width - left) / members.length;
@@ -69,7 +68,7 @@ function Placement({ data, assigns, select, canvas }: Props & { readonly canvas:
               {...{ name, grid }}
               x={grid.xOf(index)}
               state={stateOf(data, index)}
-              seen={assigns.nodes[name]}
+              load={loadOf(data, index)}
             />
           </Control>
         );
@@ -87,6 +86,16 @@ function Placement({ data, assigns, select, canvas }: Props & { readonly canvas:
   );
 }
 
+function isRunning({ status, node }: PictureAgent, data: ClusterPictureData): boolean {
+  return status === "running" && data.nodes[node]?.status === "up";
+}
+
+function loadOf(data: ClusterPictureData, index: number): string {
+  const running = data.agents.filter((agent) => agent.node === index && isRunning(agent, data)).length;
+  const stale = data.agents.filter(({ staleCopies }) => staleCopies.includes(index)).length;
+  return running === 0 && stale > 0 ? `${stale} stale` : counted(running, "agent");
+}
+
 const NODE_LOOKS: Readonly<Record<string, readonly [Tone, Fill]>> = {
   crashed: ["bad", "tint"],
   paused: ["warning", "tint"],
@@ -98,17 +107,14 @@ const NODE_LOOKS: Readonly<Record<string, readonly [Tone, Fill]>> = {
 interface NodeColumnProps {
   readonly name: string;
   readonly state: string;
-  readonly seen: ClusterNode | undefined;
+  readonly load: string;
   readonly x: number;
   readonly grid: Grid;
 }
 
-function NodeColumn({ name, state, seen, x, grid }: NodeColumnProps): ReactNode {
+function NodeColumn({ name, state, load, x, grid }: NodeColumnProps): ReactNode {
   const [tone, fill] = NODE_LOOKS[state] ?? ["quiet", "plain"];
   const width = grid.columnWidth - Math.min(8, grid.columnWidth / 10);
-  const doubters = seen === undefined ? [] : doubtersOf(seen);
-  const by = doubters.length > 3 ? `${doubters.length} nodes` : doubters.join(" ");
-  const opinion = doubters.length === 0 ? "seen as alive" : `suspected by ${by}`;
   const line = (text: string, y: number, size: number, textTone?: Tone): ReactNode => {
     const fitted = Math.min(size, (width - 2) / (0.56 * text.length));
     return fitted < 8.5 ? null : (
@@ -126,9 +132,7 @@ function NodeColumn({ name, state, seen, x, grid }: NodeColumnProps): ReactNode 
     >
       {line(name, 14, 14)}
       {line(state, 31, 12, state in NODE_LOOKS ? tone : undefined)}
-      {doubters.length > 0
-        ? (line(opinion, 48, 12, "warning") ?? line("suspected", 48, 12, "warning"))
-        : (line(opinion, 48, 12) ?? line("alive", 48, 12))}
+      {line(load, 48, 12)}
     </Box>
   );
 }
@@ -144,7 +148,7 @@ function AgentRow({ agent, data, grid, y }: AgentRowProps): ReactNode {
   const { name, node, home, status, staleCopies } = agent;
   const radius = Math.min(12, 0.46 * grid.rowHeight, 0.4 * grid.columnWidth);
   const hasText = grid.rowHeight >= 12;
-  const isRunning = status === "running" && data.nodes[node]?.status === "up";
+  const runs = isRunning(agent, data);
   const at = (index: number, dx = 0) => ({ x: grid.xOf(index) + dx, y });
   const towards = Math.sign(node - home) * (radius + 3);
   // The arrow keeps the side that faces the other column.
@@ -176,10 +180,10 @@ function AgentRow({ agent, data, grid, y }: AgentRowProps): ReactNode {
       <AgentShape
         at={at(node)}
         radius={radius}
-        tone={isRunning ? "accent" : "neutral"}
-        fill={!isRunning ? "dashed" : node === home ? "tint" : "solid"}
+        tone={runs ? "accent" : "neutral"}
+        fill={!runs ? "dashed" : node === home ? "tint" : "solid"}
       />
-      {isRunning
+      {runs
         ? node !== home && remark(node, home, "moved", "accent")
         : remark(node, home, status === "running" ? "stopped" : status, "warning")}
       {staleCopies.map((index) => (
