@@ -1,5 +1,5 @@
 /** What can be done to an entity, after a right click, a long press or M. */
-import { type ReactNode, useEffect, useState } from "react";
+import { type ReactNode, useEffect, useRef, useState } from "react";
 import { createPortal } from "react-dom";
 import type { StageAssigns } from "../../../host/assigns/views.ts";
 import type { Action } from "../../../host/protocol.ts";
@@ -13,7 +13,7 @@ const ContextMenu = lazyComponent(async () => (await import("../../aria/context-
   close: ({ onClose }) => onClose(),
 });
 
-export interface MenuPlace {
+interface MenuPlace {
   /** Null for the network. */
   readonly target: string | null;
   /** In the window's pixels. */
@@ -26,10 +26,22 @@ interface ActionMenuProps extends MenuPlace {
   readonly onClose: () => void;
 }
 
-export function ActionMenu({ target, at, stage, act, onClose }: ActionMenuProps): ReactNode {
-  const [opener] = useState(() => document.activeElement);
+/** When the menu has closed, the focus returns to where it was. */
+export function useMenu(): readonly [MenuPlace | null, (place: MenuPlace | null) => void] {
+  const [menu, setMenu] = useState<MenuPlace | null>(null);
+  const opener = useRef<Element | null>(null);
   // React Aria restores the focus only a frame later, and a key pressed meanwhile would be lost.
-  useEffect(() => () => void (opener instanceof SVGElement && opener.focus()), [opener]);
+  useEffect(() => {
+    if (menu === null && opener.current instanceof SVGElement) opener.current.focus();
+  }, [menu]);
+  const show = (place: MenuPlace | null): void => {
+    if (place !== null) opener.current = document.activeElement;
+    setMenu(place);
+  };
+  return [menu, show];
+}
+
+export function ActionMenu({ target, at, stage, act, onClose }: ActionMenuProps): ReactNode {
   const label = target === null ? undefined : findProcess(target, stage)?.label;
   const title = label === undefined ? (target ?? "the network") : `${label} ${target}`;
   const entries = actionsFor(target, stage).map((entry) => ({ ...entry, run: () => act(entry.action) }));

@@ -19,7 +19,7 @@ export interface Layout extends Size {
 }
 
 /** Room for the ground and the name of a partition. */
-const MARGIN: Point = { x: 8, y: 14 };
+const MARGIN: Point = { x: 8, y: 17 };
 const BOX_MAX: Size = { width: 420, height: 220 };
 const ASPECTS = [0.8, 1, 1.3, 1.6, 2, 2.5];
 const GAP_MAX = 48;

@@ -68,13 +68,13 @@ interface SidesProps {
   readonly layout: Layout;
 }
 
-/** A pale ground under each side. All but the largest are in trouble. */
+/** A pale ground under each side. */
 export function SideGrounds({ sides, layout: { points, box } }: SidesProps): ReactNode {
-  return sides.map(({ letter, indices, isLargest }) => {
+  return sides.map(({ letter, indices, isWorking }) => {
     const centres = indices.map((index) => points[index] as Point);
     const [width, height] = [box.width + 14, box.height + 14];
     return (
-      <g key={letter} className="topology-side" data-tone={isLargest ? "neutral" : "warning"}>
+      <g key={letter} className="topology-side" data-tone={isWorking ? "neutral" : "warning"}>
         <polygon
           points={centres.map(({ x, y }) => `${x},${y}`).join(" ")}
           strokeWidth={0.8 * Math.min(width, height)}
@@ -107,7 +107,7 @@ export function Tags({
   const onEdge = (index: number, outwards: number): Point => {
     const { x, y } = layout.points[index] as Point;
     if (!isRoomy) return pointOn({ from: { x, y }, to: middle }, 0.4);
-    return { x, y: y + outwards * (y > middle.y + 1 ? 1 : -1) * (layout.box.height / 2 + 4) };
+    return { x, y: y + outwards * (y > middle.y + 1 ? 1 : -1) * (layout.box.height / 2 + 7) };
   };
   const tag = (key: string, at: Point, tone: Tone, text: string): ReactNode => {
     const width = 0.95 * CHARACTER_WIDTH * text.length + 10;
@@ -125,9 +125,9 @@ export function Tags({
       const note = noteOn(node);
       return note && tag(node.id, onEdge(index, -1), ...note);
     }),
-    ...(sides.length > NAMED_SIDES_MAX ? [] : sides).map(({ letter, indices, caption, isLargest }) => {
+    ...(sides.length > NAMED_SIDES_MAX ? [] : sides).map(({ letter, indices, caption, isWorking }) => {
       const index = indices[Math.floor((indices.length - 1) / 2)] ?? 0;
-      return tag(letter, onEdge(index, 1), isLargest ? "neutral" : "warning", caption);
+      return tag(letter, onEdge(index, 1), isWorking ? "neutral" : "warning", caption);
     }),
   ];
 }
@@ -141,6 +141,8 @@ export const MESSAGE_MARKS = [
 ] as const;
 
 const LOST = 3;
+/** It is shared among the nodes, or the trails of a large cluster would fill the picture. */
+const TRAILS_WIDTH = 14;
 const MARK_OF_CLASS: Readonly<Record<number, number>> = {
   [FLIGHT_CLASS.append]: 1,
   [FLIGHT_CLASS.work]: 1,
@@ -187,7 +189,7 @@ export function Messages(
     <g ref={group} className="topology-messages">
       {MESSAGE_MARKS.map(({ tone }) => (
         <g key={tone} data-tone={tone}>
-          <path className="topology-trail" />
+          <path className="topology-trail" strokeWidth={Math.min(2, TRAILS_WIDTH / layout.points.length)} />
           <path className="picture-dot" />
         </g>
       ))}

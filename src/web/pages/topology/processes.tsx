@@ -122,7 +122,7 @@ export function ProcessShape(props: ShapeProps): ReactNode {
 
 function noteOn({ status, mailbox, restarts }: StageProcess): readonly [Tone, string] | undefined {
   if (status === "suspended") return ["warning", "suspended"];
-  if (mailbox >= MAILBOX_LONG) return ["bad", `${formatCount(mailbox)} wait`];
+  if (mailbox >= MAILBOX_LONG) return ["bad", `${formatCount(mailbox)} queued`];
   return restarts > 0 ? ["good", "restarted"] : undefined;
 }
 

@@ -106,6 +106,22 @@ describe("what the picture tells", () => {
     expect(screen.getByText("partition B: n4 n5, no leader")).toBeTruthy();
     expect(words("n4")).toMatch(/partition B$/);
   });
+  test("the larger side of a partition is neutral only if it has a leader", () => {
+    const tonesWith = (role: StageNode["role"]) => {
+      const { nodes } = parted();
+      const n3 = { ...nodes["n2"], id: "n3", index: 2 };
+      renderPage({ assigns: { ...fixture, nodes: { ...nodes, n3, n1: { ...nodes["n1"], role } } } });
+      const tones = [...document.querySelectorAll(".topology-side")].map((side) =>
+        side.getAttribute("data-tone"),
+      );
+      cleanup();
+      return tones;
+    };
+    expect([tonesWith("leader"), tonesWith("candidate")]).toEqual([
+      ["neutral", "warning"],
+      ["warning", "warning"],
+    ]);
+  });
   test("a message is where the clock says, and leaves a trail once it has arrived", () => {
     const drawn = (nowUs: number, selector: string) => {
       const flights = Float64Array.of(1, 2, 3, 1_000, 3_000, FLIGHT_CLASS.work, 0);

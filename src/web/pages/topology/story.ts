@@ -108,7 +108,7 @@ function crashOf({ hasConsensus }: StageAssigns, nodes: readonly StageNode[]): S
   );
   if (worker === undefined) return { label: `Crash ${nodes[0]?.id ?? "a node"}`, action: crash(nodes[0]) };
   return {
-    label: `Crash ${worker.label}`,
+    label: `Crash process ${worker.label}${nodes.length > 1 ? ` on ${worker.node}` : ""}`,
     action: { kind: "kill_process", target: worker.pid, reason: "crash" },
   };
 }

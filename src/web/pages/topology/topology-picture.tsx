@@ -1,5 +1,5 @@
 /** The picture that every run has: its nodes with their processes, the links, and the messages on them. */
-import { type ReactNode, useMemo, useRef, useState } from "react";
+import { type ReactNode, useMemo, useRef } from "react";
 import type { StageAssigns, StageNode } from "../../../host/assigns/views.ts";
 import type { PageProps } from "../../page.ts";
 import { actionOf, crossedBy } from "../../picture/cluster/cuts.ts";
@@ -9,7 +9,7 @@ import { Link } from "../../picture/links.tsx";
 import { type LegendEntry, Picture } from "../../picture/picture.tsx";
 import type { Segment } from "../../picture/segments.ts";
 import { Box, Label } from "../../picture/shapes.tsx";
-import { ActionMenu, type MenuPlace } from "./action-menu.tsx";
+import { ActionMenu, useMenu } from "./action-menu.tsx";
 import { nodeOf } from "./actions.ts";
 import { type Layout, layoutNodes, linkPath, type Size } from "./layout.ts";
 import type { LinkPlace, Neighbourhood } from "./neighbourhood.ts";
@@ -47,7 +47,7 @@ export function TopologyPicture(props: Props): ReactNode {
 function Topology({ assigns: stage, selection, select, act, width, height }: Props & Size): ReactNode {
   const { order, links, hasConsensus, flights, trailUs } = stage;
   const [tree, ground] = [useRef<SVGGElement>(null), useRef<SVGRectElement>(null)];
-  const [menu, setMenu] = useState<MenuPlace | null>(null);
+  const [menu, setMenu] = useMenu();
   const layout = useMemo(() => layoutNodes({ width, height }, order.length), [width, height, order.length]);
   const { cuts, linksOf } = useMemo(() => indexLinks(order, links), [order, links]);
   const [nodes, sides] = [nodesOf(stage), sidesOf(stage)];
@@ -172,9 +172,19 @@ const IDLE = { kind: "worker", status: "waiting", restarts: 0, mailbox: 0 } as c
 /** It depends only on the kind of run, so that the picture above it keeps its size. */
 function legendOf(stage: StageAssigns): readonly LegendEntry[] {
   const { hasConsensus, order } = stage;
+  const hasAgents = nodesOf(stage).some(({ processes }) => processes.some(({ kind }) => kind === "agent"));
   const process = (text: string, change: Partial<StageNode["processes"][number]>): LegendEntry => ({
     text,
-    mark: <ProcessShape {...IDLE} {...change} at={{ x: change.mailbox ? -3 : 0, y: 0 }} radius={7} />,
+    mark: (
+      <>
+        <ProcessShape {...IDLE} {...change} at={{ x: change.mailbox ? -3 : 0, y: 0 }} radius={8} />
+        {change.restarts && (
+          <Label at={ORIGIN} size={12} isBold>
+            {change.restarts}
+          </Label>
+        )}
+      </>
+    ),
   });
   const messages = MESSAGE_MARKS.filter(({ tone }) => hasConsensus || tone !== "vote").map(
     ({ text, tone, shape }) => ({
@@ -186,13 +196,14 @@ function legendOf(stage: StageAssigns): readonly LegendEntry[] {
   return [
     process("supervisor", { kind: "supervisor" }),
     process("worker", {}),
+    ...(hasAgents ? [process("agent", { kind: "agent" })] : []),
     process("busy", { status: "running" }),
     process("waits for a reply", { status: "blocked" }),
-    process("restarted so often", { restarts: 1 }),
+    process("restart count", { restarts: 1 }),
     process("mailbox", { mailbox: 8 }),
     ...(hasConsensus
       ? [{ text: "election timer", mark: <Ring at={ORIGIN} radius={6} share={0.7} tone="quiet" /> }]
       : []),
-    ...(order.length > 1 ? [...messages, { text: "cut link: drag across links", mark: cut }] : []),
+    ...(order.length > 1 ? [...messages, { text: "cut (drag across links)", mark: cut }] : []),
   ];
 }

@@ -29,8 +29,8 @@ export interface Side {
   readonly indices: readonly number[];
   /** "partition A: n1 n2". */
   readonly caption: string;
-  /** It has more nodes than each other side. */
-  readonly isLargest: boolean;
+  /** It has more nodes than each other side, and a leader if the run elects one. */
+  readonly isWorking: boolean;
 }
 
 /** Empty without a partition. A node that is down is on no side, or a crash would look like a partition. */
@@ -45,7 +45,7 @@ export function sidesOf(stage: StageAssigns): readonly Side[] {
     const isLeaderless = stage.hasConsensus && members.every(({ role }) => role !== "leader");
     const caption = `partition ${letter}: ${namesText(members.map(({ id }) => id))}${isLeaderless ? ", no leader" : ""}`;
     const isLargest = groups.every((other) => other === indices || other.length < indices.length);
-    return { letter, indices, caption, isLargest };
+    return { letter, indices, caption, isWorking: isLargest && !isLeaderless };
   });
 }
 
