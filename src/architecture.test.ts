@@ -155,6 +155,7 @@ const architecture: Architecture = {
     "src/web/app/main.tsx",
     "src/teaching/class/phone/main.ts",
     "src/web/search/manual-search.ts",
+    "src/teaching/course/model/search-text.ts",
     "src/host/sim.worker.ts",
     "src/user-code/sandbox.worker.ts",
     "src/cli/main.ts",

@@ -7,6 +7,7 @@ import { loadFaults } from "../../host/load-faults.ts";
 import type { LessonFacade } from "../../teaching/lessons/host/lesson-facade.ts";
 import { loadLessons } from "../../teaching/lessons/host/load-lessons.ts";
 import { useGlossary } from "../glossary/use-glossary.ts";
+import { useRun } from "../state/hooks.ts";
 import { openLabs } from "../state/open-labs.ts";
 import { type Command, wordCommands } from "./command.ts";
 
@@ -32,26 +33,30 @@ export function useFetchedCommands(): readonly Command[] {
   const faults = useFetched(loadFaults);
   const lessons = useFetched(loadLessons);
   const glossary = useGlossary();
+  const kinds = useRun((run) => run.actionKinds);
   return useMemo(
     () => [
-      ...(faults?.faults ?? []).map(faultCommand),
+      ...(faults?.faults ?? []).map((fault) => faultCommand(fault, kinds?.includes(fault.id) ?? true)),
       ...CHAPTER_COMMANDS,
       ...(lessons?.lessons ?? []).map(lessonCommand),
       ...LAB_COMMANDS,
       ...wordCommands(glossary?.terms ?? []),
     ],
-    [faults, lessons, glossary],
+    [faults, kinds, lessons, glossary],
   );
 }
 
-/** Opens the fault panel at this fault, where its target is chosen. */
-function faultCommand({ id, title, what, keywords }: FaultFacade["faults"][number]): Command {
+/** Opens the fault panel at this fault, where its target is chosen. Those that the open run supports rank first. */
+function faultCommand(
+  { id, title, what, keywords }: FaultFacade["faults"][number],
+  isSupported: boolean,
+): Command {
   return {
     id: `fault ${id}`,
     group: "Fault",
     text: title,
     description: what,
-    ...(keywords && { keywords, bias: 6 }),
+    ...(keywords && { keywords, bias: isSupported ? 6 : 0 }),
     run: ({ uiStore }) =>
       uiStore.setState({ breakOpen: true, lesson: null, teachOpen: false, wantedFault: id }),
   };

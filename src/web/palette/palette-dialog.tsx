@@ -1,7 +1,6 @@
 /**
  * The command palette: one field, and below it everything that can be done now. Typing narrows, and adds passages
- * of the course and the manual; arrows choose, Enter
- * does it.
+ * of the course and the manual; arrows choose, and Enter does it.
  *
  * Invariants
  * - The field keeps the focus; the chosen line is told to a screen reader (combobox with a listbox, ARIA 1.2).

@@ -15,7 +15,8 @@ const context = { session, runStore, uiStore };
 let all = [];
 
 beforeAll(async () => {
-  runStore.setState({ assigns: { run: { ...assignsFixture().run, scenario: "platform" } } });
+  const run = { ...assignsFixture().run, scenario: "platform", actionKinds: ["set_inference_load"] };
+  runStore.setState({ assigns: { run } });
   const { result } = renderHook(useFetchedCommands);
   await waitFor(() =>
     expect(result.current.map(({ group }) => group)).toEqual(
@@ -38,7 +39,7 @@ test.each([
   ["Bayesian optimization", "open tune-digits"],
   ["auction", "open who-gets-the-gpu"],
   ["CRDT", "open last-seats"],
-  ["two-phase commit", "open last-seats"],
+  ["two-phase commit", "page two-phase-commit"],
   ["split brain", "open two-halves"],
   ["backpressure", "open overload"],
   ["back pressure", "open overload"],
@@ -68,12 +69,12 @@ test.each([
   expect(matching(all, query)[0]?.id).toBe(id);
 });
 
-test("a page of another scenario opens that scenario", async () => {
+test.each([
+  ["tree editor", "own-tree", "tree-editor"],
+  ["two-phase commit", "last-seats", "two-phase-commit"],
+])("the page %s of another scenario opens that scenario", async (query, scenario, lens) => {
   const before = uiStore.getState().lens;
-  await matching(all, "tree editor")[0]?.run(context);
-  expect([calls.at(-1), uiStore.getState().lens]).toEqual([
-    ["openRun", { scenario: "own-tree" }],
-    "tree-editor",
-  ]);
+  await matching(all, query)[0]?.run(context);
+  expect([calls.at(-1), uiStore.getState().lens]).toEqual([["openRun", { scenario }], lens]);
   uiStore.setState({ lens: before });
 });

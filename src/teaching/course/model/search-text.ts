@@ -19,6 +19,11 @@ function textOf(block: Block): readonly string[] {
   return block.kind === "figure" ? [block.title] : passagesOf(block).map(wordsOf);
 }
 
+/** A title would otherwise run into the next sentence. */
+function asSentence(text: string): string {
+  return text.replace(/(?<=[\p{L}\p{N}])$/u, ".");
+}
+
 /** What comes before the first section counts as part of it. */
 export function sectionTextsOf({ file }: Pick<ChapterOutline, "file">, text: string): readonly SectionText[] {
   const chapter = readChapter(file, text);
@@ -27,6 +32,11 @@ export function sectionTextsOf({ file }: Pick<ChapterOutline, "file">, text: str
   return sections.map(({ id, title, blocks }, i) => ({
     id,
     title,
-    text: [...(i === 0 ? lead : []), ...blocks].flatMap(textOf).join(" ").replace(/\s+/g, " ").trim(),
+    text: [...(i === 0 ? lead : []), ...blocks]
+      .flatMap(textOf)
+      .map(asSentence)
+      .join(" ")
+      .replace(/\s+/g, " ")
+      .trim(),
   }));
 }
