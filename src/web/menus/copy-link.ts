@@ -1,6 +1,7 @@
 /** Copies a link to the current moment of the run, or the code that embeds it. */
 import { fileNameOf, referencesIn } from "../../engine/world/attachments.ts";
 import { embedCode } from "../figures/embed-code.ts";
+import { type CoursePlace, writeCoursePlace } from "../state/course-place.ts";
 import { WHOLE_PAGE } from "../state/display.ts";
 import { runStore } from "../state/hooks.ts";
 import { writeLinkFiles } from "../state/link-files.ts";
@@ -18,14 +19,18 @@ export async function copyLink(session: Session, uiStore: UiStore): Promise<void
   const hash = session.linkHash();
   const atUs = runStore.getState().scrub?.us ?? session.drawTimeUs();
   if (withoutCode(hash).length > LINK_LENGTH_MAX) return addNotice(uiStore, "problem", TOO_LONG);
+  await copy(hash, `It opens this run at ${formatTime(atUs)}, paused.${fileNote(hash)}`, uiStore);
+}
+
+export function copyCourseLink(place: CoursePlace, uiStore: UiStore): Promise<void> {
+  return copy(writeCoursePlace(place), "It opens this page of the course.", uiStore);
+}
+
+async function copy(hash: string, note: string, uiStore: UiStore): Promise<void> {
   const link = `${location.href.split("#")[0] ?? ""}${hash}`;
   try {
     await navigator.clipboard.writeText(link);
-    addNotice(
-      uiStore,
-      "info",
-      `Link copied. It opens this run at ${formatTime(atUs)}, paused.${fileNote(hash)}`,
-    );
+    addNotice(uiStore, "info", `Link copied. ${note}`);
   } catch {
     addNotice(uiStore, "problem", `The browser blocked clipboard access. The link is ${link}`);
   }

@@ -3,20 +3,40 @@
 import { EXPORT_FORMATS, type FormatFacts, MODEL_FORMATS } from "../../analysis/exports/formats.ts";
 import { OF_FEATURES } from "../../catalog/export-formats.ts";
 import { loadCode } from "../../host/load-code.ts";
+import { afterPaint } from "../app/after-paint.ts";
 import type { MenuEntry, MenuGroup } from "../aria/menu.tsx";
 import { FIGURE_FILES, type FigureFileKind } from "../figure-export/entries.ts";
 import { openSavedWork } from "../saved/open-list.ts";
 import { chooseJournalFile } from "../shell/journal-input.tsx";
 import { saveFile } from "../shell/save-file.ts";
+import type { CoursePlace } from "../state/course-place.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import type { Session } from "../state/session.ts";
 import { addNotice } from "../state/ui-store.ts";
-import { copyEmbedCode, copyLink } from "./copy-link.ts";
+import { copyCourseLink, copyEmbedCode, copyLink } from "./copy-link.ts";
 
 /** Resolves to the name of the saved file, or to null when there is none to report. */
 type Save = () => Promise<string | null>;
 
+/** The run behind the course is not what the reader means to share. Each figure has a menu of its own. */
+function courseGroup(place: CoursePlace): MenuGroup {
+  const copy = (): Promise<void> => copyCourseLink(place, uiStore);
+  return {
+    title: "Share",
+    entries: [
+      { title: "Copy link", description: "Opens this page of the course", run: copy },
+      {
+        title: "Print",
+        description: "With still figures; also as PDF",
+        run: () => afterPaint(() => window.print()),
+      },
+    ],
+  };
+}
+
 export function shareGroups(session: Session): readonly MenuGroup[] {
+  const { course } = uiStore.getState();
+  if (course !== null) return [courseGroup(course)];
   const { run } = runStore.getState().assigns;
   const isDisabled = run === undefined;
   const { trainsModel, features } = run ?? {};

@@ -13,7 +13,11 @@ import { toggleBreak, toggleConsole, toggleTeach } from "../state/ui-store.ts";
 import type { OverlayName } from "./index.tsx";
 
 function popover(name: OverlayName, title: string, description: string): MenuEntry {
-  return { title, description, run: () => uiStore.setState({ popover: { name, label: title } }) };
+  return {
+    title,
+    description,
+    run: () => uiStore.setState({ course: null, popover: { name, label: title } }),
+  };
 }
 
 /** Without those that the run lacks, or that its link hides or locks. */

@@ -70,6 +70,12 @@ export function commandsOf(context: CommandContext): readonly Command[] {
   ];
 }
 
+/** Whether it acts on the run or its pages, which the course covers. */
+export function needsDashboard({ id, group }: Command): boolean {
+  const others = ["Chapter", "Manual", "Share", COURSE.title, ...LANGUAGES.map(([, title]) => title)];
+  return !others.includes(group) && !["key T", "key ?"].includes(id);
+}
+
 /** One command per glossary term and language. */
 export function wordCommands(terms: readonly GlossaryTerm[]): readonly Command[] {
   return LANGUAGES.flatMap(([language, group]) =>

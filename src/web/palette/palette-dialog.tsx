@@ -11,7 +11,7 @@ import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from 
 import { useSession } from "../shell/session-context.tsx";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { counted } from "../widgets/words.ts";
-import { type Command, commandsOf, typedCommands } from "./command.ts";
+import { type Command, commandsOf, needsDashboard, typedCommands } from "./command.ts";
 import { useFetchedCommands } from "./fetched-commands.ts";
 import { useResults } from "./text-results.ts";
 import "./palette.css";
@@ -33,6 +33,7 @@ export function PaletteDialog() {
   const run = (command: Command | undefined) => {
     if (command === undefined) return;
     dialog.current?.close();
+    if (needsDashboard(command)) uiStore.setState({ course: null });
     void command.run(context);
   };
   const onKeyDown = (event: KeyboardEvent) => {

@@ -1,4 +1,6 @@
 /** Predictions: the presenter asks, the run pauses, the tally grows, and after the reveal the run goes on. */
+
+import { uiStore } from "../../../../../web/state/hooks.ts";
 import type { Question } from "../../../../../web/state/teach/sheet.ts";
 import { Button } from "../../../../../web/widgets/button.tsx";
 import { HistogramBars } from "../../teach/histogram.tsx";
@@ -52,7 +54,8 @@ function Poll({
   const close = (): void => context.update((state) => ({ ...state, question: null, guesses: {} }));
   const revealAndPlay = async (): Promise<void> => {
     await reveal(context);
-    await context.session.transport({ kind: "play" });
+    // A chapter plays its own figure, and the run behind it stays where it is.
+    if (uiStore.getState().course === null) await context.session.transport({ kind: "play" });
   };
   const revealAs = (right: number): void => {
     if (question.kind === "one")
