@@ -102,26 +102,52 @@ test("the course pauses the run, Back returns to it, and a lesson leads back to 
   await expect(page.getByRole("alert")).toContainText("There is no chapter “nothing”");
 });
 
-test("on a phone nothing is wider than the screen, and on paper every figure is at its end", async ({
+test("on a phone nothing is wider than the screen, and the browser prints every figure at its end", async ({
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await page.addInitScript('window.print = () => { document.body.dataset.printed = "yes"; }');
+  await page.emulateMedia({ colorScheme: "dark" });
   await open(page, CHAPTER);
   await button(page, "Contents").click();
   await outline(page).getByRole("link", { name: "Inject faults" }).click();
   await expect(page.getByRole("heading", { name: "Inject faults" })).toBeInViewport();
-  await page.keyboard.press("ControlOrMeta+p");
-  await expect(page.locator("body")).toHaveAttribute("data-printed", "yes");
   expect(await page.getByRole("main").evaluate((main) => main.scrollWidth - main.clientWidth)).toBe(0);
+
+  await expect(button(page, "Print")).toBeEnabled();
+  // The browser lays the paper out as soon as this event has been handled.
+  const printed = await page.evaluate(() => {
+    dispatchEvent(new Event("beforeprint"));
+    const pictures = document.querySelectorAll(".chapter-still .picture-container > svg").length;
+    return { pictures, theme: document.documentElement.dataset["theme"] };
+  });
+  expect(printed).toEqual({ pictures: 5, theme: "light" });
   await page.emulateMedia({ media: "print" });
-  await expect(page.locator(".figure .picture-container > svg:visible")).toHaveCount(5);
-  await expect(figure(page, 1)).toContainText("fails in");
+  await expect(page.locator(".figure:visible")).toHaveCount(5);
+  await expect(page.locator(".figure:visible").first()).toContainText("fails in");
   await expect(page.getByText("Answer: An invariant is violated")).toBeVisible();
   await expect(page.locator("button:visible")).toHaveCount(0);
   await page.emulateMedia({ media: "screen" });
   await page.evaluate(() => dispatchEvent(new Event("afterprint")));
-  await expect(figure(page, 2)).toHaveCount(0);
+  await expect(page.locator(".chapter-still")).toHaveCount(0);
+  await expect(page.locator("html")).toHaveAttribute("data-theme", "dark");
+});
+
+test("a command that acts on the run shows the run, and Share is about the chapter", async ({ page }) => {
+  const command = async (text: string): Promise<void> => {
+    await page.keyboard.press("ControlOrMeta+k");
+    await page.getByRole("combobox", { name: "Command" }).fill(text);
+    await page.getByRole("option").filter({ hasText: text }).first().click();
+  };
+  await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+  await open(page, CHAPTER);
+  await command("Copy link");
+  await expect(page.getByText("It opens this page of the course")).toBeVisible();
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(page.url());
+  await command("Light, dark or system theme");
+  await expect(outline(page)).toBeVisible();
+  await command("Play or pause");
+  await expect(outline(page)).toHaveCount(0);
+  await waitForRun(page, (run) => run.playing);
 });
 
 test("a class answers a chapter's prediction, and the reveal runs its figure", async ({ page, browser }) => {
@@ -144,6 +170,7 @@ test("a class answers a chapter's prediction, and the reveal runs its figure", a
     await button(page, "Reveal and continue").click();
     await expect(phone.getByText(/with only two copies/)).toBeVisible();
     await expect(page.getByRole("region", { name: /^The bug is still in/ })).toBeVisible();
+    expect(await readRun(page)).toMatchObject({ nowUs: 0, playing: false });
     await phone.context().close();
   } finally {
     await relay.stop();

@@ -1,4 +1,4 @@
-// `npm run chapter -- ID [--facts]`: checks one chapter of the course, and brings the catalog's list up to date.
+// `npm run chapter -- ID [--facts]`: checks one chapter of the course, or `--all`, draws the still figures, and brings the catalog's list up to date.
 import { writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { readChapters, renderChapters } from "./chapters.mjs";
@@ -18,13 +18,17 @@ async function main(args) {
   const chapter = chapters.find(({ id, number, file }) =>
     [id, String(number), basename(file)].includes(basename(name)),
   );
-  if (chapter === undefined || others.length > 0) {
+  if ((chapter === undefined && name !== "--all") || others.length > 0) {
     const ids = chapters.map(({ id }) => id).join(", ");
-    process.stderr.write(`usage: npm run chapter -- ID [--facts]\nID is one of: ${ids}\n`);
+    process.stderr.write(`usage: npm run chapter -- ID|--all [--facts]\nID is one of: ${ids}\n`);
     return 2;
   }
   writeFileSync(join(root, "src/catalog/generated/chapters.ts"), renderChapters());
-  const env = { CHAPTER: chapter.id, CHAPTER_FACTS: args.includes("--facts") ? "1" : "" };
+  const env = {
+    CHAPTER: chapter?.id ?? "",
+    CHAPTER_STILLS: "1",
+    CHAPTER_FACTS: args.includes("--facts") ? "1" : "",
+  };
   return run(installed("vitest", ["run", "--maxWorkers=1", "src/teaching/course/course."]), { env });
 }
 

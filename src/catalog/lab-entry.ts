@@ -4,6 +4,8 @@ import type { LabInfo, LabLanguage } from "../teaching/labs/model/results.ts";
 
 export interface LabEntry extends Pick<LabInfo, "id" | "title" | "summary"> {
   readonly order: number;
+  /** The titles of its stages. */
+  readonly stages: readonly string[];
   /** From the top of the repository. */
   readonly folder: string;
   readonly lab: () => Promise<string>;

@@ -7,6 +7,7 @@ export const LABS: readonly LabEntry[] = [
     order: 1,
     title: "Supervised counter",
     summary: "Keep a count through crashes of its process and of its node.",
+    stages: ["No faults", "The counter is killed", "The counter is killed 8 times in a second", "The node crashes too"],
     folder: "src/scenarios/otp/supervision/labs/supervised-counter",
     lab: async () => (await import("../../scenarios/otp/supervision/labs/supervised-counter/lab.ts?raw")).default,
     starters: {
@@ -19,6 +20,7 @@ export const LABS: readonly LabEntry[] = [
     order: 2,
     title: "At-most-once RPC",
     summary: "Retry calls over a lossy network without ever charging a customer twice.",
+    stages: ["No faults", "Lost, duplicated and reordered messages", "Partitions", "Stubs crash", "The server crashes"],
     folder: "src/features/primitives/labs/at-most-once-rpc",
     lab: async () => (await import("../../features/primitives/labs/at-most-once-rpc/lab.ts?raw")).default,
     starters: {
@@ -31,6 +33,7 @@ export const LABS: readonly LabEntry[] = [
     order: 3,
     title: "Reliable broadcast",
     summary: "Get every message to all surviving nodes, even if its sender crashes halfway.",
+    stages: ["No faults", "Lost, duplicated and reordered messages", "A partition", "A sender crashes halfway", "Two crashes on lossy links"],
     folder: "src/scenarios/distributed/cluster-services/labs/reliable-broadcast",
     lab: async () => (await import("../../scenarios/distributed/cluster-services/labs/reliable-broadcast/lab.ts?raw")).default,
     starters: {
@@ -43,6 +46,7 @@ export const LABS: readonly LabEntry[] = [
     order: 4,
     title: "CRDT counter",
     summary: "Keep a replicated counter available in a partition, and make it converge afterwards.",
+    stages: ["No faults, positive amounts", "Lost, duplicated and reordered messages", "Negative amounts on lossy links", "Partitions", "Crashes during a partition"],
     folder: "src/scenarios/distributed/replication/labs/crdt-counter",
     lab: async () => (await import("../../scenarios/distributed/replication/labs/crdt-counter/lab.ts?raw")).default,
     starters: {
@@ -55,6 +59,7 @@ export const LABS: readonly LabEntry[] = [
     order: 5,
     title: "A lock with fencing tokens",
     summary: "Grant leases, and keep a holder that wakes up late from overwriting its successor's work.",
+    stages: ["No faults", "Holders pause and crash", "The servers crash"],
     folder: "src/features/primitives/labs/fencing-lock",
     lab: async () => (await import("../../features/primitives/labs/fencing-lock/lab.ts?raw")).default,
     starters: {
@@ -67,6 +72,7 @@ export const LABS: readonly LabEntry[] = [
     order: 6,
     title: "A primary-backup store",
     summary: "Replicate a key-value store to a backup, and fail over without a lost write or a stale read.",
+    stages: ["No faults", "Primaries crash", "Lost messages", "Partitions and pauses"],
     folder: "src/scenarios/distributed/cluster-services/labs/primary-backup",
     lab: async () => (await import("../../scenarios/distributed/cluster-services/labs/primary-backup/lab.ts?raw")).default,
     starters: {
@@ -79,6 +85,7 @@ export const LABS: readonly LabEntry[] = [
     order: 7,
     title: "Raft leader election",
     summary: "Elect at most one leader in each term, and elect another when it fails.",
+    stages: ["No faults", "The leader crashes", "Partitions and an unreliable network", "Restarts during elections", "Split votes", "Slow links and late votes"],
     folder: "src/scenarios/distributed/raft/labs/raft-election",
     lab: async () => (await import("../../scenarios/distributed/raft/labs/raft-election/lab.ts?raw")).default,
     starters: {
@@ -91,6 +98,7 @@ export const LABS: readonly LabEntry[] = [
     order: 8,
     title: "A linearizable store on Raft",
     summary: "Replicate a key-value store with a Raft log, so that clients see one copy that never forgets.",
+    stages: ["No faults", "Lost, duplicated and reordered messages", "Partitions", "Crashes and restarts", "Late messages from a deposed leader", "One leader after another", "Split votes, late votes and slow links", "An entry of an earlier term (figure 8)", "A leader is elected again"],
     folder: "src/scenarios/distributed/raft/labs/raft-store",
     lab: async () => (await import("../../scenarios/distributed/raft/labs/raft-store/lab.ts?raw")).default,
     starters: {
@@ -103,6 +111,7 @@ export const LABS: readonly LabEntry[] = [
     order: 9,
     title: "A voting policy that resists liars",
     summary: "Decide proposals correctly when most of the voters lie, by learning whom to trust.",
+    stages: ["Honest agents", "Four liars among seven", "The liars change", "Liars and partitions", "Liars and crashes"],
     folder: "src/features/protocols/labs/voting-policy",
     lab: async () => (await import("../../features/protocols/labs/voting-policy/lab.ts?raw")).default,
     starters: {
@@ -115,6 +124,7 @@ export const LABS: readonly LabEntry[] = [
     order: 10,
     title: "A robust federated aggregator",
     summary: "Train a model on nine trainers' updates, two of which are poisoned.",
+    stages: ["Honest trainers", "Two trainers scale their updates", "Two trainers negate their labels", "Poisoning and partitions", "Poisoning and crashes"],
     folder: "src/features/federated/labs/robust-aggregator",
     lab: async () => (await import("../../features/federated/labs/robust-aggregator/lab.ts?raw")).default,
     starters: {

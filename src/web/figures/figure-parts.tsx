@@ -16,7 +16,7 @@ const POSITIONS = 100;
 /** `label` is the figure's number. */
 export function FigureOutcome(props: {
   readonly label?: string | undefined;
-  readonly topic: TopicParts;
+  readonly topic: Pick<TopicParts, "outcome">;
 }): ReactNode {
   const { label, topic } = props;
   return (

@@ -16,7 +16,9 @@ export interface Claim {
 
 export type Inline =
   | { readonly kind: "text" | "code"; readonly text: string; readonly line: number }
-  | { readonly kind: "strong" | "emphasis"; readonly parts: readonly Inline[] }
+  | { readonly kind: "emphasis"; readonly parts: readonly Inline[] }
+  /** Its colour is the one that the figures give the thing that it names. */
+  | { readonly kind: "strong"; readonly colour?: string; readonly parts: readonly Inline[] }
   | { readonly kind: "link"; readonly href: string; readonly line: number; readonly parts: readonly Inline[] }
   | { readonly kind: "claim"; readonly claim: Claim; readonly parts: readonly Inline[] }
   /** Without parts it reads "figure 2.1". */

@@ -50,11 +50,43 @@ export function passagesOf(block: Block): readonly (readonly Inline[])[] {
 
 /** Every part of the chapter's sentences, those inside others too. */
 export function partsOf(chapter: Chapter): readonly Inline[] {
+  return blocksOf(chapter).flatMap(partsIn);
+}
+
+function partsIn(block: Block): readonly Inline[] {
   const withInner = (part: Inline): readonly Inline[] => [
     part,
     ...("parts" in part ? part.parts.flatMap(withInner) : []),
   ];
-  return blocksOf(chapter).flatMap(passagesOf).flat().flatMap(withInner);
+  return passagesOf(block).flat().flatMap(withInner);
+}
+
+export interface Step {
+  readonly block: Block;
+  /** The text after a prediction that would give its answer away. */
+  readonly withheld: readonly Block[];
+}
+
+/** Withholds the text that directly follows a prediction, up to its last claim about the prediction's figure. */
+export function withholdAnswers(blocks: readonly Block[]): readonly Step[] {
+  const steps: Step[] = [];
+  let next = 0;
+  for (const [i, block] of blocks.entries()) {
+    if (i < next) continue;
+    const figure = block.kind === "predict" ? block.figure?.id : undefined;
+    const withheld = figure === undefined ? [] : textAbout(figure, blocks.slice(i + 1));
+    steps.push({ block, withheld });
+    next = i + 1 + withheld.length;
+  }
+  return steps;
+}
+
+function textAbout(figure: string, blocks: readonly Block[]): readonly Block[] {
+  const end = blocks.findIndex(({ kind }) => !["paragraph", "list", "table", "quote"].includes(kind));
+  const text = end < 0 ? blocks : blocks.slice(0, end);
+  const isAboutIt = (block: Block): boolean =>
+    partsIn(block).some((part) => part.kind === "claim" && part.claim.figure === figure);
+  return text.slice(0, text.findLastIndex(isAboutIt) + 1);
 }
 
 export function claimsOf(chapter: Chapter): readonly Claim[] {

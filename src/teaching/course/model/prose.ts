@@ -12,6 +12,7 @@ const noMatch = (): undefined => undefined;
 /** Pids look like HTML tags, and a tilde is more often "about" than a strikethrough. */
 const OPTIONS = new Marked({ tokenizer: { html: noMatch, tag: noMatch, del: noMatch } }).defaults;
 const ALLOWED_LINK = /^(https?:\/\/|#\/|manual\/)/;
+const COLOURS: readonly string[] = ["blue", "green", "amber", "red"];
 const ENTITIES: Readonly<Record<string, string>> = { amp: "&", lt: "<", gt: ">", quot: '"', nbsp: "\u00a0" };
 
 export interface Located {
@@ -88,13 +89,16 @@ function linkOf(token: Tokens.Link, line: number, report: Report): Inline {
   const parts = inlineOf(token, line, report);
   const [, scheme, figure = ""] = /^(claim|figure):(.*)$/.exec(href) ?? [];
   if (scheme === "figure") return { kind: "reference", figure, line, parts };
+  if (COLOURS.some((colour) => href === `colour:${colour}`))
+    return { kind: "strong", colour: href.slice("colour:".length), parts };
   if (ALLOWED_LINK.test(href)) return { kind: "link", href, line, parts };
   if (scheme === "claim") {
     const words = wordsOf(parts);
     const check = readCheck(title ?? "", words);
     if (check.ok) return { kind: "claim", claim: { line, figure, words, check: check.value }, parts };
     report(line, check.error);
-  } else if (raw.startsWith("["))
+  } else if (/^colou?r:/.test(href)) report(line, `write “colour:” and one of ${COLOURS.join(", ")}`);
+  else if (raw.startsWith("["))
     report(line, `a link must begin with https://, #/ or manual/, and “${href}” does not`);
   return { kind: "text", text: raw, line };
 }

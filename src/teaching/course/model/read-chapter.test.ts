@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { GLOSSARY } from "../../../catalog/glossary.ts";
 import { chapterOf, reviewChapter } from "../testkit/chapters.ts";
 import { earlyUses } from "../testkit/terms.ts";
-import { claimsOf, entryOf, figureNumber, partsOf } from "./contents.ts";
+import { claimsOf, entryOf, figureNumber, partsOf, withholdAnswers } from "./contents.ts";
 import { wordsOf } from "./prose.ts";
 import { readChapter } from "./read-chapter.ts";
 import { sectionTextsOf } from "./search-text.ts";
@@ -143,4 +143,26 @@ test("a term counts as explained from where it is bold, in later chapters too", 
   );
   const uses = earlyUses([first, second], GLOSSARY).map(({ line, word }) => `${line} ${word}`);
   expect(uses).toEqual(["10 supervisor", "10 quorum"]);
+});
+
+test("the text after a prediction is withheld up to its last claim about the prediction's figure", () => {
+  const about = (id: string) => `It [holds](claim:${id} "invariants: hold").`;
+  const text = [figure("a"), about("b"), fence("predict who", ...QUESTION), figure("b")];
+  const after = ["Look.", `- ${about("b")}`, about("a"), fence("lab raft-store"), about("b")];
+  const steps = withholdAnswers(chapterOf(HEAD + [...text, ...after].join("\n\n")).sections[0]?.blocks ?? []);
+  expect(steps.map(({ block, withheld }) => [block, ...withheld].map(({ kind }) => kind).join())).toEqual([
+    ...["figure", "paragraph", "predict,paragraph,list"],
+    ...["paragraph", "lab", "paragraph"],
+  ]);
+});
+
+test("a word can have one of the figures' colours", () => {
+  expect(partsOf(chapterOf(`${HEAD}[crash](colour:red)`))[0]).toMatchObject({
+    kind: "strong",
+    colour: "red",
+  });
+  expect(readChapter("1-a.md", `${HEAD}[crash](color:pink)`)).toEqual({
+    ok: false,
+    error: "1-a.md:9: write “colour:” and one of blue, green, amber, red",
+  });
 });

@@ -19,7 +19,7 @@ export const COURSE: readonly Chapter[] = await Promise.all(
 );
 
 /** All chapters, or the one that the environment variable CHAPTER names. */
-export const CHOSEN: readonly Chapter[] = COURSE.filter(({ id }) => id === (process.env["CHAPTER"] ?? id));
+export const CHOSEN: readonly Chapter[] = COURSE.filter(({ id }) => id === (process.env["CHAPTER"] || id));
 
 const COURSE_LINK = /^#\/course\/([^/]+)(?:\/(.+))?$/;
 

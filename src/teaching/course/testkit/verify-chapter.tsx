@@ -13,12 +13,17 @@ import type { Chapter, Claim, FigureBlock, Program, Report } from "../model/chap
 import { blocksOf, claimsOf, figuresOf } from "../model/contents.ts";
 import { isSameOutput } from "../model/output.ts";
 import { createReport } from "../model/read-chapter.ts";
+import type { Still } from "../model/still.ts";
 import { figureOptions } from "../ui/figure-options.ts";
+import { drawStill } from "./draw-still.tsx";
 import { type Facts, whyFalse } from "./judge-claim.ts";
 
 const COLUMN_PX = 720;
 
-export type OnFacts = (figure: FigureBlock, atUs: number, facts: Facts) => void;
+export interface Observer {
+  readonly onFacts?: ((figure: FigureBlock, atUs: number, facts: Facts) => void) | undefined;
+  readonly onStill?: (figure: FigureBlock, still: Still) => void;
+}
 
 function labelsOf({ picture }: FigureReading): readonly string[] {
   const holder = document.createElement("div");
@@ -48,7 +53,12 @@ function factsOf(reading: FigureReading, run: Run): Facts {
   };
 }
 
-async function verifyFigure(block: FigureBlock, claims: readonly Claim[], report: Report, onFacts?: OnFacts) {
+async function verifyFigure(
+  block: FigureBlock,
+  claims: readonly Claim[],
+  report: Report,
+  observer: Observer,
+) {
   const options = await figureOptions(block);
   if (!options.ok) return report(options.error.line, options.error.cause);
   const figure = await openFigure(options.value);
@@ -59,7 +69,7 @@ async function verifyFigure(block: FigureBlock, claims: readonly Claim[], report
     const reading = figure.seek(atUs);
     const run = figure.simulation();
     const facts = factsOf(reading, run);
-    onFacts?.(block, atUs, facts);
+    observer.onFacts?.(block, atUs, facts);
     for (const { line, check, words } of claims.filter((claim) => timeOf(claim) === atUs)) {
       const needsAll = check.kind === "count" || (check.kind === "story" && check.isNegated);
       const isCut = needsAll && run.domain.since(0).length < run.domain.count;
@@ -69,6 +79,7 @@ async function verifyFigure(block: FigureBlock, claims: readonly Claim[], report
       if (cause !== undefined) report(line, cause);
     }
     if (atUs !== endUs) continue;
+    observer.onStill?.(block, drawStill(block, figure, COLUMN_PX));
     for (const { action, reason } of run.skipped)
       report(block.line, `“${describeAction(action, run.world.actions)}” is skipped: ${reason}`);
     const [violation] = Object.entries(reading.run.invariants).filter(([, light]) => light.violation);
@@ -96,11 +107,11 @@ async function verifyPrograms(chapter: Chapter, report: Report): Promise<void> {
   }
 }
 
-export async function verifyChapter(chapter: Chapter, onFacts?: OnFacts): Promise<readonly string[]> {
+export async function verifyChapter(chapter: Chapter, observer: Observer = {}): Promise<readonly string[]> {
   const { report, list } = createReport(chapter.file);
   for (const block of figuresOf(chapter)) {
     const claims = claimsOf(chapter).filter(({ figure }) => figure === block.id);
-    await verifyFigure(block, claims, report, onFacts).catch((error: Error) =>
+    await verifyFigure(block, claims, report, observer).catch((error: Error) =>
       report(block.line, error.message),
     );
   }

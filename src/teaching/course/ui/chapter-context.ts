@@ -4,6 +4,7 @@ import { createContext, use } from "react";
 import { ensure } from "../../../engine/base/index.ts";
 import type { FigureHandle } from "../../../web/figures/handle.ts";
 import type { Chapter } from "../model/chapter.ts";
+import type { Still } from "../model/still.ts";
 
 export interface OpenChapter {
   readonly chapter: Chapter;
@@ -11,6 +12,8 @@ export interface OpenChapter {
   readonly figures: Map<string, Promise<FigureHandle | undefined>>;
   /** Paper cannot be asked, so the figures and answers of predictions are shown. */
   readonly isPrinting: boolean;
+  /** Undefined while they load. */
+  readonly stills: ReadonlyMap<string, Still> | undefined;
 }
 
 export const ChapterContext = createContext<OpenChapter | undefined>(undefined);

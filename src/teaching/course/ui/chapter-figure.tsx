@@ -1,11 +1,13 @@
-/** A figure of the chapter, with its number. */
+/** A figure of the chapter, with its number: live on the screen, and still on paper. */
 
 import { type ReactNode, useCallback, useLayoutEffect, useMemo } from "react";
 import { Figure } from "../../../web/figures/figure.tsx";
+import { FigureOutcome } from "../../../web/figures/figure-parts.tsx";
 import type { FigureHandle } from "../../../web/figures/handle.ts";
 import { figureSpec } from "../../../web/figures/spec.ts";
 import { LoadFailure } from "../../../web/loading/load-failure.tsx";
 import { useCode } from "../../../web/loading/use-code.ts";
+import type { TopicOutcome } from "../../../web/picture/contract.ts";
 import type { FigureBlock } from "../model/chapter.ts";
 import { figureNumber } from "../model/contents.ts";
 import { useChapter } from "./chapter-context.ts";
@@ -14,7 +16,7 @@ import { MistakeNote } from "./prose-view.tsx";
 
 interface ChapterFigureProps {
   readonly block: FigureBlock;
-  readonly onEnd?: () => void;
+  readonly onEnd?: (() => void) | undefined;
 }
 
 function handleToCome() {
@@ -26,6 +28,30 @@ function handleToCome() {
 }
 
 export function ChapterFigure({ block, onEnd }: ChapterFigureProps): ReactNode {
+  return (
+    <div className="chapter-figure">
+      <StillFigure block={block} />
+      <LiveFigure {...{ block, onEnd }} />
+    </div>
+  );
+}
+
+/** It is there only while printing, and then hides the live figure after it. */
+export function StillFigure({ block }: Pick<ChapterFigureProps, "block">): ReactNode {
+  const { chapter, isPrinting, stills } = useChapter();
+  const still = stills?.get(block.id);
+  if (!isPrinting || still === undefined) return null;
+  const outcome = { text: still.outcome, tone: still.tone as TopicOutcome["tone"] };
+  return (
+    <section className="figure chapter-still" aria-label={block.title}>
+      <FigureOutcome label={`Figure ${figureNumber(chapter, block.id)}`} topic={{ outcome }} />
+      {/* biome-ignore lint/security/noDangerouslySetInnerHtml: React wrote this markup, and escaped its text */}
+      <div className="figure-picture" dangerouslySetInnerHTML={{ __html: still.picture }} />
+    </section>
+  );
+}
+
+function LiveFigure({ block, onEnd }: ChapterFigureProps): ReactNode {
   const { chapter, figures } = useChapter();
   const { code: options, failure } = useCode(useCallback(() => figureOptions(block), [block]));
   const isBroken = failure !== undefined || options?.ok === false;

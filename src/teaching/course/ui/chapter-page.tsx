@@ -9,6 +9,7 @@ import { useCode } from "../../../web/loading/use-code.ts";
 import { type CoursePlace, writeCoursePlace } from "../../../web/state/course-place.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import type { Block, Chapter, Section } from "../model/chapter.ts";
+import { type Step, withholdAnswers } from "../model/contents.ts";
 import { readChapter } from "../model/read-chapter.ts";
 import { ChapterContext, type OpenChapter } from "./chapter-context.ts";
 import { ChapterFigure } from "./chapter-figure.tsx";
@@ -17,7 +18,7 @@ import { LabCard, LessonCard } from "./lesson-parts.tsx";
 import { Prediction } from "./prediction.tsx";
 import { Exercise, ProgramView } from "./program.tsx";
 import { Listing, ProseView } from "./prose-view.tsx";
-import { usePrinting } from "./use-printing.ts";
+import { useIsPrinting, useStills } from "./use-printing.ts";
 
 interface ChapterPageProps {
   readonly entry: ChapterEntry;
@@ -36,12 +37,16 @@ export function ChapterPage(props: ChapterPageProps): ReactNode {
   return chapter.ok ? <Article {...props} chapter={chapter.value} /> : <Listing text={chapter.error} />;
 }
 
-function BlockView({ block }: { readonly block: Block }): ReactNode {
+function Blocks({ blocks }: { readonly blocks: readonly Block[] }): ReactNode {
+  return withholdAnswers(blocks).map((step, index) => <BlockView key={index} {...step} />);
+}
+
+function BlockView({ block, withheld }: Step): ReactNode {
   switch (block.kind) {
     case "figure":
       return <ChapterFigure block={block} />;
     case "predict":
-      return <Prediction block={block} />;
+      return <Prediction block={block} afterwards={<Blocks blocks={withheld} />} />;
     case "elixir":
       return <ProgramView program={block} />;
     case "exercise":
@@ -84,9 +89,7 @@ function SectionView(
       <h2 tabIndex={-1} data-section={section.id}>
         {section.title}
       </h2>
-      {section.blocks.map((block, index) => (
-        <BlockView key={index} block={block} />
-      ))}
+      <Blocks blocks={section.blocks} />
       <div ref={end} className="chapter-section-end" />
     </section>
   );
@@ -104,8 +107,11 @@ function Article({
   onSection,
 }: ChapterPageProps & { readonly chapter: Chapter }): ReactNode {
   const [figures] = useState((): OpenChapter["figures"] => new Map());
-  const { isPrinting, print } = usePrinting(figures);
-  const context = useMemo(() => ({ chapter, figures, isPrinting }), [chapter, figures, isPrinting]);
+  const [isPrinting, stills] = [useIsPrinting(), useStills(chapter)];
+  const context = useMemo(
+    () => ({ chapter, figures, isPrinting, stills }),
+    [chapter, figures, isPrinting, stills],
+  );
   const article = useRef<HTMLElement>(null);
   useEffect(() => {
     const headings = [...(article.current?.querySelectorAll<HTMLElement>("h1, h2") ?? [])];
@@ -117,13 +123,13 @@ function Article({
     <article className="chapter" ref={article}>
       <header className="chapter-header">
         <p className="lesson-hint">{`Chapter ${chapter.number} · ${lengthOf(entry)}`}</p>
-        <Button onPress={print}>{isPrinting ? "Preparing the figures… Cancel" : "Print"}</Button>
+        <Button disabled={stills === undefined} onPress={() => window.print()}>
+          Print
+        </Button>
         <h1 tabIndex={-1}>{chapter.title}</h1>
       </header>
       <ChapterContext value={context}>
-        {chapter.lead.map((block, index) => (
-          <BlockView key={index} block={block} />
-        ))}
+        <Blocks blocks={chapter.lead} />
         {chapter.sections.map((section) => (
           <SectionView key={section.id} {...{ entry, section, onSection }} />
         ))}

@@ -51,10 +51,11 @@ function Practice({ chapter }: { readonly chapter: ChapterEntry }): ReactNode {
   );
 }
 
-/** The first open section of the first chapter that is not done. */
+/** The first open section of the furthest chapter that is begun, or else the first chapter that is not done. */
 function GoOn(): ReactNode {
   const standingIn = useStandings();
-  const next = CHAPTERS.find((chapter) => !standingIn(chapter).isDone);
+  const open = CHAPTERS.filter((chapter) => !standingIn(chapter).isDone);
+  const next = open.findLast((chapter) => standingIn(chapter).doneSections.length > 0) ?? open[0];
   if (next === undefined) return <p className="course-done">You have finished the course.</p>;
   const { doneSections } = standingIn(next);
   const isBegun = doneSections.length > 0;
@@ -67,6 +68,7 @@ function GoOn(): ReactNode {
 }
 
 export function CourseHome({ unknown }: { readonly unknown: string | undefined }): ReactNode {
+  const standingIn = useStandings();
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => heading.current?.focus(), []);
   return (
@@ -90,10 +92,13 @@ export function CourseHome({ unknown }: { readonly unknown: string | undefined }
       <ol className="course-overview">
         {CHAPTERS.map((chapter) => (
           <li key={chapter.id}>
+            <span className="course-number" data-done={standingIn(chapter).isDone}>
+              {chapter.number}
+            </span>
             <h2>
-              <a href={writeCoursePlace({ chapter: chapter.id })}>{`${chapter.number} ${chapter.title}`}</a>
+              <a href={writeCoursePlace({ chapter: chapter.id })}>{chapter.title}</a>
             </h2>
-            <span className="lesson-hint">{lengthOf(chapter)}</span>
+            <span className="lesson-hint">{standingIn(chapter).isDone ? "Done" : lengthOf(chapter)}</span>
             <p>{chapter.summary}</p>
             <Practice chapter={chapter} />
           </li>

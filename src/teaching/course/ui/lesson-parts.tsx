@@ -8,6 +8,7 @@ import { useCode } from "../../../web/loading/use-code.ts";
 import { writeLabPlace } from "../../../web/state/lab-place.ts";
 import { writeAddress } from "../../../web/state/url-state.ts";
 import { Icon } from "../../../web/widgets/icon.tsx";
+import type { StageResult } from "../../labs/model/results.ts";
 import { keptStore, progressOf, recordOf } from "../../labs/ui/storage.ts";
 import type { LessonFacade } from "../../lessons/host/lesson-facade.ts";
 import { loadLessons } from "../../lessons/host/load-lessons.ts";
@@ -82,12 +83,13 @@ export function LabCard({ block: { id, line, text, minutes } }: { readonly block
   const ids = LABS.map((one) => one.id);
   if (lab === undefined) return <MistakeNote line={line} cause={unknownName("lab", id, ids)} />;
   const { best, language } = progressOf(kept, id);
-  const stages = recordOf(kept, "checked", `${id}.${language}`)?.result.stages ?? [];
+  const checked = recordOf(kept, "checked", `${id}.${language}`)?.result.stages;
   return (
     <section className="chapter-card chapter-task chapter-lab" aria-label={`Lab: ${lab.title}`}>
       <div>
         <p className="chapter-card-kind">
-          Lab {minutes && <span className="lesson-hint">{`about ${minutes} minutes`}</span>}
+          Lab{" "}
+          <span className="lesson-hint">{`${minutes ? `about ${minutes} minutes, ` : ""}in Elixir or TypeScript`}</span>
         </p>
         <h3>{lab.title}</h3>
         <p>{text.length > 0 ? <Words parts={text} /> : lab.summary}</p>
@@ -101,22 +103,37 @@ export function LabCard({ block: { id, line, text, minutes } }: { readonly block
           </a>
         </div>
       </div>
-      <div className="chapter-lab-score">
-        <p className="lesson-hint">
-          {best === null
-            ? "You write it in Elixir or TypeScript, and it is checked under faults. Not checked yet."
-            : `Best score ${best} of ${FULL_MARKS}`}
-        </p>
-        <ul aria-label="Stages of the last check">
-          {stages.map(({ id: stage, title, passed }) => (
-            <li key={stage} data-passed={passed}>
-              <Icon name={passed ? "check" : "close"} size={16} />
-              {title}
-              <span className="visually-hidden">{passed ? ": passed" : ": failed"}</span>
-            </li>
-          ))}
-        </ul>
-      </div>
+      <LabStages titles={lab.stages} {...{ checked, best }} />
     </section>
+  );
+}
+
+interface LabStagesProps {
+  readonly titles: readonly string[];
+  /** Of the last check, if there was one. */
+  readonly checked: readonly StageResult[] | undefined;
+  readonly best: number | null;
+}
+
+function LabStages({ titles, checked, best }: LabStagesProps): ReactNode {
+  const stages = checked ?? titles.map((title) => ({ title, passed: undefined }));
+  const count = `${stages.filter(({ passed }) => passed).length} of ${stages.length} stages passed`;
+  return (
+    <div className="chapter-lab-score">
+      <p className="lesson-hint">
+        {best === null ? count : `${count} · best score ${best} of ${FULL_MARKS}`}
+      </p>
+      <ul aria-label="Stages">
+        {stages.map(({ title, passed }) => (
+          <li key={title} data-passed={passed}>
+            {passed === undefined ? <i /> : <Icon name={passed ? "check" : "close"} size={16} />}
+            {title}
+            {passed !== undefined && (
+              <span className="visually-hidden">{passed ? ": passed" : ": failed"}</span>
+            )}
+          </li>
+        ))}
+      </ul>
+    </div>
   );
 }

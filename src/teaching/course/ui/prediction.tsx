@@ -12,10 +12,11 @@ import { MESSAGES } from "../../lessons/ui/messages.ts";
 import { type Measurement, useMeasured } from "../../lessons/ui/use-measured.ts";
 import { Verdict } from "../../lessons/ui/verdict.tsx";
 import type { PredictionBlock, Question } from "../model/chapter.ts";
+import { figureNumber } from "../model/contents.ts";
 import { wordsOf } from "../model/prose.ts";
 import { AskClass } from "./ask-class.tsx";
 import { useChapter } from "./chapter-context.ts";
-import { ChapterFigure } from "./chapter-figure.tsx";
+import { ChapterFigure, StillFigure } from "./chapter-figure.tsx";
 import { changeChapter, courseStore, progressIn } from "./chapter-progress.ts";
 import { unknownName } from "./figure-options.ts";
 import { WithLesson } from "./lesson-parts.tsx";
@@ -24,17 +25,19 @@ import { MistakeNote, Words } from "./prose-view.tsx";
 
 interface BlockProps {
   readonly block: PredictionBlock;
+  /** The text that is shown once it is answered. */
+  readonly afterwards: ReactNode;
 }
 
-export function Prediction({ block }: BlockProps): ReactNode {
-  const { question, line } = block;
-  if (question.kind !== "lesson") return <OwnPrediction block={block} question={question} />;
+export function Prediction(props: BlockProps): ReactNode {
+  const { question, line } = props.block;
+  if (question.kind !== "lesson") return <OwnPrediction {...props} question={question} />;
   return (
     <WithLesson id={question.lesson} line={line}>
       {(lesson, facade) => {
         const gates = lesson.gates.map(({ figure }) => figure);
         if (gates.includes(question.gate))
-          return <LessonPrediction {...{ block, lesson, facade }} gate={question.gate} />;
+          return <LessonPrediction {...props} {...{ lesson, facade }} gate={question.gate} />;
         return <MistakeNote line={line} cause={unknownName("gate", question.gate, gates)} />;
       }}
     </WithLesson>
@@ -46,7 +49,7 @@ function OwnPrediction(
 ): ReactNode {
   const { lesson, figures, answerText } = useMemo(() => ownQuestion(props.question), [props.question]);
   const measurement = { figures, done: 1, of: 1, error: null };
-  return <Asking block={props.block} {...{ lesson, measurement, answerText }} onMeasure={() => undefined} />;
+  return <Asking {...props} {...{ lesson, measurement, answerText }} onMeasure={() => undefined} />;
 }
 
 interface LessonPredictionProps extends BlockProps {
@@ -55,7 +58,7 @@ interface LessonPredictionProps extends BlockProps {
   readonly gate: string;
 }
 
-function LessonPrediction({ block, lesson: whole, facade, gate }: LessonPredictionProps): ReactNode {
+function LessonPrediction({ lesson: whole, facade, gate, ...props }: LessonPredictionProps): ReactNode {
   // With only this figure, the other seeds are run only if it is a mean.
   const lesson = useMemo(
     () => ({
@@ -70,7 +73,7 @@ function LessonPrediction({ block, lesson: whole, facade, gate }: LessonPredicti
   useEffect(() => {
     if (measurement.error !== null) setIsWanted(false);
   }, [measurement]);
-  return <Asking {...{ block, lesson, measurement }} onMeasure={() => setIsWanted(true)} />;
+  return <Asking {...props} {...{ lesson, measurement }} onMeasure={() => setIsWanted(true)} />;
 }
 
 interface AskingProps extends BlockProps {
@@ -119,8 +122,8 @@ function useAnswer({ block, lesson, measurement, onMeasure }: AskingProps) {
 }
 
 function Asking(props: AskingProps): ReactNode {
-  const { block, lesson, measurement, onMeasure, answerText } = props;
-  const { isPrinting } = useChapter();
+  const { block, lesson, measurement, onMeasure, afterwards } = props;
+  const { chapter, isPrinting } = useChapter();
   const { gate, phase, setPhase, hasGuess, run, finish, context } = useAnswer(props);
   const outcome = useRef<HTMLDivElement>(null);
   const isOpen = phase === "asking" || phase === "recalled";
@@ -158,11 +161,14 @@ function Asking(props: AskingProps): ReactNode {
             explanation={wordsOf(block.because)}
             onReveal={begin}
           />
-          {phase === "recalled" && <span className="lesson-hint">You have answered this before.</span>}
+          <span className="lesson-hint">
+            {hintFor(phase, block.figure && figureNumber(chapter, block.figure.id))}
+          </span>
         </div>
       </form>
       <div className="chapter-outcome" ref={outcome} tabIndex={-1}>
-        {block.figure && (phase !== "asking" || isPrinting) && (
+        {block.figure && phase === "asking" && <StillFigure block={block.figure} />}
+        {block.figure && phase !== "asking" && (
           <ChapterFigure block={block.figure} onEnd={() => phase === "playing" && setPhase("answered")} />
         )}
         {phase === "playing" && (
@@ -171,15 +177,27 @@ function Asking(props: AskingProps): ReactNode {
           </div>
         )}
         <div role="status">{phase === "answered" && <Result {...props} gate={gate} />}</div>
-        {phase !== "answered" && isPrinting && (answerText !== undefined || block.because.length > 0) && (
-          <p className="chapter-prose">
-            <b>Answer: </b>
-            {answerText && `${answerText.replace(/\.$/, "")}. `}
-            <Words parts={block.because} />
-          </p>
-        )}
+        {phase !== "answered" && isPrinting && <PrintedAnswer {...props} />}
       </div>
+      {(phase === "answered" || phase === "recalled" || isPrinting) && afterwards}
     </LessonContext>
+  );
+}
+
+function hintFor(phase: Phase, figure: string | undefined): string {
+  if (phase === "recalled") return "You have answered this before.";
+  if (phase !== "asking") return "";
+  return `${figure === undefined ? "The simulation" : `Figure ${figure}`} then gives the answer.`;
+}
+
+function PrintedAnswer({ block: { because }, answerText }: AskingProps): ReactNode {
+  if (answerText === undefined && because.length === 0) return null;
+  return (
+    <p className="chapter-prose">
+      <b>Answer: </b>
+      {answerText && `${answerText.replace(/\.$/, "")}. `}
+      <Words parts={because} />
+    </p>
   );
 }
 

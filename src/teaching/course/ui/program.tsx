@@ -10,6 +10,7 @@ import type { ExerciseBlock, Program } from "../model/chapter.ts";
 import { isSameOutput } from "../model/output.ts";
 import { useChapter } from "./chapter-context.ts";
 import { changeChapter, courseStore, mark, progressIn } from "./chapter-progress.ts";
+import { ElixirCode } from "./elixir-code.tsx";
 import { WithLesson } from "./lesson-parts.tsx";
 import { Listing, Words } from "./prose-view.tsx";
 
@@ -44,16 +45,20 @@ function Editor({ original, code, onChange, judge }: EditorProps): ReactNode {
   };
   return (
     <div className="program">
-      <textarea
-        ref={field}
-        aria-label="Elixir code"
-        value={code}
-        rows={code.split("\n").length}
-        {...{ wrap: "off", spellCheck: false, autoCapitalize: "off", autoCorrect: "off" }}
-        onChange={(event) => onChange(event.currentTarget.value)}
-        onKeyDown={(event) => void (event.key === "Enter" && (event.ctrlKey || event.metaKey) && run())}
-      />
-      <pre className="course-printed">{code}</pre>
+      <div className="program-code">
+        <pre aria-hidden="true">
+          <ElixirCode code={`${code}\n`} />
+        </pre>
+        <textarea
+          ref={field}
+          aria-label="Elixir code"
+          value={code}
+          rows={1}
+          {...{ wrap: "off", spellCheck: false, autoCapitalize: "off", autoCorrect: "off" }}
+          onChange={(event) => onChange(event.currentTarget.value)}
+          onKeyDown={(event) => void (event.key === "Enter" && (event.ctrlKey || event.metaKey) && run())}
+        />
+      </div>
       <div className="course-actions">
         <Button variant="primary" hint="Ctrl+Enter" onPress={() => (running ? running.abort() : void run())}>
           {running ? "Stop" : "Run"}
@@ -141,7 +146,7 @@ export function Exercise({
         <p>
           <Words parts={answer} />
         </p>
-        {coding && <Listing text={coding.solution.code} />}
+        {coding && <Listing text={<ElixirCode code={coding.solution.code} />} />}
       </details>
     </section>
   );

@@ -26,7 +26,7 @@ function Part({
   const words = <Words parts={part.parts} />;
   switch (part.kind) {
     case "strong":
-      return <b>{words}</b>;
+      return <b data-colour={part.colour}>{words}</b>;
     case "emphasis":
       return <em>{words}</em>;
     case "claim":
@@ -43,7 +43,7 @@ function Part({
   }
 }
 
-export function Listing({ text }: { readonly text: string }): ReactNode {
+export function Listing({ text }: { readonly text: ReactNode }): ReactNode {
   // biome-ignore lint/a11y/noNoninteractiveTabindex: code that scrolls must be reached by keys
   return <pre tabIndex={0}>{text}</pre>;
 }

@@ -1,53 +1,55 @@
-/** Prints a chapter with each figure at its end. A figure out of sight has computed nothing, so Ctrl+P comes here too. */
+/** Whether the chapter is being printed, and its still figures, which must be there before that begins. */
 
-import { useEffect, useEffectEvent, useState } from "react";
-import { afterPaint } from "../../../web/app/after-paint.ts";
-import type { FigureHandle } from "../../../web/figures/handle.ts";
-import type { OpenChapter } from "./chapter-context.ts";
+import { useCallback, useEffect, useState } from "react";
+import { flushSync } from "react-dom";
+import { useCode } from "../../../web/loading/use-code.ts";
+import type { PageId } from "../../../web/pages/index.ts";
+import { loadTopic } from "../../../web/pages/use-page.tsx";
+import { useMedia } from "../../../web/widgets/use-media.ts";
+import type { Chapter } from "../model/chapter.ts";
+import { figuresOf } from "../model/contents.ts";
+import { runKeyOf, type Still, type Stills } from "../model/still.ts";
 
-function isUntouched(figure: FigureHandle): boolean {
-  const moment = figure.moment();
-  return moment === null || moment.nowUs <= moment.opening.startUs;
+const FILES = import.meta.glob<Stills>("../chapters/stills/*.json", { import: "default" });
+
+/** Without the still of a figure whose directive has changed since it was drawn. */
+async function loadStills(chapter: Chapter): Promise<ReadonlyMap<string, Still>> {
+  const drawn = new Map(Object.entries((await FILES[`../chapters/stills/${chapter.id}.json`]?.()) ?? {}));
+  const entries = figuresOf(chapter).map(async (block): Promise<readonly [string, Still][]> => {
+    const still = drawn.get(block.id);
+    if (still?.key !== runKeyOf(block)) return [];
+    // A picture's style sheet comes with its code.
+    const features = still.features?.map((id) => ({ id }));
+    await loadTopic(still.page as PageId, { scenario: block.scenario, features });
+    return [[block.id, still]];
+  });
+  return new Map((await Promise.all(entries)).flat());
 }
 
-export function usePrinting(figures: OpenChapter["figures"]): {
-  readonly isPrinting: boolean;
-  print(): void;
-} {
-  const [isPrinting, setIsPrinting] = useState(false);
-  useEffect(() => {
-    if (!isPrinting) return undefined;
-    const left = new AbortController();
-    let untouched: readonly FigureHandle[] = [];
-    const print = async (): Promise<void> => {
-      const handles = (await Promise.all(figures.values())).filter((handle) => handle !== undefined);
-      untouched = handles.filter(isUntouched);
-      for (const handle of handles) if (!left.signal.aborted) await handle.showEnd();
-      await new Promise<void>(afterPaint);
-      if (left.signal.aborted) return;
-      addEventListener("afterprint", () => setIsPrinting(false), left);
-      window.print();
-    };
-    void print();
-    return () => {
-      left.abort();
-      for (const handle of untouched) void handle.reset();
-    };
-  }, [isPrinting, figures]);
-  const onKeyDown = useEffectEvent((event: KeyboardEvent) => {
-    if (event.key !== "p" || !(event.ctrlKey || event.metaKey)) return;
-    event.preventDefault();
-    setIsPrinting(true);
-  });
+export function useStills(chapter: Chapter): ReadonlyMap<string, Still> | undefined {
+  return useCode(useCallback(() => loadStills(chapter), [chapter])).code;
+}
+
+export function useIsPrinting(): boolean {
+  const [hasBegun, setHasBegun] = useState(false);
   useEffect(() => {
     const left = new AbortController();
     const root = document.documentElement.dataset;
-    let theme = root["theme"];
-    window.addEventListener("keydown", (event) => onKeyDown(event), left);
-    // The dark theme's pale text would vanish on white paper.
-    addEventListener("beforeprint", () => ([theme, root["theme"]] = [root["theme"], "light"]), left);
-    addEventListener("afterprint", () => (root["theme"] = theme), left);
+    let theme: string | undefined;
+    const begin = (): void => {
+      // The dark theme's pale text would vanish on white paper.
+      theme ??= root["theme"];
+      root["theme"] = "light";
+      flushSync(() => setHasBegun(true));
+    };
+    const end = (): void => {
+      if (theme !== undefined) root["theme"] = theme;
+      theme = undefined;
+      setHasBegun(false);
+    };
+    addEventListener("beforeprint", begin, left);
+    addEventListener("afterprint", end, left);
     return () => left.abort();
   }, []);
-  return { isPrinting, print: () => setIsPrinting(!isPrinting) };
+  return useMedia("print") || hasBegun;
 }

@@ -18,6 +18,7 @@ describe.each(TESTED_LABS)("$id", (entry) => {
   it("is listed as it describes itself, with hints and a mistake for each check", async () => {
     const { id, order, title, summary } = entry;
     expect(lab.info).toMatchObject({ id, order, title, summary });
+    expect(entry.stages).toEqual(lab.info.stages.map((stage) => stage.title));
     expect(await entry.lab()).toBe(labFileOf(entry).text);
     expect(lab.info.hints.length).toBeGreaterThanOrEqual(2);
     expect(new Set(lab.checks.map(({ kind }) => kind))).toEqual(new Set(["safety", "progress", "budget"]));
