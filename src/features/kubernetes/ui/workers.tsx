@@ -52,7 +52,7 @@ function PodShape({
       fill={!isRunning ? "down" : isMemberRunning ? "plain" : "tint"}
     >
       <Label at={{ x: centre, y: 15 }} size={12} isBold>
-        {width < 80 ? pod.pod.replace("mabeam-", isTerse ? "" : "pod ") : pod.pod}
+        {pod.pod.replace("mabeam-", isTerse ? "" : "pod ")}
       </Label>
       <Label
         at={{ x: centre, y: 35 }}

@@ -131,6 +131,8 @@ function Scene({ data, toggle, isNarrow, width }: Pick<Props, "data" | "toggle">
   const strip = isNarrow
     ? { x: 4, y: 356, width: 352, height: 84 }
     : { x: 330, y: 312, width: 626, height: 86 };
+  const { reached, voters } = data.quorum;
+  const hasNoSpare = reached < voters && reached === Math.floor(voters / 2) + 1;
   return (
     <>
       {map.isGeographic ? (
@@ -145,6 +147,11 @@ function Scene({ data, toggle, isNarrow, width }: Pick<Props, "data" | "toggle">
       ))}
       <Client data={data} box={map.client} />
       <QuorumBar at={{ x: 4, y: isNarrow ? 286 : 312 }} width={isNarrow ? 352 : 270} {...data.quorum} />
+      {isNarrow || !hasNoSpare ? null : (
+        <Label at={{ x: 4, y: 388 }} anchor="start" size={12} tone="warning" isBold>
+          Each commit waits for the farthest one.
+        </Label>
+      )}
       <WritesStrip data={data} area={strip} />
     </>
   );
