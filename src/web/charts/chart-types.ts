@@ -90,7 +90,6 @@ export interface XyAxis {
   readonly domain: readonly [number, number];
   readonly title?: string;
   readonly log?: boolean;
-  readonly reversed?: boolean;
   /** Round numbers by default. */
   readonly ticks?: readonly number[];
   readonly format?: (value: number) => string;
@@ -100,14 +99,12 @@ export interface XySeries {
   readonly id: string;
   /** A series with a label is listed in the tooltip. */
   readonly label?: string;
-  /** An area cannot be combined with dots. */
-  readonly kind: "line" | "step" | "area";
+  readonly kind: "line" | "step";
   /** A null `y` is a gap. */
   readonly points: readonly { readonly x: number; readonly y: number | null }[];
   readonly colour: string;
   readonly dash?: string;
   readonly widthPx?: number;
-  readonly opacity?: number;
 }
 
 export interface XyDot {

@@ -1,7 +1,6 @@
-/** Lines, areas and dots on two numeric axes. With dots the tooltip names the dot; without, it lists the labelled series. */
+/** Lines and dots on two numeric axes. With dots the tooltip names the dot; without, it lists the labelled series. */
 import { memo, type ReactNode } from "react";
 import {
-  Area,
   CartesianGrid,
   ComposedChart,
   Line,
@@ -80,28 +79,28 @@ export const XyPlot = memo(function XyPlot({ data, width, height, onPick }: XyPl
   );
 });
 
-function axisProps({ domain, log, reversed = false, ticks, format = tickText }: XyAxis) {
+function axisProps({ domain, log, ticks, format = tickText }: XyAxis) {
   return {
     type: "number",
     domain,
     scale: log === true ? "log" : "linear",
-    reversed,
     tickFormatter: (value: number) => format(value),
     ...(ticks === undefined ? { allowDecimals: false, niceTicks: "snap125" as const } : { ticks }),
   } as const;
 }
 
 function Series({ series }: { readonly series: XySeries }): ReactNode {
-  const { kind, points, label, colour, dash = "none", widthPx = LINE.strokeWidth, opacity = 1 } = series;
-  const common = { ...LINE, data: points, dataKey: "y" as const, name: label ?? "", activeDot: false };
-  if (kind === "area") return <Area {...common} stroke="none" fill={colour} fillOpacity={opacity} />;
+  const { kind, points, label, colour, dash = "none", widthPx = LINE.strokeWidth } = series;
   return (
     <Line
-      {...common}
+      {...LINE}
+      data={points}
+      dataKey="y"
+      name={label ?? ""}
+      activeDot={false}
       type={kind === "step" ? "stepAfter" : "linear"}
       stroke={colour}
       strokeWidth={widthPx}
-      strokeOpacity={opacity}
       strokeDasharray={dash}
     />
   );
