@@ -75,7 +75,7 @@ export interface BarDatum {
   readonly value: number | null;
 }
 
-/** Lines, areas and dots on two numeric axes. */
+/** Lines and dots on two numeric axes. */
 export interface XyData {
   readonly x: XyAxis;
   readonly y: XyAxis;

@@ -1,4 +1,4 @@
-/** A line, area or scatter plot whose x axis is not time. Put it in a `ChartFigure`, and offer its data as text too. */
+/** A line or scatter plot whose x axis is not time. Put it in a `ChartFigure`, and offer its data as text too. */
 import { type ReactNode, useCallback, useLayoutEffect, useRef } from "react";
 import type { XyData } from "./chart-types.ts";
 import { LazyPlot } from "./lazy-plot.tsx";

@@ -3,7 +3,7 @@
 import type { ReactNode } from "react";
 import { Control } from "../../../web/picture/control.tsx";
 import { type Point, translate } from "../../../web/picture/geometry.ts";
-import { Link } from "../../../web/picture/links.tsx";
+import { Link, Polyline } from "../../../web/picture/links.tsx";
 import { Badge, Box, Label, NodeShape } from "../../../web/picture/shapes.tsx";
 import { RADIUS } from "../model/vector-store.ts";
 import type { Remembered } from "../view/memory-view.ts";
@@ -87,8 +87,18 @@ export function TrialRows({ points, lookup, chosen, onChoose, width, height, car
         </Control>
       ))}
       {typeof queried === "number" && !isNarrow && (
-        <Link from={{ x: width, y: yOf(queried) + rowHeight / 2 }} to={card} tone="accent" hasArrow />
+        <Elbow from={{ x: width, y: yOf(queried) + rowHeight / 2 }} to={card} />
       )}
+    </>
+  );
+}
+
+function Elbow({ from, to }: { readonly from: Point; readonly to: Point }): ReactNode {
+  const x = from.x + 12;
+  return (
+    <>
+      <Polyline points={[from, { x, y: from.y }, { x, y: to.y }]} tone="accent" />
+      <Link from={{ x, y: to.y }} to={to} tone="accent" hasArrow />
     </>
   );
 }

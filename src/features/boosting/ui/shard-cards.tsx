@@ -118,7 +118,7 @@ function Card(
   const texts = hasMoved
     ? [`took over shard ${shard.shard + 1}`, "took over"]
     : wasMoved
-      ? [`back, on ${holderNode}`, "back"]
+      ? [`restarted on ${holderNode}`, "restarted", "back"]
       : [place, holderNode ?? ""];
   return (
     <Box {...{ at, width, height, tone }} fill={tone === "neutral" ? "plain" : "tint"} radius={6}>

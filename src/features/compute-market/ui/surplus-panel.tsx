@@ -91,8 +91,8 @@ function BadDeal({ subject, bids }: PanelProps): ReactNode {
   const lines = [
     "Its high bids win extra slots,",
     "but at a loss: here it paid",
-    `${deal.price} for a slot that was`,
-    `worth ${deal.value} to it.`,
+    `${formatCount(deal.price)} for a slot that was`,
+    `worth ${formatCount(deal.value)} to it.`,
   ];
   return lines.map((text, index) => (
     <Label key={text} at={{ x: 16, y: 306 + 20 * index }} anchor="start" size={14}>

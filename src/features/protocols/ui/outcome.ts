@@ -193,7 +193,11 @@ function causeOf(shown: ShownProposal, data: CoordinationData): string {
   if (bids !== undefined) return `${percent(shareFor(bids))} of the amount bid was for it`;
   if (clusters.length > 0) {
     const size = clusters.flatMap((one) => (one.verdict === verdict ? one.groups.flat() : [])).length;
-    return `clusters with ${size} of ${voters.length} agents voted ${verdict === "accepted" ? "for" : "against"} it`;
+    const cause = `clusters with ${size} of ${voters.length} agents voted ${verdict === "accepted" ? "for" : "against"} it`;
+    const silent = voters.filter(({ fault }) => fault === "silent").length;
+    // Honest agents whose votes came late or not at all may have been in favour too.
+    const isMinority = verdict === "accepted" && 2 * (against + silent) > voters.length;
+    return isMinority ? `${cause}, although only ${shown.for} agents did` : cause;
   }
   const objectors = result?.protocol === "negotiation" ? (result.offers.at(-1)?.objectors ?? []) : [];
   if (objectors.length > 0) return `${namesText(objectors)} still objected to the last offer`;

@@ -124,5 +124,5 @@ export function wholePercents(shares: readonly Share[]): readonly number[] {
 /** Just beside 50% a whole number would contradict the verdict. */
 export function percent(share: number): string {
   const isClose = share !== 0.5 && Math.abs(share - 0.5) < 0.005;
-  return `${(100 * share).toFixed(isClose ? 1 : 0)}%`;
+  return `${isClose ? (100 * share).toFixed(1) : Math.round(100 * share)}%`;
 }

@@ -27,7 +27,7 @@ const LEGEND: readonly LegendEntry[] = [
   { mark: swatch("accent"), text: "job that gets GPU time" },
   { mark: swatch("quiet", PALE), text: "job that gets none" },
   { mark: swatch("bad"), text: "gets none, though it bid more" },
-  { mark: swatch("second"), text: "bid below its value (pale: the rest of the value)" },
+  { mark: swatch("second"), text: "bid below its value (pale: the true value)" },
 ];
 
 interface Props extends Pick<PictureProps, "playing" | "drawTimeUs" | "description"> {
@@ -186,6 +186,11 @@ function Surplus({ market: { agents, order, round }, ...area }: Area): ReactNode
               tone={tone}
               fill="solid"
             />
+            {surplus === 0 && shadePercent === 0 && round?.rule === "pay_as_bid" && (
+              <Label at={{ x: 60, y: 0 }} anchor="start" size={11} tone="quiet">
+                pays its full value
+              </Label>
+            )}
             <Label at={{ x: width - 20, y: 0 }} anchor="end" size={12}>
               {surplus === null ? "down" : formatCount(surplus)}
             </Label>

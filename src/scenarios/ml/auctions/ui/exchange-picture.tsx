@@ -61,9 +61,7 @@ export function ExchangePicture({ exchange, ...frame }: Props): ReactNode {
             : `${random} of ${order.length} traders quote at random`}
         </Label>
         <Label at={{ x: 2, y: 27 }} anchor="start" size={12} tone="neutral">
-          {gap === null
-            ? "Price of a GPU hour, in credits"
-            : `Latest trades: ${gap.toFixed(1)} credits from equilibrium`}
+          {`Credits per GPU hour${gap === null ? "" : `; the latest are ${gap.toFixed(1)} from equilibrium`}`}
         </Label>
         <ValueAxis left={LEFT} top={TOP} texts={["0", `${most}`]} {...{ right, bottom }} />
         <TimeAxis left={LEFT} right={right} y={bottom} fromS={fromUs / 1_000_000} toS={toUs / 1_000_000} />
@@ -86,6 +84,11 @@ export function ExchangePicture({ exchange, ...frame }: Props): ReactNode {
           </g>
         ))}
         <Polyline points={steps} tone="good" width={2} />
+        {steps[0] && (
+          <Label at={{ x: LEFT + 4, y: steps[0].y + 11 }} anchor="start" size={12} tone="good" isBold>
+            equilibrium price
+          </Label>
+        )}
         {trades.map(({ id, atUs, price }) => dot({ x: xOf(atUs), y: yOf(price) }, id))}
         <Book left={right + 14} width={width - right - 16} {...{ exchange, most, bottom, yOf }} />
       </>

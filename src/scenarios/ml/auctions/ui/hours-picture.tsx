@@ -18,7 +18,7 @@ import { isWasted, worthOfSale } from "./outcome.ts";
 
 const SWATCH = { at: { x: -8, y: -6 }, width: 16, height: 12, radius: 2 };
 const LEGEND: readonly LegendEntry[] = [
-  { mark: <Box {...SWATCH} tone="neutral" fill="dashed" />, text: "hours that the job needs in a row" },
+  { mark: <Box {...SWATCH} tone="neutral" fill="dashed" />, text: "a block of hours in which the job could run" },
   { mark: <Box {...SWATCH} tone="accent" fill="solid" />, text: "won, and the job runs" },
   { mark: <Box {...SWATCH} tone="bad" fill="solid" />, text: "won, but too few to run it" },
 ];

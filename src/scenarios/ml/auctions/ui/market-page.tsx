@@ -11,7 +11,8 @@ import { Details } from "../../../../web/picture/topic.tsx";
 import { useRun } from "../../../../web/state/hooks.ts";
 import { Button } from "../../../../web/widgets/button.tsx";
 import { EmptyState } from "../../../../web/widgets/empty-state.tsx";
-import { PACKAGE_RULES } from "../auction/rule-names.ts";
+import { isPackageRule } from "../auction/rule-names.ts";
+import type { WhoGetsTheGpuParameters } from "../scenarios/who-gets-the-gpu.ts";
 import type { MarketAssigns, MarketPath } from "../view/market-assigns.ts";
 import { AgentTable } from "./agent-table.tsx";
 import { BidsPicture } from "./bids-picture.tsx";
@@ -39,8 +40,8 @@ export function topicOf({
     for (const action of actions) act(action);
   };
   const frame = { description: outcome.text, playing, drawTimeUs };
-  const sellsHours = PACKAGE_RULES.some((rule) => rule === run.parameters["mechanism"]);
-  const Auction = sellsHours ? HoursPicture : BidsPicture;
+  const { mechanism } = run.parameters as WhoGetsTheGpuParameters;
+  const Auction = isPackageRule(mechanism) ? HoursPicture : BidsPicture;
   return {
     outcome,
     action: { label, onPress: actions.length > 0 ? onPress : undefined },

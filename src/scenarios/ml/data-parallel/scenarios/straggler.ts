@@ -157,7 +157,7 @@ const PARAMETERS = [
   },
 ] as const satisfies readonly ParameterSpec[];
 
-type StragglerParameters = ParametersOf<typeof PARAMETERS>;
+export type StragglerParameters = ParametersOf<typeof PARAMETERS>;
 
 export const straggler: Scenario<StragglerParameters> = {
   ...summaryIn(manifest, "straggler"),

@@ -190,7 +190,9 @@ function Lane({ lane, y, height, fromUs, nowUs, isLabelled, xOf }: LaneProps): R
     const width = xOf(one.toUs) - xOf(one.fromUs) - 2;
     // The edges of the window cut a span, so its length there is not its duration.
     const isWhole = one.fromUs > fromUs && one.toUs < nowUs;
-    const text = `${word}${Math.round((one.toUs - one.fromUs) / 1_000)} ms`;
+    const text = [`${word}${Math.round((one.toUs - one.fromUs) / 1_000)} ms`, word?.trim()].find(
+      (words) => words && width > Math.max(44, 6.2 * words.length),
+    );
     return width < 0.5 ? null : (
       <Box
         key={`${tone} ${one.toUs}`}
@@ -199,7 +201,7 @@ function Lane({ lane, y, height, fromUs, nowUs, isLabelled, xOf }: LaneProps): R
         fill={tone === "warning" ? "tint" : "solid"}
         {...{ width, height, tone }}
       >
-        {word !== undefined && isWhole && height >= 12 && width > Math.max(50, 6.2 * text.length) ? (
+        {word !== undefined && text && isWhole && height >= 12 ? (
           <Label at={{ x: width / 2, y: height / 2 }} size={11} isBold={tone === "bad"}>
             {text}
           </Label>

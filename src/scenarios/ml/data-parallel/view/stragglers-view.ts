@@ -6,6 +6,7 @@ import type { LiveView } from "../../../../host/live-view.ts";
 import { type Delivery, gradientsNeeded } from "../model/gathering.ts";
 import { PARAMETER_SERVER, readTraining, type TrainingReading, workerName } from "../model/index.ts";
 import { STEP_US, WORKERS } from "../model/team.ts";
+import type { StragglerParameters } from "../scenarios/straggler.ts";
 
 /** A checkpoint keeps only the newest records of a trace, and those of the busiest mode must reach this far back. */
 const WINDOW_US = 1_200_000;
@@ -48,7 +49,8 @@ export function createStragglersView(): LiveView<"stragglers"> {
     name: "stragglers",
     render({ world: { nodes, nowUs, parameters } }) {
       const fromUs = Math.max(0, nowUs - WINDOW_US);
-      const stragglers = Number(parameters["slowFactor"]) > 1 ? Number(parameters["slowWorkers"]) : 0;
+      const { slowWorkers = 0, slowFactor = 1 } = parameters as StragglerParameters;
+      const stragglers = slowFactor > 1 ? slowWorkers : 0;
       const modes = nodes.flatMap((node) => modeOf(node, { fromUs, toUs: nowUs }, stragglers) ?? []);
       return { fromUs, windowUs: WINDOW_US, modes };
     },

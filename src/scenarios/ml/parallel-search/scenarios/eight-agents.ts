@@ -59,7 +59,7 @@ const PARAMETERS = [
   { name: "trials", title: "Trials per team", initial: 160, min: 1, max: 10_000, isWhole: true },
 ] as const satisfies readonly ParameterSpec[];
 
-type EightAgentsParameters = ParametersOf<typeof PARAMETERS>;
+export type EightAgentsParameters = ParametersOf<typeof PARAMETERS>;
 
 export const eightAgents: Scenario<EightAgentsParameters> = {
   ...summaryIn(manifest, "eight-agents"),

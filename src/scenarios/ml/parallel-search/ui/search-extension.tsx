@@ -6,6 +6,7 @@ import { Page } from "../../../../web/parts/page.tsx";
 import type { TopicInput, TopicParts } from "../../../../web/picture/contract.ts";
 import { PageTopic } from "../../../../web/picture/page-topic.tsx";
 import { Details } from "../../../../web/picture/topic.tsx";
+import type { EightAgentsParameters } from "../scenarios/eight-agents.ts";
 import { searchOutcome } from "./search-messages.ts";
 import { SearchPicture } from "./search-picture.tsx";
 import { SearchRegret } from "./search-regret.tsx";
@@ -15,7 +16,7 @@ import "./search.css";
 export function topicOf({ assigns, run, rerun, playing, drawTimeUs }: TopicInput<"variables">): TopicParts {
   const { searches = {} } = assigns;
   const outcome = searchOutcome(searches);
-  const agents = Number(run.parameters["agents"]) === 8 ? 4 : 8;
+  const agents = (run.parameters as EightAgentsParameters).agents === 8 ? 4 : 8;
   return {
     outcome,
     action: { label: `Search with teams of ${agents}`, onPress: () => rerun({ agents }) },

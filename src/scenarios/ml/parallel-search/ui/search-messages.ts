@@ -40,7 +40,7 @@ export function searchOutcome(searches: Readonly<Record<string, SearchRow>>): To
   }
   const rest = others.map(
     ({ team, trials, needed }) =>
-      `${METHODS[team]?.[1]} ${needed ? `took ${needed}` : `has not in ${trials}`}`,
+      `${METHODS[team]?.[1]} ${needed ? `took ${needed}` : `has not found it in ${trials}`}`,
   );
   return {
     tone: first.team === "together" ? "good" : "neutral",

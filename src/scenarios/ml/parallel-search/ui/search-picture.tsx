@@ -11,14 +11,15 @@ import {
   type PictureProps,
 } from "../../../../web/picture/picture.tsx";
 import { Badge, Label } from "../../../../web/picture/shapes.tsx";
+import { counted } from "../../../../web/widgets/words.ts";
 import { lossAt } from "../model/objective.ts";
 import type { SearchRow } from "../view/search-assigns.ts";
 import { TEAM_TITLES, trialsNeeded } from "./search-messages.ts";
 
 const RULES: Readonly<Record<string, string>> = {
-  random: "each trial is a blind guess",
-  alone: "each agent climbs by itself",
-  together: "all close in on the best result",
+  random: "guess blindly",
+  alone: "climb, each alone",
+  together: "close in on the best",
 };
 
 const dot = ({ x, y }: Point, radius: number, key?: number): ReactNode => (
@@ -90,7 +91,7 @@ interface TeamProps {
 
 function Team({ team, search, shown, fewest, at, width, height, isNarrow }: TeamProps): ReactNode {
   const { places, searchers, optimum, trials } = search;
-  const [left, right] = [46, width - 12];
+  const [left, right] = [54, width - 12];
   const [curveTop, top, bottom] = isNarrow ? [42, 66, height - 20] : [46, 100, height - 44];
   const xOf = (place: number): number => left + (right - left) * place;
   const points = places
@@ -103,7 +104,7 @@ function Team({ team, search, shown, fewest, at, width, height, isNarrow }: Team
   const needed = trialsNeeded(search);
   const found = needed === null ? undefined : points[needed - 1];
   const verdict = {
-    text: needed === null ? `not found in ${trials}` : `found in ${needed} trials`,
+    text: needed === null ? `not found in ${trials}` : `found in ${counted(needed, "trial")}`,
     tone: needed === fewest ? "good" : "neutral",
   } as const;
   const side = (y: number, text: string): ReactNode => (
@@ -118,12 +119,12 @@ function Team({ team, search, shown, fewest, at, width, height, isNarrow }: Team
       verdict={{ text: "", tone: "neutral" }}
     >
       <Label at={{ x: 10, y: 31 }} anchor="start" size={12} tone="neutral">
-        {RULES[team]}
+        {`${counted(search.agents, "agent")} ${RULES[team]}`}
       </Label>
       <Polyline points={curve} tone="neutral" />
       {side(curveTop + 6, "loss")}
       {side(top, "trial 1")}
-      {side(bottom, `${shown}`)}
+      {side(bottom, `trial ${shown}`)}
       <Link
         from={{ x: xOf(optimum), y: top - 10 }}
         to={{ x: xOf(optimum), y: bottom }}

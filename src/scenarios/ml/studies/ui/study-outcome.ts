@@ -41,7 +41,7 @@ export function studyOutcome(study: StudyRow): TopicOutcome {
   if (best === undefined)
     return {
       tone: "pending",
-      text: `The agents train ${counted(running, "model")}, each with other hyperparameters.`,
+      text: `The agents train ${counted(running, "model")}, each with its own hyperparameters.`,
     };
   const isOver = running === 0 && (trials.at(-1)?.number ?? 0) >= study.trialsMax;
   const [ran, saved, pruned] = [totalOf(counts, "ran"), totalOf(counts, "saved"), totalOf(counts, "pruned")];

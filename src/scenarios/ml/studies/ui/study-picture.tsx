@@ -33,7 +33,13 @@ interface Props extends Pick<PictureProps, "playing" | "drawTimeUs" | "descripti
   readonly picked: number | null;
 }
 
-const [LEFT, TOP, BARS_HEIGHT] = [44, 46, 44];
+const [LEFT, TOP, BARS_HEIGHT] = [44, 66, 44];
+
+const RULES: Readonly<Record<string, string>> = {
+  none: "No pruning: every trial trains to the end",
+  median: "A trial stops if it falls below the median of earlier ones",
+  successive_halving: "A trial stops if it is in the worse half of those so far",
+};
 
 export function StudyPicture({ study, picked, ...frame }: Props): ReactNode {
   const counts = stepCounts(study);
@@ -46,6 +52,9 @@ export function StudyPicture({ study, picked, ...frame }: Props): ReactNode {
     });
     return (
       <>
+        <Label at={{ x: 2, y: 9 }} anchor="start" size={isNarrow ? 12 : 13} isBold={!isNarrow}>
+          {RULES[study.pruner]}
+        </Label>
         <Label at={{ x: 2, y: TOP - 16 }} anchor="start" size={11} tone="quiet">
           accuracy
         </Label>
@@ -70,8 +79,8 @@ export function StudyPicture({ study, picked, ...frame }: Props): ReactNode {
     <Picture
       label="Learning curves"
       legend={LEGEND}
-      wide={{ width: 720, height: 320 }}
-      narrow={{ width: 360, height: 380 }}
+      wide={{ width: 720, height: 330 }}
+      narrow={{ width: 360, height: 400 }}
       {...frame}
     >
       {draw}
@@ -118,7 +127,7 @@ function Curves({ study, picked, placeOf, right, isNarrow }: CurvesProps): React
         <>
           <Polyline points={best.curve.map(placeOf)} tone="good" width={3} />
           <Badge at={endOf(best)} sign="tick" radius={8} />
-          <Label at={{ x: right + 10, y: 9 }} anchor="end" tone="good" isBold>
+          <Label at={{ x: right + 10, y: 29 }} anchor="end" tone="good" isBold>
             {`best: ${percentText(1 - best.error)}, ${settings.join(", ")}`}
           </Label>
         </>

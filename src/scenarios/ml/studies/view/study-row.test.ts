@@ -5,6 +5,7 @@ import { openRun } from "../../../../dev/testkit/sim/open-run.ts";
 import { giveInput } from "../../../../engine/world/give-input.ts";
 import { readVariables } from "../../../../platform/mabeam/variables/index.ts";
 import { readStudy } from "../readings/study.ts";
+import { createRolloutExtension } from "./rollout-extension.ts";
 import { createStudyExtension } from "./study-extension.ts";
 import { createStudyRow } from "./study-row.ts";
 
@@ -54,16 +55,16 @@ test("nothing is told of a time that is yet to come, nor of another branch of it
   expect(rowOf(undefined, 1_000_000)).toBeNull();
 });
 
-test("where its best trial is put to the vote, the proposal is named, and only what is tuned is told", () => {
+test("where its best trial is put to the vote, it is offered as the next proposal, with only what is tuned", () => {
   const run = openRun("tune-together", 2);
-  const view = createStudyExtension();
-  run.advance(1_000_000, Number.POSITIVE_INFINITY);
-  expect(view(run, {}).study?.proposal).toBeNull();
+  const offered = () => createRolloutExtension()(run, {}).study.best;
+  run.advance(100_000, Number.POSITIVE_INFINITY);
+  expect(offered()).toBeNull();
   run.advance(6_000_000, Number.POSITIVE_INFINITY);
-  const { study } = view(run, {});
-  const { proposals } = readVariables(run.world.nodes);
-  expect(study?.order).toEqual(["learning_rate", "momentum"]);
-  expect(proposals.find(({ id }) => id === study?.proposal)?.proposer).toBe("study");
+  expect(createStudyExtension()(run, {}).study?.order).toEqual(["learning_rate", "momentum"]);
+  const { changes } = readVariables(run.world.nodes).proposals.find(({ proposer }) => proposer === "study");
+  expect(Object.keys(offered())).toEqual(changes.map(({ variable }) => variable));
+  for (const { variable, value } of changes) expect(offered()[variable] / value).toBeCloseTo(1, 2);
 });
 
 test("a world without a study has none to show", () => {

@@ -63,7 +63,9 @@ function outcomeOf(votes: readonly Vote[]): TopicOutcome {
   };
 }
 
-export function votesTopic(calls: CallsAssigns, { run, act, plan, playing, drawTimeUs }: Input): TopicParts {
+/** `isBuiltIn` while the scenario's stand-in answers, because no file has been run yet. */
+export function votesTopic(calls: CallsAssigns, input: Input, isBuiltIn = false): TopicParts {
+  const { run, act, plan, playing, drawTimeUs } = input;
   const votes = votesIn(calls, run.nowUs);
   const outcome = outcomeOf(votes);
   const action = { kind: "propose", target: "learning_rate", value: PROPOSED_RATE } as const;
@@ -80,7 +82,7 @@ export function votesTopic(calls: CallsAssigns, { run, act, plan, playing, drawT
         narrow={{ width: 360, height: 380 }}
         {...{ playing, drawTimeUs }}
       >
-        {(canvas) => <Votes votes={votes.slice(0, VOTES_SHOWN)} {...canvas} />}
+        {(canvas) => <Votes votes={votes.slice(0, VOTES_SHOWN)} isBuiltIn={isBuiltIn} {...canvas} />}
       </Picture>
     ),
   };
@@ -93,8 +95,24 @@ const BADGES: Readonly<Record<string, { readonly sign: Sign; readonly tone: Tone
   error: { sign: "alert", tone: "bad" },
 };
 
-function Votes({ votes, width, height, isNarrow }: Canvas & { readonly votes: readonly Vote[] }): ReactNode {
-  const box = isNarrow ? { x: 176, width: 56 } : { x: 280, width: 150 };
+const BUILT_IN = ["Until you run your own,", "it returns the default:", "accept if the team", "measured a gain."];
+
+interface VotesProps extends Canvas {
+  readonly votes: readonly Vote[];
+  readonly isBuiltIn: boolean;
+}
+
+function lossText({ loss }: Ballot, isNarrow: boolean): string {
+  if (loss === null) return "not measured";
+  const { current, proposed, margin } = loss;
+  const change = `${current.toPrecision(3)} → ${proposed.toPrecision(3)}`;
+  if (isNarrow) return change;
+  const trend = Math.abs(proposed - current) <= margin ? "within the noise" : proposed > current ? "worse" : "better";
+  return `loss ${change}: ${trend}`;
+}
+
+function Votes({ votes, isBuiltIn, width, height, isNarrow }: VotesProps): ReactNode {
+  const box = isNarrow ? { x: 176, width: 56 } : { x: 284, width: 166 };
   const rowHeight = (height - TOP - 2) / Math.max(3, votes.length);
   const [first] = votes;
   return (
@@ -112,14 +130,14 @@ function Votes({ votes, width, height, isNarrow }: Canvas & { readonly votes: re
         {isNarrow ? "3. Their votes" : "3. What it returns is the vote"}
       </Label>
       <Box at={{ x: box.x, y: TOP }} width={box.width} height={height - TOP - 2} tone="accent" fill="tint">
-        <Label at={{ x: box.width / 2, y: (height - TOP) / 2 }} isBold>
-          {isNarrow ? "vote()" : "vote(ballot, state)"}
-        </Label>
+        {[isNarrow ? "vote()" : "vote(ballot, state)", ...(isBuiltIn && !isNarrow ? BUILT_IN : [])].map((text, line) => (
+          <Label key={text} at={{ x: box.width / 2, y: 90 + 20 * line }} size={line === 0 ? 13 : 12} isBold={line === 0}>
+            {text}
+          </Label>
+        ))}
       </Box>
       {votes.map((vote, index) => {
-        const { loss } = vote.ballot;
         const [y, decision, endX] = [TOP + (index + 0.5) * rowHeight, decisionOf(vote), box.x + box.width];
-        const trend = loss === null || isNarrow ? "" : loss.proposed > loss.current ? ": worse" : ": better";
         return (
           <g key={vote.caller}>
             <AgentShape
@@ -132,9 +150,7 @@ function Votes({ votes, width, height, isNarrow }: Canvas & { readonly votes: re
               </Label>
             </AgentShape>
             <Label at={{ x: 38, y }} anchor="start" size={12}>
-              {loss === null
-                ? "not measured"
-                : `${isNarrow ? "" : "loss "}${Number(loss.current.toPrecision(3))} → ${Number(loss.proposed.toPrecision(3))}${trend}`}
+              {lossText(vote.ballot, isNarrow)}
             </Label>
             <Link from={{ x: box.x - 26, y }} to={{ x: box.x - 3, y }} hasArrow />
             <Link from={{ x: endX + 3, y }} to={{ x: endX + 22, y }} hasArrow />
@@ -145,7 +161,7 @@ function Votes({ votes, width, height, isNarrow }: Canvas & { readonly votes: re
               size={12}
               tone={vote.isFailure ? "bad" : undefined}
             >
-              {isNarrow ? decision : shortened(vote.result, 36)}
+              {isNarrow ? decision : shortened(vote.result, 33)}
             </Label>
           </g>
         );
