@@ -7,12 +7,12 @@ import { counted, spelled } from "../../../../web/widgets/words.ts";
 import type { RolloutAssigns, ShownProposal } from "../view/rollout-view.ts";
 
 const VARIABLE = "learning_rate";
-/** In the few steps of a vote this looks better than a small rate, and then it makes training unstable. */
-const RISKY_RATE = 0.55;
+/** In the few steps of a vote this looks better than a small rate. Then the momentum builds up, and training diverges. */
+const RISKY = { kind: "propose", target: VARIABLE, value: 0.3, also: ["momentum=0.999"] } as const;
 const MODERATE_RATE = 0.02;
 
 export function valueText(value: number | string | boolean | undefined): string {
-  return typeof value === "number" ? `${Number(value.toPrecision(2))}` : `${value}`;
+  return typeof value === "number" ? `${Number(value.toPrecision(3))}` : `${value}`;
 }
 
 function changeText({ changes }: ShownProposal): string {
@@ -34,7 +34,7 @@ export function outcomeOf({ shown, learningRate, agents, study }: RolloutAssigns
   if (shown === null) {
     const meanwhile = study
       ? `A study looks for a better one: ${study.text}.`
-      : "Would a much larger one be better?";
+      : "They learn slowly. Would much larger steps be better?";
     return {
       tone: "neutral",
       text: `${counted(agents.length, "agent")} train with learning rate ${valueText(learningRate.value)}. ${meanwhile}`,
@@ -107,6 +107,10 @@ export function nextStep({ shown, learningRate, study }: RolloutAssigns): NextSt
       value === undefined ? undefined : ({ kind: "propose", target: VARIABLE, value, also } as const);
     return { label: "Propose the best trial so far", action };
   }
-  const value = shown?.changes[0]?.to === RISKY_RATE ? MODERATE_RATE : RISKY_RATE;
-  return { label: `Propose learning rate ${value}`, action: { kind: "propose", target: VARIABLE, value } };
+  if (Number(shown?.changes[0]?.to ?? 0) < RISKY.value)
+    return { label: "Propose a risky change", action: RISKY };
+  return {
+    label: `Propose learning rate ${MODERATE_RATE}`,
+    action: { kind: "propose", target: VARIABLE, value: MODERATE_RATE },
+  };
 }

@@ -10,12 +10,15 @@ import { RolloutPicture } from "./rollout-picture.tsx";
 
 /** By then the cluster has a leader, and every agent has registered and trained. */
 const FIRST_VOTE_US = 1_500_000;
+/** Later the models have learnt so much that the agents may reject a risky change, which leaves the guard nothing to do. */
+const LAST_RISK_US = 10_000_000;
 
 export function topicOf({ assigns, run, act, plan, playing, drawTimeUs }: TopicInput<"rollout">): TopicParts {
   const outcome = outcomeOf(assigns);
   const { label, action } = nextStep(assigns);
-  const onPress =
-    action && (() => (run.nowUs < FIRST_VOTE_US ? plan([{ atUs: FIRST_VOTE_US, action }]) : act(action)));
+  const isLate = assigns.shown === null && assigns.study === undefined && run.nowUs > LAST_RISK_US;
+  const isPlanned = run.nowUs < FIRST_VOTE_US || isLate;
+  const onPress = action && (() => (isPlanned ? plan([{ atUs: FIRST_VOTE_US, action }]) : act(action)));
   const steps = stepsOf(assigns);
   return {
     outcome,

@@ -21,6 +21,7 @@ const ORIGIN = { x: 0, y: 0 };
 const LEGEND: readonly LegendEntry[] = [
   { mark: <Badge at={ORIGIN} sign="tick" radius={7} />, text: "measured a gain" },
   { mark: <Badge at={ORIGIN} sign="cross" tone="neutral" radius={7} />, text: "measured none" },
+  { mark: <AgentShape at={ORIGIN} radius={8} tone="neutral" fill="plain" />, text: "not counted" },
   {
     mark: <Link from={{ x: -9, y: -4 }} to={{ x: 9, y: 4 }} tone="accent" />,
     text: "one agent's loss (lower is better)",
@@ -120,15 +121,18 @@ function Values({
   const boxes = boxesOf(shown, learningRate?.value);
   const step = width / 3;
   const pillWidth = Math.min(120, step - 36);
+  const others = (shown?.changes ?? [])
+    .slice(1)
+    .map(({ variable, from, to }) => `, and ${spelled(variable)} ${valueText(from)} → ${valueText(to)}`);
   const origin =
-    study && (shown === null ? `; study: ${study.text.split(";")[0]}` : ", from the study's best trial");
+    study && (shown === null ? `; study: ${study.text.split(";")[0]}` : ", from a search's best trial");
   return (
     <>
       <Label at={{ x: 2, y: 9 }} anchor="start">
         <tspan fontWeight={700}>
           {spelled(change?.variable ?? "learning_rate").replace(/^./, (first) => first.toUpperCase())}
         </tspan>
-        {origin}
+        {width < 400 && others.length > 0 ? others : [...others, origin]}
       </Label>
       {boxes.map((box, index) => {
         const x = (index + 0.5) * step;
@@ -165,7 +169,7 @@ function Values({
               .join(" → ")}
           </Label>
           <Label at={{ x: 2.5 * step, y: 62 }} size={12} tone="neutral">
-            accuracy
+            {shown.accuracy.before === null ? "accuracy now" : "accuracy"}
           </Label>
         </>
       )}
