@@ -18,7 +18,10 @@ test("a space is refused with its cause, then run, and exported", async ({ page 
   expect(await axeFindings(page)).toEqual([]);
   await low.fill("0.001");
   await pressToPlay(low);
-  await advanceUntil(page.getByRole("figure", { name: "Trials" }), { text: /best: .*lr →/, stepSeconds: 2 });
+  await advanceUntil(page.getByRole("figure", { name: "Trials" }), {
+    text: /est value: .*lr →/,
+    stepSeconds: 2,
+  });
   await openDetails(page, "Optimisation history");
   await advanceUntil(page.getByText(/Best is trial \d+: lr = /), { stepSeconds: 2 });
 

@@ -133,7 +133,7 @@ function Savings({
   width,
   isNarrow,
 }: Area & Pick<Props, "data" | "comparison">): ReactNode {
-  const area = { at, width, rowHeight: isNarrow ? 33 : 52 };
+  const area = { at, width, rowHeight: isNarrow ? 33 : 46 };
   const { trialsRun, trialsSkipped } = data.summary;
   if (comparison === undefined) {
     const barOf = (label: string, count: number) => ({
@@ -159,14 +159,21 @@ function Savings({
   });
   const hasThird = stoppedEarly !== undefined || nextArms(comparison).length > 0;
   return (
-    <Bars
-      {...area}
-      title={`Compared with no memory, over ${seconds} s`}
-      bars={[
-        barOf("No memory", withoutMemory),
-        { ...barOf("With memory", withMemory), tone: "accent" },
-        ...(hasThird ? [barOf("No memory, stopped early", stoppedEarly)] : []),
-      ]}
-    />
+    <>
+      <Bars
+        {...area}
+        title={`Trials needed in a replay of the first ${seconds} s`}
+        bars={[
+          barOf("No memory", withoutMemory),
+          { ...barOf("With memory", withMemory), tone: "accent" },
+          ...(hasThird ? [barOf("No memory, stopped early", stoppedEarly)] : []),
+        ]}
+      />
+      {stoppedEarly && !isNarrow && (
+        <Label at={{ x: at.x, y: at.y + 166 }} anchor="start" size={12} tone="neutral">
+          Stopping early needs someone who knows when.
+        </Label>
+      )}
+    </>
   );
 }

@@ -118,7 +118,7 @@ function Balancer(props: {
     <>
       <Label at={caption} size={15} isBold>{`${Math.round(traffic.arrivedPerSecond)} jobs/s`}</Label>
       <Label at={{ x: caption.x, y: caption.y + 17 }} tone="neutral">
-        arrive
+        arrive now
       </Label>
       <Link {...inflow} />
       <Flow {...inflow} count={Math.min(6, Math.ceil(traffic.arrivedPerSecond / 8))} />

@@ -99,7 +99,7 @@ function Tree({ data, onVary, canvas: { isNarrow } }: DrawingProps): ReactNode {
   const lanes = [...new Set(blocks.map(({ lane }) => lane))].sort();
   const size = isNarrow
     ? { width: 109, height: 76 }
-    : { width: generations > 5 ? 122 : 142, height: lanes.length > 2 ? 92 : 136 };
+    : { width: generations > 5 ? 122 : 142, height: [176, 136][lanes.length - 1] ?? 92 };
   const top = 186 - (lanes.length * (size.height + LANE_GAP)) / 2;
   const cornerOf = ({ generation, lane }: Block): Point =>
     isNarrow

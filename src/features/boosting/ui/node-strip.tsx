@@ -23,7 +23,7 @@ function takeoverText({ takeover, shards }: BoostingData, isNarrow: boolean): st
       : `shard${moves.length > 1 ? "s" : ""} ${listed(numbers.map(String))}`;
   return isNarrow
     ? `${what} taken over`
-    : `${what} taken over at ${secondsText(atUs)}; ${counted(rounds, "round")} trained since`;
+    : `other agents took over ${what} at ${secondsText(atUs)}; ${counted(rounds, "round")} trained since`;
 }
 
 export function NodeStrip(props: {

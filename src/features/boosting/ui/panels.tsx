@@ -147,7 +147,9 @@ export function LogPanel(
   );
   const isSame = comparison === "same";
   const lines = isSame
-    ? ["Same trees as", "one learner's,", "bit for bit"]
+    ? isNarrow
+      ? ["Same trees as", "one learner's,", "bit for bit"]
+      : ["Same sums, so the", "same trees as one", "learner's, bit for bit"]
     : ["Not the trees of", "one learner with", "all the rows"];
   return (
     <g transform={translate(at)}>

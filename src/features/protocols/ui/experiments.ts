@@ -67,7 +67,10 @@ export function suggestionFor(
   // An accepted value becomes active a moment later, and proposing it again would be refused.
   const coming =
     shown?.state === "accepted" ? shown.changes.find(({ variable }) => variable === name) : undefined;
-  const current = Number(coming?.value ?? now);
+  // A new proposal waits for an open one, so a better rate must also lie beyond the one that is under vote.
+  const open = shown?.state === "open" ? shown.changes.find(({ variable }) => variable === name) : undefined;
+  const floor = aim === "better" && name === LEARNING_RATE ? Number(open?.value ?? min) : min;
+  const current = Math.max(floor, Number(coming?.value ?? now));
   const middle = spec.scale === "log" ? Math.sqrt(min * max) : (min + max) / 2;
   const [nearer, farther] = current > middle ? [max, min] : [min, max];
   const guesses =

@@ -29,7 +29,7 @@ function ForgeryMark({
     <>
       <Link from={{ x, y: TOP - 2 }} to={{ x, y: height }} tone="bad" width={1} />
       <Label at={{ x: Math.max(0, x - 50), y: TOP - 11 }} anchor="start" size={12} tone="bad" isBold>
-        forgery passed
+        forged change applied
       </Label>
       <Label
         at={{ x: Math.max(LEFT + 30, x - 5), y: y < TOP + 20 ? y + 14 : y - 11 }}

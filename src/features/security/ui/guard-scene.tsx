@@ -98,7 +98,9 @@ function Tally({
       {outcome === undefined ? null : (
         <Box at={{ x: 5, y: 131 }} width={width - 10} height={28} radius={5} tone={tone} fill="solid">
           <Label at={{ x: width / 2 - 5, y: 14 }} size={size} isBold>
-            {`${size > 11 ? "Proposal " : ""}${outcome.replace("_", " ")}`}
+            {size > 11 && outcome === "rolled_back"
+              ? "Did harm: rolled back"
+              : `${size > 11 ? "Proposal " : ""}${outcome.replace("_", " ")}`}
           </Label>
         </Box>
       )}
@@ -128,7 +130,7 @@ function Lanes({
     <>
       <Link {...real} tone={isLate ? "quiet" : "accent"} isDashed={isLate} width={2} hasArrow />
       <Label at={{ x: middleX, y: REAL_Y - 16 }} size={size} tone={isLate ? "neutral" : "accent"}>
-        {isLate ? "signed, too late" : "signed ballots"}
+        {isLate ? (size > 11 ? "real ballots came too late" : "real: too late") : "signed ballots"}
       </Label>
       <Flow {...real} count={outcome === "open" ? 2 : 0}>
         <Ballot at={ORIGIN} tone="accent" />

@@ -85,7 +85,12 @@ function Space({ study, good, ...area }: PartProps): ReactNode {
     <Panel
       {...area}
       title="Search space"
-      verdict={{ text: best ? `best: ${valueText(best.value)}` : "", tone: "good" }}
+      verdict={{
+        text: best
+          ? `${study.direction === "minimize" ? "lowest" : "highest"} value: ${valueText(best.value)}`
+          : "",
+        tone: "good",
+      }}
     >
       <Label at={{ x: 10, y: 33 }} anchor="start" size={12} tone="neutral">
         {parameters.length > 2 ? `2 of ${parameters.length} parameters` : rule}
@@ -105,18 +110,20 @@ function Space({ study, good, ...area }: PartProps): ReactNode {
           {`${shortened(parameters[1] ?? "trial", 20)} →`}
         </Label>
       </g>
-      {trials.map((trial) =>
-        trial.state === "fail" ? (
-          <Badge key={trial.number} at={placeOf(trial)} sign="cross" radius={7} />
-        ) : (
-          <NodeShape
-            key={trial.number}
-            at={placeOf(trial)}
-            radius={trial.state === "running" ? 6 : 3}
-            {...lookOf(trial, good)}
-          />
-        ),
-      )}
+      {trials
+        .toSorted((a, b) => Number(a.state === "fail") - Number(b.state === "fail"))
+        .map((trial) =>
+          trial.state === "fail" ? (
+            <Badge key={trial.number} at={placeOf(trial)} sign="cross" radius={7} />
+          ) : (
+            <NodeShape
+              key={trial.number}
+              at={placeOf(trial)}
+              radius={trial.state === "running" ? 6 : 3}
+              {...lookOf(trial, good)}
+            />
+          ),
+        )}
       {best && <Badge at={placeOf(best)} sign="tick" radius={8} />}
     </Panel>
   );

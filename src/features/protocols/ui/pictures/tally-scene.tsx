@@ -44,6 +44,7 @@ export function TallyScene(props: SceneProps): ReactNode {
   const radius = Math.min(28, 0.44 * pitch);
   const [agentY, barY] = canvas.isNarrow ? [170, 258] : [150, 238];
   const size = pitch > 55 ? 13 : 10;
+  const isLoss = shown?.metricName.endsWith("loss") === true;
   // Weights and bids are known only once the vote is decided.
   const hasBar =
     shown !== null && (bids !== undefined || (data.protocol !== "weighted" && data.protocol !== "auction"));
@@ -73,7 +74,7 @@ export function TallyScene(props: SceneProps): ReactNode {
             {pitch < 30 ? null : (
               <>
                 <Label at={{ x, y: agentY + radius + 11 }} size={size}>
-                  {measuredText(voter.measured)}
+                  {`${isLoss && pitch > 90 && voter.measured !== null ? "loss " : ""}${measuredText(voter.measured)}`}
                 </Label>
                 <Label at={{ x, y: agentY - radius - 12 }} size={size} tone="bad" isBold>
                   {isLiar(voter) ? "lying" : fitted(voter.fault ?? "", pitch, size)}
@@ -129,7 +130,7 @@ function Result({ canvas, data, shown, barY }: ShownProps & { readonly barY: num
 /** The values that refinement or negotiation went through before the vote; otherwise what the agents measure. */
 function Rounds({
   canvas: { width, isNarrow },
-  shown: { result, metricName, voters, source },
+  shown: { result, metricName, voters, source, changes },
 }: ShownProps): ReactNode {
   const all =
     result?.protocol === "refinement"
@@ -160,7 +161,8 @@ function Rounds({
   const steps = all.map((step, at) => ({ ...step, number: at + 1 })).slice(isNarrow ? -3 : -7);
   const pitch = isNarrow ? 116 : 134;
   const left = (width - pitch * steps.length + 20) / 2;
-  return steps.map(({ values, note, isBlocked, number }, at) => (
+  const asked = changes[0]?.proposedValue;
+  const boxes = steps.map(({ values, note, isBlocked, number }, at) => (
     <Box
       key={number}
       at={{ x: left + pitch * at, y: 47 }}
@@ -184,4 +186,19 @@ function Rounds({
       )}
     </Box>
   ));
+  if (left < 200 || result?.protocol !== "refinement") return boxes;
+  const lines = [
+    asked === undefined ? "In each round," : `Proposed: ${asked}. In each round,`,
+    "the agents try it and amend it",
+  ];
+  return (
+    <>
+      {lines.map((line, row) => (
+        <Label key={line} at={{ x: left - 10, y: 65 + 16 * row }} anchor="end" size={12} tone="neutral">
+          {line}
+        </Label>
+      ))}
+      {boxes}
+    </>
+  );
 }

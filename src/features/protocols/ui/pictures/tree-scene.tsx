@@ -99,9 +99,13 @@ function Cluster(props: ClusterProps): ReactNode {
   // In a narrow cluster they would cross the text of the handover.
   const hasLinks = cluster.groups.length === 1 && (leaders.length === 1 || frame.width > 250);
   const isOver = data.shown !== null && verdictOf(data.shown) !== "undecided";
-  const block = `${members.length}${frame.width > 170 ? " votes" : ""}`;
-  const vote =
-    verdict !== null ? `${block} ${verdict === "accepted" ? "for" : "against"}` : isOver ? "not needed" : "";
+  const [side, decision] = verdict === "accepted" ? ["for", "accept"] : ["against", "reject"];
+  const agreeing = members.filter((voter) => voter.decision === decision).length;
+  const block =
+    frame.width > 280 && agreeing < members.length
+      ? `${agreeing} ${side}, so all ${members.length} count`
+      : `${members.length}${frame.width > 170 ? " votes" : ""} ${side}`;
+  const vote = verdict !== null ? block : isOver ? "not needed" : "";
   const name = `${frame.width > 170 ? "Cluster " : ""}${clusterName(index)}`;
   return (
     <>
@@ -124,7 +128,16 @@ function Cluster(props: ClusterProps): ReactNode {
       {members.map((voter) => {
         const { radius, ...at } = places.get(voter.agent) ?? { x: 0, y: 0, radius: 0 };
         const isRepresentative = leaders.includes(voter.agent) || deputies.includes(voter.agent);
-        return <VoterShape key={voter.agent} {...{ voter, at, radius, isRepresentative, controlOf }} />;
+        return (
+          <g key={voter.agent}>
+            <VoterShape {...{ voter, at, radius, isRepresentative, controlOf }} />
+            {voter.fault === "silent" && radius >= 12 && (
+              <Label at={{ x: at.x, y: at.y + 1.2 * radius + 6 }} size={12} tone="warning" isBold>
+                silent
+              </Label>
+            )}
+          </g>
+        );
       })}
     </>
   );

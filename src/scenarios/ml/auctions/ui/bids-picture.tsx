@@ -62,7 +62,8 @@ export function BidsPicture({ market, ...frame }: Props): ReactNode {
   );
 }
 
-function Bids({ market: { round, rule, order }, ...area }: Area): ReactNode {
+function Bids({ market: { round, rule, order, agents }, ...area }: Area): ReactNode {
+  const shader = round?.shading?.agent ?? "";
   const words = ruleWords(round?.rule ?? rule ?? "");
   const isWasteful = round !== null && passedOver(round) > 0;
   const text = round?.efficiency == null ? "" : `efficiency ${percentText(round.efficiency)}`;
@@ -76,15 +77,26 @@ function Bids({ market: { round, rule, order }, ...area }: Area): ReactNode {
       <Label at={{ x: 10, y: 34 }} anchor="start" size={area.width < 400 ? 11 : 12} tone="neutral">
         {words.what}
       </Label>
-      {round && <Columns round={round} shader={order.indexOf(round.shading?.agent ?? "")} {...area} />}
+      {round && (
+        <Columns
+          round={round}
+          shader={order.indexOf(shader)}
+          shadePercent={agents[shader]?.shadePercent ?? 0}
+          {...area}
+        />
+      )}
     </Panel>
   );
 }
 
-function Columns(
-  props: Pick<Area, "width" | "height"> & { readonly round: MarketRound; readonly shader: number },
-): ReactNode {
-  const { round, shader, width, height } = props;
+interface ColumnsProps extends Pick<Area, "width" | "height"> {
+  readonly round: MarketRound;
+  /** The index of the agent that bids below its values, or -1. */
+  readonly shader: number;
+  readonly shadePercent: number;
+}
+
+function Columns({ round, shader, shadePercent, width, height }: ColumnsProps): ReactNode {
   const { bids, supply, price } = round;
   const [left, right, top, bottom] = [34, width - 10, 54, height - 24];
   const step = (right - left) / Math.max(bids.length, supply, 1);
@@ -138,7 +150,7 @@ function Columns(
         {skipped > 0
           ? `${counted(skipped, "job")} passed over for less valuable ones`
           : round.shading
-            ? `${round.shading.agent} bids below its values`
+            ? `${round.shading.agent} bids ${shadePercent}% below its values`
             : ""}
       </Label>
       <Label at={{ x: (left + right) / 2, y: bottom + 12 }} size={11} tone="quiet">

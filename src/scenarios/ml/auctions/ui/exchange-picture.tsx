@@ -86,7 +86,7 @@ export function ExchangePicture({ exchange, ...frame }: Props): ReactNode {
         <Polyline points={steps} tone="good" width={2} />
         {steps[0] && (
           <Label at={{ x: LEFT + 4, y: steps[0].y + 11 }} anchor="start" size={12} tone="good" isBold>
-            equilibrium price
+            {`equilibrium price: ${equilibria[0]?.price}`}
           </Label>
         )}
         {trades.map(({ id, atUs, price }) => dot({ x: xOf(atUs), y: yOf(price) }, id))}

@@ -18,7 +18,10 @@ import { isWasted, worthOfSale } from "./outcome.ts";
 
 const SWATCH = { at: { x: -8, y: -6 }, width: 16, height: 12, radius: 2 };
 const LEGEND: readonly LegendEntry[] = [
-  { mark: <Box {...SWATCH} tone="neutral" fill="dashed" />, text: "a block of hours in which the job could run" },
+  {
+    mark: <Box {...SWATCH} tone="neutral" fill="dashed" />,
+    text: "hours in a row that suit the job (others may suit it too)",
+  },
   { mark: <Box {...SWATCH} tone="accent" fill="solid" />, text: "won, and the job runs" },
   { mark: <Box {...SWATCH} tone="bad" fill="solid" />, text: "won, but too few to run it" },
 ];
@@ -65,7 +68,7 @@ interface SaleProps {
 function Sale({ sale, note, isBest, at, height }: SaleProps): ReactNode {
   const { rule, rows } = sale;
   const rowHeight = (height - TOP - 6) / Math.max(1, rows.length);
-  const text = rows.length === 0 ? "" : `jobs worth ${formatCount(worthOfSale(sale))} run`;
+  const text = rows.length === 0 ? "" : `value: ${formatCount(worthOfSale(sale))} credits`;
   const tone = isBest ? "good" : rows.some(isWasted) ? "warning" : "neutral";
   return (
     <Panel {...{ at, height }} width={WIDTH} title={TITLES[rule] ?? rule} verdict={{ text, tone }}>
@@ -104,7 +107,7 @@ function Job({
   const result = isWasted(row)
     ? `paid ${payment} in vain`
     : worth > 0
-      ? `runs: worth ${worth}`
+      ? `worth ${worth}`
       : needed.length > 0
         ? "outbid"
         : "no bid";

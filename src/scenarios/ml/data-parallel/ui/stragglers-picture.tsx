@@ -19,7 +19,7 @@ import { rateText, WAITING_MIN, waitingShare } from "./outcome.ts";
 
 const TITLES: Readonly<Record<Gathering, readonly [title: string, rule: string]>> = {
   synchronous: ["Synchronous", "waits for all 8"],
-  one_backup: ["Backup worker", "waits for 7 of 8"],
+  one_backup: ["Backup worker", "needs only 7 of 8"],
   asynchronous: ["Asynchronous", "waits for nobody"],
 };
 
@@ -74,7 +74,8 @@ function verdictsOf(mode: ModeRow, elapsedUs: number): { readonly verdict: Verdi
   if (updatesUs.length === 0) return { verdict, cost: { text: "", tone: "neutral" } };
   if (way === "asynchronous" && stalenessP95 > 0)
     return { verdict, cost: { text: `gradients ${counted(stalenessP95, "update")} old`, tone: "warning" } };
-  if (waiting < WAITING_MIN) return { verdict, cost: { text: "nobody waits", tone: "good" } };
+  if (waiting < WAITING_MIN)
+    return { verdict: { ...verdict, tone: "good" }, cost: { text: "nobody waits", tone: "good" } };
   const text = `others wait ${percentText(waiting)} of the time`;
   return { verdict: { ...verdict, tone: "warning" }, cost: { text, tone: "warning" } };
 }
@@ -101,6 +102,7 @@ function Mode({ mode, assigns, nowUs, at, width, height }: ModeProps): ReactNode
       <Label at={{ x: width - 10, y: 32 }} anchor="end" size={12}>
         {mode.accuracy === null ? "" : `accuracy ${percentText(mode.accuracy)}`}
       </Label>
+      {mode.way === "asynchronous" ? null : <Updates {...{ mode, nowUs, top, bottom, xOf }} />}
       {mode.workers.map((lane, index) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: a worker is its number.
         <g key={index}>
@@ -121,17 +123,18 @@ function Mode({ mode, assigns, nowUs, at, width, height }: ModeProps): ReactNode
           />
         </g>
       ))}
-      <Updates {...{ mode, nowUs, top, bottom, xOf }} />
-      {isLow ? null : (
-        <>
-          <Label at={{ x: left, y: bottom + 10 }} anchor="start" size={11} tone="quiet">
-            {`${(fromUs / 1_000_000).toFixed(1)} s`}
-          </Label>
-          <Label at={{ x: right, y: bottom + 10 }} anchor="end" size={11} tone="quiet">
-            {`${((fromUs + windowUs) / 1_000_000).toFixed(1)} s`}
-          </Label>
-        </>
-      )}
+      {mode.way === "asynchronous" ? <Updates {...{ mode, nowUs, top, bottom, xOf }} /> : null}
+      {(isLow ? [] : [fromUs, fromUs + windowUs]).map((us, end) => (
+        <Label
+          key={us}
+          at={{ x: xOf(us), y: bottom + 10 }}
+          anchor={end ? "end" : "start"}
+          size={11}
+          tone="quiet"
+        >
+          {`${(us / 1_000_000).toFixed(1)} s`}
+        </Label>
+      ))}
       <Label at={{ x: width / 2, y: height - (isLow ? 10 : 14) }} size={12} isBold tone={cost.tone}>
         {cost.text}
       </Label>

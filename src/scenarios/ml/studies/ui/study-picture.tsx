@@ -13,7 +13,7 @@ import {
 } from "../../../../web/picture/picture.tsx";
 import { Badge, Box, Label, NodeShape } from "../../../../web/picture/shapes.tsx";
 import type { StudyRow, TrialRow } from "../view/study-assigns.ts";
-import { parameterText, valueText } from "./study-messages.ts";
+import { parameterText, rankedTrials, valueText } from "./study-messages.ts";
 import { bestOf, type StepCount, stepCounts, totalOf } from "./study-outcome.ts";
 
 const ORIGIN = { x: 0, y: 0 };
@@ -94,11 +94,19 @@ interface CurvesProps extends Pick<Props, "study" | "picked"> {
   readonly isNarrow: boolean;
 }
 
+/** A finished trial with more error looks like a mistake of the pruner, so the picture says why it was spared. */
+const POOR_ERROR = 0.3;
+/** So few trials are no fair sample to compare with. */
+const EARLY_TRIALS = 6;
+
 function Curves({ study, picked, placeOf, right, isNarrow }: CurvesProps): ReactNode {
   const best = bestOf(study);
   const trials = Object.values(study.trials).filter(({ curve }) => curve.length > 0);
   const endOf = ({ curve }: TrialRow): Point => placeOf(curve.at(-1) ?? 1, curve.length - 1);
   const chosen = trials.find(({ number }) => number === picked);
+  const spared = rankedTrials(study).findLast(
+    ({ state, number }) => state === "complete" && number <= EARLY_TRIALS,
+  );
   const settings = study.order
     .slice(0, isNarrow ? 1 : 2)
     .map((name, i) => `${parameterText(name)} ${valueText(best?.values[i])}`);
@@ -123,6 +131,11 @@ function Curves({ study, picked, placeOf, right, isNarrow }: CurvesProps): React
           return <Badge key={number} at={endOf(trial)} sign="cross" tone="neutral" radius={6} />;
         return state === "fail" ? <Badge key={number} at={endOf(trial)} sign="alert" radius={6} /> : null;
       })}
+      {spared && spared.error > POOR_ERROR && study.pruner !== "none" && (
+        <Label at={{ x: right, y: endOf(spared).y - 12 }} anchor="end" size={12} tone="neutral" isBold>
+          {`trial ${spared.number} came early, with few rivals`}
+        </Label>
+      )}
       {best && (
         <>
           <Polyline points={best.curve.map(placeOf)} tone="good" width={3} />
@@ -149,7 +162,7 @@ function Steps({ counts, y, xOf }: StepsProps): ReactNode {
   return (
     <>
       <Label at={{ x: xOf(0), y: y - 11 }} anchor="start" size={12} isBold>
-        {`${ran} steps trained`}
+        {`${ran} of ${ran + saved} steps trained`}
       </Label>
       <Label
         at={{ x: xOf(counts.length), y: y - 11 }}

@@ -13,7 +13,9 @@ import { votesTopic } from "./votes-topic.tsx";
 export function topicOf(input: TopicInput<"python">): TopicParts | null {
   const { python, study } = input.assigns;
   if (python === null) return null;
-  return python.name === "vote" ? votesTopic(python, input, python.stepBudget === null) : trialsTopic(study, input);
+  return python.name === "vote"
+    ? votesTopic(python, input, python.stepBudget === null)
+    : trialsTopic(study, input);
 }
 
 export function PageComponent(page: PageProps<"python">): ReactNode {

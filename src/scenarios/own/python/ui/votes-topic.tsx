@@ -95,7 +95,12 @@ const BADGES: Readonly<Record<string, { readonly sign: Sign; readonly tone: Tone
   error: { sign: "alert", tone: "bad" },
 };
 
-const BUILT_IN = ["Until you run your own,", "it returns the default:", "accept if the team", "measured a gain."];
+const BUILT_IN = [
+  "Until you run your own,",
+  "it returns the default:",
+  "accept if the team",
+  "measured a gain.",
+];
 
 interface VotesProps extends Canvas {
   readonly votes: readonly Vote[];
@@ -107,7 +112,8 @@ function lossText({ loss }: Ballot, isNarrow: boolean): string {
   const { current, proposed, margin } = loss;
   const change = `${current.toPrecision(3)} → ${proposed.toPrecision(3)}`;
   if (isNarrow) return change;
-  const trend = Math.abs(proposed - current) <= margin ? "within the noise" : proposed > current ? "worse" : "better";
+  const trend =
+    Math.abs(proposed - current) <= margin ? "within the noise" : proposed > current ? "worse" : "better";
   return `loss ${change}: ${trend}`;
 }
 
@@ -130,11 +136,18 @@ function Votes({ votes, isBuiltIn, width, height, isNarrow }: VotesProps): React
         {isNarrow ? "3. Their votes" : "3. What it returns is the vote"}
       </Label>
       <Box at={{ x: box.x, y: TOP }} width={box.width} height={height - TOP - 2} tone="accent" fill="tint">
-        {[isNarrow ? "vote()" : "vote(ballot, state)", ...(isBuiltIn && !isNarrow ? BUILT_IN : [])].map((text, line) => (
-          <Label key={text} at={{ x: box.width / 2, y: 90 + 20 * line }} size={line === 0 ? 13 : 12} isBold={line === 0}>
-            {text}
-          </Label>
-        ))}
+        {[isNarrow ? "vote()" : "vote(ballot, state)", ...(isBuiltIn && !isNarrow ? BUILT_IN : [])].map(
+          (text, line) => (
+            <Label
+              key={text}
+              at={{ x: box.width / 2, y: 90 + 20 * line }}
+              size={line === 0 ? 13 : 12}
+              isBold={line === 0}
+            >
+              {text}
+            </Label>
+          ),
+        )}
       </Box>
       {votes.map((vote, index) => {
         const [y, decision, endX] = [TOP + (index + 0.5) * rowHeight, decisionOf(vote), box.x + box.width];
