@@ -113,7 +113,7 @@ const SUGGESTIONS: Readonly<Record<string, Suggestion>> = {
   },
   "iterative-refinement": {
     label: /^Propose learning_rate/,
-    effect: logs(/^variables.proposal_opened .*value=0.03/),
+    effect: logs(/^variables.proposal_opened .*value=0.06/),
   },
   "hierarchical-consensus": {
     label: /^Stop 2 representatives/,

@@ -125,6 +125,17 @@ test("a value that is accepted and not yet active is not suggested again", () =>
   expect(suggestionFor({ variables, shown }, "worse").value).toBe(0.000_001);
 });
 
+test("a better rate lies beyond the one that is under vote, unless that is a worse one", () => {
+  const variables = [
+    { spec: { name: "learning_rate", type: "float", min: 1e-6, max: 1, scale: "log" }, value: 0.01 },
+  ];
+  const during = (value) => {
+    const shown = { state: "open", changes: [{ variable: "learning_rate", value }] };
+    return suggestionFor({ variables, shown }, "better").value;
+  };
+  expect([during(0.02), during(0.0001)]).toEqual([0.06, 0.03]);
+});
+
 test("clicks on the coordinator go through every lie, and each is refused", () => {
   const { press } = open("platform", 1, {
     nodes: 2,
