@@ -126,6 +126,7 @@ export const CHAPTERS: readonly ChapterEntry[] = [
     lessons: ["flat-or-hierarchical","byzantine-faults","who-gets-the-gpu","truthful-bidding"],
     labs: ["voting-policy"],
     sections: [
+      {"id":"agents-that-learn","title":"Agents that learn","predictions":[],"exercises":[],"lessons":[],"labs":[]},
       {"id":"a-vote-on-a-value","title":"A vote on a value","predictions":[],"exercises":[],"lessons":[],"labs":[]},
       {"id":"votes-with-weights","title":"Votes with weights","predictions":[],"exercises":[],"lessons":[],"labs":[]},
       {"id":"votes-in-groups","title":"Votes in groups","predictions":["fewest"],"exercises":[],"lessons":["flat-or-hierarchical"],"labs":[]},
@@ -148,7 +149,7 @@ export const CHAPTERS: readonly ChapterEntry[] = [
       {"id":"searching-together","title":"Searching together","predictions":["luck"],"exercises":[],"lessons":["eight-agents"],"labs":[]},
       {"id":"giving-up-early","title":"Giving up early","predictions":["saved"],"exercises":[],"lessons":["tune-digits"],"labs":[]},
       {"id":"measuring-with-noise","title":"Measuring with noise","predictions":[],"exercises":[],"lessons":[],"labs":[]},
-      {"id":"undoing-a-change","title":"Undoing a change","predictions":["risky"],"exercises":[],"lessons":[],"labs":[]},
+      {"id":"after-the-vote","title":"After the vote","predictions":["risky"],"exercises":[],"lessons":[],"labs":[]},
       {"id":"the-whole-loop","title":"The whole loop","predictions":[],"exercises":[],"lessons":[],"labs":[]},
       {"id":"write-the-guard","title":"Write the guard","predictions":[],"exercises":["guard"],"lessons":[],"labs":[]},
     ],
@@ -165,7 +166,7 @@ export const CHAPTERS: readonly ChapterEntry[] = [
     labs: ["robust-aggregator"],
     sections: [
       {"id":"one-step-of-training","title":"One step of training","predictions":[],"exercises":[],"lessons":[],"labs":[]},
-      {"id":"waiting-for-the-slowest","title":"Waiting for the slowest","predictions":["pace","async"],"exercises":[],"lessons":["straggler"],"labs":[]},
+      {"id":"eight-workers","title":"Eight workers","predictions":["pace","async"],"exercises":[],"lessons":["straggler"],"labs":[]},
       {"id":"training-without-sharing-data","title":"Training without sharing data","predictions":[],"exercises":[],"lessons":["model-poisoning"],"labs":[]},
       {"id":"releasing-a-model","title":"Releasing a model","predictions":["smaller"],"exercises":[],"lessons":["canary-release"],"labs":[]},
       {"id":"build-an-aggregator","title":"Build an aggregator","predictions":[],"exercises":[],"lessons":[],"labs":["robust-aggregator"]},

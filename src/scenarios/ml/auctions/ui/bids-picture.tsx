@@ -26,7 +26,7 @@ const PALE = 0.3;
 const LEGEND: readonly LegendEntry[] = [
   { mark: swatch("accent"), text: "job that gets GPU time" },
   { mark: swatch("quiet", PALE), text: "job that gets none" },
-  { mark: swatch("bad"), text: "gets none, though it bid more" },
+  { mark: swatch("bad"), text: "gets none, though worth more" },
   { mark: swatch("second"), text: "bid below its value (pale: the true value)" },
 ];
 
@@ -154,7 +154,7 @@ function Columns({ round, shader, shadePercent, width, height }: ColumnsProps): 
             : ""}
       </Label>
       <Label at={{ x: (left + right) / 2, y: bottom + 12 }} size={11} tone="quiet">
-        {`${formatCount(bids.length)} jobs, each as high as its bid in credits`}
+        {`${formatCount(bids.length)} jobs, each as high as its ${round.revenue === 0 ? "value" : "bid"} in credits`}
       </Label>
     </>
   );
