@@ -6,7 +6,7 @@ import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { expect, type Frame, type Page, test } from "playwright/test";
 import { embedCode } from "../src/web/figures/embed-code.ts";
-import { closePopover, openPopover } from "./frame.ts";
+import { chooseFromMenu, closePopover, openPopover } from "./frame.ts";
 import { openPage, readRun, waitForRun } from "./page.ts";
 
 let server: Server;
@@ -130,8 +130,27 @@ test("Use this figure gives an embed that acts, resets and leaves the host's his
   expect([figure.url(), await host.evaluate(() => history.length)]).toEqual([address, entries]);
 });
 
+test("the embed of a chapter's figure keeps a button that only plays", async ({ page, baseURL }) => {
+  const link = `${baseURL}#/run/rate-limiting?seed=42&t=1&until=2&speed=max&embed=1&show=button:Watch`;
+  const figure = await openHost(page, embedCode(link, "Limits"));
+  await figure.getByRole("button", { name: "Watch" }).click();
+  await expect.poll(() => runIn(figure)).toEqual({ nowUs: 2_000_000, playing: false, inputs: 0 });
+});
+
 test.describe("with motion", () => {
   test.use({ reducedMotion: "no-preference" });
+
+  test("Share gives the Overview as a loop that crashes the leader", async ({ page, context }) => {
+    await openPage(page, "#/run/platform?seed=42&t=1");
+    await chooseFromMenu(page, "Share", /^Embed/);
+    const dialog = page.getByRole("dialog", { name: "Embed" });
+    await dialog.getByRole("checkbox", { name: /loop/ }).check();
+    const code = await dialog.getByRole("textbox").inputValue();
+    await page.keyboard.press("Escape");
+    await expect(page.getByRole("button", { name: "Share" })).toBeFocused();
+    const figure = await openHost(await context.newPage(), code);
+    await expect.poll(() => runIn(figure)).toMatchObject({ playing: true, inputs: 1 });
+  });
 
   test("a loop acts by itself, starts again, and stops while it is scrolled away", async ({
     page,

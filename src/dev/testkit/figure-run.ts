@@ -11,7 +11,6 @@ import { createView, loadView } from "../../host/views/index.ts";
 import { accepted } from "../../web/figures/connection.ts";
 import { applyEffects, commandsTo, type Effect, type EffectTarget } from "../../web/figures/effects.ts";
 import { type FigureOptions, type FigureSpec, figureSpec } from "../../web/figures/spec.ts";
-import { stepsOf } from "../../web/figures/steps.ts";
 import { loadTopic } from "../../web/pages/use-page.tsx";
 import type { TopicInput, TopicParts } from "../../web/picture/contract.ts";
 
@@ -77,7 +76,7 @@ export async function openFigure(options: FigureOptions): Promise<HeadlessFigure
     });
     const parts = ensure(topic ?? undefined, `the page ${page} has no picture of ${spec.scenario}`);
     const action = button === undefined ? parts.action : { label: button, onPress: () => undefined };
-    return { ...parts, action, steps: stepsOf(parts, run, spec.startUs), run, assigns };
+    return { ...parts, action, steps: parts.steps ?? [], run, assigns };
   };
   const seek = (us: number): FigureReading => {
     goTo(driver, us);

@@ -1,7 +1,13 @@
-/** The entries of "Use this figure" that save a file. Their code is fetched at the first use. */
+/** The entries of "Use this figure", which Share has too. Their code is fetched at the first use. */
 import type { MenuEntry } from "../aria/menu.tsx";
 import type { FigureSource } from "../figures/handle.ts";
 import { withCode } from "../loading/retry.ts";
+
+export const EMBED_ENTRY = {
+  title: "Embed",
+  description: "The live figure, for slides or your own page",
+  keywords: ["copy embed code", "iframe", "loop", "reveal.js"],
+} as const;
 
 export const FIGURE_FILES = [
   {
@@ -42,10 +48,10 @@ export function figureFileEntries(source: FigureSource): readonly MenuEntry[] {
         ({ saveImage, saveStory }) => {
           const [moment, picture] = [source.moment(), source.picture()];
           if (moment === null) return undefined;
-          const { spec, nowUs, isUntouched } = moment;
+          const { spec, nowUs } = moment;
           return kind === "svg" || kind === "png"
             ? saveImage(kind, picture === null ? [] : [picture], { ...spec, nowUs })
-            : saveStory(kind, { title: source.title, spec, isUntouched });
+            : saveStory(kind, { title: source.title, ...moment });
         },
       ),
   }));

@@ -1,4 +1,4 @@
-/** The dialog of an export: a choice among figures, progress, or a failure. It needs no shell, so it also works in an embed. */
+/** The dialog of an export: a form, a choice among figures, progress, or a failure. It needs no shell, so it also works in an embed. */
 import type { ReactNode } from "react";
 import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
@@ -8,6 +8,8 @@ import "./export-dialog.css";
 export interface ExportDialog {
   /** Aborted when the dialog closes, by Cancel or Escape too. */
   readonly signal: AbortSignal;
+  /** `button` closes it. */
+  show(content: ReactNode, button: string): void;
   /** Resolves to the index, or to undefined after Cancel. */
   choose(labels: readonly string[]): Promise<number | undefined>;
   /** Without `done` and `total`, the end is not known yet. */
@@ -51,6 +53,7 @@ export function createDialog(title: string): ExportDialog {
   };
   return {
     signal,
+    show,
     choose: (labels) =>
       new Promise((resolve) => {
         signal.addEventListener("abort", () => resolve(undefined));

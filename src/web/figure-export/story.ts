@@ -4,6 +4,7 @@ import type { FigureSpec } from "../figures/spec.ts";
 import type { StoryStep } from "../picture/contract.ts";
 import { formatTime } from "../widgets/format.ts";
 import { readDrawing } from "./drawing.ts";
+import { actionsOf, outcomeSteps, sampleTimes } from "./outcome-steps.ts";
 import { measureText } from "./raster.ts";
 import { type SvgFile, slideFile } from "./svg-file.ts";
 
@@ -16,7 +17,7 @@ export interface Story {
 }
 
 /** The story of an untouched figure begins with a press of its primary button. */
-export interface StoryRequest extends Pick<FigureMoment, "spec" | "isUntouched"> {
+export interface StoryRequest extends Pick<FigureMoment, "spec" | "isUntouched" | "presses"> {
   readonly title: string;
 }
 
@@ -24,23 +25,12 @@ export interface StoryRequest extends Pick<FigureMoment, "spec" | "isUntouched">
 const CHAPTER_MIN_US = 500_000;
 
 export async function readStory(renderer: FrameRenderer, request: StoryRequest): Promise<Story> {
-  let { spec } = request;
+  let { spec, presses } = request;
   if (request.isUntouched) {
     const { nowUs } = await renderer.frameAt(spec.startUs);
-    if (await renderer.press()) ({ spec } = await renderer.frameAt(nowUs));
+    if (await renderer.press()) ({ spec, presses } = await renderer.frameAt(nowUs));
   }
-  const first = await renderer.frameAt(spec.startUs);
-  const told: StoryStep[] = [];
-  let last = first;
-  for (const endUs of chapterEnds(spec)) {
-    const sinceUs = last === first ? first.nowUs : last.nowUs + 1;
-    last = await renderer.frameAt(endUs);
-    told.push(...last.steps.filter(({ atUs }) => atUs >= sinceUs));
-  }
-  const steps = withEnds({ atUs: first.nowUs, caption: first.outcome.text }, told, {
-    atUs: last.nowUs,
-    caption: last.outcome.text,
-  });
+  const steps = (await ownSteps(renderer, spec)) ?? (await sampledSteps(renderer, spec, presses));
   const source = `${request.title} · seed ${spec.seed} · MABEAM Live`;
   return {
     steps,
@@ -52,6 +42,35 @@ export async function readStory(renderer: FrameRenderer, request: StoryRequest):
       return slideFile(readDrawing(picture), texts, measureText);
     },
   };
+}
+
+/** Undefined if the picture names none. */
+async function ownSteps(renderer: FrameRenderer, spec: FigureSpec): Promise<readonly StoryStep[] | undefined> {
+  const first = await renderer.frameAt(spec.startUs);
+  const told: StoryStep[] = [];
+  let last = first;
+  for (const endUs of chapterEnds(spec)) {
+    const sinceUs = last === first ? first.nowUs : last.nowUs + 1;
+    last = await renderer.frameAt(endUs);
+    told.push(...last.steps.filter(({ atUs }) => atUs >= sinceUs));
+  }
+  return told.length === 0 ? undefined : withEnds(outcomeStep(first), told, outcomeStep(last));
+}
+
+async function sampledSteps(
+  renderer: FrameRenderer,
+  { inputs, startUs, endUs }: FigureSpec,
+  presses: readonly StoryStep[],
+): Promise<readonly StoryStep[]> {
+  const inputsUs = inputs.map(({ atUs }) => atUs).filter((atUs) => atUs > startUs);
+  const actions = actionsOf(inputsUs, presses);
+  const samples: StoryStep[] = [];
+  for (const us of sampleTimes(startUs, endUs, actions)) samples.push(outcomeStep(await renderer.frameAt(us)));
+  return outcomeSteps(samples, actions);
+}
+
+function outcomeStep({ nowUs, outcome }: FigureMoment): StoryStep {
+  return { atUs: nowUs, caption: outcome.text };
 }
 
 /** A picture may tell only of the newest intervention, so its steps are read before each further one, and at the end. */

@@ -11,7 +11,6 @@ import type { Session } from "../state/session.ts";
 import { isLocked } from "../state/ui-store.ts";
 import type { FigureMoment } from "./handle.ts";
 import { type FigureSpec, figureSpec, SPAN_US } from "./spec.ts";
-import { stepsOf } from "./steps.ts";
 
 /** A story begins this long before the first intervention. */
 const LEAD_US = 500_000;
@@ -42,29 +41,27 @@ export function specOfDashboard(session: Session, run: RunAssigns): FigureSpec {
 export function storyOfDashboard(
   session: Session,
   run: RunAssigns,
-): Pick<FigureMoment, "spec" | "isUntouched"> {
+): Pick<FigureMoment, "spec" | "isUntouched" | "presses"> {
   const spec = specOfDashboard(session, run);
   const [first, last] = [spec.inputs[0], spec.inputs.at(-1)];
   if (first === undefined || last === undefined) {
     // A primary button may also have restarted the run with other parameters.
     const { parameters } = figureSpec({ scenario: run.scenario });
     const isPreset = Object.entries(spec.parameters).every(([name, value]) => parameters[name] === value);
-    return { spec, isUntouched: isPreset && spec.defects.length === 0 };
+    return { spec, presses: [], isUntouched: isPreset && spec.defects.length === 0 };
   }
   const startUs = Math.min(run.nowUs, Math.max(0, first.atUs - LEAD_US));
   const endUs = Math.max(run.nowUs, last.atUs + spec.endUs - spec.startUs);
-  return { spec: { ...spec, startUs, endUs }, isUntouched: false };
+  return { spec: { ...spec, startUs, endUs }, presses: [], isUntouched: false };
 }
 
 export function momentOfDashboard(session: Session, run: RunAssigns, topic: TopicParts): FigureMoment {
-  const story = storyOfDashboard(session, run);
-  const steps = stepsOf(topic, run, story.spec.startUs);
   return {
-    ...story,
+    ...storyOfDashboard(session, run),
     opening: specOfDashboard(session, run),
     nowUs: run.nowUs,
     outcome: topic.outcome,
-    steps,
+    steps: topic.steps ?? [],
   };
 }
 

@@ -30,11 +30,14 @@ function showsOpenedRun({ assigns, opened }: RunState): boolean {
 
 /** The range is from the link's `t` to its `until`. Without `until` it has no end, unless it loops. */
 function specOfLink(session: Session, run: RunAssigns): FigureSpec {
-  const { atUs, untilUs, display } = resolveLink(location.hash, CATALOG_IDS).address;
+  const { atUs, untilUs, display, viewParams } = resolveLink(location.hash, CATALOG_IDS).address;
   const startUs = atUs ?? 0;
   const openEndUs = display?.loop ? startUs + SPAN_US : Number.POSITIVE_INFINITY;
   const endUs = untilUs !== null && untilUs > startUs ? untilUs : openEndUs;
-  return { ...specOfDashboard(session, run), speed: run.speed, startUs, endUs };
+  const { params, ...spec } = specOfDashboard(session, run);
+  const { button: _, ...ofPage } = params;
+  const button = viewParams?.["button"]?.toString();
+  return { ...spec, params: ofPage, button, speed: run.speed, startUs, endUs };
 }
 
 /** Gives a new player for each run or page that something else than the player opens, such as a lesson. Returns a function that stops it. */

@@ -7,15 +7,14 @@ import { ErrorBoundary } from "../shell/error-boundary.tsx";
 import { PageArea } from "../shell/page-area.tsx";
 import { useSession } from "../shell/session-context.tsx";
 import { WHOLE_PAGE } from "../state/display.ts";
-import { uiStore, useAssigns, useRunState, useUi } from "../state/hooks.ts";
-import type { Session } from "../state/session.ts";
+import { useAssigns, useRunState, useUi } from "../state/hooks.ts";
 import { Button } from "../widgets/button.tsx";
 import { useMedia } from "../widgets/use-media.ts";
 import { tellHeight, useHost } from "./embed-host.ts";
 import { followEmbed } from "./embed-player.ts";
 import { FigureBar, FigureOutcome, FigureProblem } from "./figure-parts.tsx";
 import type { FigureSource } from "./handle.ts";
-import { dashboardLink, openInNewTab } from "./links.ts";
+import { dashboardLink, linkToPage, openInNewTab } from "./links.ts";
 import type { Player } from "./player.ts";
 import { SPAN_US } from "./spec.ts";
 import { UseFigureButton } from "./use-figure-button.tsx";
@@ -60,7 +59,7 @@ function Playing({ player, isPage }: { readonly player: Player; readonly isPage:
   const openDashboard = (): void =>
     openInNewTab(
       topic === null || frame === undefined
-        ? linkToPage(session)
+        ? linkToPage(session, WHOLE_PAGE)
         : dashboardLink({ spec, nowUs: frame.run.nowUs }),
     );
   return (
@@ -100,15 +99,6 @@ function sourceOf(player: Player, title: string): FigureSource {
       };
     },
   };
-}
-
-/** With the selection and the lesson, which a figure does not have. */
-function linkToPage(session: Session): string {
-  const { display } = uiStore.getState();
-  uiStore.setState({ display: WHOLE_PAGE });
-  const hash = session.linkHash();
-  uiStore.setState({ display });
-  return new URL(hash, location.href).href;
 }
 
 function EmbeddedFigure({ topic }: { readonly topic: TopicParts }): ReactNode {

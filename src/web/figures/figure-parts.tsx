@@ -49,7 +49,6 @@ interface BarProps {
   /** The scrubber's, in µs. */
   readonly range: readonly [number, number];
   readonly locks?: readonly Lock[];
-  readonly onPress?: (() => void) | undefined;
   /** At its right end. */
   readonly children: ReactNode;
 }
@@ -60,14 +59,10 @@ export function FigureBar({
   topic,
   range,
   locks = [],
-  onPress,
   children,
 }: BarProps): ReactNode {
   const { isPlaying } = state;
   const action = locks.includes("faults") ? undefined : topic?.action;
-  const press = async (): Promise<void> => {
-    if (await player.press()) onPress?.();
-  };
   return (
     <div className="figure-bar">
       {action === undefined ? null : (
@@ -76,7 +71,7 @@ export function FigureBar({
           className="button button-primary"
           aria-disabled={action.onPress === undefined}
           // The second click of a double click would undo the first.
-          onClick={({ detail }) => detail < 2 && void press()}
+          onClick={({ detail }) => detail < 2 && void player.press()}
         >
           {action.label}
         </button>

@@ -234,8 +234,8 @@ test("a renderer draws any time of a private run, and rejects once it is closed"
   const renderer = openRenderer(figureSpec(BASE), 1_200);
   expect((await act(() => renderer.frameAt(1_500_000))).picture.textContent).toBe("1500000");
   expect(await renderer.press()).toBe(true);
-  const { spec, steps } = await act(() => renderer.frameAt(2_000_000));
-  expect([spec.endUs, steps.map(({ atUs }) => atUs)]).toEqual([3_500_000, [1_500_001, 2_000_000]]);
+  const { spec, presses } = await act(() => renderer.frameAt(2_000_000));
+  expect([spec.endUs, presses]).toEqual([3_500_000, [{ atUs: 1_500_000, caption: "Go" }]]);
   const pending = renderer.frameAt(3_000_000);
   act(() => renderer.close());
   await expect(pending).rejects.toThrow("cancelled");
@@ -272,6 +272,8 @@ test("links hold the run, the moment and the choice of picture", () => {
       address: { ...common, ...range, inputs: SCRIPTED, display: { frame: "embed", loop: true } },
     },
   ]);
+  const playing = { ...moment, opening: { ...opening, button: "Run for 5 s; then stop" } };
+  expect(read(embedLink(playing, false)).address.viewParams.button).toBe("Run for 5 s; then stop");
   const code = embedCode("about:blank#a&amp=1", 'A "quoted" <title>');
   expect(code).toContain('src="about:blank#a&amp;amp=1" title="A &quot;quoted&quot; &lt;title>"');
 });

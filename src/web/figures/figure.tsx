@@ -19,7 +19,6 @@ import { prefetchPage } from "../pages/use-page.tsx";
 import { PictureWidth } from "../picture/picture.tsx";
 import { ErrorBoundary } from "../shell/error-boundary.tsx";
 import { useContainerSize } from "../widgets/use-container-size.ts";
-import { useMedia } from "../widgets/use-media.ts";
 import { connect } from "./connection.ts";
 import { FigureBar, FigureOutcome, FigureProblem } from "./figure-parts.tsx";
 import type { FigureHandle } from "./handle.ts";
@@ -36,11 +35,7 @@ interface FigureProps {
   readonly title: string;
   /** Its number, such as "Figure 2.1". */
   readonly label?: string | undefined;
-  /** It plays when it is first seen, unless the reader prefers reduced motion. */
-  readonly autoplay?: boolean | undefined;
   readonly ref?: Ref<FigureHandle> | undefined;
-  /** After the reader has pressed the primary button. */
-  readonly onPress?: (() => void) | undefined;
   /** Each time that it has played to its end, or to an invariant violation. */
   readonly onEnd?: (() => void) | undefined;
 }
@@ -55,11 +50,10 @@ export function Figure(props: FigureProps): ReactNode {
 }
 
 function FigureOfSpec(props: FigureProps): ReactNode {
-  const { title, label, autoplay = false, ref, onEnd } = props;
+  const { title, label, ref, onEnd } = props;
   const [player] = useState(() => new Player(props.spec, pool));
   const root = useRef<HTMLElement>(null);
   const [isNear, isVisible] = [useIsVisible(root, LOADS_WITHIN), useIsVisible(root)];
-  const playsByItself = !useMedia("(prefers-reduced-motion: reduce)") && autoplay;
   const [attempt, setAttempt] = useState(0);
   const handle = useMemo(() => handleOf(player, title, root), [player, title]);
   useImperativeHandle(ref, () => handle, [handle]);
@@ -70,7 +64,6 @@ function FigureOfSpec(props: FigureProps): ReactNode {
     prefetchPage(player.opening.page);
     void player.load();
   }, [player, isNear]);
-  useEffect(() => void (playsByItself && player.play()), [player, playsByItself]);
   const reportEnd = useEffectEvent(() => onEnd?.());
   useEffect(
     () => player.store.subscribe((now, before) => now.endings > before.endings && reportEnd()),
@@ -107,7 +100,7 @@ function handleOf(player: Player, title: string, root: RefObject<HTMLElement | n
 function Contents(
   props: FigureProps & { readonly player: Player; readonly handle: FigureHandle },
 ): ReactNode {
-  const { player, handle, title, label, onPress } = props;
+  const { player, handle, title, label } = props;
   const state = useStore(player.store);
   const topic = useMemo(() => player.topic(state), [player, state]);
   const ruler = useRef<HTMLDivElement>(null);
@@ -131,7 +124,7 @@ function Contents(
         {width === undefined ? null : <PictureWidth value={width}>{topic?.picture}</PictureWidth>}
         {problem === undefined ? null : <FigureProblem player={player} text={problem} />}
       </div>
-      <FigureBar {...{ player, state, topic, onPress }} range={[state.spec.startUs, state.spec.endUs]}>
+      <FigureBar {...{ player, state, topic }} range={[state.spec.startUs, state.spec.endUs]}>
         <UseFigureButton source={handle} isDisabled={topic === null} />
       </FigureBar>
     </>

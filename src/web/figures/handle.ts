@@ -13,7 +13,9 @@ export interface FigureMoment {
   readonly isUntouched: boolean;
   readonly nowUs: number;
   readonly outcome: TopicOutcome;
-  /** Up to `nowUs`. */
+  /** The presses of the primary button, each with the button's label. The dashboard does not keep them. */
+  readonly presses: readonly StoryStep[];
+  /** Those that the picture names, up to `nowUs`. */
   readonly steps: readonly StoryStep[];
 }
 

@@ -2,6 +2,8 @@
 
 import { ENGINE_VERSION } from "../../engine/world/engine.ts";
 import { type Display, WHOLE_PAGE } from "../state/display.ts";
+import { uiStore } from "../state/hooks.ts";
+import type { Session } from "../state/session.ts";
 import { withEndCheck } from "../state/link-fields.ts";
 import { type Address, writeAddress } from "../state/url-state.ts";
 import type { FigureMoment } from "./handle.ts";
@@ -34,10 +36,20 @@ export function dashboardLink({ spec, nowUs }: Pick<FigureMoment, "spec" | "nowU
 }
 
 /** The figure as it opens, for its readers to act on. A loop replays the actions that have been taken, if there are any. */
-export function embedLink({ spec, opening }: FigureMoment, loops: boolean): string {
+export function embedLink({ spec, opening }: Pick<FigureMoment, "spec" | "opening">, loops: boolean): string {
   const shown = loops && spec.inputs.some(({ atUs }) => atUs > spec.startUs) ? spec : opening;
   const display: Display = { ...WHOLE_PAGE, frame: "embed", ...(loops && { loop: true }) };
-  return linkTo(shown, { atUs: shown.startUs, untilUs: shown.endUs, display });
+  const params = { ...shown.params, button: shown.button };
+  return linkTo({ ...shown, params }, { atUs: shown.startUs, untilUs: shown.endUs, display });
+}
+
+/** The dashboard's page, with the selection and the lesson, which a figure does not have. */
+export function linkToPage(session: Session, display: Display): string {
+  const before = uiStore.getState().display;
+  uiStore.setState({ display });
+  const hash = session.linkHash();
+  uiStore.setState({ display: before });
+  return new URL(hash, location.href).href;
 }
 
 export function openInNewTab(link: string): void {

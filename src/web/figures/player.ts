@@ -13,7 +13,7 @@ import type { RunAssigns } from "../../host/assigns/views.ts";
 import { loadCode } from "../../host/load-code.ts";
 import type { PageId } from "../pages/index.ts";
 import { loadTopic } from "../pages/use-page.tsx";
-import type { TopicInput, TopicOf, TopicParts } from "../picture/contract.ts";
+import type { StoryStep, TopicInput, TopicOf, TopicParts } from "../picture/contract.ts";
 import { failureOf } from "../state/arrival.ts";
 import { createDrawClock } from "../state/draw-clock.ts";
 import type { RunState } from "../state/run-store.ts";
@@ -22,7 +22,6 @@ import { applyEffects, commandsTo, type Effect, type EffectTarget } from "./effe
 import type { FigureMoment } from "./handle.ts";
 import type { Holder, Need, Pool } from "./pool.ts";
 import type { FigureSpec } from "./spec.ts";
-import { stepsOf } from "./steps.ts";
 
 export interface PlayerState {
   /** With the reader's actions, and the present range. */
@@ -64,6 +63,7 @@ export class Player implements Holder {
   #reachedUs = 0;
   /** The time at which the worker was told to play; undefined while it is paused. */
   #playsFromUs: number | undefined;
+  #presses: readonly StoryStep[] = [];
   #isVisible = false;
   #isUsed = false;
   #isPressed = false;
@@ -96,15 +96,14 @@ export class Player implements Holder {
     const { spec, frame } = this.store.getState();
     const topic = this.topic();
     if (frame === undefined || topic === null) return null;
-    const steps = stepsOf(topic, frame.run, spec.startUs);
-    const isUntouched = !this.#isPressed;
     return {
       spec,
       opening: this.opening,
-      isUntouched,
+      isUntouched: !this.#isPressed,
+      presses: this.#presses,
       nowUs: frame.run.nowUs,
       outcome: topic.outcome,
-      steps,
+      steps: topic.steps ?? [],
     };
   }
 
@@ -130,6 +129,8 @@ export class Player implements Holder {
       this.#collected = undefined;
     }
     this.#isPressed = true;
+    const atUs = this.store.getState().frame?.run.nowUs ?? 0;
+    this.#presses = [...this.#presses.filter((one) => one.atUs < atUs), { atUs, caption: action.label }];
     if (effects.length > 0) await this.#perform(effects, plays);
     else if (plays && action.leavesClock !== true) await this.play();
     return this.store.getState().problem === undefined;
@@ -158,7 +159,7 @@ export class Player implements Holder {
   }
 
   reset(): Promise<void> {
-    [this.#isUsed, this.#isPressed] = [true, false];
+    [this.#isUsed, this.#isPressed, this.#presses] = [true, false, []];
     this.store.setState({ isPlaying: false, selection: null });
     return this.#enqueue(() => this.#open(this.opening, this.opening.startUs));
   }

@@ -1,7 +1,5 @@
-/** Copies a link to the current moment of the run, or the code that embeds it. */
+/** Copies a link to the current moment of the run. */
 import { fileNameOf, referencesIn } from "../../engine/world/attachments.ts";
-import { embedCode } from "../figures/embed-code.ts";
-import { WHOLE_PAGE } from "../state/display.ts";
 import { runStore } from "../state/hooks.ts";
 import { writeLinkFiles } from "../state/link-files.ts";
 import { packInputs } from "../state/packed-inputs.ts";
@@ -48,18 +46,4 @@ function fileNote(hash: string): string {
   const needed = referencesIn(Object.fromEntries(leftOut)).map(fileNameOf);
   if (needed.length > 0) return ` It does not contain ${needed.join(" or ")}: send that separately.`;
   return hash.length > LINK_LENGTH_MAX ? " It is long, so some mail and chat apps may truncate it." : "";
-}
-
-export async function copyEmbedCode(session: Session, uiStore: UiStore): Promise<void> {
-  const { display } = uiStore.getState();
-  uiStore.setState({ display: { ...WHOLE_PAGE, frame: "embed" } });
-  const address = new URL(session.linkHash(), location.href).href;
-  uiStore.setState({ display });
-  const code = embedCode(address, runStore.getState().assigns.run?.scenarioTitle ?? "MABEAM Live");
-  try {
-    await navigator.clipboard.writeText(code);
-    addNotice(uiStore, "info", "Copied. Paste it into the source of your page.");
-  } catch {
-    addNotice(uiStore, "problem", `The browser blocked clipboard access. The embed code is ${code}`);
-  }
 }

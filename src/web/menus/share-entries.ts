@@ -4,14 +4,15 @@ import { EXPORT_FORMATS, type FormatFacts, MODEL_FORMATS } from "../../analysis/
 import { OF_FEATURES } from "../../catalog/export-formats.ts";
 import { loadCode } from "../../host/load-code.ts";
 import type { MenuEntry, MenuGroup } from "../aria/menu.tsx";
-import { FIGURE_FILES, type FigureFileKind } from "../figure-export/entries.ts";
+import { EMBED_ENTRY, FIGURE_FILES, type FigureFileKind } from "../figure-export/entries.ts";
+import { withCode } from "../loading/retry.ts";
 import { openSavedWork } from "../saved/open-list.ts";
 import { chooseJournalFile } from "../shell/journal-input.tsx";
 import { saveFile } from "../shell/save-file.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import type { Session } from "../state/session.ts";
 import { addNotice } from "../state/ui-store.ts";
-import { copyEmbedCode, copyLink } from "./copy-link.ts";
+import { copyLink } from "./copy-link.ts";
 
 /** Resolves to the name of the saved file, or to null when there is none to report. */
 type Save = () => Promise<string | null>;
@@ -44,12 +45,6 @@ export function shareGroups(session: Session): readonly MenuGroup[] {
           isDisabled,
           run: () => copyLink(session, uiStore),
         },
-        {
-          title: "Copy embed code",
-          description: "An iframe for your own page",
-          isDisabled,
-          run: () => copyEmbedCode(session, uiStore),
-        },
         { title: "Open a journal file", description: "Replays an exported run", run: chooseJournalFile },
         {
           title: "Saved work",
@@ -61,10 +56,13 @@ export function shareGroups(session: Session): readonly MenuGroup[] {
     },
     {
       title: "Use this figure",
-      entries: FIGURE_FILES.map(({ kind, title, description, keywords }) => ({
-        ...saving(title, description, () => saveFigure(session, kind)),
-        keywords,
-      })),
+      entries: [
+        { ...EMBED_ENTRY, isDisabled, run: () => embed(session) },
+        ...FIGURE_FILES.map(({ kind, title, description, keywords }) => ({
+          ...saving(title, description, () => saveFigure(session, kind)),
+          keywords,
+        })),
+      ],
     },
     ...(trainsModel ? [{ title: "Export the trained model", entries: modelFormats.map(exporting) }] : []),
     {
@@ -97,7 +95,15 @@ async function saveRun(session: Session, format: string): Promise<string | null>
 }
 
 async function saveFigure(session: Session, kind: FigureFileKind): Promise<string | null> {
-  return (await loadCode(() => import("../figure-export/save-page-figure.ts"))).savePageFigure(kind, session);
+  return (await loadCode(() => import("../figure-export/page-figure.ts"))).savePageFigure(kind, session);
+}
+
+function embed(session: Session): Promise<void> {
+  return withCode(
+    "The embed code",
+    () => import("../figure-export/page-figure.ts"),
+    ({ embedPage }) => embedPage(session),
+  );
 }
 
 async function print(session: Session): Promise<null> {

@@ -48,7 +48,7 @@ describe("the Share menu", () => {
     await open(recordingSession().subject);
     for (const { title, opensIn } of EXPORT_FORMATS)
       expect(screen.getByRole("menuitem", { name: `${title} ${opensIn}` })).toBeDefined();
-    for (const name of [/^SVG/, /^PNG/, /^Steps for slides/, /^Video/])
+    for (const name of [/^Embed/, /^SVG/, /^PNG/, /^Steps for slides/, /^Video/])
       expect(screen.getByRole("menuitem", { name })).toBeDefined();
   });
 

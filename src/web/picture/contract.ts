@@ -62,7 +62,7 @@ export interface TopicParts {
   readonly action: TopicAction;
   /** An element that renders exactly one `Picture`. */
   readonly picture: ReactNode;
-  /** The story so far, oldest first. Without it, the steps are taken from the run's inputs and narration. */
+  /** The story so far, oldest first. Without it, each change of the outcome sentence is a step. */
   readonly steps?: readonly StoryStep[];
 }
 

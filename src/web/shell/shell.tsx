@@ -73,7 +73,7 @@ function Frame() {
       <MeasureSlot />
       <LiveSlot />
       {isInCourse ? null : <NarrationLine />}
-      {isInCourse ? null : <TransportBar />}
+      {isInCourse || display.frame === "embed" ? null : <TransportBar />}
       {display.frame === "present" ? <Presenter /> : null}
       <Notices />
       <HelpSheet />

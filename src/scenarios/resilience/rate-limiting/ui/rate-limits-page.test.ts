@@ -22,5 +22,5 @@ test("a fixed window allows twice the limit, until the bursts are no larger than
   expect(before.action.label).toBe("Send bursts of 10");
   const after = await figure.press();
   expect(after.outcome.text).toBe("No algorithm allowed more than 10 requests of the last burst.");
-  expect(after.steps.at(0)?.caption).toMatch(/bursts of 10 requests/);
+  expect(after.run.inputs.at(0)?.text).toMatch(/bursts of 10 requests/);
 });
