@@ -11,9 +11,10 @@ import { liveMemory } from "./compare-bench/footprint.mjs";
 import { serve } from "./static-server.mjs";
 
 /** @typedef {import("playwright").Page} Page */
+/** @typedef {import("playwright").Locator} Locator */
 /** @typedef {{ cpuS: number, memoryMb: number, wallMs: number }} Sample */
 
-const TIMEOUT_MS = 300_000;
+const TIMEOUT_MS = 120_000;
 
 /**
  * Visits a link in a new browser. `use` calls `weigh` wherever memory should be measured, which counts towards neither time.
@@ -52,31 +53,49 @@ async function visit(url, use) {
 }
 
 /**
- * Plays each figure to its end. Predictions are skipped, which shows the figures that answer them.
+ * Plays each figure to its end, in reading order. A prediction is skipped, which plays the figure that answers it and
+ * measures the answer. The waits use CSS selectors, because polling for a role would itself take processor time.
  *
  * @type {(page: Page, weigh: () => Promise<void>) => Promise<void>}
  */
 async function read(page, weigh) {
-  const figures = page.locator("section.figure");
-  await figures.first().waitFor();
-  const skip = page.getByRole("button", { name: /^Skip(?! to)/ });
-  while ((await skip.count()) > 0) await skip.first().click();
-  for (const figure of await figures.all()) {
-    await figure.scrollIntoViewIfNeeded();
-    const [button, problem] = [figure.locator(".figure-bar > .button-primary"), figure.getByRole("alert")];
-    await button.or(problem).first().waitFor();
-    if ((await problem.count()) > 0) throw new Error(await problem.innerText());
-    const pause = figure.getByRole("button", { name: "Pause", exact: true });
-    // A figure that answers a prediction has started by itself.
-    if ((await pause.count()) === 0)
-      await ((await button.isEnabled())
-        ? button
-        : figure.getByRole("button", { name: "Play", exact: true })
-      ).click();
-    await pause.waitFor();
-    await pause.waitFor({ state: "detached" });
+  const stops = page.locator(".chapter-predict, section.figure:not(.chapter-outcome *)");
+  await page.locator(".chapter").waitFor();
+  await page.waitForLoadState("networkidle");
+  // An answer may uncover more of the chapter, so the stops are counted each time.
+  for (let index = 0; ; index++) {
+    await page.locator(".chapter-figure-waiting").first().waitFor({ state: "detached" });
+    if (index >= (await stops.count())) return;
+    const stop = stops.nth(index);
+    await stop.scrollIntoViewIfNeeded();
+    await ((await stop.evaluate(({ tagName }) => tagName === "FORM")) ? answer(stop) : play(stop));
     await weigh();
   }
+}
+
+/** Waits for `sign`, or throws what the chapter reports instead. @type {(part: Locator, sign: string) => Promise<void>} */
+async function reach(part, sign) {
+  const problem = part.locator(".figure-problem, .chapter-mistake");
+  await part.locator(sign).or(problem).first().waitFor();
+  if ((await problem.count()) > 0) throw new Error(await problem.first().innerText());
+}
+
+/** @type {(form: Locator) => Promise<void>} */
+async function answer(form) {
+  await form.locator("button", { hasText: /^Skip/ }).click();
+  const outcome = form.locator("+ .chapter-outcome");
+  await outcome.evaluate((element) => element.scrollIntoView({ block: "center" }));
+  await reach(outcome, ".chapter-result");
+}
+
+/** @type {(figure: Locator) => Promise<void>} */
+async function play(figure) {
+  await reach(figure, ".button-primary");
+  const [button, pause] = [figure.locator(".button-primary"), '[aria-label="Pause"]'];
+  await ((await button.isEnabled()) ? button : figure.locator('[aria-label="Play"]')).click();
+  await reach(figure, pause);
+  await figure.locator(pause).waitFor({ state: "detached" });
+  await reach(figure, ".button-primary");
 }
 
 /** @type {(forMs: number) => (page: Page, weigh: () => Promise<void>) => Promise<void>} */

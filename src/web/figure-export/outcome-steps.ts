@@ -40,7 +40,10 @@ function phaseOf(sample: StoryStep | undefined): string | undefined {
 }
 
 /** `samples` are the outcomes at `sampleTimes`. A phase is shown at its end, and only the first time that it comes. */
-export function outcomeSteps(samples: readonly StoryStep[], actions: readonly Action[]): readonly StoryStep[] {
+export function outcomeSteps(
+  samples: readonly StoryStep[],
+  actions: readonly Action[],
+): readonly StoryStep[] {
   const [first, last] = [samples[0], samples.at(-1)];
   if (first === undefined || last === undefined) return [];
   const captions = new Map([first, last].map(({ atUs, caption }) => [atUs, caption]));

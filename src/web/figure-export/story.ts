@@ -45,7 +45,10 @@ export async function readStory(renderer: FrameRenderer, request: StoryRequest):
 }
 
 /** Undefined if the picture names none. */
-async function ownSteps(renderer: FrameRenderer, spec: FigureSpec): Promise<readonly StoryStep[] | undefined> {
+async function ownSteps(
+  renderer: FrameRenderer,
+  spec: FigureSpec,
+): Promise<readonly StoryStep[] | undefined> {
   const first = await renderer.frameAt(spec.startUs);
   const told: StoryStep[] = [];
   let last = first;
@@ -65,7 +68,8 @@ async function sampledSteps(
   const inputsUs = inputs.map(({ atUs }) => atUs).filter((atUs) => atUs > startUs);
   const actions = actionsOf(inputsUs, presses);
   const samples: StoryStep[] = [];
-  for (const us of sampleTimes(startUs, endUs, actions)) samples.push(outcomeStep(await renderer.frameAt(us)));
+  for (const us of sampleTimes(startUs, endUs, actions))
+    samples.push(outcomeStep(await renderer.frameAt(us)));
   return outcomeSteps(samples, actions);
 }
 

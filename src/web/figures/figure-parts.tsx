@@ -53,14 +53,7 @@ interface BarProps {
   readonly children: ReactNode;
 }
 
-export function FigureBar({
-  player,
-  state,
-  topic,
-  range,
-  locks = [],
-  children,
-}: BarProps): ReactNode {
+export function FigureBar({ player, state, topic, range, locks = [], children }: BarProps): ReactNode {
   const { isPlaying } = state;
   const action = locks.includes("faults") ? undefined : topic?.action;
   return (

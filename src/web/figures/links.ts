@@ -3,8 +3,8 @@
 import { ENGINE_VERSION } from "../../engine/world/engine.ts";
 import { type Display, WHOLE_PAGE } from "../state/display.ts";
 import { uiStore } from "../state/hooks.ts";
-import type { Session } from "../state/session.ts";
 import { withEndCheck } from "../state/link-fields.ts";
+import type { Session } from "../state/session.ts";
 import { type Address, writeAddress } from "../state/url-state.ts";
 import type { FigureMoment } from "./handle.ts";
 import type { FigureSpec } from "./spec.ts";
