@@ -42,6 +42,8 @@ export interface DriverOptions {
   readonly untilUs: number | undefined;
   readonly branches?: BranchesRequest | undefined;
   readonly id?: string | undefined;
+  /** In place of the scenario's memory budget for checkpoints. */
+  readonly budgetBytes?: number | undefined;
 }
 
 const ON_THE_WAY = "Still seeking; try again when the seek has finished.";
@@ -80,6 +82,7 @@ export class Driver {
       meter: () => this.#meter.read(),
       interval: CHECKPOINT_EVERY_MS,
       trimsTrace: true,
+      ...(options.budgetBytes !== undefined && { budgetBytes: options.budgetBytes }),
       isUnattended: () => this.#clock() - this.#usedAtMs > UNATTENDED_AFTER_MS,
     });
     this.#pacer = createPacer(options.speed);

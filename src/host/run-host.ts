@@ -111,10 +111,11 @@ export class RunHost implements WorkerApi {
 
   #drive(run: Run, { playing, seekUs, untilUs, speed, branches, id }: OpenRequest): Driver {
     this.#halted = false;
-    const { clock } = this.#options;
+    const { clock, budgetBytes } = this.#options;
     const { defaultSpeed } = run.world.scenario;
     run.world.flights.recording = true;
-    return new Driver({ run, clock, speed: speed ?? defaultSpeed, playing, seekUs, untilUs, branches, id });
+    const start = { speed: speed ?? defaultSpeed, playing, seekUs, untilUs };
+    return new Driver({ run, clock, budgetBytes, branches, id, ...start });
   }
 
   async transport(command: Transport): Promise<Reply> {

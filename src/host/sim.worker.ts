@@ -13,14 +13,15 @@ import { createYield } from "./ticker.ts";
 
 const clock = (): number => performance.now();
 
+/** A figure's run is short, so it needs no disk, and no more memory for checkpoints than the dashboard has beside its disk. */
+const FIGURE_BUDGET_BYTES = 8 * 1024 * 1024;
+
 let newest: Timeline | undefined;
 
 /** The run starts without waiting, and stays in memory if the code does not arrive. */
 async function cacheCheckpoints(timeline: Timeline): Promise<void> {
   // Browsers offer storage in secure contexts only.
   if (globalThis.navigator?.storage === undefined) return;
-  // A figure's run is short, and its worker is shared with other runs.
-  if (self.name === "figure") return;
   newest = timeline;
   const code = await prefetchCode(() => import("./checkpoint-cache/in-worker.ts"));
   if (timeline === newest) code?.cacheOnDisk(timeline, clock);
@@ -49,7 +50,7 @@ else {
       clock,
       loadResource,
       defer: (callback, delayMs) => void setTimeout(callback, delayMs),
-      cacheCheckpoints,
+      ...(self.name === "figure" ? { budgetBytes: FIGURE_BUDGET_BYTES } : { cacheCheckpoints }),
       yieldTo: createYield(),
     }),
   );

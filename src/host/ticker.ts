@@ -9,6 +9,8 @@ export interface HostOptions {
   readonly defer: (callback: () => void, delayMs: number) => void;
   /** Called for each run that is opened. Without it, all checkpoints stay in memory. */
   readonly cacheCheckpoints?: (timeline: Timeline) => void;
+  /** In place of the scenario's memory budget for checkpoints. */
+  readonly budgetBytes?: number;
   /** Calls back after the messages that are waiting; see `createYield`. Without it, `defer` is used. */
   readonly yieldTo?: (callback: () => void) => void;
 }

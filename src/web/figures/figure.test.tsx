@@ -18,6 +18,7 @@ import { openRenderer } from "./renderer.tsx";
 import { type FigureOptions, figureSpec } from "./spec.ts";
 
 const workers = { started: 0, alive: 0, opens: 0 };
+const budgets = new Set<number>();
 
 /** The test's window has no `MessageChannel`. */
 class Port {
@@ -51,7 +52,11 @@ vi.mock("../../host/start-figure-worker.ts", () => ({
       clock: () => performance.now(),
       loadResource: async (name) => readResource(name),
       defer: (callback, delayMs) => void setTimeout(() => isAlive && callback(), delayMs),
-      cacheCheckpoints: () => void workers.opens++,
+      budgetBytes: 1_000_000,
+      cacheCheckpoints(timeline) {
+        workers.opens++;
+        budgets.add(timeline.recording().budgetBytes);
+      },
     });
     expose(host, port2);
     workers.started++;
@@ -200,7 +205,7 @@ test("figures compute only once they are seen, share two workers, and keep their
     figure.click("Go");
     await figure.ends();
   }
-  expect(workers.started).toBe(2);
+  expect([workers.started, ...budgets]).toEqual([2, 1_000_000]);
   const [end, opens] = [first.sentence(), workers.opens];
   await act(() => first.handle.seek(1_500_000));
   await act(() => first.handle.seek(3_000_000));
