@@ -1,15 +1,8 @@
-// The first screen of every topic that no other spec begins with.
+// The first screen of pictures that no other spec begins with. suggested-actions.long.test.tsx presses every scenario's button.
 
-import { readdirSync, readFileSync } from "node:fs";
 import { test } from "playwright/test";
-import { TOPICS } from "../tools/topics.mjs";
 import { tryTopic } from "./topic.ts";
 
-const folder = new URL(".", import.meta.url);
-const specs = readdirSync(folder)
-  .filter((file) => file.endsWith(".spec.ts"))
-  .map((file) => readFileSync(new URL(file, folder), "utf8"));
+const PLATFORM = ["platform", "hierarchical-consensus", "primitives", "boosting"];
 
-for (const id of ["platform", ...TOPICS])
-  if (!specs.some((spec) => spec.includes(`await tryTopic(page, "${id}")`)))
-    test(`${id} shows what its primary button did`, ({ page }) => tryTopic(page, id));
+for (const id of PLATFORM) test(`${id} shows what its primary button did`, ({ page }) => tryTopic(page, id));

@@ -38,7 +38,7 @@ try {
  * @param {import("playwright").Page} page
  */
 async function thumbnailOf(page) {
-  const box = await page.locator("main :is(.picture-container, figure.restarts)").first().boundingBox();
+  const box = await page.locator("main .picture-container").first().boundingBox();
   if (box === null) throw new Error("The picture is not drawn.");
   const clip = { ...box, scale: WIDTH_PX / box.width };
   const devTools = await page.context().newCDPSession(page);
