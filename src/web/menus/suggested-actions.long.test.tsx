@@ -73,7 +73,7 @@ const SUGGESTIONS: Readonly<Record<string, Suggestion>> = {
   "tune-together": { ...KILL_LEADER, page: "stage" },
   "variable-rollback": { ...KILL_LEADER, page: "stage" },
   registers: CUT_OFF,
-  "seven-trainers": KILL_LEADER,
+  "seven-trainers": says(/^Crash 3 of 7 and propose 128$/, /all 4 running trainers use batch size 128/, 3),
   "supervision-basics": { ...CRASH_WORKER, page: "stage" },
   "supervision-strategies": { ...CRASH_WORKER, page: "stage" },
   "let-it-crash": { ...CRASH_WORKER, page: "stage" },
@@ -158,6 +158,9 @@ const SUGGESTIONS: Readonly<Record<string, Suggestion>> = {
     effect: (after) => logs(/^variables.activated .*weight_decay/)(after) ?? isolates(after),
   },
   security: { label: /^Forge votes$/, effect: logs(/^security.denied/) },
+  // These two give no input: one adds a lane to its picture, and the other skips ahead.
+  straggler: says(/^Compare with a backup worker$/, /^With a backup worker/, 2),
+  "figure-8": says(/^Skip to the overwrite$/, /could overwrite it/, 0.4),
   "compute-market": {
     label: /^Let agent_01 bid double$/,
     effect: () => expect(sentence()).toMatch(/^agent_01 bids twice its value, which cost it \d+ credits/),
@@ -174,7 +177,7 @@ const sentence = (): string =>
     ?.textContent ?? "";
 
 const picture = (): string | undefined =>
-  document.querySelector("main :is(.picture-container > svg, figure.restarts)")?.innerHTML;
+  document.querySelector("main .picture-container > svg")?.innerHTML;
 
 /** Returns the primary button. */
 function expectOneLook(): Element {
