@@ -208,6 +208,8 @@ export interface StageNode {
   readonly role: ConsensusRole;
   readonly term: number;
   readonly leadsLog: boolean;
+  /** It won the Raft election before the latest one, which another node won. */
+  readonly isOldLeader?: boolean;
   readonly commitIndex: number;
   readonly logLength: number;
   /** Election deadline as a share of the timeout already used up, 0..1; null for a leader or a node that is down. */

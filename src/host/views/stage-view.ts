@@ -2,6 +2,7 @@
 
 import type { Run } from "../../analysis/run/run.ts";
 import type { Node } from "../../engine/kernel/index.ts";
+import { eventsNamed } from "../../engine/world/domain-log.ts";
 import type { Flight } from "../../engine/world/flights.ts";
 import { readServer, type ServerReading } from "../../platform/foundation/consensus/index.ts";
 import type { ElectionView } from "../../platform/foundation/election/index.ts";
@@ -26,23 +27,38 @@ const LOST_TRAILS = 4;
 export function createStageView(): LiveView<"stage"> {
   // Stays true once set, so that a restart of the consensus process does not hide consensus.
   let hasConsensus = false;
+  const oldLeaderOf = createOldLeaderReader();
   return {
     name: "stage",
     isSmooth: true,
     render(run, driving) {
       hasConsensus ||= run.world.nodes.some((node) => readServer(node) !== undefined);
-      return render(run, driving, hasConsensus);
+      return render(run, driving, hasConsensus, oldLeaderOf(run));
     },
   };
 }
 
-function render(run: Run, driving: Driving, hasConsensus: boolean): StageAssigns {
+/** It reads each event once, since this view is rendered for every frame. */
+function createOldLeaderReader(): (run: Run) => number | undefined {
+  let read = Number.POSITIVE_INFINITY;
+  let winners: readonly number[] = [];
+  return ({ domain, world }) => {
+    const [known, events] = read <= domain.count ? [winners, domain.since(read)] : [[], domain.withArchive()];
+    winners = [...known, ...eventsNamed(events, "raft.leader_elected").map(({ node }) => node)].slice(-2);
+    read = domain.count;
+    const [old, latest = old] = winners;
+    return old === latest || world.scenario.election !== undefined ? undefined : old;
+  };
+}
+
+function render(run: Run, driving: Driving, hasConsensus: boolean, oldLeader: number | undefined): StageAssigns {
   const { nodes, network, nowUs, scenario } = run.world;
   const islands = network.islands((index) => nodes[index]?.up === true && index !== scenario.outsideNode);
   const stageNodes: Record<string, StageNode> = {};
   const links: Record<string, StageLink> = {};
   for (const node of nodes) {
-    stageNodes[node.name] = nodeOf(run, node, islands[node.index] ?? node.index);
+    const drawn = nodeOf(run, node, islands[node.index] ?? node.index);
+    stageNodes[node.name] = node.index === oldLeader ? { ...drawn, isOldLeader: true } : drawn;
     for (const other of nodes) if (other.index > node.index) addLink(links, run, node, other);
   }
   const trailUs = Math.round(TRAIL_WALL_US * Math.min(driving.speed, 20));

@@ -95,6 +95,7 @@ export function SideGrounds({ sides, layout: { points, box } }: SidesProps): Rea
 }
 
 const NAMED_SIDES_MAX = 6;
+const TAG_HEIGHT = 18;
 
 /** A side's name lies on the outer edge of its middle node, and a note on the inner edge of its node. Small nodes have no notes. */
 export function Tags({
@@ -109,11 +110,20 @@ export function Tags({
     if (!isRoomy) return pointOn({ from: { x, y }, to: middle }, 0.4);
     return { x, y: y + outwards * (y > middle.y + 1 ? 1 : -1) * (layout.box.height / 2 + 7) };
   };
-  const tag = (key: string, at: Point, tone: Tone, text: string): ReactNode => {
+  const placed: (Point & { readonly width: number })[] = [];
+  const tag = (key: string, index: number, outwards: number, tone: Tone, text: string): ReactNode => {
+    const at = onEdge(index, outwards);
     const width = 0.95 * CHARACTER_WIDTH * text.length + 10;
     const x = Math.max(1, Math.min(at.x - width / 2, layout.width - width - 1));
+    const isFree = (y: number): boolean =>
+      y >= 0 && y + TAG_HEIGHT <= layout.height && placed.every((one) => Math.abs(one.y - y) >= TAG_HEIGHT || one.x >= x + width || x >= one.x + one.width);
+    // In a narrow picture the tags of two neighbours meet, and the second gives way.
+    const step = (TAG_HEIGHT + 2) * (at.y > (layout.points[index] as Point).y ? 1 : -1);
+    const top = at.y - TAG_HEIGHT / 2;
+    const y = [top, top + step, top - step].find(isFree) ?? top;
+    placed.push({ x, y, width });
     return (
-      <Box key={key} at={{ x, y: at.y - 9 }} height={18} radius={9} {...{ width, tone }}>
+      <Box key={key} at={{ x, y }} height={TAG_HEIGHT} radius={9} {...{ width, tone }}>
         <Label at={{ x: width / 2, y: 9 }} size={11} tone={tone} isBold>
           {text}
         </Label>
@@ -123,11 +133,11 @@ export function Tags({
   return [
     ...(isRoomy ? nodes : []).map((node, index) => {
       const note = noteOn(node);
-      return note && tag(node.id, onEdge(index, -1), ...note);
+      return note && tag(node.id, index, -1, ...note);
     }),
     ...(sides.length > NAMED_SIDES_MAX ? [] : sides).map(({ letter, indices, caption, isWorking }) => {
       const index = indices[Math.floor((indices.length - 1) / 2)] ?? 0;
-      return tag(letter, onEdge(index, 1), isWorking ? "neutral" : "warning", caption);
+      return tag(letter, index, 1, isWorking ? "neutral" : "warning", caption);
     }),
   ];
 }

@@ -4,6 +4,7 @@ import { afterEach, describe, expect, test, vi } from "vitest";
 import { runFixture } from "../../../dev/testkit/assigns/run.ts";
 import { stageFixture } from "../../../dev/testkit/assigns/stage.ts";
 import { openFigure } from "../../../dev/testkit/figure-run.ts";
+import { textsOf } from "../../../dev/testkit/picture-texts.tsx";
 import {
   FLIGHT_CLASS,
   type StageAssigns,
@@ -102,8 +103,8 @@ describe("what the picture tells", () => {
   });
   test("islands by name when the network is parted", () => {
     renderPage({ assigns: parted() });
-    expect(screen.getByText("partition A: n1 n2")).toBeTruthy();
-    expect(screen.getByText("partition B: n4 n5, no leader")).toBeTruthy();
+    expect(screen.getByText("partition A: 2 of 5 nodes")).toBeTruthy();
+    expect(screen.getByText("partition B: 2 of 5 nodes, no majority")).toBeTruthy();
     expect(words("n4")).toMatch(/partition B$/);
   });
   test("the larger side of a partition is neutral only if it has a leader", () => {
@@ -291,6 +292,20 @@ describe("the sentence and the button", () => {
     render(after.picture);
     expect(screen.getAllByText(/restarted$/).length).toBeGreaterThan(0);
   });
+});
+
+test("partition-3-2 as the gallery opens it: the button leaves a majority, and both leaders are named", async () => {
+  const parameters = { agentsPerNode: 1, taskEveryMs: 2_000 };
+  const figure = await openFigure({ scenario: "partition-3-2", parameters, startUs: 1_500_000 });
+  const tagsOf = (reading) => textsOf(reading).filter((text) => /^(partition|old|new) /.test(text));
+  expect(tagsOf(figure.read())).toEqual([]);
+  expect(tagsOf(await figure.press(5_500_000)).sort()).toEqual([
+    "new leader, elected in term 2",
+    "old leader",
+    "partition A: 2 of 5 nodes, no majority",
+    "partition B: 3 of 5 nodes",
+  ]);
+  expect(tagsOf(figure.seek(1_000_000))).toEqual([]);
 });
 
 test("the tables tell nodes, links and processes, and their rows select", () => {

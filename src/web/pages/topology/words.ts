@@ -27,7 +27,7 @@ export interface Side {
   readonly letter: string;
   /** Positions in the order of the nodes. */
   readonly indices: readonly number[];
-  /** "partition A: n1 n2". */
+  /** "partition A: 2 of 5 nodes, no majority". */
   readonly caption: string;
   /** It has more nodes than each other side, and a leader if the run elects one. */
   readonly isWorking: boolean;
@@ -39,11 +39,13 @@ export function sidesOf(stage: StageAssigns): readonly Side[] {
   for (const [index, { island, status, isOutside }] of nodesOf(stage).entries())
     if (status !== "down" && !isOutside) islands.set(island, [...(islands.get(island) ?? []), index]);
   const groups = islands.size < 2 ? [] : [...islands.values()];
+  const count = nodesOf(stage).filter(({ isOutside }) => !isOutside).length;
   return groups.map((indices, side) => {
     const letter = side < 26 ? String.fromCharCode(65 + side) : String(side + 1);
     const members = nodesOf(stage).filter((_, index) => indices.includes(index));
     const isLeaderless = stage.hasConsensus && members.every(({ role }) => role !== "leader");
-    const caption = `partition ${letter}: ${namesText(members.map(({ id }) => id))}${isLeaderless ? ", no leader" : ""}`;
+    const lack = 2 * members.length > count ? ", no leader" : ", no majority";
+    const caption = `partition ${letter}: ${members.length} of ${count} nodes${isLeaderless ? lack : ""}`;
     const isLargest = groups.every((other) => other === indices || other.length < indices.length);
     return { letter, indices, caption, isWorking: isLargest && !isLeaderless };
   });
@@ -145,7 +147,8 @@ export function linkWords(link: StageLink): string {
 }
 
 /** What has happened on a node, if anything. */
-export function noteOn({ role, term, status, processes }: StageNode): readonly [Tone, string] | undefined {
+export function noteOn(node: StageNode): readonly [Tone, string] | undefined {
+  const { role, term, status, processes, isOldLeader } = node;
   const labelsOf = (test: (process: StageProcess) => boolean): string => {
     const labels = processes.filter(test).map(({ label }) => label);
     return labels.length > 2 ? counted(labels.length, "process", "processes") : labels.join(" and ");
@@ -153,8 +156,10 @@ export function noteOn({ role, term, status, processes }: StageNode): readonly [
   const suspended = labelsOf((process) => process.status === "suspended");
   const restarted = labelsOf(({ restarts }) => restarts > 0);
   if (suspended !== "") return ["warning", `${suspended} suspended`];
+  if (isOldLeader && role === "leader") return ["warning", "old leader, unaware of the new one"];
+  if (isOldLeader) return ["neutral", restarted === "" ? "old leader" : `old leader: ${restarted} exited and restarted`];
   if (role === "leader" && status === "up" && term > 1)
-    return ["accent", `elected in term ${formatCount(term)}`];
+    return ["accent", `new leader, elected in term ${formatCount(term)}`];
   return restarted === "" ? undefined : ["good", `${restarted} exited and restarted`];
 }
 
