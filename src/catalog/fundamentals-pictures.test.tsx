@@ -6,6 +6,7 @@ import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
 import { type FigureReading, openFigure } from "../dev/testkit/figure-run.ts";
 import { scriptOf } from "../engine/world/fault-script.ts";
+import type { AssignsByView } from "../host/assigns/views.ts";
 import type { Parameters } from "../host/protocol.ts";
 import { lanesOf } from "../web/pages/supervision/restart-lanes.ts";
 import { RestartPicture } from "../web/pages/supervision/restart-picture.tsx";
@@ -65,6 +66,7 @@ test("the lifelines agree with the processes, also for a worker that was killed"
   expect(alive?.["supervised"]).toBe(19);
   expect(shown(after)).toContain(`| ${alive?.["merely spawned"]} of 19 running |`);
   expect(shown(after)).toContain(`| 19 of 19 running, ${noticed?.["supervised"]} restarts |`);
+  expect(shown(after)).toContain("crashed by you");
   const counters = await (await open("who-noticed", 7.5, { counters: true })).press(2.2 * S);
   expect(shown(counters)).toMatch(/crashed at 7, stays down.*crashed at 7, back from 0.* 0 \| 1 \| 2 /);
 });
@@ -78,9 +80,12 @@ test("a bottleneck queues the excess, serves calls that have timed out, and reco
     "at 1 s: let 16 requests arrive per second\nat 2 s: kill n1:counter",
   );
   expect(said(killed.read())).toMatch(/^Calls arrive at 16 a second/);
+  const paused = await open("bottleneck", 1.3, {}, "at 1 s: suspend n1:counter for 1.5 s");
+  expect(said(paused.read())).toMatch(/^The server is paused, so its mailbox holds [23] calls/);
+  expect(said(paused.seek(4.1 * S))).toMatch(/so it is catching up/);
   const doubled = await open("bottleneck", 2);
   // Six a second for nine seconds, and those of more than two seconds ago have timed out.
-  expect(shown(await doubled.press(9 * S))).toContain("mailbox: 54 (22 too late)");
+  expect(shown(await doubled.press(9 * S))).toContain("mailbox: 54, of which 22 timed out");
   expect(said(await doubled.press(30 * S))).toMatch(/^Calls arrive at 8 a second.*keeps up/);
 });
 
@@ -90,14 +95,14 @@ test("only the mailbox without a limit keeps growing", async () => {
   expect(shown(after)).toMatch(/mailbox: 60.*6\/s dropped.*6\/s dropped.*only 10\/s/);
   // A mailbox of 100 swings between half and full under backpressure.
   const large = await open("overload", 2, { callsPerSecond: 600, serviceMs: 2, waitingMax: 100 });
-  for (const atS of [2.1, 2.3, 2.5, 2.7]) expect(shown(large.seek(atS * S))).toContain("full: wait");
+  for (const atS of [2.1, 2.3, 2.5, 2.7]) expect(shown(large.seek(atS * S))).toContain("wait for room");
 });
 
 test("reads from a table do not queue, and only versions keep a writer from reading an old price", async () => {
   const after = await (await open("read-elsewhere", 2)).press(5 * S);
   expect(said(after)).toMatch(/^Reads through the server wait 1.8 s/);
   expect(shown(after)).toMatch(
-    /ETS table: no wait; (\d+) of \1 writers.*versions: no wait for 9\d%; 0 of [1-9]/,
+    /ETS table: no wait; (\d+) of \1 writers.*versions: no wait for 9\d%; every writer saw/,
   );
 });
 
@@ -111,7 +116,11 @@ test("only one node acts on the setting", async () => {
 
 test("a partition doubles the holders, and healing leaves one of each", async () => {
   const figure = await open("split-heal-registry", 2);
-  expect(shown(await figure.press(9 * S)).match(/2 holders/g)).toHaveLength(3);
+  const rowsIn = ({ assigns }: FigureReading) => (assigns as AssignsByView["names"]).shared?.names ?? [];
+  const before = rowsIn(figure.read());
+  const split = await figure.press(9 * S);
+  expect(shown(split).match(/2 holders/g)).toHaveLength(3);
+  expect(rowsIn(split).map(({ first }) => [first])).toEqual(before.map(({ holders }) => holders));
   const healed = await figure.press(3 * S);
   expect(healed.outcome.tone).toBe("good");
   expect(shown(healed).match(/1 holder\b|stepped down/g)).toHaveLength(6);
@@ -124,6 +133,15 @@ test("the breaker keeps its shop's connections free, and closes after the repair
   );
   expect(said(await figure.press(0.5 * S))).toMatch(/closes once a probe has succeeded/);
   expect(said(figure.seek(9 * S))).toMatch(/all three shops have connections to spare/);
+});
+
+test("retries serve no more pages than a plain timeout, whichever second one looks at", async () => {
+  const figure = await open("fail-fast", 1, { pagesPerSecond: 10, connections: 4 });
+  await figure.press(0);
+  for (const atS of [10, 11, 12, 13]) {
+    const [waits, retries] = (figure.seek(atS * S).assigns as AssignsByView["shops"]).shops;
+    expect(retries?.stockPerSecond).toBeLessThanOrEqual(waits?.stockPerSecond ?? 0);
+  }
 });
 
 test("each failure of the sleeping test is a bar that reaches its check", async () => {
@@ -152,9 +170,14 @@ test("the marks of each alert rule add up to its score", async () => {
     ["mean", "mean above 400"],
   ] as const)
     expect(shown(figure.read())).toContain(
-      `${title} ms: ${found?.[rule]} of 4 found, ${for_nothing?.[rule]} false alarm`,
+      `${title} ms: caught ${found?.[rule]} of 4, ${for_nothing?.[rule] || "no"} false alarm`,
     );
   expect(found?.["fair"]).toBeGreaterThan(0);
+  // An alert is raised where a bar begins, and a plain miss lies under none.
+  for (const { marks, firing } of (figure.read().assigns as AssignsByView["alarms"]).record?.rules ?? [])
+    for (const { kind, atS } of marks)
+      expect(firing.some(({ fromS, toS }) => fromS <= atS && atS <= toS)).toBe(kind !== "missed");
+  expect(said(figure.read())).toMatch(/^The best alert, on p99 above \d+ ms, caught [1-4] of 4 incidents/);
 });
 
 test("a suspended server shows its symptoms, raises the alert, and can be repaired", async () => {

@@ -59,7 +59,7 @@ export function Queue(props: QueueProps): ReactNode {
       <path className="picture-fill" data-tone={tone} d={squares(doomed, count)} />
       <path className="picture-vacant" d={squares(count, limit ?? 0)} />
       <Label at={{ x: width / 2, y: height + 10 }} size={12} tone={tone === "accent" ? "neutral" : tone}>
-        {perSquare === (props.perSquare ?? 1) ? caption : `${caption} (${formatCount(perSquare)} a square)`}
+        {perSquare === (props.perSquare ?? 1) ? caption : `${caption} (1 square = ${formatCount(perSquare)})`}
       </Label>
     </Box>
   );

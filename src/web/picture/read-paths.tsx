@@ -19,7 +19,7 @@ const ORIGIN = { x: 0, y: 0 };
 
 export const READ_PATH_LEGEND: readonly LegendEntry[] = [
   { mark: <NodeShape at={ORIGIN} radius={7} tone="accent" fill="tint" />, text: "running caller" },
-  { mark: <NodeShape at={ORIGIN} radius={7} tone="warning" fill="tint" />, text: "blocked caller" },
+  { mark: <NodeShape at={ORIGIN} radius={7} tone="warning" fill="tint" />, text: "waiting caller" },
   { mark: <Message tone="accent" />, text: "request" },
 ];
 
@@ -41,7 +41,7 @@ function Ends(props: PathProps & { readonly callers: Tone; readonly server: Tone
         <NodeShape key={y} at={{ x: CALLERS_X, y }} radius={7} tone={props.callers} fill="tint" />
       ))}
       <Label at={{ x: 10, y: 108 }} anchor="start" size={12} tone="neutral">
-        {`${formatCount(readsPerSecond)}/s`}
+        {`${formatCount(readsPerSecond)} reads/s`}
       </Label>
       <NodeShape
         at={serverAt(width)}
@@ -131,7 +131,7 @@ export function TablePath(props: PathProps & { readonly callsPercent?: number })
             hasArrow
           />
           <Label at={{ x: middleX, y: 89 }} size={12} tone="accent">
-            {`${callsPercent}% call`}
+            {`${callsPercent}% ${width < 400 ? "call" : "call the server"}`}
           </Label>
         </>
       ) : null}

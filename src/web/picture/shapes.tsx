@@ -88,6 +88,7 @@ const SIGNS = {
   cross: ["bad", "M-3.5-3.5l7 7M3.5-3.5l-7 7"],
   alert: ["warning", "M0-4.5v5M0 4.4v.1"],
   pause: ["warning", "M-2.2-4v8M2.2-4v8"],
+  stop: ["warning", "M-2.6-2.6h5.2v5.2h-5.2zM-.9-.9h1.8v1.8h-1.8z"],
   wait: ["quiet", "M0-4.5V0l3 2"],
 } as const satisfies Record<string, readonly [Tone, string]>;
 

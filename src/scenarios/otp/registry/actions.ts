@@ -21,7 +21,7 @@ export const ACTIONS: readonly ActionSpec[] = [
     title: "Configure the ETS backend",
     what: "Tells every node to keep its registry's names in ETS tables.",
     fields: [],
-    phrases: [{ words: "choose the ETS backend" }],
+    phrases: [{ words: "choose the ets backend" }],
     samples: [],
     whySkipped: ({ nodes }) => (nodes.some(hasAdmin) ? undefined : `no running node has ${ADMIN}`),
     apply({ nodes }, _action, inputSeq) {

@@ -6,7 +6,7 @@ import type { ReactNode } from "react";
 import type { Restart } from "../../../host/assigns/supervision.ts";
 import { Control } from "../../picture/control.tsx";
 import { Lifeline } from "../../picture/lifeline.tsx";
-import { type Canvas, Picture, type PictureProps } from "../../picture/picture.tsx";
+import { type Canvas, type LegendEntry, Picture, type PictureProps } from "../../picture/picture.tsx";
 import { Box, Label } from "../../picture/shapes.tsx";
 import type { Tone } from "../../picture/tone.ts";
 import { formatDuration } from "../../widgets/format.ts";
@@ -29,6 +29,13 @@ const TOP = 34;
 const LETTER = 6.6;
 
 const POLICIES: Readonly<Record<string, string>> = { permanent: "", dynamic: "on demand" };
+
+const LEGEND: readonly LegendEntry[] = [
+  { mark: <Box at={{ x: -10, y: -7 }} width={20} height={14} radius={2} />, text: "supervisor" },
+  { mark: <Box at={{ x: -10, y: -7 }} width={20} height={14} radius={7} />, text: "worker" },
+  { mark: <Lifeline from={{ x: -10, y: 0 }} to={{ x: 10, y: 0 }} life="first" />, text: "running" },
+  { mark: <Lifeline from={{ x: -10, y: 0 }} to={{ x: 10, y: 0 }} life="new" />, text: "new process" },
+];
 
 /** The rows to draw, in the tree's order: the crashed and the chosen process, the affected ones, their neighbours. Each comes with its ancestors. */
 function rowsToDraw(
@@ -98,7 +105,7 @@ function Life({
   canvas,
 }: LifeProps): ReactNode {
   const right = canvas.width - (canvas.isNarrow ? 2 : 84);
-  const width = 88;
+  const width = 94;
   const at = (x: number) => ({ x, y });
   const xOf = (step: number): number =>
     left + 10 + width / 2 + ((right - left - 20 - width) * (step - 1)) / Math.max(1, steps - 1);
@@ -129,10 +136,10 @@ function Life({
             x={endX}
             {...{ y, width }}
             tone={end.isOwn ? "bad" : "warning"}
-            text={`${end.step} ${end.word}`}
+            text={`${end.step}. ${end.word}`}
           />
           {startStep === null ? null : (
-            <Mark x={startX} {...{ y, width }} tone="good" text={`${startStep} restarted`} />
+            <Mark x={startX} {...{ y, width }} tone="good" text={`${startStep}. restarted`} />
           )}
         </>
       )}
@@ -206,7 +213,7 @@ function Tree(
       <Label at={{ x: width - 2, y: 8 }} anchor="end" size={12} tone="neutral">
         {restart === null
           ? "If the selected process crashes"
-          : `The numbered steps took ${formatDuration(restart.tookUs)}`}
+          : `What happened, in order. It took ${formatDuration(restart.tookUs)}.`}
       </Label>
       {rows.map((lane) => {
         const { x = 0, y = 0 } = places.get(lane.id) ?? {};
@@ -231,7 +238,7 @@ function Tree(
               <Name {...{ lane, x, y }} room={left - x - 4} isChosen={lane.id === chosen} />
             </Control>
             <Label
-              at={{ x: captionX, y: y + (isNarrow ? 20 : 18) }}
+              at={{ x: captionX, y: y + (isNarrow ? 20 : lane.end === null ? 11 : 17) }}
               anchor="start"
               size={11}
               tone={lane.end === null ? undefined : lane.end.isOwn ? "bad" : "warning"}
@@ -268,6 +275,7 @@ export function RestartPicture(props: RestartPictureProps): ReactNode {
     <Picture
       label="Supervision tree"
       description={told.join(" ")}
+      legend={LEGEND}
       wide={{ width: 720, height: heightAt(ROW.wide) }}
       narrow={{ width: 360, height: heightAt(ROW.narrow) }}
       {...{ playing, drawTimeUs }}

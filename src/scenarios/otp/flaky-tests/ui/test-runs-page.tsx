@@ -3,33 +3,33 @@
 import type { ReactNode } from "react";
 import type { PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";
+import { ValueAxis } from "../../../../web/picture/axes.tsx";
 import type { TopicAction, TopicInput, TopicOutcome, TopicParts } from "../../../../web/picture/contract.ts";
 import { Link } from "../../../../web/picture/links.tsx";
 import { PageTopic } from "../../../../web/picture/page-topic.tsx";
 import { Panel, type Verdict } from "../../../../web/picture/panel.tsx";
 import { type Canvas, type LegendEntry, Picture } from "../../../../web/picture/picture.tsx";
-import { Message, Queue } from "../../../../web/picture/queue.tsx";
+import { Message } from "../../../../web/picture/queue.tsx";
 import { Badge, Label } from "../../../../web/picture/shapes.tsx";
 import { formatCount } from "../../../../web/widgets/format.ts";
-import { counted } from "../../../../web/widgets/words.ts";
 import type { TrueTestsParameters } from "../scenarios/true-tests.ts";
 import type { Variant } from "../view/test-runs-view.ts";
 
 const PANELS = [
-  { y: 1, height: 112 },
-  { y: 118, height: 88 },
-  { y: 211, height: 88 },
-  { y: 304, height: 78 },
+  { y: 1, height: 146 },
+  { y: 153, height: 132 },
 ] as const;
-const HEIGHT = 384;
+const HEIGHT = 286;
+const LEFT = 54;
 /** Bars stay in place and are overwritten from left to right, because dozens of tests a second would scroll too fast. */
 const SLOTS = 40;
-const BAR_HEIGHT = 56;
+const BAR_HEIGHT = 86;
 /** The button goes through them in turn. */
 const SLEEPS_MS: readonly [number, ...number[]] = [25, 200, 50];
 
 const LEGEND: readonly LegendEntry[] = [
-  { mark: <Message tone="accent" />, text: "one test: time until the service was ready" },
+  { mark: <Message tone="accent" />, text: "one run: how long the service took to start" },
+  { mark: <Link from={{ x: -10, y: 0 }} to={{ x: 10, y: 0 }} tone="neutral" isDashed />, text: "the test wakes up and checks" },
   { mark: <Badge at={{ x: 0, y: 0 }} sign="cross" />, text: "failed: not ready yet" },
 ];
 
@@ -38,8 +38,7 @@ const percentFailed = ({ failed, tests }: Variant): string =>
   `${Math.round((100 * failed) / Math.max(1, tests))}%`;
 
 function verdictOf(variant: Variant): Verdict {
-  const { tests, failed, leaked, meanUs } = variant;
-  if (leaked > 0) return { text: `${counted(leaked, "process", "processes")} leaked`, tone: "warning" };
+  const { tests, failed, meanUs } = variant;
   if (failed > 0)
     return {
       text: `${formatCount(failed)} of ${formatCount(tests)} fail (${percentFailed(variant)})`,
@@ -52,7 +51,7 @@ function verdictOf(variant: Variant): Verdict {
 
 function outcomeOf([sleeping, told]: readonly Variant[], sleepMs: number): TopicOutcome {
   if (!sleeping?.tests || !told?.tests)
-    return { tone: "neutral", text: "One test runs again and again, in four variants." };
+    return { tone: "neutral", text: "Two tests run again and again: one sleeps, and one waits for a message." };
   const other = `waiting for a message takes ${msText(told.meanUs)} and ${told.failed === 0 ? "has never failed" : `fails in ${percentFailed(told)}`}`;
   if (sleeping.failed === 0)
     return {
@@ -75,34 +74,35 @@ interface BarsProps {
 }
 
 function Bars({ variant: { readyUs, tests }, width, bottom, topUs, sleepUs }: BarsProps): ReactNode {
-  const pitch = (width - 20) / SLOTS;
+  const right = width - 10;
+  const pitch = (right - LEFT) / SLOTS;
   const yOf = (us: number): number => bottom - BAR_HEIGHT * Math.min(1, us / topUs);
   const checkY = yOf(sleepUs ?? topUs);
+  // A failed test stops its service, so all that is known is that it would have taken longer.
+  const lateY = checkY - 11;
   return (
     <>
+      <ValueAxis left={LEFT} top={yOf(topUs)} texts={["0", msText(topUs)]} {...{ right, bottom }} />
       {readyUs.map((us, index) => {
         const slot = (tests - readyUs.length + index) % SLOTS;
-        const x = 10 + (slot + 0.5) * pitch;
+        const x = LEFT + (slot + 0.5) * pitch;
         return (
           <g key={slot}>
             <Link
               from={{ x, y: bottom }}
-              to={{ x, y: us === null ? checkY : yOf(us) }}
+              to={{ x, y: us === null ? lateY : yOf(us) }}
               tone={us === null ? "bad" : "accent"}
               width={0.6 * pitch}
             />
-            {us === null ? (
-              <Badge at={{ x, y: checkY }} sign="cross" radius={Math.min(7, 0.6 * pitch)} />
-            ) : null}
+            {us === null ? <Badge at={{ x, y: lateY }} sign="cross" radius={Math.min(7, 0.6 * pitch)} /> : null}
           </g>
         );
       })}
-      <Link from={{ x: 10, y: bottom }} to={{ x: width - 10, y: bottom }} width={1} />
       {sleepUs === null ? null : (
         <>
-          <Link from={{ x: 10, y: checkY }} to={{ x: width - 10, y: checkY }} tone="neutral" isDashed />
-          <Label at={{ x: 10, y: checkY - 15 }} anchor="start" size={12} tone="neutral">
-            {`the test wakes up and checks at ${msText(sleepUs)}`}
+          <Link from={{ x: LEFT, y: checkY }} to={{ x: right, y: checkY }} tone="neutral" isDashed />
+          <Label at={{ x: LEFT - 4, y: checkY }} anchor="end" size={11} isBold>
+            {msText(sleepUs)}
           </Label>
         </>
       )}
@@ -123,45 +123,29 @@ export function topicOf({
   drawTimeUs,
 }: TopicInput<"test-runs">): TopicParts | null {
   if (variants.length === 0) return null;
-  const { sleepMs = 0, slowerPercent }: TrueTestsParameters = run.parameters;
-  const titles = [
-    `Sleep ${sleepMs} ms`,
-    "Wait for a message",
-    `${slowerPercent}% slower service`,
-    "No cleanup",
-  ];
-  const notes = ["Process.sleep", "assert_receive", "assert_receive", "the test leaves its service running"];
-  const topUs = 1_000 * Math.max(60, sleepMs);
+  const { sleepMs = 0 }: TrueTestsParameters = run.parameters;
+  const titles = [`Sleep ${sleepMs} ms`, "Wait for a message"];
+  const notes = ["then check that the service is ready", "in which the service says that it is ready"];
+  const topUs = 1_000 * Math.max(80, Math.ceil(1.25 * sleepMs));
   const draw = ({ width, isNarrow }: Canvas): ReactNode =>
-    PANELS.map(({ y, height }, node) => {
-      const variant = variants[node] as Variant;
+    PANELS.map(({ y, height }, index) => {
+      const variant = variants[index] as Variant;
       return (
         <Panel
           key={y}
           at={{ x: 1, y }}
           width={width - 2}
           height={height}
-          title={titles[node] ?? ""}
-          note={isNarrow ? undefined : notes[node]}
+          title={titles[index] ?? ""}
+          note={isNarrow ? undefined : notes[index]}
           verdict={verdictOf(variant)}
         >
-          {node === PANELS.length - 1 ? (
-            <Queue
-              head={{ x: width - 12, y: 42 }}
-              width={width - 22}
-              rows={2}
-              count={variant.leaked}
-              tone="warning"
-              caption="services still running"
-            />
-          ) : (
-            <Bars
-              {...{ variant, topUs }}
-              width={width - 2}
-              bottom={height - 6}
-              sleepUs={node === 0 ? 1_000 * sleepMs : null}
-            />
-          )}
+          <Bars
+            {...{ variant, topUs }}
+            width={width - 2}
+            bottom={height - 12}
+            sleepUs={index === 0 ? 1_000 * sleepMs : null}
+          />
         </Panel>
       );
     });

@@ -1,4 +1,4 @@
-/** The newest runs of each variant of the test, and its totals. */
+/** The newest runs and the totals of the test that sleeps, and of the one that waits for a message. */
 
 import type { LiveView } from "../../../../host/live-view.ts";
 import { sleepsIn, TESTS_KEPT, testerOf } from "../model/tester.ts";
@@ -6,7 +6,6 @@ import { sleepsIn, TESTS_KEPT, testerOf } from "../model/tester.ts";
 export interface Variant {
   readonly tests: number;
   readonly failed: number;
-  readonly leaked: number;
   /** The mean duration of the newest tests; null before the first. */
   readonly meanUs: number | null;
   /** For each of the newest tests, oldest first, how long the service took to be ready; null if the test did not wait so long. */
@@ -15,7 +14,7 @@ export interface Variant {
 
 declare module "../../../../host/assigns/views.ts" {
   interface AssignsByView {
-    /** By node. */
+    /** The one that sleeps comes first. */
     readonly "test-runs": { readonly variants: readonly Variant[] };
   }
 }
@@ -24,13 +23,13 @@ export function createTestRunsView(): LiveView<"test-runs"> {
   return {
     name: "test-runs",
     render: ({ world }) => ({
-      variants: (world.scenario.id === "true-tests" ? world.nodes : []).map((node): Variant => {
-        const { tests = 0, failed = 0, left = 0, tookUs = [], plan } = testerOf(node) ?? {};
+      variants: (world.scenario.id === "true-tests" ? world.nodes.slice(0, 2) : []).map((node): Variant => {
+        const { tests = 0, failed = 0, tookUs = [], plan } = testerOf(node) ?? {};
         const meanUs =
           tests === 0 ? null : Math.round(tookUs.reduce((sum, us) => sum + us, 0) / tookUs.length);
         const readyUs =
           typeof plan?.sleepUs === "number" ? sleepsIn(world).readyUs : tookUs.slice(-TESTS_KEPT);
-        return { tests, failed, leaked: left, meanUs, readyUs };
+        return { tests, failed, meanUs, readyUs };
       }),
     }),
   };

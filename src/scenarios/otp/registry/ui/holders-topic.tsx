@@ -14,6 +14,8 @@ const NODES_Y = 52;
 const ROW = { first: 112, step: 60 } as const;
 const ORIGIN = { x: 0, y: 0 };
 const MINORITY = ["n4", "n5"];
+/** In the wide and the narrow layout. */
+const ROLES = { first: ["had it first", "had it"], later: ["took it too", "took it"] } as const;
 
 const LEGEND: readonly LegendEntry[] = [
   { mark: <Badge at={ORIGIN} sign="tick" tone="accent" />, text: "holds the name" },
@@ -66,7 +68,7 @@ interface RowProps {
 }
 
 function Row({ row, y, xs, isNarrow }: RowProps): ReactNode {
-  const { name, holders, handover } = row;
+  const { name, holders, first, handover } = row;
   const { text, tone } = verdictOf(row);
   const isShared = holders.length > 1;
   const [from, to] = [xs[handover?.from ?? -1], xs[handover?.to ?? -1]];
@@ -93,7 +95,7 @@ function Row({ row, y, xs, isNarrow }: RowProps): ReactNode {
             )}
             {holders.includes(node) ? (
               <Label at={{ x, y: y + 23 }} size={12} tone={isShared ? "bad" : "accent"}>
-                {isNarrow ? "holder" : `holds ${name}`}
+                {!isShared ? "holder" : (node === first ? ROLES.first : ROLES.later)[isNarrow ? 1 : 0]}
               </Label>
             ) : null}
           </g>
@@ -147,14 +149,17 @@ function Grid({
             {index === 0 ? null : (
               <Link from={{ x: -gap, y: NODES_Y - 24 }} to={{ x: 0, y: NODES_Y - 24 }} isBroken />
             )}
-            {index === 1 ? (
-              <Label at={{ x: -gap / 2, y: -13 }} tone="bad" isBold>
-                {isNarrow ? "partition" : "partition: neither side can reach the other's holders"}
-              </Label>
-            ) : null}
           </Box>
         );
       })}
+      <Label at={{ x: (left + width) / 2, y: 11 }} tone="bad" isBold>
+        {sides.length === 1 ? "" : `partition: ${isNarrow ? "neither side sees the other" : "neither side can reach the other's holders"}`}
+      </Label>
+      {["unique", "names"].map((word, index) => (
+        <Label key={word} at={{ x: 2, y: NODES_Y + 15 * index }} anchor="start" size={12} tone="neutral">
+          {word}
+        </Label>
+      ))}
       {order.map((node) => (
         <NodeShape
           key={node.name}

@@ -17,6 +17,7 @@ import type { UnusedSettingParameters } from "../scenarios/unused-setting.ts";
 import type { LookupNode } from "../view/names-view.ts";
 
 const STEP = READ_PATH_HEIGHT + 5;
+const NOTES = { ets: "a table in memory that all can read at once", server: "one call at a time" } as const;
 
 const usesTable = ({ direct }: LookupNode): boolean => direct > 0;
 const ignoresSetting = ({ isSetToEts, isHeeded }: LookupNode): boolean => isSetToEts && !isHeeded;
@@ -63,7 +64,7 @@ function outcomeOf(nodes: readonly LookupNode[]): TopicOutcome {
 
 export function lookupsTopic(nodes: readonly LookupNode[], input: TopicInput<"names">): TopicParts {
   const { run, act, rerun, playing, drawTimeUs } = input;
-  const { lookupsPerSecond: readsPerSecond = 0, serverMs }: UnusedSettingParameters = run.parameters;
+  const { lookupsPerSecond: readsPerSecond = 0, serverMs = 1 }: UnusedSettingParameters = run.parameters;
   const titleOf = ({ node, isSetToEts }: LookupNode): string =>
     `${node}, set to ${isSetToEts ? "ETS" : "GenServer"}`;
   const draw = (canvas: Canvas): ReactNode =>
@@ -78,6 +79,7 @@ export function lookupsTopic(nodes: readonly LookupNode[], input: TopicInput<"na
           width={width}
           height={READ_PATH_HEIGHT}
           title={titleOf(node)}
+          note={canvas.isNarrow ? undefined : NOTES[node.isSetToEts ? "ets" : "server"]}
           verdict={verdictOf(node)}
         >
           {usesTable(node) ? (
@@ -85,7 +87,7 @@ export function lookupsTopic(nodes: readonly LookupNode[], input: TopicInput<"na
           ) : (
             <CallPath
               {...path}
-              serverNote={`${serverMs} ms a call`}
+              serverNote={serverMs > 0 ? `max ${Math.round(1_000 / serverMs)}/s` : ""}
               tone={ignoresSetting(node) ? "bad" : "accent"}
             />
           )}

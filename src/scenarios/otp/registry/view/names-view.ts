@@ -32,6 +32,8 @@ export interface NameRow {
   readonly name: string;
   /** The indices of the nodes whose process takes itself for the holder. */
   readonly holders: readonly number[];
+  /** Of the holders, the one that has held it longest. */
+  readonly first: number | null;
   /** The conflict that was resolved last, unless the name has been taken since. */
   readonly handover: { readonly from: number; readonly to: number } | null;
 }
@@ -81,7 +83,10 @@ function sharedNames({ world: { nodes, network }, domain }: Run): SharedNames {
     const last = events.findLast(({ data }) => data.desk === name);
     const [to] = holders;
     const isHandedOver = last?.name === "desk.handed_over" && holders.length === 1 && to !== undefined;
-    return { name, holders, handover: isHandedOver ? { from: last.node, to } : null };
+    const takenBy = (node: number): number =>
+      events.findLastIndex((event) => event.name === "desk.taken" && event.node === node && event.data.desk === name);
+    const [first = null] = holders.toSorted((a, b) => takenBy(a) - takenBy(b));
+    return { name, holders, first, handover: isHandedOver ? { from: last.node, to } : null };
   };
   return {
     nodes: nodes.map(({ name, up, index }) => ({ name, isUp: up, side: sides[index] ?? index })),

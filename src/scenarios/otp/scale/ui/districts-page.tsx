@@ -9,7 +9,7 @@ import { Branches } from "../../../../web/picture/lifeline.tsx";
 import { Link } from "../../../../web/picture/links.tsx";
 import { PageTopic } from "../../../../web/picture/page-topic.tsx";
 import { Panel, Pill } from "../../../../web/picture/panel.tsx";
-import { type Canvas, Picture } from "../../../../web/picture/picture.tsx";
+import { type Canvas, type LegendEntry, Picture } from "../../../../web/picture/picture.tsx";
 import { Queue } from "../../../../web/picture/queue.tsx";
 import { Badge, Box, Label } from "../../../../web/picture/shapes.tsx";
 import { formatCount } from "../../../../web/widgets/format.ts";
@@ -21,6 +21,17 @@ type Focus = NonNullable<Town["focus"]>;
 const PANEL = { width: 356, height: 236 } as const;
 const GRID = { x: 10, y: 76, width: 336, height: 132 } as const;
 
+const square = (tone: "accent" | "good", fill: "tint" | "solid"): ReactNode => (
+  <Box at={{ x: -8, y: -8 }} width={16} height={16} radius={2} {...{ tone, fill }} />
+);
+
+function legendOf({ focus }: Town): readonly LegendEntry[] {
+  return [
+    { mark: square("accent", "tint"), text: "district: a keeper process and those that it started" },
+    { mark: square(focus?.isReplaced ? "good" : "accent", "solid"), text: "the district shown enlarged" },
+  ];
+}
+
 function outcomeOf({ processes, percents, focus }: Town): TopicOutcome {
   const total = counted(processes, "process", "processes");
   if (focus?.isReplaced) {
@@ -30,7 +41,7 @@ function outcomeOf({ processes, percents, focus }: Town): TopicOutcome {
           tone: "pending",
           text: `${lost}; a new keeper has started ${formatCount(focus.residents)} of ${formatCount(focus.houses)}.`,
         }
-      : { tone: "good", text: `${lost}. It is full again, and the node runs ${total}.` };
+      : { tone: "good", text: `${lost}. The supervisor restarted it, and the node runs ${total} again.` };
   }
   const isBuilt = percents.every((percent) => percent === 100);
   return {
@@ -80,7 +91,7 @@ function Districts({ town: { processes, percents, focus } }: { readonly town: To
       <Label at={{ x: PANEL.width / 2, y: PANEL.height - 14 }} size={12} tone="neutral">
         {focus?.isReplaced
           ? `the other ${counted(others, "district")} kept running`
-          : "each square is a district"}
+          : counted(percents.length, "district")}
       </Label>
     </Panel>
   );
@@ -188,6 +199,7 @@ export function topicOf({
       <Picture
         label="Districts"
         description={outcome.text}
+        legend={legendOf(town)}
         wide={{ width: 720, height: PANEL.height + 2 }}
         narrow={{ width: 360, height: 2 * PANEL.height + 8 }}
         {...{ playing, drawTimeUs }}

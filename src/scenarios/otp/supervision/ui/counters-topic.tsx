@@ -101,16 +101,24 @@ function Story({
 }): ReactNode {
   const { crashed, running } = counter;
   const { width, isNarrow } = canvas;
-  const [crashX, newX] = isNarrow ? [128, 232] : [270, 450];
+  const [left, crashX, newX] = isNarrow ? [24, 128, 232] : [40, 270, 450];
   const first = crashed ?? running;
   const hasRoom = counter.isSupervised && y > 60;
   const [middle, top] = [(crashX + newX) / 2, y - 44];
   return (
     <>
       {first === undefined ? null : (
-        <Counts life={first} left={isNarrow ? 24 : 40} right={crashX} y={y} isNew={false} />
+        <Counts life={first} left={left} right={crashX} y={y} isNew={false} />
       )}
       {hasRoom ? <Pill at={{ x: middle, y: top }} width={84} text="supervisor" /> : null}
+      {hasRoom && !crashed && running ? (
+        <>
+          <Link from={{ x: left + 9, y: y - 12 }} to={{ x: middle - 42, y: top }} bend={8} />
+          <Label at={{ x: middle - 50, y: top - 10 }} anchor="end" size={12} tone="neutral">
+            linked
+          </Label>
+        </>
+      ) : null}
       {hasRoom && crashed && running ? (
         <>
           <Link

@@ -29,6 +29,7 @@ const LEGEND: readonly LegendEntry[] = [
   CRASHED,
   { mark: arrow("bad"), text: "exit signal" },
   { mark: arrow("good"), text: "restart" },
+  { mark: <Lifeline from={{ x: -10, y: 0 }} to={{ x: 10, y: 0 }} life="new" />, text: "new process" },
   { mark: <NodeShape at={{ x: 0, y: 0 }} radius={8} tone="warning" fill="tint" />, text: "crashes counted" },
 ];
 
@@ -74,7 +75,7 @@ interface RestartProps {
 }
 
 /** A restart takes microseconds. It is drawn this far after the exit, so that both arrows show. */
-const RESTART_OFFSET = 18;
+const RESTART_OFFSET = 20;
 
 function ExitAndRestart({ x, child, parent, isRestarted }: RestartProps): ReactNode {
   return (
@@ -201,7 +202,7 @@ function Branch({
   const exits = exit === null ? [] : [xOf(exit.atUs)];
   const line = { left, right: xOf(nowUs), isRunning: data.isSupervisorRunning };
   const boxLeft = Math.max(left, (xs[0] ?? left) - 24);
-  const boxWidth = Math.max(160, (xs.at(-1) ?? 0) + 26 - boxLeft);
+  const boxWidth = Math.max(160, (xs.at(-1) ?? 0) + 36 - boxLeft);
   return (
     <>
       <Link from={{ x: pill / 2, y: ROWS.root }} to={{ x: pill / 2, y: ROWS.worker }} />

@@ -13,8 +13,18 @@ import { listed } from "../../../../web/widgets/words.ts";
 import type { StrategyChild, StrategyTree } from "../view/read-strategies.ts";
 import { CRASHED, NEW_PROCESS, STOPPED } from "./legend.tsx";
 
-const HEIGHT = 268;
-const ROWS = { before: 82, crash: 132, now: 184, jobs: 216 } as const;
+const HEIGHT = 280;
+const ROWS = { supervisor: 23, before: 82, crash: 132, now: 184, jobs: 216 } as const;
+/** In the wide and the narrow layout. */
+const ROW_NAMES: Readonly<Record<string, readonly string[]>> = {
+  supervisor: ["supervisor", ""],
+  jobs: ["jobs done", "jobs"],
+};
+const RULES: Readonly<Record<string, string>> = {
+  one_for_one: "the child that crashed",
+  one_for_all: "all children",
+  rest_for_one: "that child and later ones",
+};
 /** Crashes this close together come from one press of the button. */
 const TOGETHER_US = 500_000;
 
@@ -35,7 +45,7 @@ function outcomeOf(trees: readonly StrategyTree[]): TopicOutcome {
   if (first === undefined)
     return {
       tone: "neutral",
-      text: "Three supervisors run the same workers a, b and c, each with another restart strategy.",
+      text: "Three supervisors run the same workers a, b and c, each with a different restart strategy.",
     };
   const replaced = recent.find(({ ownExit }) => ownExit !== null);
   if (replaced !== undefined) {
@@ -94,7 +104,7 @@ function ChildLife(props: ChildProps & { readonly label: string; readonly crash:
         />
       ) : null}
       {isNew ? (
-        <Badge at={{ x, y: ROWS.crash }} sign={child.fate === "crashed" ? "cross" : "pause"} radius={11} />
+        <Badge at={{ x, y: ROWS.crash }} sign={child.fate === "crashed" ? "cross" : "stop"} radius={11} />
       ) : null}
       {child.pid === null ? (
         <NodeShape at={{ x, y: ROWS.now }} radius={radius} tone="bad" fill="dashed" />
@@ -131,7 +141,7 @@ function Trees({ trees, canvas: { width, isNarrow }, crash }: TreesProps): React
     <>
       {Object.entries(ROWS).map(([name, y]) => (
         <Label key={name} at={{ x: 0, y }} anchor="start" size={12} tone="neutral">
-          {name === "jobs" && !isNarrow ? "jobs done" : name}
+          {ROW_NAMES[name]?.[isNarrow ? 1 : 0] ?? name}
         </Label>
       ))}
       {trees.map((tree, index) => {
@@ -165,7 +175,7 @@ function Trees({ trees, canvas: { width, isNarrow }, crash }: TreesProps): React
               />
             ))}
             <Label
-              at={{ x: panel / 2, y: isNarrow ? 237 : 246 }}
+              at={{ x: panel / 2, y: isNarrow ? 242 : 243 }}
               size={isNarrow ? 12 : 14}
               tone={tree.ownExit === null ? undefined : "warning"}
             >
@@ -173,6 +183,9 @@ function Trees({ trees, canvas: { width, isNarrow }, crash }: TreesProps): React
               <tspan fontWeight={700} {...(isNarrow && { x: panel / 2, dy: 15 })}>
                 {isNarrow ? whom : ` ${whom}`}
               </tspan>
+            </Label>
+            <Label at={{ x: panel / 2, y: 263 }} size={12} tone="neutral">
+              {isNarrow ? "" : `rule: ${RULES[tree.strategy]}`}
             </Label>
           </Box>
         );

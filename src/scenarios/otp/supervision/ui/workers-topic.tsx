@@ -10,7 +10,6 @@ import { type Canvas, type LegendEntry, Picture } from "../../../../web/picture/
 import { Badge, Label } from "../../../../web/picture/shapes.tsx";
 import { counted } from "../../../../web/widgets/words.ts";
 import type { WorkerLife } from "../model/lives.ts";
-import { CRASHED } from "./legend.tsx";
 
 const PANEL_HEIGHT = 166;
 const HEIGHT = 2 * PANEL_HEIGHT + 28;
@@ -20,7 +19,7 @@ const SPAN_US = { min: 30_000_000, max: 360_000_000 } as const;
 const LEGEND: readonly LegendEntry[] = [
   ...(
     [
-      ["first", "one worker"],
+      ["first", "one worker's life"],
       ["new", "restarted"],
       ["down", "stays down"],
     ] as const
@@ -28,8 +27,10 @@ const LEGEND: readonly LegendEntry[] = [
     mark: <Lifeline from={{ x: -10, y: 0 }} to={{ x: 10, y: 0 }} life={life} />,
     text,
   })),
-  CRASHED,
+  { mark: <Badge at={{ x: 0, y: 0 }} sign="cross" radius={6} />, text: "crashed" },
 ];
+
+const KILLED: LegendEntry = { mark: <Badge at={{ x: 0, y: 0 }} sign="cross" radius={11} />, text: "crashed by you" };
 
 interface Team {
   readonly node: string;
@@ -61,23 +62,24 @@ function outcomeOf(teams: readonly Team[]): TopicOutcome {
   if (!teams.some((team) => hasLosses(team) || team.restarts > 0))
     return { tone: "neutral", text: "The same workers run on both nodes, and none has crashed yet." };
   const clauses = teams.map(
-    (team) => `${team.isSupervised ? "with" : "without"} a supervisor, ${team.node} has ${tallyOf(team)}`,
+    (team) => `${team.isSupervised ? "With" : "Without"} a supervisor, ${team.node} has ${team.running.length} of its ${team.workers.length} running${team.restarts > 0 ? `, after ${counted(team.restarts, "restart")}` : ""}.`,
   );
   return {
     tone: teams.some(hasLosses) ? "warning" : "good",
-    text: `Workers crash on both nodes: ${clauses.join("; ")}.`,
+    text: `Workers keep crashing. ${clauses.join(" ")}`,
   };
 }
 
 interface RowProps {
   readonly lives: readonly WorkerLife[];
+  readonly killed: readonly string[];
   readonly y: number;
   readonly fromUs: number;
   readonly nowUs: number;
   readonly xOf: (us: number) => number;
 }
 
-function Row({ lives, y, fromUs, nowUs, xOf }: RowProps): ReactNode {
+function Row({ lives, killed, y, fromUs, nowUs, xOf }: RowProps): ReactNode {
   const at = (us: number) => ({ x: xOf(us), y });
   const endUs = lives.at(-1)?.toUs ?? null;
   const shown = lives.filter(({ toUs }) => toUs === null || toUs >= fromUs);
@@ -94,7 +96,7 @@ function Row({ lives, y, fromUs, nowUs, xOf }: RowProps): ReactNode {
       ))}
       {endUs === null ? null : <Lifeline from={at(endUs)} to={at(nowUs)} life="down" />}
       {shown.map(({ pid, toUs }) =>
-        toUs === null ? null : <Badge key={pid} at={at(toUs)} sign="cross" radius={5} />,
+        toUs === null ? null : <Badge key={pid} at={at(toUs)} sign="cross" radius={killed.includes(pid) ? 9 : 5} />,
       )}
     </>
   );
@@ -102,10 +104,12 @@ function Row({ lives, y, fromUs, nowUs, xOf }: RowProps): ReactNode {
 
 function Teams({
   teams,
+  killed,
   nowUs,
   canvas,
 }: {
   readonly teams: readonly Team[];
+  readonly killed: readonly string[];
   readonly nowUs: number;
   readonly canvas: Canvas;
 }): ReactNode {
@@ -122,8 +126,8 @@ function Teams({
           at={{ x: 1, y: 1 + index * (PANEL_HEIGHT + 6) }}
           width={width - 2}
           height={PANEL_HEIGHT}
-          title={team.isSupervised ? "Supervised" : "On their own"}
-          note={isNarrow ? undefined : `${team.workers.length} workers on ${team.node}`}
+          title={`${team.node}: ${team.isSupervised ? "supervised" : "on their own"}`}
+          note={isNarrow ? undefined : `${team.workers.length} workers`}
           verdict={{
             text: tallyOf(team),
             tone: hasLosses(team) ? "bad" : team.restarts > 0 ? "good" : "neutral",
@@ -138,7 +142,7 @@ function Teams({
                   width={0.5}
                 />
               ) : null}
-              <Row {...{ lives, fromUs, nowUs, xOf }} y={31 + row * ROW} />
+              <Row {...{ lives, killed, fromUs, nowUs, xOf }} y={31 + row * ROW} />
             </g>
           ))}
           {team.isSupervised ? (
@@ -157,8 +161,9 @@ function Teams({
 
 export function workersTopic(lives: readonly WorkerLife[], input: TopicInput<"restarts">): TopicParts {
   const { act, run, playing, drawTimeUs } = input;
+  const { killed } = input.assigns;
   const teams = [0, 1].map((node) => teamOn(node, lives));
-  const victims = teams.flatMap(({ running }) => running[0] ?? []);
+  const victims = teams.flatMap(({ running }) => running[Math.floor(running.length / 2)] ?? []);
   const crash = (): void => {
     for (const { pid } of victims) act({ kind: "kill_process", target: pid, reason: "crash" });
   };
@@ -173,12 +178,12 @@ export function workersTopic(lives: readonly WorkerLife[], input: TopicInput<"re
       <Picture
         label="Workers with and without a supervisor"
         description={outcome.text}
-        legend={LEGEND}
+        legend={killed.length > 0 ? [...LEGEND, KILLED] : LEGEND}
         wide={{ width: 720, height: HEIGHT }}
         narrow={{ width: 360, height: HEIGHT }}
         {...{ playing, drawTimeUs }}
       >
-        {(canvas) => <Teams {...{ teams, canvas }} nowUs={run.nowUs} />}
+        {(canvas) => <Teams {...{ teams, killed, canvas }} nowUs={run.nowUs} />}
       </Picture>
     ),
   };

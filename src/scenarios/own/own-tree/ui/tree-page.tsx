@@ -4,6 +4,7 @@ import type { ReactNode } from "react";
 import type { Result } from "../../../../engine/base/index.ts";
 import { attach } from "../../../../host/attachments/attach.ts";
 import type { PageProps } from "../../../../web/page.ts";
+import { Choice } from "../../../../web/parts/choice.tsx";
 import { Card, Page } from "../../../../web/parts/page.tsx";
 import { PlainTable } from "../../../../web/parts/plain-table.tsx";
 import { PageTopic } from "../../../../web/picture/page-topic.tsx";
@@ -32,14 +33,12 @@ export function PageComponent(page: PageProps<"tree-editor">): ReactNode {
   };
   // The picture of a large tree leaves processes out.
   const picker = (
-    <label>
-      Selected process{" "}
-      <select value={id} onChange={(event) => setParams(paramsChoosing(event.target.value, page))}>
-        {processesOf(tree).map(({ spec }) => (
-          <option key={spec.id}>{spec.id}</option>
-        ))}
-      </select>
-    </label>
+    <Choice
+      label="Selected process"
+      value={id}
+      options={processesOf(tree).map(({ spec }) => [spec.id, spec.id])}
+      onChange={(chosen) => setParams(paramsChoosing(chosen, page))}
+    />
   );
   return (
     <Page label="Tree editor">

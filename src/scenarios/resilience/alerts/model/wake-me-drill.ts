@@ -23,7 +23,7 @@ import {
   serverStateOf,
   started,
 } from "../../../../engine/otp/index.ts";
-import type { Alert } from "../../../../platform/foundation/alerts/index.ts";
+import { type Alert, readAlertServers } from "../../../../platform/foundation/alerts/index.ts";
 import { type Catalogue, record } from "../../../../platform/foundation/telemetry/index.ts";
 import { type Illness, SERVERS } from "./wake-me-shop.ts";
 
@@ -158,6 +158,17 @@ export function readDrill(nodes: readonly Node[]): DrillState | undefined {
     if (server?.module === DRILL) return server.state as unknown as DrillState;
   }
   return undefined;
+}
+
+export interface DrillSample {
+  readonly drill: DrillState | undefined;
+  /** The rules that have an open alert. */
+  readonly firing: readonly string[];
+}
+
+export function sampleDrill(nodes: readonly Node[]): DrillSample {
+  const firing = readAlertServers(nodes).flatMap(({ book }) => book.open.map(({ rule }) => rule));
+  return { drill: readDrill(nodes), firing };
 }
 
 export const DRILL_MODULES: readonly Module[] = [drillModule];

@@ -35,6 +35,7 @@ import {
   NO_SCORE,
   type RuleScore,
   readDrill,
+  sampleDrill,
 } from "../model/wake-me-drill.ts";
 import { ANSWER_METRIC, SERVERS, SHOP_MODULES, shopChildren } from "../model/wake-me-shop.ts";
 
@@ -226,7 +227,7 @@ export const wakeMe: Scenario<WakeMeParameters> = {
   campaignParameters: { windowS: 1, lookEveryS: 1, illEveryS: 4, illForS: 2, lightMs: 60 },
   resources: [],
   charts: CHARTS,
-  sample: readDrill,
+  sample: sampleDrill,
   actions: ALERT_ACTIONS,
   checkers: [...ALERT_CHECKERS, ...SUPERVISION_CHECKERS],
   code: () => [

@@ -25,8 +25,12 @@ const FAULTS: Readonly<Record<string, string>> = {
   pause_node: "the node stalled briefly",
 };
 
-const alertText = ({ p99Ms, isFiring }: Outage): string =>
-  `${isFiring ? "Alert fires" : "No alert"}${p99Ms === null ? "" : `: p99 latency ${formatCount(p99Ms)} ms`}`;
+function alertText({ p99Ms, isFiring }: Outage, isNarrow = false): string {
+  const state = isFiring ? "Alert fires" : "No alert";
+  if (p99Ms === null) return state;
+  const ms = `${formatCount(p99Ms)} ms`;
+  return `${state}: ${isNarrow ? `p99 latency ${ms}` : `the slowest 1 in 100 calls take ${ms} or more (p99 latency)`}`;
+}
 
 /** The newest that lasts, or else the newest. */
 const mainOf = (faults: readonly Fault[]): Fault | null =>
@@ -64,9 +68,10 @@ interface ServerProps {
 
 function Server({ server, faults, y, canvas: { width, isNarrow } }: ServerProps): ReactNode {
   const { node, asked, lost, waiting, signs } = server;
-  const own = mainOf(faults.filter((fault) => fault.node === node));
+  // A fault that is over is shown only while no other lasts or has followed it.
+  const own = mainOf(faults.filter((fault) => fault.node === node && (fault.cure || fault === mainOf(faults))));
   const kind = own?.cure ? own.kind : undefined;
-  const [frontEnd, tail, head] = isNarrow ? [50, 172, 262] : [110, 340, 540];
+  const [frontEnd, tail, head] = isNarrow ? [50, 172, 262] : [110, 300, 500];
   const link = { from: { x: frontEnd, y }, to: { x: tail, y } };
   const pill = isNarrow ? 80 : 130;
   const isOnLink = kind === "cut_link" || kind === "loss";
@@ -80,7 +85,7 @@ function Server({ server, faults, y, canvas: { width, isNarrow } }: ServerProps)
         tone={lost > 0 ? "bad" : "neutral"}
         isBold={lost > 0}
       >
-        {lost > 0 ? `${lost} of ${asked} time out` : "none times out"}
+        {lost > 0 ? `${lost} of ${asked}${isNarrow ? "" : " calls"} time out` : "no timeouts"}
       </Label>
       <Queue
         head={{ x: head, y }}
@@ -88,7 +93,7 @@ function Server({ server, faults, y, canvas: { width, isNarrow } }: ServerProps)
         rows={1}
         count={waiting}
         tone={waiting > 5 ? "bad" : "accent"}
-        perSquare={Math.ceil((12 * waiting) / (head - tail - 12)) || 1}
+        {...(isNarrow && { perSquare: Math.ceil((12 * waiting) / (head - tail - 12)) || 1 })}
         caption={`mailbox: ${formatCount(waiting)}`}
       />
       <Link from={{ x: head, y }} to={{ x: width - pill - 2, y }} />
@@ -99,12 +104,12 @@ function Server({ server, faults, y, canvas: { width, isNarrow } }: ServerProps)
         tone={kind && !isOnLink ? "bad" : "accent"}
         fill="tint"
       />
-      <Label at={{ x: width - 2, y: y + 34 }} anchor="end" size={12} tone="warning">
+      <Label at={{ x: width - 2, y: y + (isNarrow ? 33 : 24) }} anchor="end" size={12} tone="warning">
         {signs.join(", ")}
       </Label>
       {own && (
         <Label at={{ x: frontEnd + 8, y: y - 21 }} anchor="start" tone={kind ? "bad" : "neutral"} isBold>
-          {`${kind ? "fault" : "over"}: ${FAULTS[own.kind]}`}
+          {kind ? `fault: ${FAULTS[kind]}` : "its fault is over"}
         </Label>
       )}
     </>
@@ -125,7 +130,7 @@ function Service({ outage, canvas }: { readonly outage: Outage; readonly canvas:
       >
         {isFiring ? <Badge at={{ x: 18, y: 16 }} sign="alert" tone="bad" /> : null}
         <Label at={{ x: isFiring ? 34 : 12, y: 16 }} anchor="start" isBold>
-          {alertText(outage)}
+          {alertText(outage, canvas.isNarrow)}
         </Label>
       </Box>
       <Link from={{ x: width / 2, y: TOP }} to={{ x: width / 2, y: 34 }} />

@@ -3,7 +3,7 @@
 import type { ReactNode } from "react";
 import { TimeAxis } from "../../../../web/picture/axes.tsx";
 import type { TopicInput, TopicOutcome, TopicParts } from "../../../../web/picture/contract.ts";
-import { Link } from "../../../../web/picture/links.tsx";
+import { Link, Polyline } from "../../../../web/picture/links.tsx";
 import { type Canvas, type LegendEntry, Picture } from "../../../../web/picture/picture.tsx";
 import { Badge, Box, Label } from "../../../../web/picture/shapes.tsx";
 import { formatCount } from "../../../../web/widgets/format.ts";
@@ -17,10 +17,10 @@ const HEIGHT = AXIS_Y + 18;
 const SPAN_MIN_S = 300;
 const SKIP_MINUTES = 15;
 const ORIGIN = { x: 0, y: 0 };
-const SIGNS = { detected: "tick", missed: "cross", false: "alert" } as const;
+const SIGNS = { detected: "tick", missed: "cross", masked: "wait", false: "alert" } as const;
 const CURVES = [
-  { measure: "p99", tone: "accent", text: "p99 latency: the slowest 1 in 100" },
-  { measure: "mean", tone: "vote", text: "mean latency" },
+  { measure: "p99", tone: "accent", text: "p99: only 1 call in 100 is slower" },
+  { measure: "mean", tone: "vote", text: "mean" },
 ] as const;
 
 const LEGEND: readonly LegendEntry[] = [
@@ -32,39 +32,51 @@ const LEGEND: readonly LegendEntry[] = [
     mark: <Box at={{ x: -8, y: -8 }} width={16} height={16} radius={0} tone="quiet" fill="tint" />,
     text: "incident: a slow server",
   },
-  { mark: <Badge at={ORIGIN} sign="tick" />, text: "detected" },
+  { mark: <Box at={{ x: -10, y: -4 }} width={20} height={8} radius={2} tone="warning" fill="tint" />, text: "alert fires" },
+  { mark: <Badge at={ORIGIN} sign="tick" />, text: "caught" },
   { mark: <Badge at={ORIGIN} sign="cross" />, text: "missed" },
+  { mark: <Badge at={ORIGIN} sign="wait" />, text: "missed: still firing from before" },
   { mark: <Badge at={ORIGIN} sign="alert" />, text: "false alarm" },
 ];
 
 const countOf = ({ marks }: RuleRow, kind: Mark["kind"]): number =>
   marks.filter((mark) => mark.kind === kind).length;
-const mistakesOf = (rule: RuleRow): number => countOf(rule, "missed") + countOf(rule, "false");
+const missesOf = (rule: RuleRow): number => countOf(rule, "missed") + countOf(rule, "masked");
+const mistakesOf = (rule: RuleRow): number => missesOf(rule) + countOf(rule, "false");
 const titleOf = ({ measure, thresholdMs }: RuleRow): string =>
   `${measure} above ${formatCount(thresholdMs)} ms`;
 
-function tallyOf(rule: RuleRow): string {
-  const detected = countOf(rule, "detected");
-  return `${detected} of ${detected + countOf(rule, "missed")} found, ${counted(countOf(rule, "false"), "false alarm")}`;
-}
+const caughtOf = (rule: RuleRow): string =>
+  `${countOf(rule, "detected")} of ${countOf(rule, "detected") + missesOf(rule)}`;
+const falseAlarmsOf = (rule: RuleRow): string =>
+  countOf(rule, "false") === 0 ? "no false alarm" : counted(countOf(rule, "false"), "false alarm");
+const tallyOf = (rule: RuleRow): string => `caught ${caughtOf(rule)}, ${falseAlarmsOf(rule)}`;
 
-function outcomeOf({ rules, incidents }: RuleRecord): TopicOutcome {
+/** Undefined while all rules have made equally many mistakes. */
+function bestAndWorst(rules: readonly RuleRow[]): readonly [RuleRow, RuleRow] | undefined {
   const ranked = rules.toSorted(
     (a, b) => mistakesOf(a) - mistakesOf(b) || countOf(b, "detected") - countOf(a, "detected"),
   );
   const [best, worst] = [ranked[0], ranked.at(-1)];
-  if (best === undefined || worst === undefined || rules.every(({ marks }) => marks.length === 0))
-    return {
-      tone: "neutral",
-      text: `Four alert rules watch the same latencies. ${incidents.length > 0 ? "A server is slow, but none has fired yet" : "No server has been slow yet"}.`,
-    };
-  const first = `“${titleOf(best)}” does best: ${tallyOf(best)}.`;
-  if (mistakesOf(worst) === mistakesOf(best))
-    return {
-      tone: "neutral",
-      text: `No rule has made fewer mistakes than another. “${titleOf(best)}”: ${tallyOf(best)}.`,
-    };
-  return { tone: "warning", text: `${first} “${titleOf(worst)}” does worst: ${tallyOf(worst)}.` };
+  return best && worst && mistakesOf(best) < mistakesOf(worst) ? [best, worst] : undefined;
+}
+
+function flawOf(rule: RuleRow): string {
+  if (countOf(rule, "false") >= missesOf(rule)) return `raised ${falseAlarmsOf(rule)}`;
+  const cause = rule.measure === "mean" ? "a few slow calls hardly move the mean" : "latency seldom gets so high";
+  return `missed ${missesOf(rule)}${countOf(rule, "masked") > 0 ? "" : `: ${cause}`}`;
+}
+
+function outcomeOf({ rules, incidents }: RuleRecord): TopicOutcome {
+  const [best, worst] = bestAndWorst(rules) ?? [];
+  if (best === undefined || worst === undefined) {
+    const progress = incidents.length > 0 ? "So far, each has made as many mistakes as the others" : "No server has been slow yet";
+    return { tone: "neutral", text: `Four alert rules watch how long calls take. ${progress}.` };
+  }
+  return {
+    tone: "warning",
+    text: `The best alert, on ${titleOf(best)}, caught ${caughtOf(best)} incidents with ${falseAlarmsOf(best)}. The one on ${titleOf(worst)} ${flawOf(worst)}.`,
+  };
 }
 
 /** The scale is logarithmic, because the thresholds are far apart. */
@@ -79,32 +91,40 @@ interface RuleLineProps {
   readonly left: number;
   readonly right: number;
   readonly xOf: (s: number) => number;
+  readonly isBest: boolean;
   readonly isNarrow: boolean;
 }
 
-function RuleLine({ rule, y, left, right, xOf, isNarrow }: RuleLineProps): ReactNode {
+/** `y` is its line. Its name and score stand to the left of that, or above it in the narrow layout. */
+function RuleLine({ rule, y, left, right, xOf, isBest, isNarrow }: RuleLineProps): ReactNode {
   return (
     <>
-      <Label at={{ x: 2, y }} anchor="start" size={isNarrow ? 12 : 13} isBold>
-        {titleOf(rule)}
+      <Label at={{ x: 2, y: y - (isNarrow ? 19 : 8) }} anchor="start" size={isNarrow ? 12 : 13} isBold>
+        {`${titleOf(rule)}${isBest && !isNarrow ? ": best" : ""}`}
       </Label>
       <Label
-        at={{ x: right, y }}
-        anchor="end"
-        size={isNarrow ? 12 : 13}
-        tone={mistakesOf(rule) > 0 ? "warning" : "neutral"}
-        isBold
+        at={isNarrow ? { x: right, y: y - 19 } : { x: 2, y: y + 9 }}
+        anchor={isNarrow ? "end" : "start"}
+        size={12}
+        tone={isBest ? "good" : mistakesOf(rule) > 0 ? "warning" : "neutral"}
+        isBold={isBest}
       >
         {tallyOf(rule)}
       </Label>
-      <Link from={{ x: left, y: y + 19 }} to={{ x: right, y: y + 19 }} width={0.5} />
-      {rule.marks.map(({ atS, kind }) => (
-        <Badge
-          key={`${kind} ${atS}`}
-          at={{ x: xOf(atS), y: y + 19 }}
-          sign={SIGNS[kind]}
-          radius={isNarrow ? 7 : 9}
+      <Link from={{ x: left, y }} to={{ x: right, y }} width={0.5} />
+      {rule.firing.map(({ fromS, toS }) => (
+        <Box
+          key={fromS}
+          at={{ x: xOf(fromS), y: y - 5 }}
+          width={xOf(toS) - xOf(fromS)}
+          height={10}
+          radius={2}
+          tone="warning"
+          fill="tint"
         />
+      ))}
+      {rule.marks.map(({ atS, kind }) => (
+        <Badge key={`${kind} ${atS}`} at={{ x: xOf(atS), y }} sign={SIGNS[kind]} radius={isNarrow ? 7 : 8} />
       ))}
     </>
   );
@@ -119,7 +139,8 @@ function Timeline({
 }): ReactNode {
   const { fromS, points, incidents, rules } = record;
   const toS = Math.max(record.toS, fromS + SPAN_MIN_S);
-  const [left, right] = [56, width - 8];
+  const [left, right] = [isNarrow ? 56 : 222, width - 8];
+  const [best] = bestAndWorst(rules) ?? [];
   const xOf = (s: number): number => left + ((right - left) * Math.max(0, s - fromS)) / (toS - fromS);
   return (
     <>
@@ -133,7 +154,7 @@ function Timeline({
           tone="quiet"
           fill="tint"
         >
-          {xOf(incident.toS) - xOf(incident.fromS) < 48 ? null : (
+          {xOf(incident.toS) - xOf(incident.fromS) < 42 || isNarrow ? null : (
             <Label at={{ x: (xOf(incident.toS) - xOf(incident.fromS)) / 2, y: -9 }} size={11} tone="neutral">
               incident
             </Label>
@@ -148,21 +169,17 @@ function Timeline({
           </Label>
         </g>
       ))}
+      <Label at={{ x: 2, y: 9 }} anchor="start" size={12} isBold>
+        {isNarrow ? "Latency" : "Latency of calls, log scale"}
+      </Label>
       {CURVES.map(({ measure, tone }) => (
-        <polyline
-          key={measure}
-          className="picture-link"
-          data-tone={tone}
-          strokeWidth={1.5}
-          points={points
-            .map((point) => `${xOf(point.atS).toFixed(1)},${yOf(point[measure]).toFixed(1)}`)
-            .join(" ")}
-        />
+        <Polyline key={measure} tone={tone} points={points.map((point) => ({ x: xOf(point.atS), y: yOf(point[measure]) }))} />
       ))}
       {rules.map((rule, index) => (
         <RuleLine
           key={rule.id}
-          y={PLOT.bottom + index * ROW + 16}
+          y={PLOT.bottom + index * ROW + 35}
+          isBest={rule === best}
           {...{ rule, left, right, xOf, isNarrow }}
         />
       ))}

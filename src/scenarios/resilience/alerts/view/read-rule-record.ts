@@ -2,11 +2,17 @@
 
 import type { Run } from "../../../../analysis/run/run.ts";
 import type { Sample } from "../../../../analysis/run/samples.ts";
-import { type DrillState, NO_SCORE } from "../model/wake-me-drill.ts";
+import { type DrillSample, type DrillState, NO_SCORE } from "../model/wake-me-drill.ts";
 
 export interface Mark {
   readonly atS: number;
-  readonly kind: "detected" | "missed" | "false";
+  /** `masked` is a miss by a rule whose earlier alert was still open, so that it raised no new one. */
+  readonly kind: "detected" | "missed" | "masked" | "false";
+}
+
+interface Span {
+  readonly fromS: number;
+  readonly toS: number;
 }
 
 export interface RuleRow {
@@ -14,6 +20,7 @@ export interface RuleRow {
   readonly measure: "p99" | "mean";
   readonly thresholdMs: number;
   readonly marks: readonly Mark[];
+  readonly firing: readonly Span[];
 }
 
 export interface RuleRecord {
@@ -21,7 +28,7 @@ export interface RuleRecord {
   readonly toS: number;
   readonly points: readonly { readonly atS: number; readonly p99: number; readonly mean: number }[];
   /** Each lasts until it has left the rules' window. */
-  readonly incidents: readonly { readonly fromS: number; readonly toS: number }[];
+  readonly incidents: readonly Span[];
   readonly rules: readonly RuleRow[];
 }
 
@@ -32,7 +39,20 @@ const RULES = { light: "p99", fair: "p99", deep: "p99", mean: "mean" } as const;
 
 const secondOf = ({ atUs }: Sample): number => atUs / 1_000_000;
 const drillIn = (sample: Sample | undefined): DrillState | undefined =>
-  sample?.custom as DrillState | undefined;
+  (sample?.custom as DrillSample | undefined)?.drill;
+
+function firingOf(rule: string, samples: readonly Sample[]): readonly Span[] {
+  const spans: { fromS: number; toS: number }[] = [];
+  let wasFiring = false;
+  for (const sample of samples) {
+    const isFiring = (sample.custom as DrillSample).firing.includes(rule);
+    const last = spans.at(-1);
+    if (wasFiring && last !== undefined) last.toS = secondOf(sample);
+    else if (isFiring) spans.push({ fromS: secondOf(sample), toS: secondOf(sample) });
+    wasFiring = isFiring;
+  }
+  return spans;
+}
 
 function marksOf(rule: string, samples: readonly Sample[]): readonly Mark[] {
   return samples.flatMap((sample, i): Mark[] => {
@@ -85,12 +105,14 @@ export function readRuleRecord({ samples: all, world }: Run): RuleRecord {
         : [];
     }),
     incidents: Array.from(incidents, ([fromS, toS]) => ({ fromS, toS })),
-    rules: Object.entries(RULES).map(([id, measure]) => ({
-      id,
-      measure,
-      thresholdMs:
-        last.charts[measure === "p99" ? "slowest" : "mean"]?.[id] ?? Number(world.parameters[`${id}Ms`]),
-      marks: marksOf(id, samples),
-    })),
+    rules: Object.entries(RULES).map(([id, measure]) => {
+      const threshold = last.charts[measure === "p99" ? "slowest" : "mean"]?.[id];
+      const thresholdMs = threshold ?? Number(world.parameters[`${id}Ms`]);
+      const firing = firingOf(id, samples);
+      const isMasked = ({ kind, atS }: Mark): boolean =>
+        kind === "missed" && firing.some((span) => span.fromS <= atS && atS <= span.toS);
+      const marks = marksOf(id, samples).map((mark): Mark => (isMasked(mark) ? { ...mark, kind: "masked" } : mark));
+      return { id, measure, thresholdMs, marks, firing };
+    }),
   };
 }

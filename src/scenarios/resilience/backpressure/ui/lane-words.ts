@@ -18,9 +18,9 @@ const isFull = ({ waiting, waitingMax }: QueueLane): boolean =>
 export const hasBacklog = (lane: QueueLane): boolean =>
   (lane.oldestMs / 1_000) * lane.ceilingPerSecond > SHORT_QUEUE;
 
-/** Messages wait, but it has taken none for a whole second and for far longer than one takes. */
+/** It is suspended; or messages wait, but it has taken none for a whole second and for far longer than one takes. */
 export const isStalled = (lane: QueueLane): boolean =>
-  lane.servedPerSecond === 0 && lane.oldestMs > 1_000 && hasBacklog(lane);
+  lane.isPaused || (lane.servedPerSecond === 0 && lane.oldestMs > 1_000 && hasBacklog(lane));
 
 export const isDropping = (lane: QueueLane): boolean => (lane.lostPerSecond ?? 0) > 0;
 
@@ -39,13 +39,13 @@ export const waitText = ({ oldestMs }: QueueLane): string =>
   oldestMs < 100 ? `${oldestMs}\u00a0ms` : secondsText(oldestMs * 1_000);
 
 export function verdictOf(lane: QueueLane): Verdict {
-  const waits = `waits ${waitText(lane)}`;
+  const waits = `wait: ${waitText(lane)}`;
   if (lane.pid === null) return { text: "down", tone: "bad" };
   if (lane.abandoned > 0) return { text: `${waits}, callers time out`, tone: "bad" };
-  if (isDropping(lane)) return { text: `${waits}, drops some`, tone: "warning" };
+  if (isDropping(lane)) return { text: `${waits}, some lost`, tone: "warning" };
   if (isHolding(lane)) return { text: `${waits}, none lost`, tone: "good" };
   if (lane.waiting === 0) return { text: "no wait", tone: "neutral" };
-  if (lane.waitingMax === null && isOverloaded(lane)) return { text: `${waits}, and rising`, tone: "bad" };
+  if (lane.waitingMax === null && isOverloaded(lane)) return { text: `${waits} and rising`, tone: "bad" };
   return { text: waits, tone: hasBacklog(lane) ? "warning" : "neutral" };
 }
 
@@ -57,17 +57,22 @@ function singleOutcome(lane: QueueLane): TopicOutcome {
   const timeouts = timedOut > 0 ? ` So far ${counted(timedOut, "caller")} timed out.` : "";
   if (lane.pid === null) return { tone: "bad", text: "The server is down." };
   if (isStalled(lane))
-    return { tone: "bad", text: `The server is not taking any calls, so ${queued}.${timeouts}` };
+    return {
+      tone: lane.abandoned > 0 ? "bad" : "warning",
+      text: `The server is ${lane.isPaused ? "paused" : "not taking any calls"}, so ${queued}.${timeouts}`,
+    };
   if (isOverloaded(lane))
     return {
       tone: lane.abandoned > 0 ? "bad" : "warning",
       text: `${arrive} and the server handles only ${capacity}, so ${queued}.${timeouts}`,
     };
-  if (hasBacklog(lane))
+  if (hasBacklog(lane)) {
+    const progress = (lane.servedPerSecond ?? 0) > offeredPerSecond ? "so it is catching up:" : "but";
     return {
       tone: "warning",
-      text: `${arrive} and the server can handle ${capacity}, but ${queued}.${timeouts}`,
+      text: `${arrive} and the server can handle ${capacity}, ${progress} ${queued}.${timeouts}`,
     };
+  }
   return {
     tone: "neutral",
     text: `${arrive} and the server can handle ${capacity}, so it keeps up.${timeouts}`,

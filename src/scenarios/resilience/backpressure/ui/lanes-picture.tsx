@@ -23,15 +23,17 @@ import {
 } from "./lane-words.ts";
 
 const TITLES: Readonly<Record<QueueLane["policy"], readonly [title: string, note: string]>> = {
-  unbounded: ["No limit", "keep_all"],
-  drop: ["Drop the newest", "drop_newest: load shedding"],
-  drop_oldest: ["Drop the oldest", "drop_oldest: load shedding"],
-  back_pressure: ["Backpressure", "hold_source: slows the producer"],
+  unbounded: ["No limit", "keeps every message"],
+  drop: ["Drop the newest", "load shedding"],
+  drop_oldest: ["Drop the oldest", "load shedding"],
+  back_pressure: ["Backpressure", "slows the producer down"],
 };
 
 const GAP = 5;
+/** A mailbox with up to this limit is one row, so that its newest and its oldest message can be told apart. */
+const ROW_MAX = 12;
 const LAYOUTS = {
-  single: { height: 150, y: 70, rows: 6, sender: "callers", receiver: "server" },
+  single: { height: 146, y: 66, rows: 5, sender: "callers", receiver: "server" },
   several: { height: 88, y: 48, rows: 3, sender: "producer", receiver: "consumer" },
 } as const;
 
@@ -44,18 +46,18 @@ interface LaneProps {
 
 /** Where the mailbox ends, and the room that it has. */
 function roomIn({ width, isNarrow }: Canvas): { readonly headX: number; readonly width: number } {
-  return isNarrow ? { headX: width - 96, width: 160 } : { headX: width - 140, width: 400 };
+  return isNarrow ? { headX: width - 96, width: 160 } : { headX: width - 220, width: 340 };
 }
 
 function Note(props: {
   readonly at: Point;
   readonly tone?: Tone;
   readonly text: string;
-  readonly isEnd?: boolean;
+  readonly anchor?: "start" | "end";
 }): ReactNode {
-  const { at, tone = "neutral", text, isEnd } = props;
+  const { at, tone = "neutral", text, anchor = "middle" } = props;
   return (
-    <Label at={at} anchor={isEnd ? "end" : "middle"} size={12} tone={tone} isBold={tone !== "neutral"}>
+    <Label at={at} anchor={anchor} size={12} tone={tone} isBold={tone !== "neutral"}>
       {text}
     </Label>
   );
@@ -67,55 +69,63 @@ function Overflow({
   tail,
   head,
   senderX,
+  isNarrow,
 }: {
   readonly lane: QueueLane;
   readonly tail: Point;
   readonly head: Point;
   readonly senderX: number;
+  readonly isNarrow: boolean;
 }): ReactNode {
   const y = tail.y + 29;
   if (isHolding(lane))
     return (
       <>
         <Link
-          from={{ x: tail.x, y: tail.y + 13 }}
+          from={{ x: tail.x, y: tail.y + 7 }}
           to={{ x: senderX, y: tail.y + 11 }}
-          bend={5}
+          bend={7}
           tone="vote"
           hasArrow
         />
-        <Note at={{ x: (tail.x + senderX) / 2, y }} tone="vote" text="full: wait" />
+        <Note at={{ x: (tail.x + senderX) / 2, y }} tone="vote" text="wait for room" />
       </>
     );
   if (!isDropping(lane)) return null;
-  const bin = { x: Math.min(tail.x - 22, (tail.x + head.x) / 2 - 42), y };
-  const from = {
-    x: lane.policy === "drop" ? tail.x - 4 : head.x - 8,
-    y: tail.y + (lane.policy === "drop" ? 0 : 11),
-  };
+  const dropsOldest = lane.policy === "drop_oldest";
+  const bin = { x: dropsOldest ? head.x + 12 : tail.x - 14, y };
+  const isRight = dropsOldest && !isNarrow;
+  const textX = isRight ? bin.x + 11 : Math.min(tail.x - 25, (tail.x + head.x) / 2 - 45);
   return (
     <>
-      <Link from={from} to={{ x: bin.x + 8, y: y - 5 }} tone="bad" hasArrow />
+      <Link
+        from={{ x: dropsOldest ? head.x - 4 : tail.x - 2, y: tail.y + (dropsOldest ? 6 : 0) }}
+        to={{ x: bin.x + (dropsOldest ? -4 : 3), y: y - 7 }}
+        tone="bad"
+        hasArrow
+      />
       <Badge at={bin} sign="cross" radius={7} />
       <Note
-        at={{ x: bin.x - 11, y }}
+        at={{ x: textX, y }}
         tone="bad"
         text={`${rateText(lane.lostPerSecond ?? 0)}/s dropped`}
-        isEnd
+        anchor={isRight ? "start" : "end"}
       />
     </>
   );
 }
 
 function captionOf({ waiting, waitingMax, abandoned }: QueueLane): string {
-  if (waitingMax !== null) return `${formatCount(waiting)}/${formatCount(waitingMax)}`;
-  return `mailbox: ${formatCount(waiting)}${abandoned > 0 ? ` (${formatCount(abandoned)} too late)` : ""}`;
+  if (waitingMax !== null) return `${formatCount(waiting)} of ${formatCount(waitingMax)}`;
+  return `mailbox: ${formatCount(waiting)}${abandoned > 0 ? `, of which ${formatCount(abandoned)} timed out` : ""}`;
 }
 
 function Lane({ lane, layout: { y, rows, sender, receiver }, canvas, perSquare }: LaneProps): ReactNode {
   const pill = canvas.isNarrow ? 72 : 84;
   const room = roomIn(canvas);
-  const queue = { width: room.width, rows, count: lane.waiting, limit: lane.waitingMax, perSquare };
+  const { waiting: count, waitingMax: limit } = lane;
+  const isRow = limit !== null && limit <= ROW_MAX;
+  const queue = { width: room.width, count, limit, ...(isRow ? { rows: 1 } : { rows, perSquare }) };
   const head = { x: room.headX, y };
   const tail = { x: head.x - queueLayout(queue).width, y };
   const [senderAt, receiverAt] = [
@@ -128,7 +138,7 @@ function Lane({ lane, layout: { y, rows, sender, receiver }, canvas, perSquare }
   const isIdle = lane.pid === null || isStalled(lane);
   const sent = isHeld ? (lane.sentPerSecond ?? 0) : lane.offeredPerSecond;
   const tokens = Math.ceil(((tail.x - arriving.from.x) / 50) * Math.min(2, sent / lane.ceilingPerSecond));
-  const isPiling = hasBacklog(lane) && lane.waitingMax === null;
+  const isPiling = hasBacklog(lane) && limit === null && lane.timeoutMs === null;
   return (
     <>
       <Link {...arriving} hasArrow />
@@ -148,7 +158,7 @@ function Lane({ lane, layout: { y, rows, sender, receiver }, canvas, perSquare }
       <Pill at={receiverAt} width={pill} text={receiver} tone="accent" fill={isIdle ? "down" : "tint"} />
       <Note
         at={{ ...receiverAt, y: y + 27 }}
-        text={isIdle ? "stopped" : `max ${rateText(lane.ceilingPerSecond)}/s`}
+        text={isIdle ? (lane.isPaused ? "paused" : "stopped") : `max ${rateText(lane.ceilingPerSecond)}/s`}
       />
       <Queue
         {...queue}
@@ -157,12 +167,12 @@ function Lane({ lane, layout: { y, rows, sender, receiver }, canvas, perSquare }
         tone={isPiling ? "warning" : "accent"}
         caption={captionOf(lane)}
       />
-      <Overflow {...{ lane, tail, head }} senderX={arriving.from.x + 2} />
+      <Overflow {...{ lane, tail, head }} senderX={arriving.from.x + 2} isNarrow={canvas.isNarrow} />
       {lane.timeoutMs === null ? null : (
         <Note
-          at={{ x: canvas.width / 2, y: y + 68 }}
+          at={{ x: canvas.width / 2, y: y + 66 }}
           tone={lane.abandoned > 0 ? "bad" : "neutral"}
-          text={`timeout ${secondsText(lane.timeoutMs * 1_000)}: ${counted(lane.timedOut, "caller has", "callers have")} given up`}
+          text={`timeout ${secondsText(lane.timeoutMs * 1_000)}: ${counted(lane.timedOut, "caller has", "callers have")} given up so far`}
         />
       )}
     </>
@@ -181,9 +191,10 @@ export function LanesPicture({ lanes, isSingle, ...clock }: LanesProps): ReactNo
   const titleOf = (lane: QueueLane) =>
     isSingle ? (["One server", "takes one call at a time"] as const) : TITLES[lane.policy];
   const legend: readonly LegendEntry[] = [
-    { mark: <Message tone="accent" />, text: "message" },
-    { mark: <Message tone="warning" />, text: "waits long" },
-    ...(isSingle ? [{ mark: <Message tone="bad" />, text: "its caller has timed out" }] : []),
+    { mark: <Message tone="accent" />, text: isSingle ? "call" : "message" },
+    isSingle
+      ? { mark: <Message tone="bad" />, text: "call whose caller has given up" }
+      : { mark: <Message tone="warning" />, text: "message that waits long" },
   ];
   const draw = (canvas: Canvas): ReactNode => {
     const { perSquare } = queueLayout({ width: roomIn(canvas).width, rows: layout.rows, count: most });
@@ -203,7 +214,7 @@ export function LanesPicture({ lanes, isSingle, ...clock }: LanesProps): ReactNo
           </Panel>
         ))}
         <Label at={{ x: canvas.width - 2, y: height + 5 }} anchor="end" size={11} tone="quiet">
-          {`one square in a mailbox: ${perSquare === 1 ? "one message" : `${formatCount(perSquare)} messages`}`}
+          {perSquare === 1 ? "" : `in a large mailbox, 1 square = ${formatCount(perSquare)} messages`}
         </Label>
       </>
     );

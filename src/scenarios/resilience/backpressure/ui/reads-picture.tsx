@@ -11,14 +11,14 @@ import {
   TablePath,
 } from "../../../../web/picture/read-paths.tsx";
 import { Label } from "../../../../web/picture/shapes.tsx";
-import { formatCount } from "../../../../web/widgets/format.ts";
+import { counted } from "../../../../web/widgets/words.ts";
 import type { QueueLane } from "../view/queues-assigns.ts";
 import { hasBacklog, isOverloaded, rateText, verdictOf, waitText } from "./lane-words.ts";
 
 const TITLES: Readonly<Record<string, readonly [title: string, note: string]>> = {
-  ask_server: ["Call the server", "ask_server: one read at a time"],
-  read_table: ["Read its ETS table", "read_table: all reads at once"],
-  read_versions: ["Table and versions", "read_versions: call if your own write is missing"],
+  ask_server: ["Call the server", "one read at a time"],
+  read_table: ["Read its ETS table", "a table in memory that all can read at once"],
+  read_versions: ["Table and versions", "a writer calls the server if the table is behind"],
 };
 
 const STEP = READ_PATH_HEIGHT + 5;
@@ -38,10 +38,8 @@ function readVerdictOf(lane: QueueLane): Verdict {
 
 function ownWritesOf({ ownWrites }: QueueLane): Verdict {
   const { count = 0, missed = 0 } = ownWrites ?? {};
-  return {
-    text: `${formatCount(missed)} of ${formatCount(count)} writers read an old price back`,
-    tone: missed > 0 ? "warning" : "neutral",
-  };
+  if (missed === 0) return { text: count === 0 ? "no write yet" : "every writer saw its own change", tone: "neutral" };
+  return { text: `${missed} of ${counted(count, "writer")} still read the old value`, tone: "warning" };
 }
 
 export function readsOutcome([asked]: readonly QueueLane[]): TopicOutcome {

@@ -16,6 +16,8 @@ export interface QueueLane {
   readonly node: string;
   /** The lane's server; null while it is down. */
   readonly pid: string | null;
+  /** Its server is suspended. */
+  readonly isPaused: boolean;
   readonly policy: "unbounded" | "drop" | "drop_oldest" | "back_pressure";
   /** The mailbox capacity; null if unbounded. */
   readonly waitingMax: number | null;

@@ -5,6 +5,7 @@
 
 import type { Run } from "../../../../analysis/run/run.ts";
 import type { Sample } from "../../../../analysis/run/samples.ts";
+import { processAt } from "../../../../engine/world/process-at.ts";
 import type { LiveView } from "../../../../host/live-view.ts";
 import { manifest } from "../manifest.ts";
 import { expectedLane, type LaneReading, readLanes } from "../readings/lanes.ts";
@@ -42,6 +43,8 @@ export function createQueuesView(): LiveView<"queues"> {
 function laneOf(lane: LaneReading, run: Run): QueueLane {
   const { plan, node, waiting, oldestUs, abandoned, sent, lost, timedOut } = lane;
   const prices = readPriceFigures(run.world.nodes).get(plan.name);
+  const host = run.world.nodes.find(({ name }) => name === node);
+  const server = host && processAt(host, plan.name);
   const [before, last] = run.samples.slice(-2).map((sample) => laneIn(sample, plan.name));
   const inLastSecond = (pick: (lane: LaneReading) => number): number | null =>
     last === undefined ? null : pick(last) - (before === undefined ? 0 : pick(before));
@@ -49,6 +52,7 @@ function laneOf(lane: LaneReading, run: Run): QueueLane {
     id: plan.name,
     node,
     pid: lane.pid ?? null,
+    isPaused: (server?.suspensions ?? 0) > 0,
     policy: plan.policy,
     waitingMax: plan.policy === "unbounded" ? null : plan.waitingMax,
     waiting,

@@ -1,12 +1,12 @@
-/** Each shop's pool of connections, its calls to the review service, and the breaker as a switch in that line. */
+/** Each shop's pool of connections, its calls to the stock and the review service, and the breaker as a switch in that line. */
 
 import type { ReactNode } from "react";
 import type { TopicInput } from "../../../../web/picture/contract.ts";
 import type { Path } from "../../../../web/picture/geometry.ts";
 import { Flow, Link } from "../../../../web/picture/links.tsx";
-import { Panel, Pill, type Verdict } from "../../../../web/picture/panel.tsx";
+import { Panel, type Verdict } from "../../../../web/picture/panel.tsx";
 import { type Canvas, type LegendEntry, Picture } from "../../../../web/picture/picture.tsx";
-import { Message, Queue } from "../../../../web/picture/queue.tsx";
+import { Message, Queue, queueLayout } from "../../../../web/picture/queue.tsx";
 import { Badge, Box, Label, NodeShape } from "../../../../web/picture/shapes.tsx";
 import type { Tone } from "../../../../web/picture/tone.ts";
 import { formatCount } from "../../../../web/widgets/format.ts";
@@ -28,13 +28,19 @@ const dot = (tone: Tone): ReactNode => <NodeShape at={ORIGIN} radius={4} tone={t
 
 const LEGEND: readonly LegendEntry[] = [
   { mark: <Message tone="accent" />, text: "connection in use" },
-  { mark: <Message tone="bad" />, text: "in use, and none is free" },
-  { mark: dot("accent"), text: "review call" },
+  { mark: <Message tone="bad" />, text: "in use, none is free" },
+  { mark: dot("accent"), text: "call" },
   { mark: dot("warning"), text: "retry" },
 ];
 
 export const isExhausted = ({ busy, queued }: Shop, { connections }: ShopSettings): boolean =>
   busy >= connections || queued > 0;
+
+const NOTES: Readonly<Record<Shop["kind"], string>> = {
+  waits: "shop 1",
+  "tries again": "shop 2",
+  "fails fast": "shop 3",
+};
 
 function titleOf({ kind }: Shop, { retries }: ShopSettings): string {
   return kind === "waits"
@@ -59,7 +65,7 @@ function verdictOf(shop: Shop, settings: ShopSettings, isShort = false): Verdict
 
 function breakerText({ phase, probeInUs }: NonNullable<Shop["breaker"]>): string {
   if (phase === "closed") return "closed: calls pass";
-  return phase === "open" ? `open: probes in ${Math.ceil(probeInUs / 1e6)} s` : "half-open: one probe";
+  return phase === "open" ? `open: tries again in ${Math.ceil(probeInUs / 1e6)} s` : "half-open: one probe";
 }
 
 function Breaker({
@@ -139,10 +145,12 @@ function Calls({
 }
 
 function Service({
+  name,
   x,
   width,
   isHanging,
 }: {
+  readonly name: string;
   readonly x: number;
   readonly width: number;
   readonly isHanging: boolean;
@@ -157,12 +165,52 @@ function Service({
       fill={isHanging ? "down" : "tint"}
     >
       {isHanging ? <Badge at={at(-46)} sign="wait" tone="bad" radius={14} /> : null}
-      {["Review", "service", isHanging ? "hangs" : "is up"].map((word, index) => (
-        <Label key={word} at={at(index * 18 - 16)} size={width < 70 ? 12 : 14} isBold={index < 2}>
+      {[name, "service", isHanging ? "hangs" : "is up"].map((word, index) => (
+        <Label key={word} at={at(index * 18 - 16)} size={width < 80 ? 12 : 14} isBold={index < 2}>
           {word}
         </Label>
       ))}
     </Box>
+  );
+}
+
+const poolText = ({ busy }: Shop, { connections }: ShopSettings): string => `${busy} of ${connections} in use`;
+
+interface PoolProps {
+  readonly shop: Shop;
+  readonly settings: ShopSettings;
+  /** Its right edge. */
+  readonly x: number;
+  readonly isNarrow: boolean;
+}
+
+/** The calls to the stock service take their connections from it too. The narrow layout has no room for that service. */
+function Pool({ shop, settings, x, isNarrow }: PoolProps): ReactNode {
+  const queue = { width: 118, rows: 2, count: shop.busy, limit: settings.connections };
+  const left = x - queueLayout(queue).width;
+  const toStock = { from: { x: left, y: LINE_Y }, to: { x: -5, y: LINE_Y } };
+  const isBlocked = shop.queued > 0;
+  return (
+    <>
+      {isNarrow ? null : (
+        <>
+          <Link {...toStock} tone={isBlocked ? "bad" : "accent"} width={1} isDashed={isBlocked} hasArrow />
+          <Flow {...toStock} count={!shop.isUp ? 0 : isBlocked ? 1 : 2} />
+          <Label at={{ x: 8, y: LINE_Y + 17 }} anchor="start" size={12} tone="bad">
+            {isBlocked ? "held up too" : ""}
+          </Label>
+        </>
+      )}
+      <Queue
+        {...queue}
+        head={{ x, y: LINE_Y }}
+        tone={isExhausted(shop, settings) ? "bad" : "accent"}
+        caption={`${isNarrow ? "" : "pool: "}${poolText(shop, settings)}`}
+      />
+      <Label at={{ x: (left + x) / 2, y: LINE_Y + 42 }} size={12} tone={isBlocked ? "bad" : "neutral"}>
+        {isBlocked ? counted(shop.queued, "call waits", "calls wait") : "no call waits"}
+      </Label>
+    </>
   );
 }
 
@@ -173,45 +221,23 @@ interface ShopsProps extends Pick<TopicInput<"shops">, "playing" | "drawTimeUs">
 }
 
 export function ShopsPicture({ shops, settings, isHanging, ...clock }: ShopsProps): ReactNode {
-  const { connections } = settings;
-  const poolText = ({ busy }: Shop): string => `${busy} of ${connections} in use`;
   const draw = ({ width: whole, isNarrow }: Canvas): ReactNode => {
-    const service = isNarrow ? 56 : 100;
-    const width = whole - service - 8;
-    const poolEnd = isNarrow ? 126 : 190;
+    const [left, service, poolEnd] = isNarrow ? [1, 56, 126] : [86, 80, 216];
+    const width = whole - left - service - 7;
     const line = { from: { x: poolEnd + 2, y: LINE_Y }, to: { x: width + 4, y: LINE_Y } };
     return (
       <>
         {shops.map((shop, index) => (
           <Panel
             key={shop.kind}
-            at={{ x: 1, y: 1 + index * (PANEL + 5) }}
+            at={{ x: left, y: 1 + index * (PANEL + 5) }}
             width={width}
             height={PANEL}
             title={titleOf(shop, settings)}
+            note={isNarrow ? undefined : NOTES[shop.kind]}
             verdict={verdictOf(shop, settings, isNarrow)}
           >
-            {isNarrow ? null : (
-              <Pill at={{ x: 38, y: LINE_Y }} width={52} text="shop" tone="accent" fill="tint" />
-            )}
-            <Queue
-              head={{ x: poolEnd, y: LINE_Y }}
-              width={118}
-              rows={2}
-              count={shop.busy}
-              limit={connections}
-              tone={isExhausted(shop, settings) ? "bad" : "accent"}
-              caption={poolText(shop)}
-            />
-            <Label
-              at={{ x: poolEnd - 58, y: LINE_Y + 42 }}
-              size={12}
-              tone={shop.queued > 0 ? "bad" : "neutral"}
-            >
-              {shop.queued > 0
-                ? `${counted(shop.queued, "call waits", "calls wait")}${isNarrow ? "" : ", also for the stock"}`
-                : "connection pool"}
-            </Label>
+            <Pool {...{ shop, settings, isNarrow }} x={poolEnd} />
             {shop.breaker === null ? (
               <Calls {...{ shop, settings }} {...line} />
             ) : (
@@ -219,12 +245,13 @@ export function ShopsPicture({ shops, settings, isHanging, ...clock }: ShopsProp
             )}
           </Panel>
         ))}
-        <Service x={width + 6} width={service} isHanging={isHanging} />
+        {isNarrow ? null : <Service name="Stock" x={1} width={service} isHanging={false} />}
+        <Service name="Review" x={left + width + 5} width={service} isHanging={isHanging} />
       </>
     );
   };
   const describe = (shop: Shop): string =>
-    `${titleOf(shop, settings)}: ${verdictOf(shop, settings).text}, connections ${poolText(shop)}${shop.breaker ? `, ${breakerText(shop.breaker)}` : ""}.`;
+    `${titleOf(shop, settings)}: ${verdictOf(shop, settings).text}, connections ${poolText(shop, settings)}${shop.breaker ? `, ${breakerText(shop.breaker)}` : ""}.`;
   return (
     <Picture
       label="Three shops"

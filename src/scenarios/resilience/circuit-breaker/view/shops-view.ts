@@ -1,4 +1,4 @@
-/** Each shop's connection pool and circuit breaker now, and its rates in the last whole second. */
+/** Each shop's connection pool and circuit breaker now, and its recent rates. */
 
 import type { Run } from "../../../../analysis/run/run.ts";
 import type { Node } from "../../../../engine/kernel/index.ts";
@@ -30,16 +30,30 @@ declare module "../../../../host/assigns/views.ts" {
   }
 }
 
-function shopOn(node: Node, kind: Shop["kind"], { samples, world }: Run): Shop {
+/** Retries come in waves, so a single second can make them look like a gain. */
+const RATE_SECONDS_MAX = 8;
+
+/** The samples that rates are taken over. They reach back no further than the last start or end of the outage. */
+function recentSamples({ samples, notes, world }: Run, plan: ServicePlan | undefined): Run["samples"] {
+  const order = notes.findLast(({ record }) => record.action.kind === "set_review_service");
+  const sinceUs = Math.max(order?.record.atUs ?? 0, ...(plan?.sickUs ?? []).filter((us) => us <= world.nowUs));
+  const recent = samples.slice(-1 - RATE_SECONDS_MAX).filter(({ atUs }) => atUs >= sinceUs);
+  return recent.length < 2 ? samples.slice(-2) : recent;
+}
+
+function shopOn(node: Node, kind: Shop["kind"], run: Run): Shop {
+  const { world } = run;
   const [pool, service] = [CONNECTIONS, REVIEWS].map((name) => processAt(node, name));
   const { held = [], waiting = [] } = (pool && (serverStateOf(pool)?.state as PoolState | undefined)) ?? {};
   const plan = service && (serverStateOf(service)?.state as ServicePlan | undefined);
   const isStuck = service !== undefined && (service.isHung || service.suspensions > 0);
   const breaker = kind === "fails fast" ? breakerOn(node, REVIEWS) : undefined;
+  const samples = recentSamples(run, plan);
   const perSecond = (chart: string): number | null => {
-    const [before, last] = samples.slice(-2).map(({ charts }) => charts[chart]?.[kind] ?? 0);
+    const counts = samples.map(({ charts }) => charts[chart]?.[kind] ?? 0);
     // A count starts again when its node restarts.
-    return last === undefined ? null : Math.max(0, last - (before ?? 0));
+    const rises = counts.slice(1).map((count, i) => Math.max(0, count - (counts[i] ?? 0)));
+    return rises.length === 0 ? null : Math.round(rises.reduce((sum, rise) => sum + rise) / rises.length);
   };
   return {
     kind,

@@ -23,7 +23,7 @@ const COLUMNS: readonly Column<GatewayRow>[] = [
 function outcomeOf(rows: readonly GatewayRow[]): TopicOutcome {
   const [worst] = rows.toSorted((a, b) => allowedIn(b) - allowedIn(a));
   if (worst === undefined) return { tone: "neutral", text: "No gateway is running." };
-  const { algorithm, burst, limit } = worst;
+  const { algorithm, policy, burst, limit } = worst;
   if (burst.length === 0)
     return {
       tone: "neutral",
@@ -31,7 +31,8 @@ function outcomeOf(rows: readonly GatewayRow[]): TopicOutcome {
     };
   if (allowedIn(worst) <= limit)
     return { tone: "neutral", text: `No algorithm allowed more than ${limit} requests of the last burst.` };
-  const text = `${algorithm} allowed ${allowedIn(worst)} requests of one burst, although the limit is ${limit} a second.`;
+  const cause = policy === "tokenBucket" ? "it spent its saved tokens" : "its count started again with the new second";
+  const text = `${algorithm} allowed ${allowedIn(worst)} requests of one burst with a limit of ${limit} a second, because ${cause}.`;
   return { tone: "warning", text };
 }
 

@@ -44,8 +44,9 @@ function verdictOf(row: GatewayRow): Verdict {
   const { burst, limit } = row;
   if (burst.length === 0) return { text: "no burst yet", tone: "neutral" };
   return {
-    text: `allowed ${allowedIn(row)} of ${burst.length}, limit ${limit}`,
-    tone: allowedIn(row) > limit ? "warning" : "neutral",
+    text: `allowed ${allowedIn(row)} of ${burst.length}, limit ${limit}/s`,
+    // A token bucket is meant to allow its saved tokens on top of the rate.
+    tone: allowedIn(row) > limit && row.policy !== "tokenBucket" ? "warning" : "neutral",
   };
 }
 
@@ -66,7 +67,7 @@ function spansOf(row: GatewayRow, fromUs: number, { windowUs, burstUs }: Assigns
   const first = allowedIn({ burst: burst.filter(({ atUs }) => atUs < resetUs) });
   return [
     { fromUs, toUs: resetUs, text: `${first} in this second` },
-    { fromUs: resetUs, toUs, text: `count reset: ${allowedIn(row) - first} in the next` },
+    { fromUs: resetUs, toUs, text: `new second: ${allowedIn(row) - first} more` },
   ].filter((span) => span.toUs - span.fromUs > burstUs / 10);
 }
 
@@ -81,15 +82,15 @@ function Lane({
 }): ReactNode {
   const fromUs = row.burst[0]?.atUs;
   if (fromUs === undefined) return null;
-  const xOf = (us: number): number => 10 + ((width - 24) * (us - fromUs)) / assigns.burstUs;
-  const radius = Math.max(1.5, Math.min(6, (0.36 * width) / row.burst.length));
+  const xOf = (us: number): number => 12 + ((width - 28) * (us - fromUs)) / assigns.burstUs;
+  const radius = Math.max(1.5, Math.min(6, (0.33 * width) / row.burst.length));
   return (
     <>
       {spansOf(row, fromUs, assigns).map((span) => (
         <Box
           key={span.fromUs}
-          at={{ x: xOf(span.fromUs) - 2, y: 29 }}
-          width={xOf(span.toUs) - xOf(span.fromUs) + (span.toUs - fromUs === assigns.burstUs ? 8 : 0)}
+          at={{ x: xOf(span.fromUs) - 3, y: 29 }}
+          width={xOf(span.toUs) - xOf(span.fromUs) + (span.toUs - fromUs === assigns.burstUs ? 10 : -2)}
           height={44}
           radius={4}
           tone="accent"
@@ -101,7 +102,7 @@ function Lane({
         </Box>
       ))}
       {row.burst.map(({ atUs, isAllowed }) => (
-        <Request key={atUs} x={xOf(atUs) + radius} y={REQUESTS_Y} {...{ radius, isAllowed }} />
+        <Request key={atUs} x={xOf(atUs) + radius + 1} y={REQUESTS_Y} {...{ radius, isAllowed }} />
       ))}
     </>
   );
