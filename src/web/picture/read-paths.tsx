@@ -41,7 +41,7 @@ function Ends(props: PathProps & { readonly callers: Tone; readonly server: Tone
         <NodeShape key={y} at={{ x: CALLERS_X, y }} radius={7} tone={props.callers} fill="tint" />
       ))}
       <Label at={{ x: 10, y: 108 }} anchor="start" size={12} tone="neutral">
-        {`${formatCount(readsPerSecond)} reads/s`}
+        {`${formatCount(readsPerSecond)} requests/s`}
       </Label>
       <NodeShape
         at={serverAt(width)}

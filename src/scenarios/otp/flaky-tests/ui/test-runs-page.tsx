@@ -29,7 +29,10 @@ const SLEEPS_MS: readonly [number, ...number[]] = [25, 200, 50];
 
 const LEGEND: readonly LegendEntry[] = [
   { mark: <Message tone="accent" />, text: "one run: how long the service took to start" },
-  { mark: <Link from={{ x: -10, y: 0 }} to={{ x: 10, y: 0 }} tone="neutral" isDashed />, text: "the test wakes up and checks" },
+  {
+    mark: <Link from={{ x: -10, y: 0 }} to={{ x: 10, y: 0 }} tone="neutral" isDashed />,
+    text: "the test wakes up and checks",
+  },
   { mark: <Badge at={{ x: 0, y: 0 }} sign="cross" />, text: "failed: not ready yet" },
 ];
 
@@ -51,7 +54,10 @@ function verdictOf(variant: Variant): Verdict {
 
 function outcomeOf([sleeping, told]: readonly Variant[], sleepMs: number): TopicOutcome {
   if (!sleeping?.tests || !told?.tests)
-    return { tone: "neutral", text: "Two tests run again and again: one sleeps, and one waits for a message." };
+    return {
+      tone: "neutral",
+      text: "Two tests run again and again: one sleeps, and one waits for a message.",
+    };
   const other = `waiting for a message takes ${msText(told.meanUs)} and ${told.failed === 0 ? "has never failed" : `fails in ${percentFailed(told)}`}`;
   if (sleeping.failed === 0)
     return {
@@ -94,7 +100,9 @@ function Bars({ variant: { readyUs, tests }, width, bottom, topUs, sleepUs }: Ba
               tone={us === null ? "bad" : "accent"}
               width={0.6 * pitch}
             />
-            {us === null ? <Badge at={{ x, y: lateY }} sign="cross" radius={Math.min(7, 0.6 * pitch)} /> : null}
+            {us === null ? (
+              <Badge at={{ x, y: lateY }} sign="cross" radius={Math.min(7, 0.6 * pitch)} />
+            ) : null}
           </g>
         );
       })}

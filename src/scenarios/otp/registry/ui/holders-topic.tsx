@@ -153,7 +153,9 @@ function Grid({
         );
       })}
       <Label at={{ x: (left + width) / 2, y: 11 }} tone="bad" isBold>
-        {sides.length === 1 ? "" : `partition: ${isNarrow ? "neither side sees the other" : "neither side can reach the other's holders"}`}
+        {sides.length === 1
+          ? ""
+          : `partition: ${isNarrow ? "neither side sees the other" : "neither side can reach the other's holders"}`}
       </Label>
       {["unique", "names"].map((word, index) => (
         <Label key={word} at={{ x: 2, y: NODES_Y + 15 * index }} anchor="start" size={12} tone="neutral">

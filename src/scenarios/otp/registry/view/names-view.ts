@@ -84,7 +84,9 @@ function sharedNames({ world: { nodes, network }, domain }: Run): SharedNames {
     const [to] = holders;
     const isHandedOver = last?.name === "desk.handed_over" && holders.length === 1 && to !== undefined;
     const takenBy = (node: number): number =>
-      events.findLastIndex((event) => event.name === "desk.taken" && event.node === node && event.data.desk === name);
+      events.findLastIndex(
+        (event) => event.name === "desk.taken" && event.node === node && event.data.desk === name,
+      );
     const [first = null] = holders.toSorted((a, b) => takenBy(a) - takenBy(b));
     return { name, holders, first, handover: isHandedOver ? { from: last.node, to } : null };
   };

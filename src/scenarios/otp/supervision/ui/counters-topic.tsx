@@ -107,9 +107,7 @@ function Story({
   const [middle, top] = [(crashX + newX) / 2, y - 44];
   return (
     <>
-      {first === undefined ? null : (
-        <Counts life={first} left={left} right={crashX} y={y} isNew={false} />
-      )}
+      {first === undefined ? null : <Counts life={first} left={left} right={crashX} y={y} isNew={false} />}
       {hasRoom ? <Pill at={{ x: middle, y: top }} width={84} text="supervisor" /> : null}
       {hasRoom && !crashed && running ? (
         <>

@@ -30,7 +30,10 @@ const LEGEND: readonly LegendEntry[] = [
   { mark: <Badge at={{ x: 0, y: 0 }} sign="cross" radius={6} />, text: "crashed" },
 ];
 
-const KILLED: LegendEntry = { mark: <Badge at={{ x: 0, y: 0 }} sign="cross" radius={11} />, text: "crashed by you" };
+const KILLED: LegendEntry = {
+  mark: <Badge at={{ x: 0, y: 0 }} sign="cross" radius={11} />,
+  text: "crashed by you",
+};
 
 interface Team {
   readonly node: string;
@@ -62,7 +65,8 @@ function outcomeOf(teams: readonly Team[]): TopicOutcome {
   if (!teams.some((team) => hasLosses(team) || team.restarts > 0))
     return { tone: "neutral", text: "The same workers run on both nodes, and none has crashed yet." };
   const clauses = teams.map(
-    (team) => `${team.isSupervised ? "With" : "Without"} a supervisor, ${team.node} has ${team.running.length} of its ${team.workers.length} running${team.restarts > 0 ? `, after ${counted(team.restarts, "restart")}` : ""}.`,
+    (team) =>
+      `${team.isSupervised ? "With" : "Without"} a supervisor, ${team.node} has ${team.running.length} of its ${team.workers.length} running${team.restarts > 0 ? `, after ${counted(team.restarts, "restart")}` : ""}.`,
   );
   return {
     tone: teams.some(hasLosses) ? "warning" : "good",
@@ -96,7 +100,9 @@ function Row({ lives, killed, y, fromUs, nowUs, xOf }: RowProps): ReactNode {
       ))}
       {endUs === null ? null : <Lifeline from={at(endUs)} to={at(nowUs)} life="down" />}
       {shown.map(({ pid, toUs }) =>
-        toUs === null ? null : <Badge key={pid} at={at(toUs)} sign="cross" radius={killed.includes(pid) ? 9 : 5} />,
+        toUs === null ? null : (
+          <Badge key={pid} at={at(toUs)} sign="cross" radius={killed.includes(pid) ? 9 : 5} />
+        ),
       )}
     </>
   );

@@ -69,7 +69,9 @@ interface ServerProps {
 function Server({ server, faults, y, canvas: { width, isNarrow } }: ServerProps): ReactNode {
   const { node, asked, lost, waiting, signs } = server;
   // A fault that is over is shown only while no other lasts or has followed it.
-  const own = mainOf(faults.filter((fault) => fault.node === node && (fault.cure || fault === mainOf(faults))));
+  const own = mainOf(
+    faults.filter((fault) => fault.node === node && (fault.cure || fault === mainOf(faults))),
+  );
   const kind = own?.cure ? own.kind : undefined;
   const [frontEnd, tail, head] = isNarrow ? [50, 172, 262] : [110, 300, 500];
   const link = { from: { x: frontEnd, y }, to: { x: tail, y } };

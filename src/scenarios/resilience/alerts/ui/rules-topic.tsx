@@ -32,7 +32,10 @@ const LEGEND: readonly LegendEntry[] = [
     mark: <Box at={{ x: -8, y: -8 }} width={16} height={16} radius={0} tone="quiet" fill="tint" />,
     text: "incident: a slow server",
   },
-  { mark: <Box at={{ x: -10, y: -4 }} width={20} height={8} radius={2} tone="warning" fill="tint" />, text: "alert fires" },
+  {
+    mark: <Box at={{ x: -10, y: -4 }} width={20} height={8} radius={2} tone="warning" fill="tint" />,
+    text: "alert fires",
+  },
   { mark: <Badge at={ORIGIN} sign="tick" />, text: "caught" },
   { mark: <Badge at={ORIGIN} sign="cross" />, text: "missed" },
   { mark: <Badge at={ORIGIN} sign="wait" />, text: "missed: still firing from before" },
@@ -63,14 +66,18 @@ function bestAndWorst(rules: readonly RuleRow[]): readonly [RuleRow, RuleRow] | 
 
 function flawOf(rule: RuleRow): string {
   if (countOf(rule, "false") >= missesOf(rule)) return `raised ${falseAlarmsOf(rule)}`;
-  const cause = rule.measure === "mean" ? "a few slow calls hardly move the mean" : "latency seldom gets so high";
+  const cause =
+    rule.measure === "mean" ? "fast calls keep the mean below it" : "latency seldom gets so high";
   return `missed ${missesOf(rule)}${countOf(rule, "masked") > 0 ? "" : `: ${cause}`}`;
 }
 
 function outcomeOf({ rules, incidents }: RuleRecord): TopicOutcome {
   const [best, worst] = bestAndWorst(rules) ?? [];
   if (best === undefined || worst === undefined) {
-    const progress = incidents.length > 0 ? "So far, each has made as many mistakes as the others" : "No server has been slow yet";
+    const progress =
+      incidents.length > 0
+        ? "So far, each has made as many mistakes as the others"
+        : "No server has been slow yet";
     return { tone: "neutral", text: `Four alert rules watch how long calls take. ${progress}.` };
   }
   return {
@@ -173,7 +180,11 @@ function Timeline({
         {isNarrow ? "Latency" : "Latency of calls, log scale"}
       </Label>
       {CURVES.map(({ measure, tone }) => (
-        <Polyline key={measure} tone={tone} points={points.map((point) => ({ x: xOf(point.atS), y: yOf(point[measure]) }))} />
+        <Polyline
+          key={measure}
+          tone={tone}
+          points={points.map((point) => ({ x: xOf(point.atS), y: yOf(point[measure]) }))}
+        />
       ))}
       {rules.map((rule, index) => (
         <RuleLine

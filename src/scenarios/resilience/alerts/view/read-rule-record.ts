@@ -111,7 +111,9 @@ export function readRuleRecord({ samples: all, world }: Run): RuleRecord {
       const firing = firingOf(id, samples);
       const isMasked = ({ kind, atS }: Mark): boolean =>
         kind === "missed" && firing.some((span) => span.fromS <= atS && atS <= span.toS);
-      const marks = marksOf(id, samples).map((mark): Mark => (isMasked(mark) ? { ...mark, kind: "masked" } : mark));
+      const marks = marksOf(id, samples).map(
+        (mark): Mark => (isMasked(mark) ? { ...mark, kind: "masked" } : mark),
+      );
       return { id, measure, thresholdMs, marks, firing };
     }),
   };

@@ -38,7 +38,8 @@ function readVerdictOf(lane: QueueLane): Verdict {
 
 function ownWritesOf({ ownWrites }: QueueLane): Verdict {
   const { count = 0, missed = 0 } = ownWrites ?? {};
-  if (missed === 0) return { text: count === 0 ? "no write yet" : "every writer saw its own change", tone: "neutral" };
+  if (missed === 0)
+    return { text: count === 0 ? "no write yet" : "every writer saw its own change", tone: "neutral" };
   return { text: `${missed} of ${counted(count, "writer")} still read the old value`, tone: "warning" };
 }
 

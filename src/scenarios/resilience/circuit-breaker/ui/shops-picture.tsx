@@ -174,7 +174,8 @@ function Service({
   );
 }
 
-const poolText = ({ busy }: Shop, { connections }: ShopSettings): string => `${busy} of ${connections} in use`;
+const poolText = ({ busy }: Shop, { connections }: ShopSettings): string =>
+  `${busy} of ${connections} in use`;
 
 interface PoolProps {
   readonly shop: Shop;

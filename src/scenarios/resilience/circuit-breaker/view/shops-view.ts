@@ -36,7 +36,10 @@ const RATE_SECONDS_MAX = 8;
 /** The samples that rates are taken over. They reach back no further than the last start or end of the outage. */
 function recentSamples({ samples, notes, world }: Run, plan: ServicePlan | undefined): Run["samples"] {
   const order = notes.findLast(({ record }) => record.action.kind === "set_review_service");
-  const sinceUs = Math.max(order?.record.atUs ?? 0, ...(plan?.sickUs ?? []).filter((us) => us <= world.nowUs));
+  const sinceUs = Math.max(
+    order?.record.atUs ?? 0,
+    ...(plan?.sickUs ?? []).filter((us) => us <= world.nowUs),
+  );
   const recent = samples.slice(-1 - RATE_SECONDS_MAX).filter(({ atUs }) => atUs >= sinceUs);
   return recent.length < 2 ? samples.slice(-2) : recent;
 }

@@ -31,7 +31,8 @@ function outcomeOf(rows: readonly GatewayRow[]): TopicOutcome {
     };
   if (allowedIn(worst) <= limit)
     return { tone: "neutral", text: `No algorithm allowed more than ${limit} requests of the last burst.` };
-  const cause = policy === "tokenBucket" ? "it spent its saved tokens" : "its count started again with the new second";
+  const cause =
+    policy === "tokenBucket" ? "it spent its saved tokens" : "its count started again with the new second";
   const text = `${algorithm} allowed ${allowedIn(worst)} requests of one burst with a limit of ${limit} a second, because ${cause}.`;
   return { tone: "warning", text };
 }

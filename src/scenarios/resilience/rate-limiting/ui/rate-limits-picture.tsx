@@ -89,8 +89,8 @@ function Lane({
       {spansOf(row, fromUs, assigns).map((span) => (
         <Box
           key={span.fromUs}
-          at={{ x: xOf(span.fromUs) - 3, y: 29 }}
-          width={xOf(span.toUs) - xOf(span.fromUs) + (span.toUs - fromUs === assigns.burstUs ? 10 : -2)}
+          at={{ x: xOf(span.fromUs) - 2, y: 29 }}
+          width={xOf(span.toUs) - xOf(span.fromUs) + (span.toUs - fromUs === assigns.burstUs ? 9 : 0)}
           height={44}
           radius={4}
           tone="accent"
