@@ -53,6 +53,7 @@ describe("a good file", () => {
     ["CR", GOOD.replaceAll("\n", "\r")],
     ["spaces at the ends of lines", GOOD.replaceAll("\n", "  \n")],
     ["blank lines at its end", `${GOOD}\n\n\n`],
+    ["no-break spaces in a heading", GOOD.replace("## First steps", "##\u00a0First\u00a0steps")],
     ["a quoted title", GOOD.replace("title: Grüße", 'title: "Grüße"')],
   ])("reads the same with %s", (_how, text) => {
     expect(chapterOf(text, "chapters/12-extra.md")).toEqual(chapter);

@@ -10,6 +10,8 @@ import { blockTokensOf, type Located, proseOf, readInline, wordsOf } from "./pro
 /** About ten times the longest chapter. */
 const LENGTH_MAX = 200_000;
 const HEADER = /^\s*---[ \t]*\n(.*?)\n---[ \t]*(?:\n|$)/s;
+/** Text from a web page or a word processor has no-break spaces, after which Markdown sees no heading or list. */
+const MARKED_LINE = /^(?:#+\u00a0.*|(?:[-*]|\d+\.)\u00a0)/gm;
 const HEADER_KEYS = { required: ["title", "summary", "minutes"], optional: ["everyday"] };
 
 /** Collects mistakes, and lists them in the order of their lines. */
@@ -31,7 +33,9 @@ export function readChapter(file: string, given: string): Result<Chapter> {
       `${file}:1: name the file NUMBER-ID.md, with lower-case letters, digits and hyphens in the id`,
     );
   if (given.length > LENGTH_MAX) return err(`${file}:1: a chapter has at most ${LENGTH_MAX} characters`);
-  const text = normaliseText(given).replace(/[ \t]+$/gm, "");
+  const text = normaliseText(given)
+    .replace(/[ \t]+$/gm, "")
+    .replace(MARKED_LINE, (line) => line.replaceAll("\u00a0", " "));
   const [header, body] = HEADER.exec(text) ?? [];
   if (header === undefined || body === undefined)
     return err(

@@ -31,7 +31,7 @@ function tell({ spareDrafts, offeredLabs, unreadable }: Merged): void {
     addNotice(
       uiStore,
       "problem",
-      `Left out as damaged or from a newer version: ${unreadable} of the file’s lab records.`,
+      `Left out as damaged or from a newer version: ${unreadable} of the file’s lesson scores and lab records.`,
     );
   if (keptStore.getState().unsaved.length > 0)
     addNotice(

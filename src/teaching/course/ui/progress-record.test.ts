@@ -138,3 +138,9 @@ test("a chapter is done when it is read, predicted, and one lab or exercise is p
   expect(standing({ answers: {} }, true).isDone).toBe(false);
   expect(standing({ read: ["idea", "lab"] }, true).isDone).toBe(false);
 });
+
+test("a damaged lesson score is reported, and the others are loaded", async () => {
+  const taken = { a: { right: 1, of: 2 }, b: { right: "n/a", of: 2 } };
+  expect(await load(JSON.stringify({ taken }))).toContain("1 of the file’s lesson scores");
+  expect(progressStore.getState().taken).toEqual({ a: taken.a });
+});

@@ -31,6 +31,7 @@ export function writeRecord(): string {
 const RECORD = v.object({
   format: v.optional(v.literal(FORMAT)),
   version: v.optional(v.number(), VERSION),
+  taken: v.record(v.string(), v.unknown()),
   chapters: v.optional(CHAPTERS_SCHEMA, {}),
   labs: v.optional(v.record(v.string(), v.unknown()), {}),
 });
@@ -39,6 +40,7 @@ export interface Merged {
   /** The labs, as `ID.LANGUAGE`, for which the file had other code than this browser. */
   readonly spareDrafts: readonly string[];
   readonly offeredLabs: number;
+  /** How many lesson scores and lab records were left out. */
   readonly unreadable: number;
 }
 
@@ -59,7 +61,9 @@ export function mergeRecord(text: string): Result<Merged> {
     mergeChapter(progressIn(course, id), other),
   ]);
   keepChapters({ ...course.chapters, ...Object.fromEntries(merged) });
-  return ok(mergeLabs(record.output.labs));
+  const labs = mergeLabs(record.output.labs);
+  const damagedScores = Object.keys(record.output.taken).length - Object.keys(lessons.taken).length;
+  return ok({ ...labs, unreadable: labs.unreadable + damagedScores });
 }
 
 const own = <K extends keyof Records>(kind: K, name: string): Records[K] | undefined =>
