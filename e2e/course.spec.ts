@@ -57,7 +57,7 @@ test("a chapter from end to end, and its progress on another computer", async ({
   await code.fill(repaired);
   await code.press("ControlOrMeta+Enter");
   await expect(exercise.getByRole("status")).toContainText("Correct");
-  await page.getByRole("link", { name: /^Course overview/ }).scrollIntoViewIfNeeded();
+  await page.locator("a[rel=next]").scrollIntoViewIfNeeded();
   await expect(outline(page).getByRole("link", { name: "Exercise done" })).toBeVisible();
   expect(await axeFindingsInBothThemes(page)).toEqual([]);
 

@@ -81,7 +81,7 @@ for (const [language, extension] of [
     await expect(status(page)).toHaveText("Score 100 of 100. Full marks.");
     await button(page, "Back to the chapter").click();
     await expect(page.getByRole("region", { name: "Lab: Supervised counter" })).toContainText(
-      "Best score 100",
+      "4 of 4 stages passed · best score 100",
     );
     await page.getByRole("link", { name: "Labs", exact: true }).click();
     await expect(page.getByRole("link", { name: /Supervised counter/ })).toContainText("100 / 100");

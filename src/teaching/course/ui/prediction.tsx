@@ -219,9 +219,15 @@ function Result({
     );
   if (figure === undefined || stated === undefined || done < of)
     return <p className="lesson-hint">{of > 1 ? `Measuring: ${done} of ${of} runs` : "Measuring…"}</p>;
+  // Confidence intervals and formulas are left to the lesson, which explains them.
+  const { theory: _formula, ...plain } = figure;
+  const runs = stated.interval?.count ?? 1;
   return (
     <div className="chapter-result">
-      <Verdict gate={gate} figure={figure} stated={stated} gradeOf={grade} />
+      <Verdict gate={gate} figure={plain} stated={{ ...stated, interval: null }} gradeOf={grade} />
+      {runs > 1 && (
+        <p className="lesson-hint">{`That is the ${figure.median ? "middle one" : "average"} of ${runs} runs.`}</p>
+      )}
       {block.because.length > 0 && (
         <p className="chapter-prose">
           <Words parts={block.because} />
