@@ -35,6 +35,8 @@ async function breakAndUndo(page: Page): Promise<void> {
 async function predictWrongly(page: Page): Promise<void> {
   const lesson = lessons(page);
   await expect(lesson.getByRole("button", { name: "Run it" })).toBeDisabled();
+  // A click on a server of this picture would crash it.
+  await expect(lesson).not.toContainText("click them in the diagram");
   await lesson.getByRole("checkbox", { name: "n1" }).check();
   await lesson.getByRole("checkbox", { name: "n2" }).check();
   await lesson.getByRole("spinbutton", { name: /how long after n1's last heartbeat/ }).fill("400");
@@ -60,6 +62,7 @@ test("kill the leader, undo, a lesson with a wrong prediction, and the same fram
   await expect(lesson.getByText(/“The leader decides.”/)).toBeVisible();
   await expect(lesson.getByText(/Measuring the answers/)).toBeHidden();
 
+  await page.getByRole("navigation", { name: "Pages" }).getByRole("button", { name: "Cluster" }).click();
   await page.getByRole("treeitem", { name: /^n3\b/ }).getByText("n3").click();
   await lesson.getByRole("button", { name: "Copy link with my prediction" }).click();
   await expect(page.getByText(/^Copied\. The link opens this lesson/)).toBeVisible();

@@ -80,6 +80,8 @@ export interface ChoiceGate extends GateBase {
 /** A multiple-choice question. The figure is the list of correct ids, in the order of the options. */
 export interface PickGate extends GateBase {
   readonly kind: "pick";
+  /** False where a click in the picture acts on an option instead of selecting it. */
+  readonly isInPicture?: false;
   readonly options: readonly Option[];
 }
 

@@ -104,7 +104,7 @@ function PickField({ gate }: { readonly gate: GateOf<"pick"> }) {
         <input type="checkbox" checked={guess === ""} onChange={() => setGuess("")} />
         {messages.none}
       </label>
-      <span className="lesson-hint">{messages.inPicture}</span>
+      {gate.isInPicture === false ? null : <span className="lesson-hint">{messages.inPicture}</span>}
     </div>
   );
 }

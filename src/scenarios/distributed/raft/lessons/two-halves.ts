@@ -77,6 +77,7 @@ export const twoHalvesLesson: Lesson = {
     {
       kind: "pick",
       figure: "writers",
+      isInPicture: false,
       question: {
         en: "Which servers commit new entries during the partition?",
         de: "Welche Server committen während der Partition neue Einträge?",
