@@ -38,7 +38,7 @@ test("a chapter from end to end, and its progress on another computer", async ({
   await button(prediction(page, "200 ms"), "Run it and see").click();
   await expect(page.getByRole("region", { name: /^You keep the sleep/ })).toContainText("Not quite");
   await expect(figure(page, 2)).toContainText("costs 200 ms");
-  await page.getByRole("radio", { name: /almost at once/ }).check();
+  await page.getByRole("radio", { name: "At the next write" }).check();
   await button(prediction(page, "single follower"), "Run it and see").click();
   await expect(page.getByRole("region", { name: /^The bug is still in/ })).toContainText("Correct");
 
@@ -124,7 +124,7 @@ test("on a phone nothing is wider than the screen, and the browser prints every 
   await page.emulateMedia({ media: "print" });
   await expect(page.locator(".figure:visible")).toHaveCount(5);
   await expect(page.locator(".figure:visible").first()).toContainText("fails in");
-  await expect(page.getByText("Answer: An invariant is violated")).toBeVisible();
+  await expect(page.getByText("Answer: At the next write")).toBeVisible();
   await expect(page.locator("button:visible")).toHaveCount(0);
   await page.emulateMedia({ media: "screen" });
   await page.evaluate(() => dispatchEvent(new Event("afterprint")));
@@ -165,7 +165,7 @@ test("a class answers a chapter's prediction, and the reveal runs its figure", a
       .last()
       .click();
     await button(prediction(page, "single follower"), "Ask the class").click();
-    await button(phone, "An invariant is violated almost at once").click();
+    await button(phone, "At the next write").click();
     await expect(page.getByText("1 of 1 answered")).toBeVisible();
     await button(page, "Reveal and continue").click();
     await expect(phone.getByText(/with only two copies/)).toBeVisible();

@@ -11,7 +11,7 @@ export const manifest = {
       title: "Flaky tests: sleep or assert_receive",
       chapter: "finding-bugs",
       summary:
-        "One test runs repeatedly in four variants: with a fixed sleep, with assert_receive, against a slower service and with a process leak.",
+        "A test that sleeps fails at random, and one that waits with assert_receive does not. The charts add a slower service and a process leak.",
       keywords: ["flaky test", "ExUnit", "race condition", "test isolation", "process leak"],
       position: 380,
       defaultSpeed: 1,

@@ -5,6 +5,6 @@ import type { Translation } from "../../../../engine/world/messages.ts";
 export const de: Translation = {
   headlines: {
     "true-tests":
-      "Ein Test läuft wiederholt in vier Varianten: mit festem Sleep, mit assert_receive, gegen einen langsameren Dienst und mit einem Prozess-Leak.",
+      "Ein Test mit festem Sleep schlägt zufällig fehl, einer mit assert_receive nicht. Die Diagramme zeigen auch einen langsameren Dienst und ein Prozess-Leak.",
   },
 };
