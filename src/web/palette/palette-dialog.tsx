@@ -1,7 +1,6 @@
 /**
  * The command palette: one field, and below it everything that can be done now. Typing narrows, and adds passages
- * of the course and the manual; arrows choose, Enter
- * does it.
+ * of the course and the manual; arrows choose, and Enter does it.
  *
  * Invariants
  * - The field keeps the focus; the chosen line is told to a screen reader (combobox with a listbox, ARIA 1.2).
@@ -11,7 +10,7 @@ import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from 
 import { useSession } from "../shell/session-context.tsx";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { counted } from "../widgets/words.ts";
-import { type Command, commandsOf, typedCommands } from "./command.ts";
+import { type Command, commandsOf, needsDashboard, typedCommands } from "./command.ts";
 import { useFetchedCommands } from "./fetched-commands.ts";
 import { useResults } from "./text-results.ts";
 import "./palette.css";
@@ -33,6 +32,7 @@ export function PaletteDialog() {
   const run = (command: Command | undefined) => {
     if (command === undefined) return;
     dialog.current?.close();
+    if (needsDashboard(command)) uiStore.setState({ course: null });
     void command.run(context);
   };
   const onKeyDown = (event: KeyboardEvent) => {
