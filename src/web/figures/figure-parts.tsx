@@ -49,25 +49,13 @@ interface BarProps {
   /** The scrubber's, in µs. */
   readonly range: readonly [number, number];
   readonly locks?: readonly Lock[];
-  readonly onPress?: (() => void) | undefined;
   /** At its right end. */
   readonly children: ReactNode;
 }
 
-export function FigureBar({
-  player,
-  state,
-  topic,
-  range,
-  locks = [],
-  onPress,
-  children,
-}: BarProps): ReactNode {
+export function FigureBar({ player, state, topic, range, locks = [], children }: BarProps): ReactNode {
   const { isPlaying } = state;
   const action = locks.includes("faults") ? undefined : topic?.action;
-  const press = async (): Promise<void> => {
-    if (await player.press()) onPress?.();
-  };
   return (
     <div className="figure-bar">
       {action === undefined ? null : (
@@ -76,7 +64,7 @@ export function FigureBar({
           className="button button-primary"
           aria-disabled={action.onPress === undefined}
           // The second click of a double click would undo the first.
-          onClick={({ detail }) => detail < 2 && void press()}
+          onClick={({ detail }) => detail < 2 && void player.press()}
         >
           {action.label}
         </button>
