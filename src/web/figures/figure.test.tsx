@@ -18,6 +18,7 @@ import { openRenderer } from "./renderer.tsx";
 import { type FigureOptions, figureSpec } from "./spec.ts";
 
 const workers = { started: 0, alive: 0, opens: 0 };
+const budgets = new Set<number>();
 
 /** The test's window has no `MessageChannel`. */
 class Port {
@@ -51,7 +52,11 @@ vi.mock("../../host/start-figure-worker.ts", () => ({
       clock: () => performance.now(),
       loadResource: async (name) => readResource(name),
       defer: (callback, delayMs) => void setTimeout(() => isAlive && callback(), delayMs),
-      cacheCheckpoints: () => void workers.opens++,
+      budgetBytes: 1_000_000,
+      cacheCheckpoints(timeline) {
+        workers.opens++;
+        budgets.add(timeline.recording().budgetBytes);
+      },
     });
     expose(host, port2);
     workers.started++;
@@ -200,7 +205,7 @@ test("figures compute only once they are seen, share two workers, and keep their
     figure.click("Go");
     await figure.ends();
   }
-  expect(workers.started).toBe(2);
+  expect([workers.started, ...budgets]).toEqual([2, 1_000_000]);
   const [end, opens] = [first.sentence(), workers.opens];
   await act(() => first.handle.seek(1_500_000));
   await act(() => first.handle.seek(3_000_000));
@@ -234,8 +239,8 @@ test("a renderer draws any time of a private run, and rejects once it is closed"
   const renderer = openRenderer(figureSpec(BASE), 1_200);
   expect((await act(() => renderer.frameAt(1_500_000))).picture.textContent).toBe("1500000");
   expect(await renderer.press()).toBe(true);
-  const { spec, steps } = await act(() => renderer.frameAt(2_000_000));
-  expect([spec.endUs, steps.map(({ atUs }) => atUs)]).toEqual([3_500_000, [1_500_001, 2_000_000]]);
+  const { spec, presses } = await act(() => renderer.frameAt(2_000_000));
+  expect([spec.endUs, presses]).toEqual([3_500_000, [{ atUs: 1_500_000, caption: "Go" }]]);
   const pending = renderer.frameAt(3_000_000);
   act(() => renderer.close());
   await expect(pending).rejects.toThrow("cancelled");
@@ -272,6 +277,8 @@ test("links hold the run, the moment and the choice of picture", () => {
       address: { ...common, ...range, inputs: SCRIPTED, display: { frame: "embed", loop: true } },
     },
   ]);
+  const playing = { ...moment, opening: { ...opening, button: "Run for 5 s; then stop" } };
+  expect(read(embedLink(playing, false)).address.viewParams.button).toBe("Run for 5 s; then stop");
   const code = embedCode("about:blank#a&amp=1", 'A "quoted" <title>');
   expect(code).toContain('src="about:blank#a&amp;amp=1" title="A &quot;quoted&quot; &lt;title>"');
 });
