@@ -12,6 +12,9 @@ import { countUpdated } from "./rollout.ts";
 import { Workers } from "./workers.tsx";
 
 const SPAN_MIN_US = 7_000_000;
+const WIDE = { width: 820, height: 400 };
+/** Where the progress and the quorum stand in the wide layout. */
+const ASIDE_X = WIDE.width - 254;
 
 function entry(state: VoterState, text: string): LegendEntry {
   return { mark: <Box at={{ x: -9, y: -5 }} width={18} height={10} radius={2} {...LOOKS[state]} />, text };
@@ -46,7 +49,7 @@ function History({ data, isNarrow }: { readonly data: PodsData; readonly isNarro
   const shown = shownOperations(data);
   const area = isNarrow
     ? { x: 2, y: 236, width: 356, height: 284 }
-    : { x: 2, y: 160, width: 956, height: 236 };
+    : { x: 2, y: 160, width: WIDE.width - 4, height: 236 };
   if (shown.length === 0) {
     const x = area.width / 2;
     return (
@@ -76,24 +79,24 @@ function History({ data, isNarrow }: { readonly data: PodsData; readonly isNarro
 
 function Scene({ data, toggleDrain, isNarrow }: Pick<Props, "data" | "toggleDrain"> & Canvas): ReactNode {
   const share = data.revision === 1 ? 0 : data.isRollingOut ? countUpdated(data) / data.replicas : 1;
-  const text = isNarrow ? { x: 2, y: 10 } : { x: 706, y: 14 };
+  const text = isNarrow ? { x: 2, y: 10 } : { x: ASIDE_X, y: 14 };
   return (
     <>
       <Workers
         at={{ x: 2, y: isNarrow ? 26 : 4 }}
-        width={isNarrow ? 358 : 684}
+        width={isNarrow ? 358 : ASIDE_X - 22}
         {...{ data, isNarrow, toggleDrain }}
       />
       <Label at={text} anchor="start" isBold>
         {progressText(data)}
       </Label>
       <Gauge
-        at={isNarrow ? { x: 240, y: 5 } : { x: 706, y: 30 }}
+        at={isNarrow ? { x: 240, y: 5 } : { x: ASIDE_X, y: 30 }}
         width={isNarrow ? 118 : 252}
         share={share}
       />
       <QuorumBar
-        at={isNarrow ? { x: 2, y: 166 } : { x: 706, y: 70 }}
+        at={isNarrow ? { x: 2, y: 166 } : { x: ASIDE_X, y: 70 }}
         width={isNarrow ? 356 : 252}
         {...data.voters}
       />
@@ -120,6 +123,7 @@ export function PodsPicture({ data, toggleDrain, ...clock }: Props): ReactNode {
       label="Pods and the quorum"
       description={describe(data)}
       legend={LEGEND}
+      wide={WIDE}
       narrow={{ width: 360, height: 520 }}
       {...clock}
     >

@@ -111,7 +111,10 @@ function unawareOf({ holdings, pauses, nowUs }: FencingAssigns): Holding | undef
     ({ node, expiredUs, untilUs }) =>
       expiredUs !== undefined &&
       untilUs === undefined &&
-      pauses.some((one) => one.node === node && one.fromUs <= expiredUs && nowUs < (one.untilUs ?? nowUs) + WRITE_WITHIN_US),
+      pauses.some(
+        (one) =>
+          one.node === node && one.fromUs <= expiredUs && nowUs < (one.untilUs ?? nowUs) + WRITE_WITHIN_US,
+      ),
   );
 }
 

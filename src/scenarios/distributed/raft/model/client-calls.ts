@@ -46,13 +46,20 @@ export function clientCallsIn(events: readonly DomainEvent[]): readonly ClientCa
     const { outcome, result } = data;
     calls.push({
       ...{ node, isLocal: call.op === "read_stale", callUs: call.callUs, returnUs: atUs },
-      ...(outcome === "ok" ? noteAnswer(registerOf(call.key), call, result, atUs) : { outcome: "unanswered" }),
+      ...(outcome === "ok"
+        ? noteAnswer(registerOf(call.key), call, result, atUs)
+        : { outcome: "unanswered" }),
     });
   }
   return calls;
 }
 
-function noteAnswer(register: Register, call: Pending, result: Json, atUs: number): Pick<ClientCall, "outcome" | "ageUs"> {
+function noteAnswer(
+  register: Register,
+  call: Pending,
+  result: Json,
+  atUs: number,
+): Pick<ClientCall, "outcome" | "ageUs"> {
   const { op, value, callUs, lastWriteUs } = call;
   if (op === "cas" && result !== true) return { outcome: "answered" };
   const isWrite = op === "write" || op === "cas";
@@ -61,5 +68,7 @@ function noteAnswer(register: Register, call: Pending, result: Json, atUs: numbe
   const knownUs = register.knownUs.get(held) ?? atUs;
   register.knownUs.set(held, knownUs);
   if (isWrite) register.lastWriteUs = Math.max(register.lastWriteUs, callUs);
-  return !isWrite && knownUs < lastWriteUs ? { outcome: "stale", ageUs: atUs - Math.max(0, knownUs) } : { outcome: "answered" };
+  return !isWrite && knownUs < lastWriteUs
+    ? { outcome: "stale", ageUs: atUs - Math.max(0, knownUs) }
+    : { outcome: "answered" };
 }

@@ -21,6 +21,7 @@ import { COLUMN_PITCH, layOut, NODE_RADIUS, type Place, type RaftLayout, sizesOf
 import {
   asideWordsOf,
   captionOf,
+  droppedTextOf,
   hasNewLeader,
   hubOf,
   isAside,
@@ -152,7 +153,6 @@ function Log({ data, server, place: { node, logX } }: ServerProps & { readonly d
   const remark = remarkOf(data, server);
   // The first few stand under the start of the log, where the words fit beside them.
   const struck = dropped.filter(({ index }) => columns.includes(index)).slice(0, 4);
-  const copies = Math.max(...dropped.map((entry) => entry.copies));
   const struckX = (i: number): number => xOf(Math.min(columns.indexOf(struck[0]?.index ?? -1), 3) + i);
   return (
     <>
@@ -186,9 +186,7 @@ function Log({ data, server, place: { node, logX } }: ServerProps & { readonly d
           tone="bad"
           isBold
         >
-          {copies >= data.needed && dropped.length < 3
-            ? `dropped, despite ${copies} copies`
-            : `${dropped.length} dropped`}
+          {droppedTextOf(data, server)}
         </Label>
       ) : (
         remark && (

@@ -17,7 +17,9 @@ export const isAside = (server: RaftServer): boolean => server.isApart || isOuts
 
 /** An entry that a majority had, and that a leader of a later term has replaced, as in figure 8 of the Raft paper. */
 function overwrittenOf({ servers, needed }: RaftData): RaftServer["dropped"][number] | undefined {
-  return servers.flatMap(({ dropped }) => dropped).find(({ copies, wasOfOldTerm }) => wasOfOldTerm && copies >= needed);
+  return servers
+    .flatMap(({ dropped }) => dropped)
+    .find(({ copies, wasOfOldTerm }) => wasOfOldTerm && copies >= needed);
 }
 
 /** A leader whose oldest uncommitted entry has enough copies, but is of an earlier term. */
@@ -281,6 +283,14 @@ function roleOf(data: RaftData, server: RaftServer): string {
   if (data.servers.some((other) => other.name === follows && other.cannotReach.includes(name)))
     return `hears nothing from ${follows}`;
   return follows === null ? "has no leader" : `${isFounder ? "" : "new member, "}follows ${follows}`;
+}
+
+/** The words beside the entries that a log has lost. */
+export function droppedTextOf({ needed }: RaftData, { dropped }: RaftServer): string {
+  const overwritten = dropped.find(({ copies, wasOfOldTerm }) => wasOfOldTerm && copies >= needed);
+  return overwritten && dropped.length < 3
+    ? `dropped, despite ${overwritten.copies} copies`
+    : `${dropped.length} dropped`;
 }
 
 /** The line under a server's log: why its newest entries are not committed. */

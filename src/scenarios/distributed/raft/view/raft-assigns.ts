@@ -38,9 +38,13 @@ export interface RaftServer {
   /** Its uncommitted entries: how many, and the term and the copies of the first. */
   readonly waiting: { readonly count: number; readonly term: number; readonly copies: number } | null;
   /** Uncommitted entries that it had at a fault or a repair, and has no longer. `copies` is how many there were. */
-  readonly dropped: readonly { readonly index: number; readonly term: number; readonly copies: number;
- /** A later term had begun while it waited. */
- readonly wasOfOldTerm: boolean }[];
+  readonly dropped: readonly {
+    readonly index: number;
+    readonly term: number;
+    readonly copies: number;
+    /** A leader of a later term had written an entry while it waited. */
+    readonly wasOfOldTerm: boolean;
+  }[];
   /** The batch size of its trainer, which is 0 while it skips steps; null without a trainer. */
   readonly batchSize: number | null;
 }

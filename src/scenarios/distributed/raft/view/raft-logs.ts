@@ -40,11 +40,18 @@ export function droppedOf(
   notes: readonly InputNote[],
 ): RaftServer["dropped"] {
   const dropped = new Map<number, RaftServer["dropped"][number]>();
-  const noted = notes.flatMap((note) => note.open.map((one) => ({ ...one, wasOfOldTerm: one.term < note.term })));
+  const noted = notes.flatMap(({ open }) =>
+    open.map((one) => ({ ...one, wasOfOldTerm: open.some(({ term }) => term > one.term) })),
+  );
   for (const { index, term, nodes, wasOfOldTerm } of noted) {
     const isGone = index > lane.baseIndex && lane.entryAt(index)?.term !== term;
     if (isGone && nodes.includes(lane.node.index) && !isCommitted(lanes, index, term))
-      dropped.set(index, { index, term, wasOfOldTerm, copies: Math.max(nodes.length, dropped.get(index)?.copies ?? 0) });
+      dropped.set(index, {
+        index,
+        term,
+        wasOfOldTerm,
+        copies: Math.max(nodes.length, dropped.get(index)?.copies ?? 0),
+      });
   }
   return [...dropped.values()].sort((a, b) => a.index - b.index);
 }

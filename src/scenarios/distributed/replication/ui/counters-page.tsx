@@ -16,6 +16,7 @@ import { partitionAction } from "./partition-action.ts";
 const PITCH = 29;
 const BAR = 21;
 const LEFT = 50;
+const HEADING_END = 320;
 
 const LEGEND = [
   {
@@ -150,13 +151,18 @@ function Rows({ data, canvas }: { readonly data: Counts; readonly canvas: Canvas
   let [y, section] = [0, ""];
   return (
     <>
-      <Label at={{ x: limit, y: canvas.isNarrow ? 11 : PITCH + 11 }} tone="neutral">{`${data.stock} seats`}</Label>
+      <Label
+        at={{ x: limit, y: limit < HEADING_END ? 11 : PITCH + 11 }}
+        tone="neutral"
+      >{`${data.stock} seats`}</Label>
       {rows.map((row) => {
         if (row.parts === undefined) section = row.name;
         y += row.parts === undefined ? PITCH + 7 : PITCH;
         return (
           <g key={section + row.name}>
-            {row.parts && <Link from={{ x: limit, y: y - PITCH / 2 }} to={{ x: limit, y: y + PITCH / 2 }} isDashed />}
+            {row.parts && (
+              <Link from={{ x: limit, y: y - PITCH / 2 }} to={{ x: limit, y: y + PITCH / 2 }} isDashed />
+            )}
             <Count {...{ row, y, unit }} />
           </g>
         );
