@@ -55,7 +55,8 @@ const TOGGLES = {
   paused: ["Resume", "resume_node"],
 } as const;
 
-function describe(cluster: ClusterAssigns, { observer, silences }: FailoverHistory): string {
+function describe(cluster: ClusterAssigns, history: FailoverHistory): string {
+  const { observer, silences } = history;
   const suspicions = silences.map(({ node, suspectedUs, heardUs }) => {
     const silenceMs = Math.round((suspectedUs - heardUs) / 1_000);
     return `${observer} suspected ${node} after ${silenceMs} ms of silence.`;
