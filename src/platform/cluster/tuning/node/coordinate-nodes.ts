@@ -114,6 +114,23 @@ function loadOf(
   return { rate: sumBy(windows, ({ values }) => values[load.key] ?? 0) / windows.length, seconds };
 }
 
+/** Near saturation the level moves by the second. That is no reason to drop a candidate that beats the current values. */
+function isAhead({ study, pooled }: Trial, id: string): boolean {
+  return study === id && pooled !== null && pooled.gain > Math.min(CHANGE.level / 2, pooled.margin ?? 1);
+}
+
+/** Agents move between nodes when some fail and when they return, which a trial would put down to its candidate. */
+function lackedNodes(view: LoopView, id: string, nodes: number): boolean {
+  const { sinceUs } = studyOf(view[TUNING], id);
+  return view[TUNING].trials.some(
+    (one) =>
+      one.study === id &&
+      one.purpose === "search" &&
+      (one.startedUs ?? sinceUs) > sinceUs &&
+      one.nodes.length < nodes,
+  );
+}
+
 /** Records how the current values do, or that this is no longer what was recorded. */
 export function watchConditions(
   ctx: Context,
@@ -128,15 +145,7 @@ export function watchConditions(
   const { epoch, sinceUs, load: knownLoad, observations } = studyOf(view[TUNING], id);
   const ageUs = Math.abs(ctx.systemTimeUs() - sinceUs);
   if (ageUs < RECENT.afterUs) return undefined;
-  // Agents move between nodes when some fail and when they return, which a trial would put down to its candidate.
-  const lackedNodes = view[TUNING].trials.some(
-    (one) =>
-      one.study === id &&
-      one.purpose === "search" &&
-      (one.startedUs ?? sinceUs) > sinceUs &&
-      one.nodes.length < heard.length,
-  );
-  if (lackedNodes) return { kind: "conditions", study: id, epoch, cause: "nodes" };
+  if (lackedNodes(view, id, heard.length)) return { kind: "conditions", study: id, epoch, cause: "nodes" };
   const load = loadOf(study, heard);
   if (load !== undefined && knownLoad !== null) {
     const [low, high] = [Math.min(load.rate, knownLoad), Math.max(load.rate, knownLoad)];
@@ -179,10 +188,7 @@ export function watchConditions(
   }
   const typical = { ...all, mean: median(samples.map(({ mean }) => mean)) };
   const { gain, error } = gainBetween(objective, known.loss, typical);
-  // Near saturation the level moves by the second. That is no reason to drop a candidate that beats the current values.
-  const isAhead = ({ study: of, pooled }: Trial): boolean =>
-    of === id && pooled !== null && pooled.gain > Math.min(CHANGE.level / 2, pooled.margin ?? 1);
-  const hasRemedy = [...running, ...winnersOf(view, ctx.systemTimeUs())].some(isAhead);
+  const hasRemedy = [...running, ...winnersOf(view, ctx.systemTimeUs())].some((one) => isAhead(one, id));
   if (error !== null && !hasRemedy && Math.abs(gain) > Math.max(CHANGE.level, CHANGE.z * error))
     return { kind: "conditions", study: id, epoch, cause: "level" };
   return ageUs > EVIDENCE_US && running.length === 0
