@@ -19,6 +19,7 @@ import type { ClientHistory } from "../view/client-history-view.ts";
 const target = "network";
 /** Of the verdict above the lanes. */
 const TOP = 42;
+const LAG_MAX_US = 500_000;
 
 const LEGEND = [
   { mark: <Call outcome="answered" x={-2} y={0} width={4} />, text: "answered call" },
@@ -75,6 +76,9 @@ export function PageComponent(page: PageProps<"client-history">): ReactNode {
 const having = (calls: readonly ClientCall[], wanted: ClientCall["outcome"]): readonly ClientCall[] =>
   calls.filter(({ outcome }) => outcome === wanted);
 
+/** Whether the stale reads are only the usual lag of a follower. */
+const isLag = (stale: readonly ClientCall[]): boolean => stale.every(({ ageUs = 0 }) => ageUs < LAG_MAX_US);
+
 function outcomeOf({ calls, nodes }: ClientHistory): TopicOutcome {
   if (calls.length === 0) return { tone: "pending", text: "No client has finished a call yet." };
   const stale = having(calls, "stale").length;
@@ -84,6 +88,11 @@ function outcomeOf({ calls, nodes }: ClientHistory): TopicOutcome {
     const refusal = `Without a majority, Raft gives no answer on ${listed(cutOff)}.`;
     return stale > 0 ? { tone: "bad", text: `${refusal} ${reads}` } : { tone: "warning", text: refusal };
   }
+  if (!isLag(having(calls, "stale")))
+    return {
+      tone: "bad",
+      text: `Of these ${calls.length} calls, ${having(calls, "unanswered").length} got no answer and ${stale} read a stale value. The history is not linearizable.`,
+    };
   if (stale > 0) return { tone: "warning", text: `A local copy can lag behind the leader: ${reads}` };
   const answered = having(calls, "answered").length;
   return {
@@ -131,7 +140,9 @@ function Remark(props: {
   const cut = isNarrow
     ? "no majority: no answer, or an old value"
     : "no majority: Raft gives no answer, and the local copy is out of date";
-  const lag = "even connected, a local copy lags a little";
+  const lag = isLag(having(calls, "stale"))
+    ? "even connected, a local copy lags a little"
+    : "its copy was out of date during the fault";
   if (!isCutOff && !isStale) return null;
   return (
     <Label

@@ -93,7 +93,8 @@ test("the button of joint-consensus replaces two members, once", async () => {
 });
 
 test("the client history counts the stale reads, and names the oldest", async () => {
-  const after = await (await openFigure({ scenario: "registers", startUs })).press(1_500_000);
+  const figure = await openFigure({ scenario: "registers", startUs });
+  const after = await figure.press(1_500_000);
   const stale = after.assigns.calls.filter(({ outcome }) => outcome === "stale");
   // The copies of n4 and n5 stop at the cut, so by the end they are more than a second old.
   expect(Math.max(...stale.map(({ ageUs }) => ageUs))).toBeGreaterThan(1_000_000);
@@ -104,6 +105,9 @@ test("the client history counts the stale reads, and names the oldest", async ()
     ]),
   );
   expect(after.outcome.text).toMatch(/^Without a majority, Raft gives no answer on n4 and n5. \d+ reads/);
+  const healed = await figure.press(300_000);
+  expect(healed.outcome.text).toMatch(/got no answer and \d+ read a stale value/);
+  expect(textsOf(healed)).toContain("its copy was out of date during the fault");
 });
 
 test("with the seeded bug, the entry that was committed without a majority is marked", async () => {

@@ -40,6 +40,14 @@ test("whenever it is pressed, the button leaves all participants locked; the res
   expect((await figure.press(500_000)).outcome.text).toMatch(/^All had voted yes, but n\d had not decided/);
 });
 
+test("a sale that not all have voted for is no moment to crash its coordinator", async () => {
+  const inputs = [{ atUs: 1_500_000, action: { kind: "partition", target: "network", group: ["n5"] } }];
+  const figure = await openFigure({ ...options, page: "two-phase-commit", inputs, startUs: 4_000_000 });
+  const { sale, inDoubt } = figure.read().assigns;
+  expect(Math.max(...sale.lockedUs)).toBeGreaterThan(1_600_000);
+  expect(inDoubt.atUs).toBeLessThan(1_600_000);
+});
+
 test("the lesson's question is asked while the coordinator awaits the votes", async () => {
   const { scenario, seed, page } = twoPhaseCommitLesson.run;
   const parameters = { seats: 200, peoplePerSecond: 10, patienceMs: 2_000 };
