@@ -82,7 +82,7 @@ export function replayData(run: Run): ReplayData {
   };
 }
 
-/** A violation, the inputs, and what followed each first: important events before others, and newer inputs before older ones. */
+/** A violation, the inputs, and what followed each first: important events before others, and newer inputs before older ones. What led up to them fills any room that is left. */
 function storyOf(moments: readonly Moment[]): Moment[] {
   const start = moments.findIndex(({ kind }) => kind === "input");
   let laterInputs = moments.filter(({ kind }) => kind === "input").length;
@@ -90,7 +90,7 @@ function storyOf(moments: readonly Moment[]): Moment[] {
   return moments
     .flatMap((moment, index) => {
       if (moment.kind === "violation") return { moment, index, rank: -1 };
-      if (index < start) return [];
+      if (index < start) return moment.importance === 3 ? { moment, index, rank: Number.MAX_VALUE } : [];
       if (moment.kind === "input") [distance, laterInputs] = [0, laterInputs - 1];
       else distance++;
       return { moment, index, rank: laterInputs + distance * (moment.importance === 3 ? 1 : 4) };

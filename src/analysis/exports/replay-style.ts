@@ -74,7 +74,10 @@ summary { min-height: 24px; cursor: pointer; }
 .broken { color: var(--danger); font-weight: 600; }
 @media (max-width: 600px) {
   body { padding: 16px 16px 48px; }
-  .bar { margin: 16px -16px 0; padding: 8px 16px; }
+  .bar { margin: 16px -16px 0; padding: 8px 16px; gap: 4px 8px; }
+  .bar output { flex: 1; min-width: 0; font-size: 14px; white-space: nowrap; }
+  .bar button { padding: 0 8px; }
+  .bar input { flex-basis: 100%; order: 1; }
   .moments button { grid-template-columns: 1fr; gap: 0; }
 }
 `;

@@ -8,8 +8,8 @@ import "./export-dialog.css";
 export interface ExportDialog {
   /** Aborted when the dialog closes, by Cancel or Escape too. */
   readonly signal: AbortSignal;
-  /** `button` closes it. */
-  show(content: ReactNode, button: string): void;
+  /** `button` closes it. With null, the content has such a button. */
+  show(content: ReactNode, button: string | null): void;
   /** Resolves to the index, or to undefined after Cancel. */
   choose(labels: readonly string[]): Promise<number | undefined>;
   /** Without `done` and `total`, the end is not known yet. */
@@ -37,14 +37,14 @@ export function createDialog(title: string): ExportDialog {
   dialog.addEventListener("close", close);
   // Keys stay in it, or the shell would take them as shortcuts.
   dialog.addEventListener("keydown", (event) => event.stopPropagation());
-  const show = (content: ReactNode, button = "Cancel"): void => {
+  const show = (content: ReactNode, button: string | null = "Cancel"): void => {
     if (signal.aborted) return;
     flushSync(() =>
       root.render(
         <>
           <h2>{title}</h2>
           <div>{content}</div>
-          <Button onPress={close}>{button}</Button>
+          {button === null ? null : <Button onPress={close}>{button}</Button>}
         </>,
       ),
     );

@@ -12,10 +12,12 @@ interface Embedded {
 }
 
 export function showEmbedCode(embedded: Embedded): void {
-  createDialog("Embed").show(<EmbedForm {...embedded} />, "Close");
+  const { show, close } = createDialog("Embed");
+  show(<EmbedForm {...embedded} onClose={close} />, null);
 }
 
-function EmbedForm({ title, link, loopLink }: Embedded): ReactNode {
+function EmbedForm(props: Embedded & { readonly onClose: () => void }): ReactNode {
+  const { title, link, loopLink, onClose } = props;
   const [loops, setLoops] = useState(false);
   const [note, setNote] = useState("");
   const id = useId();
@@ -52,6 +54,7 @@ function EmbedForm({ title, link, loopLink }: Embedded): ReactNode {
           Copy
         </Button>
         <p role="status">{note}</p>
+        <Button onPress={onClose}>Close</Button>
       </div>
     </>
   );

@@ -213,13 +213,13 @@ test("figures compute only once they are seen, share two workers, and keep their
   expect(figures.at(-1).handle.moment()).toBeNull();
 });
 
-test("a figure off screen waits with playing, but can be brought to its end for printing", async () => {
-  const [waiting, printed] = [mount("A"), mount("B")];
+test("a figure off screen waits with playing, but can be brought to its end", async () => {
+  const [waiting, ended] = [mount("A"), mount("B")];
   await act(() => waiting.handle.press());
-  await act(() => printed.handle.showEnd());
-  expect(printed.sentence()).toMatch(/^3000000 µs.*n1/);
+  await act(() => ended.handle.showEnd());
+  expect(ended.sentence()).toMatch(/^3000000 µs.*n1/);
   await act(() => waiting.handle.seek(1_000_001).then(waiting.handle.play));
-  await act(() => printed.handle.reset());
+  await act(() => ended.handle.reset());
   expect(waiting.sentence()).toMatch(/^1000001 µs.*n1/);
   waiting.scroll(true);
   await waiting.ends();

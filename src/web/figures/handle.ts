@@ -37,7 +37,7 @@ export interface FigureHandle extends FigureSource {
   seek(us: number): Promise<void>;
   /** Back to the start, without the reader's actions. */
   reset(): Promise<void>;
-  /** Presses the button unless the reader has, and goes to the end at once. It also works off screen, as for printing. */
+  /** Presses the button unless the reader has, and goes to the end at once. It also works off screen. */
   showEnd(): Promise<void>;
 }
 
