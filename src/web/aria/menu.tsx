@@ -22,11 +22,12 @@ export interface MenuGroup {
 }
 
 interface MenuProps extends OverlayProps {
+  readonly placement?: "bottom start" | "bottom end";
   /** A single group is shown without its title. */
   readonly groups: readonly MenuGroup[];
 }
 
-export function Menu({ label, groups, ...overlay }: MenuProps): ReactNode {
+export function Menu({ label, groups, placement = "bottom end", ...overlay }: MenuProps): ReactNode {
   const choose = (entry: MenuEntry): void => {
     // A panel that the entry opens gives the focus back to where it was, which must be the button and not the menu.
     flushSync(() => overlay.onOpenChange(false));
@@ -40,7 +41,7 @@ export function Menu({ label, groups, ...overlay }: MenuProps): ReactNode {
       {...overlay}
       aria-label={label}
       className="popover"
-      placement="bottom end"
+      placement={placement}
       offset={4}
       containerPadding={8}
       onFocusWithin={focusEntry}

@@ -27,15 +27,14 @@ const START = "Start here";
 const MOMENTS = "Moments worth seeing";
 const TABS = [{ title: START, number: null }, ...GALLERY, { title: MOMENTS, number: null }];
 
-/** The tab on which the open run can be seen, with its variants. */
+/** The tab on which the open run can be seen. */
 function firstTab(current: string): string {
   return RECOMMENDED.some(({ id }) => id === current) ? START : (placeOf(current)?.section.title ?? START);
 }
 
-/** Outside the chapters, only the open run has its variants. */
-function entriesOf(scenarios: readonly ScenarioEntry[], current?: string): readonly GalleryEntry[] {
-  const open = placeOf(current ?? "")?.entry;
-  return scenarios.map((scenario) => (scenario === open?.scenario ? open : { scenario, variants: [] }));
+/** Only the chapters list variants. */
+function entriesOf(scenarios: readonly ScenarioEntry[]): readonly GalleryEntry[] {
+  return scenarios.map((scenario) => ({ scenario, variants: [] }));
 }
 
 export function ScenarioGallery({ close }: { readonly close: () => void }): ReactNode {
@@ -86,7 +85,7 @@ export function ScenarioGallery({ close }: { readonly close: () => void }): Reac
           <Moments close={close} />
         ) : (
           <Entries
-            entries={section?.entries ?? (found ? entriesOf(found) : entriesOf(RECOMMENDED, current))}
+            entries={section?.entries ?? entriesOf(found ?? RECOMMENDED)}
             isNumbered={shown === START}
             {...{ current, open }}
           />

@@ -17,5 +17,5 @@ export function VariantsMenu(overlay: OverlayProps): ReactNode {
       description: summary,
       run: () => session.openRun({ scenario: id }),
     }));
-  return <Menu {...overlay} groups={[{ title: "Variants", entries }]} />;
+  return <Menu {...overlay} placement="bottom start" groups={[{ title: "Variants", entries }]} />;
 }
