@@ -84,7 +84,9 @@ test("a policy and an objective run on their pages, and a built-in scenario leav
   await expect(page.getByText("Your own Prometheus rules")).toBeVisible();
   // So is the roadmap's.
   await inPage(page, 'uiStore.setState({ lens: "roadmap" })');
-  await expect.poll(() => inPage(page, "runStore.getState().assigns.roadmap?.report.rows.length")).toBeGreaterThan(0);
+  await expect
+    .poll(() => inPage(page, "runStore.getState().assigns.roadmap?.report.rows.length"))
+    .toBeGreaterThan(0);
   expect(await inPage(page, "runStore.getState().connection.kind")).toBe("live");
   await inPage(page, 'session.openRun({ scenario: "platform" })');
   await expect(sandboxes(page)).toHaveCount(0);

@@ -51,7 +51,12 @@ function createOldLeaderReader(): (run: Run) => number | undefined {
   };
 }
 
-function render(run: Run, driving: Driving, hasConsensus: boolean, oldLeader: number | undefined): StageAssigns {
+function render(
+  run: Run,
+  driving: Driving,
+  hasConsensus: boolean,
+  oldLeader: number | undefined,
+): StageAssigns {
   const { nodes, network, nowUs, scenario } = run.world;
   const islands = network.islands((index) => nodes[index]?.up === true && index !== scenario.outsideNode);
   const stageNodes: Record<string, StageNode> = {};

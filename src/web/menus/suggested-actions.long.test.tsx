@@ -82,7 +82,7 @@ const SUGGESTIONS: Readonly<Record<string, Suggestion>> = {
   "cluster-services": CUT_OFF,
   "bully-election": CUT_OFF,
   "split-heal-registry": CUT_OFF,
-  "who-noticed": says(/^Crash a worker on each node$/, /n2 has 19 of 19 running, \d+ restart/),
+  "who-noticed": says(/^Crash a worker on each node$/, /n2 has 19 of its 19 running, after \d+ restart/),
   bottleneck: says(/^Double the traffic$/, /handles only 10/),
   overload: says(/^Double the traffic$/, /^Without a limit/, 4),
   "read-elsewhere": says(/^Double the traffic$/, /^Reads through the server wait/),
@@ -90,7 +90,7 @@ const SUGGESTIONS: Readonly<Record<string, Suggestion>> = {
   "fail-fast": says(/^Hang the review service$/, /the breaker stops calling/, 2),
   "rate-limiting": says(/^Send bursts of 40$/, /^Fixed window allowed 20/, 2),
   "true-tests": says(/^Sleep 25 ms instead$/, /^The test that sleeps 25 ms fails/),
-  "wake-me": says(/^Skip ahead/, /does best/),
+  "wake-me": says(/^Skip ahead/, /^The best alert/),
   "on-call": says(/^Suspend the server on n3$/, /calls to it time out/, 2),
   million: {
     label: /^Kill a district/,
@@ -176,8 +176,7 @@ const sentence = (): string =>
   document.querySelector(uiStore.getState().lens === "overview" ? ".headline p" : ".topic-outcome")
     ?.textContent ?? "";
 
-const picture = (): string | undefined =>
-  document.querySelector("main .picture-container > svg")?.innerHTML;
+const picture = (): string | undefined => document.querySelector("main .picture-container > svg")?.innerHTML;
 
 /** Returns the primary button. */
 function expectOneLook(): Element {

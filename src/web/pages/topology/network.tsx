@@ -11,11 +11,10 @@ import { type Path, type Point, pathData, pointOn } from "../../picture/geometry
 import { Link } from "../../picture/links.tsx";
 import { useMotion } from "../../picture/motion.ts";
 import { Box, Label } from "../../picture/shapes.tsx";
-import type { Tone } from "../../picture/tone.ts";
 import { type EntityState, entityProps } from "./entity.ts";
 import { type Layout, linkPath } from "./layout.ts";
 import { hasRoomForProcesses } from "./process-layout.ts";
-import { CHARACTER_WIDTH, linkWords, noteOn, type Side } from "./words.ts";
+import { CHARACTER_WIDTH, linkWords, type Note, noteOn, type Side } from "./words.ts";
 
 /** More links would be slow as elements, and could not be told apart. They share two paths. */
 const OWN_LINKS_MAX = 120;
@@ -111,12 +110,16 @@ export function Tags({
     return { x, y: y + outwards * (y > middle.y + 1 ? 1 : -1) * (layout.box.height / 2 + 7) };
   };
   const placed: (Point & { readonly width: number })[] = [];
-  const tag = (key: string, index: number, outwards: number, tone: Tone, text: string): ReactNode => {
+  const tag = (key: string, index: number, outwards: number, [tone, text]: Note): ReactNode => {
     const at = onEdge(index, outwards);
     const width = 0.95 * CHARACTER_WIDTH * text.length + 10;
     const x = Math.max(1, Math.min(at.x - width / 2, layout.width - width - 1));
     const isFree = (y: number): boolean =>
-      y >= 0 && y + TAG_HEIGHT <= layout.height && placed.every((one) => Math.abs(one.y - y) >= TAG_HEIGHT || one.x >= x + width || x >= one.x + one.width);
+      y >= 0 &&
+      y + TAG_HEIGHT <= layout.height &&
+      placed.every(
+        (one) => Math.abs(one.y - y) >= TAG_HEIGHT || one.x >= x + width || x >= one.x + one.width,
+      );
     // In a narrow picture the tags of two neighbours meet, and the second gives way.
     const step = (TAG_HEIGHT + 2) * (at.y > (layout.points[index] as Point).y ? 1 : -1);
     const top = at.y - TAG_HEIGHT / 2;
@@ -133,11 +136,11 @@ export function Tags({
   return [
     ...(isRoomy ? nodes : []).map((node, index) => {
       const note = noteOn(node);
-      return note && tag(node.id, index, -1, ...note);
+      return note && tag(node.id, index, -1, note);
     }),
     ...(sides.length > NAMED_SIDES_MAX ? [] : sides).map(({ letter, indices, caption, isWorking }) => {
       const index = indices[Math.floor((indices.length - 1) / 2)] ?? 0;
-      return tag(letter, index, 1, isWorking ? "neutral" : "warning", caption);
+      return tag(letter, index, 1, [isWorking ? "neutral" : "warning", caption]);
     }),
   ];
 }

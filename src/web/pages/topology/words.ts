@@ -146,8 +146,10 @@ export function linkWords(link: StageLink): string {
   return `${name}: up, ${formatNumber(link.latencyMs, "ms")} one way, ${loss}`;
 }
 
+export type Note = readonly [Tone, string];
+
 /** What has happened on a node, if anything. */
-export function noteOn(node: StageNode): readonly [Tone, string] | undefined {
+export function noteOn(node: StageNode): Note | undefined {
   const { role, term, status, processes, isOldLeader } = node;
   const labelsOf = (test: (process: StageProcess) => boolean): string => {
     const labels = processes.filter(test).map(({ label }) => label);
@@ -157,7 +159,8 @@ export function noteOn(node: StageNode): readonly [Tone, string] | undefined {
   const restarted = labelsOf(({ restarts }) => restarts > 0);
   if (suspended !== "") return ["warning", `${suspended} suspended`];
   if (isOldLeader && role === "leader") return ["warning", "old leader, unaware of the new one"];
-  if (isOldLeader) return ["neutral", restarted === "" ? "old leader" : `old leader: ${restarted} exited and restarted`];
+  if (isOldLeader)
+    return ["neutral", restarted === "" ? "old leader" : `old leader: ${restarted} exited and restarted`];
   if (role === "leader" && status === "up" && term > 1)
     return ["accent", `new leader, elected in term ${formatCount(term)}`];
   return restarted === "" ? undefined : ["good", `${restarted} exited and restarted`];
