@@ -170,7 +170,8 @@ test("a class answers a chapter's prediction, and the reveal runs its figure", a
     await button(page, "Reveal and continue").click();
     await expect(phone.getByText(/with only two copies/)).toBeVisible();
     await expect(page.getByRole("region", { name: /^The bug is still in/ })).toBeVisible();
-    expect(await readRun(page)).toMatchObject({ nowUs: 0, playing: false });
+    // The run behind the course has only taken the tally into its journal.
+    expect(await readRun(page)).toMatchObject({ nowUs: 1, playing: false });
     await phone.context().close();
   } finally {
     await relay.stop();

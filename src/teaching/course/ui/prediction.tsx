@@ -140,7 +140,7 @@ function Asking(props: AskingProps): ReactNode {
     <LessonContext value={context}>
       <form
         className="chapter-card chapter-predict"
-        aria-label="Predict"
+        aria-label={`Predict: ${gate.question.en}`}
         onSubmit={(event) => event.preventDefault()}
       >
         <p className="chapter-card-kind">Predict</p>
