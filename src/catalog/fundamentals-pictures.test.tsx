@@ -80,9 +80,12 @@ test("a bottleneck queues the excess, serves calls that have timed out, and reco
     "at 1 s: let 16 requests arrive per second\nat 2 s: kill n1:counter",
   );
   expect(said(killed.read())).toMatch(/^Calls arrive at 16 a second/);
+  const { lanes } = killed.seek(4 * S).assigns as AssignsByView["queues"];
+  expect(lanes["counter"]?.sentPerSecond).toBe(16);
   const paused = await open("bottleneck", 1.3, {}, "at 1 s: suspend n1:counter for 1.5 s");
-  expect(said(paused.read())).toMatch(/^The server is paused, so its mailbox holds [23] calls/);
-  expect(said(paused.seek(4.1 * S))).toMatch(/so it is catching up/);
+  expect(said(paused.read())).toBe("The server is paused, and takes no calls.");
+  expect(said(paused.seek(2.45 * S))).toMatch(/^The server is paused, so its mailbox holds 1[12] calls/);
+  for (const atS of [2.7, 4.1]) expect(said(paused.seek(atS * S))).toMatch(/so it is catching up/);
   const doubled = await open("bottleneck", 2);
   // Six a second for nine seconds, and those of more than two seconds ago have timed out.
   expect(shown(await doubled.press(9 * S))).toContain("mailbox: 54, of which 22 timed out");
@@ -135,12 +138,12 @@ test("the breaker keeps its shop's connections free, and closes after the repair
   expect(said(figure.seek(9 * S))).toMatch(/all three shops have connections to spare/);
 });
 
-test("retries serve no more pages than a plain timeout, whichever second one looks at", async () => {
-  const figure = await open("fail-fast", 1, { pagesPerSecond: 10, connections: 4 });
+test("retries serve fewer pages than a plain timeout, whichever second one looks at", async () => {
+  const figure = await open("fail-fast", 1);
   await figure.press(0);
-  for (const atS of [10, 11, 12, 13]) {
+  for (const atS of [8, 9, 10, 11]) {
     const [waits, retries] = (figure.seek(atS * S).assigns as AssignsByView["shops"]).shops;
-    expect(retries?.stockPerSecond).toBeLessThanOrEqual(waits?.stockPerSecond ?? 0);
+    expect(retries?.stockPerSecond).toBeLessThan(waits?.stockPerSecond ?? 0);
   }
 });
 

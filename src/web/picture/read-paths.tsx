@@ -21,6 +21,7 @@ export const READ_PATH_LEGEND: readonly LegendEntry[] = [
   { mark: <NodeShape at={ORIGIN} radius={7} tone="accent" fill="tint" />, text: "running caller" },
   { mark: <NodeShape at={ORIGIN} radius={7} tone="warning" fill="tint" />, text: "waiting caller" },
   { mark: <Message tone="accent" />, text: "request" },
+  { mark: <Message tone="warning" />, text: "request that waits long" },
 ];
 
 interface PathProps {

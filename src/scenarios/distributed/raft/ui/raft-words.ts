@@ -149,6 +149,10 @@ function connectedOutcomeOf(data: RaftData, leader: string): TopicOutcome {
       tone: "good",
       text: `${change}. A majority of the old members and a majority of the new agreed to it.`,
     };
+  if (data.hasSmallQuorum) {
+    const bug = `Because of a seeded bug, ${leader} commits an entry with ${needed - 1} copies instead of ${needed}.`;
+    return { tone: "warning", text: `${bug} No invariant has been violated so far.` };
+  }
   if (outages.length === 0)
     return {
       tone: "neutral",
@@ -242,6 +246,8 @@ function mainVerdictOf(data: RaftData): Verdict {
   if (overwrittenOf(data)) return { tone: "good", text: "of an old term, so it was never committed" };
   if (servers.some(({ membership }) => membership === "outgoing"))
     return { tone: "vote", text: "the old and the new majority must agree" };
+  if (data.hasSmallQuorum && !servers.some(({ isApart }) => isApart))
+    return { tone: "warning", text: `bug, unnoticed: commits with ${needed - 1} copies` };
   if (sinceOutage === null)
     return voterChangeOf(data) === ""
       ? { tone: "neutral", text: `an entry is committed with ${needed} of ${voters} copies` }

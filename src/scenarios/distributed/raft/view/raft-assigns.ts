@@ -66,6 +66,8 @@ export interface RaftData extends OutageWindow {
   readonly term: number;
   readonly voters: number;
   readonly needed: number;
+  /** A seeded bug makes the leader commit with one copy less than `needed`. */
+  readonly hasSmallQuorum: boolean;
   /** The groups that the running servers form. */
   readonly groups: number;
   readonly committed: number;

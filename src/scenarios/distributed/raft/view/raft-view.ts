@@ -59,6 +59,7 @@ function dataOf(run: Run, lanes: readonly Lane[], timeline: Timeline | undefined
     term,
     voters: configuration.voters.length,
     needed,
+    hasSmallQuorum: run.world.defects.includes("raft_small_quorum"),
     groups,
     committed: context.committed,
     leaderships: leadershipsOf(context, window),

@@ -88,7 +88,7 @@ export function lookupsTopic(nodes: readonly LookupNode[], input: TopicInput<"na
             <CallPath
               {...path}
               serverNote={serverMs > 0 ? `max ${Math.round(1_000 / serverMs)}/s` : ""}
-              tone={ignoresSetting(node) ? "bad" : "accent"}
+              tone={ignoresSetting(node) ? "warning" : "accent"}
             />
           )}
           <Label

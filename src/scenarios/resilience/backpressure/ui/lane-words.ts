@@ -20,7 +20,8 @@ export const hasBacklog = (lane: QueueLane): boolean =>
 
 /** It is suspended; or messages wait, but it has taken none for a whole second and for far longer than one takes. */
 export const isStalled = (lane: QueueLane): boolean =>
-  lane.isPaused || (lane.servedPerSecond === 0 && lane.oldestMs > 1_000 && hasBacklog(lane));
+  lane.isPaused ||
+  (lane.servedPerSecond === 0 && !lane.hasServedSince && lane.oldestMs > 1_000 && hasBacklog(lane));
 
 export const isDropping = (lane: QueueLane): boolean => (lane.lostPerSecond ?? 0) > 0;
 
@@ -56,6 +57,8 @@ function singleOutcome(lane: QueueLane): TopicOutcome {
   const queued = `its mailbox holds ${counted(waiting, "call")}`;
   const timeouts = timedOut > 0 ? ` So far ${counted(timedOut, "caller")} timed out.` : "";
   if (lane.pid === null) return { tone: "bad", text: "The server is down." };
+  if (lane.isPaused && !hasBacklog(lane))
+    return { tone: "warning", text: "The server is paused, and takes no calls." };
   if (isStalled(lane))
     return {
       tone: lane.abandoned > 0 ? "bad" : "warning",
@@ -67,7 +70,9 @@ function singleOutcome(lane: QueueLane): TopicOutcome {
       text: `${arrive} and the server handles only ${capacity}, so ${queued}.${timeouts}`,
     };
   if (hasBacklog(lane)) {
-    const progress = (lane.servedPerSecond ?? 0) > offeredPerSecond ? "so it is catching up:" : "but";
+    // Just after a pause, the last whole second still has no call in it.
+    const isGaining = lane.servedPerSecond === 0 || (lane.servedPerSecond ?? 0) > offeredPerSecond;
+    const progress = isGaining && offeredPerSecond < ceilingPerSecond ? "so it is catching up:" : "but";
     return {
       tone: "warning",
       text: `${arrive} and the server can handle ${capacity}, ${progress} ${queued}.${timeouts}`,
@@ -96,6 +101,6 @@ export function lanesOutcome(lanes: readonly QueueLane[]): TopicOutcome {
   const slowest = bounded.reduce((a, b) => (b.oldestMs > a.oldestMs ? b : a));
   return {
     tone: "warning",
-    text: `Without a limit the wait is ${waitText(open)} and keeps growing; dropping messages or slowing the producer holds it at ${waitText(slowest)}.`,
+    text: `Without a limit the wait is ${waitText(open)} and keeps growing; dropping messages or slowing the producer holds it at ${waitText(slowest)} or less.`,
   };
 }

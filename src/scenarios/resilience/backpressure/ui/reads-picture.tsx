@@ -72,7 +72,7 @@ function Design({ lane, width }: { readonly lane: QueueLane; readonly width: num
         <CallPath
           {...path}
           serverNote={`max ${rateText(ceilingPerSecond)}/s`}
-          tone={hasBacklog(lane) ? "bad" : "accent"}
+          tone={hasBacklog(lane) ? "warning" : "accent"}
         />
       )}
       <Label at={{ x: width / 2, y: READ_PATH_HEIGHT - 11 }} size={12} tone={own.tone}>

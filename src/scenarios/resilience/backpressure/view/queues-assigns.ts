@@ -32,6 +32,8 @@ export interface QueueLane {
   /** Rates in the last whole second; null before there is one. */
   readonly sentPerSecond: number | null;
   readonly servedPerSecond: number | null;
+  /** It has taken a message since that second ended. */
+  readonly hasServedSince: boolean;
   readonly lostPerSecond: number | null;
   /** The server's maximum throughput. */
   readonly ceilingPerSecond: number;

@@ -62,6 +62,7 @@ function laneOf(lane: LaneReading, run: Run): QueueLane {
     timeoutMs: plan.timeoutUs === 0 ? null : plan.timeoutUs / US_PER_MS,
     sentPerSecond: inLastSecond((one) => one.sent),
     servedPerSecond: inLastSecond((one) => one.served),
+    hasServedSince: lane.served > (last?.served ?? 0),
     lostPerSecond: inLastSecond((one) => one.lost),
     ceilingPerSecond: US_PER_S / plan.serviceUs,
     sent,

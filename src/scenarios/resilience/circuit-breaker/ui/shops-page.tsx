@@ -26,7 +26,7 @@ function outcomeOf(shops: readonly Shop[], settings: ShopSettings): TopicOutcome
       };
     return {
       tone: "neutral",
-      text: "The review service answers, so all three shops have connections to spare.",
+      text: "The review service answers: all three shops have connections to spare, and the breaker is closed.",
     };
   }
   const stuck =
