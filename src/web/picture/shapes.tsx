@@ -22,8 +22,8 @@ export function Label({ at, anchor = "middle", size = 13, isBold, tone, children
   );
 }
 
-/** `tint` is a pale fill, `solid` a full one, `dashed` an outline for what is not there, and `down` is dark. */
-export type Fill = "plain" | "tint" | "solid" | "dashed" | "down";
+/** `tint` is a light fill, `pale` a lighter one for large areas, `solid` a full one, `dashed` an outline for what is not there, and `down` is dark. */
+export type Fill = "plain" | "pale" | "tint" | "solid" | "dashed" | "down";
 
 interface ShapeProps {
   readonly at: Point;
@@ -88,6 +88,7 @@ const SIGNS = {
   cross: ["bad", "M-3.5-3.5l7 7M3.5-3.5l-7 7"],
   alert: ["warning", "M0-4.5v5M0 4.4v.1"],
   pause: ["warning", "M-2.2-4v8M2.2-4v8"],
+  stop: ["warning", "M-2.6-2.6h5.2v5.2h-5.2zM-.9-.9h1.8v1.8h-1.8z"],
   wait: ["quiet", "M0-4.5V0l3 2"],
 } as const satisfies Record<string, readonly [Tone, string]>;
 

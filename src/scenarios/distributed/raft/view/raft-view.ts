@@ -59,6 +59,7 @@ function dataOf(run: Run, lanes: readonly Lane[], timeline: Timeline | undefined
     term,
     voters: configuration.voters.length,
     needed,
+    hasSmallQuorum: run.world.defects.includes("raft_small_quorum"),
     groups,
     committed: context.committed,
     leaderships: leadershipsOf(context, window),
@@ -119,6 +120,7 @@ function serverOf(
     votedFor: votedFor === null ? null : nameOf(votedFor),
     cannotReach: lanes.flatMap((to) => (network.isCutOneWay(node.index, to.node.index) ? to.node.name : [])),
     timeoutShare: timer && Math.round(20 * (1 - (timer.dueUs - nowUs) / timer.spanUs)) / 20,
+    lastIndex: lane.lastIndex,
     waiting: waitingOf(lanes, lane),
     batchSize: batchSizeOn(node),
   };

@@ -18,9 +18,10 @@ const isFull = ({ waiting, waitingMax }: QueueLane): boolean =>
 export const hasBacklog = (lane: QueueLane): boolean =>
   (lane.oldestMs / 1_000) * lane.ceilingPerSecond > SHORT_QUEUE;
 
-/** Messages wait, but it has taken none for a whole second and for far longer than one takes. */
+/** It is suspended; or messages wait, but it has taken none for a whole second and for far longer than one takes. */
 export const isStalled = (lane: QueueLane): boolean =>
-  lane.servedPerSecond === 0 && lane.oldestMs > 1_000 && hasBacklog(lane);
+  lane.isPaused ||
+  (lane.servedPerSecond === 0 && !lane.hasServedSince && lane.oldestMs > 1_000 && hasBacklog(lane));
 
 export const isDropping = (lane: QueueLane): boolean => (lane.lostPerSecond ?? 0) > 0;
 
@@ -39,13 +40,13 @@ export const waitText = ({ oldestMs }: QueueLane): string =>
   oldestMs < 100 ? `${oldestMs}\u00a0ms` : secondsText(oldestMs * 1_000);
 
 export function verdictOf(lane: QueueLane): Verdict {
-  const waits = `waits ${waitText(lane)}`;
+  const waits = `wait: ${waitText(lane)}`;
   if (lane.pid === null) return { text: "down", tone: "bad" };
   if (lane.abandoned > 0) return { text: `${waits}, callers time out`, tone: "bad" };
-  if (isDropping(lane)) return { text: `${waits}, drops some`, tone: "warning" };
+  if (isDropping(lane)) return { text: `${waits}, some lost`, tone: "warning" };
   if (isHolding(lane)) return { text: `${waits}, none lost`, tone: "good" };
   if (lane.waiting === 0) return { text: "no wait", tone: "neutral" };
-  if (lane.waitingMax === null && isOverloaded(lane)) return { text: `${waits}, and rising`, tone: "bad" };
+  if (lane.waitingMax === null && isOverloaded(lane)) return { text: `${waits} and rising`, tone: "bad" };
   return { text: waits, tone: hasBacklog(lane) ? "warning" : "neutral" };
 }
 
@@ -56,18 +57,27 @@ function singleOutcome(lane: QueueLane): TopicOutcome {
   const queued = `its mailbox holds ${counted(waiting, "call")}`;
   const timeouts = timedOut > 0 ? ` So far ${counted(timedOut, "caller")} timed out.` : "";
   if (lane.pid === null) return { tone: "bad", text: "The server is down." };
+  if (lane.isPaused && !hasBacklog(lane))
+    return { tone: "warning", text: "The server is paused, and takes no calls." };
   if (isStalled(lane))
-    return { tone: "bad", text: `The server is not taking any calls, so ${queued}.${timeouts}` };
+    return {
+      tone: lane.abandoned > 0 ? "bad" : "warning",
+      text: `The server is ${lane.isPaused ? "paused" : "not taking any calls"}, so ${queued}.${timeouts}`,
+    };
   if (isOverloaded(lane))
     return {
       tone: lane.abandoned > 0 ? "bad" : "warning",
       text: `${arrive} and the server handles only ${capacity}, so ${queued}.${timeouts}`,
     };
-  if (hasBacklog(lane))
+  if (hasBacklog(lane)) {
+    // Just after a pause, the last whole second still has no call in it.
+    const isGaining = lane.servedPerSecond === 0 || (lane.servedPerSecond ?? 0) > offeredPerSecond;
+    const progress = isGaining && offeredPerSecond < ceilingPerSecond ? "so it is catching up:" : "but";
     return {
       tone: "warning",
-      text: `${arrive} and the server can handle ${capacity}, but ${queued}.${timeouts}`,
+      text: `${arrive} and the server can handle ${capacity}, ${progress} ${queued}.${timeouts}`,
     };
+  }
   return {
     tone: "neutral",
     text: `${arrive} and the server can handle ${capacity}, so it keeps up.${timeouts}`,
@@ -91,6 +101,6 @@ export function lanesOutcome(lanes: readonly QueueLane[]): TopicOutcome {
   const slowest = bounded.reduce((a, b) => (b.oldestMs > a.oldestMs ? b : a));
   return {
     tone: "warning",
-    text: `Without a limit the wait is ${waitText(open)} and keeps growing; dropping messages or slowing the producer holds it at ${waitText(slowest)}.`,
+    text: `Without a limit the wait is ${waitText(open)} and keeps growing; dropping messages or slowing the producer holds it at ${waitText(slowest)} or less.`,
   };
 }

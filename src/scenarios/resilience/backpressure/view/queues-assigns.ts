@@ -16,6 +16,8 @@ export interface QueueLane {
   readonly node: string;
   /** The lane's server; null while it is down. */
   readonly pid: string | null;
+  /** Its server is suspended. */
+  readonly isPaused: boolean;
   readonly policy: "unbounded" | "drop" | "drop_oldest" | "back_pressure";
   /** The mailbox capacity; null if unbounded. */
   readonly waitingMax: number | null;
@@ -30,6 +32,8 @@ export interface QueueLane {
   /** Rates in the last whole second; null before there is one. */
   readonly sentPerSecond: number | null;
   readonly servedPerSecond: number | null;
+  /** It has taken a message since that second ended. */
+  readonly hasServedSince: boolean;
   readonly lostPerSecond: number | null;
   /** The server's maximum throughput. */
   readonly ceilingPerSecond: number;
