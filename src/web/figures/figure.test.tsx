@@ -210,6 +210,7 @@ test("figures compute only once they are seen, share two workers, and keep their
   await act(() => first.handle.seek(1_500_000));
   await act(() => first.handle.seek(3_000_000));
   expect([first.sentence(), workers.opens]).toEqual([end, opens + 1]);
+  await first.ends(2);
   expect(figures.at(-1).handle.moment()).toBeNull();
 });
 

@@ -36,7 +36,7 @@ interface FigureProps {
   /** Its number, such as "Figure 2.1". */
   readonly label?: string | undefined;
   readonly ref?: Ref<FigureHandle> | undefined;
-  /** Each time that it has played to its end, or to an invariant violation. */
+  /** Each time that it has played or been moved to its end, or has played to an invariant violation. */
   readonly onEnd?: (() => void) | undefined;
 }
 
@@ -66,7 +66,7 @@ function FigureOfSpec(props: FigureProps): ReactNode {
   }, [player, isNear]);
   const reportEnd = useEffectEvent(() => onEnd?.());
   useEffect(
-    () => player.store.subscribe((now, before) => now.endings > before.endings && reportEnd()),
+    () => player.store.subscribe((now, before) => hasEnded(now, before) && reportEnd()),
     [player],
   );
   useHeightThatNeverShrinks(root);
@@ -81,6 +81,11 @@ function FigureOfSpec(props: FigureProps): ReactNode {
       </ErrorBoundary>
     </section>
   );
+}
+
+function hasEnded(now: PlayerState, before: PlayerState): boolean {
+  const wasMovedToEnd = now.targetUs === undefined && (before.targetUs ?? -1) >= now.spec.endUs;
+  return now.endings > before.endings || wasMovedToEnd;
 }
 
 function handleOf(player: Player, title: string, root: RefObject<HTMLElement | null>): FigureHandle {

@@ -144,10 +144,10 @@ function Asking(props: AskingProps): ReactNode {
         onSubmit={(event) => event.preventDefault()}
       >
         <p className="chapter-card-kind">Predict</p>
-        {lesson.setting.en === "" ? null : <p className="lesson-hint">{lesson.setting.en}</p>}
         <fieldset disabled={!isOpen}>
           <GateField gate={gate} />
         </fieldset>
+        <Setting text={lesson.setting.en} isOpen={block.figure === undefined} />
         <div className="course-actions">
           {isOpen && (
             <Button variant="primary" disabled={!hasGuess} onPress={begin}>
@@ -181,6 +181,17 @@ function Asking(props: AskingProps): ReactNode {
       </div>
       {(phase === "answered" || phase === "recalled" || isPrinting) && afterwards}
     </LessonContext>
+  );
+}
+
+/** The lesson's own introduction. Where there is a figure, the chapter has introduced the question in its own terms. */
+function Setting({ text, isOpen }: { readonly text: string; readonly isOpen: boolean }): ReactNode {
+  if (text === "") return null;
+  return (
+    <details className="lesson-hint" open={isOpen}>
+      <summary>The experiment that measures the answer</summary>
+      <p>{text}</p>
+    </details>
   );
 }
 
@@ -218,7 +229,7 @@ function Result({
       </p>
     );
   if (figure === undefined || stated === undefined || done < of)
-    return <p className="lesson-hint">{of > 1 ? `Measuring: ${done} of ${of} runs` : "Measuring…"}</p>;
+    return <p className="lesson-hint">{of > 1 ? `Repeating the run: ${done} of ${of}` : "Measuring…"}</p>;
   // Confidence intervals and formulas are left to the lesson, which explains them.
   const { theory: _formula, ...plain } = figure;
   const runs = stated.interval?.count ?? 1;
