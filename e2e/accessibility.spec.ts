@@ -86,8 +86,8 @@ test("the words of a run that is told in German are German to a screen reader", 
     .getByRole("combobox", { name: "Narration style" })
     .selectOption({ label: "Deutsch, einfach" });
   await closePopover(details);
-  await expect(page.getByText(/trainieren einen Ziffernklassifikator/)).toHaveJSProperty("lang", "");
-  await expect(page.locator("[lang=de]", { hasText: /trainieren einen Ziffernklassifikator/ })).toBeVisible();
+  const sentence = page.getByText(/trainieren einen Ziffernklassifikator/).filter({ visible: true });
+  expect(await sentence.evaluate((element) => element.closest("[lang]")?.getAttribute("lang"))).toBe("de");
   expect(await axeFindings(page)).toEqual([]);
 });
 

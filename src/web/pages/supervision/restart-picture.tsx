@@ -23,7 +23,7 @@ interface RestartPictureProps extends Pick<PictureProps, "playing" | "drawTimeUs
 }
 
 const ROWS_MAX = 12;
-const ROW = { wide: 36, narrow: 40 } as const;
+const ROW = { wide: 36, narrow: 46 } as const;
 const TOP = 34;
 /** About the width of a letter in the picture's small type. */
 const LETTER = 6.6;
@@ -157,14 +157,17 @@ function Name(props: {
   readonly x: number;
   readonly y: number;
   readonly room: number;
+  /** The whole height of its row can be pressed. */
+  readonly row: number;
   readonly isChosen: boolean;
 }): ReactNode {
-  const { lane, x, y, room, isChosen } = props;
+  const { lane, x, y, room, row, isChosen } = props;
   const name = shortened(lane.label, Math.floor((room - 10) / (LETTER + 0.4)));
   const width = Math.min(room, name.length * (LETTER + 0.4) + 18);
   const policy = POLICIES[lane.strategy ?? lane.restart ?? ""] ?? lane.strategy ?? lane.restart ?? "";
   return (
     <>
+      <rect x={x} y={y - row / 2} width={room} height={row} fill="transparent" />
       <Box
         at={{ x, y: y - 12 }}
         width={width}
@@ -199,12 +202,12 @@ function Tree(
 ): ReactNode {
   const { rows, lanes, restart, forecast, chosen, onChoose, canvas } = props;
   const { width, height, isNarrow } = canvas;
-  const left = isNarrow ? 150 : 224;
+  const [left, row] = isNarrow ? [150, ROW.narrow] : [224, ROW.wide];
   const steps = Math.max(1, ...lanes.flatMap(({ end, startStep }) => [end?.step ?? 0, startStep ?? 0]));
   const places = new Map<string | null, { readonly x: number; readonly y: number }>();
   for (const [index, { id, parent }] of rows.entries()) {
     const x = Math.min(left / 2, (places.get(parent)?.x ?? 2 - (isNarrow ? 13 : 20)) + (isNarrow ? 13 : 20));
-    places.set(id, { x, y: TOP + index * (isNarrow ? ROW.narrow : ROW.wide) });
+    places.set(id, { x, y: TOP + index * row });
   }
   const hidden = lanes.filter((lane) => !places.has(lane.id));
   const affected = hidden.filter(({ id, end }) => (restart === null ? id in forecast : end !== null)).length;
@@ -235,7 +238,7 @@ function Tree(
               forecast={restart ? null : (forecast[lane.id] ?? "")}
             />
             <Control label={`Select ${lane.label}`} onPress={() => onChoose(lane.id)}>
-              <Name {...{ lane, x, y }} room={left - x - 4} isChosen={lane.id === chosen} />
+              <Name {...{ lane, x, y, row }} room={left - x - 4} isChosen={lane.id === chosen} />
             </Control>
             <Label
               at={{ x: captionX, y: y + (isNarrow ? 20 : lane.end === null ? 11 : 17) }}
