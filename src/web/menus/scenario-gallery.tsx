@@ -176,11 +176,10 @@ function Entries({ entries, current, isNumbered, open }: EntriesProps): ReactNod
                 <li key={variant.id}>
                   <button
                     type="button"
-                    title={variant.summary}
                     aria-current={variant.id === current}
                     onClick={() => open(variant.id)}
                   >
-                    {variant.title}
+                    {variant.title} <span className="scenario-summary">{variant.summary}</span>
                   </button>
                 </li>
               ))}

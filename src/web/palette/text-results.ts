@@ -7,6 +7,8 @@ import type { Command } from "./command.ts";
 
 /** So many commands stand before the passages, and the others after them. */
 const COMMANDS_FIRST = 6;
+/** The best section of the course explains the term, so it stands after only so many. */
+const COMMANDS_BEFORE_CHAPTER = 1;
 const QUERY_LENGTH_MIN = 2;
 
 let loading: Promise<TextIndex> | undefined;
@@ -35,10 +37,18 @@ export function useResults(commands: readonly Command[], text: string): Results 
   return { found, state: isWanted && typeof index === "string" ? index : "ready" };
 }
 
+const isChapter = ({ group }: Command): boolean => group === "Chapter";
+
 function resultsFor(text: string, commands: readonly Command[], index?: TextIndex): readonly Command[] {
   const named = matching(commands, text);
   const hits = index === undefined ? [] : search(index, text).map((hit) => commandOf(hit, commands));
-  const all = [...named.slice(0, COMMANDS_FIRST), ...hits, ...named.slice(COMMANDS_FIRST)];
+  const all = [
+    ...named.slice(0, COMMANDS_BEFORE_CHAPTER),
+    ...hits.slice(0, COMMANDS_FIRST).filter(isChapter).slice(0, 1),
+    ...named.slice(0, COMMANDS_FIRST),
+    ...hits,
+    ...named,
+  ];
   const seen = new Set<string>();
   return all.filter(({ id }) => !seen.has(id) && seen.add(id));
 }
