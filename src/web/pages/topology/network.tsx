@@ -95,6 +95,8 @@ export function SideGrounds({ sides, layout: { points, box } }: SidesProps): Rea
 
 const NAMED_SIDES_MAX = 6;
 const TAG_HEIGHT = 18;
+/** In a narrower picture a note keeps only its first clause, so that it stays at its node. */
+const LONG_NOTES_WIDTH_MIN = 520;
 
 /** A side's name lies on the outer edge of its middle node, and a note on the inner edge of its node. Small nodes have no notes. */
 export function Tags({
@@ -135,8 +137,9 @@ export function Tags({
   };
   return [
     ...(isRoomy ? nodes : []).map((node, index) => {
-      const note = noteOn(node);
-      return note && tag(node.id, index, -1, note);
+      const [tone, text = ""] = noteOn(node) ?? [];
+      const shown = layout.width < LONG_NOTES_WIDTH_MIN ? text.replace(/[:,] .*/, "") : text;
+      return tone && tag(node.id, index, -1, [tone, shown]);
     }),
     ...(sides.length > NAMED_SIDES_MAX ? [] : sides).map(({ letter, indices, caption, isWorking }) => {
       const index = indices[Math.floor((indices.length - 1) / 2)] ?? 0;
