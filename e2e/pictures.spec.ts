@@ -4,5 +4,14 @@ import { test } from "playwright/test";
 import { tryTopic } from "./topic.ts";
 
 const PLATFORM = ["platform", "hierarchical-consensus", "primitives", "boosting"];
+const FUNDAMENTALS = [
+  "supervision-basics",
+  "overload",
+  "fail-fast",
+  "two-halves",
+  "last-seats",
+  "partition-3-2",
+];
 
-for (const id of PLATFORM) test(`${id} shows what its primary button did`, ({ page }) => tryTopic(page, id));
+for (const id of [...PLATFORM, ...FUNDAMENTALS])
+  test(`${id} shows what its primary button did`, ({ page }) => tryTopic(page, id));
