@@ -37,6 +37,14 @@ test("one sentence with changing numbers is told in thirds, and one without is n
   expect(stepsOf(() => "All is well.", actionsOf([5], [])).map(({ atUs }) => atUs)).toEqual([0, END_US]);
 });
 
+test("a phase is shown at its end, also if it counts from 0 through 1", () => {
+  const waiting = (count: number) => `${count} ${count === 1 ? "call is" : "calls are"} waiting.`;
+  const outcomeAt = (us: number) =>
+    us === 0 ? "Idle." : us > 6e6 ? "Done." : waiting(Math.floor(us / 500_000));
+  const captions = stepsOf(outcomeAt).map(({ caption }) => caption);
+  expect(captions).toEqual(["Idle.", "6 calls are waiting.", "11 calls are waiting.", "Done."]);
+});
+
 test("a sentence that flickers, or always changes, gives few steps from the start to the end", () => {
   expect(stepsOf((us) => (Math.round(us / 416_667) % 2 === 0 ? "Open." : "Closed."))).toHaveLength(3);
   const steps = stepsOf((us) => "a".repeat(us / 100_000));

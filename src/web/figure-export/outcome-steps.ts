@@ -34,9 +34,9 @@ export function sampleTimes(startUs: number, endUs: number, actions: readonly Ac
   return [...new Set([...times.filter((atUs) => atUs < endUs), endUs])].sort((a, b) => a - b);
 }
 
-/** Sentences that differ only in their numbers tell of the same phase. */
+/** Sentences that differ only in their numbers, and so in singular and plural, tell of the same phase. */
 function phaseOf(sample: StoryStep | undefined): string | undefined {
-  return sample?.caption.replace(/\d[\d.,]*/g, "#");
+  return sample?.caption.replace(/\d[\d.,]*|\b(is|are|has|have|was|were)\b|s\b/g, "");
 }
 
 /** `samples` are the outcomes at `sampleTimes`. A phase is shown at its end, and only the first time that it comes. */

@@ -11,6 +11,8 @@ interface Embedded {
   readonly loopLink: string;
 }
 
+const IS_LOCAL = /^(localhost|127\.0\.0\.1|\[::1\])$/;
+
 export function showEmbedCode(embedded: Embedded): void {
   const { show, close } = createDialog("Embed");
   show(<EmbedForm {...embedded} onClose={close} />, null);
@@ -45,6 +47,9 @@ function EmbedForm(props: Embedded & { readonly onClose: () => void }): ReactNod
         value={code}
         onFocus={({ target }) => target.select()}
       />
+      {IS_LOCAL.test(location.hostname) ? (
+        <p>This address works only on your computer. For others, use the code from a hosted copy.</p>
+      ) : null}
       <label className="embed-row">
         <input type="checkbox" checked={loops} onChange={({ target }) => choose(target.checked)} />
         Play automatically, in a loop

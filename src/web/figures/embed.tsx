@@ -12,10 +12,10 @@ import { Button } from "../widgets/button.tsx";
 import { useMedia } from "../widgets/use-media.ts";
 import { tellHeight, useHost } from "./embed-host.ts";
 import { followEmbed } from "./embed-player.ts";
-import { FigureBar, FigureOutcome, FigureProblem } from "./figure-parts.tsx";
+import { FigureBar, FigureComputing, FigureOutcome, FigureProblem } from "./figure-parts.tsx";
 import type { FigureSource } from "./handle.ts";
 import { dashboardLink, linkToPage, openInNewTab } from "./links.ts";
-import type { Player } from "./player.ts";
+import type { Player, PlayerState } from "./player.ts";
 import { SPAN_US } from "./spec.ts";
 import { UseFigureButton } from "./use-figure-button.tsx";
 import { useIsVisible } from "./use-is-visible.ts";
@@ -64,7 +64,7 @@ function Playing({ player, isPage }: { readonly player: Player; readonly isPage:
     );
   return (
     <>
-      {topic === null ? <PageArea /> : <EmbeddedFigure topic={topic} />}
+      {topic === null ? <PageArea /> : <EmbeddedFigure {...{ topic, state }} />}
       <section className="embed-bar" aria-label="Playback controls">
         <h1 className="visually-hidden">{frame?.run.scenarioTitle}</h1>
         {problem === undefined ? null : <FigureProblem player={player} text={problem} />}
@@ -101,7 +101,8 @@ function sourceOf(player: Player, title: string): FigureSource {
   };
 }
 
-function EmbeddedFigure({ topic }: { readonly topic: TopicParts }): ReactNode {
+function EmbeddedFigure(props: { readonly topic: TopicParts; readonly state: PlayerState }): ReactNode {
+  const { topic, state } = props;
   const main = useRef<HTMLElement>(null);
   const told = useRef({ width: 0, height: 0 });
   const [attempt, setAttempt] = useState(0);
@@ -125,6 +126,7 @@ function EmbeddedFigure({ topic }: { readonly topic: TopicParts }): ReactNode {
         <FigureOutcome topic={topic} />
         <OnMissingHeight value={onMissingHeight}>{topic.picture}</OnMissingHeight>
       </ErrorBoundary>
+      <FigureComputing state={state} />
     </main>
   );
 }

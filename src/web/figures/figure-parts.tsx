@@ -27,6 +27,11 @@ export function FigureOutcome(props: {
   );
 }
 
+/** Covers the picture of an earlier moment while a long seek is under way, so that it is not taken for the result. */
+export function FigureComputing({ state }: { readonly state: PlayerState }): ReactNode {
+  return state.targetUs === undefined ? null : <p className="figure-computing">Computing…</p>;
+}
+
 export function FigureProblem({
   player,
   text,

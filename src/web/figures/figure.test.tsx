@@ -186,7 +186,9 @@ test("a press after going back replaces the reader's later actions, and keeps th
   await figure.ends();
   expect(figure.handle.moment().nowUs).toBe(4_000_000);
   fireEvent.change(figure.getByRole("slider", { name: "Time" }), { target: { value: 10 } });
+  expect(figure.queryByText("Computing…")).not.toBeNull();
   await figure.shows(/^1300000 µs/);
+  await waitFor(() => expect(figure.queryByText("Computing…")).toBeNull(), PATIENT);
   figure.click("Go");
   await figure.ends(2);
   expect(figure.handle.moment().spec.inputs.map(({ atUs }) => atUs)).toEqual([1_300_001, 2_500_000]);

@@ -20,7 +20,7 @@ import { PictureWidth } from "../picture/picture.tsx";
 import { ErrorBoundary } from "../shell/error-boundary.tsx";
 import { useContainerSize } from "../widgets/use-container-size.ts";
 import { connect } from "./connection.ts";
-import { FigureBar, FigureOutcome, FigureProblem } from "./figure-parts.tsx";
+import { FigureBar, FigureComputing, FigureOutcome, FigureProblem } from "./figure-parts.tsx";
 import type { FigureHandle } from "./handle.ts";
 import { Player, type PlayerState } from "./player.ts";
 import { createPool } from "./pool.ts";
@@ -127,6 +127,7 @@ function Contents(
       >
         <div ref={ruler} className="figure-ruler" />
         {width === undefined ? null : <PictureWidth value={width}>{topic?.picture}</PictureWidth>}
+        <FigureComputing state={state} />
         {problem === undefined ? null : <FigureProblem player={player} text={problem} />}
       </div>
       <FigureBar {...{ player, state, topic }} range={[state.spec.startUs, state.spec.endUs]}>
