@@ -267,23 +267,9 @@ function NodeLane({ history, node, xOf, y, right }: LaneProps): ReactNode {
           <Heartbeats key={us} left={xOf(us)} right={xOf(silences[i]?.heardUs ?? nowUs)} y={y} />
         ))
       )}
-      {silences.map((silence) => {
-        const cause = causeOf(history, silence);
-        const texts =
-          cause === "paused" || cause === "cut off" ? ["suspected, but alive", "suspected"] : ["suspected"];
-        return (
-          <Span
-            key={silence.suspectedUs}
-            left={xOf(silence.suspectedUs)}
-            right={xOf(silence.untilUs ?? nowUs)}
-            y={y}
-            height={15}
-            tone="warning"
-            fill="solid"
-            texts={texts}
-          />
-        );
-      })}
+      {silences.map((silence) => (
+        <Suspicion key={silence.suspectedUs} {...{ history, silence, xOf, y }} />
+      ))}
       {own(history.leads).map(({ fromUs, toUs }) => (
         <Span
           key={fromUs}
@@ -305,6 +291,25 @@ function NodeLane({ history, node, xOf, y, right }: LaneProps): ReactNode {
         />
       ))}
     </>
+  );
+}
+
+function Suspicion(
+  props: Pick<LaneProps, "history" | "xOf" | "y"> & { readonly silence: Silence },
+): ReactNode {
+  const { history, silence, xOf, y } = props;
+  const cause = causeOf(history, silence);
+  const isAlive = cause === "paused" || cause === "cut off";
+  return (
+    <Span
+      left={xOf(silence.suspectedUs)}
+      right={xOf(silence.untilUs ?? history.nowUs)}
+      y={y}
+      height={15}
+      tone="warning"
+      fill="solid"
+      texts={isAlive ? ["suspected, but alive", "suspected"] : ["suspected"]}
+    />
   );
 }
 

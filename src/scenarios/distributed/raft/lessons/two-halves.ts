@@ -100,7 +100,7 @@ export const twoHalvesLesson: Lesson = {
       kind: "choice",
       figure: "fate",
       question: {
-        en: "n1 keeps appending entries. What happens to them when the partition heals?",
+        en: "n1 appends entries after the cut. What happens to them when the partition heals?",
         de: "n1 hängt weiter Einträge an. Was wird aus ihnen, wenn die Partition endet?",
       },
       options: [
