@@ -36,6 +36,8 @@ export const manifest = {
         "Agents improve a proposed value in rounds of suggestions and feedback, until a stop rule holds.",
       keywords: ["convergence", "stop rule", "negotiation"],
       position: 14,
+      // A round takes more than a second.
+      preset: { ...SCRIPT_ONLY, protocolRounds: 3 },
     },
     {
       ...shared,

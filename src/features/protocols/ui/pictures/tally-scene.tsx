@@ -93,6 +93,12 @@ function TopRow(props: SceneProps): ReactNode {
   const { protocol, shown } = props.data;
   if (protocol === "pbft") return <CoordinatorRow {...props} />;
   if (shown === null) return null;
+  if (protocol === "refinement" && shown.state === "open" && shown.source !== "live")
+    return (
+      <Label at={{ x: props.canvas.width / 2, y: 80 }} tone="neutral">
+        Round by round, the agents try it and amend it
+      </Label>
+    );
   const budgets = budgetsOf(shown);
   return budgets ? <BudgetRow {...props} budgets={budgets} /> : <Rounds {...props} shown={shown} />;
 }

@@ -34,18 +34,15 @@ interface Props extends Pick<PictureProps, "playing" | "drawTimeUs" | "descripti
 
 const [LEFT, TOP, CREDITS_STEP] = [30, 62, 20];
 
+function highestPrice({ trades, equilibria }: ExchangeAssigns): number {
+  const prices = [...trades.map(({ price }) => price), ...equilibria.map(({ price }) => 1.5 * price)];
+  return CREDITS_STEP * Math.max(2, Math.ceil(Math.max(0, ...prices) / CREDITS_STEP));
+}
+
 export function ExchangePicture({ exchange, ...frame }: Props): ReactNode {
   const { trades, equilibria, fromUs, toUs, changesUs, order } = exchange;
-  const most =
-    CREDITS_STEP *
-    Math.ceil(
-      Math.max(
-        2 * CREDITS_STEP,
-        ...trades.map(({ price }) => price),
-        ...equilibria.map(({ price }) => 1.5 * price),
-      ) / CREDITS_STEP,
-    );
-  const [gap, random] = [recentGap(exchange), randomTraders(exchange)];
+  const most = highestPrice(exchange);
+  const [gap, random, latest] = [recentGap(exchange), randomTraders(exchange), equilibria.at(-1)];
   const draw = ({ width, height, isNarrow }: Canvas): ReactNode => {
     const [right, bottom] = [width - (isNarrow ? 84 : 150), height - 20];
     const xOf = (atUs: number): number => LEFT + ((right - LEFT) * (atUs - fromUs)) / (toUs - fromUs);
@@ -84,9 +81,9 @@ export function ExchangePicture({ exchange, ...frame }: Props): ReactNode {
           </g>
         ))}
         <Polyline points={steps} tone="good" width={2} />
-        {steps[0] && (
-          <Label at={{ x: LEFT + 4, y: steps[0].y + 11 }} anchor="start" size={12} tone="good" isBold>
-            {`equilibrium price: ${equilibria[0]?.price}`}
+        {latest && (
+          <Label at={{ x: right, y: yOf(latest.price) + 12 }} anchor="end" size={12} tone="good" isBold>
+            {`equilibrium price: ${latest.price}`}
           </Label>
         )}
         {trades.map(({ id, atUs, price }) => dot({ x: xOf(atUs), y: yOf(price) }, id))}

@@ -20,7 +20,7 @@ const SWATCH = { at: { x: -8, y: -6 }, width: 16, height: 12, radius: 2 };
 const LEGEND: readonly LegendEntry[] = [
   {
     mark: <Box {...SWATCH} tone="neutral" fill="dashed" />,
-    text: "hours in a row that suit the job (others may suit it too)",
+    text: "one of the blocks of hours that suit the job",
   },
   { mark: <Box {...SWATCH} tone="accent" fill="solid" />, text: "won, and the job runs" },
   { mark: <Box {...SWATCH} tone="bad" fill="solid" />, text: "won, but too few to run it" },

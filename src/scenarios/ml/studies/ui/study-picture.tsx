@@ -133,7 +133,7 @@ function Curves({ study, picked, placeOf, right, isNarrow }: CurvesProps): React
       })}
       {spared && spared.error > POOR_ERROR && study.pruner !== "none" && (
         <Label at={{ x: right, y: endOf(spared).y - 12 }} anchor="end" size={12} tone="neutral" isBold>
-          {`trial ${spared.number} came early, with few rivals`}
+          {isNarrow ? "early, so few rivals" : `trial ${spared.number} came early, with few rivals`}
         </Label>
       )}
       {best && (
