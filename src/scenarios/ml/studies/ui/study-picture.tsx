@@ -162,7 +162,7 @@ function Steps({ counts, y, xOf }: StepsProps): ReactNode {
   return (
     <>
       <Label at={{ x: xOf(0), y: y - 11 }} anchor="start" size={12} isBold>
-        {`${ran} of ${ran + saved} steps trained`}
+        {`${ran} steps trained`}
       </Label>
       <Label
         at={{ x: xOf(counts.length), y: y - 11 }}
