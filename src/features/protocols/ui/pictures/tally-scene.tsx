@@ -133,27 +133,33 @@ function Result({ canvas, data, shown, barY }: ShownProps & { readonly barY: num
   );
 }
 
+interface Round {
+  readonly values: readonly unknown[];
+  readonly note: string;
+  readonly isBlocked: boolean;
+}
+
+function roundsIn(result: ShownProposal["result"]): readonly Round[] {
+  if (result?.protocol === "refinement")
+    return result.rounds.map(({ values, quality }) => ({
+      values,
+      note: `gain ${percent(quality)}`,
+      isBlocked: false,
+    }));
+  if (result?.protocol !== "negotiation") return [];
+  return result.offers.map(({ values, accepts, objectors: { length } }) => ({
+    values,
+    note: length > 0 ? `${length} object` : `${accepts} for`,
+    isBlocked: length > 0,
+  }));
+}
+
 /** The values that refinement or negotiation went through before the vote; otherwise what the agents measure. */
 function Rounds({
   canvas: { width, isNarrow },
   shown: { result, metricName, voters, source, changes },
 }: ShownProps): ReactNode {
-  const all =
-    result?.protocol === "refinement"
-      ? result.rounds.map(({ values, quality }) => ({
-          values,
-          note: `gain ${percent(quality)}`,
-          isBlocked: false,
-        }))
-      : result?.protocol === "negotiation"
-        ? result.offers.map(({ values, accepts, objectors: { length } }) => {
-            return {
-              values,
-              note: length > 0 ? `${length} object` : `${accepts} for`,
-              isBlocked: length > 0,
-            };
-          })
-        : [];
+  const all = roundsIn(result);
   if (all.length === 0)
     return voters.every(({ measured }) => measured === null) ? null : (
       <Label at={{ x: width / 2, y: isNarrow ? 100 : 80 }} tone="neutral" size={isNarrow ? 12 : 14}>

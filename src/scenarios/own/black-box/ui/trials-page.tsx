@@ -36,6 +36,7 @@ export function PageComponent(page: PageProps<"trials">): ReactNode {
   return (
     <Page label="Trials">
       <PageTopic of={topicOf} page={page} />
+      {assigns.study && <p className="part-lead">{bestText(assigns.study)}</p>}
       <Card
         title="Your own search space"
         hint="Float, integer, log, step, categorical and conditional parameters"
@@ -52,6 +53,13 @@ export function PageComponent(page: PageProps<"trials">): ReactNode {
   );
 }
 
+function bestText(study: StudyData): string {
+  const best = study.trials[study.best ?? -1];
+  if (best === undefined) return "No trial is complete yet.";
+  const point = Object.entries(best.point).map(([name, value]) => `${name} = ${valueText(value)}`);
+  return `Best is trial ${best.number}: ${point.join(", ")}`;
+}
+
 function Study({
   study,
   select,
@@ -60,16 +68,11 @@ function Study({
   readonly select: (pid: string) => void;
 }): ReactNode {
   const { trials, parameters } = study;
-  const best = trials[study.best ?? -1];
   const columns = useMemo(() => columnsOf(parameters), [parameters]);
   const history = useMemo(() => historyOf(study), [study]);
-  const point = Object.entries(best?.point ?? {}).map(([name, value]) => `${name} = ${valueText(value)}`);
   return (
     <>
-      <ChartFigure
-        title="Optimisation history"
-        hint={best ? `Best is trial ${best.number}: ${point.join(", ")}` : "No trial is complete yet."}
-      >
+      <ChartFigure title="Optimisation history" hint="The value of each trial, and the best so far">
         <XyChart data={history} height={CHART_HEIGHT_PX} />
       </ChartFigure>
       <Card
