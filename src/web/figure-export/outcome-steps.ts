@@ -65,7 +65,8 @@ export function outcomeSteps(
   }
   // A story of one phase is told by its numbers.
   for (const share of captions.size < STEPS_MIN ? [1 / 3, 2 / 3] : []) {
-    const sample = samples.find(({ atUs }) => atUs >= first.atUs + share * (last.atUs - first.atUs));
+    const wantedUs = first.atUs + Math.floor(share * (last.atUs - first.atUs));
+    const sample = samples.find(({ atUs }) => atUs >= wantedUs);
     if (sample !== undefined && !captions.has(sample.atUs)) add(sample);
   }
   const steps = [...captions].map(([atUs, caption]) => ({ atUs, caption })).sort((a, b) => a.atUs - b.atUs);
