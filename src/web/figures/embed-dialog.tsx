@@ -11,11 +11,15 @@ interface Embedded {
   readonly loopLink: string;
 }
 
+const IS_LOCAL = /^(localhost|127\.0\.0\.1|\[::1\])$/;
+
 export function showEmbedCode(embedded: Embedded): void {
-  createDialog("Embed").show(<EmbedForm {...embedded} />, "Close");
+  const { show, close } = createDialog("Embed");
+  show(<EmbedForm {...embedded} onClose={close} />, null);
 }
 
-function EmbedForm({ title, link, loopLink }: Embedded): ReactNode {
+function EmbedForm(props: Embedded & { readonly onClose: () => void }): ReactNode {
+  const { title, link, loopLink, onClose } = props;
   const [loops, setLoops] = useState(false);
   const [note, setNote] = useState("");
   const id = useId();
@@ -43,6 +47,9 @@ function EmbedForm({ title, link, loopLink }: Embedded): ReactNode {
         value={code}
         onFocus={({ target }) => target.select()}
       />
+      {IS_LOCAL.test(location.hostname) ? (
+        <p>This address works only on your computer. For others, use the code from a hosted copy.</p>
+      ) : null}
       <label className="embed-row">
         <input type="checkbox" checked={loops} onChange={({ target }) => choose(target.checked)} />
         Play automatically, in a loop
@@ -52,6 +59,7 @@ function EmbedForm({ title, link, loopLink }: Embedded): ReactNode {
           Copy
         </Button>
         <p role="status">{note}</p>
+        <Button onPress={onClose}>Close</Button>
       </div>
     </>
   );
