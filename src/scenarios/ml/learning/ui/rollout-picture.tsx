@@ -125,7 +125,7 @@ function Values({
     .slice(1)
     .map(({ variable, from, to }) => `, and ${spelled(variable)} ${valueText(from)} → ${valueText(to)}`);
   const origin =
-    study && (shown === null ? `; study: ${study.text.split(";")[0]}` : ", from a search's best trial");
+    study && (shown === null ? `; study: ${study.text.split(";")[0]}` : ", from the study's best trial");
   return (
     <>
       <Label at={{ x: 2, y: 9 }} anchor="start">
