@@ -186,7 +186,9 @@ test("a press after going back replaces the reader's later actions, and keeps th
   await figure.ends();
   expect(figure.handle.moment().nowUs).toBe(4_000_000);
   fireEvent.change(figure.getByRole("slider", { name: "Time" }), { target: { value: 10 } });
+  expect(figure.queryByText("Computing…")).not.toBeNull();
   await figure.shows(/^1300000 µs/);
+  await waitFor(() => expect(figure.queryByText("Computing…")).toBeNull(), PATIENT);
   figure.click("Go");
   await figure.ends(2);
   expect(figure.handle.moment().spec.inputs.map(({ atUs }) => atUs)).toEqual([1_300_001, 2_500_000]);
@@ -210,16 +212,17 @@ test("figures compute only once they are seen, share two workers, and keep their
   await act(() => first.handle.seek(1_500_000));
   await act(() => first.handle.seek(3_000_000));
   expect([first.sentence(), workers.opens]).toEqual([end, opens + 1]);
+  await first.ends(2);
   expect(figures.at(-1).handle.moment()).toBeNull();
 });
 
-test("a figure off screen waits with playing, but can be brought to its end for printing", async () => {
-  const [waiting, printed] = [mount("A"), mount("B")];
+test("a figure off screen waits with playing, but can be brought to its end", async () => {
+  const [waiting, ended] = [mount("A"), mount("B")];
   await act(() => waiting.handle.press());
-  await act(() => printed.handle.showEnd());
-  expect(printed.sentence()).toMatch(/^3000000 µs.*n1/);
+  await act(() => ended.handle.showEnd());
+  expect(ended.sentence()).toMatch(/^3000000 µs.*n1/);
   await act(() => waiting.handle.seek(1_000_001).then(waiting.handle.play));
-  await act(() => printed.handle.reset());
+  await act(() => ended.handle.reset());
   expect(waiting.sentence()).toMatch(/^1000001 µs.*n1/);
   waiting.scroll(true);
   await waiting.ends();
