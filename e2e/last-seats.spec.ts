@@ -7,9 +7,7 @@ import { openDetails, openPage, waitForRun } from "./page.ts";
 test("those who ask turn people away, those who do not sell seats twice", async ({ page }) => {
   await openPage(page, "#/run/last-seats?seed=42&set=seats:60&t=20");
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 20_000_000 && !playing);
-  await expect(page.locator(".topic-outcome")).toContainText(
-    /^With n4 and n5 cut off, .* oversold/,
-  );
+  await expect(page.locator(".topic-outcome")).toContainText(/^With n4 and n5 cut off, .* oversold/);
   await openDetails(page, "All five protocols: sales, latency and messages");
   const protocols = page.getByRole("region", { name: "Protocols" });
   const figure = (protocol: string, name: string) =>

@@ -65,10 +65,7 @@ function FigureOfSpec(props: FigureProps): ReactNode {
     void player.load();
   }, [player, isNear]);
   const reportEnd = useEffectEvent(() => onEnd?.());
-  useEffect(
-    () => player.store.subscribe((now, before) => hasEnded(now, before) && reportEnd()),
-    [player],
-  );
+  useEffect(() => player.store.subscribe((now, before) => hasEnded(now, before) && reportEnd()), [player]);
   useHeightThatNeverShrinks(root);
   return (
     <section ref={root} className="figure" aria-label={label === undefined ? title : `${label}: ${title}`}>

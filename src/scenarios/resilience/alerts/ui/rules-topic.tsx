@@ -66,8 +66,7 @@ function bestAndWorst(rules: readonly RuleRow[]): readonly [RuleRow, RuleRow] | 
 
 function flawOf(rule: RuleRow): string {
   if (countOf(rule, "false") >= missesOf(rule)) return `raised ${falseAlarmsOf(rule)}`;
-  const cause =
-    rule.measure === "mean" ? "fast calls keep the mean below it" : "latency seldom gets so high";
+  const cause = rule.measure === "mean" ? "fast calls keep the mean below it" : "latency seldom gets so high";
   return `missed ${missesOf(rule)}${countOf(rule, "masked") > 0 ? "" : `: ${cause}`}`;
 }
 
