@@ -73,7 +73,7 @@ function childrenOf(parent: Element, inherited: Attributes): string {
 
 function plainElement(element: Element, ofParent: Attributes): string {
   const name = element.localName;
-  if (!ELEMENTS.has(name)) return "";
+  if (!ELEMENTS.has(name) || element.getAttribute("data-hint") === "true") return "";
   const computed = getComputedStyle(element);
   if (computed.display === "none" || computed.visibility === "hidden") return "";
   const style = withRealDashes(inheritedOf(computed), element);

@@ -121,7 +121,7 @@ export function AuditChain({ audit, at, isNarrow }: Props): ReactNode {
           </g>
         );
       })}
-      <g aria-live="polite">
+      <g aria-live="polite" data-hint={copy === undefined}>
         <Label
           at={{ x: 0, y: HEIGHT + 36 }}
           anchor="start"
