@@ -34,9 +34,9 @@ export function sampleTimes(startUs: number, endUs: number, actions: readonly Ac
   return [...new Set([...times.filter((atUs) => atUs < endUs), endUs])].sort((a, b) => a - b);
 }
 
-/** Sentences that differ only in their numbers tell of the same phase. */
+/** Sentences that differ only in their numbers, and so in singular and plural, tell of the same phase. */
 function phaseOf(sample: StoryStep | undefined): string | undefined {
-  return sample?.caption.replace(/\d[\d.,]*/g, "#");
+  return sample?.caption.replace(/\d[\d.,]*|\b(is|are|has|have|was|were)\b|s\b/g, "");
 }
 
 /** `samples` are the outcomes at `sampleTimes`. A phase is shown at its end, and only the first time that it comes. */
@@ -65,7 +65,8 @@ export function outcomeSteps(
   }
   // A story of one phase is told by its numbers.
   for (const share of captions.size < STEPS_MIN ? [1 / 3, 2 / 3] : []) {
-    const sample = samples.find(({ atUs }) => atUs >= first.atUs + share * (last.atUs - first.atUs));
+    const wantedUs = first.atUs + Math.floor(share * (last.atUs - first.atUs));
+    const sample = samples.find(({ atUs }) => atUs >= wantedUs);
     if (sample !== undefined && !captions.has(sample.atUs)) add(sample);
   }
   const steps = [...captions].map(([atUs, caption]) => ({ atUs, caption })).sort((a, b) => a.atUs - b.atUs);
