@@ -35,4 +35,7 @@ test("without a straggler the backup mode still discards one gradient of each up
   );
   figure.seek(3_000_000);
   expect(figure.seek(2_550_000).assigns).toEqual(assigns);
+  // All eight first gradients arrive before the server has sent any new weights.
+  const first = figure.seek(150_000).assigns.modes[1].workers.flatMap(({ batches }) => batches);
+  expect(first.filter((one) => one.isDiscarded)).toHaveLength(1);
 });
