@@ -61,7 +61,9 @@ async function screenshotOf(picture: Locator): Promise<{ readonly shown: Pixels;
   );
   const clip = { x: 0, y: 0, width: area.width + MARGIN, height: area.height + MARGIN };
   await picture.page().mouse.move(0, 0);
-  const shown = readPng(await picture.page().screenshot({ clip }));
+  // The file leaves out what tells the reader to click.
+  const style = '[data-hint="true"] { visibility: hidden }';
+  const shown = readPng(await picture.page().screenshot({ clip, style }));
   await container.evaluate((element: HTMLElement) => {
     element.popover = null;
     element.style.cssText = "";

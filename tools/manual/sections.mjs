@@ -6,7 +6,7 @@ const ENTITIES = { amp: "&", lt: "<", gt: ">", quot: '"' };
 /** @param {string} html */
 function textOf(html) {
   return html
-    .replace(/<\/t[dh]>(?!\s*<\/tr>)|<\/pre>/g, " · ")
+    .replace(/<\/t[dh]>(?!\s*<\/tr>)|<\/pre>(?!\s*$)/g, " · ")
     .replace(/<[^>]*>/g, "")
     .replace(/&(?:#(\d+)|(\w+));/g, (entity, code, name) =>
       code ? String.fromCodePoint(Number(code)) : (ENTITIES[name] ?? entity),
