@@ -1,9 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { openRun } from "../../dev/testkit/sim/open-run.ts";
+import { SUMMARIES } from "../../catalog/summaries.ts";
+import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { readPlan } from "../../engine/world/faults/plan-text.ts";
 import { giveInput } from "../../engine/world/give-input.ts";
 import type { Action } from "../../engine/world/input.ts";
 import { readVariables } from "../../platform/mabeam/variables/read-cluster-variables.ts";
-import type { Run } from "../run/run.ts";
+import { Run } from "../run/run.ts";
 import { Convergence, LOOK_EVERY_US } from "./convergence.ts";
 
 const SECOND = 1_000_000;
@@ -44,6 +46,24 @@ describe("a healthy cluster", () => {
     expect(complaintsOf(run, 5 * SECOND)).toEqual([]);
     expect(readVariables(run.world.nodes).opened).toBeGreaterThan(before);
   });
+});
+
+it("a device whose replies wait in its slow link's queue is not stuck", () => {
+  const run = new Run({
+    ...optionsFor("edge", 20261230, SUMMARIES.find(({ id }) => id === "edge").preset),
+    checks: false,
+  });
+  const plan = `at 1.538007 s: flap n1 - n6 every 450.265 ms, 12 times
+    at 1.582869 s: propose learning_rate = 0.16 on every node, 70 times at once
+    at 3.640269 s: propose learning_rate = 0.568 on every node, 145 times at once
+    at 3.900975 s: roll back learning_rate`;
+  for (const { atUs, action } of readPlan(plan, run.world.actions).value) {
+    run.advance(atUs, Number.POSITIVE_INFINITY);
+    act(run, action);
+  }
+  run.advance(8.5 * SECOND, Number.POSITIVE_INFINITY);
+  expect(run.world.network.peek(5, 0).busyUntilUs).toBeGreaterThan(9.5 * SECOND);
+  expect(complaintsOf(run, 3 * SECOND)).toEqual([]);
 });
 
 describe("it is noticed when", () => {

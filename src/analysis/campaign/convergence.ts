@@ -60,6 +60,8 @@ export const LOOK_EVERY_US = 100_000;
 const ELECTION_TIMEOUT_US = 800_000;
 /** Two rounds of messages and the heartbeat between them, generously. */
 const CATCH_UP_US = 1_000_000;
+/** The part of that which a message may spend in the queue of a slow link. */
+const QUEUED_US = CATCH_UP_US / 4;
 const RESTART_US = 300_000;
 /** Full member lists are exchanged once a second with a random peer, and a node that was declared dead must learn of it. */
 const MEETING_US = 3_000_000;
@@ -160,8 +162,16 @@ function aboutNode(node: Node, graceUs: number): readonly Complaint[] {
     });
 }
 
+/** Whether messages to or from the node wait for the bandwidth of a link. */
+function awaitsLink({ nodes, network, nowUs }: World, node: number): boolean {
+  const isQueued = (from: number, to: number): boolean =>
+    (network?.peek(from, to)?.busyUntilUs ?? 0) > nowUs + QUEUED_US;
+  return nodes.some(({ index }) => isQueued(node, index) || isQueued(index, node));
+}
+
 /** There is a leader, and no member is stuck behind it. Removed servers are skipped because they get no entries. */
-function aboutLogs({ nodes }: World): readonly Complaint[] {
+function aboutLogs(world: World): readonly Complaint[] {
+  const { nodes } = world;
   const servers = nodes.flatMap((node) => readServer(node) ?? []);
   if (servers.length === 0) return [];
   const leader = readLeader(nodes);
@@ -180,6 +190,7 @@ function aboutLogs({ nodes }: World): readonly Complaint[] {
       checker: "converges_logs",
       key: `n${node + 1} at ${commitIndex}`,
       graceUs: CATCH_UP_US,
+      isPaused: awaitsLink(world, node),
       text: `n${node + 1} stays at ${commitIndex} committed entries; the leader has ${leader.commitIndex}`,
     }));
 }
@@ -227,8 +238,8 @@ function aboutDuplicates({ nodes }: World): readonly Complaint[] {
 }
 
 /** Every agent that is up uses the newest version. */
-function aboutVersions({ nodes }: World, node: Node): readonly Complaint[] {
-  const newest = variablesOf(readVariables(nodes));
+function aboutVersions(world: World, node: Node): readonly Complaint[] {
+  const newest = variablesOf(readVariables(world.nodes));
   return readDirectory(node).flatMap(({ spec, pid }) => {
     const process = pid === null ? undefined : node.find(pid);
     const agent = process === undefined ? undefined : readAgent(process);
@@ -238,7 +249,8 @@ function aboutVersions({ nodes }: World, node: Node): readonly Complaint[] {
       if (used >= version) return [];
       const text = `${spec.id} still uses version ${used} of ${name}; the newest is ${version}`;
       const key = `${spec.id} ${name} ${used}`;
-      return [{ checker: "converges_versions", key, graceUs: CATCH_UP_US, text }];
+      const isPaused = awaitsLink(world, node.index);
+      return [{ checker: "converges_versions", key, graceUs: CATCH_UP_US, isPaused, text }];
     });
   });
 }
