@@ -243,7 +243,7 @@ function mainVerdictOf(data: RaftData): Verdict {
   if (servers.some((server) => !server.isApart && isHeldBack(data, server)))
     return { tone: "vote", text: "only copies of this term's entries count" };
   if (leader === null) return { tone: "vote", text: `electing a leader: ${needed} votes needed` };
-  if (overwrittenOf(data)) return { tone: "good", text: "of an old term, so never committed" };
+  if (overwrittenOf(data)) return { tone: "good", text: "the old entry was never committed" };
   if (servers.some(({ membership }) => membership === "outgoing"))
     return { tone: "vote", text: "the old and the new majority must agree" };
   if (data.hasSmallQuorum && !servers.some(({ isApart }) => isApart))
@@ -295,7 +295,7 @@ function roleOf(data: RaftData, server: RaftServer): string {
 export function droppedTextOf({ needed }: RaftData, { dropped }: RaftServer): string {
   const overwritten = dropped.find(({ copies, wasOfOldTerm }) => wasOfOldTerm && copies >= needed);
   return overwritten && dropped.length < 3
-    ? `dropped, despite ${overwritten.copies} copies`
+    ? `dropped; ${overwritten.copies} copies of term ${overwritten.term}`
     : `${dropped.length} dropped`;
 }
 

@@ -54,7 +54,7 @@ export function ExchangePicture({ exchange, ...frame }: Props): ReactNode {
       <>
         <Label at={{ x: 2, y: 9 }} anchor="start" isBold>
           {random === 0
-            ? "All traders adapt their prices"
+            ? "All traders move towards the last price"
             : `${random} of ${order.length} traders quote at random`}
         </Label>
         <Label at={{ x: 2, y: 27 }} anchor="start" size={12} tone="neutral">

@@ -19,7 +19,7 @@ import { TEAM_TITLES, trialsNeeded } from "./search-messages.ts";
 const RULES: Readonly<Record<string, string>> = {
   random: "guess blindly",
   alone: "climb, each alone",
-  together: "close in on the best",
+  together: "share their results",
 };
 
 const dot = ({ x, y }: Point, radius: number, key?: number): ReactNode => (

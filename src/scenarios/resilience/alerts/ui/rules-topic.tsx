@@ -20,7 +20,7 @@ const ORIGIN = { x: 0, y: 0 };
 const SIGNS = { detected: "tick", missed: "cross", masked: "wait", false: "alert" } as const;
 const CURVES = [
   { measure: "p99", tone: "accent", text: "p99: only 1 call in 100 is slower" },
-  { measure: "mean", tone: "vote", text: "mean" },
+  { measure: "mean", tone: "vote", text: "mean: the many fast calls keep it low" },
 ] as const;
 
 const LEGEND: readonly LegendEntry[] = [
