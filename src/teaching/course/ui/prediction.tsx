@@ -19,6 +19,7 @@ import { useChapter } from "./chapter-context.ts";
 import { ChapterFigure, StillFigure } from "./chapter-figure.tsx";
 import { changeChapter, courseStore, progressIn } from "./chapter-progress.ts";
 import { unknownName } from "./figure-options.ts";
+import { knownAnswer } from "./known-answer.ts";
 import { WithLesson } from "./lesson-parts.tsx";
 import { ownQuestion } from "./own-question.ts";
 import { MistakeNote, Words } from "./prose-view.tsx";
@@ -73,7 +74,8 @@ function LessonPrediction({ lesson: whole, facade, gate, ...props }: LessonPredi
   useEffect(() => {
     if (measurement.error !== null) setIsWanted(false);
   }, [measurement]);
-  return <Asking {...props} {...{ lesson, measurement }} onMeasure={() => setIsWanted(true)} />;
+  const answerText = knownAnswer(lesson);
+  return <Asking {...props} {...{ lesson, measurement, answerText }} onMeasure={() => setIsWanted(true)} />;
 }
 
 interface AskingProps extends BlockProps {
@@ -82,7 +84,7 @@ interface AskingProps extends BlockProps {
   readonly measurement: Measurement;
   readonly onMeasure: () => void;
   /** For paper, where the answer is known without measuring. */
-  readonly answerText?: string;
+  readonly answerText: string | undefined;
 }
 
 /** `recalled`: it was answered on an earlier visit, and a lesson's answer would have to be measured again. */
@@ -197,6 +199,7 @@ function Setting({ text, isOpen }: { readonly text: string; readonly isOpen: boo
 
 function hintFor(phase: Phase, figure: string | undefined): string {
   if (phase === "recalled") return "You have answered this before.";
+  if (phase === "answered" && figure !== undefined) return "How you did is shown below the figure.";
   if (phase !== "asking") return "";
   return `${figure === undefined ? "The simulation" : `Figure ${figure}`} then gives the answer.`;
 }
