@@ -50,6 +50,8 @@ export interface LessonOrder {
   /** The scenarios whose data files are needed. */
   readonly scenarios: readonly string[];
   readonly seed: number;
+  /** The figures that are needed; all by default. */
+  readonly figures?: readonly string[];
 }
 
 /** A job for a feature's own runner (see feature-job.ts). */

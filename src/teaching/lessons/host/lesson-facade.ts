@@ -37,10 +37,18 @@ function lessonFacadeOver(pool: ExperimentPool): LessonFacade {
       const seeds = isMean ? lesson.seeds : lesson.seeds.slice(0, 1);
       const feature = featureOfLesson(lesson.id) ?? "";
       const scenarios = scenariosOf(lesson);
+      const needed = Object.keys(lesson.figures);
       const measured: (Measured | undefined)[] = seeds.map(() => undefined);
       const replies = await Promise.all(
         seeds.map(async (seed, i): Promise<Reply> => {
-          const reply = await pool.run({ kind: "lesson", feature, lesson: lesson.id, scenarios, seed });
+          const reply = await pool.run({
+            kind: "lesson",
+            feature,
+            lesson: lesson.id,
+            scenarios,
+            seed,
+            figures: needed,
+          });
           if (!reply.ok) return reply;
           measured[i] = (reply.value as LessonOutcome).figures;
           const known = measured.filter((figures) => figures !== undefined);

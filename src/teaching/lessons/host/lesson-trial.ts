@@ -8,7 +8,7 @@ import type { Reply } from "../../../host/protocol.ts";
 import { measureLesson } from "../model/measure.ts";
 
 export async function measureOrder(
-  { feature, lesson: id, scenarios, seed }: LessonOrder,
+  { feature, lesson: id, scenarios, seed, figures }: LessonOrder,
   load: (name: string) => Promise<Uint8Array>,
 ): Promise<Reply<LessonOutcome>> {
   const lesson = await loadMeasure(feature, id);
@@ -26,7 +26,7 @@ export async function measureOrder(
     value: {
       kind: "lesson",
       seed,
-      figures: measureLesson(lesson.value, seed, { scenarios: loaded, resources }),
+      figures: measureLesson(lesson.value, seed, { scenarios: loaded, resources }, figures),
     },
   };
 }

@@ -144,8 +144,8 @@ export type SearchSeeds = (search: LessonSeedSearch & Pick<LessonRun, "scenario"
 export interface LessonMeasure {
   /** The id of its lesson. */
   readonly id: string;
-  /** Returns a value for each of the lesson's `figures`. */
-  readonly measure: (open: OpenRun, searchSeeds: SearchSeeds) => Measured;
+  /** Returns a value for each of the lesson's `figures`. If `needed` is given, it may leave out the others. */
+  readonly measure: (open: OpenRun, searchSeeds: SearchSeeds, needed?: readonly string[]) => Measured;
   /** By misconception id: whether the counter-example, at its end, shows what its text claims. Checked by tests. */
   readonly counterExamples: Readonly<Record<string, (run: Run) => boolean>>;
 }

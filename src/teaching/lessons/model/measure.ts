@@ -19,7 +19,12 @@ export interface LessonMaterial {
   readonly resources: Resources;
 }
 
-export function measureLesson(lesson: LessonMeasure, seed: number, material: LessonMaterial): Measured {
+export function measureLesson(
+  lesson: LessonMeasure,
+  seed: number,
+  material: LessonMaterial,
+  needed?: readonly string[],
+): Measured {
   const runs: Run[] = [];
   const open: OpenRun = ({ scenario, parameters = {}, inputs = [], defects = [] }) => {
     const options = runOptionsOf(
@@ -32,7 +37,7 @@ export function measureLesson(lesson: LessonMeasure, seed: number, material: Les
     runs.push(run);
     return run;
   };
-  const figures = lesson.measure(open, searchesFrom(seed, material));
+  const figures = lesson.measure(open, searchesFrom(seed, material), needed);
   for (const { checks } of runs) {
     const text = checks.firstViolation?.text;
     assert(text === undefined, `lesson ${lesson.id}, seed ${seed}: an invariant is violated: ${text}`);

@@ -13,9 +13,15 @@ const scenario = "green-for-years";
 /** Seeds searched without random faults in one measurement. Over all of the lesson's seeds, that makes sixty. */
 const CALM_SEEDS = 3;
 
-function measureGreenForYears(_open: OpenRun, searchSeeds: SearchSeeds): Measured {
-  const calm = searchSeeds({ ...CALM, scenario, count: CALM_SEEDS });
+function measureGreenForYears(
+  _open: OpenRun,
+  searchSeeds: SearchSeeds,
+  needed?: readonly string[],
+): Measured {
   const few = searchSeeds({ ...A_FEW_FAULTS, scenario });
+  // The course asks only for this, and the rest takes most of the time.
+  if (needed?.every((figure) => figure === "tried")) return { tried: few.seeds };
+  const calm = searchSeeds({ ...CALM, scenario, count: CALM_SEEDS });
   const many = searchSeeds({ ...MANY_FAULTS, scenario });
   const found = ensure(few.found, "one of a hundred seeds with a few faults breaks the invariant");
   const story = found.shrink();
