@@ -48,7 +48,7 @@ describe("a healthy cluster", () => {
   });
 });
 
-it("a device whose replies wait in its slow link's queue is not stuck", () => {
+it("a device whose replies wait in its slow link's queue is not stuck, but a paused one is", () => {
   const run = new Run({
     ...optionsFor("edge", 20261230, SUMMARIES.find(({ id }) => id === "edge").preset),
     checks: false,
@@ -64,6 +64,8 @@ it("a device whose replies wait in its slow link's queue is not stuck", () => {
   run.advance(8.5 * SECOND, Number.POSITIVE_INFINITY);
   expect(run.world.network.peek(5, 0).busyUntilUs).toBeGreaterThan(9.5 * SECOND);
   expect(complaintsOf(run, 3 * SECOND)).toEqual([]);
+  act(run, { kind: "pause_node", target: "n6" });
+  expect(complaintsOf(run, 4 * SECOND)).toContain("converges_logs");
 });
 
 describe("it is noticed when", () => {

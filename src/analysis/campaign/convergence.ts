@@ -10,6 +10,7 @@
 
 import type { Node } from "../../engine/kernel/index.ts";
 import { type Action, describeAction } from "../../engine/world/input.ts";
+import { QUEUE_MAX_US } from "../../engine/world/link-bandwidth.ts";
 import { readTree } from "../../engine/world/read-tree.ts";
 import { readTraffic } from "../../engine/world/traffic.ts";
 import type { World } from "../../engine/world/world.ts";
@@ -60,8 +61,6 @@ export const LOOK_EVERY_US = 100_000;
 const ELECTION_TIMEOUT_US = 800_000;
 /** Two rounds of messages and the heartbeat between them, generously. */
 const CATCH_UP_US = 1_000_000;
-/** The part of that which a message may spend in the queue of a slow link. */
-const QUEUED_US = CATCH_UP_US / 4;
 const RESTART_US = 300_000;
 /** Full member lists are exchanged once a second with a random peer, and a node that was declared dead must learn of it. */
 const MEETING_US = 3_000_000;
@@ -162,11 +161,11 @@ function aboutNode(node: Node, graceUs: number): readonly Complaint[] {
     });
 }
 
-/** Whether messages to or from the node wait for the bandwidth of a link. */
-function awaitsLink({ nodes, network, nowUs }: World, node: number): boolean {
-  const isQueued = (from: number, to: number): boolean =>
-    (network?.peek(from, to)?.busyUntilUs ?? 0) > nowUs + QUEUED_US;
-  return nodes.some(({ index }) => isQueued(node, index) || isQueued(index, node));
+/** A message may also wait in the queue of a link that has a bandwidth. */
+function catchUpUs({ nodes, network }: World, node: number): number {
+  const isSlow = (from: number, to: number): boolean => (network?.peek(from, to)?.busyUntilUs ?? 0) > 0;
+  const hasSlowLink = nodes.some(({ index }) => isSlow(node, index) || isSlow(index, node));
+  return CATCH_UP_US + (hasSlowLink ? QUEUE_MAX_US : 0);
 }
 
 /** There is a leader, and no member is stuck behind it. Removed servers are skipped because they get no entries. */
@@ -189,8 +188,7 @@ function aboutLogs(world: World): readonly Complaint[] {
     .map(({ node, commitIndex }) => ({
       checker: "converges_logs",
       key: `n${node + 1} at ${commitIndex}`,
-      graceUs: CATCH_UP_US,
-      isPaused: awaitsLink(world, node),
+      graceUs: catchUpUs(world, node),
       text: `n${node + 1} stays at ${commitIndex} committed entries; the leader has ${leader.commitIndex}`,
     }));
 }
@@ -249,8 +247,7 @@ function aboutVersions(world: World, node: Node): readonly Complaint[] {
       if (used >= version) return [];
       const text = `${spec.id} still uses version ${used} of ${name}; the newest is ${version}`;
       const key = `${spec.id} ${name} ${used}`;
-      const isPaused = awaitsLink(world, node.index);
-      return [{ checker: "converges_versions", key, graceUs: CATCH_UP_US, isPaused, text }];
+      return [{ checker: "converges_versions", key, graceUs: catchUpUs(world, node.index), text }];
     });
   });
 }

@@ -1,4 +1,4 @@
-/** The entries of the Tools and Course menus. Search offers them too. */
+/** The entries of the Tools menu, and the course's for a narrow window. Search offers them too. */
 import type { MenuEntry, MenuGroup } from "../aria/menu.tsx";
 import { toggleMeasure } from "../measure/measure-slot.tsx";
 import { toggleEditor } from "../shell/editor-slot.tsx";
