@@ -13,11 +13,11 @@ const DRIVING = { playing: true, speed: 1, untilUs: null, seekPercent: null, eve
 /** For the pages that some scenarios leave empty. */
 const HAS_CONTENT: { readonly [V in PageId]?: (assigns: AssignsByView[V]) => boolean } = {
   variables: ({ order }) => order.length > 0,
-  consensus: ({ hasConsensus }) => hasConsensus,
+  consensus: ({ hasConsensus, sales }) => hasConsensus || sales != null,
   queues: ({ order }) => order.length > 0,
   cluster: ({ hasServices }) => hasServices,
   fencing: ({ hasPress }) => hasPress,
-  counters: ({ stock }) => stock > 0,
+  counters: ({ sales }) => sales !== null,
 };
 
 test.each(SUMMARIES)("$id", async ({ id, opensWith = "stage" }) => {
