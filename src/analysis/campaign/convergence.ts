@@ -23,6 +23,7 @@ import {
   awaitsProbation,
   type Proposal,
   readVariables,
+  variableOf,
   variablesOf,
 } from "../../platform/mabeam/variables/index.ts";
 import { outcomesOf } from "../run/input-outcomes.ts";
@@ -162,10 +163,13 @@ function aboutNode(node: Node, graceUs: number): readonly Complaint[] {
 }
 
 /** A message may also wait in the queue of a link that has a bandwidth. */
-function catchUpUs({ nodes, network }: World, node: number): number {
+function catchUpUs(world: World, node: number): number {
+  return CATCH_UP_US + (hasSlowLink(world, node) ? QUEUE_MAX_US : 0);
+}
+
+function hasSlowLink({ nodes, network }: World, node: number): boolean {
   const isSlow = (from: number, to: number): boolean => (network?.peek(from, to)?.busyUntilUs ?? 0) > 0;
-  const hasSlowLink = nodes.some(({ index }) => isSlow(node, index) || isSlow(index, node));
-  return CATCH_UP_US + (hasSlowLink ? QUEUE_MAX_US : 0);
+  return nodes.some(({ index }) => isSlow(node, index) || isSlow(index, node));
 }
 
 /** There is a leader, and no member is stuck behind it. Removed servers are skipped because they get no entries. */
@@ -246,7 +250,10 @@ function aboutVersions(world: World, node: Node): readonly Complaint[] {
       const used = agent.applied.find(({ variable }) => variable === name)?.version ?? 0;
       if (used >= version) return [];
       const text = `${spec.id} still uses version ${used} of ${name}; the newest is ${version}`;
-      const key = `${spec.id} ${name} ${used}`;
+      // A slow link brings the log in several steps. Until the version has arrived, each is progress.
+      const isUnderWay =
+        hasSlowLink(world, node.index) && (variableOf(readVariables([node]), name)?.version ?? 0) < version;
+      const key = `${spec.id} ${name} ${used} ${isUnderWay ? readServer(node)?.commitIndex : ""}`;
       return [{ checker: "converges_versions", key, graceUs: catchUpUs(world, node.index), text }];
     });
   });
