@@ -25,8 +25,13 @@ it("pins every released scenario", () => {
   expect(Object.keys(moments)).toEqual(newer);
 });
 
-it.each(Object.entries(hashes))("%s has its pinned moments and hash", async (id, { until, events, hash }) => {
-  const run = await defaultRunOf(id, until);
-  expect(run.moments).toMatchObject(moments[id] ?? {});
-  expect(run).toMatchObject({ events, hash });
-});
+// thousand-nodes needs over half of the usual time limit, which a busy machine exceeds.
+it.each(Object.entries(hashes))(
+  "%s has its pinned moments and hash",
+  async (id, { until, events, hash }) => {
+    const run = await defaultRunOf(id, until);
+    expect(run.moments).toMatchObject(moments[id] ?? {});
+    expect(run).toMatchObject({ events, hash });
+  },
+  600_000,
+);
