@@ -9,12 +9,13 @@ const USAGE = `usage: mabeam elixir FILE.exs [--seed N]
        mabeam elixir -e EXPRESSION
 
 Runs an Elixir script on one simulated node. Sleeps and timeouts take no real time.
-What the simulator's Elixir does not support is listed by name and line before anything runs.
+What the simulator's Elixir does not support is a warning, and raises when it is reached.
 
   -e, --eval EXPRESSION   the script itself
   --seed N                for random numbers (default 1)
 
-The exit code is the script's: 0, 1 after an uncaught error, or what it gives to System.halt.`;
+The exit code is the script's: 0, 1 after an uncaught error, or what it gives to System.halt.
+It is never 0 after something unsupported was reached, even if the error was rescued.`;
 
 function sourceOf(
   file: string | undefined,

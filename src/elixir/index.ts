@@ -14,6 +14,7 @@ export { printValue } from "./project/print-values.ts";
 export { solutionOf } from "./project/solution.ts";
 export type { Host } from "./runtime/execution.ts";
 export { OUTPUT_EVENT, outputTextOf } from "./runtime/output.ts";
+export { describeUnsupported, UNSUPPORTED_EVENT, type UnsupportedUse } from "./runtime/unsupported.ts";
 export { type LoggedOperation, OPERATION_EVENT } from "./scheduling/operation-log.ts";
 export { runScript } from "./script.ts";
-export { CompileError } from "./syntax/compile-error.ts";
+export { CompileError, refuseUnsupported } from "./syntax/compile-error.ts";

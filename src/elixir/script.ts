@@ -8,6 +8,8 @@ import { externalFun } from "./runtime/closures.ts";
 import { CALLS_MAX } from "./runtime/execution.ts";
 import { OUTPUT_EVENT, type Output } from "./runtime/output.ts";
 import { createElixirCode, spawnable } from "./runtime/processes.ts";
+import { describeUnsupported, UNSUPPORTED_EVENT, type UnsupportedUse } from "./runtime/unsupported.ts";
+import { encodeUtf8 } from "./terms/binaries.ts";
 
 export interface ScriptOptions {
   /** `bytes` has one character per byte. */
@@ -31,13 +33,15 @@ export function bootScript(
   return node;
 }
 
-/** Returns the exit code. */
+/** Returns the exit code, which is not 0 if any process has reached something unsupported. */
 export function runScript(compiled: Compiled, options: ScriptOptions): number {
   const node = bootScript(compiled, options);
   let exitCode: number | undefined;
+  const unsupported = new Set<string>();
   node.onEmit = (event: string, data: Term): void => {
     if (exitCode !== undefined) return;
     if (event === HALT_EVENT) exitCode = data as number;
+    if (event === UNSUPPORTED_EVENT) unsupported.add(describeUnsupported(data as UnsupportedUse));
     if (event !== OUTPUT_EVENT) return;
     const [device, text] = data as Output;
     options.write(device, text.bytes);
@@ -45,5 +49,6 @@ export function runScript(compiled: Compiled, options: ScriptOptions): number {
   while (exitCode === undefined && node.step());
   if (exitCode === undefined)
     options.write("stderr", "** (deadlock) the script waits for a message that no process will send\n");
-  return exitCode ?? 1;
+  for (const text of unsupported) options.write("stderr", encodeUtf8(`** (unsupported) ${text}\n`));
+  return unsupported.size > 0 ? exitCode || 1 : (exitCode ?? 1);
 }

@@ -2,7 +2,7 @@
 
 import type { Term } from "../../engine/kernel/index.ts";
 import { callRemote, codeOf, externalFun } from "../runtime/closures.ts";
-import { type Definition, findExported, linkTo } from "../runtime/modules.ts";
+import { type Definition, findExported, isLibraryModule, linkTo } from "../runtime/modules.ts";
 import {
   type Ast,
   argument,
@@ -79,6 +79,10 @@ function shortCircuit(operator: "and" | "or", node: Call, scope: Scope, isTail: 
   return result;
 }
 
+/** Whether the library may have only some of the module's functions. */
+const isPartial = (module: string): boolean =>
+  isLibraryModule(module) && !/^Elixir\.(Kernel|Bitwise|ExUnit|IEx|MABEAM)\b/.test(module);
+
 export function compileCall(node: Call, scope: Scope, isTail: boolean): Operand {
   const { builder } = scope;
   const { target, args, line } = node;
@@ -86,9 +90,12 @@ export function compileCall(node: Call, scope: Scope, isTail: boolean): Operand 
   const definition = resolve(node, scope);
   if (definition !== undefined) return callDefinition(definition, node, scope, isTail);
   if (typeof target === "string") {
-    const message = `undefined function ${target}/${args.length}`;
-    // After an import that failed, the list of what is missing says more.
-    return scope.unit.unsupported.length > 0 ? scope.unsupported(message, line) : scope.fail(message, line);
+    const key = `${target}/${args.length}`;
+    const mayBeImported =
+      scope.failedImport !== undefined || scope.imports.some(({ module }) => isPartial(module));
+    return mayBeImported
+      ? scope.unsupported(`the imported function ${key}`, line)
+      : scope.fail(`undefined function ${key}`, line);
   }
   const remote = remoteTarget(node, scope);
   if (remote?.[0] === "erlang" && (remote[1] === "andalso" || remote[1] === "orelse"))

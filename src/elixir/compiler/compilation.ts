@@ -5,7 +5,7 @@
 
 import type { Term } from "../../engine/kernel/index.ts";
 import { CLOSURES } from "../runtime/closures.ts";
-import type { ElixirModule, Program } from "../runtime/modules.ts";
+import { copyOfUnavailable, type ElixirModule, type Program, type Unavailable } from "../runtime/modules.ts";
 import { type Ast, atomIn, type Call, call, isCall, NIL, splitOptions } from "../syntax/ast.ts";
 import { CompileError, type Problem, TOO_DEEP } from "../syntax/compile-error.ts";
 import { readSource, type SourceFile } from "../syntax/read-source.ts";
@@ -71,7 +71,7 @@ function modulesOf(ast: Ast, outer?: string): string[] {
 
 /** Its methods throw a `CompileError`, and must be called at compile time while `program` is active. */
 export class Compilation {
-  readonly program: Program;
+  readonly program: Program & { readonly unavailable: Unavailable };
   /** The remote calls of all files, which `check` judges. */
   readonly references: Reference[] = [];
   readonly unsupported: Problem[] = [];
@@ -92,6 +92,7 @@ export class Compilation {
       id: programIdOf([base.id, salt, ...sources.flatMap(({ file, text }) => [file, text])]),
       modules: this.modules,
       atoms: new Set(base.atoms),
+      unavailable: copyOfUnavailable(base),
       compileOnDemand: (name) => this.demand(name),
     };
   }
@@ -110,7 +111,7 @@ export class Compilation {
   add(sources: readonly SourceFile[], aliases: Scope["aliases"] = new Map()): Fun[] {
     const opened = sources.map((source) => this.open(source, aliases));
     let firstError: CompileError | undefined;
-    // An error does not end the compilation, so that all files add to the list of what is unsupported.
+    // A module that was compiled on demand may fail inside another one, so the first error is the one that counts.
     for (const statement of opened.flatMap(({ ahead }) => [...ahead])) {
       try {
         this.compile(statement);

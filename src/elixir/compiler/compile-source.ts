@@ -5,19 +5,21 @@ import { CLOSURES } from "../runtime/closures.ts";
 import { atCompileTime } from "../runtime/execution.ts";
 import {
   activate,
+  activeProgram,
+  copyOfUnavailable,
   EMPTY_PROGRAM,
   findExported,
   findModule,
   isInternalModule,
-  isLibraryModule,
+  mayBeUnavailable,
   type Program,
 } from "../runtime/modules.ts";
+import { unsupportedText } from "../runtime/unsupported.ts";
 import { type Ast, atomIn, type Call, isCall, mapChildren } from "../syntax/ast.ts";
 import { CompileError, type Problem, TOO_DEEP } from "../syntax/compile-error.ts";
 import { readSource, type SourceFile } from "../syntax/read-source.ts";
 import type { Parse } from "../syntax/syntax-node.ts";
 import { type Fun, moduleText } from "../terms/kinds.ts";
-import { isPartOfElixir } from "./elixir-modules.ts";
 import { newScope } from "./library.ts";
 import type { Reference, Scope, Unit } from "./scope.ts";
 import { suggestionFor } from "./suggestion.ts";
@@ -26,7 +28,7 @@ export interface Compiled {
   readonly program: Program;
   /** Evaluates the file's expressions. It takes no arguments. */
   readonly main: Fun;
-  /** Calls of functions that the program should define and does not. As in Elixir, they raise when they are made. */
+  /** Calls of undefined functions, and what is unsupported. They raise when they are reached. */
   readonly warnings: readonly Problem[];
 }
 
@@ -45,7 +47,7 @@ export function programIdOf(texts: readonly string[]): string {
 export function survey(ast: Ast, atoms: Set<string>, scope: Scope): Ast {
   const module = isCall(ast, ".", 2) ? atomIn(ast.args[0]) : undefined;
   if (module !== undefined && isInternalModule(module))
-    scope.unsupported(`the internal module :${module}`, (ast as Call).line);
+    scope.fail(`the internal module :${module}`, (ast as Call).line, "unsupported");
   const name = ast.kind === "variable" ? ast.name : ast.kind === "call" ? ast.target : atomIn(ast);
   if (isCall(ast, "__aliases__")) atoms.add(["Elixir", ...ast.args.map(atomIn)].join("."));
   if (typeof name === "string") atoms.add(name);
@@ -64,26 +66,32 @@ function withSuggestion(call: Reference, claim: string): Problem | undefined {
   return { ...call, message: `${call.message} ${claim}. Did you mean ${meant}?`, isLikelyTypo: true };
 }
 
-/** Throws the list of what is unsupported, if there is any, and returns the warnings. */
-export function check(unit: Pick<Unit, "references" | "unsupported"> & Pick<Program, "modules">): Problem[] {
-  const missing = unit.references.filter(isUndefined);
-  const needsRequire = ({ module, key }: Reference): boolean =>
-    findModule(module)?.functions.get(key)?.kind === "defmacro";
-  const isUnsupported = (one: Reference): boolean =>
-    one.key.startsWith("module_info/") ||
-    (!unit.modules.has(one.module) &&
-      !needsRequire(one) &&
-      (isLibraryModule(one.module) || isPartOfElixir(one.module)));
-  const refused = missing.filter(isUnsupported).map((one) => withSuggestion(one, "is undefined") ?? one);
-  const unsupported = [...unit.unsupported, ...refused];
-  if (unsupported.length > 0) throw new CompileError("unsupported", byLine(unsupported));
-  const warningFor = (one: Reference): Problem => {
-    const message = `you must require ${moduleText(one.module)} before invoking the macro ${one.message}`;
-    if (needsRequire(one)) return { ...one, message };
+function warningFor(call: Reference): Problem {
+  const module = findModule(call.module);
+  if (module?.functions.get(call.key)?.kind === "defmacro") {
+    const message = `you must require ${moduleText(call.module)} before invoking the macro ${call.message}`;
+    return { ...call, message };
+  }
+  if (!mayBeUnavailable(call.module)) {
     const claim = "is undefined or private";
-    return withSuggestion(one, claim) ?? { ...one, message: `${one.message} ${claim}` };
-  };
-  return byLine(missing.map(warningFor));
+    return withSuggestion(call, claim) ?? { ...call, message: `${call.message} ${claim}` };
+  }
+  activeProgram().unavailable?.modules.add(call.module);
+  const typo = withSuggestion(call, "is undefined");
+  return typo === undefined ? unsupportedWarning(call) : { ...typo, isUnsupported: true };
+}
+
+function unsupportedWarning({ file, line, message }: Problem): Problem {
+  return { file, line, message: unsupportedText(message), isUnsupported: true };
+}
+
+/** The warnings, once all modules of the active program are known. */
+export function check({ references, unsupported }: Pick<Unit, "references" | "unsupported">): Problem[] {
+  // A module that is unsupported has its one warning.
+  const missing = references.filter(
+    (one) => isUndefined(one) && findModule(one.module)?.unsupported === undefined,
+  );
+  return byLine([...unsupported.map(unsupportedWarning), ...missing.map(warningFor)]);
 }
 
 /** Throws a `CompileError`. The program has the modules of `base` as well. `build` compiles the body of `main`. */
@@ -98,6 +106,7 @@ export function compileSource(
     id: programIdOf([base.id, source.file, source.text]),
     modules,
     atoms: new Set(base.atoms),
+    unavailable: copyOfUnavailable(base),
   };
   const scope = newScope(source.file, `${program.id}:`, modules);
   scope.isTopLevel = true;

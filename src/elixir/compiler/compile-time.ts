@@ -2,11 +2,13 @@
 
 import { Raise, type Term } from "../../engine/kernel/index.ts";
 import { CLOSURES } from "../runtime/closures.ts";
-import { traced } from "../runtime/errors.ts";
+import { NO_PROCESS, traced } from "../runtime/errors.ts";
 import { callNow, elixirText, inspected } from "../runtime/execution.ts";
 import type { Code } from "../runtime/machine.ts";
+import { refusingUnsupported, type UnsupportedUse } from "../runtime/unsupported.ts";
 import type { Ast } from "../syntax/ast.ts";
 import { type Expansion, fromTerm } from "../syntax/ast-terms.ts";
+import { CompileError } from "../syntax/compile-error.ts";
 import { stringOf } from "../terms/binaries.ts";
 import { type Fun, isTuple, type Tuple } from "../terms/kinds.ts";
 import { itemsOf, keywordValue, listOf } from "../terms/lists.ts";
@@ -23,8 +25,12 @@ CLOSURES.set("compile time", (env, ...args) => ((env as Tuple)[0] as unknown as 
 export function runAtCompileTime(scope: Scope, line: number, code: Code, args: Tuple): Term {
   const fun: Fun = { $: "fun", id: "compile time", arity: args.length, env: [code as unknown as Term] };
   CALLERS.push(scope.child({ line: line || scope.line }));
+  const refuse = ({ what, ...place }: UnsupportedUse): never => {
+    const here = { file: scope.unit.file, line: line || scope.line };
+    throw new CompileError("unsupported", [{ ...(place.file === "" ? here : place), message: what }]);
+  };
   try {
-    return callNow(fun, args);
+    return refusingUnsupported(() => callNow(fun, args), refuse);
   } catch (thrown) {
     if (!(thrown instanceof Raise)) throw thrown;
     const { class: kind, reason, stack } = traced(thrown);
@@ -33,7 +39,10 @@ export function runAtCompileTime(scope: Scope, line: number, code: Code, args: T
     const lines = (itemsOf(stack) ?? []).map((entry) =>
       isTuple(entry) ? keywordValue(entry[3], "line") : 0,
     );
-    return scope.fail(message, line || (lines.find((one) => typeof one === "number") ?? 0), name);
+    const at = line || (lines.find((one) => typeof one === "number") ?? 0);
+    if (message === NO_PROCESS)
+      scope.fail("using processes, tables or time at compile time", at, "unsupported");
+    return scope.fail(message, at, name);
   } finally {
     CALLERS.pop();
   }

@@ -6,6 +6,7 @@ import { raiseMessage } from "../runtime/errors.ts";
 import { atCompileTime, callNow } from "../runtime/execution.ts";
 import type { Code } from "../runtime/machine.ts";
 import { type Definition, type DefinitionKind, type ElixirModule, findModule } from "../runtime/modules.ts";
+import { raiseUnsupported } from "../runtime/unsupported.ts";
 import { type Ast, argument, type Call, call, isCall, keywordsIn, list, NIL } from "../syntax/ast.ts";
 import { toTerm } from "../syntax/ast-terms.ts";
 import { isTuple, moduleText } from "../terms/kinds.ts";
@@ -58,7 +59,6 @@ export function nativeDefinition(
 
 function compileDefinition(definition: Definition, source: Source, id: string, open: OpenModule): Code {
   const { clauses, overridden } = source;
-  const latest = open.attributes;
   const builder = new Builder({ id, count: 0 }, definition.arity);
   let entry: readonly Term[] | undefined;
   for (const { scope: outer, attributes, ...clause } of clauses) {
@@ -73,11 +73,24 @@ function compileDefinition(definition: Definition, source: Source, id: string, o
     builder.nextClause();
     tryClauses([clause], builder.parameters, scope, (body, inner) => inner.tail(body));
     if (open.attributes !== attributes)
-      scope.unsupported("a macro that sets a module attribute from inside a function", 0);
+      scope.fail("a macro that sets a module attribute from inside a function", 0, "unsupported");
   }
-  open.attributes = latest;
   raiseNoClause(entry ?? [], builder.parameters, builder);
   return builder.finish();
+}
+
+/** A function that cannot be compiled because of something unsupported raises when it is called. */
+function compileIfSupported(definition: Definition, source: Source, id: string, open: OpenModule): Code {
+  const { scope } = source.clauses.at(-1) as Source["clauses"][number];
+  const [latest, known] = [open.attributes, scope.unit.unsupported.length];
+  try {
+    return compileDefinition(definition, source, id, open);
+  } catch (thrown) {
+    const cause = scope.causeOf(thrown, known);
+    return () => raiseUnsupported(cause.message, cause);
+  } finally {
+    open.attributes = latest;
+  }
 }
 
 /** The definition that a clause belongs to. The first clause of an overridable function replaces the old ones. */
@@ -104,13 +117,14 @@ function sourceFor(
     if (source.clauses.length === 0)
       scope.fail(`implementation not provided for predefined ${head.kind} ${key}`);
     isCompiling = true;
-    code = atCompileTime(() => compileDefinition(definition, source, id, open));
+    code = atCompileTime(() => compileIfSupported(definition, source, id, open));
     definition.run = code;
     return code;
   };
   const definition: Definition = {
     ...head,
     module: module.name,
+    line: scope.line,
     compiled,
     run: (...args) => compiled()(...args),
   };

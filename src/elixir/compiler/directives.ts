@@ -1,6 +1,6 @@
 /** `alias`, `import` and `require`, which change the scope of what follows them. */
 
-import { type Definition, findModule } from "../runtime/modules.ts";
+import { activeProgram, type Definition, findModule, mayBeUnavailable } from "../runtime/modules.ts";
 import { type Ast, argument, atomIn, type Call, isCall, keywordsIn } from "../syntax/ast.ts";
 import { toTerm } from "../syntax/ast-terms.ts";
 import { isTuple, moduleText } from "../terms/kinds.ts";
@@ -35,6 +35,12 @@ export function addAlias(scope: Scope, name: string, module: string, source: Ast
   scope.aliases = isQuoted ? aliases.set(quotedAlias(name), module) : aliases;
 }
 
+function noteMissing(module: string, what: string, scope: Scope): void {
+  if (!mayBeUnavailable(module)) scope.fail(`${what} is not loaded and could not be found`);
+  activeProgram().unavailable?.modules.add(module);
+  scope.failedImport = scope.warnUnsupported(what, 0);
+}
+
 function filterOf(
   module: string,
   options: ReadonlyMap<string, Ast>,
@@ -49,7 +55,7 @@ function filterOf(
   const [only, except, kinds] = [keysIn("only"), keysIn("except"), atomIn(options.get("only"))];
   for (const key of only ?? [])
     if (findModule(module)?.functions.has(key) === false)
-      scope.unsupported(`${moduleText(module)}.${key}`, 0);
+      noteMissing(module, `${moduleText(module)}.${key}`, scope);
   // `except` narrows an earlier import of the same module.
   const earlier = except && scope.imports.find((one) => one.module === module);
   return (definition) => {
@@ -80,8 +86,9 @@ export function compileDirective(node: Call, scope: Scope): Operand {
       addAlias(scope, module.split(".").at(-1) as string, module, argument(node, 0));
     if (node.target === "alias") continue;
     if (!scope.requires.includes(module)) scope.requires = [...scope.requires, module];
-    if (findModule(module) === undefined)
-      scope.unsupported(`${String(node.target)} ${moduleText(module)}: there is no such module`, node.line);
+    const found = findModule(module);
+    if (found === undefined) noteMissing(module, `the module ${moduleText(module)}`, scope);
+    else if (found.unsupported !== undefined) scope.failedImport = found.unsupported;
     else if (node.target === "import") {
       const accepts = filterOf(module, options, scope);
       scope.imports = [{ module, accepts }, ...scope.imports.filter((one) => one.module !== module)];

@@ -2,7 +2,7 @@
 
 import type { DefinitionKind } from "../runtime/modules.ts";
 import { ANY, type Ast, argument, type Call, call, isCall, type Variable } from "../syntax/ast.ts";
-import { NESTING_MAX, TOO_DEEP } from "../syntax/compile-error.ts";
+import { CompileError, NESTING_MAX, type Problem, TOO_DEEP } from "../syntax/compile-error.ts";
 import { stringOf } from "../terms/binaries.ts";
 import { cons, EMPTY, listOf } from "../terms/lists.ts";
 import { buildBits } from "./bit-syntax.ts";
@@ -159,13 +159,24 @@ function compileForm(node: Call, scope: Scope, isTail: boolean): Operand {
     : compileDef(definition.name as DefinitionKind, node, scope);
 }
 
+/** A macro that needs something unsupported makes its call unsupported. */
+function expandIfSupported(source: Ast, scope: Scope): Ast | Problem {
+  try {
+    return expand(source, scope);
+  } catch (thrown) {
+    if (!(thrown instanceof CompileError) || thrown.kind !== "unsupported") throw thrown;
+    return thrown.problems[0] as Problem;
+  }
+}
+
 export function compileExpression(source: Ast, scope: Scope, isTail: boolean): Operand {
   const outerLine = scope.line;
   if (source.kind === "call" && source.line > 0) scope.line = source.line;
   if (++scope.depth > NESTING_MAX) scope.fail(TOO_DEEP);
-  const ast = expand(source, scope);
+  const ast = expandIfSupported(source, scope);
   let operand: Operand;
-  if (ast.kind === "literal") operand = scope.builder.constant(ast.value);
+  if (!("kind" in ast)) operand = scope.unsupported(ast.message, 0);
+  else if (ast.kind === "literal") operand = scope.builder.constant(ast.value);
   else if (ast.kind === "list") operand = compileList(ast.items, scope);
   else operand = ast.kind === "variable" ? compileVariable(ast, scope) : compileForm(ast, scope, isTail);
   scope.line = outerLine;

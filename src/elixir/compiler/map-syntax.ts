@@ -2,7 +2,7 @@
 
 import { error, type Term } from "../../engine/kernel/index.ts";
 import { inspected } from "../runtime/execution.ts";
-import { findModule, type StructDefinition } from "../runtime/modules.ts";
+import { findModule, mayBeUnavailable, type StructDefinition } from "../runtime/modules.ts";
 import { fieldOrCall, updateMap } from "../runtime/support.ts";
 import { type Ast, argument, atomIn, type Call, call, isCall, literal, tuple } from "../syntax/ast.ts";
 import { isRecord, moduleText } from "../terms/kinds.ts";
@@ -67,12 +67,14 @@ export function structFor(
 ): StructDefinition | undefined {
   const name = moduleText(module);
   const found = findModule(module);
-  if (found === undefined) {
-    scope.unsupported(`%${name}{}: no module ${name} is defined before this line`, line);
+  if (found === undefined ? mayBeUnavailable(module) : found.unsupported !== undefined) {
+    // A pattern needs only the name.
+    if (scope.context === "match") scope.warnUnsupported(`the struct ${name}`, line);
+    else scope.unsupported(`the struct ${name}`, line);
     return undefined;
   }
   const struct =
-    found.struct ?? scope.fail(`${name}.__struct__/1 is undefined, cannot expand struct ${name}`, line);
+    found?.struct ?? scope.fail(`${name}.__struct__/1 is undefined, cannot expand struct ${name}`, line);
   for (const key of keysOf(pairs))
     if (mapGet(struct.defaults, key) === undefined)
       scope.fail(`unknown key ${inspected(key)} for struct ${name}`, line);

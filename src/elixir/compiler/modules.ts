@@ -17,7 +17,7 @@ import {
 } from "../syntax/ast.ts";
 import { binary } from "../terms/binaries.ts";
 import { moduleText, type Tuple } from "../terms/kinds.ts";
-import { EMPTY } from "../terms/lists.ts";
+import { EMPTY, itemsOf } from "../terms/lists.ts";
 import { Builder, type Operand } from "./builder.ts";
 import { astOf, environmentOf, runAtCompileTime } from "./compile-time.ts";
 import { define, hooksOf, nativeDefinition, OPEN_MODULES, type OpenModule } from "./definitions.ts";
@@ -108,7 +108,8 @@ export function buildModule(
   const [value, last] = evaluate(body, outer.child({ module, function: undefined }), variables);
   const scope = last.child({ bindings: undefined, line: outer.line });
   runHooks(open, "before_compile", scope, []);
-  if (open.attributes.has("on_load")) scope.unsupported("@on_load", 0);
+  if (open.attributes.has("on_load")) scope.fail("@on_load", 0, "unsupported");
+  module.behaviours = (itemsOf(open.attributes.get("behaviour")) ?? []).toReversed() as string[];
   if (module.callbacks !== undefined)
     module.functions.set(
       "behaviour_info/1",
@@ -140,12 +141,19 @@ function defineModule(
   const { unit } = scope;
   const isTaken = isLibraryModule(name) || (unit.modules.has(name) && unit.origin === undefined);
   if (unit.prefix !== "" && isTaken) {
-    scope.unsupported(`redefining the module ${moduleText(name)}`, 0);
+    scope.fail(`redefining the module ${moduleText(name)}`, 0, "unsupported");
+  }
+  const module: ElixirModule = { name, functions: new Map(), file: unit.file, line: scope.line };
+  unit.modules.set(name, module);
+  const known = unit.unsupported.length;
+  try {
+    return buildModule(module, body, scope, variables).value;
+  } catch (thrown) {
+    module.unsupported = scope.causeOf(thrown, known);
+    module.functions.clear();
+    OPEN_MODULES.delete(module);
     return null;
   }
-  const module: ElixirModule = { name, functions: new Map() };
-  unit.modules.set(name, module);
-  return buildModule(module, body, scope, variables).value;
 }
 
 /** A module inside another one gets that one's name as a prefix, and an alias. */

@@ -3,6 +3,7 @@
 import type { Term } from "../../engine/kernel/index.ts";
 import { MACHINE } from "../runtime/machine.ts";
 import type { Definition, ElixirModule } from "../runtime/modules.ts";
+import { raiseUnsupported } from "../runtime/unsupported.ts";
 import type { Ast, Variable } from "../syntax/ast.ts";
 import { CompileError, type Problem } from "../syntax/compile-error.ts";
 import type { Tuple } from "../terms/kinds.ts";
@@ -79,6 +80,8 @@ export class Scope {
   context: "match" | "guard" | null = null;
   /** Whether this is a script's own sequence of expressions, outside any branch. */
   isTopLevel = false;
+  /** An import that is unsupported, and is therefore the likelier cause of an error after it. */
+  failedImport: Problem | undefined = undefined;
   /** The line of the nearest enclosing node that has one. */
   line = 1;
   /** How many expressions enclose this place. */
@@ -194,10 +197,35 @@ export class Scope {
     throw new CompileError(kind, [{ file: this.unit.file, line: line || this.line, message }]);
   }
 
-  /** Notes it and goes on, so that the user gets the whole list at once. */
+  /** Adds to the warnings. */
+  warnUnsupported(what: string, line: number): Problem {
+    const problem = { file: this.unit.file, line: line || this.line, message: what };
+    this.unit.unsupported.push(problem);
+    return problem;
+  }
+
+  /** Warns, and compiles to code that raises when it is reached. */
   unsupported(what: string, line: number): Operand {
-    this.unit.unsupported.push({ file: this.unit.file, line: line || this.line, message: what });
-    return "null";
+    const problem = this.warnUnsupported(what, line);
+    this.locate(line);
+    return this.builder.assign(this.builder.apply(() => raiseUnsupported(what, problem)));
+  }
+
+  /**
+   * What is unsupported, if that is the cause of an error. Anything else is thrown again.
+   * `known` is how many things were unsupported before the failed code.
+   */
+  causeOf(thrown: unknown, known: number): Problem {
+    if (!(thrown instanceof CompileError)) throw thrown;
+    const { unsupported, file } = this.unit;
+    const [first] = thrown.problems;
+    if (thrown.kind === "unsupported" && first !== undefined) {
+      unsupported.push(first);
+      return first;
+    }
+    const cause = unsupported.slice(known).find((one) => one.file === file) ?? this.failedImport;
+    if (cause === undefined || first?.file !== file) throw thrown;
+    return cause;
   }
 }
 

@@ -48,12 +48,12 @@ function createTable(ctx: Context): Term {
   return true;
 }
 
-/** A call at the prompt raises at once, so only a module gets a warning about a missing function, unless it suggests another. */
+/** A call at the prompt raises at once, so only a module gets a warning about a missing function, unless that says more. */
 function warningsOf({ replaced, modules, warnings }: Entry): Term {
   const texts = [
     ...replaced.map((name) => `redefining module ${moduleText(name)} (current version defined in memory)`),
     ...warnings
-      .filter(({ isLikelyTypo }) => modules.length > 0 || isLikelyTypo)
+      .filter(({ isLikelyTypo, isUnsupported }) => modules.length > 0 || isLikelyTypo || isUnsupported)
       .map(({ file, line, message }) => `${message}\n  ${file}:${line}`),
   ];
   return listOf(texts.map(stringOf));

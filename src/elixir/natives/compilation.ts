@@ -12,6 +12,7 @@ import { context, raiseMessage } from "../runtime/errors.ts";
 import { callNow } from "../runtime/execution.ts";
 import { MACHINE } from "../runtime/machine.ts";
 import { type DefinitionKind, findModule } from "../runtime/modules.ts";
+import { raiseUnsupported } from "../runtime/unsupported.ts";
 import type { Ast } from "../syntax/ast.ts";
 import { toTerm } from "../syntax/ast-terms.ts";
 import { unescapeBytes } from "../syntax/quoted-text.ts";
@@ -172,10 +173,7 @@ export const COMPILATION_MODULES: readonly NativeModule[] = [
           [],
         )[0];
       },
-      "unsupported/1": (what) => {
-        scopeOf(null)?.unsupported(textArgument(what), 0);
-        return null;
-      },
+      "unsupported/1": (what) => raiseUnsupported(textArgument(what)),
       "next_counter/0": () => scopeOf(null)?.nextCounter() ?? context().makeRef().serial,
       "struct_info/1": (name) => structInfo(findModule(atomArgument(name))),
       "module?/1": (name) => typeof name === "string" && findModule(name) !== undefined,

@@ -3,6 +3,7 @@
 import type { Context, Pid, Ref, RemoteName, Term } from "../../engine/kernel/index.ts";
 import { badArgument, raiseMessage } from "../runtime/errors.ts";
 import { inspected } from "../runtime/execution.ts";
+import { raiseUnsupported } from "../runtime/unsupported.ts";
 import { isPid, isRef, isTuple } from "../terms/kinds.ts";
 import { listArgument } from "./arguments.ts";
 
@@ -50,5 +51,5 @@ export function optionsArgument(term: Term, position: number, known: readonly st
 }
 
 export function unsupported(what: string, term: Term): never {
-  raiseMessage("ArgumentError", `the ${what} ${inspected(term)} is not supported in the simulator`);
+  raiseUnsupported(`the ${what} ${inspected(term)}`);
 }

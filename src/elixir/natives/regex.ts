@@ -2,6 +2,7 @@
 
 import type { Term } from "../../engine/kernel/index.ts";
 import { raiseMessage } from "../runtime/errors.ts";
+import { raiseUnsupported } from "../runtime/unsupported.ts";
 import { encodeUtf8, stringOf, textOf } from "../terms/binaries.ts";
 import type { Binary } from "../terms/kinds.ts";
 import { listOf } from "../terms/lists.ts";
@@ -26,7 +27,7 @@ const PATTERNS_KEPT_MAX = 1000;
 const patterns = new Map<string, Pattern>();
 
 function unsupported(what: string): never {
-  raiseMessage("ArgumentError", `${what} of regular expressions is not supported in the simulator`);
+  raiseUnsupported(`${what} of regular expressions`);
 }
 
 /** Throws JavaScript's `SyntaxError` for an invalid pattern. */

@@ -52,7 +52,8 @@ function timestamp(): Term {
   return [Math.floor(us / 1e12), Math.floor(us / MICROSECONDS) % 1e6, us % MICROSECONDS];
 }
 
-const schedulers = (): Term => context().schedulers;
+/** A module is compiled once for all nodes, so its body sees the one scheduler that a node has by default. */
+const schedulers = (): Term => MACHINE.context?.schedulers ?? 1;
 
 export const TIME_MODULES: readonly NativeModule[] = [
   {

@@ -3,11 +3,10 @@
 import type { Term } from "../../engine/kernel/index.ts";
 import { Compilation } from "../compiler/compilation.ts";
 import { type Compiled, check } from "../compiler/compile-source.ts";
-import { isPartOfElixir } from "../compiler/elixir-modules.ts";
 import { CLOSURES } from "../runtime/closures.ts";
 import { atCompileTime } from "../runtime/execution.ts";
-import { activate, EMPTY_PROGRAM, findModule, linkTo, type Program } from "../runtime/modules.ts";
-import { CompileError, type Problem } from "../syntax/compile-error.ts";
+import { activate, EMPTY_PROGRAM, linkTo, type Program } from "../runtime/modules.ts";
+import { CompileError } from "../syntax/compile-error.ts";
 import type { Parse } from "../syntax/syntax-node.ts";
 import type { Fun, Tuple } from "../terms/kinds.ts";
 import { keywordValue, listOf } from "../terms/lists.ts";
@@ -80,22 +79,6 @@ function notesOn(files: readonly ProjectFile[], missing: readonly string[]): str
   ];
 }
 
-/** Throws the list of what is unsupported, followed by the notes, if there is any. Returns the warnings. */
-function checkCalls(compilation: Compilation, hasMissing: boolean, notes: readonly string[]): Problem[] {
-  const { references, program } = compilation;
-  // Where a dependency is missing, a call of an unknown module is most likely a call of that.
-  const absent = references.filter(
-    ({ module }) => hasMissing && !isPartOfElixir(module) && findModule(module) === undefined,
-  );
-  const unsupported = [...compilation.unsupported, ...absent];
-  try {
-    return check({ references, unsupported, modules: program.modules });
-  } catch (error) {
-    if (error instanceof CompileError) error.message = [error.message, ...notes].join("\n");
-    throw error;
-  }
-}
-
 function specificationsOf(projects: readonly MixProject[], compilation: Compilation, missing: Term): Term {
   const specificationOf = ({ app, specification, sourceFolders }: MixProject): Tuple => {
     const own = [...compilation.files].filter(([, file]) =>
@@ -117,6 +100,7 @@ function build(
   const needs = new Set(projects.flatMap((project) => project.needs));
   const missing = [...needs].filter((name) => !applications.includes(name));
   const notes = notesOn(files, missing);
+  for (const name of missing) compilation.program.unavailable.dependencies.add(name);
   const configFile =
     projects[0]?.configFile ??
     files.find(({ file }) => /(^|\/)config\/config\.exs$/.test(file))?.file ??
@@ -128,7 +112,7 @@ function build(
     const { hasExpressions, program } = compilation;
     const runtime = files.filter(({ file }) => file === `${folderOf(configFile)}runtime.exs`);
     const configure = compilation.add(runtime, CONFIG_ALIASES);
-    const warnings = checkCalls(compilation, missing.length > 0, notes);
+    const warnings = check(compilation);
     const specifications = specificationsOf(projects, compilation, listOf(missing));
     const main: Fun = { $: "fun", id: `${program.id} main`, arity: 0, env: [] };
     const args = [settings, listOf(configure), specifications, listOf(scripts)];
@@ -147,8 +131,7 @@ function build(
       notes,
     };
   } catch (thrown) {
-    // Something unsupported is the likelier cause of another error.
-    if (thrown instanceof CompileError) checkCalls(compilation, missing.length > 0, notes);
+    if (thrown instanceof CompileError) thrown.message = [thrown.message, ...notes].join("\n");
     throw thrown;
   }
 }

@@ -12,7 +12,7 @@ import type { Definition, Program } from "../runtime/modules.ts";
 import { textOf } from "../terms/binaries.ts";
 import { type Binary, moduleText, type Tuple } from "../terms/kinds.ts";
 import { listOf } from "../terms/lists.ts";
-import { failureOn, hasStartedOn, SOURCES } from "./node-facts.ts";
+import { failureOn, hasStartedOn, SOURCES, unsupportedOn } from "./node-facts.ts";
 import { APPLICATION, observe, type Reader } from "./observe.ts";
 import { describeCrash } from "./print-values.ts";
 
@@ -45,6 +45,9 @@ export const applicationRuns: Checker = {
       whyIdle: () => (world.nodes.some(isStarting) ? NOT_STARTED : undefined),
       look(node, compared) {
         compared();
+        // No fault excuses this: the run no longer says anything about the real program.
+        const unsupported = unsupportedOn(node);
+        if (unsupported !== undefined) return `on ${node.name}, ${unsupported}`;
         const failure = failureOn(node);
         return failure === undefined || lastInputUs(world) !== undefined
           ? undefined

@@ -5,6 +5,7 @@ import { serverModuleOf, serverStateOf } from "../../engine/otp/index.ts";
 import { allObjects, EtsTable, NAMES, ROW, type Stored, storeOf } from "../natives/tables/ets-store.ts";
 import { TELEMETRY_TABLE, type TelemetryRow } from "../natives/telemetry.ts";
 import { NODE_STORE } from "../runtime/dictionary.ts";
+import { describeUnsupported, UNSUPPORTED_SETTING, type UnsupportedUse } from "../runtime/unsupported.ts";
 import { textOf } from "../terms/binaries.ts";
 import type { Binary, Tuple } from "../terms/kinds.ts";
 import { listOf } from "../terms/lists.ts";
@@ -16,6 +17,11 @@ const settingOn = (node: Node, key: string): Term =>
 export function failureOn(node: Node): string | undefined {
   const text = settingOn(node, "failure");
   return text === undefined ? undefined : textOf(text as Binary);
+}
+
+export function unsupportedOn(node: Node): string | undefined {
+  const use = settingOn(node, UNSUPPORTED_SETTING);
+  return use === undefined ? undefined : describeUnsupported(use as UnsupportedUse);
 }
 
 export const hasStartedOn = (node: Node): boolean => settingOn(node, "started") === true;

@@ -7,6 +7,7 @@ import { raiseMessage } from "../runtime/errors.ts";
 import { atCompileTime, callNow } from "../runtime/execution.ts";
 import { activate, type Program } from "../runtime/modules.ts";
 import { COMPILE_TIME_OUTPUT } from "../runtime/output.ts";
+import { describeUnsupported, refusingUnsupported } from "../runtime/unsupported.ts";
 import type { Tuple } from "../terms/kinds.ts";
 
 /** The library's part of this folder's work at run time, in library/projects/simulation.ex. */
@@ -28,7 +29,10 @@ export function observe(module: string, name: string, args: Tuple, how: Observat
   const [before, outer, printed] = [activate(how.program), reader, COMPILE_TIME_OUTPUT.length];
   reader = how.read;
   try {
-    return atCompileTime(() => callNow(externalFun(module, name, args.length), args, how.callsMax));
+    return refusingUnsupported(
+      () => atCompileTime(() => callNow(externalFun(module, name, args.length), args, how.callsMax)),
+      (use) => raiseMessage("ArgumentError", describeUnsupported(use)),
+    );
   } finally {
     activate(before);
     reader = outer;

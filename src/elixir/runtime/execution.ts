@@ -17,10 +17,11 @@ import { textOf } from "../terms/binaries.ts";
 import type { Binary, Tuple } from "../terms/kinds.ts";
 import { codeById, externalFun, SITES } from "./closures.ts";
 import { CONSOLE_PROGRAMS, ROW } from "./console-state.ts";
-import { currentStack, raiseMessage, type TracedRaise, traced } from "./errors.ts";
+import { currentStack, type TracedRaise, traced } from "./errors.ts";
 import { type Code, MACHINE, type Scheduler, SUSPEND } from "./machine.ts";
 import { activate, type Program } from "./modules.ts";
 import { isRunaway } from "./runaway.ts";
+import { raiseUnsupported } from "./unsupported.ts";
 
 /** The kernel module whose functions run Elixir processes. Its callbacks are the `Settings`. */
 export const ELIXIR = "elixir";
@@ -246,7 +247,7 @@ export function callNow(fun: Term, args: Tuple, callsMax = immediateCallsMax): T
     for (let state = execution.advance(); state !== "done"; state = execution.advance()) {
       if (state === "waiting") {
         MACHINE.wait = undefined;
-        raiseMessage("RuntimeError", "waiting for a message is not supported here in the simulator");
+        raiseUnsupported("waiting for a message in this place");
       }
       execution.countQuantum(callsMax);
     }

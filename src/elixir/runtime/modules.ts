@@ -6,10 +6,13 @@
  */
 
 import type { Term } from "../../engine/kernel/index.ts";
-import type { ElixirMap } from "../terms/kinds.ts";
+import type { Problem } from "../syntax/compile-error.ts";
+import { type ElixirMap, moduleText } from "../terms/kinds.ts";
 import { EMPTY, listOf } from "../terms/lists.ts";
+import { belongsTo, isKnownPartOfElixir, isPartOfElixir } from "./elixir-modules.ts";
 import { errorIn } from "./errors.ts";
 import type { Code } from "./machine.ts";
+import { noteUnsupported } from "./unsupported.ts";
 
 export type DefinitionKind = "def" | "defp" | "defmacro" | "defmacrop";
 
@@ -18,6 +21,8 @@ export interface Definition {
   readonly name: string;
   readonly arity: number;
   readonly kind: DefinitionKind;
+  /** Of its first clause. A native function has none. */
+  readonly line?: number;
   /** Compiles the function when it is first called. */
   run: Code;
   /** Compiles it now, unless that was done. */
@@ -37,6 +42,13 @@ export interface ElixirModule {
   readonly name: string;
   /** By `name/arity`. */
   readonly functions: Map<string, Definition>;
+  /** The place of its `defmodule`. A module of the library has none. */
+  readonly file?: string;
+  readonly line?: number;
+  /** What kept its body from running to the end. It then has no functions. */
+  unsupported?: Problem;
+  /** The values of its `@behaviour`. */
+  behaviours?: readonly string[];
   struct?: StructDefinition;
   /** Of a behaviour, as `name/arity`. */
   callbacks?: readonly string[];
@@ -52,12 +64,25 @@ export interface Doc {
   readonly text: Term;
 }
 
+/** Code that the real project has and the simulator does not. */
+export interface Unavailable {
+  /** The applications that are missing, or written in Erlang. */
+  readonly dependencies: Set<string>;
+  /** The unknown modules that the source calls and that are taken to be theirs, or Erlang's. */
+  readonly modules: Set<string>;
+}
+
+export function copyOfUnavailable({ unavailable }: Program): Unavailable {
+  return { dependencies: new Set(unavailable?.dependencies), modules: new Set(unavailable?.modules) };
+}
+
 export interface Program {
   /** A digest of its sources. It is part of the ids of its closures. */
   readonly id: string;
   readonly modules: ReadonlyMap<string, ElixirModule>;
   /** The names of the atoms in its sources, and of those that were made while it was compiled. */
   readonly atoms: Set<string>;
+  readonly unavailable?: Unavailable;
   /** Of a project: compiles a module that is needed before its turn. */
   readonly compileOnDemand?: (name: string) => ElixirModule | undefined;
 }
@@ -144,12 +169,39 @@ export function findExported(module: string, name: string, arity: number): Defin
   return definition?.kind === "def" ? definition : undefined;
 }
 
+/** Generic code calls these in any module, and most of Elixir's own lack them too. */
+const CALLBACKS = /^(__\w+__|child_spec|exception|fetch|get_and_update|handle_info|init|pop)$/;
+
+function isUnavailable(module: string, name: string): boolean {
+  const { modules, unavailable } = active.program;
+  if (modules.has(module)) return false;
+  if (isLibraryModule(module)) return !CALLBACKS.test(name);
+  if (isKnownPartOfElixir(module) || unavailable?.modules.has(module) === true) return true;
+  return [...(unavailable?.dependencies ?? [])].some((application) => belongsTo(module, application));
+}
+
+/** For a module that the source names. Where a dependency is missing, an unknown module is most likely one of its own. */
+export function mayBeUnavailable(module: string): boolean {
+  const { modules, unavailable } = active.program;
+  if (modules.has(module)) return false;
+  return isLibraryModule(module) || isPartOfElixir(module) || (unavailable?.dependencies.size ?? 0) > 0;
+}
+
+/** Raises `undef`. The call is unsupported if the real Elixir may have the function. */
+export function raiseUndefined(module: string, name: string, args: readonly Term[]): never {
+  const found = findCompiled(module);
+  const key = `${name}/${args.length}`;
+  if (found?.unsupported !== undefined) noteUnsupported(found.unsupported.message, found.unsupported);
+  else if (isUnavailable(module, name) && found?.functions.get(key)?.kind !== "defmacro")
+    noteUnsupported(`${moduleText(module)}.${key}`);
+  errorIn("undef", [module, name, listOf(args), EMPTY]);
+}
+
 export function linkTo(module: string, name: string, arity: number): Link {
   const found = links.get(module)?.get(name)?.[arity];
   if (found !== undefined) return found;
   const resolve: Code = (...args) => {
-    const definition =
-      findExported(module, name, arity) ?? errorIn("undef", [module, name, listOf(args), EMPTY]);
+    const definition = findExported(module, name, arity) ?? raiseUndefined(module, name, args);
     link.run = definition.compiled();
     if (!isLibraryModule(module))
       unlinks.push(() => {

@@ -6,6 +6,8 @@ export interface Problem {
   readonly message: string;
   /** Its message suggests another function. */
   readonly isLikelyTypo?: boolean;
+  /** It is valid Elixir, perhaps, that the simulator lacks. */
+  readonly isUnsupported?: boolean;
 }
 
 /** It is no `Raise`, so Elixir code that runs at compile time cannot rescue it. */
@@ -15,7 +17,10 @@ export class CompileError extends Error {
   readonly problems: readonly Problem[];
 
   constructor(kind: string, problems: readonly Problem[]) {
-    const lines = problems.map(({ file, line, message }) => `${file}:${line}: ${message}`);
+    const lines = problems.map(({ file, line, message, isUnsupported }) => {
+      const text = isUnsupported ? message.replace(/ is not supported in the simulator$/, "") : message;
+      return `${file}:${line}: ${text}`;
+    });
     // The real Elixir may have the function, so a close name is no proof of a typo.
     const typo = problems.some(({ isLikelyTypo }) => isLikelyTypo) ? "a wrong name or arity, or " : "";
     super(
@@ -26,6 +31,12 @@ export class CompileError extends Error {
     this.kind = kind;
     this.problems = problems;
   }
+}
+
+/** For code that is graded or trusted as a whole, such as the solution of a lab. */
+export function refuseUnsupported(warnings: readonly Problem[]): void {
+  const unsupported = warnings.filter(({ isUnsupported }) => isUnsupported);
+  if (unsupported.length > 0) throw new CompileError("unsupported", unsupported);
 }
 
 /** The compiler is recursive, and this many levels fit the stack of every JavaScript engine. */

@@ -6,6 +6,7 @@ import {
   featureOptionsOf,
   loadElixir,
   policyOf,
+  refuseUnsupported,
   solutionOf,
 } from "../../elixir/index.ts";
 import { filesOfBundle, type ProjectFile } from "../../elixir/project/bundle.ts";
@@ -56,7 +57,10 @@ export function scenarioOfElixir(code: UserCode): Promise<Scenario> {
     const lab = solutionOf(project, fileName)?.lab;
     if (lab !== undefined) throw new CodeError(fileName, undefined, needsItsLab(lab));
     const policy = policyOf(project, files);
-    if (policy !== undefined) return elixirPolicyScenario(policy, fileName);
+    if (policy !== undefined) {
+      refuseUnsupported(project.warnings);
+      return elixirPolicyScenario(policy, fileName);
+    }
     const application = applicationIn(project, fileName);
     const feature = featureOptionsOf(project, application.simulation ?? "", files);
     if (feature !== undefined) return platformScenario(project, application, feature);
@@ -71,6 +75,7 @@ export function solutionOfElixir(
 ): Promise<{ readonly lab: string; readonly solver: Solver }> {
   return withElixir(code, (elixir, files) => {
     const project = elixir.compileProject(files);
+    refuseUnsupported(project.warnings);
     const solution = solutionOf(project, code.fileName);
     if (solution === undefined)
       throw new CodeError(

@@ -90,7 +90,7 @@ defmodule :io_lib do
       |> String.replace(~r/(?<=e.)0(?=\d)/, "")
 
   defp convert(control, _arg, _precision) when control in ~c"gWPxX#+lkK",
-    do: raise(ArgumentError, "the control sequence ~#{[control]} is not supported in the simulator")
+    do: :elixir.unsupported("the control sequence ~#{[control]}")
 
   defp convert(_control, _arg, _precision), do: :erlang.error(:badarg)
 

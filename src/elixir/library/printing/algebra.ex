@@ -18,7 +18,7 @@ defmodule Inspect.Opts do
   def new(options) do
     case struct(Inspect.Opts, options) do
       %{syntax_colors: []} = opts -> opts
-      _ -> raise ArgumentError, "the option :syntax_colors is not supported in the simulator"
+      _ -> :elixir.unsupported("the option :syntax_colors")
     end
   end
 end

@@ -111,12 +111,7 @@ defmodule :elixir_calendar do
 
   def iso!(Calendar.ISO), do: Calendar.ISO
 
-  def iso!(calendar),
-    do:
-      raise(
-        ArgumentError,
-        "the calendar #{inspect(calendar)} is not supported in the simulator, only Calendar.ISO"
-      )
+  def iso!(calendar), do: :elixir.unsupported("the calendar #{inspect(calendar)}")
 end
 
 # Reading and writing ISO 8601. `format` is `:extended` or `:basic`, which has no separators.

@@ -42,7 +42,7 @@ defmodule Calendar do
 
   defp directive(<<letter, _::binary>>, _pad, width, _value, _options)
        when letter in ~c"cxX" and width != nil,
-       do: raise(ArgumentError, "a width for %#{<<letter>>} is not supported in the simulator")
+       do: :elixir.unsupported("a width for %#{<<letter>>}")
 
   defp directive(<<letter::utf8, rest::binary>>, pad, width, value, options) do
     text =

@@ -1,0 +1,39 @@
+/** Tells the modules that come with Elixir and Erlang/OTP from those that a program has failed to define. */
+
+/** The first parts of the names of the modules in Elixir's own applications. */
+const NAMESPACES = new Set(
+  `Access Agent Application Atom Base Behaviour Bitwise Calendar Code Collectable Config Date DateTime Dict Duration
+  DynamicSupervisor EEx Enum Enumerable ExUnit Exception File Float Function GenEvent GenServer HashDict HashSet IEx IO Inspect
+  Integer JSON Kernel Keyword List Logger Macro Map MapSet Mix Module NaiveDateTime Node OptionParser PartitionSupervisor Path
+  Port Process Protocol Range Record Regex Registry Set Stream String StringIO Supervisor System Task Time Tuple URI Version`.split(
+    /\s+/,
+  ),
+);
+
+/** Every Erlang module counts, since a program in Elixir rarely defines one. */
+export function isPartOfElixir(module: string): boolean {
+  const [prefix, namespace = ""] = module.split(".");
+  return prefix !== "Elixir" || NAMESPACES.has(namespace);
+}
+
+/** The modules of Erlang/OTP that Elixir programs call. */
+const OTP_MODULES = new Set(
+  `alarm_handler application argparse array atomics base64 beam_lib binary c calendar code compile counters cover cprof cpu_sup
+  crypto dbg dets dict digraph digraph_utils disk_log disksup epp eprof erl_anno erl_eval erl_parse erl_pp erl_scan erl_tar
+  erlang erpc error_logger erts_debug ets file filelib filename fprof gb_sets gb_trees gen gen_event gen_fsm gen_sctp gen_server
+  gen_statem gen_tcp gen_udp global httpc inet inets init io io_lib json lists logger maps math memsup mnesia ms_transform net
+  net_adm net_kernel observer orddict ordsets os peer persistent_term pg proc_lib proplists public_key qlc queue rand random re
+  rpc scheduler seq_trace sets slave socket sofs ssh ssl string supervisor supervisor_bridge sys timer trace unicode uri_string
+  xmerl xmerl_scan xmerl_xpath zip zlib zstd`.split(/\s+/),
+);
+
+/** As `isPartOfElixir` for a module that is known only at run time, where any atom may be taken for one. */
+export function isKnownPartOfElixir(module: string): boolean {
+  return module.startsWith("Elixir.") ? isPartOfElixir(module) : OTP_MODULES.has(module);
+}
+
+/** By convention, `:plug_cowboy` has `Plug.Cowboy`, `PlugCowboy` or `:plug_cowboy_app`. */
+export function belongsTo(module: string, application: string): boolean {
+  const root = module.replace(/^Elixir\./, "").replace(/[._].*/, "");
+  return [application.replace(/_.*/, ""), application.replaceAll("_", "")].includes(root.toLowerCase());
+}

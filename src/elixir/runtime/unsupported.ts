@@ -1,0 +1,73 @@
+/** What happens when code reaches valid Elixir that the simulator lacks: an event, which no `rescue` can hide, and a raise. */
+
+import type { Term } from "../../engine/kernel/index.ts";
+import { isTuple } from "../terms/kinds.ts";
+import { itemsOf, keywordValue } from "../terms/lists.ts";
+import { NODE_STORE, putStored } from "./dictionary.ts";
+import { raiseMessage } from "./errors.ts";
+import { MACHINE } from "./machine.ts";
+
+export type UnsupportedUse = {
+  /** Such as `Port.open/2` or `the option :debug`. */
+  readonly what: string;
+  /** Of the user's line that ran last; empty and 0 in a process that has run none. */
+  readonly file: string;
+  readonly line: number;
+};
+
+export const UNSUPPORTED_EVENT = "elixir.unsupported";
+
+declare module "../../engine/kernel/events.ts" {
+  interface DeclaredEvents {
+    [UNSUPPORTED_EVENT]: UnsupportedUse;
+  }
+}
+
+/** The node's setting that holds the latest use, for checkers. */
+export const UNSUPPORTED_SETTING = "unsupported";
+
+/** Code without a process cannot emit, so its first use is kept here. */
+let withoutProcess: UnsupportedUse | undefined;
+
+export const unsupportedText = (what: string): string => `${what} is not supported in the simulator`;
+
+export function describeUnsupported({ what, file, line }: UnsupportedUse): string {
+  return file === "" ? unsupportedText(what) : `${file}:${line}: ${unsupportedText(what)}`;
+}
+
+function placeOf(entry: Term): Omit<UnsupportedUse, "what"> {
+  if (!isTuple(entry)) return { file: "", line: 0 };
+  const file = (itemsOf(keywordValue(entry[3], "file")) ?? []) as number[];
+  return { file: String.fromCodePoint(...file), line: Number(keywordValue(entry[3], "line") ?? 0) };
+}
+
+/** For a caller that raises an exception of its own. */
+export function noteUnsupported(what: string, place = placeOf(MACHINE.at)): void {
+  const use: UnsupportedUse = { what, file: place.file, line: place.line };
+  const ctx = MACHINE.context;
+  if (ctx === undefined) {
+    withoutProcess ??= use;
+    return;
+  }
+  ctx.emit(UNSUPPORTED_EVENT, use);
+  // What somebody tries at a console says nothing about the application.
+  if (use.file !== "iex") putStored(ctx, NODE_STORE, UNSUPPORTED_SETTING, use);
+}
+
+export function raiseUnsupported(what: string, place = placeOf(MACHINE.at)): never {
+  noteUnsupported(what, place);
+  raiseMessage("ArgumentError", unsupportedText(what));
+}
+
+/** Runs code that has no process. If that reaches something unsupported, `refuse` replaces its result or its error. */
+export function refusingUnsupported<T>(act: () => T, refuse: (use: UnsupportedUse) => never): T {
+  const outer = withoutProcess;
+  withoutProcess = undefined;
+  try {
+    return act();
+  } finally {
+    const use = withoutProcess as UnsupportedUse | undefined;
+    withoutProcess = outer;
+    if (use !== undefined) refuse(use);
+  }
+}
