@@ -56,7 +56,7 @@ const architecture: Architecture = {
       ["web-tree-sitter"],
     ),
     // The page reads and writes bundles without loading the compiler.
-    "elixir files": layer("elixir/project/(bundle|files)\\.ts$", []),
+    "elixir files": layer("elixir/(project/(bundle|files)|diagnosis/report)\\.ts$", []),
     "platform console": layer(
       "elixir/platform/index\\.ts$",
       [...analysis, "elixir", "elixir loader", "elixir platform"],

@@ -1,0 +1,13 @@
+defmodule Shop.Cache do
+  @moduledoc "Remembers rendered pages."
+  use Agent
+
+  def start_link(name), do: Agent.start_link(fn -> %{} end, name: name)
+
+  def fetch(cache, key, render) do
+    Agent.get_and_update(cache, fn pages ->
+      pages = Map.put_new_lazy(pages, key, render)
+      {pages[key], pages}
+    end)
+  end
+end

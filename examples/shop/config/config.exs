@@ -1,0 +1,3 @@
+import Config
+
+config :shop, payments: Shop.Payments.Card
