@@ -63,7 +63,7 @@ const architecture: Architecture = {
       [],
     ),
     "elixir platform": layer("elixir/platform/", [...analysis, "elixir"]),
-    elixir: layer("elixir/", [...engine, "elixir files"]),
+    elixir: { ...layer("elixir/", [...engine, "elixir files"]), npm: ["@noble/hashes", "fflate"] },
     // The phones of a live class load it too, without the rest of the platform.
     drawing: layer("platform/drawing\\.ts$", []),
     foundation: layer("platform/foundation/", engine),

@@ -4,6 +4,7 @@ import { OBSERVER_MODULE } from "../project/observe.ts";
 import { ATOM_MODULE } from "./atoms.ts";
 import { COMPILATION_MODULES } from "./compilation.ts";
 import { CONVERSION_MODULES } from "./conversions.ts";
+import { DATA_MODULES } from "./data/all.ts";
 import { DISK_MODULE } from "./disk.ts";
 import { EX_UNIT_MODULES } from "./ex-unit.ts";
 import { GUARD_MODULES } from "./guards.ts";
@@ -30,6 +31,7 @@ export const NATIVE_MODULES: readonly NativeModule[] = [
   TELEMETRY_MODULE,
   ...COMPILATION_MODULES,
   ...CONVERSION_MODULES,
+  ...DATA_MODULES,
   ...EX_UNIT_MODULES,
   ...GUARD_MODULES,
   ...IDENTIFIER_MODULES,

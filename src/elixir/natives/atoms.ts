@@ -19,7 +19,7 @@ function exists(name: string): boolean {
   );
 }
 
-function toAtom(text: Term): Term {
+export function toAtom(text: Term): Term {
   const name = textArgument(text);
   if ([...name].length > ATOM_LENGTH_MAX) error("system_limit");
   // The library is compiled on first use, which must leave no trace in a program.
@@ -29,7 +29,7 @@ function toAtom(text: Term): Term {
   return atomNamed(name);
 }
 
-function toExistingAtom(text: Term): Term {
+export function toExistingAtom(text: Term): Term {
   const name = textArgument(text);
   return exists(name) ? atomNamed(name) : badArgument(1, "not an already existing atom");
 }

@@ -6,14 +6,13 @@ import { FIRST_EDITION } from "../../engine/world/edition.ts";
 import { NODE_STORE, putStored, storedAt } from "../runtime/dictionary.ts";
 import { badArgument, context } from "../runtime/errors.ts";
 import { editionOf } from "../runtime/execution.ts";
-import { binary } from "../terms/binaries.ts";
 import { integer } from "../terms/numbers.ts";
 import { integerArgument, listArgument } from "./arguments.ts";
+import { binaryOf } from "./data/bytes.ts";
 import type { Functions, NativeModule } from "./native-module.ts";
 
 const SMALLEST_INTEGER = -576_460_752_303_423_488n;
 const RANDOM_BYTES_MAX = 16 * 1024 * 1024;
-const BYTES_PER_CHUNK = 4096;
 
 /** 1, 2, 3 and so on, and from 1 again when the node restarts. */
 function count(ctx: Context, counter: string): number {
@@ -40,11 +39,7 @@ function randomBytes(size: Term): Term {
   const length = integerArgument(size, 1, 0, RANDOM_BYTES_MAX);
   // The kernel records each draw of a process, so four of them seed a stream for all the bytes.
   const stream = resumePrng(Int32Array.from({ length: 4 }, () => context().draw("elixir")));
-  const bytes = new Uint8Array(length).map(() => stream.nextUint32());
-  let text = "";
-  for (let at = 0; at < length; at += BYTES_PER_CHUNK)
-    text += String.fromCharCode(...bytes.subarray(at, at + BYTES_PER_CHUNK));
-  return binary(text);
+  return binaryOf(new Uint8Array(length).map(() => stream.nextUint32()));
 }
 
 const UNIQUE: Functions = {

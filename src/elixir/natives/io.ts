@@ -35,7 +35,7 @@ const byte = (value: number): string | undefined =>
   value >= 0 && value < 256 ? String.fromCharCode(value) : undefined;
 const character = (value: number): string | undefined =>
   isCodePoint(value) ? encodeCodePoint(value) : undefined;
-const iodataToBinary = (data: Term): Term =>
+export const iodataToBinary = (data: Term): Term =>
   binary(flattenBytes(data, byte) ?? badArgument(1, "not an iodata term"));
 
 export const IO_MODULES: readonly NativeModule[] = [

@@ -53,11 +53,41 @@ defmodule :erlang do
   defp crc_bits(crc, 0), do: crc
   defp crc_bits(crc, left), do: crc_bits(bxor(bsr(crc, 1), 0xEDB88320 * band(crc, 1)), left - 1)
 
-  def adler32(iodata) do
+  def adler32(iodata), do: adler32(1, iodata)
+
+  def adler32(checksum, iodata) do
     add = fn byte, {a, b} -> {rem(a + byte, 65521), rem(a + byte + b, 65521)} end
-    {a, b} = :lists.foldl(add, {1, 0}, iodata |> iolist_to_binary() |> binary_to_list())
+    bytes = iodata |> iolist_to_binary() |> binary_to_list()
+    {a, b} = :lists.foldl(add, {rem(checksum, 65536), div(checksum, 65536)}, bytes)
     b * 65536 + a
   end
+
+  def term_to_iovec(term, options \\ []), do: [term_to_binary(term, options)]
+  def iolist_to_iovec(iodata), do: [iolist_to_binary(iodata)] -- [""]
+
+  def ref_to_list(ref) when is_reference(ref),
+    do: ref |> inspect() |> String.replace_prefix("#Reference", "#Ref") |> binary_to_list()
+
+  def bitstring_to_list(bits) do
+    <<whole::binary-size(div(bit_size(^bits), 8)), rest::bitstring>> = bits
+    binary_to_list(whole) ++ ([rest] -- [""])
+  end
+
+  def list_to_bitstring(list) when is_list(list) do
+    for part <- List.flatten(list),
+        into: <<>>,
+        do: if(is_bitstring(part), do: part, else: list_to_binary([part]))
+  end
+
+  def system_info(item), do: :elixir_system.info(item)
+  def memory, do: :elixir_system.memory()
+  def memory(kinds) when is_list(kinds), do: for(kind <- kinds, do: {kind, memory(kind)})
+  def memory(kind), do: :proplists.get_value(kind, memory(), nil) || error(:badarg)
+
+  def universaltime, do: :calendar.universal_time()
+  def localtime, do: :calendar.local_time()
+  def date, do: elem(localtime(), 0)
+  def time, do: elem(localtime(), 1)
 end
 
 defmodule :unicode do

@@ -128,7 +128,7 @@ function fix(ctx: Context, handle: Term, isFixed: Term): Term {
 }
 
 /** An estimate of the BEAM's size of a term, beyond the word that points to it. */
-function wordsOf(term: Term): number {
+export function wordsOf(term: Term): number {
   if (isBitstring(term)) return 2 + Math.ceil(term.bytes.length / 8);
   if (isTuple(term)) return term.reduce<number>((sum, item) => sum + 1 + wordsOf(item), 1);
   if (isMap(term)) return 3 + wordsOf(entriesOf(term).flat());

@@ -1,0 +1,12 @@
+/** The native functions on encodings, hashes and sizes. */
+
+import type { NativeModule } from "../native-module.ts";
+import { CRYPTO_MODULES } from "./crypto.ts";
+import { EXTERNAL_FORMAT_MODULE } from "./external-format.ts";
+import { MEMORY_MODULES } from "./memory.ts";
+
+export const DATA_MODULES: readonly NativeModule[] = [
+  EXTERNAL_FORMAT_MODULE,
+  ...CRYPTO_MODULES,
+  ...MEMORY_MODULES,
+];

@@ -1,0 +1,19 @@
+/** Between binaries and the byte arrays that hash and compression libraries take. */
+
+import { binary } from "../../terms/binaries.ts";
+import type { Binary } from "../../terms/kinds.ts";
+
+const BYTES_PER_CHUNK = 4096;
+
+export function arrayOf(bytes: string): Uint8Array {
+  const array = new Uint8Array(bytes.length);
+  for (let index = 0; index < bytes.length; index++) array[index] = bytes.charCodeAt(index);
+  return array;
+}
+
+export function binaryOf(array: Uint8Array): Binary {
+  let bytes = "";
+  for (let at = 0; at < array.length; at += BYTES_PER_CHUNK)
+    bytes += String.fromCharCode(...array.subarray(at, at + BYTES_PER_CHUNK));
+  return binary(bytes);
+}
