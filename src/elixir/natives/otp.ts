@@ -12,7 +12,6 @@ import {
   supervisor,
   sys,
 } from "../../engine/otp/index.ts";
-import { replyByPid } from "../runtime/behaviours.ts";
 import { badArgument, context } from "../runtime/errors.ts";
 import { continueAs, ELIXIR } from "../runtime/execution.ts";
 import { type Code, waitFor } from "../runtime/machine.ts";
@@ -89,7 +88,7 @@ export const OTP_BRIDGE_MODULES: readonly NativeModule[] = [
         return "ok";
       }),
       "reply/2": onSharedState((ctx, from, value) => {
-        if (!replyByPid(ctx, from, value)) replyTo(ctx, from as From, value);
+        replyTo(ctx, from as From, value);
         return "ok";
       }),
     },

@@ -14,7 +14,7 @@ import {
   type Term,
 } from "../../engine/kernel/index.ts";
 import { DECLINED, type Then } from "../../engine/otp/index.ts";
-import { isPid, isRef, isSmall, isTuple, type Tuple } from "../terms/kinds.ts";
+import { isSmall, isTuple, type Tuple } from "../terms/kinds.ts";
 import { EMPTY } from "../terms/lists.ts";
 import { dictionaryOf, putStored } from "./dictionary.ts";
 import { exitReason, traced } from "./errors.ts";
@@ -55,13 +55,6 @@ function goingOn(result: Term, tag: string, size: number): Tuple | undefined {
   if (result.length === size) return result;
   const then = result.length === size + 1 ? thenOf(result[size]) : undefined;
   return then === undefined ? undefined : result.with(size, then);
-}
-
-/** The engine takes every reference in `from` for an alias. This answers a caller whose tag is from `make_ref/0`, and no other. */
-export function replyByPid(ctx: Context, from: Term, value: Term): boolean {
-  if (!isTuple(from) || !isRef(from[1]) || from[1].slot >= 0 || !isPid(from[0])) return false;
-  ctx.send(from[0], [from[1], value]);
-  return true;
 }
 
 function initResult(result: Term): Term {
@@ -105,8 +98,6 @@ class Handler {
     const converted =
       (this.isCall ? goingOn(result, "reply", 3) : undefined) ?? goingOn(result, "noreply", 2);
     if (converted === undefined) this.noteEnd(ctx, args, EMPTY);
-    else if (converted[0] === "reply" && replyByPid(ctx, args[1], converted[1]))
-      return ["noreply", ...converted.slice(2)];
     return converted ?? result;
   }
 

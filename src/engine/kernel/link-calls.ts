@@ -171,7 +171,7 @@ function openWatch(
   target: Watch["target"],
   alias: AliasMode | undefined,
 ): Watch {
-  const ref = new Ref(node.index, ++node.refSerial, node.watches.nextSlot());
+  const ref = new Ref(node.index, ++node.refSerial, node.watches.nextSlot(alias !== undefined));
   return node.watches.open(process, ref, target, alias);
 }
 

@@ -36,7 +36,10 @@ export class Pid {
 export class Ref {
   readonly node: number;
   readonly serial: number;
-  /** Where the owning node keeps what the reference names, or -1; only that node may use it. */
+  /**
+   * Where the owning node keeps what the reference names, or -1; only that node may use it. A monitor that is no alias has
+   * `-2 - place`, so that any node can tell that nothing can be sent to it.
+   */
   readonly slot: number;
   /** Only for the compiler: a Ref is not a Pid, though both look alike. */
   declare readonly brand: "ref";

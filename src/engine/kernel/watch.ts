@@ -7,7 +7,7 @@
  * tail, or undefined when the head is alone.
  *
  * Invariants
- * - `watches[ref.slot]` is the watch of `ref`, or belongs to another reference.
+ * - `watches[placeOf(ref)]` is the watch of `ref`, or belongs to another reference.
  * - A watch with neither target nor alias has ended. Its object is reused for that slot, so nothing may retain it.
  * - A watch owned by a remote process is only in `foreign` and in its target's list.
  */
@@ -17,6 +17,9 @@ import type { AliasMode, Process } from "./process.ts";
 import { Pid, Ref, type RemoteName, type Term } from "./term.ts";
 
 const NOBODY = new Pid(0, 0, 0);
+
+/** -1 for a reference that names nothing. */
+const placeOf = ({ slot }: Ref): number => (slot < 0 ? -2 - slot : slot);
 
 export class Watch {
   ref: Ref;
@@ -46,13 +49,14 @@ export class Watches {
   private readonly fromElsewhere = new Map<Ref, Watch>();
 
   /** The place the next watch will have; its reference carries it. */
-  nextSlot(): number {
-    return this.free === undefined ? this.slots.length : this.free.ref.slot;
+  nextSlot(isAlias: boolean): number {
+    const place = this.free === undefined ? this.slots.length : placeOf(this.free.ref);
+    return isAlias ? place : -2 - place;
   }
 
   get(ref: Ref): Watch | undefined {
-    if (ref.slot < 0) return undefined;
-    const watch = this.slots[ref.slot];
+    if (ref.slot === -1) return undefined;
+    const watch = this.slots[placeOf(ref)];
     if (watch === undefined || watch.ref !== ref) return undefined;
     return watch.target === undefined && watch.alias === undefined ? undefined : watch;
   }
@@ -78,8 +82,8 @@ export class Watches {
   }
 
   private add(watch: Watch): Watch {
-    while (this.slots.length < watch.ref.slot) this.slots.push(undefined);
-    this.slots[watch.ref.slot] = watch;
+    while (this.slots.length < placeOf(watch.ref)) this.slots.push(undefined);
+    this.slots[placeOf(watch.ref)] = watch;
     return watch;
   }
 

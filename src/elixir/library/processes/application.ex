@@ -155,7 +155,8 @@ defmodule Application do
   defp start_master(app, type) do
     :ok = controller({:load, %{name: app, type: type, start: {Application.Master, :start_link, {app}}}})
 
-    with {:error, {reason, _start}} <- controller({:start, app}) do
+    # Another process may have started it meanwhile.
+    with {:error, {reason, start}} when start != app <- controller({:start, app}) do
       Application.Master.report_exit(app, reason)
       {:error, reason}
     end
@@ -174,6 +175,9 @@ defmodule Application do
       case start(app, type) do
         :ok ->
           {:cont, {:ok, started ++ [app]}}
+
+        {:error, {:already_started, ^app}} ->
+          {:cont, {:ok, started}}
 
         {:error, reason} ->
           started |> Enum.reverse() |> Enum.each(&stop/1)

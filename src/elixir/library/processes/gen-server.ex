@@ -336,19 +336,30 @@ defmodule :sys do
     name = if local?, do: :elixir_process.name_or_pid(pid), else: pid
     title = if is_atom(name), do: Atom.to_string(name), else: String.replace_prefix(inspect(name), "#PID", "")
 
-    shown =
-      if function_exported?(module, :format_status, 1),
-        do: module.format_status(%{state: state, log: []}).state,
-        else: state
+    dictionary = if local?, do: :elixir_process.dictionary(pid), else: []
 
     details = [
       header: String.to_charlist("Status for generic server " <> title),
-      data: [{~c"Status", mode}, {~c"Parent", parent}, {~c"Logged events", []}],
-      data: [{~c"State", shown}]
+      data: [{~c"Status", mode}, {~c"Parent", parent}, {~c"Logged events", []}]
     ]
 
     {:status, pid, {:module, :gen_server},
-     [if(local?, do: :elixir_process.dictionary(pid), else: []), mode, parent, [], details]}
+     [dictionary, mode, parent, [], details ++ state_details(module, dictionary, state)]}
+  end
+
+  # A callback that fails must not reveal the state.
+  defp state_details(module, dictionary, state) do
+    arity = Enum.find([1, 2], &function_exported?(module, :format_status, &1))
+
+    try do
+      case arity do
+        1 -> [data: [{~c"State", Map.get(module.format_status(%{state: state, log: []}), :state, state)}]]
+        2 -> with one when not is_list(one) <- module.format_status(:normal, [dictionary, state]), do: [one]
+        nil -> [data: [{~c"State", state}]]
+      end
+    catch
+      _, _ -> [data: [{~c"State", ~c"#{module}:format_status/#{arity} crashed"}]]
+    end
   end
 end
 

@@ -70,6 +70,8 @@ defmodule Supervisor do
          do: {:error, from_engine(reason)}
   end
 
+  defp from_engine({{:already_started, _} = reason, {:child, _, _, _, _, _, _, _, _}}), do: reason
+
   defp from_engine(
          {reason, {:child, _, id, {module, name, args}, restart, significant, shutdown, type, modules}}
        ) do

@@ -16,7 +16,7 @@ import {
   type Term,
 } from "../../kernel/index.ts";
 import { defineServer } from "../gen-server/gen-server.ts";
-import { asPair, call } from "../gen-server/server-call.ts";
+import { asPair, call, replyTo } from "../gen-server/server-call.ts";
 import type { ServerName } from "../gen-server/server-name.ts";
 import {
   type CallResult,
@@ -34,10 +34,12 @@ import type { Child } from "../supervisor/child-spec.ts";
 import { stopChild, stopChildren } from "../supervisor/child-stop.ts";
 import { findById, findByPid, removeById } from "../supervisor/children.ts";
 import { type Application, type Applications, startAll, startOne, withStarted } from "./application-start.ts";
+import { serving } from "./serving.ts";
 
 const CONTROLLER = "application_controller";
 
 type Answer = Blocking<CallResult<Applications>>;
+type Reply = readonly ["reply", Term, Applications];
 
 function* init(ctx: Context, loaded: readonly Application[]): Blocking<InitResult<Applications>> {
   ctx.trapExit(true);
@@ -47,18 +49,29 @@ function* init(ctx: Context, loaded: readonly Application[]): Blocking<InitResul
   return all.ok ? started(withStarted(apps, all.value)) : stopInit(all.error);
 }
 
-function* handleCall(ctx: Context, request: Term, _from: unknown, apps: Applications): Answer {
+/** `starting` has the applications whose start is waiting for this call to be answered. */
+function* answer(ctx: Context, request: Term, apps: Applications, starting: readonly Term[]): Answer {
   if (request === "which_applications")
     return reply(apps.started.map((app) => [app.id, app.pid]).reverse(), apps);
   const [verb, name] = asPair(request);
   if (verb === "load") return reply("ok", { ...apps, loaded: [name as Application, ...apps.loaded] });
-  if (verb === "start") return yield* handleStart(ctx, apps, name);
+  if (verb === "start") return yield* handleStart(ctx, apps, name, [...starting, name]);
   if (verb === "ensure_all_started") return yield* handleEnsure(ctx, apps, name);
   return verb === "stop" ? yield* handleStop(ctx, apps, name) : error("function_clause");
 }
 
-function* handleStart(ctx: Context, apps: Applications, name: Term): Answer {
-  const one = yield* startOne(ctx, apps, name);
+/** A start function may start, stop and list other applications. A second start of its own application waits for it. */
+function* handleStart(ctx: Context, before: Applications, name: Term, starting: readonly Term[]): Answer {
+  let apps = before;
+  const one = yield* serving(
+    startOne(ctx, before, name),
+    (request) => !(isTagged(request, "start") && starting.includes(request[1])),
+    function* (request, from) {
+      const [, value, after] = (yield* answer(ctx, request, apps, starting)) as Reply;
+      apps = after;
+      replyTo(ctx, from, value);
+    },
+  );
   return one.ok ? reply("ok", withStarted(apps, [one.value])) : reply(["error", one.error], apps);
 }
 
@@ -92,7 +105,7 @@ function handleInfo(ctx: Context, message: Term, apps: Applications): NoreplyRes
 export const applicationModule: Module = {
   ...defineServer<Applications>(CONTROLLER, {
     init,
-    handleCall,
+    handleCall: (ctx, request, _from, apps) => answer(ctx, request, apps, []),
     handleInfo,
     *terminate(ctx, _reason, apps) {
       yield* stopChildren(ctx, apps.started);

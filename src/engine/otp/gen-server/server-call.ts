@@ -170,10 +170,10 @@ function castToName(ctx: Context, server: ServerName, request: Term): void {
   }
 }
 
-/** gen_server:reply: answers a call; any process may do it. Raises `function_clause` unless `from` is a pair. */
+/** gen_server:reply: answers a call, through its tag if that is an alias; any process may do it. Raises `function_clause` unless `from` is a pair. */
 export function replyTo(ctx: Context, from: From, value: Term): void {
   const tag = asPair(from)[1];
-  if (tag instanceof Ref) ctx.send(tag, [tag, value]);
+  if (tag instanceof Ref && tag.slot >= 0) ctx.send(tag, [tag, value]);
   else if (from[0] instanceof Pid) ctx.send(from[0], [tag, value]);
 }
 

@@ -33,7 +33,7 @@ const leaf: fc.Arbitrary<Term> = fc.oneof(
   fc.string({ unit: "binary" }),
   fc.tuple(fc.nat(20), serial, fc.nat(1_000)).map(([node, number, slot]) => new Pid(node, number, slot)),
   fc
-    .tuple(fc.nat(20), serial, fc.integer({ min: -1, max: 99 }))
+    .tuple(fc.nat(20), serial, fc.integer({ min: -99, max: 99 }))
     .map(([node, number, slot]) => new Ref(node, number, slot)),
   fc.float64Array(),
   fc.float32Array(),

@@ -85,7 +85,7 @@ function writeObject(to: ByteWriter, term: Extract<Term, object | null>, identit
     to.byte(TAG.ref);
     to.whole(term.node);
     to.whole(term.serial);
-    to.whole(term.slot + 1);
+    to.whole(term.slot < 0 ? -2 * term.slot - 1 : 2 * term.slot);
   } else if (Array.isArray(term)) {
     to.byte(TAG.tuple);
     to.whole(term.length);
@@ -140,7 +140,7 @@ export function readTerm(from: ByteReader, identities: Identities): Term {
     case TAG.pid:
       return identities.pidOf(from.whole(), from.whole(), from.whole());
     case TAG.ref:
-      return identities.refOf(from.whole(), from.whole(), from.whole() - 1);
+      return identities.refOf(from.whole(), from.whole(), slotOfRef(from.whole()));
     case TAG.tuple:
       return readTuple(from, identities);
     case TAG.record:
@@ -174,4 +174,9 @@ function readField(from: ByteReader): Term {
   const made = FIELDS[from.byte()];
   assert(made !== undefined, "the bytes of an exchange are damaged: there is no such typed array");
   return new made(from.raw(from.whole()));
+}
+
+/** The slot of a reference may be negative, so it is in zigzag encoding. */
+function slotOfRef(written: number): number {
+  return written % 2 === 0 ? written / 2 : -(written + 1) / 2;
 }
