@@ -58,7 +58,7 @@ defmodule Stream do
       :erlang.raise(kind, reason, __STACKTRACE__)
   end
 
-  # A transformation's step that raises has closed its cursor itself.
+  # A step that raises has closed its cursors itself.
   defp without_cursor({Stream, _cursor, acc}), do: {Stream, nil, acc}
   defp without_cursor(state), do: state
 
@@ -98,15 +98,15 @@ defmodule Stream do
   def cycle([]), do: raise(ArgumentError, "cannot cycle over an empty enumerable")
 
   def cycle(enumerable) do
-    next = fn {cursor, is_first} ->
+    next = fn {Stream, cursor, is_first} ->
       case advance(cursor) do
-        {item, cursor} -> {[item], {cursor, false}}
+        {item, cursor} -> {[item], {Stream, cursor, false}}
         :done when is_first -> raise ArgumentError, "cannot cycle over an empty enumerable"
-        :done -> {[], {open(enumerable), true}}
+        :done -> {[], {Stream, open(enumerable), true}}
       end
     end
 
-    resource(fn -> {open(enumerable), true} end, next, &abandon(elem(&1, 0)))
+    resource(fn -> {Stream, open(enumerable), true} end, next, &abandon(elem(&1, 1)))
   end
 
   ## Cursors
@@ -129,6 +129,7 @@ defmodule Stream do
   end
 
   defp abandon(continue) when is_function(continue), do: continue.({:halt, nil})
+  defp abandon({:unread, enumerable}), do: Enumerable.reduce(enumerable, {:halt, nil}, &{:halt, {&1, &2}})
   defp abandon(_cursor), do: :ok
 
   ## Transformations
@@ -155,8 +156,12 @@ defmodule Stream do
       finish.(acc)
     end
 
-    %Stream{enum: enumerable, funs: [&resource(fn -> {Stream, open(&1), start.()} end, next, close).(&2, &3)]}
+    resource(fn -> {Stream, open(enumerable), start.()} end, next, close)
   end
+
+  # A transformation as a `%Stream{}`, for the functions that return one in Elixir.
+  defp stage(enumerable, acc, reducer), do: staged(enumerable, &transform(&1, acc, reducer))
+  defp staged(enumerable, build), do: %Stream{enum: enumerable, funs: [&build.(&1).(&2, &3)]}
 
   defp step(cursor, reducer, item, acc) do
     case reducer.(item, acc) do
@@ -187,14 +192,14 @@ defmodule Stream do
   def concat(left, right), do: concat([left, right])
   def run(enumerable), do: Enum.each(enumerable, & &1)
 
-  defp counting(enumerable, fun), do: transform(enumerable, 0, &{fun.(&1, &2), &2 + 1})
+  defp counting(enumerable, fun), do: stage(enumerable, 0, &{fun.(&1, &2), &2 + 1})
 
   def with_index(enumerable, offset \\ 0)
   def with_index(enumerable, fun) when is_function(fun, 2), do: counting(enumerable, &[fun.(&1, &2)])
   def with_index(enumerable, offset) when is_integer(offset), do: counting(enumerable, &[{&1, &2 + offset}])
 
   def intersperse(enumerable, separator),
-    do: counting(enumerable, &if(&2 == 0, do: [&1], else: [separator, &1]))
+    do: transform(enumerable, [], &{&2 ++ [&1], [separator]})
 
   def take_every(_enumerable, 0), do: map([], & &1)
 
@@ -213,38 +218,38 @@ defmodule Stream do
     do: flat_map([enumerable], &Enum.take(&1, count))
 
   def take(enumerable, count) when is_integer(count),
-    do: transform(enumerable, count, &if(&2 == 1, do: {:last, [&1], 0}, else: {[&1], &2 - 1}))
+    do: stage(enumerable, count, &if(&2 == 1, do: {:last, [&1], 0}, else: {[&1], &2 - 1}))
 
   def drop(enumerable, count) when is_integer(count) and count >= 0,
     do: counting(enumerable, &if(&2 < count, do: [], else: [&1]))
 
   def drop(enumerable, count) when is_integer(count),
     do:
-      transform(
+      stage(
         enumerable,
         [],
         &if(length(&2) < -count, do: {[], &2 ++ [&1]}, else: {[hd(&2)], tl(&2) ++ [&1]})
       )
 
-  def take_while(enumerable, fun), do: transform(enumerable, nil, &{if(fun.(&1), do: [&1], else: :halt), &2})
+  def take_while(enumerable, fun), do: stage(enumerable, nil, &{if(fun.(&1), do: [&1], else: :halt), &2})
 
   def drop_while(enumerable, fun),
-    do: transform(enumerable, true, &if(&2 && fun.(&1), do: {[], true}, else: {[&1], false}))
+    do: stage(enumerable, true, &if(&2 && fun.(&1), do: {[], true}, else: {[&1], false}))
 
   def scan(enumerable, fun),
     do:
-      transform(enumerable, [], fn
+      stage(enumerable, [], fn
         item, [] -> {[item], [item]}
         item, [acc] -> twice([fun.(item, acc)])
       end)
 
-  def scan(enumerable, acc, fun), do: transform(enumerable, [acc], &twice([fun.(&1, hd(&2))]))
+  def scan(enumerable, acc, fun), do: stage(enumerable, [acc], &twice([fun.(&1, hd(&2))]))
   defp twice(value), do: {value, value}
 
   def uniq(enumerable), do: uniq_by(enumerable, & &1)
 
   def uniq_by(enumerable, fun) do
-    transform(enumerable, %{}, fn item, seen ->
+    stage(enumerable, %{}, fn item, seen ->
       key = fun.(item)
       if is_map_key(seen, key), do: {[], seen}, else: {[item], :maps.put(key, true, seen)}
     end)
@@ -253,7 +258,7 @@ defmodule Stream do
   def dedup(enumerable), do: dedup_by(enumerable, & &1)
 
   def dedup_by(enumerable, fun) do
-    transform(enumerable, nil, fn item, last ->
+    stage(enumerable, nil, fn item, last ->
       key = {fun.(item)}
       {if(key === last, do: [], else: [item]), key}
     end)
@@ -272,7 +277,8 @@ defmodule Stream do
       end
     end
 
-    transform(enumerable, fn -> acc end, reducer, &emitted.(after_fun.(&1)), & &1)
+    last = &emitted.(after_fun.(&1))
+    staged(enumerable, &transform(&1, fn -> acc end, reducer, last, fn acc -> acc end))
   end
 
   def chunk_by(enumerable, fun) do
@@ -327,6 +333,7 @@ defmodule Stream do
   def zip(enumerables), do: zip_with(enumerables, &:erlang.list_to_tuple/1)
   def zip_with(left, right, fun), do: zip_with([left, right], fn [a, b] -> fun.(a, b) end)
 
+  # As in Elixir, a step that raises halts each source from where it stood before that step.
   def zip_with(enumerables, fun) do
     start = fn -> Enum.map(enumerables, &open/1) end
 
