@@ -3,6 +3,7 @@
 import { Run } from "../../analysis/run/run.ts";
 import { type LoggedOperation, OPERATION_EVENT, TEST_EVENTS, type TestSuite } from "../../elixir/index.ts";
 import { assert } from "../../engine/base/index.ts";
+import { NEWEST_EDITION } from "../../engine/world/edition.ts";
 import { type Journal, journalOf } from "../../engine/world/journal.ts";
 import { attachText, readResources } from "../../host/node/resources.ts";
 import { CODE_PARAMETER, type UserCode } from "../../host/user-code.ts";
@@ -18,7 +19,7 @@ export interface FailingRun {
 export function failingRun(suite: TestSuite, code: UserCode, test: number, seed: number): FailingRun {
   const reference = attachText(code.fileName, code.text);
   const scenario = installScenario(testScenario(suite, code.fileName), reference);
-  const parameters = { test, [CODE_PARAMETER]: reference };
+  const parameters = { test, edition: NEWEST_EDITION, [CODE_PARAMETER]: reference };
   const run = new Run({
     scenario,
     seed,

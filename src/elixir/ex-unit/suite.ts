@@ -65,12 +65,18 @@ export class TestSuite {
   /** As the runner takes them. */
   readonly tests: readonly Term[];
   private readonly code: Code;
+  private readonly sources: readonly SourceFile[];
 
   constructor(project: CompiledProject, sources: readonly SourceFile[]) {
     this.project = project;
+    this.sources = sources;
     this.tests = testsOf(project);
     this.code = createScheduledCode(project.program);
     this.loggingCode = createScheduledCode(project.program, createOperationLog(sources));
+  }
+
+  loggingCodeOf(edition: number): Code {
+    return createScheduledCode(this.project.program, createOperationLog(this.sources), edition);
   }
 
   /** `number` counts from 1, in the order of `list`. With 0 the node runs all tests in turn. */

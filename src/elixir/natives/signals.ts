@@ -1,8 +1,8 @@
 /** Messages, exit signals, links, monitors, aliases and registered names. */
 
-import { type AliasMode, type Context, receiveWithin, type Term } from "../../engine/kernel/index.ts";
+import { type AliasMode, type Context, receiveWithin, type Term, work } from "../../engine/kernel/index.ts";
 import { badArgument } from "../runtime/errors.ts";
-import { waitFor } from "../runtime/machine.ts";
+import { MACHINE, waitFor } from "../runtime/machine.ts";
 import { onSharedState } from "../runtime/shared-state.ts";
 import { atomName, isAtom, isPid, isRef } from "../terms/kinds.ts";
 import { EMPTY, listOf } from "../terms/lists.ts";
@@ -31,9 +31,11 @@ function deliver(ctx: Context, to: Term, message: Term): Term {
 const send = onSharedState(deliver);
 
 /** Goes on with `result` when the signals that are under way on this node have arrived. */
-function afterSignals(result: (ctx: Context) => Term): Term {
+function afterSignals(result: (ctx: Context) => Term, lateUs?: (ctx: Context) => number): Term {
   return waitFor(function* (ctx) {
     yield* receiveWithin(0, () => false);
+    const waitUs = lateUs?.(ctx) ?? 0;
+    if (waitUs > 0) yield* work(waitUs);
     return result(ctx);
   });
 }
@@ -63,7 +65,8 @@ const demonitor = onSharedState((ctx, ref, given = EMPTY) => {
 
 /** After `false` the name of the process is free and its monitors have fired, as on the BEAM. */
 const isAlive = onSharedState(
-  (ctx, pid) => ctx.isAlive(localPidArgument(ctx, pid)) || afterSignals(() => false),
+  (ctx, pid) =>
+    ctx.isAlive(localPidArgument(ctx, pid)) || afterSignals(() => false, MACHINE.scheduler?.lateNoticesUs),
 );
 
 function register(ctx: Context, name: Term, pid: Term): Term {

@@ -22,6 +22,8 @@ export interface Scheduler {
   receive(wait: (ctx: Context, lateUs: number) => Blocking<Term>): Term;
   /** For one reading of the clock. */
   clockAheadUs(): number;
+  /** How long it takes until the signals of all dead processes have arrived. */
+  readonly lateNoticesUs: (ctx: Context) => number;
 }
 
 interface Machine {

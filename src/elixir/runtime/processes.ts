@@ -12,6 +12,8 @@ import {
   type Term,
 } from "../../engine/kernel/index.ts";
 import { OTP_MODULES } from "../../engine/otp/index.ts";
+import { FIRST_EDITION } from "../../engine/world/edition.ts";
+import { MILLISECOND_TIMERS } from "../scheduling/timers.ts";
 import { isTuple, type Tuple } from "../terms/kinds.ts";
 import { kernelModuleOf } from "./behaviours.ts";
 import { externalFun } from "./closures.ts";
@@ -50,6 +52,7 @@ function elixirModule(settings: Settings): Module {
     name: ELIXIR,
     functions: { resume, replace_state: replaceState, start_link: startLink },
     callbacks: settings,
+    ...((settings.edition ?? FIRST_EDITION) !== FIRST_EDITION && { timing: MILLISECOND_TIMERS }),
     findModule: (name) =>
       name.startsWith("Elixir.") || settings.program.modules.has(name) || isLibraryModule(name)
         ? kernelModuleOf(name)

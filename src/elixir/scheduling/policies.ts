@@ -25,7 +25,7 @@ const DENSE_OPERATIONS = 2_000;
 /** So that a busy wait sees time pass, one in so many operations of a burst takes time, more the longer the burst lasts. */
 const TICK_OPERATIONS = 64;
 
-const TABLE = "$schedule";
+export const SCHEDULE_TABLE = "$schedule";
 
 type Watched = {
   readonly pid: Pid;
@@ -79,7 +79,7 @@ const WRITING = /insert|put|update|delete|erase|take|register|add|sub|exchange|c
 /** Each is longer than a few of the one before, so that one process can be many operations behind. */
 const PAUSES = [undefined, undefined, undefined, 1, 1, 3, 9, 27];
 
-function hashOf(salt: number, number: number, text = ""): number {
+export function hashOf(salt: number, number: number, text = ""): number {
   const lanes = createLanes(salt);
   mixString(lanes, text);
   for (const word of [number, salt]) mix(lanes, word);
@@ -132,8 +132,8 @@ const POLICIES: readonly Policy[] = [
 const PRIORITY_CHANGE_PERIOD = 8;
 
 export function scheduleOf(ctx: Context): Schedule {
-  if (!ctx.tableNew(TABLE, { access: "public", outlivesOwner: true }))
-    return ctx.tableGet(TABLE, 0) as Schedule;
+  if (!ctx.tableNew(SCHEDULE_TABLE, { access: "public", outlivesOwner: true }))
+    return ctx.tableGet(SCHEDULE_TABLE, 0) as Schedule;
   const burst = { burstBeganUs: 0, burstEndsUs: 0, burstOperations: 0 };
   const [policy, salt] = [ctx.drawBetween("schedule", 0, POLICIES.length - 1), ctx.draw("schedule")];
   return putSchedule(ctx, {
@@ -147,13 +147,28 @@ export function scheduleOf(ctx: Context): Schedule {
   });
 }
 
+/** Undefined before the first scheduling point. */
+export function scheduleOn(node: Node): Schedule | undefined {
+  return node.tables.get(SCHEDULE_TABLE)?.get(0) as Schedule | undefined;
+}
+
 /** For an observer. */
 export function operationsOn(node: Node): number {
-  return (node.tables.get(TABLE)?.get(0) as Schedule | undefined)?.operations ?? 0;
+  return scheduleOn(node)?.operations ?? 0;
+}
+
+/** Counts a delay that is no process's pause towards the burst. False if the burst has no time left for it. */
+export function extendBurst(node: Node, delayUs: number): boolean {
+  const before = scheduleOn(node) as Schedule;
+  const [nowUs, endsUs] = [node.nowUs, node.nowUs + delayUs];
+  const burst = nowUs > before.burstEndsUs ? { ...before, burstBeganUs: nowUs, burstOperations: 0 } : before;
+  if (endsUs > burst.burstBeganUs + BURST_US) return false;
+  node.tables.get(SCHEDULE_TABLE)?.put(0, { ...burst, burstEndsUs: Math.max(burst.burstEndsUs, endsUs) });
+  return true;
 }
 
 export function putSchedule(ctx: Context, schedule: Schedule): Schedule {
-  ctx.tablePut(TABLE, 0, schedule);
+  ctx.tablePut(SCHEDULE_TABLE, 0, schedule);
   return schedule;
 }
 

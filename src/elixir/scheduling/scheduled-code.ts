@@ -1,8 +1,9 @@
 /**
  * The code of a node on which a seeded schedule decides the order of shared operations.
  *
- * A process may pause before a shared operation, a `receive`, a server's reply and its own exit. Signals
+ * A process may pause before a shared operation, a `receive`, a server's reply and its own exit. Messages
  * still arrive at once and in order, so every run is one in which the BEAM has preempted its processes at those points.
+ * `seeded-timing.ts` orders the timers, and the signals of an exit.
  * A process that has run none of the user's code does not pause, so the library's own servers need not be free of races.
  */
 
@@ -20,17 +21,19 @@ import {
   type Term,
 } from "../../engine/kernel/index.ts";
 import { type From, replyTo } from "../../engine/otp/index.ts";
+import { FIRST_EDITION, NEWEST_EDITION } from "../../engine/world/edition.ts";
 import { NATIVE_MODULES } from "../natives/all.ts";
-import { replyByPid } from "../runtime/behaviours.ts";
-import { deleteStored, dictionaryOf, NODE_STORE, putStored, storedAt } from "../runtime/dictionary.ts";
+import { deleteStored, dictionaryOf, putStored, storedAt } from "../runtime/dictionary.ts";
 import { context, currentStack } from "../runtime/errors.ts";
 import { CALLS_MAX, ELIXIR, enter, takeWait } from "../runtime/execution.ts";
 import { MACHINE, type Code as Native, type Scheduler, SUSPEND, waitFor } from "../runtime/machine.ts";
 import type { Program } from "../runtime/modules.ts";
 import { createElixirCode } from "../runtime/processes.ts";
 import { moduleText, type Tuple } from "../terms/kinds.ts";
+import { FIRST_EDITION_CLOCK } from "./first-edition.ts";
 import type { Operation, OperationLog } from "./operation-log.ts";
 import { drawPause, type Point, scheduleOf } from "./policies.ts";
+import { type ScheduleClock, SEEDED_CLOCK, SEEDED_TIMING } from "./seeded-timing.ts";
 
 /** A test in which more are made is taken to be in an endless loop. */
 const OPERATIONS_MAX = 3_000_000;
@@ -38,8 +41,6 @@ const OPERATIONS_MAX = 3_000_000;
 const LOGGED_OPERATIONS_MAX = 50_000;
 /** `{from, reply}` in the dictionary of a server that stops with a reply. */
 const LAST_REPLY = "$last_reply";
-/** The setting that counts the readings of the clock. */
-const READINGS = "clock_readings";
 
 const NAMES = new Map<Native, string>(
   NATIVE_MODULES.toReversed().flatMap(({ name, blocking = {} }) =>
@@ -51,17 +52,17 @@ const NAMES = new Map<Native, string>(
 
 type Callback = (ctx: Context, ...args: Term[]) => Term | Blocking<Term>;
 
-const readingsOn = (ctx: Context): number => (storedAt(ctx, NODE_STORE, READINGS) ?? 0) as number;
-
 /** Goes on with `next` after a pause that belongs to no line. */
 const afterPause = (ctx: Context, name: string, next: () => Term | Blocking<Term>): Blocking<Term> =>
   andThen<unknown, Term>(() => drawPause(ctx, scheduleOf(ctx), { name, at: null }), next);
 
 class SeededScheduler implements Scheduler {
   private readonly log: OperationLog | undefined;
+  private readonly clock: ScheduleClock;
 
-  constructor(log: OperationLog | undefined) {
+  constructor(log: OperationLog | undefined, clock: ScheduleClock) {
     this.log = log;
+    this.clock = clock;
   }
 
   note(ctx: Context, operation: Operation): void {
@@ -83,7 +84,6 @@ class SeededScheduler implements Scheduler {
     return this.after(this.pause({ name, at }), logged);
   }
 
-  /** As on the BEAM, a timeout ends with a millisecond of the clock, so that `Process.sleep(5)` moves it by 6. */
   receive(wait: (ctx: Context, lateUs: number) => Blocking<Term>): Term {
     const { at } = MACHINE;
     if (at === null) return waitFor((ctx) => wait(ctx, 0));
@@ -93,7 +93,7 @@ class SeededScheduler implements Scheduler {
         () =>
           andThen<unknown, Term>(
             () => pause,
-            () => wait(ctx, 1000 - ((ctx.now() + readingsOn(ctx)) % 1000)),
+            () => wait(ctx, this.clock.lateUs(ctx)),
           ),
         (found) => {
           this.note(ctx, { name: "receive", args: [], result: (found as Tuple | null)?.[0], at });
@@ -103,11 +103,11 @@ class SeededScheduler implements Scheduler {
     );
   }
 
-  /** Each reading moves the clock, because tests rely on two readings being different. */
   clockAheadUs(): number {
-    putStored(context(), NODE_STORE, READINGS, readingsOn(context()) + 1);
-    return readingsOn(context());
+    return this.clock.read(context());
   }
+
+  readonly lateNoticesUs = (ctx: Context): number => this.clock.lateNoticesUs(ctx);
 
   /** Before an operation of the user's code. */
   private pause(point: Point): Blocking<void> | undefined {
@@ -183,7 +183,7 @@ function withReplyPoints(module: Module, scheduler: SeededScheduler): Module {
   };
   const leave = (ctx: Context, reason: Term, raised?: Raise): Blocking<Term> => {
     const last = deleteStored(ctx, dictionaryOf(ctx.self), LAST_REPLY) as Tuple | undefined;
-    if (last !== undefined && !replyByPid(ctx, last[0], last[1])) replyTo(ctx, last[0] as From, last[1]);
+    if (last !== undefined) replyTo(ctx, last[0] as From, last[1]);
     return afterPause(ctx, "exit", () => {
       scheduler.note(ctx, { name: "exit", args: [reason], at: null });
       if (raised !== undefined) throw raised;
@@ -216,11 +216,13 @@ function withLateReaction(module: Module): Module {
 }
 
 /** With a `log`, the run has the same order, and tells its operations. */
-export function createScheduledCode(program: Program, log?: OperationLog): Code {
-  const scheduler = new SeededScheduler(log);
+export function createScheduledCode(program: Program, log?: OperationLog, edition = NEWEST_EDITION): Code {
+  const isFirst = edition === FIRST_EDITION;
+  const scheduler = new SeededScheduler(log, isFirst ? FIRST_EDITION_CLOCK : SEEDED_CLOCK);
   const servers = new Map<string, Module | undefined>();
   const scheduled = (elixir: Module): Module => ({
     ...elixir,
+    ...(!isFirst && { timing: SEEDED_TIMING }),
     functions: {
       ...elixir.functions,
       resume: withExitPoint(elixir.functions?.["resume"] as ProcessFunction, scheduler),
@@ -231,6 +233,6 @@ export function createScheduledCode(program: Program, log?: OperationLog): Code 
       return servers.get(name);
     },
   });
-  const modules = [...createElixirCode({ program, callsMax: CALLS_MAX, scheduler }).values()];
+  const modules = [...createElixirCode({ program, callsMax: CALLS_MAX, scheduler, edition }).values()];
   return createCode(modules.map((one) => (one.name === ELIXIR ? scheduled(one) : withLateReaction(one))));
 }

@@ -13,6 +13,7 @@ import { assert, retainShape } from "../base/index.ts";
 import type { Context } from "./context.ts";
 import { error } from "./raise.ts";
 import type { Pid, Ref, Term } from "./term.ts";
+import type { Timing } from "./timing.ts";
 
 /** Module, function, arguments. */
 export type Mfa = readonly [module: string, fn: string, args: readonly Term[]];
@@ -102,6 +103,8 @@ export interface Module {
   readonly callbacks?: object;
   /** Finds modules that the code does not list, such as those of another language. One module of a node may have it. */
   readonly findModule?: (name: string) => Module | undefined;
+  /** One module of a node may have it. */
+  readonly timing?: Timing;
 }
 
 export function become(module: string, fn: string, args: readonly Term[]): Become {

@@ -94,5 +94,6 @@ export {
   Pid,
   Ref,
 } from "./term.ts";
+export type { Timing } from "./timing.ts";
 export type { EventId, EventKind, TraceRecord, TraceTail } from "./trace.ts";
 export { EVENT_KIND, INPUT_NODE, Trace } from "./trace.ts";

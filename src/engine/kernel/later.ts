@@ -2,6 +2,7 @@
 
 import { keepIdentity } from "../base/index.ts";
 import type { Pid } from "./term.ts";
+import type { Notice } from "./timing.ts";
 
 /** Stands for every timer in the timed queue; what it sends is in the timer table, under the same handle. */
 export const TIMER = keepIdentity({ kind: "timer" } as const);
@@ -12,5 +13,7 @@ export type Later =
   | { readonly kind: "receive_timeout"; readonly pid: Pid }
   | { readonly kind: "finish"; readonly pid: Pid; readonly busySerial: number }
   | { readonly kind: "release"; readonly pid: Pid }
+  /** An EXIT or DOWN that is late. */
+  | { readonly kind: "notice"; readonly notice: Notice }
   /** Writes may have become durable. */
   | { readonly kind: "sync" };

@@ -14,6 +14,7 @@ import { Process, STATUS } from "./process.ts";
 import { SIGNAL } from "./signal.ts";
 import { passToHeirs } from "./table-calls.ts";
 import { Pid, type Term } from "./term.ts";
+import { sendNotice } from "./timing.ts";
 import { EVENT_KIND } from "./trace.ts";
 import { isElsewhere, leaveList } from "./watch.ts";
 
@@ -65,22 +66,19 @@ export function terminate(node: Node, process: Process, reason: Term): void {
 function tellLinks(node: Node, process: Process, reason: Term): void {
   const { pid, links } = process;
   const notice = ["EXIT", pid, reason];
-  if (links instanceof Pid) node.dispatch(SIGNAL.broken_link, links, pid, notice, node.currentSeq);
-  else
-    for (const peer of process.linkedPids())
-      node.dispatch(SIGNAL.broken_link, peer, pid, notice, node.currentSeq);
+  if (links instanceof Pid) sendNotice(node, SIGNAL.broken_link, links, pid, notice);
+  else for (const peer of process.linkedPids()) sendNotice(node, SIGNAL.broken_link, peer, pid, notice);
 }
 
 /** Sends DOWN to the monitors of a dead process, in the order in which they were set. */
 function tellWatchers(node: Node, process: Process, reason: Term): void {
-  const seq = node.currentSeq;
   const local = node.index;
   let entry = process.firstWatcher;
   process.firstWatcher = undefined;
   while (entry !== undefined) {
     const { nextWatcher, owner } = entry;
     const notice = ["DOWN", entry.ref, "process", entry.object ?? process.pid, reason];
-    node.dispatch(SIGNAL.down, owner, process.pid, notice, seq);
+    sendNotice(node, SIGNAL.down, owner, process.pid, notice);
     leaveList(entry);
     if (owner.node !== local) node.watches.dropForeign(entry);
     entry = nextWatcher;

@@ -38,6 +38,7 @@ import { Tables } from "./tables.ts";
 import { type Address, Pid, Ref, type Term } from "./term.ts";
 import { type TimedHandle, timedOrder } from "./timed-queue.ts";
 import { TimerTable } from "./timer-table.ts";
+import type { Timing } from "./timing.ts";
 import { TimingWheel } from "./timing-wheel.ts";
 import { EVENT_KIND, type EventKind, INPUT_NODE, Trace } from "./trace.ts";
 import { Watches } from "./watch.ts";
@@ -48,6 +49,7 @@ export class Node {
   /** The running code: `baseCode`, with patched copies of the modules whose callbacks are to fail. */
   code: Code;
   readonly baseCode: Code;
+  readonly timing: Timing | undefined;
   readonly handlerCostUs: number;
   readonly schedulers: number;
   readonly defects: ReadonlySet<string>;
@@ -132,6 +134,7 @@ export class Node {
     this.name = options.name ?? `n${options.index + 1}`;
     this.code = options.code;
     this.baseCode = options.code;
+    this.timing = [...options.code.values()].find(({ timing }) => timing !== undefined)?.timing;
     this.schedulers = options.schedulers ?? 1;
     this.freeSchedulers = this.schedulers;
     this.handlerCostUs = options.handlerCostUs ?? 0;

@@ -13,6 +13,7 @@ import type { Node } from "./node.ts";
 import type { Process, ProcessParts } from "./process.ts";
 import { SIGNAL } from "./signal.ts";
 import { TIMED_CLASS, timedOrder } from "./timed-queue.ts";
+import { timedUs } from "./timing.ts";
 
 const NEVER = Number.POSITIVE_INFINITY;
 
@@ -20,7 +21,8 @@ const NEVER = Number.POSITIVE_INFINITY;
 export function startDeadline(node: Node, process: Process, frame: Frame, timeoutUs: number): void {
   assert(timeoutUs >= 0, "a receive timeout is a time in µs, 0 or more");
   const { clock } = node;
-  const delayUs = (clock === undefined ? timeoutUs : trueDelayUs(clock, timeoutUs)) + node.spentUs;
+  const localUs = timedUs(node, process, timeoutUs);
+  const delayUs = (clock === undefined ? localUs : trueDelayUs(clock, localUs)) + node.spentUs;
   if (delayUs === 0) {
     node.arrivals.push(SIGNAL.receive_timeout, process.pid, undefined, frame.waitSerial, node.currentSeq);
     return;

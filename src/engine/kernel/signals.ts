@@ -12,6 +12,7 @@ import type { Node } from "./node.ts";
 import type { Process } from "./process.ts";
 import { CAST_TAG, type RemoteSignal, SIGNAL, type SignalKind } from "./signal.ts";
 import { type Address, Pid, Ref, type Term } from "./term.ts";
+import { sendTimed } from "./timing.ts";
 import { EVENT_KIND, type EventKind } from "./trace.ts";
 import { isElsewhere, type Watch, watch } from "./watch.ts";
 
@@ -95,11 +96,17 @@ export function answerForNobody(node: Node, signal: RemoteSignal): void {
   if (from === undefined) return;
   if (kind === SIGNAL.link) {
     const to = signal.to as Pid;
-    node.dispatch(SIGNAL.broken_link, from, to, ["EXIT", to, "noproc"], seq);
+    sendTimed(node, {
+      kind: SIGNAL.broken_link,
+      to: from,
+      from: to,
+      body: ["EXIT", to, "noproc"],
+      causeSeq: seq,
+    });
   } else if (kind === SIGNAL.monitor || kind === SIGNAL.request) {
     const ref = kind === SIGNAL.monitor ? body : requestRef(body);
     const down = ["DOWN", ref, "process", objectOf(node, signal.to), "noproc"];
-    node.dispatch(SIGNAL.down, from, undefined, down, seq);
+    sendTimed(node, { kind: SIGNAL.down, to: from, from: undefined, body: down, causeSeq: seq });
   }
 }
 

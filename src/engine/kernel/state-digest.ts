@@ -151,12 +151,15 @@ function mixLater(lanes: Lanes, item: Exclude<Later, { readonly kind: "timer" }>
       mixTerm(lanes, item.pid);
       mix(lanes, item.busySerial);
       return;
+    case "notice":
+      mixSignal(lanes, item.notice);
+      return;
     case "release":
       mixTerm(lanes, item.pid);
   }
 }
 
-export function mixSignal(lanes: Lanes, signal: RemoteSignal): void {
+export function mixSignal(lanes: Lanes, signal: Omit<RemoteSignal, "causeNode">): void {
   mix(lanes, signal.kind);
   mixAddress(lanes, signal.to);
   mixTerm(lanes, signal.from);

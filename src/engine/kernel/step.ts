@@ -151,6 +151,11 @@ function handleDue(node: Node, item: Later): void {
       if (process !== undefined) release(node, process);
       return;
     }
+    case "notice": {
+      const { kind, to, from, body, causeSeq } = item.notice;
+      node.dispatch(kind, to, from, body, causeSeq);
+      return;
+    }
     case "sync":
       finishSync(node);
       return;

@@ -13,6 +13,7 @@ import type { Node } from "./node.ts";
 import { refuse } from "./syscall-results.ts";
 import { type Pid, Ref, type Term } from "./term.ts";
 import { TIMED_CLASS } from "./timed-queue.ts";
+import { timedUs } from "./timing.ts";
 
 export function sendAfter(node: Node, us: number, to: Pid | string, message: Term): Ref {
   const ref = newTimer(node, us, to);
@@ -31,7 +32,8 @@ function newTimer(node: Node, us: number, to: Pid | string): Ref {
   if (!(us >= 0) || (typeof to !== "string" && to.node !== node.index)) refuse(node, "badarg");
   assert(Number.isSafeInteger(us), "a timer takes a whole number of µs");
   if (node.isConsoleTurn === true) noteChangeOf(node, to);
-  const delayUs = node.clock === undefined ? us : trueDelayUs(node.clock, us);
+  const localUs = timedUs(node, node.running, us);
+  const delayUs = node.clock === undefined ? localUs : trueDelayUs(node.clock, localUs);
   const handle = node.at(delayUs + node.spentUs, TIMED_CLASS.timer, TIMER);
   return new Ref(node.index, ++node.refSerial, handle);
 }

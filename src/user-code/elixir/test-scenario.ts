@@ -15,6 +15,7 @@ import { withoutRequiredFiles } from "../../elixir/project/files.ts";
 import type { Checker } from "../../engine/world/checkers/checker.ts";
 import { Cell } from "../../engine/world/checkers/memory/memory.ts";
 import { watch } from "../../engine/world/checkers/watch.ts";
+import { editionSpec, FIRST_EDITION } from "../../engine/world/edition.ts";
 import type { EventMessages } from "../../engine/world/messages.ts";
 import type { Scenario } from "../../engine/world/scenario.ts";
 import { TESTS_SCENARIO } from "../../host/user-code.ts";
@@ -83,10 +84,11 @@ export function testScenario(suite: TestSuite, fileName: string): Scenario {
         max: suite.tests.length,
         isWhole: true,
       },
+      editionSpec(),
     ],
     checkers: [TESTS_PASS],
     messages: { en: MESSAGES },
-    code: () => [...suite.loggingCode.values()],
+    code: ({ edition = FIRST_EDITION }) => [...suite.loggingCodeOf(Number(edition)).values()],
     boot: (_node, { test = 0 }) => suite.boot(Number(test)),
     warnings: () => [...notes, ...warnings.map(({ file, line, message }) => `${file}:${line}: ${message}`)],
   };

@@ -4,7 +4,7 @@ import { featureOf } from "../../catalog/folders.ts";
 import { isElixirFile } from "../../elixir/project/files.ts";
 import { ok, type Result } from "../../engine/base/index.ts";
 import { fileNameOf } from "../../engine/world/attachments.ts";
-import { EDITION_PARAMETER } from "../../engine/world/edition.ts";
+import { EDITION_PARAMETER, NEWEST_EDITION } from "../../engine/world/edition.ts";
 import { belongsToFile, type Parameters } from "../../engine/world/scenario.ts";
 import { attach } from "../../host/attachments/attach.ts";
 import { tryLoadCode } from "../../host/load-code.ts";
@@ -84,8 +84,9 @@ export async function runDraft(session: Session, { fileName, text }: UserCode): 
   // An edit may have changed the parameters of the user's own scenario, but not those of a built-in one, such as its data.
   const isBuiltOn = run?.scenario === scenario && featureOf(scenario) !== undefined;
   const kept = inheritedBy(text, (isBuiltOn && specOfHash(session.linkHash(), runStore)?.parameters) || {});
+  const newest = FIRST_PAGES.has(scenario) ? { [EDITION_PARAMETER]: NEWEST_EDITION } : {};
   const open = (given: Parameters): Promise<boolean> => {
-    const parameters = { ...given, ...lab.value, [CODE_PARAMETER]: reference };
+    const parameters = { ...newest, ...given, ...lab.value, [CODE_PARAMETER]: reference };
     return session.openLink({ ...fresh, seed: run?.seed ?? fresh.seed, lens, parameters }, true);
   };
   // It may have removed a feature, though, whose parameters are then refused. Only the files and the edition stay in that case.

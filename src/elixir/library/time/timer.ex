@@ -128,7 +128,7 @@ defmodule :timer do
       {:due, ref, {period, action} = job} when is_map_key(timers, ref) ->
         perform(action)
         # Without a pause, an interval of 0 would stop virtual time.
-        serve(if period == :once, do: Map.delete(timers, ref), else: arm(timers, ref, max(period, 1), job))
+        serve(if period == :once, do: Map.delete(timers, ref), else: repeat(timers, ref, max(period, 1), job))
 
       _other ->
         serve(timers)
@@ -137,6 +137,9 @@ defmodule :timer do
 
   defp arm(timers, ref, time, job),
     do: Map.put(timers, ref, :erlang.send_after(time, self(), {:due, ref, job}))
+
+  defp repeat(timers, ref, period, job),
+    do: Map.put(timers, ref, :elixir_process.repeat_after(period, {:due, ref, job}))
 
   defp disarm(timers, ref) do
     {timer, timers} = Map.pop(timers, ref)

@@ -1,0 +1,24 @@
+/**
+ * The rule for all timers and timeouts of Elixir processes. As on the BEAM, one ends with the first millisecond of the clock
+ * that begins after its time has passed, so `Process.sleep(5)` moves the clock by 6. A time of 0 is due at once.
+ */
+
+import type { Context, Timing } from "../../engine/kernel/index.ts";
+import { FIRST_EDITION } from "../../engine/world/edition.ts";
+import { ELIXIR, editionOf } from "../runtime/execution.ts";
+
+export const TICK_US = 1000;
+
+/** Timers are exact in the first edition. */
+export const roundsTimers = (ctx: Context): boolean => editionOf(ctx) !== FIRST_EDITION;
+
+export const tickAfter = (timeUs: number): number => (Math.floor(timeUs / TICK_US) + 1) * TICK_US;
+
+/** Processes of TypeScript code on the same node keep their exact timers. */
+export const MILLISECOND_TIMERS: Timing = {
+  timerUs(node, process, us) {
+    if (process.entry.module !== ELIXIR) return us;
+    const nowUs = node.localUs(node.spentUs);
+    return tickAfter(nowUs + us) - nowUs;
+  },
+};
