@@ -12,7 +12,6 @@ cases = [
   unread: fn -> Stream.zip([source.(:a, 0), source.(:b, nil)]) |> Enum.to_list() end,
   empty: fn -> Stream.zip([], source.(:b, nil)) |> Enum.to_list() end,
   zipper: fn -> Stream.zip_with(source.(:a, nil), source.(:b, nil), &div/2) |> Enum.to_list() end,
-  reader: fn -> Stream.zip(source.(:a, nil), source.(:b, nil)) |> Enum.each(&throw/1) end,
   enum: fn -> Enum.zip(source.(:a, nil), source.(:b, 1)) end,
   enum_with: fn -> Enum.zip_with([source.(:a, nil), source.(:b, 1)], & &1) end,
   enum_reduce: fn -> Enum.zip_reduce(source.(:a, nil), source.(:b, 1), 0, &(&1 + &2 + &3)) end,

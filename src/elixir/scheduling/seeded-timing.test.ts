@@ -1,0 +1,46 @@
+import { readFileSync } from "node:fs";
+import { expect, it } from "vitest";
+import { Node, restoreSnapshot, takeSnapshot } from "../../engine/kernel/index.ts";
+import { failureIn, loadElixir, TEST_NODE, TestSuite } from "../index.ts";
+
+const elixir = await loadElixir();
+
+function suiteOf(name: string): TestSuite {
+  const files = [{ file: name, text: readFileSync(`src/elixir/ex-unit/fixtures/${name}`, "utf8") }];
+  return new TestSuite(elixir.compileProject(files, { environment: "test" }), files);
+}
+
+const failingSeed = (suite: TestSuite, number: number, seeds: number): number | undefined =>
+  Array.from({ length: seeds }, (_, index) => index + 1).find(
+    (seed) => suite.run(number, seed).failure !== undefined,
+  );
+
+const suites = ["timeout-tie", "timer-pace", "down-order", "signal-order"].map((name) =>
+  suiteOf(`${name}_test.exs`),
+);
+const tests = suites.flatMap((suite) =>
+  suite
+    .list({ include: [], exclude: [] }, 1)
+    .listed.map(({ title }, index) => [title, suite, index + 1] as const),
+);
+
+it.each(tests.filter(([title]) => title.includes("buggy")))(
+  "%s fails within 100 seeds, also with a restore at every step",
+  (_, suite, number) => {
+    const seed = failingSeed(suite, number, 100) as number;
+    expect(seed).toBeDefined();
+    const node = new Node({ index: 0, seed, code: suite.loggingCode, ...TEST_NODE });
+    let failure: string | undefined;
+    node.onEmit = (event, data) => {
+      failure ??= failureIn(event, data);
+    };
+    node.boot(suite.boot(number), 0);
+    while (failure === undefined && node.step()) restoreSnapshot(node, takeSnapshot(node));
+    expect(failure).toBe(suite.run(number, seed).failure);
+  },
+);
+
+it.each(tests.filter(([title]) => !title.includes("buggy")))("%s passes", (_, suite, number) => {
+  const seed = failingSeed(suite, number, 40);
+  expect(seed && suite.run(number, seed).failure).toBeUndefined();
+});
