@@ -1,6 +1,7 @@
 /** What is known at a place in the source: variables, aliases, imports, and the module and function being compiled. */
 
 import type { Term } from "../../engine/kernel/index.ts";
+import { lineProbe } from "../runtime/line-probes.ts";
 import { MACHINE } from "../runtime/machine.ts";
 import type { Definition, ElixirModule } from "../runtime/modules.ts";
 import { raiseUnsupported } from "../runtime/unsupported.ts";
@@ -176,6 +177,8 @@ export class Scope {
     const at = line || this.line;
     if (this.unit.prefix === "" || this.context === "guard" || builder.lineSet === at) return;
     builder.add({ kind: "code", code: `${builder.use(MACHINE)}.at=${builder.use(this.stackEntry(at))}` });
+    const probe = this.function && lineProbe(this.unit.file, at, this.function.definition.module);
+    if (probe !== undefined) builder.add({ kind: "code", code: builder.apply(probe) });
     builder.lineSet = at;
   }
 

@@ -152,3 +152,9 @@ export interface Diagnosis {
   /** Why the application or the tests did not start. The findings are then incomplete. */
   readonly failures: readonly string[];
 }
+
+export interface Progress {
+  readonly phase: "application" | "tests" | "branches";
+  readonly done: number;
+  readonly total: number;
+}

@@ -33,6 +33,7 @@ export function spawnProcess(node: Node, mfa: Mfa, options: SpawnOptions | undef
   if (options !== undefined) applyOptions(process, options, current);
   const seq = node.record(EVENT_KIND.spawned, process, parent, node.index, node.currentSeq, own.label);
   node.arrivals.push(SIGNAL.start, process.pid, parent, undefined, seq);
+  node.onSpawn?.(process);
   return process;
 }
 

@@ -64,6 +64,8 @@ export class Node {
   onEmit: ((event: string, data: Term, seq: number) => void) | undefined = undefined;
   /** An observer called for every `ctx.reportOutcome`. */
   onOutcome: ((inputSeq: number, refusal: string | undefined) => void) | undefined = undefined;
+  /** An observer called for every new process. It must not modify the node. */
+  onSpawn: ((process: Process) => void) | undefined = undefined;
   observations = new ObservationStore();
 
   nowUs = 0;

@@ -1,0 +1,218 @@
+/** Runs a project's application and tests under observation, and makes a diagnosis of what was seen and read. */
+
+import { failureIn } from "../ex-unit/suite.ts";
+import { type ListedTest, TEST_EVENTS } from "../natives/ex-unit.ts";
+import { failureOn, hasStartedOn } from "../project/node-facts.ts";
+import { describeUnsupported, UNSUPPORTED_EVENT, type UnsupportedUse } from "../runtime/unsupported.ts";
+import { backendFindings } from "./backends.ts";
+import { byPlace, type Draft, findingsOf, firstAtEachPlace } from "./findings.ts";
+import { GRACE_US, LeakWatcher } from "./leaks.ts";
+import { keyOf, type Line, type Lines, placeOf } from "./lines.ts";
+import { ObservedRun, type RunPlan } from "./observed-run.ts";
+import type { Diagnosis, Finding, Leak, Metrics, Progress, TreeProcess } from "./report.ts";
+import { type RankedServer, rankServers, ServerWatcher } from "./servers.ts";
+import { type SleepSeen, SleepWatcher, sleepFindings, sleepSeen } from "./sleeps.ts";
+import type { SourceFacts, StartSite } from "./source-facts.ts";
+import { SupervisionWatcher, treeOf, type Verdict } from "./supervision.ts";
+import { type StartAccount, startAccounts } from "./unsupervised.ts";
+import { counted, inMs, leftoversText, listed } from "./wording.ts";
+
+/** In events; see `ObservedRun.work`. */
+const APPLICATION_WORK_MAX = 400_000;
+const TEST_WORK_MAX = 100_000;
+const WORK_PER_SLICE = 10_000;
+/** An application may take this long to start, even if it is observed for less. */
+const START_MAX_US = 60_000_000;
+
+export interface Examination {
+  readonly facts: SourceFacts;
+  readonly lines: Lines;
+  readonly application: RunPlan | undefined;
+  /** How long the application runs after its start. */
+  readonly durationUs: number;
+  readonly tests: readonly { readonly test: ListedTest; readonly plan: RunPlan }[];
+  readonly notes: readonly string[];
+  readonly failures: readonly string[];
+}
+
+function addTo<T>(lists: Map<string, T[]>, key: string, item: T): void {
+  const list = lists.get(key) ?? [];
+  lists.set(key, list);
+  list.push(item);
+}
+
+/** What the runs have shown so far. */
+class Evidence {
+  readonly verdicts = new Map<string, Verdict[]>();
+  readonly sleeps = new Map<string, SleepSeen[]>();
+  readonly servers: RankedServer[] = [];
+  readonly leaks: Omit<Leak, "clashesWith">[] = [];
+  /** The tests that register each name. */
+  readonly nameUsers = new Map<string, string[]>();
+  readonly notPassed: string[] = [];
+  readonly notes: string[] = [];
+  readonly failures: string[] = [];
+  tree: readonly TreeProcess[] = [];
+  census = { supervised: 0, unsupervised: 0 };
+  ranInApplication: ReadonlySet<string> = new Set();
+  private readonly examination: Examination;
+  private readonly startSites: ReadonlyMap<string, StartSite>;
+  private readonly sleepLines: ReadonlySet<Line | undefined>;
+
+  constructor(examination: Examination) {
+    const { facts, lines } = examination;
+    this.examination = examination;
+    this.startSites = new Map(facts.starts.map((site) => [keyOf(site), site]));
+    this.sleepLines = new Set(facts.sleeps.map((site) => lines.all.get(keyOf(site))));
+  }
+
+  *runApplication(plan: RunPlan): Generator<Progress> {
+    const { run, supervision, finish } = this.observe(plan);
+    const { node, world } = run;
+    const ran = new Set<string>();
+    const unsupported = new Set<string>();
+    run.watchers.push({ onLine: (_record, { module }) => ran.add(module) });
+    node.onEmit = (event, data) => {
+      if (event === UNSUPPORTED_EVENT) unsupported.add(describeUnsupported(data as UnsupportedUse));
+    };
+    let [untilUs, hasStarted, sliceEnd] = [START_MAX_US, false, 0];
+    while (run.work < APPLICATION_WORK_MAX && failureOn(node) === undefined && run.step(untilUs)) {
+      if (!hasStarted && hasStartedOn(node))
+        [untilUs, hasStarted] = [world.nowUs + this.examination.durationUs, true];
+      if (run.work < sliceEnd) continue;
+      sliceEnd = run.work + WORK_PER_SLICE;
+      yield { phase: "application", done: world.nowUs, total: untilUs };
+    }
+    const failure = failureOn(node) ?? (hasStarted ? undefined : "the application did not finish starting");
+    if (failure !== undefined) this.failures.push(failure);
+    else if (run.work >= APPLICATION_WORK_MAX)
+      this.notes.push(`the application is busy, so it was observed for only ${inMs(world.nowUs)} ms`);
+    this.notes.push(...unsupported);
+    this.tree = treeOf(node);
+    this.census = supervision.census();
+    this.ranInApplication = ran;
+    finish();
+  }
+
+  runTest({ title, file, line }: ListedTest, plan: RunPlan): void {
+    const { run, finish } = this.observe(plan);
+    const sleeps = new SleepWatcher(run, this.sleepLines);
+    const leaks = new LeakWatcher(run.node, run.log);
+    run.watchers.push(sleeps, leaks);
+    let [isOver, hasFailed] = [false, false];
+    run.node.onEmit = (event, data) => {
+      if (event === TEST_EVENTS.started) leaks.begin();
+      hasFailed ||= event === UNSUPPORTED_EVENT || failureIn(event, data) !== undefined;
+      isOver ||= hasFailed || event === TEST_EVENTS.finished;
+    };
+    while (!isOver && run.work < TEST_WORK_MAX && run.step());
+    for (const name of leaks.namesUsed) addTo(this.nameUsers, name, title);
+    // A test that ends early has skipped its own cleaning up, and what follows its sleeps.
+    if (!isOver || hasFailed) this.notPassed.push(`${file}:${line}`);
+    else {
+      const moment = run.moment();
+      const workMax = run.work + WORK_PER_SLICE;
+      while (run.work < workMax && run.step(moment.atUs + GRACE_US));
+      for (const { line: start, ...leftovers } of leaks.leaks())
+        this.leaks.push({ ...placeOf(start ?? { file, line }), test: title, ...leftovers, moment });
+      for (const sleep of sleeps.sleeps) addTo(this.sleeps, keyOf(sleep.line), sleepSeen(sleep));
+    }
+    finish();
+  }
+
+  private observe(plan: RunPlan): { run: ObservedRun; supervision: SupervisionWatcher; finish: () => void } {
+    const run = new ObservedRun(plan);
+    const supervision = new SupervisionWatcher(run, this.examination.facts, this.startSites);
+    const servers = new ServerWatcher(run);
+    run.watchers.push(supervision, servers);
+    const finish = (): void => {
+      for (const verdict of supervision.verdicts()) addTo(this.verdicts, keyOf(verdict.line), verdict);
+      for (const server of servers.results()) this.servers.push(server);
+    };
+    return { run, supervision, finish };
+  }
+}
+
+function leaksOf({ leaks, nameUsers }: Evidence): Leak[] {
+  return firstAtEachPlace(leaks)
+    .sort(byPlace)
+    .map((leak) => {
+      const users = leak.names.flatMap((name) => nameUsers.get(name) ?? []);
+      return { ...leak, clashesWith: users.find((test) => test !== leak.test) ?? null };
+    });
+}
+
+function leakFinding(leak: Leak, facts: SourceFacts): Draft {
+  const { test, clashesWith, moment } = leak;
+  const clash = clashesWith === null ? "" : ` "${clashesWith}" needs the same name, and finds it taken if it runs later.`;
+  return {
+    kind: "leak",
+    ...placeOf(leak),
+    message: `"${test}" leaves behind ${leftoversText(leak)}.${clash}`,
+    remedy: "Start processes with start_supervised!/1, or stop them and delete their tables in on_exit/1.",
+    subject: facts.blockAt(leak)?.subject ?? test,
+    moment,
+  };
+}
+
+function metricsOf(examination: Examination, evidence: Evidence, findings: readonly Finding[]): Metrics {
+  const { supervised, unsupervised } = evidence.census;
+  const lines = [...examination.lines.all.values()].filter(({ role }) => role === "lib");
+  const linesRun = lines.filter(({ hasRun }) => hasRun).length;
+  const share = (part: number, whole: number): number | null => (whole === 0 ? null : part / whole);
+  return {
+    supervisionCoverage: share(supervised, supervised + unsupervised),
+    supervisedProcesses: supervised,
+    unsupervisedProcesses: unsupervised,
+    calls: evidence.servers.reduce((sum, { load }) => sum + load.calls, 0),
+    casts: evidence.servers.reduce((sum, { load }) => sum + load.casts, 0),
+    callSites: examination.facts.callSites,
+    castSites: examination.facts.castSites,
+    leaks: findings.filter(({ kind }) => kind === "leak").length,
+    sleeps: findings.filter(({ kind }) => kind === "sleep").length,
+    codeCoverage: share(linesRun, lines.length),
+    lines: lines.length,
+    linesRun,
+    testsRun: examination.tests.length,
+    testsNotPassed: evidence.notPassed.length,
+  };
+}
+
+/** It yields often, so that a worker can stay responsive. */
+export function* diagnose(examination: Examination): Generator<Progress, Diagnosis> {
+  const { facts, lines, application, tests } = examination;
+  const evidence = new Evidence(examination);
+  if (application !== undefined) yield* evidence.runApplication(application);
+  for (const [done, { test, plan }] of tests.entries()) {
+    yield { phase: "tests", done, total: tests.length };
+    evidence.runTest(test, plan);
+  }
+  const sleeps = sleepFindings(facts, lines, evidence.sleeps);
+  const pending = startAccounts(facts, evidence.verdicts);
+  const starts: StartAccount[] = [];
+  for (const [done, account] of pending.entries()) {
+    yield { phase: "branches", done, total: pending.length };
+    starts.push(account());
+  }
+  const servers = rankServers(evidence.servers);
+  const leaks = leaksOf(evidence);
+  const findings = findingsOf([
+    ...[...servers, ...starts].flatMap(({ finding }) => finding ?? []),
+    ...backendFindings(facts, evidence.ranInApplication),
+    ...leaks.map((leak) => leakFinding(leak, facts)),
+    ...sleeps,
+  ]);
+  const { notPassed } = evidence;
+  const unfinished = `leaks and sleeps were not judged in ${counted(notPassed.length, "test")} that did not pass (see mabeam test): ${listed(notPassed)}`;
+  return {
+    findings,
+    metrics: metricsOf(examination, evidence, findings),
+    tree: evidence.tree,
+    unsupervised: starts.flatMap(({ process }) => process ?? []),
+    servers: servers.map(({ load }) => load),
+    leaks,
+    spawns: starts.flatMap(({ account }) => account ?? []),
+    notes: [...examination.notes, ...evidence.notes, ...(notPassed.length > 0 ? [unfinished] : [])],
+    failures: [...evidence.failures, ...examination.failures],
+  };
+}

@@ -1,0 +1,62 @@
+/** The lines of the compiled code, whether each has run, and who is told when one runs. */
+
+import { withLineProbes } from "../runtime/line-probes.ts";
+import type { SourceFile } from "../syntax/read-source.ts";
+import { moduleText } from "../terms/kinds.ts";
+import type { Place } from "./report.ts";
+import type { Role, SourceFacts } from "./source-facts.ts";
+
+export interface Line extends Place {
+  readonly module: string;
+  readonly role: Role;
+  readonly readsClock: boolean;
+  /** It writes shared data, or sets other processes to work. */
+  readonly hasEffect: boolean;
+  hasRun: boolean;
+}
+
+const CLOCK = /\b(monotonic_time|system_time|os_time|utc_now|utc_today|timestamp\(|:timer\.tc)/;
+const EFFECT =
+  /:d?ets\.(insert|delete|update|take|new|select_(delete|replace)|match_delete)|:(persistent_term|atomics|counters)\.(put|erase|add|sub)|\b(send|send_after|cast|call|update|reply|spawn\w*|start\w*|put_env|(un)?register)\(|File\./;
+
+export const keyOf = ({ file, line }: Place): string => `${file}:${line}`;
+
+export const placeOf = ({ file, line }: Place): Place => ({ file, line });
+
+export class Lines {
+  readonly all = new Map<string, Line>();
+  /** Set only during an event of an observed run. */
+  listener: ((line: Line) => void) | undefined = undefined;
+  private readonly texts: ReadonlyMap<string, readonly string[]>;
+  private readonly facts: SourceFacts;
+
+  constructor(sources: readonly SourceFile[], facts: SourceFacts) {
+    this.texts = new Map(sources.map(({ file, text }) => [file, text.split("\n")]));
+    this.facts = facts;
+  }
+
+  /** A macro's lines run while `compile` does, and count as having run. */
+  instrument<T>(compile: () => T): T {
+    return withLineProbes((file, number, module) => {
+      const line = this.lineAt({ file, line: number }, moduleText(module));
+      return () => {
+        line.hasRun = true;
+        this.listener?.(line);
+      };
+    }, compile);
+  }
+
+  private lineAt(place: Place, module: string): Line {
+    const text = this.texts.get(place.file)?.[place.line - 1] ?? "";
+    const line = this.all.get(keyOf(place)) ?? {
+      ...place,
+      module,
+      role: this.facts.roleOf(place.file, module),
+      readsClock: CLOCK.test(text),
+      hasEffect: EFFECT.test(text),
+      hasRun: false,
+    };
+    this.all.set(keyOf(place), line);
+    return line;
+  }
+}

@@ -1,0 +1,86 @@
+/** A run of one node, with watchers that are told of each line, spawn and event. */
+
+import type { Node, TraceRecord } from "../../engine/kernel/index.ts";
+import type { Scenario } from "../../engine/world/scenario.ts";
+import { World } from "../../engine/world/world.ts";
+import type { Line, Lines } from "./lines.ts";
+import { ProcessLog, type ProcessRecord } from "./process-log.ts";
+import type { Moment } from "./report.ts";
+
+export interface RunPlan extends Pick<Moment, "run" | "seed" | "parameters"> {
+  readonly scenario: Scenario;
+  readonly lines: Lines;
+}
+
+/** None of these may change the node. */
+export interface Watcher {
+  onLine?(record: ProcessRecord, line: Line): void;
+  onSpawn?(record: ProcessRecord): void;
+  onEvent?(event: TraceRecord, actor: ProcessRecord | undefined): void;
+  /** `ran` is the process whose code ran in the step, if any. */
+  afterStep?(ran: ProcessRecord | undefined): void;
+}
+
+/** A line of Elixir takes about this part of the time of an event. */
+const EVENTS_PER_LINE = 0.02;
+
+export class ObservedRun {
+  readonly plan: RunPlan;
+  readonly world: World;
+  readonly node: Node;
+  readonly log: ProcessLog;
+  readonly watchers: Watcher[] = [];
+  /** What the run has cost so far, in events. */
+  work = 0;
+  private seenSeq: number;
+
+  constructor(plan: RunPlan) {
+    const { scenario, seed, parameters } = plan;
+    this.plan = plan;
+    this.world = new World({ scenario, seed, parameters, resources: new Map() });
+    this.node = this.world.nodes[0] as Node;
+    this.log = new ProcessLog(this.node);
+    this.log.onSpawn = (record) => {
+      for (const watcher of this.watchers) watcher.onSpawn?.(record);
+    };
+    this.seenSeq = this.node.trace.seq;
+  }
+
+  moment(): Moment {
+    const { run, seed, parameters } = this.plan;
+    return { run, seed, parameters, atUs: this.world.nowUs, events: this.world.events };
+  }
+
+  /** Handles one event, unless the next one is later than `untilUs`. */
+  step(untilUs = Number.MAX_SAFE_INTEGER): boolean {
+    const { world, node, log, watchers } = this;
+    if (world.nextTimeUs() > untilUs) return false;
+    const { lines } = this.plan;
+    lines.listener = this.onLine;
+    try {
+      world.step();
+    } finally {
+      lines.listener = undefined;
+    }
+    this.work++;
+    while (this.seenSeq < node.trace.seq) {
+      const event = node.trace.read(++this.seenSeq);
+      if (event === undefined) continue;
+      const actor = log.records.get(event.actor);
+      for (const watcher of watchers) watcher.onEvent?.(event, actor);
+    }
+    const ran = log.of(node.ran);
+    for (const watcher of watchers) watcher.afterStep?.(ran);
+    return true;
+  }
+
+  private readonly onLine = (line: Line): void => {
+    const record = this.node.replayCursor < 0 ? this.log.of(this.node.current) : undefined;
+    if (record === undefined) return;
+    this.work += EVENTS_PER_LINE;
+    record.lastLine = line;
+    if (line.role === "lib") record.lastLibLine = line;
+    if (line.role === "test") record.lastTestLine = line;
+    for (const watcher of this.watchers) watcher.onLine?.(record, line);
+  };
+}

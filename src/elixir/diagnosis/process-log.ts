@@ -1,0 +1,83 @@
+/** Who started each process of a node, and at which line. It only reads the node. */
+
+import type { Node, Process } from "../../engine/kernel/index.ts";
+import { isSupervisor, serverModuleOf } from "../../engine/otp/index.ts";
+import { isLibraryModule } from "../runtime/modules.ts";
+import { moduleText } from "../terms/kinds.ts";
+import type { Line } from "./lines.ts";
+
+/** It outlasts its process. */
+export interface ProcessRecord {
+  readonly process: Process;
+  readonly parent: ProcessRecord | undefined;
+  /** The last line of its parent before it was spawned. */
+  readonly startLine: Line | undefined;
+  /** The line of a test that has led to it. */
+  readonly testLine: Line | undefined;
+  readonly wasSpawnedLinked: boolean;
+  /** ExUnit runs a test or one of its callbacks in it. */
+  readonly isTest: boolean;
+  /** It is such a process, or descends from one. */
+  readonly isOfTest: boolean;
+  lastLine: Line | undefined;
+  lastLibLine: Line | undefined;
+  lastTestLine: Line | undefined;
+}
+
+const TEST_LABELS = /^(test|setup_all|on_exit)$/;
+
+export const pidOf = ({ pid }: Process): string => `<n${pid.node + 1}.${pid.serial}>`;
+
+/** Its registered name, or what it is. */
+export function nameOf(process: Process): string {
+  if (process.name !== undefined) return moduleText(process.name);
+  if (process.label === "Agent.Server") return "Agent";
+  return process.label === "fn" ? `#PID<0.${process.pid.serial}.0>` : process.label;
+}
+
+/** The library starts some servers on first use, such as that of `:timer`, where a real node has them from the start. */
+export function isService(process: Process): boolean {
+  const { name, label } = process;
+  if (name === undefined) return false;
+  const module = serverModuleOf(process);
+  if (module === undefined) return process.loop === undefined && label.replace(/^:/, "") === name;
+  const isGeneric = isSupervisor(process) || /Agent|registry|poolboy|StringIO/i.test(module);
+  return !isGeneric && (isLibraryModule(module) || name === "application_controller");
+}
+
+export class ProcessLog {
+  /** By serial, oldest first. */
+  readonly records = new Map<number, ProcessRecord>();
+  onSpawn: ((record: ProcessRecord) => void) | undefined = undefined;
+
+  constructor(node: Node) {
+    for (const process of node.processes()) this.add(process);
+    node.onSpawn = (process) => {
+      const record = this.add(process);
+      this.onSpawn?.(record);
+    };
+  }
+
+  of(process: Process | undefined): ProcessRecord | undefined {
+    return process && this.records.get(process.pid.serial);
+  }
+
+  private add(process: Process): ProcessRecord {
+    const parent = process.parent && this.records.get(process.parent.serial);
+    const isTest = parent?.isOfTest !== true && TEST_LABELS.test(process.label) && !parent?.process.loop;
+    const record: ProcessRecord = {
+      process,
+      parent,
+      startLine: parent?.lastLine,
+      testLine: parent?.lastTestLine ?? parent?.testLine,
+      wasSpawnedLinked: process.linkCount > 0,
+      isTest,
+      isOfTest: isTest || parent?.isOfTest === true,
+      lastLine: undefined,
+      lastLibLine: undefined,
+      lastTestLine: undefined,
+    };
+    this.records.set(process.pid.serial, record);
+    return record;
+  }
+}

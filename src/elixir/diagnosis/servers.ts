@@ -1,0 +1,214 @@
+/** How long callers wait at each server, and why. */
+
+import { EVENT_KIND, isTagged, type Term, type TraceRecord } from "../../engine/kernel/index.ts";
+import { isSupervisor, serverModuleOf, serverStateOf } from "../../engine/otp/index.ts";
+import { moduleText } from "../terms/kinds.ts";
+import type { Draft } from "./findings.ts";
+import { type Line, placeOf } from "./lines.ts";
+import type { ObservedRun, Watcher } from "./observed-run.ts";
+import { nameOf, type ProcessRecord, pidOf } from "./process-log.ts";
+import type { Moment, ServerLoad } from "./report.ts";
+import { counted, inMs, percent } from "./wording.ts";
+
+/** The pauses of a schedule are shorter. */
+const BLOCK_MIN_US = 1000;
+/** A server that blocks is a bottleneck if a tenth of its calls, and at least three, queue for this long. */
+const DELAY_US = 5000;
+const DELAYED_MIN = 3;
+const DELAYED_SHARE_MIN = 0.1;
+/** It is also one if this many messages pile up while it blocks. */
+const BACKLOG_MIN = 50;
+/** A server that never blocks is one if a workload queues this deep for calls that are nearly all reads. */
+const READ_QUEUE_MIN = 10;
+const READ_CALLS_MIN = 100;
+const READ_SHARE_MIN = 0.9;
+
+class Load {
+  calls = 0;
+  casts = 0;
+  reads = 0;
+  blockingCalls = 0;
+  delayedCalls = 0;
+  waits = 0;
+  waitUs = 0;
+  waitMaxUs = 0;
+  queueMax = 0;
+  moment: Moment | undefined = undefined;
+  readonly callers = new Set<number>();
+  /** By the project's line at which it waited inside a handler. */
+  readonly blockedUs = new Map<Line, number>();
+  callLine: Line | undefined = undefined;
+  /** After its last handler. */
+  state: Term = undefined;
+  block: { readonly sinceUs: number; readonly line: Line | undefined } | undefined = undefined;
+  callStartUs: number | undefined = undefined;
+  hadEffect = false;
+  firstLine: Line | undefined = undefined;
+
+  addWait(us: number): void {
+    this.waits++;
+    this.waitUs += us;
+    this.waitMaxUs = Math.max(this.waitMaxUs, us);
+    if (us >= DELAY_US) this.delayedCalls++;
+  }
+
+  endBlock(nowUs: number): void {
+    const { block, blockedUs } = this;
+    const us = nowUs - (block?.sinceUs ?? nowUs);
+    if (block?.line && us > 0) blockedUs.set(block.line, (blockedUs.get(block.line) ?? 0) + us);
+    this.block = undefined;
+  }
+}
+
+/** A server, with its finding if it is a bottleneck. */
+export interface RankedServer {
+  readonly load: ServerLoad;
+  readonly finding: Draft | undefined;
+}
+
+export class ServerWatcher implements Watcher {
+  private readonly run: ObservedRun;
+  private readonly loads = new Map<ProcessRecord, Load>();
+  /** A caller does not run between sending its call and getting the reply. */
+  private readonly lastRanUs = new Map<number, number>();
+
+  constructor(run: ObservedRun) {
+    this.run = run;
+  }
+
+  onLine(record: ProcessRecord, line: Line): void {
+    const load = this.loads.get(record);
+    if (load === undefined) return;
+    load.hadEffect ||= line.hasEffect;
+    if (line.role === "lib") load.firstLine ??= line;
+  }
+
+  onEvent({ kind, payload, peer, timeUs }: TraceRecord, actor: ProcessRecord | undefined): void {
+    const load = kind === EVENT_KIND.message && actor ? this.loads.get(actor) : undefined;
+    if (load === undefined || actor === undefined) return;
+    if (isTagged(payload, "$gen_cast")) load.casts++;
+    else if (isTagged(payload, "$gen_call")) {
+      load.calls++;
+      load.callers.add(peer);
+      load.addWait(timeUs - (this.lastRanUs.get(peer) ?? timeUs));
+      load.callStartUs = timeUs;
+    } else return;
+    this.noteQueue(load, actor);
+  }
+
+  afterStep(ran: ProcessRecord | undefined): void {
+    if (ran === undefined) return;
+    const { process } = ran;
+    const { nowUs } = this.run.node;
+    this.lastRanUs.set(process.pid.serial, nowUs);
+    if (process.loop === undefined) return;
+    const load = this.loads.get(ran) ?? new Load();
+    this.loads.set(ran, load);
+    load.endBlock(nowUs);
+    if (process.isHandling) {
+      // A wait in a function that a test has passed in is the test's own.
+      load.block = { sinceUs: nowUs, line: ran.lastLine?.role === "test" ? undefined : ran.lastLibLine };
+      return;
+    }
+    const state = serverStateOf(process)?.state ?? process.state;
+    if (load.callStartUs !== undefined) {
+      if (nowUs - load.callStartUs >= BLOCK_MIN_US) load.blockingCalls++;
+      if (state === load.state && !load.hadEffect) load.reads++;
+      load.callLine ??= load.firstLine;
+    }
+    Object.assign(load, { state, callStartUs: undefined, hadEffect: false, firstLine: undefined });
+  }
+
+  /** At the end of the run: the project's servers that were called. Calls that still wait count with their time so far. */
+  results(): RankedServer[] {
+    const { nowUs } = this.run.world;
+    return [...this.loads].flatMap(([record, load]) => {
+      const { process, startLine, lastLibLine } = record;
+      const line = load.callLine ?? lastLibLine ?? (startLine?.role === "lib" ? startLine : undefined);
+      if (line === undefined || isSupervisor(process) || load.calls + load.casts === 0) return [];
+      if (process.alive) {
+        load.endBlock(nowUs);
+        this.noteQueue(load, record);
+        for (const { body, atUs } of process.mail()) if (isTagged(body, "$gen_call")) load.addWait(nowUs - atUs);
+      }
+      return [this.ranked(record, load, line)];
+    });
+  }
+
+  private noteQueue(load: Load, { process }: ProcessRecord): void {
+    if (load.moment !== undefined && process.mailboxLength <= load.queueMax) return;
+    load.queueMax = process.mailboxLength;
+    load.moment = this.run.moment();
+  }
+
+  private ranked({ process }: ProcessRecord, load: Load, callLine: Line): RankedServer {
+    const { calls, casts, reads, queueMax, blockingCalls, delayedCalls, waits } = load;
+    const blocks = [...load.blockedUs].sort((a, b) => b[1] - a[1]);
+    const blockedUs = blocks.reduce((sum, [, us]) => sum + us, 0);
+    const doesBlock = blockedUs >= DELAY_US;
+    const isRead = reads > 0 && reads >= READ_SHARE_MIN * (calls - 1);
+    const isBottleneck = doesBlock
+      ? delayedCalls >= Math.max(DELAYED_MIN, DELAYED_SHARE_MIN * waits) || queueMax >= BACKLOG_MIN
+      : this.run.plan.run === "application" && isRead && calls >= READ_CALLS_MIN && queueMax >= READ_QUEUE_MIN;
+    const summary: ServerLoad = {
+      ...placeOf((doesBlock && blocks[0]?.[0]) || callLine),
+      pid: pidOf(process),
+      name: nameOf(process),
+      calls,
+      casts,
+      callers: load.callers.size,
+      queueMax,
+      waitMeanMs: inMs(load.waitUs / Math.max(1, waits)),
+      waitMaxMs: inMs(load.waitMaxUs),
+      waitTotalMs: inMs(load.waitUs),
+      busyShare: Math.min(1, blockedUs / Math.max(1, this.run.world.nowUs - process.spawnedAtUs)),
+      blockingCalls,
+      reads,
+      isBottleneck,
+      moment: load.moment as Moment,
+    };
+    const module = moduleText(serverModuleOf(process) ?? "");
+    const subject = /^(Agent\.Server|:)$/.test(module) ? callLine.module : module;
+    return { load: summary, finding: isBottleneck ? findingOf(summary, subject, doesBlock) : undefined };
+  }
+}
+
+function findingOf(load: ServerLoad, subject: string, doesBlock: boolean): Draft {
+  const { name, calls, casts, callers, queueMax, reads, moment } = load;
+  const hasReads = reads > 0 && reads >= calls / 2;
+  const sentences = [
+    calls > 0
+      ? `${name} holds up ${counted(callers, "caller")}: up to ${counted(queueMax, "message")} in its queue, where a call waits ${load.waitMeanMs} ms on average and ${load.waitMaxMs} ms at most.`
+      : `${name} falls behind: it handled ${counted(casts, "cast")}, with up to ${queueMax} in its queue.`,
+    doesBlock &&
+      `It blocks here inside a handler, ${percent(load.busyShare)} of the time${load.blockingCalls > 0 ? ` (${load.blockingCalls} of ${counted(calls, "call")})` : ""}.`,
+    hasReads && `${reads} of ${counted(calls, "call")} only read its state, and could use a table.`,
+  ];
+  const remedies = [
+    doesBlock &&
+      "Do the slow work outside the handler: in the caller, or in a supervised task that answers with GenServer.reply/2.",
+    hasReads && "Keep what is read in an ETS table, which callers read without a call.",
+  ];
+  return {
+    kind: "bottleneck",
+    ...placeOf(load),
+    message: sentences.filter(Boolean).join(" "),
+    remedy: remedies.filter(Boolean).join(" "),
+    subject,
+    moment,
+  };
+}
+
+/** Bottlenecks first, then by waiting time and queue length. Of several runs or instances of a server, the worst is kept. */
+export function rankServers(all: readonly RankedServer[]): RankedServer[] {
+  const seen = new Set<string>();
+  return all
+    .toSorted(
+      ({ load: a }, { load: b }) =>
+        Number(b.isBottleneck) - Number(a.isBottleneck) ||
+        b.waitTotalMs - a.waitTotalMs ||
+        b.queueMax - a.queueMax ||
+        b.calls - a.calls,
+    )
+    .filter(({ load }) => seen.size < seen.add(`${load.name} ${load.file}`).size);
+}

@@ -1,0 +1,273 @@
+/** What a diagnosis reads from the project's source: modules and their references, starts of processes, and sleeps. */
+
+import { type Ast, atomIn, type Call, isCall, keywordsIn } from "../syntax/ast.ts";
+import { CompileError } from "../syntax/compile-error.ts";
+import { readSource, type SourceFile } from "../syntax/read-source.ts";
+import type { Parse } from "../syntax/syntax-node.ts";
+import { textOf } from "../terms/binaries.ts";
+import { isBinary } from "../terms/kinds.ts";
+import type { Place } from "./report.ts";
+import {
+  addAlias,
+  calleeOf,
+  childrenOf,
+  moduleIn,
+  type Names,
+  nodesIn,
+  resultsOf,
+  watchedIn,
+} from "./source-syntax.ts";
+
+/** A `driver` is a workload, a script, mix.exs or configuration: the project's own, but not what is diagnosed. */
+export type Role = "lib" | "test" | "driver" | "dependency";
+
+export interface ModuleFacts extends Place {
+  /** Empty for the code of a file outside its modules. */
+  readonly name: string;
+  role: Role;
+  isBehaviour: boolean;
+  /** Those of `@behaviour` and `use`. */
+  readonly adopts: Set<string>;
+  /** The modules that its code names. `Prefix.*` stands for a name that is built at run time. */
+  readonly references: Set<string>;
+  /** The modules that its documentation names. */
+  readonly mentions: Set<string>;
+  readonly functions: Set<string>;
+}
+
+/** A function's clause, a test or a setup block. */
+export interface Block extends Place {
+  readonly subject: string;
+  /** Empty unless it is a function. */
+  readonly name: string;
+  readonly module: ModuleFacts;
+}
+
+export interface StartSite extends Place {
+  readonly call: string;
+  readonly block: Block;
+  readonly isLinked: boolean;
+  readonly isMonitored: boolean;
+  /** Its function returns the result. */
+  readonly isReturned: boolean;
+}
+
+export interface SleepSite extends Place {
+  readonly block: Block;
+  readonly isAboutTime: boolean;
+}
+
+interface Context extends Names {
+  readonly facts: ModuleFacts;
+  readonly block?: Block;
+  readonly body: readonly Ast[];
+  readonly watched: ReadonlySet<Ast>;
+  readonly results: ReadonlySet<Ast>;
+  /** The callees of the calls around this place, within the block. */
+  readonly around: readonly string[];
+}
+
+const STARTS =
+  /^((:erlang|:proc_lib|Node|Process)\.)?spawn(_link|_monitor|_opt)?$|^Task\.(start|start_link|async|async_stream)$|^(Agent|GenServer|GenStage|:gen_server|:gen_statem|:proc_lib)\.start(_link|_monitor)?$/;
+const SLEEPS = /^(Process|:timer)\.sleep$/;
+const TEST_BLOCKS = /^(test|property|setup|setup_all)$/;
+/** These call their function in the test's own process, once or once for each item. */
+const RUNS_IN_PLACE = /^(Enum\.(each|map|reduce|flat_map)|(\w+\.)*((capture|with)_(log|io)|on_exit))$/;
+const POLLING = /eventually|retry|poll|until/;
+const TIME_WORDS = /ttl|expir|time|interval|window|retry|idle|delay|period|backoff|debounce|throttl|refill/i;
+const NOT_CODE = /^(spec|type|typep|opaque|callback|macrocallback|impl)$/;
+const MODULE_NAME = /\b[A-Z]\w*(\.[A-Z]\w*)+/g;
+
+const textIn = (ast: Ast | undefined): string =>
+  (ast === undefined ? [] : nodesIn(ast))
+    .map((node) => (node.kind === "literal" && isBinary(node.value) ? textOf(node.value) : ""))
+    .join("");
+
+function roleOfFile(file: string, isMixProject: boolean): Role {
+  if (/^(deps|\.\.)\//.test(file)) return "dependency";
+  if (/^(apps\/[^/]+\/)?test\/|(_test|test_helper)\.exs$/.test(file)) return "test";
+  return isMixProject && file.endsWith(".exs") ? "driver" : "lib";
+}
+
+export class SourceFacts {
+  readonly modules: ModuleFacts[] = [];
+  readonly starts: StartSite[] = [];
+  readonly sleeps: SleepSite[] = [];
+  /** The names of the functions whose result some caller monitors or links to. */
+  readonly watchedFunctions = new Set<string>();
+  /** As `Module.name`, all that the code outside the tests calls. */
+  readonly called = new Set<string>();
+  readonly isMixProject: boolean;
+  /** It is published as a package, or has no application of its own. */
+  readonly isLibrary: boolean;
+  callSites = 0;
+  castSites = 0;
+  private readonly blocks = new Map<string, Block[]>();
+  private readonly byName = new Map<string, ModuleFacts>();
+
+  constructor(sources: readonly SourceFile[], parse: Parse) {
+    const mix = sources.find(({ file }) => file === "mix.exs")?.text;
+    this.isMixProject = mix !== undefined;
+    for (const source of sources) this.read(source, parse);
+    const hasApplication = this.modules.some(({ adopts }) => adopts.has("Application"));
+    this.isLibrary = !hasApplication || /\bpackage:/.test(mix ?? "");
+  }
+
+  roleOf(file: string, module: string): Role {
+    const known = this.byName.get(module);
+    return known?.file === file ? known.role : roleOfFile(file, this.isMixProject);
+  }
+
+  blockAt({ file, line }: Place): Block | undefined {
+    return this.blocks.get(file)?.findLast((block) => block.line <= line);
+  }
+
+  private read(source: SourceFile, parse: Parse): void {
+    const { file } = source;
+    const role = roleOfFile(file, this.isMixProject);
+    if (role === "dependency" || !/\.exs?$/.test(file)) return;
+    try {
+      const facts = this.addModule("", { file, line: 1 }, role);
+      const none = new Set<Ast>();
+      const top = { module: "", aliases: new Map(), body: [], watched: none, results: none, around: [] };
+      this.visit(readSource(source, parse), { ...top, facts });
+    } catch (error) {
+      // The compiler reports the syntax errors of the files that the project uses.
+      if (!(error instanceof CompileError)) throw error;
+    }
+  }
+
+  private addModule(name: string, place: Place, role: Role): ModuleFacts {
+    const facts: ModuleFacts = {
+      ...place,
+      name,
+      role,
+      isBehaviour: false,
+      adopts: new Set(),
+      references: new Set(),
+      mentions: new Set(),
+      functions: new Set(),
+    };
+    this.modules.push(facts);
+    if (name !== "") this.byName.set(name, facts);
+    return facts;
+  }
+
+  private visit(ast: Ast, context: Context): void {
+    if (ast.kind === "literal" && atomIn(ast)?.startsWith("Elixir."))
+      context.facts.references.add(moduleIn(ast, context) ?? "");
+    if (ast.kind === "list") for (const item of ast.items) this.visit(item, context);
+    if (ast.kind !== "call") return;
+    const callee = calleeOf(ast, context);
+    if (callee === "__aliases__") context.facts.references.add(moduleIn(ast, context) ?? "");
+    else if (callee === "alias") addAlias(ast, context);
+    else if (callee === "defmodule") this.visitModule(ast, context);
+    else if (callee === "@") this.visitAttribute(ast.args[0], context);
+    else if (/^def(p|macrop?)?$/.test(callee)) this.visitBlock(ast, context);
+    else if (context.block === undefined && TEST_BLOCKS.test(callee)) this.visitBlock(ast, context);
+    else {
+      this.noteCall(ast, callee, context);
+      const inner = callee === "{}" ? context : { ...context, around: [...context.around, callee] };
+      for (const child of childrenOf(ast)) this.visit(child, inner);
+    }
+  }
+
+  private visitModule({ args: [written, body], line }: Call, outer: Context): void {
+    const own = moduleIn(written, { module: outer.module, aliases: new Map() });
+    if (own === undefined || body === undefined) return;
+    const isNested = outer.module !== "" && !own.startsWith(`${outer.module}.`);
+    const module = isNested ? `${outer.module}.${own}` : own;
+    const [first = ""] = own.split(".");
+    if (isNested) outer.aliases.set(first, `${outer.module}.${first}`);
+    const facts = this.addModule(module, { file: outer.facts.file, line }, outer.facts.role);
+    const { watched, results } = outer;
+    const aliases = new Map(outer.aliases);
+    this.visit(body, { module, aliases, facts, body: [], watched, results, around: [] });
+  }
+
+  private visitAttribute(attribute: Ast | undefined, context: Context): void {
+    if (attribute?.kind !== "call") return;
+    const { facts } = context;
+    const [name, [value]] = [String(attribute.target), attribute.args];
+    if (name.endsWith("callback")) facts.isBehaviour = true;
+    if (name === "behaviour") {
+      // In a quote it is adopted by the module's users.
+      if (!context.around.includes("quote")) facts.adopts.add(moduleIn(value, context) ?? "");
+    } else if (name.endsWith("doc"))
+      for (const [module] of textIn(value).matchAll(MODULE_NAME)) facts.mentions.add(module);
+    else if (!NOT_CODE.test(name) && value !== undefined) this.visit(value, context);
+  }
+
+  private visitBlock(ast: Call, outer: Context): void {
+    const { facts } = outer;
+    const [first] = ast.args;
+    const head = isCall(first, "when") ? first.args[0] : first;
+    const isFunction = String(ast.target).startsWith("def");
+    const written = head?.kind === "variable" ? head.name : calleeOf(head, outer);
+    const name = isFunction ? written : "";
+    const title = ast.target === "test" || ast.target === "property" ? ` "${textIn(first)}"` : "";
+    const subject = isFunction
+      ? `${facts.name}.${name}/${head?.kind === "call" ? head.args.length : 0}`
+      : `${ast.target}${title} (${facts.name})`;
+    const block: Block = { file: facts.file, line: ast.line, subject, name, module: facts };
+    facts.functions.add(name);
+    this.blocks.set(facts.file, [...(this.blocks.get(facts.file) ?? []), block]);
+    const parts = isFunction ? ast.args.slice(1) : ast.args;
+    const body = parts.flatMap((part) => nodesIn(part));
+    const watched = new Set(watchedIn(body, outer));
+    if (facts.role === "lib")
+      for (const node of watched) this.watchedFunctions.add(calleeOf(node, outer).split(".").at(-1) ?? "");
+    const results = new Set(resultsOf(keywordsIn(ast.args.at(-1))?.get("do")));
+    const around = outer.around.filter((callee) => callee === "quote");
+    const context = { ...outer, block, body, watched, results, around };
+    // A head has no calls, but its patterns and defaults may name modules.
+    for (const part of [...(isFunction && head ? childrenOf(head) : []), ...parts]) this.visit(part, context);
+  }
+
+  private noteCall(ast: Call, callee: string, context: Context): void {
+    const { facts, block } = context;
+    const place = { file: facts.file, line: ast.line };
+    const first = ast.args[0];
+    if (callee === "use") this.noteUse(moduleIn(first, context) ?? "", context);
+    if (/^Module\.(safe_)?concat$/.test(callee))
+      facts.references.add(`${moduleIn(first?.kind === "list" ? first.items[0] : first, context)}.*`);
+    if (block === undefined) return;
+    if (facts.role === "test" && SLEEPS.test(callee) && isWaitInTest(ast, context)) {
+      const words = context.body.map((node) => (node.kind === "variable" ? node.name : atomIn(node)));
+      this.sleeps.push({ ...place, block, isAboutTime: TIME_WORDS.test([block.subject, ...words].join()) });
+    }
+    if (facts.role !== "lib") return;
+    this.called.add(callee.includes(".") ? callee : `${facts.name}.${callee}`);
+    if (/^(GenServer|:gen_server)\.call$/.test(callee)) this.callSites++;
+    if (/^(GenServer|:gen_server)\.cast$/.test(callee)) this.castSites++;
+    if (!STARTS.test(callee) || facts.functions.has(callee)) return;
+    const options = /Process\.|_opt$/.test(callee) ? nodesIn(ast.args.at(-1) ?? ast).map(atomIn) : [];
+    this.starts.push({
+      ...place,
+      call: callee,
+      block,
+      isLinked: /_link$|async/.test(callee) || options.includes("link"),
+      isMonitored: callee.endsWith("_monitor") || options.includes("monitor") || context.watched.has(ast),
+      isReturned: context.results.has(ast),
+    });
+  }
+
+  private noteUse(module: string, { facts, around }: Context): void {
+    if (around.includes("quote")) return;
+    facts.adopts.add(module);
+    if (module.startsWith("ExUnit.")) facts.role = "test";
+    if (module === "MABEAM.Simulation") facts.role = "driver";
+  }
+}
+
+/** False for a sleep that parks a process, stands for slow work in a function that is passed on, or paces a polling loop. */
+function isWaitInTest({ args }: Call, context: Context): boolean {
+  const { around, block, body } = context;
+  if (atomIn(args[0]) === "infinity") return false;
+  const isPassedOn = around.some(
+    (callee, index) => (callee === "fn" || callee === "&") && !RUNS_IN_PLACE.test(around[index - 1] ?? ""),
+  );
+  const name = block?.name ?? "";
+  const isRecursive = name !== "" && body.some((node) => isCall(node, name));
+  return !isPassedOn && !isRecursive && !POLLING.test(name);
+}

@@ -1,0 +1,84 @@
+/** Questions about unexpanded source: which module a name means, what a call calls, and where its result goes. */
+
+import { type Ast, atomIn, type Call, isCall, keywordsIn } from "../syntax/ast.ts";
+import { moduleText } from "../terms/kinds.ts";
+
+/** Modules are written as in Elixir, without `Elixir.`. */
+export interface Names {
+  readonly module: string;
+  readonly aliases: Map<string, string>;
+}
+
+export function childrenOf(ast: Ast): readonly Ast[] {
+  if (ast.kind === "list") return ast.items;
+  if (ast.kind !== "call") return [];
+  return typeof ast.target === "string" ? ast.args : [ast.target, ...ast.args];
+}
+
+export function nodesIn(ast: Ast, found: Ast[] = []): Ast[] {
+  found.push(ast);
+  for (const child of childrenOf(ast)) nodesIn(child, found);
+  return found;
+}
+
+export function moduleIn(ast: Ast | undefined, names: Names): string | undefined {
+  if (ast?.kind === "variable") return ast.name === "__MODULE__" ? names.module : undefined;
+  const atom = atomIn(ast);
+  if (atom !== undefined) return moduleText(atom);
+  if (!isCall(ast, "__aliases__")) return undefined;
+  const [first, ...rest] = ast.args;
+  const word = atomIn(first);
+  const head = word === undefined ? moduleIn(first, names) : (names.aliases.get(word) ?? word);
+  return head && [head, ...rest.map(atomIn)].join(".").replace(/^Elixir\./, "");
+}
+
+export function addAlias({ args: [what, options] }: Call, names: Names): void {
+  const add = (full: string | undefined, short = full?.split(".").at(-1)): unknown =>
+    full !== undefined && short !== undefined && names.aliases.set(short, full);
+  const none: Names = { module: "", aliases: new Map() };
+  if (what?.kind === "call" && isCall(what.target, ".", 2) && atomIn(what.target.args[1]) === "{}") {
+    const prefix = moduleIn(what.target.args[0], names);
+    for (const one of what.args) add(`${prefix}.${moduleIn(one, none)}`);
+  } else add(moduleIn(what, names), moduleIn(keywordsIn(options)?.get("as"), none));
+}
+
+/** `name` or `Module.name`; empty for anything else. */
+export function calleeOf(ast: Ast | undefined, names: Names): string {
+  if (ast?.kind !== "call") return "";
+  const { target } = ast;
+  if (typeof target === "string") return target;
+  if (!isCall(target, ".", 2)) return "";
+  const module = moduleIn(target.args[0], names);
+  return module === undefined ? "" : `${module}.${atomIn(target.args[1])}`.replace(/^Kernel\./, "");
+}
+
+/** The expressions whose value may be that of `ast`. */
+export function resultsOf(ast: Ast | undefined): Ast[] {
+  if (ast === undefined) return [];
+  if (isCall(ast, "__block__") || isCall(ast, "->") || isCall(ast, "|>")) return resultsOf(ast.args.at(-1));
+  if (ast.kind === "list") return ast.items.filter((item) => isCall(item, "->")).flatMap(resultsOf);
+  const blocks = ast.kind === "call" ? keywordsIn(ast.args.at(-1)) : undefined;
+  return blocks?.has("do") ? [...blocks.values()].flatMap(resultsOf) : [ast];
+}
+
+const WATCHING = /^(Process|:erlang)\.(monitor|link)$/;
+
+/** The expressions in a function whose value it monitors or links to. */
+export function watchedIn(body: readonly Ast[], names: Names): Ast[] {
+  const watched = body.flatMap((node) => {
+    if (isCall(node, "|>", 2) && WATCHING.test(calleeOf(node.args[1], names))) return node.args.slice(0, 1);
+    return WATCHING.test(calleeOf(node, names)) ? (node as Call).args : [];
+  });
+  const variables = new Set(watched.flatMap((node) => (node.kind === "variable" ? node.name : [])));
+  if (variables.size === 0) return watched.flatMap(resultsOf);
+  const binds = (pattern: Ast | undefined): boolean =>
+    pattern !== undefined &&
+    nodesIn(pattern).some((node) => node.kind === "variable" && variables.has(node.name));
+  const bound = body.flatMap((node) => {
+    if (isCall(node, "=", 2) || isCall(node, "<-", 2)) return binds(node.args[0]) ? node.args.slice(1) : [];
+    if (!isCall(node, "case", 2)) return [];
+    const clauses = childrenOf(keywordsIn(node.args[1])?.get("do") ?? node);
+    return clauses.some((clause) => binds(childrenOf(clause)[0])) ? node.args.slice(0, 1) : [];
+  });
+  return [...watched, ...bound].flatMap(resultsOf);
+}

@@ -1,0 +1,77 @@
+/** Accounts for each place at which the project starts a process: as a finding, or with the reason why it is none. */
+
+import { byPlace, type Draft } from "./findings.ts";
+import { killInBranch } from "./kill-branch.ts";
+import { keyOf, placeOf } from "./lines.ts";
+import type { KillOutcome, Place, SpawnAccount, UnsupervisedProcess } from "./report.ts";
+import type { SourceFacts, StartSite } from "./source-facts.ts";
+import { exemptionInSource, type Verdict } from "./supervision.ts";
+import { listed } from "./wording.ts";
+
+export interface StartAccount {
+  /** Undefined for the ordinary `start_link` of a server. */
+  readonly account: SpawnAccount | undefined;
+  readonly finding?: Draft;
+  readonly process?: UnsupervisedProcess;
+}
+
+function remedyFor(call: string): string {
+  return /^(Agent|Gen|:gen)/.test(call)
+    ? "Start it with start_link as a supervisor's child, or under a DynamicSupervisor if there are many."
+    : "Use Task.Supervisor.start_child/2 for one-off work, and a supervised GenServer or Task for a loop.";
+}
+
+function outcomeText({ noticedBy, alsoDied, cameBack }: KillOutcome): string {
+  const noticed = `${noticedBy.length === 0 ? "nobody" : listed(noticedBy)} noticed`;
+  const died = alsoDied.length === 0 ? [] : [`${listed(alsoDied)} died with it`];
+  return `Killed in a branch: ${[noticed, ...died].join(", ")}, and it ${cameBack ? "came back" : "did not come back"}.`;
+}
+
+function fromSource(site: StartSite, facts: SourceFacts): StartAccount {
+  const { call, block } = site;
+  const exemption = exemptionInSource(site, facts) ?? (site.isLinked ? "linked to its starter" : undefined);
+  const reason = exemption ?? "nothing links to it or monitors it";
+  const account = { ...placeOf(site), call, observed: false, isFinding: exemption === undefined, reason };
+  if (exemption !== undefined) return { account };
+  const { subject } = block;
+  const message = `${call} in ${subject} starts a process outside every supervision tree: ${reason}. This line did not run.`;
+  return { account, finding: { kind: "unsupervised", ...placeOf(site), message, remedy: remedyFor(call), subject } };
+}
+
+function fromRuns(verdicts: readonly Verdict[], site: StartSite | undefined, facts: SourceFacts): StartAccount {
+  const first = verdicts[0] as Verdict;
+  const place = placeOf(first.line);
+  const call = site?.call ?? "A call";
+  const victim = verdicts.find(({ exemption }) => exemption === undefined);
+  const reason = victim?.ties ?? first.exemption ?? "";
+  const account = { ...place, call, observed: true, isFinding: victim !== undefined, reason };
+  if (victim === undefined) return { account: site && account };
+  const siblings = verdicts.filter(({ plan }) => plan === victim.plan);
+  const whenKilled = killInBranch(victim, siblings);
+  const { pid, name, startedBy, moment } = victim;
+  const subject = facts.blockAt(place)?.subject ?? first.line.module;
+  const what = siblings.length > 1 ? `${siblings.length} processes` : /^(#PID|Task|Agent$)/.test(name) ? "a process" : name;
+  const ties = siblings.length > 1 ? reason.replaceAll(/\bit\b(?! is)/g, "them") : reason;
+  const message = `${call} in ${subject} started ${what} outside every supervision tree: ${ties}. ${outcomeText(whenKilled)}`;
+  return {
+    account,
+    finding: { kind: "unsupervised", ...place, message, remedy: remedyFor(call), subject, moment },
+    process: { ...place, pid, name, call, startedBy, count: siblings.length, whenKilled, moment },
+  };
+}
+
+/** In the order of the places. Each is made when it is asked for, because a finding needs a branch. */
+export function startAccounts(
+  facts: SourceFacts,
+  verdicts: ReadonlyMap<string, readonly Verdict[]>,
+): (() => StartAccount)[] {
+  const sites = new Map(facts.starts.map((site) => [keyOf(site), site]));
+  const places = new Map<string, Place>(sites);
+  for (const [key, [first]] of verdicts) if (first !== undefined) places.set(key, first.line);
+  return [...places.values()].sort(byPlace).map((place) => () => {
+    const [site, seen] = [sites.get(keyOf(place)), verdicts.get(keyOf(place))];
+    const result = seen === undefined ? fromSource(site as StartSite, facts) : fromRuns(seen, site, facts);
+    const isOrdinary = result.finding === undefined && /^(Agent|Gen|:gen).*start_link$/.test(site?.call ?? "");
+    return isOrdinary ? { account: undefined } : result;
+  });
+}

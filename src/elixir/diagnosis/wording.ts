@@ -1,0 +1,27 @@
+/** Counts, lists and times in the sentences of a diagnosis. */
+
+import type { Leftovers } from "./report.ts";
+
+const LISTED_MAX = 4;
+
+export function counted(count: number, noun: string): string {
+  return `${count} ${noun}${count === 1 ? "" : noun.endsWith("s") ? "es" : "s"}`;
+}
+
+export function listed(items: readonly string[]): string {
+  const rest = items.length - LISTED_MAX;
+  const shown = rest > 1 ? [...items.slice(0, LISTED_MAX), `${rest} more`] : items;
+  return shown.length < 2 ? shown.join("") : `${shown.slice(0, -1).join(", ")} and ${shown.at(-1)}`;
+}
+
+export const percent = (share: number): string => `${Math.round(100 * share)}%`;
+
+/** To a tenth of a millisecond. */
+export const inMs = (us: number): number => Math.round(us / 100) / 10;
+
+export function leftoversText({ processes, names, tables }: Leftovers): string {
+  const part = (noun: string, items: readonly string[]): string[] =>
+    items.length === 0 ? [] : [`${counted(items.length, noun)} (${listed([...new Set(items)])})`];
+  const unnamed = processes.filter((name) => !names.includes(name));
+  return listed([...part("named process", names), ...part("process", unnamed), ...part("table", tables)]);
+}
