@@ -31,6 +31,11 @@ const OWN: readonly Subcommand[] = [
     load: async () => (await import("./ex-unit/test-command.ts")).testCommand,
   },
   {
+    name: "diagnose",
+    summary: "find unsupervised processes, bottlenecks, unused backends, leaks and sleeps in Elixir code",
+    load: async () => (await import("./diagnose/diagnose-command.ts")).diagnoseCommand,
+  },
+  {
     name: "lab",
     summary: "list the labs, check a solution, or grade a class",
     load: async () => (await import("../teaching/labs/commands/lab-command.ts")).labCommand,

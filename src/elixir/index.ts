@@ -1,5 +1,8 @@
 /** Entry point of `elixir`: Elixir source, compiled to run on the simulated BEAM. */
 
+export { diagnose, type Examination } from "./diagnosis/diagnose.ts";
+export { Lines } from "./diagnosis/lines.ts";
+export { SourceFacts } from "./diagnosis/source-facts.ts";
 export { DEADLOCK, type Filters, failureIn, TEST_NODE, TestSuite } from "./ex-unit/suite.ts";
 export { type Elixir, loadElixir } from "./load.ts";
 export { type ListedTest, TEST_EVENTS } from "./natives/ex-unit.ts";
@@ -16,5 +19,6 @@ export type { Host } from "./runtime/execution.ts";
 export { OUTPUT_EVENT, outputTextOf } from "./runtime/output.ts";
 export { describeUnsupported, UNSUPPORTED_EVENT, type UnsupportedUse } from "./runtime/unsupported.ts";
 export { type LoggedOperation, OPERATION_EVENT } from "./scheduling/operation-log.ts";
+export { createScheduledCode } from "./scheduling/scheduled-code.ts";
 export { runScript } from "./script.ts";
 export { CompileError, refuseUnsupported } from "./syntax/compile-error.ts";

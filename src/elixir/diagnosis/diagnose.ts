@@ -14,7 +14,7 @@ import { type RankedServer, rankServers, ServerWatcher } from "./servers.ts";
 import { type SleepSeen, SleepWatcher, sleepFindings, sleepSeen } from "./sleeps.ts";
 import type { SourceFacts, StartSite } from "./source-facts.ts";
 import { SupervisionWatcher, treeOf, type Verdict } from "./supervision.ts";
-import { type StartAccount, startAccounts } from "./unsupervised.ts";
+import { startAccounts } from "./unsupervised.ts";
 import { counted, inMs, leftoversText, listed } from "./wording.ts";
 
 /** In events; see `ObservedRun.work`. */
@@ -33,6 +33,7 @@ export interface Examination {
   readonly tests: readonly { readonly test: ListedTest; readonly plan: RunPlan }[];
   readonly notes: readonly string[];
   readonly failures: readonly string[];
+  readonly onProgress: (progress: Progress) => void;
 }
 
 function addTo<T>(lists: Map<string, T[]>, key: string, item: T): void {
@@ -66,7 +67,7 @@ class Evidence {
     this.sleepLines = new Set(facts.sleeps.map((site) => lines.all.get(keyOf(site))));
   }
 
-  *runApplication(plan: RunPlan): Generator<Progress> {
+  runApplication(plan: RunPlan): void {
     const { run, supervision, finish } = this.observe(plan);
     const { node, world } = run;
     const ran = new Set<string>();
@@ -81,7 +82,7 @@ class Evidence {
         [untilUs, hasStarted] = [world.nowUs + this.examination.durationUs, true];
       if (run.work < sliceEnd) continue;
       sliceEnd = run.work + WORK_PER_SLICE;
-      yield { phase: "application", done: world.nowUs, total: untilUs };
+      this.examination.onProgress({ phase: "running the application", done: 0, total: 1 });
     }
     const failure = failureOn(node) ?? (hasStarted ? undefined : "the application did not finish starting");
     if (failure !== undefined) this.failures.push(failure);
@@ -178,22 +179,16 @@ function metricsOf(examination: Examination, evidence: Evidence, findings: reado
   };
 }
 
-/** It yields often, so that a worker can stay responsive. */
-export function* diagnose(examination: Examination): Generator<Progress, Diagnosis> {
-  const { facts, lines, application, tests } = examination;
+export function diagnose(examination: Examination): Diagnosis {
+  const { facts, lines, application, tests, onProgress } = examination;
   const evidence = new Evidence(examination);
-  if (application !== undefined) yield* evidence.runApplication(application);
+  if (application !== undefined) evidence.runApplication(application);
   for (const [done, { test, plan }] of tests.entries()) {
-    yield { phase: "tests", done, total: tests.length };
+    onProgress({ phase: "running the tests", done, total: tests.length });
     evidence.runTest(test, plan);
   }
   const sleeps = sleepFindings(facts, lines, evidence.sleeps);
-  const pending = startAccounts(facts, evidence.verdicts);
-  const starts: StartAccount[] = [];
-  for (const [done, account] of pending.entries()) {
-    yield { phase: "branches", done, total: pending.length };
-    starts.push(account());
-  }
+  const starts = startAccounts(facts, evidence.verdicts, onProgress);
   const servers = rankServers(evidence.servers);
   const leaks = leaksOf(evidence);
   const findings = findingsOf([

@@ -37,7 +37,7 @@ export class ObservedRun {
   constructor(plan: RunPlan) {
     const { scenario, seed, parameters } = plan;
     this.plan = plan;
-    this.world = new World({ scenario, seed, parameters, resources: new Map() });
+    this.world = new World({ scenario, seed, parameters, resources: {} });
     this.node = this.world.nodes[0] as Node;
     this.log = new ProcessLog(this.node);
     this.log.onSpawn = (record) => {

@@ -154,7 +154,8 @@ export interface Diagnosis {
 }
 
 export interface Progress {
-  readonly phase: "application" | "tests" | "branches";
+  /** A few words in lower case. */
+  readonly phase: string;
   readonly done: number;
   readonly total: number;
 }

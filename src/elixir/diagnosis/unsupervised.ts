@@ -3,7 +3,7 @@
 import { byPlace, type Draft } from "./findings.ts";
 import { killInBranch } from "./kill-branch.ts";
 import { keyOf, placeOf } from "./lines.ts";
-import type { KillOutcome, Place, SpawnAccount, UnsupervisedProcess } from "./report.ts";
+import type { KillOutcome, Place, Progress, SpawnAccount, UnsupervisedProcess } from "./report.ts";
 import type { SourceFacts, StartSite } from "./source-facts.ts";
 import { exemptionInSource, type Verdict } from "./supervision.ts";
 import { listed } from "./wording.ts";
@@ -60,15 +60,17 @@ function fromRuns(verdicts: readonly Verdict[], site: StartSite | undefined, fac
   };
 }
 
-/** In the order of the places. Each is made when it is asked for, because a finding needs a branch. */
+/** In the order of the places. */
 export function startAccounts(
   facts: SourceFacts,
   verdicts: ReadonlyMap<string, readonly Verdict[]>,
-): (() => StartAccount)[] {
+  onProgress: (progress: Progress) => void,
+): StartAccount[] {
   const sites = new Map(facts.starts.map((site) => [keyOf(site), site]));
   const places = new Map<string, Place>(sites);
   for (const [key, [first]] of verdicts) if (first !== undefined) places.set(key, first.line);
-  return [...places.values()].sort(byPlace).map((place) => () => {
+  return [...places.values()].sort(byPlace).map((place, done) => {
+    onProgress({ phase: "killing processes in branches", done, total: places.size });
     const [site, seen] = [sites.get(keyOf(place)), verdicts.get(keyOf(place))];
     const result = seen === undefined ? fromSource(site as StartSite, facts) : fromRuns(seen, site, facts);
     const isOrdinary = result.finding === undefined && /^(Agent|Gen|:gen).*start_link$/.test(site?.call ?? "");

@@ -1,26 +1,31 @@
 /** Compiles a project for a diagnosis: once as an application, and once with its tests. */
 
+import type { Diagnosis, Moment, Progress } from "../../elixir/diagnosis/report.ts";
 import {
   applicationOf,
+  createScheduledCode,
+  diagnose,
   type Elixir,
   type Examination,
   Lines,
   SourceFacts,
 } from "../../elixir/index.ts";
-import type { Moment } from "../../elixir/diagnosis/report.ts";
 import type { ProjectFile } from "../../elixir/project/bundle.ts";
 import { inPathOrder, isTestBundle, isTestFile, TESTS_MARK } from "../../elixir/project/files.ts";
 import { NEWEST_EDITION } from "../../engine/world/edition.ts";
-import { type Parameters, resolveParameters, type Scenario, settled } from "../../engine/world/scenario.ts";
+import type { Scenario } from "../../engine/world/scenario.ts";
 import { applicationScenario } from "./application-scenario.ts";
 import { compileTests, testScenario } from "./test-scenario.ts";
 
 export interface DiagnosisOptions {
+  /** The name under which the files travel in a journal. */
+  readonly fileName?: string;
   /** Default 1. */
   readonly seed?: number;
   /** How long the application runs after its start. Default 10 s. */
-  readonly durationUs?: number;
+  readonly untilUs?: number;
   readonly skipsTests?: boolean;
+  readonly onProgress?: (progress: Progress) => void;
 }
 
 /** A scenario, and the files that load as it. */
@@ -34,66 +39,89 @@ export interface PreparedDiagnosis extends Examination {
   readonly scenarios: Readonly<Record<Moment["run"], DiagnosedScenario | undefined>>;
 }
 
-const DURATION_US = 10_000_000;
+interface Project extends Pick<Examination, "facts" | "lines"> {
+  readonly elixir: Elixir;
+  readonly fileName: string;
+  readonly files: readonly ProjectFile[];
+  readonly seed: number;
+  readonly notes: Set<string>;
+}
 
-const newestEdition = ({ parameters }: Scenario): Parameters =>
-  parameters.some(({ isEdition }) => isEdition) ? { edition: NEWEST_EDITION } : {};
+const UNTIL_US = 10_000_000;
+const NOTHING_RAN = "there is no application, workload or test to run, so only the source was read";
 
-/** Throws a `CompileError` or a `CodeError`. `diagnose` takes the result. */
+const isOfTests = (one: ProjectFile): boolean => isTestFile(one) || one.file.endsWith("test_helper.exs");
+
+/** A library's servers are started by its users, so none is guessed for it. */
+function applicationIn(project: Project, hasTests: boolean): DiagnosedScenario | undefined {
+  const { elixir, facts, lines, fileName } = project;
+  const files = isTestBundle(project.files) ? project.files.filter((one) => !isOfTests(one)) : project.files;
+  const adopts = (name: string): boolean => facts.modules.some((module) => module.adopts.has(name));
+  const hasCallback = files.some(({ file, text }) => /(^|\/)mix\.exs$/.test(file) && /\bmod:/.test(text));
+  if (files.length === 0 || (hasTests && !hasCallback && !adopts("Application") && !adopts("MABEAM.Simulation")))
+    return undefined;
+  const compiled = lines.instrument(() => elixir.compileProject(files));
+  for (const note of compiled.notes) project.notes.add(note);
+  const isRun = compiled.withCallback.length > 0 || adopts("MABEAM.Simulation") || !facts.isMixProject;
+  const application = isRun ? applicationOf(compiled, fileName) : undefined;
+  return application && { scenario: applicationScenario(compiled, application, fileName), files };
+}
+
+function testsIn(project: Project): (DiagnosedScenario & Pick<Examination, "tests" | "failures">) | undefined {
+  const { elixir, lines, seed } = project;
+  const files = isTestBundle(project.files) ? project.files : inPathOrder([...project.files, TESTS_MARK]);
+  const suite = lines.instrument(() => compileTests(elixir, files));
+  for (const note of suite.project.notes) project.notes.add(note);
+  if (suite.tests.length === 0) return undefined;
+  const scenario = testScenario(suite, project.fileName);
+  // The scenario's own code also describes each operation, which takes longer and changes no event.
+  const modules = [...createScheduledCode(suite.project.program).values()];
+  const plan = { run: "test", scenario: { ...scenario, code: () => modules }, seed, lines } as const;
+  const { listed, failure } = suite.list({ include: [], exclude: [] }, seed);
+  const tests = listed.flatMap((test, index) =>
+    test.status === "included"
+      ? { test, plan: { ...plan, parameters: { test: index + 1, edition: NEWEST_EDITION } } }
+      : [],
+  );
+  const failures = failure === undefined ? [] : [`the tests did not load: ${failure.trim()}`];
+  return { scenario, files, tests, failures };
+}
+
+/** Throws a `CompileError`. */
 export function prepareDiagnosis(
   elixir: Elixir,
-  { fileName, files }: { readonly fileName: string; readonly files: readonly ProjectFile[] },
-  { seed = 1, durationUs = DURATION_US, skipsTests = false }: DiagnosisOptions = {},
+  files: readonly ProjectFile[],
+  options: DiagnosisOptions,
 ): PreparedDiagnosis {
+  const { fileName = "project.exs", seed = 1, untilUs = UNTIL_US, onProgress = () => undefined } = options;
   const facts = new SourceFacts(files, elixir.parse);
   const lines = new Lines(files, facts);
-  const notes = new Set<string>();
-  const failures: string[] = [];
-  const plan = (run: Moment["run"], scenario: Scenario, given: Parameters) => {
-    const parameters = { ...given, ...newestEdition(scenario) };
-    return { run, scenario, seed, parameters, lines };
-  };
-
-  const ownFiles = isTestBundle(files) ? files.filter((file) => !isTestFile(file) && !file.file.endsWith("test_helper.exs")) : files;
-  // A library's servers are started by its users, so none is guessed.
-  const isStarted = facts.modules.some(({ adopts }) => adopts.has("Application") || adopts.has("MABEAM.Simulation"));
-  const hasTests = !skipsTests && files.some(isTestFile);
-  let application: DiagnosedScenario | undefined;
-  if (ownFiles.length > 0 && (isStarted || !hasTests || /\bmod:/.test(files.find(({ file }) => file === "mix.exs")?.text ?? ""))) {
-    const project = lines.instrument(() => elixir.compileProject(ownFiles));
-    const isRun = isStarted || project.withCallback.length > 0 || !facts.isMixProject;
-    const found = isRun ? applicationOf(project, fileName) : undefined;
-    for (const note of project.notes) notes.add(note);
-    application = found && { scenario: applicationScenario(project, found, fileName), files: ownFiles };
-  }
-
-  let test: DiagnosedScenario | undefined;
-  let tests: Examination["tests"] = [];
-  if (hasTests) {
-    const testFiles = isTestBundle(files) ? files : inPathOrder([...files, TESTS_MARK]);
-    const suite = lines.instrument(() => compileTests(elixir, testFiles));
-    for (const note of suite.project.notes) notes.add(note);
-    if (suite.tests.length > 0) {
-      const scenario = testScenario(suite, fileName);
-      const quiet = { ...scenario, code: () => [...suite.code.values()] };
-      const { listed, failure } = suite.list({ include: [], exclude: [] }, seed);
-      if (failure !== undefined) failures.push(`the tests did not load: ${failure.trim()}`);
-      test = { scenario, files: testFiles };
-      tests = listed.flatMap((one, index) =>
-        one.status === "included" ? { test: one, plan: plan("test", quiet, { test: index + 1 }) } : [],
-      );
-    }
-  }
-  if (application === undefined && tests.length === 0 && failures.length === 0)
-    notes.add("there is no application, workload or test to run, so only the source was read");
+  const project: Project = { elixir, fileName, files, facts, lines, seed, notes: new Set() };
+  const hasTests = options.skipsTests !== true && facts.modules.some(({ role }) => role === "test");
+  onProgress({ phase: "compiling", done: 0, total: 2 });
+  const application = applicationIn(project, hasTests);
+  onProgress({ phase: "compiling", done: 1, total: 2 });
+  const test = hasTests ? testsIn(project) : undefined;
+  if (application === undefined && test === undefined) project.notes.add(NOTHING_RAN);
+  const parameters = { nodes: 1, edition: NEWEST_EDITION };
   return {
     facts,
     lines,
-    application: application && plan("application", application.scenario, { nodes: 1 }),
-    durationUs,
-    tests,
-    notes: [...notes],
-    failures,
+    application: application && { run: "application", scenario: application.scenario, seed, parameters, lines },
+    durationUs: untilUs,
+    tests: test?.tests ?? [],
+    notes: [...project.notes],
+    failures: test?.failures ?? [],
+    onProgress,
     scenarios: { application, test },
   };
+}
+
+/** Throws a `CompileError`. */
+export function diagnoseProject(
+  elixir: Elixir,
+  files: readonly ProjectFile[],
+  options: DiagnosisOptions = {},
+): Diagnosis {
+  return diagnose(prepareDiagnosis(elixir, files, options));
 }

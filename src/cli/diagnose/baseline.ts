@@ -1,0 +1,58 @@
+/** A baseline is the JSON report of an earlier diagnosis. Findings are matched by their fingerprints, which have no lines. */
+
+import * as v from "valibot";
+import type { Finding } from "../../elixir/diagnosis/report.ts";
+import { decodeBytes, err, ok, parseJson, type Result } from "../../engine/base/index.ts";
+import { readBytes } from "../../host/node/files.ts";
+
+export const REPORT_VERSION = 1;
+
+const BYTES_MAX = 50_000_000;
+const HOW_TO_MAKE = "make one with: mabeam diagnose PATH --json > FILE";
+
+const BASELINE = v.object({
+  findings: v.array(
+    v.object({ kind: v.string(), file: v.string(), line: v.number(), message: v.string(), fingerprint: v.string() }),
+  ),
+  metrics: v.record(v.string(), v.nullable(v.number())),
+});
+
+export type Baseline = v.InferOutput<typeof BASELINE>;
+
+export interface Comparison {
+  readonly before: Baseline;
+  /** The fingerprints of the findings that the baseline lacks. */
+  readonly added: ReadonlySet<string>;
+  readonly fixed: Baseline["findings"];
+}
+
+function parseBaseline(text: string): Result<Baseline> {
+  if (text.trim() === "") return err("the file is empty");
+  const json = parseJson(text);
+  if (!json.ok) return err(`the file is not JSON (${json.error})`);
+  const version = (json.value as { readonly version?: unknown } | null)?.version;
+  if (typeof version !== "number") return err('this is no report of a diagnosis: it has no "version" number');
+  if (version !== REPORT_VERSION)
+    return err(`a baseline of version ${version} cannot be read here; this program reads version ${REPORT_VERSION}`);
+  const parsed = v.safeParse(BASELINE, json.value, { abortEarly: true });
+  if (parsed.success) return ok(parsed.output);
+  const [issue] = parsed.issues;
+  return err(`${v.getDotPath(issue)} is ${issue.input === undefined ? "missing" : `no ${issue.expected}`}`);
+}
+
+export function readBaseline(file: string): Result<Baseline> {
+  const bytes = readBytes(file, BYTES_MAX);
+  const baseline = bytes.ok ? parseBaseline(decodeBytes(bytes.value)) : bytes;
+  if (baseline.ok) return baseline;
+  return err(`--baseline ${file}: ${baseline.error.replace(/ \(--no-limits.*/, "")}; ${HOW_TO_MAKE}`);
+}
+
+export function compare(before: Baseline, findings: readonly Finding[]): Comparison {
+  const known = new Set(before.findings.map(({ fingerprint }) => fingerprint));
+  const present = new Set(findings.map(({ fingerprint }) => fingerprint));
+  return {
+    before,
+    added: new Set([...present].filter((fingerprint) => !known.has(fingerprint))),
+    fixed: before.findings.filter(({ fingerprint }) => !present.has(fingerprint)),
+  };
+}

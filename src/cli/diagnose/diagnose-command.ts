@@ -1,0 +1,159 @@
+/** `mabeam diagnose`: reports an Elixir project's unsupervised processes, bottlenecks, unused backends, leaks and sleeps. */
+
+import { existsSync, writeFileSync } from "node:fs";
+import { relative, sep } from "node:path";
+import type { Diagnosis, Progress } from "../../elixir/diagnosis/report.ts";
+import { bundleOf, filesOfBundle, type ProjectFile } from "../../elixir/project/bundle.ts";
+import { err, ok, type Result } from "../../engine/base/index.ts";
+import { SEED_MAX } from "../../engine/world/journal.ts";
+import { namesFolder, outputFolder, outputPath, userPath } from "../../host/node/files.ts";
+import {
+  type CommandBody,
+  durationOption,
+  fail,
+  note,
+  type ParsedOptions,
+  parseOptions,
+  wholeNumbers,
+} from "../../host/node/subcommand.ts";
+import { type Project, readProject } from "../elixir-project.ts";
+import { type Baseline, type Comparison, compare, REPORT_VERSION, readBaseline } from "./baseline.ts";
+import { reportText } from "./report-text.ts";
+import { sarifOf } from "./sarif.ts";
+import { withWorkload } from "./workload.ts";
+
+const USAGE = `usage: mabeam diagnose [PATH…] [options]
+
+Starts an Elixir application, runs its workload and its tests, and reports by file and line: unsupervised processes,
+bottlenecks, unused backends, and tests that leak or sleep (docs/elixir-diagnosis.md). PATH defaults to this folder.
+
+  --workload FILE  a script that uses the application once it has started (default: the project's MABEAM.Simulation)
+  --until TIME     how long the application runs after its start (default 10s)
+  --no-tests       leave out the tests
+  --seed N         the seed of all runs (default 1)
+  --baseline FILE  the --json output of an earlier diagnosis: show before and after, and fail only on new findings
+  --json           print one JSON object
+  --sarif FILE     also write the findings as SARIF 2.1.0
+  --journals DIR   where the journals of observed findings go (default: a new temporary folder)
+  --spawns         list every spawn and task start, with the reason why it is a finding or none
+
+Exit code 0 without findings, 1 with a finding (with --baseline: a new one) or when the application does not start,
+2 when the code does not compile.`;
+
+const OPTIONS = {
+  values: ["workload", "until", "seed", "baseline", "sarif", "journals"],
+  flags: ["json", "spawns", "no-tests"],
+  takesScenario: true,
+  takesSeveral: (word: string) => /[./]/.test(word) || namesFolder(word),
+};
+
+interface Request {
+  readonly project: Project;
+  readonly files: readonly ProjectFile[];
+  readonly seed: number;
+  readonly untilUs: number;
+  readonly baseline: Baseline | undefined;
+  readonly sarifPath: string | undefined;
+  readonly journalFolder: string | undefined;
+}
+
+/** Everything is checked before the work starts. */
+function requestOf({ positional, values }: ParsedOptions): Result<Request> {
+  const ifGiven = <T>(name: string, read: (value: string) => Result<T>): Result<T | undefined> =>
+    values.has(name) ? read(values.get(name) ?? "") : ok(undefined);
+  const numbers = wholeNumbers(values, { seed: { initial: 1, min: 0, max: SEED_MAX } });
+  if (!numbers.ok) return numbers;
+  const until = durationOption(values, "until", "10s");
+  if (!until.ok) return until;
+  const baseline = ifGiven("baseline", readBaseline);
+  if (!baseline.ok) return baseline;
+  const sarif = outputPath("sarif", values.get("sarif"));
+  if (!sarif.ok) return sarif;
+  const journals = ifGiven("journals", (folder) => outputFolder("journals", folder));
+  if (!journals.ok) return journals;
+  const missing = positional.find((path) => path === "" || !existsSync(userPath(path)));
+  if (missing !== undefined) return err(`${missing}: there is no such file or folder`);
+  const project = readProject(positional.length > 0 ? positional : ["."]);
+  if (!project.ok) return project;
+  const files = ifGiven("workload", (path) => withWorkload(project.value.files, path));
+  if (!files.ok) return files;
+  return ok({
+    project: project.value,
+    files: files.value ?? project.value.files,
+    seed: numbers.value.seed,
+    untilUs: until.value,
+    baseline: baseline.value,
+    sarifPath: sarif.value,
+    journalFolder: journals.value,
+  });
+}
+
+function showProgress({ phase, done, total }: Progress): void {
+  if (process.stderr.isTTY) process.stderr.write(`\r\x1b[K${phase && `${phase}: ${done} of ${total}`}`);
+}
+
+async function diagnosisOf(request: Request, skipsTests: boolean): Promise<Result<Diagnosis>> {
+  const { CompileError, diagnose, loadElixir } = await import("../../elixir/index.ts");
+  const { prepareDiagnosis } = await import("../../user-code/elixir/diagnose.ts");
+  const { withJournals } = await import("./journals.ts");
+  const { project, seed, untilUs, journalFolder: folder } = request;
+  const fileName = `${project.name.replace(/\.exs?$/, "")}.exs`;
+  // A journal carries the bundle, so the diagnosis reads it too.
+  const files = filesOfBundle(fileName, bundleOf(request.files));
+  const elixir = await loadElixir();
+  try {
+    const options = { fileName, seed, untilUs, skipsTests, onProgress: showProgress };
+    const prepared = prepareDiagnosis(elixir, files, options);
+    const diagnosis = diagnose(prepared);
+    return ok({ ...diagnosis, findings: withJournals(diagnosis.findings, prepared, { fileName, folder }) });
+  } catch (error) {
+    if (error instanceof CompileError) return err(error.message);
+    throw error;
+  } finally {
+    showProgress({ phase: "", done: 0, total: 0 });
+  }
+}
+
+function jsonOf({ findings, ...rest }: Diagnosis, comparison: Comparison | undefined): object {
+  if (comparison === undefined) return { version: REPORT_VERSION, findings, ...rest };
+  const { added, fixed, before } = comparison;
+  return {
+    version: REPORT_VERSION,
+    findings: findings.map((finding) => ({ ...finding, isNew: added.has(finding.fingerprint) })),
+    ...rest,
+    baseline: { metrics: before.metrics, added: added.size, fixed },
+  };
+}
+
+/** Code scanning wants paths from the root of the repository, where the command is usually run. */
+function prefixOf({ folder }: Project): string {
+  const path = relative(userPath("."), folder).split(sep).join("/");
+  return path === "" || path.startsWith("..") ? "" : `${path}/`;
+}
+
+async function runDiagnosis(args: readonly string[]): Promise<number> {
+  const options = parseOptions(args, OPTIONS);
+  if (!options.ok) return fail(`diagnose: ${options.error}`);
+  const request = requestOf(options.value);
+  if (!request.ok) return fail(`diagnose: ${request.error}`);
+  const { flags } = options.value;
+  const { project, baseline, sarifPath } = request.value;
+  const result = await diagnosisOf(request.value, flags.has("no-tests"));
+  if (!result.ok) return fail(result.error);
+  const diagnosis = result.value;
+  const comparison = baseline && compare(baseline, diagnosis.findings);
+  for (const text of diagnosis.notes) note(text);
+  if (sarifPath !== undefined)
+    writeFileSync(sarifPath, `${JSON.stringify(sarifOf(diagnosis, prefixOf(project), comparison), null, 2)}\n`);
+  process.stdout.write(
+    flags.has("json")
+      ? `${JSON.stringify(jsonOf(diagnosis, comparison), null, 2)}\n`
+      : reportText(project.name, diagnosis, { comparison, showsSpawns: flags.has("spawns") }),
+  );
+  return (comparison?.added.size ?? diagnosis.findings.length) + diagnosis.failures.length > 0 ? 1 : 0;
+}
+
+export const diagnoseCommand: CommandBody = {
+  usage: USAGE,
+  run: runDiagnosis,
+};

@@ -1,0 +1,60 @@
+/** Writes a journal for each observed finding, which opens at its moment. */
+
+import { mkdirSync, mkdtempSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import type { Finding, Moment } from "../../elixir/diagnosis/report.ts";
+import { bundleOf } from "../../elixir/project/bundle.ts";
+import { ensure } from "../../engine/base/index.ts";
+import { type Journal, journalOf } from "../../engine/world/journal.ts";
+import { World } from "../../engine/world/world.ts";
+import { attachText, readResources } from "../../host/node/resources.ts";
+import { note } from "../../host/node/subcommand.ts";
+import { CODE_PARAMETER } from "../../host/user-code.ts";
+import type { DiagnosedScenario, PreparedDiagnosis } from "../../user-code/elixir/diagnose.ts";
+import { installScenario } from "../../user-code/install.ts";
+
+export interface ReportedFinding extends Finding {
+  /** The path of the journal of an observed one. */
+  readonly journal?: string;
+}
+
+function journalMaker(diagnosed: DiagnosedScenario, fileName: string): (moment: Moment) => Journal {
+  const reference = attachText(fileName, bundleOf(diagnosed.files));
+  const scenario = installScenario(diagnosed.scenario, reference);
+  return ({ seed, parameters: own, events }) => {
+    const parameters = { ...own, [CODE_PARAMETER]: reference };
+    const resources = readResources(scenario, parameters);
+    const world = new World({ scenario, seed, parameters, resources, isLean: true });
+    while (world.events < events && world.step());
+    return journalOf(world);
+  };
+}
+
+/** Without a `folder` they go to a new temporary one. */
+export function withJournals(
+  findings: readonly Finding[],
+  { scenarios }: PreparedDiagnosis,
+  { fileName, folder }: { readonly fileName: string; readonly folder: string | undefined },
+): readonly ReportedFinding[] {
+  if (!findings.some(({ observed }) => observed)) return findings;
+  const target = folder ?? mkdtempSync(join(tmpdir(), "mabeam-diagnose-"));
+  mkdirSync(target, { recursive: true });
+  const { application, test } = scenarios;
+  const makers = {
+    application: application && journalMaker(application, fileName),
+    test: test && journalMaker(test, fileName),
+  };
+  let lacksCode = false;
+  const reported = findings.map((finding, index) => {
+    const { moment, kind } = finding;
+    if (moment === undefined) return finding;
+    const journal = ensure(makers[moment.run], "a moment is of a scenario that ran")(moment);
+    const path = join(target, `${index + 1}-${kind}.json`);
+    writeFileSync(path, `${JSON.stringify(journal, null, 2)}\n`);
+    lacksCode ||= journal.attachments === undefined;
+    return { ...finding, journal: path };
+  });
+  if (lacksCode) note(`the project is too large for a journal, so those in ${target} lack its code`);
+  return reported;
+}

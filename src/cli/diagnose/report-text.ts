@@ -1,0 +1,111 @@
+/** A diagnosis as text: the metrics, the findings by kind, the servers, and what has changed since a baseline. */
+
+import { type Diagnosis, FINDING_KINDS, type FindingKind, type Metrics } from "../../elixir/diagnosis/report.ts";
+import { counted, percent } from "../../elixir/diagnosis/wording.ts";
+import type { Comparison } from "./baseline.ts";
+import type { ReportedFinding } from "./journals.ts";
+
+const SERVERS_SHOWN = 10;
+
+const TITLES: Readonly<Record<FindingKind, string>> = {
+  bottleneck: "Bottlenecks",
+  unsupervised: "Unsupervised processes",
+  "unused-backend": "Unused backends",
+  leak: "Leaks in tests",
+  sleep: "Sleeps in tests",
+};
+
+type Figures = Partial<Record<keyof Metrics, number | null>>;
+
+const shareText = (share: number | null | undefined, detail: string): string =>
+  share === null || share === undefined ? "none" : `${percent(share)} (${detail})`;
+
+const METRICS: readonly (readonly [title: string, text: (figures: Figures) => string])[] = [
+  [
+    "Supervision coverage",
+    ({ supervisionCoverage, supervisedProcesses: inside, unsupervisedProcesses: outside }) =>
+      shareText(supervisionCoverage, `${inside} of ${(inside ?? 0) + (outside ?? 0)} processes`),
+  ],
+  ["Calls : casts, handled", ({ calls, casts }) => `${calls ?? "?"} : ${casts ?? "?"}`],
+  ["Calls : casts, in the source", ({ callSites, castSites }) => `${callSites ?? "?"} : ${castSites ?? "?"}`],
+  ["Leaks in tests", ({ leaks }) => `${leaks ?? "?"}`],
+  ["Sleeps in tests", ({ sleeps }) => `${sleeps ?? "?"}`],
+  ["Code that ran", ({ codeCoverage, linesRun, lines }) => shareText(codeCoverage, `${linesRun} of ${lines} lines`)],
+  ["Tests that passed", ({ testsRun, testsNotPassed }) => `${(testsRun ?? 0) - (testsNotPassed ?? 0)} of ${testsRun ?? 0}`],
+];
+
+function table(rows: readonly (readonly string[])[]): string[] {
+  const width = (column: number): number => Math.max(...rows.map((row) => row[column]?.length ?? 0));
+  const widths = rows[0]?.map((_, column) => width(column)) ?? [];
+  return rows.map((row) => `  ${row.map((cell, column) => cell.padEnd(widths[column] ?? 0)).join("  ")}`.trimEnd());
+}
+
+function head({ metrics, findings }: Diagnosis, comparison: Comparison | undefined): string[] {
+  const sides = [...(comparison ? [comparison.before] : []), { metrics, findings }];
+  return table([
+    ...(comparison ? [["", "before", "after"]] : []),
+    ...METRICS.map(([title, text]) => [title, ...sides.map((side) => text(side.metrics))]),
+    ["Findings", ...sides.map((side) => String(side.findings.length))],
+  ]);
+}
+
+function findingLines(finding: ReportedFinding, comparison: Comparison | undefined): string[] {
+  const { file, line, kind, observed, message, remedy, journal, fingerprint } = finding;
+  const age = comparison && (comparison.added.has(fingerprint) ? ", NEW" : ", in the baseline");
+  return [
+    `  ${file}:${line}  ${kind} (${observed ? "observed" : "read from the source"}${age ?? ""})`,
+    `    ${message}`,
+    `    remedy:  ${remedy}`,
+    ...(journal === undefined ? [] : [`    journal: ${journal}`]),
+  ];
+}
+
+function serverLines({ servers }: Diagnosis): string[] {
+  const rows = servers.slice(0, SERVERS_SHOWN).map((one) => {
+    const { calls, casts, callers, queueMax, waitMeanMs, waitTotalMs, blockingCalls, reads } = one;
+    const figures = [calls, casts, callers, queueMax, waitMeanMs, waitTotalMs, blockingCalls, reads];
+    return [one.name, ...figures.map(String), `${one.file}:${one.line}`];
+  });
+  const titles = ["calls", "casts", "callers", "max queue", "mean wait ms", "total wait ms", "blocking", "reads"];
+  return table([["server", ...titles, "place"], ...rows]);
+}
+
+function spawnLines({ spawns }: Diagnosis): string[] {
+  return table(
+    spawns.map(({ file, line, call, observed, isFinding, reason }) => [
+      `${file}:${line}`,
+      call,
+      observed ? "observed" : "source",
+      `${isFinding ? "finding" : "no finding"}: ${reason}`,
+    ]),
+  );
+}
+
+function outcome({ findings, failures }: Diagnosis, comparison: Comparison | undefined): string {
+  const count = findings.length === 0 ? "No findings" : counted(findings.length, "finding");
+  const change = comparison && `: ${comparison.added.size} new, ${comparison.fixed.length} fixed`;
+  return `${count}${change ?? ""}.${failures.length > 0 ? " The diagnosis is incomplete, because a run failed." : ""}`;
+}
+
+export function reportText(
+  name: string,
+  diagnosis: Diagnosis & { readonly findings: readonly ReportedFinding[] },
+  { comparison, showsSpawns }: { readonly comparison: Comparison | undefined; readonly showsSpawns: boolean },
+): string {
+  const { findings, servers, failures } = diagnosis;
+  const ofKind = (kind: FindingKind): string[] =>
+    findings.filter((one) => one.kind === kind).flatMap((one) => findingLines(one, comparison));
+  const sections: readonly (readonly [title: string, lines: readonly string[]])[] = [
+    [`Diagnosis of ${name}`, head(diagnosis, comparison)],
+    ["Failures", failures.map((text) => text.replace(/^/gm, "  "))],
+    ...FINDING_KINDS.map((kind) => [TITLES[kind], ofKind(kind)] as const),
+    ["Servers, by their callers' waiting time", servers.length === 0 ? [] : serverLines(diagnosis)],
+    ["Spawns and task starts", showsSpawns ? spawnLines(diagnosis) : []],
+    [
+      "Fixed since the baseline",
+      comparison?.fixed.map(({ file, line, kind, message }) => `  ${file}:${line}  ${kind}: ${message}`) ?? [],
+    ],
+  ];
+  const shown = sections.flatMap(([title, lines]) => (lines.length === 0 ? [] : [title, ...lines, ""]));
+  return `${[...shown, outcome(diagnosis, comparison)].join("\n")}\n`;
+}
