@@ -1,20 +1,24 @@
 /** What ExUnit's runner, captures and doctests need from the simulator. */
 
 import type { Pid, Term } from "../../engine/kernel/index.ts";
-import { closeCapture, openCapture, writeCaptured } from "../runtime/captures.ts";
+import { FIRST_EDITION } from "../../engine/world/edition.ts";
+import { capturedInput, closeCapture, openCapture, putCapturedInput, writeCaptured } from "../runtime/captures.ts";
 import { context, raiseMessage } from "../runtime/errors.ts";
+import { editionOf } from "../runtime/execution.ts";
 import { MACHINE } from "../runtime/machine.ts";
 import { activeProgram, findModule, isLibraryModule, readQuoted } from "../runtime/modules.ts";
 import { putSchedule, scheduleOf } from "../scheduling/policies.ts";
 import { binary } from "../terms/binaries.ts";
 import { moduleText, type Tuple } from "../terms/kinds.ts";
 import { EMPTY, listOf } from "../terms/lists.ts";
-import { atomArgument, bytesArgument, textArgument } from "./arguments.ts";
+import { atomArgument, bytesArgument, listArgument, textArgument } from "./arguments.ts";
 import type { NativeModule } from "./native-module.ts";
 
-/** The data of each is a `TestNews`, apart from that of `listed`. */
+/** The data of each is a `TestNews`, apart from those of `listed` and `configured`. */
 export const TEST_EVENTS = {
   listed: "exunit.listed",
+  configured: "exunit.configured",
+  loaded: "exunit.loaded",
   started: "exunit.started",
   passed: "exunit.passed",
   failed: "exunit.failed",
@@ -33,9 +37,20 @@ export type ListedTest = {
   readonly describeLine: number;
 };
 
+export type TestConfiguration = {
+  /** On options that have no effect. */
+  readonly notes: readonly string[];
+  readonly plurals: readonly (readonly [type: string, plural: string])[];
+};
+
+/** A run draws from this stream when its code reads ExUnit's seed, which tells that another seed may give another result. */
+export const SEED_STREAM = "exunit";
+
 declare module "../../engine/kernel/events.ts" {
   interface DeclaredEvents {
     [TEST_EVENTS.listed]: ListedTest;
+    [TEST_EVENTS.configured]: TestConfiguration;
+    [TEST_EVENTS.loaded]: TestNews;
     [TEST_EVENTS.started]: TestNews;
     [TEST_EVENTS.passed]: TestNews;
     [TEST_EVENTS.failed]: TestNews;
@@ -59,6 +74,16 @@ function list(status: Term, title: Term, type: Term, place: Term): Term {
     describeLine,
   });
 }
+
+function configured(notes: Term, plurals: Term): Term {
+  return emit("configured", {
+    notes: listArgument(notes).map((note) => textArgument(note)),
+    plurals: (listArgument(plurals) as Tuple[]).map(([type, plural]) => [type, textArgument(plural)]),
+  });
+}
+
+const isAfterFirstEdition = (): boolean =>
+  MACHINE.context !== undefined && editionOf(MACHINE.context) > FIRST_EDITION;
 
 function watch(pid: Term, label: Term): Term {
   if (MACHINE.scheduler === undefined) return "ok";
@@ -101,6 +126,9 @@ export const EX_UNIT_MODULES: readonly NativeModule[] = [
       "announce/3": (name, title, report) =>
         emit(name, { title: textArgument(title), report: textArgument(report) }),
       "list/4": list,
+      "configured/2": configured,
+      "has_environment?/0": isAfterFirstEdition,
+      "use_seed/0": () => (isAfterFirstEdition() ? context().draw(SEED_STREAM) : null),
       "watch/2": watch,
       "watched_stack/0": watchedStack,
       /** What follows is the runner's own code, which has no scheduling points. */
@@ -114,6 +142,8 @@ export const EX_UNIT_MODULES: readonly NativeModule[] = [
     name: "elixir_capture",
     functions: {
       "open/1": (device) => openCapture(context(), device),
+      "input/0": () => capturedInput(context()),
+      "put_input/3": (id, text, showsPrompt) => putCapturedInput(context(), id, text, showsPrompt),
       "close/1": (id) => binary(closeCapture(context(), id)),
       "write/2": (id, text) => writeCaptured(context(), id, bytesArgument(text)),
     },

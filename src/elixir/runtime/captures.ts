@@ -1,6 +1,7 @@
 /** The output that `capture_io` and `capture_log` collect. */
 
 import type { Context, Pid, Term } from "../../engine/kernel/index.ts";
+import { binary } from "../terms/binaries.ts";
 
 /** It exists from the first capture on. Its keys count up. */
 const TABLE = "$captures";
@@ -11,6 +12,8 @@ type Capture = {
   /** The newest process when it was opened. */
   readonly lastSerial: number;
   readonly bytes: string;
+  /** What is left to read, and whether prompts are captured. */
+  readonly input?: readonly [text: Term, showsPrompt: Term];
 };
 
 export function openCapture(ctx: Context, device: Term): number {
@@ -43,13 +46,31 @@ function isInGroup(ctx: Context, { owner, lastSerial }: Capture): boolean {
   return true;
 }
 
-/** False when no capture takes it. The innermost capture of `stdio` does, and every capture of `stderr`. */
-export function capture(ctx: Context, device: Term, bytes: string): boolean {
-  if (!ctx.tableExists(TABLE)) return false;
+/** The innermost capture of `stdio`, or every capture of another device. */
+function capturesOf(ctx: Context, device: Term): number[] {
+  if (!ctx.tableExists(TABLE)) return [];
   const takes = (one: Capture): boolean =>
     one.device === device && ctx.isAlive(one.owner) && (device !== "stdio" || isInGroup(ctx, one));
   const ids = ctx.tableEntries(TABLE).flatMap(([id, one]) => (takes(one as Capture) ? [id as number] : []));
-  for (const id of device === "stdio" && ids.length > 0 ? [Math.max(...ids)] : ids)
-    writeCaptured(ctx, id, bytes);
+  return device === "stdio" && ids.length > 0 ? [Math.max(...ids)] : ids;
+}
+
+/** False when no capture takes it. */
+export function capture(ctx: Context, device: Term, bytes: string): boolean {
+  const ids = capturesOf(ctx, device);
+  for (const id of ids) writeCaptured(ctx, id, bytes);
   return ids.length > 0;
+}
+
+export function putCapturedInput(ctx: Context, id: Term, text: Term, showsPrompt: Term): Term {
+  const before = ctx.tableGet(TABLE, id as number) as Capture;
+  ctx.tablePut(TABLE, id as number, { ...before, input: [text, showsPrompt] });
+  return "ok";
+}
+
+/** `{id, text, shows_prompt}` of the capture that the running process reads from, or `nil`. */
+export function capturedInput(ctx: Context): Term {
+  const [id] = capturesOf(ctx, "stdio");
+  if (id === undefined) return null;
+  return [id, ...((ctx.tableGet(TABLE, id) as Capture).input ?? [binary(""), true])];
 }

@@ -266,7 +266,7 @@ defmodule :elixir_assertion do
 
   defp naming(pattern, variable), do: {:=, [], [pattern, variable]}
 
-  def timeout(nil, key), do: ExUnit.configuration()[key]
+  def timeout(nil, key), do: :elixir_test.options()[key]
   def timeout(timeout, _key) when is_integer(timeout) and timeout >= 0, do: timeout
 
   def timeout(other, _key),

@@ -7,12 +7,23 @@ defmodule ExUnit.CaptureIO do
   def with_io(device, fun) when is_atom(device), do: with_io(device, [], fun)
   def with_io(input, fun), do: with_io(:stdio, input, fun)
 
-  # No function reads input, so the input and its options change nothing.
-  def with_io(device, input, fun) when is_function(fun, 0) and (is_binary(input) or is_list(input)) do
-    case device do
-      device when device in [:stdio, :standard_io] -> :elixir_capture.run(:stdio, fn _id -> fun.() end)
-      device when device in [:stderr, :standard_error] -> :elixir_capture.run(:stderr, fn _id -> fun.() end)
-      other -> :elixir_process.unsupported("device", other)
+  def with_io(device, input, fun) when is_binary(input), do: with_io(device, [input: input], fun)
+
+  def with_io(device, options, fun) when is_list(options) and is_function(fun, 0) do
+    cond do
+      device in [:stdio, :standard_io, self()] ->
+        :elixir_capture.run(:stdio, fn id ->
+          if options != [],
+            do: :elixir_capture.put_input(id, options[:input] || "", Keyword.get(options, :capture_prompt, true))
+
+          fun.()
+        end)
+
+      device in [:stderr, :standard_error] ->
+        :elixir_capture.run(:stderr, fn _id -> fun.() end)
+
+      true ->
+        :elixir_process.unsupported("device", device)
     end
   end
 end
@@ -33,6 +44,20 @@ defmodule :elixir_capture do
       {fun.(id), close(id)}
     after
       close(id)
+    end
+  end
+
+  # A read from `:stdio`. `take` gets the input that is left, and returns the result and the rest.
+  def read(prompt, take) do
+    case input() do
+      nil ->
+        :elixir_process.unsupported("input outside capture_io of the device", :stdio)
+
+      {id, input, shows_prompt} ->
+        {result, rest} = take.(input)
+        put_input(id, rest, shows_prompt)
+        if shows_prompt, do: write(id, to_string(prompt))
+        result
     end
   end
 

@@ -34,11 +34,15 @@ defmodule ExUnit.Case do
     if not (is_list(parameters) and Enum.all?(parameters, &is_map/1)),
       do: raise(ArgumentError, ":parameterize must be a list of maps, got: #{inspect(parameters)}")
 
+    tests = if options[:register] == false, do: [], else: Module.get_attribute(env.module, :ex_unit_tests)
+    types = for %{test_type: type} <- tests, uniq: true, do: {type, ExUnit.plural_rule(Atom.to_string(type))}
+
     description = %{
       module: env.module,
+      plurals: Enum.reject(types, fn {type, plural} -> plural == "#{type}s" end),
       tags: Map.merge(tags(env.module, :moduletag), shared),
       parameters: parameters,
-      tests: Enum.reverse(Module.get_attribute(env.module, :ex_unit_tests)),
+      tests: Enum.reverse(tests),
       setups: Enum.reverse(Module.get_attribute(env.module, :ex_unit_setups))
     }
 
@@ -69,25 +73,58 @@ defmodule ExUnit.Case do
     end
   end
 
+  def register_test(%{module: module, file: file, line: line}, type, text, extra),
+    do: register_test(module, file, line, type, text, extra)
+
   def register_test(module, file, line, type, text, extra) do
+    Module.get_attribute(module, :ex_unit_options) ||
+      raise ~s(cannot define #{type}. Please make sure you have invoked "use ExUnit.Case" in the current module)
+
     {describe, describe_line} = Module.get_attribute(module, :ex_unit_describe) || {nil, nil}
     name = String.to_atom(Enum.join(Enum.reject([type, describe, text], &is_nil/1), " "))
 
     if Module.defines?(module, {name, 1}),
       do: raise(ExUnit.DuplicateTestError, ~s("#{name}" is already defined in #{inspect(module)}))
 
-    own = %{file: file, line: line, describe: describe, describe_line: describe_line, registered: %{}}
+    registered = Map.new(registered(module), fn {key, _scope} -> {key, Module.get_attribute(module, key)} end)
+    own = %{file: file, line: line, describe: describe, describe_line: describe_line, registered: registered}
 
     tags =
       [tags(module, :moduletag), tags(module, :describetag), tags(module, :tag), normalized(extra), own]
       |> Enum.reduce(&Map.merge(&2, &1))
       |> Map.merge(%{test: name, test_type: type})
 
-    if tags[:tmp_dir], do: :elixir.unsupported("the tag :tmp_dir")
-    Module.delete_attribute(module, :tag)
+    for key <- [:tag | for({key, :test} <- registered(module), do: key)], do: Module.delete_attribute(module, key)
     Module.put_attribute(module, :ex_unit_tests, tags)
     name
   end
+
+  def get_last_registered_test(%{module: module}), do: get_last_registered_test(module)
+
+  def get_last_registered_test(module) when is_atom(module) do
+    with %{} = tags <- List.first(Module.get_attribute(module, :ex_unit_tests) || []),
+         do: %ExUnit.Test{name: tags.test, case: module, module: module, tags: Map.delete(tags, :test)}
+  end
+
+  def register_attribute(env, name, options \\ []), do: register(env, name, :test, options)
+  def register_describe_attribute(env, name, options \\ []), do: register(env, name, :describe, options)
+  def register_module_attribute(env, name, options \\ []), do: register(env, name, :module, options)
+
+  # `scope` says when the attribute is cleared.
+  defp register(%{module: module}, name, scope, options), do: register(module, name, scope, options)
+
+  defp register(module, name, scope, options) when is_atom(module) and is_atom(name) and is_list(options) do
+    if Keyword.get(registered(module), name, scope) != scope,
+      do: raise(ArgumentError, "cannot register attribute #{inspect(name)} multiple times")
+
+    if Module.get_attribute(module, name) not in [nil, []],
+      do: raise("you must set @#{name} after it has been registered")
+
+    Module.register_attribute(module, name, options)
+    Module.put_attribute(module, :ex_unit_registered, Keyword.put(registered(module), name, scope))
+  end
+
+  defp registered(module), do: Module.get_attribute(module, :ex_unit_registered) || []
 
   defp tags(module, attribute),
     do: module |> Module.get_attribute(attribute) |> Enum.reverse() |> normalized()
@@ -99,9 +136,13 @@ defmodule ExUnit.Case do
     quote do
       ExUnit.Case.__describe__(__MODULE__, unquote(text), unquote(__CALLER__.line))
       if true, do: unquote(body)
-      Module.delete_attribute(__MODULE__, :ex_unit_describe)
-      Module.delete_attribute(__MODULE__, :describetag)
+      ExUnit.Case.__end_describe__(__MODULE__)
     end
+  end
+
+  def __end_describe__(module) do
+    for key <- [:ex_unit_describe, :describetag | for({key, :describe} <- registered(module), do: key)],
+        do: Module.delete_attribute(module, key)
   end
 
   def __describe__(module, text, line) do
@@ -210,6 +251,24 @@ defmodule ExUnit.Callbacks do
     name
   end
 
+  # The first callback of a test with the tag `:tmp_dir`.
+  def __tmp_dir__(%{tmp_dir: name, module: module} = context) when name == true or is_binary(name) do
+    test = Atom.to_string(context[:test] || :setup_all)
+    hash = {module, test} |> :erlang.phash2(0x100000000) |> Integer.to_string(16) |> String.pad_leading(8, "0")
+    escape = &String.replace(&1, ~r"[ \[\]~#%&*{}\\:<>?/+|\"]", "-")
+    own = ["tmp", escape.(inspect(module)), "#{escape.(test)}-#{String.downcase(hash)}"]
+    path = Path.expand(Path.join(if name == true, do: own, else: own ++ [name]))
+    File.rm_rf!(path)
+    File.mkdir_p!(path)
+    %{tmp_dir: path}
+  end
+
+  def __tmp_dir__(context) do
+    if other = context[:tmp_dir],
+      do: raise(ArgumentError, "expected :tmp_dir to be a boolean or a string, got: #{inspect(other)}"),
+      else: :ok
+  end
+
   def on_exit(name \\ make_ref(), callback) when is_function(callback, 0) do
     owned = owned("on_exit/2 callback")
 
@@ -222,6 +281,8 @@ defmodule ExUnit.Callbacks do
 
   def start_supervised(child, options \\ []),
     do: Supervisor.start_child(supervisor(), Supervisor.child_spec(child, options))
+
+  def __supervisor__, do: supervisor()
 
   defp supervisor do
     owned = owned("start_supervised/2")

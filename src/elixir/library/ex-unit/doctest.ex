@@ -1,34 +1,46 @@
 defmodule ExUnit.DocTest do
   defmacro doctest(module, options \\ []) do
-    fragment = &{:unquote, [], [&1]}
-    body = [do: fragment.(quote(do: body))]
-    test = ExUnit.Case.__define__(:doctest, quote(do: text), quote(do: _), body, quote(do: tags), __CALLER__)
-
     quote do
       require unquote(module)
-      for {text, tags, body} <- :elixir_doctest.tests(unquote(module), unquote(options)), do: unquote(test)
+      unquote(define(quote(do: :elixir_doctest.tests(unquote(module), unquote(options))), __CALLER__))
     end
+  end
+
+  defmacro doctest_file(file, options \\ []),
+    do: define(quote(do: :elixir_doctest.file_tests(unquote(file), unquote(options))), __CALLER__)
+
+  defp define(tests, caller) do
+    body = [do: {:unquote, [], [quote(do: body)]}]
+    test = ExUnit.Case.__define__(:doctest, quote(do: text), quote(do: _), body, quote(do: tags), caller)
+    quote do: for({text, tags, body} <- unquote(tests), do: unquote(test))
   end
 end
 
 # Makes tests of the `iex>` examples in the documentation of a module.
 defmodule :elixir_doctest do
   def tests(module, options) do
-    :elixir_process.check_options(options, [:only, :except, :import, :tags, :inspect_opts])
     {only, except} = {options[:only], options[:except] || []}
 
     examples =
       for {subject, place, text} <- docs(module),
           subject != nil and subject not in except and (only == nil or subject in only),
           example <- examples(text, place[:line] + 1),
-          do: {subject, place[:file], example}
+          do: {name(module, subject), place[:file], example}
 
-    for {{subject, file, {line, text, steps}}, number} <- Enum.with_index(examples, 1) do
+    numbered(examples, module, if(options[:import], do: [quote(do: import(unquote(module)))], else: []), options)
+  end
+
+  def file_tests(file, options) do
+    examples = file |> File.read!() |> String.replace("\r\n", "\n") |> examples(1)
+    numbered(Enum.map(examples, &{file, String.to_charlist(file), &1}), file, [], options)
+  end
+
+  defp numbered(examples, origin, imports, options) do
+    for {{name, file, {line, text, steps}}, number} <- Enum.with_index(examples, 1) do
       source = {text, [file: file, line: line]}
       checks = for step <- steps, do: check(step, source, options[:inspect_opts] || [])
-      imports = if options[:import], do: [quote(do: import(unquote(module)))], else: []
-      tags = [doctest: module, doctest_line: line] ++ (options[:tags] || [])
-      {"#{name(module, subject)} (#{number})", tags, {:__block__, [], imports ++ checks}}
+      tags = [doctest: origin, doctest_line: line] ++ (options[:tags] || [])
+      {"#{name} (#{number})", tags, {:__block__, [], imports ++ checks}}
     end
   end
 

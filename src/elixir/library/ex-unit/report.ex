@@ -77,7 +77,7 @@ defmodule :elixir_test_report do
   end
 
   defp entry({_module, name, _arity, place} = entry) do
-    if String.starts_with?(Atom.to_string(name), ["test ", "doctest "]),
+    if String.starts_with?(Atom.to_string(name), ["test ", "doctest ", "property "]),
       do: "#{place[:file]}:#{place[:line]}: (test)",
       else: Exception.format_stacktrace_entry(entry)
   end
@@ -89,14 +89,21 @@ defmodule :elixir_test_report do
     "\n\n#{String.pad_leading("#{number})", 4)} #{indented(body, 5)}\n"
   end
 
+  # A rule that a macro has set at compile time comes with the test.
+  def plurals(tests) do
+    for %{tags: %{test_type: type}} = test <- Enum.uniq_by(tests, & &1.tags.test_type),
+        do: {type, test[:plural] || ExUnit.plural_rule(Atom.to_string(type))}
+  end
+
   def summary(results) do
     count = fn status -> Enum.count(results, &(elem(&1, 1) == status)) end
     ran = for {test, status} <- results, status != :excluded, do: test.tags.test_type
     types = if ran == [], do: [test: 0], else: Enum.sort(Enum.frequencies(ran))
+    plurals = plurals(Enum.map(results, &elem(&1, 0)))
     others = for status <- [:invalid, :skipped], count.(status) > 0, do: "#{count.(status)} #{status}"
 
     Enum.map_join(types ++ [failure: count.(:failed)], ", ", fn {word, number} ->
-      "#{number} #{word}#{if number != 1, do: "s"}"
+      "#{number} #{if number == 1, do: word, else: plurals[word] || "#{word}s"}"
     end) <>
       Enum.map_join(others, &(", " <> &1)) <>
       if(count.(:excluded) > 0, do: " (#{count.(:excluded)} excluded)", else: "")

@@ -1,27 +1,19 @@
-defmodule ExUnit do
-  def start(options \\ []) do
-    configure(options)
-
-    if configuration()[:autorun],
-      do:
-        :elixir_process.put_setting(:at_exit, fn ->
-          if run().failures > 0, do: configuration()[:exit_status]
-        end)
-
-    :ok
+# Runs tests one after another. natives/ex-unit.ts has the functions that talk to the scheduler and the command.
+defmodule :elixir_test do
+  def tests do
+    for module <- modules(),
+        suite = module.__ex_unit__(),
+        parameters <- suite.parameters,
+        tags <- suite.tests do
+      tags = Map.merge(tags, Map.take(suite.tags, [:module, :async, :test_group]))
+      directories = for kind <- [:setup_all, :setup], tags[:tmp_dir] || suite.tags[:tmp_dir], do: kind
+      setups = Enum.map(directories, &{&1, nil, ExUnit.Callbacks, :__tmp_dir__}) ++ suite.setups
+      test = %{tags: tags, module_tags: suite.tags, parameters: parameters, setups: setups}
+      if plural = suite.plurals[tags.test_type], do: Map.put(test, :plural, plural), else: test
+    end
   end
 
-  def configure(options) when is_list(options) do
-    # The others choose an order, a number of processes or the look of a report.
-    known =
-      ~w(assert_receive_timeout refute_receive_timeout timeout autorun capture_log exclude include exit_status)a ++
-        ~w(seed max_cases colors trace slowest slowest_modules stacktrace_depth formatters)a
-
-    :elixir_process.check_options(options, known)
-    :elixir_process.put_setting(ExUnit, Keyword.merge(configuration(), options))
-  end
-
-  def configuration do
+  def options do
     :elixir_process.setting(ExUnit,
       assert_receive_timeout: 100,
       refute_receive_timeout: 100,
@@ -33,34 +25,6 @@ defmodule ExUnit do
       exit_status: 2,
       seed: 0
     )
-  end
-
-  # Under `mabeam test` the command chooses the tests, so a script's own call runs none.
-  def run do
-    is_first = :elixir_process.setting({ExUnit, :has_run}, false) == false
-    :elixir_process.put_setting({ExUnit, :has_run}, true)
-    results = if is_first, do: :elixir_test.run_and_print(), else: []
-    count = fn statuses -> Enum.count(results, &(elem(&1, 1) in statuses)) end
-
-    %{
-      total: length(results),
-      failures: count.([:failed, :invalid]),
-      excluded: count.([:excluded]),
-      skipped: count.([:skipped])
-    }
-  end
-end
-
-# Runs tests one after another. natives/ex-unit.ts has the functions that talk to the scheduler and the command.
-defmodule :elixir_test do
-  def tests do
-    for module <- modules(),
-        suite = module.__ex_unit__(),
-        parameters <- suite.parameters,
-        tags <- suite.tests do
-      tags = Map.merge(tags, Map.take(suite.tags, [:module, :async, :test_group]))
-      %{tags: tags, module_tags: suite.tags, parameters: parameters, setups: suite.setups}
-    end
   end
 
   ## In a script
@@ -75,7 +39,7 @@ defmodule :elixir_test do
     results
   end
 
-  defp say(text), do: if(ExUnit.configuration()[:formatters] != [], do: IO.write(text))
+  defp say(text), do: if(options()[:formatters] != [], do: IO.write(text))
 
   defp print(test, {status, text}, results) do
     number = Enum.count(results, &(elem(&1, 1) in [:failed, :invalid])) + 1
@@ -90,7 +54,8 @@ defmodule :elixir_test do
 
   ## Under `mabeam test` and on the page
 
-  # `choice` is `{:one, test}`, `{:all, tests}` or `{:list, tests, filters}`. The node stays up afterwards.
+  # The first process in edition 1; `:elixir_suite` has that of later ones. It is in this module because the hashes of
+  # stored runs include the names of waiting functions. `choice` is `{:one, test}` or `{:all, tests}`.
   def main(load, apps, choice) do
     Process.set_label("ExUnit")
     :elixir_process.put_setting({ExUnit, :has_run}, true)
@@ -108,29 +73,29 @@ defmodule :elixir_test do
     Process.sleep(:infinity)
   end
 
-  defp prepare(apps) do
+  def prepare(apps) do
     ExUnit.configure(Application.get_all_env(:ex_unit))
 
     with {:error, {app, reason}} <- Application.ensure_all_started(apps),
          do: raise("could not start application #{app}: " <> Exception.format_exit(reason))
   end
 
-  defp choose({:list, tests, filters}) do
+  def choose({:list, tests, filters}) do
     for %{tags: tags} = test <- tests do
       place = {tags.file, tags.line, tags.describe_line || 0}
       list(status(test, filters), :elixir_test_report.title(test), tags.test_type, place)
     end
   end
 
-  defp choose({:all, tests}), do: run(tests, &status(&1, []), nil, &tell/3)
-  defp choose({:one, test}), do: run_module([test], nil, &tell/3)
+  def choose({:all, tests}), do: run(tests, &status(&1, []), nil, &tell/3)
+  def choose({:one, test}), do: run_module([test], nil, &tell/3)
 
-  defp tell(test, {_status, text}, _), do: announce(:failed, :elixir_test_report.title(test), text)
-  defp tell(test, :passed, _), do: announce(:passed, :elixir_test_report.title(test), "")
-  defp tell(_test, _status, _), do: nil
+  def tell(test, {_status, text}, _), do: announce(:failed, :elixir_test_report.title(test), text)
+  def tell(test, :passed, _), do: announce(:passed, :elixir_test_report.title(test), "")
+  def tell(_test, _status, _), do: nil
 
-  defp status(%{tags: tags}, given) do
-    filters = fn key -> ExUnit.configuration()[key] ++ Keyword.get(given, key, []) end
+  def status(%{tags: tags}, given) do
+    filters = fn key -> List.wrap(options()[key]) ++ Keyword.get(given, key, []) end
     include = filters.(:include)
 
     cond do
@@ -158,7 +123,7 @@ defmodule :elixir_test do
   ## Running
 
   # `report` gets each test, its result and an accumulator.
-  defp run(tests, status, acc, report) do
+  def run(tests, status, acc, report) do
     tests
     |> Enum.chunk_by(&{&1.tags.module, &1.parameters})
     |> Enum.reduce(acc, fn tests, acc ->
@@ -206,7 +171,7 @@ defmodule :elixir_test do
     end
 
     {outcome, log} =
-      case Map.get(context, :capture_log, ExUnit.configuration()[:capture_log]) do
+      case Map.get(context, :capture_log, options()[:capture_log]) do
         off when off in [nil, false] -> {attempt.(), ""}
         options -> :elixir_capture.log(if(is_list(options), do: options, else: []), attempt)
       end
@@ -224,12 +189,15 @@ defmodule :elixir_test do
   end
 
   # What was started before has time to become idle, as it has while Mix loads the tests.
-  defp settle do
+  def settle do
     forget_line()
     Process.sleep(1)
   end
 
-  defp timeout(tags), do: Map.get(tags, :timeout, ExUnit.configuration()[:timeout])
+  defp timeout(tags) do
+    options = options()
+    if options[:trace], do: :infinity, else: Map.get(tags, :timeout, options[:timeout])
+  end
 
   defp set_up(%{setups: setups, tags: tags}, kind, context) do
     for {^kind, describe, module, name} <- setups, describe in [nil, tags.describe], reduce: context do
@@ -257,7 +225,7 @@ defmodule :elixir_test do
   # Both return the outcome of `fun` and its process. That of `hold` stays, with its links and tables, until it is released.
   defp perform(label, timeout, fun), do: start(label, timeout, fun, fn -> :ok end)
 
-  defp hold(label, timeout, fun),
+  def hold(label, timeout, fun),
     do: start(label, timeout, fun, fn -> receive do: (:elixir_test_release -> :ok) end)
 
   defp start(label, timeout, fun, linger) do
