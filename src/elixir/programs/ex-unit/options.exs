@@ -1,6 +1,6 @@
+ExUnit.start(autorun: false, seed: 0, formatters: [], max_failures: 10)
 Application.put_env(:ex_unit, :refute_receive_timeout, 7)
 ExUnit.configure(exclude: :pending, colour_of_the_day: :blue)
-ExUnit.start(autorun: false, seed: 0, formatters: [], max_failures: 10)
 ExUnit.configure(assert_receive_timeout: 5)
 ExUnit.after_suite(fn totals -> IO.inspect(Enum.sort(totals), label: "first registered") end)
 ExUnit.after_suite(fn _ -> IO.puts("last registered") end)
