@@ -139,7 +139,7 @@ const architecture: Architecture = {
       ...layer(
         "(cli|teaching/[^/]+/(commands|relay))/",
         [...belowCli, "command catalog", "class"],
-        ["node:*", "@nats-io/*", "valibot", "ws"],
+        ["node:*", "@nats-io/*", "comlink", "valibot", "ws"],
       ),
       lazyImports: ["dev commands"],
     },

@@ -1,6 +1,7 @@
 /** Entry point of `elixir`: Elixir source, compiled to run on the simulated BEAM. */
 
-export { DEADLOCK, type Filters, failureIn, TEST_NODE, TestSuite } from "./ex-unit/suite.ts";
+export { DEADLOCK, failureIn, placeKeyOf, TEST_BUDGET } from "./ex-unit/drive.ts";
+export { type Filters, TEST_NODE, type TestRun, TestSuite } from "./ex-unit/suite.ts";
 export { type Elixir, loadElixir } from "./load.ts";
 export { type ListedTest, TEST_EVENTS } from "./natives/ex-unit.ts";
 export { HALT_EVENT } from "./natives/processes.ts";

@@ -7,6 +7,7 @@
 
 import { setImmediate } from "node:timers/promises";
 import { Worker } from "node:worker_threads";
+import { JobQueue } from "../../host/node/job-queue.ts";
 import { runOnWorkers } from "../nats/remote.ts";
 import { type Block, type BlockReport, carryOut } from "./block.ts";
 import type { Plan } from "./plan.ts";
@@ -49,41 +50,12 @@ export async function employ(
 }
 
 async function employThreads(threads: number, blocks: Iterable<Block>, hear: Hear): Promise<void> {
-  const waiting = blocks[Symbol.iterator]();
-  const done = new Map<number, readonly [BlockReport, Block]>();
-  let given = 0;
-  let heard = 0;
-  let isOver = false;
-  let end = (): void => undefined;
-  const ended = new Promise<void>((resolve) => {
-    end = resolve;
-  });
-
-  const tell = (): void => {
-    for (let next = done.get(heard); next !== undefined && !isOver; next = done.get(heard)) {
-      done.delete(heard++);
-      if (hear(...next)) continue;
-      isOver = true;
-      end();
-    }
-  };
-
-  const work = async (worker: Worker): Promise<void> => {
-    while (!isOver) {
-      const next = waiting.next();
-      if (next.done === true) return;
-      const number = given++;
-      done.set(number, [await ask(worker, next.value), next.value]);
-      tell();
-    }
-  };
-
+  const queue = new JobQueue(blocks, hear);
   const threadPool = Array.from({ length: threads }, () => new Worker(new URL(ENTRY, import.meta.url)));
+  for (const worker of threadPool) queue.addLane((block) => ask(worker, block));
   try {
-    // Do not wait for threads that are still running blocks that are no longer needed.
-    await Promise.race([Promise.all(threadPool.map(work)), ended]);
+    await queue.ended;
   } finally {
-    isOver = true;
     await Promise.all(threadPool.map((worker) => worker.terminate()));
   }
 }

@@ -34,6 +34,6 @@ export function failingRun(suite: TestSuite, code: UserCode, test: number, seed:
     hasEnded ||= name === TEST_EVENTS.finished;
   };
   while (!run.stopped && !hasEnded && run.world.step());
-  assert(run.stopped, `seed ${seed} did not fail again`);
+  assert(run.stopped, `seed ${seed} did not fail again when its operations were logged`);
   return { journal: journalOf(run.world), operations };
 }

@@ -1,6 +1,6 @@
 /** The results of `mabeam test`, and their text in the form of ExUnit's. */
 
-import type { LoggedOperation } from "../../elixir/index.ts";
+import type { LoggedOperation, UnsupportedUse } from "../../elixir/index.ts";
 
 export interface Failure {
   readonly seed: number;
@@ -10,24 +10,44 @@ export interface Failure {
   readonly operations: readonly LoggedOperation[];
   readonly earlierOperations: number;
   readonly reproduce: string;
-  /** Its path. */
-  readonly journal: string;
-  readonly hash: string;
+  /** Its path. The later failures of a large project have none. */
+  readonly journal?: string;
+  readonly hash?: string;
 }
 
 export interface TestResult {
   readonly title: string;
-  /** `test` or `doctest`. */
+  /** Such as `test`, `doctest` or `property`. */
   readonly type: string;
   readonly file: string;
   readonly line: number;
-  readonly status: "passed" | "failed" | "skipped" | "excluded";
+  readonly status: "passed" | "failed" | "unsupported" | "unfinished" | "skipped" | "excluded";
   /** How many seeds it has run under. */
   readonly runs: number;
+  /** It is left out of `--json`, which is the same on every machine. */
+  readonly wallMs: number;
   readonly failure?: Failure;
+  readonly unsupported?: {
+    readonly seed: number;
+    readonly calls: readonly UnsupportedUse[];
+    readonly reproduce: string;
+  };
+  readonly unfinished?: { readonly seed: number; readonly budget: number };
+  readonly hasFewerSeeds?: boolean;
 }
 
-const counted = (count: number, word: string): string => `${count} ${word}${count === 1 ? "" : "s"}`;
+export interface SuiteReport {
+  readonly results: readonly TestResult[];
+  /** Of the tests' types. */
+  readonly plurals: ReadonlyMap<string, string>;
+  /** The tests that `--max-failures` has cut off. */
+  readonly notRun: number;
+}
+
+/** For each unsupported call. */
+const TESTS_SHOWN = 5;
+
+const counted = (count: number, word: string, plural = `${word}s`): string => `${count} ${count === 1 ? word : plural}`;
 
 export function countOf(results: readonly TestResult[], wanted: TestResult["status"]): number {
   return results.filter(({ status }) => status === wanted).length;
@@ -48,47 +68,98 @@ function operationLines({ operations, earlierOperations }: Failure): string[] {
   ];
 }
 
-export function failureText(
-  { title, file, line, runs }: TestResult,
-  failure: Failure,
-  number: number,
-): string {
-  const lines = [
-    ...title.split("\n"),
+/** Without the title. */
+export function failureLines({ file, line, runs }: TestResult, failure: Failure): string[] {
+  return [
     ...(line > 0 ? [`${file}:${line}`] : []),
     ...failure.message.trimEnd().split("\n"),
     "",
     ...operationLines(failure),
     `seed:      ${failure.seed}${runs > 1 ? ` (the ${counted(runs - 1, "seed")} before it passed)` : ""}`,
     `reproduce: ${failure.reproduce}`,
-    `journal:   ${failure.journal}`,
+    ...(failure.journal === undefined ? [] : [`journal:   ${failure.journal}`]),
   ];
+}
+
+export function failureText(result: TestResult, failure: Failure, number: number): string {
+  const lines = [...result.title.split("\n"), ...failureLines(result, failure)];
   const body = lines.map((text, index) => (index === 0 || text === "" ? text : `     ${text}`)).join("\n");
   return `\n\n${`${number})`.padStart(4)} ${body}\n\n`;
 }
 
-export function summaryText(results: readonly TestResult[], wallMs: number): string {
+const placed = (file: string, line: number, text: string): string =>
+  line > 0 ? `${file}:${line}: ${text}` : text;
+
+const callText = ({ what, file, line }: UnsupportedUse): string => placed(file, line, what);
+
+const nameOf = ({ file, line, title }: TestResult): string => placed(file, line, title.replace(/\s*\n\s*/g, " "));
+
+/** Why a test is unsupported or unfinished. */
+export function reasonOf({ unsupported, unfinished }: TestResult): string {
+  if (unsupported !== undefined)
+    return `not supported in the simulator: ${unsupported.calls.map(callText).join("; ")}`;
+  return `more than ${unfinished?.budget} steps under seed ${unfinished?.seed}`;
+}
+
+const section = (heading: string, lines: readonly string[]): string[] =>
+  lines.length === 0 ? [] : ["", heading, ...lines.map((line) => `  ${line}`)];
+
+/** The call that stops most tests comes first. */
+function unsupportedLines(results: readonly TestResult[]): string[] {
+  const byCall = new Map<string, TestResult[]>();
+  for (const result of results)
+    for (const call of (result.unsupported?.calls ?? []).map(callText))
+      byCall.set(call, [...(byCall.get(call) ?? []), result]);
+  return [...byCall]
+    .sort(([, a], [, b]) => b.length - a.length)
+    .flatMap(([call, tests]) => [
+      call,
+      ...tests.slice(0, TESTS_SHOWN).map((test) => `  ${nameOf(test)}`),
+      ...(tests.length > TESTS_SHOWN ? [`  … and ${tests.length - TESTS_SHOWN} more`] : []),
+    ]);
+}
+
+function countsLine({ results, plurals }: SuiteReport): string {
   const chosen = results.filter(({ status }) => status !== "excluded");
   const types = [...new Set(chosen.map(({ type }) => type))].sort();
-  const [failed, skipped, excluded] = [
-    countOf(results, "failed"),
-    countOf(results, "skipped"),
-    countOf(results, "excluded"),
-  ];
+  const others = (["unsupported", "unfinished", "skipped"] as const).filter((one) => countOf(results, one) > 0);
+  const excluded = countOf(results, "excluded");
   const counts = [
-    ...types.map((one) => counted(chosen.filter(({ type }) => type === one).length, one)),
-    counted(failed, "failure"),
-    ...(skipped > 0 ? [`${skipped} skipped`] : []),
+    ...types.map((one) => counted(chosen.filter(({ type }) => type === one).length, one, plurals.get(one))),
+    counted(countOf(results, "failed"), "failure"),
+    ...others.map((status) => `${countOf(results, status)} ${status}`),
   ];
+  return counts.join(", ") + (excluded > 0 ? ` (${excluded} excluded)` : "");
+}
+
+export function summaryText(report: SuiteReport, wallMs: number): string {
+  const { results, notRun } = report;
   const runs = results.reduce((sum, result) => sum + result.runs, 0);
+  const failures = results.flatMap(({ failure }) => failure ?? []);
+  const sections = [
+    ...section("Not supported in the simulator, with the tests that reached it:", unsupportedLines(results)),
+    ...section(
+      "Stopped at the budget, which --budget STEPS raises:",
+      results.filter(({ unfinished }) => unfinished).map((test) => `${nameOf(test)}: ${reasonOf(test)}`),
+    ),
+    ...section(
+      "Passed under fewer seeds, because each run is long (--budget STEPS allows more):",
+      results.flatMap((test) => (test.hasFewerSeeds ? `${nameOf(test)}: ${counted(test.runs, "seed")}` : [])),
+    ),
+  ];
   return [
     "",
+    ...(sections.length > 0 ? [...sections, ""] : []),
     `Finished in ${(wallMs / 1000).toFixed(1)} seconds (${counted(runs, "run")})`,
-    counts.join(", ") + (excluded > 0 ? ` (${excluded} excluded)` : ""),
-    ...(failed > 0
+    countsLine(report),
+    ...(notRun > 0 ? [`--max-failures was reached, so ${counted(notRun, "test")} did not run.`] : []),
+    ...(failures.some(({ journal }) => journal !== undefined)
       ? [
           "To see a journal, run mabeam serve and choose Share → Open a journal file.\nTo replay it: mabeam run --input JOURNAL --allow-code",
         ]
+      : []),
+    ...(failures.length > 1 && failures.at(-1)?.journal === undefined
+      ? ["Where a failure has no interleaving and no journal, its reproduce command gives them."]
       : []),
     "",
   ].join("\n");

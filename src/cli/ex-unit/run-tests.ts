@@ -1,13 +1,12 @@
-/** Compiles each target once, and runs each of its tests under one seed after another until one fails. */
+/** Compiles each target once, and runs its tests, and reports their results in order. */
 
-import { mkdtempSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import {
   CompileError,
   type Filters,
   type ListedTest,
   loadElixir,
+  TEST_BUDGET,
   type TestSuite,
 } from "../../elixir/index.ts";
 import { bundleOf, filesOfBundle } from "../../elixir/project/bundle.ts";
@@ -16,22 +15,22 @@ import { userPath } from "../../host/node/files.ts";
 import { note } from "../../host/node/subcommand.ts";
 import type { UserCode } from "../../host/user-code.ts";
 import { compileTests } from "../../user-code/elixir/test-scenario.ts";
-import { failingRun } from "./failing-run.ts";
-import type { Failure, TestResult } from "./report.ts";
+import { type Evidence, Journals, NO_EVIDENCE } from "./journals.ts";
+import type { Printer } from "./printer.ts";
+import { countOf, type SuiteReport, type TestResult } from "./report.ts";
+import { type Outcome, type Search, searchTest, type Verdict, verdictOf } from "./search.ts";
 import { statusOf, type Target } from "./targets.ts";
+import { runOnThreads, type TestJob, type ThreadOptions } from "./threads.ts";
 
-const OPERATIONS_SHOWN = 30;
-
-export interface Search {
-  readonly firstSeed: number;
-  readonly seeds: number;
+export interface SuiteOptions extends Pick<ThreadOptions, "paths" | "search" | "threads" | "compileMs"> {
   readonly filters: Filters;
+  readonly maxFailures: number;
   /** Where the journal of the first failure goes. */
   readonly savePath: string | undefined;
-  /** `output` is what the test printed under its failing seed, or else under its first. */
-  readonly onResult: (result: TestResult, output: string) => void;
-  readonly onOutput: (output: string) => void;
+  readonly printer: Printer;
 }
+
+type Place = Pick<TestResult, "title" | "type" | "file" | "line">;
 
 interface Compiled {
   readonly target: Target;
@@ -71,94 +70,155 @@ function typed(path: string, suffix = ""): string {
   return /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
 }
 
-export class TestSearch {
-  private readonly search: Search;
-  private journals = 0;
-  private journalFolder: string | undefined = undefined;
+const placeOf = ({ title, type, file, line }: Place): Place => ({ title, type, file, line });
 
-  constructor(search: Search) {
-    this.search = search;
+/** A run that is no test's, such as loading. */
+const soleOutcome = (verdict: Verdict, { firstSeed }: Search): Outcome => ({
+  ...verdict,
+  runs: 1,
+  seed: firstSeed,
+  wallMs: 0,
+});
+
+function printWarnings({ project }: TestSuite): void {
+  for (const text of project.notes) note(text);
+  for (const { file, line, message } of project.warnings)
+    process.stderr.write(`warning: ${message}\n  ${file}:${line}\n`);
+}
+
+export class SuiteRun {
+  private readonly options: SuiteOptions;
+  private readonly journals: Journals;
+  private readonly results: TestResult[] = [];
+  private readonly plurals = new Map<string, string>();
+  /** The report in its order. An entry with a job waits for that job's outcome. */
+  private readonly entries: { readonly job?: TestJob; readonly report: (outcome: Outcome) => void }[] = [];
+  private reported = 0;
+
+  constructor(options: SuiteOptions) {
+    this.options = options;
+    this.journals = new Journals(options.savePath);
   }
 
-  run(compiled: Compiled): void {
-    const { suite, target } = compiled;
-    const { firstSeed, filters, onResult, onOutput } = this.search;
-    if (suite.tests.length === 0) return;
-    for (const text of suite.project.notes) note(text);
-    for (const { file, line, message } of suite.project.warnings)
-      process.stderr.write(`warning: ${message}\n  ${file}:${line}\n`);
-    const { listed, failure, output } = suite.list(filters, firstSeed);
-    onOutput(output);
-    if (failure !== undefined) {
-      const paths = target.choices.map(({ path }) => typed(path));
-      const details = this.failureOf(compiled, { number: 0, seed: firstSeed, message: failure, paths });
-      const place = { type: "test", file: target.name, line: 0 };
-      onResult(
-        { title: `loading ${target.name}`, ...place, status: "failed", runs: 1, failure: details },
-        "",
-      );
+  async run(targets: readonly Compiled[]): Promise<SuiteReport> {
+    const { options, entries, results, plurals } = this;
+    const { search, printer } = options;
+    for (const [index, compiled] of targets.entries()) this.plan(compiled, index);
+    const jobs = entries.flatMap(({ job }) => job ?? []);
+    printer.total = jobs.length;
+    const runHere = ({ target, number }: TestJob): Outcome =>
+      searchTest((targets[target] as Compiled).suite, number, search, () => printer.redraw());
+    try {
+      if (this.reportUpToNextJob())
+        await runOnThreads(jobs, {
+          ...options,
+          runHere,
+          onOutcome: (outcome) => {
+            entries[this.reported++]?.report(outcome);
+            printer.advance();
+            return this.reportUpToNextJob();
+          },
+        });
+    } finally {
+      printer.clear();
     }
-    for (const [index, test] of listed.entries()) {
+    return { results, plurals, notRun: entries.slice(this.reported).filter(({ job }) => job).length };
+  }
+
+  /** False once there are too many failures. */
+  private reportUpToNextJob(): boolean {
+    const { entries, results, options } = this;
+    const mayGoOn = (): boolean => countOf(results, "failed") < options.maxFailures;
+    while (mayGoOn() && this.reported < entries.length && entries[this.reported]?.job === undefined)
+      (entries[this.reported++]?.report as () => void)();
+    return mayGoOn();
+  }
+
+  private plan(compiled: Compiled, index: number): void {
+    const { suite, target } = compiled;
+    const { filters, search, printer } = this.options;
+    const later = (report: () => void): unknown => this.entries.push({ report });
+    if (suite.tests.length + suite.unsupportedModules.length === 0) return;
+    printWarnings(suite);
+    const listing = suite.list(filters, search.firstSeed, search.budget);
+    const { listed, loading } = listing;
+    for (const text of listing.notes) note(text);
+    for (const [type, plural] of listing.plurals) this.plurals.set(type, plural);
+    let first = 0;
+    later(() => {
+      first = this.results.length;
+      const verdict = verdictOf({ ...listing, unsupported: loading.unsupported, output: loading.output });
+      // What only follows from something unsupported has no entry, but it explains why no test ran.
+      const cause = verdict.status === "unsupported" ? (listing.failure ?? "") : "";
+      this.addOwn(compiled, `loading ${target.name}`, verdict, 0);
+      printer.output(cause);
+    });
+    for (const { name, file, line, use } of suite.unsupportedModules) {
+      const place = { title: `the tests of ${name}`, type: "test", file, line };
+      const asTest: ListedTest = { ...place, status: "included", describeLine: 0 };
+      const outcome = soleOutcome({ status: "unsupported", unsupported: [use], output: "" }, search);
+      if (statusOf(asTest, [...listed, asTest], target) === "included")
+        later(() => this.add(place, { ...outcome, runs: 0 }, [typed(join(target.folder, file))]));
+    }
+    for (const [position, test] of listed.entries()) {
       const status = statusOf(test, listed, target);
-      const { title, type, file, line } = test;
-      if (status === "included") this.runTest(compiled, test, index + 1);
-      else onResult({ title, type, file, line, status, runs: 0 }, "");
+      const job = { target: index, programId: suite.project.program.id, number: position + 1 };
+      if (status === "included")
+        this.entries.push({ job, report: (outcome) => this.addTest(compiled, test, job.number, outcome) });
+      else later(() => this.push({ ...placeOf(test), status, runs: 0, wallMs: 0 }));
     }
+    if (listed.length > 0) later(() => this.afterSuite(compiled, this.results.slice(first)));
   }
 
-  private runTest(compiled: Compiled, { title, type, file, line }: ListedTest, number: number): void {
-    const { suite, target } = compiled;
-    const { firstSeed, seeds, onResult } = this.search;
-    const first = suite.run(number, firstSeed);
-    let [last, runs] = [first, 1];
-    while (last.failure === undefined && first.dependsOnSeed && runs < seeds)
-      last = suite.run(number, firstSeed + runs++);
-    if (last.failure === undefined) {
-      onResult({ title, type, file, line, status: "passed", runs }, first.output);
-      return;
-    }
+  private afterSuite(compiled: Compiled, results: readonly TestResult[]): void {
+    const { firstSeed, budget } = this.options.search;
+    const [skipped, excluded] = [countOf(results, "skipped"), countOf(results, "excluded")];
+    const failures = results.length - countOf(results, "passed") - skipped - excluded;
+    const totals = { total: results.length, failures, skipped, excluded };
+    this.addOwn(compiled, "ExUnit.after_suite", verdictOf(compiled.suite.afterSuite(totals, firstSeed, budget)));
+  }
+
+  /** A run that is no test's gets an entry only if it did not pass. Its journal is that of the test `number`, if any. */
+  private addOwn({ suite, code, target }: Compiled, title: string, verdict: Verdict, number?: number): void {
+    const outcome = soleOutcome(verdict, this.options.search);
+    this.options.printer.output(outcome.output);
+    if (outcome.status === "passed") return;
+    const hasJournal = outcome.status === "failed" && number !== undefined;
+    const evidence = hasJournal ? this.journals.write(suite, code, number, outcome.seed) : NO_EVIDENCE;
+    const paths = target.choices.map(({ path }) => typed(path));
+    this.add({ title, type: "test", file: target.name, line: 0 }, outcome, paths, evidence);
+  }
+
+  private addTest({ suite, code, target }: Compiled, test: Place, number: number, outcome: Outcome): void {
+    const { status, isCrash, seed, output } = outcome;
+    this.options.printer.output(output);
     const paths = [
-      typed(join(target.folder, file), `:${line}`),
+      typed(join(target.folder, test.file), `:${test.line}`),
       ...target.companions.map((path) => typed(path)),
     ];
-    const failure = this.failureOf(compiled, {
-      number,
-      seed: firstSeed + runs - 1,
-      message: last.failure,
-      paths,
+    const hasJournal = status === "failed" && isCrash !== true;
+    this.add(test, outcome, paths, hasJournal ? this.journals.write(suite, code, number, seed) : NO_EVIDENCE);
+  }
+
+  private add(test: Place, outcome: Outcome, paths: readonly string[], evidence: Evidence = NO_EVIDENCE): void {
+    const { status, runs, seed, message, unsupported, hasFewerSeeds, wallMs } = outcome;
+    const { budget } = this.options.search;
+    const raised = budget > TEST_BUDGET ? ` --budget ${budget}` : "";
+    const reproduce = `mabeam test ${paths.join(" ")} --seed ${seed}${raised}`;
+    this.push({
+      ...placeOf(test),
+      status,
+      runs,
+      wallMs,
+      ...(message !== undefined && { failure: { seed, message, ...evidence, reproduce } }),
+      ...(unsupported !== undefined && { unsupported: { seed, calls: unsupported, reproduce } }),
+      ...(status === "unfinished" && { unfinished: { seed, budget } }),
+      ...(hasFewerSeeds === true && { hasFewerSeeds }),
     });
-    onResult({ title, type, file, line, status: "failed", runs, failure }, last.output);
   }
 
-  private failureOf(
-    { suite, code }: Compiled,
-    {
-      number,
-      seed,
-      message,
-      paths,
-    }: { number: number; seed: number; message: string; paths: readonly string[] },
-  ): Failure {
-    const { journal, operations } = failingRun(suite, code, number, seed);
-    const path = this.nextJournalPath(seed);
-    writeFileSync(path, `${JSON.stringify(journal, null, 2)}\n`);
-    if (journal.attachments === undefined)
-      note(`the project is too large for a journal, so ${path} lacks its code`);
-    return {
-      seed,
-      message,
-      operations: operations.slice(-OPERATIONS_SHOWN),
-      earlierOperations: Math.max(0, operations.length - OPERATIONS_SHOWN),
-      reproduce: `mabeam test ${paths.join(" ")} --seed ${seed}`,
-      journal: path,
-      hash: journal.hash,
-    };
-  }
-
-  private nextJournalPath(seed: number): string {
-    const { savePath } = this.search;
-    if (++this.journals === 1 && savePath !== undefined) return savePath;
-    this.journalFolder ??= mkdtempSync(join(tmpdir(), "mabeam-test-"));
-    return join(this.journalFolder, `failure-${this.journals}-seed-${seed}.json`);
+  private push(result: TestResult): void {
+    this.results.push(result);
+    this.options.printer.result(result);
   }
 }

@@ -1,9 +1,16 @@
 /** `mabeam test`: runs ExUnit tests under many seeded schedules. */
 
+import { writeFileSync } from "node:fs";
+import { TEST_BUDGET } from "../../elixir/index.ts";
+import { err, ok, type Result } from "../../engine/base/index.ts";
 import { SEED_MAX } from "../../engine/world/journal.ts";
 import { namesFolder, outputPath } from "../../host/node/files.ts";
-import { type CommandBody, fail, parseOptions, wholeNumbers } from "../../host/node/subcommand.ts";
-import { countOf, failureText, summaryText, type TestResult } from "./report.ts";
+import { type CommandBody, fail, type ParsedOptions, parseOptions, wholeNumbers } from "../../host/node/subcommand.ts";
+import { junitText } from "./junit.ts";
+import { Printer } from "./printer.ts";
+import { countOf, type SuiteReport, summaryText } from "./report.ts";
+import { compileTargets, type SuiteOptions, SuiteRun } from "./run-tests.ts";
+import type { Search } from "./search.ts";
 import { targetsOf } from "./targets.ts";
 
 const USAGE = `usage: mabeam test [PATH…] [options]
@@ -16,75 +23,93 @@ PATH is a project, a folder, a file or FILE:LINE (default: this folder). A test 
   --only TAG       run only the tests with this tag, written as NAME or NAME:VALUE; may be repeated
   --include TAG    also run the tests with this tag, if they are excluded
   --exclude TAG    leave out the tests with this tag
+  --max-failures N stop after N failures (ExUnit's own max_failures is not applied)
+  --budget STEPS   the work that one run of a test may take (default ${TEST_BUDGET}); long tests get fewer seeds
+  --jobs N         tests run at once, on N threads (default: one for each core, if the suite is long enough)
+  --junit FILE     write the results as JUnit XML
   --save FILE      where the journal of the first failure goes (default: a new temporary folder)
   --json           print one JSON object; what the tests print goes to standard error
 
-Exit code 0 when every test passed under every seed, 1 when one failed, 2 when the code does not compile or no test ran.`;
+Exit code 0 when every test passed, and 1 when one failed. Otherwise it is 2: the code does not compile, no test ran,
+or a test reached something unsupported or its budget.`;
 
 const OPTIONS = {
-  values: ["seeds", "seed", "save"],
+  values: ["seeds", "seed", "save", "budget", "jobs", "junit", "max-failures"],
   lists: ["only", "include", "exclude"],
   flags: ["json"],
   takesScenario: true,
   takesSeveral: (word: string) => /[./]/.test(word) || namesFolder(word),
 };
 
-const MARKS = { passed: ".", skipped: "*", excluded: "", failed: "" };
+const JOBS_MAX = 256;
+const STATUSES = ["passed", "failed", "unsupported", "unfinished", "skipped", "excluded"] as const;
+
+type Settings = Omit<SuiteOptions, "compileMs" | "printer"> & { readonly junitPath: string | undefined };
+
+function settingsOf({ positional, values }: ParsedOptions): Result<Settings> {
+  const numbers = wholeNumbers(values, {
+    seed: { initial: 1, min: 0, max: SEED_MAX },
+    seeds: { initial: values.has("seed") ? 1 : 100, min: 1, max: 1_000_000 },
+    budget: { initial: TEST_BUDGET, min: 1_000 },
+    jobs: { initial: 1, min: 1, max: JOBS_MAX },
+    "max-failures": { initial: Number.MAX_SAFE_INTEGER, min: 1 },
+  });
+  if (!numbers.ok) return numbers;
+  const { seed: firstSeed, seeds, budget, jobs, "max-failures": maxFailures } = numbers.value;
+  if (firstSeed + seeds - 1 > SEED_MAX) return err(`the last seed must be at most ${SEED_MAX}`);
+  const [save, junit] = [outputPath("save", values.get("save")), outputPath("junit", values.get("junit"))];
+  if (!save.ok) return save;
+  if (!junit.ok) return junit;
+  if (save.value !== undefined && save.value === junit.value) return err("--save and --junit name the same file");
+  const tags = (name: string): string[] => values.get(name)?.split(",") ?? [];
+  // Every test has the tag `test`.
+  const exclude = [...tags("exclude"), ...(values.has("only") ? ["test"] : [])];
+  return ok({
+    paths: positional.length > 0 ? positional : ["."],
+    search: { firstSeed, seeds, budget },
+    threads: values.has("jobs") ? jobs : undefined,
+    filters: { include: [...tags("include"), ...tags("only")], exclude },
+    maxFailures,
+    savePath: save.value,
+    junitPath: junit.value,
+  });
+}
+
+function jsonText({ results, notRun }: SuiteReport, { firstSeed, seeds }: Search): string {
+  const counts = Object.fromEntries(STATUSES.map((status) => [status, countOf(results, status)]));
+  const tests = results.map((result) => ({ ...result, wallMs: undefined }));
+  return `${JSON.stringify({ firstSeed, seeds, ...counts, notRun, tests })}\n`;
+}
 
 async function runTests(args: readonly string[]): Promise<number> {
   const options = parseOptions(args, OPTIONS);
   if (!options.ok) return fail(`test: ${options.error}`);
-  const { positional, values, flags } = options.value;
-  const numbers = wholeNumbers(values, {
-    seed: { initial: 1, min: 0, max: SEED_MAX },
-    seeds: { initial: values.has("seed") ? 1 : 100, min: 1, max: 1_000_000 },
-  });
-  if (!numbers.ok) return fail(`test: ${numbers.error}`);
-  const { seed: firstSeed, seeds } = numbers.value;
-  if (firstSeed + seeds - 1 > SEED_MAX) return fail(`test: the last seed must be at most ${SEED_MAX}`);
-  const savePath = outputPath("save", values.get("save"));
-  if (!savePath.ok) return fail(`test: ${savePath.error}`);
-  const paths = positional.length > 0 ? positional : ["."];
+  const settings = settingsOf(options.value);
+  if (!settings.ok) return fail(`test: ${settings.error}`);
+  const { paths, search, junitPath } = settings.value;
+  const startedMs = performance.now();
   const targets = targetsOf(paths);
   if (!targets.ok) return fail(`test: ${targets.error}`);
-  const startedMs = performance.now();
-  const { compileTargets, TestSearch } = await import("./run-tests.ts");
+  const isJson = options.value.flags.has("json");
+  const printer = new Printer(isJson);
+  printer.compiling(targets.value.reduce((sum, { files }) => sum + files.length, 0));
   const compiled = await compileTargets(targets.value);
   if (!compiled.ok) return fail(compiled.error);
+  const compileMs = (performance.now() - startedMs) / targets.value.length;
 
-  const tags = (name: string): string[] => values.get(name)?.split(",") ?? [];
-  // Every test has the tag `test`.
-  const exclude = [...tags("exclude"), ...(values.has("only") ? ["test"] : [])];
-  const filters = { include: [...tags("include"), ...tags("only")], exclude };
-  const isJson = flags.has("json");
-  const print = (text: string): unknown => isJson || process.stdout.write(text);
-  const onOutput = (text: string): unknown => (isJson ? process.stderr : process.stdout).write(text);
-  const results: TestResult[] = [];
-  const onResult = (result: TestResult, output: string): void => {
-    results.push(result);
-    onOutput(output);
-    print(
-      result.failure ? failureText(result, result.failure, countOf(results, "failed")) : MARKS[result.status],
-    );
-  };
-  print(
+  const { firstSeed, seeds } = search;
+  printer.text(
     `Running ExUnit with ${seeds === 1 ? `seed ${firstSeed}` : `seeds ${firstSeed} to ${firstSeed + seeds - 1}`}\n\n`,
   );
-  const search = new TestSearch({ firstSeed, seeds, filters, savePath: savePath.value, onResult, onOutput });
-  for (const one of compiled.value) search.run(one);
-
-  const [passed, failed] = [countOf(results, "passed"), countOf(results, "failed")];
+  const report = await new SuiteRun({ ...settings.value, compileMs, printer }).run(compiled.value);
+  const { results } = report;
   if (results.length === 0) return fail(`test: found no ExUnit test in ${paths.join(", ")}`);
-  if (passed + failed === 0) return fail(`test: no test ran: all ${results.length} are excluded or skipped`);
-  const counts = {
-    passed,
-    failed,
-    skipped: countOf(results, "skipped"),
-    excluded: countOf(results, "excluded"),
-  };
-  const report = JSON.stringify({ firstSeed, seeds, ...counts, tests: results });
-  process.stdout.write(isJson ? `${report}\n` : summaryText(results, performance.now() - startedMs));
-  return failed > 0 ? 1 : 0;
+  if (countOf(results, "skipped") + countOf(results, "excluded") === results.length)
+    return fail(`test: no test ran: all ${results.length} are excluded or skipped`);
+  process.stdout.write(isJson ? jsonText(report, search) : summaryText(report, performance.now() - startedMs));
+  if (junitPath !== undefined) writeFileSync(junitPath, junitText(results));
+  if (countOf(results, "failed") > 0) return 1;
+  return countOf(results, "unsupported") + countOf(results, "unfinished") > 0 ? 2 : 0;
 }
 
 export const testCommand: CommandBody = {

@@ -46,7 +46,7 @@ describe("races", () => {
           failure ??= failureIn(event, data);
           if (event === OPERATION_EVENT) operations.push(data);
         };
-        node.boot(races.boot(number), 0);
+        node.boot(races.boot(number, seed), 0);
         while (failure === undefined && node.step()) if (restores) restoreSnapshot(node, takeSnapshot(node));
         return { failure, operations };
       };

@@ -1,26 +1,45 @@
-/** The ExUnit tests of a compiled project. Each run has a node of its own, so a test and a seed are enough to repeat it. */
+/**
+ * The ExUnit tests of a compiled project. Each run has a node of its own, so a test and a seed are enough to repeat it.
+ *
+ * Invariant: loading (the application's start and test_helper.exs) depends only on the seed. A run from the snapshot after it
+ * therefore has the same schedule as one that boots, which is what a journal does.
+ */
 
-import { type Code, type Mfa, Node, type Term } from "../../engine/kernel/index.ts";
-import { type ListedTest, TEST_EVENTS, type TestNews } from "../natives/ex-unit.ts";
-import { HALT_EVENT } from "../natives/processes.ts";
+import {
+  type Code,
+  type Mfa,
+  Node,
+  type NodeSnapshot,
+  restoreSnapshot,
+  type Term,
+  takeSnapshot,
+} from "../../engine/kernel/index.ts";
+import { FIRST_EDITION, NEWEST_EDITION } from "../../engine/world/edition.ts";
+import { type ListedTest, SEED_STREAM, TEST_EVENTS, type TestConfiguration } from "../natives/ex-unit.ts";
 import type { CompiledProject } from "../project/compile-project.ts";
+import { isTestFile } from "../project/files.ts";
 import { externalFun } from "../runtime/closures.ts";
+import { NODE_STORE } from "../runtime/dictionary.ts";
 import { atCompileTime, callNow } from "../runtime/execution.ts";
 import { activate } from "../runtime/modules.ts";
-import { OUTPUT_EVENT } from "../runtime/output.ts";
 import { spawnable } from "../runtime/processes.ts";
+import type { UnsupportedUse } from "../runtime/unsupported.ts";
 import { createOperationLog } from "../scheduling/operation-log.ts";
 import { operationsOn } from "../scheduling/policies.ts";
 import { createScheduledCode } from "../scheduling/scheduled-code.ts";
 import type { SourceFile } from "../syntax/read-source.ts";
-import { stringOf, textOf } from "../terms/binaries.ts";
-import type { Binary, Tuple } from "../terms/kinds.ts";
+import { stringOf } from "../terms/binaries.ts";
+import { moduleText, type Tuple } from "../terms/kinds.ts";
 import { itemsOf, listOf } from "../terms/lists.ts";
+import { drive, type Phase, TEST_BUDGET, type TestObserver } from "./drive.ts";
 
 /** A scenario with these runs the same schedules as `TestSuite.run`. */
 export const TEST_NODE = { schedulers: 8, handlerCostUs: 0 } as const;
 
-export const DEADLOCK = "** (deadlock) the test waits for a message that no process will send\n";
+/** The setting from which `:elixir_suite` reads its task after loading. */
+const TASK = "ex_unit_task";
+/** Further seeds load again for each run. */
+const SNAPSHOTS_MAX = 256;
 
 /** Each is `tag` or `tag:value`, as for `mix test`. */
 export interface Filters {
@@ -28,20 +47,33 @@ export interface Filters {
   readonly exclude: readonly string[];
 }
 
-export interface TestRun {
-  /** ExUnit's report, unless the run has passed. */
-  readonly failure: string | undefined;
-  /** Whether another seed can give another run: the test has made a shared operation or drawn a random number. */
-  readonly dependsOnSeed: boolean;
-  /** What was printed after loading, or when listing, while loading. */
-  readonly output: string;
-  readonly listed: readonly ListedTest[];
+export interface RunOptions {
+  /** In steps, for loading and for the test, each. */
+  readonly budget?: number;
+  /** Gets the node as it is after loading. */
+  readonly observe?: (node: Node) => TestObserver;
+  /** Gives `observe` the node before it boots, which is slower. */
+  readonly seesStart?: boolean;
 }
 
-/** The report of a failure, if the event is one. */
-export function failureIn(event: string, data: Term): string | undefined {
-  if (event === HALT_EVENT && data !== 0) return `** (halt) System.halt(${String(data)}) was called\n`;
-  return event === TEST_EVENTS.failed ? (data as TestNews).report : undefined;
+/** If loading did not end well, the fields of `Phase` are those of `loading`. */
+export interface TestRun extends Phase {
+  readonly loading: Phase;
+  /** Whether another seed can give another run: the test has made a shared operation, drawn a random number or read the seed. */
+  readonly dependsOnSeed: boolean;
+}
+
+export type Listing = TestRun & TestConfiguration & { readonly listed: readonly ListedTest[] };
+
+/** What the callbacks of `ExUnit.after_suite/1` get. */
+export type Totals = Readonly<Record<"total" | "failures" | "excluded" | "skipped", number>>;
+
+/** A module of a test file that has no tests here, because its body has reached something unsupported. */
+export interface UnsupportedModule {
+  readonly name: string;
+  readonly file: string;
+  readonly line: number;
+  readonly use: UnsupportedUse;
 }
 
 function filterOf(text: string): Term {
@@ -58,61 +90,133 @@ function testsOf({ program }: CompiledProject): readonly Term[] {
   }
 }
 
+function unsupportedIn({ program }: CompiledProject, sources: readonly SourceFile[]): UnsupportedModule[] {
+  return [...program.modules.values()].flatMap(({ name, file = "", line = 0, unsupported }) => {
+    if (unsupported === undefined || !sources.some((one) => one.file === file && isTestFile(one))) return [];
+    const use = { what: unsupported.message, file: unsupported.file, line: unsupported.line };
+    return [{ name: moduleText(name), file, line, use }];
+  });
+}
+
+const streamOf = (node: Node, purpose: string): string | undefined =>
+  node.streams
+    .snapshot()
+    .find(([name]) => name.endsWith(`/${purpose}`))?.[1]
+    .join();
+
+const hasLoaded = ({ failure, isOverBudget }: Phase): boolean => failure === undefined && !isOverBudget;
+
+function performTask(node: Node, loading: Phase, budget: number, observer?: TestObserver): TestRun {
+  const seedReads = streamOf(node, SEED_STREAM);
+  let operationsBefore = operationsOn(node);
+  const onEmit = (event: string, data: Term): void => {
+    if (event === TEST_EVENTS.started) operationsBefore = operationsOn(node);
+    observer?.onEmit?.(event, data);
+  };
+  const phase = drive(node, "task", budget, { onEmit, afterStep: () => observer?.afterStep?.() });
+  const hasDrawn = streamOf(node, "elixir") !== undefined || streamOf(node, SEED_STREAM) !== seedReads;
+  return { ...phase, loading, dependsOnSeed: hasDrawn || operationsOn(node) > operationsBefore };
+}
+
 export class TestSuite {
   readonly project: CompiledProject;
-  /** Its runs also tell their shared operations, which takes longer. */
-  readonly loggingCode: Code;
   /** As the runner takes them. */
   readonly tests: readonly Term[];
-  private readonly code: Code;
+  readonly unsupportedModules: readonly UnsupportedModule[];
+  readonly code: Code;
+  private readonly sources: readonly SourceFile[];
+  /** By seed and budget. */
+  private readonly starts = new Map<string, readonly [Phase, NodeSnapshot]>();
 
   constructor(project: CompiledProject, sources: readonly SourceFile[]) {
     this.project = project;
+    this.sources = sources;
     this.tests = testsOf(project);
+    this.unsupportedModules = unsupportedIn(project, sources);
     this.code = createScheduledCode(project.program);
-    this.loggingCode = createScheduledCode(project.program, createOperationLog(sources));
+  }
+
+  /** Its runs also tell their shared operations, which takes longer. */
+  loggingCodeOf(edition: number): Code {
+    return createScheduledCode(this.project.program, createOperationLog(this.sources), edition);
   }
 
   /** `number` counts from 1, in the order of `list`. With 0 the node runs all tests in turn. */
-  boot(number: number): Mfa {
-    return this.main(number === 0 ? ["all", listOf(this.tests)] : ["one", this.tests[number - 1]]);
+  boot(number: number, seed: number, edition = NEWEST_EDITION): Mfa {
+    const { main, applications } = this.project;
+    const task = this.taskOf(number);
+    if (edition > FIRST_EDITION) return this.main(task, seed);
+    return spawnable(externalFun("elixir_test", "main", 3), [main, listOf(applications), task]);
   }
 
   /** It starts the application and runs test_helper.exs, which may exclude tests. */
-  list({ include, exclude }: Filters, seed: number): TestRun {
+  list({ include, exclude }: Filters, seed: number, budget = TEST_BUDGET): Listing {
     const filters = Object.entries({ include, exclude }).map(([key, all]) => [
       key,
       listOf(all.map(filterOf)),
     ]);
-    return this.runNode(this.main(["list", listOf(this.tests), listOf(filters)]), seed);
+    const listed: ListedTest[] = [];
+    let configuration: TestConfiguration = { notes: [], plurals: [] };
+    const onEmit = (event: string, data: Term): void => {
+      if (event === TEST_EVENTS.listed) listed.push(data as ListedTest);
+      if (event === TEST_EVENTS.configured) configuration = data as TestConfiguration;
+    };
+    const task = ["list", listOf(this.tests), listOf(filters)];
+    const run = this.perform(task, seed, { budget, observe: () => ({ onEmit }) });
+    return { ...run, ...configuration, listed };
   }
 
-  run(number: number, seed: number): TestRun {
-    return this.runNode(this.boot(number), seed);
+  run(number: number, seed: number, options: RunOptions = {}): TestRun {
+    return this.perform(this.taskOf(number), seed, options);
   }
 
-  private main(choice: Tuple): Mfa {
+  /** On a node that has run no test. */
+  afterSuite(totals: Totals, seed: number, budget: number): TestRun {
+    return this.perform(["after_suite", totals], seed, { budget });
+  }
+
+  private taskOf(number: number): Tuple {
+    return number === 0 ? ["all", listOf(this.tests)] : ["one", this.tests[number - 1]];
+  }
+
+  private main(task: Term, seed: number): Mfa {
     const { main, applications } = this.project;
-    return spawnable(externalFun("elixir_test", "main", 3), [main, listOf(applications), choice]);
+    return spawnable(externalFun("elixir_suite", "main", 4), [main, listOf(applications), seed, task]);
   }
 
-  private runNode(main: Mfa, seed: number): TestRun {
+  private createNode(seed: number): Node {
     const node = new Node({ index: 0, seed, code: this.code, traceCapacity: 128, ...TEST_NODE });
     node.trace.recording = false;
-    const listed: ListedTest[] = [];
-    let failure: string | undefined;
-    let [output, isOver, operationsBefore] = ["", false, 0];
-    node.onEmit = (event, data) => {
-      failure ??= failureIn(event, data);
-      isOver ||= failure !== undefined || event === TEST_EVENTS.finished;
-      if (event === TEST_EVENTS.started) [output, operationsBefore] = ["", operationsOn(node)];
-      if (event === TEST_EVENTS.listed) listed.push(data as ListedTest);
-      if (event === OUTPUT_EVENT) output += textOf((data as Tuple)[1] as Binary);
-    };
-    node.boot(main, 0);
-    while (!isOver && node.step());
-    const hasDrawn = node.streams.snapshot().some(([name]) => name.endsWith("/elixir"));
-    const dependsOnSeed = hasDrawn || operationsOn(node) > operationsBefore;
-    return { failure: isOver ? failure : DEADLOCK, dependsOnSeed, output, listed };
+    return node;
+  }
+
+  private start(seed: number, budget: number): readonly [Phase, NodeSnapshot] {
+    const key = `${seed} ${budget}`;
+    const known = this.starts.get(key);
+    if (known !== undefined) return known;
+    const node = this.createNode(seed);
+    node.boot(this.main(null, seed), 0);
+    const start = [drive(node, "loading", budget), takeSnapshot(node)] as const;
+    if (this.starts.size < SNAPSHOTS_MAX) this.starts.set(key, start);
+    return start;
+  }
+
+  private perform(task: Tuple, seed: number, options: RunOptions): TestRun {
+    const { budget = TEST_BUDGET, observe, seesStart = false } = options;
+    const loadingBudget = Math.max(budget, TEST_BUDGET);
+    const node = this.createNode(seed);
+    if (seesStart) {
+      const observer = observe?.(node);
+      node.boot(this.main(task, seed), 0);
+      const loading = drive(node, "loading", loadingBudget, observer);
+      return hasLoaded(loading)
+        ? performTask(node, loading, budget, observer)
+        : { ...loading, loading, dependsOnSeed: true };
+    }
+    const [loading, snapshot] = this.start(seed, loadingBudget);
+    if (!hasLoaded(loading)) return { ...loading, loading, dependsOnSeed: true };
+    restoreSnapshot(node, snapshot);
+    node.tables.get(NODE_STORE)?.put(TASK, [TASK, task]);
+    return performTask(node, loading, budget, observe?.(node));
   }
 }

@@ -56,6 +56,9 @@ const QUANTUM_US = 500;
 /** The kernel restores a process by running it again from its last `become`, so that must not be long ago. */
 const WAITS_BETWEEN_BECOMES = 16;
 
+/** Counts the slices that processes have used up on this thread, for the budget of a test. No simulated code reads it. */
+export const METER = { slices: 0 };
+
 /** A call in progress. */
 export class Execution {
   /** Innermost last. */
@@ -85,6 +88,7 @@ export class Execution {
       while (saved.length > 0) this.frames.push(saved.pop() as Tuple);
       this.at = MACHINE.at;
       if (MACHINE.wait !== undefined) return "waiting";
+      if (MACHINE.context !== undefined) METER.slices++;
       if (++slices === QUANTUM_SLICES) return "preempted";
       MACHINE.fuel = SLICE_FUEL;
     }

@@ -3,12 +3,14 @@
 import { defineScenario } from "../../api/define-scenario.ts";
 import {
   DEADLOCK,
+  describeUnsupported,
   type Elixir,
   failureIn,
   OPERATION_EVENT,
   TEST_EVENTS,
   TEST_NODE,
   TestSuite,
+  UNSUPPORTED_EVENT,
 } from "../../elixir/index.ts";
 import type { ProjectFile } from "../../elixir/project/bundle.ts";
 import { withoutRequiredFiles } from "../../elixir/project/files.ts";
@@ -22,6 +24,7 @@ import { CodeError } from "../code-error.ts";
 
 const MESSAGES: EventMessages = {
   [OPERATION_EVENT]: { operator: "{process}: {operation}[ at {place}]", importance: 2 },
+  [TEST_EVENTS.loaded]: "The application has started, and the test helper has run.",
   [TEST_EVENTS.started]: "The tests of {title} begin.",
   [TEST_EVENTS.passed]: { operator: "Passed: {title}.", importance: 3 },
   [TEST_EVENTS.failed]: { operator: "Failed: {title}.", importance: 3 },
@@ -34,15 +37,19 @@ function inOneLine(title: string | undefined, report: string): string {
   return text.replace(/\s*\n\s*/g, "; ").replace(/ +/g, " ");
 }
 
-const TESTS_PASS: Checker = {
+/** `uncompiled` says why a module of tests is missing, if one is. */
+const testsPass = (uncompiled: string | undefined): Checker => ({
   id: "tests_pass",
   title: "Every ExUnit test passes",
   source: "ExUnit",
   create({ emitted }) {
     const seen = new Cell(emitted?.count ?? 0);
     const hasFinished = new Cell(false);
+    const hasLoaded = new Cell(false);
+    // What loading has reached is told at the end, so that the tests still run.
+    const unsupported = new Cell(uncompiled);
     return watch({
-      memory: [seen, hasFinished],
+      memory: [seen, hasFinished, hasLoaded, unsupported],
       whyIdle: () => (hasFinished.value ? undefined : "the tests have not finished"),
       look(node, compared) {
         const events = emitted?.since(seen.value) ?? [];
@@ -52,14 +59,18 @@ const TESTS_PASS: Checker = {
           if (failure !== undefined || name === TEST_EVENTS.passed) compared();
           if (failure !== undefined)
             return inOneLine(name === TEST_EVENTS.failed ? data.title : undefined, failure);
+          if (name === UNSUPPORTED_EVENT && hasLoaded.value) return describeUnsupported(data);
+          if (name === UNSUPPORTED_EVENT) unsupported.value ??= describeUnsupported(data);
+          if (name === TEST_EVENTS.loaded) hasLoaded.value = true;
           if (name === TEST_EVENTS.finished) hasFinished.value = true;
+          if (hasFinished.value && unsupported.value !== undefined) return unsupported.value;
         }
         const isStuck = node.up && !node.paused && node.nextTimeUs() === Number.POSITIVE_INFINITY;
         return isStuck && !hasFinished.value ? DEADLOCK.trim() : undefined;
       },
     });
   },
-};
+});
 
 /** Throws a `CompileError`. */
 export function compileTests(elixir: Elixir, files: readonly ProjectFile[]): TestSuite {
@@ -67,7 +78,8 @@ export function compileTests(elixir: Elixir, files: readonly ProjectFile[]): Tes
 }
 
 export function testScenario(suite: TestSuite, fileName: string): Scenario {
-  if (suite.tests.length === 0) throw new CodeError(fileName, undefined, "there is no ExUnit test");
+  const [uncompiled] = suite.unsupportedModules.map(({ use }) => describeUnsupported(use));
+  if (suite.tests.length === 0) throw new CodeError(fileName, undefined, uncompiled ?? "there is no ExUnit test");
   const { notes, warnings } = suite.project;
   return {
     ...defineScenario({ id: TESTS_SCENARIO, title: fileName, children: [] }),
@@ -84,10 +96,10 @@ export function testScenario(suite: TestSuite, fileName: string): Scenario {
         isWhole: true,
       },
     ],
-    checkers: [TESTS_PASS],
+    checkers: [testsPass(uncompiled)],
     messages: { en: MESSAGES },
     code: () => [...suite.loggingCode.values()],
-    boot: (_node, { test = 0 }) => suite.boot(Number(test)),
+    boot: (_node, { test = 0, edition = FIRST_EDITION }, seed) => suite.boot(Number(test), seed, Number(edition)),
     warnings: () => [...notes, ...warnings.map(({ file, line, message }) => `${file}:${line}: ${message}`)],
   };
 }

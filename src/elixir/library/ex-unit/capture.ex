@@ -47,18 +47,36 @@ defmodule :elixir_capture do
     end
   end
 
-  # A read from `:stdio`. `take` gets the input that is left, and returns the result and the rest.
-  def read(prompt, take) do
+  # A read from `:stdio`. `amount` is `:line`, `:eof`, `{:chars, count}` or `{:bytes, count}`.
+  def read(prompt, amount) do
     case input() do
       nil ->
         :elixir_process.unsupported("input outside capture_io of the device", :stdio)
 
       {id, input, shows_prompt} ->
-        {result, rest} = take.(input)
+        {result, rest} = take(input, amount)
         put_input(id, rest, shows_prompt)
         if shows_prompt, do: write(id, to_string(prompt))
         result
     end
+  end
+
+  defp take("", _amount), do: {:eof, ""}
+  defp take(input, :eof), do: {input, ""}
+
+  defp take(input, :line) do
+    case :binary.split(input, "\n") do
+      [line, rest] -> {String.replace_suffix(line, "\r", "") <> "\n", rest}
+      [last] -> {last, ""}
+    end
+  end
+
+  defp take(input, {:chars, count}),
+    do: take(input, {:bytes, input |> String.codepoints() |> Enum.take(count) |> IO.iodata_length()})
+
+  defp take(input, {:bytes, count}) do
+    size = min(count, byte_size(input))
+    {binary_part(input, 0, size), binary_part(input, size, byte_size(input) - size)}
   end
 
   def log(options, fun) do

@@ -100,7 +100,7 @@ defmodule :elixir_test_report do
     ran = for {test, status} <- results, status != :excluded, do: test.tags.test_type
     types = if ran == [], do: [test: 0], else: Enum.sort(Enum.frequencies(ran))
     plurals = plurals(Enum.map(results, &elem(&1, 0)))
-    others = for status <- [:invalid, :skipped], count.(status) > 0, do: "#{count.(status)} #{status}"
+    others = for status <- [:invalid, :unsupported, :skipped], count.(status) > 0, do: "#{count.(status)} #{status}"
 
     Enum.map_join(types ++ [failure: count.(:failed)], ", ", fn {word, number} ->
       "#{number} #{if number == 1, do: word, else: plurals[word] || "#{word}s"}"

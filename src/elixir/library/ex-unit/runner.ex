@@ -32,6 +32,7 @@ defmodule :elixir_test do
   def run_and_print do
     say("Running ExUnit with seed: 0, max_cases: 1\n\n")
     began = :elixir_process.now_us()
+    :elixir_suite.checked(nil)
     {pid, ref} = spawn_monitor(fn -> exit({:shutdown, run(tests(), &status(&1, []), [], &print/3)}) end)
     {:shutdown, results} = receive do: ({:DOWN, ^ref, _, ^pid, reason} -> reason)
     seconds = Float.round((:elixir_process.now_us() - began) / 1_000_000, 2)
@@ -42,13 +43,15 @@ defmodule :elixir_test do
   defp say(text), do: if(options()[:formatters] != [], do: IO.write(text))
 
   defp print(test, {status, text}, results) do
+    :elixir_suite.checked(nil)
     number = Enum.count(results, &(elem(&1, 1) in [:failed, :invalid])) + 1
     say(:elixir_test_report.numbered(number, test, text))
     [{test, status} | results]
   end
 
   defp print(test, status, results) do
-    say(%{passed: ".", skipped: "*", excluded: ""}[status])
+    status = :elixir_suite.checked(status)
+    say(%{passed: ".", skipped: "*", excluded: "", unsupported: "?"}[status])
     [{test, status} | results]
   end
 

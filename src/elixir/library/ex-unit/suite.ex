@@ -37,10 +37,12 @@ defmodule :elixir_suite do
 
   defp perform({:all, tests}) do
     report = fn test, result, results ->
+      result = checked(result)
       :elixir_test.tell(test, result, nil)
       [{test, with({status, _text} <- result, do: status)} | results]
     end
 
+    checked(nil)
     perform({:after_suite, totals(:elixir_test.run(tests, &:elixir_test.status(&1, []), [], report))})
   end
 
@@ -64,12 +66,21 @@ defmodule :elixir_suite do
         do: note
   end
 
+  # For tests that run in turn on one node: the result, unless something unsupported was reached since the last call.
+  def checked(result) when result in [:skipped, :excluded], do: result
+
+  def checked(result) do
+    reached = :elixir_process.setting(:unsupported, nil)
+    if reached, do: :elixir_process.put_setting(:unsupported, nil)
+    if reached && result == :passed, do: :unsupported, else: result
+  end
+
   def totals(results) do
     count = fn statuses -> Enum.count(results, &(elem(&1, 1) in statuses)) end
 
     %{
       total: length(results),
-      failures: count.([:failed, :invalid]),
+      failures: count.([:failed, :invalid, :unsupported]),
       excluded: count.([:excluded]),
       skipped: count.([:skipped])
     }

@@ -1,0 +1,78 @@
+/** Runs one test under one seed after another, until one does not pass. The main thread and the workers share it. */
+
+import { placeKeyOf, type TestRun, type TestSuite, type UnsupportedUse } from "../../elixir/index.ts";
+import { messageOf } from "../../host/node/subcommand.ts";
+
+export interface Search {
+  readonly firstSeed: number;
+  readonly seeds: number;
+  /** The steps that one run may take. */
+  readonly budget: number;
+}
+
+/** Plain data, and a function of the test and the `Search`, apart from `wallMs`. */
+export interface Outcome {
+  readonly status: "passed" | "failed" | "unsupported" | "unfinished";
+  readonly runs: number;
+  /** That of the last run. */
+  readonly seed: number;
+  /** ExUnit's report of a failure. */
+  readonly message?: string;
+  /** The simulator itself has thrown, so another run would only throw again. */
+  readonly isCrash?: boolean;
+  readonly unsupported?: readonly UnsupportedUse[];
+  /** It has passed under fewer seeds than were asked for, because its runs are long. */
+  readonly hasFewerSeeds?: boolean;
+  /** What it printed under the seed that did not pass, or else under the first. */
+  readonly output: string;
+  readonly wallMs: number;
+}
+
+export type Verdict = Pick<Outcome, "status" | "message" | "isCrash" | "unsupported" | "output">;
+
+/** The runs of a test may take a thousandth of the budget on average, and in any case a tenth in all. */
+const allowanceOf = ({ seeds, budget }: Search): number => (Math.max(100, seeds) * budget) / 1000;
+
+/** A failure after something unsupported is most likely its consequence. */
+export function verdictOf({ failure, unsupported, isOverBudget, output }: TestRun): Verdict {
+  if (unsupported.length > 0) return { status: "unsupported", unsupported, output };
+  if (failure !== undefined) return { status: "failed", message: failure, output };
+  return { status: isOverBudget ? "unfinished" : "passed", output };
+}
+
+export function crashOf(error: unknown): Verdict {
+  const cause = error instanceof Error ? (error.stack ?? error.message) : messageOf(error);
+  const message = `** (simulator) the simulator failed, which is no fault of the test\n${cause}\n`;
+  return { status: "failed", message, isCrash: true, output: "" };
+}
+
+/** `number` counts from 1. `onRun` is called after each run. */
+export function searchTest(suite: TestSuite, number: number, search: Search, onRun?: () => void): Outcome {
+  const { firstSeed, seeds, budget } = search;
+  const startedMs = performance.now();
+  let runs = 1;
+  const ending = (verdict: Verdict & Pick<Outcome, "hasFewerSeeds">): Outcome => ({
+    ...verdict,
+    runs,
+    seed: firstSeed + runs - 1,
+    wallMs: performance.now() - startedMs,
+  });
+  try {
+    const first = suite.run(number, firstSeed, { budget });
+    // What loading reaches under the first seed has its own entry in the report.
+    const reported = new Set(first.loading.unsupported.map(placeKeyOf));
+    let [verdict, steps] = [verdictOf(first), first.steps];
+    while (verdict.status === "passed" && first.dependsOnSeed && runs < seeds) {
+      if (steps > allowanceOf(search)) return ending({ ...verdictOf(first), hasFewerSeeds: true });
+      onRun?.();
+      const run = suite.run(number, firstSeed + runs++, { budget });
+      const unreported = run.loading.unsupported.filter((use) => !reported.has(placeKeyOf(use)));
+      verdict = verdictOf(unreported.length > 0 ? { ...run, unsupported: unreported } : run);
+      steps += run.steps;
+    }
+    return ending(verdict.status === "passed" ? verdictOf(first) : verdict);
+  } catch (error) {
+    if (process.env["MABEAM_DEBUG"] !== undefined) throw error;
+    return ending(crashOf(error));
+  }
+}

@@ -1,0 +1,128 @@
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { afterAll, afterEach, beforeEach, expect, it, vi } from "vitest";
+import { runCommand } from "../../dev/testkit/released.ts";
+import type { TestResult } from "./report.ts";
+
+const folder = mkdtempSync(join(tmpdir(), "mabeam-statuses-"));
+beforeEach(() => void vi.stubEnv("TMPDIR", folder));
+afterEach(() => void vi.unstubAllEnvs());
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const cli = (command: string): ReturnType<typeof runCommand> => runCommand(folder, command.split(" "));
+const caseOf = (name: string, body: string): string =>
+  `defmodule ${name} do\nuse ExUnit.Case\n${body}\nend\n`;
+const statusesIn = (json: string): string[] =>
+  JSON.parse(json).tests.map(({ title, status, runs }: TestResult) => `${title}: ${status} ${runs}`);
+
+const PORT = 'Port.open({:spawn, "ls"}, [])';
+const RESCUED = `(try do ${PORT} rescue _ -> :ok end)`;
+
+const FILES = {
+  "options/test_helper.exs": `ExUnit.start(exclude: :pending, max_failures: 1, own: 1, formatters: [Absent])
+    ExUnit.after_suite(&IO.puts("after #{&1.total} #{&1.failures} #{&1.excluded}"))
+    ExUnit.plural_rule("story", "stories")`,
+  "options/a_test.exs": caseOf(
+    "A",
+    `test "first", do: flunk()
+    test "reads the seed", do: assert(ExUnit.configuration()[:seed] < 3)
+    @tag :pending
+    test "pending", do: flunk()
+    for text <- ["a", "b"] do
+      def unquote(ExUnit.Case.register_test(__MODULE__, __ENV__.file, 7, :story, text, []))(_), do: :ok
+    end`,
+  ),
+  "reach_test.exs": `${caseOf(
+    "R",
+    `setup tags, do: if(tags[:early], do: ${RESCUED}, else: :ok)
+    test "rescues", do: ${RESCUED}
+    test "expects", do: assert_raise(UndefinedFunctionError, fn -> ${PORT} end)
+    test "spawns", do: spawn(fn -> ${RESCUED} end) && Process.sleep(5)
+    test "cleans up", do: on_exit(fn -> ${RESCUED} end)
+    @tag :early
+    test "sets up", do: :ok
+    test "avoids", do: Enum.sum([1]) == 1 || ${PORT}`,
+  )}${caseOf("Body", `@port ${PORT}\ntest "a", do: @port`)}`,
+  "rescued_test.exs": caseOf("Rescued", `test "a", do: ${RESCUED}`),
+  "helper_test.exs": `${RESCUED}\n${caseOf("Helper", 'test "a", do: :ok')}`,
+  "stopped_test.exs": `${PORT}\n${caseOf("Stopped", 'test "a", do: :ok')}`,
+  "after_test.exs": `ExUnit.after_suite(fn _ -> raise "too late" end)\n${caseOf("After", 'test "a", do: :ok')}`,
+  "filter_test.exs": `ExUnit.start(exclude: [own: ~r/a/])\n${caseOf("Filter", '@tag own: {}\ntest "a", do: :ok')}`,
+  "long_test.exs": caseOf(
+    "Long",
+    `test "operates", do: for(_ <- 1..500, do: Process.whereis(:a))
+    test "operates more", do: for(_ <- 1..30_000, do: Process.whereis(:a))
+    test "computes", do: Enum.reduce(1..9_000_000, &max/2)`,
+  ),
+  "text_test.exs": caseOf(
+    "Text",
+    `test "<a> & \\"b\\" ]]> \\e\\0 é 🙂", do: flunk("</failure>\\b\\uFFFF\\nsecond")
+    test "passes", do: :ok
+    test "reaches", do: ${PORT}
+    @tag :skip
+    test "skipped", do: :ok`,
+  ),
+};
+for (const [file, text] of Object.entries(FILES)) {
+  mkdirSync(dirname(join(folder, file)), { recursive: true });
+  writeFileSync(join(folder, file), text);
+}
+
+it("takes ExUnit's options, runs every test despite max_failures, and calls after_suite once", async () => {
+  const { exitCode, stdout, stderr } = await cli("test options");
+  expect([exitCode, stdout.match(/after .*/g)]).toEqual([1, ["after 5 2 1"]]);
+  expect(stdout).toContain("\n2 stories, 2 tests, 2 failures (1 excluded)\n");
+  expect(stdout).toContain("seed:      3 (the 2 seeds before it passed)");
+  expect(stderr).toMatch(/max_failures: 1 is not applied.*formatters are not called \(Absent\)/s);
+  const stopped = await cli("test options --max-failures 1 --json");
+  expect(JSON.parse(stopped.stdout)).toMatchObject({ failed: 1, passed: 0, notRun: 3 });
+});
+
+it("never passes a test that reaches an unsupported call, and names the call", async () => {
+  const { exitCode, stdout } = await cli("test reach_test.exs --json");
+  const { tests, ...counts } = JSON.parse(stdout);
+  expect([exitCode, counts]).toMatchObject([2, { passed: 1, failed: 0, unsupported: 6 }]);
+  expect(tests.map(({ unsupported }: TestResult) => unsupported?.calls)).toEqual([
+    ...[14, 4, 5, 6, 7, 3].map((line) => [{ what: "Port.open/2", file: "reach_test.exs", line }]),
+    undefined,
+  ]);
+});
+
+it.each([
+  ["test rescued_test.exs", 2, /rescued_test\.exs:3: Port\.open\/2\n +rescued_test\.exs:3: test a/],
+  ["test helper_test.exs", 2, /helper_test\.exs:1: Port\.open\/2\n +loading.*2 tests, 0 failures, 1 unsup/s],
+  ["test stopped_test.exs", 2, /stopped_test\.exs:1: Port\.open\/2\n +loading.*1 test, 0 failures, 1 unsup/s],
+  ["run rescued_test.exs --until 1s", 1, /tests_pass.*Port\.open\/2 is not supported/s],
+  ["run helper_test.exs --until 1s", 1, /tests_pass.*Port\.open\/2 is not supported/s],
+  ["test after_test.exs", 1, /ExUnit\.after_suite\n.*too late/],
+  ["test filter_test.exs", 1, /String\.Chars not implemented/],
+])("does not pass %s", async (command, code, text) => {
+  const { exitCode, stdout } = await cli(command);
+  expect([exitCode, stdout]).toEqual([code, expect.stringMatching(text)]);
+});
+
+it("gives a long test fewer seeds, and does not pass one that exhausts the budget", async () => {
+  const { exitCode, stdout } = await cli("test long_test.exs --budget 20000 --json");
+  expect([exitCode, statusesIn(stdout)]).toEqual([
+    2,
+    [
+      expect.stringMatching(/^test operates \(Long\): passed [2-4]$/),
+      "test operates more (Long): unfinished 1",
+      "test computes (Long): unfinished 1",
+    ],
+  ]);
+  expect(JSON.parse(stdout).tests[0].hasFewerSeeds).toBe(true);
+});
+
+it("writes JUnit XML in which any title and message is text", async () => {
+  await cli("test text_test.exs --junit out.xml");
+  const xml = readFileSync(join(folder, "out.xml"), "utf8");
+  expect(xml).toContain('<testsuite name="text_test.exs" tests="4" failures="1" errors="1"');
+  expect(xml).toContain(
+    'name="test &#60;a&#62; &#38; &#34;b&#34; ]]&#62; \\u{1B}\\u{0} é 🙂" classname="Text"',
+  );
+  expect(xml).toContain('<failure message="&#60;/failure&#62;\\u{8}\\u{FFFF}">');
+  expect(xml).toMatch(/<error type="unsupported" message="[^"]*text_test\.exs:5: Port\.open\/2"\/>/);
+  expect(xml).toContain('<skipped message="skipped"/>');
+});

@@ -1,0 +1,38 @@
+/** A Node worker thread that runs tests. It reads and compiles the project itself, since compiled code cannot be sent. */
+
+import { workerData } from "node:worker_threads";
+import { type Endpoint, expose } from "comlink";
+import type { TestSuite } from "../../elixir/index.ts";
+import { assert } from "../../engine/base/index.ts";
+import { compileTargets } from "./run-tests.ts";
+import { searchTest } from "./search.ts";
+import { targetsOf } from "./targets.ts";
+import type { TestWorker } from "./threads.ts";
+
+let targets: ReturnType<typeof targetsOf> | undefined;
+const suites = new Map<number, Promise<TestSuite>>();
+
+async function compile(paths: readonly string[], index: number): Promise<TestSuite> {
+  targets ??= targetsOf(paths);
+  const compiled = targets.ok ? await compileTargets(targets.value.slice(index, index + 1)) : targets;
+  if (!compiled.ok) throw new Error(compiled.error);
+  assert(compiled.value[0] !== undefined, "the files have changed");
+  return compiled.value[0].suite;
+}
+
+function suiteOf(paths: readonly string[], index: number): Promise<TestSuite> {
+  const suite = suites.get(index) ?? compile(paths, index);
+  suites.set(index, suite);
+  return suite;
+}
+
+const worker: TestWorker = {
+  prepare: async (paths, target) => void (await suiteOf(paths, target)),
+  async run(paths, { target, programId, number }, search) {
+    const suite = await suiteOf(paths, target);
+    assert(suite.project.program.id === programId, "the files have changed");
+    return searchTest(suite, number, search);
+  },
+};
+
+expose(worker, workerData as Endpoint);

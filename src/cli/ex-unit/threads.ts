@@ -1,0 +1,114 @@
+/** Runs tests on the main thread, and on worker threads once the work that is left repays their compiling. */
+
+import { availableParallelism } from "node:os";
+import { setImmediate } from "node:timers/promises";
+import { MessageChannel, Worker } from "node:worker_threads";
+import { type Endpoint, wrap } from "comlink";
+import { JobQueue } from "../../host/node/job-queue.ts";
+import { messageOf, note } from "../../host/node/subcommand.ts";
+import type { Outcome, Search } from "./search.ts";
+
+/** Beside the bundle of the program. Code that runs from its source has no workers. */
+const ENTRY = "test.node-worker.js";
+const IS_BUNDLED = !import.meta.url.endsWith(".ts");
+/** A worker has this many jobs in hand, because the main thread hands out none while it runs a test. */
+const JOBS_PER_WORKER = 3;
+/** To load the program and the parser. */
+const WORKER_START_MS = 700;
+
+export interface TestJob {
+  /** The index of its target. */
+  readonly target: number;
+  readonly programId: string;
+  readonly number: number;
+}
+
+export interface TestWorker {
+  prepare(paths: readonly string[], target: number): Promise<void>;
+  run(paths: readonly string[], job: TestJob, search: Search): Promise<Outcome>;
+}
+
+export interface ThreadOptions {
+  /** As the user gave them. */
+  readonly paths: readonly string[];
+  readonly search: Search;
+  /** The number of threads, with the main one. Undefined: as many as are worthwhile. */
+  readonly threads: number | undefined;
+  /** How long one target took to compile. */
+  readonly compileMs: number;
+  readonly runHere: (job: TestJob) => Outcome;
+  /** In the order of the jobs. Returns false to skip the rest. */
+  readonly onOutcome: (outcome: Outcome, job: TestJob) => boolean;
+}
+
+function startWorker(): { thread: Worker; remote: TestWorker; death: Promise<never> } {
+  const { port1, port2 } = new MessageChannel();
+  const channel = { workerData: port2, transferList: [port2] };
+  // What it would print while reading the project, the main thread has printed.
+  const thread = new Worker(new URL(ENTRY, import.meta.url), { ...channel, stdout: true, stderr: true });
+  const death = new Promise<never>((_, reject) => thread.on("error", reject));
+  return { thread, remote: wrap<TestWorker>(port1 as unknown as Endpoint), death };
+}
+
+/** Each worker must get at least as much work as its start costs. */
+function worthwhileWorkers(startMs: number, elapsedMs: number, done: number, left: number): number {
+  // The first tests are slow, because the library is compiled as they use it.
+  if (elapsedMs < Math.max(1_000, startMs / 4)) return 0;
+  const leftMs = (elapsedMs / done) * left;
+  return Math.min(availableParallelism() - 1, left - 1, Math.floor(leftMs / (2 * startMs)));
+}
+
+export async function runOnThreads(jobs: readonly TestJob[], options: ThreadOptions): Promise<void> {
+  const { paths, search, threads, compileMs, runHere, onOutcome } = options;
+  const queue = new JobQueue(jobs, onOutcome);
+  const workers: Worker[] = [];
+  let [given, doneHere, busyMs, isOver] = [0, 0, 0, false];
+
+  /** The lane of a worker that has failed runs its jobs on the main thread. */
+  const addWorker = (): { lane: (job: TestJob) => Promise<Outcome>; prepare: () => Promise<void> } => {
+    const { thread, remote, death } = startWorker();
+    workers.push(thread);
+    let hasFailed = false;
+    const giveUp = (error: unknown): undefined => {
+      if (!hasFailed && !isOver) note(`a worker thread failed, so its tests run here: ${messageOf(error)}`);
+      hasFailed = true;
+    };
+    const ask = <T>(answer: Promise<T>): Promise<T | undefined> => Promise.race([answer, death]).catch(giveUp);
+    return {
+      prepare: () => ask(remote.prepare(paths, (jobs[given] ?? (jobs[0] as TestJob)).target)),
+      async lane(job) {
+        given++;
+        return (hasFailed ? undefined : await ask(remote.run(paths, job, search))) ?? runHere(job);
+      },
+    };
+  };
+
+  const grow = (): void => {
+    const wanted = worthwhileWorkers(WORKER_START_MS + compileMs, busyMs, doneHere, jobs.length - given);
+    while (workers.length < wanted) {
+      const { lane, prepare } = addWorker();
+      void prepare().then(() => {
+        for (let count = 0; count < JOBS_PER_WORKER; count++) queue.addLane(lane);
+      });
+    }
+  };
+
+  queue.addLane(async (job) => {
+    given++;
+    // Takes in the workers' answers, and lets the process notice a closed pipe.
+    await setImmediate();
+    const outcome = runHere(job);
+    [doneHere, busyMs] = [doneHere + 1, busyMs + outcome.wallMs];
+    if (threads === undefined && IS_BUNDLED && !isOver) grow();
+    return outcome;
+  });
+  const asked = IS_BUNDLED ? Math.min(threads ?? 1, jobs.length) - 1 : 0;
+  const lanes = Array.from({ length: asked }, () => addWorker().lane);
+  for (let count = 0; count < JOBS_PER_WORKER; count++) for (const lane of lanes) queue.addLane(lane);
+  try {
+    await queue.ended;
+  } finally {
+    isOver = true;
+    await Promise.all(workers.map((thread) => thread.terminate()));
+  }
+}
