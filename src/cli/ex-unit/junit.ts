@@ -38,7 +38,11 @@ function testCase(result: TestResult): string {
   const [, test = title, classname = file, parameters = ""] =
     /^(.*) \(([\w.:]+)\)(\nParameters: .*)?$/s.exec(title) ?? [];
   const name = test + parameters.replace("\n", " ");
-  return element("testcase", { name, classname, file, line, time: secondsOf([result]) }, statusElement(result));
+  return element(
+    "testcase",
+    { name, classname, file, line, time: secondsOf([result]) },
+    statusElement(result),
+  );
 }
 
 function countsOf(results: readonly TestResult[]): Record<string, string | number> {

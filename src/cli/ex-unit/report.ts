@@ -47,7 +47,8 @@ export interface SuiteReport {
 /** For each unsupported call. */
 const TESTS_SHOWN = 5;
 
-const counted = (count: number, word: string, plural = `${word}s`): string => `${count} ${count === 1 ? word : plural}`;
+const counted = (count: number, word: string, plural = `${word}s`): string =>
+  `${count} ${count === 1 ? word : plural}`;
 
 export function countOf(results: readonly TestResult[], wanted: TestResult["status"]): number {
   return results.filter(({ status }) => status === wanted).length;
@@ -92,7 +93,8 @@ const placed = (file: string, line: number, text: string): string =>
 
 const callText = ({ what, file, line }: UnsupportedUse): string => placed(file, line, what);
 
-const nameOf = ({ file, line, title }: TestResult): string => placed(file, line, title.replace(/\s*\n\s*/g, " "));
+const nameOf = ({ file, line, title }: TestResult): string =>
+  placed(file, line, title.replace(/\s*\n\s*/g, " "));
 
 /** Why a test is unsupported or unfinished. */
 export function reasonOf({ unsupported, unfinished }: TestResult): string {
@@ -122,7 +124,9 @@ function unsupportedLines(results: readonly TestResult[]): string[] {
 function countsLine({ results, plurals }: SuiteReport): string {
   const chosen = results.filter(({ status }) => status !== "excluded");
   const types = [...new Set(chosen.map(({ type }) => type))].sort();
-  const others = (["unsupported", "unfinished", "skipped"] as const).filter((one) => countOf(results, one) > 0);
+  const others = (["unsupported", "unfinished", "skipped"] as const).filter(
+    (one) => countOf(results, one) > 0,
+  );
   const excluded = countOf(results, "excluded");
   const counts = [
     ...types.map((one) => counted(chosen.filter(({ type }) => type === one).length, one, plurals.get(one))),

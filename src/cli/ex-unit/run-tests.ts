@@ -30,6 +30,11 @@ export interface SuiteOptions extends Pick<ThreadOptions, "paths" | "search" | "
   readonly printer: Printer;
 }
 
+interface PendingTest {
+  readonly job: TestJob;
+  readonly report: (outcome: Outcome) => void;
+}
+
 type Place = Pick<TestResult, "title" | "type" | "file" | "line">;
 
 interface Compiled {
@@ -91,8 +96,8 @@ export class SuiteRun {
   private readonly journals: Journals;
   private readonly results: TestResult[] = [];
   private readonly plurals = new Map<string, string>();
-  /** The report in its order. An entry with a job waits for that job's outcome. */
-  private readonly entries: { readonly job?: TestJob; readonly report: (outcome: Outcome) => void }[] = [];
+  /** The report in its order. */
+  private readonly entries: (PendingTest | (() => void))[] = [];
   private reported = 0;
 
   constructor(options: SuiteOptions) {
@@ -104,7 +109,7 @@ export class SuiteRun {
     const { options, entries, results, plurals } = this;
     const { search, printer } = options;
     for (const [index, compiled] of targets.entries()) this.plan(compiled, index);
-    const jobs = entries.flatMap(({ job }) => job ?? []);
+    const jobs = entries.flatMap((entry) => (typeof entry === "function" ? [] : entry.job));
     printer.total = jobs.length;
     const runHere = ({ target, number }: TestJob): Outcome =>
       searchTest((targets[target] as Compiled).suite, number, search, () => printer.redraw());
@@ -114,7 +119,7 @@ export class SuiteRun {
           ...options,
           runHere,
           onOutcome: (outcome) => {
-            entries[this.reported++]?.report(outcome);
+            (entries[this.reported++] as PendingTest).report(outcome);
             printer.advance();
             return this.reportUpToNextJob();
           },
@@ -122,22 +127,24 @@ export class SuiteRun {
     } finally {
       printer.clear();
     }
-    return { results, plurals, notRun: entries.slice(this.reported).filter(({ job }) => job).length };
+    return { results, plurals, notRun: entries.slice(this.reported).filter((entry) => "job" in entry).length };
   }
 
   /** False once there are too many failures. */
   private reportUpToNextJob(): boolean {
     const { entries, results, options } = this;
     const mayGoOn = (): boolean => countOf(results, "failed") < options.maxFailures;
-    while (mayGoOn() && this.reported < entries.length && entries[this.reported]?.job === undefined)
-      (entries[this.reported++]?.report as () => void)();
+    for (let next = entries[this.reported]; typeof next === "function" && mayGoOn(); ) {
+      next();
+      next = entries[++this.reported];
+    }
     return mayGoOn();
   }
 
   private plan(compiled: Compiled, index: number): void {
     const { suite, target } = compiled;
     const { filters, search, printer } = this.options;
-    const later = (report: () => void): unknown => this.entries.push({ report });
+    const later = (report: () => void): unknown => this.entries.push(report);
     if (suite.tests.length + suite.unsupportedModules.length === 0) return;
     printWarnings(suite);
     const listing = suite.list(filters, search.firstSeed, search.budget);
@@ -175,7 +182,11 @@ export class SuiteRun {
     const [skipped, excluded] = [countOf(results, "skipped"), countOf(results, "excluded")];
     const failures = results.length - countOf(results, "passed") - skipped - excluded;
     const totals = { total: results.length, failures, skipped, excluded };
-    this.addOwn(compiled, "ExUnit.after_suite", verdictOf(compiled.suite.afterSuite(totals, firstSeed, budget)));
+    this.addOwn(
+      compiled,
+      "ExUnit.after_suite",
+      verdictOf(compiled.suite.afterSuite(totals, firstSeed, budget)),
+    );
   }
 
   /** A run that is no test's gets an entry only if it did not pass. Its journal is that of the test `number`, if any. */
@@ -200,7 +211,12 @@ export class SuiteRun {
     this.add(test, outcome, paths, hasJournal ? this.journals.write(suite, code, number, seed) : NO_EVIDENCE);
   }
 
-  private add(test: Place, outcome: Outcome, paths: readonly string[], evidence: Evidence = NO_EVIDENCE): void {
+  private add(
+    test: Place,
+    outcome: Outcome,
+    paths: readonly string[],
+    evidence: Evidence = NO_EVIDENCE,
+  ): void {
     const { status, runs, seed, message, unsupported, hasFewerSeeds, wallMs } = outcome;
     const { budget } = this.options.search;
     const raised = budget > TEST_BUDGET ? ` --budget ${budget}` : "";

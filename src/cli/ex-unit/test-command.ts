@@ -5,7 +5,13 @@ import { TEST_BUDGET } from "../../elixir/index.ts";
 import { err, ok, type Result } from "../../engine/base/index.ts";
 import { SEED_MAX } from "../../engine/world/journal.ts";
 import { namesFolder, outputPath } from "../../host/node/files.ts";
-import { type CommandBody, fail, type ParsedOptions, parseOptions, wholeNumbers } from "../../host/node/subcommand.ts";
+import {
+  type CommandBody,
+  fail,
+  type ParsedOptions,
+  parseOptions,
+  wholeNumbers,
+} from "../../host/node/subcommand.ts";
 import { junitText } from "./junit.ts";
 import { Printer } from "./printer.ts";
 import { countOf, type SuiteReport, summaryText } from "./report.ts";
@@ -60,7 +66,8 @@ function settingsOf({ positional, values }: ParsedOptions): Result<Settings> {
   const [save, junit] = [outputPath("save", values.get("save")), outputPath("junit", values.get("junit"))];
   if (!save.ok) return save;
   if (!junit.ok) return junit;
-  if (save.value !== undefined && save.value === junit.value) return err("--save and --junit name the same file");
+  if (save.value !== undefined && save.value === junit.value)
+    return err("--save and --junit name the same file");
   const tags = (name: string): string[] => values.get(name)?.split(",") ?? [];
   // Every test has the tag `test`.
   const exclude = [...tags("exclude"), ...(values.has("only") ? ["test"] : [])];
@@ -106,7 +113,9 @@ async function runTests(args: readonly string[]): Promise<number> {
   if (results.length === 0) return fail(`test: found no ExUnit test in ${paths.join(", ")}`);
   if (countOf(results, "skipped") + countOf(results, "excluded") === results.length)
     return fail(`test: no test ran: all ${results.length} are excluded or skipped`);
-  process.stdout.write(isJson ? jsonText(report, search) : summaryText(report, performance.now() - startedMs));
+  process.stdout.write(
+    isJson ? jsonText(report, search) : summaryText(report, performance.now() - startedMs),
+  );
   if (junitPath !== undefined) writeFileSync(junitPath, junitText(results));
   if (countOf(results, "failed") > 0) return 1;
   return countOf(results, "unsupported") + countOf(results, "unfinished") > 0 ? 2 : 0;

@@ -10,7 +10,11 @@ afterAll(() => rmSync(folder, { recursive: true }));
 async function resultsOn(jobs: number): Promise<{ report: string; journal: string; stderr: string }> {
   const saved = join(folder, `${jobs}.json`);
   const options = ["--seeds", "4", "--json", "--jobs", String(jobs), "--save", saved];
-  const { stdout, stderr } = await runBinary(["test", "src/elixir/ex-unit/fixtures/races_test.exs", ...options]);
+  const { stdout, stderr } = await runBinary([
+    "test",
+    "src/elixir/ex-unit/fixtures/races_test.exs",
+    ...options,
+  ]);
   const report = stdout.replace(/"journal":"[^"]*"/g, '"journal":""');
   return { report, journal: readFileSync(saved, "utf8"), stderr };
 }

@@ -73,7 +73,8 @@ export async function runOnThreads(jobs: readonly TestJob[], options: ThreadOpti
       if (!hasFailed && !isOver) note(`a worker thread failed, so its tests run here: ${messageOf(error)}`);
       hasFailed = true;
     };
-    const ask = <T>(answer: Promise<T>): Promise<T | undefined> => Promise.race([answer, death]).catch(giveUp);
+    const ask = <T>(answer: Promise<T>): Promise<T | undefined> =>
+      Promise.race([answer, death]).catch(giveUp);
     return {
       prepare: () => ask(remote.prepare(paths, (jobs[given] ?? (jobs[0] as TestJob)).target)),
       async lane(job) {

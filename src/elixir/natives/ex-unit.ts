@@ -2,7 +2,13 @@
 
 import type { Pid, Term } from "../../engine/kernel/index.ts";
 import { FIRST_EDITION } from "../../engine/world/edition.ts";
-import { capturedInput, closeCapture, openCapture, putCapturedInput, writeCaptured } from "../runtime/captures.ts";
+import {
+  capturedInput,
+  closeCapture,
+  openCapture,
+  putCapturedInput,
+  writeCaptured,
+} from "../runtime/captures.ts";
 import { context, raiseMessage } from "../runtime/errors.ts";
 import { editionOf } from "../runtime/execution.ts";
 import { MACHINE } from "../runtime/machine.ts";

@@ -80,7 +80,8 @@ export function compileTests(elixir: Elixir, files: readonly ProjectFile[]): Tes
 
 export function testScenario(suite: TestSuite, fileName: string): Scenario {
   const [uncompiled] = suite.unsupportedModules.map(({ use }) => describeUnsupported(use));
-  if (suite.tests.length === 0) throw new CodeError(fileName, undefined, uncompiled ?? "there is no ExUnit test");
+  if (suite.tests.length === 0)
+    throw new CodeError(fileName, undefined, uncompiled ?? "there is no ExUnit test");
   const { notes, warnings } = suite.project;
   return {
     ...defineScenario({ id: TESTS_SCENARIO, title: fileName, children: [] }),
@@ -101,7 +102,8 @@ export function testScenario(suite: TestSuite, fileName: string): Scenario {
     checkers: [testsPass(uncompiled)],
     messages: { en: MESSAGES },
     code: ({ edition = FIRST_EDITION }) => [...suite.loggingCodeOf(Number(edition)).values()],
-    boot: (_node, { test = 0, edition = FIRST_EDITION }, seed) => suite.boot(Number(test), seed, Number(edition)),
+    boot: (_node, { test = 0, edition = FIRST_EDITION }, seed) =>
+      suite.boot(Number(test), seed, Number(edition)),
     warnings: () => [...notes, ...warnings.map(({ file, line, message }) => `${file}:${line}: ${message}`)],
   };
 }
