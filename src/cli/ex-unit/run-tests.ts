@@ -127,7 +127,11 @@ export class SuiteRun {
     } finally {
       printer.clear();
     }
-    return { results, plurals, notRun: entries.slice(this.reported).filter((entry) => "job" in entry).length };
+    return {
+      results,
+      plurals,
+      notRun: entries.slice(this.reported).filter((entry) => "job" in entry).length,
+    };
   }
 
   /** False once there are too many failures. */

@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { Node, restoreSnapshot, takeSnapshot } from "../../engine/kernel/index.ts";
+import { NEWEST_EDITION } from "../../engine/world/edition.ts";
 import { failureIn, loadElixir, TEST_NODE, TestSuite } from "../index.ts";
 
 const elixir = await loadElixir();
@@ -29,12 +30,12 @@ it.each(tests.filter(([title]) => title.includes("buggy")))(
   (_, suite, number) => {
     const seed = failingSeed(suite, number, 100) as number;
     expect(seed).toBeDefined();
-    const node = new Node({ index: 0, seed, code: suite.loggingCode, ...TEST_NODE });
+    const node = new Node({ index: 0, seed, code: suite.loggingCodeOf(NEWEST_EDITION), ...TEST_NODE });
     let failure: string | undefined;
     node.onEmit = (event, data) => {
       failure ??= failureIn(event, data);
     };
-    node.boot(suite.boot(number), 0);
+    node.boot(suite.boot(number, seed), 0);
     while (failure === undefined && node.step()) restoreSnapshot(node, takeSnapshot(node));
     expect(failure).toBe(suite.run(number, seed).failure);
   },
