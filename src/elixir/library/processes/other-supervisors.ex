@@ -1,0 +1,180 @@
+defmodule PartitionSupervisor do
+  def child_spec(options) when is_list(options),
+    do: :elixir_supervisor.named_spec(PartitionSupervisor, options)
+
+  def start_link(options) when is_list(options) do
+    name = options[:name] || raise(ArgumentError, "the :name option must be given to PartitionSupervisor")
+    {child, options} = Keyword.pop(options, :child_spec)
+    child || raise(ArgumentError, "the :child_spec option must be given to PartitionSupervisor")
+    {count, options} = Keyword.pop(options, :partitions, System.schedulers_online())
+    {with_arguments, options} = Keyword.pop(options, :with_arguments, fn args, _partition -> args end)
+
+    (is_integer(count) and count >= 1) ||
+      raise(ArgumentError, "the :partitions option must be a positive integer, got: #{inspect(count)}")
+
+    is_function(with_arguments, 2) ||
+      raise(
+        ArgumentError,
+        "the :with_arguments option must be a function that receives two arguments, " <>
+          "the current call arguments and the partition, got: #{inspect(with_arguments)}"
+      )
+
+    Keyword.get(options, :auto_shutdown, :never) == :never ||
+      raise(ArgumentError, "the :auto_shutdown option must be :never, got: #{inspect(options[:auto_shutdown])}")
+
+    template = {Supervisor.child_spec(child, []), with_arguments}
+    children = for partition <- 0..(count - 1), do: child(name, template, partition)
+    flags = Keyword.take(options, [:strategy, :max_restarts, :max_seconds]) ++ [strategy: :one_for_one]
+    Supervisor.start_link(PartitionSupervisor, {name, template, children, flags}, name: name)
+  end
+
+  defp child(name, {%{start: {module, function, args}} = spec, with_arguments}, partition) do
+    args = with_arguments.(args, partition)
+
+    is_list(args) ||
+      raise("the call to the function in :with_arguments must return a list, got: #{inspect(args)}")
+
+    start = {PartitionSupervisor, :start_child, [module, function, args, name, partition]}
+    Map.merge(spec, %{id: partition, start: start, modules: Map.get(spec, :modules, [module])})
+  end
+
+  # The table of the partitions belongs to the supervisor. A name that is no atom cannot be that of a table.
+  def init({name, template, children, flags}) do
+    table = if is_atom(name), do: :ets.new(name, [:public, :named_table]), else: :ets.new(:table, [:public])
+    if not is_atom(name), do: :persistent_term.put({PartitionSupervisor, name}, table)
+    :ets.insert(table, partitions: length(children), template: template)
+    Supervisor.init(children, flags)
+  end
+
+  defp table(name) when is_atom(name), do: name
+  defp table(name), do: :persistent_term.get({PartitionSupervisor, name})
+
+  def start_child(module, function, args, name, partition) do
+    with result when elem(result, 0) == :ok <- apply(module, function, args) do
+      :ets.insert(table(name), {partition, elem(result, 1)})
+      result
+    end
+  end
+
+  def partitions(name) do
+    :ets.lookup_element(table(name), :partitions, 2)
+  rescue
+    ArgumentError -> exit({:noproc, {PartitionSupervisor, :partitions, [name]}})
+  end
+
+  def resize!(name, count) when is_integer(count) do
+    before = partitions(name)
+    count >= 0 || raise(ArgumentError, "the number of partitions must be non-negative, got: #{count}")
+    template = :ets.lookup_element(table(name), :template, 2)
+
+    for partition <- before..(count - 1)//1 do
+      with {:error, :not_found} <- Supervisor.restart_child(name, partition),
+           {:error, reason} <- Supervisor.start_child(name, child(name, template, partition)),
+           do: raise("cannot start partition #{partition} of #{inspect(name)}: #{inspect(reason)}")
+    end
+
+    :ets.insert(table(name), {:partitions, count})
+    for partition <- count..(before - 1)//1, do: Supervisor.terminate_child(name, partition)
+    before
+  end
+
+  def which_children(name), do: Supervisor.which_children(name)
+  def count_children(name), do: Supervisor.count_children(name)
+  def stop(name, reason \\ :normal, timeout \\ :infinity), do: Supervisor.stop(name, reason, timeout)
+
+  ## Names of the form {:via, PartitionSupervisor, {name, key}}
+
+  def whereis_name({name, key}) do
+    count = partitions(name)
+    count > 0 || raise(ArgumentError, "PartitionSupervisor #{inspect(name)} has zero partitions")
+    partition = if is_integer(key), do: rem(abs(key), count), else: :erlang.phash2(key, count)
+    :ets.lookup_element(table(name), partition, 2, :undefined)
+  end
+
+  def send(name, message), do: :erlang.send(whereis_name(name), message)
+  def register_name(_name, _pid), do: raise("{:via, PartitionSupervisor, _} cannot be given on registration")
+  def unregister_name(_name), do: raise("{:via, PartitionSupervisor, _} cannot be given on unregistration")
+end
+
+# Deprecated, and still imported by libraries.
+defmodule Supervisor.Spec do
+  def supervise(children, options) do
+    strategy = options[:strategy] || raise(ArgumentError, "expected :strategy option to be given")
+    ids = for child <- children, do: if(is_map(child), do: child.id, else: elem(child, 0))
+
+    with [id | _] <- ids -- Enum.uniq(ids) do
+      raise ArgumentError,
+            "duplicate ID #{inspect(id)} found in the supervisor specification, " <>
+              "please explicitly pass the :id option when defining this worker/supervisor"
+    end
+
+    {:ok,
+     {{strategy, Keyword.get(options, :max_restarts, 3), Keyword.get(options, :max_seconds, 5)}, children}}
+  end
+
+  def worker(module, args, options \\ []), do: child(:worker, module, args, options ++ [shutdown: 5000])
+
+  def supervisor(module, args, options \\ []),
+    do: child(:supervisor, module, args, options ++ [shutdown: :infinity])
+
+  defp child(type, module, args, options) do
+    {Keyword.get(options, :id, module), {module, Keyword.get(options, :function, :start_link), args},
+     Keyword.get(options, :restart, :permanent), options[:shutdown], type,
+     Keyword.get(options, :modules, [module])}
+  end
+end
+
+defmodule :supervisor do
+  @callback init(term) :: term
+
+  def start_link(module, argument), do: Supervisor.start_link(module, argument, [])
+
+  def start_link(name, module, argument),
+    do: Supervisor.start_link(module, argument, :elixir_gen.named(name, []))
+
+  def start_child(supervisor, child) when is_map(child) or is_list(child) or tuple_size(child) == 6,
+    do: Supervisor.start_child(supervisor, child)
+
+  def start_child(_supervisor, other), do: {:error, {:invalid_child_spec, other}}
+  def terminate_child(supervisor, id), do: Supervisor.terminate_child(supervisor, id)
+  def delete_child(supervisor, id), do: Supervisor.delete_child(supervisor, id)
+  def restart_child(supervisor, id), do: Supervisor.restart_child(supervisor, id)
+  def which_children(supervisor), do: Supervisor.which_children(supervisor)
+  def stop(supervisor, reason \\ :normal, timeout \\ :infinity), do: :gen.stop(supervisor, reason, timeout)
+
+  def count_children(supervisor) do
+    counts = Supervisor.count_children(supervisor)
+    for key <- [:specs, :active, :supervisors, :workers], do: {key, counts[key]}
+  end
+
+  def get_childspec(supervisor, id) do
+    with {:ok, %{start: {module, name, args}} = spec} <- :elixir_supervisor.call(supervisor, {:get_childspec, id}) do
+      start = {module, name, Tuple.to_list(args)}
+      {:ok, %{spec | start: start, modules: :elixir_supervisor.listed(spec.modules)}}
+    end
+  end
+
+  def check_childspecs(children) when is_list(children) do
+    Enum.reduce_while(children, [], fn child, ids ->
+      with {:ok, spec} <- :elixir_supervisor.to_engine(child),
+           {:ok, _} <- :elixir_otp.check_child(spec) do
+        if spec.id in ids, do: {:halt, {:error, {:duplicate_child_name, spec.id}}}, else: {:cont, [spec.id | ids]}
+      else
+        error -> {:halt, error}
+      end
+    end)
+    |> then(&if(is_list(&1), do: :ok, else: &1))
+  end
+
+  def check_childspecs(other), do: {:error, {:badarg, other}}
+
+  # A supervisor of another kind names its module in its status.
+  def get_callback_module(supervisor) do
+    {:status, _, _, [dictionary, _, _, _, details]} = :sys.get_status(supervisor)
+
+    case List.keyfind(details, :supervisor, 0) do
+      {_, [{~c"Callback", module}]} -> module
+      nil -> with {_, {:supervisor, module, 1}} <- List.keyfind(dictionary, :"$initial_call", 0), do: module
+    end
+  end
+end
