@@ -13,6 +13,7 @@ import {
   sys,
 } from "../../engine/otp/index.ts";
 import { replyByPid } from "../runtime/behaviours.ts";
+import { thenOf } from "../runtime/behaviours.ts";
 import { badArgument, context } from "../runtime/errors.ts";
 import { continueAs, ELIXIR } from "../runtime/execution.ts";
 import { type Code, waitFor } from "../runtime/machine.ts";
@@ -20,6 +21,7 @@ import { onSharedState } from "../runtime/shared-state.ts";
 import { adopted } from "../terms/foreign.ts";
 import { isPid, type Tuple } from "../terms/kinds.ts";
 import { atomArgument, integerArgument } from "./arguments.ts";
+import { noteServerCall } from "./initial-call.ts";
 import type { NativeModule } from "./native-module.ts";
 import { addressOf, isNameOnNode } from "./process-arguments.ts";
 
@@ -45,6 +47,13 @@ const client = (
     return waitFor((running) => ask(running, to, value, timeoutUs));
   });
 
+/** Drops the stack of the process, which goes on as a function of the Elixir kernel module. */
+const leaveFor = (name: string, args: Tuple): Term =>
+  // biome-ignore lint/correctness/useYield: only the result of a wait can end an execution
+  waitFor(function* () {
+    return continueAs(ELIXIR, name, args);
+  });
+
 const SYSTEM_REQUESTS = new Map<Term, typeof sys.getState>([
   ["get_state", sys.getState],
   ["get_status", sys.getStatus],
@@ -57,14 +66,11 @@ export const OTP_BRIDGE_MODULES: readonly NativeModule[] = [
     name: "elixir_otp",
     functions: {
       "server_module?/1": (module) => "init" in (context().code.get(atomArgument(module))?.callbacks ?? {}),
-      "continue_as_server/4": (starter, isLinked, module, argument) =>
-        continueAs(GEN_SERVER, "init_it", [
-          starter,
-          isLinked === true ? starter : undefined,
-          module,
-          argument,
-          undefined,
-        ]),
+      "continue_as_server/4": (starter, isLinked, module, argument) => {
+        noteServerCall(module, argument);
+        const parent = isLinked === true ? starter : undefined;
+        return continueAs(GEN_SERVER, "init_it", [starter, parent, module, argument, undefined]);
+      },
       "check_child/1": (spec) => {
         const checked = supervisor.checkChildSpecs([spec]);
         return checked.ok ? ["ok", checked.value[0]] : ["error", checked.error];
@@ -74,6 +80,10 @@ export const OTP_BRIDGE_MODULES: readonly NativeModule[] = [
         (tuple as Tuple).map((item) => (item === undefined ? "undefined" : item)),
     },
     blocking: {
+      "enter_server/3": (module, state, next) =>
+        leaveFor("enter_server", [module, state, { next: thenOf(next) ?? exit(["bad_return_value", next]) }]),
+      "enter_statem/5": (...[module, parent, state, data, actions]) =>
+        leaveFor("enter_statem", [{ module, parent: parent ?? undefined, state, data }, actions]),
       "call/3": client(call),
       "stop/3": client(stopServer),
       "system/3": client(function* (ctx, to, request, timeoutUs) {

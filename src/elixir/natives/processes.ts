@@ -14,6 +14,8 @@ import { delegateTo, type Functions, type NativeModule } from "./native-module.t
 import { NODE_MODULES } from "./nodes.ts";
 import { OTP_BRIDGE_MODULES } from "./otp.ts";
 import { localPidArgument, optionsArgument, unsupported } from "./process-arguments.ts";
+import { FLAG_MODULE, isValidFlag, setFlag, TUNING_FLAGS } from "./process-flags.ts";
+import { INITIAL_CALL_MODULE } from "./initial-call.ts";
 import { REGISTRY_MODULES } from "./registry.ts";
 import { SETTING_MODULES } from "./settings.ts";
 import { SIGNAL_MODULES } from "./signals.ts";
@@ -28,34 +30,34 @@ declare module "../../engine/kernel/events.ts" {
   }
 }
 
-type How = { readonly link?: boolean; readonly monitor?: boolean };
+type How = { readonly link?: boolean; readonly monitor?: boolean; readonly priority?: Term };
 
 /** `what` is a function, or a module, a name and arguments. The second result names the process in views. */
-function entryOf(what: readonly Term[]): readonly [Mfa, string] {
+function entryOf(what: readonly Term[], priority: Term): readonly [Mfa, string] {
+  const before = priority === undefined ? undefined : ([externalFun("erlang", "process_flag", 2), ["priority", priority]] as const);
   const [first, name, list] = what;
-  if (what.length === 1) return [spawnable(isFun(first) ? first : badArgument(1, "not a fun"), []), "fn"];
+  if (what.length === 1) return [spawnable(isFun(first) ? first : badArgument(1, "not a fun"), [], before), "fn"];
   const [module, fn, args] = [atomArgument(first), atomArgument(name, 2), listArgument(list, 3)];
   return [
-    spawnable(externalFun(publicModule(module, fn, list), fn, args.length), args),
+    spawnable(externalFun(publicModule(module, fn, list), fn, args.length), args, before),
     `${moduleText(module)}.${fn}/${args.length}`,
   ];
 }
 
-function spawn(ctx: Context, what: readonly Term[], { link = false, monitor = false }: How): Term {
-  const [entry, label] = entryOf(what);
+function spawn(ctx: Context, what: readonly Term[], { link = false, monitor = false, priority }: How): Term {
+  const [entry, label] = entryOf(what, priority);
   return monitor ? ctx.spawnMonitor(entry, { link, label }) : ctx.spawn(entry, { link, label });
 }
 
 const spawner = (how: How): Code => onSharedState((ctx, ...what) => spawn(ctx, what, how));
 
-/** These tune the garbage collector, which no program can observe here. */
-const MEMORY_OPTIONS = ["fullsweep_after", "min_heap_size", "min_bin_vheap_size", "message_queue_data"];
-
 const spawnWithOptions = onSharedState((ctx, ...args) => {
-  const options = optionsArgument(args.at(-1), args.length, ["link", "monitor", ...MEMORY_OPTIONS]);
+  const options = optionsArgument(args.at(-1), args.length, ["link", "monitor", ...TUNING_FLAGS.keys()]);
   if (options.has("monitor") && options.get("monitor") !== true)
     unsupported("option", ["monitor", options.get("monitor")]);
-  return spawn(ctx, args.slice(0, -1), { link: options.has("link"), monitor: options.has("monitor") });
+  for (const [flag, value] of options)
+    if (TUNING_FLAGS.has(flag as string) && !isValidFlag(flag, value)) badArgument(args.length, "invalid spawn option");
+  return spawn(ctx, args.slice(0, -1), { link: options.has("link"), monitor: options.has("monitor"), priority: options.get("priority") });
 });
 
 const SPAWNING: Functions = {
@@ -69,16 +71,11 @@ const SPAWNING: Functions = {
 
 const MAKE_REF: Functions = { "make_ref/0": () => context().makeRef() };
 
-const setFlag = onSharedState((ctx, flag, value) => {
-  if (flag !== "trap_exit") unsupported("process flag", flag);
-  return ctx.trapExit(
-    typeof value === "boolean" ? value : badArgument(2, "invalid value for this process flag"),
-  );
-});
-
 const processes = onSharedState((ctx) => listOf(ctx.processes()));
 
 export const PROCESS_MODULES: readonly NativeModule[] = [
+  FLAG_MODULE,
+  INITIAL_CALL_MODULE,
   ...DICTIONARY_MODULES,
   ...NODE_MODULES,
   ...OTP_BRIDGE_MODULES,
@@ -113,6 +110,9 @@ export const PROCESS_MODULES: readonly NativeModule[] = [
       "spawn_opt/4": spawnWithOptions,
       "process_flag/2": setFlag,
       "processes/0": processes,
+      "garbage_collect/2": delegateTo("elixir_process", "garbage_collect"),
+      "group_leader/0": delegateTo("Elixir.Process", "group_leader"),
+      "group_leader/2": delegateTo("elixir_process", "set_group_leader"),
       "process_info/1": delegateTo("elixir_process", "info"),
       "process_info/2": delegateTo("elixir_process", "info"),
     },

@@ -42,7 +42,7 @@ function callFunction(ctx: Context, module: string, name: string, args: Tuple): 
 }
 
 /** Undefined for anything but a timeout, `:hibernate` or `{:continue, argument}`. */
-function thenOf(term: Term): Then | undefined {
+export function thenOf(term: Term): Then | undefined {
   if (term === "hibernate") return term;
   if (term === "infinity") return { timeoutUs: Number.POSITIVE_INFINITY };
   if (isSmall(term) && term >= 0 && isSmall(1000 * term)) return { timeoutUs: 1000 * term };
@@ -148,8 +148,14 @@ function callbacksOf(module: string): object {
     handleCast: (ctx: Context, request: Term, state: Term) => cast.handle(ctx, [request, state]),
     handleInfo: (ctx: Context, message: Term, state: Term) => info.handle(ctx, [message, state]),
     handleContinue: (ctx: Context, argument: Term, state: Term) => next.handle(ctx, [argument, state]),
-    terminate: (ctx: Context, reason: Term, state: Term) =>
-      callFunction(ctx, "elixir_server", "terminate", [module, reason, state]),
+    callbackMode: ["handle_event_function", "state_enter"],
+    handleEvent: (ctx: Context, ...event: Term[]) =>
+      callFunction(ctx, "elixir_statem", "handle_event", [module, ...event]),
+    // Only a state machine has data besides its state.
+    terminate: (ctx: Context, reason: Term, state: Term, data: Term) =>
+      data === undefined
+        ? callFunction(ctx, "elixir_server", "terminate", [module, reason, state])
+        : callFunction(ctx, "elixir_statem", "terminate", [module, reason, state, data]),
   };
 }
 

@@ -168,6 +168,8 @@ function* drive(ctx: Context, execution: Execution, isProcess: boolean, firstWai
       execution.quanta = 0;
       try {
         execution.value = yield* wait(ctx);
+        if (isContinuation(execution.value))
+          return isProcess ? execution.value : raiseUnsupported("entering a loop from a callback");
       } catch (thrown) {
         MACHINE.at = execution.at;
         execution.raised = traced(thrown);
@@ -209,7 +211,7 @@ export function callEagerly(ctx: Context, link: { readonly run: Code }, args: Tu
   return drive(ctx, new Execution(MACHINE.frames.splice(0).reverse(), null, MACHINE.at), false, takeWait());
 }
 
-/** When the function of a process returns this, the process goes on as a function of a kernel module. */
+/** When the function of a process or a wait returns this, the process goes on as a function of a kernel module. */
 export function continueAs(module: string, name: string, args: Tuple): Term {
   return { $: "become", mfa: [module, name, args] };
 }
@@ -221,8 +223,11 @@ export function runProcess(ctx: Context, execution: Execution): Blocking<Term> {
 
 /** What the kernel is to do after `runProcess` has returned `result`. */
 export function nextFunction(result: Term): Become | undefined {
-  const marker = result as { readonly $?: string; readonly mfa: Mfa } | null;
-  return marker?.$ === "become" ? become(...marker.mfa) : undefined;
+  return isContinuation(result) ? become(...result.mfa) : undefined;
+}
+
+function isContinuation(term: Term): term is { readonly $: "become"; readonly mfa: Mfa } {
+  return (term as { readonly $?: string } | null | undefined)?.$ === "become";
 }
 
 let immediateCallsMax = CALLS_MAX;

@@ -11,7 +11,7 @@ import {
   type Module,
   type Term,
 } from "../../engine/kernel/index.ts";
-import { OTP_MODULES } from "../../engine/otp/index.ts";
+import { enterServer, enterStatem, OTP_MODULES } from "../../engine/otp/index.ts";
 import { isTuple, type Tuple } from "../terms/kinds.ts";
 import { kernelModuleOf } from "./behaviours.ts";
 import { externalFun } from "./closures.ts";
@@ -19,9 +19,10 @@ import { exitReason, traced } from "./errors.ts";
 import { callElixir, ELIXIR, Execution, nextFunction, runProcess, type Settings } from "./execution.ts";
 import { isLibraryModule } from "./modules.ts";
 
-/** What `ctx.spawn` needs to run `fun` in a new process. */
-export function spawnable(fun: Term, args: Tuple): Mfa {
-  return [ELIXIR, "resume", [[["apply", fun, args]], null, null, 0]];
+/** What `ctx.spawn` needs to run `fun` in a new process, after the call `first` if there is one. */
+export function spawnable(fun: Term, args: Tuple, first?: readonly [fun: Term, args: Tuple]): Mfa {
+  const frames = first === undefined ? [["apply", fun, args]] : [["apply", fun, args], ["apply", ...first]];
+  return [ELIXIR, "resume", [frames, null, null, 0]];
 }
 
 function* resume(
@@ -48,7 +49,7 @@ const startLink = (ctx: Context): Blocking<Term> =>
 function elixirModule(settings: Settings): Module {
   return {
     name: ELIXIR,
-    functions: { resume, replace_state: replaceState, start_link: startLink },
+    functions: { resume, replace_state: replaceState, start_link: startLink, enter_server: enterServer as never, enter_statem: enterStatem as never },
     callbacks: settings,
     findModule: (name) =>
       name.startsWith("Elixir.") || settings.program.modules.has(name) || isLibraryModule(name)

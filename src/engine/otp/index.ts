@@ -58,6 +58,7 @@ export type {
 } from "./gen-statem/gen-statem.ts";
 export { defineStatem } from "./gen-statem/gen-statem.ts";
 export { genStatem } from "./gen-statem/statem-client.ts";
+export { enterStatem } from "./gen-statem/statem-init.ts";
 export {
   keepState,
   keepStateAndData,

@@ -7,7 +7,7 @@ defmodule Application do
   # They count as running, and have no processes here.
   @built_in [:logger, :elixir, :stdlib, :kernel]
   # Projects name them as dependencies. They can be started, which starts no process of theirs.
-  @loadable [:crypto, :runtime_tools, :telemetry]
+  @loadable [:crypto, :runtime_tools, :sasl, :telemetry, :poolboy]
 
   defmacro __using__(_options) do
     quote do
@@ -116,10 +116,21 @@ defmodule Application do
   defp version(:stdlib), do: ~c"8.0"
   defp version(_elixir), do: ~c"1.19.5"
 
+  def load(:fuse), do: :application.load({:application, :fuse, [vsn: ~c"2.5.0", mod: {:fuse_app, []}]})
   def load(app) when app in @loadable, do: :application.load({:application, app, []})
 
   def load(app) when is_atom(app),
     do: {:error, if(spec(app), do: {:already_loaded, app}, else: not_found(app))}
+
+  def unload(app) when is_atom(app) do
+    cond do
+      spec(app) == nil -> {:error, {:not_loaded, app}}
+      app in running() -> {:error, {:running, app}}
+      true ->
+        for {key, _} <- get_all_env(app), do: delete_env(app, key)
+        :elixir_process.store_setting_entry({Application, :specs}, app, nil)
+    end
+  end
 
   def ensure_loaded(app) when is_atom(app), do: if(spec(app), do: :ok, else: load(app))
 
@@ -290,5 +301,18 @@ defmodule :application do
   def get_env(app, key, default), do: Application.get_env(app, key, default)
   def get_all_env(app), do: Application.get_all_env(app)
   def set_env(app, key, value), do: Application.put_env(app, key, value)
-  def unset_env(app, key), do: Application.delete_env(app, key)
+  def set_env(app, key, value, options), do: Application.put_env(app, key, value, options)
+  def set_env(config, options \\ []), do: Application.put_all_env(config, options)
+  def unset_env(app, key, options \\ []), do: Application.delete_env(app, key, options)
+  def unload(app), do: Application.unload(app)
+  def ensure_started(app, type \\ :temporary), do: Application.ensure_started(app, type)
+  def loaded_applications, do: Application.loaded_applications()
+  def which_applications(timeout), do: Application.started_applications(timeout)
+  def get_application(module) when is_atom(module), do: defined(Application.get_application(module))
+  def get_application(pid), do: :elixir_process.unsupported("application of the process", pid)
+  def get_key(app, :env), do: defined(Application.spec(app) && Application.get_all_env(app))
+  def get_key(app, key), do: defined(Application.spec(app, key))
+
+  defp defined(nil), do: :undefined
+  defp defined(value), do: {:ok, value}
 end

@@ -131,13 +131,7 @@ defmodule :elixir_server do
   # `plan` runs in the new process once it has its name. It returns `{:ok, callback_module, argument}` or a failed result.
   def start(link?, module, options, plan) do
     name = checked_name(options[:name])
-    if options[:debug] not in [nil, []], do: :elixir_process.unsupported("option", {:debug, options[:debug]})
-
-    :elixir_process.check_options(options[:spawn_opt] || [], [
-      :fullsweep_after,
-      :min_heap_size,
-      :message_queue_data
-    ])
+    plan = tuned(plan, options[:debug], options[:spawn_opt] || [])
 
     if holder = name && GenServer.whereis(name) do
       {:error, {:already_started, holder}}
@@ -153,6 +147,22 @@ defmodule :elixir_server do
         )
 
       await_start(pid, :elixir_process.monitor_spawned(pid), name, Keyword.get(options, :timeout, :infinity))
+    end
+  end
+
+  defp tuned(plan, nil, []), do: plan
+
+  defp tuned(plan, debug, spawn_options) do
+    :elixir_process.check_debug(debug)
+    known = [:priority, :fullsweep_after, :min_heap_size, :min_bin_vheap_size, :message_queue_data, :async_dist]
+
+    if priority = :elixir_process.check_options(spawn_options, known)[:priority] do
+      fn ->
+        Process.flag(:priority, priority)
+        plan.()
+      end
+    else
+      plan
     end
   end
 
@@ -318,6 +328,27 @@ defmodule :sys do
   def get_status(server), do: status(server, ask(:get_status, [server], 5000))
   def get_status(server, timeout), do: status(server, ask(:get_status, [server, timeout], timeout))
 
+  def change_code(server, module, version, extra, timeout \\ 5000),
+    do: :elixir_sys.change_code(server, {:change_code, module, version, extra}, timeout)
+
+  def terminate(server, reason, timeout \\ 5000) do
+    {:ok, reply} = :gen.call(server, :system, {:terminate, reason}, timeout)
+    reply
+  catch
+    :exit, cause -> exit({cause, {:sys, :terminate, [server, reason]}})
+  end
+
+  def handle_system_msg(request, from, parent, module, debug, state),
+    do: :elixir_sys.serve(:running, request, from, parent, module, debug, state)
+
+  # Nothing here reads the log or the statistics of a process, so it keeps none.
+  def debug_options(options) do
+    :elixir_process.check_debug(options)
+    []
+  end
+
+  def handle_debug(debug, _format, _name, _event), do: debug
+
   defp ask(request, [server | rest] = args, timeout)
        when (is_integer(timeout) and timeout >= 0) or timeout == :infinity do
     target = GenServer.whereis(server) || exit({:noproc, nil})
@@ -328,6 +359,9 @@ defmodule :sys do
   catch
     :exit, {reason, _} -> exit({reason, {:sys, request, args}})
   end
+
+  defp status(_server, {:status, _, _, _} = special), do: special
+  defp status(server, %{postponed: _} = status), do: :elixir_statem.status(GenServer.whereis(server), status)
 
   defp status(server, %{module: module, state: state, status: mode} = status) do
     pid = GenServer.whereis(server)
@@ -350,29 +384,4 @@ defmodule :sys do
     {:status, pid, {:module, :gen_server},
      [if(local?, do: :elixir_process.dictionary(pid), else: []), mode, parent, [], details]}
   end
-end
-
-defmodule :gen_server do
-  def start_link(module, argument, options), do: GenServer.start_link(module, argument, options)
-
-  def start_link(name, module, argument, options),
-    do: GenServer.start_link(module, argument, named(name, options))
-
-  def start(module, argument, options), do: GenServer.start(module, argument, options)
-  def start(name, module, argument, options), do: GenServer.start(module, argument, named(name, options))
-
-  defp named({:local, name}, options), do: [{:name, name} | options]
-  defp named(name, options), do: [{:name, name} | options]
-
-  def call(server, request), do: calling([server, request])
-  def call(server, request, timeout), do: calling([server, request, timeout])
-
-  defp calling(args) do
-    apply(GenServer, :call, args)
-  catch
-    :exit, {reason, _} -> exit({reason, {:gen_server, :call, args}})
-  end
-
-  def cast(server, request), do: GenServer.cast(server, request)
-  def reply(from, reply), do: GenServer.reply(from, reply)
 end

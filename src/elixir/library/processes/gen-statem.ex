@@ -225,8 +225,7 @@ defmodule :elixir_statem do
       time == :infinity -> [{type, :cancel}]
       not is_integer(time) -> nil
       abs? -> [{type, max(1000 * time - System.monotonic_time(:microsecond), 1), content}]
-      time == 0 -> [{type, 0, content}]
-      time > 0 -> [{type, :elixir_otp.timeout_us(time), content}]
+      time >= 0 -> [{type, 1000 * min(time, 2 ** 42), content}]
       true -> nil
     end
   end

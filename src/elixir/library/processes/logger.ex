@@ -48,8 +48,15 @@ defmodule Logger do
   end
 
   def __log__(level, message, metadata, place) do
-    text = text(message)
     metadata = Enum.into(metadata, place |> Map.put(:pid, self()) |> Map.merge(own_metadata()))
+
+    case setting(:extensions, nil) do
+      nil -> __write__(level, text(message), metadata)
+      extensions -> :elixir_logger.dispatch(extensions, level, message, metadata)
+    end
+  end
+
+  def __write__(level, text, metadata) do
     handler = __handler__()
 
     captures =
@@ -64,13 +71,16 @@ defmodule Logger do
     :ok
   end
 
+  def __text__(message), do: text(message)
+
   defp text(%_{} = struct), do: inspect(struct)
   defp text(%{} = report), do: inspect(Map.to_list(report))
   defp text([{_, _} | _] = report), do: inspect(report)
   defp text(message), do: to_string(message)
 
-  def __handler__,
-    do: setting(:handler, %{level: :all, device: :stdio, formatter: elem(Logger.Formatter.new(), 1)})
+  def __handler__, do: setting(:handler, default_handler())
+  def __restore_handler__, do: put_setting(:handler, default_handler())
+  defp default_handler, do: %{level: :all, device: :stdio, formatter: elem(Logger.Formatter.new(), 1)}
 
   def __update_handler__(changes) do
     if handler = __handler__(),
@@ -107,11 +117,15 @@ defmodule Logger do
     end
   end
 
+  # The thresholds are those of a queue, which there is not.
   def configure(options) do
-    for {:level, level} <- :elixir_process.check_options(options, [:level]),
-        do: put_setting(:level, checked(level))
-
-    :ok
+    Enum.each(options, fn
+      {:level, level} -> put_setting(:level, checked(level))
+      {key, _} = option when key in [:truncate, :utc_log] -> __handler__() && configure_backend(:console, [option])
+      {key, _} when key in [:sync_threshold, :discard_threshold, :discard_threshold_periodic_check] -> :ok
+      {key, value} when key in [:compile_time_purge_matching, :translator_inspect_opts] and value == [] -> :ok
+      option -> :elixir_process.unsupported("option", option)
+    end)
   end
 
   def configure_backend(:console, options) do
@@ -120,7 +134,23 @@ defmodule Logger do
     __update_handler__(Enum.into(own, %{formatter: formatter}))
   end
 
-  def remove_backend(:console), do: __update_handler__(nil)
+  def add_backend(backend, options \\ [])
+
+  def add_backend(:console, _options) do
+    if __handler__() do
+      {:error, :already_present}
+    else
+      __restore_handler__()
+      {:ok, Process.group_leader()}
+    end
+  end
+
+  def add_backend(backend, _options), do: :elixir_process.unsupported("logger backend", backend)
+
+  def remove_backend(backend, options \\ [])
+  def remove_backend(:console, _options), do: __update_handler__(nil)
+  def remove_backend(_backend, _options), do: {:error, :not_found}
+
   def default_formatter(options \\ []), do: Logger.Formatter.new(options)
 
   def metadata, do: Map.to_list(own_metadata())
@@ -167,85 +197,11 @@ defmodule Logger do
   def delete_module_level(modules),
     do: put_setting(:modules, Map.drop(setting(:modules, %{}), List.wrap(modules)))
 
+  def put_application_level(app, level), do: with_modules(app, &put_module_level(&1, level))
+  def delete_application_level(app), do: with_modules(app, &delete_module_level/1)
+
+  defp with_modules(app, fun),
+    do: if(modules = Application.spec(app, :modules), do: fun.(modules), else: {:error, {:not_loaded, app}})
+
   def delete_all_module_levels, do: put_setting(:modules, %{})
-end
-
-defmodule Logger.Formatter do
-  defstruct template: "\n$time $metadata[$level] $message\n", metadata: [], truncate: 8096
-
-  def new(options \\ []), do: {Logger.Formatter, __configure__(%Logger.Formatter{}, options)}
-
-  def __configure__(formatter, options) do
-    Enum.reduce(options, formatter, fn
-      {:format, template}, formatter when is_binary(template) -> %{formatter | template: template}
-      {:metadata, keys}, formatter when is_list(keys) -> %{formatter | metadata: keys}
-      {:truncate, size}, formatter -> %{formatter | truncate: size}
-      {:colors, [enabled: false]}, formatter -> formatter
-      {:utc_log, _}, formatter -> formatter
-      option, _ -> :elixir_process.unsupported("option", option)
-    end)
-  end
-
-  def __format__(formatter, level, text, metadata) do
-    [start | fields] = String.split(formatter.template, "$")
-    start <> Enum.map_join(fields, &field(&1, {formatter, level, text, metadata}))
-  end
-
-  defp field("time" <> rest, _event), do: time_of_day(div(System.os_time(:microsecond), 1000)) <> rest
-  defp field("date" <> rest, _event), do: Date.to_string(Date.utc_today()) <> rest
-  defp field("node" <> rest, _event), do: Atom.to_string(node()) <> rest
-  defp field("levelpad" <> rest, _event), do: rest
-  defp field("level" <> rest, {_, level, _, _}), do: Atom.to_string(level) <> rest
-  defp field("message" <> rest, {formatter, _, text, _}), do: truncated(text, formatter.truncate) <> rest
-
-  defp field("metadata" <> rest, {formatter, _, _, metadata}),
-    do:
-      for(key <- formatter.metadata, text = metadata_text(key, metadata), into: "", do: "#{key}=#{text} ") <>
-        rest
-
-  defp field(other, _event), do: "$" <> other
-
-  defp truncated(text, size) when byte_size(text) > size,
-    do: String.byte_slice(text, 0, size) <> " (truncated)"
-
-  defp truncated(text, _size), do: text
-
-  defp time_of_day(ms) do
-    pad = &String.pad_leading(Integer.to_string(&1), &2, "0")
-
-    "#{pad.(rem(div(ms, 3_600_000), 24), 2)}:#{pad.(rem(div(ms, 60_000), 60), 2)}:#{pad.(rem(div(ms, 1000), 60), 2)}.#{pad.(rem(ms, 1000), 3)}"
-  end
-
-  defp metadata_text(:module, %{mfa: {module, _, _}}), do: inspect(module)
-  defp metadata_text(:function, %{mfa: {_, name, arity}}), do: "#{name}/#{arity}"
-  defp metadata_text(:mfa, %{mfa: {module, name, arity}}), do: Exception.format_mfa(module, name, arity)
-
-  defp metadata_text(key, metadata) do
-    case Map.get(metadata, key) do
-      nil -> nil
-      atom when is_atom(atom) -> String.replace_prefix(Atom.to_string(atom), "Elixir.", "")
-      pid when is_pid(pid) -> String.replace_prefix(inspect(pid), "#PID", "")
-      ref when is_reference(ref) -> String.replace_prefix(inspect(ref), "#Reference", "")
-      list when is_list(list) -> nil
-      other -> if String.Chars.impl_for(other), do: to_string(other)
-    end
-  end
-end
-
-# The calls with which scripts silence the default handler or change its format.
-defmodule :logger do
-  def set_primary_config(:level, level), do: Logger.configure(level: level)
-  def set_primary_config(key, _value), do: :elixir_process.unsupported("logger setting", key)
-  def update_primary_config(%{} = config), do: Logger.configure(Map.to_list(config))
-  def remove_handler(:default), do: Logger.__update_handler__(nil)
-  def remove_handler(id), do: {:error, {:not_found, id}}
-  def set_handler_config(id, key, value), do: update_handler_config(id, key, value)
-
-  def update_handler_config(:default, :level, level), do: Logger.__update_handler__(%{level: level})
-
-  def update_handler_config(:default, :formatter, {Logger.Formatter, formatter}),
-    do: Logger.__update_handler__(%{formatter: formatter})
-
-  def update_handler_config(id, key, value),
-    do: :elixir_process.unsupported("logger setting", {id, key, value})
 end

@@ -173,6 +173,41 @@ defmodule :erpc do
       else: :erlang.error({:erpc, :badarg})
   end
 
+  def send_request(node, fun), do: send_request(node, :erlang, :apply, [fun, []])
+
+  # A request is the monitor of a process that makes the call.
+  def send_request(node, module, name, args) do
+    (Enum.all?([node, module, name], &is_atom/1) and is_list(args)) || :erlang.error({:erpc, :badarg})
+    elem(spawn_monitor(fn -> exit({:outcome, hd(multicall([node], module, name, args))}) end), 1)
+  end
+
+  def receive_response(request, timeout \\ :infinity) do
+    with {:response, value} <- wait_response(request, timeout) do
+      value
+    else
+      :no_response ->
+        Process.demonitor(request, [:flush])
+        :erlang.error({:erpc, :timeout})
+    end
+  end
+
+  def wait_response(request, timeout \\ 0) do
+    receive do
+      {:DOWN, ^request, _, _, _} = message -> check_response(message, request)
+    after
+      timeout -> :no_response
+    end
+  end
+
+  def check_response({:DOWN, request, _, _, {:outcome, outcome}}, request) do
+    case outcome do
+      {:ok, value} -> {:response, value}
+      {kind, reason} -> :erlang.raise(kind, reason, :elixir.stacktrace())
+    end
+  end
+
+  def check_response(_message, _request), do: :no_response
+
   def cast(node, fun), do: cast(node, :erlang, :apply, [fun, []])
   def cast(node, module, name, args), do: multicast([node], module, name, args)
   def multicast(nodes, fun), do: multicast(nodes, :erlang, :apply, [fun, []])
@@ -186,6 +221,12 @@ end
 defmodule :rpc do
   def call(node, module, name, args, timeout \\ :infinity),
     do: result(hd(:erpc.multicall([node], module, name, args, timeout)))
+
+  def block_call(node, module, name, args, timeout \\ :infinity), do: call(node, module, name, args, timeout)
+  def abcast(nodes \\ Node.list(:known), name, message) do
+    for node <- nodes, do: send({name, node}, message)
+    :abcast
+  end
 
   def cast(node, module, name, args), do: :erpc.cast(node, module, name, args) == :ok
 

@@ -91,9 +91,6 @@ defmodule :proc_lib do
   def set_label(label), do: Process.set_label(label)
   def get_label(pid), do: with({_, label} <- Process.info(pid, :label) || :undefined, do: label)
 
-  def hibernate(module, name, args),
-    do: :erlang.hibernate(:elixir_process, :wake_up, [module, name, args])
-
   def stop(process, reason \\ :normal, timeout \\ :infinity) do
     GenServer.stop(process, reason, timeout)
   catch
@@ -287,7 +284,7 @@ defmodule :gen_server do
   def reqids_to_list(requests), do: Map.to_list(requests)
 end
 
-# The part of `:sys` that runs in a special process. Its debug structure is a list of `{option, value}`.
+# The part of `:sys` that runs in a special process.
 defmodule :elixir_sys do
   def serve(mode, request, from, parent, module, debug, state) do
     case answer(request, mode, {parent, module, debug}, state) do

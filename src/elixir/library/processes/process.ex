@@ -34,6 +34,10 @@ defmodule Process do
 
   def info(pid, items) when is_pid(pid), do: with(:undefined <- :elixir_process.info(pid, items), do: nil)
 
+  # All processes have the same one, which starts on first use.
+  def group_leader, do: :elixir_service.ensure(:user, fn -> &:elixir_process.serve_console/0 end)
+  def group_leader(pid, leader), do: :elixir_process.set_group_leader(leader, pid)
+
   def set_label(label) do
     put(:"$process_label", label)
     :elixir_process.set_view_label(if is_binary(label), do: label, else: inspect(label))
@@ -98,6 +102,39 @@ defmodule :elixir_process do
     options
   end
 
+  # A trace would print, and the other options only collect what nothing here reads.
+  def check_debug(options) do
+    for option <- options || [],
+        option not in [:log, :statistics] and not match?({:log, _}, option),
+        do: unsupported("debug option", option)
+  end
+
+  def garbage_collect(pid, options) do
+    result = :erlang.garbage_collect(pid)
+
+    case List.keyfind(options, :async, 0) do
+      nil -> result
+      {_, id} -> send(self(), {:garbage_collect, id, result}) && :async
+    end
+  end
+
+  def set_group_leader(leader, pid) when is_pid(leader) and is_pid(pid),
+    do: leader == Process.whereis(:user) or unsupported("group leader", leader)
+
+  def serve_console do
+    receive do
+      {:io_request, from, ref, request} -> send(from, {:io_reply, ref, console_reply(request)})
+      _other -> :ok
+    end
+
+    serve_console()
+  end
+
+  defp console_reply({:put_chars, _encoding, text}), do: IO.write(text)
+  defp console_reply({:put_chars, _encoding, module, name, args}), do: IO.write(apply(module, name, args))
+  defp console_reply(request) when elem(request, 0) in [:get_line, :get_chars, :get_until], do: :eof
+  defp console_reply(_request), do: {:error, :request}
+
   def info(pid) do
     with [{:registered_name, []} | rest] <-
            info(pid, [
@@ -107,6 +144,10 @@ defmodule :elixir_process do
              :links,
              :dictionary,
              :trap_exit,
+             :priority,
+             :total_heap_size,
+             :heap_size,
+             :stack_size,
              :reductions
            ]),
          do: rest
@@ -132,7 +173,27 @@ defmodule :elixir_process do
   defp info_item(pid, {:dictionary, key}),
     do: elem(List.keyfind(dictionary(pid), key, 0, {key, :undefined}), 1)
 
-  defp info_item(_pid, :priority), do: :normal
+  defp info_item(_pid, :group_leader), do: Process.group_leader()
+  defp info_item(_pid, :error_handler), do: :error_handler
+  defp info_item(_pid, :suspending), do: []
+  defp info_item(pid, :current_function) when pid == self(), do: {Process, :info, 2}
+
+  defp info_item(pid, :current_stacktrace) when pid == self(),
+    do: [{Process, :info, 2, [file: ~c"lib/process.ex"]} | :elixir.stacktrace()]
+
+  # Sizes are in words, and follow from the estimate of the memory.
+  defp info_item(pid, item) when item in [:heap_size, :total_heap_size],
+    do: div(kernel_info(pid, :memory) - 760, 8)
+
+  defp info_item(_pid, :stack_size), do: 1
+
+  defp info_item(pid, item) when item in [:priority, :async_dist], do: stored_flag(pid, item)
+
+  defp info_item(pid, :initial_call) do
+    if List.keymember?(dictionary(pid), :"$ancestors", 0),
+      do: {:proc_lib, :init_p, 5},
+      else: unsupported("process information", :initial_call)
+  end
 
   defp info_item(pid, item)
        when item in [

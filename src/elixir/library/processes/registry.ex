@@ -7,6 +7,8 @@ defmodule Registry do
       type: :supervisor
     }
 
+  def start_link(keys, name, options \\ []), do: start_link([keys: keys, name: name] ++ options)
+
   def start_link(options) do
     keys =
       case options[:keys] do

@@ -251,6 +251,7 @@ defmodule Task.Supervised do
 
   defp run({starter, callers}, {module, name, args} = work) do
     Process.put(:"$callers", callers)
+    :elixir_process.note_initial_call(work)
     apply(module, name, args)
   catch
     kind, reason ->

@@ -2,6 +2,23 @@ defmodule :ets do
   def foldl(fun, acc, table), do: fold(fun, acc, table, &first_lookup/1, &next_lookup/2)
   def foldr(fun, acc, table), do: fold(fun, acc, table, &last_lookup/1, &prev_lookup/2)
 
+  def test_ms(object, spec) do
+    case match_spec_run([object], match_spec_compile(spec)) do
+      [result] -> {:ok, result}
+      [] -> {:ok, false}
+    end
+  end
+
+  def repair_continuation(continuation, _spec), do: continuation
+
+  def init_table(table, read) do
+    delete_all_objects(table)
+    fill(table, read.(:read))
+  end
+
+  defp fill(_table, :end_of_input), do: true
+  defp fill(table, {objects, read}), do: insert(table, objects) and fill(table, read.(:read))
+
   # It goes from key to key, so it sees what `fun` and other processes change meanwhile.
   defp fold(fun, acc, table, first, next) do
     safe_fixtable(table, true)

@@ -117,3 +117,14 @@ defmodule :telemetry do
     serve()
   end
 end
+
+defmodule :telemetry_test do
+  def attach_event_handlers(pid, events) do
+    ref = make_ref()
+    :ok = :telemetry.attach_many(ref, events, &:telemetry_test.handle_event/4, %{dest_pid: pid, ref: ref})
+    ref
+  end
+
+  def handle_event(event, measurements, metadata, %{dest_pid: pid, ref: ref}),
+    do: send(pid, {event, ref, measurements, metadata})
+end

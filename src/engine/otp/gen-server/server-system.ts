@@ -26,6 +26,8 @@ type ServerState = {
   readonly module: string;
   readonly parent: Pid | undefined;
   readonly state: Term;
+  /** What a behaviour adds to its status. */
+  readonly details?: Readonly<Record<string, Term>>;
 };
 
 type StopReason = readonly [Term] | undefined;
@@ -84,7 +86,7 @@ function* answerSystem(ctx: Context, server: ServerState, request: Term, mode: M
   if (request === "get_state") return [server, ["ok", server.state]];
   if (request === "get_status") {
     const { module, state, parent } = server;
-    return [server, ["ok", { module, state, parent, status: mode }]];
+    return [server, ["ok", { module, state, parent, status: mode, ...server.details }]];
   }
   if (isTagged(request, "replace_state")) return yield* replaceState(ctx, server, request[1] as Mfa);
   return [server, ["error", ["unknown_system_msg", request]]];

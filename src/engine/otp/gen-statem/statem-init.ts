@@ -17,7 +17,7 @@ import { ack, type Birth, fail, IGNORED, runInit } from "../gen-server/server-in
 import type { OwnName } from "../gen-server/server-name.ts";
 import { hasEnterCalls, statemCallbacksOf } from "./gen-statem.ts";
 import { endStatem, runTurn } from "./statem-loop.ts";
-import { GEN_STATEM } from "./statem-state.ts";
+import { GEN_STATEM, type StatemState } from "./statem-state.ts";
 import { followActions } from "./statem-transition.ts";
 import { beginTurn } from "./statem-turn.ts";
 
@@ -35,7 +35,6 @@ export function* initStatem(
   args: Term,
   name: OwnName | undefined,
 ): Blocking<FunctionResult> {
-  const callbacks = statemCallbacksOf(ctx.code, module);
   // Unlike with a gen_server, a failed start returns the bare reason of an error.
   const birth: Birth = {
     starter,
@@ -56,6 +55,16 @@ export function* initStatem(
     throw new Raise("exit", reason);
   }
   ack(ctx, birth, ["ok", ctx.self]);
+  return yield* enterStatem(ctx, { module, parent, state, data }, actions);
+}
+
+/** Makes the calling process a state machine without calling `init` (gen_statem:enter_loop). */
+export function* enterStatem(
+  ctx: Context,
+  { module, parent, state, data }: Omit<StatemState, "postponed" | "timeouts">,
+  actions: Term,
+): Blocking<FunctionResult> {
+  const callbacks = statemCallbacksOf(ctx.code, module);
   const turn = beginTurn({ module, parent, state, data, postponed: [], timeouts: [] }, []);
   const list =
     actions === undefined ? [] : ((Array.isArray(actions) ? actions : [actions]) as readonly Term[]);

@@ -66,8 +66,9 @@ function handleTimeout(ctx: Context, server: StatemState, timer: Ref): Next {
 
 /** System messages see and replace `[state, data]`, as in OTP. Timeouts keep running meanwhile. */
 function* handleSystem(ctx: Context, server: StatemState, message: Term): Blocking<StatemState> {
-  const { module, parent, state, data } = server;
-  const asServer = { behaviour: GEN_STATEM, module, parent, state: [state, data] };
+  const { module, parent, state, data, postponed, timeouts } = server;
+  const details = { postponed, timeouts };
+  const asServer = { behaviour: GEN_STATEM, module, parent, state: [state, data], details };
   const [seen, reason] = yield* serveSystem(ctx, asServer, message);
   const [nextState, nextData] = asPair(seen.state);
   const next = { ...server, state: nextState, data: nextData };

@@ -1,0 +1,50 @@
+/** `$initial_call` in the dictionary of a server or a task. The first edition does not store it. */
+
+import type { Term } from "../../engine/kernel/index.ts";
+import { SUPERVISOR_MODULES } from "../../engine/otp/index.ts";
+import { FIRST_EDITION } from "../../engine/world/edition.ts";
+import { externalFun } from "../runtime/closures.ts";
+import { dictionaryOf, putStored, storedAt } from "../runtime/dictionary.ts";
+import { context } from "../runtime/errors.ts";
+import { callNow, editionOf } from "../runtime/execution.ts";
+import { isFun, isTuple, type Tuple } from "../terms/kinds.ts";
+import { listArgument } from "./arguments.ts";
+import type { NativeModule } from "./native-module.ts";
+
+const KEY = "$initial_call";
+
+const funInfo = (fun: Term, item: string): Term =>
+  (callNow(externalFun("Elixir.Function", "info", 2), [fun, item]) as Tuple)[1];
+
+/** `{module, name, arity}` of a function without arguments, or of `{module, name, args}`. */
+function initialCallOf(work: Term): Term {
+  if (isFun(work)) return [funInfo(work, "module"), funInfo(work, "name"), 0];
+  const [module, name, list] = work as Tuple;
+  const args = listArgument(list);
+  const isApply = module === "erlang" && name === "apply" && isFun(args[0]);
+  return isApply ? initialCallOf(args[0]) : [module, name, args.length];
+}
+
+function note(call: () => Term): Term {
+  const ctx = context();
+  const store = dictionaryOf(ctx.self);
+  if (editionOf(ctx) !== FIRST_EDITION && storedAt(ctx, store, KEY) === undefined) putStored(ctx, store, KEY, call());
+  return "ok";
+}
+
+/** `module` and `argument` are those that the engine's `init` gets. */
+export function noteServerCall(module: Term, argument: Term): void {
+  note(() => {
+    if (module === "Elixir.Agent.Server") return initialCallOf(argument);
+    if (!SUPERVISOR_MODULES.includes(module as string)) return [module, "init", 1];
+    return ["supervisor", isTuple(argument) ? argument[0] : (argument as { readonly module: Term }).module, 1];
+  });
+}
+
+export const INITIAL_CALL_MODULE: NativeModule = {
+  name: "elixir_process",
+  functions: {
+    "initial_call_of/1": initialCallOf,
+    "note_initial_call/1": (work) => note(() => initialCallOf(work)),
+  },
+};
