@@ -3,22 +3,27 @@
 import type { Term } from "../../engine/kernel/index.ts";
 import { SUPERVISOR_MODULES } from "../../engine/otp/index.ts";
 import { FIRST_EDITION } from "../../engine/world/edition.ts";
-import { externalFun } from "../runtime/closures.ts";
 import { dictionaryOf, putStored, storedAt } from "../runtime/dictionary.ts";
 import { context } from "../runtime/errors.ts";
-import { callNow, editionOf } from "../runtime/execution.ts";
-import { isFun, isTuple, type Tuple } from "../terms/kinds.ts";
+import { editionOf } from "../runtime/execution.ts";
+import { type Fun, isFun, isTuple, type Tuple } from "../terms/kinds.ts";
 import { listArgument } from "./arguments.ts";
 import type { NativeModule } from "./native-module.ts";
 
 const KEY = "$initial_call";
 
-const funInfo = (fun: Term, item: string): Term =>
-  (callNow(externalFun("Elixir.Function", "info", 2), [fun, item]) as Tuple)[1];
+/** The end of the id of a closure that is made in a module's function. */
+const CLOSURE_ID = /([\w.]+) (\S+\/\d+)(?: \d+)?#\d+$/;
+
+function callOfFun({ id, env }: Fun): Term {
+  if (!id.includes("#")) return [env[0], env[1], 0];
+  const [, module = "erl_eval", owner = "expr/6"] = CLOSURE_ID.exec(id) ?? [];
+  return [module, `-${owner}-fun-0-`, 0];
+}
 
 /** `{module, name, arity}` of a function without arguments, or of `{module, name, args}`. */
 function initialCallOf(work: Term): Term {
-  if (isFun(work)) return [funInfo(work, "module"), funInfo(work, "name"), 0];
+  if (isFun(work)) return callOfFun(work);
   const [module, name, list] = work as Tuple;
   const args = listArgument(list);
   const isApply = module === "erlang" && name === "apply" && isFun(args[0]);

@@ -91,7 +91,8 @@ defmodule :fuse_server do
   defp change(_request, _name, nil), do: {:error, :not_found}
   defp change(:reset, name, fuse), do: store(name, healed(fuse))
   defp change(:disable, name, fuse), do: store(name, %{healed(fuse) | disabled: true})
-  defp change(:enable, name, fuse), do: store(name, %{healed(fuse) | disabled: false})
+  defp change(:enable, name, %{disabled: true} = fuse), do: store(name, %{healed(fuse) | disabled: false})
+  defp change(:enable, _name, _fuse), do: :ok
 
   defp change(:remove, name, fuse) do
     healed(fuse)

@@ -224,7 +224,16 @@ defmodule :error_logger do
 
   # Reports of other types, such as those of supervisors, are SASL's, which Logger does not print.
   defp report(level, type, report) when type in [:std_error, :std_warning, :std_info],
-    do: Logger.bare_log(level, fn -> if(is_binary(report), do: report, else: inspect(report)) end)
+    do: Logger.bare_log(level, fn -> text(report) end)
 
   defp report(_level, _type, _report), do: :ok
+
+  defp text([first | _] = report) when not is_integer(first) do
+    Enum.map_join(report, "\n", fn
+      {key, value} -> "    #{inspect(key)}: #{inspect(value)}"
+      other -> "    #{inspect(other)}"
+    end)
+  end
+
+  defp text(report), do: if(is_list(report), do: to_string(report), else: inspect(report))
 end

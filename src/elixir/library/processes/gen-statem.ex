@@ -41,7 +41,8 @@ defmodule :gen_statem do
   def reply({:reply, from, reply}), do: reply(from, reply)
   def reply(replies) when is_list(replies), do: Enum.each(replies, &reply/1)
   def reply(from, reply), do: GenServer.reply(from, reply)
-  def stop(server, reason \\ :normal, timeout \\ :infinity), do: :gen.stop(server, reason, timeout)
+  def stop(server), do: :gen.stop(server)
+  def stop(server, reason, timeout), do: :gen.stop(server, reason, timeout)
 
   def send_request(server, request), do: :gen_server.send_request(server, request)
 
@@ -191,7 +192,7 @@ defmodule :elixir_statem do
   defp listed(actions), do: if(is_list(actions), do: actions, else: [actions])
   defp actions(actions), do: List.to_tuple(:lists.flatmap(&action/1, listed(actions)))
 
-  # Replies leave here, as those of a GenServer do, because the engine takes every tag for an alias.
+  # Replies leave here, because the engine refuses an action whose tag is no reference.
   defp action({:reply, {pid, _} = from, reply}) when is_pid(pid) do
     GenServer.reply(from, reply)
     []

@@ -29,9 +29,6 @@ defmodule Logger.Formatter do
     size = Enum.count(Enum.take_while(:binary.bin_to_list(text), &(&1 in ?a..?z)))
 
     case :erlang.split_binary(text, size) do
-      {"", rest} ->
-        ["$" <> rest]
-
       {name, rest} when name in ["time", "date", "node", "levelpad", "level", "message", "metadata"] ->
         [String.to_atom(name), rest]
 

@@ -22,13 +22,13 @@ defmodule PartitionSupervisor do
     Keyword.get(options, :auto_shutdown, :never) == :never ||
       raise(ArgumentError, "the :auto_shutdown option must be :never, got: #{inspect(options[:auto_shutdown])}")
 
-    template = {Supervisor.child_spec(child, []), with_arguments}
-    children = for partition <- 0..(count - 1), do: child(name, template, partition)
+    spec = Supervisor.child_spec(child, [])
+    children = for partition <- 0..(count - 1), do: child(name, spec, with_arguments, partition)
     flags = Keyword.take(options, [:strategy, :max_restarts, :max_seconds]) ++ [strategy: :one_for_one]
-    Supervisor.start_link(PartitionSupervisor, {name, template, children, flags}, name: name)
+    Supervisor.start_link(PartitionSupervisor, {name, children, flags}, name: name)
   end
 
-  defp child(name, {%{start: {module, function, args}} = spec, with_arguments}, partition) do
+  defp child(name, %{start: {module, function, args}} = spec, with_arguments, partition) do
     args = with_arguments.(args, partition)
 
     is_list(args) ||
@@ -39,10 +39,10 @@ defmodule PartitionSupervisor do
   end
 
   # The table of the partitions belongs to the supervisor. A name that is no atom cannot be that of a table.
-  def init({name, template, children, flags}) do
+  def init({name, children, flags}) do
     table = if is_atom(name), do: :ets.new(name, [:public, :named_table]), else: :ets.new(:table, [:public])
     if not is_atom(name), do: :persistent_term.put({PartitionSupervisor, name}, table)
-    :ets.insert(table, partitions: length(children), template: template)
+    :ets.insert(table, {:partitions, length(children)})
     Supervisor.init(children, flags)
   end
 
@@ -64,13 +64,17 @@ defmodule PartitionSupervisor do
 
   def resize!(name, count) when is_integer(count) do
     before = partitions(name)
-    count >= 0 || raise(ArgumentError, "the number of partitions must be non-negative, got: #{count}")
-    template = :ets.lookup_element(table(name), :template, 2)
+    most = Supervisor.count_children(name).specs
+
+    count in 0..most ||
+      raise(
+        ArgumentError,
+        "the number of partitions to resize to must be a number between 0 and #{most}, got: #{count}"
+      )
 
     for partition <- before..(count - 1)//1 do
-      with {:error, :not_found} <- Supervisor.restart_child(name, partition),
-           {:error, reason} <- Supervisor.start_child(name, child(name, template, partition)),
-           do: raise("cannot start partition #{partition} of #{inspect(name)}: #{inspect(reason)}")
+      with {:error, reason} when reason not in [:running, :restarting] <- Supervisor.restart_child(name, partition),
+           do: raise("cannot restart partition #{partition} of #{inspect(name)}: #{inspect(reason)}")
     end
 
     :ets.insert(table(name), {:partitions, count})

@@ -29,7 +29,7 @@ defmodule Door do
 end
 
 {:ok, door} = :gen_statem.start_link({:local, :door}, Door, [1, 2], [])
-IO.inspect(:gen_statem.start_link({:local, :door}, Door, [], []) == {:error, {:already_started, door}})
+{:error, {:already_started, ^door}} = :gen_statem.start_link({:local, :door}, Door, [], [])
 :gen_statem.cast(:door, :walk)
 :gen_statem.cast(:door, {:digit, 1})
 Process.sleep(200)
@@ -51,7 +51,7 @@ defmodule Puppet do
   def init(fun), do: fun.()
   def handle_event(:cast, fun, _state, _data) when is_function(fun), do: fun.()
   def handle_event(type, content, state, owner), do: send(owner, {:seen, type, content, state}) && :keep_state_and_data
-  def terminate(reason, state, owner), do: send(owner, {:seen, :terminate, reason, state})
+  def terminate(reason, state, owner), do: is_pid(owner) && send(owner, {:seen, :terminate, reason, state})
 
   def enter(owner) do
     :proc_lib.init_ack({:ok, self()})
@@ -111,5 +111,6 @@ IO.inspect(Puppet.seen(50))
 
 Logger.configure(level: :debug)
 :logger.update_handler_config(:default, :formatter, Logger.Formatter.new(format: "$message\n", colors: [enabled: false]))
-{:ok, _} = :gen_statem.start_link({:local, :loud}, Puppet, fn -> {:ok, :a, me} end, [])
-:gen_statem.stop(:loud, :shutdown)
+{:ok, loud} = :gen_statem.start_link({:local, :loud}, Puppet, fn -> {:ok, :a, :user} end, [])
+:gen_statem.stop(loud, :broken, 1000)
+Logger.flush()
