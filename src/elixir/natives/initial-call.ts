@@ -33,7 +33,8 @@ function initialCallOf(work: Term): Term {
 function note(call: () => Term): Term {
   const ctx = context();
   const store = dictionaryOf(ctx.self);
-  if (editionOf(ctx) !== FIRST_EDITION && storedAt(ctx, store, KEY) === undefined) putStored(ctx, store, KEY, call());
+  if (editionOf(ctx) !== FIRST_EDITION && storedAt(ctx, store, KEY) === undefined)
+    putStored(ctx, store, KEY, call());
   return "ok";
 }
 
@@ -42,7 +43,11 @@ export function noteServerCall(module: Term, argument: Term): void {
   note(() => {
     if (module === "Elixir.Agent.Server") return initialCallOf(argument);
     if (!SUPERVISOR_MODULES.includes(module as string)) return [module, "init", 1];
-    return ["supervisor", isTuple(argument) ? argument[0] : (argument as { readonly module: Term }).module, 1];
+    return [
+      "supervisor",
+      isTuple(argument) ? argument[0] : (argument as { readonly module: Term }).module,
+      1,
+    ];
   });
 }
 

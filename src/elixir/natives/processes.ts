@@ -10,12 +10,12 @@ import { isFun, isTuple, moduleText } from "../terms/kinds.ts";
 import { listOf } from "../terms/lists.ts";
 import { atomArgument, listArgument, textArgument } from "./arguments.ts";
 import { DICTIONARY_MODULES } from "./dictionary.ts";
+import { INITIAL_CALL_MODULE } from "./initial-call.ts";
 import { delegateTo, type Functions, type NativeModule } from "./native-module.ts";
 import { NODE_MODULES } from "./nodes.ts";
 import { OTP_BRIDGE_MODULES } from "./otp.ts";
 import { localPidArgument, optionsArgument, unsupported } from "./process-arguments.ts";
 import { FLAG_MODULE, isValidFlag, setFlag, TUNING_FLAGS } from "./process-flags.ts";
-import { INITIAL_CALL_MODULE } from "./initial-call.ts";
 import { REGISTRY_MODULES } from "./registry.ts";
 import { SETTING_MODULES } from "./settings.ts";
 import { SIGNAL_MODULES } from "./signals.ts";
@@ -34,9 +34,13 @@ type How = { readonly link?: boolean; readonly monitor?: boolean; readonly prior
 
 /** `what` is a function, or a module, a name and arguments. The second result names the process in views. */
 function entryOf(what: readonly Term[], priority: Term): readonly [Mfa, string] {
-  const before = priority === undefined ? undefined : ([externalFun("erlang", "process_flag", 2), ["priority", priority]] as const);
+  const before =
+    priority === undefined
+      ? undefined
+      : ([externalFun("erlang", "process_flag", 2), ["priority", priority]] as const);
   const [first, name, list] = what;
-  if (what.length === 1) return [spawnable(isFun(first) ? first : badArgument(1, "not a fun"), [], before), "fn"];
+  if (what.length === 1)
+    return [spawnable(isFun(first) ? first : badArgument(1, "not a fun"), [], before), "fn"];
   const [module, fn, args] = [atomArgument(first), atomArgument(name, 2), listArgument(list, 3)];
   return [
     spawnable(externalFun(publicModule(module, fn, list), fn, args.length), args, before),
@@ -56,8 +60,13 @@ const spawnWithOptions = onSharedState((ctx, ...args) => {
   if (options.has("monitor") && options.get("monitor") !== true)
     unsupported("option", ["monitor", options.get("monitor")]);
   for (const [flag, value] of options)
-    if (TUNING_FLAGS.has(flag as string) && !isValidFlag(flag, value)) badArgument(args.length, "invalid spawn option");
-  return spawn(ctx, args.slice(0, -1), { link: options.has("link"), monitor: options.has("monitor"), priority: options.get("priority") });
+    if (TUNING_FLAGS.has(flag as string) && !isValidFlag(flag, value))
+      badArgument(args.length, "invalid spawn option");
+  return spawn(ctx, args.slice(0, -1), {
+    link: options.has("link"),
+    monitor: options.has("monitor"),
+    priority: options.get("priority"),
+  });
 });
 
 const SPAWNING: Functions = {

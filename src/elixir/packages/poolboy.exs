@@ -13,7 +13,14 @@ status.("new")
 IO.inspect(:poolboy.transaction(:pool, &Agent.get(&1, fn args -> args end)))
 [a, b, c] = for n <- 1..3, do: tap(:poolboy.checkout(:pool), fn _ -> status.("#{n} out") end)
 IO.inspect(:poolboy.checkout(:pool, false))
-IO.inspect(try(do: :poolboy.checkout(:pool, true, 20), catch: (:exit, {reason, {module, :call, _}} -> {reason, module})))
+
+IO.inspect(
+  try(
+    do: :poolboy.checkout(:pool, true, 20),
+    catch: (:exit, {reason, {module, :call, _}} -> {reason, module})
+  )
+)
+
 waiter = Task.async(fn -> :poolboy.checkout(:pool) end)
 status.("one waits")
 :poolboy.checkin(:pool, a)
@@ -34,7 +41,9 @@ Supervisor.stop(top)
 Process.sleep(30)
 IO.inspect(Process.alive?(worker), label: "outlives the pool")
 
-{:ok, _} = :poolboy.start(name: {:local, :pool}, worker_module: Worker, size: 2, max_overflow: 0, strategy: :fifo)
+{:ok, _} =
+  :poolboy.start(name: {:local, :pool}, worker_module: Worker, size: 2, max_overflow: 0, strategy: :fifo)
+
 [x, y, z] = for _ <- 1..3, do: :poolboy.transaction(:pool, & &1)
 IO.inspect({x == y, x == z}, label: "first in, first out")
 for _ <- 1..2, do: :poolboy.checkout(:pool)
@@ -49,5 +58,6 @@ ref = :telemetry_test.attach_event_handlers(self(), [[:job, :start], [:job, :sto
 IO.inspect(:telemetry.span([:job], %{id: 1}, fn -> {:done, %{rows: 2}, %{id: 2}} end))
 
 for _ <- 1..2 do
-  receive do: ({event, ^ref, measurements, metadata} -> IO.inspect({event, Enum.sort(Map.keys(measurements)), metadata.id}))
+  receive do: ({event, ^ref, measurements, metadata} ->
+                 IO.inspect({event, Enum.sort(Map.keys(measurements)), metadata.id}))
 end

@@ -23,7 +23,13 @@ import { isLibraryModule } from "./modules.ts";
 
 /** What `ctx.spawn` needs to run `fun` in a new process, after the call `first` if there is one. */
 export function spawnable(fun: Term, args: Tuple, first?: readonly [fun: Term, args: Tuple]): Mfa {
-  const frames = first === undefined ? [["apply", fun, args]] : [["apply", fun, args], ["apply", ...first]];
+  const frames =
+    first === undefined
+      ? [["apply", fun, args]]
+      : [
+          ["apply", fun, args],
+          ["apply", ...first],
+        ];
   return [ELIXIR, "resume", [frames, null, null, 0]];
 }
 
@@ -51,7 +57,13 @@ const startLink = (ctx: Context): Blocking<Term> =>
 function elixirModule(settings: Settings): Module {
   return {
     name: ELIXIR,
-    functions: { resume, replace_state: replaceState, start_link: startLink, enter_server: enterServer as never, enter_statem: enterStatem as never },
+    functions: {
+      resume,
+      replace_state: replaceState,
+      start_link: startLink,
+      enter_server: enterServer as never,
+      enter_statem: enterStatem as never,
+    },
     callbacks: settings,
     ...((settings.edition ?? FIRST_EDITION) !== FIRST_EDITION && { timing: MILLISECOND_TIMERS }),
     findModule: (name) =>

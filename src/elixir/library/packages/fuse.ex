@@ -6,7 +6,9 @@ defmodule :fuse do
   end
 
   defp valid?({{:standard, melts, window}, {:reset, time}}),
-    do: is_integer(melts) and melts >= 0 and is_integer(window) and window >= 0 and is_integer(time) and time >= 0
+    do:
+      is_integer(melts) and melts >= 0 and is_integer(window) and window >= 0 and is_integer(time) and
+        time >= 0
 
   defp valid?({{:fault_injection, rate, melts, window}, refresh}),
     do: is_float(rate) and rate > 0 and rate <= 1 and valid?({{:standard, melts, window}, refresh})
@@ -75,7 +77,9 @@ defmodule :fuse_server do
       end
 
     old = healed(find(name) || %{disabled: false, timer: nil, melts: []})
-    {:reply, store(name, Map.merge(old, %{rate: rate, tolerance: tolerance, window: window, reset: reset})), table}
+
+    {:reply, store(name, Map.merge(old, %{rate: rate, tolerance: tolerance, window: window, reset: reset})),
+     table}
   end
 
   def handle_call({request, name}, _from, table), do: {:reply, change(request, name, find(name)), table}

@@ -81,7 +81,10 @@ defmodule :poolboy do
     do: {:reply, {state_name(pool), length(pool.idle), pool.overflow, map_size(pool.lent)}, pool}
 
   def handle_call(:get_avail_workers, _from, pool), do: {:reply, pool.idle, pool}
-  def handle_call(:get_all_workers, _from, pool), do: {:reply, Supervisor.which_children(pool.supervisor), pool}
+
+  def handle_call(:get_all_workers, _from, pool),
+    do: {:reply, Supervisor.which_children(pool.supervisor), pool}
+
   def handle_call(:stop, _from, pool), do: {:stop, :normal, :ok, pool}
   def handle_call(_request, _from, pool), do: {:reply, {:error, :invalid_message}, pool}
 
@@ -157,7 +160,9 @@ defmodule :poolboy do
   end
 
   # A worker has exited while it was checked out.
-  defp replace(%{waiting: [claim | rest]} = pool), do: lend(%{pool | waiting: rest}, start_worker(pool), claim)
+  defp replace(%{waiting: [claim | rest]} = pool),
+    do: lend(%{pool | waiting: rest}, start_worker(pool), claim)
+
   defp replace(pool) when pool.overflow > 0, do: %{pool | overflow: pool.overflow - 1}
   defp replace(pool), do: %{pool | idle: [start_worker(pool) | pool.idle]}
 end
@@ -166,7 +171,10 @@ defmodule :poolboy_sup do
   def start_link(module, args), do: Supervisor.start_link(:poolboy_sup, {module, args})
 
   def init({module, args}),
-    do: {:ok, {{:simple_one_for_one, 0, 1}, [%{id: module, start: {module, :start_link, [args]}, restart: :temporary}]}}
+    do:
+      {:ok,
+       {{:simple_one_for_one, 0, 1},
+        [%{id: module, start: {module, :start_link, [args]}, restart: :temporary}]}}
 end
 
 defmodule :poolboy_worker do

@@ -124,8 +124,12 @@ defmodule Application do
 
   def unload(app) when is_atom(app) do
     cond do
-      spec(app) == nil -> {:error, {:not_loaded, app}}
-      app in running() -> {:error, {:running, app}}
+      spec(app) == nil ->
+        {:error, {:not_loaded, app}}
+
+      app in running() ->
+        {:error, {:running, app}}
+
       true ->
         for {key, _} <- get_all_env(app), do: delete_env(app, key)
         :elixir_process.store_setting_entry({Application, :specs}, app, nil)

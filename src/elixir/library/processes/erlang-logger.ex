@@ -1,7 +1,9 @@
 # Handlers and filters of a program's own. Without any, `Logger` writes to the console and builds no event.
 defmodule :elixir_logger do
   def extensions, do: :elixir_process.setting({Logger, :extensions}, %{handlers: [], filters: []})
-  def update(key, fun), do: :elixir_process.put_setting({Logger, :extensions}, Map.update!(extensions(), key, fun))
+
+  def update(key, fun),
+    do: :elixir_process.put_setting({Logger, :extensions}, Map.update!(extensions(), key, fun))
 
   def dispatch(%{handlers: handlers, filters: filters}, level, message, metadata) do
     content =
@@ -48,16 +50,22 @@ defmodule :elixir_logger do
   # Logger prints the terms of `~p` and `~w` as Elixir does.
   def formatted(format, args) do
     {parts, rest} =
-      Enum.map_reduce(Regex.split(~r/~[-\d.*]*[tlk]*[^-\d.*tlk]/, to_string(format), include_captures: true), args, fn
-        "~" <> _ = control, args -> control(control, String.last(control), args)
-        text, args -> {text, args}
-      end)
+      Enum.map_reduce(
+        Regex.split(~r/~[-\d.*]*[tlk]*[^-\d.*tlk]/, to_string(format), include_captures: true),
+        args,
+        fn
+          "~" <> _ = control, args -> control(control, String.last(control), args)
+          text, args -> {text, args}
+        end
+      )
 
     if rest != [], do: :erlang.error(:badarg)
     IO.chardata_to_string(parts)
   end
 
-  defp control(_control, kind, [term | rest]) when kind in ["p", "w"], do: {inspect(term, pretty: kind == "p"), rest}
+  defp control(_control, kind, [term | rest]) when kind in ["p", "w"],
+    do: {inspect(term, pretty: kind == "p"), rest}
+
   defp control(_control, kind, [term, _depth | rest]) when kind in ["P", "W"], do: {inspect(term), rest}
 
   defp control(control, kind, args) do
@@ -98,7 +106,11 @@ defmodule :logger do
   def log(level, format, args), do: log(level, format, args, %{})
 
   def log(level, fun, argument, metadata) when is_function(fun, 1) do
-    Logger.bare_log(level, fn -> with({format, args} <- fun.(argument), do: :elixir_logger.formatted(format, args)) end, metadata)
+    Logger.bare_log(
+      level,
+      fn -> with({format, args} <- fun.(argument), do: :elixir_logger.formatted(format, args)) end,
+      metadata
+    )
   end
 
   def log(level, format, args, metadata),
@@ -110,11 +122,19 @@ defmodule :logger do
   ## Levels and metadata
 
   def get_primary_config,
-    do: %{level: Logger.level(), filters: :elixir_logger.extensions().filters, filter_default: :log, metadata: %{}}
+    do: %{
+      level: Logger.level(),
+      filters: :elixir_logger.extensions().filters,
+      filter_default: :log,
+      metadata: %{}
+    }
 
   def set_primary_config(:level, level), do: Logger.configure(level: level)
   def set_primary_config(key, _value), do: :elixir_process.unsupported("logger setting", key)
-  def update_primary_config(%{} = config), do: Enum.each(config, fn {key, value} -> set_primary_config(key, value) end)
+
+  def update_primary_config(%{} = config),
+    do: Enum.each(config, fn {key, value} -> set_primary_config(key, value) end)
+
   def set_module_level(modules, level), do: Logger.put_module_level(modules, level)
   def unset_module_level, do: Logger.delete_all_module_levels()
   def unset_module_level(modules), do: Logger.delete_module_level(modules)
@@ -123,7 +143,9 @@ defmodule :logger do
   def unset_application_level(app), do: Logger.delete_application_level(app)
 
   def get_process_metadata, do: Process.get(:"$logger_metadata$", :undefined)
-  def update_process_metadata(%{} = changes), do: set_process_metadata(Enum.into(changes, Map.new(Logger.metadata())))
+
+  def update_process_metadata(%{} = changes),
+    do: set_process_metadata(Enum.into(changes, Map.new(Logger.metadata())))
 
   def set_process_metadata(%{} = metadata) do
     Process.put(:"$logger_metadata$", metadata)
@@ -150,7 +172,9 @@ defmodule :logger do
   end
 
   def get_handler_ids,
-    do: Enum.map(:elixir_logger.extensions().handlers, & &1.id) ++ if(Logger.__handler__(), do: [:default], else: [])
+    do:
+      Enum.map(:elixir_logger.extensions().handlers, & &1.id) ++
+        if(Logger.__handler__(), do: [:default], else: [])
 
   def add_handler(_id, module, _config) when module in [:logger_std_h, :logger_disk_log_h],
     do: :elixir_process.unsupported("logger handler", module)
@@ -167,7 +191,10 @@ defmodule :logger do
         {:error, {:invalid_handler, {:function_not_exported, {module, :log, 2}}}}
 
       true ->
-        case if(function_exported?(module, :adding_handler, 1), do: module.adding_handler(config), else: {:ok, config}) do
+        case if(function_exported?(module, :adding_handler, 1),
+               do: module.adding_handler(config),
+               else: {:ok, config}
+             ) do
           {:ok, config} -> :elixir_logger.update(:handlers, &[config | &1])
           {:error, reason} -> {:error, {:handler_not_added, reason}}
         end
@@ -176,14 +203,25 @@ defmodule :logger do
 
   def get_handler_config(:default) do
     if handler = Logger.__handler__() do
-      {:ok, %{id: :default, module: :logger_std_h, level: handler.level, formatter: {Logger.Formatter, handler.formatter}}}
+      {:ok,
+       %{
+         id: :default,
+         module: :logger_std_h,
+         level: handler.level,
+         formatter: {Logger.Formatter, handler.formatter}
+       }}
     else
       {:error, {:not_found, :default}}
     end
   end
 
   def get_handler_config(id),
-    do: Enum.find_value(:elixir_logger.extensions().handlers, {:error, {:not_found, id}}, &(&1.id == id && {:ok, &1}))
+    do:
+      Enum.find_value(
+        :elixir_logger.extensions().handlers,
+        {:error, {:not_found, id}},
+        &(&1.id == id && {:ok, &1})
+      )
 
   def remove_handler(:default), do: Logger.__update_handler__(nil)
 
@@ -197,7 +235,10 @@ defmodule :logger do
   def set_handler_config(id, key, value), do: update_handler_config(id, key, value)
 
   def update_handler_config(id, %{} = changes),
-    do: Enum.reduce(changes, :ok, fn {key, value}, result -> with(:ok <- result, do: update_handler_config(id, key, value)) end)
+    do:
+      Enum.reduce(changes, :ok, fn {key, value}, result ->
+        with(:ok <- result, do: update_handler_config(id, key, value))
+      end)
 
   def update_handler_config(:default, :level, level), do: Logger.__update_handler__(%{level: level})
 

@@ -154,7 +154,15 @@ defmodule :elixir_server do
 
   defp tuned(plan, debug, spawn_options) do
     :elixir_process.check_debug(debug)
-    known = [:priority, :fullsweep_after, :min_heap_size, :min_bin_vheap_size, :message_queue_data, :async_dist]
+
+    known = [
+      :priority,
+      :fullsweep_after,
+      :min_heap_size,
+      :min_bin_vheap_size,
+      :message_queue_data,
+      :async_dist
+    ]
 
     if priority = :elixir_process.check_options(spawn_options, known)[:priority] do
       fn ->

@@ -38,7 +38,14 @@ defmodule Logger.Formatter do
   end
 
   def __format__(formatter, level, text, metadata),
-    do: formatted(formatter, level, text, Map.get_lazy(metadata, :time, fn -> System.os_time(:microsecond) end), metadata)
+    do:
+      formatted(
+        formatter,
+        level,
+        text,
+        Map.get_lazy(metadata, :time, fn -> System.os_time(:microsecond) end),
+        metadata
+      )
 
   def format(%{level: level, meta: metadata} = event, %Logger.Formatter{} = formatter),
     do: __format__(formatter, level, :elixir_logger.text(event), metadata)
@@ -50,7 +57,11 @@ defmodule Logger.Formatter do
     timed? = is_tuple(pattern) or :date in pattern
     keys = if formatter.metadata == :all, do: Map.keys(metadata), else: formatter.metadata
     shown = for key <- keys, (value = metadata_value(key, metadata)) != nil, do: {key, value}
-    stamp = {if(timed?, do: Date.to_erl(DateTime.to_date(DateTime.from_unix!(time, :microsecond)))), time_of_day(div(time, 1000))}
+
+    stamp =
+      {if(timed?, do: Date.to_erl(DateTime.to_date(DateTime.from_unix!(time, :microsecond)))),
+       time_of_day(div(time, 1000))}
+
     IO.chardata_to_string(format(pattern, level, truncate(text, formatter.truncate), stamp, shown))
   end
 
@@ -72,9 +83,12 @@ defmodule Logger.Formatter do
     end
   end
 
-  defp time_of_day(ms), do: {rem(div(ms, 3_600_000), 24), rem(div(ms, 60_000), 60), rem(div(ms, 1000), 60), rem(ms, 1000)}
+  defp time_of_day(ms),
+    do: {rem(div(ms, 3_600_000), 24), rem(div(ms, 60_000), 60), rem(div(ms, 1000), 60), rem(ms, 1000)}
 
-  def format_time({hour, minute, second, ms}), do: [pad(hour, 2), ?:, pad(minute, 2), ?:, pad(second, 2), ?., pad(ms, 3)]
+  def format_time({hour, minute, second, ms}),
+    do: [pad(hour, 2), ?:, pad(minute, 2), ?:, pad(second, 2), ?., pad(ms, 3)]
+
   def format_date({year, month, day}), do: [Integer.to_string(year), ?-, pad(month, 2), ?-, pad(day, 2)]
   defp pad(number, size), do: String.pad_leading(Integer.to_string(number), size, "0")
 

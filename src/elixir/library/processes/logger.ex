@@ -120,11 +120,20 @@ defmodule Logger do
   # The thresholds are those of a queue, which there is not.
   def configure(options) do
     Enum.each(options, fn
-      {:level, level} -> put_setting(:level, checked(level))
-      {key, _} = option when key in [:truncate, :utc_log] -> __handler__() && configure_backend(:console, [option])
-      {key, _} when key in [:sync_threshold, :discard_threshold, :discard_threshold_periodic_check] -> :ok
-      {key, value} when key in [:compile_time_purge_matching, :translator_inspect_opts] and value == [] -> :ok
-      option -> :elixir_process.unsupported("option", option)
+      {:level, level} ->
+        put_setting(:level, checked(level))
+
+      {key, _} = option when key in [:truncate, :utc_log] ->
+        __handler__() && configure_backend(:console, [option])
+
+      {key, _} when key in [:sync_threshold, :discard_threshold, :discard_threshold_periodic_check] ->
+        :ok
+
+      {key, value} when key in [:compile_time_purge_matching, :translator_inspect_opts] and value == [] ->
+        :ok
+
+      option ->
+        :elixir_process.unsupported("option", option)
     end)
   end
 

@@ -223,6 +223,7 @@ defmodule :rpc do
     do: result(hd(:erpc.multicall([node], module, name, args, timeout)))
 
   def block_call(node, module, name, args, timeout \\ :infinity), do: call(node, module, name, args, timeout)
+
   def abcast(nodes \\ Node.list(:known), name, message) do
     for node <- nodes, do: send({name, node}, message)
     :abcast

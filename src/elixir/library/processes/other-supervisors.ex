@@ -20,7 +20,10 @@ defmodule PartitionSupervisor do
       )
 
     Keyword.get(options, :auto_shutdown, :never) == :never ||
-      raise(ArgumentError, "the :auto_shutdown option must be :never, got: #{inspect(options[:auto_shutdown])}")
+      raise(
+        ArgumentError,
+        "the :auto_shutdown option must be :never, got: #{inspect(options[:auto_shutdown])}"
+      )
 
     spec = Supervisor.child_spec(child, [])
     children = for partition <- 0..(count - 1), do: child(name, spec, with_arguments, partition)
@@ -73,7 +76,8 @@ defmodule PartitionSupervisor do
       )
 
     for partition <- before..(count - 1)//1 do
-      with {:error, reason} when reason not in [:running, :restarting] <- Supervisor.restart_child(name, partition),
+      with {:error, reason} when reason not in [:running, :restarting] <-
+             Supervisor.restart_child(name, partition),
            do: raise("cannot restart partition #{partition} of #{inspect(name)}: #{inspect(reason)}")
     end
 
@@ -152,7 +156,8 @@ defmodule :supervisor do
   end
 
   def get_childspec(supervisor, id) do
-    with {:ok, %{start: {module, name, args}} = spec} <- :elixir_supervisor.call(supervisor, {:get_childspec, id}) do
+    with {:ok, %{start: {module, name, args}} = spec} <-
+           :elixir_supervisor.call(supervisor, {:get_childspec, id}) do
       start = {module, name, Tuple.to_list(args)}
       {:ok, %{spec | start: start, modules: :elixir_supervisor.listed(spec.modules)}}
     end
@@ -162,7 +167,9 @@ defmodule :supervisor do
     Enum.reduce_while(children, [], fn child, ids ->
       with {:ok, spec} <- :elixir_supervisor.to_engine(child),
            {:ok, _} <- :elixir_otp.check_child(spec) do
-        if spec.id in ids, do: {:halt, {:error, {:duplicate_child_name, spec.id}}}, else: {:cont, [spec.id | ids]}
+        if spec.id in ids,
+          do: {:halt, {:error, {:duplicate_child_name, spec.id}}},
+          else: {:cont, [spec.id | ids]}
       else
         error -> {:halt, error}
       end

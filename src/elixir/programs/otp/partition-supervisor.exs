@@ -1,18 +1,32 @@
 {:ok, top} =
   Supervisor.start_link(
-    [{PartitionSupervisor, child_spec: {Agent, fn -> nil end}, name: Parts, partitions: 3, with_arguments: fn [_], n -> [fn -> n end] end}],
+    [
+      {PartitionSupervisor,
+       child_spec: {Agent, fn -> nil end},
+       name: Parts,
+       partitions: 3,
+       with_arguments: fn [_], n -> [fn -> n end] end}
+    ],
     strategy: :one_for_one
   )
 
 at = &{:via, PartitionSupervisor, {Parts, &1}}
 IO.inspect(for key <- [0, 4, -2, :a, "b"], do: Agent.get(at.(key), & &1))
-IO.inspect({PartitionSupervisor.partitions(Parts), PartitionSupervisor.count_children(Parts)})
-IO.inspect(for {id, _, type, modules} <- Enum.sort(PartitionSupervisor.which_children(Parts)), do: {id, type, modules})
+IO.inspect({PartitionSupervisor.partitions(Parts), Enum.sort(PartitionSupervisor.count_children(Parts))})
+
+IO.inspect(
+  for {id, _, type, modules} <- Enum.sort(PartitionSupervisor.which_children(Parts)), do: {id, type, modules}
+)
+
 first = GenServer.whereis(at.(1))
 Process.exit(first, :kill)
 Process.sleep(50)
 IO.inspect({GenServer.whereis(at.(1)) != first, Agent.get(at.(1), & &1)})
-IO.inspect({PartitionSupervisor.resize!(Parts, 2), Agent.get(at.(4), & &1), PartitionSupervisor.count_children(Parts)})
+
+IO.inspect(
+  {PartitionSupervisor.resize!(Parts, 2), Agent.get(at.(4), & &1), Enum.sort(PartitionSupervisor.count_children(Parts))}
+)
+
 IO.inspect({PartitionSupervisor.resize!(Parts, 3), Agent.get(at.(5), & &1)})
 IO.puts(try(do: PartitionSupervisor.resize!(Parts, 5), rescue: (error -> Exception.message(error))))
 
@@ -33,7 +47,11 @@ spec = %{id: :a, start: {Agent, :start_link, [Map, :new, []]}}
 IO.inspect(:supervisor.count_children(:plain))
 {:ok, found} = :supervisor.get_childspec(plain, :a)
 IO.inspect({Enum.sort(found), :supervisor.get_childspec(plain, :b)})
-IO.inspect({:supervisor.get_callback_module(plain), :supervisor.get_callback_module(top), :proc_lib.initial_call(plain)})
+
+IO.inspect(
+  {:supervisor.get_callback_module(plain), :supervisor.get_callback_module(top),
+   :proc_lib.initial_call(plain)}
+)
 
 for specs <- [[spec], [spec, spec], [%{id: 1}], [Map.put(spec, :restart, :often)], [:what], :what],
     do: IO.inspect(:supervisor.check_childspecs(specs))

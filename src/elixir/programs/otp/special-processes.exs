@@ -40,7 +40,11 @@ for how <- [:fail, :crash, :hang], do: IO.inspect(:proc_lib.start_link(Counter, 
 IO.inspect(Process.info(self(), :messages))
 
 {:ok, pid} = :proc_lib.start_link(Counter, :init, [self(), 1])
-IO.inspect({:proc_lib.initial_call(pid), :proc_lib.translate_initial_call(pid), Process.info(pid, :initial_call)})
+
+IO.inspect(
+  {:proc_lib.initial_call(pid), :proc_lib.translate_initial_call(pid), Process.info(pid, :initial_call)}
+)
+
 IO.inspect({:gen.call(pid, :add, 2), :sys.get_state(pid), :sys.replace_state(pid, &(&1 * 10))})
 IO.inspect(:sys.change_code(pid, Counter, 1, 5))
 :sys.suspend(pid)
@@ -58,28 +62,65 @@ request = :gen_server.send_request(server, 1)
 IO.inspect(:gen_server.wait_response(request, 1000))
 IO.inspect(:gen_server.receive_response(:gen_server.send_request(server, :never), 10))
 IO.inspect(:gen_server.receive_response(:gen_server.send_request(:nobody, 1), 10))
-requests = Enum.reduce([a: 1, b: 2], :gen_server.reqids_new(), fn {label, n}, all -> :gen_server.send_request(server, n, label, all) end)
+
+requests =
+  Enum.reduce([a: 1, b: 2], :gen_server.reqids_new(), fn {label, n}, all ->
+    :gen_server.send_request(server, n, label, all)
+  end)
+
 {first, :a, requests} = :gen_server.receive_response(requests, 1000, true)
-{second, :b, requests} = receive do: (message when elem(message, 0) != :EXIT -> :gen_server.check_response(message, requests, true))
+
+{second, :b, requests} =
+  receive do: (message when elem(message, 0) != :EXIT -> :gen_server.check_response(message, requests, true))
+
 IO.inspect({first, second, :gen_server.wait_response(requests, 0, true)})
 IO.inspect(:sys.change_code(server, Counter, 1, 2))
 :sys.suspend(server)
-IO.inspect({:sys.change_code(server, Counter, 1, 2), :sys.change_code(server, Counter, 1, :refuse), :sys.get_state(server)})
+
+IO.inspect(
+  {:sys.change_code(server, Counter, 1, 2), :sys.change_code(server, Counter, 1, :refuse),
+   :sys.get_state(server)}
+)
+
 IO.inspect(:gen_server.stop(server))
 
-{:ok, tuned} = GenServer.start(Counter, 0, hibernate_after: 10, debug: [:statistics], spawn_opt: [priority: :high, fullsweep_after: 0])
+{:ok, tuned} =
+  GenServer.start(Counter, 0,
+    hibernate_after: 10,
+    debug: [:statistics],
+    spawn_opt: [priority: :high, fullsweep_after: 0]
+  )
+
 IO.inspect({Process.info(tuned, :priority), :proc_lib.initial_call(tuned)})
 low = Process.spawn(fn -> Process.sleep(:infinity) end, priority: :low, min_heap_size: 1000)
 Process.sleep(10)
 IO.inspect({Process.info(low, :priority), :proc_lib.initial_call(low), :proc_lib.translate_initial_call(low)})
-IO.inspect({Process.flag(:priority, :high), Process.flag(:priority, :normal), Process.flag(:message_queue_data, :off_heap)})
+
+IO.inspect(
+  {Process.flag(:priority, :high), Process.flag(:priority, :normal),
+   Process.flag(:message_queue_data, :off_heap)}
+)
+
 IO.inspect(try(do: Process.flag(:priority, :urgent), rescue: (ArgumentError -> :refused)))
 IO.inspect(Task.await(Task.async(Process, :get, [:"$initial_call"])))
 {:ok, agent} = Agent.start(Map, :new, [])
 IO.inspect(:proc_lib.translate_initial_call(agent))
 {:current_stacktrace, [{Process, :info, 2, _} | _]} = Process.info(self(), :current_stacktrace)
-IO.inspect({Process.info(low, :group_leader) == {:group_leader, Process.group_leader()}, :erlang.garbage_collect(low, type: :minor)})
+
+IO.inspect(
+  {Process.info(low, :group_leader) == {:group_leader, Process.group_leader()},
+   :erlang.garbage_collect(low, type: :minor)}
+)
 
 IO.inspect(:erpc.receive_response(:erpc.send_request(node(), Kernel, :+, [1, 2])))
-IO.inspect(try(do: :erpc.receive_response(:erpc.send_request(node(), fn -> Process.sleep(500) end), 10), catch: (:error, reason -> reason)))
-IO.inspect({:ets.test_ms({1, 2}, [{{:"$1", 2}, [], [:"$1"]}]), :ets.test_ms({1, 3}, [{{:"$1", 2}, [], [:"$1"]}])})
+
+IO.inspect(
+  try(
+    do: :erpc.receive_response(:erpc.send_request(node(), fn -> Process.sleep(500) end), 10),
+    catch: (:error, reason -> reason)
+  )
+)
+
+IO.inspect(
+  {:ets.test_ms({1, 2}, [{{:"$1", 2}, [], [:"$1"]}]), :ets.test_ms({1, 3}, [{{:"$1", 2}, [], [:"$1"]}])}
+)

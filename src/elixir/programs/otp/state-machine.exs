@@ -8,17 +8,23 @@ defmodule Door do
 
   def locked(:enter, old, data), do: say({:locked, :from, old}, {:keep_state, %{data | typed: []}})
   def locked(:internal, event, _), do: say({:internal, event}, :keep_state_and_data)
+
   def locked(:cast, {:digit, n}, %{code: code, typed: typed} = data) do
     if typed ++ [n] == code,
       do: {:next_state, :open, data},
       else: {:keep_state, %{data | typed: typed ++ [n]}, 60}
   end
+
   def locked(:timeout, content, _), do: say({:too_slow, content}, :repeat_state_and_data)
   def locked(:cast, :walk, _), do: {:keep_state_and_data, :postpone}
   def locked({:call, from}, :where, _), do: {:keep_state_and_data, [{:reply, from, :locked}]}
-  def locked({:call, from}, :quit, data), do: {:stop_and_reply, :normal, {:reply, from, :bye}, %{data | code: nil}}
 
-  def open(:enter, old, _), do: say({:open, :from, old}, {:keep_state_and_data, [{:state_timeout, 60, :lock}]})
+  def locked({:call, from}, :quit, data),
+    do: {:stop_and_reply, :normal, {:reply, from, :bye}, %{data | code: nil}}
+
+  def open(:enter, old, _),
+    do: say({:open, :from, old}, {:keep_state_and_data, [{:state_timeout, 60, :lock}]})
+
   def open(:cast, :walk, _), do: say(:walked, :keep_state_and_data)
   def open(:state_timeout, :lock, data), do: {:next_state, :locked, data}
   def open({:call, _}, :where, _), do: {:keep_state_and_data, [postpone: true]}
@@ -50,13 +56,21 @@ defmodule Puppet do
   def callback_mode, do: :handle_event_function
   def init(fun), do: fun.()
   def handle_event(:cast, fun, _state, _data) when is_function(fun), do: fun.()
-  def handle_event(type, content, state, owner), do: send(owner, {:seen, type, content, state}) && :keep_state_and_data
+
+  def handle_event(type, content, state, owner),
+    do: send(owner, {:seen, type, content, state}) && :keep_state_and_data
+
   def terminate(reason, state, owner), do: is_pid(owner) && send(owner, {:seen, :terminate, reason, state})
 
   def enter(owner) do
     :proc_lib.init_ack({:ok, self()})
     :gen_statem.enter_loop(Puppet, [], {:any, "term"}, owner, [{:timeout, 0, :entered}])
     IO.puts("never")
+  end
+
+  # The simulator's report has neither OTP's own stack frames nor the postponed events.
+  def report(_level, message, _time, _metadata) do
+    for line <- String.split(to_string(message), "\n"), not (line =~ ~r/^( |Postponed)/), do: [line, ?\n]
   end
 
   def seen(time) do
@@ -74,12 +88,32 @@ me = self()
 soon = fn -> System.monotonic_time(:millisecond) + 20 end
 
 for steps <- [
-      [fn -> {:keep_state_and_data, [{{:timeout, :a}, 60, 1}, {{:timeout, :b}, 20, 2}, {:state_timeout, 40, 3}]} end],
-      [fn -> {:keep_state_and_data, [{{:timeout, :a}, 40, 1}, {:state_timeout, 20, 3}]} end, fn -> {:next_state, :b, me} end],
-      [fn -> {:keep_state_and_data, {{:timeout, :a}, 40, 1}} end, fn -> {:keep_state_and_data, {{:timeout, :a}, :update, 2}} end],
-      [fn -> {:keep_state_and_data, [{:state_timeout, 40, 1}, 40]} end, fn -> {:keep_state_and_data, {:state_timeout, :infinity, 1}} end],
+      [
+        fn ->
+          {:keep_state_and_data, [{{:timeout, :a}, 60, 1}, {{:timeout, :b}, 20, 2}, {:state_timeout, 40, 3}]}
+        end
+      ],
+      [
+        fn -> {:keep_state_and_data, [{{:timeout, :a}, 40, 1}, {:state_timeout, 20, 3}]} end,
+        fn -> {:next_state, :b, me} end
+      ],
+      [
+        fn -> {:keep_state_and_data, {{:timeout, :a}, 40, 1}} end,
+        fn -> {:keep_state_and_data, {{:timeout, :a}, :update, 2}} end
+      ],
+      [
+        fn -> {:keep_state_and_data, [{:state_timeout, 40, 1}, 40]} end,
+        fn -> {:keep_state_and_data, {:state_timeout, :infinity, 1}} end
+      ],
       [fn -> {:keep_state_and_data, [{:state_timeout, soon.(), :abs, abs: true}, :hibernate]} end],
-      [fn -> throw({:next_state, 1.0, me, [{:state_timeout, 0, 3}, {:next_event, :info, 1}, {:next_event, :internal, 2}]}) end],
+      [
+        fn ->
+          throw(
+            {:next_state, 1.0, me,
+             [{:state_timeout, 0, 3}, {:next_event, :info, 1}, {:next_event, :internal, 2}]}
+          )
+        end
+      ],
       [fn -> raise "boom" end],
       [fn -> exit(:gone) end],
       [fn -> :what end],
@@ -92,7 +126,14 @@ for steps <- [
   IO.inspect(Puppet.seen(100))
 end
 
-for init <- [fn -> :ignore end, fn -> {:stop, :no} end, fn -> {:error, :no} end, fn -> :what end, fn -> exit(:no) end, fn -> :erlang.error(:no) end],
+for init <- [
+      fn -> :ignore end,
+      fn -> {:stop, :no} end,
+      fn -> {:error, :no} end,
+      fn -> :what end,
+      fn -> exit(:no) end,
+      fn -> :erlang.error(:no) end
+    ],
     do: IO.inspect(:gen_statem.start(Puppet, init, []))
 
 {:ok, pid} = :proc_lib.start_link(Puppet, :enter, [me])
@@ -101,7 +142,20 @@ IO.inspect(:gen_statem.stop(pid))
 IO.inspect(Puppet.seen(30))
 IO.inspect(try(do: :gen_statem.call(:nobody, :hi), catch: (:exit, reason -> reason)))
 
-child = %{id: :puppet, start: {:gen_statem, :start_link, [Puppet, fn -> Process.flag(:trap_exit, true); {:ok, :a, me} end, []]}}
+child = %{
+  id: :puppet,
+  start:
+    {:gen_statem, :start_link,
+     [
+       Puppet,
+       fn ->
+         Process.flag(:trap_exit, true)
+         {:ok, :a, me}
+       end,
+       []
+     ]}
+}
+
 {:ok, supervisor} = Supervisor.start_link([child], strategy: :one_for_one)
 [{:puppet, first, :worker, modules}] = Supervisor.which_children(supervisor)
 :gen_statem.cast(first, fn -> exit(:crash) end)
@@ -110,7 +164,13 @@ Supervisor.stop(supervisor)
 IO.inspect(Puppet.seen(50))
 
 Logger.configure(level: :debug)
-:logger.update_handler_config(:default, :formatter, Logger.Formatter.new(format: "$message\n", colors: [enabled: false]))
+
+:logger.update_handler_config(
+  :default,
+  :formatter,
+  Logger.Formatter.new(format: {Puppet, :report}, colors: [enabled: false])
+)
+
 {:ok, loud} = :gen_statem.start_link({:local, :loud}, Puppet, fn -> {:ok, :a, :user} end, [])
 :gen_statem.stop(loud, :broken, 1000)
 Logger.flush()

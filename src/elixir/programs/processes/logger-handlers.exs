@@ -1,13 +1,21 @@
 require Logger
 
 defmodule Inbox do
-  def log(%{level: level, msg: message, meta: meta}, %{config: pid}), do: send(pid, {level, message, meta[:user]})
-  def line(level, message, {{_, _, _}, {_, _, _, _}}, metadata), do: "#{level}|#{message}|#{inspect(metadata)}\n"
+  def log(%{level: level, msg: message, meta: meta}, %{config: pid}),
+    do: send(pid, {level, message, meta[:user]})
+
+  def line(level, message, {{_, _, _}, {_, _, _, _}}, metadata),
+    do: "#{level}|#{message}|#{inspect(metadata)}\n"
 end
 
 format = fn options ->
   Logger.flush()
-  :logger.update_handler_config(:default, :formatter, Logger.Formatter.new([colors: [enabled: false]] ++ options))
+
+  :logger.update_handler_config(
+    :default,
+    :formatter,
+    Logger.Formatter.new([colors: [enabled: false]] ++ options)
+  )
 end
 
 format.(format: "[$level] $metadata$message\n", metadata: [:user])
@@ -31,16 +39,29 @@ IO.puts(Logger.Formatter.format(pattern, :info, "hi", {{2020, 1, 2}, {3, 4, 5, 6
 :logger.update_handler_config(:default, :level, :none)
 IO.inspect(:logger.add_handler(:inbox, Inbox, %{level: :info, config: self()}))
 IO.inspect({:logger.add_handler(:inbox, Inbox, %{}), Enum.sort(:logger.get_handler_ids())})
-:logger.add_primary_filter(:secrets, {fn event, key -> if event.meta[key], do: :stop, else: :ignore end, :secret})
+
+:logger.add_primary_filter(
+  :secrets,
+  {fn event, key -> if event.meta[key], do: :stop, else: :ignore end, :secret}
+)
+
 Logger.debug("too low")
 Logger.info("kept")
 Logger.error("hidden", secret: true)
 Logger.error(%{code: 1}, user: :bob)
-IO.inspect({:logger.remove_handler(:inbox), :logger.remove_handler(:inbox), :logger.remove_primary_filter(:secrets)})
+
+IO.inspect(
+  {:logger.remove_handler(:inbox), :logger.remove_handler(:inbox), :logger.remove_primary_filter(:secrets)}
+)
+
 Logger.error("after")
 IO.inspect(Process.info(self(), :messages))
 
 :application.load({:application, :kiosk, [vsn: ~c"1", modules: [Inbox], env: [size: 1]]})
-IO.inspect({:application.get_key(:kiosk, :vsn), :application.get_application(Inbox), :application.get_key(:none, :vsn)})
+
+IO.inspect(
+  {:application.get_key(:kiosk, :vsn), :application.get_application(Inbox), :application.get_key(:none, :vsn)}
+)
+
 IO.inspect({Logger.put_application_level(:kiosk, :error), Logger.get_module_level(Inbox)})
 IO.inspect({Application.unload(:kiosk), Application.get_env(:kiosk, :size), Application.unload(:kiosk)})
