@@ -56,5 +56,7 @@ for strategy <- [
     try(
       do: {:fuse.install({:any, 1}, {strategy, {:reset, 10}}), ask.({:any, 1})},
       rescue: (ArgumentError -> :badarg)
-    ), label: inspect(strategy))
+    ),
+    label: inspect(strategy)
+  )
 end

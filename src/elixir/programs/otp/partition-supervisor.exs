@@ -24,7 +24,8 @@ Process.sleep(50)
 IO.inspect({GenServer.whereis(at.(1)) != first, Agent.get(at.(1), & &1)})
 
 IO.inspect(
-  {PartitionSupervisor.resize!(Parts, 2), Agent.get(at.(4), & &1), Enum.sort(PartitionSupervisor.count_children(Parts))}
+  {PartitionSupervisor.resize!(Parts, 2), Agent.get(at.(4), & &1),
+   Enum.sort(PartitionSupervisor.count_children(Parts))}
 )
 
 IO.inspect({PartitionSupervisor.resize!(Parts, 3), Agent.get(at.(5), & &1)})
