@@ -1,0 +1,60 @@
+/** `$initial_call` in the dictionary of a server or a task. The first edition does not store it. */
+
+import type { Term } from "../../engine/kernel/index.ts";
+import { SUPERVISOR_MODULES } from "../../engine/otp/index.ts";
+import { FIRST_EDITION } from "../../engine/world/edition.ts";
+import { dictionaryOf, putStored, storedAt } from "../runtime/dictionary.ts";
+import { context } from "../runtime/errors.ts";
+import { editionOf } from "../runtime/execution.ts";
+import { type Fun, isFun, isTuple, type Tuple } from "../terms/kinds.ts";
+import { listArgument } from "./arguments.ts";
+import type { NativeModule } from "./native-module.ts";
+
+const KEY = "$initial_call";
+
+/** The end of the id of a closure that is made in a module's function. */
+const CLOSURE_ID = /([\w.]+) (\S+\/\d+)(?: \d+)?#\d+$/;
+
+function callOfFun({ id, env }: Fun): Term {
+  if (!id.includes("#")) return [env[0], env[1], 0];
+  const [, module = "erl_eval", owner = "expr/6"] = CLOSURE_ID.exec(id) ?? [];
+  return [module, `-${owner}-fun-0-`, 0];
+}
+
+/** `{module, name, arity}` of a function without arguments, or of `{module, name, args}`. */
+function initialCallOf(work: Term): Term {
+  if (isFun(work)) return callOfFun(work);
+  const [module, name, list] = work as Tuple;
+  const args = listArgument(list);
+  const isApply = module === "erlang" && name === "apply" && isFun(args[0]);
+  return isApply ? initialCallOf(args[0]) : [module, name, args.length];
+}
+
+function note(call: () => Term): Term {
+  const ctx = context();
+  const store = dictionaryOf(ctx.self);
+  if (editionOf(ctx) !== FIRST_EDITION && storedAt(ctx, store, KEY) === undefined)
+    putStored(ctx, store, KEY, call());
+  return "ok";
+}
+
+/** `module` and `argument` are those that the engine's `init` gets. */
+export function noteServerCall(module: Term, argument: Term): void {
+  note(() => {
+    if (module === "Elixir.Agent.Server") return initialCallOf(argument);
+    if (!SUPERVISOR_MODULES.includes(module as string)) return [module, "init", 1];
+    return [
+      "supervisor",
+      isTuple(argument) ? argument[0] : (argument as { readonly module: Term }).module,
+      1,
+    ];
+  });
+}
+
+export const INITIAL_CALL_MODULE: NativeModule = {
+  name: "elixir_process",
+  functions: {
+    "initial_call_of/1": initialCallOf,
+    "note_initial_call/1": (work) => note(() => initialCallOf(work)),
+  },
+};
