@@ -1,6 +1,6 @@
 /** Runs a project's application and tests under observation, and makes a diagnosis of what was seen and read. */
 
-import { failureIn } from "../ex-unit/suite.ts";
+import { failureIn } from "../ex-unit/drive.ts";
 import { type ListedTest, TEST_EVENTS } from "../natives/ex-unit.ts";
 import { failureOn, hasStartedOn } from "../project/node-facts.ts";
 import { describeUnsupported, UNSUPPORTED_EVENT, type UnsupportedUse } from "../runtime/unsupported.ts";
@@ -100,10 +100,11 @@ class Evidence {
     const sleeps = new SleepWatcher(run, this.sleepLines);
     const leaks = new LeakWatcher(run.node, run.log);
     run.watchers.push(sleeps, leaks);
-    let [isOver, hasFailed] = [false, false];
+    let [hasBegun, isOver, hasFailed] = [false, false, false];
     run.node.onEmit = (event, data) => {
       if (event === TEST_EVENTS.started) leaks.begin();
-      hasFailed ||= event === UNSUPPORTED_EVENT || failureIn(event, data) !== undefined;
+      hasBegun ||= event === TEST_EVENTS.started;
+      hasFailed ||= (hasBegun && event === UNSUPPORTED_EVENT) || failureIn(event, data) !== undefined;
       isOver ||= hasFailed || event === TEST_EVENTS.finished;
     };
     while (!isOver && run.work < TEST_WORK_MAX && run.step());

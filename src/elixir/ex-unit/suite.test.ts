@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { Node, restoreSnapshot, takeSnapshot } from "../../engine/kernel/index.ts";
+import { NEWEST_EDITION } from "../../engine/world/edition.ts";
 import { failureIn, loadElixir, OPERATION_EVENT, runScript, TEST_NODE, TestSuite } from "../index.ts";
 
 const elixir = await loadElixir();
@@ -39,14 +40,14 @@ describe("races", () => {
     (_, number) => {
       const seed = failingSeed(number, 100) as number;
       const logged = (restores: boolean) => {
-        const node = new Node({ index: 0, seed, code: races.loggingCode, ...TEST_NODE });
+        const node = new Node({ index: 0, seed, code: races.loggingCodeOf(NEWEST_EDITION), ...TEST_NODE });
         const operations: unknown[] = [];
         let failure: string | undefined;
         node.onEmit = (event, data) => {
           failure ??= failureIn(event, data);
           if (event === OPERATION_EVENT) operations.push(data);
         };
-        node.boot(races.boot(number), 0);
+        node.boot(races.boot(number, seed), 0);
         while (failure === undefined && node.step()) if (restores) restoreSnapshot(node, takeSnapshot(node));
         return { failure, operations };
       };

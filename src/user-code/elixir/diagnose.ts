@@ -3,7 +3,6 @@
 import type { Diagnosis, Moment, Progress } from "../../elixir/diagnosis/report.ts";
 import {
   applicationOf,
-  createScheduledCode,
   diagnose,
   type Elixir,
   type Examination,
@@ -75,7 +74,7 @@ function testsIn(project: Project): (DiagnosedScenario & Pick<Examination, "test
   if (suite.tests.length === 0) return undefined;
   const scenario = testScenario(suite, project.fileName);
   // The scenario's own code also describes each operation, which takes longer and changes no event.
-  const modules = [...createScheduledCode(suite.project.program).values()];
+  const modules = [...suite.code.values()];
   const plan = { run: "test", scenario: { ...scenario, code: () => modules }, seed, lines } as const;
   const { listed, failure } = suite.list({ include: [], exclude: [] }, seed);
   const tests = listed.flatMap((test, index) =>

@@ -220,12 +220,10 @@ defmodule :elixir_supervisor do
   def to_engine(%{type: nil}), do: {:error, {:invalid_child_type, nil}}
   def to_engine(%{shutdown: nil}), do: {:error, {:invalid_shutdown, nil}}
 
-  # The engine has a module of this name too, whose start function takes other arguments.
-  def to_engine(%{start: {:gen_server, name, args}} = spec) when length(args) > 2,
-    do:
-      to_engine(
-        Map.put_new(%{spec | start: {Kernel, :apply, [:gen_server, name, args]}}, :modules, [:gen_server])
-      )
+  # The engine has modules of these names too, whose start functions take other arguments.
+  def to_engine(%{start: {module, name, args}} = spec)
+      when module in [:gen_server, :gen_statem, :supervisor] and length(args) > 2,
+      do: to_engine(Map.put_new(%{spec | start: {Kernel, :apply, [module, name, args]}}, :modules, [module]))
 
   def to_engine(%{id: _, start: {module, name, args}} = spec) when is_list(args) do
     spec = Map.take(spec, spec_keys())
