@@ -12,7 +12,13 @@ const HOW_TO_MAKE = "make one with: mabeam diagnose PATH --json > FILE";
 
 const BASELINE = v.object({
   findings: v.array(
-    v.object({ kind: v.string(), file: v.string(), line: v.number(), message: v.string(), fingerprint: v.string() }),
+    v.object({
+      kind: v.string(),
+      file: v.string(),
+      line: v.number(),
+      message: v.string(),
+      fingerprint: v.string(),
+    }),
   ),
   metrics: v.record(v.string(), v.nullable(v.number())),
 });
@@ -33,7 +39,9 @@ function parseBaseline(text: string): Result<Baseline> {
   const version = (json.value as { readonly version?: unknown } | null)?.version;
   if (typeof version !== "number") return err('this is no report of a diagnosis: it has no "version" number');
   if (version !== REPORT_VERSION)
-    return err(`a baseline of version ${version} cannot be read here; this program reads version ${REPORT_VERSION}`);
+    return err(
+      `a baseline of version ${version} cannot be read here; this program reads version ${REPORT_VERSION}`,
+    );
   const parsed = v.safeParse(BASELINE, json.value, { abortEarly: true });
   if (parsed.success) return ok(parsed.output);
   const [issue] = parsed.issues;

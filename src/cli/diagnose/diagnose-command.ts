@@ -144,7 +144,10 @@ async function runDiagnosis(args: readonly string[]): Promise<number> {
   const comparison = baseline && compare(baseline, diagnosis.findings);
   for (const text of diagnosis.notes) note(text);
   if (sarifPath !== undefined)
-    writeFileSync(sarifPath, `${JSON.stringify(sarifOf(diagnosis, prefixOf(project), comparison), null, 2)}\n`);
+    writeFileSync(
+      sarifPath,
+      `${JSON.stringify(sarifOf(diagnosis, prefixOf(project), comparison), null, 2)}\n`,
+    );
   process.stdout.write(
     flags.has("json")
       ? `${JSON.stringify(jsonOf(diagnosis, comparison), null, 2)}\n`

@@ -1,6 +1,11 @@
 /** A diagnosis as text: the metrics, the findings by kind, the servers, and what has changed since a baseline. */
 
-import { type Diagnosis, FINDING_KINDS, type FindingKind, type Metrics } from "../../elixir/diagnosis/report.ts";
+import {
+  type Diagnosis,
+  FINDING_KINDS,
+  type FindingKind,
+  type Metrics,
+} from "../../elixir/diagnosis/report.ts";
 import { counted, percent } from "../../elixir/diagnosis/wording.ts";
 import type { Comparison } from "./baseline.ts";
 import type { ReportedFinding } from "./journals.ts";
@@ -30,14 +35,22 @@ const METRICS: readonly (readonly [title: string, text: (figures: Figures) => st
   ["Calls : casts, in the source", ({ callSites, castSites }) => `${callSites ?? "?"} : ${castSites ?? "?"}`],
   ["Leaks in tests", ({ leaks }) => `${leaks ?? "?"}`],
   ["Sleeps in tests", ({ sleeps }) => `${sleeps ?? "?"}`],
-  ["Code that ran", ({ codeCoverage, linesRun, lines }) => shareText(codeCoverage, `${linesRun} of ${lines} lines`)],
-  ["Tests that passed", ({ testsRun, testsNotPassed }) => `${(testsRun ?? 0) - (testsNotPassed ?? 0)} of ${testsRun ?? 0}`],
+  [
+    "Code that ran",
+    ({ codeCoverage, linesRun, lines }) => shareText(codeCoverage, `${linesRun} of ${lines} lines`),
+  ],
+  [
+    "Tests that passed",
+    ({ testsRun, testsNotPassed }) => `${(testsRun ?? 0) - (testsNotPassed ?? 0)} of ${testsRun ?? 0}`,
+  ],
 ];
 
 function table(rows: readonly (readonly string[])[]): string[] {
   const width = (column: number): number => Math.max(...rows.map((row) => row[column]?.length ?? 0));
   const widths = rows[0]?.map((_, column) => width(column)) ?? [];
-  return rows.map((row) => `  ${row.map((cell, column) => cell.padEnd(widths[column] ?? 0)).join("  ")}`.trimEnd());
+  return rows.map((row) =>
+    `  ${row.map((cell, column) => cell.padEnd(widths[column] ?? 0)).join("  ")}`.trimEnd(),
+  );
 }
 
 function head({ metrics, findings }: Diagnosis, comparison: Comparison | undefined): string[] {
@@ -66,7 +79,16 @@ function serverLines({ servers }: Diagnosis): string[] {
     const figures = [calls, casts, callers, queueMax, waitMeanMs, waitTotalMs, blockingCalls, reads];
     return [one.name, ...figures.map(String), `${one.file}:${one.line}`];
   });
-  const titles = ["calls", "casts", "callers", "max queue", "mean wait ms", "total wait ms", "blocking", "reads"];
+  const titles = [
+    "calls",
+    "casts",
+    "callers",
+    "max queue",
+    "mean wait ms",
+    "total wait ms",
+    "blocking",
+    "reads",
+  ];
   return table([["server", ...titles, "place"], ...rows]);
 }
 
@@ -103,7 +125,8 @@ export function reportText(
     ["Spawns and task starts", showsSpawns ? spawnLines(diagnosis) : []],
     [
       "Fixed since the baseline",
-      comparison?.fixed.map(({ file, line, kind, message }) => `  ${file}:${line}  ${kind}: ${message}`) ?? [],
+      comparison?.fixed.map(({ file, line, kind, message }) => `  ${file}:${line}  ${kind}: ${message}`) ??
+        [],
     ],
   ];
   const shown = sections.flatMap(([title, lines]) => (lines.length === 0 ? [] : [title, ...lines, ""]));

@@ -12,7 +12,11 @@ const RULES: Readonly<Record<FindingKind, string>> = {
 };
 
 /** `folder` is the path from the root of the repository to the project, with a final slash, or empty. */
-export function sarifOf({ findings, metrics, failures }: Diagnosis, folder: string, comparison?: Comparison): object {
+export function sarifOf(
+  { findings, metrics, failures }: Diagnosis,
+  folder: string,
+  comparison?: Comparison,
+): object {
   const rules = FINDING_KINDS.map((id) => ({ id, shortDescription: { text: RULES[id] } }));
   const results = findings.map(({ kind, file, line, message, remedy, observed, fingerprint }) => ({
     ruleId: kind,
@@ -40,7 +44,12 @@ export function sarifOf({ findings, metrics, failures }: Diagnosis, folder: stri
     $schema: "https://json.schemastore.org/sarif-2.1.0.json",
     version: "2.1.0",
     runs: [
-      { tool: { driver: { name: "mabeam diagnose", rules } }, invocations: [invocation], results, properties: { metrics } },
+      {
+        tool: { driver: { name: "mabeam diagnose", rules } },
+        invocations: [invocation],
+        results,
+        properties: { metrics },
+      },
     ],
   };
 }

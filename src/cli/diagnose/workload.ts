@@ -24,7 +24,9 @@ export function withWorkload(files: readonly ProjectFile[], path: string): Resul
   const script = decodeBytes(bytes.value).replace(/\r\n?/g, "\n");
   if (script.trim() === "") return err(`--workload ${path}: the file is empty`);
   const others = files.filter(({ file, text }) => !(file.endsWith(".exs") && SIMULATION.test(text)));
-  const hasApplication = others.some(({ file, text }) => !file.startsWith("deps/") && /^\s*use Application\b/m.test(text));
+  const hasApplication = others.some(
+    ({ file, text }) => !file.startsWith("deps/") && /^\s*use Application\b/m.test(text),
+  );
   const text = SIMULATION.test(script) ? script : asSimulation(script, hasApplication);
   return ok(inPathOrder([...others, { file: "mabeam/workload.exs", text }]));
 }

@@ -221,7 +221,7 @@ export class SuiteRun {
     paths: readonly string[],
     evidence: Evidence = NO_EVIDENCE,
   ): void {
-    const { status, runs, seed, message, unsupported, hasFewerSeeds, wallMs } = outcome;
+    const { status, runs, seed, message, unsupported, hasFewerSeeds, leaks, wallMs } = outcome;
     const { budget } = this.options.search;
     const raised = budget > TEST_BUDGET ? ` --budget ${budget}` : "";
     const reproduce = `mabeam test ${paths.join(" ")} --seed ${seed}${raised}`;
@@ -234,6 +234,7 @@ export class SuiteRun {
       ...(unsupported !== undefined && { unsupported: { seed, calls: unsupported, reproduce } }),
       ...(status === "unfinished" && { unfinished: { seed, budget } }),
       ...(hasFewerSeeds === true && { hasFewerSeeds }),
+      ...(leaks !== undefined && { leaks }),
     });
   }
 

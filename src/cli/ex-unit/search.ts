@@ -1,7 +1,13 @@
 /** Runs one test under one seed after another, until one does not pass. The main thread and the workers share it. */
 
 import type { Leftovers } from "../../elixir/diagnosis/report.ts";
-import { watchLeftovers, placeKeyOf, type TestRun, type TestSuite, type UnsupportedUse } from "../../elixir/index.ts";
+import {
+  placeKeyOf,
+  type TestRun,
+  type TestSuite,
+  type UnsupportedUse,
+  watchLeftovers,
+} from "../../elixir/index.ts";
 import { messageOf } from "../../host/node/subcommand.ts";
 
 export interface Search {

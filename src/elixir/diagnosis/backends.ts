@@ -45,7 +45,8 @@ export function backendFindings(facts: SourceFacts, ranInApplication: ReadonlySe
       kind: "unused-backend",
       ...placeOf(backend),
       message: `${backend.name} implements ${behaviourOf(backend)}, but neither the project's code nor its configuration uses it.`,
-      remedy: "Choose the implementation through the configuration and call it through the behaviour, or delete it.",
+      remedy:
+        "Choose the implementation through the configuration and call it through the behaviour, or delete it.",
       subject: backend.name,
     }));
 }

@@ -146,7 +146,8 @@ function leaksOf({ leaks, nameUsers }: Evidence): Leak[] {
 
 function leakFinding(leak: Leak, facts: SourceFacts): Draft {
   const { test, clashesWith, moment } = leak;
-  const clash = clashesWith === null ? "" : ` "${clashesWith}" needs the same name, and finds it taken if it runs later.`;
+  const clash =
+    clashesWith === null ? "" : ` "${clashesWith}" needs the same name, and finds it taken if it runs later.`;
   return {
     kind: "leak",
     ...placeOf(leak),

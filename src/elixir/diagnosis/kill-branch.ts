@@ -33,7 +33,8 @@ export function killInBranch(victim: Verdict, siblings: readonly Verdict[]): Kil
           : about !== undefined && dead.has((about as { serial?: number }).serial ?? serial);
       if (isTold) told.add(actor);
       if (isTold && (peer === serial || about === process.pid)) noticedBy.add(nameOf(actor.process));
-      if (kind !== EVENT_KIND.exited || !told.has(actor) || payload === "normal" || payload === "shutdown") return;
+      if (kind !== EVENT_KIND.exited || !told.has(actor) || payload === "normal" || payload === "shutdown")
+        return;
       dead.add(actor.process.pid.serial);
       alsoDied.add(nameOf(actor.process));
     },

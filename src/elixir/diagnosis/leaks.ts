@@ -76,7 +76,9 @@ export class LeakWatcher {
     if (isOfTest) return !record.isTest && !startedByService(record);
     // A child that the test has added to one of the application's supervisors keeps its name from the next test.
     const hasNewName = process.name !== undefined && !before.names.has(process.name);
-    return hasNewName && !!parent && parent.process.pid.serial <= before.serial && isSupervisor(parent.process);
+    return (
+      hasNewName && !!parent && parent.process.pid.serial <= before.serial && isSupervisor(parent.process)
+    );
   }
 
   private leakedProcesses(): Leftover[] {
@@ -85,7 +87,8 @@ export class LeakWatcher {
     return this.node.processes().flatMap((process): Leftover[] => {
       const record = this.log.of(process);
       if (record === undefined || !this.isLeaked(record)) return [];
-      const kinds = process.name === undefined ? ["processes" as const] : ["processes" as const, "names" as const];
+      const kinds =
+        process.name === undefined ? ["processes" as const] : ["processes" as const, "names" as const];
       return kinds.map((kind) => ({ line: lineOf(record), kind, text: nameOf(process) }));
     });
   }

@@ -129,7 +129,8 @@ export class ServerWatcher implements Watcher {
       if (process.alive) {
         load.endBlock(nowUs);
         this.noteQueue(load, record);
-        for (const { body, atUs } of process.mail()) if (isTagged(body, "$gen_call")) load.addWait(nowUs - atUs);
+        for (const { body, atUs } of process.mail())
+          if (isTagged(body, "$gen_call")) load.addWait(nowUs - atUs);
       }
       return [this.ranked(record, load, line)];
     });
@@ -149,7 +150,10 @@ export class ServerWatcher implements Watcher {
     const isRead = reads > 0 && reads >= READ_SHARE_MIN * (calls - 1);
     const isBottleneck = doesBlock
       ? delayedCalls >= Math.max(DELAYED_MIN, DELAYED_SHARE_MIN * waits) || queueMax >= BACKLOG_MIN
-      : this.run.plan.run === "application" && isRead && calls >= READ_CALLS_MIN && queueMax >= READ_QUEUE_MIN;
+      : this.run.plan.run === "application" &&
+        isRead &&
+        calls >= READ_CALLS_MIN &&
+        queueMax >= READ_QUEUE_MIN;
     const summary: ServerLoad = {
       ...placeOf((doesBlock && blocks[0]?.[0]) || callLine),
       pid: pidOf(process),

@@ -69,7 +69,14 @@ export class SupervisionWatcher implements Watcher {
   onSpawn(record: ProcessRecord): void {
     const line = record.startLine;
     if (line?.role !== "lib") return;
-    const one = { record, line, site: this.sites.get(keyOf(line)), monitors: [], links: [], moment: undefined };
+    const one = {
+      record,
+      line,
+      site: this.sites.get(keyOf(line)),
+      monitors: [],
+      links: [],
+      moment: undefined,
+    };
     this.started.set(record, one);
     this.fresh.push(one);
   }
@@ -108,7 +115,9 @@ export class SupervisionWatcher implements Watcher {
       const { process } = record;
       const parent = (record.parent as ProcessRecord).process;
       const isFromStart = this.isApplicationStart(record.parent);
-      const orphaned = isFromStart ? "it is linked only to the application's start" : "its starter has exited";
+      const orphaned = isFromStart
+        ? "it is linked only to the application's start"
+        : "its starter has exited";
       return {
         line,
         exemption: this.exemptionOf(one),

@@ -35,10 +35,17 @@ function fromSource(site: StartSite, facts: SourceFacts): StartAccount {
   if (exemption !== undefined) return { account };
   const { subject } = block;
   const message = `${call} in ${subject} starts a process outside every supervision tree: ${reason}. This line did not run.`;
-  return { account, finding: { kind: "unsupervised", ...placeOf(site), message, remedy: remedyFor(call), subject } };
+  return {
+    account,
+    finding: { kind: "unsupervised", ...placeOf(site), message, remedy: remedyFor(call), subject },
+  };
 }
 
-function fromRuns(verdicts: readonly Verdict[], site: StartSite | undefined, facts: SourceFacts): StartAccount {
+function fromRuns(
+  verdicts: readonly Verdict[],
+  site: StartSite | undefined,
+  facts: SourceFacts,
+): StartAccount {
   const first = verdicts[0] as Verdict;
   const place = placeOf(first.line);
   const call = site?.call ?? "A call";
@@ -50,7 +57,12 @@ function fromRuns(verdicts: readonly Verdict[], site: StartSite | undefined, fac
   const whenKilled = killInBranch(victim, siblings);
   const { pid, name, startedBy, moment } = victim;
   const subject = facts.blockAt(place)?.subject ?? first.line.module;
-  const what = siblings.length > 1 ? `${siblings.length} processes` : /^(#PID|Task|Agent$)/.test(name) ? "a process" : name;
+  const what =
+    siblings.length > 1
+      ? `${siblings.length} processes`
+      : /^(#PID|Task|Agent$)/.test(name)
+        ? "a process"
+        : name;
   const ties = siblings.length > 1 ? reason.replaceAll(/\bit\b(?! is)/g, "them") : reason;
   const message = `${call} in ${subject} started ${what} outside every supervision tree: ${ties}. ${outcomeText(whenKilled)}`;
   return {
@@ -73,7 +85,8 @@ export function startAccounts(
     onProgress({ phase: "killing processes in branches", done, total: places.size });
     const [site, seen] = [sites.get(keyOf(place)), verdicts.get(keyOf(place))];
     const result = seen === undefined ? fromSource(site as StartSite, facts) : fromRuns(seen, site, facts);
-    const isOrdinary = result.finding === undefined && /^(Agent|Gen|:gen).*start_link$/.test(site?.call ?? "");
+    const isOrdinary =
+      result.finding === undefined && /^(Agent|Gen|:gen).*start_link$/.test(site?.call ?? "");
     return isOrdinary ? { account: undefined } : result;
   });
 }

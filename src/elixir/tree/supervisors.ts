@@ -183,7 +183,25 @@ const addChild: StandIn = (run, [supervisor, child]: Tuple) => {
   return ["ok", run.unknown(`process ${++run.serial}`)];
 };
 
+/** No supervisor can own a process that is started without a link. The call's result stays unknown. */
+const startUnlinked =
+  (call: string): StandIn =>
+  (run) => {
+    run.note(`left out a process that ${call} starts outside the tree.`);
+    return undefined;
+  };
+
+const UNLINKED = [
+  "Kernel.spawn",
+  ":erlang.spawn",
+  ":proc_lib.spawn",
+  "Task.start",
+  "Agent.start",
+  "GenServer.start",
+];
+
 export const SUPERVISORS: Readonly<Record<string, StandIn>> = {
+  ...Object.fromEntries(UNLINKED.map((call) => [call, startUnlinked(call.replace("Kernel.", ""))])),
   "Supervisor.start_link": startLink,
   "Supervisor.init": init,
   "Supervisor.child_spec": (run, [child, overrides]) => overridden(run, specOf(run, child), overrides),

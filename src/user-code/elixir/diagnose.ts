@@ -57,7 +57,10 @@ function applicationIn(project: Project, hasTests: boolean): DiagnosedScenario |
   const files = isTestBundle(project.files) ? project.files.filter((one) => !isOfTests(one)) : project.files;
   const adopts = (name: string): boolean => facts.modules.some((module) => module.adopts.has(name));
   const hasCallback = files.some(({ file, text }) => /(^|\/)mix\.exs$/.test(file) && /\bmod:/.test(text));
-  if (files.length === 0 || (hasTests && !hasCallback && !adopts("Application") && !adopts("MABEAM.Simulation")))
+  if (
+    files.length === 0 ||
+    (hasTests && !hasCallback && !adopts("Application") && !adopts("MABEAM.Simulation"))
+  )
     return undefined;
   const compiled = lines.instrument(() => elixir.compileProject(files));
   for (const note of compiled.notes) project.notes.add(note);
@@ -66,7 +69,9 @@ function applicationIn(project: Project, hasTests: boolean): DiagnosedScenario |
   return application && { scenario: applicationScenario(compiled, application, fileName), files };
 }
 
-function testsIn(project: Project): (DiagnosedScenario & Pick<Examination, "tests" | "failures">) | undefined {
+function testsIn(
+  project: Project,
+): (DiagnosedScenario & Pick<Examination, "tests" | "failures">) | undefined {
   const { elixir, lines, seed } = project;
   const files = isTestBundle(project.files) ? project.files : inPathOrder([...project.files, TESTS_MARK]);
   const suite = lines.instrument(() => compileTests(elixir, files));
@@ -106,7 +111,13 @@ export function prepareDiagnosis(
   return {
     facts,
     lines,
-    application: application && { run: "application", scenario: application.scenario, seed, parameters, lines },
+    application: application && {
+      run: "application",
+      scenario: application.scenario,
+      seed,
+      parameters,
+      lines,
+    },
     durationUs: untilUs,
     tests: test?.tests ?? [],
     notes: [...project.notes],
