@@ -1,7 +1,7 @@
 /** Collects the statements and constants of one function, and makes JavaScript of them. */
 
 import type { Term } from "../../engine/kernel/index.ts";
-import { SITES, type Site } from "../runtime/closures.ts";
+import { SITES, type Site, UNFINISHED } from "../runtime/closures.ts";
 import { type Code, MACHINE, SUSPEND, saveFrame } from "../runtime/machine.ts";
 import type { Tuple } from "../terms/kinds.ts";
 import { after, findSites, type Printing, print, type Statement, variableNames } from "./statements.ts";
@@ -127,6 +127,17 @@ export class Builder {
 
   when(test: string, build: () => void): void {
     this.add({ kind: "if", test, body: this.nested(build) });
+  }
+
+  /** As `finish`, when the result is first called. Most functions of a project never are, and making them takes long. */
+  finishLater(): () => Code {
+    let code: Code | undefined;
+    const finish = (): Code => {
+      code ??= this.finish();
+      return code;
+    };
+    UNFINISHED.set(this.owner.id, (UNFINISHED.get(this.owner.id) ?? new Map()).set(this.id, finish));
+    return finish;
   }
 
   /** Makes the function, and registers the sites at which it can go on. */

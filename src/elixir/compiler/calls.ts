@@ -2,7 +2,7 @@
 
 import type { Term } from "../../engine/kernel/index.ts";
 import { callRemote, codeOf, externalFun } from "../runtime/closures.ts";
-import { type Definition, findExported, isLibraryModule, linkTo } from "../runtime/modules.ts";
+import { activeProgram, type Definition, findExported, isLibraryModule, linkTo } from "../runtime/modules.ts";
 import {
   type Ast,
   argument,
@@ -43,10 +43,17 @@ function noteReference(
   references.push({ module, key, file, line: line || scope.line, message: `${moduleText(module)}.${key}` });
 }
 
+function noteCompilerUse(module: string, name: string, scope: Scope): void {
+  const isCompiler =
+    (module === "Elixir.Code" || module === "Elixir.Module") && /^(eval_|compile_|create$)/.test(name);
+  if (isCompiler && scope.unit.prefix !== "") activeProgram().mayChange = true;
+}
+
 export function callDefinition(definition: Definition, node: Call, scope: Scope, isTail: boolean): Operand {
   const { builder } = scope;
   const args = scope.values(node.args);
   const { module, name, arity, native } = definition;
+  noteCompilerUse(module, name, scope);
   if (scope.context === "guard" && native !== "guard")
     scope.fail(`cannot invoke ${moduleText(module)}.${name}/${arity} inside a guard`, node.line);
   if (native !== undefined) {
@@ -90,6 +97,7 @@ export function compileCall(node: Call, scope: Scope, isTail: boolean): Operand 
   const definition = resolve(node, scope);
   if (definition !== undefined) return callDefinition(definition, node, scope, isTail);
   if (typeof target === "string") {
+    if (scope.unit.isTrial === true) return `[${scope.values(args).join(",")}]`;
     const key = `${target}/${args.length}`;
     const mayBeImported =
       scope.failedImport !== undefined || scope.imports.some(({ module }) => isPartial(module));
@@ -156,6 +164,7 @@ function captureByName(body: Ast, scope: Scope): Operand | undefined {
   if (remote === undefined || isMacro(definition))
     return sharedCapture(call("fn", [arrow(parameters, called)], called.line), definition, scope);
   noteReference(remote, arity, scope, called.line);
+  noteCompilerUse(...remote, scope);
   // Elixir compiles these to Erlang's functions of the same name.
   const isErlang =
     remote[0] === KERNEL && remote[1] !== "is_map_key" && findExported("erlang", remote[1], arity);

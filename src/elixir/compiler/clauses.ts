@@ -153,8 +153,12 @@ export function compileFn(clauses: readonly Clause[], scope: Scope, line: number
   const entry = scope.stackEntry(line || scope.line);
   const owner = scope.function === undefined ? "__FILE__/1" : `${String(entry[1])}/${String(entry[2])}`;
   raiseNoClause(entry.with(1, `-${owner}-fun-0-`), args, builder);
-  CLOSURES.set(builder.id, builder.finish());
   const { id, captured } = builder;
+  const finish = builder.finishLater();
+  CLOSURES.set(id, (...values) => {
+    CLOSURES.set(id, finish());
+    return finish()(...values);
+  });
   const { origin } = scope.unit;
   const fun: Fun = { $: "fun", id, arity, env: [], ...(origin !== undefined && { origin }) };
   if (captured.length === 0) return scope.builder.constant(fun);

@@ -5,17 +5,26 @@
 
 import type { Term } from "../../engine/kernel/index.ts";
 import { CLOSURES } from "../runtime/closures.ts";
-import { copyOfUnavailable, type ElixirModule, type Program, type Unavailable } from "../runtime/modules.ts";
-import { type Ast, atomIn, type Call, call, isCall, NIL, splitOptions } from "../syntax/ast.ts";
+import { digestOf } from "../runtime/code-changes.ts";
+import {
+  copyOfUnavailable,
+  type ElixirModule,
+  findCompiled,
+  mayBeUnavailable,
+  type Program,
+  type Unavailable,
+} from "../runtime/modules.ts";
+import { type Ast, call, isCall, NIL } from "../syntax/ast.ts";
 import { CompileError, type Problem, TOO_DEEP } from "../syntax/compile-error.ts";
 import { readSource, type SourceFile } from "../syntax/read-source.ts";
 import type { Parse } from "../syntax/syntax-node.ts";
 import type { Fun } from "../terms/kinds.ts";
 import { Builder } from "./builder.ts";
-import { programIdOf, survey } from "./compile-source.ts";
+import { survey } from "./compile-source.ts";
 import { newScope } from "./library.ts";
-import { evaluate } from "./modules.ts";
+import { defineConditionally, evaluate } from "./modules.ts";
 import type { Reference, Scope } from "./scope.ts";
+import { isConditionalDefinition, isDefinition, modulesOf, statementsOf, writtenName } from "./top-level.ts";
 
 /** A top-level statement of a file. */
 interface Statement {
@@ -33,40 +42,12 @@ interface OpenFile {
   isAdvancing: boolean;
 }
 
-const isDefinition = (ast: Ast): ast is Call =>
-  isCall(ast, "defmodule") || isCall(ast, "defprotocol") || isCall(ast, "defimpl");
-
-const statementsOf = (ast: Ast): readonly Ast[] => (isCall(ast, "__block__") ? ast.args : [ast]);
-
-/** Without `Elixir.`. */
-function writtenName(ast: Ast | undefined, outer: string | undefined): string | undefined {
-  if (ast?.kind === "variable") return outer;
-  if (!isCall(ast, "__aliases__")) return atomIn(ast);
-  return ast.args.map((segment) => writtenName(segment, outer)).join(".");
-}
-
 /** A directive, or a call that only configures. */
 function isSetting(ast: Ast): boolean {
   if (ast.kind !== "call") return false;
   const { target } = ast;
   const name = isCall(target, ".") ? target.args.map((part) => writtenName(part, "")).join(".") : target;
   return /^(alias|import|require|Application\.put_(all_)?env|Logger\.configure)$/.test(String(name));
-}
-
-/** The modules that a statement defines, as far as their names are written out. */
-function modulesOf(ast: Ast, outer?: string): string[] {
-  if (!isDefinition(ast)) return [];
-  const [[first], options] = splitOptions(ast.args);
-  const written = writtenName(first, outer);
-  if (ast.target === "defimpl") {
-    const type = options.get("for");
-    const types = type?.kind === "list" ? type.items : [type];
-    return types.map((one) => `Elixir.${written}.${writtenName(one, outer) ?? outer}`);
-  }
-  if (!isCall(first, "__aliases__")) return written === undefined ? [] : [written];
-  const name = outer === undefined || first.args[0]?.kind === "variable" ? written : `${outer}.${written}`;
-  const body = options.get("do");
-  return [`Elixir.${name}`, ...(body ? statementsOf(body) : []).flatMap((inner) => modulesOf(inner, name))];
 }
 
 /** Its methods throw a `CompileError`, and must be called at compile time while `program` is active. */
@@ -81,7 +62,11 @@ export class Compilation {
   hasExpressions = false;
   private readonly modules: Map<string, ElixirModule>;
   private readonly definers = new Map<string, Statement>();
+  /** Those of `add` whose turn has not come. */
+  private waiting: Statement[] = [];
   private readonly parse: Parse;
+  /** An error that `compileUntil` has passed over. */
+  private hiddenError: CompileError | undefined;
   private count = 0;
 
   /** `salt` is whatever else decides the compiled code. */
@@ -89,10 +74,12 @@ export class Compilation {
     this.parse = parse;
     this.modules = new Map(base.modules);
     this.program = {
-      id: programIdOf([base.id, salt, ...sources.flatMap(({ file, text }) => [file, text])]),
+      id: digestOf([base.id, salt, ...sources.flatMap(({ file, text }) => [file, text])]),
       modules: this.modules,
       atoms: new Set(base.atoms),
       unavailable: copyOfUnavailable(base),
+      mayChange: base.mayChange === true,
+      compileUntil: (name) => this.compileUntil(name),
       compileOnDemand: (name) => this.demand(name),
     };
   }
@@ -112,7 +99,10 @@ export class Compilation {
     const opened = sources.map((source) => this.open(source, aliases));
     let firstError: CompileError | undefined;
     // A module that was compiled on demand may fail inside another one, so the first error is the one that counts.
-    for (const statement of opened.flatMap(({ ahead }) => [...ahead])) {
+    const statements = opened.flatMap(({ ahead }) => [...ahead]);
+    this.waiting = statements.toReversed();
+    for (const statement of statements) {
+      this.waiting.pop();
       try {
         this.compile(statement);
       } catch (thrown) {
@@ -124,6 +114,7 @@ export class Compilation {
         else throw thrown;
       }
     }
+    firstError ??= this.hiddenError;
     if (firstError !== undefined) throw firstError;
     return opened.map(({ scope }) => finish(scope));
   }
@@ -158,6 +149,29 @@ export class Compilation {
     return this.modules.get(name);
   }
 
+  /** A macro most likely makes `A.B` in the body of `A`. After that, as in Elixir, any file may be the one. */
+  private compileUntil(name: string): ElixirModule | undefined {
+    if (this.waiting.length === 0) return undefined;
+    const parts = name.split(".");
+    while (parts.pop() !== undefined && !this.modules.has(name)) this.demand(parts.join("."));
+    // Looking for a module that will never come could close a cycle.
+    if (mayBeUnavailable(name)) return this.modules.get(name);
+    let firstError: unknown;
+    for (const statement of this.waiting.toReversed()) {
+      if (this.modules.has(name)) break;
+      try {
+        this.compile(statement);
+      } catch (thrown) {
+        firstError ??= thrown;
+      }
+    }
+    // If the name is simply wrong, the other errors may only follow from the order.
+    if (firstError !== undefined && !(firstError instanceof CompileError && !this.modules.has(name)))
+      throw firstError;
+    if (firstError instanceof CompileError) this.hiddenError ??= firstError;
+    return this.modules.get(name);
+  }
+
   private compile(statement: Statement): void {
     const { ast, file } = statement;
     this.advance(file, statement);
@@ -165,7 +179,23 @@ export class Compilation {
     statement.isBegun = true;
     // The file's own function may be in the middle of an expression. What a module's body prints is dropped with this one.
     const builder = new Builder({ id: this.nextPrefix(), count: 0 }, 0);
-    (statement.scope ?? file.scope).child({ builder, isTopLevel: true }).value(ast);
+    const scope = (statement.scope ?? file.scope).child({ builder, isTopLevel: true });
+    try {
+      if (isConditionalDefinition(ast)) defineConditionally(ast, scope);
+      else scope.value(ast);
+    } catch (thrown) {
+      const unsupported = scope.causeOf(thrown, this.unsupported.length);
+      const names = modulesOf(ast).filter((one) => findCompiled(one) === undefined);
+      if (names.length === 0) throw thrown;
+      for (const name of names)
+        this.modules.set(name, {
+          name,
+          functions: new Map(),
+          file: scope.unit.file,
+          line: unsupported.line,
+          unsupported,
+        });
+    }
   }
 
   /** Compiles the file's expressions up to `last`, and passes over its definitions. */

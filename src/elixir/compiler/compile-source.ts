@@ -1,7 +1,8 @@
 /** Compiles a user's source file: its modules into a program, and its other expressions into a function. */
 
-import { createLanes, mixString } from "../../engine/base/index.ts";
 import { CLOSURES } from "../runtime/closures.ts";
+import { digestOf } from "../runtime/code-changes.ts";
+import { isPartOfElixir } from "../runtime/elixir-modules.ts";
 import { atCompileTime } from "../runtime/execution.ts";
 import {
   activate,
@@ -37,12 +38,6 @@ const byLine = (problems: readonly Problem[]): Problem[] =>
     (a, b) => (a.file === b.file ? a.line - b.line : a.file < b.file ? -1 : 1),
   );
 
-export function programIdOf(texts: readonly string[]): string {
-  const lanes = createLanes();
-  for (const text of texts) mixString(lanes, text);
-  return [...lanes].map((lane) => (lane >>> 0).toString(36)).join("");
-}
-
 /** Collects the atoms of the user's own text, and refuses its calls of the library's helpers, which check nothing. */
 export function survey(ast: Ast, atoms: Set<string>, scope: Scope): Ast {
   const module = isCall(ast, ".", 2) ? atomIn(ast.args[0]) : undefined;
@@ -66,17 +61,25 @@ function withSuggestion(call: Reference, claim: string): Problem | undefined {
   return { ...call, message: `${call.message} ${claim}. Did you mean ${meant}?`, isLikelyTypo: true };
 }
 
-function warningFor(call: Reference): Problem {
+/** A test may call a module that it defines while it runs, such as a mock. */
+function mayBeDefinedLater({ module, file }: Reference): boolean {
+  const isUnknown = findModule(module) === undefined && !isPartOfElixir(module);
+  return isUnknown && activeProgram().mayChange === true && !file.endsWith(".ex");
+}
+
+function warningFor(call: Reference): Problem | [] {
   const module = findModule(call.module);
   if (module?.functions.get(call.key)?.kind === "defmacro") {
     const message = `you must require ${moduleText(call.module)} before invoking the macro ${call.message}`;
     return { ...call, message };
   }
-  if (!mayBeUnavailable(call.module)) {
+  const isUnavailable = mayBeUnavailable(call.module);
+  if (isUnavailable) activeProgram().unavailable?.modules.add(call.module);
+  if (mayBeDefinedLater(call)) return [];
+  if (!isUnavailable) {
     const claim = "is undefined or private";
     return withSuggestion(call, claim) ?? { ...call, message: `${call.message} ${claim}` };
   }
-  activeProgram().unavailable?.modules.add(call.module);
   const typo = withSuggestion(call, "is undefined");
   return typo === undefined ? unsupportedWarning(call) : { ...typo, isUnsupported: true };
 }
@@ -91,7 +94,7 @@ export function check({ references, unsupported }: Pick<Unit, "references" | "un
   const missing = references.filter(
     (one) => isUndefined(one) && findModule(one.module)?.unsupported === undefined,
   );
-  return byLine([...unsupported.map(unsupportedWarning), ...missing.map(warningFor)]);
+  return byLine([...unsupported.map(unsupportedWarning), ...missing.flatMap(warningFor)]);
 }
 
 /** Throws a `CompileError`. The program has the modules of `base` as well. `build` compiles the body of `main`. */
@@ -103,10 +106,11 @@ export function compileSource(
 ): Compiled {
   const modules = new Map(base.modules);
   const program: Program = {
-    id: programIdOf([base.id, source.file, source.text]),
+    id: digestOf([base.id, source.file, source.text]),
     modules,
     atoms: new Set(base.atoms),
     unavailable: copyOfUnavailable(base),
+    mayChange: base.mayChange === true,
   };
   const scope = newScope(source.file, `${program.id}:`, modules);
   scope.isTopLevel = true;

@@ -10,12 +10,16 @@ import type { Ast } from "../syntax/ast.ts";
 import { type Expansion, fromTerm } from "../syntax/ast-terms.ts";
 import { CompileError } from "../syntax/compile-error.ts";
 import { stringOf } from "../terms/binaries.ts";
-import { type Fun, isTuple, type Tuple } from "../terms/kinds.ts";
-import { itemsOf, keywordValue, listOf } from "../terms/lists.ts";
+import { type Fun, isMap, isTuple, type Tuple } from "../terms/kinds.ts";
+import { EMPTY, itemsOf, keywordValue, listOf } from "../terms/lists.ts";
+import { mapGet } from "../terms/maps.ts";
 import { quotedAlias, type Scope } from "./scope.ts";
 
 /** The scopes of the macro calls in progress, innermost last. */
 export const CALLERS: Scope[] = [];
+
+/** The places of `__ENV__`, by the `lexical_tracker` of their `Macro.Env`, which survives copying and changes. */
+export const PLACES = new Map<string, Scope>();
 
 const scopes = new WeakMap<object, Scope>();
 
@@ -42,7 +46,8 @@ export function runAtCompileTime(scope: Scope, line: number, code: Code, args: T
     const at = line || (lines.find((one) => typeof one === "number") ?? 0);
     if (message === NO_PROCESS)
       scope.fail("using processes, tables or time at compile time", at, "unsupported");
-    return scope.fail(message, at, name);
+    const error = new CompileError(name, [{ file: scope.unit.file, line: at || scope.line, message }]);
+    throw Object.assign(error, { cause: traced(thrown) });
   } finally {
     CALLERS.pop();
   }
@@ -55,7 +60,12 @@ export function astOf(term: Term, scope: Scope, origin: Omit<Expansion, "refuse"
 }
 
 /** The `Macro.Env` of a scope. */
-export function environmentOf(scope: Scope, line = scope.line, defining?: Tuple): Term {
+export function environmentOf(
+  scope: Scope,
+  line = scope.line,
+  defining?: Tuple,
+  place: string | null = null,
+): Term {
   const definition = scope.function?.definition;
   const aliases = [...scope.aliases].filter(([name]) => !name.startsWith(quotedAlias("")));
   const environment = {
@@ -67,12 +77,25 @@ export function environmentOf(scope: Scope, line = scope.line, defining?: Tuple)
     context: scope.context,
     aliases: listOf(aliases.map(([name, module]) => [`Elixir.${name}`, module])),
     requires: listOf(scope.requires.toSorted()),
+    lexical_tracker: place,
+    tracers: EMPTY,
   };
   scopes.set(environment, scope.child({ line }));
   return environment;
 }
 
-/** For an environment that was changed or copied, the scope of the macro call in progress. */
+/** The value of `__ENV__`. */
+export function ownEnvironment(scope: Scope, line: number): Term {
+  if (scope.unit.prefix === "") return environmentOf(scope, line);
+  const place = `${scope.builder.owner.id}:${line}`;
+  PLACES.set(place, scope.child({ line }));
+  return environmentOf(scope, line, undefined, place);
+}
+
+/** For an environment that was changed or copied, the scope of its place or else of the macro call in progress. */
 export function scopeOf(environment: Term): Scope | undefined {
-  return scopes.get(environment as object) ?? CALLERS.at(-1);
+  const known = scopes.get(environment as object);
+  if (known !== undefined || !isMap(environment)) return known ?? CALLERS.at(-1);
+  const scope = PLACES.get(mapGet(environment, "lexical_tracker") as string) ?? CALLERS.at(-1);
+  return scope?.child({ context: (mapGet(environment, "context") ?? null) as Scope["context"] });
 }

@@ -14,7 +14,7 @@ import { itemsOf } from "../terms/lists.ts";
 import { Builder } from "./builder.ts";
 import { type Clause, raiseNoClause, tryClauses } from "./clauses.ts";
 import { environmentOf } from "./compile-time.ts";
-import type { Scope } from "./scope.ts";
+import type { FunctionScope, Scope } from "./scope.ts";
 
 export interface OpenModule {
   readonly module: ElixirModule;
@@ -26,11 +26,17 @@ export interface OpenModule {
   /** By `name/arity`. */
   readonly overridable: Set<string>;
   readonly sources: Map<Definition, Source>;
+  /** Whether its functions have macros that change its attributes, and must therefore be expanded at their `def` too. */
+  readonly expandsAtOnce: boolean;
 }
 
+type SourceClause = Clause & { readonly scope: Scope; readonly attributes: ReadonlyMap<string, Term> };
+
 interface Source {
-  readonly clauses: (Clause & { readonly scope: Scope; readonly attributes: ReadonlyMap<string, Term> })[];
+  readonly clauses: SourceClause[];
   readonly overridden: Definition | undefined;
+  /** Expands and checks the clauses, once. Its result makes their JavaScript. */
+  readonly expand: () => () => Code;
 }
 
 export const OPEN_MODULES = new WeakMap<ElixirModule, OpenModule>();
@@ -57,37 +63,57 @@ export function nativeDefinition(
   return { module, name, arity, kind: "def", run, compiled: () => run, ...(native && { native }) };
 }
 
-function compileDefinition(definition: Definition, source: Source, id: string, open: OpenModule): Code {
+/** A macro in a function has changed an attribute, after the rest of the body has run without that change. */
+export class LateAttributeChange extends Error {}
+
+function compileClause(
+  { scope: outer, attributes, ...clause }: SourceClause,
+  own: Omit<FunctionScope, "attributes">,
+  builder: Builder,
+): Scope {
+  const scope = outer.child({ builder, bindings: undefined, function: { ...own, attributes } });
+  builder.nextClause();
+  tryClauses([clause], builder.parameters, scope, (body, inner) => inner.tail(body));
+  return scope;
+}
+
+/** Expands a clause where it stands, only for what its macros do to the attributes. Later functions are not known yet. */
+function expandForEffects(clause: SourceClause, definition: Definition, { overridden }: Source): void {
+  const { unit } = clause.scope;
+  const scope = clause.scope.child({ unit: { ...unit, references: [], unsupported: [], isTrial: true } });
+  const builder = new Builder({ id: `${unit.prefix}effects`, count: 0 }, definition.arity);
+  compileClause({ ...clause, scope }, { definition, overridden }, builder);
+}
+
+function compileDefinition(definition: Definition, source: Source, id: string, open: OpenModule): () => Code {
   const { clauses, overridden } = source;
   const builder = new Builder({ id, count: 0 }, definition.arity);
   let entry: readonly Term[] | undefined;
-  for (const { scope: outer, attributes, ...clause } of clauses) {
-    const scope = outer.child({
-      builder,
-      bindings: undefined,
-      function: { definition, attributes, overridden },
-    });
-    entry ??= scope.stackEntry(scope.line);
+  for (const clause of clauses) {
     // Elixir expands a clause where it stands, so its macros must see the attributes of that place.
-    open.attributes = attributes;
-    builder.nextClause();
-    tryClauses([clause], builder.parameters, scope, (body, inner) => inner.tail(body));
-    if (open.attributes !== attributes)
-      scope.fail("a macro that sets a module attribute from inside a function", 0, "unsupported");
+    open.attributes = clause.attributes;
+    const scope = compileClause(clause, { definition, overridden }, builder);
+    entry ??= scope.stackEntry(scope.line);
+    if (open.attributes !== clause.attributes && !open.expandsAtOnce) throw new LateAttributeChange();
   }
   raiseNoClause(entry ?? [], builder.parameters, builder);
-  return builder.finish();
+  return builder.finishLater();
 }
 
 /** A function that cannot be compiled because of something unsupported raises when it is called. */
-function compileIfSupported(definition: Definition, source: Source, id: string, open: OpenModule): Code {
-  const { scope } = source.clauses.at(-1) as Source["clauses"][number];
+function compileIfSupported(
+  definition: Definition,
+  source: Source,
+  id: string,
+  open: OpenModule,
+): () => Code {
+  const { scope } = source.clauses.at(-1) as SourceClause;
   const [latest, known] = [open.attributes, scope.unit.unsupported.length];
   try {
     return compileDefinition(definition, source, id, open);
   } catch (thrown) {
     const cause = scope.causeOf(thrown, known);
-    return () => raiseUnsupported(cause.message, cause);
+    return () => () => raiseUnsupported(cause.message, cause);
   } finally {
     open.attributes = latest;
   }
@@ -107,19 +133,22 @@ function sourceFor(
     if (earlier.kind !== head.kind) scope.fail(`${head.kind} ${key} already defined as ${earlier.kind}`);
     return sources.get(earlier) ?? scope.fail(`${key} is already defined`);
   }
-  const source: Source = { clauses: [], overridden: earlier };
   const id = `${scope.unit.prefix}${module.name} ${key}${earlier === undefined ? "" : ` ${sources.size}`}`;
-  let code: Code | undefined;
-  let isCompiling = false;
-  const compiled = (): Code => {
-    if (code !== undefined) return code;
-    if (isCompiling) scope.fail(`${key} is needed to compile itself`);
+  let finish: (() => Code) | undefined;
+  let isExpanding = false;
+  const expand = (): (() => Code) => {
+    if (finish !== undefined) return finish;
+    if (isExpanding) scope.fail(`${key} is needed to compile itself`);
     if (source.clauses.length === 0)
       scope.fail(`implementation not provided for predefined ${head.kind} ${key}`);
-    isCompiling = true;
-    code = atCompileTime(() => compileIfSupported(definition, source, id, open));
-    definition.run = code;
-    return code;
+    isExpanding = true;
+    finish = atCompileTime(() => compileIfSupported(definition, source, id, open));
+    return finish;
+  };
+  const source: Source = { clauses: [], overridden: earlier, expand };
+  const compiled = (): Code => {
+    definition.run = expand()();
+    return definition.run;
   };
   const definition: Definition = {
     ...head,
@@ -140,6 +169,8 @@ export function hooksOf(open: OpenModule, attribute: string): (readonly [module:
     .reverse();
 }
 
+const OF_NEXT_DEFINITION = ["doc", "impl", "deprecated"];
+
 /** Adds the clause of a `def`, and one for each number of default arguments that may be left out. */
 export function define(kind: DefinitionKind, node: Call, outer: Scope): Term {
   const scope = outer.child({ line: node.line || outer.line });
@@ -150,12 +181,13 @@ export function define(kind: DefinitionKind, node: Call, outer: Scope): Term {
   if (typeof name !== "string" || name === "__aliases__") return scope.fail(`invalid syntax in ${kind}`);
   const parameters = head?.kind === "call" ? head.args : [];
   const patterns = parameters.map((one) => (isCall(one, "\\\\", 2) ? argument(one, 0) : one));
-  const add = (clause: Clause): unknown =>
-    sourceFor(open, { kind, name, arity: clause.patterns.length }, scope).clauses.push({
-      ...clause,
-      scope,
-      attributes: open.attributes,
-    });
+  const add = (given: Clause): void => {
+    const source = sourceFor(open, { kind, name, arity: given.patterns.length }, scope);
+    const clause = { ...given, scope, attributes: open.attributes };
+    source.clauses.push(clause);
+    const definition = open.module.functions.get(`${name}/${given.patterns.length}`) as Definition;
+    if (open.expandsAtOnce) expandForEffects(clause, definition, source);
+  };
   const doc = open.module.docs?.at(-1);
   if (doc?.subject === null) doc.subject = [name, patterns.length];
   const blocks = keywordsIn(node.args[1]);
@@ -181,6 +213,8 @@ export function define(kind: DefinitionKind, node: Call, outer: Scope): Term {
     });
     add({ patterns: variables, guard: undefined, body: call(WITH_DEFAULTS, [call(name, args, node.line)]) });
   }
+  if (OF_NEXT_DEFINITION.some((key) => open.attributes.has(key)))
+    open.attributes = new Map([...open.attributes].filter(([key]) => !OF_NEXT_DEFINITION.includes(key)));
   return [name, patterns.length];
 }
 

@@ -1,6 +1,12 @@
 /** `alias`, `import` and `require`, which change the scope of what follows them. */
 
-import { activeProgram, type Definition, findModule, mayBeUnavailable } from "../runtime/modules.ts";
+import {
+  activeProgram,
+  type Definition,
+  findModule,
+  mayBeUnavailable,
+  requireModule,
+} from "../runtime/modules.ts";
 import { type Ast, argument, atomIn, type Call, isCall, keywordsIn } from "../syntax/ast.ts";
 import { toTerm } from "../syntax/ast-terms.ts";
 import { isTuple, moduleText } from "../terms/kinds.ts";
@@ -35,6 +41,8 @@ export function addAlias(scope: Scope, name: string, module: string, source: Ast
   scope.aliases = isQuoted ? aliases.set(quotedAlias(name), module) : aliases;
 }
 
+const isHidden = ({ name }: Definition): boolean => name.startsWith("_") || name === "behaviour_info";
+
 function noteMissing(module: string, what: string, scope: Scope): void {
   if (!mayBeUnavailable(module)) scope.fail(`${what} is not loaded and could not be found`);
   activeProgram().unavailable?.modules.add(module);
@@ -61,8 +69,7 @@ function filterOf(
   return (definition) => {
     const key = `${definition.name}/${definition.arity}`;
     if (only !== undefined) return only.includes(key);
-    if (except?.includes(key) || definition.name.startsWith("_") || earlier?.accepts(definition) === false)
-      return false;
+    if (except?.includes(key) || isHidden(definition) || earlier?.accepts(definition) === false) return false;
     if (kinds === "sigils") return definition.name.startsWith("sigil_");
     return kinds === undefined || isMacro(definition) === (kinds === "macros");
   };
@@ -86,7 +93,7 @@ export function compileDirective(node: Call, scope: Scope): Operand {
       addAlias(scope, module.split(".").at(-1) as string, module, argument(node, 0));
     if (node.target === "alias") continue;
     if (!scope.requires.includes(module)) scope.requires = [...scope.requires, module];
-    const found = findModule(module);
+    const found = requireModule(module);
     if (found === undefined) noteMissing(module, `the module ${moduleText(module)}`, scope);
     else if (found.unsupported !== undefined) scope.failedImport = found.unsupported;
     else if (node.target === "import") {

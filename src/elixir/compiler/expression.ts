@@ -18,16 +18,17 @@ import {
   compileWith,
   raiseError,
 } from "./clauses.ts";
-import { CALLERS, environmentOf } from "./compile-time.ts";
+import { CALLERS, environmentOf, ownEnvironment } from "./compile-time.ts";
 import { rewriteFor } from "./comprehension.ts";
 import { WITH_DEFAULTS } from "./definitions.ts";
 import { compileDirective } from "./directives.ts";
 import { expand, findImported, isMacro, resolve, SPECIAL_FORMS } from "./expand.ts";
 import { buildMap, buildStruct } from "./map-syntax.ts";
-import { compileDef, compileDefmodule } from "./modules.ts";
+import { compileDef, compileDefmodule, defineConditionally, valueAtCompileTime } from "./modules.ts";
 import { matchAll } from "./patterns.ts";
 import { compileQuote } from "./quote.ts";
 import type { Scope } from "./scope.ts";
+import { isConditionalDefinition } from "./top-level.ts";
 
 type Form = (node: Call, scope: Scope, isTail: boolean) => Operand;
 
@@ -48,7 +49,8 @@ const compileMatch: Form = (node, scope) => {
   const value = builder.named(scope.value(argument(node, 1)));
   const pattern = argument(node, 0);
   if (pattern.kind === "variable" && pattern.name !== "__MODULE__") {
-    if (pattern.name !== "_") scope.bind(pattern, value);
+    const source = scope.isTopLevel ? valueAtCompileTime(argument(node, 1), scope.child()) : undefined;
+    if (pattern.name !== "_") scope.bind(pattern, value, source);
     return value;
   }
   builder.block((matched) => {
@@ -125,7 +127,7 @@ function compileVariable(variable: Variable, scope: Scope): Operand {
   const { builder } = scope;
   switch (variable.name) {
     case "__ENV__":
-      return builder.constant(environmentOf(scope, variable.line || scope.line));
+      return builder.constant(ownEnvironment(scope, variable.line || scope.line));
     case "__DIR__":
       return builder.constant(stringOf(scope.unit.file.replace(/\/?[^/]*$/, "") || "."));
     case "__CALLER__":
@@ -169,16 +171,32 @@ function expandIfSupported(source: Ast, scope: Scope): Ast | Problem {
   }
 }
 
+function compileExpanded(ast: Ast | Problem, scope: Scope, isTail: boolean): Operand {
+  if (!("kind" in ast)) return scope.unsupported(ast.message, 0);
+  if (ast.kind === "literal") return scope.builder.constant(ast.value);
+  if (ast.kind === "list") return compileList(ast.items, scope);
+  return ast.kind === "variable" ? compileVariable(ast, scope) : compileForm(ast, scope, isTail);
+}
+
+/** Undefined if only the run can decide which modules a script defines here. */
+function defineIfDecided(ast: Ast, scope: Scope): Operand | undefined {
+  const known = scope.unit.unsupported.length;
+  try {
+    return defineConditionally(ast, scope);
+  } catch (thrown) {
+    if (!(thrown instanceof CompileError) || thrown.kind !== "unsupported") throw thrown;
+    scope.unit.unsupported.length = known;
+    return undefined;
+  }
+}
+
 export function compileExpression(source: Ast, scope: Scope, isTail: boolean): Operand {
   const outerLine = scope.line;
   if (source.kind === "call" && source.line > 0) scope.line = source.line;
   if (++scope.depth > NESTING_MAX) scope.fail(TOO_DEEP);
-  const ast = expandIfSupported(source, scope);
-  let operand: Operand;
-  if (!("kind" in ast)) operand = scope.unsupported(ast.message, 0);
-  else if (ast.kind === "literal") operand = scope.builder.constant(ast.value);
-  else if (ast.kind === "list") operand = compileList(ast.items, scope);
-  else operand = ast.kind === "variable" ? compileVariable(ast, scope) : compileForm(ast, scope, isTail);
+  const defined =
+    scope.isTopLevel && isConditionalDefinition(source) ? defineIfDecided(source, scope) : undefined;
+  const operand = defined ?? compileExpanded(expandIfSupported(source, scope), scope, isTail);
   scope.line = outerLine;
   scope.depth--;
   return operand;

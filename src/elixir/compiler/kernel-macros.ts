@@ -26,7 +26,7 @@ import { KERNEL, type Scope } from "./scope.ts";
 type Rewrite = (node: Call, scope: Scope, expand: (ast: Ast) => Ast) => Ast | undefined;
 
 const RANGE = "Elixir.Range";
-const UNEVALUATED_ATTRIBUTES = ["spec", "type", "typep", "opaque", "callback", "macrocallback"];
+const UNEVALUATED_ATTRIBUTES = ["spec", "type", "typep", "opaque"];
 
 function branch(condition: Ast, ifTruthy: Ast, ifFalsy: Ast, line: number): Ast {
   const test = remote("elixir", "truthy?", [condition], line);
@@ -119,10 +119,20 @@ const membership: Rewrite = (node, scope, expand) => {
   return block([call("=", [left, item]), remote("Elixir.Enum", "member?", [collection, left], node.line)]);
 };
 
-function callbackKey(spec: Ast | undefined): string {
-  if (isCall(spec, "when", 2) || isCall(spec, "::", 2)) return callbackKey(spec.args[0]);
-  if (spec?.kind === "variable") return `${spec.name}/0`;
-  return spec?.kind === "call" ? `${String(spec.target)}/${spec.args.length}` : "";
+/** The name of a callback may be an `unquote` fragment. */
+function callbackOf(spec: Ast | undefined, isMacro: boolean): Ast[] {
+  if (isCall(spec, "when", 2) || isCall(spec, "::", 2)) return callbackOf(spec.args[0], isMacro);
+  const name = spec?.kind === "call" ? spec.target : spec?.kind === "variable" ? spec.name : "";
+  const args = spec?.kind === "call" ? spec.args : [];
+  const splices = args.filter((arg) => isCall(arg, "unquote_splicing", 1)) as Call[];
+  return [
+    typeof name === "string" ? literal(name) : argument(name as Call, 0),
+    splices.reduce<Ast>(
+      (sum, { args }) => remote(KERNEL, "+", [sum, remote(KERNEL, "length", args)]),
+      literal(args.length - splices.length),
+    ),
+    literal(isMacro),
+  ];
 }
 
 const attribute: Rewrite = (node, scope) => {
@@ -138,10 +148,12 @@ const attribute: Rewrite = (node, scope) => {
       scope.fail(`cannot set attribute @${name} inside function/macro`, line, "ArgumentError");
     return literal(scope.function.attributes.get(name) ?? null);
   }
-  if (name === "callback") scope.module.callbacks = [...(scope.module.callbacks ?? []), callbackKey(args[0])];
+  const module = literal(scope.module.name);
+  if (name === "callback" || name === "macrocallback")
+    return remote("elixir", "put_callback", [module, ...callbackOf(args[0], name !== "callback")], line);
   if (UNEVALUATED_ATTRIBUTES.includes(name)) return literal("ok");
-  const operation = args.length === 0 ? "get_attribute" : "put_attribute";
-  return remote("Elixir.Module", operation, [literal(scope.module.name), literal(name), ...args], line);
+  if (args.length === 0) return remote("elixir", "attribute", [module, literal(name)], line);
+  return remote("Elixir.Module", "put_attribute", [module, literal(name), ...args], line);
 };
 
 const unhygienic: Rewrite = (node, scope, expand) => {

@@ -35,7 +35,8 @@ export function newScope(
     file,
     prefix,
     modules,
-    ...lists,
+    references: lists.references,
+    unsupported: lists.unsupported,
     compile: compileExpression,
     count: 0,
   };

@@ -2,7 +2,7 @@
 
 import { error, type Term } from "../../engine/kernel/index.ts";
 import { inspected } from "../runtime/execution.ts";
-import { findModule, mayBeUnavailable, type StructDefinition } from "../runtime/modules.ts";
+import { mayBeUnavailable, requireModule, type StructDefinition } from "../runtime/modules.ts";
 import { fieldOrCall, updateMap } from "../runtime/support.ts";
 import { type Ast, argument, atomIn, type Call, call, isCall, literal, tuple } from "../syntax/ast.ts";
 import { isRecord, moduleText } from "../terms/kinds.ts";
@@ -66,7 +66,7 @@ export function structFor(
   line: number,
 ): StructDefinition | undefined {
   const name = moduleText(module);
-  const found = findModule(module);
+  const found = requireModule(module);
   if (found === undefined ? mayBeUnavailable(module) : found.unsupported !== undefined) {
     // A pattern needs only the name.
     if (scope.context === "match") scope.warnUnsupported(`the struct ${name}`, line);

@@ -2,6 +2,7 @@
 
 import { error, type Term } from "../../engine/kernel/index.ts";
 import type { DefinitionKind, ElixirModule } from "../runtime/modules.ts";
+import { raiseUnsupported } from "../runtime/unsupported.ts";
 import { isList } from "../terms/kinds.ts";
 import { itemsOf, listOf } from "../terms/lists.ts";
 import { mapGet } from "../terms/maps.ts";
@@ -10,7 +11,7 @@ import type { OpenModule } from "./definitions.ts";
 
 export function definitionsOf({ functions }: ElixirModule, kind: DefinitionKind | undefined): Term {
   const chosen = [...functions.values()].filter(
-    (one) => (kind ?? one.kind) === one.kind && one.name !== "__info__",
+    (one) => (kind ?? one.kind) === one.kind && one.name !== "__info__" && one.name !== "behaviour_info",
   );
   return listOf(chosen.map(({ name, arity }) => [name, arity]).sort((a, b) => compare(a, b)));
 }
@@ -41,14 +42,28 @@ export function moduleInfo({ module, attributes, persisted, accumulating }: Open
           );
         }),
       );
+    case "compile":
+    case "md5":
+    case "exports_md5":
+    case "deprecated":
+      return raiseUnsupported(`__info__(:${kind})`);
     default:
       return error("badarg");
   }
 }
 
 export function behaviourInfo({ module, attributes }: OpenModule, kind: Term): Term {
-  if (kind === "optional_callbacks")
-    return listOf((itemsOf(attributes.get(kind)) ?? []).flatMap((pairs) => itemsOf(pairs) ?? []));
+  if (kind === "optional_callbacks") {
+    const given = (itemsOf(attributes.get(kind)) ?? []).flatMap((pairs) => itemsOf(pairs) ?? []) as [
+      string,
+      number,
+    ][];
+    const isMacro = (name: string, arity: number): boolean =>
+      module.callbacks?.includes(`MACRO-${name}/${arity + 1}`) === true;
+    return listOf(
+      given.map(([name, arity]) => (isMacro(name, arity) ? [`MACRO-${name}`, arity + 1] : [name, arity])),
+    );
+  }
   const pairs = (module.callbacks ?? []).map((key) => [
     key.replace(/\/\d+$/, ""),
     Number(key.split("/").at(-1)),

@@ -1,7 +1,13 @@
 /** `defmodule` and `def`. A module's body is compiled and run at compile time, and each `def` in it adds a clause. */
 
 import type { Term } from "../../engine/kernel/index.ts";
-import { type DefinitionKind, type ElixirModule, isLibraryModule } from "../runtime/modules.ts";
+import {
+  activeProgram,
+  type DefinitionKind,
+  type ElixirModule,
+  isLibraryModule,
+  resetLinks,
+} from "../runtime/modules.ts";
 import { COMPILE_TIME_OUTPUT, writeOutput } from "../runtime/output.ts";
 import {
   type Ast,
@@ -15,14 +21,23 @@ import {
   remote,
   type Variable,
 } from "../syntax/ast.ts";
+import { CompileError } from "../syntax/compile-error.ts";
 import { binary } from "../terms/binaries.ts";
-import { moduleText, type Tuple } from "../terms/kinds.ts";
+import { isTuple, moduleText, type Tuple } from "../terms/kinds.ts";
 import { EMPTY, itemsOf } from "../terms/lists.ts";
 import { Builder, type Operand } from "./builder.ts";
 import { astOf, environmentOf, runAtCompileTime } from "./compile-time.ts";
-import { define, hooksOf, nativeDefinition, OPEN_MODULES, type OpenModule } from "./definitions.ts";
+import {
+  define,
+  hooksOf,
+  LateAttributeChange,
+  nativeDefinition,
+  OPEN_MODULES,
+  type OpenModule,
+} from "./definitions.ts";
 import { addAlias } from "./directives.ts";
-import { expand } from "./expand.ts";
+import { expand, isMacro } from "./expand.ts";
+import { lateCompiler } from "./late-compilation.ts";
 import { behaviourInfo, moduleInfo } from "./module-info.ts";
 import { fill, withHoles } from "./quote.ts";
 import type { Scope } from "./scope.ts";
@@ -82,6 +97,16 @@ function runHooks(open: OpenModule, attribute: string, scope: Scope, extra: read
   }
 }
 
+/** Elixir loads a module as soon as it is compiled. A function that needs a process there makes the module unsupported. */
+function runOnLoad({ module, attributes }: OpenModule, scope: Scope): void {
+  const given = attributes.get("on_load");
+  if (given === undefined) return;
+  const key = `${String(isTuple(given) ? given[0] : given)}/0`;
+  const hook = module.functions.get(key) ?? scope.fail(`undefined function ${key} given to @on_load`);
+  if (runAtCompileTime(scope, 0, hook.compiled(), []) !== "ok")
+    scope.fail(`an @on_load function that does not return :ok`, 0, "unsupported");
+}
+
 export interface BuiltModule {
   /** What `defmodule` returns. */
   readonly value: Term;
@@ -95,6 +120,7 @@ export function buildModule(
   body: Ast,
   outer: Scope,
   variables: readonly (readonly [Variable, Term])[],
+  expandsAtOnce = false,
 ): BuiltModule {
   const open: OpenModule = {
     module,
@@ -103,12 +129,12 @@ export function buildModule(
     persisted: new Set(["behaviour"]),
     overridable: new Set(),
     sources: new Map(),
+    expandsAtOnce,
   };
   OPEN_MODULES.set(module, open);
   const [value, last] = evaluate(body, outer.child({ module, function: undefined }), variables);
   const scope = last.child({ bindings: undefined, line: outer.line });
   runHooks(open, "before_compile", scope, []);
-  if (open.attributes.has("on_load")) scope.fail("@on_load", 0, "unsupported");
   module.behaviours = (itemsOf(open.attributes.get("behaviour")) ?? []).toReversed() as string[];
   if (module.callbacks !== undefined)
     module.functions.set(
@@ -119,9 +145,10 @@ export function buildModule(
     "__info__/1",
     nativeDefinition(module.name, "__info__/1", (kind) => moduleInfo(open, kind)),
   );
-  if (scope.unit.prefix !== "") for (const definition of open.sources.keys()) definition.compiled();
+  if (scope.unit.prefix !== "") for (const source of open.sources.values()) source.expand();
   runHooks(open, "after_compile", scope, [literal(binary(""))]);
   OPEN_MODULES.delete(module);
+  runOnLoad(open, scope);
   runHooks(open, "after_verify", scope, []);
   const extend = (more: Ast): void => {
     OPEN_MODULES.set(module, open);
@@ -131,29 +158,41 @@ export function buildModule(
   return { value: ["module", module.name, binary(""), value], extend };
 }
 
-function defineModule(
+/** Throws a `CompileError`, unless the cause is something unsupported: then only this module is. */
+export function defineModule(
   name: Term,
   body: Ast,
-  scope: Scope,
+  outer: Scope,
   variables: readonly (readonly [Variable, Term])[],
 ): Term {
-  if (typeof name !== "string") return scope.fail("invalid module name", 0, "ArgumentError");
-  const { unit } = scope;
-  const isTaken = isLibraryModule(name) || (unit.modules.has(name) && unit.origin === undefined);
-  if (unit.prefix !== "" && isTaken) {
-    scope.fail(`redefining the module ${moduleText(name)}`, 0, "unsupported");
-  }
-  const module: ElixirModule = { name, functions: new Map(), file: unit.file, line: scope.line };
-  unit.modules.set(name, module);
-  const known = unit.unsupported.length;
-  try {
-    return buildModule(module, body, scope, variables).value;
-  } catch (thrown) {
-    module.unsupported = scope.causeOf(thrown, known);
-    module.functions.clear();
-    OPEN_MODULES.delete(module);
-    return null;
-  }
+  if (typeof name !== "string") return outer.fail("invalid module name", 0, "ArgumentError");
+  const { unit } = outer;
+  if (unit.prefix !== "" && isLibraryModule(name))
+    outer.fail(`redefining the module ${moduleText(name)}`, 0, "unsupported");
+  const [known, printed] = [unit.unsupported.length, COMPILE_TIME_OUTPUT.length];
+  const attempt = (expandsAtOnce: boolean): Term => {
+    const isAgain = unit.modules.has(name) && unit.prefix !== "" && unit.origin === undefined;
+    // The closures of the earlier definition keep their ids.
+    const scope = isAgain
+      ? outer.child({ unit: { ...unit, prefix: `${unit.prefix}${unit.count++}:` } })
+      : outer;
+    const module: ElixirModule = { name, functions: new Map(), file: unit.file, line: scope.line };
+    unit.modules.set(name, module);
+    if (isAgain) resetLinks();
+    try {
+      return buildModule(module, body, scope, variables, expandsAtOnce).value;
+    } catch (thrown) {
+      OPEN_MODULES.delete(module);
+      if (thrown instanceof LateAttributeChange) {
+        COMPILE_TIME_OUTPUT.length = printed;
+        return attempt(true);
+      }
+      module.unsupported = scope.causeOf(thrown, known);
+      module.functions.clear();
+      return null;
+    }
+  };
+  return attempt(false);
 }
 
 /** A module inside another one gets that one's name as a prefix, and an alias. */
@@ -164,37 +203,110 @@ function nameOf(source: Ast, scope: Scope): Ast {
   return expand(call("__aliases__", (source as Call).args), scope);
 }
 
+function mentions(ast: Ast, name: string): boolean {
+  if (ast.kind === "variable") return ast.name === name;
+  if (ast.kind === "list") return ast.items.some((item) => mentions(item, name));
+  if (ast.kind === "literal") return false;
+  return (
+    (typeof ast.target === "string" ? ast.target === name : mentions(ast.target, name)) ||
+    ast.args.some((arg) => mentions(arg, name))
+  );
+}
+
+/** For the right side of a match in a script, which a module may need before the script runs. */
+export function valueAtCompileTime(ast: Ast, scope: Scope): () => Term {
+  let value: Term;
+  const compute = (): Term => {
+    const lists = { references: [], unsupported: [] };
+    const printed = COMPILE_TIME_OUTPUT.length;
+    try {
+      const unit = { ...scope.unit, ...lists, prefix: `${scope.unit.prefix}${scope.unit.count++}:` };
+      return evaluate(ast, scope.beforeRun().child({ unit }), [])[0];
+    } catch (thrown) {
+      if (thrown instanceof CompileError) return undefined;
+      throw thrown;
+    } finally {
+      COMPILE_TIME_OUTPUT.length = printed;
+    }
+  };
+  return () => {
+    if (!mentions(ast, "self")) value ??= compute();
+    return value;
+  };
+}
+
+/** Runs `define` now. What it prints appears when the script gets here. */
+function defineNow(scope: Scope, define: () => Term): Operand {
+  const { builder } = scope;
+  const printed = COMPILE_TIME_OUTPUT.length;
+  const result = define();
+  for (const [device, text] of COMPILE_TIME_OUTPUT.splice(printed))
+    builder.assign(builder.apply(writeOutput, builder.constant(device), builder.constant(text)));
+  return builder.constant(result);
+}
+
+/** Runs a top-level `if` or `for` around definitions at compile time. */
+export function defineConditionally(ast: Ast, scope: Scope): Operand {
+  return defineNow(scope, () => evaluate(ast, scope.beforeRun(), [])[0]);
+}
+
+type Definer = (scope: Scope, name: Term, values: Tuple) => Term;
+
+/** Each `defmodule` that running code reaches, by an id that is the same in every thread. */
+const LATE_MODULES = new Map<string, readonly [Scope, Definer]>();
+
+const defineLate = lateCompiler("defmodule", (target, id, name, values) => {
+  const [scope, define] = LATE_MODULES.get(id as string) as readonly [Scope, Definer];
+  return define(scope.child({ unit: { ...scope.unit, ...target, count: 0 } }), name, values as Tuple);
+});
+
+/** Whether a script replaces a module that the lines before this one still use. */
+function isReplacement(name: Ast, scope: Scope): boolean {
+  const isScript = activeProgram().compileOnDemand === undefined && scope.unit.origin === undefined;
+  const earlier =
+    isScript && scope.unit.prefix !== "" ? scope.unit.modules.get(atomIn(name) ?? "") : undefined;
+  // The lines after it are compiled before the replacement exists.
+  if (earlier?.struct !== undefined || [...(earlier?.functions.values() ?? [])].some(isMacro))
+    scope.fail(
+      `redefining ${moduleText(atomIn(name) ?? "")}, which has a struct or macros,`,
+      0,
+      "unsupported",
+    );
+  return earlier !== undefined;
+}
+
 export function compileDefmodule(node: Call, scope: Scope): Operand {
   const { builder } = scope;
   const body =
     keywordsIn(node.args[1])?.get("do") ?? scope.fail('missing :do option in "defmodule"', node.line);
   const name = nameOf(argument(node, 0), scope);
-  const here = scope.child({ line: node.line || scope.line, bindings: undefined });
-  const variables = scope.visible().flatMap((one) => (one.builder === undefined ? [] : one.variable));
-  if (scope.module !== undefined && scope.function === undefined) {
-    const build = (module: Term, values: Tuple): Term =>
-      defineModule(
-        module,
-        body,
-        here,
-        variables.map((variable, index) => [variable, values[index]]),
-      );
-    return builder.assign(
-      builder.apply(build, scope.value(name), `[${variables.map((one) => scope.read(one)).join(",")}]`),
+  const here = scope.beforeRun().child({ line: node.line || scope.line, depth: 0 });
+  if (scope.isTopLevel && !isReplacement(name, scope))
+    return defineNow(scope, () =>
+      defineModule(name.kind === "literal" ? name.value : evaluate(name, here, [])[0], body, here, []),
     );
-  }
-  if (!scope.isTopLevel) return scope.unsupported("defmodule inside a function or a branch", node.line);
-  for (const binding of scope.visible())
-    here.bindings = { ...binding, builder: undefined, next: here.bindings };
-  COMPILE_TIME_OUTPUT.length = 0;
-  const result = defineModule(
-    name.kind === "literal" ? name.value : evaluate(name, here, [])[0],
-    body,
-    here,
-    [],
-  );
-  // What the body printed appears when the script gets here.
-  for (const [device, text] of COMPILE_TIME_OUTPUT)
-    builder.assign(builder.apply(writeOutput, builder.constant(device), builder.constant(text)));
-  return builder.constant(result);
+  const isInBody =
+    scope.module !== undefined && scope.function === undefined && OPEN_MODULES.has(scope.module);
+  const variables = scope
+    .visible()
+    .flatMap(({ builder, variable }) =>
+      builder !== undefined && (isInBody || mentions(body, variable.name)) ? variable : [],
+    );
+  const define: Definer = (place, module, values) =>
+    defineModule(
+      module,
+      body,
+      place,
+      variables.map((variable, index) => [variable, values[index]]),
+    );
+  const args = [scope.value(name), `[${variables.map((one) => scope.read(one)).join(",")}]`];
+  if (isInBody)
+    return builder.assign(
+      builder.apply((module: Term, values: Tuple) => define(here, module, values), ...args),
+    );
+  const id = `${builder.owner.id} defmodule ${builder.owner.count++}`;
+  LATE_MODULES.set(id, [here, define]);
+  activeProgram().mayChange = true;
+  scope.locate(node.line);
+  return builder.assign(builder.apply(defineLate, builder.constant(id), ...args));
 }

@@ -115,7 +115,11 @@ function metaFor(node: Call, context: string, scope: Scope): Meta {
 export function quoteTemplate(node: Call, scope: Scope): readonly [Ast, readonly Ast[]] {
   const options = splitOptions(node.args)[1];
   const body = options.get("do") ?? scope.fail('missing :do option in "quote"', node.line);
-  const bound = keywordsIn(options.get("bind_quoted"));
+  const binding = options.get("bind_quoted");
+  const bound =
+    binding &&
+    (keywordsIn(expand(binding, scope)) ??
+      scope.fail("invalid :bind_quoted for quote, expected a keyword list of variable names", node.line));
   const given = options.get("unquote");
   const unquotes = given?.kind === "literal" ? given.value === true : bound === undefined;
   const context =

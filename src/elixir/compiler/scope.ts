@@ -33,6 +33,10 @@ export interface Unit {
   readonly compile: (ast: Ast, scope: Scope, isTail: boolean) => Operand;
   /** Counts the macro expansions and evaluations outside functions. */
   count: number;
+  /** `file`, as all its stack trace entries share it. */
+  fileCharlist?: Term;
+  /** Set where code is expanded only for the effects of its macros, before all functions are known. */
+  readonly isTrial?: boolean;
   /** Set for an entry of a console: see `Fun`. */
   origin?: Term;
 }
@@ -48,6 +52,8 @@ export interface Binding {
   readonly operand: Operand;
   /** Undefined for a variable of the script, which does not exist yet when a module is compiled. */
   readonly builder: Builder | undefined;
+  /** Of a variable of the script: computes its value at compile time. Undefined if only the run can. */
+  readonly early?: (() => Term) | undefined;
   readonly next: Binding | undefined;
 }
 
@@ -97,6 +103,14 @@ export class Scope {
     return Object.assign(new Scope(this.unit, this.builder), this, { isTopLevel: false }, changes);
   }
 
+  /** The scope for code that runs now, before the script does. */
+  beforeRun(): Scope {
+    const scope = this.child({ bindings: undefined });
+    for (const binding of this.visible())
+      scope.bindings = { ...binding, builder: undefined, next: scope.bindings };
+    return scope;
+  }
+
   value(ast: Ast): Operand {
     return this.unit.compile(ast, this, false);
   }
@@ -143,9 +157,9 @@ export class Scope {
     };
   }
 
-  bind(variable: Variable, operand: Operand): void {
+  bind(variable: Variable, operand: Operand, early?: Binding["early"]): void {
     const { builder, bindings } = this;
-    this.bindings = { key: keyOf(variable), variable, operand, builder, next: bindings };
+    this.bindings = { key: keyOf(variable), variable, operand, builder, early, next: bindings };
   }
 
   /** The latest binding of each variable. */
@@ -165,9 +179,10 @@ export class Scope {
     let binding = this.bindings;
     while (binding !== undefined && binding.key !== key) binding = binding.next;
     if (binding === undefined) this.fail(`undefined variable "${variable.name}"`, variable.line);
-    if (binding.builder === undefined)
-      return this.unsupported(`using the script's variable "${variable.name}" in a module`, variable.line);
-    return operandIn(this.builder, binding);
+    if (binding.builder !== undefined) return operandIn(this.builder, binding);
+    const value = binding.early?.();
+    if (value !== undefined) return this.builder.constant(value);
+    return this.unsupported(`using the script's variable "${variable.name}" in a module`, variable.line);
   }
 
   /** Call it before code that can raise, so that the error has this line. */
@@ -182,7 +197,8 @@ export class Scope {
   stackEntry(line: number): Tuple {
     const { name = this.module === undefined ? "__FILE__" : "__MODULE__", arity = 1 } =
       this.function?.definition ?? {};
-    const file = listOf([...this.unit.file].map((character) => character.codePointAt(0)));
+    this.unit.fileCharlist ??= listOf([...this.unit.file].map((character) => character.codePointAt(0)));
+    const file = this.unit.fileCharlist;
     const location =
       this.unit.prefix === ""
         ? []

@@ -88,6 +88,28 @@ defmodule :elixir do
   def option([_ | rest], key, default), do: option(rest, key, default)
   def option([], _key, default), do: default
 
+  # The head may have `unquote` fragments, and the options may be variables of the module's body.
+  def delegate(head, options) do
+    if plain_delegate?(head, options) do
+      delegation(head, options)
+    else
+      head = Macro.escape(head, unquote: true)
+      quote do: :elixir.evaluate(:elixir.delegation(unquote(head), unquote(options)), __ENV__)
+    end
+  end
+
+  defp plain_delegate?({name, _, _}, [{_, value} | rest]) when is_atom(value) or elem(value, 0) == :__aliases__,
+    do: plain_delegate?({name, [], []}, rest)
+
+  defp plain_delegate?({name, _, _}, options), do: is_atom(name) and options == []
+
+  def delegation({name, _, args} = head, options) do
+    args = if is_list(args), do: without_defaults(args), else: []
+    target = option(options, :to, nil) || raise(ArgumentError, "expected to: to be given as argument")
+    as = option(options, :as, name)
+    quote do: def(unquote(head), do: unquote(target).unquote(as)(unquote_splicing(args)))
+  end
+
   def without_defaults([{:\\, _, [variable, _]} | rest]), do: [variable | without_defaults(rest)]
   def without_defaults([variable | rest]), do: [variable | without_defaults(rest)]
   def without_defaults([]), do: []

@@ -160,12 +160,7 @@ defmodule Kernel do
     end
   end
 
-  defmacro defdelegate({name, _, args} = head, options) do
-    args = if is_list(args), do: :elixir.without_defaults(args), else: []
-    target = :elixir.option(options, :to, nil) || raise(ArgumentError, "expected to: to be given as argument")
-    as = :elixir.option(options, :as, name)
-    quote do: def(unquote(head), do: unquote(target).unquote(as)(unquote_splicing(args)))
-  end
+  defmacro defdelegate(head, options), do: :elixir.delegate(head, options)
 
   defmacro defguard(guard), do: :elixir.guard_macro(:defmacro, guard)
   defmacro defguardp(guard), do: :elixir.guard_macro(:defmacrop, guard)

@@ -72,6 +72,7 @@ defmodule Protocol do
 
     quote do
       @__functions__ {unquote(name), unquote(length(args))}
+      :elixir.put_callback(__MODULE__, unquote(name), unquote(length(args)), false)
       Kernel.def(unquote(name)(unquote_splicing(variables)),
         do: impl_for!(unquote(first)).unquote(name)(unquote_splicing(variables))
       )

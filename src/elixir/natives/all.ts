@@ -6,6 +6,7 @@ import { COMPILATION_MODULES } from "./compilation.ts";
 import { CONVERSION_MODULES } from "./conversions.ts";
 import { DATA_MODULES } from "./data/all.ts";
 import { DISK_MODULE } from "./disk.ts";
+import { EVALUATION_MODULES } from "./evaluation.ts";
 import { EX_UNIT_MODULES } from "./ex-unit.ts";
 import { GUARD_MODULES } from "./guards.ts";
 import { IDENTIFIER_MODULES } from "./identifiers.ts";
@@ -32,6 +33,7 @@ export const NATIVE_MODULES: readonly NativeModule[] = [
   ...COMPILATION_MODULES,
   ...CONVERSION_MODULES,
   ...DATA_MODULES,
+  ...EVALUATION_MODULES,
   ...EX_UNIT_MODULES,
   ...GUARD_MODULES,
   ...IDENTIFIER_MODULES,

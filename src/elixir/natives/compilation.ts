@@ -3,7 +3,7 @@
 import type { Term } from "../../engine/kernel/index.ts";
 import { astOf, scopeOf } from "../compiler/compile-time.ts";
 import { nativeDefinition, OPEN_MODULES, openModule } from "../compiler/definitions.ts";
-import { expand, expandOnce } from "../compiler/expand.ts";
+import { expand, expandOnce, findImported } from "../compiler/expand.ts";
 import { definitionsOf, structInfo } from "../compiler/module-info.ts";
 import { evaluate } from "../compiler/modules.ts";
 import type { Scope } from "../compiler/scope.ts";
@@ -11,33 +11,64 @@ import { externalFun } from "../runtime/closures.ts";
 import { context, raiseMessage } from "../runtime/errors.ts";
 import { callNow } from "../runtime/execution.ts";
 import { MACHINE } from "../runtime/machine.ts";
-import { type DefinitionKind, findModule } from "../runtime/modules.ts";
+import { type DefinitionKind, findModule, requireModule } from "../runtime/modules.ts";
 import { raiseUnsupported } from "../runtime/unsupported.ts";
 import type { Ast } from "../syntax/ast.ts";
 import { toTerm } from "../syntax/ast-terms.ts";
 import { unescapeBytes } from "../syntax/quoted-text.ts";
 import { binary } from "../terms/binaries.ts";
-import { isBinary, isTuple, moduleText, type Tuple } from "../terms/kinds.ts";
+import { isBinary, isList, isTuple, moduleText, type Tuple } from "../terms/kinds.ts";
 import { cons, EMPTY, itemsOf, keywordValue, listOf } from "../terms/lists.ts";
 import type { Entry } from "../terms/map-entries.ts";
 import { mapOf } from "../terms/maps.ts";
 import { atomArgument, bytesArgument, listArgument, textArgument, tupleArgument } from "./arguments.ts";
 import { delegateTo, type NativeModule } from "./native-module.ts";
 
-function getAttribute(module: Term, key: Term, otherwise: Term = null): Term {
+const DOCS = ["doc", "moduledoc", "typedoc"];
+/** They are not kept. */
+const TYPESPECS = ["spec", "type", "typep", "opaque", "callback", "macrocallback"];
+
+/** As `@name` reads it. */
+function attribute(module: Term, key: Term, otherwise: Term = null): Term {
   const value = openModule(module, "get_attribute/2").attributes.get(atomArgument(key, 2));
   return value === undefined ? otherwise : value;
 }
 
-function putAttribute(module: Term, key: Term, value: Term): Term {
+function getAttribute(module: Term, key: Term, otherwise: Term = null): Term {
+  const { attributes } = openModule(module, "get_attribute/2");
+  if (TYPESPECS.includes(key as string)) raiseUnsupported(`reading @${String(key)}`);
+  const value = attribute(module, key, otherwise);
+  const isDoc = DOCS.includes(key as string) && attributes.has(key as string);
+  return isDoc ? [attributes.get(lineKey(key as string)), value] : value;
+}
+
+/** No attribute can have this name. */
+const lineKey = (name: string): string => ` line of ${name}`;
+
+function putCallback(name: Term, callback: Term, arity: Term, isMacro: Term): Term {
+  const { module } = openModule(name, "put_attribute/3");
+  const key = keyOf(
+    isMacro === true ? [`MACRO-${atomArgument(callback)}`, Number(arity) + 1] : [callback, arity],
+  );
+  module.callbacks = [...new Set([...(module.callbacks ?? []), key])];
+  return "ok";
+}
+
+function putAttribute(module: Term, key: Term, given: Term): Term {
   const open = openModule(module, "put_attribute/3");
   const name = atomArgument(key, 2);
+  const isDoc = DOCS.includes(name);
+  // A keyword list is metadata beside the text.
+  if (isDoc && isList(given)) return "ok";
+  const [line, value] =
+    isDoc && isTuple(given) ? given : [isTuple(MACHINE.at) ? keywordValue(MACHINE.at[3], "line") : 0, given];
   if ((name === "doc" || name === "moduledoc") && isBinary(value) && MACHINE.at !== null) {
     open.module.docs ??= [];
     open.module.docs.push({ subject: name === "doc" ? null : name, at: MACHINE.at, text: value });
   }
   const stored = open.accumulating.has(name) ? cons(value, open.attributes.get(name)) : value;
-  open.attributes = new Map(open.attributes).set(name, stored);
+  const attributes = new Map(open.attributes).set(name, stored);
+  open.attributes = isDoc ? attributes.set(lineKey(name), line) : attributes;
   return "ok";
 }
 
@@ -69,14 +100,30 @@ const keyOf = (pair: Term): string => tupleArgument(pair).join("/");
 function makeOverridable(module: Term, functions: Term): Term {
   const open = openModule(module, "make_overridable/2");
   const callbacks = typeof functions === "string" ? findModule(functions)?.callbacks : undefined;
+  const macroKey = (_: string, name: string, arity: string): string => `${name}/${Number(arity) - 1}`;
   const keys =
-    callbacks?.filter((key) => open.module.functions.has(key)) ?? listArgument(functions, 2).map(keyOf);
+    callbacks
+      ?.map((key) => key.replace(/^MACRO-(.*)\/(\d+)$/, macroKey))
+      .filter((key) => open.module.functions.has(key)) ?? listArgument(functions, 2).map(keyOf);
   for (const key of keys) {
     if (!open.module.functions.has(key))
       raiseMessage("ArgumentError", `cannot make function ${key} overridable because it was not defined`);
     open.overridable.add(key);
   }
   return "ok";
+}
+
+function lastAttribute(module: Term, key: Term, otherwise: Term = null): Term {
+  const value = getAttribute(module, key, otherwise);
+  if (!openModule(module, "get_last_attribute/2").accumulating.has(key as string)) return value;
+  const [last = otherwise] = itemsOf(value) ?? [];
+  return last;
+}
+
+function deleteDefinition(name: Term, pair: Term): Term {
+  const { module, sources } = openModule(name, "delete_definition/2");
+  const definition = module.functions.get(keyOf(pair));
+  return definition !== undefined && sources.delete(definition) && module.functions.delete(keyOf(pair));
 }
 
 function kindDefined(module: Term, pair: Term): DefinitionKind | undefined {
@@ -135,6 +182,23 @@ export const COMPILATION_MODULES: readonly NativeModule[] = [
       "delete_attribute/2": deleteAttribute,
       "has_attribute?/2": (module, key) =>
         openModule(module, "has_attribute?/2").attributes.has(atomArgument(key, 2)),
+      "get_last_attribute/2": lastAttribute,
+      "get_last_attribute/3": lastAttribute,
+      "attributes_in/1": (module) =>
+        listOf(
+          [...openModule(module, "attributes_in/1").attributes.keys()].filter(
+            (name) => !name.startsWith(" "),
+          ),
+        ),
+      "overridables_in/1": (module) => {
+        const open = openModule(module, "overridables_in/1");
+        return listOf(
+          [...open.overridable]
+            .map((key) => open.module.functions.get(key))
+            .map((one) => [one?.name, one?.arity]),
+        );
+      },
+      "delete_definition/2": deleteDefinition,
       "make_overridable/2": makeOverridable,
       "overridable?/2": (module, pair) => openModule(module, "overridable?/2").overridable.has(keyOf(pair)),
       "defines?/2": (module, pair) => kindDefined(module, pair) !== undefined,
@@ -162,6 +226,23 @@ export const COMPILATION_MODULES: readonly NativeModule[] = [
   {
     name: "elixir",
     functions: {
+      "attribute/2": attribute,
+      "put_callback/4": putCallback,
+      "compiled?/1": (name) => requireModule(atomArgument(name)) !== undefined,
+      "variables/1": (environment) =>
+        listOf(
+          (scopeOf(environment)?.visible() ?? []).map(({ variable: { name, context, meta } }) => [
+            name,
+            meta?.["counter"] ?? context,
+          ]),
+        ),
+      "imported/2": (environment, pair) => {
+        const scope = scopeOf(environment);
+        const found = scope && findImported(scope, keyOf(pair));
+        return listOf(
+          found === undefined ? [] : [[found.kind === "def" ? "function" : "macro", found.module]],
+        );
+      },
       "put_struct/2": putStruct,
       "evaluate/2": (quoted, environment) => {
         const scope = MACHINE.context === undefined ? scopeOf(environment) : undefined;
@@ -175,7 +256,7 @@ export const COMPILATION_MODULES: readonly NativeModule[] = [
       },
       "unsupported/1": (what) => raiseUnsupported(textArgument(what)),
       "next_counter/0": () => scopeOf(null)?.nextCounter() ?? context().makeRef().serial,
-      "struct_info/1": (name) => structInfo(findModule(atomArgument(name))),
+      "struct_info/1": (name) => structInfo(requireModule(atomArgument(name))),
       "module?/1": (name) => typeof name === "string" && findModule(name) !== undefined,
       "definition_kind/3": (module, name, arity) =>
         findModule(atomArgument(module))?.functions.get(keyOf([name, arity] as Tuple))?.kind ?? null,

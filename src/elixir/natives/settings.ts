@@ -1,8 +1,8 @@
 /** The settings of a node. At compile time each program has its own, which the run does not see. */
 
-import { isTagged, type Term } from "../../engine/kernel/index.ts";
+import { type Context, isTagged, type Term } from "../../engine/kernel/index.ts";
 import { termKey } from "../../engine/otp/index.ts";
-import { NODE_STORE, putStored, storedAt } from "../runtime/dictionary.ts";
+import { NODE_STORE, putStored, storedAt, storedRows } from "../runtime/dictionary.ts";
 import { context } from "../runtime/errors.ts";
 import { hostOf } from "../runtime/execution.ts";
 import { type Code, MACHINE } from "../runtime/machine.ts";
@@ -28,6 +28,16 @@ const isEnvironment = (key: Term): key is Tuple => isTagged(key, "Elixir.Applica
 function withHostEntries(key: Term, stored: Term): Term {
   const entries = isEnvironment(key) ? hostOf(context())?.environment(context(), key[2]) : undefined;
   return entries?.reduce((pairs, [name, value]) => withEntry(pairs, name, [value]), stored) ?? stored;
+}
+
+/** The application environment of a node, as `{key, value}`. */
+export const environmentRows = (ctx: Context): Tuple[] =>
+  storedRows(ctx, NODE_STORE).filter(([key]) => isEnvironment(key));
+
+/** Code that a node compiles sees the node's application environment. */
+export function copySettings(from: Program, to: Program, environment: readonly Tuple[]): void {
+  const rows = environment.map(([key, value]) => [termKey(key), value] as const);
+  compileTimeSettings.set(to, new Map([...(compileTimeSettings.get(from) ?? []), ...rows]));
 }
 
 /** Only an application's environment has scheduling points. The library changes its own settings in several steps. */

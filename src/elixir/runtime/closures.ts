@@ -33,12 +33,17 @@ export const SITES = new Map<string, Site>([
   ["apply", { resume: (frame) => callFun(frame[1], frame[2] as Tuple), catches: false }],
 ]);
 
-/** A value from another thread may name library code that this one has not compiled yet. */
+/** By owner and id, what makes the JavaScript of a function and registers its sites. */
+export const UNFINISHED = new Map<string, Map<string, () => Code>>();
+
+/** A value from another thread may name code that this one has not compiled yet. */
 export function codeById<T>(registry: ReadonlyMap<string, T>, id: string): T {
   const found = registry.get(id);
   if (found !== undefined) return found;
-  const [module = "", key = ""] = id.slice(0, id.lastIndexOf("#")).split(" ");
+  const owner = id.slice(0, id.lastIndexOf("#"));
+  const [module = "", key = ""] = owner.split(" ");
   findModule(module)?.functions.get(key)?.compiled();
+  for (const finish of UNFINISHED.get(owner)?.values() ?? []) finish();
   return registry.get(id) ?? mistake(`the Elixir code "${id}" is not loaded`);
 }
 

@@ -16,6 +16,7 @@ import { FIRST_EDITION } from "../../engine/world/edition.ts";
 import { textOf } from "../terms/binaries.ts";
 import type { Binary, Tuple } from "../terms/kinds.ts";
 import { codeById, externalFun, SITES } from "./closures.ts";
+import { withChanges } from "./code-changes.ts";
 import { CONSOLE_PROGRAMS, ROW } from "./console-state.ts";
 import { currentStack, type TracedRaise, traced } from "./errors.ts";
 import { type Code, MACHINE, type Scheduler, SUSPEND } from "./machine.ts";
@@ -143,10 +144,11 @@ export function hostOf(ctx: Context): Host | undefined {
 
 export function enter(ctx: Context): Settings {
   const settings = settingsOf(ctx);
+  const program = withChanges(ctx, settings.program);
   MACHINE.context = ctx;
   MACHINE.self = ctx.self;
   MACHINE.scheduler = settings.scheduler;
-  activate(settings.program);
+  activate(program);
   return settings;
 }
 

@@ -11,7 +11,7 @@ import { type ElixirMap, moduleText } from "../terms/kinds.ts";
 import { EMPTY, listOf } from "../terms/lists.ts";
 import { belongsTo, isKnownPartOfElixir, isPartOfElixir } from "./elixir-modules.ts";
 import { errorIn } from "./errors.ts";
-import type { Code } from "./machine.ts";
+import { type Code, MACHINE } from "./machine.ts";
 import { noteUnsupported } from "./unsupported.ts";
 
 export type DefinitionKind = "def" | "defp" | "defmacro" | "defmacrop";
@@ -50,7 +50,7 @@ export interface ElixirModule {
   /** The values of its `@behaviour`. */
   behaviours?: readonly string[];
   struct?: StructDefinition;
-  /** Of a behaviour, as `name/arity`. */
+  /** Of a behaviour, as `name/arity`. That of a macro is `MACRO-name/arity`, with one more argument. */
   callbacks?: readonly string[];
   /** For doctests. */
   docs?: Doc[];
@@ -83,6 +83,12 @@ export interface Program {
   /** The names of the atoms in its sources, and of those that were made while it was compiled. */
   readonly atoms: Set<string>;
   readonly unavailable?: Unavailable;
+  /** Whether it has code that compiles more code at run time: see `code-changes.ts`. */
+  mayChange?: boolean;
+  /** After such a change, the program that the node began with. */
+  readonly unchanged?: Program;
+  /** Of a project: compiles further modules until this one exists, for a name that only a macro knows. */
+  readonly compileUntil?: (name: string) => ElixirModule | undefined;
   /** Of a project: compiles a module that is needed before its turn. */
   readonly compileOnDemand?: (name: string) => ElixirModule | undefined;
 }
@@ -146,9 +152,13 @@ export function activate(program: Program): Program {
   const before = active.program;
   if (program === before) return before;
   active.program = program;
+  resetLinks();
+  return before;
+}
+
+export function resetLinks(): void {
   for (const unlink of unlinks) unlink();
   unlinks = [];
-  return before;
 }
 
 export function activeProgram(): Program {
@@ -164,8 +174,21 @@ export function findModule(name: string): ElixirModule | undefined {
   return findCompiled(name) ?? active.program.compileOnDemand?.(name);
 }
 
+/** As `findModule`, where compilation cannot go on without the module. */
+export function requireModule(name: string): ElixirModule | undefined {
+  return findModule(name) ?? active.program.compileUntil?.(name);
+}
+
+/** Every module has it, and it is neither imported nor listed. */
+function moduleInfoOf(module: string, arity: number): Definition {
+  const run: Code = (...args) => linkTo("elixir_code", "module_info", arity + 1).run(module, ...args);
+  return { module, name: "module_info", arity, kind: "def", run, compiled: () => run };
+}
+
 export function findExported(module: string, name: string, arity: number): Definition | undefined {
-  const definition = findModule(module)?.functions.get(`${name}/${arity}`);
+  const found = findModule(module);
+  if (name === "module_info" && arity < 2 && found !== undefined) return moduleInfoOf(module, arity);
+  const definition = found?.functions.get(`${name}/${arity}`);
   return definition?.kind === "def" ? definition : undefined;
 }
 
@@ -201,6 +224,7 @@ export function linkTo(module: string, name: string, arity: number): Link {
   const found = links.get(module)?.get(name)?.[arity];
   if (found !== undefined) return found;
   const resolve: Code = (...args) => {
+    if (MACHINE.context === undefined) requireModule(module);
     const definition = findExported(module, name, arity) ?? raiseUndefined(module, name, args);
     link.run = definition.compiled();
     if (!isLibraryModule(module))

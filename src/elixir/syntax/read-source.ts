@@ -5,6 +5,7 @@ import { atomNamed } from "../terms/kinds.ts";
 import { float, integer } from "../terms/numbers.ts";
 import { ANY, type Ast, argument, block, call, isCall, list, literal, NIL, remote, tuple } from "./ast.ts";
 import { CompileError, NESTING_MAX, TOO_DEEP } from "./compile-error.ts";
+import { withKeywordsBracketed } from "./keyword-access.ts";
 import { readQuoted, unescapeBytes } from "./quoted-text.ts";
 import { syntaxError } from "./syntax-error.ts";
 import { fieldOf, namedChildren, type Parse, type SyntaxNode } from "./syntax-node.ts";
@@ -16,8 +17,10 @@ export interface SourceFile {
 
 export function readSource(source: SourceFile, parse: Parse): Ast {
   const { root, hasError } = parse(source.text);
-  if (hasError) throw syntaxError(root, source.file, source.text);
-  return new Reader(source).body(namedChildren(root));
+  if (!hasError) return new Reader(source).body(namedChildren(root));
+  const text = withKeywordsBracketed(root, source.text);
+  if (text === source.text) throw syntaxError(root, source.file, text);
+  return readSource({ file: source.file, text }, parse);
 }
 
 const RESERVED = /^(do|end|else|after|rescue|catch|when|and|or|in)$/;

@@ -33,11 +33,57 @@ defmodule Macro do
   end
 
   def escape(term, options) do
-    if Keyword.validate!(options, unquote: false, prune_metadata: false, generated: false)
-       |> Enum.any?(&elem(&1, 1)),
-       do: raise(ArgumentError, "the options of Macro.escape/2 are not supported in the simulator"),
-       else: escape(term)
+    cond do
+      options[:generated] -> :elixir_process.unsupported("option", {:generated, options[:generated]})
+      options[:unquote] || options[:prune_metadata] -> escape_code(term, options)
+      true -> escape(term)
+    end
   end
+
+  defp escape_code({target, meta, args} = node, options) when is_list(meta) do
+    meta = if options[:prune_metadata], do: Keyword.take(meta, [:no_parens, :line, :delimiter]), else: meta
+
+    case options[:unquote] && node do
+      {:unquote, _, [expression]} ->
+        expression
+
+      {:unquote_splicing, _, [_]} ->
+        escape_code({:__block__, [], [node]}, options)
+
+      {{{:., _, [left, :unquote]}, _, [name]}, _, args} ->
+        escape_code({{:., meta, [left, {:unquote, [], [name]}]}, meta, args}, options)
+
+      {{:., _, [left, :unquote]}, _, [name]} ->
+        escape_code({{:., meta, [left, {:unquote, [], [name]}]}, [no_parens: true] ++ meta, []}, options)
+
+      {:quote, _, [_ | _]} ->
+        escape(node)
+
+      _ ->
+        {:{}, [], [escape_code(target, options), escape(meta), escape_code(args, options)]}
+    end
+  end
+
+  defp escape_code([{:unquote_splicing, _, [items]} = node | rest], options) do
+    if options[:unquote],
+      do: {{:., [], [:erlang, :++]}, [], [items, escape_code(rest, options)]},
+      else: [escape_code(node, options) | escape_code(rest, options)]
+  end
+
+  defp escape_code([item | rest], options) when is_list(rest) do
+    case escape_code(rest, options) do
+      items when is_list(items) -> [escape_code(item, options) | items]
+      joined -> [{:|, [], [escape_code(item, options), joined]}]
+    end
+  end
+
+  defp escape_code({left, right}, options), do: {escape_code(left, options), escape_code(right, options)}
+
+  defp escape_code(tuple, options) when is_tuple(tuple),
+    do: {:{}, [], escape_code(Tuple.to_list(tuple), options)}
+
+  defp escape_code(map, options) when is_map(map), do: {:%{}, [], escape_code(:maps.to_list(map), options)}
+  defp escape_code(other, _options), do: escape(other)
 
   def escape({left, right}), do: {escape(left), escape(right)}
   def escape(tuple) when is_tuple(tuple), do: {:{}, [], escape(:erlang.tuple_to_list(tuple))}
@@ -54,7 +100,34 @@ defmodule Macro do
           "#{inspect(module)}.__struct__/1 is undefined, cannot expand struct #{inspect(module)}"
         )
 
+  def struct!(module, env), do: struct_info!(module, env) && module.__struct__()
+
+  def expand_literals(ast, env), do: elem(expand_literals(ast, :ok, &{expand(&1, env), &2}), 0)
+
+  def expand_literals({:__aliases__, _, _} = node, acc, fun), do: fun.(node, acc)
+  def expand_literals({:__MODULE__, _, context} = node, acc, fun) when is_atom(context), do: fun.(node, acc)
+
+  def expand_literals({target, meta, args}, acc, fun) when target in [:%, :%{}, :{}] do
+    {args, acc} = expand_literals(args, acc, fun)
+    {{target, meta, args}, acc}
+  end
+
+  def expand_literals(ast, acc, fun) when is_list(ast) or tuple_size(ast) == 2,
+    do: reduce_children(ast, acc, &expand_literals(&1, &2, fun))
+
+  def expand_literals(other, acc, _fun), do: {other, acc}
+
   ## Walking
+
+  def path(ast, fun) when is_function(fun, 1) do
+    if fun.(ast), do: [ast], else: with([_ | _] = path <- Enum.find_value(children(ast), &path(&1, fun)), do: path ++ [ast])
+  end
+
+  defp children({target, _meta, args}),
+    do: if(is_atom(target), do: [], else: [target]) ++ if(is_list(args), do: args, else: [])
+
+  defp children({left, right}), do: [left, right]
+  defp children(other), do: if(is_list(other), do: other, else: [])
 
   def prewalk(ast, fun), do: ast |> fun.() |> map_children(&prewalk(&1, fun))
   def postwalk(ast, fun), do: ast |> map_children(&postwalk(&1, fun)) |> fun.()
@@ -104,6 +177,28 @@ defmodule Macro do
   def decompose_call({name, _, args}) when is_atom(name) and is_list(args), do: {name, args}
   def decompose_call(_other), do: :error
 
+  def validate({target, meta, args}) when is_list(meta) and (is_atom(args) or is_list(args)),
+    do: validate([target, args])
+
+  def validate({left, right}), do: validate([left, right])
+  def validate([item | rest]) when is_list(rest), do: with(:ok <- validate(item), do: validate(rest))
+
+  def validate(term)
+      when term == [] or is_atom(term) or is_number(term) or is_bitstring(term) or is_pid(term),
+      do: :ok
+
+  def validate(term) do
+    if is_function(term) and Function.info(term, :type) == {:type, :external}, do: :ok, else: {:error, term}
+  end
+
+  def special_form?(name, arity) when is_atom(name) and is_integer(arity) do
+    name in [:{}, :%{}, :<<>>, :__block__, :__aliases__, :fn, :for, :with, :super, :->] or
+      (arity == 0 and name in [:__MODULE__, :__DIR__, :__ENV__, :__CALLER__, :__STACKTRACE__]) or
+      (arity == 1 and name in [:&, :^, :cond, :try, :receive, :unquote, :unquote_splicing]) or
+      (arity == 2 and name in [:=, :%, :|, :., :"::", :case]) or
+      (arity in 1..2 and name in [:alias, :import, :require, :quote])
+  end
+
   def operator?(name, arity) when is_atom(name) and is_integer(arity),
     do: :elixir_quoted.operator?(name, arity)
 
@@ -146,7 +241,24 @@ defmodule Macro do
 end
 
 defmodule Macro.Env do
-  defstruct aliases: [], context: nil, file: "nofile", function: nil, line: 0, module: nil, requires: []
+  defstruct aliases: [],
+            context: nil,
+            file: "nofile",
+            function: nil,
+            lexical_tracker: nil,
+            line: 0,
+            module: nil,
+            requires: [],
+            tracers: []
+
+  def vars(%Macro.Env{} = env), do: Enum.sort(:elixir.variables(env))
+  def has_var?(%Macro.Env{} = env, {name, _context} = var) when is_atom(name), do: var in vars(env)
+  def lookup_import(%Macro.Env{} = env, {_name, _arity} = pair), do: :elixir.imported(env, pair)
+  def fetch_alias(%Macro.Env{aliases: aliases}, name), do: Keyword.fetch(aliases, :"Elixir.#{name}")
+  def lookup_alias_as(%Macro.Env{aliases: aliases}, module), do: for({name, ^module} <- aliases, do: name)
+  def to_match(%Macro.Env{} = env), do: %{env | context: :match}
+  def to_guard(%Macro.Env{} = env), do: %{env | context: :guard}
+  def prune_compile_info(%Macro.Env{} = env), do: env
 
   def in_guard?(%Macro.Env{context: context}), do: context == :guard
   def in_match?(%Macro.Env{context: context}), do: context == :match

@@ -2,6 +2,15 @@ defmodule Module do
   def concat(left, right), do: concat([left, right])
   def concat(parts) when is_list(parts), do: parts |> joined() |> :erlang.binary_to_atom()
 
+  def create(module, quoted, options) when is_atom(module),
+    do: :elixir_code.create(module, quoted, Code.env_for_eval(options))
+
+  def eval_quoted(module_or_env, quoted, binding \\ [], options \\ [])
+  def eval_quoted(%Macro.Env{} = env, quoted, binding, _options), do: Code.eval_quoted(quoted, binding, env)
+
+  def eval_quoted(module, quoted, binding, options) when is_atom(module),
+    do: Code.eval_quoted(quoted, binding, %{Code.env_for_eval(options) | module: module})
+
   def safe_concat(left, right), do: safe_concat([left, right])
   def safe_concat(parts) when is_list(parts), do: parts |> joined() |> String.to_existing_atom()
 
@@ -23,17 +32,30 @@ defmodule Module do
   end
 end
 
-# Every module of a program is loaded before it starts.
-defmodule Code do
-  def loaded?(module) when is_atom(module), do: :elixir.module?(module)
-  def ensure_loaded?(module), do: loaded?(module)
-  def ensure_loaded(module), do: if(loaded?(module), do: {:module, module}, else: {:error, :nofile})
-  def ensure_loaded!(module), do: if(loaded?(module), do: module, else: missing(module))
-  def ensure_compiled(module), do: ensure_loaded(module)
-  def ensure_compiled!(module), do: ensure_loaded!(module)
+defmodule :elixir_code do
+  def module_info(module), do: :elixir.unsupported("#{inspect(module)}.module_info/0")
+  def module_info(module, :module), do: module
+  def module_info(module, :attributes), do: module.__info__(:attributes)
 
-  defp missing(module),
-    do: raise(ArgumentError, "could not load module #{inspect(module)} due to reason :nofile")
+  def module_info(module, :exports) do
+    macros = for {name, arity} <- module.__info__(:macros), do: {:"MACRO-#{name}", arity + 1}
+    behaviour = if function_exported?(module, :behaviour_info, 1), do: [behaviour_info: 1], else: []
+    [__info__: 1] ++ Enum.sort(macros ++ behaviour ++ module.__info__(:functions)) ++ [module_info: 0, module_info: 1]
+  end
+
+  def module_info(_module, key), do: :elixir.unsupported("module_info(#{inspect(key)})")
+end
+
+defmodule Bitwise do
+  defmacro __using__(options) do
+    operators = ["~~~": 1, &&&: 2, |||: 2, "^^^": 2, <<<: 2, >>>: 2]
+
+    cond do
+      options[:only_operators] -> quote(do: import(Bitwise, only: unquote(operators)))
+      options[:skip_operators] -> quote(do: import(Bitwise, except: unquote(operators)))
+      true -> quote(do: import(Bitwise))
+    end
+  end
 end
 
 defmodule Function do

@@ -1,11 +1,11 @@
 defmodule Agent do
   defmacro __using__(options) do
-    quote do
+    quote bind_quoted: [options: options] do
       def child_spec(argument),
         do:
           Supervisor.child_spec(
             %{id: __MODULE__, start: {__MODULE__, :start_link, [argument]}},
-            unquote(options)
+            unquote(Macro.escape(options))
           )
 
       defoverridable child_spec: 1

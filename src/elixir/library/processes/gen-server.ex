@@ -10,7 +10,7 @@ defmodule GenServer do
   @callback format_status(term) :: term
 
   defmacro __using__(options) do
-    quote do
+    quote bind_quoted: [options: options] do
       @behaviour GenServer
       @before_compile GenServer
 
@@ -18,7 +18,7 @@ defmodule GenServer do
         do:
           Supervisor.child_spec(
             %{id: __MODULE__, start: {__MODULE__, :start_link, [argument]}},
-            unquote(options)
+            unquote(Macro.escape(options))
           )
 
       def handle_call(_request, _from, _state), do: :elixir_server.no_clause("call", "handle_call/3")

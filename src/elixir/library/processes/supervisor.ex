@@ -2,12 +2,12 @@ defmodule Supervisor do
   @callback init(term) :: term
 
   defmacro __using__(options) do
-    quote do
+    quote bind_quoted: [options: options] do
       @behaviour Supervisor
 
       def child_spec(argument) do
         default = %{id: __MODULE__, start: {__MODULE__, :start_link, [argument]}, type: :supervisor}
-        Supervisor.child_spec(default, unquote(options))
+        Supervisor.child_spec(default, unquote(Macro.escape(options)))
       end
 
       defoverridable child_spec: 1
@@ -118,12 +118,12 @@ defmodule DynamicSupervisor do
   @callback init(term) :: term
 
   defmacro __using__(options) do
-    quote do
+    quote bind_quoted: [options: options] do
       @behaviour DynamicSupervisor
 
       def child_spec(argument) do
         default = %{id: __MODULE__, start: {__MODULE__, :start_link, [argument]}, type: :supervisor}
-        Supervisor.child_spec(default, unquote(options))
+        Supervisor.child_spec(default, unquote(Macro.escape(options)))
       end
 
       defoverridable child_spec: 1

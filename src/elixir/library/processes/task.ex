@@ -4,10 +4,10 @@ defmodule Task do
   defstruct [:mfa, :owner, :pid, :ref]
 
   defmacro __using__(options) do
-    quote do
+    quote bind_quoted: [options: options] do
       def child_spec(argument) do
         default = %{id: __MODULE__, start: {__MODULE__, :start_link, [argument]}, restart: :temporary}
-        Supervisor.child_spec(default, unquote(options))
+        Supervisor.child_spec(default, unquote(Macro.escape(options)))
       end
 
       defoverridable child_spec: 1

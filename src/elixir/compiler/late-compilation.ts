@@ -1,0 +1,78 @@
+/** Compiles code at the request of running code, which is a process or, at compile time, a macro or a module's body. */
+
+import { Raise, type Term } from "../../engine/kernel/index.ts";
+import { copySettings, environmentRows } from "../natives/settings.ts";
+import { CHANGE_KINDS, changeCode, digestOf, type OpenProgram } from "../runtime/code-changes.ts";
+import { raiseMessage } from "../runtime/errors.ts";
+import { atCompileTime } from "../runtime/execution.ts";
+import { MACHINE } from "../runtime/machine.ts";
+import { activeProgram } from "../runtime/modules.ts";
+import { COMPILE_TIME_OUTPUT, writeOutput } from "../runtime/output.ts";
+import { raiseUnsupported } from "../runtime/unsupported.ts";
+import { CompileError, type Problem } from "../syntax/compile-error.ts";
+import { stringOf } from "../terms/binaries.ts";
+import type { Tuple } from "../terms/kinds.ts";
+import { CALLERS } from "./compile-time.ts";
+import type { Unit } from "./scope.ts";
+
+/** What the new code gets in place of the same fields of the unit that it stands in. */
+export type Target = Pick<Unit, "prefix" | "modules" | "references" | "unsupported">;
+
+const SYNTAX_ERRORS = ["SyntaxError", "TokenMissingError", "MismatchedDelimiterError"];
+
+/** Raises what Elixir's compiler raises. */
+export function raiseCompileError(thrown: unknown): never {
+  if (!(thrown instanceof CompileError)) throw thrown;
+  if (thrown.cause instanceof Raise) throw thrown.cause;
+  const { kind, problems } = thrown;
+  const { file, line, message } = problems[0] as Problem;
+  if (kind === "unsupported") raiseUnsupported(message, { file, line });
+  const isSyntax = SYNTAX_ERRORS.includes(kind);
+  if (!isSyntax && kind !== "CompileError") raiseMessage(kind, message);
+  if (!isSyntax) writeOutput("stderr", stringOf(`error: ${message}\n  ${file}:${line}\n\n`));
+  throw new Raise("error", {
+    __struct__: `Elixir.${kind}`,
+    __exception__: true,
+    file: stringOf(file),
+    line: isSyntax ? line : 0,
+    description: stringOf(isSyntax ? message : "cannot compile file (errors have been logged)"),
+  });
+}
+
+/** Returns the function that running code calls. `compile` must depend only on its arguments, which are plain data. */
+export function lateCompiler(
+  kind: string,
+  compile: (target: Target, ...args: Term[]) => Term,
+): (...args: Term[]) => Term {
+  CHANGE_KINDS.set(kind, (program, environment, ...args) => {
+    copySettings(program.unchanged ?? program, program, environment as readonly Tuple[]);
+    const target = { prefix: `${program.id}:`, modules: program.modules, references: [], unsupported: [] };
+    COMPILE_TIME_OUTPUT.length = 0;
+    return [atCompileTime(() => compile(target, ...args)), COMPILE_TIME_OUTPUT.splice(0)];
+  });
+  return (...args) => {
+    const ctx = MACHINE.context;
+    try {
+      if (ctx === undefined) return compile(currentTarget(), ...args);
+      const [result, output] = changeCode(ctx, kind, [environmentRows(ctx), ...args]) as [Term, Tuple[]];
+      for (const [device, text] of output) writeOutput(device, text);
+      return result;
+    } catch (thrown) {
+      // A compile error at compile time ends the compilation, with its own place.
+      if (ctx === undefined && thrown instanceof CompileError) throw thrown;
+      return raiseCompileError(thrown);
+    }
+  };
+}
+
+function currentTarget(): Target {
+  const { unit } = CALLERS.at(-1) ?? raiseUnsupported("compiling code outside a process");
+  const { references, unsupported } = unit;
+  const { id, modules } = activeProgram() as OpenProgram;
+  return {
+    prefix: `${id}:${digestOf([unit.prefix, String(unit.count++)])}:`,
+    modules,
+    references,
+    unsupported,
+  };
+}

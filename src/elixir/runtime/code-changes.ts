@@ -1,0 +1,89 @@
+/**
+ * Code that a node compiles while it runs: `defmodule` in a function, `Module.create` and `Code.eval_string`.
+ *
+ * A program never changes. The node's table has the list of its changes as plain data, and each change makes a new program
+ * of the one before it. So the changes rewind with the node, other nodes do not see them, and any thread can compile them again.
+ */
+
+import { createLanes, mixString } from "../../engine/base/index.ts";
+import type { Context, Term } from "../../engine/kernel/index.ts";
+import { termKey } from "../../engine/otp/index.ts";
+import type { Tuple } from "../terms/kinds.ts";
+import { activate, activeProgram, copyOfUnavailable, type ElixirModule, type Program } from "./modules.ts";
+import { raiseUnsupported } from "./unsupported.ts";
+
+const TABLE = "$code_changes";
+const CHANGES_MAX = 2000;
+
+/** `kind` is a key of `CHANGE_KINDS`, and `digest` covers this change and all before it. */
+type Change = readonly [digest: string, kind: string, args: Tuple];
+
+export type OpenProgram = Program & { readonly modules: Map<string, ElixirModule> };
+
+/** Each compiles into the program that it is given, which is active, and returns a result for the process. */
+export const CHANGE_KINDS = new Map<string, (program: OpenProgram, ...args: Term[]) => Term>();
+
+/** By the id of the first program and the digest of the changes. */
+const made = new Map<string, { readonly program: Program; readonly result: Term }>();
+
+export function digestOf(texts: readonly string[]): string {
+  const lanes = createLanes();
+  for (const text of texts) mixString(lanes, text);
+  return [...lanes].map((lane) => (lane >>> 0).toString(36)).join("");
+}
+
+const idOf = (first: Program, [digest]: Change): string => `${first.id}+${digest}`;
+
+function applied(before: Program, change: Change): { readonly program: Program; readonly result: Term } {
+  const first = before.unchanged ?? before;
+  const id = idOf(first, change);
+  let known = made.get(id);
+  if (known === undefined) {
+    const program: OpenProgram = {
+      ...before,
+      id,
+      unchanged: first,
+      modules: new Map(before.modules),
+      atoms: new Set(before.atoms),
+      unavailable: copyOfUnavailable(before),
+    };
+    const outer = activate(program);
+    try {
+      known = { program, result: CHANGE_KINDS.get(change[1])?.(program, ...change[2]) };
+    } finally {
+      activate(outer);
+    }
+    made.set(id, known);
+  }
+  return known;
+}
+
+const changesOf = (ctx: Context): readonly Change[] =>
+  ctx.tableExists(TABLE) ? (ctx.tableGet(TABLE, 0) as readonly Change[]) : [];
+
+/** The program of the process's node, which began with `first`. */
+export function withChanges(ctx: Context, first: Program): Program {
+  const changes = first.mayChange === true ? changesOf(ctx) : [];
+  const last = changes.at(-1);
+  if (last === undefined) return first;
+  return (
+    made.get(idOf(first, last))?.program ??
+    changes.reduce((program, change) => applied(program, change).program, first)
+  );
+}
+
+/** Changes the program of the process's node. If the compiler throws, nothing has changed. */
+export function changeCode(ctx: Context, kind: string, args: Tuple): Term {
+  const before = activeProgram();
+  // Only the nodes of such a program look for the table.
+  if (before.mayChange !== true) raiseUnsupported("compiling code through a dynamic call");
+  const changes = changesOf(ctx);
+  if (changes.length === CHANGES_MAX)
+    raiseUnsupported(`compiling code more than ${CHANGES_MAX} times on one node`);
+  const change: Change = [digestOf([changes.at(-1)?.[0] ?? "", kind, termKey(args)]), kind, args];
+  const { program, result } = applied(before, change);
+  ctx.tableNew(TABLE, { access: "public", outlivesOwner: true });
+  ctx.tablePut(TABLE, 0, [...changes, change]);
+  activate(program);
+  return result;
+}
