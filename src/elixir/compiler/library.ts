@@ -101,7 +101,7 @@ export function createLibrary(
     const scope = newScope(source.file, "", modules);
     units.push(scope.unit);
     const rest = functions.takeFrom(source.text);
-    const { extend } = atCompileTime(() => buildModule(module, bodyOf(read(rest), scope), scope, []));
+    const { extend } = atCompileTime(() => buildModule(module, bodyOf(read(rest), scope), scope));
     functions.defineWith((text) => atCompileTime(() => extend(read(text))));
     return module;
   };

@@ -119,8 +119,10 @@ export function buildModule(
   module: ElixirModule,
   body: Ast,
   outer: Scope,
-  variables: readonly (readonly [Variable, Term])[],
-  expandsAtOnce = false,
+  {
+    variables = [],
+    expandsAtOnce = false,
+  }: { variables?: readonly (readonly [Variable, Term])[]; expandsAtOnce?: boolean } = {},
 ): BuiltModule {
   const open: OpenModule = {
     module,
@@ -180,7 +182,7 @@ export function defineModule(
     unit.modules.set(name, module);
     if (isAgain) resetLinks();
     try {
-      return buildModule(module, body, scope, variables, expandsAtOnce).value;
+      return buildModule(module, body, scope, { variables, expandsAtOnce }).value;
     } catch (thrown) {
       OPEN_MODULES.delete(module);
       if (thrown instanceof LateAttributeChange) {
