@@ -252,8 +252,8 @@ defmodule ExUnit.Callbacks do
   end
 
   # The first callback of a test with the tag `:tmp_dir`.
-  def __tmp_dir__(%{tmp_dir: name, module: module} = context) when name == true or is_binary(name) do
-    test = Atom.to_string(context[:test] || :setup_all)
+  def __tmp_dir__(%{tmp_dir: name, module: module, test: test}) when name == true or is_binary(name) do
+    test = Atom.to_string(test)
     hash = {module, test} |> :erlang.phash2(0x100000000) |> Integer.to_string(16) |> String.pad_leading(8, "0")
     escape = &String.replace(&1, ~r"[ \[\]~#%&*{}\\:<>?/+|\"]", "-")
     own = ["tmp", escape.(inspect(module)), "#{escape.(test)}-#{String.downcase(hash)}"]
@@ -263,11 +263,8 @@ defmodule ExUnit.Callbacks do
     %{tmp_dir: path}
   end
 
-  def __tmp_dir__(context) do
-    if other = context[:tmp_dir],
-      do: raise(ArgumentError, "expected :tmp_dir to be a boolean or a string, got: #{inspect(other)}"),
-      else: :ok
-  end
+  def __tmp_dir__(%{tmp_dir: other}),
+    do: raise(ArgumentError, "expected :tmp_dir to be a boolean or a string, got: #{inspect(other)}")
 
   def on_exit(name \\ make_ref(), callback) when is_function(callback, 0) do
     owned = owned("on_exit/2 callback")

@@ -6,8 +6,8 @@ defmodule :elixir_test do
         parameters <- suite.parameters,
         tags <- suite.tests do
       tags = Map.merge(tags, Map.take(suite.tags, [:module, :async, :test_group]))
-      directories = for kind <- [:setup_all, :setup], tags[:tmp_dir] || suite.tags[:tmp_dir], do: kind
-      setups = Enum.map(directories, &{&1, nil, ExUnit.Callbacks, :__tmp_dir__}) ++ suite.setups
+      first = if tags[:tmp_dir], do: [{:setup, nil, ExUnit.Callbacks, :__tmp_dir__}], else: []
+      setups = first ++ suite.setups
       test = %{tags: tags, module_tags: suite.tags, parameters: parameters, setups: setups}
       if plural = suite.plurals[tags.test_type], do: Map.put(test, :plural, plural), else: test
     end
