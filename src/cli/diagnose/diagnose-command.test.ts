@@ -1,0 +1,188 @@
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { afterAll, afterEach, beforeEach, expect, it, vi } from "vitest";
+import { provideScenario } from "../../catalog/load-scenario.ts";
+import type { Diagnosis } from "../../elixir/diagnosis/report.ts";
+import { main } from "../main.ts";
+import type { ReportedFinding } from "./journals.ts";
+
+const folder = mkdtempSync(join(tmpdir(), "mabeam-diagnose-test-"));
+cpSync("examples/shop", join(folder, "shop"), { recursive: true });
+cpSync("examples/shop-repaired", join(folder, "repaired"), { recursive: true });
+cpSync("src/cli/diagnose/fixtures/hard-cases", join(folder, "cases"), { recursive: true });
+beforeEach(() => {
+  vi.stubEnv("MABEAM_CALLER_DIR", folder);
+  vi.stubEnv("TMPDIR", folder);
+});
+afterEach(() => {
+  vi.restoreAllMocks();
+  vi.unstubAllEnvs();
+});
+afterAll(() => rmSync(folder, { recursive: true }));
+
+async function cli(command: string): Promise<{ code: number; stdout: string; stderr: string }> {
+  const written = { stdout: "", stderr: "" };
+  for (const key of ["stdout", "stderr"] as const)
+    vi.spyOn(process[key], "write").mockImplementation((text) => {
+      written[key] += String(text);
+      return true;
+    });
+  const code = await main(command.split(" "));
+  provideScenario(undefined);
+  return { code, ...written };
+}
+
+type Report = Omit<Diagnosis, "findings"> & { code: number; findings: ReportedFinding[] };
+
+async function report(words: string): Promise<Report> {
+  const { code, stdout } = await cli(`diagnose ${words} --json`);
+  return { code, ...JSON.parse(stdout) };
+}
+
+const read = (path: string): string => readFileSync(join(folder, path), "utf8");
+
+function write(files: Readonly<Record<string, string | Uint8Array>>): void {
+  for (const [path, content] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), content);
+  }
+}
+
+const placesOf = ({ findings }: Report): string[] =>
+  findings.map(({ kind, file, line, observed }) => `${file}:${line} ${kind}${observed ? "" : ", from the source"}`);
+
+const mixOf = (application: string): string =>
+  `defmodule P.MixProject do\nuse Mix.Project\ndef project, do: [app: :p]\ndef application, do: ${application}\nend\n`;
+
+it("finds every debt of the shop, with journals that replay, and none in its repaired twin", async () => {
+  const shop = await report("shop --until 2s --sarif shop.sarif");
+  expect(placesOf(shop)).toEqual([
+    "lib/shop/prices.ex:20 bottleneck",
+    "lib/shop/cart.ex:5 unsupervised",
+    "lib/shop/checkout.ex:24 unsupervised",
+    "lib/shop/mailer.ex:5 unsupervised",
+    "lib/shop/payments/invoice.ex:1 unused-backend, from the source",
+    "test/shop/cache_test.exs:12 leak",
+    "test/shop/mailer_test.exs:6 sleep",
+  ]);
+  expect(shop).toMatchObject({ code: 1, metrics: { leaks: 1, sleeps: 1, callSites: 3, testsNotPassed: 0 } });
+  expect(shop.metrics.supervisionCoverage).toBeLessThan(1);
+  expect(shop.findings[0]?.message).toMatch(/41 callers.*blocks here.*could use a table/);
+  expect(shop.leaks).toMatchObject([{ names: [":pages"], clashesWith: expect.stringContaining("renders a page") }]);
+  const [result] = JSON.parse(read("shop.sarif")).runs[0].results;
+  expect(result.locations[0].physicalLocation).toEqual({
+    artifactLocation: { uri: "shop/lib/shop/prices.ex" },
+    region: { startLine: 20 },
+  });
+  // A replay compiles the code without probes, so an equal hash also shows that observing changes nothing.
+  for (const finding of [shop.findings[0], shop.findings[5]]) {
+    const journal = JSON.parse(readFileSync(finding?.journal ?? "", "utf8"));
+    expect(journal).toMatchObject({ untilUs: finding?.moment?.atUs, events: finding?.moment?.events });
+    const replay = await cli(`run --input ${finding?.journal} --allow-code --json`);
+    expect(JSON.parse(replay.stdout).hash).toBe(journal.hash);
+  }
+  expect(await report("repaired --until 1s")).toMatchObject({
+    code: 0,
+    findings: [],
+    metrics: { supervisionCoverage: 1, testsRun: 4, testsNotPassed: 0 },
+  });
+});
+
+it("reports the marked lines of the hard cases and no others", async () => {
+  const cases = await report("cases --until 1s");
+  const marked = ["lib/processes.ex", "lib/stores.ex", "test/cases_test.exs"].flatMap((file) =>
+    read(`cases/${file}`)
+      .split("\n")
+      .flatMap((text, index) => /\S # (.+)$/.exec(text)?.slice(1).map((mark) => `${file}:${index + 1} ${mark}`) ?? []),
+  );
+  expect(cases.notes).toEqual([]);
+  expect(placesOf(cases)).toEqual(marked);
+  expect(cases.unsupervised.find(({ name }) => name === ":on_demand")?.whenKilled).toEqual({
+    noticedBy: [":its_child"],
+    alsoDied: [":its_child"],
+    cameBack: true,
+  });
+  expect(cases.unsupervised[1]?.whenKilled).toEqual({ noticedBy: [], alsoDied: [], cameBack: false });
+  expect(cases.spawns.filter(({ isFinding }) => !isFinding)).toHaveLength(8);
+});
+
+it("finds a bottleneck under a workload script", async () => {
+  write({ "load.exs": "\uFEFFfor _ <- 1..8, do: spawn(fn -> GenServer.call(Cases.Log, :write) end)\r\n" });
+  const { servers, findings } = await report("cases --workload load.exs --no-tests --until 1s");
+  expect(servers[0]).toMatchObject({ name: "Cases.Log", callers: 8, blockingCalls: 8, reads: 0, isBottleneck: true });
+  expect(findings.filter(({ file }) => !file.startsWith("lib/"))).toEqual([]);
+});
+
+it("leaves alone what a library offers to its users", async () => {
+  const backend = (name: string): string => `defmodule P.${name} do\n@behaviour P\ndef run, do: 1\nend\n`;
+  write({
+    "library/mix.exs": mixOf("[]"),
+    "library/lib/p.ex": `defmodule P do
+      @moduledoc "Pass P.Offered for another order."
+      @callback run() :: term
+      def run(backend \\\\ P.Default), do: backend.run()
+      def start(options), do: GenServer.start(P, options)
+      def start_link(options), do: GenServer.start_link(P, options)
+    end\n${["Default", "Offered", "Forgotten"].map(backend).join("")}`,
+  });
+  const { findings, metrics } = await report("library");
+  expect(findings.map(({ subject }) => subject)).toEqual(["P.Forgotten"]);
+  expect(metrics).toMatchObject({ codeCoverage: 0, supervisionCoverage: null });
+});
+
+it("fails only on findings that a baseline lacks, wherever their lines have moved", async () => {
+  const source = (functions: string): Record<string, string> => ({ "jobs.ex": `defmodule Jobs do\n${functions}end\n` });
+  const job = (name: string): string => `def ${name}(work), do: spawn(work)\n`;
+  write(source(job("first") + job("second")));
+  const { stdout } = await cli("diagnose jobs.ex --json");
+  // PowerShell redirects output as UTF-16.
+  write({ "base.json": Buffer.from(`\uFEFF${stdout}`, "utf16le"), ...source(`\n\n\n${job("second")}`) });
+  const moved = await cli("diagnose jobs.ex --baseline base.json");
+  expect(moved.code).toBe(0);
+  expect(moved.stdout).toMatch(/before +after[\s\S]*Findings +2 +1\n[\s\S]*Jobs\.first\/1[\s\S]*0 new, 1 fixed/);
+  write(source(job("third") + job("second")));
+  expect(await report("jobs.ex --baseline base.json")).toMatchObject({
+    code: 1,
+    findings: [{ isNew: true }, { isNew: false }],
+  });
+});
+
+it.each([
+  ["", "the file is empty"],
+  ["{", "the file is not JSON"],
+  ["null", 'it has no "version" number'],
+  ['{"version":2}', "a baseline of version 2 cannot be read here"],
+  ['{"version":1,"findings":[{}],"metrics":{}}', "findings.0.kind is missing"],
+])("refuses the baseline %j", async (text, problem) => {
+  write({ "bad.json": text });
+  expect(await cli("diagnose shop --baseline bad.json")).toMatchObject({
+    code: 2,
+    stderr: expect.stringContaining(problem),
+  });
+});
+
+it("fails when the application does not start, and refuses code that does not compile", async () => {
+  write({
+    "stuck/mix.exs": mixOf("[mod: {P, []}]"),
+    "stuck/lib/p.ex": "defmodule P do\nuse Application\ndef start(_, _), do: {:error, :no_database}\nend\n",
+    "broken.ex": "defmodule P do\ndef f, do: x\nend\n",
+  });
+  expect(await report("stuck")).toMatchObject({ code: 1, failures: [expect.stringContaining(":no_database")] });
+  expect(await cli("diagnose broken.ex")).toMatchObject({ code: 2, stderr: expect.stringContaining("broken.ex:2") });
+});
+
+it("names leaks under mabeam test, and a bare spawn under --tree", async () => {
+  const { code, stdout } = await cli("test cases --seeds 1");
+  expect(code).toBe(0);
+  expect(stdout.match(/: leaks .*/g)).toEqual([
+    expect.stringMatching(/1 process .* and 1 table \(:inherited\)/),
+    ": leaks 1 named process (:room)",
+  ]);
+  write({
+    "app.ex": `defmodule P do\nuse Application\ndef start(_, _) do\nspawn(fn -> :ok end)
+      Supervisor.start_link([{Agent, fn -> 0 end}], strategy: :one_for_one)\nend\nend\n`,
+  });
+  const { stderr } = await cli("run --tree app.ex --until 10ms");
+  expect(stderr).toContain("app.ex:4: left out a process that spawn starts outside the tree");
+});
