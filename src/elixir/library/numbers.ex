@@ -40,6 +40,8 @@ defmodule Integer do
       digit, sum -> sum * base + digit
     end)
   end
+
+  def to_char_list(integer, base \\ 10), do: Integer.to_charlist(integer, base)
 end
 
 defmodule Float do

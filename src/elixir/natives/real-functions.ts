@@ -168,6 +168,18 @@ function power(base: number, exponent: number): number {
 }
 
 /** Each gives NaN outside its domain. */
+const areaOf = (real: Arithmetic, x: Fixed, offset: Fixed): Fixed => real.ln(x + real.sqrt(real.times(x, x) + offset));
+
+/** By its Taylor series. Beyond 6 the result is 1 to the last bit. */
+function errorFunction(real: Arithmetic, x: Fixed): Fixed {
+  if (x < 0n) return -errorFunction(real, -x);
+  if (x > 6n * real.one) return real.one;
+  let sum = 0n;
+  for (let [n, term] = [0n, x]; term !== 0n; n++, term = real.times(term, real.times(x, x)) / n)
+    sum += (n % 2n === 0n ? term : -term) / (2n * n + 1n);
+  return real.over(2n * sum, real.sqrt(real.angle(0n, -real.one)));
+}
+
 export const REAL_FUNCTIONS: Readonly<Record<string, (...values: number[]) => number>> = {
   "pi/0": () => Math.PI,
   "tau/0": () => 2 * Math.PI,
@@ -195,6 +207,10 @@ export const REAL_FUNCTIONS: Readonly<Record<string, (...values: number[]) => nu
   },
   "sinh/1": unary((real, x) => (grown(real, x) - grown(real, -x)) / 2n, isModest),
   "cosh/1": unary((real, x) => (grown(real, x) + grown(real, -x)) / 2n, isModest),
+  "asinh/1": unary((real, x) => (x < 0n ? -1n : 1n) * areaOf(real, x < 0n ? -x : x, real.one)),
+  "acosh/1": unary((real, x) => areaOf(real, x, -real.one), (value) => value >= 1),
+  "atanh/1": unary((real, x) => (real.ln(real.one + x) - real.ln(real.one - x)) / 2n, (value) => Math.abs(value) < 1),
+  "erf/1": unary(errorFunction),
   "tanh/1": unary((real, x) => {
     const limit = 32n * real.one;
     const square = grown(real, 2n * (x > limit ? limit : x < -limit ? -limit : x));

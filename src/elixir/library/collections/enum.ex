@@ -497,6 +497,13 @@ defmodule Enum do
       acc -> collector.(acc, :done)
     end
   end
+
+  # Deprecated, and still found in older code.
+  def chunk(enumerable, count), do: chunk(enumerable, count, count)
+  def chunk(enumerable, count, step, pad \\ nil), do: chunk_every(enumerable, count, step, pad || :discard)
+  def filter_map(enumerable, keeps?, fun), do: for(item <- enumerable, keeps?.(item), do: fun.(item))
+  def partition(enumerable, fun), do: split_with(enumerable, fun)
+  def uniq(enumerable, fun), do: uniq_by(enumerable, fun)
 end
 
 defmodule Enum.EmptyError do

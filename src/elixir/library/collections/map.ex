@@ -64,6 +64,9 @@ defmodule Map do
   def merge(left, right, fun) when is_function(fun, 3), do: :maps.merge_with(fun, left, right)
   def intersect(left, right), do: :maps.intersect(left, right)
   def intersect(left, right, fun) when is_function(fun, 3), do: :maps.intersect_with(fun, left, right)
+
+  def size(map), do: map_size(map)
+  def map(map, fun), do: :maps.map(&fun.({&1, &2}), map)
 end
 
 defmodule :maps do
@@ -118,6 +121,13 @@ defmodule :maps do
         merge(left, %{}),
         right
       )
+
+  def iterator(map, order \\ :undefined)
+  def iterator(map, order) when order in [:undefined, :ordered], do: {:iterator, to_list(map)}
+  def iterator(map, :reversed), do: {:iterator, :lists.reverse(to_list(map))}
+  def iterator(map, in_order?), do: {:iterator, List.keysort(to_list(map), 0, in_order?)}
+  def next({:iterator, [{key, value} | rest]}), do: {key, value, {:iterator, rest}}
+  def next(last) when last in [:none, {:iterator, []}], do: :none
 end
 
 defmodule MapSet do

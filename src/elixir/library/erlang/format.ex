@@ -5,6 +5,15 @@ defmodule :io do
   def fwrite(format, args \\ []), do: format(format, args)
   def put_chars(device \\ :standard_io, chardata), do: IO.write(device, chardata)
   def nl, do: IO.write("\n")
+
+  def fwrite(device, format, args), do: format(device, format, args)
+  def nl(device), do: IO.write(device, "\n")
+  def write(device \\ :standard_io, term), do: IO.write(device, :io_lib.write(term))
+  def get_line(device \\ :standard_io, prompt), do: IO.gets(device, prompt)
+  def get_chars(device \\ :standard_io, prompt, count), do: IO.getn(device, prompt, count)
+  def columns(_device \\ :standard_io), do: {:error, :enotsup}
+  def rows(_device \\ :standard_io), do: {:error, :enotsup}
+  def printable_range, do: :latin1
 end
 
 # The result is a flat charlist, where OTP's is nested. `~p` writes one line.
@@ -16,7 +25,14 @@ defmodule :io_lib do
   defp walk([?~ | rest], args) do
     {width, rest, args} = number(rest, args)
     {precision, rest, args} = if match?([?. | _], rest), do: number(tl(rest), args), else: {nil, rest, args}
-    {pad, rest} = with [?., pad | rest] <- rest, do: {pad, rest}, else: (rest -> {?\s, rest})
+
+    {pad, rest, args} =
+      case {rest, args} do
+        {[?., ?* | rest], [pad | args]} -> {pad, rest, args}
+        {[?., pad | rest], _} -> {pad, rest, args}
+        _ -> {?\s, rest, args}
+      end
+
     {modifiers, rest} = Enum.split_while(rest, &(&1 == ?t))
 
     case {rest, args} do
@@ -34,6 +50,10 @@ defmodule :io_lib do
 
       {[?c | rest], [arg | args]} when is_integer(arg) ->
         [field(:lists.duplicate(precision || abs(width || 1), arg), width, pad) | walk(rest, args)]
+
+      {[control | rest], [integer, prefix | args]} when control in ~c"xX" and is_integer(integer) ->
+        digits = convert(if(control == ?x, do: ?b, else: ?B), abs(integer), precision)
+        [field(~c"#{if integer < 0, do: "-"}#{prefix}#{digits}", width, pad) | walk(rest, args)]
 
       {[?p | rest], [arg | args]} ->
         [String.to_charlist(term(arg, true)) | walk(rest, args)]
@@ -89,7 +109,15 @@ defmodule :io_lib do
       |> :erlang.float_to_binary(scientific: (digits || 6) - 1)
       |> String.replace(~r/(?<=e.)0(?=\d)/, "")
 
-  defp convert(control, _arg, _precision) when control in ~c"gWPxX#+lkK",
+  defp convert(?g, float, digits) when is_float(float) do
+    whole = Enum.find(0..4, &(abs(float) < 10 ** &1))
+
+    if whole && abs(float) >= 0.1 && (digits || 6) > whole,
+      do: convert(?f, float, (digits || 6) - whole),
+      else: convert(?e, float, digits)
+  end
+
+  defp convert(control, _arg, _precision) when control in ~c"WP#+lkK",
     do: :elixir.unsupported("the control sequence ~#{[control]}")
 
   defp convert(_control, _arg, _precision), do: :erlang.error(:badarg)
@@ -157,4 +185,20 @@ defmodule :io_lib do
 
   defp quoted(chars, mark),
     do: mark <> Enum.map_join(chars, &elem(:elixir.escape(<<&1::utf8>>, mark, 1), 0)) <> mark
+
+  def nl, do: ~c"\n"
+  def print(term), do: format("~p", [term])
+  def write_atom(atom) when is_atom(atom), do: write(atom)
+  def write_string(chars), do: String.to_charlist(quoted(chars, "\""))
+  def printable_list(term), do: printable?(term)
+  def printable_latin1_list(term), do: printable?(term)
+  def char_list(term), do: is_list(term) and not List.improper?(term) and Enum.all?(term, &character?/1)
+  def deep_char_list(term), do: is_list(term) and not List.improper?(term) and Enum.all?(term, &(character?(&1) or deep_char_list(&1)))
+  def printable_unicode_list(term), do: char_list(term) and printable?(Enum.filter(term, &(&1 < 256)))
+
+  defp character?(term), do: term in 0..0xD7FF or term in 0xE000..0xFFFD or term in 0x10000..0x10FFFF
+end
+
+defmodule :io_lib_format do
+  def fwrite_g(float), do: Float.to_charlist(float)
 end

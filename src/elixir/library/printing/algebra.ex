@@ -21,6 +21,8 @@ defmodule Inspect.Opts do
       _ -> :elixir.unsupported("the option :syntax_colors")
     end
   end
+
+  def default_inspect_fun, do: &Inspect.inspect/2
 end
 
 defmodule Inspect.Algebra do
@@ -126,4 +128,9 @@ defmodule Inspect.Algebra do
   defp simple?({:doc_cons, left, right}), do: simple?(left) and simple?(right)
   defp simple?({:doc_break, _, :flex}), do: true
   defp simple?(doc), do: is_binary(doc) or doc == :doc_nil or match?({:doc_string, _, _}, doc)
+
+  defguard is_doc(doc) when is_binary(doc) or doc in [:doc_nil, :doc_line] or (is_tuple(doc) and elem(doc, 0) in [:doc_string, :doc_cons, :doc_nest, :doc_break, :doc_group, :doc_force])
+
+  def group(doc, :normal), do: group(doc)
+  def group(_doc, mode), do: :elixir.unsupported("the group mode #{inspect(mode)}")
 end

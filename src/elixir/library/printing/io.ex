@@ -7,23 +7,32 @@ defmodule IO do
   def write(device, item) when device in [:stderr, :standard_error],
     do: :elixir.write(:stderr, valid_text(item))
 
-  def write(device, _item),
-    do:
-      raise(
-        ArgumentError,
-        "the simulator can write only to :stdio and :stderr, got: #{Kernel.inspect(device)}"
-      )
+  def write(device, item), do: :elixir_io.write(device, :unicode, valid_text(item))
+
+  def read(device \\ :stdio, amount), do: :elixir_io.read(device, :unicode, "", amount!(amount))
+  def binread(device \\ :stdio, amount), do: :elixir_io.read(device, :latin1, "", amount!(amount))
+  def gets(device \\ :stdio, prompt), do: :elixir_io.read(device, :unicode, to_string(prompt), :line)
+  def getn(prompt, count \\ 1)
+  def getn(prompt, count) when is_integer(count) or count == :eof, do: getn(:stdio, prompt, count)
+  def getn(device, prompt), do: getn(device, prompt, 1)
+  def getn(device, prompt, count), do: :elixir_io.read(device, :unicode, to_string(prompt), amount!(count))
+
+  defp amount!(amount) when amount in [:line, :eof] or (is_integer(amount) and amount >= 0), do: amount
 
   def stream(device \\ :stdio, unit \\ :line),
-    do: %IO.Stream{
-      device: if(device == :stdio, do: :standard_io, else: device),
-      line_or_bytes: unit,
-      raw: false
-    }
+    do: %IO.Stream{device: if(device == :stdio, do: :standard_io, else: device), line_or_bytes: unit, raw: false}
+
+  def binstream(device \\ :stdio, unit \\ :line), do: %{stream(device, unit) | raw: true}
 
   def puts(device \\ :stdio, item), do: write(device, to_string(item) <> "\n")
+  def binwrite(device \\ :stdio, iodata)
+
   # The standard devices take each byte for a Latin-1 character.
-  def binwrite(device \\ :stdio, iodata), do: write(device, :binary.bin_to_list(iodata_to_binary(iodata)))
+  def binwrite(device, iodata) when device in [:stdio, :standard_io, :user, :stderr, :standard_error],
+    do: write(device, :binary.bin_to_list(iodata_to_binary(iodata)))
+
+  def binwrite(device, iodata), do: :elixir_io.write(device, :latin1, iodata_to_binary(iodata))
+
   def warn(message, _stacktrace \\ []), do: puts(:stderr, "warning: #{message}\n")
   def iodata_length(iodata), do: byte_size(iodata_to_binary(iodata))
   def chardata_to_string(chardata) when is_binary(chardata) or is_list(chardata), do: to_string(chardata)
@@ -40,28 +49,4 @@ defmodule IO do
     puts(device, label <> Kernel.inspect(item, options ++ [pretty: true]))
     item
   end
-end
-
-# Only for writing, because a simulated node has no input.
-defmodule IO.Stream do
-  defstruct device: nil, raw: true, line_or_bytes: :line
-end
-
-defimpl Collectable, for: IO.Stream do
-  def into(stream),
-    do:
-      {:ok,
-       fn
-         :ok, {:cont, item} -> IO.write(stream.device, item)
-         :ok, _ -> stream
-       end}
-end
-
-defimpl Enumerable, for: IO.Stream do
-  def reduce(_stream, _command, _fun),
-    do: raise(ArgumentError, "reading input is not supported in the simulator")
-
-  def count(_stream), do: {:error, __MODULE__}
-  def member?(_stream, _item), do: {:error, __MODULE__}
-  def slice(_stream), do: {:error, __MODULE__}
 end

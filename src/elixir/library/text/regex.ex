@@ -132,6 +132,11 @@ defmodule Regex do
 
   defp substitute(<<byte, rest::binary>>, group), do: [byte | substitute(rest, group)]
   defp substitute("", _group), do: []
+
+  def re_pattern(%Regex{} = regex), do: {:re_pattern, 0, 0, 0, regex}
+  def recompile(%Regex{} = regex), do: {:ok, regex}
+  def recompile!(%Regex{} = regex), do: regex
+  def regex?(term), do: is_struct(term, Regex)
 end
 
 defmodule Regex.CompileError do

@@ -285,57 +285,13 @@ defmodule String do
       do: 0.0,
       else: (common / length(left) + common / length(right) + (common - swapped / 2) / common) / 3
   end
-end
 
-defmodule :binary do
-  def compile_pattern(pattern), do: pattern
-  def match(subject, pattern), do: List.first(:elixir.find_all(subject, pattern, 1), :nomatch)
-  def matches(subject, pattern), do: :elixir.find_all(subject, pattern, :all)
-  def part(subject, start, size), do: binary_part(subject, start, size)
-  def part(subject, {start, size}), do: binary_part(subject, start, size)
-  def at(subject, position), do: with(<<byte>> <- binary_part(subject, position, 1), do: byte)
-  def first(subject), do: at(subject, 0)
-  def last(subject), do: at(subject, byte_size(subject) - 1)
-  def copy(subject), do: copy(subject, 1)
-  def list_to_bin(list), do: :erlang.iolist_to_binary(list)
-  def encode_unsigned(number) when number >= 0, do: number |> Integer.digits(256) |> list_to_bin()
-  def decode_unsigned(subject), do: subject |> bin_to_list() |> Integer.undigits(256)
-
-  def encode_unsigned(number, :big), do: encode_unsigned(number)
-  def encode_unsigned(number, :little), do: reversed(encode_unsigned(number))
-  def decode_unsigned(subject, :big), do: decode_unsigned(subject)
-  def decode_unsigned(subject, :little), do: decode_unsigned(reversed(subject))
-  def encode_hex(subject), do: Base.encode16(subject)
-  def encode_hex(subject, :uppercase), do: Base.encode16(subject)
-  def encode_hex(subject, :lowercase), do: Base.encode16(subject, case: :lower)
-
-  def decode_hex(text),
-    do:
-      with({:ok, bytes} <- Base.decode16(text, case: :mixed), do: bytes, else: (_ -> :erlang.error(:badarg)))
-
-  def bin_to_list(subject, {start, size}), do: bin_to_list(subject, start, size)
-  def bin_to_list(subject, start, size), do: subject |> part(start, size) |> bin_to_list()
-  def join(parts, separator), do: parts |> Enum.intersperse(separator) |> list_to_bin()
-  def longest_common_suffix(subjects), do: subjects |> Enum.map(&reversed/1) |> longest_common_prefix()
-
-  def longest_common_prefix([_ | _] = subjects),
-    do:
-      subjects
-      |> Enum.map(&bin_to_list/1)
-      |> Enum.zip_with(&Enum.uniq/1)
-      |> Enum.take_while(&(length(&1) == 1))
-      |> length()
-
-  defp reversed(subject), do: subject |> bin_to_list() |> :lists.reverse() |> list_to_bin()
-
-  def split(subject, pattern, options \\ [])
-      when options in [[], [:global], [:global, :trim_all], [:trim_all, :global]],
-      do:
-        String.split(subject, pattern,
-          parts: if(options == [], do: 2, else: :infinity),
-          trim: :trim_all in options
-        )
-
-  def replace(subject, pattern, new, options \\ []) when options in [[], [:global]],
-    do: String.replace(subject, pattern, new, global: options != [])
+  # Deprecated, and still found in older code.
+  def strip(string), do: trim(string)
+  def strip(string, char), do: trim(string, <<char::utf8>>)
+  def lstrip(string), do: trim_leading(string)
+  def rstrip(string), do: trim_trailing(string)
+  def ljust(string, width, char \\ ?\s), do: pad_trailing(string, width, <<char::utf8>>)
+  def rjust(string, width, char \\ ?\s), do: pad_leading(string, width, <<char::utf8>>)
+  def to_char_list(string), do: String.to_charlist(string)
 end

@@ -130,8 +130,72 @@ defmodule URI do
         {{decode.(key), decode.(value || "")}, rest}
     end)
   end
+
+  ## Strict parsing and references
+
+  def new(%URI{} = uri), do: {:ok, uri}
+
+  def new(text) when is_binary(text) do
+    uri = parse(text)
+    inner = if uri.host && uri.host =~ ":", do: String.replace(text, "[#{uri.host}]", "", global: false), else: text
+
+    cond do
+      found = Regex.run(~r/[^\w.~:\/?#@!$&'()*+,;=%-]/, inner) -> {:error, if(uri.scheme, do: ":", else: hd(found))}
+      uri.authority && not (uri.authority =~ ~r/^([^@]*@)?(\[.*\]|[^:@]*)(:\d*)?$/) -> {:error, ":"}
+      true -> {:ok, %{uri | authority: nil}}
+    end
+  end
+
+  def new!(text) do
+    with {:ok, uri} <- new(text), do: uri, else: ({:error, part} -> raise URI.Error, action: "parse", reason: :invalid_uri, part: part)
+  end
+
+  def append_query(%URI{query: old} = uri, query) when is_binary(query),
+    do: %{uri | query: if(old in [nil, ""], do: query, else: String.replace_suffix(old, "&", "") <> "&" <> query)}
+
+  def append_path(%URI{}, "//" <> _ = path), do: raise(ArgumentError, ~s(path cannot start with "//", got: #{inspect(path)}))
+  def append_path(%URI{} = uri, "/" <> _ = path), do: %{uri | path: String.replace_suffix(uri.path || "", "/", "") <> path}
+  def append_path(%URI{}, path) when is_binary(path), do: raise(ArgumentError, ~s(path must start with "/", got: #{inspect(path)}))
+
+  # RFC 3986, section 5.2.
+  def merge(base, reference) do
+    {base, reference} = {parse(base), parse(reference)}
+    base.scheme || raise(ArgumentError, "you must merge onto an absolute URI")
+
+    cond do
+      reference.scheme || reference.host ->
+        %{reference | scheme: reference.scheme || base.scheme, path: without_dots(reference.path)}
+
+      reference.path == nil ->
+        %{base | query: reference.query || base.query, fragment: reference.fragment}
+
+      true ->
+        folder = if String.starts_with?(reference.path, "/"), do: "", else: String.replace(base.path || "/", ~r{[^/]+$}, "")
+        %{base | path: without_dots(folder <> reference.path), query: reference.query, fragment: reference.fragment}
+    end
+  end
+
+  defp without_dots(nil), do: nil
+
+  defp without_dots(path) do
+    segments = String.split(path, "/")
+
+    if(List.last(segments) in [".", ".."], do: segments ++ [""], else: segments)
+    |> Enum.reduce([], fn
+      ".", kept -> kept
+      "..", kept -> if kept in [[], [""]], do: kept, else: tl(kept)
+      segment, kept -> [segment | kept]
+    end)
+    |> Enum.reverse()
+    |> Enum.join("/")
+  end
 end
 
 defimpl String.Chars, for: URI do
   def to_string(uri), do: URI.to_string(uri)
+end
+
+defmodule URI.Error do
+  defexception [:action, :reason, :part]
+  def message(error), do: "cannot #{error.action} due to reason #{error.reason}: #{inspect(error.part)}"
 end

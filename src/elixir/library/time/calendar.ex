@@ -125,6 +125,8 @@ defmodule Calendar do
 
     {:fixed, write(format, value, %{options | key => nil})}
   end
+
+  def get_time_zone_database, do: Calendar.UTCOnlyTimeZoneDatabase
 end
 
 defmodule Calendar.ISO do
@@ -134,6 +136,19 @@ defmodule Calendar.ISO do
 
   def valid_time?(hour, minute, second, microsecond),
     do: match?({:ok, _}, Time.new(hour, minute, second, microsecond))
+
+  def months_in_year(year) when is_integer(year), do: 12
+  def day_of_year(year, month, day), do: Date.day_of_year(Date.new!(year, month, day))
+  def quarter_of_year(year, month, day), do: Date.quarter_of_year(Date.new!(year, month, day))
+  def day_of_week(year, month, day, first), do: {Date.day_of_week(Date.new!(year, month, day), first), 1, 7}
+  def date_to_string(year, month, day, format \\ :extended), do: Date.to_iso8601(Date.new!(year, month, day), format)
+  def parse_date(text), do: with({:ok, date} <- Date.from_iso8601(text), do: {:ok, Date.to_erl(date)})
+
+  def time_to_string(hour, minute, second, microsecond, format \\ :extended),
+    do: Time.to_iso8601(Time.new!(hour, minute, second, microsecond), format)
+
+  def parse_time(text),
+    do: with({:ok, t} <- Time.from_iso8601(text), do: {:ok, {t.hour, t.minute, t.second, t.microsecond}})
 end
 
 # Local time is UTC.
@@ -170,4 +185,15 @@ defmodule :calendar do
     thursday = Date.add(Date.beginning_of_week(Date.from_erl!(date)), 3)
     {thursday.year, div(Date.day_of_year(thursday) + 6, 7)}
   end
+
+  def iso_week_number, do: iso_week_number(elem(local_time(), 0))
+  def system_time_to_local_time(time, unit), do: system_time_to_universal_time(time, unit)
+  def universal_time_to_local_time({_, _} = datetime), do: datetime
+  def local_time_to_universal_time_dst({_, _} = datetime), do: [datetime]
+  def now_to_datetime({mega, seconds, _}), do: system_time_to_universal_time(mega * 1_000_000 + seconds, :second)
+  def now_to_universal_time(now), do: now_to_datetime(now)
+  def now_to_local_time(now), do: now_to_datetime(now)
+
+  def time_difference(earlier, later),
+    do: seconds_to_daystime(datetime_to_gregorian_seconds(later) - datetime_to_gregorian_seconds(earlier))
 end

@@ -188,6 +188,24 @@ defmodule DateTime do
 
   def before?(left, right), do: compare(left, right) == :lt
   def after?(left, right), do: compare(left, right) == :gt
+
+  def convert(value, calendar), do: {:ok, convert!(value, calendar)}
+  def convert!(%{calendar: _} = value, calendar), do: tap(value, fn _ -> :elixir_calendar.iso!(calendar) end)
+
+  ## With a time zone database
+
+  def now(zone, database), do: now(zone!(zone, database))
+  def now!(zone, database), do: now!(zone!(zone, database))
+  def new(date, time, zone, database), do: new(date, time, zone!(zone, database))
+  def new!(date, time, zone, database), do: new!(date, time, zone!(zone, database))
+  def from_naive(naive, zone, database), do: from_naive(naive, zone!(zone, database))
+  def from_naive!(naive, zone, database), do: from_naive!(naive, zone!(zone, database))
+  def shift_zone(datetime, zone, database), do: shift_zone(datetime, zone!(zone, database))
+  def shift_zone!(datetime, zone, database), do: shift_zone!(datetime, zone!(zone, database))
+  def add(datetime, amount, unit, database), do: add(%{datetime | time_zone: zone!(datetime.time_zone, database)}, amount, unit)
+
+  defp zone!(zone, database) when zone == "Etc/UTC" or database == Calendar.UTCOnlyTimeZoneDatabase, do: zone
+  defp zone!(_zone, database), do: :elixir.unsupported("the time zone database #{inspect(database)}")
 end
 
 defimpl String.Chars, for: DateTime do

@@ -103,6 +103,9 @@ defmodule Date do
   defp weekday(:friday), do: 5
   defp weekday(:saturday), do: 6
   defp weekday(:sunday), do: 7
+
+  def convert(value, calendar), do: {:ok, convert!(value, calendar)}
+  def convert!(%{calendar: _} = value, calendar), do: tap(value, fn _ -> :elixir_calendar.iso!(calendar) end)
 end
 
 defimpl String.Chars, for: Date do

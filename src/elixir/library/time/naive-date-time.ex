@@ -103,6 +103,9 @@ defmodule NaiveDateTime do
 
   def end_of_day(%{microsecond: {_, precision}} = naive),
     do: new!(to_date(naive), Time.new!(23, 59, 59, {1_000_000 - 10 ** (6 - precision), precision}))
+
+  def convert(value, calendar), do: {:ok, convert!(value, calendar)}
+  def convert!(%{calendar: _} = value, calendar), do: tap(value, fn _ -> :elixir_calendar.iso!(calendar) end)
 end
 
 defimpl String.Chars, for: NaiveDateTime do

@@ -98,6 +98,9 @@ defmodule Time do
 
   def before?(left, right), do: compare(left, right) == :lt
   def after?(left, right), do: compare(left, right) == :gt
+
+  def convert(value, calendar), do: {:ok, convert!(value, calendar)}
+  def convert!(%{calendar: _} = value, calendar), do: tap(value, fn _ -> :elixir_calendar.iso!(calendar) end)
 end
 
 defimpl String.Chars, for: Time do
