@@ -168,7 +168,7 @@ function power(base: number, exponent: number): number {
 }
 
 /** Each gives NaN outside its domain. */
-const areaOf = (real: Arithmetic, x: Fixed, offset: Fixed): Fixed => real.ln(x + real.sqrt(real.times(x, x) + offset));
+const areaOf = (real: Arithmetic, x: Fixed, offset: Fixed): Fixed => real.ln(x + real.root(real.times(x, x) + offset));
 
 /** By its Taylor series. Beyond 6 the result is 1 to the last bit. */
 function errorFunction(real: Arithmetic, x: Fixed): Fixed {
@@ -177,7 +177,7 @@ function errorFunction(real: Arithmetic, x: Fixed): Fixed {
   let sum = 0n;
   for (let [n, term] = [0n, x]; term !== 0n; n++, term = real.times(term, real.times(x, x)) / n)
     sum += (n % 2n === 0n ? term : -term) / (2n * n + 1n);
-  return real.over(2n * sum, real.sqrt(real.angle(0n, -real.one)));
+  return real.over(2n * sum, real.root(real.pi));
 }
 
 export const REAL_FUNCTIONS: Readonly<Record<string, (...values: number[]) => number>> = {

@@ -30,7 +30,7 @@ IO.inspect({:string.to_float("1.5e2x"), :string.to_float("1"), :string.next_grap
 IO.inspect({:string.str(~c"hello", ~c"ll"), :string.right(~c"7", 3, ?0), :string.strip(~c" a ", :left), :string.substr(~c"abc", 2, 5)})
 IO.inspect({:binary.split("a,,b,,", ",", [:global, :trim]), :binary.match("abab", "a", scope: {1, 3}), :binary.split("", ",")})
 IO.inspect({:binary.replace("abab", "a", &(&1 <> &1), [:global]), :binary.split(",a,b", ",", [:trim_all])})
-:io.format("~g ~g ~g ~.3g ~.16x ~.16X ~4.*.*B~n", [0.5, 123.456, 1.0e5, 0.01, 255, ~c"0x", -255, "$", 10, ?_, 7])
+:io.format("~g ~g ~g ~.3g ~.16x ~.16X ~4.*.*B~n", [0.5, 123.456, 1.0e5, 0.01, 255, ~c"0x", -255, ~c"$", 10, ?_, 7])
 IO.inspect({:io_lib_format.fwrite_g(0.1), :io_lib.printable_list([1]), :io_lib.deep_char_list([?a, [?b]]), :io_lib.char_list(1)})
 IO.inspect(for x <- [:math.erf(0.5), :math.erf(-5.5), :math.asinh(-2), :math.acosh(1.5), :math.atanh(0.25)], do: Float.round(x, 14))
 attempt.(fn -> :math.acosh(0.5) end)
