@@ -41,20 +41,27 @@ defmodule Function do
   def capture(module, name, arity), do: :erlang.make_fun(module, name, arity)
 
   def info(fun) when is_function(fun) do
-    items =
-      if info(fun, :type) == {:type, :local}, do: [:arity, :type], else: [:module, :name, :arity, :env, :type]
-
-    Enum.map(items, &info(fun, &1))
+    own = if info(fun, :type) == {:type, :local}, do: [:pid, :module, :new_index, :new_uniq, :index, :uniq], else: [:module]
+    Enum.map(own ++ [:name, :arity, :env, :type], &info(fun, &1))
   end
 
   def info(fun, item) when is_function(fun) do
-    case {item, :elixir.fun_parts(fun)} do
-      {:arity, {_, arity, _}} -> {:arity, arity}
-      {:type, {id, _, _}} -> {:type, if(id == :&, do: :external, else: :local)}
-      {:module, {:&, _, {module, _}}} -> {:module, module}
-      {:name, {:&, _, {_, name}}} -> {:name, name}
-      {:env, {:&, _, _}} -> {:env, []}
-      _ -> raise ArgumentError, "the item #{inspect(item)} of this function is not supported in the simulator"
-    end
+    {id, arity, env} = :elixir.fun_parts(fun)
+    facts = if id == :&, do: external(env), else: local(Atom.to_string(id), env)
+    List.keyfind([{:arity, arity} | facts], item, 0) || :erlang.error(:badarg)
+  end
+
+  defp external({module, name}) do
+    [module: module, name: name, env: [], type: :external] ++
+      for(item <- [:pid, :new_index, :new_uniq, :index, :uniq], do: {item, :undefined})
+  end
+
+  # The id of a closure ends in `MODULE NAME/ARITY#INDEX`, unless it was made outside a function.
+  defp local(id, env) do
+    [module, name] = Regex.run(~r/([^: ]+) (\S+\/\d+)[ \d]*#/, id, capture: [1, 2]) || ["erl_eval", "expr/6"]
+    index = id |> String.split("#") |> List.last() |> Integer.parse() |> then(&if(&1 == :error, do: 0, else: elem(&1, 0)))
+
+    [module: String.to_atom(module), name: :"-#{name}-fun-#{index}-", env: Tuple.to_list(env), type: :local] ++
+      [pid: :undefined, new_index: index, new_uniq: :erlang.md5(id), index: index, uniq: :erlang.phash2(id)]
   end
 end

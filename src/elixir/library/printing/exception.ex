@@ -168,6 +168,16 @@ defmodule Exception do
 
     "#{intro}\n\n    #{text}\n"
   end
+
+  def exception?(term), do: is_exception(term)
+
+  # Elixir's own exceptions also get hints here, such as the clauses that did not match.
+  def blame(:error, error, stacktrace) do
+    %module{} = exception = normalize(:error, error, stacktrace)
+    if function_exported?(module, :blame, 2), do: module.blame(exception, stacktrace), else: {exception, stacktrace}
+  end
+
+  def blame(_kind, reason, stacktrace), do: {reason, stacktrace}
 end
 
 defmodule ErlangError do

@@ -2,6 +2,9 @@
 
 import { binary } from "../../terms/binaries.ts";
 import type { Binary } from "../../terms/kinds.ts";
+import type { Term } from "../../../engine/kernel/index.ts";
+import { bytesArgument } from "../arguments.ts";
+import { iodataToBinary } from "../io.ts";
 
 const BYTES_PER_CHUNK = 4096;
 
@@ -10,6 +13,8 @@ export function arrayOf(bytes: string): Uint8Array {
   for (let index = 0; index < bytes.length; index++) array[index] = bytes.charCodeAt(index);
   return array;
 }
+
+export const dataOf = (iodata: Term): Uint8Array => arrayOf(bytesArgument(iodataToBinary(iodata)));
 
 export function binaryOf(array: Uint8Array): Binary {
   let bytes = "";

@@ -6,18 +6,15 @@ import { sha224, sha256, sha384, sha512 } from "@noble/hashes/sha2.js";
 import type { CHash } from "@noble/hashes/utils.js";
 import type { Term } from "../../../engine/kernel/index.ts";
 import { badArgument } from "../../runtime/errors.ts";
-import { bytesArgument } from "../arguments.ts";
-import { iodataToBinary } from "../io.ts";
 import type { NativeModule } from "../native-module.ts";
 import { unsupported } from "../process-arguments.ts";
-import { arrayOf, binaryOf } from "./bytes.ts";
+import { binaryOf, dataOf } from "./bytes.ts";
 
 const HASHES: ReadonlyMap<Term, CHash> = new Map(
   Object.entries({ md5, ripemd160, sha: sha1, sha224, sha256, sha384, sha512 }),
 );
 
 const hashNamed = (name: Term): CHash => HASHES.get(name) ?? unsupported("hash algorithm", name);
-const dataOf = (iodata: Term): Uint8Array => arrayOf(bytesArgument(iodataToBinary(iodata)));
 
 function exor(left: Term, right: Term): Term {
   const [a, b] = [dataOf(left), dataOf(right)];

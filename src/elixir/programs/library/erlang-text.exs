@@ -43,3 +43,17 @@ IO.puts(URI.new!("http://a/b/?x=1") |> URI.append_path("/c") |> URI.append_query
 attempt.(fn -> URI.merge("/a", "b") end)
 attempt.(fn -> URI.new!(">") end)
 IO.inspect({apply(String, :strip, [" a "]), apply(Enum, :chunk, [1..5, 2]), apply(Enum, :partition, [1..3, &(&1 > 1)])})
+
+packed = :zlib.gzip(List.duplicate("abc", 1000))
+IO.inspect({byte_size(packed) < 100, byte_size(:zlib.gunzip(packed)), :zlib.unzip(:zlib.zip(""))})
+IO.inspect(:zlib.uncompress(<<120, 156, 75, 76, 74, 6, 0, 2, 77, 1, 39>>))
+attempt.(fn -> :zlib.uncompress(<<120, 156, 75, 76, 74, 6, 0, 2, 77, 1, 40>>) end)
+attempt.(fn -> :zlib.gunzip("not gzip") end)
+
+for text <- ~w(10.0.0.1 127.1 0x7f.010.0.1 1.2.3.256 1.2.3.4.5 :: ::1 1:0:0:2:0:0:0:A ::ffff:1.2.3.4 1::2::3 1:0:2:3:4:5:6:7 1:: x)c do
+  address = with {:ok, address} <- :inet.parse_address(text), do: address
+  IO.inspect({address, :inet.ntoa(address), elem(:inet.parse_strict_address(text), 0)})
+end
+
+from = Enum.sum([1])
+IO.inspect({String.slice("abc", from..-1//1), Enum.to_list(from..+2), [max(0, from..-1//-1)]})
