@@ -43,7 +43,8 @@ export const MAP_MODULES: readonly NativeModule[] = [
     functions: {
       ...SHARED,
       // An iterator holds its remaining pairs.
-      "to_list/1": (map) => (isTuple(map) && map[0] === "iterator" ? map[1] : listOf(entriesOf(checkedMap(map)))),
+      "to_list/1": (map) =>
+        isTuple(map) && map[0] === "iterator" ? map[1] : listOf(entriesOf(checkedMap(map))),
       "get/3": (key, map, otherwise) => get(map, key, otherwise),
       "put/3": (key, value, map) => mapPut(checkedMap(map), key, value),
       "remove/2": (key, map) => mapDelete(checkedMap(map), key),

@@ -168,7 +168,8 @@ function power(base: number, exponent: number): number {
 }
 
 /** Each gives NaN outside its domain. */
-const areaOf = (real: Arithmetic, x: Fixed, offset: Fixed): Fixed => real.ln(x + real.root(real.times(x, x) + offset));
+const areaOf = (real: Arithmetic, x: Fixed, offset: Fixed): Fixed =>
+  real.ln(x + real.root(real.times(x, x) + offset));
 
 /** By its Taylor series. Beyond 6 the result is 1 to the last bit. */
 function errorFunction(real: Arithmetic, x: Fixed): Fixed {
@@ -208,8 +209,14 @@ export const REAL_FUNCTIONS: Readonly<Record<string, (...values: number[]) => nu
   "sinh/1": unary((real, x) => (grown(real, x) - grown(real, -x)) / 2n, isModest),
   "cosh/1": unary((real, x) => (grown(real, x) + grown(real, -x)) / 2n, isModest),
   "asinh/1": unary((real, x) => (x < 0n ? -1n : 1n) * areaOf(real, x < 0n ? -x : x, real.one)),
-  "acosh/1": unary((real, x) => areaOf(real, x, -real.one), (value) => value >= 1),
-  "atanh/1": unary((real, x) => (real.ln(real.one + x) - real.ln(real.one - x)) / 2n, (value) => Math.abs(value) < 1),
+  "acosh/1": unary(
+    (real, x) => areaOf(real, x, -real.one),
+    (value) => value >= 1,
+  ),
+  "atanh/1": unary(
+    (real, x) => (real.ln(real.one + x) - real.ln(real.one - x)) / 2n,
+    (value) => Math.abs(value) < 1,
+  ),
   "erf/1": unary(errorFunction),
   "tanh/1": unary((real, x) => {
     const limit = 32n * real.one;

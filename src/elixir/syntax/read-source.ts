@@ -6,6 +6,7 @@ import { float, integer } from "../terms/numbers.ts";
 import { ANY, type Ast, argument, block, call, isCall, list, literal, NIL, remote, tuple } from "./ast.ts";
 import { CompileError, NESTING_MAX, TOO_DEEP } from "./compile-error.ts";
 import { readQuoted, unescapeBytes } from "./quoted-text.ts";
+import { withRangeStartsEnclosed } from "./signed-range.ts";
 import { syntaxError } from "./syntax-error.ts";
 import { fieldOf, namedChildren, type Parse, type SyntaxNode } from "./syntax-node.ts";
 
@@ -16,6 +17,8 @@ export interface SourceFile {
 
 export function readSource(source: SourceFile, parse: Parse): Ast {
   const { root, hasError } = parse(source.text);
+  const enclosed = hasError ? source.text : withRangeStartsEnclosed(root, source.text);
+  if (enclosed !== source.text) return readSource({ file: source.file, text: enclosed }, parse);
   if (hasError) throw syntaxError(root, source.file, source.text);
   return new Reader(source).body(namedChildren(root));
 }

@@ -21,7 +21,10 @@ defmodule :digraph do
   def vertex(graph, vertex), do: List.first(:ets.lookup(elem(graph, 1), vertex), false)
   def vertices(graph), do: for({vertex, _} <- :ets.tab2list(elem(graph, 1)), do: vertex)
   def no_vertices(graph), do: :ets.info(elem(graph, 1), :size)
-  def del_vertex(graph, vertex), do: del_edges(graph, edges(graph, vertex)) and :ets.delete(elem(graph, 1), vertex)
+
+  def del_vertex(graph, vertex),
+    do: del_edges(graph, edges(graph, vertex)) and :ets.delete(elem(graph, 1), vertex)
+
   def del_vertices(graph, vertices), do: Enum.all?(vertices, &del_vertex(graph, &1))
 
   def add_edge(graph, from, to, label \\ []), do: add_edge(graph, new_name(graph, :"$e"), from, to, label)
@@ -71,7 +74,10 @@ defmodule :digraph do
   defp far_ends(graph, names, index), do: Enum.reduce(names, [], &[elem(edge(graph, &1), index) | &2])
 
   def get_path(graph, from, to), do: search(graph, steps(graph, [from]), to, %{from => true}, &(&1 ++ &2))
-  def get_short_path(graph, from, to), do: search(graph, steps(graph, [from]), to, %{from => true}, &(&2 ++ &1))
+
+  def get_short_path(graph, from, to),
+    do: search(graph, steps(graph, [from]), to, %{from => true}, &(&2 ++ &1))
+
   def get_cycle(graph, vertex), do: with([one, one] <- get_path(graph, vertex, vertex), do: [one])
   def get_short_cycle(graph, vertex), do: get_short_path(graph, vertex, vertex)
 
@@ -88,7 +94,9 @@ defmodule :digraph do
 end
 
 defmodule :digraph_utils do
-  def postorder(graph), do: graph |> trees(:digraph.vertices(graph), :out) |> :lists.append() |> :lists.reverse()
+  def postorder(graph),
+    do: graph |> trees(:digraph.vertices(graph), :out) |> :lists.append() |> :lists.reverse()
+
   def topsort(graph), do: is_acyclic(graph) and :lists.reverse(postorder(graph))
   def is_acyclic(graph), do: cyclic_strong_components(graph) == []
   def components(graph), do: trees(graph, :digraph.vertices(graph), :both)
@@ -100,7 +108,8 @@ defmodule :digraph_utils do
   def reachable_neighbours(vertices, graph),
     do: reachable(Enum.flat_map(vertices, &neighbours(graph, &1, :out)), graph)
 
-  def reaching_neighbours(vertices, graph), do: reaching(Enum.flat_map(vertices, &neighbours(graph, &1, :in)), graph)
+  def reaching_neighbours(vertices, graph),
+    do: reaching(Enum.flat_map(vertices, &neighbours(graph, &1, :in)), graph)
 
   def cyclic_strong_components(graph),
     do: Enum.filter(strong_components(graph), &(tl(&1) != [] or loop?(graph, hd(&1))))
@@ -121,7 +130,11 @@ defmodule :digraph_utils do
 
   defp visit(graph, direction, vertex, {done, seen}) do
     {done, seen} =
-      Enum.reduce(neighbours(graph, vertex, direction), {done, Map.put(seen, vertex, true)}, &visit(graph, direction, &1, &2))
+      Enum.reduce(
+        neighbours(graph, vertex, direction),
+        {done, Map.put(seen, vertex, true)},
+        &visit(graph, direction, &1, &2)
+      )
 
     {[vertex | done], seen}
   end

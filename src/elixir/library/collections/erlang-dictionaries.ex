@@ -49,7 +49,9 @@ defmodule :gb_trees do
   def keys(tree), do: for({key, _} <- to_list(tree), do: key)
   def values(tree), do: for({_, value} <- to_list(tree), do: value)
   def map(fun, tree), do: from_orddict(:orddict.map(fun, to_list(tree)))
-  def from_orddict(pairs), do: :lists.foldl(fn {key, value}, tree -> enter(key, value, tree) end, @empty, pairs)
+
+  def from_orddict(pairs),
+    do: :lists.foldl(fn {key, value}, tree -> enter(key, value, tree) end, @empty, pairs)
 
   defp pairs(@empty, later), do: later
   defp pairs({_, {key, value, left, right}}, later), do: pairs(left, [{key, value} | pairs(right, later)])
@@ -107,7 +109,10 @@ defmodule :orddict do
   def size(dict), do: length(dict)
   def is_empty(dict), do: dict == []
   def is_key(key, dict), do: :lists.keymember(key, 1, dict)
-  def find(key, dict), do: with({_, value} <- :lists.keyfind(key, 1, dict), do: {:ok, value}, else: (_ -> :error))
+
+  def find(key, dict),
+    do: with({_, value} <- :lists.keyfind(key, 1, dict), do: {:ok, value}, else: (_ -> :error))
+
   def fetch(key, [{own, value} | rest]), do: if(own == key, do: value, else: fetch(key, rest))
   def fetch_keys(dict), do: for({key, _} <- dict, do: key)
   def erase(key, dict), do: :lists.keydelete(key, 1, dict)
@@ -118,7 +123,9 @@ defmodule :orddict do
   def update_counter(key, step, dict), do: update(key, &(&1 + step), step, dict)
   def update(key, fun, dict), do: store(key, fun.(fetch(key, dict)), dict)
 
-  def update(key, fun, first, [{own, _} = pair | rest]) when own < key, do: [pair | update(key, fun, first, rest)]
+  def update(key, fun, first, [{own, _} = pair | rest]) when own < key,
+    do: [pair | update(key, fun, first, rest)]
+
   def update(key, fun, _first, [{own, value} | rest]) when own == key, do: [{key, fun.(value)} | rest]
   def update(key, _fun, first, dict) when is_list(dict), do: [{key, first} | dict]
 
@@ -176,7 +183,8 @@ defmodule :array do
 
   defp field(array, index), do: if(is_array(array), do: elem(array, index), else: :erlang.error(:badarg))
 
-  defguardp is_index(index, size, fixed?) when is_integer(index) and index >= 0 and (index < size or not fixed?)
+  defguardp is_index(index, size, fixed?)
+            when is_integer(index) and index >= 0 and (index < size or not fixed?)
 
   def get(index, {:array, size, fixed?, default, entries}) when is_index(index, size, fixed?),
     do: Map.get(entries, index, default)
@@ -195,7 +203,9 @@ defmodule :array do
   def resize(array), do: resize(sparse_size(array), array)
 
   def resize(size, {:array, old, fixed?, default, entries}) when is_integer(size) and size >= 0,
-    do: {:array, size, fixed?, default, if(size < old, do: Map.filter(entries, &(elem(&1, 0) < size)), else: entries)}
+    do:
+      {:array, size, fixed?, default,
+       if(size < old, do: Map.filter(entries, &(elem(&1, 0) < size)), else: entries)}
 
   def resize(_size, _array), do: :erlang.error(:badarg)
 

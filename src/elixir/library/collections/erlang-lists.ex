@@ -150,7 +150,11 @@ defmodule :lists do
   end
 
   defp without_ties([a, b | rest], in_order?),
-    do: if(in_order?.(b, a), do: without_ties([a | rest], in_order?), else: [a | without_ties([b | rest], in_order?)])
+    do:
+      if(in_order?.(b, a),
+        do: without_ties([a | rest], in_order?),
+        else: [a | without_ties([b | rest], in_order?)]
+      )
 
   defp without_ties(short, _in_order?), do: short
 end

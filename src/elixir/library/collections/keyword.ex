@@ -203,13 +203,20 @@ defmodule :proplists do
   defp named?(entry, key), do: is_tuple(entry) and tuple_size(entry) > 0 and elem(entry, 0) === key
 
   def lookup_all(key, list), do: Enum.filter(unfold(list), &named?(&1, key))
-  def append_values(key, list), do: Enum.flat_map(get_all_values(key, list), &if(is_list(&1), do: &1, else: [&1]))
-  def get_keys(list), do: Enum.uniq(for entry <- unfold(list), is_tuple(entry), entry != {}, do: elem(entry, 0))
+
+  def append_values(key, list),
+    do: Enum.flat_map(get_all_values(key, list), &if(is_list(&1), do: &1, else: [&1]))
+
+  def get_keys(list),
+    do: Enum.uniq(for entry <- unfold(list), is_tuple(entry), entry != {}, do: elem(entry, 0))
+
   def property({key, true}) when is_atom(key), do: key
   def property(other), do: other
   def property(key, value), do: property({key, value})
   def compact(list), do: Enum.map(list, &property/1)
   def from_map(map), do: :maps.to_list(map)
   def to_map(list), do: Map.new(for key <- get_keys(list), {_, _} = pair <- [lookup(key, list)], do: pair)
-  def split(list, keys), do: {for(key <- keys, do: list -- delete(key, list)), Enum.reduce(keys, list, &delete/2)}
+
+  def split(list, keys),
+    do: {for(key <- keys, do: list -- delete(key, list)), Enum.reduce(keys, list, &delete/2)}
 end

@@ -44,7 +44,9 @@ defmodule :binary do
 
   def matches(subject, pattern, options) do
     {start, size} = :proplists.get_value(:scope, options, {0, byte_size(subject)})
-    for {at, length} <- matches(part(subject, start, size), pattern), do: {at + min(start, start + size), length}
+
+    for {at, length} <- matches(part(subject, start, size), pattern),
+        do: {at + min(start, start + size), length}
   end
 
   def split(subject, pattern, options \\ []) do
@@ -56,15 +58,24 @@ defmodule :binary do
   def replace(subject, pattern, new, options \\ []) do
     known!(options, [:global, :scope])
     replacement = fn span -> if is_function(new, 1), do: new.(part(subject, span)), else: new end
-    :elixir.replace_matches(subject, for(span <- chosen(subject, pattern, options), do: {span, replacement.(span)}))
+
+    :elixir.replace_matches(
+      subject,
+      for(span <- chosen(subject, pattern, options), do: {span, replacement.(span)})
+    )
   end
 
   defp chosen(subject, pattern, []), do: :elixir.find_all(subject, pattern, 1)
 
   defp chosen(subject, pattern, options),
-    do: with(all <- matches(subject, pattern, options), do: if(:global in options, do: all, else: Enum.take(all, 1)))
+    do:
+      with(
+        all <- matches(subject, pattern, options),
+        do: if(:global in options, do: all, else: Enum.take(all, 1))
+      )
 
   defp known!(options, names) do
-    for name <- :proplists.get_keys(options) -- names, do: :elixir.unsupported("the option #{inspect(name)} of :binary")
+    for name <- :proplists.get_keys(options) -- names,
+        do: :elixir.unsupported("the option #{inspect(name)} of :binary")
   end
 end

@@ -193,7 +193,11 @@ defmodule :io_lib do
   def printable_list(term), do: printable?(term)
   def printable_latin1_list(term), do: printable?(term)
   def char_list(term), do: is_list(term) and not List.improper?(term) and Enum.all?(term, &character?/1)
-  def deep_char_list(term), do: is_list(term) and not List.improper?(term) and Enum.all?(term, &(character?(&1) or deep_char_list(&1)))
+
+  def deep_char_list(term),
+    do:
+      is_list(term) and not List.improper?(term) and Enum.all?(term, &(character?(&1) or deep_char_list(&1)))
+
   def printable_unicode_list(term), do: char_list(term) and printable?(Enum.filter(term, &(&1 < 256)))
 
   defp character?(term), do: term in 0..0xD7FF or term in 0xE000..0xFFFD or term in 0x10000..0x10FFFF

@@ -7,8 +7,11 @@ defmodule :inet do
   defp address?(term, size, largest),
     do: is_tuple(term) and tuple_size(term) == size and Enum.all?(Tuple.to_list(term), &(&1 in 0..largest))
 
-  def parse_address(text), do: with({:error, _} <- parse_ipv4_address(text), do: parse_ipv6strict_address(text))
-  def parse_strict_address(text), do: with({:error, _} <- parse_ipv4strict_address(text), do: parse_ipv6strict_address(text))
+  def parse_address(text),
+    do: with({:error, _} <- parse_ipv4_address(text), do: parse_ipv6strict_address(text))
+
+  def parse_strict_address(text),
+    do: with({:error, _} <- parse_ipv4strict_address(text), do: parse_ipv6strict_address(text))
 
   def parse_ipv4strict_address(text) do
     if is_list(text) and List.to_string(text) =~ ~r/^((0|[1-9]\d*)\.){3}(0|[1-9]\d*)\z/,
@@ -42,9 +45,14 @@ defmodule :inet do
 
     words =
       case Enum.map(halves, &words(if(&1 == "", do: [], else: String.split(&1, ":")))) do
-        [all] -> all
-        [left, right] when length(left) + length(right) < 8 -> left ++ List.duplicate(0, 8 - length(left ++ right)) ++ right
-        _ -> []
+        [all] ->
+          all
+
+        [left, right] when length(left) + length(right) < 8 ->
+          left ++ List.duplicate(0, 8 - length(left ++ right)) ++ right
+
+        _ ->
+          []
       end
 
     if is_ipv6_address(List.to_tuple(words)), do: {:ok, List.to_tuple(words)}, else: {:error, :einval}
@@ -72,7 +80,10 @@ defmodule :inet do
 
   defp text(words) do
     full = ":" <> Enum.map_join(words, &(String.downcase(Integer.to_string(&1, 16)) <> ":"))
-    zeros = Enum.find(for(count <- 8..2//-1, do: String.duplicate(":0", count) <> ":"), &String.contains?(full, &1))
+
+    zeros =
+      Enum.find(for(count <- 8..2//-1, do: String.duplicate(":0", count) <> ":"), &String.contains?(full, &1))
+
     short = if zeros, do: String.replace(full, zeros, "::", global: false), else: full
     String.replace(short, ~r/^:(?!:)|(?<!:):$/, "")
   end

@@ -1,9 +1,20 @@
 # A compiled pattern holds a `Regex`.
 defmodule :re do
-  @compile_options [:unicode, :ucp, :caseless, :multiline, :dotall, :extended, :ungreedy, :firstline, :dollar_endonly]
+  @compile_options [
+    :unicode,
+    :ucp,
+    :caseless,
+    :multiline,
+    :dotall,
+    :extended,
+    :ungreedy,
+    :firstline,
+    :dollar_endonly
+  ]
 
   def compile(source, options \\ []) do
-    with {:ok, regex} <- Regex.compile(text(source, :unicode in options), options), do: {:ok, Regex.re_pattern(regex)}
+    with {:ok, regex} <- Regex.compile(text(source, :unicode in options), options),
+         do: {:ok, Regex.re_pattern(regex)}
   end
 
   def inspect({:re_pattern, _, _, _, regex}, :namelist), do: {:namelist, Regex.names(regex)}
@@ -11,7 +22,13 @@ defmodule :re do
   def run(subject, pattern, options \\ []) do
     {regex, subject, options} = prepare(subject, pattern, options, [:global, :capture, :offset])
     destructure [_, wanted, type], Tuple.to_list(List.keyfind(options, :capture, 0, {:capture, :all}))
-    how = [capture: wanted, offset: :proplists.get_value(:offset, options, 0), return: if(type in [nil, :index], do: :index, else: :binary)]
+
+    how = [
+      capture: wanted,
+      offset: :proplists.get_value(:offset, options, 0),
+      return: if(type in [nil, :index], do: :index, else: :binary)
+    ]
+
     convert = fn groups -> if type == :list, do: Enum.map(groups, &as(&1, :list, regex)), else: groups end
 
     case if(:global in options, do: Regex.scan(regex, subject, how), else: Regex.run(regex, subject, how)) do
@@ -81,8 +98,14 @@ defmodule :re do
   end
 
   defp unicode?(regex), do: :unicode in Regex.opts(regex)
-  defp text(data, unicode?), do: if(unicode?, do: IO.chardata_to_string(data), else: IO.iodata_to_binary(data))
+
+  defp text(data, unicode?),
+    do: if(unicode?, do: IO.chardata_to_string(data), else: IO.iodata_to_binary(data))
+
   defp part(subject, {start, size}), do: binary_part(subject, max(start, 0), size)
-  defp as(text, :list, regex), do: if(unicode?(regex), do: String.to_charlist(text), else: :binary.bin_to_list(text))
+
+  defp as(text, :list, regex),
+    do: if(unicode?(regex), do: String.to_charlist(text), else: :binary.bin_to_list(text))
+
   defp as(text, _type, _regex), do: text
 end

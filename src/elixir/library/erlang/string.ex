@@ -78,14 +78,22 @@ defmodule :string do
   defp like(model, string), do: if(is_binary(model), do: string, else: String.to_charlist(string))
 
   def casefold(text), do: like(text, text |> string() |> String.upcase() |> String.downcase())
-  def equal(left, right, ignores_case?), do: if(ignores_case?, do: equal(casefold(left), casefold(right)), else: equal(left, right))
+
+  def equal(left, right, ignores_case?),
+    do: if(ignores_case?, do: equal(casefold(left), casefold(right)), else: equal(left, right))
+
   def chomp(text), do: like(text, String.replace(string(text), ~r/(\r?\n)+\z/, ""))
   def jaro_similarity(left, right), do: String.jaro_distance(string(left), string(right))
-  def nth_lexeme(text, position, separators), do: Enum.at(lexemes(text, separators), position - 1, like(text, ""))
+
+  def nth_lexeme(text, position, separators),
+    do: Enum.at(lexemes(text, separators), position - 1, like(text, ""))
+
   def find(text, wanted, :leading), do: find(text, wanted)
 
   def find(text, wanted, :trailing) do
-    with [_, rest] <- split(string(text), wanted, :trailing), do: like(text, string(wanted) <> rest), else: (_ -> :nomatch)
+    with [_, rest] <- split(string(text), wanted, :trailing),
+         do: like(text, string(wanted) <> rest),
+         else: (_ -> :nomatch)
   end
 
   def prefix(text, prefix) do
@@ -110,7 +118,12 @@ defmodule :string do
   def to_graphemes(text), do: Enum.map(String.graphemes(string(text)), &cluster/1)
 
   def next_grapheme(text),
-    do: with({first, rest} <- String.next_grapheme(string(text)), do: [cluster(first) | like(text, rest)], else: (nil -> []))
+    do:
+      with(
+        {first, rest} <- String.next_grapheme(string(text)),
+        do: [cluster(first) | like(text, rest)],
+        else: (nil -> [])
+      )
 
   def next_codepoint(text),
     do: with(<<first::utf8, rest::binary>> <- string(text), do: [first | like(text, rest)], else: ("" -> []))

@@ -17,8 +17,11 @@ defmodule :unicode do
 
   defp convert(data, from, to) do
     case characters_to_list(data, from) do
-      {problem, chars, rest} -> with bytes when is_binary(bytes) <- encode(chars, to, ""), do: {problem, bytes, rest}
-      chars -> encode(chars, to, "")
+      {problem, chars, rest} ->
+        with bytes when is_binary(bytes) <- encode(chars, to, ""), do: {problem, bytes, rest}
+
+      chars ->
+        encode(chars, to, "")
     end
   end
 
@@ -28,10 +31,17 @@ defmodule :unicode do
 
   defp decode([bytes | later], from, done) when is_binary(bytes) do
     case {next(bytes, from), later} do
-      {{char, rest}, _} -> decode([rest | later], from, [char | done])
-      {nil, []} -> {if(begun?(bytes, from), do: :incomplete, else: :error), done, bytes}
-      {nil, [more | later]} when is_binary(more) and byte_size(bytes) < 4 -> decode([bytes <> more | later], from, done)
-      {nil, _} -> {:error, done, [bytes | later]}
+      {{char, rest}, _} ->
+        decode([rest | later], from, [char | done])
+
+      {nil, []} ->
+        {if(begun?(bytes, from), do: :incomplete, else: :error), done, bytes}
+
+      {nil, [more | later]} when is_binary(more) and byte_size(bytes) < 4 ->
+        decode([bytes <> more | later], from, done)
+
+      {nil, _} ->
+        {:error, done, [bytes | later]}
     end
   end
 

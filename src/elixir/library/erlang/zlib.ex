@@ -10,5 +10,9 @@ defmodule :zlib do
     do: checked(data, :elixir_zlib.gunzip(data), &<<:erlang.crc32(&1)::32-little, byte_size(&1)::32-little>>)
 
   defp checked(data, plain, trailer),
-    do: if(String.ends_with?(IO.iodata_to_binary(data), trailer.(plain)), do: plain, else: :erlang.error(:data_error))
+    do:
+      if(String.ends_with?(IO.iodata_to_binary(data), trailer.(plain)),
+        do: plain,
+        else: :erlang.error(:data_error)
+      )
 end

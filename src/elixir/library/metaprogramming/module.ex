@@ -41,7 +41,11 @@ defmodule Function do
   def capture(module, name, arity), do: :erlang.make_fun(module, name, arity)
 
   def info(fun) when is_function(fun) do
-    own = if info(fun, :type) == {:type, :local}, do: [:pid, :module, :new_index, :new_uniq, :index, :uniq], else: [:module]
+    own =
+      if info(fun, :type) == {:type, :local},
+        do: [:pid, :module, :new_index, :new_uniq, :index, :uniq],
+        else: [:module]
+
     Enum.map(own ++ [:name, :arity, :env, :type], &info(fun, &1))
   end
 
@@ -59,7 +63,13 @@ defmodule Function do
   # The id of a closure ends in `MODULE NAME/ARITY#INDEX`, unless it was made outside a function.
   defp local(id, env) do
     [module, name] = Regex.run(~r/([^: ]+) (\S+\/\d+)[ \d]*#/, id, capture: [1, 2]) || ["erl_eval", "expr/6"]
-    index = id |> String.split("#") |> List.last() |> Integer.parse() |> then(&if(&1 == :error, do: 0, else: elem(&1, 0)))
+
+    index =
+      id
+      |> String.split("#")
+      |> List.last()
+      |> Integer.parse()
+      |> then(&if(&1 == :error, do: 0, else: elem(&1, 0)))
 
     [module: String.to_atom(module), name: :"-#{name}-fun-#{index}-", env: Tuple.to_list(env), type: :local] ++
       [pid: :undefined, new_index: index, new_uniq: :erlang.md5(id), index: index, uniq: :erlang.phash2(id)]

@@ -129,7 +129,10 @@ defmodule Inspect.Algebra do
   defp simple?({:doc_break, _, :flex}), do: true
   defp simple?(doc), do: is_binary(doc) or doc == :doc_nil or match?({:doc_string, _, _}, doc)
 
-  defguard is_doc(doc) when is_binary(doc) or doc in [:doc_nil, :doc_line] or (is_tuple(doc) and elem(doc, 0) in [:doc_string, :doc_cons, :doc_nest, :doc_break, :doc_group, :doc_force])
+  defguard is_doc(doc)
+           when is_binary(doc) or doc in [:doc_nil, :doc_line] or
+                  (is_tuple(doc) and
+                     elem(doc, 0) in [:doc_string, :doc_cons, :doc_nest, :doc_break, :doc_group, :doc_force])
 
   def group(doc, :normal), do: group(doc)
   def group(_doc, mode), do: :elixir.unsupported("the group mode #{inspect(mode)}")

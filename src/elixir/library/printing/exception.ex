@@ -174,7 +174,10 @@ defmodule Exception do
   # Elixir's own exceptions also get hints here, such as the clauses that did not match.
   def blame(:error, error, stacktrace) do
     %module{} = exception = normalize(:error, error, stacktrace)
-    if function_exported?(module, :blame, 2), do: module.blame(exception, stacktrace), else: {exception, stacktrace}
+
+    if function_exported?(module, :blame, 2),
+      do: module.blame(exception, stacktrace),
+      else: {exception, stacktrace}
   end
 
   def blame(_kind, reason, stacktrace), do: {reason, stacktrace}

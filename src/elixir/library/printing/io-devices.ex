@@ -34,10 +34,17 @@ defmodule :elixir_io do
 
   defp read_all(device, encoding, prompt, done) do
     case read(device, encoding, prompt, 65_536) do
-      :eof when done != "" -> done
-      more when is_binary(more) -> read_all(device, encoding, "", done <> more)
-      more when is_list(more) -> read_all(device, encoding, "", Enum.concat(if(done == "", do: [], else: done), more))
-      other -> other
+      :eof when done != "" ->
+        done
+
+      more when is_binary(more) ->
+        read_all(device, encoding, "", done <> more)
+
+      more when is_list(more) ->
+        read_all(device, encoding, "", Enum.concat(if(done == "", do: [], else: done), more))
+
+      other ->
+        other
     end
   end
 
@@ -89,7 +96,9 @@ defmodule StringIO do
 
   def init({string, options}) do
     encoding = Keyword.get(options, :encoding, :unicode)
-    {:ok, %{input: string, output: "", encoding: encoding, prompts?: Keyword.get(options, :capture_prompt, false)}}
+
+    {:ok,
+     %{input: string, output: "", encoding: encoding, prompts?: Keyword.get(options, :capture_prompt, false)}}
   end
 
   def handle_call(:contents, _from, state), do: {:reply, {state.input, state.output}, state}
@@ -122,7 +131,10 @@ defmodule StringIO do
 
   defp answer(:getopts, state), do: {[binary: true, encoding: state.encoding], state}
   defp answer({:setopts, [encoding: encoding]}, state), do: {:ok, %{state | encoding: encoding}}
-  defp answer(request, state) when elem(request, 0) in [:setopts, :get_geometry], do: {{:error, :enotsup}, state}
+
+  defp answer(request, state) when elem(request, 0) in [:setopts, :get_geometry],
+    do: {{:error, :enotsup}, state}
+
   defp answer(_request, state), do: {{:error, :request}, state}
 end
 
@@ -140,8 +152,11 @@ defimpl Collectable, for: IO.Stream do
     do:
       {:ok,
        fn
-         :ok, {:cont, item} -> if stream.raw, do: IO.binwrite(stream.device, item), else: IO.write(stream.device, item)
-         :ok, _ -> stream
+         :ok, {:cont, item} ->
+           if stream.raw, do: IO.binwrite(stream.device, item), else: IO.write(stream.device, item)
+
+         :ok, _ ->
+           stream
        end}
 end
 

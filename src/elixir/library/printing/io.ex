@@ -20,7 +20,11 @@ defmodule IO do
   defp amount!(amount) when amount in [:line, :eof] or (is_integer(amount) and amount >= 0), do: amount
 
   def stream(device \\ :stdio, unit \\ :line),
-    do: %IO.Stream{device: if(device == :stdio, do: :standard_io, else: device), line_or_bytes: unit, raw: false}
+    do: %IO.Stream{
+      device: if(device == :stdio, do: :standard_io, else: device),
+      line_or_bytes: unit,
+      raw: false
+    }
 
   def binstream(device \\ :stdio, unit \\ :line), do: %{stream(device, unit) | raw: true}
 

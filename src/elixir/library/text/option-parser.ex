@@ -1,15 +1,21 @@
 defmodule OptionParser do
   def parse(argv, options \\ []) when is_list(argv), do: walk(argv, settings(options), :all, {[], [], []})
-  def parse_head(argv, options \\ []) when is_list(argv), do: walk(argv, settings(options), :head, {[], [], []})
+
+  def parse_head(argv, options \\ []) when is_list(argv),
+    do: walk(argv, settings(options), :head, {[], [], []})
+
   def parse!(argv, options \\ []), do: checked(parse(argv, options), options)
   def parse_head!(argv, options \\ []), do: checked(parse_head(argv, options), options)
   def next(argv, options \\ []) when is_list(argv), do: step(argv, settings(options))
 
   defp settings(options) do
-    if options[:switches] && options[:strict], do: raise(ArgumentError, ":switches and :strict cannot be given together")
+    if options[:switches] && options[:strict],
+      do: raise(ArgumentError, ":switches and :strict cannot be given together")
+
     types = for {name, type} <- options[:strict] || options[:switches] || [], do: {name, List.wrap(type)}
 
-    for {_, type} <- types, (wrong = type -- [:boolean, :count, :integer, :float, :string, :regex, :keep]) != [],
+    for {_, type} <- types,
+        (wrong = type -- [:boolean, :count, :integer, :float, :string, :regex, :keep]) != [],
         do: raise(ArgumentError, "invalid switch types/modifiers: " <> Enum.map_join(wrong, ", ", &inspect/1))
 
     Map.merge(Map.new(options), %{types: types, strict?: options[:strict] != nil})
@@ -24,7 +30,12 @@ defmodule OptionParser do
         walk(rest, settings, scope, {parsed, args, invalid ++ [{switch, value}]})
 
       {:undefined, switch, _value, rest} ->
-        walk(rest, settings, scope, {parsed, args, if(settings.strict?, do: invalid ++ [{switch, nil}], else: invalid)})
+        walk(
+          rest,
+          settings,
+          scope,
+          {parsed, args, if(settings.strict?, do: invalid ++ [{switch, nil}], else: invalid)}
+        )
 
       {:error, ["--" | rest]} ->
         {parsed, args ++ if(settings[:return_separator], do: ["--" | rest], else: rest), invalid}
@@ -57,10 +68,13 @@ defmodule OptionParser do
   defp value?(arg), do: arg == "-" or not String.starts_with?(arg, "-") or arg =~ ~r/^-( |\d+(\.\d+)?$)/
 
   defp switch("--" <> text = switch, value, rest, settings) do
-    name = if not String.contains?(text, "_"), do: name(text, settings)
+    name = name(text, settings)
     negated = with "no-" <> positive <- text, do: name(positive, settings), else: (_ -> nil)
 
     cond do
+      String.contains?(text, "_") ->
+        {:undefined, switch, value, rest}
+
       negated && :boolean in (settings.types[negated] || []) ->
         if value, do: {:invalid, switch, value, rest}, else: {:ok, negated, false, rest}
 
@@ -92,10 +106,19 @@ defmodule OptionParser do
     kind = type && List.first(type -- [:keep], :string)
 
     cond do
-      type == nil and settings.strict? -> {:undefined, switch, value, rest}
-      value == nil and kind not in [:boolean, :count] and rest != [] and value?(hd(rest)) -> typed(name, switch, hd(rest), tl(rest), settings)
-      name == nil -> {:undefined, switch, value, rest}
-      true -> with {:ok, cast} <- cast(kind, value), do: {:ok, name, cast, rest}, else: (_ -> {:invalid, switch, value, rest})
+      type == nil and settings.strict? and String.starts_with?(switch, "--") ->
+        {:undefined, switch, value, rest}
+
+      value == nil and kind not in [:boolean, :count] and rest != [] and value?(hd(rest)) ->
+        typed(name, switch, hd(rest), tl(rest), settings)
+
+      name == nil ->
+        {:undefined, switch, value, rest}
+
+      true ->
+        with {:ok, cast} <- cast(kind, value),
+             do: {:ok, name, cast, rest},
+             else: (_ -> {:invalid, switch, value, rest})
     end
   end
 
@@ -120,7 +143,11 @@ defmodule OptionParser do
   end
 
   defp problem({switch, value}, types, aliases) do
-    known = Enum.find(types, fn {name, _} -> switch in [dashed(name), dashed(:"no_#{name}") | shorts(name, aliases)] end)
+    known =
+      Enum.find(types, fn {name, _} ->
+        switch in [dashed(name), dashed(:"no_#{name}") | shorts(name, aliases)]
+      end)
+
     similar = types |> Enum.map(&dashed(elem(&1, 0))) |> Enum.max_by(&likeness(&1, switch), fn -> "" end)
     kind = known && List.first(elem(known, 1) -- [:keep], :string)
 
@@ -140,21 +167,29 @@ defmodule OptionParser do
     text =
       case List.first(type -- [:keep], :string) do
         :boolean -> "#{dashed(name)}, #{dashed(:"no_#{name}")}"
-        :count -> dashed(name)
         kind -> "#{dashed(name)} #{String.upcase("#{kind}")}"
       end
 
-    repeats = if :keep in type or :count in type, do: " (may be given more than once)"
+    repeats = if :keep in type, do: " (may be given more than once)"
     shorts = with [_ | _] = shorts <- shorts(name, aliases), do: " (alias: #{Enum.join(shorts, ", ")})"
     "\n  #{text}#{shorts}#{repeats}"
   end
 
   def to_argv(parsed, options \\ []) do
     Enum.flat_map(parsed, fn
-      {_name, nil} -> []
-      {name, true} -> [dashed(name)]
-      {name, false} -> [dashed("no_#{name}")]
-      {name, value} -> if options[:switches][name] == :count, do: List.duplicate(dashed(name), value), else: [dashed(name), "#{value}"]
+      {_name, nil} ->
+        []
+
+      {name, true} ->
+        [dashed(name)]
+
+      {name, false} ->
+        [dashed("no_#{name}")]
+
+      {name, value} ->
+        if options[:switches][name] == :count,
+          do: List.duplicate(dashed(name), value),
+          else: [dashed(name), "#{value}"]
     end)
   end
 
@@ -168,7 +203,9 @@ defmodule OptionParser do
   defp words(" " <> rest, word, nil), do: ([word] -- [""]) ++ words(rest, "", nil)
   defp words(<<byte, rest::binary>>, word, mark), do: words(rest, word <> <<byte>>, mark)
   defp words("", word, nil), do: [word] -- [""]
-  defp words("", _word, mark), do: raise("argv string did not terminate properly, a #{<<mark>>} was opened but never closed")
+
+  defp words("", _word, mark),
+    do: raise("argv string did not terminate properly, a #{<<mark>>} was opened but never closed")
 end
 
 defmodule OptionParser.ParseError do

@@ -137,25 +137,42 @@ defmodule URI do
 
   def new(text) when is_binary(text) do
     uri = parse(text)
-    inner = if uri.host && uri.host =~ ":", do: String.replace(text, "[#{uri.host}]", "", global: false), else: text
+
+    inner =
+      if uri.host && uri.host =~ ":", do: String.replace(text, "[#{uri.host}]", "", global: false), else: text
 
     cond do
-      found = Regex.run(~r/[^\w.~:\/?#@!$&'()*+,;=%-]/, inner) -> {:error, if(uri.scheme, do: ":", else: hd(found))}
-      uri.authority && not (uri.authority =~ ~r/^([^@]*@)?(\[.*\]|[^:@]*)(:\d*)?$/) -> {:error, ":"}
-      true -> {:ok, %{uri | authority: nil}}
+      found = Regex.run(~r/[^\w.~:\/?#@!$&'()*+,;=%-]/, inner, return: :index) ->
+        {:error, if(uri.scheme, do: ":", else: String.first(binary_slice(inner, elem(hd(found), 0), 4)))}
+
+      uri.authority && not (uri.authority =~ ~r/^([^@]*@)?(\[.*\]|[^:@]*)(:\d*)?$/) ->
+        {:error, ":"}
+
+      true ->
+        {:ok, %{uri | authority: nil}}
     end
   end
 
   def new!(text) do
-    with {:ok, uri} <- new(text), do: uri, else: ({:error, part} -> raise URI.Error, action: "parse", reason: :invalid_uri, part: part)
+    with {:ok, uri} <- new(text),
+         do: uri,
+         else: ({:error, part} -> raise URI.Error, action: "parse", reason: :invalid_uri, part: part)
   end
 
   def append_query(%URI{query: old} = uri, query) when is_binary(query),
-    do: %{uri | query: if(old in [nil, ""], do: query, else: String.replace_suffix(old, "&", "") <> "&" <> query)}
+    do: %{
+      uri
+      | query: if(old in [nil, ""], do: query, else: String.replace_suffix(old, "&", "") <> "&" <> query)
+    }
 
-  def append_path(%URI{}, "//" <> _ = path), do: raise(ArgumentError, ~s(path cannot start with "//", got: #{inspect(path)}))
-  def append_path(%URI{} = uri, "/" <> _ = path), do: %{uri | path: String.replace_suffix(uri.path || "", "/", "") <> path}
-  def append_path(%URI{}, path) when is_binary(path), do: raise(ArgumentError, ~s(path must start with "/", got: #{inspect(path)}))
+  def append_path(%URI{}, "//" <> _ = path),
+    do: raise(ArgumentError, ~s(path cannot start with "//", got: #{inspect(path)}))
+
+  def append_path(%URI{} = uri, "/" <> _ = path),
+    do: %{uri | path: String.replace_suffix(uri.path || "", "/", "") <> path}
+
+  def append_path(%URI{}, path) when is_binary(path),
+    do: raise(ArgumentError, ~s(path must start with "/", got: #{inspect(path)}))
 
   # RFC 3986, section 5.2.
   def merge(base, reference) do
@@ -170,8 +187,17 @@ defmodule URI do
         %{base | query: reference.query || base.query, fragment: reference.fragment}
 
       true ->
-        folder = if String.starts_with?(reference.path, "/"), do: "", else: String.replace(base.path || "/", ~r{[^/]+$}, "")
-        %{base | path: without_dots(folder <> reference.path), query: reference.query, fragment: reference.fragment}
+        folder =
+          if String.starts_with?(reference.path, "/"),
+            do: "",
+            else: String.replace(base.path || "/", ~r{[^/]+$}, "")
+
+        %{
+          base
+          | path: without_dots(folder <> reference.path),
+            query: reference.query,
+            fragment: reference.fragment
+        }
     end
   end
 
@@ -198,4 +224,11 @@ end
 defmodule URI.Error do
   defexception [:action, :reason, :part]
   def message(error), do: "cannot #{error.action} due to reason #{error.reason}: #{inspect(error.part)}"
+end
+
+defimpl Inspect, for: URI do
+  def inspect(uri, opts) do
+    keys = [:scheme, :authority, :userinfo, :host, :port, :path, :query, :fragment]
+    Inspect.Any.fields(uri, if(uri.authority, do: keys, else: keys -- [:authority]), true, opts)
+  end
 end

@@ -141,7 +141,10 @@ defmodule Calendar.ISO do
   def day_of_year(year, month, day), do: Date.day_of_year(Date.new!(year, month, day))
   def quarter_of_year(year, month, day), do: Date.quarter_of_year(Date.new!(year, month, day))
   def day_of_week(year, month, day, first), do: {Date.day_of_week(Date.new!(year, month, day), first), 1, 7}
-  def date_to_string(year, month, day, format \\ :extended), do: Date.to_iso8601(Date.new!(year, month, day), format)
+
+  def date_to_string(year, month, day, format \\ :extended),
+    do: Date.to_iso8601(Date.new!(year, month, day), format)
+
   def parse_date(text), do: with({:ok, date} <- Date.from_iso8601(text), do: {:ok, Date.to_erl(date)})
 
   def time_to_string(hour, minute, second, microsecond, format \\ :extended),
@@ -190,7 +193,10 @@ defmodule :calendar do
   def system_time_to_local_time(time, unit), do: system_time_to_universal_time(time, unit)
   def universal_time_to_local_time({_, _} = datetime), do: datetime
   def local_time_to_universal_time_dst({_, _} = datetime), do: [datetime]
-  def now_to_datetime({mega, seconds, _}), do: system_time_to_universal_time(mega * 1_000_000 + seconds, :second)
+
+  def now_to_datetime({mega, seconds, _}),
+    do: system_time_to_universal_time(mega * 1_000_000 + seconds, :second)
+
   def now_to_universal_time(now), do: now_to_datetime(now)
   def now_to_local_time(now), do: now_to_datetime(now)
 

@@ -202,7 +202,9 @@ defmodule DateTime do
   def from_naive!(naive, zone, database), do: from_naive!(naive, zone!(zone, database))
   def shift_zone(datetime, zone, database), do: shift_zone(datetime, zone!(zone, database))
   def shift_zone!(datetime, zone, database), do: shift_zone!(datetime, zone!(zone, database))
-  def add(datetime, amount, unit, database), do: add(%{datetime | time_zone: zone!(datetime.time_zone, database)}, amount, unit)
+
+  def add(datetime, amount, unit, database),
+    do: add(%{datetime | time_zone: zone!(datetime.time_zone, database)}, amount, unit)
 
   defp zone!(zone, database) when zone == "Etc/UTC" or database == Calendar.UTCOnlyTimeZoneDatabase, do: zone
   defp zone!(_zone, database), do: :elixir.unsupported("the time zone database #{inspect(database)}")

@@ -1,8 +1,8 @@
 /** Between binaries and the byte arrays that hash and compression libraries take. */
 
+import type { Term } from "../../../engine/kernel/index.ts";
 import { binary } from "../../terms/binaries.ts";
 import type { Binary } from "../../terms/kinds.ts";
-import type { Term } from "../../../engine/kernel/index.ts";
 import { bytesArgument } from "../arguments.ts";
 import { iodataToBinary } from "../io.ts";
 

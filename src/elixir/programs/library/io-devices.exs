@@ -7,12 +7,17 @@ attempt = fn call ->
 end
 
 {:ok, device} = StringIO.open("één\r\ntwo\nthree", capture_prompt: true)
-IO.inspect({IO.getn(device, "> ", 2), IO.gets(device, "? "), IO.binread(device, 1), IO.read(device, :line)})
+IO.inspect({IO.getn(device, "> ", 2), IO.gets(device, "? "), IO.getn(device, ""), IO.gets(device, "")})
 IO.puts(device, [?é, "!"])
 IO.inspect(device, %{a: 1}, label: "map")
 IO.binwrite(device, <<233>>)
 :io.format(device, "~w~n", [:ok])
-IO.inspect({StringIO.contents(device), StringIO.flush(device), IO.read(device, :eof), IO.read(device, :eof), IO.read(device, 1)})
+IO.inspect({StringIO.contents(device), StringIO.flush(device), IO.getn(device, "", 9), IO.gets(device, "")})
+
+IO.inspect(
+  StringIO.open("é\nb\nc", &[IO.binread(&1, 1), IO.binread(&1, :line), IO.read(&1, :eof), IO.read(&1, :eof)])
+)
+
 IO.inspect(StringIO.close(device))
 attempt.(fn -> IO.write(device, "late") end)
 attempt.(fn -> IO.read(device, :line) end)

@@ -5,7 +5,8 @@ for line <- [
       "--debug file --max-size 3 --rate=-1.5 --tag a --tag 'b c' -- --name",
       "-vvd -n x --no-debug --name y -v - -5",
       "--max-size x --name --debug=maybe --max_size 1 --no-debug=true --rate",
-      "--other value --debug --list -x 1 --max-size -2 a\\ b"
+      "--other value --debug --list -x 1 --max-size -2 a\\ b",
+      "--qqzz v -y=w z"
     ],
     mode <- [:strict, :switches] do
   IO.inspect(OptionParser.parse(OptionParser.split(line), [{mode, types}, aliases: aliases]))
