@@ -5,6 +5,7 @@ import { atomNamed } from "../terms/kinds.ts";
 import { float, integer } from "../terms/numbers.ts";
 import { ANY, type Ast, argument, block, call, isCall, list, literal, NIL, remote, tuple } from "./ast.ts";
 import { CompileError, NESTING_MAX, TOO_DEEP } from "./compile-error.ts";
+import { withKeywordsBracketed } from "./keyword-access.ts";
 import { readQuoted, unescapeBytes } from "./quoted-text.ts";
 import { withRangeStartsEnclosed } from "./signed-range.ts";
 import { syntaxError } from "./syntax-error.ts";
@@ -17,9 +18,9 @@ export interface SourceFile {
 
 export function readSource(source: SourceFile, parse: Parse): Ast {
   const { root, hasError } = parse(source.text);
-  const enclosed = hasError ? source.text : withRangeStartsEnclosed(root, source.text);
-  if (enclosed !== source.text) return readSource({ file: source.file, text: enclosed }, parse);
-  if (hasError) throw syntaxError(root, source.file, source.text);
+  const text = (hasError ? withKeywordsBracketed : withRangeStartsEnclosed)(root, source.text);
+  if (text !== source.text) return readSource({ file: source.file, text }, parse);
+  if (hasError) throw syntaxError(root, source.file, text);
   return new Reader(source).body(namedChildren(root));
 }
 

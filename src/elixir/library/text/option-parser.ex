@@ -106,7 +106,7 @@ defmodule OptionParser do
     kind = type && List.first(type -- [:keep], :string)
 
     cond do
-      type == nil and settings.strict? and String.starts_with?(switch, "--") ->
+      name != nil and type == nil and settings.strict? ->
         {:undefined, switch, value, rest}
 
       value == nil and kind not in [:boolean, :count] and rest != [] and value?(hd(rest)) ->
