@@ -189,7 +189,7 @@ export function diagnose(examination: Examination): Diagnosis {
     onProgress({ phase: "running the tests", done, total: tests.length });
     evidence.runTest(test, plan);
   }
-  const sleeps = sleepFindings(facts, lines, evidence.sleeps);
+  const sleeps = tests.length === 0 ? [] : sleepFindings(facts, lines, evidence.sleeps);
   const starts = startAccounts(facts, evidence.verdicts, onProgress);
   const servers = rankServers(evidence.servers);
   const leaks = leaksOf(evidence);

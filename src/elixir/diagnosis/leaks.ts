@@ -1,6 +1,6 @@
 /** The processes, names and tables that outlive a test. */
 
-import type { Node, Process, Term } from "../../engine/kernel/index.ts";
+import type { Node, Term } from "../../engine/kernel/index.ts";
 import { isSupervisor } from "../../engine/otp/index.ts";
 import { ROW, STORE_PREFIX, type Stored } from "../natives/tables/ets-store.ts";
 import { moduleText } from "../terms/kinds.ts";
@@ -32,12 +32,13 @@ export class LeakWatcher {
   private readonly log: ProcessLog;
   /** The ETS tables that the test's processes have made, with the line. */
   private readonly tables = new Map<string, Line | undefined>();
-  private readonly tablesSeen = new WeakMap<Process, readonly string[]>();
+  private refSerial: number;
   private before: { readonly names: ReadonlySet<string>; readonly serial: number } | undefined = undefined;
 
   constructor(node: Node, log: ProcessLog) {
     this.node = node;
     this.log = log;
+    this.refSerial = node.refSerial;
   }
 
   /** The tests of a module begin. */
@@ -47,15 +48,14 @@ export class LeakWatcher {
   }
 
   afterStep(ran: ProcessRecord | undefined): void {
+    const { node, refSerial } = this;
+    this.refSerial = node.refSerial;
     if (ran?.isOfTest !== true) return;
-    const { process } = ran;
-    if (process.name !== undefined) this.namesUsed.add(moduleText(process.name));
-    const made = process.rare?.tables;
-    if (made === undefined || made === this.tablesSeen.get(process)) return;
-    this.tablesSeen.set(process, made);
-    for (const store of made)
-      if (store.startsWith(STORE_PREFIX) && !this.tables.has(store))
-        this.tables.set(store, ran.lastTestLine ?? ran.testLine);
+    if (ran.process.name !== undefined) this.namesUsed.add(moduleText(ran.process.name));
+    // A table is stored under a new reference, and may have gone to its heir in the same step.
+    for (let serial = refSerial + 1; serial <= node.refSerial; serial++)
+      if (node.tables.has(STORE_PREFIX + serial))
+        this.tables.set(STORE_PREFIX + serial, ran.lastTestLine ?? ran.testLine);
   }
 
   /** What is there now, grouped by the line that has started it. */

@@ -1,7 +1,7 @@
 /** Judges each process that the project's code starts in a run: is anybody responsible for it? */
 
 import { EVENT_KIND, type Node, Pid, type Process, type TraceRecord } from "../../engine/kernel/index.ts";
-import { isSupervisor, readSupervisor } from "../../engine/otp/index.ts";
+import { isSupervisor, readSupervisor, serverModuleOf } from "../../engine/otp/index.ts";
 import { keyOf, type Line } from "./lines.ts";
 import type { ObservedRun, RunPlan, Watcher } from "./observed-run.ts";
 import { isService, nameOf, type ProcessRecord, pidOf } from "./process-log.ts";
@@ -11,6 +11,7 @@ import type { SourceFacts, StartSite } from "./source-facts.ts";
 /** A process is killed at this age if it reaches it, when it has had time to take its name and links. */
 const SETTLED_US = 1000;
 const CHILDREN_DRAWN_MAX = 50;
+const APPLICATION_MASTER = "Elixir.Application.Master";
 
 /** What is kept of a process after its run. */
 export interface Verdict {
@@ -157,15 +158,9 @@ export class SupervisionWatcher implements Watcher {
     );
   }
 
+  /** The process that runs `start/2`, where that has returned a supervisor. Otherwise the root may be any process. */
   private isApplicationStart(record: ProcessRecord | undefined): boolean {
-    if (record === undefined || record.process.loop !== undefined) return false;
-    return record.startLine === undefined && record.lastLibLine !== undefined && this.isMaster(record);
-  }
-
-  /** A process that the library has spawned, and that has then started a supervisor. */
-  private isMaster(record: ProcessRecord): boolean {
-    if (record.isOfTest || record.lastLine?.role === "driver") return false;
-    if (record.parent !== undefined && isSupervisor(record.parent.process)) return false;
+    if (record === undefined || serverModuleOf(record.process) !== APPLICATION_MASTER) return false;
     const { node } = this.run;
     return record.process.linkedPids().some((pid) => {
       const linked = node.find(pid);
