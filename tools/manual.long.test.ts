@@ -37,6 +37,7 @@ const FAILING: [string, RegExp][] = [
   ["run examples/protocol-bug.ts --input failure.json", /was charged twice/],
   ["campaign examples/replicated-app.ex", /\b[1-4] failed/],
   ["test examples/race_test.exs", /counts the hits of two tasks/],
+  ["diagnose examples/shop ", /7 findings/],
   ["lab check supervised-counter counter.ex", /FAILED/],
 ];
 
