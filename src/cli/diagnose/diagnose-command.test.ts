@@ -131,6 +131,23 @@ it("leaves alone what a library offers to its users", async () => {
   expect(metrics).toMatchObject({ codeCoverage: 0, supervisionCoverage: null });
 });
 
+it("reports no line of a dependency, wherever it lies", async () => {
+  const library = (name: string): string => `defmodule ${name} do\ndef go, do: spawn(fn -> Process.sleep(50) end)\nend\n`;
+  const mix = (name: string, more = ""): string =>
+    `defmodule ${name}.MixProject do\nuse Mix.Project\ndef project, do: [app: :${name.toLowerCase()}${more}]\nend\n`;
+  write({
+    "user/mix.exs": mix("Own", ', deps: [{:far, "~> 1.0"}, {:near, path: "vendor/near"}]'),
+    "user/lib/own.ex": "defmodule Own do\ndef go do\nFar.go()\nNear.go()\nspawn(fn -> :ok end)\nend\nend\n",
+    "user/test/test_helper.exs": "ExUnit.start()\n",
+    "user/test/own_test.exs": 'defmodule OwnTest do\nuse ExUnit.Case\ntest "goes", do: Own.go()\nend\n',
+    "user/deps/far/mix.exs": mix("Far"),
+    "user/deps/far/lib/far.ex": library("Far"),
+    "user/vendor/near/mix.exs": mix("Near"),
+    "user/vendor/near/lib/near.ex": library("Near"),
+  });
+  expect(placesOf(await report("user"))).toEqual(["lib/own.ex:5 unsupervised"]);
+});
+
 it("fails only on findings that a baseline lacks, wherever their lines have moved", async () => {
   const source = (functions: string): Record<string, string> => ({ "jobs.ex": `defmodule Jobs do\n${functions}end\n` });
   const job = (name: string): string => `def ${name}(work), do: spawn(work)\n`;

@@ -16,7 +16,7 @@ import {
   parseOptions,
   wholeNumbers,
 } from "../../host/node/subcommand.ts";
-import { type Project, readProject } from "../elixir-project.ts";
+import { type Project, readCheckout } from "../elixir-project.ts";
 import { type Baseline, type Comparison, compare, REPORT_VERSION, readBaseline } from "./baseline.ts";
 import { reportText } from "./report-text.ts";
 import { sarifOf } from "./sarif.ts";
@@ -73,7 +73,7 @@ function requestOf({ positional, values }: ParsedOptions): Result<Request> {
   if (!journals.ok) return journals;
   const missing = positional.find((path) => path === "" || !existsSync(userPath(path)));
   if (missing !== undefined) return err(`${missing}: there is no such file or folder`);
-  const project = readProject(positional.length > 0 ? positional : ["."]);
+  const project = readCheckout(positional.length > 0 ? positional : ["."]);
   if (!project.ok) return project;
   const files = ifGiven("workload", (path) => withWorkload(project.value.files, path));
   if (!files.ok) return files;

@@ -1,7 +1,7 @@
 /** `--workload`: a script as the project's simulation module. */
 
 import type { ProjectFile } from "../../elixir/project/bundle.ts";
-import { inPathOrder, PROJECT_LIMITS } from "../../elixir/project/files.ts";
+import { PROJECT_LIMITS } from "../../elixir/project/files.ts";
 import { decodeBytes, err, ok, type Result } from "../../engine/base/index.ts";
 import { readBytes } from "../../host/node/files.ts";
 
@@ -28,5 +28,5 @@ export function withWorkload(files: readonly ProjectFile[], path: string): Resul
     ({ file, text }) => !file.startsWith("deps/") && /^\s*use Application\b/m.test(text),
   );
   const text = SIMULATION.test(script) ? script : asSimulation(script, hasApplication);
-  return ok(inPathOrder([...others, { file: "mabeam/workload.exs", text }]));
+  return ok([...others, { file: "mabeam/workload.exs", text }]);
 }

@@ -8,7 +8,7 @@ import type { Role, SourceFacts } from "./source-facts.ts";
 
 export interface Line extends Place {
   readonly module: string;
-  readonly role: Role;
+  role: Role;
   readonly readsClock: boolean;
   /** It writes shared data, or sets other processes to work. */
   readonly hasEffect: boolean;
@@ -28,11 +28,9 @@ export class Lines {
   /** Set only during an event of an observed run. */
   listener: ((line: Line) => void) | undefined = undefined;
   private readonly texts: ReadonlyMap<string, readonly string[]>;
-  private readonly facts: SourceFacts;
 
-  constructor(sources: readonly SourceFile[], facts: SourceFacts) {
+  constructor(sources: readonly SourceFile[]) {
     this.texts = new Map(sources.map(({ file, text }) => [file, text.split("\n")]));
-    this.facts = facts;
   }
 
   /** A macro's lines run while `compile` does, and count as having run. */
@@ -46,12 +44,17 @@ export class Lines {
     }, compile);
   }
 
+  /** Only the compiler knows which files are the project's own, so this follows it. */
+  assignRoles(facts: SourceFacts): void {
+    for (const line of this.all.values()) line.role = facts.roleOf(line.file, line.module);
+  }
+
   private lineAt(place: Place, module: string): Line {
     const text = this.texts.get(place.file)?.[place.line - 1] ?? "";
-    const line = this.all.get(keyOf(place)) ?? {
+    const line: Line = this.all.get(keyOf(place)) ?? {
       ...place,
       module,
-      role: this.facts.roleOf(place.file, module),
+      role: "dependency",
       readsClock: CLOCK.test(text),
       hasEffect: EFFECT.test(text),
       hasRun: false,

@@ -84,7 +84,6 @@ const textIn = (ast: Ast | undefined): string =>
     .join("");
 
 function roleOfFile(file: string, isMixProject: boolean): Role {
-  if (/^(deps|\.\.)\//.test(file)) return "dependency";
   if (/^(apps\/[^/]+\/)?test\/|(_test|test_helper)\.exs$/.test(file)) return "test";
   return isMixProject && file.endsWith(".exs") ? "driver" : "lib";
 }
@@ -97,14 +96,16 @@ export class SourceFacts {
   readonly watchedFunctions = new Set<string>();
   /** As `Module.name`, all that the code outside the tests calls. */
   readonly called = new Set<string>();
-  readonly isMixProject: boolean;
+  private readonly isMixProject: boolean;
   /** It is published as a package, or has no application of its own. */
   readonly isLibrary: boolean;
   callSites = 0;
   castSites = 0;
   private readonly blocks = new Map<string, Block[]>();
+  private readonly roles = new Map<string, Role>();
   private readonly byName = new Map<string, ModuleFacts>();
 
+  /** `sources` are the project's own files. */
   constructor(sources: readonly SourceFile[], parse: Parse) {
     const mix = sources.find(({ file }) => file === "mix.exs")?.text;
     this.isMixProject = mix !== undefined;
@@ -115,7 +116,7 @@ export class SourceFacts {
 
   roleOf(file: string, module: string): Role {
     const known = this.byName.get(module);
-    return known?.file === file ? known.role : roleOfFile(file, this.isMixProject);
+    return known?.file === file ? known.role : (this.roles.get(file) ?? "dependency");
   }
 
   blockAt({ file, line }: Place): Block | undefined {
@@ -125,7 +126,7 @@ export class SourceFacts {
   private read(source: SourceFile, parse: Parse): void {
     const { file } = source;
     const role = roleOfFile(file, this.isMixProject);
-    if (role === "dependency" || !/\.exs?$/.test(file)) return;
+    this.roles.set(file, role);
     try {
       const facts = this.addModule("", { file, line: 1 }, role);
       const none = new Set<Ast>();

@@ -3,6 +3,7 @@
 import type { Diagnosis, Moment, Progress } from "../../elixir/diagnosis/report.ts";
 import {
   applicationOf,
+  type CompiledProject,
   diagnose,
   type Elixir,
   type Examination,
@@ -38,33 +39,34 @@ export interface PreparedDiagnosis extends Examination {
   readonly scenarios: Readonly<Record<Moment["run"], DiagnosedScenario | undefined>>;
 }
 
-interface Project extends Pick<Examination, "facts" | "lines"> {
+interface Project {
   readonly elixir: Elixir;
   readonly fileName: string;
   readonly files: readonly ProjectFile[];
+  readonly lines: Lines;
   readonly seed: number;
-  readonly notes: Set<string>;
+  /** Each compilation adds itself. */
+  readonly compiled: CompiledProject[];
 }
 
 const UNTIL_US = 10_000_000;
+/** The configuration of every environment counts, also of those that do not run. */
+const SETTINGS = /^(?!deps\/)(.*\/)?(mix|config\/.+)\.exs$/;
 const NOTHING_RAN = "there is no application, workload or test to run, so only the source was read";
 
 const isOfTests = (one: ProjectFile): boolean => isTestFile(one) || one.file.endsWith("test_helper.exs");
 
 /** A library's servers are started by its users, so none is guessed for it. */
 function applicationIn(project: Project, hasTests: boolean): DiagnosedScenario | undefined {
-  const { elixir, facts, lines, fileName } = project;
+  const { elixir, lines, fileName } = project;
   const files = isTestBundle(project.files) ? project.files.filter((one) => !isOfTests(one)) : project.files;
-  const adopts = (name: string): boolean => facts.modules.some((module) => module.adopts.has(name));
-  const hasCallback = files.some(({ file, text }) => /(^|\/)mix\.exs$/.test(file) && /\bmod:/.test(text));
-  if (
-    files.length === 0 ||
-    (hasTests && !hasCallback && !adopts("Application") && !adopts("MABEAM.Simulation"))
-  )
-    return undefined;
+  const own = files.filter(({ file }) => !file.startsWith("deps/"));
+  const says = (pattern: RegExp): boolean => own.some(({ text }) => pattern.test(text));
+  const hasSimulation = says(/^\s*use MABEAM\.Simulation\b/m);
+  if (files.length === 0 || (hasTests && !hasSimulation && !says(/\bmod:|^\s*use Application\b/m))) return undefined;
   const compiled = lines.instrument(() => elixir.compileProject(files));
-  for (const note of compiled.notes) project.notes.add(note);
-  const isRun = compiled.withCallback.length > 0 || adopts("MABEAM.Simulation") || !facts.isMixProject;
+  project.compiled.push(compiled);
+  const isRun = compiled.withCallback.length > 0 || hasSimulation || compiled.applications.length === 0;
   const application = isRun ? applicationOf(compiled, fileName) : undefined;
   return application && { scenario: applicationScenario(compiled, application, fileName), files };
 }
@@ -75,7 +77,7 @@ function testsIn(
   const { elixir, lines, seed } = project;
   const files = isTestBundle(project.files) ? project.files : inPathOrder([...project.files, TESTS_MARK]);
   const suite = lines.instrument(() => compileTests(elixir, files));
-  for (const note of suite.project.notes) project.notes.add(note);
+  project.compiled.push(suite.project);
   if (suite.tests.length === 0) return undefined;
   const scenario = testScenario(suite, project.fileName);
   // The scenario's own code also describes each operation, which takes longer and changes no event.
@@ -98,15 +100,19 @@ export function prepareDiagnosis(
   options: DiagnosisOptions,
 ): PreparedDiagnosis {
   const { fileName = "project.exs", seed = 1, untilUs = UNTIL_US, onProgress = () => undefined } = options;
-  const facts = new SourceFacts(files, elixir.parse);
-  const lines = new Lines(files, facts);
-  const project: Project = { elixir, fileName, files, facts, lines, seed, notes: new Set() };
-  const hasTests = options.skipsTests !== true && facts.modules.some(({ role }) => role === "test");
+  const lines = new Lines(files);
+  const project: Project = { elixir, fileName, files, lines, seed, compiled: [] };
+  const hasTests = options.skipsTests !== true && files.some(isTestFile);
   onProgress({ phase: "compiling", done: 0, total: 2 });
   const application = applicationIn(project, hasTests);
   onProgress({ phase: "compiling", done: 1, total: 2 });
   const test = hasTests ? testsIn(project) : undefined;
-  if (application === undefined && test === undefined) project.notes.add(NOTHING_RAN);
+  const isOwn = ({ file }: ProjectFile): boolean =>
+    project.compiled.some(({ ownFiles }) => ownFiles.has(file)) || SETTINGS.test(file);
+  const facts = new SourceFacts(files.filter(isOwn), elixir.parse);
+  lines.assignRoles(facts);
+  const notes = new Set(project.compiled.flatMap((compiled) => compiled.notes));
+  if (application === undefined && test === undefined) notes.add(NOTHING_RAN);
   const parameters = { nodes: 1, edition: NEWEST_EDITION };
   return {
     facts,
@@ -120,7 +126,7 @@ export function prepareDiagnosis(
     },
     durationUs: untilUs,
     tests: test?.tests ?? [],
-    notes: [...project.notes],
+    notes: [...notes],
     failures: test?.failures ?? [],
     onProgress,
     scenarios: { application, test },
