@@ -3,9 +3,12 @@
 import type { Draft } from "./findings.ts";
 import { placeOf } from "./lines.ts";
 import type { ModuleFacts, SourceFacts } from "./source-facts.ts";
+import { listed } from "./wording.ts";
 
-const refersTo = ({ references }: ModuleFacts, name: string): boolean =>
-  references.has(name) || references.has(name.replace(/\.\w+$/, ".*"));
+const REMEDY = "Choose the implementation through the configuration and call it through the behaviour, or delete it.";
+
+const refersTo = (user: ModuleFacts, { name }: ModuleFacts): boolean =>
+  user.name !== name && (user.references.has(name) || user.references.has(name.replace(/\.\w+$/, ".*")));
 
 /** Backends that only name each other are not in use. */
 function unusedAmong(backends: readonly ModuleFacts[], roots: readonly ModuleFacts[]): Set<ModuleFacts> {
@@ -13,40 +16,44 @@ function unusedAmong(backends: readonly ModuleFacts[], roots: readonly ModuleFac
   const users = [...roots];
   for (const user of users)
     for (const backend of unused)
-      if (refersTo(user, backend.name)) {
+      if (refersTo(user, backend)) {
         unused.delete(backend);
         users.push(backend);
       }
   return unused;
 }
 
-/** `ranInApplication` has the modules that ran without the tests, however they were chosen. */
+/** `ranInApplication` has the modules that ran without the tests, however they were chosen. It is empty for a library. */
 export function backendFindings(facts: SourceFacts, ranInApplication: ReadonlySet<string>): Draft[] {
-  const own = facts.modules.filter(({ role }) => role === "lib");
+  const { modules, isLibrary } = facts;
+  const own = modules.filter(({ role }) => role === "lib");
   const behaviours = own.filter(({ isBehaviour }) => isBehaviour).map(({ name }) => name);
   const behaviourOf = ({ adopts, name }: ModuleFacts): string | undefined =>
     behaviours.find((one) => one !== name && adopts.has(one));
   // A library's users start or `use` such a module themselves.
   const isEntryPoint = ({ functions }: ModuleFacts): boolean =>
-    functions.has("__using__") || (facts.isLibrary && functions.has("start_link"));
+    functions.has("__using__") || (isLibrary && functions.has("start_link"));
+  const isNeverStarted = (server: ModuleFacts): boolean =>
+    ranInApplication.size > 0 &&
+    server.functions.has("start_link") &&
+    !ranInApplication.has(server.name) &&
+    !modules.some((one) => refersTo(one, server));
   const backends = own.filter(
     (one) => behaviourOf(one) !== undefined && !isEntryPoint(one) && !ranInApplication.has(one.name),
   );
-  const roots = facts.modules.filter((one) => one.role !== "test" && !backends.includes(one));
+  const roots = modules.filter((one) => one.role !== "test" && !backends.includes(one) && !isNeverStarted(one));
   const unused = unusedAmong(backends, roots);
   // A library offers a choice where it uses one implementation by default and documents the others.
   const isOffered = (backend: ModuleFacts): boolean =>
-    facts.isLibrary &&
+    isLibrary &&
     own.some((one) => one !== backend && one.mentions.has(backend.name)) &&
     own.some((one) => behaviourOf(one) === behaviourOf(backend) && !unused.has(one));
   return [...unused]
     .filter((backend) => !isOffered(backend))
-    .map((backend) => ({
-      kind: "unused-backend",
-      ...placeOf(backend),
-      message: `${backend.name} implements ${behaviourOf(backend)}, but neither the project's code nor its configuration uses it.`,
-      remedy:
-        "Choose the implementation through the configuration and call it through the behaviour, or delete it.",
-      subject: backend.name,
-    }));
+    .map((backend) => {
+      const users = own.filter((one) => refersTo(one, backend)).map(({ name }) => name);
+      const others = users.length === 0 ? "" : ` Only code that is itself unused names it: ${listed(users)}.`;
+      const message = `${backend.name} implements ${behaviourOf(backend)}, but neither the project's code nor its configuration uses it.${others}`;
+      return { kind: "unused-backend", ...placeOf(backend), message, remedy: REMEDY, subject: backend.name };
+    });
 }
