@@ -53,7 +53,8 @@ export const runCommand: CommandBody = {
     const { flags } = parsed.value;
     const problem = flags.has("summary") ? whyNoSummary(plan.value) : undefined;
     if (problem !== undefined) return fail(problem);
-    return plan.value.workers === 1 ? execute(plan.value, flags) : executeSpread(plan.value, flags);
+    const isSpread = plan.value.workers !== 1 && (flags.has("no-checks") || !failsToStart(plan.value));
+    return isSpread ? executeSpread(plan.value, flags) : execute(plan.value, flags);
   },
 };
 
@@ -74,12 +75,24 @@ function whyNoSummary({ scenario, workers }: Plan): string | undefined {
 }
 
 const WORKERS_MAX = 64;
+const START_SLICE_US = 100_000;
 
 function parseWorkers(text: string): Result<number | "auto"> {
   if (text === "auto") return ok("auto");
   const workers = Number(text);
   if (Number.isInteger(workers) && workers >= 1 && workers <= WORKERS_MAX) return ok(workers);
   return err(`--workers takes a whole number from 1 to ${WORKERS_MAX}, or "auto"; got "${text}"`);
+}
+
+/** Several workers check no invariant, so the start of an Elixir application is first tried on one. */
+function failsToStart(plan: Plan): boolean {
+  if (plan.scenario.id !== ELIXIR_APPLICATION) return false;
+  const run = openPlan(plan, { checks: true, isLean: true });
+  const isStarting = (): boolean =>
+    run.checks.states().some(({ id, whyIdle }) => id === "application_runs" && whyIdle !== undefined);
+  do run.advance(Math.min(plan.untilUs, run.world.nowUs + START_SLICE_US), Number.POSITIVE_INFINITY);
+  while (!run.stopped && run.world.nowUs < plan.untilUs && isStarting());
+  return run.stopped;
 }
 
 function hasElixirLog({ scenario, parameters }: Plan): boolean {
@@ -182,7 +195,7 @@ async function executeSpread(plan: Plan, flags: ReadonlySet<string>): Promise<nu
   };
   const notes = [...notesOf(plan, skipped)];
   if (scenario.id === ELIXIR_APPLICATION || scenario.id === TESTS_SCENARIO)
-    notes.push("with --workers, Elixir's output and failures are not reported; use one worker to see them");
+    notes.push("with --workers, Elixir's output and failures after the start are not reported; use one worker to see them");
   if (inputs.length > 0)
     notes.push(
       "with --workers, only impossible actions are reported; use one worker to see how the others ended",

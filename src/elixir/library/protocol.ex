@@ -19,9 +19,24 @@ defmodule Protocol do
 
         Kernel.def(__protocol__(:module), do: __MODULE__)
         Kernel.def(__protocol__(:functions), do: :lists.sort(@__functions__))
-        Kernel.def(__protocol__(:consolidated?), do: false)
-        Kernel.def(__protocol__(:impls), do: :not_consolidated)
+        Kernel.def(__protocol__(:consolidated?), do: Protocol.consolidated?(__MODULE__))
+        Kernel.def(__protocol__(:impls), do: Protocol.__impls__(__MODULE__))
       end
+    end
+  end
+
+  def consolidated?(protocol), do: __impls__(protocol) != :not_consolidated
+
+  # Mix consolidates the protocols of a project once it has compiled it.
+  def __impls__(protocol) do
+    project = :elixir_process.setting({Mix, :config}, [])
+    modules = project != [] && project[:consolidate_protocols] != false && :elixir.implementations(protocol)
+
+    if modules do
+      types = for module <- modules, module.__impl__(:protocol) == protocol, do: module.__impl__(:for)
+      {:consolidated, :lists.sort(types)}
+    else
+      :not_consolidated
     end
   end
 

@@ -3,7 +3,8 @@
 import { error, exit, raiseThrow, type Term } from "../../engine/kernel/index.ts";
 import { callFun, callRemote, externalFun, publicModule } from "../runtime/closures.ts";
 import { badArgument, currentStack, reraise } from "../runtime/errors.ts";
-import { findExported, findModule } from "../runtime/modules.ts";
+import { MACHINE } from "../runtime/machine.ts";
+import { findExported, findModule, moduleNames } from "../runtime/modules.ts";
 import { adopted } from "../terms/foreign.ts";
 import * as kinds from "../terms/kinds.ts";
 import { listOf } from "../terms/lists.ts";
@@ -39,6 +40,15 @@ function implementationFor(protocol: Term, term: Term): Term {
     implementationNames.set(protocol, (implementationNames.get(protocol) ?? new Map()).set(type, name));
   }
   return findModule(name)?.functions.has("__impl__/1") === true ? name : null;
+}
+
+/** The implementations that are named after a protocol; nil at compile time, when more may follow. */
+function implementationsOf(protocol: Term): Term {
+  if (MACHINE.context === undefined) return null;
+  const prefix = `${atomArgument(protocol)}.`;
+  const isImplementation = (name: string): boolean =>
+    name.startsWith(prefix) && findModule(name)?.functions.has("__impl__/1") === true;
+  return listOf([...moduleNames()].filter(isImplementation));
 }
 
 const SHARED: Functions = {
@@ -99,6 +109,7 @@ export const KERNEL_MODULES: readonly NativeModule[] = [
     functions: {
       "type_of/1": typeOf,
       "adopted/1": adopted,
+      "implementations/1": implementationsOf,
       "implementation/2": implementationFor,
       "stacktrace/0": currentStack,
       "fun_parts/1": (fun) => (kinds.isFun(fun) ? [fun.id, fun.arity, fun.env] : badArgument(1, "not a fun")),

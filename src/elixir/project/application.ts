@@ -33,11 +33,15 @@ export interface Application {
   readonly notes: readonly string[];
 }
 
+/** Mix evaluates the top-level expressions of a project when it compiles, so they start nothing. */
+const isScript = ({ hasExpressions, applications }: CompiledProject): boolean =>
+  hasExpressions && applications.length === 0;
+
 function planOf(project: CompiledProject, file: string): Tuple {
-  const { program, applications, withCallback, hasExpressions } = project;
+  const { program, applications, withCallback } = project;
   const modules = [...program.modules.keys()].filter((name) => name.startsWith("Elixir."));
   const apps = applications.map((app) => [app, withCallback.includes(app)]);
-  const args = [listOf(modules), listOf(apps), hasExpressions];
+  const args = [listOf(modules), listOf(apps), isScript(project)];
   const before = activate(program);
   try {
     return atCompileTime(() => callProject(file, "plan", args, APPLICATION)) as Tuple;
@@ -48,7 +52,7 @@ function planOf(project: CompiledProject, file: string): Tuple {
 
 /** Undefined if there is nothing to run. Throws a `CompileError`, in `file` if it has no better place. */
 export function applicationOf(project: CompiledProject, file: string): Application | undefined {
-  const { program, main, hasExpressions } = project;
+  const { program, main } = project;
   const [plan, simulation, given, guessed] = planOf(project, file);
   if (plan === null) return undefined;
   const refuse = (message: string): never => {
@@ -56,7 +60,7 @@ export function applicationOf(project: CompiledProject, file: string): Applicati
     throw new CompileError("ArgumentError", [{ ...place, message }]);
   };
   const names = (itemsOf((plan as Tuple)[0]) ?? []) as string[];
-  const nodes = given ?? (hasExpressions && names.length === 0 ? 1 : NODES);
+  const nodes = given ?? (isScript(project) && names.length === 0 ? 1 : NODES);
   if (!isSmall(nodes) || nodes < 1 || nodes > NODES_MAX)
     return refuse(`:nodes must be a whole number from 1 to ${NODES_MAX}`);
   const functions = [...(program.modules.get(simulation as string)?.functions.values() ?? [])];

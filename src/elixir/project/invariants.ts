@@ -15,6 +15,7 @@ import { listOf } from "../terms/lists.ts";
 import { failureOn, hasStartedOn, SOURCES, unsupportedOn } from "./node-facts.ts";
 import { APPLICATION, observe, type Reader } from "./observe.ts";
 import { describeCrash } from "./print-values.ts";
+import { isStarting, whyStartHangs } from "./stuck-start.ts";
 
 const CALLS_MAX = 20_000_000;
 const SOURCE = "MABEAM.Simulation";
@@ -32,16 +33,15 @@ interface Read {
 const lastInputUs = ({ inputs = [], nowUs }: WorldView): number | undefined =>
   inputs.findLast(({ atUs }) => atUs <= nowUs)?.atUs;
 
-const isStarting = (node: Node): boolean => node.up && node.incarnation === 1 && !hasStartedOn(node);
-
 /** A fault may well end an application or its workload, so only what happens before the first one counts. */
 export const applicationRuns: Checker = {
   id: "application_runs",
   title: "Until the first fault, the application starts and keeps running, and the workload raises nothing.",
   source: SOURCE,
-  create: (world) =>
-    watch({
-      memory: [],
+  create(world) {
+    const hasStarted = new Cell(false);
+    return watch({
+      memory: [hasStarted],
       whyIdle: () => (world.nodes.some(isStarting) ? NOT_STARTED : undefined),
       look(node, compared) {
         compared();
@@ -49,11 +49,13 @@ export const applicationRuns: Checker = {
         const unsupported = unsupportedOn(node);
         if (unsupported !== undefined) return `on ${node.name}, ${unsupported}`;
         const failure = failureOn(node);
-        return failure === undefined || lastInputUs(world) !== undefined
-          ? undefined
-          : `on ${node.name}, ${failure}`;
+        if ((failure === undefined && hasStarted.value) || lastInputUs(world) !== undefined) return undefined;
+        if (failure !== undefined) return `on ${node.name}, ${failure}`;
+        hasStarted.value = world.nodes.every(hasStartedOn);
+        return whyStartHangs(world.nodes, world.nowUs);
       },
-    }),
+    });
+  },
 };
 
 function isHealthy(node: Node, { nodes, network }: WorldView): boolean {

@@ -24,6 +24,9 @@ export function unsupportedOn(node: Node): string | undefined {
   return use === undefined ? undefined : describeUnsupported(use as UnsupportedUse);
 }
 
+/** The process that starts and watches the application. */
+export const initOn = (node: Node): Term => settingOn(node, "init");
+
 export const hasStartedOn = (node: Node): boolean => settingOn(node, "started") === true;
 
 export function telemetryOn(node: Node): readonly TelemetryRow[] {

@@ -123,6 +123,11 @@ export function installLibrary(library: Library): void {
   active.library = library;
 }
 
+/** Those of the active program and of the library. */
+export function moduleNames(): Set<string> {
+  return new Set([...active.program.modules.keys(), ...active.library.names]);
+}
+
 export function isLibraryModule(name: string): boolean {
   return active.library.names.has(name);
 }

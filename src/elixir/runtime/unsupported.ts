@@ -35,7 +35,7 @@ export function describeUnsupported({ what, file, line }: UnsupportedUse): strin
   return file === "" ? unsupportedText(what) : `${file}:${line}: ${unsupportedText(what)}`;
 }
 
-function placeOf(entry: Term): Omit<UnsupportedUse, "what"> {
+export function placeOf(entry: Term): Omit<UnsupportedUse, "what"> {
   if (!isTuple(entry)) return { file: "", line: 0 };
   const file = (itemsOf(keywordValue(entry[3], "file")) ?? []) as number[];
   return { file: String.fromCodePoint(...file), line: Number(keywordValue(entry[3], "line") ?? 0) };

@@ -80,6 +80,12 @@ export function rebuildFrame(node: Node, process: Process, frame: Frame): Blocki
   return frame.generator ?? rebuild(node, process, frame);
 }
 
+/** Runs a blocked process's code again up to its wait, for an observer of that code. The process is left as it is. */
+export function replayFrame(node: Node, process: Process): void {
+  const { frame } = process;
+  if (frame?.started === true && frame.injectedFailures === undefined) rebuild(node, process, frame.copy());
+}
+
 function rebuild(node: Node, process: Process, frame: Frame): Blocking<unknown> {
   const { ran, isRunning, spentUs } = node;
   node.ran = process;

@@ -56,6 +56,7 @@ export {
   slowDown,
   spawnFromOutside,
 } from "./faults-from-outside.ts";
+export { replayFrame } from "./frame.ts";
 export type { Limits } from "./limits.ts";
 export { Node } from "./node.ts";
 export {

@@ -5,6 +5,7 @@ import {
   type Application,
   applicationOf,
   type CompiledProject,
+  describeWait,
   hasStartedOn,
   NODES_MAX,
 } from "../../elixir/index.ts";
@@ -19,11 +20,12 @@ const NOTHING_TO_RUN =
   "there is nothing to run: add a module with use Application, a Supervisor or GenServer with start_link/1, a module with use MABEAM.Simulation that defines children/0 or workload/0, or a voting policy with vote/2";
 
 function notRunning(nodes: readonly Node[]): string[] {
-  const names = (isMeant: (node: Node) => boolean): string[] => nodes.filter(isMeant).map(({ name }) => name);
-  const [down, starting] = [names(({ up }) => !up), names((node) => node.up && !hasStartedOn(node))];
+  const names = (some: readonly Node[]): string => some.map(({ name }) => name).join(", ");
+  const down = nodes.filter(({ up }) => !up);
+  const starting = nodes.filter((node) => node.up && !hasStartedOn(node));
   return [
-    ...(down.length > 0 ? [`down at the end: ${down.join(", ")}`] : []),
-    ...(starting.length > 0 ? [`the application has not finished starting on ${starting.join(", ")}`] : []),
+    ...(down.length > 0 ? [`down at the end: ${names(down)}`] : []),
+    ...starting.slice(0, 1).map((first) => `the application has not finished starting on ${names(starting)}: ${describeWait(first)}`),
   ];
 }
 

@@ -44,10 +44,6 @@ async function withElixir<T>(
   }
 }
 
-/** In Elixir, the editions differ only in this function. */
-const editionsAgreeOn = (files: readonly ProjectFile[]): boolean =>
-  !files.some(({ text }) => text.includes("unique_integer"));
-
 /** Rejects with a `CodeError`. */
 export function scenarioOfElixir(code: UserCode): Promise<Scenario> {
   const { fileName } = code;
@@ -64,7 +60,7 @@ export function scenarioOfElixir(code: UserCode): Promise<Scenario> {
     const application = applicationIn(project, fileName);
     const feature = featureOptionsOf(project, application.simulation ?? "", files);
     if (feature !== undefined) return platformScenario(project, application, feature);
-    return { ...applicationScenario(project, application, fileName), editionsAgree: editionsAgreeOn(files) };
+    return applicationScenario(project, application, fileName);
   });
 }
 
@@ -88,7 +84,7 @@ export function solutionOfElixir(
       ...processNamesOf(project),
       messages: messagesOf(project.program),
       loadNotes,
-      editionsAgree: editionsAgreeOn(files),
+      editionsAgree: false,
     };
     return { lab: solution.lab, solver: { ...solution, scenario } };
   });

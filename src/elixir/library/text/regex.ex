@@ -22,23 +22,8 @@ defmodule Regex do
   end
 
   def compile(source, options) when is_binary(source) and is_list(options) do
-    case :elixir.compile_regex(source, options) do
-      {:ok, names} -> {:ok, %Regex{re_pattern: :lists.sort(names), source: source, opts: options}}
-      :error -> {:error, problem_in(source)}
-    end
-  end
-
-  defp problem_in(<<first, _::binary>>) when first in ~c"*+?",
-    do: {~c"quantifier does not follow a repeatable item", 0}
-
-  defp problem_in(source) do
-    count = &String.count(source, &1)
-
-    cond do
-      count.("[") > count.("]") -> {~c"missing terminating ] for character class", byte_size(source)}
-      count.("(") > count.(")") -> {~c"missing closing parenthesis", byte_size(source)}
-      true -> {~c"invalid regular expression", 0}
-    end
+    with {:ok, names} <- :elixir.compile_regex(source, options),
+         do: {:ok, %Regex{re_pattern: :lists.sort(names), source: source, opts: options}}
   end
 
   def compile!(source, options \\ "") do

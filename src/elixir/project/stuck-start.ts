@@ -1,0 +1,81 @@
+/** Tells a start that hangs from one that is merely slow, and says where it waits. Nothing here changes a node. */
+
+import { type Node, Pid, type Process, replayFrame } from "../../engine/kernel/index.ts";
+import { MACHINE } from "../runtime/machine.ts";
+import { placeOf } from "../runtime/unsupported.ts";
+import { moduleText } from "../terms/kinds.ts";
+import { hasStartedOn, initOn } from "./node-facts.ts";
+
+/** After this long, a start must be waiting for a timeout or a timer, and not only for some message. */
+const UNTIMED_WAIT_MAX_US = 10_000_000;
+const START_MAX_US = 60_000_000;
+
+export const isStarting = (node: Node): boolean => node.up && node.incarnation === 1 && !hasStartedOn(node);
+
+/** `file:line` of the user's line at which a process is blocked, if it has run any. */
+export function whereItWaits(node: Node, process: Process): string | undefined {
+  MACHINE.at = null;
+  replayFrame(node, process);
+  const { file, line } = placeOf(MACHINE.at);
+  return file === "" ? undefined : `${file}:${line}`;
+}
+
+/** From the node's first process on, each blocked process and the one that it waits for, which it has monitored last. */
+function waitChain(node: Node): Process[] {
+  const chain: Process[] = [];
+  let next: unknown = initOn(node);
+  while (next instanceof Pid && next.node === node.index) {
+    const process = node.find(next);
+    if (process?.frame === undefined || chain.includes(process)) break;
+    chain.push(process);
+    next = process.monitored().at(-1);
+  }
+  return chain;
+}
+
+/** Such as `it waits at lib/app.ex:7, for Cache at lib/cache.ex:12`. */
+export function describeWait(node: Node): string {
+  const places = waitChain(node).flatMap((process) => {
+    const place = whereItWaits(node, process);
+    return place === undefined ? [] : [[moduleText(process.name ?? `${process.pid}`), place]];
+  });
+  const steps = places.map(([name, place], index) => (index === 0 ? `at ${place}` : `for ${name} at ${place}`));
+  return `it waits ${steps.join(", ") || "in the library's code"}`;
+}
+
+const hasOwnEvent = ({ busy, queued, rare }: Process): boolean =>
+  busy || queued || Number.isFinite(rare?.deadlineUs);
+
+const hasTimer = (node: Node, isMeant: (to: Pid | string) => boolean): boolean =>
+  node.later.entries().some(({ item, handle }) => item.kind === "timer" && isMeant(node.timers.to(handle)));
+
+const isSettled = (node: Node): boolean => node.arrivals.length === 0 && node.ready.length === 0;
+
+/** The timed queue is no guide, because it keeps the timeouts of waits that have ended. */
+const isIdle = (node: Node): boolean =>
+  isSettled(node) &&
+  node.inbound.size === 0 &&
+  node.held.length === 0 &&
+  !node.processes().some(hasOwnEvent) &&
+  !hasTimer(node, () => true);
+
+/** Whether one of the waiting processes, or a helper that it has spawned, has a timeout or a timer running. */
+function isTimed(node: Node): boolean {
+  const chain = waitChain(node);
+  const isInChain = (to: Pid | string | undefined): boolean =>
+    to !== undefined && chain.some(({ pid, name }) => to === pid || to === name);
+  const helpers = node.processes().filter(({ parent, loop }) => loop === undefined && isInChain(parent));
+  return [...chain, ...helpers].some(hasOwnEvent) || hasTimer(node, isInChain);
+}
+
+/** Undefined unless the first start on one of the nodes hangs. */
+export function whyStartHangs(nodes: readonly Node[], nowUs: number): string | undefined {
+  const starting = nodes.filter(isStarting);
+  if (starting.length === 0 || !nodes.every(isSettled)) return undefined;
+  const say = (node: Node | undefined, what: string): string | undefined =>
+    node && `on ${node.name}, the start of the application ${what}: ${describeWait(node)}`;
+  if (nodes.every(isIdle)) return say(starting[0], "never ends");
+  if (nowUs >= START_MAX_US) return say(starting[0], `has not ended within ${START_MAX_US / 1e6} s`);
+  const untimed = nowUs < UNTIMED_WAIT_MAX_US ? undefined : starting.find((node) => !isTimed(node));
+  return say(untimed, `has not ended within ${UNTIMED_WAIT_MAX_US / 1e6} s, and has no timeout`);
+}
