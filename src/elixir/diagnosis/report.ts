@@ -152,3 +152,10 @@ export interface Diagnosis {
   /** Why the application or the tests did not start. The findings are then incomplete. */
   readonly failures: readonly string[];
 }
+
+export interface Progress {
+  /** A few words in lower case. */
+  readonly phase: string;
+  readonly done: number;
+  readonly total: number;
+}
