@@ -30,7 +30,7 @@ const project = folderOf("demo", {
       Logger.info("peers: #{inspect(Node.list())}")
       :telemetry.execute([:demo, :start], %{count: 1})
       {:ok, pid} = Supervisor.start_link([Demo.Cache], strategy: :one_for_one, name: Demo.Supervisor)
-      {:error, {{:already_started, _}, _}} = Supervisor.start_child(pid, Supervisor.child_spec(Demo.Cache, id: 2))
+      {:error, {:already_started, _}} = Supervisor.start_child(pid, Supervisor.child_spec(Demo.Cache, id: 2))
       {:ok, pid}
     end
   end`.replaceAll("\n", "\r\n"),

@@ -51,8 +51,12 @@ const WITH_TIMER = "{:ok, pid} = GenServer.start(Cache, nil); send(pid, :tick)";
 
 it.each([
   [HANG, undefined, "never ends: it waits at lib/app.ex:5"],
-  [":ok", HANG, "never ends: it waits at lib/app.ex:6, for Cache at lib/app.ex:13"],
-  [`${WITH_TIMER}; ${HANG}`, undefined, "has not ended within 10 s, and has no timeout: it waits at lib/app.ex:5"],
+  [":ok", HANG, "never ends: it waits at lib/app.ex:13, in Cache"],
+  [
+    `${WITH_TIMER}; ${HANG}`,
+    undefined,
+    "has not ended within 10 s, and has no timeout: it waits at lib/app.ex:5",
+  ],
   ["Stream.run(Stream.interval(900))", undefined, "has not ended within 60 s: it waits at lib/app.ex:5"],
 ])("a start that hangs is a failure (%#)", async (start, init, text) => {
   const { exitCode, stdout } = await runCli("run", projectWith(start, init), "--until", "70s", "--json");
@@ -61,11 +65,11 @@ it.each([
 });
 
 it.each([
-  ["run", HANG, ["--workers", "2"], "never ends"],
-  ["run", 'raise "no start"', ["--workers", "2"], "could not start"],
+  ["run", HANG, ["--workers", "2", "--until", "5s"], "never ends"],
+  ["run", 'raise "no start"', ["--workers", "2", "--until", "5s"], "could not start"],
   ["campaign", HANG, ["--seeds", "1", "--workers", "1"], "never ends"],
 ])("%s reports it too (%#)", async (command, start, options, text) => {
-  const { exitCode, stdout } = await runCli(command, projectWith(start), "--until", "5s", ...options);
+  const { exitCode, stdout } = await runCli(command, projectWith(start), ...options);
   expect([exitCode, stdout]).toEqual([1, expect.stringContaining(text)]);
 });
 

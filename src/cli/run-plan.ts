@@ -166,6 +166,14 @@ export function runPlan(run: Run, { untilUs, events, expectedHash }: RunPlan): v
   progress.clear();
 }
 
+/** Runs while an Elixir application is starting, at most to `untilUs`. A start that fails or hangs stops the run. */
+export function finishStart(run: Run, untilUs: number): void {
+  const isStarting = (): boolean =>
+    run.checks.states().some(({ id, whyIdle }) => id === "application_runs" && whyIdle !== undefined);
+  while (!run.stopped && run.world.nowUs < untilUs && isStarting())
+    run.advance(Math.min(untilUs, run.world.nowUs + SLICE_US), Number.POSITIVE_INFINITY);
+}
+
 export interface Skipped extends InputRecord {
   readonly status: "skipped";
   readonly reason: string;

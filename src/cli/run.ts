@@ -15,6 +15,7 @@ import type { PlatformParameters } from "../platform/cluster/index.ts";
 import { labIn } from "../teaching/labs/host/lab-files.ts";
 import { printLog } from "./elixir-log.ts";
 import {
+  finishStart,
   impossibleInputs,
   notesOf,
   openPlan,
@@ -75,7 +76,6 @@ function whyNoSummary({ scenario, workers }: Plan): string | undefined {
 }
 
 const WORKERS_MAX = 64;
-const START_SLICE_US = 100_000;
 
 function parseWorkers(text: string): Result<number | "auto"> {
   if (text === "auto") return ok("auto");
@@ -88,10 +88,8 @@ function parseWorkers(text: string): Result<number | "auto"> {
 function failsToStart(plan: Plan): boolean {
   if (plan.scenario.id !== ELIXIR_APPLICATION) return false;
   const run = openPlan(plan, { checks: true, isLean: true });
-  const isStarting = (): boolean =>
-    run.checks.states().some(({ id, whyIdle }) => id === "application_runs" && whyIdle !== undefined);
-  do run.advance(Math.min(plan.untilUs, run.world.nowUs + START_SLICE_US), Number.POSITIVE_INFINITY);
-  while (!run.stopped && run.world.nowUs < plan.untilUs && isStarting());
+  run.advance(0, Number.POSITIVE_INFINITY);
+  finishStart(run, plan.untilUs);
   return run.stopped;
 }
 
@@ -195,7 +193,9 @@ async function executeSpread(plan: Plan, flags: ReadonlySet<string>): Promise<nu
   };
   const notes = [...notesOf(plan, skipped)];
   if (scenario.id === ELIXIR_APPLICATION || scenario.id === TESTS_SCENARIO)
-    notes.push("with --workers, Elixir's output and failures after the start are not reported; use one worker to see them");
+    notes.push(
+      "with --workers, Elixir's output and failures after the start are not reported; use one worker to see them",
+    );
   if (inputs.length > 0)
     notes.push(
       "with --workers, only impossible actions are reported; use one worker to see how the others ended",

@@ -14,10 +14,10 @@ export { type Application, applicationOf, NODES_MAX } from "./project/applicatio
 export type { CompiledProject } from "./project/compile-project.ts";
 export { type FeatureOptions, featureOptionsOf } from "./project/feature-options.ts";
 export { hasStartedOn, telemetryOn } from "./project/node-facts.ts";
-export { describeWait } from "./project/stuck-start.ts";
 export { type Policy, policyOf } from "./project/policy.ts";
 export { printValue } from "./project/print-values.ts";
 export { solutionOf } from "./project/solution.ts";
+export { describeWait } from "./project/stuck-start.ts";
 export type { Host } from "./runtime/execution.ts";
 export { OUTPUT_EVENT, outputTextOf } from "./runtime/output.ts";
 export { describeUnsupported, UNSUPPORTED_EVENT, type UnsupportedUse } from "./runtime/unsupported.ts";

@@ -19,13 +19,15 @@ import {
   parseOptions,
 } from "../../host/node/subcommand.ts";
 import { readLeader, readServer } from "../../platform/foundation/consensus/index.ts";
-import { notesOf, openPlan, planOf, planOptions, runPlan } from "../run-plan.ts";
+import { finishStart, notesOf, openPlan, planOf, planOptions, runPlan } from "../run-plan.ts";
 import { impliedScenario, runName } from "../settings.ts";
 import { readPiped, readTerminal } from "./read-entries.ts";
 import type { Write } from "./session.ts";
 
 /** By then the services of every built-in scenario have started. */
 const START_US = 2_000_000;
+/** Longer than the start of an Elixir application may take. */
+const STARTED_WITHIN_US = 120_000_000;
 const READY_WITHIN_US = 30_000_000;
 const WAIT = "65s";
 
@@ -64,6 +66,7 @@ function runUntilReady(run: Run, { scenario, parameters }: RunPlan): void {
   const isLeaderless = (): boolean =>
     world.nodes.some((node) => readServer(node) !== undefined) && readLeader(world.nodes) === undefined;
   run.advance(START_US + (scenario.startUpUs?.(parameters, world.resources) ?? 0), Number.POSITIVE_INFINITY);
+  finishStart(run, STARTED_WITHIN_US);
   while (isLeaderless() && world.nowUs < READY_WITHIN_US && !run.stopped)
     run.advance(world.nowUs + START_US / 2, Number.POSITIVE_INFINITY);
 }

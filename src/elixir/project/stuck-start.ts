@@ -33,14 +33,14 @@ function waitChain(node: Node): Process[] {
   return chain;
 }
 
-/** Such as `it waits at lib/app.ex:7, for Cache at lib/cache.ex:12`. */
+/** The last place along the chain, such as `it waits at lib/cache.ex:12, in Cache`. */
 export function describeWait(node: Node): string {
-  const places = waitChain(node).flatMap((process) => {
+  for (const process of waitChain(node).toReversed()) {
     const place = whereItWaits(node, process);
-    return place === undefined ? [] : [[moduleText(process.name ?? `${process.pid}`), place]];
-  });
-  const steps = places.map(([name, place], index) => (index === 0 ? `at ${place}` : `for ${name} at ${place}`));
-  return `it waits ${steps.join(", ") || "in the library's code"}`;
+    if (place !== undefined)
+      return `it waits at ${place}${process.name === undefined ? "" : `, in ${moduleText(process.name)}`}`;
+  }
+  return "it waits in the library's code";
 }
 
 const hasOwnEvent = ({ busy, queued, rare }: Process): boolean =>

@@ -25,7 +25,11 @@ function notRunning(nodes: readonly Node[]): string[] {
   const starting = nodes.filter((node) => node.up && !hasStartedOn(node));
   return [
     ...(down.length > 0 ? [`down at the end: ${names(down)}`] : []),
-    ...starting.slice(0, 1).map((first) => `the application has not finished starting on ${names(starting)}: ${describeWait(first)}`),
+    ...starting
+      .slice(0, 1)
+      .map(
+        (first) => `the application has not finished starting on ${names(starting)}: ${describeWait(first)}`,
+      ),
   ];
 }
 

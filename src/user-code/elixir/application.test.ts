@@ -96,10 +96,7 @@ it("an invariant that finds nothing does not count as holding", async () => {
 });
 
 it.each([
-  [
-    "the application has not started on all nodes",
-    COUNTER.replace("{:ok, state}", "Process.sleep(5000)"),
-  ],
+  ["the application has not started on all nodes", COUNTER.replace("{:ok, state}", "Process.sleep(5000)")],
   [
     "the tests have not finished",
     `defmodule ATest do

@@ -83,7 +83,10 @@ export class CharacterSet {
   }
 
   has(code: number): boolean {
-    if (code < 256) return (this.low[code] ||= this.test(code) ? 2 : 1) === 2;
+    if (code < 256) {
+      this.low[code] ||= this.test(code) ? 2 : 1;
+      return this.low[code] === 2;
+    }
     const isPresent = this.high.get(code) ?? this.test(code);
     this.high.set(code, isPresent);
     return isPresent;

@@ -176,7 +176,8 @@ export class Matcher {
 
   private run({ set, min, max, isLazy }: Instruction, index: number, start: number): number {
     let least = start;
-    for (let count = 0; count < min && least !== FAILED; count++) least = this.past(set as CharacterSet, least);
+    for (let count = 0; count < min && least !== FAILED; count++)
+      least = this.past(set as CharacterSet, least);
     this.steps += min;
     if (least === FAILED || min === max) return least;
     const end = isLazy ? least : this.endOfRun(set as CharacterSet, least, max - min);
@@ -194,7 +195,11 @@ export class Matcher {
   }
 
   /** An atomic group or a lookaround: its groups stay, and its other choices are never tried. */
-  private enclosed({ operation, isNegated, min, max, target }: Instruction, index: number, at: number): number {
+  private enclosed(
+    { operation, isNegated, min, max, target }: Instruction,
+    index: number,
+    at: number,
+  ): number {
     const { stack, top: base } = this;
     let end = operation === "behind" ? FAILED : this.match(index + 1, at, ANYWHERE);
     for (let [length, from] = [0, at]; operation === "behind" && length <= max && from >= 0; length++) {

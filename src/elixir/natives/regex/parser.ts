@@ -24,7 +24,12 @@ export type Tree =
   | { readonly kind: "ahead" | "behind"; readonly body: Tree; readonly isNegated: boolean }
   | Repeat
   | { readonly kind: "anchor"; readonly anchor: Anchor }
-  | { readonly kind: "reference"; readonly group: number | string; readonly folding: Folding; readonly at: number }
+  | {
+      readonly kind: "reference";
+      readonly group: number | string;
+      readonly folding: Folding;
+      readonly at: number;
+    }
   | { readonly kind: "keep" };
 
 export interface Repeat {
@@ -131,7 +136,10 @@ export class Parser {
       else if (this.isQuoting) return;
       else if (this.take(/\\Q/y)) this.isQuoting = true;
       else if (isInClass) return;
-      else if (!this.take(/\(\?#[^)]*\)/y) && !(this.flags.has("extended") && this.take(/[\t-\r ]+|#[^\n]*/y)))
+      else if (
+        !this.take(/\(\?#[^)]*\)/y) &&
+        !(this.flags.has("extended") && this.take(/[\t-\r ]+|#[^\n]*/y))
+      )
         return;
     }
   }
@@ -141,7 +149,8 @@ export class Parser {
     if (found === null) return body;
     const [, sign, least = "0", comma, most, onlyMost] = found;
     const min = sign === undefined ? Number(least) : Number(sign === "+");
-    const bound = sign === undefined ? (onlyMost ?? (comma === undefined ? least : most)) : sign === "?" && "1";
+    const bound =
+      sign === undefined ? (onlyMost ?? (comma === undefined ? least : most)) : sign === "?" && "1";
     const max = bound ? Number(bound) : Number.POSITIVE_INFINITY;
     if (min > REPEATS_MAX || (bound && max > REPEATS_MAX)) this.fail("number too big in {} quantifier");
     if (max < min) throw new InvalidPattern("numbers out of order in {} quantifier", this.at - 1);
@@ -255,7 +264,10 @@ export class Parser {
     if (letter === "K") return { kind: "keep" };
     if (letter === "N") return setOf("[^\\n]");
     if (letter === "R") {
-      const items = [sequenceOf([this.literal(13), this.literal(10)]), setOf(escapeSource("v", false) as string)];
+      const items = [
+        sequenceOf([this.literal(13), this.literal(10)]),
+        setOf(escapeSource("v", false) as string),
+      ];
       return { kind: "atomic", body: { kind: "choice", items } };
     }
     if (letter !== undefined) return { kind: "anchor", anchor: letter as Anchor };
@@ -320,7 +332,8 @@ export class Parser {
     if (this.isQuoting) return this.character();
     const posix = this.take(/\[:(\^?)([a-z]+):\]/y);
     if (posix) {
-      const source = posixSource(posix[2] ?? "", this.flags.has("ucp")) ?? this.fail("unknown POSIX class name");
+      const source =
+        posixSource(posix[2] ?? "", this.flags.has("ucp")) ?? this.fail("unknown POSIX class name");
       return posix[1] ? complement(source) : source;
     }
     if (this.take(/\\b/y)) return 8;
