@@ -1,9 +1,11 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { PassThrough, Readable } from "node:stream";
 import { afterAll, afterEach, expect, it } from "vitest";
 import { provideScenario } from "../catalog/load-scenario.ts";
 import { runCli } from "../dev/testkit/released.ts";
+import { runIex } from "./iex/iex.ts";
 
 const top = mkdtempSync(join(tmpdir(), "mabeam-start-"));
 afterAll(() => rmSync(top, { recursive: true }));
@@ -67,7 +69,7 @@ it.each([
 it.each([
   ["run", HANG, ["--workers", "2", "--until", "5s"], "never ends"],
   ["run", 'raise "no start"', ["--workers", "2", "--until", "5s"], "could not start"],
-  ["campaign", HANG, ["--seeds", "1", "--workers", "1"], "never ends"],
+  ["campaign", HANG, ["--seeds", "1", "--threads", "1"], "never ends"],
 ])("%s reports it too (%#)", async (command, start, options, text) => {
   const { exitCode, stdout } = await runCli(command, projectWith(start), ...options);
   expect([exitCode, stdout]).toEqual([1, expect.stringContaining(text)]);
@@ -88,4 +90,11 @@ it("a start may ask for other applications, and finds its protocols consolidated
   const start = "{:ok, []} = Application.ensure_all_started(:logger); IO.inspect(Size.__protocol__(:impls))";
   const { exitCode, stdout } = await runCli("run", projectWith(start), "--until", "1s");
   expect([exitCode, stdout]).toEqual([0, expect.stringContaining("{:consolidated, [List, Map]}")]);
+});
+
+it("iex waits for the start, and reports one that hangs", async () => {
+  const [stdout, stderr] = [new PassThrough(), new PassThrough()];
+  const streams = { stdin: Readable.from([Buffer.from("1 + 1\n")]), stdout, stderr };
+  expect(await runIex([projectWith(`${WITH_TIMER}; ${HANG}`)], streams)).toBe(1);
+  expect(String(stderr.read())).toContain("has not ended within 10 s");
 });
