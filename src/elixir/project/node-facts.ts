@@ -1,7 +1,7 @@
 /** What observers read of a node that runs an application. Nothing here touches the node. */
 
-import type { Node, Pid, Ref, Term } from "../../engine/kernel/index.ts";
-import { serverModuleOf, serverStateOf } from "../../engine/otp/index.ts";
+import type { Node, Pid, Process, Ref, Term } from "../../engine/kernel/index.ts";
+import { callbackStateOf, serverModuleOf, serverStateOf, statemStateOf } from "../../engine/otp/index.ts";
 import { allObjects, EtsTable, NAMES, ROW, type Stored, storeOf } from "../natives/tables/ets-store.ts";
 import { TELEMETRY_TABLE, type TelemetryRow } from "../natives/telemetry.ts";
 import { NODE_STORE } from "../runtime/dictionary.ts";
@@ -37,11 +37,21 @@ interface Source {
   readonly answer: (seen: readonly Term[]) => Term;
 }
 
+/** A machine's `{state, data}` is made once for each state of its loop, so that it stays identical. */
+const machineStates = new WeakMap<object, Term>();
+
+function stateOf(process: Process): Term {
+  const machine = statemStateOf(process);
+  if (machine === undefined) return serverStateOf(process)?.state;
+  if (!machineStates.has(machine)) machineStates.set(machine, callbackStateOf(process)?.state);
+  return machineStates.get(machine);
+}
+
 function serversOn(node: Node, module: Term): Term[] {
   const seen: Term[] = [];
   for (const process of node.slots)
-    if (process !== undefined && serverModuleOf(process) === module)
-      seen.push(process.pid, serverStateOf(process)?.state);
+    if (process !== undefined && (serverModuleOf(process) ?? statemStateOf(process)?.module) === module)
+      seen.push(process.pid, stateOf(process));
   return seen;
 }
 
@@ -51,8 +61,8 @@ export const SOURCES: Readonly<Record<string, Source>> = {
     peek(node, name) {
       const pid = node.names.get(name as string);
       const process = pid && node.find(pid);
-      const server = process && serverStateOf(process);
-      return server === undefined ? [] : [server.state];
+      const state = process && stateOf(process);
+      return state === undefined ? [] : [state];
     },
     answer: ([state]) => state,
   },

@@ -66,7 +66,7 @@ export {
   startedIn,
   stopAndReply,
 } from "./gen-statem/statem-results.ts";
-export { GEN_STATEM, statemStateOf } from "./gen-statem/statem-state.ts";
+export { callbackStateOf, GEN_STATEM, statemStateOf } from "./gen-statem/statem-state.ts";
 export { mapTerm } from "./map-term.ts";
 export { OTP_MODULES } from "./modules.ts";
 export { PLATFORM_MODULES } from "./platform-modules.ts";

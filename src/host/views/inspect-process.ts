@@ -10,7 +10,7 @@ import {
   type Term,
   type TraceRecord,
 } from "../../engine/kernel/index.ts";
-import { readSupervisor, serverStateOf } from "../../engine/otp/index.ts";
+import { readSupervisor, callbackStateOf, serverStateOf } from "../../engine/otp/index.ts";
 import { parsePid } from "../../engine/world/input.ts";
 import type { InspectorAction, InspectorAssigns, InspectorSection } from "../assigns/views.ts";
 import { formatAt, formatUs } from "../format.ts";
@@ -99,12 +99,12 @@ function statusText(process: Process): string {
 }
 
 function isElixir(process: Process): boolean {
-  return serverStateOf(process)?.module.startsWith("Elixir.") ?? process.initialCall[0] === "elixir";
+  return callbackStateOf(process)?.module.startsWith("Elixir.") ?? process.initialCall[0] === "elixir";
 }
 
 function behaviourOf(process: Process): string {
-  const server = serverStateOf(process);
-  if (server !== undefined) return `gen_server, module ${formatTerm(server.module)}`;
+  const server = callbackStateOf(process);
+  if (server !== undefined) return `${process.loop?.name}, module ${formatTerm(server.module)}`;
   if (isElixir(process)) return "Elixir process";
   const [module, fn] = process.initialCall;
   return process.loop?.name ?? `${module}:${fn}`;
@@ -115,7 +115,7 @@ function heldBy(process: Process, node: Node): InspectorSection[] {
   const view = readSupervisor(process);
   if (view === undefined && isElixir(process)) {
     // A process that is not a server keeps its variables in its call frames.
-    const server = serverStateOf(process);
+    const server = callbackStateOf(process);
     const texts = server === undefined ? [] : [formatElixir(server.state, ELIXIR_STATE_TEXT, node)];
     return [
       {

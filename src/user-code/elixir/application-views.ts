@@ -9,7 +9,7 @@ import {
   telemetryOn,
 } from "../../elixir/index.ts";
 import { formatElixir, formatTerm, isTagged, type Node, type Term } from "../../engine/kernel/index.ts";
-import { serverStateOf } from "../../engine/otp/index.ts";
+import { callbackStateOf } from "../../engine/otp/index.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import type { DeclaredMessages, Messages } from "../../engine/world/messages.ts";
 import { readTree, type TreeRow } from "../../engine/world/read-tree.ts";
@@ -102,7 +102,7 @@ export const TELEMETRY_CHARTS: readonly ScenarioChart[] = [
 ];
 
 function rowOf({ label, depth, process, child, supervisor }: TreeRow, node: Node): object {
-  const server = process && serverStateOf(process);
+  const server = process && callbackStateOf(process);
   const state = server === undefined ? "" : formatElixir(server.state, STATE_LENGTH_MAX, node);
   return {
     process: "  ".repeat(depth - 1) + label,
