@@ -10,7 +10,7 @@ import {
   type Term,
   type TraceRecord,
 } from "../../engine/kernel/index.ts";
-import { readSupervisor, callbackStateOf, serverStateOf } from "../../engine/otp/index.ts";
+import { callbackStateOf, readSupervisor, serverStateOf } from "../../engine/otp/index.ts";
 import { parsePid } from "../../engine/world/input.ts";
 import type { InspectorAction, InspectorAssigns, InspectorSection } from "../assigns/views.ts";
 import { formatAt, formatUs } from "../format.ts";

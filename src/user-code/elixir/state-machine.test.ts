@@ -26,7 +26,7 @@ end`;
 const scenario = await scenarioOfElixir({ fileName: "app.ex", text });
 
 it("the inspector shows a machine's module, state and data, also after a restart", () => {
-  const inputs = [{ atUs: 700_000, action: { kind: "kill", target: "n1:Light" } }];
+  const inputs = [{ atUs: 700_000, action: { kind: "kill_process", target: "n1:Light" } }];
   const parameters = { nodes: 1 };
   const run = new Run({ scenario, seed: 1, parameters, resources: {}, inputs, defects: [], checks: false });
   const shownAt = (timeUs: number): string => {
