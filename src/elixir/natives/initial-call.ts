@@ -13,12 +13,12 @@ import type { NativeModule } from "./native-module.ts";
 const KEY = "$initial_call";
 
 /** The end of the id of a closure that is made in a module's function. */
-const CLOSURE_ID = /([\w.]+) (\S+\/\d+)(?: \d+)?#\d+$/;
+const CLOSURE_ID = /([\w.]+) (\S+\/\d+)(?: \d+)?#(\d+)$/;
 
 function callOfFun({ id, env }: Fun): Term {
   if (!id.includes("#")) return [env[0], env[1], 0];
-  const [, module = "erl_eval", owner = "expr/6"] = CLOSURE_ID.exec(id) ?? [];
-  return [module, `-${owner}-fun-0-`, 0];
+  const [, module = "erl_eval", owner = "expr/6", index = 0] = CLOSURE_ID.exec(id) ?? [];
+  return [module, `-${owner}-fun-${index}-`, 0];
 }
 
 /** `{module, name, arity}` of a function without arguments, or of `{module, name, args}`. */
