@@ -47,3 +47,11 @@ export function sandboxKeyOf(parameters: Parameters | undefined): string {
 
 /** The id of the scenario that runs a user's Elixir application. */
 export const ELIXIR_APPLICATION = "elixir-application";
+
+/** The Mix projects in `examples/`. Links, the gallery and the course name them like scenarios. */
+export const EXAMPLE_PROJECTS = ["shop", "shop-repaired"] as const;
+
+export const isExampleProject = (id: string): boolean => EXAMPLE_PROJECTS.some((name) => name === id);
+
+/** Whether a run of this scenario has a project that can be diagnosed. */
+export const isProjectScenario = (id: string): boolean => id === ELIXIR_APPLICATION || id === TESTS_SCENARIO;

@@ -9,6 +9,7 @@ import { decodeBytes, ensure } from "../engine/base/index.ts";
 import { fileNameOf } from "../engine/world/attachments.ts";
 import type { Scenario } from "../engine/world/scenario.ts";
 import { CompareHost } from "../host/compare-host.ts";
+import type { DiagnosisRequest } from "../host/diagnosis/protocol.ts";
 import { serveExperiments } from "../host/experiment-host.ts";
 import { loadSimd } from "../host/load-simd.ts";
 import type { Reply } from "../host/protocol.ts";
@@ -93,6 +94,12 @@ async function loadAndServe(start: SandboxStart, port: MessagePort, onBooted: ()
   if (start.role === "lab" && !isElixirFile(fileNameOf(start.code))) freezeBuiltIns();
   if (start.role === "lab")
     return serveLab(fileOf(start, lab ?? start.code), fileOf(start, start.code), port);
+  if (start.role === "diagnosis") {
+    const { answerDiagnosis } = await import("./elixir/answer-diagnosis.ts");
+    port.onmessage = ({ data }: MessageEvent<DiagnosisRequest>) =>
+      void answerDiagnosis(fileOf(start, start.code), data, (answer) => port.postMessage(answer));
+    return start.role;
+  }
   const { id } = installScenario(await scenarioOf(start, onBooted), "", lab);
   void loadSimd();
   serve(start, port);

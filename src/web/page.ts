@@ -9,7 +9,7 @@
  */
 
 import type { ComponentType } from "react";
-import type { AssignsByView, ViewName } from "../host/assigns/views.ts";
+import type { AssignsByView, RunAssigns, ViewName } from "../host/assigns/views.ts";
 import type { Action } from "../host/protocol.ts";
 import type { TopicOf } from "./picture/contract.ts";
 
@@ -37,9 +37,16 @@ interface WithTopic<V extends ViewName> {
   readonly topicOf?: TopicOf<V>;
 }
 
+export type TopicRun = Pick<RunAssigns, "seed" | "parameters">;
+
+/** In place of `topicOf`, for a picture that needs more than its view gives. Without a run, it only loads the styles. */
+interface WithLoadedTopic<V extends ViewName> {
+  readonly loadTopicOf?: (run: Partial<TopicRun>) => Promise<TopicOf<V>>;
+}
+
 export type PageLoaders = {
   readonly [V in ViewName]?: () => Promise<
-    WithTopic<V> & { readonly PageComponent: ComponentType<PageProps<V>> }
+    WithTopic<V> & WithLoadedTopic<V> & { readonly PageComponent: ComponentType<PageProps<V>> }
   >;
 };
 

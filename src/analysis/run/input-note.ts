@@ -3,7 +3,7 @@
 import type { Process } from "../../engine/kernel/index.ts";
 import { findProcess } from "../../engine/world/find-process.ts";
 import type { InputRecord } from "../../engine/world/input.ts";
-import { readTree } from "../../engine/world/read-tree.ts";
+import { readTree, type TreeRow } from "../../engine/world/read-tree.ts";
 import type { World } from "../../engine/world/world.ts";
 import {
   committedOn,
@@ -15,6 +15,17 @@ import {
   readServer,
 } from "../../platform/foundation/consensus/index.ts";
 import { readPlacedNodes } from "../../platform/foundation/distributed-supervision/index.ts";
+
+export interface KillNote {
+  readonly node: number;
+  /** Its registered name, and its path in the supervision tree. */
+  readonly name: string | null;
+  readonly path: string | null;
+  /** The first of the processes that are linked to it or monitor it. */
+  readonly noticed: readonly { readonly pid: string; readonly label: string }[];
+}
+
+const NOTICED_MAX = 20;
 
 export interface InputNote {
   /** Place in the journal, from 1. */
@@ -35,6 +46,8 @@ export interface InputNote {
   /** Its pid, which the target may name by a registered name instead. */
   readonly pid: string | undefined;
   readonly isLeaderProcess: boolean;
+  /** Of a process that is killed. */
+  readonly killed?: KillNote;
   /** Number of the first domain event after it. */
   readonly domainFrom: number;
 }
@@ -68,14 +81,28 @@ export function noteInput(world: World, record: InputRecord, number: number, dom
     processLabel: process === undefined ? undefined : labelOf(world, process),
     pid: process?.pid.toString(),
     isLeaderProcess: process !== undefined && process === leader?.process,
+    ...(process !== undefined && record.action.kind === "kill_process" && { killed: noteKill(world, process) }),
     domainFrom,
   };
 }
 
+function noteKill(world: World, process: Process): KillNote {
+  const pids = new Set(process.linkedPids());
+  for (let watch = process.firstWatcher; watch !== undefined; watch = watch.nextWatcher) pids.add(watch.owner);
+  const noticed = [...pids].slice(0, NOTICED_MAX).flatMap((pid) => {
+    const other = world.nodes[pid.node]?.find(pid);
+    return other === undefined ? [] : { pid: pid.toString(), label: other.name ?? other.label };
+  });
+  const path = rowOf(world, process)?.path ?? null;
+  return { node: process.pid.node, name: process.name ?? null, path, noticed };
+}
+
+function rowOf(world: World, process: Process): TreeRow | undefined {
+  const node = world.nodes[process.pid.node];
+  return node && readTree(node).rows.find((candidate) => candidate.process === process);
+}
+
 /** The child id of a supervised process, or the label of any other process. */
 function labelOf(world: World, process: Process): string {
-  const node = world.nodes[process.pid.node];
-  const row =
-    node === undefined ? undefined : readTree(node).rows.find((candidate) => candidate.process === process);
-  return row?.label ?? process.label;
+  return rowOf(world, process)?.label ?? process.label;
 }

@@ -7,6 +7,7 @@ import { Driver } from "../../host/driver.ts";
 import { inputFacts } from "../../host/input-facts.ts";
 import { readResource } from "../../host/node/resources.ts";
 import { openSpec } from "../../host/open-spec.ts";
+import { codeIn } from "../../host/user-code.ts";
 import { createView, loadView } from "../../host/views/index.ts";
 import { accepted } from "../../web/figures/connection.ts";
 import { applyEffects, commandsTo, type Effect, type EffectTarget } from "../../web/figures/effects.ts";
@@ -32,7 +33,9 @@ export interface HeadlessFigure {
 
 async function drive(spec: FigureSpec): Promise<Driver> {
   await loadView(spec.page);
-  const run = accepted(await openSpec(spec, async (name) => readResource(name)));
+  const run = codeIn(spec.parameters)
+    ? await (await import("./project-run.ts")).openProject(spec)
+    : accepted(await openSpec(spec, async (name) => readResource(name)));
   run.world.flights.recording = true;
   const driver = new Driver({
     run,
@@ -61,7 +64,7 @@ export async function openFigure(options: FigureOptions): Promise<HeadlessFigure
   let selection: string | null = null;
   const effects: Effect[] = [];
   const { features } = driver.run.world.scenario;
-  const topicOf = await loadTopic(spec.page, { scenario: spec.scenario, features });
+  const topicOf = await loadTopic(spec.page, { ...spec, features });
   const read = (): FigureReading => {
     const { page, params, button } = spec;
     const driving = { ...driver.driving(), ...inputFacts(driver.run) };

@@ -17,6 +17,7 @@ import type { TableBaselines } from "../../platform/mabeam/scoring/index.ts";
 import type { InputFacts } from "../input-facts.ts";
 import type { ConsoleAssigns } from "./console.ts";
 import type { DensityAssigns } from "./density.ts";
+import type { DiagnosisAssigns } from "./diagnosis.ts";
 import type { EventsAssigns } from "./events.ts";
 import type { InspectorAssigns } from "./inspector.ts";
 import type { LabAssigns } from "./lab.ts";
@@ -301,6 +302,7 @@ export interface AssignsByView {
   readonly events: EventsAssigns;
   readonly spacetime: SpacetimeAssigns;
   readonly lab: LabAssigns;
+  readonly diagnosis: DiagnosisAssigns;
   readonly inspector: InspectorAssigns;
   readonly console: ConsoleAssigns;
 }

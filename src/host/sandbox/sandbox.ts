@@ -23,6 +23,7 @@ const SILENCE_MAX: Readonly<Record<SandboxRole, number>> = {
   experiment: 90,
   shard: 90,
   lab: 15,
+  diagnosis: 120,
 };
 
 /** Starting the engine or Python, or compiling an Elixir project, blocks for some seconds, and much longer on a slow device. */

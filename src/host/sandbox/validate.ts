@@ -6,6 +6,7 @@
 import * as v from "valibot";
 import { ALL_FORMATS } from "../../catalog/export-formats.ts";
 import { LAB_ANSWER } from "../../teaching/labs/host/lab-protocol.ts";
+import { DIAGNOSIS_ANSWER } from "../diagnosis/protocol.ts";
 import { applyPatch, type Patch } from "../diff.ts";
 import type { PortMessage } from "../protocol.ts";
 import type { SandboxRole, SandboxStatus } from "./protocol.ts";
@@ -242,6 +243,7 @@ export function isAnswer(role: SandboxRole, method: string | undefined, data: un
   if (!isPlainData(data)) return false;
   if (role === "experiment") return v.is(EXPERIMENT_ANSWER, data);
   if (role === "lab") return v.is(LAB_ANSWER, data);
+  if (role === "diagnosis") return v.is(DIAGNOSIS_ANSWER, data);
   if (role === "shard") return v.is(SHARD_ANSWER, data);
   return method !== undefined && v.is(comlinkAnswer(RESULTS[method] ?? v.null()), data);
 }

@@ -24,6 +24,7 @@ const HOST_VIEWS: ViewLoaders = {
   events: async () => (await import("./events-view.ts")).createEventsView,
   spacetime: async () => (await import("./spacetime-view.ts")).createSpacetimeView,
   lab: async () => (await import("../../teaching/labs/host/lab-view.ts")).createLabView,
+  diagnosis: async () => (await import("./diagnosis-view.ts")).createDiagnosisView,
   inspector: async () => (await import("./inspector-view.ts")).createInspectorView,
   console: async () => (await import("../console/console-view.ts")).createConsoleView,
 };

@@ -28,7 +28,7 @@ function codeErrorOf({ kind, message, problems: [first] }: CompileError, fileNam
   return new CodeError(first?.file ?? fileName, first?.line || undefined, text);
 }
 
-async function withElixir<T>(
+export async function withElixir<T>(
   { fileName, text }: UserCode,
   use: (elixir: Elixir, files: readonly ProjectFile[]) => T,
 ): Promise<T> {

@@ -2,8 +2,9 @@
 
 import { type ReactNode, useEffect, useMemo, useState } from "react";
 import { useStore } from "zustand";
-import { contentHashOf } from "../../engine/world/attachments.ts";
+import { contentHashOf, fileNameOf } from "../../engine/world/attachments.ts";
 import { attachmentOf } from "../../host/attachments/reference.ts";
+import { isMixProject } from "../../host/diagnosis/projects.ts";
 import type { UserCode } from "../../host/user-code.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { uiStore, useRunState } from "../state/hooks.ts";
@@ -16,7 +17,7 @@ import { ElixirBar, TreeOnly } from "./elixir-bar.tsx";
 import { errorLinesOf, whyOnlyTreeRuns } from "./error-places.ts";
 import { ErrorText } from "./error-text.tsx";
 import { EXTENSIONS, type Language, languageOf, otherLanguageOf } from "./languages.ts";
-import { type RunResult, runDraft } from "./run-draft.ts";
+import { diagnoseDraft, type RunResult, runDraft } from "./run-draft.ts";
 import { RunOutput } from "./run-output.tsx";
 import { useLanguage } from "./use-language.ts";
 
@@ -55,6 +56,8 @@ function Draft({ fileName, text, onStarted }: DraftProps): ReactNode {
   const { language, languageStatus } = useLanguage(fileName);
   const { run, error, status, isShown } = useDraftRun({ fileName, text, onStarted });
   const isElixir = languageOf(fileName) === "Elixir";
+  const isProject = isElixir && isMixProject({ fileName, text });
+  const finding = useStore(draftStore, (drafts) => (drafts.finding?.text === text ? drafts.finding : undefined));
   const isUnsaved = useStore(draftStore, ({ unsaved }) => unsaved.includes(fileName));
   const [place, setPlace] = useState<Place>();
   const goTo = (line: number): void => setPlace({ line });
@@ -62,7 +65,8 @@ function Draft({ fileName, text, onStarted }: DraftProps): ReactNode {
     () => (error === undefined ? [] : errorLinesOf({ fileName, text }, error)),
     [fileName, text, error],
   );
-  const marks = useMemo(() => lines.flatMap((line) => line.place ?? []), [lines]);
+  const marks = useMemo(() => (finding ? [finding] : lines.flatMap((line) => line.place ?? [])), [lines, finding]);
+  useEffect(() => finding && setPlace(finding), [finding]);
   const violation = useRunState(
     ({ assigns }) => assigns.run?.invariants["application_runs"]?.violation?.text,
   );
@@ -78,23 +82,20 @@ function Draft({ fileName, text, onStarted }: DraftProps): ReactNode {
         place={place}
         onChange={(changed) => saveDraft(fileName, changed)}
         onPaste={(pasted) => moveToItsLanguage(fileName, pasted) !== undefined}
-        onRun={() => void run()}
+        onRun={() => void run(isProject)}
       />
       {isElixir && isShown && <RunOutput isOpen={lack === undefined} />}
       {error === undefined ? null : <ErrorText lines={lines} goTo={goTo} />}
-      {lack === undefined ? null : (
-        <p className="editor-note editor-remedy" role={error === undefined ? "alert" : undefined}>
-          {lack} To try it with stub workers, choose <b>Import only its supervision tree</b>.
-        </p>
-      )}
+      {lack === undefined ? null : <Remedy lack={lack} isAlert={error === undefined} />}
       <footer className="editor-bar">
         <Button
           variant={lack === undefined ? "primary" : "plain"}
           hint="Ctrl+Enter"
-          onPress={() => void run()}
+          onPress={() => void run(isProject)}
         >
-          Run
+          {isProject ? "Run and diagnose" : "Run"}
         </Button>
+        {isProject && <Button onPress={() => void run(false)}>Run on a cluster</Button>}
         {isElixir && text !== templateOf(fileName) && (
           <TreeOnly fileName={fileName} text={text} isRemedy={lack !== undefined} />
         )}
@@ -106,12 +107,21 @@ function Draft({ fileName, text, onStarted }: DraftProps): ReactNode {
   );
 }
 
+function Remedy({ lack, isAlert }: { readonly lack: string; readonly isAlert: boolean }): ReactNode {
+  return (
+    <p className="editor-note editor-remedy" role={isAlert ? "alert" : undefined}>
+      {lack} To try it with stub workers, choose <b>Import only its supervision tree</b>.
+    </p>
+  );
+}
+
 function useDraftRun({ fileName, text, onStarted }: DraftProps) {
   const session = useSession();
   const [result, setResult] = useState<RunResult | "starting" | null>(null);
   const hash = useMemo(() => contentHashOf(attachmentOf(fileName, text).reference), [fileName, text]);
   // An error belongs to the text that was run: after an edit its line may be wrong.
-  const isShown = contentHashOf(useRunState((state) => state.code) ?? "") === hash;
+  const shown = useRunState((state) => state.code) ?? "";
+  const [isShown, shownName] = [contentHashOf(shown) === hash, fileNameOf(shown)];
   const trouble = useRunState(({ connection }) =>
     connection.kind === "halted"
       ? connection.halt.message
@@ -119,14 +129,19 @@ function useDraftRun({ fileName, text, onStarted }: DraftProps) {
         ? connection.cause
         : undefined,
   );
-  const run = async (): Promise<void> => {
+  const run = async (diagnoses = false): Promise<void> => {
     if (result === "starting") return;
     const moved = moveToItsLanguage(fileName, text);
     if (moved !== undefined) return requestRun(moved);
     setResult("starting");
-    const outcome = await runDraft(session, { fileName, text });
+    draftStore.setState({ finding: undefined });
+    // A diagnosis needs the room. The editor stays only for someone who is working through its findings.
+    const staysOpen = !diagnoses || (uiStore.getState().lens === "diagnosis" && shownName === fileName);
+    const outcome = await (diagnoses ? diagnoseDraft : runDraft)(session, { fileName, text });
     setResult(outcome);
-    if (outcome.error === undefined) onStarted();
+    if (outcome.error !== undefined) return;
+    if (staysOpen) onStarted();
+    else uiStore.setState({ editorOpen: false });
   };
   useRunRequest(fileName, run);
   if (result === "starting")

@@ -1,6 +1,9 @@
 /** The editor's files: the templates, and the user's drafts, which are saved in this browser on every change. */
 
 import { createStore } from "zustand/vanilla";
+import { exampleProject } from "../../host/diagnosis/examples.ts";
+import { EXAMPLE_PROJECTS } from "../../host/user-code.ts";
+import type { Mark } from "./error-places.ts";
 import { readKept, writeKept } from "../state/kept-text.ts";
 import { EXTENSIONS, type Language, languageOf } from "./languages.ts";
 
@@ -21,6 +24,8 @@ export const TEMPLATE_TITLES: Readonly<Record<string, string>> = {
   "invariant.ts": "Invariant",
   "protocol-bug.ts": "Protocol with a bug",
   "supervised-app.ex": "Supervised application",
+  "example-shop.ex": "Mix project with OTP debts",
+  "example-shop-repaired.ex": "The same project, repaired",
   "replicated-app.ex": "Replicated counter with a bug",
   "tuned-cache.ex": "Agents tune a GenServer",
   "voting-policy.ex": "Voting policy in Elixir",
@@ -45,10 +50,15 @@ interface Drafts {
   readonly unsaved: readonly string[];
   /** Set until the editor has started the open draft. */
   readonly isRunRequested?: boolean;
+  /** A line to show and mark, while the draft has this text. */
+  readonly finding?: (Mark & { readonly text: string }) | undefined;
 }
 
+const PROJECTS = EXAMPLE_PROJECTS.map(exampleProject);
+
 export function templateOf(fileName: string): string | undefined {
-  return Object.hasOwn(TEMPLATE_TITLES, fileName) ? SOURCES[`../../../examples/${fileName}`] : undefined;
+  if (!Object.hasOwn(TEMPLATE_TITLES, fileName)) return undefined;
+  return SOURCES[`../../../examples/${fileName}`] ?? PROJECTS.find((one) => one.fileName === fileName)?.text;
 }
 
 function savedNames(): readonly string[] {

@@ -1,13 +1,15 @@
 /** Makes drafts of dropped or chosen files, and shows them. Several Elixir files become one draft, a bundle. */
 
-import { bundleOf } from "../../elixir/project/bundle.ts";
+import type { Place } from "../../elixir/diagnosis/report.ts";
+import { bundleOf, fileOffsetsOf } from "../../elixir/project/bundle.ts";
 import { isElixirFile, isErlangFile } from "../../elixir/project/files.ts";
 import { decodeBytes, err, INPUT_LIMITS, ok, type Result } from "../../engine/base/index.ts";
+import { projectIn } from "../../host/diagnosis/projects.ts";
 import type { UserCode } from "../../host/user-code.ts";
-import { uiStore } from "../state/hooks.ts";
+import { runStore, uiStore } from "../state/hooks.ts";
 import { type Item, itemsOfFiles, readProject } from "../state/project-files.ts";
 import { addNotice } from "../state/ui-store.ts";
-import { importDraft, openLanguage } from "./drafts.ts";
+import { draftStore, importDraft, openDraft, openLanguage } from "./drafts.ts";
 
 function showEditor(): void {
   uiStore.getState().codeOffer?.decide(false);
@@ -58,6 +60,22 @@ export function chooseFolder(): void {
   const input = Object.assign(document.createElement("input"), { type: "file", webkitdirectory: true });
   input.onchange = () => openChosen(input);
   input.click();
+}
+
+/** By a project's text, the draft in which its findings open. It stays the same while the user works through them. */
+let findingsDraft: { readonly text: string; readonly name: string } | undefined;
+
+/** Shows a line of the open run's project, with a note beside it. */
+export function openPlaceOfRun({ file, line }: Place, note: string): void {
+  const project = projectIn(runStore.getState().assigns.run?.parameters);
+  if (project === undefined) return;
+  if (findingsDraft?.text !== project.text || !Object.hasOwn(draftStore.getState().files, findingsDraft.name))
+    findingsDraft = { text: project.text, name: importDraft(project.fileName, project.text) };
+  const { name } = findingsDraft;
+  const text = draftStore.getState().files[name] ?? "";
+  openDraft(name);
+  draftStore.setState({ finding: { text, line: (fileOffsetsOf(name, text).get(file) ?? 0) + line, note } });
+  showEditor();
 }
 
 export function openElixir(): void {

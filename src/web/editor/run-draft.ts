@@ -7,6 +7,7 @@ import { fileNameOf } from "../../engine/world/attachments.ts";
 import { EDITION_PARAMETER } from "../../engine/world/edition.ts";
 import { belongsToFile, type Parameters } from "../../engine/world/scenario.ts";
 import { attach } from "../../host/attachments/attach.ts";
+import { APPLICATION_PARAMETERS, DIAGNOSIS_SEED, isLibrary, withTests } from "../../host/diagnosis/projects.ts";
 import { tryLoadCode } from "../../host/load-code.ts";
 import { approveCode } from "../../host/sandbox/approval.ts";
 import { prepareSandbox } from "../../host/sandbox/prepare.ts";
@@ -14,6 +15,7 @@ import {
   CODE_PARAMETER,
   codeIn,
   ELIXIR_APPLICATION,
+  isProjectScenario,
   TESTS_SCENARIO,
   type UserCode,
 } from "../../host/user-code.ts";
@@ -29,6 +31,8 @@ import { defaultAddress } from "../state/session-address.ts";
 import { isLocked } from "../state/ui-store.ts";
 
 export type RunResult = { readonly reference: string; readonly error?: string };
+
+const LOCKED = "This link does not allow another scenario.";
 
 /** The pages that name an application's processes and a test's results. */
 const FIRST_PAGES: ReadonlyMap<string, PageId> = new Map([
@@ -59,8 +63,7 @@ export function inheritedBy(text: string, parameters: Parameters): Parameters {
 /** The seed stays, and so does the page while the scenario is the same. */
 export async function runDraft(session: Session, { fileName, text }: UserCode): Promise<RunResult> {
   const reference = attach(fileName, text);
-  if (isLocked(uiStore, "scenario"))
-    return { reference, error: "This link does not allow another scenario." };
+  if (isLocked(uiStore, "scenario")) return { reference, error: LOCKED };
   approveCode(reference);
   if (definesLab(text)) {
     openLabs(placeOfLabFile(text));
@@ -80,7 +83,7 @@ export async function runDraft(session: Session, { fileName, text }: UserCode): 
       ? "lab"
       : (FIRST_PAGES.get(scenario) ?? (isElixirFile(fileName) ? "policy" : firstPageOf(scenario)));
   const pages = run?.scenario === scenario ? pagesOf(run) : [];
-  const lens = pages.includes(shown) && pages.includes(first) ? shown : first;
+  const lens = shown !== "diagnosis" && pages.includes(shown) && pages.includes(first) ? shown : first;
   // An edit may have changed the parameters of the user's own scenario, but not those of a built-in one, such as its data.
   const isBuiltOn = run?.scenario === scenario && featureOf(scenario) !== undefined;
   const kept = inheritedBy(text, (isBuiltOn && specOfHash(session.linkHash(), runStore)?.parameters) || {});
@@ -94,8 +97,30 @@ export async function runDraft(session: Session, { fileName, text }: UserCode): 
   );
   const mayBeStale = codeIn(kept) !== undefined && files.length < Object.keys(kept).length;
   const isOpen = (await open(kept)) || (mayBeStale && (await open(Object.fromEntries(files))));
-  if (isOpen) return { reference };
-  // The session gives its reason as a notice, which the editor may cover.
+  return isOpen ? { reference } : refusal(reference);
+}
+
+/** Opens a Mix project on its diagnosis. The live run is its application on one node, or else its tests. */
+export async function diagnoseDraft(session: Session, project: UserCode): Promise<RunResult> {
+  const reference = attach(project.fileName, project.text);
+  if (isLocked(uiStore, "scenario")) return { reference, error: LOCKED };
+  const { fileName, text } = isLibrary(project) ? withTests(project) : project;
+  const code = { [CODE_PARAMETER]: attach(fileName, text) };
+  approveCode(code[CODE_PARAMETER]);
+  const loaded = await prepareSandbox(code);
+  if (!loaded.ok) return { reference, error: loaded.error };
+  const scenario = loaded.value;
+  if (!isProjectScenario(scenario)) return runDraft(session, project);
+  const isApplication = scenario === ELIXIR_APPLICATION;
+  const parameters = { ...(isApplication && APPLICATION_PARAMETERS), ...code };
+  const address = { ...defaultAddress([scenario]), seed: DIAGNOSIS_SEED, parameters };
+  // Tests wait, because the diagnosis runs them anyway.
+  const isOpen = await session.openLink({ ...address, lens: "diagnosis" }, isApplication);
+  return isOpen ? { reference } : refusal(reference);
+}
+
+/** The session gives its reason as a notice, which the editor may cover. */
+function refusal(reference: string): RunResult {
   const reason = uiStore.getState().notices.findLast(({ tone }) => tone === "problem")?.text;
   return { reference, error: reason ?? "The run could not be opened." };
 }

@@ -14,6 +14,7 @@ import {
   placeOf,
   RECOMMENDED,
 } from "../../catalog/gallery.ts";
+import { EXAMPLE_PROJECTS } from "../../host/user-code.ts";
 import { openElixirEditor } from "../shell/open-editor.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { uiStore, useRun, useRunState } from "../state/hooks.ts";
@@ -131,14 +132,20 @@ function Tabs({
 }
 
 function OwnElixir({ close }: { readonly close: () => void }): ReactNode {
+  const session = useSession();
   const open = (): void => {
     close();
     openElixirEditor();
   };
+  const diagnose = (): void => {
+    close();
+    void session.openRun({ scenario: EXAMPLE_PROJECTS[0] });
+  };
   return (
     <p className="gallery-own">
       <Button onPress={open}>Run my Elixir code</Button>
-      <span>Paste it, or drop .ex files or a Mix project on the page.</span>
+      <Button onPress={diagnose}>Diagnose an example</Button>
+      <span>Paste your code, or drop .ex files or a Mix project on the page.</span>
     </p>
   );
 }

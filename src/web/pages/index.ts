@@ -5,6 +5,7 @@ import type { RunOutline } from "../../catalog/folders.ts";
 import { FEATURE_OUTLINES, SCENARIO_OUTLINES } from "../../catalog/outlines.ts";
 import { providedBy } from "../../catalog/provided.ts";
 import type { ViewName } from "../../host/assigns/views.ts";
+import { isExampleProject } from "../../host/user-code.ts";
 
 /** The views that can be opened as a page; `run`, `timeline` and `inspector` are always mounted. */
 export type PageId = Exclude<ViewName, "run" | "timeline" | "inspector" | "output">;
@@ -96,6 +97,13 @@ const SHARED_PAGES: readonly PageEntry[] = [
     hint: "What a lab’s clients observed, with the faults and the violation",
     page: "Overview",
   },
+  {
+    id: "diagnosis",
+    title: "Diagnosis",
+    needs: ["project"],
+    hint: "An Elixir project’s unsupervised processes, bottlenecks and leaks",
+    page: "Overview",
+  },
 ];
 
 const FEATURE_PAGES = FEATURE_OUTLINES.flatMap(({ id, pages }) =>
@@ -120,6 +128,7 @@ export function pathOf(id: PageId): string {
 
 /** The page that a scenario opens on when the link names none. */
 export function firstPageOf(scenario: string): PageId {
+  if (isExampleProject(scenario)) return "diagnosis";
   const opensWith = SCENARIO_OUTLINES.find(({ id }) => id === scenario)?.opensWith;
   return PAGE_IDS.find((id) => id === opensWith) ?? "stage";
 }

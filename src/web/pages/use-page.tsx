@@ -3,7 +3,7 @@ import type { ComponentType } from "react";
 import { foldersOf, type RunOutline } from "../../catalog/folders.ts";
 import { FEATURE_PAGES } from "../../catalog/generated/pages.ts";
 import { type Code, type Loader, preload, useCode } from "../loading/use-code.ts";
-import type { ExtensionProps, PageLoaders, PageProps } from "../page.ts";
+import type { ExtensionProps, PageLoaders, PageProps, TopicRun } from "../page.ts";
 import type { TopicOf } from "../picture/contract.ts";
 import { useRun } from "../state/hooks.ts";
 import type { PageId } from "./index.ts";
@@ -20,6 +20,7 @@ const GENERIC_PAGES: PageLoaders = {
   density: () => import("./density/density-page.tsx"),
   spacetime: () => import("./spacetime/spacetime-page.tsx"),
   lab: () => import("../../teaching/labs/ui/history/lab-page.tsx"),
+  diagnosis: () => import("./diagnosis/diagnosis-page.tsx"),
 };
 
 const LOADERS: PageLoaders = Object.assign(
@@ -46,8 +47,10 @@ function fetchModules(id: PageId, extenders: string) {
 }
 
 /** The picture of a page in this run: that of its outermost extension with one. Call it through `loadCode`. */
-export async function loadTopic(id: PageId, run: RunOutline): Promise<TopicOf<PageId> | undefined> {
+export async function loadTopic(id: PageId, run: RunOutline & Partial<TopicRun>): Promise<TopicOf<PageId> | undefined> {
   const modules = await fetchModules(id, extendersOf(id, run));
+  const [page] = modules;
+  if (page?.loadTopicOf) return (await page.loadTopicOf(run)) as TopicOf<PageId>;
   return modules.findLast((module) => module?.topicOf)?.topicOf as TopicOf<PageId> | undefined;
 }
 

@@ -3,9 +3,10 @@
 import { decodeBytes, INPUT_LIMITS, tooManyBytes } from "../../engine/base/index.ts";
 import { fileNameOf } from "../../engine/world/attachments.ts";
 import { attach } from "../../host/attachments/attach.ts";
+import { isMixProject, projectIn } from "../../host/diagnosis/projects.ts";
 import * as format from "../../host/journal-format.ts";
 import type { RunSettings } from "../../host/protocol.ts";
-import { TESTS_SCENARIO } from "../../host/user-code.ts";
+import { ELIXIR_APPLICATION, TESTS_SCENARIO } from "../../host/user-code.ts";
 import type { Parsed, TimedAction } from "./input-codec.ts";
 import { addNotice, type UiStore } from "./ui-store.ts";
 
@@ -43,6 +44,13 @@ export function prepareForInterleaving(
     params: { ...params, spacetime: { ...params.spacetime, axis: "order" } },
   }));
   return true;
+}
+
+/** `mabeam diagnose` runs a Mix project's application on one node. */
+export function isOfDiagnosis({ scenario, parameters }: Pick<JournalRun, "scenario" | "parameters">): boolean {
+  const { nodes } = parameters ?? {};
+  const project = scenario === ELIXIR_APPLICATION && nodes === 1 ? projectIn(parameters) : undefined;
+  return project !== undefined && isMixProject(project);
 }
 
 /** Hands the file's text to `importJournal`, and says so when another engine version made it. */

@@ -8,7 +8,7 @@ import { storedBytes } from "../../host/attachments/store.ts";
 import { isLoadFailure, naming, tryLoadCode } from "../../host/load-code.ts";
 import type { MountRequest, OpenRequest, Reply } from "../../host/protocol.ts";
 import { approveCode, isApproved } from "../../host/sandbox/approval.ts";
-import { codeIn, programsIn } from "../../host/user-code.ts";
+import { codeIn, isExampleProject, programsIn } from "../../host/user-code.ts";
 import { noticeLoadFailure } from "../loading/retry.ts";
 import { firstPageOf } from "../pages/index.ts";
 import { isRunSaved } from "../saved/tab.ts";
@@ -44,6 +44,11 @@ export async function openAddress(
       await openAddress(options, { ...plain, ...builtIn, inputs: [], atUs: 0 }, report);
     return false;
   };
+  if (isExampleProject(address.scenario)) {
+    const examples = await tryLoadCode(() => import("../../host/diagnosis/examples.ts"));
+    if (!examples.ok) return isAccepted(examples);
+    return openAddress(options, { ...address, ...examples.value.exampleRun(address.scenario) }, report, playing);
+  }
   if (referencesIn(address.parameters).some((reference) => storedBytes(reference) === undefined)) {
     const files = await tryLoadCode(() => import("./missing-files.ts"));
     if (!files.ok) return isAccepted(files);

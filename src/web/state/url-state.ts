@@ -16,6 +16,7 @@
 import { INPUT_LIMITS } from "../../engine/base/index.ts";
 import { ENGINES_WITH_SAME_MOMENTS } from "../../engine/world/engine.ts";
 import type { Parameters } from "../../host/protocol.ts";
+import { isExampleProject } from "../../host/user-code.ts";
 import { PAGE_IDS, type PageId } from "../pages/index.ts";
 import { CARRIED_KEYS, type Carried, NOTHING_CARRIED, parseCarried, writeCarried } from "./carried.ts";
 import { parseTarget, writeTarget } from "./codec-words.ts";
@@ -230,7 +231,7 @@ function parseScenario(
     return fallback;
   }
   const name = decode(match[1] ?? "") ?? "";
-  if (scenarios.includes(name)) return name;
+  if (scenarios.includes(name) || isExampleProject(name)) return name;
   problems.push(`There is no scenario “${name}”; there are ${scenarios.join(", ")}. This is ${fallback}.`);
   return fallback;
 }

@@ -3,9 +3,11 @@
 import { SCENARIO_OUTLINES } from "../../../catalog/outlines.ts";
 import { err, nearestName, ok, type Result } from "../../../engine/base/index.ts";
 import type { InputRecord } from "../../../engine/world/input.ts";
+import { loadCode } from "../../../host/load-code.ts";
 import { loadFaults } from "../../../host/load-faults.ts";
+import { EXAMPLE_PROJECTS, isExampleProject } from "../../../host/user-code.ts";
 import type { FigureOptions } from "../../../web/figures/spec.ts";
-import { PAGE_IDS } from "../../../web/pages/index.ts";
+import { firstPageOf, PAGE_IDS } from "../../../web/pages/index.ts";
 import type { FigureBlock } from "../model/chapter.ts";
 
 export interface Mistake {
@@ -30,7 +32,7 @@ async function inputsOf({ plan }: FigureBlock): Promise<Result<readonly InputRec
 /** It rejects if the reader of plans cannot be fetched. */
 export async function figureOptions(block: FigureBlock): Promise<Result<FigureOptions, Mistake>> {
   const { line, scenario, seed, parameters, defects, params, fromUs, untilUs, speed, button } = block;
-  const scenarios = SCENARIO_OUTLINES.map(({ id }) => id);
+  const scenarios = [...SCENARIO_OUTLINES.map(({ id }) => id), ...EXAMPLE_PROJECTS];
   if (!scenarios.includes(scenario))
     return err({ line, cause: unknownName("scenario", scenario, scenarios) });
   const page = PAGE_IDS.find((id) => id === block.page);
@@ -39,5 +41,9 @@ export async function figureOptions(block: FigureBlock): Promise<Result<FigureOp
   const inputs = await inputsOf(block);
   if (!inputs.ok) return inputs;
   const range = { startUs: fromUs, endUs: untilUs, speed };
-  return ok({ scenario, seed, parameters, defects, inputs: inputs.value, page, params, button, ...range });
+  const options = { scenario, seed, parameters, defects, inputs: inputs.value, page, params, button, ...range };
+  if (!isExampleProject(scenario)) return ok(options);
+  const example = (await loadCode(() => import("../../../host/diagnosis/examples.ts"))).exampleRun(scenario);
+  const own = { parameters: { ...example.parameters, ...parameters }, page: page ?? firstPageOf(scenario) };
+  return ok({ ...options, ...example, ...own });
 }

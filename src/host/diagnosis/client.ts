@@ -1,0 +1,82 @@
+/** Diagnoses projects in sandboxes of their own, so that the live run goes on meanwhile, and keeps the latest results. */
+
+import { attach } from "../attachments/attach.ts";
+import type { Parameters } from "../protocol.ts";
+import { approveCode, isApproved } from "../sandbox/approval.ts";
+import { Sandbox } from "../sandbox/sandbox.ts";
+import { CODE_PARAMETER, codeIn } from "../user-code.ts";
+import { projectIn } from "./projects.ts";
+import type { DiagnosisAnswer, DiagnosisRequest } from "./protocol.ts";
+
+export interface DiagnosisJob {
+  /** The newest answer. It keeps its identity until there is another. */
+  readonly read: () => DiagnosisAnswer;
+  /** Returns the function that ends the subscription. */
+  readonly subscribe: (listener: () => void) => () => void;
+  /** The last answer, which is not `running`. */
+  readonly result: Promise<DiagnosisAnswer>;
+}
+
+/** Starts a diagnosis, and returns the function that stops it. */
+export type Diagnoser = (reference: string, seed: number, hear: (answer: DiagnosisAnswer) => void) => () => void;
+
+interface Job extends DiagnosisJob {
+  readonly hear: (answer: DiagnosisAnswer) => void;
+}
+
+const KEPT_MAX = 8;
+/** A chapter shows two projects at once. A further diagnosis stops the oldest. */
+const RUNNING_MAX = 2;
+const STARTING: DiagnosisAnswer = { status: "running", step: { phase: "loading Elixir", done: 0, total: 1 } };
+
+/** Oldest first. */
+const jobs = new Map<string, Job>();
+
+const inSandbox: Diagnoser = (reference, seed, hear) => {
+  const sandbox = new Sandbox("diagnosis", { [CODE_PARAMETER]: reference });
+  sandbox.addEventListener("error", (event) => hear({ status: "failed", error: (event as ErrorEvent).message }));
+  sandbox.addEventListener("message", (event) => hear((event as MessageEvent<DiagnosisAnswer>).data));
+  sandbox.postMessage({ seed } satisfies DiagnosisRequest);
+  return () => sandbox.terminate();
+};
+
+function startJob(reference: string, seed: number, diagnoser: Diagnoser): Job {
+  const listeners = new Set<() => void>();
+  let latest = STARTING;
+  let settle: (answer: DiagnosisAnswer) => void = () => undefined;
+  const result = new Promise<DiagnosisAnswer>((resolve) => {
+    settle = resolve;
+  });
+  const hear = (answer: DiagnosisAnswer): void => {
+    if (latest.status !== "running") return;
+    latest = answer;
+    if (answer.status !== "running") settle(answer);
+    for (const listener of listeners) listener();
+  };
+  void result.then(diagnoser(reference, seed, hear));
+  const subscribe = (listener: () => void): (() => void) => {
+    listeners.add(listener);
+    return () => void listeners.delete(listener);
+  };
+  return { read: () => latest, subscribe, result, hear };
+}
+
+/** The diagnosis of a run's project, which is started unless it is known. One that has failed is started again. */
+export function diagnosisOf(parameters: Parameters, seed: number, diagnoser: Diagnoser = inSandbox): DiagnosisJob | undefined {
+  const project = projectIn(parameters);
+  if (project === undefined || !isApproved(codeIn(parameters) ?? "")) return undefined;
+  const reference = attach(project.fileName, project.text);
+  const key = `${reference} ${seed}`;
+  const known = jobs.get(key);
+  if (known !== undefined && known.read().status !== "failed") return known;
+  // It is the approved code, without the mark that chooses its tests.
+  approveCode(reference);
+  jobs.delete(key);
+  const running = [...jobs.values()].filter((job) => job.read().status === "running");
+  if (running.length >= RUNNING_MAX) running[0]?.hear({ status: "failed", error: "Another diagnosis was started." });
+  const ended = [...jobs].find(([, job]) => job.read().status !== "running");
+  if (jobs.size >= KEPT_MAX && ended !== undefined) jobs.delete(ended[0]);
+  const job = startJob(reference, seed, diagnoser);
+  jobs.set(key, job);
+  return job;
+}

@@ -1,0 +1,149 @@
+/** The Diagnosis page: the picture of a user's Elixir project, the roadmap's metrics, and all findings. */
+
+import { memo, type ReactNode, useMemo, useState, useSyncExternalStore } from "react";
+import type { Diagnosis, Moment, Place } from "../../../elixir/diagnosis/report.ts";
+import { attach } from "../../../host/attachments/attach.ts";
+import { type DiagnosisJob, diagnosisOf } from "../../../host/diagnosis/client.ts";
+import { projectIn, withTests } from "../../../host/diagnosis/projects.ts";
+import type { InputRecord } from "../../../host/protocol.ts";
+import { approveCode } from "../../../host/sandbox/approval.ts";
+import { CODE_PARAMETER, codeIn, EXAMPLE_PROJECTS, isProjectScenario } from "../../../host/user-code.ts";
+import type { PageProps, TopicRun } from "../../page.ts";
+import { Card, Page } from "../../parts/page.tsx";
+import { StatCards } from "../../parts/stat-cards.tsx";
+import type { TopicOf } from "../../picture/contract.ts";
+import { PageTopic } from "../../picture/page-topic.tsx";
+import { Details } from "../../picture/topic.tsx";
+import { withEditor } from "../../shell/open-editor.ts";
+import { useSession } from "../../shell/session-context.tsx";
+import { runStore, useRun } from "../../state/hooks.ts";
+import type { Session } from "../../state/session.ts";
+import { Button } from "../../widgets/button.tsx";
+import { EmptyState } from "../../widgets/empty-state.tsx";
+import { scenarioOf } from "./crash-action.ts";
+import { topicOfDiagnosis, topicOfProgress } from "./diagnosis-topic.tsx";
+import { FindingList } from "./finding-list.tsx";
+import { metricCards } from "./metric-cards.ts";
+import { OpenPlace } from "./place-link.tsx";
+import "./diagnosis.css";
+
+/** A figure waits for the diagnosis. */
+export async function loadTopicOf({ parameters, seed }: Partial<TopicRun>): Promise<TopicOf<"diagnosis">> {
+  const answer = parameters && seed !== undefined ? await diagnosisOf(parameters, seed)?.result : undefined;
+  if (answer?.status === "failed") throw new Error(answer.error);
+  return answer?.status === "done" ? topicOfDiagnosis(answer.diagnosis) : () => null;
+}
+
+function openPlace({ findings }: Diagnosis, place: Place): void {
+  const here = findings.filter(({ file, line }) => file === place.file && line === place.line);
+  const note = here.map(({ message }) => message).join(" ");
+  void withEditor((editor) => editor.openPlaceOfRun(place, note));
+}
+
+/** With inputs it plays on, and stays on this page. Without, it is paused on the table of processes. */
+function openMoment(session: Session, moment: Moment, inputs: readonly InputRecord[]): void {
+  const project = projectIn(runStore.getState().assigns.run?.parameters);
+  if (project === undefined) return;
+  const { fileName, text } = moment.run === "test" ? withTests(project) : project;
+  const parameters = { ...moment.parameters, [CODE_PARAMETER]: attach(fileName, text) };
+  // It differs from the code of the open run only in the mark that chooses the tests.
+  approveCode(parameters[CODE_PARAMETER]);
+  const { seed, atUs } = moment;
+  const lens = inputs.length > 0 ? "diagnosis" : "processes";
+  const view = { lens, selection: null, untilUs: null, speed: null } as const;
+  void session.openLink({ scenario: scenarioOf(moment), seed, parameters, inputs, atUs, ...view }, inputs.length > 0);
+}
+
+/** A playing run renders ten times a second, and a diagnosis may have hundreds of findings. */
+const Results = memo(function Results({ diagnosis }: { readonly diagnosis: Diagnosis }): ReactNode {
+  const session = useSession();
+  const { failures, metrics, findings, notes } = diagnosis;
+  return (
+    <>
+      {failures.length > 0 && (
+        <Card title="Why it did not start" hint="The findings are incomplete">
+          <p className="diagnosis-failure data">{failures.join("\n\n")}</p>
+        </Card>
+      )}
+      <StatCards label="Metrics" stats={metricCards(metrics)} />
+      <FindingList
+        findings={findings}
+        openPlace={(place) => openPlace(diagnosis, place)}
+        openMoment={(moment) => openMoment(session, moment, [])}
+      />
+      {notes.length > 0 && (
+        <Details title={`What did not run, or was cut short (${notes.length})`}>
+          <p className="diagnosis-notes">{notes.join("\n")}</p>
+        </Details>
+      )}
+    </>
+  );
+});
+
+/** For an example, the way to its twin. */
+function Twin(): ReactNode {
+  const session = useSession();
+  const code = useRun((run) => codeIn(run.parameters));
+  const index = EXAMPLE_PROJECTS.findIndex((name) => code?.startsWith(`example-${name}.ex@`));
+  const scenario = EXAMPLE_PROJECTS[1 - index];
+  return scenario === undefined ? null : (
+    <p>
+      <Button onPress={() => void session.openRun({ scenario })}>
+        {index === 0 ? "Open the repaired shop" : "Open the shop before its repair"}
+      </Button>
+    </p>
+  );
+}
+
+interface JobProps {
+  readonly job: DiagnosisJob;
+  readonly page: PageProps<"diagnosis">;
+  readonly retry: () => void;
+}
+
+function JobPage({ job, page, retry }: JobProps): ReactNode {
+  const session = useSession();
+  const answer = useSyncExternalStore(job.subscribe, job.read);
+  const diagnosis = answer.status === "done" ? answer.diagnosis : undefined;
+  const topicOf = useMemo(
+    () => diagnosis && topicOfDiagnosis(diagnosis, (moment, inputs) => openMoment(session, moment, inputs)),
+    [diagnosis, session],
+  );
+  return (
+    <Page label="Diagnosis">
+      {answer.status === "failed" ? (
+        <Card title="The diagnosis could not be finished" action={<Button onPress={retry}>Try again</Button>}>
+          <p className="diagnosis-failure data" role="alert">
+            {answer.error}
+          </p>
+        </Card>
+      ) : (
+        <div className="diagnosis-top">
+          <OpenPlace value={diagnosis ? (place) => openPlace(diagnosis, place) : null}>
+            <PageTopic of={answer.status === "running" ? topicOfProgress(answer.step) : (topicOf ?? (() => null))} page={page} />
+          </OpenPlace>
+        </div>
+      )}
+      {diagnosis && <Results diagnosis={diagnosis} />}
+      <Twin />
+    </Page>
+  );
+}
+
+export function PageComponent(page: PageProps<"diagnosis">): ReactNode {
+  const session = useSession();
+  const code = useRun((run) => (isProjectScenario(run.scenario) ? codeIn(run.parameters) : undefined));
+  const seed = useRun((run) => run.seed) ?? 0;
+  const [attempt, setAttempt] = useState(0);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each attempt starts a failed diagnosis again
+  const job = useMemo(() => code && diagnosisOf({ [CODE_PARAMETER]: code }, seed), [code, seed, attempt]);
+  if (job) return <JobPage {...{ job, page }} retry={() => setAttempt(attempt + 1)} />;
+  const onPress = (): void => void session.openRun({ scenario: EXAMPLE_PROJECTS[0] });
+  return (
+    <EmptyState
+      title="No project to diagnose"
+      reason="Drop the folder of a Mix project on the page."
+      action={{ label: "Diagnose an example", onPress }}
+    />
+  );
+}

@@ -1,0 +1,109 @@
+/** The picture of a project's diagnosis, with its outcome and the button that crashes a process in the live run. */
+
+import type { ReactNode } from "react";
+import type { Diagnosis } from "../../../elixir/diagnosis/report.ts";
+import type { DiagnosisStep } from "../../../host/diagnosis/protocol.ts";
+import { CRASH_LABEL, crashAction, isInLiveRun, type OpenMoment } from "./crash-action.ts";
+import { type Crash, crashOf, type Report, reportOf } from "./report.ts";
+import type { TopicOf } from "../../picture/contract.ts";
+import { Gauge } from "../../picture/gauges.tsx";
+import { betweenRims } from "../../picture/geometry.ts";
+import { Link } from "../../picture/links.tsx";
+import { type Canvas, type LegendEntry, Picture } from "../../picture/picture.tsx";
+import { Message } from "../../picture/queue.tsx";
+import { Badge, Box, Label, NodeShape } from "../../picture/shapes.tsx";
+import { counted } from "../../widgets/words.ts";
+import { LeakPanel, LOOSE_RADIUS, looseRows, UnsupervisedPanel } from "./side-panels.tsx";
+import { TREE_HEIGHT, TreePanel, treeGeometry } from "./tree-panel.tsx";
+import { crashOutcome, placeText, reportOutcome } from "./wording.ts";
+
+const FRAME = { label: "Diagnosis", wide: { width: 900, height: TREE_HEIGHT }, narrow: { width: 360, height: 800 } };
+const ORIGIN = { x: 0, y: 0 };
+
+const LEGEND: readonly LegendEntry[] = [
+  { mark: <Box at={{ x: -9, y: -6 }} width={18} height={12} radius={3} />, text: "supervisor" },
+  { mark: <NodeShape at={ORIGIN} radius={8} tone="accent" fill="tint" />, text: "supervised process" },
+  { mark: <NodeShape at={ORIGIN} radius={8} tone="bad" fill="dashed" />, text: "no supervisor" },
+  { mark: <Message tone="bad" />, text: "one waiting call" },
+  { mark: <Badge at={ORIGIN} sign="alert" />, text: "noticed the crash" },
+];
+
+function describe({ tree, hot, unsupervised, leaks }: Report): string {
+  const [server, leak] = [hot, leaks[0]];
+  const places = unsupervised.slice(0, 3).map(placeText).join(", ");
+  return [
+    `The supervision tree has ${counted(tree.length, "process", "processes")}.`,
+    server && `Up to ${counted(server.queueMax, "call")} wait for ${server.name}.`,
+    places && `Processes without a supervisor start at ${places}.`,
+    leak && `The ${leak.what} ${leak.label} outlives the test “${leak.test}”.`,
+  ]
+    .filter(Boolean)
+    .join(" ");
+}
+
+interface FindingsProps {
+  readonly report: Report;
+  readonly crashes: readonly Crash[];
+  readonly canvas: Canvas;
+}
+
+function Findings({ report, crashes, canvas: { isNarrow, width } }: FindingsProps): ReactNode {
+  const treeWidth = isNarrow ? width : 450;
+  const geometry = treeGeometry(report, crashes, treeWidth);
+  const rows = looseRows(report, crashes, isNarrow ? 68 : 98);
+  const loose = isNarrow ? { x: 4, y: TREE_HEIGHT + 4 } : { x: treeWidth + 20, y: 0 };
+  const leak = isNarrow ? { x: 4, y: loose.y + (rows.at(-1)?.at.y ?? 10) + 54 } : { x: 734, y: 0 };
+  return (
+    <>
+      <TreePanel {...{ report, crashes, geometry }} width={treeWidth}>
+        {rows.map(({ process, at }) => {
+          const from = isNarrow ? undefined : geometry.find(process.observed?.startedBy.name);
+          const to = { x: loose.x + at.x, y: at.y };
+          return from && <Link key={at.y} {...betweenRims({ from, to, bend: 14 }, 0, LOOSE_RADIUS)} width={1} isDashed />;
+        })}
+      </TreePanel>
+      <UnsupervisedPanel at={loose} width={isNarrow ? width - 8 : 248} {...{ report, rows }} />
+      {!isNarrow && <Link from={{ x: leak.x - 12, y: 6 }} to={{ x: leak.x - 12, y: TREE_HEIGHT - 6 }} width={0.5} />}
+      <LeakPanel at={leak} width={width - leak.x - 4} report={report} isLow={isNarrow} />
+    </>
+  );
+}
+
+/** The topic of a finished diagnosis. */
+export function topicOfDiagnosis(diagnosis: Diagnosis, open?: OpenMoment): TopicOf<"diagnosis"> {
+  const report = reportOf(diagnosis);
+  return (input) => {
+    const { assigns, playing, drawTimeUs } = input;
+    const crashes = assigns.killed.map((killed) => crashOf(killed, report, (one) => isInLiveRun(one, input)));
+    const last = crashes.at(-1);
+    return {
+      outcome: last === undefined ? reportOutcome(report) : crashOutcome(last, report),
+      action: crashAction(report, last, input, open),
+      picture: (
+        <Picture {...FRAME} {...{ playing, drawTimeUs }} legend={LEGEND} description={describe(report)}>
+          {(canvas) => <Findings {...{ report, crashes, canvas }} />}
+        </Picture>
+      ),
+    };
+  };
+}
+
+export function topicOfProgress({ phase, done, total }: DiagnosisStep): TopicOf<"diagnosis"> {
+  const text = total > 1 ? `${phase}: ${done} of ${total}` : phase;
+  return ({ playing, drawTimeUs }) => ({
+    outcome: { tone: "pending", text: "Diagnosing the project…", isSteady: true },
+    action: { label: CRASH_LABEL, onPress: undefined },
+    picture: (
+      <Picture {...FRAME} {...{ playing, drawTimeUs }} description={text}>
+        {({ width }) => (
+          <>
+            <Gauge at={{ x: width / 2 - 150, y: 110 }} width={300} share={done / total} />
+            <Label at={{ x: width / 2, y: 140 }} tone="neutral">
+              {text}
+            </Label>
+          </>
+        )}
+      </Picture>
+    ),
+  });
+}

@@ -1,0 +1,215 @@
+/** The supervision tree of a diagnosis, with the hottest server and the calls that wait in its mailbox. */
+
+import type { ReactNode } from "react";
+import type { ServerLoad } from "../../../elixir/diagnosis/report.ts";
+import type { Crash, Report, TreeEntry } from "./report.ts";
+import type { Point } from "../../picture/geometry.ts";
+import { Link } from "../../picture/links.tsx";
+import { Pill } from "../../picture/panel.tsx";
+import { Queue } from "../../picture/queue.tsx";
+import { Badge, Box, Label, NodeShape } from "../../picture/shapes.tsx";
+import { formatDuration } from "../../widgets/format.ts";
+import { counted } from "../../widgets/words.ts";
+import { CHARACTER, PlaceLink } from "./place-link.tsx";
+import { flattened, layOutTree, type PlacedEntry } from "./tree-layout.ts";
+import { tailOf } from "./wording.ts";
+
+export const TREE_HEIGHT = 360;
+
+const PADDING = 10;
+const COLUMN_MIN = 60;
+const COLUMN_MAX = 120;
+const ROOT_Y = 50;
+const LEAF_Y = 168;
+const HOT_Y = 282;
+const RADIUS = 14;
+const HOT_RADIUS = 22;
+const CALLERS_DRAWN = 5;
+
+interface TreeGeometry {
+  readonly placed: readonly PlacedEntry[];
+  readonly columnWidth: number;
+  /** The entry of the hottest server; -1 if it is not in the tree. */
+  readonly hot: number;
+  readonly pointOf: (entry: PlacedEntry) => Point;
+  /** Where the process with this label is drawn, if it is. */
+  readonly find: (label: string | undefined) => Point | undefined;
+}
+
+export function treeGeometry(report: Report, crashes: readonly Crash[], width: number): TreeGeometry {
+  const { tree } = report;
+  const indexOf = (label: string | undefined): number => tree.findIndex((one) => one.label === label);
+  const hot = indexOf(report.hot?.name);
+  const starters = report.unsupervised.slice(0, 3).map(({ observed }) => indexOf(observed?.startedBy.name));
+  const inner = width - 2 * PADDING;
+  const wanted = [hot, indexOf(crashes.at(-1)?.label), ...starters];
+  const { roots, columns } = layOutTree(tree, Math.floor(inner / COLUMN_MIN), wanted, hot);
+  const placed = flattened(roots);
+  const columnWidth = Math.min(COLUMN_MAX, inner / Math.max(1, columns));
+  const left = (width - columns * columnWidth) / 2;
+  const levels = Math.max(1, ...placed.map(({ shape, depth }) => (shape === "open" ? depth + 1 : 0)));
+  const leafY = report.hot ? LEAF_Y : LEAF_Y + 40;
+  const pointOf = ({ column, shape, depth, index }: PlacedEntry): Point => {
+    const x = left + column * columnWidth;
+    if (shape === "open") return { x, y: ROOT_Y + (depth * (leafY - ROOT_Y)) / levels };
+    return { x, y: index === hot && shape === "worker" ? HOT_Y : leafY };
+  };
+  const find = (label: string | undefined): Point | undefined => {
+    const entry = placed.find(({ index, shape }) => shape !== "rest" && tree[index]?.label === label);
+    return entry && pointOf(entry);
+  };
+  return { placed, columnWidth, hot, pointOf, find };
+}
+
+interface TreePanelProps {
+  readonly report: Report;
+  readonly crashes: readonly Crash[];
+  readonly geometry: TreeGeometry;
+  readonly width: number;
+  /** Links that pass behind the processes. */
+  readonly children: ReactNode;
+}
+
+export function TreePanel({ report, crashes, geometry, width, children }: TreePanelProps): ReactNode {
+  const { placed, pointOf, columnWidth } = geometry;
+  const { hot } = report;
+  const hotEntry = placed.find(({ index, shape }) => index === geometry.hot && shape === "worker");
+  const leaves = placed.filter((entry) => entry.shape !== "open" && entry !== hotEntry);
+  const last = crashes.at(-1);
+  const edges = placed.flatMap((parent) => {
+    const { x, y } = pointOf(parent);
+    return parent.children.map(pointOf).map((child) => `M${x} ${y}v21H${child.x}V${child.y}`);
+  });
+  return (
+    <Box at={{ x: 1, y: 1 }} width={width - 2} height={TREE_HEIGHT - 2} tone="accent" fill="pale">
+      <Label at={{ x: PADDING, y: 17 }} anchor="start" size={14} tone="accent">
+        <tspan fontWeight={700}>Supervision tree</tspan>
+        <tspan fontSize={13}>{"\u2002restarted after a crash"}</tspan>
+      </Label>
+      {children}
+      <path className="picture-link" data-tone="quiet" strokeWidth={1.5} d={edges.join("")} />
+      {placed.length === 0 && (
+        <Label at={{ x: width / 2, y: 120 }} tone="neutral">
+          {report.failures.length === 0 ? "This project starts no supervisor." : "No supervisor is running."}
+        </Label>
+      )}
+      {placed.map((entry) => {
+        const own = report.tree[entry.index] as TreeEntry;
+        const hasNoticed = entry.shape !== "rest" && last?.noticed.includes(own.label) === true;
+        const common = { at: pointOf(entry), label: own.label, hasNoticed };
+        if (entry.shape === "open")
+          return <Supervisor key={entry.index} {...common} room={entry.span * columnWidth - 8} />;
+        const crash = last?.label === own.label && entry.shape !== "rest" ? last : undefined;
+        const isLower = leaves.indexOf(entry) % 2 === 1;
+        return entry === hotEntry ? null : (
+          <Leaf key={entry.index} {...common} {...{ entry, crash, isLower, columnWidth, width }} />
+        );
+      })}
+      {hot && <Hot server={hot} x={hotEntry ? pointOf(hotEntry).x : width - 50} width={width} />}
+    </Box>
+  );
+}
+
+interface ProcessProps {
+  readonly at: Point;
+  readonly label: string;
+  readonly hasNoticed: boolean;
+}
+
+function Supervisor({ at, label, room, hasNoticed }: ProcessProps & { readonly room: number }): ReactNode {
+  const text = tailOf(label, Math.floor((room - 8) / 7.4));
+  const width = Math.min(room, text.length * 7.4 + 20);
+  return (
+    <g>
+      <Pill {...{ at, width, text }} />
+      {hasNoticed && <Badge at={{ x: at.x + width / 2, y: at.y - 12 }} sign="alert" />}
+    </g>
+  );
+}
+
+interface LeafProps extends ProcessProps {
+  readonly entry: PlacedEntry;
+  readonly crash: Crash | undefined;
+  /** Names that are wider than a column take turns on two lines. */
+  readonly isLower: boolean;
+  readonly columnWidth: number;
+  readonly width: number;
+}
+
+function Leaf({ at, label, entry, crash, hasNoticed, isLower, columnWidth, width }: LeafProps): ReactNode {
+  const isTight = columnWidth < 90;
+  const room = Math.min(isTight ? 2 * columnWidth - 12 : columnWidth, 2 * at.x, 2 * (width - at.x));
+  const name = entry.shape === "rest" ? "more" : tailOf(label, Math.floor(room / CHARACTER));
+  const count = (
+    <Label at={entry.shape === "closed" ? { x: 19, y: 13 } : { x: 0, y: 0 }} size={12} isBold>
+      {entry.shape === "rest" ? `+${entry.hidden}` : entry.hidden}
+    </Label>
+  );
+  const tone = crash === undefined ? "accent" : crash.isBack ? "good" : "bad";
+  return (
+    <g>
+      {entry.shape === "closed" ? (
+        <Box at={{ x: at.x - 19, y: at.y - 13 }} width={38} height={26} radius={6}>
+          {count}
+        </Box>
+      ) : entry.shape === "rest" ? (
+        <NodeShape at={at} radius={RADIUS + 3}>
+          {count}
+        </NodeShape>
+      ) : (
+        <NodeShape at={at} radius={RADIUS} tone={tone} fill={crash ? "solid" : "tint"} />
+      )}
+      <Label at={{ x: at.x, y: at.y + (isTight && isLower ? 43 : 28) }} size={12} tone="neutral">
+        {name}
+      </Label>
+      {crash && <Badge at={at} sign={crash.isBack ? "tick" : "cross"} />}
+      {crash && (
+        <Label at={{ x: at.x, y: at.y + 59 }} size={12} tone={tone} isBold>
+          {crash.isBack ? "restarted" : "killed"}
+        </Label>
+      )}
+      {hasNoticed && <Badge at={{ x: at.x + RADIUS, y: at.y - RADIUS }} sign="alert" />}
+    </g>
+  );
+}
+
+/** Its callers and its mailbox are to the left of `x`. */
+function Hot(props: { readonly server: ServerLoad; readonly x: number; readonly width: number }): ReactNode {
+  const { server, width } = props;
+  const x = Math.max(props.x, 290);
+  const [head, queueWidth] = [{ x: x - HOT_RADIUS - 18, y: HOT_Y }, 149];
+  const [tailX, callersX] = [head.x - queueWidth, head.x - queueWidth - 54];
+  const drawn = Math.min(CALLERS_DRAWN, server.callers);
+  const callers = Array.from({ length: drawn }, (_, index) => HOT_Y + 17 * (index - (drawn - 1) / 2));
+  const right = Math.min(width - PADDING, x + 60);
+  return (
+    <g>
+      {x > props.x && <Link from={{ x: props.x, y: HOT_Y }} to={{ x, y: HOT_Y }} />}
+      {callers.map((y) => (
+        <g key={y}>
+          <Link from={{ x: callersX, y }} to={{ x: tailX, y: HOT_Y }} width={1} />
+          <NodeShape at={{ x: callersX, y }} radius={7} tone="warning" fill="tint" />
+        </g>
+      ))}
+      <Label at={{ x: callersX, y: HOT_Y + 58 }} tone="neutral">
+        {counted(server.callers, "caller")}
+      </Label>
+      <Label at={{ x: tailX, y: HOT_Y - 32 }} anchor="start" size={14} tone="bad" isBold>
+        Hot GenServer
+      </Label>
+      <Queue
+        head={head}
+        width={queueWidth}
+        count={server.queueMax}
+        tone="bad"
+        caption={`${counted(server.queueMax, "call waits", "calls wait")}, up to ${formatDuration(1_000 * server.waitMaxMs)}`}
+      />
+      <Link from={head} to={{ x: x - HOT_RADIUS, y: HOT_Y }} tone="bad" hasArrow />
+      <NodeShape at={{ x, y: HOT_Y }} radius={HOT_RADIUS} tone="bad" fill="tint" />
+      <Label at={{ x: right, y: HOT_Y + 46 }} anchor="end" tone="bad" isBold>
+        {tailOf(server.name, 26)}
+      </Label>
+      <PlaceLink place={server} at={{ x: right, y: HOT_Y + 63 }} anchor="end" width={right - callersX - 50} />
+    </g>
+  );
+}

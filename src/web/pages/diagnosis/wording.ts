@@ -1,0 +1,83 @@
+/** The sentences of a diagnosis: its outcome, and what a crash has done. */
+
+import type { Place } from "../../../elixir/diagnosis/report.ts";
+import type { Crash, Report } from "./report.ts";
+import type { TopicOutcome } from "../../picture/contract.ts";
+import { counted, listed, shortened } from "../../widgets/words.ts";
+
+const NAME_LENGTH_MAX = 40;
+const FAILURE_LENGTH_MAX = 170;
+const NOTICED_MAX = 2;
+
+export const placeText = ({ file, line }: Place): string => `${file}:${line}`;
+
+/** The end of a dotted name or a path says most, so its first parts go first. */
+export function tailOf(text: string, length: number, separator = "."): string {
+  const parts = text.split(separator);
+  while (parts.length > 1 && parts.join(separator).length > length) parts.shift();
+  return shortened(parts.join(separator), length);
+}
+
+const countOf = ({ findings }: Report, kind: string): number =>
+  findings.filter((finding) => finding.kind === kind).length;
+
+/** The findings that the picture has no drawing for, in a few words for each kind. */
+export function furtherDebts(report: Report): readonly string[] {
+  const [sleeps, backends] = [countOf(report, "sleep"), countOf(report, "unused-backend")];
+  return [
+    ...(sleeps > 0 ? [`${counted(sleeps, "sleep")} in tests`] : []),
+    ...(backends > 0 ? [counted(backends, "unused backend")] : []),
+  ];
+}
+
+function mainDebts(report: Report): readonly string[] {
+  const { hot: worst, unsupervised, leaks } = report;
+  const [observed, read] = [true, false].map(
+    (isObserved) => unsupervised.filter((one) => (one.observed !== undefined) === isObserved).length,
+  ) as [number, number];
+  const slow = countOf(report, "bottleneck");
+  const areProcesses = leaks.every(({ what }) => what === "process");
+  const leaked = areProcesses ? counted(leaks.length, "process", "processes") : counted(leaks.length, "leak");
+  return [
+    worst === undefined
+      ? slow > 0 && `callers may wait for a GenServer in ${counted(slow, "place")}`
+      : `one GenServer holds up ${counted(worst.callers, "caller")}`,
+    observed > 0
+      ? `${counted(observed, "process has", "processes have")} no supervisor`
+      : read > 0 && `${counted(read, "line starts", "lines start")} a process without a supervisor`,
+    leaks.length > 0 && `${leaked} ${leaks.length === 1 ? "outlives its test" : "outlive their tests"}`,
+  ].filter((part) => part !== false);
+}
+
+const sentence = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
+
+export function reportOutcome(report: Report): TopicOutcome {
+  const [failure] = report.failures;
+  if (failure !== undefined) {
+    const text = shortened(failure.replace(/\s+/g, " "), FAILURE_LENGTH_MAX).replace(/\.$/, "");
+    return { tone: "bad", text: sentence(text).replace("….", "…"), isSteady: true };
+  }
+  const [main, further] = [mainDebts(report), furtherDebts(report)];
+  if (main.length > 0) return { tone: "bad", text: sentence(listed(main)), isSteady: true };
+  if (further.length > 0) return { tone: "warning", text: `Found ${listed(further)}.`, isSteady: true };
+  const text = "No finding in the code that ran: no unsupervised process, bottleneck or leak.";
+  return { tone: "good", text, isSteady: true };
+}
+
+export function noticedText({ noticed }: Crash): string {
+  const names = noticed.slice(0, NOTICED_MAX).map((name) => tailOf(name, NAME_LENGTH_MAX));
+  const more = noticed.length > NOTICED_MAX ? [`${noticed.length - NOTICED_MAX} more`] : [];
+  return `${noticed.length === 0 ? "nobody" : listed([...names, ...more])} noticed`;
+}
+
+export function crashOutcome(crash: Crash, report: Report): TopicOutcome {
+  const started = report.unsupervised[crash.unsupervised ?? -1];
+  const subject = started
+    ? `The process from ${tailOf(placeText(started), NAME_LENGTH_MAX, "/")}`
+    : tailOf(crash.label, NAME_LENGTH_MAX);
+  const start = `${subject} was killed: ${noticedText(crash)}`;
+  if (!crash.isBack) return { tone: "bad", text: `${start}, and it has not come back.`, isSteady: true };
+  return started
+    ? { tone: "warning", text: `${start}, and other code has started a new one.`, isSteady: true }
+    : { tone: "good", text: `${start}, and restarted it.`, isSteady: true };
+}
