@@ -4,6 +4,7 @@ import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, type Page, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
+import { dropPath } from "./drop.ts";
 import { openTool } from "./frame.ts";
 import { headless } from "./headless.ts";
 import { inPage, waitForRun } from "./page.ts";
@@ -17,14 +18,6 @@ const editor = (page: Page) => page.getByRole("complementary", { name: "Code edi
 const run = (page: Page) => editor(page).getByRole("button", { name: "Run", exact: true }).click();
 const isRunning = (page: Page) =>
   expect(editor(page).getByRole("status")).toContainText("This is the code of the open run");
-
-/** Only the browser itself can drop a folder. */
-async function drop(page: Page, path: string, at: { readonly x: number; readonly y: number }): Promise<void> {
-  const browser = await page.context().newCDPSession(page);
-  const data = { items: [], files: [path], dragOperationsMask: 1 };
-  for (const type of ["dragEnter", "dragOver", "drop"] as const)
-    await browser.send("Input.dispatchDragEvent", { type, ...at, data });
-}
 
 test("pasted Elixir has Node's hash, also from a link, and only it fetches Elixir", async ({
   page,
@@ -91,7 +84,7 @@ test("the gallery leads to a template, and a dropped project shows each unsuppor
     writeFileSync(join(folder, path), text);
   }
   const box = await editor(page).locator(".editor-code").boundingBox();
-  await drop(page, folder, { x: (box?.x ?? 0) + 200, y: (box?.y ?? 0) + 50 });
+  await dropPath(page, folder, { x: (box?.x ?? 0) + 200, y: (box?.y ?? 0) + 50 });
   const code = editor(page).getByRole("textbox", { name: "Code of notes.ex" });
   await expect(code).toContainText("# ==> lib/b.ex <==");
   await expect(code).not.toContainText("never read");

@@ -81,14 +81,16 @@ export function noteInput(world: World, record: InputRecord, number: number, dom
     processLabel: process === undefined ? undefined : labelOf(world, process),
     pid: process?.pid.toString(),
     isLeaderProcess: process !== undefined && process === leader?.process,
-    ...(process !== undefined && record.action.kind === "kill_process" && { killed: noteKill(world, process) }),
+    ...(process !== undefined &&
+      record.action.kind === "kill_process" && { killed: noteKill(world, process) }),
     domainFrom,
   };
 }
 
 function noteKill(world: World, process: Process): KillNote {
   const pids = new Set(process.linkedPids());
-  for (let watch = process.firstWatcher; watch !== undefined; watch = watch.nextWatcher) pids.add(watch.owner);
+  for (let watch = process.firstWatcher; watch !== undefined; watch = watch.nextWatcher)
+    pids.add(watch.owner);
   const noticed = [...pids].slice(0, NOTICED_MAX).flatMap((pid) => {
     const other = world.nodes[pid.node]?.find(pid);
     return other === undefined ? [] : { pid: pid.toString(), label: other.name ?? other.label };

@@ -18,7 +18,11 @@ export interface DiagnosisJob {
 }
 
 /** Starts a diagnosis, and returns the function that stops it. */
-export type Diagnoser = (reference: string, seed: number, hear: (answer: DiagnosisAnswer) => void) => () => void;
+export type Diagnoser = (
+  reference: string,
+  seed: number,
+  hear: (answer: DiagnosisAnswer) => void,
+) => () => void;
 
 interface Job extends DiagnosisJob {
   readonly hear: (answer: DiagnosisAnswer) => void;
@@ -34,7 +38,9 @@ const jobs = new Map<string, Job>();
 
 const inSandbox: Diagnoser = (reference, seed, hear) => {
   const sandbox = new Sandbox("diagnosis", { [CODE_PARAMETER]: reference });
-  sandbox.addEventListener("error", (event) => hear({ status: "failed", error: (event as ErrorEvent).message }));
+  sandbox.addEventListener("error", (event) =>
+    hear({ status: "failed", error: (event as ErrorEvent).message }),
+  );
   sandbox.addEventListener("message", (event) => hear((event as MessageEvent<DiagnosisAnswer>).data));
   sandbox.postMessage({ seed } satisfies DiagnosisRequest);
   return () => sandbox.terminate();
@@ -62,7 +68,11 @@ function startJob(reference: string, seed: number, diagnoser: Diagnoser): Job {
 }
 
 /** The diagnosis of a run's project, which is started unless it is known. One that has failed is started again. */
-export function diagnosisOf(parameters: Parameters, seed: number, diagnoser: Diagnoser = inSandbox): DiagnosisJob | undefined {
+export function diagnosisOf(
+  parameters: Parameters,
+  seed: number,
+  diagnoser: Diagnoser = inSandbox,
+): DiagnosisJob | undefined {
   const project = projectIn(parameters);
   if (project === undefined || !isApproved(codeIn(parameters) ?? "")) return undefined;
   const reference = attach(project.fileName, project.text);
@@ -73,7 +83,8 @@ export function diagnosisOf(parameters: Parameters, seed: number, diagnoser: Dia
   approveCode(reference);
   jobs.delete(key);
   const running = [...jobs.values()].filter((job) => job.read().status === "running");
-  if (running.length >= RUNNING_MAX) running[0]?.hear({ status: "failed", error: "Another diagnosis was started." });
+  if (running.length >= RUNNING_MAX)
+    running[0]?.hear({ status: "failed", error: "Another diagnosis was started." });
   const ended = [...jobs].find(([, job]) => job.read().status !== "running");
   if (jobs.size >= KEPT_MAX && ended !== undefined) jobs.delete(ended[0]);
   const job = startJob(reference, seed, diagnoser);

@@ -27,5 +27,8 @@ export function exampleRun(name: string): { readonly scenario: string; readonly 
   const { fileName, text } = exampleProject(name);
   const reference = attach(fileName, text);
   approveCode(reference);
-  return { scenario: ELIXIR_APPLICATION, parameters: { ...APPLICATION_PARAMETERS, [CODE_PARAMETER]: reference } };
+  return {
+    scenario: ELIXIR_APPLICATION,
+    parameters: { ...APPLICATION_PARAMETERS, [CODE_PARAMETER]: reference },
+  };
 }

@@ -32,5 +32,7 @@ export function withTests({ fileName, text }: UserCode): UserCode {
 export function projectIn(parameters: Parameters | undefined): UserCode | undefined {
   const reference = codeIn(parameters) ?? "";
   const bytes = storedBytes(reference);
-  return bytes && { fileName: fileNameOf(reference), text: decodeBytes(bytes).replace(bundleOf([TESTS_MARK]), "") };
+  return (
+    bytes && { fileName: fileNameOf(reference), text: decodeBytes(bytes).replace(bundleOf([TESTS_MARK]), "") }
+  );
 }

@@ -31,7 +31,11 @@ const moment = v.object({
   atUs: whole,
 });
 
-const process: v.GenericSchema = v.object({ pid: text, name: text, children: v.array(v.lazy(() => process)) });
+const process: v.GenericSchema = v.object({
+  pid: text,
+  name: text,
+  children: v.array(v.lazy(() => process)),
+});
 
 /** The fields that the page computes with. */
 export const DIAGNOSIS_ANSWER = v.variant("status", [
@@ -41,7 +45,13 @@ export const DIAGNOSIS_ANSWER = v.variant("status", [
     status: v.literal("done"),
     diagnosis: v.object({
       findings: v.array(
-        v.object({ ...place, kind: v.picklist(FINDING_KINDS), message: text, remedy: text, moment: v.optional(moment) }),
+        v.object({
+          ...place,
+          kind: v.picklist(FINDING_KINDS),
+          message: text,
+          remedy: text,
+          moment: v.optional(moment),
+        }),
       ),
       metrics: v.object({}),
       tree: v.array(process),

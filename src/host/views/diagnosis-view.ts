@@ -19,7 +19,8 @@ function killedBy({ world }: Run, { pid, processLabel, record, killed }: InputNo
   if (findProcess(world, pid) !== undefined) return [];
   const { atUs } = record;
   const { noticed, name, path } = killed;
-  const isNew = (process: Node["slots"][number]): boolean => process !== undefined && process.spawnedAtUs >= atUs;
+  const isNew = (process: Node["slots"][number]): boolean =>
+    process !== undefined && process.spawnedAtUs >= atUs;
   const isBack =
     (name !== null && node.names.has(name)) ||
     (path !== null && readTree(node).rows.some((row) => row.path === path && isNew(row.process)));
@@ -44,7 +45,9 @@ export function createDiagnosisView(): LiveView<"diagnosis"> {
     name: "diagnosis",
     render(run) {
       const node = run.world.nodes.find(({ index, up }) => index === 0 && up);
-      const workers = [...(node ? factsInTree(node).values() : [])].filter(({ kind }) => kind !== "supervisor");
+      const workers = [...(node ? factsInTree(node).values() : [])].filter(
+        ({ kind }) => kind !== "supervisor",
+      );
       return {
         killed: run.notes.slice(-KILLED_MAX).flatMap((note) => killedBy(run, note)),
         outside: node === undefined ? [] : outsideOf(node),

@@ -57,7 +57,9 @@ function Draft({ fileName, text, onStarted }: DraftProps): ReactNode {
   const { run, error, status, isShown } = useDraftRun({ fileName, text, onStarted });
   const isElixir = languageOf(fileName) === "Elixir";
   const isProject = isElixir && isMixProject({ fileName, text });
-  const finding = useStore(draftStore, (drafts) => (drafts.finding?.text === text ? drafts.finding : undefined));
+  const finding = useStore(draftStore, (drafts) =>
+    drafts.finding?.text === text ? drafts.finding : undefined,
+  );
   const isUnsaved = useStore(draftStore, ({ unsaved }) => unsaved.includes(fileName));
   const [place, setPlace] = useState<Place>();
   const goTo = (line: number): void => setPlace({ line });
@@ -65,7 +67,10 @@ function Draft({ fileName, text, onStarted }: DraftProps): ReactNode {
     () => (error === undefined ? [] : errorLinesOf({ fileName, text }, error)),
     [fileName, text, error],
   );
-  const marks = useMemo(() => (finding ? [finding] : lines.flatMap((line) => line.place ?? [])), [lines, finding]);
+  const marks = useMemo(
+    () => (finding ? [finding] : lines.flatMap((line) => line.place ?? [])),
+    [lines, finding],
+  );
   useEffect(() => finding && setPlace(finding), [finding]);
   const violation = useRunState(
     ({ assigns }) => assigns.run?.invariants["application_runs"]?.violation?.text,

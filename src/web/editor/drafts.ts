@@ -3,8 +3,8 @@
 import { createStore } from "zustand/vanilla";
 import { exampleProject } from "../../host/diagnosis/examples.ts";
 import { EXAMPLE_PROJECTS } from "../../host/user-code.ts";
-import type { Mark } from "./error-places.ts";
 import { readKept, writeKept } from "../state/kept-text.ts";
+import type { Mark } from "./error-places.ts";
 import { EXTENSIONS, type Language, languageOf } from "./languages.ts";
 
 const SOURCES = import.meta.glob<string>("../../../examples/*.{ts,py,ex,exs}", {

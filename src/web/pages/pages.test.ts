@@ -95,7 +95,12 @@ test.each(SCENARIOS)("$id keeps its pages, and gains only the listed ones", ({ i
 test("every page is listed in some scenario", () => {
   const ofElixirPolicy = { scenario: "platform", features: [{ id: "elixir-policy" }] };
   const ofLab = { scenario: "lab-raft-store", isLab: true };
-  const runs = [...SCENARIOS.map(({ id }) => ({ scenario: id })), ofElixirPolicy, ofLab, { scenario: "elixir-application" }];
+  const runs = [
+    ...SCENARIOS.map(({ id }) => ({ scenario: id })),
+    ofElixirPolicy,
+    ofLab,
+    { scenario: "elixir-application" },
+  ];
   expect(new Set(runs.flatMap((run) => pagesOf(run)))).toEqual(new Set(PAGE_IDS));
 });
 

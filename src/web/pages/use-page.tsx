@@ -47,7 +47,10 @@ function fetchModules(id: PageId, extenders: string) {
 }
 
 /** The picture of a page in this run: that of its outermost extension with one. Call it through `loadCode`. */
-export async function loadTopic(id: PageId, run: RunOutline & Partial<TopicRun>): Promise<TopicOf<PageId> | undefined> {
+export async function loadTopic(
+  id: PageId,
+  run: RunOutline & Partial<TopicRun>,
+): Promise<TopicOf<PageId> | undefined> {
   const modules = await fetchModules(id, extendersOf(id, run));
   const [page] = modules;
   if (page?.loadTopicOf) return (await page.loadTopicOf(run)) as TopicOf<PageId>;

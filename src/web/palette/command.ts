@@ -255,7 +255,17 @@ function frameCommands({ uiStore }: CommandContext): readonly Command[] {
       id: "elixir",
       group: "Page",
       text: "Run my Elixir code",
-      keywords: ["own application", "Mix project", "paste", "drop", "folder", "diagnose", "ExUnit", ".ex", ".exs"],
+      keywords: [
+        "own application",
+        "Mix project",
+        "paste",
+        "drop",
+        "folder",
+        "diagnose",
+        "ExUnit",
+        ".ex",
+        ".exs",
+      ],
       run: openElixirEditor,
     },
   ];

@@ -47,7 +47,10 @@ export function prepareForInterleaving(
 }
 
 /** `mabeam diagnose` runs a Mix project's application on one node. */
-export function isOfDiagnosis({ scenario, parameters }: Pick<JournalRun, "scenario" | "parameters">): boolean {
+export function isOfDiagnosis({
+  scenario,
+  parameters,
+}: Pick<JournalRun, "scenario" | "parameters">): boolean {
   const { nodes } = parameters ?? {};
   const project = scenario === ELIXIR_APPLICATION && nodes === 1 ? projectIn(parameters) : undefined;
   return project !== undefined && isMixProject(project);

@@ -266,13 +266,19 @@ async function importJournal(
   open: (address: Address) => Promise<boolean>,
 ): Promise<void> {
   const { runStore, uiStore } = options;
-  const { isOfDiagnosis, parseJournal, prepareForInterleaving } = await loadCode(() => import("./journal-file.ts"));
+  const { isOfDiagnosis, parseJournal, prepareForInterleaving } = await loadCode(
+    () => import("./journal-file.ts"),
+  );
   const parsed = parseJournal(text);
   if (!parsed.ok) return addNotice(uiStore, "problem", parsed.error);
   const { untilUs, hash, ...run } = parsed.value;
   const { parameters: _replaced, defects: _planted, ...now } = currentAddress(options);
   const address = { ...now, ...run, selection: null, atUs: untilUs, untilUs: null };
-  const lens = prepareForInterleaving(run, uiStore) ? "events" : isOfDiagnosis(run) ? "diagnosis" : pageThatApplies(address);
+  const lens = prepareForInterleaving(run, uiStore)
+    ? "events"
+    : isOfDiagnosis(run)
+      ? "diagnosis"
+      : pageThatApplies(address);
   if (await open({ ...address, lens })) compareHash(runStore, uiStore, { untilUs, hash });
 }
 

@@ -41,7 +41,17 @@ export async function figureOptions(block: FigureBlock): Promise<Result<FigureOp
   const inputs = await inputsOf(block);
   if (!inputs.ok) return inputs;
   const range = { startUs: fromUs, endUs: untilUs, speed };
-  const options = { scenario, seed, parameters, defects, inputs: inputs.value, page, params, button, ...range };
+  const options = {
+    scenario,
+    seed,
+    parameters,
+    defects,
+    inputs: inputs.value,
+    page,
+    params,
+    button,
+    ...range,
+  };
   if (!isExampleProject(scenario)) return ok(options);
   const example = (await loadCode(() => import("../../../host/diagnosis/examples.ts"))).exampleRun(scenario);
   const own = { parameters: { ...example.parameters, ...parameters }, page: page ?? firstPageOf(scenario) };

@@ -28,7 +28,12 @@ export function isInLiveRun({ moment }: UnsupervisedProcess, { run, assigns }: I
 }
 
 /** Without `open`, as in a figure, it cannot leave the live run's scenario. */
-export function crashAction(report: Report, last: Crash | undefined, input: Input, open?: OpenMoment): TopicAction {
+export function crashAction(
+  report: Report,
+  last: Crash | undefined,
+  input: Input,
+  open?: OpenMoment,
+): TopicAction {
   const { assigns, act, plan, rerun, run } = input;
   const candidates = report.unsupervised.flatMap(({ observed }, index) =>
     observed && (open || scenarioOf(observed.moment) === run.scenario) ? { ...observed, index } : [],
@@ -37,7 +42,10 @@ export function crashAction(report: Report, last: Crash | undefined, input: Inpu
   if (victim === undefined) {
     const { worker } = assigns;
     if (report.tree.length === 0) return { label: "No process to crash", onPress: undefined };
-    return { label: "Crash a supervised process", onPress: worker === null ? undefined : () => act(kill(worker)) };
+    return {
+      label: "Crash a supervised process",
+      onPress: worker === null ? undefined : () => act(kill(worker)),
+    };
   }
   const { pid, moment } = victim;
   const isHere = isInLiveRun(victim, input);

@@ -51,7 +51,10 @@ function openMoment(session: Session, moment: Moment, inputs: readonly InputReco
   const { seed, atUs } = moment;
   const lens = inputs.length > 0 ? "diagnosis" : "processes";
   const view = { lens, selection: null, untilUs: null, speed: null } as const;
-  void session.openLink({ scenario: scenarioOf(moment), seed, parameters, inputs, atUs, ...view }, inputs.length > 0);
+  void session.openLink(
+    { scenario: scenarioOf(moment), seed, parameters, inputs, atUs, ...view },
+    inputs.length > 0,
+  );
 }
 
 /** A playing run renders ten times a second, and a diagnosis may have hundreds of findings. */
@@ -120,7 +123,10 @@ function JobPage({ job, page, retry }: JobProps): ReactNode {
       ) : (
         <div className="diagnosis-top">
           <OpenPlace value={diagnosis ? (place) => openPlace(diagnosis, place) : null}>
-            <PageTopic of={answer.status === "running" ? topicOfProgress(answer.step) : (topicOf ?? (() => null))} page={page} />
+            <PageTopic
+              of={answer.status === "running" ? topicOfProgress(answer.step) : (topicOf ?? (() => null))}
+              page={page}
+            />
           </OpenPlace>
         </div>
       )}

@@ -3,8 +3,6 @@
 import type { ReactNode } from "react";
 import type { Diagnosis } from "../../../elixir/diagnosis/report.ts";
 import type { DiagnosisStep } from "../../../host/diagnosis/protocol.ts";
-import { CRASH_LABEL, crashAction, isInLiveRun, type OpenMoment } from "./crash-action.ts";
-import { type Crash, crashOf, type Report, reportOf } from "./report.ts";
 import type { TopicOf } from "../../picture/contract.ts";
 import { Gauge } from "../../picture/gauges.tsx";
 import { betweenRims } from "../../picture/geometry.ts";
@@ -13,11 +11,17 @@ import { type Canvas, type LegendEntry, Picture } from "../../picture/picture.ts
 import { Message } from "../../picture/queue.tsx";
 import { Badge, Box, Label, NodeShape } from "../../picture/shapes.tsx";
 import { counted } from "../../widgets/words.ts";
+import { CRASH_LABEL, crashAction, isInLiveRun, type OpenMoment } from "./crash-action.ts";
+import { type Crash, crashOf, type Report, reportOf } from "./report.ts";
 import { LeakPanel, LOOSE_RADIUS, looseRows, UnsupervisedPanel } from "./side-panels.tsx";
 import { TREE_HEIGHT, TreePanel, treeGeometry } from "./tree-panel.tsx";
 import { crashOutcome, placeText, reportOutcome } from "./wording.ts";
 
-const FRAME = { label: "Diagnosis", wide: { width: 900, height: TREE_HEIGHT }, narrow: { width: 360, height: 800 } };
+const FRAME = {
+  label: "Diagnosis",
+  wide: { width: 900, height: TREE_HEIGHT },
+  narrow: { width: 360, height: 800 },
+};
 const ORIGIN = { x: 0, y: 0 };
 
 const LEGEND: readonly LegendEntry[] = [
@@ -59,11 +63,17 @@ function Findings({ report, crashes, canvas: { isNarrow, width } }: FindingsProp
         {rows.map(({ process, at }) => {
           const from = isNarrow ? undefined : geometry.find(process.observed?.startedBy.name);
           const to = { x: loose.x + at.x, y: at.y };
-          return from && <Link key={at.y} {...betweenRims({ from, to, bend: 14 }, 0, LOOSE_RADIUS)} width={1} isDashed />;
+          return (
+            from && (
+              <Link key={at.y} {...betweenRims({ from, to, bend: 14 }, 0, LOOSE_RADIUS)} width={1} isDashed />
+            )
+          );
         })}
       </TreePanel>
       <UnsupervisedPanel at={loose} width={isNarrow ? width - 8 : 248} {...{ report, rows }} />
-      {!isNarrow && <Link from={{ x: leak.x - 12, y: 6 }} to={{ x: leak.x - 12, y: TREE_HEIGHT - 6 }} width={0.5} />}
+      {!isNarrow && (
+        <Link from={{ x: leak.x - 12, y: 6 }} to={{ x: leak.x - 12, y: TREE_HEIGHT - 6 }} width={0.5} />
+      )}
       <LeakPanel at={leak} width={width - leak.x - 4} report={report} isLow={isNarrow} />
     </>
   );

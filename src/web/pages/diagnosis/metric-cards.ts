@@ -6,7 +6,8 @@ import { formatCount } from "../../widgets/format.ts";
 import { counted } from "../../widgets/words.ts";
 
 /** Rounded down, so that 100% means all. */
-const percent = (share: number | null): string => (share === null ? "none" : `${Math.floor(100 * share + 1e-9)}%`);
+const percent = (share: number | null): string =>
+  share === null ? "none" : `${Math.floor(100 * share + 1e-9)}%`;
 
 export function metricCards(metrics: Metrics): readonly Stat[] {
   const { supervisedProcesses: supervised, unsupervisedProcesses: unsupervised, leaks, sleeps } = metrics;
@@ -23,7 +24,12 @@ export function metricCards(metrics: Metrics): readonly Stat[] {
       value: `${formatCount(metrics.calls)} : ${formatCount(metrics.casts)}`,
       detail: `${formatCount(metrics.callSites)} : ${formatCount(metrics.castSites)} in the source`,
     },
-    { label: "Leaks", value: formatCount(leaks), detail: `in ${counted(metrics.testsRun, "test")}`, tone: warning(leaks) },
+    {
+      label: "Leaks",
+      value: formatCount(leaks),
+      detail: `in ${counted(metrics.testsRun, "test")}`,
+      tone: warning(leaks),
+    },
     { label: "Sleeps", value: formatCount(sleeps), detail: "in the tests", tone: warning(sleeps) },
     {
       label: "Code that ran",

@@ -1,6 +1,12 @@
 /** A diagnosis and the live run's crashes, in the terms of the picture. */
 
-import type { Diagnosis, Place, ServerLoad, TreeProcess, UnsupervisedProcess } from "../../../elixir/diagnosis/report.ts";
+import type {
+  Diagnosis,
+  Place,
+  ServerLoad,
+  TreeProcess,
+  UnsupervisedProcess,
+} from "../../../elixir/diagnosis/report.ts";
 import type { KilledProcess } from "../../../host/assigns/diagnosis.ts";
 
 export interface TreeEntry {
@@ -72,10 +78,17 @@ export function reportOf({ findings, failures, tree, servers, unsupervised, leak
 }
 
 /** `isSame` says whether a pid of the diagnosis names the same process in the live run. */
-export function crashOf(killed: KilledProcess, report: Report, isSame: (process: UnsupervisedProcess) => boolean): Crash {
-  const index = report.unsupervised.findIndex(({ observed }) => observed?.pid === killed.pid && isSame(observed));
+export function crashOf(
+  killed: KilledProcess,
+  report: Report,
+  isSame: (process: UnsupervisedProcess) => boolean,
+): Crash {
+  const index = report.unsupervised.findIndex(
+    ({ observed }) => observed?.pid === killed.pid && isSame(observed),
+  );
   const cameBack = report.unsupervised[index]?.observed?.whenKilled.cameBack === true;
-  const nameOf = ({ label }: { readonly label: string }): string => label.replace(/^'?Elixir\.(.*?)'?$/, "$1");
+  const nameOf = ({ label }: { readonly label: string }): string =>
+    label.replace(/^'?Elixir\.(.*?)'?$/, "$1");
   return {
     label: nameOf(killed),
     unsupervised: index < 0 ? null : index,

@@ -1,13 +1,13 @@
 /** What a diagnosis has found outside the supervision tree: unsupervised processes, and what outlives its test. */
 
 import type { ReactNode } from "react";
-import type { Crash, Report, Leak, Unsupervised } from "./report.ts";
 import { type Point, translate } from "../../picture/geometry.ts";
 import { Lifeline } from "../../picture/lifeline.tsx";
 import { Link } from "../../picture/links.tsx";
 import { Badge, Box, Label, NodeShape } from "../../picture/shapes.tsx";
 import { shortened } from "../../widgets/words.ts";
 import { CHARACTER, PlaceLink } from "./place-link.tsx";
+import type { Crash, Leak, Report, Unsupervised } from "./report.ts";
 import { furtherDebts, noticedText, tailOf } from "./wording.ts";
 
 export const LOOSE_RADIUS = 25;
@@ -80,9 +80,12 @@ function Loose({ process, crash, at, width }: LooseRow & { readonly width: numbe
   const x = at.x + LOOSE_RADIUS + 9;
   const length = Math.floor((width - x) / CHARACTER);
   const isDown = crash?.isBack === false;
-  const origin =
-    process.observed ? `started by ${tailOf(process.observed.startedBy.name, length - 9)}` : "read from the source";
-  const lines = crash ? [shortened(noticedText(crash), length + 2), isDown ? "stays down" : "started again"] : [origin];
+  const origin = process.observed
+    ? `started by ${tailOf(process.observed.startedBy.name, length - 9)}`
+    : "read from the source";
+  const lines = crash
+    ? [shortened(noticedText(crash), length + 2), isDown ? "stays down" : "started again"]
+    : [origin];
   return (
     <g>
       <NodeShape at={at} radius={LOOSE_RADIUS} tone="bad" fill={isDown ? "down" : "dashed"}>
@@ -107,7 +110,12 @@ function Loose({ process, crash, at, width }: LooseRow & { readonly width: numbe
   );
 }
 
-export function LeakPanel({ at, width, report, isLow }: SidePanelProps & { readonly isLow: boolean }): ReactNode {
+export function LeakPanel({
+  at,
+  width,
+  report,
+  isLow,
+}: SidePanelProps & { readonly isLow: boolean }): ReactNode {
   const [leak] = report.leaks;
   const more = [
     ...(leak?.clashesWith ? ["can break another test"] : []),

@@ -1,7 +1,7 @@
 /** Fits a supervision tree of any size into a few columns. What does not fit is folded into a count. */
 
-import type { TreeEntry } from "./report.ts";
 import { groupBy } from "../supervision/group-by.ts";
+import type { TreeEntry } from "./report.ts";
 
 export interface PlacedEntry {
   /** In the given entries. Of a `rest`, that of the first entry which it stands for. */
@@ -67,7 +67,11 @@ export function layOutTree(
         edge += span;
         const placed = { index, depth, column: edge - span / 2, span, children };
         if (!shown.has(index))
-          return { ...placed, shape: "rest", hidden: hidden.reduce((sum, one) => sum + (sizes[one] ?? 0), 0) };
+          return {
+            ...placed,
+            shape: "rest",
+            hidden: hidden.reduce((sum, one) => sum + (sizes[one] ?? 0), 0),
+          };
         if (isOpen) return { ...placed, shape: "open", hidden: 0 };
         const shape = entries[index]?.isSupervisor ? "closed" : "worker";
         return { ...placed, shape, hidden: (sizes[index] ?? 1) - 1 };

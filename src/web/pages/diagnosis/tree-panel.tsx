@@ -2,7 +2,6 @@
 
 import type { ReactNode } from "react";
 import type { ServerLoad } from "../../../elixir/diagnosis/report.ts";
-import type { Crash, Report, TreeEntry } from "./report.ts";
 import type { Point } from "../../picture/geometry.ts";
 import { Link } from "../../picture/links.tsx";
 import { Pill } from "../../picture/panel.tsx";
@@ -11,6 +10,7 @@ import { Badge, Box, Label, NodeShape } from "../../picture/shapes.tsx";
 import { formatDuration } from "../../widgets/format.ts";
 import { counted } from "../../widgets/words.ts";
 import { CHARACTER, PlaceLink } from "./place-link.tsx";
+import type { Crash, Report, TreeEntry } from "./report.ts";
 import { flattened, layOutTree, type PlacedEntry } from "./tree-layout.ts";
 import { tailOf } from "./wording.ts";
 

@@ -1,0 +1,93 @@
+/** The diagnosis of a Mix project: a dropped folder, the crash button, findings in the editor and at their moments, and the examples. */
+
+import { cpSync, mkdirSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { expect, type Page, test } from "playwright/test";
+import { axeFindings } from "./axe.ts";
+import { dropPath } from "./drop.ts";
+import { waitForRun } from "./page.ts";
+import { openPaused } from "./virtual-time.ts";
+
+const START = "#/run/supervision-basics?t=0.1&lang=en";
+const outcome = (page: Page) => page.locator("main .topic-outcome");
+const button = (page: Page, name: string | RegExp) => page.getByRole("button", { name });
+
+async function dropProject(page: Page, folder: string): Promise<void> {
+  await openPaused(page, START);
+  await dropPath(page, folder, { x: 400, y: 300 });
+  await expect(button(page, "Run and diagnose")).toBeVisible();
+  await expect(page.locator("iframe[title=Sandbox]")).toHaveCount(0);
+  await button(page, "Run and diagnose").click();
+}
+
+function writeProject(folder: string, files: Readonly<Record<string, string>>): string {
+  for (const [path, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), text);
+  }
+  return folder;
+}
+
+const mixFile = (application: string): string =>
+  `defmodule A.MixProject do\n  use Mix.Project\n  def project, do: [app: :a, version: "0.1.0"]\n  def application, do: [${application}]\nend\n`;
+
+test("a dropped project opens on its diagnosis, crashes a process, and opens its findings", async ({
+  page,
+}, info) => {
+  cpSync("examples/shop", info.outputPath("store"), { recursive: true });
+  await dropProject(page, info.outputPath("store"));
+  await expect(outcome(page)).toContainText("3 processes have no supervisor");
+  expect(await axeFindings(page, "main")).toEqual([]);
+
+  await button(page, "Crash an unsupervised process").press("Enter");
+  await expect(outcome(page)).toContainText(
+    /cart\.ex:5 was killed: nobody noticed, and it has not come back/,
+  );
+
+  await button(page, /^Open lib\/shop\/mailer\.ex:\d+ in the editor/).press("Enter");
+  await expect(page.locator(".cm-activeLine")).toContainText("Task.start");
+  await expect(page.getByRole("textbox", { name: "Code of store.ex" })).toBeFocused();
+  await page.keyboard.press("Escape");
+
+  await page
+    .getByRole("region", { name: "Leaks from tests" })
+    .getByRole("button", { name: "Open at its moment" })
+    .click();
+  await waitForRun(page, (run) => run.scenario === "elixir-tests" && run.nowUs > 0);
+  await expect(page).toHaveURL(/elixir-tests/);
+  await page.goBack();
+  await expect(page.getByRole("region", { name: "Leaks from tests" })).toBeVisible();
+});
+
+test("a link opens the repaired example, whose process is restarted", async ({ page }) => {
+  await page.goto("./#/run/shop-repaired");
+  await expect(outcome(page)).toContainText("No finding");
+  await button(page, "Crash a supervised process").click();
+  await expect(outcome(page)).toContainText(/Supervisor noticed, and restarted it/);
+});
+
+test("a library's process is crashed in the test that starts it", async ({ page }, info) => {
+  const files = {
+    "mix.exs": mixFile(""),
+    "lib/a.ex": "defmodule A do\n  def start, do: spawn(fn -> Process.sleep(:infinity) end)\nend\n",
+    "test/test_helper.exs": "ExUnit.start()\n",
+    "test/a_test.exs":
+      'defmodule ATest do\n  use ExUnit.Case\n  test "starts", do: assert(is_pid(A.start()))\nend\n',
+  };
+  await dropProject(page, writeProject(info.outputPath("library"), files));
+  await expect(outcome(page)).toContainText("1 process has no supervisor");
+  await button(page, "Crash an unsupervised process").click();
+  await expect(outcome(page)).toContainText("lib/a.ex:2 was killed: nobody noticed");
+});
+
+test("a project that does not start says why, as text", async ({ page }, info) => {
+  const files = {
+    "mix.exs": mixFile("mod: {A, []}"),
+    "lib/a.ex":
+      'defmodule A do\n  use Application\n  def start(_, _), do: raise("no <b>database</b>")\nend\n',
+  };
+  await dropProject(page, writeProject(info.outputPath("broken"), files));
+  await expect(page.getByRole("region", { name: "Why it did not start" })).toContainText(
+    "no <b>database</b>",
+  );
+});

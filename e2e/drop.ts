@@ -1,0 +1,14 @@
+/** Drops a file or a folder on the page, which only the browser itself can do. */
+
+import type { Page } from "playwright/test";
+
+export async function dropPath(
+  page: Page,
+  path: string,
+  at: { readonly x: number; readonly y: number },
+): Promise<void> {
+  const browser = await page.context().newCDPSession(page);
+  const data = { items: [], files: [path], dragOperationsMask: 1 };
+  for (const type of ["dragEnter", "dragOver", "drop"] as const)
+    await browser.send("Input.dispatchDragEvent", { type, ...at, data });
+}
