@@ -79,7 +79,7 @@ export function diagnosisOf(
   const key = `${reference} ${seed}`;
   const known = jobs.get(key);
   if (known !== undefined && known.read().status !== "failed") return known;
-  // It is the approved code, without the mark that chooses its tests.
+  // It is the approved code, without the file that chooses what runs.
   approveCode(reference);
   jobs.delete(key);
   const running = [...jobs.values()].filter((job) => job.read().status === "running");

@@ -1,7 +1,7 @@
 /** The runs of a Mix project that its diagnosis is shown on. It needs no compiler. */
 
 import { bundleOf, filesOfBundle, type ProjectFile } from "../../elixir/project/bundle.ts";
-import { isTestFile, TESTS_MARK } from "../../elixir/project/files.ts";
+import { TESTS_MARK } from "../../elixir/project/files.ts";
 import { decodeBytes } from "../../engine/base/index.ts";
 import { fileNameOf } from "../../engine/world/attachments.ts";
 import { NEWEST_EDITION } from "../../engine/world/edition.ts";
@@ -15,24 +15,33 @@ export const APPLICATION_PARAMETERS: Parameters = { nodes: 1, edition: NEWEST_ED
 
 export const isMixProject = ({ text }: UserCode): boolean => /^# ==> mix\.exs <==/m.test(text);
 
-/** A library has tests, and nothing that would start by itself. */
-export function isLibrary({ fileName, text }: UserCode): boolean {
-  const files = filesOfBundle(fileName, text).filter(({ file }) => !file.startsWith("deps/"));
-  const starts = ({ file, text: source }: ProjectFile): boolean =>
-    (file.endsWith("mix.exs") ? /^[^#\n]*\bmod: /m : /^\s*use MABEAM\.Simulation\b/m).test(source);
-  return files.some(isTestFile) && !files.some(starts);
+/** The live run of a library is an idle node, on which its code is loaded for the console. */
+const IDLE_NODE: ProjectFile = {
+  file: "mabeam/idle_node.exs",
+  text: "defmodule IdleNode.Simulation do\n  use MABEAM.Simulation\n  def children, do: []\nend\n",
+};
+
+const marked = ({ fileName, text }: UserCode, mark: ProjectFile): UserCode => ({
+  fileName,
+  text: `${text}${text.endsWith("\n") ? "" : "\n"}${bundleOf([mark])}`,
+});
+
+/** The code of a project's live run. */
+export function liveCodeOf(project: UserCode): UserCode {
+  const starts = ({ file, text }: ProjectFile): boolean =>
+    !file.startsWith("deps/") &&
+    (file.endsWith("mix.exs") ? /^[^#\n]*\bmod: /m : /^\s*use MABEAM\.Simulation\b/m).test(text);
+  return filesOfBundle(project.fileName, project.text).some(starts) ? project : marked(project, IDLE_NODE);
 }
 
 /** The code whose scenario is the project's tests. */
-export function withTests({ fileName, text }: UserCode): UserCode {
-  return { fileName, text: `${text}${text.endsWith("\n") ? "" : "\n"}${bundleOf([TESTS_MARK])}` };
-}
+export const withTests = (project: UserCode): UserCode => marked(project, TESTS_MARK);
 
-/** The project of a run, whether that runs its application or its tests. */
+/** The project of a run, without the files that choose what runs. */
 export function projectIn(parameters: Parameters | undefined): UserCode | undefined {
   const reference = codeIn(parameters) ?? "";
   const bytes = storedBytes(reference);
-  return (
-    bytes && { fileName: fileNameOf(reference), text: decodeBytes(bytes).replace(bundleOf([TESTS_MARK]), "") }
-  );
+  if (bytes === undefined) return undefined;
+  const text = decodeBytes(bytes).replace(bundleOf([TESTS_MARK]), "").replace(bundleOf([IDLE_NODE]), "");
+  return { fileName: fileNameOf(reference), text };
 }

@@ -1,20 +1,14 @@
 /** What the page and a sandbox of the role `diagnosis` say to each other. */
 
 import * as v from "valibot";
-import { type Diagnosis, FINDING_KINDS } from "../../elixir/diagnosis/report.ts";
+import { type Diagnosis, FINDING_KINDS, type Progress } from "../../elixir/diagnosis/report.ts";
 
 export interface DiagnosisRequest {
   readonly seed: number;
 }
 
-export interface DiagnosisStep {
-  readonly phase: string;
-  readonly done: number;
-  readonly total: number;
-}
-
 export type DiagnosisAnswer =
-  | { readonly status: "running"; readonly step: DiagnosisStep }
+  | { readonly status: "running"; readonly step: Progress }
   | { readonly status: "done"; readonly diagnosis: Diagnosis }
   | { readonly status: "failed"; readonly error: string };
 

@@ -10,8 +10,7 @@ import { attach } from "../../host/attachments/attach.ts";
 import {
   APPLICATION_PARAMETERS,
   DIAGNOSIS_SEED,
-  isLibrary,
-  withTests,
+  liveCodeOf
 } from "../../host/diagnosis/projects.ts";
 import { tryLoadCode } from "../../host/load-code.ts";
 import { approveCode } from "../../host/sandbox/approval.ts";
@@ -106,11 +105,11 @@ export async function runDraft(session: Session, { fileName, text }: UserCode): 
   return isOpen ? { reference } : refusal(reference);
 }
 
-/** Opens a Mix project on its diagnosis. The live run is its application on one node, or else its tests. */
+/** Opens a Mix project on its diagnosis. The live run is its application on one node. */
 export async function diagnoseDraft(session: Session, project: UserCode): Promise<RunResult> {
   const reference = attach(project.fileName, project.text);
   if (isLocked(uiStore, "scenario")) return { reference, error: LOCKED };
-  const { fileName, text } = isLibrary(project) ? withTests(project) : project;
+  const { fileName, text } = liveCodeOf(project);
   const code = { [CODE_PARAMETER]: attach(fileName, text) };
   approveCode(code[CODE_PARAMETER]);
   const loaded = await prepareSandbox(code);
@@ -120,8 +119,7 @@ export async function diagnoseDraft(session: Session, project: UserCode): Promis
   const isApplication = scenario === ELIXIR_APPLICATION;
   const parameters = { ...(isApplication && APPLICATION_PARAMETERS), ...code };
   const address = { ...defaultAddress([scenario]), seed: DIAGNOSIS_SEED, parameters };
-  // Tests wait, because the diagnosis runs them anyway.
-  const isOpen = await session.openLink({ ...address, lens: "diagnosis" }, isApplication);
+  const isOpen = await session.openLink({ ...address, lens: "diagnosis" }, true);
   return isOpen ? { reference } : refusal(reference);
 }
 

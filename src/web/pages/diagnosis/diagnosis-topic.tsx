@@ -1,8 +1,7 @@
 /** The picture of a project's diagnosis, with its outcome and the button that crashes a process in the live run. */
 
 import type { ReactNode } from "react";
-import type { Diagnosis } from "../../../elixir/diagnosis/report.ts";
-import type { DiagnosisStep } from "../../../host/diagnosis/protocol.ts";
+import type { Diagnosis, Progress } from "../../../elixir/diagnosis/report.ts";
 import type { TopicOf } from "../../picture/contract.ts";
 import { Gauge } from "../../picture/gauges.tsx";
 import { betweenRims } from "../../picture/geometry.ts";
@@ -98,7 +97,7 @@ export function topicOfDiagnosis(diagnosis: Diagnosis, open?: OpenMoment): Topic
   };
 }
 
-export function topicOfProgress({ phase, done, total }: DiagnosisStep): TopicOf<"diagnosis"> {
+export function topicOfProgress({ phase, done, total }: Progress): TopicOf<"diagnosis"> {
   const text = total > 1 ? `${phase}: ${done} of ${total}` : phase;
   return ({ playing, drawTimeUs }) => ({
     outcome: { tone: "pending", text: "Diagnosing the project…", isSteady: true },
