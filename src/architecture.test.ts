@@ -56,7 +56,7 @@ const architecture: Architecture = {
       ["web-tree-sitter"],
     ),
     // The page reads and writes bundles without loading the compiler.
-    "elixir files": layer("elixir/(project/(bundle|files)|diagnosis/report)\\.ts$", []),
+    "elixir files": layer("elixir/(project/(bundle|files)|diagnosis/(report|wording))\\.ts$", []),
     "platform console": layer(
       "elixir/platform/index\\.ts$",
       [...analysis, "elixir", "elixir loader", "elixir platform"],
@@ -139,7 +139,7 @@ const architecture: Architecture = {
       ...layer(
         "(cli|teaching/[^/]+/(commands|relay))/",
         [...belowCli, "command catalog", "class"],
-        ["node:*", "@nats-io/*", "valibot", "ws"],
+        ["node:*", "@nats-io/*", "comlink", "valibot", "ws"],
       ),
       lazyImports: ["dev commands"],
     },

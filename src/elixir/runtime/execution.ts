@@ -16,6 +16,7 @@ import { FIRST_EDITION } from "../../engine/world/edition.ts";
 import { textOf } from "../terms/binaries.ts";
 import type { Binary, Tuple } from "../terms/kinds.ts";
 import { codeById, externalFun, SITES } from "./closures.ts";
+import { withChanges } from "./code-changes.ts";
 import { CONSOLE_PROGRAMS, ROW } from "./console-state.ts";
 import { currentStack, type TracedRaise, traced } from "./errors.ts";
 import { type Code, MACHINE, type Scheduler, SUSPEND } from "./machine.ts";
@@ -56,6 +57,9 @@ const QUANTUM_US = 500;
 /** The kernel restores a process by running it again from its last `become`, so that must not be long ago. */
 const WAITS_BETWEEN_BECOMES = 16;
 
+/** Counts the slices that processes have used up on this thread, for the budget of a test. No simulated code reads it. */
+export const METER = { slices: 0 };
+
 /** A call in progress. */
 export class Execution {
   /** Innermost last. */
@@ -85,6 +89,7 @@ export class Execution {
       while (saved.length > 0) this.frames.push(saved.pop() as Tuple);
       this.at = MACHINE.at;
       if (MACHINE.wait !== undefined) return "waiting";
+      if (MACHINE.context !== undefined) METER.slices++;
       if (++slices === QUANTUM_SLICES) return "preempted";
       MACHINE.fuel = SLICE_FUEL;
     }
@@ -143,10 +148,11 @@ export function hostOf(ctx: Context): Host | undefined {
 
 export function enter(ctx: Context): Settings {
   const settings = settingsOf(ctx);
+  const program = withChanges(ctx, settings.program);
   MACHINE.context = ctx;
   MACHINE.self = ctx.self;
   MACHINE.scheduler = settings.scheduler;
-  activate(settings.program);
+  activate(program);
   return settings;
 }
 
@@ -168,6 +174,8 @@ function* drive(ctx: Context, execution: Execution, isProcess: boolean, firstWai
       execution.quanta = 0;
       try {
         execution.value = yield* wait(ctx);
+        if (isContinuation(execution.value))
+          return isProcess ? execution.value : raiseUnsupported("entering a loop from a callback");
       } catch (thrown) {
         MACHINE.at = execution.at;
         execution.raised = traced(thrown);
@@ -209,7 +217,7 @@ export function callEagerly(ctx: Context, link: { readonly run: Code }, args: Tu
   return drive(ctx, new Execution(MACHINE.frames.splice(0).reverse(), null, MACHINE.at), false, takeWait());
 }
 
-/** When the function of a process returns this, the process goes on as a function of a kernel module. */
+/** When the function of a process or a wait returns this, the process goes on as a function of a kernel module. */
 export function continueAs(module: string, name: string, args: Tuple): Term {
   return { $: "become", mfa: [module, name, args] };
 }
@@ -221,8 +229,11 @@ export function runProcess(ctx: Context, execution: Execution): Blocking<Term> {
 
 /** What the kernel is to do after `runProcess` has returned `result`. */
 export function nextFunction(result: Term): Become | undefined {
-  const marker = result as { readonly $?: string; readonly mfa: Mfa } | null;
-  return marker?.$ === "become" ? become(...marker.mfa) : undefined;
+  return isContinuation(result) ? become(...result.mfa) : undefined;
+}
+
+function isContinuation(term: Term): term is { readonly $: "become"; readonly mfa: Mfa } {
+  return (term as { readonly $?: string } | null | undefined)?.$ === "become";
 }
 
 let immediateCallsMax = CALLS_MAX;
