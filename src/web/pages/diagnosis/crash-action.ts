@@ -52,7 +52,8 @@ export function crashAction(
   const inputs = [{ atUs: moment.atUs + 1, action: kill(pid) }];
   const onPress = (): void => {
     if (isHere && run.nowUs >= moment.atUs && assigns.outside.includes(pid)) act(kill(pid));
-    else if (isHere) plan(inputs);
+    // A figure would keep its later kills, whose outcome would replace this one's.
+    else if (isHere && (open !== undefined || assigns.firstInputUs === null)) plan(inputs);
     else if (open === undefined) rerun(moment.parameters, { inputs });
     else open(moment, inputs);
   };

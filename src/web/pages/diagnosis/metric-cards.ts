@@ -1,13 +1,12 @@
 /** The roadmap's metrics of a diagnosis, as headline figures. */
 
 import type { Metrics } from "../../../elixir/diagnosis/report.ts";
+import { percent } from "../../../elixir/diagnosis/wording.ts";
 import type { Stat } from "../../parts/stat-cards.tsx";
 import { formatCount } from "../../widgets/format.ts";
 import { counted } from "../../widgets/words.ts";
 
-/** Rounded down, so that 100% means all. */
-const percent = (share: number | null): string =>
-  share === null ? "none" : `${Math.floor(100 * share + 1e-9)}%`;
+const share = (part: number | null): string => (part === null ? "none" : percent(part));
 
 export function metricCards(metrics: Metrics): readonly Stat[] {
   const { supervisedProcesses: supervised, unsupervisedProcesses: unsupervised, leaks, sleeps } = metrics;
@@ -15,7 +14,7 @@ export function metricCards(metrics: Metrics): readonly Stat[] {
   return [
     {
       label: "Supervision coverage",
-      value: percent(metrics.supervisionCoverage),
+      value: share(metrics.supervisionCoverage),
       detail: `${formatCount(supervised)} of ${counted(supervised + unsupervised, "process", "processes")}`,
       tone: warning(unsupervised),
     },
@@ -33,7 +32,7 @@ export function metricCards(metrics: Metrics): readonly Stat[] {
     { label: "Sleeps", value: formatCount(sleeps), detail: "in the tests", tone: warning(sleeps) },
     {
       label: "Code that ran",
-      value: percent(metrics.codeCoverage),
+      value: share(metrics.codeCoverage),
       detail: `${formatCount(metrics.linesRun)} of ${counted(metrics.lines, "line")}`,
     },
     {
