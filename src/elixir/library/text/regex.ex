@@ -22,23 +22,8 @@ defmodule Regex do
   end
 
   def compile(source, options) when is_binary(source) and is_list(options) do
-    case :elixir.compile_regex(source, options) do
-      {:ok, names} -> {:ok, %Regex{re_pattern: :lists.sort(names), source: source, opts: options}}
-      :error -> {:error, problem_in(source)}
-    end
-  end
-
-  defp problem_in(<<first, _::binary>>) when first in ~c"*+?",
-    do: {~c"quantifier does not follow a repeatable item", 0}
-
-  defp problem_in(source) do
-    count = &String.count(source, &1)
-
-    cond do
-      count.("[") > count.("]") -> {~c"missing terminating ] for character class", byte_size(source)}
-      count.("(") > count.(")") -> {~c"missing closing parenthesis", byte_size(source)}
-      true -> {~c"invalid regular expression", 0}
-    end
+    with {:ok, names} <- :elixir.compile_regex(source, options),
+         do: {:ok, %Regex{re_pattern: :lists.sort(names), source: source, opts: options}}
   end
 
   def compile!(source, options \\ "") do
@@ -132,6 +117,11 @@ defmodule Regex do
 
   defp substitute(<<byte, rest::binary>>, group), do: [byte | substitute(rest, group)]
   defp substitute("", _group), do: []
+
+  def re_pattern(%Regex{} = regex), do: {:re_pattern, 0, 0, 0, regex}
+  def recompile(%Regex{} = regex), do: {:ok, regex}
+  def recompile!(%Regex{} = regex), do: regex
+  def regex?(term), do: is_struct(term, Regex)
 end
 
 defmodule Regex.CompileError do
