@@ -28,7 +28,7 @@ export const CHAPTERS: readonly ChapterEntry[] = [
     number: 2,
     title: "Supervision",
     summary: "Let a process crash, and have another one restart it.",
-    minutes: 15,
+    minutes: 18,
     lessons: ["who-noticed","let-it-crash"],
     labs: ["supervised-counter"],
     sections: [
@@ -37,6 +37,7 @@ export const CHAPTERS: readonly ChapterEntry[] = [
       {"id":"three-strategies","title":"Three strategies","predictions":["rest"],"exercises":[],"lessons":[],"labs":[]},
       {"id":"when-restarting-does-not-help","title":"When restarting does not help","predictions":["fourth-crash"],"exercises":[],"lessons":["let-it-crash"],"labs":[]},
       {"id":"a-supervisor-in-elixir","title":"A supervisor in Elixir","predictions":[],"exercises":[],"lessons":[],"labs":[]},
+      {"id":"processes-outside-the-tree","title":"Processes outside the tree","predictions":[],"exercises":[],"lessons":[],"labs":[]},
       {"id":"keeping-what-matters","title":"Keeping what matters","predictions":[],"exercises":[],"lessons":[],"labs":["supervised-counter"]},
     ],
     text: async () => (await import("../../teaching/course/chapters/02-supervision.md?raw")).default,

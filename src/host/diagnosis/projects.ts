@@ -42,6 +42,8 @@ export function projectIn(parameters: Parameters | undefined): UserCode | undefi
   const reference = codeIn(parameters) ?? "";
   const bytes = storedBytes(reference);
   if (bytes === undefined) return undefined;
-  const text = decodeBytes(bytes).replace(bundleOf([TESTS_MARK]), "").replace(bundleOf([IDLE_NODE]), "");
+  const text = decodeBytes(bytes)
+    .replace(bundleOf([TESTS_MARK]), "")
+    .replace(bundleOf([IDLE_NODE]), "");
   return { fileName: fileNameOf(reference), text };
 }

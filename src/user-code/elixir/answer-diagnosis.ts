@@ -12,7 +12,11 @@ export async function answerDiagnosis(
 ): Promise<void> {
   try {
     const diagnosis = await withElixir(code, (elixir, files) =>
-      diagnoseProject(elixir, files, { fileName: code.fileName, seed, onProgress: (step) => post({ status: "running", step }) }),
+      diagnoseProject(elixir, files, {
+        fileName: code.fileName,
+        seed,
+        onProgress: (step) => post({ status: "running", step }),
+      }),
     );
     post({ status: "done", diagnosis });
   } catch (error) {

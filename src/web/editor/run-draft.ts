@@ -7,11 +7,7 @@ import { fileNameOf } from "../../engine/world/attachments.ts";
 import { EDITION_PARAMETER, NEWEST_EDITION } from "../../engine/world/edition.ts";
 import { belongsToFile, type Parameters } from "../../engine/world/scenario.ts";
 import { attach } from "../../host/attachments/attach.ts";
-import {
-  APPLICATION_PARAMETERS,
-  DIAGNOSIS_SEED,
-  liveCodeOf
-} from "../../host/diagnosis/projects.ts";
+import { APPLICATION_PARAMETERS, DIAGNOSIS_SEED, liveCodeOf } from "../../host/diagnosis/projects.ts";
 import { tryLoadCode } from "../../host/load-code.ts";
 import { approveCode } from "../../host/sandbox/approval.ts";
 import { prepareSandbox } from "../../host/sandbox/prepare.ts";

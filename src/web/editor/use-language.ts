@@ -19,7 +19,7 @@ export function useLanguage(fileName: string) {
   const typescript = useMemo(() => typescriptSupport((errors) => setTypes(typeStatus(errors))), []);
   return {
     TypeScript: { language: typescript, languageStatus: types },
-    Elixir: { language: ELIXIR_LANGUAGE, languageStatus: "No Hex packages, NIFs, files or sockets." },
+    Elixir: { language: ELIXIR_LANGUAGE, languageStatus: "No Erlang source, NIFs or sockets." },
     Python: { language: PYTHON_SUPPORT, languageStatus: "Standard library only: no NumPy, no pip." },
   }[languageOf(fileName)];
 }

@@ -4,7 +4,6 @@ import type { ReactNode } from "react";
 import type { Diagnosis, Progress } from "../../../elixir/diagnosis/report.ts";
 import type { TopicOf } from "../../picture/contract.ts";
 import { Gauge } from "../../picture/gauges.tsx";
-import { betweenRims } from "../../picture/geometry.ts";
 import { Link } from "../../picture/links.tsx";
 import { type Canvas, type LegendEntry, Picture } from "../../picture/picture.tsx";
 import { Message } from "../../picture/queue.tsx";
@@ -27,6 +26,10 @@ const LEGEND: readonly LegendEntry[] = [
   { mark: <Box at={{ x: -9, y: -6 }} width={18} height={12} radius={3} />, text: "supervisor" },
   { mark: <NodeShape at={ORIGIN} radius={8} tone="accent" fill="tint" />, text: "supervised process" },
   { mark: <NodeShape at={ORIGIN} radius={8} tone="bad" fill="dashed" />, text: "no supervisor" },
+  {
+    mark: <path className="picture-link" data-tone="quiet" strokeDasharray="2 3" d="M-10 0h20" />,
+    text: "started by",
+  },
   { mark: <Message tone="bad" />, text: "one waiting call" },
   { mark: <Badge at={ORIGIN} sign="alert" />, text: "noticed the crash" },
 ];
@@ -56,18 +59,24 @@ function Findings({ report, crashes, canvas: { isNarrow, width } }: FindingsProp
   const rows = looseRows(report, crashes, isNarrow ? 68 : 98);
   const loose = isNarrow ? { x: 4, y: TREE_HEIGHT + 4 } : { x: treeWidth + 20, y: 0 };
   const leak = isNarrow ? { x: 4, y: loose.y + (rows.at(-1)?.at.y ?? 10) + 54 } : { x: 734, y: 0 };
+  // From under each starter, along the edge of the tree, to what it has started.
+  const origins = rows.flatMap(({ process, at }) => {
+    const from = geometry.below(process.observed?.startedBy.name);
+    if (from === undefined) return [];
+    const [x, y] = [treeWidth + 8, from.y + 10];
+    return [`M${from.x} ${from.y}V${y}H${x}`, `M${x} ${y}V${at.y}H${loose.x + at.x - LOOSE_RADIUS}`];
+  });
   return (
     <>
       <TreePanel {...{ report, crashes, geometry }} width={treeWidth}>
-        {rows.map(({ process, at }) => {
-          const from = isNarrow ? undefined : geometry.find(process.observed?.startedBy.name);
-          const to = { x: loose.x + at.x, y: at.y };
-          return (
-            from && (
-              <Link key={at.y} {...betweenRims({ from, to, bend: 14 }, 0, LOOSE_RADIUS)} width={1} isDashed />
-            )
-          );
-        })}
+        {!isNarrow && (
+          <path
+            className="picture-link"
+            data-tone="quiet"
+            strokeDasharray="2 3"
+            d={[...new Set(origins)].join("")}
+          />
+        )}
       </TreePanel>
       <UnsupervisedPanel at={loose} width={isNarrow ? width - 8 : 248} {...{ report, rows }} />
       {!isNarrow && (

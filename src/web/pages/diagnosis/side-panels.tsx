@@ -148,7 +148,7 @@ function Outliving(props: { readonly leak: Leak; readonly top: number; readonly 
       <Box at={{ x: 1, y: top }} width={endX - 1} height={26} radius={6}>
         <title>{leak.test}</title>
         <Label at={{ x: endX / 2, y: 13 }} size={12} isBold>
-          {shortened(leak.test, Math.floor(endX / 7.4))}
+          test runs
         </Label>
       </Box>
       <Link from={{ x: 18, y: top + 26 }} to={{ x: 18, y: y - 13 }} hasArrow />

@@ -7,7 +7,7 @@ import { Link } from "../../picture/links.tsx";
 import { Pill } from "../../picture/panel.tsx";
 import { Queue } from "../../picture/queue.tsx";
 import { Badge, Box, Label, NodeShape } from "../../picture/shapes.tsx";
-import { formatDuration } from "../../widgets/format.ts";
+import { formatCount, formatDuration } from "../../widgets/format.ts";
 import { counted } from "../../widgets/words.ts";
 import { CHARACTER, PlaceLink } from "./place-link.tsx";
 import type { Crash, Report, TreeEntry } from "./report.ts";
@@ -18,6 +18,7 @@ export const TREE_HEIGHT = 360;
 
 const PADDING = 10;
 const COLUMN_MIN = 60;
+const COLUMN_ROOMY = 90;
 const COLUMN_MAX = 120;
 const ROOT_Y = 50;
 const LEAF_Y = 168;
@@ -32,8 +33,8 @@ interface TreeGeometry {
   /** The entry of the hottest server; -1 if it is not in the tree. */
   readonly hot: number;
   readonly pointOf: (entry: PlacedEntry) => Point;
-  /** Where the process with this label is drawn, if it is. */
-  readonly find: (label: string | undefined) => Point | undefined;
+  /** The point under the name of this worker, if it is in the row of workers. */
+  readonly below: (label: string | undefined) => Point | undefined;
 }
 
 export function treeGeometry(report: Report, crashes: readonly Crash[], width: number): TreeGeometry {
@@ -54,11 +55,12 @@ export function treeGeometry(report: Report, crashes: readonly Crash[], width: n
     if (shape === "open") return { x, y: ROOT_Y + (depth * (leafY - ROOT_Y)) / levels };
     return { x, y: index === hot && shape === "worker" ? HOT_Y : leafY };
   };
-  const find = (label: string | undefined): Point | undefined => {
-    const entry = placed.find(({ index, shape }) => shape !== "rest" && tree[index]?.label === label);
-    return entry && pointOf(entry);
+  const below = (label: string | undefined): Point | undefined => {
+    const entry = placed.find(({ index, shape }) => shape === "worker" && tree[index]?.label === label);
+    if (entry === undefined || entry.index === hot) return undefined;
+    return { x: pointOf(entry).x, y: leafY + (columnWidth < COLUMN_ROOMY ? 52 : 38) };
   };
-  return { placed, columnWidth, hot, pointOf, find };
+  return { placed, columnWidth, hot, pointOf, below };
 }
 
 interface TreePanelProps {
@@ -117,7 +119,10 @@ interface ProcessProps {
 }
 
 function Supervisor({ at, label, room, hasNoticed }: ProcessProps & { readonly room: number }): ReactNode {
-  const text = tailOf(label, Math.floor((room - 8) / 7.4));
+  const length = Math.floor((room - 8) / 7.4);
+  // The shape already says that it is a supervisor.
+  const isLong = label.split(".").slice(-2).join(".").length > length;
+  const text = tailOf(isLong ? label.replace(/\.Supervisor$/, "") : label, length);
   const width = Math.min(room, text.length * 7.4 + 20);
   return (
     <g>
@@ -137,9 +142,10 @@ interface LeafProps extends ProcessProps {
 }
 
 function Leaf({ at, label, entry, crash, hasNoticed, isLower, columnWidth, width }: LeafProps): ReactNode {
-  const isTight = columnWidth < 90;
+  const isTight = columnWidth < COLUMN_ROOMY;
   const room = Math.min(isTight ? 2 * columnWidth - 12 : columnWidth, 2 * at.x, 2 * (width - at.x));
-  const name = entry.shape === "rest" ? "more" : tailOf(label, Math.floor(room / CHARACTER));
+  const name =
+    entry.shape === "rest" ? "more" : tailOf(label.replace(/^[A-Z]\w*\./, ""), Math.floor(room / CHARACTER));
   const count = (
     <Label at={entry.shape === "closed" ? { x: 19, y: 13 } : { x: 0, y: 0 }} size={12} isBold>
       {entry.shape === "rest" ? `+${entry.hidden}` : entry.hidden}
@@ -202,7 +208,7 @@ function Hot(props: { readonly server: ServerLoad; readonly x: number; readonly 
         width={queueWidth}
         count={server.queueMax}
         tone="bad"
-        caption={`${counted(server.queueMax, "call waits", "calls wait")}, up to ${formatDuration(1_000 * server.waitMaxMs)}`}
+        caption={`${formatCount(server.queueMax)} wait, up to ${formatDuration(1_000 * server.waitMaxMs)}`}
       />
       <Link from={head} to={{ x: x - HOT_RADIUS, y: HOT_Y }} tone="bad" hasArrow />
       <NodeShape at={{ x, y: HOT_Y }} radius={HOT_RADIUS} tone="bad" fill="tint" />
