@@ -1,7 +1,7 @@
 /** How long callers wait at each server, and why. */
 
 import { EVENT_KIND, isTagged, type Term, type TraceRecord } from "../../engine/kernel/index.ts";
-import { isSupervisor, serverModuleOf, serverStateOf } from "../../engine/otp/index.ts";
+import { callbackStateOf, isSupervisor } from "../../engine/otp/index.ts";
 import { moduleText } from "../terms/kinds.ts";
 import type { Draft } from "./findings.ts";
 import { type Line, placeOf } from "./lines.ts";
@@ -22,6 +22,8 @@ const BACKLOG_MIN = 50;
 const READ_QUEUE_MIN = 10;
 const READ_CALLS_MIN = 100;
 const READ_SHARE_MIN = 0.9;
+
+const AGENT = "Elixir.Agent.Server";
 
 class Load {
   calls = 0;
@@ -110,7 +112,7 @@ export class ServerWatcher implements Watcher {
       load.block = { sinceUs: nowUs, line: ran.lastLine?.role === "test" ? undefined : ran.lastLibLine };
       return;
     }
-    const state = serverStateOf(process)?.state ?? process.state;
+    const state = callbackStateOf(process)?.state;
     if (load.callStartUs !== undefined) {
       if (nowUs - load.callStartUs >= BLOCK_MIN_US) load.blockingCalls++;
       if (state === load.state && !load.hadEffect) load.reads++;
@@ -171,8 +173,8 @@ export class ServerWatcher implements Watcher {
       isBottleneck,
       moment: load.moment as Moment,
     };
-    const module = moduleText(serverModuleOf(process) ?? "");
-    const subject = /^(Agent\.Server|:)$/.test(module) ? callLine.module : module;
+    const module = callbackStateOf(process)?.module ?? AGENT;
+    const subject = module === AGENT ? callLine.module : moduleText(module);
     return { load: summary, finding: isBottleneck ? findingOf(summary, subject, doesBlock) : undefined };
   }
 }
