@@ -14,6 +14,34 @@ export const isElixirFile = (path: string): boolean => /\.exs?$/i.test(path);
 /** A bundle lists such a file without its text, so that the run can name it as not read. */
 export const isErlangFile = (path: string): boolean => /\.(erl|xrl|yrl)$/i.test(path);
 
+export const MANIFEST_FILE = "mabeam/checkout.json";
+
+/** In a bundle, a data file's path is followed by its encoding. */
+export const DATA_SUFFIX = / \((data|base64)\)$/;
+
+/** Whether a file of a bundle is code, and neither data nor the manifest. */
+export const isSource = ({ file }: ProjectFile): boolean => file !== MANIFEST_FILE && !DATA_SUFFIX.test(file);
+
+/** Where the project lies on the simulated disk. */
+export const PROJECT_ROOT = "/project";
+
+export const folderOf = (path: string): string => path.slice(0, path.lastIndexOf("/") + 1);
+
+/** An absolute path without `.`, `..` and repeated slashes. */
+export function normalised(path: string): string {
+  const segments: string[] = [];
+  for (const segment of path.split("/"))
+    if (segment === "..") segments.pop();
+    else if (segment !== "." && segment !== "") segments.push(segment);
+  return `/${segments.join("/")}`;
+}
+
+/** The path in the bundle that `path` means in its `folder`; undefined if that is outside the project. */
+export function pathFrom(folder: string, path: string): string | undefined {
+  const whole = normalised(path.startsWith("/") ? path : `${PROJECT_ROOT}/${folder}${path}`);
+  return `${whole}/`.startsWith(`${PROJECT_ROOT}/`) ? whole.slice(PROJECT_ROOT.length + 1) : undefined;
+}
+
 /** `siblings` are the names beside the folder: `deps` is Mix's own only next to a mix.exs, and may also be a part of `lib`. */
 export function isSkippedFolder(name: string, siblings: readonly string[]): boolean {
   if (name === "deps") return siblings.includes("mix.exs") || siblings.includes("lib");
@@ -44,7 +72,8 @@ export const TESTS_MARK: ProjectFile = {
 };
 
 export const isTestFile = ({ file, text }: ProjectFile): boolean =>
-  file.endsWith("_test.exs") || (/^\s*use ExUnit\.Case\b/m.test(text) && /^\s*(doc)?test\b/m.test(text));
+  file.endsWith("_test.exs") ||
+  (isSource({ file, text }) && /^\s*use ExUnit\.Case\b/m.test(text) && /^\s*(doc)?test\b/m.test(text));
 
 /** Whether a bundle means its tests. A Mix project or a simulation that merely has tests does not. */
 export function isTestBundle(files: readonly ProjectFile[]): boolean {
@@ -52,7 +81,7 @@ export function isTestBundle(files: readonly ProjectFile[]): boolean {
     /(^|\/)mix\.exs$/.test(file) || /^\s*use MABEAM\.Simulation\b/m.test(text);
   return (
     files.some(({ file }) => file === TESTS_MARK.file) ||
-    (files.some(isTestFile) && !files.some(isApplication))
+    (files.some(isTestFile) && !files.filter(isSource).some(isApplication))
   );
 }
 

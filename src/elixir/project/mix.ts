@@ -1,4 +1,4 @@
-/** Evaluates mix.exs and config/*.exs, and finds the files that Mix would compile. */
+/** Evaluates mix.exs and config/*.exs. */
 
 import type { Term } from "../../engine/kernel/index.ts";
 import type { Compilation } from "../compiler/compilation.ts";
@@ -6,39 +6,55 @@ import { runAtCompileTime } from "../compiler/compile-time.ts";
 import { newScope } from "../compiler/library.ts";
 import { raiseMessage } from "../runtime/errors.ts";
 import { linkTo } from "../runtime/modules.ts";
-import { textOf } from "../terms/binaries.ts";
+import { stringOf, textOf } from "../terms/binaries.ts";
 import type { Binary, Fun, Tuple } from "../terms/kinds.ts";
-import { itemsOf } from "../terms/lists.ts";
+import { itemsOf, keywordValue } from "../terms/lists.ts";
 import type { ProjectFile } from "./bundle.ts";
+import type { Manifest } from "./checkout.ts";
+import { folderOf, pathFrom } from "./files.ts";
+import { absolute, type ProjectDisk } from "./project-disk.ts";
 
 /** The library's part of this, in library/projects/mix.ex. */
 export const PROJECT = "elixir_project";
 
 /** `Config` is no library module, because scripts often have one of their own with this name. */
-export const CONFIG_ALIASES: ReadonlyMap<string, string> = new Map([["Config", "elixir_config"]]);
+export const CONFIG_ALIASES: ReadonlyMap<string, string> = new Map([
+  ["Config", "elixir_config"],
+]);
 
+/** A project in compilation. */
+export interface Build {
+  readonly compilation: Compilation;
+  /** Its Elixir and Erlang files. */
+  readonly files: readonly ProjectFile[];
+  readonly manifest: Manifest | undefined;
+  readonly disk: ProjectDisk;
+  readonly environment: string;
+}
+
+/** An entry of `deps` that applies in its project's environment. */
+export interface Declared {
+  readonly name: string;
+  /** Of a `path:` inside the project. */
+  readonly folder: string | undefined;
+  readonly isOptional: boolean;
+  readonly isStarted: boolean;
+  readonly environment: string;
+}
+
+/** Its paths are those of the bundle. A folder's ends with a slash, or is empty. */
 export interface MixProject {
-  /** Ends with a slash, or is empty. */
   readonly folder: string;
   /** Null for an umbrella, as is `specification`. */
   readonly app: string | null;
   readonly specification: Term;
-  /** These three are paths in the bundle. */
+  /** What `project/0` has returned. */
+  readonly config: Term;
   readonly sourceFolders: readonly string[];
+  readonly testFolders: readonly string[];
   readonly appsFolder: string | undefined;
   readonly configFile: string;
-  /** The dependencies and extra applications that it needs in this environment and that the library does not have. */
-  readonly needs: readonly string[];
-}
-
-export const folderOf = (path: string): string => path.slice(0, path.lastIndexOf("/") + 1);
-
-function joined(folder: string, relative: string): string {
-  const segments: string[] = [];
-  for (const segment of `${folder}${relative}`.split("/"))
-    if (segment === "..") segments.pop();
-    else if (segment !== "." && segment !== "") segments.push(segment);
-  return segments.join("/");
+  readonly dependencies: readonly Declared[];
 }
 
 /** Calls a function of the library now. What it raises becomes a compile error in `file`. */
@@ -46,54 +62,105 @@ export function callProject(file: string, name: string, args: Tuple, module = PR
   return runAtCompileTime(newScope(file, "", new Map()), 0, linkTo(module, name, args.length).run, args);
 }
 
-function readMixFile(compilation: Compilation, source: ProjectFile): MixProject {
-  compilation.evaluate(source);
+const callback = (run: (argument: Term) => Term): Fun => ({
+  $: "fun",
+  id: "compile time",
+  arity: 1,
+  env: [run as unknown as Term],
+});
+
+function evaluate({ compilation, disk }: Build, source: ProjectFile, aliases?: typeof CONFIG_ALIASES): void {
+  disk.noteSource(source.file);
+  compilation.evaluate(source, aliases);
+}
+
+/** Makes `Code.require_file` at compile time evaluate a file of the project, which is then not compiled again. */
+export function allowRequiring(build: Build): void {
+  const require = (path: Term): Term => {
+    const wanted = textOf(path as Binary);
+    const source = build.files.find(({ file }) => absolute(file) === wanted);
+    if (source === undefined) return false;
+    build.disk.compiled.add(wanted);
+    evaluate(build, source);
+    return true;
+  };
+  callProject("mix.exs", "require_with", [callback(require)]);
+}
+
+export function readMixFile(build: Build, source: ProjectFile): MixProject {
+  evaluate(build, source);
   const folder = folderOf(source.file);
-  const [app, specification, paths, apps, config, needs] = callProject(source.file, "describe", []) as Tuple;
-  const pathOf = (path: Term): string => joined(folder, textOf(path as Binary));
-  const folderAt = (path: Term): string => `${pathOf(path)}/`.replace(/^\/$/, "");
+  const described = callProject(source.file, "describe", []) as Tuple;
+  const [app, specification, paths, apps, configPath, deps, config] = described;
+  const pathOf = (path: Term): string | undefined => pathFrom(folder, textOf(path as Binary));
+  const folderAt = (path: Term): string | undefined => pathOf(path)?.replace(/.$/, "$&/");
+  const foldersAt = (list: Term): string[] => (itemsOf(list) ?? []).flatMap((path) => folderAt(path) ?? []);
+  const declared = ([name, path, isOptional, isStarted, environment]: Tuple): Declared => ({
+    name: name as string,
+    folder: path === null ? undefined : folderAt(path),
+    isOptional: isOptional === true,
+    isStarted: isStarted === true,
+    environment: environment as string,
+  });
+  const testPaths = keywordValue(config, "test_paths");
+  if (app !== null) build.disk.applications.set(app as string, absolute(folder));
   return {
     folder,
     app: app as string | null,
     specification,
-    sourceFolders: (itemsOf(paths) ?? []).map(folderAt),
+    config,
+    sourceFolders: foldersAt(paths),
+    testFolders: testPaths ? foldersAt(testPaths) : [`${folder}test/`],
     appsFolder: apps === null ? undefined : folderAt(apps),
-    configFile: pathOf(config),
-    needs: (itemsOf(needs) ?? []) as string[],
+    configFile: pathOf(configPath) ?? `${folder}config/config.exs`,
+    dependencies: ((itemsOf(deps) ?? []) as Tuple[]).map(declared),
   };
+}
+
+/** Of an umbrella's applications, the one that was asked for and those that it needs. */
+function neededBy(main: MixProject, all: readonly MixProject[]): MixProject[] {
+  const needed = new Set([main]);
+  for (const { dependencies } of needed)
+    for (const other of all) if (dependencies.some(({ name }) => name === other.app)) needed.add(other);
+  return all.filter((one) => one.app === null || needed.has(one));
 }
 
 /** The outermost mix.exs files, each followed by those of its umbrella's applications. */
-export function readMixFiles(compilation: Compilation, files: readonly ProjectFile[]): MixProject[] {
-  const all = files.filter(({ file }) => /(^|\/)mix\.exs$/.test(file));
+export function readMixFiles(build: Build): MixProject[] {
+  const all = build.files.filter(({ file }) => /(^|\/)mix\.exs$/.test(file));
   const isOutermost = (one: ProjectFile): boolean =>
     all.every((other) => other === one || !one.file.startsWith(folderOf(other.file)));
-  return all.filter(isOutermost).flatMap((source) => {
-    const root = readMixFile(compilation, source);
+  const projects = all.filter(isOutermost).flatMap((source) => {
+    const root = readMixFile(build, source);
     const children = all.filter(({ file }) => file.replace(/[^/]+\/mix\.exs$/, "") === root.appsFolder);
-    return [root, ...children.map((child) => readMixFile(compilation, child))];
+    return [root, ...children.filter((child) => child !== source).map((child) => readMixFile(build, child))];
   });
+  const main = projects.find(({ folder }) => folder === build.manifest?.main);
+  return main === undefined ? projects : neededBy(main, projects);
 }
 
 /** Evaluates a configuration file and those that it imports. */
-export function readConfig(compilation: Compilation, files: readonly ProjectFile[], path: string): void {
+export function readConfig(build: Build, path: string): void {
   const read: string[] = [];
-  const evaluate = (source: ProjectFile): void => {
+  const evaluateConfig = (source: ProjectFile): void => {
     read.push(source.file);
-    const importConfig = (relative: Term): Term => {
-      const wanted = joined(folderOf(source.file), textOf(relative as Binary));
-      const found = files.find(({ file }) => file === wanted);
+    const importFile = (whole: Term): void => {
+      const wanted = pathFrom("", textOf(whole as Binary)) ?? textOf(whole as Binary);
+      const found = build.files.find(({ file }) => file === wanted);
       if (found === undefined) raiseMessage("ArgumentError", `import_config: the project has no ${wanted}`);
       if (read.includes(wanted))
         raiseMessage("ArgumentError", `attempting to load configuration ${wanted} recursively`);
-      evaluate(found);
+      evaluateConfig(found);
+    };
+    const importer = callback((relative) => {
+      const folder = stringOf(absolute(folderOf(source.file)));
+      itemsOf(callProject(source.file, "imported", [folder, relative]))?.forEach(importFile);
       callProject(source.file, "import_with", [importer]);
       return "ok";
-    };
-    const importer: Fun = { $: "fun", id: "compile time", arity: 1, env: [importConfig as unknown as Term] };
+    });
     callProject(source.file, "import_with", [importer]);
-    compilation.evaluate(source, CONFIG_ALIASES);
+    evaluate(build, source, CONFIG_ALIASES);
   };
-  const first = files.find(({ file }) => file === path);
-  if (first !== undefined) evaluate(first);
+  const first = build.files.find(({ file }) => file === path);
+  if (first !== undefined) evaluateConfig(first);
 }

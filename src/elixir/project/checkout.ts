@@ -1,0 +1,114 @@
+/** What a bundle holds of a checkout besides its source: data files, byte for byte, and a manifest. It needs no compiler. */
+
+import type { ProjectFile } from "./bundle.ts";
+import { DATA_SUFFIX, MANIFEST_FILE } from "./files.ts";
+
+/** Every host has them, but the pure layers are compiled without host types. */
+declare const atob: (base64: string) => string;
+declare const btoa: (bytes: string) => string;
+declare const escape: (bytes: string) => string;
+declare const unescape: (escaped: string) => string;
+
+/** What was found in a dependency's folder. */
+export interface Fetched {
+  /**
+   * `named`: code names some of its modules. `started`: only its application is needed. The bundle has no file of an
+   * `unused` or `erlang` one.
+   */
+  readonly use: "named" | "started" | "unused" | "erlang";
+  /** The modules whose files were left out, without `Elixir.`. */
+  readonly leftOut: readonly string[];
+  /** Of an unused one: its own dependencies, which the project may use directly. */
+  readonly needs: readonly string[];
+}
+
+/** Paths are those of the bundle. A folder's ends with a slash. */
+export interface Manifest {
+  /** The application of an umbrella that the command was given. */
+  readonly main?: string;
+  /** The test files and folders that the command was given, in place of `test_paths`. */
+  readonly tests?: readonly string[];
+  readonly folders?: readonly string[];
+  /** The files that exist, but whose contents the bundle lacks. */
+  readonly sizes?: Readonly<Record<string, number>>;
+  /** Source files behind a symbolic link that leaves the project. They are compiled, but not on the disk. */
+  readonly linked?: readonly string[];
+  readonly dependencies?: Readonly<Record<string, Fetched>>;
+  /** In a journal: the digest of the sources that are left, and the id of the program that all of them gave. */
+  readonly program?: readonly [digest: string, id: string];
+}
+
+const isText = (value: unknown): boolean => typeof value === "string";
+const isTexts = (value: unknown): boolean => Array.isArray(value) && value.every(isText);
+const isRecordOf = (value: unknown, isItem: (item: never) => boolean): boolean =>
+  value instanceof Object && (Object.values(value) as never[]).every(isItem);
+
+const FIELDS: Readonly<Record<keyof Manifest, (value: unknown) => boolean>> = {
+  main: isText,
+  tests: isTexts,
+  folders: isTexts,
+  sizes: (value) => isRecordOf(value, Number.isSafeInteger),
+  linked: isTexts,
+  dependencies: (value) =>
+    isRecordOf(value, (one: Fetched | null) => isTexts(one?.leftOut) && isTexts(one?.needs)),
+  program: (value) => isTexts(value) && /^\w+,\w+$/.test(String(value)),
+};
+
+/** Undefined for a bundle without one. Throws a `SyntaxError` for one that is damaged. */
+export function manifestOf(files: readonly ProjectFile[]): Manifest | undefined {
+  const text = files.find(({ file }) => file === MANIFEST_FILE)?.text;
+  if (text === undefined) return undefined;
+  const manifest = JSON.parse(text) ?? {};
+  for (const [name, isValid] of Object.entries(FIELDS))
+    if (manifest[name] !== undefined && !isValid(manifest[name]))
+      throw new SyntaxError(`"${name}" has a wrong type`);
+  return manifest;
+}
+
+/** The manifest comes last, after what a reader of the bundle cares about. */
+export function withManifest(files: readonly ProjectFile[], changes: Manifest): ProjectFile[] {
+  const fields = Object.entries({ ...manifestOf(files), ...changes })
+    .filter(([, value]) => typeof value === "string" || Object.keys(value).length > 0)
+    .map(([name, value]) => `\n  "${name}": ${JSON.stringify(value)}`);
+  const others = files.filter(({ file }) => file !== MANIFEST_FILE);
+  return [...others, { file: MANIFEST_FILE, text: `{${fields.join(",")}\n}\n` }];
+}
+
+/** One character per byte, as in a binary. */
+function byteString(bytes: Uint8Array): string {
+  let text = "";
+  for (let start = 0; start < bytes.length; start += 8192)
+    text += String.fromCharCode.apply(null, bytes.subarray(start, start + 8192) as unknown as number[]);
+  return text;
+}
+
+/** Undefined unless the bytes are UTF-8 that a bundle and an editor leave unchanged. */
+function plainText(bytes: string): string | undefined {
+  if (/[^\t\n -~\x80-\xff]/.test(bytes) || (bytes !== "" && !bytes.endsWith("\n"))) return undefined;
+  if (!/[\x80-\xff]/.test(bytes)) return bytes;
+  try {
+    const text = decodeURIComponent(escape(bytes));
+    return /[\u2028\u2029\uFEFF]/.test(text) ? undefined : text;
+  } catch {
+    return undefined;
+  }
+}
+
+export function dataFileOf(path: string, contents: Uint8Array): ProjectFile {
+  const bytes = byteString(contents);
+  const text = plainText(bytes);
+  return text === undefined
+    ? { file: `${path} (base64)`, text: `${btoa(bytes).replace(/.{4000}/g, "$&\n")}\n` }
+    : { file: `${path} (data)`, text };
+}
+
+export const pathOf = ({ file }: ProjectFile): string => file.replace(DATA_SUFFIX, "");
+
+/** One character per byte. Undefined if it was damaged in an editor. */
+export function contentsOf({ file, text }: ProjectFile): string | undefined {
+  try {
+    return file.endsWith(" (base64)") ? atob(text) : unescape(encodeURIComponent(text));
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,170 @@
+/** Finds a project's dependencies, transitively, and compiles them. One that fails stops only the code that needs it. */
+
+import type { Term } from "../../engine/kernel/index.ts";
+import { check } from "../compiler/compile-source.ts";
+import { CompileError } from "../syntax/compile-error.ts";
+import { isTuple } from "../terms/kinds.ts";
+import { itemsOf, keywordValue } from "../terms/lists.ts";
+import type { Fetched } from "./checkout.ts";
+import { type Build, callProject, type Declared, type MixProject, readMixFile } from "./mix.ts";
+
+/** The library has them, whether or not they were fetched. */
+const BUILT_IN = new Set(
+  "kernel stdlib elixir logger crypto runtime_tools telemetry fuse poolboy".split(" "),
+);
+
+const OUT_OF_SCOPE: readonly (readonly [RegExp, string])[] = [
+  [/^phoenix(_live_view|_ecto)?$/, "Phoenix needs sockets"],
+  [/^(ecto|ecto_sql|postgrex|myxql)$/, "Ecto needs a database"],
+  [/^(rustler|rustler_precompiled|elixir_make|zigler)$/, "NIFs are native code"],
+];
+
+export interface Dependency extends MixProject {
+  readonly app: string;
+  readonly environment: string;
+}
+
+export interface Dependencies {
+  /** Each comes after those that it needs. */
+  readonly found: readonly Dependency[];
+  /** Fetched, but no code names them. */
+  readonly unused: readonly string[];
+  /** Applications that others need, and that cannot be loaded. */
+  readonly absent: readonly string[];
+  readonly notes: readonly string[];
+}
+
+export const applicationsIn = ({ specification }: MixProject): string[] =>
+  (itemsOf(keywordValue(specification, "applications")) ?? []) as string[];
+
+const fetchedOf = ({ manifest }: Build, name: string): Fetched | undefined =>
+  Object.hasOwn(manifest?.dependencies ?? {}, name) ? manifest?.dependencies?.[name] : undefined;
+
+const listed = (names: readonly string[], sentence: (list: string) => string): string[] =>
+  names.length > 0 ? [sentence(names.join(", "))] : [];
+
+class Resolver {
+  readonly found = new Map<string, Dependency>();
+  readonly unused: string[] = [];
+  readonly erlang: string[] = [];
+  readonly missing: string[] = [];
+  readonly failed = new Map<string, string>();
+  readonly seen: Set<string>;
+  private readonly build: Build;
+  private readonly depsFolder: string;
+
+  constructor(build: Build, projects: readonly MixProject[]) {
+    this.build = build;
+    this.depsFolder = `${projects[0]?.folder ?? ""}deps/`;
+    this.seen = new Set([...BUILT_IN, ...projects.flatMap(({ app }) => app ?? [])]);
+    // Breadth first, so that the project's own entry overrides a dependency's.
+    const queue = projects.flatMap(({ dependencies }) => dependencies);
+    for (const declared of queue)
+      if (this.seen.size < this.seen.add(declared.name).size) queue.push(...this.resolve(declared));
+  }
+
+  /** Returns its own dependencies. An optional one counts only if the project has it too. */
+  private resolve({ name, folder, environment }: Declared): readonly Declared[] {
+    const { build } = this;
+    const fetched = fetchedOf(build, name);
+    const source = [folder, `${this.depsFolder}${name}/`]
+      .map((one) => build.files.find(({ file }) => file === `${one}mix.exs`))
+      .find((one) => one !== undefined);
+    if (source === undefined) {
+      (fetched === undefined ? this.missing : fetched.use === "erlang" ? this.erlang : this.unused).push(name);
+      const rest = { folder: undefined, isOptional: false, isStarted: true, environment: "prod" };
+      return (fetched?.needs ?? []).map((inner) => ({ name: inner, ...rest }));
+    }
+    callProject(source.file, "begin", [environment]);
+    try {
+      const project = readMixFile(build, source);
+      this.found.set(name, { ...project, app: name, environment });
+      return project.dependencies.filter(({ isOptional }) => !isOptional);
+    } catch (thrown) {
+      if (!(thrown instanceof CompileError)) throw thrown;
+      const [{ file = source.file, line = 1, message = "" } = {}] = thrown.problems;
+      this.failed.set(name, `${file}:${line}: ${message}`);
+      return [];
+    }
+  }
+}
+
+function inOrder(found: ReadonlyMap<string, Dependency>): Dependency[] {
+  const ordered: Dependency[] = [];
+  const seen = new Set<string>();
+  const visit = (name: string): void => {
+    const dependency = found.get(name);
+    if (dependency === undefined || seen.size === seen.add(name).size) return;
+    for (const inner of dependency.dependencies) visit(inner.name);
+    ordered.push(dependency);
+  };
+  for (const name of found.keys()) visit(name);
+  return ordered;
+}
+
+export function findDependencies(build: Build, projects: readonly MixProject[]): Dependencies {
+  const { compilation, environment } = build;
+  const known = compilation.unsupported.length;
+  const { found, unused, erlang, missing, failed, seen } = new Resolver(build, projects);
+  compilation.unsupported.length = known;
+  callProject("mix.exs", "begin", [environment]);
+  const extra = [...new Set([...projects, ...found.values()].flatMap(applicationsIn))].filter(
+    (name) => !seen.has(name),
+  );
+  const ofOwn = extra.filter((name) => projects.some((one) => applicationsIn(one).includes(name)));
+  const unavailable = [...missing, ...erlang, ...failed.keys()];
+  for (const name of [...unavailable, ...ofOwn]) compilation.program.unavailable.dependencies.add(name);
+  const notes = [
+    ...listed(missing, (list) => `these dependencies are missing: ${list}. To use them, run mix deps.get`),
+    ...listed(erlang, (list) => `these dependencies are written in Erlang, which is out of scope: ${list}`),
+    ...listed(ofOwn, (list) => `these applications are not available in the simulator: ${list}`),
+    ...[...failed].map(([name, cause]) => `the dependency ${name} is left out: ${cause}`),
+    ...OUT_OF_SCOPE.flatMap(([pattern, reason]) =>
+      listed(
+        [...seen].filter((name) => pattern.test(name)),
+        (list) => `${reason}, which the simulator lacks, so code that uses ${list} is out of scope`,
+      ),
+    ),
+  ];
+  return { found: inOrder(found), unused, absent: [...unavailable, ...extra], notes };
+}
+
+function callbackOf({ specification }: Dependency): Term {
+  const callback = keywordValue(specification, "mod");
+  return isTuple(callback) ? callback[0] : undefined;
+}
+
+/** Returns why its application cannot be started, if it cannot. */
+function compileOne(build: Build, dependency: Dependency, absent: readonly string[]): string | undefined {
+  const { compilation, files, disk } = build;
+  const { app, folder, sourceFolders, environment } = dependency;
+  const sources = files.filter(({ file }) => file.endsWith(".ex") && sourceFolders.some((one) => file.startsWith(one)));
+  for (const { file } of sources) disk.noteSource(file);
+  callProject(`${folder}mix.exs`, "begin", [environment]);
+  const lists = compilation.addDependency(sources);
+  const fetched = fetchedOf(build, app);
+  const broken = compilation.program.modules.get(callbackOf(dependency) as string)?.unsupported;
+  if (broken !== undefined) return `${broken.file}:${broken.line}: ${broken.message}`;
+  if (fetched?.use !== "started") return undefined;
+  // No code of the project needs it, so it must not be what stops a run.
+  const [lacking] = check(lists).filter(({ isUnsupported }) => isUnsupported);
+  const needed = applicationsIn(dependency).find((name) => absent.includes(name));
+  return lacking ? `${lacking.file}:${lacking.line}: ${lacking.message}` : needed && `it needs ${needed}`;
+}
+
+/** Returns the applications whose callback cannot run, each with the reason. */
+export function compileDependencies(build: Build, { found, unused, absent }: Dependencies): Map<string, string> {
+  const { compilation, environment } = build;
+  const stopped = new Map<string, string>();
+  for (const dependency of found) {
+    const reason = compileOne(build, dependency, absent);
+    if (reason !== undefined) stopped.set(dependency.app, reason);
+  }
+  callProject("mix.exs", "begin", [environment]);
+  for (const name of [...found.map(({ app }) => app), ...unused])
+    for (const module of fetchedOf(build, name)?.leftOut ?? []) {
+      const message = `${module} of the dependency ${name}, which no code of the project names,`;
+      compilation.leaveOut(module, { file: `deps/${name}/mix.exs`, line: 1, message });
+    }
+  return stopped;
+}

@@ -1,0 +1,186 @@
+/**
+ * Adds a checkout's dependencies and data files to its source. The command line and the page share these rules: the reader
+ * is a generator that yields what the page has to await.
+ */
+
+import { decodeBytes } from "../../engine/base/index.ts";
+import type { ProjectFile } from "./bundle.ts";
+import { dataFileOf, type Fetched, type Manifest, withManifest } from "./checkout.ts";
+import { folderOf, inPathOrder, isElixirFile, isSkippedFolder, pathFrom, whyTooLarge } from "./files.ts";
+import { type DependencySource, namedFiles } from "./named-files.ts";
+
+type Later<T> = T | Promise<T>;
+
+export interface OpenFile {
+  readonly size: number;
+  readonly bytes: () => Later<Uint8Array>;
+}
+
+export interface Folder {
+  readonly name: string;
+  readonly list: () => Later<readonly Entry[]>;
+  /** The folder at a relative path, where the host can leave this one. */
+  readonly folderAt?: (path: string) => Folder | undefined;
+}
+
+export type Entry = Folder | { readonly name: string; readonly open: () => Later<OpenFile> };
+
+export interface ReadOptions {
+  /** How much data is loaded: of files that the source names, or whose folder it names, and of the others. */
+  readonly dataBytes: { readonly named: number; readonly others: number };
+  readonly hasConsole?: boolean;
+  readonly manifest?: Manifest;
+}
+
+export type Reading<T> = Generator<unknown, T, unknown>;
+
+function* awaited<T>(value: Later<T>): Reading<T> {
+  return (yield value) as T;
+}
+
+interface Listing {
+  readonly files: Map<string, OpenFile>;
+  readonly folders: string[];
+}
+
+/** These hold credentials, and are never on the simulated disk. */
+const SECRET = /^\.(env|netrc|npmrc|pgpass|git$)|\.env$/;
+/** A bundle cannot name such a file. */
+const UNNAMEABLE = /^\s|[\r\n\u2028\u2029]/;
+/** Of a dependency's top folders, these have nothing that is compiled or read. */
+const UNUSED_FOLDER = /test|^(bench|example|guide|doc|config$|deps$|ebin$|c_src$|native$)/;
+
+function* walk(folder: Folder, path: string, into: Listing, skipped?: RegExp): Reading<Listing> {
+  const entries = yield* awaited(folder.list());
+  const names = entries.map(({ name }) => name);
+  for (const entry of entries) {
+    const { name } = entry;
+    if (UNNAMEABLE.test(name) || SECRET.test(name)) continue;
+    if ("open" in entry) into.files.set(path + name, yield* awaited(entry.open()));
+    else if (!isSkippedFolder(name, names) && skipped?.test(name) !== true) {
+      into.folders.push(`${path}${name}/`);
+      yield* walk(entry, `${path}${name}/`, into);
+    }
+  }
+  return into;
+}
+
+function* foldersIn(top: Folder, path: string): Reading<Folder[]> {
+  let inside = [top];
+  for (const name of [top.name, ...path.split("/").filter(Boolean)]) {
+    const entries = yield* awaited(inside.find((one) => one.name === name)?.list() ?? []);
+    inside = entries.filter((one) => "list" in one);
+  }
+  return inside;
+}
+
+interface Dependency extends DependencySource {
+  readonly listing: Listing;
+  readonly mixFile: string;
+}
+
+function* readDependency(folder: Folder, name: string, path: string): Reading<Dependency> {
+  const listing = yield* walk(folder, path, { files: new Map(), folders: [] }, UNUSED_FOLDER);
+  const mixFile = `${path}mix.exs`;
+  const mix = decodeBytes(yield* awaited(listing.files.get(mixFile)?.bytes() ?? new Uint8Array()));
+  const files: ProjectFile[] = [];
+  for (const [file, { bytes }] of listing.files)
+    if (mix !== "" && file.endsWith(".ex") && !file.startsWith(`${path}priv/`) && !file.includes("/."))
+      files.push({ file, text: decodeBytes(yield* awaited(bytes())) });
+  return { name, mix, mixFile, files, listing };
+}
+
+const pathDependencies = (mix: string): (readonly [name: string, path: string])[] =>
+  [...mix.matchAll(/^[^#\n]*?\{\s*:\w+,[^{}]*?\bpath:[\s\S]*?\}.*/gm)].flatMap(([lines]) =>
+    [...lines.matchAll(/\{\s*:(\w+),[^{}]*?\bpath:[^"{}]*"([^"#]+)"/g)].map(
+      ([, name = "", path = ""]) => [name, path] as const,
+    ),
+  );
+
+/** A `path:` dependency outside the project takes the place `deps/NAME` in the bundle. */
+function* readDependencies(top: Folder, mixFiles: readonly ProjectFile[]): Reading<Dependency[]> {
+  const root = mixFiles.map(({ file }) => folderOf(file)).sort((a, b) => a.length - b.length)[0];
+  if (root === undefined) return [];
+  const places = new Map((yield* foldersIn(top, `${root}deps`)).map((folder) => [folder.name, folder]));
+  const outside = new Map<string, Folder>();
+  const follow = (from: Folder, name: string, path: string): void => {
+    const folder = outside.has(name) ? undefined : from.folderAt?.(path);
+    if (folder !== undefined) outside.set(name, folder);
+  };
+  for (const { file, text } of mixFiles)
+    for (const [name, path] of pathDependencies(text))
+      if (pathFrom(folderOf(file), path) === undefined)
+        follow(top, name, path.startsWith("/") ? path : folderOf(file) + path);
+  const found: Dependency[] = [];
+  for (const [name, folder] of outside) {
+    const dependency = yield* readDependency(folder, name, `${root}deps/${name}/`);
+    found.push(dependency);
+    for (const [inner, path] of pathDependencies(dependency.mix)) follow(folder, inner, path);
+  }
+  for (const [name, folder] of places)
+    if (!outside.has(name) && /^\w+$/.test(name))
+      found.push(yield* readDependency(folder, name, `${root}deps/${name}/`));
+  return found.filter(({ listing }) => listing.files.size > 0).sort((a, b) => (a.name < b.name ? -1 : 1));
+}
+
+/** Small files come first, so that one large file does not crowd out the others. */
+function* readData(
+  data: ReadonlyMap<string, OpenFile>,
+  sources: readonly ProjectFile[],
+  { dataBytes }: ReadOptions,
+): Reading<{ files: ProjectFile[]; sizes: Record<string, number> }> {
+  const words = new Set<string>();
+  for (const { text } of data.size > 0 ? sources : [])
+    for (const [, literal = ""] of text.matchAll(/"([^"\n]*)"/g))
+      for (const word of literal.split("/")) words.add(word);
+  const left = { ...dataBytes };
+  const files: ProjectFile[] = [];
+  const sizes: [string, number][] = [];
+  const bySize = [...data].sort(([a, one], [b, other]) => one.size - other.size || (a < b ? -1 : 1));
+  for (const [path, { size, bytes }] of bySize) {
+    const segments = path.split("/");
+    const isNamed = segments.includes("priv") || segments.slice(-2).some((one) => words.has(one));
+    const budget = isNamed ? "named" : "others";
+    if (size > left[budget]) sizes.push([path, size]);
+    else {
+      left[budget] -= size;
+      files.push(dataFileOf(path, yield* awaited(bytes())));
+    }
+  }
+  return { files: inPathOrder(files), sizes: Object.fromEntries(sizes) };
+}
+
+/** `sources` are the Elixir files of `top`. Throws a sentence if the dependencies are too large. */
+export function* readCheckout(
+  top: Folder,
+  sources: readonly ProjectFile[],
+  options: ReadOptions,
+): Reading<readonly ProjectFile[]> {
+  const { files: data, folders } = yield* walk(top, "", { files: new Map(), folders: [] });
+  const mixFiles = sources.filter(({ file }) => /(^|\/)mix\.exs$/.test(file));
+  const all = yield* readDependencies(top, mixFiles);
+  const named = namedFiles(sources, all, options.hasConsole === true);
+  const used = all.filter(({ name }) => named.fetched.get(name)?.use !== "unused");
+  const added = inPathOrder([...named.files, ...used.map(({ mixFile, mix }) => ({ file: mixFile, text: mix }))]);
+  const problem = whyTooLarge(
+    added.length,
+    added.reduce((sum, { text }) => sum + text.length, 0),
+  );
+  if (problem !== undefined) throw new Error(`${problem} in the dependencies that it uses`);
+  for (const { listing } of used)
+    for (const [path, file] of listing.files) if (!path.endsWith(".ex")) data.set(path, file);
+  for (const { file } of [...sources, ...added]) if (isElixirFile(file)) data.delete(file);
+  const { files, sizes } = yield* readData(data, [...sources, ...added], options);
+  const fetchedOf = ({ name, files: own }: Dependency): [string, Fetched] => [
+    name,
+    own.length === 0 ? { use: "erlang", leftOut: [], needs: [] } : (named.fetched.get(name) as Fetched),
+  ];
+  const paths = [...sources.map(({ file }) => file), ...data.keys(), ...folders];
+  const parents = new Set(paths.map((path) => folderOf(path.replace(/\/$/, ""))));
+  return withManifest([...sources, ...added, ...files], {
+    ...options.manifest,
+    folders: folders.filter((folder) => !parents.has(folder)).sort(),
+    sizes,
+    dependencies: Object.fromEntries(all.map(fetchedOf)),
+  });
+}
