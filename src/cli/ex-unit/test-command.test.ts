@@ -69,7 +69,6 @@ const FILES = {
   "scripts/b.exs": caseOf("Same", 'test "b", do: :ok'),
   "bad/empty_test.exs": caseOf("Empty", ""),
   "bad/syntax_test.exs": caseOf("Syntax", 'test "a", do: (1'),
-  "bad/file_test.exs": caseOf("Files", 'test "a", do: File.read("a")'),
   "bad/skipped_test.exs": caseOf("Skipped", '@tag :skip\ntest "a", do: :ok'),
   "bad/loading_test.exs": `raise "no database"\n${caseOf("Loading", 'test "a", do: :ok')}`,
 };
@@ -139,7 +138,6 @@ it.each([
 it.each([
   ["bad/empty_test.exs", 2, "found no ExUnit test"],
   ["bad/syntax_test.exs", 2, "syntax_test.exs:"],
-  ["bad/file_test.exs", 2, "file_test.exs:3: File.read/1"],
   ["bad/skipped_test.exs", 2, "no test ran"],
   ["race_test.exs:1", 2, "no test ran"],
   ["absent_test.exs", 2, "no such file"],

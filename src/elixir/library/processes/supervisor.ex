@@ -2,12 +2,12 @@ defmodule Supervisor do
   @callback init(term) :: term
 
   defmacro __using__(options) do
-    quote do
+    quote bind_quoted: [options: options] do
       @behaviour Supervisor
 
       def child_spec(argument) do
         default = %{id: __MODULE__, start: {__MODULE__, :start_link, [argument]}, type: :supervisor}
-        Supervisor.child_spec(default, unquote(options))
+        Supervisor.child_spec(default, unquote(Macro.escape(options)))
       end
 
       defoverridable child_spec: 1
@@ -120,12 +120,12 @@ defmodule DynamicSupervisor do
   @callback init(term) :: term
 
   defmacro __using__(options) do
-    quote do
+    quote bind_quoted: [options: options] do
       @behaviour DynamicSupervisor
 
       def child_spec(argument) do
         default = %{id: __MODULE__, start: {__MODULE__, :start_link, [argument]}, type: :supervisor}
-        Supervisor.child_spec(default, unquote(options))
+        Supervisor.child_spec(default, unquote(Macro.escape(options)))
       end
 
       defoverridable child_spec: 1
@@ -220,12 +220,10 @@ defmodule :elixir_supervisor do
   def to_engine(%{type: nil}), do: {:error, {:invalid_child_type, nil}}
   def to_engine(%{shutdown: nil}), do: {:error, {:invalid_shutdown, nil}}
 
-  # The engine has a module of this name too, whose start function takes other arguments.
-  def to_engine(%{start: {:gen_server, name, args}} = spec) when length(args) > 2,
-    do:
-      to_engine(
-        Map.put_new(%{spec | start: {Kernel, :apply, [:gen_server, name, args]}}, :modules, [:gen_server])
-      )
+  # The engine has modules of these names too, whose start functions take other arguments.
+  def to_engine(%{start: {module, name, args}} = spec)
+      when module in [:gen_server, :gen_statem, :supervisor] and length(args) > 2,
+      do: to_engine(Map.put_new(%{spec | start: {Kernel, :apply, [module, name, args]}}, :modules, [module]))
 
   def to_engine(%{id: _, start: {module, name, args}} = spec) when is_list(args) do
     spec = Map.take(spec, spec_keys())
