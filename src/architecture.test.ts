@@ -56,7 +56,10 @@ const architecture: Architecture = {
       ["web-tree-sitter"],
     ),
     // The page reads and writes bundles without loading the compiler.
-    "elixir files": layer("elixir/(project/(bundle|files)|diagnosis/report)\\.ts$", []),
+    "elixir files": layer(
+      "elixir/(project/(bundle|files|checkout|read-checkout|named-files)|diagnosis/report)\\.ts$",
+      ["base"],
+    ),
     "platform console": layer(
       "elixir/platform/index\\.ts$",
       [...analysis, "elixir", "elixir loader", "elixir platform"],

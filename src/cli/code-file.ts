@@ -15,7 +15,7 @@ import { note, type ParsedOptions } from "../host/node/subcommand.ts";
 import { codeIn, isPython, type UserCode } from "../host/user-code.ts";
 import { LAB_PARAMETER, labFileName, labIdIn, labIn } from "../teaching/labs/host/lab-files.ts";
 import { CodeError } from "../user-code/code-error.ts";
-import { readProject } from "./elixir-project.ts";
+import { readCheckout } from "./elixir-project.ts";
 import { attachEmbedded, attachFile, codeOf } from "./file-parameters.ts";
 
 const INHERITED = "mabeam:code";
@@ -35,8 +35,9 @@ export function isProjectPath(name: string): boolean {
 export async function scenarioOfFile(
   [path = "", ...others]: readonly string[],
   values?: ParsedOptions["values"],
+  hasConsole = false,
 ): Promise<Result<Scenario>> {
-  const reference = isProjectPath(path) ? attachProject([path, ...others]) : attachFile(path);
+  const reference = isProjectPath(path) ? attachProject([path, ...others], hasConsole) : attachFile(path);
   if (!reference.ok) return reference;
   const settings = parseSettings(values?.get("set"));
   const labPath = settings.ok ? settings.value[LAB_PARAMETER] : undefined;
@@ -48,8 +49,8 @@ export async function scenarioOfFile(
 }
 
 /** A single file is attached as it is, as on the page. */
-function attachProject(paths: readonly string[]): Result<string> {
-  const project = readProject(paths);
+function attachProject(paths: readonly string[], hasConsole: boolean): Result<string> {
+  const project = readCheckout(paths, { hasConsole });
   if (!project.ok) return project;
   const { name, files } = project.value;
   const [first] = files;

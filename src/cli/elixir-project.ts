@@ -1,8 +1,17 @@
 /** Reads an Elixir project from the files and folders that a command names. */
 
-import { readdirSync, realpathSync, statSync } from "node:fs";
-import { basename, dirname, join, relative, sep } from "node:path";
+import {
+  accessSync,
+  constants,
+  existsSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  statSync,
+} from "node:fs";
+import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
 import type { ProjectFile } from "../elixir/project/bundle.ts";
+import type { Manifest } from "../elixir/project/checkout.ts";
 import {
   inPathOrder,
   isErlangFile,
@@ -12,6 +21,7 @@ import {
   type ProjectLimits,
   whyTooLarge,
 } from "../elixir/project/files.ts";
+import { type Entry, type Folder, readCheckout as readRest } from "../elixir/project/read-checkout.ts";
 import { decodeBytes, err, ok, type Result } from "../engine/base/index.ts";
 import { isFolder, readBytes, userPath } from "../host/node/files.ts";
 import { messageOf } from "../host/node/subcommand.ts";
@@ -63,7 +73,7 @@ function commonFolder(roots: readonly string[]): string {
   return common;
 }
 
-/** Erlang files are listed without their text. */
+/** Only the Elixir source. Erlang files are listed without their text. */
 export function readProject(paths: readonly string[], limits = PROJECT_LIMITS): Result<Project> {
   // Naming mix.exs means its project.
   const roots = paths.map(userPath).map((path) => (basename(path) === "mix.exs" ? dirname(path) : path));
@@ -91,4 +101,100 @@ export function readProject(paths: readonly string[], limits = PROJECT_LIMITS): 
     folder: top,
     files: inPathOrder(files),
   });
+}
+
+const DATA_BYTES = { named: 30_000_000, others: 3_000_000 };
+
+export const isWithin = (path: string, outer: string): boolean => {
+  const steps = relative(outer, path);
+  return steps.split(sep)[0] !== ".." && !isAbsolute(steps);
+};
+
+/** `above` holds the real paths from the top folder down. A symbolic link may lead neither out of the top nor back up. */
+function folderOnHost(path: string, above: readonly string[] = []): Folder {
+  const real = realpathSync(path);
+  const chain = [...above, real];
+  const entryOf = (name: string): Entry[] => {
+    const inner = join(real, name);
+    const target = realpathSync(inner);
+    const stats = statSync(target);
+    // Dependencies may be kept elsewhere. Each is then the limit for its own links.
+    const isDependency = stats.isDirectory() && above.length < 2 && [name, basename(path)].includes("deps");
+    if (isDependency && existsSync(join(dirname(name === "deps" ? inner : path), "mix.exs")))
+      return name === "deps" || existsSync(join(target, "mix.exs")) || target === inner
+        ? [folderOnHost(inner)]
+        : [];
+    if (!isWithin(target, chain[0] as string) || chain.includes(target)) return [];
+    if (stats.isDirectory()) return [folderOnHost(inner, chain)];
+    if (!stats.isFile()) return [];
+    accessSync(target, constants.R_OK);
+    return [{ name, open: () => ({ size: stats.size, bytes: () => readFileSync(target) }) }];
+  };
+  // What cannot be read, such as a broken link, is not on the simulated disk.
+  const ifReadable = (name: string): Entry[] => {
+    try {
+      return entryOf(name);
+    } catch {
+      return [];
+    }
+  };
+  return {
+    name: basename(path),
+    list: () => readdirSync(real).flatMap(ifReadable),
+    folderAt: (other) =>
+      existsSync(resolve(path, other, "mix.exs")) ? folderOnHost(resolve(path, other)) : undefined,
+  };
+}
+
+/** Where the applications of an umbrella lie; undefined for any other folder. */
+export function appsFolderOf(folder: string): string | undefined {
+  const mix = readBytes(join(folder, "mix.exs"), PROJECT_LIMITS.bytes);
+  const path = mix.ok ? /^[^#\n]*\bapps_path: *"([^"]+)"/m.exec(decodeBytes(mix.value))?.[1] : undefined;
+  return path === undefined ? undefined : resolve(folder, path);
+}
+
+function umbrellaAround(folder: string): string | undefined {
+  const outer = [dirname(dirname(folder)), dirname(folder)];
+  return existsSync(join(folder, "mix.exs"))
+    ? outer.find((one) => appsFolderOf(one) === dirname(folder))
+    : undefined;
+}
+
+export interface CheckoutOptions {
+  /** The test files and folders that were named, as absolute paths. */
+  readonly tests?: readonly string[];
+  readonly hasConsole?: boolean;
+}
+
+/** As `readProject`, but one folder comes with its dependencies and data files, and an umbrella's application with its umbrella. */
+export function readCheckout(
+  paths: readonly string[],
+  { tests, hasConsole = false }: CheckoutOptions = {},
+): Result<Project> {
+  const [given = "", ...others] = paths
+    .map(userPath)
+    .map((path) => (basename(path) === "mix.exs" ? dirname(path) : path));
+  if (others.length > 0 || !isFolder(given)) return readProject(paths);
+  const umbrella = umbrellaAround(given);
+  const project = readProject(umbrella === undefined ? paths : [umbrella]);
+  if (!project.ok) return project;
+  const { folder, files } = project.value;
+  const inBundle = (path: string): string => relative(folder, path).split(sep).join("/");
+  try {
+    const top = realpathSync(folder);
+    const linked = files
+      .map(({ file }) => file)
+      .filter((file) => !isWithin(realpathSync(join(folder, file)), top));
+    const manifest: Manifest = {
+      ...(umbrella !== undefined && { main: `${inBundle(given)}/` }),
+      ...(tests !== undefined && { tests: tests.map(inBundle) }),
+      ...(linked.length > 0 && { linked }),
+    };
+    const reading = readRest(folderOnHost(folder), files, { dataBytes: DATA_BYTES, hasConsole, manifest });
+    let step = reading.next();
+    while (step.done !== true) step = reading.next(step.value);
+    return ok({ name: basename(given), folder, files: step.value });
+  } catch (error) {
+    return err(`${paths.join(", ")}: ${messageOf(error)}`);
+  }
 }

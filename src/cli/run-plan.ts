@@ -69,6 +69,7 @@ const OUTCOMES_SHOWN = 20;
 export async function planOf(
   options: ParsedOptions,
   find: (id: string) => Result<Scenario> = findScenario,
+  hasConsole = false,
 ): Promise<Result<RunPlan>> {
   const { positional, values, flags } = withTreePaths(options);
   if (flags.has("preset") && values.has("input"))
@@ -80,7 +81,7 @@ export async function planOf(
   const id = positional[0] ?? recorded?.scenario ?? impliedScenario(values);
   if (id === undefined) return err("no scenario given; name one, or pass --input FILE; see --help");
   const found = isCodeFile(positional[0])
-    ? await scenarioOfFile(positional, values)
+    ? await scenarioOfFile(positional, values, hasConsole)
     : ((recorded && (await scenarioOfJournal(recorded, flags.has("allow-code")))) ?? find(id));
   if (!found.ok) return found;
   const seed = parseSeed(values.get("seed") ?? String(recorded?.seed ?? DEFAULT_SEED));

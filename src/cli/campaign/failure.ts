@@ -1,5 +1,6 @@
 /** Formats a failing seed as a report, and as a journal that other commands and the page can open. */
 
+import { replaySeed } from "../../analysis/campaign/seed-run.ts";
 import { ALL_ACTIONS } from "../../catalog/actions.ts";
 import { ENGINE_VERSION } from "../../engine/world/engine.ts";
 import { describeAction } from "../../engine/world/input.ts";
@@ -12,6 +13,8 @@ import type { Plan } from "./plan.ts";
 export function journalText(block: Block, { outcome, small, drawn }: SeedReport): string {
   const options = optionsOf(block, outcome.seed, drawn);
   const { inputs, untilUs, hash, seed } = small?.outcome ?? outcome;
+  // The seed ran in another thread, so this one does not know yet which files it reads.
+  if (options.scenario.codeThatWasRead !== undefined) replaySeed(options, (small?.outcome ?? outcome).faults);
   const planted = block.defects.length === 0 ? {} : { defects: block.defects };
   const run = { scenario: block.scenario, seed, parameters: options.parameters, ...planted };
   const head = { journal: JOURNAL_VERSION, engine: ENGINE_VERSION, ...run };

@@ -1,7 +1,7 @@
 /** Which files and tests the paths of `mabeam test` mean. */
 
-import { existsSync } from "node:fs";
-import { basename, dirname, join, relative, resolve, sep } from "node:path";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { basename, dirname, join, resolve } from "node:path";
 import type { ListedTest } from "../../elixir/index.ts";
 import type { ProjectFile } from "../../elixir/project/bundle.ts";
 import {
@@ -14,7 +14,7 @@ import {
 } from "../../elixir/project/files.ts";
 import { err, ok, type Result } from "../../engine/base/index.ts";
 import { isFolder, userPath } from "../../host/node/files.ts";
-import { readProject } from "../elixir-project.ts";
+import { appsFolderOf, isWithin, readCheckout, readProject } from "../elixir-project.ts";
 
 interface Choice {
   /** Absolute. */
@@ -34,8 +34,6 @@ export interface Target {
   readonly companions: readonly string[];
 }
 
-const isWithin = (path: string, outer: string): boolean => relative(outer, path).split(sep)[0] !== "..";
-
 const marked = (files: readonly ProjectFile[]): readonly ProjectFile[] =>
   isTestBundle(files) ? files : inPathOrder([...files, TESTS_MARK]);
 
@@ -50,26 +48,44 @@ function choiceOf(word: string): Result<Choice> {
 
 /** The nearest folder with a mix.exs, or with lib/ beside the test/ that holds the path. A script is in no project. */
 function projectOf(path: string): string | undefined {
-  if (!isFolder(path) && !path.endsWith("_test.exs")) return undefined;
+  const mayBeTest = isFolder(path) || path.endsWith("_test.exs");
   for (let folder = path; folder !== dirname(folder); folder = dirname(folder)) {
     const tests = join(folder, "test");
-    const hasTests = folder === path || isWithin(path, tests);
-    if (existsSync(join(folder, "mix.exs"))) return hasTests ? folder : undefined;
+    const hasTests = mayBeTest && (folder === path || isWithin(path, tests));
+    const mix = join(folder, "mix.exs");
+    if (existsSync(mix)) {
+      const hasOwnRules = /\btest_(paths|pattern|load_filters):/.test(readFileSync(mix, "utf8"));
+      return hasTests || (hasOwnRules && !path.endsWith(".ex")) ? folder : undefined;
+    }
     if (hasTests && isFolder(tests) && isFolder(join(folder, "lib"))) return folder;
   }
   return undefined;
 }
 
-/** As `mix test`, it leaves out the test files that were not named, and scripts. */
+/** As `mix test`, it runs the tests that were named, or else those of `test_paths`. Scripts are left out. */
 function projectTarget(folder: string, choices: readonly Choice[]): Result<Target> {
-  const project = readProject([folder]);
+  const isMix = existsSync(join(folder, "mix.exs"));
+  const isWhole = isMix && choices.some(({ path }) => isWithin(folder, path));
+  const project = readCheckout([folder], isWhole ? {} : { tests: choices.map(({ path }) => path) });
   if (!project.ok) return project;
-  const isWanted = ({ file }: ProjectFile): boolean =>
-    file.endsWith("_test.exs")
-      ? choices.some(({ path }) => isWithin(join(folder, file), path))
-      : !file.endsWith(".exs") || /(^|\/)(mix\.exs$|config\/|test\/)/.test(file);
-  const files = marked(project.value.files.filter(isWanted));
-  return ok({ name: project.value.name, folder, files, choices, companions: [] });
+  const isScript = ({ file }: ProjectFile): boolean =>
+    !isMix && file.endsWith(".exs") && !/(^|\/)(mix\.exs$|config\/|test\/)|_test\.exs$/.test(file);
+  const files = [...project.value.files.filter((one) => !isScript(one)), TESTS_MARK];
+  return ok({ ...project.value, files, choices, companions: [] });
+}
+
+/** An umbrella stands for those of its applications that the path covers. */
+function inApplications(choice: Choice): Choice[] {
+  const { path } = choice;
+  const apps = isFolder(path) ? [path, dirname(path)].map(appsFolderOf) : [];
+  const folder = apps[0] ?? (apps[1] === path ? path : undefined);
+  if (folder === undefined || !isFolder(folder)) return [choice];
+  const inside = readdirSync(folder)
+    .sort()
+    .map((name) => join(folder, name));
+  return inside
+    .filter((one) => one !== path && existsSync(join(one, "mix.exs")))
+    .map((one) => ({ path: one, lines: [] }));
 }
 
 /** Reads the files, and those that they load with `Code.require_file`. */
@@ -119,8 +135,10 @@ export function targetsOf(words: readonly string[]): Result<Target[]> {
   for (const word of words) {
     const choice = choiceOf(word);
     if (!choice.ok) return choice;
-    const project = projectOf(choice.value.path);
-    byProject.set(project, [...(byProject.get(project) ?? []), choice.value]);
+    for (const one of inApplications(choice.value)) {
+      const project = projectOf(one.path);
+      byProject.set(project, [...(byProject.get(project) ?? []), one]);
+    }
   }
   const targets: Target[] = [];
   for (const [folder, choices] of byProject) {

@@ -76,7 +76,7 @@ export async function runIex(args: readonly string[], { stdin, stdout, stderr }:
   if (!waitUs.ok) return fail(waitUs.error);
   const path = outputPath("save", values.get("save"));
   if (!path.ok) return fail(path.error);
-  const plan = await planOf(withDefaults(options.value));
+  const plan = await planOf(withDefaults(options.value), undefined, true);
   if (!plan.ok) return fail(plan.error);
   const loaded = await loadConsole();
   if (!loaded.ok) return fail(loaded.error);

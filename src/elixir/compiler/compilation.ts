@@ -10,6 +10,7 @@ import {
   copyOfUnavailable,
   type ElixirModule,
   findCompiled,
+  isLibraryModule,
   mayBeUnavailable,
   type Program,
   type Unavailable,
@@ -64,17 +65,18 @@ export class Compilation {
   private readonly definers = new Map<string, Statement>();
   /** Those of `add` whose turn has not come. */
   private waiting: Statement[] = [];
+  private isDependency = false;
   private readonly parse: Parse;
   /** An error that `compileUntil` has passed over. */
   private hiddenError: CompileError | undefined;
   private count = 0;
 
-  /** `salt` is whatever else decides the compiled code. */
-  constructor(sources: readonly SourceFile[], parse: Parse, base: Program, salt: string) {
+  /** `salt` is whatever else decides the compiled code. `id` is for sources of which some were left out. */
+  constructor(sources: readonly SourceFile[], parse: Parse, base: Program, salt: string, id?: string) {
     this.parse = parse;
     this.modules = new Map(base.modules);
     this.program = {
-      id: digestOf([base.id, salt, ...sources.flatMap(({ file, text }) => [file, text])]),
+      id: id ?? digestOf([base.id, salt, ...sources.flatMap(({ file, text }) => [file, text])]),
       modules: this.modules,
       atoms: new Set(base.atoms),
       unavailable: copyOfUnavailable(base),
@@ -119,12 +121,44 @@ export class Compilation {
     return opened.map(({ scope }) => finish(scope));
   }
 
+  /**
+   * As `add`, but a module that does not compile becomes unsupported, and top-level expressions are dropped.
+   * Returns its own lists, which are no warnings for the user.
+   */
+  addDependency(sources: readonly SourceFile[]): Pick<Compilation, "references" | "unsupported"> {
+    const { references, unsupported, hasExpressions } = this;
+    const known = [references.length, unsupported.length] as const;
+    this.isDependency = true;
+    try {
+      this.add(sources);
+    } catch (thrown) {
+      if (!(thrown instanceof CompileError)) throw thrown;
+    }
+    Object.assign(this, { isDependency: false, hasExpressions, hiddenError: undefined });
+    return { references: references.splice(known[0]), unsupported: unsupported.splice(known[1]) };
+  }
+
+  /** A call of the module, which is named as in the source, is unsupported. */
+  leaveOut(written: string, unsupported: Problem): void {
+    const name = /^[A-Z]/.test(written) ? `Elixir.${written}` : written;
+    if (!this.modules.has(name) && !isLibraryModule(name))
+      this.modules.set(name, { name, functions: new Map(), unsupported });
+  }
+
   private nextPrefix(): string {
     return `${this.program.id}:${this.count++}:`;
   }
 
   private read(source: SourceFile, scope: Scope): Ast {
-    return survey(readSource(source, this.parse), this.program.atoms, scope);
+    scope.unit.isDependency = this.isDependency;
+    try {
+      return survey(readSource(source, this.parse), this.program.atoms, scope);
+    } catch (thrown) {
+      if (!this.isDependency) throw thrown;
+      for (const [, name = ""] of source.text.matchAll(/^def(?:module|protocol) :?([\w.]+)/gm))
+        this.leaveOut(name, scope.causeOf(thrown, 0));
+      return call("__block__", []);
+    }
   }
 
   private open(source: SourceFile, aliases: Scope["aliases"]): OpenFile {

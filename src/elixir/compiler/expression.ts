@@ -1,5 +1,6 @@
 /** Compiles an expression: expands it, and hands it to the code for its form. */
 
+import { folderOf, normalised, onDisk } from "../project/files.ts";
 import type { DefinitionKind } from "../runtime/modules.ts";
 import { ANY, type Ast, argument, type Call, call, isCall, type Variable } from "../syntax/ast.ts";
 import { CompileError, NESTING_MAX, type Problem, TOO_DEEP } from "../syntax/compile-error.ts";
@@ -129,7 +130,7 @@ function compileVariable(variable: Variable, scope: Scope): Operand {
     case "__ENV__":
       return builder.constant(ownEnvironment(scope, variable.line || scope.line));
     case "__DIR__":
-      return builder.constant(stringOf(scope.unit.file.replace(/\/?[^/]*$/, "") || "."));
+      return builder.constant(stringOf(normalised(folderOf(onDisk(scope.unit.file)))));
     case "__CALLER__":
       if (!isMacro(scope.function?.definition))
         scope.fail("__CALLER__ is available only inside defmacro and defmacrop", variable.line);

@@ -39,6 +39,8 @@ export interface Unit {
   readonly isTrial?: boolean;
   /** Set for an entry of a console: see `Fun`. */
   origin?: Term;
+  /** Its code compiles in Elixir, so any error is the simulator's, and makes only that module unsupported. */
+  isDependency?: boolean;
 }
 
 export interface Import {
@@ -240,6 +242,10 @@ export class Scope {
       return first;
     }
     const cause = unsupported.slice(known).find((one) => one.file === file) ?? this.failedImport;
+    if (this.unit.isDependency === true && first !== undefined)
+      return (
+        cause ?? { ...first, message: `code of a dependency that does not compile here (${first.message})` }
+      );
     if (cause === undefined || first?.file !== file) throw thrown;
     return cause;
   }

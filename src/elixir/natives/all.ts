@@ -8,6 +8,7 @@ import { DATA_MODULES } from "./data/all.ts";
 import { DISK_MODULE } from "./disk.ts";
 import { EVALUATION_MODULES } from "./evaluation.ts";
 import { EX_UNIT_MODULES } from "./ex-unit.ts";
+import { FILE_MODULES } from "./files.ts";
 import { GUARD_MODULES } from "./guards.ts";
 import { IDENTIFIER_MODULES } from "./identifiers.ts";
 import { INSPECT_MODULES } from "./inspect.ts";
@@ -35,6 +36,7 @@ export const NATIVE_MODULES: readonly NativeModule[] = [
   ...DATA_MODULES,
   ...EVALUATION_MODULES,
   ...EX_UNIT_MODULES,
+  ...FILE_MODULES,
   ...GUARD_MODULES,
   ...IDENTIFIER_MODULES,
   ...INSPECT_MODULES,

@@ -34,7 +34,8 @@ export const PROJECT_DISKS = new WeakMap<Program, ProjectDisk>();
 
 /** A script has no project, and starts with an empty one. A console's programs use that of their node. */
 function projectDisk(): ProjectDisk {
-  const program = (MACHINE.context?.code.get(ELIXIR)?.callbacks as Settings | undefined)?.program ?? activeProgram();
+  const program =
+    (MACHINE.context?.code.get(ELIXIR)?.callbacks as Settings | undefined)?.program ?? activeProgram();
   const disk = PROJECT_DISKS.get(program) ?? new ProjectDisk();
   PROJECT_DISKS.set(program, disk);
   return disk;
@@ -52,13 +53,15 @@ const childOf = (folder: string, name: string): string => `${folder === "/" ? ""
 class FileSystem {
   private readonly project = projectDisk();
   /** Undefined while the project is compiled. An invariant has no disk, and raises. */
-  private readonly ctx: Context | undefined = this.project.programId === undefined ? MACHINE.context : context();
+  private readonly ctx: Context | undefined =
+    this.project.programId === undefined ? MACHINE.context : context();
 
   find(path: string): DiskRecord | undefined {
     if (path === "") refuse("enoent");
     const record = this.ctx?.diskGet(`file:${path}`) ?? this.project.written.get(path);
     if (isDamaged(record)) refuse("eio");
-    if (record !== undefined && record !== null) return record === REMOVED ? undefined : (record as DiskRecord);
+    if (record !== undefined && record !== null)
+      return record === REMOVED ? undefined : (record as DiskRecord);
     const kind = this.project.kindOf(path);
     return kind && ([kind, kind === "regular" ? path : [], START_SECONDS, MODES[kind]] as DiskRecord);
   }
@@ -147,7 +150,8 @@ class FileSystem {
   private enter(path: string): void {
     const [kind, added, , mode] = this.directory(parentOf(path));
     if ((mode & WRITABLE) === 0) refuse("eacces");
-    if (!added.includes(nameOf(path))) this.put(parentOf(path), [kind, [...added, nameOf(path)], this.now(), mode]);
+    if (!added.includes(nameOf(path)))
+      this.put(parentOf(path), [kind, [...added, nameOf(path)], this.now(), mode]);
   }
 
   private now(): number {
@@ -205,7 +209,9 @@ const FILE_MODULE: NativeModule = {
     }),
     "read/1": operation("read", (files, path) => binary(files.read(path))),
     "write/2": operation("write", (files, path, data) => files.write(path, () => bytesArgument(data))),
-    "append/2": operation("write", (files, path, data) => files.write(path, (old) => old() + bytesArgument(data))),
+    "append/2": operation("write", (files, path, data) =>
+      files.write(path, (old) => old() + bytesArgument(data)),
+    ),
     "write_at/3": operation("write", (files, path, offset, data) =>
       files.write(path, (old) => writeAt(old(), integerArgument(offset, 2, 0), bytesArgument(data))),
     ),
@@ -240,6 +246,8 @@ export const FILE_MODULES: readonly NativeModule[] = [
   { name: "code", blocking: inFolders("lib_dir/1", "priv_dir/1") },
   {
     name: "Elixir.Code",
-    blocking: inFolders(...["require", "compile", "eval"].flatMap((verb) => [`${verb}_file/1`, `${verb}_file/2`])),
+    blocking: inFolders(
+      ...["require", "compile", "eval"].flatMap((verb) => [`${verb}_file/1`, `${verb}_file/2`]),
+    ),
   },
 ];

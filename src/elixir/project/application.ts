@@ -35,7 +35,9 @@ export interface Application {
 
 function planOf(project: CompiledProject, file: string): Tuple {
   const { program, applications, withCallback, hasExpressions } = project;
-  const modules = [...program.modules.keys()].filter((name) => name.startsWith("Elixir."));
+  const modules = [...program.modules.keys()].filter(
+    (name) => name.startsWith("Elixir.") && !project.foreignModules.has(name),
+  );
   const apps = applications.map((app) => [app, withCallback.includes(app)]);
   const args = [listOf(modules), listOf(apps), hasExpressions];
   const before = activate(program);

@@ -3,24 +3,30 @@
 import type { Term } from "../../engine/kernel/index.ts";
 import { Compilation } from "../compiler/compilation.ts";
 import { type Compiled, check } from "../compiler/compile-source.ts";
+import { PROJECT_DISKS } from "../natives/files.ts";
 import { CLOSURES } from "../runtime/closures.ts";
 import { atCompileTime } from "../runtime/execution.ts";
 import { activate, EMPTY_PROGRAM, linkTo, type Program } from "../runtime/modules.ts";
 import { CompileError } from "../syntax/compile-error.ts";
 import type { Parse } from "../syntax/syntax-node.ts";
 import type { Fun, Tuple } from "../terms/kinds.ts";
-import { keywordValue, listOf } from "../terms/lists.ts";
+import { EMPTY, itemsOf, keywordValue, listOf } from "../terms/lists.ts";
 import type { ProjectFile } from "./bundle.ts";
-import { isErlangFile } from "./files.ts";
+import { type Manifest, manifestOf } from "./checkout.ts";
+import { applicationsIn, compileDependencies, type Dependencies, findDependencies } from "./dependencies.ts";
+import { folderOf, isErlangFile, isSource, MANIFEST_FILE, withoutRequiredFiles } from "./files.ts";
 import {
+  allowRequiring,
+  type Build,
   CONFIG_ALIASES,
   callProject,
-  folderOf,
   type MixProject,
   PROJECT,
   readConfig,
   readMixFiles,
 } from "./mix.ts";
+import { absolute, ProjectDisk } from "./project-disk.ts";
+import { sourcesOf } from "./sources.ts";
 
 export interface ProjectOptions {
   /** `Mix.env()`; default `dev`. Only in `test` are test/test_helper.exs and the files `…_test.exs` compiled. */
@@ -30,123 +36,158 @@ export interface ProjectOptions {
 
 /** Its `main` loads the configuration and the applications, and evaluates the top-level expressions. It starts no application. */
 export interface CompiledProject extends Compiled {
-  /** The applications of its mix.exs files, for `Application.ensure_all_started/1`. */
+  /** The applications of its own mix.exs files, for `Application.ensure_all_started/1`. */
   readonly applications: readonly string[];
   /** Those of them that have a callback module. */
   readonly withCallback: readonly string[];
-  /** The file of each module whose name is written out. */
+  /** The file of each of the user's modules whose name is written out. */
   readonly files: ReadonlyMap<string, string>;
+  /** The user's files that were compiled, without those of dependencies. */
+  readonly ownFiles: ReadonlySet<string>;
+  /** The modules of dependencies. */
+  readonly foreignModules: ReadonlySet<string>;
+  /** Its files, as far as they have been read. Absent for a bundle without a manifest, which is kept whole. */
+  readonly disk?: ProjectDisk;
   /** Whether some file is a script: it has a top-level expression that is no definition. */
   readonly hasExpressions: boolean;
   /** What was left out, as sentences. */
   readonly notes: readonly string[];
 }
 
-const isTest = (path: string): boolean => /(_test|(^|\/)test_helper)\.exs$/.test(path);
+/** Mix's own, and those that only watch or check. */
+const KNOWN_COMPILERS = /^(yecc|leex|erlang|elixir|xref|app|protocols|gettext|boundary|phoenix\w*)$/;
 
-/** A script that Mix ignores, so that it can stay in a real project. */
-const isSimulation = ({ file, text }: ProjectFile): boolean =>
-  file.endsWith(".exs") && /^\s*use MABEAM\.Simulation\b/m.test(text);
-
-function sourcesOf(
-  files: readonly ProjectFile[],
-  projects: readonly MixProject[],
-  environment: string,
-): ProjectFile[] {
-  const folders = projects.flatMap(({ sourceFolders }) => sourceFolders);
-  const hasOthers = files.some(({ file }) => !isTest(file));
-  const isCompiled = (source: ProjectFile): boolean => {
-    const { file } = source;
-    if (isErlangFile(file) || /(^|\/)(mix|config\/[^/]+)\.exs$/.test(file)) return false;
-    if (isTest(file)) return environment === "test" || !hasOthers;
-    if (environment === "test" && /(^|\/)test\/support\//.test(file)) return true;
-    if (isSimulation(source)) return environment !== "test";
-    if (!projects.some(({ folder }) => file.startsWith(folder))) return true;
-    return file.endsWith(".ex") && folders.some((folder) => file.startsWith(folder));
-  };
-  // As in Mix, the helper runs before the tests.
-  const rank = ({ file }: ProjectFile): number => (isTest(file) ? 1 + Number(file.endsWith("_test.exs")) : 0);
-  return files.filter(isCompiled).toSorted((a, b) => rank(a) - rank(b));
-}
-
-function notesOn(files: readonly ProjectFile[], missing: readonly string[]): string[] {
+function notesOn(files: readonly ProjectFile[], projects: readonly MixProject[]): string[] {
   const erlang = files.map(({ file }) => file).filter(isErlangFile);
+  const compilers = projects
+    .flatMap(({ config }) => itemsOf(keywordValue(config, "compilers")) ?? [])
+    .filter((name) => !KNOWN_COMPILERS.test(String(name)));
   return [
-    ...(missing.length > 0
-      ? [`these dependencies are not available in the simulator: ${missing.join(", ")}`]
-      : []),
     ...(erlang.length > 0 ? [`Erlang is not read, so these files are left out: ${erlang.join(", ")}`] : []),
+    ...(compilers.length > 0
+      ? [`these compilers of mix.exs are not run, and NIFs are out of scope: ${compilers.join(", ")}`]
+      : []),
   ];
 }
 
-function specificationsOf(projects: readonly MixProject[], compilation: Compilation, missing: Term): Term {
-  const specificationOf = ({ app, specification, sourceFolders }: MixProject): Tuple => {
+/** What `load/4` takes. An application in `stopped` is loaded without its callback. */
+function specificationsOf(
+  { compilation }: Build,
+  projects: readonly MixProject[],
+  { found, unused, absent }: Dependencies,
+  stopped: ReadonlyMap<string, string>,
+): Term {
+  const specificationOf = (project: MixProject): Tuple => {
+    const { app, specification, sourceFolders, dependencies } = project;
     const own = [...compilation.files].filter(([, file]) =>
       sourceFolders.some((one) => file.startsWith(one)),
     );
-    return [app, specification, listOf(own.map(([name]) => name)), missing];
+    const optional = dependencies.flatMap(({ name, isOptional, isStarted }) =>
+      isOptional && isStarted && found.some((one) => one.app === name) ? name : [],
+    );
+    const needs = listOf([...new Set([...applicationsIn(project), ...optional])]);
+    const entries = ((itemsOf(specification) ?? []) as Tuple[])
+      .filter(([key]) => key !== "mod" || !stopped.has(app as string))
+      .map((entry) => (entry[0] === "applications" ? ["applications", needs] : entry));
+    return [app, listOf(entries), listOf(own.map(([name]) => name)), listOf(absent)];
   };
-  return listOf(projects.filter(({ app }) => app !== null).map(specificationOf));
+  return listOf([
+    ...[...projects.filter(({ app }) => app !== null), ...found].map(specificationOf),
+    ...unused.map((app) => [app, listOf([["applications", EMPTY]]), EMPTY, EMPTY]),
+  ]);
 }
 
-function build(
-  compilation: Compilation,
-  files: readonly ProjectFile[],
-  environment: string,
-): CompiledProject {
-  callProject("mix.exs", "begin", [environment]);
-  const projects = readMixFiles(compilation, files);
-  const applications = projects.flatMap(({ app }) => app ?? []);
-  const needs = new Set(projects.flatMap((project) => project.needs));
-  const missing = [...needs].filter((name) => !applications.includes(name));
-  const notes = notesOn(files, missing);
-  for (const name of missing) compilation.program.unavailable.dependencies.add(name);
-  const configFile =
-    projects[0]?.configFile ??
+function configFileOf({ files, manifest }: Build, projects: readonly MixProject[]): string {
+  return (
+    (projects.find(({ folder }) => folder === manifest?.main) ?? projects[0])?.configFile ??
     files.find(({ file }) => /(^|\/)config\/config\.exs$/.test(file))?.file ??
-    "config/config.exs";
-  try {
-    readConfig(compilation, files, configFile);
-    const settings = callProject(configFile, "end_config", []);
-    const scripts = compilation.add(sourcesOf(files, projects, environment));
-    const { hasExpressions, program } = compilation;
-    const runtime = files.filter(({ file }) => file === `${folderOf(configFile)}runtime.exs`);
-    const configure = compilation.add(runtime, CONFIG_ALIASES);
-    const warnings = check(compilation);
-    const specifications = specificationsOf(projects, compilation, listOf(missing));
-    const main: Fun = { $: "fun", id: `${program.id} main`, arity: 0, env: [] };
-    const args = [settings, listOf(configure), specifications, listOf(scripts)];
-    CLOSURES.set(main.id, () => linkTo(PROJECT, "load", args.length).run(...args));
-    const withCallback = projects.flatMap(
+    "config/config.exs"
+  );
+}
+
+/** It adds to `notes` as it goes, so that an error can show them. */
+function compileAll(build: Build, notes: string[]): CompiledProject {
+  const { compilation, files, disk, manifest, environment } = build;
+  const { program } = compilation;
+  callProject("mix.exs", "begin", [environment]);
+  allowRequiring(build);
+  const projects = readMixFiles(build);
+  const ownModules = new Set(program.modules.keys());
+  const dependencies = findDependencies(build, projects);
+  notes.push(...dependencies.notes, ...notesOn(files, projects));
+  const chosen = projects.find(({ folder }) => folder === manifest?.main) ?? projects.at(-1);
+  callProject("mix.exs", "choose", [chosen?.config ?? EMPTY]);
+  const configFile = configFileOf(build, projects);
+  readConfig(build, configFile);
+  const settings = callProject(configFile, "end_config", []);
+  const stopped = compileDependencies(build, dependencies);
+  for (const [app, reason] of stopped) notes.push(`the application ${app} is not started: ${reason}`);
+  const foreignModules = new Set(
+    dependencies.found.length + dependencies.unused.length === 0
+      ? []
+      : [...program.modules.keys()].filter((name) => !ownModules.has(name)),
+  );
+  const sources = sourcesOf(build, projects);
+  const runtime = files.filter(({ file }) => file === `${folderOf(configFile)}runtime.exs`);
+  for (const { file } of [...sources, ...runtime]) disk.noteSource(file);
+  for (const { file } of sources) disk.compiled.add(absolute(file));
+  const scripts = compilation.add(sources);
+  const { hasExpressions } = compilation;
+  const configure = compilation.add(runtime, CONFIG_ALIASES);
+  const specifications = specificationsOf(build, projects, dependencies, stopped);
+  const main: Fun = { $: "fun", id: `${program.id} main`, arity: 0, env: [] };
+  const args = [settings, listOf(configure), specifications, listOf(scripts)];
+  CLOSURES.set(main.id, () => linkTo(PROJECT, "load", args.length).run(...args));
+  const ownFiles = new Set([...sources, ...runtime].map(({ file }) => file));
+  return {
+    program,
+    main,
+    warnings: check(compilation),
+    applications: projects.flatMap(({ app }) => app ?? []),
+    withCallback: projects.flatMap(
       ({ app, specification }) => (keywordValue(specification, "mod") && app) || [],
-    );
-    return {
-      program,
-      main,
-      warnings,
-      applications,
-      withCallback,
-      files: compilation.files,
-      hasExpressions,
-      notes,
-    };
-  } catch (thrown) {
-    if (thrown instanceof CompileError) thrown.message = [thrown.message, ...notes].join("\n");
-    throw thrown;
+    ),
+    files: new Map([...compilation.files].filter(([, file]) => ownFiles.has(file))),
+    ownFiles,
+    foreignModules,
+    ...(manifest && { disk }),
+    hasExpressions,
+    notes,
+  };
+}
+
+function readManifest(bundle: readonly ProjectFile[]): Manifest | undefined {
+  try {
+    return manifestOf(bundle);
+  } catch (error) {
+    const message = `the list of the project's files is damaged (${(error as Error).message}); open the folder again`;
+    throw new CompileError("CompileError", [{ file: MANIFEST_FILE, line: 1, message }]);
   }
 }
 
 /** Throws a `CompileError`. */
 export function compileProject(
-  files: readonly ProjectFile[],
+  bundle: readonly ProjectFile[],
   parse: Parse,
   { environment = "dev", base = EMPTY_PROGRAM }: ProjectOptions = {},
 ): CompiledProject {
-  const compilation = new Compilation(files, parse, base, environment);
+  const manifest = readManifest(bundle);
+  const disk = new ProjectDisk(bundle, manifest);
+  const sources = bundle.filter(isSource);
+  // Loose files do not say which folder their paths begin in.
+  const files = environment === "test" && manifest === undefined ? withoutRequiredFiles(sources) : sources;
+  const salt = [environment, manifest?.main ?? [], manifest?.tests ?? []].flat().join(" ");
+  const compilation = new Compilation(files, parse, base, salt, disk.recordedId());
+  PROJECT_DISKS.set(compilation.program, disk);
   const before = activate(compilation.program);
+  const notes: string[] = [];
   try {
-    return atCompileTime(() => build(compilation, files, environment));
+    return atCompileTime(() => compileAll({ compilation, files, manifest, disk, environment }, notes));
+  } catch (thrown) {
+    if (thrown instanceof CompileError) thrown.message = [thrown.message, ...notes].join("\n");
+    throw thrown;
   } finally {
+    disk.programId = compilation.program.id;
     activate(before);
   }
 }

@@ -71,7 +71,9 @@ class Resolver {
       .map((one) => build.files.find(({ file }) => file === `${one}mix.exs`))
       .find((one) => one !== undefined);
     if (source === undefined) {
-      (fetched === undefined ? this.missing : fetched.use === "erlang" ? this.erlang : this.unused).push(name);
+      (fetched === undefined ? this.missing : fetched.use === "erlang" ? this.erlang : this.unused).push(
+        name,
+      );
       const rest = { folder: undefined, isOptional: false, isStarted: true, environment: "prod" };
       return (fetched?.needs ?? []).map((inner) => ({ name: inner, ...rest }));
     }
@@ -138,7 +140,9 @@ function callbackOf({ specification }: Dependency): Term {
 function compileOne(build: Build, dependency: Dependency, absent: readonly string[]): string | undefined {
   const { compilation, files, disk } = build;
   const { app, folder, sourceFolders, environment } = dependency;
-  const sources = files.filter(({ file }) => file.endsWith(".ex") && sourceFolders.some((one) => file.startsWith(one)));
+  const sources = files.filter(
+    ({ file }) => file.endsWith(".ex") && sourceFolders.some((one) => file.startsWith(one)),
+  );
   for (const { file } of sources) disk.noteSource(file);
   callProject(`${folder}mix.exs`, "begin", [environment]);
   const lists = compilation.addDependency(sources);
@@ -153,7 +157,10 @@ function compileOne(build: Build, dependency: Dependency, absent: readonly strin
 }
 
 /** Returns the applications whose callback cannot run, each with the reason. */
-export function compileDependencies(build: Build, { found, unused, absent }: Dependencies): Map<string, string> {
+export function compileDependencies(
+  build: Build,
+  { found, unused, absent }: Dependencies,
+): Map<string, string> {
   const { compilation, environment } = build;
   const stopped = new Map<string, string>();
   for (const dependency of found) {

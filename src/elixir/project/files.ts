@@ -25,6 +25,9 @@ export const isSource = ({ file }: ProjectFile): boolean => file !== MANIFEST_FI
 /** Where the project lies on the simulated disk. */
 export const PROJECT_ROOT = "/project";
 
+/** The absolute path of a source file. */
+export const onDisk = (file: string): string => (file.startsWith("/") ? file : `${PROJECT_ROOT}/${file}`);
+
 export const folderOf = (path: string): string => path.slice(0, path.lastIndexOf("/") + 1);
 
 /** An absolute path without `.`, `..` and repeated slashes. */
@@ -58,6 +61,11 @@ export function whyTooLarge(files: number, bytes: number, limits = PROJECT_LIMIT
   if (files > limits.files) return `the project is too large: the limit is ${limits.files} Elixir files`;
   if (bytes <= limits.bytes) return undefined;
   return `the project is too large: the limit is ${limits.bytes / 1e6} MB of Elixir source`;
+}
+
+export function whyTooMuch(sources: readonly ProjectFile[]): string | undefined {
+  const bytes = sources.reduce((sum, { text }) => sum + text.length, 0);
+  return whyTooLarge(sources.length, bytes);
 }
 
 /** The order of a bundle, which must not depend on the file system or the locale. */

@@ -18,9 +18,7 @@ import { absolute, type ProjectDisk } from "./project-disk.ts";
 export const PROJECT = "elixir_project";
 
 /** `Config` is no library module, because scripts often have one of their own with this name. */
-export const CONFIG_ALIASES: ReadonlyMap<string, string> = new Map([
-  ["Config", "elixir_config"],
-]);
+export const CONFIG_ALIASES: ReadonlyMap<string, string> = new Map([["Config", "elixir_config"]]);
 
 /** A project in compilation. */
 export interface Build {

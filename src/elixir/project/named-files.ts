@@ -118,7 +118,8 @@ export function namedFiles(
   const readCallback = ({ dependency }: Progress): void =>
     search.read(/\bmod: *\{\s*([\w.]+)/.exec(dependency.mix)?.[1] ?? "");
   for (const source of own) if (!isMix(source)) search.read(source.text);
-  if (hasConsole) for (const { left } of running) search.read(left.flatMap(({ modules }) => modules).join(" "));
+  if (hasConsole)
+    for (const { left } of running) search.read(left.flatMap(({ modules }) => modules).join(" "));
   for (let before = -1; before < search.reached.length; ) {
     before = search.reached.length;
     for (const one of all) if (one.use === "named") readCallback(one);

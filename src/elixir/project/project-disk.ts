@@ -4,7 +4,7 @@
  */
 
 import type { Term } from "../../engine/kernel/index.ts";
-import { programIdOf } from "../compiler/compile-source.ts";
+import { digestOf } from "../runtime/code-changes.ts";
 import type { ProjectFile } from "./bundle.ts";
 import { contentsOf, type Manifest, pathOf, withManifest } from "./checkout.ts";
 import { folderOf, isErlangFile, isSource, PROJECT_ROOT } from "./files.ts";
@@ -20,8 +20,8 @@ class Reads {
 const isMark = ({ file }: ProjectFile): boolean => isErlangFile(file) || /^mabeam\/[\w.]+$/.test(file);
 
 /** Of the Elixir files only, so that a log or a saved journal in the folder changes no hash. */
-const digestOf = (files: readonly ProjectFile[]): string =>
-  programIdOf(files.filter(isSource).flatMap(({ file, text }) => [file, text]));
+const sourceDigestOf = (files: readonly ProjectFile[]): string =>
+  digestOf(files.filter(isSource).flatMap(({ file, text }) => [file, text]));
 
 /** Its paths are absolute, and without a slash at the end. */
 export class ProjectDisk {
@@ -48,18 +48,18 @@ export class ProjectDisk {
     this.bundle = bundle;
     this.manifest = manifest;
     this.home = absolute(manifest.main ?? "");
-    for (const folder of ["/tmp", USER_HOME, this.home, ...(manifest.folders ?? []).map(absolute)]) this.addFolder(folder);
+    for (const folder of ["/tmp", USER_HOME, this.home, ...(manifest.folders ?? []).map(absolute)])
+      this.addFolder(folder);
     for (const [path, size] of Object.entries(manifest.sizes ?? {})) this.addFile(path, size);
     for (const one of bundle) {
-      if (!isMark(one) && manifest.linked?.includes(one.file) !== true)
-        this.addFile(pathOf(one), one);
+      if (!isMark(one) && manifest.linked?.includes(one.file) !== true) this.addFile(pathOf(one), one);
     }
   }
 
   /** The id that the program had before a journal left out some of its sources, unless the others were edited since. */
   recordedId(): string | undefined {
     const [digest, id] = this.manifest.program ?? [];
-    return digest !== undefined && digest === digestOf(this.bundle) ? id : undefined;
+    return digest !== undefined && digest === sourceDigestOf(this.bundle) ? id : undefined;
   }
 
   kindOf(path: string): "regular" | "directory" | undefined {
@@ -99,17 +99,20 @@ export class ProjectDisk {
     const isRead = (path: string): boolean => both.some(({ contents }) => contents.has(path));
     const kept = this.bundle.filter((one) => isMark(one) || isRead(absolute(pathOf(one))));
     const { sizes: before = {}, folders: empty = [] } = this.manifest;
-    if (kept.length === this.bundle.length && Object.keys(before).length + empty.length === 0) return undefined;
+    if (kept.length === this.bundle.length && Object.keys(before).length + empty.length === 0)
+      return undefined;
     const seen = [...new Set(both.flatMap(({ names }) => [...names]))]
       .filter((path) => path.startsWith(`${PROJECT_ROOT}/`))
       .sort();
     const inBundle = (path: string): string => path.slice(PROJECT_ROOT.length + 1);
-    const unread = seen.filter((path) => this.files.has(path) && !(isRead(path) && this.decode(path) !== undefined));
+    const unread = seen.filter(
+      (path) => this.files.has(path) && !(isRead(path) && this.decode(path) !== undefined),
+    );
     return withManifest(kept, {
       folders: seen.filter((path) => this.folders.has(path)).map((path) => `${inBundle(path)}/`),
       sizes: Object.fromEntries(unread.map((path) => [inBundle(path), this.sizeOf(path)])),
       linked: (this.manifest.linked ?? []).filter((file) => isRead(absolute(file))),
-      program: [digestOf(kept), this.programId ?? ""],
+      program: [sourceDigestOf(kept), this.programId ?? ""],
     });
   }
 

@@ -6,7 +6,7 @@
 import { decodeBytes } from "../../engine/base/index.ts";
 import type { ProjectFile } from "./bundle.ts";
 import { dataFileOf, type Fetched, type Manifest, withManifest } from "./checkout.ts";
-import { folderOf, inPathOrder, isElixirFile, isSkippedFolder, pathFrom, whyTooLarge } from "./files.ts";
+import { folderOf, inPathOrder, isElixirFile, isSkippedFolder, pathFrom, whyTooMuch } from "./files.ts";
 import { type DependencySource, namedFiles } from "./named-files.ts";
 
 type Later<T> = T | Promise<T>;
@@ -28,6 +28,8 @@ export type Entry = Folder | { readonly name: string; readonly open: () => Later
 export interface ReadOptions {
   /** How much data is loaded: of files that the source names, or whose folder it names, and of the others. */
   readonly dataBytes: { readonly named: number; readonly others: number };
+  /** Whether the data files are left out unless the source has a call that may read one. */
+  readonly needsFileCalls?: boolean;
   readonly hasConsole?: boolean;
   readonly manifest?: Manifest;
 }
@@ -45,6 +47,7 @@ interface Listing {
 
 /** These hold credentials, and are never on the simulated disk. */
 const SECRET = /^\.(env|netrc|npmrc|pgpass|git$)|\.env$/;
+const FILE_CALL = /\b(File\.|Path\.wildcard|Config\.Reader|\w+_file\b)|:file(lib)?\./;
 /** A bundle cannot name such a file. */
 const UNNAMEABLE = /^\s|[\r\n\u2028\u2029]/;
 /** Of a dependency's top folders, these have nothing that is compiled or read. */
@@ -161,20 +164,24 @@ export function* readCheckout(
   const all = yield* readDependencies(top, mixFiles);
   const named = namedFiles(sources, all, options.hasConsole === true);
   const used = all.filter(({ name }) => named.fetched.get(name)?.use !== "unused");
-  const added = inPathOrder([...named.files, ...used.map(({ mixFile, mix }) => ({ file: mixFile, text: mix }))]);
-  const problem = whyTooLarge(
-    added.length,
-    added.reduce((sum, { text }) => sum + text.length, 0),
-  );
+  const added = inPathOrder([
+    ...named.files,
+    ...used.map(({ mixFile, mix }) => ({ file: mixFile, text: mix })),
+  ]);
+  const problem = whyTooMuch(added);
   if (problem !== undefined) throw new Error(`${problem} in the dependencies that it uses`);
   for (const { listing } of used)
     for (const [path, file] of listing.files) if (!path.endsWith(".ex")) data.set(path, file);
   for (const { file } of [...sources, ...added]) if (isElixirFile(file)) data.delete(file);
+  const usesFiles = ({ text }: ProjectFile): boolean => FILE_CALL.test(text);
+  if (options.needsFileCalls === true && ![...sources, ...added].some(usesFiles)) data.clear();
   const { files, sizes } = yield* readData(data, [...sources, ...added], options);
   const fetchedOf = ({ name, files: own }: Dependency): [string, Fetched] => [
     name,
     own.length === 0 ? { use: "erlang", leftOut: [], needs: [] } : (named.fetched.get(name) as Fetched),
   ];
+  // Plain scripts stay as they are.
+  if (mixFiles.length + data.size + Object.keys(options.manifest ?? {}).length === 0) return sources;
   const paths = [...sources.map(({ file }) => file), ...data.keys(), ...folders];
   const parents = new Set(paths.map((path) => folderOf(path.replace(/\/$/, ""))));
   return withManifest([...sources, ...added, ...files], {

@@ -9,7 +9,7 @@ import { absolute } from "./project-disk.ts";
 
 const isHelper = (path: string): boolean => /(^|\/)test_helper\.exs$/.test(path);
 const isTest = (path: string): boolean => path.endsWith("_test.exs") || isHelper(path);
-export const isSetup = (path: string): boolean => /(^|\/)(mix|config\/[^/]+)\.exs$/.test(path);
+const isSetup = (path: string): boolean => /(^|\/)(mix|config\/[^/]+)\.exs$/.test(path);
 
 /** A script that Mix ignores, so that it can stay in a real project. */
 const isSimulation = ({ file, text }: ProjectFile): boolean =>
@@ -38,7 +38,9 @@ function isChosenTest({ manifest }: Build, owner: MixProject | undefined, file: 
 
 /** The files that a script loads with `Code.require_file` and a path that is written out, theirs first. */
 function requiredBy(source: ProjectFile, build: Build, home: string, into: Set<ProjectFile>): void {
-  for (const [, path = ""] of source.text.matchAll(/^Code\.require_file\b[^"\n]*"(?:#\{__DIR__\}\/)?([^"#\n]+)"/gm)) {
+  for (const [, path = ""] of source.text.matchAll(
+    /^Code\.require_file\b[^"\n]*"(?:#\{__DIR__\}\/)?([^"#\n]+)"/gm,
+  )) {
     const paths = [folderOf(source.file), home].map((folder) => pathFrom(folder, path));
     const found = paths.flatMap((one) => build.files.filter(({ file }) => file === one))[0];
     if (found === undefined || into.has(found)) continue;

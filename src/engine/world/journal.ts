@@ -42,33 +42,40 @@ export interface Journal {
 /** The journal of a world as it stands. */
 export function journalOf(world: World): Journal {
   const inputs = world.givenInputs();
+  const { parameters, ...attached } = embeddedFiles(world, inputs);
   return {
     journal: JOURNAL_VERSION,
     engine: ENGINE_VERSION,
     scenario: world.scenario.id,
     seed: world.seed,
-    parameters: world.parameters,
+    parameters,
     ...(world.defects.length === 0 ? {} : { defects: world.defects }),
     inputs,
     untilUs: world.nowUs,
     events: world.events,
     hash: world.hash(),
-    ...embeddedFiles(world, inputs),
+    ...attached,
   };
 }
 
 /** Bytes reserved for everything except the inputs and the files. */
 const HEAD_BYTES = 20_000;
 
-/** The `attachments` field, with as many files as keep the indented journal within the size limit. */
+/**
+ * The `attachments` field, with as many files as keep the indented journal within the size limit, and the parameters that
+ * name them.
+ */
 export function embeddedFiles(
-  { parameters, resources }: Pick<World, "parameters" | "resources">,
+  run: Pick<World, "scenario" | "parameters" | "resources">,
   inputs: readonly InputRecord[],
-): Pick<Journal, "attachments"> {
-  if (!Object.values(parameters).some(isReference)) return {};
+): Pick<Journal, "parameters" | "attachments"> {
+  const code = run.scenario.codeThatWasRead?.();
+  const parameters = code ? { ...run.parameters, [CODE_PARAMETER]: code.reference } : run.parameters;
+  const resources = code ? { ...run.resources, [code.reference]: code.bytes } : run.resources;
+  if (!Object.values(parameters).some(isReference)) return { parameters };
   const bytesLeft = INPUT_LIMITS.bytes - HEAD_BYTES - JSON.stringify({ inputs }, null, 2).length;
   const attachments = attachmentsOf(parameters, resources, bytesLeft);
-  return Object.keys(attachments).length === 0 ? {} : { attachments };
+  return Object.keys(attachments).length === 0 ? { parameters } : { parameters, attachments };
 }
 
 export const SEED_MAX = 0xffff_ffff;

@@ -10,13 +10,15 @@ import {
   solutionOf,
 } from "../../elixir/index.ts";
 import { filesOfBundle, type ProjectFile } from "../../elixir/project/bundle.ts";
-import { isTestBundle, whyTooLarge } from "../../elixir/project/files.ts";
+import { isSource, isTestBundle, whyTooMuch } from "../../elixir/project/files.ts";
 import type { Scenario } from "../../engine/world/scenario.ts";
 import type { UserCode } from "../../host/user-code.ts";
+import { adaptScenario } from "../../platform/cluster/index.ts";
 import type { Solver } from "../../teaching/labs/model/lab.ts";
 import { CodeError, needsItsLab } from "../code-error.ts";
 import { applicationIn, applicationScenario, processNamesOf } from "./application-scenario.ts";
 import { messagesOf } from "./application-views.ts";
+import { codeReadOf } from "./code-read.ts";
 import { platformScenario } from "./platform-scenario.ts";
 import { elixirPolicyScenario } from "./policy-scenario.ts";
 import { compileTests, testScenario } from "./test-scenario.ts";
@@ -33,8 +35,10 @@ async function withElixir<T>(
   use: (elixir: Elixir, files: readonly ProjectFile[]) => T,
 ): Promise<T> {
   const files = filesOfBundle(fileName, text);
-  const size = files.reduce((sum, file) => sum + file.text.length, 0);
-  const problem = whyTooLarge(files.length, size);
+  const sources = files.filter(isSource);
+  const isFetched = ({ file }: ProjectFile): boolean => file.startsWith("deps/");
+  const problem =
+    whyTooMuch(sources.filter((one) => !isFetched(one))) ?? whyTooMuch(sources.filter(isFetched));
   if (problem !== undefined) throw new CodeError(fileName, undefined, problem);
   const elixir = await loadElixir();
   try {
@@ -56,15 +60,21 @@ export function scenarioOfElixir(code: UserCode): Promise<Scenario> {
     const project = elixir.compileProject(files);
     const lab = solutionOf(project, fileName)?.lab;
     if (lab !== undefined) throw new CodeError(fileName, undefined, needsItsLab(lab));
+    const read = codeReadOf(project, fileName);
     const policy = policyOf(project, files);
     if (policy !== undefined) {
       refuseUnsupported(project.warnings);
-      return elixirPolicyScenario(policy, fileName);
+      return { ...elixirPolicyScenario(policy, fileName), ...read };
     }
     const application = applicationIn(project, fileName);
     const feature = featureOptionsOf(project, application.simulation ?? "", files);
-    if (feature !== undefined) return platformScenario(project, application, feature);
-    return { ...applicationScenario(project, application, fileName), editionsAgree: editionsAgreeOn(files) };
+    if (feature !== undefined)
+      return adaptScenario(platformScenario(project, application, feature), (one) => ({ ...one, ...read }));
+    return {
+      ...applicationScenario(project, application, fileName),
+      ...read,
+      editionsAgree: editionsAgreeOn(files),
+    };
   });
 }
 
@@ -87,6 +97,7 @@ export function solutionOfElixir(
     const scenario = {
       ...processNamesOf(project),
       messages: messagesOf(project.program),
+      ...codeReadOf(project, code.fileName),
       loadNotes,
       editionsAgree: editionsAgreeOn(files),
     };

@@ -13,7 +13,6 @@ import {
   UNSUPPORTED_EVENT,
 } from "../../elixir/index.ts";
 import type { ProjectFile } from "../../elixir/project/bundle.ts";
-import { withoutRequiredFiles } from "../../elixir/project/files.ts";
 import type { Checker } from "../../engine/world/checkers/checker.ts";
 import { Cell } from "../../engine/world/checkers/memory/memory.ts";
 import { watch } from "../../engine/world/checkers/watch.ts";
@@ -22,6 +21,7 @@ import type { EventMessages } from "../../engine/world/messages.ts";
 import type { Scenario } from "../../engine/world/scenario.ts";
 import { TESTS_SCENARIO } from "../../host/user-code.ts";
 import { CodeError } from "../code-error.ts";
+import { codeReadOf } from "./code-read.ts";
 
 const MESSAGES: EventMessages = {
   [OPERATION_EVENT]: { operator: "{process}: {operation}[ at {place}]", importance: 2 },
@@ -75,7 +75,7 @@ const testsPass = (uncompiled: string | undefined): Checker => ({
 
 /** Throws a `CompileError`. */
 export function compileTests(elixir: Elixir, files: readonly ProjectFile[]): TestSuite {
-  return new TestSuite(elixir.compileProject(withoutRequiredFiles(files), { environment: "test" }), files);
+  return new TestSuite(elixir.compileProject(files, { environment: "test" }), files);
 }
 
 export function testScenario(suite: TestSuite, fileName: string): Scenario {
@@ -86,6 +86,7 @@ export function testScenario(suite: TestSuite, fileName: string): Scenario {
   return {
     ...defineScenario({ id: TESTS_SCENARIO, title: fileName, children: [] }),
     ...TEST_NODE,
+    ...codeReadOf(suite.project, fileName),
     summary:
       "ExUnit tests under a seeded schedule. Each seed gives another order of sends, table and name operations.",
     parameters: [

@@ -17,7 +17,10 @@ function showEditor(): void {
 async function readElixir(items: readonly Item[]): Promise<Result<UserCode>> {
   const project = await readProject(items);
   if (!project.ok) return project;
-  const { name, files } = project.value;
+  const { name } = project.value;
+  const checkout = await (await import("./dropped-checkout.ts")).withCheckout(items, project.value.files);
+  if (!checkout.ok) return checkout;
+  const files = checkout.value;
   const [first] = files;
   return ok(
     files.length === 1 && first?.file === name

@@ -25,7 +25,9 @@ export function filesNotInLink(parameters: Parameters): readonly string[] {
 
 function linkedBytes(name: string, value: Parameters[string]): Uint8Array | undefined {
   const bytes = name !== PRIVATE_PARAMETER && isReference(value) ? storedBytes(value) : undefined;
-  return bytes !== undefined && bytes.length <= FILE_BYTES_MAX ? bytes : undefined;
+  if (bytes === undefined || bytes.length > FILE_BYTES_MAX) return undefined;
+  // A project's data files may be private too. Its journal holds those that were read.
+  return /^# ==> .* \((data|base64)\) <==$/m.test(new TextDecoder().decode(bytes)) ? undefined : bytes;
 }
 
 /** Undefined for a damaged one. */

@@ -108,12 +108,10 @@ defmodule :elixir_file_device do
     given = if encoding == :unicode, do: IO.chardata_to_string(data), else: IO.iodata_to_binary(data)
 
     with {:ok, bytes} <- recode(given, encoding, file.encoding),
-         position = if(:append in file.modes, do: size(file), else: file.position),
-         {:ok, _} <- answer({:pwrite, position, bytes}, file) do
-      {:ok, %{file | position: position + byte_size(bytes)}}
+         position = if(:append in file.modes, do: size(file), else: file.position) do
+      answer({:pwrite, position, bytes}, file)
     else
-      {:error, reason} -> {{:error, reason}, file}
-      failed -> failed
+      error -> {error, file}
     end
   end
 
@@ -125,12 +123,16 @@ defmodule :elixir_file_device do
     {if(is_binary(data) or is_list(data), do: {:ok, data}, else: data), file}
   end
 
-  defp answer({:pread, position, count}, file), do: {elem(answer({:read, count}, %{file | position: position}), 0), file}
+  defp answer({:pread, position, count}, file), do: answer({:read, count}, %{file | position: position})
   defp answer({:pwrite, _position, _bytes}, %{writes?: false} = file), do: {{:error, :ebadf}, file}
-  defp answer({:pwrite, position, bytes}, file), do: {:elixir_file.write_at(kept(file), position, bytes), file}
+
+  defp answer({:pwrite, position, bytes}, file),
+    do: {:elixir_file.write_at(kept(file), position, bytes), %{file | position: position + byte_size(bytes)}}
 
   defp answer({:position, place}, file) do
-    {from, offset} = if is_integer(place), do: {:bof, place}, else: with(atom when is_atom(atom) <- place, do: {atom, 0})
+    {from, offset} =
+      if is_integer(place), do: {:bof, place}, else: with(atom when is_atom(atom) <- place, do: {atom, 0})
+
     position = offset + Map.fetch!(%{bof: 0, cur: file.position, eof: size(file)}, from)
     if position < 0, do: {{:error, :einval}, file}, else: {{:ok, position}, %{file | position: position}}
   end
@@ -140,7 +142,11 @@ defmodule :elixir_file_device do
   defp answer(:truncate, file) do
     reply =
       with {:ok, bytes} <- :elixir_file.read(kept(file)),
-           do: :elixir_file.write(file.path, binary_slice(bytes <> <<0::size(file.position * 8)>>, 0, file.position))
+           do:
+             :elixir_file.write(
+               file.path,
+               binary_slice(bytes <> <<0::size(file.position * 8)>>, 0, file.position)
+             )
 
     {reply, file}
   end
@@ -156,7 +162,8 @@ defmodule :elixir_file_device do
          ahead = binary_part(bytes, file.position, byte_size(bytes) - file.position),
          {taken, rest} = take(ahead, unit, file.encoding == :unicode),
          {:ok, data} <- recode(taken, file.encoding, encoding) do
-      {shaped(data, encoding, :charlist in file.modes), %{file | position: byte_size(bytes) - byte_size(rest)}}
+      {shaped(data, encoding, :charlist in file.modes),
+       %{file | position: byte_size(bytes) - byte_size(rest)}}
     else
       {:ok, _} -> {:eof, file}
       error -> {error, file}
@@ -171,6 +178,8 @@ defmodule :elixir_file_device do
 
   # On Unix an open file outlives its name.
   defp kept(%{path: path}) do
-    if File.regular?(path), do: path, else: :elixir.unsupported("using an open file that was removed or renamed")
+    if File.regular?(path),
+      do: path,
+      else: :elixir.unsupported("using an open file that was removed or renamed")
   end
 end

@@ -41,7 +41,8 @@ defmodule :file do
     end
   end
 
-  def list_dir(path), do: with({:ok, names} <- File.ls(name(path)), do: {:ok, Enum.map(names, &to_charlist/1)})
+  def list_dir(path),
+    do: with({:ok, names} <- File.ls(name(path)), do: {:ok, Enum.map(names, &to_charlist/1)})
 
   def read_file_info(path, options \\ []),
     do: with({:ok, stat} <- File.stat(name(path), options), do: {:ok, File.Stat.to_record(stat)})

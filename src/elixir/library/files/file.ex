@@ -32,11 +32,22 @@ defmodule File do
 
   def stat(path, options \\ []) do
     with {:ok, {type, size, seconds, mode}} <- info(path) do
-      time = if options[:time] == :posix, do: seconds, else: NaiveDateTime.to_erl(DateTime.from_unix!(seconds))
+      time =
+        if options[:time] == :posix, do: seconds, else: NaiveDateTime.to_erl(DateTime.from_unix!(seconds))
+
       access = elem({:none, :write, :read, :read_write}, rem(div(mode, 0o200), 4))
       mode = mode + if(type == :regular, do: 0o100000, else: 0o40000)
       times = [atime: time, mtime: time, ctime: time]
-      fixed = [links: 1, major_device: 0, minor_device: 0, inode: :erlang.phash2(at(path)), uid: 1000, gid: 1000]
+
+      fixed = [
+        links: 1,
+        major_device: 0,
+        minor_device: 0,
+        inode: :erlang.phash2(at(path)),
+        uid: 1000,
+        gid: 1000
+      ]
+
       {:ok, struct(File.Stat, [type: type, size: size, access: access, mode: mode] ++ times ++ fixed)}
     end
   end
@@ -111,7 +122,14 @@ defmodule File do
     :elixir_file_device.check(modes)
     raw? = not :elixir_file_device.unicode?(modes)
     modes = if raw?, do: [:raw, :read_ahead | modes] ++ [:binary], else: modes ++ [:binary]
-    %File.Stream{path: IO.chardata_to_string(path), modes: modes, line_or_bytes: unit, raw: raw?, node: node()}
+
+    %File.Stream{
+      path: IO.chardata_to_string(path),
+      modes: modes,
+      line_or_bytes: unit,
+      raw: raw?,
+      node: node()
+    }
   end
 
   ## Directories
@@ -157,7 +175,10 @@ defmodule File do
   end
 
   defp go_on(:ok, path, rest, removed), do: remove_all(rest, [path | removed])
-  defp go_on({:error, gone}, _path, rest, removed) when gone in [:enoent, :enotdir], do: remove_all(rest, removed)
+
+  defp go_on({:error, gone}, _path, rest, removed) when gone in [:enoent, :enotdir],
+    do: remove_all(rest, removed)
+
   defp go_on({:error, reason}, path, _rest, _removed), do: {:error, reason, path}
 
   ## Moving and copying
@@ -196,7 +217,7 @@ defmodule File do
     replace? = if is_function(options), do: options, else: options[:on_conflict] || fn _, _ -> true end
 
     with {:ok, bytes} <- read(source),
-         true <- not exists?(destination) or replace?.(source, destination) || {:ok, []},
+         true <- (not exists?(destination) or replace?.(source, destination)) || {:ok, []},
          :ok <- write(destination, bytes),
          {:ok, {_, _, _, mode}} <- info(source),
          :ok <- chmod(destination, mode),
@@ -212,8 +233,11 @@ defmodule File do
         within? = String.starts_with?(at(destination), at(source) <> "/")
 
         case if(within?, do: {:error, :einval}, else: mkdir(destination)) do
-          made when made in [:ok, {:error, :eexist}] -> copy_all(inside ++ rest, options, [destination | copied])
-          {:error, reason} -> {:error, reason, destination}
+          made when made in [:ok, {:error, :eexist}] ->
+            copy_all(inside ++ rest, options, [destination | copied])
+
+          {:error, reason} ->
+            {:error, reason, destination}
         end
 
       {:error, _} ->
@@ -253,7 +277,9 @@ defmodule File.Stat do
   @fields ~w(size type access atime mtime ctime mode links major_device minor_device inode uid gid)a
   defstruct for(field <- @fields, do: {field, :undefined})
 
-  def to_record(%File.Stat{} = stat), do: List.to_tuple([:file_info | Enum.map(@fields, &Map.fetch!(stat, &1))])
+  def to_record(%File.Stat{} = stat),
+    do: List.to_tuple([:file_info | Enum.map(@fields, &Map.fetch!(stat, &1))])
+
   def from_record(record), do: struct(File.Stat, Enum.zip(@fields, tl(Tuple.to_list(record))))
 end
 
@@ -297,7 +323,7 @@ defimpl Enumerable, for: File.Stream do
         {:error, reason} -> raise File.Error, reason: reason, action: "stream", path: path
       end
 
-    bytes = binary_slice(bytes, (:proplists.get_value(:read_offset, modes, 0))..-1//1)
+    bytes = binary_slice(bytes, :proplists.get_value(:read_offset, modes, 0)..-1//1)
     bytes = if :trim_bom in modes, do: String.replace_prefix(bytes, "\uFEFF", ""), else: bytes
     next = &if(&1 != "", do: :elixir_file_device.take(&1, unit, not raw?))
     Enumerable.reduce(Stream.unfold(bytes, next), command, fun)

@@ -34,7 +34,7 @@ defmodule Path do
 
     case {type(path), type(base)} do
       {:absolute, :absolute} -> below(collapse(parts), collapse(from), options[:force])
-      {:relative, :relative} -> below(collapse(parts), collapse(from), options[:force])
+      {:relative, :relative} when parts != ["."] -> below(collapse(parts), collapse(from), true)
       _ -> joined(collapse(parts))
     end
   end
@@ -94,7 +94,7 @@ defmodule Path do
 
   def rootname(path, extension) do
     root = String.replace_suffix(text(path), text(extension), "")
-    if root == "" or String.ends_with?(root, "/"), do: text(path), else: root
+    if String.ends_with?(root, "/"), do: text(path), else: root
   end
 
   def join([path]), do: join(path, "")
@@ -103,25 +103,20 @@ defmodule Path do
 
   def join(left, right) do
     case {text(left), text(right)} do
-      {"", right} -> right |> String.trim_leading("/") |> without_end()
+      {"", right} -> without_end(inner(right))
       {left, right} when right in ["", "/"] -> without_end(left)
-      {"/", right} -> "/" <> without_end(inner(right))
-      {left, right} -> without_end(without_end(left) <> "/" <> inner(right))
+      {"/", right} -> "/" <> String.replace_suffix(inner(right), "/", "")
+      {left, right} -> without_end(left) <> "/" <> String.replace_suffix(inner(right), "/", "")
     end
   end
 
-  defp inner("/" <> rest), do: inner(rest)
-  defp inner("./" <> rest), do: inner(rest)
-  defp inner(path), do: path
+  defp inner(path), do: String.replace_prefix(path, "/", "")
 
   defp without_end("/"), do: "/"
   defp without_end(path), do: String.replace_suffix(path, "/", "")
 
   defp tidy(path) do
-    case path |> String.replace(~r"/(\.?/)+", "/") do
-      "/" -> "/"
-      other -> without_end(other)
-    end
+    path |> String.replace(~r"/(\.?/)+", "/") |> without_end()
   end
 
   def split(path) do

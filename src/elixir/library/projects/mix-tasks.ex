@@ -13,12 +13,16 @@ defmodule Mix.Task do
     end
   end
 
-  def task_name(module), do: module |> Module.split() |> Enum.drop(2) |> Enum.map_join(".", &Macro.underscore/1)
+  def task_name(module),
+    do: module |> Module.split() |> Enum.drop(2) |> Enum.map_join(".", &Macro.underscore/1)
+
   def shortdoc(module), do: List.first(module.__info__(:attributes)[:shortdoc] || [])
   def requirements(module), do: module.__info__(:attributes)[:requirements] || []
 
   def get(task) do
-    module = Module.concat([Mix.Tasks | task |> to_string() |> String.split(".") |> Enum.map(&Macro.camelize/1)])
+    module =
+      Module.concat([Mix.Tasks | task |> to_string() |> String.split(".") |> Enum.map(&Macro.camelize/1)])
+
     if Code.ensure_loaded?(module) and function_exported?(module, :run, 1), do: module
   end
 

@@ -105,7 +105,8 @@ defmodule Config.Reader do
     outer = :elixir_process.setting(:import_config, nil)
 
     import = fn file ->
-      for inner <- :elixir_project.imported(Path.dirname(path), file), do: evaluate(inner, File.read!(inner), true)
+      for inner <- :elixir_project.imported(Path.dirname(path), file),
+          do: evaluate(inner, File.read!(inner), true)
     end
 
     :elixir_process.put_setting(:import_config, if(imports?, do: import))
@@ -135,17 +136,26 @@ defmodule :elixir_project do
     application = if function_exported?(module, :application, 0), do: module.application(), else: []
     umbrella = project[:apps_path]
     app = if umbrella, do: nil, else: project[:app] || raise("project/0 must return the name of its :app")
-    deps = for dep <- project[:deps] || [], {name, options} = dependency(dep), wanted?(options), do: {name, options}
+
+    deps =
+      for dep <- project[:deps] || [],
+          {name, options} = dependency(dep),
+          wanted?(options),
+          do: {name, options}
+
     extra = for name <- application[:extra_applications] || [], is_atom(name), do: name
     included = application[:included_applications] || []
-    started = for {name, options} <- deps, starts?(options), !options[:optional], name not in included, do: name
+
+    started =
+      for {name, options} <- deps, starts?(options), !options[:optional], name not in included, do: name
 
     spec =
       Keyword.take(application, [:mod, :env, :registered]) ++
         [
           description: to_charlist(project[:description] || app),
           vsn: to_charlist(project[:version] || ""),
-          applications: Enum.uniq([:kernel, :stdlib, :elixir] ++ (application[:applications] || extra ++ started))
+          applications:
+            Enum.uniq([:kernel, :stdlib, :elixir] ++ (application[:applications] || extra ++ started))
         ]
 
     paths = if umbrella, do: [], else: project[:elixirc_paths] || ["lib"]
@@ -162,7 +172,8 @@ defmodule :elixir_project do
   defp dependency(dep) when is_tuple(dep) and is_atom(elem(dep, 0)),
     do: {elem(dep, 0), with(last when not is_list(last) <- elem(dep, tuple_size(dep) - 1), do: [])}
 
-  defp dependency(dep), do: raise("a dependency must be a tuple such as {:name, \"~> 1.0\"}, got: #{inspect(dep)}")
+  defp dependency(dep),
+    do: raise("a dependency must be a tuple such as {:name, \"~> 1.0\"}, got: #{inspect(dep)}")
 
   defp wanted?(options),
     do: Mix.env() in List.wrap(options[:only] || Mix.env()) and :host in List.wrap(options[:targets] || :host)

@@ -210,7 +210,7 @@ export interface Solver {
   /** What the language adds to the scenario. */
   readonly scenario?: Pick<
     Scenario,
-    "messages" | "laterProcesses" | "aliases" | "loadNotes" | "editionsAgree"
+    "messages" | "laterProcesses" | "aliases" | "loadNotes" | "editionsAgree" | "codeThatWasRead"
   >;
 }
 
