@@ -57,7 +57,7 @@ const architecture: Architecture = {
     ),
     // The page reads and writes bundles without loading the compiler.
     "elixir files": layer(
-      "elixir/(project/(bundle|files|checkout|read-checkout|named-files)|diagnosis/report)\\.ts$",
+      "elixir/(project/(bundle|files|checkout|read-checkout|named-files)|diagnosis/(report|wording))\\.ts$",
       ["base"],
     ),
     "platform console": layer(

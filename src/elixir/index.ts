@@ -1,5 +1,9 @@
 /** Entry point of `elixir`: Elixir source, compiled to run on the simulated BEAM. */
 
+export { diagnose, type Examination } from "./diagnosis/diagnose.ts";
+export { Lines } from "./diagnosis/lines.ts";
+export { SourceFacts } from "./diagnosis/source-facts.ts";
+export { watchLeftovers } from "./diagnosis/test-leftovers.ts";
 export { DEADLOCK, failureIn, placeKeyOf, TEST_BUDGET } from "./ex-unit/drive.ts";
 export { type Filters, TEST_NODE, type TestRun, TestSuite } from "./ex-unit/suite.ts";
 export { type Elixir, loadElixir } from "./load.ts";

@@ -1,5 +1,7 @@
 /** The results of `mabeam test`, and their text in the form of ExUnit's. */
 
+import type { Leftovers } from "../../elixir/diagnosis/report.ts";
+import { leftoversText } from "../../elixir/diagnosis/wording.ts";
 import type { LoggedOperation, UnsupportedUse } from "../../elixir/index.ts";
 
 export interface Failure {
@@ -34,6 +36,7 @@ export interface TestResult {
   };
   readonly unfinished?: { readonly seed: number; readonly budget: number };
   readonly hasFewerSeeds?: boolean;
+  readonly leaks?: Leftovers;
 }
 
 export interface SuiteReport {
@@ -141,6 +144,10 @@ export function summaryText(report: SuiteReport, wallMs: number): string {
   const runs = results.reduce((sum, result) => sum + result.runs, 0);
   const failures = results.flatMap(({ failure }) => failure ?? []);
   const sections = [
+    ...section(
+      "Leaks, which later tests would meet under mix test (mabeam diagnose has the details):",
+      results.flatMap((test) => (test.leaks ? `${nameOf(test)}: leaks ${leftoversText(test.leaks)}` : [])),
+    ),
     ...section("Not supported in the simulator, with the tests that reached it:", unsupportedLines(results)),
     ...section(
       "Stopped at the budget, which --budget STEPS raises:",

@@ -1,6 +1,13 @@
 /** Runs one test under one seed after another, until one does not pass. The main thread and the workers share it. */
 
-import { placeKeyOf, type TestRun, type TestSuite, type UnsupportedUse } from "../../elixir/index.ts";
+import type { Leftovers } from "../../elixir/diagnosis/report.ts";
+import {
+  placeKeyOf,
+  type TestRun,
+  type TestSuite,
+  type UnsupportedUse,
+  watchLeftovers,
+} from "../../elixir/index.ts";
 import { messageOf } from "../../host/node/subcommand.ts";
 
 export interface Search {
@@ -23,6 +30,8 @@ export interface Outcome {
   readonly unsupported?: readonly UnsupportedUse[];
   /** It has passed under fewer seeds than were asked for, because its runs are long. */
   readonly hasFewerSeeds?: boolean;
+  /** What outlived it under the first seed. */
+  readonly leaks?: Leftovers;
   /** What it printed under the seed that did not pass, or else under the first. */
   readonly output: string;
   readonly wallMs: number;
@@ -51,14 +60,18 @@ export function searchTest(suite: TestSuite, number: number, search: Search, onR
   const { firstSeed, seeds, budget } = search;
   const startedMs = performance.now();
   let runs = 1;
+  let leaks: Leftovers | undefined;
   const ending = (verdict: Verdict & Pick<Outcome, "hasFewerSeeds">): Outcome => ({
     ...verdict,
+    ...(leaks && { leaks }),
     runs,
     seed: firstSeed + runs - 1,
     wallMs: performance.now() - startedMs,
   });
   try {
-    const first = suite.run(number, firstSeed, { budget });
+    const { observe, leftovers } = watchLeftovers();
+    const first = suite.run(number, firstSeed, { budget, observe });
+    if (verdictOf(first).status === "passed") leaks = leftovers();
     // What loading reaches under the first seed has its own entry in the report.
     const reported = new Set(first.loading.unsupported.map(placeKeyOf));
     let [verdict, steps] = [verdictOf(first), first.steps];

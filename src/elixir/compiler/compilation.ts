@@ -5,7 +5,6 @@
 
 import type { Term } from "../../engine/kernel/index.ts";
 import { CLOSURES } from "../runtime/closures.ts";
-import { digestOf } from "../runtime/code-changes.ts";
 import {
   copyOfUnavailable,
   type ElixirModule,
@@ -71,12 +70,12 @@ export class Compilation {
   private hiddenError: CompileError | undefined;
   private count = 0;
 
-  /** `salt` is whatever else decides the compiled code. `id` is for sources of which some were left out. */
-  constructor(sources: readonly SourceFile[], parse: Parse, base: Program, salt: string, id?: string) {
+  /** `id` is a digest of the sources, and of whatever else decides the compiled code. */
+  constructor(id: string, parse: Parse, base: Program) {
     this.parse = parse;
     this.modules = new Map(base.modules);
     this.program = {
-      id: id ?? digestOf([base.id, salt, ...sources.flatMap(({ file, text }) => [file, text])]),
+      id,
       modules: this.modules,
       atoms: new Set(base.atoms),
       unavailable: copyOfUnavailable(base),

@@ -6,8 +6,11 @@ import { DATA_SUFFIX, MANIFEST_FILE } from "./files.ts";
 /** Every host has them, but the pure layers are compiled without host types. */
 declare const atob: (base64: string) => string;
 declare const btoa: (bytes: string) => string;
-declare const escape: (bytes: string) => string;
-declare const unescape: (escaped: string) => string;
+declare const TextDecoder: new (
+  encoding: string,
+  options: { ignoreBOM: boolean },
+) => { decode(bytes: Uint8Array): string };
+declare const TextEncoder: new () => { encode(text: string): Uint8Array };
 
 /** What was found in a dependency's folder. */
 export interface Fetched {
@@ -83,22 +86,16 @@ function byteString(bytes: Uint8Array): string {
 }
 
 /** Undefined unless the bytes are UTF-8 that a bundle and an editor leave unchanged. */
-function plainText(bytes: string): string | undefined {
-  if (/[^\t\n -~\x80-\xff]/.test(bytes) || (bytes !== "" && !bytes.endsWith("\n"))) return undefined;
-  if (!/[\x80-\xff]/.test(bytes)) return bytes;
-  try {
-    const text = decodeURIComponent(escape(bytes));
-    return /[\u2028\u2029\uFEFF]/.test(text) ? undefined : text;
-  } catch {
-    return undefined;
-  }
+function plainText(contents: Uint8Array): string | undefined {
+  const text = new TextDecoder("utf-8", { ignoreBOM: true }).decode(contents);
+  const isPlain = !/[^\t\n -~\xa0-\uffff]|[\u2028\u2029\uFEFF\uFFFD]/.test(text);
+  return isPlain && (text === "" || text.endsWith("\n")) ? text : undefined;
 }
 
 export function dataFileOf(path: string, contents: Uint8Array): ProjectFile {
-  const bytes = byteString(contents);
-  const text = plainText(bytes);
+  const text = plainText(contents);
   return text === undefined
-    ? { file: `${path} (base64)`, text: `${btoa(bytes).replace(/.{4000}/g, "$&\n")}\n` }
+    ? { file: `${path} (base64)`, text: `${btoa(byteString(contents)).replace(/.{4000}/g, "$&\n")}\n` }
     : { file: `${path} (data)`, text };
 }
 
@@ -107,7 +104,7 @@ export const pathOf = ({ file }: ProjectFile): string => file.replace(DATA_SUFFI
 /** One character per byte. Undefined if it was damaged in an editor. */
 export function contentsOf({ file, text }: ProjectFile): string | undefined {
   try {
-    return file.endsWith(" (base64)") ? atob(text) : unescape(encodeURIComponent(text));
+    return file.endsWith(" (base64)") ? atob(text) : byteString(new TextEncoder().encode(text));
   } catch {
     return undefined;
   }

@@ -5,6 +5,7 @@ import { Compilation } from "../compiler/compilation.ts";
 import { type Compiled, check } from "../compiler/compile-source.ts";
 import { PROJECT_DISKS } from "../natives/files.ts";
 import { CLOSURES } from "../runtime/closures.ts";
+import { digestOf } from "../runtime/code-changes.ts";
 import { atCompileTime } from "../runtime/execution.ts";
 import { activate, EMPTY_PROGRAM, linkTo, type Program } from "../runtime/modules.ts";
 import { CompileError } from "../syntax/compile-error.ts";
@@ -177,7 +178,8 @@ export function compileProject(
   // Loose files do not say which folder their paths begin in.
   const files = environment === "test" && manifest === undefined ? withoutRequiredFiles(sources) : sources;
   const salt = [environment, manifest?.main ?? [], manifest?.tests ?? []].flat().join(" ");
-  const compilation = new Compilation(files, parse, base, salt, disk.recordedId());
+  const id = disk.recordedId() ?? digestOf([base.id, salt, ...files.flatMap(({ file, text }) => [file, text])]);
+  const compilation = new Compilation(id, parse, base);
   PROJECT_DISKS.set(compilation.program, disk);
   const before = activate(compilation.program);
   const notes: string[] = [];

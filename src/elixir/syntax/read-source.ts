@@ -7,6 +7,7 @@ import { ANY, type Ast, argument, block, call, isCall, list, literal, NIL, remot
 import { CompileError, NESTING_MAX, TOO_DEEP } from "./compile-error.ts";
 import { withKeywordsBracketed } from "./keyword-access.ts";
 import { readQuoted, unescapeBytes } from "./quoted-text.ts";
+import { withRangeStartsEnclosed } from "./signed-range.ts";
 import { syntaxError } from "./syntax-error.ts";
 import { fieldOf, namedChildren, type Parse, type SyntaxNode } from "./syntax-node.ts";
 
@@ -17,10 +18,10 @@ export interface SourceFile {
 
 export function readSource(source: SourceFile, parse: Parse): Ast {
   const { root, hasError } = parse(source.text);
-  if (!hasError) return new Reader(source).body(namedChildren(root));
-  const text = withKeywordsBracketed(root, source.text);
-  if (text === source.text) throw syntaxError(root, source.file, text);
-  return readSource({ file: source.file, text }, parse);
+  const text = (hasError ? withKeywordsBracketed : withRangeStartsEnclosed)(root, source.text);
+  if (text !== source.text) return readSource({ file: source.file, text }, parse);
+  if (hasError) throw syntaxError(root, source.file, text);
+  return new Reader(source).body(namedChildren(root));
 }
 
 const RESERVED = /^(do|end|else|after|rescue|catch|when|and|or|in)$/;

@@ -72,7 +72,6 @@ export function scenarioOfElixir(code: UserCode): Promise<Scenario> {
       return adaptScenario(platformScenario(project, application, feature), (one) => ({ ...one, ...read }));
     return {
       ...applicationScenario(project, application, fileName),
-      ...read,
       editionsAgree: editionsAgreeOn(files),
     };
   });

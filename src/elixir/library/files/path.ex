@@ -90,7 +90,7 @@ defmodule Path do
     end
   end
 
-  def rootname(path), do: rootname(path, extname(path))
+  def rootname(path), do: String.replace(text(path), ~r"(?<!/)\.[^./]*\z", "")
 
   def rootname(path, extension) do
     root = String.replace_suffix(text(path), text(extension), "")
