@@ -21,6 +21,7 @@ import {
   type Build,
   CONFIG_ALIASES,
   callProject,
+  isCompiledBy,
   type MixProject,
   PROJECT,
   readConfig,
@@ -79,10 +80,8 @@ function specificationsOf(
   stopped: ReadonlyMap<string, string>,
 ): Term {
   const specificationOf = (project: MixProject): Tuple => {
-    const { app, specification, sourceFolders, dependencies } = project;
-    const own = [...compilation.files].filter(([, file]) =>
-      sourceFolders.some((one) => file.startsWith(one)),
-    );
+    const { app, specification, dependencies } = project;
+    const own = [...compilation.files].filter(([, file]) => isCompiledBy(project, file));
     const optional = dependencies.flatMap(({ name, isOptional, isStarted }) =>
       isOptional && isStarted && found.some((one) => one.app === name) ? name : [],
     );
@@ -178,7 +177,8 @@ export function compileProject(
   // Loose files do not say which folder their paths begin in.
   const files = environment === "test" && manifest === undefined ? withoutRequiredFiles(sources) : sources;
   const salt = [environment, manifest?.main ?? [], manifest?.tests ?? []].flat().join(" ");
-  const id = disk.recordedId() ?? digestOf([base.id, salt, ...files.flatMap(({ file, text }) => [file, text])]);
+  const id =
+    disk.recordedId() ?? digestOf([base.id, salt, ...files.flatMap(({ file, text }) => [file, text])]);
   const compilation = new Compilation(id, parse, base);
   PROJECT_DISKS.set(compilation.program, disk);
   const before = activate(compilation.program);

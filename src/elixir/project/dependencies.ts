@@ -6,7 +6,7 @@ import { CompileError } from "../syntax/compile-error.ts";
 import { isTuple } from "../terms/kinds.ts";
 import { itemsOf, keywordValue } from "../terms/lists.ts";
 import type { Fetched } from "./checkout.ts";
-import { type Build, callProject, type Declared, type MixProject, readMixFile } from "./mix.ts";
+import { type Build, callProject, type Declared, isCompiledBy, type MixProject, readMixFile } from "./mix.ts";
 
 /** The library has them, whether or not they were fetched. */
 const BUILT_IN = new Set(
@@ -139,10 +139,8 @@ function callbackOf({ specification }: Dependency): Term {
 /** Returns why its application cannot be started, if it cannot. */
 function compileOne(build: Build, dependency: Dependency, absent: readonly string[]): string | undefined {
   const { compilation, files, disk } = build;
-  const { app, folder, sourceFolders, environment } = dependency;
-  const sources = files.filter(
-    ({ file }) => file.endsWith(".ex") && sourceFolders.some((one) => file.startsWith(one)),
-  );
+  const { app, folder, environment } = dependency;
+  const sources = files.filter(({ file }) => isCompiledBy(dependency, file));
   for (const { file } of sources) disk.noteSource(file);
   callProject(`${folder}mix.exs`, "begin", [environment]);
   const lists = compilation.addDependency(sources);

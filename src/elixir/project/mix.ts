@@ -48,12 +48,19 @@ export interface MixProject {
   readonly specification: Term;
   /** What `project/0` has returned. */
   readonly config: Term;
-  readonly sourceFolders: readonly string[];
+  /** `elixirc_paths` may name files too, so these do not end with a slash. */
+  readonly sourcePaths: readonly string[];
   readonly testFolders: readonly string[];
   readonly appsFolder: string | undefined;
   readonly configFile: string;
   readonly dependencies: readonly Declared[];
 }
+
+export const isWithin = (file: string, place: string): boolean =>
+  file === place || file.startsWith(place.replace(/[^/]$/, "$&/"));
+
+export const isCompiledBy = ({ sourcePaths }: MixProject, file: string): boolean =>
+  file.endsWith(".ex") && sourcePaths.some((path) => isWithin(file, path));
 
 /** Calls a function of the library now. What it raises becomes a compile error in `file`. */
 export function callProject(file: string, name: string, args: Tuple, module = PROJECT): Term {
@@ -107,7 +114,7 @@ export function readMixFile(build: Build, source: ProjectFile): MixProject {
     app: app as string | null,
     specification,
     config,
-    sourceFolders: foldersAt(paths),
+    sourcePaths: (itemsOf(paths) ?? []).flatMap((path) => pathOf(path) ?? []),
     testFolders: testPaths ? foldersAt(testPaths) : [`${folder}test/`],
     appsFolder: apps === null ? undefined : folderAt(apps),
     configFile: pathOf(configPath) ?? `${folder}config/config.exs`,

@@ -4,7 +4,7 @@ import { stringOf } from "../terms/binaries.ts";
 import { keywordValue } from "../terms/lists.ts";
 import type { ProjectFile } from "./bundle.ts";
 import { folderOf, isErlangFile, pathFrom } from "./files.ts";
-import { type Build, callProject, type MixProject } from "./mix.ts";
+import { type Build, callProject, isCompiledBy, isWithin, type MixProject } from "./mix.ts";
 import { absolute } from "./project-disk.ts";
 
 const isHelper = (path: string): boolean => /(^|\/)test_helper\.exs$/.test(path);
@@ -14,9 +14,6 @@ const isSetup = (path: string): boolean => /(^|\/)(mix|config\/[^/]+)\.exs$/.tes
 /** A script that Mix ignores, so that it can stay in a real project. */
 const isSimulation = ({ file, text }: ProjectFile): boolean =>
   file.endsWith(".exs") && /^\s*use MABEAM\.Simulation\b/m.test(text);
-
-const isWithin = (file: string, place: string): boolean =>
-  file === place || file.startsWith(place.replace(/[^/]$/, "$&/"));
 
 /** Undefined for a file that is neither a test nor a test helper. A bundle without a manifest has only chosen ones. */
 function isChosenTest({ manifest }: Build, owner: MixProject | undefined, file: string): boolean | undefined {
@@ -52,7 +49,6 @@ function requiredBy(source: ProjectFile, build: Build, home: string, into: Set<P
 export function sourcesOf(build: Build, projects: readonly MixProject[]): ProjectFile[] {
   const { files, environment, disk, manifest } = build;
   const isTesting = environment === "test";
-  const folders = projects.flatMap(({ sourceFolders }) => sourceFolders);
   const hasOthers = files.some(({ file }) => !isTest(file));
   const tests = new Set<ProjectFile>();
   const isCompiled = (source: ProjectFile): boolean => {
@@ -68,7 +64,7 @@ export function sourcesOf(build: Build, projects: readonly MixProject[]): Projec
         : file.startsWith(`${owner.folder}test/support/`);
     if (isTesting && isSupport) return true;
     if (isSimulation(source)) return !isTesting;
-    return owner === undefined || (file.endsWith(".ex") && folders.some((folder) => file.startsWith(folder)));
+    return owner === undefined || projects.some((one) => isCompiledBy(one, file));
   };
   const chosen = new Set(files.filter(isCompiled));
   if (isTesting) for (const source of [...chosen]) requiredBy(source, build, manifest?.main ?? "", chosen);
