@@ -33,13 +33,16 @@ export interface Application {
   readonly notes: readonly string[];
 }
 
+/** Mix evaluates the top-level expressions of a project when it compiles, so they start nothing. */
+const isScript = ({ hasExpressions, applications }: CompiledProject): boolean =>
+  hasExpressions && applications.length === 0;
+
 function planOf(project: CompiledProject, file: string): Tuple {
-  const { program, applications, withCallback, hasExpressions } = project;
-  const modules = [...program.modules.keys()].filter(
-    (name) => name.startsWith("Elixir.") && !project.foreignModules.has(name),
-  );
+  const { program, applications, withCallback, foreignModules } = project;
+  const isOwn = (name: string): boolean => name.startsWith("Elixir.") && !foreignModules.has(name);
+  const modules = [...program.modules.keys()].filter(isOwn);
   const apps = applications.map((app) => [app, withCallback.includes(app)]);
-  const args = [listOf(modules), listOf(apps), hasExpressions];
+  const args = [listOf(modules), listOf(apps), isScript(project)];
   const before = activate(program);
   try {
     return atCompileTime(() => callProject(file, "plan", args, APPLICATION)) as Tuple;
@@ -50,7 +53,7 @@ function planOf(project: CompiledProject, file: string): Tuple {
 
 /** Undefined if there is nothing to run. Throws a `CompileError`, in `file` if it has no better place. */
 export function applicationOf(project: CompiledProject, file: string): Application | undefined {
-  const { program, main, hasExpressions } = project;
+  const { program, main } = project;
   const [plan, simulation, given, guessed] = planOf(project, file);
   if (plan === null) return undefined;
   const refuse = (message: string): never => {
@@ -58,7 +61,7 @@ export function applicationOf(project: CompiledProject, file: string): Applicati
     throw new CompileError("ArgumentError", [{ ...place, message }]);
   };
   const names = (itemsOf((plan as Tuple)[0]) ?? []) as string[];
-  const nodes = given ?? (hasExpressions && names.length === 0 ? 1 : NODES);
+  const nodes = given ?? (isScript(project) && names.length === 0 ? 1 : NODES);
   if (!isSmall(nodes) || nodes < 1 || nodes > NODES_MAX)
     return refuse(`:nodes must be a whole number from 1 to ${NODES_MAX}`);
   const functions = [...(program.modules.get(simulation as string)?.functions.values() ?? [])];

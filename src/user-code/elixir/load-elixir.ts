@@ -48,10 +48,6 @@ async function withElixir<T>(
   }
 }
 
-/** In Elixir, the editions differ only in this function. */
-const editionsAgreeOn = (files: readonly ProjectFile[]): boolean =>
-  !files.some(({ text }) => text.includes("unique_integer"));
-
 /** Rejects with a `CodeError`. */
 export function scenarioOfElixir(code: UserCode): Promise<Scenario> {
   const { fileName } = code;
@@ -70,10 +66,7 @@ export function scenarioOfElixir(code: UserCode): Promise<Scenario> {
     const feature = featureOptionsOf(project, application.simulation ?? "", files);
     if (feature !== undefined)
       return adaptScenario(platformScenario(project, application, feature), (one) => ({ ...one, ...read }));
-    return {
-      ...applicationScenario(project, application, fileName),
-      editionsAgree: editionsAgreeOn(files),
-    };
+    return applicationScenario(project, application, fileName);
   });
 }
 
@@ -98,7 +91,7 @@ export function solutionOfElixir(
       messages: messagesOf(project.program),
       ...codeReadOf(project, code.fileName),
       loadNotes,
-      editionsAgree: editionsAgreeOn(files),
+      editionsAgree: false,
     };
     return { lab: solution.lab, solver: { ...solution, scenario } };
   });
