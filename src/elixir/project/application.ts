@@ -4,7 +4,7 @@ import type { Mfa, Module } from "../../engine/kernel/index.ts";
 import type { Checker } from "../../engine/world/checkers/checker.ts";
 import { externalFun } from "../runtime/closures.ts";
 import { atCompileTime, CALLS_MAX, type Host } from "../runtime/execution.ts";
-import { activate } from "../runtime/modules.ts";
+import { activate, type ElixirModule } from "../runtime/modules.ts";
 import { createElixirCode, spawnable } from "../runtime/processes.ts";
 import { CompileError } from "../syntax/compile-error.ts";
 import { isSmall, moduleText, type Tuple } from "../terms/kinds.ts";
@@ -39,8 +39,12 @@ const isScript = ({ hasExpressions, applications }: CompiledProject): boolean =>
 
 function planOf(project: CompiledProject, file: string): Tuple {
   const { program, applications, withCallback, foreignModules } = project;
-  const isOwn = (name: string): boolean => name.startsWith("Elixir.") && !foreignModules.has(name);
-  const modules = [...program.modules.keys()].filter(isOwn);
+  // mix.exs says what starts, so a module of lib/ that is unsupported stops only the code that calls it.
+  const isCandidate = ({ name, file, unsupported }: ElixirModule): boolean =>
+    name.startsWith("Elixir.") &&
+    !foreignModules.has(name) &&
+    (unsupported === undefined || withCallback.length === 0 || file?.endsWith(".exs") === true);
+  const modules = [...program.modules.values()].filter(isCandidate).map(({ name }) => name);
   const apps = applications.map((app) => [app, withCallback.includes(app)]);
   const args = [listOf(modules), listOf(apps), isScript(project)];
   const before = activate(program);
