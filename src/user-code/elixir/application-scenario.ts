@@ -15,6 +15,7 @@ import type { Scenario } from "../../engine/world/scenario.ts";
 import { ELIXIR_APPLICATION } from "../../host/user-code.ts";
 import { CodeError } from "../code-error.ts";
 import { messagesOf, summaryOf, TELEMETRY_CHARTS } from "./application-views.ts";
+import { codeReadOf } from "./code-read.ts";
 
 const NOTHING_TO_RUN =
   "there is nothing to run: add a module with use Application, a Supervisor or GenServer with start_link/1, a module with use MABEAM.Simulation that defines children/0 or workload/0, or a voting policy with vote/2";
@@ -65,6 +66,7 @@ export function applicationScenario(
   ].join(" ");
   return {
     ...defineScenario({ id: ELIXIR_APPLICATION, title, summary, nodes, children: [] }),
+    ...codeReadOf(project, fileName),
     parameters: [
       { name: "nodes", title: "Nodes", initial: nodes, min: 1, max: NODES_MAX, isWhole: true },
       editionSpec(),
