@@ -12,7 +12,7 @@ import { ObservedRun, type RunPlan } from "./observed-run.ts";
 import type { Diagnosis, Finding, Leak, Metrics, Progress, TreeProcess } from "./report.ts";
 import { type RankedServer, rankServers, ServerWatcher } from "./servers.ts";
 import { type SleepSeen, SleepWatcher, sleepFindings, sleepSeen } from "./sleeps.ts";
-import type { SourceFacts, StartSite } from "./source-facts.ts";
+import type { SourceFacts } from "./source-facts.ts";
 import { SupervisionWatcher, treeOf, type Verdict } from "./supervision.ts";
 import { startAccounts } from "./unsupervised.ts";
 import { counted, inMs, leftoversText, listed } from "./wording.ts";
@@ -57,13 +57,11 @@ class Evidence {
   census = { supervised: 0, unsupervised: 0 };
   ranInApplication: ReadonlySet<string> = new Set();
   private readonly examination: Examination;
-  private readonly startSites: ReadonlyMap<string, StartSite>;
   private readonly sleepLines: ReadonlySet<Line | undefined>;
 
   constructor(examination: Examination) {
     const { facts, lines } = examination;
     this.examination = examination;
-    this.startSites = new Map(facts.starts.map((site) => [keyOf(site), site]));
     this.sleepLines = new Set(facts.sleeps.map((site) => lines.all.get(keyOf(site))));
   }
 
@@ -124,7 +122,7 @@ class Evidence {
 
   private observe(plan: RunPlan): { run: ObservedRun; supervision: SupervisionWatcher; finish: () => void } {
     const run = new ObservedRun(plan);
-    const supervision = new SupervisionWatcher(run, this.examination.facts, this.startSites);
+    const supervision = new SupervisionWatcher(run, this.examination.facts);
     const servers = new ServerWatcher(run);
     run.watchers.push(supervision, servers);
     const finish = (): void => {

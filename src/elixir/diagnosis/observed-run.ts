@@ -24,6 +24,8 @@ export interface Watcher {
 
 /** A slice of 1,000 function calls takes about as long as this many events. */
 const EVENTS_PER_SLICE = 10;
+/** A callback that ends within its first slice is counted by its lines. */
+const EVENTS_PER_LINE = 0.05;
 
 export class ObservedRun {
   readonly plan: RunPlan;
@@ -79,6 +81,7 @@ export class ObservedRun {
   private readonly onLine = (line: Line): void => {
     const record = this.node.replayCursor < 0 ? this.log.of(this.node.current) : undefined;
     if (record === undefined) return;
+    this.work += EVENTS_PER_LINE;
     record.lastLine = line;
     if (line.role === "lib") record.lastLibLine = line;
     if (line.role === "test") record.lastTestLine = line;

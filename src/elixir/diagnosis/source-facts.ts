@@ -6,6 +6,7 @@ import { readSource, type SourceFile } from "../syntax/read-source.ts";
 import type { Parse } from "../syntax/syntax-node.ts";
 import { textOf } from "../terms/binaries.ts";
 import { isBinary } from "../terms/kinds.ts";
+import { keyOf } from "./lines.ts";
 import type { Place } from "./report.ts";
 import {
   addAlias,
@@ -90,7 +91,8 @@ function roleOfFile(file: string, isMixProject: boolean): Role {
 
 export class SourceFacts {
   readonly modules: ModuleFacts[] = [];
-  readonly starts: StartSite[] = [];
+  /** By `file:line`. Of several in one line, the one with the fewest ties is kept. */
+  readonly starts = new Map<string, StartSite>();
   readonly sleeps: SleepSite[] = [];
   /** The names of the functions whose result some caller monitors or links to. */
   readonly watchedFunctions = new Set<string>();
@@ -243,7 +245,7 @@ export class SourceFacts {
     if (/^(GenServer|:gen_server)\.cast$/.test(callee)) this.castSites++;
     if (!STARTS.test(callee) || facts.functions.has(callee)) return;
     const options = /Process\.|_opt$/.test(callee) ? nodesIn(ast.args.at(-1) ?? ast).map(atomIn) : [];
-    this.starts.push({
+    this.addStart({
       ...place,
       call: callee,
       block,
@@ -251,6 +253,13 @@ export class SourceFacts {
       isMonitored: callee.endsWith("_monitor") || options.includes("monitor") || context.watched.has(ast),
       isReturned: context.results.has(ast),
     });
+  }
+
+  private addStart(site: StartSite): void {
+    const ties = ({ isLinked, isMonitored, call }: StartSite): number =>
+      isMonitored || call.includes("async") ? 2 : Number(isLinked);
+    const other = this.starts.get(keyOf(site));
+    if (other === undefined || ties(site) < ties(other)) this.starts.set(keyOf(site), site);
   }
 
   private noteUse(module: string, { facts, around }: Context): void {

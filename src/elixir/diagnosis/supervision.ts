@@ -11,6 +11,7 @@ import type { SourceFacts, StartSite } from "./source-facts.ts";
 /** A process is killed at this age if it reaches it, when it has had time to take its name and links. */
 const SETTLED_US = 1000;
 const CHILDREN_DRAWN_MAX = 50;
+const TWIN = "the unlinked twin of start_link, for users and tests that ask for it";
 const APPLICATION_MASTER = "Elixir.Application.Master";
 
 /** What is kept of a process after its run. */
@@ -47,24 +48,20 @@ export function exemptionInSource(site: StartSite, facts: SourceFacts): string |
   if (site.isMonitored) return "its starter monitors it or links to it";
   if (isReturned && facts.watchedFunctions.has(block.name)) return "the caller monitors it or links to it";
   const isTwin = isReturned && block.name === "start" && block.module.functions.has("start_link");
-  return isTwin && !facts.called.has(`${block.module.name}.start`)
-    ? "the unlinked twin of start_link, which only users and tests call"
-    : undefined;
+  return isTwin && (facts.isLibrary || !facts.called.has(`${block.module.name}.start`)) ? TWIN : undefined;
 }
 
 export class SupervisionWatcher implements Watcher {
   private readonly run: ObservedRun;
   private readonly facts: SourceFacts;
-  private readonly sites: ReadonlyMap<string, StartSite>;
   private readonly started = new Map<ProcessRecord, Started>();
   /** Those whose moment is still to be chosen, by the time that it is due. */
   private readonly settling: { readonly one: Started; readonly dueUs: number }[] = [];
   private fresh: Started[] = [];
 
-  constructor(run: ObservedRun, facts: SourceFacts, sites: ReadonlyMap<string, StartSite>) {
+  constructor(run: ObservedRun, facts: SourceFacts) {
     this.run = run;
     this.facts = facts;
-    this.sites = sites;
   }
 
   onSpawn(record: ProcessRecord): void {
@@ -73,7 +70,7 @@ export class SupervisionWatcher implements Watcher {
     const one = {
       record,
       line,
-      site: this.sites.get(keyOf(line)),
+      site: this.facts.starts.get(keyOf(line)),
       monitors: [],
       links: [],
       moment: undefined,
@@ -178,7 +175,7 @@ export class SupervisionWatcher implements Watcher {
     const isServerStart = site === undefined ? process.loop !== undefined : /\.start/.test(site.call);
     const watchers = [...monitors.slice(isServerStart && monitors[0] === parent ? 1 : 0), ...links];
     const owner = watchers.find((one) => !one.isTest && (one.lastLibLine || isSupervisor(one.process)));
-    if (inSource !== undefined && (!inSource.includes("twin") || parent.isOfTest)) return inSource;
+    if (inSource !== undefined && (inSource !== TWIN || parent.isOfTest)) return inSource;
     if (owner !== undefined) return `${nameOf(owner.process)} monitors it or links to it`;
     if (!wasSpawnedLinked) return undefined;
     if (parent.isTest) return "linked to the test that starts it";

@@ -78,7 +78,7 @@ export function startAccounts(
   verdicts: ReadonlyMap<string, readonly Verdict[]>,
   onProgress: (progress: Progress) => void,
 ): StartAccount[] {
-  const sites = new Map(facts.starts.map((site) => [keyOf(site), site]));
+  const sites = facts.starts;
   const places = new Map<string, Place>(sites);
   for (const [key, [first]] of verdicts) if (first !== undefined) places.set(key, first.line);
   return [...places.values()].sort(byPlace).map((place, done) => {
