@@ -201,6 +201,42 @@ defmodule :logger do
     end
   end
 
+  def add_handlers(app) when is_atom(app), do: add_handlers(Application.get_env(app, :logger, []))
+
+  def add_handlers(entries) do
+    Enum.reduce_while(entries, :ok, fn
+      {:handler, id, module, config}, :ok ->
+        case add_handler(id, module, config) do
+          :ok -> {:cont, :ok}
+          {:error, reason} -> {:halt, {:error, {:bad_config, {:handler, reason}}}}
+        end
+
+      other, :ok ->
+        :elixir_process.unsupported("logger setting", other)
+    end)
+  end
+
+  def add_handler_filter(id, name, {fun, _} = filter) when is_function(fun, 2) do
+    with {:ok, config} <- get_handler_config(id) do
+      filters = Map.get(config, :filters, [])
+
+      if List.keymember?(filters, name, 0),
+        do: {:error, {:already_exist, name}},
+        else: update_handler_config(id, :filters, [{name, filter} | filters])
+    end
+  end
+
+  def remove_handler_filter(id, name) do
+    with {:ok, config} <- get_handler_config(id) do
+      case List.keytake(Map.get(config, :filters, []), name, 0) do
+        {_, filters} -> update_handler_config(id, :filters, filters)
+        nil -> {:error, {:not_found, name}}
+      end
+    end
+  end
+
+  def timestamp, do: System.os_time(:microsecond)
+
   def get_handler_config(:default) do
     if handler = Logger.__handler__() do
       {:ok,
@@ -245,7 +281,7 @@ defmodule :logger do
   def update_handler_config(:default, :formatter, {Logger.Formatter, formatter}),
     do: Logger.__update_handler__(%{formatter: formatter})
 
-  def update_handler_config(id, key, value) when id != :default and key in [:level, :formatter] do
+  def update_handler_config(id, key, value) when id != :default and key in [:level, :formatter, :filters] do
     with {:ok, config} <- get_handler_config(id),
          do: :elixir_logger.update(:handlers, &[%{config | key => value} | List.delete(&1, config)])
   end

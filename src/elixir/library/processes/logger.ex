@@ -143,6 +143,8 @@ defmodule Logger do
     __update_handler__(Enum.into(own, %{formatter: formatter}))
   end
 
+  def add_handlers(app) when is_atom(app), do: :logger.add_handlers(app)
+
   def add_backend(backend, options \\ [])
 
   def add_backend(:console, _options) do

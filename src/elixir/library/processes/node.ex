@@ -222,6 +222,17 @@ defmodule :rpc do
   def call(node, module, name, args, timeout \\ :infinity),
     do: result(hd(:erpc.multicall([node], module, name, args, timeout)))
 
+  def async_call(node, module, name, args), do: :erpc.send_request(node, module, name, args)
+  def yield(request), do: elem(nb_yield(request, :infinity), 1)
+
+  def nb_yield(request, timeout \\ 0) do
+    receive do
+      {:DOWN, ^request, _, _, {:outcome, outcome}} -> {:value, result(outcome)}
+    after
+      timeout -> :timeout
+    end
+  end
+
   def block_call(node, module, name, args, timeout \\ :infinity), do: call(node, module, name, args, timeout)
 
   def abcast(nodes \\ Node.list(:known), name, message) do

@@ -124,3 +124,5 @@ IO.inspect(
 IO.inspect(
   {:ets.test_ms({1, 2}, [{{:"$1", 2}, [], [:"$1"]}]), :ets.test_ms({1, 3}, [{{:"$1", 2}, [], [:"$1"]}])}
 )
+
+IO.inspect(:rpc.yield(:rpc.async_call(node(), Kernel, :exit, [:gone])))

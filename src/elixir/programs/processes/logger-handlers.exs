@@ -37,7 +37,11 @@ pattern = Logger.Formatter.compile("$date $time $metadata$message")
 IO.puts(Logger.Formatter.format(pattern, :info, "hi", {{2020, 1, 2}, {3, 4, 5, 6}}, a: 1, b: [1]))
 
 :logger.update_handler_config(:default, :level, :none)
-IO.inspect(:logger.add_handler(:inbox, Inbox, %{level: :info, config: self()}))
+Application.put_env(:mail, :logger, [{:handler, :inbox, Inbox, %{level: :info, config: self()}}])
+IO.inspect(Logger.add_handlers(:mail))
+:logger.add_handler_filter(:inbox, :all, {fn _event, _ -> :stop end, nil})
+Logger.error("filtered")
+IO.inspect(for _ <- 1..2, do: :logger.remove_handler_filter(:inbox, :all))
 IO.inspect({:logger.add_handler(:inbox, Inbox, %{}), Enum.sort(:logger.get_handler_ids())})
 
 :logger.add_primary_filter(
