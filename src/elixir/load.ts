@@ -39,23 +39,33 @@ function bytesOf(dataUrl: string): Uint8Array {
   return bytes;
 }
 
-/** Leaves out what lies deeper than the reader accepts. */
-function copyOf(cursor: TreeCursor, depth: number): SyntaxNode {
-  const children: SyntaxNode[] = [];
-  const {
-    nodeType: type,
-    currentFieldName: field,
-    nodeIsNamed: isNamed,
-    startIndex: start,
-    endIndex: end,
-  } = cursor;
-  const line = cursor.startPosition.row + 1;
-  if (depth <= TREE_DEPTH_MAX && cursor.gotoFirstChild()) {
-    do if (cursor.nodeType !== "comment") children.push(copyOf(cursor, depth + 1));
-    while (cursor.gotoNextSibling());
+/** Each question to the cursor is a slow call into WebAssembly, so what the grammar or the text can answer is not asked. */
+function copyOf(cursor: TreeCursor, language: Language, source: string): SyntaxNode {
+  // Nodes are visited in the order of their starts.
+  let [line, lineEnd] = [1, source.indexOf("\n")];
+  const copy = (depth: number, typeId: number): SyntaxNode => {
+    const { currentFieldName: field, startIndex: start, endIndex: end } = cursor;
+    for (; lineEnd !== -1 && lineEnd < start; lineEnd = source.indexOf("\n", lineEnd + 1)) line++;
+    const children: SyntaxNode[] = [];
+    const type = language.types[typeId] ?? "ERROR";
+    const node = { type, field, isNamed: isNamed(cursor, typeId), start, end, line, children };
+    // What lies deeper than the reader accepts is left out.
+    if (depth > TREE_DEPTH_MAX || !cursor.gotoFirstChild()) return node;
+    do {
+      const childType = cursor.nodeTypeId;
+      if (language.types[childType] !== "comment") children.push(copy(depth + 1, childType));
+    } while (cursor.gotoNextSibling());
     cursor.gotoParent();
-  }
-  return { type, field, isNamed, start, end, line, children };
+    return node;
+  };
+  return copy(0, cursor.nodeTypeId);
+}
+
+const namedTypes = new Map<number, boolean>();
+
+function isNamed(cursor: TreeCursor, typeId: number): boolean {
+  if (!namedTypes.has(typeId)) namedTypes.set(typeId, cursor.nodeIsNamed);
+  return namedTypes.get(typeId) === true;
 }
 
 function parserOf(language: Language): Parse {
@@ -65,7 +75,7 @@ function parserOf(language: Language): Parse {
     if (tree === null) throw new Error("the parser has no language");
     const cursor = tree.walk();
     try {
-      return { root: copyOf(cursor, 0), hasError: tree.rootNode.hasError };
+      return { root: copyOf(cursor, language, source), hasError: tree.rootNode.hasError };
     } finally {
       cursor.delete();
       tree.delete();

@@ -195,9 +195,16 @@ export function findExported(module: string, name: string, arity: number): Defin
 /** Generic code calls these in any module, and most of Elixir's own lack them too. */
 const CALLBACKS = /^(__\w+__|child_spec|exception|fetch|get_and_update|handle_info|init|pop)$/;
 
+/** The body of `A` may have been stopped before it defined `A.B`. */
+function isInUnsupportedModule(module: string): boolean {
+  const outer = module.slice(0, Math.max(0, module.lastIndexOf(".")));
+  return outer !== "" && (active.program.modules.get(outer)?.unsupported !== undefined || isInUnsupportedModule(outer));
+}
+
 function isUnavailable(module: string, name: string): boolean {
   const { modules, unavailable } = active.program;
   if (modules.has(module)) return false;
+  if (isInUnsupportedModule(module)) return true;
   if (isLibraryModule(module)) return !CALLBACKS.test(name);
   if (isKnownPartOfElixir(module) || unavailable?.modules.has(module) === true) return true;
   return [...(unavailable?.dependencies ?? [])].some((application) => belongsTo(module, application));
@@ -207,7 +214,7 @@ function isUnavailable(module: string, name: string): boolean {
 export function mayBeUnavailable(module: string): boolean {
   const { modules, unavailable } = active.program;
   if (modules.has(module)) return false;
-  return isLibraryModule(module) || isPartOfElixir(module) || (unavailable?.dependencies.size ?? 0) > 0;
+  return isLibraryModule(module) || isPartOfElixir(module) || isInUnsupportedModule(module) || (unavailable?.dependencies.size ?? 0) > 0;
 }
 
 /** Raises `undef`. The call is unsupported if the real Elixir may have the function. */
