@@ -38,9 +38,13 @@ test("names the file and line of an uncaught error", async () => {
   expect(stderr).toContain(`** (RuntimeError) boom\n    ${file}:2: (file)\n`);
 });
 
-test("runs nothing of a script that uses something unsupported", async () => {
-  const { code, stdout, stderr } = await elixir("-e", 'IO.puts(1)\nFile.rm("a")');
-  expect([code, stdout, stderr]).toEqual([1, "", expect.stringContaining("nofile:2: File.rm/1")]);
+test("warns of something unsupported, and fails once it is reached", async () => {
+  const { code, stdout, stderr } = await elixir(
+    "-e",
+    "IO.puts(1)\ntry do Port.open(1, 2) rescue _ -> IO.puts(2) end",
+  );
+  expect([code, stdout]).toEqual([1, "1\n2\n"]);
+  expect(stderr).toMatch(/^warning: Port.open\/2 .*\(unsupported\) nofile:2: Port.open\/2/s);
 });
 
 test("reads a file as Windows editors save it, and an empty one", async () => {

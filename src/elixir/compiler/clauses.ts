@@ -22,7 +22,7 @@ import {
   splitOptions,
 } from "../syntax/ast.ts";
 import { type Fun, isTruthy, type Tuple } from "../terms/kinds.ts";
-import { listOf } from "../terms/lists.ts";
+import { itemsOf, listOf } from "../terms/lists.ts";
 import { Builder, type Operand } from "./builder.ts";
 import { expand } from "./expand.ts";
 import { checkGuard, matchAll } from "./patterns.ts";
@@ -206,7 +206,8 @@ function rescueClauses({ patterns, body }: Clause, scope: Scope): Clause[] {
   const isNamed = isCall(head, "in", 2);
   const variable = isNamed ? argument(head, 0) : ANY;
   const kinds = isNamed ? expand(argument(head, 1), scope) : head;
-  const alternatives = kinds.kind === "list" ? kinds.items : [kinds];
+  const listed = kinds.kind === "literal" ? itemsOf(kinds.value)?.map(literal) : undefined;
+  const alternatives = kinds.kind === "list" ? kinds.items : (listed ?? [kinds]);
   return alternatives.flatMap((kind): Clause[] => {
     const isAny = kind.kind === "variable" && kind.name !== "__MODULE__";
     const exception = isAny ? kind : call("%{}", keywords({ __struct__: kind }).items);

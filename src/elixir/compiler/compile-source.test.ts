@@ -21,56 +21,79 @@ function refusal(...lines) {
   return [];
 }
 
+const warningsOf = (...lines) => compile(...lines).warnings.map(({ line, message }) => `${line}: ${message}`);
+
+describe("what is unsupported", () => {
+  const APP = [
+    "defmodule App do",
+    "  def open, do: Port.open(1, 2)",
+    "  def listener, do: &:gen_tcp.listen/2",
+    "  def show, do: dbg(if true, do: 1)",
+    "  def fine, do: :fine",
+    "end",
+  ];
+
+  it("is a warning by line, and code that does not reach it runs", () => {
+    expect(warningsOf(...APP)).toEqual(
+      ["2: Port.open/2", "3: :gen_tcp.listen/2", "4: dbg of if"].map(
+        (text) => `${text} is not supported in the simulator`,
+      ),
+    );
+    expect(run([...APP, "IO.puts(App.fine())"])).toEqual({ code: 0, printed: "fine\n" });
+  });
+
+  it.each([
+    ["App.open()", "app.exs:2: Port.open/2"],
+    ["App.listener().(1, 2)", "app.exs:7: :gen_tcp.listen/2"],
+    ["App.show()", "app.exs:4: dbg of if"],
+    ["defmodule Late do Port.open(1, 2) end", "app.exs:7: Port.open/2"],
+    ["apply(:ssl, :start, [])", "app.exs:7: :ssl.start/0"],
+    ["Code.string_to_quoted!(~s(1), columns: true)", "app.exs:7: the option {:columns, true}"],
+    ["spawn(App, :open, []); Process.sleep(1)", "app.exs:2: Port.open/2"],
+  ])("fails the script when %s reaches it, even under a catch", (code, use) => {
+    expect(run([...APP, `try do ${code} catch _, _ -> :ok end`])).toEqual({
+      code: 1,
+      printed: expect.stringContaining(`** (unsupported) ${use} is not supported in the simulator`),
+    });
+  });
+
+  it("in a module's body fails the script, which still runs", () => {
+    expect(run(["defmodule A do @port Port.open(1, 2) end", "IO.puts(1)"])).toEqual({
+      code: 1,
+      printed: "1\n** (unsupported) app.exs:1: Port.open/2 is not supported in the simulator\n",
+    });
+  });
+
+  it("does not include a function that Elixir lacks too", () => {
+    const calls = ["apply(:nothing, :f, [])", "App.nothing()", "Date.utc_today()[:day]"];
+    const lines = calls.map((code) => `try do ${code} rescue UndefinedFunctionError -> IO.puts(1) end`);
+    expect(run([...APP, ...lines])).toEqual({ code: 0, printed: "1\n1\n1\n" });
+  });
+
+  it("includes a value of the script that only the run knows", () => {
+    const lines = ["at = System.os_time()", "defmodule A do def at, do: unquote(at) end", "A.at()"];
+    expect(run(lines).printed).toContain(`using the script's variable "at" in a module is not supported`);
+  });
+});
+
 describe("before the run", () => {
-  it("lists everything unsupported by line, also in code that never runs", () => {
+  it("suggests a close name or another arity", () => {
     expect(
-      refusal(
-        "defmodule App do",
-        "  def read(path), do: File.read!(path)",
-        "  def hash, do: &:crypto.hash/2",
-        "end",
-        "if false, do: Code.eval_string(1)",
-        "App.module_info(:exports)",
-        "dbg(if true, do: 1)",
-        ":elixir.write(1, 2)",
+      warningsOf(
+        "defmodule A do def inc, do: hid(); defp hid, do: 1 end",
+        "Enum.mpa([], 1)",
+        "Supervisor.which_childen(1)",
+        "Map.put(1, 2)",
+        "A.icn()",
+        "A.hdi()",
       ),
     ).toEqual([
-      "unsupported",
-      "2: File.read!/1",
-      "3: :crypto.hash/2",
-      "5: Code.eval_string/1",
-      "6: App.module_info/1",
-      "7: dbg of if",
-      "8: the internal module :elixir",
+      "2: Enum.mpa/2 is undefined. Did you mean Enum.map/2?",
+      "3: Supervisor.which_childen/1 is undefined. Did you mean Supervisor.which_children/1?",
+      "4: Map.put/2 is undefined. Did you mean Map.put/3?",
+      "5: A.icn/0 is undefined or private. Did you mean A.inc/0?",
+      "6: A.hdi/0 is undefined or private",
     ]);
-  });
-
-  it("suggests a close name or another arity, and nothing for a function that is only missing", () => {
-    const calls = ["Enum.mpa([], 1)", "Supervisor.which_childen(1)", "Map.put(1, 2)", "Code.eval_string(1)"];
-    expect(refusal(...calls)).toEqual([
-      "unsupported",
-      "1: Enum.mpa/2 is undefined. Did you mean Enum.map/2?",
-      "2: Supervisor.which_childen/1 is undefined. Did you mean Supervisor.which_children/1?",
-      "3: Map.put/2 is undefined. Did you mean Map.put/3?",
-      "4: Code.eval_string/1",
-    ]);
-    expect(() => compile(calls[0])).toThrow("uses a wrong name or arity, or what");
-    const { warnings } = compile(
-      "defmodule A do def inc, do: hid(); defp hid, do: 1 end",
-      "A.icn()",
-      "A.hdi()",
-    );
-    expect(warnings.map(({ message }) => message)).toEqual([
-      "A.icn/0 is undefined or private. Did you mean A.inc/0?",
-      "A.hdi/0 is undefined or private",
-    ]);
-  });
-
-  it("refuses a macro whose effect would come too late", () => {
-    const macro = "defmacro note, do: Module.put_attribute(__CALLER__.module, :notes, 1)";
-    expect(
-      refusal(`defmodule A do ${macro} end`, "defmodule B do", "import A", "def f, do: note()", "end"),
-    ).toEqual(["unsupported", "4: a macro that sets a module attribute from inside a function"]);
   });
 
   it("only warns of a call that Elixir would let raise", () => {
@@ -82,6 +105,9 @@ describe("before the run", () => {
 
   it.each([
     ["x = 1\ny = z", "CompileError", '2: undefined variable "z"'],
+    [":elixir.write(1, 2)", "unsupported", "1: the internal module :elixir"],
+    ["\nimport Nothing", "CompileError", "2: the module Nothing is not loaded and could not be found"],
+    ["%Nothing{}", "CompileError", "1: Nothing.__struct__/1 is undefined, cannot expand struct Nothing"],
     ["{x = 1, x}", "CompileError", '1: undefined variable "x"'],
     ["defmodule A do\n  def f, do: g(1)\nend", "CompileError", "2: undefined function g/1"],
     ["\nfn x when IO.puts(x) -> x end", "CompileError", "2: cannot invoke IO.puts/1 inside a guard"],
@@ -146,4 +172,15 @@ it("runs a function with many clauses, and a long script with Windows line ends"
   expect(run(["defmodule A do\r", ...clauses, "end\r", "x = 0\r", ...steps, "IO.puts(x)"]).printed).toBe(
     "79800\n",
   );
+});
+
+it("keeps a module that one run defines from the next run of the same program", () => {
+  const compiled = compile(
+    "IO.puts(Code.ensure_loaded?(Late))",
+    "(fn -> defmodule Late do end end).()",
+    "IO.puts(Code.ensure_loaded?(Late))",
+  );
+  let printed = "";
+  for (const seed of [1, 2]) runScript(compiled, { seed, write: (_device, bytes) => (printed += bytes) });
+  expect(printed).toBe("false\ntrue\nfalse\ntrue\n");
 });

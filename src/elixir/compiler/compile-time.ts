@@ -4,7 +4,8 @@ import { Raise, type Term } from "../../engine/kernel/index.ts";
 import { CLOSURES } from "../runtime/closures.ts";
 import { NO_PROCESS, traced } from "../runtime/errors.ts";
 import { callNow, elixirText, inspected } from "../runtime/execution.ts";
-import type { Code } from "../runtime/machine.ts";
+import { type Code, MACHINE } from "../runtime/machine.ts";
+import { activeProgram } from "../runtime/modules.ts";
 import { refusingUnsupported, type UnsupportedUse } from "../runtime/unsupported.ts";
 import type { Ast } from "../syntax/ast.ts";
 import { type Expansion, fromTerm } from "../syntax/ast-terms.ts";
@@ -13,6 +14,7 @@ import { stringOf } from "../terms/binaries.ts";
 import { type Fun, isMap, isTuple, type Tuple } from "../terms/kinds.ts";
 import { EMPTY, itemsOf, keywordValue, listOf } from "../terms/lists.ts";
 import { mapGet } from "../terms/maps.ts";
+import { compilerContext } from "./compiler-process.ts";
 import { quotedAlias, type Scope } from "./scope.ts";
 
 /** The scopes of the macro calls in progress, innermost last. */
@@ -33,6 +35,9 @@ export function runAtCompileTime(scope: Scope, line: number, code: Code, args: T
     const here = { file: scope.unit.file, line: line || scope.line };
     throw new CompileError("unsupported", [{ ...(place.file === "" ? here : place), message: what }]);
   };
+  const outer = MACHINE.compilerContext;
+  const isInModule = scope.module !== undefined && scope.unit.prefix !== "";
+  MACHINE.compilerContext = isInModule ? compilerContext(activeProgram()) : undefined;
   try {
     return refusingUnsupported(() => callNow(fun, args), refuse);
   } catch (thrown) {
@@ -44,11 +49,11 @@ export function runAtCompileTime(scope: Scope, line: number, code: Code, args: T
       isTuple(entry) ? keywordValue(entry[3], "line") : 0,
     );
     const at = line || (lines.find((one) => typeof one === "number") ?? 0);
-    if (message === NO_PROCESS)
-      scope.fail("using processes, tables or time at compile time", at, "unsupported");
+    if (message === NO_PROCESS) scope.fail("using processes or tables at compile time", at, "unsupported");
     const error = new CompileError(name, [{ file: scope.unit.file, line: at || scope.line, message }]);
     throw Object.assign(error, { cause: traced(thrown) });
   } finally {
+    MACHINE.compilerContext = outer;
     CALLERS.pop();
   }
 }

@@ -48,7 +48,13 @@ export function lateCompiler(
     copySettings(program.unchanged ?? program, program, environment as readonly Tuple[]);
     const target = { prefix: `${program.id}:`, modules: program.modules, references: [], unsupported: [] };
     COMPILE_TIME_OUTPUT.length = 0;
-    return [atCompileTime(() => compile(target, ...args)), COMPILE_TIME_OUTPUT.splice(0)];
+    const before = new Set(program.modules.values());
+    const result = atCompileTime(() => compile(target, ...args));
+    // The process has reached whatever a module's body has reached.
+    for (const module of program.modules.values())
+      if (module.unsupported !== undefined && !before.has(module))
+        throw new CompileError("unsupported", [module.unsupported]);
+    return [result, COMPILE_TIME_OUTPUT.splice(0)];
   });
   return (...args) => {
     const ctx = MACHINE.context;

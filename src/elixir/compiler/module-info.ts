@@ -19,7 +19,13 @@ export function definitionsOf({ functions }: ElixirModule, kind: DefinitionKind 
 export function structInfo(module: ElixirModule | undefined): Term {
   const struct = module?.struct;
   if (struct === undefined) return null;
-  return listOf(struct.fields.map((field) => ({ field, default: mapGet(struct.defaults, field) })));
+  return listOf(
+    struct.fields.map((field) => ({
+      field,
+      default: mapGet(struct.defaults, field),
+      required: struct.required.includes(field),
+    })),
+  );
 }
 
 export function moduleInfo({ module, attributes, persisted, accumulating }: OpenModule, kind: Term): Term {

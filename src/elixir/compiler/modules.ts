@@ -9,6 +9,7 @@ import {
   resetLinks,
 } from "../runtime/modules.ts";
 import { COMPILE_TIME_OUTPUT, writeOutput } from "../runtime/output.ts";
+import { noteUnsupported } from "../runtime/unsupported.ts";
 import {
   type Ast,
   argument,
@@ -232,7 +233,7 @@ export function valueAtCompileTime(ast: Ast, scope: Scope): () => Term {
     }
   };
   return () => {
-    if (!mentions(ast, "self")) value ??= compute();
+    value ??= compute();
     return value;
   };
 }
@@ -241,7 +242,12 @@ export function valueAtCompileTime(ast: Ast, scope: Scope): () => Term {
 function defineNow(scope: Scope, define: () => Term): Operand {
   const { builder } = scope;
   const printed = COMPILE_TIME_OUTPUT.length;
+  const known = scope.unit.modules.size;
   const result = define();
+  // A script that gets here has reached what the body has reached. It goes on, since it may never call the module.
+  for (const { unsupported } of [...scope.unit.modules.values()].slice(known))
+    if (unsupported !== undefined)
+      builder.assign(builder.apply(() => noteUnsupported(unsupported.message, unsupported)));
   for (const [device, text] of COMPILE_TIME_OUTPUT.splice(printed))
     builder.assign(builder.apply(writeOutput, builder.constant(device), builder.constant(text)));
   return builder.constant(result);

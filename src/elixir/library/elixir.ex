@@ -89,6 +89,9 @@ defmodule :elixir do
   def option([], _key, default), do: default
 
   # The head may have `unquote` fragments, and the options may be variables of the module's body.
+  def delegate(heads, options) when is_list(heads),
+    do: {:__block__, [], for(head <- heads, do: delegate(head, options))}
+
   def delegate(head, options) do
     if plain_delegate?(head, options) do
       delegation(head, options)

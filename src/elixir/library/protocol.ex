@@ -25,6 +25,14 @@ defmodule Protocol do
     end
   end
 
+  def assert_protocol!(module) do
+    cond do
+      not :elixir.compiled?(module) -> raise ArgumentError, "#{inspect(module)} is not available"
+      function_exported?(module, :__protocol__, 1) -> :ok
+      true -> raise ArgumentError, "#{inspect(module)} is not a protocol"
+    end
+  end
+
   def assert_impl!(protocol, type) do
     :elixir.module?(Module.concat(protocol, type)) ||
       raise(
@@ -107,6 +115,7 @@ defmodule Protocol do
 
     quote do
       defmodule unquote(name) do
+        @behaviour unquote(protocol)
         @protocol unquote(protocol)
         @for unquote(type)
         def __impl__(:for), do: @for

@@ -1,7 +1,7 @@
 /** The built-in functions that guards may use, under their names in `Kernel`, `:erlang` and `Bitwise`. */
 
 import type { Term } from "../../engine/kernel/index.ts";
-import { argumentError, badArgument, context, raiseMessage } from "../runtime/errors.ts";
+import { argumentError, badArgument, raiseMessage, raiseNoProcess } from "../runtime/errors.ts";
 import { inspected } from "../runtime/execution.ts";
 import { type Code, MACHINE } from "../runtime/machine.ts";
 import * as operators from "../runtime/operators.ts";
@@ -47,7 +47,7 @@ function nodeOf(term: Term): Term {
   return MACHINE.context?.node === term.node ? MACHINE.context.nodeName : `n${term.node + 1}`;
 }
 
-const self = (): Term => MACHINE.self ?? context().self;
+const self = (): Term => MACHINE.self ?? MACHINE.context?.self ?? raiseNoProcess();
 
 /** Those that `Kernel` and `:erlang` spell alike. */
 const SHARED: Functions = {
@@ -80,7 +80,8 @@ const SHARED: Functions = {
   "bit_size/1": (bits) => bitSize(bitsIn(bits)),
   "binary_part/3": binaryPart,
   "self/0": self,
-  "node/0": () => nodeOf(self()),
+  "node/0": () =>
+    MACHINE.context === undefined && MACHINE.compilerContext !== undefined ? "nonode@nohost" : nodeOf(self()),
   "node/1": nodeOf,
   "is_atom/1": kinds.isAtom,
   "is_binary/1": kinds.isBinary,

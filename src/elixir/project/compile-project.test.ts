@@ -92,16 +92,37 @@ it("reads an umbrella's applications", () => {
   expect([applications, notes, [...files.values()]]).toEqual([["a", "b"], [], ["u/apps/b/lib/x.ex"]]);
 });
 
-it("lists what is unsupported in all files, with the missing dependencies and the Erlang files", () => {
-  const files = filesOf({
-    "mix.exs": mixFile('[deps: [{:jason, "1"}, {:telemetry, "1"}, {:mox, "1", only: :test}, {:ecto, "1"}]]'),
-    "lib/a.ex": "defmodule A do\n use Ecto.Schema\n schema(1)\n end",
-    "lib/b.ex": 'defmodule B do\n def f, do: File.read("x")\n def g, do: Jason.encode(1)\n end',
-    "src/c.erl": "",
-  });
-  expect(() => elixir.compileProject(files)).toThrow(
-    /lib\/a.ex:2: .*Ecto.Schema.*lib\/b.ex:2: File.read\/1\n +lib\/b.ex:3: Jason.encode\/1\n.*simulator: jason, ecto\n.*left out: src\/c.erl$/s,
+it("warns of what is unsupported in all files, and names the missing dependencies and the Erlang files", () => {
+  const { warnings, notes, program } = elixir.compileProject(
+    filesOf({
+      "mix.exs": mixFile(
+        '[deps: [{:jason, "1"}, {:telemetry, "1"}, {:mox, "1", only: :test}, {:ecto, "1"}]]',
+      ),
+      "lib/a.ex": "defmodule A do\n use Ecto.Schema\n schema(1)\n end",
+      "lib/b.ex": "defmodule B do\n def f, do: Port.open(1, 2)\n def g, do: Jason.encode(1)\n end",
+      "src/c.erl": "",
+    }),
   );
+  expect(warnings.map(({ file, line, message }) => `${file}:${line}: ${message}`).join("\n")).toMatch(
+    /^lib\/a.ex:2: .*Ecto.Schema.*lib\/b.ex:2: Port.open\/2 .*\nlib\/b.ex:3: Jason.encode\/1 /s,
+  );
+  expect(notes.join("\n")).toMatch(/jason, ecto.*left out: src\/c.erl$/s);
+  expect(program.modules.get("Elixir.A")?.unsupported).toMatchObject({ file: "lib/a.ex", line: 2 });
+});
+
+it("finds a module whose name only a macro knows, or that a condition defines, in any order of the files", () => {
+  const shape = "defmacro shape(name), do: quote(do: defmodule(unquote(name), do: defstruct([:a])))";
+  const { warnings, program, hasExpressions } = elixir.compileProject(
+    filesOf({
+      "a.ex": "defmodule A do def f, do: {%Types.Item{}, %Elsewhere{}, %Optional{}} end",
+      "b.ex": "defmodule Types do import Shape; shape(Item) end",
+      "c.ex": "defmodule Other do import Shape; shape(Elixir.Elsewhere) end",
+      "d.ex": "if Code.ensure_loaded?(Shape) do defmodule Optional do defstruct [] end end",
+      "e.ex": "if Code.ensure_loaded?(Nothing) do defmodule Absent do end end",
+      "f.ex": `defmodule Shape do ${shape} end`,
+    }),
+  );
+  expect([warnings, hasExpressions, program.modules.has("Elixir.Absent")]).toEqual([[], false, false]);
 });
 
 it.each([

@@ -32,7 +32,7 @@ it("passes 95% of Elixir's doctests, and refuses the others as unsupported", asy
     try {
       const write = (_device, bytes) => (printed += bytes);
       if (runScript(elixir.compile({ file: "doctest", text: script }), { write }) !== 0)
-        wrong.push(`${module} ${name}: ${printed}`);
+        (printed.includes("** (unsupported)") ? refused : wrong).push(`${module} ${name}: ${printed}`);
     } catch (error) {
       (error instanceof CompileError && error.kind === "unsupported" ? refused : wrong).push(
         `${module} ${name}: ${error}`,

@@ -78,9 +78,13 @@ export function raiseMessage(exception: string, message: string): never {
   });
 }
 
-export const NO_PROCESS = "processes, tables and time are not supported at compile time in the simulator";
+export const NO_PROCESS = "processes and tables are not supported at compile time in the simulator";
+
+export function raiseNoProcess(): never {
+  raiseMessage("RuntimeError", NO_PROCESS);
+}
 
 /** The context of the running process. */
 export function context(): Context {
-  return MACHINE.context ?? raiseMessage("RuntimeError", NO_PROCESS);
+  return MACHINE.context ?? MACHINE.compilerContext ?? raiseNoProcess();
 }

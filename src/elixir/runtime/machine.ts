@@ -37,6 +37,8 @@ interface Machine {
   wait: ((ctx: Context) => Blocking<Term>) | undefined;
   /** Undefined at compile time. */
   context: Context | undefined;
+  /** What stands in for it in the body of a module. */
+  compilerContext: Context | undefined;
   /** `self()`, which a guard of `receive` also asks for outside the process's turn. */
   self: Term;
   /** Undefined in an ordinary run, and where the code cannot wait. */
@@ -49,6 +51,7 @@ export const MACHINE: Machine = {
   frames: [],
   wait: undefined,
   context: undefined,
+  compilerContext: undefined,
   self: null,
   scheduler: undefined,
 };

@@ -196,3 +196,18 @@ it("Elixir and TypeScript processes supervise and call each other", async () => 
   for (const name of ["My.Counter", "tree"])
     expect(await violationsOf(scenario, `at 1.2 s: kill n1:${name}`)).toEqual(["monotonic: fell from 30"]);
 });
+
+it("an application that reaches an unsupported call does not pass, even if it rescues the error after a fault", async () => {
+  const scenario = await load(`defmodule Sim do
+  use MABEAM.Simulation
+  def workload do
+    Process.sleep(3000)
+    Port.open(1, 2)
+  rescue
+    _ -> :ok
+  end
+end`);
+  expect(await violationsOf(scenario, "at 1 s: crash node n3")).toEqual([
+    expect.stringMatching(/^application_runs: .*app.ex:5: Port.open\/2 is not supported/),
+  ]);
+});

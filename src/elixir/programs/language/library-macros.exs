@@ -100,3 +100,20 @@ prices = %{[size: 1] => %{[a: 1, b: [2]] => 4}}
 IO.inspect({prices[size: 1][a: 1, b: [2]], "x[a: 1]", ~w[a: b]})
 IO.inspect(Macro.path(quote(do: {1, [2, 3]}), &(&1 == 3)))
 IO.inspect({Macro.validate({1, 2, 3}), Macro.validate(quote(do: f(1))), Macro.special_form?(:case, 2)})
+
+defmodule Build do
+  @enforce_keys [:at]
+  defstruct [:at, :id]
+  Process.put(:count, 1)
+  @facts {Process.get(:count), DateTime.utc_now().year >= 2020, :rand.uniform(1), node()}
+  @distinct System.unique_integer() != System.unique_integer()
+  @errors [KeyError, ArgumentError]
+
+  def facts do
+    raise ArgumentError
+  rescue
+    error in @errors -> {@facts, @distinct, error.__struct__}
+  end
+end
+
+IO.inspect({Build.facts(), Build.__info__(:struct)})
