@@ -19,8 +19,8 @@ defmodule Protocol do
 
         Kernel.def(__protocol__(:module), do: __MODULE__)
         Kernel.def(__protocol__(:functions), do: :lists.sort(@__functions__))
-        Kernel.def(__protocol__(:consolidated?), do: false)
-        Kernel.def(__protocol__(:impls), do: :not_consolidated)
+        Kernel.def(__protocol__(:consolidated?), do: Protocol.consolidated?(__MODULE__))
+        Kernel.def(__protocol__(:impls), do: Protocol.__impls__(__MODULE__))
       end
     end
   end
@@ -30,6 +30,21 @@ defmodule Protocol do
       not :elixir.compiled?(module) -> raise ArgumentError, "#{inspect(module)} is not available"
       function_exported?(module, :__protocol__, 1) -> :ok
       true -> raise ArgumentError, "#{inspect(module)} is not a protocol"
+    end
+  end
+
+  def consolidated?(protocol), do: __impls__(protocol) != :not_consolidated
+
+  # Mix consolidates the protocols of a project once it has compiled it.
+  def __impls__(protocol) do
+    project = :elixir_process.setting({Mix, :config}, [])
+    modules = project != [] && project[:consolidate_protocols] != false && :elixir.implementations(protocol)
+
+    if modules do
+      types = for module <- modules, module.__impl__(:protocol) == protocol, do: module.__impl__(:for)
+      {:consolidated, :lists.sort(types)}
+    else
+      :not_consolidated
     end
   end
 
