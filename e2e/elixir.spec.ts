@@ -73,7 +73,7 @@ test("the gallery leads to a template, and a dropped project shows each unsuppor
 
   const folder = info.outputPath("notes");
   const files = {
-    "lib/a.ex": 'defmodule A do\n  def a, do: File.read("a")\nend\n',
+    "lib/a.ex": "defmodule A do\n  def a, do: Port.open(1, 2)\nend\n",
     "lib/b.ex": "defmodule B do\n  def b, do: 1\n  def c, do: :gen_tcp.close(1)\nend\n",
     "lib/c.ex":
       "defmodule C do\n  use Application\n  def start(_, _), do: Supervisor.start_link([Notes.Repo], strategy: :one_for_one)\nend\n",
@@ -90,7 +90,7 @@ test("the gallery leads to a template, and a dropped project shows each unsuppor
   await expect(code).not.toContainText("never read");
   await run(page);
   await expect(editor(page).getByRole("alert")).toContainText("lib/b.ex:3: :gen_tcp.close/1");
-  await expect(page.locator(".editor-error-line")).toHaveText([/File\.read/, /:gen_tcp\.close/]);
+  await expect(page.locator(".editor-error-line")).toHaveText([/Port\.open/, /:gen_tcp\.close/]);
   await editor(page).getByRole("button", { name: "lib/b.ex:3" }).click();
   await expect(page.locator(".cm-activeLine")).toContainText(":gen_tcp.close");
   expect(await axeFindings(page, ".editor")).toEqual([]);

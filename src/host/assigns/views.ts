@@ -81,6 +81,8 @@ export interface RunAssigns extends InputFacts {
   readonly scenarioTitle: string;
   /** What this scenario is and what to try. */
   readonly headline: string;
+  /** Of a user's code: the compiler's warnings, and what was left out. */
+  readonly loadNotes?: readonly string[];
   /** Whether the scenario trains a model that can be exported. */
   readonly trainsModel?: boolean;
   /** Present in a run on a user's table. */

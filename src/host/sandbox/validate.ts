@@ -181,6 +181,7 @@ const SHELL_VIEWS: ReadonlyMap<string, v.GenericSchema> = new Map<string, v.Gene
       scenario: scenarioId,
       scenarioTitle: text,
       headline: text,
+      loadNotes: v.optional(v.array(text)),
       features: v.optional(
         v.array(
           v.object({ id: text, title: text, summary: text, exclusive: v.array(text), isFixed: v.boolean() }),

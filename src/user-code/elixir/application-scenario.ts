@@ -16,6 +16,7 @@ import { ELIXIR_APPLICATION } from "../../host/user-code.ts";
 import { CodeError } from "../code-error.ts";
 import { messagesOf, summaryOf, TELEMETRY_CHARTS } from "./application-views.ts";
 
+const NOTES_SHOWN = 3;
 const NOTHING_TO_RUN =
   "there is nothing to run: add a module with use Application, a Supervisor or GenServer with start_link/1, a module with use MABEAM.Simulation that defines children/0 or workload/0, or a voting policy with vote/2";
 
@@ -61,7 +62,8 @@ export function applicationScenario(
     names.length > 0
       ? "Your Elixir application, started on each node."
       : "Your Elixir code, run on each node.",
-    ...notes.map((note) => `Note: ${note}${note.endsWith("?") ? "" : "."}`),
+    ...notes.slice(0, NOTES_SHOWN).map((note) => `Note: ${note}${note.endsWith("?") ? "" : "."}`),
+    ...(notes.length > NOTES_SHOWN ? ["The editor lists all warnings."] : []),
   ].join(" ");
   return {
     ...defineScenario({ id: ELIXIR_APPLICATION, title, summary, nodes, children: [] }),

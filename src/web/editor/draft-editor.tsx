@@ -63,19 +63,12 @@ function Draft({ fileName, text, onStarted }: DraftProps): ReactNode {
   const isUnsaved = useStore(draftStore, ({ unsaved }) => unsaved.includes(fileName));
   const [place, setPlace] = useState<Place>();
   const goTo = (line: number): void => setPlace({ line });
-  const lines = useMemo(
-    () => (error === undefined ? [] : errorLinesOf({ fileName, text }, error)),
-    [fileName, text, error],
-  );
+  const { lines, lack } = useProblems({ fileName, text }, error, isShown);
   const marks = useMemo(
     () => (finding ? [finding] : lines.flatMap((line) => line.place ?? [])),
     [lines, finding],
   );
   useEffect(() => finding && setPlace(finding), [finding]);
-  const violation = useRunState(
-    ({ assigns }) => assigns.run?.invariants["application_runs"]?.violation?.text,
-  );
-  const lack = whyOnlyTreeRuns(error ?? (isShown ? violation : undefined) ?? "");
   return (
     <>
       {isElixir && <ElixirBar fileName={fileName} text={text} goTo={goTo} />}
@@ -90,8 +83,8 @@ function Draft({ fileName, text, onStarted }: DraftProps): ReactNode {
         onRun={() => void run(isProject)}
       />
       {isElixir && isShown && <RunOutput isOpen={lack === undefined} />}
-      {error === undefined ? null : <ErrorText lines={lines} goTo={goTo} />}
-      {lack === undefined ? null : <Remedy lack={lack} isAlert={error === undefined} />}
+      {lines.length === 0 ? null : <ErrorText lines={lines} goTo={goTo} />}
+      {lack === undefined ? null : <Remedy lack={lack} isAlert={lines.length === 0} />}
       <footer className="editor-bar">
         <Button
           variant={lack === undefined ? "primary" : "plain"}
@@ -110,6 +103,21 @@ function Draft({ fileName, text, onStarted }: DraftProps): ReactNode {
       </footer>
     </>
   );
+}
+
+/** The lines of the error, or else of the open run's warnings, and the code that the draft lacks. */
+function useProblems({ fileName, text }: UserCode, error: string | undefined, isShown: boolean) {
+  const notes = useRunState(({ assigns }) => assigns.run?.loadNotes?.join("\n"));
+  const violation = useRunState(
+    ({ assigns }) => assigns.run?.invariants["application_runs"]?.violation?.text,
+  );
+  const lines = useMemo(() => {
+    if (error !== undefined) return errorLinesOf({ fileName, text }, error);
+    const noted = isShown && notes ? errorLinesOf({ fileName, text }, notes) : [];
+    return noted.filter(({ place }) => place !== undefined);
+  }, [fileName, text, error, isShown, notes]);
+  const failure = isShown && violation !== undefined ? `${violation}\n${notes ?? ""}` : "";
+  return { lines, lack: whyOnlyTreeRuns(error ?? failure) };
 }
 
 function Remedy({ lack, isAlert }: { readonly lack: string; readonly isAlert: boolean }): ReactNode {
