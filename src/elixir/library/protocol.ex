@@ -25,6 +25,14 @@ defmodule Protocol do
     end
   end
 
+  def assert_protocol!(module) do
+    cond do
+      not :elixir.compiled?(module) -> raise ArgumentError, "#{inspect(module)} is not available"
+      function_exported?(module, :__protocol__, 1) -> :ok
+      true -> raise ArgumentError, "#{inspect(module)} is not a protocol"
+    end
+  end
+
   def consolidated?(protocol), do: __impls__(protocol) != :not_consolidated
 
   # Mix consolidates the protocols of a project once it has compiled it.
@@ -122,6 +130,7 @@ defmodule Protocol do
 
     quote do
       defmodule unquote(name) do
+        @behaviour unquote(protocol)
         @protocol unquote(protocol)
         @for unquote(type)
         def __impl__(:for), do: @for
