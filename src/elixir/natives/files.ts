@@ -35,7 +35,7 @@ export const PROJECT_DISKS = new WeakMap<Program, ProjectDisk>();
 /** A script has no project, and starts with an empty one. A console's programs use that of their node. */
 function projectDisk(): ProjectDisk {
   const program =
-    (MACHINE.context?.code.get(ELIXIR)?.callbacks as Settings | undefined)?.program ?? activeProgram();
+    (MACHINE.context?.code.get(ELIXIR)?.callbacks as Settings | undefined)?.program ?? activeProgram().unchanged ?? activeProgram();
   const disk = PROJECT_DISKS.get(program) ?? new ProjectDisk();
   PROJECT_DISKS.set(program, disk);
   return disk;

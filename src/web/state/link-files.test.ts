@@ -18,6 +18,11 @@ test("a link carries code, but of a data set only the hash", () => {
   expect(address.files?.map(readLinkFile)).toEqual(["const größe = '???>>>';"]);
 });
 
+test("a link does not carry a project that has data files", () => {
+  const parameters = { code: attach("shop.ex", "# ==> mix.exs <==\n# ==> priv/keys.txt (data) <==\nsecret\n") };
+  expect(viaLink({ parameters }).files ?? []).toEqual([]);
+});
+
 test("a link's text counts only if it has the hash that the link names", () => {
   const parameters = { code: attachmentOf("b.ts", "the real one").reference };
   const uiStore = createUiStore();
