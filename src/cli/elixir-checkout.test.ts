@@ -1,4 +1,12 @@
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, afterEach, expect, it, vi } from "vitest";
@@ -40,7 +48,9 @@ const starter = (name: string, body = ""): string => `defmodule ${name} do
   end
 end`;
 
-async function statuses(...args: readonly string[]): Promise<{ tests: Record<string, string>; notes: string }> {
+async function statuses(
+  ...args: readonly string[]
+): Promise<{ tests: Record<string, string>; notes: string }> {
   const { stdout, stderr } = await runCli("test", ...args, "--seed", "1", "--jobs", "1", "--json");
   expect(stdout, stderr).not.toBe("");
   const tests = JSON.parse(stdout).tests.map(({ title, status, failure }) => [
@@ -129,7 +139,9 @@ it("runs an umbrella from its root or from one application, each with its own he
     "apps/core/lib/core.ex": 'defmodule Core do\n @name File.read!("name")\n def name, do: @name\nend',
     "apps/core/name": "core",
     "apps/core/test/test_helper.exs": "Application.put_env(:t, :helper, :core)\nExUnit.start()",
-    "apps/core/test/core_test.exs": testFile("CoreTest", { core: "assert Application.get_env(:t, :helper) == :core" }),
+    "apps/core/test/core_test.exs": testFile("CoreTest", {
+      core: "assert Application.get_env(:t, :helper) == :core",
+    }),
     "apps/web/mix.exs": `Code.require_file("version.exs", __DIR__)\n${mix(
       "web",
       `${shared}, n: WebVersion.n(), test_paths: ["spec"], test_pattern: "*_spec.exs", deps: [{:core, in_umbrella: true}]`,
@@ -187,7 +199,10 @@ it("reads only the project, writes nothing to the host, and saves only what the 
     "passed",
     expect.stringContaining('{["all.bin", "listed.txt", "other.txt"], 7, true}'),
   ]);
-  expect([existsSync(join(project, "made.txt")), existsSync(join(project, "priv/all.bin"))]).toEqual([false, true]);
+  expect([existsSync(join(project, "made.txt")), existsSync(join(project, "priv/all.bin"))]).toEqual([
+    false,
+    true,
+  ]);
   expect(codeOf(journal)).not.toMatch(/SECRET|OUTSIDE|prod\.secret/);
   await expectReplay(journal);
 });
@@ -204,7 +219,8 @@ it("keeps a node's files over its restart, and a campaign's journal has what the
       IO.puts("start " <> count)
       File.write!(path, count <> "1")`,
     ),
-    "simulation.exs": "defmodule Sim do\n use MABEAM.Simulation, nodes: 1\n def invariant_early, do: now_ms() < 2500\nend",
+    "simulation.exs":
+      "defmodule Sim do\n use MABEAM.Simulation, nodes: 1\n def invariant_early, do: now_ms() < 2500\nend",
     "plan.txt": "at 1 s: crash n1\nat 1.5 s: restart n1",
   });
   const { stdout } = await runCli("run", project, "--until", "2s", "--faults", join(project, "plan.txt"));

@@ -41,7 +41,7 @@ const project = folderOf("demo", {
   "src/old.erl": "-module(old).",
   ".formatter.exs": "(",
   "_build/dev/x.ex": "(",
-  "deps/jason/lib/jason.ex": "(",
+  "deps/tool/lib/tool.ex": "(",
   "plan.txt": "at 1 s: crash Demo.Cache",
 });
 symlinkSync(project, join(project, "lib", "loop"), "junction");
@@ -62,7 +62,7 @@ it("run FOLDER prints the log, the trees with their states and the telemetry eve
   const options = ["--until", "2s", "--set", "nodes=2", "--faults", join(project, "plan.txt")];
   const { exitCode, stdout, stderr } = await runCli("run", project, ...options);
   expect(exitCode).toBe(0);
-  expect(stderr).toMatch(/^note: .*not available in the simulator: jason\nnote: Erlang .*src\/old.erl\n$/);
+  expect(stderr).toMatch(/^note: .*are missing: jason\. .*mix deps\.get\nnote: Erlang .*src\/old.erl\n$/);
   expect(stdout).toContain("0.000 s n2  [info] peers: [:n1]\n");
   expect(stdout).toMatch(/1\.000 s n1 {2}.*restarted Demo.Cache/);
   expect(stdout).toMatch(/ {4}Demo.Cache +<n1\.\d+> +1 +%\{"a" => \[1\]\}\n/);

@@ -1,6 +1,7 @@
 /** Running Elixir code while compiling: macros and module bodies, and the environment that they see. */
 
 import { Raise, type Term } from "../../engine/kernel/index.ts";
+import { onDisk } from "../project/files.ts";
 import { CLOSURES } from "../runtime/closures.ts";
 import { NO_PROCESS, traced } from "../runtime/errors.ts";
 import { callNow, elixirText, inspected } from "../runtime/execution.ts";
@@ -77,7 +78,7 @@ export function environmentOf(
     __struct__: "Elixir.Macro.Env",
     module: scope.module?.name ?? null,
     function: defining ?? (definition === undefined ? null : [definition.name, definition.arity]),
-    file: stringOf(scope.unit.file),
+    file: stringOf(activeProgram().isCheckout === true ? onDisk(scope.unit.file) : scope.unit.file),
     line,
     context: scope.context,
     aliases: listOf(aliases.map(([name, module]) => [`Elixir.${name}`, module])),

@@ -7,6 +7,7 @@ import { lateCompiler, raiseCompileError, type Target } from "../compiler/late-c
 import { newScope } from "../compiler/library.ts";
 import { defineModule } from "../compiler/modules.ts";
 import { keyOf, type Scope } from "../compiler/scope.ts";
+import { inProject } from "../project/files.ts";
 import { CLOSURES } from "../runtime/closures.ts";
 import { activeProgram, findCompiled, readQuoted } from "../runtime/modules.ts";
 import { ANY, type Variable } from "../syntax/ast.ts";
@@ -19,7 +20,7 @@ import type { NativeModule } from "./native-module.ts";
 /** The scope that a `Macro.Env` describes. Its imports are those of the place where it was made. */
 function scopeIn(target: Target, environment: Term): Scope {
   const field = (name: string): Term => mapGet(environment as ElixirMap, name);
-  const scope = newScope(textArgument(field("file")), target.prefix, target.modules, target);
+  const scope = newScope(inProject(textArgument(field("file"))), target.prefix, target.modules, target);
   const module = field("module");
   const caller = CALLERS.at(-1);
   const place =

@@ -5,7 +5,7 @@
 
 import { type Context, isDamaged, Raise, type Term } from "../../engine/kernel/index.ts";
 import { CALLERS } from "../compiler/compile-time.ts";
-import { folderOf, normalised, PROJECT_ROOT } from "../project/files.ts";
+import { folderOf, inProject, normalised } from "../project/files.ts";
 import { absolute, ProjectDisk, USER_HOME } from "../project/project-disk.ts";
 import { context } from "../runtime/errors.ts";
 import { ELIXIR, type Settings } from "../runtime/execution.ts";
@@ -35,7 +35,9 @@ export const PROJECT_DISKS = new WeakMap<Program, ProjectDisk>();
 /** A script has no project, and starts with an empty one. A console's programs use that of their node. */
 function projectDisk(): ProjectDisk {
   const program =
-    (MACHINE.context?.code.get(ELIXIR)?.callbacks as Settings | undefined)?.program ?? activeProgram().unchanged ?? activeProgram();
+    (MACHINE.context?.code.get(ELIXIR)?.callbacks as Settings | undefined)?.program ??
+    activeProgram().unchanged ??
+    activeProgram();
   const disk = PROJECT_DISKS.get(program) ?? new ProjectDisk();
   PROJECT_DISKS.set(program, disk);
   return disk;
@@ -52,9 +54,11 @@ const childOf = (folder: string, name: string): string => `${folder === "/" ? ""
 
 class FileSystem {
   private readonly project = projectDisk();
-  /** Undefined while the project is compiled. An invariant has no disk, and raises. */
+  /** Undefined while the project is compiled. An invariant, or a module that is compiled later, has no disk, and raises. */
   private readonly ctx: Context | undefined =
-    this.project.programId === undefined ? MACHINE.context : context();
+    this.project.programId === undefined && CALLERS.at(-1)?.unit.origin === undefined
+      ? MACHINE.context
+      : context();
 
   find(path: string): DiskRecord | undefined {
     if (path === "") refuse("enoent");
@@ -87,7 +91,7 @@ class FileSystem {
     if (kind === "directory") refuse("eisdir");
     if ((mode & READABLE) === 0) refuse("eacces");
     if (typeof contents !== "string") return contents.bytes;
-    const what = `reading ${contents.slice(PROJECT_ROOT.length + 1)}, which was too large to load or is not in this journal,`;
+    const what = `reading ${inProject(contents)}, which was too large to load or is not in this journal,`;
     return this.project.read(contents) ?? raiseUnsupported(what);
   }
 
@@ -196,6 +200,7 @@ const FILE_MODULE: NativeModule = {
   functions: {
     "home/0": () => stringOf(home()),
     "normalise/1": (path) => binary(normalised(bytesArgument(path))),
+    "in_project/1": (path) => binary(inProject(bytesArgument(path))),
     "application_folder/1": (app) => {
       const folder = projectDisk().applications.get(app as string);
       return folder === undefined ? null : stringOf(folder);

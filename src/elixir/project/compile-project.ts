@@ -180,6 +180,7 @@ export function compileProject(
   const id =
     disk.recordedId() ?? digestOf([base.id, salt, ...files.flatMap(({ file, text }) => [file, text])]);
   const compilation = new Compilation(id, parse, base);
+  compilation.program.isCheckout = manifest !== undefined;
   PROJECT_DISKS.set(compilation.program, disk);
   const before = activate(compilation.program);
   const notes: string[] = [];

@@ -28,6 +28,10 @@ export const PROJECT_ROOT = "/project";
 /** The absolute path of a source file. */
 export const onDisk = (file: string): string => (file.startsWith("/") ? file : `${PROJECT_ROOT}/${file}`);
 
+/** The reverse of `onDisk`. */
+export const inProject = (path: string): string =>
+  path.startsWith(`${PROJECT_ROOT}/`) ? path.slice(PROJECT_ROOT.length + 1) : path;
+
 export const folderOf = (path: string): string => path.slice(0, path.lastIndexOf("/") + 1);
 
 /** An absolute path without `.`, `..` and repeated slashes. */

@@ -85,6 +85,8 @@ export interface Program {
   readonly unavailable?: Unavailable;
   /** Whether it has code that compiles more code at run time: see `code-changes.ts`. */
   mayChange?: boolean;
+  /** Whether its files have a place on the simulated disk, so that `__ENV__.file` is absolute. */
+  isCheckout?: boolean;
   /** After such a change, the program that the node began with. */
   readonly unchanged?: Program;
   /** Of a project: compiles further modules until this one exists, for a name that only a macro knows. */
@@ -203,7 +205,10 @@ const CALLBACKS = /^(__\w+__|child_spec|exception|fetch|get_and_update|handle_in
 /** The body of `A` may have been stopped before it defined `A.B`. */
 function isInUnsupportedModule(module: string): boolean {
   const outer = module.slice(0, Math.max(0, module.lastIndexOf(".")));
-  return outer !== "" && (active.program.modules.get(outer)?.unsupported !== undefined || isInUnsupportedModule(outer));
+  return (
+    outer !== "" &&
+    (active.program.modules.get(outer)?.unsupported !== undefined || isInUnsupportedModule(outer))
+  );
 }
 
 function isUnavailable(module: string, name: string): boolean {
@@ -219,7 +224,12 @@ function isUnavailable(module: string, name: string): boolean {
 export function mayBeUnavailable(module: string): boolean {
   const { modules, unavailable } = active.program;
   if (modules.has(module)) return false;
-  return isLibraryModule(module) || isPartOfElixir(module) || isInUnsupportedModule(module) || (unavailable?.dependencies.size ?? 0) > 0;
+  return (
+    isLibraryModule(module) ||
+    isPartOfElixir(module) ||
+    isInUnsupportedModule(module) ||
+    (unavailable?.dependencies.size ?? 0) > 0
+  );
 }
 
 /** Raises `undef`. The call is unsupported if the real Elixir may have the function. */

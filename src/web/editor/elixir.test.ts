@@ -81,9 +81,7 @@ it("the tree import is recommended only where code is missing", () => {
   expect(whyOnlyTreeRuns("on n1, the code of these children is missing: A.Repo, B")).toContain(
     "of A.Repo, B.",
   );
-  expect(whyOnlyTreeRuns("a.ex:1: …\nthese dependencies are not available in the simulator: ecto")).toContain(
-    "ecto",
-  );
+  expect(whyOnlyTreeRuns("a.ex:1: …\nthese dependencies are missing: ecto. Run …")).toContain("ecto");
   expect(whyOnlyTreeRuns("on n1, application a exited: shutdown")).toBeUndefined();
 });
 

@@ -54,6 +54,6 @@ export function errorLinesOf({ fileName, text }: UserCode, error: string): reado
 export function whyOnlyTreeRuns(failure: string): string | undefined {
   const [, children] = /the code of these children is missing: (.*)/.exec(failure) ?? [];
   if (children !== undefined) return `The application cannot start without the code of ${children}.`;
-  const [, packages] = /these dependencies are not available in the simulator: (.*)/.exec(failure) ?? [];
+  const [, packages] = /these dependencies are (?:missing|written in .*): ([\w, ]+)/.exec(failure) ?? [];
   return packages && `The application cannot run without ${packages}.`;
 }

@@ -19,7 +19,9 @@ test("a link carries code, but of a data set only the hash", () => {
 });
 
 test("a link does not carry a project that has data files", () => {
-  const parameters = { code: attach("shop.ex", "# ==> mix.exs <==\n# ==> priv/keys.txt (data) <==\nsecret\n") };
+  const parameters = {
+    code: attach("shop.ex", "# ==> mix.exs <==\n# ==> priv/keys.txt (data) <==\nsecret\n"),
+  };
   expect(viaLink({ parameters }).files ?? []).toEqual([]);
 });
 

@@ -87,6 +87,7 @@ defmodule ExUnit.Case do
       do: raise(ExUnit.DuplicateTestError, ~s("#{name}" is already defined in #{inspect(module)}))
 
     registered = Map.new(registered(module), fn {key, _scope} -> {key, Module.get_attribute(module, key)} end)
+    file = :elixir_file.in_project(file)
     own = %{file: file, line: line, describe: describe, describe_line: describe_line, registered: registered}
 
     tags =
