@@ -89,8 +89,13 @@ defmodule Regex do
   def split(%Regex{} = regex, string, options \\ []) when is_binary(string) do
     spans = regex |> scan(string, capture: Keyword.get(options, :on, :first), return: :index) |> Enum.concat()
     spans = if string == "", do: [], else: Enum.reject(spans, &(elem(&1, 0) < 0))
-    :elixir.split_at_matches(string, spans, options)
+    :elixir.split_at_matches(string, parting(spans), options)
   end
+
+  # An empty match right after another match parts nothing.
+  defp parting([{start, size} = span, {next, 0} | rest]) when next == start + size, do: parting([span | rest])
+  defp parting([span | rest]), do: [span | parting(rest)]
+  defp parting([]), do: []
 
   def replace(%Regex{} = regex, string, replacement, options \\ []) when is_binary(string) do
     changes =

@@ -185,11 +185,11 @@ export class Matcher {
     return end;
   }
 
-  /** An iteration that has matched nothing is the last. */
+  /** Without an upper bound, an iteration that has matched nothing is the last. */
   private loop({ register, min, max, isLazy, target }: Instruction, index: number, at: number): void {
     const count = this.registers[register] as number;
     if (count < min) return;
-    const isOver = count >= max || (count > 0 && this.registers[register + 1] === at);
+    const isOver = Number.isFinite(max) ? count >= max : count > 0 && this.registers[register + 1] === at;
     if (!isOver) this.push(index, at, isLazy ? index + 1 : target);
     if (isOver || isLazy) this.resumesAt = target;
   }

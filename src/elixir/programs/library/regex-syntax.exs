@@ -38,6 +38,9 @@ for {regex, text} <- [
   IO.inspect(Regex.scan(regex, text), label: inspect(regex.source))
 end
 
+for options <- [[], [trim: true], [parts: 3], [include_captures: true]],
+    do: IO.inspect(Regex.split(~r/,*/, "a,,b,c", options))
+
 invalid = ~W"( ) [a a** a{3,2} (?<n>a)(?<n>b) \1 [b-a] (?<=a+)b [[:foo:]] \p{Foo} \y (?z) [\w-.] [:alpha:] ^* a{2}{3}"
 for source <- invalid, do: IO.inspect(with({:ok, _} <- Regex.compile(source), do: :ok), label: source)
 
