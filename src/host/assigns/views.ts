@@ -17,6 +17,7 @@ import type { TableBaselines } from "../../platform/mabeam/scoring/index.ts";
 import type { InputFacts } from "../input-facts.ts";
 import type { ConsoleAssigns } from "./console.ts";
 import type { DensityAssigns } from "./density.ts";
+import type { DiagnosisAssigns } from "./diagnosis.ts";
 import type { EventsAssigns } from "./events.ts";
 import type { InspectorAssigns } from "./inspector.ts";
 import type { LabAssigns } from "./lab.ts";
@@ -80,6 +81,8 @@ export interface RunAssigns extends InputFacts {
   readonly scenarioTitle: string;
   /** What this scenario is and what to try. */
   readonly headline: string;
+  /** Of a user's code: the compiler's warnings, and what was left out. */
+  readonly loadNotes?: readonly string[];
   /** Whether the scenario trains a model that can be exported. */
   readonly trainsModel?: boolean;
   /** Present in a run on a user's table. */
@@ -301,6 +304,7 @@ export interface AssignsByView {
   readonly events: EventsAssigns;
   readonly spacetime: SpacetimeAssigns;
   readonly lab: LabAssigns;
+  readonly diagnosis: DiagnosisAssigns;
   readonly inspector: InspectorAssigns;
   readonly console: ConsoleAssigns;
 }
