@@ -70,7 +70,7 @@ function isTimed(node: Node): boolean {
 
 /** Undefined unless the first start on one of the nodes hangs. */
 export function whyStartHangs(nodes: readonly Node[], nowUs: number): string | undefined {
-  const starting = nodes.filter(isStarting);
+  const starting = nodes.filter((node) => isStarting(node) && initOn(node) !== undefined);
   if (starting.length === 0 || !nodes.every(isSettled)) return undefined;
   const say = (node: Node | undefined, what: string): string | undefined =>
     node && `on ${node.name}, the start of the application ${what}: ${describeWait(node)}`;
