@@ -45,7 +45,9 @@ function noteReference(
 
 function noteCompilerUse(module: string, name: string, scope: Scope): void {
   const isCompiler =
-    (module === "Elixir.Code" || module === "Elixir.Module") && /^(eval_|compile_|create$)/.test(name);
+    module === "Elixir.Config.Reader" ||
+    ((module === "Elixir.Code" || module === "Elixir.Module") &&
+      /^(eval_|compile_|create$|require_file$)/.test(name));
   if (isCompiler && scope.unit.prefix !== "") activeProgram().mayChange = true;
 }
 

@@ -15,6 +15,7 @@ import type { Scenario } from "../../engine/world/scenario.ts";
 import { ELIXIR_APPLICATION } from "../../host/user-code.ts";
 import { CodeError } from "../code-error.ts";
 import { messagesOf, summaryOf, TELEMETRY_CHARTS } from "./application-views.ts";
+import { codeReadOf } from "./code-read.ts";
 
 const NOTES_SHOWN = 3;
 const NOTHING_TO_RUN =
@@ -67,6 +68,7 @@ export function applicationScenario(
   ].join(" ");
   return {
     ...defineScenario({ id: ELIXIR_APPLICATION, title, summary, nodes, children: [] }),
+    ...codeReadOf(project, fileName),
     parameters: [
       { name: "nodes", title: "Nodes", initial: nodes, min: 1, max: NODES_MAX, isWhole: true },
       editionSpec(),
