@@ -104,7 +104,7 @@ it("reports the marked lines of the hard cases and no others", async () => {
     cameBack: true,
   });
   expect(cases.unsupervised[1]?.whenKilled).toEqual({ noticedBy: [], alsoDied: [], cameBack: false });
-  expect(cases.spawns.filter(({ isFinding }) => !isFinding)).toHaveLength(7);
+  expect(cases.spawns.filter(({ isFinding }) => !isFinding)).toHaveLength(8);
 });
 
 it("finds a bottleneck under a workload script", async () => {

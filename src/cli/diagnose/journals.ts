@@ -21,7 +21,9 @@ export interface ReportedFinding extends Finding {
 
 function journalMaker(diagnosed: DiagnosedScenario, fileName: string): (moment: Moment) => Journal {
   const reference = attachText(fileName, bundleOf(diagnosed.files));
-  const scenario = installScenario(diagnosed.scenario, reference);
+  // The diagnosis has made every run already, so all journals can share the list of the files that were read.
+  const read = diagnosed.scenario.codeThatWasRead?.();
+  const scenario = installScenario({ ...diagnosed.scenario, codeThatWasRead: () => read }, reference);
   return ({ seed, parameters: own, events }) => {
     const parameters = { ...own, [CODE_PARAMETER]: reference };
     const resources = readResources(scenario, parameters);

@@ -1,7 +1,7 @@
 /** Implementations of the project's own behaviours that neither its code nor its configuration uses. */
 
 import type { Draft } from "./findings.ts";
-import { placeOf } from "./lines.ts";
+import { type Lines, placeOf } from "./lines.ts";
 import type { ModuleFacts, SourceFacts } from "./source-facts.ts";
 import { listed } from "./wording.ts";
 
@@ -24,7 +24,7 @@ function unusedAmong(backends: readonly ModuleFacts[], roots: readonly ModuleFac
 }
 
 /** `ranInApplication` has the modules that ran without the tests, however they were chosen. It is empty for a library. */
-export function backendFindings(facts: SourceFacts, ranInApplication: ReadonlySet<string>): Draft[] {
+export function backendFindings(facts: SourceFacts, lines: Lines, ranInApplication: ReadonlySet<string>): Draft[] {
   const { modules, isLibrary } = facts;
   const own = modules.filter(({ role }) => role === "lib");
   const behaviours = own.filter(({ isBehaviour }) => isBehaviour).map(({ name }) => name);
@@ -43,11 +43,14 @@ export function backendFindings(facts: SourceFacts, ranInApplication: ReadonlySe
   );
   const roots = modules.filter((one) => one.role !== "test" && !backends.includes(one) && !isNeverStarted(one));
   const unused = unusedAmong(backends, roots);
+  const ran = new Set([...lines.all.values()].flatMap(({ module, hasRun }) => (hasRun ? module : [])));
+  const isDefault = (one: ModuleFacts): boolean =>
+    !unused.has(one) && (ran.has(one.name) || ranInApplication.size === 0);
   // A library offers a choice where it uses one implementation by default and documents the others.
   const isOffered = (backend: ModuleFacts): boolean =>
     isLibrary &&
     own.some((one) => one !== backend && one.mentions.has(backend.name)) &&
-    own.some((one) => behaviourOf(one) === behaviourOf(backend) && !unused.has(one));
+    own.some((one) => behaviourOf(one) === behaviourOf(backend) && isDefault(one));
   return [...unused]
     .filter((backend) => !isOffered(backend))
     .map((backend) => {

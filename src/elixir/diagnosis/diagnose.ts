@@ -193,7 +193,7 @@ export function diagnose(examination: Examination): Diagnosis {
   const leaks = leaksOf(evidence);
   const findings = findingsOf([
     ...[...servers, ...starts].flatMap(({ finding }) => finding ?? []),
-    ...backendFindings(facts, evidence.ranInApplication),
+    ...backendFindings(facts, lines, evidence.ranInApplication),
     ...leaks.map((leak) => leakFinding(leak, facts)),
     ...sleeps,
   ]);

@@ -51,6 +51,9 @@ export function exemptionInSource(site: StartSite, facts: SourceFacts): string |
   return isTwin && (facts.isLibrary || !facts.called.has(`${block.module.name}.start`)) ? TWIN : undefined;
 }
 
+const descendsFrom = ({ parent }: ProcessRecord, ancestor: ProcessRecord): boolean =>
+  parent !== undefined && (parent === ancestor || descendsFrom(parent, ancestor));
+
 export class SupervisionWatcher implements Watcher {
   private readonly run: ObservedRun;
   private readonly facts: SourceFacts;
@@ -174,7 +177,9 @@ export class SupervisionWatcher implements Watcher {
     // The start of a server monitors it until `init/1` has returned, and a registry restarts nothing.
     const isServerStart = site === undefined ? process.loop !== undefined : /\.start/.test(site.call);
     const watchers = [...monitors.slice(isServerStart && monitors[0] === parent ? 1 : 0), ...links];
-    const owner = watchers.find((one) => !one.isTest && (one.lastLibLine || isSupervisor(one.process)));
+    const owner = watchers.find(
+      (one) => !one.isTest && !descendsFrom(one, record) && (one.lastLibLine || isSupervisor(one.process)),
+    );
     if (inSource !== undefined && (inSource !== TWIN || parent.isOfTest)) return inSource;
     if (owner !== undefined) return `${nameOf(owner.process)} monitors it or links to it`;
     if (!wasSpawnedLinked) return undefined;
