@@ -62,6 +62,7 @@ defmodule :erlang do
     b * 65536 + a
   end
 
+  def error(reason, arguments, _options), do: error(reason, arguments)
   def term_to_iovec(term, options \\ []), do: [term_to_binary(term, options)]
   def iolist_to_iovec(iodata), do: [iolist_to_binary(iodata)] -- [""]
 
@@ -80,6 +81,7 @@ defmodule :erlang do
   end
 
   def system_info(item), do: :elixir_system.info(item)
+  def statistics(item), do: :elixir_system.statistics(item)
   def memory, do: :elixir_system.memory()
   def memory(kinds) when is_list(kinds), do: for(kind <- kinds, do: {kind, memory(kind)})
   def memory(kind), do: :proplists.get_value(kind, memory(), nil) || error(:badarg)

@@ -21,6 +21,8 @@ defmodule :elixir_system do
     other: 16_000_000
   ]
 
+  @idle_atoms 20_000
+
   def memory do
     {processes, tables} = :elixir.memory_usage()
     processes = @idle[:processes] + processes
@@ -46,6 +48,7 @@ defmodule :elixir_system do
   def info(:ets_limit), do: 8192
   def info(:process_count), do: :elixir.process_count()
   def info(:ets_count), do: length(:ets.all())
+  def info(:atom_count), do: @idle_atoms + :elixir.atoms_made()
   def info(:port_count), do: 0
 
   def info(item)
@@ -54,4 +57,15 @@ defmodule :elixir_system do
       do: System.schedulers()
 
   def info(item), do: :elixir.unsupported("the system information #{inspect(item)}")
+
+  def statistics(:wall_clock) do
+    now = :os.perf_counter(:millisecond)
+    before = :elixir_process.setting(:wall_clock, 0)
+    :elixir_process.put_setting(:wall_clock, now)
+    {now, now - before}
+  end
+
+  # A simulated node never collects garbage.
+  def statistics(:garbage_collection), do: {0, 0, 0}
+  def statistics(item), do: :elixir.unsupported("the statistic #{inspect(item)}")
 end

@@ -4,7 +4,7 @@ defmodule :rand do
   import Bitwise
 
   @mask (1 <<< 58) - 1
-  @algorithms [:exsss, :exsp, :exrop]
+  @algorithms [:exsss, :exsp, :exsplus, :exrop]
 
   def seed(algorithm) when is_atom(algorithm), do: seed(algorithm, :elixir.draw())
 
@@ -55,10 +55,10 @@ defmodule :rand do
     {scrambled * 9 &&& @mask, {:exsss, [newer | x |> bxor(newer) |> bxor(x >>> 11) |> bxor(newer >>> 41)]}}
   end
 
-  defp next({:exsp, [older | newer]}) do
+  defp next({algorithm, [older | newer]}) when algorithm in [:exsp, :exsplus] do
     x = bxor(older, older <<< 24 &&& @mask)
     newest = x |> bxor(newer) |> bxor(x >>> 11) |> bxor(newer >>> 41)
-    {newer + newest &&& @mask, {:exsp, [newer | newest]}}
+    {newer + newest &&& @mask, {algorithm, [newer | newest]}}
   end
 
   defp next({:exrop, [a | b]}) do
@@ -71,7 +71,14 @@ defmodule :rand do
   # The lowest bit of a sum is not random enough to build on.
   defp weak_bits({algorithm, _}), do: if(algorithm == :exsss, do: 0, else: 1)
 
+  # The deprecated `:exsplus` is `:exsp` with simpler, slightly biased scaling.
+  def uniform_s({:exsplus, _} = state), do: with({bits, state} <- next(state), do: {bits / (1 <<< 58), state})
   def uniform_s(state), do: with({bits, state} <- next(state), do: {(bits >>> 5) / (1 <<< 53), state})
+
+  def uniform_s(count, {:exsplus, _} = state) when is_integer(count) and count >= 1 do
+    {bits, state} = next(state)
+    {if(count <= @mask, do: rem(bits, count), else: trunc(bits / (1 <<< 58) * count)) + 1, state}
+  end
 
   def uniform_s(count, state) when is_integer(count) and count >= 1 and count <= @mask + 1 do
     {bits, state} = next(state)
@@ -99,6 +106,7 @@ defmodule :rand do
   end
 
   # Unlike `uniform_s/1`, it gives small numbers all 53 bits of precision.
+  def uniform_real_s({:exsplus, _}), do: :elixir.unsupported(":rand.uniform_real with :exsplus")
   def uniform_real_s(state), do: real(0, 0, state)
 
   defp real(bits, size, state) when bits < 1 <<< 52,
@@ -118,6 +126,8 @@ defmodule :rand do
   end
 
   # Marsaglia and Tsang's ziggurat method.
+  def normal_s({:exsplus, _}), do: :elixir.unsupported(":rand.normal with :exsplus")
+
   def normal_s(state) do
     {bits, state} = next(state)
     sign = if (bits &&& 64) == 0, do: 1, else: -1

@@ -106,3 +106,10 @@ defmodule Base do
         "non-alphabet character found: #{inspect(<<byte>>, binaries: :as_strings)} (byte #{byte})"
       )
 end
+
+defmodule :base64 do
+  def encode(data), do: Base.encode64(IO.iodata_to_binary(data))
+  def decode(text), do: Base.decode64!(IO.iodata_to_binary(text), ignore: :whitespace)
+  def encode_to_string(data), do: :binary.bin_to_list(encode(data))
+  def decode_to_string(text), do: :binary.bin_to_list(decode(text))
+end

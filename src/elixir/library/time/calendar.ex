@@ -126,7 +126,10 @@ defmodule Calendar do
     {:fixed, write(format, value, %{options | key => nil})}
   end
 
-  def get_time_zone_database, do: Calendar.UTCOnlyTimeZoneDatabase
+  def get_time_zone_database,
+    do: Application.get_env(:elixir, :time_zone_database, Calendar.UTCOnlyTimeZoneDatabase)
+
+  def put_time_zone_database(database), do: Application.put_env(:elixir, :time_zone_database, database)
 end
 
 defmodule Calendar.ISO do

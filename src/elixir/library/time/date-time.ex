@@ -59,7 +59,11 @@ defmodule DateTime do
   ## Time zones
 
   def from_naive(naive, "Etc/UTC"), do: {:ok, utc(to_naive(naive))}
-  def from_naive(%{calendar: _}, _zone), do: {:error, :utc_only_time_zone_database}
+
+  def from_naive(%{calendar: _}, zone) do
+    zone!(zone, Calendar.get_time_zone_database())
+    {:error, :utc_only_time_zone_database}
+  end
 
   def from_naive!(naive, zone),
     do:

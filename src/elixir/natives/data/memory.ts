@@ -1,6 +1,7 @@
 /** Estimates of the memory that the BEAM would use. */
 
-import type { Term } from "../../../engine/kernel/index.ts";
+import { isTagged, type Term } from "../../../engine/kernel/index.ts";
+import { NODE_STORE, storedRows } from "../../runtime/dictionary.ts";
 import { MACHINE } from "../../runtime/machine.ts";
 import type { NativeModule } from "../native-module.ts";
 import { allObjects, STORE_PREFIX, tableInStore } from "../tables/ets-store.ts";
@@ -22,10 +23,20 @@ function usage(): Term {
   return [processBytes, WORD_BYTES * tableWords];
 }
 
+/** The atoms that the node has made from text, and that no source names. */
+function atomsMade(): Term {
+  const rows = MACHINE.context === undefined ? [] : storedRows(MACHINE.context, NODE_STORE);
+  return rows.filter(([key]) => isTagged(key, "atom")).length;
+}
+
 export const MEMORY_MODULES: readonly NativeModule[] = [
   {
     name: "elixir",
-    functions: { "memory_usage/0": usage, "process_count/0": () => MACHINE.context?.processes().length ?? 1 },
+    functions: {
+      "memory_usage/0": usage,
+      "atoms_made/0": atomsMade,
+      "process_count/0": () => MACHINE.context?.processes().length ?? 1,
+    },
   },
   { name: "erts_debug", functions: { "size/1": wordsOf, "flat_size/1": wordsOf } },
 ];

@@ -119,3 +119,4 @@ end
 
 from = Enum.sum([1])
 IO.inspect({String.slice("abc", from..-1//1), Enum.to_list(from..+2), [max(0, from..-1//-1)]})
+IO.inspect({:base64.encode(~c"ab"), :base64.decode_to_string("YW\nI=")})

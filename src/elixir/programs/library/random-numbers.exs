@@ -2,7 +2,7 @@ draws = fn state, count, draw ->
   elem(Enum.map_reduce(1..count, state, fn _, state -> draw.(state) end), 0)
 end
 
-for algorithm <- [:exsss, :exsp, :exrop] do
+for algorithm <- [:exsss, :exsp, :exsplus, :exrop] do
   state = :rand.seed_s(algorithm, {1, -2, 3})
 
   IO.inspect(
@@ -14,9 +14,11 @@ for algorithm <- [:exsss, :exsp, :exrop] do
   for count <- [1, 6, 2 ** 57 + 1, 2 ** 58, 2 ** 58 + 1, 2 ** 59, 2 ** 64, 10 ** 40],
       do: IO.inspect(draws.(state, 3, &:rand.uniform_s(count, &1)))
 
+  if algorithm != :exsplus do
   IO.inspect(:erlang.phash2(draws.(state, 100, &:rand.uniform_real_s/1)))
   IO.inspect(for size <- [0, 3, 7, 15], do: draws.(state, 2, &:rand.bytes_s(size, &1)))
   IO.inspect(state |> draws.(1500, &:rand.normal_s/1) |> Enum.sum() |> Float.round(8))
+end
 end
 
 :rand.seed(:exsp, 5)
