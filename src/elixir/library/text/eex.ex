@@ -80,9 +80,14 @@ defmodule EEx do
   defp source({kind, code}) do
     start =
       cond do
-        clause?(code) or code =~ ~r/\A\s*(end|else|rescue|catch|after)\b/ -> @closing <> if(clause?(code), do: "\n", else: ";")
-        kind == :shown -> "eex_parts = [eex_parts, Kernel.to_string(("
-        true -> "_ = [Kernel.is_atom(("
+        clause?(code) or code =~ ~r/\A\s*(end|else|rescue|catch|after)\b/ ->
+          @closing <> if(clause?(code), do: "\n", else: ";")
+
+        kind == :shown ->
+          "eex_parts = [eex_parts, Kernel.to_string(("
+
+        true ->
+          "_ = [Kernel.is_atom(("
       end
 
     cond do

@@ -15,10 +15,10 @@ for algorithm <- [:exsss, :exsp, :exsplus, :exrop] do
       do: IO.inspect(draws.(state, 3, &:rand.uniform_s(count, &1)))
 
   if algorithm != :exsplus do
-  IO.inspect(:erlang.phash2(draws.(state, 100, &:rand.uniform_real_s/1)))
-  IO.inspect(for size <- [0, 3, 7, 15], do: draws.(state, 2, &:rand.bytes_s(size, &1)))
-  IO.inspect(state |> draws.(1500, &:rand.normal_s/1) |> Enum.sum() |> Float.round(8))
-end
+    IO.inspect(:erlang.phash2(draws.(state, 100, &:rand.uniform_real_s/1)))
+    IO.inspect(for size <- [0, 3, 7, 15], do: draws.(state, 2, &:rand.bytes_s(size, &1)))
+    IO.inspect(state |> draws.(1500, &:rand.normal_s/1) |> Enum.sum() |> Float.round(8))
+  end
 end
 
 :rand.seed(:exsp, 5)
