@@ -1,8 +1,8 @@
 # Templates with the default engine. A template becomes the source of one expression.
 defmodule EEx do
   # Each block collects its text in a variable.
-  @opening " eex_parts = [];"
-  @closing "IO.iodata_to_binary(eex_parts)"
+  @opening " (eex_parts = [];"
+  @closing "IO.iodata_to_binary(eex_parts))"
 
   def compile_string(template, options \\ []) when is_binary(template) do
     engine = Keyword.get(options, :engine, EEx.SmartEngine)
@@ -81,7 +81,7 @@ defmodule EEx do
     start =
       cond do
         clause?(code) or code =~ ~r/\A\s*(end|else|rescue|catch|after)\b/ ->
-          @closing <> if(clause?(code), do: "\n", else: ";")
+          @closing <> ";"
 
         kind == :shown ->
           "eex_parts = [eex_parts, Kernel.to_string(("
