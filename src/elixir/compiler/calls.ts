@@ -46,6 +46,7 @@ function noteReference(
 function noteCompilerUse(module: string, name: string, scope: Scope): void {
   const isCompiler =
     module === "Elixir.Config.Reader" ||
+    (module === "Elixir.EEx" && name.startsWith("eval_")) ||
     ((module === "Elixir.Code" || module === "Elixir.Module") &&
       /^(eval_|compile_|create$|require_file$)/.test(name));
   if (isCompiler && scope.unit.prefix !== "") activeProgram().mayChange = true;

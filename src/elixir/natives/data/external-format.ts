@@ -3,7 +3,7 @@
  * closures use the BEAM's tags with the simulator's numbers.
  */
 
-import { unzlibSync, zlibSync } from "fflate";
+import { unzlibSync, type ZlibOptions, zlibSync } from "fflate";
 import { Pid, Ref, type Term } from "../../../engine/kernel/index.ts";
 import { CLOSURES, externalFun, publicModule } from "../../runtime/closures.ts";
 import { NODE_STORE, putStored, storedAt } from "../../runtime/dictionary.ts";
@@ -131,7 +131,9 @@ function encode(term: Term, remembers: boolean): string {
   return bytes;
 }
 
-function compressionLevel(options: Term): 0 | 6 {
+type Level = NonNullable<ZlibOptions["level"]>;
+
+function compressionLevel(options: Term): Level {
   let level = 0;
   for (const option of listArgument(options, 2)) {
     const [name, value] = kinds.isTuple(option) ? option : [option, 6];
@@ -139,7 +141,7 @@ function compressionLevel(options: Term): 0 | 6 {
     else if (name !== "deterministic" && !(name === "minor_version" && value === 2))
       unsupported("option of term_to_binary", option);
   }
-  return level as 0 | 6;
+  return level as Level;
 }
 
 function termToBinary(term: Term, options: Term = EMPTY): Term {
