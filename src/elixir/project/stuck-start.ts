@@ -13,7 +13,7 @@ const START_MAX_US = 60_000_000;
 export const isStarting = (node: Node): boolean => node.up && node.incarnation === 1 && !hasStartedOn(node);
 
 /** `file:line` of the user's line at which a process is blocked, if it has run any. */
-export function whereItWaits(node: Node, process: Process): string | undefined {
+function whereItWaits(node: Node, process: Process): string | undefined {
   MACHINE.at = null;
   replayFrame(node, process);
   const { file, line } = placeOf(MACHINE.at);
