@@ -50,7 +50,9 @@ function write(files: Readonly<Record<string, string | Uint8Array>>): void {
 }
 
 const placesOf = ({ findings }: Report): string[] =>
-  findings.map(({ kind, file, line, observed }) => `${file}:${line} ${kind}${observed ? "" : ", from the source"}`);
+  findings.map(
+    ({ kind, file, line, observed }) => `${file}:${line} ${kind}${observed ? "" : ", from the source"}`,
+  );
 
 const mixOf = (application: string): string =>
   `defmodule P.MixProject do\nuse Mix.Project\ndef project, do: [app: :p]\ndef application, do: ${application}\nend\n`;
@@ -69,7 +71,9 @@ it("finds every debt of the shop, with journals that replay, and none in its rep
   expect(shop).toMatchObject({ code: 1, metrics: { leaks: 1, sleeps: 1, callSites: 3, testsNotPassed: 0 } });
   expect(shop.metrics.supervisionCoverage).toBeLessThan(1);
   expect(shop.findings[0]?.message).toMatch(/41 callers.*blocks here.*could use a table/);
-  expect(shop.leaks).toMatchObject([{ names: [":pages"], clashesWith: expect.stringContaining("renders a page") }]);
+  expect(shop.leaks).toMatchObject([
+    { names: [":pages"], clashesWith: expect.stringContaining("renders a page") },
+  ]);
   const [result] = JSON.parse(read("shop.sarif")).runs[0].results;
   expect(result.locations[0].physicalLocation).toEqual({
     artifactLocation: { uri: "shop/lib/shop/prices.ex" },
@@ -94,7 +98,13 @@ it("reports the marked lines of the hard cases and no others", async () => {
   const marked = ["lib/processes.ex", "lib/stores.ex", "test/cases_test.exs"].flatMap((file) =>
     read(`cases/${file}`)
       .split("\n")
-      .flatMap((text, index) => /\S # (.+)$/.exec(text)?.slice(1).map((mark) => `${file}:${index + 1} ${mark}`) ?? []),
+      .flatMap(
+        (text, index) =>
+          /\S # (.+)$/
+            .exec(text)
+            ?.slice(1)
+            .map((mark) => `${file}:${index + 1} ${mark}`) ?? [],
+      ),
   );
   expect(cases.notes).toEqual([]);
   expect(placesOf(cases)).toEqual(marked);
@@ -110,7 +120,13 @@ it("reports the marked lines of the hard cases and no others", async () => {
 it("finds a bottleneck under a workload script", async () => {
   write({ "load.exs": "\uFEFFfor _ <- 1..8, do: spawn(fn -> GenServer.call(Cases.Log, :write) end)\r\n" });
   const { servers, findings } = await report("cases --workload load.exs --no-tests --until 1s");
-  expect(servers[0]).toMatchObject({ name: "Cases.Log", callers: 8, blockingCalls: 8, reads: 0, isBottleneck: true });
+  expect(servers[0]).toMatchObject({
+    name: "Cases.Log",
+    callers: 8,
+    blockingCalls: 8,
+    reads: 0,
+    isBottleneck: true,
+  });
   expect(findings.filter(({ file }) => !file.startsWith("lib/"))).toEqual([]);
 });
 
@@ -132,7 +148,8 @@ it("leaves alone what a library offers to its users", async () => {
 });
 
 it("reports no line of a dependency, wherever it lies", async () => {
-  const library = (name: string): string => `defmodule ${name} do\ndef go, do: spawn(fn -> Process.sleep(50) end)\nend\n`;
+  const library = (name: string): string =>
+    `defmodule ${name} do\ndef go, do: spawn(fn -> Process.sleep(50) end)\nend\n`;
   const mix = (name: string, more = ""): string =>
     `defmodule ${name}.MixProject do\nuse Mix.Project\ndef project, do: [app: :${name.toLowerCase()}${more}]\nend\n`;
   write({
@@ -149,7 +166,9 @@ it("reports no line of a dependency, wherever it lies", async () => {
 });
 
 it("fails only on findings that a baseline lacks, wherever their lines have moved", async () => {
-  const source = (functions: string): Record<string, string> => ({ "jobs.ex": `defmodule Jobs do\n${functions}end\n` });
+  const source = (functions: string): Record<string, string> => ({
+    "jobs.ex": `defmodule Jobs do\n${functions}end\n`,
+  });
   const job = (name: string): string => `def ${name}(work), do: spawn(work)\n`;
   write(source(job("first") + job("second")));
   const { stdout } = await cli("diagnose jobs.ex --json");
@@ -157,7 +176,9 @@ it("fails only on findings that a baseline lacks, wherever their lines have move
   write({ "base.json": Buffer.from(`\uFEFF${stdout}`, "utf16le"), ...source(`\n\n\n${job("second")}`) });
   const moved = await cli("diagnose jobs.ex --baseline base.json");
   expect(moved.code).toBe(0);
-  expect(moved.stdout).toMatch(/before +after[\s\S]*Findings +2 +1\n[\s\S]*Jobs\.first\/1[\s\S]*0 new, 1 fixed/);
+  expect(moved.stdout).toMatch(
+    /before +after[\s\S]*Findings +2 +1\n[\s\S]*Jobs\.first\/1[\s\S]*0 new, 1 fixed/,
+  );
   write(source(job("third") + job("second")));
   expect(await report("jobs.ex --baseline base.json")).toMatchObject({
     code: 1,
@@ -185,8 +206,14 @@ it("fails when the application does not start, and refuses code that does not co
     "stuck/lib/p.ex": "defmodule P do\nuse Application\ndef start(_, _), do: {:error, :no_database}\nend\n",
     "broken.ex": "defmodule P do\ndef f, do: x\nend\n",
   });
-  expect(await report("stuck")).toMatchObject({ code: 1, failures: [expect.stringContaining(":no_database")] });
-  expect(await cli("diagnose broken.ex")).toMatchObject({ code: 2, stderr: expect.stringContaining("broken.ex:2") });
+  expect(await report("stuck")).toMatchObject({
+    code: 1,
+    failures: [expect.stringContaining(":no_database")],
+  });
+  expect(await cli("diagnose broken.ex")).toMatchObject({
+    code: 2,
+    stderr: expect.stringContaining("broken.ex:2"),
+  });
 });
 
 it("names leaks under mabeam test, and a bare spawn under --tree", async () => {

@@ -5,7 +5,8 @@ import { type Lines, placeOf } from "./lines.ts";
 import type { ModuleFacts, SourceFacts } from "./source-facts.ts";
 import { listed } from "./wording.ts";
 
-const REMEDY = "Choose the implementation through the configuration and call it through the behaviour, or delete it.";
+const REMEDY =
+  "Choose the implementation through the configuration and call it through the behaviour, or delete it.";
 
 const refersTo = (user: ModuleFacts, { name }: ModuleFacts): boolean =>
   user.name !== name && (user.references.has(name) || user.references.has(name.replace(/\.\w+$/, ".*")));
@@ -24,7 +25,11 @@ function unusedAmong(backends: readonly ModuleFacts[], roots: readonly ModuleFac
 }
 
 /** `ranInApplication` has the modules that ran without the tests, however they were chosen. It is empty for a library. */
-export function backendFindings(facts: SourceFacts, lines: Lines, ranInApplication: ReadonlySet<string>): Draft[] {
+export function backendFindings(
+  facts: SourceFacts,
+  lines: Lines,
+  ranInApplication: ReadonlySet<string>,
+): Draft[] {
   const { modules, isLibrary } = facts;
   const own = modules.filter(({ role }) => role === "lib");
   const behaviours = own.filter(({ isBehaviour }) => isBehaviour).map(({ name }) => name);
@@ -41,11 +46,18 @@ export function backendFindings(facts: SourceFacts, lines: Lines, ranInApplicati
   const backends = own.filter(
     (one) => behaviourOf(one) !== undefined && !isEntryPoint(one) && !ranInApplication.has(one.name),
   );
-  const roots = modules.filter((one) => one.role !== "test" && !backends.includes(one) && !isNeverStarted(one));
+  const roots = modules.filter(
+    (one) => one.role !== "test" && !backends.includes(one) && !isNeverStarted(one),
+  );
   const unused = unusedAmong(backends, roots);
   const ran = new Set([...lines.all.values()].flatMap(({ module, hasRun }) => (hasRun ? module : [])));
+  // A default that only its behaviour names is in use if it runs although no test calls it directly.
   const isDefault = (one: ModuleFacts): boolean =>
-    !unused.has(one) && (ran.has(one.name) || ranInApplication.size === 0);
+    !unused.has(one) &&
+    (ranInApplication.size === 0 ||
+      ranInApplication.has(one.name) ||
+      roots.some((user) => user.name !== behaviourOf(one) && refersTo(user, one)) ||
+      (ran.has(one.name) && !modules.some((user) => user.role === "test" && refersTo(user, one))));
   // A library offers a choice where it uses one implementation by default and documents the others.
   const isOffered = (backend: ModuleFacts): boolean =>
     isLibrary &&

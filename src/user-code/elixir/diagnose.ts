@@ -63,7 +63,8 @@ function applicationIn(project: Project, hasTests: boolean): DiagnosedScenario |
   const own = files.filter(({ file }) => !file.startsWith("deps/"));
   const says = (pattern: RegExp): boolean => own.some(({ text }) => pattern.test(text));
   const hasSimulation = says(/^\s*use MABEAM\.Simulation\b/m);
-  if (files.length === 0 || (hasTests && !hasSimulation && !says(/\bmod:|^\s*use Application\b/m))) return undefined;
+  if (files.length === 0 || (hasTests && !hasSimulation && !says(/\bmod:|^\s*use Application\b/m)))
+    return undefined;
   const compiled = lines.instrument(() => elixir.compileProject(files));
   project.compiled.push(compiled);
   const isRun = compiled.withCallback.length > 0 || hasSimulation || compiled.applications.length === 0;
