@@ -86,6 +86,7 @@ describe("before the run", () => {
         "Map.put(1, 2)",
         "A.icn()",
         "A.hdi()",
+        "System.cmd(1, 2)",
       ),
     ).toEqual([
       "2: Enum.mpa/2 is undefined. Did you mean Enum.map/2?",
@@ -93,6 +94,7 @@ describe("before the run", () => {
       "4: Map.put/2 is undefined. Did you mean Map.put/3?",
       "5: A.icn/0 is undefined or private. Did you mean A.inc/0?",
       "6: A.hdi/0 is undefined or private",
+      "7: System.cmd/2 is not supported in the simulator",
     ]);
   });
 

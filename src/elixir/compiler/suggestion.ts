@@ -15,7 +15,7 @@ function mistakesIn(typed: string, name: string): number {
   return distance === 2 && lettersOf(typed) === lettersOf(name) ? 1 : distance;
 }
 
-/** `Enum.map/2` for `mpa/2` or `map/3`. Undefined unless the module has a function with the same or a close name. */
+/** `Enum.map/2` for `mpa/2` or `map/3`. Undefined unless only the name is a little wrong, or only the arity. */
 export function suggestionFor(module: string, key: string): string | undefined {
   const slash = key.lastIndexOf("/");
   const [typed, arity] = [key.slice(0, slash), Number(key.slice(slash + 1))];
@@ -24,7 +24,7 @@ export function suggestionFor(module: string, key: string): string | undefined {
     .filter(({ kind, name }) => !kind.endsWith("p") && /^[a-z]/.test(name))
     .filter(({ name }) => Math.abs(name.length - typed.length) <= allowed)
     .map((one) => ({ one, mistakes: mistakesIn(typed, one.name), gap: Math.abs(one.arity - arity) }))
-    .filter(({ mistakes, gap }) => mistakes <= allowed && mistakes + gap > 0)
+    .filter(({ mistakes, gap }) => mistakes <= allowed && (mistakes === 0) !== (gap === 0))
     .sort((a, b) => a.mistakes - b.mistakes || a.gap - b.gap);
   return best && `${moduleText(module)}.${best.one.name}/${best.one.arity}`;
 }
