@@ -14,6 +14,7 @@ const button = (page: Page, name: string | RegExp) => page.getByRole("button", {
 
 async function dropProject(page: Page, folder: string): Promise<void> {
   await openPaused(page, START);
+  await expect(outcome(page)).toBeVisible();
   await dropPath(page, folder, { x: 400, y: 300 });
   await expect(button(page, "Run and diagnose")).toBeVisible();
   await expect(page.locator("iframe[title=Sandbox]")).toHaveCount(0);

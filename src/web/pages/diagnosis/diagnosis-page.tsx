@@ -48,7 +48,8 @@ function openMoment(session: Session, moment: Moment, inputs: readonly InputReco
   const parameters = { ...moment.parameters, [CODE_PARAMETER]: attach(fileName, text) };
   // It differs from the code of the open run only in the mark that chooses the tests.
   approveCode(parameters[CODE_PARAMETER]);
-  const { seed, atUs } = moment;
+  const { seed } = moment;
+  const { atUs } = inputs.at(-1) ?? moment;
   const lens = inputs.length > 0 ? "diagnosis" : "processes";
   const view = { lens, selection: null, untilUs: null, speed: null } as const;
   void session.openLink(
