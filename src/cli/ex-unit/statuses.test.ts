@@ -49,6 +49,24 @@ const FILES = {
   "stopped_test.exs": `${PORT}\n${caseOf("Stopped", 'test "a", do: :ok')}`,
   "after_test.exs": `ExUnit.after_suite(fn _ -> raise "too late" end)\n${caseOf("After", 'test "a", do: :ok')}`,
   "filter_test.exs": `ExUnit.start(exclude: [own: ~r/a/])\n${caseOf("Filter", '@tag own: {}\ntest "a", do: :ok')}`,
+  "disk/mix.exs": "defmodule Disk.MixProject do\nuse Mix.Project\ndef project, do: [app: :disk]\nend",
+  "disk/README.md": "# Disk\r\n\r\n    iex> 1 + 1\r\n    2\r\n\r\n```elixir\r\niex> 2\r\n3\r\n```\r\n",
+  "disk/config/config.exs": "import Config\nconfig :ex_unit, exclude: :slow, assert_receive_timeout: 900",
+  "disk/test/test_helper.exs": "ExUnit.start()",
+  "disk/test/disk_test.exs": caseOf(
+    "DiskTest",
+    `doctest_file "README.md"
+    @tag tmp_dir: "own"
+    test "a/b", %{tmp_dir: folder} do
+      assert folder =~ ~r"/tmp/DiskTest/test-a-b-[0-9a-f]{8}/own$"
+      File.write!(Path.join(folder, "one"), "")
+      assert File.ls!(folder) == ["one"]
+      Process.send_after(self(), :late, 800)
+      assert_receive :late
+    end
+    @tag :slow
+    test "slow", do: flunk()`,
+  ),
   "long_test.exs": caseOf(
     "Long",
     `test "operates", do: for(_ <- 1..500, do: Process.whereis(:a))
@@ -77,6 +95,17 @@ it("takes ExUnit's options, runs every test despite max_failures, and calls afte
   expect(stderr).toMatch(/max_failures: 1 is not applied.*formatters are not called \(Absent\)/s);
   const stopped = await cli("test options --max-failures 1 --json");
   expect(JSON.parse(stopped.stdout)).toMatchObject({ failed: 1, passed: 0, notRun: 3 });
+});
+
+it("has tmp_dir, doctest_file and the options of config :ex_unit", async () => {
+  const { stdout } = await cli("test disk --seed 1 --json");
+  expect(statusesIn(stdout)).toEqual([
+    "doctest README.md (1) (DiskTest): passed 1",
+    "doctest README.md (2) (DiskTest): failed 1",
+    "test a/b (DiskTest): passed 1",
+    "test slow (DiskTest): excluded 0",
+  ]);
+  expect(JSON.parse(stdout).tests[1].failure.message).toContain("README.md:7");
 });
 
 it("never passes a test that reaches an unsupported call, and names the call", async () => {

@@ -3,17 +3,17 @@
 import type { Node, Term } from "../../engine/kernel/index.ts";
 import { TEST_EVENTS, type TestNews } from "../natives/ex-unit.ts";
 import { HALT_EVENT } from "../natives/processes.ts";
-import { METER } from "../runtime/execution.ts";
 import { OUTPUT_EVENT, outputTextOf } from "../runtime/output.ts";
 import { UNSUPPORTED_EVENT, type UnsupportedUse } from "../runtime/unsupported.ts";
 import { operationsOn } from "../scheduling/policies.ts";
+import { METER } from "../terms/meter.ts";
 
 export const DEADLOCK = "** (deadlock) the test waits for a message that no process will send\n";
 
 /** In steps. It is above the limits that find an endless loop, because those name its line. */
 export const TEST_BUDGET = 10_000_000;
-/** A slice of 1,000 function calls takes about as long as this many events. */
-const STEPS_PER_SLICE = 10;
+/** This many function calls or list cells take about as long as one event. */
+const WORK_PER_STEP = 100;
 
 /** It must not change the node while the run lasts. */
 export interface TestObserver {
@@ -29,7 +29,7 @@ export interface Phase {
   readonly unsupported: readonly UnsupportedUse[];
   readonly isOverBudget: boolean;
   readonly output: string;
-  /** Events, shared operations and hundreds of function calls. */
+  /** Events, shared operations and hundreds of function calls and list cells. */
   readonly steps: number;
 }
 
@@ -48,7 +48,9 @@ export function drive(node: Node, phase: "loading" | "task", budget: number, obs
   let failure: string | undefined;
   let [output, isOver] = ["", false];
   node.onEmit = (event, data) => {
+    const metered = METER.work;
     observer?.onEmit?.(event, data);
+    METER.work = metered;
     if (isOver) return;
     if (event === UNSUPPORTED_EVENT)
       unsupported.set(placeKeyOf(data as UnsupportedUse), data as UnsupportedUse);
@@ -56,11 +58,13 @@ export function drive(node: Node, phase: "loading" | "task", budget: number, obs
     failure = failureIn(event, data);
     isOver = failure !== undefined || event === lastEvent || (phase === "task" && unsupported.size > 0);
   };
-  const counted = (): number => operationsOn(node) + METER.slices * STEPS_PER_SLICE;
-  const before = counted();
-  let [events, steps] = [0, 0];
-  while (!isOver && steps <= budget && node.step()) {
-    steps = ++events + counted() - before;
+  const operationsBefore = operationsOn(node);
+  let [events, work, steps] = [0, 0, 0];
+  while (!isOver && steps <= budget) {
+    METER.work = 0;
+    if (!node.step()) break;
+    work += METER.work;
+    steps = ++events + operationsOn(node) - operationsBefore + Math.floor(work / WORK_PER_STEP);
     observer?.afterStep?.();
   }
   const isOverBudget = !isOver && steps > budget;

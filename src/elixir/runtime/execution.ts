@@ -15,6 +15,7 @@ import { CONSOLE_TABLE } from "../../engine/world/console.ts";
 import { FIRST_EDITION } from "../../engine/world/edition.ts";
 import { textOf } from "../terms/binaries.ts";
 import type { Binary, Tuple } from "../terms/kinds.ts";
+import { METER } from "../terms/meter.ts";
 import { codeById, externalFun, SITES } from "./closures.ts";
 import { withChanges } from "./code-changes.ts";
 import { CONSOLE_PROGRAMS, ROW } from "./console-state.ts";
@@ -57,9 +58,6 @@ const QUANTUM_US = 500;
 /** The kernel restores a process by running it again from its last `become`, so that must not be long ago. */
 const WAITS_BETWEEN_BECOMES = 16;
 
-/** Counts the slices that processes have used up on this thread, for the budget of a test. No simulated code reads it. */
-export const METER = { slices: 0 };
-
 /** A call in progress. */
 export class Execution {
   /** Innermost last. */
@@ -88,11 +86,12 @@ export class Execution {
       const saved = MACHINE.frames;
       while (saved.length > 0) this.frames.push(saved.pop() as Tuple);
       this.at = MACHINE.at;
+      METER.work += SLICE_FUEL - MACHINE.fuel;
       if (MACHINE.wait !== undefined) return "waiting";
-      if (MACHINE.context !== undefined) METER.slices++;
       if (++slices === QUANTUM_SLICES) return "preempted";
       MACHINE.fuel = SLICE_FUEL;
     }
+    METER.work += SLICE_FUEL - MACHINE.fuel;
     if (this.raised !== undefined) throw this.raised;
     return "done";
   }
@@ -213,6 +212,7 @@ export function callEagerly(ctx: Context, link: { readonly run: Code }, args: Tu
   MACHINE.fuel = SLICE_FUEL;
   // The link is read only now, because the node's program may just have become active.
   const result = link.run(...args);
+  METER.work += SLICE_FUEL - MACHINE.fuel;
   if (result !== SUSPEND) return result;
   return drive(ctx, new Execution(MACHINE.frames.splice(0).reverse(), null, MACHINE.at), false, takeWait());
 }
@@ -273,11 +273,13 @@ export function callNow(fun: Term, args: Tuple, callsMax = immediateCallsMax): T
 /** Runs `act` outside any process, so that compiling a function on first use changes nothing in the run. */
 export function atCompileTime<T>(act: () => T): T {
   const { fuel, at, context, self } = MACHINE;
+  const metered = METER.work;
   Object.assign(MACHINE, { at: null, context: undefined, self: null });
   try {
     return act();
   } finally {
     Object.assign(MACHINE, { fuel, at, context, self });
+    METER.work = metered;
   }
 }
 

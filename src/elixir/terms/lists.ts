@@ -5,10 +5,12 @@
 
 import type { Term } from "../../engine/kernel/index.ts";
 import { isCons, isEmptyList, isTuple, type List, type Tuple } from "./kinds.ts";
+import { METER } from "./meter.ts";
 
 export const EMPTY: List = { $: "list", size: 0, tree: null, rest: null };
 
 export function cons(item: Term, rest: Term): List {
+  METER.work++;
   if (isCons(rest)) {
     const next = rest.rest;
     if (isCons(next) && next.size === rest.size)
@@ -39,7 +41,10 @@ export function listOf(items: readonly Term[], end: Term = EMPTY): Term {
 /** Appends the items to `items`, and returns what the list ends in. */
 export function collectItems(list: Term, items: Term[]): Term {
   let rest = list;
-  for (; isCons(rest); rest = rest.rest) collectTree(rest.tree, rest.size, items);
+  for (; isCons(rest); rest = rest.rest) {
+    METER.work += rest.size;
+    collectTree(rest.tree, rest.size, items);
+  }
   return rest;
 }
 

@@ -1,0 +1,5 @@
+/**
+ * Counts the work done on this thread, for the budget of a test: function calls, and the list cells that are made or
+ * traversed, since one call of a native function may handle thousands. No simulated code reads it.
+ */
+export const METER = { work: 0 };
