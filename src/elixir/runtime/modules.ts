@@ -200,7 +200,8 @@ export function findExported(module: string, name: string, arity: number): Defin
 }
 
 /** Generic code calls these in any module, and most of Elixir's own lack them too. */
-const CALLBACKS = /^(__\w+__|child_spec|exception|fetch|get_and_update|handle_info|init|pop)$/;
+const CALLBACKS =
+  /^(__\w+__|child_spec|code_change|exception|fetch|get_and_update|handle_\w+|init|pop|terminate)$/;
 
 /** The body of `A` may have been stopped before it defined `A.B`. */
 function isInUnsupportedModule(module: string): boolean {
