@@ -1,6 +1,7 @@
 /** The diagnosis of a Mix project: a dropped folder, the crash button, findings in the editor and at their moments, and the examples. */
 
-import { cpSync, mkdirSync, writeFileSync } from "node:fs";
+import { spawnSync } from "node:child_process";
+import { cpSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, type Page, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
@@ -91,4 +92,17 @@ test("a project that does not start says why, as text", async ({ page }, info) =
   await expect(page.getByRole("region", { name: "Why it did not start" })).toContainText(
     "no <b>database</b>",
   );
+});
+
+test("a journal of mabeam diagnose opens on the diagnosis, once its code is approved", async ({
+  page,
+}, info) => {
+  const folder = info.outputPath("journals");
+  mkdirSync(folder, { recursive: true });
+  spawnSync(process.execPath, ["tools/cli.mjs", "diagnose", "examples/shop", "--journals", folder]);
+  const journal = readdirSync(folder).find((name) => name.includes("unsupervised")) ?? "no journal";
+  await openPaused(page, START);
+  await page.locator("input[type=file][accept*=json]").first().setInputFiles(join(folder, journal));
+  await button(page, "Run this code").click();
+  await expect(outcome(page)).toContainText(/3 processes have no supervisor|was killed/);
 });

@@ -87,8 +87,8 @@ export function crashOf(
     ({ observed }) => observed?.pid === killed.pid && isSame(observed),
   );
   const cameBack = report.unsupervised[index]?.observed?.whenKilled.cameBack === true;
-  const nameOf = ({ label }: { readonly label: string }): string =>
-    label.replace(/^'?Elixir\.(.*?)'?$/, "$1");
+  const nameOf = ({ pid, label }: KilledProcess["noticed"][number]): string =>
+    report.tree.find((entry) => entry.pid === pid)?.label ?? label.replace(/^'?Elixir\.(.*?)'?$/, "$1");
   return {
     label: nameOf(killed),
     unsupervised: index < 0 ? null : index,

@@ -8,7 +8,7 @@ import { Badge, Box, Label, NodeShape } from "../../picture/shapes.tsx";
 import { shortened } from "../../widgets/words.ts";
 import { CHARACTER, PlaceLink } from "./place-link.tsx";
 import type { Crash, Leak, Report, Unsupervised } from "./report.ts";
-import { furtherDebts, noticedText, tailOf } from "./wording.ts";
+import { furtherDebts, noticedText, shortName, tailOf } from "./wording.ts";
 
 export const LOOSE_RADIUS = 25;
 const ROWS = 3;
@@ -81,7 +81,7 @@ function Loose({ process, crash, at, width }: LooseRow & { readonly width: numbe
   const length = Math.floor((width - x) / CHARACTER);
   const isDown = crash?.isBack === false;
   const origin = process.observed
-    ? `started by ${tailOf(process.observed.startedBy.name, length - 9)}`
+    ? `started by ${tailOf(shortName(process.observed.startedBy.name), length - 9)}`
     : "read from the source";
   const lines = crash
     ? [shortened(noticedText(crash), length + 2), isDown ? "stays down" : "started again"]

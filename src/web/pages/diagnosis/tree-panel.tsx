@@ -12,7 +12,7 @@ import { counted } from "../../widgets/words.ts";
 import { CHARACTER, PlaceLink } from "./place-link.tsx";
 import type { Crash, Report, TreeEntry } from "./report.ts";
 import { flattened, layOutTree, type PlacedEntry } from "./tree-layout.ts";
-import { tailOf } from "./wording.ts";
+import { shortName, tailOf } from "./wording.ts";
 
 export const TREE_HEIGHT = 360;
 
@@ -145,7 +145,9 @@ function Leaf({ at, label, entry, crash, hasNoticed, isLower, columnWidth, width
   const isTight = columnWidth < COLUMN_ROOMY;
   const room = Math.min(isTight ? 2 * columnWidth - 12 : columnWidth, 2 * at.x, 2 * (width - at.x));
   const name =
-    entry.shape === "rest" ? "more" : tailOf(label.replace(/^[A-Z]\w*\./, ""), Math.floor(room / CHARACTER));
+    entry.shape === "rest"
+      ? "more"
+      : tailOf(shortName(label).replace(/^[A-Z]\w*\./, ""), Math.floor(room / CHARACTER));
   const count = (
     <Label at={entry.shape === "closed" ? { x: 19, y: 13 } : { x: 0, y: 0 }} size={12} isBold>
       {entry.shape === "rest" ? `+${entry.hidden}` : entry.hidden}
@@ -213,7 +215,7 @@ function Hot(props: { readonly server: ServerLoad; readonly x: number; readonly 
       <Link from={head} to={{ x: x - HOT_RADIUS, y: HOT_Y }} tone="bad" hasArrow />
       <NodeShape at={{ x, y: HOT_Y }} radius={HOT_RADIUS} tone="bad" fill="tint" />
       <Label at={{ x: right, y: HOT_Y + 46 }} anchor="end" tone="bad" isBold>
-        {tailOf(server.name, 26)}
+        {tailOf(shortName(server.name), 26)}
       </Label>
       <PlaceLink place={server} at={{ x: right, y: HOT_Y + 63 }} anchor="end" width={right - callersX - 50} />
     </g>

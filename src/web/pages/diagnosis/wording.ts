@@ -18,6 +18,12 @@ export function tailOf(text: string, length: number, separator = "."): string {
   return shortened(parts.join(separator), length);
 }
 
+/** A process that is registered under a tuple is known by its last element. */
+export function shortName(name: string): string {
+  if (name.startsWith("{:application_master,")) return "the application";
+  return /^\{.*, :?([^,{}]+)\}+$/.exec(name)?.[1] ?? name;
+}
+
 const countOf = ({ findings }: Report, kind: string): number =>
   findings.filter((finding) => finding.kind === kind).length;
 
