@@ -12,7 +12,7 @@ export const DEADLOCK = "** (deadlock) the test waits for a message that no proc
 
 /** In steps. It is above the limits that find an endless loop, because those name its line. */
 export const TEST_BUDGET = 10_000_000;
-/** This many function calls or list cells take about as long as one event. */
+/** This many function calls take about as long as one event. */
 const WORK_PER_STEP = 100;
 
 /** It must not change the node while the run lasts. */
@@ -29,7 +29,7 @@ export interface Phase {
   readonly unsupported: readonly UnsupportedUse[];
   readonly isOverBudget: boolean;
   readonly output: string;
-  /** Events, shared operations and hundreds of function calls and list cells. */
+  /** Events, shared operations and the work of `METER` in hundreds. */
   readonly steps: number;
 }
 

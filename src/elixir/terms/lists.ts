@@ -5,12 +5,12 @@
 
 import type { Term } from "../../engine/kernel/index.ts";
 import { isCons, isEmptyList, isTuple, type List, type Tuple } from "./kinds.ts";
-import { METER } from "./meter.ts";
+import { CELL_WORK, METER } from "./meter.ts";
 
 export const EMPTY: List = { $: "list", size: 0, tree: null, rest: null };
 
 export function cons(item: Term, rest: Term): List {
-  METER.work++;
+  METER.work += CELL_WORK;
   if (isCons(rest)) {
     const next = rest.rest;
     if (isCons(next) && next.size === rest.size)
@@ -42,7 +42,7 @@ export function listOf(items: readonly Term[], end: Term = EMPTY): Term {
 export function collectItems(list: Term, items: Term[]): Term {
   let rest = list;
   for (; isCons(rest); rest = rest.rest) {
-    METER.work += rest.size;
+    METER.work += rest.size * CELL_WORK;
     collectTree(rest.tree, rest.size, items);
   }
   return rest;

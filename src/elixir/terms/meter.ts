@@ -3,3 +3,6 @@
  * traversed, since one call of a native function may handle thousands. No simulated code reads it.
  */
 export const METER = { work: 0 };
+
+/** A call counts 1. A cell also costs memory and its collection. */
+export const CELL_WORK = 5;
