@@ -9,9 +9,11 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
+import { PassThrough, Readable } from "node:stream";
 import { afterAll, afterEach, expect, it, vi } from "vitest";
 import { provideScenario } from "../catalog/load-scenario.ts";
 import { runCli } from "../dev/testkit/released.ts";
+import { runIex } from "./iex/iex.ts";
 
 vi.setConfig({ testTimeout: 60_000 });
 
@@ -127,6 +129,21 @@ it("compiles and starts the dependencies that are used, and names the others", a
   expect(notes).toContain("Ecto needs a database");
   expect(notes).toContain("the application sockets is not started: deps/sockets/lib/sockets.ex:3");
   expect(notes).not.toMatch(/telemetry|lint|docs/);
+});
+
+it("opens a console on a library, with a dependency that none of its code names", async () => {
+  const project = folderOf("library", {
+    "mix.exs": mix("library", 'deps: [{:coins, "1"}]'),
+    "deps/coins/mix.exs": mix("coins"),
+    "deps/coins/lib/coins.ex": "\uFEFFdefmodule Coins do\r\n def cents(euros), do: euros * 100\r\nend",
+  });
+  const stdout = new PassThrough();
+  await runIex([project], {
+    stdin: Readable.from([Buffer.from("Coins.cents(2)\n")]),
+    stdout,
+    stderr: stdout,
+  });
+  expect(String(stdout.read())).toBe("200\n");
 });
 
 it("runs an umbrella from its root or from one application, each with its own helper and folder", async () => {

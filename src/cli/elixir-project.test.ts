@@ -41,7 +41,7 @@ const project = folderOf("demo", {
   "src/old.erl": "-module(old).",
   ".formatter.exs": "(",
   "_build/dev/x.ex": "(",
-  "deps/tool/lib/tool.ex": "(",
+  "deps/jason/lib/jason.ex": "(",
   "plan.txt": "at 1 s: crash Demo.Cache",
 });
 symlinkSync(project, join(project, "lib", "loop"), "junction");

@@ -188,9 +188,10 @@ export function readCheckout(
     const manifest: Manifest = {
       ...(umbrella !== undefined && { main: `${inBundle(given)}/` }),
       ...(tests !== undefined && { tests: tests.map(inBundle) }),
+      ...(hasConsole && existsSync(join(folder, "mix.exs")) && { hasConsole }),
       ...(linked.length > 0 && { linked }),
     };
-    const reading = readRest(folderOnHost(folder), files, { dataBytes: DATA_BYTES, hasConsole, manifest });
+    const reading = readRest(folderOnHost(folder), files, { dataBytes: DATA_BYTES, manifest });
     let step = reading.next();
     while (step.done !== true) step = reading.next(step.value);
     return ok({ name: basename(given), folder, files: step.value });

@@ -59,6 +59,9 @@ function planOf(project: CompiledProject, file: string): Tuple {
 export function applicationOf(project: CompiledProject, file: string): Application | undefined {
   const { program, main } = project;
   const [plan, simulation, given, guessed] = planOf(project, file);
+  const { hasConsole, applications, withCallback } = project;
+  if (plan === null && hasConsole && applications.length > withCallback.length)
+    return applicationOf({ ...project, withCallback: applications }, file);
   if (plan === null) return undefined;
   const refuse = (message: string): never => {
     const place = { file: project.files.get(simulation as string) ?? file, line: 1 };

@@ -31,6 +31,8 @@ export interface Manifest {
   readonly main?: string;
   /** The test files and folders that the command was given, in place of `test_paths`. */
   readonly tests?: readonly string[];
+  /** Whether it was opened for a console, which needs nothing else to run. */
+  readonly hasConsole?: boolean;
   readonly folders?: readonly string[];
   /** The files that exist, but whose contents the bundle lacks. */
   readonly sizes?: Readonly<Record<string, number>>;
@@ -49,6 +51,7 @@ const isRecordOf = (value: unknown, isItem: (item: never) => boolean): boolean =
 const FIELDS: Readonly<Record<keyof Manifest, (value: unknown) => boolean>> = {
   main: isText,
   tests: isTexts,
+  hasConsole: (value) => typeof value === "boolean",
   folders: isTexts,
   sizes: (value) => isRecordOf(value, Number.isSafeInteger),
   linked: isTexts,
@@ -71,7 +74,7 @@ export function manifestOf(files: readonly ProjectFile[]): Manifest | undefined 
 /** The manifest comes last, after what a reader of the bundle cares about. */
 export function withManifest(files: readonly ProjectFile[], changes: Manifest): ProjectFile[] {
   const fields = Object.entries({ ...manifestOf(files), ...changes })
-    .filter(([, value]) => typeof value === "string" || Object.keys(value).length > 0)
+    .filter(([, value]) => typeof value !== "object" || Object.keys(value).length > 0)
     .map(([name, value]) => `\n  "${name}": ${JSON.stringify(value)}`);
   const others = files.filter(({ file }) => file !== MANIFEST_FILE);
   return [...others, { file: MANIFEST_FILE, text: `{${fields.join(",")}\n}\n` }];

@@ -50,6 +50,8 @@ export interface CompiledProject extends Compiled {
   readonly foreignModules: ReadonlySet<string>;
   /** Its files, as far as they have been read. Absent for a bundle without a manifest, which is kept whole. */
   readonly disk?: ProjectDisk;
+  /** Whether it was opened for a console, so that a library starts too. */
+  readonly hasConsole: boolean;
   /** Whether some file is a script: it has a top-level expression that is no definition. */
   readonly hasExpressions: boolean;
   /** What was left out, as sentences. */
@@ -151,6 +153,7 @@ function compileAll(build: Build, notes: string[]): CompiledProject {
     ownFiles,
     foreignModules,
     ...(manifest && { disk }),
+    hasConsole: manifest?.hasConsole === true,
     hasExpressions,
     notes,
   };

@@ -6,7 +6,15 @@
 import { decodeBytes } from "../../engine/base/index.ts";
 import type { ProjectFile } from "./bundle.ts";
 import { dataFileOf, type Fetched, type Manifest, withManifest } from "./checkout.ts";
-import { folderOf, inPathOrder, isElixirFile, isSkippedFolder, pathFrom, whyTooMuch } from "./files.ts";
+import {
+  folderOf,
+  inPathOrder,
+  isElixirFile,
+  isErlangFile,
+  isSkippedFolder,
+  pathFrom,
+  whyTooMuch,
+} from "./files.ts";
 import { type DependencySource, namedFiles } from "./named-files.ts";
 
 type Later<T> = T | Promise<T>;
@@ -30,7 +38,6 @@ export interface ReadOptions {
   readonly dataBytes: { readonly named: number; readonly others: number };
   /** Whether the data files are left out unless the source has a call that may read one. */
   readonly needsFileCalls?: boolean;
-  readonly hasConsole?: boolean;
   readonly manifest?: Manifest;
 }
 
@@ -82,6 +89,9 @@ interface Dependency extends DependencySource {
   readonly mixFile: string;
 }
 
+const isErlang = ({ files, listing }: Dependency): boolean =>
+  files.length === 0 && [...listing.files.keys()].some(isErlangFile);
+
 function* readDependency(folder: Folder, name: string, path: string): Reading<Dependency> {
   const listing = yield* walk(folder, path, { files: new Map(), folders: [] }, UNUSED_FOLDER);
   const mixFile = `${path}mix.exs`;
@@ -123,7 +133,7 @@ function* readDependencies(top: Folder, mixFiles: readonly ProjectFile[]): Readi
   for (const [name, folder] of places)
     if (!outside.has(name) && /^\w+$/.test(name))
       found.push(yield* readDependency(folder, name, `${root}deps/${name}/`));
-  return found.filter(({ listing }) => listing.files.size > 0).sort((a, b) => (a.name < b.name ? -1 : 1));
+  return found.filter((one) => one.mix !== "" || isErlang(one)).sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
 /** Small files come first, so that one large file does not crowd out the others. */
@@ -162,7 +172,7 @@ export function* readCheckout(
   const { files: data, folders } = yield* walk(top, "", { files: new Map(), folders: [] });
   const mixFiles = sources.filter(({ file }) => /(^|\/)mix\.exs$/.test(file));
   const all = yield* readDependencies(top, mixFiles);
-  const named = namedFiles(sources, all, options.hasConsole === true);
+  const named = namedFiles(sources, all, options.manifest?.hasConsole === true);
   const used = all.filter(({ name }) => named.fetched.get(name)?.use !== "unused");
   const added = inPathOrder([
     ...named.files,
@@ -176,9 +186,11 @@ export function* readCheckout(
   const usesFiles = ({ text }: ProjectFile): boolean => FILE_CALL.test(text);
   if (options.needsFileCalls === true && ![...sources, ...added].some(usesFiles)) data.clear();
   const { files, sizes } = yield* readData(data, [...sources, ...added], options);
-  const fetchedOf = ({ name, files: own }: Dependency): [string, Fetched] => [
-    name,
-    own.length === 0 ? { use: "erlang", leftOut: [], needs: [] } : (named.fetched.get(name) as Fetched),
+  const fetchedOf = (dependency: Dependency): [string, Fetched] => [
+    dependency.name,
+    isErlang(dependency)
+      ? { use: "erlang", leftOut: [], needs: [] }
+      : (named.fetched.get(dependency.name) as Fetched),
   ];
   // Plain scripts stay as they are.
   if (mixFiles.length + data.size + Object.keys(options.manifest ?? {}).length === 0) return sources;
