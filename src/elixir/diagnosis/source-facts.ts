@@ -6,6 +6,7 @@ import { readSource, type SourceFile } from "../syntax/read-source.ts";
 import type { Parse } from "../syntax/syntax-node.ts";
 import { textOf } from "../terms/binaries.ts";
 import { isBinary } from "../terms/kinds.ts";
+import { keyOf } from "./lines.ts";
 import type { Place } from "./report.ts";
 import {
   addAlias,
@@ -84,27 +85,29 @@ const textIn = (ast: Ast | undefined): string =>
     .join("");
 
 function roleOfFile(file: string, isMixProject: boolean): Role {
-  if (/^(deps|\.\.)\//.test(file)) return "dependency";
   if (/^(apps\/[^/]+\/)?test\/|(_test|test_helper)\.exs$/.test(file)) return "test";
   return isMixProject && file.endsWith(".exs") ? "driver" : "lib";
 }
 
 export class SourceFacts {
   readonly modules: ModuleFacts[] = [];
-  readonly starts: StartSite[] = [];
+  /** By `file:line`. Of several in one line, the one with the fewest ties is kept. */
+  readonly starts = new Map<string, StartSite>();
   readonly sleeps: SleepSite[] = [];
   /** The names of the functions whose result some caller monitors or links to. */
   readonly watchedFunctions = new Set<string>();
   /** As `Module.name`, all that the code outside the tests calls. */
   readonly called = new Set<string>();
-  readonly isMixProject: boolean;
+  private readonly isMixProject: boolean;
   /** It is published as a package, or has no application of its own. */
   readonly isLibrary: boolean;
   callSites = 0;
   castSites = 0;
   private readonly blocks = new Map<string, Block[]>();
+  private readonly roles = new Map<string, Role>();
   private readonly byName = new Map<string, ModuleFacts>();
 
+  /** `sources` are the project's own files. */
   constructor(sources: readonly SourceFile[], parse: Parse) {
     const mix = sources.find(({ file }) => file === "mix.exs")?.text;
     this.isMixProject = mix !== undefined;
@@ -115,7 +118,7 @@ export class SourceFacts {
 
   roleOf(file: string, module: string): Role {
     const known = this.byName.get(module);
-    return known?.file === file ? known.role : roleOfFile(file, this.isMixProject);
+    return known?.file === file ? known.role : (this.roles.get(file) ?? "dependency");
   }
 
   blockAt({ file, line }: Place): Block | undefined {
@@ -125,7 +128,7 @@ export class SourceFacts {
   private read(source: SourceFile, parse: Parse): void {
     const { file } = source;
     const role = roleOfFile(file, this.isMixProject);
-    if (role === "dependency" || !/\.exs?$/.test(file)) return;
+    this.roles.set(file, role);
     try {
       const facts = this.addModule("", { file, line: 1 }, role);
       const none = new Set<Ast>();
@@ -242,7 +245,7 @@ export class SourceFacts {
     if (/^(GenServer|:gen_server)\.cast$/.test(callee)) this.castSites++;
     if (!STARTS.test(callee) || facts.functions.has(callee)) return;
     const options = /Process\.|_opt$/.test(callee) ? nodesIn(ast.args.at(-1) ?? ast).map(atomIn) : [];
-    this.starts.push({
+    this.addStart({
       ...place,
       call: callee,
       block,
@@ -250,6 +253,13 @@ export class SourceFacts {
       isMonitored: callee.endsWith("_monitor") || options.includes("monitor") || context.watched.has(ast),
       isReturned: context.results.has(ast),
     });
+  }
+
+  private addStart(site: StartSite): void {
+    const ties = ({ isLinked, isMonitored, call }: StartSite): number =>
+      isMonitored || call.includes("async") ? 2 : Number(isLinked);
+    const other = this.starts.get(keyOf(site));
+    if (other === undefined || ties(site) < ties(other)) this.starts.set(keyOf(site), site);
   }
 
   private noteUse(module: string, { facts, around }: Context): void {

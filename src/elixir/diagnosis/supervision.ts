@@ -1,7 +1,7 @@
 /** Judges each process that the project's code starts in a run: is anybody responsible for it? */
 
 import { EVENT_KIND, type Node, Pid, type Process, type TraceRecord } from "../../engine/kernel/index.ts";
-import { isSupervisor, readSupervisor } from "../../engine/otp/index.ts";
+import { isSupervisor, readSupervisor, serverModuleOf } from "../../engine/otp/index.ts";
 import { keyOf, type Line } from "./lines.ts";
 import type { ObservedRun, RunPlan, Watcher } from "./observed-run.ts";
 import { isService, nameOf, type ProcessRecord, pidOf } from "./process-log.ts";
@@ -11,6 +11,8 @@ import type { SourceFacts, StartSite } from "./source-facts.ts";
 /** A process is killed at this age if it reaches it, when it has had time to take its name and links. */
 const SETTLED_US = 1000;
 const CHILDREN_DRAWN_MAX = 50;
+const TWIN = "the unlinked twin of start_link, for users and tests that ask for it";
+const APPLICATION_MASTER = "Elixir.Application.Master";
 
 /** What is kept of a process after its run. */
 export interface Verdict {
@@ -46,24 +48,23 @@ export function exemptionInSource(site: StartSite, facts: SourceFacts): string |
   if (site.isMonitored) return "its starter monitors it or links to it";
   if (isReturned && facts.watchedFunctions.has(block.name)) return "the caller monitors it or links to it";
   const isTwin = isReturned && block.name === "start" && block.module.functions.has("start_link");
-  return isTwin && !facts.called.has(`${block.module.name}.start`)
-    ? "the unlinked twin of start_link, which only users and tests call"
-    : undefined;
+  return isTwin && (facts.isLibrary || !facts.called.has(`${block.module.name}.start`)) ? TWIN : undefined;
 }
+
+const descendsFrom = ({ parent }: ProcessRecord, ancestor: ProcessRecord): boolean =>
+  parent !== undefined && (parent === ancestor || descendsFrom(parent, ancestor));
 
 export class SupervisionWatcher implements Watcher {
   private readonly run: ObservedRun;
   private readonly facts: SourceFacts;
-  private readonly sites: ReadonlyMap<string, StartSite>;
   private readonly started = new Map<ProcessRecord, Started>();
   /** Those whose moment is still to be chosen, by the time that it is due. */
   private readonly settling: { readonly one: Started; readonly dueUs: number }[] = [];
   private fresh: Started[] = [];
 
-  constructor(run: ObservedRun, facts: SourceFacts, sites: ReadonlyMap<string, StartSite>) {
+  constructor(run: ObservedRun, facts: SourceFacts) {
     this.run = run;
     this.facts = facts;
-    this.sites = sites;
   }
 
   onSpawn(record: ProcessRecord): void {
@@ -72,7 +73,7 @@ export class SupervisionWatcher implements Watcher {
     const one = {
       record,
       line,
-      site: this.sites.get(keyOf(line)),
+      site: this.facts.starts.get(keyOf(line)),
       monitors: [],
       links: [],
       moment: undefined,
@@ -157,15 +158,9 @@ export class SupervisionWatcher implements Watcher {
     );
   }
 
+  /** The process that runs `start/2`, where that has returned a supervisor. Otherwise the root may be any process. */
   private isApplicationStart(record: ProcessRecord | undefined): boolean {
-    if (record === undefined || record.process.loop !== undefined) return false;
-    return record.startLine === undefined && record.lastLibLine !== undefined && this.isMaster(record);
-  }
-
-  /** A process that the library has spawned, and that has then started a supervisor. */
-  private isMaster(record: ProcessRecord): boolean {
-    if (record.isOfTest || record.lastLine?.role === "driver") return false;
-    if (record.parent !== undefined && isSupervisor(record.parent.process)) return false;
+    if (record === undefined || serverModuleOf(record.process) !== APPLICATION_MASTER) return false;
     const { node } = this.run;
     return record.process.linkedPids().some((pid) => {
       const linked = node.find(pid);
@@ -182,8 +177,10 @@ export class SupervisionWatcher implements Watcher {
     // The start of a server monitors it until `init/1` has returned, and a registry restarts nothing.
     const isServerStart = site === undefined ? process.loop !== undefined : /\.start/.test(site.call);
     const watchers = [...monitors.slice(isServerStart && monitors[0] === parent ? 1 : 0), ...links];
-    const owner = watchers.find((one) => !one.isTest && (one.lastLibLine || isSupervisor(one.process)));
-    if (inSource !== undefined && (!inSource.includes("twin") || parent.isOfTest)) return inSource;
+    const owner = watchers.find(
+      (one) => !one.isTest && !descendsFrom(one, record) && (one.lastLibLine || isSupervisor(one.process)),
+    );
+    if (inSource !== undefined && (inSource !== TWIN || parent.isOfTest)) return inSource;
     if (owner !== undefined) return `${nameOf(owner.process)} monitors it or links to it`;
     if (!wasSpawnedLinked) return undefined;
     if (parent.isTest) return "linked to the test that starts it";
