@@ -3,7 +3,7 @@
 import type { Node, TraceRecord } from "../../engine/kernel/index.ts";
 import type { Scenario } from "../../engine/world/scenario.ts";
 import { World } from "../../engine/world/world.ts";
-import { METER } from "../runtime/execution.ts";
+import { METER } from "../terms/meter.ts";
 import type { Line, Lines } from "./lines.ts";
 import { ProcessLog, type ProcessRecord } from "./process-log.ts";
 import type { Moment } from "./report.ts";
@@ -22,10 +22,8 @@ export interface Watcher {
   afterStep?(ran: ProcessRecord | undefined): void;
 }
 
-/** A slice of 1,000 function calls takes about as long as this many events. */
-const EVENTS_PER_SLICE = 10;
-/** A callback that ends within its first slice is counted by its lines. */
-const EVENTS_PER_LINE = 0.05;
+/** This many function calls take about as long as one event. */
+const CALLS_PER_EVENT = 100;
 
 export class ObservedRun {
   readonly plan: RunPlan;
@@ -59,14 +57,14 @@ export class ObservedRun {
     const { world, node, log, watchers } = this;
     if (world.nextTimeUs() > untilUs) return false;
     const { lines } = this.plan;
-    const { slices } = METER;
+    METER.work = 0;
     lines.listener = this.onLine;
     try {
       world.step();
     } finally {
       lines.listener = undefined;
     }
-    this.work += 1 + (METER.slices - slices) * EVENTS_PER_SLICE;
+    this.work += 1 + METER.work / CALLS_PER_EVENT;
     while (this.seenSeq < node.trace.seq) {
       const event = node.trace.read(++this.seenSeq);
       if (event === undefined) continue;
@@ -81,7 +79,6 @@ export class ObservedRun {
   private readonly onLine = (line: Line): void => {
     const record = this.node.replayCursor < 0 ? this.log.of(this.node.current) : undefined;
     if (record === undefined) return;
-    this.work += EVENTS_PER_LINE;
     record.lastLine = line;
     if (line.role === "lib") record.lastLibLine = line;
     if (line.role === "test") record.lastTestLine = line;
