@@ -149,3 +149,8 @@ test("in the example shop, each press kills another unsupervised process for goo
       new RegExp(`lib/shop/${file}.ex:\\d+ was killed: nobody noticed, and it has not come back`),
     );
 });
+
+test("a server that is registered under a tuple is labelled by its last element", () => {
+  const tree = [node("Root", [node("{:production, :config_server}")])];
+  expect(labelsOf(open({ tree }))).toContain("config_server");
+});
