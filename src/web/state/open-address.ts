@@ -47,12 +47,8 @@ export async function openAddress(
   if (isExampleProject(address.scenario)) {
     const examples = await tryLoadCode(() => import("../../host/diagnosis/examples.ts"));
     if (!examples.ok) return isAccepted(examples);
-    return openAddress(
-      options,
-      { ...address, ...examples.value.exampleRun(address.scenario) },
-      report,
-      playing,
-    );
+    const example = { ...address, ...examples.value.exampleRun(address.scenario) };
+    return openAddress(options, example, report, playing);
   }
   if (referencesIn(address.parameters).some((reference) => storedBytes(reference) === undefined)) {
     const files = await tryLoadCode(() => import("./missing-files.ts"));
