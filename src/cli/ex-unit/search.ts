@@ -49,7 +49,7 @@ export function verdictOf({ failure, unsupported, isOverBudget, output }: TestRu
   return { status: isOverBudget ? "unfinished" : "passed", output };
 }
 
-export function crashOf(error: unknown): Verdict {
+function crashOf(error: unknown): Verdict {
   const cause = error instanceof Error ? (error.stack ?? error.message) : messageOf(error);
   const message = `** (simulator) the simulator failed, which is no fault of the test\n${cause}\n`;
   return { status: "failed", message, isCrash: true, output: "" };

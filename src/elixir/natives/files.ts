@@ -164,12 +164,15 @@ class FileSystem {
 }
 
 /** In a test, another process may run before each operation, as before any other on shared state. */
-function operation(name: string, perform: (files: FileSystem, path: string, ...args: Term[]) => Term): Code {
+function operation(
+  name: string,
+  perform: (files: FileSystem, path: string, ...args: Term[]) => unknown,
+): Code {
   const attempt = (path: Term, args: Tuple): Term => {
     const files = new FileSystem();
     try {
       const result = perform(files, textArgument(path), ...args);
-      return result === undefined ? "ok" : ["ok", result];
+      return result === undefined ? "ok" : ["ok", result as Term];
     } catch (thrown) {
       if (thrown instanceof Raise && /^e[a-z]+$/.test(String(thrown.reason))) return ["error", thrown.reason];
       throw thrown;

@@ -17,7 +17,7 @@ import {
 } from "./files.ts";
 import { type DependencySource, namedFiles } from "./named-files.ts";
 
-type Later<T> = T | Promise<T>;
+type Later<T> = T | PromiseLike<T>;
 
 export interface OpenFile {
   readonly size: number;

@@ -103,7 +103,7 @@ export function testScenario(suite: TestSuite, fileName: string): Scenario {
     checkers: [testsPass(uncompiled)],
     messages: { en: MESSAGES },
     code: ({ edition = FIRST_EDITION }) => [...suite.loggingCodeOf(Number(edition)).values()],
-    boot: (_node, { test = 0, edition = FIRST_EDITION }, seed) =>
+    boot: (_node, { test = 0, edition = FIRST_EDITION }, seed = 0) =>
       suite.boot(Number(test), seed, Number(edition)),
     warnings: () => [...notes, ...warnings.map(({ file, line, message }) => `${file}:${line}: ${message}`)],
   };

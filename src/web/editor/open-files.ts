@@ -5,6 +5,7 @@ import { bundleOf, fileOffsetsOf } from "../../elixir/project/bundle.ts";
 import { isElixirFile, isErlangFile } from "../../elixir/project/files.ts";
 import { decodeBytes, err, INPUT_LIMITS, ok, type Result } from "../../engine/base/index.ts";
 import { projectIn } from "../../host/diagnosis/projects.ts";
+import { tryLoadCode } from "../../host/load-code.ts";
 import type { UserCode } from "../../host/user-code.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { type Item, itemsOfFiles, readProject } from "../state/project-files.ts";
@@ -20,7 +21,8 @@ async function readElixir(items: readonly Item[]): Promise<Result<UserCode>> {
   const project = await readProject(items);
   if (!project.ok) return project;
   const { name } = project.value;
-  const checkout = await (await import("./dropped-checkout.ts")).withCheckout(items, project.value.files);
+  const reader = await tryLoadCode(() => import("./dropped-checkout.ts"));
+  const checkout = reader.ok ? await reader.value.withCheckout(items, project.value.files) : reader;
   if (!checkout.ok) return checkout;
   const files = checkout.value;
   const [first] = files;
