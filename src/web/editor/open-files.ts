@@ -22,8 +22,7 @@ async function readElixir(items: readonly Item[]): Promise<Result<UserCode>> {
   if (!project.ok) return project;
   const { name } = project.value;
   const reader = await tryLoadCode(() => import("./dropped-checkout.ts"));
-  if (!reader.ok) return reader;
-  const checkout = await reader.value.withCheckout(items, project.value.files);
+  const checkout = reader.ok ? await reader.value.withCheckout(items, project.value.files) : reader;
   if (!checkout.ok) return checkout;
   const files = checkout.value;
   const [first] = files;
