@@ -62,7 +62,7 @@ test("a dropped project opens on its diagnosis, crashes a process, and opens its
 });
 
 test("a link opens the repaired example, whose process is restarted", async ({ page }) => {
-  await page.goto("./#/run/shop-repaired");
+  await page.goto("./#/run/example-shop-repaired");
   await expect(outcome(page)).toContainText("No finding");
   await button(page, "Crash a supervised process").click();
   await expect(outcome(page)).toContainText(/Supervisor noticed, and restarted it/);

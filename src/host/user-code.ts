@@ -48,8 +48,8 @@ export function sandboxKeyOf(parameters: Parameters | undefined): string {
 /** The id of the scenario that runs a user's Elixir application. */
 export const ELIXIR_APPLICATION = "elixir-application";
 
-/** The Mix projects in `examples/`. Links, the gallery and the course name them like scenarios. */
-export const EXAMPLE_PROJECTS = ["shop", "shop-repaired"] as const;
+/** The Mix projects in `examples/`. Links, the gallery and the course name them like scenarios; the prefix keeps them apart from users' ids. */
+export const EXAMPLE_PROJECTS = ["example-shop", "example-shop-repaired"] as const;
 
 export const isExampleProject = (id: string): boolean => EXAMPLE_PROJECTS.some((name) => name === id);
 

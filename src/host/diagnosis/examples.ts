@@ -15,11 +15,11 @@ const SOURCES = import.meta.glob<string>("../../../examples/*/**/*.{ex,exs}", {
 });
 
 export function exampleProject(name: string): UserCode {
-  const folder = `../../../examples/${name}/`;
+  const folder = `../../../examples/${name.slice("example-".length)}/`;
   const files = Object.entries(SOURCES).flatMap(([path, text]) =>
     path.startsWith(folder) ? { file: path.slice(folder.length), text } : [],
   );
-  return { fileName: `example-${name}.ex`, text: bundleOf(inPathOrder(files)) };
+  return { fileName: `${name}.ex`, text: bundleOf(inPathOrder(files)) };
 }
 
 /** It runs in the sandbox like any project. Being part of the app, it needs no approval by the user. */

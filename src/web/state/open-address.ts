@@ -44,7 +44,7 @@ export async function openAddress(
       await openAddress(options, { ...plain, ...builtIn, inputs: [], atUs: 0 }, report);
     return false;
   };
-  if (isExampleProject(address.scenario)) {
+  if (code === undefined && isExampleProject(address.scenario)) {
     const examples = await tryLoadCode(() => import("../../host/diagnosis/examples.ts"));
     if (!examples.ok) return isAccepted(examples);
     const example = { ...address, ...examples.value.exampleRun(address.scenario) };

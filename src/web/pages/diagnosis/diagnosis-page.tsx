@@ -88,7 +88,7 @@ const Results = memo(function Results({ diagnosis }: { readonly diagnosis: Diagn
 function Twin(): ReactNode {
   const session = useSession();
   const code = useRun((run) => codeIn(run.parameters));
-  const index = EXAMPLE_PROJECTS.findIndex((name) => code?.startsWith(`example-${name}.ex@`));
+  const index = EXAMPLE_PROJECTS.findIndex((name) => code?.startsWith(`${name}.ex@`));
   const scenario = EXAMPLE_PROJECTS[1 - index];
   return scenario === undefined ? null : (
     <p>

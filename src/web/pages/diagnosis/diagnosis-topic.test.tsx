@@ -115,10 +115,11 @@ describe("the button", () => {
   });
 
   test("does not trust a pid of another run, or after an earlier input", () => {
-    const ofTest: Moment = { ...MOMENT, run: "test" };
-    expect(
-      press({ unsupervised: [loose(11, ofTest)] }, { outside: ["<n1.11>"] }).reopen,
-    ).toHaveBeenCalledWith(ofTest, inputs);
+    for (const change of [{ run: "test" }, { seed: 2 }, { parameters: { nodes: 3 } }]) {
+      const other = { ...MOMENT, ...change };
+      const { reopen } = press({ unsupervised: [loose(11, other)] }, { outside: ["<n1.11>"] });
+      expect(reopen).toHaveBeenCalledWith(other, inputs);
+    }
     expect(
       press({ unsupervised: [loose(11)] }, { outside: ["<n1.11>"], firstInputUs: 9 }).reopen,
     ).toHaveBeenCalledWith(MOMENT, inputs);
@@ -140,7 +141,12 @@ test("a project that does not start says why", () => {
 });
 
 test("in the example shop, each press kills another unsupervised process for good", async () => {
-  const figure = await openFigure({ ...exampleRun("shop"), page: "diagnosis", seed: 1, startUs: 1_000_000 });
+  const figure = await openFigure({
+    ...exampleRun("example-shop"),
+    page: "diagnosis",
+    seed: 1,
+    startUs: 1_000_000,
+  });
   expect(figure.read().outcome.text).toMatch(
     /^One GenServer holds up \d+ callers, 3 processes have no supervisor/,
   );
@@ -153,4 +159,10 @@ test("in the example shop, each press kills another unsupervised process for goo
 test("a server that is registered under a tuple is labelled by its last element", () => {
   const tree = [node("Root", [node("{:production, :config_server}")])];
   expect(labelsOf(open({ tree }))).toContain("config_server");
+});
+
+test("in the repaired shop, the killed process comes back", async () => {
+  const run = exampleRun("example-shop-repaired");
+  const figure = await openFigure({ ...run, page: "diagnosis", seed: 1, startUs: 1_000_000 });
+  expect((await figure.press(200_000)).outcome.text).toMatch(/Supervisor noticed, and restarted it/);
 });
