@@ -7,18 +7,22 @@ import { dictionaryOf, putStored, storedAt } from "../runtime/dictionary.ts";
 import { context } from "../runtime/errors.ts";
 import { editionOf } from "../runtime/execution.ts";
 import { type Fun, isFun, isTuple, type Tuple } from "../terms/kinds.ts";
-import { listArgument } from "./arguments.ts";
+import { listArgument, textArgument } from "./arguments.ts";
 import type { NativeModule } from "./native-module.ts";
 
 const KEY = "$initial_call";
 
 /** The end of the id of a closure that is made in a module's function. */
-const CLOSURE_ID = /([\w.]+) (\S+\/\d+)(?: \d+)?#(\d+)$/;
+const CLOSURE_ID = /([^: ]+) (.+\/\d+)(?: \d+)?#(\d+)$/s;
+
+/** `{module, name, index}` of a closure, as the BEAM names it. */
+function originOf(id: string): Tuple {
+  const [, module = "erl_eval", owner = "expr/6", index = /\d*$/.exec(id)?.[0]] = CLOSURE_ID.exec(id) ?? [];
+  return [module, `-${owner}-fun-${index}-`, Number(index)];
+}
 
 function callOfFun({ id, env }: Fun): Term {
-  if (!id.includes("#")) return [env[0], env[1], 0];
-  const [, module = "erl_eval", owner = "expr/6", index = 0] = CLOSURE_ID.exec(id) ?? [];
-  return [module, `-${owner}-fun-${index}-`, 0];
+  return id.includes("#") ? originOf(id).with(2, 0) : [env[0], env[1], 0];
 }
 
 /** `{module, name, arity}` of a function without arguments, or of `{module, name, args}`. */
@@ -54,6 +58,7 @@ export function noteServerCall(module: Term, argument: Term): void {
 export const INITIAL_CALL_MODULE: NativeModule = {
   name: "elixir_process",
   functions: {
+    "closure_origin/1": (id) => originOf(textArgument(id)),
     "initial_call_of/1": initialCallOf,
     "note_initial_call/1": (work) => note(() => initialCallOf(work)),
   },

@@ -143,10 +143,10 @@ function callbacksOf(module: string): object {
     handleEvent: (ctx: Context, ...event: Term[]) =>
       callFunction(ctx, "elixir_statem", "handle_event", [module, ...event]),
     // Only a state machine has data besides its state.
-    terminate: (ctx: Context, reason: Term, state: Term, data: Term) =>
-      data === undefined
+    terminate: (ctx: Context, reason: Term, state: Term, ...more: Term[]) =>
+      more.length === 0
         ? callFunction(ctx, "elixir_server", "terminate", [module, reason, state])
-        : callFunction(ctx, "elixir_statem", "terminate", [module, reason, state, data]),
+        : callFunction(ctx, "elixir_statem", "terminate", [module, reason, state, ...more]),
   };
 }
 

@@ -6,6 +6,7 @@ import type { SourceFile } from "../syntax/read-source.ts";
 import { isPid, moduleText, type Tuple } from "../terms/kinds.ts";
 import { itemsOf, keywordValue, listOf } from "../terms/lists.ts";
 import type { Schedule } from "./policies.ts";
+import { SEEDED_CLOCK } from "./seeded-timing.ts";
 
 export const OPERATION_EVENT = "elixir.operation";
 
@@ -92,6 +93,16 @@ function textOf(ctx: Context, name: string, { args, result, hasRaised }: Operati
   return WITHOUT_RESULT.test(name) ? call : `${call} → ${brief(result)}`;
 }
 
+/** A link or monitor that outlasts its process is one whose signal the schedule has delayed. */
+function lateSignalText(ctx: Context): string {
+  if (SEEDED_CLOCK.lateNoticesUs(ctx) === 0) return "";
+  const deadIn = (item: "links" | "monitors"): Term =>
+    (ctx.processInfo(ctx.self, item) as Tuple).find((other) => isPid(other) && !ctx.isAlive(other));
+  const [linked, monitored] = [deadIn("links"), deadIn("monitors")];
+  if (linked !== undefined) return ` (the EXIT of ${brief(linked)} is late)`;
+  return monitored === undefined ? "" : ` (the DOWN of ${brief(monitored)} is late)`;
+}
+
 export type OperationLog = (ctx: Context, operation: Operation, watched: Schedule["watched"]) => void;
 
 export function createOperationLog(sources: readonly SourceFile[]): OperationLog {
@@ -106,7 +117,7 @@ export function createOperationLog(sources: readonly SourceFile[]): OperationLog
     const label = ctx.self === watched?.pid ? watched.label : nameOf(ctx, ctx.self);
     const logged: LoggedOperation = {
       process: label === undefined ? brief(ctx.self) : `${brief(ctx.self)} ${label}`,
-      operation: textOf(ctx, name, operation),
+      operation: textOf(ctx, name, operation) + lateSignalText(ctx),
       place: place?.join(":") ?? "",
     };
     emit(ctx, OPERATION_EVENT, logged);

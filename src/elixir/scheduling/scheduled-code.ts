@@ -197,9 +197,9 @@ function withReplyPoints(module: Module, scheduler: SeededScheduler): Module {
         () => handleCall(ctx, request, from, state),
         (result) => reply(ctx, from, result),
       ),
-    terminate: (ctx: Context, reason: Term, state: Term) =>
+    terminate: (ctx: Context, reason: Term, ...rest: Term[]) =>
       andThen<Term, Term>(
-        () => terminate(ctx, reason, state),
+        () => terminate(ctx, reason, ...rest),
         () => leave(ctx, reason),
         (raised) => leave(ctx, exitReasonOf(raised), raised),
       ),
@@ -233,6 +233,7 @@ export function createScheduledCode(program: Program, log?: OperationLog, editio
       return servers.get(name);
     },
   });
-  const modules = [...createElixirCode({ program, callsMax: CALLS_MAX, scheduler, edition }).values()];
+  const settings = { program, callsMax: CALLS_MAX, scheduler, edition, isUnnamed: !isFirst };
+  const modules = [...createElixirCode(settings).values()];
   return createCode(modules.map((one) => (one.name === ELIXIR ? scheduled(one) : withLateReaction(one))));
 }

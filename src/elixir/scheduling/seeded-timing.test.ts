@@ -2,7 +2,14 @@ import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { Node, restoreSnapshot, takeSnapshot } from "../../engine/kernel/index.ts";
 import { NEWEST_EDITION } from "../../engine/world/edition.ts";
-import { failureIn, loadElixir, TEST_NODE, TestSuite } from "../index.ts";
+import {
+  failureIn,
+  type LoggedOperation,
+  loadElixir,
+  OPERATION_EVENT,
+  TEST_NODE,
+  TestSuite,
+} from "../index.ts";
 
 const elixir = await loadElixir();
 
@@ -16,7 +23,7 @@ const failingSeed = (suite: TestSuite, number: number, seeds: number): number | 
     (seed) => suite.run(number, seed).failure !== undefined,
   );
 
-const suites = ["timeout-tie", "timer-pace", "down-order", "signal-order"].map((name) =>
+const suites = ["timeout-tie", "timer-pace", "down-order", "signal-order", "like-mix"].map((name) =>
   suiteOf(`${name}_test.exs`),
 );
 const tests = suites.flatMap((suite) =>
@@ -32,12 +39,16 @@ it.each(tests.filter(([title]) => title.includes("buggy")))(
     expect(seed).toBeDefined();
     const node = new Node({ index: 0, seed, code: suite.loggingCodeOf(NEWEST_EDITION), ...TEST_NODE });
     let failure: string | undefined;
+    const operations: string[] = [];
     node.onEmit = (event, data) => {
       failure ??= failureIn(event, data);
+      if (event === OPERATION_EVENT) operations.push((data as LoggedOperation).operation);
     };
     node.boot(suite.boot(number, seed), 0);
     while (failure === undefined && node.step()) restoreSnapshot(node, takeSnapshot(node));
     expect(failure).toBe(suite.run(number, seed).failure);
+    const isAboutTimers = suite === suites[0];
+    expect(operations.some((text) => /the (DOWN|EXIT) of #PID.* is late/.test(text))).toBe(!isAboutTimers);
   },
 );
 

@@ -5,7 +5,8 @@
  * Invariants
  * - The timers of one process fire in the order in which it set them, and no timer leaves its millisecond.
  * - Signals from one process to another keep their order. So does the `noproc` that answers for a dead process.
- * - An exit signal that kills is never late, and neither is a signal to a supervisor or a registry.
+ * - No DOWN arrives before an EXIT of the same exit, because the BEAM serves a process's links before its monitors.
+ * - An exit signal that kills is never late, and a supervisor or a registry is told as early as possible.
  */
 
 import { type Context, type Node, type Process, SIGNAL, type Timing } from "../../engine/kernel/index.ts";
@@ -23,7 +24,10 @@ export interface ScheduleClock {
 }
 
 /** Rows of the schedule's table. */
-const [READING_ROW, LAST_NOTICE_ROW] = [1, 2];
+const [READING_ROW, LAST_NOTICE_ROW, LATE_EXIT_ROW] = [1, 2, 3];
+
+/** The longest delay of an EXIT of the last process that had a late one. */
+type LateExit = readonly [serial: number, delayUs: number];
 
 /** The last reading was `lastUs + skippedUs`. Whole milliseconds are skipped, so that many readings do not delay timers. */
 type Reading = readonly [lastUs: number, skippedUs: number];
@@ -32,7 +36,7 @@ const NO_READING: Reading = [-1, 0];
 /** Timers that are a few µs apart overlap with each other's pauses. Those further apart run one after the other. */
 const TIMER_SPREADS_US = [2, 4, 4, 64];
 /** From less than one pause to several of the longest. */
-const NOTICE_DELAYS_US = [undefined, undefined, 4, 16, 100];
+const NOTICE_DELAYS_US = [0, 0, 4, 16, 100];
 /** The other seeds deliver each signal at once, as the BEAM nearly always does. */
 const LATE_NOTICES_PERIOD = 3;
 
@@ -74,13 +78,21 @@ export const SEEDED_TIMING: Timing = {
   noticeUs(node, to, from, kind) {
     const salt = scheduleOn(node)?.salt;
     if (salt === undefined || hashOf(salt, 0, "notices") % LATE_NOTICES_PERIOD !== 0) return undefined;
-    if (isEngineServer(to)) return undefined;
     const lastUs = (rowOn(node, LAST_NOTICE_ROW) ?? -1) as number;
     if (from === undefined) return lastUs < node.nowUs ? undefined : lastUs - node.nowUs;
-    if (kind === SIGNAL.broken_link && !to.trapExit) return undefined;
-    const delayUs = NOTICE_DELAYS_US[hashOf(salt ^ from.serial, to.pid.serial) % NOTICE_DELAYS_US.length];
-    if (delayUs === undefined || !extendBurst(node, delayUs)) return undefined;
-    node.tables.get(SCHEDULE_TABLE)?.put(LAST_NOTICE_ROW, Math.max(lastUs, node.nowUs + delayUs));
+    const isExit = kind === SIGNAL.broken_link;
+    const isPrompt = isEngineServer(to) || (isExit && !to.trapExit);
+    const drawnUs = NOTICE_DELAYS_US[
+      hashOf(salt ^ from.serial, to.pid.serial) % NOTICE_DELAYS_US.length
+    ] as number;
+    const ownUs = !isPrompt && drawnUs > 0 && extendBurst(node, drawnUs) ? drawnUs : 0;
+    const [serial, exitUs] = (rowOn(node, LATE_EXIT_ROW) ?? [-1, 0]) as LateExit;
+    const longestUs = Math.max(ownUs, serial === from.serial ? exitUs : 0);
+    const delayUs = isExit ? ownUs : longestUs;
+    if (delayUs === 0) return undefined;
+    const table = node.tables.get(SCHEDULE_TABLE);
+    if (isExit) table?.put(LATE_EXIT_ROW, [from.serial, longestUs]);
+    table?.put(LAST_NOTICE_ROW, Math.max(lastUs, node.nowUs + delayUs));
     return delayUs;
   },
 };

@@ -12,7 +12,8 @@ export interface Timing {
   timerUs(node: Node, process: Process, us: number): number;
   /**
    * How long an EXIT or DOWN about a dead process takes to a local one; undefined for no time at all. `from` is undefined in the
-   * answer to a link or monitor that came too late. The hook must keep the order of each pair of processes.
+   * answer to a link or monitor that came too late. An exit's EXITs are asked for before its DOWNs. The hook must keep
+   * the order of each pair of processes.
    */
   noticeUs?(node: Node, to: Process, from: Pid | undefined, kind: SignalKind): number | undefined;
 }

@@ -40,7 +40,9 @@ defmodule :elixir_code do
   def module_info(module, :exports) do
     macros = for {name, arity} <- module.__info__(:macros), do: {:"MACRO-#{name}", arity + 1}
     behaviour = if function_exported?(module, :behaviour_info, 1), do: [behaviour_info: 1], else: []
-    [__info__: 1] ++ Enum.sort(macros ++ behaviour ++ module.__info__(:functions)) ++ [module_info: 0, module_info: 1]
+
+    [__info__: 1] ++
+      Enum.sort(macros ++ behaviour ++ module.__info__(:functions)) ++ [module_info: 0, module_info: 1]
   end
 
   def module_info(_module, key), do: :elixir.unsupported("module_info(#{inspect(key)})")
@@ -82,18 +84,10 @@ defmodule Function do
       for(item <- [:pid, :new_index, :new_uniq, :index, :uniq], do: {item, :undefined})
   end
 
-  # The id of a closure ends in `MODULE NAME/ARITY#INDEX`, unless it was made outside a function.
   defp local(id, env) do
-    [module, name] = Regex.run(~r/([^: ]+) (\S+\/\d+)[ \d]*#/, id, capture: [1, 2]) || ["erl_eval", "expr/6"]
+    {module, name, index} = :elixir_process.closure_origin(id)
 
-    index =
-      id
-      |> String.split("#")
-      |> List.last()
-      |> Integer.parse()
-      |> then(&if(&1 == :error, do: 0, else: elem(&1, 0)))
-
-    [module: String.to_atom(module), name: :"-#{name}-fun-#{index}-", env: Tuple.to_list(env), type: :local] ++
+    [module: module, name: name, env: Tuple.to_list(env), type: :local] ++
       [pid: :undefined, new_index: index, new_uniq: :erlang.md5(id), index: index, uniq: :erlang.phash2(id)]
   end
 end

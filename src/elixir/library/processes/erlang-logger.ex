@@ -1,11 +1,24 @@
-# Handlers and filters of a program's own. Without any, `Logger` writes to the console and builds no event.
+# Handlers, filters and translators of a program's own. Without any, `Logger` writes to the console and builds no event.
 defmodule :elixir_logger do
-  def extensions, do: :elixir_process.setting({Logger, :extensions}, %{handlers: [], filters: []})
+  def extensions,
+    do: :elixir_process.setting({Logger, :extensions}, %{handlers: [], filters: [], translators: []})
 
   def update(key, fun),
     do: :elixir_process.put_setting({Logger, :extensions}, Map.update!(extensions(), key, fun))
 
-  def dispatch(%{handlers: handlers, filters: filters}, level, message, metadata) do
+  def crash_metadata(nil), do: []
+  def crash_metadata({:throw, value, stacktrace}), do: [crash_reason: {{:nocatch, value}, stacktrace}]
+
+  def crash_metadata({:exit, {error, [{_, _, _, place} | _] = stacktrace}, _}) when is_list(place),
+    do: crash_metadata({:error, error, stacktrace})
+
+  def crash_metadata({kind, reason, stacktrace}),
+    do: [crash_reason: {Exception.normalize(kind, reason, stacktrace), stacktrace}]
+
+  # `original` is nil, or returns the report or the format from which `message` was made.
+  def dispatch(level, message, original, metadata) do
+    %{handlers: handlers, filters: filters, translators: translators} = extensions()
+
     content =
       if (is_map(message) and not is_struct(message)) or match?([{_, _} | _], message),
         do: {:report, message},
@@ -13,7 +26,8 @@ defmodule :elixir_logger do
 
     event = %{level: level, msg: content, meta: Map.put_new(metadata, :time, System.os_time(:microsecond))}
 
-    with %{} = event <- filtered(event, filters, :log) do
+    with %{} = event <- filtered(event, filters, :log),
+         %{} = event <- translated(event, translators, original || fn -> event.msg end) do
       Logger.__write__(event.level, text(event), event.meta)
 
       for handler <- handlers,
@@ -24,6 +38,29 @@ defmodule :elixir_logger do
 
     :ok
   end
+
+  defp translated(event, [], _original), do: event
+
+  defp translated(event, [{module, name} | rest], original) do
+    result =
+      with {kind, data} <- translatable(original.()),
+           do: apply(module, name, [Logger.level(), event.level, kind, data])
+
+    case result do
+      {:ok, text} -> %{event | msg: {:string, text}}
+      {:ok, text, metadata} -> %{event | msg: {:string, text}, meta: Enum.into(metadata, event.meta)}
+      :skip -> :stop
+      :none -> translated(event, rest, original)
+    end
+  end
+
+  defp translatable({:string, _}), do: :none
+
+  defp translatable({:report, %{label: label, report: report} = whole}) when map_size(whole) == 2,
+    do: {:report, {label, report}}
+
+  defp translatable({:report, report}), do: {:report, {:logger, report}}
+  defp translatable({_format, _args} = message), do: {:format, message}
 
   defp filtered(event, [], :log), do: event
   defp filtered(_event, [], :stop), do: :stop
@@ -43,6 +80,12 @@ defmodule :elixir_logger do
       :logger.remove_handler(handler.id)
       IO.puts("Logger - error: {removed_failing_handler,#{handler.id}}")
   end
+
+  def text(%{msg: {:report, report}, meta: %{report_cb: callback}}) when is_function(callback, 1),
+    do: text(%{msg: callback.(report)})
+
+  def text(%{msg: {:report, report}, meta: %{report_cb: callback}}) when is_function(callback, 2),
+    do: to_string(callback.(report, %{depth: :unlimited, chars_limit: 8096, single_line: false}))
 
   def text(%{msg: {kind, message}}) when kind in [:string, :report], do: Logger.__text__(message)
   def text(%{msg: {format, args}}), do: formatted(format, args)
@@ -114,7 +157,12 @@ defmodule :logger do
   end
 
   def log(level, format, args, metadata),
-    do: Logger.bare_log(level, fn -> :elixir_logger.formatted(format, args) end, metadata)
+    do:
+      Logger.bare_log(
+        level,
+        fn -> :elixir_logger.formatted(format, args) end,
+        Map.put(metadata, :"$original", fn -> {format, args} end)
+      )
 
   def compare_levels(left, right), do: Logger.compare_levels(left, right)
   def allow(level, module), do: Logger.__enabled__(level, module) != nil

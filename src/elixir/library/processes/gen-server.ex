@@ -72,6 +72,12 @@ defmodule GenServer do
   def cast({name, node} = server, request) when is_atom(name) and is_atom(node),
     do: :elixir_otp.cast(server, request)
 
+  def format_report(%{
+        label: {GenServer, :no_handle_info},
+        report: %{module: module, name: name, message: message}
+      }),
+      do: {~c"~p ~p received unexpected message in handle_info/2: ~p~n", [module, name, message]}
+
   def reply({pid, _tag} = from, reply) when is_pid(pid), do: :elixir_otp.reply(from, reply)
 
   def stop(server, reason \\ :normal, timeout \\ :infinity) do
@@ -250,8 +256,13 @@ defmodule :elixir_server do
     do: raise("attempted to #{verb} GenServer #{own_name()} but no #{callback} clause was provided")
 
   def unexpected(module, message, state) do
-    Logger.__report__(fn ->
+    text = fn ->
       "#{inspect(module)} #{own_name()} received unexpected message in handle_info/2: #{inspect(message)}\n"
+    end
+
+    Logger.__report__(text, nil, fn ->
+      report = %{module: module, name: :elixir_process.name_or_pid(self()), message: message}
+      {:report, %{label: {GenServer, :no_handle_info}, report: report}}
     end)
 
     {:noreply, state}
@@ -277,21 +288,35 @@ defmodule :elixir_server do
       do: report(module, {:exit, reason, if(last, do: elem(last, 1), else: [])}, last, state)
   end
 
-  defp report(module, {kind, reason, stacktrace}, last, state) do
-    Logger.__report__(fn ->
-      message = if last, do: elem(last, 0), else: stop_message(reason)
+  defp report(module, {kind, reason, stacktrace} = failure, last, state) do
+    {from, message} =
+      case if(last, do: elem(last, 0), else: stop_message(reason)) do
+        {:"$gen_call", {pid, _}, request} -> {pid, request}
+        other -> {nil, other}
+      end
 
-      {from, message} =
-        case message do
-          {:"$gen_call", {pid, _}, request} -> {pid, request}
-          other -> {nil, other}
-        end
-
+    text = fn ->
       status = formatted_status(module, %{state: state, message: message, reason: reason, log: []})
 
       "GenServer #{own_name()} terminating\n#{:elixir_process.format_failure(kind, status.reason, stacktrace)}\n" <>
         "Last message#{if from, do: " (from #{inspect(:elixir_process.name_or_pid(from))})"}: #{inspect(status.message)}" <>
         if(Logger.level() in [:debug, :all], do: "\nState: #{inspect(status.state)}#{client(from)}", else: "")
+    end
+
+    Logger.__report__(text, failure, fn ->
+      status = formatted_status(module, %{state: state, message: message, reason: reason, log: []})
+
+      {:report,
+       %{
+         label: {:gen_server, :terminate},
+         name: :elixir_process.name_or_pid(self()),
+         reason: if(kind == :error, do: {status.reason, stacktrace}, else: status.reason),
+         last_message: status.message,
+         state: status.state,
+         log: [],
+         client_info: if(from, do: {from, {:elixir_process.name_or_pid(from), []}}, else: :undefined),
+         process_label: Process.get(:"$process_label", :undefined)
+       }}
     end)
   end
 
@@ -386,18 +411,25 @@ defmodule :sys do
     ]
 
     {:status, pid, {:module, :gen_server},
-     [dictionary, mode, parent, [], details ++ state_details(module, dictionary, state)]}
+     [dictionary, mode, parent, [], details ++ state_details(pid, module, dictionary, state)]}
   end
 
   # A callback that fails must not reveal the state.
-  defp state_details(module, dictionary, state) do
+  defp state_details(pid, module, dictionary, state) do
     arity = Enum.find([1, 2], &function_exported?(module, :format_status, &1))
 
     try do
       case arity do
-        1 -> [data: [{~c"State", Map.get(module.format_status(%{state: state, log: []}), :state, state)}]]
-        2 -> with one when not is_list(one) <- module.format_status(:normal, [dictionary, state]), do: [one]
-        nil -> [data: [{~c"State", state}]]
+        1 ->
+          [data: [{~c"State", Map.get(module.format_status(%{state: state, log: []}), :state, state)}]]
+
+        2 ->
+          List.wrap(
+            :elixir_sys.inside(pid, fn -> module.format_status(:normal, [dictionary, state]) end) || [nil]
+          )
+
+        nil ->
+          [data: [{~c"State", state}]]
       end
     catch
       _, _ -> [data: [{~c"State", ~c"#{module}:format_status/#{arity} crashed"}]]

@@ -103,7 +103,7 @@ defmodule :elixir_statem do
     catch
       kind, reason ->
         Process.put(:"$last_event", {nil, kind, __STACKTRACE__})
-        terminate(module, reason, state, data)
+        terminate(module, reason, state, data, %{queue: {}, postponed: {}})
         exit(reason)
     end
 
@@ -232,7 +232,7 @@ defmodule :elixir_statem do
   end
 
   # The engine exits with the bare reason, unless this function exits with another.
-  def terminate(module, reason, state, data) do
+  def terminate(module, reason, state, data, unhandled) do
     {event, kind, stacktrace} = Process.delete(:"$last_event") || {nil, kind_of(reason), []}
 
     {kind, reason, stacktrace} =
@@ -244,7 +244,7 @@ defmodule :elixir_statem do
       end
 
     if not :elixir_process.orderly?(reason),
-      do: Logger.__report__(fn -> report(module, {kind, reason, stacktrace}, event, state, data) end)
+      do: report(module, {kind, reason, stacktrace}, event, {state, data}, unhandled)
 
     exit(if kind == :error, do: {reason, stacktrace}, else: reason)
   end
@@ -255,18 +255,32 @@ defmodule :elixir_statem do
 
   defp kind_of(_reason), do: :exit
 
-  defp report(module, {kind, reason, stacktrace}, event, state, data) do
+  defp report(module, {kind, reason, stacktrace} = failure, event, {state, data}, unhandled) do
     {mode, enter?} = Process.get(:"$callback_mode", {:undefined, false})
 
-    ":gen_statem #{inspect(:elixir_process.name_or_pid(self()))} terminating\n" <>
-      :elixir_process.format_failure(kind, reason, stacktrace) <>
-      "\nQueue: #{inspect(if event, do: [event], else: [])}" <>
-      if Logger.level() in [:debug, :all] do
-        "\nState: #{inspect(shown(module, :terminate, Process.get(), state, data))}" <>
-          "\nCallback mode: #{inspect(mode)}, state_enter: #{enter?}"
-      else
-        ""
-      end
+    details = %{
+      label: {:gen_statem, :terminate},
+      name: :elixir_process.name_or_pid(self()),
+      reason: failure,
+      queue: List.wrap(event) ++ Tuple.to_list(unhandled.queue),
+      postponed: Enum.reverse(Tuple.to_list(unhandled.postponed)),
+      state: shown(module, :terminate, Process.get(), state, data),
+      modules: [module],
+      callback_mode: mode,
+      state_enter: enter?,
+      log: []
+    }
+
+    text = fn ->
+      ":gen_statem #{inspect(details.name)} terminating\n" <>
+        :elixir_process.format_failure(kind, reason, stacktrace) <>
+        "\nQueue: #{inspect(details.queue)}\nPostponed: #{inspect(details.postponed)}" <>
+        if Logger.level() in [:debug, :all],
+          do: "\nState: #{inspect(details.state)}\nCallback mode: #{inspect(mode)}, state_enter: #{enter?}",
+          else: ""
+    end
+
+    Logger.__report__(text, failure, fn -> {:report, details} end)
   end
 
   defp shown(module, purpose, dictionary, state, data) do
@@ -292,7 +306,11 @@ defmodule :elixir_statem do
     name = if local?, do: :elixir_process.name_or_pid(pid), else: pid
     title = if is_atom(name), do: Atom.to_string(name), else: String.replace_prefix(inspect(name), "#PID", "")
     timeouts = for timeout <- Tuple.to_list(status.timeouts), do: {timeout.type, timeout.content}
-    shown = shown(module, :normal, dictionary, state, data)
+
+    shown =
+      if function_exported?(module, :format_status, 2),
+        do: :elixir_sys.inside(pid, fn -> shown(module, :normal, dictionary, state, data) end),
+        else: shown(module, :normal, dictionary, state, data)
 
     details = [
       header: String.to_charlist("Status for state machine " <> title),

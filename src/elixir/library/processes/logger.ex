@@ -33,6 +33,10 @@ defmodule Logger do
   # A crash report.
   def __report__(text), do: bare_log(:error, text)
 
+  # One of OTP's. `original` returns the message as OTP logs it, which is what a translator gets.
+  def __report__(text, failure, original),
+    do: bare_log(:error, text, [{:"$original", original} | :elixir_logger.crash_metadata(failure)])
+
   def __enabled__(:warn, module), do: __enabled__(:warning, module)
 
   def __enabled__(level, module) when level in @levels do
@@ -49,11 +53,11 @@ defmodule Logger do
 
   def __log__(level, message, metadata, place) do
     metadata = Enum.into(metadata, place |> Map.put(:pid, self()) |> Map.merge(own_metadata()))
+    {original, metadata} = Map.pop(metadata, :"$original")
 
-    case setting(:extensions, nil) do
-      nil -> __write__(level, text(message), metadata)
-      extensions -> :elixir_logger.dispatch(extensions, level, message, metadata)
-    end
+    if setting(:extensions, nil) != nil or is_map_key(metadata, :report_cb),
+      do: :elixir_logger.dispatch(level, message, original, metadata),
+      else: __write__(level, text(message), metadata)
   end
 
   def __write__(level, text, metadata) do
@@ -142,6 +146,15 @@ defmodule Logger do
     formatter = Logger.Formatter.__configure__(__handler__().formatter, format)
     __update_handler__(Enum.into(own, %{formatter: formatter}))
   end
+
+  def add_translator({module, name} = translator) when is_atom(module) and is_atom(name),
+    do: :elixir_logger.update(:translators, &[translator | List.delete(&1, translator)])
+
+  def remove_translator({Logger.Translator, :translate} = translator),
+    do: :elixir_process.unsupported("removal of the translator", translator)
+
+  def remove_translator({module, name} = translator) when is_atom(module) and is_atom(name),
+    do: :elixir_logger.update(:translators, &List.delete(&1, translator))
 
   def add_handlers(app) when is_atom(app), do: :logger.add_handlers(app)
 

@@ -151,12 +151,12 @@ defmodule :supervisor do
   def stop(supervisor, reason \\ :normal, timeout \\ :infinity), do: :gen.stop(supervisor, reason, timeout)
 
   def count_children(supervisor) do
-    counts = Supervisor.count_children(supervisor)
-    for key <- [:specs, :active, :supervisors, :workers], do: {key, counts[key]}
+    with %{} = counts <- :elixir_supervisor.call(supervisor, :count_children),
+         do: for(key <- [:specs, :active, :supervisors, :workers], do: {key, counts[key]})
   end
 
   def get_childspec(supervisor, id) do
-    with {:ok, %{start: {module, name, args}} = spec} <-
+    with {:ok, %{start: {module, name, args}} = spec} when is_tuple(args) <-
            :elixir_supervisor.call(supervisor, {:get_childspec, id}) do
       start = {module, name, Tuple.to_list(args)}
       {:ok, %{spec | start: start, modules: :elixir_supervisor.listed(spec.modules)}}

@@ -357,6 +357,13 @@ defmodule :elixir_sys do
 
   defp answer(request, mode, _process, state), do: {mode, {:error, {:unknown_system_msg, request}}, state}
 
+  # Calls `fun` in one of the engine's servers, where it can read the process dictionary. The throw keeps the state.
+  def inside(server, fun) do
+    :sys.replace_state(server, fn _ -> throw({:result, fun.()}) end)
+  catch
+    :error, {:callback_failed, _, {:throw, {:result, result}}} -> result
+  end
+
   # The engine's servers do not know this request, so their state is replaced instead.
   def change_code(server, {:change_code, _, version, extra} = request, timeout) do
     with {:ok, {:error, {:unknown_system_msg, _}} = refusal} <- :gen.call(server, :system, request, timeout) do

@@ -49,9 +49,13 @@ defmodule :elixir_process do
   def report_crash({reason, stacktrace}) do
     # A console reports the end of its evaluator itself.
     if !Process.get(:iex_evaluator) do
-      Logger.__report__(fn ->
-        "Process #{inspect(self())} raised an exception\n" <> format_failure(:error, reason, stacktrace)
-      end)
+      Logger.__report__(
+        fn ->
+          "Process #{inspect(self())} raised an exception\n" <> format_failure(:error, reason, stacktrace)
+        end,
+        {:error, reason, stacktrace},
+        fn -> {~c"Error in process ~p with exit value:~n~p~n", [self(), {reason, stacktrace}]} end
+      )
     end
   end
 

@@ -88,12 +88,15 @@ defmodule Supervisor do
   def terminate_child(supervisor, id), do: :elixir_supervisor.call(supervisor, {:terminate_child, id})
   def delete_child(supervisor, id), do: :elixir_supervisor.call(supervisor, {:delete_child, id})
   def restart_child(supervisor, id), do: :elixir_supervisor.call(supervisor, {:restart_child, id})
-  def count_children(supervisor), do: :elixir_supervisor.call(supervisor, :count_children)
+  def count_children(supervisor), do: Map.new(:elixir_supervisor.call(supervisor, :count_children))
 
+  # A library's own supervisor answers with a list, and the engine's with a tuple.
   def which_children(supervisor) do
-    for row <- Tuple.to_list(GenServer.call(supervisor, :which_children, :infinity)) do
-      {id, pid, type, modules} = :elixir_otp.with_undefined(row)
-      {id, pid, type, :elixir_supervisor.listed(callback_modules(supervisor, id, modules))}
+    with rows when is_tuple(rows) <- GenServer.call(supervisor, :which_children, :infinity) do
+      for row <- Tuple.to_list(rows) do
+        {id, pid, type, modules} = :elixir_otp.with_undefined(row)
+        {id, pid, type, :elixir_supervisor.listed(callback_modules(supervisor, id, modules))}
+      end
     end
   end
 

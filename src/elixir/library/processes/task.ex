@@ -266,15 +266,30 @@ defmodule Task.Supervised do
   end
 
   defp report(starter, work, kind, reason, stacktrace) do
-    Logger.__report__(fn ->
-      {fun, args} =
-        case work do
-          {:erlang, :apply, [fun, args]} -> {fun, args}
-          {module, name, args} -> {:erlang.make_fun(module, name, length(args)), args}
-        end
+    {fun, args} =
+      case work do
+        {:erlang, :apply, [fun, args]} -> {fun, args}
+        {module, name, args} -> {:erlang.make_fun(module, name, length(args)), args}
+      end
 
-      "Task #{inspect(:elixir_process.name_or_pid(self()))} started from #{inspect(starter)} terminating\n" <>
+    name = :elixir_process.name_or_pid(self())
+
+    text = fn ->
+      "Task #{inspect(name)} started from #{inspect(starter)} terminating\n" <>
         "#{:elixir_process.format_failure(kind, reason, stacktrace)}\nFunction: #{inspect(fun)}\n    Args: #{inspect(args)}"
+    end
+
+    Logger.__report__(text, {kind, reason, stacktrace}, fn ->
+      report = %{
+        name: name,
+        starter: starter,
+        function: fun,
+        args: args,
+        reason: {if(kind == :throw, do: {:nocatch, reason}, else: reason), stacktrace},
+        process_label: Process.get(:"$process_label", :undefined)
+      }
+
+      {:report, %{label: {Task.Supervisor, :terminating}, report: report}}
     end)
   end
 end

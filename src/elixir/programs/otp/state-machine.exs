@@ -68,9 +68,9 @@ defmodule Puppet do
     IO.puts("never")
   end
 
-  # The simulator's report has neither OTP's own stack frames nor the postponed events.
+  # The simulator's report lacks OTP's own stack frames.
   def report(_level, message, _time, _metadata) do
-    for line <- String.split(to_string(message), "\n"), not (line =~ ~r/^( |Postponed)/), do: [line, ?\n]
+    for line <- String.split(to_string(message), "\n"), not (line =~ ~r/^ /), do: [line, ?\n]
   end
 
   def seen(time) do

@@ -53,7 +53,8 @@ export interface AnyStatem {
   >;
   init(ctx: Context, args: Term): unknown;
   handleEvent?(ctx: Context, type: Term, content: Term, state: Term, data: Term): unknown;
-  terminate?(ctx: Context, reason: Term, state: Term, data: Term): unknown;
+  /** The last argument has the events that are left, as `queue` and `postponed`, for a crash report. */
+  terminate?(ctx: Context, ...args: [reason: Term, state: Term, data: Term, unhandled: Term]): unknown;
 }
 
 /** A module whose processes are gen_statems; start it with `genStatem.startLink(ctx, name, args)` or from a child spec. */

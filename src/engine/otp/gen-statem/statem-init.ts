@@ -69,7 +69,7 @@ export function* enterStatem(
   const list =
     actions === undefined ? [] : ((Array.isArray(actions) ? actions : [actions]) as readonly Term[]);
   const ending = followActions(ctx, turn, [...list, ["postpone", false]], hasEnterCalls(callbacks));
-  if (ending !== undefined) return yield* endStatem(ctx, module, ending);
+  if (ending !== undefined) return yield* endStatem(ctx, turn, ending);
   const next = runTurn(ctx, turn);
   return enterLoop(GEN_STATEM, isBlocking(next) ? yield* next : next);
 }

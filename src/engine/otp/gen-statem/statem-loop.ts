@@ -44,7 +44,7 @@ export function handleStatemMessage(ctx: Context, server: StatemState, message: 
         const reason = stopReason(server.parent ?? ctx.self, message);
         if (reason !== undefined) {
           hearStop(ctx, message);
-          return endStatem(ctx, server.module, endingOf(server, reason[0]));
+          return endStatem(ctx, server, endingOf(server, reason[0]));
         }
         if (message[0] === "system") return handleSystem(ctx, server, message);
       }
@@ -73,7 +73,7 @@ function* handleSystem(ctx: Context, server: StatemState, message: Term): Blocki
   const [nextState, nextData] = asPair(seen.state);
   const next = { ...server, state: nextState, data: nextData };
   if (reason === undefined) return next;
-  return yield* endStatem(ctx, module, endingOf(next, reason[0]));
+  return yield* endStatem(ctx, next, endingOf(next, reason[0]));
 }
 
 function endingOf({ state, data }: StatemState, reason: Term): Ending {
@@ -84,7 +84,7 @@ function endingOf({ state, data }: StatemState, reason: Term): Ending {
 export function runTurn(ctx: Context, turn: Turn): Next {
   const stopped = runPlain(ctx, turn);
   if (stopped === undefined) return settled(turn);
-  return isBlocking(stopped) ? runBlocking(ctx, turn, stopped) : endStatem(ctx, turn.module, stopped);
+  return isBlocking(stopped) ? runBlocking(ctx, turn, stopped) : endStatem(ctx, turn, stopped);
 }
 
 /** Runs callbacks until the turn is over, a callback blocks, or the machine stops. */
@@ -115,12 +115,12 @@ function* runBlocking(ctx: Context, turn: Turn, first: Blocking<unknown>): Block
       result = yield* callback;
     } catch (raised) {
       if (!(raised instanceof Raise)) throw raised;
-      if (raised.class !== "throw") return yield* endStatem(ctx, turn.module, crash(turn, raised));
+      if (raised.class !== "throw") return yield* endStatem(ctx, turn, crash(turn, raised));
       result = raised.reason;
     }
     const stopped = followResult(ctx, turn, result, withEnterCalls) ?? runPlain(ctx, turn);
     if (stopped === undefined) return settled(turn);
-    if (!isBlocking(stopped)) return yield* endStatem(ctx, turn.module, stopped);
+    if (!isBlocking(stopped)) return yield* endStatem(ctx, turn, stopped);
     callback = stopped;
   }
 }
@@ -148,11 +148,13 @@ function crash({ state, data }: Turn, cause: Raise): Ending {
  * Terminates a machine (gen_statem.erl: terminate). `terminate` receives the bare reason, and a crash in it replaces that
  * reason. Never returns.
  */
-export function* endStatem(ctx: Context, module: string, ending: Ending): Blocking<never> {
+export function* endStatem(ctx: Context, machine: StatemState | Turn, ending: Ending): Blocking<never> {
+  const { module, postponed } = machine;
+  const unhandled = { queue: "queue" in machine ? [...machine.queue] : [], postponed };
   const { cause, state, data } = ending;
   let last = cause;
   try {
-    const result = statemCallbacksOf(ctx.code, module).terminate?.(ctx, cause.reason, state, data);
+    const result = statemCallbacksOf(ctx.code, module).terminate?.(ctx, cause.reason, state, data, unhandled);
     if (isBlocking(result)) yield* result;
   } catch (raised) {
     if (!(raised instanceof Raise)) throw raised;
