@@ -17,6 +17,7 @@ const BASELINE = v.object({
       file: v.string(),
       line: v.number(),
       message: v.string(),
+      source: v.optional(v.string()),
       fingerprint: v.string(),
     }),
   ),
@@ -55,12 +56,21 @@ export function readBaseline(file: string): Result<Baseline> {
   return err(`--baseline ${file}: ${baseline.error.replace(/ \(--no-limits.*/, "")}; ${HOW_TO_MAKE}`);
 }
 
+type Known = Pick<Baseline["findings"][number], "fingerprint" | "source">;
+
+const withoutNumber = ({ fingerprint }: Known): string => fingerprint.replace(/ #\d+$/, "");
+
+/** Of several findings of one kind in one function, those with the same text in their line are paired first. */
 export function compare(before: Baseline, findings: readonly Finding[]): Comparison {
-  const known = new Set(before.findings.map(({ fingerprint }) => fingerprint));
-  const present = new Set(findings.map(({ fingerprint }) => fingerprint));
-  return {
-    before,
-    added: new Set([...present].filter((fingerprint) => !known.has(fingerprint))),
-    fixed: before.findings.filter(({ fingerprint }) => !present.has(fingerprint)),
-  };
+  const [fixed, added] = [new Set(before.findings), new Set(findings)];
+  for (const keyOf of [(one: Known) => `${withoutNumber(one)}\n${one.source}`, withoutNumber]) {
+    const candidates = Map.groupBy(fixed, keyOf);
+    for (const finding of added) {
+      const match = candidates.get(keyOf(finding))?.shift();
+      if (match === undefined) continue;
+      fixed.delete(match);
+      added.delete(finding);
+    }
+  }
+  return { before, added: new Set([...added].map(({ fingerprint }) => fingerprint)), fixed: [...fixed] };
 }

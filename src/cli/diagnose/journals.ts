@@ -19,17 +19,23 @@ export interface ReportedFinding extends Finding {
   readonly journal?: string;
 }
 
+/** Moments of one run share its replay while they come in order. */
 function journalMaker(diagnosed: DiagnosedScenario, fileName: string): (moment: Moment) => Journal {
   const reference = attachText(fileName, bundleOf(diagnosed.files));
-  // The diagnosis has made every run already, so all journals can share the list of the files that were read.
-  const read = diagnosed.scenario.codeThatWasRead?.();
-  const scenario = installScenario({ ...diagnosed.scenario, codeThatWasRead: () => read }, reference);
+  const scenario = installScenario(diagnosed.scenario, reference);
+  let first: Journal | undefined;
+  let world: World | undefined;
   return ({ seed, parameters: own, events }) => {
-    const parameters = { ...own, [CODE_PARAMETER]: reference };
-    const resources = readResources(scenario, parameters);
-    const world = new World({ scenario, seed, parameters, resources, isLean: true });
+    if (world === undefined || world.parameters["test"] !== own["test"] || world.events > events) {
+      const parameters = { ...own, [CODE_PARAMETER]: reference };
+      const resources = readResources(scenario, parameters);
+      world = new World({ scenario, seed, parameters, resources, isLean: true });
+    }
     while (world.events < events && world.step());
-    return journalOf(world);
+    // The diagnosis has made every run already, so all journals can share the files that were read.
+    first ??= journalOf(world);
+    const parameters = { ...first.parameters, ...own };
+    return { ...first, parameters, untilUs: world.nowUs, events: world.events, hash: world.hash() };
   };
 }
 

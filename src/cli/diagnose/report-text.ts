@@ -6,7 +6,7 @@ import {
   type FindingKind,
   type Metrics,
 } from "../../elixir/diagnosis/report.ts";
-import { counted, percent } from "../../elixir/diagnosis/wording.ts";
+import { counted, listed, percent } from "../../elixir/diagnosis/wording.ts";
 import type { Comparison } from "./baseline.ts";
 import type { ReportedFinding } from "./journals.ts";
 
@@ -92,6 +92,22 @@ function serverLines({ servers }: Diagnosis): string[] {
   return table([["server", ...titles, "place"], ...rows]);
 }
 
+function handlerLines({ handlers }: Diagnosis): string[] {
+  const rows = handlers
+    .filter(({ waits, reads }) => waits.length + reads.length > 0)
+    .slice(0, SERVERS_SHOWN)
+    .flatMap(({ server, file, clauses, waits, reads }) => {
+      const places = waits.map((wait) => `${wait.call} at ${wait.file}:${wait.line}`);
+      const lines = listed(reads.map(String));
+      return [
+        `  ${server}: ${counted(clauses, "clause")} of handle_call/3`,
+        waits.length > 0 && `    blocks in ${listed(places)}`,
+        reads.length > 0 && `    only reads its state, and could use a table, at ${file}:${lines}`,
+      ];
+    });
+  return rows.filter((row) => row !== false);
+}
+
 function spawnLines({ spawns }: Diagnosis): string[] {
   return table(
     spawns.map(({ file, line, call, observed, isFinding, reason }) => [
@@ -122,6 +138,7 @@ export function reportText(
     ["Failures", failures.map((text) => text.replace(/^/gm, "  "))],
     ...FINDING_KINDS.map((kind) => [TITLES[kind], ofKind(kind)] as const),
     ["Servers, by their callers' waiting time", servers.length === 0 ? [] : serverLines(diagnosis)],
+    ["Call handlers, read from the source", handlerLines(diagnosis)],
     ["Spawns and task starts", showsSpawns ? spawnLines(diagnosis) : []],
     [
       "Fixed since the baseline",

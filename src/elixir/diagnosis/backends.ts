@@ -2,17 +2,50 @@
 
 import type { Draft } from "./findings.ts";
 import { type Lines, placeOf } from "./lines.ts";
-import type { ModuleFacts, SourceFacts } from "./source-facts.ts";
+import type { Block, CallSite, ModuleFacts, SourceFacts } from "./source-facts.ts";
 import { listed } from "./wording.ts";
 
 const REMEDY =
   "Choose the implementation through the configuration and call it through the behaviour, or delete it.";
 
-const refersTo = (user: ModuleFacts, { name }: ModuleFacts): boolean =>
-  user.name !== name && (user.references.has(name) || user.references.has(name.replace(/\.\w+$/, ".*")));
+/**
+ * Anybody may call a public function. The exception is a behaviour that calls none of its callbacks: a default that it merely
+ * returns is in use only if other code asks for it.
+ */
+function reachableIn({ name, blocks, callbacks }: ModuleFacts, facts: SourceFacts): Set<Block> {
+  const isDispatch = ({ callee }: CallSite): boolean =>
+    callee === "apply" || (callee.includes(".") && callbacks.has(callee.split(".").at(-1) ?? ""));
+  const isPassive = callbacks.size > 0 && !blocks.some(({ calls }) => calls.some(isDispatch));
+  const isEntry = (block: Block): boolean =>
+    block.form === "def" && isPassive ? facts.called.has(`${name}.${block.name}`) : block.form !== "defp";
+  const reachable = new Set(blocks.filter(isEntry));
+  for (const { calls } of reachable) {
+    const callees = new Set(calls.map(({ callee }) => callee));
+    for (const block of blocks) if (callees.has(block.name)) reachable.add(block);
+  }
+  return reachable;
+}
+
+type RefersTo = (user: ModuleFacts, target: ModuleFacts) => boolean;
+
+/** Only code that can be reached counts. */
+function referencesIn(facts: SourceFacts): RefersTo {
+  const named = new Map(
+    facts.modules.map((one) => [
+      one,
+      new Set([one, ...reachableIn(one, facts)].flatMap(({ references }) => [...references])),
+    ]),
+  );
+  return (user, { name }) =>
+    user.name !== name && [name, name.replace(/\.\w+$/, ".*")].some((one) => named.get(user)?.has(one));
+}
 
 /** Backends that only name each other are not in use. */
-function unusedAmong(backends: readonly ModuleFacts[], roots: readonly ModuleFacts[]): Set<ModuleFacts> {
+function unusedAmong(
+  backends: readonly ModuleFacts[],
+  roots: readonly ModuleFacts[],
+  refersTo: RefersTo,
+): Set<ModuleFacts> {
   const unused = new Set(backends);
   const users = [...roots];
   for (const user of users)
@@ -31,8 +64,9 @@ export function backendFindings(
   ranInApplication: ReadonlySet<string>,
 ): Draft[] {
   const { modules, isLibrary } = facts;
+  const refersTo = referencesIn(facts);
   const own = modules.filter(({ role }) => role === "lib");
-  const behaviours = own.filter(({ isBehaviour }) => isBehaviour).map(({ name }) => name);
+  const behaviours = own.filter(({ callbacks }) => callbacks.size > 0).map(({ name }) => name);
   const behaviourOf = ({ adopts, name }: ModuleFacts): string | undefined =>
     behaviours.find((one) => one !== name && adopts.has(one));
   // A library's users start or `use` such a module themselves.
@@ -49,7 +83,7 @@ export function backendFindings(
   const roots = modules.filter(
     (one) => one.role !== "test" && !backends.includes(one) && !isNeverStarted(one),
   );
-  const unused = unusedAmong(backends, roots);
+  const unused = unusedAmong(backends, roots, refersTo);
   const ran = new Set([...lines.all.values()].flatMap(({ module, hasRun }) => (hasRun ? module : [])));
   // A default that only its behaviour names is in use if it runs although no test calls it directly.
   const isDefault = (one: ModuleFacts): boolean =>
@@ -66,7 +100,12 @@ export function backendFindings(
   return [...unused]
     .filter((backend) => !isOffered(backend))
     .map((backend) => {
-      const users = own.filter((one) => refersTo(one, backend)).map(({ name }) => name);
+      const users = own
+        .filter(
+          (one) =>
+            one !== backend && [one, ...one.blocks].some(({ references }) => references.has(backend.name)),
+        )
+        .map(({ name }) => name);
       const others = users.length === 0 ? "" : ` Only code that is itself unused names it: ${listed(users)}.`;
       const message = `${backend.name} implements ${behaviourOf(backend)}, but neither the project's code nor its configuration uses it.${others}`;
       return { kind: "unused-backend", ...placeOf(backend), message, remedy: REMEDY, subject: backend.name };

@@ -1,16 +1,18 @@
 /** Runs a project's application and tests under observation, and makes a diagnosis of what was seen and read. */
 
+import type { Node } from "../../engine/kernel/index.ts";
 import { failureIn } from "../ex-unit/drive.ts";
 import { type ListedTest, TEST_EVENTS } from "../natives/ex-unit.ts";
 import { failureOn, hasStartedOn } from "../project/node-facts.ts";
 import { describeUnsupported, UNSUPPORTED_EVENT, type UnsupportedUse } from "../runtime/unsupported.ts";
 import { backendFindings } from "./backends.ts";
 import { byPlace, type Draft, findingsOf, firstAtEachPlace } from "./findings.ts";
+import { blockingFindings, callHandlersIn } from "./handlers.ts";
 import { GRACE_US, LeakWatcher } from "./leaks.ts";
 import { keyOf, type Line, type Lines, placeOf } from "./lines.ts";
-import { ObservedRun, type RunPlan } from "./observed-run.ts";
-import type { Diagnosis, Finding, Leak, Metrics, Progress, TreeProcess } from "./report.ts";
-import { type RankedServer, rankServers, ServerWatcher } from "./servers.ts";
+import { ObservedRun, type RunPlan, type RunSnapshot } from "./observed-run.ts";
+import type { CallHandlers, Diagnosis, Finding, Leak, Metrics, Progress, TreeProcess } from "./report.ts";
+import { type RankedServer, rankServers, type ServerContext, ServerWatcher } from "./servers.ts";
 import { type SleepSeen, SleepWatcher, sleepFindings, sleepSeen } from "./sleeps.ts";
 import type { SourceFacts } from "./source-facts.ts";
 import { SupervisionWatcher, treeOf, type Verdict } from "./supervision.ts";
@@ -24,13 +26,20 @@ const WORK_PER_SLICE = 10_000;
 /** An application may take this long to start, even if it is observed for less. */
 const START_MAX_US = 60_000_000;
 
+interface PlannedTest {
+  readonly test: ListedTest;
+  readonly plan: RunPlan;
+  /** Chooses this test on a node that has just loaded. */
+  readonly assign: (node: Node) => void;
+}
+
 export interface Examination {
   readonly facts: SourceFacts;
   readonly lines: Lines;
   readonly application: RunPlan | undefined;
   /** How long the application runs after its start. */
   readonly durationUs: number;
-  readonly tests: readonly { readonly test: ListedTest; readonly plan: RunPlan }[];
+  readonly tests: readonly PlannedTest[];
   readonly notes: readonly string[];
   readonly failures: readonly string[];
   readonly onProgress: (progress: Progress) => void;
@@ -55,22 +64,27 @@ class Evidence {
   readonly failures: string[] = [];
   tree: readonly TreeProcess[] = [];
   census = { supervised: 0, unsupervised: 0 };
-  ranInApplication: ReadonlySet<string> = new Set();
+  readonly applicationModules = new Set<string>();
+  readonly applicationLines = new Set<Line>();
+  /** The first test's run after loading, which is the same for all tests. The others begin there. */
+  private loaded: RunSnapshot | undefined = undefined;
+  private readonly serverContext: ServerContext;
   private readonly examination: Examination;
   private readonly sleepLines: ReadonlySet<Line | undefined>;
 
-  constructor(examination: Examination) {
+  constructor(examination: Examination, handlers: readonly CallHandlers[]) {
     const { facts, lines } = examination;
     this.examination = examination;
+    const waitLines = new Set(handlers.flatMap(({ waits }) => waits.map(keyOf)));
+    this.serverContext = { facts, waitLines, applicationModules: this.applicationModules };
     this.sleepLines = new Set(facts.sleeps.map((site) => lines.all.get(keyOf(site))));
   }
 
   runApplication(plan: RunPlan): void {
     const { run, supervision, finish } = this.observe(plan);
     const { node, world } = run;
-    const ran = new Set<string>();
     const unsupported = new Set<string>();
-    run.watchers.push({ onLine: (_record, { module }) => ran.add(module) });
+    run.watchers.push({ onLine: (_record, line) => this.applicationLines.add(line) });
     node.onEmit = (event, data) => {
       if (event === UNSUPPORTED_EVENT) unsupported.add(describeUnsupported(data as UnsupportedUse));
     };
@@ -89,23 +103,25 @@ class Evidence {
     this.notes.push(...unsupported);
     this.tree = treeOf(node);
     this.census = supervision.census();
-    this.ranInApplication = ran;
+    for (const { module } of this.applicationLines) this.applicationModules.add(module);
     finish();
   }
 
-  runTest({ title, file, line }: ListedTest, plan: RunPlan): void {
-    const { run, finish } = this.observe(plan);
+  runTest({ test: { title, file, line }, plan, assign }: PlannedTest): void {
+    const { loaded } = this;
+    const { run, finish } = this.observe(loaded ? { ...plan, start: { ...loaded, resume: assign } } : plan);
     const sleeps = new SleepWatcher(run, this.sleepLines);
     const leaks = new LeakWatcher(run.node, run.log);
     run.watchers.push(sleeps, leaks);
-    let [hasBegun, isOver, hasFailed] = [false, false, false];
+    let [hasLoaded, hasBegun, isOver, hasFailed] = [false, false, false, false];
     run.node.onEmit = (event, data) => {
       if (event === TEST_EVENTS.started) leaks.begin();
+      hasLoaded ||= event === TEST_EVENTS.loaded;
       hasBegun ||= event === TEST_EVENTS.started;
       hasFailed ||= (hasBegun && event === UNSUPPORTED_EVENT) || failureIn(event, data) !== undefined;
       isOver ||= hasFailed || event === TEST_EVENTS.finished;
     };
-    while (!isOver && run.work < TEST_WORK_MAX && run.step());
+    while (!isOver && run.work < TEST_WORK_MAX && run.step()) if (hasLoaded) this.loaded ??= run.snapshot();
     for (const name of leaks.namesUsed) addTo(this.nameUsers, name, title);
     // A test that ends early has skipped its own cleaning up, and what follows its sleeps.
     if (!isOver || hasFailed) this.notPassed.push(`${file}:${line}`);
@@ -123,7 +139,7 @@ class Evidence {
   private observe(plan: RunPlan): { run: ObservedRun; supervision: SupervisionWatcher; finish: () => void } {
     const run = new ObservedRun(plan);
     const supervision = new SupervisionWatcher(run, this.examination.facts);
-    const servers = new ServerWatcher(run);
+    const servers = new ServerWatcher(run, this.serverContext);
     run.watchers.push(supervision, servers);
     const finish = (): void => {
       for (const verdict of supervision.verdicts()) addTo(this.verdicts, keyOf(verdict.line), verdict);
@@ -133,11 +149,11 @@ class Evidence {
   }
 }
 
-function leaksOf({ leaks, nameUsers }: Evidence): Leak[] {
+function leaksOf({ leaks, nameUsers }: Evidence, facts: SourceFacts): Leak[] {
   return firstAtEachPlace(leaks)
     .sort(byPlace)
     .map((leak) => {
-      const users = leak.names.flatMap((name) => nameUsers.get(name) ?? []);
+      const users = leak.names.flatMap((name) => (facts.isWrittenOut(name) && nameUsers.get(name)) || []);
       return { ...leak, clashesWith: users.find((test) => test !== leak.test) ?? null };
     });
 }
@@ -181,30 +197,37 @@ function metricsOf(examination: Examination, evidence: Evidence, findings: reado
 
 export function diagnose(examination: Examination): Diagnosis {
   const { facts, lines, application, tests, onProgress } = examination;
-  const evidence = new Evidence(examination);
+  const handlers = callHandlersIn(facts);
+  const evidence = new Evidence(examination, handlers);
   if (application !== undefined) evidence.runApplication(application);
-  for (const [done, { test, plan }] of tests.entries()) {
+  for (const [done, test] of tests.entries()) {
     onProgress({ phase: "running the tests", done, total: tests.length });
-    evidence.runTest(test, plan);
+    evidence.runTest(test);
   }
   const sleeps = tests.length === 0 ? [] : sleepFindings(facts, lines, evidence.sleeps);
   const starts = startAccounts(facts, evidence.verdicts, onProgress);
   const servers = rankServers(evidence.servers);
-  const leaks = leaksOf(evidence);
-  const findings = findingsOf([
+  const leaks = leaksOf(evidence, facts);
+  const isMeasured = ({ subject }: Draft): boolean =>
+    servers.some(({ finding }) => finding?.subject === subject);
+  const blocking = blockingFindings(handlers, facts, new Set([...evidence.applicationLines].map(keyOf)));
+  const drafts = [
     ...[...servers, ...starts].flatMap(({ finding }) => finding ?? []),
-    ...backendFindings(facts, lines, evidence.ranInApplication),
+    ...blocking.filter((finding) => !isMeasured(finding)),
+    ...backendFindings(facts, lines, evidence.applicationModules),
     ...leaks.map((leak) => leakFinding(leak, facts)),
     ...sleeps,
-  ]);
+  ];
+  const findings = findingsOf(drafts, lines);
   const { notPassed } = evidence;
-  const unfinished = `leaks and sleeps were not judged in ${counted(notPassed.length, "test")} that did not pass (see mabeam test): ${listed(notPassed)}`;
+  const unfinished = `leaks and sleeps were not judged in ${counted(notPassed.length, "test")} that did not pass (see mabeam test): ${listed([...new Set(notPassed)])}`;
   return {
     findings,
     metrics: metricsOf(examination, evidence, findings),
     tree: evidence.tree,
     unsupervised: starts.flatMap(({ process }) => process ?? []),
     servers: servers.map(({ load }) => load),
+    handlers,
     leaks,
     spawns: starts.flatMap(({ account }) => account ?? []),
     notes: [...examination.notes, ...evidence.notes, ...(notPassed.length > 0 ? [unfinished] : [])],

@@ -1,10 +1,10 @@
 /** Puts findings in order, one for each place, and gives each the fingerprint by which a baseline knows it. */
 
-import { keyOf } from "./lines.ts";
+import { keyOf, type Lines } from "./lines.ts";
 import { FINDING_KINDS, type Finding, type Place } from "./report.ts";
 
 /** It was observed if it has a moment. */
-export type Draft = Omit<Finding, "observed" | "fingerprint">;
+export type Draft = Omit<Finding, "observed" | "source" | "fingerprint">;
 
 export const byPlace = (a: Place, b: Place): number =>
   a.file === b.file ? a.line - b.line : a.file < b.file ? -1 : 1;
@@ -14,7 +14,7 @@ export function firstAtEachPlace<T extends Place>(all: readonly T[]): T[] {
   return all.filter((one) => seen.size < seen.add(keyOf(one)).size);
 }
 
-export function findingsOf(drafts: readonly Draft[]): Finding[] {
+export function findingsOf(drafts: readonly Draft[], lines: Lines): Finding[] {
   const counts = new Map<string, number>();
   return FINDING_KINDS.flatMap((kind) => {
     const own = firstAtEachPlace(drafts.filter((draft) => draft.kind === kind));
@@ -24,7 +24,7 @@ export function findingsOf(drafts: readonly Draft[]): Finding[] {
       const count = (counts.get(identity) ?? 0) + 1;
       counts.set(identity, count);
       const head = { kind, file, line, observed: rest.moment !== undefined, message };
-      return { ...head, ...rest, fingerprint: `${identity} #${count}` };
+      return { ...head, ...rest, source: lines.textAt(head), fingerprint: `${identity} #${count}` };
     });
   });
 }

@@ -16,7 +16,7 @@ export interface Line extends Place {
 }
 
 const CLOCK = /\b(monotonic_time|system_time|os_time|utc_now|utc_today|timestamp\(|:timer\.tc)/;
-const EFFECT =
+export const EFFECT =
   /:d?ets\.(insert|delete|update|take|new|select_(delete|replace)|match_delete)|:(persistent_term|atomics|counters)\.(put|erase|add|sub)|\b(send|send_after|cast|call|update|reply|spawn\w*|start\w*|put_env|(un)?register)\(|File\./;
 
 export const keyOf = ({ file, line }: Place): string => `${file}:${line}`;
@@ -49,8 +49,12 @@ export class Lines {
     for (const line of this.all.values()) line.role = facts.roleOf(line.file, line.module);
   }
 
+  textAt({ file, line }: Place): string {
+    return this.texts.get(file)?.[line - 1]?.trim() ?? "";
+  }
+
   private lineAt(place: Place, module: string): Line {
-    const text = this.texts.get(place.file)?.[place.line - 1] ?? "";
+    const text = this.textAt(place);
     const line: Line = this.all.get(keyOf(place)) ?? {
       ...place,
       module,

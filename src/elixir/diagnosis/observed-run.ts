@@ -3,6 +3,7 @@
 import type { Node, TraceRecord } from "../../engine/kernel/index.ts";
 import type { Scenario } from "../../engine/world/scenario.ts";
 import { World } from "../../engine/world/world.ts";
+import type { WorldSnapshot } from "../../engine/world/world-snapshot.ts";
 import { METER } from "../terms/meter.ts";
 import type { Line, Lines } from "./lines.ts";
 import { ProcessLog, type ProcessRecord } from "./process-log.ts";
@@ -11,6 +12,13 @@ import type { Moment } from "./report.ts";
 export interface RunPlan extends Pick<Moment, "run" | "seed" | "parameters"> {
   readonly scenario: Scenario;
   readonly lines: Lines;
+  /** Makes the run begin at a snapshot instead of booting. `resume` is called on the restored node. */
+  readonly start?: RunSnapshot & { readonly resume: (node: Node) => void };
+}
+
+export interface RunSnapshot {
+  readonly world: WorldSnapshot;
+  readonly records: readonly ProcessRecord[];
 }
 
 /** None of these may change the node. */
@@ -36,11 +44,13 @@ export class ObservedRun {
   private seenSeq: number;
 
   constructor(plan: RunPlan) {
-    const { scenario, seed, parameters } = plan;
+    const { scenario, seed, parameters, start } = plan;
     this.plan = plan;
     this.world = new World({ scenario, seed, parameters, resources: {} });
     this.node = this.world.nodes[0] as Node;
-    this.log = new ProcessLog(this.node);
+    if (start !== undefined) this.world.restore(start.world, [0]);
+    start?.resume(this.node);
+    this.log = new ProcessLog(this.node, start?.records);
     this.log.onSpawn = (record) => {
       for (const watcher of this.watchers) watcher.onSpawn?.(record);
     };
@@ -50,6 +60,10 @@ export class ObservedRun {
   moment(): Moment {
     const { run, seed, parameters } = this.plan;
     return { run, seed, parameters, atUs: this.world.nowUs, events: this.world.events };
+  }
+
+  snapshot(): RunSnapshot {
+    return { world: this.world.snapshot(), records: this.log.snapshot() };
   }
 
   /** Handles one event, unless the next one is later than `untilUs`. */

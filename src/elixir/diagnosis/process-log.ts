@@ -50,8 +50,13 @@ export class ProcessLog {
   readonly records = new Map<number, ProcessRecord>();
   onSpawn: ((record: ProcessRecord) => void) | undefined = undefined;
 
-  constructor(node: Node) {
-    for (const process of node.processes()) this.add(process);
+  /** `earlier` are the records of the run whose snapshot the node has restored. */
+  constructor(node: Node, earlier?: readonly ProcessRecord[]) {
+    if (earlier === undefined) for (const process of node.processes()) this.add(process);
+    for (const record of earlier ?? []) {
+      const process = node.find(record.process.pid) ?? record.process;
+      this.records.set(process.pid.serial, { ...record, process, parent: this.of(record.parent?.process) });
+    }
     node.onSpawn = (process) => {
       const record = this.add(process);
       this.onSpawn?.(record);
@@ -60,6 +65,10 @@ export class ProcessLog {
 
   of(process: Process | undefined): ProcessRecord | undefined {
     return process && this.records.get(process.pid.serial);
+  }
+
+  snapshot(): ProcessRecord[] {
+    return [...this.records.values()].map((record) => ({ ...record }));
   }
 
   private add(process: Process): ProcessRecord {

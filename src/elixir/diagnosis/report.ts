@@ -28,6 +28,8 @@ export interface Finding extends Place {
   readonly remedy: string;
   /** The function, test, server or module that it is about. */
   readonly subject: string;
+  /** The text of its line. */
+  readonly source: string;
   /** The same after lines have moved. A baseline matches findings by it. */
   readonly fingerprint: string;
   /** Of an observed one. */
@@ -113,6 +115,21 @@ export interface ServerLoad extends Place {
   readonly moment: Moment;
 }
 
+/** A call that waits for time or for another process. */
+export interface Wait extends Place {
+  readonly call: string;
+}
+
+/** A server's `handle_call/3`, read from the source. Its place is the first clause. */
+export interface CallHandlers extends Place {
+  readonly server: string;
+  readonly clauses: number;
+  /** In the clauses, and in the project's functions that they call. */
+  readonly waits: readonly Wait[];
+  /** The lines of the clauses that only read the state, and could use a table. */
+  readonly reads: readonly number[];
+}
+
 /** What is still there after a test. */
 export interface Leftovers {
   readonly processes: readonly string[];
@@ -145,6 +162,7 @@ export interface Diagnosis {
   readonly unsupervised: readonly UnsupervisedProcess[];
   /** The project's servers that were called, by the time that their callers waited. */
   readonly servers: readonly ServerLoad[];
+  readonly handlers: readonly CallHandlers[];
   readonly leaks: readonly Leak[];
   readonly spawns: readonly SpawnAccount[];
   /** What did not run, or was cut short, as sentences. */

@@ -4,10 +4,12 @@ import { EVENT_KIND, isTagged, type Term, type TraceRecord } from "../../engine/
 import { callbackStateOf, isSupervisor } from "../../engine/otp/index.ts";
 import { moduleText } from "../terms/kinds.ts";
 import type { Draft } from "./findings.ts";
-import { type Line, placeOf } from "./lines.ts";
+import { BLOCKING_REMEDY } from "./handlers.ts";
+import { keyOf, type Line, placeOf } from "./lines.ts";
 import type { ObservedRun, Watcher } from "./observed-run.ts";
 import { nameOf, type ProcessRecord, pidOf } from "./process-log.ts";
 import type { Moment, ServerLoad } from "./report.ts";
+import type { SourceFacts } from "./source-facts.ts";
 import { counted, inMs, percent } from "./wording.ts";
 
 /** The pauses of a schedule are shorter. */
@@ -16,14 +18,20 @@ const BLOCK_MIN_US = 1000;
 const DELAY_US = 5000;
 const DELAYED_MIN = 3;
 const DELAYED_SHARE_MIN = 0.1;
-/** It is also one if this many messages pile up while it blocks. */
+/** It is also one if this many messages pile up while it blocks, or this many callers while it calls another server. */
 const BACKLOG_MIN = 50;
-/** A server that never blocks is one if a workload queues this deep for calls that are nearly all reads. */
+/** A server that never blocks is one if callers queue this deep for calls that are nearly all reads. */
 const READ_QUEUE_MIN = 10;
 const READ_CALLS_MIN = 100;
 const READ_SHARE_MIN = 0.9;
 
-const AGENT = "Elixir.Agent.Server";
+export interface ServerContext {
+  readonly facts: SourceFacts;
+  /** As `file:line`, where the source shows that a call handler waits. */
+  readonly waitLines: ReadonlySet<string>;
+  /** The modules that ran without the tests. */
+  readonly applicationModules: ReadonlySet<string>;
+}
 
 class Load {
   calls = 0;
@@ -57,25 +65,30 @@ class Load {
   endBlock(nowUs: number): void {
     const { block, blockedUs } = this;
     const us = nowUs - (block?.sinceUs ?? nowUs);
-    if (block?.line && us > 0) blockedUs.set(block.line, (blockedUs.get(block.line) ?? 0) + us);
+    if (block?.line) blockedUs.set(block.line, (blockedUs.get(block.line) ?? 0) + us);
     this.block = undefined;
   }
 }
 
 /** A server, with its finding if it is a bottleneck. */
 export interface RankedServer {
+  /** The project's module that implements it. */
+  readonly module: string;
   readonly load: ServerLoad;
   readonly finding: Draft | undefined;
 }
 
 export class ServerWatcher implements Watcher {
   private readonly run: ObservedRun;
+  private readonly context: ServerContext;
   private readonly loads = new Map<ProcessRecord, Load>();
   /** A caller does not run between sending its call and getting the reply. */
   private readonly lastRanUs = new Map<number, number>();
 
-  constructor(run: ObservedRun) {
+  constructor(run: ObservedRun, context: ServerContext) {
     this.run = run;
+    this.context = context;
+    for (const record of run.log.records.values()) if (record.process.alive) this.afterStep(record);
   }
 
   onLine(record: ProcessRecord, line: Line): void {
@@ -149,17 +162,24 @@ export class ServerWatcher implements Watcher {
     const blocks = [...load.blockedUs].sort((a, b) => b[1] - a[1]);
     const blockedUs = blocks.reduce((sum, [, us]) => sum + us, 0);
     const doesBlock = blockedUs >= DELAY_US;
-    const isRead = reads > 0 && reads >= READ_SHARE_MIN * (calls - 1);
-    const isBottleneck = doesBlock
-      ? delayedCalls >= Math.max(DELAYED_MIN, DELAYED_SHARE_MIN * waits) || queueMax >= BACKLOG_MIN
-      : this.run.plan.run === "application" &&
-        isRead &&
-        calls >= READ_CALLS_MIN &&
-        queueMax >= READ_QUEUE_MIN;
+    const { facts, waitLines, applicationModules } = this.context;
+    // An Agent, or a server that a library wraps, is known by the code that runs in it.
+    const callbacks = facts.moduleNamed(moduleText(callbackStateOf(process)?.module ?? ""));
+    const module = callbacks?.role === "lib" ? callbacks.name : callLine.module;
+    // A test may crowd an instance that few callers share in real use.
+    const isShared = applicationModules.has(module) || callbacks?.isSingleton === true;
+    const isSlow =
+      doesBlock &&
+      (delayedCalls >= Math.max(DELAYED_MIN, DELAYED_SHARE_MIN * waits) || queueMax >= BACKLOG_MIN);
+    const isCrowded = isShared && Math.min(queueMax, load.callers.size) >= BACKLOG_MIN;
+    const [blockLine] = blocks.find(([line]) => isSlow || (isCrowded && waitLines.has(keyOf(line)))) ?? [];
+    const isRead = calls >= READ_CALLS_MIN && reads >= READ_SHARE_MIN * calls && queueMax >= READ_QUEUE_MIN;
+    const isBottleneck = blockLine !== undefined || (isShared && isRead);
     const summary: ServerLoad = {
-      ...placeOf((doesBlock && blocks[0]?.[0]) || callLine),
+      ...placeOf(blockLine ?? ((doesBlock && blocks[0]?.[0]) || callLine)),
       pid: pidOf(process),
-      name: nameOf(process),
+      // A name in a registry may hold a reference.
+      name: nameOf(process).startsWith("{") ? module : nameOf(process),
       calls,
       casts,
       callers: load.callers.size,
@@ -173,9 +193,8 @@ export class ServerWatcher implements Watcher {
       isBottleneck,
       moment: load.moment as Moment,
     };
-    const module = callbackStateOf(process)?.module ?? AGENT;
-    const subject = module === AGENT ? callLine.module : moduleText(module);
-    return { load: summary, finding: isBottleneck ? findingOf(summary, subject, doesBlock) : undefined };
+    const finding = isBottleneck ? findingOf(summary, module, blockLine !== undefined) : undefined;
+    return { module, load: summary, finding };
   }
 }
 
@@ -191,8 +210,7 @@ function findingOf(load: ServerLoad, subject: string, doesBlock: boolean): Draft
     hasReads && `${reads} of ${counted(calls, "call")} only read its state, and could use a table.`,
   ];
   const remedies = [
-    doesBlock &&
-      "Do the slow work outside the handler: in the caller, or in a supervised task that answers with GenServer.reply/2.",
+    doesBlock && BLOCKING_REMEDY,
     hasReads && "Keep what is read in an ETS table, which callers read without a call.",
   ];
   return {
@@ -216,5 +234,5 @@ export function rankServers(all: readonly RankedServer[]): RankedServer[] {
         b.queueMax - a.queueMax ||
         b.calls - a.calls,
     )
-    .filter(({ load }) => seen.size < seen.add(`${load.name} ${load.file}`).size);
+    .filter(({ module }) => seen.size < seen.add(module).size);
 }

@@ -4,7 +4,7 @@ import { EVENT_KIND, type TraceRecord } from "../../engine/kernel/index.ts";
 import type { Draft } from "./findings.ts";
 import { keyOf, type Line, type Lines, placeOf } from "./lines.ts";
 import type { ObservedRun, Watcher } from "./observed-run.ts";
-import { nameOf, type ProcessRecord } from "./process-log.ts";
+import { isService, nameOf, type ProcessRecord } from "./process-log.ts";
 import type { Moment } from "./report.ts";
 import type { SourceFacts } from "./source-facts.ts";
 import { inMs, listed } from "./wording.ts";
@@ -61,7 +61,7 @@ export class SleepWatcher implements Watcher {
     if (open === undefined || actor === open.sleeper || !isTurn) return;
     const isTimer = isMessage && node.trace.read(event.cause?.seq ?? 0)?.kind === EVENT_KIND.timer_fired;
     open.sawTime ||= isTimer;
-    if (!this.isInvolved(actor)) return;
+    if (!this.isInvolved(actor) || isService(actor.process)) return;
     open.sawOwnTimer ||= isTimer;
     open.others.add(nameOf(actor.process));
   }

@@ -12,11 +12,16 @@ import {
   addAlias,
   calleeOf,
   childrenOf,
+  functionIn,
+  isPoll,
   moduleIn,
   type Names,
+  nameInSpec,
   nodesIn,
+  repliesWithOwnState,
   resultsOf,
   watchedIn,
+  withLocalCalls,
 } from "./source-syntax.ts";
 
 /** A `driver` is a workload, a script, mix.exs or configuration: the project's own, but not what is diagnosed. */
@@ -26,11 +31,16 @@ export interface ModuleFacts extends Place {
   /** Empty for the code of a file outside its modules. */
   readonly name: string;
   role: Role;
-  isBehaviour: boolean;
+  /** The names of its `@callback`s. */
+  readonly callbacks: Set<string>;
+  /** It is started or called under a fixed name, so all callers share one process. */
+  isSingleton: boolean;
   /** Those of `@behaviour` and `use`. */
   readonly adopts: Set<string>;
-  /** The modules that its code names. `Prefix.*` stands for a name that is built at run time. */
+  /** The modules that it names outside its blocks. `Prefix.*` stands for a name that is built at run time. */
   readonly references: Set<string>;
+  readonly atoms: Set<string>;
+  readonly blocks: Block[];
   /** The modules that its documentation names. */
   readonly mentions: Set<string>;
   readonly functions: Set<string>;
@@ -42,6 +52,20 @@ export interface Block extends Place {
   /** Empty unless it is a function. */
   readonly name: string;
   readonly module: ModuleFacts;
+  /** `def`, `defp`, `test` and so on. A definition in a `quote` belongs to the macro's users, and is `quoted`. */
+  readonly form: string;
+  /** As those of a module. */
+  readonly references: Set<string>;
+  readonly calls: CallSite[];
+  /** It returns `{:reply, _, state}` with the state that it got. */
+  readonly keepsState: boolean;
+}
+
+export interface CallSite extends Place {
+  /** `name` or `Module.name`; `.name` if the module is a value. */
+  readonly callee: string;
+  /** False in a function that is passed on, which another process may run. */
+  readonly isInPlace: boolean;
 }
 
 export interface StartSite extends Place {
@@ -69,10 +93,10 @@ interface Context extends Names {
 }
 
 const STARTS =
-  /^((:erlang|:proc_lib|Node|Process)\.)?spawn(_link|_monitor|_opt)?$|^Task\.(start|start_link|async|async_stream)$|^(Agent|GenServer|GenStage|:gen_server|:gen_statem|:proc_lib)\.start(_link|_monitor)?$/;
-const SLEEPS = /^(Process|:timer)\.sleep$/;
+  /^((:erlang|:proc_lib|Node|Process)\.)?spawn(_link|_monitor|_opt)?$|^Task\.(start|start_link|async|async_stream)$|^:timer\.apply_(after|interval|repeatedly)$|^(Agent|GenServer|GenStage|:gen_server|:gen_statem|:proc_lib)\.start(_link|_monitor)?$/;
+export const SLEEPS = /^(Process|:timer)\.sleep$/;
 const TEST_BLOCKS = /^(test|property|setup|setup_all)$/;
-/** These call their function in the test's own process, once or once for each item. */
+/** These call their function in the caller's own process, once or once for each item. */
 const RUNS_IN_PLACE = /^(Enum\.(each|map|reduce|flat_map)|(\w+\.)*((capture|with)_(log|io)|on_exit))$/;
 const POLLING = /eventually|retry|poll|until/;
 const TIME_WORDS = /ttl|expir|time|interval|window|retry|idle|delay|period|backoff|debounce|throttl|refill/i;
@@ -103,7 +127,6 @@ export class SourceFacts {
   readonly isLibrary: boolean;
   callSites = 0;
   castSites = 0;
-  private readonly blocks = new Map<string, Block[]>();
   private readonly roles = new Map<string, Role>();
   private readonly byName = new Map<string, ModuleFacts>();
 
@@ -122,7 +145,19 @@ export class SourceFacts {
   }
 
   blockAt({ file, line }: Place): Block | undefined {
-    return this.blocks.get(file)?.findLast((block) => block.line <= line);
+    const blocks = this.modules.flatMap((one) => (one.file === file ? one.blocks : []));
+    return blocks.sort((a, b) => a.line - b.line).findLast((block) => block.line <= line);
+  }
+
+  moduleNamed(name: string): ModuleFacts | undefined {
+    return this.byName.get(name);
+  }
+
+  /** False for a process name that is made at run time, and may differ from test to test. */
+  isWrittenOut(name: string): boolean {
+    const isIn = (one: ModuleFacts): boolean =>
+      one.atoms.has(name.slice(1)) || [one, ...one.blocks].some(({ references }) => references.has(name));
+    return this.byName.has(name) || this.modules.some(isIn);
   }
 
   private read(source: SourceFile, parse: Parse): void {
@@ -145,7 +180,10 @@ export class SourceFacts {
       ...place,
       name,
       role,
-      isBehaviour: false,
+      callbacks: new Set(),
+      isSingleton: false,
+      atoms: new Set(),
+      blocks: [],
       adopts: new Set(),
       references: new Set(),
       mentions: new Set(),
@@ -157,12 +195,14 @@ export class SourceFacts {
   }
 
   private visit(ast: Ast, context: Context): void {
-    if (ast.kind === "literal" && atomIn(ast)?.startsWith("Elixir."))
-      context.facts.references.add(moduleIn(ast, context) ?? "");
+    const { references } = context.block ?? context.facts;
+    const atom = atomIn(ast);
+    if (atom?.startsWith("Elixir.")) references.add(moduleIn(ast, context) ?? "");
+    else if (atom !== undefined) context.facts.atoms.add(atom);
     if (ast.kind === "list") for (const item of ast.items) this.visit(item, context);
     if (ast.kind !== "call") return;
     const callee = calleeOf(ast, context);
-    if (callee === "__aliases__") context.facts.references.add(moduleIn(ast, context) ?? "");
+    if (callee === "__aliases__") references.add(moduleIn(ast, context) ?? "");
     else if (callee === "alias") addAlias(ast, context);
     else if (callee === "defmodule") this.visitModule(ast, context);
     else if (callee === "@") this.visitAttribute(ast.args[0], context);
@@ -171,7 +211,7 @@ export class SourceFacts {
     else {
       this.noteCall(ast, callee, context);
       const inner = callee === "{}" ? context : { ...context, around: [...context.around, callee] };
-      for (const child of childrenOf(ast)) this.visit(child, inner);
+      for (const child of childrenOf(withLocalCalls(ast))) this.visit(child, inner);
     }
   }
 
@@ -192,7 +232,7 @@ export class SourceFacts {
     if (attribute?.kind !== "call") return;
     const { facts } = context;
     const [name, [value]] = [String(attribute.target), attribute.args];
-    if (name.endsWith("callback")) facts.isBehaviour = true;
+    if (name.endsWith("callback")) facts.callbacks.add(nameInSpec(value));
     if (name === "behaviour") {
       // In a quote it is adopted by the module's users.
       if (!context.around.includes("quote")) facts.adopts.add(moduleIn(value, context) ?? "");
@@ -212,9 +252,6 @@ export class SourceFacts {
     const subject = isFunction
       ? `${facts.name}.${name}/${head?.kind === "call" ? head.args.length : 0}`
       : `${ast.target}${title} (${facts.name})`;
-    const block: Block = { file: facts.file, line: ast.line, subject, name, module: facts };
-    facts.functions.add(name);
-    this.blocks.set(facts.file, [...(this.blocks.get(facts.file) ?? []), block]);
     const parts = isFunction ? ast.args.slice(1) : ast.args;
     const body = parts.flatMap((part) => nodesIn(part));
     const watched = new Set(watchedIn(body, outer));
@@ -222,6 +259,19 @@ export class SourceFacts {
       for (const node of watched) this.watchedFunctions.add(calleeOf(node, outer).split(".").at(-1) ?? "");
     const results = new Set(resultsOf(keywordsIn(ast.args.at(-1))?.get("do")));
     const around = outer.around.filter((callee) => callee === "quote");
+    const block: Block = {
+      file: facts.file,
+      line: ast.line,
+      subject,
+      name,
+      module: facts,
+      form: around.length > 0 ? "quoted" : String(ast.target),
+      references: new Set(),
+      calls: [],
+      keepsState: name === "handle_call" && repliesWithOwnState(head, body, [...results]),
+    };
+    facts.functions.add(name);
+    facts.blocks.push(block);
     const context = { ...outer, block, body, watched, results, around };
     // A head has no calls, but its patterns and defaults may name modules.
     for (const part of [...(isFunction && head ? childrenOf(head) : []), ...parts]) this.visit(part, context);
@@ -233,15 +283,26 @@ export class SourceFacts {
     const first = ast.args[0];
     if (callee === "use") this.noteUse(moduleIn(first, context) ?? "", context);
     if (/^Module\.(safe_)?concat$/.test(callee))
-      facts.references.add(`${moduleIn(first?.kind === "list" ? first.items[0] : first, context)}.*`);
+      (block ?? facts).references.add(
+        `${moduleIn(first?.kind === "list" ? first.items[0] : first, context)}.*`,
+      );
     if (block === undefined) return;
+    if (!isPoll(ast))
+      block.calls.push({ ...place, callee: callee || `.${functionIn(ast)}`, isInPlace: isInPlace(context) });
     if (facts.role === "test" && SLEEPS.test(callee) && isWaitInTest(ast, context)) {
       const words = context.body.map((node) => (node.kind === "variable" ? node.name : atomIn(node)));
       this.sleeps.push({ ...place, block, isAboutTime: TIME_WORDS.test([block.subject, ...words].join()) });
     }
     if (facts.role !== "lib") return;
     this.called.add(callee.includes(".") ? callee : `${facts.name}.${callee}`);
-    if (/^(GenServer|:gen_server)\.call$/.test(callee)) this.callSites++;
+    if (/^(GenServer|:gen_server)\.call$/.test(callee)) {
+      this.callSites++;
+      facts.isSingleton ||= moduleIn(first, context) === facts.name;
+    }
+    if (/^GenServer\.start(_link)?$/.test(callee)) {
+      const name = keywordsIn(ast.args.at(-1))?.get("name");
+      facts.isSingleton ||= isCall(name, "@") || moduleIn(name, context) !== undefined;
+    }
     if (/^(GenServer|:gen_server)\.cast$/.test(callee)) this.castSites++;
     if (!STARTS.test(callee) || facts.functions.has(callee)) return;
     const options = /Process\.|_opt$/.test(callee) ? nodesIn(ast.args.at(-1) ?? ast).map(atomIn) : [];
@@ -270,14 +331,17 @@ export class SourceFacts {
   }
 }
 
+function isInPlace({ around }: Context): boolean {
+  return around.every(
+    (callee, index) => (callee !== "fn" && callee !== "&") || RUNS_IN_PLACE.test(around[index - 1] ?? ""),
+  );
+}
+
 /** False for a sleep that parks a process, stands for slow work in a function that is passed on, or paces a polling loop. */
 function isWaitInTest({ args }: Call, context: Context): boolean {
-  const { around, block, body } = context;
+  const { block, body } = context;
   if (atomIn(args[0]) === "infinity") return false;
-  const isPassedOn = around.some(
-    (callee, index) => (callee === "fn" || callee === "&") && !RUNS_IN_PLACE.test(around[index - 1] ?? ""),
-  );
   const name = block?.name ?? "";
   const isRecursive = name !== "" && body.some((node) => isCall(node, name));
-  return !isPassedOn && !isRecursive && !POLLING.test(name);
+  return isInPlace(context) && !isRecursive && !POLLING.test(name);
 }

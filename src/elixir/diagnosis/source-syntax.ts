@@ -1,6 +1,6 @@
 /** Questions about unexpanded source: which module a name means, what a call calls, and where its result goes. */
 
-import { type Ast, atomIn, type Call, isCall, keywordsIn } from "../syntax/ast.ts";
+import { type Ast, atomIn, type Call, call, isCall, keywordsIn } from "../syntax/ast.ts";
 import { moduleText } from "../terms/kinds.ts";
 
 /** Modules are written as in Elixir, without `Elixir.`. */
@@ -50,6 +50,51 @@ export function calleeOf(ast: Ast | undefined, names: Names): string {
   if (!isCall(target, ".", 2)) return "";
   const module = moduleIn(target.args[0], names);
   return module === undefined ? "" : `${module}.${atomIn(target.args[1])}`.replace(/^Kernel\./, "");
+}
+
+/** The name after the dot of a remote call. */
+export function functionIn({ target }: Call): string {
+  return (isCall(target, ".", 2) && atomIn(target.args[1])) || "";
+}
+
+export function nameInSpec(spec: Ast | undefined): string {
+  if (isCall(spec, "when") || isCall(spec, "::")) return nameInSpec(spec.args[0]);
+  return spec?.kind === "variable" ? spec.name : spec?.kind === "call" ? String(spec.target) : "";
+}
+
+/** In `&name/1` and `… |> name`, the parser reads the function as a variable. */
+export function withLocalCalls(ast: Call): Call {
+  const asCall = (node: Ast): Ast => (node.kind === "variable" ? call(node.name, [], node.line) : node);
+  const [first, second] = ast.args;
+  if (isCall(ast, "|>", 2) && first && second) return { ...ast, args: [first, asCall(second)] };
+  return isCall(ast, "&", 1) && isCall(first, "/", 2) ? { ...ast, args: first.args.map(asCall) } : ast;
+}
+
+/** A `receive` with `after 0`, which does not wait. */
+export function isPoll(ast: Call): boolean {
+  const after = isCall(ast, "receive") ? keywordsIn(ast.args.at(-1))?.get("after") : undefined;
+  const timeout = after && nodesIn(after).find(({ kind }) => kind !== "list" && kind !== "call");
+  return timeout?.kind === "literal" && timeout.value === 0;
+}
+
+/** For a clause of `handle_call/3`. */
+export function repliesWithOwnState(
+  head: Ast | undefined,
+  body: readonly Ast[],
+  results: readonly Ast[],
+): boolean {
+  const parameter = head?.kind === "call" ? head.args[2] : undefined;
+  const whole = isCall(parameter, "=", 2) ? parameter.args : [parameter];
+  const state = whole.find((one) => one?.kind === "variable");
+  const isState = (node: Ast | undefined): boolean => node?.kind === "variable" && node.name === state?.name;
+  const isRebound = body.some(
+    (node) =>
+      (isCall(node, "=", 2) || isCall(node, "<-", 2) || isCall(node, "->", 2)) &&
+      nodesIn(node.args[0] as Ast).some(isState),
+  );
+  const isReply = (node: Ast): boolean =>
+    isCall(node, "{}") && atomIn(node.args[0]) === "reply" && isState(node.args[2]);
+  return results.length > 0 && !isRebound && results.every(isReply);
 }
 
 /** The expressions whose value may be that of `ast`. */

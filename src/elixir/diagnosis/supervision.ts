@@ -2,6 +2,7 @@
 
 import { EVENT_KIND, type Node, Pid, type Process, type TraceRecord } from "../../engine/kernel/index.ts";
 import { isSupervisor, readSupervisor, serverModuleOf } from "../../engine/otp/index.ts";
+import { moduleText } from "../terms/kinds.ts";
 import { keyOf, type Line } from "./lines.ts";
 import type { ObservedRun, RunPlan, Watcher } from "./observed-run.ts";
 import { isService, nameOf, type ProcessRecord, pidOf } from "./process-log.ts";
@@ -44,7 +45,7 @@ interface Started {
 /** Why the source alone shows that a start is no finding. */
 export function exemptionInSource(site: StartSite, facts: SourceFacts): string | undefined {
   const { call, block, isReturned } = site;
-  if (call.includes("async")) return "a task that is linked to its caller, which awaits it";
+  if (call.includes("async")) return "a task that is linked to its caller, which gets its result";
   if (site.isMonitored) return "its starter monitors it or links to it";
   if (isReturned && facts.watchedFunctions.has(block.name)) return "the caller monitors it or links to it";
   const isTwin = isReturned && block.name === "start" && block.module.functions.has("start_link");
@@ -116,9 +117,10 @@ export class SupervisionWatcher implements Watcher {
       const { process } = record;
       const parent = (record.parent as ProcessRecord).process;
       const isFromStart = this.isApplicationStart(record.parent);
-      const orphaned = isFromStart
-        ? "it is linked only to the application's start"
-        : "its starter has exited";
+      const withLiveStarter = isFromStart
+        ? "the only link is to the application's start"
+        : "the starter traps exits and has no clause for them";
+      const orphaned = parent.alive ? withLiveStarter : "the starter has exited";
       return {
         line,
         exemption: this.exemptionOf(one),
@@ -185,8 +187,25 @@ export class SupervisionWatcher implements Watcher {
     if (!wasSpawnedLinked) return undefined;
     if (parent.isTest) return "linked to the test that starts it";
     if (process.alive && this.isApplicationStart(parent)) return undefined;
-    const isOrphan = process.alive && !parent.process.alive && !parent.isOfTest;
-    return isOrphan ? undefined : `linked to its starter, ${nameOf(parent.process)}`;
+    const isOrphan = parent.process.alive ? this.ignoresExits(parent.process) : !parent.isOfTest;
+    return process.alive && isOrphan ? undefined : `linked to its starter, ${nameOf(parent.process)}`;
+  }
+
+  /** Such a server neither dies with a linked process nor starts it again. */
+  private ignoresExits(process: Process): boolean {
+    const server = this.facts.moduleNamed(moduleText(serverModuleOf(process) ?? ""));
+    const isPlain = server?.role === "lib" && [...server.adopts].join() === "GenServer";
+    // A catch-all clause may pass the message on to another module.
+    return (
+      process.trapExit &&
+      isPlain &&
+      !this.facts.modules.some(
+        (one) =>
+          one.atoms.has("EXIT") &&
+          (one === server ||
+            server.blocks.some(({ name, references }) => name === "handle_info" && references.has(one.name))),
+      )
+    );
   }
 }
 

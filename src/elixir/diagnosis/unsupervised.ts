@@ -16,6 +16,8 @@ export interface StartAccount {
 }
 
 function remedyFor(call: string): string {
+  if (call.startsWith(":timer"))
+    return "Use Process.send_after/3 in a supervised server, and do the work there or in a supervised task.";
   return /^(Agent|Gen|:gen)/.test(call)
     ? "Start it with start_link as a supervisor's child, or under a DynamicSupervisor if there are many."
     : "Use Task.Supervisor.start_child/2 for one-off work, and a supervised GenServer or Task for a loop.";
@@ -34,7 +36,7 @@ function fromSource(site: StartSite, facts: SourceFacts): StartAccount {
   const account = { ...placeOf(site), call, observed: false, isFinding: exemption === undefined, reason };
   if (exemption !== undefined) return { account };
   const { subject } = block;
-  const message = `${call} in ${subject} starts a process outside every supervision tree: ${reason}. This line did not run.`;
+  const message = `${call} in ${subject} starts a process outside every supervision tree: ${reason}. No run showed one from this line.`;
   return {
     account,
     finding: { kind: "unsupervised", ...placeOf(site), message, remedy: remedyFor(call), subject },
@@ -57,18 +59,15 @@ function fromRuns(
   const whenKilled = killInBranch(victim, siblings);
   const { pid, name, startedBy, moment } = victim;
   const subject = facts.blockAt(place)?.subject ?? first.line.module;
-  const what =
-    siblings.length > 1
-      ? `${siblings.length} processes`
-      : /^(#PID|Task|Agent$)/.test(name)
-        ? "a process"
-        : name;
-  const ties = siblings.length > 1 ? reason.replaceAll(/\bit\b(?! is)/g, "them") : reason;
+  const count = siblings.filter(({ exemption }) => exemption === undefined).length;
+  const one = /^(#PID|Task|Agent$)/.test(name) ? "a process" : name;
+  const what = count > 1 ? `${count} processes` : one;
+  const ties = count > 1 ? reason.replaceAll(/\bit\b/g, "them") : reason;
   const message = `${call} in ${subject} started ${what} outside every supervision tree: ${ties}. ${outcomeText(whenKilled)}`;
   return {
     account,
     finding: { kind: "unsupervised", ...place, message, remedy: remedyFor(call), subject, moment },
-    process: { ...place, pid, name, call, startedBy, count: siblings.length, whenKilled, moment },
+    process: { ...place, pid, name, call, startedBy, count, whenKilled, moment },
   };
 }
 

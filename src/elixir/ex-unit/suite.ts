@@ -106,6 +106,10 @@ const streamOf = (node: Node, purpose: string): string | undefined =>
 
 const hasLoaded = ({ failure, isOverBudget }: Phase): boolean => failure === undefined && !isOverBudget;
 
+function setTask(node: Node, task: Tuple): void {
+  node.tables.get(NODE_STORE)?.put(TASK, [TASK, task]);
+}
+
 function performTask(node: Node, loading: Phase, budget: number, observer?: TestObserver): TestRun {
   const seedReads = streamOf(node, SEED_STREAM);
   let operationsBefore = operationsOn(node);
@@ -137,8 +141,8 @@ export class TestSuite {
   }
 
   /** Its runs also tell their shared operations, which takes longer. */
-  loggingCodeOf(edition: number): Code {
-    return createScheduledCode(this.project.program, createOperationLog(this.sources), edition);
+  loggingCodeOf(edition: number, showsTerms = true): Code {
+    return createScheduledCode(this.project.program, createOperationLog(this.sources, showsTerms), edition);
   }
 
   /** `number` counts from 1, in the order of `list`. With 0 the node runs all tests in turn. */
@@ -173,6 +177,11 @@ export class TestSuite {
   /** On a node that has run no test. */
   afterSuite(totals: Totals, seed: number, budget: number): TestRun {
     return this.perform(["after_suite", totals], seed, { budget });
+  }
+
+  /** Chooses the test of a node that has just loaded. */
+  assign(node: Node, number: number): void {
+    setTask(node, this.taskOf(number));
   }
 
   private taskOf(number: number): Tuple {
@@ -216,7 +225,7 @@ export class TestSuite {
     const [loading, snapshot] = this.start(seed, loadingBudget);
     if (!hasLoaded(loading)) return { ...loading, loading, dependsOnSeed: true };
     restoreSnapshot(node, snapshot);
-    node.tables.get(NODE_STORE)?.put(TASK, [TASK, task]);
+    setTask(node, task);
     return performTask(node, loading, budget, observe?.(node));
   }
 }

@@ -82,15 +82,20 @@ function nameOf(ctx: Context, term: Term): string | undefined {
   return typeof name === "string" ? moduleText(name) : undefined;
 }
 
-function textOf(ctx: Context, name: string, { args, result, hasRaised }: Operation): string {
+function textOf(
+  ctx: Context,
+  name: string,
+  { args, result, hasRaised }: Operation,
+  show: typeof brief,
+): string {
   const isClient = /^(GenServer|:sys)\./.test(name);
   const shown = name.startsWith("spawn") ? [] : args.slice(0, isClient ? 2 : undefined);
-  const texts = shown.map((arg, index) => (isClient && index === 0 && nameOf(ctx, arg)) || brief(arg));
+  const texts = shown.map((arg, index) => (isClient && index === 0 && nameOf(ctx, arg)) || show(arg));
   if (name === "Process.register") texts.reverse();
   const call = texts.length === 0 ? name : `${name}(${texts.join(", ")})`;
   if (hasRaised === true) return `${call} raises`;
   if (result === undefined) return name === "receive" ? "receive times out" : call;
-  return WITHOUT_RESULT.test(name) ? call : `${call} → ${brief(result)}`;
+  return WITHOUT_RESULT.test(name) ? call : `${call} → ${show(result)}`;
 }
 
 /** A link or monitor that outlasts its process is one whose signal the schedule has delayed. */
@@ -105,7 +110,9 @@ function lateSignalText(ctx: Context): string {
 
 export type OperationLog = (ctx: Context, operation: Operation, watched: Schedule["watched"]) => void;
 
-export function createOperationLog(sources: readonly SourceFile[]): OperationLog {
+/** Without `showsTerms` it is much faster, and the run has the same hash. */
+export function createOperationLog(sources: readonly SourceFile[], showsTerms = true): OperationLog {
+  const show = showsTerms ? brief : (): string => "";
   const lines = new Map(sources.map(({ file, text }) => [file, text.split("\n")]));
   return (ctx, operation, watched) => {
     const name = PUBLIC_NAMES[operation.name] ?? operation.name.replace(/^Kernel\./, "");
@@ -116,8 +123,8 @@ export function createOperationLog(sources: readonly SourceFile[]): OperationLog
     if (name.startsWith(":elixir") || (isPlumbing && operation.hasRaised !== true)) return;
     const label = ctx.self === watched?.pid ? watched.label : nameOf(ctx, ctx.self);
     const logged: LoggedOperation = {
-      process: label === undefined ? brief(ctx.self) : `${brief(ctx.self)} ${label}`,
-      operation: textOf(ctx, name, operation) + lateSignalText(ctx),
+      process: label === undefined ? show(ctx.self) : `${show(ctx.self)} ${label}`,
+      operation: textOf(ctx, name, operation, show) + lateSignalText(ctx),
       place: place?.join(":") ?? "",
     };
     emit(ctx, OPERATION_EVENT, logged);

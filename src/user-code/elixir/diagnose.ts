@@ -11,7 +11,8 @@ import {
   SourceFacts,
 } from "../../elixir/index.ts";
 import type { ProjectFile } from "../../elixir/project/bundle.ts";
-import { inPathOrder, isTestBundle, isTestFile, TESTS_MARK } from "../../elixir/project/files.ts";
+import { inPathOrder, isSource, isTestBundle, isTestFile, TESTS_MARK } from "../../elixir/project/files.ts";
+import type { Code, Node } from "../../engine/kernel/index.ts";
 import { NEWEST_EDITION } from "../../engine/world/edition.ts";
 import type { Scenario } from "../../engine/world/scenario.ts";
 import { applicationScenario } from "./application-scenario.ts";
@@ -81,17 +82,21 @@ function testsIn(
   project.compiled.push(suite.project);
   if (suite.tests.length === 0) return undefined;
   const scenario = testScenario(suite, project.fileName);
-  // The scenario's own code also describes each operation, which takes longer and changes no event.
-  const modules = [...suite.code.values()];
-  const plan = { run: "test", scenario: { ...scenario, code: () => modules }, seed, lines } as const;
+  // The scenario's own code describes each operation, which is slow. A journal needs only the hash of that run.
+  const withCode = (code: Code): Scenario => ({ ...scenario, code: () => [...code.values()] });
+  const plan = { run: "test", scenario: withCode(suite.code), seed, lines } as const;
   const { listed, failure } = suite.list({ include: [], exclude: [] }, seed);
   const tests = listed.flatMap((test, index) =>
     test.status === "included"
-      ? { test, plan: { ...plan, parameters: { test: index + 1, edition: NEWEST_EDITION } } }
+      ? {
+          test,
+          plan: { ...plan, parameters: { test: index + 1, edition: NEWEST_EDITION } },
+          assign: (node: Node) => suite.assign(node, index + 1),
+        }
       : [],
   );
   const failures = failure === undefined ? [] : [`the tests did not load: ${failure.trim()}`];
-  return { scenario, files, tests, failures };
+  return { scenario: withCode(suite.loggingCodeOf(NEWEST_EDITION, false)), files, tests, failures };
 }
 
 /** Throws a `CompileError`. */
@@ -101,7 +106,7 @@ export function prepareDiagnosis(
   options: DiagnosisOptions,
 ): PreparedDiagnosis {
   const { fileName = "project.exs", seed = 1, untilUs = UNTIL_US, onProgress = () => undefined } = options;
-  const lines = new Lines(files);
+  const lines = new Lines(files.filter(isSource));
   const project: Project = { elixir, fileName, files, lines, seed, compiled: [] };
   const hasTests = options.skipsTests !== true && files.some(isTestFile);
   onProgress({ phase: "compiling", done: 0, total: 2 });
@@ -112,7 +117,9 @@ export function prepareDiagnosis(
     project.compiled.some(({ ownFiles }) => ownFiles.has(file)) || SETTINGS.test(file);
   const facts = new SourceFacts(files.filter(isOwn), elixir.parse);
   lines.assignRoles(facts);
-  const notes = new Set(project.compiled.flatMap((compiled) => compiled.notes));
+  // Each environment has its own list of missing dependencies, and the tests' is enough.
+  const all = project.compiled.flatMap((compiled) => compiled.notes);
+  const notes = new Set(new Map(all.map((text) => [text.split(":")[0], text])).values());
   if (application === undefined && test === undefined) notes.add(NOTHING_RAN);
   const parameters = { nodes: 1, edition: NEWEST_EDITION };
   return {
