@@ -131,6 +131,48 @@ it("compiles and starts the dependencies that are used, and names the others", a
   expect(notes).not.toMatch(/telemetry|lint|docs/);
 });
 
+it("names a needed dependency that is missing as the cause, and keeps quiet about tools", async () => {
+  const tools = '{:credo, "1", only: [:dev, :test]}, {:own_lint, "1", only: :test, runtime: false}';
+  const files = {
+    "lib/item.ex": "defmodule Item do\n @derive Codec.Encoder\n defstruct [:a]\nend",
+    "lib/web.ex": "defmodule Web do\n use Codec.Router\n route :a\n route :b\nend",
+    "test/a_test.exs": testFile("ATest", {
+      struct: "%Item{}",
+      child: "start_supervised!(Web)",
+      "child of theirs": "start_supervised!({Codec.Pool, []})",
+    }),
+  };
+  const deps = `deps: [{:codec, "1"}, {:near, path: "../nowhere"}, ${tools}]`;
+  const { exitCode, stdout, stderr } = await runCli(
+    "test",
+    folderOf("unfetched", { ...files, "mix.exs": mix("app", deps) }),
+  );
+  expect([exitCode, stdout]).toEqual([
+    2,
+    expect.stringMatching(/mix deps.get.*\n {2}codec\n.*3 tests, 0 failures, 2 unsupported/s),
+  ]);
+  expect(stderr).toContain("these dependencies are missing: codec. To use them");
+  expect(stderr).toContain("near is left out: there is no mix.exs at its path ../nowhere");
+  expect(stderr.match(/warning:/g)).toHaveLength(1);
+  const typo = {
+    "mix.exs": mix("app", `deps: [${tools}]`),
+    "test/a_test.exs": testFile("ATest", { typo: "Nope.f()" }),
+  };
+  const { tests, notes } = await statuses(folderOf("tools", typo));
+  expect(tests["test typo"]).toContain("UndefinedFunctionError");
+  expect(notes).not.toContain("missing");
+});
+
+it.each(["third party", "../fetched"])("finds dependencies under the deps_path %s", async (path) => {
+  const project = folderOf(`moved ${path.length}`, {
+    "mix.exs": mix("app", `deps_path: "${path}", deps: [{:coins, "1"}]`),
+    [`${path}/coins/mix.exs`]: mix("coins"),
+    [`${path}/coins/lib/coins.ex`]: "defmodule Coins, do: def(one, do: 1)",
+    "test/a_test.exs": testFile("ATest", { a: "assert Coins.one() == 1" }),
+  });
+  expect(await statuses(project)).toEqual({ tests: { "test a": "passed" }, notes: "" });
+});
+
 it("opens a console on a library, with a dependency that none of its code names", async () => {
   const project = folderOf("library", {
     "mix.exs": mix("library", 'deps: [{:coins, "1"}]'),

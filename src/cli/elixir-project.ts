@@ -141,8 +141,7 @@ function folderOnHost(path: string, above: readonly string[] = []): Folder {
   return {
     name: basename(path),
     list: () => readdirSync(real).flatMap(ifReadable),
-    folderAt: (other) =>
-      existsSync(resolve(path, other, "mix.exs")) ? folderOnHost(resolve(path, other)) : undefined,
+    folderAt: (other) => (isFolder(resolve(path, other)) ? folderOnHost(resolve(path, other)) : undefined),
   };
 }
 

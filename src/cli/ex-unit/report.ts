@@ -34,7 +34,13 @@ export interface TestResult {
     readonly calls: readonly UnsupportedUse[];
     readonly reproduce: string;
   };
-  readonly unfinished?: { readonly seed: number; readonly budget: number };
+  readonly unfinished?: {
+    readonly seed: number;
+    readonly budget: number;
+    /** Of the line that ran last. */
+    readonly file?: string;
+    readonly line?: number;
+  };
   readonly hasFewerSeeds?: boolean;
   readonly leaks?: Leftovers;
 }
@@ -43,6 +49,7 @@ export interface SuiteReport {
   readonly results: readonly TestResult[];
   /** Of the tests' types. */
   readonly plurals: ReadonlyMap<string, string>;
+  readonly missingDependencies: readonly string[];
   /** The tests that `--max-failures` has cut off. */
   readonly notRun: number;
 }
@@ -103,7 +110,8 @@ const nameOf = ({ file, line, title }: TestResult): string =>
 export function reasonOf({ unsupported, unfinished }: TestResult): string {
   if (unsupported !== undefined)
     return `not supported in the simulator: ${unsupported.calls.map(callText).join("; ")}`;
-  return `more than ${unfinished?.budget} steps under seed ${unfinished?.seed}`;
+  const place = unfinished?.file === undefined ? "" : `, last at ${unfinished.file}:${unfinished.line}`;
+  return `more than ${unfinished?.budget} steps under seed ${unfinished?.seed}${place}`;
 }
 
 const section = (heading: string, lines: readonly string[]): string[] =>
@@ -140,7 +148,7 @@ function countsLine({ results, plurals }: SuiteReport): string {
 }
 
 export function summaryText(report: SuiteReport, wallMs: number): string {
-  const { results, notRun } = report;
+  const { results, notRun, missingDependencies } = report;
   const runs = results.reduce((sum, result) => sum + result.runs, 0);
   const failures = results.flatMap(({ failure }) => failure ?? []);
   const sections = [
@@ -150,7 +158,11 @@ export function summaryText(report: SuiteReport, wallMs: number): string {
     ),
     ...section("Not supported in the simulator, with the tests that reached it:", unsupportedLines(results)),
     ...section(
-      "Stopped at the budget, which --budget STEPS raises:",
+      "Missing dependencies, which may be the cause (mix deps.get fetches them):",
+      countOf(results, "unsupported") > 0 ? missingDependencies : [],
+    ),
+    ...section(
+      "Stopped at the budget, in an endless loop or a long computation (--budget STEPS raises it):",
       results.filter(({ unfinished }) => unfinished).map((test) => `${nameOf(test)}: ${reasonOf(test)}`),
     ),
     ...section(

@@ -30,6 +30,8 @@ export interface SuiteOptions extends Pick<ThreadOptions, "paths" | "search" | "
   readonly printer: Printer;
 }
 
+const CAUSE_MAX = 200;
+
 interface PendingTest {
   readonly job: TestJob;
   readonly report: (outcome: Outcome) => void;
@@ -85,17 +87,13 @@ const soleOutcome = (verdict: Verdict, { firstSeed }: Search): Outcome => ({
   wallMs: 0,
 });
 
-function printWarnings({ project }: TestSuite): void {
-  for (const text of project.notes) note(text);
-  for (const { file, line, message } of project.warnings)
-    process.stderr.write(`warning: ${message}\n  ${file}:${line}\n`);
-}
-
 export class SuiteRun {
   private readonly options: SuiteOptions;
   private readonly journals: Journals;
   private readonly results: TestResult[] = [];
   private readonly plurals = new Map<string, string>();
+  private readonly missingDependencies = new Set<string>();
+  private readonly noted = new Set<string>();
   /** The report in its order. */
   private readonly entries: (PendingTest | (() => void))[] = [];
   private reported = 0;
@@ -130,6 +128,7 @@ export class SuiteRun {
     return {
       results,
       plurals,
+      missingDependencies: [...this.missingDependencies],
       notRun: entries.slice(this.reported).filter((entry) => "job" in entry).length,
     };
   }
@@ -150,17 +149,24 @@ export class SuiteRun {
     const { filters, search, printer } = this.options;
     const later = (report: () => void): unknown => this.entries.push(report);
     if (suite.tests.length + suite.unsupportedModules.length === 0) return;
-    printWarnings(suite);
+    const { notes, warnings, missingDependencies } = suite.project;
+    this.note(notes);
+    for (const { file, line, message } of warnings)
+      process.stderr.write(`warning: ${message}\n  ${file}:${line}\n`);
+    for (const name of missingDependencies) this.missingDependencies.add(name);
     const listing = suite.list(filters, search.firstSeed, search.budget);
     const { listed, loading } = listing;
-    for (const text of listing.notes) note(text);
+    this.note(listing.notes);
     for (const [type, plural] of listing.plurals) this.plurals.set(type, plural);
     let first = 0;
     later(() => {
       first = this.results.length;
       const verdict = verdictOf({ ...listing, unsupported: loading.unsupported, output: loading.output });
       // What only follows from something unsupported has no entry, but it explains why no test ran.
-      const cause = verdict.status === "unsupported" ? (listing.failure ?? "") : "";
+      const isCut = verdict.status === "unsupported" && listing.failure !== undefined;
+      const cause = isCut
+        ? `No test of ${target.name} ran: ${listing.failure?.split("\n")[0]?.slice(0, CAUSE_MAX)}\n`
+        : "";
       this.addOwn(compiled, `loading ${target.name}`, verdict, 0);
       printer.output(cause);
     });
@@ -179,6 +185,11 @@ export class SuiteRun {
       else later(() => this.push({ ...placeOf(test), status, runs: 0, wallMs: 0 }));
     }
     if (listed.length > 0) later(() => this.afterSuite(compiled, this.results.slice(first)));
+  }
+
+  /** Each once, since the applications of an umbrella share most. */
+  private note(texts: readonly string[]): void {
+    for (const text of texts) if (this.noted.size < this.noted.add(text).size) note(text);
   }
 
   private afterSuite(compiled: Compiled, results: readonly TestResult[]): void {
@@ -221,7 +232,7 @@ export class SuiteRun {
     paths: readonly string[],
     evidence: Evidence = NO_EVIDENCE,
   ): void {
-    const { status, runs, seed, message, unsupported, hasFewerSeeds, leaks, wallMs } = outcome;
+    const { status, runs, seed, message, unsupported, stoppedAt, hasFewerSeeds, leaks, wallMs } = outcome;
     const { budget } = this.options.search;
     const raised = budget > TEST_BUDGET ? ` --budget ${budget}` : "";
     const reproduce = `mabeam test ${paths.join(" ")} --seed ${seed}${raised}`;
@@ -232,7 +243,7 @@ export class SuiteRun {
       wallMs,
       ...(message !== undefined && { failure: { seed, message, ...evidence, reproduce } }),
       ...(unsupported !== undefined && { unsupported: { seed, calls: unsupported, reproduce } }),
-      ...(status === "unfinished" && { unfinished: { seed, budget } }),
+      ...(status === "unfinished" && { unfinished: { seed, budget, ...stoppedAt } }),
       ...(hasFewerSeeds === true && { hasFewerSeeds }),
       ...(leaks !== undefined && { leaks }),
     });

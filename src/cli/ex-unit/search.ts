@@ -28,6 +28,7 @@ export interface Outcome {
   /** The simulator itself has thrown, so another run would only throw again. */
   readonly isCrash?: boolean;
   readonly unsupported?: readonly UnsupportedUse[];
+  readonly stoppedAt?: TestRun["stoppedAt"];
   /** It has passed under fewer seeds than were asked for, because its runs are long. */
   readonly hasFewerSeeds?: boolean;
   /** What outlived it under the first seed. */
@@ -37,16 +38,22 @@ export interface Outcome {
   readonly wallMs: number;
 }
 
-export type Verdict = Pick<Outcome, "status" | "message" | "isCrash" | "unsupported" | "output">;
+export type Verdict = Pick<
+  Outcome,
+  "status" | "message" | "isCrash" | "unsupported" | "stoppedAt" | "output"
+>;
 
-/** The runs of a test may take a thousandth of the budget on average, and in any case a tenth in all. */
-const allowanceOf = ({ seeds, budget }: Search): number => (Math.max(100, seeds) * budget) / 1000;
+/** The runs of a test may take a quarter of the budget in all, and more in proportion with over 100 seeds. */
+const allowanceOf = ({ seeds, budget }: Search): number => (Math.max(100, seeds) * budget) / 400;
 
-/** A failure after something unsupported is most likely its consequence. */
-export function verdictOf({ failure, unsupported, isOverBudget, output }: TestRun): Verdict {
+/** A failure is most likely the consequence if the test has reached something unsupported, or a process has died of it while loading. */
+export function verdictOf(run: TestRun): Verdict {
+  const { failure, isOverBudget, stoppedAt, output } = run;
+  const unsupported =
+    run.unsupported.length === 0 && failure !== undefined ? run.loading.fatal : run.unsupported;
   if (unsupported.length > 0) return { status: "unsupported", unsupported, output };
   if (failure !== undefined) return { status: "failed", message: failure, output };
-  return { status: isOverBudget ? "unfinished" : "passed", output };
+  return isOverBudget ? { status: "unfinished", stoppedAt, output } : { status: "passed", output };
 }
 
 function crashOf(error: unknown): Verdict {

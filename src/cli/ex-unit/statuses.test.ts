@@ -69,9 +69,24 @@ const FILES = {
   ),
   "long_test.exs": caseOf(
     "Long",
-    `test "operates", do: for(_ <- 1..500, do: Process.whereis(:a))
-    test "operates more", do: for(_ <- 1..30_000, do: Process.whereis(:a))
-    test "computes", do: Enum.reduce(1..9_000_000, &max/2)`,
+    `test "operates", do: for(_ <- 1..2_000, do: Process.whereis(:a))
+    test "operates more", do: for(_ <- 1..120_000, do: Process.whereis(:a))
+    test "computes", do: Enum.reduce(1..9_000_000, &max/2)
+    test "hashes", do: for(_ <- 1..40, do: :crypto.hash(:sha256, :binary.copy("a", 300_000)))
+    test "lists a map", do: then(Map.new(1..9_000, &{&1, 0}), fn map -> for _ <- 1..300, do: :erlang.phash2(map) end)`,
+  ),
+  "died_test.exs": `spawn(fn -> Process.register(self(), :port) && ${PORT} end)\n${RESCUED}\n${caseOf(
+    "Died",
+    'test "needs it", do: send(:port, 1)\ntest "does not", do: :ok',
+  )}`,
+  "own_test.exs": `${RESCUED}\n${caseOf("Own", 'test "a", do: flunk()')}`,
+  "node_test.exs": caseOf(
+    "NodeTest",
+    `test "a" do
+      ref = Process.monitor(:nobody)
+      assert_receive {:DOWN, ^ref, _, {:nobody, :nonode@nohost}, _}
+      flunk(inspect({node(), node(self()), Node.alive?()}))
+    end`,
   ),
   "text_test.exs": caseOf(
     "Text",
@@ -122,6 +137,10 @@ it.each([
   ["test rescued_test.exs", 2, /rescued_test\.exs:3: Port\.open\/2\n +rescued_test\.exs:3: test a/],
   ["test helper_test.exs", 2, /helper_test\.exs:1: Port\.open\/2\n +loading.*2 tests, 0 failures, 1 unsup/s],
   ["test stopped_test.exs", 2, /stopped_test\.exs:1: Port\.open\/2\n +loading.*1 test, 0 failures, 1 unsup/s],
+  ["test died_test.exs", 2, /died_test\.exs:1: Port[^?]*test needs it.*3 tests, 0 failures, 2 unsup/s],
+  ["test own_test.exs", 1, /2 tests, 1 failure, 1 unsup/],
+  ["test node_test.exs", 1, /{:nonode@nohost, :nonode@nohost, false}.*journal:/s],
+  ["run stopped_test.exs --until 1s", 1, /tests_pass.*Port\.open\/2 is not supported/s],
   ["run rescued_test.exs --until 1s", 1, /tests_pass.*Port\.open\/2 is not supported/s],
   ["run helper_test.exs --until 1s", 1, /tests_pass.*Port\.open\/2 is not supported/s],
   ["test after_test.exs", 1, /ExUnit\.after_suite\n.*too late/],
@@ -139,9 +158,17 @@ it("gives a long test fewer seeds, and does not pass one that exhausts the budge
       expect.stringMatching(/^test operates \(Long\): passed [2-4]$/),
       "test operates more (Long): unfinished 1",
       "test computes (Long): unfinished 1",
+      "test hashes (Long): unfinished 1",
+      "test lists a map (Long): unfinished 1",
     ],
   ]);
   expect(JSON.parse(stdout).tests[0].hasFewerSeeds).toBe(true);
+  expect(JSON.parse(stdout).tests[2].unfinished).toEqual({
+    seed: 1,
+    budget: 20000,
+    file: "long_test.exs",
+    line: 5,
+  });
 });
 
 it("writes JUnit XML in which any title and message is text", async () => {

@@ -82,10 +82,13 @@ function settingsOf({ positional, values }: ParsedOptions): Result<Settings> {
   });
 }
 
-function jsonText({ results, notRun }: SuiteReport, { firstSeed, seeds }: Search): string {
+function jsonText(
+  { results, notRun, missingDependencies }: SuiteReport,
+  { firstSeed, seeds }: Search,
+): string {
   const counts = Object.fromEntries(STATUSES.map((status) => [status, countOf(results, status)]));
   const tests = results.map((result) => ({ ...result, wallMs: undefined }));
-  return `${JSON.stringify({ firstSeed, seeds, ...counts, notRun, tests })}\n`;
+  return `${JSON.stringify({ firstSeed, seeds, ...counts, notRun, missingDependencies, tests })}\n`;
 }
 
 async function runTests(args: readonly string[]): Promise<number> {

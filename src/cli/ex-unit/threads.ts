@@ -46,7 +46,9 @@ function startWorker(): { thread: Worker; remote: TestWorker; death: Promise<nev
   const channel = { workerData: port2, transferList: [port2] };
   // What it would print while reading the project, the main thread has printed.
   const thread = new Worker(new URL(ENTRY, import.meta.url), { ...channel, stdout: true, stderr: true });
-  const death = new Promise<never>((_, reject) => thread.on("error", reject));
+  const death = new Promise<never>((_, reject) => {
+    thread.on("error", reject).on("exit", (code) => reject(new Error(`it ended with the code ${code}`)));
+  });
   return { thread, remote: wrap<TestWorker>(port1 as unknown as Endpoint), death };
 }
 

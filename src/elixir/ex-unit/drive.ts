@@ -1,19 +1,22 @@
 /** Steps a node that runs tests, within a budget of counted work, and collects what happens. */
 
-import type { Node, Term } from "../../engine/kernel/index.ts";
+import type { Node, Pid, Term } from "../../engine/kernel/index.ts";
 import { TEST_EVENTS, type TestNews } from "../natives/ex-unit.ts";
 import { HALT_EVENT } from "../natives/processes.ts";
+import { MACHINE } from "../runtime/machine.ts";
 import { OUTPUT_EVENT, outputTextOf } from "../runtime/output.ts";
-import { UNSUPPORTED_EVENT, type UnsupportedUse } from "../runtime/unsupported.ts";
+import { placeOf, UNSUPPORTED_EVENT, type UnsupportedUse } from "../runtime/unsupported.ts";
 import { operationsOn } from "../scheduling/policies.ts";
 import { METER } from "../terms/meter.ts";
 
 export const DEADLOCK = "** (deadlock) the test waits for a message that no process will send\n";
 
-/** In steps. It is above the limits that find an endless loop, because those name its line. */
-export const TEST_BUDGET = 10_000_000;
+/** In steps. */
+export const TEST_BUDGET = 2_000_000;
 /** This many function calls take about as long as one event. */
 const WORK_PER_STEP = 100;
+/** So that a busy wait reaches the scheduler's limit on operations, and fails as an endless loop, within the budget. */
+const OPERATIONS_PER_STEP = 4;
 
 /** It must not change the node while the run lasts. */
 export interface TestObserver {
@@ -27,9 +30,12 @@ export interface Phase {
   readonly failure: string | undefined;
   /** Each place once, in the order in which they were reached. */
   readonly unsupported: readonly UnsupportedUse[];
+  /** Those of them whose process has ended since. */
+  readonly fatal: readonly UnsupportedUse[];
   readonly isOverBudget: boolean;
+  /** The user's line that ran last, if the budget was used up. */
+  readonly stoppedAt: Pick<UnsupportedUse, "file" | "line"> | undefined;
   readonly output: string;
-  /** Events, shared operations and the work of `METER` in hundreds. */
   readonly steps: number;
 }
 
@@ -45,15 +51,19 @@ export const placeKeyOf = ({ what, file, line }: UnsupportedUse): string => `${f
 export function drive(node: Node, phase: "loading" | "task", budget: number, observer?: TestObserver): Phase {
   const lastEvent = phase === "loading" ? TEST_EVENTS.loaded : TEST_EVENTS.finished;
   const unsupported = new Map<string, UnsupportedUse>();
+  const reachedBy = new Map<string, Pid | undefined>();
   let failure: string | undefined;
+  let at: Term = null;
   let [output, isOver] = ["", false];
   node.onEmit = (event, data) => {
     const metered = METER.work;
     observer?.onEmit?.(event, data);
     METER.work = metered;
     if (isOver) return;
-    if (event === UNSUPPORTED_EVENT)
+    if (event === UNSUPPORTED_EVENT) {
       unsupported.set(placeKeyOf(data as UnsupportedUse), data as UnsupportedUse);
+      reachedBy.set(placeKeyOf(data as UnsupportedUse), node.current?.pid);
+    }
     if (event === OUTPUT_EVENT) output += outputTextOf(data);
     failure = failureIn(event, data);
     isOver = failure !== undefined || event === lastEvent || (phase === "task" && unsupported.size > 0);
@@ -64,11 +74,19 @@ export function drive(node: Node, phase: "loading" | "task", budget: number, obs
     METER.work = 0;
     if (!node.step()) break;
     work += METER.work;
-    steps = ++events + operationsOn(node) - operationsBefore + Math.floor(work / WORK_PER_STEP);
+    at = MACHINE.at ?? at;
+    const operations = operationsOn(node) - operationsBefore;
+    steps = ++events + Math.floor(operations / OPERATIONS_PER_STEP + work / WORK_PER_STEP);
     observer?.afterStep?.();
   }
   const isOverBudget = !isOver && steps > budget;
   if (!isOver && !isOverBudget) failure = DEADLOCK;
   isOver = true;
-  return { failure, unsupported: [...unsupported.values()], isOverBudget, output, steps };
+  const uses = [...unsupported.values()];
+  const fatal = uses.filter((use) => {
+    const pid = reachedBy.get(placeKeyOf(use));
+    return pid !== undefined && node.find(pid) === undefined;
+  });
+  const stoppedAt = isOverBudget && at !== null ? placeOf(at) : undefined;
+  return { failure, unsupported: uses, fatal, isOverBudget, stoppedAt, output, steps };
 }

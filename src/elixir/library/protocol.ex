@@ -73,6 +73,10 @@ defmodule Protocol do
     any = Module.concat(protocol, Any)
 
     cond do
+      # Any use of the protocol is unsupported, so the struct can do without it.
+      :elixir.of_missing_dependency?(protocol) ->
+        nil
+
       macro_exported?(protocol, :__deriving__, 2) ->
         quote do: unquote(protocol).__deriving__(unquote(module), unquote(options))
 

@@ -11,7 +11,7 @@ import { externalFun } from "../runtime/closures.ts";
 import { context, raiseMessage } from "../runtime/errors.ts";
 import { callNow } from "../runtime/execution.ts";
 import { MACHINE } from "../runtime/machine.ts";
-import { type DefinitionKind, findModule, requireModule } from "../runtime/modules.ts";
+import { type DefinitionKind, findModule, isOfMissingDependency, requireModule } from "../runtime/modules.ts";
 import { raiseUnsupported } from "../runtime/unsupported.ts";
 import type { Ast } from "../syntax/ast.ts";
 import { toTerm } from "../syntax/ast-terms.ts";
@@ -258,6 +258,7 @@ export const COMPILATION_MODULES: readonly NativeModule[] = [
       "next_counter/0": () => scopeOf(null)?.nextCounter() ?? context().makeRef().serial,
       "struct_info/1": (name) => structInfo(requireModule(atomArgument(name))),
       "module?/1": (name) => typeof name === "string" && findModule(name) !== undefined,
+      "of_missing_dependency?/1": (name) => typeof name === "string" && isOfMissingDependency(name),
       "definition_kind/3": (module, name, arity) =>
         findModule(atomArgument(module))?.functions.get(keyOf([name, arity] as Tuple))?.kind ?? null,
     },

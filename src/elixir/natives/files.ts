@@ -91,7 +91,7 @@ class FileSystem {
     if (kind === "directory") refuse("eisdir");
     if ((mode & READABLE) === 0) refuse("eacces");
     if (typeof contents !== "string") return contents.bytes;
-    const what = `reading ${inProject(contents)}, which was too large to load or is not in this journal,`;
+    const what = `reading ${inProject(contents)} (over the size limit for data files, or not in this journal)`;
     return this.project.read(contents) ?? raiseUnsupported(what);
   }
 

@@ -4,7 +4,7 @@ import { error, exit, raiseThrow, type Term } from "../../engine/kernel/index.ts
 import { callFun, callRemote, externalFun, publicModule } from "../runtime/closures.ts";
 import { badArgument, currentStack, reraise } from "../runtime/errors.ts";
 import { MACHINE } from "../runtime/machine.ts";
-import { findExported, findModule, moduleNames } from "../runtime/modules.ts";
+import { findExported, findModule, moduleNames, noteUnknownExport } from "../runtime/modules.ts";
 import { adopted } from "../terms/foreign.ts";
 import * as kinds from "../terms/kinds.ts";
 import { listOf } from "../terms/lists.ts";
@@ -61,8 +61,11 @@ const APPLY: Functions = {
   "apply/3": (module, name, args) => callRemote(module, name, listArgument(args, 3)),
 };
 
-const isExported = (module: Term, name: Term, arity: Term): boolean =>
-  findExported(atomArgument(module), atomArgument(name, 2), integerArgument(arity, 3)) !== undefined;
+function isExported(module: Term, name: Term, arity: Term): boolean {
+  const found = findExported(atomArgument(module), atomArgument(name, 2), integerArgument(arity, 3));
+  if (found === undefined) noteUnknownExport(atomArgument(module), `${String(name)}/${String(arity)}`);
+  return found !== undefined;
+}
 
 export const KERNEL_MODULES: readonly NativeModule[] = [
   {

@@ -5,6 +5,7 @@ import { badArgument } from "../runtime/errors.ts";
 import { binary, codePointAt, encodeUtf8, textOf, utf8Length } from "../terms/binaries.ts";
 import { isBinary } from "../terms/kinds.ts";
 import { itemsOf, listOf } from "../terms/lists.ts";
+import { countBytes } from "../terms/meter.ts";
 import { atomArgument, bytesArgument, integerArgument, textArgument } from "./arguments.ts";
 import type { NativeModule } from "./native-module.ts";
 
@@ -39,6 +40,7 @@ function codePointsOf(bytes: string): string[] {
 /** Applies `change` to each stretch of valid UTF-8, and keeps the invalid bytes between them. */
 function inValidParts(bytes: string, change: (text: string) => readonly string[]): string[] {
   const pieces: string[] = [];
+  countBytes(bytes.length);
   for (let [start, offset] = [0, 0]; offset <= bytes.length; ) {
     const point = offset < bytes.length ? codePointAt(bytes, offset) : -1;
     if (point < 0) {
@@ -88,6 +90,7 @@ function findAll(subject: Term, pattern: Term, limit: Term): Term {
     found.push([first.at, first.needle.length]);
     from = first.at + first.needle.length;
   }
+  for (const { at } of needles) countBytes((at < 0 ? bytes.length : at) >> 6);
   return listOf(found);
 }
 
@@ -108,6 +111,7 @@ export const STRING_MODULES: readonly NativeModule[] = [
       "graphemes/1": (text) => binaries(graphemesOf(bytesArgument(text))),
       "grapheme_count/1": (text) => {
         const bytes = bytesArgument(text);
+        countBytes(bytes.length >> 3);
         return ONE_BYTE_EACH.test(bytes) ? bytes.length : graphemesOf(bytes).length;
       },
       "first_grapheme/1": (text) => binary(firstGrapheme(bytesArgument(text))),

@@ -7,8 +7,8 @@ import { PROJECT_DISKS } from "../natives/files.ts";
 import { CLOSURES } from "../runtime/closures.ts";
 import { digestOf } from "../runtime/code-changes.ts";
 import { atCompileTime } from "../runtime/execution.ts";
-import { activate, EMPTY_PROGRAM, linkTo, type Program } from "../runtime/modules.ts";
-import { CompileError } from "../syntax/compile-error.ts";
+import { activate, type ElixirModule, EMPTY_PROGRAM, linkTo, type Program } from "../runtime/modules.ts";
+import { CompileError, type Problem } from "../syntax/compile-error.ts";
 import type { Parse } from "../syntax/syntax-node.ts";
 import type { Fun, Tuple } from "../terms/kinds.ts";
 import { EMPTY, itemsOf, keywordValue, listOf } from "../terms/lists.ts";
@@ -54,6 +54,8 @@ export interface CompiledProject extends Compiled {
   readonly hasConsole: boolean;
   /** Whether some file is a script: it has a top-level expression that is no definition. */
   readonly hasExpressions: boolean;
+  /** Those that `mix deps.get` would fetch. */
+  readonly missingDependencies: readonly string[];
   /** What was left out, as sentences. */
   readonly notes: readonly string[];
 }
@@ -107,6 +109,16 @@ function configFileOf({ files, manifest }: Build, projects: readonly MixProject[
   );
 }
 
+/** A module that is unsupported needs one warning: after a `use` that fails, each macro of it would give another. */
+function withoutConsequences(warnings: readonly Problem[], { modules }: Program): Problem[] {
+  const warned = new Set<ElixirModule>();
+  const all = [...modules.values()].sort((a, b) => (a.line ?? 0) - (b.line ?? 0));
+  return warnings.filter(({ file, line, isUnsupported }) => {
+    const around = isUnsupported && all.findLast((one) => one.file === file && (one.line ?? 0) <= line);
+    return !around || around.unsupported === undefined || warned.size < warned.add(around).size;
+  });
+}
+
 /** It adds to `notes` as it goes, so that an error can show them. */
 function compileAll(build: Build, notes: string[]): CompiledProject {
   const { compilation, files, disk, manifest, environment } = build;
@@ -115,7 +127,7 @@ function compileAll(build: Build, notes: string[]): CompiledProject {
   allowRequiring(build);
   const projects = readMixFiles(build);
   const ownModules = new Set(program.modules.keys());
-  const dependencies = findDependencies(build, projects);
+  const dependencies = findDependencies(build, projects, sourcesOf(build, projects));
   notes.push(...dependencies.notes, ...notesOn(files, projects));
   const chosen = projects.find(({ folder }) => folder === manifest?.main) ?? projects.at(-1);
   callProject("mix.exs", "choose", [chosen?.config ?? EMPTY]);
@@ -144,7 +156,7 @@ function compileAll(build: Build, notes: string[]): CompiledProject {
   return {
     program,
     main,
-    warnings: check(compilation),
+    warnings: withoutConsequences(check(compilation), program),
     applications: projects.flatMap(({ app }) => app ?? []),
     withCallback: projects.flatMap(
       ({ app, specification }) => (keywordValue(specification, "mod") && app) || [],
@@ -155,6 +167,7 @@ function compileAll(build: Build, notes: string[]): CompiledProject {
     ...(manifest && { disk }),
     hasConsole: manifest?.hasConsole === true,
     hasExpressions,
+    missingDependencies: dependencies.missing,
     notes,
   };
 }

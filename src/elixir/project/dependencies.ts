@@ -5,6 +5,7 @@ import { check } from "../compiler/compile-source.ts";
 import { CompileError } from "../syntax/compile-error.ts";
 import { isTuple } from "../terms/kinds.ts";
 import { itemsOf, keywordValue } from "../terms/lists.ts";
+import type { ProjectFile } from "./bundle.ts";
 import type { Fetched } from "./checkout.ts";
 import { type Build, callProject, type Declared, isCompiledBy, type MixProject, readMixFile } from "./mix.ts";
 
@@ -12,6 +13,10 @@ import { type Build, callProject, type Declared, isCompiledBy, type MixProject, 
 const BUILT_IN = new Set(
   "kernel stdlib elixir logger crypto runtime_tools telemetry fuse poolboy".split(" "),
 );
+
+/** Tools that projects usually declare without `runtime: false`. */
+const TOOLS =
+  /^(credo|dialyxir|ex_doc|earmark|excoveralls|inch_ex|benchee\w*|sobelow|doctor|mix_test_\w+|mix_audit|junit_formatter)$/;
 
 const OUT_OF_SCOPE: readonly (readonly [RegExp, string])[] = [
   [/^phoenix(_live_view|_ecto)?$/, "Phoenix needs sockets"],
@@ -31,6 +36,8 @@ export interface Dependencies {
   readonly unused: readonly string[];
   /** Applications that others need, and that cannot be loaded. */
   readonly absent: readonly string[];
+  /** Those that `mix deps.get` would fetch, without the tools that no code names. */
+  readonly missing: readonly string[];
   readonly notes: readonly string[];
 }
 
@@ -43,11 +50,20 @@ const fetchedOf = ({ manifest }: Build, name: string): Fetched | undefined =>
 const listed = (names: readonly string[], sentence: (list: string) => string): string[] =>
   names.length > 0 ? [sentence(names.join(", "))] : [];
 
+const PLAIN_ENTRY: Omit<Declared, "name"> = {
+  path: undefined,
+  folder: undefined,
+  isOptional: false,
+  isStarted: true,
+  isTool: false,
+  environment: "prod",
+};
+
 class Resolver {
   readonly found = new Map<string, Dependency>();
   readonly unused: string[] = [];
   readonly erlang: string[] = [];
-  readonly missing: string[] = [];
+  readonly missing: Declared[] = [];
   readonly failed = new Map<string, string>();
   readonly seen: Set<string>;
   private readonly build: Build;
@@ -64,18 +80,18 @@ class Resolver {
   }
 
   /** Returns its own dependencies. An optional one counts only if the project has it too. */
-  private resolve({ name, folder, environment }: Declared): readonly Declared[] {
+  private resolve(declared: Declared): readonly Declared[] {
+    const { name, path, folder, environment } = declared;
     const { build } = this;
     const fetched = fetchedOf(build, name);
     const source = [folder, `${this.depsFolder}${name}/`]
       .map((one) => build.files.find(({ file }) => file === `${one}mix.exs`))
       .find((one) => one !== undefined);
     if (source === undefined) {
-      (fetched === undefined ? this.missing : fetched.use === "erlang" ? this.erlang : this.unused).push(
-        name,
-      );
-      const rest = { folder: undefined, isOptional: false, isStarted: true, environment: "prod" };
-      return (fetched?.needs ?? []).map((inner) => ({ name: inner, ...rest }));
+      if (fetched !== undefined) (fetched.use === "erlang" ? this.erlang : this.unused).push(name);
+      else if (path === undefined) this.missing.push(declared);
+      else this.failed.set(name, `there is no mix.exs at its path ${path}, or that cannot be read from here`);
+      return (fetched?.needs ?? []).map((inner) => ({ ...PLAIN_ENTRY, name: inner }));
     }
     callProject(source.file, "begin", [environment]);
     try {
@@ -104,10 +120,25 @@ function inOrder(found: ReadonlyMap<string, Dependency>): Dependency[] {
   return ordered;
 }
 
-export function findDependencies(build: Build, projects: readonly MixProject[]): Dependencies {
+/** Whether code calls, uses or imports a module that is named after the dependency, as `ExDoc` is after `ex_doc`. */
+function isNamedIn(sources: readonly ProjectFile[], { name }: Declared): boolean {
+  const root = name.replaceAll("_", "");
+  const use = new RegExp(`^[^#\\n]*(\\b${root}\\.\\w|\\b(use|import|require) ${root}\\b)`, "im");
+  return /^\w+$/.test(name) && sources.some(({ text }) => use.test(text));
+}
+
+/** `sources` are the project's own files that are compiled. */
+export function findDependencies(
+  build: Build,
+  projects: readonly MixProject[],
+  sources: readonly ProjectFile[],
+): Dependencies {
   const { compilation, environment } = build;
   const known = compilation.unsupported.length;
-  const { found, unused, erlang, missing, failed, seen } = new Resolver(build, projects);
+  const { found, unused, erlang, missing: unfetched, failed, seen } = new Resolver(build, projects);
+  const isIdle = (one: Declared): boolean => (one.isTool || TOOLS.test(one.name)) && !isNamedIn(sources, one);
+  const idle = unfetched.filter(isIdle).map(({ name }) => name);
+  const missing = unfetched.map(({ name }) => name).filter((name) => !idle.includes(name));
   compilation.unsupported.length = known;
   callProject("mix.exs", "begin", [environment]);
   const extra = [...new Set([...projects, ...found.values()].flatMap(applicationsIn))].filter(
@@ -128,7 +159,7 @@ export function findDependencies(build: Build, projects: readonly MixProject[]):
       ),
     ),
   ];
-  return { found: inOrder(found), unused, absent: [...unavailable, ...extra], notes };
+  return { found: inOrder(found), unused, absent: [...unavailable, ...idle, ...extra], missing, notes };
 }
 
 function callbackOf({ specification }: Dependency): Term {

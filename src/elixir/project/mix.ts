@@ -33,10 +33,14 @@ export interface Build {
 /** An entry of `deps` that applies in its project's environment. */
 export interface Declared {
   readonly name: string;
+  /** Its `path:`, as written. */
+  readonly path: string | undefined;
   /** Of a `path:` inside the project. */
   readonly folder: string | undefined;
   readonly isOptional: boolean;
   readonly isStarted: boolean;
+  /** It has `only:` and is not started, as is usual for a linter. */
+  readonly isTool: boolean;
   readonly environment: string;
 }
 
@@ -100,11 +104,13 @@ export function readMixFile(build: Build, source: ProjectFile): MixProject {
   const pathOf = (path: Term): string | undefined => pathFrom(folder, textOf(path as Binary));
   const folderAt = (path: Term): string | undefined => pathOf(path)?.replace(/.$/, "$&/");
   const foldersAt = (list: Term): string[] => (itemsOf(list) ?? []).flatMap((path) => folderAt(path) ?? []);
-  const declared = ([name, path, isOptional, isStarted, environment]: Tuple): Declared => ({
+  const declared = ([name, path, isOptional, isStarted, isTool, environment]: Tuple): Declared => ({
     name: name as string,
+    path: path === null ? undefined : textOf(path as Binary),
     folder: path === null ? undefined : folderAt(path),
     isOptional: isOptional === true,
     isStarted: isStarted === true,
+    isTool: isTool === true,
     environment: environment as string,
   });
   const testPaths = keywordValue(config, "test_paths");

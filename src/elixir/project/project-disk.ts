@@ -93,14 +93,11 @@ export class ProjectDisk {
     this.whileRunning = new Reads();
   }
 
-  /** The bundle without what neither the compiler nor a run has read; undefined if that is all of it. */
-  filesRead(): ProjectFile[] | undefined {
+  /** The bundle without what neither the compiler nor a run has read. */
+  filesRead(): ProjectFile[] {
     const both = [this.whileCompiling, this.whileRunning];
     const isRead = (path: string): boolean => both.some(({ contents }) => contents.has(path));
     const kept = this.bundle.filter((one) => isMark(one) || isRead(absolute(pathOf(one))));
-    const { sizes: before = {}, folders: empty = [] } = this.manifest;
-    if (kept.length === this.bundle.length && Object.keys(before).length + empty.length === 0)
-      return undefined;
     const seen = [...new Set(both.flatMap(({ names }) => [...names]))]
       .filter((path) => path.startsWith(`${PROJECT_ROOT}/`))
       .sort();

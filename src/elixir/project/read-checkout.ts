@@ -36,7 +36,7 @@ export type Entry = Folder | { readonly name: string; readonly open: () => Later
 export interface ReadOptions {
   /** How much data is loaded: of files that the source names, or whose folder it names, and of the others. */
   readonly dataBytes: { readonly named: number; readonly others: number };
-  /** Whether the data files are left out unless the source has a call that may read one. */
+  /** Whether the data files are only listed unless the source has a call that may read one. */
   readonly needsFileCalls?: boolean;
   readonly manifest?: Manifest;
 }
@@ -92,6 +92,11 @@ interface Dependency extends DependencySource {
 const isErlang = ({ files, listing }: Dependency): boolean =>
   files.length === 0 && [...listing.files.keys()].some(isErlangFile);
 
+/** Other folders are not searched, wherever a path in mix.exs leads. */
+function* isPackage(folder: Folder): Reading<boolean> {
+  return (yield* awaited(folder.list())).some(({ name }) => name === "mix.exs" || name === "src");
+}
+
 function* readDependency(folder: Folder, name: string, path: string): Reading<Dependency> {
   const listing = yield* walk(folder, path, { files: new Map(), folders: [] }, UNUSED_FOLDER);
   const mixFile = `${path}mix.exs`;
@@ -110,11 +115,35 @@ const pathDependencies = (mix: string): (readonly [name: string, path: string])[
     ),
   );
 
-/** A `path:` dependency outside the project takes the place `deps/NAME` in the bundle. */
-function* readDependencies(top: Folder, mixFiles: readonly ProjectFile[]): Reading<Dependency[]> {
-  const root = mixFiles.map(({ file }) => folderOf(file)).sort((a, b) => a.length - b.length)[0];
-  if (root === undefined) return [];
-  const places = new Map((yield* foldersIn(top, `${root}deps`)).map((folder) => [folder.name, folder]));
+const isMixFile = ({ file }: ProjectFile): boolean => /(^|\/)mix\.exs$/.test(file);
+
+/** Where Mix fetches to. */
+interface DepsFolder {
+  /** The folder of the outermost mix.exs. */
+  readonly root: string;
+  /** From the top folder. */
+  readonly path: string;
+  /** Its path in the bundle, unless it is outside. */
+  readonly inside: string | undefined;
+}
+
+function depsFolderOf(sources: readonly ProjectFile[]): DepsFolder | undefined {
+  const [outermost] = sources.filter(isMixFile).sort((a, b) => a.file.length - b.file.length);
+  if (outermost === undefined) return undefined;
+  const root = folderOf(outermost.file);
+  const path = /^[^#\n]*\bdeps_path:[^",\n]*"([^"#]+)"/m.exec(outermost.text)?.[1] ?? "deps";
+  return { root, path: path.startsWith("/") ? path : root + path, inside: pathFrom(root, path) };
+}
+
+/** Wherever a dependency comes from, it takes the place `deps/NAME` in the bundle. */
+function* readDependencies(
+  top: Folder,
+  mixFiles: readonly ProjectFile[],
+  { root, path: depsPath, inside }: DepsFolder,
+): Reading<Dependency[]> {
+  const holder = inside === undefined ? top.folderAt?.(depsPath) : top;
+  const fetched = holder === undefined ? [] : yield* foldersIn(holder, inside ?? "");
+  const places = new Map(fetched.map((folder) => [folder.name, folder]));
   const outside = new Map<string, Folder>();
   const follow = (from: Folder, name: string, path: string): void => {
     const folder = outside.has(name) ? undefined : from.folderAt?.(path);
@@ -126,12 +155,13 @@ function* readDependencies(top: Folder, mixFiles: readonly ProjectFile[]): Readi
         follow(top, name, path.startsWith("/") ? path : folderOf(file) + path);
   const found: Dependency[] = [];
   for (const [name, folder] of outside) {
+    if (!(yield* isPackage(folder))) continue;
     const dependency = yield* readDependency(folder, name, `${root}deps/${name}/`);
     found.push(dependency);
     for (const [inner, path] of pathDependencies(dependency.mix)) follow(folder, inner, path);
   }
   for (const [name, folder] of places)
-    if (!outside.has(name) && /^\w+$/.test(name))
+    if (!outside.has(name) && /^\w+$/.test(name) && (yield* isPackage(folder)))
       found.push(yield* readDependency(folder, name, `${root}deps/${name}/`));
   return found.filter((one) => one.mix !== "" || isErlang(one)).sort((a, b) => (a.name < b.name ? -1 : 1));
 }
@@ -140,7 +170,7 @@ function* readDependencies(top: Folder, mixFiles: readonly ProjectFile[]): Readi
 function* readData(
   data: ReadonlyMap<string, OpenFile>,
   sources: readonly ProjectFile[],
-  { dataBytes }: ReadOptions,
+  dataBytes: ReadOptions["dataBytes"],
 ): Reading<{ files: ProjectFile[]; sizes: Record<string, number> }> {
   const words = new Set<string>();
   for (const { text } of data.size > 0 ? sources : [])
@@ -163,15 +193,20 @@ function* readData(
   return { files: inPathOrder(files), sizes: Object.fromEntries(sizes) };
 }
 
-/** `sources` are the Elixir files of `top`. Throws a sentence if the dependencies are too large. */
+/** `found` are the Elixir files of `top`. Throws a sentence if the dependencies are too large. */
 export function* readCheckout(
   top: Folder,
-  sources: readonly ProjectFile[],
+  found: readonly ProjectFile[],
   options: ReadOptions,
 ): Reading<readonly ProjectFile[]> {
-  const { files: data, folders } = yield* walk(top, "", { files: new Map(), folders: [] });
-  const mixFiles = sources.filter(({ file }) => /(^|\/)mix\.exs$/.test(file));
-  const all = yield* readDependencies(top, mixFiles);
+  const deps = depsFolderOf(found);
+  const isOwn = (path: string): boolean => !(deps?.inside && path.startsWith(`${deps.inside}/`));
+  const sources = found.filter(({ file }) => isOwn(file));
+  const everything = yield* walk(top, "", { files: new Map(), folders: [] });
+  const data = new Map([...everything.files].filter(([path]) => isOwn(path)));
+  const folders = everything.folders.filter(isOwn);
+  const mixFiles = sources.filter(isMixFile);
+  const all = deps === undefined ? [] : yield* readDependencies(top, mixFiles, deps);
   const named = namedFiles(sources, all, options.manifest?.hasConsole === true);
   const used = all.filter(({ name }) => named.fetched.get(name)?.use !== "unused");
   const added = inPathOrder([
@@ -184,8 +219,10 @@ export function* readCheckout(
     for (const [path, file] of listing.files) if (!path.endsWith(".ex")) data.set(path, file);
   for (const { file } of [...sources, ...added]) if (isElixirFile(file)) data.delete(file);
   const usesFiles = ({ text }: ProjectFile): boolean => FILE_CALL.test(text);
-  if (options.needsFileCalls === true && ![...sources, ...added].some(usesFiles)) data.clear();
-  const { files, sizes } = yield* readData(data, [...sources, ...added], options);
+  const needsData = options.needsFileCalls !== true || [...sources, ...added].some(usesFiles);
+  if (!needsData && deps === undefined) data.clear();
+  const limits = needsData ? options.dataBytes : { named: -1, others: -1 };
+  const { files, sizes } = yield* readData(data, [...sources, ...added], limits);
   const fetchedOf = (dependency: Dependency): [string, Fetched] => [
     dependency.name,
     isErlang(dependency)

@@ -218,7 +218,7 @@ function isUnavailable(module: string, name: string): boolean {
   if (isInUnsupportedModule(module)) return true;
   if (isLibraryModule(module)) return !CALLBACKS.test(name);
   if (isKnownPartOfElixir(module) || unavailable?.modules.has(module) === true) return true;
-  return [...(unavailable?.dependencies ?? [])].some((application) => belongsTo(module, application));
+  return isOfMissingDependency(module);
 }
 
 /** For a module that the source names. Where a dependency is missing, an unknown module is most likely one of its own. */
@@ -231,6 +231,20 @@ export function mayBeUnavailable(module: string): boolean {
     isInUnsupportedModule(module) ||
     (unavailable?.dependencies.size ?? 0) > 0
   );
+}
+
+/** Whether the module is taken to be one of a dependency that is missing. */
+export function isOfMissingDependency(module: string): boolean {
+  const dependencies = [...(active.program.unavailable?.dependencies ?? [])];
+  return dependencies.some((one) => belongsTo(module, one)) && findCompiled(module) === undefined;
+}
+
+/** For a process that is told that a function is absent, when the real project may have it. */
+export function noteUnknownExport(module: string, key: string): void {
+  if (MACHINE.context === undefined) return;
+  const { unsupported } = findCompiled(module) ?? {};
+  if (unsupported !== undefined) noteUnsupported(unsupported.message, unsupported);
+  else if (isOfMissingDependency(module)) noteUnsupported(`${moduleText(module)}.${key}`);
 }
 
 /** Raises `undef`. The call is unsupported if the real Elixir may have the function. */

@@ -222,7 +222,7 @@ export function createScheduledCode(program: Program, log?: OperationLog, editio
   const servers = new Map<string, Module | undefined>();
   const scheduled = (elixir: Module): Module => ({
     ...elixir,
-    ...(!isFirst && { timing: SEEDED_TIMING }),
+    ...(!isFirst && { timing: SEEDED_TIMING, nodeName: "nonode@nohost" }),
     functions: {
       ...elixir.functions,
       resume: withExitPoint(elixir.functions?.["resume"] as ProcessFunction, scheduler),

@@ -1,6 +1,7 @@
 /** Binaries, and their conversion from and to JavaScript text through UTF-8. */
 
 import type { Binary } from "./kinds.ts";
+import { countBytes } from "./meter.ts";
 
 const NOT_ASCII = /[^\0-\x7f]/;
 
@@ -14,7 +15,9 @@ export function stringOf(text: string): Binary {
 
 /** An invalid byte becomes U+FFFD. */
 export function textOf({ bytes }: Binary): string {
+  countBytes(bytes.length >> 3);
   if (!NOT_ASCII.test(bytes)) return bytes;
+  countBytes(bytes.length);
   let text = "";
   for (let offset = 0; offset < bytes.length; ) {
     const point = codePointAt(bytes, offset);

@@ -2,6 +2,7 @@
 
 import type { Term } from "../../engine/kernel/index.ts";
 import { type ElixirMap, isTreeMap, type Treap } from "./kinds.ts";
+import { METER } from "./meter.ts";
 
 export type Entry = readonly [key: Term, value: Term];
 
@@ -10,6 +11,7 @@ export function entriesOf(map: ElixirMap): Entry[] {
   const entries: Entry[] = [];
   if (isTreeMap(map)) collect(map.root, entries);
   else for (const key of Object.keys(map).sort()) if (map[key] !== undefined) entries.push([key, map[key]]);
+  METER.work += entries.length;
   return entries;
 }
 

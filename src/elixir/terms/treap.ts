@@ -17,6 +17,7 @@ import {
 } from "./kinds.ts";
 import { collectItems } from "./lists.ts";
 import { entriesOf } from "./map-entries.ts";
+import { countBytes, METER } from "./meter.ts";
 import { toNumber } from "./numbers.ts";
 import { compare } from "./order.ts";
 
@@ -30,6 +31,7 @@ function mixed(hash: number, value: number): number {
 
 function hashText(text: string): number {
   let hash = 7;
+  countBytes(text.length);
   for (let index = 0; index < text.length; index++) hash = mixed(hash, text.charCodeAt(index));
   return hash;
 }
@@ -78,6 +80,7 @@ export function treapGet(root: Treap, key: Term, isStrict = true): Term {
 
 /** Of two equal priorities, the smaller key is nearer to the root. */
 export function treapPut(node: Treap, key: Term, value: Term, isStrict = true): Branch {
+  METER.work++;
   if (node === null) return [key, value, hashOf(key), null, null];
   const side = order(key, node[0], isStrict);
   if (side === 0) return [key, value, node[2], node[3], node[4]];
@@ -93,6 +96,7 @@ export function treapPut(node: Treap, key: Term, value: Term, isStrict = true): 
 
 export function treapDelete(node: Treap, key: Term, isStrict = true): Treap {
   if (node === null) return null;
+  METER.work++;
   const side = order(key, node[0], isStrict);
   if (side === 0) return join(node[3], node[4]);
   return side < 0

@@ -105,6 +105,8 @@ export interface Module {
   readonly findModule?: (name: string) => Module | undefined;
   /** One module of a node may have it. */
   readonly timing?: Timing;
+  /** What the processes of a node with this module take for its name. Tools still call it by its own. */
+  readonly nodeName?: string;
 }
 
 export function become(module: string, fn: string, args: readonly Term[]): Become {

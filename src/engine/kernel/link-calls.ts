@@ -86,7 +86,7 @@ export function monitor(node: Node, process: Process, to: Pid | string | RemoteN
   if (holder === undefined) {
     // The monitor is over at once, but this kind of alias outlives it.
     const ref = alias === "explicit_unalias" ? openAlias(node, process, false) : node.newRef();
-    keepNotice(node, process, ["DOWN", ref, "process", [to as string, node.name], "noproc"]);
+    keepNotice(node, process, ["DOWN", ref, "process", [to as string, node.localName], "noproc"]);
     return ref;
   }
   const { ref } = openWatch(node, process, to, alias);

@@ -46,6 +46,8 @@ import { Watches } from "./watch.ts";
 export class Node {
   readonly index: number;
   readonly name: string;
+  /** As its processes see it. */
+  readonly localName: string;
   /** The running code: `baseCode`, with patched copies of the modules whose callbacks are to fail. */
   code: Code;
   readonly baseCode: Code;
@@ -134,6 +136,7 @@ export class Node {
     assert(Number.isInteger(options.index) && options.index >= 0, "a node's index is a whole number from 0");
     this.index = options.index;
     this.name = options.name ?? `n${options.index + 1}`;
+    this.localName = [...options.code.values()].find(({ nodeName }) => nodeName)?.nodeName ?? this.name;
     this.code = options.code;
     this.baseCode = options.code;
     this.timing = [...options.code.values()].find(({ timing }) => timing !== undefined)?.timing;

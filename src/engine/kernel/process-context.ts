@@ -29,7 +29,7 @@ export class NodeContext extends TableContext implements Context {
     return this.home.index;
   }
   get nodeName(): string {
-    return this.home.name;
+    return this.home.localName;
   }
   get nodeIncarnation(): number {
     return this.home.incarnation;

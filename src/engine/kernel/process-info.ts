@@ -26,7 +26,7 @@ const ITEMS = {
   links: (process) => process.linkedPids(),
   monitors: (process, node) =>
     process.monitored().map((to) => {
-      if (typeof to === "string") return [to, node.name];
+      if (typeof to === "string") return [to, node.localName];
       return to instanceof Pid ? to : [to.name, `n${to.node + 1}`];
     }),
   monitored_by: (process) => process.watchers().map(({ owner }) => owner),

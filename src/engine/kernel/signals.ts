@@ -118,7 +118,7 @@ function requestRef(body: Term): Ref {
 /** What a DOWN message names: the pid, or {name, node} for a monitor by name. */
 function objectOf(node: Node, to: Address): Term {
   if (to instanceof Pid || to instanceof Ref) return to;
-  return [typeof to === "string" ? to : to.name, node.name];
+  return [typeof to === "string" ? to : to.name, node.localName];
 }
 
 /** Sets the caller's monitor that arrives with a request. */

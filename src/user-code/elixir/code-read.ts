@@ -9,10 +9,5 @@ import { attachmentOf } from "../../host/attachments/reference.ts";
 export function codeReadOf({ disk }: CompiledProject, fileName: string): Pick<Scenario, "codeThatWasRead"> {
   if (disk === undefined) return {};
   disk.forgetRuns();
-  return {
-    codeThatWasRead() {
-      const files = disk.filesRead();
-      return files && attachmentOf(fileName, bundleOf(files));
-    },
-  };
+  return { codeThatWasRead: () => attachmentOf(fileName, bundleOf(disk.filesRead())) };
 }

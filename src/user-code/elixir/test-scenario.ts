@@ -48,7 +48,7 @@ const testsPass = (uncompiled: string | undefined): Checker => ({
     const hasFinished = new Cell(false);
     const hasLoaded = new Cell(false);
     // What loading has reached is told at the end, so that the tests still run.
-    const unsupported = new Cell(uncompiled);
+    const unsupported = new Cell<string | undefined>(undefined);
     return watch({
       memory: [seen, hasFinished, hasLoaded, unsupported],
       whyIdle: () => (hasFinished.value ? undefined : "the tests have not finished"),
@@ -58,13 +58,14 @@ const testsPass = (uncompiled: string | undefined): Checker => ({
         for (const { name, data } of events) {
           const failure = failureIn(name, data);
           if (failure !== undefined || name === TEST_EVENTS.passed) compared();
+          if (failure !== undefined && !hasLoaded.value && unsupported.value) return unsupported.value;
           if (failure !== undefined)
             return inOneLine(name === TEST_EVENTS.failed ? data.title : undefined, failure);
           if (name === UNSUPPORTED_EVENT && hasLoaded.value) return describeUnsupported(data);
           if (name === UNSUPPORTED_EVENT) unsupported.value ??= describeUnsupported(data);
           if (name === TEST_EVENTS.loaded) hasLoaded.value = true;
           if (name === TEST_EVENTS.finished) hasFinished.value = true;
-          if (hasFinished.value && unsupported.value !== undefined) return unsupported.value;
+          if (hasFinished.value && (uncompiled ?? unsupported.value)) return uncompiled ?? unsupported.value;
         }
         const isStuck = node.up && !node.paused && node.nextTimeUs() === Number.POSITIVE_INFINITY;
         return isStuck && !hasFinished.value ? DEADLOCK.trim() : undefined;

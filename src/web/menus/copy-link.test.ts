@@ -1,9 +1,11 @@
 // @vitest-environment happy-dom
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { attach } from "../../host/attachments/attach.ts";
+import { withEndCheck } from "../state/link-fields.ts";
+import { readLinkFile } from "../state/link-files.ts";
 import { defaultAddress } from "../state/session-address.ts";
 import { createUiStore } from "../state/ui-store.ts";
-import { writeAddress } from "../state/url-state.ts";
+import { parseAddress, writeAddress } from "../state/url-state.ts";
 import { copyLink } from "./copy-link.ts";
 
 async function noticeFor(parameters) {
@@ -19,4 +21,38 @@ test("a link with a long file is copied", async () => {
 
 test("a link says which file it leaves out", async () => {
   expect(await noticeFor({ data: attach("rows.csv", "a\n1") })).toContain("does not contain rows.csv");
+});
+
+const section = (file: string, text = "") => `# ==> ${file} <==\n${text}\n`;
+const WHOLE = ["mix.exs", "config/prod.secret.exs", "test/a_test.exs"].map((file) => section(file)).join("");
+const READ = section("mix.exs") + section("mabeam/checkout.json", '{\n  "program": ["a","b"]\n}');
+
+async function copiedFor(lens: string, read: string) {
+  const base = defaultAddress(["platform"]);
+  const code = attach("shop.ex", WHOLE + section("mabeam/checkout.json", "{\n}"));
+  const hash = withEndCheck(writeAddress({ ...base, lens, parameters: { code } }));
+  expect(hash).not.toContain("file=");
+  const trimmed = attach("shop.ex", read);
+  const value = { parameters: { code: trimmed }, attachments: { [trimmed]: read } };
+  const client = { journal: async () => ({ ok: true, value }) };
+  const writeText = vi.spyOn(navigator.clipboard, "writeText").mockClear();
+  const uiStore = createUiStore();
+  await copyLink({ linkHash: () => hash, drawTimeUs: () => 0, client }, uiStore);
+  const { address, problems } = parseAddress(writeText.mock.calls[0][0].replace(/^[^#]*/, ""), [], base);
+  const text = readLinkFile(address.files?.[0] ?? "");
+  expect([problems, address.parameters.code]).toEqual([[], text ? attach("shop.ex", text) : code]);
+  return { files: text.match(/(?<===> )\S+/g), notice: uiStore.getState().notices[0]?.text };
+}
+
+test("a link to a project has the files that were read, and its tests only for a diagnosis", async () => {
+  expect((await copiedFor("events", READ)).files).toEqual(["mix.exs", "mabeam/checkout.json"]);
+  expect((await copiedFor("diagnosis", READ)).files).toEqual([
+    "mix.exs",
+    "test/a_test.exs",
+    "mabeam/checkout.json",
+  ]);
+  expect(await copiedFor("events", section("priv/key (data)") + READ)).toEqual({
+    files: null,
+    notice: expect.stringContaining("send the journal instead"),
+  });
 });

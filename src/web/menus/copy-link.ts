@@ -1,8 +1,10 @@
 /** Copies a link to the current moment of the run. */
 import { fileNameOf, referencesIn } from "../../engine/world/attachments.ts";
+import { tryLoadCode } from "../../host/load-code.ts";
+import { codeIn } from "../../host/user-code.ts";
 import { type CoursePlace, writeCoursePlace } from "../state/course-place.ts";
 import { runStore } from "../state/hooks.ts";
-import { writeLinkFiles } from "../state/link-files.ts";
+import { filesNotInLink, writeLinkFiles } from "../state/link-files.ts";
 import { packInputs } from "../state/packed-inputs.ts";
 import type { Session } from "../state/session.ts";
 import { defaultAddress } from "../state/session-address.ts";
@@ -14,10 +16,18 @@ const TOO_LONG =
   "This run has too many interventions for a link: mail and chat apps may truncate it. Download the journal instead.";
 
 export async function copyLink(session: Session, uiStore: UiStore): Promise<void> {
-  const hash = session.linkHash();
+  const hash = await withProject(session, session.linkHash());
   const atUs = runStore.getState().scrub?.us ?? session.drawTimeUs();
   if (withoutCode(hash).length > LINK_LENGTH_MAX) return addNotice(uiStore, "problem", TOO_LONG);
   await copy(hash, `It opens this run at ${formatTime(atUs)}, paused.${fileNote(hash)}`, uiStore);
+}
+
+/** The address bar leaves a project out, because the folder may have secrets that the run has never read. */
+async function withProject(session: Session, hash: string): Promise<string> {
+  const { address } = parseAddress(hash, [], defaultAddress([]));
+  if (!filesNotInLink(address.parameters ?? {}).includes(codeIn(address.parameters) ?? "")) return hash;
+  const linker = await tryLoadCode(() => import("./project-link.ts"));
+  return linker.ok ? linker.value.projectLink(session, hash, address) : hash;
 }
 
 export function copyCourseLink(place: CoursePlace, uiStore: UiStore): Promise<void> {
@@ -49,6 +59,8 @@ function fileNote(hash: string): string {
     ([name, value]) => writeLinkFiles({ [name]: value }).length === 0,
   );
   const needed = referencesIn(Object.fromEntries(leftOut)).map(fileNameOf);
+  if (needed.some((name) => /\.exs?$/.test(name)))
+    return " It does not contain the project, which is too large or has data files: send the journal instead.";
   if (needed.length > 0) return ` It does not contain ${needed.join(" or ")}: send that separately.`;
   return hash.length > LINK_LENGTH_MAX ? " It is long, so some mail and chat apps may truncate it." : "";
 }

@@ -7,6 +7,9 @@ import { fromBase64Url, toBase64Url } from "./base64url.ts";
 
 /** A data set may be private, so it never leaves the tab in a link. */
 const PRIVATE_PARAMETER = "data";
+/** One with data files, or with a manifest that does not say that the unread files were left out. */
+const PRIVATE_PROJECT =
+  /^# ==> (.* \((data|base64)\) <==$|mabeam\/checkout\.json <==(?![\s\S]*^ {2}"program":))/m;
 export const FILE_BYTES_MAX = 200_000;
 
 export function writeLinkFiles(parameters: Parameters = {}): readonly string[] {
@@ -26,8 +29,7 @@ export function filesNotInLink(parameters: Parameters): readonly string[] {
 function linkedBytes(name: string, value: Parameters[string]): Uint8Array | undefined {
   const bytes = name !== PRIVATE_PARAMETER && isReference(value) ? storedBytes(value) : undefined;
   if (bytes === undefined || bytes.length > FILE_BYTES_MAX) return undefined;
-  // A project's data files may be private too. Its journal holds those that were read.
-  return /^# ==> .* \((data|base64)\) <==$/m.test(new TextDecoder().decode(bytes)) ? undefined : bytes;
+  return PRIVATE_PROJECT.test(new TextDecoder().decode(bytes)) ? undefined : bytes;
 }
 
 /** Undefined for a damaged one. */

@@ -7,7 +7,7 @@ defmodule :elixir_suite do
     :elixir_process.put_setting(:ex_unit_task, task)
     :elixir_process.put_setting({ExUnit, :has_run}, true)
     :elixir_process.put_setting(ExUnit, Keyword.put(:elixir_test.options(), :seed, seed))
-    :elixir_process.put_setting(:before_scripts, fn -> :elixir_test.prepare(apps) end)
+    :elixir_process.put_setting(:before_scripts, fn -> prepare(apps) end)
 
     case :elixir_test.hold("loading", 60_000, load) do
       {{:ok, _}, _pid} -> perform_task()
@@ -16,6 +16,12 @@ defmodule :elixir_suite do
 
     :elixir_test.announce(:finished, "", "")
     Process.sleep(:infinity)
+  end
+
+  # What follows is no operation of the last line of runtime.exs.
+  defp prepare(apps) do
+    :elixir_test.forget_line()
+    :elixir_test.prepare(apps)
   end
 
   defp perform_task do

@@ -163,7 +163,8 @@ defmodule :elixir_project do
     deps =
       for {name, options} <- deps do
         path = options[:path] || if(options[:in_umbrella], do: "../#{name}")
-        {name, path, options[:optional] == true, starts?(options), options[:env] || :prod}
+        tool? = options[:only] != nil and not starts?(options)
+        {name, path, options[:optional] == true, starts?(options), tool?, options[:env] || :prod}
       end
 
     {app, spec, paths, umbrella, project[:config_path] || "config/config.exs", deps, project}

@@ -3,6 +3,7 @@
 import type { Term } from "../../../engine/kernel/index.ts";
 import { binary } from "../../terms/binaries.ts";
 import type { Binary } from "../../terms/kinds.ts";
+import { countBytes } from "../../terms/meter.ts";
 import { bytesArgument } from "../arguments.ts";
 import { iodataToBinary } from "../io.ts";
 
@@ -10,6 +11,7 @@ const BYTES_PER_CHUNK = 4096;
 
 export function arrayOf(bytes: string): Uint8Array {
   const array = new Uint8Array(bytes.length);
+  countBytes(bytes.length);
   for (let index = 0; index < bytes.length; index++) array[index] = bytes.charCodeAt(index);
   return array;
 }
@@ -18,6 +20,7 @@ export const dataOf = (iodata: Term): Uint8Array => arrayOf(bytesArgument(iodata
 
 export function binaryOf(array: Uint8Array): Binary {
   let bytes = "";
+  countBytes(array.length);
   for (let at = 0; at < array.length; at += BYTES_PER_CHUNK)
     bytes += String.fromCharCode(...array.subarray(at, at + BYTES_PER_CHUNK));
   return binary(bytes);

@@ -4,6 +4,7 @@
  */
 
 import { binary, textOf } from "../../terms/binaries.ts";
+import { countBytes } from "../../terms/meter.ts";
 import type { CharacterSet, Folding } from "./character-sets.ts";
 import { GROUP_REGISTERS, type Instruction, type Pattern } from "./instructions.ts";
 import type { Anchor } from "./parser.ts";
@@ -63,6 +64,7 @@ export class Matcher {
     } catch (thrown) {
       if (!(thrown instanceof MatchLimit)) throw thrown;
     }
+    countBytes(this.steps);
     return all;
   }
 

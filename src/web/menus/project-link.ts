@@ -1,0 +1,38 @@
+/** The link to a run of a project. It carries the files that the run's journal has. */
+
+import { bundleOf, filesOfBundle, type ProjectFile } from "../../elixir/project/bundle.ts";
+import { withManifest } from "../../elixir/project/checkout.ts";
+import { decodeBytes } from "../../engine/base/index.ts";
+import { contentHashOf, fileNameOf } from "../../engine/world/attachments.ts";
+import { attach } from "../../host/attachments/attach.ts";
+import { storedBytes } from "../../host/attachments/store.ts";
+import { CODE_PARAMETER, codeIn } from "../../host/user-code.ts";
+import { writeLinkFiles } from "../state/link-files.ts";
+import type { Session } from "../state/session.ts";
+import type { Address } from "../state/url-state.ts";
+
+const FOR_TESTS = /\.ex$|(^|\/)(mix|config\/test|\w+_test|test_helper)\.exs$/;
+
+/** A diagnosis also compiles the project for its tests. `whole` is the reference of all its files. */
+function withTests(read: string, whole: string): string {
+  const files = filesOfBundle("", read);
+  const isNeeded = ({ file }: ProjectFile): boolean =>
+    FOR_TESTS.test(file) && !files.some((one) => one.file === file);
+  const more = filesOfBundle("", decodeBytes(storedBytes(whole) ?? new Uint8Array())).filter(isNeeded);
+  return bundleOf(withManifest([...files, ...more], {}));
+}
+
+/** `hash` lacks the project, and is returned unchanged if no link may carry it. */
+export async function projectLink({ client }: Session, hash: string, address: Address): Promise<string> {
+  const whole = codeIn(address.parameters) ?? "";
+  const journal = await client.journal();
+  const read = journal.ok ? journal.value.attachments?.[codeIn(journal.value.parameters) ?? ""] : undefined;
+  if (read === undefined) return hash;
+  const linked = attach(fileNameOf(whole), address.lens === "diagnosis" ? withTests(read, whole) : read);
+  const [file] = writeLinkFiles({ [CODE_PARAMETER]: linked });
+  if (file === undefined) return hash;
+  const renamed = hash.replace(contentHashOf(whole), contentHashOf(linked));
+  return renamed.includes("&file=")
+    ? renamed.replace("&file=", `&file=${file}.`)
+    : renamed.replace(/(&end)?$/, `&file=${file}$1`);
+}
