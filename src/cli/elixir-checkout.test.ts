@@ -266,6 +266,28 @@ it("reads only the project, writes nothing to the host, and saves only what the 
   await expectReplay(journal);
 });
 
+it("fails writes on a full disk, and rewinds files with the run", async () => {
+  const project = folderOf("faults", {
+    "mix.exs": mix("log"),
+    "priv/log": "0",
+    "simulation.exs": `defmodule Sim do
+      use MABEAM.Simulation, nodes: 1
+      def children, do: []
+      def workload do
+        Process.sleep(400)
+        IO.inspect({File.write("priv/log", "x", [:append]), File.read!("priv/log")})
+        workload()
+      end
+    end`,
+    "plan.txt": "at 0.5 s: disk of n1 is full\nat 1 s: disk of n1 is ok",
+  });
+  const { stdout } = await runCli("run", project, "--until", "1.3s", "--faults", join(project, "plan.txt"));
+  expect(stdout.match(/{.*"}/g)).toEqual(['{:ok, "0x"}', '{{:error, :enospc}, "0x"}', '{:ok, "0xx"}']);
+  provideScenario(undefined);
+  const travel = await runCli("travel", project, "--until", "20s", "--moves", "30", "--no-disk");
+  expect(travel.exitCode, travel.stdout + travel.stderr).toBe(0);
+});
+
 it("keeps a node's files over its restart, and a campaign's journal has what the run read", async () => {
   const project = folderOf("restart", {
     "mix.exs": mix("counter", "", "mod: {Counter, []}"),

@@ -53,11 +53,15 @@ function startWorker(): { thread: Worker; remote: TestWorker; death: Promise<nev
 }
 
 /** Each worker must get at least as much work as its start costs. */
-function worthwhileWorkers(startMs: number, elapsedMs: number, done: number, left: number): number {
+export function worthwhileWorkers(
+  startMs: number,
+  { busyMs, done, left }: Readonly<Record<"busyMs" | "done" | "left", number>>,
+  cores = availableParallelism(),
+): number {
   // The first tests are slow, because the library is compiled as they use it.
-  if (elapsedMs < Math.max(1_000, startMs / 4)) return 0;
-  const leftMs = (elapsedMs / done) * left;
-  return Math.min(availableParallelism() - 1, left - 1, Math.floor(leftMs / (2 * startMs)));
+  if (busyMs < Math.max(1_000, startMs / 4)) return 0;
+  const leftMs = (busyMs / done) * left;
+  return Math.min(cores - 1, left - 1, Math.floor(leftMs / (2 * startMs)));
 }
 
 export async function runOnThreads(jobs: readonly TestJob[], options: ThreadOptions): Promise<void> {
@@ -87,7 +91,8 @@ export async function runOnThreads(jobs: readonly TestJob[], options: ThreadOpti
   };
 
   const grow = (): void => {
-    const wanted = worthwhileWorkers(WORKER_START_MS + compileMs, busyMs, doneHere, jobs.length - given);
+    const progress = { busyMs, done: doneHere, left: jobs.length - given };
+    const wanted = worthwhileWorkers(WORKER_START_MS + compileMs, progress);
     while (workers.length < wanted) {
       const { lane, prepare } = addWorker();
       void prepare().then(() => {

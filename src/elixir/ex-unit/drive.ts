@@ -12,9 +12,9 @@ import { METER } from "../terms/meter.ts";
 export const DEADLOCK = "** (deadlock) the test waits for a message that no process will send\n";
 
 /** In steps. */
-export const TEST_BUDGET = 2_000_000;
+export const TEST_BUDGET = 4_000_000;
 /** This many function calls take about as long as one event. */
-const WORK_PER_STEP = 100;
+const WORK_PER_STEP = 50;
 /** So that a busy wait reaches the scheduler's limit on operations, and fails as an endless loop, within the budget. */
 const OPERATIONS_PER_STEP = 4;
 

@@ -4,7 +4,7 @@ import { error, exit, raiseThrow, type Term } from "../../engine/kernel/index.ts
 import { callFun, callRemote, externalFun, publicModule } from "../runtime/closures.ts";
 import { badArgument, currentStack, reraise } from "../runtime/errors.ts";
 import { MACHINE } from "../runtime/machine.ts";
-import { findExported, findModule, moduleNames, noteUnknownExport } from "../runtime/modules.ts";
+import { findExported, findModule, moduleNames, refuseUnknownExport } from "../runtime/modules.ts";
 import { adopted } from "../terms/foreign.ts";
 import * as kinds from "../terms/kinds.ts";
 import { listOf } from "../terms/lists.ts";
@@ -63,7 +63,7 @@ const APPLY: Functions = {
 
 function isExported(module: Term, name: Term, arity: Term): boolean {
   const found = findExported(atomArgument(module), atomArgument(name, 2), integerArgument(arity, 3));
-  if (found === undefined) noteUnknownExport(atomArgument(module), `${String(name)}/${String(arity)}`);
+  if (found === undefined) refuseUnknownExport(atomArgument(module), `${String(name)}/${String(arity)}`);
   return found !== undefined;
 }
 

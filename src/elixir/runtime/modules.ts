@@ -12,7 +12,7 @@ import { EMPTY, listOf } from "../terms/lists.ts";
 import { belongsTo, isKnownPartOfElixir, isPartOfElixir } from "./elixir-modules.ts";
 import { errorIn } from "./errors.ts";
 import { type Code, MACHINE } from "./machine.ts";
-import { noteUnsupported } from "./unsupported.ts";
+import { noteUnsupported, raiseUnsupported } from "./unsupported.ts";
 
 export type DefinitionKind = "def" | "defp" | "defmacro" | "defmacrop";
 
@@ -239,12 +239,12 @@ export function isOfMissingDependency(module: string): boolean {
   return dependencies.some((one) => belongsTo(module, one)) && findCompiled(module) === undefined;
 }
 
-/** For a process that is told that a function is absent, when the real project may have it. */
-export function noteUnknownExport(module: string, key: string): void {
+/** Raises rather than tell a process that a function is absent, when the real project may have it. */
+export function refuseUnknownExport(module: string, key: string): void {
   if (MACHINE.context === undefined) return;
   const { unsupported } = findCompiled(module) ?? {};
-  if (unsupported !== undefined) noteUnsupported(unsupported.message, unsupported);
-  else if (isOfMissingDependency(module)) noteUnsupported(`${moduleText(module)}.${key}`);
+  if (unsupported !== undefined) raiseUnsupported(unsupported.message, unsupported);
+  if (isOfMissingDependency(module)) raiseUnsupported(`${moduleText(module)}.${key}`);
 }
 
 /** Raises `undef`. The call is unsupported if the real Elixir may have the function. */
