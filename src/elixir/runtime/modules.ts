@@ -12,7 +12,7 @@ import { EMPTY, listOf } from "../terms/lists.ts";
 import { belongsTo, isKnownPartOfElixir, isPartOfElixir } from "./elixir-modules.ts";
 import { errorIn } from "./errors.ts";
 import { type Code, MACHINE } from "./machine.ts";
-import { noteUnsupported } from "./unsupported.ts";
+import { noteUnsupported, raiseUnsupported } from "./unsupported.ts";
 
 export type DefinitionKind = "def" | "defp" | "defmacro" | "defmacrop";
 
@@ -218,7 +218,7 @@ function isUnavailable(module: string, name: string): boolean {
   if (isInUnsupportedModule(module)) return true;
   if (isLibraryModule(module)) return !CALLBACKS.test(name);
   if (isKnownPartOfElixir(module) || unavailable?.modules.has(module) === true) return true;
-  return [...(unavailable?.dependencies ?? [])].some((application) => belongsTo(module, application));
+  return isOfMissingDependency(module);
 }
 
 /** For a module that the source names. Where a dependency is missing, an unknown module is most likely one of its own. */
@@ -231,6 +231,20 @@ export function mayBeUnavailable(module: string): boolean {
     isInUnsupportedModule(module) ||
     (unavailable?.dependencies.size ?? 0) > 0
   );
+}
+
+/** Whether the module is taken to be one of a dependency that is missing. */
+export function isOfMissingDependency(module: string): boolean {
+  const dependencies = [...(active.program.unavailable?.dependencies ?? [])];
+  return dependencies.some((one) => belongsTo(module, one)) && findCompiled(module) === undefined;
+}
+
+/** Raises rather than tell a process that a function is absent, when the real project may have it. */
+export function refuseUnknownExport(module: string, key: string): void {
+  if (MACHINE.context === undefined) return;
+  const { unsupported } = findCompiled(module) ?? {};
+  if (unsupported !== undefined) raiseUnsupported(unsupported.message, unsupported);
+  if (isOfMissingDependency(module)) raiseUnsupported(`${moduleText(module)}.${key}`);
 }
 
 /** Raises `undef`. The call is unsupported if the real Elixir may have the function. */
