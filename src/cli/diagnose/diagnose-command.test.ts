@@ -80,7 +80,7 @@ it("finds every debt of the shop, with journals that replay, and none in its rep
     region: { startLine: 20 },
   });
   // A replay compiles the code without probes, so an equal hash also shows that observing changes nothing.
-  for (const finding of [shop.findings[0], shop.findings[5]]) {
+  for (const finding of [shop.findings[0], shop.findings[5], shop.findings[6]]) {
     const journal = JSON.parse(readFileSync(finding?.journal ?? "", "utf8"));
     expect(journal).toMatchObject({ untilUs: finding?.moment?.atUs, events: finding?.moment?.events });
     const replay = await cli(`run --input ${finding?.journal} --allow-code --json`);
@@ -107,14 +107,19 @@ it("reports the marked lines of the hard cases and no others", async () => {
       ),
   );
   expect(cases.notes).toEqual([]);
-  expect(placesOf(cases)).toEqual(marked);
+  expect(placesOf(cases).sort()).toEqual(marked.sort());
+  expect(cases.handlers.find(({ server }) => server === "Cases.Log")).toMatchObject({
+    clauses: 2,
+    waits: [{ call: "Process.sleep" }],
+    reads: [expect.any(Number)],
+  });
   expect(cases.unsupervised.find(({ name }) => name === ":on_demand")?.whenKilled).toEqual({
     noticedBy: [":its_child"],
     alsoDied: [":its_child"],
     cameBack: true,
   });
   expect(cases.unsupervised[1]?.whenKilled).toEqual({ noticedBy: [], alsoDied: [], cameBack: false });
-  expect(cases.spawns.filter(({ isFinding }) => !isFinding)).toHaveLength(8);
+  expect(cases.spawns.filter(({ isFinding }) => !isFinding)).toHaveLength(10);
 });
 
 it("finds a bottleneck under a workload script", async () => {
@@ -184,6 +189,13 @@ it("fails only on findings that a baseline lacks, wherever their lines have move
     code: 1,
     findings: [{ isNew: true }, { isNew: false }],
   });
+  write(source("def second(work) do\nTask.start(work)\nspawn(work)\nend\n"));
+  write({ "base.json": (await cli("diagnose jobs.ex --json")).stdout });
+  write(source("def second(work) do\nspawn(fn -> 1 end)\nTask.start(work)\nspawn(work)\nend\n"));
+  expect(await report("jobs.ex --baseline base.json")).toMatchObject({
+    code: 1,
+    findings: [{ isNew: true }, { isNew: false }, { isNew: false }],
+  });
 });
 
 it.each([
@@ -222,6 +234,7 @@ it("names leaks under mabeam test, and a bare spawn under --tree", async () => {
   expect(stdout.match(/: leaks .*/g)).toEqual([
     expect.stringMatching(/1 process .* and 1 table \(:inherited\)/),
     ": leaks 1 named process (:room)",
+    ": leaks 1 named process (:borrowed)",
   ]);
   write({
     "app.ex": `defmodule P do\nuse Application\ndef start(_, _) do\nspawn(fn -> :ok end)

@@ -4,6 +4,7 @@ import type { Node } from "../../engine/kernel/index.ts";
 import { failureIn } from "../ex-unit/drive.ts";
 import { type ListedTest, TEST_EVENTS } from "../natives/ex-unit.ts";
 import { failureOn, hasStartedOn } from "../project/node-facts.ts";
+import { describeWait } from "../project/stuck-start.ts";
 import { describeUnsupported, UNSUPPORTED_EVENT, type UnsupportedUse } from "../runtime/unsupported.ts";
 import { backendFindings } from "./backends.ts";
 import { byPlace, type Draft, findingsOf, firstAtEachPlace } from "./findings.ts";
@@ -96,7 +97,9 @@ class Evidence {
       sliceEnd = run.work + WORK_PER_SLICE;
       this.examination.onProgress({ phase: "running the application", done: 0, total: 1 });
     }
-    const failure = failureOn(node) ?? (hasStarted ? undefined : "the application did not finish starting");
+    const failure =
+      failureOn(node) ??
+      (hasStarted ? undefined : `the application did not finish starting: ${describeWait(node)}`);
     if (failure !== undefined) this.failures.push(failure);
     else if (run.work >= APPLICATION_WORK_MAX)
       this.notes.push(`the application is busy, so it was observed for only ${inMs(world.nowUs)} ms`);
@@ -124,8 +127,11 @@ class Evidence {
     while (!isOver && run.work < TEST_WORK_MAX && run.step()) if (hasLoaded) this.loaded ??= run.snapshot();
     for (const name of leaks.namesUsed) addTo(this.nameUsers, name, title);
     // A test that ends early has skipped its own cleaning up, and what follows its sleeps.
-    if (!isOver || hasFailed) this.notPassed.push(`${file}:${line}`);
-    else {
+    if (!isOver || hasFailed) {
+      this.notPassed.push(`${file}:${line}`);
+      for (const key of sleeps.sleeps.map((sleep) => keyOf(sleep.line)))
+        this.sleeps.set(key, this.sleeps.get(key) ?? []);
+    } else {
       const moment = run.moment();
       const workMax = run.work + WORK_PER_SLICE;
       while (run.work < workMax && run.step(moment.atUs + GRACE_US));
@@ -220,7 +226,7 @@ export function diagnose(examination: Examination): Diagnosis {
   ];
   const findings = findingsOf(drafts, lines);
   const { notPassed } = evidence;
-  const unfinished = `leaks and sleeps were not judged in ${counted(notPassed.length, "test")} that did not pass (see mabeam test): ${listed([...new Set(notPassed)])}`;
+  const unfinished = `no leaks or sleeps were observed in ${counted(notPassed.length, "test")} that did not pass (see mabeam test): ${listed([...new Set(notPassed)])}`;
   return {
     findings,
     metrics: metricsOf(examination, evidence, findings),

@@ -32,7 +32,10 @@ export class LeakWatcher {
   private readonly log: ProcessLog;
   /** The ETS tables that the test's processes have made, with the line. */
   private readonly tables = new Map<string, Line | undefined>();
+  /** The names that they have given to processes of the application, with the line. */
+  private readonly givenNames = new Map<string, Line | undefined>();
   private refSerial: number;
+  private nameCount = 0;
   private before: { readonly names: ReadonlySet<string>; readonly serial: number } | undefined = undefined;
 
   constructor(node: Node, log: ProcessLog) {
@@ -47,20 +50,31 @@ export class LeakWatcher {
     this.tables.clear();
   }
 
+  onLine(record: ProcessRecord): void {
+    if (record.isOfTest) this.afterStep(record);
+  }
+
   afterStep(ran: ProcessRecord | undefined): void {
-    const { node, refSerial } = this;
-    this.refSerial = node.refSerial;
+    const { node, refSerial, nameCount, before } = this;
+    [this.refSerial, this.nameCount] = [node.refSerial, node.names.size];
     if (ran?.isOfTest !== true) return;
+    const line = ran.lastTestLine ?? ran.testLine;
+    if (before !== undefined && node.names.size > nameCount)
+      for (const [name, { serial }] of node.names)
+        if (serial <= before.serial && !before.names.has(name) && !this.givenNames.has(name))
+          this.givenNames.set(name, line);
     if (ran.process.name !== undefined) this.namesUsed.add(moduleText(ran.process.name));
     // A table is stored under a new reference, and may have gone to its heir in the same step.
     for (let serial = refSerial + 1; serial <= node.refSerial; serial++)
-      if (node.tables.has(STORE_PREFIX + serial))
-        this.tables.set(STORE_PREFIX + serial, ran.lastTestLine ?? ran.testLine);
+      if (node.tables.has(STORE_PREFIX + serial)) this.tables.set(STORE_PREFIX + serial, line);
   }
 
   /** What is there now, grouped by the line that has started it. */
   leaks(): LeakAtLine[] {
-    const all = [...this.leakedProcesses(), ...this.leakedTables()];
+    const names = [...this.givenNames].flatMap(([name, line]): Leftover[] =>
+      this.node.names.has(name) ? [{ line, kind: "names", text: moduleText(name) }] : [],
+    );
+    const all = [...this.leakedProcesses(), ...names, ...this.leakedTables()];
     return [...new Set(all.map(({ line }) => line))].map((line) => {
       const of = (kind: keyof Leftovers): string[] =>
         all.filter((one) => one.line === line && one.kind === kind).map(({ text }) => text);

@@ -23,6 +23,7 @@ export interface RunSnapshot {
 
 /** None of these may change the node. */
 export interface Watcher {
+  /** The record still has the line before. */
   onLine?(record: ProcessRecord, line: Line): void;
   onSpawn?(record: ProcessRecord): void;
   onEvent?(event: TraceRecord, actor: ProcessRecord | undefined): void;
@@ -93,9 +94,9 @@ export class ObservedRun {
   private readonly onLine = (line: Line): void => {
     const record = this.node.replayCursor < 0 ? this.log.of(this.node.current) : undefined;
     if (record === undefined) return;
+    for (const watcher of this.watchers) watcher.onLine?.(record, line);
     record.lastLine = line;
     if (line.role === "lib") record.lastLibLine = line;
     if (line.role === "test") record.lastTestLine = line;
-    for (const watcher of this.watchers) watcher.onLine?.(record, line);
   };
 }

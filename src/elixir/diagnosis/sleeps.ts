@@ -61,7 +61,7 @@ export class SleepWatcher implements Watcher {
     if (open === undefined || actor === open.sleeper || !isTurn) return;
     const isTimer = isMessage && node.trace.read(event.cause?.seq ?? 0)?.kind === EVENT_KIND.timer_fired;
     open.sawTime ||= isTimer;
-    if (!this.isInvolved(actor) || isService(actor.process)) return;
+    if (!this.isInvolved(actor) || actor.isTest || isService(actor.process)) return;
     open.sawOwnTimer ||= isTimer;
     open.others.add(nameOf(actor.process));
   }
@@ -97,7 +97,7 @@ export function sleepSeen({ others, sawOwnTimer, sawTime, lengthUs, moment }: Sl
   };
 }
 
-/** `seen` has the sleeps of each line. */
+/** `seen` has the sleeps of each line, and none for a line that only tests have reached which did not pass. */
 export function sleepFindings(
   facts: SourceFacts,
   lines: Lines,
@@ -113,7 +113,8 @@ export function sleepFindings(
         ? []
         : [{ ...common, message: `${subject} ${first.text}`, moment: first.moment }];
     // Only a run shows which process calls a helper function.
-    if (name !== "" || site.isAboutTime || lines.all.get(keyOf(site))?.hasRun) return [];
+    const isOfOtherProcess = lines.all.get(keyOf(site))?.hasRun === true && !seen.has(keyOf(site));
+    if (name !== "" || site.isAboutTime || isOfOtherProcess) return [];
     return [{ ...common, message: `${subject} sleeps instead of waiting for an event.` }];
   });
 }

@@ -21,6 +21,7 @@ import {
   repliesWithOwnState,
   resultsOf,
   watchedIn,
+  watchersIn,
   withLocalCalls,
 } from "./source-syntax.ts";
 
@@ -39,6 +40,7 @@ export interface ModuleFacts extends Place {
   readonly adopts: Set<string>;
   /** The modules that it names outside its blocks. `Prefix.*` stands for a name that is built at run time. */
   readonly references: Set<string>;
+  readonly imports: Set<string>;
   readonly atoms: Set<string>;
   readonly blocks: Block[];
   /** The modules that its documentation names. */
@@ -88,6 +90,8 @@ interface Context extends Names {
   readonly body: readonly Ast[];
   readonly watched: ReadonlySet<Ast>;
   readonly results: ReadonlySet<Ast>;
+  /** See `watchersIn`. */
+  readonly watchers: ReadonlySet<string>;
   /** The callees of the calls around this place, within the block. */
   readonly around: readonly string[];
 }
@@ -168,7 +172,7 @@ export class SourceFacts {
       const facts = this.addModule("", { file, line: 1 }, role);
       const none = new Set<Ast>();
       const top = { module: "", aliases: new Map(), body: [], watched: none, results: none, around: [] };
-      this.visit(readSource(source, parse), { ...top, facts });
+      this.visit(readSource(source, parse), { ...top, facts, watchers: new Set() });
     } catch (error) {
       // The compiler reports the syntax errors of the files that the project uses.
       if (!(error instanceof CompileError)) throw error;
@@ -182,6 +186,7 @@ export class SourceFacts {
       role,
       callbacks: new Set(),
       isSingleton: false,
+      imports: new Set(),
       atoms: new Set(),
       blocks: [],
       adopts: new Set(),
@@ -225,7 +230,8 @@ export class SourceFacts {
     const facts = this.addModule(module, { file: outer.facts.file, line }, outer.facts.role);
     const { watched, results } = outer;
     const aliases = new Map(outer.aliases);
-    this.visit(body, { module, aliases, facts, body: [], watched, results, around: [] });
+    const watchers = facts.role === "lib" ? watchersIn(body, outer) : new Set<string>();
+    this.visit(body, { module, aliases, facts, watchers, body: [], watched, results, around: [] });
   }
 
   private visitAttribute(attribute: Ast | undefined, context: Context): void {
@@ -254,7 +260,7 @@ export class SourceFacts {
       : `${ast.target}${title} (${facts.name})`;
     const parts = isFunction ? ast.args.slice(1) : ast.args;
     const body = parts.flatMap((part) => nodesIn(part));
-    const watched = new Set(watchedIn(body, outer));
+    const watched = new Set(watchedIn(body, outer, outer.watchers));
     if (facts.role === "lib")
       for (const node of watched) this.watchedFunctions.add(calleeOf(node, outer).split(".").at(-1) ?? "");
     const results = new Set(resultsOf(keywordsIn(ast.args.at(-1))?.get("do")));
@@ -281,6 +287,7 @@ export class SourceFacts {
     const { facts, block } = context;
     const place = { file: facts.file, line: ast.line };
     const first = ast.args[0];
+    if (callee === "import") facts.imports.add(moduleIn(first, context) ?? "");
     if (callee === "use") this.noteUse(moduleIn(first, context) ?? "", context);
     if (/^Module\.(safe_)?concat$/.test(callee))
       (block ?? facts).references.add(
@@ -289,7 +296,10 @@ export class SourceFacts {
     if (block === undefined) return;
     if (!isPoll(ast))
       block.calls.push({ ...place, callee: callee || `.${functionIn(ast)}`, isInPlace: isInPlace(context) });
-    if (facts.role === "test" && SLEEPS.test(callee) && isWaitInTest(ast, context)) {
+    const isSleep = [callee, ...[...facts.imports].map((module) => `${module}.${callee}`)].some((one) =>
+      SLEEPS.test(one),
+    );
+    if (facts.role === "test" && isSleep && isWaitInTest(ast, context)) {
       const words = context.body.map((node) => (node.kind === "variable" ? node.name : atomIn(node)));
       this.sleeps.push({ ...place, block, isAboutTime: TIME_WORDS.test([block.subject, ...words].join()) });
     }

@@ -108,11 +108,30 @@ export function resultsOf(ast: Ast | undefined): Ast[] {
 
 const WATCHING = /^(Process|:erlang)\.(monitor|link)$/;
 
-/** The expressions in a function whose value it monitors or links to. */
-export function watchedIn(body: readonly Ast[], names: Names): Ast[] {
+/** The names of a module's functions that monitor or link to one of their parameters. */
+export function watchersIn(module: Ast, names: Names): Set<string> {
+  const found = nodesIn(module).flatMap((node) => {
+    if (!isCall(node, "def", 2) && !isCall(node, "defp", 2)) return [];
+    const [first, body] = node.args as [Ast, Ast];
+    const head = (isCall(first, "when") && first.args[0]) || first;
+    const parameters = nodesIn(head).flatMap((one) => (one.kind === "variable" ? one.name : []));
+    const watched = watchedIn(nodesIn(body), names, new Set());
+    return watched.some((one) => one.kind === "variable" && parameters.includes(one.name))
+      ? calleeOf(head, names)
+      : [];
+  });
+  return new Set(found);
+}
+
+/** The expressions in a function whose value it monitors or links to, itself or through one of the `watchers`. */
+export function watchedIn(body: readonly Ast[], names: Names, watchers: ReadonlySet<string>): Ast[] {
+  const watches = (node: Ast | undefined): boolean => {
+    const callee = calleeOf(node, names);
+    return WATCHING.test(callee) || watchers.has(callee);
+  };
   const watched = body.flatMap((node) => {
-    if (isCall(node, "|>", 2) && WATCHING.test(calleeOf(node.args[1], names))) return node.args.slice(0, 1);
-    return WATCHING.test(calleeOf(node, names)) ? (node as Call).args : [];
+    if (isCall(node, "|>", 2) && watches(node.args[1])) return node.args.slice(0, 1);
+    return watches(node) ? (node as Call).args : [];
   });
   const variables = new Set(watched.flatMap((node) => (node.kind === "variable" ? node.name : [])));
   if (variables.size === 0) return watched.flatMap(resultsOf);

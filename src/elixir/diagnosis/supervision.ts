@@ -177,7 +177,8 @@ export class SupervisionWatcher implements Watcher {
     if (wasSpawnedLinked && isSupervisor(process)) return "a supervisor that is linked to its starter";
     const inSource = site && exemptionInSource(site, this.facts);
     // The start of a server monitors it until `init/1` has returned, and a registry restarts nothing.
-    const isServerStart = site === undefined ? process.loop !== undefined : /\.start/.test(site.call);
+    const isServerStart =
+      site === undefined ? process.loop !== undefined : /(?<!Task)\.start/.test(site.call);
     const watchers = [...monitors.slice(isServerStart && monitors[0] === parent ? 1 : 0), ...links];
     const owner = watchers.find(
       (one) => !one.isTest && !descendsFrom(one, record) && (one.lastLibLine || isSupervisor(one.process)),

@@ -98,7 +98,7 @@ function plainText(contents: Uint8Array): string | undefined {
 export function dataFileOf(path: string, contents: Uint8Array): ProjectFile {
   const text = plainText(contents);
   return text === undefined
-    ? { file: `${path} (base64)`, text: `${btoa(byteString(contents)).replace(/.{4000}/g, "$&\n")}\n` }
+    ? { file: `${path} (base64)`, text: btoa(byteString(contents)).replace(/.{1,4000}/g, "$&\n") }
     : { file: `${path} (data)`, text };
 }
 
