@@ -6,7 +6,6 @@ import type { SourceFile } from "../syntax/read-source.ts";
 import { isPid, moduleText, type Tuple } from "../terms/kinds.ts";
 import { itemsOf, keywordValue, listOf } from "../terms/lists.ts";
 import type { Schedule } from "./policies.ts";
-import { SEEDED_CLOCK } from "./seeded-timing.ts";
 
 export const OPERATION_EVENT = "elixir.operation";
 
@@ -30,6 +29,8 @@ export interface Operation {
   /** Undefined for a timeout, and for an operation that has none yet. */
   readonly result?: Term;
   readonly hasRaised?: boolean;
+  /** Whether an EXIT or DOWN to any process is still on its way. */
+  readonly areSignalsLate?: boolean;
   readonly at: Term;
 }
 
@@ -95,7 +96,6 @@ function textOf(ctx: Context, name: string, { args, result, hasRaised }: Operati
 
 /** A link or monitor that outlasts its process is one whose signal the schedule has delayed. */
 function lateSignalText(ctx: Context): string {
-  if (SEEDED_CLOCK.lateNoticesUs(ctx) === 0) return "";
   const deadIn = (item: "links" | "monitors"): Term =>
     (ctx.processInfo(ctx.self, item) as Tuple).find((other) => isPid(other) && !ctx.isAlive(other));
   const [linked, monitored] = [deadIn("links"), deadIn("monitors")];
@@ -117,7 +117,7 @@ export function createOperationLog(sources: readonly SourceFile[]): OperationLog
     const label = ctx.self === watched?.pid ? watched.label : nameOf(ctx, ctx.self);
     const logged: LoggedOperation = {
       process: label === undefined ? brief(ctx.self) : `${brief(ctx.self)} ${label}`,
-      operation: textOf(ctx, name, operation) + lateSignalText(ctx),
+      operation: textOf(ctx, name, operation) + (operation.areSignalsLate === true ? lateSignalText(ctx) : ""),
       place: place?.join(":") ?? "",
     };
     emit(ctx, OPERATION_EVENT, logged);

@@ -72,7 +72,7 @@ class SeededScheduler implements Scheduler {
     // The log runs Elixir code, which must not find the operation's wait.
     const wait = takeWait();
     enter(ctx);
-    this.log(ctx, operation, watched);
+    this.log(ctx, { ...operation, areSignalsLate: this.lateNoticesUs(ctx) > 0 }, watched);
     MACHINE.wait = wait;
   }
 

@@ -1,10 +1,7 @@
 # Handlers, filters and translators of a program's own. Without any, `Logger` writes to the console and builds no event.
 defmodule :elixir_logger do
-  def extensions,
-    do: :elixir_process.setting({Logger, :extensions}, %{handlers: [], filters: [], translators: []})
-
-  def update(key, fun),
-    do: :elixir_process.put_setting({Logger, :extensions}, Map.update!(extensions(), key, fun))
+  def extensions, do: elem(Logger.__output__(), 1) || %{handlers: [], filters: [], translators: []}
+  def update(key, fun), do: Logger.__put_output__(Logger.__handler__(), Map.update!(extensions(), key, fun))
 
   def crash_metadata(nil), do: []
   def crash_metadata({:throw, value, stacktrace}), do: [crash_reason: {{:nocatch, value}, stacktrace}]
@@ -28,7 +25,7 @@ defmodule :elixir_logger do
 
     with %{} = event <- filtered(event, filters, :log),
          %{} = event <- translated(event, translators, original || fn -> event.msg end) do
-      Logger.__write__(event.level, text(event), event.meta)
+      Logger.__write__(Logger.__handler__(), event.level, text(event), event.meta)
 
       for handler <- handlers,
           Logger.compare_levels(event.level, handler.level) != :lt,

@@ -55,14 +55,13 @@ defmodule Logger do
     metadata = Enum.into(metadata, place |> Map.put(:pid, self()) |> Map.merge(own_metadata()))
     {original, metadata} = Map.pop(metadata, :"$original")
 
-    if setting(:extensions, nil) != nil or is_map_key(metadata, :report_cb),
-      do: :elixir_logger.dispatch(level, message, original, metadata),
-      else: __write__(level, text(message), metadata)
+    case __output__() do
+      {handler, nil} when not is_map_key(metadata, :report_cb) -> __write__(handler, level, text(message), metadata)
+      _ -> :elixir_logger.dispatch(level, message, original, metadata)
+    end
   end
 
-  def __write__(level, text, metadata) do
-    handler = __handler__()
-
+  def __write__(handler, level, text, metadata) do
     captures =
       for {id, {owner, least, formatter}} <- setting(:captures, []), :elixir_process.is_present(owner) do
         if rank(level) >= rank(least),
@@ -82,14 +81,21 @@ defmodule Logger do
   defp text([{_, _} | _] = report), do: inspect(report)
   defp text(message), do: to_string(message)
 
-  def __handler__, do: setting(:handler, default_handler())
-  def __restore_handler__, do: put_setting(:handler, default_handler())
+  # The console's handler, and the extensions of `:elixir_logger` if there are any. They share one setting, because each
+  # read of a setting is part of the hash of a stored run.
+  def __output__, do: with(handler when not is_tuple(handler) <- setting(:handler, default_handler()), do: {handler, nil})
+
+  def __put_output__(handler, nil), do: put_setting(:handler, handler)
+  def __put_output__(handler, extensions), do: put_setting(:handler, {handler, extensions})
+
+  def __handler__, do: elem(__output__(), 0)
   defp default_handler, do: %{level: :all, device: :stdio, formatter: elem(Logger.Formatter.new(), 1)}
 
   def __update_handler__(changes) do
-    if handler = __handler__(),
-      do: put_setting(:handler, changes && Map.merge(handler, changes)),
-      else: {:error, {:not_found, :default}}
+    case __output__() do
+      {nil, _} -> {:error, {:not_found, :default}}
+      {handler, extensions} -> __put_output__(changes && Map.merge(handler, changes), extensions)
+    end
   end
 
   defp setting(key, default), do: :elixir_process.setting({Logger, key}, default)
@@ -164,7 +170,7 @@ defmodule Logger do
     if __handler__() do
       {:error, :already_present}
     else
-      __restore_handler__()
+      __put_output__(default_handler(), elem(__output__(), 1))
       {:ok, Process.group_leader()}
     end
   end
