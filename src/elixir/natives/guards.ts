@@ -2,7 +2,7 @@
 
 import type { Term } from "../../engine/kernel/index.ts";
 import { argumentError, badArgument, raiseMessage, raiseNoProcess } from "../runtime/errors.ts";
-import { inspected, nodeNameOf } from "../runtime/execution.ts";
+import { inspected } from "../runtime/execution.ts";
 import { type Code, MACHINE } from "../runtime/machine.ts";
 import * as operators from "../runtime/operators.ts";
 import { checkedMap, missingKey, valueAt } from "../runtime/support.ts";
@@ -44,7 +44,7 @@ function binaryPart(whole: Term, start: Term, length: Term): Term {
 /** The nodes of a cluster are `:n1`, `:n2` and so on. That of a script or a test has its own name. */
 function nodeOf(term: Term): Term {
   if (!kinds.isPid(term) && !kinds.isRef(term)) badArgument(1, "not a pid");
-  return MACHINE.context?.node === term.node ? nodeNameOf(MACHINE.context) : `n${term.node + 1}`;
+  return MACHINE.context?.node === term.node ? MACHINE.context.nodeName : `n${term.node + 1}`;
 }
 
 const self = (): Term => MACHINE.self ?? MACHINE.context?.self ?? raiseNoProcess();

@@ -2,7 +2,7 @@
 
 import type { Context, Pid, Ref, RemoteName, Term } from "../../engine/kernel/index.ts";
 import { badArgument } from "../runtime/errors.ts";
-import { inspected, nodeNameOf } from "../runtime/execution.ts";
+import { inspected } from "../runtime/execution.ts";
 import { raiseUnsupported } from "../runtime/unsupported.ts";
 import { isPid, isRef, isTuple } from "../terms/kinds.ts";
 import { listArgument } from "./arguments.ts";
@@ -22,7 +22,7 @@ export function refArgument(term: Term, position = 1): Ref {
 
 /** Undefined unless the node is this one or is connected to it. */
 function reachableNode(ctx: Context, name: Term): number | undefined {
-  return name === nodeNameOf(ctx) ? ctx.node : ctx.connectedNodes().find((index) => `n${index + 1}` === name);
+  return name === ctx.nodeName ? ctx.node : ctx.connectedNodes().find((index) => `n${index + 1}` === name);
 }
 
 export function isNameOnNode(term: Term): term is readonly [name: string, node: string] {

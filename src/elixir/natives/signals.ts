@@ -2,7 +2,6 @@
 
 import { type AliasMode, type Context, receiveWithin, type Term, work } from "../../engine/kernel/index.ts";
 import { badArgument } from "../runtime/errors.ts";
-import { nodeNameOf } from "../runtime/execution.ts";
 import { MACHINE, waitFor } from "../runtime/machine.ts";
 import { onSharedState } from "../runtime/shared-state.ts";
 import { atomName, isAtom, isPid, isRef } from "../terms/kinds.ts";
@@ -114,7 +113,7 @@ const SHARED: Functions = {
   "send/3": onSharedState((ctx, to, message, options) => {
     const isLocalOnly = optionsArgument(options, 3, ["noconnect", "nosuspend"]).has("noconnect");
     const node =
-      isPid(to) && to.node !== ctx.node ? `n${to.node + 1}` : isNameOnNode(to) ? to[1] : nodeNameOf(ctx);
+      isPid(to) && to.node !== ctx.node ? `n${to.node + 1}` : isNameOnNode(to) ? to[1] : ctx.nodeName;
     if (isLocalOnly && addressOf(ctx, ["", node]) === undefined) return "noconnect";
     deliver(ctx, to, message);
     return "ok";

@@ -35,8 +35,6 @@ export interface Settings {
   readonly scheduler?: Scheduler;
   /** Absent: the first, as in a run that names none. */
   readonly edition?: number;
-  /** The node calls itself `:nonode@nohost`, as under `mix test`. Views and faults still use the kernel's name. */
-  readonly isUnnamed?: boolean;
   readonly host?: Host;
 }
 
@@ -141,11 +139,6 @@ function settingsOf(ctx: Context): Settings {
 
 export function editionOf(ctx: Context): number {
   return (ctx.code.get(ELIXIR)?.callbacks as Settings | undefined)?.edition ?? FIRST_EDITION;
-}
-
-export function nodeNameOf(ctx: Context): string {
-  const isUnnamed = (ctx.code.get(ELIXIR)?.callbacks as Settings | undefined)?.isUnnamed;
-  return isUnnamed === true ? "nonode@nohost" : ctx.nodeName;
 }
 
 export function hostOf(ctx: Context): Host | undefined {

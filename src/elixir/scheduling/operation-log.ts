@@ -117,7 +117,8 @@ export function createOperationLog(sources: readonly SourceFile[]): OperationLog
     const label = ctx.self === watched?.pid ? watched.label : nameOf(ctx, ctx.self);
     const logged: LoggedOperation = {
       process: label === undefined ? brief(ctx.self) : `${brief(ctx.self)} ${label}`,
-      operation: textOf(ctx, name, operation) + (operation.areSignalsLate === true ? lateSignalText(ctx) : ""),
+      operation:
+        textOf(ctx, name, operation) + (operation.areSignalsLate === true ? lateSignalText(ctx) : ""),
       place: place?.join(":") ?? "",
     };
     emit(ctx, OPERATION_EVENT, logged);

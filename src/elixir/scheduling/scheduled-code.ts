@@ -233,7 +233,6 @@ export function createScheduledCode(program: Program, log?: OperationLog, editio
       return servers.get(name);
     },
   });
-  const settings = { program, callsMax: CALLS_MAX, scheduler, edition, isUnnamed: !isFirst };
-  const modules = [...createElixirCode(settings).values()];
+  const modules = [...createElixirCode({ program, callsMax: CALLS_MAX, scheduler, edition }).values()];
   return createCode(modules.map((one) => (one.name === ELIXIR ? scheduled(one) : withLateReaction(one))));
 }

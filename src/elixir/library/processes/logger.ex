@@ -56,8 +56,11 @@ defmodule Logger do
     {original, metadata} = Map.pop(metadata, :"$original")
 
     case __output__() do
-      {handler, nil} when not is_map_key(metadata, :report_cb) -> __write__(handler, level, text(message), metadata)
-      _ -> :elixir_logger.dispatch(level, message, original, metadata)
+      {handler, nil} when not is_map_key(metadata, :report_cb) ->
+        __write__(handler, level, text(message), metadata)
+
+      _ ->
+        :elixir_logger.dispatch(level, message, original, metadata)
     end
   end
 
@@ -83,7 +86,8 @@ defmodule Logger do
 
   # The console's handler, and the extensions of `:elixir_logger` if there are any. They share one setting, because each
   # read of a setting is part of the hash of a stored run.
-  def __output__, do: with(handler when not is_tuple(handler) <- setting(:handler, default_handler()), do: {handler, nil})
+  def __output__,
+    do: with(handler when not is_tuple(handler) <- setting(:handler, default_handler()), do: {handler, nil})
 
   def __put_output__(handler, nil), do: put_setting(:handler, handler)
   def __put_output__(handler, extensions), do: put_setting(:handler, {handler, extensions})

@@ -8,7 +8,6 @@ import { Pid, Ref, type Term } from "../../../engine/kernel/index.ts";
 import { CLOSURES, externalFun, publicModule } from "../../runtime/closures.ts";
 import { NODE_STORE, putStored, storedAt } from "../../runtime/dictionary.ts";
 import { badArgument } from "../../runtime/errors.ts";
-import { nodeNameOf } from "../../runtime/execution.ts";
 import { MACHINE } from "../../runtime/machine.ts";
 import { findModule } from "../../runtime/modules.ts";
 import { binary, encodeUtf8, stringOf, textOf } from "../../terms/binaries.ts";
@@ -85,7 +84,7 @@ function identifierBytes(term: Pid | Ref, remembers: boolean): string {
   const tag = kinds.isPid(term) ? TAG.pid : TAG.reference;
   if (remembers && context !== undefined)
     putStored(context, NODE_STORE, identityKey(tag, term.node, term.serial), term);
-  const name = atomBytes(context?.node === term.node ? nodeNameOf(context) : `n${term.node + 1}`);
+  const name = atomBytes(context?.node === term.node ? context.nodeName : `n${term.node + 1}`);
   return tag === TAG.pid
     ? u8(tag) + name + u32(term.serial) + u32(0) + u32(term.node)
     : u8(tag) + u16(3) + name + u32(term.node) + u32(term.serial) + u32(0) + u32(0);

@@ -56,6 +56,8 @@ export interface Pattern {
   /** The instruction that every match begins with, apart from those that open groups. */
   readonly first: Instruction;
   readonly hasReferences: boolean;
+  /** The bytes of a character that every match contains, or none. */
+  readonly required: string;
 }
 
 /** The least and the most characters that it matches. */
@@ -79,6 +81,20 @@ function lengthsOf(tree: Tree): readonly [number, number] {
     default:
       return [0, 0];
   }
+}
+
+/** The last character that every match contains. */
+function requiredIn(tree: Tree): number | undefined {
+  if (tree.kind === "set") return tree.code;
+  if (tree.kind === "sequence") return tree.items.map(requiredIn).findLast((code) => code !== undefined);
+  const isEntered =
+    tree.kind === "capture" || tree.kind === "atomic" || (tree.kind === "repeat" && tree.min > 0);
+  return isEntered ? requiredIn(tree.body) : undefined;
+}
+
+function bytesOf(code: number | undefined, isUnicode: boolean): string {
+  const character = code === undefined ? "" : String.fromCodePoint(code);
+  return isUnicode ? encodeUtf8(character) : character;
 }
 
 class Compiler {
@@ -134,9 +150,8 @@ class Compiler {
     let literal: Instruction | undefined;
     for (const item of items) {
       if (item.kind === "set" && item.code !== undefined) {
-        const character = String.fromCodePoint(item.code);
         literal ??= this.add("text");
-        literal.text += this.isUnicode ? encodeUtf8(character) : character;
+        literal.text += bytesOf(item.code, this.isUnicode);
         continue;
       }
       literal = undefined;
@@ -191,5 +206,6 @@ export function compilePattern(text: string, flags: Flags): Pattern {
     word: new CharacterSet(escapeSource("w", flags.has("ucp")) as string),
     first: instructions.find(({ operation }) => operation !== "open") as Instruction,
     hasReferences: instructions.some(({ operation }) => operation === "reference"),
+    required: bytesOf(requiredIn(tree), isUnicode),
   };
 }

@@ -80,12 +80,16 @@ export class Matcher {
   }
 
   private search(offset: number): Spans | undefined {
-    const { first, hasReferences } = this.pattern;
+    const { first, hasReferences, required } = this.pattern;
     const { subject } = this;
     this.offset = offset;
+    let requiredAt = -1;
     for (let start = offset; start <= subject.length; start = this.after(start)) {
       if (first.operation === "text") start = subject.indexOf(first.text, start);
       if (start < 0) break;
+      // As in PCRE, this keeps `a.*b` from taking quadratic time on a text without a `b`.
+      if (requiredAt < start) requiredAt = subject.indexOf(required, start);
+      if (requiredAt < 0) break;
       const found = this.attempt(start);
       if (found !== undefined) return found;
       if (first.operation === "anchor" && first.anchor === "A") break;

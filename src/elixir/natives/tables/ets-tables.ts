@@ -2,7 +2,6 @@
 
 import type { Context, Ref, Term } from "../../../engine/kernel/index.ts";
 import { badArgument } from "../../runtime/errors.ts";
-import { nodeNameOf } from "../../runtime/execution.ts";
 import { isAtom, isBitstring, isList, isMap, isPid, isSmall, isTuple } from "../../terms/kinds.ts";
 import { collectItems, itemsOf, listOf } from "../../terms/lists.ts";
 import { entriesOf } from "../../terms/map-entries.ts";
@@ -169,7 +168,7 @@ function infoItem(ctx: Context, table: EtsTable, item: Term): Term {
     case "owner":
       return table.owner;
     case "node":
-      return nodeNameOf(ctx);
+      return ctx.nodeName;
     case "heir":
       return table.options.heir?.[0] ?? "none";
     case "memory":

@@ -50,3 +50,8 @@ IO.inspect(Regex.scan(~r/x|(a+)+$|!/, "x" <> runaway))
 IO.inspect(Regex.run(~r/^(a+)+$|!/, "aaaaaaaaaaaa!"))
 IO.inspect(Regex.match?(~r/^(?:a|b)*$/, String.duplicate("ab", 20_000)))
 IO.inspect(Regex.match?(~r/.*x/, String.duplicate("ab", 100_000)))
+
+# A text that lacks a character of every match is searched once, not from each position.
+IO.inspect(Regex.match?(~r/a.*(x)y?/, String.duplicate("ab", 100_000)))
+IO.inspect(Regex.scan(~r/a.?(?:x|y)z*é{0,1}(?!q)|k/u, "ax aby k"))
+IO.inspect(Regex.scan(~r/(a.)+é/u, "abé é acadé ab"))
