@@ -108,11 +108,13 @@ it("reports the marked lines of the hard cases and no others", async () => {
   );
   expect(cases.notes).toEqual([]);
   expect(placesOf(cases).sort()).toEqual(marked.sort());
-  expect(cases.handlers.find(({ server }) => server === "Cases.Log")).toMatchObject({
-    clauses: 2,
-    waits: [{ call: "Process.sleep" }],
-    reads: [expect.any(Number)],
-  });
+  expect(
+    cases.handlers.map(({ server, waits, reads }) => [server, waits.map(({ call }) => call), reads.length]),
+  ).toEqual([
+    ["Cases.Sessions", [], 2],
+    ["Cases.Log", ["Process.sleep"], 1],
+    ["Cases.Deaf", ["GenServer.call"], 0],
+  ]);
   expect(cases.unsupervised.find(({ name }) => name === ":on_demand")?.whenKilled).toEqual({
     noticedBy: [":its_child"],
     alsoDied: [":its_child"],
@@ -133,6 +135,21 @@ it("finds a bottleneck under a workload script", async () => {
     isBottleneck: true,
   });
   expect(findings.filter(({ file }) => !file.startsWith("lib/"))).toEqual([]);
+});
+
+it("finds a server that callers only read, and clears a slow one at which nobody queues", async () => {
+  write({
+    "reads.exs": `GenServer.call(Cases.Log, :write)
+      for _ <- 1..120, do: spawn(fn -> GenServer.call(Cases.Sessions, {:open?, 1}) end)`,
+  });
+  const { findings } = await report("cases --workload reads.exs --no-tests --until 1s");
+  expect(findings.filter(({ kind }) => kind === "bottleneck")).toMatchObject([
+    {
+      subject: "Cases.Sessions",
+      observed: true,
+      message: expect.stringContaining("120 of 120 calls only read"),
+    },
+  ]);
 });
 
 it("leaves alone what a library offers to its users", async () => {

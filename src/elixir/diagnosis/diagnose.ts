@@ -61,6 +61,7 @@ class Evidence {
   /** The tests that register each name. */
   readonly nameUsers = new Map<string, string[]>();
   readonly notPassed: string[] = [];
+  readonly cutOff: string[] = [];
   readonly notes: string[] = [];
   readonly failures: string[] = [];
   tree: readonly TreeProcess[] = [];
@@ -128,7 +129,7 @@ class Evidence {
     for (const name of leaks.namesUsed) addTo(this.nameUsers, name, title);
     // A test that ends early has skipped its own cleaning up, and what follows its sleeps.
     if (!isOver || hasFailed) {
-      this.notPassed.push(`${file}:${line}`);
+      (!isOver && run.work >= TEST_WORK_MAX ? this.cutOff : this.notPassed).push(`${file}:${line}`);
       for (const key of sleeps.sleeps.map((sleep) => keyOf(sleep.line)))
         this.sleeps.set(key, this.sleeps.get(key) ?? []);
     } else {
@@ -197,8 +198,21 @@ function metricsOf(examination: Examination, evidence: Evidence, findings: reado
     lines: lines.length,
     linesRun,
     testsRun: examination.tests.length,
-    testsNotPassed: evidence.notPassed.length,
+    testsNotPassed: evidence.notPassed.length + evidence.cutOff.length,
   };
+}
+
+function notesOnTests({ notPassed, cutOff }: Evidence): string[] {
+  const noteOn = (places: readonly string[], why: string): string[] =>
+    places.length === 0
+      ? []
+      : [
+          `no leaks or sleeps were observed in ${counted(places.length, "test")} ${why}: ${listed([...new Set(places)])}`,
+        ];
+  return [
+    ...noteOn(notPassed, "that did not pass (see mabeam test)"),
+    ...noteOn(cutOff, "that did more work than a diagnosis allows"),
+  ];
 }
 
 export function diagnose(examination: Examination): Diagnosis {
@@ -225,8 +239,6 @@ export function diagnose(examination: Examination): Diagnosis {
     ...sleeps,
   ];
   const findings = findingsOf(drafts, lines);
-  const { notPassed } = evidence;
-  const unfinished = `no leaks or sleeps were observed in ${counted(notPassed.length, "test")} that did not pass (see mabeam test): ${listed([...new Set(notPassed)])}`;
   return {
     findings,
     metrics: metricsOf(examination, evidence, findings),
@@ -236,7 +248,7 @@ export function diagnose(examination: Examination): Diagnosis {
     handlers,
     leaks,
     spawns: starts.flatMap(({ account }) => account ?? []),
-    notes: [...examination.notes, ...evidence.notes, ...(notPassed.length > 0 ? [unfinished] : [])],
+    notes: [...examination.notes, ...evidence.notes, ...notesOnTests(evidence)],
     failures: [...evidence.failures, ...examination.failures],
   };
 }

@@ -17,8 +17,10 @@ export function firstAtEachPlace<T extends Place>(all: readonly T[]): T[] {
 export function findingsOf(drafts: readonly Draft[], lines: Lines): Finding[] {
   const counts = new Map<string, number>();
   return FINDING_KINDS.flatMap((kind) => {
-    const own = firstAtEachPlace(drafts.filter((draft) => draft.kind === kind));
-    return (kind === "bottleneck" ? own : own.sort(byPlace)).map(({ file, line, message, ...rest }) => {
+    const own = drafts.filter((draft) => draft.kind === kind);
+    // Two servers may block at one line of a function that both call.
+    const ordered = kind === "bottleneck" ? own : firstAtEachPlace(own).sort(byPlace);
+    return ordered.map(({ file, line, message, ...rest }) => {
       // It has no line and no measurement, so that edits elsewhere keep it. The subject names its module.
       const identity = `${kind} ${rest.subject}`;
       const count = (counts.get(identity) ?? 0) + 1;

@@ -172,11 +172,13 @@ export class ServerWatcher implements Watcher {
       doesBlock &&
       (delayedCalls >= Math.max(DELAYED_MIN, DELAYED_SHARE_MIN * waits) || queueMax >= BACKLOG_MIN);
     const isCrowded = isShared && Math.min(queueMax, load.callers.size) >= BACKLOG_MIN;
-    const [blockLine] = blocks.find(([line]) => isSlow || (isCrowded && waitLines.has(keyOf(line)))) ?? [];
+    const blockLines = blocks.map(([line]) => line);
+    const calling = isCrowded ? blockLines.filter((line) => waitLines.has(keyOf(line))) : [];
+    const blockLine = isSlow ? blockLines[0] : (calling.find((line) => line.module === module) ?? calling[0]);
     const isRead = calls >= READ_CALLS_MIN && reads >= READ_SHARE_MIN * calls && queueMax >= READ_QUEUE_MIN;
     const isBottleneck = blockLine !== undefined || (isShared && isRead);
     const summary: ServerLoad = {
-      ...placeOf(blockLine ?? ((doesBlock && blocks[0]?.[0]) || callLine)),
+      ...placeOf(blockLine ?? ((doesBlock && blockLines[0]) || callLine)),
       pid: pidOf(process),
       // A name in a registry may hold a reference.
       name: nameOf(process).startsWith("{") ? module : nameOf(process),

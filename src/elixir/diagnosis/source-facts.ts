@@ -294,7 +294,7 @@ export class SourceFacts {
         `${moduleIn(first?.kind === "list" ? first.items[0] : first, context)}.*`,
       );
     if (block === undefined) return;
-    if (!isPoll(ast))
+    if (callee !== "." && !isPoll(ast))
       block.calls.push({ ...place, callee: callee || `.${functionIn(ast)}`, isInPlace: isInPlace(context) });
     const isSleep = [callee, ...[...facts.imports].map((module) => `${module}.${callee}`)].some((one) =>
       SLEEPS.test(one),
