@@ -8,10 +8,12 @@ import { type Compiled, compileSource } from "./compiler/compile-source.ts";
 import { createLibrary } from "./compiler/library.ts";
 import { consoleNatives } from "./console/natives.ts";
 import { type ConsoleExtension, createConsole } from "./console/runtime.ts";
+import realExports from "./library/real-exports.txt?raw";
 import { NATIVE_MODULES } from "./natives/all.ts";
 import grammarUrl from "./parser/tree-sitter-elixir.wasm?url&inline";
 import { type CompiledProject, compileProject, type ProjectOptions } from "./project/compile-project.ts";
 import { describeCrash, printValue, programOn } from "./project/print-values.ts";
+import { installRealExports } from "./runtime/elixir-modules.ts";
 import { installLibrary, type Program } from "./runtime/modules.ts";
 import type { SourceFile } from "./syntax/read-source.ts";
 import { type Parse, type SyntaxNode, TREE_DEPTH_MAX } from "./syntax/syntax-node.ts";
@@ -89,6 +91,7 @@ async function load(): Promise<Elixir> {
   const sources = Object.entries(SOURCES).map(([path, text]) => ({ file: path.slice("./".length), text }));
   const library = createLibrary(sources, [...NATIVE_MODULES, consoleNatives(parse)], parse);
   installLibrary(library);
+  installRealExports(realExports);
   installElixirPrinter({
     print: (term, limit, node) => printValue(term, limit, node && programOn(node)),
     describeCrash,

@@ -49,6 +49,9 @@ describe("what is unsupported", () => {
     ["defmodule Late do Port.open(1, 2) end", "app.exs:7: Port.open/2"],
     ["apply(:ssl, :start, [])", "app.exs:7: :ssl.start/0"],
     ["Code.string_to_quoted!(~s(1), columns: true)", "app.exs:7: the option {:columns, true}"],
+    ["function_exported?(Port, :open, 2)", "app.exs:7: the module Port"],
+    ['if function_exported?(System, :cmd, 2), do: System.cmd("ls", [])', "app.exs:7: System.cmd/2"],
+    ['Code.eval_string("import :elixir")', "nofile:1: the internal module :elixir"],
     ["spawn(App, :open, []); Process.sleep(1)", "app.exs:2: Port.open/2"],
   ])("fails the script when %s reaches it, even under a catch", (code, use) => {
     expect(run([...APP, `try do ${code} catch _, _ -> :ok end`])).toEqual({
@@ -61,6 +64,16 @@ describe("what is unsupported", () => {
     expect(run(["defmodule A do @port Port.open(1, 2) end", "IO.puts(1)"])).toEqual({
       code: 1,
       printed: "1\n** (unsupported) app.exs:1: Port.open/2 is not supported in the simulator\n",
+    });
+  });
+
+  it("includes a process in a module's body, even under a rescue", () => {
+    const body = "try do Agent.start_link(fn -> 1 end) rescue _ -> :none end";
+    expect(run([`defmodule A do @agent (${body}) end`])).toEqual({
+      code: 1,
+      printed: expect.stringContaining(
+        "app.exs:1: using processes or tables at compile time is not supported",
+      ),
     });
   });
 
@@ -87,6 +100,7 @@ describe("before the run", () => {
         "A.icn()",
         "A.hdi()",
         "System.cmd(1, 2)",
+        "Enum.nothing_like_it()",
       ),
     ).toEqual([
       "2: Enum.mpa/2 is undefined. Did you mean Enum.map/2?",
@@ -95,6 +109,7 @@ describe("before the run", () => {
       "5: A.icn/0 is undefined or private. Did you mean A.inc/0?",
       "6: A.hdi/0 is undefined or private",
       "7: System.cmd/2 is not supported in the simulator",
+      "8: Enum.nothing_like_it/0 is undefined or private",
     ]);
   });
 
@@ -186,3 +201,24 @@ it("keeps a module that one run defines from the next run of the same program", 
   for (const seed of [1, 2]) runScript(compiled, { seed, write: (_device, bytes) => (printed += bytes) });
   expect(printed).toBe("false\ntrue\nfalse\ntrue\n");
 });
+
+it("gives code that a run compiles the pids of that run", () => {
+  const compiled = compile(
+    "pid = self()",
+    "(fn -> defmodule Late do def ping, do: {Process.sleep(1), send(unquote(pid), :ping)} end end).()",
+    "Late.ping()",
+    "receive do message -> IO.puts(message) after 0 -> IO.puts(:lost) end",
+  );
+  let printed = "";
+  for (const seed of [1, 1]) runScript(compiled, { seed, write: (_device, bytes) => (printed += bytes) });
+  expect(printed).toBe("ping\nping\n");
+});
+
+it.each(["compile time", "&", "Elixir.Enum nothing/1#0"])(
+  "does not decode a function with the id %s",
+  (id) => {
+    const parts = `109, ${id.length}::32, "${id}", 119, 3, "nil", 119, 6, "elixir", 119, 10, "stacktrace"`;
+    const { printed } = run([`:erlang.binary_to_term(<<131, 112, 0::200, 4::32, ${parts}>>)`]);
+    expect(printed).toContain("invalid external representation of a term");
+  },
+);

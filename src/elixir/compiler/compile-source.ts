@@ -2,7 +2,7 @@
 
 import { CLOSURES } from "../runtime/closures.ts";
 import { digestOf } from "../runtime/code-changes.ts";
-import { isPartOfElixir } from "../runtime/elixir-modules.ts";
+import { isPartOfElixir, realKindOf } from "../runtime/elixir-modules.ts";
 import { atCompileTime } from "../runtime/execution.ts";
 import {
   activate,
@@ -40,7 +40,8 @@ const byLine = (problems: readonly Problem[]): Problem[] =>
 
 /** Collects the atoms of the user's own text, and refuses its calls of the library's helpers, which check nothing. */
 export function survey(ast: Ast, atoms: Set<string>, scope: Scope): Ast {
-  const module = isCall(ast, ".", 2) ? atomIn(ast.args[0]) : undefined;
+  const isUse = isCall(ast, ".", 2) || isCall(ast, "import") || isCall(ast, "alias");
+  const module = isUse ? atomIn(ast.args[0]) : undefined;
   if (module !== undefined && isInternalModule(module))
     scope.fail(`the internal module :${module}`, (ast as Call).line, "unsupported");
   const name = ast.kind === "variable" ? ast.name : ast.kind === "call" ? ast.target : atomIn(ast);
@@ -73,6 +74,10 @@ function warningFor(call: Reference): Problem | [] {
     const message = `you must require ${moduleText(call.module)} before invoking the macro ${call.message}`;
     return { ...call, message };
   }
+  if (realKindOf(call.module, call.key) === "absent") {
+    const plain = { ...call, message: `${call.message} is undefined or private` };
+    return { ...(withSuggestion(call, "is undefined") ?? plain), isMissingInElixir: true };
+  }
   const isUnavailable = mayBeUnavailable(call.module);
   if (isUnavailable) activeProgram().unavailable?.modules.add(call.module);
   if (mayBeDefinedLater(call)) return [];
@@ -80,7 +85,8 @@ function warningFor(call: Reference): Problem | [] {
     const claim = "is undefined or private";
     return withSuggestion(call, claim) ?? { ...call, message: `${call.message} ${claim}` };
   }
-  const typo = withSuggestion(call, "is undefined");
+  const isReal = realKindOf(call.module, call.key) !== undefined;
+  const typo = isReal ? undefined : withSuggestion(call, "is undefined");
   return typo === undefined ? unsupportedWarning(call) : { ...typo, isUnsupported: true };
 }
 

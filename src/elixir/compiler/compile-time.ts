@@ -3,17 +3,17 @@
 import { Raise, type Term } from "../../engine/kernel/index.ts";
 import { onDisk } from "../project/files.ts";
 import { CLOSURES } from "../runtime/closures.ts";
-import { NO_PROCESS, traced } from "../runtime/errors.ts";
+import { traced } from "../runtime/errors.ts";
 import { callNow, elixirText, inspected } from "../runtime/execution.ts";
 import { type Code, MACHINE } from "../runtime/machine.ts";
 import { activeProgram } from "../runtime/modules.ts";
-import { refusingUnsupported, type UnsupportedUse } from "../runtime/unsupported.ts";
+import { placeOf, refusingUnsupported, type UnsupportedUse } from "../runtime/unsupported.ts";
 import type { Ast } from "../syntax/ast.ts";
 import { type Expansion, fromTerm } from "../syntax/ast-terms.ts";
 import { CompileError } from "../syntax/compile-error.ts";
 import { stringOf } from "../terms/binaries.ts";
-import { type Fun, isMap, isTuple, type Tuple } from "../terms/kinds.ts";
-import { EMPTY, itemsOf, keywordValue, listOf } from "../terms/lists.ts";
+import { type Fun, isMap, type Tuple } from "../terms/kinds.ts";
+import { EMPTY, itemsOf, listOf } from "../terms/lists.ts";
 import { mapGet } from "../terms/maps.ts";
 import { compilerContext } from "./compiler-process.ts";
 import { quotedAlias, type Scope } from "./scope.ts";
@@ -36,25 +36,29 @@ export function runAtCompileTime(scope: Scope, line: number, code: Code, args: T
     const here = { file: scope.unit.file, line: line || scope.line };
     throw new CompileError("unsupported", [{ ...(place.file === "" ? here : place), message: what }]);
   };
-  const outer = MACHINE.compilerContext;
+  const { compilerContext: outer, hasNeededProcess } = MACHINE;
   const isInModule = scope.module !== undefined && scope.unit.prefix !== "";
-  MACHINE.compilerContext = isInModule ? compilerContext(activeProgram()) : undefined;
+  MACHINE.compilerContext = isInModule ? compilerContext(activeProgram(), scope.unit.file) : undefined;
+  MACHINE.hasNeededProcess = false;
+  const refuseProcesses = (at: number): void => {
+    if (MACHINE.hasNeededProcess) scope.fail("using processes or tables at compile time", at, "unsupported");
+  };
   try {
-    return refusingUnsupported(() => callNow(fun, args), refuse);
+    const result = refusingUnsupported(() => callNow(fun, args), refuse);
+    refuseProcesses(line);
+    return result;
   } catch (thrown) {
     if (!(thrown instanceof Raise)) throw thrown;
     const { class: kind, reason, stack } = traced(thrown);
     const banner = elixirText("Elixir.Exception", "format_banner", [kind, reason, stack]);
     const [, name = "CompileError", message = banner] = /^\*\* \((.*?)\) (.*)$/s.exec(banner) ?? [];
-    const lines = (itemsOf(stack) ?? []).map((entry) =>
-      isTuple(entry) ? keywordValue(entry[3], "line") : 0,
-    );
-    const at = line || (lines.find((one) => typeof one === "number") ?? 0);
-    if (message === NO_PROCESS) scope.fail("using processes or tables at compile time", at, "unsupported");
+    const raisedAt = (itemsOf(stack) ?? []).map(placeOf).find(({ file }) => file === scope.unit.file);
+    const at = line || (raisedAt?.line ?? 0);
+    refuseProcesses(at);
     const error = new CompileError(name, [{ file: scope.unit.file, line: at || scope.line, message }]);
     throw Object.assign(error, { cause: traced(thrown) });
   } finally {
-    MACHINE.compilerContext = outer;
+    Object.assign(MACHINE, { compilerContext: outer, hasNeededProcess });
     CALLERS.pop();
   }
 }

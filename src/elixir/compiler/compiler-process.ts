@@ -1,6 +1,8 @@
 /**
  * What a module's body and its macros have of a process: a dictionary, a clock that stands at the beginning of a run, random
- * numbers and unique integers. Anything whose effect the run would miss, such as a table or a message, stays unsupported.
+ * numbers and unique integers. In a project, each file also has ETS tables, which end with its compilation as they do in Mix,
+ * and no name is registered.
+ * Anything whose effect the run would miss, such as a message or a script's table, stays unsupported.
  */
 
 import { createPrng } from "../../engine/base/index.ts";
@@ -12,33 +14,69 @@ import type { Program } from "../runtime/modules.ts";
 
 const SELF = new Pid(0, 0, -1);
 
-function create({ id }: Program): Context {
+type Rows = Map<string, readonly [TableKey, Term]>;
+type Parts = Readonly<Record<string | symbol, unknown>>;
+
+function sharedParts({ id }: Program): Parts {
   const random = createPrng("compiler", id);
-  const rows = new Map<string, readonly [TableKey, Term]>();
-  const rowsOf = (table: string): typeof rows => (table === dictionaryOf(SELF) ? rows : raiseNoProcess());
   // Far from the serials of a run, and from those of other compilations.
   let serial = 2 ** 32 + random.nextUint32();
-  const parts: Readonly<Record<string | symbol, unknown>> = {
+  return {
     self: SELF,
+    node: SELF.node,
     code: new Map(),
     now: () => 0,
     systemTimeUs: () => 0,
     draw: () => random.nextUint32(),
-    makeRef: () => new Ref(0, serial++),
-    tableNew: rowsOf,
-    tableExists: (table: string) => rowsOf(table).size > 0,
-    tableGet: (table: string, key: TableKey) => rowsOf(table).get(termKey(key))?.[1],
-    tablePut: (table: string, key: TableKey, value: Term) => rowsOf(table).set(termKey(key), [key, value]),
-    tableDelete: (table: string, key: TableKey) => rowsOf(table).delete(termKey(key)),
-    tableEntries: (table: string) => [...rowsOf(table).values()],
+    makeRef: () => new Ref(SELF.node, serial++),
   };
-  return new Proxy({} as Context, { get: (_, name) => parts[name] ?? raiseNoProcess() });
 }
 
-const contexts = new WeakMap<Program, Context>();
+function tableParts(dictionary: Rows, hasEts: boolean): Parts {
+  const tables = new Map([[dictionaryOf(SELF), dictionary]]);
+  const find = (table: string): Rows | undefined =>
+    tables.get(table) ?? (hasEts && table.startsWith("$ets") ? undefined : raiseNoProcess());
+  return {
+    tableNew: (table: string) => tables.set(table, find(table) ?? new Map()),
+    tableDrop: (table: string) => tables.delete(table),
+    tableExists: (table: string) => find(table) !== undefined,
+    tableOwner: (table: string) => find(table) && SELF,
+    // Only a process can be an heir, and there is no other.
+    tableSetHeir: () => undefined,
+    tableGet: (table: string, key: TableKey) => find(table)?.get(termKey(key))?.[1],
+    tablePut: (table: string, key: TableKey, value: Term) => find(table)?.set(termKey(key), [key, value]),
+    tableDelete: (table: string, key: TableKey) => find(table)?.delete(termKey(key)),
+    tableEntries: (table: string) => [...(find(table)?.values() ?? [])],
+  };
+}
 
-export function compilerContext(program: Program): Context {
-  const ctx = contexts.get(program) ?? create(program);
-  contexts.set(program, ctx);
+/** Mix starts the application before it compiles the tests, so only then may a name be registered. */
+function whereis({ modules }: Program, file: string): undefined {
+  const mayRun =
+    file.endsWith(".exs") &&
+    [...modules.values()].some((one) => one.behaviours?.includes("Elixir.Application"));
+  return mayRun ? raiseNoProcess() : undefined;
+}
+
+const programs = new WeakMap<Program, { shared: Parts; dictionary: Rows; files: Map<string, Context> }>();
+
+export function compilerContext(program: Program, file: string): Context {
+  const own = programs.get(program) ?? {
+    shared: sharedParts(program),
+    dictionary: new Map(),
+    files: new Map(),
+  };
+  programs.set(program, own);
+  let ctx = own.files.get(file);
+  if (ctx === undefined) {
+    const isProject = program.compileOnDemand !== undefined && program.unchanged === undefined;
+    const parts: Parts = {
+      ...own.shared,
+      ...tableParts(own.dictionary, isProject),
+      ...(isProject && { whereis: () => whereis(program, file) }),
+    };
+    ctx = new Proxy({} as Context, { get: (_, name) => parts[name] ?? raiseNoProcess() });
+    own.files.set(file, ctx);
+  }
   return ctx;
 }

@@ -1,8 +1,9 @@
 /** Compiles code at the request of running code, which is a process or, at compile time, a macro or a module's body. */
 
-import { Raise, type Term } from "../../engine/kernel/index.ts";
+import { type Context, Raise, type Term } from "../../engine/kernel/index.ts";
 import { copySettings, environmentRows } from "../natives/settings.ts";
 import { CHANGE_KINDS, changeCode, digestOf, type OpenProgram } from "../runtime/code-changes.ts";
+import { deleteStored, dictionaryOf, NODE_STORE, putStored, storedRows } from "../runtime/dictionary.ts";
 import { raiseMessage } from "../runtime/errors.ts";
 import { atCompileTime } from "../runtime/execution.ts";
 import { MACHINE } from "../runtime/machine.ts";
@@ -11,8 +12,9 @@ import { COMPILE_TIME_OUTPUT, writeOutput } from "../runtime/output.ts";
 import { raiseUnsupported } from "../runtime/unsupported.ts";
 import { CompileError, type Problem } from "../syntax/compile-error.ts";
 import { stringOf } from "../terms/binaries.ts";
-import type { Tuple } from "../terms/kinds.ts";
+import { moduleText, type Tuple } from "../terms/kinds.ts";
 import { CALLERS } from "./compile-time.ts";
+import { compilerContext } from "./compiler-process.ts";
 import type { Unit } from "./scope.ts";
 
 /** What the new code gets in place of the same fields of the unit that it stands in. */
@@ -24,7 +26,8 @@ const SYNTAX_ERRORS = ["SyntaxError", "TokenMissingError", "MismatchedDelimiterE
 export function raiseCompileError(thrown: unknown): never {
   if (!(thrown instanceof CompileError)) throw thrown;
   if (thrown.cause instanceof Raise) throw thrown.cause;
-  const { kind, problems } = thrown;
+  const { kind, problems, module } = thrown;
+  const subject = module === undefined ? "file" : `module ${moduleText(module)}`;
   const { file, line, message } = problems[0] as Problem;
   if (kind === "unsupported") raiseUnsupported(message, { file, line });
   const isSyntax = SYNTAX_ERRORS.includes(kind);
@@ -35,8 +38,28 @@ export function raiseCompileError(thrown: unknown): never {
     __exception__: true,
     file: stringOf(file),
     line: isSyntax ? line : 0,
-    description: stringOf(isSyntax ? message : "cannot compile file (errors have been logged)"),
+    description: stringOf(isSyntax ? message : `cannot compile ${subject} (errors have been logged)`),
   });
+}
+
+/** The rows of a process's dictionary that user code has put there. The others would differ in every run. */
+const dictionaryRows = (ctx: Context): Tuple[] =>
+  storedRows(ctx, dictionaryOf(ctx.self)).filter(
+    ([key]) => typeof key !== "string" || !/^(\$|rand_seed$)/.test(key),
+  );
+
+function replaceDictionary(ctx: Context, rows: readonly Tuple[]): void {
+  for (const [key] of dictionaryRows(ctx)) deleteStored(ctx, dictionaryOf(ctx.self), key);
+  for (const [key, value] of rows) putStored(ctx, dictionaryOf(ctx.self), key, value);
+}
+
+/** What compiling has done besides its result. In Elixir, a module's body runs in the process that defines it. */
+type Effects = readonly [output: Tuple[], settings: Tuple[], dictionary: Tuple[]];
+
+function applyEffects(ctx: Context, [output, settings, dictionary]: Effects): void {
+  for (const [device, text] of output) writeOutput(device, text);
+  for (const [key, value] of settings) putStored(ctx, NODE_STORE, key, value);
+  replaceDictionary(ctx, dictionary);
 }
 
 /** Returns the function that running code calls. `compile` must depend only on its arguments, which are plain data. */
@@ -44,8 +67,10 @@ export function lateCompiler(
   kind: string,
   compile: (target: Target, ...args: Term[]) => Term,
 ): (...args: Term[]) => Term {
-  CHANGE_KINDS.set(kind, (program, environment, ...args) => {
-    copySettings(program.unchanged ?? program, program, environment as readonly Tuple[]);
+  CHANGE_KINDS.set(kind, (program, environment, dictionary, ...args) => {
+    const changedSettings = copySettings(program.unchanged ?? program, program, environment as Tuple[]);
+    const compiler = compilerContext(program, "");
+    replaceDictionary(compiler, dictionary as Tuple[]);
     const target = { prefix: `${program.id}:`, modules: program.modules, references: [], unsupported: [] };
     COMPILE_TIME_OUTPUT.length = 0;
     const before = new Set(program.modules.values());
@@ -54,14 +79,15 @@ export function lateCompiler(
     for (const module of program.modules.values())
       if (module.unsupported !== undefined && !before.has(module))
         throw new CompileError("unsupported", [module.unsupported]);
-    return [result, COMPILE_TIME_OUTPUT.splice(0)];
+    return [result, [COMPILE_TIME_OUTPUT.splice(0), changedSettings(), dictionaryRows(compiler)]];
   });
   return (...args) => {
     const ctx = MACHINE.context;
     try {
       if (ctx === undefined) return compile(currentTarget(), ...args);
-      const [result, output] = changeCode(ctx, kind, [environmentRows(ctx), ...args]) as [Term, Tuple[]];
-      for (const [device, text] of output) writeOutput(device, text);
+      const inputs = [environmentRows(ctx), dictionaryRows(ctx), ...args];
+      const [result, effects] = changeCode(ctx, kind, inputs) as [Term, Effects];
+      applyEffects(ctx, effects);
       return result;
     } catch (thrown) {
       // A compile error at compile time ends the compilation, with its own place.

@@ -9,7 +9,6 @@ import type { NativeModule } from "../natives/native-module.ts";
 import { atCompileTime } from "../runtime/execution.ts";
 import type { ElixirModule, Library } from "../runtime/modules.ts";
 import { type Ast, argument, type Call, isCall, keywordsIn, NIL } from "../syntax/ast.ts";
-import { toTerm } from "../syntax/ast-terms.ts";
 import { readSource, type SourceFile } from "../syntax/read-source.ts";
 import type { Parse } from "../syntax/syntax-node.ts";
 import { Builder } from "./builder.ts";
@@ -116,7 +115,7 @@ export function createLibrary(
     names,
     units,
     mentions,
-    quote: (file, text) => toTerm(readSource({ file, text }, parse)),
+    read: (file, text) => readSource({ file, text }, parse),
     find: (name) => modules.get(name) ?? (names.has(name) ? load(name) : undefined),
   };
 }

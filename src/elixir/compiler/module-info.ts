@@ -1,9 +1,9 @@
 /** What `Module.__info__/1` answers. */
 
 import { error, type Term } from "../../engine/kernel/index.ts";
-import type { DefinitionKind, ElixirModule } from "../runtime/modules.ts";
+import { activeProgram, type DefinitionKind, type ElixirModule } from "../runtime/modules.ts";
 import { raiseUnsupported } from "../runtime/unsupported.ts";
-import { isList } from "../terms/kinds.ts";
+import { isList, moduleText, type Tuple } from "../terms/kinds.ts";
 import { itemsOf, listOf } from "../terms/lists.ts";
 import { mapGet } from "../terms/maps.ts";
 import { compare } from "../terms/order.ts";
@@ -75,4 +75,21 @@ export function behaviourInfo({ module, attributes }: OpenModule, kind: Term): T
     Number(key.split("/").at(-1)),
   ]);
   return kind === "callbacks" ? listOf(pairs) : error("function_clause");
+}
+
+/** Elixir's warnings, for those of the program's own behaviours that are compiled. */
+export function missingCallbacks({ name, behaviours = [], functions }: ElixirModule): string[] {
+  return behaviours.flatMap((behaviour) => {
+    const { callbacks = [], functions: own } = activeProgram().modules.get(behaviour) ?? {};
+    const info = own?.get("behaviour_info/1");
+    if (info === undefined) return [];
+    const optional = (itemsOf(info.run("optional_callbacks")) ?? []).map((pair) => (pair as Tuple).join("/"));
+    const kind = own?.has("__protocol__/1") === true ? "protocol" : "behaviour";
+    return callbacks
+      .filter((key) => !key.startsWith("MACRO-") && !optional.includes(key) && !functions.has(key))
+      .map(
+        (key) =>
+          `function ${key} required by ${kind} ${moduleText(behaviour)} is not implemented (in module ${moduleText(name)})`,
+      );
+  });
 }

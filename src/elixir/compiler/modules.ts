@@ -1,6 +1,7 @@
 /** `defmodule` and `def`. A module's body is compiled and run at compile time, and each `def` in it adds a clause. */
 
 import type { Term } from "../../engine/kernel/index.ts";
+import { inspected } from "../runtime/execution.ts";
 import {
   activeProgram,
   type DefinitionKind,
@@ -23,7 +24,7 @@ import {
   type Variable,
 } from "../syntax/ast.ts";
 import { CompileError } from "../syntax/compile-error.ts";
-import { binary } from "../terms/binaries.ts";
+import { binary, stringOf } from "../terms/binaries.ts";
 import { isTuple, moduleText, type Tuple } from "../terms/kinds.ts";
 import { EMPTY, itemsOf } from "../terms/lists.ts";
 import { Builder, type Operand } from "./builder.ts";
@@ -39,7 +40,7 @@ import {
 import { addAlias } from "./directives.ts";
 import { expand, isMacro } from "./expand.ts";
 import { lateCompiler } from "./late-compilation.ts";
-import { behaviourInfo, moduleInfo } from "./module-info.ts";
+import { behaviourInfo, missingCallbacks, moduleInfo } from "./module-info.ts";
 import { fill, withHoles } from "./quote.ts";
 import type { Scope } from "./scope.ts";
 
@@ -148,7 +149,11 @@ export function buildModule(
     "__info__/1",
     nativeDefinition(module.name, "__info__/1", (kind) => moduleInfo(open, kind)),
   );
-  if (scope.unit.prefix !== "") for (const source of open.sources.values()) source.expand();
+  if (scope.unit.prefix !== "") {
+    for (const source of open.sources.values()) source.expand();
+    for (const warning of missingCallbacks(module))
+      writeOutput("stderr", stringOf(`warning: ${warning}\n  ${scope.unit.file}:${scope.line}\n\n`));
+  }
   runHooks(open, "after_compile", scope, [literal(binary(""))]);
   OPEN_MODULES.delete(module);
   runOnLoad(open, scope);
@@ -168,7 +173,8 @@ export function defineModule(
   outer: Scope,
   variables: readonly (readonly [Variable, Term])[],
 ): Term {
-  if (typeof name !== "string") return outer.fail("invalid module name", 0, "ArgumentError");
+  if (typeof name !== "string")
+    return outer.fail(`invalid module name: ${inspected(name)}`, 0, "ArgumentError");
   const { unit } = outer;
   if (unit.prefix !== "" && isLibraryModule(name))
     outer.fail(`redefining the module ${moduleText(name)}`, 0, "unsupported");
@@ -190,6 +196,7 @@ export function defineModule(
         COMPILE_TIME_OUTPUT.length = printed;
         return attempt(true);
       }
+      if (thrown instanceof CompileError) thrown.module ??= name;
       module.unsupported = scope.causeOf(thrown, known);
       module.functions.clear();
       return null;

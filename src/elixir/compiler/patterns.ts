@@ -23,6 +23,7 @@ import { matchBits } from "./bit-syntax.ts";
 import type { Builder, Operand } from "./builder.ts";
 import { expand } from "./expand.ts";
 import { structFor } from "./map-syntax.ts";
+import { quotedPattern } from "./quote.ts";
 import { keyOf, type Scope } from "./scope.ts";
 
 /** A test that the operands are `===`. */
@@ -122,6 +123,7 @@ class Matcher {
     else if (target === "%") this.matchStruct(pattern, operand);
     else if (target === "<<>>") matchBits(pattern, operand, this);
     else if (target === "++") this.matchPrefix(pattern, operand);
+    else if (target === "quote") this.match(quotedPattern(pattern, scope), operand);
     else if (typeof target === "string")
       scope.fail(`cannot invoke ${target}/${args.length} inside a match`, line);
     else scope.fail("cannot invoke remote function inside a match", line);

@@ -143,3 +143,11 @@ export function compileQuote(node: Call, scope: Scope): Operand {
   if (holes.length === 0) return builder.constant(toTerm(template));
   return builder.assign(builder.apply(fill, builder.use(template), `[${scope.values(holes).join(",")}]`));
 }
+
+/** In a pattern, a `quote` stands for the term that it makes. */
+export function quotedPattern(node: Call, scope: Scope): Ast {
+  const [template, holes] = quoteTemplate(node, scope);
+  if (holes.length > 0)
+    scope.fail("unquote is not allowed when quote is used inside a pattern or guard", node.line);
+  return literal(toTerm(template));
+}

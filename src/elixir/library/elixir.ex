@@ -11,18 +11,40 @@ defmodule :elixir do
   defp evaluate_script(main) do
     try do
       main.()
-      # ExUnit runs the tests of a script here.
-      :erlang.halt(:elixir_process.setting(:at_exit, fn -> nil end).() || 0)
+      finish(0)
     catch
-      :exit, reason when reason in [:normal, :shutdown] -> :erlang.halt(0)
-      :exit, {:shutdown, code} -> :erlang.halt(if is_integer(code), do: code, else: 0)
+      :exit, reason when reason in [:normal, :shutdown] -> finish(0)
+      :exit, {:shutdown, code} -> finish(if is_integer(code), do: code, else: 0)
       kind, reason -> report_exit(kind, reason, __STACKTRACE__)
     end
   end
 
   defp report_exit(kind, reason, stacktrace) do
     write(:stderr, Exception.format(kind, reason, stacktrace) <> "\n")
-    :erlang.halt(1)
+    finish(1)
+  end
+
+  # The hooks of `System.at_exit/1` run latest first. ExUnit runs the tests of a script in its place among them.
+  defp finish(status) do
+    case {:elixir_process.setting(:exit_hooks, []), :elixir_process.setting(:at_exit, nil)} do
+      {[], nil} ->
+        :erlang.halt(status)
+
+      {[{hook, after_ex_unit?} | earlier], tests} when after_ex_unit? or tests == nil ->
+        :elixir_process.put_setting(:exit_hooks, earlier)
+        run_hook(fn -> hook.(status) end, status)
+
+      {_hooks, tests} ->
+        :elixir_process.put_setting(:at_exit, nil)
+        run_hook(fn -> exit({:shutdown, (status == 0 && tests.()) || status}) end, status)
+    end
+  end
+
+  defp run_hook(hook, status) do
+    evaluate_script(fn ->
+      hook.()
+      exit({:shutdown, status})
+    end)
   end
 
   def exception(message) when is_binary(message), do: RuntimeError.exception(message)
@@ -101,8 +123,9 @@ defmodule :elixir do
     end
   end
 
-  defp plain_delegate?({name, _, _}, [{_, value} | rest]) when is_atom(value) or elem(value, 0) == :__aliases__,
-    do: plain_delegate?({name, [], []}, rest)
+  defp plain_delegate?({name, _, _}, [{_, value} | rest])
+       when is_atom(value) or elem(value, 0) == :__aliases__,
+       do: plain_delegate?({name, [], []}, rest)
 
   defp plain_delegate?({name, _, _}, options), do: is_atom(name) and options == []
 

@@ -8,6 +8,7 @@ import { definitionsOf, structInfo } from "../compiler/module-info.ts";
 import { evaluate } from "../compiler/modules.ts";
 import type { Scope } from "../compiler/scope.ts";
 import { externalFun } from "../runtime/closures.ts";
+import { isKnownPartOfElixir } from "../runtime/elixir-modules.ts";
 import { context, raiseMessage } from "../runtime/errors.ts";
 import { callNow } from "../runtime/execution.ts";
 import { MACHINE } from "../runtime/machine.ts";
@@ -228,6 +229,7 @@ export const COMPILATION_MODULES: readonly NativeModule[] = [
     functions: {
       "attribute/2": attribute,
       "put_callback/4": putCallback,
+      "real_module?/1": (name) => typeof name === "string" && isKnownPartOfElixir(name),
       "compiled?/1": (name) => requireModule(atomArgument(name)) !== undefined,
       "variables/1": (environment) =>
         listOf(

@@ -2,6 +2,7 @@
 
 import type { Term } from "../../engine/kernel/index.ts";
 import { Builder } from "../compiler/builder.ts";
+import { survey } from "../compiler/compile-source.ts";
 import { astOf, CALLERS, PLACES } from "../compiler/compile-time.ts";
 import { lateCompiler, raiseCompileError, type Target } from "../compiler/late-compilation.ts";
 import { newScope } from "../compiler/library.ts";
@@ -9,12 +10,17 @@ import { defineModule } from "../compiler/modules.ts";
 import { keyOf, type Scope } from "../compiler/scope.ts";
 import { inProject } from "../project/files.ts";
 import { CLOSURES } from "../runtime/closures.ts";
-import { activeProgram, findCompiled, readQuoted } from "../runtime/modules.ts";
+import { context, raiseNoProcess } from "../runtime/errors.ts";
+import { MACHINE } from "../runtime/machine.ts";
+import { activeProgram, findCompiled, readCode } from "../runtime/modules.ts";
 import { ANY, type Variable } from "../syntax/ast.ts";
+import { toTerm } from "../syntax/ast-terms.ts";
+import { stringOf } from "../terms/binaries.ts";
 import { type Atom, type ElixirMap, isTuple, moduleText } from "../terms/kinds.ts";
 import { itemsOf, listOf } from "../terms/lists.ts";
 import { mapGet } from "../terms/maps.ts";
 import { atomArgument, listArgument, textArgument } from "./arguments.ts";
+import { toAtom } from "./atoms.ts";
 import type { NativeModule } from "./native-module.ts";
 
 /** The scope that a `Macro.Env` describes. Its imports are those of the place where it was made. */
@@ -81,16 +87,32 @@ function deleteModule(name: Term): Term {
 
 function parse(file: Term, text: Term): Term {
   try {
-    return readQuoted(textArgument(file), textArgument(text));
+    const atoms = new Set<string>();
+    const scope = newScope(textArgument(file), "", new Map());
+    const ast = survey(readCode(textArgument(file), textArgument(text)), atoms, scope);
+    for (const name of atoms) toAtom(stringOf(name));
+    return toTerm(ast);
   } catch (thrown) {
     return raiseCompileError(thrown);
   }
 }
 
+/** As `self()`, also in a module's body. Not in one that a node compiles, which would miss the node's log handlers. */
+function currentProcess(): Term {
+  return MACHINE.context === undefined && activeProgram().unchanged !== undefined
+    ? raiseNoProcess()
+    : context().self;
+}
+
 export const EVALUATION_MODULES: readonly NativeModule[] = [
   {
     name: "elixir_code",
-    functions: { "compile/3": compileQuoted, "create/3": createModule, "parse/2": parse },
+    functions: {
+      "compile/3": compileQuoted,
+      "create/3": createModule,
+      "parse/2": parse,
+      "current_process/0": currentProcess,
+    },
   },
   // Old code is never in the way, so there is none to purge.
   {

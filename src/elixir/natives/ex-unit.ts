@@ -12,8 +12,9 @@ import {
 import { context, raiseMessage } from "../runtime/errors.ts";
 import { editionOf } from "../runtime/execution.ts";
 import { MACHINE } from "../runtime/machine.ts";
-import { activeProgram, findModule, isLibraryModule, readQuoted } from "../runtime/modules.ts";
+import { activeProgram, findModule, isLibraryModule, readCode } from "../runtime/modules.ts";
 import { putSchedule, scheduleOf } from "../scheduling/policies.ts";
+import { toTerm } from "../syntax/ast-terms.ts";
 import { binary } from "../terms/binaries.ts";
 import { moduleText, type Tuple } from "../terms/kinds.ts";
 import { EMPTY, listOf } from "../terms/lists.ts";
@@ -158,7 +159,7 @@ export const EX_UNIT_MODULES: readonly NativeModule[] = [
     name: "elixir_doctest",
     functions: {
       "docs/1": docsOf,
-      "parse/2": (file, text) => readQuoted(textArgument(file), textArgument(text)),
+      "parse/2": (file, text) => toTerm(readCode(textArgument(file), textArgument(text))),
     },
   },
 ];

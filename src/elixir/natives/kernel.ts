@@ -4,7 +4,13 @@ import { error, exit, raiseThrow, type Term } from "../../engine/kernel/index.ts
 import { callFun, callRemote, externalFun, publicModule } from "../runtime/closures.ts";
 import { badArgument, currentStack, reraise } from "../runtime/errors.ts";
 import { MACHINE } from "../runtime/machine.ts";
-import { findExported, findModule, moduleNames, refuseUnknownExport } from "../runtime/modules.ts";
+import {
+  findExported,
+  findModule,
+  isOnlyInElixir,
+  moduleNames,
+  refuseUnknownExport,
+} from "../runtime/modules.ts";
 import { adopted } from "../terms/foreign.ts";
 import * as kinds from "../terms/kinds.ts";
 import { listOf } from "../terms/lists.ts";
@@ -39,7 +45,9 @@ function implementationFor(protocol: Term, term: Term): Term {
     name = `${atomArgument(protocol)}.${type.replace(/^Elixir\./, "")}`;
     implementationNames.set(protocol, (implementationNames.get(protocol) ?? new Map()).set(type, name));
   }
-  return findModule(name)?.functions.has("__impl__/1") === true ? name : null;
+  const found = findModule(name);
+  // Calling an unsupported implementation reports it, where the fallback to `Any` would hide it.
+  return found?.functions.has("__impl__/1") === true || found?.unsupported !== undefined ? name : null;
 }
 
 /** The implementations that are named after a protocol; nil at compile time, when more may follow. */
@@ -62,9 +70,10 @@ const APPLY: Functions = {
 };
 
 function isExported(module: Term, name: Term, arity: Term): boolean {
-  const found = findExported(atomArgument(module), atomArgument(name, 2), integerArgument(arity, 3));
-  if (found === undefined) refuseUnknownExport(atomArgument(module), `${String(name)}/${String(arity)}`);
-  return found !== undefined;
+  const target = [atomArgument(module), atomArgument(name, 2), integerArgument(arity, 3)] as const;
+  if (findExported(...target) !== undefined) return true;
+  refuseUnknownExport(target[0], `${target[1]}/${target[2]}`);
+  return isOnlyInElixir(...target);
 }
 
 export const KERNEL_MODULES: readonly NativeModule[] = [

@@ -13,10 +13,11 @@ import { same } from "../terms/order.ts";
 import { listArgument } from "./arguments.ts";
 import type { NativeModule } from "./native-module.ts";
 
-const compileTimeSettings = new WeakMap<Program, Map<string, Term>>();
+const compileTimeSettings = new WeakMap<Program, Map<string, Tuple>>();
 
-function ownSettings(): Map<string, Term> {
-  const settings = compileTimeSettings.get(activeProgram()) ?? new Map<string, Term>();
+/** Rows of `{key, value}`. */
+function ownSettings(): Map<string, Tuple> {
+  const settings = compileTimeSettings.get(activeProgram()) ?? new Map<string, Tuple>();
   compileTimeSettings.set(activeProgram(), settings);
   return settings;
 }
@@ -30,26 +31,32 @@ function withHostEntries(key: Term, stored: Term): Term {
   return entries?.reduce((pairs, [name, value]) => withEntry(pairs, name, [value]), stored) ?? stored;
 }
 
-/** The application environment of a node, as `{key, value}`. */
-export const environmentRows = (ctx: Context): Tuple[] =>
-  storedRows(ctx, NODE_STORE).filter(([key]) => isEnvironment(key));
+const isShared = (key: Term): boolean =>
+  isEnvironment(key) || (isTagged(key, "Elixir.System") && key[1] === "environment");
 
-/** Code that a node compiles sees the node's application environment. */
-export function copySettings(from: Program, to: Program, environment: readonly Tuple[]): void {
-  const rows = environment.map(([key, value]) => [termKey(key), value] as const);
-  compileTimeSettings.set(to, new Map([...(compileTimeSettings.get(from) ?? []), ...rows]));
+/** The application environment and the environment variables of a node, as `{key, value}`. */
+export const environmentRows = (ctx: Context): Tuple[] =>
+  storedRows(ctx, NODE_STORE).filter(([key]) => isShared(key));
+
+/** Code that a node compiles sees the node's environment. The result gives the rows that the code has changed since. */
+export function copySettings(from: Program, to: Program, environment: readonly Tuple[]): () => Tuple[] {
+  const rows = environment.map((row) => [termKey(row[0]), row] as const);
+  const settings = new Map([...(compileTimeSettings.get(from) ?? []), ...rows]);
+  const before = new Set(settings.values());
+  compileTimeSettings.set(to, settings);
+  return () => [...settings.values()].filter((row) => !before.has(row) && isShared(row[0]));
 }
 
 /** Only an application's environment has scheduling points. The library changes its own settings in several steps. */
 function atRunTime(name: string, key: Term, args: Tuple, perform: () => Term): Term {
   const { scheduler } = MACHINE;
-  const isShared = scheduler !== undefined && isEnvironment(key);
-  return isShared ? scheduler.operate(name, [key[2], ...args], perform) : perform();
+  const isScheduled = scheduler !== undefined && isEnvironment(key);
+  return isScheduled ? scheduler.operate(name, [key[2], ...args], perform) : perform();
 }
 
 const read: Code = (key, otherwise) =>
   MACHINE.context === undefined
-    ? orElse(ownSettings().get(termKey(key)), otherwise)
+    ? orElse(ownSettings().get(termKey(key))?.[1], otherwise)
     : atRunTime("Application.get_all_env", key, [], () =>
         orElse(withHostEntries(key, storedAt(context(), NODE_STORE, key)), otherwise),
       );
@@ -58,7 +65,7 @@ const read: Code = (key, otherwise) =>
 function updater(change: (current: Term, ...args: Term[]) => Term): Code {
   return (key, ...args) => {
     if (MACHINE.context === undefined) {
-      ownSettings().set(termKey(key), change(ownSettings().get(termKey(key)), ...args));
+      ownSettings().set(termKey(key), [key, change(ownSettings().get(termKey(key))?.[1], ...args)]);
       return "ok";
     }
     const [name, entry] = args;

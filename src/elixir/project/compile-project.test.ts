@@ -110,6 +110,46 @@ it("warns of what is unsupported in all files, and names the missing dependencie
   expect(program.modules.get("Elixir.A")?.unsupported).toMatchObject({ file: "lib/a.ex", line: 2 });
 });
 
+it("gives the modules of each file Logger and ETS tables of their own, which the run does not see", () => {
+  const module = (name: string): string => `defmodule ${name} do
+    require Logger
+    Logger.info("compiling")
+    nil = Process.whereis(:server)
+    :ets.new(:squares, [:named_table])
+    for n <- 1..3, do: :ets.insert(:squares, {n, n * n})
+    def all, do: unquote(Enum.sort(:ets.tab2list(:squares)))
+  end`;
+  const main = "IO.inspect({A.all() == B.all(), A.all(), :ets.whereis(:squares)})";
+  expect(outputOf(filesOf({ "a.ex": module("A"), "b.ex": module("B"), "main.exs": main }))).toBe(
+    "{true, [{1, 1}, {2, 4}, {3, 9}], :undefined}\n",
+  );
+});
+
+it("does not guess whether a name is registered while the tests of an application compile", () => {
+  const files = filesOf({
+    "a.ex": "defmodule A do use Application; def start(_, _), do: :ignore end",
+    "b.exs": "defmodule B do Process.whereis(A) end",
+  });
+  expect(elixir.compileProject(files).warnings).toMatchObject([{ file: "b.exs", isUnsupported: true }]);
+});
+
+it("does not tell a module's body that an unsupported module lacks a function", () => {
+  const files = filesOf({
+    "a.ex": "defmodule A do Port.open(1, 2); def f, do: 1 end",
+    "b.ex": "defmodule B do def has?, do: unquote(function_exported?(A, :f, 0)) end",
+    "main.exs": "B.has?()",
+  });
+  expect(outputOf(files)).toContain("** (unsupported) a.ex:1: Port.open/2");
+});
+
+it("reports an unsupported implementation of a protocol instead of the fallback", () => {
+  const files = filesOf({
+    "a.ex": "defmodule A do defstruct [] end\ndefimpl Inspect, for: A do Port.open(1, 2) end",
+    "main.exs": "inspect(%A{})",
+  });
+  expect(outputOf(files)).toContain("** (unsupported) a.ex:2: Port.open/2");
+});
+
 it("finds a module whose name only a macro knows, or that a condition defines, in any order of the files", () => {
   const shape = "defmacro shape(name), do: quote(do: defmodule(unquote(name), do: defstruct([:a])))";
   const { warnings, program, hasExpressions } = elixir.compileProject(

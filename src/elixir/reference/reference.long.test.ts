@@ -44,6 +44,17 @@ it("passes 95% of Elixir's doctests, and refuses the others as unsupported", asy
   expect(refused.length / examples.length, refused.join("\n")).toBeLessThanOrEqual(0.05);
 }, 600_000);
 
+it("has recorded the modules and exports of Elixir", () => {
+  const rows = execFileSync("elixir", ["src/elixir/reference/exports.exs"], { env, encoding: "utf8" }).split(
+    "\n",
+  );
+  // A module that the library has gained since needs no exports: all that it lacks is then unsupported.
+  const known = new Set(rows.flatMap((row) => [row, row.split(" ")[0]]));
+  const recorded = readFileSync("src/elixir/library/real-exports.txt", "utf8").split("\n");
+  expect(recorded.length).toBeGreaterThan(400);
+  expect(recorded.filter((row) => !known.has(row))).toEqual([]);
+});
+
 const scripts = readdirSync(PROGRAMS, { recursive: true })
   .filter((name) => name.endsWith(".exs"))
   .sort();

@@ -8,7 +8,10 @@
 import { createLanes, mixString } from "../../engine/base/index.ts";
 import type { Context, Term } from "../../engine/kernel/index.ts";
 import { termKey } from "../../engine/otp/index.ts";
-import type { Tuple } from "../terms/kinds.ts";
+import { isCons, isFun, isMap, isPid, isRef, isTuple, type Tuple } from "../terms/kinds.ts";
+import { head, tail } from "../terms/lists.ts";
+import { entriesOf } from "../terms/map-entries.ts";
+import { SITES } from "./closures.ts";
 import { activate, activeProgram, copyOfUnavailable, type ElixirModule, type Program } from "./modules.ts";
 import { raiseUnsupported } from "./unsupported.ts";
 
@@ -23,8 +26,17 @@ export type OpenProgram = Program & { readonly modules: Map<string, ElixirModule
 /** Each compiles into the program that it is given, which is active, and returns a result for the process. */
 export const CHANGE_KINDS = new Map<string, (program: OpenProgram, ...args: Term[]) => Term>();
 
+interface Made {
+  readonly program: Program;
+  readonly result: Term;
+  /** The latest change that is known to lead here. */
+  change: Change;
+  /** The ids of the programs that were made of this one. */
+  readonly next: Set<string>;
+}
+
 /** By the id of the first program and the digest of the changes. */
-const made = new Map<string, { readonly program: Program; readonly result: Term }>();
+const made = new Map<string, Made>();
 
 export function digestOf(texts: readonly string[]): string {
   const lanes = createLanes();
@@ -34,9 +46,35 @@ export function digestOf(texts: readonly string[]): string {
 
 const idOf = (first: Program, [digest]: Change): string => `${first.id}+${digest}`;
 
-function applied(before: Program, change: Change): { readonly program: Program; readonly result: Term } {
+function identifiersIn(args: Tuple): Term[] {
+  const found: Term[] = [];
+  for (const pending: Term[] = [args]; pending.length > 0; ) {
+    const term = pending.pop();
+    if (isPid(term) || isRef(term)) found.push(term);
+    else if (isTuple(term)) for (const item of term) pending.push(item);
+    else if (isCons(term)) pending.push(head(term), tail(term));
+    else if (isFun(term)) pending.push(term.env);
+    else if (isMap(term)) pending.push(entriesOf(term));
+  }
+  return found;
+}
+
+/** Code holds its pids and references as constants. Another run has the same numbers, but the kernel goes by identity. */
+function hasSameIdentifiers(left: Change, right: Change): boolean {
+  const others = identifiersIn(right[2]);
+  return identifiersIn(left[2]).every((one, index) => one === others[index]);
+}
+
+function forget(id: string): void {
+  for (const later of made.get(id)?.next ?? []) forget(later);
+  made.delete(id);
+  for (const site of SITES.keys()) if (site.startsWith(`${id}:`)) SITES.delete(site);
+}
+
+function applied(before: Program, change: Change): Made {
   const first = before.unchanged ?? before;
   const id = idOf(first, change);
+  if (!hasSameIdentifiers(made.get(id)?.change ?? change, change)) forget(id);
   let known = made.get(id);
   if (known === undefined) {
     const program: OpenProgram = {
@@ -49,12 +87,19 @@ function applied(before: Program, change: Change): { readonly program: Program; 
     };
     const outer = activate(program);
     try {
-      known = { program, result: CHANGE_KINDS.get(change[1])?.(program, ...change[2]) };
+      known = {
+        program,
+        result: CHANGE_KINDS.get(change[1])?.(program, ...change[2]),
+        change,
+        next: new Set(),
+      };
     } finally {
       activate(outer);
     }
     made.set(id, known);
+    made.get(before.id)?.next.add(id);
   }
+  known.change = change;
   return known;
 }
 
@@ -66,10 +111,10 @@ export function withChanges(ctx: Context, first: Program): Program {
   const changes = first.mayChange === true ? changesOf(ctx) : [];
   const last = changes.at(-1);
   if (last === undefined) return first;
-  return (
-    made.get(idOf(first, last))?.program ??
-    changes.reduce((program, change) => applied(program, change).program, first)
-  );
+  const known = made.get(idOf(first, last));
+  return known?.change === last
+    ? known.program
+    : changes.reduce((program, change) => applied(program, change).program, first);
 }
 
 /** Changes the program of the process's node. If the compiler throws, nothing has changed. */

@@ -1,19 +1,25 @@
-/** Tells the modules that come with Elixir and Erlang/OTP from those that a program has failed to define. */
+/** Tells what comes with Elixir and Erlang/OTP from what a program has failed to define. */
 
-/** The first parts of the names of the modules in Elixir's own applications. */
-const NAMESPACES = new Set(
-  `Access Agent Application Atom Base Behaviour Bitwise Calendar Code Collectable Config Date DateTime Dict Duration
-  DynamicSupervisor EEx Enum Enumerable ExUnit Exception File Float Function GenEvent GenServer HashDict HashSet IEx IO Inspect
-  Integer JSON Kernel Keyword List Logger Macro Map MapSet Mix Module NaiveDateTime Node OptionParser PartitionSupervisor Path
-  Port Process Protocol Range Record Regex Registry Set Stream String StringIO Supervisor System Task Time Tuple URI Version`.split(
-    /\s+/,
-  ),
-);
+/** By module, its functions and macros between spaces. It is empty for a module of which the library has nothing. */
+const realExports = new Map<string, string>();
+
+/** `text` is `library/real-exports.txt`, which `reference/exports.exs` has recorded. */
+export function installRealExports(text: string): void {
+  for (const [, module = "", keys = ""] of text.matchAll(/^(\S+)(.*)/gm))
+    realExports.set(module, keys === "" ? "" : `${keys} `);
+}
+
+/** What `name/arity` is in the real module. Undefined if the module's exports are not recorded. */
+export function realKindOf(module: string, key: string): "function" | "macro" | "absent" | undefined {
+  const keys = realExports.get(module) ?? "";
+  if (keys === "") return undefined;
+  if (keys.includes(` ${key} `)) return "function";
+  return keys.includes(` MACRO-${key} `) ? "macro" : "absent";
+}
 
 /** Every Erlang module counts, since a program in Elixir rarely defines one. */
 export function isPartOfElixir(module: string): boolean {
-  const [prefix, namespace = ""] = module.split(".");
-  return prefix !== "Elixir" || NAMESPACES.has(namespace);
+  return !module.startsWith("Elixir.") || realExports.has(module);
 }
 
 /** The modules of Erlang/OTP that Elixir programs call. */
@@ -29,7 +35,7 @@ const OTP_MODULES = new Set(
 
 /** As `isPartOfElixir` for a module that is known only at run time, where any atom may be taken for one. */
 export function isKnownPartOfElixir(module: string): boolean {
-  return module.startsWith("Elixir.") ? isPartOfElixir(module) : OTP_MODULES.has(module);
+  return realExports.has(module) || OTP_MODULES.has(module);
 }
 
 /** By convention, `:plug_cowboy` has `Plug.Cowboy`, `PlugCowboy` or `:plug_cowboy_app`. */

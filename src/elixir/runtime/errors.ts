@@ -81,6 +81,7 @@ export function raiseMessage(exception: string, message: string): never {
 export const NO_PROCESS = "processes and tables are not supported at compile time in the simulator";
 
 export function raiseNoProcess(): never {
+  MACHINE.hasNeededProcess = true;
   raiseMessage("RuntimeError", NO_PROCESS);
 }
 

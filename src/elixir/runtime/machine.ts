@@ -39,6 +39,8 @@ interface Machine {
   context: Context | undefined;
   /** What stands in for it in the body of a module. */
   compilerContext: Context | undefined;
+  /** Whether code without a process has asked for one. It may have rescued the error. */
+  hasNeededProcess: boolean;
   /** `self()`, which a guard of `receive` also asks for outside the process's turn. */
   self: Term;
   /** Undefined in an ordinary run, and where the code cannot wait. */
@@ -52,6 +54,7 @@ export const MACHINE: Machine = {
   wait: undefined,
   context: undefined,
   compilerContext: undefined,
+  hasNeededProcess: false,
   self: null,
   scheduler: undefined,
 };

@@ -6,10 +6,11 @@
  */
 
 import type { Term } from "../../engine/kernel/index.ts";
+import { type Ast, NIL } from "../syntax/ast.ts";
 import type { Problem } from "../syntax/compile-error.ts";
 import { type ElixirMap, moduleText } from "../terms/kinds.ts";
 import { EMPTY, listOf } from "../terms/lists.ts";
-import { belongsTo, isKnownPartOfElixir, isPartOfElixir } from "./elixir-modules.ts";
+import { belongsTo, isKnownPartOfElixir, isPartOfElixir, realKindOf } from "./elixir-modules.ts";
 import { errorIn } from "./errors.ts";
 import { type Code, MACHINE } from "./machine.ts";
 import { noteUnsupported, raiseUnsupported } from "./unsupported.ts";
@@ -101,8 +102,8 @@ export interface Library {
   readonly mentions: (word: string) => boolean;
   /** Loads the module on first use. */
   readonly find: (name: string) => ElixirModule | undefined;
-  /** Parses a text to a quoted expression, with the parser that the library has. */
-  readonly quote?: (file: string, text: string) => Term;
+  /** Parses a text with the parser that the library has. */
+  readonly read?: (file: string, text: string) => Ast;
 }
 
 interface Link {
@@ -139,8 +140,8 @@ export function isInternalModule(name: string): boolean {
   return name.startsWith("elixir") && /^elixir(_|$)/.test(name) && isLibraryModule(name);
 }
 
-export function readQuoted(file: string, text: string): Term {
-  return active.library.quote?.(file, text);
+export function readCode(file: string, text: string): Ast {
+  return active.library.read?.(file, text) ?? NIL;
 }
 
 export function isNamedAtom(name: string): boolean {
@@ -201,7 +202,7 @@ export function findExported(module: string, name: string, arity: number): Defin
 
 /** Generic code calls these in any module, and most of Elixir's own lack them too. */
 const CALLBACKS =
-  /^(__\w+__|child_spec|code_change|exception|fetch|get_and_update|handle_\w+|init|pop|terminate)$/;
+  /^(__\w+__|blame|child_spec|code_change|exception|fetch|format_status|get_and_update|handle_\w+|init|pop|terminate)$/;
 
 /** The body of `A` may have been stopped before it defined `A.B`. */
 function isInUnsupportedModule(module: string): boolean {
@@ -212,11 +213,21 @@ function isInUnsupportedModule(module: string): boolean {
   );
 }
 
-function isUnavailable(module: string, name: string): boolean {
+/** Whether the real module has a function that the library lacks. Code that asks for it then takes Elixir's branch. */
+export function isOnlyInElixir(module: string, name: string, arity: number): boolean {
+  if (active.program.modules.has(module) || CALLBACKS.test(name)) return false;
+  const kind = realKindOf(module, `${name}/${arity}`);
+  if (kind === undefined && !isLibraryModule(module) && isKnownPartOfElixir(module))
+    raiseUnsupported(`the module ${moduleText(module)}`);
+  return kind === "function";
+}
+
+function isUnavailable(module: string, name: string, arity: number): boolean {
   const { modules, unavailable } = active.program;
   if (modules.has(module)) return false;
   if (isInUnsupportedModule(module)) return true;
-  if (isLibraryModule(module)) return !CALLBACKS.test(name);
+  if (isLibraryModule(module))
+    return !CALLBACKS.test(name) && realKindOf(module, `${name}/${arity}`) !== "absent";
   if (isKnownPartOfElixir(module) || unavailable?.modules.has(module) === true) return true;
   return isOfMissingDependency(module);
 }
@@ -239,20 +250,22 @@ export function isOfMissingDependency(module: string): boolean {
   return dependencies.some((one) => belongsTo(module, one)) && findCompiled(module) === undefined;
 }
 
-/** Raises rather than tell a process that a function is absent, when the real project may have it. */
+/** Raises rather than tell a process or a module's body that a function is absent, when the real project may have it. */
 export function refuseUnknownExport(module: string, key: string): void {
-  if (MACHINE.context === undefined) return;
+  if (MACHINE.context === undefined && MACHINE.compilerContext === undefined) return;
   const { unsupported } = findCompiled(module) ?? {};
   if (unsupported !== undefined) raiseUnsupported(unsupported.message, unsupported);
-  if (isOfMissingDependency(module)) raiseUnsupported(`${moduleText(module)}.${key}`);
+  // While compiling, this is how a library looks for its optional dependencies.
+  if (MACHINE.context !== undefined && isOfMissingDependency(module))
+    raiseUnsupported(`${moduleText(module)}.${key}`);
 }
 
 /** Raises `undef`. The call is unsupported if the real Elixir may have the function. */
-export function raiseUndefined(module: string, name: string, args: readonly Term[]): never {
+function raiseUndefined(module: string, name: string, args: readonly Term[]): never {
   const found = findCompiled(module);
   const key = `${name}/${args.length}`;
   if (found?.unsupported !== undefined) noteUnsupported(found.unsupported.message, found.unsupported);
-  else if (isUnavailable(module, name) && found?.functions.get(key)?.kind !== "defmacro")
+  else if (isUnavailable(module, name, args.length) && found?.functions.get(key)?.kind !== "defmacro")
     noteUnsupported(`${moduleText(module)}.${key}`);
   errorIn("undef", [module, name, listOf(args), EMPTY]);
 }

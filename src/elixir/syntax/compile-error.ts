@@ -8,6 +8,8 @@ export interface Problem {
   readonly isLikelyTypo?: boolean;
   /** It is valid Elixir, perhaps, that the simulator lacks. */
   readonly isUnsupported?: boolean;
+  /** It is a call of a function that a module of Elixir or Erlang does not have. */
+  readonly isMissingInElixir?: boolean;
 }
 
 /** It is no `Raise`, so Elixir code that runs at compile time cannot rescue it. */
@@ -15,6 +17,8 @@ export class CompileError extends Error {
   /** The name of Elixir's exception, or `unsupported` for valid Elixir that cannot run here. */
   readonly kind: string;
   readonly problems: readonly Problem[];
+  /** The innermost module that was being defined. */
+  module: string | undefined;
 
   constructor(kind: string, problems: readonly Problem[]) {
     const lines = problems.map(({ file, line, message, isUnsupported }) => {
@@ -35,7 +39,7 @@ export class CompileError extends Error {
 
 /** For code that is graded or trusted as a whole, such as the solution of a lab. */
 export function refuseUnsupported(warnings: readonly Problem[]): void {
-  const unsupported = warnings.filter(({ isUnsupported }) => isUnsupported);
+  const unsupported = warnings.filter((one) => one.isUnsupported || one.isMissingInElixir);
   if (unsupported.length > 0) throw new CompileError("unsupported", unsupported);
 }
 

@@ -6,6 +6,7 @@ import { float, integer } from "../terms/numbers.ts";
 import { ANY, type Ast, argument, block, call, isCall, list, literal, NIL, remote, tuple } from "./ast.ts";
 import { CompileError, NESTING_MAX, TOO_DEEP } from "./compile-error.ts";
 import { withKeywordsBracketed } from "./keyword-access.ts";
+import { withoutLineEndSemicolons } from "./line-end-semicolons.ts";
 import { readQuoted, unescapeBytes } from "./quoted-text.ts";
 import { withRangeStartsEnclosed } from "./signed-range.ts";
 import { syntaxError } from "./syntax-error.ts";
@@ -18,9 +19,13 @@ export interface SourceFile {
 
 export function readSource(source: SourceFile, parse: Parse): Ast {
   const { root, hasError } = parse(source.text);
-  const text = (hasError ? withKeywordsBracketed : withRangeStartsEnclosed)(root, source.text);
-  if (text !== source.text) return readSource({ file: source.file, text }, parse);
-  if (hasError) throw syntaxError(root, source.file, text);
+  for (const repair of hasError
+    ? [withKeywordsBracketed, withoutLineEndSemicolons]
+    : [withRangeStartsEnclosed]) {
+    const text = repair(root, source.text);
+    if (text !== source.text) return readSource({ file: source.file, text }, parse);
+  }
+  if (hasError) throw syntaxError(root, source.file, source.text);
   return new Reader(source).body(namedChildren(root));
 }
 

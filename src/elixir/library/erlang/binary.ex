@@ -39,10 +39,16 @@ defmodule :binary do
 
   defp reversed(subject), do: subject |> bin_to_list() |> :lists.reverse() |> list_to_bin()
 
-  def referenced_byte_size(subject), do: byte_size(subject)
+  # Whether a larger binary shares its bytes is known only to the BEAM.
+  def referenced_byte_size(subject) when byte_size(subject) <= 64, do: byte_size(subject)
+
+  def referenced_byte_size(subject) when is_binary(subject),
+    do: :elixir.unsupported("the referenced size of a binary of over 64 bytes")
+
   def match(subject, pattern, options), do: List.first(matches(subject, pattern, options), :nomatch)
 
   def matches(subject, pattern, options) do
+    :proplists.get_keys(options) -- [:scope] == [] or :erlang.error(:badarg)
     {start, size} = :proplists.get_value(:scope, options, {0, byte_size(subject)})
 
     for {at, length} <- matches(part(subject, start, size), pattern),
@@ -70,7 +76,7 @@ defmodule :binary do
   defp chosen(subject, pattern, options),
     do:
       with(
-        all <- matches(subject, pattern, options),
+        all <- matches(subject, pattern, for({:scope, _} = scope <- options, do: scope)),
         do: if(:global in options, do: all, else: Enum.take(all, 1))
       )
 

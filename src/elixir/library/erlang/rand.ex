@@ -12,7 +12,16 @@ defmodule :rand do
     do: tap(state, &Process.put(:rand_seed, &1))
 
   def seed(algorithm, seed), do: seed(seed_s(algorithm, seed))
-  def export_seed, do: Process.get(:rand_seed, :undefined)
+
+  # ExUnit seeds the process of each test. Here that happens when the seed is first needed.
+  def export_seed do
+    cond do
+      state = Process.get(:rand_seed) -> state
+      :elixir_process.setting({ExUnit, :elixir_code.current_process()}, nil) -> seed(:exsss)
+      true -> :undefined
+    end
+  end
+
   def export_seed_s({_, [_ | _]} = state), do: state
 
   def seed_s(algorithm) when is_atom(algorithm), do: seed_s(algorithm, :elixir.draw())

@@ -62,6 +62,7 @@ defmodule :re do
     Regex.replace(~r/&|\\g\{(\d+)\}|\\g?(\d+)|\\(.)/s, template, fn
       "&", _, _, _ -> hd(groups)
       _, "", "", char -> char
+      "\\0", _, _, _ -> "0"
       _, braced, plain, _ -> Enum.at(groups, String.to_integer(braced <> plain), "")
     end)
   end
@@ -72,8 +73,12 @@ defmodule :re do
     matches = Enum.reject(Regex.scan(regex, subject, return: :index), &(hd(&1) == {0, 0}))
     matches = if parts in [0, :infinity], do: matches, else: Enum.take(matches, parts - 1)
 
+    count = group_count(regex)
+
     {pieces, from} =
       Enum.flat_map_reduce(matches, 0, fn [{start, size} | groups], from ->
+        groups = groups ++ List.duplicate({0, 0}, count - length(groups))
+
         if size == 0 and start == from,
           do: {[], from},
           else: {Enum.map([{from, start - from} | groups], &part(subject, &1)), start + size}
@@ -91,10 +96,22 @@ defmodule :re do
         if(is_tuple(option), do: elem(option, 0), else: option) not in known,
         do: :elixir.unsupported("the option #{Kernel.inspect(option)} of :re")
 
+    # The field `re_pattern` of a `Regex` has only the names of its groups here.
+    if pattern == [] or match?([{_, _} | _], pattern),
+      do: :elixir.unsupported("an empty list, or the field re_pattern, as a pattern of :re")
+
     case if(is_tuple(pattern), do: {:ok, pattern}, else: compile(pattern, compiling)) do
       {:ok, {:re_pattern, _, _, _, regex}} -> {regex, text(subject, unicode?(regex)), others}
       _ -> :erlang.error(:badarg)
     end
+  end
+
+  # A match leaves out the last groups if they took no part, so the count comes from a pattern whose last group does.
+  defp group_count(regex) do
+    line_end = if :extended in Regex.opts(regex), do: "\n"
+
+    length(Regex.run(Regex.compile!("(?:#{Regex.source(regex)}#{line_end})(?!)|()", Regex.opts(regex)), "")) -
+      2
   end
 
   defp unicode?(regex), do: :unicode in Regex.opts(regex)

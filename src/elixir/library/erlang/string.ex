@@ -15,7 +15,7 @@ defmodule :string do
         do: like(text, String.capitalize(first) <> rest)
       )
 
-  def reverse(text), do: text |> string() |> String.reverse() |> String.to_charlist()
+  def reverse(text), do: :lists.reverse(to_graphemes(text))
 
   def slice(text, start, count \\ :infinity),
     do: like(text, String.slice(string(text), start, min(count, length(text))))
@@ -49,10 +49,10 @@ defmodule :string do
     end
   end
 
-  def trim(text, side \\ :both, unwanted \\ ~c"\t\n\v\f\r \u0085\u200E\u200F\u2028\u2029")
+  def trim(text, side \\ :both, unwanted \\ [~c"\r\n" | ~c"\t\n\v\f\r \u0085\u200E\u200F\u2028\u2029"])
       when side in [:both, :leading, :trailing] do
-    drop = &Enum.drop_while(&1, fn char -> char in List.flatten(unwanted) end)
-    chars = String.to_charlist(string(text))
+    drop = &Enum.drop_while(&1, fn char -> char in unwanted end)
+    chars = to_graphemes(text)
     chars = if side == :trailing, do: chars, else: drop.(chars)
 
     like(
@@ -63,8 +63,20 @@ defmodule :string do
 
   def split(text, separator, where \\ :leading) when where in [:leading, :trailing, :all] do
     matches = if is_empty(separator), do: [], else: :binary.matches(string(text), string(separator))
-    chosen = if where == :all, do: matches, else: Enum.take(matches, if(where == :leading, do: 1, else: -1))
+
+    chosen =
+      case {where, :lists.reverse(matches)} do
+        {:all, _} -> matches
+        {:trailing, [last | _]} -> [last_overlapping(string(text), string(separator), last)]
+        _ -> Enum.take(matches, 1)
+      end
+
     for part <- :elixir.split_at_matches(string(text), chosen, []), do: like(text, part)
+  end
+
+  defp last_overlapping(text, wanted, {start, size}) do
+    starts = min(start + size - 1, byte_size(text) - size)..start//-1
+    {Enum.find(starts, &(binary_part(text, &1, size) == wanted)), size}
   end
 
   def find(text, wanted) do
@@ -131,7 +143,9 @@ defmodule :string do
   defp cluster(grapheme), do: with([char] <- String.to_charlist(grapheme), do: char)
 
   def to_float(text) do
-    case string(text) =~ ~r/^[+-]?\d+\.\d/ && Float.parse(string(text)) do
+    pointed = String.replace(string(text), ~r/^[+-]?\d+\K,/, ".")
+
+    case pointed =~ ~r/^[+-]?\d+\.\d/ && Float.parse(pointed) do
       {float, rest} -> {float, like(text, rest)}
       _ -> {:error, :no_float}
     end
@@ -144,6 +158,7 @@ defmodule :string do
   def chars(char, count, tail \\ []), do: List.duplicate(char, count) ++ tail
   def copies(list, count), do: :lists.append(List.duplicate(list, count))
   def chr(list, char), do: str(list, [char])
+  def str(_list, []), do: 0
   def str(list, wanted), do: Enum.find(1..len(list)//1, 0, &:lists.prefix(wanted, Enum.drop(list, &1 - 1)))
   def substr(list, start), do: :lists.nthtail(start - 1, list)
   def substr(list, start, count), do: :lists.sublist(list, start, count)

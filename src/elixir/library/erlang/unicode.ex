@@ -1,5 +1,7 @@
 defmodule :unicode do
   def characters_to_list(data, from \\ :unicode) do
+    is_list(data) or is_binary(data) or :erlang.error(:badarg)
+
     case decode([data], from, []) do
       {:ok, reversed} -> :lists.reverse(reversed)
       {problem, reversed, rest} -> {problem, :lists.reverse(reversed), rest}

@@ -2,16 +2,17 @@
 defmodule Code do
   ## Loading
 
-  def loaded?(module) when is_atom(module), do: :elixir.module?(module)
+  # A module of Elixir that the simulator lacks counts, so that its use is reported and no fallback runs in its place.
+  def loaded?(module) when is_atom(module), do: :elixir.module?(module) or :elixir.real_module?(module)
   def ensure_loaded?(module), do: loaded?(module)
   def ensure_loaded(module), do: if(loaded?(module), do: {:module, module}, else: {:error, :nofile})
   def ensure_loaded!(module), do: if(loaded?(module), do: module, else: missing(module))
 
   def ensure_compiled(module) when is_atom(module),
-    do: if(:elixir.compiled?(module), do: {:module, module}, else: {:error, :nofile})
+    do: if(compiled?(module), do: {:module, module}, else: {:error, :nofile})
 
   def ensure_compiled!(module) when is_atom(module),
-    do: if(:elixir.compiled?(module), do: module, else: missing(module))
+    do: if(compiled?(module), do: module, else: missing(module))
 
   def ensure_all_loaded(modules) when is_list(modules) do
     case for(module <- modules, not loaded?(module), do: {module, :nofile}) do
@@ -22,10 +23,15 @@ defmodule Code do
 
   def ensure_all_loaded!(modules) do
     with {:error, errors} <- ensure_all_loaded(modules) do
-      lines = for {module, reason} <- Enum.sort(errors), do: "  * #{inspect(module)} due to reason #{inspect(reason)}"
+      lines =
+        for {module, reason} <- Enum.sort(errors),
+            do: "  * #{inspect(module)} due to reason #{inspect(reason)}"
+
       raise ArgumentError, "could not load the following modules:\n\n" <> Enum.join(lines, "\n")
     end
   end
+
+  defp compiled?(module), do: :elixir.compiled?(module) or :elixir.real_module?(module)
 
   defp missing(module),
     do: raise(ArgumentError, "could not load module #{inspect(module)} due to reason :nofile")

@@ -54,7 +54,27 @@ defmodule Inspect.Algebra do
   def to_doc_with_opts(%_{} = struct, %Inspect.Opts{structs: false} = opts),
     do: Inspect.Map.inspect(struct, opts)
 
+  def to_doc_with_opts(%module{} = struct, %Inspect.Opts{} = opts) do
+    if complete?(module, struct),
+      do: with_opts(opts.inspect_fun.(struct, opts), opts),
+      else: Inspect.Map.inspect(struct, opts)
+  rescue
+    error in Inspect.Error -> reraise error, __STACKTRACE__
+    error -> {failure(error, __STACKTRACE__, struct, opts), opts}
+  end
+
   def to_doc_with_opts(term, %Inspect.Opts{} = opts), do: with_opts(opts.inspect_fun.(term, opts), opts)
+
+  defp complete?(module, struct),
+    do: function_exported?(module, :__struct__, 0) and :maps.keys(module.__struct__()) == :maps.keys(struct)
+
+  defp failure(cause, stacktrace, struct, opts) do
+    plain = Inspect.Map.inspect(struct, %{opts | structs: false}) |> with_opts(opts) |> elem(0)
+    shown = :elixir.lay_out(group(plain), :infinity)
+    error = Inspect.Error.exception(exception: cause, stacktrace: stacktrace, inspected_struct: shown)
+    opts.safe || reraise(error, stacktrace)
+    opts.inspect_fun.(error, opts)
+  end
 
   defp with_opts({doc, %Inspect.Opts{} = opts}, _given), do: {doc, opts}
   defp with_opts(doc, given), do: {doc, given}

@@ -122,7 +122,7 @@ defmodule UndefinedFunctionError do
       error.reason == nil and :elixir.module?(module) ->
         start <> " or private"
 
-      not match?("Elixir." <> _, Atom.to_string(module)) ->
+      not match?(["Elixir", _alias], String.split(Atom.to_string(module), ".")) ->
         "#{start} (#{error.reason || "module #{inspect(module)} is not available"})"
 
       true ->

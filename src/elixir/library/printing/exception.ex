@@ -81,6 +81,7 @@ defmodule Exception do
   defp exit_text({:endless_loop, stacktrace}, indent),
     do:
       "the process was stopped, because it seems to be in an endless loop or recursion" <>
+        " (it reached the simulator's limit on calls without waiting, or on memory)" <>
         trace_text(stacktrace, indent)
 
   defp exit_text({reason, [{module, name, _, location} | _] = stacktrace}, indent)

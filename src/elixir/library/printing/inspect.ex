@@ -204,3 +204,36 @@ defimpl Inspect, for: Stream do
   def inspect(%{enum: source, funs: funs}, opts),
     do: Inspect.Algebra.concat(["#Stream<", Inspect.Algebra.to_doc([enum: source, funs: funs], opts), ">"])
 end
+
+defmodule Inspect.Error do
+  defexception [:exception_module, :exception_message, :stacktrace, :inspected_struct]
+
+  def exception(arguments) when is_list(arguments) do
+    %module{} = cause = Keyword.fetch!(arguments, :exception)
+
+    %Inspect.Error{
+      exception_module: module,
+      exception_message: String.trim_trailing(Exception.message(cause), "\n"),
+      stacktrace: Keyword.fetch!(arguments, :stacktrace),
+      inspected_struct: Keyword.fetch!(arguments, :inspected_struct)
+    }
+  end
+
+  def message(error) do
+    quoted = indented("\"\"\"\n#{error.exception_message}\n\"\"\"", "    ")
+
+    "got #{inspect(error.exception_module)} with message:\n\n#{quoted}\n\n" <>
+      "while inspecting:\n\n#{indented(error.inspected_struct, "    ")}\n"
+  end
+
+  def __text__(error) do
+    body = message(error) <> "\nStacktrace:\n\n"
+    "#Inspect.Error<\n" <> indented(body, "  ") <> Exception.format_stacktrace(error.stacktrace) <> "\n>"
+  end
+
+  defp indented(text, spaces), do: String.replace(text, ~r/^(?=.)/m, spaces)
+end
+
+defimpl Inspect, for: Inspect.Error do
+  def inspect(error, _opts), do: Inspect.Error.__text__(error)
+end

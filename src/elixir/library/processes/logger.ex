@@ -41,7 +41,7 @@ defmodule Logger do
 
   def __enabled__(level, module) when level in @levels do
     least = Map.get(setting(:modules, %{}), module) || level()
-    if rank(level) >= rank(least) and rank(level) >= rank(get_process_level(self()) || :all), do: level
+    if rank(level) >= rank(least) and rank(level) >= rank(own_level() || :all), do: level
   end
 
   def __log__(level, message, metadata, place) when is_function(message, 0) do
@@ -52,7 +52,9 @@ defmodule Logger do
   end
 
   def __log__(level, message, metadata, place) do
-    metadata = Enum.into(metadata, place |> Map.put(:pid, self()) |> Map.merge(own_metadata()))
+    metadata =
+      Enum.into(metadata, place |> Map.put(:pid, :elixir_code.current_process()) |> Map.merge(own_metadata()))
+
     {original, metadata} = Map.pop(metadata, :"$original")
 
     case __output__() do
@@ -206,6 +208,8 @@ defmodule Logger do
   end
 
   defp own_metadata, do: Process.get(:"$logger_metadata$", %{})
+
+  defp own_level, do: Process.get({Logger, :level})
 
   def get_process_level(pid) when pid == self(), do: Process.get({Logger, :level})
 

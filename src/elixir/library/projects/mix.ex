@@ -110,7 +110,7 @@ defmodule Config.Reader do
     end
 
     :elixir_process.put_setting(:import_config, if(imports?, do: import))
-    Code.eval_string("alias :elixir_config, as: Config; " <> contents, [], file: path)
+    Code.eval_string(contents, [], file: path, aliases: [{Config, :elixir_config}])
     :elixir_process.put_setting(:import_config, outer)
   end
 end

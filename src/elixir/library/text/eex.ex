@@ -1,8 +1,8 @@
 # Templates with the default engine. A template becomes the source of one expression.
 defmodule EEx do
   # Each block collects its text in a variable.
-  @opening " (eex_parts = [];"
-  @closing "IO.iodata_to_binary(eex_parts))"
+  @opening " (eex_parts__ = [];"
+  @closing "IO.iodata_to_binary(eex_parts__))"
 
   def compile_string(template, options \\ []) when is_binary(template) do
     engine = Keyword.get(options, :engine, EEx.SmartEngine)
@@ -72,7 +72,7 @@ defmodule EEx do
 
   defp source({:text, text}),
     do:
-      "eex_parts = [eex_parts, #{inspect(text, printable_limit: :infinity, binaries: :as_strings)}];" <>
+      "eex_parts__ = [eex_parts__, #{inspect(text, printable_limit: :infinity, binaries: :as_strings)}];" <>
         line_ends(text)
 
   defp source({:comment, text}), do: line_ends(text)
@@ -84,14 +84,14 @@ defmodule EEx do
           @closing <> ";"
 
         kind == :shown ->
-          "eex_parts = [eex_parts, Kernel.to_string(("
+          "eex_parts__ = [eex_parts__, Kernel.to_string(("
 
         true ->
           "_ = [Kernel.is_atom(("
       end
 
     cond do
-      code =~ ~r/(\b(do|else|rescue|catch|after)|->)\s*\z/ -> start <> code <> @opening
+      code =~ ~r/((?<![\w:.@])(do|else|rescue|catch|after)|->)\s*\z/ -> start <> code <> @opening
       code =~ ~r/#(?!\{).*\z/ -> start <> code <> "\n))];"
       true -> start <> code <> "))];"
     end

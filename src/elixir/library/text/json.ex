@@ -201,3 +201,42 @@ end
 defimpl JSON.Encoder, for: [Date, Time, NaiveDateTime, DateTime, Duration] do
   def encode(value, _encoder), do: [?", @for.to_iso8601(value), ?"]
 end
+
+# Erlang writes JSON's null as `:null`, and `nil` is an atom like any other.
+defmodule :json do
+  def encode(term), do: encode(term, &encode_value/2)
+  def encode(term, encoder) when is_function(encoder, 2), do: encoder.(term, encoder)
+
+  def encode_value(atom, encoder) when is_atom(atom), do: encode_atom(atom, encoder)
+  def encode_value(number, _encoder) when is_number(number), do: to_string(number)
+  def encode_value(text, _encoder) when is_binary(text), do: encode_binary(text)
+  def encode_value(list, encoder) when is_list(list), do: encode_list(list, encoder)
+  def encode_value(map, encoder) when is_map(map), do: encode_map(map, encoder)
+  def encode_value(other, _encoder), do: :erlang.error({:unsupported_type, other})
+
+  def encode_atom(atom, _encoder) when atom in [:null, true, false], do: Atom.to_string(atom)
+  def encode_atom(atom, encoder), do: encoder.(Atom.to_string(atom), encoder)
+  def encode_integer(integer), do: Integer.to_string(integer)
+  def encode_float(float), do: Float.to_string(float)
+  def encode_binary(text), do: JSON.Encoder.BitString.encode(text, nil)
+  def encode_list(list, encoder) when is_list(list), do: JSON.Encoder.List.encode(list, encoder)
+  def encode_map(map, encoder) when is_map(map), do: encode_key_value_list(:maps.to_list(map), encoder)
+
+  def encode_key_value_list(pairs, encoder),
+    do: JSON.Encoder.Map.object(Enum.map(pairs, fn {name, value} -> {key(name), value} end), encoder)
+
+  defp key(name) when is_binary(name) or is_atom(name) or is_number(name), do: name
+
+  def decode(text) when is_binary(text) do
+    case JSON.decode(text) do
+      {:ok, value} -> with_null(value)
+      {:error, {:unexpected_end, _offset}} -> :erlang.error(:unexpected_end)
+      {:error, {reason, _offset, bytes}} -> :erlang.error({reason, bytes})
+    end
+  end
+
+  defp with_null(nil), do: :null
+  defp with_null(list) when is_list(list), do: Enum.map(list, &with_null/1)
+  defp with_null(map) when is_map(map), do: :maps.map(fn _key, value -> with_null(value) end, map)
+  defp with_null(other), do: other
+end

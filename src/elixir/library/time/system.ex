@@ -42,6 +42,12 @@ defmodule System do
   def argv, do: :elixir_process.setting({System, :argv}, [])
   def argv(arguments), do: :elixir_process.put_setting({System, :argv}, arguments)
 
+  # As in a release, a node that runs an application never calls the hooks.
+  def at_exit(hook) when is_function(hook, 1) do
+    entry = {hook, :elixir_process.setting(:at_exit, nil) != nil}
+    :elixir_process.put_setting(:exit_hooks, [entry | :elixir_process.setting(:exit_hooks, [])])
+  end
+
   # A node that runs an application stops with its first process.
   def halt(status \\ 0) when is_integer(status) and status >= 0 do
     :erlang.halt(status)

@@ -10,6 +10,7 @@ import { NODE_STORE, putStored, storedAt } from "../../runtime/dictionary.ts";
 import { badArgument } from "../../runtime/errors.ts";
 import { MACHINE } from "../../runtime/machine.ts";
 import { findModule } from "../../runtime/modules.ts";
+import { raiseUnsupported } from "../../runtime/unsupported.ts";
 import { binary, encodeUtf8, stringOf, textOf } from "../../terms/binaries.ts";
 import { floatBits, integerBits, readFloat, readInteger, sliceBits } from "../../terms/bits.ts";
 import * as kinds from "../../terms/kinds.ts";
@@ -32,6 +33,7 @@ const TAG = {
   reference: 90,
   byte: 97,
   integer: 98,
+  textFloat: 99,
   latin1Atom: 100,
   tuple: 104,
   longTuple: 105,
@@ -182,10 +184,15 @@ function closeExport([module, name, arity]: Term[]): Term {
 
 function closeClosure(arity: number, [name, origin, ...env]: Term[]): Term {
   const id = kinds.isBinary(name) ? textOf(name) : invalid();
-  if (origin !== null) return { $: "fun", id, arity, env, origin };
   const [module = "", key = ""] = id.slice(0, id.lastIndexOf("#")).split(" ");
   findModule(module)?.functions.get(key)?.compiled();
-  return id !== "&" && CLOSURES.has(id) ? { $: "fun", id, arity, env } : invalid();
+  // Only the ids of `fn` have a number. The others belong to the runtime.
+  if (!/#\d+$/.test(id)) invalid();
+  if (!CLOSURES.has(id))
+    return origin === null
+      ? invalid()
+      : raiseUnsupported("decoding a function from the console of another node");
+  return { $: "fun", id, arity, env, ...(origin !== null && { origin }) };
 }
 
 /** What this node has not encoded since it started belongs to a process that has ended, or to another node. */
@@ -256,6 +263,8 @@ class Reader {
         return this.big(this.unsigned(tag === TAG.big ? 1 : 4));
       case TAG.float:
         return readFloat(binary(this.take(8)), 0, 64, BIG_ENDIAN) ?? invalid();
+      case TAG.textFloat:
+        return unsupported("external format", "old_float");
       case TAG.atom:
       case TAG.longAtom:
         return this.atom(binary(this.take(this.unsigned(tag === TAG.atom ? 1 : 2))));
@@ -308,7 +317,9 @@ class Reader {
 function inflated(packed: string, size: number): string {
   if (size > INFLATED_BYTES_MAX) invalid();
   try {
-    return binaryOf(unzlibSync(arrayOf(packed), { out: new Uint8Array(size) })).bytes;
+    // One more byte shows data that is longer than it claims.
+    const plain = unzlibSync(arrayOf(packed), { out: new Uint8Array(size + 1) });
+    return plain.length === size ? binaryOf(plain).bytes : invalid();
   } catch {
     return invalid();
   }

@@ -120,3 +120,6 @@ end
 from = Enum.sum([1])
 IO.inspect({String.slice("abc", from..-1//1), Enum.to_list(from..+2), [max(0, from..-1//-1)]})
 IO.inspect({:base64.encode(~c"ab"), :base64.decode_to_string("YW\nI=")})
+IO.inspect({:re.split("a1b", "(\\d)|(x)", return: :binary), :re.replace("abc", "b", "\\0", return: :binary)})
+IO.inspect({:string.trim("a\r", :trailing, [~c"\r\n"]), :string.trim(" a\r\n"), :string.reverse("ae\u0301")})
+IO.inspect({:string.split("aaa", "aa", :trailing), :string.to_float("1,5"), :string.str(~c"a", [])})
