@@ -16,7 +16,7 @@ const BUILT_IN = new Set(
 
 /** Tools that projects usually declare without `runtime: false`. */
 const TOOLS =
-  /^(credo|dialyxir|ex_doc|earmark|excoveralls|inch_ex|benchee\w*|sobelow|doctor|mix_test_\w+|mix_audit|junit_formatter)$/;
+  /^(credo|dialyxir|ex_doc|earmark|excoveralls|inch_ex|benchee\w*|sobelow|doctor|styler|ex_check|git_ops|git_hooks|mix_test_\w+|mix_audit|junit_formatter)$/;
 
 const OUT_OF_SCOPE: readonly (readonly [RegExp, string])[] = [
   [/^phoenix(_live_view|_ecto)?$/, "Phoenix needs sockets"],
