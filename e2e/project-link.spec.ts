@@ -1,0 +1,46 @@
+/** A dropped project's link: it carries only the files that were read. */
+
+import { cpSync, mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "playwright/test";
+import { dropPath } from "./drop.ts";
+import { openPaused } from "./virtual-time.ts";
+
+const FINDINGS = "3 processes have no supervisor";
+
+test("a project's link leaves out an unread file, and opens on the same diagnosis", async ({
+  page,
+  context,
+  browser,
+}, info) => {
+  const folder = info.outputPath("store");
+  cpSync("examples/shop", folder, { recursive: true });
+  mkdirSync(join(folder, "config"), { recursive: true });
+  writeFileSync(join(folder, "config/prod.secret.exs"), '"SECRET"\n');
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  await openPaused(page, "#/run/supervision-basics?t=0.1&lang=en");
+  await expect(page.locator("main .topic-outcome")).toBeVisible();
+  await dropPath(page, folder, { x: 400, y: 300 });
+  await page.getByRole("button", { name: "Run and diagnose" }).click();
+  await expect(page.locator("main .topic-outcome")).toContainText(FINDINGS);
+  await expect(page).toHaveURL(/elixir-application/);
+  expect(page.url()).not.toContain("file=");
+
+  await page.getByRole("button", { name: "Share" }).click();
+  await page.getByRole("menuitem", { name: /^Copy link/ }).click();
+  await expect(page.getByText(/^Link copied/)).toBeVisible();
+  const link = await page.evaluate(() => navigator.clipboard.readText());
+  const carried = Buffer.from(/file=([\w-]+)/.exec(link)?.[1] ?? "", "base64url").toString();
+  expect(carried).toContain("# ==> mix.exs <==");
+  expect(carried).not.toMatch(/secret/i);
+
+  const other = await browser.newPage();
+  await other.goto(link);
+  await other.getByRole("button", { name: "Run this code" }).click();
+  await expect(other.locator("main .topic-outcome")).toContainText(FINDINGS);
+  await expect(other.getByRole("region", { name: "Leaks from tests" })).toBeVisible();
+  await other.close();
+
+  await page.reload();
+  await expect(page.locator("main .topic-outcome")).toContainText(FINDINGS);
+});
