@@ -6,7 +6,6 @@ import type { SourceFile } from "../syntax/read-source.ts";
 import { isPid, moduleText, type Tuple } from "../terms/kinds.ts";
 import { itemsOf, keywordValue, listOf } from "../terms/lists.ts";
 import type { Schedule } from "./policies.ts";
-import { SEEDED_CLOCK } from "./seeded-timing.ts";
 
 export const OPERATION_EVENT = "elixir.operation";
 
@@ -30,6 +29,8 @@ export interface Operation {
   /** Undefined for a timeout, and for an operation that has none yet. */
   readonly result?: Term;
   readonly hasRaised?: boolean;
+  /** Whether an EXIT or DOWN to any process is still on its way. */
+  readonly areSignalsLate?: boolean;
   readonly at: Term;
 }
 
@@ -82,20 +83,24 @@ function nameOf(ctx: Context, term: Term): string | undefined {
   return typeof name === "string" ? moduleText(name) : undefined;
 }
 
-function textOf(ctx: Context, name: string, { args, result, hasRaised }: Operation): string {
+function textOf(
+  ctx: Context,
+  name: string,
+  { args, result, hasRaised }: Operation,
+  show: typeof brief,
+): string {
   const isClient = /^(GenServer|:sys)\./.test(name);
   const shown = name.startsWith("spawn") ? [] : args.slice(0, isClient ? 2 : undefined);
-  const texts = shown.map((arg, index) => (isClient && index === 0 && nameOf(ctx, arg)) || brief(arg));
+  const texts = shown.map((arg, index) => (isClient && index === 0 && nameOf(ctx, arg)) || show(arg));
   if (name === "Process.register") texts.reverse();
   const call = texts.length === 0 ? name : `${name}(${texts.join(", ")})`;
   if (hasRaised === true) return `${call} raises`;
   if (result === undefined) return name === "receive" ? "receive times out" : call;
-  return WITHOUT_RESULT.test(name) ? call : `${call} → ${brief(result)}`;
+  return WITHOUT_RESULT.test(name) ? call : `${call} → ${show(result)}`;
 }
 
 /** A link or monitor that outlasts its process is one whose signal the schedule has delayed. */
 function lateSignalText(ctx: Context): string {
-  if (SEEDED_CLOCK.lateNoticesUs(ctx) === 0) return "";
   const deadIn = (item: "links" | "monitors"): Term =>
     (ctx.processInfo(ctx.self, item) as Tuple).find((other) => isPid(other) && !ctx.isAlive(other));
   const [linked, monitored] = [deadIn("links"), deadIn("monitors")];
@@ -105,7 +110,9 @@ function lateSignalText(ctx: Context): string {
 
 export type OperationLog = (ctx: Context, operation: Operation, watched: Schedule["watched"]) => void;
 
-export function createOperationLog(sources: readonly SourceFile[]): OperationLog {
+/** Without `showsTerms` it is much faster, and the run has the same hash. */
+export function createOperationLog(sources: readonly SourceFile[], showsTerms = true): OperationLog {
+  const show = showsTerms ? brief : (): string => "";
   const lines = new Map(sources.map(({ file, text }) => [file, text.split("\n")]));
   return (ctx, operation, watched) => {
     const name = PUBLIC_NAMES[operation.name] ?? operation.name.replace(/^Kernel\./, "");
@@ -116,8 +123,9 @@ export function createOperationLog(sources: readonly SourceFile[]): OperationLog
     if (name.startsWith(":elixir") || (isPlumbing && operation.hasRaised !== true)) return;
     const label = ctx.self === watched?.pid ? watched.label : nameOf(ctx, ctx.self);
     const logged: LoggedOperation = {
-      process: label === undefined ? brief(ctx.self) : `${brief(ctx.self)} ${label}`,
-      operation: textOf(ctx, name, operation) + lateSignalText(ctx),
+      process: label === undefined ? show(ctx.self) : `${show(ctx.self)} ${label}`,
+      operation:
+        textOf(ctx, name, operation, show) + (operation.areSignalsLate === true ? lateSignalText(ctx) : ""),
       place: place?.join(":") ?? "",
     };
     emit(ctx, OPERATION_EVENT, logged);
