@@ -152,6 +152,31 @@ it("finds a server that callers only read, and clears a slow one at which nobody
   ]);
 });
 
+it("tells the crashes that follow a kill, and a sleep beside unrelated timers", async () => {
+  write({
+    "audit/mix.exs": mixOf("[mod: {P, []}]"),
+    "audit/lib/p.ex": `defmodule P do
+      use Application
+      def start(_, _) do
+        Process.register(spawn(fn -> Process.sleep(:infinity) end), :audit)
+        Supervisor.start_link([P.Buyer], strategy: :one_for_one)
+      end
+    end
+    defmodule P.Buyer do
+      use GenServer
+      def start_link(_), do: GenServer.start_link(__MODULE__, nil)
+      def init(nil), do: {:ok, Process.send_after(self(), :buy, 100)}
+      def handle_info(:buy, _), do: send(:audit, :sold) && {:noreply, Process.send_after(self(), :buy, 100)}
+    end`,
+    "audit/test/test_helper.exs": "ExUnit.start()\n",
+    "audit/test/p_test.exs":
+      'defmodule PTest do\nuse ExUnit.Case\ntest "sells", do: Process.sleep(300)\nend\n',
+  });
+  const audit = await report("audit --until 1s");
+  expect(placesOf(audit)).toEqual(["lib/p.ex:4 unsupervised", "test/p_test.exs:3 sleep"]);
+  expect(audit.findings[0]?.message).toMatch(/P\.Buyer crashed as a result.*Then the run failed/);
+});
+
 it("leaves alone what a library offers to its users", async () => {
   const backend = (name: string): string => `defmodule P.${name} do\n@behaviour P\ndef run, do: 1\nend\n`;
   write({

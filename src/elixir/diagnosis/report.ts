@@ -73,8 +73,11 @@ export interface TreeProcess {
 export interface KillOutcome {
   /** The processes that got an exit signal or a DOWN message. */
   readonly noticedBy: readonly string[];
+  /** Of its exit signal, or in a crash that does not happen without the kill. */
   readonly alsoDied: readonly string[];
   readonly cameBack: boolean;
+  /** Why the application stopped or its workload crashed, if only the kill leads to that. */
+  readonly failure?: string;
 }
 
 /** One for each observed `unsupervised` finding, at the same place. */

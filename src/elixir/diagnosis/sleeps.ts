@@ -25,8 +25,9 @@ export interface Sleep {
   readonly others: Set<string>;
   /** A timer of one of those fired meanwhile. */
   sawOwnTimer: boolean;
-  /** Any timer fired meanwhile, or the clock was read afterwards. */
-  sawTime: boolean;
+  sawAnyTimer: boolean;
+  /** One of those read the clock afterwards. */
+  sawClock: boolean;
 }
 
 export class SleepWatcher implements Watcher {
@@ -44,9 +45,15 @@ export class SleepWatcher implements Watcher {
   onLine(record: ProcessRecord, line: Line): void {
     if (record === this.open?.sleeper) this.open = undefined;
     const last = this.sleeps.at(-1);
-    if (last !== undefined && line.readsClock && this.isInvolved(record)) last.sawTime = true;
+    if (last !== undefined && line.readsClock && this.isInvolved(record)) last.sawClock = true;
     if (!record.isTest || !this.sites.has(line)) return;
-    const unseen = { others: new Set<string>(), sawOwnTimer: false, sawTime: false, moment: undefined };
+    const unseen = {
+      others: new Set<string>(),
+      sawOwnTimer: false,
+      sawAnyTimer: false,
+      sawClock: false,
+      moment: undefined,
+    };
     this.open = { line, sleeper: record, startUs: this.run.node.nowUs, lengthUs: 0, ...unseen };
   }
 
@@ -60,7 +67,7 @@ export class SleepWatcher implements Watcher {
     const isTurn = isMessage || event.kind === EVENT_KIND.timed_out || event.kind === EVENT_KIND.resumed;
     if (open === undefined || actor === open.sleeper || !isTurn) return;
     const isTimer = isMessage && node.trace.read(event.cause?.seq ?? 0)?.kind === EVENT_KIND.timer_fired;
-    open.sawTime ||= isTimer;
+    open.sawAnyTimer ||= isTimer;
     if (!this.isInvolved(actor) || actor.isTest || isService(actor.process)) return;
     open.sawOwnTimer ||= isTimer;
     open.others.add(nameOf(actor.process));
@@ -84,14 +91,18 @@ export class SleepWatcher implements Watcher {
 /** What is kept of a sleep after its run. */
 export interface SleepSeen {
   readonly isAboutTime: boolean;
+  /** Only timers of unrelated processes fired. They are its subject only if the test speaks of time. */
+  readonly sawOnlyOtherTimers: boolean;
   readonly text: string;
   readonly moment: Moment;
 }
 
-export function sleepSeen({ others, sawOwnTimer, sawTime, lengthUs, moment }: Sleep): SleepSeen {
+export function sleepSeen(sleep: Sleep): SleepSeen {
+  const { others, sawOwnTimer, sawAnyTimer, sawClock, lengthUs, moment } = sleep;
   const why = others.size === 0 ? "instead of waiting for an event" : `to wait for ${listed([...others])}`;
   return {
-    isAboutTime: sawOwnTimer || (sawTime && others.size === 0),
+    isAboutTime: sawOwnTimer || (sawClock && others.size === 0),
+    sawOnlyOtherTimers: sawAnyTimer && others.size === 0,
     text: `sleeps for ${Math.max(1, Math.floor(inMs(lengthUs) - 0.1))} ms ${why}.`,
     moment: moment as Moment,
   };
@@ -109,7 +120,7 @@ export function sleepFindings(
     const sleeps = seen.get(keyOf(site)) ?? [];
     const [first] = sleeps;
     if (first !== undefined)
-      return sleeps.some(({ isAboutTime }) => isAboutTime)
+      return sleeps.some((one) => one.isAboutTime || (one.sawOnlyOtherTimers && site.isAboutTime))
         ? []
         : [{ ...common, message: `${subject} ${first.text}`, moment: first.moment }];
     // Only a run shows which process calls a helper function.

@@ -23,10 +23,13 @@ function remedyFor(call: string): string {
     : "Use Task.Supervisor.start_child/2 for one-off work, and a supervised GenServer or Task for a loop.";
 }
 
-function outcomeText({ noticedBy, alsoDied, cameBack }: KillOutcome): string {
-  const noticed = `${noticedBy.length === 0 ? "nobody" : listed(noticedBy)} noticed`;
-  const died = alsoDied.length === 0 ? [] : [`${listed(alsoDied)} died with it`];
-  return `Killed in a branch: ${[noticed, ...died].join(", ")}, and it ${cameBack ? "came back" : "did not come back"}.`;
+function outcomeText({ noticedBy, alsoDied, cameBack, failure }: KillOutcome): string {
+  const nobody = alsoDied.length > 0 || failure !== undefined ? "nobody was told" : "nobody noticed";
+  const noticed = noticedBy.length === 0 ? nobody : `${listed(noticedBy)} noticed`;
+  const died = alsoDied.length === 0 ? [] : [`${listed(alsoDied)} crashed as a result`];
+  const end =
+    failure === undefined ? "" : ` Then the run failed: ${failure.split("\n")[0]?.replace(/\.$/, "")}.`;
+  return `When it was killed in a copy of the run, ${[noticed, ...died].join(", ")}, and it ${cameBack ? "came back" : "did not come back"}.${end}`;
 }
 
 function fromSource(site: StartSite, facts: SourceFacts): StartAccount {
@@ -81,7 +84,7 @@ export function startAccounts(
   const places = new Map<string, Place>(sites);
   for (const [key, [first]] of verdicts) if (first !== undefined) places.set(key, first.line);
   return [...places.values()].sort(byPlace).map((place, done) => {
-    onProgress({ phase: "killing processes in branches", done, total: places.size });
+    onProgress({ phase: "killing processes in copies of the run", done, total: places.size });
     const [site, seen] = [sites.get(keyOf(place)), verdicts.get(keyOf(place))];
     const result = seen === undefined ? fromSource(site as StartSite, facts) : fromRuns(seen, site, facts);
     const isOrdinary =
