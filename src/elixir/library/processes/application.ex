@@ -54,6 +54,9 @@ defmodule Application do
         with({:ok, value} <- found, do: Access.fetch(value, key))
       end)
 
+  def get_all_env(:logger),
+    do: Keyword.merge(:elixir_logger.default_env(), :elixir_process.setting({Application, :env, :logger}, []))
+
   def get_all_env(app) when is_atom(app), do: :elixir_process.setting({Application, :env, app}, [])
 
   def get_env(app, key, default \\ nil) when is_atom(app) do

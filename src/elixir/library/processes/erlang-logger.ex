@@ -3,6 +3,12 @@ defmodule :elixir_logger do
   def extensions, do: elem(Logger.__output__(), 1) || %{handlers: [], filters: [], translators: []}
   def update(key, fun), do: Logger.__put_output__(Logger.__handler__(), Map.update!(extensions(), key, fun))
 
+  # Libraries that format messages themselves read these.
+  def default_env do
+    [handle_otp_reports: true, handle_sasl_reports: false, translator_inspect_opts: [], truncate: 8096] ++
+      [compile_time_purge_matching: [], metadata: [], utc_log: false]
+  end
+
   def crash_metadata(nil), do: []
   def crash_metadata({:throw, value, stacktrace}), do: [crash_reason: {{:nocatch, value}, stacktrace}]
 
@@ -49,6 +55,12 @@ defmodule :elixir_logger do
       :skip -> :stop
       :none -> translated(event, rest, original)
     end
+  rescue
+    error ->
+      text =
+        "Failure while translating Erlang's logger event\n" <> Exception.format(:error, error, __STACKTRACE__)
+
+      %{event | msg: {:string, text}}
   end
 
   defp translatable({:string, _}), do: :none

@@ -10,6 +10,7 @@ defmodule Translator do
 
   def translate(least, level, :format, {~c"own ~p", [number]}), do: {:ok, inspect({least, level, number})}
   def translate(_least, _level, :report, {:logger, %{secret: _}}), do: :skip
+  def translate(_least, _level, :report, {:logger, %{bad: _}}), do: raise("bad")
   def translate(_least, _level, _kind, _message), do: :none
 end
 
@@ -83,6 +84,10 @@ show.()
 show.()
 :logger.info(%{secret: 1})
 show.()
+
+:logger.info(%{bad: 1})
+IO.inspect(Enum.take(String.split(to_string(Logger.Formatter.format(next.(), formatter)), "\n"), 2))
+IO.inspect(for key <- [:translator_inspect_opts, :truncate], do: Application.get_env(:logger, key))
 
 IO.inspect(Logger.remove_translator({Translator, :translate}))
 :logger.warning(~c"own ~p", [5])
