@@ -38,7 +38,7 @@ test("a dropped project opens on its diagnosis, crashes a process, and opens its
 }, info) => {
   cpSync("examples/shop", info.outputPath("store"), { recursive: true });
   await dropProject(page, info.outputPath("store"));
-  await expect(outcome(page)).toContainText("3 processes have no supervisor");
+  await expect(outcome(page)).toContainText("3 kinds of process have no supervisor");
   expect(await axeFindings(page, "main")).toEqual([]);
 
   await button(page, "Crash an unsupervised process").press("Enter");
@@ -49,6 +49,7 @@ test("a dropped project opens on its diagnosis, crashes a process, and opens its
   await button(page, /^Open lib\/shop\/mailer\.ex:\d+ in the editor/).press("Enter");
   await expect(page.locator(".cm-activeLine")).toContainText("Task.start");
   await expect(page.getByRole("textbox", { name: "Code of store.ex" })).toBeFocused();
+  await expect(page.locator(".cm-lineNumbers .cm-activeLineGutter")).toHaveText("5");
   await page.keyboard.press("Escape");
 
   await page
@@ -57,7 +58,8 @@ test("a dropped project opens on its diagnosis, crashes a process, and opens its
     .click();
   await waitForRun(page, (run) => run.scenario === "elixir-tests" && run.nowUs > 0);
   await expect(page).toHaveURL(/elixir-tests/);
-  await page.goBack();
+  await expect(page.getByText(/Paused at the finding in test\/shop\/cache_test/)).toBeVisible();
+  await button(page, "Back to the diagnosis").click();
   await expect(page.getByRole("region", { name: "Leaks from tests" })).toBeVisible();
 });
 
@@ -82,6 +84,25 @@ test("a library's process is crashed in the test that starts it", async ({ page 
   await expect(outcome(page)).toContainText("lib/a.ex:2 was killed: nobody noticed");
 });
 
+test("a crash that stops the application later is told as that", async ({ page }, info) => {
+  const files = {
+    "mix.exs": mixFile("mod: {A, []}"),
+    "lib/a.ex": `defmodule A do
+  use Application
+  def start(_, _) do
+    Process.register(spawn(fn -> Process.sleep(:infinity) end), :log)
+    Supervisor.start_link([%{id: :writer, start: {Task, :start_link, [&write/0]}}], strategy: :one_for_one)
+  end
+  def write, do: (Process.sleep(100); send(:log, :line); write())
+end
+`,
+  };
+  await dropProject(page, writeProject(info.outputPath("logger"), files));
+  await expect(outcome(page)).toContainText("1 process has no supervisor");
+  await button(page, "Crash an unsupervised process").click();
+  await expect(outcome(page)).toContainText("others crashed later, and the whole application has stopped");
+});
+
 test("a project that does not start says why, as text", async ({ page }, info) => {
   const files = {
     "mix.exs": mixFile("mod: {A, []}"),
@@ -104,5 +125,5 @@ test("a journal of mabeam diagnose opens on the diagnosis, once its code is appr
   await openPaused(page, START);
   await page.locator("input[type=file][accept*=json]").first().setInputFiles(join(folder, journal));
   await button(page, "Run this code").click();
-  await expect(outcome(page)).toContainText(/3 processes have no supervisor|was killed/);
+  await expect(outcome(page)).toContainText(/3 kinds of process have no supervisor|was killed/);
 });

@@ -6,7 +6,7 @@ import { expect, test } from "playwright/test";
 import { dropPath } from "./drop.ts";
 import { openPaused } from "./virtual-time.ts";
 
-const FINDINGS = "3 processes have no supervisor";
+const FINDINGS = "3 kinds of process have no supervisor";
 
 test("a project's link leaves out an unread file, and opens on the same diagnosis", async ({
   page,

@@ -10,6 +10,9 @@ export interface KilledProcess {
   readonly isBack: boolean;
   /** One of those that noticed has started a process since, which still runs. */
   readonly hasSuccessor: boolean;
+  /** How often a supervisor has had to restart another process since, up to the next input. */
+  readonly laterRestarts: number;
+  readonly hasApplicationStopped: boolean;
 }
 
 export interface DiagnosisAssigns {

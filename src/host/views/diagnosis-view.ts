@@ -12,7 +12,26 @@ import { factsInTree } from "./process-facts.ts";
 const KILLED_MAX = 20;
 const OUTSIDE_MAX = 1_000;
 
-function killedBy({ world }: Run, { pid, processLabel, record, killed }: InputNote): KilledProcess[] {
+/** A process that nothing is linked to can still be missed: a `send` to its name raises. */
+function aftermathOf(
+  { domain, notes }: Run,
+  note: InputNote,
+): Pick<KilledProcess, "laterRestarts" | "hasApplicationStopped"> {
+  const untilUs = notes[notes.indexOf(note) + 1]?.record.atUs ?? Number.POSITIVE_INFINITY;
+  const events = domain
+    .since(note.domainFrom)
+    .filter(({ node, atUs }) => node === note.killed?.node && atUs >= note.record.atUs && atUs < untilUs);
+  return {
+    laterRestarts: events.filter(
+      ({ name, data }) => name === "otp.child_restarted" && String(data.previous) !== note.pid,
+    ).length,
+    hasApplicationStopped: events.some(({ name }) => name === "otp.application_stopped"),
+  };
+}
+
+function killedBy(run: Run, note: InputNote): KilledProcess[] {
+  const { world } = run;
+  const { pid, processLabel, record, killed } = note;
   const node = world.nodes[killed?.node ?? -1];
   if (killed === undefined || node === undefined || pid === undefined) return [];
   // The signal is still on its way.
@@ -27,7 +46,8 @@ function killedBy({ world }: Run, { pid, processLabel, record, killed }: InputNo
   const hasSuccessor = node.slots.some(
     (process) => isNew(process) && noticed.some((one) => one.pid === process?.parent?.toString()),
   );
-  return [{ pid, label: processLabel ?? pid, atUs, noticed, isBack: node.up && isBack, hasSuccessor }];
+  const label = processLabel ?? pid;
+  return [{ pid, label, atUs, noticed, isBack: node.up && isBack, hasSuccessor, ...aftermathOf(run, note) }];
 }
 
 function outsideOf(node: Node): readonly string[] {

@@ -14,6 +14,7 @@ import { codeIn } from "../../host/user-code.ts";
 import type { PlatformParameters } from "../../platform/cluster/index.ts";
 import { setRendererLoader } from "../figure-export/renderer-loader.ts";
 import { prefetchPage } from "../pages/use-page.tsx";
+import { listenForDrops } from "../shell/file-drop.ts";
 import { Shell } from "../shell/shell.tsx";
 import { createDrawClock } from "../state/draw-clock.ts";
 import { whenDrawn } from "../state/drawing.ts";
@@ -66,6 +67,7 @@ export async function startPage(element: HTMLElement | null): Promise<void> {
   keepRuns(session, runStore, uiStore);
   window.mabeam = { client, session, runStore, uiStore };
   followPreferences(uiStore);
+  listenForDrops(session);
   setRendererLoader(async () => (await loadCode(() => import("../figures/renderer.tsx"))).openRenderer);
   if (!("clipboard" in navigator))
     void prefetchCode(async () => (await loadCode(() => import("./clipboard-fallback.ts"))).addClipboard());

@@ -3,9 +3,12 @@
 import { javascript } from "@codemirror/lang-javascript";
 import { useMemo, useState } from "react";
 import { ELIXIR_LANGUAGE } from "./elixir-language.ts";
+import { FILE_LINE_NUMBERS } from "./file-line-numbers.ts";
 import { languageOf } from "./languages.ts";
 import { PYTHON_SUPPORT } from "./python-support.ts";
 import { typescriptSupport } from "./typescript-support.ts";
+
+const ELIXIR_SUPPORT = [ELIXIR_LANGUAGE, FILE_LINE_NUMBERS];
 
 /** For code that is only read. */
 export const HIGHLIGHTING = {
@@ -19,7 +22,7 @@ export function useLanguage(fileName: string) {
   const typescript = useMemo(() => typescriptSupport((errors) => setTypes(typeStatus(errors))), []);
   return {
     TypeScript: { language: typescript, languageStatus: types },
-    Elixir: { language: ELIXIR_LANGUAGE, languageStatus: "No Erlang source, NIFs or sockets." },
+    Elixir: { language: ELIXIR_SUPPORT, languageStatus: "No Erlang source, NIFs or sockets." },
     Python: { language: PYTHON_SUPPORT, languageStatus: "Standard library only: no NumPy, no pip." },
   }[languageOf(fileName)];
 }

@@ -125,6 +125,9 @@ function Contents(
         <div ref={ruler} className="figure-ruler" />
         {width === undefined ? null : <PictureWidth value={width}>{topic?.picture}</PictureWidth>}
         <FigureComputing state={state} />
+        {topic === null && problem === undefined && state.targetUs === undefined && (
+          <p className="figure-computing">Loading…</p>
+        )}
         {problem === undefined ? null : <FigureProblem player={player} text={problem} />}
       </div>
       <FigureBar {...{ player, state, topic }} range={[state.spec.startUs, state.spec.endUs]}>

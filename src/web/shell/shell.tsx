@@ -28,7 +28,6 @@ import { PaletteSheet } from "./palette-sheet.tsx";
 import { SessionProvider } from "./session-context.tsx";
 import { TopBar } from "./top-bar.tsx";
 import { TransportBar } from "./transport-bar.tsx";
-import { useFileDrop } from "./use-file-drop.ts";
 import { useShortcuts } from "./use-shortcuts.ts";
 import "./shell.css";
 import "./frame.css";
@@ -56,7 +55,6 @@ export function Shell({ session }: { readonly session: Session }) {
 
 function Frame() {
   useShortcuts();
-  useFileDrop();
   const display = useUi((state) => state.display);
   const isInCourse = useUi((state) => state.course !== null);
   // Set on the root element, so that the text size also applies to pictures.

@@ -13,8 +13,8 @@ import { type ModelTools, ModelToolsSlot } from "../../../web/pages/model-tools.
 import { DropZone } from "../../../web/parts/drop-zone.tsx";
 import { Card } from "../../../web/parts/page.tsx";
 import { SavedNote } from "../../../web/saved/saved-note.tsx";
+import { droppedFiles } from "../../../web/shell/file-drop.ts";
 import { useSession } from "../../../web/shell/session-context.tsx";
-import { droppedFiles } from "../../../web/shell/use-file-drop.ts";
 import { editionUpgrade, UPGRADE_NOTICE } from "../../../web/state/edition-upgrade.ts";
 import { runStore, uiStore, useRun } from "../../../web/state/hooks.ts";
 import { reopenWith } from "../../../web/state/reopen-with.ts";

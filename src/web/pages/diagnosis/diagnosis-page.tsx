@@ -1,7 +1,7 @@
 /** The Diagnosis page: the picture of a user's Elixir project, the roadmap's metrics, and all findings. */
 
 import { memo, type ReactNode, useMemo, useState, useSyncExternalStore } from "react";
-import type { Diagnosis, Moment, Place } from "../../../elixir/diagnosis/report.ts";
+import type { Diagnosis, Finding, Moment, Place } from "../../../elixir/diagnosis/report.ts";
 import { attach } from "../../../host/attachments/attach.ts";
 import { type DiagnosisJob, diagnosisOf } from "../../../host/diagnosis/client.ts";
 import { projectIn, withTests } from "../../../host/diagnosis/projects.ts";
@@ -16,8 +16,9 @@ import { PageTopic } from "../../picture/page-topic.tsx";
 import { Details } from "../../picture/topic.tsx";
 import { withEditor } from "../../shell/open-editor.ts";
 import { useSession } from "../../shell/session-context.tsx";
-import { runStore, useRun } from "../../state/hooks.ts";
+import { runStore, uiStore, useRun } from "../../state/hooks.ts";
 import type { Session } from "../../state/session.ts";
+import { addNotice } from "../../state/ui-store.ts";
 import { Button } from "../../widgets/button.tsx";
 import { EmptyState } from "../../widgets/empty-state.tsx";
 import { scenarioOf } from "./crash-action.ts";
@@ -25,6 +26,7 @@ import { topicOfDiagnosis, topicOfProgress } from "./diagnosis-topic.tsx";
 import { FindingList } from "./finding-list.tsx";
 import { metricCards } from "./metric-cards.ts";
 import { OpenPlace } from "./place-link.tsx";
+import { placeText } from "./wording.ts";
 import "./diagnosis.css";
 
 /** A figure waits for the diagnosis. */
@@ -36,14 +38,19 @@ export async function loadTopicOf({ parameters, seed }: Partial<TopicRun>): Prom
 
 function openPlace({ findings }: Diagnosis, place: Place): void {
   const here = findings.filter(({ file, line }) => file === place.file && line === place.line);
-  const note = here.map(({ message }) => message).join(" ");
+  const note = here.map(({ message, remedy }) => `${message} Remedy: ${remedy}`).join(" ");
   void withEditor((editor) => editor.openPlaceOfRun(place, note));
 }
 
 /** With inputs it plays on, and stays on this page. Without, it is paused on the table of processes. */
-function openMoment(session: Session, moment: Moment, inputs: readonly InputRecord[]): void {
+async function openMoment(
+  session: Session,
+  moment: Moment,
+  inputs: readonly InputRecord[],
+  selection: string | null = null,
+): Promise<boolean> {
   const project = projectIn(runStore.getState().assigns.run?.parameters);
-  if (project === undefined) return;
+  if (project === undefined) return false;
   const { fileName, text } = moment.run === "test" ? withTests(project) : project;
   const parameters = { ...moment.parameters, [CODE_PARAMETER]: attach(fileName, text) };
   // It differs from the code of the open run only in the mark that chooses the tests.
@@ -51,11 +58,31 @@ function openMoment(session: Session, moment: Moment, inputs: readonly InputReco
   const { seed } = moment;
   const { atUs } = inputs.at(-1) ?? moment;
   const lens = inputs.length > 0 ? "diagnosis" : "processes";
-  const view = { lens, selection: null, untilUs: null, speed: null } as const;
-  void session.openLink(
+  const view = { lens, selection, untilUs: null, speed: null } as const;
+  return session.openLink(
     { scenario: scenarioOf(moment), seed, parameters, inputs, atUs, ...view },
     inputs.length > 0,
   );
+}
+
+/** Selects the finding's process, and keeps the finding in view together with the way back. */
+async function showFinding(
+  session: Session,
+  diagnosis: Diagnosis,
+  moment: Moment,
+  finding: Finding,
+): Promise<void> {
+  const processes = { unsupervised: diagnosis.unsupervised, bottleneck: diagnosis.servers };
+  const candidates: readonly (Place & { readonly pid: string; readonly moment: Moment })[] =
+    finding.kind === "unsupervised" || finding.kind === "bottleneck" ? processes[finding.kind] : [];
+  const subject = candidates.find(
+    (one) => one.file === finding.file && one.line === finding.line && one.moment.atUs === moment.atUs,
+  );
+  if (!(await openMoment(session, moment, [], subject?.pid))) return;
+  addNotice(uiStore, "info", `Paused at the finding in ${placeText(finding)}. ${finding.message}`, {
+    label: "Back to the diagnosis",
+    press: () => uiStore.setState({ lens: "diagnosis", selection: null }),
+  });
 }
 
 /** A playing run renders ten times a second, and a diagnosis may have hundreds of findings. */
@@ -73,7 +100,7 @@ const Results = memo(function Results({ diagnosis }: { readonly diagnosis: Diagn
       <FindingList
         findings={findings}
         openPlace={(place) => openPlace(diagnosis, place)}
-        openMoment={(moment) => openMoment(session, moment, [])}
+        openMoment={(moment, finding) => void showFinding(session, diagnosis, moment, finding)}
       />
       {notes.length > 0 && (
         <Details title={`What did not run, or was cut short (${notes.length})`}>
@@ -110,7 +137,8 @@ function JobPage({ job, page, retry }: JobProps): ReactNode {
   const answer = useSyncExternalStore(job.subscribe, job.read);
   const diagnosis = answer.status === "done" ? answer.diagnosis : undefined;
   const topicOf = useMemo(
-    () => diagnosis && topicOfDiagnosis(diagnosis, (moment, inputs) => openMoment(session, moment, inputs)),
+    () =>
+      diagnosis && topicOfDiagnosis(diagnosis, (moment, inputs) => void openMoment(session, moment, inputs)),
     [diagnosis, session],
   );
   return (

@@ -148,7 +148,7 @@ test("in the example shop, each press kills another unsupervised process for goo
     startUs: 1_000_000,
   });
   expect(figure.read().outcome.text).toMatch(
-    /^One GenServer holds up \d+ callers, 3 processes have no supervisor/,
+    /^One GenServer holds up \d+ callers, 3 kinds of process have no supervisor/,
   );
   for (const file of ["cart", "checkout", "mailer"])
     expect((await figure.press(200_000)).outcome.text).toMatch(

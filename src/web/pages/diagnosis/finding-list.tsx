@@ -21,7 +21,7 @@ const UNFOLDED_MAX = 6;
 
 interface Openers {
   readonly openPlace: (place: Place) => void;
-  readonly openMoment: (moment: Moment) => void;
+  readonly openMoment: (moment: Moment, finding: Finding) => void;
 }
 
 export function FindingList(props: Openers & { readonly findings: readonly Finding[] }): ReactNode {
@@ -50,7 +50,7 @@ function Rows({ rows, openPlace, openMoment }: Openers & { readonly rows: readon
               {placeText(row)}
             </button>
             <span className="finding-evidence">{row.observed ? "Observed" : "Read from the source"}</span>
-            {moment && <Button onPress={() => openMoment(moment)}>Open at its moment</Button>}
+            {moment && <Button onPress={() => openMoment(moment, row)}>Open at its moment</Button>}
           </div>
           <p>{row.message}</p>
           <p className="finding-remedy">

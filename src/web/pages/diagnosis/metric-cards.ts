@@ -19,9 +19,10 @@ export function metricCards(metrics: Metrics): readonly Stat[] {
       tone: warning(unsupervised),
     },
     {
-      label: "Calls : casts",
-      value: `${formatCount(metrics.calls)} : ${formatCount(metrics.casts)}`,
-      detail: `${formatCount(metrics.callSites)} : ${formatCount(metrics.castSites)} in the source`,
+      label: "GenServer calls",
+      value: formatCount(metrics.calls),
+      detail: `against ${counted(metrics.casts, "cast")}`,
+      hint: `The source has ${counted(metrics.callSites, "call")} and ${counted(metrics.castSites, "cast")}`,
     },
     {
       label: "Leaks",
@@ -36,10 +37,10 @@ export function metricCards(metrics: Metrics): readonly Stat[] {
       detail: `${formatCount(metrics.linesRun)} of ${counted(metrics.lines, "line")}`,
     },
     {
-      label: "Tests not passed",
-      value: formatCount(metrics.testsNotPassed),
+      label: "Tests passed",
+      value: formatCount(metrics.testsRun - metrics.testsNotPassed),
       detail: `of ${formatCount(metrics.testsRun)}`,
-      hint: "Failed, reached something unsupported, or were cut off",
+      hint: "The others failed, reached something unsupported, or were cut off",
       tone: warning(metrics.testsNotPassed),
     },
   ];

@@ -40,7 +40,7 @@ export interface Report extends Pick<Diagnosis, "findings" | "failures"> {
   readonly leaks: readonly Leak[];
 }
 
-export interface Crash {
+export interface Crash extends Pick<KilledProcess, "laterRestarts" | "hasApplicationStopped"> {
   readonly label: string;
   /** Its index in the report's `unsupervised`; null for any other process. */
   readonly unsupervised: number | null;
@@ -93,6 +93,8 @@ export function crashOf(
     label: nameOf(killed),
     unsupervised: index < 0 ? null : index,
     noticed: killed.noticed.map(nameOf),
+    laterRestarts: killed.laterRestarts,
+    hasApplicationStopped: killed.hasApplicationStopped,
     isBack: killed.isBack || (cameBack && killed.hasSuccessor),
   };
 }

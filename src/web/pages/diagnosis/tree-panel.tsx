@@ -63,6 +63,8 @@ export function treeGeometry(report: Report, crashes: readonly Crash[], width: n
   return { placed, columnWidth, hot, pointOf, below };
 }
 
+const leafName = (label: string): string => shortName(label).replace(/^[A-Z]\w*\./, "");
+
 interface TreePanelProps {
   readonly report: Report;
   readonly crashes: readonly Crash[];
@@ -77,16 +79,21 @@ export function TreePanel({ report, crashes, geometry, width, children }: TreePa
   const { hot } = report;
   const hotEntry = placed.find(({ index, shape }) => index === geometry.hot && shape === "worker");
   const leaves = placed.filter((entry) => entry.shape !== "open" && entry !== hotEntry);
+  const hasWideName = leaves.some(
+    ({ index }) => leafName(report.tree[index]?.label ?? "").length * CHARACTER > columnWidth,
+  );
   const last = crashes.at(-1);
+  const hasStopped = crashes.some((crash) => crash.hasApplicationStopped);
+  const tone = hasStopped ? "bad" : "accent";
   const edges = placed.flatMap((parent) => {
     const { x, y } = pointOf(parent);
     return parent.children.map(pointOf).map((child) => `M${x} ${y}v21H${child.x}V${child.y}`);
   });
   return (
-    <Box at={{ x: 1, y: 1 }} width={width - 2} height={TREE_HEIGHT - 2} tone="accent" fill="pale">
-      <Label at={{ x: PADDING, y: 17 }} anchor="start" size={14} tone="accent">
+    <Box at={{ x: 1, y: 1 }} width={width - 2} height={TREE_HEIGHT - 2} tone={tone} fill="pale">
+      <Label at={{ x: PADDING, y: 17 }} anchor="start" size={14} tone={tone}>
         <tspan fontWeight={700}>Supervision tree</tspan>
-        <tspan fontSize={13}>{"\u2002restarted after a crash"}</tspan>
+        <tspan fontSize={13}>{hasStopped ? "\u2002has stopped" : "\u2002restarted after a crash"}</tspan>
       </Label>
       {children}
       <path className="picture-link" data-tone="quiet" strokeWidth={1.5} d={edges.join("")} />
@@ -102,7 +109,7 @@ export function TreePanel({ report, crashes, geometry, width, children }: TreePa
         if (entry.shape === "open")
           return <Supervisor key={entry.index} {...common} room={entry.span * columnWidth - 8} />;
         const crash = last?.label === own.label && entry.shape !== "rest" ? last : undefined;
-        const isLower = leaves.indexOf(entry) % 2 === 1;
+        const isLower = hasWideName && leaves.indexOf(entry) % 2 === 1;
         return entry === hotEntry ? null : (
           <Leaf key={entry.index} {...common} {...{ entry, crash, isLower, columnWidth, width }} />
         );
@@ -144,10 +151,7 @@ interface LeafProps extends ProcessProps {
 function Leaf({ at, label, entry, crash, hasNoticed, isLower, columnWidth, width }: LeafProps): ReactNode {
   const isTight = columnWidth < COLUMN_ROOMY;
   const room = Math.min(isTight ? 2 * columnWidth - 12 : columnWidth, 2 * at.x, 2 * (width - at.x));
-  const name =
-    entry.shape === "rest"
-      ? "more"
-      : tailOf(shortName(label).replace(/^[A-Z]\w*\./, ""), Math.floor(room / CHARACTER));
+  const name = entry.shape === "rest" ? "more" : tailOf(leafName(label), Math.floor(room / CHARACTER));
   const count = (
     <Label at={entry.shape === "closed" ? { x: 19, y: 13 } : { x: 0, y: 0 }} size={12} isBold>
       {entry.shape === "rest" ? `+${entry.hidden}` : entry.hidden}
@@ -210,7 +214,7 @@ function Hot(props: { readonly server: ServerLoad; readonly x: number; readonly 
         width={queueWidth}
         count={server.queueMax}
         tone="bad"
-        caption={`${formatCount(server.queueMax)} wait, up to ${formatDuration(1_000 * server.waitMaxMs)}`}
+        caption={`${formatCount(server.queueMax)} calls wait up to ${formatDuration(1_000 * server.waitMaxMs)}`}
       />
       <Link from={head} to={{ x: x - HOT_RADIUS, y: HOT_Y }} tone="bad" hasArrow />
       <NodeShape at={{ x, y: HOT_Y }} radius={HOT_RADIUS} tone="bad" fill="tint" />

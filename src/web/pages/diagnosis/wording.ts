@@ -41,15 +41,19 @@ function mainDebts(report: Report): readonly string[] {
   const [observed, read] = [true, false].map(
     (isObserved) => unsupervised.filter((one) => (one.observed !== undefined) === isObserved).length,
   ) as [number, number];
+  // One line may have started many processes, and the supervision coverage counts them all.
+  const subjects: [string, string] = unsupervised.some((one) => (one.observed?.count ?? 0) > 1)
+    ? ["kind of process has", "kinds of process have"]
+    : ["process has", "processes have"];
   const slow = countOf(report, "bottleneck");
   const areProcesses = leaks.every(({ what }) => what === "process");
   const leaked = areProcesses ? counted(leaks.length, "process", "processes") : counted(leaks.length, "leak");
   return [
     worst === undefined
-      ? slow > 0 && `callers may wait for a GenServer in ${counted(slow, "place")}`
+      ? slow > 0 && `${counted(slow, "line")} can make a GenServer a bottleneck`
       : `one GenServer holds up ${counted(worst.callers, "caller")}`,
     observed > 0
-      ? `${counted(observed, "process has", "processes have")} no supervisor`
+      ? `${counted(observed, ...subjects)} no supervisor`
       : read > 0 && `${counted(read, "line starts", "lines start")} a process without a supervisor`,
     leaks.length > 0 && `${leaked} ${leaks.length === 1 ? "outlives its test" : "outlive their tests"}`,
   ].filter((part) => part !== false);
@@ -70,7 +74,8 @@ export function reportOutcome(report: Report): TopicOutcome {
   return { tone: "good", text, isSteady: true };
 }
 
-export function noticedText({ noticed }: Crash): string {
+export function noticedText({ noticed, laterRestarts }: Crash): string {
+  if (noticed.length === 0 && laterRestarts > 0) return "others crashed later";
   const names = noticed.slice(0, NOTICED_MAX).map((name) => tailOf(name, NAME_LENGTH_MAX));
   const more = noticed.length > NOTICED_MAX ? [`${noticed.length - NOTICED_MAX} more`] : [];
   return `${noticed.length === 0 ? "nobody" : listed([...names, ...more])} noticed`;
@@ -82,6 +87,8 @@ export function crashOutcome(crash: Crash, report: Report): TopicOutcome {
     ? `The process from ${tailOf(placeText(started), NAME_LENGTH_MAX, "/")}`
     : tailOf(crash.label, NAME_LENGTH_MAX);
   const start = `${subject} was killed: ${noticedText(crash)}`;
+  if (crash.hasApplicationStopped)
+    return { tone: "bad", text: `${start}, and the whole application has stopped.`, isSteady: true };
   if (!crash.isBack) return { tone: "bad", text: `${start}, and it has not come back.`, isSteady: true };
   return started
     ? { tone: "warning", text: `${start}, and other code has started a new one.`, isSteady: true }

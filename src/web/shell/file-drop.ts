@@ -1,12 +1,10 @@
 /** Takes files that are dropped anywhere on the page. */
 
-import { useEffect } from "react";
 import { createStore } from "zustand/vanilla";
 import { withCode } from "../loading/retry.ts";
 import { uiStore } from "../state/hooks.ts";
 import type { Session } from "../state/session.ts";
 import { isLocked } from "../state/ui-store.ts";
-import { useSession } from "./session-context.tsx";
 
 /** Holds tables and models until the data dialog has loaded and takes them. */
 export const droppedFiles = createStore<{ readonly files: readonly File[] }>(() => ({ files: [] }));
@@ -28,14 +26,8 @@ export function onFileDrag(session: Session, event: DragEvent): void {
   );
 }
 
-export function useFileDrop(): void {
-  const session = useSession();
-  useEffect(() => {
-    const onDrag = (event: DragEvent): void => onFileDrag(session, event);
-    const types = ["dragover", "drop"] as const;
-    for (const type of types) window.addEventListener(type, onDrag);
-    return () => {
-      for (const type of types) window.removeEventListener(type, onDrag);
-    };
-  }, [session]);
+/** It is called before the page renders, so that a drop during the start is not lost. */
+export function listenForDrops(session: Session): void {
+  for (const type of ["dragover", "drop"] as const)
+    window.addEventListener(type, (event) => onFileDrag(session, event));
 }
