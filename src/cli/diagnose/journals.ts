@@ -25,8 +25,10 @@ function journalMaker(diagnosed: DiagnosedScenario, fileName: string): (moment: 
   const scenario = installScenario(diagnosed.scenario, reference);
   let first: Journal | undefined;
   let world: World | undefined;
+  let run = "";
   return ({ seed, parameters: own, events }) => {
-    if (world === undefined || world.parameters["test"] !== own["test"] || world.events > events) {
+    if (world === undefined || run !== JSON.stringify(own) || world.events > events) {
+      run = JSON.stringify(own);
       const parameters = { ...own, [CODE_PARAMETER]: reference };
       const resources = readResources(scenario, parameters);
       world = new World({ scenario, seed, parameters, resources, isLean: true });
