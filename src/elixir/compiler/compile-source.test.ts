@@ -52,6 +52,7 @@ describe("what is unsupported", () => {
     ["function_exported?(Port, :open, 2)", "app.exs:7: the module Port"],
     ['if function_exported?(System, :cmd, 2), do: System.cmd("ls", [])', "app.exs:7: System.cmd/2"],
     ['Code.eval_string("import :elixir")', "nofile:1: the internal module :elixir"],
+    ["__ENV__.macros", "app.exs:7: the field macros of Macro.Env"],
     ["spawn(App, :open, []); Process.sleep(1)", "app.exs:2: Port.open/2"],
   ])("fails the script when %s reaches it, even under a catch", (code, use) => {
     expect(run([...APP, `try do ${code} catch _, _ -> :ok end`])).toEqual({

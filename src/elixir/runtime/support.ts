@@ -11,6 +11,7 @@ import {
 import { bitSize } from "../terms/bits.ts";
 import { type ElixirMap, isBitstring, isMap, isSmall, type Tuple } from "../terms/kinds.ts";
 import { EMPTY, listOf } from "../terms/lists.ts";
+import { raiseUnsupported } from "./unsupported.ts";
 import type { Entry } from "../terms/map-entries.ts";
 import { mapGet, mapPut } from "../terms/maps.ts";
 import { callFun, callRemote } from "./closures.ts";
@@ -40,11 +41,16 @@ export function updateMap(term: Term, entries: readonly Entry[]): Term {
   return map;
 }
 
+/** The fields of Elixir's `Macro.Env` that the library's lacks. */
+const ABSENT_FROM_ENV: readonly Term[] = ["context_modules", "functions", "macro_aliases", "macros", "versioned_vars"];
+
 /** `term.key`, which for a module is a call. */
 export function fieldOrCall(term: Term, key: Term): Term {
   if (typeof term === "string") return callRemote(term, key, []);
   const value = valueAt(term, key);
   if (value !== undefined) return value;
+  if (ABSENT_FROM_ENV.includes(key) && valueAt(term, "__struct__") === "Elixir.Macro.Env")
+    raiseUnsupported(`the field ${String(key)} of Macro.Env`);
   return isMap(term) ? error(["badkey", key, term]) : error(["badmap", term]);
 }
 
