@@ -1,6 +1,6 @@
 /** Questions about unexpanded source: which module a name means, what a call calls, and where its result goes. */
 
-import { type Ast, atomIn, type Call, isCall, keywordsIn } from "../syntax/ast.ts";
+import { type Ast, atomIn, type Call, call, isCall, keywordsIn } from "../syntax/ast.ts";
 import { moduleText } from "../terms/kinds.ts";
 
 /** Modules are written as in Elixir, without `Elixir.`. */
@@ -52,6 +52,51 @@ export function calleeOf(ast: Ast | undefined, names: Names): string {
   return module === undefined ? "" : `${module}.${atomIn(target.args[1])}`.replace(/^Kernel\./, "");
 }
 
+/** The name after the dot of a remote call. */
+export function functionIn({ target }: Call): string {
+  return (isCall(target, ".", 2) && atomIn(target.args[1])) || "";
+}
+
+export function nameInSpec(spec: Ast | undefined): string {
+  if (isCall(spec, "when") || isCall(spec, "::")) return nameInSpec(spec.args[0]);
+  return spec?.kind === "variable" ? spec.name : spec?.kind === "call" ? String(spec.target) : "";
+}
+
+/** In `&name/1` and `… |> name`, the parser reads the function as a variable. */
+export function withLocalCalls(ast: Call): Call {
+  const asCall = (node: Ast): Ast => (node.kind === "variable" ? call(node.name, [], node.line) : node);
+  const [first, second] = ast.args;
+  if (isCall(ast, "|>", 2) && first && second) return { ...ast, args: [first, asCall(second)] };
+  return isCall(ast, "&", 1) && isCall(first, "/", 2) ? { ...ast, args: first.args.map(asCall) } : ast;
+}
+
+/** A `receive` with `after 0`, which does not wait. */
+export function isPoll(ast: Call): boolean {
+  const after = isCall(ast, "receive") ? keywordsIn(ast.args.at(-1))?.get("after") : undefined;
+  const timeout = after && nodesIn(after).find(({ kind }) => kind !== "list" && kind !== "call");
+  return timeout?.kind === "literal" && timeout.value === 0;
+}
+
+/** For a clause of `handle_call/3`. */
+export function repliesWithOwnState(
+  head: Ast | undefined,
+  body: readonly Ast[],
+  results: readonly Ast[],
+): boolean {
+  const parameter = head?.kind === "call" ? head.args[2] : undefined;
+  const whole = isCall(parameter, "=", 2) ? parameter.args : [parameter];
+  const state = whole.find((one) => one?.kind === "variable");
+  const isState = (node: Ast | undefined): boolean => node?.kind === "variable" && node.name === state?.name;
+  const isRebound = body.some(
+    (node) =>
+      (isCall(node, "=", 2) || isCall(node, "<-", 2) || isCall(node, "->", 2)) &&
+      nodesIn(node.args[0] as Ast).some(isState),
+  );
+  const isReply = (node: Ast): boolean =>
+    isCall(node, "{}") && atomIn(node.args[0]) === "reply" && isState(node.args[2]);
+  return results.length > 0 && !isRebound && results.every(isReply);
+}
+
 /** The expressions whose value may be that of `ast`. */
 export function resultsOf(ast: Ast | undefined): Ast[] {
   if (ast === undefined) return [];
@@ -63,11 +108,30 @@ export function resultsOf(ast: Ast | undefined): Ast[] {
 
 const WATCHING = /^(Process|:erlang)\.(monitor|link)$/;
 
-/** The expressions in a function whose value it monitors or links to. */
-export function watchedIn(body: readonly Ast[], names: Names): Ast[] {
+/** The names of a module's functions that monitor or link to one of their parameters. */
+export function watchersIn(module: Ast, names: Names): Set<string> {
+  const found = nodesIn(module).flatMap((node) => {
+    if (!isCall(node, "def", 2) && !isCall(node, "defp", 2)) return [];
+    const [first, body] = node.args as [Ast, Ast];
+    const head = (isCall(first, "when") && first.args[0]) || first;
+    const parameters = nodesIn(head).flatMap((one) => (one.kind === "variable" ? one.name : []));
+    const watched = watchedIn(nodesIn(body), names, new Set());
+    return watched.some((one) => one.kind === "variable" && parameters.includes(one.name))
+      ? calleeOf(head, names)
+      : [];
+  });
+  return new Set(found);
+}
+
+/** The expressions in a function whose value it monitors or links to, itself or through one of the `watchers`. */
+export function watchedIn(body: readonly Ast[], names: Names, watchers: ReadonlySet<string>): Ast[] {
+  const watches = (node: Ast | undefined): boolean => {
+    const callee = calleeOf(node, names);
+    return WATCHING.test(callee) || watchers.has(callee);
+  };
   const watched = body.flatMap((node) => {
-    if (isCall(node, "|>", 2) && WATCHING.test(calleeOf(node.args[1], names))) return node.args.slice(0, 1);
-    return WATCHING.test(calleeOf(node, names)) ? (node as Call).args : [];
+    if (isCall(node, "|>", 2) && watches(node.args[1])) return node.args.slice(0, 1);
+    return watches(node) ? (node as Call).args : [];
   });
   const variables = new Set(watched.flatMap((node) => (node.kind === "variable" ? node.name : [])));
   if (variables.size === 0) return watched.flatMap(resultsOf);
