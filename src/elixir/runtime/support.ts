@@ -42,7 +42,13 @@ export function updateMap(term: Term, entries: readonly Entry[]): Term {
 }
 
 /** The fields of Elixir's `Macro.Env` that the library's lacks. */
-const ABSENT_FROM_ENV: readonly Term[] = ["context_modules", "functions", "macro_aliases", "macros", "versioned_vars"];
+const ABSENT_FROM_ENV: readonly Term[] = [
+  "context_modules",
+  "functions",
+  "macro_aliases",
+  "macros",
+  "versioned_vars",
+];
 
 /** `term.key`, which for a module is a call. */
 export function fieldOrCall(term: Term, key: Term): Term {

@@ -7,12 +7,12 @@ import { isInternalModule } from "./modules.ts";
 
 const elixir = await loadElixir();
 
-function printed(text: string): string {
+function printed(text: string, exitCode = 0): string {
   let output = "";
   const write = (device, bytes) => {
     if (device === "stdio") output += bytes;
   };
-  expect(runScript(elixir.compile({ file: "test.exs", text }), { write })).toBe(0);
+  expect(runScript(elixir.compile({ file: "test.exs", text }), { write })).toBe(exitCode);
   return output;
 }
 
@@ -28,8 +28,8 @@ it.each([
 });
 
 it("raises an ArgumentError where a native function throws", () => {
-  const text = `alias :elixir_otp, as: Internal
-    try do Internal.with_undefined(1) rescue error -> IO.inspect(error.__struct__) end`;
+  const text = `call = {{:., [], [:elixir_otp, :with_undefined]}, [], [1]}
+    try do Code.eval_quoted(call) rescue error -> IO.inspect(error.__struct__) end`;
   expect(printed(text)).toBe("ArgumentError\n");
 });
 
@@ -60,5 +60,6 @@ it("survives every native function with arguments of every kind", () => {
       end
     IO.inspect(for({_, _, {:badarg, :"$stack"}} = crash <- ended, do: crash), label: "uncaught")`;
   expect(calls.length).toBeGreaterThan(400);
-  expect(printed(text)).toMatch(/uncaught: \[\]\n$/);
+  // Some of the values are unsupported options, which fail the script after its last line.
+  expect(printed(text, 1)).toMatch(/uncaught: \[\]\n$/);
 });
