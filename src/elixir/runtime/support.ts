@@ -11,13 +11,13 @@ import {
 import { bitSize } from "../terms/bits.ts";
 import { type ElixirMap, isBitstring, isMap, isSmall, type Tuple } from "../terms/kinds.ts";
 import { EMPTY, listOf } from "../terms/lists.ts";
-import { raiseUnsupported } from "./unsupported.ts";
 import type { Entry } from "../terms/map-entries.ts";
 import { mapGet, mapPut } from "../terms/maps.ts";
 import { callFun, callRemote } from "./closures.ts";
 import { argumentError, errorIn } from "./errors.ts";
 import { inspected } from "./execution.ts";
 import { MACHINE, waitFor } from "./machine.ts";
+import { raiseUnsupported } from "./unsupported.ts";
 
 export function checkedMap(term: Term): ElixirMap {
   return isMap(term) ? term : error(["badmap", term]);
