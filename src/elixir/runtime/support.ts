@@ -17,6 +17,7 @@ import { callFun, callRemote } from "./closures.ts";
 import { argumentError, errorIn } from "./errors.ts";
 import { inspected } from "./execution.ts";
 import { MACHINE, waitFor } from "./machine.ts";
+import { raiseUnsupported } from "./unsupported.ts";
 
 export function checkedMap(term: Term): ElixirMap {
   return isMap(term) ? term : error(["badmap", term]);
@@ -40,11 +41,22 @@ export function updateMap(term: Term, entries: readonly Entry[]): Term {
   return map;
 }
 
+/** The fields of Elixir's `Macro.Env` that the library's lacks. */
+const ABSENT_FROM_ENV: readonly Term[] = [
+  "context_modules",
+  "functions",
+  "macro_aliases",
+  "macros",
+  "versioned_vars",
+];
+
 /** `term.key`, which for a module is a call. */
 export function fieldOrCall(term: Term, key: Term): Term {
   if (typeof term === "string") return callRemote(term, key, []);
   const value = valueAt(term, key);
   if (value !== undefined) return value;
+  if (ABSENT_FROM_ENV.includes(key) && valueAt(term, "__struct__") === "Elixir.Macro.Env")
+    raiseUnsupported(`the field ${String(key)} of Macro.Env`);
   return isMap(term) ? error(["badkey", key, term]) : error(["badmap", term]);
 }
 
