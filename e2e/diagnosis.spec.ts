@@ -7,7 +7,7 @@ import { expect, type Page, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { dropPath } from "./drop.ts";
 import { waitForRun } from "./page.ts";
-import { openPaused } from "./virtual-time.ts";
+import { openPaused, seek } from "./virtual-time.ts";
 
 const START = "#/run/supervision-basics?t=0.1&lang=en";
 const outcome = (page: Page) => page.locator("main .topic-outcome");
@@ -100,6 +100,8 @@ end
   await dropProject(page, writeProject(info.outputPath("logger"), files));
   await expect(outcome(page)).toContainText("1 process has no supervisor");
   await button(page, "Crash an unsupervised process").click();
+  await expect(outcome(page)).toContainText("was killed");
+  await seek(page, 3);
   await expect(outcome(page)).toContainText("others crashed later, and the whole application has stopped");
 });
 
