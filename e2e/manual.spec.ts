@@ -44,7 +44,7 @@ test("both searches find the manual's text, also offline, and a scenario's id op
     await page.keyboard.type(words);
     return page.getByRole("dialog", { name: "Search" }).getByRole("link");
   };
-  await expect((await find("grading")).first()).toContainText("Checking and grading labs");
+  await expect((await find("grading")).first()).toContainText("Check and grade labs");
   expect(await axeFindings(page)).toEqual([]);
   await page.keyboard.press("Enter");
   await page.waitForURL(`${address}manual/grading.html`);

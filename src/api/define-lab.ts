@@ -123,6 +123,9 @@ export function defineLab(definition: LabDefinition): Lab {
 /**
  * Defines a solution of the lab with this id. Export it as the default of a file.
  *
+ * A solution is also an ordinary run, without a stage's faults: `mabeam run SOLUTION --set stage=ID`, with
+ * `--set lab=FILE` for your own lab. With `--input JOURNAL --until 10s`, it meets the seed and faults of a saved failure.
+ *
  * @example
  * const solution = defineSolution("supervised-counter", { modules: [counter], start: () => serverChild(counter, 0) });
  * solution.lab; // => "supervised-counter"

@@ -18,11 +18,11 @@ import { refuseUnknown, wholeNumber } from "./arguments.ts";
 
 /** A stage's values replace the lab's. */
 interface Sizes {
-  /** The number of nodes that run the solution, from n1 on. Default 3. */
+  /** The number of nodes that run the solution, from n1 on. Default 3, at most 15. */
   readonly servers?: number;
-  /** The number of clients, each on a node of its own. Default 1. */
+  /** The number of clients, each on a node of its own. Default 1, at most 15. */
   readonly clients?: number;
-  /** Virtual time after which the progress and budget checks run. Default 3000. */
+  /** Virtual time after which the progress and budget checks run. Default 3000, at most 60,000. */
   readonly durationMs?: number;
 }
 
@@ -51,18 +51,24 @@ export interface LabDefinition extends Sizes {
   readonly order?: number;
   readonly title: string;
   readonly summary?: string;
-  /** Markdown. */
+  /** Markdown. A code block that is marked `ts` or `elixir` is shown for that language only. */
   readonly task: string;
   /** Students open them one at a time. */
   readonly hints?: readonly string[];
-  /** The source that students begin with. */
+  /** The source that students begin with, as `{ typescript, elixir }`. */
   readonly starters?: LabInfo["starters"];
-  /** The registered name at which clients call the solution. */
+  /** The name at which clients call the solution, which must register it before its start returns. */
   readonly server: string;
   /** The workload: a generator that runs on each client node. */
   readonly client: Lab["client"];
-  /** The lab's own servers, by their registered names. */
+  /** The lab's own servers by their registered names, each as `{ on, state, handle }`. */
   readonly services?: Readonly<Record<string, LabService>>;
+  /**
+   * Each is `{ id, kind, title, check }`, and at least one is of the kind `progress`. Every lab also has two safety
+   * checks. `runs` fails when the top process exits, TypeScript throws, a process of the lab is killed, a node is switched
+   * off or a limit is passed. `interface` fails when `server` is not registered, on `lab.reject`, and when a client or
+   * service throws.
+   */
   readonly checks: readonly CheckDefinition[];
   readonly stages: readonly StageDefinition[];
 }

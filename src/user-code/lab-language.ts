@@ -3,6 +3,19 @@
  * `built-ins.ts` removes the newer methods; this file hides the host's other globals, and explains the errors.
  */
 
+/**
+ * Labs and their TypeScript solutions are written in ES2023, as Node 20 has it.
+ *
+ * - Newer methods are removed, such as iterator helpers, `Set.prototype.union` and `Object.groupBy`. A file with `using`,
+ *   a decorator, or a modifier or repeated group name in a regular expression does not load.
+ * - The globals are those of ES2023, with [the replacements for determinism](docs/code.md#determinism), and `console`,
+ *   `structuredClone`, `TextEncoder` and `TextDecoder`. Any other name, such as `URL` or `Buffer`, is an error at its
+ *   line. So are `eval` and `Function`.
+ * - Built-in objects are frozen, and the default locale is en-US.
+ *
+ * @format Lab language
+ */
+
 import { Pid, Ref } from "../engine/kernel/index.ts";
 import { STANDARD_GLOBALS } from "./built-ins.ts";
 import { unavailable } from "./globals.ts";

@@ -1,5 +1,16 @@
 /** Runs a program in a process of its own, and stops it when it takes too much time, memory or output. */
 
+/**
+ * Confinement
+ * - Time: the process is killed at its timeout, or earlier when one run hangs. Outside Windows the kernel also limits its
+ *   processor time, in case this process is killed first.
+ * - Memory: resident memory is sampled every 25 ms on Linux and every 250 ms elsewhere. Linux also refuses allocations
+ *   from 768 MB above the limit.
+ * - Node's permission model denies files, programs, threads and addons, so the solution arrives on standard input.
+ * - The network is blocked inside Node (`lock-down.ts`), and by an empty namespace where `unshare --user --net` works.
+ * - The caller validates the output, of at most 16 MB, and computes the score itself.
+ */
+
 import { spawn } from "node:child_process";
 import { dirname } from "node:path";
 import { createInterface } from "node:readline";

@@ -1,5 +1,16 @@
 /** A baseline is the JSON report of an earlier diagnosis. Findings are matched by their fingerprints, which have no lines. */
 
+/**
+ * `mabeam diagnose --json` prints `version`, `findings`, `metrics`, `tree`, `unsupervised`, `servers`, `handlers`,
+ * `leaks`, `spawns`, `notes` and `failures`. A finding has `kind`, `file`, `line`, `observed`, `message`, `remedy`,
+ * `source`, `fingerprint` and `journal`.
+ *
+ * `--baseline` reads this object. It matches findings by their kind and their function, test or module, within that by the
+ * text of their line, and then by order.
+ *
+ * @format Diagnosis
+ */
+
 import * as v from "valibot";
 import type { Finding } from "../../elixir/diagnosis/report.ts";
 import { decodeBytes, err, ok, parseJson, type Result } from "../../engine/base/index.ts";

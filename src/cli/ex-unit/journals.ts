@@ -10,7 +10,12 @@ import { failingRun } from "./failing-run.ts";
 import type { Failure } from "./report.ts";
 
 const OPERATIONS_SHOWN = 30;
-/** Each journal holds the project. Once they are this large together, a failure has only the command that writes its own. */
+/**
+ * Size of all journals of one `mabeam test`, each of which holds the project. Further failures have no journal or
+ * interleaving; their `reproduce` command gives both.
+ *
+ * @limit Elixir
+ */
 const BYTES_MAX = 10_000_000;
 
 export type Evidence = Pick<Failure, "operations" | "earlierOperations" | "journal" | "hash">;

@@ -17,6 +17,19 @@ export interface Failure {
   readonly hash?: string;
 }
 
+/**
+ * `mabeam test --json` prints one object with the count of each status, `notRun`, `missingDependencies` and `tests`. In
+ * JUnit XML each file is a suite, and an unsupported or unfinished test is an `error`.
+ *
+ * The application's start and `test_helper.exs` have an entry of their own, `loading NAME`, if they fail or reach
+ * something unsupported. If they go on after such a call, the tests still run, but the exit code is not 0. If the process
+ * that made the call has ended, a failing test is taken for a consequence, and is `unsupported` too. A test module whose
+ * body reaches such a call counts as one unsupported test.
+ *
+ * Each of `tests` has these fields.
+ *
+ * @format Test results
+ */
 export interface TestResult {
   readonly title: string;
   /** Such as `test`, `doctest` or `property`. */
@@ -28,12 +41,15 @@ export interface TestResult {
   readonly runs: number;
   /** It is left out of `--json`, which is the same on every machine. */
   readonly wallMs: number;
+  /** Its `seed`, `message`, last `operations`, `reproduce` command, `journal` and `hash`. */
   readonly failure?: Failure;
+  /** Each of its `calls` has `what`, `file` and `line`. */
   readonly unsupported?: {
     readonly seed: number;
     readonly calls: readonly UnsupportedUse[];
     readonly reproduce: string;
   };
+  /** The run that used up the budget, with the `file` and `line` that ran last. */
   readonly unfinished?: {
     readonly seed: number;
     readonly budget: number;
@@ -41,7 +57,9 @@ export interface TestResult {
     readonly file?: string;
     readonly line?: number;
   };
+  /** It passed under fewer seeds than were asked for, because its runs are long. */
   readonly hasFewerSeeds?: boolean;
+  /** The `processes`, `names` and `tables` that outlived it. */
   readonly leaks?: Leftovers;
 }
 

@@ -23,6 +23,8 @@ const USAGE = `usage: mabeam test [PATH…] [options]
 
 Runs ExUnit tests, each under many schedules, to find races (docs/elixir-tests.md). Sleeps and timeouts take no real time.
 PATH is a project, a folder, a file or FILE:LINE (default: this folder). A test in a project brings the project along.
+FILE:LINE runs the test at that line, even if it is excluded, or the describe that begins there. Outside a project, each
+test file runs alone, with the .ex files that were given, a test_helper.exs beside it, and the files that it requires.
 
   --seeds N        schedules for each test (default 100, or 1 with --seed)
   --seed N         the first seed (default 1)
@@ -30,7 +32,8 @@ PATH is a project, a folder, a file or FILE:LINE (default: this folder). A test 
   --include TAG    also run the tests with this tag, if they are excluded
   --exclude TAG    leave out the tests with this tag
   --max-failures N stop after N failures (ExUnit's own max_failures is not applied)
-  --budget STEPS   the work that one run of a test may take (default ${TEST_BUDGET}); long tests get fewer seeds
+  --budget STEPS   the work that one run of a test may take (default ${TEST_BUDGET}); a test gets no further seed
+                   once its runs have taken a quarter of that, or more in proportion with over 100 seeds
   --jobs N         tests run at once, on N threads (default: one for each core, if the suite is long enough)
   --junit FILE     write the results as JUnit XML
   --save FILE      where the journal of the first failure goes (default: a new temporary folder)

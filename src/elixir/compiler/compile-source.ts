@@ -1,5 +1,12 @@
 /** Compiles a user's source file: its modules into a program, and its other expressions into a function. */
 
+/**
+ * The whole script is compiled before it runs, so a compile error comes before any output. Some programs that Elixir
+ * refuses are accepted, and there are few warnings.
+ *
+ * @difference Compilation
+ */
+
 import { CLOSURES } from "../runtime/closures.ts";
 import { digestOf } from "../runtime/code-changes.ts";
 import { isPartOfElixir, realKindOf } from "../runtime/elixir-modules.ts";

@@ -5,6 +5,20 @@
  * Anything whose effect the run would miss, such as a message or a script's table, stays unsupported.
  */
 
+/**
+ * A module's body has a clock, random numbers and a process dictionary, but no messages or processes, and so no Agent.
+ * `@on_load` runs at compile time.
+ *
+ * @difference Compilation
+ */
+
+/**
+ * In a file of a project, a module's body also has Logger, whose output is dropped, and ETS tables that end with the file.
+ * `Process.whereis` finds nothing there, and is unsupported in the tests of an application.
+ *
+ * @difference Compilation
+ */
+
 import { createPrng } from "../../engine/base/index.ts";
 import { type Context, Pid, Ref, type TableKey, type Term } from "../../engine/kernel/index.ts";
 import { termKey } from "../../engine/otp/index.ts";

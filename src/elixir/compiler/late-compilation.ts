@@ -1,5 +1,12 @@
 /** Compiles code at the request of running code, which is a process or, at compile time, a macro or a module's body. */
 
+/**
+ * A module that is defined in a function, or by `Module.create`, has the variables, process dictionary and environment of
+ * the caller.
+ *
+ * @difference Compilation
+ */
+
 import { type Context, Raise, type Term } from "../../engine/kernel/index.ts";
 import { copySettings, environmentRows } from "../natives/settings.ts";
 import { CHANGE_KINDS, changeCode, digestOf, type OpenProgram } from "../runtime/code-changes.ts";

@@ -1,5 +1,11 @@
 /** Compiles `quote`, and the `unquote` fragments of a definition, to a template whose holes are filled at run time. */
 
+/**
+ * `quote` ignores `:line`, `:location` and `:generated`.
+ *
+ * @difference Compilation
+ */
+
 import type { Term } from "../../engine/kernel/index.ts";
 import { raiseMessage } from "../runtime/errors.ts";
 import {

@@ -3,6 +3,12 @@
  * configured. So those calls are also made at compile time.
  */
 
+/**
+ * In a script, `Application.compile_env` sees only literal `put_env` calls at its top.
+ *
+ * @difference Compilation
+ */
+
 import { type Ast, type Call, literal, remote } from "../syntax/ast.ts";
 import { remoteTarget } from "./expand.ts";
 import { evaluate } from "./modules.ts";

@@ -1,5 +1,12 @@
 /** Recognises the top-level statements that only define modules. They run at compile time, so other modules can use what they define. */
 
+/**
+ * At the top of a script or an evaluated text, a module's body has the variables that need no process, and in a script
+ * also Logger. It runs before the lines around it, so it misses their effects.
+ *
+ * @difference Compilation
+ */
+
 import { type Ast, atomIn, type Call, isCall, splitOptions } from "../syntax/ast.ts";
 
 const isCallOf = (ast: Ast, names: readonly string[]): ast is Call =>

@@ -3,6 +3,14 @@
  * imports. Their list is plain data, and each closure carries it, so another thread can compile the same code.
  */
 
+/**
+ * Unlike in iex, an entry that fails takes a number too. An entry is compiled whole before it runs, so its modules are
+ * defined even if it raises earlier, and a module's body cannot use the console's variables. Modules from the console
+ * exist only on its node, but its anonymous functions can run on others.
+ *
+ * @difference Console
+ */
+
 import { type Compiled, compileSource } from "../compiler/compile-source.ts";
 import { KERNEL, keyOf, type Scope } from "../compiler/scope.ts";
 import { withConsoleLimit } from "../runtime/execution.ts";

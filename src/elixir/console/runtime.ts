@@ -1,5 +1,22 @@
 /** The console as the engine sees it: what its inputs do to the nodes, and the code that it adds to them. */
 
+/**
+ * The first entry starts `IEx.Server` on its node and `:rex` on every node. A node's Elixir output appears in its own
+ * console, or else in the one that was used last. Servers that you start without a supervisor do not count as orphans, and
+ * a child that you stop or restart through its supervisor breaks no invariant.
+ *
+ * @difference Console
+ */
+
+/**
+ * An invariant that throws stops the run for as long as entries only compute, read states and children, or send exit
+ * signals with an atom as the reason. Once an entry hands data to the scenario, and while a named server or a supervisor
+ * of yours runs, an invariant that meets a state which it cannot read counts as unchecked instead. While that state is
+ * unreadable, charts get no samples, a page that reads it keeps its last picture, and `--summary` gives a note.
+ *
+ * @difference Console
+ */
+
 import {
   type Mfa,
   type Module,

@@ -1,5 +1,14 @@
 /** Implementations of the project's own behaviours that neither its code nor its configuration uses. */
 
+/**
+ * **`unused-backend`** is an implementation of one of the project's behaviours that no code or configuration of any
+ * environment names. Tests, documentation, types, other unused backends, servers that nothing starts and functions that
+ * cannot be reached do not count as uses. In a library (no application, or `package:` in `mix.exs`), a module with
+ * `start_link` is not reported, nor is a documented alternative to a default that is in use.
+ *
+ * @format Diagnosis
+ */
+
 import type { Draft } from "./findings.ts";
 import { type Lines, placeOf } from "./lines.ts";
 import type { Block, CallSite, ModuleFacts, SourceFacts } from "./source-facts.ts";

@@ -20,8 +20,17 @@ import { SupervisionWatcher, treeOf, type Verdict } from "./supervision.ts";
 import { startAccounts } from "./unsupervised.ts";
 import { counted, inMs, leftoversText, listed } from "./wording.ts";
 
-/** In events; see `ObservedRun.work`. */
+/**
+ * Events, roughly, after which a diagnosis ends the application's run.
+ *
+ * @limit Elixir
+ */
 const APPLICATION_WORK_MAX = 400_000;
+/**
+ * Events, roughly, after which a diagnosis ends a test.
+ *
+ * @limit Elixir
+ */
 const TEST_WORK_MAX = 100_000;
 const WORK_PER_SLICE = 10_000;
 /** An application may take this long to start, even if it is observed for less. */

@@ -36,6 +36,11 @@ export interface Finding extends Place {
   readonly moment?: Moment;
 }
 
+/**
+ * The `metrics` of a diagnosis.
+ *
+ * @format Diagnosis
+ */
 export interface Metrics {
   /** Of the application's processes at the end of its run, from 0 to 1. Null without any. */
   readonly supervisionCoverage: number | null;

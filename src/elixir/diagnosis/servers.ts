@@ -1,5 +1,19 @@
 /** How long callers wait at each server, and why. */
 
+/**
+ * **`bottleneck`** is reported in these cases. A server is shared if it has a fixed name or runs in the application. A
+ * slow server at which the workload's callers do not queue is not reported.
+ *
+ * | server | evidence |
+ * |---|---|
+ * | blocks inside a handler | a tenth of its calls (at least 3) queue for 5 ms, or 50 messages pile up |
+ * | is shared, and calls another process inside a handler | 50 callers queue |
+ * | is shared, and 90% of at least 100 calls are reads | 10 calls queue |
+ * | has a fixed name, and its `handle_call/3` sleeps, receives, awaits a task, or makes an HTTP, RPC or shell call | read from the source, unless the workload ran that line |
+ *
+ * @format Diagnosis
+ */
+
 import { EVENT_KIND, isTagged, type Term, type TraceRecord } from "../../engine/kernel/index.ts";
 import { callbackStateOf, isSupervisor } from "../../engine/otp/index.ts";
 import { moduleText } from "../terms/kinds.ts";

@@ -1,5 +1,14 @@
 /** Tests that wait by sleeping, as opposed to those whose subject is the passing of time. */
 
+/**
+ * **`sleep`** means that a test's own process sleeps to wait for something. Polling loops and sleeps in a function that is
+ * passed on are not reported. Nor is a test about time, in which a timer of the code under test fires, or nothing else
+ * runs and the clock is read afterwards. Timers of other processes count if the test speaks of time, with words such as
+ * `ttl` or `expire`.
+ *
+ * @format Diagnosis
+ */
+
 import { EVENT_KIND, type TraceRecord } from "../../engine/kernel/index.ts";
 import type { Draft } from "./findings.ts";
 import { keyOf, type Line, type Lines, placeOf } from "./lines.ts";

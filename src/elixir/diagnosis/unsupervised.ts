@@ -1,5 +1,18 @@
 /** Accounts for each place at which the project starts a process: as a finding, or with the reason why it is none. */
 
+/**
+ * **`unsupervised`** is a process that is no supervisor's child and that nothing links to or monitors. So is one whose
+ * linked starter has exited, or traps exits and has no clause for them, and one that `start/2` links beside the tree. It
+ * is killed in a copy of the run, which shows who noticed, what else crashed, whether the application stopped, and whether
+ * it came back within 5 s. Unlinked starts that never ran, and calls such as `:timer.apply_after/4`, are read from the
+ * source.
+ *
+ * An awaited task, a linked or monitored helper, and what a test or a dependency starts are not reported. Nor is a `start`
+ * beside `start_link` that only tests and users call.
+ *
+ * @format Diagnosis
+ */
+
 import { byPlace, type Draft } from "./findings.ts";
 import { killInBranch } from "./kill-branch.ts";
 import { keyOf, placeOf } from "./lines.ts";

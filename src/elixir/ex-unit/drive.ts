@@ -11,7 +11,12 @@ import { METER } from "../terms/meter.ts";
 
 export const DEADLOCK = "** (deadlock) the test waits for a message that no process will send\n";
 
-/** In steps. */
+/**
+ * Steps of one run of a test, unless `--budget` is given. A step is an event, 4 shared operations, 50 function calls or
+ * map entries, 10 list cells, or about 200 bytes.
+ *
+ * @limit Elixir
+ */
 export const TEST_BUDGET = 4_000_000;
 /** This many function calls take about as long as one event. */
 const WORK_PER_STEP = 50;

@@ -5,6 +5,13 @@
  * therefore has the same schedule as one that boots, which is what a journal does.
  */
 
+/**
+ * Under `mabeam test`, the application starts once for each seed, and each test runs alone on a copy of that node. The
+ * node has 8 schedulers, and the dashboard calls it n1.
+ *
+ * @difference ExUnit
+ */
+
 import {
   type Code,
   type Mfa,

@@ -1,5 +1,11 @@
 /** Conversions between atoms, numbers and text, and the functions of `:math`. */
 
+/**
+ * `:math` rounds correctly, so its last digit can differ from the C library's.
+ *
+ * @difference Data modules
+ */
+
 import { error, type Term } from "../../engine/kernel/index.ts";
 import { badArgument } from "../runtime/errors.ts";
 import { INTEGER_BITS_MAX } from "../runtime/operators.ts";

@@ -3,6 +3,13 @@
  * files. So they survive a restart, rewind with the run, and fail when the disk is full. Paths are absolute and normalised.
  */
 
+/**
+ * Under a disk fault, writes fail with `:enospc` or `:erofs`. Each test starts with a fresh disk, and a single script or
+ * test file starts with no other files.
+ *
+ * @difference Files
+ */
+
 import { type Context, isDamaged, Raise, type Term } from "../../engine/kernel/index.ts";
 import { CALLERS } from "../compiler/compile-time.ts";
 import { folderOf, inProject, normalised } from "../project/files.ts";

@@ -1,5 +1,19 @@
 /** What programs make identifiers from: integers that are unique until the node stops, and random bytes. */
 
+/**
+ * The bytes of `:crypto.strong_rand_bytes/1` follow from the seed, so they are no secret. They differ between nodes and
+ * after a restart.
+ *
+ * @difference Data modules
+ */
+
+/**
+ * `System.unique_integer` repeats its values after a node restarts, as on the BEAM, but an application needs
+ * [edition 2](docs/editions.md#what-edition-2-changes) for that.
+ *
+ * @difference Processes
+ */
+
 import { resumePrng } from "../../engine/base/index.ts";
 import type { Context, Term } from "../../engine/kernel/index.ts";
 import { FIRST_EDITION } from "../../engine/world/edition.ts";
@@ -12,6 +26,11 @@ import { binaryOf } from "./data/bytes.ts";
 import type { Functions, NativeModule } from "./native-module.ts";
 
 const SMALLEST_INTEGER = -576_460_752_303_423_488n;
+/**
+ * Size of one result of `:crypto.strong_rand_bytes/1`.
+ *
+ * @limit Elixir
+ */
 const RANDOM_BYTES_MAX = 16 * 1024 * 1024;
 
 /** 1, 2, 3 and so on, and from 1 again when the node restarts. */

@@ -1,5 +1,11 @@
 /** How atoms, strings, pids and references are written. */
 
+/**
+ * Pids, references and closures print with other numbers than on the BEAM.
+ *
+ * @difference Values and printing
+ */
+
 import type { Pid, Term } from "../../engine/kernel/index.ts";
 import { MACHINE } from "../runtime/machine.ts";
 import { codePointAt, stringOf, utf8Length } from "../terms/binaries.ts";

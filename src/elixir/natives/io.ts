@@ -1,5 +1,11 @@
 /** Iodata, chardata and writing. */
 
+/**
+ * The iodata that a function returns can be nested differently.
+ *
+ * @difference Values and printing
+ */
+
 import type { Term } from "../../engine/kernel/index.ts";
 import { badArgument } from "../runtime/errors.ts";
 import { writeOutput } from "../runtime/output.ts";

@@ -1,5 +1,12 @@
 /** The connections of this node, and the forms of `spawn` that take a node. */
 
+/**
+ * A cluster's node names have no `@host`, so code that splits `node()` at the `@` fails. A script or a test runs on
+ * `:nonode@nohost`.
+ *
+ * @difference Processes
+ */
+
 import { onSharedState } from "../runtime/shared-state.ts";
 import { listOf } from "../terms/lists.ts";
 import { delegateTo, type Functions, type NativeModule } from "./native-module.ts";

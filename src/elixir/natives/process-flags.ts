@@ -1,5 +1,11 @@
 /** The flags of a process. All but `trap_exit` tune the BEAM's scheduler or collector, so here they are only stored. */
 
+/**
+ * A priority and the garbage collector's flags are accepted and have no effect. `:max_heap_size` is unsupported.
+ *
+ * @difference Processes
+ */
+
 import type { Pid, Term } from "../../engine/kernel/index.ts";
 import { putStored, storedAt } from "../runtime/dictionary.ts";
 import { badArgument, context } from "../runtime/errors.ts";

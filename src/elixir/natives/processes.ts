@@ -1,5 +1,12 @@
 /** Spawning, and the flags and description of a process. */
 
+/**
+ * `Process.info` has fewer items, and its sizes and reductions are estimates. Tracing, another group leader and
+ * `:erlang.hibernate` are unsupported; a callback may return `:hibernate`.
+ *
+ * @difference Processes
+ */
+
 import type { Context, Mfa, Pid, ProcessInfoItem, Term } from "../../engine/kernel/index.ts";
 import { externalFun, publicModule } from "../runtime/closures.ts";
 import { badArgument, context } from "../runtime/errors.ts";

@@ -1,5 +1,13 @@
 /** Regular expressions. Without the option `unicode`, pattern and subject are bytes. */
 
+/**
+ * In regular expressions, recursion, conditions, `(?|`, `(*VERB)` and `\X` are unsupported, and the Unicode tables are
+ * JavaScript's. Catastrophic backtracking ends at a match limit close to PCRE's, and finds no further match. A compiled
+ * pattern prints in another form.
+ *
+ * @difference Data modules
+ */
+
 import { error, type Term } from "../../engine/kernel/index.ts";
 import { raiseUnsupported } from "../runtime/unsupported.ts";
 import { encodeUtf8, stringOf, textOf } from "../terms/binaries.ts";

@@ -1,5 +1,11 @@
 /** Messages, exit signals, links, monitors, aliases and registered names. */
 
+/**
+ * The `DOWN` of a process that was already dead can overtake a message that the monitoring process sent to itself.
+ *
+ * @difference Processes
+ */
+
 import { type AliasMode, type Context, receiveWithin, type Term, work } from "../../engine/kernel/index.ts";
 import { badArgument } from "../runtime/errors.ts";
 import { MACHINE, waitFor } from "../runtime/machine.ts";

@@ -1,5 +1,11 @@
 /** The node's clocks, in Erlang's time units. The native unit is the nanosecond. */
 
+/**
+ * A run begins at 2020-01-01T00:00:00Z, and short computations take no time. The only time zone is UTC.
+ *
+ * @difference Tables and time
+ */
+
 import type { Term } from "../../engine/kernel/index.ts";
 import { badArgument, context } from "../runtime/errors.ts";
 import { MACHINE } from "../runtime/machine.ts";

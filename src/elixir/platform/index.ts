@@ -1,5 +1,24 @@
 /** Entry point of `elixir-platform`: the console, with the platform's API under its original Elixir names. */
 
+/**
+ * The [console](docs/console.md#the-platforms-api) has these functions on the platform; in other scenarios they raise. A
+ * name is an atom or a string, and a failure is `{:error, {type, "message"}}`.
+ *
+ * | function | result |
+ * |---|---|
+ * | `Foundation.ProcessRegistry.lookup/2`, `list_services/1` | `{:ok, pid}` or `:error`, and the names. The namespace `:production` has this node's services and agents. A service that is starting is given 200 ms. |
+ * | `MABEAM.Foundation.Interface.with_service_fallback/3` | That of the first function, which gets the service's pid. That of the fallback if the service is missing or unresponsive, or if the function exits. |
+ * | a call to `:config_server` | It takes `:get_all`, `{:get, path}` and `{:update, path, value}`. A path is a list of atoms or a dotted string. |
+ * | `Foundation.Config.get/0,1` | `{:ok, value}`, from the server or else the cache |
+ * | `get_cached_config/0` | `{:ok, settings}`. While the server is down they come from this node's cache, until `config.cache_ttl_ms` has passed. |
+ * | `MABEAM.Events.emit_agent_event/3` | `:ok`. The event is on the Events page and in the event store. While the store is down, the node keeps the newest 256. |
+ * | `MABEAM.Events.query_agent_history/1` | `{:ok, events}`, the agent's newest 100 in this node's store |
+ * | `MABEAM.Coordination.propose_variable_change/2,3` | `{:ok, consensus}` for a decided vote, also a rejection. It waits for at most `timeout:` ms, by default 30,000. |
+ * | `MABEAM.Coordination.get_variable/1`, `list_variables/0`, `list_agents/0` | `{:ok, value}`, a map and a list, as this node knows them |
+ *
+ * @format Platform API in Elixir
+ */
+
 import type { ConsoleRuntime } from "../../engine/world/console.ts";
 import { hookModules } from "../../platform/foundation/hooks/index.ts";
 import { nativeDefinition } from "../compiler/definitions.ts";

@@ -1,5 +1,20 @@
 /** Reading variables and changing them by the agents' vote, from Elixir. */
 
+/**
+ * `consensus` has `outcome` (`:accepted` or `:rejected`), `variable`, `previous`, `value` (which a protocol may have
+ * amended), `version`, `proposal`, `protocol`, `electorate`, `votes`, `votes_for` and `votes_against`. A proposal first
+ * waits for an agent's open proposal on the same variable.
+ *
+ * | error of a proposal | cause |
+ * |---|---|
+ * | `:unknown_variable`, `:invalid_value`, `:not_permitted`, `:frozen` | It was refused without a vote. The current value is invalid too. |
+ * | `:conflict` | Another user's proposal on the variable is open, or came first. |
+ * | `:no_quorum` | Too few agents voted before the deadline, or the node cannot reach the Raft log. In the second case the change may still happen. |
+ * | `:timeout`, `:withdrawn`, `:service_not_found` | The vote is still open, it was cancelled, or the node's `variables` server is down. |
+ *
+ * @format Platform API in Elixir
+ */
+
 import { type Blocking, type Context, receiveWithin, type Term } from "../../engine/kernel/index.ts";
 import {
   DECISION_TIMEOUT_MAX_US,

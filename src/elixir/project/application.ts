@@ -1,5 +1,18 @@
 /** A compiled project as the code and the first process of a scenario's nodes. */
 
+/**
+ * One module of an [application](docs/elixir-applications.md) may have `use MABEAM.Simulation`, with the option `nodes`.
+ *
+ * | it may define | meaning |
+ * |---|---|
+ * | `workload/0` | Runs in the process `:workload` on each node, once the application has started. After a crash or a failed call it starts again in 100 ms. An exception before any fault breaks `application_runs`. |
+ * | `children/0` | Child specifications, which each node starts under the supervisor `:root`, after any application of `mix.exs`. |
+ * | `invariant_NAME/0` | Holds if it returns `:ok`, `true` or `nil`. `{:error, message}`, `false` and an exception break it. |
+ * | `invariant_NAME/1` | The same with a memory. It gets `nil` at first, and returns `{:ok, memory}` to change it. |
+ *
+ * @format Elixir simulation module
+ */
+
 import type { Mfa, Module } from "../../engine/kernel/index.ts";
 import type { Checker } from "../../engine/world/checkers/checker.ts";
 import { externalFun } from "../runtime/closures.ts";
@@ -14,6 +27,11 @@ import { applicationRuns, checkerOf } from "./invariants.ts";
 import { callProject } from "./mix.ts";
 import { APPLICATION } from "./observe.ts";
 
+/**
+ * Nodes on which an application runs.
+ *
+ * @limit Elixir
+ */
 export const NODES_MAX = 100;
 const NODES = 3;
 const HOW_TO_CHOOSE =

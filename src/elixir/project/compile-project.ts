@@ -1,5 +1,11 @@
 /** Compiles the files of a project, as `mix compile` does. Without a mix.exs it compiles all that it is given. */
 
+/**
+ * What a module's body prints is dropped. A top-level expression in `lib/` runs when a node starts, not at compile time.
+ *
+ * @difference Mix projects
+ */
+
 import type { Term } from "../../engine/kernel/index.ts";
 import { Compilation } from "../compiler/compilation.ts";
 import { type Compiled, check } from "../compiler/compile-source.ts";

@@ -1,5 +1,13 @@
 /** Finds a project's dependencies, transitively, and compiles them. One that fails stops only the code that needs it. */
 
+/**
+ * Each dependency is compiled in `:prod` with its own `mix.exs`, and its application starts before those that need it.
+ * `only`, `optional`, `runtime`, `app` and `env` apply, and your entry overrides a dependency's. Versions are not checked.
+ * If one of its modules does not compile, only the code that needs this module is unsupported.
+ *
+ * @difference Mix projects
+ */
+
 import type { Term } from "../../engine/kernel/index.ts";
 import { check } from "../compiler/compile-source.ts";
 import { CompileError } from "../syntax/compile-error.ts";

@@ -1,5 +1,12 @@
 /** Which files of a folder belong to an Elixir project, and how large it may be. It needs no compiler. */
 
+/**
+ * `_build/`, `node_modules/`, hidden folders and scripts that nothing requires are left out. Erlang files are named as not
+ * read. In source files CRLF is read as LF, also inside a string.
+ *
+ * @difference Mix projects
+ */
+
 import type { ProjectFile } from "./bundle.ts";
 
 export interface ProjectLimits {
@@ -7,7 +14,20 @@ export interface ProjectLimits {
   readonly bytes: number;
 }
 
-export const PROJECT_LIMITS: ProjectLimits = { files: 5_000, bytes: 5_000_000 };
+export const PROJECT_LIMITS: ProjectLimits = {
+  /**
+   * Files of a project. The dependencies that it uses may have as many again.
+   *
+   * @limit Elixir
+   */
+  files: 5_000,
+  /**
+   * Bytes of a project's source. The dependencies that it uses may have as many again.
+   *
+   * @limit Elixir
+   */
+  bytes: 5_000_000,
+};
 
 export const isElixirFile = (path: string): boolean => /\.exs?$/i.test(path);
 

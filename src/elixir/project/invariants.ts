@@ -3,6 +3,22 @@
  * one of those values has changed.
  */
 
+/**
+ * An invariant is first evaluated when all nodes have started. It runs outside any process, and what it prints is dropped.
+ * One whose servers and tables never exist is reported as not applicable, and fails a campaign. With `--workers`, no
+ * output is printed and no invariant is checked after the start.
+ *
+ * | an invariant reads | result |
+ * |---|---|
+ * | `states(name)` | `%{node => state}` of the GenServer or Agent with this local name, for the nodes where it runs |
+ * | `servers(module)` | `[{pid, state}]` of all servers with this callback module, named or not |
+ * | `tables(name)` | `%{node => rows}` of a named ETS table |
+ * | `up_nodes()`, `now_ms()` | the running nodes, and the virtual time since the run began |
+ * | `healthy_for?(ms)` | whether nothing was injected for that long, and no node, link or process is down, slowed or suspended. Use it for liveness: `not healthy_for?(2000) or converged?()`. |
+ *
+ * @format Elixir simulation module
+ */
+
 import { type Node, Raise, type Term } from "../../engine/kernel/index.ts";
 import type { Checker, RunningChecker, WorldView } from "../../engine/world/checkers/checker.ts";
 import { Cell } from "../../engine/world/checkers/memory/memory.ts";
@@ -17,6 +33,11 @@ import { APPLICATION, observe, type Reader } from "./observe.ts";
 import { describeCrash } from "./print-values.ts";
 import { isStarting, whyStartHangs } from "./stuck-start.ts";
 
+/**
+ * Calls in one evaluation of an application's invariant.
+ *
+ * @limit Elixir
+ */
 const CALLS_MAX = 20_000_000;
 const SOURCE = "MABEAM.Simulation";
 const NOT_STARTED = "the application has not started on all nodes";

@@ -1,5 +1,20 @@
 /** Evaluates mix.exs and config/*.exs. */
 
+/**
+ * In `mix.exs`, these have their effect: `app`, `version`, `elixirc_paths`, `config_path`, `apps_path`, `deps`,
+ * `deps_path` (if it is written out), `test_paths`, `test_pattern`, `test_load_filters` and `application/0`. Aliases are
+ * ignored, and a compiler of your own is named and not run. Your Mix tasks compile, and `Mix.Task.run/2` runs them.
+ *
+ * @difference Mix projects
+ */
+
+/**
+ * `config.exs` and what it imports are read before compiling, and `runtime.exs` on each node before the start. Logger's
+ * level, format and metadata apply. `System.get_env` sees no variable of the host.
+ *
+ * @difference Mix projects
+ */
+
 import type { Term } from "../../engine/kernel/index.ts";
 import type { Compilation } from "../compiler/compilation.ts";
 import { runAtCompileTime } from "../compiler/compile-time.ts";

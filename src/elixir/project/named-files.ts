@@ -3,6 +3,14 @@
  * carried in its bundle nor compiled. It errs towards including a file.
  */
 
+/**
+ * A dependency that no code names, such as Credo, is not compiled. If it has an application and no `only:`, that is
+ * started, unless it needs something unsupported. `mabeam iex` compiles all modules of the dependencies without `only:` or
+ * `runtime: false`.
+ *
+ * @difference Mix projects
+ */
+
 import type { ProjectFile } from "./bundle.ts";
 import type { Fetched } from "./checkout.ts";
 

@@ -1,5 +1,11 @@
 /** Prints values for the dashboard and the command line as `inspect` does, with the user's `Inspect` implementations. */
 
+/**
+ * The dashboard prints an application's values with your `Inspect` implementations, cut to 2,000 characters.
+ *
+ * @difference Values and printing
+ */
+
 import { type Node, Raise, type Term } from "../../engine/kernel/index.ts";
 import { CONSOLE_TABLE } from "../../engine/world/console.ts";
 import { CONSOLE_PROGRAMS, ROW } from "../runtime/console-state.ts";

@@ -3,6 +3,13 @@
  * and still replay: contents that were read, and the names and sizes that were looked at.
  */
 
+/**
+ * A journal knows only the files that its run read, listed or looked at. If you continue that run differently, any other
+ * file seems not to exist.
+ *
+ * @difference Files
+ */
+
 import type { Term } from "../../engine/kernel/index.ts";
 import { digestOf } from "../runtime/code-changes.ts";
 import type { ProjectFile } from "./bundle.ts";

@@ -3,6 +3,30 @@
  * is a generator that yields what the page has to await.
  */
 
+/**
+ * A note names each dependency that is written in Erlang or is missing, unless it is a tool that no code names.
+ * `:telemetry`, `:fuse` and `:poolboy` are built in, fetched or not. The dashboard cannot follow a `path:` out of the
+ * dropped folder.
+ *
+ * @difference Mix projects
+ */
+
+/**
+ * Data files are loaded up to a total size, the smallest first. For those in `priv/`, or whose name or folder is in a
+ * string of the source, that is 30 MB, or 2 MB on the dashboard. For others it is 3 MB, and the dashboard loads none. The
+ * rest are listed, and reading one is unsupported. The dashboard only lists them if the source has no call that reads
+ * files.
+ *
+ * @difference Files
+ */
+
+/**
+ * Nothing outside the project can be read, whether by `..`, an absolute path or a symbolic link. `.env` files, `.netrc`,
+ * `.npmrc` and `.pgpass` are left out too.
+ *
+ * @difference Files
+ */
+
 import { decodeBytes } from "../../engine/base/index.ts";
 import type { ProjectFile } from "./bundle.ts";
 import { dataFileOf, type Fetched, type Manifest, withManifest } from "./checkout.ts";

@@ -14,7 +14,11 @@ import { describeCrash, printValue } from "./print-values.ts";
 
 /** The library's part of this, in library/projects/lab.ex. */
 const LAB = "elixir_lab";
-/** Of one process between two waits. */
+/**
+ * Calls that a process of an Elixir solution may make between two waits.
+ *
+ * @limit Labs
+ */
 const CALLS_MAX = 5_000_000;
 const TEXT_LENGTH_MAX = 200;
 

@@ -6,8 +6,17 @@ import { placeOf } from "../runtime/unsupported.ts";
 import { moduleText } from "../terms/kinds.ts";
 import { hasStartedOn, initOn } from "./node-facts.ts";
 
-/** After this long, a start must be waiting for a timeout or a timer, and not only for some message. */
+/**
+ * Time after which an application's start must be waiting for a timeout or a timer, and not only for some message.
+ *
+ * @limit Elixir
+ */
 const UNTIMED_WAIT_MAX_US = 10_000_000;
+/**
+ * Time that an application's start may take. `application_runs` then fails with the line at which it waits.
+ *
+ * @limit Elixir
+ */
 const START_MAX_US = 60_000_000;
 
 export const isStarting = (node: Node): boolean => node.up && node.incarnation === 1 && !hasStartedOn(node);

@@ -5,6 +5,13 @@
  * of the one before it. So the changes rewind with the node, other nodes do not see them, and any thread can compile them again.
  */
 
+/**
+ * Code that is compiled at run time changes only its own node. Elixir's own modules cannot be redefined, nor can a
+ * script's module that has a struct or macros.
+ *
+ * @difference Compilation
+ */
+
 import { createLanes, mixString } from "../../engine/base/index.ts";
 import type { Context, Term } from "../../engine/kernel/index.ts";
 import { termKey } from "../../engine/otp/index.ts";
@@ -16,6 +23,11 @@ import { activate, activeProgram, copyOfUnavailable, type ElixirModule, type Pro
 import { raiseUnsupported } from "./unsupported.ts";
 
 const TABLE = "$code_changes";
+/**
+ * Times that a node may compile code while it runs.
+ *
+ * @limit Elixir
+ */
 const CHANGES_MAX = 2000;
 
 /** `kind` is a key of `CHANGE_KINDS`, and `digest` covers this change and all before it. */

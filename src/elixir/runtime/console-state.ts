@@ -19,7 +19,11 @@ export const ROW = {
   facts: "facts",
 } as const;
 
-/** A transcript keeps this many characters of one text. */
+/**
+ * Characters that the transcript keeps of one text.
+ *
+ * @limit Console
+ */
 const TEXT_LENGTH_MAX = 50_000;
 /** Colours, which only a terminal shows. */
 const ANSI_STYLE = /\p{Cc}\[[\d;]*m/gu;

@@ -1,5 +1,11 @@
 /** Raising and catching. Reasons are Erlang's; `Exception.normalize/3` makes exception structs of them. */
 
+/**
+ * A stack trace has only your last line and the function that failed. The texts of some argument errors differ.
+ *
+ * @difference Values and printing
+ */
+
 import { type Context, Raise, type RaiseClass, type Term } from "../../engine/kernel/index.ts";
 import { stringOf } from "../terms/binaries.ts";
 import type { Tuple } from "../terms/kinds.ts";

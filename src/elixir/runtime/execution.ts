@@ -1,5 +1,12 @@
 /** Runs compiled code to its end: resumes saved frames, waits where it blocks, and stops an endless loop. */
 
+/**
+ * A process runs until it waits or has made 100,000 calls, so races within one node show only under
+ * [`mabeam test`](docs/elixir-tests.md).
+ *
+ * @difference Processes
+ */
+
 import {
   type Become,
   type Blocking,
@@ -46,8 +53,17 @@ export interface Host {
   readonly takeTelemetry: (ctx: Context, event: string, numbers: ReadonlyMap<string, number>) => boolean;
 }
 
+/**
+ * Calls that a process may make without waiting. It is then stopped as an endless loop.
+ *
+ * @limit Elixir
+ */
 export const CALLS_MAX = 500_000_000;
-/** Somebody waits at a console. */
+/**
+ * Calls that any Elixir process may make without waiting once a console is in use, since somebody waits for it.
+ *
+ * @limit Console
+ */
 const CONSOLE_CALLS_MAX = 60_000_000;
 
 /** Calls between two unwindings of the JavaScript stack. */

@@ -4,8 +4,23 @@ import type { Term } from "../../engine/kernel/index.ts";
 import { isCons, isTreeMap, isTuple, type Tuple } from "../terms/kinds.ts";
 import { lengthOf } from "../terms/lists.ts";
 
+/**
+ * Depth of recursion.
+ *
+ * @limit Elixir
+ */
 const FRAMES_MAX = 4_000_000;
+/**
+ * Items of a list that a loop collects.
+ *
+ * @limit Elixir
+ */
 const LIST_ITEMS_MAX = 12_000_000;
+/**
+ * Keys of a map that a loop collects.
+ *
+ * @limit Elixir
+ */
 const MAP_KEYS_MAX = 4_000_000;
 /** An accumulator is in one of the innermost frames, perhaps inside a few small tuples. */
 const FRAMES_SEARCHED = 8;

@@ -5,6 +5,14 @@
  * process is pausing. Once its time is used up, a process pauses by letting the other ready processes run, in no time.
  */
 
+/**
+ * The seed chooses how processes are held back: they take turns, pause at random, have priorities that change at a few
+ * points, are slow at some lines or at writes, or are preempted rarely. The pauses between two idle moments add up to at
+ * most half a millisecond. Beyond that, 64 operations take 1 µs or more. No two readings of the clock are equal.
+ *
+ * @difference ExUnit
+ */
+
 import { createLanes, mix, mixString } from "../../engine/base/index.ts";
 import {
   type Blocking,

@@ -7,6 +7,14 @@
  * A process that has run none of the user's code does not pause, so the library's own servers need not be free of races.
  */
 
+/**
+ * A schedule can hold a process back before it sends, receives, spawns, links, monitors, traps exits, sets a timer, calls,
+ * casts, replies or exits; before an operation on ETS, `:persistent_term`, `:atomics`, `:counters`, a Registry, a
+ * registered name, a file or the application environment; and before a supervisor or a Registry reacts to an exit.
+ *
+ * @difference ExUnit
+ */
+
 import {
   andThen,
   type Blocking,
@@ -35,9 +43,17 @@ import type { Operation, OperationLog } from "./operation-log.ts";
 import { drawPause, type Point, scheduleOf } from "./policies.ts";
 import { type ScheduleClock, SEEDED_CLOCK, SEEDED_TIMING } from "./seeded-timing.ts";
 
-/** A test in which more are made is taken to be in an endless loop. */
+/**
+ * Shared operations after which a test fails as an endless loop.
+ *
+ * @limit Elixir
+ */
 const OPERATIONS_MAX = 3_000_000;
-/** Describing an operation costs far more than making it. */
+/**
+ * Shared operations of a test that are listed. Describing one costs far more than making it.
+ *
+ * @limit Elixir
+ */
 const LOGGED_OPERATIONS_MAX = 50_000;
 /** `{from, reply}` in the dictionary of a server that stops with a reply. */
 const LAST_REPLY = "$last_reply";

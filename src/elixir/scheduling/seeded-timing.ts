@@ -9,6 +9,15 @@
  * - An exit signal that kills is never late, and a supervisor or a registry is told as early as possible.
  */
 
+/**
+ * Under a third of the seeds, the `DOWN` and `EXIT` messages of an exit can be late, so that other senders overtake them.
+ * As on the BEAM, the name and the tables go first, then the `EXIT`s, then the `DOWN`s, and `Process.alive?` is false only
+ * after all have arrived. An exit signal that kills is never late, and a supervisor or a Registry is told as early as
+ * possible.
+ *
+ * @difference ExUnit
+ */
+
 import { type Context, type Node, type Process, SIGNAL, type Timing } from "../../engine/kernel/index.ts";
 import { serverModuleOf } from "../../engine/otp/index.ts";
 import { extendBurst, hashOf, SCHEDULE_TABLE, scheduleOf, scheduleOn } from "./policies.ts";

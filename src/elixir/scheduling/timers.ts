@@ -3,6 +3,13 @@
  * that begins after its time has passed, so `Process.sleep(5)` moves the clock by 6. A time of 0 is due at once.
  */
 
+/**
+ * A timer or timeout ends with the first millisecond that begins after its time, as on an idle BEAM. An application needs
+ * [edition 2](docs/editions.md#what-edition-2-changes) for that.
+ *
+ * @difference Tables and time
+ */
+
 import type { Context, Timing } from "../../engine/kernel/index.ts";
 import { FIRST_EDITION } from "../../engine/world/edition.ts";
 import { ELIXIR, editionOf } from "../runtime/execution.ts";

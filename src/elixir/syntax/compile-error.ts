@@ -43,6 +43,10 @@ export function refuseUnsupported(warnings: readonly Problem[]): void {
   if (unsupported.length > 0) throw new CompileError("unsupported", unsupported);
 }
 
-/** The compiler is recursive, and this many levels fit the stack of every JavaScript engine. */
+/**
+ * Levels of nesting in source code. The compiler is recursive, and this many fit the stack of every JavaScript engine.
+ *
+ * @limit Elixir
+ */
 export const NESTING_MAX = 400;
 export const TOO_DEEP = `expressions may be nested only ${NESTING_MAX} levels deep in the simulator`;

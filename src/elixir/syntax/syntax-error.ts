@@ -1,5 +1,11 @@
 /** Finds the cause of a syntax error. The parser's own error often spans the whole file, so delimiters are checked first. */
 
+/**
+ * The texts of some syntax errors differ.
+ *
+ * @difference Compilation
+ */
+
 import { CompileError } from "./compile-error.ts";
 import type { SyntaxNode } from "./syntax-node.ts";
 

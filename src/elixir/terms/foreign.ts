@@ -1,5 +1,12 @@
 /** The values of TypeScript processes that are none of Elixir's, and what Elixir sees in their place. */
 
+/**
+ * For a process that is written in TypeScript, `:sys.get_state` gives a typed array as a list, and NaN and the infinities
+ * as `:nan`, `:infinity` and `:neg_infinity`.
+ *
+ * @difference Console
+ */
+
 import type { Term } from "../../engine/kernel/index.ts";
 import { listItems } from "../../engine/otp/index.ts";
 import { isRecord, isTuple, type RecordMap } from "./kinds.ts";

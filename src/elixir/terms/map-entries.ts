@@ -1,5 +1,11 @@
 /** Reading all entries of a map, which needs no comparison of keys. */
 
+/**
+ * A map's keys are always in sorted order.
+ *
+ * @difference Values and printing
+ */
+
 import type { Term } from "../../engine/kernel/index.ts";
 import { type ElixirMap, isTreeMap, type Treap } from "./kinds.ts";
 import { METER } from "./meter.ts";

@@ -16,7 +16,11 @@ import type { InputRecord } from "./faults/action.ts";
 
 export { CONSOLE_TABLE } from "../kernel/index.ts";
 
-/** In characters. */
+/**
+ * Characters of one entry.
+ *
+ * @limit Console
+ */
 export const ENTRY_LENGTH_MAX = 20_000;
 
 /** The registered name of the process that takes a node's entries. */

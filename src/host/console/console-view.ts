@@ -8,7 +8,17 @@ import { type LiveView, textParam } from "../live-view.ts";
 import { examplesFor } from "./examples.ts";
 import { isWaiting } from "./requests.ts";
 
+/**
+ * Entries, results and writes that the page shows.
+ *
+ * @limit Console
+ */
 const LINES_MAX = 400;
+/**
+ * Characters of the transcript that the page shows.
+ *
+ * @limit Console
+ */
 const CHARACTERS_MAX = 100_000;
 /** Finding names for the examples walks all of a node's processes. */
 const EXAMPLES_EVERY_US = 1_000_000;

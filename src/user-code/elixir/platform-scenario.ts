@@ -3,6 +3,24 @@
  * of the application's environment, and `:telemetry` events feed metrics, so the agents can tune code that knows nothing of them.
  */
 
+/**
+ * With `platform_feature/0`, the application runs on every node of the platform, in edition 2. The function returns a
+ * keyword list with these options of [`defineFeature`](docs/reference/api.md#definefeature). Field names are in snake
+ * case, such as `at_most` and `settle_ms`.
+ *
+ * | option | meaning |
+ * |---|---|
+ * | `settings` | `"cache.ttl_ms": [initial: 50, min: 10, max: 10_000]` is what `Application.get_env(:cache, :ttl_ms)` returns, whatever the configuration or `put_env` says. Values have the type of `initial`: an integer, a float, a boolean, or an atom or string with `choices`. |
+ * | `metrics` | `"cache.hits": [kind: :counter, event: [:cache, :read], measurement: :hit]` adds up that measurement. Without one, a counter counts the events. A `:gauge` or `:histogram` needs one. |
+ * | `variables` | a list of live variables, without functions |
+ * | `id`, `title`, `defaults` | the name of its section in the summary, its title, and other defaults for the platform's parameters |
+ *
+ * Events that feed a metric reach your handlers, but not the Events page. `kill n1:application_init` starts the
+ * application on that node again. The platform's invariant `no_orphan` is left out.
+ *
+ * @format Elixir simulation module
+ */
+
 import { defineFeature } from "../../api/define-feature.ts";
 import { definePlatform } from "../../api/define-platform.ts";
 import { recordMetric } from "../../api/events.ts";

@@ -1,4 +1,19 @@
 /** Saves a figure as a file. Each function resolves to the file's name, or to null after Cancel or a failure, which it shows. */
+
+/**
+ * Text is set in Arial or a font with the same widths. The space-time diagram and the process map are saved as bitmaps,
+ * and tables are not saved as images.
+ *
+ * | entry | file |
+ * |---|---|
+ * | SVG | the picture with its legend, as plain shapes and text |
+ * | PNG | the same, at twice its size or more |
+ * | Steps for slides | a zip with an image of 1920 × 1080 for each step, the same as SVG in `svg/`, and `captions.txt` |
+ * | Video | 1280 × 720 at 25 frames a second: MP4 if the browser encodes H.264, and otherwise WebM. Without WebCodecs it is a GIF of 960 × 540 at 10 frames a second |
+ *
+ * @format Figure files
+ */
+
 import { loadCode } from "../../host/load-code.ts";
 import { saveFile } from "../shell/save-file.ts";
 import { readDrawing } from "./drawing.ts";

@@ -1,4 +1,16 @@
 /** A figure's story on a private run, from which slides and videos are drawn. The run on the screen is not touched. */
+
+/**
+ * A figure's story is the range of its scrubber. On the dashboard it runs from just before the first intervention until
+ * now, and at least until 10 s after the last one; less at a lower speed. If you have not acted yet, it begins with a
+ * press of the primary button.
+ *
+ * The steps are those that the picture names, or else each action and each change of the outcome sentence, ten at most. A
+ * video plays at the run's speed, but gives each step at least a second, and speeds up a story of more than 30 s.
+ *
+ * @format Figure files
+ */
+
 import type { FigureMoment, FrameRenderer } from "../figures/handle.ts";
 import type { FigureSpec } from "../figures/spec.ts";
 import type { StoryStep } from "../picture/contract.ts";

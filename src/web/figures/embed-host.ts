@@ -1,4 +1,17 @@
-/** What an embed tells the page around it, and hears from it. docs/teaching.md lists the messages. */
+/** What an embed tells the page around it, and hears from it. */
+
+/**
+ * An embed and the page around it exchange these messages through `postMessage`.
+ *
+ * | message | direction | meaning |
+ * |---|---|---|
+ * | `{ type: "mabeam:height", height }` | to the host | the height in pixels at which the picture has its natural size; the script in the embed code applies it |
+ * | `{ type: "mabeam:key", key }` | to the host | Page Up or Page Down was pressed, or an arrow, Space or Escape that no control of the figure uses |
+ * | `"slide:stop"`, `"slide:start"` | from the host | the figure's slide has been left, or is shown again |
+ *
+ * @format Embed
+ */
+
 import { useEffect, useState } from "react";
 
 /** The keys that turn slides, with the codes by which reveal.js knows them. */

@@ -38,6 +38,21 @@ export interface Display {
 
 export const WHOLE_PAGE: Display = { frame: "page", lock: [], hide: [], theme: null };
 
+/**
+ * Every run's link takes these options.
+ *
+ * | option | effect |
+ * |---|---|
+ * | `embed=1` | shows only the figure, from `t` to `until`; without `until` it has no end |
+ * | `loop=1` | an embed presses its button, unless the link has interventions after `t`, plays to `until` and starts again; a reader who prefers reduced motion has to press Play |
+ * | `show=picture:search` | sets parameters of the page, such as which picture it shows; the Overview has `tuning` and `search` besides the cluster; `button:LABEL` gives an embed a button that only plays |
+ * | `present=1` | shows the run large, without navigation and inspector |
+ * | `lock=time,speed,faults,seed,scenario,lens,tools` | refuses these by any key or button; playing and pausing always work, and `scenario` locks the parameters too |
+ * | `hide=rail,headline,inspector,narration,strip,transport,figures,seed,tools` | hides these; `rail` is the navigation |
+ * | `theme=light`, `theme=dark` | overrides the reader's own choice |
+ *
+ * @format Embed
+ */
 export const DISPLAY_KEYS: readonly string[] = ["embed", "present", "lock", "hide", "theme", "loop"];
 
 /** The URL parameters for a display; none for the default. */

@@ -1,3 +1,6 @@
+# `:digraph` lists its results in another order.
+# @difference Data modules
+
 # A graph is three ETS tables: its vertices, its edges, and the edges at each vertex. OTP leaves the order of results open.
 defmodule :digraph do
   def new(options \\ []) do

@@ -1,3 +1,6 @@
+# Values of `:array`, `:dict`, `:gb_trees` and `:gb_sets`, and iterators, print in other forms.
+# @difference Data modules
+
 # A weight-balanced tree. Each subtree is `{size, {key, value, smaller, larger}}` or `{0, nil}`.
 defmodule :gb_trees do
   @empty {0, nil}

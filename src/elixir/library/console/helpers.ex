@@ -1,3 +1,7 @@
+# There are no documentation texts, so `h` only lists functions. `v/1` keeps the last 20 results. In a pid,
+# the first number is 0 for this node and 3 for n3: `#PID<3.24.0>` is the dashboard's `<n3.24>`.
+# @difference Console
+
 # Every console imports this module.
 defmodule IEx.Helpers do
   def h do

@@ -1,3 +1,8 @@
+# After an interrupt or an endless loop, `self()` is new and linked processes get an exit signal, but
+# variables, aliases and imports are kept. An exit signal, such as a linked process's crash, loses them. Only
+# a restart of the node loses the console's modules.
+# @difference Console
+
 # A console is two processes. The server queues entries and keeps the session, and the evaluator runs them one at a time.
 # The evaluator is the user's `self()`, so its mailbox never holds an entry while it runs one.
 defmodule :elixir_console do

@@ -16,6 +16,9 @@ defmodule :io do
   def printable_range, do: :latin1
 end
 
+# The format `~p` never wraps lines.
+# @difference Values and printing
+
 # The result is a flat charlist, where OTP's is nested. `~p` writes one line.
 defmodule :io_lib do
   def format(format, args), do: format |> to_string() |> String.to_charlist() |> walk(args) |> List.flatten()

@@ -1,3 +1,7 @@
+# `:rand` gives OTP's numbers for a seed with `:exsss`, `:exsp`, `:exsplus` and `:exrop`. The last digits of
+# `normal` can differ, and a state prints in another form.
+# @difference Data modules
+
 # The generators with 58 bits give OTP's numbers for a seed. A state is always in the exported form. A process that sets no
 # seed gets one from the run's seed.
 defmodule :rand do

@@ -1,3 +1,6 @@
+# `capture_io` and `with_io` capture `:stdio`, with input, and `:stderr`.
+# @difference ExUnit
+
 defmodule ExUnit.CaptureIO do
   def capture_io(fun), do: elem(with_io(fun), 1)
   def capture_io(device_or_input, fun), do: elem(with_io(device_or_input, fun), 1)

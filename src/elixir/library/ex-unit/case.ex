@@ -1,3 +1,7 @@
+# Of the built-in tags, `skip`, `timeout`, `capture_log` and `tmp_dir` have their effect. `parameterize`
+# works, and `async` changes nothing.
+# @difference ExUnit
+
 # A test module has `__ex_unit__/0`, which lists its tests and the names of its setup functions.
 defmodule ExUnit.Case do
   defmacro __using__(options) do

@@ -1,3 +1,9 @@
+# `max_failures` is not applied, because seeds find more failures than `mix test` does and the rest of the
+# suite would have no result; use `--max-failures`. Formatters are not called. `ExUnit.configuration()[:seed]`
+# is the run's seed, unless the project sets one. `after_suite` callbacks run once, with the suite's totals,
+# on a node that has run no test.
+# @difference ExUnit
+
 defmodule ExUnit do
   def start(options \\ []) do
     configure(options)

@@ -1,3 +1,9 @@
+# Under `mabeam elixir`, a script that calls `ExUnit.start()` runs its tests once, in the order of their
+# definition and without pauses, and exits with 2 if one fails. In the dashboard's editor and under
+# `mabeam run`, a file's tests run in turn on one node, under the schedule of the run's seed. The invariant
+# `tests_pass` holds only once all have finished, and never after an unsupported call.
+# @difference ExUnit
+
 # The first process of a node that runs tests. ex-unit/suite.ts gives it its task.
 defmodule :elixir_suite do
   # Loading does not depend on the task, so one snapshot at the event `loaded` serves every test of a seed.

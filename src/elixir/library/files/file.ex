@@ -1,3 +1,7 @@
+# Each file operation is atomic. There are no links, owners or compressed files, and a file that is removed or
+# renamed while it is open can no longer be used. `File` works at compile time, apart from `File.open`.
+# @difference Files
+
 # The disk is the node's simulated one (natives/files.ts). It has no links, and one user.
 defmodule File do
   def cwd, do: {:ok, :elixir_process.setting({File, :cwd}, nil) || :elixir_file.home()}

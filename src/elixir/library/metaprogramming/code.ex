@@ -1,3 +1,6 @@
+# Modules have no bytecode, docs or typespecs, so `Code.fetch_docs` is unsupported.
+# @difference Compilation
+
 # Every module of a program is loaded before it starts.
 defmodule Code do
   ## Loading

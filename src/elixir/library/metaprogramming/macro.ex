@@ -1,3 +1,6 @@
+# `Macro.expand` gives other code for `if`, `..` and similar macros, and `Macro.to_string` never wraps lines.
+# @difference Compilation
+
 defmodule Macro do
   import Kernel, except: [to_string: 1]
 

@@ -1,3 +1,6 @@
+# The built-in `:fuse` has no statistics, alarms or events.
+# @difference OTP
+
 # The Hex package of this name, version 2.5: circuit breakers. It has no statistics, alarms or events here.
 defmodule :fuse do
   def install(name, options) do

@@ -25,6 +25,9 @@ defmodule Inspect.Opts do
   def default_inspect_fun, do: &Inspect.inspect/2
 end
 
+# `Inspect.Algebra` has no colours or optimistic groups.
+# @difference Values and printing
+
 defmodule Inspect.Algebra do
   def empty, do: :doc_nil
   def line, do: :doc_line

@@ -1,3 +1,6 @@
+# In a script, the exit of a permanent application does not stop the node.
+# @difference OTP
+
 # Specifications and environments are settings of the node. The engine's controller starts and stops applications.
 defmodule Application do
   @callback start(term, term) :: term

@@ -1,3 +1,7 @@
+# A GenServer's `from` is `{pid, ref}`, and the action `{:timeout, time, message}` is a bad return value.
+# `enter_loop` inside a callback is unsupported.
+# @difference OTP
+
 # The loop of a server is the engine's. runtime/behaviours.ts connects it to the callbacks.
 defmodule GenServer do
   @callback init(term) :: term
@@ -348,6 +352,9 @@ defmodule :elixir_server do
     do:
       "\nClient #{inspect(:elixir_process.name_or_pid(pid))} is #{if Process.alive?(pid), do: "alive", else: "dead"}"
 end
+
+# `:sys.log` and `:sys.statistics` are unsupported.
+# @difference OTP
 
 defmodule :sys do
   def get_state(server), do: ask(:get_state, [server], 5000)

@@ -1,3 +1,6 @@
+# A state machine cannot change its callback module.
+# @difference OTP
+
 # The loop of a state machine is the engine's. runtime/behaviours.ts connects it to `:elixir_statem`.
 defmodule :gen_statem do
   @callback init(term) :: term

@@ -1,3 +1,7 @@
+# Logger writes at once, to the console. A translator gets the crash reports of servers, state machines, tasks
+# and plain processes, and no SASL reports.
+# @difference OTP
+
 # A message is written by the process that logs it, at once.
 defmodule Logger do
   @levels [:emergency, :alert, :critical, :error, :warning, :notice, :info, :debug]

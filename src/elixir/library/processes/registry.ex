@@ -1,3 +1,6 @@
+# A Registry has one partition, and other child ids.
+# @difference OTP
+
 # The tables and processes are the engine's registry. natives/registry.ts has the functions that need no conversion.
 defmodule Registry do
   def child_spec(options),

@@ -1,3 +1,6 @@
+# A supervisor's `:sys.get_state` has the simulator's form, and supervisors log nothing.
+# @difference OTP
+
 defmodule Supervisor do
   @callback init(term) :: term
 

@@ -1,3 +1,7 @@
+# ETS tables of every type are traversed in key order, and `:memory` is an estimate. `:ets.fun2ms` is
+# unsupported.
+# @difference Tables and time
+
 defmodule :ets do
   def foldl(fun, acc, table), do: fold(fun, acc, table, &first_lookup/1, &next_lookup/2)
   def foldr(fun, acc, table), do: fold(fun, acc, table, &last_lookup/1, &prev_lookup/2)

@@ -1,3 +1,6 @@
+# EEx has only its default engine, without `:trim`.
+# @difference Data modules
+
 # Templates with the default engine. A template becomes the source of one expression.
 defmodule EEx do
   # Each block collects its text in a variable.

@@ -202,6 +202,9 @@ defimpl JSON.Encoder, for: [Date, Time, NaiveDateTime, DateTime, Duration] do
   def encode(value, _encoder), do: [?", @for.to_iso8601(value), ?"]
 end
 
+# `:json` has no formatter or custom decoders.
+# @difference Data modules
+
 # Erlang writes JSON's null as `:null`, and `nil` is an atom like any other.
 defmodule :json do
   def encode(term), do: encode(term, &encode_value/2)

@@ -1,3 +1,7 @@
+# A node describes itself as 64-bit Linux. Its environment and `argv` are empty. Only a script calls the hooks
+# of `System.at_exit`.
+# @difference Processes
+
 # The environment and the arguments are simulated: each node starts without any.
 defmodule System do
   def monotonic_time(unit \\ :native), do: :erlang.monotonic_time(time_unit(unit))

@@ -1,5 +1,12 @@
 /** Hashes, message authentication and the arithmetic of `:crypto`. */
 
+/**
+ * `:crypto` has MD5, SHA-1, SHA-2, RIPEMD-160, HMAC and PBKDF2, but no ciphers or signatures. The state of a hash prints
+ * in another form.
+ *
+ * @difference Data modules
+ */
+
 import { hmac } from "@noble/hashes/hmac.js";
 import { md5, ripemd160, sha1 } from "@noble/hashes/legacy.js";
 import { sha224, sha256, sha384, sha512 } from "@noble/hashes/sha2.js";

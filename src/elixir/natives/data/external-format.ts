@@ -3,6 +3,13 @@
  * closures use the BEAM's tags with the simulator's numbers.
  */
 
+/**
+ * `term_to_binary` gives the BEAM's bytes for data, with a map's keys in sorted order. Compressed bytes can differ. A pid
+ * or reference can be decoded only on the node that encoded it.
+ *
+ * @difference Data modules
+ */
+
 import { unzlibSync, type ZlibOptions, zlibSync } from "fflate";
 import { Pid, Ref, type Term } from "../../../engine/kernel/index.ts";
 import { CLOSURES, externalFun, publicModule } from "../../runtime/closures.ts";

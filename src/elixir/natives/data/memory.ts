@@ -1,5 +1,11 @@
 /** Estimates of the memory that the BEAM would use. */
 
+/**
+ * `:erlang.memory`, the atom count and `:erts_debug.size` are estimates. A node never collects garbage.
+ *
+ * @difference Data modules
+ */
+
 import { isTagged, type Term } from "../../../engine/kernel/index.ts";
 import { NODE_STORE, storedRows } from "../../runtime/dictionary.ts";
 import { MACHINE } from "../../runtime/machine.ts";

@@ -1,5 +1,11 @@
 /** Compression of whole binaries. The formats are zlib's, but the compressed bytes can differ from those that it chooses. */
 
+/**
+ * The bytes that `:zlib` compresses to can differ, and it rejects bytes after the end of a stream.
+ *
+ * @difference Data modules
+ */
+
 import { deflateSync, gunzipSync, gzipSync, inflateSync, unzlibSync, zlibSync } from "fflate";
 import { error, type Term } from "../../../engine/kernel/index.ts";
 import type { NativeModule } from "../native-module.ts";

@@ -11,7 +11,11 @@ import type { Anchor } from "./parser.ts";
 
 /** For one starting position. PCRE's match limit of 10 million counts about two calls for each. */
 const BACKTRACKS_MAX = 5_000_000;
-/** For one search, in which PCRE has no limit. */
+/**
+ * Steps of one search with a regular expression. PCRE has no such limit, so a longer search is unsupported.
+ *
+ * @limit Elixir
+ */
 export const STEPS_MAX = 200_000_000;
 const STACK_MAX = 60_000_000;
 const FAILED = -1;

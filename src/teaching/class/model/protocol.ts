@@ -7,18 +7,49 @@
  */
 
 export const CLASS_LIMITS = {
+  /**
+   * Students in a class.
+   *
+   * @limit Live class
+   */
   students: 500,
+  /**
+   * Characters of a nickname. A longer one is cut.
+   *
+   * @limit Live class
+   */
   nicknameLength: 24,
-  /** Of one message of a phone, with its envelope. */
+  /**
+   * Bytes of one message of a phone, with its envelope.
+   *
+   * @limit Live class
+   */
   phoneBytes: 4_096,
+  /**
+   * Bytes of one message of a presenter.
+   *
+   * @limit Live class
+   */
   presenterBytes: 1_000_000,
-  /** Of what one phone is sent at once. */
+  /**
+   * Bytes that one phone is sent at once.
+   *
+   * @limit Live class
+   */
   updateBytes: 64_000,
-  /** Messages that a phone keeps until they are acknowledged. */
+  /**
+   * Messages that a phone keeps until they are acknowledged. It refuses more, and says so.
+   *
+   * @limit Live class
+   */
   outbox: 20,
 } as const;
 
-/** The relay sends something at least this often, so that both ends notice a dead connection. */
+/**
+ * Time within which the relay sends something, so that both ends notice a dead connection.
+ *
+ * @limit Live class
+ */
 export const HEARTBEAT_MS = 10_000;
 
 /** WebSocket close codes after which a client does not reconnect by itself. */

@@ -19,15 +19,77 @@ export interface RelayLimits {
 }
 
 export const RELAY_LIMITS: RelayLimits = {
+  /**
+   * Connections to a relay.
+   *
+   * @limit Live class
+   */
   connections: 3_000,
+  /**
+   * Connections from one IP address.
+   *
+   * @limit Live class
+   */
   connectionsPerAddress: 1_200,
-  connectsPerAddress: { burst: 2_000, perSecond: 300 },
-  wrongCodesPerAddress: { burst: 300, perSecond: 5 },
+  connectsPerAddress: {
+    burst: 2_000,
+    /**
+     * New connections a second from one IP address, after a burst.
+     *
+     * @limit Live class
+     */
+    perSecond: 300,
+  },
+  wrongCodesPerAddress: {
+    burst: 300,
+    /**
+     * Wrong class codes a second from one IP address, after a burst. Newcomers from that address then wait.
+     *
+     * @limit Live class
+     */
+    perSecond: 5,
+  },
+  /**
+   * Classes on a relay.
+   *
+   * @limit Live class
+   */
   rooms: 100,
+  /**
+   * Classes from one IP address.
+   *
+   * @limit Live class
+   */
   roomsPerAddress: 20,
   phonesPerRoom: 600,
-  phoneMessages: { burst: 30, perSecond: 10 },
-  presenterMessages: { burst: 600, perSecond: 200 },
+  phoneMessages: {
+    burst: 30,
+    /**
+     * Messages a second from a phone, after a burst. It is then disconnected, and reconnects.
+     *
+     * @limit Live class
+     */
+    perSecond: 10,
+  },
+  presenterMessages: {
+    burst: 600,
+    /**
+     * Messages a second from a presenter, after a burst.
+     *
+     * @limit Live class
+     */
+    perSecond: 200,
+  },
+  /**
+   * Unread bytes at which a phone is disconnected.
+   *
+   * @limit Live class
+   */
   phoneBacklogBytes: 256_000,
+  /**
+   * Unread bytes at which a presenter is disconnected.
+   *
+   * @limit Live class
+   */
   presenterBacklogBytes: 4_000_000,
 };

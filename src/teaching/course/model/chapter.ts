@@ -1,5 +1,16 @@
 /** A chapter of the course as plain data. docs/writing-chapters.md describes the file that it is read from. */
 
+/**
+ * A [chapter](docs/writing-chapters.md) is the file `NN-ID.md`, where `NN` is its number. Its header, between two lines of
+ * `---`, has `title`, `summary` and `minutes`. `everyday: term, link` lists the glossary terms that it uses only in their
+ * everyday sense.
+ *
+ * A link leads to `https://…`, to an address of the page or to `manual/PAGE.html`. `[crash](colour:red)` is bold in a
+ * figure's colour: `blue`, `green`, `amber` or `red`. `[](figure:ID)` reads "figure 2.2". HTML is shown as text.
+ *
+ * @format Chapter
+ */
+
 import type { Parameters } from "../../../engine/world/scenario.ts";
 import type { Check } from "./check.ts";
 

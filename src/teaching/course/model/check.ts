@@ -53,7 +53,26 @@ export function numbersIn(words: string): readonly Stated[] {
   }));
 }
 
-/** `words` are those of the prose, whose numbers the check must read. */
+/**
+ * A **claim** is written `[WORDS](claim:FIGURE "CHECK")`. It is checked on the figure's run, with its button pressed at
+ * `from`.
+ *
+ * | check | holds if |
+ * |---|---|
+ * | `outcome: TEXT` | the figure's outcome sentence contains the text |
+ * | `shows: TEXT` | the picture's labels or its text alternative contain it |
+ * | `story: TEXT` | a sentence of the run's narration so far contains it |
+ * | `count: TEXT` | the number in the words is the number of such sentences |
+ * | `chart: CHART/LINE` | the number in the words is the last value of that line |
+ * | `invariants: hold`, `invariants: ID` | no invariant is violated, or that one is |
+ *
+ * A check looks at `until`, or at the time in front of it, as in `at 2.5 s, shows: open`. `not` in front reverses it. In a
+ * text, letter case is ignored, `*` stands for anything, and each `#` for the next number in the words, such as `2.5` or
+ * `three`. The run's number must round to it; after "about" it may be 10% off. `at least`, `at most`, `more than` and
+ * `less than` compare. Words with a digit in them need a check that reads it.
+ *
+ * @format Chapter
+ */
 export function readCheck(given: string, words: string): Result<Check> {
   const [, time, not, name, text] = /^(?:at ([^:]+?), *)?(not )?(\w+): *(\S.*)$/s.exec(given.trim()) ?? [];
   const kind = KINDS.find((known) => known === name);

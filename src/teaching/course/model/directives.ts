@@ -43,6 +43,24 @@ function parametersOf(settings: readonly Field[], report: Report): Parameters {
   return Object.fromEntries(entries);
 }
 
+/**
+ * A directive is a fenced block of `key: value` lines, in which an indented line continues the value above it. Text values
+ * are Markdown and may have claims. **`figure ID`** has these keys:
+ *
+ * | key | value |
+ * |---|---|
+ * | `title`, `scenario`, `until` | required. `title` is its name for screen readers and files. `scenario` may also be `shop` or `shop-repaired`, for that example project's diagnosis |
+ * | `seed`, `from`, `speed` | 1, 0 s and 1 unless given; `speed` is in virtual seconds per second |
+ * | `page` | the page whose picture is shown, if not the scenario's first |
+ * | `show` | a setting of that page, such as `picture = search` |
+ * | `set`, `bug` | a parameter as `name = value`, on top of the scenario's preset, and a seeded bug; both can be repeated |
+ * | `plan` | a line of a fault plan, such as `at 2 s: crash n1`; can be repeated |
+ * | `button` | the label of a button that only plays the run and its `plan`, in place of the picture's own action |
+ *
+ * A line of `plan` that the run skips is a mistake, and so is a violated invariant in a figure without a `bug`.
+ *
+ * @format Chapter
+ */
 function readFigure(fence: Fence, { report }: Reader): FigureBlock {
   const keys = {
     required: ["title", "scenario", "until"],
@@ -121,6 +139,20 @@ const QUESTION_KEYS = {
   choice: { required: ["question", "figure", "check"], optional: ["right", "because"], repeated: ["option"] },
 } as const;
 
+/**
+ * **`predict ID`** has one of three forms. Each may have `because`, a text that is shown with the answer.
+ *
+ * | form | keys |
+ * |---|---|
+ * | a choice | `question`, lines of `option` and one of `right`, `figure` and `check` |
+ * | a number | `question`, `answer: 520 ms`, `range: 0 to 1000`, an optional `tolerance`, `figure` and `check` |
+ * | a lesson's question | `lesson`, and as `gate` the `figure` of one of the lesson's `gates`; `figure` is optional, and folds the lesson's introduction away |
+ *
+ * The figure's own block comes right after the prediction. It stays hidden until the reader has answered or skipped, and
+ * so does the text after it, up to the last paragraph with a claim about it.
+ *
+ * @format Chapter
+ */
 function readPrediction(fence: Fence, reader: Reader): Block {
   const { body, line } = fence;
   const { report, take } = reader;
@@ -152,6 +184,12 @@ function programOf({ body, line }: Fence, { report, take }: Reader): Program {
   return { line, code: body, output: output?.body ?? "" };
 }
 
+/**
+ * **`elixir run`** must be followed by an `output` block. An empty block `elixir run LESSON` takes that lesson's code, and
+ * a plain `elixir` block is only shown.
+ *
+ * @format Chapter
+ */
 function readElixir(fence: Fence, reader: Reader): Block {
   const { words, body, line } = fence;
   const [, mode, lesson] = words;
@@ -162,6 +200,12 @@ function readElixir(fence: Fence, reader: Reader): Block {
   return { kind: "elixir", ...programOf(fence, reader), ...(lesson !== undefined && { lesson }) };
 }
 
+/**
+ * **`exercise ID`** has `title` and `task`. It also has an `answer`, or is followed by the blocks `elixir starter`,
+ * `elixir solution` and `output`; it is then done when the reader's code prints that output.
+ *
+ * @format Chapter
+ */
 function readExercise(fence: Fence, reader: Reader): Block {
   const { report, take } = reader;
   const { body, line } = fence;
@@ -183,6 +227,12 @@ function readExercise(fence: Fence, reader: Reader): Block {
   return { kind: "exercise", id: idOf(fence, report), line, title, task, answer, coding };
 }
 
+/**
+ * **`lesson ID`** and **`lab ID`** are cards with an optional `text`, and a lab's may have `minutes`. Every lesson and lab
+ * is in exactly one chapter.
+ *
+ * @format Chapter
+ */
 function readCard(fence: Fence, { report }: Reader): CardBlock {
   const kind = fence.words[0] === "lab" ? "lab" : "lesson";
   const optional = kind === "lab" ? ["text", "minutes"] : ["text"];

@@ -134,6 +134,31 @@ function namedCauseOf(row: Grade): string {
   return cause.startsWith(`${row.name}:`) ? cause : `${row.name}: ${cause}`;
 }
 
+/**
+ * `mabeam lab grade` writes a CSV file with a row for each student. Text that a spreadsheet would evaluate gets a leading
+ * apostrophe. `mabeam-grading.json` records the seeds, the limits, and the versions of the lab, the program and Node.
+ *
+ * | column | contents |
+ * |---|---|
+ * | `name`, `file` | the file or subfolder that holds the solution, and its main file |
+ * | `score` | 0 to 100; empty after a `grader-error` |
+ * | `status` | see below |
+ * | `stage_ID` | the points of each stage |
+ * | `seed` | the first seed, equal in all rows |
+ * | `cause` | the first failure or the error, in a sentence |
+ * | `journals` | one file for each failed stage, relative to the CSV file, separated by spaces |
+ * | `id`, `student` | the id for the gradebook, and the name as the export gives it |
+ *
+ * | status | meaning |
+ * |---|---|
+ * | `passed`, `failed` | checked, with 100 points or fewer. An exception or an endless loop in a callback fails only its stage, unless it reaches a limit first. So does a reply of the wrong shape that trips the lab's client or a check |
+ * | `invalid` | 0 points: empty, does not compile or load, or is for another lab |
+ * | `timeout`, `memory`, `crashed` | 0 points: stopped at a limit, or made Node itself crash |
+ * | `missing`, `ambiguous`, `unreadable` | 0 points: no solution, several, or one that is a link, too large or in a refused archive |
+ * | `grader-error` | no score: the process could not start, was killed from outside or gave no valid result, the disk could not read a file, or the lab's own code is wrong |
+ *
+ * @format Class results
+ */
 function csvOf({ lab, seeds }: Checking, grades: readonly Grade[]): string {
   const stages = lab.info.stages.map(({ id }) => `stage_${id}`);
   const table = csvTable(

@@ -1,5 +1,16 @@
 /** Finds each student's solution among their files, folders and zip archives. */
 
+/**
+ * The main file is the `.ts`, `.js`, `.ex` or `.exs` file that names the lab. It may be in UTF-8, UTF-16 or Windows-1252,
+ * with any line ends.
+ *
+ * Tests, files in `dist`, `build`, `out` and `coverage`, and a `.js` file beside a `.ts` file of the same name count only
+ * if nothing else names the lab. Hidden files and folders count only if there is no other source file. `node_modules`,
+ * `_build` and Mix's `deps` are not read, and symbolic links are not followed.
+ *
+ * @format Hand-in
+ */
+
 import { err, ok, type Result } from "../../../engine/base/index.ts";
 import type { UserCode } from "../../../host/user-code.ts";
 import { labIdIn } from "../host/lab-files.ts";

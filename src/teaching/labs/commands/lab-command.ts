@@ -38,7 +38,9 @@ ID is an id or number of "mabeam lab list", or the path of your own lab file (.t
           for each failure. FOLDER is a folder or a .zip file, as Moodle, Canvas or
           GitHub Classroom export it, or with a file or folder for each student
 
+grade exits with 0 once the CSV file is written, whatever the scores. A wrong command exits with 2.
 If the grader itself fails, the solution gets no score, and the exit code is ${EXIT_GRADER_ERROR}.
+A solution's own output is discarded; to see it, run the file in the page.
 
   --seed N          the first seed of each stage (default: fresh, and printed)
   --seeds N         seeds for each stage (default: the lab's)
@@ -46,9 +48,10 @@ If the grader itself fails, the solution gets no score, and the exit code is ${E
                     run gets a tenth of that, but at least ${STALL_MIN_S}
   --memory MB       memory for one solution (default ${MEMORY_MB})
   --json            print the result as JSON
-  --stage ID        check: run only this stage
+  --stage ID        check: run only this stage, and exit with 0 if it passes
   --save JOURNAL    check: write the first failure, shrunk, as a journal
-  --out PATH        grade: a new folder or .csv file (default: ID-grades)
+  --out PATH        grade: a new folder or .csv file (default: ID-grades). The journals of
+                    NAME.csv go into NAME-journals. Nothing is overwritten
   --jobs N          grade: solutions checked at once (default: one for each core)
 
 Each solution runs in a process of its own, with those limits, an empty environment

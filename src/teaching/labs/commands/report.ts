@@ -90,7 +90,26 @@ function failureOf(lab: LabInfo, { id, failure }: ReportedStage): LabFailure | n
   };
 }
 
-/** For `--json`. A failure's run is left to its journal. */
+/**
+ * `mabeam lab check --json` prints one object. A failure's run is left to its journal.
+ *
+ * | field | contents |
+ * |---|---|
+ * | `lab`, `seed` | the lab's id, and the first seed of each stage |
+ * | `score` | 0 to 100, or null after a `grader-error`, when `stages` is empty |
+ * | `stages` | each with `id`, `title`, `points`, `earned`, `passed`, `seeds`, `seedsPassed`, `budget` and `failure` |
+ * | `stages[].budget` | null, or the messages `used` and `allowed` in the run that came closest to the budget |
+ * | `stages[].failure` | null, or `check`, `kind`, `title`, `cause`, `seed`, `atUs`, the shrunk `faults` as plan lines, `episodes` and `episodesBeforeShrinking` |
+ * | `error` | null, or `kind` and `message` if the file has no results; the kinds are [the statuses of the CSV file](docs/reference/formats.md#class-results) |
+ * | `journal` | the path that `--save` wrote, or null |
+ *
+ * `mabeam lab grade --json` prints the fields of `mabeam-grading.json`, the path `csv`, the `ignored` names and `handIns`.
+ * Each hand-in has `name`, `id`, `student`, `file`, `unchecked` (its other source files), `journals`, `score`, `stages`
+ * and `error`. `mabeam lab list --json` prints `{ labs: [{ id, title, summary, starters }] }`, with the absolute paths of
+ * the TypeScript and the Elixir starter.
+ *
+ * @format Lab results
+ */
 export function reportAsJson({ score, stages, error }: Report): object {
   const withoutRun = ({ run: _run, ...failure }: LabFailure): object => failure;
   return {

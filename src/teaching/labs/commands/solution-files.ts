@@ -1,5 +1,21 @@
 /** Joins the main file of a solution and the files that it needs into the one text that is checked and goes into journals. */
 
+/**
+ * In a journal, a solution of several files is one text. A line `// ==> src/log.ts <==` starts each TypeScript file, the
+ * main file first, and a line `# ==> lib/log.ex <==` each Elixir file.
+ *
+ * @format Lab results
+ */
+
+/**
+ * TypeScript may import other files by relative paths, even with the number that Canvas adds to a repeated upload, as in
+ * `log-1.ts`. Elixir gets every file that defines a module whose name it mentions, directly or through another such file,
+ * and `mix.exs` and `config/` if it uses `Application`. Other source files are not loaded; if the hand-in loses points,
+ * its `cause` names them.
+ *
+ * @format Hand-in
+ */
+
 import { posix } from "node:path";
 import { bundleOf, type ProjectFile } from "../../../elixir/project/bundle.ts";
 import {

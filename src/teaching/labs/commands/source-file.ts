@@ -6,6 +6,11 @@ import { attachmentOf } from "../../../host/attachments/reference.ts";
 import { readBytes } from "../../../host/node/files.ts";
 import type { UserCode } from "../../../host/user-code.ts";
 
+/**
+ * Size of a solution, with all its files.
+ *
+ * @limit Hand-ins
+ */
 export const SOURCE_BYTES_MAX = 1_000_000;
 export const SOLUTION_EXTENSIONS = ".ts, .js, .ex or .exs";
 

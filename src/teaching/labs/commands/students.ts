@@ -1,10 +1,39 @@
 /** Finds the students of a class by the names that Moodle, Canvas and GitHub Classroom give to their files and folders. */
 
+/**
+ * The column `id` comes from the names in the export.
+ *
+ * | export | names in it | `id` |
+ * |---|---|---|
+ * | Moodle, *Download all submissions*, with or without folders | `Ada Lovelace_101_assignsubmission_file/…` | `101`. The offline grading worksheet has it in *Identifier*, as `Participant 101`. For a group submission it is the group's number |
+ * | Canvas, *Download Submissions* | `lovelaceada_LATE_202_9001_bank.ts` | `202`, the gradebook's column *ID*; the anonymous id if names are hidden |
+ * | GitHub Classroom, `gh classroom clone student-repos` | `week-1-submissions/week-1-ada/…` | `ada`, the GitHub username. If the outer folder was renamed, the prefix that all repositories share is removed |
+ * | any other | a file, folder or `.zip` file for each student | its name without the extension |
+ *
+ * System files, tools' folders such as `.git`, lab files, earlier results, documents beside the students' uploads, and
+ * hidden files without a solution are ignored, with a note each.
+ *
+ * @format Class results
+ */
+
 import { type Entry, type FolderEntry, isSystemFile, isZip } from "./entry.ts";
 import { isSolutionName } from "./source-file.ts";
 import { ArchiveBudget, ArchiveError, type ArchiveLimits, openZip } from "./zip.ts";
 
-export const EXPORT_LIMITS: ArchiveLimits = { megabytes: 1_000, entries: 100_000 };
+export const EXPORT_LIMITS: ArchiveLimits = {
+  /**
+   * Megabytes of a class's export, packed and unpacked.
+   *
+   * @limit Hand-ins
+   */
+  megabytes: 1_000,
+  /**
+   * Files and folders in a class's export.
+   *
+   * @limit Hand-ins
+   */
+  entries: 100_000,
+};
 
 export interface Upload {
   readonly entry: Entry;

@@ -22,10 +22,37 @@ interface Contents {
   readonly others: string[];
 }
 
-/** For all archives of one student together. */
-const OWN_LIMITS: ArchiveLimits = { megabytes: 200, entries: 20_000 };
+const OWN_LIMITS: ArchiveLimits = {
+  /**
+   * Megabytes of one student's archives together, packed and unpacked.
+   *
+   * @limit Hand-ins
+   */
+  megabytes: 200,
+  /**
+   * Files and folders in one student's archives together.
+   *
+   * @limit Hand-ins
+   */
+  entries: 20_000,
+};
+/**
+ * Depth of a student's archives within each other.
+ *
+ * @limit Hand-ins
+ */
 const ARCHIVE_DEPTH_MAX = 2;
+/**
+ * Files and folders of a hand-in, without its dependencies.
+ *
+ * @limit Hand-ins
+ */
 const ENTRIES_MAX = 2_000;
+/**
+ * Source files of a hand-in.
+ *
+ * @limit Hand-ins
+ */
 const SOURCES_MAX = 100;
 
 interface Place {

@@ -1,5 +1,13 @@
 /** A zip archive as a folder in memory, within limits. Nothing is written to the disk, and only the files that are read are inflated. */
 
+/**
+ * An archive is refused if it passes [a limit](docs/reference/limits.md#hand-ins) or has a path that leads outside its
+ * folder, or if a file that is needed has a password or does not match its declared size and checksum. A refused export
+ * ends the command with exit code 2 before any work. A student's refused archive makes that row `unreadable`.
+ *
+ * @format Hand-in
+ */
+
 import { type ZipEntry, ZipError, zipEntriesOf } from "../../../host/attachments/read-zip.ts";
 import { byName, type Entry, type FileEntry, type FolderEntry } from "./entry.ts";
 
@@ -9,6 +17,11 @@ export interface ArchiveLimits {
   readonly entries: number;
 }
 
+/**
+ * Depth of folders.
+ *
+ * @limit Hand-ins
+ */
 export const FOLDER_DEPTH_MAX = 32;
 
 /** Archives that are opened with one budget share its limits. */

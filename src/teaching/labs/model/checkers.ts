@@ -8,10 +8,29 @@ import { INTERFACE, type Lab, type LabCheck, type LabHistory, RUNS, type Solver 
 import { LabLog } from "./lab-log.ts";
 import type { Budget, CheckInfo } from "./results.ts";
 
+/**
+ * Events of one run, beyond which the check `runs` fails.
+ *
+ * @limit Labs
+ */
 const EVENTS_MAX = 100_000;
-/** Checks read the whole history after each observation. */
+/**
+ * Observations of one run. Checks read the whole history after each.
+ *
+ * @limit Labs
+ */
 const OBSERVATIONS_MAX = 5_000;
+/**
+ * Messages on their way to one node.
+ *
+ * @limit Labs
+ */
 const WAITING_SIGNALS_MAX = 50_000;
+/**
+ * Processes on one node.
+ *
+ * @limit Labs
+ */
 const PROCESSES_MAX = 10_000;
 
 const counted = (count: number): string => String(count).replace(/\B(?=(\d{3})+$)/g, ",");

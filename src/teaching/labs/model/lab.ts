@@ -1,4 +1,4 @@
-/** What a lab consists of, and what its callbacks are given. docs/writing-labs.md describes each member. */
+/** What a lab consists of, and what its callbacks are given. docs/writing-labs.md is the guide. */
 
 import type { Result } from "../../../engine/base/index.ts";
 import type { Blocking, Mfa, Module, Term } from "../../../engine/kernel/index.ts";
@@ -41,12 +41,18 @@ export interface LabProcess extends Layout {
   /** The node's place in `clients`, or -1. */
   readonly index: number;
   readonly random: Random;
-  /** A new stream that depends only on the seed and `name`, so it is the same on every node and at every call. */
+  /**
+   * A new stream that depends only on the seed and `name`, so it is the same on every node of the lab and at every call.
+   * Use it for secrets, such as who lies.
+   */
   shared(name: string): Random;
   nowMs(): number;
   /** Casts to the solution's server on a node. */
   cast(node: string, request: Term): void;
-  /** Adds to `history.records`. */
+  /**
+   * Adds to `history.records`. The history page draws it on the lane of `data.server`, if that is a node. It is red if a
+   * cause names its time ("at 40 ms") or one of its fields ("message 302" for `{ message: 302 }`).
+   */
   record(name: string, data?: Term): void;
   /** Begins an entry of `history.operations`. Its outcome is unknown until it is completed. */
   invoke(op: string, key: string, value?: Term): Pending;
@@ -104,7 +110,10 @@ export interface LabHistory extends Layout {
   named<Data = LabData>(name: string): readonly LabRecord<Data>[];
   /** In order of invocation. */
   readonly operations: readonly LabOperation[];
-  /** Checks `operations` key by key. The default model knows `read`, `write`, `append` and `cas`. */
+  /**
+   * Checks `operations` key by key. The default model knows `read`, `write`, `append` (both answer "ok") and `cas`. Your
+   * own is `{ initial, apply(state, op, value) }`, which returns `[result, state]`.
+   */
   whyNotLinearizable(model?: KeyModel): string | undefined;
   /** The faults and repairs so far. */
   readonly faults: readonly AppliedFault[];
@@ -113,7 +122,7 @@ export interface LabHistory extends Layout {
   isUp(node: string): boolean;
   /** The state of the solution's gen_server at the last record until `atMs`. It may explain a failure, but proves nothing. */
   stateOf(node: string, atMs: number): LabData;
-  /** The signals that server nodes have sent over the network, lost ones included. */
+  /** The signals that server nodes have sent over the network, with replies, monitors and lost messages. */
   readonly messages: number;
   /** Those of them that went to another server node. */
   readonly peerMessages: number;
@@ -133,8 +142,14 @@ export interface LabMessage {
 
 /** One step of an aimed sequence. Its faults are repaired when it ends, unless the next phase has the same phrase. */
 export interface LabPhase {
+  /**
+   * A restarted node connects after 20 ms, and Elixir drops what is sent without a connection. To keep a node silent but
+   * connected, `pause` it.
+   */
   readonly fault: Fault;
-  /** The longest that it lasts. */
+  /**
+   * The longest that it lasts. If it keeps the solution from working, it must be shorter than the progress check allows.
+   */
   readonly forMs: number;
   /** Asked after each message and observation; true ends the phase. `sent` has the messages since it began. */
   readonly until?: (history: LabHistory, sent: readonly LabMessage[]) => boolean;
@@ -144,13 +159,23 @@ export interface LabEpisode {
   readonly atMs: number;
   /** After this long the fault is repaired. Absent: never. */
   readonly forMs?: number;
-  /** A function aims the fault at what has been observed until `atMs`. `sent` is empty without `onMessage`. */
+  /**
+   * Phrases of a fault plan, or a function that aims them at what has been observed. `sent` is empty without `onMessage`.
+   * While a function's phases run, no other episode's function is asked, so give later ones a `waitMs`.
+   *
+   * Nodes notice a crash after 50 ms and a cut after 1 s. `cut off n1` also cuts n1 from the clients, whereas
+   * `cut the links …` can leave them in reach. `clog n1>n2` holds one direction's messages until the repair. The request
+   * of a call can be lost or delayed, but only casts, plain messages and replies are duplicated or reordered.
+   */
   readonly fault:
     | Fault
     | ((history: LabHistory, sent: readonly LabMessage[]) => Fault | readonly LabPhase[] | undefined);
   /** While the function returns undefined, it is asked again after each observation, for this long. */
   readonly waitMs?: number;
-  /** It is also asked right after each step in which a node has sent messages, and gets them as `sent`. */
+  /**
+   * It is also asked right after each step in which a node has sent messages, and gets them as `sent`, each with `from`,
+   * `to` and `arrivesMs`. Their content is not shown, so that the aim fits every solution.
+   */
   readonly onMessage?: boolean;
 }
 
@@ -164,7 +189,10 @@ export interface LabService {
   /** "servers" or "clients" gives each such node a copy, whose state is lost with the node. Default: "lab". */
   readonly on?: "lab" | "servers" | "clients";
   readonly state?: Term;
-  /** `from` is the caller's node. A cast or a plain message has none, and its reply is dropped. */
+  /**
+   * Returns the reply and the next state. `from` is the caller's node. A cast or a plain message has none, and its reply
+   * is dropped.
+   */
   handle(
     lab: LabProcess,
     request: LabData,
@@ -176,7 +204,7 @@ export interface LabService {
 export interface LabCheck extends CheckInfo {
   /** The cause of a failure as one sentence, or undefined. */
   check(history: LabHistory): string | undefined;
-  /** What a budget check shows as its measurement. */
+  /** What a budget check shows as its measurement: `{ used, allowed }`, in messages. It can stand in place of `check`. */
   usage?(history: LabHistory): Budget;
 }
 

@@ -11,7 +11,11 @@ import type { SequentialModel } from "../../../analysis/linearizability/sequenti
 import type { Term } from "../../../engine/kernel/index.ts";
 import type { KeyModel, LabData, LabOperation } from "./lab.ts";
 
-/** A search that takes longer finds no violation. */
+/**
+ * Steps of the search in `whyNotLinearizable`. A history that needs more passes.
+ *
+ * @limit Labs
+ */
 const STEPS_MAX = 300_000;
 const RESULTS_SHOWN = 3;
 

@@ -30,8 +30,17 @@ export const NO_DRAWINGS: DigitsState = {
 };
 
 export const WALL_SIZE = 20;
+/**
+ * Time between two drawings of one student.
+ *
+ * @limit Live class
+ */
 const COOLDOWN_MS = 2_000;
-/** Below the number of answers that the run keeps. */
+/**
+ * Drawings that are under way at once, which is fewer than the answers that the run keeps.
+ *
+ * @limit Live class
+ */
 const UNDER_WAY_MAX = 20;
 /** An input that the view does not know by then went with another run or branch. */
 const LOST_AFTER_SECONDS = 20;

@@ -15,6 +15,11 @@ import { followRun, setFields, whyNoInput } from "./follow-run.ts";
 
 /** They count down only while the run plays. */
 export const COOLDOWN_SECONDS = { class: 10, student: 30 } as const;
+/**
+ * Nodes, from n1 on, on which students can inject a fault.
+ *
+ * @limit Live class
+ */
 const NODES_MAX = 20;
 const FAULTS_KEPT = 8;
 

@@ -7,7 +7,11 @@ import { FAULT_SECONDS } from "../../../model/activities/fault.ts";
 import type { ActivityContext } from "../activity.ts";
 
 const TICKS_PER_SECOND = 10;
-/** A journal holds 10,000 inputs; the rest are the presenter's. */
+/**
+ * Inputs of a journal that students can fill. The rest are the presenter's.
+ *
+ * @limit Live class
+ */
 const STUDENT_INPUTS_MAX = 9_000;
 
 const followers = new Set<unknown>();

@@ -1,0 +1,82 @@
+// The pictures of the guides on Elixir and on teaching.
+
+/** @typedef {import("playwright").Page} Page */
+
+const SMALL_PLATFORM = "#/run/platform?seed=42&speed=1&set=edition:2;nodes:3;agentsPerNode:1;trialEveryTasks:0";
+
+/** @type {(page: Page, name: string) => Promise<void>} */
+const press = (page, name) => page.getByRole("button", { name, exact: true }).click();
+
+/**
+ * Opens a run on a relay of its own, which ends with the page, and has three phones join its class.
+ *
+ * @param {Page} page
+ * @param {string} link
+ * @returns {Promise<Page[]>} the phones
+ */
+async function holdClass(page, link) {
+  await import("../../typescript.mjs");
+  const { joinClass, startClass, startRelay } = await import("../../../e2e/live-class.ts");
+  const browser = page.context().browser();
+  if (browser === null) throw new Error("The page has no browser.");
+  const relay = await startRelay();
+  /** @type {Page[]} */
+  const phones = [];
+  page.once("close", () => Promise.allSettled([...phones.map((phone) => phone.close()), relay.stop()]));
+  const code = await startClass(page, relay.url, link);
+  for (const name of ["Ada", "Ben", "Chen"]) phones.push(await joinClass(browser, relay.url, code, name));
+  return phones;
+}
+
+/** @param {Page} page */
+async function askClass(page) {
+  const phones = await holdClass(page, "#/run/two-halves?seed=42&t=2");
+  const panel = page.getByRole("complementary", { name: "Live class" });
+  await panel.getByLabel("Question", { exact: true }).fill("If the leader crashes, who takes over?");
+  await panel.getByLabel("Answers, one per line").fill("A follower\nNobody");
+  await press(page, "Pause and ask");
+  for (const [index, phone] of phones.entries()) await press(phone, index < 2 ? "A follower" : "Nobody");
+}
+
+/** @param {Page} page */
+async function letClassVote(page) {
+  const phones = await holdClass(page, SMALL_PLATFORM);
+  const panel = page.getByRole("complementary", { name: "Live class" });
+  await panel.getByRole("tab", { name: "Vote" }).click();
+  await panel.getByLabel("Time to vote").selectOption("90");
+  await press(page, "Let students vote");
+  await press(page, "Propose another learning rate");
+  // The ballot stays open, because one student has not voted.
+  for (const phone of phones.slice(1)) await press(phone, "Vote against");
+}
+
+/** @param {Page} page */
+async function checkStarter(page) {
+  await press(page, "Check");
+  await page.locator(".lab-footer").getByRole("status").filter({ hasText: /^Score/ }).waitFor();
+}
+
+/** @type {import("../pictures.mjs").Recipes} */
+export const RECIPES = {
+  "elixir.svg": { command: "mabeam elixir examples/counter.exs" },
+  "elixir-projects.svg": { command: "mabeam test examples/shop-repaired --seeds 5" },
+  "elixir-applications.svg": { command: "mabeam run examples/supervised-app.ex --until 5s" },
+  "elixir-tests.svg": { command: "mabeam test examples/race_test.exs --save race.json", exitCode: 1, lines: 40 },
+  "elixir-diagnosis.svg": { command: "mabeam diagnose examples/shop --journals findings", exitCode: 1 },
+  "console.svg": {
+    command: "mabeam iex --set edition=2 --echo",
+    input: "pid = Process.whereis(:consensus)\nProcess.exit(pid, :kill)\nProcess.whereis(:consensus)\n",
+  },
+  "teaching.png": { link: "#/course", show: "body", width: 1_100 },
+  "live-class.png": { link: "#/course", act: askClass, show: "body", width: 1_280 },
+  "class-activities.png": { link: "#/course", act: letClassVote, show: "body", width: 1_280 },
+  "labs.png": { link: "#/labs/supervised-counter", act: checkStarter, show: "body", width: 1_280 },
+  "grading.svg": {
+    before: ["mabeam lab show supervised-counter --starter elixir > counter.ex"],
+    command: "mabeam lab check supervised-counter counter.ex --seed 1",
+    exitCode: 1,
+  },
+  "writing-labs.svg": { command: "mabeam lab show examples/own-lab.ts" },
+  "writing-chapters.png": { link: "#/course/supervision", show: "body", width: 1_100 },
+  "deploy.png": { link: "#/run/platform?set=edition:2&t=10", show: "body", width: 1_280 },
+};
