@@ -3,11 +3,12 @@
  * table below is the one place where the layers are written down; docs/ARCHITECTURE.md explains them.
  */
 
-import { readdirSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { topicFolders } from "../tools/topic-folders.mjs";
 import { MANIFESTS } from "./catalog/generated/manifests.ts";
 import { checkTree, renderViolation } from "./dev/testkit/architecture/check-tree.ts";
+import { drawLayers, drawThreads, LAYER_ROWS, PROGRAMS } from "./dev/testkit/architecture/diagrams.ts";
 import type { Architecture, Layer } from "./dev/testkit/architecture/layers.ts";
 
 function layer(folder: string, imports: readonly string[], npm?: readonly string[]): Layer {
@@ -181,13 +182,17 @@ const architecture: Architecture = {
 };
 
 /** Every source file in some folders, by its path from the top folder. AssemblyScript is another language. */
-function sourcesIn(...folders: readonly string[]): Map<string, string> {
-  const paths = folders
+function pathsIn(...folders: readonly string[]): string[] {
+  return folders
     .flatMap((folder) =>
       readdirSync(folder, { recursive: true }).map((name) => `${folder}/${name}`.replaceAll("\\", "/")),
     )
-    .filter((path) => /\.(tsx?|mjs)$/.test(path) && !path.includes("/assembly/"));
-  return new Map(paths.sort().map((path) => [path, readFileSync(path, "utf8")]));
+    .filter((path) => /\.(tsx?|mjs)$/.test(path) && !path.includes("/assembly/"))
+    .sort();
+}
+
+function sourcesIn(...folders: readonly string[]): Map<string, string> {
+  return new Map(pathsIn(...folders).map((path) => [path, readFileSync(path, "utf8")]));
 }
 
 describe("the codebase", () => {
@@ -195,6 +200,48 @@ describe("the codebase", () => {
     expect(checkTree(architecture, sourcesIn("src"), sourcesIn("tools", "e2e")).map(renderViolation)).toEqual(
       [],
     );
+  });
+
+  it("has a README in each top-level folder", () => {
+    const folders = readdirSync("src", { withFileTypes: true }).filter((entry) => entry.isDirectory());
+    expect(folders.map(({ name }) => name).filter((name) => !existsSync(`src/${name}/README.md`))).toEqual(
+      [],
+    );
+  });
+});
+
+describe("the diagrams of docs/ARCHITECTURE.md", () => {
+  const placed = LAYER_ROWS.flatMap((boxes, row) =>
+    boxes.flatMap(({ layers }) => layers.map((name) => [name, row] as const)),
+  );
+
+  it("show each layer once", () => {
+    expect(placed.map(([name]) => name).sort()).toEqual(Object.keys(architecture.layers).sort());
+  });
+
+  it("have no layer below one that it may import", () => {
+    const upwards = placed.flatMap(([name, row]) => {
+      const { imports, lazyImports = [] } = architecture.layers[name];
+      return placed
+        .filter(([other, otherRow]) => otherRow < row && [...imports, ...lazyImports].includes(other))
+        .map(([other]) => `${name} imports ${other}`);
+    });
+    expect(upwards).toEqual([]);
+  });
+
+  it("show every worker of the product, and none that is gone", () => {
+    // Benchmarks start workers of their own: those in dev/, and the one that times the check of a history.
+    const workers = pathsIn("src").filter(
+      (path) => /\.(node-)?worker\.ts$/.test(path) && !/^src\/(dev\/|cli\/history\.)/.test(path),
+    );
+    const shown = PROGRAMS.flatMap(({ threads }) => threads.flatMap(({ entries }) => entries ?? []));
+    expect(workers.filter((path) => !shown.some((entries) => entries.test(path)))).toEqual([]);
+    expect(shown.filter((entries) => !workers.some((path) => entries.test(path)))).toEqual([]);
+  });
+
+  it("are up to date", async () => {
+    await expect(drawLayers(architecture)).toMatchFileSnapshot("../docs/images/layers.svg");
+    await expect(drawThreads()).toMatchFileSnapshot("../docs/images/threads.svg");
   });
 });
 
