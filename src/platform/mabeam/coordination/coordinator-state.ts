@@ -147,7 +147,7 @@ export function initialCoordinator(ctx: Context, args: VariablesArgs): Coordinat
 
 /**
  * The state with some fields changed. It is copied at each tick, so the copy is field by field: up to V8 12, a spread creates a
- * new hidden class at each call site (see docs/internals.md).
+ * new hidden class at each call site (see engine/kernel/README.md).
  */
 export function revised(state: CoordinatorState, change: Partial<CoordinatorState>): CoordinatorState {
   const next: CoordinatorState = {
