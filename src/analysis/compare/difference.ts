@@ -4,6 +4,7 @@
  * Invariant: a row exists if at least one run has a value; a missing value is null, never zero.
  */
 
+import { SECOND_US } from "../../engine/base/index.ts";
 import { quantilesOf } from "../../platform/foundation/telemetry/index.ts";
 import type { Run } from "../run/run.ts";
 import { takeSample } from "../run/samples.ts";
@@ -54,7 +55,6 @@ export function rowOf(
 }
 
 const PERCENT = 100;
-const US_PER_S = 1_000_000;
 
 function figuresOf(run: Run): readonly Figure[] {
   const { world, scoreboard, checks } = run;
@@ -87,7 +87,7 @@ function figuresOf(run: Run): readonly Figure[] {
     figure(
       "checks.first",
       "First invariant violation",
-      violation === undefined ? null : violation.atUs / US_PER_S,
+      violation === undefined ? null : violation.atUs / SECOND_US,
       "s",
     ),
     ...metricFigures(run),

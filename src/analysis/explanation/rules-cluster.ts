@@ -1,5 +1,6 @@
 /** The causes of elections, suspicion and failover. */
 
+import { SECOND_US } from "../../engine/base/index.ts";
 import { type DomainEvent, type FieldValues, isNamed } from "../../engine/world/domain-log.ts";
 import { nodeText, numberOf, textOf } from "../narration/facts.ts";
 import { cureBehind, faultAround, faultBehind } from "./faults.ts";
@@ -13,8 +14,6 @@ import {
   type Rules,
   since,
 } from "./past.ts";
-
-const SECOND_US = 1_000_000;
 
 /** The event's node has heard nothing from the node in this field. */
 function silenceOf<Field extends string>(name: Field, process?: string): RuleOn<NoInfer<Field>> {

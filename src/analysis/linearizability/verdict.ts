@@ -1,5 +1,6 @@
 /** The result of a linearizability check, and its wording. */
 
+import { SECOND_US } from "../../engine/base/index.ts";
 import { type Completed, type Operation, operationText } from "./operation.ts";
 
 /**
@@ -38,7 +39,6 @@ export type Verdict =
 
 /** Number of prefix operations quoted in the text. */
 const TOLD = 5;
-const SECOND_US = 1_000_000;
 
 /** The sentences of a piece of evidence. */
 export function evidenceText(evidence: Omit<Evidence, "text">): string {

@@ -11,6 +11,7 @@
  * - capture() holds all restorable state: restore() and the same events lead to the same run, whatever was done in between.
  */
 
+import { SECOND_US } from "../../engine/base/index.ts";
 import type { TraceTail } from "../../engine/kernel/index.ts";
 import { AppendLog } from "../../engine/world/append-log.ts";
 import { whySkipped } from "../../engine/world/check-action.ts";
@@ -34,7 +35,6 @@ import { processesOf, type Sample, takeSample } from "./samples.ts";
 import { Scoreboard } from "./scoreboard.ts";
 import { traceTailsOf } from "./trace-tails.ts";
 
-export const SECOND_US = 1_000_000;
 const SAMPLES_MAX = 1_200;
 /** Process counts above which the state is hashed only when the run pauses, and above which it is not hashed even then. */
 const HASH_EACH_SECOND_MAX = 20_000;

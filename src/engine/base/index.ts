@@ -25,3 +25,4 @@ export { err, ok } from "./result.ts";
 export { retainShape } from "./retain-shape.ts";
 export { Ring } from "./ring.ts";
 export { tabSeparated } from "./spreadsheet-text.ts";
+export { SECOND_US } from "./time.ts";

@@ -5,7 +5,7 @@
  * limit, in which the queue grows at the arrival rate minus the service rate.
  */
 
-const SECOND_US = 1_000_000;
+import { SECOND_US } from "../base/index.ts";
 
 /** ρ: the share of its time a server has to work; above 1 it can never catch up. */
 export function utilisation(ratePerSecond: number, serviceUs: number): number {

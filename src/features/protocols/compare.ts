@@ -3,8 +3,8 @@
 import type { JobHost } from "../../analysis/experiments/feature-job.ts";
 import { runOptionsOf } from "../../analysis/experiments/open-order.ts";
 import type { RunOrder } from "../../analysis/experiments/order.ts";
-import { Run, SECOND_US } from "../../analysis/run/run.ts";
-import { assert } from "../../engine/base/index.ts";
+import { Run } from "../../analysis/run/run.ts";
+import { assert, SECOND_US } from "../../engine/base/index.ts";
 import type { InputRecord } from "../../engine/world/input.ts";
 import {
   costsOf,

@@ -2,13 +2,12 @@
 
 import { eventIdText } from "../../analysis/narration/why.ts";
 import type { Run } from "../../analysis/run/run.ts";
+import { SECOND_US } from "../../engine/base/index.ts";
 import { labelOf } from "../../engine/world/messages.ts";
 import { type AlertsReading, readAlertServers } from "../../platform/foundation/alerts/index.ts";
 import type { AlertRow, AlertRuleRow, AlertsAssigns, PastAlertRow } from "../assigns/alerts.ts";
 
 type Rule = AlertsReading["rules"][number];
-
-const US_PER_S = 1_000_000;
 
 /** Null in a run in which no node has rules. */
 export function alertsOf(run: Run): AlertsAssigns | null {
@@ -37,8 +36,8 @@ function ruleRow({ target, watches, book }: AlertsReading, rule: Rule): AlertRul
     when,
     threshold,
     unit,
-    windowS: windowUs / US_PER_S,
-    forS: forUs / US_PER_S,
+    windowS: windowUs / SECOND_US,
+    forS: forUs / SECOND_US,
     value: values.length === 0 ? null : worst,
     open: book.open.filter((alert) => alert.rule === id).length,
     silentUntilUs: silences.length === 0 ? null : Math.max(...silences),

@@ -5,6 +5,7 @@
  * about 0.5 to 1 virtual seconds ago. A process spawned since then counts from 0.
  */
 
+import { SECOND_US } from "../../engine/base/index.ts";
 import type { Node, Process } from "../../engine/kernel/index.ts";
 import { DENSITY_STATES, type DensityMeasure, type DensityScale } from "../assigns/density.ts";
 import type { ProcessStatus } from "../assigns/views.ts";
@@ -13,7 +14,6 @@ import { busyPercentOf, heldBy } from "./process-figures.ts";
 
 export type ValueOf = (process: Process) => number;
 
-const US_PER_S = 1_000_000;
 /** A new sample is taken when the newest is this old. */
 const COUNT_EVERY_US = 500_000;
 
@@ -76,7 +76,7 @@ export class Activity {
     const windowUs = this.windowUs(nowUs);
     const { handled, serials } = this.#older ?? { handled: [], serials: [] };
     if (windowUs <= 0) return () => 0;
-    const perSecond = US_PER_S / windowUs;
+    const perSecond = SECOND_US / windowUs;
     return ({ pid, handled: now }) => {
       const isSame = serials[pid.node]?.[pid.slot] === pid.serial;
       const before = isSame ? (handled[pid.node]?.[pid.slot] ?? 0) : 0;
@@ -112,7 +112,7 @@ export function valueFor(measure: DensityMeasure, nowUs: number, activity: Activ
     case "mailbox":
       return (process) => process.mailboxLength;
     case "age":
-      return (process) => (nowUs - process.spawnedAtUs) / US_PER_S;
+      return (process) => (nowUs - process.spawnedAtUs) / SECOND_US;
     case "handled":
       return (process) => process.handled;
     case "busy":

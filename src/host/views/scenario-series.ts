@@ -2,12 +2,12 @@
 
 import type { Run } from "../../analysis/run/run.ts";
 import type { Sample } from "../../analysis/run/samples.ts";
+import { SECOND_US } from "../../engine/base/index.ts";
 import { labelOf } from "../../engine/world/messages.ts";
 import type { MetricSeries } from "../assigns/views.ts";
 
 /** Points of a curve; the samples are thinned evenly beyond that. */
 const POINTS_MAX = 300;
-const US_PER_S = 1_000_000;
 
 export function shownSamples(samples: readonly Sample[]): readonly Sample[] {
   const stride = Math.max(1, Math.ceil(samples.length / POINTS_MAX));
@@ -16,7 +16,7 @@ export function shownSamples(samples: readonly Sample[]): readonly Sample[] {
 
 /** The axis all curves of these samples share, in virtual seconds. */
 export function timeOf(shown: readonly Sample[]): readonly number[] {
-  return shown.map(({ atUs }) => atUs / US_PER_S);
+  return shown.map(({ atUs }) => atUs / SECOND_US);
 }
 
 /** How fast a count grows from sample to sample. */
@@ -24,7 +24,7 @@ export function perSecond(shown: readonly Sample[], pick: (sample: Sample) => nu
   return shown.map((sample, i) => {
     const before = shown[i - 1];
     if (before === undefined || sample.atUs === before.atUs) return null;
-    return ((pick(sample) - pick(before)) * US_PER_S) / (sample.atUs - before.atUs);
+    return ((pick(sample) - pick(before)) * SECOND_US) / (sample.atUs - before.atUs);
   });
 }
 

@@ -3,7 +3,8 @@
  * preview and history.
  */
 
-import { type Run, SECOND_US } from "../../analysis/run/run.ts";
+import type { Run } from "../../analysis/run/run.ts";
+import { SECOND_US } from "../../engine/base/index.ts";
 import { formatTerm, type Node, type Pid } from "../../engine/kernel/index.ts";
 import { valueText } from "../../engine/world/messages.ts";
 import { readTree, type Tree, type TreeRow } from "../../engine/world/read-tree.ts";

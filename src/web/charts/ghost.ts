@@ -7,12 +7,12 @@
  * - A ghost is never folded into a band and never counts as one of the chart's own lines.
  */
 import { useMemo } from "react";
+import { SECOND_US } from "../../engine/base/index.ts";
 import type { RunCurves } from "../../host/compare-protocol.ts";
 import { useCompare } from "../state/compare-store.ts";
 import type { ChartData, ChartLine, ChartMark, Ghost } from "./chart-types.ts";
 import { holdingIndex, nearestIndex } from "./cursor.ts";
 
-const US_PER_S = 1_000_000;
 const DIVERGED_ID = "diverged";
 
 /** The ghost lines that `pick` finds in the curves of B; null when there are none to draw. `pick` must be stable. */
@@ -22,7 +22,7 @@ export function useGhost(pick: (b: RunCurves) => Omit<Ghost, "divergedS"> | null
     const curves = facts === null ? null : pick(facts.b);
     if (facts === null || curves === null) return null;
     const diverged = facts.course ?? facts.content;
-    return { ...curves, divergedS: diverged === null ? null : diverged.atUs / US_PER_S };
+    return { ...curves, divergedS: diverged === null ? null : diverged.atUs / SECOND_US };
   }, [facts, pick]);
 }
 

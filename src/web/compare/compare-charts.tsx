@@ -1,5 +1,6 @@
 /** The curves of both runs on one time axis: A solid, B as a ghost line, and a mark where they diverge. */
 import { useMemo } from "react";
+import { SECOND_US } from "../../engine/base/index.ts";
 import type { MetricSeries } from "../../host/assigns/views.ts";
 import type { CompareFacts } from "../../host/compare-protocol.ts";
 import { Chart } from "../charts/chart.tsx";
@@ -11,7 +12,6 @@ const EMPTY = {
   title: "No sample yet",
   reason: "Metrics are sampled once per virtual second.",
 };
-const US_PER_S = 1_000_000;
 
 export function CompareCharts({ facts }: { readonly facts: CompareFacts }) {
   return (
@@ -33,7 +33,7 @@ function CompareChart({ series, facts }: { readonly series: MetricSeries; readon
   const ghost = useMemo((): Ghost | null => {
     if (other === undefined) return null;
     const { timeS } = b.telemetry;
-    const divergedS = divergedUs === null ? null : divergedUs / US_PER_S;
+    const divergedS = divergedUs === null ? null : divergedUs / SECOND_US;
     return { timeS, lines: seriesData(other, timeS).lines, divergedS };
   }, [other, b, divergedUs]);
   return (

@@ -7,6 +7,8 @@
  *   power of ten, so that the picture stands still while the run goes on.
  * - `timeAt(axis, xOf(axis, us))` is `us` up to half a pixel.
  */
+
+import { SECOND_US } from "../../engine/base/index.ts";
 import type { EventDensity } from "../../host/assigns/views.ts";
 
 export interface Axis {
@@ -21,7 +23,6 @@ const AXIS_MIN_US = 10_000_000;
 /** Space beyond the simulated range, so that the playhead is not at the edge. */
 const HEADROOM = 1.1;
 const STEPS = [1, 2, 5] as const;
-const US_PER_S = 1_000_000;
 /** Ticks closer than this would run into each other's labels. */
 const TICK_PX_MIN = 72;
 
@@ -44,7 +45,7 @@ export function timeAt(axis: Axis, x: number): number {
 /** Tick times, including 0 and, where it fits, the end. */
 export function ticksOf(axis: Axis): readonly number[] {
   const fitting = Math.max(1, Math.floor(axis.width / TICK_PX_MIN));
-  const stepUs = roundUp(Math.max(US_PER_S, axis.endUs / fitting));
+  const stepUs = roundUp(Math.max(SECOND_US, axis.endUs / fitting));
   const ticks: number[] = [];
   for (let us = 0; us <= axis.endUs; us += stepUs) ticks.push(us);
   return ticks;

@@ -9,6 +9,7 @@
  * - Playback does not make the focused slider speak: its value text changes only on pause or when the user moves it.
  */
 
+import { SECOND_US } from "../../engine/base/index.ts";
 import type { TimelineAssigns } from "../../host/assigns/views.ts";
 import { prefetchCode } from "../../host/load-code.ts";
 import type { RunStore } from "../state/run-store.ts";
@@ -51,7 +52,6 @@ export interface Probe {
 const PAINT_EVERY_MS = 80;
 const EDGE_PX = 10;
 const REACH_PX = 8;
-const US_PER_S = 1_000_000;
 
 export function createStripScene(elements: StripElements, store: RunStore, lanesMax: number): StripScene {
   const { slider, canvas, now, tip } = elements;
@@ -89,7 +89,7 @@ export function createStripScene(elements: StripElements, store: RunStore, lanes
     if (slider.isConnected) schedule();
   });
   const speak = (facts: TimelineAssigns, atUs: number, isMoved: boolean): void => {
-    const second = Math.floor(atUs / US_PER_S);
+    const second = Math.floor(atUs / SECOND_US);
     if (isPlaying() && !isMoved && (document.activeElement === slider || second === spokenSecond)) return;
     spokenSecond = second;
     describe(slider, facts, atUs);
@@ -130,8 +130,8 @@ async function fetchPainter(): Promise<typeof paintStrip | null> {
 }
 
 function describe(slider: HTMLElement, facts: TimelineAssigns, atUs: number): void {
-  slider.setAttribute("aria-valuemax", String(facts.frontierUs / US_PER_S));
-  slider.setAttribute("aria-valuenow", String(atUs / US_PER_S));
+  slider.setAttribute("aria-valuemax", String(facts.frontierUs / SECOND_US));
+  slider.setAttribute("aria-valuenow", String(atUs / SECOND_US));
   slider.setAttribute("aria-valuetext", valueWords(facts, atUs));
 }
 

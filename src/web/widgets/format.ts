@@ -5,9 +5,10 @@
  * an en dash, never a zero.
  */
 
+import { SECOND_US } from "../../engine/base/index.ts";
+
 const NBSP = "\u00a0";
 const MISSING = "–";
-const US_PER_S = 1_000_000;
 const US_PER_MS = 1_000;
 /** Enough for three digits of the smallest number written without an exponent. */
 const DECIMALS_MAX = 6;
@@ -15,7 +16,7 @@ const DECIMALS_MAX = 6;
 /** Virtual time of an event or of now: `t 12.345 s`. Whole milliseconds, so that digits do not dance. */
 export function formatTime(us: number | null): string {
   if (us === null) return MISSING;
-  return `t${NBSP}${(us / US_PER_S).toFixed(3)}${NBSP}s`;
+  return `t${NBSP}${(us / SECOND_US).toFixed(3)}${NBSP}s`;
 }
 
 /** A span of virtual time with three significant digits: `850 µs`, `12.3 ms`, `4.57 s`. */
@@ -23,8 +24,8 @@ export function formatDuration(us: number | null): string {
   if (us === null) return MISSING;
   const size = Math.abs(us);
   if (size < US_PER_MS) return `${significant(us)}${NBSP}µs`;
-  if (size < US_PER_S) return `${significant(us / US_PER_MS)}${NBSP}ms`;
-  return `${significant(us / US_PER_S)}${NBSP}s`;
+  if (size < SECOND_US) return `${significant(us / US_PER_MS)}${NBSP}ms`;
+  return `${significant(us / SECOND_US)}${NBSP}s`;
 }
 
 /** A measured quantity with three significant digits and its unit: `formatNumber(12345, "events/s")` is `12.3 k events/s`. */

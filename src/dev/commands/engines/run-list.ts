@@ -6,6 +6,7 @@
  */
 
 import { findScenario, SCENARIOS } from "../../../catalog/scenarios.ts";
+import { SECOND_US } from "../../../engine/base/index.ts";
 import { type Parameters, resolveParameters, type Scenario } from "../../../engine/world/scenario.ts";
 
 /**
@@ -32,7 +33,6 @@ export interface EngineRun {
 /** Every scenario and the large world, in every way. */
 export const RUNS = WAYS.length * (SCENARIOS.length + 1);
 
-const SECOND_US = 1_000_000;
 /** Nodes of the large world: enough for many links, few enough to be quick. */
 const LARGE_NODES = 12;
 const LARGE = "thousand-nodes";

@@ -1,7 +1,8 @@
 /** A run's hash at every second, with an excerpt that a reviewer can read: the first event of each kind. */
 
 import { createHash } from "node:crypto";
-import { type Run, SECOND_US } from "../../../analysis/run/run.ts";
+import type { Run } from "../../../analysis/run/run.ts";
+import { SECOND_US } from "../../../engine/base/index.ts";
 import { formatTerm } from "../../../engine/kernel/index.ts";
 
 export function goldenTrace(run: Run, settings: string, seconds: number): string {

@@ -1,6 +1,6 @@
 /** A supervisor's decision tables for a child's exit (supervisor.erl: do_restart, do_auto_shutdown). */
 
-import { unreachable } from "../../base/index.ts";
+import { SECOND_US, unreachable } from "../../base/index.ts";
 import type { Term } from "../../kernel/index.ts";
 import type { AutoShutdown } from "./child-spec.ts";
 import { type Child, isOrderly, type RestartType } from "./child-spec.ts";
@@ -62,8 +62,6 @@ export function decideAutoShutdown(
       return unreachable(mode);
   }
 }
-
-const SECOND_US = 1_000_000;
 
 /**
  * Enters a restart at `nowUs` into the window: the restarts that still count, newest first, and whether there are

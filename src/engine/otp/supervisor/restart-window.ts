@@ -3,6 +3,7 @@
  * expire as a whole, so the individual restarts, possibly thousands, are never scanned or copied.
  */
 
+import { SECOND_US } from "../../base/index.ts";
 import { EMPTY_LIST, type GrowingList, listAdd, listValues } from "./growing-list.ts";
 
 /** Restarts within one second of the clock, oldest first. */
@@ -20,8 +21,6 @@ export const NO_RESTARTS: RestartWindow = {
   earlier: [],
   latest: { second: 0, timesUs: EMPTY_LIST },
 };
-
-const SECOND_US = 1_000_000;
 
 /** The window with one more restart at `nowUs`, the latest so far; see `enterRestart` for what counts. */
 export function countRestart(window: RestartWindow, nowUs: number, period: number): RestartWindow {

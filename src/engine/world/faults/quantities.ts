@@ -1,9 +1,7 @@
 /** Numbers and times as people type them: `5,5 s`, `.5`, `1500ms`, `3 seconds`. Used by plans, forms and the command line. */
 
-import { err, ok, type Result } from "../../base/index.ts";
+import { err, ok, type Result, SECOND_US } from "../../base/index.ts";
 import { Cursor, quoted, tokenise } from "./tokens.ts";
-
-const SECOND_US = 1_000_000;
 
 const SPELLINGS: readonly (readonly [us: number, words: string])[] = [
   [1, "µs μs us usec usecs microsecond microseconds"],

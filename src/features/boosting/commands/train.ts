@@ -2,8 +2,15 @@
 
 import { basename } from "node:path";
 import { outcomesOf } from "../../../analysis/run/input-outcomes.ts";
-import { type Run, SECOND_US } from "../../../analysis/run/run.ts";
-import { ATTACHMENT_BYTES_MAX, err, mistake, ok, type Result } from "../../../engine/base/index.ts";
+import type { Run } from "../../../analysis/run/run.ts";
+import {
+  ATTACHMENT_BYTES_MAX,
+  err,
+  mistake,
+  ok,
+  type Result,
+  SECOND_US,
+} from "../../../engine/base/index.ts";
 import type { CommandContext, FeatureCommandBody } from "../../../host/node/feature-command.ts";
 import { attachText } from "../../../host/node/resources.ts";
 import { parseSettings, type RunPlan } from "../../../host/node/run-options.ts";

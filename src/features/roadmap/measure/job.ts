@@ -2,8 +2,8 @@
 
 import type { JobHost } from "../../../analysis/experiments/feature-job.ts";
 import { runOptionsOf } from "../../../analysis/experiments/open-order.ts";
-import { Run, SECOND_US } from "../../../analysis/run/run.ts";
-import { assert, ensure } from "../../../engine/base/index.ts";
+import { Run } from "../../../analysis/run/run.ts";
+import { assert, ensure, SECOND_US } from "../../../engine/base/index.ts";
 import type { DomainEvent } from "../../../engine/world/domain-log.ts";
 import { scriptOf } from "../../../engine/world/fault-script.ts";
 import type { Resources } from "../../../engine/world/scenario.ts";

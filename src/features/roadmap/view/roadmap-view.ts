@@ -1,6 +1,6 @@
 /** The Roadmap page: the running stage, and the criteria evaluated on the readings that the page has collected. */
 
-import { SECOND_US } from "../../../analysis/run/run.ts";
+import { SECOND_US } from "../../../engine/base/index.ts";
 import { scriptOf } from "../../../engine/world/fault-script.ts";
 import { type LiveView, numberParam, type ViewParams } from "../../../host/live-view.ts";
 import { FLAGS, LAST_STAGE, readStage } from "../../../platform/cluster/index.ts";

@@ -8,6 +8,7 @@
  * - A threshold change affects one rule, from the next evaluation on.
  */
 
+import { SECOND_US } from "../../../engine/base/index.ts";
 import { type Context, isTagged, type Module, type Term } from "../../../engine/kernel/index.ts";
 import { type ChildSpec, defineServer, noreply, started } from "../../../engine/otp/index.ts";
 import { record } from "../telemetry/index.ts";
@@ -18,8 +19,6 @@ import { CALLS_AGAIN, DROPS_ALERTS } from "./bugs.ts";
 import { type AlertRule, checkRules } from "./rule.ts";
 import { type AlertsSource, metricsSource } from "./source.ts";
 import { beginAt, lookAt } from "./watch.ts";
-
-const SECOND_US = 1_000_000;
 
 /** The alert server over the values of this source. */
 export function createAlertsModule(source: AlertsSource): Module {

@@ -1,4 +1,6 @@
 /** Titles, descriptions and units of the process map's metrics. */
+
+import { SECOND_US } from "../../../engine/base/index.ts";
 import type {
   DensityMeasure,
   DensityProbe,
@@ -6,8 +8,6 @@ import type {
   ProcessStatus,
 } from "../../../host/assigns/views.ts";
 import { formatCount, formatDuration, formatNumber } from "../../widgets/format.ts";
-
-const US_PER_S = 1_000_000;
 
 export const MEASURE_TITLE: Readonly<Record<DensityMeasure, string>> = {
   state: "State",
@@ -43,7 +43,7 @@ export function valueText(measure: DensityMeasure, value: number): string {
     case "state":
       return "";
     case "age":
-      return formatDuration(Math.round(value * US_PER_S));
+      return formatDuration(Math.round(value * SECOND_US));
     case "busy":
       return formatNumber(value, "%");
     default:

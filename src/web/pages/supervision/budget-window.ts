@@ -4,9 +4,9 @@
  * OTP compares whole seconds of its clock: a restart counts as long as the second it happened in is at most `period`
  * seconds back. The window's left edge therefore jumps once a second.
  */
-import type { RestartBudget } from "../../../host/assigns/views.ts";
 
-const SECOND_US = 1_000_000;
+import { SECOND_US } from "../../../engine/base/index.ts";
+import type { RestartBudget } from "../../../host/assigns/views.ts";
 
 /** Left edge of the window at `nowUs`: restarts from here on count. */
 export function windowFromUs(nowUs: number, periodS: number): number {

@@ -3,28 +3,28 @@
  * variable's value. They share a time axis, so that cause and effect line up.
  */
 
+import { SECOND_US } from "../../../engine/base/index.ts";
 import type { VariableRow, VariablesAssigns } from "../../../host/assigns/views.ts";
 import type { RunCurves } from "../../../host/compare-protocol.ts";
 import { type ChartData, type ChartMark, LINEAR_FROM_ZERO } from "../../charts/chart-types.ts";
 import { choicesOf, isLogarithmic, isText, type VariableValue } from "./variable-values.ts";
 
-const US_PER_S = 1_000_000;
 const PERCENT = 100;
 
 type History = VariablesAssigns["history"];
 
 /** Time span of both charts in virtual seconds, up to the present; null before anything was recorded. */
 function sharedSpan(assigns: VariablesAssigns): readonly [number, number] | null {
-  const times = [...assigns.accuracy, ...assigns.history].map((point) => point.atUs / US_PER_S);
+  const times = [...assigns.accuracy, ...assigns.history].map((point) => point.atUs / SECOND_US);
   if (times.length === 0) return null;
-  return [Math.min(...times), assigns.endUs / US_PER_S];
+  return [Math.min(...times), assigns.endUs / SECOND_US];
 }
 
 /** Accuracy of the agents, with the versions of `variable` as marks. */
 export function accuracyData(assigns: VariablesAssigns, variable: VariableRow | undefined): ChartData {
   const { accuracy } = assigns;
   return {
-    timeS: accuracy.map((point) => point.atUs / US_PER_S),
+    timeS: accuracy.map((point) => point.atUs / SECOND_US),
     lines: [{ id: "mean", label: "mean of agents", values: accuracy.map((point) => point.mean * PERCENT) }],
     bands: [
       {
@@ -52,7 +52,7 @@ function longestChoice(variable: VariableRow | undefined): number {
 function versionMarks(history: History): ChartMark[] {
   return history.slice(1).map((step) => ({
     id: `v${step.version}`,
-    atS: step.atUs / US_PER_S,
+    atS: step.atUs / SECOND_US,
     label: `v${step.version}`,
   }));
 }
@@ -65,10 +65,10 @@ export function historyData(assigns: VariablesAssigns, variable: VariableRow): C
   const labels = isText(variable)
     ? categories?.map((text) => `as v${steps.find(({ value }) => value === text)?.version}`)
     : undefined;
-  const timeS = steps.map((step) => step.atUs / US_PER_S);
+  const timeS = steps.map((step) => step.atUs / SECOND_US);
   const values = steps.map((step) => place(step.value));
   // The value holds until now: the line is drawn to the end of the axis.
-  const end = assigns.endUs / US_PER_S;
+  const end = assigns.endUs / SECOND_US;
   const last = values.at(-1);
   if (last !== undefined && (timeS.at(-1) ?? 0) < end) {
     timeS.push(end);
@@ -104,7 +104,7 @@ function placeOf(categories: readonly string[] | null): (value: VariableValue) =
 export function accuracyGhost({ variables: { accuracy } }: RunCurves) {
   if (accuracy.length === 0) return null;
   const values = accuracy.map((point) => point.mean * PERCENT);
-  const timeS = accuracy.map((point) => point.atUs / US_PER_S);
+  const timeS = accuracy.map((point) => point.atUs / SECOND_US);
   return { timeS, lines: [{ id: "mean", label: "mean of agents", values }] };
 }
 
@@ -114,5 +114,5 @@ export function historyGhost({ variables: { history } }: RunCurves, variable: Va
   if (steps.length === 0 || isText(variable)) return null;
   const place = placeOf(choicesOf(variable));
   const lines = [{ id: variable.name, label: variable.name, values: steps.map((step) => place(step.value)) }];
-  return { timeS: steps.map((step) => step.atUs / US_PER_S), lines };
+  return { timeS: steps.map((step) => step.atUs / SECOND_US), lines };
 }

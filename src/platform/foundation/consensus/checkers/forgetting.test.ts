@@ -1,8 +1,8 @@
 /** What the Raft checkers remember does not grow with the log. */
 
 import { expect, it } from "vitest";
-import { SECOND_US } from "../../../../analysis/run/run.ts";
 import { openRun, optionsFor, scenarioNamed } from "../../../../dev/testkit/sim/open-run.ts";
+import { SECOND_US } from "../../../../engine/base/index.ts";
 import { RAFT_CHECKERS } from "./index.ts";
 import { IndexWindow } from "./index-window.ts";
 

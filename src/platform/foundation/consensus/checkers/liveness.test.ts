@@ -1,9 +1,10 @@
 /** The liveness checker in whole runs: it objects to a majority that is stuck, and to nothing that a fault explains. */
 
 import { describe, expect, it } from "vitest";
-import { type Run, SECOND_US } from "../../../../analysis/run/run.ts";
+import type { Run } from "../../../../analysis/run/run.ts";
 import { SCENARIOS } from "../../../../catalog/scenarios.ts";
 import { openRun, optionsFor, scenarioNamed } from "../../../../dev/testkit/sim/open-run.ts";
+import { SECOND_US } from "../../../../engine/base/index.ts";
 import type { Action, InputRecord } from "../../../../engine/world/input.ts";
 import { readLeader } from "../readings/cluster.ts";
 

@@ -1,8 +1,9 @@
 // Checks the figures that the scenarios about supervision, failing services and slow workers are meant to show.
 
 import { describe, expect, test } from "vitest";
-import { Run, SECOND_US } from "../../../../analysis/run/run.ts";
+import { Run } from "../../../../analysis/run/run.ts";
 import { optionsFor } from "../../../../dev/testkit/sim/open-run.ts";
+import { SECOND_US } from "../../../../engine/base/index.ts";
 import type { Parameters } from "../../../../engine/world/scenario.ts";
 import { expectedStepUs } from "../../../ml/data-parallel/testkit/expected-step.ts";
 

@@ -4,6 +4,7 @@
  */
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
+import { SECOND_US } from "../../../../engine/base/index.ts";
 import { defineSupervisor, PLATFORM_MODULES } from "../../../../engine/otp/index.ts";
 import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
 import { optionalScript } from "../../../../engine/world/fault-script.ts";
@@ -22,7 +23,6 @@ import { readSales, type SaleReading } from "../readings/box-offices.ts";
 import { recordSales } from "../readings/sale-record.ts";
 
 const MEMBERS = [0, 1, 2, 3, 4];
-const SECOND_US = 1_000_000;
 
 const hallRoot = defineSupervisor("hall_root", (_ctx, parameters: LastSeatsParameters) => {
   const stock = Number(parameters.seats);

@@ -2,12 +2,12 @@
 
 import type { Measured } from "../../../../analysis/experiments/order.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
+import { SECOND_US } from "../../../../engine/base/index.ts";
 import type { Parameters } from "../../../../engine/world/scenario.ts";
 import type { LessonMeasure, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
 import { lineOf } from "../../../../teaching/lessons/model/measure.ts";
 
 const ROUNDS = 40;
-const SECOND_US = 1_000_000;
 /** Per cent by which the liar bids below the truth. */
 const LIE = 20;
 const LIAR = "agent_1";

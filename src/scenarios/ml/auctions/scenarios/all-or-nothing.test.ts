@@ -1,8 +1,9 @@
 // Compares selling a night's hours as packages and one by one, to the same agents.
 
 import { expect, test } from "vitest";
-import { Run, SECOND_US } from "../../../../analysis/run/run.ts";
+import { Run } from "../../../../analysis/run/run.ts";
 import { openRun, optionsFor } from "../../../../dev/testkit/sim/open-run.ts";
+import { SECOND_US } from "../../../../engine/base/index.ts";
 import { giveInput } from "../../../../engine/world/give-input.ts";
 import { readMarket } from "../readings/market.ts";
 

@@ -1,8 +1,9 @@
 // The exchange finds the equilibrium price, even with random traders, and no fault loses an order or a unit.
 
 import { describe, expect, test } from "vitest";
-import { Run, SECOND_US } from "../../../../analysis/run/run.ts";
+import { Run } from "../../../../analysis/run/run.ts";
 import { openRun, optionsFor } from "../../../../dev/testkit/sim/open-run.ts";
+import { SECOND_US } from "../../../../engine/base/index.ts";
 import { giveInput } from "../../../../engine/world/give-input.ts";
 import type { Action, InputRecord } from "../../../../engine/world/input.ts";
 import { totalOf } from "../auction/index.ts";

@@ -1,8 +1,9 @@
 // The market shows the intended effect under every rule, and conserves money under faults.
 
 import { describe, expect, test } from "vitest";
-import { Run, SECOND_US } from "../../../../analysis/run/run.ts";
+import { Run } from "../../../../analysis/run/run.ts";
 import { openRun, optionsFor } from "../../../../dev/testkit/sim/open-run.ts";
+import { SECOND_US } from "../../../../engine/base/index.ts";
 import { giveInput } from "../../../../engine/world/give-input.ts";
 import type { Action, InputRecord } from "../../../../engine/world/input.ts";
 import type { Parameters } from "../../../../engine/world/scenario.ts";

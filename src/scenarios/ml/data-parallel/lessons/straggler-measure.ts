@@ -2,11 +2,10 @@
 
 import type { Measured } from "../../../../analysis/experiments/order.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
-import { ensure } from "../../../../engine/base/index.ts";
+import { ensure, SECOND_US } from "../../../../engine/base/index.ts";
 import type { LessonMeasure, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
 import { lineOf } from "../../../../teaching/lessons/model/measure.ts";
 
-const SECOND_US = 1_000_000;
 const LEARNING_S = 8;
 const CHANCE_S = 20;
 const WAYS = ["waits for all", "waits for seven", "waits for nobody"] as const;

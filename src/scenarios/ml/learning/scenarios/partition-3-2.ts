@@ -5,11 +5,11 @@
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
 import { inviteToCutMinority } from "../../../../analysis/run/invitations.ts";
+import { SECOND_US } from "../../../../engine/base/index.ts";
 import type { Scenario } from "../../../../engine/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import { learningCluster } from "./learning-cluster.ts";
 
-const SECOND = 1_000_000;
 const SCRIPTED = {
   name: "scripted",
   title: "Partition the network from 6 s to 14 s",
@@ -24,10 +24,10 @@ export const partition32: Scenario = {
   campaignParameters: { ...learningCluster.campaignParameters, agentsPerNode: 2 },
   parameters: [...learningCluster.parameters, SCRIPTED],
   script: [
-    { atUs: 3 * SECOND, action: { kind: "propose", target: "learning_rate", value: 0.01 } },
-    { atUs: 6 * SECOND, action: { kind: "partition", target: "network", group: ["n1", "n2"] } },
-    { atUs: 8 * SECOND, action: { kind: "propose", target: "learning_rate", value: 0.02 } },
-    { atUs: 14 * SECOND, action: { kind: "heal_all", target: "network" } },
+    { atUs: 3 * SECOND_US, action: { kind: "propose", target: "learning_rate", value: 0.01 } },
+    { atUs: 6 * SECOND_US, action: { kind: "partition", target: "network", group: ["n1", "n2"] } },
+    { atUs: 8 * SECOND_US, action: { kind: "propose", target: "learning_rate", value: 0.02 } },
+    { atUs: 14 * SECOND_US, action: { kind: "heal_all", target: "network" } },
   ],
   withParameters: ({ scripted }) => (scripted === false ? { script: [] } : {}),
 };

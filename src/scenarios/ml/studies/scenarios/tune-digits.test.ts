@@ -1,8 +1,9 @@
 // No trial is lost whichever process crashes, and a pruner saves time.
 
 import { describe, expect, test } from "vitest";
-import { Run, SECOND_US } from "../../../../analysis/run/run.ts";
+import { Run } from "../../../../analysis/run/run.ts";
 import { optionsFor } from "../../../../dev/testkit/sim/open-run.ts";
+import { SECOND_US } from "../../../../engine/base/index.ts";
 import type { Action, InputRecord } from "../../../../engine/world/input.ts";
 import type { Parameters } from "../../../../engine/world/scenario.ts";
 import { bestTrial, type TrialLog } from "../model/index.ts";

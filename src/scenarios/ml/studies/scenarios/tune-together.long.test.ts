@@ -1,8 +1,9 @@
 // The agents apply, reject or roll back a study's best settings, and an owner that crashes proposes them only once.
 
 import { describe, expect, test } from "vitest";
-import { Run, SECOND_US } from "../../../../analysis/run/run.ts";
+import { Run } from "../../../../analysis/run/run.ts";
 import { optionsFor } from "../../../../dev/testkit/sim/open-run.ts";
+import { SECOND_US } from "../../../../engine/base/index.ts";
 import type { InputRecord } from "../../../../engine/world/input.ts";
 import type { Parameters } from "../../../../engine/world/scenario.ts";
 import { readAgent } from "../../../../platform/mabeam/agents/index.ts";

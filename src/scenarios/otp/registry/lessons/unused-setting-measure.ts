@@ -2,13 +2,13 @@
 
 import type { Measured } from "../../../../analysis/experiments/order.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
-import { ensure } from "../../../../engine/base/index.ts";
+import { ensure, SECOND_US } from "../../../../engine/base/index.ts";
 import { quantileOfHistogram } from "../../../../engine/numeric/index.ts";
 import { readRegistry } from "../../../../platform/foundation/process-registry/index.ts";
 import type { LessonMeasure, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
 import type { LookupFigures } from "../model/lookup-figures.ts";
 import { readLookups } from "../readings/lookups.ts";
-import { SECOND_US, SWITCH_US } from "./unused-setting-setup.ts";
+import { SWITCH_US } from "./unused-setting-setup.ts";
 
 const US_PER_MS = 1_000;
 /** About 10,000 look-ups on each node. */

@@ -1,4 +1,5 @@
 /** Values that the text of lesson 2 and its measurement share. */
 
-export const SECOND_US = 1_000_000;
+import { SECOND_US } from "../../../../engine/base/index.ts";
+
 export const SWITCH_US = 5 * SECOND_US;

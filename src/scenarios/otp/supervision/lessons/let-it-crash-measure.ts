@@ -3,13 +3,11 @@
 import type { Measured } from "../../../../analysis/experiments/order.ts";
 import { textOf } from "../../../../analysis/narration/facts.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
-import { assert } from "../../../../engine/base/index.ts";
+import { assert, SECOND_US } from "../../../../engine/base/index.ts";
 import { serverStateOf } from "../../../../engine/otp/index.ts";
 import { findProcess } from "../../../../engine/world/find-process.ts";
 import type { LessonMeasure, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
 import { END_US, inputs, scenario } from "./let-it-crash-setup.ts";
-
-const US_PER_S = 1_000_000;
 
 function measureLetItCrash(open: OpenRun): Measured {
   const run = open({ scenario, inputs });
@@ -20,7 +18,7 @@ function measureLetItCrash(open: OpenRun): Measured {
     one_for_one: startedAnew(run, "one_for_one"),
     rest_for_one: startedAnew(run, "rest_for_one"),
     one_for_all: startedAnew(run, "one_for_all"),
-    gaveUp: reached.atUs / US_PER_S,
+    gaveUp: reached.atUs / SECOND_US,
     inVain: askedInVain(run, "one_for_one"),
     afresh: askedInVain(run, "rest_for_one"),
   };

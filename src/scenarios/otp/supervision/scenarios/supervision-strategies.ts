@@ -7,6 +7,7 @@
  */
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
+import { SECOND_US } from "../../../../engine/base/index.ts";
 import { type Module, Raise } from "../../../../engine/kernel/index.ts";
 import {
   type ChildSpec,
@@ -26,7 +27,6 @@ import type { Scenario } from "../../../../engine/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import { inviteToCrashWorker } from "./invitation.ts";
 
-const SECOND_US = 1_000_000;
 const BEAT_US = 250_000;
 const WORK_US = 2_000;
 /** In each half minute `crash_loop` fails from this second on … */

@@ -1,9 +1,10 @@
 // Incidents are solvable: for any seed an alert fires, exactly one answer is right, and inspections alone lead to it.
 
 import { describe, expect, test } from "vitest";
-import { Run, SECOND_US } from "../../../../analysis/run/run.ts";
+import { Run } from "../../../../analysis/run/run.ts";
 import { testSeeds } from "../../../../dev/testkit/seeds.ts";
 import { optionsFor } from "../../../../dev/testkit/sim/open-run.ts";
+import { SECOND_US } from "../../../../engine/base/index.ts";
 import type { InputRecord } from "../../../../engine/world/faults/action.ts";
 import { SERVER_NODES } from "../model/on-call-shop.ts";
 import { drawTrouble } from "../model/on-call-trouble.ts";

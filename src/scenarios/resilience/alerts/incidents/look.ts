@@ -1,13 +1,13 @@
 /** One inspection of an incident: the metrics that an on-call engineer could measure, and the symptom that they show. */
 
 import type { Run } from "../../../../analysis/run/run.ts";
+import { SECOND_US } from "../../../../engine/base/index.ts";
 import { median } from "../../../../engine/numeric/index.ts";
 import { type Asked, CALL_TIMEOUT_US, DESK, PROBE, readAsked, SERVER_NODES } from "../model/on-call-shop.ts";
 import { ALL_CALLS, type LookId, type Side, WELL } from "./suspects.ts";
 
 /** The window of an inspection. It is short, so that data from before the fault does not dilute it. */
 const BACK_S = 3;
-const SECOND_US = 1_000_000;
 const MS_US = 1_000;
 /** A healthy server has almost no queue and takes about 12 ms per call. */
 const WAITING_MAX = 5;

@@ -5,6 +5,7 @@
  * Invariant: a client knows only its replies. No state here reveals the fault.
  */
 
+import { SECOND_US } from "../../../../engine/base/index.ts";
 import type { Context, Module, Node, Term } from "../../../../engine/kernel/index.ts";
 import { isTagged } from "../../../../engine/kernel/index.ts";
 import { sampleDurationUs } from "../../../../engine/numeric/index.ts";
@@ -26,7 +27,6 @@ export const PROBE = "probe";
 const ECHO = "echo";
 
 const MS_US = 1_000;
-const SECOND_US = 1_000_000;
 /** How long the record of a request is kept. */
 const KEPT_US = 20 * SECOND_US;
 /** How long a server works on a call. */

@@ -1,12 +1,11 @@
 /** The hidden fault of `on-call`: its kind, target and time are drawn from the seed and injected as ordinary inputs. */
 
-import { createPrng } from "../../../../engine/base/index.ts";
+import { createPrng, SECOND_US } from "../../../../engine/base/index.ts";
 import type { Action, InputRecord } from "../../../../engine/world/faults/action.ts";
 import { CORE_ACTIONS } from "../../../../engine/world/faults/core-actions.ts";
 import { compilePlan } from "../../../../engine/world/faults/plan.ts";
 import { SERVER, SERVER_NODES } from "./on-call-shop.ts";
 
-const SECOND_US = 1_000_000;
 /** Early enough to keep the wait short, and late enough for the alert rules to have a baseline. */
 const FROM_US = 20 * SECOND_US;
 const WITHIN_US = 20 * SECOND_US;

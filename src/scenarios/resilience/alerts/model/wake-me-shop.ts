@@ -3,6 +3,7 @@
  * degraded, some of its calls are very slow.
  */
 
+import { SECOND_US } from "../../../../engine/base/index.ts";
 import type { Context, Module, Term } from "../../../../engine/kernel/index.ts";
 import { isTagged } from "../../../../engine/kernel/index.ts";
 import { type Distribution, sampleDurationUs } from "../../../../engine/numeric/index.ts";
@@ -31,7 +32,6 @@ export const ANSWER_METRIC: MetricDefinition = {
   labels: ["server"],
 };
 
-const SECOND_US = 1_000_000;
 const WORK: Distribution = { kind: "shifted_exponential", shift: 5_000, mean: 15_000 };
 const TIDY_EVERY: Distribution = { kind: "exponential", mean: 400 * SECOND_US };
 const TIDY_US = [100_000, 1_700_000] as const;

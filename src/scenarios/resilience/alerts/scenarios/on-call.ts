@@ -4,6 +4,7 @@
  */
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
+import { SECOND_US } from "../../../../engine/base/index.ts";
 import type { Node, Process } from "../../../../engine/kernel/index.ts";
 import { defineSupervisor, PLATFORM_MODULES } from "../../../../engine/otp/index.ts";
 import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
@@ -37,7 +38,6 @@ import {
 } from "../model/on-call-shop.ts";
 import { drawTrouble } from "../model/on-call-trouble.ts";
 
-const SECOND_US = 1_000_000;
 const SLOW = "slow";
 
 /** The threshold must be exceeded for a while, so that a transient stall is visibly over when the alert fires. */

@@ -1,8 +1,9 @@
 // The alerts of wake-me: when they fire, that commands reach them, and that a crash of the alert service repeats no alert.
 
 import { describe, expect, test } from "vitest";
-import { Run, SECOND_US } from "../../../../analysis/run/run.ts";
+import { Run } from "../../../../analysis/run/run.ts";
 import { optionsFor } from "../../../../dev/testkit/sim/open-run.ts";
+import { SECOND_US } from "../../../../engine/base/index.ts";
 import type { Term } from "../../../../engine/kernel/index.ts";
 import { giveInput } from "../../../../engine/world/give-input.ts";
 import type { Action } from "../../../../engine/world/input.ts";

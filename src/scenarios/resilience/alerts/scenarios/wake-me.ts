@@ -4,6 +4,7 @@
  */
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
+import { SECOND_US } from "../../../../engine/base/index.ts";
 import type { Node } from "../../../../engine/kernel/index.ts";
 import { defineSupervisor, PLATFORM_MODULES } from "../../../../engine/otp/index.ts";
 import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
@@ -39,7 +40,6 @@ import {
 } from "../model/wake-me-drill.ts";
 import { ANSWER_METRIC, SERVERS, SHOP_MODULES, shopChildren } from "../model/wake-me-shop.ts";
 
-const SECOND_US = 1_000_000;
 /** Three rules on the same metric, from the lowest threshold (a light sleeper) to the highest. */
 const SLEEPERS = ["light", "fair", "deep"] as const;
 const MEAN = "mean";

@@ -2,9 +2,9 @@
 
 import { expect, test } from "vitest";
 import { narrate } from "../../../../analysis/narration/narrate.ts";
-import { Run, SECOND_US } from "../../../../analysis/run/run.ts";
+import { Run } from "../../../../analysis/run/run.ts";
 import { optionsFor } from "../../../../dev/testkit/sim/open-run.ts";
-import { ensure } from "../../../../engine/base/index.ts";
+import { ensure, SECOND_US } from "../../../../engine/base/index.ts";
 import { alertsOf } from "../../../../host/views/alert-rows.ts";
 import { scenarioSeries } from "../../../../host/views/scenario-series.ts";
 

@@ -2,13 +2,12 @@
 
 import type { Measured } from "../../../../analysis/experiments/order.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
-import { ensure } from "../../../../engine/base/index.ts";
+import { ensure, SECOND_US } from "../../../../engine/base/index.ts";
 import { meanOfHistogram } from "../../../../engine/numeric/index.ts";
 import type { LessonMeasure, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
 import { type LaneReading, readLanes } from "../readings/lanes.ts";
 import { LOADS } from "./bottleneck-setup.ts";
 
-const SECOND_US = 1_000_000;
 const US_PER_MS = 1_000;
 
 /** The lane of this name, as it is now. */

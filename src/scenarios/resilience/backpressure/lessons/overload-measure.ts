@@ -1,13 +1,13 @@
 /** Measures lesson 5: four servers after a minute of the same overload. */
 
 import type { Measured } from "../../../../analysis/experiments/order.ts";
+import { SECOND_US } from "../../../../engine/base/index.ts";
 import { quantileOfHistogram } from "../../../../engine/numeric/index.ts";
 import type { LessonMeasure, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
 import { laneOf } from "./bottleneck-measure.ts";
 import { SERVERS } from "./overload-setup.ts";
 
 const MINUTE_US = 60_000_000;
-const SECOND_US = 1_000_000;
 const US_PER_MS = 1_000;
 
 function measureOverload(open: OpenRun): Measured {

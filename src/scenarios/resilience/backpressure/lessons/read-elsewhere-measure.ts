@@ -2,14 +2,13 @@
 
 import type { Measured } from "../../../../analysis/experiments/order.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
-import { ensure } from "../../../../engine/base/index.ts";
+import { ensure, SECOND_US } from "../../../../engine/base/index.ts";
 import { type Histogram, quantileOfHistogram } from "../../../../engine/numeric/index.ts";
 import type { LessonMeasure, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
 import type { PriceFigures } from "../model/price-figures.ts";
 import { readPriceFigures } from "../readings/prices.ts";
 import { laneOf } from "./bottleneck-measure.ts";
 
-const SECOND_US = 1_000_000;
 const US_PER_MS = 1_000;
 const WATCHED_US = 20 * SECOND_US;
 

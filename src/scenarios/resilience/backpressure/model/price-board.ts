@@ -5,7 +5,7 @@
  * A price is the number of its last change. Changes reach the server in order, so a larger number is a newer price.
  */
 
-import { resumePrng } from "../../../../engine/base/index.ts";
+import { resumePrng, SECOND_US } from "../../../../engine/base/index.ts";
 import {
   type Blocking,
   type Context,
@@ -43,7 +43,6 @@ export type BoardPlan = {
 };
 
 const PRICE = "price";
-const SECOND_US = 1_000_000;
 
 /** A request to the server: its number in the lane, its send time, and the change (0 for a read). */
 type Job = readonly [number: number, sentUs: number, change: number];

@@ -5,7 +5,7 @@
  * arrived, so no list of open calls is needed. A source that was blocked does not catch up afterwards.
  */
 
-import { resumePrng } from "../../../../engine/base/index.ts";
+import { resumePrng, SECOND_US } from "../../../../engine/base/index.ts";
 import { type Context, emit, isTagged, Ref } from "../../../../engine/kernel/index.ts";
 import { type Distribution, sampleDurationUs } from "../../../../engine/numeric/index.ts";
 import { cast, defineServer, noreply, started } from "../../../../engine/otp/index.ts";
@@ -14,7 +14,6 @@ import { readLane, writeLane } from "./lane-table.ts";
 import { SOURCE } from "./names.ts";
 import type { Job } from "./station.ts";
 
-const SECOND_US = 1_000_000;
 /** A source that is later than this for its next call counts as having been blocked. */
 const HELD_US = 10_000;
 

@@ -1,9 +1,10 @@
 // Compares the figures of the bottleneck and overload lessons with their closed forms.
 
 import { describe, expect, test } from "vitest";
-import { type Run, SECOND_US } from "../../../../analysis/run/run.ts";
+import type { Run } from "../../../../analysis/run/run.ts";
 import { firstDoomedCall } from "../../../../dev/testkit/doomed-call.ts";
 import { openRun } from "../../../../dev/testkit/sim/open-run.ts";
+import { SECOND_US } from "../../../../engine/base/index.ts";
 import { lossShare, meanOfHistogram, meanWaitUs } from "../../../../engine/numeric/index.ts";
 import type { Parameters } from "../../../../engine/world/scenario.ts";
 import { readLanes } from "../readings/lanes.ts";

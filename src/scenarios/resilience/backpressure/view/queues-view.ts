@@ -5,6 +5,7 @@
 
 import type { Run } from "../../../../analysis/run/run.ts";
 import type { Sample } from "../../../../analysis/run/samples.ts";
+import { SECOND_US } from "../../../../engine/base/index.ts";
 import { processAt } from "../../../../engine/world/process-at.ts";
 import type { LiveView } from "../../../../host/live-view.ts";
 import { manifest } from "../manifest.ts";
@@ -13,7 +14,6 @@ import { readPriceFigures } from "../readings/prices.ts";
 import type { QueueLane, QueueSeries, QueuesAssigns } from "./queues-assigns.ts";
 
 const POINTS_MAX = 300;
-const US_PER_S = 1_000_000;
 const US_PER_MS = 1_000;
 
 type Curves = Pick<QueuesAssigns, "timeS" | "series">;
@@ -64,7 +64,7 @@ function laneOf(lane: LaneReading, run: Run): QueueLane {
     servedPerSecond: inLastSecond((one) => one.served),
     hasServedSince: lane.served > (last?.served ?? 0),
     lostPerSecond: inLastSecond((one) => one.lost),
-    ceilingPerSecond: US_PER_S / plan.serviceUs,
+    ceilingPerSecond: SECOND_US / plan.serviceUs,
     sent,
     lost,
     timedOut,
@@ -92,7 +92,7 @@ function curvesOf(samples: readonly Sample[]): Curves {
     const expected = isAlone ? { expected: expectedLine(shown, only, expect, isMean) } : {};
     series[id] = { id, title, unit, lines, expected };
   }
-  return { timeS: shown.map(({ atUs }) => atUs / US_PER_S), series };
+  return { timeS: shown.map(({ atUs }) => atUs / SECOND_US), series };
 }
 
 /** The theory assumes a constant arrival rate. */
@@ -130,7 +130,7 @@ const CURVES: readonly Curve[] = [
     title: "Mean waiting time",
     unit: "s",
     measure: meanWaitS,
-    expect: (lane) => lane.waitUs / US_PER_S,
+    expect: (lane) => lane.waitUs / SECOND_US,
     isMean: true,
   },
   { id: "served", title: "Throughput", unit: "per s", measure: perSecond((lane) => lane.served) },
@@ -156,7 +156,7 @@ function perSecond(count: (lane: LaneReading) => number): Measure {
 
 function meanWaitS(now: LaneReading, before: LaneReading): number | null {
   const calls = now.waits.count - before.waits.count;
-  return calls === 0 ? null : (now.waits.sum - before.waits.sum) / calls / US_PER_S;
+  return calls === 0 ? null : (now.waits.sum - before.waits.sum) / calls / SECOND_US;
 }
 
 function lineOf(samples: readonly Sample[], name: string, measure: Measure): (number | null)[] {
@@ -165,7 +165,7 @@ function lineOf(samples: readonly Sample[], name: string, measure: Measure): (nu
     const now = laneIn(sample, name);
     const before = previous === undefined ? undefined : laneIn(previous, name);
     if (now === undefined || before === undefined || previous === undefined) return null;
-    return measure(now, before, (sample.atUs - previous.atUs) / US_PER_S);
+    return measure(now, before, (sample.atUs - previous.atUs) / SECOND_US);
   });
 }
 

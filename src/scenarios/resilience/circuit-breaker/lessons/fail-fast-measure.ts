@@ -2,10 +2,10 @@
 
 import type { Measured } from "../../../../analysis/experiments/order.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
-import { ensure } from "../../../../engine/base/index.ts";
+import { ensure, SECOND_US } from "../../../../engine/base/index.ts";
 import type { LessonMeasure, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
 import { lineOf } from "../../../../teaching/lessons/model/measure.ts";
-import { SECOND_US, SILENT_FROM_US, SILENT_TO_US } from "./fail-fast-setup.ts";
+import { SILENT_FROM_US, SILENT_TO_US } from "./fail-fast-setup.ts";
 
 /** The first ten seconds of the outage. */
 const WATCHED_S = 10;

@@ -3,7 +3,7 @@
  * services concurrently, each over a pooled connection, and records the results.
  */
 
-import type { Result } from "../../../../engine/base/index.ts";
+import { type Result, SECOND_US } from "../../../../engine/base/index.ts";
 import {
   type Blocking,
   type Context,
@@ -68,7 +68,6 @@ export const SHOP_CHARTS: readonly ScenarioChart[] = [
   { id: "age", title: "Age of the reviews shown", unit: "s", kind: "level", read: meterOf("age") },
 ];
 
-const SECOND_US = 1_000_000;
 const FOR_EVER = [0, Number.MAX_SAFE_INTEGER] as const;
 export const BREAKER: BreakerConfig = { failuresMax: 5, windowUs: 10_000_000, openUs: 5_000_000, trials: 1 };
 

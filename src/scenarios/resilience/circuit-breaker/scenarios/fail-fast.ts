@@ -5,6 +5,7 @@
  */
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
+import { SECOND_US } from "../../../../engine/base/index.ts";
 import { defineSupervisor, namedServer, PLATFORM_MODULES } from "../../../../engine/otp/index.ts";
 import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
 import { ROOT } from "../../../../engine/world/root.ts";
@@ -17,7 +18,6 @@ import { manifest } from "../manifest.ts";
 import { CONNECTIONS, SHOP_CHARTS, SHOP_MODULES, SHOPS, type ShopPlan } from "../model/fail-fast-shop.ts";
 import { REVIEWS } from "../model/names.ts";
 
-const SECOND_US = 1_000_000;
 const MS_US = 1_000;
 
 const shopRoot = defineSupervisor("shop_root", (_ctx, plan: ShopPlan) => [

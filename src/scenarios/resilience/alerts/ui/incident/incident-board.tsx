@@ -7,6 +7,7 @@
 
 import { useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
+import { SECOND_US } from "../../../../../engine/base/index.ts";
 import { progressStore } from "../../../../../teaching/lessons/ui/progress.ts";
 import { useSession } from "../../../../../web/shell/session-context.tsx";
 import { runStore, useRun } from "../../../../../web/state/hooks.ts";
@@ -24,7 +25,6 @@ import { VerdictPanel } from "./verdict-panel.tsx";
 import "./incident.css";
 
 const WAIT_US = 10_000_000;
-const SECOND_US = 1_000_000;
 
 export interface IncidentBoardProps {
   readonly place: IncidentPlace;

@@ -1,0 +1,3 @@
+/** The unit of virtual time, which is counted in microseconds. */
+
+export const SECOND_US = 1_000_000;
