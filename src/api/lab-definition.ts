@@ -1,5 +1,6 @@
 /** Checks the argument of `defineLab` and fills in its defaults. Every mistake is named with its place. */
 
+import { nodeName } from "../engine/base/index.ts";
 import type { Term } from "../engine/kernel/index.ts";
 import { drawEpisodes, planOfFault, startUsOf } from "../teaching/labs/model/episodes.ts";
 import {
@@ -145,14 +146,14 @@ function stageOf(given: StageDefinition, lab: Sizes): Stage {
     wholeNumber(`defineLab: ${name} of the stage ${id}`, value, min, max);
   const servers = whole("servers", given.servers ?? lab.servers ?? 3, 1, 15);
   const clients = whole("clients", given.clients ?? lab.clients ?? 1, 1, 15);
-  const names = Array.from({ length: servers + clients }, (_, index) => `n${index + 1}`);
+  const names = Array.from({ length: servers + clients }, (_, index) => nodeName(index));
   need(faults === undefined || typeof faults === "function", `faults of the stage ${id} must be a function`);
   needDistinct(`in the config of the stage ${id}, the key`, [...CONFIG_KEYS, ...Object.keys(config)]);
   const layout = {
     stage: id,
     servers: names.slice(0, servers),
     clients: names.slice(servers),
-    labNode: `n${names.length + 1}`,
+    labNode: nodeName(names.length),
     durationMs: whole("durationMs", given.durationMs ?? lab.durationMs ?? 3_000, 1, 60_000),
     parameters: { ...config, ...parameters },
   };

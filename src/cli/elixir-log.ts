@@ -2,6 +2,7 @@
 
 import { narrate } from "../analysis/narration/narrate.ts";
 import type { Run } from "../analysis/run/run.ts";
+import { nodeName } from "../engine/base/index.ts";
 import { namesOf } from "../host/views/names.ts";
 
 const LINES_MAX = 200;
@@ -25,7 +26,7 @@ export async function printLog(
     if (!isOutput && (told === undefined || told.importance < 2)) return;
     if (++count > LINES_MAX && !isVerbose) return;
     const text = told?.text ?? outputTextOf(event.data).replace(/^\n\d\d:\d\d:\d\d\.\d{3} |\n$/g, "");
-    const head = `${(event.atUs / 1e6).toFixed(3).padStart(7)} s n${event.node + 1}  `;
+    const head = `${(event.atUs / 1e6).toFixed(3).padStart(7)} s ${nodeName(event.node)}  `;
     write(`${head}${printable(text).replaceAll("\n", `\n${" ".repeat(head.length)}`)}\n`);
   };
   return () => {

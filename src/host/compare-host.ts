@@ -10,6 +10,7 @@ import { differenceOf } from "../analysis/compare/difference.ts";
 import { type Divergence, Lockstep } from "../analysis/compare/divergence.ts";
 import { firstFieldDifference } from "../analysis/compare/field-difference.ts";
 import type { Run } from "../analysis/run/run.ts";
+import { nodeName } from "../engine/base/index.ts";
 import { changeFeatures } from "./change-features.ts";
 import type {
   CompareApi,
@@ -153,7 +154,7 @@ function factsOf(a: Run, b: Run, divergence: Divergence | undefined): Divergence
   const { atUs, node, common } = divergence;
   return {
     atUs,
-    node: `n${node + 1}`,
+    node: nodeName(node),
     a: divergence.a === undefined ? null : eventRow(a.world.nodes, divergence.a),
     b: divergence.b === undefined ? null : eventRow(b.world.nodes, divergence.b),
     field: divergence.a && divergence.b && firstFieldDifference(divergence.a.payload, divergence.b.payload),

@@ -5,7 +5,7 @@
  * Invariants: it draws only from the given stream, and only reads the world.
  */
 
-import type { Prng } from "../../engine/base/index.ts";
+import { nodeName, type Prng } from "../../engine/base/index.ts";
 import type { Node, Process } from "../../engine/kernel/index.ts";
 import type { TargetKind } from "../../engine/world/faults/action-spec.ts";
 import { bridge, chain, deafOrMute, majoritiesRing } from "../../engine/world/faults/partition-shapes.ts";
@@ -49,8 +49,8 @@ function aimAtLink(world: World, prng: Prng): string {
   const count = world.nodes.length;
   const a = prng.nextBelow(count);
   const b = (a + 1 + prng.nextBelow(count - 1)) % count;
-  if (prng.nextBelow(3) === 0) return `n${a + 1}>n${b + 1}`;
-  return `n${Math.min(a, b) + 1}-n${Math.max(a, b) + 1}`;
+  if (prng.nextBelow(3) === 0) return `${nodeName(a)}>${nodeName(b)}`;
+  return `${nodeName(Math.min(a, b))}-${nodeName(Math.max(a, b))}`;
 }
 
 /** Never picks a node's root process: its exit crashes the node, which is a separate fault. */

@@ -8,6 +8,7 @@
  * Source: invariants R23, V12, N11, S2, S3 and Z4.
  */
 
+import { nodeName } from "../../engine/base/index.ts";
 import type { Node } from "../../engine/kernel/index.ts";
 import { type Action, describeAction } from "../../engine/world/input.ts";
 import { QUEUE_MAX_US } from "../../engine/world/link-bandwidth.ts";
@@ -191,9 +192,9 @@ function aboutLogs(world: World): readonly Complaint[] {
     .filter((server) => server.commitIndex < leader.commitIndex)
     .map(({ node, commitIndex }) => ({
       checker: "converges_logs",
-      key: `n${node + 1} at ${commitIndex}`,
+      key: `${nodeName(node)} at ${commitIndex}`,
       graceUs: catchUpUs(world, node),
-      text: `n${node + 1} stays at ${commitIndex} committed entries; the leader has ${leader.commitIndex}`,
+      text: `${nodeName(node)} stays at ${commitIndex} committed entries; the leader has ${leader.commitIndex}`,
     }));
 }
 

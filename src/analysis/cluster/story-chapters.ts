@@ -1,5 +1,6 @@
 /** The chapters that belong to one kind of fault or cure: a node's return, a restart, a hang and a Byzantine vote. */
 
+import { nodeName } from "../../engine/base/index.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import {
   after,
@@ -65,7 +66,7 @@ const RESTART_US = 3_000_000;
 export function restart(telling: Telling): Chapter {
   const { note, picture } = telling;
   const event = restartOf(telling);
-  const steps = [step("recovery", event, "Restart", ({ node }) => `Restarted on n${node + 1}`)];
+  const steps = [step("recovery", event, "Restart", ({ node }) => `Restarted on ${nodeName(node)}`)];
   const deed =
     event?.name === "otp.child_restarted" ? "Its supervisor restarted it" : "The cluster started a new copy";
   if (event !== undefined) return { steps, text: `${deed} ${after(telling, event)}.`, tone: "good" };
@@ -88,7 +89,7 @@ export function hang(telling: Telling): Chapter {
   const steps = [
     ...(isAgent ? [] : [step("detection", failed, "Health check fails", () => "Health check failed")]),
     step("detection", killed, "Monitor kills it", () => "Killed by the monitor"),
-    step("recovery", restarted, "Restart", ({ node }) => `Restarted on n${node + 1}`),
+    step("recovery", restarted, "Restart", ({ node }) => `Restarted on ${nodeName(node)}`),
   ];
   if (restarted !== undefined)
     return { steps, text: `It was killed and restarted ${after(telling, restarted)}.`, tone: "good" };

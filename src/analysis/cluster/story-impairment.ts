@@ -3,6 +3,7 @@
  * cure. No step is promised: the story line shows those that have happened.
  */
 
+import { nodeName } from "../../engine/base/index.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import type { ActionSet } from "../../engine/world/faults/action-set.ts";
 import { type Action, describeAction } from "../../engine/world/input.ts";
@@ -110,7 +111,7 @@ function declaredSteps(telling: Telling): Chapter | undefined {
 /** Whether the event is on a node that the fault names. A fault that names none may show anywhere. */
 function isOnTarget({ note }: Telling, { node }: DomainEvent): boolean {
   const names: readonly string[] = (note.pid ?? note.record.action.target).match(/\bn\d+\b/g) ?? [];
-  return names.length === 0 || names.includes(`n${node + 1}`);
+  return names.length === 0 || names.includes(nodeName(node));
 }
 
 function healthCheck(telling: Telling, isCure: boolean): Chapter | undefined {
@@ -118,7 +119,7 @@ function healthCheck(telling: Telling, isCure: boolean): Chapter | undefined {
     (one) => isOnTarget(telling, one) && (one.data.status === "healthy") === isCure,
   );
   if (event === undefined) return undefined;
-  const text = `On n${event.node + 1}, ${event.data.service} was reported ${event.data.status} ${after(telling, event)}`;
+  const text = `On ${nodeName(event.node)}, ${event.data.service} was reported ${event.data.status} ${after(telling, event)}`;
   const { atUs } = event;
   return isCure
     ? { steps: [{ label: "Health check passed", atUs, kind: "recovery" }], text: `${text}.`, tone: "good" }
@@ -139,7 +140,7 @@ function restarts(telling: Telling): Chapter | undefined {
       : `, and ${more.length} more ${more.length === 1 ? "restart" : "restarts"} followed`;
   return {
     steps: [{ label: `${id} restarted`, atUs: first.atUs, kind: "recovery" }],
-    text: `On n${first.node + 1}, ${id} was restarted ${after(telling, first)}${others}.`,
+    text: `On ${nodeName(first.node)}, ${id} was restarted ${after(telling, first)}${others}.`,
     tone: "good",
   };
 }

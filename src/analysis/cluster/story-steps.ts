@@ -1,5 +1,6 @@
 /** The parts that stories of different faults share: their type, an election, and a failover. */
 
+import { nodeName } from "../../engine/base/index.ts";
 import type { EventName } from "../../engine/kernel/index.ts";
 import { type DomainEvent, eventsNamed } from "../../engine/world/domain-log.ts";
 import type { OutcomeTone } from "../../engine/world/messages.ts";
@@ -72,7 +73,7 @@ export function after({ note }: Telling, { atUs }: DomainEvent): string {
 }
 
 export function nodesText(nodes: readonly number[]): string {
-  const names = [...new Set(nodes)].sort((a, b) => a - b).map((node) => `n${node + 1}`);
+  const names = [...new Set(nodes)].sort((a, b) => a - b).map(nodeName);
   return names.length > 2 ? `${names.length} nodes` : names.join(" and ");
 }
 
@@ -100,11 +101,11 @@ export function election(telling: Telling): Chapter | undefined {
       (name === "raft.pre_vote_started" || name === "raft.election_started") && !nodes[node]?.isCutOff,
   );
   const steps = [
-    step("election", timeout, "Election timeout", ({ node }) => `Timeout on n${node + 1}`),
-    step("election", elected, "New leader", ({ node }) => `n${node + 1} elected`),
+    step("election", timeout, "Election timeout", ({ node }) => `Timeout on ${nodeName(node)}`),
+    step("election", elected, "New leader", ({ node }) => `${nodeName(node)} elected`),
   ];
   if (elected !== undefined) {
-    const text = `n${elected.node + 1} was elected leader ${after(telling, elected)}.`;
+    const text = `${nodeName(elected.node)} was elected leader ${after(telling, elected)}.`;
     return { steps: timeout === undefined ? steps.slice(1) : steps, text, tone: "good" };
   }
   const able = nodes.filter(({ isCutOff }) => !isCutOff);

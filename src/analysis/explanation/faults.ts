@@ -4,10 +4,10 @@
  * Invariant: a fault is named only if it was in force at the time, on the nodes, link or process in question.
  */
 
+import { nodeName } from "../../engine/base/index.ts";
 import type { Outage } from "../../engine/world/connections.ts";
 import { type Action, isSameAction } from "../../engine/world/faults/action.ts";
 import { parseWays } from "../../engine/world/faults/targets.ts";
-import { nodeText } from "../narration/facts.ts";
 import type { InputNote } from "../run/input-note.ts";
 import { type Cause, lastOf, type Past } from "./past.ts";
 
@@ -32,7 +32,7 @@ const STALLS_PROCESS = ["suspend_process", "hang_process", "flood_process", "lim
 /** Of faults that silence a node for certain, one that is still in force and began first; else one that makes silence likely. */
 export function faultBehind(past: Past, silence: Silence): Cause | undefined {
   const { silent, observer, atUs, process } = silence;
-  const ends = [nodeText(silent), nodeText(observer)];
+  const ends = [nodeName(silent), nodeName(observer)];
   const outages = outagesAround(past, silence).filter(({ isOver }) => !isOver);
   const certain = (untilUs: number): Cause | undefined => {
     const pauses = inForce(
@@ -81,7 +81,7 @@ export function faultOfProcess(
 ): number | undefined {
   const isAboutIt = ({ pid, processLabel, record }: InputNote): boolean =>
     (processLabel === name || record.action.target.endsWith(`:${name}`)) &&
-    (node === undefined || pid?.startsWith(`<${nodeText(node)}.`) === true);
+    (node === undefined || pid?.startsWith(`<${nodeName(node)}.`) === true);
   const stalls = inForce(past, [atUs - AFTERMATH_US, atUs], ({ kind }) => STALLS_PROCESS.includes(kind));
   const kills = past.run.notes.filter(
     ({ record }) =>
@@ -100,7 +100,7 @@ export function cureBehind(past: Past, silence: Silence): number | undefined {
   const resumed = past.run.notes.findLast(
     ({ record }) =>
       record.action.kind === "resume_node" &&
-      record.action.target === nodeText(silent) &&
+      record.action.target === nodeName(silent) &&
       record.atUs <= atUs,
   );
   const [newest] = [
@@ -128,7 +128,7 @@ function endOf({ run }: Past, outage: Outage): number {
 
 function isOnLink({ run }: Past, target: string, { silent, observer }: Silence): boolean {
   const ways = parseWays(target, run.world.nodes.length);
-  if (ways === undefined) return [nodeText(silent), nodeText(observer), "network"].includes(target);
+  if (ways === undefined) return [nodeName(silent), nodeName(observer), "network"].includes(target);
   return ways.some((way) => way.includes(silent) && way.includes(observer));
 }
 

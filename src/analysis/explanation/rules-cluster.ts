@@ -1,8 +1,8 @@
 /** The causes of elections, suspicion and failover. */
 
-import { SECOND_US } from "../../engine/base/index.ts";
+import { nodeName, SECOND_US } from "../../engine/base/index.ts";
 import { type DomainEvent, type FieldValues, isNamed } from "../../engine/world/domain-log.ts";
-import { nodeText, numberOf, textOf } from "../narration/facts.ts";
+import { numberOf, textOf } from "../narration/facts.ts";
 import { cureBehind, faultAround, faultBehind } from "./faults.ts";
 import {
   type Cause,
@@ -43,7 +43,7 @@ const electionStarted: Rule<"raft.election_started"> = (event, past) => {
   const order = past.run.notes.findLast(
     ({ record }) =>
       ["campaign", "transfer_leadership"].includes(record.action.kind) &&
-      record.action.target === nodeText(node) &&
+      record.action.target === nodeName(node) &&
       record.atUs <= atUs &&
       record.atUs > atUs - SECOND_US,
   );

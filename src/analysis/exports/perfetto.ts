@@ -10,6 +10,7 @@
  * - Events stand in order of time, causes before effects; an arrow's ends stand right after the slices they belong to.
  */
 
+import { nodeName } from "../../engine/base/index.ts";
 import { EVENT_KIND, type EventId, INPUT_NODE, type TraceRecord } from "../../engine/kernel/index.ts";
 import { ENGINE_VERSION } from "../../engine/world/engine.ts";
 import { describeAction } from "../../engine/world/input.ts";
@@ -73,7 +74,7 @@ function threadNames(records: readonly TraceRecord[], names: ProcessNames): Trac
     const tid = tidOf(node, actor);
     if (seen.has(tid)) continue;
     seen.add(tid);
-    const name = actor === 0 ? `node n${node + 1} itself` : names(node, actor);
+    const name = actor === 0 ? `node ${nodeName(node)} itself` : names(node, actor);
     events.push(metadata(pidOf(node), tid, "thread_name", { name }));
     events.push(metadata(pidOf(node), tid, "thread_sort_index", { sort_index: actor }));
   }

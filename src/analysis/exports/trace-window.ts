@@ -9,6 +9,7 @@
  * - An event's cause may lie before the window; code that follows causes must handle that.
  */
 
+import { nodeName } from "../../engine/base/index.ts";
 import type { TraceRecord } from "../../engine/kernel/index.ts";
 import { EVENT_KIND, formatTerm } from "../../engine/kernel/index.ts";
 import { readTree } from "../../engine/world/read-tree.ts";
@@ -62,7 +63,7 @@ export function processNames(world: World, records: readonly TraceRecord[]): Pro
     }
   }
   return (node, serial) => {
-    const pid = `<n${node + 1}.${serial}>`;
+    const pid = `<${nodeName(node)}.${serial}>`;
     const name = known.get(eventKey(node, serial));
     return name === undefined ? pid : `${name} ${pid}`;
   };

@@ -1,5 +1,6 @@
 /** Describes a trace record at the operator level, for the event log, chains of causes and exports. */
 
+import { nodeName } from "../../engine/base/index.ts";
 import {
   EVENT_KIND,
   type EventKind,
@@ -68,15 +69,15 @@ export function describeRecord(record: TraceRecord, messages?: Messages): string
     case EVENT_KIND.timer_fired:
       return `timer fired: ${what}`;
     case EVENT_KIND.net_sent:
-      return `sent to n${record.peerNode + 1}: ${what}`;
+      return `sent to ${nodeName(record.peerNode)}: ${what}`;
     case EVENT_KIND.net_lost:
-      return `lost in transit to n${record.peerNode + 1}: ${what}`;
+      return `lost in transit to ${nodeName(record.peerNode)}: ${what}`;
     case EVENT_KIND.node_down:
       return record.peerNode === record.node
         ? "node crashed"
-        : `lost the connection to n${record.peerNode + 1}`;
+        : `lost the connection to ${nodeName(record.peerNode)}`;
     case EVENT_KIND.node_up:
-      return `connected to n${record.peerNode + 1}`;
+      return `connected to ${nodeName(record.peerNode)}`;
     case EVENT_KIND.limit:
       return `hit its ${what} limit`;
     case EVENT_KIND.input:

@@ -33,7 +33,3 @@ export function spanText(us: number): string {
   if (us < 1_000_000) return `${Number((us / 1_000).toPrecision(3))} ms`;
   return `${Number((us / 1_000_000).toPrecision(3))} s`;
 }
-
-export function nodeText(index: number): string {
-  return `n${index + 1}`;
-}

@@ -1,11 +1,12 @@
 /** The outcome of an action for Raft leadership: the next leader and the time it took, or no change. */
 
+import { nodeName } from "../../engine/base/index.ts";
 import type { EventName } from "../../engine/kernel/index.ts";
 import { type DomainEvent, isNamed } from "../../engine/world/domain-log.ts";
 import type { World } from "../../engine/world/world.ts";
 import { readLeader } from "../../platform/foundation/consensus/index.ts";
 import type { InputNote } from "../run/input-note.ts";
-import { nodeText, numberOf, spanText, textOf } from "./facts.ts";
+import { numberOf, spanText, textOf } from "./facts.ts";
 import { electedLeader } from "./outcome-election.ts";
 import { replacedText } from "./outcome-log.ts";
 import { faultTone, majorityText } from "./outcome-majority.ts";
@@ -34,7 +35,7 @@ export function leaderLost(
   if (elected === undefined) return waiting(say("no_heartbeat", { lost }));
   const after = spanText(elected.atUs - note.record.atUs);
   const text = say("new_leader", {
-    node: nodeText(elected.node),
+    node: nodeName(elected.node),
     term: textOf(elected, "term"),
     after,
     cause,
@@ -44,7 +45,7 @@ export function leaderLost(
     .filter(isNamed("otp.child_restarted"))
     .find((event) => textOf(event, "previous") === note.pid);
   const restart =
-    restarted === undefined ? "" : ` ${say("leader_restarted", { node: nodeText(restarted.node) })}`;
+    restarted === undefined ? "" : ` ${say("leader_restarted", { node: nodeName(restarted.node) })}`;
   return { ...final(text + restart + placement, isNode ? "warning" : "good"), eventAtUs: elected.atUs };
 }
 
@@ -83,16 +84,16 @@ export function stoodForElection(
     const leader = readLeader(world.nodes);
     const isOver = world.nowUs > note.record.atUs + VOTED_WITHIN_US;
     if (leader === undefined || !isOver) return waiting(say("asks_for_votes", { node }));
-    const leads = nodeText(leader.node);
+    const leads = nodeName(leader.node);
     return leads === node
       ? final(say("still_leads", { node }))
       : final(say("not_elected", { node, leader: leads }), "warning");
   }
   const after = spanText(elected.atUs - note.record.atUs);
-  const won = say("won", { node: nodeText(elected.node), term: textOf(elected, "term"), after });
+  const won = say("won", { node: nodeName(elected.node), term: textOf(elected, "term"), after });
   return final(
     `${won}${replacedText(world, note, say)}`,
-    nodeText(elected.node) === node ? "good" : "neutral",
+    nodeName(elected.node) === node ? "good" : "neutral",
   );
 }
 
@@ -110,7 +111,7 @@ export function leadershipText(
   if (note.leaderNode === undefined || leader === undefined) return "";
   const elected = electedLeader(world);
   if (elected === undefined) return ` ${sinceThen(leader, events, "raft.leader_elected", say)}`;
-  const ofLog = elected.node === leader.node ? "" : ` ${say("leads_log", { node: nodeText(leader.node) })}`;
+  const ofLog = elected.node === leader.node ? "" : ` ${say("leads_log", { node: nodeName(leader.node) })}`;
   return ` ${sinceThen(elected, events, "election.leader_elected", say)}${ofLog}`;
 }
 
@@ -121,7 +122,7 @@ function sinceThen(
   say: Say,
 ): string {
   const times = events.filter(({ name }) => name === election).length;
-  const node = nodeText(leader.node);
+  const node = nodeName(leader.node);
   if (times === 0) return say("still_leads", { node });
   const often = times === 1 ? say("once", {}) : say("times", { times });
   return say("leads_now", { node, term: leader.term, often });

@@ -1,11 +1,12 @@
 /** The outcome of a network partition: the leader still commits, another node leads, or two do. */
 
+import { nodeName } from "../../engine/base/index.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import { clusterNodes } from "../../engine/world/scenario.ts";
 import type { World } from "../../engine/world/world.ts";
 import { readConfiguration, readQuorum } from "../../platform/foundation/consensus/index.ts";
 import type { InputNote } from "../run/input-note.ts";
-import { nodeText, spanText, textOf } from "./facts.ts";
+import { spanText, textOf } from "./facts.ts";
 import { leadershipText, nextLeader } from "./outcome-cluster.ts";
 import { electedLeader, rivalsText } from "./outcome-election.ts";
 import { faultTone, majorityText } from "./outcome-majority.ts";
@@ -30,10 +31,10 @@ export function cut(world: World, note: InputNote, events: readonly DomainEvent[
   const quorum = readQuorum(world);
   const elected = nextLeader(note, events);
   if (quorum === undefined || note.leaderNode === undefined) return told(majorityText(world, say));
-  const leader = nodeText(note.leaderNode);
+  const leader = nodeName(note.leaderNode);
   if (elected !== undefined && elected.node !== note.leaderNode) {
     const after = spanText(elected.atUs - note.record.atUs);
-    const [node, term] = [nodeText(elected.node), textOf(elected, "term")];
+    const [node, term] = [nodeName(elected.node), textOf(elected, "term")];
     return told(say("new_leader_after_cut", { leader, node, term, after }));
   }
   if (quorum.centre === note.leaderNode) return told(majorityText(world, say));
@@ -83,7 +84,7 @@ function linksCutAt({ outages, inputs }: World, atUs: number): readonly Link[] {
 }
 
 function linkText([a, b]: Link): string {
-  return `${nodeText(a)}-${nodeText(b)}`;
+  return `${nodeName(a)}-${nodeName(b)}`;
 }
 
 /** The two groups of nodes, if the links are exactly those between them. */

@@ -1,10 +1,11 @@
 /** The outcome of losing the leader where an election service, not Raft, chooses it. */
 
+import { nodeName } from "../../engine/base/index.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import type { World } from "../../engine/world/world.ts";
 import { type ElectionView, readElectionOn } from "../../platform/foundation/election/index.ts";
 import type { InputNote } from "../run/input-note.ts";
-import { nodeText, numberOf, spanText, textOf } from "./facts.ts";
+import { numberOf, spanText, textOf } from "./facts.ts";
 import { faultTone, majorityText } from "./outcome-majority.ts";
 import { placementText } from "./outcome-placement.ts";
 import { final, listed, type OutcomeText, waiting } from "./outcome-text.ts";
@@ -34,7 +35,7 @@ export function electedLost(
   const elected = events.find((event) => event.name === "election.leader_elected");
   if (elected === undefined) return waiting(say("no_heartbeat", { lost }));
   const after = spanText(elected.atUs - note.record.atUs);
-  const [node, term] = [nodeText(elected.node), textOf(elected, "term")];
+  const [node, term] = [nodeName(elected.node), textOf(elected, "term")];
   const text = say("new_elected", { node, term, after, cause: say(cause, { node: target }) });
   return { ...final(text + placement, faultTone(world)), eventAtUs: elected.atUs };
 }

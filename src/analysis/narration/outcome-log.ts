@@ -3,6 +3,7 @@
  * overwritten.
  */
 
+import { nodeName } from "../../engine/base/index.ts";
 import { isTagged } from "../../engine/kernel/index.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import { clusterNodes } from "../../engine/world/scenario.ts";
@@ -17,7 +18,7 @@ import {
   readServer,
 } from "../../platform/foundation/consensus/index.ts";
 import type { InputNote } from "../run/input-note.ts";
-import { nodeText, numberOf, spanText } from "./facts.ts";
+import { numberOf, spanText } from "./facts.ts";
 import { majorityText } from "./outcome-majority.ts";
 import { final, listed, type OutcomeText, waiting } from "./outcome-text.ts";
 import type { Say } from "./say-outcome.ts";
@@ -67,7 +68,7 @@ export function replacedText(world: World, note: InputNote, say: Say): string {
   });
   const [widest] = replaced.sort((a, b) => b.nodes.length - a.nodes.length);
   if (widest === undefined) return "";
-  const node = nodeText(leader.node);
+  const node = nodeName(leader.node);
   const isOnMost = widest.nodes.length * 2 > clusterNodes(world).length;
   if (replaced.length > 1 && !isOnMost) return ` ${say("replaced_many", { entries: replaced.length, node })}`;
   const { index, term, nodes } = widest;

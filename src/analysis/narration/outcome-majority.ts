@@ -1,5 +1,6 @@
 /** Says which nodes still form a majority after a crash or partition. */
 
+import { nodeName } from "../../engine/base/index.ts";
 import { clusterNodes } from "../../engine/world/scenario.ts";
 import type { World } from "../../engine/world/world.ts";
 import {
@@ -7,7 +8,6 @@ import {
   readQuorum,
   readQuorumStatus,
 } from "../../platform/foundation/consensus/index.ts";
-import { nodeText } from "./facts.ts";
 import { listed } from "./outcome-text.ts";
 import type { Say } from "./say-outcome.ts";
 
@@ -22,7 +22,7 @@ export function majorityText(world: World, say: Say): string {
   const quorum = readQuorum(world);
   if (quorum === undefined) return say("no_majority", { all });
   const { members, centre } = quorum;
-  if (members.length === all) return say("reaches_all", { node: nodeText(centre) });
+  if (members.length === all) return say("reaches_all", { node: nodeName(centre) });
   return say("majority", { nodes: listed(members, say), count: members.length, all });
 }
 

@@ -1,5 +1,6 @@
 /** The outcome of killing a process: its supervisor restarts it, leaves it, or gives up, or the cluster places it again. */
 
+import { nodeName } from "../../engine/base/index.ts";
 import { formatTerm, Pid } from "../../engine/kernel/index.ts";
 import { readSupervisor } from "../../engine/otp/index.ts";
 import { type DomainEvent, isNamed } from "../../engine/world/domain-log.ts";
@@ -33,7 +34,7 @@ export function processKilled(
   const copy = events.filter(isNamed("placement.copy_started")).find((event) => textOf(event, "id") === name);
   if (copy !== undefined) {
     const time = spanText(copy.atUs - note.record.atUs);
-    return final(say("placed_again", { name, node: `n${copy.node + 1}`, time }), "good");
+    return final(say("placed_again", { name, node: nodeName(copy.node), time }), "good");
   }
   const gone = events
     .filter(isNamed("otp.child_terminated"))

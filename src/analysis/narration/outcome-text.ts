@@ -1,7 +1,7 @@
 /** The result type of outcome sentences, and helpers that they share. */
 
+import { nodeName } from "../../engine/base/index.ts";
 import type { OutcomeTone } from "../../engine/world/messages.ts";
-import { nodeText } from "./facts.ts";
 import type { Say } from "./say-outcome.ts";
 import type { NameOf } from "./template.ts";
 
@@ -31,7 +31,7 @@ export const waiting = (text: string): OutcomeText => ({ text, pending: true });
 
 /** "n1", "n1 and n2", "n1, n2 and n3". */
 export function listed(nodes: readonly (number | { readonly index: number })[], say: Say): string {
-  const names = nodes.map((node) => nodeText(typeof node === "number" ? node : node.index));
+  const names = nodes.map((node) => nodeName(typeof node === "number" ? node : node.index));
   if (names.length < 2) return names.join("");
   return say("and", { some: names.slice(0, -1).join(", "), last: names.at(-1) ?? "" });
 }

@@ -4,6 +4,7 @@
  * Invariant: only events that answer this request are credited to it. Once a proposal is open it is followed by its id.
  */
 
+import { nodeName } from "../../engine/base/index.ts";
 import { type DomainEvent, type EventWith, isNamed } from "../../engine/world/domain-log.ts";
 import { clusterNodes } from "../../engine/world/scenario.ts";
 import type { World } from "../../engine/world/world.ts";
@@ -17,7 +18,7 @@ import {
 } from "../../platform/mabeam/variables/index.ts";
 import { REFUSALS_KEPT } from "../run/input-effects.ts";
 import type { InputNote } from "../run/input-note.ts";
-import { nodeText, numberOf, reasonOf, spanText, textOf } from "./facts.ts";
+import { numberOf, reasonOf, spanText, textOf } from "./facts.ts";
 import { final, type OutcomeText, waiting } from "./outcome-text.ts";
 import {
   answersTo,
@@ -178,7 +179,7 @@ function onItsWay(world: World, note: InputNote, say: Say): string {
     leader === quorum?.centre &&
     reachedFrom(world, taker.index).length * 2 > clusterNodes(world).length
   )
-    return say("proposal_cut_off", { variable, node: taker.name, leader: nodeText(leader) });
+    return say("proposal_cut_off", { variable, node: taker.name, leader: nodeName(leader) });
   return say("proposal_stuck", { variable, node: taker.name });
 }
 

@@ -1,5 +1,6 @@
 /** Describes a trace record at any narration level, for the event log, chains of causes and screen readers. */
 
+import { nodeName } from "../../engine/base/index.ts";
 import {
   EVENT_KIND,
   type EventKind,
@@ -10,7 +11,6 @@ import {
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import type { Messages } from "../../engine/world/messages.ts";
 import { describeRecord, KIND_NAMES } from "./describe-record.ts";
-import { nodeText } from "./facts.ts";
 import { isNovice, type Level, languageOf } from "./language.ts";
 import { tellEvent } from "./narrate.ts";
 import { subjectOf } from "./subjects.ts";
@@ -38,8 +38,8 @@ function rawText(record: TraceRecord): string {
   const { node, seq, actor, peer, peerNode, cause, payload } = record;
   const kind = KIND_NAMES[record.kind].replaceAll(" ", "_");
   const parts = [eventIdText(node, seq), kind];
-  if (actor !== 0) parts.push(`<n${node + 1}.${actor}>`);
-  if (peer !== 0) parts.push(`peer <n${peerNode + 1}.${peer}>`);
+  if (actor !== 0) parts.push(`<${nodeName(node)}.${actor}>`);
+  if (peer !== 0) parts.push(`peer <${nodeName(peerNode)}.${peer}>`);
   if (cause !== undefined && cause.seq > 0)
     parts.push(`cause ${cause.node === 0xffff ? `input#${cause.seq}` : eventIdText(cause.node, cause.seq)}`);
   return `${parts.join(" ")} ${formatTerm(payload, RAW_TERM)}`;
@@ -47,10 +47,10 @@ function rawText(record: TraceRecord): string {
 
 type Tell = (record: TraceRecord) => string;
 
-const to = ({ peerNode }: TraceRecord): string => nodeText(peerNode);
+const to = ({ peerNode }: TraceRecord): string => nodeName(peerNode);
 
 const NOVICE: Readonly<Record<EventKind, Tell>> = {
-  [EVENT_KIND.boot]: ({ node }) => `node ${nodeText(node)} was started`,
+  [EVENT_KIND.boot]: ({ node }) => `node ${nodeName(node)} was started`,
   [EVENT_KIND.spawned]: () => "was started as a new process",
   [EVENT_KIND.message]: (record) => `processed ${subjectOf(record.payload, "en")}`,
   [EVENT_KIND.resumed]: () => "began its work",

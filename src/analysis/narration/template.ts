@@ -1,9 +1,10 @@
 /** Fills a message template with the fields of an event. The syntax is documented at `Template`. */
 
+import { nodeName } from "../../engine/base/index.ts";
 import { formatTerm, Pid, type Term } from "../../engine/kernel/index.ts";
 import type { AnyEvent } from "../../engine/world/domain-log.ts";
 import type { Template } from "../../engine/world/messages.ts";
-import { field, nodeText, spanText } from "./facts.ts";
+import { field, spanText } from "./facts.ts";
 
 /** Returns the display name of a process. */
 export type NameOf = (pid: Pid) => string;
@@ -37,10 +38,10 @@ function isHollow(part: string, event: AnyEvent): boolean {
 }
 
 function fieldText(event: AnyEvent, name: string, how: string | undefined, nameOf: NameOf): string {
-  if (name === "node") return nodeText(event.node);
+  if (name === "node") return nodeName(event.node);
   if (name === "settings") return settingsText(event);
   const value = field(event, name);
-  if (value instanceof Pid && how === "node") return nodeText(value.node);
+  if (value instanceof Pid && how === "node") return nodeName(value.node);
   if (value instanceof Pid) return pidText(value, event, name, nameOf);
   if (value === undefined || value === null) return "?";
   if (typeof value === "number") return numberText(value, name, how);
@@ -57,7 +58,7 @@ function pidText(pid: Pid, event: AnyEvent, name: string, nameOf: NameOf): strin
 
 function numberText(value: number, name: string, how: string | undefined): string {
   if (how === "percent") return `${three(100 * value)}%`;
-  if (how === "node") return nodeText(value);
+  if (how === "node") return nodeName(value);
   if (how === "nats") return `${three(value * 1e-6)} nats`;
   if (name.endsWith("Us")) return spanText(value);
   const number = plainNumber(value);

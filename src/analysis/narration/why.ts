@@ -4,6 +4,7 @@
  * Invariant: the causes of an event never change, so a chain only grows.
  */
 
+import { nodeName } from "../../engine/base/index.ts";
 import type { EventId, Node, TraceRecord } from "../../engine/kernel/index.ts";
 import { INPUT_NODE } from "../../engine/kernel/index.ts";
 
@@ -54,7 +55,7 @@ export function whyChain(nodes: readonly Node[], event: EventId): WhyChain {
 
 /** "n1#2041". */
 export function eventIdText(node: number, seq: number): string {
-  return `n${node + 1}#${seq}`;
+  return `${nodeName(node)}#${seq}`;
 }
 
 export function parseEventId(text: string): EventId | undefined {

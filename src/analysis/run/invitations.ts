@@ -1,5 +1,6 @@
 /** The first action that the page suggests in a scenario, and the suggestions that several scenarios share. */
 
+import { nodeName } from "../../engine/base/index.ts";
 import type { Action } from "../../engine/world/faults/action.ts";
 import type { World } from "../../engine/world/world.ts";
 import { readLeader } from "../../platform/foundation/consensus/index.ts";
@@ -25,7 +26,7 @@ export const inviteToKillLeader: Invite = ({ nodes }, say) => {
   const leader = readLeader(nodes);
   if (leader === undefined) return undefined;
   return {
-    target: `n${leader.node + 1}`,
+    target: nodeName(leader.node),
     label: say("invite_kill_leader", {}),
     action: { kind: "kill_process", target: leader.process.pid.toString(), reason: "kill" },
   };
@@ -35,8 +36,8 @@ export const inviteToCutMinority: Invite = ({ nodes, network }, say) => {
   const leader = readLeader(nodes);
   const isCut = nodes.some((a) => nodes.some((b) => a !== b && network.isCut(a.index, b.index)));
   if (leader === undefined || isCut) return undefined;
-  const node = `n${leader.node + 1}`;
-  const other = `n${((leader.node + 1) % nodes.length) + 1}`;
+  const node = nodeName(leader.node);
+  const other = nodeName((leader.node + 1) % nodes.length);
   return {
     target: node,
     label: say("invite_cut_off", { node, other }),

@@ -5,6 +5,7 @@
  * the run loses all its marks.
  */
 
+import { nodeName } from "../../engine/base/index.ts";
 import type { Pid } from "../../engine/kernel/index.ts";
 import type { ByEvent, DomainEvent } from "../../engine/world/domain-log.ts";
 import type { ActionSet } from "../../engine/world/faults/action-set.ts";
@@ -47,7 +48,7 @@ export function markOfEvent(
   const kind = KINDS[event.name];
   if (narration === undefined || (kind === undefined && narration.importance < 3)) return undefined;
   return {
-    id: `n${event.node + 1}#${event.seq}`,
+    id: `${nodeName(event.node)}#${event.seq}`,
     atUs: event.atUs,
     kind: kind ?? "alert",
     text: narration.text,

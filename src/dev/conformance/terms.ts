@@ -5,6 +5,7 @@
  * boxed terms. What the language hides (stacks, call records, child records) is recognised here.
  */
 
+import { nodeName } from "../../engine/base/index.ts";
 import { Pid, Ref, type Term } from "../../engine/kernel/index.ts";
 import {
   BINARY,
@@ -28,7 +29,7 @@ export interface Naming {
 export const JSON_MARK = "$json";
 /** Gives the node a name that no scenario uses as an atom. */
 export const NODE_INDEX = 776;
-const NODE_NAME = `n${NODE_INDEX + 1}`;
+const NODE_NAME = nodeName(NODE_INDEX);
 
 export function decodeTerm(json: Json | undefined, naming: Naming): Term {
   if (Array.isArray(json)) return listTerm(json.map((item) => decodeTerm(item, naming)));

@@ -1,5 +1,6 @@
 /** Who started each process of a node, and at which line. It only reads the node. */
 
+import { nodeName } from "../../engine/base/index.ts";
 import type { Node, Process } from "../../engine/kernel/index.ts";
 import { isSupervisor, serverModuleOf } from "../../engine/otp/index.ts";
 import { isLibraryModule } from "../runtime/modules.ts";
@@ -26,7 +27,7 @@ export interface ProcessRecord {
 
 const TEST_LABELS = /^(test|setup_all|on_exit)$/;
 
-export const pidOf = ({ pid }: Process): string => `<n${pid.node + 1}.${pid.serial}>`;
+export const pidOf = ({ pid }: Process): string => `<${nodeName(pid.node)}.${pid.serial}>`;
 
 /** Its registered name, or what it is. */
 export function nameOf(process: Process): string {

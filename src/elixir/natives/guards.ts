@@ -1,5 +1,6 @@
 /** The built-in functions that guards may use, under their names in `Kernel`, `:erlang` and `Bitwise`. */
 
+import { nodeName } from "../../engine/base/index.ts";
 import type { Term } from "../../engine/kernel/index.ts";
 import { argumentError, badArgument, raiseMessage, raiseNoProcess } from "../runtime/errors.ts";
 import { inspected } from "../runtime/execution.ts";
@@ -44,7 +45,7 @@ function binaryPart(whole: Term, start: Term, length: Term): Term {
 /** The nodes of a cluster are `:n1`, `:n2` and so on. That of a script or a test has its own name. */
 function nodeOf(term: Term): Term {
   if (!kinds.isPid(term) && !kinds.isRef(term)) badArgument(1, "not a pid");
-  return MACHINE.context?.node === term.node ? MACHINE.context.nodeName : `n${term.node + 1}`;
+  return MACHINE.context?.node === term.node ? MACHINE.context.nodeName : nodeName(term.node);
 }
 
 const self = (): Term => MACHINE.self ?? MACHINE.context?.self ?? raiseNoProcess();

@@ -1,12 +1,13 @@
 /** The connections of this node, and the forms of `spawn` that take a node. */
 
+import { nodeName } from "../../engine/base/index.ts";
 import { onSharedState } from "../runtime/shared-state.ts";
 import { listOf } from "../terms/lists.ts";
 import { delegateTo, type Functions, type NativeModule } from "./native-module.ts";
 
 const NODE = "Elixir.Node";
 
-const connected = onSharedState((ctx) => listOf(ctx.connectedNodes().map((index) => `n${index + 1}`)));
+const connected = onSharedState((ctx) => listOf(ctx.connectedNodes().map(nodeName)));
 
 const SPAWNING: Functions = Object.fromEntries(
   ["spawn", "spawn_link", "spawn_monitor"].flatMap((name) =>

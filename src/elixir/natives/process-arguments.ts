@@ -1,5 +1,6 @@
 /** Checks of pids, references, addresses and options, and their forms in the kernel. */
 
+import { nodeName } from "../../engine/base/index.ts";
 import type { Context, Pid, Ref, RemoteName, Term } from "../../engine/kernel/index.ts";
 import { badArgument } from "../runtime/errors.ts";
 import { inspected } from "../runtime/execution.ts";
@@ -22,7 +23,7 @@ export function refArgument(term: Term, position = 1): Ref {
 
 /** Undefined unless the node is this one or is connected to it. */
 function reachableNode(ctx: Context, name: Term): number | undefined {
-  return name === ctx.nodeName ? ctx.node : ctx.connectedNodes().find((index) => `n${index + 1}` === name);
+  return name === ctx.nodeName ? ctx.node : ctx.connectedNodes().find((index) => nodeName(index) === name);
 }
 
 export function isNameOnNode(term: Term): term is readonly [name: string, node: string] {
@@ -32,9 +33,9 @@ export function isNameOnNode(term: Term): term is readonly [name: string, node: 
 /** A name of this node is returned as it is. Undefined when the node cannot be reached. */
 export function addressOf(
   ctx: Context,
-  [name, nodeName]: readonly [string, string],
+  [name, host]: readonly [string, string],
 ): string | RemoteName | undefined {
-  const node = reachableNode(ctx, nodeName);
+  const node = reachableNode(ctx, host);
   if (node === undefined) return undefined;
   return node === ctx.node ? name : { name, node };
 }

@@ -1,5 +1,6 @@
 /** Messages, exit signals, links, monitors, aliases and registered names. */
 
+import { nodeName } from "../../engine/base/index.ts";
 import { type AliasMode, type Context, receiveWithin, type Term, work } from "../../engine/kernel/index.ts";
 import { badArgument } from "../runtime/errors.ts";
 import { MACHINE, waitFor } from "../runtime/machine.ts";
@@ -113,7 +114,7 @@ const SHARED: Functions = {
   "send/3": onSharedState((ctx, to, message, options) => {
     const isLocalOnly = optionsArgument(options, 3, ["noconnect", "nosuspend"]).has("noconnect");
     const node =
-      isPid(to) && to.node !== ctx.node ? `n${to.node + 1}` : isNameOnNode(to) ? to[1] : ctx.nodeName;
+      isPid(to) && to.node !== ctx.node ? nodeName(to.node) : isNameOnNode(to) ? to[1] : ctx.nodeName;
     if (isLocalOnly && addressOf(ctx, ["", node]) === undefined) return "noconnect";
     deliver(ctx, to, message);
     return "ok";

@@ -1,5 +1,6 @@
 /** Reading variables and changing them by the agents' vote, from Elixir. */
 
+import { nodeName } from "../../engine/base/index.ts";
 import { type Blocking, type Context, receiveWithin, type Term } from "../../engine/kernel/index.ts";
 import {
   DECISION_TIMEOUT_MAX_US,
@@ -162,7 +163,7 @@ export const VARIABLE_FUNCTIONS: Functions = {
       listOf(
         agentsOf(localView(ctx)).map(({ agent, node, isUp }) => ({
           id: agent,
-          node: `n${node + 1}`,
+          node: nodeName(node),
           "up?": isUp,
         })),
       ),

@@ -16,6 +16,7 @@ export type { Lanes } from "./lanes.ts";
 export { createLanes, lanesToHex, mix, mixNumber, mixString } from "./lanes.ts";
 export { memoizeByName, memoizeByObject, prefixed } from "./memoize.ts";
 export { editDistance, nearestName } from "./nearest-name.ts";
+export { nodeName } from "./node-name.ts";
 export { parseJson } from "./parse-json.ts";
 export { percentText } from "./percent.ts";
 export type { Prng } from "./prng.ts";

@@ -1,5 +1,6 @@
 /** System calls about links, monitors, exit signals, names and aliases; semantics of Erlang's BIFs of those names. */
 
+import { nodeName } from "../base/index.ts";
 import { noteChangeOf } from "./console-effects.ts";
 import type { RegisteredName } from "./context.ts";
 import type { Mailbox } from "./mailbox.ts";
@@ -116,7 +117,7 @@ function isCutOff(node: Node, to: Pid | RemoteName): boolean {
 
 /** The DOWN of a monitor on a node that cannot be reached. */
 function tellCutOff(node: Node, process: Process, to: Pid | RemoteName, ref: Ref): void {
-  const object: Term = to instanceof Pid ? to : [to.name, `n${to.node + 1}`];
+  const object: Term = to instanceof Pid ? to : [to.name, nodeName(to.node)];
   tell(node, process, SIGNAL.down, undefined, ["DOWN", ref, "process", object, NO_CONNECTION]);
 }
 

@@ -3,6 +3,7 @@
  * journal entry or by another event, so every causal chain has a root.
  */
 
+import { nodeName } from "../base/index.ts";
 import { bury, release, terminate } from "./lifecycle.ts";
 import type { Node } from "./node.ts";
 import { SIGNAL } from "./signal.ts";
@@ -47,7 +48,7 @@ export function peersOf(node: Node): number[] {
 /** The connection to `peer` is lost: links and monitors across it break with `noconnection`. */
 export function peerDown(node: Node, peer: number, causeNode: number, causeSeq: number): void {
   if (!node.connected.delete(peer)) return;
-  const seq = node.trace.record(EVENT_KIND.node_down, 0, peer, 0, causeNode, causeSeq, `n${peer + 1}`);
+  const seq = node.trace.record(EVENT_KIND.node_down, 0, peer, 0, causeNode, causeSeq, nodeName(peer));
   node.currentSeq = seq;
   for (const process of node.processes()) {
     for (const other of process.linkedPids()) {
@@ -56,7 +57,7 @@ export function peerDown(node: Node, peer: number, causeNode: number, causeSeq: 
     }
     for (const { ref, target } of process.owned()) {
       if (typeof target !== "object" || target.node !== peer) continue;
-      const object: Term = target instanceof Pid ? target : [target.name, `n${peer + 1}`];
+      const object: Term = target instanceof Pid ? target : [target.name, nodeName(peer)];
       node.arrivals.push(
         SIGNAL.down,
         process.pid,
@@ -67,15 +68,15 @@ export function peerDown(node: Node, peer: number, causeNode: number, causeSeq: 
     }
     for (const entry of process.watchers()) if (entry.owner.node === peer) node.watches.dropForeign(entry);
   }
-  tellWatchers(node, ["nodedown", `n${peer + 1}`], seq);
+  tellWatchers(node, ["nodedown", nodeName(peer)], seq);
 }
 
 /** The connection to `peer` is established or restored. */
 export function peerUp(node: Node, peer: number, causeNode: number, causeSeq: number): void {
   if (node.connected.has(peer)) return;
   node.connected.add(peer);
-  const seq = node.trace.record(EVENT_KIND.node_up, 0, peer, 0, causeNode, causeSeq, `n${peer + 1}`);
-  tellWatchers(node, ["nodeup", `n${peer + 1}`], seq);
+  const seq = node.trace.record(EVENT_KIND.node_up, 0, peer, 0, causeNode, causeSeq, nodeName(peer));
+  tellWatchers(node, ["nodeup", nodeName(peer)], seq);
 }
 
 function tellWatchers(node: Node, message: Term, seq: number): void {

@@ -13,7 +13,7 @@
  * - Nothing depends on host time, host randomness, or how many events the caller runs at once.
  */
 
-import { assert, mistake, Ring } from "../base/index.ts";
+import { assert, mistake, nodeName, Ring } from "../base/index.ts";
 import type { HeldSignal } from "./barrier.ts";
 import { type Clock, localTimeUs } from "./clock.ts";
 import type { Code, Mfa } from "./code.ts";
@@ -135,7 +135,7 @@ export class Node {
   constructor(options: NodeOptions) {
     assert(Number.isInteger(options.index) && options.index >= 0, "a node's index is a whole number from 0");
     this.index = options.index;
-    this.name = options.name ?? `n${options.index + 1}`;
+    this.name = options.name ?? nodeName(options.index);
     this.localName = [...options.code.values()].find(({ nodeName }) => nodeName)?.nodeName ?? this.name;
     this.code = options.code;
     this.baseCode = options.code;

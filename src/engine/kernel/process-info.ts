@@ -1,5 +1,6 @@
 /** What one process may learn about another of its node (erlang:process_info/2). */
 
+import { nodeName } from "../base/index.ts";
 import type { Node } from "./node.ts";
 import type { Process } from "./process.ts";
 import { Pid, type Term } from "./term.ts";
@@ -27,7 +28,7 @@ const ITEMS = {
   monitors: (process, node) =>
     process.monitored().map((to) => {
       if (typeof to === "string") return [to, node.localName];
-      return to instanceof Pid ? to : [to.name, `n${to.node + 1}`];
+      return to instanceof Pid ? to : [to.name, nodeName(to.node)];
     }),
   monitored_by: (process) => process.watchers().map(({ owner }) => owner),
   memory: (process) =>

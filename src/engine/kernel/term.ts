@@ -11,6 +11,7 @@
  * - A pid's serial is never reused within a run; its slot may be.
  */
 
+import { nodeName } from "../base/index.ts";
 import type { Node } from "./node.ts";
 
 export class Pid {
@@ -28,7 +29,7 @@ export class Pid {
   }
 
   toString(): string {
-    return `<n${this.node + 1}.${this.serial}>`;
+    return `<${nodeName(this.node)}.${this.serial}>`;
   }
 }
 
@@ -51,7 +52,7 @@ export class Ref {
   }
 
   toString(): string {
-    return `#Ref<n${this.node + 1}.${this.serial}>`;
+    return `#Ref<${nodeName(this.node)}.${this.serial}>`;
   }
 }
 

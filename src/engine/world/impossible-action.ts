@@ -5,7 +5,7 @@
  * together with the scenario's `laterProcesses`. In doubt a name is accepted: if it is absent at its time, the run skips it.
  */
 
-import { err, ok, type Result } from "../base/index.ts";
+import { err, nodeName, ok, type Result } from "../base/index.ts";
 import { checkAction } from "./check-action.ts";
 import type { Action } from "./faults/action.ts";
 import { parseModule, parseRegistered } from "./faults/targets.ts";
@@ -110,6 +110,6 @@ function bootedCopy(original: World): Booted {
 function targetsOf({ world, names }: Booted, wanted: number): readonly string[] {
   return [...names].map((name) => {
     const home = [world.nodes[wanted], ...world.nodes].find((node) => node?.names.has(name));
-    return `n${(home?.index ?? wanted) + 1}:${name}`;
+    return `${nodeName(home?.index ?? wanted)}:${name}`;
   });
 }

@@ -3,6 +3,7 @@
  * state, so every world and shard reaches the same verdict, and an invalid action is never applied, not even in part.
  */
 
+import { nodeName } from "../base/index.ts";
 import { type Action, fieldOf } from "./faults/action.ts";
 import type { FieldType, TargetKind } from "./faults/action-spec.ts";
 import { actionsOf } from "./faults/core-actions.ts";
@@ -37,7 +38,7 @@ function checkTarget(scenario: Scenario, kind: TargetKind, action: Action): stri
   const named =
     parsePid(target) ?? parseRegistered(target) ?? (kind === "module" ? parseModule(target) : undefined);
   if (named !== undefined)
-    return named.node === undefined ? undefined : checkNode(scenario, `n${named.node + 1}`);
+    return named.node === undefined ? undefined : checkNode(scenario, nodeName(named.node));
   return kind === "module"
     ? `${quoted(target)} is neither a process nor a module`
     : `${quoted(target)} is not a process; processes are named like <n1.17> or n1:consensus`;

@@ -6,6 +6,7 @@
  * Invariant: it takes no less than the longest look-ahead, so every shard learns of it in time.
  */
 
+import { nodeName } from "../base/index.ts";
 import type { Context, RemoteName, RemoteSignal } from "../kernel/index.ts";
 import { CRASH_NOTICE_US } from "./connections.ts";
 import type { Controls } from "./controls.ts";
@@ -33,6 +34,6 @@ export function powerCommandOf(sentUs: number, from: number, signal: RemoteSigna
 }
 
 export function schedulePower(controls: Controls, { sentUs, from, to, isOn }: PowerCommand): void {
-  const action = { kind: isOn ? "restart_node" : "crash_node", target: `n${to + 1}` } as const;
+  const action = { kind: isOn ? "restart_node" : "crash_node", target: nodeName(to) } as const;
   controls.schedule(sentUs + POWER_DELAY_US, { kind: "effect", action, inputSeq: 0, sender: from });
 }

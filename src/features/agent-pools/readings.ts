@@ -1,5 +1,6 @@
 /** The workload of a running cluster, for the page, the samples and `--summary`. Reading changes nothing. */
 
+import { nodeName } from "../../engine/base/index.ts";
 import type { Node } from "../../engine/kernel/index.ts";
 import { quantiles } from "../../engine/numeric/index.ts";
 import { readServerState, readTeam } from "../../platform/cluster/index.ts";
@@ -201,6 +202,6 @@ export function summarizeWorkload(nodes: readonly Node[]): object {
       reason,
     })),
     strategyComparison: compared,
-    workers: readWorkers(nodes, copy).map((worker) => ({ ...worker, node: `n${worker.node + 1}` })),
+    workers: readWorkers(nodes, copy).map((worker) => ({ ...worker, node: nodeName(worker.node) })),
   };
 }

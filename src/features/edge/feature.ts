@@ -1,5 +1,6 @@
 /** The platform's first nodes are the cloud, and the others are devices on slow, intermittent links. */
 
+import { nodeName } from "../../engine/base/index.ts";
 import type { InputRecord } from "../../engine/world/input.ts";
 import type { ParameterSpec, ParametersOf } from "../../engine/world/scenario.ts";
 import {
@@ -55,7 +56,7 @@ function coverageOf(parameters: EdgeParameters): readonly InputRecord[] {
     atUs: Math.round((1_000 * onlineMs * (device + 1)) / (devices + 1)),
     action: {
       kind: "intermittent_coverage",
-      target: `n${number("cloudNodes") + device + 1}`,
+      target: nodeName(number("cloudNodes") + device),
       onlineMs,
       offlineMs,
       count,

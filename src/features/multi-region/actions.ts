@@ -1,5 +1,6 @@
 /** Outages, and work for the on-demand agents. Parsers load this file for every scenario, so it imports only names of the model. */
 
+import { nodeName } from "../../engine/base/index.ts";
 import { type Node, sendFromOutside } from "../../engine/kernel/index.ts";
 import { applyInput } from "../../engine/world/apply-input.ts";
 import type { ProposalValue } from "../../engine/world/faults/action.ts";
@@ -54,7 +55,7 @@ function onDomain(verb: string, kind: "crash_node" | "restart_node") {
     },
     apply(world: Affected, domain: Domain, inputSeq: number) {
       const outage = { nodes: nodesIn(world, domain), isOver: kind === "restart_node" };
-      for (const node of outage.nodes) applyInput(world, { kind, target: `n${node + 1}` }, inputSeq);
+      for (const node of outage.nodes) applyInput(world, { kind, target: nodeName(node) }, inputSeq);
       for (const orchestrator of ORCHESTRATOR.valuesIn(world.nodes[0] as Node))
         orchestrator.onOutage(world.nodes, outage);
     },

@@ -1,5 +1,6 @@
 /** The invariants of model serving. */
 
+import { nodeName } from "../../engine/base/index.ts";
 import type { Node } from "../../engine/kernel/index.ts";
 import { sumBy } from "../../engine/numeric/index.ts";
 import type { Checker, WorldView } from "../../engine/world/checkers/checker.ts";
@@ -174,7 +175,9 @@ const drainsBeforeStop: Checker = {
           .map((row) => row as Pending) ?? [];
       const pending = "pending" in now ? now.pending : rows;
       const left = pending.find(({ node }) => drained.includes(node));
-      return left === undefined || `n${left.node + 1} may stop although request ${left.id} is waiting for it`;
+      return (
+        left === undefined || `${nodeName(left.node)} may stop although request ${left.id} is waiting for it`
+      );
     },
   ),
 };

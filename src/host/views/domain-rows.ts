@@ -5,6 +5,7 @@ import type { Language, Level } from "../../analysis/narration/language.ts";
 import { tellEvent } from "../../analysis/narration/narrate.ts";
 import { eventIdText } from "../../analysis/narration/why.ts";
 import type { Run } from "../../analysis/run/run.ts";
+import { nodeName } from "../../engine/base/index.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import type { Action } from "../../engine/world/input.ts";
 import type { EventRow } from "../assigns/events.ts";
@@ -36,7 +37,7 @@ export function domainRow(run: Run, event: DomainEvent, level: Level): EventRow 
   return {
     id: eventIdText(node, seq),
     atUs,
-    node: `n${node + 1}`,
+    node: nodeName(node),
     kind: topicOf(event),
     text,
     ...NO_PARTIES,

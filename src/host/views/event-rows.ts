@@ -2,6 +2,7 @@
 
 import { describeRecord, KIND_NAMES } from "../../analysis/narration/describe-record.ts";
 import { eventIdText } from "../../analysis/narration/why.ts";
+import { nodeName } from "../../engine/base/index.ts";
 import { EVENT_KIND, INPUT_NODE, type Node, type TraceRecord } from "../../engine/kernel/index.ts";
 import type { EventRow } from "../assigns/views.ts";
 import { findBySerial } from "./find-by-serial.ts";
@@ -16,7 +17,7 @@ export function eventRow(nodes: readonly Node[], record: TraceRecord): EventRow 
   const row: EventRow = {
     id: eventIdText(record.node, record.seq),
     atUs: record.timeUs,
-    node: `n${record.node + 1}`,
+    node: nodeName(record.node),
     kind: KIND_NAMES[record.kind],
     actor: record.actor === 0 ? null : processName(nodes, record.node, record.actor),
     peer: peerName(nodes, record),
@@ -29,7 +30,7 @@ export function eventRow(nodes: readonly Node[], record: TraceRecord): EventRow 
 
 /** A live process's name in the supervision tree, with its pid. A dead process has only its pid. */
 function processName(nodes: readonly Node[], node: number, serial: number): string {
-  const pid = `<n${node + 1}.${serial}>`;
+  const pid = `<${nodeName(node)}.${serial}>`;
   const home = nodes[node];
   const process = home === undefined ? undefined : findBySerial(home, serial);
   return home === undefined || process === undefined ? pid : `${factsOf(home, process).label} ${pid}`;
@@ -37,7 +38,7 @@ function processName(nodes: readonly Node[], node: number, serial: number): stri
 
 function peerName(nodes: readonly Node[], record: TraceRecord): string | null {
   if (record.peer !== 0) return processName(nodes, record.peerNode, record.peer);
-  return record.kind === EVENT_KIND.net_sent ? `n${record.peerNode + 1}` : null;
+  return record.kind === EVENT_KIND.net_sent ? nodeName(record.peerNode) : null;
 }
 
 function causeName(node: number, seq: number): string {

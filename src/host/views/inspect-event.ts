@@ -1,6 +1,7 @@
 /** The inspector's page of one event. */
 
 import { eventIdText } from "../../analysis/narration/why.ts";
+import { nodeName } from "../../engine/base/index.ts";
 import type { EventId } from "../../engine/kernel/index.ts";
 import { valueText } from "../../engine/world/messages.ts";
 import type { InspectorAssigns } from "../assigns/views.ts";
@@ -31,8 +32,8 @@ export function inspectEvent(context: WhyContext, event: EventId): InspectorAssi
     };
   }
   const row = toldRow(run, record, levelOf(params["level"]), namesOf(run).nameOf);
-  const actorPid = record.actor === 0 ? null : `<n${record.node + 1}.${record.actor}>`;
-  const peerPid = record.peer === 0 ? null : `<n${record.peerNode + 1}.${record.peer}>`;
+  const actorPid = record.actor === 0 ? null : `<${nodeName(record.node)}.${record.actor}>`;
+  const peerPid = record.peer === 0 ? null : `<${nodeName(record.peerNode)}.${record.peer}>`;
   return {
     target: id,
     kind: "event",

@@ -1,12 +1,13 @@
 /** The inspector's page of a link between two nodes. */
 
 import type { Run } from "../../analysis/run/run.ts";
+import { nodeName } from "../../engine/base/index.ts";
 import type { InspectorAssigns } from "../assigns/views.ts";
 import { formatPercent, formatUs } from "../format.ts";
 
 export function inspectLink(run: Run, [a, b]: readonly [number, number]): InspectorAssigns {
   const { network, nowUs } = run.world;
-  const id = `n${Math.min(a, b) + 1}-n${Math.max(a, b) + 1}`;
+  const id = `${nodeName(Math.min(a, b))}-${nodeName(Math.max(a, b))}`;
   const forward = network.link(a, b);
   const back = network.link(b, a);
   const cut = network.isCut(a, b);
@@ -25,11 +26,19 @@ export function inspectLink(run: Run, [a, b]: readonly [number, number]): Inspec
     facts: [
       { name: "Mean latency", value: formatUs(network.meanLatencyUs(a, b)), target: null },
       { name: "Loss", value: formatPercent(forward.model.lossPpm / 1e6), target: null },
-      { name: `Sent n${a + 1} → n${b + 1}`, value: `${forward.sent}, lost ${forward.lost}`, target: null },
-      { name: `Sent n${b + 1} → n${a + 1}`, value: `${back.sent}, lost ${back.lost}`, target: null },
+      {
+        name: `Sent ${nodeName(a)} → ${nodeName(b)}`,
+        value: `${forward.sent}, lost ${forward.lost}`,
+        target: null,
+      },
+      {
+        name: `Sent ${nodeName(b)} → ${nodeName(a)}`,
+        value: `${back.sent}, lost ${back.lost}`,
+        target: null,
+      },
       { name: "In flight", value: String(underWay.length), target: null },
-      { name: "Endpoints", value: `n${a + 1}`, target: `n${a + 1}` },
-      { name: "", value: `n${b + 1}`, target: `n${b + 1}` },
+      { name: "Endpoints", value: nodeName(a), target: nodeName(a) },
+      { name: "", value: nodeName(b), target: nodeName(b) },
     ],
     sections: [],
     actions: [

@@ -1,6 +1,7 @@
 /** The inspector's page of a node. */
 
 import type { Run } from "../../analysis/run/run.ts";
+import { nodeName } from "../../engine/base/index.ts";
 import type { Node } from "../../engine/kernel/index.ts";
 import { readServer } from "../../platform/foundation/consensus/index.ts";
 import type { InspectorAction, InspectorAssigns, InspectorSection } from "../assigns/views.ts";
@@ -50,13 +51,13 @@ export function inspectNode(context: WhyContext, index: number): InspectorAssign
 
 function connectedTo(node: Node): string {
   const names = Array.from(node.connected).sort((a, b) => a - b);
-  return names.length === 0 ? "none" : names.map((peer) => `n${peer + 1}`).join(", ");
+  return names.length === 0 ? "none" : names.map(nodeName).join(", ");
 }
 
 function leaderFact(name: string, leader: number | null | undefined): InspectorAssigns["facts"][number] {
   return leader === undefined || leader === null
     ? { name, value: "no leader known", target: null }
-    : { name, value: `n${leader + 1}`, target: `n${leader + 1}` };
+    : { name, value: nodeName(leader), target: nodeName(leader) };
 }
 
 function processesOf(node: Node): InspectorSection {

@@ -1,6 +1,7 @@
 /** Groups the supervisors' domain events into restarts: one exit with everything that followed from it. */
 
 import type { Run } from "../../analysis/run/run.ts";
+import { nodeName } from "../../engine/base/index.ts";
 import type { Pid, Term } from "../../engine/kernel/index.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import { type Messages, valueText } from "../../engine/world/messages.ts";
@@ -82,7 +83,7 @@ export class RestartLog {
     if (atUs === undefined || nowUs - atUs >= KILL_SHOWN_US) return undefined;
     const nodes = [...new Set(this.#moves.map(({ node }) => node))].sort((a, b) => a - b);
     const children = [...new Set(this.#moves.map(({ data }) => String(data.id)))].sort();
-    return { atUs, children, nodes: nodes.map((node) => `n${node + 1}`) };
+    return { atUs, children, nodes: nodes.map(nodeName) };
   }
 
   /** What a process that has exited was to its supervisor. */

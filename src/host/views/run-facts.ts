@@ -1,6 +1,7 @@
 /** Which run this is and where it stands. */
 
 import type { Run } from "../../analysis/run/run.ts";
+import { nodeName } from "../../engine/base/index.ts";
 import { tryReading } from "../../engine/world/console-errors.ts";
 import { readNamedLeader } from "../../platform/foundation/consensus/index.ts";
 import type { RunAssigns } from "../assigns/views.ts";
@@ -35,7 +36,7 @@ export function runFacts(run: Run, driving: Driving): Omit<RunAssigns, Told> {
     processes: world.nodes.reduce((sum, node) => sum + node.processCount, 0),
     hash: run.hash,
     hashAtUs: run.hashAtUs,
-    leader: leader === undefined ? null : `n${leader.node + 1}`,
+    leader: leader === undefined ? null : nodeName(leader.node),
     term: leader?.term ?? 0,
   };
 }

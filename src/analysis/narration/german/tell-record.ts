@@ -1,5 +1,6 @@
 /** Describes a trace record in German. The operator level appends the payload. */
 
+import { nodeName } from "../../../engine/base/index.ts";
 import {
   EVENT_KIND,
   type EventKind,
@@ -7,7 +8,6 @@ import {
   type Term,
   type TraceRecord,
 } from "../../../engine/kernel/index.ts";
-import { nodeText } from "../facts.ts";
 import { subjectOf } from "../subjects.ts";
 
 /** A sentence fragment without the actor: the actor stands in its own column. */
@@ -21,10 +21,10 @@ export function tellRecordInGerman(record: TraceRecord, isPlain: boolean): strin
 
 type Tell = string | ((record: TraceRecord) => string);
 
-const peer = ({ peerNode }: TraceRecord): string => nodeText(peerNode);
+const peer = ({ peerNode }: TraceRecord): string => nodeName(peerNode);
 
 const PLAIN: Readonly<Record<EventKind, Tell>> = {
-  [EVENT_KIND.boot]: ({ node }) => `der Knoten ${nodeText(node)} wurde gestartet`,
+  [EVENT_KIND.boot]: ({ node }) => `der Knoten ${nodeName(node)} wurde gestartet`,
   [EVENT_KIND.spawned]: "wurde als neuer Prozess gestartet",
   [EVENT_KIND.message]: ({ payload }) => `hat ${subjectOf(payload, "de")} verarbeitet`,
   [EVENT_KIND.resumed]: "hat zu arbeiten begonnen",

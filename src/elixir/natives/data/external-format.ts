@@ -4,6 +4,7 @@
  */
 
 import { unzlibSync, type ZlibOptions, zlibSync } from "fflate";
+import { nodeName } from "../../../engine/base/index.ts";
 import { Pid, Ref, type Term } from "../../../engine/kernel/index.ts";
 import { CLOSURES, externalFun, publicModule } from "../../runtime/closures.ts";
 import { NODE_STORE, putStored, storedAt } from "../../runtime/dictionary.ts";
@@ -86,7 +87,7 @@ function identifierBytes(term: Pid | Ref, remembers: boolean): string {
   const tag = kinds.isPid(term) ? TAG.pid : TAG.reference;
   if (remembers && context !== undefined)
     putStored(context, NODE_STORE, identityKey(tag, term.node, term.serial), term);
-  const name = atomBytes(context?.node === term.node ? context.nodeName : `n${term.node + 1}`);
+  const name = atomBytes(context?.node === term.node ? context.nodeName : nodeName(term.node));
   return tag === TAG.pid
     ? u8(tag) + name + u32(term.serial) + u32(0) + u32(term.node)
     : u8(tag) + u16(3) + name + u32(term.node) + u32(term.serial) + u32(0) + u32(0);
@@ -200,7 +201,7 @@ function identifier(tag: number, node: number, serial: number): Term {
   const { context } = MACHINE;
   const known = context && storedAt(context, NODE_STORE, identityKey(tag, node, serial));
   if (known !== undefined) return known;
-  if (context?.node !== node) unsupported("decoding of a pid or reference from the node", `n${node + 1}`);
+  if (context?.node !== node) unsupported("decoding of a pid or reference from the node", nodeName(node));
   return tag === TAG.pid ? new Pid(node, serial, 0) : new Ref(node, serial);
 }
 

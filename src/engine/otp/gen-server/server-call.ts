@@ -5,7 +5,7 @@
  * that arrives after a timeout is dropped instead of reaching the caller's mailbox.
  */
 
-import { err, ok, type Result, retainShape } from "../../base/index.ts";
+import { err, nodeName, ok, type Result, retainShape } from "../../base/index.ts";
 import {
   answerTo,
   type Blocking,
@@ -148,7 +148,7 @@ export function timeoutTerm(timeoutUs: number): Term {
 export function downReason(down: Term): Term {
   const [, , , object, reason] = down as readonly Term[];
   if (reason !== "noconnection") return reason;
-  return ["nodedown", Array.isArray(object) ? object[1] : `n${(object as Pid).node + 1}`];
+  return ["nodedown", Array.isArray(object) ? object[1] : nodeName((object as Pid).node)];
 }
 
 /** gen_server:cast: always succeeds, even if the server does not exist. */

@@ -1,5 +1,6 @@
 /** Names of servers: a pid, a local name, a name on another node, or a name in a registry. */
 
+import { nodeName } from "../../base/index.ts";
 import type { Context, Pid, RemoteName, Term } from "../../kernel/index.ts";
 import { isVia, registerName, unregisterName, type Via, whereisName } from "../registry/registry-names.ts";
 
@@ -33,7 +34,7 @@ export function giveUpName(ctx: Context, name: OwnName): void {
 
 /** A server's address as it appears in exit reasons. */
 export function nameTerm(server: ServerName): Term {
-  return typeof server === "object" && "name" in server ? [server.name, `n${server.node + 1}`] : server;
+  return typeof server === "object" && "name" in server ? [server.name, nodeName(server.node)] : server;
 }
 
 /** The name as display text. */

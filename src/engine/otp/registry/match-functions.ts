@@ -1,5 +1,6 @@
 /** The functions that match specifications may call in OTP 25 (erts manual, "Match specifications"), by `name/arity`. */
 
+import { nodeName } from "../../base/index.ts";
 import { error, Pid, Ref, type Term } from "../../kernel/index.ts";
 import { BINARY, binaryBytes, binaryText, listItems, listTerm, mapEntries } from "../boxed-terms.ts";
 import { findEntry } from "../map-term.ts";
@@ -63,7 +64,7 @@ const ON_TERMS: Readonly<Record<string, TermFunction>> = {
       : FAILED,
   "not/1": (a) => (typeof a === "boolean" ? !a : FAILED),
   "xor/2": (a, b) => (typeof a === "boolean" && typeof b === "boolean" ? a !== b : FAILED),
-  "node/1": (a) => (a instanceof Pid || a instanceof Ref ? `n${a.node + 1}` : FAILED),
+  "node/1": (a) => (a instanceof Pid || a instanceof Ref ? nodeName(a.node) : FAILED),
   "size/1": (a) => (Array.isArray(a) ? a.length : (binaryBytes(a)?.length ?? FAILED)),
   "element/2": (at, a) =>
     Array.isArray(a) && typeof at === "number" && Object.hasOwn(a, at - 1) ? a[at - 1] : FAILED,

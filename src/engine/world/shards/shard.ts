@@ -11,7 +11,7 @@
  * - At the start of each round, all shards agree on control actions, node status and partitions.
  */
 
-import { assert, type Lanes, mix } from "../../base/index.ts";
+import { assert, type Lanes, mix, nodeName } from "../../base/index.ts";
 import { crashNode, mixNode, Node, type RemoteSignal } from "../../kernel/index.ts";
 import { applyInput } from "../apply-input.ts";
 import { noticeConnect, noticeDisconnect, scheduleCrashNotices } from "../connections.ts";
@@ -292,7 +292,7 @@ export class Shard {
       return;
     }
     const target = this.nodes[to];
-    assert(target !== undefined, `there is no node n${to + 1} to send to`);
+    assert(target !== undefined, `there is no node ${nodeName(to)} to send to`);
     const wasUp = target.up || this.#downs.some(({ node }) => node === to);
     this.#outbox.send(this.network.link(from, to), this.nowUs, wasUp, signal);
   }

@@ -1,6 +1,7 @@
 /** Jobs flow through the load balancer into the queues of the agents in three pools. A click crashes or starts an agent. */
 
 import type { ReactNode } from "react";
+import { nodeName } from "../../../engine/base/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Control } from "../../../web/picture/control.tsx";
 import type { Point } from "../../../web/picture/geometry.ts";
@@ -219,7 +220,7 @@ function AgentRow(
   const onPress = (): void =>
     act(
       isServing
-        ? { kind: "kill_process", target: `n${node + 1}:${agent}`, reason: "crash" }
+        ? { kind: "kill_process", target: `${nodeName(node)}:${agent}`, reason: "crash" }
         : { kind: "start_agent", target: agent },
     );
   return (

@@ -1,6 +1,7 @@
 /** The agent directory with its query, and what a user can do to the selected agent. */
 
 import type { ReactNode } from "react";
+import { nodeName } from "../../../engine/base/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Form } from "../../../web/parts/form.tsx";
 import type { Field } from "../../../web/parts/form-fields.ts";
@@ -16,7 +17,7 @@ import type { Pools } from "../view/pools-view.ts";
 const COLUMNS: readonly Column<WorkerReading>[] = [
   { title: "Agent", value: ({ agent }) => agent },
   { title: "Pool", value: ({ type }) => type, widthPx: 92 },
-  { title: "Node", value: ({ node }) => `n${node + 1}`, widthPx: 64 },
+  { title: "Node", value: ({ node }) => nodeName(node), widthPx: 64 },
   { title: "Status", value: ({ status }) => status, widthPx: 96 },
   // An agent on standby is stopped on purpose.
   { title: "Health", value: ({ health, status }) => (status === "standby" ? null : health), widthPx: 92 },
@@ -121,7 +122,9 @@ function AgentCard({ worker, act }: { readonly worker: WorkerReading } & Act): R
       >
         <Button
           disabled={isDown}
-          onPress={() => act({ kind: "kill_process", target: `n${node + 1}:${target}`, reason: "crash" })}
+          onPress={() =>
+            act({ kind: "kill_process", target: `${nodeName(node)}:${target}`, reason: "crash" })
+          }
         >
           Crash
         </Button>

@@ -1,6 +1,7 @@
 /** The Agents page: the chosen agent's predictions, then the list of all agents. Its votes and charts are one click further. */
 
 import { type ReactNode, useState } from "react";
+import { nodeName } from "../../../engine/base/index.ts";
 import { fileNameOf } from "../../../engine/world/attachments.ts";
 import type { AgentReading, PlatformParameters } from "../../../platform/cluster/index.ts";
 import type { PageProps } from "../../../web/page.ts";
@@ -45,7 +46,7 @@ const agentColumns = (metric: AgentsData["metric"]): readonly Column<AgentReadin
       </Status>
     ),
   },
-  { title: "Node", value: ({ node }) => `n${node + 1}`, widthPx: 72 },
+  { title: "Node", value: ({ node }) => nodeName(node), widthPx: 72 },
   figure(capitalised(METRICS[metric].name), ({ accuracy }) => accuracy, METRICS[metric].text),
   figure("Control", ({ controlAccuracy }) => controlAccuracy, METRICS[metric].text),
   { ...figure("Validation loss", ({ validationLoss }) => validationLoss, decimal), widthPx: 130 },
@@ -164,7 +165,7 @@ interface LifecycleProps extends Pick<PageProps<"agents">, "act" | "select"> {
 function Lifecycle({ detail: { agent, verbs }, nodesUp, act, select }: LifecycleProps): ReactNode {
   const target = agent.agent;
   const [wanted, setWanted] = useState("");
-  const others = nodesUp.filter((node) => node !== `n${agent.node + 1}`);
+  const others = nodesUp.filter((node) => node !== nodeName(agent.node));
   const to = others.find((node) => node === wanted) ?? others[0];
   // Opposites share a button, so that the focus stays on it when the status changes.
   const offered = [

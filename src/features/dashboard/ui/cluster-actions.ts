@@ -1,6 +1,7 @@
 /** The actions, faults and cures that the overview offers in the cluster's present state. */
 import type { ClusterPictureData, PictureClients } from "../../../analysis/cluster/picture-data.ts";
 import type { TuningData } from "../../../analysis/cluster/tuning-data.ts";
+import { nodeName } from "../../../engine/base/index.ts";
 import type { Action } from "../../../host/protocol.ts";
 import { partitionOf } from "../../../web/picture/cluster/cuts.ts";
 import { surgeOf } from "../../../web/picture/cluster/decision-words.ts";
@@ -81,7 +82,7 @@ export function otherFaults(
       status === "running" && working.includes(node) && !isHung && !byzantine,
   );
   const on = (node: number | null | undefined, action: (name: string) => Action): Action | undefined =>
-    node == null ? undefined : action(`n${node + 1}`);
+    node == null ? undefined : action(nodeName(node));
   const unhung = [...followers, ...working].find((node) => nodes[node]?.hung.length === 0);
   // While a node is down, the button of this fault restarts it.
   const crash = {

@@ -1,6 +1,7 @@
 /** The overview's four tiles. Each is neutral while all is well. */
 
 import type { PictureClients, PictureRequests } from "../../../analysis/cluster/picture-data.ts";
+import { nodeName } from "../../../engine/base/index.ts";
 import type { TableBaselines } from "../../../platform/mabeam/scoring/index.ts";
 import type { Stat } from "../../../web/parts/stat-cards.tsx";
 import { baselinesText } from "../../../web/picture/score.ts";
@@ -78,7 +79,7 @@ function leaderTile({ quorum, health }: Figures): Stat {
   if (quorum?.leader != null)
     return {
       ...tile,
-      value: `n${quorum.leader + 1}`,
+      value: nodeName(quorum.leader),
       detail: `${quorum.members.length} of ${quorum.voters.length} voters`,
     };
   if (health.word === "Starting") return { ...tile, value: "None", detail: "first election" };

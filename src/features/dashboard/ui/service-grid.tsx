@@ -1,5 +1,6 @@
 /** Every service on every node, as one cell each. The grid is one tab stop, and the arrow keys move in it. */
 import { type KeyboardEvent, type ReactNode, useState } from "react";
+import { nodeName } from "../../../engine/base/index.ts";
 import type { ServiceRow } from "../../../platform/cluster/index.ts";
 import type { ServicesData } from "../view/assigns.ts";
 import { plainWords, serviceName } from "./health-outcome.ts";
@@ -57,8 +58,8 @@ export function ServiceGrid({ data, chosen, onChoose }: ServiceGridProps): React
         <tr>
           <th scope="col">Service</th>
           {[...nodes.entries()].map(([index, state]) => (
-            <th key={`n${index + 1}`} scope="col" data-state={state}>
-              n{index + 1} {state === "up" ? null : <small>{plainWords(state)}</small>}
+            <th key={nodeName(index)} scope="col" data-state={state}>
+              {nodeName(index)} {state === "up" ? null : <small>{plainWords(state)}</small>}
             </th>
           ))}
         </tr>

@@ -3,6 +3,7 @@
  * A name outlasts restarts and moves. The target `NAME.state` shows the plain process.
  */
 
+import { nodeName } from "../../../engine/base/index.ts";
 import type { ActionSet } from "../../../engine/world/faults/action-set.ts";
 import type { InspectorAction, InspectorAssigns, InspectorSection } from "../../../host/assigns/views.ts";
 import { textParam, type ViewExtension } from "../../../host/live-view.ts";
@@ -45,7 +46,7 @@ export function createInspectorExtension(): ViewExtension<"inspector"> {
 
 function factsOf(agent: AgentReading, metric: keyof typeof METRICS): InspectorAssigns["facts"] {
   const score = METRICS[metric];
-  const node = `n${agent.node + 1}`;
+  const node = nodeName(agent.node);
   const fact = (name: string, value: string, target: string | null = null) => ({ name, value, target });
   return [
     fact("Node", node, node),

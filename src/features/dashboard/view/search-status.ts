@@ -4,6 +4,7 @@ import { outcomesOf } from "../../../analysis/run/input-outcomes.ts";
 import { withAuthor } from "../../../analysis/run/proposers.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import type { InPlay } from "../../../analysis/tuning/in-play.ts";
+import { nodeName } from "../../../engine/base/index.ts";
 import {
   type PlatformParameters,
   type ProposalReading,
@@ -75,7 +76,7 @@ function valuesText({ changes }: Pick<Trial, "changes">, field: "value" | "baseV
 
 function whereText({ source, leased }: Trial): string {
   if (source !== "live") return source === "training" ? "on copies of the models" : "by all agents";
-  return leased.length === 0 ? "on a few nodes" : `on ${leased.map((node) => `n${node + 1}`).join(" and ")}`;
+  return leased.length === 0 ? "on a few nodes" : `on ${leased.map(nodeName).join(" and ")}`;
 }
 
 function searchText(trial: Trial): string {

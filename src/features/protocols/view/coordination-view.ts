@@ -4,6 +4,7 @@ import { outcomesOf } from "../../../analysis/run/input-outcomes.ts";
 import { isYourProposal } from "../../../analysis/run/proposers.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { readSearch } from "../../../analysis/tuning/read-search.ts";
+import { nodeName } from "../../../engine/base/index.ts";
 import { parsePid } from "../../../engine/world/faults/targets.ts";
 import type { InputRecord } from "../../../engine/world/input.ts";
 import type { LiveView } from "../../../host/live-view.ts";
@@ -230,6 +231,6 @@ function portableInputs({ world, notes }: Run): readonly InputRecord[] {
     const name = notes.find(({ pid }) => pid === target)?.processLabel;
     if (node === undefined || name === undefined || !world.nodes.some(({ names }) => names.has(name)))
       return input;
-    return { ...input, action: { ...input.action, target: `n${node + 1}:${name}` } };
+    return { ...input, action: { ...input.action, target: `${nodeName(node)}:${name}` } };
   });
 }

@@ -1,7 +1,7 @@
 /** The trials of the tuning loop, as rows of a table. */
 
 import { changeText, effectText, figureText, verdictText } from "../../../analysis/tuning/wording.ts";
-import { percentText } from "../../../engine/base/index.ts";
+import { nodeName, percentText } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import { readEvidence, readObjectiveHint, readTuning, type Trial } from "../../../platform/cluster/index.ts";
 import type { TrialRow } from "./assigns.ts";
@@ -12,7 +12,7 @@ function whereText({ source, purpose, startedUs, leased, agents }: Trial): strin
   if (source !== "live") return agents.length === 1 ? "1 agent" : `${agents.length} agents`;
   if (startedUs === null) return "–";
   if (purpose === "probation") return "all nodes";
-  const names = leased.map((node) => `n${node + 1}`).join(", ");
+  const names = leased.map(nodeName).join(", ");
   return purpose === "holdback" ? `all but ${names}` : names;
 }
 

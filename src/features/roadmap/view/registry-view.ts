@@ -1,6 +1,7 @@
 /** The debt of the registry: each node's backend, and the results of the test bench. */
 
 import type { Run } from "../../../analysis/run/run.ts";
+import { nodeName } from "../../../engine/base/index.ts";
 import { formatTerm, type Node, type Term } from "../../../engine/kernel/index.ts";
 import type { LiveView } from "../../../host/live-view.ts";
 import {
@@ -37,7 +38,7 @@ function readPage({ world: { nodes } }: Run, changedUs: number): RegistryData {
       status: readRegistryStatus(node) ?? null,
     })),
     replicas: memberNodes(nodes).flatMap((node) => {
-      const homes = readClusterNames(node, AGENT_NAMES)?.map(({ key, pid }) => [key, `n${pid.node + 1}`]);
+      const homes = readClusterNames(node, AGENT_NAMES)?.map(({ key, pid }) => [key, nodeName(pid.node)]);
       return homes === undefined ? [] : { node: node.name, homes: Object.fromEntries(homes) };
     }),
     reports: reports.map(({ node, atUs, text }) => ({ node, atUs, text })),

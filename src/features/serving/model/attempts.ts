@@ -1,5 +1,6 @@
 /** A gateway's calls to replicas on behalf of a request, as the response reports them. */
 
+import { nodeName } from "../../../engine/base/index.ts";
 import { REPLICAS, type Track } from "./names.ts";
 import type { Inference } from "./replica.ts";
 
@@ -24,5 +25,5 @@ export type Attempt = Route & {
 
 /** Each canary has breakers of its own, so that it does not inherit the failures of the last. */
 export function guardName({ track, version }: Route, node: number): string {
-  return `n${node + 1}:${REPLICAS[track]}${track === "canary" ? `/v${version}` : ""}`;
+  return `${nodeName(node)}:${REPLICAS[track]}${track === "canary" ? `/v${version}` : ""}`;
 }

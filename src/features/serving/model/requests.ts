@@ -1,6 +1,6 @@
 /** The messages between a gateway and its callers. */
 
-import { memoizeByObject } from "../../../engine/base/index.ts";
+import { memoizeByObject, nodeName } from "../../../engine/base/index.ts";
 import { type Context, isTagged, type Pid, type Term } from "../../../engine/kernel/index.ts";
 import { currentTaskOf, type LearningTask, taskOf } from "../../../platform/cluster/index.ts";
 import type { Attempt } from "./attempts.ts";
@@ -67,6 +67,6 @@ export function failureResponse(attempts: readonly Attempt[]): Response {
   const status = attempts.every(({ error }) => error === "rate_limited") ? 429 : 503;
   return errorResponse(
     status,
-    `no replica answered (${attempts.map(({ node, error }) => `n${node + 1}: ${error}`).join(", ")})`,
+    `no replica answered (${attempts.map(({ node, error }) => `${nodeName(node)}: ${error}`).join(", ")})`,
   );
 }

@@ -1,5 +1,6 @@
 /** A user's request as the page shows it: both bodies, and the messages between the processes. */
 
+import { nodeName } from "../../../engine/base/index.ts";
 import type { Attempt } from "../model/attempts.ts";
 import type { Exchange } from "../model/exchanges.ts";
 import { CLIENT, GATEWAY } from "../model/names.ts";
@@ -28,7 +29,7 @@ export interface ExchangeAssigns {
 }
 
 function laneOf({ node, track }: Attempt): string {
-  return `n${node + 1} ${track}`;
+  return `${nodeName(node)} ${track}`;
 }
 
 function arrowsOf(attempt: Attempt): Arrow[] {
@@ -50,7 +51,8 @@ function phasesOf({ inference, error, queuedUs, sentUs, endedUs, node }: Attempt
   const waitUs = queuedUs ?? (isQueuedAtReplica ? inference.receivedUs : undefined);
   const waits =
     waitUs === undefined || queuedUs === sentUs ? [] : [{ label: "Waits for a batch", startUs: waitUs }];
-  if (inference === null) return [...waits, { label: `n${node + 1} failed: ${error}`, startUs: endedUs }];
+  if (inference === null)
+    return [...waits, { label: `${nodeName(node)} failed: ${error}`, startUs: endedUs }];
   return [
     ...waits,
     { label: `Inference, batch of ${inference.batchSize}`, startUs: inference.startedUs },
@@ -87,7 +89,7 @@ export function showExchange(exchange: Exchange & { readonly node: number }): Ex
     answer: answer?.response ?? null,
     lanes: [
       { id: CLIENT, label: "You", note: "" },
-      { id: GATEWAY, label: "Gateway", note: `n${(answer?.gateway ?? node) + 1}` },
+      { id: GATEWAY, label: "Gateway", note: nodeName(answer?.gateway ?? node) },
       ...new Map(replicas).values(),
     ],
     messages: [

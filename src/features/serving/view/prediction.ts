@@ -1,6 +1,7 @@
 /** What the prediction card shows: the model's inputs, and the answers to the request that the clients repeat. */
 
 import type { Run } from "../../../analysis/run/run.ts";
+import { nodeName } from "../../../engine/base/index.ts";
 import { fileNameOf } from "../../../engine/world/attachments.ts";
 import {
   currentTaskOf,
@@ -63,8 +64,8 @@ function answerOf(answer: TimedAnswer | undefined, { classes }: ModelInputs): Pr
     warning: JSON.parse(response.body).parameters?.warning ?? null,
     probabilities: (outputs && probabilitiesOf(outputs, last?.inference?.classScores)) ?? [],
     latencyUs: atUs - sentUs,
-    servedBy: last?.inference ? { node: `n${last.node + 1}`, version: last.version } : null,
-    reroutedFrom: tried !== undefined && tried.node !== last?.node ? `n${tried.node + 1}` : null,
+    servedBy: last?.inference ? { node: nodeName(last.node), version: last.version } : null,
+    reroutedFrom: tried !== undefined && tried.node !== last?.node ? nodeName(tried.node) : null,
   };
 }
 

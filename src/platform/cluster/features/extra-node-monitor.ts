@@ -5,6 +5,7 @@
  * Invariant: an extra node that does not report is unhealthy, and its monitor is restarted like any other silent server.
  */
 
+import { nodeName } from "../../../engine/base/index.ts";
 import { type Context, isTagged, type Mfa, Pid, type Term } from "../../../engine/kernel/index.ts";
 import {
   cast,
@@ -121,7 +122,7 @@ function conditionsOf(
   times: Times,
   { node, heardUs, report }: Watch["nodes"][number],
 ): Condition[] {
-  const [name, silentUs] = [`n${node + 1}`, ctx.now() - heardUs];
+  const [name, silentUs] = [nodeName(node), ctx.now() - heardUs];
   const unhealthy = (subject: string): Condition => ({ rule: "service_unhealthy", subject, value: 1 });
   const ttlUs = REPORT_TTL_INTERVALS * Math.max(times.intervalUs, report?.times.intervalUs ?? 0);
   if (silentUs >= ttlUs) {

@@ -1,5 +1,6 @@
 /** What the platform's replicated state must show once the log has granted a user's request. */
 
+import { nodeName } from "../../../engine/base/index.ts";
 import type { Term } from "../../../engine/kernel/index.ts";
 import type { Checker } from "../../../engine/world/checkers/checker.ts";
 import type { Action } from "../../../engine/world/input.ts";
@@ -24,7 +25,7 @@ function whyNotInEffect(action: Action, machineState: Term): string | undefined 
   }
   const member = memberOf(team.roster, target);
   if (member === undefined) return undefined;
-  const home = `n${member.home + 1}`;
+  const home = nodeName(member.home);
   if (action.kind === "migrate_agent" && action.to[0] !== home) return `the home of ${target} is ${home}`;
   return (DESIRED[kind] ?? member.desired) === member.desired ? undefined : `${target} is ${member.desired}`;
 }

@@ -4,7 +4,7 @@
  * A lifecycle command changes the roster and the placement in the same entry, so the two never disagree.
  */
 
-import { err, ok, type Result } from "../../../engine/base/index.ts";
+import { err, nodeName, ok, type Result } from "../../../engine/base/index.ts";
 import { isTagged, type Module, type Term } from "../../../engine/kernel/index.ts";
 import {
   type Applied,
@@ -152,7 +152,7 @@ function applyLifecycle(layout: TeamLayout, state: TeamState, entry: AppliedEntr
     next = applied.state;
     notices.push(...applied.notices);
   }
-  return { state: next, answer: ["ok", member.agent, `n${member.home + 1}`], notices };
+  return { state: next, answer: ["ok", member.agent, nodeName(member.home)], notices };
 }
 
 /** The member as it is to be, and the placement commands that make it so. */
@@ -165,7 +165,7 @@ function planAdd({ childFor }: TeamLayout, state: TeamState, node: number | null
   const index = state.roster.length;
   if (index >= MEMBERS_MAX) return err(`the roster is full: it holds at most ${MEMBERS_MAX} agents`);
   const home = node ?? leastLoadedNode(state);
-  if (!isUp(state, home)) return err(`n${home + 1} is not up`);
+  if (!isUp(state, home)) return err(`${nodeName(home)} is not up`);
   const member: Member = { agent: agentName(index), index, home, desired: "running" };
   return ok({ member, commands: [["start_child", childFor(member)]] });
 }
@@ -198,7 +198,8 @@ function plan(
     case "resume":
       return ok({ member: { ...member, desired: "running" }, commands: [] });
     case "migrate":
-      if (!isUp(state, request.node)) return err(`cannot migrate ${agent}: n${request.node + 1} is not up`);
+      if (!isUp(state, request.node))
+        return err(`cannot migrate ${agent}: ${nodeName(request.node)} is not up`);
       return ok({
         member: { ...member, home: request.node },
         commands: [["move_child", agent, request.node]],

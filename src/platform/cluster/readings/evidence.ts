@@ -1,5 +1,6 @@
 /** The evidence of one trial as a forest plot shows it: what each node or agent has measured, and the pooled result. */
 
+import { nodeName } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import { RELATIVE_COST, type VariableMetric } from "../../mabeam/variables/index.ts";
 import { criteriaOf, type Goal, type Loop } from "../tuning/loop/config.ts";
@@ -101,7 +102,7 @@ function byNodes(loop: Loop, trial: Trial): Omit<Evidence, "purpose" | "verdict"
       trial.purpose === "probation"
         ? effectBetween(goal, sampleOf(goal, one.before), sampleOf(goal, one.during))
         : effectBetween(goal, old, sampleAt(one));
-    return hasNew && effect !== null ? { name: `n${one.node + 1}`, ...effect } : [];
+    return hasNew && effect !== null ? { name: nodeName(one.node), ...effect } : [];
   });
   return {
     quantity: quantityOf(goal, decisive === undefined ? trial.metric.name : undefined),

@@ -7,6 +7,7 @@
  * - The score lies in the range of the word.
  */
 
+import { nodeName } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import { type Reach, readQuorumStatus } from "../../foundation/consensus/index.ts";
 import { readAlertBook } from "../../foundation/health/index.ts";
@@ -80,7 +81,7 @@ function statusOf(
     if (!up || paused) return up ? "paused" : "down";
     return quorum !== undefined && world.network.isBlocked(quorum.centre, index) ? "cut_off" : "up";
   });
-  const stateOf = new Map(nodes.map((state, index) => [`n${index + 1}`, state]));
+  const stateOf = new Map(nodes.map((state, index) => [nodeName(index), state]));
   const services = readServices(world.nodes).map((row): ServiceRow => {
     const state = stateOf.get(row.node) ?? "up";
     return state === "up" ? row : { ...row, status: "unhealthy", reason: `node is ${STATE_TEXT[state]}` };
@@ -130,7 +131,7 @@ export function readOutage(world: Observed): Outage | null {
 
 function nodesText(nodes: readonly NodeState[]): string | null {
   const parts = Object.entries(STATE_TEXT).flatMap(([wanted, text]) => {
-    const names = nodes.flatMap((state, index) => (state === wanted ? `n${index + 1}` : []));
+    const names = nodes.flatMap((state, index) => (state === wanted ? nodeName(index) : []));
     return names.length === 0 ? [] : `${subject(names, "nodes")} ${text}`;
   });
   return parts.length === 0 ? null : parts.join(", ");

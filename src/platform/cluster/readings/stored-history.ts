@@ -1,5 +1,6 @@
 /** The history of the variables and agents as the event stores tell it, compared with the live state. */
 
+import { nodeName } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import { type CompactedEvent, readCompactedEvents } from "../../foundation/event-store/index.ts";
 import { type VariableValue, variablesOf } from "../../mabeam/variables/index.ts";
@@ -77,7 +78,7 @@ export function readStoredHistory(nodes: readonly Node[], beforeUs?: number): St
       ...replay,
       agent: reading.agent,
       rebuilt,
-      live: placeText(reading.status, `n${reading.node + 1}`),
+      live: placeText(reading.status, nodeName(reading.node)),
     };
     differences.push(...factsOf(agent, reading));
     return agent;

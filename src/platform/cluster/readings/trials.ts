@@ -1,5 +1,6 @@
 /** The trials and rollbacks of the tuning loop, as the most advanced replica has them. */
 
+import { nodeName } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import { findProposal } from "../../mabeam/variables/index.ts";
 import { type Loop, sourceOf } from "../tuning/loop/config.ts";
@@ -74,7 +75,7 @@ export function readTrials(nodes: readonly Node[]): readonly TrialRow[] {
     values: valuesOf(trial.changes),
     by: trial.by === "person" ? "user" : trial.by,
     proposal: findProposal(team, trial.proposal ?? "")?.number ?? null,
-    nodes: trial.startedUs === null ? [] : trial.leased.map((node) => `n${node + 1}`),
+    nodes: trial.startedUs === null ? [] : trial.leased.map(nodeName),
     startedAtUs: trial.startedUs,
     endedAtUs: trial.endedUs,
     verdict: trial.verdict ?? "running",

@@ -7,6 +7,7 @@
  * D4  Suspected means exactly that the level was 1 or more when the peer was last evaluated.
  */
 
+import { nodeName } from "../../../engine/base/index.ts";
 import type { DetectorView, PeerView } from "./detector-client.ts";
 import { isNewer } from "./peer.ts";
 
@@ -15,7 +16,7 @@ export function detectorViolationOf(before: DetectorView, after: DetectorView): 
   for (const peer of after.peers) {
     const earlier = before.peers.find(({ node }) => node === peer.node);
     const broken = ruleOfOne(peer) ?? (earlier === undefined ? undefined : ruleOfTwo(earlier, peer));
-    if (broken !== undefined) return `${broken}, about n${peer.node + 1}`;
+    if (broken !== undefined) return `${broken}, about ${nodeName(peer.node)}`;
   }
   return undefined;
 }

@@ -7,6 +7,7 @@
  * - It makes no cluster-wide decision itself. It submits requests to the log and carries out the results.
  */
 
+import { nodeName } from "../../../engine/base/index.ts";
 import { type Context, isTagged, type Module, type Ref, type Term } from "../../../engine/kernel/index.ts";
 import {
   type CallResult,
@@ -177,7 +178,9 @@ function noticed(
   const [node] = rest as [NodeRecord];
   if (!node.isUp && state.isLogLeader) {
     record(ctx, "placement.node_lost", { member: node.node, session: node.session });
-    reportError(ctx, "network_error", `n${node.node + 1} cannot be reached`, { peer: `n${node.node + 1}` });
+    reportError(ctx, "network_error", `${nodeName(node.node)} cannot be reached`, {
+      peer: nodeName(node.node),
+    });
   }
   return informed(ctx, { ...state, placements: withNode(state.placements, node) });
 }

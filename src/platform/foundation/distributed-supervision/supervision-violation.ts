@@ -8,6 +8,7 @@
  * P4  A node runs no copy that it knows to be placed elsewhere. With `failoverUs` this takes the place of P2 and P3.
  */
 
+import { nodeName } from "../../../engine/base/index.ts";
 import type { SupervisionView } from "./read-supervision.ts";
 
 /** P1, between two observations of one server. A child that was stopped and added again counts as new. */
@@ -32,7 +33,7 @@ export function copyViolationOf(views: readonly SupervisionView[]): string | und
       if (pid === null) continue;
       const other = seen.get(id);
       if (other !== undefined)
-        return `P2: ${id} runs on n${other.node + 1} in epoch ${other.epoch} and on n${node + 1} in epoch ${epoch}`;
+        return `P2: ${id} runs on ${nodeName(other.node)} in epoch ${other.epoch} and on ${nodeName(node)} in epoch ${epoch}`;
       seen.set(id, { node, epoch });
     }
   }
@@ -44,7 +45,7 @@ export function leaseViolationOf(view: SupervisionView, nowUs: number): string |
   const isOver = view.session === null || nowUs > view.leaseUntilUs;
   const running = view.copies.find(({ phase }) => phase === "running");
   return isOver && running !== undefined
-    ? `P3: ${running.id} runs on n${view.node + 1}, which has no lease`
+    ? `P3: ${running.id} runs on ${nodeName(view.node)}, which has no lease`
     : undefined;
 }
 
@@ -56,6 +57,7 @@ export function fencingViolationOf({ node, session, children, copies }: Supervis
     return child?.node !== node || child.session !== session || child.epoch !== epoch;
   });
   return (
-    fenced && `P4: ${fenced.id} still runs on n${node + 1}, which knows that epoch ${fenced.epoch} is over`
+    fenced &&
+    `P4: ${fenced.id} still runs on ${nodeName(node)}, which knows that epoch ${fenced.epoch} is over`
   );
 }

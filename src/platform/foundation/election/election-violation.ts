@@ -8,6 +8,7 @@
  * E4  No two nodes lead at one instant. (`terms`; nodes that are down or paused and clocks that drift are to be left out.)
  */
 
+import { nodeName } from "../../../engine/base/index.ts";
 import type { ElectionView } from "./election-client.ts";
 
 /** Leaders by term, as far as they were seen: `terms[i]` was led by `leaders[i]`. */
@@ -22,12 +23,12 @@ export function rememberLeader(history: LeaderHistory, view: ElectionView): Lead
   if (at < 0) return { terms: [...history.terms, view.term], leaders: [...history.leaders, view.leader] };
   const known = history.leaders[at] as number;
   if (known === view.leader) return history;
-  return `E1: term ${view.term} was led by n${known + 1}, but by n${view.leader + 1} according to n${view.node + 1}`;
+  return `E1: term ${view.term} was led by ${nodeName(known)}, but by ${nodeName(view.leader)} according to ${nodeName(view.node)}`;
 }
 
 /** E2 and E3, between two observations of one node. */
 export function electionViolationOf(before: ElectionView, after: ElectionView): string | undefined {
-  const name = `n${after.node + 1}`;
+  const name = nodeName(after.node);
   if (after.newestTerm < before.newestTerm)
     return `E2: the newest term of ${name} fell from ${before.newestTerm} to ${after.newestTerm}`;
   const isOther = before.leader !== null && after.leader !== null && before.leader !== after.leader;
@@ -42,6 +43,6 @@ export function electionViolationOf(before: ElectionView, after: ElectionView): 
 export function leadershipViolationOf(views: readonly ElectionView[]): string | undefined {
   const leaders = views.filter(({ isLeader, protocol }) => isLeader && protocol === "terms");
   if (leaders.length < 2) return undefined;
-  const names = leaders.map(({ node, term }) => `n${node + 1} in term ${term}`);
+  const names = leaders.map(({ node, term }) => `${nodeName(node)} in term ${term}`);
   return `E4: ${names.join(" and ")} lead at once`;
 }

@@ -7,6 +7,7 @@
  * Invariant: a row has one writer and is replaced only by a newer event, so the order of deliveries does not matter.
  */
 
+import { nodeName } from "../../../engine/base/index.ts";
 import { type Context, isTagged, type Node, type Term } from "../../../engine/kernel/index.ts";
 import { defineHook } from "../hooks/index.ts";
 import type { StoredEvent, StoreEvent } from "./event.ts";
@@ -73,7 +74,7 @@ export function onReplicationMessage(ctx: Context, state: EventStoreState, messa
   else if (isTagged(message, "nodeup"))
     fetchFrom(
       ctx,
-      peersOf(ctx).filter((peer) => `n${peer + 1}` === message[1]),
+      peersOf(ctx).filter((peer) => nodeName(peer) === message[1]),
     );
   else if (isTagged(message, FETCH) && ctx.tableSize(TABLE) > 0)
     castTo(ctx, [Number(message[1])], [REPLICAS, ctx.tableEntries(TABLE)]);

@@ -1,5 +1,6 @@
 /** From the answers to a round of probes to the health of each service, and to the conditions that alerts fire on. */
 
+import { nodeName } from "../../../engine/base/index.ts";
 import type { Context } from "../../../engine/kernel/index.ts";
 import { ALERTS } from "../alerts/index.ts";
 import { type Condition, recentRestartsUs } from "../service/index.ts";
@@ -58,9 +59,9 @@ export function conditionsOf(ctx: Context, state: HealthState, report: NodeHealt
 function unwatchedNodes(ctx: Context, { cluster }: HealthState): readonly string[] {
   return (cluster?.nodes ?? []).flatMap((report, node) => {
     if (node === ctx.node) return [];
-    if (report === null) return [`n${node + 1}`];
+    if (report === null) return [nodeName(node)];
     const isMute = report.services.some(({ name, status }) => name === ALERTS && status === "unhealthy");
-    return isMute ? [`n${node + 1}:${ALERTS}`] : [];
+    return isMute ? [`${nodeName(node)}:${ALERTS}`] : [];
   });
 }
 

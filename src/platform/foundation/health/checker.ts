@@ -1,5 +1,6 @@
 /** The invariant of the health monitor. */
 
+import { nodeName } from "../../../engine/base/index.ts";
 import { serverRule, serviceChanges } from "../checkers/index.ts";
 import { HEALTH_MONITOR, type HealthState, healthStateOf } from "./health-state.ts";
 
@@ -23,7 +24,7 @@ export const silenceIsUnhealthy = serverRule<HealthState>(
     );
     return (
       missed &&
-      `${missed.name} on n${report.node + 1} does not answer and is reported as ${statusOf(missed.name)}`
+      `${missed.name} on ${nodeName(report.node)} does not answer and is reported as ${statusOf(missed.name)}`
     );
   },
 );

@@ -8,24 +8,26 @@
  * M4  Every suspicion has a deadline, by which the suspect has refuted it or is declared dead.
  */
 
+import { nodeName } from "../../../engine/base/index.ts";
 import { memberOf, supersedes } from "./member.ts";
 import type { MembershipView } from "./membership-client.ts";
 
 /** M1 and M4, between two observations of one server. */
 export function membershipViolationOf(before: MembershipView, after: MembershipView): string | undefined {
-  if (after.incarnation < before.incarnation) return `M1: n${after.node + 1} has lowered its own incarnation`;
+  if (after.incarnation < before.incarnation)
+    return `M1: ${nodeName(after.node)} has lowered its own incarnation`;
   for (const earlier of before.members) {
     const member = memberOf(after.members, earlier.node);
-    if (member === undefined) return `M1: n${after.node + 1} has forgotten n${earlier.node + 1}`;
+    if (member === undefined) return `M1: ${nodeName(after.node)} has forgotten ${nodeName(earlier.node)}`;
     if (supersedes(earlier, member))
-      return `M1: on n${after.node + 1}, n${member.node + 1} went from ${earlier.status} in incarnation ${earlier.incarnation} back to ${member.status} in ${member.incarnation}`;
+      return `M1: on ${nodeName(after.node)}, ${nodeName(member.node)} went from ${earlier.status} in incarnation ${earlier.incarnation} back to ${member.status} in ${member.incarnation}`;
   }
   const endless = after.members.find(
     ({ status, suspectUntilUs }) => status === "suspect" && !Number.isFinite(suspectUntilUs),
   );
   return endless === undefined
     ? undefined
-    : `M4: n${after.node + 1} suspects n${endless.node + 1} without end`;
+    : `M4: ${nodeName(after.node)} suspects ${nodeName(endless.node)} without end`;
 }
 
 /** M2, over the views of all nodes at one instant. Nodes whose disk was wiped have to be left out. */
@@ -34,7 +36,7 @@ export function incarnationViolationOf(views: readonly MembershipView[]): string
     for (const { node, incarnation } of view.members) {
       const owner = views.find((other) => other.node === node);
       if (owner !== undefined && incarnation > owner.incarnation)
-        return `M2: n${view.node + 1} believes in incarnation ${incarnation} of n${node + 1}, which is in ${owner.incarnation}`;
+        return `M2: ${nodeName(view.node)} believes in incarnation ${incarnation} of ${nodeName(node)}, which is in ${owner.incarnation}`;
     }
   }
   return undefined;

@@ -5,6 +5,7 @@
  * N6  When a name was granted twice, all but the best claim give it up as soon as a server knows of both.
  */
 
+import { nodeName } from "../../../engine/base/index.ts";
 import type { Process } from "../../../engine/kernel/index.ts";
 import { sameTerm, serverStateOf } from "../../../engine/otp/index.ts";
 import { PROCESS_REGISTRY, type RegistryEntry, type RegistryState } from "../process-registry/index.ts";
@@ -50,7 +51,7 @@ export function replicaViolationOf(
       !isNewerVersion(owner.version, copy.version) &&
       !isNewerVersion(copy.version, owner.version);
     if (isSameVersion && owner.entries !== copy.entries && !sameTerm(owner.entries, copy.entries))
-      return `n${own.node + 1} has other names of n${copy.node + 1} than that node itself in version ${copy.version.join(".")}`;
+      return `${nodeName(own.node)} has other names of ${nodeName(copy.node)} than that node itself in version ${copy.version.join(".")}`;
   }
   return undefined;
 }
@@ -60,7 +61,7 @@ export function nameViolationOf({ own, present }: SharedNames): string | undefin
   for (const { namespace, key, pid } of own.entries) {
     const best = bestClaim(present, [namespace, key]);
     if (best === undefined || best.node === own.node) continue;
-    return `${namespace}/${key} is still held by ${pid.toString()} on n${own.node + 1}, although it belongs to ${best.entry.pid.toString()}`;
+    return `${namespace}/${key} is still held by ${pid.toString()} on ${nodeName(own.node)}, although it belongs to ${best.entry.pid.toString()}`;
   }
   return undefined;
 }

@@ -1,6 +1,7 @@
 /** The history of a lab's run, as its checks see it, with the observations that a violation refers to. */
 
 import type { Run } from "../../../analysis/run/run.ts";
+import { nodeName } from "../../../engine/base/index.ts";
 import type { DomainEvent } from "../../../engine/world/domain-log.ts";
 import { writePhrase } from "../../../engine/world/faults/phrases.ts";
 import type { LabFault, LabLane } from "../../../host/assigns/lab.ts";
@@ -46,7 +47,7 @@ function observationsOf(run: Run, events: readonly DomainEvent[], lanes: readonl
     const report = reportIn(event);
     if (report === undefined) continue;
     const { atUs, seq } = event;
-    const node = `n${event.node + 1}`;
+    const node = nodeName(event.node);
     const id = `${node}#${seq}`;
     const instant = { id, node, fromUs: atUs, toUs: atUs, isCited: false };
     const shown = shownIn(run, event);

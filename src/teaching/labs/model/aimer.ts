@@ -4,6 +4,7 @@
  * Invariant: inputs of the same instant are scheduled in the order in which `struck` compiles, so a replay is the same run.
  */
 
+import { nodeName } from "../../../engine/base/index.ts";
 import { SIGNAL, type SignalKind } from "../../../engine/kernel/index.ts";
 import { CORE_ACTIONS } from "../../../engine/world/faults/core-actions.ts";
 import type { FaultPlan, PlannedFault } from "../../../engine/world/faults/plan.ts";
@@ -85,7 +86,7 @@ export class Aimer {
     world.onSend = (from, to, { kind }, arriveUs) => {
       if (!MESSAGE_KINDS.includes(kind) || !this.#wantsMessages()) return;
       const arrivesMs = arriveUs === undefined ? undefined : arriveUs / 1_000;
-      this.#sent = [...this.#sent, { from: `n${from + 1}`, to: `n${to + 1}`, arrivesMs }];
+      this.#sent = [...this.#sent, { from: nodeName(from), to: nodeName(to), arrivesMs }];
     };
   }
 

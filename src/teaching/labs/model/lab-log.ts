@@ -1,5 +1,6 @@
 /** Collects what a lab's processes report during one run, and makes the history that checks and aimed faults read. */
 
+import { nodeName } from "../../../engine/base/index.ts";
 import type { Term } from "../../../engine/kernel/index.ts";
 import { serverStateOf } from "../../../engine/otp/index.ts";
 import type { WorldView } from "../../../engine/world/checkers/checker.ts";
@@ -103,7 +104,7 @@ export class LabLog {
       else if (report.is === "finished") this.#status.value = { ...status, isFinished: true };
       else {
         const states = report.is === "recorded" ? this.#serverStates() : undefined;
-        this.#entries.push({ report, node: `n${event.node + 1}`, atMs: event.atUs / 1_000, states });
+        this.#entries.push({ report, node: nodeName(event.node), atMs: event.atUs / 1_000, states });
       }
     }
     this.#eventsRead.value = emitted.count;

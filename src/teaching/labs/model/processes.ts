@@ -5,6 +5,7 @@
  * They are plain functions, since a gen_server or a supervisor would run any code that a solution asks it to.
  */
 
+import { nodeName } from "../../../engine/base/index.ts";
 import {
   apply,
   type Become,
@@ -131,7 +132,7 @@ function* service(ctx: Context, setup: Setup, name: string, state: Term): Blocki
   const sent = isCall ? message[2] : isTagged(message, "$gen_cast") ? message[1] : message;
   const request = fromSolution(ctx, solver, sent);
   try {
-    const result = handle(labProcessOf(ctx, setup), request, state, from && `n${from[0].node + 1}`);
+    const result = handle(labProcessOf(ctx, setup), request, state, from && nodeName(from[0].node));
     if (!Array.isArray(result) || result.length !== 2) throw new Error("handle must return [reply, state]");
     if (from !== undefined) replyTo(ctx, from, solver.fromLab(result[0]));
     return become(LAB_MODULE, "service", [seed, name, result[1]]);

@@ -1,5 +1,6 @@
 /** What a solution's supervisors have seen. They hide a crash from the clients, so it is added to the cause of a failure. */
 
+import { nodeName } from "../../../engine/base/index.ts";
 import { isTagged, type Term } from "../../../engine/kernel/index.ts";
 import type { DomainEvent } from "../../../engine/world/domain-log.ts";
 import type { Solver } from "./lab.ts";
@@ -15,13 +16,13 @@ const EXPECTED_REASONS: readonly Term[] = ["normal", "shutdown", "killed", "noco
 
 export function withEvent(notes: SupervisorNotes, { name, node, data }: DomainEvent): SupervisorNotes {
   if (name === "otp.restart_intensity_reached") {
-    const restartLimit = `A supervisor on n${node + 1} exceeded its restart intensity (max_restarts) of ${data?.intensity} in ${data?.period} s.`;
+    const restartLimit = `A supervisor on ${nodeName(node)} exceeded its restart intensity (max_restarts) of ${data?.intensity} in ${data?.period} s.`;
     return { restartLimit, ...notes };
   }
   if (name !== "otp.child_terminated" && name !== "otp.child_start_failed") return notes;
   const reason = data?.reason;
   if (EXPECTED_REASONS.includes(reason) || isTagged(reason, "shutdown")) return notes;
-  return { crash: { node: `n${node + 1}`, reason }, ...notes };
+  return { crash: { node: nodeName(node), reason }, ...notes };
 }
 
 export function withNotes(

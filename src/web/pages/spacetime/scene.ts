@@ -6,6 +6,8 @@
  * - Events are named by their index, oldest first; `from` + index is the ordinal of the worker.
  * - A mark is named by its first event. Along a line, marks are in order by time and by layer.
  */
+
+import { nodeName } from "../../../engine/base/index.ts";
 import {
   SPACETIME_CHUNK,
   SPACETIME_FACT,
@@ -147,7 +149,7 @@ function marksOf(scene: Scene, folded: Uint8Array): Int32Array[] {
 
 /** Id of an event as the rest of the page knows it: "n1#2041". */
 export function idOf(scene: Scene, at: number): string {
-  return `n${(scene.node[at] ?? 0) + 1}#${scene.seq[at] ?? 0}`;
+  return `${nodeName(scene.node[at] ?? 0)}#${scene.seq[at] ?? 0}`;
 }
 
 /** Spans of virtual time in which a line's node was down, for lines whose own node crashed within the scene. */

@@ -1,5 +1,6 @@
 /** Turns a stroke across the cluster picture into an action, and finds what an incomplete cut has left connected. */
 import type { ClusterPictureData } from "../../../analysis/cluster/picture-data.ts";
+import { nodeName } from "../../../engine/base/index.ts";
 import type { Action } from "../../../host/protocol.ts";
 import type { Point } from "../geometry.ts";
 import { type Segment, segmentsCross, turn } from "../segments.ts";
@@ -9,10 +10,6 @@ type Cuts = ClusterPictureData["cuts"];
 
 function isCut(cuts: Cuts, a: number, b: number): boolean {
   return cuts.some(([low, high]) => low === Math.min(a, b) && high === Math.max(a, b));
-}
-
-function nameOf(node: number): string {
-  return `n${node + 1}`;
 }
 
 /** In the order of their middle, so that a side moves to the end of the picture that it is nearer to. */
@@ -31,7 +28,7 @@ export function sidesOf(count: number, cuts: Cuts): Sides {
 }
 
 export function partitionOf(nodes: readonly number[]): Action {
-  const group = nodes.toSorted((a, b) => a - b).map(nameOf);
+  const group = nodes.toSorted((a, b) => a - b).map(nodeName);
   return { kind: "partition", target: group[0] ?? "network", group };
 }
 
@@ -54,7 +51,7 @@ export function actionOf(stroke: Segment, points: readonly Point[], cuts: Cuts):
   const all = [...cuts, ...crossed];
   if (left.length * right.length > 0 && left.every((a) => right.every((b) => isCut(all, a, b))))
     return partitionOf(left.length <= right.length ? left : right);
-  return { kind: "cut_links", target: "network", links: crossed.map((pair) => pair.map(nameOf).join("-")) };
+  return { kind: "cut_links", target: "network", links: crossed.map((pair) => pair.map(nodeName).join("-")) };
 }
 
 /** Undefined unless some node still reaches both ends of a cut link. `group` is the smaller side. */

@@ -1,6 +1,7 @@
 /** The words for trials, votes and traffic that the story line, the headline and the picture share. */
 import type { PictureClients } from "../../../analysis/cluster/picture-data.ts";
 import type { ChangeData, TrialData, VoteData } from "../../../analysis/cluster/tuning-data.ts";
+import { nodeName } from "../../../engine/base/index.ts";
 import { formatCount } from "../../widgets/format.ts";
 import { shortened } from "../../widgets/words.ts";
 
@@ -41,7 +42,7 @@ export function percentOf(share: number): string {
 
 /** "n3, n4", or "5 nodes". */
 export function nodeList(nodes: readonly number[]): string {
-  return nodes.length > 3 ? `${nodes.length} nodes` : nodes.map((node) => `n${node + 1}`).join(", ");
+  return nodes.length > 3 ? `${nodes.length} nodes` : nodes.map(nodeName).join(", ");
 }
 
 /** Whether a figure stands for failed requests. */

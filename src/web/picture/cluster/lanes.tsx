@@ -6,6 +6,7 @@ import type {
   PictureQueue,
   PictureRequests,
 } from "../../../analysis/cluster/picture-data.ts";
+import { nodeName } from "../../../engine/base/index.ts";
 import { shortened } from "../../widgets/words.ts";
 import { Control } from "../control.tsx";
 import type { Point } from "../geometry.ts";
@@ -56,7 +57,7 @@ function Lane(props: LanesProps & { readonly index: number }): ReactNode {
     : `M${CLIENTS.width} ${clientY}C${left - 8} ${clientY} ${CLIENTS.width + 8} 0 ${left - 8} 0`;
   const [above, below] = [pitch < PITCH.above ? 3 : 20, pitch < PITCH.below ? 3 : 19];
   return (
-    <g data-lane={`n${index + 1}`} data-trial={isTrial || undefined} transform={`translate(0 ${y})`}>
+    <g data-lane={nodeName(index)} data-trial={isTrial || undefined} transform={`translate(0 ${y})`}>
       {isTrial ? (
         <rect
           className="cluster-trial"

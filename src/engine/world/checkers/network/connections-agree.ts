@@ -5,6 +5,7 @@
  * Nodes are checked periodically, not after every event, because connections change slowly.
  */
 
+import { nodeName } from "../../../base/index.ts";
 import type { Node } from "../../../kernel/index.ts";
 import type { Checker, RunningChecker, WorldView } from "../checker.ts";
 import { Cell } from "../memory/memory.ts";
@@ -56,7 +57,7 @@ function createConnectionChecking(world: WorldView): RunningChecker {
       const sinceUs = other === last.other && incarnation === last.incarnation ? last.sinceUs : nowUs;
       cell.value = { atUs: nowUs, other, incarnation, sinceUs };
       if (other < 0 || nowUs - sinceUs <= GRACE_US) return undefined;
-      return `${node.name} considers itself connected to n${other + 1}, which is down or disagrees`;
+      return `${node.name} considers itself connected to ${nodeName(other)}, which is down or disagrees`;
     },
   });
 }

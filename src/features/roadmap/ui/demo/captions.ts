@@ -4,7 +4,7 @@
  */
 
 import type { ChangeData, VoteData } from "../../../../analysis/cluster/tuning-data.ts";
-import { percentText } from "../../../../engine/base/index.ts";
+import { nodeName, percentText } from "../../../../engine/base/index.ts";
 import {
   type Comparison,
   comparisonOf,
@@ -26,7 +26,7 @@ function settingText({ variable, candidate }: ChangeData, value = candidate): st
 }
 
 function machinesText(nodes: readonly number[]): string {
-  return listed(nodes.map((node) => `n${node + 1}`));
+  return listed(nodes.map(nodeName));
 }
 
 function serviceText({ clients: { p95Ms, failed, succeeded } }: Facts): string {

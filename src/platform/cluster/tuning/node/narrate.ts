@@ -1,5 +1,6 @@
 /** Turns a step of the loop's state into domain events. Only the leader's node calls it, so that each is emitted once. */
 
+import { nodeName } from "../../../../engine/base/index.ts";
 import type { Context } from "../../../../engine/kernel/index.ts";
 import { record } from "../../../foundation/telemetry/index.ts";
 import { type Goal, type Loop, loopOf } from "../loop/config.ts";
@@ -72,7 +73,7 @@ export function narrate(ctx: Context, before: LoopView, after: LoopView): void {
       record(ctx, "tuning.trial_started", {
         ...what,
         by,
-        nodes: leased.map((node) => `n${node + 1}`).join(" and "),
+        nodes: leased.map(nodeName).join(" and "),
       });
     if (verdict !== null && (known?.verdict ?? null) === null)
       record(ctx, "tuning.trial_ended", { ...what, verdict, result: resultText(loopOf(ctx), trial) });

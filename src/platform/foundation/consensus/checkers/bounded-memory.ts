@@ -1,5 +1,6 @@
 /** R25: a server's memory is bounded by its settings, however long it runs and whichever peers are unreachable. */
 
+import { nodeName } from "../../../../engine/base/index.ts";
 import { lastIndexOf } from "../log.ts";
 import { CHANGE } from "./change-bits.ts";
 import { raftComparison } from "./raft-checker.ts";
@@ -26,6 +27,6 @@ export const boundedMemory = raftComparison(
     const full = role.progress.find(({ inFlight }) => inFlight.length > config.inFlightAppendsMax);
     return full === undefined
       ? undefined
-      : `${node.name} has ${full.inFlight.length} appends in flight to n${full.peer + 1}`;
+      : `${node.name} has ${full.inFlight.length} appends in flight to ${nodeName(full.peer)}`;
   },
 );

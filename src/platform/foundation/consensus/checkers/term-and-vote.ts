@@ -3,6 +3,7 @@
  * has seen it, so a server is held only to its durable writes.
  */
 
+import { nodeName } from "../../../../engine/base/index.ts";
 import type { Node } from "../../../../engine/kernel/index.ts";
 import { Cell } from "../../../../engine/world/checkers/memory/memory.ts";
 import { META_KEY } from "../disk-keys.ts";
@@ -69,7 +70,7 @@ export const oneVote = raftChecker(
         if (durable !== undefined && durable.votedFor !== null) last.value = durable;
         if (meta.votedFor === null || known?.term !== meta.term || known.votedFor === meta.votedFor)
           return undefined;
-        return `${node.name} voted for n${(known.votedFor as number) + 1} and n${meta.votedFor + 1} in term ${meta.term}`;
+        return `${node.name} voted for ${nodeName(known.votedFor as number)} and ${nodeName(meta.votedFor)} in term ${meta.term}`;
       },
     };
   },

@@ -1,5 +1,6 @@
 /** R4: a vote goes only to a candidate whose log is at least as up to date as the voter's. */
 
+import { nodeName } from "../../../../engine/base/index.ts";
 import { AppendMap } from "../../../../engine/world/checkers/memory/append-map.ts";
 import { lastIndexOf, lastTermOf } from "../log.ts";
 import type { RaftState } from "../raft-state.ts";
@@ -50,7 +51,7 @@ function inspectVote(
     candidate.lastTerm > voter.lastTerm ||
     (candidate.lastTerm === voter.lastTerm && candidate.lastIndex >= voter.lastIndex);
   if (isFresh) return undefined;
-  return `${node.name} voted in term ${term} for n${votedFor + 1}, whose log ends at ${show(candidate)}, its own at ${show(voter)}`;
+  return `${node.name} voted in term ${term} for ${nodeName(votedFor)}, whose log ends at ${show(candidate)}, its own at ${show(voter)}`;
 }
 
 function show({ lastIndex, lastTerm }: LogEnd): string {

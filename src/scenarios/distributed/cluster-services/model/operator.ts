@@ -1,5 +1,6 @@
 /** The short-lived process that carries out an operator's command on a node, and reports its outcome. */
 
+import { nodeName } from "../../../../engine/base/index.ts";
 import {
   type Blocking,
   type Context,
@@ -33,7 +34,7 @@ function* resignLeadership(ctx: Context, inputSeq: number): Blocking<void> {
   const [verdict, why] = yield* resign(ctx);
   if (verdict === "error") {
     const [known, leader] = why === "not_leader" ? yield* elected(ctx, 0) : ["error"];
-    const instead = known === "ok" ? `; n${Number(leader) + 1} is` : "";
+    const instead = known === "ok" ? `; ${nodeName(Number(leader))} is` : "";
     const reason =
       why === "not_leader"
         ? `${ctx.nodeName} is not the leader${instead}`

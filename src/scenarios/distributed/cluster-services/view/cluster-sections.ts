@@ -1,5 +1,6 @@
 /** Each node's view of the cluster's shared state: registered names, lock queues and counters. */
 
+import { nodeName } from "../../../../engine/base/index.ts";
 import type { ServicesReading } from "../../../../platform/foundation/checkers/index.ts";
 import type { ClusterSection, ClusterShare } from "./cluster-assigns.ts";
 
@@ -49,7 +50,7 @@ function rowsOf(
 function namesOf({ names }: ServicesReading): Cells {
   return (names ?? []).map(({ key, node, isOwn }) => [
     key,
-    { text: `n${node + 1}`, label: isOwn ? key : null, isHere: isOwn },
+    { text: nodeName(node), label: isOwn ? key : null, isHere: isOwn },
   ]);
 }
 

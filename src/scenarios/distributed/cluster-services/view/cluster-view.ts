@@ -1,6 +1,7 @@
 /** The view of the cluster page: membership, leadership and job placement, according to each node's services. */
 
 import type { Run } from "../../../../analysis/run/run.ts";
+import { nodeName } from "../../../../engine/base/index.ts";
 import type { Node } from "../../../../engine/kernel/index.ts";
 import { clusterNodes } from "../../../../engine/world/scenario.ts";
 import type { LiveView } from "../../../../host/live-view.ts";
@@ -97,7 +98,7 @@ function opinionOf({ membership, detector }: ServicesReading, of: number): Clust
 }
 
 function nameOf(node: number | null): string | null {
-  return node === null ? null : `n${node + 1}`;
+  return node === null ? null : nodeName(node);
 }
 
 /** Each job with its newest placement and all of its running copies. */

@@ -1,6 +1,7 @@
 /** The last seconds of a cluster: whom one node has heard and suspected, who has led, and where jobs stopped and started. */
 
 import type { Run } from "../../../../analysis/run/run.ts";
+import { nodeName } from "../../../../engine/base/index.ts";
 import type { Node } from "../../../../engine/kernel/index.ts";
 import type { DomainEvent } from "../../../../engine/world/domain-log.ts";
 import { clusterNodes } from "../../../../engine/world/scenario.ts";
@@ -71,8 +72,6 @@ export function createFailoverView(): LiveView<"failover"> {
   };
 }
 
-const nameOf = (node: number): string => `n${node + 1}`;
-
 function historyOf(run: Run): FailoverHistory {
   const window = outageWindowOf(run, WINDOW_US);
   const nodes = clusterNodes(run.world);
@@ -105,11 +104,14 @@ function silencesOf(
     if (name === "detector.suspected")
       open.set(data.peer, { heardUs: atUs - data.silenceUs, suspectedUs: atUs });
     if (name !== "detector.trusted") continue;
-    if (atUs > fromUs) ended.push({ node: nameOf(data.peer), ...startOf(data.peer), untilUs: atUs });
+    if (atUs > fromUs) ended.push({ node: nodeName(data.peer), ...startOf(data.peer), untilUs: atUs });
     open.delete(data.peer);
   }
   const suspects = readServices(observer).detector?.peers.filter(({ isSuspected }) => isSuspected) ?? [];
-  return [...ended, ...suspects.map(({ node }) => ({ node: nameOf(node), ...startOf(node), untilUs: null }))];
+  return [
+    ...ended,
+    ...suspects.map(({ node }) => ({ node: nodeName(node), ...startOf(node), untilUs: null })),
+  ];
 }
 
 /** A lead ends with the node's next election event, or with its crash. */
@@ -135,7 +137,7 @@ function jobChangesOf(
   const changes: JobChange[] = [];
   for (const { name, data, atUs, node: index } of events) {
     if (atUs < sinceUs) continue;
-    const node = nameOf(index);
+    const node = nodeName(index);
     if (name === "placement.lease_lost")
       changes.push({ node, atUs, kind: "lease_ended", count: data.copies });
     if (name !== "placement.copy_started") continue;

@@ -5,6 +5,7 @@ import { happenedBefore } from "../../../../analysis/causality/relation.ts";
 import type { Measured } from "../../../../analysis/experiments/order.ts";
 import { numberOf } from "../../../../analysis/narration/facts.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
+import { nodeName } from "../../../../engine/base/index.ts";
 import { type DomainEvent, isNamed } from "../../../../engine/world/domain-log.ts";
 import type { LessonMeasure, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
 import { ALL_READ_US, EVENTS, scenario, wrongClocks, X } from "./letters-setup.ts";
@@ -46,7 +47,7 @@ function futureOf(events: readonly Letter[], from: number): readonly number[] {
   return [...reached].slice(1);
 }
 
-const idOf = ({ node, seq }: Letter): string => `n${node + 1}#${seq}`;
+const idOf = ({ node, seq }: Letter): string => `${nodeName(node)}#${seq}`;
 
 /** The index of the send event of the letter that this event is about. */
 function sendingOf(events: readonly Letter[], about: Letter): number {

@@ -4,6 +4,7 @@
  */
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
+import { nodeName } from "../../../../engine/base/index.ts";
 import {
   type Context,
   type EventsOf,
@@ -57,7 +58,7 @@ declare module "../../../../engine/kernel/events.ts" {
 }
 
 function tell(ctx: Context, event: keyof typeof LETTER_EVENTS, letter: number, peer: number): void {
-  emit(ctx, event, { letter, peer: `n${peer + 1}`, wall: ctx.systemTimeUs() });
+  emit(ctx, event, { letter, peer: nodeName(peer), wall: ctx.systemTimeUs() });
 }
 
 const writer = defineServer<number>(WRITER, {

@@ -1,6 +1,7 @@
 /** Two space-time diagrams of one round: with the stamps of the wall clocks, and with vector clocks. */
 
 import type { ReactNode } from "react";
+import { nodeName } from "../../../../engine/base/index.ts";
 import { Control } from "../../../../web/picture/control.tsx";
 import { betweenRims, type Point } from "../../../../web/picture/geometry.ts";
 import { Link } from "../../../../web/picture/links.tsx";
@@ -43,7 +44,7 @@ interface Props extends Pick<PictureProps, "playing" | "drawTimeUs"> {
 }
 
 const nameOf = ({ node, isSend, peer }: StampedEvent): string =>
-  `n${node + 1} ${isSend ? "sends to" : "receives from"} ${peer}`;
+  `${nodeName(node)} ${isSend ? "sends to" : "receives from"} ${peer}`;
 const wallMsOf = ({ wallUs }: StampedEvent): number => Math.round(wallUs / 1_000);
 
 function describe(data: ClocksData, reference: StampedEvent | undefined): string {

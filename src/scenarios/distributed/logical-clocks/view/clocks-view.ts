@@ -1,6 +1,7 @@
 /** One round of messages, with each event's wall-clock stamp and its vector clock. */
 
 import type { Run } from "../../../../analysis/run/run.ts";
+import { nodeName } from "../../../../engine/base/index.ts";
 import { isNamed } from "../../../../engine/world/domain-log.ts";
 import type { LiveView } from "../../../../host/live-view.ts";
 
@@ -77,7 +78,7 @@ function eventsIn({ domain, world }: Run, fromUs: number, toUs: number): readonl
       ({ index }) => Math.max(own?.vector[index] ?? 0, received?.vector[index] ?? 0) + Number(index === node),
     );
     events.push({
-      id: `n${node + 1}#${seq}`,
+      id: `${nodeName(node)}#${seq}`,
       node,
       peer: String(data.peer),
       atUs,

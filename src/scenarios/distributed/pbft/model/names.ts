@@ -1,5 +1,6 @@
 /** Names that the actions and the page need without loading the model. */
 
+import { nodeName } from "../../../../engine/base/index.ts";
 import { BEHAVIOURS } from "../../../../platform/mabeam/pbft/index.ts";
 
 export const REPLICA = "replica";
@@ -12,5 +13,5 @@ export const REPLICA_BEHAVIOURS = [...BEHAVIOURS, "correct"] as const;
 export type ReplicaBehaviour = (typeof REPLICA_BEHAVIOURS)[number];
 
 export function replicaName(replica: number): string {
-  return `n${replica + 1}`;
+  return nodeName(replica);
 }

@@ -2,6 +2,7 @@
 
 import type { Measured } from "../../../../analysis/experiments/order.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
+import { nodeName } from "../../../../engine/base/index.ts";
 import { isTagged } from "../../../../engine/kernel/index.ts";
 import { serverStateOf } from "../../../../engine/otp/index.ts";
 import { findProcess } from "../../../../engine/world/find-process.ts";
@@ -50,7 +51,7 @@ function firstChangedMs({ steps }: Trainer): number {
 
 function trainersOf({ world }: Run): readonly Trainer[] {
   return world.nodes.flatMap((node) => {
-    const process = findProcess(world, `n${node.index + 1}:variables`);
+    const process = findProcess(world, `${nodeName(node.index)}:variables`);
     const server = process === undefined ? undefined : serverStateOf(process);
     return server === undefined ? [] : [server.state as Trainer];
   });

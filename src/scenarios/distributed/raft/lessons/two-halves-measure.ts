@@ -3,7 +3,7 @@
 import type { Measured } from "../../../../analysis/experiments/order.ts";
 import { numberOf } from "../../../../analysis/narration/facts.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
-import { assert } from "../../../../engine/base/index.ts";
+import { assert, nodeName } from "../../../../engine/base/index.ts";
 import { giveInput } from "../../../../engine/world/give-input.ts";
 import {
   readLeader,
@@ -23,7 +23,7 @@ function measureTwoHalves(open: OpenRun): Measured {
   run.advance(CUT_US - 1, Number.POSITIVE_INFINITY);
   const old = readLeader(world.nodes);
   assert(old !== undefined, "somebody leads when the network is cut");
-  const names = world.nodes.map((_, i) => `n${((old.node + i) % world.nodes.length) + 1}`);
+  const names = world.nodes.map((_, i) => nodeName((old.node + i) % world.nodes.length));
   giveInput(world, { kind: "partition", target: "network", group: names.slice(0, 2) });
   const told = run.domain.count;
   run.advance(HEAL_US, Number.POSITIVE_INFINITY);
@@ -35,7 +35,7 @@ function measureTwoHalves(open: OpenRun): Measured {
   run.advance(HEAL_US + 200_000, Number.POSITIVE_INFINITY);
   const healed = termsAfter(run, old);
   return {
-    writers: written.flatMap((entries, i) => (entries > 0 ? [`n${i + 1}`] : [])),
+    writers: written.flatMap((entries, i) => (entries > 0 ? [nodeName(i)] : [])),
     smaller: Math.max(0, ...written.slice(0, 2)),
     larger: Math.max(0, ...written.slice(2)),
     wait: numberOf(elected, "waitedUs") / US_PER_MS,
@@ -52,7 +52,7 @@ export function serverOf({ world }: Run, name: string): ServerReading | undefine
 
 /** The terms of the entries that this server has appended since the given reading. */
 function termsAfter(run: Run, { node, lastIndex }: ServerReading): readonly number[] {
-  const process = serverOf(run, `n${node + 1}`)?.process;
+  const process = serverOf(run, nodeName(node))?.process;
   const raft = process === undefined ? undefined : readRaft(process);
   return raft === undefined ? [] : raft.logTerms.slice(lastIndex - raft.firstIndex + 1);
 }

@@ -1,6 +1,7 @@
 /** The Client history page: every call of the register clients on a time axis, by node and by the way it was served. */
 
 import type { ReactNode } from "react";
+import { nodeName } from "../../../../engine/base/index.ts";
 import type { RunAssigns } from "../../../../host/assigns/views.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";
@@ -115,7 +116,7 @@ function Verdict({
       ? ["No stale read so far", "A client on each node reads and writes shared values."]
       : [
           `Not linearizable: ${counted(stale.length, "stale read")}`,
-          `n${oldest.node + 1} read a value that was ${formatDuration(oldest.ageUs ?? 0)} old${isNarrow ? "" : ", although a newer write had been acknowledged"}.`,
+          `${nodeName(oldest.node)} read a value that was ${formatDuration(oldest.ageUs ?? 0)} old${isNarrow ? "" : ", although a newer write had been acknowledged"}.`,
         ];
   return (
     <>

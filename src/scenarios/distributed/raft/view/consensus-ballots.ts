@@ -6,6 +6,7 @@
  */
 
 import type { Run } from "../../../../analysis/run/run.ts";
+import { nodeName } from "../../../../engine/base/index.ts";
 import { EVENT_KIND } from "../../../../engine/kernel/index.ts";
 import type { ConsensusBallot, ConsensusElection, ConsensusRound } from "./consensus-assigns.ts";
 import type { Attempt, PreVote } from "./consensus-history.ts";
@@ -32,8 +33,6 @@ const ROUNDS_MAX = 6;
 const AFTER_US = 200_000;
 const VOTE_KINDS = ["pre_vote", "request_vote", "vote_reply"];
 
-const name = (node: number): string => `n${node + 1}`;
-
 /** Reconstructs an election from its messages. `voters` are the servers whose votes count. */
 export function electionOf(run: Run, attempt: Attempt, voters: readonly number[]): ConsensusElection {
   const said = saidBetween(run, attempt.startedUs, (attempt.electedUs ?? run.world.nowUs) + AFTER_US);
@@ -41,7 +40,7 @@ export function electionOf(run: Run, attempt: Attempt, voters: readonly number[]
     ({ term, kind, candidate }) =>
       term === attempt.term && (kind === "vote" || attempt.candidates.includes(candidate)),
   );
-  const winner = attempt.leader === null ? null : name(attempt.leader);
+  const winner = attempt.leader === null ? null : nodeName(attempt.leader);
   return {
     term: attempt.term,
     startedUs: attempt.startedUs,
@@ -62,14 +61,14 @@ export function preElectionOf(run: Run, preVote: PreVote, voters: readonly numbe
     term,
     startedUs: preVote.atUs,
     winner: null,
-    title: `${name(preVote.node)} is running a PreVote for term ${term}, which has not started yet`,
+    title: `${nodeName(preVote.node)} is running a PreVote for term ${term}, which has not started yet`,
     rounds: rounds.slice(-1).map((asked) => roundOf(run, asked, said, voters)),
   };
 }
 
 function titleOf({ term, leader, candidates }: Attempt): string {
-  const names = candidates.map(name).join(" and ");
-  if (leader !== null) return `${name(leader)} won term ${term}`;
+  const names = candidates.map(nodeName).join(" and ");
+  if (leader !== null) return `${nodeName(leader)} won term ${term}`;
   return candidates.length > 1
     ? `${names} split the vote in term ${term}`
     : `${names} is a candidate in term ${term}`;
@@ -128,20 +127,20 @@ function roundsIn(said: readonly Said[]): Asked[] {
 function roundOf(run: Run, asked: Asked, said: readonly Said[], voters: readonly number[]): ConsensusRound {
   const { candidate, kind, term, atUs } = asked;
   return {
-    candidate: name(candidate),
+    candidate: nodeName(candidate),
     kind,
     term,
     atUs,
     ballots: voters.map((voter) =>
       voter === candidate
-        ? { from: name(voter), answer: "granted", why: "its own vote" }
+        ? { from: nodeName(voter), answer: "granted", why: "its own vote" }
         : ballotOf(run, asked, said, voter),
     ),
   };
 }
 
 function ballotOf(run: Run, asked: Asked, said: readonly Said[], voter: number): ConsensusBallot {
-  const from = name(voter);
+  const from = nodeName(voter);
   const isPreVote = asked.kind === "pre_vote";
   const later = said.filter(({ atUs }) => atUs >= asked.atUs);
   const reply = later.find(
@@ -161,7 +160,7 @@ function ballotOf(run: Run, asked: Asked, said: readonly Said[], voter: number):
     return {
       from,
       answer: "granted",
-      why: `the log of ${name(asked.candidate)} is at least as up to date${onItsWay}`,
+      why: `the log of ${nodeName(asked.candidate)} is at least as up to date${onItsWay}`,
     };
   return { from, answer: "refused", why: `${refusal(asked, reply, said)}${onItsWay}` };
 }
@@ -188,8 +187,8 @@ function refusal(asked: Asked, { node, atUs, message }: Said, said: readonly Sai
       one.message["isPreVote"] === false &&
       isOfTerm(one),
   );
-  if (given !== undefined) return `it already voted for ${name(given.peer)} in term ${asked.term}`;
-  return `its log is more up to date than that of ${name(asked.candidate)}`;
+  if (given !== undefined) return `it already voted for ${nodeName(given.peer)} in term ${asked.term}`;
+  return `its log is more up to date than that of ${nodeName(asked.candidate)}`;
 }
 
 function silence(run: Run, asked: Asked, later: readonly Said[], voter: number): string {

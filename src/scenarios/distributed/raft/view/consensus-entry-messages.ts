@@ -1,7 +1,8 @@
 /** What an entry of the replicated log says, in one sentence. */
 
+import { nodeName } from "../../../../engine/base/index.ts";
 import { formatTerm } from "../../../../engine/kernel/index.ts";
-import { configurationText, nameOf } from "./consensus-messages.ts";
+import { configurationText } from "./consensus-messages.ts";
 import type { ConfigurationReading, EntryReading } from "./consensus-reading.ts";
 
 type Facts = Readonly<Record<string, unknown>>;
@@ -27,7 +28,7 @@ const COMMANDS: Readonly<Record<string, (command: Facts) => string>> = {
   withdraw: ({ proposal }) => `Proposal ${proposal} is withdrawn`,
   activate: ({ proposal, version }) => `Proposal ${proposal} takes effect as version ${version}`,
   ack: ({ agent, variable, version }) => `${agent} uses version ${version} of ${variable}`,
-  agent_up: ({ agent, node }) => `${agent} joins on ${nameOf(Number(node))}`,
+  agent_up: ({ agent, node }) => `${agent} joins on ${nodeName(Number(node))}`,
   agent_down: ({ agent }) => `${agent} leaves`,
 };
 

@@ -4,13 +4,12 @@
  */
 
 import { narrate } from "../../../../analysis/narration/narrate.ts";
+import { nodeName } from "../../../../engine/base/index.ts";
 import type { Node } from "../../../../engine/kernel/index.ts";
 import type { DomainEvent } from "../../../../engine/world/domain-log.ts";
 import { isServerHung, type QuorumStatus } from "../../../../platform/foundation/consensus/index.ts";
 import type { ConsensusConfiguration, ConsensusSide } from "./consensus-assigns.ts";
 import type { ConfigurationReading, Lane } from "./consensus-reading.ts";
-
-export const nameOf = (node: number): string => `n${node + 1}`;
 
 /** "n1", "n1 and n2", "n1, n2 and n3". */
 function listed(names: readonly string[]): string {
@@ -40,18 +39,18 @@ export function configurationAssigns(
   const { voters, outgoing = [], learners = [] } = configuration;
   return {
     index,
-    voters: voters.map(nameOf),
-    outgoing: outgoing.map(nameOf),
-    learners: learners.map(nameOf),
+    voters: voters.map(nodeName),
+    outgoing: outgoing.map(nodeName),
+    learners: learners.map(nodeName),
     text: configurationText(configuration),
   };
 }
 
 export function configurationText({ voters, outgoing = [], learners = [] }: ConfigurationReading): string {
-  const learning = learners.length === 0 ? "" : `; learners: ${listed(learners.map(nameOf))}`;
+  const learning = learners.length === 0 ? "" : `; learners: ${listed(learners.map(nodeName))}`;
   if (outgoing.length > 0)
-    return `joint consensus of ${listed(voters.map(nameOf))} (new) and ${listed(outgoing.map(nameOf))} (old)${learning}`;
-  return `quorum is ${majorityOf(voters)} of ${voters.length} voters: ${listed(voters.map(nameOf))}${learning}`;
+    return `joint consensus of ${listed(voters.map(nodeName))} (new) and ${listed(outgoing.map(nodeName))} (old)${learning}`;
+  return `quorum is ${majorityOf(voters)} of ${voters.length} voters: ${listed(voters.map(nodeName))}${learning}`;
 }
 
 /** Describes the quorum, such as "3 of the 5 voters". */
@@ -116,25 +115,25 @@ function mainSide(
   const isWhole = lanes.every(({ node }) => acts(node) && !isServerHung(node)) && !hasCut;
   const count = `${members.length} of ${voters.length} voters, a quorum`;
   return {
-    nodes: group.filter((id) => acts(lanes[id]?.node)).map(nameOf),
+    nodes: group.filter((id) => acts(lanes[id]?.node)).map(nodeName),
     hasQuorum: true,
     title: isApart ? "Majority side" : isWhole ? "All connected" : "Quorum",
     text:
       leader === null
-        ? `${nameOf(centre)} reaches ${count}: it can be elected and then commit.`
-        : `The leader ${nameOf(leader)} reaches ${count}: it can commit.`,
+        ? `${nodeName(centre)} reaches ${count}: it can be elected and then commit.`
+        : `The leader ${nodeName(leader)} reaches ${count}: it can commit.`,
   };
 }
 
 function otherSide(situation: Situation, group: readonly number[], main: readonly number[]): ConsensusSide {
   const { configuration, lanes, network, quorum } = situation;
-  const side = { nodes: group.map(nameOf), hasQuorum: false };
+  const side = { nodes: group.map(nodeName), hasQuorum: false };
   const bridges = main.filter(
     (id) => acts(lanes[id]?.node) && group.some((other) => !network.isBlocked(id, other)),
   );
   if (quorum !== undefined && bridges.length > 0) {
-    const centre = nameOf(quorum.centre);
-    const text = `No link to ${centre}. The link to ${listed(bridges.map(nameOf))} does not help, because Raft does not relay: no new entry arrives here.`;
+    const centre = nodeName(quorum.centre);
+    const text = `No link to ${centre}. The link to ${listed(bridges.map(nodeName))} does not help, because Raft does not relay: no new entry arrives here.`;
     return { ...side, title: `Cut off from ${centre}`, text };
   }
   const reach = Math.max(...group.map((id) => situation.reachedFrom(id).length));
@@ -161,7 +160,7 @@ function minorityText(
       raft?.config.checkQuorum === false
         ? "It stays leader until it sees a higher term."
         : "It steps down when it notices.";
-    return `${nameOf(leader)} still considers itself the leader of term ${term}. It can append but not commit: ${needed} are needed. ${end}`;
+    return `${nodeName(leader)} still considers itself the leader of term ${term}. It can append but not commit: ${needed} are needed. ${end}`;
   }
   return `no quorum, ${needed} are needed. Stale reads are possible, but ${verb} cannot elect a leader or commit.`;
 }
@@ -178,11 +177,11 @@ export function whyOf(situation: Situation): string | null {
     const doing =
       standing.length === 0
         ? "waiting for an election timeout"
-        : `${listed(standing.map(nameOf))} ${standing.length === 1 ? "asks" : "ask"} for votes`;
+        : `${listed(standing.map(nodeName))} ${standing.length === 1 ? "asks" : "ask"} for votes`;
     return `Nothing can be committed until there is a leader: ${doing}.`;
   }
   if (!able.includes(leader))
-    return `${nameOf(leader)} leads term ${term} but can no longer reach a quorum. ${listed(able.map(nameOf))} will elect a new leader after an election timeout.`;
+    return `${nodeName(leader)} leads term ${term} but can no longer reach a quorum. ${listed(able.map(nodeName))} will elect a new leader after an election timeout.`;
   return null;
 }
 
@@ -200,11 +199,11 @@ function lackText({ lanes, network }: Situation, voters: readonly number[]): str
   const isPartitioned = voters.some((a) => voters.some((b) => a < b && network.isCut(a, b)));
   const isBlocked = voters.some((a) => voters.some((b) => a < b && network.isBlocked(a, b)));
   const parts = [
-    ...(down.length > 0 ? [`${listed(down.map(nameOf))} ${down.length === 1 ? "is" : "are"} down`] : []),
+    ...(down.length > 0 ? [`${listed(down.map(nodeName))} ${down.length === 1 ? "is" : "are"} down`] : []),
     ...(paused.length > 0
-      ? [`${listed(paused.map(nameOf))} ${paused.length === 1 ? "is" : "are"} paused`]
+      ? [`${listed(paused.map(nodeName))} ${paused.length === 1 ? "is" : "are"} paused`]
       : []),
-    ...(hung.length > 0 ? [`Raft hangs on ${listed(hung.map(nameOf))}`] : []),
+    ...(hung.length > 0 ? [`Raft hangs on ${listed(hung.map(nodeName))}`] : []),
     ...(isBlocked ? [isPartitioned ? "links are cut" : "links deliver nothing"] : []),
   ];
   const text = parts.length === 0 ? "they are still starting" : parts.join(", ");
@@ -247,16 +246,16 @@ export function standingOf({ lanes, leader, term }: Situation): string {
       ? "all followers are up to date"
       : `${listed(behind.map(({ node }) => node.name))} lag behind`;
   const verb = behind.length === 1 ? who.replace("lag behind", "lags behind") : who;
-  return `${nameOf(leader)} leads term ${term}; entries up to ${lane?.commitIndex ?? 0} are committed, ${verb}.`;
+  return `${nodeName(leader)} leads term ${term}; entries up to ${lane?.commitIndex ?? 0} are committed, ${verb}.`;
 }
 
 /** Describes an event, in this page's own wording if it has one and otherwise as the narration does. */
 export function newsText(event: DomainEvent): string {
   const deed = deedOf(event);
-  if (deed !== undefined) return `${nameOf(event.node)} ${deed}.`;
+  if (deed !== undefined) return `${nodeName(event.node)} ${deed}.`;
   return (
     narrate(event, (pid) => pid.toString())?.text ??
-    `${nameOf(event.node)}: ${event.name.slice("raft.".length).replaceAll("_", " ")}.`
+    `${nodeName(event.node)}: ${event.name.slice("raft.".length).replaceAll("_", " ")}.`
   );
 }
 

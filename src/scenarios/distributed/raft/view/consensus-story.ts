@@ -2,12 +2,13 @@
 
 import { describeInput } from "../../../../analysis/narration/action-descriptions.ts";
 import { eventIdText } from "../../../../analysis/narration/why.ts";
+import { nodeName } from "../../../../engine/base/index.ts";
 import { namesOf } from "../../../../host/views/names.ts";
 import type { ConsensusElection, ConsensusNews, ConsensusTerm } from "./consensus-assigns.ts";
 import { electionOf, preElectionOf } from "./consensus-ballots.ts";
 import type { Context } from "./consensus-context.ts";
 import type { Attempt } from "./consensus-history.ts";
-import { nameOf, newsText, votersOf } from "./consensus-messages.ts";
+import { newsText, votersOf } from "./consensus-messages.ts";
 
 const TERMS_MAX = 60;
 /** How long to wait for late replies after an election is decided. */
@@ -41,8 +42,8 @@ export function termsOf(context: Context): ConsensusTerm[] {
     const next = shown.slice(i + 1).find((later) => later.leader !== null);
     return {
       term,
-      leader: leader === null ? null : nameOf(leader),
-      candidates: candidates.map(nameOf),
+      leader: leader === null ? null : nodeName(leader),
+      candidates: candidates.map(nodeName),
       startedUs,
       electedUs,
       untilUs: leader === null ? null : endOf(context, attempt, next),

@@ -6,6 +6,7 @@
 
 import type { Run } from "../../../../analysis/run/run.ts";
 import type { Timeline } from "../../../../analysis/timeline/timeline.ts";
+import { nodeName } from "../../../../engine/base/index.ts";
 import { clusterNodes } from "../../../../engine/world/scenario.ts";
 import { type LiveView, numberParam, textParam, type ViewParams } from "../../../../host/live-view.ts";
 import { readVariables, variablesOf } from "../../../../platform/mabeam/variables/index.ts";
@@ -19,7 +20,7 @@ import {
 import { type Context, contextOf } from "./consensus-context.ts";
 import { askedEntry, kindOf, rowsIn } from "./consensus-entries.ts";
 import { historyOf } from "./consensus-history.ts";
-import { configurationAssigns, nameOf, sidesOf, standingOf, whyOf } from "./consensus-messages.ts";
+import { configurationAssigns, sidesOf, standingOf, whyOf } from "./consensus-messages.ts";
 import {
   type DiskMemory,
   type EntryReading,
@@ -71,7 +72,7 @@ function render(memory: Memory, run: Run, params: ViewParams, timeline?: Timelin
     order: nodes.map(({ name }) => name),
     servers,
     window,
-    leader: situation.leader === null ? null : nameOf(situation.leader),
+    leader: situation.leader === null ? null : nodeName(situation.leader),
     term: situation.term,
     reference: reference?.node.name ?? null,
     configuration: configurationAssigns(reference?.raft?.configurationIndex ?? 0, situation.configuration),
@@ -120,8 +121,8 @@ function serverOf(lane: Lane, context: Context, window: ConsensusAssigns["window
     role: raft?.role.kind ?? "unknown",
     membership: membershipOf(context.situation.configuration, node.index),
     term,
-    votedFor: votedFor === null ? null : nameOf(votedFor),
-    follows: followed === undefined || followed === null ? null : nameOf(followed),
+    votedFor: votedFor === null ? null : nodeName(votedFor),
+    follows: followed === undefined || followed === null ? null : nodeName(followed),
     baseIndex,
     snapshotIndex: raft?.durable.snapshot?.index ?? 0,
     lastIndex,

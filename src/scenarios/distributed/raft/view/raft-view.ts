@@ -2,6 +2,7 @@
 
 import type { Run } from "../../../../analysis/run/run.ts";
 import type { Timeline } from "../../../../analysis/timeline/timeline.ts";
+import { nodeName } from "../../../../engine/base/index.ts";
 import type { Node } from "../../../../engine/kernel/index.ts";
 import { serverStateOf } from "../../../../engine/otp/index.ts";
 import { clusterNodes } from "../../../../engine/world/scenario.ts";
@@ -11,7 +12,6 @@ import { isServerHung } from "../../../../platform/foundation/consensus/index.ts
 import type { Trainer } from "../scenarios/seven-trainers.ts";
 import { type Context, contextOf } from "./consensus-context.ts";
 import { historyOf } from "./consensus-history.ts";
-import { nameOf } from "./consensus-messages.ts";
 import { type DiskMemory, type Lane, membershipOf, readLane, timerOf } from "./consensus-reading.ts";
 import { termsOf } from "./consensus-story.ts";
 import type { Leadership, RaftData, RaftServer } from "./raft-assigns.ts";
@@ -55,7 +55,7 @@ function dataOf(run: Run, lanes: readonly Lane[], timeline: Timeline | undefined
     })),
     columns,
     state: quorum?.state ?? (window.outages.length === 0 ? "electing" : "lost"),
-    leader: quorum?.state === "committing" ? nameOf(quorum.centre) : null,
+    leader: quorum?.state === "committing" ? nodeName(quorum.centre) : null,
     term,
     voters: configuration.voters.length,
     needed,
@@ -116,8 +116,8 @@ function serverOf(
     term,
     membership,
     isFounder: founders?.includes(node.index) ?? true,
-    follows: follows === null ? null : nameOf(follows),
-    votedFor: votedFor === null ? null : nameOf(votedFor),
+    follows: follows === null ? null : nodeName(follows),
+    votedFor: votedFor === null ? null : nodeName(votedFor),
     cannotReach: lanes.flatMap((to) => (network.isCutOneWay(node.index, to.node.index) ? to.node.name : [])),
     timeoutShare: timer && Math.round(20 * (1 - (timer.dueUs - nowUs) / timer.spanUs)) / 20,
     lastIndex: lane.lastIndex,
@@ -147,7 +147,7 @@ function sinceOutageOf(
     ? Math.min(note.lastIndex, termStartOf(reference, note.term + 1) - 1)
     : note.lastIndex;
   return {
-    leader: note.leaderNode === undefined ? null : nameOf(note.leaderNode),
+    leader: note.leaderNode === undefined ? null : nodeName(note.leaderNode),
     term: note.term,
     committedBefore: note.committed,
     committedSince: Math.max(0, committed - before),

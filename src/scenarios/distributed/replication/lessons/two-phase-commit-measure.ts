@@ -2,7 +2,7 @@
 
 import type { Measured } from "../../../../analysis/experiments/order.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
-import { assert, ensure } from "../../../../engine/base/index.ts";
+import { assert, ensure, nodeName } from "../../../../engine/base/index.ts";
 import { giveInput } from "../../../../engine/world/give-input.ts";
 import type { LessonMeasure, OpenRun } from "../../../../teaching/lessons/model/lesson.ts";
 import { readSales, soldBy } from "../readings/box-offices.ts";
@@ -28,7 +28,7 @@ function measureBlocking(open: OpenRun): Measured {
   run.advance(WATCH_FROM_US, Number.POSITIVE_INFINITY);
   const coordinatorOf = (): number => replicasOf(run).findIndex(({ phase }) => phase === "collecting");
   advanceUntil(run, () => preparedIn(run).filter((one) => one.coordinator === coordinatorOf()).length === 4);
-  const [target, crashUs] = [`n${coordinatorOf() + 1}`, world.nowUs];
+  const [target, crashUs] = [nodeName(coordinatorOf()), world.nowUs];
   const customer = ensure(preparedIn(run)[0]?.requests[0], "a transaction has a customer");
   const locked = (): number => preparedIn(run).filter(({ requests }) => requests.includes(customer)).length;
   const fate = (): string =>

@@ -3,6 +3,7 @@
  * Further losses depend on the merge function.
  */
 
+import { nodeName } from "../../../../engine/base/index.ts";
 import type { Term } from "../../../../engine/kernel/index.ts";
 import { GROWING_COUNTER, type Mergeable } from "../../../../platform/foundation/shared-data/index.ts";
 import { LAST_WRITE } from "./last-write.ts";
@@ -28,7 +29,7 @@ function byGossip<D extends Term>(name: ProtocolName, kind: Mergeable<D>): Agree
     const { config, known } = next;
     if (input.kind === "message") next.known = kind.merge(known, input.body[0] as D);
     else if (input.kind === "sell") {
-      const sold = kind.apply(known, `n${config.node + 1}`, ["add", 1, moment.clockUs]);
+      const sold = kind.apply(known, nodeName(config.node), ["add", 1, moment.clockUs]);
       const isLeft = sold.ok && soldOf(next) < config.stock;
       if (isLeft) next.known = sold.value;
       answers.push([input.request, isLeft ? "sold" : "sold_out"]);

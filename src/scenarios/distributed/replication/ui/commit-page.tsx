@@ -1,6 +1,7 @@
 /** The two-phase commit page: the messages and locks of one sale, and the sales so far beside those of Raft. */
 
 import type { ReactNode } from "react";
+import { nodeName } from "../../../../engine/base/index.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";
 import type { TopicAction, TopicInput, TopicOutcome, TopicParts } from "../../../../web/picture/contract.ts";
@@ -9,8 +10,6 @@ import { listed } from "../../../../web/widgets/words.ts";
 import type { CommitAssigns } from "../view/replica-views.ts";
 import { blockedOf, CommitPicture } from "./commit-picture.tsx";
 import { NoSales } from "./no-sales.tsx";
-
-const nameOf = (node: number): string => `n${node + 1}`;
 
 export function topicOf(input: TopicInput<"two-phase-commit">): TopicParts | null {
   const { assigns, run, playing, drawTimeUs } = input;
@@ -32,18 +31,18 @@ export function topicOf(input: TopicInput<"two-phase-commit">): TopicParts | nul
 
 /** The moment after the votes lasts a few milliseconds, so the button goes back to the latest one. */
 function actionOf({ assigns: { down, inDoubt }, act, plan }: TopicInput<"two-phase-commit">): TopicAction {
-  const target = nameOf(down.indexOf(true));
+  const target = nodeName(down.indexOf(true));
   if (down.includes(true))
     return { label: `Restart ${target}`, onPress: () => act({ kind: "restart_node", target }) };
   const label = "Crash the coordinator after the votes";
   if (inDoubt === null) return { label, onPress: undefined };
-  const crash = { kind: "crash_node", target: nameOf(inDoubt.coordinator) } as const;
+  const crash = { kind: "crash_node", target: nodeName(inDoubt.coordinator) } as const;
   return { label, onPress: () => plan([{ atUs: inDoubt.atUs + 1, action: crash }]) };
 }
 
 function outcomeOf(assigns: CommitAssigns): TopicOutcome {
   const { down, cuts, sale } = assigns;
-  const blocked = blockedOf(assigns).map(nameOf);
+  const blocked = blockedOf(assigns).map(nodeName);
   if (blocked.length > 0)
     return {
       tone: "bad",
@@ -54,7 +53,7 @@ function outcomeOf(assigns: CommitAssigns): TopicOutcome {
   if (sale?.decision === "abort" && !sale.lockedUs.includes(null))
     return {
       tone: "warning",
-      text: `All had voted yes, but ${nameOf(sale.coordinator)} had not decided, so the sale was aborted.`,
+      text: `All had voted yes, but ${nodeName(sale.coordinator)} had not decided, so the sale was aborted.`,
     };
   return {
     tone: "neutral",

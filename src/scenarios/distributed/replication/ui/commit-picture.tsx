@@ -1,6 +1,7 @@
 /** One two-phase commit as a message sequence. Its steps have fixed places, and only those that have happened are drawn. */
 
 import type { ReactNode } from "react";
+import { nodeName } from "../../../../engine/base/index.ts";
 import { Bars } from "../../../../web/picture/bars.tsx";
 import { Link } from "../../../../web/picture/links.tsx";
 import { Pill } from "../../../../web/picture/panel.tsx";
@@ -101,7 +102,7 @@ function Sequence({ assigns, sale, nowUs, canvas: { width, isNarrow } }: Sequenc
       <Label at={{ x: xOf(0), y: TOP - 14 }} anchor="start" size={12} tone="neutral">
         coordinator
       </Label>
-      <Lane name={`n${coordinator + 1}`} y={TOP} {...{ left, right }} />
+      <Lane name={nodeName(coordinator)} y={TOP} {...{ left, right }} />
       {participants.map((node, row) => (
         <Lock key={node} {...{ assigns, sale, node, nowUs, xOf }} y={TOP + 20 + (row + 1) * PITCH} />
       ))}
@@ -152,7 +153,7 @@ function Lock({
   xOf,
 }: RowProps & Pick<Props, "assigns" | "nowUs">): ReactNode {
   const [lockedUs = null, unlockedUs = null] = [sale.lockedUs[node], sale.unlockedUs[node]];
-  const lane = <Lane name={`n${node + 1}`} y={y} left={xOf(0)} right={xOf(1)} />;
+  const lane = <Lane name={nodeName(node)} y={y} left={xOf(0)} right={xOf(1)} />;
   const span = { left: xOf(STEPS.locked), right: xOf(unlockedUs === null ? 1 : STEPS.told), y: y + 5 };
   if (lockedUs === null) {
     const isOutOfReach = assigns.cuts[node]?.includes(sale.coordinator) === true;

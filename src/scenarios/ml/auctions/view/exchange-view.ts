@@ -1,6 +1,7 @@
 /** The part of the market view that shows an exchange. While its engine is down, the book is shown as it was left. */
 
 import type { Run } from "../../../../analysis/run/run.ts";
+import { nodeName } from "../../../../engine/base/index.ts";
 import { eventsNamed } from "../../../../engine/world/domain-log.ts";
 import {
   MATCHING_ENGINE,
@@ -98,7 +99,7 @@ function traderOf(
   return {
     name,
     pid: trader?.pid ?? null,
-    target: `n${node + 1}:${name}`,
+    target: `${nodeName(node)}:${name}`,
     strategy: trader?.strategy ?? null,
     units: clearing.units.accounts[name] ?? 0,
     credits: clearing.credits.accounts[name] ?? 0,

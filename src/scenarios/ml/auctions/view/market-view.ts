@@ -6,6 +6,7 @@
 
 import type { Run } from "../../../../analysis/run/run.ts";
 import type { Sample } from "../../../../analysis/run/samples.ts";
+import { nodeName } from "../../../../engine/base/index.ts";
 import type { LiveView } from "../../../../host/live-view.ts";
 import { scenarioSeries, shownSamples, timeOf } from "../../../../host/views/scenario-series.ts";
 import { hoursWanted, isPackageRule, isPackages, rulesLike, unitsWon } from "../auction/index.ts";
@@ -62,7 +63,7 @@ function curvesOf(run: Run): Curves {
 }
 
 function agentOf({ agents, seats, closed, ledger }: MarketReading, name: string): MarketAgentRow {
-  const node = `n${(seats.find((seat) => seat.name === name)?.node ?? 0) + 1}`;
+  const node = nodeName(seats.find((seat) => seat.name === name)?.node ?? 0);
   const agent = agents.find((one) => one.name === name);
   const at = closed?.bidders.indexOf(name) ?? -1;
   const award = closed?.voidReason === null ? closed.awards[at] : undefined;

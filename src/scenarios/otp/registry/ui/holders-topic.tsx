@@ -1,6 +1,7 @@
 /** A row for each global name and a column for each node, with the sides of a partition drawn apart. */
 
 import type { ReactNode } from "react";
+import { nodeName } from "../../../../engine/base/index.ts";
 import type { TopicInput, TopicOutcome, TopicParts } from "../../../../web/picture/contract.ts";
 import { Link } from "../../../../web/picture/links.tsx";
 import type { Verdict } from "../../../../web/picture/panel.tsx";
@@ -191,7 +192,7 @@ export function holdersTopic(
   { act, playing, drawTimeUs }: TopicInput<"names">,
 ): TopicParts {
   const holdersText = ({ name, holders }: NameRow): string =>
-    `${name} is held on ${listed(holders.map((node) => `n${node + 1}`)) || "no node"}.`;
+    `${name} is held on ${listed(holders.map(nodeName)) || "no node"}.`;
   return {
     outcome: { ...outcomeOf(data), isSteady: true },
     action:

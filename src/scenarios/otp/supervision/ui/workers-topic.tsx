@@ -1,6 +1,7 @@
 /** The lifelines of the same workers on two nodes: without a supervisor they end, and with one they go on. */
 
 import type { ReactNode } from "react";
+import { nodeName } from "../../../../engine/base/index.ts";
 import { TimeAxis } from "../../../../web/picture/axes.tsx";
 import type { TopicInput, TopicOutcome, TopicParts } from "../../../../web/picture/contract.ts";
 import { Lifeline } from "../../../../web/picture/lifeline.tsx";
@@ -49,7 +50,7 @@ function teamOn(node: number, all: readonly WorkerLife[]): Team {
   const names = [...new Set(lives.map(({ name }) => name))].sort();
   const workers = names.map((name) => lives.filter((life) => life.name === name));
   return {
-    ...{ node: `n${node + 1}`, workers, isSupervised: lives[0]?.isSupervised ?? node === 1 },
+    ...{ node: nodeName(node), workers, isSupervised: lives[0]?.isSupervised ?? node === 1 },
     running: lives.filter(({ toUs }) => toUs === null),
     restarts: workers.reduce((sum, own) => sum + (own.at(-1)?.generation ?? 0), 0),
   };
