@@ -37,10 +37,11 @@ export interface ServiceObjectiveOption {
   readonly title?: string;
   /** What a good outcome is, such as "Reads hit the cache". */
   readonly goal?: string;
-  /** The alert fires when both windows use the error budget so many times as fast as allowed. Default: 2, or less for a low target. */
+  /** The alert fires when both windows use the error budget so many times as fast as allowed. It resolves below half of that. Default: 2, or less for a target below 2/3. */
   readonly burnRate?: number;
-  /** Defaults: 2,000 and 8,000. */
+  /** Both windows go from 1,000 to 600,000. Defaults: 2,000 and 8,000. */
   readonly shortWindowMs?: number;
+  /** The alert cannot fire in the first half of the first long window. */
   readonly longWindowMs?: number;
   /** Fewer bad outcomes in the long window never fire the alert. Default: 3. */
   readonly minBadEvents?: number;

@@ -18,7 +18,7 @@ import { notesOf, openPlan, planOf, planOptions } from "./run-plan.ts";
 
 const USAGE = `usage: mabeam alerts [SCENARIO] [options]
 
-  --rules FILE      a Prometheus rules file (default: the platform's rules); docs/alert-rules.md has the supported subset
+  --rules FILE      a Prometheus rules file (default: the platform's rules); docs/reference/formats.md has the supported subset
   --prometheus 2|3  the version of Prometheus to follow (default ${DEFAULT_VERSION}); 3 leaves out the sample at the start of a range
   --skip-refused    evaluate the other rules when some are outside that subset
   --export          print the platform's rules, and run nothing

@@ -25,7 +25,11 @@ const ARGUMENT_COUNTS: Readonly<Record<string, number>> = {
   label_replace: 5,
 };
 
-/** Nested or recorded replacements could otherwise double a value without end. */
+/**
+ * Characters in a value that `label_replace` makes. Nested or recorded replacements could otherwise double it without end.
+ *
+ * @limit Alert rules
+ */
 const LABEL_LENGTH_MAX = 4_000;
 const REPLACEMENTS_KEPT = 10_000;
 

@@ -1,4 +1,20 @@
-/** Turns a PromQL expression into a function of the stored series and a time. What is not supported is refused by name. */
+/**
+ * A PromQL expression is compiled to a function of the stored series and a time. What is not supported is refused by name.
+ *
+ * | | supported | refused by name |
+ * |---|---|---|
+ * | file | `groups`, or a Kubernetes `PrometheusRule` | |
+ * | group | `name`, `rules`, `labels`, `interval` in whole seconds (default 1 s) | `limit`, `query_offset` |
+ * | rule | `alert`, `record`, `expr`, `for`, `keep_firing_for`, `labels`, `annotations` | any other field |
+ * | templates | `{{ $labels.name }}`, `{{ $value }}` | others in a label; in an annotation they stay as written |
+ * | selectors | a metric name; `=`, `!=`, `=~`, `!~`; `[range]`; subqueries, `[range:step]`, with a default step of 1 s; `offset` | no metric name, `@`, negative offsets |
+ * | operators | `+ - * / %`, comparisons, `bool`, `and`, `or`, `unless`, `on`, `ignoring`, `group_left`, `group_right` | `^`, `atan2` |
+ * | aggregations | `sum`, `avg`, `min`, `max`, `count`, with `by` or `without` | all others |
+ * | functions | `rate`, `irate`, `increase`, `delta`, `deriv`, `predict_linear`, `changes`, `resets`; `sum_`, `avg_`, `min_`, `max_`, `count_` and `last_over_time`; `histogram_quantile`, `label_replace`, `absent`, `abs`, `ceil`, `floor`, `clamp_min`, `clamp_max`, `scalar`, `vector`, `time` | all others |
+ * | regular expressions | RE2, as in Prometheus, matched in linear time by re2js | |
+ *
+ * @format PromQL
+ */
 
 import type { SyntaxNode } from "@lezer/common";
 import { parser } from "@prometheus-io/lezer-promql";
@@ -41,6 +57,11 @@ export interface Query {
   readonly buckets: readonly BucketMatcher[];
 }
 
+/**
+ * Characters in one expression.
+ *
+ * @limit Alert rules
+ */
 const LENGTH_MAX = 4_000;
 const DEPTH_MAX = 100;
 

@@ -29,7 +29,12 @@ export type Compiled =
     }
   | { readonly type: "range vector"; readonly at: Evaluate<RangeVector> };
 
-/** For one evaluation of a rule that has a subquery or `label_replace`. */
+/**
+ * Samples that one evaluation of a rule with a subquery or `label_replace` may read. A computed series counts as 20.
+ * Earlier steps of a subquery are kept, and the part of its range before the run costs little, so `[30d:5m]` is fine.
+ *
+ * @limit Alert rules
+ */
 export const SAMPLES_MAX = 1_000_000;
 
 /** Computing an element with its labels takes about as long as reading this many samples. */

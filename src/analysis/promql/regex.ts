@@ -4,7 +4,12 @@ import { RE2JS, RE2JSSyntaxException } from "re2js";
 import { RuleError } from "./labels.ts";
 import type { PrometheusVersion } from "./version.ts";
 
-/** Matching takes time in proportion to this, and counted repetitions such as `a{1000}` multiply it. */
+/**
+ * Instructions of a compiled regular expression. Matching takes time in proportion to them, and counted repetitions
+ * such as `a{1000}` multiply them.
+ *
+ * @limit Alert rules
+ */
 const INSTRUCTIONS_MAX = 10_000;
 
 export function regexOf(text: string, version: PrometheusVersion): RE2JS {

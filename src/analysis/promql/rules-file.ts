@@ -8,7 +8,17 @@ import { durationMs } from "./literals.ts";
 import { SCRAPE_MS } from "./series-store.ts";
 import type { PrometheusVersion } from "./version.ts";
 
+/**
+ * The size of a rules file.
+ *
+ * @limit Alert rules
+ */
 export const RULES_BYTES_MAX = 200_000;
+/**
+ * Rules in one file.
+ *
+ * @limit Alert rules
+ */
 const RULES_MAX = 500;
 
 interface Heading {

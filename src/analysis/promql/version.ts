@@ -1,4 +1,20 @@
-/** The major versions of Prometheus that rules can follow. docs/alert-rules.md lists how they differ. */
+/**
+ * Rules follow one of two major versions of Prometheus, which differ as follows.
+ *
+ * | | 2 (as 2.42) | 3 (as 3.5) |
+ * |---|---|---|
+ * | a sample exactly at the start of a range, a subquery or the 5-minute lookback | counts: `x[5s]` has 6 samples | is left out: `x[5s]` has 5, and `rate(x[1s])` is empty |
+ * | `.` in a regular expression | does not match a newline | matches it |
+ * | bucket bounds | as exported: `le="1"`, `le="0.0000625"` | normalised: `le="1.0"`, `le="6.25e-05"` |
+ * | a group's `labels` | applied, with a note that Prometheus 2 refuses them | applied |
+ * | quoted names, as in `{"a.b", "c.d"="x"}` | refused | accepted |
+ * | `rate` and `increase` of a counter that starts within the range | may extrapolate up to 1.1 intervals towards zero | half an interval at most |
+ *
+ * In both versions, a matcher also finds a bucket by the largest double below its bound: `le="0.25599999999999995"` selects `le="0.256"`, and `!=`
+ * excludes it. A regular expression is tried on that spelling if it contains `999` or matches no round bound.
+ *
+ * @format PromQL
+ */
 
 export const PROMETHEUS_VERSIONS = [2, 3] as const;
 

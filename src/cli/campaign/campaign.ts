@@ -34,7 +34,9 @@ ${natsUsage(18)}
   --plant all     each seeded bug in turn, plus a canary; prints which were found and how quickly
   --page FILE     with --plant all: write the table of seeds, as in docs/seeded-bugs.md
   --save FILE     write the journal of the first failure, shrunk
-  --json          one JSON object per seed (with --plant all: per bug) and a final one with the totals
+  --json          one JSON object per seed (with --plant all: per bug) and a final one with the totals. A seed has
+                  its features and any drawn protocol; the totals have coverage: { features, seedsWithoutFeatures, pairs,
+                  protocols }, and comparedNothing: [{ id, reason }] for invariants of yours that compared nothing
 
 Exit code 0 when no seed failed and each invariant of yours compared something (with --plant: when the bug's own
 checker found it; with --plant all: when 95 % of them and the canary were found), 1 otherwise.`;

@@ -244,7 +244,7 @@ async function manage<T>(port: string, use: (manager) => Promise<T>): Promise<T>
   return use(await jetstreamManager(nats)).finally(() => nats.close());
 }
 
-/** As an operator would, with the settings of docs/distributed.md. */
+/** As an operator would, with the settings in the header of queue.ts. */
 function addStream(port: string, kind: "DATA" | "JOBS", limits: object) {
   const queue = kind === "JOBS" && { retention: "workqueue", discard: "new", discard_new_per_subject: true };
   const subjects = [`mabeam.${kind.toLowerCase()}.>`];

@@ -5,6 +5,24 @@
  * Each version of the program has its own queues, so no worker is handed a job of another.
  */
 
+/**
+ * `--nats` uses two streams. They are created on first use, and left as they are if they exist. An account with
+ * `max_bytes_required` must create them itself.
+ *
+ * | name | subjects | settings |
+ * |---|---|---|
+ * | `MABEAM_JOBS` | `mabeam.jobs.>` | `retention: workqueue`, `max_msgs_per_subject: 1`, `discard: new`, `discard_new_per_subject: true`, `max_age` of 7 days |
+ * | `MABEAM_DATA` | `mabeam.data.>` | `max_msgs_per_subject: 1`, `max_age` of 7 days; with a limit, also `discard: new`, or it drops the results that a resumed command needs |
+ *
+ * | limit | effect |
+ * |---|---|
+ * | the server's `max_payload`, a stream's `max_msg_size` | Files and results are split to fit. A job is one message, of up to a few kB. |
+ * | `max_bytes` or `max_msgs` of `MABEAM_JOBS` | A command hands out no more jobs at a time than fit. |
+ * | `max_bytes` or `max_msgs` of `MABEAM_DATA` | It must hold the files and all results of the running commands. |
+ *
+ * @format NATS streams
+ */
+
 import { createHash } from "node:crypto";
 import {
   AckPolicy,

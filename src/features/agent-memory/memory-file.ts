@@ -1,4 +1,18 @@
-/** The memory as a JSON file. The README describes the format. */
+/**
+ * The agents' memory as a JSON file:
+ *
+ * ```json
+ * { "format": "mabeam-agent-memory", "version": 1, "entries": [{
+ *   "from": { "learningRate": 0.01, "momentum": 0.5, "batchSize": 32 },
+ *   "to": { "learningRate": 0.03, "momentum": 0.5, "batchSize": 32 },
+ *   "loss": 2.3, "gain": 0.12, "margin": 0.02 }] }
+ * ```
+ *
+ * `from` and `to` may also have `optimiser` and `hiddenUnits`. `loss`, `gain` and `margin` are in nats. An export also has
+ * each entry's `id` and `vector`, which an import computes anew. Every agent starts with the imported entries.
+ *
+ * @format Agent memory
+ */
 
 import * as v from "valibot";
 import { decodeBytes, err, ok, parseJson, type Result } from "../../engine/base/index.ts";
@@ -7,6 +21,11 @@ import { CAPACITY, type Entry, embed, GAIN_MAX } from "./model/vector-store.ts";
 
 const FORMAT = "mabeam-agent-memory";
 const VERSION = 1;
+/**
+ * The size of a file with the agents' memory.
+ *
+ * @limit Topics
+ */
 const BYTES_MAX = 2_000_000;
 
 const NATS_MAX = 1e15;

@@ -1,4 +1,4 @@
-// The README's figures, on its sample of seeds.
+// The figures of docs/benchmarks.md, on their sample of seeds.
 
 import { test } from "vitest";
 import { expectMultiKrumToResist } from "./testkit/poisoning.ts";

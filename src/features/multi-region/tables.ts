@@ -1,4 +1,23 @@
-/** Reads the latency and price tables. Rows end at a line break or a semicolon; slashes, blanks or commas separate cells. */
+/**
+ * The latency and price tables of `multi-region` are parameters. Rows end at a line break or a semicolon, and slashes,
+ * blanks or commas separate cells. `--set` splits at commas, so use slashes there:
+ *
+ * ```text
+ * --set clientRegion=paris --set placement=paris_a/paris_b/tokyo_a
+ * --set "latency=paris/paris/1.5;tokyo/tokyo/2;paris/tokyo/220"
+ * --set "prices=paris/0.05/0.04/0.01/0.02;tokyo/0.06/0.05/0.01/0.09"
+ * ```
+ *
+ * | parameter | content |
+ * |---|---|
+ * | `prices` | For each region: its name, a node per hour, an on-demand agent per hour, a GB between its zones, a GB to another region. The page writes prices as $, and its comparison adds regions in this table's order. |
+ * | `latency` | For each pair of regions: the round trip, from 0.5 to 400 ms. A region with itself means between its zones. |
+ * | `placement` | The zones of n1, n2 and so on; a shorter list repeats. A zone's name is its region's and up to four more characters. |
+ *
+ * In a plan, put a name with a hyphen in quotes.
+ *
+ * @format Region tables
+ */
 
 import { err, nearestName, ok, type Result } from "../../engine/base/index.ts";
 import { quoted } from "../../engine/world/faults/tokens.ts";
@@ -18,6 +37,11 @@ export const SAME_ZONE_ROUND_TRIP_MS = 0.5;
 /** Raft's shortest election timeout is 500 ms. */
 const ROUND_TRIP_MAX_MS = 400;
 const PRICE_MAX = 1_000_000;
+/**
+ * Regions in the tables of `multi-region`.
+ *
+ * @limit Topics
+ */
 const REGIONS_MAX = 12;
 const TEXT_LENGTH_MAX = 5_000;
 

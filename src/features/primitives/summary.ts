@@ -1,4 +1,16 @@
-/** This feature's section of `run --summary`. The field names are a public format. */
+/**
+ * The feature `primitives` adds `summary.primitives`.
+ *
+ * | field | contents |
+ * |---|---|
+ * | `lock` | Writes that were `published`, `refused` or `overwrote` a newer model; the highest `token`; the published `model` |
+ * | `barrier` | Rounds that were `averaged`, `mixed` or `abandoned`. `lastRound` has the summed wait `waitedMs`, and its part until the last arrival, `forSlowestMs`: 435 in the scenario. |
+ * | `clocks` | Pairs of events of the last two rounds that are `ordered` or `concurrent` by their clocks, and how many of these are `misjudged` |
+ * | `budget` | `limit`, `spent` and `overspent`, in tasks. An agent's next task is counted in advance. |
+ * | `switchedOff` | The safeguards that are off |
+ *
+ * @format Run summary
+ */
 
 import type { Node } from "../../engine/kernel/index.ts";
 import { type Comparison, comparePairs, type ModelEvent } from "./model/causality.ts";

@@ -33,6 +33,11 @@ declare module "../../engine/world/faults/action.ts" {
   }
 }
 
+/**
+ * Characters in an inference request.
+ *
+ * @limit Topics
+ */
 const REQUEST_LENGTH_MAX = 50_000;
 
 const registry = requestsTo({ server: MODEL_REGISTRY }, "a model registry");

@@ -1,4 +1,12 @@
-/** What the clients outside the cluster have seen, over the whole run or between two readings. */
+/**
+ * `summary.serving` has what the clients outside the cluster saw in the whole run. Of the requests that were `sent`, each
+ * that is no longer under way has `succeeded` or `failed`. `late` counts the successes that took longer than
+ * `latencyObjectiveMs`, and `latencyMs` has the quantiles of all successes. `failures` has the causes: `noEndpoint` (503),
+ * `connection` (502), `timeout` (504), `serverError` and `badRequest`. `source` names the feature that the stable version
+ * came from, and `offers` says what became of each model that was offered.
+ *
+ * @format Run summary
+ */
 
 import type { Node } from "../../engine/kernel/index.ts";
 import { mergeHistograms, quantileOfHistogram, subtractHistogram } from "../../engine/numeric/index.ts";

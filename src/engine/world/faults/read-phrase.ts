@@ -3,6 +3,20 @@
  * single kind. An error names the furthest word that no phrase could read, with an example of the phrase that got there.
  */
 
+/**
+ * A process or module is found by its exact name, or else by the only name that matches in any letter case; if several match, the plan is refused.
+ * Journals and links need the exact name. Otherwise letter case and spacing do not matter outside quotes. Bullets, numbering and a closing full stop are ignored, and `#` or `//` starts a comment.
+ * `3 sec`, `30%`, `1,5 s`, `x=0.05` and typographic quotes are read, as are the wordings of the page and of links (`crash node n3`, `kill n3`).
+ * `1,500 s` is refused, because it could mean 1500 or 1.5. Files may be UTF-8, UTF-16 or Windows-1252, with any line ends.
+ *
+ * A dotted name without a node, such as `Blog.Repo`, is the process on n1.
+ *
+ * A line is one input, and `for` adds one. Each cut and heal of a flapping link, each repetition of a proposal, and every
+ * 100 messages of a flood count as one.
+ *
+ * @reference plans Typing
+ */
+
 import { ensure, err, nearestName, ok, type Result } from "../../base/index.ts";
 import type { Action } from "./action.ts";
 import type { ActionSet } from "./action-set.ts";

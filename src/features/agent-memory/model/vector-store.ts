@@ -22,7 +22,11 @@ export type Entry = Situation & Outcome & { readonly id: string; readonly vector
 
 export type Neighbour = { readonly entry: Entry; readonly distance: number };
 
-/** Entries of one agent; beyond it the oldest are dropped. */
+/**
+ * Entries in one agent's memory; beyond it the oldest are dropped.
+ *
+ * @limit Topics
+ */
 export const CAPACITY = 500;
 export const NEIGHBOURS = 3;
 /** A neighbour is evidence only within this distance: the same change, at a loss within a factor of about 1.7. */

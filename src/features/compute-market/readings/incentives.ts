@@ -7,6 +7,12 @@ import type { Economy, Settings } from "../rules/state.ts";
 
 export interface TallyReading extends Comparison, Pick<Tally, "rounds" | "agents"> {}
 
+/**
+ * An entry of `economy.incentives`: what one mechanism of `compute-market` has paid to deviators and to honest agents.
+ * `holds` is also true of a mechanism that has not run, whose `checks` is 0.
+ *
+ * @format Run summary
+ */
 export interface IncentiveReading {
   readonly id: MechanismId;
   /** `off` runs the same business under a naive rule; `idle` does not run it at all. */

@@ -10,6 +10,11 @@ import type { StateMachine } from "../../../platform/foundation/consensus/index.
 import { ENDS_AGAIN, ML_SESSIONS } from "./names.ts";
 import type { Outcome, Session, SessionsState, Step } from "./session.ts";
 
+/**
+ * ML sessions that run at once.
+ *
+ * @limit Topics
+ */
 const ACTIVE_MAX = 8;
 const ENDED_KEPT = 24;
 

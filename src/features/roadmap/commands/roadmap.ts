@@ -25,6 +25,11 @@ const USAGE = `usage: mabeam roadmap [options]
 ${natsUsage(17)}
   --json         { stage, defects, summary, criteria: [{ id, title, kind, samples, value, target, met, defects }] }
 
+A row's kind is simulated, or else static (the same for every seed) or model (follows from assumed costs); those two have
+a standIn, which says what is measured instead. value combines the seeds, mostly as the worst or the sum, and is null if
+one gave no value; met is then false. A row's defects are the seeded bugs that make it fail. summary is
+{ measured: { met, total }, standIns: { met, total } }.
+
 Exit code 0 when everything was measured, whether or not the criteria are met.`;
 
 export const roadmapCommand: FeatureCommandBody = {

@@ -1,4 +1,15 @@
-/** Requests, responses and errors as the JSON of the KServe V2 inference protocol. Tensors are named as in the ONNX export. */
+/**
+ * Requests, responses and errors are the JSON of the KServe V2 inference protocol, and tensors are named as in the ONNX
+ * export. A request may also be an array of 64 pixels from 0 to 16, or an object with a value for each column, such as
+ * `{"island": "Biscoe", "sex": null, …}`.
+ *
+ * - Each value must be of its tensor's `datatype`, in range and, for integers, whole. `null` is a missing value.
+ * - With `preprocessing=extended`, a date or a number with a unit is sent as the file writes it.
+ * - A boolean fits a column of true and false, yes and no, or 0 and 1.
+ * - `outputs` selects and orders the tensors of the response.
+ *
+ * @format Inference request
+ */
 
 import * as v from "valibot";
 import { err, ok, type Result } from "../../../engine/base/index.ts";
@@ -11,6 +22,11 @@ import type { Inference, Rows } from "./replica.ts";
 import { encodeRow, requestColumns } from "./served-rows.ts";
 
 const PIXELS = "pixels";
+/**
+ * Rows in an inference request.
+ *
+ * @limit Topics
+ */
 const ROWS_MAX = 16;
 const NAMES_LISTED = 20;
 

@@ -35,19 +35,32 @@ export function readObjectiveHint(nodes: readonly Node[], { study }: Trial): str
   return loopOn(nodes)?.studies.find(({ id }) => id === study)?.objective.metric.hint;
 }
 
-/** A row of `summary.trials`. */
+/**
+ * A row of `summary.trials`, which holds the newest 100 trials of the [tuning loop](docs/tuning.md), oldest first.
+ *
+ * @format Run summary
+ */
 export interface TrialRow {
   readonly number: number;
+  /** `search`, `vote`, `probation` or `holdback`. */
   readonly purpose: Purpose;
+  /** `training`, `measure` or `live`. */
   readonly source: Source;
+  /** The candidate. */
   readonly values: Values;
+  /** The agent that asked for it, or `"user"`. */
   readonly by: string;
   /** The number of the proposal that it is evidence for. */
   readonly proposal: number | null;
   /** Those that ran the candidate under a lease, or the old values in a holdback. */
   readonly nodes: readonly string[];
+  /** Null until then, as is `endedAtUs`. */
   readonly startedAtUs: number | null;
   readonly endedAtUs: number | null;
+  /**
+   * `running`, `better`, `worse`, `harmful`, `no_gain`, `not_sure`, `harmless`, `suspect` (a holdback follows), `no_data`,
+   * `stale`, `conditions_changed` or `cancelled`.
+   */
   readonly verdict: Verdict | "running";
   readonly metric: string;
   /** The pooled metric with the old and with the new values. */
@@ -55,7 +68,11 @@ export interface TrialRow {
   readonly candidate: number | null;
 }
 
-/** A row of `summary.rollbacks`: a change that failed its probation. */
+/**
+ * A row of `summary.rollbacks`: a change that failed its probation. A `roll back` by hand is not listed.
+ *
+ * @format Run summary
+ */
 export interface RollbackRow {
   readonly proposal: number;
   readonly values: Values;

@@ -1,5 +1,5 @@
 /**
- * What each edition of the platform changes. A released edition never changes; docs/editions.md gives the reason for each row.
+ * What each edition of the platform changes. A released edition never changes; the README gives the reason for each row.
  *
  * A fix that would change a released run joins the newest edition and gets no parameter of its own. For another default, add
  * a row to `defaults`. For another implementation, add a field to `Edition` and choose by it where the run's modules are built

@@ -11,7 +11,11 @@ import { objectivesIn } from "./objective.ts";
 import { SLO_MONITOR } from "./report.ts";
 import { OBJECTIVE_NO_DATA, outcomeRules } from "./rules.ts";
 
-/** The field names are a public format. */
+/**
+ * An entry of `summary.objectives`: one [service-level objective](docs/objectives.md).
+ *
+ * @format Run summary
+ */
 export interface ObjectiveReading {
   readonly id: string;
   readonly title: string;

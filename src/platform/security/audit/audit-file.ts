@@ -3,11 +3,21 @@
  *
  * A hash chain alone does not notice a lost tail, or a chain that was computed anew. So the header names the range of
  * entries and the last hash, and is signed.
+ *
+ * An entry's `hash` is the SHA-256 of its other fields as compact JSON with sorted keys, `previous` among them. The
+ * cluster keeps the newest 1,000 to 2,000 entries.
+ *
+ * @format Audit log
  */
 
 import { isSignedBy, publicKeyOf, signAs } from "../signatures/index.ts";
 import { type AuditEntry, hashOfEntry, NO_HASH } from "./audit-log.ts";
 
+/**
+ * The size of an audit log that `mabeam audit verify` reads.
+ *
+ * @limit Topics
+ */
 export const AUDIT_FILE_BYTES_MAX = 10_000_000;
 
 const FORMAT = "mabeam-audit-log";
