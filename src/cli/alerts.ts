@@ -7,8 +7,7 @@ import { formatLabels } from "../analysis/promql/labels.ts";
 import type { RefusedRule, RulesFile } from "../analysis/promql/rules-file.ts";
 import { DEFAULT_VERSION, PROMETHEUS_VERSIONS, type PrometheusVersion } from "../analysis/promql/version.ts";
 import { outcomesOf } from "../analysis/run/input-outcomes.ts";
-import { SECOND_US } from "../analysis/run/run.ts";
-import { decodeText, err, type Result } from "../engine/base/index.ts";
+import { decodeText, err, type Result, SECOND_US } from "../engine/base/index.ts";
 import { readBytes } from "../host/node/files.ts";
 import { startProgress } from "../host/node/progress.ts";
 import { PLAN_USAGE, type RunPlan } from "../host/node/run-options.ts";
@@ -18,7 +17,7 @@ import { notesOf, openPlan, planOf, planOptions } from "./run-plan.ts";
 
 const USAGE = `usage: mabeam alerts [SCENARIO] [options]
 
-  --rules FILE      a Prometheus rules file (default: the platform's rules); docs/alert-rules.md has the supported subset
+  --rules FILE      a Prometheus rules file (default: the platform's rules); docs/reference/formats.md has the supported subset
   --prometheus 2|3  the version of Prometheus to follow (default ${DEFAULT_VERSION}); 3 leaves out the sample at the start of a range
   --skip-refused    evaluate the other rules when some are outside that subset
   --export          print the platform's rules, and run nothing
