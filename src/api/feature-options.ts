@@ -162,7 +162,7 @@ export interface PartOptions<AgentState> {
   /** Settings of the config server, which change at run time, by dotted names. A number needs `min` and `max`. */
   readonly settings?: Readonly<Record<string, ValueOption>>;
   readonly agent?: AgentBehaviour<AgentState>;
-  /** A result of `defineServer` stands for a service without options. */
+  /** A result of `defineServer` stands for a service without options. The root supervisor allows 12 restarts in 30 s. */
   // biome-ignore lint/suspicious/noExplicitAny: each service has a state of its own type
   readonly services?: readonly (Module | Service<any>)[];
   /** Further code that its processes start or spawn. */
@@ -171,7 +171,10 @@ export interface PartOptions<AgentState> {
   readonly children?: readonly ChildSpec[];
   /** Their servers run only if a feature asks for them here. */
   readonly needs?: readonly ("lock" | "barrier" | "counter")[];
-  /** By dotted names. Each gets a chart, a line in the summary and a series in the exports. */
+  /**
+   * By dotted names. Each gets a chart, a line in the summary and a series in the exports. A node's values start again
+   * when it or its telemetry server restarts.
+   */
   readonly metrics?: Readonly<Record<string, MetricOption>>;
   /** Service-level objectives by name, which health follows from edition 2 on. */
   readonly objectives?: Readonly<Record<string, ServiceObjectiveOption>>;

@@ -26,6 +26,12 @@ interface Plan {
 /** After each trial, [q25, median, q75] over the seeds that have a complete trial by then; nulls while none has. */
 type Curve = readonly (readonly (number | null)[])[];
 
+/**
+ * For a file of yours, `mabeam optimise --json` gives these fields for each sampler. A curve has `[q25, median, q75]`
+ * after each trial, over the seeds that have a complete trial by then, and nulls while none has.
+ *
+ * @format Trials
+ */
 interface Outcome {
   /** The best value so far. */
   readonly value: Curve;

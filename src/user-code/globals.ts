@@ -1,4 +1,16 @@
-/** What a user's file sees in place of the globals that would make its runs unrepeatable. */
+/**
+ * A user's file sees replacements for the globals that would make its runs unrepeatable.
+ *
+ * | your code uses | what happens |
+ * |---|---|
+ * | `Date.now()`, `performance.now()`, `Math.random()` | In a process's callback they give virtual time and seeded numbers. Elsewhere they are errors. |
+ * | `Math.exp`, `log`, `sin`, `pow` and the like, and `**` | They give the same bits in every JavaScript engine. `sin`, `cos` and `tan` take up to 10⁶ radians. |
+ * | `new Date()`, timers, `async`, `Promise`, `crypto`, `Intl`, `fetch`, `globalThis` | An error says what to use instead. |
+ *
+ * Locale methods such as `toLocaleString` are not caught.
+ *
+ * @reference api Determinism
+ */
 
 import type { Context } from "../engine/kernel/index.ts";
 import type { Guard } from "./guard.ts";

@@ -3,7 +3,10 @@
 import type { TuningContext, VariableDefinition } from "../platform/mabeam/variable-definition/index.ts";
 import type { Guard } from "./guard.ts";
 
-/** A measure may be a real computation, such as simulating a workload. */
+/**
+ * Loop iterations in a variable's function, which may be a real computation, such as simulating a workload.
+ * @limit Your code
+ */
 const ITERATIONS_MAX = 200_000_000;
 /** So many first calls are made twice, to see whether the function keeps state. */
 const REPEATED_CALLS = 5;

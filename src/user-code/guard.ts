@@ -5,6 +5,18 @@
  * These checks keep honest code deterministic. They are no security boundary: that is the sandbox.
  */
 
+/**
+ * These mistakes are errors, with your line where it is known:
+ *
+ * - Changing state, a message or a top-level value. They are frozen, except for typed arrays.
+ * - A blocking call without `yield*`. A generator that you store for later is not checked.
+ * - An endless loop, which is [stopped](docs/reference/limits.md#your-code) at the same point in every run.
+ * - State in a closure, if two trial runs of the first 5 s (at most 3,000 events) differ. An objective, a policy and a
+ *   variable's functions are called twice on their first five inputs for this. Later uses go unnoticed.
+ *
+ * @reference api Determinism
+ */
+
 import { type Blocking, type Context, isBlocking, Steps } from "../engine/kernel/index.ts";
 import { BlockingCalls } from "./blocking-calls.ts";
 import { CodeError, FatalCodeError } from "./code-error.ts";
@@ -14,7 +26,10 @@ import { ValueLines } from "./value-lines.ts";
 /** The name of the user's script in stack traces. */
 export const SCRIPT_NAME = "mabeam-user-code";
 
-/** Loop iterations in one callback, or between two of its waits. The count is the same on every machine. */
+/**
+ * Loop iterations in one callback, or between two of its waits. The count is the same on every machine.
+ * @limit Your code
+ */
 const ITERATIONS_MAX = 5_000_000;
 
 const FRAME = new RegExp(`${SCRIPT_NAME}:(\\d+)`);

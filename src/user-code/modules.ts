@@ -18,7 +18,10 @@ import type { Guard } from "./guard.ts";
 import { guardProcesses } from "./guard-feature.ts";
 import { guardVariable } from "./guard-variable.ts";
 
-/** An objective may be a real computation, such as training a small model. */
+/**
+ * Loop iterations in an objective, which may be a real computation, such as training a small model.
+ * @limit Your code
+ */
 const OBJECTIVE_ITERATIONS_MAX = 200_000_000;
 /** So many first calls of a pure function are made twice, to see whether it is one. */
 const REPEATED_CALLS = 5;

@@ -1,8 +1,10 @@
 /**
- * Tables as comma-separated values (RFC 4180): a header line, CRLF between lines, quotes where a field has a comma, a
- * quote or a line break, quotes doubled inside. Numbers as JavaScript writes them, missing values as empty fields.
+ * CSV files follow RFC 4180: a header line, CRLF between lines, and quotes around a field that has a comma, a quote or
+ * a line break. Numbers are written as JavaScript writes them, and a missing value is an empty field.
  *
  * Text that a spreadsheet would evaluate as a formula gets a leading apostrophe. Numbers never do.
+ *
+ * @format Exports
  */
 
 export type CsvField = string | number | undefined;

@@ -1,10 +1,16 @@
 /**
  * Recorded histograms as the explicit buckets of Prometheus and OTLP.
  *
- * The bounds are fixed, so series of different nodes, times and runs can be summed by bound.
- *
  * Both formats count a value that equals a bound in that bound's bucket. A recorded bar is [low, high) and cannot tell 512 from
  * 513, so a series also counts the values that are exactly a power of two, and these are moved to the bucket below.
+ */
+
+/**
+ * Prometheus and OTLP histograms have the same 31 bounds on every node and in every run, so they can be summed by
+ * `le`. The bounds are the powers of two from 2⁻¹⁰ to 2²⁰ in the recorded unit, and `prometheus-base-units` converts
+ * them: 256 ms is `le="0.256"`. Counts are exact, and include a value that equals the bound.
+ *
+ * @format Histogram bounds
  */
 
 import { barsOf, type Histogram } from "../../engine/numeric/index.ts";

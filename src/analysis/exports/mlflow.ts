@@ -1,4 +1,20 @@
-/** An MLflow model folder around an ONNX file, with the `onnx` and `python_function` flavors. */
+/**
+ * An MLflow model folder holds the ONNX file, with the `onnx` and `python_function` flavors. It has no signature and
+ * is not a tracking store. It was last checked with MLflow 3.10.1, onnxruntime 1.24.2 and pandas 3.0.6.
+ *
+ * Its loader takes a data frame, and reads names and cells as training did, including what `1,234` means. It warns of
+ * an unseen category. Text in a numeric column is an error, unless training read it as missing or the model is from
+ * `boosting`. A repeated header, a row of totals or a footnote gets an empty prediction. pandas must find the columns:
+ *
+ * | your file has | give `read_csv` |
+ * |---|---|
+ * | another delimiter or encoding, or title rows | `sep`, `encoding`, `skiprows` |
+ * | no header | `header=None` |
+ * | a delimiter at the end of each row, but not of the header | `index_col=False` |
+ * | whole numbers such as `1.234`, or codes such as `1.1` beside `1.10` | `dtype=str` |
+ *
+ * @format ONNX and MLflow
+ */
 
 import { FORMATS, FORMATS_MODULE } from "./mlflow-formats.ts";
 import { CELLS, CELLS_MODULE, LOADER, LOADER_MODULE } from "./mlflow-loader.ts";

@@ -23,6 +23,14 @@ export function whyNoModel({ id, trainedModel }: Scenario): string | undefined {
   return trainedModel === undefined ? noModel(id) : undefined;
 }
 
+/**
+ * `platform` and the scenarios built on it export their model as it is at `--until`. With `serving` that is the stable
+ * version, else with `federated` the global model, else with `boosting` the finished model, and else with `automl` the
+ * best pipeline. Without these, it is the model of the running agent with the best validation score. The metadata
+ * gives the source and the score.
+ *
+ * @format ONNX and MLflow
+ */
 function writeModel({ world }: Run): Result<{ onnx: Bytes; metadata: Record<string, string | number> }> {
   const { scenario, nodes, parameters, resources, seed, nowUs } = world;
   const model = scenario.trainedModel?.(nodes, { parameters, resources }) ?? err(noModel(scenario.id));

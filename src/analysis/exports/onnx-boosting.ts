@@ -1,4 +1,11 @@
-/** Boosted trees and additive linear models as ONNX nodes. Both take a missing value as NaN. */
+/**
+ * Boosted trees and additive linear models take a missing value as NaN. The trees are one `TreeEnsembleRegressor` of
+ * `ai.onnx.ml` opset 3, followed by a softmax for classes. A split on categories is a chain of comparisons whose
+ * branches share subtrees. Each leaf has two targets, a whole number and a remainder, because the operator sums in
+ * single precision.
+ *
+ * @format ONNX trees
+ */
 
 import type { AdditiveLayer, BoostedLayer, IntervalTree } from "../../platform/mabeam/learning/index.ts";
 import { type OnnxGraph, scalar, TYPE } from "./onnx-graph.ts";

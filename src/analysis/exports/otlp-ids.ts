@@ -5,6 +5,14 @@
  * same ids wherever and whenever it is exported, and different runs share none.
  */
 
+/**
+ * In OTLP, virtual time 0 is 2020-01-01T00:00:00Z. The resource attribute `mabeam.run` is a hash of the engine
+ * version, scenario, seed, parameters, seeded bugs and inputs. Trace and span ids derive from it, so two runs can
+ * share one back end. Prometheus series have no timestamps.
+ *
+ * @format Exports
+ */
+
 import { createLanes, lanesToHex, mixString } from "../../engine/base/index.ts";
 import { contentHashOf, isReference } from "../../engine/world/attachments.ts";
 import { EDITION_PARAMETER, editionIn, FIRST_EDITION } from "../../engine/world/edition.ts";

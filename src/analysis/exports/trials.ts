@@ -1,4 +1,14 @@
-/** A study's trials as CSV, with the columns of Optuna's `Study.trials_dataframe()`. */
+/**
+ * A study's trials as CSV have the columns of Optuna's `Study.trials_dataframe()`: `number` (from 0), `value`,
+ * `datetime_start`, `datetime_complete`, `duration`, a `params_NAME` for each parameter, and `state`. A failed trial
+ * has the state `FAIL` and no value.
+ *
+ * **Download CSV** on the Trials page, `export --format trials-csv` and `optimise --csv` write them. Times are virtual
+ * and count from the start of 1970; `optimise` leaves them empty. With several samplers or seeds it adds
+ * `user_attrs_sampler` and `user_attrs_seed`.
+ *
+ * @format Trials
+ */
 
 import type { Parameters, ParameterValue } from "../../engine/world/scenario.ts";
 import { type CsvField, csvTable } from "./csv.ts";

@@ -35,9 +35,20 @@ import { processesOf, type Sample, takeSample } from "./samples.ts";
 import { Scoreboard } from "./scoreboard.ts";
 import { traceTailsOf } from "./trace-tails.ts";
 
+/**
+ * Samples, one for each virtual second, that charts and exports keep: the first and the newest.
+ * @limit Size of a world
+ */
 const SAMPLES_MAX = 1_200;
-/** Process counts above which the state is hashed only when the run pauses, and above which it is not hashed even then. */
+/**
+ * Processes above which the hash on the page is updated only when the run pauses.
+ * @limit Size of a world
+ */
 const HASH_EACH_SECOND_MAX = 20_000;
+/**
+ * Processes above which the hash on the page stays that of the start.
+ * @limit Size of a world
+ */
 const HASH_AT_REST_MAX = 250_000;
 
 export interface RunOptions extends WorldOptions {

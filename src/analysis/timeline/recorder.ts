@@ -41,7 +41,12 @@ export interface Recording {
   readonly disk?: DiskRecording;
 }
 
-/** Capturing more processes than this would cause a noticeable pause, and one capture would fill the budget. */
+/**
+ * Processes above which there are no checkpoints, since one would cause a noticeable pause and fill the budget. Going
+ * back then replays from the start, and single steps back are refused.
+ *
+ * @limit Size of a world
+ */
 const PROCESSES_MAX = 50_000;
 const COST_SHARE = 20;
 const WEIGH_COST_SHARE = 60;
@@ -53,7 +58,15 @@ const COSTS_KEPT = 4;
 /** During replay, regular checkpoints are added only while less than this share of the budget is used. */
 const ROOM_SHARE = 0.75;
 
+/**
+ * Checkpoints in memory, above which they are thinned. Without the disk, `platform` keeps twice as much.
+ * @limit Checkpoints
+ */
 export const BUDGET_BYTES = 64 * 1024 * 1024;
+/**
+ * The same in a tab that has had no command for five minutes.
+ * @limit Checkpoints
+ */
 const UNATTENDED_BUDGET_BYTES = 24 * 1024 * 1024;
 /** Intervals between two checkpoints of an unattended run, and the most for any run. */
 const SPACING_MAX = 25;

@@ -20,6 +20,10 @@ export interface ThreadData {
 /** Beside the bundle of the program (tools/node-bundle.mjs). */
 const ENTRY = "python.node-worker.js";
 const START_TIMEOUT_S = 180;
+/**
+ * Seconds for one Python call on the command line, unless `MABEAM_PYTHON_TIMEOUT_S` is set.
+ * @limit Your code
+ */
 const CALL_TIMEOUT_S = 30;
 
 interface Thread extends Pick<ThreadData, "port" | "signal"> {

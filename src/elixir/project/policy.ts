@@ -28,9 +28,15 @@ import type { CompiledProject } from "./compile-project.ts";
 /** Carries a result out of the scratch node; it reaches no run. */
 const RETURNED = "returned";
 
-/** Of one process between two waits; library/projects/policy.ex names the number. */
-const CALLS_MAX = 5_000_000;
-/** Stops a loop that sleeps or sends. */
+/**
+ * Function calls of an Elixir voting policy between two waits.
+ * @limit Your code
+ */
+const CALLS_MAX = 5_000_000; // library/projects/policy.ex names the number too.
+/**
+ * Messages and sleeps in one call of an Elixir voting policy.
+ * @limit Your code
+ */
 const EVENTS_MAX = 2_000;
 
 /** Plain data, of which the fields that need converting are listed. */

@@ -86,6 +86,10 @@ export type StandIn = (run: Evaluation, args: Tuple) => Term;
 /** Ends the import. Elixir code cannot rescue it. */
 export class Refusal extends Error {}
 
+/**
+ * Steps of one evaluation of Elixir code, after which it counts as an endless loop.
+ * @limit Supervision trees
+ */
 const STEPS_MAX = 2_000_000;
 
 export class Evaluation {

@@ -8,7 +8,10 @@ import { type Evaluation, evaluate, type UserFunction } from "./evaluation.ts";
 import { choose } from "./patterns.ts";
 import { describe } from "./unknown.ts";
 
-/** Enough for a recursion that builds a tree of the largest size. */
+/**
+ * Nested calls in that evaluation, tail calls included. It is enough to build a tree of the largest size.
+ * @limit Supervision trees
+ */
 const DEPTH_MAX = 520;
 /** More than nested supervisors account for. */
 const REPEATS_MIN = 25;

@@ -1,4 +1,28 @@
-/** The supervision tree of a project, with what had to be assumed. Each assumption is also evaluated flipped, to tell whether it matters. */
+/**
+ * The import calls the application's `start/2` and the start function of each child. Without an application it takes
+ * the largest supervisor, and of several applications the largest. The code reaches no file, network or real
+ * environment variable.
+ *
+ * | the code has | the import |
+ * |---|---|
+ * | a child whose module is missing | makes it one worker |
+ * | an environment variable, or a setting that the configuration lacks | assumes that it is not set |
+ * | a call of a missing function, a required setting, or a start argument | assumes that it succeeds: it is truthy, `:ok` or `{:ok, _}` |
+ * | `Mix.env()`, `System.schedulers_online()` | assumes `:prod` and 4 |
+ * | a missing `use`, `import` or macro | goes on, and assumes that a macro runs its `do` block |
+ * | children from an unknown list, or a process outside the tree | leaves them out, and says so |
+ * | clauses for constants only, on an unknown value | assumes the last constant |
+ * | an assumption under which the code raises, or starts no child | takes the opposite |
+ *
+ * Each assumption is also evaluated flipped, with up to two more that the flip brings up, to tell whether it matters.
+ * A tree with no known child is refused.
+ *
+ * A worker's `init/1` is evaluated only to see whether it returns `:ignore` or starts a supervisor or child. Tasks are
+ * not run, and a `Registry` is one process. An unknown value sorts after numbers and atoms, and only comparisons of
+ * the same two operands are kept consistent.
+ *
+ * @format Supervision tree import
+ */
 
 import { err, nearestName, ok, type Result } from "../../engine/base/index.ts";
 import type { ProjectFile } from "../project/bundle.ts";
@@ -25,7 +49,7 @@ export interface Switch {
 }
 
 export interface ImportedTree {
-  /** In the format of docs/your-tree.md. */
+  /** In the format of docs/reference/formats.md#supervision-tree. */
   readonly json: string;
   readonly assumptions: readonly string[];
   readonly switches: readonly Switch[];

@@ -7,9 +7,23 @@ export interface InputLimits {
   readonly bytes: number;
 }
 
-export const INPUT_LIMITS: InputLimits = { inputs: 10_000, bytes: 5_000_000 };
+export const INPUT_LIMITS: InputLimits = {
+  /**
+   * Actions in one plan, journal or link. A plan line with a duration or a repetition makes several.
+   * @limit Plans, journals and links
+   */
+  inputs: 10_000,
+  /**
+   * The size of one plan, journal or link.
+   * @limit Plans, journals and links
+   */
+  bytes: 5_000_000,
+};
 
-/** Size of a file that a user gives to a run, such as a data set. */
+/**
+ * A file that is given to a run, such as a table.
+ * @limit Tables
+ */
 export const ATTACHMENT_BYTES_MAX = 200_000_000;
 
 /** What `--no-limits` selects. */

@@ -10,7 +10,10 @@ import { mistake } from "../base/index.ts";
 import type { Frame } from "./frame.ts";
 import { InjectedFailures } from "./injected-failures.ts";
 
-/** Answers that are kept. A handler that never waits may ask a million times. */
+/**
+ * Context calls of a plain handler before it blocks, whose answers are kept. One that never blocks may make more.
+ * @limit Your code
+ */
 const KEPT = 1024;
 const NOTHING: readonly unknown[] = [...new Array<unknown>(KEPT)];
 

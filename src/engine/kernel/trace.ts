@@ -81,7 +81,10 @@ const SLOT_MASK = 0xff_ffff;
 /** The alias makes `record` shorter, so that it is inlined more often. */
 const imul = Math.imul;
 const WORDS = 6;
-/** Mask for a node index in the head. All ones means the journal. */
+/**
+ * Nodes of a world. This is also the mask for a node index in a trace record, where all ones means the journal.
+ * @limit Size of a world
+ */
 const NODE_MASK = 0x1fff;
 const PAGE = 1 << 7;
 const EMPTY_PAGE: readonly Term[] = [...new Array<Term>(PAGE)];

@@ -12,6 +12,15 @@ import type { Parameters, ParameterValue, Resources, Scenario } from "./scenario
 /** Texts by their references. */
 export type Attachments = Readonly<Record<string, string>>;
 
+/**
+ * A parameter that takes a file, such as `data`, `tree` or `code`, holds a reference, `NAME@HASH`. The hash is the
+ * first 128 bits of the SHA-256 of the text as UTF-8.
+ *
+ * Files and standard input may be UTF-8 or UTF-16, with or without a byte order mark, or Windows-1252. Lines may end
+ * in LF, CRLF or CR. A path is relative to the folder in which the command was typed.
+ *
+ * @format Your files
+ */
 const REFERENCE = /^[\w.-]{1,80}@[0-9a-f]{32}$/;
 
 export function isReference(value: ParameterValue | undefined): value is string {

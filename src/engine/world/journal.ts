@@ -21,21 +21,41 @@ import type { World } from "./world.ts";
 
 export const JOURNAL_VERSION = 1;
 
+/**
+ * A journal is a JSON object with everything that is needed to repeat a run. One that is written by hand may leave out
+ * `engine`, `parameters` and `hash`.
+ *
+ * @format Journal
+ */
 export interface Journal {
+  /** The format's version, 1. */
   readonly journal: typeof JOURNAL_VERSION;
+  /** The engine version that made it. Another one replays it with a note, and a different hash is then no failure. */
   readonly engine: string;
+  /** The scenario's id. */
   readonly scenario: string;
+  /** A whole number from 0 to 4294967295. */
   readonly seed: number;
+  /** Numbers, strings or booleans by name. */
   readonly parameters: Parameters;
   /** Seeded bugs that were switched on; absent when there were none. */
   readonly defects?: readonly string[];
+  /**
+   * Actions in order of time, each as `{ atUs, action }` in whole virtual microseconds. An action has a `kind`, a
+   * `target` and the fields of its kind. Its optional `student` is the number of the student who gave it in a live
+   * class.
+   */
   readonly inputs: readonly InputRecord[];
-  /** The virtual time at which the run was exported; `hash` is its hash at that point. */
+  /** The virtual time at which the run ends. */
   readonly untilUs: number;
   /** Events handled until then: a run may be paused in the middle of an instant. */
   readonly events?: number;
+  /** The hash of the state there. A replay is compared with it. */
   readonly hash: string;
-  /** The contents of file parameters, as far as they fit the size limit; absent if there are none. */
+  /**
+   * The texts of [your files](docs/reference/formats.md#your-files) by their references, as far as they fit the size
+   * limit.
+   */
   readonly attachments?: Attachments;
 }
 

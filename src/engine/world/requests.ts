@@ -20,7 +20,10 @@ export const REQUEST_RETRY_US = 1_000_000;
 /** After this long without an outcome, the other nodes are tried in turn. */
 const PATIENCE_US = 10_000_000;
 
-/** Of one stream. A further request is refused at once, which bounds the work of every retry. */
+/**
+ * A user's requests that wait for one server. A further one is refused at once, which bounds the work of every retry.
+ * @limit Plans, journals and links
+ */
 const OPEN_MAX = 128;
 
 export type Ticket = {

@@ -5,6 +5,17 @@
  * only the chosen sheet, after that has been measured.
  */
 
+/**
+ * An `.xlsx` or `.xlsm` workbook is taken wherever a CSV file is; `.xls`, `.ods` and files with a password are
+ * refused. By default, the first visible sheet with two rows and two columns is read, including its hidden rows and
+ * columns.
+ *
+ * Dates are read to the second, and numbers by their values: a 7 that is shown as `07` is 7, so store codes as text. A
+ * formula gives its stored result. One without a result, and an error such as `#N/A`, is a missing value.
+ *
+ * @format Table files
+ */
+
 import { strFromU8, strToU8, zipSync } from "fflate";
 import { readSheet } from "read-excel-file/universal";
 import { err, ok, type Result } from "../../engine/base/index.ts";
@@ -12,7 +23,10 @@ import { sizeProblem } from "../../platform/mabeam/tables/index.ts";
 import { type ZipEntry, zipEntriesOf } from "./read-zip.ts";
 import type { TableText } from "./table-file.ts";
 
-/** Of a sheet with the workbook's texts and styles. It is about five million cells. */
+/**
+ * An unpacked sheet with the workbook's texts and styles, which is about five million cells.
+ * @limit Tables
+ */
 const UNPACKED_BYTES_MAX = 200_000_000;
 const WORKBOOK = "xl/workbook.xml";
 const RELATIONS = "xl/_rels/workbook.xml.rels";

@@ -2,7 +2,10 @@
 
 import type { DiskRecording } from "../../analysis/timeline/checkpoint-cache.ts";
 
-/** For all tabs together. */
+/**
+ * Checkpoints on disk, for all tabs together. A private window may keep these files in memory.
+ * @limit Checkpoints
+ */
 export const CACHE_BYTES_MAX = 512_000_000;
 export const PAGE_BYTES = 65_536;
 

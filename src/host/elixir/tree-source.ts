@@ -4,7 +4,14 @@ import { filesOfBundle, type ProjectFile } from "../../elixir/project/bundle.ts"
 import { isErlangFile, PROJECT_LIMITS, type ProjectLimits } from "../../elixir/project/files.ts";
 import { err, normaliseText, ok, type Result } from "../../engine/base/index.ts";
 
-export const TREE_LIMITS: ProjectLimits = { files: 4 * PROJECT_LIMITS.files, bytes: 20_000_000 };
+export const TREE_LIMITS: ProjectLimits = {
+  files: 4 * PROJECT_LIMITS.files,
+  /**
+   * Elixir code from which a tree is imported.
+   * @limit Supervision trees
+   */
+  bytes: 20_000_000,
+};
 
 /** The fence around code that was copied from a chat or a README. */
 const FENCE = /^[ \t]*```\w*[ \t]*$/gm;

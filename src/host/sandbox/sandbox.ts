@@ -18,8 +18,16 @@ import { createFrameCheck, isAnswer, isStatus } from "./validate.ts";
 const HEARTBEAT_MS = 1_000;
 /** Heartbeats without any message. Pool workers and shards compute a whole request without a break. */
 const SILENCE_MAX: Readonly<Record<SandboxRole, number>> = {
+  /**
+   * Seconds for which code in the dashboard may block its run.
+   * @limit Your code
+   */
   simulation: 15,
   compare: 25,
+  /**
+   * The same in Measure.
+   * @limit Your code
+   */
   experiment: 90,
   shard: 90,
   lab: 15,

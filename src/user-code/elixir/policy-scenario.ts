@@ -1,4 +1,19 @@
-/** The scenario in which the platform's agents vote by a user's `vote/2` in Elixir. */
+/**
+ * An Elixir file is a voting policy if one of its modules has a public `vote/2`, and none has anything to start. An
+ * optional `platform_edition/0` names the edition.
+ *
+ * `vote/2` gets the same input as [in Python](docs/reference/api.md#python), as a map with atoms for keys, names and
+ * decisions. It returns `{vote, state}`. A vote is `:accept`, `:reject` or `:abstain`, alone or as `{decision,
+ * "reason"}` or `%{decision: …, reason: "…"}`. The state is `nil` after a start or restart, and may print as at most
+ * 100,000 characters.
+ *
+ * Each call runs on an empty node of its own, at the run's virtual time and with a seed from the run, so only the
+ * state outlives it. The file's top-level expressions are not run. An exception, a wrong result, an endless loop or a
+ * wait of 60 virtual seconds makes the agent exit. More than five failures in a row on a node break the invariant
+ * `elixir_calls_succeed`.
+ *
+ * @reference api Voting policy in Elixir
+ */
 
 import {
   type Ballot,

@@ -4,6 +4,10 @@ import { createPrng, type Prng } from "../../engine/base/index.ts";
 
 /** `REPLY_FD` in bridge.py. */
 const REPLY_FD = 1_000;
+/**
+ * Python's memory; beyond it, a `MemoryError` is raised.
+ * @limit Your code
+ */
 const MEMORY_BYTES_MAX = 512 * 2 ** 20;
 
 // biome-ignore lint/suspicious/noExplicitAny: WebAssembly passes numbers and bigints

@@ -11,6 +11,16 @@ import { contentHashOf } from "../../engine/world/attachments.ts";
 import type { Attachment } from "../../host/attachments/reference.ts";
 import { hashOfBytes, type Item } from "./items.ts";
 
+/**
+ * Saved work is in the IndexedDB database `mabeam`, version 1, which users' code cannot reach. The store `items` has
+ * the items under `[key, tab]`. The store `files` has each file's bytes under its hash; a file whose bytes do not
+ * match is discarded.
+ *
+ * A tab that opens another tab's item copies it, or moves it if that tab is closed. Session storage has the tab's id
+ * (`mabeam.tab`) and the keys of its open items (`mabeam.open.…`).
+ *
+ * @format Saved work
+ */
 const NAME = "mabeam";
 const VERSION = 1;
 const STORES = ["items", "files"];

@@ -1,5 +1,5 @@
 /**
- * The records of saved work. They are a released format (docs/formats.md): fields may be added, and any other change
+ * The records of saved work. They are a released format: fields may be added, and any other change
  * needs a new `version`.
  *
  * Invariant: `data` comes back exactly as it was given, also with fields that the schemas here do not name.
@@ -45,7 +45,16 @@ function isTree({ open, plans }: v.InferOutput<typeof branches>): boolean {
   return hasParents && ids.includes(open);
 }
 
+/**
+ * The `data` of an item depends on its kind:
+ * @format Saved work
+ */
 const DATA = {
+  /**
+   * `link`, `scenario`, `seed`, `atUs` and `branches`, which has the id of the `open` one and `plans`, parents first.
+   * A plan has `id`, `name`, `parent`, `inputs` as in a journal, `frontierUs`, and the moments `fork` and `left` as `{
+   * nowUs, steps }`. The item's files are those that the link leaves out.
+   */
   run: v.object({
     link: v.pipe(v.string(), v.startsWith("#/run/")),
     scenario: v.string(),
@@ -53,13 +62,20 @@ const DATA = {
     atUs: count,
     branches: v.pipe(branches, v.check(isTree)),
   }),
+  /** `data`, the value of that parameter, and `settings`, the parameters that say how the table is read. */
   table: v.object({ data: v.string(), settings: fields }),
+  /**
+   * The table's `name`, the training's `order`, and `result`, which is what `mabeam train --json` prints. The item's
+   * file is the model file.
+   */
   model: v.object({
     name: v.string(),
     order: v.object({ parameters: fields }),
     result: v.object({ report: fields }),
   }),
+  /** Empty. Its file is the model that was given to the Predict tab. */
   modelFile: v.object({}),
+  /** Empty. Its file has the rows that were given to the Predict tab. */
   rows: v.object({}),
 };
 
@@ -77,18 +93,29 @@ export interface ItemContent {
   /** The same in all tabs that have this piece of work. */
   readonly key: string;
   readonly kind: ItemKind;
+  /** With `detail`, what the list of saved work shows. */
   readonly title: string;
   readonly detail: string;
   /** The references of the files that are kept for it. */
   readonly files: readonly string[];
+  /** Unknown fields in it are kept. */
   readonly data: object;
 }
 
+/**
+ * Every item has these fields. One that is damaged or has a newer version is listed as unreadable and can be deleted,
+ * and the others still open.
+ *
+ * @format Saved work
+ */
 export interface Item extends ItemContent {
+  /** Currently 1. */
   readonly version: number;
   /** The tab that may write it; empty for an item that never changes. */
   readonly tab: string;
+  /** Milliseconds since 1970. */
   readonly savedAtMs: number;
+  /** The hash of `JSON.stringify([files, data])`. */
   readonly checksum: string;
 }
 

@@ -8,6 +8,24 @@
  * Invariant: parse(write(inputs)) is deeply equal to inputs.
  */
 
+/**
+ * The field `do` lists actions as `SECONDS:VERB:OBJECT`, separated by semicolons.
+ *
+ * | action on | examples after `SECONDS:` |
+ * |---|---|
+ * | a node | `kill:n3`, `restart:n3`, `pause:n3`, `resume:n3` |
+ * | a process, by pid | `kill:n3.17`, `crash:n3.17`, `exit:n3.17=shutdown`, `suspend:n3.17`, `resume:n3.17` |
+ * | links | `cut:n1-n2`, `heal:n1-n2`, `heal:all`, `split:n1=n1,n2`, `lose:n1-n2=10` (per cent) |
+ * | a variable | `set:learning_rate=0.05` |
+ * | the console | `iex:n1=MSArIDE`, where the entry (`1 + 1`) is UTF-8 in base64url; `do:interrupt_console:n1` |
+ * | anything else, by kind and fields | `do:slow_node:n3=factor~10` |
+ *
+ * A class's tally is `do:class_tally:network=round~1,question~Who%3F,students~3,counts~1%20n1%0A2%2A%20n2`. Its
+ * `counts` have a line for each answer, with `*` after the count of a correct one.
+ *
+ * @format Link actions
+ */
+
 import { INPUT_LIMITS } from "../../engine/base/index.ts";
 import type { Action } from "../../host/protocol.ts";
 import { fromBase64Url, toBase64Url } from "./base64url.ts";

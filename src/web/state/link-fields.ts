@@ -33,6 +33,17 @@ export function withEndCheck(hash: string): string {
   return `${hash.replace("?", "?check=end&").replace(/&$/, "")}&end`;
 }
 
+/**
+ * The page undoes what mail and chat programs do to a link: line breaks, `&amp;`, Markdown escapes and
+ * percent-encoding. It ignores punctuation after the link, so a text value that ends in punctuation needs a `&` after
+ * it.
+ *
+ * A link from a copy button starts with `check=end` and ends with `&end`, so any cut is noticed; it can still be
+ * edited in between. In a link from the address bar, a cut between two fields or actions goes unnoticed. A damaged
+ * question or slide is reported, and the others are shown.
+ *
+ * @format Link repair
+ */
 export function readLinkFields(hash: string, keys: readonly string[]): LinkFields {
   if (hash.length > INPUT_LIMITS.bytes) {
     const problem = `This link was not opened: it is larger than the limit of ${INPUT_LIMITS.bytes / 1e6} MB.`;

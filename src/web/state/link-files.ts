@@ -10,6 +10,10 @@ const PRIVATE_PARAMETER = "data";
 /** One with data files, or with a manifest that does not say that the unread files were left out. */
 const PRIVATE_PROJECT =
   /^# ==> (.* \((data|base64)\) <==$|mabeam\/checkout\.json <==(?![\s\S]*^ {2}"program":))/m;
+/**
+ * Code or a tree that a link carries. Send a larger file beside the link, or send the journal.
+ * @limit Plans, journals and links
+ */
 export const FILE_BYTES_MAX = 200_000;
 
 export function writeLinkFiles(parameters: Parameters = {}): readonly string[] {

@@ -89,6 +89,35 @@ const SPEED_MAX = 100;
 /** Links longer than this are cut by some mail and chat programs. */
 export const LINK_LENGTH_MAX = 2_000;
 
+/**
+ * A link to a run is `#/run/SCENARIO` with these fields, all optional. A field that cannot be read falls back to its
+ * default, with a notice.
+ *
+ * | field | meaning |
+ * |---|---|
+ * | `v` | the engine version; a link of another one opens with a notice |
+ * | `seed` | the seed |
+ * | `lens`, `sel` | the page's id, and the selected node, link or process |
+ * | `t`, `until` | virtual seconds at which the run opens, paused, and at which it stops |
+ * | `speed` | 0.01 to 100, or `max` |
+ * | `set` | parameters, as `NAME:VALUE;NAME:VALUE` |
+ * | `with` | features to add, as `NAME+NAME` |
+ * | `plant` | seeded bugs, as `NAME;NAME` |
+ * | `file` | the texts of your files in base64url, separated by dots |
+ * | `do` | [actions](docs/reference/formats.md#link-actions) in order of time |
+ * | `x` | the same, packed as base64url with a checksum; written for more than six actions |
+ * | `embed`, `loop`, `show`, `present`, `lock`, `hide`, `theme` | [embedding and presenting](docs/reference/formats.md#embed) |
+ *
+ * In a value of `set`, a blank is written `~_`, and a tilde or other white space as `~` and four hexadecimal digits.
+ *
+ * The page adds further fields for lessons, class questions and talks. Questions travel in `ask`, which starts with
+ * the lowest version that can hold them: 1, or 2 with an introduction, or 3 with an explanation.
+ *
+ * `#/course/CHAPTER/SECTION` opens the course and `#/labs/ID` a lab; their later parts are optional. In a lab's link,
+ * `?file=` carries a teacher's lab file in base64url.
+ *
+ * @format Link
+ */
 const KEYS: readonly string[] = [
   ...["v", "seed", "lens", "sel", "t", "until", "speed", "set", "with", "plant", "do", "x", "file", "show"],
   ...DISPLAY_KEYS,

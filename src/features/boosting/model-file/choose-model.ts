@@ -1,4 +1,18 @@
-/** Whether the trees or the linear model are the better bet for new rows. It reads no test row. */
+/**
+ * With `linearFallback`, ridge or logistic regression is kept unless the trees' squared error (for classes, the Brier
+ * score) is lower by a standard error on the validation rows. With class weights the trees are always kept. The choice
+ * reads no test row.
+ *
+ * A class is rare if the largest has four times its rows, and fewer than 30 of them validate. Both models are then
+ * cross-validated, in five folds that keep copies and groups together, or in four that follow the time. The trees can
+ * then also win by an AUC on the rare classes that is higher by a standard error, unless their Brier score is higher
+ * by two.
+ *
+ * Where rows repeat, new rows will repeat known ones too, which the validation rows cannot show. So for the share of
+ * the training rows that have a copy, the choice counts the errors on those rows. The reported scores never do.
+ *
+ * @reference parameters Training: choice of model
+ */
 
 import type { Frame, FrameTask } from "../../../platform/mabeam/learning/index.ts";
 import { sampleOf } from "../model/training-data.ts";

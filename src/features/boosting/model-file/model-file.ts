@@ -1,4 +1,4 @@
-/** A trained model with all that is needed to read a new file, as JSON. docs/formats.md describes the format. */
+/** A trained model with all that is needed to read a new file, as JSON. */
 
 import type { BoostedModel } from "../../../platform/mabeam/boosting/index.ts";
 import type { FrameSchema, Metric } from "../../../platform/mabeam/learning/index.ts";
@@ -6,7 +6,10 @@ import type { LinearModel } from "../../../platform/mabeam/scoring/index.ts";
 
 export const MODEL_FORMAT = "mabeam-model";
 export const MODEL_VERSION = 1;
-/** A larger file is refused before it is read. */
+/**
+ * A model file. A larger one is refused before it is read.
+ * @limit Tables
+ */
 export const MODEL_BYTES_MAX = 200_000_000;
 
 export type StoredModel =
@@ -18,8 +21,17 @@ export type Output =
   | { readonly task: "classification"; readonly classes: readonly string[] }
   | { readonly task: "regression"; readonly isNonNegative: boolean };
 
+/**
+ * `mabeam train` and the export format `model` write this JSON object. It holds column names, categories and
+ * thresholds, but no rows. Later releases keep reading version 1; a newer version is refused, and unknown fields are
+ * ignored. [Two small examples](src/features/boosting/model-file/recorded/) are tested.
+ *
+ * @format Model file
+ */
 export interface ModelFile {
+  /** `"mabeam-model"`. */
   readonly format: typeof MODEL_FORMAT;
+  /** Currently 1. */
   readonly version: typeof MODEL_VERSION;
   /** Scores from before the refit on all `rows`. Prediction does not use them. */
   readonly training: {
@@ -27,11 +39,21 @@ export interface ModelFile {
     readonly metric: Metric;
     readonly validation: number;
     readonly test: number;
-    /** The verdict, if it was bad, or if the test score did not hold on later rows or unseen groups. */
+    /**
+     * The verdict, if it was bad or the test score did not hold on later rows or unseen groups. `predict` repeats it.
+     */
     readonly warning?: string | undefined;
   };
+  /**
+   * `{ task: "classification", classes }`, or `{ task: "regression", isNonNegative }`, which clips predictions at 0.
+   */
   readonly output: Output;
+  /** How a row of a file becomes the inputs, which are 32-bit floats. */
   readonly schema: FrameSchema;
+  /**
+   * Its `kind` is `boosted-trees` or `linear`. It computes one score, which is the value or the log-odds of the second
+   * class, or with more classes one score for each, which go through a softmax.
+   */
   readonly model: StoredModel;
 }
 

@@ -22,18 +22,33 @@ import { crossValidate, prefersTrees, rareClassesOf } from "./choose-model.ts";
 import { MODEL_FORMAT, MODEL_VERSION, type ModelFile, type Output, type StoredModel } from "./model-file.ts";
 import { type Predictor, predictBatch } from "./predictor.ts";
 
-/** What `train --json` prints. The field names are a public format. */
+/**
+ * `mabeam train --json` prints this object. A run of `boosting` has the same fields in `summary.boosting` once the
+ * test is over.
+ *
+ * @format Training result
+ */
 export interface TrainingResult {
+  /** `classification` or `regression`. */
   readonly task: ModelReport["task"];
+  /** `accuracy`, or `r2`, which may be negative. */
   readonly metric: Metric;
-  /** Both are of the model as it was fitted on the training rows. */
+  /** The score of the model as it was fitted on the training rows. */
   readonly validation: number;
+  /**
+   * The same on rows that no vote, early stop or choice of model has seen. Only column types and lists of categories
+   * come from the whole file.
+   */
   readonly test: number;
-  /** On the test rows. */
+  /** `{ dummy, linear }`, on the test rows. */
   readonly baselines: Baselines<number>;
+  /** The columns that are used. */
   readonly columns: readonly string[];
+  /** Warnings, and what was left out. */
   readonly notes: readonly string[];
+  /** `boosted-trees` or `linear`. */
   readonly model: StoredModel["kind"];
+  /** The [model report](docs/reference/formats.md#model-report). */
   readonly report: ModelReport;
   /** How the test rows were chosen: `random`, `time:COLUMN` or `group:COLUMN`. */
   readonly split: string;

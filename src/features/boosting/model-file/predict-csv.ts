@@ -1,4 +1,14 @@
-/** Scores a CSV file chunk by chunk, in memory that does not grow with the file. */
+/**
+ * `mabeam predict` scores a CSV file chunk by chunk. It writes all the file's columns, followed by `prediction` and,
+ * for classes, a `probability_CLASS` for each. A column that already has such a name is renamed, as in
+ * `input_prediction`. A class is spelled as in the training file.
+ *
+ * The new file may have another delimiter or encoding. Without a header, its columns must be in the order of the
+ * training file, with or without the target. A file with none of the model's columns, or a row with too many cells, is
+ * an error. A target that was never negative in training is never predicted to be.
+ *
+ * @format Predictions
+ */
 
 import { csvField } from "../../../analysis/exports/csv.ts";
 import { ok, type Result } from "../../../engine/base/index.ts";

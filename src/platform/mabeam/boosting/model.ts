@@ -3,9 +3,12 @@
 /** The `column` of a leaf. */
 export const LEAF = -1;
 
-/** Parallel arrays with one entry for each node, in breadth-first order. Node 0 is the root. */
+/**
+ * A tree has parallel arrays with one entry for each node, in breadth-first order. Node 0 is the root.
+ * @format Model file
+ */
 export type Tree = {
-  /** The frame's column that the node tests, or `LEAF`. */
+  /** The index of the input that the node tests, or −1 in a leaf. */
   readonly column: readonly number[];
   /** The left child; the right child is the node after it. 0 in a leaf. */
   readonly left: readonly number[];
@@ -26,7 +29,12 @@ export type Tree = {
 /** The score is the prediction, the log-odds of class 1, or the input of a softmax. */
 export type Objective = "regression" | "binary" | "multiclass";
 
+/**
+ * A model of the kind `boosted-trees`:
+ * @format Model file
+ */
 export type BoostedModel = {
+  /** `regression`, `binary` or `multiclass`. */
   readonly objective: Objective;
   /** How many values a row has. */
   readonly columns: number;

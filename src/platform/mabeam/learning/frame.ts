@@ -49,9 +49,16 @@ export type ColumnRule = {
     }
 );
 
-/** All that is needed to read a new file as the training file was read. It is plain JSON. */
+/**
+ * The `schema` has all that is needed to read a new file as the training file was read.
+ * @format Model file
+ */
 export interface FrameSchema {
-  /** One for each column of the frame. */
+  /**
+   * A rule for each input, with its `name`, the file's column as `source`, `decimal` and `kind`. A `number` may have a
+   * `unit`, and a `date` has `part` and `order`. A `category` becomes its index in `categories`; an unlisted one is
+   * the next index if `hasOther`, and otherwise missing.
+   */
   readonly columns: readonly ColumnRule[];
   readonly target: string;
   /** Every column of the training file in its order, by which a file without a header is read. */

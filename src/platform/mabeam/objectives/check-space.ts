@@ -4,7 +4,10 @@ import { mistake } from "../../../engine/base/index.ts";
 import { gridSize, onGrid } from "./grid.ts";
 import type { Parameter, Space, Value } from "./parameter.ts";
 
-/** CMA-ES keeps a matrix of this size squared, and factors it for every generation. */
+/**
+ * Parameters of a search space. CMA-ES keeps a matrix of this size squared, and factors it for every generation.
+ * @limit Your code
+ */
 const PARAMETERS_MAX = 1_000;
 
 /** Spaces are immutable and are used for every point, so each is checked once. */

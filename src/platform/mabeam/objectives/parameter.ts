@@ -13,6 +13,7 @@ export type NumberParameter = Common & {
   readonly type: "float" | "int";
   readonly low: number;
   readonly high: number;
+  /** Searches on a logarithmic scale; `low` must be above 0. */
   readonly log?: boolean;
   /** Only `low`, `low + step`, … up to `high`. Not with `log`. */
   readonly step?: number;

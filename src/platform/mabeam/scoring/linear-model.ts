@@ -20,12 +20,19 @@ interface CategoryTerm {
 
 export type LinearTerm = NumberTerm | CategoryTerm;
 
+/**
+ * A model of the kind `linear` adds a term for each input to its intercepts.
+ * @format Model file
+ */
 export interface LinearModel {
   /** The sums are a regression's value, the log-odds of the second of two classes, or a logit for each class. */
   readonly link: "identity" | "logistic" | "softmax";
   /** One for each sum, as in every list of weights. */
   readonly intercepts: readonly number[];
-  /** One for each column of the frame. */
+  /**
+   * One for each input. A `number` is clipped to `low` … `high` and adds `(value − mean) · weights`, or nothing if it
+   * is missing. A `category` adds `weights[index]` or `missing`.
+   */
   readonly terms: readonly LinearTerm[];
   /** How many rows it was fitted on; a sample, if the table is very large. */
   readonly rows: number;

@@ -55,6 +55,13 @@ export interface SplitScore {
   readonly outcome: "holds" | "lower" | "fails";
 }
 
+/**
+ * An estimate is `{ value, low, high }`, with a 95% interval. The intervals are Wilson's for accuracy and recall,
+ * DeLong's for AUC, and a seeded percentile bootstrap of 400 resamples for the rest. In a split by group, those of the
+ * scores, but not those of recall, are widened by the design effect of the groups.
+ *
+ * @format Model report
+ */
 export interface ModelReport {
   /** Such as "boosted trees". */
   readonly model: string;
@@ -63,24 +70,48 @@ export interface ModelReport {
   /** The rows that everything is measured on. Validation rows have also served to choose the model. */
   readonly split: "test" | "validation";
   readonly rows: number;
-  /** What `score`, `baselines` and `lead` measure. R² may be negative. */
+  /** `accuracy` or `r2`: what `score`, `baselines` and `lead` measure. R² may be negative. */
   readonly metric: Metric;
   readonly score: Estimate;
+  /**
+   * `dummy` predicts the most frequent class or the mean of the training rows. `linear` has the objective of
+   * scikit-learn's `Ridge()` or `LogisticRegression()`, with standardised numbers, missing ones as the mean, and
+   * one-hot categories. It clips a new value half the training range beyond that range. A large table is sampled for
+   * it, with a note.
+   */
   readonly baselines: Baselines;
   /** The score minus each baseline's, paired row by row. */
   readonly lead: Baselines;
-  /** The other metrics that apply. */
+  /**
+   * `balancedAccuracy`, `macroF1`, `auc` and `logLoss`, or `rmse` and `mae`; each for `model`, `dummy` and `linear`.
+   * AUC is the mean over the classes, each against the rest, and a tie counts as half. A model without probabilities
+   * has no log loss.
+   */
   readonly metrics: Readonly<Partial<Record<MetricName, Compared>>>;
-  /** Both are empty for regression. `confusion[actual][predicted]` counts rows. */
+  /** `{ name, rows, recall, precision, f1, auc }` for each class; `recall` is given for the baselines too. */
   readonly classes: readonly ClassReport[];
+  /** `confusion[actual][predicted]` counts rows. Like `classes`, it is empty for a regression. */
   readonly confusion: readonly (readonly number[])[];
   /** A sample of the rows; empty for classification. A residual is the actual value minus the predicted one. */
   readonly residuals: readonly { readonly predicted: number; readonly residual: number }[];
-  /** Permutation importance of the file's columns, largest first. */
+  /**
+   * `{ column, value }`, largest first: the fall in R², or the rise in the Brier score, when the column is shuffled in
+   * at most 2,000 held-out rows. A date's parts are shuffled together. A slow model gets fewer rows, or no importance
+   * and a note.
+   */
   readonly importance: readonly Importance[];
-  /** In a report of `train`: the splits that the table calls for beside the random one. */
+  /**
+   * From `train`: `{ kind, column, rows, score, outcome }` for each check by time or group. The outcome is `lower` if
+   * accuracy or balanced accuracy falls by 3 points and the intervals are apart; for a regression, R² must fall by
+   * 0.03 and the RMSE rise by 15%. It is `fails` if the score is also not clearly above that of a constant, and
+   * otherwise `holds`.
+   */
   readonly otherSplits?: readonly SplitScore[];
-  /** What the scores mean. */
+  /**
+   * `{ tone, text }`: what the scores mean. It names a class with a recall below 50%, and a single column that scores
+   * 0.99 or more. A negative R² is never good. If the model is the linear baseline, it is compared with the dummy
+   * alone.
+   */
   readonly verdict: Verdict;
   /** Warnings about the data, and what was left out or sampled. */
   readonly notes: readonly string[];

@@ -1,4 +1,13 @@
-/** Turns columns into the network's inputs. Invariant: everything is fitted on the training rows only. */
+/**
+ * **The network's inputs** are fitted on the training rows only. Numbers are standardised and clipped at six standard
+ * deviations; a missing one becomes the mean and sets an indicator. Categories are one-hot whatever their letter case,
+ * and missing is a category. Rare ones are merged beyond 32 inputs a column, or fewer in a very wide table.
+ *
+ * With extended preprocessing, a column whose 99th percentile is at least ten times its median becomes `sign(x) · ln(1
+ * + abs(x) / scale)`. Trees take the raw values.
+ *
+ * @format Preprocessing
+ */
 
 import { ok } from "../../../engine/base/index.ts";
 import { type ColumnFormat, compressTail, type InputColumn, type Preprocessing } from "../learning/index.ts";

@@ -1,4 +1,16 @@
-/** The further readings of extended preprocessing: dates, quantities, and numbers among words such as `unknown`. */
+/**
+ * **Extended preprocessing** reads further kinds of column. It is the default in edition 2, and boosting always uses
+ * it. With `preprocessing=basic`, dates are left out, and splits by time or group are not available.
+ *
+ * | in the file | read as |
+ * |---|---|
+ * | `2024-03-09T17:05`, `3/9/24 5:05 PM`, `09.03.2024`, `9 Mar 2024`, `20240309`, `17:05` | Year, month, day, weekday, hour, minute and day number, as far as these vary. Time zones are ignored. |
+ * | `01/02/2024` | A date whose order the column's other dates settle. If none does, a note says what was assumed. |
+ * | `€95.5M`, `12k`, `110.3 m2`, `500 g` beside `2 kg` | Numbers in the column's most frequent unit, also as the target. `5m` is five million only among amounts. |
+ * | numbers among a word such as `unknown` | Numbers with missing values, if over a fifth of the cells are such words. Rarer text is refused as a mistake. |
+ *
+ * @format Preprocessing
+ */
 
 import type { DateOrder } from "../learning/index.ts";
 import { CELL, nameKey, quoted } from "./cells.ts";

@@ -6,7 +6,12 @@ import { type Category, categoryReader, compareCategories, toSingle, UNLISTED_WO
 
 /** What a byte can index beside the missing value. */
 const CATEGORIES_MAX = 255;
-/** A column with more is spread over several, each with one index for all the categories that it does not list. */
+/**
+ * Categories in one input of the trees. A column has up to eight; the further ones take categories of five rows or
+ * more.
+ *
+ * @limit Tables
+ */
 const LISTED_MAX = CATEGORIES_MAX - 1;
 const SPREAD_MAX = 8;
 /** Bounds the memory of all the further columns. */

@@ -1,4 +1,13 @@
-/** Splits of a frame into training, validation and test rows, and into the folds of a cross-validation. */
+/**
+ * The rows are split into training, validation and test rows. A random split is stratified by class or by the target's
+ * deciles, and depends on `splitSeed`, not on the run's seed. Validation and test each get 20% of fewer than 1,000
+ * rows and 15% of more, falling to 5% from 200,000 rows. A class with three distinct rows is in every split.
+ *
+ * In a split by time, the validation rows come just before the test rows. Equal times stay together, and rows without
+ * a time train. In a split by group, the group's column is left out of the inputs unless `--types` names it.
+ *
+ * @reference parameters Training: splits
+ */
 
 import { createPrng } from "../../../engine/base/index.ts";
 import { shuffledIndices } from "../../../engine/numeric/index.ts";

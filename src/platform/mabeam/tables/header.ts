@@ -1,4 +1,10 @@
-/** Tells whether a table's first record is its header or its first row. */
+/**
+ * A table's first row is its header, unless it looks like the rows below it. The columns are then named `column_1`,
+ * `column_2` and so on, with a note. It is a header after all if `--target` names one of its cells that no row below
+ * repeats. Letter case, spaces and punctuation in a column's name do not matter.
+ *
+ * @format Table files
+ */
 
 import { CELL, categoryKey, isNumber, readCell } from "./cells.ts";
 import { readMoment } from "./dates.ts";

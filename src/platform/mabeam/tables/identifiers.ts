@@ -1,4 +1,10 @@
-/** Tells identifiers from counts and prices, by a column's name and by how rarely its values repeat. */
+/**
+ * **Identifiers** are told from counts and prices by a column's name and by how rarely its values repeat. Extended
+ * preprocessing leaves out `customer_id`, `uuid`, `Invoice No.` and row numbers under any name, also when they are
+ * shuffled or have a few repeats. An id that many rows share, such as `store_id`, is a category.
+ *
+ * @format Preprocessing
+ */
 
 import type { Column } from "./column.ts";
 

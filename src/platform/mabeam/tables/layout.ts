@@ -1,4 +1,17 @@
-/** Finds the delimiter and the header of a table from its first lines. */
+/**
+ * The delimiter and the header of a table are found from its first lines. The result does not depend on the file's
+ * name, the order of its columns, or how it was saved:
+ *
+ * - with commas, semicolons, tabs or `|`;
+ * - with decimal points or commas, thousands separators, and currency and percent signs;
+ * - with title rows, empty rows, trailing delimiters, repeated headers, footnotes or a last row of totals;
+ * - with missing values written as nothing, `NA`, `null`, `?`, `-`, `inf`, or any word that pandas reads as missing.
+ *
+ * Text in a numeric column, mixed decimal separators, an ambiguous `1,234` and a row with too many cells get a message
+ * with the line, the value and the fix.
+ *
+ * @format Table files
+ */
 
 import Papa from "papaparse";
 import { cleanCell, isNumber, nameKey, readCell } from "./cells.ts";

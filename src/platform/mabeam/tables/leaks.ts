@@ -1,4 +1,11 @@
-/** Finds inputs that give the target away, on a sample of the rows. */
+/**
+ * **Leaks** are inputs that give the target away. They are reported and stay in use. One column is a leak if, on a
+ * sample of 2,000 rows, its nearest neighbours avoid 95% of the majority class's mistakes, or explain 99% of the
+ * variance of a numeric target's ranks. So are two columns whose sum or difference is the target, and three whose sum
+ * is, among up to 60 numeric columns.
+ *
+ * @format Preprocessing
+ */
 
 import type { Frame, FrameColumn } from "../learning/index.ts";
 

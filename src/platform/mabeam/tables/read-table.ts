@@ -6,7 +6,23 @@ import { CELL, type Cell, cleanCell, nameKey, quoted, readCell } from "./cells.t
 import { Column } from "./column.ts";
 import { findLayout, type Layout } from "./layout.ts";
 
-const TABLE_LIMITS = { rows: 1_000_000, columns: 500, cells: 25_000_000 } as const;
+const TABLE_LIMITS = {
+  /**
+   * Rows of a table.
+   * @limit Tables
+   */
+  rows: 1_000_000,
+  /**
+   * Columns of a table.
+   * @limit Tables
+   */
+  columns: 500,
+  /**
+   * Cells of a table.
+   * @limit Tables
+   */
+  cells: 25_000_000,
+} as const;
 
 const PREVIEW_ROWS = 8;
 const PREVIEW_LENGTH_MAX = 80;

@@ -1,4 +1,15 @@
-/** Finds rows with equal inputs. A copy of a training row among the test rows would reward memorising. */
+/**
+ * Rows with equal inputs stay in one split, since a copy of a training row among the test rows would reward
+ * memorising. A row whose copies make up over a tenth of the file goes to training, if its class has others to hold
+ * out.
+ *
+ * Rows that are equal by chance are split like any others, with a note, because new rows will repeat them too. That
+ * applies when the inputs have fewer combinations than the file has rows, and either the file uses half of them or a
+ * fifth of the repeats have another target. It also applies to ten or more equal rows whose targets differ, and to a
+ * file of fewer than ten distinct rows. Real copies in such a file raise the score.
+ *
+ * @reference parameters Training: splits
+ */
 
 import type { Frame, FrameColumn } from "../learning/index.ts";
 

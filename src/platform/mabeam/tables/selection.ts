@@ -8,7 +8,15 @@ import type { Table } from "./read-table.ts";
 import { readSplitChoice, type SplitChoice } from "./split-choice.ts";
 import { type Category, categoryReader, compareCategories } from "./values.ts";
 
+/**
+ * The fewest rows with a target.
+ * @limit Tables
+ */
 const ROWS_MIN = 10;
+/**
+ * Classes of a target.
+ * @limit Tables
+ */
 const CLASSES_MAX = 100;
 
 /** The rows of each class in order; for regression, all rows that have a target under one key. */

@@ -1,4 +1,16 @@
-/** The columns that rows can be split by: those that tell a row's time, and those that name its group. */
+/**
+ * Without `--split`, the columns are searched for a time order and for groups, also those that are ignored. The model
+ * is then scored on such a split too, which changes neither the test score nor the written model. A large table is
+ * sampled for this.
+ *
+ * - **Time:** four steps in five ascend or descend in a column of dates, periods, years or Unix times. Other numbers
+ *   need a name such as `week` or `t`, and an unbroken order. Dates of birth do not count.
+ * - **Group:** a tenth of the rows share an identifier. It has a name such as `patient_id` and at least 8 values. Or
+ *   it has at least 20 values, and is codes such as `P017`, ignored text, or a category that fixes another column. At
+ *   most two are checked, in five folds, or in one above 3,000 rows.
+ *
+ * @reference parameters Training: splits
+ */
 
 import type { Frame } from "../learning/index.ts";
 import { CELL } from "./cells.ts";

@@ -1,10 +1,19 @@
-/** A seeded, stratified split into training and validation rows. */
+/**
+ * **The network's validation rows** are a seeded, stratified quarter of the rows with basic preprocessing. With
+ * extended preprocessing they come from [the three-way split](docs/reference/parameters.md#training-splits), and the
+ * network never sees the test rows.
+ *
+ * @format Preprocessing
+ */
 
 import { createPrng } from "../../../engine/base/index.ts";
 import { shuffledIndices } from "../../../engine/numeric/index.ts";
 
 const VALIDATION_SHARE = 0.25;
-/** Bounds the cost of a validation, up to rounding in each stratum. */
+/**
+ * The network's validation rows, up to rounding in each stratum. This bounds the cost of a validation.
+ * @limit Tables
+ */
 export const VALIDATION_ROWS_MAX = 1_000;
 
 export interface Split {

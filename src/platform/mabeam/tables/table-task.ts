@@ -1,4 +1,11 @@
-/** Makes a learning task of a table: the target, the split and the encoded rows. */
+/**
+ * **The learning task** leaves out rows without a target. For a regression, the agents train on the Huber loss of the
+ * standardised target. Their R² stops at 0, and takes the place of accuracy in `summary.accuracy`, in metrics and in
+ * exports; `summary.data.metric` is then `r2`. `summary.data` also lists the used columns and the notes, and
+ * `summary.baselines` the baselines' scores.
+ *
+ * @format Preprocessing
+ */
 
 import { createPrng, decodeBytes, err, ok, type Result } from "../../../engine/base/index.ts";
 import { shuffledIndices } from "../../../engine/numeric/index.ts";
@@ -17,7 +24,10 @@ import { otherSplitNote } from "./split-plan.ts";
 import { numberReader } from "./values.ts";
 import { identifierNotes, warningsOf } from "./warnings.ts";
 
-/** An agent's position in its shard is part of its checkpoints, so the shards must stay small. */
+/**
+ * Rows that the network trains on, and fewer above 320 inputs, since shards are part of checkpoints. Trees use all.
+ * @limit Tables
+ */
 const TRAIN_ROWS_MAX = 100_000;
 const TRAIN_VALUES_MAX = 32_000_000;
 /** Of each preprocessing. A comparison alternates between two. */

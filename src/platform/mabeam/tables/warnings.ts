@@ -1,4 +1,9 @@
-/** Notes on what makes a score look better or less certain than it is. */
+/**
+ * **Warnings** name what makes a score look better or less certain than it is: repeated rows, an identifier in use, a
+ * class with 70% of the rows or ten times the rows of another, and classes with fewer than ten rows.
+ *
+ * @format Preprocessing
+ */
 
 import type { Frame } from "../learning/index.ts";
 import { quoted } from "./cells.ts";

@@ -53,6 +53,7 @@ export interface Constraint extends LiveMetric {
 interface Common<T> {
   /** Lower-case letters, digits and _. */
   readonly name: string;
+  /** The first value. A string or a structured value may have up to 2,000 characters. */
   readonly initial: T;
   /** Returns a reason or false to refuse a value, and undefined or true to allow it. It must be a pure function. */
   readonly validate?: (value: T) => string | boolean | undefined;
@@ -63,11 +64,16 @@ interface Common<T> {
    * at once, and the rule merges one whose writer had not seen the current value. The default is then "last_write_wins".
    */
   readonly conflictRule?: "consensus" | "last_write_wins" | "min" | "max" | ((current: T, written: T) => T);
-  /** One measurement of a value by one agent, as a finite number. It may be noisy. Without it, agents do not search. */
+  /**
+   * One measurement of a value by one agent, as a finite number. It may be noisy, but must take its randomness from
+   * the context. If it throws or gives NaN, the run stops. A voting policy gets it as `loss`, negated if it is
+   * maximized.
+   */
   readonly measure?: (value: T, context: TuningContext) => number;
   /**
-   * In place of `measure`, in edition 2: the live metric that judges a value. A candidate runs on a minority of the nodes.
-   * While the objective is worse than its `target`, the agents take longer steps.
+   * In place of `measure`, in edition 2: the live metric that judges a value. A candidate runs on a minority of the
+   * nodes. While the objective is worse than its `target`, the agents take longer steps. Variables with the same
+   * objective are searched together. Without either, agents do not search.
    */
   readonly objective?: LiveMetric & { readonly target?: number };
   /** With `objective`: limits on other live metrics. A value that keeps them beats any that does not. */
@@ -82,11 +88,21 @@ interface Common<T> {
   readonly metric?: string;
   /** Default "minimize". */
   readonly direction?: "minimize" | "maximize";
-  /** Measurements of each value in one comparison, from 1 to 1000. Default 8; 1 suits a measure without noise. */
+  /**
+   * Measurements of each value in one comparison, from 1 to 1000. Default 8; 1 suits a measure without noise. Raise it
+   * if the search stops short of the optimum in edition 1.
+   */
   readonly samples?: number;
-  /** The virtual time of one measurement. Default 1000. */
+  /**
+   * The virtual time of one measurement. A vote takes 2 × `samples` × `costUs`, which must fit into `deadlineMs`.
+   * Default 1000.
+   */
   readonly costUs?: number;
-  /** The values to try next, in place of the built-in search. Strings and structured values have no other. */
+  /**
+   * The values to try next, of which invalid ones are skipped. Strings and structured values have no other search. By
+   * default a number moves in steps that halve down to 1/2048 of its range, and a boolean or choice tries its other
+   * values.
+   */
   readonly candidates?: (current: T, context: TuningContext) => readonly T[];
   /** The mean number of task intervals between an agent's searches; 0 for none. Default: the platform's setting. */
   readonly trialEveryTasks?: number;
@@ -102,9 +118,18 @@ interface NumberDefinition extends Common<number> {
 
 interface ChoiceDefinition extends Common<Annotated> {
   readonly type: "choice";
+  /** Up to 64. */
   readonly choices: readonly (string | number)[];
 }
 
+/**
+ * A variable on the platform's Raft log. A structured value is a JSON object or array with the fields and types of
+ * `initial`, where `null` allows anything. Plans write it as `{ tries: 3 }`, and events and summaries show it as JSON
+ * text.
+ *
+ * The protocols `refinement` and `negotiation` amend only numbers. A proposal that changes several variables is judged
+ * by the mean of their relative gains.
+ */
 export type VariableDefinition =
   | NumberDefinition
   | ChoiceDefinition

@@ -1,5 +1,5 @@
 /**
- * The one record of a reader's progress in chapters, lessons and labs, and its file (docs/formats.md).
+ * The one record of a reader's progress in chapters, lessons and labs, and its file.
  *
  * Invariants
  * - Loading a file takes nothing away: scores only rise, and where two drafts differ both are kept.
@@ -28,11 +28,29 @@ export function writeRecord(): string {
   );
 }
 
+/**
+ * **Save progress** writes `mabeam-progress.json`. Loading it keeps this browser's answers and drafts: a lab's other
+ * code becomes a spare draft, and an exercise's is appended as a comment. A file that has only the lessons' fields is
+ * read too.
+ *
+ * @format Progress
+ */
 const RECORD = v.object({
+  /** `"mabeam-progress"`. */
   format: v.optional(v.literal(FORMAT)),
+  /** Currently 1. */
   version: v.optional(v.number(), VERSION),
+  /**
+   * `right` and `of` for each lesson that was taken. Beside it are the lessons' `language` and the unfinished lesson,
+   * `open`. Local storage has them in `mabeam.lessons`.
+   */
   taken: v.record(v.string(), v.unknown()),
+  /**
+   * For each chapter: the sections `read`, `answers` by prediction, the exercises `solved`, and their `code`. Local
+   * storage has them in `mabeam.course`.
+   */
   chapters: v.optional(CHAPTERS_SCHEMA, {}),
+  /** [The labs' records](docs/reference/formats.md#labs-in-the-browser), by their keys without `mabeam.labs.`. */
   labs: v.optional(v.record(v.string(), v.unknown()), {}),
 });
 

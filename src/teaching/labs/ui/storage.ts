@@ -1,5 +1,5 @@
 /**
- * What the labs keep in this browser (docs/formats.md). Each record has a key of its own, so that two tabs overwrite
+ * What the labs keep in this browser. Each record has a key of its own, so that two tabs overwrite
  * each other only in the same record.
  *
  * Invariants
@@ -39,14 +39,25 @@ export interface AddedLab {
   readonly text: string;
 }
 
+/**
+ * Each record is a JSON object with `"version": 1`, under a local storage key that begins with `mabeam.labs.` and its
+ * kind. `LANGUAGE` is `elixir` or `typescript`. A record that is damaged or has another version is reported and can be
+ * downloaded. Before its key is written again, it moves to `mabeam.labs.unreadable.…`.
+ *
+ * @format Labs in the browser
+ */
 export interface Records {
+  /** `draft.ID.LANGUAGE`: the student's code. */
   readonly draft: { readonly text: string };
-  /** Other code for the same lab and language, from a progress file. Its name ends in a number. */
+  /** `spare.ID.LANGUAGE.N`: other code for the same lab, from a progress file. */
   readonly spare: { readonly text: string };
+  /** `progress.ID`: the `language`, the number of open `hints`, and the `best` score or null. */
   readonly progress: Progress;
+  /** `checked.ID.LANGUAGE`: the `code` and `result` of the last Check, and the hash of its `lab` file. */
   readonly checked: Checked;
+  /** `file.ID`: the `title`, `summary` and `text` of an added lab. */
   readonly file: AddedLab;
-  /** A lab from a progress file, which the user has not approved here. Its name ends in a number. */
+  /** `offered.ID.N`: the same from a progress file. It runs only once the user has approved it here. */
   readonly offered: AddedLab;
 }
 

@@ -27,6 +27,10 @@ export interface CrashImpact {
 
 /** For the repeated crashes of all processes together: about a second. */
 const EVENTS_MAX = 2_000_000;
+/**
+ * Crashes in a row that are counted for a process; fewer in a large tree.
+ * @limit Supervision trees
+ */
 const CRASHES_MAX = 1_000;
 const SETTLE_EVENTS_MAX = 50_000;
 const QUIET_US = 1_000;

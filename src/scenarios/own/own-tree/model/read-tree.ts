@@ -29,8 +29,15 @@ interface Reading {
 
 class Refusal extends Error {}
 
+/**
+ * Characters of a tree's JSON.
+ * @limit Supervision trees
+ */
 const TEXT_LENGTH_MAX = 5_000_000;
-/** Further children of a dynamic supervisor behave like the first ones. */
+/**
+ * Children that are kept of a dynamic supervisor. Further ones behave like the first.
+ * @limit Supervision trees
+ */
 const DYNAMIC_CHILDREN_MAX = 20;
 const CHILD_KEYS = ["id", "type", "restart", "shutdown", "significant", "assumptions", "modules", "alive"];
 const WORKER_KEYS = [...CHILD_KEYS, "crashesPerMinute", "startMs", "dependsOn"];
