@@ -32,6 +32,9 @@ type Widened<Value> = Value extends number ? number : Value;
  * "rejected", "expired", "withdrawn" or "stale" after a vote, and without one with a refusal such as "not_permitted",
  * "invalid_value" or "proposal_open". After "timeout" (default 30 virtual seconds) the change may still happen.
  *
+ * An agent, or a process that it has spawned, proposes as that agent. Any other process proposes as a user, under a name
+ * such as `cache@n2`. With the `security` feature it is signed as the principal `cluster`.
+ *
  * @example
  * // In a process on the platform:
  * const outcome = yield* proposeVariableChange(ctx, "learning_rate", 0.03);

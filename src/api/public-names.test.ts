@@ -82,9 +82,11 @@ describe("docs/api.md", () => {
   it("names every function for the platform's processes", () => {
     expect(ON_PLATFORM.filter((name) => !page.includes(`\`${name}(`))).toEqual([]);
   });
+});
 
-  it("has examples that run, the first of which is examples/counter.mjs", async () => {
-    const blocks = [...page.matchAll(/```js\n(.*?)```/gs)].map(([, code = ""]) => code);
+describe("docs/code.md", () => {
+  it("has examples that run, the first of which is from examples/counter.mjs", async () => {
+    const blocks = [...read("docs/code.md").matchAll(/```js\n(.*?)```/gs)].map(([, code = ""]) => code);
     expect(read("examples/counter.mjs")).toContain(blocks[0]);
     const program = blocks
       .join("")

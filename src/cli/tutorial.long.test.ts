@@ -15,7 +15,7 @@ const blocksOf = (language: string): string[] =>
   [...page.matchAll(new RegExp(`\`\`\`${language}\\n(.*?)\`\`\``, "gs"))].map(([, text = ""]) => text);
 const [first = "", simulation = "", fields = ""] = blocksOf("ts");
 const whole = first.replace("const retries", `${simulation}\n$&`).replace(/ +initial: .*\n/, `$&${fields}`);
-const commands = blocksOf("sh").join("").trim().split("\n");
+const [opening, ...commands] = blocksOf("sh").join("").trim().split("\n");
 
 async function summaryOf(step: number, file: string): Promise<ReturnType<typeof summarizePlatform>> {
   return JSON.parse(await run(step, file)).summary;
@@ -29,6 +29,13 @@ async function run(step: number, file: string, ...more: string[]): Promise<strin
   expect(exitCode, stderr).toBe(0);
   return stdout;
 }
+
+it("the opening command runs the finished example", async () => {
+  expect(opening).toMatch(/^mabeam run examples\/own-variable\.ts /);
+  const words = (opening ?? "").replace(/--until \S+/, "--until 2s").split(" ");
+  const { exitCode, stderr } = await runCommand(process.cwd(), words.slice(1));
+  expect(exitCode, stderr).toBe(0);
+});
 
 it("without a measure the variable keeps its value", async () => {
   expect((await summaryOf(0, first)).variables["timeout_ms"]).toEqual({ value: 5_000, version: 1 });

@@ -13,7 +13,7 @@
  * | a delimiter at the end of each row, but not of the header | `index_col=False` |
  * | whole numbers such as `1.234`, or codes such as `1.1` beside `1.10` | `dtype=str` |
  *
- * @format ONNX and MLflow
+ * @format MLflow
  */
 
 import { FORMATS, FORMATS_MODULE } from "./mlflow-formats.ts";

@@ -29,7 +29,7 @@ export function whyNoModel({ id, trainedModel }: Scenario): string | undefined {
  * best pipeline. Without these, it is the model of the running agent with the best validation score. The metadata
  * gives the source and the score.
  *
- * @format ONNX and MLflow
+ * @format ONNX
  */
 function writeModel({ world }: Run): Result<{ onnx: Bytes; metadata: Record<string, string | number> }> {
   const { scenario, nodes, parameters, resources, seed, nowUs } = world;

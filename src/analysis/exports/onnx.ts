@@ -24,7 +24,7 @@
  * In onnxruntime-web the predictions equal the simulator's within 1e-5 × max(1, |value|), and within 1e-7 for boosted
  * trees. A k-NN model may choose differently among equally distant rows.
  *
- * @format ONNX and MLflow
+ * @format ONNX
  */
 
 import { DIGITS_SHAPE, type TrainedModel } from "../../platform/mabeam/learning/index.ts";

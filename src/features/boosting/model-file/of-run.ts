@@ -23,8 +23,8 @@ import { MODEL_FORMAT, MODEL_VERSION, type ModelFile, type Output, type StoredMo
 import { type Predictor, predictBatch } from "./predictor.ts";
 
 /**
- * `mabeam train --json` prints this object. A run of `boosting` has the same fields in `summary.boosting` once the
- * test is over.
+ * `mabeam train --json` prints this object, whose field names are a public format. A run of `boosting` has the same
+ * fields in `summary.boosting` once the test is over.
  *
  * @format Training result
  */

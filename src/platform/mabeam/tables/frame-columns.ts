@@ -7,8 +7,8 @@ import { type Category, categoryReader, compareCategories, toSingle, UNLISTED_WO
 /** What a byte can index beside the missing value. */
 const CATEGORIES_MAX = 255;
 /**
- * Categories in one input of the trees. A column has up to eight; the further ones take categories of five rows or
- * more.
+ * Categories in one input of the trees. A column with more is spread over up to eight, each with one index for all the
+ * categories that it does not list. The further inputs take only categories of five rows or more.
  *
  * @limit Tables
  */

@@ -89,8 +89,9 @@ interface Common<T> {
   /** Default "minimize". */
   readonly direction?: "minimize" | "maximize";
   /**
-   * Measurements of each value in one comparison, from 1 to 1000. Default 8; 1 suits a measure without noise. Raise it
-   * if the search stops short of the optimum in edition 1.
+   * Measurements of each value in one comparison, from 1 to 1000. Default 8; 1 suits a measure without noise. In
+   * edition 1 an agent accepts a gain above half the width of its own 95% confidence interval, and proposes at 1.5
+   * times that, so raise this if the search stops short of the optimum.
    */
   readonly samples?: number;
   /**

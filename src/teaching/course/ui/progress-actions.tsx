@@ -12,7 +12,10 @@ import { NOT_BEGUN } from "../model/progress.ts";
 import { courseStore, keepChapters } from "./chapter-progress.ts";
 import { type Merged, mergeRecord, writeRecord } from "./progress-record.ts";
 
-/** Twice what a browser's local storage holds. */
+/**
+ * A progress file.
+ * @limit Labs
+ */
 const FILE_BYTES_MAX = 10_000_000;
 
 function save(): void {

@@ -34,7 +34,7 @@ interface ChildFields {
 }
 
 /**
- * A tree is the JSON object of its root supervisor. Only `id` is required, and the child specification has the
+ * A tree is the JSON object of its root supervisor. A child needs only an `id`; the child specification has the
  * defaults of OTP. A worker has these fields:
  *
  * @format Supervision tree

@@ -1,0 +1,64 @@
+// The pictures of the guides on users' data and code, and on sharing runs.
+import { readFileSync } from "node:fs";
+
+const RELEASED_JOURNAL = new URL(
+  "../../../fixtures/released/c27d7183/journals/01-landing.journal.json",
+  import.meta.url,
+);
+
+/** @param {import("playwright").Page} page */
+async function loadPenguins(page) {
+  await page.getByRole("button", { name: "Use your own data" }).click();
+  await page.getByRole("button", { name: "Load the penguins sample" }).click();
+  await page.getByRole("dialog").getByText("Classification of species").waitFor();
+}
+
+/**
+ * @param {import("playwright").Page} page
+ * @param {string} name
+ */
+async function openMenu(page, name) {
+  await page.getByRole("banner").getByRole("button", { name, exact: true }).click();
+  await page.getByRole("menu").waitFor();
+}
+
+/** @type {import("../pictures.mjs").Recipes} */
+export const RECIPES = {
+  "your-data.png": { link: "#/run/platform?set=edition:2&t=0.5", act: loadPenguins, show: "[role=dialog]" },
+  "train.svg": { command: "mabeam train penguins.csv --target sex --out model.json", lines: 14 },
+  "report.png": {
+    link: "#/run/platform?set=edition:2&t=0.5",
+    act: async (page) => {
+      await loadPenguins(page);
+      await page.getByRole("button", { name: "Train a model" }).click();
+      await page.getByRole("region", { name: "Confusion matrix" }).waitFor({ timeout: 120_000 });
+    },
+    show: "[role=dialog]",
+  },
+  "search-spaces.png": { scenario: "objective" },
+  "tutorial.svg": { command: "mabeam run examples/own-variable.ts --until 10s --summary", lines: 24 },
+  "tutorial-protocol.svg": { command: "mabeam campaign examples/protocol-bug.ts --seeds 12", exitCode: 1 },
+  "code.png": {
+    link: "#/run/supervision-basics?t=1",
+    act: async (page) => {
+      await openMenu(page, "Tools");
+      await page.getByRole("menuitem", { name: "Edit code" }).click();
+      await page.getByRole("complementary", { name: "Code editor" }).getByText("No type errors").waitFor();
+    },
+    show: "body",
+    width: 1280,
+  },
+  "your-tree.png": { scenario: "own-tree" },
+  "formats.png": {
+    link: "#/run/learning-cluster?t=8",
+    act: (page) => openMenu(page, "Share"),
+    show: "body",
+    width: 1280,
+  },
+  "limits.png": { link: "#/run/platform?set=edition:2;nodes:20;agentsPerNode:10&t=3", width: 1280 },
+  "upgrading.svg": {
+    command: "mabeam run --input old.journal.json",
+    files: { "old.journal.json": readFileSync(RELEASED_JOURNAL, "utf8") },
+    lines: 12,
+  },
+};
