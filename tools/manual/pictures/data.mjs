@@ -24,7 +24,7 @@ async function openMenu(page, name) {
 
 /** @type {import("../pictures.mjs").Recipes} */
 export const RECIPES = {
-  "your-data.png": { link: "#/run/platform?set=edition:2&t=0.5", act: loadPenguins, show: "[role=dialog]" },
+  "your-data.png": { link: "#/run/platform?set=edition:2&t=0.5", act: loadPenguins, show: "dialog[open]" },
   "train.svg": { command: "mabeam train penguins.csv --target sex --out model.json", lines: 14 },
   "report.png": {
     link: "#/run/platform?set=edition:2&t=0.5",
@@ -33,7 +33,7 @@ export const RECIPES = {
       await page.getByRole("button", { name: "Train a model" }).click();
       await page.getByRole("region", { name: "Confusion matrix" }).waitFor({ timeout: 120_000 });
     },
-    show: "[role=dialog]",
+    show: "dialog[open]",
   },
   "search-spaces.png": { scenario: "objective" },
   "tutorial.svg": { command: "mabeam run examples/own-variable.ts --until 10s --summary", lines: 24 },
