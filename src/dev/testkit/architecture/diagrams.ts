@@ -29,7 +29,7 @@ export const LAYER_ROWS: readonly (readonly LayerBox[])[] = [
     group("web/", "the page", "web", "class", "phone"),
     group("host/", "the run in a worker", "host", "node host"),
     group("catalog/", "lists all features", "catalog", "command catalog"),
-    group("features' screens", "ui, view, commands", "feature ui", "feature view", "feature commands"),
+    group("feature UIs", "ui, view, commands", "feature ui", "feature view", "feature commands"),
   ],
   [group("features/ and scenarios/", "processes, checkers, actions, text", "feature", "lab", "lab solution")],
   [
