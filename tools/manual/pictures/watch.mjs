@@ -5,6 +5,19 @@ const SMALL_RUN = "#/run/supervision-basics?t=0.1";
 
 /** @type {import("../pictures.mjs").Recipes} */
 export const RECIPES = {
+  "overview.png": {
+    link: SMALL_RUN,
+    width: 1440,
+    show: "body",
+    async act(page) {
+      await choose(page, "platform");
+      await skipAhead(page, 1);
+      await page.getByRole("button", { name: "Sample", exact: true }).click();
+      await skipAhead(page, 9);
+      await primaryButton(page).click();
+      await skipAhead(page, 6);
+    },
+  },
   "plans.svg": {
     command: "mabeam run platform --preset --faults plan.txt --until 5s",
     files: { "plan.txt": "at 1 s: crash n2 for 500 ms\n" },
