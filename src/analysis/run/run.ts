@@ -11,6 +11,7 @@
  * - capture() holds all restorable state: restore() and the same events lead to the same run, whatever was done in between.
  */
 
+import { SECOND_US } from "../../engine/base/index.ts";
 import type { TraceTail } from "../../engine/kernel/index.ts";
 import { AppendLog } from "../../engine/world/append-log.ts";
 import { whySkipped } from "../../engine/world/check-action.ts";
@@ -34,10 +35,20 @@ import { processesOf, type Sample, takeSample } from "./samples.ts";
 import { Scoreboard } from "./scoreboard.ts";
 import { traceTailsOf } from "./trace-tails.ts";
 
-export const SECOND_US = 1_000_000;
+/**
+ * Samples, one for each virtual second, that charts and exports keep: the first and the newest.
+ * @limit Size of a world
+ */
 const SAMPLES_MAX = 1_200;
-/** Process counts above which the state is hashed only when the run pauses, and above which it is not hashed even then. */
+/**
+ * Processes above which the hash on the page is updated only when the run pauses.
+ * @limit Size of a world
+ */
 const HASH_EACH_SECOND_MAX = 20_000;
+/**
+ * Processes above which the hash on the page stays that of the start.
+ * @limit Size of a world
+ */
 const HASH_AT_REST_MAX = 250_000;
 
 export interface RunOptions extends WorldOptions {

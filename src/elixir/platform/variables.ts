@@ -15,6 +15,7 @@
  * @format Platform API in Elixir
  */
 
+import { nodeName } from "../../engine/base/index.ts";
 import { type Blocking, type Context, receiveWithin, type Term } from "../../engine/kernel/index.ts";
 import {
   DECISION_TIMEOUT_MAX_US,
@@ -177,7 +178,7 @@ export const VARIABLE_FUNCTIONS: Functions = {
       listOf(
         agentsOf(localView(ctx)).map(({ agent, node, isUp }) => ({
           id: agent,
-          node: `n${node + 1}`,
+          node: nodeName(node),
           "up?": isUp,
         })),
       ),
