@@ -62,7 +62,7 @@ async function checkStarter(page) {
 export const RECIPES = {
   "elixir.svg": { command: "mabeam elixir examples/counter.exs" },
   "elixir-projects.svg": { command: "mabeam test examples/shop-repaired --seeds 5" },
-  "elixir-applications.svg": { command: "mabeam run examples/supervised-app.ex --until 5s" },
+  "elixir-applications.svg": { command: "mabeam run examples/supervised-app.ex --set edition=2 --until 5s" },
   "elixir-tests.svg": { command: "mabeam test examples/race_test.exs --save race.json", exitCode: 1, lines: 40 },
   "elixir-diagnosis.svg": { command: "mabeam diagnose examples/shop --journals findings", exitCode: 1 },
   "console.svg": {
