@@ -2,7 +2,8 @@
 
 /** @typedef {import("playwright").Page} Page */
 
-const SMALL_PLATFORM = "#/run/platform?seed=42&speed=1&set=edition:2;nodes:3;agentsPerNode:1;trialEveryTasks:0";
+const SMALL_PLATFORM =
+  "#/run/platform?seed=42&speed=1&set=edition:2;nodes:3;agentsPerNode:1;trialEveryTasks:0";
 
 /** @type {(page: Page, name: string) => Promise<void>} */
 const press = (page, name) => page.getByRole("button", { name, exact: true }).click();
@@ -63,7 +64,11 @@ export const RECIPES = {
   "elixir.svg": { command: "mabeam elixir examples/counter.exs" },
   "elixir-projects.svg": { command: "mabeam test examples/shop-repaired --seeds 5" },
   "elixir-applications.svg": { command: "mabeam run examples/supervised-app.ex --set edition=2 --until 5s" },
-  "elixir-tests.svg": { command: "mabeam test examples/race_test.exs --save race.json", exitCode: 1, lines: 40 },
+  "elixir-tests.svg": {
+    command: "mabeam test examples/race_test.exs --save race.json",
+    exitCode: 1,
+    lines: 27,
+  },
   "elixir-diagnosis.svg": { command: "mabeam diagnose examples/shop --journals findings", exitCode: 1 },
   "console.svg": {
     command: "mabeam iex --set edition=2 --echo",
