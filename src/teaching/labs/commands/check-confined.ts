@@ -52,6 +52,12 @@ export async function checkConfined(
       return refuse(graderError(`the process did not start (${ending.kind}): ${ending.detail}`));
     return refuse(problemOf(ending, limits, last?.type === "progress" ? `, in stage ${last.stage}` : ""));
   }
+  return reportOfMessage(lab, seeds, last);
+}
+
+/** Judges the last message of a process that has ended by itself. */
+export function reportOfMessage(lab: OpenLab, seeds: Seeds, last: ChildMessage | undefined): Report {
+  const refuse = (problem: Problem): Report => reportOfProblem(lab.info, seeds, problem);
   if (last?.type === "invalid") return refuse({ kind: "invalid", message: last.message });
   if (last?.type === "error") return refuse(graderError(last.message));
   const report = last?.type === "result" ? reportOf(lab.info, seeds, last.stages) : undefined;
