@@ -1,6 +1,6 @@
 /**
  * Every built-in lab passes its right solutions, and fails its starters and idle ones. `LAB=<id>` chooses one lab.
- * The wrong solutions go through the command, in `commands/wrong-solutions.long.test.ts`.
+ * The wrong solutions are in `commands/wrong-solutions.long.test.ts`.
  */
 
 import { describe, expect, it } from "vitest";
@@ -9,7 +9,7 @@ import { loadLab, loadSolution } from "./load-lab.ts";
 import { checkSolution, failedCheck } from "./testkit/check-solution.ts";
 import { idleSolutionsOf, labFileOf, referencesOf, startersOf, TESTED_LABS } from "./testkit/solutions.ts";
 
-const REFERENCE_SEEDS = testSeeds([1, 2, 3, 4, 5]);
+const REFERENCE_SEEDS = testSeeds([1], 5);
 
 describe.each(TESTED_LABS)("$id", (entry) => {
   const lab = loadLab(labFileOf(entry));
