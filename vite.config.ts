@@ -22,7 +22,7 @@ import {
   workerAtOnce,
 } from "./tools/page-plugins.mjs";
 import { pythonFiles } from "./tools/python-plugin.mjs";
-import { testProjects } from "./tools/test-projects.mjs";
+import { TestOrder, testProjects } from "./tools/test-projects.mjs";
 
 /** Inlining constants saves about 1 kB and is about 5% faster in Firefox. */
 const optimization = { inlineConst: { mode: "all" } } as const;
@@ -89,6 +89,7 @@ export default defineConfig(({ isSsrBuild, mode }) => ({
   },
   test: {
     projects: mode === "test" ? testProjects() : [],
+    sequence: { sequencer: TestOrder },
     // Generous timeouts, so that a slow machine does not fail a test.
     testTimeout: 120_000,
     hookTimeout: 120_000,

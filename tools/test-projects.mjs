@@ -1,11 +1,50 @@
 // Vitest's projects: `dom` and `unit` for `npm test`, `long` and `soak`. Choose with `--project`, since projects ignore `--exclude`.
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { BaseSequencer } from "vitest/node";
 import { root } from "./project.mjs";
 
 /** Simulated code: plain TypeScript, without styles, pictures or JSX. */
 const simulated =
   /\/src\/(?!.*\/(ui|view|commands|testkit)\/|elixir\/(index|load|load-tree|platform\/.*)\.)(engine|elixir|platform|analysis|features|scenarios|teaching\/(labs|lessons)\/model|dev)\/.*(?<!\.test)\.ts$/;
+
+const ASKS_FOR_DOM = /^\/\/ @vitest-environment /m;
+
+/** Files of over a minute, slowest first. One that starts late would leave the other cores idle at the end. */
+const SLOWEST = [
+  "seeded-bugs",
+  "wrong-solutions",
+  "package",
+  "checkers-time-travel",
+  "nats",
+  "feature-pairs",
+  "manual",
+  "lessons",
+].map((name) => `/${name}.long.test.ts`);
+
+/**
+ * Within a project, files with a DOM run first, because each change of environment replaces a worker with one that must load
+ * and optimise the simulator again. The slowest files follow: without earlier results, vitest would guess by file size.
+ */
+export class TestOrder extends BaseSequencer {
+  /**
+   * @override
+   * @param {import("vitest/node").TestSpecification[]} files
+   */
+  async sort(files) {
+    const ranked = (await super.sort(files)).map((file) => ({ file, rank: rankOf(file.moduleId) }));
+    return ranked
+      .sort((a, b) => a.file.project.name.localeCompare(b.file.project.name) || a.rank - b.rank)
+      .map(({ file }) => file);
+  }
+}
+
+/** @type {(path: string) => number} */
+function rankOf(path) {
+  if (ASKS_FOR_DOM.test(readFileSync(path, "utf8"))) return -1;
+  const index = SLOWEST.findIndex((ending) => path.endsWith(ending));
+  return index === -1 ? SLOWEST.length : index;
+}
 
 /** @returns {import("vitest/config").TestProjectConfiguration[]} */
 export function testProjects() {
