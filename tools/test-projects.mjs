@@ -51,7 +51,7 @@ export function testProjects() {
   const domFiles = readdirSync(join(root, "src"), { recursive: true, encoding: "utf8" })
     .filter((name) => /(?<!\.long)\.test\.tsx?$/.test(name))
     .map((name) => `src/${name.replaceAll("\\", "/")}`)
-    .filter((file) => /^\/\/ @vitest-environment /m.test(readFileSync(join(root, file), "utf8")));
+    .filter((file) => needsOwnWindow(readFileSync(join(root, file), "utf8")));
   return [
     {
       extends: true,
@@ -69,6 +69,17 @@ export function testProjects() {
     inNode("long", "long.test", []),
     inNode("soak", "soak.test", []),
   ];
+}
+
+/**
+ * A test that only reads headless figures leaves nothing in the page's stores or document. It runs in `unit`, where Node loads
+ * the simulator, which is several times slower in a VM context.
+ *
+ * @type {(source: string) => boolean}
+ */
+function needsOwnWindow(source) {
+  const onlyReadsFigures = source.includes("/figure-run.ts") && !/@testing-library|Store|vi\./.test(source);
+  return ASKS_FOR_DOM.test(source) && !onlyReadsFigures;
 }
 
 /** @type {(name: string, suffix: string, exclude: string[]) => import("vitest/config").TestProjectConfiguration} */
