@@ -32,9 +32,9 @@ test.afterEach(() => {
 function deploy(label: string, worker: "current" | "released" = "current"): string {
   const root = join(builds, label);
   cpSync(DIST, root, { recursive: true });
-  const scripts = readdirSync(join(root, "assets")).filter((file) => file.endsWith(".js"));
-  const names = new RegExp(scripts.map((file) => file.replaceAll(".", "\\.")).join("|"), "g");
-  const renamed = (text: string): string => text.replace(names, (file) => `${label}.${file}`);
+  const scripts = new Set(readdirSync(join(root, "assets")).filter((file) => file.endsWith(".js")));
+  const renamed = (text: string): string =>
+    text.replace(/(?<![\w.-])[\w.-]+\.js/g, (name) => (scripts.has(name) ? `${label}.${name}` : name));
   for (const file of scripts) {
     const path = join(root, "assets", file);
     writeFileSync(join(root, "assets", renamed(file)), renamed(readFileSync(path, "utf8")));
