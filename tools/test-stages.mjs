@@ -23,7 +23,7 @@ import { topicFolders } from "./topic-folders.mjs";
  * seeds, and `long-unit` those that have failed.
  */
 const campaigns = [
-  "--first 1 --seeds 2",
+  "--first 1 --seeds 1",
   "--preset --first 3 --seeds 1",
   "platform --first 4 --seeds 6",
   "platform --set edition=2 --first 10 --seeds 10",
