@@ -2,6 +2,7 @@
 import { join } from "node:path";
 import { build, isBuilt } from "./build.mjs";
 import { runSpecs } from "./e2e.mjs";
+import { cachedCliBundle } from "./node-bundle.mjs";
 import { installed, root, run } from "./project.mjs";
 import {
   countPlaywright,
@@ -29,6 +30,8 @@ export async function runPlaywright(reportFile, specs) {
     throw new Error("The page was not built, so the browser tests could not run.");
   const code = await runSpecs(["--reporter=list,json", ...specs.map((spec) => `e2e/${spec}`)], {
     PLAYWRIGHT_JSON_OUTPUT_FILE: reportFile,
+    // Specs start the command line, which would otherwise hash all sources each time.
+    MABEAM_BUNDLE: await cachedCliBundle(),
   });
   const report = readReport(reportFile);
   return { ...countPlaywright(report, code), msByFile: playwrightTimes(report) };
