@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "../project.mjs";
-import { KEYS } from "./webdriver.mjs";
+import { eventually, KEYS } from "./webdriver.mjs";
 
 /** @typedef {import("./webdriver.mjs").Tab} Tab */
 
@@ -61,16 +61,53 @@ export const TASKS = {
   async demo(tab) {
     await tab.open(PAUSED);
     await tab.clickButton("3-minute demo");
-    await tab.waitForText(".demo-caption", /Draw one digit/);
-    await tab.clickButton("Sample");
-    await tab.waitForText(".demo-caption", /reads it as \d/);
+    // From here on, only an action or a key ends a scene.
     await tab.clickButton("Take over");
-    // Each press is one scene, and the last is the comparison of failover.
-    for (let scene = 0; scene < 13; scene++) await tab.press(KEYS.pageDown);
+    await waitForScene(tab, "draw", /Draw one digit/);
+    await tab.clickButton("Sample");
+    await waitForScene(tab, "answer", /reads it as \d/);
+    await passScenes(tab, "answer");
+    await waitForScene(tab, "surge", /traffic/);
+    await tab.click(`//button[starts-with(normalize-space(), "10×")]`);
+    await passScenes(tab, "overload", "trial");
+    await waitForScene(tab, "vote", /voting on a batch size of \d+.*Time is stopped/);
+    await tab.click(`//button[contains(., "Crash the leader")]`);
+    await passScenes(tab, "election");
+    await waitForScene(tab, "decision", /The decision survived/);
+    await passScenes(tab, "decision", "kept", "force", "harm");
+    await waitForScene(tab, "undone", /undid it by itself/);
+    await passScenes(tab, "undone");
+    await waitForScene(tab, "rewind", /before the mistake/);
+    await tab.clickButton("Compare without tuning");
+    await waitForScene(tab, "untuned", /with tuning, .* without\./);
+    await passScenes(tab, "untuned", "failover");
     await tab.waitForText(
       ".demo-replay .topic-outcome",
       /without failover they stay dead; with failover they restart/,
     );
+  },
+
+  async course(tab) {
+    await tab.open("#/course/supervision");
+    await pressInFigure(tab, "Two counters crash", "Crash both", /starts again from 0.*stays down/);
+    await tab.click(`//*[@class="chapter-example"]//button[normalize-space()="Run"]`);
+    await tab.waitForText(".chapter-example .program-output", /^1\s*2\s*1$/);
+    // This figure compiles and runs a Mix project.
+    await pressInFigure(tab, "A shop with unsupervised", "Crash an unsupervised process", /nobody noticed/);
+  },
+
+  async diagnosis(tab) {
+    await tab.open("#/run/example-shop");
+    await tab.waitForText("main .topic-outcome", /3 kinds of process have no supervisor/);
+    await tab.clickButton("Crash an unsupervised process");
+    await tab.waitForText("main .topic-outcome", /cart\.ex:5 was killed: nobody noticed/);
+    await tab.click(`//*[starts-with(@aria-label, "Open lib/shop/mailer.ex:")]`);
+    await tab.waitForText(".cm-activeLine", /Task\.start/);
+
+    await tab.open("#/run/example-shop-repaired");
+    await tab.waitForText("main .topic-outcome", /No finding/);
+    await tab.clickButton("Crash a supervised process");
+    await tab.waitForText("main .topic-outcome", /Supervisor noticed, and restarted it/);
   },
 
   async editor(tab) {
@@ -103,6 +140,29 @@ export const TASKS = {
     await tab.waitForText(".lab-footer", /Score 100 of 100/);
   },
 };
+
+/** @type {(tab: Tab, id: string, caption: RegExp) => Promise<void>} */
+function waitForScene(tab, id, caption) {
+  return tab.waitForText(`.demo[data-scene="${id}"] .demo-caption`, caption);
+}
+
+/** @type {(tab: Tab, ...ids: string[]) => Promise<void>} */
+async function passScenes(tab, ...ids) {
+  for (const id of ids) {
+    await tab.waitFor('document.querySelector(".demo")?.dataset.scene', new RegExp(`^${id}$`));
+    await tab.press(KEYS.pageDown);
+  }
+}
+
+/** @type {(tab: Tab, title: string, button: string, outcome: RegExp) => Promise<void>} */
+async function pressInFigure(tab, title, button, outcome) {
+  const figure = `.figure[aria-label*="${title}"]`;
+  // A figure loads, and plays, only while it is in view.
+  await eventually(() => tab.evaluate("document.querySelector(arguments[0]).scrollIntoView()", figure));
+  const section = `//section[contains(@aria-label, "${title}")]`;
+  await tab.click(`${section}//button[.="${button}"][@aria-disabled="false"]`);
+  await tab.waitForText(`${figure} .topic-outcome`, outcome);
+}
 
 /** @type {(tab: Tab) => Promise<void>} */
 async function openEditor(tab) {
