@@ -101,7 +101,7 @@ export const TASKS = {
     await tab.waitForText("main .topic-outcome", /3 kinds of process have no supervisor/);
     await tab.clickButton("Crash an unsupervised process");
     await tab.waitForText("main .topic-outcome", /cart\.ex:5 was killed: nobody noticed/);
-    await tab.click(`//*[starts-with(@aria-label, "Open lib/shop/mailer.ex:")]`);
+    await tab.click(`//*[@role="button"][starts-with(., "Open lib/shop/mailer.ex:")]`);
     await tab.waitForText(".cm-activeLine", /Task\.start/);
 
     await tab.open("#/run/example-shop-repaired");
