@@ -9,6 +9,10 @@ const servedByHand = "http://localhost:4179/";
 const baseUrl = process.env["E2E_BASE_URL"] ?? servedByHand;
 const executablePath = process.env["CHROMIUM_PATH"] ?? (await findSpecBrowser());
 
+// A service worker fetches some 600 files as it installs, and Playwright would follow each request. Without that,
+// `setOffline` and routes do not reach a service worker, so a spec that goes offline also stops its host.
+process.env["PLAYWRIGHT_DISABLE_SERVICE_WORKER_NETWORK"] = "1";
+
 export default defineConfig({
   testDir: ".",
   testMatch: "**/*.spec.ts",
