@@ -7,7 +7,7 @@ import { expect, type Page, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { chooseFromMenu, openTool } from "./frame.ts";
 import { headless } from "./headless.ts";
-import { inPage, openPage, waitForRun } from "./page.ts";
+import { inPage, openPage, waitForRun, withoutTypeChecker } from "./page.ts";
 import { StaticHost } from "./static-host.ts";
 import { advanceUntil, openPaused, seek } from "./virtual-time.ts";
 
@@ -18,7 +18,8 @@ const sandboxes = (page: Page) => page.locator("iframe[title=Sandbox]");
 const waitFor = (page: Page, scenario: string) =>
   waitForRun(page, (run) => run.scenario === scenario && run.events > 0);
 
-async function openEditor(page: Page, { plays = false } = {}): Promise<void> {
+async function openEditor(page: Page, { plays = false, checksTypes = false } = {}): Promise<void> {
+  if (!checksTypes) await withoutTypeChecker(page);
   await (plays ? openPage(page, START) : openPaused(page, START));
   await openTool(page, "Edit code");
   await expect(editor(page).getByRole("textbox")).toBeVisible();
@@ -36,7 +37,7 @@ test("the editor completes and checks types, shows errors at their line, and kee
   page,
 }) => {
   // The endless loop comes up only once the run plays.
-  await openEditor(page, { plays: true });
+  await openEditor(page, { plays: true, checksTypes: true });
   await expect(editor(page).getByRole("status")).toContainText("No type errors");
   expect(await axeFindings(page, ".editor")).toEqual([]);
   await editor(page).getByText('ctx.send(ctx.self, "tick");').click();
@@ -177,6 +178,7 @@ test("the sandbox reaches neither a server nor storage, and its messages are val
       () => navigator.storage.getDirectory(),
       () => navigator.locks.query(),
     ].map(async (attempt) => attempt())).then((all) => console.warn("sandbox", origin, all.map((one) => one.status).join()))`;
+    await withoutTypeChecker(page);
     // Refusals are errors on the console, so `openPage` is not used. `Function` gets past the replaced globals.
     await page.goto(`./${START}`);
     await openTool(page, "Edit code");

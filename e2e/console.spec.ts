@@ -5,7 +5,7 @@ import { expect, type Page, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { openTool } from "./frame.ts";
 import { headless } from "./headless.ts";
-import { inPage, openPage, waitForRun } from "./page.ts";
+import { inPage, openPage, waitForRun, withoutTypeChecker } from "./page.ts";
 import { StaticHost } from "./static-host.ts";
 import { seek } from "./virtual-time.ts";
 
@@ -82,6 +82,7 @@ test("the snippets run on the landing page, rewind, and travel in a link and a j
 });
 
 test("a sandboxed run has a console, whose waiting entry can be interrupted", async ({ page }) => {
+  await withoutTypeChecker(page);
   await openPage(page, "#/run/supervision-basics?t=0.1");
   await openTool(page, "Edit code");
   const editor = page.getByRole("complementary", { name: "Code editor" });

@@ -7,7 +7,7 @@ import { axeFindings } from "./axe.ts";
 import { dropPath } from "./drop.ts";
 import { openTool } from "./frame.ts";
 import { headless } from "./headless.ts";
-import { inPage, waitForRun } from "./page.ts";
+import { inPage, waitForRun, withoutTypeChecker } from "./page.ts";
 import { advanceUntil, openPaused, seek } from "./virtual-time.ts";
 
 test.use({ timezoneId: "Asia/Kolkata", locale: "tr-TR" });
@@ -28,6 +28,7 @@ test("pasted Elixir has Node's hash, also from a link, and only it fetches Elixi
   const { hash } = headless("run", info.outputPath("pasted.ex"), "--set", "edition=2", "--until", "1s");
   const fetched: string[] = [];
   page.on("request", (request) => void (/sandbox.elixir/.test(request.url()) && fetched.push(request.url())));
+  await withoutTypeChecker(page);
   await openPaused(page, START);
   await openTool(page, "Edit code");
   await run(page);

@@ -5,7 +5,7 @@ import { expect, type Page, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { openPopover, openTool } from "./frame.ts";
 import { headless } from "./headless.ts";
-import { waitForRun } from "./page.ts";
+import { waitForRun, withoutTypeChecker } from "./page.ts";
 import { openPaused, seek } from "./virtual-time.ts";
 
 const SMALL = "nodes:3;agentsPerNode:1";
@@ -95,6 +95,7 @@ for (const name of ["voting-policy.py", "own-variable.ts"])
   test(`a user's ${name} takes features in its sandbox`, async ({ page }) => {
     const file = `examples/${name}`;
     const { hash } = headless("run", file, "--with", "federated", "--until", "1s");
+    await withoutTypeChecker(page);
     await openPaused(page, "#/run/python-policy?t=0.1");
     await openTool(page, "Edit code");
     const editor = page.getByRole("complementary", { name: "Code editor" });

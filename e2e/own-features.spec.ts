@@ -2,15 +2,16 @@
 
 import { expect, type Page, test } from "playwright/test";
 import { openTool } from "./frame.ts";
-import { goTo, inPage, openDetails, waitForRun } from "./page.ts";
+import { goTo, inPage, openDetails, waitForRun, withoutTypeChecker } from "./page.ts";
 import { advanceUntil, openPaused, seek } from "./virtual-time.ts";
 
-async function runTemplate(page: Page, fileName: string): Promise<void> {
+async function runTemplate(page: Page, fileName: string, { checksTypes = false } = {}): Promise<void> {
+  if (!checksTypes) await withoutTypeChecker(page);
   await openPaused(page, "#/run/supervision-basics?t=0.1");
   await openTool(page, "Edit code");
   const editor = page.getByRole("complementary", { name: "Code editor" });
   await editor.getByRole("combobox").selectOption(fileName);
-  if (fileName.endsWith(".ts")) await expect(editor.getByRole("status")).toContainText("No type errors");
+  if (checksTypes) await expect(editor.getByRole("status")).toContainText("No type errors");
   await editor.getByRole("button", { name: "Run", exact: true }).click();
   await waitForRun(page, (run) => run.scenario === "platform" && run.events > 0);
   await editor.getByRole("button", { name: "Close the editor" }).click();
@@ -25,7 +26,8 @@ test("a service shows with its action, metrics and events, and links and journal
   page,
   context,
 }) => {
-  await runTemplate(page, "own-service.ts");
+  // type-service.long.test.ts checks the types of every template.
+  await runTemplate(page, "own-service.ts", { checksTypes: true });
   await seek(page, 2);
   await openTool(page, "Inject fault");
   const panel = page.getByRole("complementary", { name: "Inject fault" });

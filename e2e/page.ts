@@ -106,6 +106,22 @@ function delayRequests(lagMs: number): void {
   };
 }
 
+/**
+ * For a spec that opens the editor only to run code: the type checker, whose start takes seconds of processor time, stays
+ * "loading". Call it before the page opens. It holds for every page of the context.
+ */
+export async function withoutTypeChecker(page: Page): Promise<void> {
+  await page.context().addInitScript(() => {
+    if (window !== window.top) return;
+    window.Worker = new Proxy(Worker, {
+      construct: (target, args) =>
+        String(args[0]).includes("type-service.worker")
+          ? new MessageChannel().port1
+          : Reflect.construct(target, args),
+    });
+  });
+}
+
 /** Opens a page from the navigation, and then one of its tabs. */
 export async function goTo(page: Page, title: string, tab?: string): Promise<void> {
   await page.getByRole("navigation").getByRole("button", { name: title, exact: true }).click();
