@@ -5,7 +5,7 @@ import { expect, type Page, test } from "playwright/test";
 import { journalOfFailure } from "../src/teaching/labs/host/lab-files.ts";
 import { axeFindings } from "./axe.ts";
 import { chooseFromCourse, chooseFromMenu } from "./frame.ts";
-import { openPage, readRun, waitForRun } from "./page.ts";
+import { openPage, readRun, waitForRun, withoutTypeChecker } from "./page.ts";
 import { StaticHost } from "./static-host.ts";
 import { seek } from "./virtual-time.ts";
 
@@ -19,6 +19,7 @@ const runBar = (page: Page) => page.getByRole("region", { name: "Lab run" });
 const picture = (page: Page) => page.getByRole("img", { name: /^The history/ });
 
 async function openLabs(page: Page, address: string, language?: string): Promise<void> {
+  await withoutTypeChecker(page);
   await page.goto(address.startsWith("http") ? address : `./${address}`);
   await expect(page.getByRole("main", { name: "Labs" })).toBeVisible();
   if (language !== undefined) await button(page, language).click();
