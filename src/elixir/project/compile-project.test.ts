@@ -150,6 +150,15 @@ it("reports an unsupported implementation of a protocol instead of the fallback"
   expect(outputOf(files)).toContain("** (unsupported) a.ex:2: Port.open/2");
 });
 
+it("prints the error of an Inspect implementation whose message has the struct", () => {
+  const files = filesOf({
+    "a.ex": `defmodule B do defstruct [] end
+      defimpl Inspect, for: B do def inspect(b, _), do: Map.fetch!(b, :missing) end`,
+    "main.exs": "IO.inspect(%B{})",
+  });
+  expect(outputOf(files)).toMatch(/^#Inspect\.Error<.*key :missing not found in:\s+%\{__struct__: B\}/s);
+});
+
 it("finds a module whose name only a macro knows, or that a condition defines, in any order of the files", () => {
   const shape = "defmacro shape(name), do: quote(do: defmodule(unquote(name), do: defstruct([:a])))";
   const { warnings, program, hasExpressions } = elixir.compileProject(

@@ -71,8 +71,29 @@ defmodule Inspect.Algebra do
   defp complete?(module, struct),
     do: function_exported?(module, :__struct__, 0) and :maps.keys(module.__struct__()) == :maps.keys(struct)
 
+  # The error's message or stack trace may print the struct again. As in Elixir, it is then shown as a map.
   defp failure(cause, stacktrace, struct, opts) do
     plain = Inspect.Map.inspect(struct, %{opts | structs: false}) |> with_opts(opts) |> elem(0)
+
+    if in_process(fn -> Process.put(:inspect_trap, true) end) do
+      plain
+    else
+      try do
+        failure_doc(cause, stacktrace, plain, opts)
+      after
+        in_process(fn -> Process.delete(:inspect_trap) end)
+      end
+    end
+  end
+
+  # Invariants and the dashboard print without a process, and under a limit of calls.
+  defp in_process(fun) do
+    fun.()
+  rescue
+    _ in RuntimeError -> nil
+  end
+
+  defp failure_doc(cause, stacktrace, plain, opts) do
     shown = :elixir.lay_out(group(plain), :infinity)
     error = Inspect.Error.exception(exception: cause, stacktrace: stacktrace, inspected_struct: shown)
     opts.safe || reraise(error, stacktrace)
