@@ -56,7 +56,11 @@ async function letClassVote(page) {
 /** @param {Page} page */
 async function checkStarter(page) {
   await press(page, "Check");
-  await page.locator(".lab-footer").getByRole("status").filter({ hasText: /^Score/ }).waitFor();
+  await page
+    .locator(".lab-footer")
+    .getByRole("status")
+    .filter({ hasText: /^Score/ })
+    .waitFor();
 }
 
 /** @type {import("../pictures.mjs").Recipes} */
