@@ -1,5 +1,6 @@
 /**
- * The public API of `mabeam-live`; docs/api.md introduces it. Every name here is kept in all later releases.
+ * The public API of `mabeam-live`, for Node 20.19 or newer; docs/code.md introduces it.
+ * Every name here is kept in all later releases.
  *
  * In the examples, `counter` is the server from the example of `defineServer`. Code after "In a process" belongs in a
  * generator callback, on a node that runs `counter` (from 0) and the example's `children`.

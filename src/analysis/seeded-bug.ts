@@ -1,10 +1,17 @@
-/**
- * A seeded bug: a mistake that can be switched on in a run, to show that a checker finds it. The command line and the
- * file formats call it a defect.
- */
+/** Mistakes that can be switched on in a run, to show that a checker or a measurement finds them. */
 
 import type { Parameters } from "../engine/world/scenario.ts";
 
+/**
+ * A checker that never fires proves nothing, so the code contains bugs that can be switched on one at a time. Flags and JSON
+ * call them *defects*, journals record them, and links take `plant=NAME`. Every [invariant](docs/reference/invariants.md) is
+ * the target of at least one, which a [campaign](docs/campaign.md) must find within 200 seeds.
+ *
+ * Random faults never reach some code, such as the validation of a setting. Such a bug has a plan or parameters of its own,
+ * which `campaign --plant` adds and `run --defect` does not.
+ *
+ * @reference seeded-bugs How they work
+ */
 export interface SeededBug {
   /** The name that code asks for with `ctx.hasDefect`. */
   readonly id: string;
@@ -12,7 +19,7 @@ export interface SeededBug {
   readonly component: string;
   /** What goes wrong, as a sentence. */
   readonly description: string;
-  /** The invariants it breaks, as the docs name them. */
+  /** The invariants that it breaks, by number or by a short name. */
   readonly invariant: string;
   /** Id of the checker that finds it. */
   readonly checker: string;
@@ -25,9 +32,17 @@ export interface SeededBug {
   readonly plan?: readonly string[];
   /** In place of the scenario's campaign parameters, where those leave the faulty code too little to do. */
   readonly parameters?: Parameters;
-  /** The seed at which a search begins. */
+  /**
+   * A seed with which a campaign's default phases find it; 1 if absent. The tests begin their search there.
+   * `mabeam campaign --plant NAME` prints it.
+   */
   readonly seed?: number;
 }
 
-/** Seeded bugs that a measurement catches, and no checker need: what goes wrong, by name. Campaigns do not search for them. */
+/**
+ * A lost bid or an empty answer need not break any invariant, so the [roadmap's criteria](docs/roadmap.md) have seeded bugs
+ * of their own: what goes wrong, by name. Campaigns do not search for them. `mabeam roadmap --defect NAME` shows the failure.
+ *
+ * @reference seeded-bugs Bugs that a criterion catches
+ */
 export type MeasuredBugs = Readonly<Record<string, string>>;

@@ -51,7 +51,9 @@ export interface Measurement {
 
 /**
  * Runs a scenario with many seeds and gives the median of each metric, with its confidence interval.
- * docs/api.md lists the built-in metrics.
+ * It always measures `events`, `restarts`, `processes` and `waiting` (messages in mailboxes). Where they apply, it adds `sent`
+ * and `lost` (messages between nodes), `elections`, `leaders`, `first_leader` (ms), `committed`, `activated`, `tasks` and
+ * `accuracy` (%).
  *
  * @example
  * const scenario = defineScenario({ id: "demo", modules: [counter], children: [serverChild(counter, 5)] });

@@ -69,20 +69,6 @@ describe("the public names", () => {
 describe("docs/api.md", () => {
   const page = read("docs/api.md");
 
-  it("lists exactly the members of Context", () => {
-    const type =
-      /export interface Context \{(.*?)\n\}/s.exec(read("src/engine/kernel/context.ts"))?.[1] ?? "";
-    const members = [...type.matchAll(/^ {2}(?:readonly )?(\w+)[(:]/gm)].map(([, name]) => name);
-    const rows = /^### The members of ctx\n(.*?)^#/ms.exec(page)?.[1]?.match(/^\| `[^|]*/gm) ?? [];
-    const listed = [...rows.join().matchAll(/`(\w+)/g)].map(([, name]) => name);
-    expect(members).toContain("sendAfter");
-    expect(listed.sort()).toEqual(members.sort());
-  });
-
-  it("names every function for the platform's processes", () => {
-    expect(ON_PLATFORM.filter((name) => !page.includes(`\`${name}(`))).toEqual([]);
-  });
-
   it("has examples that run, the first of which is examples/counter.mjs", async () => {
     const blocks = [...page.matchAll(/```js\n(.*?)```/gs)].map(([, code = ""]) => code);
     expect(read("examples/counter.mjs")).toContain(blocks[0]);

@@ -5,6 +5,12 @@ import type { Run } from "../analysis/run/run.ts";
 import { describeExpectedFailure } from "../engine/world/checks.ts";
 import type { RunReport } from "./run-scenario.ts";
 
+/**
+ * `mabeam run --json` prints one object with the fields of a [`RunReport`](docs/reference/api.md#runreport). When a journal with
+ * a hash is replayed to its end, it also has `hashMatchesJournal`.
+ *
+ * @format Run result
+ */
 export function reportOf(
   run: Run,
   asked: { readonly untilUs: number; readonly inputs: readonly unknown[] },

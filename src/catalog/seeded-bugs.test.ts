@@ -1,4 +1,3 @@
-import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { CONVERGENCE_CHECKS } from "../analysis/campaign/convergence.ts";
 import { scenarioNamed } from "../dev/testkit/sim/open-run.ts";
@@ -9,7 +8,7 @@ import { SEEDED_BUGS } from "./seeded-bugs.ts";
 
 const CHECKERS = [
   ...new Set(SCENARIO_LISTS.flat().flatMap(({ checkers }) => checkers.map(({ id }) => id))),
-  ...CONVERGENCE_CHECKS,
+  ...Object.keys(CONVERGENCE_CHECKS),
 ];
 
 test("every checker and every convergence check is the target of a seeded bug", () => {
@@ -23,13 +22,4 @@ test("the plan and the parameters of each bug fit its scenario", () => {
     expect(planned.length, id).toBeGreaterThanOrEqual(plan.length);
     expect(resolveParameters(scenario, parameters), id).toMatchObject({ ok: true });
   }
-});
-
-test("docs/invariants.md names every checker together with one of its seeded bugs", () => {
-  const lines = readFileSync("docs/invariants.md", "utf8").split("\n");
-  const isDocumented = (checker: string): boolean =>
-    SEEDED_BUGS.filter((bug) => bug.checker === checker).some(({ id }) =>
-      lines.some((line) => line.includes(`\`${checker}\``) && line.includes(`\`${id}\``)),
-    );
-  expect(CHECKERS.filter((checker) => !isDocumented(checker))).toEqual([]);
 });

@@ -7,7 +7,7 @@ import { fail, noteUnused, type ParsedOptions } from "../host/node/subcommand.ts
 import { type FeatureSummary, WITH_PARAMETER, whyInConflict } from "../platform/cluster/index.ts";
 import { configure } from "./settings.ts";
 
-const FEATURES = FEATURE_SUMMARIES.toSorted((a, b) => (a.id < b.id ? -1 : 1)).map((feature) => {
+export const FEATURES = FEATURE_SUMMARIES.toSorted((a, b) => (a.id < b.id ? -1 : 1)).map((feature) => {
   const { id, title, summary } = feature;
   return { id, title, summary, conflictsWith: conflictsOf(feature) };
 });
@@ -53,7 +53,7 @@ export async function listParameters(options: ParsedOptions): Promise<number> {
   return 0;
 }
 
-function meaningOf({ title, choices, min, max, file, initialByEdition = {} }: ParameterSpec): string {
+export function meaningOf({ title, choices, min, max, file, initialByEdition = {} }: ParameterSpec): string {
   const limits = [...(min === undefined ? [] : [`from ${min}`]), ...(max === undefined ? [] : [`to ${max}`])];
   const values = choices?.join(", ") ?? (file === undefined ? limits.join(" ") : `a ${file.accept} file`);
   const later = Object.entries(initialByEdition).map(

@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from "vitest";
 import { SUMMARIES } from "../catalog/summaries.ts";
-import { asMarkdown, listCommand } from "./list.ts";
+import { listCommand } from "./list.ts";
 
 afterEach(() => vi.restoreAllMocks());
 
@@ -12,10 +12,6 @@ async function list(...args: string[]) {
   });
   return { code: await listCommand.run(args), stdout };
 }
-
-test("the scenario catalog of the manual is up to date", async () => {
-  await expect(asMarkdown(SUMMARIES)).toMatchFileSnapshot("../../docs/scenarios.md");
-});
 
 test("list prints every scenario, and searches by several words", async () => {
   const { stdout } = await list();

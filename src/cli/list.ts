@@ -1,4 +1,4 @@
-/** `list`: the scenario gallery as text, JSON or the page docs/scenarios.md. */
+/** `list`: the scenario gallery as text, JSON or Markdown. */
 
 import type { ScenarioEntry } from "../analysis/catalog.ts";
 import { findScenarios, GALLERY, RECOMMENDED, scenariosOf, sectionOf } from "../catalog/gallery.ts";
@@ -14,7 +14,8 @@ as the gallery's filter does.
 
   --features    print only the features that --with can add to the platform
   --with A,B    print the parameters of SCENARIO (default platform) with these features; --with "" for none
-  --json        print one JSON array
+  --json        print one JSON array: topic is a scenario's subject, chapter the id of its chapter, and variantOf
+                the entry of which it is a variant
   --markdown    print a Markdown page
 
 Exit code 1 when nothing matches, 2 for a wrong command.`;
@@ -77,12 +78,12 @@ export function asMarkdown(scenarios: readonly ScenarioEntry[]): string {
   const head = `# Scenarios
 
 The scenarios are grouped by the chapters of the course, and an entry's variants follow it.
-Open one from the gallery, by its id on this page of the built manual, or with \`mabeam run ID --preset\`. The link \`#/run/ID\` opens it without [its preset](editions.md#presets).
+Open one from the gallery, by its id on this page of the built manual, or with \`mabeam run ID --preset\`. The link \`#/run/ID\` opens it without its preset.
 Start with ${RECOMMENDED.map(({ id }) => `\`${id}\``).join(", ")}.
 `;
   const sections = bySection(scenarios).map(
     ([title, some]) =>
       `## ${title}\n\n| scenario | id | what it shows |\n|---|---|---|\n${some.map(row).join("")}`,
   );
-  return [head, ...sections, "`npm run golden` generates this page.\n"].join("\n");
+  return [head, ...sections].join("\n");
 }

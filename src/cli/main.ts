@@ -11,7 +11,16 @@ import { NeedsCheckout } from "./checkout.ts";
 import { VERSION } from "./nats/job.ts";
 import { FOR_CONTRIBUTORS, FOR_USERS, SUBCOMMANDS } from "./subcommands.ts";
 
-/** For a subcommand that was waiting to write when its reader left. */
+/**
+ * Success is 0, and each subcommand's help says what 1 means. **2** is a wrong command: an unknown option, a stray word, an
+ * unreadable file, a plan with an impossible name, or an option that needs a browser outside a checkout. An internal error exits
+ * with 1; `MABEAM_DEBUG=1` shows its stack trace.
+ *
+ * When the reader closes the pipe (`| head`), a command keeps its exit code if it ends within 3 s. One that has more to do stops
+ * with 141, as after `SIGPIPE`.
+ *
+ * @reference cli Exit codes
+ */
 const EXIT_SIGPIPE = 141;
 
 export async function main(argv: readonly string[]): Promise<number> {
@@ -68,6 +77,6 @@ ${table(FOR_USERS)}
 For working on the simulator:
 ${table(FOR_CONTRIBUTORS)}
 
-Run a subcommand with --help for its options.
+Run a subcommand with --help for its options. --version prints the versions of the package and of the engine.
 `;
 }

@@ -31,14 +31,17 @@ import { chooseByPrefix, runSpread } from "./workers/run-spread.ts";
 const USAGE = `usage: mabeam run SCENARIO [options]
 
 SCENARIO is the id of a built-in scenario, your own FILE.ts or FILE.py (docs/code.md), or Elixir files or a project folder.
+The first line of the output is the verdict. Violations follow, then the summary, how the actions ended, and the hash.
+Notes, such as a refused action or a journal of another engine version, go to standard error.
 
 ${PLAN_USAGE}
   --no-checks       do not check invariants (for timing)
   --workers K       shard the cluster across K threads (default 1), or "auto" to choose from a short trial run.
                     The hash does not depend on it. Checks need one worker: with more, no invariant is checked
-  --summary         add the scenario's own results, where it has any (platform: health, accuracy, variables, alerts …)
+  --summary         add the scenario's own results, where it has any (platform: health, accuracy, variables, alerts …).
+                    It needs one worker (docs/reference/formats.md#run-summary)
   --verbose         list every invariant, and all output of an Elixir application
-  --json            print one JSON object
+  --json            print one JSON object (docs/reference/formats.md#run-result)
 
 Exit code 0 when every invariant held (and the hash equals the journal's, if this engine made it), 1 when not, 2 for a usage error.`;
 

@@ -70,7 +70,7 @@ describe("the catalogue of seeded bugs", () => {
 
   it("names checkers and scenarios that exist", () => {
     for (const { scenario, checker, parameters = {} } of SEEDED_BUGS) {
-      if (CONVERGENCE_CHECKS.includes(checker)) continue;
+      if (checker in CONVERGENCE_CHECKS) continue;
       const checkers = withFeaturesOf(
         SCENARIOS.find(({ id }) => id === scenario),
         parameters,

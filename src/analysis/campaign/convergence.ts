@@ -29,23 +29,23 @@ import {
 import { outcomesOf } from "../run/input-outcomes.ts";
 import type { Run } from "../run/run.ts";
 
-/** The ids of all checks of the healthy phase. */
-export const CONVERGENCE_CHECKS = [
-  "converges_nodes",
-  "converges_children",
-  "converges_leader",
-  "converges_logs",
-  "converges_members",
-  "converges_proposals",
-  "converges_versions",
-  "converges_agents",
-  "converges_requests",
-  "messages_conserved",
-] as const;
+/** What the healthy phase checks, by the id of the check. */
+export const CONVERGENCE_CHECKS = {
+  converges_nodes: "Every node runs, also after a crash that damaged a record on its disk.",
+  converges_children: "Permanent children run.",
+  converges_leader: "Raft has a leader.",
+  converges_logs: "No Raft server stays behind the leader.",
+  converges_members: "Every member considers all others alive.",
+  converges_proposals: "Proposals end.",
+  converges_versions: "Agents use the newest version of each variable.",
+  converges_agents: "No agent runs twice.",
+  converges_requests: "Every user's request ends as done or refused.",
+  messages_conserved: "Signals between nodes are delivered, lost or under way.",
+} as const;
 
 /** A condition that a healthy world should meet and currently does not. */
 export interface Complaint {
-  readonly checker: (typeof CONVERGENCE_CHECKS)[number];
+  readonly checker: keyof typeof CONVERGENCE_CHECKS;
   /** Identifies what is stuck, so that the complaint can be recognised in a later check. */
   readonly key: string;
   /** How long the complaint may persist in a healthy world, in µs. */

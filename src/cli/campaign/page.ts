@@ -1,4 +1,4 @@
-/** Generates the last section of docs/seeded-bugs.md: every seeded bug with the seed that finds it. */
+/** Every seeded bug with the seed that finds it, as Markdown: for `campaign --page` and for the manual's reference. */
 
 import { SEEDED_BUGS } from "../../catalog/seeded-bugs.ts";
 
@@ -6,7 +6,6 @@ const HEADING = "## Seeds that find them";
 
 const HEAD = `${HEADING}
 
-\`mabeam campaign --plant all --page docs/seeded-bugs.md\` writes this section.
 To see one bug: \`mabeam campaign --plant NAME --first SEED --seeds 1\`. The seeds apply to a campaign's
 default phases, and change when the simulation does.
 

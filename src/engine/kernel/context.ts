@@ -49,7 +49,9 @@ export interface Context {
   readonly nodeName: string;
   /** How often this node has been started in this run, from 1. */
   readonly nodeIncarnation: number;
+  /** How many handlers the node can run at once. */
   readonly schedulers: number;
+  /** The node's modules, for built-in code. */
   readonly code: Code;
   /** The node's monotonic clock, in µs: true virtual time unless the clock drifts. Timers run by it. */
   now(): number;
@@ -80,6 +82,7 @@ export interface Context {
   /** Sets the trap_exit flag; the previous value. */
   trapExit(value: boolean): boolean;
 
+  /** Starts a process on this node. `mfa` is `[module, function, args]`. */
   spawn(mfa: Mfa, options?: SpawnOptions): Pid;
   spawnMonitor(mfa: Mfa, options?: SpawnOptions): readonly [Pid, Ref];
   /** Raises `badarg` for a process of another node: only a monitor can tell about that. */
@@ -100,7 +103,9 @@ export interface Context {
   /** All names of this node, as `erlang:registered/0` gives them, each with what its process runs. */
   registered(): readonly RegisteredName[];
 
+  /** A unique reference. */
   makeRef(): Ref;
+  /** A reference that others can send to, until `unalias`. With `reply`, it ends after one message. */
   alias(options?: { readonly reply?: boolean }): Ref;
   unalias(ref: Ref): boolean;
 

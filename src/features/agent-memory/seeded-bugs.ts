@@ -11,6 +11,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "Durable memory",
     checker: "memory_survives_restarts",
     scenario: "agent-memory",
+    seed: 3,
   },
   {
     id: SEARCHES_NEWEST_ONLY,

@@ -24,5 +24,6 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "Selection rule",
     checker: "automl_selection_follows_rule",
     scenario: "automl",
+    seed: 2,
   },
 ];

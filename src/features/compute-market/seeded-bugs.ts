@@ -11,7 +11,7 @@ const ROWS: readonly (readonly [
   description: string,
   invariant: string,
   checker: string,
-  setup?: Pick<SeededBug, "parameters" | "plan">,
+  setup?: Pick<SeededBug, "parameters" | "plan" | "seed">,
 ])[] = [
   [
     BUGS.dropsFee,
@@ -40,6 +40,7 @@ const ROWS: readonly (readonly [
     "Only the best bid and the best ask are matched.",
     "Market clearing",
     "resale_market_clears",
+    { seed: 2 },
   ],
   [
     BUGS.sellsShort,
@@ -47,6 +48,7 @@ const ROWS: readonly (readonly [
     "The market maker offers slots that it does not hold.",
     "Inventory limits",
     "market_maker_covered",
+    { seed: 2 },
   ],
   [
     BUGS.keepsLosingStakes,

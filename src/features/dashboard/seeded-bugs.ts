@@ -27,6 +27,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "Health check accuracy",
     checker: "health_notices_silence",
     scenario: "platform",
+    seed: 2,
   },
   {
     id: "event_store_forgets_sequence",
@@ -35,6 +36,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "Event store integrity",
     checker: "event_store_is_contiguous",
     scenario: "platform",
+    seed: 79,
   },
   {
     id: "agent_start_omits_versions",
@@ -48,6 +50,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
       "at 1 s: propose learning_rate = 0.05",
       ...["n1", "n2", "n3"].map((node) => `at 2 s: crash ${node} for 0.1 s`),
     ],
+    seed: 3,
   },
   {
     id: "registry_stale_cache",
@@ -56,6 +59,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "One source of truth",
     checker: "registry_one_source_of_truth",
     scenario: "platform",
+    seed: 5,
   },
   {
     id: "registry_cuts_over_early",
@@ -64,6 +68,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "No lost entry",
     checker: "registry_loses_no_entry",
     scenario: "platform",
+    seed: 5,
   },
   {
     id: "registry_abandons_healthy_backend",
@@ -80,6 +85,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "Every request is answered",
     checker: "comms_answers_all",
     scenario: "platform",
+    seed: 8,
   },
   {
     id: "comms_keeps_dead_subscribers",
@@ -88,6 +94,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "No dead subscribers",
     checker: "comms_subscribers_alive",
     scenario: "platform",
+    seed: 8,
   },
   {
     id: "placement_keeps_fenced_copies",
@@ -96,6 +103,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "P4",
     checker: "placement_fenced",
     scenario: "platform",
+    seed: 8,
   },
   {
     id: "log_ignores_request_order",
@@ -104,6 +112,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "The last request wins",
     checker: "last_request_wins",
     scenario: "platform",
+    seed: 5,
   },
   {
     id: "agent_ignores_replicas",
@@ -112,6 +121,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "No lost training",
     checker: "agent_resumes_from_replica",
     scenario: "platform",
+    seed: 8,
   },
   {
     id: "registry_forgets_monitor",
@@ -188,6 +198,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "No agent runs twice",
     checker: "converges_agents",
     scenario: "platform",
+    seed: 8,
   },
   {
     id: "log_drops_refusals",

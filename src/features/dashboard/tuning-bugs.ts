@@ -58,6 +58,7 @@ export const TUNING_SEEDED_BUGS: readonly SeededBug[] = [
     scenario: "platform",
     parameters: { ...SMALL, nodes: 4 },
     plan: ["at 10 s: make agent_01 colluding", "at 10 s: propose learning_rate = 0.00001"],
+    seed: 2,
   },
   {
     id: "tuning_trims_harm",
@@ -68,6 +69,7 @@ export const TUNING_SEEDED_BUGS: readonly SeededBug[] = [
     scenario: "platform",
     parameters: { ...SMALL, nodes: 4, learningRate: 0.05, momentum: 0.9 },
     plan: [...colluding(2, 10), RUIN, "at 15 s: heal every link"],
+    seed: 2,
   },
   {
     id: "tuning_accepts_stale_evidence",
@@ -78,6 +80,7 @@ export const TUNING_SEEDED_BUGS: readonly SeededBug[] = [
     scenario: "platform",
     parameters: { ...SMALL, deadlineMs: 3_000 },
     plan: [...colluding(3, 10), "at 10 s: propose learning_rate = 0.023", "at 10 s: propose momentum = 0.61"],
+    seed: 2,
   },
   {
     id: "tuning_keeps_old_evidence",
@@ -87,6 +90,7 @@ export const TUNING_SEEDED_BUGS: readonly SeededBug[] = [
     checker: "tuning_drops_old_evidence",
     scenario: "platform",
     parameters: { ...SMALL, with: "serving", warmUpTasks: 1 },
+    seed: 2,
   },
   {
     id: "tuning_skips_probation",
@@ -97,6 +101,7 @@ export const TUNING_SEEDED_BUGS: readonly SeededBug[] = [
     scenario: "platform",
     parameters: SMALL,
     plan: ["at 1.5 s: force learning_rate = 0.023"],
+    seed: 2,
   },
   {
     id: "tuning_blames_without_control",
@@ -120,6 +125,7 @@ export const TUNING_SEEDED_BUGS: readonly SeededBug[] = [
     scenario: "platform",
     parameters: SMALL,
     plan: ["at 10 s: force learning_rate = 0.023", "at 12 s: roll back learning_rate"],
+    seed: 2,
   },
   {
     id: "tuning_forgets_harm",
@@ -136,5 +142,6 @@ export const TUNING_SEEDED_BUGS: readonly SeededBug[] = [
       "at 9 s: freeze batch_size",
       "at 12 s: roll back learning_rate",
     ],
+    seed: 2,
   },
 ];

@@ -25,6 +25,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     description: "A device copies its model for votes and trials without checking its memory.",
     invariant: "Memory budget",
     checker: "edge_memory_budget",
+    seed: 2,
   },
   {
     ...inAgent,

@@ -16,6 +16,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "Disruption budget",
     checker: "k8s_budget_respected",
     scenario: "kubernetes",
+    seed: 2,
   },
   {
     id: ROLLOUT_DOES_NOT_WAIT,

@@ -12,6 +12,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     checker: "published_model_never_older",
     scenario: "primitives",
     plan: ["at 2.5 s: stall the lock holder by 6000 ms"],
+    seed: 2,
   },
   {
     id: BUG_OF.barrier,

@@ -104,6 +104,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     scenario: "platform",
     parameters: { ...robust("pbft"), deadlineMs: 2_400 },
     plan: ["at 0.5 s: let the coordinator stall ballots", USEFUL],
+    seed: 8,
   },
   {
     id: "pbft_trusts_partial_tally",
@@ -115,6 +116,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     scenario: "platform",
     parameters: robust("pbft"),
     plan: ["at 0.5 s: let the coordinator withhold ballots", "at 0.5 s: make agent_05 forging", USEFUL],
+    seed: 8,
   },
   {
     id: "auction_bids_uncapped",
@@ -125,5 +127,6 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     scenario: "platform",
     parameters: robust("auction"),
     plan: ["at 0.5 s: make agent_02 colluding", ...HARMFUL],
+    seed: 3,
   },
 ];

@@ -12,6 +12,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     description: "A signature is verified against the key that comes with it, whoever owns that key.",
     invariant: "Authenticity",
     checker: "security_votes_authentic",
+    seed: 2,
   },
   {
     ...IN_GUARD,

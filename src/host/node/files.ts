@@ -24,7 +24,14 @@ export function userPath(file: string): string {
   return resolve(process.env["MABEAM_CALLER_DIR"] ?? ".", file);
 }
 
-/** The path of an output option, checked before the work starts so that no result is lost to a typing error. */
+/**
+ * The paths of `--out`, `--csv`, `--save` and `--page` are checked before the work starts, so that no result is lost to a typing
+ * error. One that cannot be written is exit code 2. An existing file is overwritten, except by `lab grade`; `--page` keeps the
+ * text above its section. `export --out DIR/` creates the folder and uses the format's default file name, and the other options
+ * need a file name.
+ *
+ * @reference cli Output files
+ */
 export function outputPath(option: string, file: string | undefined): Result<string | undefined> {
   if (file === undefined) return ok(undefined);
   if (file === "") return err(`--${option} needs a file name`);

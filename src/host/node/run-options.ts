@@ -43,12 +43,14 @@ export const PLAN_USAGE = `  --seed N          whole number from 0 to 4294967295
   --header          the first row names the columns; --no-header says that it is data (default: detected)
   --faults FILE     a fault plan, e.g. "at 5 s: cut n1 from n2 for 3 s", one fault per line
   --preset          start from the parameters with which the gallery opens SCENARIO; --set and --with go on top
-  --with A,B        add features to the platform, e.g. federated,serving (docs/features.md); may be repeated
+  --with A,B        add features to the platform, e.g. federated,serving (docs/features.md); may be repeated,
+                    in any order, and SCENARIO may be left out. It is the parameter with=A+B. Beside --input it replaces
+                    the journal's list, and the hash is not compared
   --set NAME=VALUE  a parameter of the scenario; repeat the option, or separate several with commas.
                     edition=${NEWEST_EDITION} gives the platform its latest fixes (docs/editions.md)
   --defect NAME     enable a seeded bug (see docs/seeded-bugs.md); may be repeated
   --allow-code      run the code and console entries in a journal. Like FILE.ts, code runs with your rights, without a sandbox
-  --no-limits       accept a plan or journal above ${INPUT_LIMITS.inputs} inputs or ${INPUT_LIMITS.bytes / 1e6} MB (see docs/limits.md)`;
+  --no-limits       accept a plan or journal above ${INPUT_LIMITS.inputs} inputs or ${INPUT_LIMITS.bytes / 1e6} MB (see docs/reference/limits.md)`;
 
 /** The value of `--set`: NAME=VALUE pairs separated by commas. */
 export function parseSettings(text: string | undefined): Result<Parameters> {

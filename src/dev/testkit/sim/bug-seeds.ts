@@ -1,19 +1,17 @@
 /**
- * Seeds that expose seeded bugs. The documented seed is tried first, then the following ones, so that an unrelated change does
+ * Seeds that expose seeded bugs. A bug's own `seed` is tried first, then the following ones, so that an unrelated change does
  * not fail a test while campaigns still find the bug.
  */
 
-import { readFileSync } from "node:fs";
 import { runSeed, type SeedOptions, type SeedOutcome } from "../../../analysis/campaign/seed-run.ts";
 import { bugParameters, campaignSetup } from "../../../catalog/seeded-bug-setup.ts";
 import { findSeededBug } from "../../../catalog/seeded-bugs.ts";
 import { optionsFor, scenarioNamed } from "./open-run.ts";
 
-export const PAGE: URL = new URL("../../../../docs/seeded-bugs.md", import.meta.url);
 const TRIES_MAX = 60;
 const SECOND = 1_000_000;
 
-/** The campaign phases that the documented seeds assume. */
+/** The campaign phases that the bugs' seeds assume. */
 export const PHASES = { faultsUs: 8 * SECOND, healthyUs: 4 * SECOND, meanGapUs: SECOND / 4 } as const;
 
 export interface FoundBug {
@@ -21,26 +19,17 @@ export interface FoundBug {
   readonly outcome: SeedOutcome;
 }
 
-/** The first run, starting at the documented seed or at `from`, in which the seeded bug's own checker fails. */
+/** The first run, starting at the bug's own seed or at `from`, in which the seeded bug's own checker fails. */
 export function runThatFinds(id: string, from?: number): FoundBug {
   const seededBug = findSeededBug(id);
   if (!seededBug.ok) throw new Error(seededBug.error);
-  const { scenario, checker, seed: hint = 1 } = seededBug.value;
-  const first = from ?? seedOnPage(id) ?? hint;
+  const { scenario, checker, seed: known = 1 } = seededBug.value;
+  const first = from ?? known;
   const { parameters, planned } = campaignSetup(scenarioNamed(scenario, bugParameters(scenario, [id])), [id]);
   for (let seed = first; seed < first + TRIES_MAX; seed++) {
     const options = { ...optionsFor(scenario, seed, parameters), defects: [id], planned, ...PHASES };
     const outcome = runSeed(options);
     if (outcome.violation?.checker === checker) return { options, outcome };
   }
-  throw new Error(`${checker} does not find ${id} with the seeds from ${first} on; see docs/seeded-bugs.md`);
-}
-
-/** The documented seed of a seeded bug; undefined if it is not listed yet. */
-export function seedOnPage(id: string): number | undefined {
-  const row = readFileSync(PAGE, "utf8")
-    .split("\n")
-    .find((line) => line.startsWith(`| \`${id}\``));
-  const seed = / (\d+) \|$/.exec(row ?? "")?.[1];
-  return seed === undefined ? undefined : Number(seed);
+  throw new Error(`${checker} does not find ${id} with the seeds from ${first} on`);
 }

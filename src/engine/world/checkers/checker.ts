@@ -26,6 +26,42 @@ export interface Violation {
   readonly event: EventId | undefined;
 }
 
+/**
+ * - **Byzantine faults** below the processes. No disk lies about what is durable, and no link alters a message. Agents and PBFT
+ *   replicas can lie.
+ * - **Client histories** (R20 and R22). `mabeam history --check` tests linearizability; campaigns do not.
+ * - **Progress during faults**, except in [Raft](docs/reference/invariants.md#raft-liveness) and where a scenario has a liveness
+ *   invariant of its own. Any other livelock that ends with the faults goes unnoticed, unless it stops virtual time.
+ * - **What happened before a checker looked.** Commits and snapshots that a restarted server reads from its disk are trusted.
+ *   Vote freshness needs to have seen the candidate. Begun in mid-run, state machine safety ignores entries below the first that
+ *   it saw applied.
+ * - **Disruption of a new leader**, in its first two election timeouts, as long after it has regained a lost majority, or while
+ *   clocks are skewed (R24).
+ * - **Bad judgement.** Votes are checked for being counted correctly, not for being wise; `mabeam study` measures that. Whether
+ *   an auction rewards truthful bids is left to unit tests.
+ * - **Start order, stop order and exit reasons** in supervision trees in general (S1, S4, S6 to S12). The conformance suite
+ *   compares those with Erlang/OTP.
+ * - **Transient states.** Supervision is checked when a node is idle, so an error that is corrected within one instant is
+ *   missed. Registry checkers do not run after a mere spawn.
+ * - **A registration that the registry never hears of.** An entry that a caller inserted itself may outlive its holder until
+ *   the next sweep, at most 1 s, if the request for a monitor did not arrive.
+ * - **Two bugs at once.** Each is tested alone, and a run stops at its first violation.
+ *
+ * @reference seeded-bugs What the checkers do not see
+ */
+
+/**
+ * These hold without a checker:
+ *
+ * | number | invariant | checked by |
+ * |---|---|---|
+ * | Z1, Z3, Z6 | Same seed, same hash: on any number of workers, in any engine, with and without observers, from any checkpoint. | `mabeam workers`, `mabeam engines` and `mabeam travel` |
+ * | Z2, Z5 | Time never goes back, and nothing reaches another node sooner than the link allows. | assertions of the kernel and the world |
+ * | C1 to C3 | Vector clocks are happened-before, both ways. | the tests of `src/analysis/causality/` |
+ *
+ * @reference invariants The simulator itself
+ */
+
 /** What a checker may look at. */
 export interface WorldView {
   readonly nodes: readonly Node[];
@@ -54,6 +90,14 @@ export interface RunningChecker extends Memory {
   readonly violation: Violation | undefined;
 }
 
+/**
+ * A scenario checks the invariants of its services after every event, and a violation stops the run at that event. The
+ * exception is an invariant that an earlier [stage of the roadmap](docs/roadmap.md) is meant to break: it shows as an expected
+ * failure, and the run goes on. An invariant that a run gives nothing to compare shows as **not applicable**, and is not counted
+ * among those that hold. A scenario that is built on `platform` checks the platform's invariants beside its own.
+ *
+ * @reference invariants How they are checked
+ */
 export interface Checker {
   readonly id: string;
   /** The invariant as a sentence. */

@@ -27,6 +27,19 @@ export type Affected = Pick<
 
 /** `custom` is for the actions of a user's code, which the page learns from the worker. */
 export type FaultFamily = "network" | "node" | "process" | "storage" | "load" | "custom";
+
+/**
+ * | target | written as |
+ * |---|---|
+ * | node | `n3` |
+ * | link | `n1-n2` or `n1 from n2`; one direction: `n1>n2` |
+ * | process | by registered name, `n3:consensus` or `n1:Blog.Repo`, or by pid, `<n3.17>`; a dotted name alone, `Blog.Repo`, is the one on n1 |
+ * | module | on every node `job_worker`, on one `n3/job_worker` |
+ * | variable | `learning_rate` |
+ * | agent | `agent_03` |
+ *
+ * @reference plans Targets
+ */
 export type TargetKind = "node" | "link" | "process" | "module" | "world" | "variable" | "agent";
 
 /** What a field may hold. Numbers have both ends included. */

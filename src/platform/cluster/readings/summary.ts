@@ -15,6 +15,15 @@ import { type Difference, readStoredHistory } from "./stored-history.ts";
 import { readTeam } from "./team.ts";
 import { type RollbackRow, readRollbacks, readTrials, type TrialRow } from "./trials.ts";
 
+/**
+ * `mabeam run --summary --json` adds the scenario's own results as the field `summary`. These are the fields of `platform`, and
+ * each feature adds its section in front of them. With `--data` there are also `data` (the task), `baselines`
+ * (`{ metric, dummy, linear }` on the validation rows, each `{ value, low, high }`) and `report` (the
+ * [report](docs/report.md) on the model that `export` writes; null while there is none). With a `protocol` other than `majority`,
+ * `coordination` has the costs of its sessions.
+ *
+ * @format Run summary
+ */
 export interface PlatformSummary {
   /** From 0 to 1, and 1 only while nothing is wrong and no alert is firing. */
   readonly health: number;
@@ -25,7 +34,9 @@ export interface PlatformSummary {
   readonly rollbacks?: readonly RollbackRow[];
   /** Processes without a supervisor. */
   readonly orphans: number;
+  /** Events that were sent to the event stores. */
   readonly eventsEmitted: number;
+  /** Events that they have stored. */
   readonly eventsStored: number;
   /** Mean validation accuracy (R² for regression) of the running agents, and of their control models; null when none is running. */
   readonly accuracy: number | null;
@@ -35,9 +46,11 @@ export interface PlatformSummary {
   readonly proposals: readonly {
     readonly variable: string;
     readonly value: VariableValue;
+    /** An agent, or "user". */
     readonly by: string;
     readonly for: number;
     readonly against: number;
+    /** Such as `open`, `accepted`, `rejected`, `expired`, `stale`, `withdrawn` or `rolled_back`. */
     readonly outcome: Exclude<ProposalState, "active" | "settled"> | "refused";
     /** Where a protocol has amended the proposal: the value that was proposed. */
     readonly proposed?: VariableValue;
@@ -46,8 +59,10 @@ export interface PlatformSummary {
   readonly alerts: readonly {
     readonly rule: string;
     readonly firedAtUs: number;
+    /** Null while it fires. */
     readonly resolvedAtUs: number | null;
   }[];
+  /** While a config server was down: reads from the cache, writes that were queued, and those delivered later. */
   readonly config: { readonly cacheHits: number; readonly queued: number; readonly drained: number };
   /** The newest report of each error code; absent while there is none. */
   readonly errors?: readonly ErrorReading[];
@@ -55,6 +70,7 @@ export interface PlatformSummary {
   readonly replay: {
     readonly events: number;
     readonly gaps: number;
+    /** Each is `{ subject, fact, stored, live }`. */
     readonly differences: readonly Difference[];
   };
 }

@@ -42,6 +42,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "N8",
     checker: "membership_incarnation",
     scenario: "cluster-services",
+    seed: 12,
   },
   {
     id: "swim_forgets_suspicion",
@@ -75,6 +76,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "E3",
     checker: "election_terms_and_votes",
     scenario: "cluster-services",
+    seed: 3,
   },
   {
     id: "election_lease_ignored",
@@ -139,7 +141,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "L3",
     checker: "lock_lease",
     scenario: "shared-press",
-    seed: 1,
+    seed: 9,
   },
   {
     id: "counter_merges_by_adding",
@@ -148,7 +150,6 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "K2",
     checker: "shared_data_counted_once",
     scenario: "shared-press",
-    seed: 1,
   },
   {
     id: "counter_forgets_on_restart",
@@ -157,7 +158,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "K2",
     checker: "shared_data_counted_once",
     scenario: "shared-press",
-    seed: 9,
+    seed: 15,
   },
   {
     id: "lock_token_inherited",

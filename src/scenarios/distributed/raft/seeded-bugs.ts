@@ -18,6 +18,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "R3",
     checker: "raft_one_vote",
     scenario: "learning-cluster",
+    seed: 60,
   },
   {
     id: "raft_vote_ignores_log",
@@ -42,6 +43,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "R6",
     checker: "raft_log_matching",
     scenario: "learning-cluster",
+    seed: 15,
   },
   {
     id: "raft_old_term_append_accepted",
@@ -50,6 +52,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "R12",
     checker: "raft_no_truncation_below_commit",
     scenario: "learning-cluster",
+    seed: 15,
   },
   {
     id: "raft_conflict_keeps_tail",
@@ -58,6 +61,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "R6",
     checker: "raft_log_matching",
     scenario: "learning-cluster",
+    seed: 8,
   },
   {
     id: "raft_double_apply_on_retry",
@@ -74,7 +78,6 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "R17",
     checker: "raft_removed_leader_steps_down",
     scenario: "joint-consensus",
-    seed: 1,
   },
   {
     id: "raft_snapshot_without_sessions",
@@ -99,6 +102,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "R18",
     checker: "raft_index_reads_are_current",
     scenario: "registers",
+    seed: 13,
   },
   {
     id: "raft_lease_never_ends",
@@ -107,6 +111,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "R19",
     checker: "raft_lease_reads_are_current",
     scenario: "registers",
+    seed: 111,
   },
   {
     id: "raft_term_not_written",
@@ -123,6 +128,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "R5",
     checker: "raft_leader_append_only",
     scenario: "registers",
+    seed: 9,
   },
   {
     id: "raft_commits_old_term",
@@ -139,6 +145,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "R9",
     checker: "raft_leader_completeness",
     scenario: "registers",
+    seed: 3,
   },
   {
     id: "raft_learner_counts",
@@ -164,6 +171,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "R10",
     checker: "raft_state_machine_safety",
     scenario: "registers",
+    seed: 16,
   },
   {
     id: "raft_commit_goes_back",
@@ -188,6 +196,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "R15",
     checker: "raft_one_pending_configuration",
     scenario: "joint-consensus",
+    seed: 9,
   },
   {
     id: "raft_no_pre_vote",
@@ -205,6 +214,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "R26",
     checker: "raft_liveness",
     scenario: "joint-consensus",
+    seed: 4,
   },
   {
     id: "raft_pre_vote_elects",
@@ -222,6 +232,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "Nodes recover",
     checker: "converges_nodes",
     scenario: "registers",
+    seed: 3,
   },
   {
     id: "raft_campaigns_once",
@@ -230,6 +241,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "R23",
     checker: "converges_leader",
     scenario: "registers",
+    seed: 4,
   },
   {
     id: "raft_lost_append_not_resent",
@@ -239,5 +251,6 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "R23",
     checker: "converges_logs",
     scenario: "registers",
+    seed: 5,
   },
 ];

@@ -22,5 +22,6 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     id: "agreement_leader_alone",
     description: "The Raft leader confirms a sale as soon as it has appended it locally.",
     checker: "raft_log_one_book",
+    seed: 3,
   },
 ];

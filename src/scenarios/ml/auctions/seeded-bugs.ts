@@ -19,6 +19,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     description: "A resent round is booked twice.",
     invariant: "M2",
     checker: "market_booked_once",
+    seed: 12,
   },
   {
     ...inMarket,
@@ -47,6 +48,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     description: "A resent request is executed twice.",
     invariant: "M6",
     checker: "exchange_letter_once",
+    seed: 7,
   },
   {
     ...onExchange,

@@ -26,6 +26,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "V9",
     checker: "variables_electorate_is_frozen",
     scenario: "learning-cluster",
+    seed: 4,
   },
   {
     id: "stale_base_accepted",
@@ -34,6 +35,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "V8",
     checker: "variables_compare_and_set",
     scenario: "learning-cluster",
+    seed: 4,
   },
   {
     id: "accept_without_majority",
@@ -50,7 +52,6 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "V11",
     checker: "variables_all_or_nothing",
     scenario: "variable-rollback",
-    seed: 6,
   },
   {
     id: "rollback_reuses_version",
@@ -59,7 +60,6 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "V5",
     checker: "variables_versions_without_gap",
     scenario: "variable-rollback",
-    seed: 1,
   },
   {
     id: "rollback_keeps_value",
@@ -68,7 +68,6 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "V13",
     checker: "variables_rollback_restores",
     scenario: "variable-rollback",
-    seed: 1,
   },
   {
     id: "guard_ignored",
@@ -77,7 +76,6 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "V3, V13",
     checker: "variables_guard_decides",
     scenario: "variable-rollback",
-    seed: 1,
   },
   {
     id: "read_from_copy",
@@ -86,7 +84,6 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "V14",
     checker: "variables_reads_are_current",
     scenario: "variable-rollback",
-    seed: 1,
   },
   {
     id: "request_opens_two",
@@ -111,6 +108,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "V7",
     checker: "variables_tokens_never_go_back",
     scenario: "learning-cluster",
+    seed: 3,
   },
   {
     id: "agent_keeps_old_version",

@@ -18,6 +18,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     description: "A restarted study server marks finished trials as failed.",
     invariant: "H2",
     checker: "study_best_stays",
+    seed: 7,
   },
   {
     ...inStudy,
@@ -26,5 +27,6 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "H3",
     checker: "study_proposes_best",
     scenario: "tune-together",
+    seed: 2,
   },
 ];

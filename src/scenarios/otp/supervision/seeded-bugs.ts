@@ -10,6 +10,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "S2, S3",
     checker: "permanent_children_run",
     scenario: "supervision-basics",
+    seed: 2,
   },
   {
     id: "supervisor_ignores_intensity",
@@ -18,6 +19,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "S5",
     checker: "restart_intensity",
     scenario: "supervision-basics",
+    seed: 5,
   },
   {
     id: "supervisor_orphans_child",
@@ -26,6 +28,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "S13",
     checker: "no_orphan",
     scenario: "supervision-basics",
+    seed: 5,
   },
   {
     id: "supervisor_spares_siblings",
@@ -34,6 +37,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "S2",
     checker: "restart_group",
     scenario: "supervision-basics",
+    seed: 2,
   },
   {
     id: "supervisor_restarts_backwards",
@@ -42,6 +46,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "S1, S2",
     checker: "restart_group",
     scenario: "supervision-basics",
+    seed: 2,
   },
   {
     id: "supervisor_restarts_temporary",
@@ -50,6 +55,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "S3",
     checker: "temporary_children_stay_away",
     scenario: "supervision-strategies",
+    seed: 2,
   },
   {
     id: "crash_unheard",
@@ -58,6 +64,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "N7",
     checker: "connections_agree",
     scenario: "learning-cluster",
+    seed: 3,
   },
   {
     id: "disconnect_heard_by_one",
@@ -74,6 +81,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "Z4",
     checker: "messages_conserved",
     scenario: "learning-cluster",
+    seed: 3,
   },
   {
     id: "registry_dead_holders",
@@ -90,6 +98,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "N1",
     checker: "one_holder",
     scenario: "partition-3-2",
+    seed: 3,
   },
   {
     id: "supervisor_never_retries",
@@ -98,5 +107,6 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "S2, S3",
     checker: "converges_children",
     scenario: "supervision-basics",
+    seed: 18,
   },
 ];

@@ -1,6 +1,19 @@
 /**
  * The premise of Raft's liveness: a majority of servers that run, keep time, and reach each other promptly and without
  * loss (Raft paper §5.6: broadcast time ≪ election timeout). When in doubt, a server or link does not count.
+ *
+ * | part | condition |
+ * |---|---|
+ * | server | It is up, and not paused, slowed, suspended, hung or limited. Its mailbox and timer are at most one heartbeat behind. |
+ * | clock | It drifts by at most 10%. |
+ * | disk | It accepts writes, and has lost no entry that the server had acknowledged. |
+ * | links | Between any two members, both ways: no cut, clog or loss. Sync time and mean delay are at most a tenth of the shortest election timeout. |
+ * | quorum | The members are a majority of the newest committed configuration and of every later one that they hold. |
+ *
+ * A learner with entries of a later term does not count towards a configuration that promotes it without its knowledge: it can
+ * neither vote for that log nor campaign.
+ *
+ * @reference invariants Raft liveness
  */
 
 import type { Node, Process } from "../../../../engine/kernel/index.ts";

@@ -54,7 +54,14 @@ interface Stall {
   readonly disturbances: string;
 }
 
-/** The liveness checker for the Raft servers in `host`. */
+/**
+ * The checker's limit is counted in the longest election timeout of that majority, and only while the premise holds. A leader
+ * with nothing left to commit satisfies it. The time starts again when an entry is committed, a member restarts or is resumed, a
+ * member hears a leader from outside the majority, a server outside it begins a term, or an operator orders a campaign, a
+ * transfer or aligned timers.
+ *
+ * @reference invariants Raft liveness
+ */
 export function livenessOf(host: RaftHost): Checker {
   return {
     id: "raft_liveness",

@@ -1,0 +1,69 @@
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { root } from "../../project.mjs";
+import { REFERENCE_FOLDER, withRelativeLinks } from "./markdown.ts";
+import { referencePages } from "./pages.ts";
+import { sectionsOf, taggedComments } from "./tagged-comments.ts";
+
+test("the reference is up to date (else run `npm run reference`)", async () => {
+  const pages = await referencePages();
+  const folder = join(root, REFERENCE_FOLDER);
+  for (const [name, text] of pages) await expect.soft(text).toMatchFileSnapshot(join(folder, name));
+  expect(readdirSync(folder).filter((name) => name.endsWith(".md") && !pages.has(name))).toEqual([]);
+});
+
+function sectionsIn(files: Record<string, string>, page: string) {
+  const folder = mkdtempSync(join(tmpdir(), "mabeam-reference-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+  return Object.fromEntries(sectionsOf(taggedComments(folder), page));
+}
+
+test("a limit has the value of its constant, in the unit of its name", () => {
+  const files = {
+    "a.ts": `import { SECOND } from "./b.ts";
+      /** A wait. @limit Runs */
+      const WAIT_US = (1 + 2) * SECOND;
+      const LIMITS = {
+        /** A file. @limit Runs */
+        fileBytes: 2 ** 21,
+        /** Rows. @limit Runs */
+        rows: 10_000,
+      };`,
+    "b.ts": "export const SECOND = 1_000_000;",
+  };
+  expect(sectionsIn(files, "limits").Runs).toContain("| A wait. | 3 s |\n| A file. | 2 MiB |\n| Rows. | 10,000 |");
+});
+
+test("a limit without a number, and a tag that is not last, are refused", () => {
+  expect(() => sectionsIn({ "a.ts": "/** A. @limit Runs */\nconst A = f();" }, "limits")).toThrow("numeric constant");
+  expect(() => sectionsIn({ "a.ts": "/**\n * @format A\n * Text.\n */" }, "formats")).toThrow("last line");
+});
+
+test("a format lists inherited and nested members with their comments", () => {
+  const source = `interface Base { readonly a: 1; readonly b: 2 }
+    /** A file. @format File */
+    interface File extends Omit<Base, "b"> {
+      /** Its rows. */
+      readonly rows?: readonly {
+        /** From 0. */
+        readonly at: number;
+      }[];
+    }`;
+  expect(sectionsIn({ "a.ts": source }, "formats")).toEqual({
+    File: "A file.\n\n- `a: 1`\n- `rows?: {…}[]`. Its rows.\n  - `at: number`. From 0.",
+  });
+});
+
+test("Elixir files have tagged comments too", () => {
+  const source = "# Other.\ndef a, do: 1\n  # One\n  # two.\n  # @difference Maps\ndef b, do: 2\n";
+  expect(sectionsIn({ "a.ex": source }, "elixir-differences")).toEqual({ Maps: "- One\n  two." });
+});
+
+test("links become relative, but code stays as it is", () => {
+  expect(withRelativeLinks("[a](docs/a.md#b) [`c`](src/c.ts) [d](#d) docs/reference/e.md. `docs/f.md`")).toBe(
+    "[a](../a.md#b) [`c`](../../src/c.ts) [d](#d) [docs/reference/e.md](e.md). `docs/f.md`",
+  );
+});
