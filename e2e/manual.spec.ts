@@ -50,6 +50,7 @@ test("both searches find the manual's text, also offline, and a scenario's id op
   await page.waitForURL(`${address}manual/grading.html`);
 
   await page.goto(`${address}manual/scenarios.html`);
+  await page.waitForURL(`${address}manual/reference/scenarios.html`);
   await page.getByRole("link", { name: "weighted-voting", exact: true }).click();
   expect((await waitForRun(page, (run) => run.scenario === "weighted-voting")).parameters).toMatchObject({
     edition: 2,

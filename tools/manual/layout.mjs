@@ -9,6 +9,7 @@ import { escapeHtml } from "./markdown.mjs";
  * @property {string} address its path in the manual's folder
  * @property {readonly Section[]} sections
  * @property {(address: string) => string} linkTo makes such a path relative to this page
+ * @property {string | undefined} script redirects the anchors that have moved
  */
 
 /** Applies the theme that was chosen in the dashboard (src/web/app/preferences.ts), or else the system's. */
@@ -35,7 +36,7 @@ const OFFLINE_SCRIPT = `addEventListener("load", async () => {
  * @returns {string}
  */
 export function layout(page) {
-  const { article, linkTo } = page;
+  const { article, linkTo, script } = page;
   return withPolicy(`<!doctype html>
 <html lang="en">
 <head>
@@ -44,7 +45,7 @@ export function layout(page) {
 <title>${escapeHtml(article.headings[0]?.text ?? page.address)} · MABEAM Live manual</title>
 <link rel="icon" href="${linkTo("../icon.svg")}" type="image/svg+xml" />
 <link rel="stylesheet" href="${linkTo("manual.css")}" />
-<script>${THEME_SCRIPT}</script>
+<script>${THEME_SCRIPT}</script>${script === undefined ? "" : `<script>${script}</script>`}
 <script defer src="${linkTo("search.js")}"></script>
 </head>
 <body>

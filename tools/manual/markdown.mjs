@@ -35,6 +35,10 @@ export function renderMarkdown(markdown, addressOf) {
       // The docs use no HTML, so angle brackets are placeholders such as <id>.
       html: ({ text }) => escapeHtml(text.replace(/<!--.*?-->/gs, "")),
       code: ({ text }) => codeBlock(text),
+      // On a phone, a tap opens the picture in its full size.
+      image(token) {
+        return `<a href="${escapeHtml(token.href)}">${Renderer.prototype.image.call(this, token)}</a>`;
+      },
       table(token) {
         return `<div class="table" tabindex="0">${Renderer.prototype.table.call(this, token)}</div>\n`;
       },

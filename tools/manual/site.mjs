@@ -1,20 +1,22 @@
-// The manual as static files: the README, docs/*.md, and every file of the repository that their links lead to.
+// The manual as static files: the README, docs/, and every file of the repository that their links lead to.
 // All addresses are relative, so the site works under any sub-path and needs no code host.
 
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join, posix } from "node:path";
 import { layout } from "./layout.mjs";
 import { codeBlock, escapeHtml, renderMarkdown } from "./markdown.mjs";
-import { redirectsTo } from "./redirects.mjs";
+import { currentPlace, pageOf, readRedirects, redirectPage, redirectScript, rowsOf } from "./redirects.mjs";
 import { documentsOf } from "./sections.mjs";
 
 const IMAGE = /\.(gif|png|svg|webp)$/;
 const EXTERNAL = /^[a-z]+:/;
 /** Paths outside the repository, and the labs' solutions, which students must not find on the site. */
 const UNPUBLISHED = /^\.\.(\/|$)|(^|\/)solutions(\/|$)/;
-const SCENARIO_LIST = "docs/scenarios.md";
-/** The search has each scenario by itself, and the changelog tells of what is no longer so. */
-const NOT_SEARCHED = [SCENARIO_LIST, "CHANGELOG.md"];
+const SCENARIO_LIST = "docs/reference/scenarios.md";
+/** The search has each scenario, lab and lesson by itself, and the changelog tells of what is no longer so. */
+const NOT_SEARCHED = [SCENARIO_LIST, "docs/reference/labs.md", "CHANGELOG.md"];
+/** The reference and the READMEs beside the source rank below the guides. */
+const RANKED_LOWER = /^(src|tools|docs\/reference)\//;
 
 /**
  * @typedef {object} Manual
@@ -29,61 +31,134 @@ const NOT_SEARCHED = [SCENARIO_LIST, "CHANGELOG.md"];
  * @returns {Manual}
  */
 export function buildManual(root, runLinks = new Map()) {
-  const docs = readdirSync(join(root, "docs")).filter((name) => name.endsWith(".md"));
-  const sources = new Set(["README.md", ...docs.map((name) => `docs/${name}`)]);
-  const sections = sectionsOf(readFileSync(join(root, "README.md"), "utf8"));
-  /** @type {Map<string, string | Uint8Array>} */
-  const files = new Map();
-  /** @type {{ source: string, href: string, target: string }[]} */
-  const links = [];
+  const redirects = readRedirects(join(root, "tools/manual/redirects"));
+  const { articles, images, links } = readSources(root, [
+    "README.md",
+    ...docsPages(root),
+    ...releasedSources(root),
+    ...[...redirects.values()].map(pageOf),
+  ]);
   /** Every published path, alone and with each of its anchors. */
-  const targets = new Set();
+  const places = new Set([...images, ...articles.keys()]);
+  for (const [source, { headings }] of articles) for (const { id } of headings) places.add(`${source}#${id}`);
+  const moves = [...redirects.keys()]
+    .filter((from) => !places.has(from))
+    .map((from) => ({ from, to: currentPlace(from, redirects, places) }));
+  const movedFrom = (/** @type {string} */ source) =>
+    Object.fromEntries(
+      moves.flatMap(({ from, to }) =>
+        to !== undefined && from.startsWith(`${source}#`)
+          ? [[encodeURI(from.slice(source.length)), hrefOf(source, to)]]
+          : [],
+      ),
+    );
+
+  const sections = sectionsOf(readFileSync(join(root, "README.md"), "utf8"));
+  /** @type {Manual["files"]} */
+  const files = new Map(images.map((source) => [addressOf(source), readFileSync(join(root, source))]));
   /** @type {Manual["documents"]} */
   const documents = [];
+  for (const [source, article] of articles) {
+    const address = addressOf(source);
+    const linkTo = (/** @type {string} */ other) => relativeAddress(address, other);
+    if (source.endsWith(".md") && !NOT_SEARCHED.includes(source))
+      documents.push(...documentsOf(article, address, RANKED_LOWER.test(source) ? 0.6 : 1));
+    const html = withRunLinks(article.html, `${linkTo("..")}/`, source === SCENARIO_LIST ? runLinks : new Map());
+    const moved = movedFrom(source);
+    const script = Object.keys(moved).length === 0 ? undefined : redirectScript(moved);
+    files.set(address, layout({ article: { ...article, html }, address, sections, linkTo, script }));
+  }
+  for (const { from, to } of moves)
+    if (to !== undefined && from === pageOf(from))
+      files.set(addressOf(from), redirectPage(hrefOf(from, to), movedFrom(from)));
+  const brokenLinks = [
+    ...links.filter(({ target }) => !places.has(target)).map(({ source, href }) => `${source}: ${href}`),
+    ...moves.filter(({ to }) => to === undefined).map(({ from }) => `the redirect of ${from}: ${redirects.get(from)}`),
+  ];
+  return { files, documents, brokenLinks };
+}
 
+/**
+ * The guides and the reference.
+ *
+ * @param {string} root
+ * @returns {string[]}
+ */
+export function docsPages(root) {
+  return readdirSync(join(root, "docs"), { recursive: true, encoding: "utf8" })
+    .filter((name) => name.endsWith(".md"))
+    .map((name) => `docs/${name.replaceAll("\\", "/")}`)
+    .sort();
+}
+
+/**
+ * A page that has been published stays so, even if nothing links to it any more.
+ *
+ * @param {string} root
+ */
+function releasedSources(root) {
+  return rowsOf(join(root, "tools/manual/released-pages.txt")).flatMap(([address = ""]) => {
+    const path = address.replace(/\.html$/, "");
+    return [`${path}.md`, path, `.${path}`].find((source) => existsSync(join(root, source))) ?? [];
+  });
+}
+
+/**
+ * Renders these files and all that their links lead to.
+ *
+ * @param {string} root
+ * @param {readonly string[]} first
+ */
+function readSources(root, first) {
+  const sources = new Set(first);
+  /** @type {Map<string, import("./markdown.mjs").Article>} */
+  const articles = new Map();
+  /** @type {string[]} */
+  const images = [];
+  /** @type {{ source: string, href: string, target: string }[]} */
+  const links = [];
   // The set grows while it is iterated, until no link leads to a new file.
   for (const source of sources) {
-    const address = addressOf(source);
-    targets.add(source);
-    if (IMAGE.test(source)) {
-      files.set(address, readFileSync(join(root, source)));
-      continue;
-    }
-    const linkTo = (/** @type {string} */ other) =>
-      posix.relative(posix.dirname(`/m/${address}`), `/m/${other}`);
-    const article = articleOf(root, source, (href) => {
+    if (UNPUBLISHED.test(source) || !existsSync(join(root, source))) continue;
+    const follow = (/** @type {string} */ href) => {
       if (EXTERNAL.test(href)) return href;
       const [, file = "", anchor = ""] = /^([^#]*?)\/?(#.*)?$/.exec(href) ?? [];
       const path = file === "" ? source : posix.join(posix.dirname(source), file);
       links.push({ source, href, target: path + anchor });
-      if (!UNPUBLISHED.test(path) && existsSync(join(root, path))) sources.add(path);
-      return linkTo(addressOf(path)) + anchor;
-    });
-    for (const { id } of article.headings) targets.add(`${source}#${id}`);
-    // The READMEs beside the source rank below the guides.
-    if (source.endsWith(".md") && !NOT_SEARCHED.includes(source))
-      documents.push(...documentsOf(article, address, source.startsWith("src/") ? 0.6 : 1));
-    if (source === SCENARIO_LIST) article.html = withRunLinks(article.html, `${linkTo("..")}/`, runLinks);
-    files.set(address, layout({ article, address, sections, linkTo }));
+      sources.add(path);
+      return hrefOf(source, path + anchor);
+    };
+    if (IMAGE.test(source)) images.push(source);
+    else articles.set(source, articleOf(root, source, follow));
   }
-  for (const [address, html] of redirectsTo([...files.keys()]))
-    if (!files.has(address)) files.set(address, html);
-  const broken = links.filter(({ target }) => !targets.has(target));
-  return { files, documents, brokenLinks: broken.map(({ source, href }) => `${source}: ${href}`) };
+  return { articles, images, links };
 }
 
+/** Inline code that is not the text of a link. */
+const INLINE_CODE = /(?<!">)<code>([^<]+)<\/code>/g;
+/** An address of the dashboard, unless it has a placeholder such as `ID`. */
+const DASHBOARD_ADDRESS = /^#\/(?!.*([A-Z]{2}|…|&#60;))\S+$/;
+
 /**
- * Makes each scenario's id a link that opens its run.
+ * Makes links of the dashboard's addresses, and of the ids in `runLinks`.
  *
  * @param {string} html
  * @param {string} dashboard its address
  * @param {ReadonlyMap<string, string>} runLinks
  */
 function withRunLinks(html, dashboard, runLinks) {
-  return html.replace(/<code>([\w-]+)<\/code>/g, (code, id) =>
-    runLinks.has(id) ? `<a href="${escapeHtml(dashboard + runLinks.get(id))}">${code}</a>` : code,
-  );
+  return html.replace(INLINE_CODE, (code, text) => {
+    const link = DASHBOARD_ADDRESS.test(text) ? text : escapeHtml(runLinks.get(text) ?? "");
+    return link === "" ? code : `<a href="${dashboard}${link}">${code}</a>`;
+  });
 }
+
+/** @type {(from: string, to: string) => string} both are paths in the manual's folder */
+const relativeAddress = (from, to) => posix.relative(posix.dirname(`/m/${from}`), `/m/${to}`);
+
+/** @type {(source: string, place: string) => string} both are paths in the repository */
+const hrefOf = (source, place) =>
+  relativeAddress(addressOf(source), addressOf(pageOf(place))) + place.slice(pageOf(place).length);
 
 /** @param {string} source a path in the repository */
 function addressOf(source) {

@@ -1,0 +1,50 @@
+// Draws a command and its output as a terminal. The picture is dark in both themes of the manual.
+import { stripVTControlCharacters } from "node:util";
+import { escapeHtml } from "./markdown.mjs";
+
+const COLUMNS = 80;
+const FONT_PX = 14;
+/** Common monospaced fonts advance by at most this much. */
+const CHARACTER_PX = 0.605 * FONT_PX;
+const LINE_PX = 20;
+const PADDING_PX = 14;
+
+/**
+ * Breaks a line after a space where it can, and indents the rest.
+ *
+ * @param {string} line
+ * @returns {string[]}
+ */
+function wrapped(line) {
+  if (line.length <= COLUMNS) return [line];
+  const space = line.lastIndexOf(" ", COLUMNS);
+  const end = space > COLUMNS / 2 ? space : COLUMNS;
+  const indent = " ".repeat(Math.min(line.search(/\S/) + 2, 4));
+  return [line.slice(0, end).trimEnd(), ...wrapped(indent + line.slice(end).trimStart())];
+}
+
+/**
+ * @param {string} command
+ * @param {string} output
+ * @param {number} linesMax of the output; an ellipsis stands for the rest
+ * @returns {string} SVG
+ */
+export function terminalPicture(command, output, linesMax) {
+  const prompt = wrapped(`$ ${command}`);
+  const lines = stripVTControlCharacters(output).replaceAll("\t", "  ").trimEnd().split("\n");
+  const all = lines.flatMap((line) => wrapped(line.trimEnd()));
+  const shown = [...prompt, ...(all.length > linesMax ? [...all.slice(0, linesMax), "…"] : all)];
+  const width = Math.ceil(Math.max(...shown.map(({ length }) => length)) * CHARACTER_PX) + 2 * PADDING_PX;
+  const height = shown.length * LINE_PX + 2 * PADDING_PX;
+  const texts = shown.map((line, index) => {
+    const y = PADDING_PX + index * LINE_PX + FONT_PX;
+    const colour = index < prompt.length ? ' fill="#8ec8ff"' : "";
+    return `<text x="${PADDING_PX}" y="${y}" xml:space="preserve"${colour}>${escapeHtml(line)}</text>`;
+  });
+  return `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" font-family="ui-monospace, Menlo, Consolas, 'DejaVu Sans Mono', monospace" font-size="${FONT_PX}" fill="#e6e9ee">
+<title>The output of ${escapeHtml(command)}</title>
+<rect width="${width}" height="${height}" fill="#14181f"/>
+${texts.join("\n")}
+</svg>
+`;
+}
