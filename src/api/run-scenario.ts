@@ -24,7 +24,7 @@ export interface RunOptions {
   readonly parameters?: Readonly<Record<string, number | string | boolean>> | undefined;
   /** A fault plan, as text or as its lines: "at 2 s: crash n3 for 800 ms". See docs/plans.md. */
   readonly faults?: string | readonly string[] | undefined;
-  /** Seeded bugs of the built-in services to switch on. See docs/seeded-bugs.md. */
+  /** Seeded bugs of the built-in services to switch on. See docs/reference/seeded-bugs.md. */
   readonly defects?: readonly string[] | undefined;
 }
 

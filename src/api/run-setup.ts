@@ -74,5 +74,5 @@ export function unknownSeededBug(name: string, known = SEEDED_BUGS.map(({ id }) 
   if (CRITERION_BUG_NAMES.includes(name))
     return `a criterion catches the seeded bug "${name}", and no invariant; run mabeam roadmap --defect ${name}`;
   const nearest = nearestName(name, known);
-  return `there is no seeded bug "${name}"; did you mean ${nearest}? docs/seeded-bugs.md lists them all`;
+  return `there is no seeded bug "${name}"; did you mean ${nearest}? docs/reference/seeded-bugs.md lists them all`;
 }

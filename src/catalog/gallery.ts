@@ -1,4 +1,4 @@
-/** The scenarios as the gallery, `mabeam list` and docs/scenarios.md present them. */
+/** The scenarios as the gallery, `mabeam list` and docs/reference/scenarios.md present them. */
 
 import { GALLERY_SECTIONS, type GallerySectionId, type ScenarioEntry } from "../analysis/catalog.ts";
 import { matching, type Searchable } from "../analysis/search/match.ts";

@@ -30,9 +30,9 @@ const USAGE = `usage: mabeam campaign [SCENARIO] [options]
 ${natsUsage(18)}
   --tree PATH     your supervision tree, with --flip ID, as for run
   --data FILE     your table, with --target, --sheet, --split, --types, --decimal and --header or --no-header, as for run
-  --plant NAME    enable a seeded bug (docs/seeded-bugs.md): its checker must find it
+  --plant NAME    enable a seeded bug (docs/reference/seeded-bugs.md): its checker must find it
   --plant all     each seeded bug in turn, plus a canary; prints which were found and how quickly
-  --page FILE     with --plant all: write the table of seeds, as in docs/seeded-bugs.md
+  --page FILE     with --plant all: write the table of seeds, as in docs/reference/seeded-bugs.md
   --save FILE     write the journal of the first failure, shrunk
   --json          one JSON object per seed (with --plant all: per bug) and a final one with the totals. A seed has
                   its features and any drawn protocol; the totals have coverage: { features, seedsWithoutFeatures, pairs,

@@ -48,7 +48,7 @@ export const PLAN_USAGE = `  --seed N          whole number from 0 to 4294967295
                     the journal's list, and the hash is not compared
   --set NAME=VALUE  a parameter of the scenario; repeat the option, or separate several with commas.
                     edition=${NEWEST_EDITION} gives the platform its latest fixes (docs/editions.md)
-  --defect NAME     enable a seeded bug (see docs/seeded-bugs.md); may be repeated
+  --defect NAME     enable a seeded bug (see docs/reference/seeded-bugs.md); may be repeated
   --allow-code      run the code and console entries in a journal. Like FILE.ts, code runs with your rights, without a sandbox
   --no-limits       accept a plan or journal above ${INPUT_LIMITS.inputs} inputs or ${INPUT_LIMITS.bytes / 1e6} MB (see docs/reference/limits.md)`;
 

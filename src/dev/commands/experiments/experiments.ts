@@ -35,7 +35,7 @@ const USAGE = `usage: mabeam experiments [options]
   --hunt         time a seed search that finds nothing, instead of a multi-seed run
   --workers K    compare a pool of K workers with a single worker (default 2)
   --rounds N     alternating repetitions of the experiment, after one warm-up (default 7)
-  --shrink NAME  instead: search for this seeded bug and shrink the failing run; all: every bug in docs/seeded-bugs.md
+  --shrink NAME  instead: search for this seeded bug and shrink the failing run; all: every bug in docs/reference/seeded-bugs.md
   --browser      in Chromium, with the dashboard's workers (needs the development tools)
   --json         one JSON object (with --shrink: one per bug)
 

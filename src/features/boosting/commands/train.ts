@@ -54,7 +54,7 @@ FILE is CSV or .xlsx. It may be compressed with gzip, or be - for standard input
                       tuningTrials=0,treeDepth=4          fixed hyperparameters
                       classWeights=balanced               every class counts the same
                       linearFallback=false                always the trees
-  --defect NAME     enable a seeded bug (see docs/seeded-bugs.md); may be repeated
+  --defect NAME     enable a seeded bug (see docs/reference/seeded-bugs.md); may be repeated
   --json            print one JSON object
 
 Exit code 0 when trained, 1 when an invariant was violated, the training cannot finish or writing failed, 2 for a usage error
