@@ -33,7 +33,10 @@ test.each(guides)("$name opens with a command or link, and a small generated pic
 test("no recipe and no picture is left over", () => {
   const pages = ["../README.md", ...NOT_GUIDES].map((name) => readFileSync(join(docs, name), "utf8"));
   const all = [...pages, ...guides.map(({ text }) => text)].join();
-  const pictures = [...recipes.keys(), ...readdirSync(join(docs, "images")).filter((name) => name[0] !== ".")];
+  const pictures = [
+    ...recipes.keys(),
+    ...readdirSync(join(docs, "images")).filter((name) => name[0] !== "."),
+  ];
   expect(pictures.filter((name) => !all.includes(`images/${name})`))).toEqual([]);
 });
 

@@ -41,12 +41,14 @@ const { loadRecipes } = await import("./recipes.mjs");
 const { terminalPicture } = await import("./terminal-picture.mjs");
 const recipes = [...(await loadRecipes())];
 const words = process.argv.slice(2);
-const isNamed = (/** @type {string} */ name, /** @type {string} */ word) => [name, ...name.split(".")].includes(word);
+const isNamed = (/** @type {string} */ name, /** @type {string} */ word) =>
+  [name, ...name.split(".")].includes(word);
 const unknown = words.find((word) => !recipes.some(([name]) => isNamed(name, word)));
 if (unknown !== undefined) throw new Error(`No picture is named "${unknown}".`);
 const wanted = recipes.filter(([name]) => words.length === 0 || words.some((word) => isNamed(name, word)));
 
-for (const [name, recipe] of wanted) if ("command" in recipe) await write(name, async () => drawCommand(recipe));
+for (const [name, recipe] of wanted)
+  if ("command" in recipe) await write(name, async () => drawCommand(recipe));
 if (wanted.some(([, recipe]) => !("command" in recipe))) await drawPages();
 
 /**
@@ -72,8 +74,14 @@ function drawCommand({ command, exitCode = 0, lines = OUTPUT_LINES, before = [],
   const run = (/** @type {string} */ line, /** @type {readonly number[]} */ codes) => {
     const script = `node=$1 cli=$2; mabeam() { "$node" "$cli" "$@"; }; exec 2>&1; ${line}`;
     const args = ["-c", script, "sh", process.execPath, join(root, "tools/cli.mjs")];
-    const { status, stdout } = spawnSync("sh", args, { cwd: folder, input, encoding: "utf8", timeout: TIMEOUT_MS });
-    if (status === null || !codes.includes(status)) throw new Error(`"${line}" exited with ${status}:\n${stdout}`);
+    const { status, stdout } = spawnSync("sh", args, {
+      cwd: folder,
+      input,
+      encoding: "utf8",
+      timeout: TIMEOUT_MS,
+    });
+    if (status === null || !codes.includes(status))
+      throw new Error(`"${line}" exited with ${status}:\n${stdout}`);
     return stdout.replaceAll(`${folder}/`, "").replaceAll(root, "");
   };
   try {
@@ -128,7 +136,9 @@ async function drawPage(page, url, recipe) {
     // Charts and cards follow the run with a short delay.
     await page.waitForTimeout(1_500);
   }
-  const part = page.locator("scenario" in recipe ? "main .picture-container" : (recipe.show ?? "main")).first();
+  const part = page
+    .locator("scenario" in recipe ? "main .picture-container" : (recipe.show ?? "main"))
+    .first();
   await part.scrollIntoViewIfNeeded();
   const clip = await part.boundingBox();
   if (clip === null) throw new Error("The part to show is not drawn.");

@@ -63,7 +63,11 @@ export function buildManual(root, runLinks = new Map()) {
     const linkTo = (/** @type {string} */ other) => relativeAddress(address, other);
     if (source.endsWith(".md") && !NOT_SEARCHED.includes(source))
       documents.push(...documentsOf(article, address, RANKED_LOWER.test(source) ? 0.6 : 1));
-    const html = withRunLinks(article.html, `${linkTo("..")}/`, source === SCENARIO_LIST ? runLinks : new Map());
+    const html = withRunLinks(
+      article.html,
+      `${linkTo("..")}/`,
+      source === SCENARIO_LIST ? runLinks : new Map(),
+    );
     const moved = movedFrom(source);
     const script = Object.keys(moved).length === 0 ? undefined : redirectScript(moved);
     files.set(address, layout({ article: { ...article, html }, address, sections, linkTo, script }));
@@ -73,7 +77,9 @@ export function buildManual(root, runLinks = new Map()) {
       files.set(addressOf(from), redirectPage(hrefOf(from, to), movedFrom(from)));
   const brokenLinks = [
     ...links.filter(({ target }) => !places.has(target)).map(({ source, href }) => `${source}: ${href}`),
-    ...moves.filter(({ to }) => to === undefined).map(({ from }) => `the redirect of ${from}: ${redirects.get(from)}`),
+    ...moves
+      .filter(({ to }) => to === undefined)
+      .map(({ from }) => `the redirect of ${from}: ${redirects.get(from)}`),
   ];
   return { files, documents, brokenLinks };
 }

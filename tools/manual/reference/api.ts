@@ -20,13 +20,15 @@ export function apiPage(): string {
   const documented = new Map<string, ts.Node>();
   const sections = Object.entries(entryPoints).map(([entry, path]) => {
     const file = sourceFile(join(root, `src/${path}.ts`));
-    const entries = exportedNames(file).sort((a, b) => a.localeCompare(b, "en")).flatMap((name) => {
-      const node = declarationIn(file, name);
-      if (node === undefined) throw new Error(`src/${path}.ts: the declaration of ${name} was not found`);
-      if (documented.has(name)) return [];
-      documented.set(name, node);
-      return entryOf(name, node);
-    });
+    const entries = exportedNames(file)
+      .sort((a, b) => a.localeCompare(b, "en"))
+      .flatMap((name) => {
+        const node = declarationIn(file, name);
+        if (node === undefined) throw new Error(`src/${path}.ts: the declaration of ${name} was not found`);
+        if (documented.has(name)) return [];
+        documented.set(name, node);
+        return entryOf(name, node);
+      });
     const head = commentText(file.text.slice(0, file.text.indexOf("*/") + 2));
     return blocks(entry === "index" ? "## mabeam-live" : `## mabeam-live/${entry}`, head, entries);
   });
@@ -36,7 +38,8 @@ export function apiPage(): string {
 /** Follows a declaration that only attaches public documentation to another one. */
 function definitionOf(node: ts.Node): ts.Node {
   const type = ts.isVariableDeclaration(node) || ts.isTypeAliasDeclaration(node) ? node.type : undefined;
-  const name = type && (ts.isTypeQueryNode(type) ? type.exprName : ts.isTypeReferenceNode(type) && type.typeName);
+  const name =
+    type && (ts.isTypeQueryNode(type) ? type.exprName : ts.isTypeReferenceNode(type) && type.typeName);
   const isAlias = ts.isTypeAliasDeclaration(node) || (type !== undefined && ts.isTypeQueryNode(type));
   const next = isAlias && name ? declarationOf(name) : undefined;
   return next === undefined ? node : definitionOf(next);
@@ -89,7 +92,8 @@ function furtherTypes(publicNames: ReadonlyMap<string, ts.Node>): string[] {
       const [name, type] = [mention.getText().replace(/.*\./, ""), declarationOf(mention)];
       if (type === undefined || found.has(name)) continue;
       const [here, there] = [mention, type].map((one) => dirname(resolve(one.getSourceFile().fileName)));
-      const next = there === join(root, "src/api") ? 0 : distance + (here === there || distance === 0 ? 1 : 2);
+      const next =
+        there === join(root, "src/api") ? 0 : distance + (here === there || distance === 0 ? 1 : 2);
       if (next <= DISTANCE_MAX) found.set(name, { node: type, distance: next });
     }
   }

@@ -138,23 +138,40 @@ export function invariantsPage(): string {
     const numbers = new Set(bugs.flatMap(({ invariant }) => invariant.match(/\b[A-Z]\d+\b/g) ?? []));
     const folder = featureOf(bugs[0]?.scenario ?? "");
     return {
-      topic: checker === undefined ? "The healthy phase of a campaign" : folder === "dashboard" ? "platform" : folder,
-      cells: [[...numbers].join(", "), title, code(id), checker?.source ?? "", list(bugs.map((bug) => bug.id))],
+      topic:
+        checker === undefined
+          ? "The healthy phase of a campaign"
+          : folder === "dashboard"
+            ? "platform"
+            : folder,
+      cells: [
+        [...numbers].join(", "),
+        title,
+        code(id),
+        checker?.source ?? "",
+        list(bugs.map((bug) => bug.id)),
+      ],
     };
   });
   const sections = groupsOf(rows, ({ topic = "other" }) => topic).sort(([a], [b]) => (a < b ? -1 : 1));
-  const byNumber = ([a = ""]: string[], [b = ""]: string[]): number => a.localeCompare(b, "en", { numeric: true });
+  const byNumber = ([a = ""]: string[], [b = ""]: string[]): number =>
+    a.localeCompare(b, "en", { numeric: true });
   const head = ["number", "invariant", "checker", "source", "seeded bugs"];
   return blocks(
     "# Invariants",
     "They are grouped by the topic in which their [seeded bugs](docs/reference/seeded-bugs.md) are found. The numbers are those used in the source.",
-    sections.map(([topic, some]) => blocks(`## ${topic}`, table(head, some.map(({ cells }) => cells).sort(byNumber)))),
+    sections.map(([topic, some]) =>
+      blocks(`## ${topic}`, table(head, some.map(({ cells }) => cells).sort(byNumber))),
+    ),
   );
 }
 
 export function criterionBugTable(): string {
   const bugs = CRITERION_BUG_LISTS.flatMap((some) => Object.entries(some));
-  return table(["bug", "what it does"], bugs.map(([id, description]) => [code(id), description]));
+  return table(
+    ["bug", "what it does"],
+    bugs.map(([id, description]) => [code(id), description]),
+  );
 }
 
 export function exportTable(): string {
@@ -163,7 +180,12 @@ export function exportTable(): string {
 }
 
 export function labsPage(): string {
-  const labs = LABS.map(({ id, title, summary, stages }) => [title, code(`#/labs/${id}`), summary, stages.join("; ")]);
+  const labs = LABS.map(({ id, title, summary, stages }) => [
+    title,
+    code(`#/labs/${id}`),
+    summary,
+    stages.join("; "),
+  ]);
   const lessons = LESSONS.map(({ id, number, title, minutes, question }) => [
     `${number}. ${title.en}`,
     code(`#/?lesson=${id}`),

@@ -27,7 +27,9 @@ export function commentOf(node: ts.Node): string {
   const owner = ts.isVariableDeclaration(node) ? node.parent.parent : node;
   const before = owner.getSourceFile().text.slice(owner.getFullStart(), owner.getStart());
   const [, comment] = /(\/\*\*(?:(?!\*\/).)*\*\/)\n?[ \t]*$/s.exec(before) ?? [];
-  return comment === undefined ? "" : commentText(comment).replace(/\s*@(limit|format|difference|reference) .*$/, "");
+  return comment === undefined
+    ? ""
+    : commentText(comment).replace(/\s*@(limit|format|difference|reference) .*$/, "");
 }
 
 function fileOf(statement: ts.ImportDeclaration | ts.ExportDeclaration): ts.SourceFile | undefined {
@@ -81,7 +83,9 @@ export function exportedNames(file: ts.SourceFile): string[] {
   return file.statements.flatMap((statement) => {
     if (ts.isExportDeclaration(statement)) {
       const names = statement.exportClause;
-      return names !== undefined && ts.isNamedExports(names) ? names.elements.map(({ name }) => name.text) : [];
+      return names !== undefined && ts.isNamedExports(names)
+        ? names.elements.map(({ name }) => name.text)
+        : [];
     }
     if (!statement.getText().startsWith("export ")) return [];
     return ownDeclarations(statement).flatMap(({ name }) => name?.getText() ?? []);
@@ -99,7 +103,10 @@ function objectsIn(node: ts.Node): (ts.TypeLiteralNode | ts.ObjectLiteralExpress
 export function membersOf(node: ts.Node | undefined): readonly ts.NamedDeclaration[] {
   if (node === undefined) return [];
   if (ts.isInterfaceDeclaration(node))
-    return [...(node.heritageClauses ?? []).flatMap(({ types }) => types.flatMap(membersOf)), ...node.members];
+    return [
+      ...(node.heritageClauses ?? []).flatMap(({ types }) => types.flatMap(membersOf)),
+      ...node.members,
+    ];
   if (ts.isTypeAliasDeclaration(node) || ts.isParenthesizedTypeNode(node)) return membersOf(node.type);
   if (ts.isIntersectionTypeNode(node)) return node.types.flatMap(membersOf);
   if (ts.isTypeLiteralNode(node)) return node.members;
@@ -127,7 +134,9 @@ export function compact(source: string): string {
 /** A nested list of members. Those of an inner object are listed if any of them has a comment. */
 export function memberList(members: readonly ts.NamedDeclaration[], indent = ""): string {
   const itemOf = (member: ts.NamedDeclaration): string => {
-    const inner = objectsIn(member).filter((object) => membersOf(object).some((one) => commentOf(one) !== ""));
+    const inner = objectsIn(member).filter((object) =>
+      membersOf(object).some((one) => commentOf(one) !== ""),
+    );
     const source = inner.reduce((text, object) => text.replace(object.getText(), "{…}"), member.getText());
     const head = ts.isTypeElement(member) ? compact(source) : (member.name?.getText() ?? "");
     const comment = oneLine(commentOf(member).replace(/@example.*/s, ""));

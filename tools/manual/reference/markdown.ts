@@ -37,7 +37,8 @@ export function groupsOf<T>(items: readonly T[], keyOf: (item: T) => string): [s
   return [...groupBy(items, keyOf)];
 }
 
-const CODE_OR_LINK = /(```.*?```|`[^`\n]*`)|\]\((?![a-z]+:|#)([^)\s]+)\)|(?<![[\w/])docs\/[\w/-]+\.md(?:#[\w-]+)?/gs;
+const CODE_OR_LINK =
+  /(```.*?```|`[^`\n]*`)|\]\((?![a-z]+:|#)([^)\s]+)\)|(?<![[\w/])docs\/[\w/-]+\.md(?:#[\w-]+)?/gs;
 
 /** Makes links relative to the reference's folder, and turns a bare `docs/page.md` into one. */
 export function withRelativeLinks(markdown: string): string {

@@ -10,7 +10,14 @@ import { moduleText } from "../../../src/elixir/terms/kinds.ts";
 import { ensure } from "../../../src/engine/base/index.ts";
 import { root } from "../../project.mjs";
 import { apiPage } from "./api.ts";
-import { criterionBugTable, exportTable, invariantsPage, labsPage, parametersPage, plansPage } from "./catalog.ts";
+import {
+  criterionBugTable,
+  exportTable,
+  invariantsPage,
+  labsPage,
+  parametersPage,
+  plansPage,
+} from "./catalog.ts";
 import { blocks, code, fenced, groupsOf, table, withRelativeLinks } from "./markdown.ts";
 import { sectionsOf, taggedComments } from "./tagged-comments.ts";
 
@@ -56,7 +63,8 @@ export async function referencePages(): Promise<Map<string, string>> {
   return new Map(
     Object.entries(pages).map(([name, { head, tables = {} }]) => {
       const sections = sectionsOf(comments, name);
-      for (const [title, rows] of Object.entries(tables)) sections.set(title, blocks(sections.get(title) ?? "", rows));
+      for (const [title, rows] of Object.entries(tables))
+        sections.set(title, blocks(sections.get(title) ?? "", rows));
       const rest = [...sections].map(([title, body]) => blocks(`## ${title}`, body));
       return [`${name}.md`, `${NOTICE}\n\n${withRelativeLinks(blocks(head, rest))}\n`];
     }),
@@ -73,7 +81,11 @@ async function cliPage(): Promise<string> {
   for (const { name, load } of [...FOR_USERS, ...FOR_CONTRIBUTORS]) {
     const { usage } = await load();
     const pages = [...new Set(usage.match(/docs\/[\w/-]+\.md(#[\w-]+)?/g))];
-    sections.push(`## mabeam ${name}`, fenced("text", usage), pages.length === 0 ? "" : `See ${pages.join(", ")}.`);
+    sections.push(
+      `## mabeam ${name}`,
+      fenced("text", usage),
+      pages.length === 0 ? "" : `See ${pages.join(", ")}.`,
+    );
   }
   return blocks(
     "# Command line",
@@ -92,7 +104,8 @@ async function elixirFunctionsPage(): Promise<string> {
   const { library } = await loadElixir();
   const rows = [...library.names].sort().flatMap((module) => {
     const { functions } = ensure(library.find(module), `the library lacks ${module}`);
-    if (/^elixir(_|$)/.test(module) || functions.has("__impl__/1") || INTERNAL.includes(moduleText(module))) return [];
+    if (/^elixir(_|$)/.test(module) || functions.has("__impl__/1") || INTERNAL.includes(moduleText(module)))
+      return [];
     const isHidden = (name: string): boolean =>
       name.startsWith("__") || (functions.has("__protocol__/1") && name.startsWith("impl_for"));
     const listed = [...functions.values()].filter(({ name, kind }) => !kind.endsWith("p") && !isHidden(name));

@@ -34,11 +34,15 @@ test("a limit has the value of its constant, in the unit of its name", () => {
       };`,
     "b.ts": "export const SECOND = 1_000_000;",
   };
-  expect(sectionsIn(files, "limits").Runs).toContain("| A wait. | 3 s |\n| A file. | 2 MiB |\n| Rows. | 10,000 |");
+  expect(sectionsIn(files, "limits").Runs).toContain(
+    "| A wait. | 3 s |\n| A file. | 2 MiB |\n| Rows. | 10,000 |",
+  );
 });
 
 test("a limit without a number, and a tag that is not last, are refused", () => {
-  expect(() => sectionsIn({ "a.ts": "/** A. @limit Runs */\nconst A = f();" }, "limits")).toThrow("numeric constant");
+  expect(() => sectionsIn({ "a.ts": "/** A. @limit Runs */\nconst A = f();" }, "limits")).toThrow(
+    "numeric constant",
+  );
   expect(() => sectionsIn({ "a.ts": "/**\n * @format A\n * Text.\n */" }, "formats")).toThrow("last line");
 });
 

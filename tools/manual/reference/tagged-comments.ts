@@ -1,7 +1,14 @@
 // The comments in src/ that end with a tag, which puts them on a page of the reference. See ../README.md.
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { commentText, declarationAfter, memberList, membersOf, numberOf, sourceFile } from "./declarations.ts";
+import {
+  commentText,
+  declarationAfter,
+  memberList,
+  membersOf,
+  numberOf,
+  sourceFile,
+} from "./declarations.ts";
 import { blocks, groupsOf, oneLine, table } from "./markdown.ts";
 
 export interface TaggedComment {
@@ -59,7 +66,8 @@ function bodyOf(page: string, comments: readonly TaggedComment[]): string {
   if (page === "limits") return table(["limit", "value"], comments.map(limitRow));
   if (page === "formats") return blocks(comments.map(withMembers));
   if (page !== "elixir-differences") return blocks(comments.map(({ text }) => text));
-  const itemOf = (text: string): string => (text.startsWith("- ") ? text : `- ${text.replace(/\n(?=.)/g, "\n  ")}`);
+  const itemOf = (text: string): string =>
+    text.startsWith("- ") ? text : `- ${text.replace(/\n(?=.)/g, "\n  ")}`;
   return comments.map(({ text }) => itemOf(text)).join("\n");
 }
 
@@ -87,7 +95,8 @@ const UNITS: Readonly<Record<string, Readonly<Record<string, number>>>> = {
 function quantity(value: number, name: string): string {
   const words = name.split(/_|(?<=[a-z])(?=[A-Z])/).map((word) => word.toLowerCase());
   const units = Object.entries(words.map((word) => UNITS[word]).find((known) => known !== undefined) ?? {});
-  const fits = ([unit, size]: [string, number]): boolean => value % size === 0 && (unit !== "days" || value > size);
+  const fits = ([unit, size]: [string, number]): boolean =>
+    value % size === 0 && (unit !== "days" || value > size);
   const [unit = "", size = 1] = units.find(fits) ?? units.at(-1) ?? [];
   return `${(value / size).toLocaleString("en-US")} ${unit}`.trim();
 }
