@@ -3,7 +3,7 @@
 import { outcomesOf } from "../analysis/run/input-outcomes.ts";
 import { reportOf } from "../api/run-report.ts";
 import { isElixirFile } from "../elixir/project/files.ts";
-import { err, ok, type Result } from "../engine/base/index.ts";
+import { err, ok, type Result, pluralize } from "../engine/base/index.ts";
 import { fileNameOf } from "../engine/world/attachments.ts";
 import { tryReading } from "../engine/world/console-errors.ts";
 import { withElapsedTime } from "../host/node/progress.ts";
@@ -200,7 +200,7 @@ async function executeSpread(plan: Plan, flags: ReadonlySet<string>): Promise<nu
     notes.push(
       "with --workers, only impossible actions are reported; use one worker to see how the others ended",
     );
-  const workers = `${choice.shards} worker${choice.shards === 1 ? "" : "s"}, ${rounds} windows`;
+  const workers = `${pluralize(choice.shards, "worker")}, ${rounds} windows`;
   const details = choice.why === undefined ? [workers] : [workers, choice.why];
   const name = runName(scenario.id, parameters);
   const text = {

@@ -3,7 +3,7 @@
  * cure. No step is promised: the story line shows those that have happened.
  */
 
-import { nodeName } from "../../engine/base/index.ts";
+import { nodeName, pluralize } from "../../engine/base/index.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import type { ActionSet } from "../../engine/world/faults/action-set.ts";
 import { type Action, describeAction } from "../../engine/world/input.ts";
@@ -137,7 +137,7 @@ function restarts(telling: Telling): Chapter | undefined {
   const others =
     more.length === 0
       ? ""
-      : `, and ${more.length} more ${more.length === 1 ? "restart" : "restarts"} followed`;
+      : `, and ${pluralize(more.length, "more restart")} followed`;
   return {
     steps: [{ label: `${id} restarted`, atUs: first.atUs, kind: "recovery" }],
     text: `On ${nodeName(first.node)}, ${id} was restarted ${after(telling, first)}${others}.`,

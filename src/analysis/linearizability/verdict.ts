@@ -1,6 +1,6 @@
 /** The result of a linearizability check, and its wording. */
 
-import { SECOND_US } from "../../engine/base/index.ts";
+import { SECOND_US, pluralize } from "../../engine/base/index.ts";
 import { type Completed, type Operation, operationText } from "./operation.ts";
 
 /**
@@ -59,7 +59,7 @@ export function verdictText(verdict: Verdict): string {
   switch (verdict.kind) {
     case "linearizable": {
       const { operations, keys } = verdict;
-      const where = keys === undefined ? "" : ` on ${keys} ${keys === 1 ? "key" : "keys"}`;
+      const where = keys === undefined ? "" : ` on ${pluralize(keys, "key")}`;
       return `linearizable: ${operations} operations${where}`;
     }
     case "violation":

@@ -6,6 +6,7 @@ import { histogramQuantile } from "./histogram-quantile.ts";
 import { distinct, LimitError, labelOf, RuleError, withLabels, withoutNames } from "./labels.ts";
 import { regexOf, replaceMatch } from "./regex.ts";
 import type { PrometheusVersion } from "./version.ts";
+import { pluralize } from "../../engine/base/index.ts";
 
 const OTHER_FUNCTIONS = ["absent", "histogram_quantile", "label_replace", "scalar", "vector", "time"];
 
@@ -42,7 +43,7 @@ export function call(
   const given = compileArguments();
   const count = ARGUMENT_COUNTS[name] ?? 1;
   if (given.length !== count)
-    throw new RuleError(`${name} takes ${count} argument${count === 1 ? "" : "s"}; got ${given.length}`);
+    throw new RuleError(`${name} takes ${pluralize(count, "argument")}; got ${given.length}`);
   const [first, second] = given;
   if (name === "time") return scalar((_evaluation, atMs) => atMs / 1_000);
   if (name === "label_replace") return labelReplace(given, version);

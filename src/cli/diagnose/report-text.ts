@@ -6,9 +6,10 @@ import {
   type FindingKind,
   type Metrics,
 } from "../../elixir/diagnosis/report.ts";
-import { counted, listed, percent } from "../../elixir/diagnosis/wording.ts";
+import { listed, percent } from "../../elixir/diagnosis/wording.ts";
 import type { Comparison } from "./baseline.ts";
 import type { ReportedFinding } from "./journals.ts";
+import { pluralize } from "../../engine/base/index.ts";
 
 const SERVERS_SHOWN = 10;
 
@@ -100,7 +101,7 @@ function handlerLines({ handlers }: Diagnosis): string[] {
       const places = waits.map((wait) => `${wait.call} at ${wait.file}:${wait.line}`);
       const lines = listed(reads.map(String));
       return [
-        `  ${server}: ${counted(clauses, "clause")} of handle_call/3`,
+        `  ${server}: ${pluralize(clauses, "clause")} of handle_call/3`,
         waits.length > 0 && `    blocks in ${listed(places)}`,
         reads.length > 0 && `    only reads its state, and could use a table, at ${file}:${lines}`,
       ];
@@ -120,7 +121,7 @@ function spawnLines({ spawns }: Diagnosis): string[] {
 }
 
 function outcome({ findings, failures }: Diagnosis, comparison: Comparison | undefined): string {
-  const count = findings.length === 0 ? "No findings" : counted(findings.length, "finding");
+  const count = findings.length === 0 ? "No findings" : pluralize(findings.length, "finding");
   const change = comparison && `: ${comparison.added.size} new, ${comparison.fixed.length} fixed`;
   return `${count}${change ?? ""}.${failures.length > 0 ? " The diagnosis is incomplete, because a run failed." : ""}`;
 }

@@ -3,6 +3,7 @@
 import type { Leftovers } from "../../elixir/diagnosis/report.ts";
 import { leftoversText } from "../../elixir/diagnosis/wording.ts";
 import type { LoggedOperation, UnsupportedUse } from "../../elixir/index.ts";
+import { pluralize } from "../../engine/base/index.ts";
 
 export interface Failure {
   readonly seed: number;
@@ -57,8 +58,6 @@ export interface SuiteReport {
 /** For each unsupported call. */
 const TESTS_SHOWN = 5;
 
-const counted = (count: number, word: string, plural = `${word}s`): string =>
-  `${count} ${count === 1 ? word : plural}`;
 
 export function countOf(results: readonly TestResult[], wanted: TestResult["status"]): number {
   return results.filter(({ status }) => status === wanted).length;
@@ -70,7 +69,7 @@ function operationLines({ operations, earlierOperations }: Failure): string[] {
   const [processWidth, placeWidth] = [widthOf("process"), widthOf("place")];
   return [
     "interleaving:",
-    ...(earlierOperations > 0 ? [`  … ${counted(earlierOperations, "earlier operation")}`] : []),
+    ...(earlierOperations > 0 ? [`  … ${pluralize(earlierOperations, "earlier operation")}`] : []),
     ...operations.map(
       ({ process, place, operation }) =>
         `  ${process.padEnd(processWidth)}  ${place.padEnd(placeWidth)}  ${operation}`,
@@ -86,7 +85,7 @@ export function failureLines({ file, line, runs }: TestResult, failure: Failure)
     ...failure.message.trimEnd().split("\n"),
     "",
     ...operationLines(failure),
-    `seed:      ${failure.seed}${runs > 1 ? ` (the ${counted(runs - 1, "seed")} before it passed)` : ""}`,
+    `seed:      ${failure.seed}${runs > 1 ? ` (the ${pluralize(runs - 1, "seed")} before it passed)` : ""}`,
     `reproduce: ${failure.reproduce}`,
     ...(failure.journal === undefined ? [] : [`journal:   ${failure.journal}`]),
   ];
@@ -140,8 +139,8 @@ function countsLine({ results, plurals }: SuiteReport): string {
   );
   const excluded = countOf(results, "excluded");
   const counts = [
-    ...types.map((one) => counted(chosen.filter(({ type }) => type === one).length, one, plurals.get(one))),
-    counted(countOf(results, "failed"), "failure"),
+    ...types.map((one) => pluralize(chosen.filter(({ type }) => type === one).length, one, plurals.get(one))),
+    pluralize(countOf(results, "failed"), "failure"),
     ...others.map((status) => `${countOf(results, status)} ${status}`),
   ];
   return counts.join(", ") + (excluded > 0 ? ` (${excluded} excluded)` : "");
@@ -167,15 +166,15 @@ export function summaryText(report: SuiteReport, wallMs: number): string {
     ),
     ...section(
       "Passed under fewer seeds, because each run is long (--budget STEPS allows more):",
-      results.flatMap((test) => (test.hasFewerSeeds ? `${nameOf(test)}: ${counted(test.runs, "seed")}` : [])),
+      results.flatMap((test) => (test.hasFewerSeeds ? `${nameOf(test)}: ${pluralize(test.runs, "seed")}` : [])),
     ),
   ];
   return [
     "",
     ...(sections.length > 0 ? [...sections, ""] : []),
-    `Finished in ${(wallMs / 1000).toFixed(1)} seconds (${counted(runs, "run")})`,
+    `Finished in ${(wallMs / 1000).toFixed(1)} seconds (${pluralize(runs, "run")})`,
     countsLine(report),
-    ...(notRun > 0 ? [`--max-failures was reached, so ${counted(notRun, "test")} did not run.`] : []),
+    ...(notRun > 0 ? [`--max-failures was reached, so ${pluralize(notRun, "test")} did not run.`] : []),
     ...(failures.some(({ journal }) => journal !== undefined)
       ? [
           "To see a journal, run mabeam serve and choose Share → Open a journal file.\nTo replay it: mabeam run --input JOURNAL --allow-code",

@@ -18,7 +18,8 @@ import { type SleepSeen, SleepWatcher, sleepFindings, sleepSeen } from "./sleeps
 import type { SourceFacts } from "./source-facts.ts";
 import { SupervisionWatcher, treeOf, type Verdict } from "./supervision.ts";
 import { startAccounts } from "./unsupervised.ts";
-import { counted, inMs, leftoversText, listed } from "./wording.ts";
+import { inMs, leftoversText, listed } from "./wording.ts";
+import { pluralize } from "../../engine/base/index.ts";
 
 /** In events; see `ObservedRun.work`. */
 const APPLICATION_WORK_MAX = 400_000;
@@ -207,7 +208,7 @@ function notesOnTests({ notPassed, cutOff }: Evidence): string[] {
     places.length === 0
       ? []
       : [
-          `no leaks or sleeps were observed in ${counted(places.length, "test")} ${why}: ${listed([...new Set(places)])}`,
+          `no leaks or sleeps were observed in ${pluralize(places.length, "test")} ${why}: ${listed([...new Set(places)])}`,
         ];
   return [
     ...noteOn(notPassed, "that did not pass (see mabeam test)"),

@@ -1,12 +1,10 @@
 /** Counts, lists and times in the sentences of a diagnosis. */
 
 import type { Leftovers } from "./report.ts";
+import { pluralize } from "../../engine/base/index.ts";
 
 const LISTED_MAX = 4;
 
-export function counted(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? "" : noun.endsWith("s") ? "es" : "s"}`;
-}
 
 export function listed(items: readonly string[]): string {
   const rest = items.length - LISTED_MAX;
@@ -20,8 +18,8 @@ export const percent = (share: number): string => `${Math.round(100 * share)}%`;
 export const inMs = (us: number): number => Math.round(us / 100) / 10;
 
 export function leftoversText({ processes, names, tables }: Leftovers): string {
-  const part = (noun: string, items: readonly string[]): string[] =>
-    items.length === 0 ? [] : [`${counted(items.length, noun)} (${listed([...new Set(items)])})`];
+  const part = (items: readonly string[], noun: string, plural?: string): string[] =>
+    items.length === 0 ? [] : [`${pluralize(items.length, noun, plural)} (${listed([...new Set(items)])})`];
   const unnamed = processes.filter((name) => !names.includes(name));
-  return listed([...part("named process", names), ...part("process", unnamed), ...part("table", tables)]);
+  return listed([...part(names, "named process", "named processes"), ...part(unnamed, "process", "processes"), ...part(tables, "table")]);
 }

@@ -27,3 +27,4 @@ export { retainShape } from "./retain-shape.ts";
 export { Ring } from "./ring.ts";
 export { tabSeparated } from "./spreadsheet-text.ts";
 export { SECOND_US } from "./time.ts";
+export { pluralize } from "./pluralize.ts";

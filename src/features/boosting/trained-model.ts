@@ -1,6 +1,6 @@
 /** The run's model for the ONNX and MLflow exports, and its trees for serving. */
 
-import { ok } from "../../engine/base/index.ts";
+import { ok, pluralize } from "../../engine/base/index.ts";
 import {
   type LearningTask,
   type ModelOffer,
@@ -93,7 +93,7 @@ export function boostedTreesSource(
   const offers = new WeakMap<Tree, ModelOffer<BoostedModel>>();
   const loaded = new WeakMap<BoostedModel, Predictor>();
   const offerOf = (model: BoostedModel): ModelOffer<BoostedModel> => ({
-    label: `${model.trees.length} ${model.trees.length === 1 ? "tree" : "trees"}, ${fingerprintOf(model)}`,
+    label: `${pluralize(model.trees.length, "tree")}, ${fingerprintOf(model)}`,
     score: validationScoreOf(task, treePredictor(frame, train, model)),
     artifact: model,
   });

@@ -7,6 +7,7 @@ import { FILE_LINE_NUMBERS } from "./file-line-numbers.ts";
 import { languageOf } from "./languages.ts";
 import { PYTHON_SUPPORT } from "./python-support.ts";
 import { typescriptSupport } from "./typescript-support.ts";
+import { pluralize } from "../../engine/base/index.ts";
 
 const ELIXIR_SUPPORT = [ELIXIR_LANGUAGE, FILE_LINE_NUMBERS];
 
@@ -29,5 +30,5 @@ export function useLanguage(fileName: string) {
 
 function typeStatus(errors: number | undefined): string {
   if (errors === undefined) return "The type checker could not be loaded.";
-  return errors === 0 ? "No type errors." : `${errors} type error${errors === 1 ? "" : "s"} (F8).`;
+  return errors === 0 ? "No type errors." : `${pluralize(errors, "type error")} (F8).`;
 }

@@ -5,6 +5,7 @@ import { formatCount, formatNumber } from "../widgets/format.ts";
 import { FoundRun } from "./found-run.tsx";
 import { ProgressRow } from "./progress-row.tsx";
 import { SeedSearchForm } from "./seed-search-form.tsx";
+import { counted } from "../widgets/words.ts";
 
 export function SeedSearchTab() {
   const hunt = useStore(experimentStore, (state) => state.hunt);
@@ -23,7 +24,7 @@ function SeedSearchOutcome({ hunt }: { readonly hunt: SeedSearchRun }) {
   const verdict = found === null ? nothingFound : `seed ${found.seed} fails`;
   const elsewhere = others === 0 ? "" : `, a different invariant was violated in ${formatCount(others)}`;
   const ending = status === "stopped" ? ", stopped" : "";
-  const text = `${formatCount(seeds)} ${seeds === 1 ? "seed" : "seeds"}, ${formatNumber(events, "events")}, ${verdict}${elsewhere}${ending}`;
+  const text = `${counted(seeds, "seed")}, ${formatNumber(events, "events")}, ${verdict}${elsewhere}${ending}`;
   const share = found === null ? seeds / request.count : 1;
   return (
     <>

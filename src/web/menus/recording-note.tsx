@@ -2,6 +2,7 @@
 import type { RecordingFacts } from "../../host/assigns/views.ts";
 import { useAssigns } from "../state/hooks.ts";
 import { Icon } from "../widgets/icon.tsx";
+import { pluralize } from "../../engine/base/index.ts";
 
 const BYTES_PER_MB = 1_048_576;
 const NO_DISK = {
@@ -36,6 +37,6 @@ function diskWords({ disk }: RecordingFacts): string {
 
 function memoryWords({ checkpoints, bytes, budgetBytes, thinned }: RecordingFacts): string {
   const size = `${(bytes / BYTES_PER_MB).toFixed(1)}\u00a0MB of ${Math.round(budgetBytes / BYTES_PER_MB)}\u00a0MB`;
-  const kept = `${checkpoints} ${checkpoints === 1 ? "checkpoint" : "checkpoints"}, ${size}`;
+  const kept = `${pluralize(checkpoints, "checkpoint")}, ${size}`;
   return thinned === 0 ? `${kept}.` : `${kept}; ${thinned} thinned out, so seeking to those times is slower.`;
 }

@@ -12,6 +12,7 @@ import {
   type VariableId,
   WORKLOAD,
 } from "./names.ts";
+import { pluralize } from "../../../engine/base/index.ts";
 
 export type PoolSizes = Readonly<Record<AgentType, number>>;
 export type Values = {
@@ -131,6 +132,6 @@ export function policyOf(state: WorkloadState, agent: string): RestartPolicy {
 export function describeValue(value: Value): string {
   if (typeof value === "string") return inWords(value);
   return Object.entries(value)
-    .map(([pool, size]) => `${size} ${pool}${size === 1 ? "" : "s"}`)
+    .map(([pool, size]) => pluralize(size, pool))
     .join(", ");
 }

@@ -2,6 +2,7 @@
 
 import type { RuleOf } from "../names.ts";
 import type { ComputeMarketData, ShownAuction } from "../view/assigns.ts";
+import { pluralize } from "../../../engine/base/index.ts";
 
 type Lines = readonly [name: string, rule: string];
 
@@ -23,12 +24,9 @@ export function ruleLines({ rule, isFree }: ShownAuction): Lines {
   return isFree ? ["Payments are turned off:", "the winners get their slots for nothing."] : RULE_TEXT[rule];
 }
 
-function counted(count: number, one: string, many: string): string {
-  return `${count} ${count === 1 ? one : many}`;
-}
 
 export function bundleText({ slots, data }: ShownAuction["supply"]): string {
-  return `${counted(slots, "slot", "slots")} and ${counted(data, "data batch", "data batches")}`;
+  return `${pluralize(slots, "slot")} and ${pluralize(data, "data batch", "data batches")}`;
 }
 
 export function auctionTitle({ shown, progress }: ComputeMarketData): string {
@@ -37,5 +35,5 @@ export function auctionTitle({ shown, progress }: ComputeMarketData): string {
     return `Auction ${shown.round} of ${progress.round}: the last that a false bid changed`;
   return shown.rule === "combinatorial"
     ? `Auction ${shown.round}: ${bundleText(shown.supply)}, in bundles`
-    : `Auction ${shown.round}: ${counted(shown.supply.slots, "training slot", "training slots")}, up to two for each agent`;
+    : `Auction ${shown.round}: ${pluralize(shown.supply.slots, "training slot")}, up to two for each agent`;
 }

@@ -8,6 +8,7 @@ import type { Enforcement, MechanismId } from "../names.ts";
 import { type IncentiveReading, otherAuctionNote } from "../readings/incentives.ts";
 import type { IncentivesData } from "../view/assigns.ts";
 import { MECHANISM_TEXT } from "./mechanism-text.ts";
+import { pluralize } from "../../../engine/base/index.ts";
 
 export interface Step {
   readonly label: string;
@@ -81,7 +82,7 @@ export function incentivesOutcome(data: IncentivesData): TopicOutcome {
     };
   }
   const paying = (tallies: typeof on): string =>
-    `${tallies.filter(isAhead).length} of ${tallies.length} ${tallies.length === 1 ? "case" : "cases"}`;
+    `${tallies.filter(isAhead).length} of ${pluralize(tallies.length, "case")}`;
   const parts = [
     ...(on.length > 0 ? [`${paying(on)} with the mechanism on`] : []),
     ...(off.length > 0 ? [`${paying(off)} with the mechanism off`] : []),

@@ -6,6 +6,7 @@ import type { Column } from "../../../web/parts/table.tsx";
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
 import { formatCount } from "../../../web/widgets/format.ts";
 import type { Progress } from "../view/assigns.ts";
+import { pluralize } from "../../../engine/base/index.ts";
 
 type Titles = Readonly<Record<string, string>>;
 
@@ -29,7 +30,7 @@ export function twoDigits(value: number): string {
 export function progressStat({ round, bidders, stalledS }: Progress): Stat {
   const stat = { label: "Rounds settled", value: formatCount(round) };
   if (stalledS !== null) return { ...stat, detail: `Stalled: no round for ${stalledS} s`, tone: "bad" };
-  return { ...stat, detail: `${bidders} ${bidders === 1 ? "agent" : "agents"} bid in the last` };
+  return { ...stat, detail: `${pluralize(bidders, "agent")} bid in the last` };
 }
 
 export function titledChoice(name: string, label: string, titles: Titles): Field {

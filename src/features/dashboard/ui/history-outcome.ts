@@ -2,7 +2,7 @@
 
 import type { StoredHistory } from "../../../platform/cluster/index.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
-import { formatCount } from "../../../web/widgets/format.ts";
+import { counted } from "../../../web/widgets/words.ts";
 
 /** `untilS` is null when all events are replayed. */
 export function historyOutcome(
@@ -14,7 +14,7 @@ export function historyOutcome(
       tone: "pending",
       text: `No store has an event${untilS === null ? "" : ` from before ${untilS} s`}.`,
     };
-  const replayed = `${formatCount(events)} stored ${events === 1 ? "event" : "events"}`;
+  const replayed = counted(events, "stored event");
   if (untilS !== null)
     return { tone: "neutral", text: `The state at ${untilS} s, rebuilt from ${replayed}.` };
   const lost =

@@ -4,6 +4,7 @@ import type { TopicOutcome } from "../../../web/picture/topic.tsx";
 import type { Safeguard } from "../model/names.ts";
 import type { HoldReading, RoundReading } from "../readings.ts";
 import type { PrimitivesData } from "../view/primitives-view.ts";
+import { pluralize } from "../../../engine/base/index.ts";
 
 /** How far back the pictures and the sentences look. */
 export const WINDOW_US = 14_000_000;
@@ -15,9 +16,6 @@ export interface Verdict extends TopicOutcome {
   readonly brief: string;
 }
 
-function counted(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? "" : "s"}`;
-}
 
 /** Null for a holder that has died. */
 export function endOf(
@@ -67,7 +65,7 @@ function lockVerdict(data: PrimitivesData): Verdict {
   return {
     tone: "neutral",
     brief: `model ${published.round} published`,
-    text: `The agents take turns to publish their average under a lock: ${counted(writeCounts.published, "model")} so far, in order${writeCounts.overwrote > 0 ? ` except for ${writeCounts.overwrote}` : ""}.`,
+    text: `The agents take turns to publish their average under a lock: ${pluralize(writeCounts.published, "model")} so far, in order${writeCounts.overwrote > 0 ? ` except for ${writeCounts.overwrote}` : ""}.`,
   };
 }
 
@@ -101,12 +99,12 @@ function barrierVerdict({ rounds, roundCounts, nowUs }: PrimitivesData): Verdict
       : {
           tone: "good",
           brief: "rounds went on",
-          text: `${cause} The others went on: ${counted(since, "round")} so far.`,
+          text: `${cause} The others went on: ${pluralize(since, "round")} so far.`,
         };
   }
   const waits = over.findLast((round) => round.waits !== null)?.waits;
   const cost = waits ? ` Waiting cost them ${waits.forSlowestMs} ms in all.` : "";
-  const brief = `${counted(roundCounts.averaged, "round")} in step`;
+  const brief = `${pluralize(roundCounts.averaged, "round")} in step`;
   return {
     tone: "neutral",
     brief,
@@ -142,7 +140,7 @@ function budgetVerdict({ budget: { limit, spent }, budgetLeft, nodes }: Primitiv
     return {
       tone: "bad",
       brief: `overspent by ${overspent}`,
-      text: `Without escrow, each node trusted its stale copy of the counter. Together they overspent by ${counted(overspent, "task")}.`,
+      text: `Without escrow, each node trusted its stale copy of the counter. Together they overspent by ${pluralize(overspent, "task")}.`,
     };
   const cut = nodes.find(({ status }) => status === "cut off");
   if (cut !== undefined)

@@ -7,6 +7,7 @@ import type { ComparisonJob, ComparisonRow } from "../compare.ts";
 import { manifest } from "../manifest.ts";
 import type { CoordinationData } from "../view/assigns.ts";
 import { orderWith, setupKey } from "./current-run.ts";
+import { pluralize } from "../../../engine/base/index.ts";
 
 const SECONDS = { min: 12, afterLastInput: 5, max: 120 };
 
@@ -38,7 +39,7 @@ export async function compareProtocols({
   const seconds = Math.min(SECONDS.max, Math.max(SECONDS.min, lastInputS + SECONDS.afterLastInput));
   const { scenario, seed, parameters } = order;
   const repeated = inputs.filter(({ atUs }) => atUs < seconds * 1_000_000).length;
-  const text = `Seed ${seed}, first ${seconds} s, ${repeated} ${repeated === 1 ? "input" : "inputs"} of yours. One seed is one sample.`;
+  const text = `Seed ${seed}, first ${seconds} s, ${pluralize(repeated, "input")} of yours. One seed is one sample.`;
   const setup = setupKey(run, inputs, seconds);
   subjectStore.setState({ subject: { setup, seconds, text, metric } });
   batch.store.setState({ results: {} });

@@ -5,6 +5,7 @@ import { PROTOCOL_ENGINE, verdictByQuorum } from "../../../platform/mabeam/proto
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
 import type { ShownLie, ShownProposal } from "../view/assigns.ts";
 import { verdictOf } from "./tally.ts";
+import { pluralize } from "../../../engine/base/index.ts";
 
 export const LIE_TEXT: Readonly<Record<ShownLie["lie"], string>> = {
   forge: "forged ballots",
@@ -23,7 +24,7 @@ export function realFor({ real }: ShownLie): number {
 export function refusersText({ refusers }: ShownLie): string {
   if (refusers.includes(PROTOCOL_ENGINE)) return "the engine";
   const replicas = refusers.filter((refuser) => refuser !== RAFT_LOG).length;
-  return replicas === 0 ? "the Raft log" : `${replicas} ${replicas === 1 ? "replica" : "replicas"}`;
+  return replicas === 0 ? "the Raft log" : pluralize(replicas, "replica");
 }
 
 /** Whether the verdict is the one that the coordinator wanted, against the real ballots. */

@@ -2,6 +2,7 @@
 
 import type { SessionReading } from "../../../platform/cluster/index.ts";
 import type { Highlight } from "./assigns.ts";
+import { pluralize } from "../../../engine/base/index.ts";
 
 const HIGHLIGHTS_MAX = 4;
 /** Less than anybody waits for a representative, and more than delegating down all levels takes. */
@@ -29,7 +30,7 @@ export function highlightsOf(
     if (successors > 0)
       return {
         number,
-        text: `${successors} ${successors === 1 ? "representative" : "representatives"} replaced`,
+        text: `${pluralize(successors, "representative")} replaced`,
       };
     return votes.length > before ? { number, text: `voters grew from ${before} to ${votes.length}` } : [];
   });

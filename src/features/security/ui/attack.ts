@@ -5,6 +5,7 @@ import type { TopicOutcome } from "../../../web/picture/topic.tsx";
 import { FORGER } from "../model/names.ts";
 import type { ForgeryReading } from "../readings.ts";
 import type { SecurityData } from "../view/security-view.ts";
+import { pluralize } from "../../../engine/base/index.ts";
 
 /**
  * Together they make training diverge, also that of a model which is good already; a high rate alone speeds up a young one.
@@ -73,7 +74,7 @@ export function outcomeOf(data: SecurityData): TopicOutcome {
         : `and the proposal is ${attack.outcome}`;
     return {
       tone: "bad",
-      text: `With signatures off, ${attack.forgedCounted} forged ${attack.forgedCounted === 1 ? "ballot" : "ballots"} counted ${result}.`,
+      text: `With signatures off, ${pluralize(attack.forgedCounted, "forged ballot")} counted ${result}.`,
     };
   }
   const hasPassed = lastAttack(data, "off")?.outcome === "accepted";
@@ -84,7 +85,7 @@ export function outcomeOf(data: SecurityData): TopicOutcome {
           tone: "neutral",
           text: "Every ballot is signed by its agent, and the guard checks the signature before the vote counts.",
         };
-  const denied = `The guard denied ${attack.forgedDenied} forged ${attack.forgedDenied === 1 ? "ballot" : "ballots"} for a wrong signature`;
+  const denied = `The guard denied ${pluralize(attack.forgedDenied, "forged ballot")} for a wrong signature`;
   if (attack.outcome === "open") return { tone: "pending", text: `${denied}; the agents are still voting.` };
   if (hasPassed)
     return { tone: "warning", text: `${denied}, but that does not undo the earlier forged vote.` };

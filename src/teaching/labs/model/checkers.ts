@@ -14,17 +14,17 @@ const OBSERVATIONS_MAX = 5_000;
 const WAITING_SIGNALS_MAX = 50_000;
 const PROCESSES_MAX = 10_000;
 
-const counted = (count: number): string => String(count).replace(/\B(?=(\d{3})+$)/g, ",");
+const withCommas = (count: number): string => String(count).replace(/\B(?=(\d{3})+$)/g, ",");
 
 function whyOverLimit(world: WorldView, node: Node, events: number, log: LabLog): string | undefined {
   if (events > EVENTS_MAX)
-    return `The run took more than ${counted(EVENTS_MAX)} events, so something loops or sends without pause.`;
+    return `The run took more than ${withCommas(EVENTS_MAX)} events, so something loops or sends without pause.`;
   if (log.length > OBSERVATIONS_MAX)
-    return `The lab observed more than ${counted(OBSERVATIONS_MAX)} requests and replies, so something sends without pause.`;
+    return `The lab observed more than ${withCommas(OBSERVATIONS_MAX)} requests and replies, so something sends without pause.`;
   if (node.processCount > PROCESSES_MAX)
-    return `${node.name} runs more than ${counted(PROCESSES_MAX)} processes.`;
+    return `${node.name} runs more than ${withCommas(PROCESSES_MAX)} processes.`;
   const flooded = world.nodes.find(({ inbound }) => inbound.size > WAITING_SIGNALS_MAX);
-  return flooded && `More than ${counted(WAITING_SIGNALS_MAX)} messages are on their way to ${flooded.name}.`;
+  return flooded && `More than ${withCommas(WAITING_SIGNALS_MAX)} messages are on their way to ${flooded.name}.`;
 }
 
 function watchRuns(world: WorldView, log: LabLog): RunningChecker {

@@ -3,9 +3,9 @@ import type { EventRow } from "../../../host/assigns/views.ts";
 import { Button } from "../../widgets/button.tsx";
 import { DataGrid } from "../../widgets/data-grid.tsx";
 import { EmptyState } from "../../widgets/empty-state.tsx";
-import { formatCount } from "../../widgets/format.ts";
 import { NARROW_COLUMNS, PLAIN_COLUMNS, TIGHT_COLUMNS, WIDE_COLUMNS } from "./event-columns.tsx";
 import type { Log } from "./use-log.ts";
+import { counted } from "../../widgets/words.ts";
 
 const ROW_PX = 28;
 const ROW_NARROW_PX = 48;
@@ -72,7 +72,7 @@ function FollowBar({ log }: { readonly log: Log }) {
 
 function newerText(newer: number): string {
   if (newer === 0) return "Log paused.";
-  return `${formatCount(newer)} newer ${newer === 1 ? "event" : "events"}. Log paused.`;
+  return `${counted(newer, "newer event")}. Log paused.`;
 }
 
 function NoEvents({ filtered, onClear }: { readonly filtered: boolean; readonly onClear: () => void }) {

@@ -8,13 +8,14 @@ import {
 } from "../../../host/assigns/views.ts";
 import { formatTime } from "../../widgets/format.ts";
 import { counting, countsUntilUs } from "./budget-window.ts";
+import { pluralize } from "../../../engine/base/index.ts";
 
 /** Restart intensity in full: "2 of 3 restarts used within 5 s, one left". */
 export function budgetWords({ used, max, periodS }: RestartBudget): string {
   const left = max - used;
   const rest =
     left > 1 ? `${left} left` : left === 1 ? "one left" : "none left: the next exit stops this supervisor";
-  return `${used} of ${max} ${max === 1 ? "restart" : "restarts"} used within ${periodS} s, ${rest}`;
+  return `${used} of ${pluralize(max, "restart")} used within ${periodS} s, ${rest}`;
 }
 
 /** What the next restart would mean, and when the budget recovers. */
@@ -91,7 +92,7 @@ export function autoShutdownHint(mode: string): string {
 
 /** "3 restarts", "1 restart", "no restarts". */
 export function restartsWords(restarts: number): string {
-  return restarts === 0 ? "no restarts" : `${restarts} ${restarts === 1 ? "restart" : "restarts"}`;
+  return restarts === 0 ? "no restarts" : pluralize(restarts, "restart");
 }
 
 /** The restart count, and how many of the latest restarts followed the process's own exit or another's. */

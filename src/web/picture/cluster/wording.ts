@@ -6,6 +6,7 @@ import type {
   PictureNode,
 } from "../../../analysis/cluster/picture-data.ts";
 import type { Tone } from "../tone.ts";
+import { pluralize } from "../../../engine/base/index.ts";
 
 export interface Note {
   readonly text: string;
@@ -94,7 +95,7 @@ export function notesOn(data: ClusterPictureData, index: number): readonly Note[
             note("warning", `${namesText(unhealthy)} unhealthy`, "unhealthy"),
           about(arrived, "accent", "moved here", "moved in"),
           about(restarted, "accent", "restarted", "restarted"),
-          orphans > 0 && note("warning", `${orphans} orphan process${orphans === 1 ? "" : "es"}`, "orphans"),
+          orphans > 0 && note("warning", pluralize(orphans, "orphan process", "orphan processes"), "orphans"),
         ];
   return [...notes, title !== null && note("neutral", title)].filter((one) => one !== false);
 }

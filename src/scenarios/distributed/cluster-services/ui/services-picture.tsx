@@ -10,6 +10,7 @@ import { Box, Label } from "../../../../web/picture/shapes.tsx";
 import type { Tone } from "../../../../web/picture/tone.ts";
 import type { ClusterAssigns, ClusterNode } from "../view/cluster-assigns.ts";
 import { doubtersOf } from "../view/cluster-messages.ts";
+import { pluralize } from "../../../../engine/base/index.ts";
 
 interface Line {
   readonly text: string;
@@ -86,7 +87,7 @@ function linesOf({ jobs, sections }: ClusterAssigns, node: ClusterNode): readonl
     }),
   );
   const remarks = [
-    doubters.length > 0 && `suspected by ${doubters.length} ${doubters.length === 1 ? "node" : "nodes"}`,
+    doubters.length > 0 && `suspected by ${pluralize(doubters.length, "node")}`,
     node.hasLease === false && node.status === "up" && "no lease, so no jobs",
   ];
   return [

@@ -4,6 +4,7 @@ import type { Action, InputRecord } from "../../../../engine/world/input.ts";
 import { quorumSize, toleratedFaults } from "../../../../platform/mabeam/pbft/index.ts";
 import type { ReplicaBehaviour } from "../model/names.ts";
 import type { PbftAssigns, ReplicaRow } from "../view/pbft-view.ts";
+import { pluralize } from "../../../../engine/base/index.ts";
 
 export interface Change {
   readonly label: string;
@@ -60,7 +61,7 @@ export function primaryChange(assigns: PbftAssigns): Change {
 export function faultyText(rows: readonly ReplicaRow[]): string {
   const lies = ({ behaviour }: ReplicaRow): boolean => behaviour !== "silent" && behaviour !== "delayed";
   const kind = rows.length > 0 && rows.every(lies) ? "liar" : "faulty replica";
-  return `${rows.length} ${kind}${rows.length === 1 ? "" : "s"}`;
+  return pluralize(rows.length, kind);
 }
 
 export function changeOf(row: ReplicaRow): Change {

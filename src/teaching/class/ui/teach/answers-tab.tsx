@@ -7,6 +7,7 @@ import { type Bench, benchStore } from "./bench-store.ts";
 import { ClassTable } from "./class-table.tsx";
 import { sheetOf } from "./draft.ts";
 import { Histogram } from "./histogram.tsx";
+import { pluralize } from "../../../../engine/base/index.ts";
 
 export function AnswersTab() {
   const bench = useStore(benchStore);
@@ -61,7 +62,7 @@ function Results({ sheet, list, isEmpty }: Found & { readonly isEmpty: boolean }
   return (
     <>
       <p role="status" className="bench-count">
-        {`${sheet.title || "Questions"}: ${students.length} ${students.length === 1 ? "code" : "codes"} read`}
+        {`${sheet.title || "Questions"}: ${pluralize(students.length, "code")} read`}
         {repeated === 0 ? "" : `, ${repeated} sent twice`}
         {misread.length === 0 ? "." : `, ${misread.length} unreadable:`}
       </p>

@@ -5,6 +5,7 @@ import { runStore } from "../../../../web/state/hooks.ts";
 import { addressOfHash } from "../../../../web/state/run-spec.ts";
 import { Button } from "../../../../web/widgets/button.tsx";
 import { benchStore, type EarlierDraft, forgetDraft, replaceDraft } from "./bench-store.ts";
+import { pluralize } from "../../../../engine/base/index.ts";
 
 export function EarlierDrafts() {
   const session = useSession();
@@ -21,7 +22,7 @@ export function EarlierDrafts() {
       <h3>Earlier drafts</h3>
       {drafts.map((earlier) => {
         const { title, questions } = earlier.draft;
-        const name = `${title || "Untitled"} (${questions.length} ${questions.length === 1 ? "question" : "questions"})`;
+        const name = `${title || "Untitled"} (${pluralize(questions.length, "question")})`;
         return (
           // biome-ignore lint/a11y/useSemanticElements: a fieldset cannot be a flex row with its legend.
           <div key={JSON.stringify(earlier)} className="bench-row" role="group" aria-label={name}>
