@@ -6,10 +6,10 @@ import {
   type FindingKind,
   type Metrics,
 } from "../../elixir/diagnosis/report.ts";
-import { listed, percent } from "../../elixir/diagnosis/wording.ts";
+import { listed } from "../../elixir/diagnosis/wording.ts";
 import type { Comparison } from "./baseline.ts";
 import type { ReportedFinding } from "./journals.ts";
-import { pluralize } from "../../engine/base/index.ts";
+import { pluralize, percentText } from "../../engine/base/index.ts";
 
 const SERVERS_SHOWN = 10;
 
@@ -24,7 +24,7 @@ const TITLES: Readonly<Record<FindingKind, string>> = {
 type Figures = Partial<Record<keyof Metrics, number | null>>;
 
 const shareText = (share: number | null | undefined, detail: string): string =>
-  share === null || share === undefined ? "none" : `${percent(share)} (${detail})`;
+  share === null || share === undefined ? "none" : `${percentText(share)} (${detail})`;
 
 const METRICS: readonly (readonly [title: string, text: (figures: Figures) => string])[] = [
   [

@@ -10,8 +10,8 @@ import type { ObservedRun, Watcher } from "./observed-run.ts";
 import { nameOf, type ProcessRecord, pidOf } from "./process-log.ts";
 import type { Moment, ServerLoad } from "./report.ts";
 import type { SourceFacts } from "./source-facts.ts";
-import { inMs, percent } from "./wording.ts";
-import { pluralize } from "../../engine/base/index.ts";
+import { inMs } from "./wording.ts";
+import { pluralize, percentText } from "../../engine/base/index.ts";
 
 /** The pauses of a schedule are shorter. */
 const BLOCK_MIN_US = 1000;
@@ -209,7 +209,7 @@ function findingOf(load: ServerLoad, subject: string, doesBlock: boolean): Draft
       ? `${name} holds up ${pluralize(callers, "caller")}: up to ${pluralize(queueMax, "message")} in its queue, where a call waits ${load.waitMeanMs} ms on average and ${load.waitMaxMs} ms at most.`
       : `${name} falls behind: it handled ${pluralize(casts, "cast")}, with up to ${queueMax} in its queue.`,
     doesBlock &&
-      `It blocks here inside a handler, ${percent(load.busyShare)} of the time${load.blockingCalls > 0 ? ` (${load.blockingCalls} of ${pluralize(calls, "call")})` : ""}.`,
+      `It blocks here inside a handler, ${percentText(load.busyShare)} of the time${load.blockingCalls > 0 ? ` (${load.blockingCalls} of ${pluralize(calls, "call")})` : ""}.`,
     hasReads && `${reads} of ${pluralize(calls, "call")} only read its state, and could use a table.`,
   ];
   const remedies = [

@@ -12,7 +12,6 @@ export function listed(items: readonly string[]): string {
   return shown.length < 2 ? shown.join("") : `${shown.slice(0, -1).join(", ")} and ${shown.at(-1)}`;
 }
 
-export const percent = (share: number): string => `${Math.round(100 * share)}%`;
 
 /** To a tenth of a millisecond. */
 export const inMs = (us: number): number => Math.round(us / 100) / 10;

@@ -14,6 +14,7 @@ import {
   type SessionResult,
 } from "./model/session.ts";
 import { type Manager, sessionsIn } from "./model/session-server.ts";
+import { percentText } from "../../engine/base/index.ts";
 
 /** A module that only carries the `SessionData`, so that observers find it among a node's code. */
 export const SESSION_DATA = "ml_session_data";
@@ -114,7 +115,7 @@ function verdictOf(result: SessionResult, { check }: SessionData): Verdict {
   );
   const disagreement = "disagreement" in result ? result.disagreement : null;
   const disputed =
-    disagreement === null ? "" : `; they disagree on ${Math.round(100 * disagreement)}% of the rows`;
+    disagreement === null ? "" : `; they disagree on ${percentText(disagreement)} of the rows`;
   return {
     answer: "winner" in result ? `${result.winner}: ${own}` : `${own} together`,
     check: `on ${check.rows} held-out rows the average ${MEMBER_NOUNS[result.kind]} scores ${average} and the best ${best}${disputed}`,

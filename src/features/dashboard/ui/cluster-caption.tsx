@@ -2,20 +2,11 @@
 import type { ReactNode } from "react";
 import type { PictureClients } from "../../../analysis/cluster/picture-data.ts";
 import type { DriftedDigit, TrialData, TuningData, VoteData } from "../../../analysis/cluster/tuning-data.ts";
-import {
-  changeText,
-  comparisonOf,
-  isAccepted,
-  isForced,
-  isKept,
-  nodeList,
-  percentOf,
-  tallyOf,
-  valueText,
-} from "../../../web/picture/cluster/decision-words.ts";
+import { changeText, comparisonOf, isAccepted, isForced, isKept, nodeList, tallyOf, valueText } from "../../../web/picture/cluster/decision-words.ts";
 import type { Told } from "../../../web/picture/cluster/overview-story.ts";
 import { SCORE_TOLERANCE, voteShown } from "../../../web/picture/cluster/tuning-marks.ts";
 import { Digit } from "./digit.tsx";
+import { percentText } from "../../../engine/base/index.ts";
 import "./cluster-caption.css";
 
 interface CaptionProps {
@@ -71,7 +62,7 @@ function Handwriting({ digits, servedScore, usualScore = 0 }: HandwritingProps):
       {row("after")}
       {servedScore === null ? null : (
         <span className="cluster-served" data-tone={isLow ? "bad" : "neutral"}>
-          {isLow ? "old model, still served:" : "served model:"} <b>{percentOf(servedScore)} right</b>
+          {isLow ? "old model, still served:" : "served model:"} <b>{percentText(servedScore)} right</b>
         </span>
       )}
     </p>

@@ -22,6 +22,7 @@ import type { EdgeParameters } from "../feature.ts";
 import type { DeviceRow, DevicesData } from "../view/devices-view.ts";
 import { nextStep, outcomeOf } from "./devices.ts";
 import { DevicesPicture } from "./devices-picture.tsx";
+import { percentText } from "../../../engine/base/index.ts";
 
 const BUDGETS: readonly string[] = [
   "memoryKilobytes",
@@ -48,7 +49,7 @@ const COLUMNS: readonly Column<DeviceRow>[] = [
   {
     title: "Battery",
     value: (row) => row.battery,
-    render: (row) => `${Math.round(row.battery * 100)}%`,
+    render: (row) => percentText(row.battery),
     numeric: true,
     widthPx: 80,
   },

@@ -1,6 +1,7 @@
 /** What the pictures and the outcome sentence both derive from a vote. */
 
 import type { ShownProposal, Voter } from "../view/assigns.ts";
+import { percentText } from "../../../engine/base/index.ts";
 
 export type Verdict = "accepted" | "rejected" | "undecided";
 
@@ -124,5 +125,5 @@ export function wholePercents(shares: readonly Share[]): readonly number[] {
 /** Just beside 50% a whole number would contradict the verdict. */
 export function percent(share: number): string {
   const isClose = share !== 0.5 && Math.abs(share - 0.5) < 0.005;
-  return `${isClose ? (100 * share).toFixed(1) : Math.round(100 * share)}%`;
+  return percentText(share, isClose ? 1 : 0);
 }

@@ -5,6 +5,7 @@ import { Icon } from "../../../web/widgets/icon.tsx";
 import { STAGE_TITLES } from "../phases.ts";
 import type { Cell, CriterionRow, Measurement } from "../view/assigns.ts";
 import { scaleOf } from "./criterion-scale.ts";
+import { percentText } from "../../../engine/base/index.ts";
 import "./criteria-chart.css";
 
 interface ChartProps {
@@ -64,7 +65,7 @@ function shortValue(value: number | null, unit: string): string {
   return value >= 1_000 ? formatNumber(value / 1_000, "s") : formatNumber(value, "ms");
 }
 
-const percent = (share: number): string => `${(100 * share).toFixed(1)}%`;
+const percent = (share: number): string => percentText(share, 1);
 
 function Row({
   row,

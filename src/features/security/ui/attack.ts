@@ -5,7 +5,7 @@ import type { TopicOutcome } from "../../../web/picture/topic.tsx";
 import { FORGER } from "../model/names.ts";
 import type { ForgeryReading } from "../readings.ts";
 import type { SecurityData } from "../view/security-view.ts";
-import { pluralize } from "../../../engine/base/index.ts";
+import { pluralize, percentText } from "../../../engine/base/index.ts";
 
 /**
  * Together they make training diverge, also that of a model which is good already; a high rate alone speeds up a young one.
@@ -47,7 +47,7 @@ export function nextStep(data: SecurityData): {
 }
 
 export function formatScore(score: number, isRegression: boolean): string {
-  return isRegression ? score.toFixed(2) : `${Math.round(100 * score)}%`;
+  return isRegression ? score.toFixed(2) : percentText(score);
 }
 
 function damageOf({ history: { forgery, agents }, isRegression }: SecurityData): string {

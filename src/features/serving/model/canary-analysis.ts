@@ -2,6 +2,7 @@
 
 import type { CanaryTest, Track } from "./names.ts";
 import { isTruncated, testSequentially } from "./sequential-test.ts";
+import { percentText } from "../../../engine/base/index.ts";
 
 export type Tally = {
   readonly requests: number;
@@ -108,6 +109,6 @@ function compare({ stable, canary }: Tallies, { title, meanOf, countOf }: Measur
   return {
     excess: own - base,
     margin: STANDARD_ERRORS * Math.sqrt(variance),
-    reason: `${title} ${Math.round(100 * own)}% (canary) against ${Math.round(100 * base)}% (stable)`,
+    reason: `${title} ${percentText(own)} (canary) against ${percentText(base)} (stable)`,
   };
 }

@@ -1,12 +1,12 @@
 /** The roadmap's metrics of a diagnosis, as headline figures. */
 
 import type { Metrics } from "../../../elixir/diagnosis/report.ts";
-import { percent } from "../../../elixir/diagnosis/wording.ts";
 import type { Stat } from "../../parts/stat-cards.tsx";
 import { formatCount } from "../../widgets/format.ts";
 import { counted } from "../../widgets/words.ts";
+import { percentText } from "../../../engine/base/index.ts";
 
-const share = (part: number | null): string => (part === null ? "none" : percent(part));
+const share = (part: number | null): string => (part === null ? "none" : percentText(part));
 
 export function metricCards(metrics: Metrics): readonly Stat[] {
   const { supervisedProcesses: supervised, unsupervisedProcesses: unsupervised, leaks, sleeps } = metrics;

@@ -6,19 +6,8 @@
 import type { PictureClients } from "../../../analysis/cluster/picture-data.ts";
 import type { StoryStep } from "../../../analysis/cluster/story-steps.ts";
 import type { Episode, Moment, VoteData } from "../../../analysis/cluster/tuning-data.ts";
-import {
-  comparisonOf,
-  isAccepted,
-  isForced,
-  isKept,
-  nodeList,
-  percentOf,
-  rateText,
-  surgeOf,
-  tallyOf,
-  valueText,
-  verdictText,
-} from "./decision-words.ts";
+import { comparisonOf, isAccepted, isForced, isKept, nodeList, rateText, surgeOf, tallyOf, valueText, verdictText } from "./decision-words.ts";
+import { percentText } from "../../../engine/base/index.ts";
 
 const VALUES_LISTED = 4;
 
@@ -48,7 +37,7 @@ export function decisionSteps(episode: Episode, clients: PictureClients | undefi
       ? result(vote)
       : step("result", "recovery", dip.recovered, [
           "Accuracy back",
-          `${dip.recovered ? "to" : "now"} ${percentOf(dip.now)}`,
+          `${dip.recovered ? "to" : "now"} ${percentText(dip.now)}`,
         ]),
   ];
 }
@@ -60,7 +49,7 @@ function opening(
   if (dip?.fell)
     return step("missed", "fault", dip.fell, [
       "Accuracy fell",
-      `${percentOf(dip.before)} → ${percentOf(dip.lowest)}`,
+      `${percentText(dip.before)} → ${percentText(dip.lowest)}`,
     ]);
   if (cue === null) {
     if (missed !== null) return step("missed", "fault", missed, ["Objective missed"]);

@@ -5,17 +5,8 @@ import { nodesText } from "../../../analysis/cluster/story-steps.ts";
 import type { Episode, TrialData, VoteData } from "../../../analysis/cluster/tuning-data.ts";
 import { formatCount } from "../../widgets/format.ts";
 import { decisionSteps } from "./decision-steps.ts";
-import {
-  changeText,
-  comparisonOf,
-  isAccepted,
-  isForced,
-  isKept,
-  percentOf,
-  tallyOf,
-  valueText,
-  verdictText,
-} from "./decision-words.ts";
+import { changeText, comparisonOf, isAccepted, isForced, isKept, tallyOf, valueText, verdictText } from "./decision-words.ts";
+import { percentText } from "../../../engine/base/index.ts";
 
 export interface Situation {
   readonly nowUs: number;
@@ -81,8 +72,8 @@ function causeText({ cue, missed, dip, vote }: Episode, { clients }: Situation):
     const change =
       cue.kind === "change_handwriting" ? "The digits now slant" : "The digits are upright again";
     if (dip?.fell == null) return `${change}.`;
-    const back = dip.recovered === null ? "" : `. Training brought it back to ${percentOf(dip.now)}`;
-    return `${change}, so accuracy fell from ${percentOf(dip.before)} to ${percentOf(dip.lowest)}${back}.`;
+    const back = dip.recovered === null ? "" : `. Training brought it back to ${percentText(dip.now)}`;
+    return `${change}, so accuracy fell from ${percentText(dip.before)} to ${percentText(dip.lowest)}${back}.`;
   }
   return vote === null ? "" : `You ${isForced(vote) ? "forced" : "proposed"} ${changeText(vote)}.`;
 }

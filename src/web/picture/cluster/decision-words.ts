@@ -1,7 +1,7 @@
 /** The words for trials, votes and traffic that the story line, the headline and the picture share. */
 import type { PictureClients } from "../../../analysis/cluster/picture-data.ts";
 import type { ChangeData, TrialData, VoteData } from "../../../analysis/cluster/tuning-data.ts";
-import { nodeName } from "../../../engine/base/index.ts";
+import { nodeName, percentText } from "../../../engine/base/index.ts";
 import { formatCount } from "../../widgets/format.ts";
 import { shortened } from "../../widgets/words.ts";
 
@@ -36,9 +36,6 @@ export function changeText({ variable, candidate }: ChangeData): string {
   return `${variable} = ${valueText(candidate)}`;
 }
 
-export function percentOf(share: number): string {
-  return `${Math.round(100 * share)}%`;
-}
 
 /** "n3, n4", or "5 nodes". */
 export function nodeList(nodes: readonly number[]): string {
@@ -66,7 +63,7 @@ export function comparisonOf(
   const [, metric = trial.metric, unit = ""] = /^(.+) \((\w+)\)$/.exec(trial.metric) ?? [];
   const textOf = (value: number): string => {
     if (isPenalty(metric, value, clients?.penaltyMs)) return "failing";
-    if (metric === "accuracy") return `${(100 * value).toFixed(1)}%`;
+    if (metric === "accuracy") return percentText(value, 1);
     return `${Number(value.toPrecision(3))} ${unit}`.trim();
   };
   const [current, candidate] = [textOf(trial.pooled.current), textOf(trial.pooled.candidate)];

@@ -6,14 +6,14 @@ import type {
   PictureQueue,
   PictureRequests,
 } from "../../../analysis/cluster/picture-data.ts";
-import { nodeName } from "../../../engine/base/index.ts";
+import { nodeName, percentText } from "../../../engine/base/index.ts";
 import { shortened } from "../../widgets/words.ts";
 import { Control } from "../control.tsx";
 import type { Point } from "../geometry.ts";
 import { Flow } from "../links.tsx";
 import { Badge, Box, Label } from "../shapes.tsx";
 import type { Tone } from "../tone.ts";
-import { percentOf, rateText } from "./decision-words.ts";
+import { rateText } from "./decision-words.ts";
 import type { ClusterLayout, Lanes as LaneLayout } from "./layout.ts";
 import type { TuningMarks } from "./tuning-marks.ts";
 import { outsideTrouble } from "./wording.ts";
@@ -134,7 +134,7 @@ function Queue({ queue, height, lanes: { left, width, pitch, isNarrow }, isTrial
     failedShare > 0 && waiting > 2 * batchSize ? "bad" : isLong ? "warning" : undefined;
   const result =
     failedShare > 0
-      ? `${percentOf(Math.max(0.01, failedShare))} fail`
+      ? `${percentText(Math.max(0.01, failedShare))} fail`
       : `${width < WIDE_QUEUE_PX ? "" : "p95 "}${p95Ms} ms`;
   const isTight = isNarrow || width < TIGHT_QUEUE_PX;
   const [y, size] = [height / 2 + 10, isTight ? 10 : 12];

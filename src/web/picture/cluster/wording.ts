@@ -6,7 +6,7 @@ import type {
   PictureNode,
 } from "../../../analysis/cluster/picture-data.ts";
 import type { Tone } from "../tone.ts";
-import { pluralize } from "../../../engine/base/index.ts";
+import { pluralize, percentText } from "../../../engine/base/index.ts";
 
 export interface Note {
   readonly text: string;
@@ -21,7 +21,7 @@ export function numberOf({ name }: PictureAgent): string {
 }
 
 export function scoreText(score: number, metric: ClusterPictureData["metric"]): string {
-  return metric === "accuracy" ? `${Math.round(100 * score)}%` : score.toFixed(2);
+  return metric === "accuracy" ? percentText(score) : score.toFixed(2);
 }
 
 export function stateOf(data: ClusterPictureData, index: number): string {

@@ -62,7 +62,7 @@ export function roundSentence(round: MarketRound): string {
   return `Round ${number}: ${formatCount(sold)} of ${formatCount(supply)} units allocated ${paid}.`;
 }
 
-export function percentText(share: number | null): string {
+export function formatShare(share: number | null): string {
   return formatNumber(share === null ? null : 100 * share, "%");
 }
 

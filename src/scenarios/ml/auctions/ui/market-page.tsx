@@ -18,7 +18,7 @@ import { AgentTable } from "./agent-table.tsx";
 import { BidsPicture } from "./bids-picture.tsx";
 import { ExchangePicture } from "./exchange-picture.tsx";
 import { HoursPicture } from "./hours-picture.tsx";
-import { percentText, roundSentence, ruleWords } from "./market-messages.ts";
+import { formatShare, roundSentence, ruleWords } from "./market-messages.ts";
 import { nextStep, outcomeOf } from "./outcome.ts";
 import { TraderTable } from "./trader-table.tsx";
 import "../../../../web/charts/chart.css";
@@ -63,7 +63,7 @@ export function PageComponent(page: Props): ReactNode {
       <PageTopic of={topicOf} page={page} controls={<Controls {...page} />} />
       <Details title="Agents and their strategies">
         {round && (
-          <p className="part-lead">{`${roundSentence(round)} Fairness (Jain's index): ${percentText(round.jainIndex)}.`}</p>
+          <p className="part-lead">{`${roundSentence(round)} Fairness (Jain's index): ${formatShare(round.jainIndex)}.`}</p>
         )}
         {exchange ? (
           <TraderTable {...{ exchange, selection, select, act }} />

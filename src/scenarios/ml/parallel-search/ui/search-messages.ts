@@ -2,6 +2,7 @@
 import type { TopicOutcome } from "../../../../web/picture/contract.ts";
 import { counted, listed } from "../../../../web/widgets/words.ts";
 import type { SearchRow } from "../view/search-assigns.ts";
+import { percentText } from "../../../../engine/base/index.ts";
 
 export const TEAM_TITLES: Readonly<Record<string, string>> = {
   random: "Random search",
@@ -18,8 +19,8 @@ export function trialsNeeded({ regrets }: SearchRow): number | null {
   return at < 0 ? null : at + 1;
 }
 
-export function percentText(share: number): string {
-  return `${share > 0 && share < 0.01 ? "< 1" : Math.round(share * 100)}%`;
+export function shareText(share: number): string {
+  return share > 0 && share < 0.01 ? "< 1%" : percentText(share);
 }
 
 const METHODS: Readonly<Record<string, readonly [winning: string, losing: string]>> = {

@@ -8,7 +8,7 @@ import type { XyData } from "../../../../web/charts/chart-types.ts";
 import { ValueTable } from "../../../../web/charts/value-table.tsx";
 import { XyChart } from "../../../../web/charts/xy-chart.tsx";
 import type { SearchRow } from "../view/search-assigns.ts";
-import { CLOSE_ENOUGH, percentText, TEAM_TITLES, trialsNeeded } from "./search-messages.ts";
+import { CLOSE_ENOUGH, shareText, TEAM_TITLES, trialsNeeded } from "./search-messages.ts";
 
 type Teams = readonly (readonly [team: string, search: SearchRow])[];
 
@@ -60,7 +60,7 @@ function regretData(teams: Teams, colourOf: RegretProps["colourOf"]): XyData {
   );
   return {
     x: { title: "trial", domain: [0, trials] },
-    y: { domain: [0, 1], ticks: [0, 0.5, 1], format: (regret) => (regret === 0 ? "0" : percentText(regret)) },
+    y: { domain: [0, 1], ticks: [0, 0.5, 1], format: (regret) => (regret === 0 ? "0" : shareText(regret)) },
     series: teams.map(([team, { regrets }], index) => ({
       id: team,
       label: TEAM_TITLES[team] ?? team,
@@ -80,7 +80,7 @@ function RegretTable({ teams }: { readonly teams: Teams }) {
     String(row),
     ...teams.map(([, { regrets }]) => {
       const regret = regrets[row - 1];
-      return regret === undefined ? "–" : percentText(regret);
+      return regret === undefined ? "–" : shareText(regret);
     }),
   ]);
   const columns = ["after trial", ...teams.map(([team]) => TEAM_TITLES[team] ?? team)];
