@@ -9,6 +9,7 @@
 import { breakEvenEvents, chooseShards } from "../engine/world/shards/mode.ts";
 import type { WorldOrder } from "../engine/world/shards/order.ts";
 import { openSpreadWorld, type ShardWorker, type SpreadWorld } from "./shards.ts";
+import { lowerMedian } from "../engine/numeric/index.ts";
 
 export type ModeOrder = Omit<WorldOrder, "shards">;
 
@@ -73,8 +74,8 @@ export async function measureModes(order: ModeOrder, host: ModeHost): Promise<Mo
       ...figures,
       workers: chooseShards(2, figures),
       breakEven: breakEvenEvents(2, figures),
-      aloneMs: times.length * medianOf(times.map(({ aloneMs }) => aloneMs)),
-      spreadMs: times.length * medianOf(times.map(({ spreadMs }) => spreadMs)),
+      aloneMs: times.length * lowerMedian(times.map(({ aloneMs }) => aloneMs)),
+      spreadMs: times.length * lowerMedian(times.map(({ spreadMs }) => spreadMs)),
       virtualUs: reachedUs - WARM_US,
       isEqual: (await alone.hash()) === (await spread.hash()),
     };
@@ -100,13 +101,9 @@ export async function measureExchangeUs(shards: number, { startWorker, nowMs }: 
       legsUs.push(((nowMs() - startedMs) * 1_000) / Math.max(1, after - rounds));
       rounds = after;
     }
-    return medianOf(legsUs);
+    return lowerMedian(legsUs);
   } finally {
     world.end();
   }
 }
 
-function medianOf(values: readonly number[]): number {
-  const sorted = values.toSorted((a, b) => a - b);
-  return sorted[Math.floor((sorted.length - 1) / 2)] ?? 0;
-}

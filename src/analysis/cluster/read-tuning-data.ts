@@ -27,14 +27,13 @@ import { eventIdText } from "../narration/why.ts";
 import type { InputNote } from "../run/input-note.ts";
 import type { Run } from "../run/run.ts";
 import { readInPlay } from "../tuning/in-play.ts";
-import type { ChangeData, Dip, Episode, Moment, TrialData, TuningData, VoteData } from "./tuning-data.ts";
+import { type ChangeData, type Dip, type Episode, type Moment, type TrialData, type TuningData, type VoteData, isAccepted } from "./tuning-data.ts";
 
 /** How long an action has an account, and how long a proposal counts as its effect. */
 const TOLD_US = 60_000_000;
 const EFFECT_US = { live: 40_000_000, training: 12_000_000 } as const;
 /** How long an agent's own trial stays marked. */
 const MARKED_US = 1_500_000;
-const ACCEPTED_STATES = ["accepted", "active", "settled", "rolled_back"];
 const PROPOSALS_SEARCHED = 24;
 /** Shares of the validation rows: a fall that is no noise, and the distance from the earlier score that counts as recovered. */
 const DIP = { fall: 0.05, recovery: 0.03 } as const;
@@ -90,7 +89,7 @@ function requestedBy(facts: Facts, note: InputNote, proposals: readonly Proposal
       retuned && by !== "user" && source === retuned && (openedUs ?? 0) < atUs + EFFECT_US[retuned],
   );
   const proposal = retuned
-    ? (effects.find(({ state }) => ACCEPTED_STATES.includes(state)) ?? effects[0])
+    ? (effects.find(isAccepted) ?? effects[0])
     : later.findLast(({ by }) => by === "user");
   if (!retuned && proposal === undefined) return null;
   const trial = trials.findLast(

@@ -103,3 +103,8 @@ export interface Episode {
   readonly tried: readonly string[];
   readonly vote: VoteData | null;
 }
+
+/** Whether a proposal won its vote, whatever became of the change afterwards. */
+export function isAccepted({ state }: { readonly state: string }): boolean {
+  return state === "accepted" || state === "active" || state === "settled" || state === "rolled_back";
+}

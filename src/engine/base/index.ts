@@ -28,3 +28,4 @@ export { Ring } from "./ring.ts";
 export { tabSeparated } from "./spreadsheet-text.ts";
 export { SECOND_US } from "./time.ts";
 export { pluralize } from "./pluralize.ts";
+export { groupBy } from "./group-by.ts";

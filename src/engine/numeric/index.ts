@@ -34,7 +34,7 @@ export {
   varianceOf,
 } from "./moments.ts";
 export { normalCdf, normalDensity, normalQuantile } from "./normal.ts";
-export { median, quantileOfSorted, quantiles, sortedCopy } from "./order-statistics.ts";
+export { lowerMedian, median, quantileOfSorted, quantiles, sortedCopy } from "./order-statistics.ts";
 export { backlogAfter, lossShare, meanWaitUs } from "./queueing.ts";
 export { rankTestP } from "./rank-test.ts";
 export { logLikelihoodRatio, waldBounds } from "./sequential-test.ts";

@@ -38,3 +38,8 @@ export function quantiles(values: ArrayLike<number>, ps: readonly number[]): num
 export function median(values: ArrayLike<number>): number {
   return quantileOfSorted(sortedCopy(values), 0.5);
 }
+
+/** The middle value, or the lower of the two in the middle, so it is always one of the values. 0 if there are none. */
+export function lowerMedian(values: readonly number[]): number {
+  return values.toSorted((a, b) => a - b)[Math.floor((values.length - 1) / 2)] ?? 0;
+}

@@ -8,7 +8,7 @@
  * agreed loss. That is the median, which a minority cannot move, and a score that differs from the majority's is fined.
  */
 
-import { sum } from "../../../engine/numeric/index.ts";
+import { sum, lowerMedian } from "../../../engine/numeric/index.ts";
 import { BUGS, type Bugs } from "../names.ts";
 import type { Economy } from "../rules/state.ts";
 import { SAMPLE_ROWS } from "../rules/value.ts";
@@ -29,10 +29,6 @@ const DEADLINE_ROUNDS = 2;
 
 type Answer = ReviewReport & Pick<Participant, "agent" | "auditCost">;
 
-/** Always one of the values, so that an honest score can equal it. */
-function lowerMedian(values: readonly number[]): number {
-  return values.toSorted((a, b) => a - b)[Math.floor((values.length - 1) / 2)] ?? 0;
-}
 
 function payForEffort(before: Economy, { owner }: Review, answers: readonly Answer[], bugs: Bugs): Economy {
   const id = "effort_revelation";

@@ -1,8 +1,8 @@
 /** The line above the cluster picture: what is being compared, the changed handwriting, and the tally of the vote. */
 import type { ReactNode } from "react";
 import type { PictureClients } from "../../../analysis/cluster/picture-data.ts";
-import type { DriftedDigit, TrialData, TuningData, VoteData } from "../../../analysis/cluster/tuning-data.ts";
-import { changeText, comparisonOf, isAccepted, isForced, isKept, nodeList, tallyOf, valueText } from "../../../web/picture/cluster/decision-words.ts";
+import { type DriftedDigit, type TrialData, type TuningData, type VoteData, isAccepted } from "../../../analysis/cluster/tuning-data.ts";
+import { changeText, comparisonOf, isForced, isKept, nodeList, tallyOf, valueText } from "../../../web/picture/cluster/decision-words.ts";
 import type { Told } from "../../../web/picture/cluster/overview-story.ts";
 import { SCORE_TOLERANCE, voteShown } from "../../../web/picture/cluster/tuning-marks.ts";
 import { Digit } from "./digit.tsx";

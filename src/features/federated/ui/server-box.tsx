@@ -7,6 +7,7 @@ import { Badge, Box, Label } from "../../../web/picture/shapes.tsx";
 import type { Arrow } from "../model/projection.ts";
 import type { FederatedData } from "../view/federated-view.ts";
 import { isPulledBackwards, RULES, tallyOf } from "./outcome.ts";
+import { lowerMedian } from "../../../engine/numeric/index.ts";
 
 interface Props {
   readonly data: FederatedData;
@@ -23,7 +24,7 @@ export function ServerBox({ data, at, width, height, isNarrow }: Props): ReactNo
   const origin = { x: width / 2, y: height / 2 + 3 };
   const radii = { x: Math.min(250, width / 2 - 10), y: height / 2 - 32 };
   const usualNorm =
-    updates.map(({ norm }) => norm).sort((a, b) => a - b)[Math.floor((updates.length - 1) / 2)] || 1;
+    lowerMedian(updates.map(({ norm }) => norm)) || 1;
   const towards = ({ x, y }: Arrow, share: number): Point => {
     const scale = share / (Math.hypot(x, y) || 1);
     return { x: origin.x + radii.x * x * scale, y: origin.y - radii.y * y * scale };

@@ -2,6 +2,7 @@
 
 import type { ShownProposal, Voter } from "../view/assigns.ts";
 import { percentText } from "../../../engine/base/index.ts";
+import { isAccepted } from "../../../analysis/cluster/tuning-data.ts";
 
 export type Verdict = "accepted" | "rejected" | "undecided";
 
@@ -11,10 +12,9 @@ export interface Share {
   readonly share: number;
 }
 
-const ACCEPTED: readonly ShownProposal["state"][] = ["accepted", "active", "settled", "rolled_back"];
 
 export function verdictOf({ state }: Pick<ShownProposal, "state">): Verdict {
-  return ACCEPTED.includes(state) ? "accepted" : state === "rejected" ? "rejected" : "undecided";
+  return isAccepted({ state }) ? "accepted" : state === "rejected" ? "rejected" : "undecided";
 }
 
 export function isLiar({ fault }: Pick<Voter, "fault">): boolean {

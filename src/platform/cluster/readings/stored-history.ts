@@ -1,6 +1,6 @@
 /** The history of the variables and agents as the event stores tell it, compared with the live state. */
 
-import { nodeName } from "../../../engine/base/index.ts";
+import { nodeName, groupBy } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import { type CompactedEvent, readCompactedEvents } from "../../foundation/event-store/index.ts";
 import { type VariableValue, variablesOf } from "../../mabeam/variables/index.ts";
@@ -111,16 +111,6 @@ function rebuiltPlace(
   return answering.has(last.node) ? "starting" : "failed";
 }
 
-/** `Map.groupBy` needs Node 21. */
-function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): ReadonlyMap<string, readonly T[]> {
-  const groups = new Map<string, T[]>();
-  for (const item of items) {
-    const group = groups.get(keyOf(item)) ?? [];
-    group.push(item);
-    groups.set(keyOf(item), group);
-  }
-  return groups;
-}
 
 function placeText(status: string, node: string): string {
   return status === "running" || status === "suspended" ? `${status} on ${node}` : status;

@@ -5,8 +5,8 @@ import type { Finding, FindingKind, Moment, Place } from "../../../elixir/diagno
 import { Card } from "../../parts/page.tsx";
 import { Button } from "../../widgets/button.tsx";
 import { counted } from "../../widgets/words.ts";
-import { groupBy } from "../supervision/group-by.ts";
 import { placeText } from "./wording.ts";
+import { groupBy } from "../../../engine/base/index.ts";
 
 const TITLES: Readonly<Record<FindingKind, string>> = {
   bottleneck: "Bottlenecks",

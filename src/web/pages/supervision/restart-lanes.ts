@@ -4,7 +4,7 @@ import type { Restart, RestartStep } from "../../../host/assigns/supervision.ts"
 import type { TopicOutcome } from "../../picture/topic.tsx";
 import { formatDuration } from "../../widgets/format.ts";
 import { listed } from "../../widgets/words.ts";
-import { groupBy } from "./group-by.ts";
+import { groupBy } from "../../../engine/base/index.ts";
 
 /** A parent is listed before its children. */
 export interface TreeProcess {

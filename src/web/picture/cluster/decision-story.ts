@@ -2,10 +2,10 @@
 import type { PictureClients } from "../../../analysis/cluster/picture-data.ts";
 import type { Story } from "../../../analysis/cluster/story.ts";
 import { nodesText } from "../../../analysis/cluster/story-steps.ts";
-import type { Episode, TrialData, VoteData } from "../../../analysis/cluster/tuning-data.ts";
+import { type Episode, type TrialData, type VoteData, isAccepted } from "../../../analysis/cluster/tuning-data.ts";
 import { formatCount } from "../../widgets/format.ts";
 import { decisionSteps } from "./decision-steps.ts";
-import { changeText, comparisonOf, isAccepted, isForced, isKept, tallyOf, valueText, verdictText } from "./decision-words.ts";
+import { changeText, comparisonOf, isForced, isKept, tallyOf, valueText, verdictText } from "./decision-words.ts";
 import { percentText } from "../../../engine/base/index.ts";
 
 export interface Situation {

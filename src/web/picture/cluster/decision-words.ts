@@ -71,9 +71,6 @@ export function comparisonOf(
   return { metric, current, candidate: failsLess ? "failing less" : candidate };
 }
 
-export function isAccepted({ state }: VoteData): boolean {
-  return state === "accepted" || state === "active" || state === "settled" || state === "rolled_back";
-}
 
 /** A forced value needs no votes. */
 export function isForced({ needed }: VoteData): boolean {

@@ -1,7 +1,7 @@
 /** What the cluster picture marks of the tuning loop at one moment. */
 import type { ClusterPictureData } from "../../../analysis/cluster/picture-data.ts";
-import type { Episode, TrialData, TuningData, VoteData } from "../../../analysis/cluster/tuning-data.ts";
-import { changeText, isAccepted, isForced, isKept, valueText, verdictText } from "./decision-words.ts";
+import { type Episode, type TrialData, type TuningData, type VoteData, isAccepted } from "../../../analysis/cluster/tuning-data.ts";
+import { changeText, isForced, isKept, valueText, verdictText } from "./decision-words.ts";
 import type { Told } from "./overview-story.ts";
 import type { Note } from "./wording.ts";
 

@@ -8,6 +8,7 @@ import { Label } from "../shapes.tsx";
 import type { Tone } from "../tone.ts";
 import { fitted, placeText, textWidth } from "./scales.ts";
 import { NO_MOTION } from "./search-layout.ts";
+import { lowerMedian } from "../../../engine/numeric/index.ts";
 
 type Shown = SearchData["evidence"][number];
 
@@ -69,7 +70,7 @@ export function ForestPlot({ evidence }: { readonly evidence: Shown }): ReactNod
 function scaleOf({ rows, pooled }: Shown, left: number, right: number): (size: number) => number {
   const reachOf = ({ size, margin }: Effect): number => Math.abs(size) + (margin ?? 0);
   const finite = [...rows, ...(pooled ? [pooled] : [])].filter(({ size }) => Number.isFinite(size));
-  const usual = finite.map(reachOf).sort((a, b) => a - b)[Math.floor((finite.length - 1) / 2)] ?? 0;
+  const usual = lowerMedian(finite.map(reachOf));
   const reach = 3 * Math.max(usual, Math.abs(pooled?.size ?? 0)) || Infinity;
   const ends = finite.flatMap(({ size, margin }) => [size - (margin ?? 0), size + (margin ?? 0)]);
   const [least, most] = [Math.max(-reach, Math.min(0, ...ends)), Math.min(reach, Math.max(0, ...ends))];

@@ -3,14 +3,9 @@
  * changed. A term is explained by the first caption that needs it.
  */
 
-import type { ChangeData, VoteData } from "../../../../analysis/cluster/tuning-data.ts";
+import { type ChangeData, type VoteData, isAccepted } from "../../../../analysis/cluster/tuning-data.ts";
 import { nodeName, percentText } from "../../../../engine/base/index.ts";
-import {
-  type Comparison,
-  comparisonOf,
-  isAccepted,
-  isKept,
-} from "../../../../web/picture/cluster/decision-words.ts";
+import { type Comparison, comparisonOf, isKept } from "../../../../web/picture/cluster/decision-words.ts";
 import { formatCount } from "../../../../web/widgets/format.ts";
 import { listed, secondsText } from "../../../../web/widgets/words.ts";
 import { type Facts, newestInput } from "./facts.ts";

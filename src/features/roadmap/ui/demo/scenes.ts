@@ -2,10 +2,11 @@
 
 import type { Action } from "../../../../host/protocol.ts";
 import { differenceStore } from "../../../../web/compare/untuned-store.ts";
-import { isAccepted, isKept, surgeOf } from "../../../../web/picture/cluster/decision-words.ts";
+import { isKept, surgeOf } from "../../../../web/picture/cluster/decision-words.ts";
 import { uiStore } from "../../../../web/state/hooks.ts";
 import * as captions from "./captions.ts";
 import { type Facts, newestInput } from "./facts.ts";
+import { isAccepted } from "../../../../analysis/cluster/tuning-data.ts";
 
 export interface Scene {
   readonly id: string;
