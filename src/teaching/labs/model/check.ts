@@ -11,6 +11,7 @@ import { inputsOf } from "./episodes.ts";
 import { type LabSession, stageOf } from "./lab.ts";
 import type { Budget, LabFailure, LabProgress, LabResult, StageResult } from "./results.ts";
 import { failsWith, type Job, type Outcome, runDrawn, runGiven } from "./run-stage.ts";
+import { shrinkList } from "../../../analysis/campaign/delta-debugging.ts";
 
 export { runSeed } from "./run-stage.ts";
 
@@ -26,21 +27,16 @@ export interface CheckOptions {
 const SHRINK_TRIES_MAX = 40;
 
 /**
- * Delta debugging: drops all episodes, then halves, quarters and so on, while the same check fails. A fault goes together
- * with its repair, so no run is left with a fault that never ends. Yields after each try.
+ * Drops episodes while the same check fails. A fault goes together with its repair, so no run is left with a fault that
+ * never ends. Yields after each try.
  */
 function* shrink(job: Job, failing: Outcome): Generator<undefined, Outcome> {
   const check = failing.violation?.check ?? "";
-  let { episodes } = failing;
-  let tries = 0;
-  for (let size = episodes.length; size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
-    for (let end = episodes.length; end > 0 && tries++ < SHRINK_TRIES_MAX; end -= size) {
-      const start = Math.max(0, end - size);
-      const fewer = episodes.toSpliced(start, end - start);
-      if (failsWith(job, fewer, check)) episodes = fewer;
-      yield;
-    }
-  }
+  const episodes = yield* shrinkList(failing.episodes, {
+    order: "backward",
+    triesMax: SHRINK_TRIES_MAX,
+    stillFails: (fewer) => failsWith(job, fewer, check),
+  });
   const shrunk = episodes === failing.episodes ? failing : runGiven(job, episodes);
   return shrunk.violation?.check === check ? shrunk : failing;
 }
