@@ -6,14 +6,11 @@
  */
 
 import { setImmediate } from "node:timers/promises";
-import { Worker } from "node:worker_threads";
 import { JobQueue } from "../../host/node/job-queue.ts";
 import { runOnWorkers } from "../nats/remote.ts";
 import { type Block, type BlockReport, carryOut } from "./block.ts";
 import type { Plan } from "./plan.ts";
-
-/** Beside the bundle of the program; see `entries` in tools/cli.mjs. */
-const ENTRY = "block.node-worker.js";
+import { startRemote } from "../thread.ts";
 
 /** Receives each block's report. Returns false to skip the remaining blocks. */
 export type Hear = (report: BlockReport, block: Block) => boolean;
@@ -51,23 +48,11 @@ export async function employ(
 
 async function employThreads(threads: number, blocks: Iterable<Block>, hear: Hear): Promise<void> {
   const queue = new JobQueue(blocks, hear);
-  const threadPool = Array.from({ length: threads }, () => new Worker(new URL(ENTRY, import.meta.url)));
-  for (const worker of threadPool) queue.addLane((block) => ask(worker, block));
+  const threadPool = Array.from({ length: threads }, () => startRemote<typeof carryOut>("block.node-worker.js"));
+  for (const thread of threadPool) queue.addLane((block) => thread.call((run) => run(block)));
   try {
     await queue.ended;
   } finally {
-    await Promise.all(threadPool.map((worker) => worker.terminate()));
+    await Promise.all(threadPool.map((thread) => thread.end()));
   }
-}
-
-function ask(worker: Worker, block: Block): Promise<BlockReport> {
-  return new Promise((resolve, reject) => {
-    const settle = (report: BlockReport): void => {
-      worker.off("error", reject);
-      resolve(report);
-    };
-    worker.once("message", settle);
-    worker.once("error", reject);
-    worker.postMessage(block);
-  });
 }

@@ -1,13 +1,12 @@
 /** A Node worker thread that runs tests. It reads and compiles the project itself, since compiled code cannot be sent. */
 
-import { workerData } from "node:worker_threads";
-import { type Endpoint, expose } from "comlink";
 import type { TestSuite } from "../../elixir/index.ts";
 import { assert } from "../../engine/base/index.ts";
 import { compileTargets } from "./run-tests.ts";
 import { searchTest } from "./search.ts";
 import { targetsOf } from "./targets.ts";
 import type { TestWorker } from "./threads.ts";
+import { serveCalls } from "../thread.ts";
 
 let targets: ReturnType<typeof targetsOf> | undefined;
 const suites = new Map<number, Promise<TestSuite>>();
@@ -35,4 +34,4 @@ const worker: TestWorker = {
   },
 };
 
-expose(worker, workerData as Endpoint);
+serveCalls(worker);

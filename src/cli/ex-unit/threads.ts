@@ -2,14 +2,12 @@
 
 import { availableParallelism } from "node:os";
 import { setImmediate } from "node:timers/promises";
-import { MessageChannel, Worker } from "node:worker_threads";
-import { type Endpoint, wrap } from "comlink";
 import { JobQueue } from "../../host/node/job-queue.ts";
 import { messageOf, note } from "../../host/node/subcommand.ts";
 import type { Outcome, Search } from "./search.ts";
+import { startRemote, type RemoteThread } from "../thread.ts";
 
-/** Beside the bundle of the program. Code that runs from its source has no workers. */
-const ENTRY = "test.node-worker.js";
+/** Code that runs from its source has no workers. */
 const IS_BUNDLED = !import.meta.url.endsWith(".ts");
 /** A worker has this many jobs in hand, because the main thread hands out none while it runs a test. */
 const JOBS_PER_WORKER = 3;
@@ -41,16 +39,6 @@ export interface ThreadOptions {
   readonly onOutcome: (outcome: Outcome, job: TestJob) => boolean;
 }
 
-function startWorker(): { thread: Worker; remote: TestWorker; death: Promise<never> } {
-  const { port1, port2 } = new MessageChannel();
-  const channel = { workerData: port2, transferList: [port2] };
-  // What it would print while reading the project, the main thread has printed.
-  const thread = new Worker(new URL(ENTRY, import.meta.url), { ...channel, stdout: true, stderr: true });
-  const death = new Promise<never>((_, reject) => {
-    thread.on("error", reject).on("exit", (code) => reject(new Error(`it ended with the code ${code}`)));
-  });
-  return { thread, remote: wrap<TestWorker>(port1 as unknown as Endpoint), death };
-}
 
 /** Each worker must get at least as much work as its start costs. */
 export function worthwhileWorkers(
@@ -67,25 +55,26 @@ export function worthwhileWorkers(
 export async function runOnThreads(jobs: readonly TestJob[], options: ThreadOptions): Promise<void> {
   const { paths, search, threads, compileMs, runHere, onOutcome } = options;
   const queue = new JobQueue(jobs, onOutcome);
-  const workers: Worker[] = [];
+  const workers: RemoteThread<TestWorker>[] = [];
   let [given, doneHere, busyMs, isOver] = [0, 0, 0, false];
 
   /** The lane of a worker that has failed runs its jobs on the main thread. */
   const addWorker = (): { lane: (job: TestJob) => Promise<Outcome>; prepare: () => Promise<void> } => {
-    const { thread, remote, death } = startWorker();
+    // What it would print while reading the project, the main thread has printed.
+    const thread = startRemote<TestWorker>("test.node-worker.js", { stdout: true, stderr: true });
     workers.push(thread);
     let hasFailed = false;
     const giveUp = (error: unknown): undefined => {
       if (!hasFailed && !isOver) note(`a worker thread failed, so its tests run here: ${messageOf(error)}`);
       hasFailed = true;
     };
-    const ask = <T>(answer: Promise<T>): Promise<T | undefined> =>
-      Promise.race([answer, death]).catch(giveUp);
+    const ask = <T>(request: (api: TestWorker) => Promise<T>): Promise<T | undefined> =>
+      thread.call(request).catch(giveUp);
     return {
-      prepare: () => ask(remote.prepare(paths, (jobs[given] ?? (jobs[0] as TestJob)).target)),
+      prepare: () => ask((api) => api.prepare(paths, (jobs[given] ?? (jobs[0] as TestJob)).target)),
       async lane(job) {
         given++;
-        return (hasFailed ? undefined : await ask(remote.run(paths, job, search))) ?? runHere(job);
+        return (hasFailed ? undefined : await ask((api) => api.run(paths, job, search))) ?? runHere(job);
       },
     };
   };
@@ -117,6 +106,6 @@ export async function runOnThreads(jobs: readonly TestJob[], options: ThreadOpti
     await queue.ended;
   } finally {
     isOver = true;
-    await Promise.all(workers.map((thread) => thread.terminate()));
+    await Promise.all(workers.map((thread) => thread.end()));
   }
 }

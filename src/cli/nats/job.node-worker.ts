@@ -1,6 +1,6 @@
 /** A thread that runs the jobs of `worker`, with the same functions as a local command. */
 
-import { parentPort, workerData } from "node:worker_threads";
+import { workerData } from "node:worker_threads";
 import { err, ok, type Result } from "../../engine/base/index.ts";
 import { serveExperiments } from "../../host/experiment-host.ts";
 import { loadSimd } from "../../host/load-simd.ts";
@@ -12,14 +12,16 @@ import { attachEmbedded } from "../file-parameters.ts";
 import { objectiveOfScenario } from "../optimise-file.ts";
 import { runSearch } from "../optimise-search.ts";
 import type { JobFiles, RemoteJob } from "./job.ts";
+import { serveCalls } from "../thread.ts";
 
 const { attachments, code } = workerData as JobFiles;
-const answer = (result: Result<unknown>): void => parentPort?.postMessage(result);
 
 await loadSimd();
 attachEmbedded(attachments);
 const scenario = code === undefined ? undefined : await adoptCode(code);
 
+/** Answers the experiment that is being computed. */
+let answer = (_result: Result<unknown>): void => undefined;
 const serve = serveExperiments({
   post(reply) {
     if (reply.kind !== "progress") answer(reply.kind === "done" ? ok(reply.outcome) : err(reply.error));
@@ -28,12 +30,13 @@ const serve = serveExperiments({
   nowMs: () => performance.now(),
 });
 
-parentPort?.on("message", (job: RemoteJob) => {
-  try {
-    if (job.kind === "experiment") void serve({ id: 0, order: job.order });
-    else if (job.kind === "block") answer(ok(carryOut(job.block)));
-    else answer(ok(runSearch(job.search, scenario && objectiveOfScenario(scenario))));
-  } catch (error) {
-    answer(err(messageOf(error)));
-  }
-});
+async function runJob(job: RemoteJob): Promise<Result<unknown>> {
+  if (job.kind === "block") return ok(carryOut(job.block));
+  if (job.kind !== "experiment") return ok(runSearch(job.search, scenario && objectiveOfScenario(scenario)));
+  return new Promise((resolve) => {
+    answer = resolve;
+    void serve({ id: 0, order: job.order });
+  });
+}
+
+serveCalls((job: RemoteJob) => runJob(job).catch((error: unknown) => err(messageOf(error))));

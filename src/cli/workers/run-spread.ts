@@ -8,7 +8,7 @@ import { lookAheadUs } from "../../engine/world/shards/placement.ts";
 import { measureExchangeUs } from "../../host/mode-choice.ts";
 import { openSpreadWorld } from "../../host/shards.ts";
 import { measurePrefix } from "./prefix.ts";
-import { startThread, THREADS } from "./threads.ts";
+import { startShardThread, THREADS } from "./threads.ts";
 
 export interface SpreadReport {
   readonly hash: string;
@@ -19,7 +19,7 @@ export interface SpreadReport {
 
 /** Runs the whole world on `order.shards` threads. */
 export async function runSpread(order: WorldOrder, untilUs: number): Promise<SpreadReport> {
-  const world = await openSpreadWorld(order, startThread);
+  const world = await openSpreadWorld(order, startShardThread);
   try {
     const startedMs = performance.now();
     const figures = await world.advance(untilUs);

@@ -1,6 +1,6 @@
 /** Times a sharded run interval by interval, in wall and CPU time. */
 
-import { startThread } from "../../../cli/workers/threads.ts";
+import { startShardThread } from "../../../cli/workers/threads.ts";
 import { sumBy } from "../../../engine/numeric/index.ts";
 import type { WorldOrder } from "../../../engine/world/shards/order.ts";
 import type { ShardMetrics } from "../../../host/shard-server.ts";
@@ -29,7 +29,7 @@ export interface TimedWorld {
 }
 
 export async function openTimedWorld(order: WorldOrder): Promise<TimedWorld> {
-  const world = await openSpreadWorld(order, startThread);
+  const world = await openSpreadWorld(order, startShardThread);
   let before: readonly ShardMetrics[] = [];
   return {
     async advance(untilUs) {
