@@ -5,7 +5,7 @@ import type { FeatureManifest } from "../../analysis/catalog.ts";
 export const manifest = {
   id: "boosting",
   title: "Gradient boosting",
-  npm: ["valibot"],
+  npm: ["comlink", "valibot"],
   platformFeature: { id: "boosting", title: "Gradient boosting", summary: "Agents grow trees from shards." },
   scenarios: [
     {

@@ -1,11 +1,10 @@
 /** The page's side of previewing a table. Each file gets a worker, which holds its columns until it is closed. */
 
-import { wrap } from "comlink";
 import { ATTACHMENT_BYTES_MAX, err, type Result } from "../../engine/base/index.ts";
 import type { TableSettings } from "../../platform/mabeam/learning/index.ts";
 import type { TablePreview } from "../../platform/mabeam/tables/index.ts";
-import { loadFailure, naming } from "../load-code.ts";
 import type { TableAttachment, TableWorkerApi } from "./table.worker.ts";
+import { connectWorker, READER } from "../connect-worker.ts";
 
 /** No promise rejects. After `close`, those that are pending never settle. */
 export interface OpenTable {
@@ -16,20 +15,15 @@ export interface OpenTable {
 
 export function openTable(name: string, file: Blob, sheet?: string): OpenTable {
   const worker = new Worker(new URL("./table.worker.ts", import.meta.url), { type: "module" });
-  const api = wrap<TableWorkerApi>(worker);
-  const failed = new Promise<Result<never>>((resolve) => {
-    worker.onerror = () => loadFailure().then(({ message }) => resolve(err(naming("the reader", message))));
-  });
-  const answer = <T>(reply: Promise<Result<T>>): Promise<Result<T>> =>
-    Promise.race([failed, reply.catch((error: Error) => err(`it could not be read (${error.message})`))]);
+  const call = connectWorker<TableWorkerApi>(worker, READER);
   return {
     attachment:
       file.size > ATTACHMENT_BYTES_MAX
         ? Promise.resolve(
             err(`a file may have at most ${ATTACHMENT_BYTES_MAX / 1e6} MB; use a sample of the rows`),
           )
-        : answer<TableAttachment>(api.open(name, file, sheet)),
-    preview: (settings) => answer<TablePreview>(api.preview(settings)),
+        : call<TableAttachment>((api) => api.open(name, file, sheet)),
+    preview: (settings) => call<TablePreview>((api) => api.preview(settings)),
     close: () => worker.terminate(),
   };
 }

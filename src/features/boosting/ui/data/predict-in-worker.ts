@@ -1,10 +1,11 @@
 /** The page's side of reading a model file and of predicting. Each request has a worker of its own, so that it can be cancelled. */
 
-import { err, type Result } from "../../../../engine/base/index.ts";
+import type { Result } from "../../../../engine/base/index.ts";
 import type { WorkbookFacts } from "../../../../host/attachments/table-file.ts";
-import { loadFailure, naming } from "../../../../host/load-code.ts";
 import type { ModelFile } from "../../model-file/model-file.ts";
 import type { PredictionSummary } from "../../model-file/predict-csv.ts";
+import { connectWorker, READER } from "../../../../host/connect-worker.ts";
+import { proxy } from "comlink";
 
 export interface ModelFacts {
   readonly kind: ModelFile["model"]["kind"];
@@ -24,7 +25,7 @@ export interface WorkerRequest {
   readonly sheet?: string | undefined;
 }
 
-export type WorkerAnswer = { readonly share: number } | { readonly result: Result<unknown> };
+export type Predict = (request: WorkerRequest, onProgress: (share: number) => void) => Promise<Result<unknown>>;
 
 /** It never rejects. After an abort it never settles. */
 function ask<T>(
@@ -33,16 +34,21 @@ function ask<T>(
   onProgress?: (share: number) => void,
 ): Promise<Result<T>> {
   const worker = new Worker(new URL("./predict.worker.ts", import.meta.url), { type: "module" });
-  signal.addEventListener("abort", () => worker.terminate());
-  worker.postMessage(request);
-  return new Promise<Result<T>>((resolve) => {
-    worker.onerror = () => loadFailure().then(({ message }) => resolve(err(naming("the reader", message))));
-    worker.onmessage = ({ data }: MessageEvent<WorkerAnswer>) => {
-      if (signal.aborted) return;
-      if ("share" in data) onProgress?.(data.share);
-      else resolve(data.result as Result<T>);
-    };
-  }).finally(() => worker.terminate());
+  let isOver = false;
+  const end = (): void => {
+    isOver = true;
+    worker.terminate();
+  };
+  signal.addEventListener("abort", end);
+  // Progress has a port of its own, so it may arrive after the result.
+  const report = proxy((share: number) => (isOver ? undefined : onProgress?.(share)));
+  const call = connectWorker<Predict>(worker, READER);
+  return new Promise((resolve) => {
+    void call<unknown>((predict) => predict(request, report)).then((result) => {
+      if (!isOver) resolve(result as Result<T>);
+      end();
+    });
+  });
 }
 
 export function checkModel(model: Blob, signal: AbortSignal): Promise<Result<ModelFacts>> {

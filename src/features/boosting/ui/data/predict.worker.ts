@@ -6,11 +6,13 @@ import type { NewFileOptions } from "../../../../platform/mabeam/tables/index.ts
 import { MODEL_BYTES_MAX, type ModelFile } from "../../model-file/model-file.ts";
 import { forWorkbook, predictCsv } from "../../model-file/predict-csv.ts";
 import { readModelFile } from "../../model-file/read-model.ts";
-import type { ModelFacts, Predictions, WorkerAnswer, WorkerRequest } from "./predict-in-worker.ts";
+import type { ModelFacts, Predictions, Predict, WorkerRequest } from "./predict-in-worker.ts";
+import { expose } from "comlink";
 
 const CHUNK_BYTES = 1 << 20;
 
-const say = (answer: WorkerAnswer): void => self.postMessage(answer);
+/** A worker serves one request. */
+let report: (share: number) => void = () => undefined;
 
 function factsOf({ schema, model, training }: ModelFile): ModelFacts {
   return { kind: model.kind, target: schema.target, training };
@@ -28,7 +30,7 @@ async function predict(
     const text = prediction.push(new Uint8Array(await table.slice(start, start + CHUNK_BYTES).arrayBuffer()));
     if (!text.ok) return text;
     parts.push(new Blob([text.value]));
-    say({ share: Math.min(1, (start + CHUNK_BYTES) / table.size) });
+    report(Math.min(1, (start + CHUNK_BYTES) / table.size));
   }
   const last = prediction.end();
   if (!last.ok) return last;
@@ -69,5 +71,9 @@ async function answer({ model, table, sheet }: WorkerRequest): Promise<Result<Mo
   return isWorkbook(head) ? predictSheet(file.value, table, sheet) : predict(file.value, table);
 }
 
-self.onmessage = async ({ data }: MessageEvent<WorkerRequest>) =>
-  say({ result: await answer(data).catch((error: Error) => err(`it could not be read (${error.message})`)) });
+const serve: Predict = (request, onProgress) => {
+  report = onProgress;
+  return answer(request);
+};
+
+expose(serve);

@@ -2,6 +2,7 @@ import { afterEach, expect, test, vi } from "vitest";
 import { err, ok } from "../../../../engine/base/index.ts";
 import type { WorkerRequest } from "./predict-in-worker.ts";
 import { openModel, openTable, usePrediction } from "./prediction-store.ts";
+import { expose } from "comlink";
 
 afterEach(() => {
   vi.unstubAllGlobals();
@@ -9,15 +10,14 @@ afterEach(() => {
 });
 
 /** Refuses an empty file, and answers any other with its size. */
-class FakeWorker {
-  onmessage: ((event: unknown) => void) | undefined;
-  postMessage({ model, table = model }: WorkerRequest): void {
-    const result = table.size === 0 ? err("it is empty") : ok({ rows: table.size });
-    queueMicrotask(() => this.onmessage?.({ data: { result } }));
-  }
-  terminate(): void {
-    this.onmessage = undefined;
-  }
+function FakeWorker(): MessagePort {
+  const { port1, port2 } = new MessageChannel();
+  const predict = ({ model, table = model }: WorkerRequest, onProgress: (share: number) => void) => {
+    onProgress(1);
+    return table.size === 0 ? err("it is empty") : ok({ rows: table.size });
+  };
+  expose(predict, port2);
+  return Object.assign(port1, { terminate: () => port1.close() });
 }
 
 test("a table waits for its model, and a bad file replaces neither", async () => {
