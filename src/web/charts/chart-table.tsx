@@ -1,6 +1,7 @@
 /** A chart's table view: the same samples, newest first, with a column for marks. */
 import type { ChartData } from "./chart-types.ts";
 import { readoutAt, type ValueFormat } from "./readout.ts";
+import { PlainTable, type PlainColumn } from "../parts/plain-table.tsx";
 
 /** The row limit. A note below the table says what is left out. */
 const ROWS_MAX = 200;
@@ -16,66 +17,29 @@ export interface ChartTableProps {
 export function ChartTable({ title, unit, data, height, format }: ChartTableProps) {
   const count = data.timeS.length;
   const shown = Array.from({ length: Math.min(ROWS_MAX, count) }, (_, n) => count - 1 - n);
-  const marked = data.marks.length > 0;
+  const cut = count > ROWS_MAX ? `, the newest ${ROWS_MAX} of ${count} samples` : "";
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable with the keyboard.
     <section className="chart-table" aria-label={`${title} as a table`} tabIndex={0} style={{ height }}>
-      <table>
-        <caption className="visually-hidden">
-          {`${title}, values in ${unit}, newest first`}
-          {count > ROWS_MAX ? `, the newest ${ROWS_MAX} of ${count} samples` : ""}
-        </caption>
-        <thead>
-          <tr>
-            <th scope="col">time</th>
-            {data.lines.map((line) => (
-              <th key={line.id} scope="col">
-                {unit === "" ? line.label : `${line.label} (${unit})`}
-              </th>
-            ))}
-            {(data.ghosts ?? []).map((line) => (
-              <th key={line.id} scope="col">
-                {unit === "" ? line.label : `${line.label} (${unit})`}
-              </th>
-            ))}
-            {data.bands.map((band) => (
-              <th key={band.id} scope="col">{`${band.label}: lowest to highest`}</th>
-            ))}
-            {marked ? <th scope="col">event</th> : null}
-          </tr>
-        </thead>
-        <tbody>
-          {shown.map((index) => (
-            <ChartTableRow key={index} data={data} index={index} format={format} marked={marked} />
-          ))}
-        </tbody>
-      </table>
+      <PlainTable caption={`${title}, values in ${unit}, newest first${cut}`} hidesCaption columns={columnsOf(data, unit, format)} rows={shown} rowId={(index) => index} />
     </section>
   );
 }
 
-interface RowProps {
-  readonly data: ChartData;
-  readonly index: number;
-  readonly format: ValueFormat;
-  readonly marked: boolean;
-}
-
-function ChartTableRow({ data, index, format, marked }: RowProps) {
-  const timeS = data.timeS[index] ?? 0;
-  return (
-    <tr>
-      <th scope="row">{`${timeS.toFixed(1)}\u00a0s`}</th>
-      {data.lines.map((line) => (
-        <td key={line.id}>{format(line.values[index] ?? null)}</td>
-      ))}
-      {(data.ghosts ?? []).map((line) => (
-        <td key={line.id}>{format(line.values[index] ?? null)}</td>
-      ))}
-      {data.bands.map((band) => (
-        <td key={band.id}>{`${format(band.low[index] ?? null)} to ${format(band.high[index] ?? null)}`}</td>
-      ))}
-      {marked ? <td>{readoutAt(data, timeS, format).marks.join(", ")}</td> : null}
-    </tr>
-  );
+/** A row is the index of a sample. */
+function columnsOf(data: ChartData, unit: string, format: ValueFormat): readonly PlainColumn<number>[] {
+  const timeOf = (index: number): number => data.timeS[index] ?? 0;
+  const marksOf = (index: number): string => readoutAt(data, timeOf(index), format).marks.join(", ");
+  return [
+    { title: "time", cell: (index) => `${timeOf(index).toFixed(1)}\u00a0s` },
+    ...[...data.lines, ...(data.ghosts ?? [])].map(({ label, values }) => ({
+      title: unit === "" ? label : `${label} (${unit})`,
+      cell: (index: number) => format(values[index] ?? null),
+    })),
+    ...data.bands.map(({ label, low, high }) => ({
+      title: `${label}: lowest to highest`,
+      cell: (index: number) => `${format(low[index] ?? null)} to ${format(high[index] ?? null)}`,
+    })),
+    ...(data.marks.length > 0 ? [{ title: "event", cell: marksOf }] : []),
+  ];
 }

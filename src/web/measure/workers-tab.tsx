@@ -6,6 +6,7 @@ import { useRun } from "../state/hooks.ts";
 import { Button } from "../widgets/button.tsx";
 import { formatDuration } from "../widgets/format.ts";
 import { ProgressRow } from "./progress-row.tsx";
+import { PlainTable } from "../parts/plain-table.tsx";
 
 const US_PER_MS = 1_000;
 
@@ -58,17 +59,8 @@ function Verdict({ scenario, figures }: { readonly scenario: string; readonly fi
         <strong>{workers === 1 ? "One worker" : `${workers} workers`}</strong> for{" "}
         <span className="data">{scenario}</span>: {reasonOf(figures)}
       </p>
-      <table className="measure-table">
-        <caption className="visually-hidden">Measured on this machine, just now</caption>
-        <tbody>
-          {rows.map(([name, value]) => (
-            <tr key={name}>
-              <th scope="row">{name}</th>
-              <td className="number measure-number">{value}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+      <PlainTable className="measure-table" caption="Measured on this machine, just now" hidesCaption
+columns={[{ cell: ([name]) => name }, { cell: ([, value]) => value, className: "number measure-number" }]} rows={rows} rowId={([name]) => name} />
       <p className="measure-hint">
         {isEqual
           ? "Both reached the same state hash. Measured on this machine, just now, without shared memory."

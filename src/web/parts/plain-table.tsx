@@ -2,7 +2,8 @@
 import type { ReactNode } from "react";
 
 export interface PlainColumn<R> {
-  readonly title: string;
+  /** A table in which no column has a title has no heading row. */
+  readonly title?: string;
   readonly cell: (row: R, index: number) => ReactNode;
   /** Of its heading and its cells. */
   readonly className?: string;
@@ -14,6 +15,8 @@ export interface PlainColumn<R> {
 
 interface PlainTableProps<R> {
   readonly className?: string;
+  /** The accessible name of a table without a caption. */
+  readonly label?: string;
   readonly caption?: string;
   /** The caption is then read out, but not drawn. */
   readonly hidesCaption?: boolean;
@@ -22,27 +25,33 @@ interface PlainTableProps<R> {
   readonly rows: readonly R[];
   readonly rowId: (row: R, index: number) => string | number;
   /** Data attributes of a row, for style sheets. */
-  readonly rowData?: (row: R) => Readonly<Record<`data-${string}`, boolean>>;
+  readonly rowData?: (row: R) => Readonly<Record<`data-${string}`, boolean | string>>;
 }
 
 export function PlainTable<R>(props: PlainTableProps<R>): ReactNode {
-  const { className, caption, hidesCaption = false, rows, rowId, rowData } = props;
+  const { className, label, caption, hidesCaption = false, rows, rowId, rowData } = props;
   // Titles may repeat, and columns never move.
   const columns = props.columns.map((column, key) => ({ ...column, key }));
   return (
-    <table className={className}>
+    <table className={className} aria-label={label}>
       {caption === undefined ? null : (
         <caption className={hidesCaption ? "visually-hidden" : undefined}>{caption}</caption>
       )}
-      <thead>
-        <tr>
-          {columns.map((column) => (
-            <th key={column.key} scope="col" className={column.className} title={column.hint}>
-              {column.title}
-            </th>
-          ))}
-        </tr>
-      </thead>
+      {columns.some(({ title }) => title !== undefined) && (
+        <thead>
+          <tr>
+            {columns.map(({ key, title, ...column }) =>
+              title === undefined ? (
+                <td key={key} />
+              ) : (
+                <th key={key} scope="col" className={column.className} title={column.hint}>
+                  {title}
+                </th>
+              ),
+            )}
+          </tr>
+        </thead>
+      )}
       <tbody>
         {rows.map((row, index) => (
           <tr key={rowId(row, index)} {...rowData?.(row)}>

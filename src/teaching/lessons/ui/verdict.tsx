@@ -8,6 +8,7 @@ import { readGuess } from "./guess.ts";
 import { useLesson, useQuantity, useText } from "./lesson-context.ts";
 import { NumberVerdict } from "./number-verdict.tsx";
 import type { GradeOf } from "./use-measured.ts";
+import { PlainTable } from "../../../web/parts/plain-table.tsx";
 
 export interface VerdictProps {
   readonly gate: Gate;
@@ -82,23 +83,10 @@ function OptionsVerdict({ gate, guess, measured }: OptionsVerdictProps) {
   const isIn = (value: Stated["value"] | undefined, id: string): boolean =>
     Array.isArray(value) ? (value as readonly unknown[]).includes(id) : value === id;
   return (
-    <table className="lesson-verdict-options">
-      <thead>
-        <tr>
-          <td />
-          <th scope="col">{messages.you}</th>
-          <th scope="col">{messages.measured}</th>
-        </tr>
-      </thead>
-      <tbody>
-        {gate.options.map(({ id, text: name }) => (
-          <tr key={id} data-wrong={guess !== undefined && isIn(guess, id) !== isIn(measured, id)}>
-            <th scope="row">{text(name)}</th>
-            <td>{isIn(guess, id) ? (isIn(measured, id) ? "✓" : "✗") : "–"}</td>
-            <td>{isIn(measured, id) ? "✓" : "–"}</td>
-          </tr>
-        ))}
-      </tbody>
-    </table>
+    <PlainTable className="lesson-verdict-options" columns={[
+{ cell: (option) => text(option.text) },
+{ title: messages.you, cell: ({ id }) => (isIn(guess, id) ? (isIn(measured, id) ? "✓" : "✗") : "–") },
+{ title: messages.measured, cell: ({ id }) => (isIn(measured, id) ? "✓" : "–") },
+]} rows={gate.options} rowId={({ id }) => id} rowData={({ id }) => ({ "data-wrong": guess !== undefined && isIn(guess, id) !== isIn(measured, id) })} />
   );
 }

@@ -38,19 +38,8 @@ function Spread({ density: { measure, states, summary } }: { readonly density: D
           ({ share, value }) => [quantileName(share), valueText(measure, value)] as const,
         );
   return (
-    <table>
-      <caption>
-        {measure === "state" ? "Processes by state" : `${MEASURE_TITLE[measure]}, distribution`}
-      </caption>
-      <tbody>
-        {rows.map(([name, value]) => (
-          <tr key={name}>
-            <th scope="row">{name}</th>
-            <td className="number">{value}</td>
-          </tr>
-        ))}
-      </tbody>
-    </table>
+    <PlainTable<readonly [string, string]> caption={measure === "state" ? "Processes by state" : `${MEASURE_TITLE[measure]}, distribution`}
+columns={[{ cell: ([name]) => name }, { cell: ([, value]) => value, className: "number" }]} rows={rows} rowId={([name]) => name} />
   );
 }
 

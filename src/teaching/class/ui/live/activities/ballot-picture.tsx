@@ -3,6 +3,7 @@
 import type { ReactNode } from "react";
 import type { BallotAssigns, SeatAssigns } from "../../../../../host/assigns/classroom.ts";
 import type { Choice } from "../../../model/activities/agent.ts";
+import { PlainTable } from "../../../../../web/parts/plain-table.tsx";
 
 export interface Voter {
   readonly student: number;
@@ -44,32 +45,12 @@ export function BallotPicture({ ballot, voters }: BallotPictureProps): ReactNode
     rowOf(seat, voters === undefined ? votersIn(seat) : (voters.get(seat.agent) ?? []), voters !== undefined),
   );
   return (
-    <table className="class-ballot" aria-label={`Votes on proposal ${ballot.proposal}`}>
-      <thead>
-        <tr>
-          <th scope="col">Agent</th>
-          <th scope="col">Students</th>
-          <th scope="col">Vote</th>
-          <th scope="col">By</th>
-        </tr>
-      </thead>
-      <tbody>
-        {rows.map(({ seat, voters: own, decision, by }) => (
-          <tr key={seat.agent} data-by={by}>
-            <th scope="row">{seat.agent}</th>
-            <td>
-              <Marks voters={own} />
-            </td>
-            <td>
-              <span className="class-ballot-vote" data-vote={decision ?? "none"}>
-                {decision === null ? "" : DECISIONS[decision]}
-              </span>
-            </td>
-            <td>{by}</td>
-          </tr>
-        ))}
-      </tbody>
-    </table>
+    <PlainTable className="class-ballot" label={`Votes on proposal ${ballot.proposal}`} columns={[
+{ title: "Agent", cell: ({ seat }) => seat.agent },
+{ title: "Students", cell: (row) => <Marks voters={row.voters} /> },
+{ title: "Vote", cell: ({ decision }) => (<span className="class-ballot-vote" data-vote={decision ?? "none"}>{decision === null ? "" : DECISIONS[decision]}</span>) },
+{ title: "By", cell: ({ by }) => by },
+]} rows={rows} rowId={({ seat }) => seat.agent} rowData={({ by }) => ({ "data-by": by })} />
   );
 }
 
