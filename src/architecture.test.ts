@@ -125,6 +125,7 @@ const architecture: Architecture = {
         ...editor,
         "fflate",
         "gifenc",
+        "marked",
         "mediabunny",
         "idb",
         "minisearch",

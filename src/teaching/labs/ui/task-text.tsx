@@ -1,62 +1,60 @@
 /** A task or a hint. Its text only ever becomes text nodes. */
 
 // biome-ignore-all lint/suspicious/noArrayIndexKey: the parts of one text have no other identity
-import type { ReactNode } from "react";
+import type { MarkedToken, Token } from "marked";
+import { Fragment, type ReactNode } from "react";
 import type { LabLanguage } from "../model/results.ts";
-import { type Block, blocksOf, spansOf } from "./markup.ts";
+import { isShown, tokensOf } from "./markup.ts";
 
-function inline(text: string): ReactNode {
-  return spansOf(text).map((span, index) => {
-    if (span.kind === "text") return span.text;
-    return span.kind === "code" ? (
-      <code key={index}>{span.text}</code>
-    ) : (
-      <b key={index}>{inline(span.text)}</b>
-    );
-  });
+function nodesOf(tokens: readonly Token[], language: LabLanguage): ReactNode {
+  return tokens.map((token, index) => <Fragment key={index}>{nodeOf(token as MarkedToken, language)}</Fragment>);
 }
 
-function BlockView({ block }: { readonly block: Block }): ReactNode {
-  switch (block.kind) {
+function nodeOf(token: MarkedToken, language: LabLanguage): ReactNode {
+  const inside = ({ tokens }: { readonly tokens: readonly Token[] }): ReactNode => nodesOf(tokens, language);
+  switch (token.type) {
+    case "space":
+      return null;
     case "paragraph":
-      return <p>{inline(block.text)}</p>;
+      return <p>{inside(token)}</p>;
     case "heading":
-      return <h3>{inline(block.text)}</h3>;
+      return <h3>{inside(token)}</h3>;
     case "code":
-      return <pre>{block.text}</pre>;
-    case "table": {
-      const [head = [], ...rows] = block.rows;
+      return isShown(token, language) && <pre>{token.text}</pre>;
+    case "codespan":
+      return <code>{token.text}</code>;
+    case "strong":
+      // A name such as __MODULE__ is not bold.
+      return token.raw.startsWith("*") ? <b>{inside(token)}</b> : <>__{inside(token)}__</>;
+    case "em":
+      return <>{token.raw[0]}{inside(token)}{token.raw[0]}</>;
+    case "list": {
+      const List = token.ordered ? "ol" : "ul";
+      return <List>{token.items.map((item, index) => (<li key={index}>{inside(item)}</li>))}</List>;
+    }
+    case "table":
       return (
         <table>
           <thead>
             <tr>
-              {head.map((cell, index) =>
-                cell === "" ? <td key={index} /> : <th key={index}>{inline(cell)}</th>,
+              {token.header.map((cell, index) =>
+                cell.text === "" ? <td key={index} /> : <th key={index}>{inside(cell)}</th>,
               )}
             </tr>
           </thead>
           <tbody>
-            {rows.map((row, at) => (
+            {token.rows.map((row, at) => (
               <tr key={at}>
                 {row.map((cell, index) => (
-                  <td key={index}>{inline(cell)}</td>
+                  <td key={index}>{inside(cell)}</td>
                 ))}
               </tr>
             ))}
           </tbody>
         </table>
       );
-    }
-    default: {
-      const List = block.kind === "numbers" ? "ol" : "ul";
-      return (
-        <List>
-          {block.items.map((item, index) => (
-            <li key={index}>{inline(item)}</li>
-          ))}
-        </List>
-      );
-    }
+    default:
+      return "tokens" in token && token.tokens ? nodesOf(token.tokens, language) : token.raw;
   }
 }
 
@@ -69,9 +67,7 @@ export function TaskText({
 }): ReactNode {
   return (
     <div className="lab-text">
-      {blocksOf(text, language).map((block, index) => (
-        <BlockView key={index} block={block} />
-      ))}
+      {nodesOf(tokensOf(text), language)}
     </div>
   );
 }
