@@ -461,6 +461,19 @@ describe("the checker", () => {
     expect(violationsWith({ [path]: `// Slot.\n${code}` })).toEqual(Array(count).fill(`loader ${path}`));
   });
 
+  it.each([
+    ["const SECOND_US = 1_000_000;", 1],
+    ["const TIMEOUT_US = 1_000_000;", 0],
+    [`\`on n\${node + 1}\`;`, 1],
+    [`\`line\\n\${row + 1}\`;`, 0],
+    [`count === 1 ? "" : "s";`, 1],
+    [`import { Worker } from "node:worker_threads";`, 1],
+    [`import { workerData } from "node:worker_threads";`, 0],
+  ])("finds where a shared helper is written again: %s", (code, count) => {
+    const path = "src/cli/more.ts";
+    expect(violationsWith({ [path]: `// More.\n${code}` })).toEqual(Array(count).fill(`repeat ${path}`));
+  });
+
   it("bans nothing of this in the page, nor in tests", () => {
     const code = `// Free.\nexport const now = async () => Date.now() + Math.exp(Math.random());`;
     const index = `// Index.\nexport { now } from "./now.ts";`;
