@@ -3,7 +3,7 @@
 import { outcomesOf } from "../analysis/run/input-outcomes.ts";
 import { reportOf } from "../api/run-report.ts";
 import { isElixirFile } from "../elixir/project/files.ts";
-import { err, ok, type Result, pluralize } from "../engine/base/index.ts";
+import { err, ok, pluralize, type Result } from "../engine/base/index.ts";
 import { fileNameOf } from "../engine/world/attachments.ts";
 import { tryReading } from "../engine/world/console-errors.ts";
 import { withElapsedTime } from "../host/node/progress.ts";

@@ -21,5 +21,6 @@ export function connectWorker<Api>(worker: Worker, { subject, failure }: Failure
   const failed = new Promise<Result<never>>((resolve) => {
     worker.onerror = () => loadFailure().then(({ message }) => resolve(err(naming(subject, message))));
   });
-  return (request) => Promise.race([failed, request(api).catch((error: Error) => err(`${failure} (${error.message})`))]);
+  return (request) =>
+    Promise.race([failed, request(api).catch((error: Error) => err(`${failure} (${error.message})`))]);
 }

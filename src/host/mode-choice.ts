@@ -6,10 +6,10 @@
  * Works on any page: workers exchange messages, no memory is shared.
  */
 
+import { lowerMedian } from "../engine/numeric/index.ts";
 import { breakEvenEvents, chooseShards } from "../engine/world/shards/mode.ts";
 import type { WorldOrder } from "../engine/world/shards/order.ts";
 import { openSpreadWorld, type ShardWorker, type SpreadWorld } from "./shards.ts";
-import { lowerMedian } from "../engine/numeric/index.ts";
 
 export type ModeOrder = Omit<WorldOrder, "shards">;
 
@@ -106,4 +106,3 @@ export async function measureExchangeUs(shards: number, { startWorker, nowMs }: 
     world.end();
   }
 }
-

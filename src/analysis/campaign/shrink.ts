@@ -1,8 +1,8 @@
 /** Shrinks a failing run to fewer faults, as long as the same invariant is still violated. */
 
 import type { InputRecord } from "../../engine/world/input.ts";
-import { replaySeed, type SeedOptions, type SeedOutcome } from "./seed-run.ts";
 import { shrinkList } from "./delta-debugging.ts";
+import { replaySeed, type SeedOptions, type SeedOutcome } from "./seed-run.ts";
 
 export interface Shrunk {
   readonly faults: readonly InputRecord[];

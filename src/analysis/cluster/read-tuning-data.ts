@@ -27,7 +27,16 @@ import { eventIdText } from "../narration/why.ts";
 import type { InputNote } from "../run/input-note.ts";
 import type { Run } from "../run/run.ts";
 import { readInPlay } from "../tuning/in-play.ts";
-import { type ChangeData, type Dip, type Episode, type Moment, type TrialData, type TuningData, type VoteData, isAccepted } from "./tuning-data.ts";
+import {
+  type ChangeData,
+  type Dip,
+  type Episode,
+  isAccepted,
+  type Moment,
+  type TrialData,
+  type TuningData,
+  type VoteData,
+} from "./tuning-data.ts";
 
 /** How long an action has an account, and how long a proposal counts as its effect. */
 const TOLD_US = 60_000_000;

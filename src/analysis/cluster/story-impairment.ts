@@ -134,10 +134,7 @@ function restarts(telling: Telling): Chapter | undefined {
   const [first, ...more] = named(telling, "otp.child_restarted").filter((one) => isOnTarget(telling, one));
   if (first === undefined) return undefined;
   const id = String(first.data.id);
-  const others =
-    more.length === 0
-      ? ""
-      : `, and ${pluralize(more.length, "more restart")} followed`;
+  const others = more.length === 0 ? "" : `, and ${pluralize(more.length, "more restart")} followed`;
   return {
     steps: [{ label: `${id} restarted`, atUs: first.atUs, kind: "recovery" }],
     text: `On ${nodeName(first.node)}, ${id} was restarted ${after(telling, first)}${others}.`,

@@ -1,6 +1,6 @@
 /** The result of a linearizability check, and its wording. */
 
-import { SECOND_US, pluralize } from "../../engine/base/index.ts";
+import { pluralize, SECOND_US } from "../../engine/base/index.ts";
 import { type Completed, type Operation, operationText } from "./operation.ts";
 
 /**

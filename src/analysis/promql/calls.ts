@@ -1,12 +1,12 @@
 /** Type-checks a function call and compiles it. */
 
+import { pluralize } from "../../engine/base/index.ts";
 import { type Compiled, scalar, spend, typed, vector } from "./compiled.ts";
 import { ELEMENT_FUNCTIONS, RANGE_FUNCTIONS } from "./functions.ts";
 import { histogramQuantile } from "./histogram-quantile.ts";
 import { distinct, LimitError, labelOf, RuleError, withLabels, withoutNames } from "./labels.ts";
 import { regexOf, replaceMatch } from "./regex.ts";
 import type { PrometheusVersion } from "./version.ts";
-import { pluralize } from "../../engine/base/index.ts";
 
 const OTHER_FUNCTIONS = ["absent", "histogram_quantile", "label_replace", "scalar", "vector", "time"];
 

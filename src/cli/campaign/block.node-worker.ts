@@ -2,8 +2,8 @@
 
 import { loadSimd } from "../../host/load-simd.ts";
 import { inheritCode } from "../code-file.ts";
-import { carryOut } from "./block.ts";
 import { serveCalls } from "../thread.ts";
+import { carryOut } from "./block.ts";
 
 await loadSimd();
 await inheritCode();

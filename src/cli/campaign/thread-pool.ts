@@ -8,9 +8,9 @@
 import { setImmediate } from "node:timers/promises";
 import { JobQueue } from "../../host/node/job-queue.ts";
 import { runOnWorkers } from "../nats/remote.ts";
+import { startRemote } from "../thread.ts";
 import { type Block, type BlockReport, carryOut } from "./block.ts";
 import type { Plan } from "./plan.ts";
-import { startRemote } from "../thread.ts";
 
 /** Receives each block's report. Returns false to skip the remaining blocks. */
 export type Hear = (report: BlockReport, block: Block) => boolean;
@@ -48,7 +48,9 @@ export async function employ(
 
 async function employThreads(threads: number, blocks: Iterable<Block>, hear: Hear): Promise<void> {
   const queue = new JobQueue(blocks, hear);
-  const threadPool = Array.from({ length: threads }, () => startRemote<typeof carryOut>("block.node-worker.js"));
+  const threadPool = Array.from({ length: threads }, () =>
+    startRemote<typeof carryOut>("block.node-worker.js"),
+  );
   for (const thread of threadPool) queue.addLane((block) => thread.call((run) => run(block)));
   try {
     await queue.ended;

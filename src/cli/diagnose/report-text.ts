@@ -7,9 +7,9 @@ import {
   type Metrics,
 } from "../../elixir/diagnosis/report.ts";
 import { listed } from "../../elixir/diagnosis/wording.ts";
+import { percentText, pluralize } from "../../engine/base/index.ts";
 import type { Comparison } from "./baseline.ts";
 import type { ReportedFinding } from "./journals.ts";
-import { pluralize, percentText } from "../../engine/base/index.ts";
 
 const SERVERS_SHOWN = 10;
 

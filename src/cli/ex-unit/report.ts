@@ -58,7 +58,6 @@ export interface SuiteReport {
 /** For each unsupported call. */
 const TESTS_SHOWN = 5;
 
-
 export function countOf(results: readonly TestResult[], wanted: TestResult["status"]): number {
   return results.filter(({ status }) => status === wanted).length;
 }
@@ -166,7 +165,9 @@ export function summaryText(report: SuiteReport, wallMs: number): string {
     ),
     ...section(
       "Passed under fewer seeds, because each run is long (--budget STEPS allows more):",
-      results.flatMap((test) => (test.hasFewerSeeds ? `${nameOf(test)}: ${pluralize(test.runs, "seed")}` : [])),
+      results.flatMap((test) =>
+        test.hasFewerSeeds ? `${nameOf(test)}: ${pluralize(test.runs, "seed")}` : [],
+      ),
     ),
   ];
   return [

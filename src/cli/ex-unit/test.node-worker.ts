@@ -2,11 +2,11 @@
 
 import type { TestSuite } from "../../elixir/index.ts";
 import { assert } from "../../engine/base/index.ts";
+import { serveCalls } from "../thread.ts";
 import { compileTargets } from "./run-tests.ts";
 import { searchTest } from "./search.ts";
 import { targetsOf } from "./targets.ts";
 import type { TestWorker } from "./threads.ts";
-import { serveCalls } from "../thread.ts";
 
 let targets: ReturnType<typeof targetsOf> | undefined;
 const suites = new Map<number, Promise<TestSuite>>();

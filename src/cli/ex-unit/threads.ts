@@ -4,8 +4,8 @@ import { availableParallelism } from "node:os";
 import { setImmediate } from "node:timers/promises";
 import { JobQueue } from "../../host/node/job-queue.ts";
 import { messageOf, note } from "../../host/node/subcommand.ts";
+import { type RemoteThread, startRemote } from "../thread.ts";
 import type { Outcome, Search } from "./search.ts";
-import { startRemote, type RemoteThread } from "../thread.ts";
 
 /** Code that runs from its source has no workers. */
 const IS_BUNDLED = !import.meta.url.endsWith(".ts");
@@ -38,7 +38,6 @@ export interface ThreadOptions {
   /** In the order of the jobs. Returns false to skip the rest. */
   readonly onOutcome: (outcome: Outcome, job: TestJob) => boolean;
 }
-
 
 /** Each worker must get at least as much work as its start costs. */
 export function worthwhileWorkers(

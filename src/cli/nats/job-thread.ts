@@ -1,9 +1,9 @@
 /** One thread of a worker. It is replaced for each set of users' files, so that no command's code meets another's. */
 
-import { err, type Result, ensure } from "../../engine/base/index.ts";
+import { ensure, err, type Result } from "../../engine/base/index.ts";
 import { messageOf } from "../../host/node/subcommand.ts";
+import { type RemoteThread, startRemote } from "../thread.ts";
 import type { JobFiles, RemoteJob } from "./job.ts";
-import { startRemote, type RemoteThread } from "../thread.ts";
 
 export type RunJob = (job: RemoteJob) => Promise<Result<unknown>>;
 

@@ -11,8 +11,8 @@ import { adoptCode } from "../code-file.ts";
 import { attachEmbedded } from "../file-parameters.ts";
 import { objectiveOfScenario } from "../optimise-file.ts";
 import { runSearch } from "../optimise-search.ts";
-import type { JobFiles, RemoteJob } from "./job.ts";
 import { serveCalls } from "../thread.ts";
+import type { JobFiles, RemoteJob } from "./job.ts";
 
 const { attachments, code } = workerData as JobFiles;
 

@@ -1,5 +1,6 @@
 /** Runs a project's application and tests under observation, and makes a diagnosis of what was seen and read. */
 
+import { pluralize } from "../../engine/base/index.ts";
 import type { Node } from "../../engine/kernel/index.ts";
 import { failureIn } from "../ex-unit/drive.ts";
 import { type ListedTest, TEST_EVENTS } from "../natives/ex-unit.ts";
@@ -19,7 +20,6 @@ import type { SourceFacts } from "./source-facts.ts";
 import { SupervisionWatcher, treeOf, type Verdict } from "./supervision.ts";
 import { startAccounts } from "./unsupervised.ts";
 import { inMs, leftoversText, listed } from "./wording.ts";
-import { pluralize } from "../../engine/base/index.ts";
 
 /** In events; see `ObservedRun.work`. */
 const APPLICATION_WORK_MAX = 400_000;

@@ -1,5 +1,6 @@
 /** How long callers wait at each server, and why. */
 
+import { percentText, pluralize } from "../../engine/base/index.ts";
 import { EVENT_KIND, isTagged, type Term, type TraceRecord } from "../../engine/kernel/index.ts";
 import { callbackStateOf, isSupervisor } from "../../engine/otp/index.ts";
 import { moduleText } from "../terms/kinds.ts";
@@ -11,7 +12,6 @@ import { nameOf, type ProcessRecord, pidOf } from "./process-log.ts";
 import type { Moment, ServerLoad } from "./report.ts";
 import type { SourceFacts } from "./source-facts.ts";
 import { inMs } from "./wording.ts";
-import { pluralize, percentText } from "../../engine/base/index.ts";
 
 /** The pauses of a schedule are shorter. */
 const BLOCK_MIN_US = 1000;

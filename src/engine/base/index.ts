@@ -3,6 +3,7 @@
 export { AssertionError, assert, ensure, mistake, unreachable } from "./assert.ts";
 export { decodeBytes, decodeText, normaliseText, utf16Of } from "./decode-text.ts";
 export type { Draft } from "./draft.ts";
+export { groupBy } from "./group-by.ts";
 export { createMarkSet, IDENTITIES, keepIdentity, MARK_SETS } from "./identity.ts";
 export {
   ATTACHMENT_BYTES_MAX,
@@ -19,6 +20,7 @@ export { editDistance, nearestName } from "./nearest-name.ts";
 export { nodeName } from "./node-name.ts";
 export { parseJson } from "./parse-json.ts";
 export { percentText } from "./percent.ts";
+export { pluralize } from "./pluralize.ts";
 export type { Prng } from "./prng.ts";
 export { createPrng, resumePrng } from "./prng.ts";
 export type { Result } from "./result.ts";
@@ -27,5 +29,3 @@ export { retainShape } from "./retain-shape.ts";
 export { Ring } from "./ring.ts";
 export { tabSeparated } from "./spreadsheet-text.ts";
 export { SECOND_US } from "./time.ts";
-export { pluralize } from "./pluralize.ts";
-export { groupBy } from "./group-by.ts";

@@ -1,5 +1,6 @@
 /** The sessions of a running cluster in words, for the page and `--summary`. Reading changes nothing. */
 
+import { percentText } from "../../engine/base/index.ts";
 import type { Node } from "../../engine/kernel/index.ts";
 import { sum } from "../../engine/numeric/index.ts";
 import { readServerState, readTeam } from "../../platform/cluster/index.ts";
@@ -14,7 +15,6 @@ import {
   type SessionResult,
 } from "./model/session.ts";
 import { type Manager, sessionsIn } from "./model/session-server.ts";
-import { percentText } from "../../engine/base/index.ts";
 
 /** A module that only carries the `SessionData`, so that observers find it among a node's code. */
 export const SESSION_DATA = "ml_session_data";
@@ -114,8 +114,7 @@ function verdictOf(result: SessionResult, { check }: SessionData): Verdict {
     formatScore(score, check),
   );
   const disagreement = "disagreement" in result ? result.disagreement : null;
-  const disputed =
-    disagreement === null ? "" : `; they disagree on ${percentText(disagreement)} of the rows`;
+  const disputed = disagreement === null ? "" : `; they disagree on ${percentText(disagreement)} of the rows`;
   return {
     answer: "winner" in result ? `${result.winner}: ${own}` : `${own} together`,
     check: `on ${check.rows} held-out rows the average ${MEMBER_NOUNS[result.kind]} scores ${average} and the best ${best}${disputed}`,

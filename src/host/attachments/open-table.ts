@@ -3,8 +3,8 @@
 import { ATTACHMENT_BYTES_MAX, err, type Result } from "../../engine/base/index.ts";
 import type { TableSettings } from "../../platform/mabeam/learning/index.ts";
 import type { TablePreview } from "../../platform/mabeam/tables/index.ts";
-import type { TableAttachment, TableWorkerApi } from "./table.worker.ts";
 import { connectWorker, READER } from "../connect-worker.ts";
+import type { TableAttachment, TableWorkerApi } from "./table.worker.ts";
 
 /** No promise rejects. After `close`, those that are pending never settle. */
 export interface OpenTable {

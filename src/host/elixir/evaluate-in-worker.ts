@@ -3,8 +3,8 @@
 import type { evaluateTree, ImportedTree } from "../../elixir/load-tree.ts";
 import type { ProjectFile } from "../../elixir/project/bundle.ts";
 import { err, type Result } from "../../engine/base/index.ts";
-import { keepParts } from "../keep-offline.ts";
 import { connectWorker } from "../connect-worker.ts";
+import { keepParts } from "../keep-offline.ts";
 
 export type Switches = ImportedTree["switches"];
 

@@ -1,7 +1,8 @@
 /** A chart's table view: the same samples, newest first, with a column for marks. */
+
+import { type PlainColumn, PlainTable } from "../parts/plain-table.tsx";
 import type { ChartData } from "./chart-types.ts";
 import { readoutAt, type ValueFormat } from "./readout.ts";
-import { PlainTable, type PlainColumn } from "../parts/plain-table.tsx";
 
 /** The row limit. A note below the table says what is left out. */
 const ROWS_MAX = 200;
@@ -21,7 +22,13 @@ export function ChartTable({ title, unit, data, height, format }: ChartTableProp
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable with the keyboard.
     <section className="chart-table" aria-label={`${title} as a table`} tabIndex={0} style={{ height }}>
-      <PlainTable caption={`${title}, values in ${unit}, newest first${cut}`} hidesCaption columns={columnsOf(data, unit, format)} rows={shown} rowId={(index) => index} />
+      <PlainTable
+        caption={`${title}, values in ${unit}, newest first${cut}`}
+        hidesCaption
+        columns={columnsOf(data, unit, format)}
+        rows={shown}
+        rowId={(index) => index}
+      />
     </section>
   );
 }

@@ -2,12 +2,12 @@
 
 import { javascript } from "@codemirror/lang-javascript";
 import { useMemo, useState } from "react";
+import { pluralize } from "../../engine/base/index.ts";
 import { ELIXIR_LANGUAGE } from "./elixir-language.ts";
 import { FILE_LINE_NUMBERS } from "./file-line-numbers.ts";
 import { languageOf } from "./languages.ts";
 import { PYTHON_SUPPORT } from "./python-support.ts";
 import { typescriptSupport } from "./typescript-support.ts";
-import { pluralize } from "../../engine/base/index.ts";
 
 const ELIXIR_SUPPORT = [ELIXIR_LANGUAGE, FILE_LINE_NUMBERS];
 

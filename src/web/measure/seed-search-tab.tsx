@@ -2,10 +2,10 @@
 import { useStore } from "zustand";
 import { experimentStore, type SeedSearchRun } from "../state/experiment-store.ts";
 import { formatCount, formatNumber } from "../widgets/format.ts";
+import { counted } from "../widgets/words.ts";
 import { FoundRun } from "./found-run.tsx";
 import { ProgressRow } from "./progress-row.tsx";
 import { SeedSearchForm } from "./seed-search-form.tsx";
-import { counted } from "../widgets/words.ts";
 
 export function SeedSearchTab() {
   const hunt = useStore(experimentStore, (state) => state.hunt);

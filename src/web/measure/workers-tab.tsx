@@ -1,12 +1,12 @@
 /** Would this world be faster on two workers? Says how it runs and why, and measures it here on request. */
 import { useStore } from "zustand";
 import type { ModeMetrics } from "../../host/mode-choice.ts";
+import { PlainTable } from "../parts/plain-table.tsx";
 import { experimentStore } from "../state/experiment-store.ts";
 import { useRun } from "../state/hooks.ts";
 import { Button } from "../widgets/button.tsx";
 import { formatDuration } from "../widgets/format.ts";
 import { ProgressRow } from "./progress-row.tsx";
-import { PlainTable } from "../parts/plain-table.tsx";
 
 const US_PER_MS = 1_000;
 
@@ -59,8 +59,17 @@ function Verdict({ scenario, figures }: { readonly scenario: string; readonly fi
         <strong>{workers === 1 ? "One worker" : `${workers} workers`}</strong> for{" "}
         <span className="data">{scenario}</span>: {reasonOf(figures)}
       </p>
-      <PlainTable className="measure-table" caption="Measured on this machine, just now" hidesCaption
-columns={[{ cell: ([name]) => name }, { cell: ([, value]) => value, className: "number measure-number" }]} rows={rows} rowId={([name]) => name} />
+      <PlainTable
+        className="measure-table"
+        caption="Measured on this machine, just now"
+        hidesCaption
+        columns={[
+          { cell: ([name]) => name },
+          { cell: ([, value]) => value, className: "number measure-number" },
+        ]}
+        rows={rows}
+        rowId={([name]) => name}
+      />
       <p className="measure-hint">
         {isEqual
           ? "Both reached the same state hash. Measured on this machine, just now, without shared memory."

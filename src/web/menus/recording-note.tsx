@@ -1,8 +1,9 @@
 /** Reports the memory and disk space of checkpoints, and whether checkpoints were thinned or disabled. */
+
+import { pluralize } from "../../engine/base/index.ts";
 import type { RecordingFacts } from "../../host/assigns/views.ts";
 import { useAssigns } from "../state/hooks.ts";
 import { Icon } from "../widgets/icon.tsx";
-import { pluralize } from "../../engine/base/index.ts";
 
 const BYTES_PER_MB = 1_048_576;
 const NO_DISK = {

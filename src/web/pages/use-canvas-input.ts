@@ -59,7 +59,8 @@ export function usePointers({ onHover, onDrag, onClick }: PointerGestures) {
     const touch = touches.get(event.pointerId);
     if (touch === undefined) return onHover(at, event);
     if (distance(at, touch.start) > SLOP_PX) isDragged.current = true;
-    if (isDragged.current) onDrag(dragOf(touch.at, at, [...touches.values()].find((one) => one !== touch)?.at));
+    if (isDragged.current)
+      onDrag(dragOf(touch.at, at, [...touches.values()].find((one) => one !== touch)?.at));
     touch.at = at;
   };
   const onPointerUp = (event: PointerEvent) => {

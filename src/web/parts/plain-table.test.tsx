@@ -18,7 +18,12 @@ it("marks column and row headers, and keeps a hidden caption for screen readers"
 it("has an empty corner for a column without a title, and no heading row if none has one", () => {
   const markup = (title) =>
     renderToStaticMarkup(
-      <PlainTable label="Votes" columns={[{ cell: String }, { title, cell: String }]} rows={[]} rowId={String} />,
+      <PlainTable
+        label="Votes"
+        columns={[{ cell: String }, { title, cell: String }]}
+        rows={[]}
+        rowId={String}
+      />,
     );
   expect(markup("For")).toContain('<thead><tr><td></td><th scope="col">For</th></tr></thead>');
   expect(markup(undefined)).toBe('<table aria-label="Votes"><tbody></tbody></table>');

@@ -5,10 +5,10 @@ import { checkImports, checkReexports } from "./import-rules.ts";
 import { type Architecture, isTest, layerOf, type Sources, type Violation } from "./layers.ts";
 import { checkLoading } from "./loading-rules.ts";
 import { checkPurity } from "./purity-rules.ts";
+import { checkRepeats } from "./repeat-rules.ts";
 import { checkShape } from "./shape-rules.ts";
 import { readSource, type SourceFile } from "./syntax.ts";
 import { checkTyping } from "./typing-rules.ts";
-import { checkRepeats } from "./repeat-rules.ts";
 
 /** All violations, ordered by path and line. With `outside`, the files elsewhere that import from the tree, also unused exports. */
 export function checkTree(architecture: Architecture, sources: Sources, outside?: Sources): Violation[] {

@@ -3,7 +3,8 @@ import { isTest, isTestkit, type Violation } from "./layers.ts";
 import type { SourceFile } from "./syntax.ts";
 
 /** Labs have only the public API, and the phones of a live class load nothing of the engine. */
-const EXEMPT = /^src\/((features|scenarios\/[^/]+)\/[^/]+\/labs|teaching\/class\/(model|phone)|engine\/base)\//;
+const EXEMPT =
+  /^src\/((features|scenarios\/[^/]+)\/[^/]+\/labs|teaching\/class\/(model|phone)|engine\/base)\//;
 
 const REPEATS: readonly { readonly pattern: RegExp; readonly message: string; readonly except?: RegExp }[] = [
   { pattern: /const (SECOND|SECOND_US|US_PER_S) =/g, message: "import SECOND_US from engine/base" },

@@ -1,5 +1,6 @@
 /** What the cluster agrees on through Raft, and the copy of it that every process of a node can read. */
 
+import { pluralize } from "../../../engine/base/index.ts";
 import type { Context, Node } from "../../../engine/kernel/index.ts";
 import type { AgentStatus } from "../../../platform/mabeam/agents/index.ts";
 import type { AgentType } from "./agent-types.ts";
@@ -12,7 +13,6 @@ import {
   type VariableId,
   WORKLOAD,
 } from "./names.ts";
-import { pluralize } from "../../../engine/base/index.ts";
 
 export type PoolSizes = Readonly<Record<AgentType, number>>;
 export type Values = {

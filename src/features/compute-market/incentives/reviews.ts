@@ -8,7 +8,7 @@
  * agreed loss. That is the median, which a minority cannot move, and a score that differs from the majority's is fined.
  */
 
-import { sum, lowerMedian } from "../../../engine/numeric/index.ts";
+import { lowerMedian, sum } from "../../../engine/numeric/index.ts";
 import { BUGS, type Bugs } from "../names.ts";
 import type { Economy } from "../rules/state.ts";
 import { SAMPLE_ROWS } from "../rules/value.ts";
@@ -28,7 +28,6 @@ const FALSE_SCORE_FINE = 500;
 const DEADLINE_ROUNDS = 2;
 
 type Answer = ReviewReport & Pick<Participant, "agent" | "auditCost">;
-
 
 function payForEffort(before: Economy, { owner }: Review, answers: readonly Answer[], bugs: Bugs): Economy {
   const id = "effort_revelation";

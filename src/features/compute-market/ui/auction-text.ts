@@ -1,8 +1,8 @@
 /** The headings of the auction's picture: what is on sale, and by which rule. */
 
+import { pluralize } from "../../../engine/base/index.ts";
 import type { RuleOf } from "../names.ts";
 import type { ComputeMarketData, ShownAuction } from "../view/assigns.ts";
-import { pluralize } from "../../../engine/base/index.ts";
 
 type Lines = readonly [name: string, rule: string];
 
@@ -23,7 +23,6 @@ const RULE_TEXT: Readonly<Record<RuleOf<"auction">, Lines>> = {
 export function ruleLines({ rule, isFree }: ShownAuction): Lines {
   return isFree ? ["Payments are turned off:", "the winners get their slots for nothing."] : RULE_TEXT[rule];
 }
-
 
 export function bundleText({ slots, data }: ShownAuction["supply"]): string {
   return `${pluralize(slots, "slot")} and ${pluralize(data, "data batch", "data batches")}`;

@@ -1,5 +1,6 @@
 /** What the Incentives page says and offers: whether cheating pays, and the next step of the comparison. */
 
+import { pluralize } from "../../../engine/base/index.ts";
 import type { Action } from "../../../engine/world/faults/action.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
 import { isAhead } from "../incentives/scoreboard.ts";
@@ -8,7 +9,6 @@ import type { Enforcement, MechanismId } from "../names.ts";
 import { type IncentiveReading, otherAuctionNote } from "../readings/incentives.ts";
 import type { IncentivesData } from "../view/assigns.ts";
 import { MECHANISM_TEXT } from "./mechanism-text.ts";
-import { pluralize } from "../../../engine/base/index.ts";
 
 export interface Step {
   readonly label: string;

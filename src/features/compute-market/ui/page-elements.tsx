@@ -1,12 +1,12 @@
 /** What the economy's pages share: columns, the progress figure, and fields that choose by title. */
 import type { ReactNode } from "react";
+import { pluralize } from "../../../engine/base/index.ts";
 import type { Field, FieldValue } from "../../../web/parts/form-fields.ts";
 import type { Stat } from "../../../web/parts/stat-cards.tsx";
 import type { Column } from "../../../web/parts/table.tsx";
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
 import { formatCount } from "../../../web/widgets/format.ts";
 import type { Progress } from "../view/assigns.ts";
-import { pluralize } from "../../../engine/base/index.ts";
 
 type Titles = Readonly<Record<string, string>>;
 

@@ -1,12 +1,26 @@
 /** The line above the cluster picture: what is being compared, the changed handwriting, and the tally of the vote. */
 import type { ReactNode } from "react";
 import type { PictureClients } from "../../../analysis/cluster/picture-data.ts";
-import { type DriftedDigit, type TrialData, type TuningData, type VoteData, isAccepted } from "../../../analysis/cluster/tuning-data.ts";
-import { changeText, comparisonOf, isForced, isKept, nodeList, tallyOf, valueText } from "../../../web/picture/cluster/decision-words.ts";
+import {
+  type DriftedDigit,
+  isAccepted,
+  type TrialData,
+  type TuningData,
+  type VoteData,
+} from "../../../analysis/cluster/tuning-data.ts";
+import { percentText } from "../../../engine/base/index.ts";
+import {
+  changeText,
+  comparisonOf,
+  isForced,
+  isKept,
+  nodeList,
+  tallyOf,
+  valueText,
+} from "../../../web/picture/cluster/decision-words.ts";
 import type { Told } from "../../../web/picture/cluster/overview-story.ts";
 import { SCORE_TOLERANCE, voteShown } from "../../../web/picture/cluster/tuning-marks.ts";
 import { Digit } from "./digit.tsx";
-import { percentText } from "../../../engine/base/index.ts";
 import "./cluster-caption.css";
 
 interface CaptionProps {

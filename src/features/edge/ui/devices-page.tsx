@@ -1,6 +1,7 @@
 /** The Devices page: each device's link and budgets, what they cost in accuracy, and the means to change them. */
 
 import type { ReactNode } from "react";
+import { percentText } from "../../../engine/base/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Form } from "../../../web/parts/form.tsx";
 import type { Field } from "../../../web/parts/form-fields.ts";
@@ -22,7 +23,6 @@ import type { EdgeParameters } from "../feature.ts";
 import type { DeviceRow, DevicesData } from "../view/devices-view.ts";
 import { nextStep, outcomeOf } from "./devices.ts";
 import { DevicesPicture } from "./devices-picture.tsx";
-import { percentText } from "../../../engine/base/index.ts";
 
 const BUDGETS: readonly string[] = [
   "memoryKilobytes",

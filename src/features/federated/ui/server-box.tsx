@@ -1,13 +1,13 @@
 /** The server: the updates of the last round as arrows from the global model, and the step that the rule made of them. */
 
 import type { ReactNode } from "react";
+import { lowerMedian } from "../../../engine/numeric/index.ts";
 import type { Path, Point } from "../../../web/picture/geometry.ts";
 import { Link } from "../../../web/picture/links.tsx";
 import { Badge, Box, Label } from "../../../web/picture/shapes.tsx";
 import type { Arrow } from "../model/projection.ts";
 import type { FederatedData } from "../view/federated-view.ts";
 import { isPulledBackwards, RULES, tallyOf } from "./outcome.ts";
-import { lowerMedian } from "../../../engine/numeric/index.ts";
 
 interface Props {
   readonly data: FederatedData;
@@ -23,8 +23,7 @@ export function ServerBox({ data, at, width, height, isNarrow }: Props): ReactNo
   const updates = data.clients.flatMap(({ update }) => update ?? []);
   const origin = { x: width / 2, y: height / 2 + 3 };
   const radii = { x: Math.min(250, width / 2 - 10), y: height / 2 - 32 };
-  const usualNorm =
-    lowerMedian(updates.map(({ norm }) => norm)) || 1;
+  const usualNorm = lowerMedian(updates.map(({ norm }) => norm)) || 1;
   const towards = ({ x, y }: Arrow, share: number): Point => {
     const scale = share / (Math.hypot(x, y) || 1);
     return { x: origin.x + radii.x * x * scale, y: origin.y - radii.y * y * scale };

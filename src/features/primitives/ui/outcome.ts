@@ -1,10 +1,10 @@
 /** What the page says about each primitive: the outcome in a sentence, and in a few words. */
 
+import { pluralize } from "../../../engine/base/index.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
 import type { Safeguard } from "../model/names.ts";
 import type { HoldReading, RoundReading } from "../readings.ts";
 import type { PrimitivesData } from "../view/primitives-view.ts";
-import { pluralize } from "../../../engine/base/index.ts";
 
 /** How far back the pictures and the sentences look. */
 export const WINDOW_US = 14_000_000;
@@ -15,7 +15,6 @@ const STALLED_US = 1_000_000;
 export interface Verdict extends TopicOutcome {
   readonly brief: string;
 }
-
 
 /** Null for a holder that has died. */
 export function endOf(

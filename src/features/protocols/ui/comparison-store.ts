@@ -1,13 +1,13 @@
 /** The comparison of all protocols in pool workers. It goes on while another page is open. */
 
 import { createStore } from "zustand/vanilla";
+import { pluralize } from "../../../engine/base/index.ts";
 import { runStore } from "../../../web/state/hooks.ts";
 import { createJobBatch } from "../../../web/state/job-batch.ts";
 import type { ComparisonJob, ComparisonRow } from "../compare.ts";
 import { manifest } from "../manifest.ts";
 import type { CoordinationData } from "../view/assigns.ts";
 import { orderWith, setupKey } from "./current-run.ts";
-import { pluralize } from "../../../engine/base/index.ts";
 
 const SECONDS = { min: 12, afterLastInput: 5, max: 120 };
 

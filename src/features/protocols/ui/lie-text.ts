@@ -1,11 +1,11 @@
 /** The words for what a lying PBFT coordinator does, and for what comes of it. */
 
+import { pluralize } from "../../../engine/base/index.ts";
 import { RAFT_LOG } from "../../../platform/mabeam/coordination/index.ts";
 import { PROTOCOL_ENGINE, verdictByQuorum } from "../../../platform/mabeam/protocols/index.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
 import type { ShownLie, ShownProposal } from "../view/assigns.ts";
 import { verdictOf } from "./tally.ts";
-import { pluralize } from "../../../engine/base/index.ts";
 
 export const LIE_TEXT: Readonly<Record<ShownLie["lie"], string>> = {
   forge: "forged ballots",

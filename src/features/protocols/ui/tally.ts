@@ -1,8 +1,8 @@
 /** What the pictures and the outcome sentence both derive from a vote. */
 
-import type { ShownProposal, Voter } from "../view/assigns.ts";
-import { percentText } from "../../../engine/base/index.ts";
 import { isAccepted } from "../../../analysis/cluster/tuning-data.ts";
+import { percentText } from "../../../engine/base/index.ts";
+import type { ShownProposal, Voter } from "../view/assigns.ts";
 
 export type Verdict = "accepted" | "rejected" | "undecided";
 
@@ -11,7 +11,6 @@ export interface Share {
   /** Of the whole, from 0 to 1. */
   readonly share: number;
 }
-
 
 export function verdictOf({ state }: Pick<ShownProposal, "state">): Verdict {
   return isAccepted({ state }) ? "accepted" : state === "rejected" ? "rejected" : "undecided";

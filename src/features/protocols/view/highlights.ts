@@ -1,8 +1,8 @@
 /** Finds the proposals that followed a join or had a failover. */
 
+import { pluralize } from "../../../engine/base/index.ts";
 import type { SessionReading } from "../../../platform/cluster/index.ts";
 import type { Highlight } from "./assigns.ts";
-import { pluralize } from "../../../engine/base/index.ts";
 
 const HIGHLIGHTS_MAX = 4;
 /** Less than anybody waits for a representative, and more than delegating down all levels takes. */

@@ -1,11 +1,11 @@
 /** The headline criteria before and after, each on its own scale. A row fills when its experiments have finished. */
 import type { ReactNode } from "react";
+import { percentText } from "../../../engine/base/index.ts";
 import { formatNumber } from "../../../web/widgets/format.ts";
 import { Icon } from "../../../web/widgets/icon.tsx";
 import { STAGE_TITLES } from "../phases.ts";
 import type { Cell, CriterionRow, Measurement } from "../view/assigns.ts";
 import { scaleOf } from "./criterion-scale.ts";
-import { percentText } from "../../../engine/base/index.ts";
 import "./criteria-chart.css";
 
 interface ChartProps {

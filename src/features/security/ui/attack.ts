@@ -1,11 +1,11 @@
 /** The forger's attack, the page's sentence about it, and the next thing to try. */
 
+import { percentText, pluralize } from "../../../engine/base/index.ts";
 import type { Action } from "../../../host/protocol.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
 import { FORGER } from "../model/names.ts";
 import type { ForgeryReading } from "../readings.ts";
 import type { SecurityData } from "../view/security-view.ts";
-import { pluralize, percentText } from "../../../engine/base/index.ts";
 
 /**
  * Together they make training diverge, also that of a model which is good already; a high rate alone speeds up a young one.

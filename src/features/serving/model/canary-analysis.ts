@@ -1,8 +1,8 @@
 /** Decides on a canary by comparing it with the stable version over the same period, so that a fault that hits both cancels out. */
 
+import { percentText } from "../../../engine/base/index.ts";
 import type { CanaryTest, Track } from "./names.ts";
 import { isTruncated, testSequentially } from "./sequential-test.ts";
-import { percentText } from "../../../engine/base/index.ts";
 
 export type Tally = {
   readonly requests: number;

@@ -1,6 +1,6 @@
 /** The history of the variables and agents as the event stores tell it, compared with the live state. */
 
-import { nodeName, groupBy } from "../../../engine/base/index.ts";
+import { groupBy, nodeName } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import { type CompactedEvent, readCompactedEvents } from "../../foundation/event-store/index.ts";
 import { type VariableValue, variablesOf } from "../../mabeam/variables/index.ts";
@@ -110,7 +110,6 @@ function rebuiltPlace(
   if (last === undefined) return null;
   return answering.has(last.node) ? "starting" : "failed";
 }
-
 
 function placeText(status: string, node: string): string {
   return status === "running" || status === "suspended" ? `${status} on ${node}` : status;

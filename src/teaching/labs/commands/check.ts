@@ -3,7 +3,7 @@
 import { existsSync, lstatSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { isElixirFile } from "../../../elixir/project/files.ts";
-import { err, ok, type Result, pluralize } from "../../../engine/base/index.ts";
+import { err, ok, pluralize, type Result } from "../../../engine/base/index.ts";
 import { isFolder, outputPath, userPath } from "../../../host/node/files.ts";
 import { startLine } from "../../../host/node/progress.ts";
 import { fail, note, type ParsedOptions } from "../../../host/node/subcommand.ts";
@@ -102,8 +102,7 @@ function textOf({ lab, seeds }: Checking, report: Report, journal: string | unde
 function stageLines({ title, points, earned, seeds, budget, failure }: StageResult): readonly string[] {
   const marks = `${earned}/${points}`.padStart(7);
   const usage = budget === null ? "" : `, ${budget.used} of ${budget.allowed} messages`;
-  if (failure === null)
-    return [`  passed ${marks}  ${title} (${pluralize(seeds, "seed")}${usage})`];
+  if (failure === null) return [`  passed ${marks}  ${title} (${pluralize(seeds, "seed")}${usage})`];
   const { check: id, kind, seed, atUs, cause, faults } = failure;
   const details = [
     cause,

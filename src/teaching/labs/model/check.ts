@@ -1,5 +1,6 @@
 /** Checks a solution: runs each stage on its seeds, shrinks the first failure of each, and adds up the points. */
 
+import { shrinkList } from "../../../analysis/campaign/delta-debugging.ts";
 import { ensure } from "../../../engine/base/index.ts";
 import { NEWEST_EDITION } from "../../../engine/world/edition.ts";
 import { ENGINE_VERSION } from "../../../engine/world/engine.ts";
@@ -11,7 +12,6 @@ import { inputsOf } from "./episodes.ts";
 import { type LabSession, stageOf } from "./lab.ts";
 import type { Budget, LabFailure, LabProgress, LabResult, StageResult } from "./results.ts";
 import { failsWith, type Job, type Outcome, runDrawn, runGiven } from "./run-stage.ts";
-import { shrinkList } from "../../../analysis/campaign/delta-debugging.ts";
 
 export { runSeed } from "./run-stage.ts";
 

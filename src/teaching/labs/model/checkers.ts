@@ -24,7 +24,9 @@ function whyOverLimit(world: WorldView, node: Node, events: number, log: LabLog)
   if (node.processCount > PROCESSES_MAX)
     return `${node.name} runs more than ${withCommas(PROCESSES_MAX)} processes.`;
   const flooded = world.nodes.find(({ inbound }) => inbound.size > WAITING_SIGNALS_MAX);
-  return flooded && `More than ${withCommas(WAITING_SIGNALS_MAX)} messages are on their way to ${flooded.name}.`;
+  return (
+    flooded && `More than ${withCommas(WAITING_SIGNALS_MAX)} messages are on their way to ${flooded.name}.`
+  );
 }
 
 function watchRuns(world: WorldView, log: LabLog): RunningChecker {

@@ -7,7 +7,9 @@ import type { LabLanguage } from "../model/results.ts";
 import { isShown, tokensOf } from "./markup.ts";
 
 function nodesOf(tokens: readonly Token[], language: LabLanguage): ReactNode {
-  return tokens.map((token, index) => <Fragment key={index}>{nodeOf(token as MarkedToken, language)}</Fragment>);
+  return tokens.map((token, index) => (
+    <Fragment key={index}>{nodeOf(token as MarkedToken, language)}</Fragment>
+  ));
 }
 
 function nodeOf(token: MarkedToken, language: LabLanguage): ReactNode {
@@ -27,10 +29,22 @@ function nodeOf(token: MarkedToken, language: LabLanguage): ReactNode {
       // A name such as __MODULE__ is not bold.
       return token.raw.startsWith("*") ? <b>{inside(token)}</b> : <>__{inside(token)}__</>;
     case "em":
-      return <>{token.raw[0]}{inside(token)}{token.raw[0]}</>;
+      return (
+        <>
+          {token.raw[0]}
+          {inside(token)}
+          {token.raw[0]}
+        </>
+      );
     case "list": {
       const List = token.ordered ? "ol" : "ul";
-      return <List>{token.items.map((item, index) => (<li key={index}>{inside(item)}</li>))}</List>;
+      return (
+        <List>
+          {token.items.map((item, index) => (
+            <li key={index}>{inside(item)}</li>
+          ))}
+        </List>
+      );
     }
     case "table":
       return (
@@ -65,9 +79,5 @@ export function TaskText({
   readonly text: string;
   readonly language: LabLanguage;
 }): ReactNode {
-  return (
-    <div className="lab-text">
-      {nodesOf(tokensOf(text), language)}
-    </div>
-  );
+  return <div className="lab-text">{nodesOf(tokensOf(text), language)}</div>;
 }

@@ -1,5 +1,6 @@
 /** The prediction beside the measurement: your line against the measured line, and the error in the figure's unit. */
 
+import { PlainTable } from "../../../web/parts/plain-table.tsx";
 import { Icon } from "../../../web/widgets/icon.tsx";
 import type { Stated } from "../model/figures.ts";
 import type { Figure, Gate } from "../model/lesson.ts";
@@ -8,7 +9,6 @@ import { readGuess } from "./guess.ts";
 import { useLesson, useQuantity, useText } from "./lesson-context.ts";
 import { NumberVerdict } from "./number-verdict.tsx";
 import type { GradeOf } from "./use-measured.ts";
-import { PlainTable } from "../../../web/parts/plain-table.tsx";
 
 export interface VerdictProps {
   readonly gate: Gate;
@@ -83,10 +83,16 @@ function OptionsVerdict({ gate, guess, measured }: OptionsVerdictProps) {
   const isIn = (value: Stated["value"] | undefined, id: string): boolean =>
     Array.isArray(value) ? (value as readonly unknown[]).includes(id) : value === id;
   return (
-    <PlainTable className="lesson-verdict-options" columns={[
-{ cell: (option) => text(option.text) },
-{ title: messages.you, cell: ({ id }) => (isIn(guess, id) ? (isIn(measured, id) ? "✓" : "✗") : "–") },
-{ title: messages.measured, cell: ({ id }) => (isIn(measured, id) ? "✓" : "–") },
-]} rows={gate.options} rowId={({ id }) => id} rowData={({ id }) => ({ "data-wrong": guess !== undefined && isIn(guess, id) !== isIn(measured, id) })} />
+    <PlainTable
+      className="lesson-verdict-options"
+      columns={[
+        { cell: (option) => text(option.text) },
+        { title: messages.you, cell: ({ id }) => (isIn(guess, id) ? (isIn(measured, id) ? "✓" : "✗") : "–") },
+        { title: messages.measured, cell: ({ id }) => (isIn(measured, id) ? "✓" : "–") },
+      ]}
+      rows={gate.options}
+      rowId={({ id }) => id}
+      rowData={({ id }) => ({ "data-wrong": guess !== undefined && isIn(guess, id) !== isIn(measured, id) })}
+    />
   );
 }

@@ -38,8 +38,12 @@ function Spread({ density: { measure, states, summary } }: { readonly density: D
           ({ share, value }) => [quantileName(share), valueText(measure, value)] as const,
         );
   return (
-    <PlainTable<readonly [string, string]> caption={measure === "state" ? "Processes by state" : `${MEASURE_TITLE[measure]}, distribution`}
-columns={[{ cell: ([name]) => name }, { cell: ([, value]) => value, className: "number" }]} rows={rows} rowId={([name]) => name} />
+    <PlainTable<readonly [string, string]>
+      caption={measure === "state" ? "Processes by state" : `${MEASURE_TITLE[measure]}, distribution`}
+      columns={[{ cell: ([name]) => name }, { cell: ([, value]) => value, className: "number" }]}
+      rows={rows}
+      rowId={([name]) => name}
+    />
   );
 }
 

@@ -2,11 +2,11 @@
 
 import type { ReactNode } from "react";
 import type { Finding, FindingKind, Moment, Place } from "../../../elixir/diagnosis/report.ts";
+import { groupBy } from "../../../engine/base/index.ts";
 import { Card } from "../../parts/page.tsx";
 import { Button } from "../../widgets/button.tsx";
 import { counted } from "../../widgets/words.ts";
 import { placeText } from "./wording.ts";
-import { groupBy } from "../../../engine/base/index.ts";
 
 const TITLES: Readonly<Record<FindingKind, string>> = {
   bottleneck: "Bottlenecks",

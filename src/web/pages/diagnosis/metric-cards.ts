@@ -1,10 +1,10 @@
 /** The roadmap's metrics of a diagnosis, as headline figures. */
 
 import type { Metrics } from "../../../elixir/diagnosis/report.ts";
+import { percentText } from "../../../engine/base/index.ts";
 import type { Stat } from "../../parts/stat-cards.tsx";
 import { formatCount } from "../../widgets/format.ts";
 import { counted } from "../../widgets/words.ts";
-import { percentText } from "../../../engine/base/index.ts";
 
 const share = (part: number | null): string => (part === null ? "none" : percentText(part));
 

@@ -1,7 +1,7 @@
 /** Fits a supervision tree of any size into a few columns. What does not fit is folded into a count. */
 
-import type { TreeEntry } from "./report.ts";
 import { groupBy } from "../../../engine/base/index.ts";
+import type { TreeEntry } from "./report.ts";
 
 export interface PlacedEntry {
   /** In the given entries. Of a `rest`, that of the first entry which it stands for. */

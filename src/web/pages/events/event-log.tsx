@@ -3,9 +3,9 @@ import type { EventRow } from "../../../host/assigns/views.ts";
 import { Button } from "../../widgets/button.tsx";
 import { DataGrid } from "../../widgets/data-grid.tsx";
 import { EmptyState } from "../../widgets/empty-state.tsx";
+import { counted } from "../../widgets/words.ts";
 import { NARROW_COLUMNS, PLAIN_COLUMNS, TIGHT_COLUMNS, WIDE_COLUMNS } from "./event-columns.tsx";
 import type { Log } from "./use-log.ts";
-import { counted } from "../../widgets/words.ts";
 
 const ROW_PX = 28;
 const ROW_NARROW_PX = 48;

@@ -3,9 +3,9 @@
  * marks, Enter selects, and Shift-Enter selects a second event.
  */
 import type { KeyboardEvent, PointerEvent, RefObject } from "react";
+import { type Drag, usePointers, useWheel, wheelPx } from "../use-canvas-input.ts";
 import type { CanvasController, Point } from "./canvas-controller.ts";
 import type { Step } from "./walk.ts";
-import { type Drag, usePointers, useWheel, wheelPx } from "../use-canvas-input.ts";
 
 /** Callbacks for pointing and selecting. Marks are indices into the scene, or -1 for none. */
 export interface Gestures {

@@ -1,4 +1,6 @@
 /** The supervision tree in words: cells, tooltips and accessible texts. Terms are those of OTP, unchanged. */
+
+import { pluralize } from "../../../engine/base/index.ts";
 import {
   type ExitPreview,
   type PreviewMark,
@@ -8,7 +10,6 @@ import {
 } from "../../../host/assigns/views.ts";
 import { formatTime } from "../../widgets/format.ts";
 import { counting, countsUntilUs } from "./budget-window.ts";
-import { pluralize } from "../../../engine/base/index.ts";
 
 /** Restart intensity in full: "2 of 3 restarts used within 5 s, one left". */
 export function budgetWords({ used, max, periodS }: RestartBudget): string {

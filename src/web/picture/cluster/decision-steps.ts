@@ -5,9 +5,24 @@
  */
 import type { PictureClients } from "../../../analysis/cluster/picture-data.ts";
 import type { StoryStep } from "../../../analysis/cluster/story-steps.ts";
-import { type Episode, type Moment, type VoteData, isAccepted } from "../../../analysis/cluster/tuning-data.ts";
-import { comparisonOf, isForced, isKept, nodeList, rateText, surgeOf, tallyOf, valueText, verdictText } from "./decision-words.ts";
+import {
+  type Episode,
+  isAccepted,
+  type Moment,
+  type VoteData,
+} from "../../../analysis/cluster/tuning-data.ts";
 import { percentText } from "../../../engine/base/index.ts";
+import {
+  comparisonOf,
+  isForced,
+  isKept,
+  nodeList,
+  rateText,
+  surgeOf,
+  tallyOf,
+  valueText,
+  verdictText,
+} from "./decision-words.ts";
 
 const VALUES_LISTED = 4;
 

@@ -2,11 +2,24 @@
 import type { PictureClients } from "../../../analysis/cluster/picture-data.ts";
 import type { Story } from "../../../analysis/cluster/story.ts";
 import { nodesText } from "../../../analysis/cluster/story-steps.ts";
-import { type Episode, type TrialData, type VoteData, isAccepted } from "../../../analysis/cluster/tuning-data.ts";
+import {
+  type Episode,
+  isAccepted,
+  type TrialData,
+  type VoteData,
+} from "../../../analysis/cluster/tuning-data.ts";
+import { percentText } from "../../../engine/base/index.ts";
 import { formatCount } from "../../widgets/format.ts";
 import { decisionSteps } from "./decision-steps.ts";
-import { changeText, comparisonOf, isForced, isKept, tallyOf, valueText, verdictText } from "./decision-words.ts";
-import { percentText } from "../../../engine/base/index.ts";
+import {
+  changeText,
+  comparisonOf,
+  isForced,
+  isKept,
+  tallyOf,
+  valueText,
+  verdictText,
+} from "./decision-words.ts";
 
 export interface Situation {
   readonly nowUs: number;

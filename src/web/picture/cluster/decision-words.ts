@@ -36,7 +36,6 @@ export function changeText({ variable, candidate }: ChangeData): string {
   return `${variable} = ${valueText(candidate)}`;
 }
 
-
 /** "n3, n4", or "5 nodes". */
 export function nodeList(nodes: readonly number[]): string {
   return nodes.length > 3 ? `${nodes.length} nodes` : nodes.map(nodeName).join(", ");
@@ -70,7 +69,6 @@ export function comparisonOf(
   const failsLess = current === "failing" && candidate === current && trial.verdict === "better";
   return { metric, current, candidate: failsLess ? "failing less" : candidate };
 }
-
 
 /** A forced value needs no votes. */
 export function isForced({ needed }: VoteData): boolean {

@@ -1,6 +1,12 @@
 /** What the cluster picture marks of the tuning loop at one moment. */
 import type { ClusterPictureData } from "../../../analysis/cluster/picture-data.ts";
-import { type Episode, type TrialData, type TuningData, type VoteData, isAccepted } from "../../../analysis/cluster/tuning-data.ts";
+import {
+  type Episode,
+  isAccepted,
+  type TrialData,
+  type TuningData,
+  type VoteData,
+} from "../../../analysis/cluster/tuning-data.ts";
 import { changeText, isForced, isKept, valueText, verdictText } from "./decision-words.ts";
 import type { Told } from "./overview-story.ts";
 import type { Note } from "./wording.ts";

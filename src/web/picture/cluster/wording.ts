@@ -5,8 +5,8 @@ import type {
   PictureClients,
   PictureNode,
 } from "../../../analysis/cluster/picture-data.ts";
+import { percentText, pluralize } from "../../../engine/base/index.ts";
 import type { Tone } from "../tone.ts";
-import { pluralize, percentText } from "../../../engine/base/index.ts";
 
 export interface Note {
   readonly text: string;

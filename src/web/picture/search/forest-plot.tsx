@@ -2,13 +2,13 @@
 import type { ReactNode } from "react";
 import type { SearchData } from "../../../analysis/tuning/search-data.ts";
 import { changeText, effectText, figureText, verdictText } from "../../../analysis/tuning/wording.ts";
+import { lowerMedian } from "../../../engine/numeric/index.ts";
 import type { Effect } from "../../../platform/cluster/index.ts";
 import { type Canvas, Picture } from "../picture.tsx";
 import { Label } from "../shapes.tsx";
 import type { Tone } from "../tone.ts";
 import { fitted, placeText, textWidth } from "./scales.ts";
 import { NO_MOTION } from "./search-layout.ts";
-import { lowerMedian } from "../../../engine/numeric/index.ts";
 
 type Shown = SearchData["evidence"][number];
 

@@ -1,11 +1,11 @@
 /** The page's side of reading a model file and of predicting. Each request has a worker of its own, so that it can be cancelled. */
 
+import { proxy } from "comlink";
 import type { Result } from "../../../../engine/base/index.ts";
 import type { WorkbookFacts } from "../../../../host/attachments/table-file.ts";
+import { connectWorker, READER } from "../../../../host/connect-worker.ts";
 import type { ModelFile } from "../../model-file/model-file.ts";
 import type { PredictionSummary } from "../../model-file/predict-csv.ts";
-import { connectWorker, READER } from "../../../../host/connect-worker.ts";
-import { proxy } from "comlink";
 
 export interface ModelFacts {
   readonly kind: ModelFile["model"]["kind"];
@@ -25,7 +25,10 @@ export interface WorkerRequest {
   readonly sheet?: string | undefined;
 }
 
-export type Predict = (request: WorkerRequest, onProgress: (share: number) => void) => Promise<Result<unknown>>;
+export type Predict = (
+  request: WorkerRequest,
+  onProgress: (share: number) => void,
+) => Promise<Result<unknown>>;
 
 /** It never rejects. After an abort it never settles. */
 function ask<T>(

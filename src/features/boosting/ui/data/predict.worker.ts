@@ -1,13 +1,13 @@
 /** Reads a model file and scores a table with it, off the main thread. The table is streamed, so it may be of any size. */
 
+import { expose } from "comlink";
 import { ATTACHMENT_BYTES_MAX, err, ok, type Result } from "../../../../engine/base/index.ts";
 import { isWorkbook, SIGNATURE_BYTES, tableTextOf } from "../../../../host/attachments/table-file.ts";
 import type { NewFileOptions } from "../../../../platform/mabeam/tables/index.ts";
 import { MODEL_BYTES_MAX, type ModelFile } from "../../model-file/model-file.ts";
 import { forWorkbook, predictCsv } from "../../model-file/predict-csv.ts";
 import { readModelFile } from "../../model-file/read-model.ts";
-import type { ModelFacts, Predictions, Predict, WorkerRequest } from "./predict-in-worker.ts";
-import { expose } from "comlink";
+import type { ModelFacts, Predict, Predictions, WorkerRequest } from "./predict-in-worker.ts";
 
 const CHUNK_BYTES = 1 << 20;
 

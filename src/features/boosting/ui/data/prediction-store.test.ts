@@ -1,8 +1,8 @@
+import { expose } from "comlink";
 import { afterEach, expect, test, vi } from "vitest";
 import { err, ok } from "../../../../engine/base/index.ts";
 import type { WorkerRequest } from "./predict-in-worker.ts";
 import { openModel, openTable, usePrediction } from "./prediction-store.ts";
-import { expose } from "comlink";
 
 afterEach(() => {
   vi.unstubAllGlobals();

@@ -3,7 +3,7 @@
  * changed. A term is explained by the first caption that needs it.
  */
 
-import { type ChangeData, type VoteData, isAccepted } from "../../../../analysis/cluster/tuning-data.ts";
+import { type ChangeData, isAccepted, type VoteData } from "../../../../analysis/cluster/tuning-data.ts";
 import { nodeName, percentText } from "../../../../engine/base/index.ts";
 import { type Comparison, comparisonOf, isKept } from "../../../../web/picture/cluster/decision-words.ts";
 import { formatCount } from "../../../../web/widgets/format.ts";

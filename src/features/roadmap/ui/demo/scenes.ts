@@ -1,12 +1,12 @@
 /** The demo's script. Each step has a few scenes: one asks the visitor for an action, and the others wait for what it causes. */
 
+import { isAccepted } from "../../../../analysis/cluster/tuning-data.ts";
 import type { Action } from "../../../../host/protocol.ts";
 import { differenceStore } from "../../../../web/compare/untuned-store.ts";
 import { isKept, surgeOf } from "../../../../web/picture/cluster/decision-words.ts";
 import { uiStore } from "../../../../web/state/hooks.ts";
 import * as captions from "./captions.ts";
 import { type Facts, newestInput } from "./facts.ts";
-import { isAccepted } from "../../../../analysis/cluster/tuning-data.ts";
 
 export interface Scene {
   readonly id: string;

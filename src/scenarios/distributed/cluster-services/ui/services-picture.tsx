@@ -1,6 +1,7 @@
 /** The nodes of a cluster without agents: who leads, who is suspected, and the jobs, names and locks on each. */
 
 import type { ReactNode } from "react";
+import { pluralize } from "../../../../engine/base/index.ts";
 import type { TopicInput } from "../../../../web/picture/contract.ts";
 import { Control } from "../../../../web/picture/control.tsx";
 import { onEllipse, type Point } from "../../../../web/picture/geometry.ts";
@@ -10,7 +11,6 @@ import { Box, Label } from "../../../../web/picture/shapes.tsx";
 import type { Tone } from "../../../../web/picture/tone.ts";
 import type { ClusterAssigns, ClusterNode } from "../view/cluster-assigns.ts";
 import { doubtersOf } from "../view/cluster-messages.ts";
-import { pluralize } from "../../../../engine/base/index.ts";
 
 interface Line {
   readonly text: string;

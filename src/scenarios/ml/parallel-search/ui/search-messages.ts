@@ -1,8 +1,9 @@
 /** Text and figures for a search: team names, and when a team got close enough to the optimum. */
+
+import { percentText } from "../../../../engine/base/index.ts";
 import type { TopicOutcome } from "../../../../web/picture/contract.ts";
 import { counted, listed } from "../../../../web/widgets/words.ts";
 import type { SearchRow } from "../view/search-assigns.ts";
-import { percentText } from "../../../../engine/base/index.ts";
 
 export const TEAM_TITLES: Readonly<Record<string, string>> = {
   random: "Random search",

@@ -1,13 +1,13 @@
 /** Reads pasted result codes and tallies them by question. Nothing leaves the browser. */
 import { useMemo } from "react";
 import { useStore } from "zustand";
+import { pluralize } from "../../../../engine/base/index.ts";
 import { type ClassList, readClass } from "../../../../web/state/teach/class-list.ts";
 import { readSheet, type Sheet, wholeSheet } from "../../../../web/state/teach/sheet.ts";
 import { type Bench, benchStore } from "./bench-store.ts";
 import { ClassTable } from "./class-table.tsx";
 import { sheetOf } from "./draft.ts";
 import { Histogram } from "./histogram.tsx";
-import { pluralize } from "../../../../engine/base/index.ts";
 
 export function AnswersTab() {
   const bench = useStore(benchStore);

@@ -1,11 +1,11 @@
 /** Drafts that a lesson or a class link has replaced. They stay, with their runs, until the teacher deletes them. */
 import { useStore } from "zustand";
+import { pluralize } from "../../../../engine/base/index.ts";
 import { useSession } from "../../../../web/shell/session-context.tsx";
 import { runStore } from "../../../../web/state/hooks.ts";
 import { addressOfHash } from "../../../../web/state/run-spec.ts";
 import { Button } from "../../../../web/widgets/button.tsx";
 import { benchStore, type EarlierDraft, forgetDraft, replaceDraft } from "./bench-store.ts";
-import { pluralize } from "../../../../engine/base/index.ts";
 
 export function EarlierDrafts() {
   const session = useSession();

@@ -2,8 +2,8 @@
 
 import type { ReactNode } from "react";
 import type { BallotAssigns, SeatAssigns } from "../../../../../host/assigns/classroom.ts";
-import type { Choice } from "../../../model/activities/agent.ts";
 import { PlainTable } from "../../../../../web/parts/plain-table.tsx";
+import type { Choice } from "../../../model/activities/agent.ts";
 
 export interface Voter {
   readonly student: number;
@@ -45,12 +45,26 @@ export function BallotPicture({ ballot, voters }: BallotPictureProps): ReactNode
     rowOf(seat, voters === undefined ? votersIn(seat) : (voters.get(seat.agent) ?? []), voters !== undefined),
   );
   return (
-    <PlainTable className="class-ballot" label={`Votes on proposal ${ballot.proposal}`} columns={[
-{ title: "Agent", cell: ({ seat }) => seat.agent },
-{ title: "Students", cell: (row) => <Marks voters={row.voters} /> },
-{ title: "Vote", cell: ({ decision }) => (<span className="class-ballot-vote" data-vote={decision ?? "none"}>{decision === null ? "" : DECISIONS[decision]}</span>) },
-{ title: "By", cell: ({ by }) => by },
-]} rows={rows} rowId={({ seat }) => seat.agent} rowData={({ by }) => ({ "data-by": by })} />
+    <PlainTable
+      className="class-ballot"
+      label={`Votes on proposal ${ballot.proposal}`}
+      columns={[
+        { title: "Agent", cell: ({ seat }) => seat.agent },
+        { title: "Students", cell: (row) => <Marks voters={row.voters} /> },
+        {
+          title: "Vote",
+          cell: ({ decision }) => (
+            <span className="class-ballot-vote" data-vote={decision ?? "none"}>
+              {decision === null ? "" : DECISIONS[decision]}
+            </span>
+          ),
+        },
+        { title: "By", cell: ({ by }) => by },
+      ]}
+      rows={rows}
+      rowId={({ seat }) => seat.agent}
+      rowData={({ by }) => ({ "data-by": by })}
+    />
   );
 }
 
