@@ -1,5 +1,6 @@
 /** Runs a project's application and tests under observation, and makes a diagnosis of what was seen and read. */
 
+import { pluralize } from "../../engine/base/index.ts";
 import type { Node } from "../../engine/kernel/index.ts";
 import { failureIn } from "../ex-unit/drive.ts";
 import { type ListedTest, TEST_EVENTS } from "../natives/ex-unit.ts";
@@ -18,7 +19,7 @@ import { type SleepSeen, SleepWatcher, sleepFindings, sleepSeen } from "./sleeps
 import type { SourceFacts } from "./source-facts.ts";
 import { SupervisionWatcher, treeOf, type Verdict } from "./supervision.ts";
 import { startAccounts } from "./unsupervised.ts";
-import { counted, inMs, leftoversText, listed } from "./wording.ts";
+import { inMs, leftoversText, listed } from "./wording.ts";
 
 /**
  * Events, roughly, after which a diagnosis ends the application's run.
@@ -216,7 +217,7 @@ function notesOnTests({ notPassed, cutOff }: Evidence): string[] {
     places.length === 0
       ? []
       : [
-          `no leaks or sleeps were observed in ${counted(places.length, "test")} ${why}: ${listed([...new Set(places)])}`,
+          `no leaks or sleeps were observed in ${pluralize(places.length, "test")} ${why}: ${listed([...new Set(places)])}`,
         ];
   return [
     ...noteOn(notPassed, "that did not pass (see mabeam test)"),

@@ -1,5 +1,6 @@
 /** The sessions of a running cluster in words, for the page and `--summary`. Reading changes nothing. */
 
+import { percentText } from "../../engine/base/index.ts";
 import type { Node } from "../../engine/kernel/index.ts";
 import { sum } from "../../engine/numeric/index.ts";
 import { readServerState, readTeam } from "../../platform/cluster/index.ts";
@@ -113,8 +114,7 @@ function verdictOf(result: SessionResult, { check }: SessionData): Verdict {
     formatScore(score, check),
   );
   const disagreement = "disagreement" in result ? result.disagreement : null;
-  const disputed =
-    disagreement === null ? "" : `; they disagree on ${Math.round(100 * disagreement)}% of the rows`;
+  const disputed = disagreement === null ? "" : `; they disagree on ${percentText(disagreement)} of the rows`;
   return {
     answer: "winner" in result ? `${result.winner}: ${own}` : `${own} together`,
     check: `on ${check.rows} held-out rows the average ${MEMBER_NOUNS[result.kind]} scores ${average} and the best ${best}${disputed}`,

@@ -1,5 +1,6 @@
 /** Finds the proposals that followed a join or had a failover. */
 
+import { pluralize } from "../../../engine/base/index.ts";
 import type { SessionReading } from "../../../platform/cluster/index.ts";
 import type { Highlight } from "./assigns.ts";
 
@@ -29,7 +30,7 @@ export function highlightsOf(
     if (successors > 0)
       return {
         number,
-        text: `${successors} ${successors === 1 ? "representative" : "representatives"} replaced`,
+        text: `${pluralize(successors, "representative")} replaced`,
       };
     return votes.length > before ? { number, text: `voters grew from ${before} to ${votes.length}` } : [];
   });

@@ -1,5 +1,6 @@
 /** The headline criteria before and after, each on its own scale. A row fills when its experiments have finished. */
 import type { ReactNode } from "react";
+import { percentText } from "../../../engine/base/index.ts";
 import { formatNumber } from "../../../web/widgets/format.ts";
 import { Icon } from "../../../web/widgets/icon.tsx";
 import { STAGE_TITLES } from "../phases.ts";
@@ -64,7 +65,7 @@ function shortValue(value: number | null, unit: string): string {
   return value >= 1_000 ? formatNumber(value / 1_000, "s") : formatNumber(value, "ms");
 }
 
-const percent = (share: number): string => `${(100 * share).toFixed(1)}%`;
+const percent = (share: number): string => percentText(share, 1);
 
 function Row({
   row,

@@ -1,4 +1,6 @@
 /** The supervision tree in words: cells, tooltips and accessible texts. Terms are those of OTP, unchanged. */
+
+import { pluralize } from "../../../engine/base/index.ts";
 import {
   type ExitPreview,
   type PreviewMark,
@@ -14,7 +16,7 @@ export function budgetWords({ used, max, periodS }: RestartBudget): string {
   const left = max - used;
   const rest =
     left > 1 ? `${left} left` : left === 1 ? "one left" : "none left: the next exit stops this supervisor";
-  return `${used} of ${max} ${max === 1 ? "restart" : "restarts"} used within ${periodS} s, ${rest}`;
+  return `${used} of ${pluralize(max, "restart")} used within ${periodS} s, ${rest}`;
 }
 
 /** What the next restart would mean, and when the budget recovers. */
@@ -91,7 +93,7 @@ export function autoShutdownHint(mode: string): string {
 
 /** "3 restarts", "1 restart", "no restarts". */
 export function restartsWords(restarts: number): string {
-  return restarts === 0 ? "no restarts" : `${restarts} ${restarts === 1 ? "restart" : "restarts"}`;
+  return restarts === 0 ? "no restarts" : pluralize(restarts, "restart");
 }
 
 /** The restart count, and how many of the latest restarts followed the process's own exit or another's. */

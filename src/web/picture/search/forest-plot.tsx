@@ -2,6 +2,7 @@
 import type { ReactNode } from "react";
 import type { SearchData } from "../../../analysis/tuning/search-data.ts";
 import { changeText, effectText, figureText, verdictText } from "../../../analysis/tuning/wording.ts";
+import { lowerMedian } from "../../../engine/numeric/index.ts";
 import type { Effect } from "../../../platform/cluster/index.ts";
 import { type Canvas, Picture } from "../picture.tsx";
 import { Label } from "../shapes.tsx";
@@ -69,7 +70,7 @@ export function ForestPlot({ evidence }: { readonly evidence: Shown }): ReactNod
 function scaleOf({ rows, pooled }: Shown, left: number, right: number): (size: number) => number {
   const reachOf = ({ size, margin }: Effect): number => Math.abs(size) + (margin ?? 0);
   const finite = [...rows, ...(pooled ? [pooled] : [])].filter(({ size }) => Number.isFinite(size));
-  const usual = finite.map(reachOf).sort((a, b) => a - b)[Math.floor((finite.length - 1) / 2)] ?? 0;
+  const usual = lowerMedian(finite.map(reachOf));
   const reach = 3 * Math.max(usual, Math.abs(pooled?.size ?? 0)) || Infinity;
   const ends = finite.flatMap(({ size, margin }) => [size - (margin ?? 0), size + (margin ?? 0)]);
   const [least, most] = [Math.max(-reach, Math.min(0, ...ends)), Math.min(reach, Math.max(0, ...ends))];
