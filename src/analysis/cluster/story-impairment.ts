@@ -3,7 +3,7 @@
  * cure. No step is promised: the story line shows those that have happened.
  */
 
-import { nodeName } from "../../engine/base/index.ts";
+import { nodeName, pluralize } from "../../engine/base/index.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import type { ActionSet } from "../../engine/world/faults/action-set.ts";
 import { type Action, describeAction } from "../../engine/world/input.ts";
@@ -134,10 +134,7 @@ function restarts(telling: Telling): Chapter | undefined {
   const [first, ...more] = named(telling, "otp.child_restarted").filter((one) => isOnTarget(telling, one));
   if (first === undefined) return undefined;
   const id = String(first.data.id);
-  const others =
-    more.length === 0
-      ? ""
-      : `, and ${more.length} more ${more.length === 1 ? "restart" : "restarts"} followed`;
+  const others = more.length === 0 ? "" : `, and ${pluralize(more.length, "more restart")} followed`;
   return {
     steps: [{ label: `${id} restarted`, atUs: first.atUs, kind: "recovery" }],
     text: `On ${nodeName(first.node)}, ${id} was restarted ${after(telling, first)}${others}.`,

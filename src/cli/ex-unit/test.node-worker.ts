@@ -1,9 +1,8 @@
 /** A Node worker thread that runs tests. It reads and compiles the project itself, since compiled code cannot be sent. */
 
-import { workerData } from "node:worker_threads";
-import { type Endpoint, expose } from "comlink";
 import type { TestSuite } from "../../elixir/index.ts";
 import { assert } from "../../engine/base/index.ts";
+import { serveCalls } from "../thread.ts";
 import { compileTargets } from "./run-tests.ts";
 import { searchTest } from "./search.ts";
 import { targetsOf } from "./targets.ts";
@@ -35,4 +34,4 @@ const worker: TestWorker = {
   },
 };
 
-expose(worker, workerData as Endpoint);
+serveCalls(worker);

@@ -1,5 +1,6 @@
 /** What the cluster agrees on through Raft, and the copy of it that every process of a node can read. */
 
+import { pluralize } from "../../../engine/base/index.ts";
 import type { Context, Node } from "../../../engine/kernel/index.ts";
 import type { AgentStatus } from "../../../platform/mabeam/agents/index.ts";
 import type { AgentType } from "./agent-types.ts";
@@ -131,6 +132,6 @@ export function policyOf(state: WorkloadState, agent: string): RestartPolicy {
 export function describeValue(value: Value): string {
   if (typeof value === "string") return inWords(value);
   return Object.entries(value)
-    .map(([pool, size]) => `${size} ${pool}${size === 1 ? "" : "s"}`)
+    .map(([pool, size]) => pluralize(size, pool))
     .join(", ");
 }

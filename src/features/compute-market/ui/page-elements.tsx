@@ -1,5 +1,6 @@
 /** What the economy's pages share: columns, the progress figure, and fields that choose by title. */
 import type { ReactNode } from "react";
+import { pluralize } from "../../../engine/base/index.ts";
 import type { Field, FieldValue } from "../../../web/parts/form-fields.ts";
 import type { Stat } from "../../../web/parts/stat-cards.tsx";
 import type { Column } from "../../../web/parts/table.tsx";
@@ -29,7 +30,7 @@ export function twoDigits(value: number): string {
 export function progressStat({ round, bidders, stalledS }: Progress): Stat {
   const stat = { label: "Rounds settled", value: formatCount(round) };
   if (stalledS !== null) return { ...stat, detail: `Stalled: no round for ${stalledS} s`, tone: "bad" };
-  return { ...stat, detail: `${bidders} ${bidders === 1 ? "agent" : "agents"} bid in the last` };
+  return { ...stat, detail: `${pluralize(bidders, "agent")} bid in the last` };
 }
 
 export function titledChoice(name: string, label: string, titles: Titles): Field {

@@ -1,5 +1,6 @@
 /** The words for what a lying PBFT coordinator does, and for what comes of it. */
 
+import { pluralize } from "../../../engine/base/index.ts";
 import { RAFT_LOG } from "../../../platform/mabeam/coordination/index.ts";
 import { PROTOCOL_ENGINE, verdictByQuorum } from "../../../platform/mabeam/protocols/index.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
@@ -23,7 +24,7 @@ export function realFor({ real }: ShownLie): number {
 export function refusersText({ refusers }: ShownLie): string {
   if (refusers.includes(PROTOCOL_ENGINE)) return "the engine";
   const replicas = refusers.filter((refuser) => refuser !== RAFT_LOG).length;
-  return replicas === 0 ? "the Raft log" : `${replicas} ${replicas === 1 ? "replica" : "replicas"}`;
+  return replicas === 0 ? "the Raft log" : pluralize(replicas, "replica");
 }
 
 /** Whether the verdict is the one that the coordinator wanted, against the real ballots. */

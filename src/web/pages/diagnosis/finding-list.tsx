@@ -2,10 +2,10 @@
 
 import type { ReactNode } from "react";
 import type { Finding, FindingKind, Moment, Place } from "../../../elixir/diagnosis/report.ts";
+import { groupBy } from "../../../engine/base/index.ts";
 import { Card } from "../../parts/page.tsx";
 import { Button } from "../../widgets/button.tsx";
 import { counted } from "../../widgets/words.ts";
-import { groupBy } from "../supervision/group-by.ts";
 import { placeText } from "./wording.ts";
 
 const TITLES: Readonly<Record<FindingKind, string>> = {
