@@ -2,6 +2,7 @@
 
 import { javascript } from "@codemirror/lang-javascript";
 import { useMemo, useState } from "react";
+import { pluralize } from "../../engine/base/index.ts";
 import { ELIXIR_LANGUAGE } from "./elixir-language.ts";
 import { FILE_LINE_NUMBERS } from "./file-line-numbers.ts";
 import { languageOf } from "./languages.ts";
@@ -29,5 +30,5 @@ export function useLanguage(fileName: string) {
 
 function typeStatus(errors: number | undefined): string {
   if (errors === undefined) return "The type checker could not be loaded.";
-  return errors === 0 ? "No type errors." : `${errors} type error${errors === 1 ? "" : "s"} (F8).`;
+  return errors === 0 ? "No type errors." : `${pluralize(errors, "type error")} (F8).`;
 }

@@ -1,6 +1,7 @@
 /** Would this world be faster on two workers? Says how it runs and why, and measures it here on request. */
 import { useStore } from "zustand";
 import type { ModeMetrics } from "../../host/mode-choice.ts";
+import { PlainTable } from "../parts/plain-table.tsx";
 import { experimentStore } from "../state/experiment-store.ts";
 import { useRun } from "../state/hooks.ts";
 import { Button } from "../widgets/button.tsx";
@@ -58,17 +59,17 @@ function Verdict({ scenario, figures }: { readonly scenario: string; readonly fi
         <strong>{workers === 1 ? "One worker" : `${workers} workers`}</strong> for{" "}
         <span className="data">{scenario}</span>: {reasonOf(figures)}
       </p>
-      <table className="measure-table">
-        <caption className="visually-hidden">Measured on this machine, just now</caption>
-        <tbody>
-          {rows.map(([name, value]) => (
-            <tr key={name}>
-              <th scope="row">{name}</th>
-              <td className="number measure-number">{value}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+      <PlainTable
+        className="measure-table"
+        caption="Measured on this machine, just now"
+        hidesCaption
+        columns={[
+          { cell: ([name]) => name },
+          { cell: ([, value]) => value, className: "number measure-number" },
+        ]}
+        rows={rows}
+        rowId={([name]) => name}
+      />
       <p className="measure-hint">
         {isEqual
           ? "Both reached the same state hash. Measured on this machine, just now, without shared memory."

@@ -5,6 +5,7 @@ import { checkImports, checkReexports } from "./import-rules.ts";
 import { type Architecture, isTest, layerOf, type Sources, type Violation } from "./layers.ts";
 import { checkLoading } from "./loading-rules.ts";
 import { checkPurity } from "./purity-rules.ts";
+import { checkRepeats } from "./repeat-rules.ts";
 import { checkShape } from "./shape-rules.ts";
 import { readSource, type SourceFile } from "./syntax.ts";
 import { checkTyping } from "./typing-rules.ts";
@@ -21,6 +22,7 @@ export function checkTree(architecture: Architecture, sources: Sources, outside?
       ...checkPurity(architecture, file),
       ...checkShape(file),
       ...checkLoading(file, sources.get(file.path) ?? ""),
+      ...checkRepeats(file, sources.get(file.path) ?? ""),
       ...checkTyping(file, sources.get(file.path) ?? ""),
     ]),
     ...checkCycles(files),

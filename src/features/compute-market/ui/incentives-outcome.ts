@@ -1,5 +1,6 @@
 /** What the Incentives page says and offers: whether cheating pays, and the next step of the comparison. */
 
+import { pluralize } from "../../../engine/base/index.ts";
 import type { Action } from "../../../engine/world/faults/action.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
 import { isAhead } from "../incentives/scoreboard.ts";
@@ -81,7 +82,7 @@ export function incentivesOutcome(data: IncentivesData): TopicOutcome {
     };
   }
   const paying = (tallies: typeof on): string =>
-    `${tallies.filter(isAhead).length} of ${tallies.length} ${tallies.length === 1 ? "case" : "cases"}`;
+    `${tallies.filter(isAhead).length} of ${pluralize(tallies.length, "case")}`;
   const parts = [
     ...(on.length > 0 ? [`${paying(on)} with the mechanism on`] : []),
     ...(off.length > 0 ? [`${paying(off)} with the mechanism off`] : []),

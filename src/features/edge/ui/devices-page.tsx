@@ -1,6 +1,7 @@
 /** The Devices page: each device's link and budgets, what they cost in accuracy, and the means to change them. */
 
 import type { ReactNode } from "react";
+import { percentText } from "../../../engine/base/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Form } from "../../../web/parts/form.tsx";
 import type { Field } from "../../../web/parts/form-fields.ts";
@@ -48,7 +49,7 @@ const COLUMNS: readonly Column<DeviceRow>[] = [
   {
     title: "Battery",
     value: (row) => row.battery,
-    render: (row) => `${Math.round(row.battery * 100)}%`,
+    render: (row) => percentText(row.battery),
     numeric: true,
     widthPx: 80,
   },

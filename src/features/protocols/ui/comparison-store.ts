@@ -1,6 +1,7 @@
 /** The comparison of all protocols in pool workers. It goes on while another page is open. */
 
 import { createStore } from "zustand/vanilla";
+import { pluralize } from "../../../engine/base/index.ts";
 import { runStore } from "../../../web/state/hooks.ts";
 import { createJobBatch } from "../../../web/state/job-batch.ts";
 import type { ComparisonJob, ComparisonRow } from "../compare.ts";
@@ -38,7 +39,7 @@ export async function compareProtocols({
   const seconds = Math.min(SECONDS.max, Math.max(SECONDS.min, lastInputS + SECONDS.afterLastInput));
   const { scenario, seed, parameters } = order;
   const repeated = inputs.filter(({ atUs }) => atUs < seconds * 1_000_000).length;
-  const text = `Seed ${seed}, first ${seconds} s, ${repeated} ${repeated === 1 ? "input" : "inputs"} of yours. One seed is one sample.`;
+  const text = `Seed ${seed}, first ${seconds} s, ${pluralize(repeated, "input")} of yours. One seed is one sample.`;
   const setup = setupKey(run, inputs, seconds);
   subjectStore.setState({ subject: { setup, seconds, text, metric } });
   batch.store.setState({ results: {} });

@@ -5,6 +5,7 @@ import type {
   PictureClients,
   PictureNode,
 } from "../../../analysis/cluster/picture-data.ts";
+import { percentText, pluralize } from "../../../engine/base/index.ts";
 import type { Tone } from "../tone.ts";
 
 export interface Note {
@@ -20,7 +21,7 @@ export function numberOf({ name }: PictureAgent): string {
 }
 
 export function scoreText(score: number, metric: ClusterPictureData["metric"]): string {
-  return metric === "accuracy" ? `${Math.round(100 * score)}%` : score.toFixed(2);
+  return metric === "accuracy" ? percentText(score) : score.toFixed(2);
 }
 
 export function stateOf(data: ClusterPictureData, index: number): string {
@@ -94,7 +95,7 @@ export function notesOn(data: ClusterPictureData, index: number): readonly Note[
             note("warning", `${namesText(unhealthy)} unhealthy`, "unhealthy"),
           about(arrived, "accent", "moved here", "moved in"),
           about(restarted, "accent", "restarted", "restarted"),
-          orphans > 0 && note("warning", `${orphans} orphan process${orphans === 1 ? "" : "es"}`, "orphans"),
+          orphans > 0 && note("warning", pluralize(orphans, "orphan process", "orphan processes"), "orphans"),
         ];
   return [...notes, title !== null && note("neutral", title)].filter((one) => one !== false);
 }

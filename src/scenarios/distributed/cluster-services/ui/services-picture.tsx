@@ -1,6 +1,7 @@
 /** The nodes of a cluster without agents: who leads, who is suspected, and the jobs, names and locks on each. */
 
 import type { ReactNode } from "react";
+import { pluralize } from "../../../../engine/base/index.ts";
 import type { TopicInput } from "../../../../web/picture/contract.ts";
 import { Control } from "../../../../web/picture/control.tsx";
 import { onEllipse, type Point } from "../../../../web/picture/geometry.ts";
@@ -86,7 +87,7 @@ function linesOf({ jobs, sections }: ClusterAssigns, node: ClusterNode): readonl
     }),
   );
   const remarks = [
-    doubters.length > 0 && `suspected by ${doubters.length} ${doubters.length === 1 ? "node" : "nodes"}`,
+    doubters.length > 0 && `suspected by ${pluralize(doubters.length, "node")}`,
     node.hasLease === false && node.status === "up" && "no lease, so no jobs",
   ];
   return [
