@@ -128,7 +128,7 @@ describe("the newest edition", () => {
     const ids = ON_PLATFORM.map(({ id }) => id).join("|");
     const verbs = "run|export|iex|alerts|history|audit export|campaign|speed|travel|study|experiments";
     const command = new RegExp(
-      `mabeam (?:(?:${verbs}) (?:--scenario )?(?:${ids}|--with|--data)(?![\\w-])|iex(?= -|$))[^\`#\\n]*`,
+      `(?<!## )mabeam (?:(?:${verbs}) (?:--scenario )?(?:${ids}|--with|--data)(?![\\w-])|iex(?= -|$))[^\`#\\n]*`,
       "gm",
     );
     // The page on editions shows the older ones too.
