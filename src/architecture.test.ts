@@ -126,6 +126,7 @@ const architecture: Architecture = {
         ...editor,
         "fflate",
         "gifenc",
+        "marked",
         "mediabunny",
         "idb",
         "minisearch",
@@ -505,6 +506,19 @@ describe("the checker", () => {
   ])("finds where the page avoids the loader: %s", (code, count) => {
     const path = "src/web/index.ts";
     expect(violationsWith({ [path]: `// Slot.\n${code}` })).toEqual(Array(count).fill(`loader ${path}`));
+  });
+
+  it.each([
+    ["const SECOND_US = 1_000_000;", 1],
+    ["const TIMEOUT_US = 1_000_000;", 0],
+    [`\`on n\${node + 1}\`;`, 1],
+    [`\`line\\n\${row + 1}\`;`, 0],
+    [`count === 1 ? "" : "s";`, 1],
+    [`import { Worker } from "node:worker_threads";`, 1],
+    [`import { workerData } from "node:worker_threads";`, 0],
+  ])("finds where a shared helper is written again: %s", (code, count) => {
+    const path = "src/cli/more.ts";
+    expect(violationsWith({ [path]: `// More.\n${code}` })).toEqual(Array(count).fill(`repeat ${path}`));
   });
 
   it("bans nothing of this in the page, nor in tests", () => {

@@ -1,5 +1,6 @@
 /** Type-checks a function call and compiles it. */
 
+import { pluralize } from "../../engine/base/index.ts";
 import { type Compiled, scalar, spend, typed, vector } from "./compiled.ts";
 import { ELEMENT_FUNCTIONS, RANGE_FUNCTIONS } from "./functions.ts";
 import { histogramQuantile } from "./histogram-quantile.ts";
@@ -42,7 +43,7 @@ export function call(
   const given = compileArguments();
   const count = ARGUMENT_COUNTS[name] ?? 1;
   if (given.length !== count)
-    throw new RuleError(`${name} takes ${count} argument${count === 1 ? "" : "s"}; got ${given.length}`);
+    throw new RuleError(`${name} takes ${pluralize(count, "argument")}; got ${given.length}`);
   const [first, second] = given;
   if (name === "time") return scalar((_evaluation, atMs) => atMs / 1_000);
   if (name === "label_replace") return labelReplace(given, version);

@@ -1,15 +1,20 @@
 /** The line above the cluster picture: what is being compared, the changed handwriting, and the tally of the vote. */
 import type { ReactNode } from "react";
 import type { PictureClients } from "../../../analysis/cluster/picture-data.ts";
-import type { DriftedDigit, TrialData, TuningData, VoteData } from "../../../analysis/cluster/tuning-data.ts";
+import {
+  type DriftedDigit,
+  isAccepted,
+  type TrialData,
+  type TuningData,
+  type VoteData,
+} from "../../../analysis/cluster/tuning-data.ts";
+import { percentText } from "../../../engine/base/index.ts";
 import {
   changeText,
   comparisonOf,
-  isAccepted,
   isForced,
   isKept,
   nodeList,
-  percentOf,
   tallyOf,
   valueText,
 } from "../../../web/picture/cluster/decision-words.ts";
@@ -71,7 +76,7 @@ function Handwriting({ digits, servedScore, usualScore = 0 }: HandwritingProps):
       {row("after")}
       {servedScore === null ? null : (
         <span className="cluster-served" data-tone={isLow ? "bad" : "neutral"}>
-          {isLow ? "old model, still served:" : "served model:"} <b>{percentOf(servedScore)} right</b>
+          {isLow ? "old model, still served:" : "served model:"} <b>{percentText(servedScore)} right</b>
         </span>
       )}
     </p>

@@ -1,5 +1,7 @@
 /** What the pictures and the outcome sentence both derive from a vote. */
 
+import { isAccepted } from "../../../analysis/cluster/tuning-data.ts";
+import { percentText } from "../../../engine/base/index.ts";
 import type { ShownProposal, Voter } from "../view/assigns.ts";
 
 export type Verdict = "accepted" | "rejected" | "undecided";
@@ -10,10 +12,8 @@ export interface Share {
   readonly share: number;
 }
 
-const ACCEPTED: readonly ShownProposal["state"][] = ["accepted", "active", "settled", "rolled_back"];
-
 export function verdictOf({ state }: Pick<ShownProposal, "state">): Verdict {
-  return ACCEPTED.includes(state) ? "accepted" : state === "rejected" ? "rejected" : "undecided";
+  return isAccepted({ state }) ? "accepted" : state === "rejected" ? "rejected" : "undecided";
 }
 
 export function isLiar({ fault }: Pick<Voter, "fault">): boolean {
@@ -124,5 +124,5 @@ export function wholePercents(shares: readonly Share[]): readonly number[] {
 /** Just beside 50% a whole number would contradict the verdict. */
 export function percent(share: number): string {
   const isClose = share !== 0.5 && Math.abs(share - 0.5) < 0.005;
-  return `${isClose ? (100 * share).toFixed(1) : Math.round(100 * share)}%`;
+  return percentText(share, isClose ? 1 : 0);
 }

@@ -1,5 +1,6 @@
 /** The forger's attack, the page's sentence about it, and the next thing to try. */
 
+import { percentText, pluralize } from "../../../engine/base/index.ts";
 import type { Action } from "../../../host/protocol.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
 import { FORGER } from "../model/names.ts";
@@ -46,7 +47,7 @@ export function nextStep(data: SecurityData): {
 }
 
 export function formatScore(score: number, isRegression: boolean): string {
-  return isRegression ? score.toFixed(2) : `${Math.round(100 * score)}%`;
+  return isRegression ? score.toFixed(2) : percentText(score);
 }
 
 function damageOf({ history: { forgery, agents }, isRegression }: SecurityData): string {
@@ -73,7 +74,7 @@ export function outcomeOf(data: SecurityData): TopicOutcome {
         : `and the proposal is ${attack.outcome}`;
     return {
       tone: "bad",
-      text: `With signatures off, ${attack.forgedCounted} forged ${attack.forgedCounted === 1 ? "ballot" : "ballots"} counted ${result}.`,
+      text: `With signatures off, ${pluralize(attack.forgedCounted, "forged ballot")} counted ${result}.`,
     };
   }
   const hasPassed = lastAttack(data, "off")?.outcome === "accepted";
@@ -84,7 +85,7 @@ export function outcomeOf(data: SecurityData): TopicOutcome {
           tone: "neutral",
           text: "Every ballot is signed by its agent, and the guard checks the signature before the vote counts.",
         };
-  const denied = `The guard denied ${attack.forgedDenied} forged ${attack.forgedDenied === 1 ? "ballot" : "ballots"} for a wrong signature`;
+  const denied = `The guard denied ${pluralize(attack.forgedDenied, "forged ballot")} for a wrong signature`;
   if (attack.outcome === "open") return { tone: "pending", text: `${denied}; the agents are still voting.` };
   if (hasPassed)
     return { tone: "warning", text: `${denied}, but that does not undo the earlier forged vote.` };

@@ -1,6 +1,6 @@
 /** Fits a supervision tree of any size into a few columns. What does not fit is folded into a count. */
 
-import { groupBy } from "../supervision/group-by.ts";
+import { groupBy } from "../../../engine/base/index.ts";
 import type { TreeEntry } from "./report.ts";
 
 export interface PlacedEntry {

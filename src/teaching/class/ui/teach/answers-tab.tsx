@@ -1,6 +1,7 @@
 /** Reads pasted result codes and tallies them by question. Nothing leaves the browser. */
 import { useMemo } from "react";
 import { useStore } from "zustand";
+import { pluralize } from "../../../../engine/base/index.ts";
 import { type ClassList, readClass } from "../../../../web/state/teach/class-list.ts";
 import { readSheet, type Sheet, wholeSheet } from "../../../../web/state/teach/sheet.ts";
 import { type Bench, benchStore } from "./bench-store.ts";
@@ -61,7 +62,7 @@ function Results({ sheet, list, isEmpty }: Found & { readonly isEmpty: boolean }
   return (
     <>
       <p role="status" className="bench-count">
-        {`${sheet.title || "Questions"}: ${students.length} ${students.length === 1 ? "code" : "codes"} read`}
+        {`${sheet.title || "Questions"}: ${pluralize(students.length, "code")} read`}
         {repeated === 0 ? "" : `, ${repeated} sent twice`}
         {misread.length === 0 ? "." : `, ${misread.length} unreadable:`}
       </p>

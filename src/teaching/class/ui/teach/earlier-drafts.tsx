@@ -1,5 +1,6 @@
 /** Drafts that a lesson or a class link has replaced. They stay, with their runs, until the teacher deletes them. */
 import { useStore } from "zustand";
+import { pluralize } from "../../../../engine/base/index.ts";
 import { useSession } from "../../../../web/shell/session-context.tsx";
 import { runStore } from "../../../../web/state/hooks.ts";
 import { addressOfHash } from "../../../../web/state/run-spec.ts";
@@ -21,7 +22,7 @@ export function EarlierDrafts() {
       <h3>Earlier drafts</h3>
       {drafts.map((earlier) => {
         const { title, questions } = earlier.draft;
-        const name = `${title || "Untitled"} (${questions.length} ${questions.length === 1 ? "question" : "questions"})`;
+        const name = `${title || "Untitled"} (${pluralize(questions.length, "question")})`;
         return (
           // biome-ignore lint/a11y/useSemanticElements: a fieldset cannot be a flex row with its legend.
           <div key={JSON.stringify(earlier)} className="bench-row" role="group" aria-label={name}>
