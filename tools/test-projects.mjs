@@ -78,7 +78,8 @@ export function testProjects() {
  * @type {(source: string) => boolean}
  */
 function needsOwnWindow(source) {
-  const onlyReadsFigures = source.includes("/figure-run.ts") && !/@testing-library|Store|vi\.(?!fn)/.test(source);
+  const onlyReadsFigures =
+    source.includes("/figure-run.ts") && !/@testing-library|Store|vi\.(?!fn)/.test(source);
   return ASKS_FOR_DOM.test(source) && !onlyReadsFigures;
 }
 
