@@ -62,8 +62,8 @@ describe("a console", () => {
     expect(enter(run, '{x, S.upcase("é"), sum([1, 2]), Integer.is_odd(x)}')).toBe('{2, "É", 3, false}');
     expect(enter(run, "|> elem(1)")).toBe('"É"');
     expect(enter(run, "send self, v(1); flush")).toBe("Integer\n:ok");
-    expect(enter(run, 'IO.puts("ran")\nFile.read("x")')).toMatch(
-      /^\*\* \(CompileError\).*\n +iex:7: File.read\/1$/,
+    expect(enter(run, 'IO.puts("ran")\nmissing(1)')).toMatch(
+      /^\*\* \(CompileError\).*iex:7: undefined function missing\/1/,
     );
     expect(enter(run, ":fresh_atom") + enter(run, 'String.to_existing_atom("fresh" <> "_atom")')).toBe(
       ":fresh_atom:fresh_atom",

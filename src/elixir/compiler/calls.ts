@@ -2,6 +2,7 @@
 
 import type { Term } from "../../engine/kernel/index.ts";
 import { callRemote, codeOf, externalFun } from "../runtime/closures.ts";
+import { realKindOf } from "../runtime/elixir-modules.ts";
 import { activeProgram, type Definition, findExported, isLibraryModule, linkTo } from "../runtime/modules.ts";
 import {
   type Ast,
@@ -103,7 +104,8 @@ export function compileCall(node: Call, scope: Scope, isTail: boolean): Operand 
     if (scope.unit.isTrial === true) return `[${scope.values(args).join(",")}]`;
     const key = `${target}/${args.length}`;
     const mayBeImported =
-      scope.failedImport !== undefined || scope.imports.some(({ module }) => isPartial(module));
+      scope.failedImport !== undefined ||
+      scope.imports.some(({ module }) => isPartial(module) && realKindOf(module, key) !== "absent");
     return mayBeImported
       ? scope.unsupported(`the imported function ${key}`, line)
       : scope.fail(`undefined function ${key}`, line);
