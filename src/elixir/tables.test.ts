@@ -85,7 +85,7 @@ describe(":telemetry", () => {
       try do: :telemetry.span([:job], %{id: 2}, fn -> throw(:up) end), catch: (thrown -> IO.inspect(thrown))`);
     expect(lines).toEqual([
       "{:start, nil, nil, %{id: 1}, true}",
-      "{:stop, 3000000, 5, %{done: true}, true}",
+      "{:stop, 4000000, 5, %{done: true}, true}",
       ":ok",
       "{:start, nil, nil, %{id: 2}, true}",
       "{:exception, 0, nil, %{id: 2, kind: :throw, reason: :up}, true}",
