@@ -152,6 +152,15 @@ it("finds a server that callers only read, and clears a slow one at which nobody
   ]);
 });
 
+it("counts every call that waits while a server blocks", async () => {
+  write({
+    "writes.exs":
+      "for _ <- 1..6, do: spawn(fn -> Process.sleep(5); GenServer.call(Cases.Log, :write) end)\nGenServer.call(Cases.Log, :write)",
+  });
+  const { servers } = await report("cases --workload writes.exs --no-tests --until 5s");
+  expect(servers[0]).toMatchObject({ name: "Cases.Log", calls: 7, queueMax: 6 });
+});
+
 it("tells the crashes that follow a kill, and a sleep beside unrelated timers", async () => {
   write({
     "audit/mix.exs": mixOf("[mod: {P, []}]"),

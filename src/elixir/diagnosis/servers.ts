@@ -82,6 +82,8 @@ export class ServerWatcher implements Watcher {
   private readonly run: ObservedRun;
   private readonly context: ServerContext;
   private readonly loads = new Map<ProcessRecord, Load>();
+  /** Those that wait inside a handler. Their queue is longest just before they take the next message. */
+  private readonly blocked = new Map<ProcessRecord, Load>();
   /** A caller does not run between sending its call and getting the reply. */
   private readonly lastRanUs = new Map<number, number>();
 
@@ -112,10 +114,14 @@ export class ServerWatcher implements Watcher {
   }
 
   afterStep(ran: ProcessRecord | undefined): void {
+    for (const [server, load] of this.blocked)
+      if (server.process.alive) this.noteQueue(load, server);
+      else this.blocked.delete(server);
     if (ran === undefined) return;
     const { process } = ran;
     const { nowUs } = this.run.node;
     this.lastRanUs.set(process.pid.serial, nowUs);
+    this.blocked.delete(ran);
     if (process.loop === undefined) return;
     const load = this.loads.get(ran) ?? new Load();
     this.loads.set(ran, load);
@@ -123,6 +129,7 @@ export class ServerWatcher implements Watcher {
     if (process.isHandling) {
       // A wait in a function that a test has passed in is the test's own.
       load.block = { sinceUs: nowUs, line: ran.lastLine?.role === "test" ? undefined : ran.lastLibLine };
+      this.blocked.set(ran, load);
       return;
     }
     const state = callbackStateOf(process)?.state;

@@ -26,10 +26,10 @@ function remedyFor(call: string): string {
 function outcomeText({ noticedBy, alsoDied, cameBack, failure }: KillOutcome): string {
   const nobody = alsoDied.length > 0 || failure !== undefined ? "nobody was told" : "nobody noticed";
   const noticed = noticedBy.length === 0 ? nobody : `${listed(noticedBy)} noticed`;
-  const died = alsoDied.length === 0 ? [] : [`${listed(alsoDied)} crashed as a result`];
+  const died = alsoDied.length === 0 ? "" : ` ${listed(alsoDied)} crashed as a result.`;
   const end =
     failure === undefined ? "" : ` Then the run failed: ${failure.split("\n")[0]?.replace(/\.$/, "")}.`;
-  return `When it was killed in a copy of the run, ${[noticed, ...died].join(", ")}, and it ${cameBack ? "came back" : "did not come back"}.${end}`;
+  return `When it was killed in a copy of the run, ${noticed}, and it ${cameBack ? "came back" : "did not come back"}.${died}${end}`;
 }
 
 function fromSource(site: StartSite, facts: SourceFacts): StartAccount {

@@ -111,7 +111,11 @@ export function TreePanel({ report, crashes, geometry, width, children }: TreePa
         const crash = last?.label === own.label && entry.shape !== "rest" ? last : undefined;
         const isLower = hasWideName && leaves.indexOf(entry) % 2 === 1;
         return entry === hotEntry ? null : (
-          <Leaf key={entry.index} {...common} {...{ entry, crash, isLower, columnWidth, width }} />
+          <Leaf
+            key={entry.index}
+            {...common}
+            {...{ entry, crash, isLower, columnWidth, width, hasStopped }}
+          />
         );
       })}
       {hot && <Hot server={hot} x={hotEntry ? pointOf(hotEntry).x : width - 50} width={width} />}
@@ -142,13 +146,15 @@ function Supervisor({ at, label, room, hasNoticed }: ProcessProps & { readonly r
 interface LeafProps extends ProcessProps {
   readonly entry: PlacedEntry;
   readonly crash: Crash | undefined;
+  readonly hasStopped: boolean;
   /** Names that are wider than a column take turns on two lines. */
   readonly isLower: boolean;
   readonly columnWidth: number;
   readonly width: number;
 }
 
-function Leaf({ at, label, entry, crash, hasNoticed, isLower, columnWidth, width }: LeafProps): ReactNode {
+function Leaf(props: LeafProps): ReactNode {
+  const { at, label, entry, crash, hasNoticed, isLower, columnWidth, width, hasStopped } = props;
   const isTight = columnWidth < COLUMN_ROOMY;
   const room = Math.min(isTight ? 2 * columnWidth - 12 : columnWidth, 2 * at.x, 2 * (width - at.x));
   const name = entry.shape === "rest" ? "more" : tailOf(leafName(label), Math.floor(room / CHARACTER));
@@ -157,7 +163,7 @@ function Leaf({ at, label, entry, crash, hasNoticed, isLower, columnWidth, width
       {entry.shape === "rest" ? `+${entry.hidden}` : entry.hidden}
     </Label>
   );
-  const tone = crash === undefined ? "accent" : crash.isBack ? "good" : "bad";
+  const tone = hasStopped || crash?.isBack === false ? "bad" : crash ? "good" : "accent";
   return (
     <g>
       {entry.shape === "closed" ? (
@@ -169,7 +175,12 @@ function Leaf({ at, label, entry, crash, hasNoticed, isLower, columnWidth, width
           {count}
         </NodeShape>
       ) : (
-        <NodeShape at={at} radius={RADIUS} tone={tone} fill={crash ? "solid" : "tint"} />
+        <NodeShape
+          at={at}
+          radius={RADIUS}
+          tone={tone}
+          fill={hasStopped ? "down" : crash ? "solid" : "tint"}
+        />
       )}
       <Label at={{ x: at.x, y: at.y + (isTight && isLower ? 43 : 28) }} size={12} tone="neutral">
         {name}
