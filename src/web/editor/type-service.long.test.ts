@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { typeServiceFiles } from "../../../tools/code-plugins.mjs";
 import { TEMPLATE_TITLES } from "./drafts.ts";
@@ -11,7 +11,10 @@ it("the editor offers every template, finds no type error in any, and knows the 
   const names = readdirSync("examples").filter(
     (name) => /\.(ts|py|exs?)$/.test(name) && !others.includes(name),
   );
-  expect(Object.keys(TEMPLATE_TITLES).sort()).toEqual(names.sort());
+  const projects = readdirSync("examples").flatMap((name) =>
+    existsSync(`examples/${name}/mix.exs`) ? `example-${name}.ex` : [],
+  );
+  expect(Object.keys(TEMPLATE_TITLES).sort()).toEqual([...names, ...projects].sort());
   for (const name of [...names, ...others].filter((one) => one.endsWith(".ts")))
     expect(service.problems(readFileSync(`examples/${name}`, "utf8")), name).toEqual([]);
   const text = 'import type { Context } from "mabeam-live";\n(ctx: Context) => [ctx.spend("x"), fetch];';
