@@ -60,6 +60,7 @@ test("a dropped project opens on its diagnosis, crashes a process, and opens its
   await expect(page).toHaveURL(/elixir-tests/);
   await expect(page.getByText(/Paused at the finding in test\/shop\/cache_test/)).toBeVisible();
   await button(page, "Back to the diagnosis").click();
+  await expect(button(page, "Back to the diagnosis")).toHaveCount(0);
   await expect(page.getByRole("region", { name: "Leaks from tests" })).toBeVisible();
 });
 

@@ -18,7 +18,7 @@ import { withEditor } from "../../shell/open-editor.ts";
 import { useSession } from "../../shell/session-context.tsx";
 import { runStore, uiStore, useRun } from "../../state/hooks.ts";
 import type { Session } from "../../state/session.ts";
-import { addNotice } from "../../state/ui-store.ts";
+import { addNotice, type Notice } from "../../state/ui-store.ts";
 import { Button } from "../../widgets/button.tsx";
 import { EmptyState } from "../../widgets/empty-state.tsx";
 import { scenarioOf } from "./crash-action.ts";
@@ -65,7 +65,7 @@ async function openMoment(
   );
 }
 
-/** Selects the finding's process, and keeps the finding in view together with the way back. */
+/** Selects the finding's process, and offers the way back. */
 async function showFinding(
   session: Session,
   diagnosis: Diagnosis,
@@ -79,9 +79,13 @@ async function showFinding(
     (one) => one.file === finding.file && one.line === finding.line && one.moment.atUs === moment.atUs,
   );
   if (!(await openMoment(session, moment, [], subject?.pid))) return;
-  addNotice(uiStore, "info", `Paused at the finding in ${placeText(finding)}. ${finding.message}`, {
-    label: "Back to the diagnosis",
-    press: () => uiStore.setState({ lens: "diagnosis", selection: null }),
+  const label = "Back to the diagnosis";
+  const others = (): readonly Notice[] =>
+    uiStore.getState().notices.filter(({ action }) => action?.label !== label);
+  uiStore.setState({ notices: others() });
+  addNotice(uiStore, "info", `Paused at the finding in ${placeText(finding)}.`, {
+    label,
+    press: () => uiStore.setState({ lens: "diagnosis", selection: null, notices: others() }),
   });
 }
 
