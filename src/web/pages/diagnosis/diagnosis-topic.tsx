@@ -30,7 +30,7 @@ const LEGEND: readonly LegendEntry[] = [
     mark: <path className="picture-link" data-tone="quiet" strokeDasharray="2 3" d="M-10 0h20" />,
     text: "started by",
   },
-  { mark: <Message tone="bad" />, text: "one waiting call" },
+  { mark: <Message tone="bad" />, text: "waiting calls" },
   { mark: <Badge at={ORIGIN} sign="alert" />, text: "noticed the crash" },
 ];
 
