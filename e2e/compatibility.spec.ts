@@ -104,9 +104,9 @@ for (const { name, link, firstPress, texts } of readReleased<
       await expect(page.getByRole("heading", { name: worded(text) }).first()).toBeVisible();
   });
 
-test("a link and a journal of engine 4 open with a quiet note", async ({ page }) => {
-  await page.goto("./#/run/platform?v=4&t=0.1");
-  await expect(page.locator(".notice-info")).toContainText("made with engine version 4");
+test("a link of engine 5 and a journal of engine 4 open with a quiet note", async ({ page }) => {
+  await page.goto("./#/run/platform?v=5&t=0.1");
+  await expect(page.locator(".notice-info")).toContainText("made with engine version 5");
   const chooser = page.waitForEvent("filechooser");
   await chooseFromMenu(page, "Share", "Open a journal file");
   await (await chooser).setFiles(pathOf("504deaa5/journals/02-platform-lifecycle.journal.json"));

@@ -12,7 +12,6 @@ import {
   runCommand,
 } from "../../../dev/testkit/released.ts";
 import type { Result } from "../../../engine/base/index.ts";
-import { ENGINE_VERSION } from "../../../engine/world/engine.ts";
 import type { RunPlan } from "../../../host/node/run-options.ts";
 import { parseOptions } from "../../../host/node/subcommand.ts";
 import * as plans from "../../run-plan.ts";
@@ -44,6 +43,9 @@ interface Correction {
 
 /** These belong to an engine version, as does the number of times that an invariant was checked. */
 const ENGINE_FIELDS = ["hash", "hashMatchesJournal", "events"];
+
+/** The fixtures of these releases have kept their hashes under later engines, so they must match in those fields too. */
+const RELEASES_WITH_SAME_HASHES: readonly Release[] = ["0e92253", "c27d7183"];
 
 export function testJournals(
   release: Release,
@@ -110,10 +112,7 @@ export function testCommands(release: Release): void {
 
 /** What a report promises: the value of each field, and only the presence of those in `changing`. `*` is any item. */
 function promised(release: Release, report: Report, changing: readonly string[] = []): object {
-  // The scenarios of the first release have kept their hashes under later engines.
-  const isExact =
-    release === "0e92253" ||
-    readReleased<{ engine: string }>(release, "surface.json").engine === ENGINE_VERSION;
+  const isExact = RELEASES_WITH_SAME_HASHES.includes(release);
   const invariants = report.invariants?.map(({ id, checked, violation }) => [
     id,
     { holds: violation === null, ...(isExact && { checked }) },
