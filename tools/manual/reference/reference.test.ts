@@ -46,6 +46,15 @@ test("a limit without a number, and a tag that is not last, are refused", () => 
   expect(() => sectionsIn({ "a.ts": "/**\n * @format A\n * Text.\n */" }, "formats")).toThrow("last line");
 });
 
+test("a text takes a number from its constant, and a name that is none is refused", () => {
+  const sectionWith = (text: string) => {
+    const constants = "const WAIT_MS = 5_000;\nconst DATA_BYTES = { page: 2_000_000 };";
+    return sectionsIn({ "a.ts": `/** ${text} @difference Files */\n${constants}` }, "elixir-differences");
+  };
+  expect(sectionWith("{@value DATA_BYTES.page} in {@value WAIT_MS}.")).toEqual({ Files: "- 2 MB in 5 s." });
+  expect(() => sectionWith("{@value RENAMED_MS}")).toThrow("numeric constant");
+});
+
 test("a format lists inherited and nested members with their comments", () => {
   const source = `interface Base { readonly a: 1; readonly b: 2 }
     /** A file. @format File */

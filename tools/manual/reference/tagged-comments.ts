@@ -4,6 +4,7 @@ import { join } from "node:path";
 import {
   commentText,
   declarationAfter,
+  declarationIn,
   memberList,
   membersOf,
   numberOf,
@@ -49,7 +50,19 @@ function commentsIn(file: string): TaggedComment[] {
     const [found, tag = "", page = PAGE_OF_TAG[tag], title = ""] = TAG.exec(whole) ?? [];
     const text = whole.slice(0, whole.length - (found?.length ?? 0)).trim();
     if (ANY_TAG.test(text)) throw new Error(`${file}: a tag must be the last line of its comment:\n${whole}`);
-    return page === undefined ? [] : [{ page, title, text, file, end: index + comment.length }];
+    return page === undefined
+      ? []
+      : [{ page, title, text: withValues(text, file), file, end: index + comment.length }];
+  });
+}
+
+/** Replaces `{@value NAME}` and `{@value NAME.member}` with a constant that the file declares or imports. */
+function withValues(text: string, file: string): string {
+  return text.replace(/\{@value (\w+)(?:\.(\w+))?\}/g, (tag, name: string, member?: string) => {
+    const whole = declarationIn(sourceFile(file), name);
+    const value = numberOf(member ? membersOf(whole).find((one) => one.name?.getText() === member) : whole);
+    if (Number.isNaN(value)) throw new Error(`${file}: ${tag} is not a numeric constant`);
+    return quantity(value, `${name}_${member ?? ""}`);
   });
 }
 
