@@ -69,11 +69,9 @@ describe("the public names", () => {
 describe("docs/code.md", () => {
   it("has examples that run, the first of which is from examples/counter.mjs", async () => {
     const blocks = [...read("docs/code.md").matchAll(/```js\n(.*?)```/gs)].map(([, code = ""]) => code);
-    expect(read("examples/counter.mjs")).toContain(blocks[0]);
-    const program = blocks
-      .join("")
-      .replace(/^import .*?;\n/gms, "")
-      .replace(/^console\.log\((.*)\);/gm, "$1;");
+    const bodies = blocks.map((block) => block.replace(/^import .*?;\n/gms, ""));
+    expect(read("examples/counter.mjs")).toContain(bodies[0]);
+    const program = bodies.join("").replace(/^console\.log\((.*)\);/gm, "$1;");
     await execute(withAssertions(program));
   });
 });

@@ -1,7 +1,7 @@
 /** `optimise --objective FILE.ts`: the samplers on a user's objective, whose optimum may be unknown. */
 
 import type { ObjectiveScenario } from "../api/define-objective.ts";
-import { err, ok, type Result } from "../engine/base/index.ts";
+import { err, ok, pluralize, type Result } from "../engine/base/index.ts";
 import { quantiles } from "../engine/numeric/index.ts";
 import type { Scenario } from "../engine/world/scenario.ts";
 import { note } from "../host/node/subcommand.ts";
@@ -91,7 +91,7 @@ export function reportOwn(plan: Plan, asJson: boolean): number {
     return 0;
   }
   const lines = [
-    `${id} (${direction}): best value after ${trials} trials, median of ${seeds} seeds (quartiles)`,
+    `${id} (${direction}): best value after ${trials} trials, median of ${pluralize(seeds, "seed")} (quartiles)`,
   ];
   for (const [sampler, { value }] of outcomes) {
     const [low, middle, high] = (value.at(-1) ?? []).map((one) => one?.toPrecision(4));

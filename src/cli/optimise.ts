@@ -1,6 +1,6 @@
 /** `optimise`: samplers on objectives with a known optimum; the best found after each trial, over many seeds. */
 
-import { err, ok, type Result } from "../engine/base/index.ts";
+import { err, ok, pluralize, type Result } from "../engine/base/index.ts";
 import { outputPath } from "../host/node/files.ts";
 import { NATS_OPTIONS, natsServerOf, natsUsage } from "../host/node/nats-options.ts";
 import { type CommandBody, fail, noteUnused, parseOptions, wholeNumbers } from "../host/node/subcommand.ts";
@@ -67,7 +67,7 @@ export const optimiseCommand: CommandBody = {
       return 0;
     }
     process.stdout.write(
-      `${objective.id}: regret after ${trials} trials, median of ${seeds} seeds (quartiles)\n`,
+      `${objective.id}: regret after ${trials} trials, median of ${pluralize(seeds, "seed")} (quartiles)\n`,
     );
     for (const [{ id }, curve] of curves) {
       const [low, middle, high] = (curve.at(-1) ?? []).map((value) => value.toPrecision(3));

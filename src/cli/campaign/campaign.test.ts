@@ -67,7 +67,7 @@ describe("campaign", () => {
   it("tells a person what failed, with fewer faults, and how to see it again", async () => {
     await campaignCommand.run(["--plant", "supervisor_ignores_intensity", "--seeds", "10", "--threads", "1"]);
     expect(out).toMatch(/^FAILED supervision-basics seed \d+: restart_intensity at t \d+\.\d{6} s$/m);
-    expect(out).toMatch(/^ {2}\d+ faults, \d+ after shrinking:$/m);
+    expect(out).toMatch(/^ {2}\d+ faults?, \d+ after shrinking:$/m);
     expect(out).toMatch(/reproduce: .* --first \d+ --seeds 1 --plant supervisor_ignores_intensity$/m);
     expect(out).toMatch(/supervisor_ignores_intensity found by restart_intensity$/m);
   });

@@ -2,6 +2,7 @@
 
 import { writeFileSync } from "node:fs";
 import { describeIdle, IdleCheckers } from "../../analysis/campaign/idle-checkers.ts";
+import { pluralize } from "../../engine/base/index.ts";
 import { natsUsage } from "../../host/node/nats-options.ts";
 import { startProgress } from "../../host/node/progress.ts";
 import { type CommandBody, fail, noteUnused, parseOptions } from "../../host/node/subcommand.ts";
@@ -112,7 +113,7 @@ async function campaign(plan: Plan): Promise<number> {
     if (plan.editionNote !== undefined) process.stdout.write(`${plan.editionNote}\n`);
     const unproven = idle.length === 0 ? "" : `, but ${idle.map(({ id }) => id).join(", ")} compared nothing`;
     const verdict = verdictOf(plan, failures, isFound) + unproven;
-    process.stdout.write(`${seeds} seeds, ${perMinute} a minute, ${events} events: ${verdict}\n`);
+    process.stdout.write(`${pluralize(seeds, "seed")}, ${perMinute} a minute, ${events} events: ${verdict}\n`);
   }
   return (plant === undefined ? failures === 0 && idle.length === 0 : isFound) ? 0 : 1;
 }

@@ -2,6 +2,7 @@
 
 import { replaySeed } from "../../analysis/campaign/seed-run.ts";
 import { ALL_ACTIONS } from "../../catalog/actions.ts";
+import { pluralize } from "../../engine/base/index.ts";
 import { ENGINE_VERSION } from "../../engine/world/engine.ts";
 import { describeAction } from "../../engine/world/input.ts";
 import { embeddedFiles, JOURNAL_VERSION } from "../../engine/world/journal.ts";
@@ -36,7 +37,7 @@ export function failureText(
   return [
     `FAILED ${name} seed ${seed}: ${violation?.checker} at t ${secondsOf(violation?.atUs ?? 0)} s`,
     `  ${violation?.text}`,
-    `  ${outcome.faults.length} faults${shrinking}:`,
+    `  ${pluralize(outcome.faults.length, "fault")}${shrinking}:`,
     ...faults.map(({ atUs, action }) => `    t ${secondsOf(atUs)} s  ${describeAction(action, ALL_ACTIONS)}`),
     ...(healing === undefined ? [] : [`    t ${secondsOf(healing.atUs)} s  heal all faults`]),
     `  reproduce: mabeam campaign ${file?.includes(" ") ? file : `--scenario ${file ?? scenario}`} --first ${seed} --seeds 1${chosen}${phaseOptions}${planted}`,

@@ -37,6 +37,27 @@ export const CONDUCTS = {
 
 export type Conduct = keyof typeof CONDUCTS;
 
+/**
+ * `incentives=on` runs all nine mechanisms, and `off` runs the same business under a naive rule. `basic` runs only `vcg` and
+ * `staking`; another starts with its first deviator. Amounts are in credits, and a credit is worth 0.01% of the validation loss.
+ *
+ * | mechanism | the deviator | on | off |
+ * |---|---|---|---|
+ * | `vcg` | bids three times its value | a winner pays the bid that it displaces | winners pay nothing |
+ * | `effort_revelation` | guesses instead of validating a peer's model | 15 credits a row; the owner checks half of the results, and a wrong one costs four wages | no fines |
+ * | `collusion_resistance` | praises its partners' models and runs down all others | a bonus by the median of up to five scores; a score unlike the majority's costs 500 | the mean, no fines |
+ * | `staking` | overstates the model that it sells | refund from escrow, slashing, reputation gate | paid on delivery |
+ * | `insurance` | claims for rounds in which it was up | 1,000 for a round that the log shows it missed; a false claim costs 500; premiums rise with claims | every claim is paid |
+ * | `systemic_protection` | borrows 5,000 and never repays | loans up to 2% of the balance, which covers a default plus 25%; no lending while over a third are overdue | no limit; the others share a default |
+ * | `multi_objective_allocation` | asks nothing for audits, and delivers late | tenders are scored by price, delays and failures; a late round costs 1,500 | the record does not count |
+ * | `dynamic_allocation` | pads its budget request | a subsidy is rebalanced by real spending; an unspent advance is paid back twice | divided by requests |
+ * | `dynamic_pricing` | orders six spot slots at any price | the price moves by up to 25% a round with excess demand | 100 credits, rationed by lot |
+ *
+ * An agent's earnings are the credits that a mechanism moved on the ledger, plus the measured value of its slots, less the cost
+ * of computation and new debt. By default `agent_02` overstates its models.
+ *
+ * @reference parameters Compute market: incentives
+ */
 export const MECHANISM_IDS = [
   "vcg",
   "effort_revelation",

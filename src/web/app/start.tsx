@@ -38,7 +38,15 @@ import { followPreferences } from "./preferences.ts";
 import { keepRuns, restoreAfterReload, saveOnLeaving, withRunIds } from "./reload.ts";
 import { holdLink, isHoldingLink, recoverFromLoadFailures, update } from "./update.ts";
 
-/** For the console and the browser tests: `window.mabeam`. */
+/**
+ * Scripts and the browser's console reach the dashboard through `window.mabeam`. Its `session` acts as a user would, as in
+ * `mabeam.session.setFeatures(["federated", "serving"])`, and `runStore.getState()` has what the page shows.
+ *
+ * While a run plays, the `run.hash` there is that of the last pause, unless Run details is open. `client.journal()` gives the
+ * current one.
+ *
+ * @reference api The page's handle
+ */
 interface PageHandle {
   readonly client: Client;
   readonly session: Session;

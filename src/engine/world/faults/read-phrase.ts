@@ -9,8 +9,6 @@
  * `3 sec`, `30%`, `1,5 s`, `x=0.05` and typographic quotes are read, as are the wordings of the page and of links (`crash node n3`, `kill n3`).
  * `1,500 s` is refused, because it could mean 1500 or 1.5. Files may be UTF-8, UTF-16 or Windows-1252, with any line ends.
  *
- * A dotted name without a node, such as `Blog.Repo`, is the process on n1.
- *
  * A line is one input, and `for` adds one. Each cut and heal of a flapping link, each repetition of a proposal, and every
  * 100 messages of a flood count as one.
  *

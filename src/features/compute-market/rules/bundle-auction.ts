@@ -1,6 +1,9 @@
 /**
  * The combinatorial auction of compute slots and data batches, which a task needs together. An agent wins at most one of its
  * bundles. The winners have the highest total bid, and each pays what the others lose by its presence (VCG).
+ *
+ * An agent bids for a slot and a batch, for two of each, and for two slots and one batch, in which case its second task repeats
+ * the first one's examples. A federated round brings its own data, so there only the slots count.
  */
 
 import { sum } from "../../../engine/numeric/index.ts";

@@ -37,6 +37,8 @@ const COMMON = {
 /**
  * An operation without a correct result counts until the end of the run, which is further away than `limitMs`. A result in
  * time does not count if it was had by blocking, because that delays every other request to the server.
+ *
+ * The roadmap gives no limits. These leave room for the work itself, and are no service levels.
  */
 function timeToResult(limitMs: number, own: Own): Criterion {
   return {
@@ -59,6 +61,7 @@ function timeToResult(limitMs: number, own: Own): Criterion {
   };
 }
 
+/** The simulator charges no time for reading a table, so the value is a share of correct reads and not a latency. */
 function promptReads(own: Own): Criterion {
   return {
     ...COMMON,
@@ -74,6 +77,7 @@ function promptReads(own: Own): Criterion {
 }
 
 export const SESSION_CALL_CRITERIA: readonly Criterion[] = [
+  // Half of the manager's pause. The work is the other bids, pricing and one commit.
   timeToResult(500, {
     id: "async_auctions",
     title: "Auction manager (H1)",
@@ -89,6 +93,7 @@ export const SESSION_CALL_CRITERIA: readonly Criterion[] = [
     experiment: marketRounds,
     defects: ["market_read_is_empty"],
   }),
+  // Half of a bidder's timeout. A blocking calculator is as fast, so it fails only for blocking.
   timeToResult(100, {
     id: "async_pricing",
     title: "Pricing calculator (H3)",
@@ -105,6 +110,7 @@ export const SESSION_CALL_CRITERIA: readonly Criterion[] = [
     experiment: marketRounds,
     defects: ["reputation_read_is_empty"],
   }),
+  // Between the time of three votes at once and that of three in a row.
   timeToResult(750, {
     id: "async_protocols",
     title: "Protocol engine (H5)",
@@ -113,6 +119,7 @@ export const SESSION_CALL_CRITERIA: readonly Criterion[] = [
     experiment: parallelSessions,
     defects: ["protocol_session_not_started"],
   }),
+  // Room for one poll and a commit, but not for two polls in a row.
   timeToResult(500, {
     id: "async_orchestration",
     title: "Orchestrator (H13)",

@@ -1,6 +1,7 @@
 /**
  * The load balancer in front of the gateways, on the clients' node. It gives requests to the nearest endpoints in turn, whatever
  * their latency, and never retries one. Endpoints come from the orchestrator if the run has one, and otherwise from health checks.
+ * Edge devices are never endpoints. A crash fails the requests that are under way to that node.
  *
  * Invariant: a node's drain is confirmed only when it is no endpoint and has answered all its requests.
  */

@@ -1,6 +1,12 @@
 /**
- * How long a batch occupies a node's accelerator. Its graph has a fixed shape, so a batch is padded to the configured size
- * and an empty row costs as much as a real one. Small batches answer sooner, and large ones serve more requests a second.
+ * A node has one accelerator, which runs one batch at a time for both versions. Its graph has a fixed shape, so a batch is
+ * padded to `serving.batch_size`, and an empty row costs as much as a real one.
+ *
+ * A batch takes {@value BATCH_US}, plus {@value ROW_US} and the model's arithmetic for each row. These times are chosen, not
+ * measured. Small batches answer sooner, and large ones serve more requests a second, so no fixed size suits both normal
+ * traffic and a surge.
+ *
+ * @reference parameters Serving: settings
  */
 
 import { virtualDurationUs } from "../../../platform/mabeam/learning/index.ts";

@@ -1,4 +1,20 @@
-/** Decides on a canary by comparing it with the stable version over the same period, so that a fault that hits both cancels out. */
+/**
+ * A canary is compared with the stable version over the same period, so that a fault that hits both cancels out. It is never
+ * promoted before it has `canaryRequests` scored answers.
+ *
+ * The **error** is the share of wrong classes, or for a regression the absolute error in standard deviations of the target, at
+ * most 1. A request is **late** if the version failed it, or its batch took longer than `latencyObjectiveMs`. The wait in the
+ * queue does not count, so overload neither condemns a canary nor hides a slow one.
+ *
+ * | `canaryTest` | rule |
+ * |---|---|
+ * | `threshold` | A canary is promoted unless its error or late share is more than 10 points higher. One that is worse than that by {@value STANDARD_ERRORS} standard errors is rolled back early. |
+ * | `sequential` | The late share has the same 10 points. The error gets Wald's sequential probability ratio test, for an effect such as 10% against 5%, 4% against 1% or 28% against 20%. The test ends at the latest with 800 scored answers of the canary and 500 of the stable version, so a canary with over 60% of the requests may need more than 1,000. |
+ *
+ * The [benchmarks](docs/benchmarks.md#serving) say how often each test is wrong.
+ *
+ * @reference parameters Serving: releases
+ */
 
 import { percentText } from "../../../engine/base/index.ts";
 import type { CanaryTest, Track } from "./names.ts";

@@ -2,6 +2,8 @@
  * Examples that the user has labelled. The registry replicates them, and after each task an agent trains one more batch,
  * a quarter of which they fill. Alone in a batch they would make the model forget its other rows.
  *
+ * A regression takes labels only from a plan. The page's samples are validation rows, so labelling one trains on it.
+ *
  * Invariant: the control trains on the same batch, and the batch counts towards the agent's budget of examples.
  */
 

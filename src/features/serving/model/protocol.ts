@@ -6,7 +6,10 @@
  * - Each value must be of its tensor's `datatype`, in range and, for integers, whole. `null` is a missing value.
  * - With `preprocessing=extended`, a date or a number with a unit is sent as the file writes it.
  * - A boolean fits a column of true and false, yes and no, or 0 and 1.
- * - `outputs` selects and orders the tensors of the response.
+ * - `outputs` selects and orders the tensors of the response. A ridge classifier has no `probabilities`.
+ *
+ * An error has the status 400 for a bad request, 429 if the node's pool is full, 502 if the connection to the node was closed,
+ * 503 without a version or replica or after too long in the queue, and 504 if the gateway did not answer.
  *
  * @format Inference request
  */

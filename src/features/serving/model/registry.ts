@@ -84,7 +84,16 @@ export interface RegistryConfig extends CanaryRules {
 type Rules = RegistryConfig & { readonly hasDefect: AppliedEntry["hasDefect"] };
 
 const HISTORY_MAX = 50;
-/** Less than this is not worth a release. */
+/**
+ * After `warmUpTasks`, an agent publishes its model when no canary is running and its validation score beats the stable
+ * version's by {@value SCORE_GAIN_MIN}; less is not worth a release. The first version goes live at once. A model that fits the
+ * user's labelled examples clearly better may score up to {@value SCORE_LOSS_MAX} lower.
+ *
+ * Another feature's model only has to beat the stable version. It gets {@value ATTEMPTS_MAX} chances as a canary, but does not
+ * return once the user has withdrawn it.
+ *
+ * @reference parameters Serving: releases
+ */
 const SCORE_GAIN_MIN = 0.005;
 /** How much validation score a release may give up for the labelled examples. */
 const SCORE_LOSS_MAX = 0.03;

@@ -1,4 +1,16 @@
-/** The settings of a node's gateway. They can change at run time, also on a single node. */
+/**
+ * In edition 2, a gateway's settings can change at run time, also on a single node. It reads them from its node's config server
+ * at each use, and keeps the last values while that is down.
+ *
+ * | setting | starts at | too low | too high |
+ * |---|---|---|---|
+ * | `serving.batch_size`, 1 to 32 | `maxBatchSize` | The queue fills. | Every request pays for the padding. |
+ * | `serving.batch_wait_ms`, the longest wait for a full batch, 0 to 200 | `batchWaitMs` | | Requests wait beside an idle accelerator. |
+ * | `serving.timeout_ms`, the longest wait in the queue, 5 to 1,000 | {@value INITIAL_LIMITS.timeoutMs} | Requests fail (503) that the next batch would have answered. | In overload every answer is late. |
+ * | `serving.pool_size`, the requests that a node holds at once, 4 to 256 | {@value INITIAL_LIMITS.poolSize} | Requests are refused (429) although there is capacity. | Answers are late, and the backlog outlasts the overload. |
+ *
+ * @reference parameters Serving: settings
+ */
 
 import { memoizeByObject } from "../../../engine/base/index.ts";
 import type { Context } from "../../../engine/kernel/index.ts";

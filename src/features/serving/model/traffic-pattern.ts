@@ -1,4 +1,4 @@
-/** The request rate over time, while no action has set one. */
+/** The request rate with `trafficPattern=varying`, while no action has set one. */
 
 import { REQUESTS_PER_SECOND_MAX } from "./names.ts";
 

@@ -95,6 +95,7 @@ export function learningTaskOf(parameters: PlatformParameters, resources: Resour
   const task = readGiven(parameters, resources);
   if (task !== undefined) return task.ok ? { name: "table", ...task.value } : mistake(task.error);
   const { train, augmented, heldOut } = digitsOf(resources);
+  // The scanned digits have few closed fours, plain sevens and ones with a foot, which the generated drawings supply.
   return parameters.drawnDigits === "on"
     ? { name: "digits", train: augmented, originalTrain: train, heldOut }
     : { name: "digits", train, heldOut };

@@ -23,4 +23,14 @@ export type Parameter =
   | NumberParameter
   | (Common & { readonly type: "choice"; readonly choices: readonly Value[] });
 
+/**
+ * A search space is a list of parameters, each with a `name` and a `type`.
+ *
+ * - A `"float"` or an `"int"` has `low` and `high`. `log: true` searches on a logarithmic scale, for which `low` must be above 0.
+ *   `step` allows only `low`, `low + step` and so on, and cannot be combined with `log`.
+ * - A `"choice"` has `choices`, which are strings, numbers or booleans.
+ * - With `when: { optimizer: ["sgd"] }`, a parameter exists only where that earlier one has one of those values.
+ *
+ * @reference api Search spaces
+ */
 export type Space = readonly Parameter[];

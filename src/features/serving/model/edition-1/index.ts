@@ -1,4 +1,7 @@
-/** The serving path of edition 1: a process for each request, a queue in each replica, and no live settings. */
+/**
+ * The serving path of edition 1: a process for each request, a queue in each replica, no padding, and no live settings or
+ * objectives. The summary has the counts of the running gateways, or of the balancer where there is one, and no `sent` or `late`.
+ */
 
 import { namedServer } from "../../../../engine/otp/index.ts";
 import { poolChild, poolModule } from "../../../../platform/foundation/pool/index.ts";
