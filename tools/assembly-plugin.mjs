@@ -1,5 +1,6 @@
 // Compiles AssemblyScript on import: `import code from "./x/index.ts?assembled"` is the WebAssembly module, in base64, so that it
 // comes with its chunk and needs neither a request nor an address of its own.
+import { randomUUID } from "node:crypto";
 import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, rename, writeFile } from "node:fs/promises";
 import { basename, dirname, join, relative } from "node:path";
@@ -51,8 +52,10 @@ async function assembleOnce(entry, file) {
   const code = await assemble(entry);
   await mkdir(cache, { recursive: true });
   // Written aside and moved into place, so that another process never reads half a module.
-  await writeFile(`${file}.${process.pid}`, code);
-  await rename(`${file}.${process.pid}`, file);
+  // The name is random, because each of vitest's projects loads its own copy of this plugin into one process.
+  const draft = `${file}.${randomUUID()}`;
+  await writeFile(draft, code);
+  await rename(draft, file);
   return code;
 }
 
