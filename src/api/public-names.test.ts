@@ -35,8 +35,8 @@ const paths = [
 ];
 const examples = new Map(paths.flatMap((path) => [...examplesIn(read(path))]));
 
-async function execute(program: string): Promise<void> {
-  const scope = { ...root, ...otp, ...platform, assert };
+async function execute(program: string, names: object = { ...root, ...otp, ...platform }): Promise<void> {
+  const scope = { ...names, assert };
   const { code } = transformSync(`async function program() {${program}\n}`, { mode: "strip-only" });
   await new Function(...Object.keys(scope), `${code}; return program();`)(...Object.values(scope));
 }
@@ -67,11 +67,13 @@ describe("the public names", () => {
 });
 
 describe("docs/code.md", () => {
-  it("has examples that run, the first of which is from examples/counter.mjs", async () => {
+  it("has examples that run with what they import, the first of which is from examples/counter.mjs", async () => {
     const blocks = [...read("docs/code.md").matchAll(/```js\n(.*?)```/gs)].map(([, code = ""]) => code);
     const bodies = blocks.map((block) => block.replace(/^import .*?;\n/gms, ""));
     expect(read("examples/counter.mjs")).toContain(bodies[0]);
     const program = bodies.join("").replace(/^console\.log\((.*)\);/gm, "$1;");
-    await execute(withAssertions(program));
+    const imported = blocks.flatMap((block) => /^import \{ (.*) \} from "mabeam-live"/m.exec(block)?.[1]?.split(", "));
+    const names = Object.entries(root).filter(([name]) => imported.includes(name));
+    await execute(withAssertions(program), Object.fromEntries(names));
   });
 });

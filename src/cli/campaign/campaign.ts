@@ -113,7 +113,9 @@ async function campaign(plan: Plan): Promise<number> {
     if (plan.editionNote !== undefined) process.stdout.write(`${plan.editionNote}\n`);
     const unproven = idle.length === 0 ? "" : `, but ${idle.map(({ id }) => id).join(", ")} compared nothing`;
     const verdict = verdictOf(plan, failures, isFound) + unproven;
-    process.stdout.write(`${pluralize(seeds, "seed")}, ${perMinute} a minute, ${events} events: ${verdict}\n`);
+    process.stdout.write(
+      `${pluralize(seeds, "seed")}, ${perMinute} a minute, ${events} events: ${verdict}\n`,
+    );
   }
   return (plant === undefined ? failures === 0 && idle.length === 0 : isFound) ? 0 : 1;
 }

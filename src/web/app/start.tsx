@@ -45,7 +45,7 @@ import { holdLink, isHoldingLink, recoverFromLoadFailures, update } from "./upda
  * While a run plays, the `run.hash` there is that of the last pause, unless Run details is open. `client.journal()` gives the
  * current one.
  *
- * @reference api The page's handle
+ * @reference api window.mabeam
  */
 interface PageHandle {
   readonly client: Client;

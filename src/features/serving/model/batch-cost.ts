@@ -1,6 +1,6 @@
 /**
- * A node has one accelerator, which runs one batch at a time for both versions. Its graph has a fixed shape, so a batch is
- * padded to `serving.batch_size`, and an empty row costs as much as a real one.
+ * In edition 2, a node has one accelerator, which runs one batch at a time for both versions. Its graph has a fixed shape, so a
+ * batch is padded to `serving.batch_size`, and an empty row costs as much as a real one.
  *
  * A batch takes {@value BATCH_US}, plus {@value ROW_US} and the model's arithmetic for each row. These times are chosen, not
  * measured. Small batches answer sooner, and large ones serve more requests a second, so no fixed size suits both normal

@@ -1,5 +1,5 @@
 /**
- * In edition 2, a gateway's settings can change at run time, also on a single node. It reads them from its node's config server
+ * A gateway's settings can change at run time, also on a single node. It reads them from its node's config server
  * at each use, and keeps the last values while that is down.
  *
  * | setting | starts at | too low | too high |

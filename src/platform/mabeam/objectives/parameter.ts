@@ -30,7 +30,5 @@ export type Parameter =
  *   `step` allows only `low`, `low + step` and so on, and cannot be combined with `log`.
  * - A `"choice"` has `choices`, which are strings, numbers or booleans.
  * - With `when: { optimizer: ["sgd"] }`, a parameter exists only where that earlier one has one of those values.
- *
- * @reference api Search spaces
  */
 export type Space = readonly Parameter[];
