@@ -2,18 +2,17 @@
 // Runs are shortened, and benchmarks only have their options checked. `package.long.test.ts` covers installing and
 // serving, and the tests in src/api the JavaScript examples.
 
-import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { runCommand, runPythonInProcess } from "../src/dev/testkit/released.ts";
+import { docsPages } from "./manual/site.mjs";
 
 const PAGES = [
   "README.md",
-  ...readdirSync("docs")
-    // src/cli/tutorial.long.test.ts writes the tutorial's files and runs its commands.
-    .filter((name) => name.endsWith(".md") && name !== "tutorial.md")
-    .map((name) => `docs/${name}`),
+  // src/cli/tutorial.long.test.ts writes the tutorial's files and runs its commands.
+  ...docsPages(".").filter((page) => page !== "docs/tutorial.md"),
 ];
 const COMMAND = /^(?:npx mabeam|mabeam) ([^#>|]*)(.*)$/;
 const OPTIONS_ONLY = ["bench", "speed", "travel", "workers", "engines", "experiments", "serve", "roadmap"];

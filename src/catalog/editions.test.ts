@@ -124,19 +124,55 @@ describe("the newest edition", () => {
     expect(onPlatform.filter((file) => !naming.test(readFileSync(file, "utf8")))).toEqual([]);
   });
 
-  test("is named by every command of the manual that runs the platform", () => {
-    const ids = ON_PLATFORM.map(({ id }) => id).join("|");
-    const verbs = "run|export|iex|alerts|history|audit export|campaign|speed|travel|study|experiments";
-    const command = new RegExp(
-      `(?<!## )mabeam (?:(?:${verbs}) (?:--scenario )?(?:${ids}|--with|--data)(?![\\w-])|iex(?= -|$))[^\`#\\n]*`,
-      "gm",
+  describe("is named by every documented command that runs the platform", () => {
+    const selectors = [...ON_PLATFORM.map(({ id }) => id), "--with", "--data"];
+    // Any other subcommand counts. A line with [options] gives the syntax, and is no example.
+    const runsPlatform = (command) => {
+      const [, name, ...words] = command.split(/\s+/);
+      if (name === "list" || command.includes("[options]")) return false;
+      const isDefaultConsole = name === "iex" && (words[0] ?? "-").startsWith("-");
+      return isDefaultConsole || words.some((word) => selectors.includes(word));
+    };
+    const commandsIn = (text) =>
+      // A subcommand by itself, in inline code or a heading, is only its name.
+      (text.replace(/(`|## )mabeam \w+(`|$)/gm, "").match(/\bmabeam [a-z][^`#\n]*/g) ?? [])
+        .map((command) => command.trim())
+        .filter(runsPlatform);
+    const lacksEdition = (command) => !new RegExp(`--preset|edition=${NEWEST_EDITION}\\b`).test(command);
+    // The page on editions shows the older ones too. The reference has the help texts, and src/ the chapters.
+    const texts = [
+      "README.md",
+      "CONTRIBUTING.md",
+      ...filesIn("docs", /(?<!editions)\.md$/),
+      ...filesIn("src", /\.md$/),
+      ...filesIn("examples", /\.\w+$/),
+    ].map((file) => readFileSync(file, "utf8"));
+    const commands = texts.flatMap(commandsIn);
+
+    test("in the manual, help texts, READMEs, chapters and examples", () =>
+      expect(commands.filter(lacksEdition)).toEqual([]));
+
+    test("and the scan finds each line of a code block that runs `platform`", () => {
+      const lines = texts
+        .flatMap((text) => text.match(/^```(sh|console)$.*?^```$/gms) ?? [])
+        .flatMap((block) => block.split("\n").map((line) => line.replace(/#.*/, "")))
+        .filter((line) => /\splatform(\s|$)/.test(line) && !line.includes("mabeam list"));
+      expect(lines).not.toEqual([]);
+      expect(lines.filter((line) => commandsIn(line).length === 0)).toEqual([]);
+    });
+
+    test.each([
+      ["mabeam run platform --until 5s", true],
+      ["Try `npx mabeam export --until 5s serving`, or add --preset.", true],
+      ["$ mabeam campaign --scenario platform --set edition=1  # not edition=2", true],
+      ["mabeam run --with federated", true],
+      ["mabeam run --data penguins.csv", true],
+      ["echo 1 | mabeam iex", true],
+      ["mabeam run platform --preset", false],
+      ["mabeam run platform --set nodes=3,edition=2", false],
+      ["mabeam run two-halves", false],
+    ])("and the scan reports `%s`: %s", (text, isReported) =>
+      expect(commandsIn(text).some(lacksEdition)).toBe(isReported),
     );
-    // The page on editions shows the older ones too.
-    const pages = ["README.md", ...filesIn("docs", /(?<!editions)\.md$/), ...filesIn("src", /README\.md$/)];
-    const commands = pages.flatMap((page) => readFileSync(page, "utf8").match(command) ?? []);
-    expect(commands.length).toBeGreaterThan(50);
-    expect(
-      commands.filter((line) => !line.includes("--preset") && !line.includes(`edition=${NEWEST_EDITION}`)),
-    ).toEqual([]);
   });
 });

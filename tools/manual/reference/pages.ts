@@ -30,6 +30,17 @@ interface Page {
 
 const NOTICE = "<!-- Generated from the code by `npm run reference`. Do not edit. -->";
 
+// tools/manual.long.test.ts runs these examples.
+const CLI_EXAMPLES = `mabeam list raft
+mabeam list --with federated,serving
+mabeam run platform --faults plan.txt --set edition=2,nodes=8 --json
+mabeam export platform --preset --until 20s --format perfetto --out trace.json`;
+const BUG_EXAMPLES = `mabeam campaign --plant raft_small_quorum    # search for one
+mabeam campaign --plant all                  # search for each in turn
+mabeam run learning-cluster --defect raft_small_quorum
+mabeam roadmap --only async_auctions --defect bids_not_cast
+mabeam run compute-market --set edition=2 --defect bids_not_cast --summary`;
+
 /** The Markdown of each page, by its file name. */
 export async function referencePages(): Promise<Map<string, string>> {
   const seedOf = (id: string): number => SEEDED_BUGS.find((bug) => bug.id === id)?.seed ?? 1;
@@ -51,7 +62,7 @@ export async function referencePages(): Promise<Map<string, string>> {
     plans: { head: plansPage() },
     scenarios: { head: asMarkdown(SUMMARIES) },
     "seeded-bugs": {
-      head: blocks("# Seeded bugs", fenced("sh", "mabeam campaign --plant raft_small_quorum")),
+      head: blocks("# Seeded bugs", "Search for a bug, or switch it on in one run:", fenced("sh", BUG_EXAMPLES)),
       tables: {
         "Bugs that a criterion catches": criterionBugTable(),
         "Seeds that find them": pageText("", seedOf).replace(/^## .*\s*/, ""),
@@ -90,6 +101,7 @@ async function cliPage(): Promise<string> {
   return blocks(
     "# Command line",
     "Each section is what `mabeam SUBCOMMAND --help` prints. The [README](README.md) says how to get the command.",
+    fenced("sh", CLI_EXAMPLES),
     overview(FOR_USERS),
     "These are for working on the simulator:",
     overview(FOR_CONTRIBUTORS),
