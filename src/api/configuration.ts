@@ -4,12 +4,11 @@ import { err, ok } from "../engine/base/index.ts";
 import { tryCall } from "../engine/otp/index.ts";
 import { SETTINGS_ROW } from "../platform/foundation/config/index.ts";
 import { CONFIG_SERVER, type Settings } from "../platform/foundation/service/index.ts";
+import type { Scalar } from "./feature-options.ts";
 import { noSuch, requirePlatform } from "./features/on-platform.ts";
 import { RUN_PARAMETERS } from "./features/values.ts";
 import type { Blocking, Context } from "./processes.ts";
 import { lookup, type PlatformResult } from "./services.ts";
-
-type Scalar = number | string | boolean;
 
 const WRITE_TIMEOUT_US = 1_000_000;
 

@@ -24,6 +24,7 @@ interface ObjectiveDefinition<S extends Space> {
   readonly value: (point: PointIn<S>) => number;
 }
 
+/** A [scenario](#scenario) that runs a study of one objective. Its own members are internal. */
 export interface ObjectiveScenario extends Scenario {
   readonly problem: Problem;
 }

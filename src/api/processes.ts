@@ -49,6 +49,7 @@ export type Blocking<T> = kernel.Blocking<T>;
 
 /**
  * Named code: the result of `defineServer` or `defineSupervisor`, or plain functions for `ctx.spawn` and tasks.
+ * Its members other than `name` and `functions` are internal.
  *
  * @example
  * const greeter: Module = { name: "greeter", functions: { greet: (ctx: Context, to: Pid) => ctx.send(to, "hello") } };

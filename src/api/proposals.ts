@@ -25,7 +25,7 @@ type Consensus<Value> = {
 };
 
 /** An amended value is not the literal that was proposed. */
-type Widened<Value> = Value extends number ? number : Value;
+type Decided<Value> = Value extends number ? number : Value;
 
 /**
  * Proposes a value, and waits until the agents have decided by the run's protocol and the value is active. It fails with
@@ -45,7 +45,7 @@ export function* proposeVariableChange<Value extends Term>(
   variable: string,
   value: Value,
   options: { readonly timeoutUs?: number } = {},
-): Blocking<PlatformResult<Consensus<Widened<Value>>>> {
+): Blocking<PlatformResult<Consensus<Decided<Value>>>> {
   requirePlatform(ctx, "proposeVariableChange");
   requireName("proposeVariableChange", "the variable's name", variable);
   refuseUnknown("proposeVariableChange", options, ["timeoutUs"]);
@@ -62,7 +62,7 @@ export function* proposeVariableChange<Value extends Term>(
   if (version === 0) return err({ type: proposal.state, message: endingOf(proposal, variable) });
   return ok({
     proposal: proposal.id,
-    value: decodedValue(ctx, variable, decided) as Widened<Value>,
+    value: decodedValue(ctx, variable, decided) as Decided<Value>,
     version,
   });
 }

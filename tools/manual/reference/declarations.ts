@@ -102,11 +102,11 @@ function objectsIn(node: ts.Node): (ts.TypeLiteralNode | ts.ObjectLiteralExpress
 /** The members of an interface, an object type or an object literal, with inherited ones and through aliases. */
 export function membersOf(node: ts.Node | undefined): readonly ts.NamedDeclaration[] {
   if (node === undefined) return [];
-  if (ts.isInterfaceDeclaration(node))
-    return [
-      ...(node.heritageClauses ?? []).flatMap(({ types }) => types.flatMap(membersOf)),
-      ...node.members,
-    ];
+  if (ts.isInterfaceDeclaration(node)) {
+    const own = node.members.map(({ name }) => name?.getText());
+    const inherited = (node.heritageClauses ?? []).flatMap(({ types }) => types.flatMap(membersOf));
+    return [...inherited.filter(({ name }) => !own.includes(name?.getText())), ...node.members];
+  }
   if (ts.isTypeAliasDeclaration(node) || ts.isParenthesizedTypeNode(node)) return membersOf(node.type);
   if (ts.isIntersectionTypeNode(node)) return node.types.flatMap(membersOf);
   if (ts.isTypeLiteralNode(node)) return node.members;
@@ -114,6 +114,7 @@ export function membersOf(node: ts.Node | undefined): readonly ts.NamedDeclarati
   if (ts.isVariableDeclaration(node)) return membersOf(node.initializer && objectsIn(node.initializer)[0]);
   if (!ts.isTypeReferenceNode(node) && !ts.isExpressionWithTypeArguments(node)) return [];
   const name = ts.isTypeReferenceNode(node) ? node.typeName : node.expression;
+  if (name.getText() === "Partial") return membersOf(node.typeArguments?.[0]);
   if (name.getText() !== "Omit" && name.getText() !== "Pick") return membersOf(declarationOf(name));
   const [whole, keys] = node.typeArguments ?? [];
   const isNamed = (member: ts.NamedDeclaration): boolean =>
@@ -131,6 +132,33 @@ export function compact(source: string): string {
     .replace(/;$/, "");
 }
 
+/** The function that a member of an object literal holds, if it is one. */
+export function functionOf(member: ts.NamedDeclaration): ts.Node | undefined {
+  const value = ts.isPropertyAssignment(member) ? member.initializer : ts.isShorthandPropertyAssignment(member) && member.name;
+  const found = value && ts.isIdentifier(value) ? declarationOf(value) : value;
+  if (ts.isMethodDeclaration(member)) return member;
+  return found && ts.isFunctionLike(found) ? found : undefined;
+}
+
+/** A type alias or the head of a function, on one line. */
+export function signatureOf(name: string, node: ts.Node | undefined): string | undefined {
+  if (node !== undefined && ts.isTypeAliasDeclaration(node)) return typeText(node);
+  if (node === undefined || !ts.isFunctionLike(node)) return undefined;
+  const list = (nodes: readonly ts.Node[]): string => nodes.map((one) => one.getText()).join(", ");
+  const generics = node.typeParameters === undefined ? "" : `<${list(node.typeParameters)}>`;
+  return compact(`${name}${generics}(${list(node.parameters)})${node.type ? `: ${node.type.getText()}` : ""}`);
+}
+
+/** Source text in which `typeof CONSTANT` and `keyof typeof OBJECT` are written out, since a reader cannot look them up. */
+function typeText(node: ts.Node, source: string = node.getText()): string {
+  return compact(source).replace(/(keyof )?typeof (\w+)(?![\w.)])/g, (query, keyof: string | undefined, name: string) => {
+    const constant = declarationIn(node.getSourceFile(), name);
+    if (constant === undefined || !ts.isVariableDeclaration(constant)) return query;
+    if (keyof !== undefined) return membersOf(constant).map((member) => `"${member.name?.getText()}"`).join(" | ");
+    return constant.initializer && ts.isLiteralExpression(constant.initializer) ? constant.initializer.getText() : query;
+  });
+}
+
 /** A nested list of members. Those of an inner object are listed if any of them has a comment. */
 export function memberList(members: readonly ts.NamedDeclaration[], indent = ""): string {
   const itemOf = (member: ts.NamedDeclaration): string => {
@@ -138,8 +166,9 @@ export function memberList(members: readonly ts.NamedDeclaration[], indent = "")
       membersOf(object).some((one) => commentOf(one) !== ""),
     );
     const source = inner.reduce((text, object) => text.replace(object.getText(), "{…}"), member.getText());
-    const head = ts.isTypeElement(member) ? compact(source) : (member.name?.getText() ?? "");
-    const comment = oneLine(commentOf(member).replace(/@example.*/s, ""));
+    const [name, held] = [member.name?.getText() ?? "", functionOf(member)];
+    const head = ts.isTypeElement(member) ? typeText(member, source) : (signatureOf(name, held) ?? name);
+    const comment = oneLine((commentOf(member) || commentOf(held ?? member)).replace(/@example.*/s, ""));
     const line = `${indent}- ${code(head)}${comment === "" ? "" : `. ${comment}`}`;
     return [line, ...inner.map((object) => memberList(membersOf(object), `${indent}  `))].join("\n");
   };

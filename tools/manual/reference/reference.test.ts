@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { root } from "../../project.mjs";
+import { apiPage } from "./api.ts";
 import { REFERENCE_FOLDER, withRelativeLinks } from "./markdown.ts";
 import { referencePages } from "./pages.ts";
 import { sectionsOf, taggedComments } from "./tagged-comments.ts";
@@ -12,6 +13,15 @@ test("the reference is up to date (else run `npm run reference`)", async () => {
   const folder = join(root, REFERENCE_FOLDER);
   for (const [name, text] of pages) await expect.soft(text).toMatchFileSnapshot(join(folder, name));
   expect(readdirSync(folder).filter((name) => name.endsWith(".md") && !pages.has(name))).toEqual([]);
+});
+
+test("the API lists the options of unions and the functions of modules, but not the simulator's types", () => {
+  const entries = new Map(apiPage().split("\n### ").map((entry) => [entry.slice(0, entry.indexOf("\n")), entry]));
+  expect(entries.get("VariableDefinition")).toMatch(/`measure\?.*`min: number`.*`choices: .*"structured"/s);
+  expect(entries.get("Parameter")).toMatch(/`when\?.*`log\?.*`choices: /s);
+  expect(entries.get("supervisor")).toContain("`restartChild(ctx: Context, sup: ServerName, id: Term)`");
+  expect(entries.get("defineLab")).toContain("[LabDefinition](#labdefinition)");
+  expect(["World", "Node", "Loop", "ActionSpec"].filter((name) => entries.has(name))).toEqual([]);
 });
 
 function sectionsIn(files: Record<string, string>, page: string) {

@@ -141,8 +141,10 @@ export type VariableDefinition =
 
 /** A variable that takes what it leaves out of its type, range and initial value from a setting of its own feature. */
 export interface SettingVariable extends Omit<Common<Annotated>, "initial" | "measure"> {
+  /** The path of the setting that takes its value. */
   readonly setting: string;
-  readonly objective: NonNullable<Common<Annotated>["objective"]>;
+  /** The live metric that judges a value, as for any other variable. */
+  readonly objective: LiveMetric & { readonly target?: number };
   readonly type?: undefined;
   /** A narrower range than the setting's. */
   readonly min?: number;
