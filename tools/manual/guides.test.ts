@@ -41,12 +41,17 @@ test("no recipe and no picture is left over", () => {
 });
 
 test("a command's picture has its output as plain text, wrapped and cut", () => {
-  const picture = terminalPicture("mabeam x", `\u001b[31m<n1.2>\u001b[0m\n${"word ".repeat(17)}\nmore\n`, 3);
+  const output = `note\n\u001b[31m<n1.2>\u001b[0m\n${"word ".repeat(22)}\n--x  ${"word ".repeat(21)}\nmore\n`;
+  const picture = terminalPicture("mabeam x", output, 5, /^</);
   expect([...picture.matchAll(/>([^<]*)<\/text>/g)].map(([, line]) => line)).toEqual([
     "$ mabeam x",
+    "…",
     "&#60;n1.2&#62;",
-    "word ".repeat(16).trim(),
+    "word ".repeat(21).trim(),
     "  word",
+    `--x  ${"word ".repeat(20).trim()}`,
+    "     word",
     "…",
   ]);
+  expect(() => terminalPicture("mabeam x", output, 5, /^trials/)).toThrow("No line matches");
 });

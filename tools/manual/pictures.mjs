@@ -15,6 +15,7 @@ import { openGallery, pressPrimary } from "../topics.mjs";
  * @typedef {object} CommandRecipe runs in a shell, in a scratch folder with a copy of examples/
  * @property {string} command
  * @property {number} [exitCode] 0 if absent
+ * @property {RegExp} [from] matches the first line of the output that is shown
  * @property {number} [lines] how much of the output is shown
  * @property {readonly string[]} [before] commands that prepare it, and may exit with 0 or 1
  * @property {Readonly<Record<string, string>>} [files] texts by their paths
@@ -23,18 +24,20 @@ import { openGallery, pressPrimary } from "../topics.mjs";
  * @typedef {object} PageRecipe
  * @property {string} link an address of the dashboard, from `#/` on
  * @property {(page: import("playwright").Page) => Promise<unknown>} [act]
- * @property {string} [show] a selector; `main` if absent
+ * @property {string} [show] a selector; the picture is the box around all that it matches. `main` if absent
  * @property {number} [width] of the window
+ * @property {number} [height] of the window
+ * @property {number} [heightMax] of the picture, whose lower part is cut off
  *
- * @typedef {{ scenario: string }} ScenarioRecipe the scenario's own picture, after its primary button
+ * @typedef {{ scenario: string }} ScenarioRecipe the scenario's outcome and picture, after its primary button
  * @typedef {CommandRecipe | PageRecipe | ScenarioRecipe} Recipe
  * @typedef {Readonly<Record<string, Recipe>>} Recipes by the name of the file
  */
 
-/** Narrow, so that a phone need not shrink the text much. */
-const WINDOW = { width: 900, height: 800 };
+/** The page has its phone layout at this width, so a phone need not shrink the picture much. */
+const WINDOW = { width: 520, height: 1_000 };
 const OUTPUT_LINES = 24;
-const TIMEOUT_MS = 180_000;
+const TIMEOUT_MS = 45_000;
 
 await ensureInstalled();
 const { loadRecipes } = await import("./recipes.mjs");
@@ -69,7 +72,8 @@ async function write(name, draw) {
 }
 
 /** @param {CommandRecipe} recipe */
-function drawCommand({ command, exitCode = 0, lines = OUTPUT_LINES, before = [], files = {}, input = "" }) {
+function drawCommand(recipe) {
+  const { command, exitCode = 0, from, lines = OUTPUT_LINES, before = [], files = {}, input = "" } = recipe;
   const folder = realpathSync(mkdtempSync(join(tmpdir(), "mabeam-picture-")));
   const run = (/** @type {string} */ line, /** @type {readonly number[]} */ codes) => {
     const script = `node=$1 cli=$2; mabeam() { "$node" "$cli" "$@"; }; exec 2>&1; ${line}`;
@@ -92,7 +96,7 @@ function drawCommand({ command, exitCode = 0, lines = OUTPUT_LINES, before = [],
     }
     // The first command in a checkout may bundle the sources, and say so.
     for (const line of ["mabeam --version", ...before]) run(line, [0, 1]);
-    return terminalPicture(command, run(command, [exitCode]), lines);
+    return terminalPicture(command, run(command, [exitCode]), lines, from);
   } finally {
     rmSync(folder, { recursive: true });
   }
@@ -106,7 +110,8 @@ async function drawPages() {
   try {
     for (const [name, recipe] of wanted) {
       if ("command" in recipe) continue;
-      const viewport = { ...WINDOW, width: ("width" in recipe && recipe.width) || WINDOW.width };
+      const { width, height } = { ...WINDOW, ...recipe };
+      const viewport = { width, height };
       // Each page has a context of its own, so that no picture shows the saved work of another.
       const page = await browser.newPage({ viewport, serviceWorkers: "block", colorScheme: "light" });
       page.setDefaultTimeout(TIMEOUT_MS);
@@ -136,14 +141,25 @@ async function drawPage(page, url, recipe) {
     // Charts and cards follow the run with a short delay.
     await page.waitForTimeout(1_500);
   }
-  const part = page
-    .locator("scenario" in recipe ? "main .picture-container" : (recipe.show ?? "main"))
-    .first();
-  await part.scrollIntoViewIfNeeded();
-  const clip = await part.boundingBox();
-  if (clip === null) throw new Error("The part to show is not drawn.");
-  // The clip is cut to the window, so a long page gives its first screen.
-  return page.screenshot({ clip, animations: "disabled" });
+  const { show = "main", heightMax = Infinity } = "scenario" in recipe ? { show: "main .topic" } : recipe;
+  const parts = page.locator(show);
+  await parts.first().scrollIntoViewIfNeeded();
+  const box = await parts.evaluateAll(boxAround);
+  // The clip is also cut to the window, so a long page gives its first screen.
+  return page.screenshot({ clip: { ...box, height: Math.min(box.height, heightMax) }, animations: "disabled" });
+}
+
+/**
+ * Runs in the page.
+ *
+ * @param {Element[]} elements
+ */
+function boxAround(elements) {
+  const boxes = elements.map((element) => element.getBoundingClientRect()).filter(({ width }) => width > 0);
+  const x = Math.min(...boxes.map(({ left }) => left));
+  const y = Math.min(...boxes.map(({ top }) => top));
+  const width = Math.max(...boxes.map(({ right }) => right)) - x;
+  return { x, y, width, height: Math.max(...boxes.map(({ bottom }) => bottom)) - y };
 }
 
 /** Runs in the page: the live page has taken over, and a run, if there is one, is at the link's time. */

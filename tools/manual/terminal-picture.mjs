@@ -2,7 +2,8 @@
 import { stripVTControlCharacters } from "node:util";
 import { escapeHtml } from "./markdown.mjs";
 
-const COLUMNS = 80;
+/** As many as the manual's column has room for. */
+const COLUMNS = 106;
 const FONT_PX = 14;
 /** Common monospaced fonts advance by at most this much. */
 const CHARACTER_PX = 0.605 * FONT_PX;
@@ -10,7 +11,7 @@ const LINE_PX = 20;
 const PADDING_PX = 14;
 
 /**
- * Breaks a line after a space where it can, and indents the rest.
+ * Breaks a line after a space where it can, and indents the rest: under the second column, if the line has one.
  *
  * @param {string} line
  * @returns {string[]}
@@ -19,7 +20,8 @@ function wrapped(line) {
   if (line.length <= COLUMNS) return [line];
   const space = line.lastIndexOf(" ", COLUMNS);
   const end = space > COLUMNS / 2 ? space : COLUMNS;
-  const indent = " ".repeat(Math.min(line.search(/\S/) + 2, 4));
+  const start = /^ *\S.{0,30}? {2,}(?=\S)|^ */.exec(line)?.[0] ?? "";
+  const indent = " ".repeat(Math.min(start.trim() === "" ? start.length + 2 : start.length, COLUMNS / 3));
   return [line.slice(0, end).trimEnd(), ...wrapped(indent + line.slice(end).trimStart())];
 }
 
@@ -27,13 +29,17 @@ function wrapped(line) {
  * @param {string} command
  * @param {string} output
  * @param {number} linesMax of the output; an ellipsis stands for the rest
+ * @param {RegExp} [from] matches the first line to show
  * @returns {string} SVG
  */
-export function terminalPicture(command, output, linesMax) {
+export function terminalPicture(command, output, linesMax, from = /^/) {
   const prompt = wrapped(`$ ${command}`);
   const lines = stripVTControlCharacters(output).replaceAll("\t", "  ").trimEnd().split("\n");
-  const all = lines.flatMap((line) => wrapped(line.trimEnd()));
-  const shown = [...prompt, ...(all.length > linesMax ? [...all.slice(0, linesMax), "…"] : all)];
+  const first = lines.findIndex((line) => from.test(line));
+  if (first < 0) throw new Error(`No line matches ${from}:\n${output}`);
+  const all = lines.slice(first).flatMap((line) => wrapped(line.trimEnd()));
+  const ellipsis = (/** @type {boolean} */ isCut) => (isCut ? ["…"] : []);
+  const shown = [prompt, ellipsis(first > 0), all.slice(0, linesMax), ellipsis(all.length > linesMax)].flat();
   const width = Math.ceil(Math.max(...shown.map(({ length }) => length)) * CHARACTER_PX) + 2 * PADDING_PX;
   const height = shown.length * LINE_PX + 2 * PADDING_PX;
   const texts = shown.map((line, index) => {

@@ -24,8 +24,13 @@ async function openMenu(page, name) {
 
 /** @type {import("../pictures.mjs").Recipes} */
 export const RECIPES = {
-  "your-data.png": { link: "#/run/platform?set=edition:2&t=0.5", act: loadPenguins, show: "dialog[open]" },
-  "train.svg": { command: "mabeam train penguins.csv --target sex --out model.json", lines: 14 },
+  "your-data.png": {
+    link: "#/run/platform?set=edition:2&t=0.5",
+    act: loadPenguins,
+    show: 'dialog[open] [aria-label="Preview"]',
+    width: 660,
+  },
+  "train.svg": { command: "mabeam train penguins.csv --target sex --out model.json", from: /^Accuracy/, lines: 10 },
   "report.png": {
     link: "#/run/platform?set=edition:2&t=0.5",
     act: async (page) => {
@@ -33,11 +38,11 @@ export const RECIPES = {
       await page.getByRole("button", { name: "Train a model" }).click();
       await page.getByRole("region", { name: "Confusion matrix" }).waitFor({ timeout: 120_000 });
     },
-    show: "dialog[open]",
+    show: '.model-report :is(.topic-bar, [aria-label="Accuracy"])',
   },
   "search-spaces.png": { scenario: "objective" },
-  "tutorial.svg": { command: "mabeam run examples/own-variable.ts --until 10s --summary", lines: 24 },
-  "tutorial-protocol.svg": { command: "mabeam campaign examples/protocol-bug.ts --seeds 12", exitCode: 1 },
+  "tutorial.svg": { command: "mabeam run examples/own-variable.ts --until 10s --summary", from: /^trials:/, lines: 9 },
+  "tutorial-protocol.svg": { command: "mabeam campaign examples/protocol-bug.ts --seeds 12", exitCode: 1, lines: 7 },
   "code.png": {
     link: "#/run/supervision-basics?t=1",
     act: async (page) => {
@@ -45,17 +50,19 @@ export const RECIPES = {
       await page.getByRole("menuitem", { name: "Edit code" }).click();
       await page.getByRole("complementary", { name: "Code editor" }).getByText("No type errors").waitFor();
     },
-    show: "body",
+    show: 'role=complementary[name="Code editor"]',
     width: 1280,
+    height: 760,
   },
   "your-tree.png": { scenario: "own-tree" },
   "formats.png": {
-    link: "#/run/learning-cluster?t=8",
+    link: "#/run/learning-cluster?t=1",
     act: (page) => openMenu(page, "Share"),
-    show: "body",
+    show: "role=menu",
     width: 1280,
+    heightMax: 704,
   },
-  "limits.png": { link: "#/run/platform?set=edition:2;nodes:20;agentsPerNode:10&t=3", width: 1280 },
+  "limits.png": { link: "#/run/platform?set=edition:2;nodes:20;agentsPerNode:10&t=1", show: 'role=region[name="Cluster"s]', width: 1200, height: 760 },
   "upgrading.svg": {
     command: "mabeam run --input old.journal.json",
     files: { "old.journal.json": readFileSync(RELEASED_JOURNAL, "utf8") },

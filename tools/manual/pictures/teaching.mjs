@@ -5,6 +5,8 @@
 const SMALL_PLATFORM =
   "#/run/platform?seed=42&speed=1&set=edition:2;nodes:3;agentsPerNode:1;trialEveryTasks:0";
 
+const CLASS_PANEL = { show: 'role=complementary[name="Live class"]', width: 1_280, heightMax: 380 };
+
 /** @type {(page: Page, name: string) => Promise<void>} */
 const press = (page, name) => page.getByRole("button", { name, exact: true }).click();
 
@@ -71,23 +73,24 @@ export const RECIPES = {
   "elixir-tests.svg": {
     command: "mabeam test examples/race_test.exs --save race.json",
     exitCode: 1,
-    lines: 27,
+    from: /^ +1\)/,
+    lines: 18,
   },
-  "elixir-diagnosis.svg": { command: "mabeam diagnose examples/shop --journals findings", exitCode: 1 },
+  "elixir-diagnosis.svg": { command: "mabeam diagnose examples/shop --journals findings", exitCode: 1, lines: 18 },
   "console.svg": {
     command: "mabeam iex --set edition=2 --echo",
     input: "pid = Process.whereis(:consensus)\nProcess.exit(pid, :kill)\nProcess.whereis(:consensus)\n",
   },
-  "teaching.png": { link: "#/course", show: "body", width: 1_100 },
-  "live-class.png": { link: "#/course", act: askClass, show: "body", width: 1_280 },
-  "class-activities.png": { link: "#/course", act: letClassVote, show: "body", width: 1_280 },
-  "labs.png": { link: "#/labs/supervised-counter", act: checkStarter, show: "body", width: 1_280 },
+  "teaching.png": { link: "#/course", heightMax: 572 },
+  "live-class.png": { link: "#/course", act: askClass, ...CLASS_PANEL },
+  "class-activities.png": { link: "#/course", act: letClassVote, ...CLASS_PANEL },
+  "labs.png": { link: "#/labs/supervised-counter", act: checkStarter, show: ".lab-task", width: 1_100, heightMax: 546 },
   "grading.svg": {
     before: ["mabeam lab show supervised-counter --starter elixir > counter.ex"],
     command: "mabeam lab check supervised-counter counter.ex --seed 1",
     exitCode: 1,
   },
-  "writing-labs.svg": { command: "mabeam lab show examples/own-lab.ts" },
-  "writing-chapters.png": { link: "#/course/supervision", show: "body", width: 1_100 },
-  "deploy.png": { link: "#/run/platform?set=edition:2&t=10", show: "body", width: 1_280 },
+  "writing-labs.svg": { command: "mabeam lab show examples/own-lab.ts", from: /^# /, lines: 17 },
+  "writing-chapters.png": { link: "#/course/supervision", width: 660, heightMax: 800 },
+  "deploy.png": { link: "#/run/platform?with=serving&set=edition:2&t=6", show: "body", width: 390, height: 760 },
 };

@@ -3,20 +3,26 @@ import { choose, primaryButton, skipAhead } from "../../topics.mjs";
 
 const SMALL_RUN = "#/run/supervision-basics?t=0.1";
 
+/**
+ * Opens the first screen's run, and pauses while the agents answer ten times the traffic with a trial.
+ *
+ * @param {import("playwright").Page} page
+ */
+async function surgeTraffic(page) {
+  await choose(page, "platform");
+  await skipAhead(page, 10);
+  await primaryButton(page).click();
+  await skipAhead(page, 6);
+}
+
 /** @type {import("../pictures.mjs").Recipes} */
 export const RECIPES = {
   "overview.png": {
     link: SMALL_RUN,
-    width: 1440,
-    show: "body",
-    async act(page) {
-      await choose(page, "platform");
-      await skipAhead(page, 1);
-      await page.getByRole("button", { name: "Sample", exact: true }).click();
-      await skipAhead(page, 9);
-      await primaryButton(page).click();
-      await skipAhead(page, 6);
-    },
+    act: surgeTraffic,
+    show: 'role=region[name="Cluster"s]',
+    width: 1320,
+    height: 800,
   },
   "plans.svg": {
     command: "mabeam run platform --preset --faults plan.txt --until 5s",
@@ -24,24 +30,30 @@ export const RECIPES = {
   },
   "tuning.png": {
     link: SMALL_RUN,
-    width: 1440,
+    act: surgeTraffic,
     show: 'role=region[name="The search"s]',
-    async act(page) {
-      await choose(page, "platform");
-      await skipAhead(page, 10);
-      await primaryButton(page).click();
-      await skipAhead(page, 6);
-    },
+    width: 1440,
+    height: 800,
   },
-  "objectives.png": { link: "#/run/platform?with=serving&set=edition:2&t=15&lens=services" },
-  "features.svg": { command: "mabeam list --features" },
+  "objectives.png": {
+    link: SMALL_RUN,
+    async act(page) {
+      await surgeTraffic(page);
+      await page.getByRole("navigation").getByText("Health", { exact: true }).click();
+    },
+    show: 'role=region[name="Service-level objectives"s]',
+    width: 860,
+    height: 800,
+  },
+  "features.svg": { command: "mabeam list --features", lines: 21 },
   "topics.png": { scenario: "federated" },
   "topics-coordination.png": { scenario: "weighted-voting" },
   "topics-ml.png": { scenario: "serving" },
   "topics-operations.png": { scenario: "kubernetes" },
   "roadmap.png": {
     link: "#/run/platform?set=edition:2&t=1&lens=roadmap",
-    width: 1280,
+    show: ".roadmap-frame",
+    width: 960,
     async act(page) {
       await page.getByRole("button", { name: "Replay the crash" }).click({ timeout: 120_000 });
       // The replay plays in real time, and the stages differ only after the crash.
@@ -50,7 +62,7 @@ export const RECIPES = {
   },
   "editions.svg": { command: "mabeam run serving --until 2s" },
   "campaign.svg": { command: "mabeam campaign --plant raft_small_quorum" },
-  "distributed.svg": { command: "mabeam worker --help" },
+  "distributed.svg": { command: "mabeam worker --help", lines: 12 },
   "alert-rules.svg": {
     command: "mabeam alerts platform --set edition=2 --faults plan.txt --until 15s",
     files: { "plan.txt": "at 5 s: suspend n2:config_server for 5 s\n" },
