@@ -3,6 +3,7 @@
 // biome-ignore-all lint/suspicious/noArrayIndexKey: the parts of one text have no other identity
 import type { MarkedToken, Token } from "marked";
 import { Fragment, type ReactNode } from "react";
+import { PlainTable } from "../../../web/parts/plain-table.tsx";
 import type { LabLanguage } from "../model/results.ts";
 import { isShown, tokensOf } from "./markup.ts";
 
@@ -26,20 +27,11 @@ function nodeOf(token: MarkedToken, language: LabLanguage): ReactNode {
     case "codespan":
       return <code>{token.text}</code>;
     case "strong":
-      // A name such as __MODULE__ is not bold.
-      return token.raw.startsWith("*") ? <b>{inside(token)}</b> : <>__{inside(token)}__</>;
-    case "em":
-      return (
-        <>
-          {token.raw[0]}
-          {inside(token)}
-          {token.raw[0]}
-        </>
-      );
+      return <b>{inside(token)}</b>;
     case "list": {
       const List = token.ordered ? "ol" : "ul";
       return (
-        <List>
+        <List start={token.start === "" || token.start === 1 ? undefined : token.start}>
           {token.items.map((item, index) => (
             <li key={index}>{inside(item)}</li>
           ))}
@@ -48,24 +40,15 @@ function nodeOf(token: MarkedToken, language: LabLanguage): ReactNode {
     }
     case "table":
       return (
-        <table>
-          <thead>
-            <tr>
-              {token.header.map((cell, index) =>
-                cell.text === "" ? <td key={index} /> : <th key={index}>{inside(cell)}</th>,
-              )}
-            </tr>
-          </thead>
-          <tbody>
-            {token.rows.map((row, at) => (
-              <tr key={at}>
-                {row.map((cell, index) => (
-                  <td key={index}>{inside(cell)}</td>
-                ))}
-              </tr>
-            ))}
-          </tbody>
-        </table>
+        <PlainTable
+          hasRowHeaders={false}
+          columns={token.header.map((head, index) => ({
+            title: head.text === "" ? undefined : inside(head),
+            cell: (row: typeof token.header) => nodesOf(row[index]?.tokens ?? [], language),
+          }))}
+          rows={token.rows}
+          rowId={(_row, index) => index}
+        />
       );
     default:
       return "tokens" in token && token.tokens ? nodesOf(token.tokens, language) : token.raw;
