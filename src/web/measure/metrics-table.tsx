@@ -4,6 +4,7 @@ import { useStore } from "zustand";
 import type { MetricFacts } from "../../analysis/experiments/metric-list.ts";
 import type { TrialOutcome } from "../../analysis/experiments/order.ts";
 import type { MetricSummary } from "../../analysis/experiments/summary.ts";
+import { type PlainColumn, PlainTable } from "../parts/plain-table.tsx";
 import { baselinesText } from "../picture/score.ts";
 import { useBaselines } from "../report/use-baselines.ts";
 import { experimentStore } from "../state/experiment-store.ts";
@@ -18,6 +19,30 @@ export interface OutcomesProps {
   readonly onOpen: (seed: number) => void;
 }
 
+interface Row extends MetricFacts {
+  readonly summary: MetricSummary;
+  readonly interval: NonNullable<MetricSummary["interval"]>;
+}
+
+const NUMBER = { className: "measure-number", cellClassName: "number" };
+
+const COLUMNS: readonly PlainColumn<Row>[] = [
+  { title: "Metric", cell: ({ title, hint }) => <span title={hint}>{title}</span> },
+  { ...NUMBER, title: "Median", cell: ({ interval, unit }) => writeValue(interval.median, unit) },
+  {
+    ...NUMBER,
+    title: "Confidence interval",
+    cell: ({ interval: { low, high }, unit }) =>
+      low === null || high === null ? "–" : `${writeValue(low, unit)} to ${writeValue(high, unit)}`,
+  },
+  {
+    ...NUMBER,
+    title: "N",
+    cell: ({ interval: { count }, summary: { missing } }) =>
+      missing === 0 ? count : `${count} of ${count + missing}`,
+  },
+];
+
 export function MetricsTable({ outcomes, figure, onOpen }: OutcomesProps) {
   const facade = useStore(experimentStore, (state) => state.facade);
   const figures = useFigures();
@@ -26,33 +51,23 @@ export function MetricsTable({ outcomes, figure, onOpen }: OutcomesProps) {
   const rows = figures
     .filter(({ id }) => figure === null || id === figure)
     .map((facts) => ({ facts, summary: facade.summarise(facts.id, outcomes) }));
-  const shown = rows.filter(({ summary }) => summary.interval !== null);
+  const shown = rows.flatMap(({ facts, summary }): Row[] =>
+    summary.interval === null ? [] : [{ ...facts, summary, interval: summary.interval }],
+  );
   const without = rows.filter(({ summary }) => summary.interval === null);
   return (
     <>
-      <table className="measure-table">
-        <caption className="visually-hidden">Metrics across seeds</caption>
-        <thead>
-          <tr>
-            <th scope="col">Metric</th>
-            <th scope="col" className="measure-number">
-              Median
-            </th>
-            <th scope="col" className="measure-number">
-              Confidence interval
-            </th>
-            <th scope="col" className="measure-number">
-              N
-            </th>
-            <th scope="col">Per seed</th>
-          </tr>
-        </thead>
-        <tbody>
-          {shown.map(({ facts, summary }) => (
-            <FigureRow key={facts.id} facts={facts} summary={summary} onOpen={onOpen} />
-          ))}
-        </tbody>
-      </table>
+      <PlainTable
+        className="measure-table"
+        caption="Metrics across seeds"
+        hidesCaption
+        columns={[
+          ...COLUMNS,
+          { title: "Per seed", cell: ({ summary }) => <DotStrip summary={summary} onOpen={onOpen} /> },
+        ]}
+        rows={shown}
+        rowId={({ id }) => id}
+      />
       {baselines === undefined ? null : (
         <p className="measure-hint">Baselines of the validation score: {baselinesText(baselines)}.</p>
       )}
@@ -63,31 +78,5 @@ export function MetricsTable({ outcomes, figure, onOpen }: OutcomesProps) {
         95&nbsp;% distribution-free confidence interval of the median. It needs at least six seeds.
       </p>
     </>
-  );
-}
-
-interface FigureRowProps {
-  readonly facts: MetricFacts;
-  readonly summary: MetricSummary;
-  readonly onOpen: (seed: number) => void;
-}
-
-function FigureRow({ facts: { title, unit, hint }, summary, onOpen }: FigureRowProps) {
-  const { interval, missing } = summary;
-  if (interval === null) return null;
-  const { median, low, high, count } = interval;
-  const range = low === null || high === null ? "–" : `${writeValue(low, unit)} to ${writeValue(high, unit)}`;
-  return (
-    <tr>
-      <th scope="row" title={hint}>
-        {title}
-      </th>
-      <td className="number measure-number">{writeValue(median, unit)}</td>
-      <td className="number measure-number">{range}</td>
-      <td className="number measure-number">{missing === 0 ? count : `${count} of ${count + missing}`}</td>
-      <td>
-        <DotStrip summary={summary} onOpen={onOpen} />
-      </td>
-    </tr>
   );
 }

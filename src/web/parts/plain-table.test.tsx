@@ -15,6 +15,16 @@ it("marks column and row headers, and keeps a hidden caption for screen readers"
   );
 });
 
+it("can do without row headers, and puts a column's data attributes on all its cells", () => {
+  const columns = [{ title: <b>Age</b>, cell: String, data: { "data-type": "number" } }];
+  expect(
+    renderToStaticMarkup(<PlainTable hasRowHeaders={false} columns={columns} rows={[7]} rowId={String} />),
+  ).toBe(
+    '<table><thead><tr><th scope="col" data-type="number"><b>Age</b></th></tr></thead>' +
+      '<tbody><tr><td data-type="number">7</td></tr></tbody></table>',
+  );
+});
+
 it("has an empty corner for a column without a title, and no heading row if none has one", () => {
   const markup = (title) =>
     renderToStaticMarkup(

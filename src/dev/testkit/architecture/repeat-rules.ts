@@ -6,10 +6,31 @@ import type { SourceFile } from "./syntax.ts";
 const EXEMPT =
   /^src\/((features|scenarios\/[^/]+)\/[^/]+\/labs|teaching\/class\/(model|phone)|engine\/base)\//;
 
+const OWN_TABLES = new RegExp(
+  `/(${[
+    // The shared parts. The grid draws only the rows that are in view.
+    "plain-table|data-grid",
+    // A document that is built as a string.
+    "html-replay",
+    // A matrix in which each cell has a style of its own.
+    "confusion-matrix",
+    // Groups of rows, with cells that span columns.
+    "criteria-table|node-views|stored-history|variable-table",
+  ].join("|")})\\.tsx?$`,
+);
+
 const REPEATS: readonly { readonly pattern: RegExp; readonly message: string; readonly except?: RegExp }[] = [
   { pattern: /const (SECOND|SECOND_US|US_PER_S) =/g, message: "import SECOND_US from engine/base" },
   { pattern: /(?<![\w\\])n\$\{[^{}]* \+ 1\}/g, message: "use nodeName from engine/base" },
-  { pattern: /=== 1 \? "" : "e?s"/g, message: "use pluralize from engine/base" },
+  {
+    pattern: /=== 1 \? ("" : "e?s"|"1 ([a-z ]+)" : `\$\{[\w.]+\} \2e?s`)/g,
+    message: "use pluralize from engine/base",
+  },
+  {
+    pattern: /\.slice\(0, -1\)\.join\(", "\)\} (and|or) |Intl\.ListFormat/g,
+    message: "use listed from engine/base",
+  },
+  { pattern: /<table\b/g, message: "use PlainTable or Table from web/parts", except: OWN_TABLES },
   {
     pattern: /^import \{[^}]*\bWorker\b[^}]*\} from "node:worker_threads"/gm,
     message: "start a thread with cli/thread.ts",

@@ -6,6 +6,7 @@ import type { TaskDescription } from "../../../platform/mabeam/learning/index.ts
 import type { ColumnPreview, TablePreview } from "../../../platform/mabeam/tables/index.ts";
 import { Choice } from "../../../web/parts/choice.tsx";
 import { Card } from "../../../web/parts/page.tsx";
+import { PlainTable } from "../../../web/parts/plain-table.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
 import { formatCount } from "../../../web/widgets/format.ts";
 import { counted, withoutSplitOption } from "../../../web/widgets/words.ts";
@@ -189,41 +190,35 @@ function Columns({ preview, types }: { readonly preview: TablePreview; readonly 
   const { columns } = preview;
   const correct = ({ name }: ColumnPreview, type: string): void =>
     void changeSettings({ types: withType(types, preview, name, type) });
+  const heading = (column: ColumnPreview): ReactNode => (
+    <>
+      <div title={column.name}>{column.name}</div>
+      <Choice
+        label={`Type of ${column.name}`}
+        isLabelHidden
+        value={column.type}
+        options={Object.entries(column.isTarget ? TARGET_TYPES : FEATURE_TYPES)}
+        onChange={(type) => correct(column, type)}
+      />
+      <div className="platform-quiet">{remarkOn(column)}</div>
+      {column.hasStrayText ? (
+        <Button onPress={() => correct(column, "number")}>Read text as missing</Button>
+      ) : null}
+    </>
+  );
   return (
     <div className="data-table">
-      <table aria-label="Columns and first rows">
-        <thead>
-          <tr>
-            {columns.map((column) => (
-              <th key={column.key} scope="col" data-target={column.isTarget}>
-                <div title={column.name}>{column.name}</div>
-                <Choice
-                  label={`Type of ${column.name}`}
-                  isLabelHidden
-                  value={column.type}
-                  options={Object.entries(column.isTarget ? TARGET_TYPES : FEATURE_TYPES)}
-                  onChange={(type) => correct(column, type)}
-                />
-                <div className="platform-quiet">{remarkOn(column)}</div>
-                {column.hasStrayText ? (
-                  <Button onPress={() => correct(column, "number")}>Read text as missing</Button>
-                ) : null}
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {[...(columns[0]?.cells.keys() ?? [])].map((row) => (
-            <tr key={row}>
-              {columns.map(({ key, cells, type, isTarget }) => (
-                <td key={key} data-type={type} data-target={isTarget}>
-                  {cells[row]}
-                </td>
-              ))}
-            </tr>
-          ))}
-        </tbody>
-      </table>
+      <PlainTable
+        label="Columns and first rows"
+        hasRowHeaders={false}
+        columns={columns.map((column) => ({
+          title: heading(column),
+          data: { "data-type": column.type, "data-target": column.isTarget },
+          cell: (row: number) => column.cells[row],
+        }))}
+        rows={[...(columns[0]?.cells.keys() ?? [])]}
+        rowId={String}
+      />
     </div>
   );
 }

@@ -1,7 +1,9 @@
 /** Every service on every node, as one cell each. The grid is one tab stop, and the arrow keys move in it. */
+
 import { type KeyboardEvent, type ReactNode, useState } from "react";
 import { nodeName } from "../../../engine/base/index.ts";
 import type { ServiceRow } from "../../../platform/cluster/index.ts";
+import { type PlainColumn, PlainTable } from "../../../web/parts/plain-table.tsx";
 import type { ServicesData } from "../view/assigns.ts";
 import { plainWords, serviceName } from "./health-outcome.ts";
 
@@ -35,45 +37,41 @@ export function ServiceGrid({ data, chosen, onChoose }: ServiceGridProps): React
     const why = state === "starting" || !reason ? "" : `, ${plainWords(reason)}`;
     const label = `${serviceName(name)} on ${node}: ${state}${why}${restarts > 0 ? `; restarts: ${restarts}` : ""}`;
     return (
-      <td key={node}>
-        <button
-          type="button"
-          aria-label={label}
-          aria-current={instance === chosen}
-          title={label}
-          data-state={state}
-          tabIndex={index === Math.min(focused, services.length - 1) ? 0 : -1}
-          onKeyDown={onKeyDown}
-          onFocus={() => setFocused(index)}
-          onClick={() => onChoose(instance)}
-        >
-          {state === "healthy" && restarts > 0 ? `↻ ${restarts}` : SIGNS[state]}
-        </button>
-      </td>
+      <button
+        type="button"
+        aria-label={label}
+        aria-current={instance === chosen}
+        title={label}
+        data-state={state}
+        tabIndex={index === Math.min(focused, services.length - 1) ? 0 : -1}
+        onKeyDown={onKeyDown}
+        onFocus={() => setFocused(index)}
+        onClick={() => onChoose(instance)}
+      >
+        {state === "healthy" && restarts > 0 ? `↻ ${restarts}` : SIGNS[state]}
+      </button>
     );
   };
+  const nodeColumns = nodes.map(
+    (state, column): PlainColumn<string> => ({
+      title: (
+        <span data-state={state}>
+          {nodeName(column)} {state === "up" ? null : <small>{plainWords(state)}</small>}
+        </span>
+      ),
+      cell(name, row) {
+        const instance = services.filter((one) => one.name === name)[column];
+        return instance && cell(instance, row * nodes.length + column);
+      },
+    }),
+  );
   return (
-    <table className="service-grid" aria-label="Services by node">
-      <thead>
-        <tr>
-          <th scope="col">Service</th>
-          {[...nodes.entries()].map(([index, state]) => (
-            <th key={nodeName(index)} scope="col" data-state={state}>
-              {nodeName(index)} {state === "up" ? null : <small>{plainWords(state)}</small>}
-            </th>
-          ))}
-        </tr>
-      </thead>
-      <tbody>
-        {names.map((name, row) => (
-          <tr key={name}>
-            <th scope="row">{serviceName(name)}</th>
-            {services
-              .filter((instance) => instance.name === name)
-              .map((instance, column) => cell(instance, row * nodes.length + column))}
-          </tr>
-        ))}
-      </tbody>
-    </table>
+    <PlainTable
+      className="service-grid"
+      label="Services by node"
+      columns={[{ title: "Service", cell: serviceName }, ...nodeColumns]}
+      rows={names}
+      rowId={String}
+    />
   );
 }

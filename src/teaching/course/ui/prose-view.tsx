@@ -2,6 +2,7 @@
 
 // biome-ignore-all lint/suspicious/noArrayIndexKey: the parts of one text have no other identity
 import type { ReactNode } from "react";
+import { PlainTable } from "../../../web/parts/plain-table.tsx";
 import type { Inline, Prose } from "../model/chapter.ts";
 import { figureNumber } from "../model/contents.ts";
 import { useChapter } from "./chapter-context.ts";
@@ -49,28 +50,14 @@ export function Listing({ text }: { readonly text: ReactNode }): ReactNode {
 }
 
 function Table({ rows: [head = [], ...rows] }: Extract<Prose, { readonly kind: "table" }>): ReactNode {
-  const cells = (row: readonly (readonly Inline[])[], isHead: boolean): ReactNode =>
-    row.map((parts, index) => {
-      const Cell = isHead && parts.length > 0 ? "th" : "td";
-      return (
-        <Cell key={index}>
-          <Words parts={parts} />
-        </Cell>
-      );
-    });
+  const columns = head.map((parts, index) => ({
+    title: parts.length > 0 ? <Words parts={parts} /> : undefined,
+    cell: (row: typeof head) => <Words parts={row[index] ?? []} />,
+  }));
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a table that scrolls must be reached by keys
     <div className="chapter-table" tabIndex={0}>
-      <table>
-        <thead>
-          <tr>{cells(head, true)}</tr>
-        </thead>
-        <tbody>
-          {rows.map((row, index) => (
-            <tr key={index}>{cells(row, false)}</tr>
-          ))}
-        </tbody>
-      </table>
+      <PlainTable hasRowHeaders={false} columns={columns} rows={rows} rowId={(_row, index) => index} />
     </div>
   );
 }

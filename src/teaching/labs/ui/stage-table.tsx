@@ -1,6 +1,7 @@
 /** The picture of a Check: a row for each stage with a square for each seed, and its safety, progress and message budget. */
 
 import type { ReactNode } from "react";
+import { type PlainColumn, PlainTable } from "../../../web/parts/plain-table.tsx";
 import { Icon } from "../../../web/widgets/icon.tsx";
 import type { LabFailure, LabInfo, LabProgress, StageResult } from "../model/results.ts";
 
@@ -46,66 +47,70 @@ function Verdict({
   const state = result?.passed ? "passed" : result?.failure?.kind === kind ? "failed" : "undecided";
   const budget = kind === "budget" ? result?.budget : null;
   return (
-    <td>
-      <span className="lab-verdict" data-state={state}>
-        {state !== "undecided" && <Icon name={state === "passed" ? "check" : "close"} />}
-        <span className="visually-hidden">{state} </span>
-        {budget ? (
-          <span className="number">
-            {budget.used.toLocaleString("en")} / {budget.allowed.toLocaleString("en")}
-          </span>
-        ) : (
-          state === "undecided" && <span aria-hidden="true">–</span>
-        )}
-      </span>
-    </td>
+    <span className="lab-verdict" data-state={state}>
+      {state !== "undecided" && <Icon name={state === "passed" ? "check" : "close"} />}
+      <span className="visually-hidden">{state} </span>
+      {budget ? (
+        <span className="number">
+          {budget.used.toLocaleString("en")} / {budget.allowed.toLocaleString("en")}
+        </span>
+      ) : (
+        state === "undecided" && <span aria-hidden="true">–</span>
+      )}
+    </span>
   );
 }
 
+type Row = LabInfo["stages"][number] & { readonly result: StageResult | undefined };
+
+function verdictColumn(title: string, kind: LabFailure["kind"]): PlainColumn<Row> {
+  return { title, cell: ({ result }) => <Verdict result={result} kind={kind} /> };
+}
+
+const BUDGET: PlainColumn<Row> = {
+  ...verdictColumn("Messages", "budget"),
+  hint: "Used and allowed, on the seed that came closest to its budget",
+};
+
 export function StageTable({ info, results, progress, selected, onSelect }: StageTableProps): ReactNode {
-  const hasBudget = info.checks.some(({ kind }) => kind === "budget");
+  const stageCell = ({ id, title, seeds, result }: Row): ReactNode => {
+    const running = result === undefined && progress?.stage === id ? progress : undefined;
+    const hasFailed = result?.passed === false || running?.phase === "shrinking";
+    return (
+      <>
+        {result?.failure && progress === undefined ? (
+          <button type="button" aria-pressed={id === selected} onClick={() => onSelect(id)}>
+            {title}
+          </button>
+        ) : (
+          title
+        )}
+        <Seeds
+          seeds={seeds}
+          passed={(result ?? running)?.seedsPassed ?? 0}
+          next={hasFailed ? "failed" : running ? "running" : "open"}
+        />
+      </>
+    );
+  };
   return (
-    <table className="lab-stages" aria-label="Stages">
-      <thead>
-        <tr>
-          <th>Stage and seeds</th>
-          <th>Safety</th>
-          <th>Progress</th>
-          {hasBudget && (
-            <th title="Used and allowed, on the seed that came closest to its budget">Messages</th>
-          )}
-          <th>Points</th>
-        </tr>
-      </thead>
-      <tbody>
-        {info.stages.map(({ id, title, points, seeds }) => {
-          const result = results.find((one) => one.id === id);
-          const running = result === undefined && progress?.stage === id ? progress : undefined;
-          const hasFailed = result?.passed === false || running?.phase === "shrinking";
-          return (
-            <tr key={id} data-selected={id === selected}>
-              <th scope="row">
-                {result?.failure && progress === undefined ? (
-                  <button type="button" aria-pressed={id === selected} onClick={() => onSelect(id)}>
-                    {title}
-                  </button>
-                ) : (
-                  title
-                )}
-                <Seeds
-                  seeds={seeds}
-                  passed={(result ?? running)?.seedsPassed ?? 0}
-                  next={hasFailed ? "failed" : running ? "running" : "open"}
-                />
-              </th>
-              <Verdict result={result} kind="safety" />
-              <Verdict result={result} kind="progress" />
-              {hasBudget && <Verdict result={result} kind="budget" />}
-              <td className="number">{result === undefined ? points : `${result.earned} / ${points}`}</td>
-            </tr>
-          );
-        })}
-      </tbody>
-    </table>
+    <PlainTable<Row>
+      className="lab-stages"
+      label="Stages"
+      columns={[
+        { title: "Stage and seeds", cell: stageCell },
+        verdictColumn("Safety", "safety"),
+        verdictColumn("Progress", "progress"),
+        ...(info.checks.some(({ kind }) => kind === "budget") ? [BUDGET] : []),
+        {
+          title: "Points",
+          cellClassName: "number",
+          cell: ({ result, points }) => (result === undefined ? points : `${result.earned} / ${points}`),
+        },
+      ]}
+      rows={info.stages.map((stage) => ({ ...stage, result: results.find(({ id }) => id === stage.id) }))}
+      rowId={({ id }) => id}
+      rowData={({ id }) => ({ "data-selected": id === selected })}
+    />
   );
 }

@@ -2,6 +2,7 @@
 
 import type { XyAxis, XySeries } from "../../../web/charts/chart-types.ts";
 import { XyChart } from "../../../web/charts/xy-chart.tsx";
+import { PlainTable } from "../../../web/parts/plain-table.tsx";
 import type { Stated } from "../model/figures.ts";
 import type { CurveGate, Figure } from "../model/lesson.ts";
 import { CURVE } from "./curve-frame.tsx";
@@ -60,28 +61,18 @@ export function CurveVerdict({ gate, figure, stated, guess }: CurveVerdictProps)
   return (
     <>
       <XyChart data={{ x: xAxis, y: yAxis, series }} height={CURVE.height} />
-      <table className="lesson-verdict-options">
-        <thead>
-          <tr>
-            <th scope="col">{text(gate.x.title)}</th>
-            {curves.map(({ mark, name }) => (
-              <th key={mark} scope="col" data-mark={mark}>
-                {name}
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {gate.x.values.map((x, i) => (
-            <tr key={x}>
-              <th scope="row">{x}</th>
-              {curves.map(({ mark, heights }) => (
-                <td key={mark}>{write(heights[i] ?? null, unit)}</td>
-              ))}
-            </tr>
-          ))}
-        </tbody>
-      </table>
+      <PlainTable
+        className="lesson-verdict-options"
+        columns={[
+          { title: text(gate.x.title), cell: String },
+          ...curves.map(({ name, heights }) => ({
+            title: name,
+            cell: (_x: unknown, i: number) => write(heights[i] ?? null, unit),
+          })),
+        ]}
+        rows={gate.x.values}
+        rowId={String}
+      />
       {theory === undefined ? null : <p className="lesson-hint">{text(theory.text)}</p>}
     </>
   );

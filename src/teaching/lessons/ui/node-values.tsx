@@ -1,4 +1,5 @@
 /** The value that each node of a lesson's run uses at the moment on screen. */
+import { PlainTable } from "../../../web/parts/plain-table.tsx";
 import { useRun } from "../../../web/state/hooks.ts";
 import { useLesson, useText } from "./lesson-context.ts";
 import { useIsAway } from "./lesson-run.tsx";
@@ -17,26 +18,13 @@ export function NodeValues({ figures }: Pick<Measurement, "figures">) {
     return nowUs >= Number(switchedMs[i]) * 1_000 ? after : before;
   };
   return (
-    <table className="lesson-node-values">
-      <caption>{text(title)}</caption>
-      <thead>
-        <tr>
-          {nodes.map((node) => (
-            <th key={node} scope="col">
-              {node}
-            </th>
-          ))}
-        </tr>
-      </thead>
-      <tbody>
-        <tr>
-          {nodes.map((node, i) => (
-            <td key={node} className="data">
-              {valueAt(i)}
-            </td>
-          ))}
-        </tr>
-      </tbody>
-    </table>
+    <PlainTable
+      className="lesson-node-values"
+      caption={text(title)}
+      hasRowHeaders={false}
+      columns={nodes.map((node, i) => ({ title: node, cellClassName: "data", cell: () => valueAt(i) }))}
+      rows={["now"]}
+      rowId={String}
+    />
   );
 }

@@ -4,6 +4,7 @@ import type { ReactNode } from "react";
 import type { LabObservation } from "../../../../host/assigns/lab.ts";
 import { useWidth } from "../../../../web/charts/use-width.ts";
 import type { PageProps } from "../../../../web/page.ts";
+import { type PlainColumn, PlainTable } from "../../../../web/parts/plain-table.tsx";
 import { Button } from "../../../../web/widgets/button.tsx";
 import { EmptyState } from "../../../../web/widgets/empty-state.tsx";
 import { HistoryPicture } from "./history-picture.tsx";
@@ -19,38 +20,38 @@ function timeOf({ fromUs, toUs }: LabObservation): string {
   return fromUs === toUs ? `${ms(toUs)} ms` : `${ms(fromUs)}–${ms(toUs)} ms`;
 }
 
+const COLUMNS: readonly PlainColumn<LabObservation>[] = [
+  { title: "Time", cell: timeOf, cellClassName: "number" },
+  { title: "Node", cell: ({ node }) => node },
+  {
+    title: "Observation",
+    cellClassName: "data",
+    cell: ({ text, toUs, isCited }) => (
+      <>
+        {text}
+        {toUs === null && " → no result"}
+        {isCited && <span className="visually-hidden"> (part of the violation)</span>}
+      </>
+    ),
+  },
+];
+
 function Table({ observations }: { readonly observations: readonly LabObservation[] }): ReactNode {
   const rows = observations
     .toSorted((a, b) => (b.toUs ?? b.fromUs) - (a.toUs ?? a.fromUs))
     .filter(({ isCited }, index) => isCited || index < ROWS_MAX);
   if (rows.length === 0) return <p>The lab has observed no request or reply in this time.</p>;
+  const part = rows.length < observations.length ? ` (${rows.length} of ${observations.length})` : "";
   return (
-    <table className="history-table">
-      <caption>
-        Observations, newest first
-        {rows.length < observations.length && ` (${rows.length} of ${observations.length})`}
-      </caption>
-      <thead>
-        <tr>
-          <th>Time</th>
-          <th>Node</th>
-          <th>Observation</th>
-        </tr>
-      </thead>
-      <tbody>
-        {rows.map((one) => (
-          <tr key={one.id} data-cited={one.isCited}>
-            <td className="number">{timeOf(one)}</td>
-            <td>{one.node}</td>
-            <td className="data">
-              {one.text}
-              {one.toUs === null && " → no result"}
-              {one.isCited && <span className="visually-hidden"> (part of the violation)</span>}
-            </td>
-          </tr>
-        ))}
-      </tbody>
-    </table>
+    <PlainTable
+      className="history-table"
+      caption={`Observations, newest first${part}`}
+      hasRowHeaders={false}
+      columns={COLUMNS}
+      rows={rows}
+      rowId={({ id }) => id}
+      rowData={({ isCited }) => ({ "data-cited": isCited })}
+    />
   );
 }
 
