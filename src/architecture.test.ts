@@ -514,6 +514,9 @@ describe("the checker", () => {
     [`\`on n\${node + 1}\`;`, 1],
     [`\`line\\n\${row + 1}\`;`, 0],
     [`count === 1 ? "" : "s";`, 1],
+    [`rows === 1 ? "1 row" : \`\${rows} rows\`;`, 1],
+    [`new Intl.ListFormat("en-GB");`, 1],
+    [`"<table>";`, 1],
     [`import { Worker } from "node:worker_threads";`, 1],
     [`import { workerData } from "node:worker_threads";`, 0],
   ])("finds where a shared helper is written again: %s", (code, count) => {

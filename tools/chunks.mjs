@@ -83,7 +83,7 @@ export const pageChunks = [
       /\/src\/web\/parts\/(form|form-fields|page|stat-cards|time-series)\./,
       /\/src\/web\/report\/(score-series|use-baselines)\./,
       /\/src\/web\/pages\/(prediction-slot|variables\/variable-values)\./,
-      /\/src\/(web\/state\/slow-motion|platform\/drawing|engine\/base\/(node-name|percent|pluralize)|analysis\/cluster\/story-steps)\./,
+      /\/src\/(web\/state\/slow-motion|platform\/drawing|engine\/base\/(listed|node-name|percent|pluralize)|analysis\/cluster\/story-steps)\./,
     ),
   },
   { name: "overview-page", test: /\/src\/features\/dashboard\/ui\/overview-page\./ },

@@ -5,12 +5,11 @@ import type { RunOptions } from "../analysis/run/run.ts";
 import { CheckedWorld } from "../dev/testkit/sim/checked-world.ts";
 import { optionsFor, scenarioNamed } from "../dev/testkit/sim/open-run.ts";
 import { drawFaults } from "../dev/testkit/sim/random-faults.ts";
+import { SECOND_US } from "../engine/base/index.ts";
 import { createChecks } from "../engine/world/checks.ts";
 import { scriptOf } from "../engine/world/fault-script.ts";
 import { TUNING_CHECKERS } from "../platform/cluster/index.ts";
 import { SCENARIOS } from "./scenarios.ts";
-
-const SECOND = 1_000_000;
 
 /** The cuts in the order of their replays. Each restore leaps backwards or forwards from where the last replay ended. */
 const REPLAY_ORDER = [0, 7, 1, 6, 4, 2, 5, 3];
@@ -51,13 +50,13 @@ function planned(plan: string, seconds: number, tuning: string): Storm {
   const bare = optionsFor("platform", 7, { ...preset, agentsPerNode: 1, tuning });
   const options = { ...bare, inputs: plan === "" ? [] : scriptOf(plan, bare.scenario.actions) };
   const { world } = new CheckedWorld(options);
-  world.runUntil(seconds * SECOND, Number.POSITIVE_INFINITY);
+  world.runUntil(seconds * SECOND_US, Number.POSITIVE_INFINITY);
   return { options, events: world.events };
 }
 
 /** A short run of a scenario with random faults, to be replayed from its inputs. */
 function stormOf(scenario: string, added: string, seed: number): Storm {
-  const phases = { faultsUs: 3 * SECOND, healthyUs: SECOND, meanGapUs: SECOND / 4 };
+  const phases = { faultsUs: 3 * SECOND_US, healthyUs: SECOND_US, meanGapUs: SECOND_US / 4 };
   const features = added === "" ? {} : { with: added };
   const parameters = { ...scenarioNamed(scenario, features).campaignParameters, ...features };
   const options = optionsFor(scenario, seed, parameters);

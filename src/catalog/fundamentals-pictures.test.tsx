@@ -5,6 +5,7 @@
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
 import { type FigureReading, openFigure } from "../dev/testkit/figure-run.ts";
+import { SECOND_US } from "../engine/base/index.ts";
 import { scriptOf } from "../engine/world/fault-script.ts";
 import type { AssignsByView } from "../host/assigns/views.ts";
 import type { Parameters } from "../host/protocol.ts";
@@ -13,7 +14,6 @@ import { RestartPicture } from "../web/pages/supervision/restart-picture.tsx";
 import { PictureWidth } from "../web/picture/picture.tsx";
 import { ALL_ACTIONS } from "./actions.ts";
 
-const S = 1_000_000;
 const plain = (text: string): string => text.replace(/\s+/g, " ").trim();
 const said = ({ outcome }: FigureReading): string => plain(outcome.text);
 
@@ -28,7 +28,7 @@ function shown({ picture }: Pick<FigureReading, "picture">): string {
 
 function open(scenario: string, atS: number, parameters: Parameters = {}, plan = "") {
   const inputs = plan === "" ? [] : scriptOf(plan, ALL_ACTIONS.specs);
-  return openFigure({ scenario, parameters, inputs, startUs: atS * S, endUs: (atS + 1) * S });
+  return openFigure({ scenario, parameters, inputs, startUs: atS * SECOND_US, endUs: (atS + 1) * SECOND_US });
 }
 
 test.each(["supervision-basics", "supervision-strategies"])(
@@ -50,8 +50,8 @@ test.each(["supervision-basics", "supervision-strategies"])(
 
 test("a supervisor gives up at one crash more than its limit, and root restarts only a permanent one", async () => {
   const figure = await open("let-it-crash", 1);
-  expect(said(await figure.press(2.5 * S))).toMatch(/restart 3 of the 3 allowed/);
-  const after = figure.seek(14 * S);
+  expect(said(await figure.press(2.5 * SECOND_US))).toMatch(/restart 3 of the 3 allowed/);
+  const after = figure.seek(14 * SECOND_US);
   expect(said(after)).toMatch(/crashed 4 times within 5 s, so its supervisor gave up, and root restarted/);
   expect(shown(after)).toMatch(/gives up and exits.* 1 \| 2 \| 3 \| 4 /);
   const loop = (await open("let-it-crash", 1, { crashLoop: true, failsAfterMs: 1 })).read();
@@ -61,13 +61,13 @@ test("a supervisor gives up at one crash more than its limit, and root restarts 
 
 test("the lifelines agree with the processes, also for a worker that was killed", async () => {
   const figure = await open("who-noticed", 1);
-  const after = await figure.press(59 * S);
+  const after = await figure.press(59 * SECOND_US);
   const { alive, noticed } = figure.simulation().samples.at(-1)?.charts ?? {};
   expect(alive?.["supervised"]).toBe(19);
   expect(shown(after)).toContain(`| ${alive?.["merely spawned"]} of 19 running |`);
   expect(shown(after)).toContain(`| 19 of 19 running, ${noticed?.["supervised"]} restarts |`);
   expect(shown(after)).toContain("crashed by you");
-  const counters = await (await open("who-noticed", 7.5, { counters: true })).press(2.2 * S);
+  const counters = await (await open("who-noticed", 7.5, { counters: true })).press(2.2 * SECOND_US);
   expect(shown(counters)).toMatch(/crashed at 7, stays down.*crashed at 7, back from 0.* 0 \| 1 \| 2 /);
 });
 
@@ -80,29 +80,32 @@ test("a bottleneck queues the excess, serves calls that have timed out, and reco
     "at 1 s: let 16 requests arrive per second\nat 2 s: kill n1:counter",
   );
   expect(said(killed.read())).toMatch(/^Calls arrive at 16 a second/);
-  const { lanes } = killed.seek(4 * S).assigns as AssignsByView["queues"];
+  const { lanes } = killed.seek(4 * SECOND_US).assigns as AssignsByView["queues"];
   expect(lanes["counter"]?.sentPerSecond).toBe(16);
   const paused = await open("bottleneck", 1.3, {}, "at 1 s: suspend n1:counter for 1.5 s");
   expect(said(paused.read())).toBe("The server is paused, and takes no calls.");
-  expect(said(paused.seek(2.45 * S))).toMatch(/^The server is paused, so its mailbox holds 1[12] calls/);
-  for (const atS of [2.7, 4.1]) expect(said(paused.seek(atS * S))).toMatch(/so it is catching up/);
+  expect(said(paused.seek(2.45 * SECOND_US))).toMatch(
+    /^The server is paused, so its mailbox holds 1[12] calls/,
+  );
+  for (const atS of [2.7, 4.1]) expect(said(paused.seek(atS * SECOND_US))).toMatch(/so it is catching up/);
   const doubled = await open("bottleneck", 2);
   // Six a second for nine seconds, and those of more than two seconds ago have timed out.
-  expect(shown(await doubled.press(9 * S))).toContain("mailbox: 54, of which 22 timed out");
-  expect(said(await doubled.press(30 * S))).toMatch(/^Calls arrive at 8 a second.*keeps up/);
+  expect(shown(await doubled.press(9 * SECOND_US))).toContain("mailbox: 54, of which 22 timed out");
+  expect(said(await doubled.press(30 * SECOND_US))).toMatch(/^Calls arrive at 8 a second.*keeps up/);
 });
 
 test("only the mailbox without a limit keeps growing", async () => {
-  const after = await (await open("overload", 2)).press(10 * S);
+  const after = await (await open("overload", 2)).press(10 * SECOND_US);
   expect(said(after)).toMatch(/^Without a limit the wait is 3.7 s .* holds it at 0.6 s/);
   expect(shown(after)).toMatch(/mailbox: 60.*6\/s dropped.*6\/s dropped.*only 10\/s/);
   // A mailbox of 100 swings between half and full under backpressure.
   const large = await open("overload", 2, { callsPerSecond: 600, serviceMs: 2, waitingMax: 100 });
-  for (const atS of [2.1, 2.3, 2.5, 2.7]) expect(shown(large.seek(atS * S))).toContain("wait for room");
+  for (const atS of [2.1, 2.3, 2.5, 2.7])
+    expect(shown(large.seek(atS * SECOND_US))).toContain("wait for room");
 });
 
 test("reads from a table do not queue, and only versions keep a writer from reading an old price", async () => {
-  const after = await (await open("read-elsewhere", 2)).press(5 * S);
+  const after = await (await open("read-elsewhere", 2)).press(5 * SECOND_US);
   expect(said(after)).toMatch(/^Reads through the server wait 1.8 s/);
   expect(shown(after)).toMatch(
     /ETS table: no wait; (\d+) of \1 writers.*versions: no wait for 9\d%; every writer saw/,
@@ -112,7 +115,7 @@ test("reads from a table do not queue, and only versions keep a writer from read
 test("only one node acts on the setting", async () => {
   const figure = await open("unused-setting", 3);
   expect(shown(figure.read())).not.toContain("ETS table");
-  expect(shown(await figure.press(5 * S))).toMatch(
+  expect(shown(await figure.press(5 * SECOND_US))).toMatch(
     /n1, set to ETS: a lookup takes .*: 0 lookups from ETS\. n2, set to ETS: no wait/,
   );
 });
@@ -121,34 +124,34 @@ test("a partition doubles the holders, and healing leaves one of each", async ()
   const figure = await open("split-heal-registry", 2);
   const rowsIn = ({ assigns }: FigureReading) => (assigns as AssignsByView["names"]).shared?.names ?? [];
   const before = rowsIn(figure.read());
-  const split = await figure.press(9 * S);
+  const split = await figure.press(9 * SECOND_US);
   expect(shown(split).match(/2 holders/g)).toHaveLength(3);
   expect(rowsIn(split).map(({ first }) => [first])).toEqual(before.map(({ holders }) => holders));
-  const healed = await figure.press(3 * S);
+  const healed = await figure.press(3 * SECOND_US);
   expect(healed.outcome.tone).toBe("good");
   expect(shown(healed).match(/1 holder\b|stepped down/g)).toHaveLength(6);
 });
 
 test("the breaker keeps its shop's connections free, and closes after the repair", async () => {
   const figure = await open("fail-fast", 1, { pagesPerSecond: 10, connections: 4 });
-  expect(shown(await figure.press(3.5 * S))).toMatch(
+  expect(shown(await figure.press(3.5 * SECOND_US))).toMatch(
     /Timeout only: serves [1-8] of 10 pages\/s, connections 4 of 4.*Circuit breaker: serves 10 of 10 pages\/s, connections [01] of 4 in use, open/,
   );
-  expect(said(await figure.press(0.5 * S))).toMatch(/closes once a probe has succeeded/);
-  expect(said(figure.seek(9 * S))).toMatch(/all three shops have connections to spare/);
+  expect(said(await figure.press(0.5 * SECOND_US))).toMatch(/closes once a probe has succeeded/);
+  expect(said(figure.seek(9 * SECOND_US))).toMatch(/all three shops have connections to spare/);
 });
 
 test("retries serve fewer pages than a plain timeout, whichever second one looks at", async () => {
   const figure = await open("fail-fast", 1);
   await figure.press(0);
   for (const atS of [8, 9, 10, 11]) {
-    const [waits, retries] = (figure.seek(atS * S).assigns as AssignsByView["shops"]).shops;
+    const [waits, retries] = (figure.seek(atS * SECOND_US).assigns as AssignsByView["shops"]).shops;
     expect(retries?.stockPerSecond).toBeLessThan(waits?.stockPerSecond ?? 0);
   }
 });
 
 test("each failure of the sleeping test is a bar that reaches its check", async () => {
-  const after = await (await open("true-tests", 0.1)).press(S);
+  const after = await (await open("true-tests", 0.1)).press(SECOND_US);
   const [sleeping] = (
     after.assigns as { variants: { failed: number; tests: number; readyUs: (number | null)[] }[] }
   ).variants;
@@ -160,8 +163,8 @@ test("each failure of the sleeping test is a bar that reaches its check", async 
 
 test("a killed keeper takes its own district, which fills up again", async () => {
   const figure = await open("million", 5.5, { processes: 1_000, rumourEveryS: 0 });
-  expect(said(await figure.press(S))).toMatch(/^District 8 lost its keeper.*has started \d+ of 63/);
-  expect(shown(figure.seek(9 * S))).toMatch(/the other 15 districts kept running.*63 new processes/);
+  expect(said(await figure.press(SECOND_US))).toMatch(/^District 8 lost its keeper.*has started \d+ of 63/);
+  expect(shown(figure.seek(9 * SECOND_US))).toMatch(/the other 15 districts kept running.*63 new processes/);
 });
 
 test("the marks of each alert rule add up to its score", async () => {
@@ -185,19 +188,23 @@ test("the marks of each alert rule add up to its score", async () => {
 
 test("a suspended server shows its symptoms, raises the alert, and can be repaired", async () => {
   const figure = await open("on-call", 1);
-  const after = await figure.press(16 * S);
+  const after = await figure.press(16 * SECOND_US);
   expect(said(after)).toBe(
     "On n3, the server is suspended, so calls to it time out, and the latency alert fires.",
   );
   expect(shown(after)).toContain("handles nothing");
-  expect(said(await figure.press(S))).toMatch(/^The fault on n3 is over/);
+  expect(said(await figure.press(SECOND_US))).toMatch(/^The fault on n3 is over/);
 });
 
 test("the user's tree is crashed until its supervisor gives up, however long ago the first crash was", async () => {
   for (const waitS of [0.5, 8]) {
     const figure = await open("own-tree", 1);
-    expect((await figure.press(waitS * S)).action.label).toBe("Crash it until its supervisor gives up");
-    expect(said(await figure.press(2 * S))).toMatch(/Shop.Orders exceeded its restart limit and gave up/);
+    expect((await figure.press(waitS * SECOND_US)).action.label).toBe(
+      "Crash it until its supervisor gives up",
+    );
+    expect(said(await figure.press(2 * SECOND_US))).toMatch(
+      /Shop.Orders exceeded its restart limit and gave up/,
+    );
   }
 });
 
@@ -238,7 +245,7 @@ test.each([
   ],
 ])("%s has a picture before it has started, and while its first node is down", async (id) => {
   const figure = await open(id, 0, id === "million" ? { processes: 1_000 } : {}, "at 0.2 s: crash n1");
-  for (const reading of [figure.read(), figure.seek(0.3 * S)]) {
+  for (const reading of [figure.read(), figure.seek(0.3 * SECOND_US)]) {
     expect(shown(reading)).toMatch(/\w/);
     expect(said(reading)).not.toMatch(/^$|NaN|undefined/);
     expect(reading.outcome.tone).not.toBe("good");

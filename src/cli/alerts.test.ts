@@ -1,24 +1,17 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, afterEach, expect, test, vi } from "vitest";
+import { afterAll, expect, test } from "vitest";
+import { captureOutput } from "../dev/testkit/capture-output.ts";
 import { alertsCommand } from "./alerts.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "mabeam-alerts-"));
 afterAll(() => rmSync(folder, { recursive: true }));
-afterEach(() => vi.restoreAllMocks());
 
 async function alerts(rules: object[], args: string) {
   const file = join(folder, "rules.yml");
   writeFileSync(file, JSON.stringify({ groups: [{ name: "g", rules }] }));
-  const output = { stdout: "", stderr: "" };
-  for (const name of ["stdout", "stderr"])
-    vi.spyOn(process[name], "write").mockImplementation((text) => {
-      output[name] += text;
-      return true;
-    });
-  const code = await alertsCommand.run([...args.split(" "), "--rules", file]);
-  return { code, ...output };
+  return captureOutput(() => alertsCommand.run([...args.split(" "), "--rules", file]));
 }
 
 test("a range has one sample less in Prometheus 3, and the output names the version", async () => {

@@ -4,6 +4,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { captureOutput } from "../dev/testkit/capture-output.ts";
 import { ENGINE_VERSION } from "../engine/world/engine.ts";
 import { main } from "./main.ts";
 import { SUBCOMMANDS } from "./subcommands.ts";
@@ -18,16 +19,7 @@ afterEach(() => {
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
-async function cli(command: string) {
-  const printed = { stdout: "", stderr: "" };
-  for (const name of ["stdout", "stderr"] as const)
-    vi.spyOn(process[name], "write").mockImplementation((text) => {
-      printed[name] += String(text);
-      return true;
-    });
-  const code = await main(command.split(" "));
-  return { code, ...printed };
-}
+const cli = (command: string) => captureOutput(() => main(command.split(" ")));
 
 const json = async (command: string) => JSON.parse((await cli(`${command} --json`)).stdout);
 const save = (name: string, content: string | Uint8Array): void => writeFileSync(join(folder, name), content);

@@ -6,7 +6,7 @@
 import { judgeHistory, LAG_US } from "../analysis/linearizability/judge.ts";
 import { writeHistory } from "../analysis/linearizability/operation-lines.ts";
 import { recordHistory } from "../analysis/linearizability/recorded-run.ts";
-import { verdictText } from "../analysis/linearizability/verdict.ts";
+import { verdictLine } from "../analysis/linearizability/verdict.ts";
 import { outcomesOf } from "../analysis/run/input-outcomes.ts";
 import { SCENARIOS } from "../catalog/scenarios.ts";
 import { err, ok, type Result } from "../engine/base/index.ts";
@@ -76,7 +76,7 @@ export const historyCommand: CommandBody = {
     const scenario = plan.value.scenario.id;
     const text = flags.has("json")
       ? JSON.stringify({ scenario, seed, operations: history.length, verdict, browserMs })
-      : `${scenario}, seed ${seed}: ${verdictText(verdict)}${took}`;
+      : `${scenario}, seed ${seed}: ${verdictLine(verdict)}${took}`;
     process.stdout.write(`${text}\n`);
     return verdict.kind === "linearizable" ? 0 : 1;
   },

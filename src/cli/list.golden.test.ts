@@ -1,17 +1,9 @@
-import { afterEach, expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { SUMMARIES } from "../catalog/summaries.ts";
+import { captureOutput } from "../dev/testkit/capture-output.ts";
 import { listCommand } from "./list.ts";
 
-afterEach(() => vi.restoreAllMocks());
-
-async function list(...args: string[]) {
-  let stdout = "";
-  vi.spyOn(process.stdout, "write").mockImplementation((text) => {
-    stdout += String(text);
-    return true;
-  });
-  return { code: await listCommand.run(args), stdout };
-}
+const list = (...args: string[]) => captureOutput(() => listCommand.run(args));
 
 test("list prints every scenario, and searches by several words", async () => {
   const { stdout } = await list();
@@ -26,7 +18,7 @@ test("list prints every scenario, and searches by several words", async () => {
     chapter: "raft",
     variantOf: "two-halves",
   });
-  expect(await list("zebra", "--json")).toEqual({ code: 1, stdout: "[]\n" });
+  expect(await list("zebra", "--json")).toEqual({ code: 1, stdout: "[]\n", stderr: "" });
 });
 
 test("a program that selects by a released topic gets the same scenarios", async () => {

@@ -110,6 +110,7 @@ function costOf(sampler: Sampler, asked: Omit<Cost, "oursMs">): Cost {
   return { ...asked, oursMs: middleOf(times) };
 }
 
+/** `median` may round the last bit differently, and `--json` prints every digit. */
 function middleOf(values: readonly number[]): number {
   const sorted = [...values].sort((a, b) => a - b);
   const at = (sorted.length - 1) / 2;

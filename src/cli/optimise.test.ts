@@ -1,22 +1,14 @@
-import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { expect, it } from "vitest";
+import { captureOutput } from "../dev/testkit/capture-output.ts";
 import { optimiseCommand } from "./optimise.ts";
 
-let out = "";
-beforeEach(() => {
-  out = "";
-  const keep = (text: unknown): boolean => {
-    out += String(text);
-    return true;
-  };
-  vi.spyOn(process.stdout, "write").mockImplementation(keep);
-  vi.spyOn(process.stderr, "write").mockImplementation(keep);
-});
-afterEach(() => vi.restoreAllMocks());
+const optimise = (args: string[]) => captureOutput(() => optimiseCommand.run(args));
 
 it("gives the regret after each trial as quartiles over the seeds", async () => {
   const args = ["--objective", "sphere5", "--sampler", "halving", "--trials", "40", "--seeds", "5", "--json"];
-  expect(await optimiseCommand.run(args)).toBe(0);
-  const { version, samplers } = JSON.parse(out);
+  const { code, stdout } = await optimise(args);
+  expect(code).toBe(0);
+  const { version, samplers } = JSON.parse(stdout);
   expect(version).toBe(1);
   expect(samplers.halving.regret).toHaveLength(40);
   const [low, middle, high] = samplers.halving.regret[39];
@@ -24,6 +16,7 @@ it("gives the regret after each trial as quartiles over the seeds", async () => 
 });
 
 it("says what there is when asked for what there is not", async () => {
-  expect(await optimiseCommand.run(["--objective", "nothing"])).toBe(2);
-  expect(out).toContain('there is no objective "nothing"; known: sphere5');
+  const { code, stderr } = await optimise(["--objective", "nothing"]);
+  expect(code).toBe(2);
+  expect(stderr).toContain('there is no objective "nothing"; known: sphere5');
 });

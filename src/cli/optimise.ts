@@ -111,6 +111,7 @@ function curveOf(trials: number, searches: readonly Found[]): readonly (readonly
   });
 }
 
+/** Unlike `quantiles`, it gives a finite value at a rank whose neighbour is infinite, as before a first feasible trial. */
 function between(sorted: readonly number[], at: number): number {
   const low = sorted[Math.floor(at)] as number;
   const high = sorted[Math.ceil(at)] as number;

@@ -13,6 +13,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { Run } from "../analysis/run/run.ts";
+import { captureOutput } from "../dev/testkit/capture-output.ts";
 import { ENGINE_VERSION } from "../engine/world/engine.ts";
 import { main } from "./main.ts";
 
@@ -31,15 +32,7 @@ afterEach(() => {
   rmSync(folder, { recursive: true });
 });
 
-async function cli(command: string) {
-  const printed = { stdout: "", stderr: "" };
-  for (const name of ["stdout", "stderr"] as const)
-    vi.spyOn(process[name], "write").mockImplementation((text) => {
-      printed[name] += String(text);
-      return true;
-    });
-  return { code: await main(command.split(" ")), ...printed };
-}
+const cli = (command: string) => captureOutput(() => main(command.split(" ")));
 
 const FILE_ONLY = [
   "audit export security --until 10ms --out",

@@ -1,6 +1,7 @@
 /** `:global` and `:pg` on three nodes, through partitions and crashes. */
 
 import { describe, expect, it } from "vitest";
+import { SECOND_US } from "../engine/base/index.ts";
 import { scriptOf } from "../engine/world/fault-script.ts";
 import { World } from "../engine/world/world.ts";
 import { loadElixir } from "./index.ts";
@@ -10,7 +11,6 @@ import { OUTPUT_EVENT } from "./runtime/output.ts";
 import { createElixirCode, spawnable } from "./runtime/processes.ts";
 
 const elixir = await loadElixir();
-const SECOND = 1_000_000;
 
 /** A node runs `main(node())` whenever it boots. `at/2` runs a function in a new process, which stays. */
 const source = (clauses: string): string => `
@@ -49,8 +49,8 @@ function run(clauses: string, plan = "", seed = 1): Record<string, string[]> {
       if (event === OUTPUT_EVENT)
         printed[node.name] = [...(printed[node.name] ?? []), data[1].bytes.slice(3, -1)];
     };
-  world.runUntil(30 * SECOND, Infinity);
-  while (restored.runUntil(30 * SECOND, 97) === 97) restored.restore(restored.snapshot());
+  world.runUntil(30 * SECOND_US, Infinity);
+  while (restored.runUntil(30 * SECOND_US, 97) === 97) restored.restore(restored.snapshot());
   expect(restored.hash()).toBe(world.hash());
   return printed;
 }

@@ -1,19 +1,20 @@
 // Branches survive the loss of the worker: the page knows enough to rebuild them in another host.
+
 import { describe, expect, test } from "vitest";
 import { timelineFixture } from "../dev/testkit/assigns/timeline.ts";
 import { openHost } from "../dev/testkit/host-fixture.ts";
+import { SECOND_US } from "../engine/base/index.ts";
 import type { TimelineAssigns } from "./assigns/views.ts";
 import { applyPatch } from "./diff.ts";
 import { knownBranches } from "./known-branches.ts";
 import type { OpenRequest, Transport } from "./protocol.ts";
 import { RunHost } from "./run-host.ts";
 
-const S = 1_000_000;
 const OPEN: OpenRequest = {
   scenario: "learning-cluster",
   seed: 7,
   inputs: [],
-  seekUs: 3 * S,
+  seekUs: 3 * SECOND_US,
   playing: false,
 };
 
@@ -39,7 +40,7 @@ async function opened(request: OpenRequest) {
 test("a host that opens what the page knows has the same branches at the same moment, with the same hashes", async () => {
   const first = await opened(OPEN);
   first.settle();
-  await first.give({ kind: "seek", us: 2 * S });
+  await first.give({ kind: "seek", us: 2 * SECOND_US });
   await first.host.act({ kind: "crash_node", target: "n4" });
   await first.give({ kind: "seek", us: 2_500_000 });
   await first.give({ kind: "fork", name: "what if" });
@@ -63,24 +64,27 @@ test("a host that opens what the page knows has the same branches at the same mo
 
 describe("what is known", () => {
   const recipe = { forkSteps: 9, inputs: [], left: { nowUs: 0, steps: 0 } };
-  const timeline = { ...timelineFixture(4 * S), recipes: { main: recipe, b2: recipe } };
+  const timeline = { ...timelineFixture(4 * SECOND_US), recipes: { main: recipe, b2: recipe } };
 
   test("is nothing beside inputs and moment where there is one branch, shown at its end", () => {
-    const alone = { ...timeline, branchOrder: ["main"], branch: "main", nowUs: 12 * S };
+    const alone = { ...timeline, branchOrder: ["main"], branch: "main", nowUs: 12 * SECOND_US };
     expect(knownBranches(alone, [])).toBeUndefined();
-    expect(knownBranches({ ...alone, nowUs: S }, [])?.plans).toHaveLength(1);
+    expect(knownBranches({ ...alone, nowUs: SECOND_US }, [])?.plans).toHaveLength(1);
     expect(knownBranches(undefined, [])).toBeUndefined();
   });
 
   test("holds an input accepted after the last frame", () => {
-    const late = { atUs: 8 * S + 1, action: { kind: "crash_node", target: "n1" } } as const;
+    const late = { atUs: 8 * SECOND_US + 1, action: { kind: "crash_node", target: "n1" } } as const;
     const plans = knownBranches(timeline, [...timeline.inputs, late])?.plans;
     expect(plans?.map(({ inputs }) => inputs)).toEqual([[], [late]]);
   });
 
   test("ends at a moment where one is given, and what left the open branch later is left out", () => {
-    expect(knownBranches(timeline, [], S)?.plans.map(({ frontierUs }) => frontierUs)).toEqual([12 * S, S]);
+    expect(knownBranches(timeline, [], SECOND_US)?.plans.map(({ frontierUs }) => frontierUs)).toEqual([
+      12 * SECOND_US,
+      SECOND_US,
+    ]);
     // Without the branch, main's inputs and time describe the whole run.
-    expect(knownBranches({ ...timeline, branch: "main" }, [], S)).toBeUndefined();
+    expect(knownBranches({ ...timeline, branch: "main" }, [], SECOND_US)).toBeUndefined();
   });
 });

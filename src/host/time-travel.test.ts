@@ -1,16 +1,16 @@
 // Time-travel commands as a user gives them: their effects, and their messages when refused.
+
 import { describe, expect, test } from "vitest";
 import { openRun } from "../dev/testkit/sim/open-run.ts";
+import { SECOND_US } from "../engine/base/index.ts";
 import type { TimelineAssigns } from "./assigns/views.ts";
 import { Driver } from "./driver.ts";
 import type { Transport } from "./protocol.ts";
 import { createView, loadView } from "./views/index.ts";
 
-const S = 1_000_000;
-
 await loadView("timeline");
 
-function paused(untilUs = 3 * S, scenario = "learning-cluster") {
+function paused(untilUs = 3 * SECOND_US, scenario = "learning-cluster") {
   let nowMs = 0;
   const driver = new Driver({
     run: openRun(scenario, 7),
@@ -42,7 +42,7 @@ describe("going back", () => {
     expect(driver.run.world.nowUs).toBe(2_900_000);
     expect(give({ kind: "step_event_back" })).toBeUndefined();
     expect(driver.run.world.nowUs).toBeLessThan(2_900_000);
-    expect(give({ kind: "seek", us: 3 * S })).toBeUndefined();
+    expect(give({ kind: "seek", us: 3 * SECOND_US })).toBeUndefined();
     expect(driver.run.hash).toBe(hash);
     expect(driver.driving().playing).toBe(false);
   });
@@ -72,7 +72,7 @@ describe("going back", () => {
 
   test("an event that has not happened yet ends at what is known", () => {
     const { driver, give } = paused();
-    give({ kind: "seek", us: S });
+    give({ kind: "seek", us: SECOND_US });
     expect(give({ kind: "seek_event", event: "n1#999999" })).toBeUndefined();
     expect(driver.driving().seekPercent).toBeNull();
   });
@@ -81,13 +81,13 @@ describe("going back", () => {
 describe("branches", () => {
   test("an act in the past opens one, undo returns, and both futures stay", () => {
     const { driver, give, look } = paused();
-    give({ kind: "seek", us: 2 * S });
+    give({ kind: "seek", us: 2 * SECOND_US });
     expect(driver.act({ kind: "crash_node", target: "n4" }).ok).toBe(true);
     expect(look()).toMatchObject({
       branchOrder: ["main", "b2"],
       branch: "b2",
       undo: "crash node n4",
-      inputs: [{ atUs: 2 * S + 1 }],
+      inputs: [{ atUs: 2 * SECOND_US + 1 }],
     });
     give({ kind: "seek", us: 2_500_000 });
     expect(give({ kind: "undo" })).toBeUndefined();
@@ -95,10 +95,10 @@ describe("branches", () => {
       branch: "main",
       undo: null,
       redo: "crash node n4",
-      nowUs: 2 * S,
+      nowUs: 2 * SECOND_US,
       inputs: [],
     });
-    expect(look().frontierUs).toBe(3 * S);
+    expect(look().frontierUs).toBe(3 * SECOND_US);
     expect(give({ kind: "redo" })).toBeUndefined();
     expect(look()).toMatchObject({ branch: "b2", nowUs: 2_500_000, redo: null });
   });
@@ -108,7 +108,7 @@ describe("branches", () => {
     driver.act({ kind: "crash_node", target: "n4" });
     give({ kind: "seek", us: 3_500_000 });
     expect(give({ kind: "undo" })).toBeUndefined();
-    expect(look()).toMatchObject({ branch: "b2", nowUs: 3 * S, undo: null });
+    expect(look()).toMatchObject({ branch: "b2", nowUs: 3 * SECOND_US, undo: null });
     expect(look().branches["b2"]?.name).toBe("without crash node n4");
     expect(look().branches["main"]?.frontierUs).toBe(3_500_000);
   });
@@ -126,7 +126,7 @@ describe("branches", () => {
 test("the timeline says what is recorded, how dense it was, and marks what happened", () => {
   const { look, driver } = paused();
   const { density, marks, recording, frontierUs } = look();
-  expect(frontierUs).toBe(3 * S);
+  expect(frontierUs).toBe(3 * SECOND_US);
   expect(density.counts.reduce((sum, count) => sum + count, 0)).toBe(driver.run.world.events);
   expect(marks.some(({ kind }) => kind === "election")).toBe(true);
   expect(recording.checkpoints).toBeGreaterThan(1);

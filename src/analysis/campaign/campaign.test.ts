@@ -3,6 +3,7 @@ import { SCENARIOS, withFeaturesOf } from "../../catalog/scenarios.ts";
 import { findSeededBug, SEEDED_BUGS } from "../../catalog/seeded-bugs.ts";
 import { runThatFinds } from "../../dev/testkit/sim/bug-seeds.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { SECOND_US } from "../../engine/base/index.ts";
 import * as alertBugs from "../../platform/foundation/alerts/bugs.ts";
 import { RAFT_BUGS } from "../../platform/foundation/consensus/index.ts";
 import { DETECTOR_BUGS } from "../../platform/foundation/detectors/index.ts";
@@ -35,11 +36,9 @@ const SHARED_DATA_BUGS = [
 
 const VARIABLE_BUGS = [...MACHINE_BUGS, KEEPS_OLD_VERSION, FORGETS_INCARNATION, READS_COPY] as const;
 
-const SECOND = 1_000_000;
-
 /** Options for one seed, with the phase lengths that the catalogue's seeds assume, or shorter ones. */
 function seedOf(scenario: string, seed: number, more: Partial<SeedOptions> = {}): SeedOptions {
-  const phases = { faultsUs: 8 * SECOND, healthyUs: 4 * SECOND, meanGapUs: SECOND / 4 };
+  const phases = { faultsUs: 8 * SECOND_US, healthyUs: 4 * SECOND_US, meanGapUs: SECOND_US / 4 };
   return { ...optionsFor(scenario, seed), defects: [], ...phases, ...more };
 }
 
@@ -101,7 +100,7 @@ describe("a seed", () => {
     const isDirected = (seed: number) =>
       new Nemesis({ seed, meanGapUs: 1, untilUs: 1 }, 5).directedFaults.length > 1;
     const seed = [1, 2, 3, 4, 5, 6, 7, 8, 9].find(isDirected) ?? 0;
-    const cluster = seedOf("learning-cluster", seed, { faultsUs: 4 * SECOND, healthyUs: SECOND });
+    const cluster = seedOf("learning-cluster", seed, { faultsUs: 4 * SECOND_US, healthyUs: SECOND_US });
     const first = runSeed(cluster);
     expect(replaySeed(cluster, first.faults).hash).toBe(first.hash);
   });

@@ -1,14 +1,13 @@
 import { describe, expect, it } from "vitest";
 import { SUMMARIES } from "../../catalog/summaries.ts";
 import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { SECOND_US } from "../../engine/base/index.ts";
 import { readPlan } from "../../engine/world/faults/plan-text.ts";
 import { giveInput } from "../../engine/world/give-input.ts";
 import type { Action } from "../../engine/world/input.ts";
 import { readVariables } from "../../platform/mabeam/variables/read-cluster-variables.ts";
 import { Run } from "../run/run.ts";
 import { Convergence, LOOK_EVERY_US } from "./convergence.ts";
-
-const SECOND = 1_000_000;
 
 /** Runs for `forUs` and returns the overdue complaints, checking as a campaign does. */
 function complaintsOf(run: Run, forUs: number): readonly string[] {
@@ -35,7 +34,7 @@ function onEach(run: Run, name: string): Action[] {
 
 function started(): Run {
   const run = openRun("learning-cluster", 1);
-  run.advance(3 * SECOND, Number.POSITIVE_INFINITY);
+  run.advance(3 * SECOND_US, Number.POSITIVE_INFINITY);
   return run;
 }
 
@@ -43,7 +42,7 @@ describe("a healthy cluster", () => {
   it("gives no cause for complaint, though it proposes and switches all the time", () => {
     const run = started();
     const before = readVariables(run.world.nodes).opened;
-    expect(complaintsOf(run, 5 * SECOND)).toEqual([]);
+    expect(complaintsOf(run, 5 * SECOND_US)).toEqual([]);
     expect(readVariables(run.world.nodes).opened).toBeGreaterThan(before);
   });
 });
@@ -61,30 +60,30 @@ it("a device whose replies wait in its slow link's queue is not stuck, but a pau
     run.advance(atUs, Number.POSITIVE_INFINITY);
     act(run, action);
   }
-  run.advance(8.5 * SECOND, Number.POSITIVE_INFINITY);
-  expect(run.world.network.peek(5, 0).busyUntilUs).toBeGreaterThan(9.5 * SECOND);
-  expect(complaintsOf(run, 3 * SECOND)).toEqual([]);
+  run.advance(8.5 * SECOND_US, Number.POSITIVE_INFINITY);
+  expect(run.world.network.peek(5, 0).busyUntilUs).toBeGreaterThan(9.5 * SECOND_US);
+  expect(complaintsOf(run, 3 * SECOND_US)).toEqual([]);
   act(run, { kind: "pause_node", target: "n6" });
-  expect(complaintsOf(run, 4 * SECOND)).toContain("converges_logs");
+  expect(complaintsOf(run, 4 * SECOND_US)).toContain("converges_logs");
 });
 
 describe("it is noticed when", () => {
   it("a node stays down", () => {
     const run = started();
     act(run, { kind: "crash_node", target: "n2" });
-    expect(complaintsOf(run, SECOND)).toEqual(["converges_nodes"]);
+    expect(complaintsOf(run, SECOND_US)).toEqual(["converges_nodes"]);
   });
 
   it("nobody leads", () => {
     const run = started();
     act(run, ...["n1", "n2", "n3"].map((target): Action => ({ kind: "pause_node", target })));
-    expect(complaintsOf(run, 4 * SECOND)).toContain("converges_leader");
+    expect(complaintsOf(run, 4 * SECOND_US)).toContain("converges_leader");
   });
 
   it("a server stands still behind the leader", () => {
     const run = started();
     act(run, ...onEach(run, "consensus").slice(0, 1));
-    expect(complaintsOf(run, 5 * SECOND)).toContain("converges_logs");
+    expect(complaintsOf(run, 5 * SECOND_US)).toContain("converges_logs");
   });
 
   it("a proposal stays open because nobody counts its time", () => {
@@ -92,14 +91,14 @@ describe("it is noticed when", () => {
     while (readVariables(run.world.nodes).proposals.at(-1)?.state !== "open")
       expect(run.stepEvent()).toBe(true);
     act(run, ...onEach(run, "variables"));
-    expect(complaintsOf(run, 4 * SECOND)).toContain("converges_proposals");
+    expect(complaintsOf(run, 4 * SECOND_US)).toContain("converges_proposals");
   });
 
   it("an agent goes on with an old version", () => {
     const run = started();
     act(run, ...onEach(run, "agent_02"), { kind: "propose", target: "learning_rate", value: 0.01 });
     const before = readVariables(run.world.nodes).variables["learning_rate"]?.version ?? 0;
-    const complaints = complaintsOf(run, 5 * SECOND);
+    const complaints = complaintsOf(run, 5 * SECOND_US);
     expect(readVariables(run.world.nodes).variables["learning_rate"]?.version).toBeGreaterThan(before);
     expect(complaints).toContain("converges_versions");
   });
@@ -107,12 +106,12 @@ describe("it is noticed when", () => {
   it("a child that must run does not", () => {
     const run = openRun("supervision-basics", 1, { defects: ["supervisor_forgets_sibling"] });
     run.goOn();
-    run.advance(SECOND, Number.POSITIVE_INFINITY);
+    run.advance(SECOND_US, Number.POSITIVE_INFINITY);
     const worker = run.world.nodes[0]?.processes().filter(({ label }) => label === "job_worker") ?? [];
     act(
       run,
       ...worker.map(({ pid }): Action => ({ kind: "kill_process", target: pid.toString(), reason: "kill" })),
     );
-    expect(complaintsOf(run, SECOND)).toEqual(["converges_children"]);
+    expect(complaintsOf(run, SECOND_US)).toEqual(["converges_children"]);
   });
 });

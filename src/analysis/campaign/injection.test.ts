@@ -1,9 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
+import { SECOND_US } from "../../engine/base/index.ts";
 import { readLeader } from "../../platform/foundation/consensus/readings/cluster.ts";
 import { atOnce, carryOut, type Step } from "./injection.ts";
-
-const SECOND = 1_000_000;
 
 /** A step that waits for a condition that never holds. */
 const IN_VAIN: Step = { arm: () => () => undefined, patienceUs: 5_000 };
@@ -15,7 +14,7 @@ describe("a strike", () => {
     const run = openRun("learning-cluster", 1);
     let seenUs = 0;
     const killLeader: Step = {
-      patienceUs: 2 * SECOND,
+      patienceUs: 2 * SECOND_US,
       arm: ({ nodes }) => {
         return () => {
           const leader = readLeader(nodes);
@@ -25,7 +24,7 @@ describe("a strike", () => {
         };
       },
     };
-    carryOut(run, [killLeader], 2 * SECOND);
+    carryOut(run, [killLeader], 2 * SECOND_US);
     const events = run.domain.since(0).filter(({ name }) => name === "raft.leader_elected");
     expect(events.map(({ atUs }) => atUs)).toEqual([seenUs]);
     expect(run.world.givenInputs().map(({ atUs }) => atUs)).toEqual([seenUs + 1]);
@@ -34,7 +33,7 @@ describe("a strike", () => {
 
   it("leaves out a step that waits in vain, and goes on with the next", () => {
     const run = openRun("learning-cluster", 1);
-    carryOut(run, [IN_VAIN, HEAL], SECOND);
+    carryOut(run, [IN_VAIN, HEAL], SECOND_US);
     expect(run.world.givenInputs().map(({ atUs }) => atUs)).toEqual([5_002]);
   });
 

@@ -1,6 +1,6 @@
 /** The parts that stories of different faults share: their type, an election, and a failover. */
 
-import { nodeName } from "../../engine/base/index.ts";
+import { nodeName, pluralize } from "../../engine/base/index.ts";
 import type { EventName } from "../../engine/kernel/index.ts";
 import { type DomainEvent, eventsNamed } from "../../engine/world/domain-log.ts";
 import type { OutcomeTone } from "../../engine/world/messages.ts";
@@ -78,7 +78,7 @@ export function nodesText(nodes: readonly number[]): string {
 }
 
 export function agentsText(count: number): string {
-  return count === 1 ? "1 agent" : `${count} agents`;
+  return pluralize(count, "agent");
 }
 
 export function step(

@@ -1,8 +1,10 @@
 // Experiments as work requests: measuring one seed, summarising many, seed search and shrinking.
+
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { inCatalog, runTrial } from "../../dev/testkit/sim/in-catalog.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { SECOND_US } from "../../engine/base/index.ts";
 import type { InputRecord } from "../../engine/world/input.ts";
 import { Run } from "../run/run.ts";
 import { medianInterval } from "./median.ts";
@@ -15,19 +17,17 @@ import { settleShrink, shrinkCandidates, startShrink } from "./shrink-steps.ts";
 import { summarise } from "./summary.ts";
 import { openTrial } from "./trial.ts";
 
-const SECOND = 1_000_000;
-
 describe("a trial", () => {
   const parameters = { agentsPerNode: 1, taskEveryMs: 2000 };
 
   it("is the same run as one without anybody who measures", () => {
     const run = new Run(optionsFor("learning-cluster", 5, parameters));
-    run.advance(3 * SECOND, Number.POSITIVE_INFINITY);
+    run.advance(3 * SECOND_US, Number.POSITIVE_INFINITY);
     const { hash, events, reachedUs } = runTrial({ scenario: "learning-cluster", seed: 5, parameters });
     expect({ hash, events, reachedUs }).toEqual({
       hash: run.world.hash(),
       events: run.world.events,
-      reachedUs: 3 * SECOND,
+      reachedUs: 3 * SECOND_US,
     });
   });
 
@@ -36,7 +36,7 @@ describe("a trial", () => {
       scenario: "learning-cluster",
       seed: 5,
       parameters: { agentsPerNode: 1 },
-      untilUs: 8 * SECOND,
+      untilUs: 8 * SECOND_US,
     }).figures;
     expect(METRICS.filter(({ id }) => cluster[id] === null)).toEqual([]);
     expect(cluster.first_leader).toBeGreaterThan(0);
@@ -48,9 +48,9 @@ describe("a trial", () => {
 
   it("counts everything in a storm, when the log of events forgets within a slice", () => {
     const action = { kind: "burst", target: "learning_rate", value: 0.01, count: 2_000, overMs: 0 } as const;
-    const inputs = [{ atUs: 2 * SECOND, action }];
+    const inputs = [{ atUs: 2 * SECOND_US, action }];
     const { figures, reachedUs } = runTrial({ scenario: "learning-cluster", seed: 5, parameters, inputs });
-    expect(reachedUs).toBe(3 * SECOND);
+    expect(reachedUs).toBe(3 * SECOND_US);
     expect(figures.committed).toBeGreaterThan(1_000);
     expect(figures.first_leader).toBeGreaterThan(0);
   });
@@ -102,7 +102,7 @@ describe("the interval of a median", () => {
 describe("a summary", () => {
   it("does not depend on which seed came back first, and leaves broken runs out", () => {
     const seeds = [1, 2, 3, 4].map((seed) =>
-      runTrial({ scenario: "supervision-basics", seed, untilUs: SECOND }),
+      runTrial({ scenario: "supervision-basics", seed, untilUs: SECOND_US }),
     );
     const violation = { checker: "no_orphan", atUs: 5, text: "", isOfCampaign: false };
     const outcomes = [...seeds, { ...(seeds[0] as TrialOutcome), seed: 5, violation }];

@@ -12,7 +12,7 @@ import { createLockModel } from "./models/lock.ts";
 import { createRegisterModel } from "./models/register.ts";
 import type { Operation } from "./operation.ts";
 import type { SequentialModel } from "./sequential-model.ts";
-import { verdictText } from "./verdict.ts";
+import { verdictLine } from "./verdict.ts";
 
 /** `c1 write x 1 → "ok"` from `from` to `to`; without `to` the outcome is unknown. */
 function op(
@@ -116,7 +116,7 @@ describe("the decider on registers", () => {
     const verdict = decide(history, register);
     if (verdict.kind !== "violation") throw new Error(verdict.kind);
     expect(verdict.evidence.prefix).toEqual(history.slice(0, 2));
-    expect(verdictText(verdict)).toBe(
+    expect(verdictLine(verdict)).toBe(
       "violation: c read x → 1 (called at 0.000005 s, returned at 0.000006 s) cannot be linearized on x: 2 operations before " +
         'it can be linearized, ending with: a write x 1 → "ok"; b write x 2 → "ok"; no reachable state ' +
         "gives this result: 2",
@@ -322,7 +322,7 @@ describe.each(CASES)("conformance on the model $name", ({ model, service }) => {
         fc.integer({ min: 1, max: 4 }),
         fc.constantFrom(0, 100),
         (seed, clients, lost) => {
-          expect(verdictText(decide(draw(seed, 30, clients, lost), model()))).toMatch(/^linearizable/);
+          expect(verdictLine(decide(draw(seed, 30, clients, lost), model()))).toMatch(/^linearizable/);
         },
       ),
       { numRuns: 100 },

@@ -1,17 +1,16 @@
 import { expect, test } from "vitest";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
+import { SECOND_US } from "../../engine/base/index.ts";
 import { judgeHistory } from "./judge.ts";
 import type { Operation } from "./operation.ts";
 import { recordHistory } from "./recorded-run.ts";
-
-const SECOND = 1_000_000;
 
 test("what printers see of their lock is one order of turns, with a node that stops in the middle of one", {
   timeout: 60_000,
 }, () => {
   const history = recordHistory(
     openRun("shared-press", 3, { parameters: { thinkMs: 200, printMs: 100 } }),
-    12 * SECOND,
+    12 * SECOND_US,
   );
   expect(history.filter(({ op }) => op === "acquire").length).toBeGreaterThan(20);
   expect(judgeHistory(history).kind).toBe("linearizable");

@@ -3,6 +3,7 @@
 import { expect, it } from "vitest";
 import { createVersionedModel } from "../../dev/testkit/linearizability/versioned-variable.ts";
 import { openRun, scenarioNamed } from "../../dev/testkit/sim/open-run.ts";
+import { SECOND_US } from "../../engine/base/index.ts";
 import type { InputRecord } from "../../engine/world/input.ts";
 import type { Scenario } from "../../engine/world/scenario.ts";
 import { variableClientChild } from "../../platform/mabeam/coordination/variable-client.ts";
@@ -10,17 +11,16 @@ import { clusterBoot, variableSpecs } from "../../scenarios/ml/learning/scenario
 import { MOMENTUM } from "../../scenarios/ml/learning/scenarios/variable-rollback.ts";
 import { decide } from "./decide.ts";
 import { recordHistory } from "./recorded-run.ts";
-import { verdictText } from "./verdict.ts";
+import { verdictLine } from "./verdict.ts";
 
-const SECOND = 1_000_000;
 const MOMENTUM_INITIAL = MOMENTUM.initial;
 
 /** A leader is cut off with a neighbour while proposals go on, and another node crashes. */
 const FAULTS: readonly InputRecord[] = [
-  { atUs: 3 * SECOND, action: { kind: "partition", target: "network", group: ["n4", "n5"] } },
-  { atUs: 5 * SECOND, action: { kind: "heal_all", target: "network" } },
-  { atUs: 6 * SECOND, action: { kind: "crash_node", target: "n2" } },
-  { atUs: 7 * SECOND, action: { kind: "restart_node", target: "n2" } },
+  { atUs: 3 * SECOND_US, action: { kind: "partition", target: "network", group: ["n4", "n5"] } },
+  { atUs: 5 * SECOND_US, action: { kind: "heal_all", target: "network" } },
+  { atUs: 6 * SECOND_US, action: { kind: "crash_node", target: "n2" } },
+  { atUs: 7 * SECOND_US, action: { kind: "restart_node", target: "n2" } },
 ];
 
 /** Records the scenario without its guard and script, so that only the clients change momentum. */
@@ -43,7 +43,7 @@ function record(seed: number, defects: readonly string[] = []) {
       }),
   };
   const run = openRun("variable-rollback", seed, { scenario, inputs: FAULTS, defects, checks: false });
-  return recordHistory(run, 9 * SECOND);
+  return recordHistory(run, 9 * SECOND_US);
 }
 
 it.each([1, 2])(
@@ -53,7 +53,7 @@ it.each([1, 2])(
     const changes = history.filter(({ op, result }) => op !== "read" && result !== null);
     expect(history.length).toBeGreaterThan(50);
     expect(changes.length).toBeGreaterThan(0);
-    expect(verdictText(decide(history, createVersionedModel(MOMENTUM_INITIAL)))).toMatch(/^linearizable/);
+    expect(verdictLine(decide(history, createVersionedModel(MOMENTUM_INITIAL)))).toMatch(/^linearizable/);
   },
   60_000,
 );

@@ -55,7 +55,7 @@ export function evidenceText(evidence: Omit<Evidence, "text">): string {
 }
 
 /** A verdict as one line. */
-export function verdictText(verdict: Verdict): string {
+export function verdictLine(verdict: Verdict): string {
   switch (verdict.kind) {
     case "linearizable": {
       const { operations, keys } = verdict;

@@ -11,7 +11,7 @@ import { leadershipText, nextLeader } from "./outcome-cluster.ts";
 import { electedLeader, rivalsText } from "./outcome-election.ts";
 import { faultTone, majorityText } from "./outcome-majority.ts";
 import { placementText } from "./outcome-placement.ts";
-import { final, listed, type OutcomeText, waiting } from "./outcome-text.ts";
+import { final, type OutcomeText, sayNodes, waiting } from "./outcome-text.ts";
 import type { Say } from "./say-outcome.ts";
 
 export function cut(world: World, note: InputNote, events: readonly DomainEvent[], say: Say): OutcomeText {
@@ -69,10 +69,10 @@ function begunText(world: World, { record }: InputNote, say: Say): string {
   const bridges = clusterNodes(world).filter(
     ({ up, index }) => up && sides.every((side) => !side.includes(index) && reaches(index, side)),
   );
-  const [some, others] = [listed(sides[0], say), listed(sides[1], say)];
+  const [some, others] = [sayNodes(sides[0], say), sayNodes(sides[1], say)];
   return bridges.length === 0 || bridges.length > NAMED_MAX
     ? say("sides_cut", { some, others })
-    : say("cut_incomplete", { some, others, nodes: listed(bridges, say) });
+    : say("cut_incomplete", { some, others, nodes: sayNodes(bridges, say) });
 }
 
 type Link = readonly [number, number];
@@ -107,5 +107,5 @@ function sidesText({ nodes, network }: World, say: Say): string | undefined {
     if (up) sides.set(island, [...(sides.get(island) ?? []), index]);
   }
   if (sides.size < 2) return undefined;
-  return say("sides", { sides: Array.from(sides.values(), (side) => listed(side, say)).join(" | ") });
+  return say("sides", { sides: Array.from(sides.values(), (side) => sayNodes(side, say)).join(" | ") });
 }

@@ -8,7 +8,7 @@ import type { InputNote } from "../run/input-note.ts";
 import { numberOf, spanText, textOf } from "./facts.ts";
 import { faultTone, majorityText } from "./outcome-majority.ts";
 import { placementText } from "./outcome-placement.ts";
-import { final, listed, type OutcomeText, waiting } from "./outcome-text.ts";
+import { final, type OutcomeText, sayNodes, waiting } from "./outcome-text.ts";
 import type { Say } from "./say-outcome.ts";
 
 /** A node was crashed or paused; undefined where no election service runs. */
@@ -50,7 +50,7 @@ export function electedLeader(world: World): ElectionView | undefined {
 export function rivalsText(world: World, say: Say): string | undefined {
   const leaders = viewsOf(world).filter(({ isLeader }) => isLeader);
   if (leaders.length < 2) return undefined;
-  const nodes = listed(
+  const nodes = sayNodes(
     leaders.map(({ node }) => node),
     say,
   );

@@ -20,7 +20,7 @@ import {
 import type { InputNote } from "../run/input-note.ts";
 import { numberOf, spanText } from "./facts.ts";
 import { majorityText } from "./outcome-majority.ts";
-import { final, listed, type OutcomeText, waiting } from "./outcome-text.ts";
+import { final, type OutcomeText, sayNodes, waiting } from "./outcome-text.ts";
 import type { Say } from "./say-outcome.ts";
 
 /** After nodes or links recover: whether every live server has committed at least what any server had at that time. */
@@ -40,7 +40,7 @@ export function caughtUp(
   );
   const up = world.nodes.filter(({ up, paused, index }) => up && !paused && members.includes(index));
   const missing = up.filter((node) => (readServer(node)?.commitIndex ?? -1) < committed);
-  if (missing.length > 0) return waiting(say("catching_up", { nodes: listed(missing, say) }));
+  if (missing.length > 0) return waiting(say("catching_up", { nodes: sayNodes(missing, say) }));
   const replaced = replacedText(world, note, say);
   // Other nodes may still be down.
   const tone = up.length === new Set(members).size ? "good" : "neutral";
@@ -97,7 +97,7 @@ export function written(
   );
   if (committed !== undefined)
     return final(say("written", { value, index, after: spanText(committed.atUs - atUs) }), "good");
-  const where = { nodes: listed(holders, say), count: holders.length, all: world.nodes.length };
+  const where = { nodes: sayNodes(holders, say), count: holders.length, all: world.nodes.length };
   return waiting(say("write_open", { value, index, ...where }));
 }
 

@@ -8,7 +8,7 @@ import {
   readQuorum,
   readQuorumStatus,
 } from "../../platform/foundation/consensus/index.ts";
-import { listed } from "./outcome-text.ts";
+import { sayNodes } from "./outcome-text.ts";
 import type { Say } from "./say-outcome.ts";
 
 /** Says which nodes can still commit or, without a replicated log, which nodes are left. */
@@ -16,14 +16,14 @@ export function majorityText(world: World, say: Say): string {
   const configuration = readConfiguration(world.nodes);
   if (configuration === undefined) {
     const left = clusterNodes(world).filter(({ up, paused }) => up && !paused);
-    return left.length === 0 ? say("nobody_left", {}) : say("go_on", { nodes: listed(left, say) });
+    return left.length === 0 ? say("nobody_left", {}) : say("go_on", { nodes: sayNodes(left, say) });
   }
   const all = new Set([...configuration.voters, ...configuration.outgoing]).size;
   const quorum = readQuorum(world);
   if (quorum === undefined) return say("no_majority", { all });
   const { members, centre } = quorum;
   if (members.length === all) return say("reaches_all", { node: nodeName(centre) });
-  return say("majority", { nodes: listed(members, say), count: members.length, all });
+  return say("majority", { nodes: sayNodes(members, say), count: members.length, all });
 }
 
 /** The tone for an ongoing fault: bad if nothing can be committed or no node is running. */

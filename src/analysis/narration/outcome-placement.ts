@@ -4,7 +4,7 @@ import { type DomainEvent, isNamed } from "../../engine/world/domain-log.ts";
 import type { World } from "../../engine/world/world.ts";
 import type { InputNote } from "../run/input-note.ts";
 import { numberOf, textOf } from "./facts.ts";
-import { listed } from "./outcome-text.ts";
+import { sayNodes } from "./outcome-text.ts";
 import type { Say } from "./say-outcome.ts";
 
 /** Sentences with a leading space; "" where nothing has moved or stopped. */
@@ -30,7 +30,7 @@ export function placementText(
     const old = world.nodes[note.placed.get(id) ?? -1];
     return old?.up === true && old.names.has(id);
   });
-  const nodes = listed(
+  const nodes = sayNodes(
     [...new Set(moved.values())].sort((a, b) => a - b),
     say,
   );

@@ -30,7 +30,7 @@ export const final = (text: string, tone: OutcomeTone = "neutral"): OutcomeText 
 export const waiting = (text: string): OutcomeText => ({ text, pending: true });
 
 /** "n1", "n1 and n2", "n1, n2 and n3". */
-export function listed(nodes: readonly (number | { readonly index: number })[], say: Say): string {
+export function sayNodes(nodes: readonly (number | { readonly index: number })[], say: Say): string {
   const names = nodes.map((node) => nodeName(typeof node === "number" ? node : node.index));
   if (names.length < 2) return names.join("");
   return say("and", { some: names.slice(0, -1).join(", "), last: names.at(-1) ?? "" });

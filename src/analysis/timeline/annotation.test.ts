@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
+import { SECOND_US } from "../../engine/base/index.ts";
 import { Timeline } from "./timeline.ts";
 
-const S = 1_000_000;
 const ALL = Number.POSITIVE_INFINITY;
 
 test("a class's tally, even one given in the past, leaves the run's events and later faults as they were", () => {
-  const crash = { atUs: 2 * S, action: { kind: "crash_node", target: "n1" } } as const;
+  const crash = { atUs: 2 * SECOND_US, action: { kind: "crash_node", target: "n1" } } as const;
   const timeline = new Timeline({ run: openRun("learning-cluster", 5, { inputs: [crash] }) });
   const { run } = timeline;
   const outcome = () => ({
@@ -15,9 +15,9 @@ test("a class's tally, even one given in the past, leaves the run's events and l
     metrics: run.metrics(),
     narrated: run.notes.map(({ record }) => record),
   });
-  timeline.advance(3 * S, ALL);
+  timeline.advance(3 * SECOND_US, ALL);
   const before = outcome();
-  const target = { kind: "time", us: S } as const;
+  const target = { kind: "time", us: SECOND_US } as const;
   timeline.seek(target);
   timeline.goTowards(target, ALL);
   timeline.act({
@@ -28,7 +28,7 @@ test("a class's tally, even one given in the past, leaves the run's events and l
     students: 1,
     counts: "1 n1",
   });
-  timeline.advance(3 * S, ALL);
+  timeline.advance(3 * SECOND_US, ALL);
   expect(run.world.givenInputs().map(({ action }) => action.kind)).toEqual(["class_tally", "crash_node"]);
   expect(outcome()).toEqual(before);
 });

@@ -1,7 +1,9 @@
 // Why-chains in runs whose traces have dropped their oldest records: every chain ends in an input or a node start, and
 // matches what an unbounded trace gives.
+
 import { describe, expect, test } from "vitest";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
+import { SECOND_US } from "../../engine/base/index.ts";
 import { type EventId, INPUT_NODE, type TraceRecord } from "../../engine/kernel/index.ts";
 import type { Action } from "../../engine/world/input.ts";
 import type { Run } from "../run/run.ts";
@@ -9,7 +11,6 @@ import { CauseFinder } from "./cause-finder.ts";
 import { Timeline } from "./timeline.ts";
 
 const ALL = Number.POSITIVE_INFINITY;
-const S = 1_000_000;
 
 /** An unbounded trace that keeps every record. */
 class WholeTrace {
@@ -46,8 +47,8 @@ function play(
   const whole = new WholeTrace();
   const goals = [...actions.map(([atUs]) => atUs), untilUs];
   for (const [i, goalUs] of goals.entries()) {
-    for (let us = timeline.run.world.nowUs; us < goalUs; us += S / 2) {
-      timeline.advance(Math.min(goalUs, us + S / 2), ALL);
+    for (let us = timeline.run.world.nowUs; us < goalUs; us += SECOND_US / 2) {
+      timeline.advance(Math.min(goalUs, us + SECOND_US / 2), ALL);
       whole.read(timeline.run);
     }
     const action = actions[i]?.[1];
@@ -84,16 +85,16 @@ describe("every chain ends in an input or a start", () => {
     [
       "learning-cluster",
       [
-        [2 * S, CRASH],
-        [3 * S, RESTART],
+        [2 * SECOND_US, CRASH],
+        [3 * SECOND_US, RESTART],
       ],
       8,
     ],
     [
       "partition-3-2",
       [
-        [7 * S, CRASH],
-        [9 * S, RESTART],
+        [7 * SECOND_US, CRASH],
+        [9 * SECOND_US, RESTART],
       ],
       10,
     ],
@@ -102,7 +103,7 @@ describe("every chain ends in an input or a start", () => {
     "%s, after having been gone back in",
     (id, actions, untilS) => {
       const timeline = new Timeline({ run: openRun(id, 4, { checks: false }), interval: 1_500 });
-      const whole = play(timeline, untilS * S, actions);
+      const whole = play(timeline, untilS * SECOND_US, actions);
       const fresh = new Timeline({ run: openRun(id, 4, { checks: false }) });
       expect(fresh.run.world.hash()).not.toBe("");
       // A world that was just restored from a checkpoint holds only the newest few records.
@@ -132,8 +133,8 @@ describe("every chain ends in an input or a start", () => {
 
 test("a search comes in slices, and asking again does not search again", () => {
   const timeline = new Timeline({ run: openRun("learning-cluster", 4, { checks: false }), interval: 1_500 });
-  play(timeline, 6 * S, []);
-  timeline.seek({ kind: "time", us: 3 * S });
+  play(timeline, 6 * SECOND_US, []);
+  timeline.seek({ kind: "time", us: 3 * SECOND_US });
   const seq = (timeline.run.world.nodes[0]?.trace.seq ?? 0) + 300;
   const finder = new CauseFinder(timeline);
   expect(finder.chain({ node: 0, seq }).records).toEqual([]);
@@ -149,7 +150,7 @@ test("a search comes in slices, and asking again does not search again", () => {
 
 test("an event that the branch does not have is said not to have happened", () => {
   const timeline = new Timeline({ run: openRun("supervision-basics", 4), interval: 500 });
-  timeline.advance(S, ALL);
+  timeline.advance(SECOND_US, ALL);
   const finder = new CauseFinder(timeline);
   const later = { node: 0, seq: 1_000_000 };
   expect(found(finder, later)).toEqual(["not_here"]);
@@ -159,15 +160,15 @@ test("an event that the branch does not have is said not to have happened", () =
 
 test("another branch has other causes", () => {
   const timeline = new Timeline({ run: openRun("partition-3-2", 4, { checks: false }), interval: 1_500 });
-  const whole = play(timeline, 4 * S, []);
+  const whole = play(timeline, 4 * SECOND_US, []);
   const event = { node: 1, seq: whole.seqs[1] ?? 0 };
   const finder = new CauseFinder(timeline);
   found(finder, event);
-  const target = { kind: "time", us: 2 * S } as const;
+  const target = { kind: "time", us: 2 * SECOND_US } as const;
   timeline.seek(target);
   while (!timeline.goTowards(target, 500));
   expect(timeline.act({ kind: "crash_node", target: "n2" }).ok).toBe(true);
-  timeline.advance(4 * S, ALL);
+  timeline.advance(4 * SECOND_US, ALL);
   expect(found(finder, event)).toEqual(["not_here"]);
   const last = { node: 1, seq: timeline.run.world.nodes[1]?.trace.seq ?? 0 };
   expect(found(finder, last).at(-1)).toBe("input 5");

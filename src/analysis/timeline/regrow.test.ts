@@ -1,13 +1,14 @@
 // Branches rebuilt in a fresh timeline have the same moments and hashes, and undo works as before.
+
 import { describe, expect, test } from "vitest";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
+import { SECOND_US } from "../../engine/base/index.ts";
 import type { Branch } from "./branch.ts";
 import { joinInputs } from "./joined-inputs.ts";
 import { type BranchPlan, regrow } from "./regrow.ts";
 import type { Move } from "./timeline.ts";
 import { Timeline } from "./timeline.ts";
 
-const S = 1_000_000;
 const ALL = Number.POSITIVE_INFINITY;
 
 function open(inputs: BranchPlan["inputs"] = []): Timeline {
@@ -31,11 +32,11 @@ function seek(timeline: Timeline, us: number): void {
 /** Builds four branches by an action in the past, a fork of that between two events, and an undo. */
 function grown(): Timeline {
   const timeline = open();
-  timeline.advance(3 * S, ALL);
-  seek(timeline, 3 * S);
+  timeline.advance(3 * SECOND_US, ALL);
+  seek(timeline, 3 * SECOND_US);
   seek(timeline, 1_500_000);
   timeline.act({ kind: "crash_node", target: "n3" });
-  seek(timeline, 2 * S);
+  seek(timeline, 2 * SECOND_US);
   timeline.act({ kind: "restart_node", target: "n3" });
   seek(timeline, 3_500_000);
   seek(timeline, 1_800_000);

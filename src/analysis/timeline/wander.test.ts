@@ -1,9 +1,9 @@
 // A slice of the long walk that `travel --moves N --every-kind` makes: every kind of move, equal hashes.
+
 import { describe, expect, test } from "vitest";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
+import { SECOND_US } from "../../engine/base/index.ts";
 import { WANDER_KINDS, wander } from "./wander.ts";
-
-const S = 1_000_000;
 
 describe("moves of every kind at random", () => {
   test.each([
@@ -14,7 +14,7 @@ describe("moves of every kind at random", () => {
       open: (inputs) => openRun(scenario, 1, { inputs }),
       seed: 1,
       moves,
-      untilUs: 2 * S,
+      untilUs: 2 * SECOND_US,
       interval: 500,
       budgetBytes: budgetMb * 1024 * 1024,
     });
@@ -31,7 +31,7 @@ describe("moves of every kind at random", () => {
       open: (inputs) => openRun("supervision-basics", ++opened, { inputs }),
       seed: 1,
       moves: 40,
-      untilUs: S,
+      untilUs: SECOND_US,
       interval: 200,
       budgetBytes: 64 * 1024 * 1024,
     });

@@ -21,7 +21,7 @@ const VERDICTS: Readonly<Record<Verdict, string>> = {
 
 const PROBATION_VERDICTS: Partial<typeof VERDICTS> = { harmless: "Passed", harmful: "Failed" };
 
-export function verdictText(verdict: Verdict, purpose: Evidence["purpose"]): string {
+export function verdictLabel(verdict: Verdict, purpose: Evidence["purpose"]): string {
   const isProbation = purpose === "probation" || purpose === "holdback";
   return (isProbation ? PROBATION_VERDICTS[verdict] : undefined) ?? VERDICTS[verdict];
 }

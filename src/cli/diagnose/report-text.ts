@@ -6,7 +6,7 @@ import {
   type FindingKind,
   type Metrics,
 } from "../../elixir/diagnosis/report.ts";
-import { listed } from "../../elixir/diagnosis/wording.ts";
+import { shortList } from "../../elixir/diagnosis/wording.ts";
 import { percentText, pluralize } from "../../engine/base/index.ts";
 import type { Comparison } from "./baseline.ts";
 import type { ReportedFinding } from "./journals.ts";
@@ -99,10 +99,10 @@ function handlerLines({ handlers }: Diagnosis): string[] {
     .slice(0, SERVERS_SHOWN)
     .flatMap(({ server, file, clauses, waits, reads }) => {
       const places = waits.map((wait) => `${wait.call} at ${wait.file}:${wait.line}`);
-      const lines = listed(reads.map(String));
+      const lines = shortList(reads.map(String));
       return [
         `  ${server}: ${pluralize(clauses, "clause")} of handle_call/3`,
-        waits.length > 0 && `    blocks in ${listed(places)}`,
+        waits.length > 0 && `    blocks in ${shortList(places)}`,
         reads.length > 0 && `    only reads its state, and could use a table, at ${file}:${lines}`,
       ];
     });

@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, afterEach, beforeEach, expect, it, vi } from "vitest";
 import { provideScenario } from "../../catalog/load-scenario.ts";
+import { captureOutput } from "../../dev/testkit/capture-output.ts";
 import { main } from "../main.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "mabeam-ex-unit-"));
@@ -10,23 +11,11 @@ beforeEach(() => {
   vi.stubEnv("MABEAM_CALLER_DIR", folder);
   vi.stubEnv("TMPDIR", folder);
 });
-afterEach(() => {
-  vi.restoreAllMocks();
-  vi.unstubAllEnvs();
-});
+afterEach(() => void vi.unstubAllEnvs());
 afterAll(() => rmSync(folder, { recursive: true }));
 
-async function cli(command: string): Promise<{ code: number; stdout: string; stderr: string }> {
-  const written = { stdout: "", stderr: "" };
-  for (const key of ["stdout", "stderr"] as const)
-    vi.spyOn(process[key], "write").mockImplementation((text) => {
-      written[key] += String(text);
-      return true;
-    });
-  const code = await main(command.split(" "));
-  provideScenario(undefined);
-  return { code, ...written };
-}
+const cli = (command: string) =>
+  captureOutput(() => main(command.split(" "))).finally(() => provideScenario(undefined));
 
 const caseOf = (name: string, body: string): string =>
   `defmodule ${name} do\nuse ExUnit.Case\n${body}\nend\n`;

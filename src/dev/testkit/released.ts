@@ -8,6 +8,7 @@ import { provideScenario } from "../../catalog/load-scenario.ts";
 import { main } from "../../cli/main.ts";
 import * as python from "../../cli/python/python-thread.ts";
 import { type CliResult, runBinary } from "./binary.ts";
+import { captureOutput } from "./capture-output.ts";
 import { sharedInterpreter } from "./python.ts";
 
 export const RELEASES = ["0e92253", "504deaa5", "c27d7183"] as const;
@@ -23,20 +24,8 @@ export function readReleased<T>(release: Release, path: string): T {
 }
 
 export async function runCli(...argv: string[]): Promise<CliResult> {
-  const output = { stdout: "", stderr: "" };
-  const spies = (["stdout", "stderr"] as const).map((stream) =>
-    vi.spyOn(process[stream], "write").mockImplementation((text, done) => {
-      output[stream] += String(text);
-      if (typeof done === "function") done();
-      return true;
-    }),
-  );
-  try {
-    const exitCode = await main(argv);
-    return { exitCode, ...output };
-  } finally {
-    for (const spy of spies) spy.mockRestore();
-  }
+  const { code, ...output } = await captureOutput(() => main(argv));
+  return { exitCode: code, ...output };
 }
 
 /** These use the standard streams directly, or start confined processes from the bundle. */

@@ -12,7 +12,7 @@
 import type { Draft } from "./findings.ts";
 import { type Lines, placeOf } from "./lines.ts";
 import type { Block, CallSite, ModuleFacts, SourceFacts } from "./source-facts.ts";
-import { listed } from "./wording.ts";
+import { shortList } from "./wording.ts";
 
 const REMEDY =
   "Choose the implementation through the configuration and call it through the behaviour, or delete it.";
@@ -115,7 +115,8 @@ export function backendFindings(
             one !== backend && [one, ...one.blocks].some(({ references }) => references.has(backend.name)),
         )
         .map(({ name }) => name);
-      const others = users.length === 0 ? "" : ` Only code that is itself unused names it: ${listed(users)}.`;
+      const others =
+        users.length === 0 ? "" : ` Only code that is itself unused names it: ${shortList(users)}.`;
       const message = `${backend.name} implements ${behaviourOf(backend)}, but neither the project's code nor its configuration uses it.${others}`;
       return { kind: "unused-backend", ...placeOf(backend), message, remedy: REMEDY, subject: backend.name };
     });

@@ -19,7 +19,7 @@ import { type SleepSeen, SleepWatcher, sleepFindings, sleepSeen } from "./sleeps
 import type { SourceFacts } from "./source-facts.ts";
 import { SupervisionWatcher, treeOf, type Verdict } from "./supervision.ts";
 import { startAccounts } from "./unsupervised.ts";
-import { inMs, leftoversText, listed } from "./wording.ts";
+import { inMs, leftoversText, shortList } from "./wording.ts";
 
 /**
  * Events, roughly, after which a diagnosis ends the application's run.
@@ -217,7 +217,7 @@ function notesOnTests({ notPassed, cutOff }: Evidence): string[] {
     places.length === 0
       ? []
       : [
-          `no leaks or sleeps were observed in ${pluralize(places.length, "test")} ${why}: ${listed([...new Set(places)])}`,
+          `no leaks or sleeps were observed in ${pluralize(places.length, "test")} ${why}: ${shortList([...new Set(places)])}`,
         ];
   return [
     ...noteOn(notPassed, "that did not pass (see mabeam test)"),

@@ -4,7 +4,7 @@ import type { Draft } from "./findings.ts";
 import { EFFECT, keyOf, placeOf } from "./lines.ts";
 import type { CallHandlers, Wait } from "./report.ts";
 import { type Block, type CallSite, SLEEPS, type SourceFacts } from "./source-facts.ts";
-import { listed } from "./wording.ts";
+import { shortList } from "./wording.ts";
 
 export const BLOCKING_REMEDY =
   "Do the slow work outside the handler: in the caller, or in a supervised task that answers with GenServer.reply/2.";
@@ -66,7 +66,7 @@ export function blockingFindings(
     const first = slow.find((wait) => wait.file === file) ?? slow[0];
     if (first === undefined || facts.moduleNamed(server)?.isSingleton !== true) return [];
     const others = slow.filter((wait) => wait !== first).map(keyOf);
-    const more = others.length === 0 ? "" : ` It also blocks at ${listed(others)}.`;
+    const more = others.length === 0 ? "" : ` It also blocks at ${shortList(others)}.`;
     const message = `${server} blocks in ${first.call} inside handle_call/3, and all its callers share one process.${more} No workload has measured the queue.`;
     return [{ kind: "bottleneck", ...placeOf(first), message, remedy: BLOCKING_REMEDY, subject: server }];
   });

@@ -16,7 +16,7 @@ import type { ObservedRun, Watcher } from "./observed-run.ts";
 import { isService, nameOf, type ProcessRecord } from "./process-log.ts";
 import type { Moment } from "./report.ts";
 import type { SourceFacts } from "./source-facts.ts";
-import { inMs, listed } from "./wording.ts";
+import { inMs, shortList } from "./wording.ts";
 
 /** The pauses of a schedule are shorter. */
 const SLEEP_MIN_US = 1000;
@@ -108,7 +108,7 @@ export interface SleepSeen {
 
 export function sleepSeen(sleep: Sleep): SleepSeen {
   const { others, sawOwnTimer, sawAnyTimer, sawClock, lengthUs, moment } = sleep;
-  const why = others.size === 0 ? "instead of waiting for an event" : `to wait for ${listed([...others])}`;
+  const why = others.size === 0 ? "instead of waiting for an event" : `to wait for ${shortList([...others])}`;
   return {
     isAboutTime: sawOwnTimer || (sawClock && others.size === 0),
     sawOnlyOtherTimers: sawAnyTimer && others.size === 0,

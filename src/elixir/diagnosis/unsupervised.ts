@@ -19,7 +19,7 @@ import { keyOf, placeOf } from "./lines.ts";
 import type { KillOutcome, Place, Progress, SpawnAccount, UnsupervisedProcess } from "./report.ts";
 import type { SourceFacts, StartSite } from "./source-facts.ts";
 import { exemptionInSource, type Verdict } from "./supervision.ts";
-import { listed } from "./wording.ts";
+import { shortList } from "./wording.ts";
 
 export interface StartAccount {
   /** Undefined for the ordinary `start_link` of a server. */
@@ -38,8 +38,8 @@ function remedyFor(call: string): string {
 
 function outcomeText({ noticedBy, alsoDied, cameBack, failure }: KillOutcome): string {
   const nobody = alsoDied.length > 0 || failure !== undefined ? "nobody was told" : "nobody noticed";
-  const noticed = noticedBy.length === 0 ? nobody : `${listed(noticedBy)} noticed`;
-  const died = alsoDied.length === 0 ? "" : ` ${listed(alsoDied)} crashed as a result.`;
+  const noticed = noticedBy.length === 0 ? nobody : `${shortList(noticedBy)} noticed`;
+  const died = alsoDied.length === 0 ? "" : ` ${shortList(alsoDied)} crashed as a result.`;
   const end =
     failure === undefined ? "" : ` Then the run failed: ${failure.split("\n")[0]?.replace(/\.$/, "")}.`;
   return `When it was killed in a copy of the run, ${noticed}, and it ${cameBack ? "came back" : "did not come back"}.${died}${end}`;

@@ -33,7 +33,7 @@ import { moduleText } from "../terms/kinds.ts";
 import type { Question } from "./assumptions.ts";
 import { Refusal } from "./evaluation.ts";
 import { findRoots, type Outcome, type Root } from "./roots.ts";
-import { type Attempt, listed, Search, sizeOf, toggled } from "./search.ts";
+import { type Attempt, firstNames, Search, sizeOf, toggled } from "./search.ts";
 import { Sources } from "./sources.ts";
 import { placeText } from "./unknown.ts";
 
@@ -188,11 +188,11 @@ function read(sources: Sources, wanted: readonly string[]): Result<ImportedTree>
     ...tree.notes,
     ...(sources.erlang.length > 0
       ? [
-          `Erlang is not read, so these files are left out: ${listed(sources.erlang)}. For their processes, dump the running application with dump_tree.exs.`,
+          `Erlang is not read, so these files are left out: ${firstNames(sources.erlang)}. For their processes, dump the running application with dump_tree.exs.`,
         ]
       : []),
     ...(subjects.length > 0
-      ? [`These are not known either, but flipping one of them gives no other tree: ${listed(subjects)}.`]
+      ? [`These are not known either, but flipping one of them gives no other tree: ${firstNames(subjects)}.`]
       : []),
   ]);
   return ok({

@@ -24,7 +24,7 @@ export const toggled = (flips: ReadonlySet<string>, id: string): Set<string> =>
 
 export const sizeOf = ({ tree }: Outcome): number => (tree === undefined ? 0 : nodesOf(tree.root).length);
 
-export function listed(names: readonly string[]): string {
+export function firstNames(names: readonly string[]): string {
   const more = names.length - NAMES_SHOWN;
   return names.slice(0, NAMES_SHOWN).join(", ") + (more > 0 ? ` and ${more} more` : "");
 }
@@ -44,8 +44,8 @@ function differenceOf(before: TreeNode, after: TreeNode): string | undefined {
   const [old = [], now = []] = [before, after].map((root) => nodesOf(root).map(({ id }) => id));
   const [added, removed] = [surplusOf(now, old), surplusOf(old, now)];
   const parts = [
-    added.length > 0 && `adds ${listed(added)}`,
-    removed.length > 0 && `removes ${listed(removed)}`,
+    added.length > 0 && `adds ${firstNames(added)}`,
+    removed.length > 0 && `removes ${firstNames(removed)}`,
   ];
   return parts.filter(Boolean).join(" and ") || "changes options or order";
 }

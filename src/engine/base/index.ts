@@ -15,6 +15,7 @@ export {
 export { KeyHeap } from "./key-heap.ts";
 export type { Lanes } from "./lanes.ts";
 export { createLanes, lanesToHex, mix, mixNumber, mixString } from "./lanes.ts";
+export { listed, listedUpTo } from "./listed.ts";
 export { memoizeByName, memoizeByObject, prefixed } from "./memoize.ts";
 export { editDistance, nearestName } from "./nearest-name.ts";
 export { nodeName } from "./node-name.ts";

@@ -1,13 +1,13 @@
 import { describe, expect, it, test } from "vitest";
 import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { readLeader } from "../../platform/foundation/consensus/readings/cluster.ts";
+import { SECOND_US } from "../base/index.ts";
 import { giveInput } from "./give-input.ts";
 import type { Action, InputRecord } from "./input.ts";
 import { readTraffic } from "./traffic.ts";
 import { World } from "./world.ts";
 
 const ALL = Number.POSITIVE_INFINITY;
-const SECOND = 1_000_000;
 
 function act(world: World, ...actions: readonly Action[]): void {
   for (const action of actions) {
@@ -43,13 +43,13 @@ function pairOf(world: World): readonly [leader: number, other: number] {
 
 describe("a link", () => {
   it("cut one way carries what goes the other way", () => {
-    const world = worldAt(2 * SECOND);
+    const world = worldAt(2 * SECOND_US);
     const [a, b] = pairOf(world);
     // The follower still receives from the leader, but its replies are lost.
     act(world, { kind: "cut_link", target: `n${b + 1}>n${a + 1}` });
     const back = world.network.link(b, a);
     const arrivedBefore = back.sent - back.lost;
-    const there = counted(world, a, b, SECOND / 2);
+    const there = counted(world, a, b, SECOND_US / 2);
     expect(there.sent).toBeGreaterThan(0);
     expect(there.lost).toBe(0);
     expect(back.lost).toBeGreaterThan(0);
@@ -57,7 +57,7 @@ describe("a link", () => {
   });
 
   it("that is disturbed doubles, loses in bursts and reorders; calmed, it does nothing of it", () => {
-    const world = worldAt(2 * SECOND);
+    const world = worldAt(2 * SECOND_US);
     const [a, b] = pairOf(world);
     const target = `n${a + 1}>n${b + 1}`;
     act(world, {
@@ -71,26 +71,26 @@ describe("a link", () => {
       replayMs: 100,
       reorderMs: 40,
     });
-    const bad = counted(world, a, b, 5 * SECOND);
+    const bad = counted(world, a, b, 5 * SECOND_US);
     expect(bad.duplicated).toBeGreaterThan(0);
     expect(bad.lost / bad.sent).toBeGreaterThan(0.1);
     expect(bad.lost / bad.sent).toBeLessThan(0.6);
     act(world, { kind: "calm_link", target });
-    expect(counted(world, a, b, SECOND)).toMatchObject({ lost: 0, duplicated: 0 });
+    expect(counted(world, a, b, SECOND_US)).toMatchObject({ lost: 0, duplicated: 0 });
   });
 
   it("that was disturbed and calmed draws the latencies it would have drawn", () => {
     const states = [true, false].map((isDisturbed) => {
-      const world = worldAt(2 * SECOND);
+      const world = worldAt(2 * SECOND_US);
       if (isDisturbed) act(world, { kind: "link_quality", target: "n1-n2", duplicatePercent: 0, delayMs: 0 });
-      world.runUntil(3 * SECOND, ALL);
+      world.runUntil(3 * SECOND_US, ALL);
       return Array.from(world.network.link(0, 1).stream.state());
     });
     expect(states[0]).toEqual(states[1]);
   });
 
   it("that is clogged holds everything, and lets it go in order when it is unclogged", () => {
-    const world = worldAt(2 * SECOND);
+    const world = worldAt(2 * SECOND_US);
     const [a, b] = pairOf(world);
     const target = `n${a + 1}>n${b + 1}`;
     act(world, { kind: "clog_link", target });
@@ -106,29 +106,29 @@ describe("a link", () => {
   });
 
   it("with a full clog loses what comes", () => {
-    const world = worldAt(2 * SECOND);
+    const world = worldAt(2 * SECOND_US);
     const [a, b] = pairOf(world);
     act(world, { kind: "clog_link", target: `n${a + 1}>n${b + 1}`, capacity: 1 });
-    const { sent, lost } = counted(world, a, b, SECOND / 2);
+    const { sent, lost } = counted(world, a, b, SECOND_US / 2);
     expect(lost).toBe(sent - 1);
   });
 
   it("that flaps ends healed", () => {
-    const world = worldAt(2 * SECOND);
+    const world = worldAt(2 * SECOND_US);
     act(world, { kind: "flap_link", target: "n1-n2", periodMs: 100, count: 4 });
     const seen = Array.from({ length: 8 }, (_, i) => {
-      world.runUntil(2 * SECOND + 25_000 + i * 50_000, ALL);
+      world.runUntil(2 * SECOND_US + 25_000 + i * 50_000, ALL);
       return world.network.isCut(0, 1);
     });
     expect(seen).toEqual([true, false, true, false, true, false, true, false]);
-    world.runUntil(3 * SECOND, ALL);
+    world.runUntil(3 * SECOND_US, ALL);
     expect(world.network.isCut(0, 1)).toBe(false);
   });
 });
 
 describe("groups", () => {
   it("of a split reach nobody outside, and everybody inside", () => {
-    const world = worldAt(SECOND);
+    const world = worldAt(SECOND_US);
     act(world, { kind: "split", target: "network", groups: [["n1", "n2"], ["n3"], ["n4", "n5"]] });
     const cuts = [0, 1, 2, 3, 4].map((a) =>
       [0, 1, 2, 3, 4].filter((b) => a !== b && world.network.isCut(a, b)),

@@ -3,6 +3,7 @@
  * fills in defaults or leaves them out does it here. The platform's editions are in `platform/cluster/setup/editions.ts`.
  */
 
+import { listed } from "../base/index.ts";
 import type { ParameterSpec, Parameters, ParameterValue } from "./scenario.ts";
 
 export const EDITION_PARAMETER = "edition";
@@ -43,7 +44,7 @@ export function whyNoEdition(value: unknown): string | undefined {
   const got = typeof value === "string" ? `"${value}"` : String(value);
   const hint =
     typeof value === "number" && value >= NEWEST_EDITION + 1 ? ", which this version does not have" : "";
-  return `edition must be ${editions.slice(0, -1).join(", ")} or ${NEWEST_EDITION} (the newest); got ${got}${hint}`;
+  return `edition must be ${listed(editions.map(String), "or")} (the newest); got ${got}${hint}`;
 }
 
 export function defaultOf(spec: ParameterSpec, edition = FIRST_EDITION): ParameterValue {

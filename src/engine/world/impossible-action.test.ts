@@ -5,12 +5,11 @@ import { inputsOfPlan } from "../../api/run-setup.ts";
 import { ALL_ACTIONS } from "../../catalog/actions.ts";
 import { SCENARIOS } from "../../catalog/scenarios.ts";
 import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
-import { INPUT_LIMITS } from "../base/index.ts";
+import { INPUT_LIMITS, SECOND_US } from "../base/index.ts";
 import { scriptOf } from "./fault-script.ts";
 import { giveInput } from "./give-input.ts";
 import { whyImpossible } from "./impossible-action.ts";
 
-const SECOND = 1_000_000;
 const ALL = Number.POSITIVE_INFINITY;
 
 function verdict(scenario: string, action: string): string {
@@ -51,7 +50,7 @@ describe("a plan", () => {
     const { world } = openRun(id, 2, { checks: false, isLean: true });
     const targets = new Set<string>();
     for (let slice = 0; slice < 20; slice++) {
-      world.runUntil(2 * SECOND, 400);
+      world.runUntil(2 * SECOND_US, 400);
       for (const node of world.nodes)
         for (const name of node.names.keys()) targets.add(`${node.name}:${name}`);
     }
@@ -98,7 +97,7 @@ describe("a run", () => {
     const run = openRun("seven-trainers", 1, {
       inputs: scriptOf("at 1 s: propose batch_size = -0.5", ALL_ACTIONS.specs),
     });
-    run.advance(2 * SECOND, ALL);
+    run.advance(2 * SECOND_US, ALL);
     expect(run.skipped).toHaveLength(1);
     expect(run.domain.since(0).filter(({ name }) => name.startsWith("trainer."))).toEqual([]);
     expect(giveInput(run.world, { kind: "propose", target: "learning_rate", value: 0.01 }).ok).toBe(false);

@@ -6,6 +6,7 @@ import { campaignSetup } from "../../catalog/seeded-bug-setup.ts";
 import { columnFeeds, expectClose, runOnnx } from "../../dev/testkit/onnx-oracle.ts";
 import { optionsFor, scenarioNamed } from "../../dev/testkit/sim/open-run.ts";
 import { openOnTable } from "../../dev/testkit/sim/run-on-table.ts";
+import { SECOND_US } from "../../engine/base/index.ts";
 import { scriptOf } from "../../engine/world/fault-script.ts";
 import { giveInput } from "../../engine/world/give-input.ts";
 import { journalOf, parseJournal } from "../../engine/world/journal.ts";
@@ -18,10 +19,8 @@ import { readExchanges, readRegistry, summarizeServing, takeServingSample } from
 import { SEEDED_BUGS } from "./seeded-bugs.ts";
 import { createServingView } from "./view/serving-view.ts";
 
-const SECOND = 1_000_000;
-
 function advance(run, seconds: number) {
-  run.advance(run.world.nowUs + seconds * SECOND, Number.POSITIVE_INFINITY);
+  run.advance(run.world.nowUs + seconds * SECOND_US, Number.POSITIVE_INFINITY);
   expect(run.checks.firstViolation).toBeUndefined();
   return summarizeServing(run.world.nodes);
 }
@@ -203,6 +202,6 @@ describe("requests", () => {
 test.each(SEEDED_BUGS)("$checker finds $id", ({ id, checker, ...bug }) => {
   const { parameters, planned } = campaignSetup(scenarioNamed("serving", bug.parameters), [id]);
   const run = new Run({ ...optionsFor("serving", 1, parameters), defects: [id], inputs: planned });
-  run.advance(Math.max(6 * SECOND, ...planned.map(({ atUs }) => atUs)), Number.POSITIVE_INFINITY);
+  run.advance(Math.max(6 * SECOND_US, ...planned.map(({ atUs }) => atUs)), Number.POSITIVE_INFINITY);
   expect(run.checks.firstViolation?.checker).toBe(checker);
 });

@@ -9,13 +9,11 @@ import { markPlace } from "../../analysis/timeline/checkpoint.ts";
 import { Timeline } from "../../analysis/timeline/timeline.ts";
 import { wander } from "../../analysis/timeline/wander.ts";
 import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
-import { MARK_SETS } from "../../engine/base/index.ts";
+import { MARK_SETS, SECOND_US } from "../../engine/base/index.ts";
 import { consensusStateOf, readServer } from "../../platform/foundation/consensus/index.ts";
 import { openTemporaryFile } from "../node/temporary-file.ts";
 import { CACHE_BYTES_MAX, PAGE_BYTES } from "./cache-file.ts";
 import { DiskCache } from "./disk-cache.ts";
-
-const SECOND = 1_000_000;
 
 function fileInMemory(limitBytes = CACHE_BYTES_MAX) {
   const pages = new Map<number, Uint8Array>();
@@ -46,7 +44,7 @@ function go(timeline: Timeline, us: number): string {
 }
 
 describe("a run with a cache", () => {
-  const STOPS = [0.7, 1.4, 2.1].map((seconds) => Math.round(seconds * SECOND));
+  const STOPS = [0.7, 1.4, 2.1].map((seconds) => Math.round(seconds * SECOND_US));
 
   function open(file = fileInMemory()) {
     const timeline = new Timeline({ run: openRun("learning-cluster", 5), interval: 200, budgetBytes: 0 });
@@ -114,7 +112,7 @@ describe("a run with a cache", () => {
       open: openWith,
       seed: 3,
       moves: 60,
-      untilUs: SECOND,
+      untilUs: SECOND_US,
       interval: 200,
       budgetBytes: 0,
       cache,
@@ -129,7 +127,7 @@ describe("a run with a cache", () => {
 test("a Raft snapshot that the checker has verified stays verified, so that a follower can install it", () => {
   const run = new Run(optionsFor("registers", 1, { snapshotEntries: 8 }));
   const snapshotOf = () => consensusStateOf(readServer(run.world.nodes[0]).process).raft.durable.snapshot;
-  run.advance(2 * SECOND, Number.POSITIVE_INFINITY);
+  run.advance(2 * SECOND_US, Number.POSITIVE_INFINITY);
   const [original, { branch }] = [snapshotOf(), new Timeline({ run })];
   new DiskCache({ open: () => fileInMemory(), clock: () => 0 }).add(branch, markPlace(run, 0));
   run.restore(branch.stored[0].load().capture);
@@ -154,7 +152,7 @@ describe("a page that is left playing", () => {
     const minute = (): number => {
       const before = cache.recording().writtenBytes;
       for (let i = 0; i < 60; i++) {
-        const now = { nowUs: ++second * SECOND, steps: second };
+        const now = { nowUs: ++second * SECOND_US, steps: second };
         branch.frontier = { ...branch.frontier, ...now };
         const world = { ...start.capture.world, measured: [changing.subarray(), constant] };
         if (cache.isDue(branch, now.nowUs))

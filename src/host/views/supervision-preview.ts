@@ -1,5 +1,6 @@
 /** Previews the exit of a row's process: one sentence per supervisor up the tree, and a mark per affected row. */
 
+import { listedUpTo } from "../../engine/base/index.ts";
 import { formatTerm, type Term } from "../../engine/kernel/index.ts";
 import { parseExitReason } from "../../engine/world/exit-reason.ts";
 import type { TreeRow } from "../../engine/world/read-tree.ts";
@@ -85,8 +86,7 @@ function groupSentence({ view, stopped, started }: ForecastStep, { nameOf }: Pla
 
 /** "a, b and c"; long lists are cut. */
 export function listOf(names: readonly string[]): string {
-  if (names.length > 6) return `${names.slice(0, 5).join(", ")} and ${names.length - 5} more`;
-  return names.length < 2 ? names.join("") : `${names.slice(0, -1).join(", ")} and ${names.at(-1)}`;
+  return listedUpTo(5, names);
 }
 
 function marksOf(row: TreeRow, steps: readonly ForecastStep[], place: Place): Record<string, PreviewMark> {

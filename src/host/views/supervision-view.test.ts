@@ -3,12 +3,12 @@
 import { beforeAll, describe, expect, test } from "vitest";
 import type { Run } from "../../analysis/run/run.ts";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
+import { SECOND_US } from "../../engine/base/index.ts";
 import { giveInput } from "../../engine/world/give-input.ts";
 import type { SupervisionAssigns } from "../assigns/views.ts";
 import { createView, loadView } from "./index.ts";
 
 const DRIVING = { playing: true, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };
-const S = 1_000_000;
 
 beforeAll(() => loadView("supervision"));
 
@@ -18,8 +18,8 @@ function watched(seconds: number, id = "supervision-strategies") {
   const view = createView("supervision");
   const look = (params = {}) => view?.render(run, DRIVING, params) as SupervisionAssigns;
   const advance = (untilS: number) => {
-    for (let us = run.world.nowUs; us < untilS * S; ) {
-      us = Math.min(untilS * S, us + 100_000);
+    for (let us = run.world.nowUs; us < untilS * SECOND_US; ) {
+      us = Math.min(untilS * SECOND_US, us + 100_000);
       run.advance(us, Number.POSITIVE_INFINITY);
       look();
     }
@@ -93,10 +93,10 @@ describe("growth rings", () => {
   test("of a node that crashed and came back", () => {
     const { run, look } = watched(1);
     giveInput(run.world, { kind: "crash_node", target: "n1" });
-    run.advance(1.5 * S, Number.POSITIVE_INFINITY);
+    run.advance(1.5 * SECOND_US, Number.POSITIVE_INFINITY);
     look();
     giveInput(run.world, { kind: "restart_node", target: "n1" });
-    run.advance(2 * S, Number.POSITIVE_INFINITY);
+    run.advance(2 * SECOND_US, Number.POSITIVE_INFINITY);
     const assigns = look({ at: "n1/root/one_for_one/a" });
     expect(assigns.focus?.incarnations.map(({ ended }) => ended)).toEqual([null, "node"]);
     expect(assigns.rows["n1"]?.lives).toBe(2);
@@ -207,7 +207,7 @@ describe("what happened last", () => {
     const row = "n1/root/escalation/fragile";
     const textsOf = (assigns: SupervisionAssigns) => assigns.focus?.last.map(({ text }) => text);
     const run = openRun("supervision-strategies", 42);
-    run.advance(6 * S, Number.POSITIVE_INFINITY);
+    run.advance(6 * SECOND_US, Number.POSITIVE_INFINITY);
     const late = createView("supervision")?.render(run, DRIVING, { at: row }) as SupervisionAssigns;
     expect(textsOf(late)).toEqual(textsOf(watched(6).look({ at: row })));
     expect(late.rows[row]).toEqual(watched(6).look().rows[row]);
@@ -229,6 +229,6 @@ describe("what happened last", () => {
 test("looking changes nothing: the same hash with and without the page", () => {
   const { run } = watched(8);
   const alone = openRun("supervision-strategies", 42);
-  alone.advance(8 * S, Number.POSITIVE_INFINITY);
+  alone.advance(8 * SECOND_US, Number.POSITIVE_INFINITY);
   expect(run.world.hash()).toBe(alone.world.hash());
 });

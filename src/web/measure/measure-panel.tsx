@@ -5,8 +5,10 @@
  * Invariants: the focus goes to the panel when it opens and back to where it was when it closes; Escape closes it. It would
  * cover other panels, so only one is open at a time.
  */
+
 import { type ReactNode, useEffect, useId } from "react";
 import { useStore } from "zustand";
+import { pluralize } from "../../engine/base/index.ts";
 import { TabList, TabPanel, Tabs } from "../aria/tabs.tsx";
 import { compareStore } from "../state/compare-store.ts";
 import { type ExperimentTab, experimentStore } from "../state/experiment-store.ts";
@@ -49,7 +51,7 @@ export function MeasurePanel() {
         <p className="measure-hint">
           {workers === null
             ? "Starting background workers…"
-            : `Runs in ${workers === 1 ? "1 background worker" : `${workers} background workers`}; the current run is not affected.`}
+            : `Runs in ${pluralize(workers, "background worker")}; the current run is not affected.`}
         </p>
         <IconButton label="Close Measure" shortcut="Esc" icon={<Icon name="close" />} onPress={close} />
       </header>

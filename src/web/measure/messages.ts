@@ -1,4 +1,5 @@
 /** Formats metrics and inputs, and handles the side effects of opening a run. */
+import { pluralize } from "../../engine/base/index.ts";
 import { experimentStore } from "../state/experiment-store.ts";
 import { formatDuration, formatNumber } from "../widgets/format.ts";
 
@@ -11,7 +12,7 @@ export function writeValue(value: number, unit: string): string {
 
 export function writeInputs(count: number): string {
   if (count === 0) return "no inputs";
-  return count === 1 ? "1 input" : `${count} inputs`;
+  return pluralize(count, "input");
 }
 
 /** On a phone the panel covers the page, so it closes to show the opened run. */

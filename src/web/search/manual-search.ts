@@ -1,4 +1,5 @@
 /** The search on the manual's pages, which have no React. Their markup is in tools/manual/layout.mjs. */
+import { pluralize } from "../../engine/base/index.ts";
 import { loadIndex } from "./load-index.ts";
 import { type Hit, search, type TextIndex } from "./text-index.ts";
 
@@ -30,7 +31,7 @@ async function showResults(): Promise<void> {
     const index = await loading;
     const [query, hits] = [field.value.trim(), search(index, field.value)];
     list.replaceChildren(...hits.map(itemOf));
-    const count = hits.length === 1 ? "1 result" : `${hits.length} results`;
+    const count = pluralize(hits.length, "result");
     status.textContent = query === "" ? "" : hits.length === 0 ? `No results for “${query}”.` : count;
   } catch {
     loading = undefined;

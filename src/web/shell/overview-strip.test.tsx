@@ -1,10 +1,12 @@
 // Tests the overview strip with pointer, keyboard and screen reader.
 // @vitest-environment happy-dom
+
 import { act, cleanup, fireEvent, render, screen, within } from "@testing-library/react";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { runFixture } from "../../dev/testkit/assigns/run.ts";
 import { timelineFixture } from "../../dev/testkit/assigns/timeline.ts";
 import { recordingSession } from "../../dev/testkit/session-fixture.ts";
+import { SECOND_US } from "../../engine/base/index.ts";
 import type { TimelineAssigns } from "../../host/assigns/views.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { EMPTY_RUN } from "../state/run-store.ts";
@@ -22,7 +24,6 @@ await import("../menus/index.tsx");
 await import("./strip-slider.tsx");
 
 const PATIENT = { timeout: 60_000 };
-const S = 1_000_000;
 /** The axis of a 30 s branch ends at 50 s and is 1000 px long, 10 px from the edge: 20 px are one second. */
 const STRIP_WIDTH = 1020;
 const xOfSecond = (second: number) => 10 + 20 * second;
@@ -47,7 +48,7 @@ async function show(timeline: Partial<TimelineAssigns> = {}) {
     return { ok: true, value: null };
   };
   const session = { ...subject, client: { ...subject.client, transport } };
-  const full = { ...timelineFixture(10 * S), frontierUs: 24 * S, ...timeline };
+  const full = { ...timelineFixture(10 * SECOND_US), frontierUs: 24 * SECOND_US, ...timeline };
   const run = { ...runFixture(), playing: false, nowUs: full.nowUs };
   runStore.setState({ connection: { kind: "live" }, assigns: { run, timeline: full } });
   await act(async () => renderFor(session));
@@ -77,12 +78,12 @@ const change = (timeline: Partial<TimelineAssigns>, playing = false) =>
   act(() => {
     const { assigns } = runStore.getState();
     const run = { ...runFixture(), ...assigns.run, playing };
-    const before = assigns.timeline ?? timelineFixture(10 * S);
+    const before = assigns.timeline ?? timelineFixture(10 * SECOND_US);
     runStore.setState({ assigns: { ...assigns, run, timeline: { ...before, ...timeline } } });
   });
 const strip = () => screen.getByRole("slider", { name: "Timeline position" });
 const seeks = (calls: readonly (readonly unknown[])[]) =>
-  calls.map(([, command]) => (command as { kind: string; us: number }).us / S);
+  calls.map(([, command]) => (command as { kind: string; us: number }).us / SECOND_US);
 const pace = () => act(() => vi.advanceTimersByTimeAsync(REST_MS));
 const plain = (text: string | null) => (text ?? "").replaceAll("\u00a0", " ");
 const pointer = (kind: "pointerDown" | "pointerMove" | "pointerUp", second: number, y = 20) =>
@@ -101,9 +102,9 @@ describe("as a slider", () => {
   test("it does not speak into a running clock while it has the focus, and does so when that stands", async () => {
     await show();
     strip().focus();
-    change({ nowUs: 12 * S }, true);
+    change({ nowUs: 12 * SECOND_US }, true);
     expect(strip().getAttribute("aria-valuenow")).toBe("10");
-    change({ nowUs: 13 * S }, false);
+    change({ nowUs: 13 * SECOND_US }, false);
     expect(strip().getAttribute("aria-valuenow")).toBe("13");
   });
 
@@ -129,10 +130,10 @@ describe("as a slider", () => {
   });
 
   test("a key never leaves what is known, and a page is never less than a second", async () => {
-    expect(keyTargetUs("ArrowLeft", 50_000, 24 * S)).toBe(0);
-    expect(keyTargetUs("PageUp", 23.5 * S, 24 * S)).toBe(24 * S);
-    expect(keyTargetUs("PageDown", 5 * S, 6 * S)).toBe(4 * S);
-    expect(keyTargetUs("a", 5 * S, 6 * S)).toBeNull();
+    expect(keyTargetUs("ArrowLeft", 50_000, 24 * SECOND_US)).toBe(0);
+    expect(keyTargetUs("PageUp", 23.5 * SECOND_US, 24 * SECOND_US)).toBe(24 * SECOND_US);
+    expect(keyTargetUs("PageDown", 5 * SECOND_US, 6 * SECOND_US)).toBe(4 * SECOND_US);
+    expect(keyTargetUs("a", 5 * SECOND_US, 6 * SECOND_US)).toBeNull();
   });
 });
 
@@ -156,7 +157,7 @@ describe("by hand", () => {
     await show();
     pointer("pointerDown", 20);
     pointer("pointerMove", 12);
-    expect(runStore.getState().scrub?.us).toBe(12 * S);
+    expect(runStore.getState().scrub?.us).toBe(12 * SECOND_US);
     cleanup();
     expect(runStore.getState().assigns.run?.seekPercent).toBeNull();
   });
@@ -209,11 +210,11 @@ describe("in the past", () => {
     expect(plain(screen.getByText(/In the past/).textContent)).toBe("In the past: 14 s behind;");
     expect(screen.getByText("acting here starts a new branch").getAttribute("role")).toBe("status");
     fireEvent.click(screen.getByRole("button", { name: /return to the latest time/ }));
-    expect(calls).toEqual([["transport", { kind: "seek", us: 24 * S }]]);
+    expect(calls).toEqual([["transport", { kind: "seek", us: 24 * SECOND_US }]]);
   });
 
   test("at the latest moment nothing is said", async () => {
-    await show({ nowUs: 24 * S });
+    await show({ nowUs: 24 * SECOND_US });
     expect(screen.queryByText(/In the past/)).toBeNull();
     expect(screen.queryByRole("button", { name: /return to the latest/ })).toBeNull();
   });

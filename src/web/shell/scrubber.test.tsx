@@ -1,8 +1,10 @@
 // Drags the real timeline over a real run host, which works only when the test lets time pass.
 // @vitest-environment happy-dom
+
 import { act, fireEvent, render, screen } from "@testing-library/react";
 import { afterEach, expect, test, vi } from "vitest";
 import { openLivePage } from "../../dev/testkit/live-page.tsx";
+import { SECOND_US } from "../../engine/base/index.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { select, setPage } from "../state/ui-store.ts";
 import { pressInspectorAction } from "./inspector-action.ts";
@@ -10,8 +12,6 @@ import { REST_MS } from "./scrubber.ts";
 import { SessionProvider } from "./session-context.tsx";
 import { axisEndUs } from "./strip-axis.ts";
 import { StripSlider } from "./strip-slider.tsx";
-
-const S = 1_000_000;
 
 afterEach(() => {
   vi.useRealTimers();
@@ -24,7 +24,7 @@ const strip = () => screen.getByRole("slider", { name: "Timeline position" });
 function pointer(kind: "pointerDown" | "pointerMove" | "pointerUp", second: number, pointerType = "mouse") {
   const endUs = axisEndUs(shown().timeline.branches["main"].frontierUs);
   fireEvent[kind](strip(), {
-    clientX: 10 + (1_000 * second * S) / endUs,
+    clientX: 10 + (1_000 * second * SECOND_US) / endUs,
     clientY: 34,
     button: 0,
     pointerType,
@@ -51,7 +51,7 @@ async function played() {
     } while (shown().run.playing);
   };
   await page.session.transport({ kind: "speed", speed: 1 });
-  await playTo(4 * S);
+  await playTo(4 * SECOND_US);
   const settle = async () => {
     for (let frames = 0; frames < 4; frames++) await page.pass(100);
   };
@@ -72,9 +72,9 @@ test("a drag shows whole recorded frames without the worker, and the exact state
   for (const second of [2.2, 1.6, 0.7, 1.3]) {
     pointer("pointerMove", second, "touch");
     const { nowUs, seekPercent } = shown().run;
-    expect(Math.abs(nowUs - second * S)).toBeLessThan(0.2 * S);
+    expect(Math.abs(nowUs - second * SECOND_US)).toBeLessThan(0.2 * SECOND_US);
     expect(shown()[lens]).toBe(seen.get(nowUs)[lens]);
-    expect(shown().timeline).toMatchObject({ nowUs, frontierUs: 4 * S });
+    expect(shown().timeline).toMatchObject({ nowUs, frontierUs: 4 * SECOND_US });
     expect(seekPercent).not.toBeNull();
     act(() => vi.advanceTimersByTime(REST_MS - 1));
   }
@@ -85,14 +85,18 @@ test("a drag shows whole recorded frames without the worker, and the exact state
   await settle();
   expect(runStore.getState().scrub).toBeUndefined();
   expect(shown().run).toEqual(worker.run());
-  expect(shown().run).toMatchObject({ nowUs: 1.3 * S, hashAtUs: 1.3 * S, hash: run().world.hash() });
+  expect(shown().run).toMatchObject({
+    nowUs: 1.3 * SECOND_US,
+    hashAtUs: 1.3 * SECOND_US,
+    hash: run().world.hash(),
+  });
 
   for (let presses = 0; presses < 9; presses++)
     fireEvent.keyDown(strip(), { key: "ArrowRight", repeat: true });
-  expect(Math.abs(shown().run.nowUs - 2.2 * S)).toBeLessThan(0.2 * S);
+  expect(Math.abs(shown().run.nowUs - 2.2 * SECOND_US)).toBeLessThan(0.2 * SECOND_US);
   fireEvent.keyUp(strip(), { key: "ArrowRight" });
   await settle();
-  expect(shown().run).toMatchObject({ nowUs: 2.2 * S, seekPercent: null });
+  expect(shown().run).toMatchObject({ nowUs: 2.2 * SECOND_US, seekPercent: null });
 });
 
 test("commands during a drag apply where the pointer was, in order, and a branch shows no other future", async () => {
@@ -105,22 +109,22 @@ test("commands during a drag apply where the pointer was, in order, and a branch
   pointer("pointerUp", 3);
   await settle();
   await stepped;
-  expect([await acted, (await journal).value.untilUs]).toEqual([true, 1.3 * S]);
+  expect([await acted, (await journal).value.untilUs]).toEqual([true, 1.3 * SECOND_US]);
   expect(shown().timeline).toMatchObject({ branch: "b2", nowUs: 1_301_001, inputs: [{ atUs: 1_300_001 }] });
 
-  await session.goOn(4 * S, true);
+  await session.goOn(4 * SECOND_US, true);
   await settle();
   await dragTo(3);
   expect(shown().run.inputs).toHaveLength(1);
   pointer("pointerMove", 0.7);
   expect(shown()[lens]).toBe(seen.get(shown().run.nowUs)[lens]);
-  expect(shown().run.nowUs).toBeLessThan(S);
+  expect(shown().run.nowUs).toBeLessThan(SECOND_US);
 
   const dropped = session.act({ kind: "crash_node", target: "n1" });
   await session.openRun({ seed: 7 });
   expect(await dropped).toBe(false);
   await settle();
-  await session.goOn(4 * S, true);
+  await session.goOn(4 * SECOND_US, true);
   await settle();
   await dragTo(2);
   expect(shown().run).toMatchObject({ seed: 7, inputs: [] });
@@ -137,13 +141,17 @@ test("views that were not recorded are never taken from another moment, and keys
   expect(pressed).not.toHaveBeenCalled();
   pressed.mockResolvedValue(true);
   await settle();
-  expect([pressed.mock.calls.length, shown().run.nowUs]).toEqual([1, 2.2 * S]);
+  expect([pressed.mock.calls.length, shown().run.nowUs]).toEqual([1, 2.2 * SECOND_US]);
 
   act(() => setPage(uiStore, "processes"));
   await settle();
   pointer("pointerMove", 0.7);
-  expect([shown().run.nowUs, lens in shown(), "processes" in shown()]).toEqual([2.2 * S, false, true]);
+  expect([shown().run.nowUs, lens in shown(), "processes" in shown()]).toEqual([
+    2.2 * SECOND_US,
+    false,
+    true,
+  ]);
   pointer("pointerUp", 0.7);
   await settle();
-  expect(shown().run).toMatchObject({ nowUs: 0.7 * S, seekPercent: null });
+  expect(shown().run).toMatchObject({ nowUs: 0.7 * SECOND_US, seekPercent: null });
 });

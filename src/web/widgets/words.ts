@@ -1,14 +1,9 @@
-/** Counts, lists and names as parts of a sentence. It is apart from `format.ts`, which the first load includes. */
+/** Counts, times and names as parts of a sentence. It is apart from `format.ts`, which the first load includes. */
 
 import { formatCount } from "./format.ts";
 
 export function counted(count: number, noun: string, plural = `${noun}s`): string {
   return `${formatCount(count)} ${count === 1 ? noun : plural}`;
-}
-
-/** "a, b and c". */
-export function listed(items: readonly string[]): string {
-  return new Intl.ListFormat("en-GB").format(items);
 }
 
 /** To a tenth of a second: "1.5 s", "4 s". */

@@ -6,13 +6,17 @@
 import { runSeed, type SeedOptions, type SeedOutcome } from "../../../analysis/campaign/seed-run.ts";
 import { bugParameters, campaignSetup } from "../../../catalog/seeded-bug-setup.ts";
 import { findSeededBug } from "../../../catalog/seeded-bugs.ts";
+import { SECOND_US } from "../../../engine/base/index.ts";
 import { optionsFor, scenarioNamed } from "./open-run.ts";
 
 const TRIES_MAX = 60;
-const SECOND = 1_000_000;
 
 /** The campaign phases that the bugs' seeds assume. */
-export const PHASES = { faultsUs: 8 * SECOND, healthyUs: 4 * SECOND, meanGapUs: SECOND / 4 } as const;
+export const PHASES = {
+  faultsUs: 8 * SECOND_US,
+  healthyUs: 4 * SECOND_US,
+  meanGapUs: SECOND_US / 4,
+} as const;
 
 export interface FoundBug {
   readonly options: SeedOptions;

@@ -2,7 +2,7 @@
 
 import { expect } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
-import { createPrng, type Prng } from "../../../engine/base/index.ts";
+import { createPrng, type Prng, SECOND_US } from "../../../engine/base/index.ts";
 import { giveInput } from "../../../engine/world/give-input.ts";
 import type { Action } from "../../../engine/world/input.ts";
 import type { Parameters } from "../../../engine/world/scenario.ts";
@@ -23,7 +23,6 @@ const VIEWS = [
   "run",
 ] as const;
 const RESTING = { playing: false, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };
-const SECOND_US = 1_000_000;
 
 type Pages = Pick<AssignsByView, (typeof VIEWS)[number]>;
 

@@ -1,9 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { type Family, family, workers } from "../../../dev/testkit/manual/family.ts";
 import { workerSpec } from "../../../dev/testkit/otp-world.ts";
+import { SECOND_US } from "../../base/index.ts";
 import { defineSupervisor } from "../index.ts";
-
-const SECOND_US = 1_000_000;
 
 /** A group of three workers that trap exits, under a strategy. */
 const three = (strategy: "one_for_one" | "one_for_all" | "rest_for_one"): Family => {

@@ -1,6 +1,6 @@
 /** Validates an action from a journal, link or message against the fields of its definition. */
 
-import { err, ok, type Result } from "../../base/index.ts";
+import { err, listed, ok, type Result } from "../../base/index.ts";
 import { parseExitReason } from "../exit-reason.ts";
 import type { Action } from "./action.ts";
 import type { ActionSet } from "./action-set.ts";
@@ -52,7 +52,7 @@ function problemWith(value: unknown, { name, type }: FieldSpec, { kind }: Action
     case "choice":
       return type.of.some((known) => known === value)
         ? undefined
-        : `${kind} needs ${name} ${listText(type.of)}; got ${String(value)}`;
+        : `${kind} needs ${name} ${listed(type.of, "or")}; got ${String(value)}`;
     case "reason": {
       const reason = parseExitReason(value);
       return reason.ok ? undefined : reason.error;
@@ -85,9 +85,4 @@ function isNames(value: unknown): value is readonly string[] {
   return (
     Array.isArray(value) && value.length > 0 && value.every((name) => typeof name === "string" && name !== "")
   );
-}
-
-/** Joins words as in "kill or crash" and "drop, reject or kill". */
-function listText(words: readonly string[]): string {
-  return words.length < 2 ? words.join("") : `${words.slice(0, -1).join(", ")} or ${words.at(-1)}`;
 }

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { ALL_ACTIONS } from "../../../catalog/actions.ts";
 import { actionOf } from "../../../dev/testkit/sim/any-action.ts";
 import { openRun } from "../../../dev/testkit/sim/open-run.ts";
-import { NO_LIMITS } from "../../base/index.ts";
+import { NO_LIMITS, SECOND_US } from "../../base/index.ts";
 import { giveInput } from "../give-input.ts";
 import type { ActionSpec } from "./action-spec.ts";
 import { faultsOf, makeFault } from "./catalogue.ts";
@@ -11,13 +11,11 @@ import { parseAction } from "./parse-action.ts";
 import { compilePlan, type FaultPlan, type PlannedFault, planOfInputs } from "./plan.ts";
 import { readPlan, writePlan } from "./plan-text.ts";
 
-const SECOND = 1_000_000;
-
 function faultOf(spec: ActionSpec): fc.Arbitrary<PlannedFault> {
   return fc
     .tuple(
-      fc.nat(600 * SECOND),
-      fc.option(fc.integer({ min: 1, max: 60 * SECOND }), { nil: undefined }),
+      fc.nat(600 * SECOND_US),
+      fc.option(fc.integer({ min: 1, max: 60 * SECOND_US }), { nil: undefined }),
       actionOf(spec),
     )
     .map(([atUs, forUs, action]) =>
@@ -45,11 +43,11 @@ describe("plans as text", () => {
 
   it("are English sentences", () => {
     const plan: FaultPlan = [
-      { atUs: 5 * SECOND, forUs: 3 * SECOND, action: { kind: "cut_link", target: "n1-n2" } },
-      { atUs: 2 * SECOND, forUs: 800_000, action: { kind: "pause_node", target: "n3" } },
-      { atUs: 4 * SECOND, action: { kind: "loss", target: "n1>n2", percent: 30 } },
+      { atUs: 5 * SECOND_US, forUs: 3 * SECOND_US, action: { kind: "cut_link", target: "n1-n2" } },
+      { atUs: 2 * SECOND_US, forUs: 800_000, action: { kind: "pause_node", target: "n3" } },
+      { atUs: 4 * SECOND_US, action: { kind: "loss", target: "n1>n2", percent: 30 } },
       { atUs: 500, action: { kind: "link_quality", target: "n2-n3", delayMs: 50, lossPercent: 5, burst: 4 } },
-      { atUs: 6 * SECOND, action: { kind: "crash_node", target: "n4", storage: "torn" } },
+      { atUs: 6 * SECOND_US, action: { kind: "crash_node", target: "n4", storage: "torn" } },
     ];
     expect(writePlan(plan, ALL_ACTIONS).split("\n")).toEqual([
       "at 5 s: cut n1 - n2 for 3 s",
@@ -67,7 +65,7 @@ describe("plans as text", () => {
       ALL_ACTIONS,
     );
     expect(read.ok && read.value).toEqual([
-      { atUs: 5 * SECOND, forUs: 3 * SECOND, action: { kind: "cut_link", target: "n1-n2" } },
+      { atUs: 5 * SECOND_US, forUs: 3 * SECOND_US, action: { kind: "cut_link", target: "n1-n2" } },
       { atUs: 500_000, action: { kind: "cut_link", target: "n1>n2" } },
     ]);
   });
@@ -130,13 +128,13 @@ describe("plans as inputs", () => {
     if (!plan.ok) throw new Error(plan.error);
     const inputs = compilePlan(plan.value, ALL_ACTIONS);
     const written = openRun("learning-cluster", 5, { inputs });
-    written.advance(3 * SECOND, Number.POSITIVE_INFINITY);
+    written.advance(3 * SECOND_US, Number.POSITIVE_INFINITY);
     const painted = openRun("learning-cluster", 5);
     for (const { atUs, action } of inputs) {
       painted.advance(atUs - 1, Number.POSITIVE_INFINITY);
       expect(giveInput(painted.world, action)).toEqual({ ok: true, value: { atUs, action } });
     }
-    painted.advance(3 * SECOND, Number.POSITIVE_INFINITY);
+    painted.advance(3 * SECOND_US, Number.POSITIVE_INFINITY);
     expect(painted.world.hash()).toBe(written.world.hash());
     expect(written.world.network.duplicatedCount()).toBeGreaterThan(0);
   });

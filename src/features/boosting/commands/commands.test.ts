@@ -14,6 +14,7 @@ import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { afterAll, afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { main } from "../../../cli/main.ts";
+import { captureOutput } from "../../../dev/testkit/capture-output.ts";
 import { canMakeSymlinks } from "../../../dev/testkit/symlinks.ts";
 import { createPrng } from "../../../engine/base/index.ts";
 
@@ -27,16 +28,7 @@ afterEach(() => {
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
-async function cli(command: string) {
-  const printed = { stdout: "", stderr: "" };
-  for (const name of ["stdout", "stderr"] as const)
-    vi.spyOn(process[name], "write").mockImplementation((text, done?: unknown) => {
-      printed[name] += String(text);
-      if (typeof done === "function") done();
-      return true;
-    });
-  return { code: await main(command.split(" ")), ...printed };
-}
+const cli = (command: string) => captureOutput(() => main(command.split(" ")));
 
 const save = (name: string, content: string | Uint8Array): void => writeFileSync(join(folder, name), content);
 const load = (name: string): string => readFileSync(join(folder, name), "utf8");

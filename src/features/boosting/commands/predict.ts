@@ -1,6 +1,6 @@
 /** `predict MODEL FILE`: the rows of a CSV file with a model's predictions. */
 
-import { err, ok, type Result } from "../../../engine/base/index.ts";
+import { err, ok, pluralize, type Result } from "../../../engine/base/index.ts";
 import type { FeatureCommandBody } from "../../../host/node/feature-command.ts";
 import { fail, note, type ParsedOptions, parseOptions } from "../../../host/node/subcommand.ts";
 import { printable } from "../../../platform/mabeam/scoring/index.ts";
@@ -114,5 +114,5 @@ function printSummary({ rows, notes, score }: PredictionSummary, out: string | u
 }
 
 function rowsText(rows: number): string {
-  return rows === 1 ? "1 row" : `${rows} rows`;
+  return pluralize(rows, "row");
 }

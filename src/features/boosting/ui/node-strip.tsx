@@ -1,10 +1,11 @@
 /** The nodes in a row, and what became of the shards of those that were lost. */
 
 import type { ReactNode } from "react";
+import { listed } from "../../../engine/base/index.ts";
 import { Link } from "../../../web/picture/links.tsx";
 import { Pill } from "../../../web/picture/panel.tsx";
 import { Label } from "../../../web/picture/shapes.tsx";
-import { counted, listed, secondsText } from "../../../web/widgets/words.ts";
+import { counted, secondsText } from "../../../web/widgets/words.ts";
 import type { BoostingData } from "../view/boosting-view.ts";
 import { fitted } from "./wording.ts";
 

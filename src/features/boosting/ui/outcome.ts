@@ -1,10 +1,11 @@
 /** What the training has come to, in one sentence, and what to try next. */
 
+import { listed } from "../../../engine/base/index.ts";
 import type { InvariantLight } from "../../../host/assigns/views.ts";
 import type { Action } from "../../../host/protocol.ts";
 import { metricText } from "../../../platform/mabeam/scoring/index.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
-import { counted, listed } from "../../../web/widgets/words.ts";
+import { counted } from "../../../web/widgets/words.ts";
 import type { BoostingData, Takeover } from "../view/boosting-view.ts";
 
 /** What the invariant has found that grows the committed rounds again, with one learner that has all rows. */

@@ -3,6 +3,7 @@
 import { describe, expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { scenarioNamed } from "../../../dev/testkit/sim/open-run.ts";
+import { SECOND_US } from "../../../engine/base/index.ts";
 import {
   type Context,
   messageFromOutside,
@@ -68,22 +69,20 @@ function readSetting<V extends SettingValue>(
   return [next, (settings.ok ? (settings.value[path] as V | undefined) : undefined) ?? fallback];
 }
 
-const SECOND = 1_000_000;
-
 type ClientState = { readonly config: ConfigClient; readonly events: EventBuffer; readonly pace: number };
 
 /** Reads a setting and emits an event twice a second, as an agent does. */
 const client = defineServer<ClientState>("client", {
   init(ctx) {
-    ctx.sendAfter(SECOND / 2, ctx.self, "tick");
+    ctx.sendAfter(SECOND_US / 2, ctx.self, "tick");
     return started({ config: createConfigClient(), events: createEventBuffer(8), pace: 0 });
   },
   handleInfo(ctx, message, state) {
     if (message !== "tick")
       return noreply({ ...state, config: handleConfigMessage(ctx, state.config, message) ?? state.config });
-    ctx.sendAfter(SECOND / 2, ctx.self, "tick");
+    ctx.sendAfter(SECOND_US / 2, ctx.self, "tick");
     const [config, pace] = readSetting<number>(ctx, state.config, "client.pace", -1);
-    const correlation = `second-${Math.floor(ctx.now() / SECOND)}`;
+    const correlation = `second-${Math.floor(ctx.now() / SECOND_US)}`;
     const event = createEvent(ctx, { type: "tick", source: ctx.nodeName, data: null, correlation });
     return noreply({ config, pace, events: offerEvent(ctx, state.events, event) });
   },
@@ -143,7 +142,7 @@ function open(...defects: string[]) {
   run.onDomainEvent = (event) => events.push(event as never);
   const violations = () => run.checks.states().flatMap(({ id, violation }) => (violation ? [id] : []));
   const wait = (seconds: number): void => {
-    run.advance(run.world.nowUs + seconds * SECOND, Number.POSITIVE_INFINITY);
+    run.advance(run.world.nowUs + seconds * SECOND_US, Number.POSITIVE_INFINITY);
     if (defects.length === 0) expect(run.checks.states().filter(({ violation }) => violation)).toEqual([]);
   };
   const give = (action: Action): void => {

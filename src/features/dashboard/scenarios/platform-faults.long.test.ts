@@ -5,11 +5,10 @@ import { Run } from "../../../analysis/run/run.ts";
 import { testSeeds } from "../../../dev/testkit/seeds.ts";
 import { openRun, optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { drawFaults } from "../../../dev/testkit/sim/random-faults.ts";
+import { SECOND_US } from "../../../engine/base/index.ts";
 import { giveInput } from "../../../engine/world/give-input.ts";
 import type { Action } from "../../../engine/world/input.ts";
 import { readAlertHistory, readHealth, readServices } from "../../../platform/cluster/index.ts";
-
-const SECOND = 1_000_000;
 
 /** Runs with these actions, each at its second. `tasks` counts the training tasks from second 3 on. */
 function play(steps: readonly (readonly [number, Action])[], untilSecond: number, seed = 1) {
@@ -17,13 +16,13 @@ function play(steps: readonly (readonly [number, Action])[], untilSecond: number
   const { nodes } = run.world;
   let tasks = 0;
   run.onDomainEvent = ({ name, atUs }) => {
-    if (name === "agent.task_finished" && atUs > 3 * SECOND) tasks++;
+    if (name === "agent.task_finished" && atUs > 3 * SECOND_US) tasks++;
   };
   for (const [second, action] of steps) {
-    run.advance(second * SECOND, Number.POSITIVE_INFINITY);
+    run.advance(second * SECOND_US, Number.POSITIVE_INFINITY);
     expect(giveInput(run.world, action)).toMatchObject({ ok: true });
   }
-  run.advance(untilSecond * SECOND, Number.POSITIVE_INFINITY);
+  run.advance(untilSecond * SECOND_US, Number.POSITIVE_INFINITY);
   expect(run.checks.firstViolation).toBeUndefined();
   const history = readAlertHistory(nodes);
   const subjectsOf = (id: string) => history.filter(({ rule }) => rule === id).map(({ subject }) => subject);
@@ -85,10 +84,10 @@ test.each(testSeeds([2], 4))(
   "after random faults health returns and all alerts resolve (seed %i)",
   (seed) => {
     const options = optionsFor("platform", seed);
-    const phases = { faultsUs: 8 * SECOND, healthyUs: 6 * SECOND, meanGapUs: SECOND / 4 };
+    const phases = { faultsUs: 8 * SECOND_US, healthyUs: 6 * SECOND_US, meanGapUs: SECOND_US / 4 };
     const { inputs, untilUs } = drawFaults(options, phases);
     const run = new Run({ ...options, inputs, isLean: true });
-    run.advance(untilUs + 14 * SECOND, Number.POSITIVE_INFINITY);
+    run.advance(untilUs + 14 * SECOND_US, Number.POSITIVE_INFINITY);
     const { nodes } = run.world;
     expect(run.checks.firstViolation).toBeUndefined();
     expect(readServices(nodes).filter(({ status }) => status !== "healthy")).toEqual([]);

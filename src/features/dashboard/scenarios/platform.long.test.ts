@@ -6,11 +6,11 @@ import { Run } from "../../../analysis/run/run.ts";
 import { testSeeds } from "../../../dev/testkit/seeds.ts";
 import { PHASES } from "../../../dev/testkit/sim/bug-seeds.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { SECOND_US } from "../../../engine/base/index.ts";
 import { scriptOf } from "../../../engine/world/fault-script.ts";
 import { readServices, summarizePlatform, takePlatformSample } from "../../../platform/cluster/index.ts";
 import { missesAmong } from "../testkit/team-accuracy.ts";
 
-const SECOND = 1_000_000;
 const ALL = Number.POSITIVE_INFINITY;
 const TIMEOUT_MS = 900_000;
 
@@ -29,9 +29,9 @@ function open(plan: string): Run {
 
 /** Tasks finished from 3 s to 13 s. */
 function tasksDuringOutage(run: Run): number {
-  run.advance(3 * SECOND, ALL);
+  run.advance(3 * SECOND_US, ALL);
   const before = takePlatformSample(run.world.nodes).tasks;
-  run.advance(13 * SECOND, ALL);
+  run.advance(13 * SECOND_US, ALL);
   return takePlatformSample(run.world.nodes).tasks - before;
 }
 
@@ -50,7 +50,7 @@ test.each(outages)(
     const lines = undisturbed.world.nodes.map(({ name }) => `at 3 s: ${outage.replace("NODE", name)}`);
     const run = open(lines.join("\n"));
     expect(tasksDuringOutage(run)).toBeGreaterThanOrEqual(0.8 * usualTasks);
-    run.advance(20 * SECOND, ALL);
+    run.advance(20 * SECOND_US, ALL);
     const { health, orphans, alerts } = summarizePlatform(run.world.nodes);
     expect([health, orphans, run.checks.firstViolation]).toEqual([1, 0, undefined]);
     expect(alerts.filter(({ resolvedAtUs }) => resolvedAtUs === null)).toEqual([]);

@@ -1,8 +1,8 @@
 /** The Health page's sentence, and the plain names of services and alerts. */
 
+import { listed } from "../../../engine/base/index.ts";
 import type { AlertRecord } from "../../../platform/cluster/index.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
-import { listed } from "../../../web/widgets/words.ts";
 import type { ServicesData } from "../view/assigns.ts";
 import { capitalised } from "../view/messages.ts";
 

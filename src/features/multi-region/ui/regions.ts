@@ -1,8 +1,8 @@
 /** Groups the nodes by region and zone, and says what an outage has done to the client's writes. */
 
+import { listed } from "../../../engine/base/index.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
 import { formatNumber } from "../../../web/widgets/format.ts";
-import { listed } from "../../../web/widgets/words.ts";
 import { type Level, placeName } from "../model/names.ts";
 import type { NodeRow, RegionsData } from "../view/regions-view.ts";
 

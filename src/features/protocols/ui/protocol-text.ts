@@ -1,6 +1,6 @@
 /** The names and rules of the protocols, and the team's score, as the page words them. */
 
-import { percentText } from "../../../engine/base/index.ts";
+import { listed, percentText } from "../../../engine/base/index.ts";
 import type { CoordinationData } from "../view/assigns.ts";
 
 export const PROTOCOL_TEXT: Readonly<
@@ -57,7 +57,7 @@ export function shortName(agent: string): string {
 /** Up to three names, and a count beyond that. */
 export function namesText(agents: readonly string[]): string {
   if (agents.length > 3) return `${agents.length} agents`;
-  return [agents.slice(0, -1).join(", "), agents.at(-1)].filter(Boolean).join(" and ");
+  return listed(agents);
 }
 
 export function clusterName(index: number): string {

@@ -1,7 +1,7 @@
 /** The trials of the tuning loop, as rows of a table. */
 
-import { changeText, effectText, figureText, verdictText } from "../../../analysis/tuning/wording.ts";
-import { nodeName, percentText } from "../../../engine/base/index.ts";
+import { changeText, effectText, figureText, verdictLabel } from "../../../analysis/tuning/wording.ts";
+import { nodeName, percentText, pluralize } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import { readEvidence, readObjectiveHint, readTuning, type Trial } from "../../../platform/cluster/index.ts";
 import type { TrialRow } from "./assigns.ts";
@@ -9,7 +9,7 @@ import type { TrialRow } from "./assigns.ts";
 const PURPOSES = { search: "Search", vote: "Vote", probation: "Probation", holdback: "Holdback" } as const;
 
 function whereText({ source, purpose, startedUs, leased, agents }: Trial): string {
-  if (source !== "live") return agents.length === 1 ? "1 agent" : `${agents.length} agents`;
+  if (source !== "live") return pluralize(agents.length, "agent");
   if (startedUs === null) return "–";
   if (purpose === "probation") return "all nodes";
   const names = leased.map(nodeName).join(", ");
@@ -57,7 +57,7 @@ export function trialRowsOf(nodes: readonly Node[]): readonly TrialRow[] {
         where: whereText(trial),
         startedUs: trial.startedUs,
         result: results.get(trial) ?? remembered(trial, resultText(nodes, trial)),
-        verdict: verdictText(trial.verdict ?? "running", trial.purpose),
+        verdict: verdictLabel(trial.verdict ?? "running", trial.purpose),
         metricNote: hint ? `${trial.metric.name}: ${hint}` : null,
       };
     });

@@ -1,13 +1,14 @@
 /** Debt 3, blocking calls: how long each hot call takes until its result is there, and the data service behind Comms. */
 
 import type { ReactNode } from "react";
+import { listed } from "../../../engine/base/index.ts";
 import { NEWEST_EDITION } from "../../../engine/world/edition.ts";
 import type { CallsReading, HotCallReading } from "../../../platform/cluster/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Page } from "../../../web/parts/page.tsx";
 import { Details } from "../../../web/picture/topic.tsx";
 import { formatDuration } from "../../../web/widgets/format.ts";
-import { counted, listed, spelled } from "../../../web/widgets/words.ts";
+import { counted, spelled } from "../../../web/widgets/words.ts";
 import { DataService } from "./data-service.tsx";
 import { Debt, NoPlatform } from "./debt.tsx";
 import { callsOutcome } from "./debt-outcomes.ts";

@@ -130,7 +130,7 @@ function parseOutputs(given: unknown, { heldOut }: LearningTask): Result<readonl
   const known = heldOut.target?.kind === "regression" ? ["value"] : ["label", "probabilities"];
   const unknown = names.find((name) => !known.includes(name));
   if (unknown !== undefined)
-    return err(`the model has no output ${quoted(unknown)}; it gives ${listed(known)}`);
+    return err(`the model has no output ${quoted(unknown)}; it gives ${quotedNames(known)}`);
   return ok([...new Set(names)]);
 }
 
@@ -138,7 +138,7 @@ function parseTensor(input: unknown, names: readonly string[]): Result<Tensor> {
   if (!v.is(TENSOR, input)) return err('each input needs "name", "shape", "datatype" and "data"');
   const { name, shape, datatype, data } = input;
   const label = `input ${quoted(name)}`;
-  if (!names.includes(name)) return err(`the model has no ${label}; it takes ${listed(names)}`);
+  if (!names.includes(name)) return err(`the model has no ${label}; it takes ${quotedNames(names)}`);
   if (!isSupported(datatype)) return err(`${label} has the unsupported datatype ${quoted(datatype)}`);
   if (!v.is(SHAPE, shape)) return err(`${label} needs a shape of one or two positive whole numbers`);
   const values: unknown[] = data.flat();
@@ -151,7 +151,7 @@ function parseTensor(input: unknown, names: readonly string[]): Result<Tensor> {
   return ok({ name, shape, data: values as Element[] });
 }
 
-function listed(names: readonly string[]): string {
+function quotedNames(names: readonly string[]): string {
   const more = names.length > NAMES_LISTED ? ` and ${names.length - NAMES_LISTED} more` : "";
   return names.slice(0, NAMES_LISTED).map(quoted).join(", ") + more;
 }

@@ -1,11 +1,10 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { histogramOf } from "../../../dev/testkit/histogram-of.ts";
+import { SECOND_US } from "../../../engine/base/index.ts";
 import { meanOfHistogram, quantileOfHistogram } from "../../../engine/numeric/index.ts";
 import type { AlertRule, Measure } from "./rule.ts";
 import { nothingBy, readWindow, type Total, together, withinWindow } from "./window.ts";
-
-const SECOND = 1_000_000;
 
 const ruleOf = (measure: Measure): AlertRule => ({
   id: "r",
@@ -14,7 +13,7 @@ const ruleOf = (measure: Measure): AlertRule => ({
   measure,
   unit: "",
   over: "all",
-  windowUs: 3 * SECOND,
+  windowUs: 3 * SECOND_US,
   when: "above",
   threshold: 1,
   forUs: 0,
@@ -26,7 +25,7 @@ function totals(seconds: readonly (readonly number[])[]): readonly Total[] {
   return seconds.map((_, i): Total => {
     const values = seconds.slice(0, i + 1).flat();
     const histogram = histogramOf(values);
-    return { atUs: (i + 1) * SECOND, value: 0, count: values.length, histogram };
+    return { atUs: (i + 1) * SECOND_US, value: 0, count: values.length, histogram };
   });
 }
 
@@ -40,7 +39,7 @@ describe("a window", () => {
   test("reads as if only its own values had ever come", () => {
     fc.assert(
       fc.property(fc.array(values, { minLength: 3, maxLength: 8 }), (seconds) => {
-        const past = windowOf(totals(seconds), 3 * SECOND);
+        const past = windowOf(totals(seconds), 3 * SECOND_US);
         const inside = seconds.slice(-3).flat();
         const fresh = histogramOf(inside);
         expect(past).toHaveLength(4);
@@ -54,18 +53,18 @@ describe("a window", () => {
   });
 
   test("says nothing before it is full", () => {
-    expect(readWindow(ruleOf("p99"), windowOf(totals([[1], [2]]), 3 * SECOND))).toBeNull();
+    expect(readWindow(ruleOf("p99"), windowOf(totals([[1], [2]]), 3 * SECOND_US))).toBeNull();
   });
 
   test("counts a metric that began again from there", () => {
     const before: Total = { atUs: 0, value: 90, count: 90, histogram: undefined };
-    const after: Total = { atUs: 3 * SECOND, value: 6, count: 6, histogram: undefined };
+    const after: Total = { atUs: 3 * SECOND_US, value: 6, count: 6, histogram: undefined };
     expect(readWindow(ruleOf("rate"), [before, after])).toBe(2);
   });
 
   test("the p99 of two series together is that of their values, not the mean of two p99s", () => {
     const [calm, sick] = [histogramOf(new Array(99).fill(10)), histogramOf([900])];
-    const now = (histogram: typeof calm): Total => ({ atUs: 3 * SECOND, value: 0, count: 1, histogram });
+    const now = (histogram: typeof calm): Total => ({ atUs: 3 * SECOND_US, value: 0, count: 1, histogram });
     const both = readWindow(ruleOf("p99"), [nothingBy(0), together(now(calm), now(sick))]);
     expect(both).toBeCloseTo(10, 0);
   });

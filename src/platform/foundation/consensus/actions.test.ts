@@ -4,10 +4,9 @@ import { expect, it } from "vitest";
 import type { Run } from "../../../analysis/run/run.ts";
 import { openRun } from "../../../dev/testkit/sim/open-run.ts";
 import { readConsensus } from "../../../dev/testkit/sim/read-consensus.ts";
+import { SECOND_US } from "../../../engine/base/index.ts";
 import { checkAction } from "../../../engine/world/check-action.ts";
 import { giveInput } from "../../../engine/world/give-input.ts";
-
-const SECOND = 1_000_000;
 
 function leadersOf({ world }: Run): readonly (readonly [node: number, term: number])[] {
   return readConsensus(world)
@@ -18,7 +17,7 @@ function leadersOf({ world }: Run): readonly (readonly [node: number, term: numb
 /** Five servers that have had a leader for a while, and one that follows it. */
 function settled(seed: number) {
   const run = openRun("two-halves", seed);
-  run.advance(2 * SECOND, Number.POSITIVE_INFINITY);
+  run.advance(2 * SECOND_US, Number.POSITIVE_INFINITY);
   const [[leader, term]] = leadersOf(run) as readonly [readonly [number, number]];
   const pass = (us: number) => run.advance(run.world.nowUs + us, Number.POSITIVE_INFINITY);
   return { run, leader, term, follower: (leader % 5) + 1, pass };
@@ -27,23 +26,23 @@ function settled(seed: number) {
 it("the leader hands over to the server that is to lead", () => {
   const { run, term, follower, pass } = settled(1);
   giveInput(run.world, { kind: "transfer_leadership", target: `n${follower}` });
-  pass(SECOND / 10);
+  pass(SECOND_US / 10);
   expect(leadersOf(run)).toEqual([[follower, term + 1]]);
 });
 
 it("a server that is told to campaign while the others hear a leader disturbs nobody", () => {
   const { run, leader, term, follower, pass } = settled(1);
   giveInput(run.world, { kind: "campaign", target: `n${follower}` });
-  pass(SECOND);
+  pass(SECOND_US);
   expect(leadersOf(run)).toEqual([[leader, term]]);
 });
 
 it("with aligned timers several servers stand for election at once when the leader is gone", () => {
   const { run, leader, term, pass } = settled(1);
   giveInput(run.world, { kind: "align_timers", target: "network" });
-  pass(SECOND / 10);
+  pass(SECOND_US / 10);
   giveInput(run.world, { kind: "crash_node", target: `n${leader}` });
-  pass(2 * SECOND);
+  pass(2 * SECOND_US);
   const candidates = run.domain
     .since(0)
     .filter(

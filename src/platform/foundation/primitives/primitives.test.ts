@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { CALM_NETWORK, type NetworkProfile } from "../../../dev/testkit/raft/cluster.ts";
 import { ServiceCluster } from "../../../dev/testkit/raft/service-cluster.ts";
+import { SECOND_US } from "../../../engine/base/index.ts";
 import {
   type Context,
   type Node,
@@ -23,8 +24,6 @@ import {
   releaseLock,
 } from "./index.ts";
 import { PRIMITIVE_MODULES } from "./testkit/modules.ts";
-
-const SECOND = 1_000_000;
 
 /** Functions that tests run as processes. */
 const LAB = {
@@ -61,7 +60,7 @@ class World extends ServiceCluster {
       this.violation ??= holderViolationOf(views);
       if (own !== undefined) this.violation ??= overstayViolationOf(own, this.nowUs);
     };
-    this.pass(2 * SECOND);
+    this.pass(2 * SECOND_US);
   }
 
   view({ index }: Node): PrimitivesView | undefined {
@@ -79,10 +78,10 @@ function tokensIn(world: World): readonly number[] {
 describe("a lock", { timeout: 60_000 }, () => {
   it("goes from one to the next under growing tokens, and is held as long as its holder lives and wants", () => {
     const world = new World();
-    for (const id of [0, 1, 2, 3, 4]) world.ask(id, "lock", "a", 3 * SECOND, 60 * SECOND);
-    world.pass(SECOND);
+    for (const id of [0, 1, 2, 3, 4]) world.ask(id, "lock", "a", 3 * SECOND_US, 60 * SECOND_US);
+    world.pass(SECOND_US);
     world.ask(2, "try", "a");
-    world.pass(16 * SECOND);
+    world.pass(16 * SECOND_US);
     const tokens = tokensIn(world);
     expect(tokens).toHaveLength(5);
     expect(tokens).toEqual([...tokens].sort((a, b) => a - b));
@@ -93,25 +92,25 @@ describe("a lock", { timeout: 60_000 }, () => {
 
   it("of a lost node is free when its lease is over; who waits in vain is told in time and gets nothing later", () => {
     const world = new World();
-    world.ask(0, "lock", "a", 60 * SECOND, SECOND);
-    world.pass(SECOND);
-    world.ask(1, "lock", "a", 100_000, SECOND);
+    world.ask(0, "lock", "a", 60 * SECOND_US, SECOND_US);
+    world.pass(SECOND_US);
+    world.ask(1, "lock", "a", 100_000, SECOND_US);
     world.pass(1_100_000);
     expect(world.told("got").at(-1)).toEqual({ ok: false, error: "timeout" });
     world.crash(world.nodes[0] as Node);
-    world.ask(2, "lock", "a", 100_000, 10 * SECOND);
-    world.pass(5 * SECOND);
+    world.ask(2, "lock", "a", 100_000, 10 * SECOND_US);
+    world.pass(5 * SECOND_US);
     expect(tokensIn(world)).toHaveLength(2);
     expect(world.violation).toBeUndefined();
   });
 
   it("is lost by who is cut off before another one gets it, and the loser is told", () => {
     const world = new World();
-    world.ask(3, "lock", "a", 60 * SECOND, SECOND);
-    world.pass(SECOND);
+    world.ask(3, "lock", "a", 60 * SECOND_US, SECOND_US);
+    world.pass(SECOND_US);
     world.cut([3]);
-    world.ask(1, "lock", "a", SECOND, 20 * SECOND);
-    world.pass(8 * SECOND);
+    world.ask(1, "lock", "a", SECOND_US, 20 * SECOND_US);
+    world.pass(8 * SECOND_US);
     const [token] = tokensIn(world);
     expect(world.told("heard")).toContainEqual([PRIMITIVES, "lock_lost", "a", token]);
     expect(tokensIn(world)).toHaveLength(2);
@@ -120,10 +119,10 @@ describe("a lock", { timeout: 60_000 }, () => {
 
   it("is believed in too long when the lease is ignored, and that is found", () => {
     const world = new World({ defects: [LOCK_IGNORES_LEASE] });
-    world.ask(3, "lock", "a", 60 * SECOND, SECOND);
-    world.pass(SECOND);
+    world.ask(3, "lock", "a", 60 * SECOND_US, SECOND_US);
+    world.pass(SECOND_US);
     world.cut([3]);
-    world.pass(4 * SECOND);
+    world.pass(4 * SECOND_US);
     expect(world.violation).toMatch(/^L3/);
   });
 });
@@ -131,24 +130,24 @@ describe("a lock", { timeout: 60_000 }, () => {
 describe("a barrier", { timeout: 60_000 }, () => {
   it("opens for all at once when the last one has come, and each is answered once", () => {
     const world = new World();
-    for (const id of [0, 1, 2]) world.ask(id, "meet", "b", 4, 10 * SECOND);
-    world.pass(3 * SECOND);
+    for (const id of [0, 1, 2]) world.ask(id, "meet", "b", 4, 10 * SECOND_US);
+    world.pass(3 * SECOND_US);
     expect(world.told("met")).toEqual([]);
-    world.ask(4, "meet", "b", 4, 10 * SECOND);
-    world.pass(SECOND);
+    world.ask(4, "meet", "b", 4, 10 * SECOND_US);
+    world.pass(SECOND_US);
     expect(world.told("met")).toEqual(["ok", "ok", "ok", "ok"]);
   });
 
   it("is broken for the others when one gives up, or its node is lost; nobody waits for ever", () => {
     const world = new World();
-    world.ask(0, "meet", "b", 3, 30 * SECOND);
-    world.ask(1, "meet", "b", 3, SECOND);
-    world.pass(2 * SECOND);
+    world.ask(0, "meet", "b", 3, 30 * SECOND_US);
+    world.ask(1, "meet", "b", 3, SECOND_US);
+    world.pass(2 * SECOND_US);
     expect([...world.told("met")].sort()).toEqual(["broken", "timeout"]);
-    for (const id of [2, 3]) world.ask(id, "meet", "b", 3, 30 * SECOND);
-    world.pass(SECOND);
+    for (const id of [2, 3]) world.ask(id, "meet", "b", 3, 30 * SECOND_US);
+    world.pass(SECOND_US);
     world.crash(world.nodes[2] as Node);
-    world.pass(5 * SECOND);
+    world.pass(5 * SECOND_US);
     expect(world.told("met").slice(2)).toEqual(["broken"]);
   });
 });
@@ -162,7 +161,7 @@ describe("in a storm", { timeout: 120_000 }, () => {
       for (let round = 0; round < 8; round++) {
         for (const id of [0, 1, 2, 3, 4]) {
           if (world.nodes[id]?.paused === true) continue;
-          world.ask(id, "lock", `l${(round + id) % 2}`, 300_000, 2 * SECOND);
+          world.ask(id, "lock", `l${(round + id) % 2}`, 300_000, 2 * SECOND_US);
           asked++;
         }
         const victim = world.nodes[(seed + round) % 5] as Node;
@@ -176,7 +175,7 @@ describe("in a storm", { timeout: 120_000 }, () => {
         world.heal();
       }
       world.network = CALM_NETWORK;
-      world.pass(8 * SECOND);
+      world.pass(8 * SECOND_US);
       expect([seed, world.told("got").length]).toEqual([seed, asked]);
       expect(world.nodes.flatMap((node) => world.view(node)?.claims ?? [])).toEqual([]);
       expect([seed, world.violation]).toEqual([seed, undefined]);

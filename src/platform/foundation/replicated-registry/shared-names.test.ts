@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { CALM_NETWORK, type NetworkProfile } from "../../../dev/testkit/raft/cluster.ts";
 import { ServiceCluster } from "../../../dev/testkit/raft/service-cluster.ts";
-import { createPrng } from "../../../engine/base/index.ts";
+import { createPrng, SECOND_US } from "../../../engine/base/index.ts";
 import { type Context, type Node, Pid, receive, type Term } from "../../../engine/kernel/index.ts";
 import {
   lookup,
@@ -24,7 +24,6 @@ import {
 import { bestClaim, type Change, changed, mergeReplica, type Replica } from "./replicas.ts";
 
 const NODES = [0, 1, 2, 3, 4];
-const SECOND = 1_000_000;
 
 /** Functions that tests run as processes. */
 const LAB = {
@@ -117,7 +116,7 @@ describe("replicas", () => {
 describe("names of several nodes", { timeout: 60_000 }, () => {
   it("are known at every node, given once, and can be changed from anywhere", () => {
     const world = new World();
-    world.pass(SECOND);
+    world.pass(SECOND_US);
     world.ask(0, "claim", "a");
     world.pass(100_000);
     world.ask(3, "claim", "a");
@@ -141,16 +140,16 @@ describe("names of several nodes", { timeout: 60_000 }, () => {
 
   it("that a cut has given twice are one holder's again when it heals; the other is told by whom", () => {
     const world = new World();
-    world.pass(SECOND);
+    world.pass(SECOND_US);
     world.cut([3, 4]);
     world.ask(3, "claim", "a");
     world.pass(10_000);
     world.ask(0, "claim", "a");
-    world.pass(2 * SECOND);
+    world.pass(2 * SECOND_US);
     const [loser, , , winner] = world.holders("a");
     expect(loser).not.toBe(winner);
     world.heal();
-    world.pass(SECOND);
+    world.pass(SECOND_US);
     expect(world.holders("a")).toEqual(NODES.map(() => winner));
     expect(world.told("heard")).toEqual([[PROCESS_REGISTRY, "name_lost", "prod", "a", winner]]);
     expect(world.violation).toBeUndefined();
@@ -158,15 +157,15 @@ describe("names of several nodes", { timeout: 60_000 }, () => {
 
   it("of a node that is lost are free within two seconds, and a server that restarts gets its own back", () => {
     const world = new World();
-    world.pass(SECOND);
+    world.pass(SECOND_US);
     for (const id of [1, 2]) world.ask(id, "claim", `of-${id}`);
     world.pass(100_000);
     const [holder] = world.holders("of-2");
     world.ask(2, "kill", (world.nodes[2] as Node).names.get(PROCESS_REGISTRY) as Pid);
-    world.pass(SECOND);
+    world.pass(SECOND_US);
     expect(world.holders("of-2")).toEqual(NODES.map(() => holder));
     world.crash(world.nodes[1] as Node);
-    world.pass(2 * SECOND);
+    world.pass(2 * SECOND_US);
     expect(world.holders("of-1").filter((pid) => pid !== undefined)).toEqual([]);
   });
 
@@ -176,16 +175,16 @@ describe("names of several nodes", { timeout: 60_000 }, () => {
       const world = new World({ seed, network });
       const prng = createPrng(seed, "storm");
       const keys = ["a", "b", "c"];
-      world.pass(SECOND);
+      world.pass(SECOND_US);
       for (let round = 0; round < 12; round++) {
         for (const key of keys) world.ask(prng.nextBelow(5), "claim", key);
         if (prng.nextBelow(2) === 0) world.cut([prng.nextBelow(5), prng.nextBelow(5)]);
         else world.heal();
-        world.pass(200_000 + prng.nextBelow(2 * SECOND));
+        world.pass(200_000 + prng.nextBelow(2 * SECOND_US));
       }
       world.heal();
       world.network = CALM_NETWORK;
-      world.pass(2 * SECOND);
+      world.pass(2 * SECOND_US);
       for (const key of keys) {
         const holders = new Set(world.holders(key));
         expect([seed, key, holders.size, holders.has(undefined)]).toEqual([seed, key, 1, false]);
@@ -197,11 +196,11 @@ describe("names of several nodes", { timeout: 60_000 }, () => {
   it("a holder that keeps a lost name is found out", () => {
     const world = new World({ defects: [KEEPS_LOST_NAME] });
     world.cut([3, 4]);
-    world.pass(SECOND);
+    world.pass(SECOND_US);
     for (const id of [0, 3]) world.ask(id, "claim", "a");
-    world.pass(SECOND);
+    world.pass(SECOND_US);
     world.heal();
-    world.pass(SECOND);
+    world.pass(SECOND_US);
     expect(world.violation).toMatch(/prod\/a is still held by/);
   });
 });

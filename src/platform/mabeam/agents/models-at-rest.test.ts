@@ -1,20 +1,19 @@
 import { describe, expect, it } from "vitest";
 import { Team } from "../../../dev/testkit/agents/team.ts";
+import { SECOND_US } from "../../../engine/base/index.ts";
 import type { Process } from "../../../engine/kernel/index.ts";
 import { serverStateOf } from "../../../engine/otp/index.ts";
 import { AGENT_STATES, type SavedAgent } from "./agent-states.ts";
 import { LEARNER } from "./learner.ts";
 import type { LearnerState } from "./learner-state.ts";
 
-const SECOND = 1_000_000;
-
 /** Ten tasks of every agent, then each agent's state and the row saved of it. */
 function agentsAtRest(): readonly { readonly state: LearnerState; readonly saved: SavedAgent }[] {
   const learner = { stepsPerTask: 1, batchSize: 4, evaluateEveryTasks: 1_000, trialEveryTasks: 0 };
   const team = new Team({ seed: 4, nodes: 3, agentsPerNode: 1, learner });
-  team.runUntil(() => team.agents().filter(({ tasks }) => tasks >= 10).length === 3, 30 * SECOND);
-  team.runUntil(() => team.agents().every(({ activity }) => activity === "idle"), 40 * SECOND);
-  team.run(team.nowUs + SECOND / 20);
+  team.runUntil(() => team.agents().filter(({ tasks }) => tasks >= 10).length === 3, 30 * SECOND_US);
+  team.runUntil(() => team.agents().every(({ activity }) => activity === "idle"), 40 * SECOND_US);
+  team.run(team.nowUs + SECOND_US / 20);
   return team.nodes.flatMap((node) => {
     const rows = node.tables.get(AGENT_STATES)?.rows;
     return node.processes().flatMap((process: Process) => {

@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { Team } from "../../../dev/testkit/agents/team.ts";
 import type { TeamOptions } from "../../../dev/testkit/agents/team-code.ts";
+import { SECOND_US } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import { REGISTRY_MODULES, readRegistry, registryChild } from "../../foundation/process-registry/index.ts";
 import { EXPERIMENTS } from "./experiment-turn.ts";
 import { AGENT_NAMES } from "./presence.ts";
 
-const SECOND = 1_000_000;
 const QUIET = { stepsPerTask: 1, batchSize: 4, evaluateEveryTasks: 1_000, trialEveryTasks: 0 } as const;
 
 /** Two agents on each of three nodes, with a registry that is started after them. */
@@ -19,7 +19,7 @@ function registered(learner: TeamOptions["learner"] = QUIET): Team {
     extra: REGISTRY_MODULES,
     children: [registryChild()],
   });
-  team.run(2 * SECOND);
+  team.run(2 * SECOND_US);
   return team;
 }
 
@@ -50,7 +50,7 @@ describe("an agent in the process registry of its node", () => {
     expect(node?.names.get("agent-1")).toBeUndefined();
     team.runUntil(
       () => team.named("agent.started").some(({ data }) => data["incarnation"] === 2),
-      3 * SECOND,
+      3 * SECOND_US,
     );
     const entry = entriesOf(node, AGENT_NAMES).find(({ key }) => key === "agent-1");
     expect([entry?.pid, entry?.metadata["incarnation"]]).toEqual([node?.names.get("agent-1"), 2]);
@@ -62,7 +62,7 @@ describe("an agent in the process registry of its node", () => {
     team.kill(2, "registry_tables");
     team.run(team.nowUs + 1_000);
     expect(entriesOf(team.nodes[2], AGENT_NAMES)).toEqual([]);
-    team.run(team.nowUs + SECOND);
+    team.run(team.nowUs + SECOND_US);
     const after = entriesOf(team.nodes[2], AGENT_NAMES).map(({ pid }) => pid);
     expect(new Set(after)).toEqual(new Set(before));
   });
@@ -75,7 +75,7 @@ describe("the turn to experiment", () => {
     team.observer = (node) => {
       holders = Math.max(holders, entriesOf(node, EXPERIMENTS).length);
     };
-    team.run(team.nowUs + 4 * SECOND);
+    team.run(team.nowUs + 4 * SECOND_US);
     const freed = team.named("registry.unregistered").filter(({ data }) => data["namespace"] === EXPERIMENTS);
     expect(holders).toBe(1);
     expect(team.named("agent.tried").length).toBeGreaterThan(5);

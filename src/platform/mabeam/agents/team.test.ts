@@ -2,10 +2,8 @@ import { beforeAll, describe, expect, it } from "vitest";
 import type { ProposalView } from "../../../dev/testkit/agents/read-variables.ts";
 import { Team } from "../../../dev/testkit/agents/team.ts";
 import type { TeamOptions } from "../../../dev/testkit/agents/team-code.ts";
-import { resumePrng } from "../../../engine/base/index.ts";
+import { resumePrng, SECOND_US } from "../../../engine/base/index.ts";
 import { readDirectory } from "./read-agent.ts";
-
-const SECOND = 1_000_000;
 
 /** Little arithmetic per task, no experiments of its own: for tests about everything but learning. */
 const QUIET = { stepsPerTask: 1, batchSize: 4, evaluateEveryTasks: 1_000, trialEveryTasks: 0 } as const;
@@ -18,7 +16,7 @@ function ready(team: Team, agents: number): void {
   team.runUntil(() => {
     const applied = team.agents().filter((agent) => agent.applied.length === 1 && agent.tasks > 0);
     return applied.length === agents && team.nodes.some((_, i) => team.variables(i)?.isLeader === true);
-  }, 10 * SECOND);
+  }, 10 * SECOND_US);
 }
 
 function newest(team: Team, node: number): ProposalView | undefined {
@@ -31,13 +29,13 @@ function settled(team: Team, node: number): void {
       const state = newest(team, node)?.state;
       return state === "settled" || state === "rejected" || state === "expired";
     },
-    team.nowUs + 40 * SECOND,
+    team.nowUs + 40 * SECOND_US,
   );
 }
 
 describe("a team of ten on five nodes", () => {
   const team = new Team({ seed: 5, learner: { trialEveryTasks: 4 } });
-  beforeAll(() => team.run(40 * SECOND), 120_000);
+  beforeAll(() => team.run(40 * SECOND_US), 120_000);
 
   it("agrees on better learning rates than the one it started with, one version after the other", () => {
     const versions = team.variables(0)?.variables[0]?.history ?? [];
@@ -68,7 +66,7 @@ describe("a team of ten on five nodes", () => {
   it("is a function of its seed", () => {
     const runs = [1, 2].map(() => {
       const again = quietTeam({ seed: 9 });
-      again.run(3 * SECOND);
+      again.run(3 * SECOND_US);
       return again.hash();
     });
     expect(runs[0]).toBe(runs[1]);
@@ -80,7 +78,7 @@ describe("a person's proposal", () => {
     const team = quietTeam({ initialRate: 0.0005, learner: { ...QUIET, stepsPerTask: 8, batchSize: 16 } });
     ready(team, 3);
     team.propose(2, "learning_rate", 0.01);
-    team.runUntil(() => newest(team, 0)?.state === "settled", team.nowUs + 20 * SECOND);
+    team.runUntil(() => newest(team, 0)?.state === "settled", team.nowUs + 20 * SECOND_US);
     expect(newest(team, 0)).toMatchObject({
       proposer: "person",
       changes: [{ variable: "learning_rate", value: 0.01, version: 2 }],
@@ -105,7 +103,7 @@ describe("a person's proposal", () => {
     ready(team, 3);
     team.propose(0, "learning_rate", 3);
     team.propose(1, "colour", "red");
-    team.runUntil(() => team.named("variables.proposal_refused").length === 2, team.nowUs + 5 * SECOND);
+    team.runUntil(() => team.named("variables.proposal_refused").length === 2, team.nowUs + 5 * SECOND_US);
     expect(
       team
         .named("variables.proposal_refused")
@@ -122,10 +120,10 @@ describe("an agent that is killed", () => {
   it("comes back as its next incarnation with what it had learnt and the versions it had applied", () => {
     const team = quietTeam();
     ready(team, 3);
-    team.run(team.nowUs + 3 * SECOND);
+    team.run(team.nowUs + 3 * SECOND_US);
     const before = team.agents()[1];
     team.kill(1, "agent-2");
-    team.run(team.nowUs + SECOND / 10);
+    team.run(team.nowUs + SECOND_US / 10);
     const after = team.agents()[1];
     expect(after).toMatchObject({ agent: "agent-2", incarnation: 2, applied: before?.applied });
     expect(after?.tasks).toBeGreaterThanOrEqual((before?.tasks ?? 0) - 1);
@@ -139,7 +137,7 @@ describe("an agent that is killed", () => {
     const team = quietTeam();
     ready(team, 3);
     team.propose(0, "learning_rate", 0.01);
-    team.runUntil(() => newest(team, 1) !== undefined, team.nowUs + 5 * SECOND);
+    team.runUntil(() => newest(team, 1) !== undefined, team.nowUs + 5 * SECOND_US);
     team.kill(1, "agent-2");
     settled(team, 0);
     const elector = newest(team, 0)?.electors[1];
@@ -152,16 +150,16 @@ describe("a node that is lost", () => {
   it("has its agents marked as down by the leader and, when it returns, restores them from its disk", () => {
     const team = quietTeam();
     ready(team, 3);
-    team.run(team.nowUs + 4 * SECOND);
+    team.run(team.nowUs + 4 * SECOND_US);
     const victim = [0, 1, 2].find((i) => team.variables(i)?.isLeader !== true) as number;
     const name = `agent-${victim + 1}`;
     const before = team.agents().find(({ agent }) => agent === name);
     team.crash(victim);
     const other = (victim + 1) % 3;
     const known = () => team.variables(other)?.agents.find(({ agent }) => agent === name);
-    team.runUntil(() => known()?.isUp === false, team.nowUs + 5 * SECOND);
+    team.runUntil(() => known()?.isUp === false, team.nowUs + 5 * SECOND_US);
     team.boot(team.nodes[victim] as (typeof team.nodes)[number]);
-    team.runUntil(() => known()?.isUp === true, team.nowUs + 10 * SECOND);
+    team.runUntil(() => known()?.isUp === true, team.nowUs + 10 * SECOND_US);
     expect(known()?.incarnation).toBe(2);
     expect(team.named("agent.restored").at(-1)?.data).toMatchObject({ agent: name, from: "disk" });
     const after = team.agents().find(({ agent }) => agent === name);
@@ -174,15 +172,15 @@ describe("a partition", () => {
     const team = new Team({ seed: 3, nodes: 5, agentsPerNode: 1, learner: QUIET, initialRate: 0.0005 });
     ready(team, 5);
     team.partition([0, 1]);
-    team.run(team.nowUs + 4 * SECOND);
+    team.run(team.nowUs + 4 * SECOND_US);
     team.propose(0, "learning_rate", 0.3);
     team.propose(3, "learning_rate", 0.01);
-    team.run(team.nowUs + 6 * SECOND);
+    team.run(team.nowUs + 6 * SECOND_US);
     expect(newest(team, 0)).toBeUndefined();
     expect(team.variables(0)?.variables[0]?.version).toBe(1);
     expect(newest(team, 3)).toMatchObject({ changes: [{ value: 0.01 }] });
     team.heal();
-    team.run(team.nowUs + 15 * SECOND);
+    team.run(team.nowUs + 15 * SECOND_US);
     const versions = team.nodes.map((_, i) => team.variables(i)?.variables[0]?.history);
     for (const history of versions) expect(history).toEqual(versions[0]);
     expect(new Set(team.agents().map((agent) => agent.applied[0]?.version)).size).toBe(1);
@@ -201,7 +199,7 @@ describe("the loss of a server", () => {
         team.run(team.nowUs + waitUs);
         team.kill(leader, name);
         settled(team, leader);
-        team.run(team.nowUs + 5 * SECOND);
+        team.run(team.nowUs + 5 * SECOND_US);
         expect(newest(team, leader)?.state).not.toBe("open");
         const version = team.variables(leader)?.variables[0]?.version;
         expect(team.agents().map((agent) => agent.applied[0]?.version)).toEqual([version, version, version]);
@@ -216,14 +214,14 @@ describe("a snapshot of the team", () => {
     const team = quietTeam({ initialRate: 0.0005, learner: { ...QUIET, trialEveryTasks: 2 } });
     const cuts = [];
     for (let i = 1; i <= 40; i++) {
-      for (let j = 0; j < 37 * i && team.step(3 * SECOND); j++);
+      for (let j = 0; j < 37 * i && team.step(3 * SECOND_US); j++);
       cuts.push(team.snapshot());
     }
-    team.run(4 * SECOND);
+    team.run(4 * SECOND_US);
     const hash = team.hash();
     for (const cut of cuts.filter((_, i) => i % 3 === 0)) {
       team.restore(cut, resumePrng(cut.drawn.slice()));
-      team.run(4 * SECOND);
+      team.run(4 * SECOND_US);
       expect(team.hash()).toBe(hash);
     }
   }, 120_000);

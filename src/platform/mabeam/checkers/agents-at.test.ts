@@ -1,12 +1,11 @@
 import { expect, it } from "vitest";
 import { Team } from "../../../dev/testkit/agents/team.ts";
+import { SECOND_US } from "../../../engine/base/index.ts";
 import { exitFromOutside } from "../../../engine/kernel/index.ts";
 import { createChecks } from "../../../engine/world/checks.ts";
 import { AGENT_DIRECTORY, readAgent } from "../agents/index.ts";
 import type { AgentVersions } from "./agents-at.ts";
 import { variablesChecker } from "./variables-checker.ts";
-
-const SECOND = 1_000_000;
 
 it("checks a working agent again after a rewind, a proposal or a new version, and not in between", () => {
   const learner = { stepsPerTask: 1, batchSize: 4, evaluateEveryTasks: 1_000, trialEveryTasks: 0 };
@@ -21,7 +20,7 @@ it("checks a working agent again after a rewind, a proposal or a new version, an
   team.observer = (node) => checks.afterEvent(node);
   const checkedNext = (): readonly string[] => {
     checked.clear();
-    team.run(team.nowUs + 3 * SECOND);
+    team.run(team.nowUs + 3 * SECOND_US);
     return [...checked].filter((text) => text.startsWith("agent-2"));
   };
   expect(checkedNext()).toContain("agent-2 v1");
@@ -57,7 +56,7 @@ it("has checked every agent's incarnation and versions after every event, throug
     () => team.boot(team.nodes[2]),
   ]) {
     step();
-    team.run(team.nowUs + 2 * SECOND);
+    team.run(team.nowUs + 2 * SECOND_US);
   }
   expect([...checked].join()).toContain("#3");
   expect([...missed]).toEqual([]);

@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest";
 import { Team } from "../../../dev/testkit/agents/team.ts";
 import type { TeamOptions } from "../../../dev/testkit/agents/team-code.ts";
+import { SECOND_US } from "../../../engine/base/index.ts";
 import { type Module, type Node, sendFromOutside, type Term } from "../../../engine/kernel/index.ts";
 import { createChecks } from "../../../engine/world/checks.ts";
 import type { StateMachine } from "../../foundation/consensus/index.ts";
 import { VARIABLES_MACHINES, type VariablesState } from "../variables/index.ts";
 import { VARIABLE_CHECKERS } from "./index.ts";
 
-const SECOND = 1_000_000;
 const QUIET = { stepsPerTask: 1, batchSize: 4, evaluateEveryTasks: 1_000, trialEveryTasks: 0 } as const;
 
 /** A team under all checkers. */
@@ -22,7 +22,7 @@ function watched(options: Partial<TeamOptions> = {}) {
   });
   const checks = createChecks(VARIABLE_CHECKERS, { nodes: team.nodes });
   team.observer = (node) => checks.afterEvent(node);
-  team.run(3 * SECOND);
+  team.run(3 * SECOND_US);
   return {
     team,
     checks,
@@ -34,7 +34,7 @@ function watched(options: Partial<TeamOptions> = {}) {
 /** Opens a proposal that is measured to be better, and lets it run. */
 function proposeBetter(team: Team, value = 0.01): void {
   team.propose(0, "learning_rate", value);
-  team.run(team.nowUs + 3 * SECOND);
+  team.run(team.nowUs + 3 * SECOND_US);
 }
 
 describe("a sound team", () => {
@@ -43,14 +43,14 @@ describe("a sound team", () => {
     proposeBetter(team);
     team.kill(1, "agent-2");
     team.propose(3, "learning_rate", 0.00001);
-    team.run(team.nowUs + 3 * SECOND);
+    team.run(team.nowUs + 3 * SECOND_US);
     team.crash(2);
     proposeBetter(team, 0.03);
     team.boot(team.nodes[2] as Node);
     team.partition([3, 4]);
     proposeBetter(team, 0.05);
     team.heal();
-    team.run(team.nowUs + 8 * SECOND);
+    team.run(team.nowUs + 8 * SECOND_US);
     expect(violations()).toEqual([]);
     expect(team.named("variables.activated").length).toBeGreaterThanOrEqual(2);
     for (const id of [
@@ -85,9 +85,9 @@ describe("a seeded bug", () => {
   it("electorate_not_frozen lets an agent that comes later into the electorate (V9)", () => {
     const { team, violations } = watched({ defects: ["electorate_not_frozen"] });
     team.propose(0, "learning_rate", 0.01);
-    team.runUntil(() => team.variables(1)?.proposals.length === 1, team.nowUs + SECOND);
+    team.runUntil(() => team.variables(1)?.proposals.length === 1, team.nowUs + SECOND_US);
     team.kill(1, "agent-2");
-    team.run(team.nowUs + 3 * SECOND);
+    team.run(team.nowUs + 3 * SECOND_US);
     expect(violations().map(([id]) => id)).toContain("variables_electorate_is_frozen");
   }, 60_000);
 
@@ -95,7 +95,7 @@ describe("a seeded bug", () => {
     const { team, violations } = watched({ defects: ["stale_base_accepted"] });
     team.propose(0, "learning_rate", 0.01);
     team.propose(1, "learning_rate", 0.02);
-    team.run(team.nowUs + 4 * SECOND);
+    team.run(team.nowUs + 4 * SECOND_US);
     expect(violations()).toContainEqual([
       "variables_compare_and_set",
       expect.stringContaining("after version 2 from a proposal against version 1"),
@@ -142,7 +142,7 @@ describe("a state that no seeded bug leads to", () => {
     proposeBetter(team);
     // More entries: agents that fail and come back.
     team.kill(0, "agent-1");
-    team.run(team.nowUs + SECOND);
+    team.run(team.nowUs + SECOND_US);
     return violations().map(([id]) => id);
   };
 
@@ -173,7 +173,7 @@ describe("fencing", () => {
     proposeBetter(team);
     node.tables.get("agent_states")?.put("agent-1", old);
     sendFromOutside(node, "agent_states", "something", 0);
-    team.run(team.nowUs + SECOND / 20);
+    team.run(team.nowUs + SECOND_US / 20);
     expect(violations()).toEqual([
       [
         "variables_tokens_never_go_back",

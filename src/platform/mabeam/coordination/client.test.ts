@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { Team } from "../../../dev/testkit/agents/team.ts";
+import { SECOND_US } from "../../../engine/base/index.ts";
 import type { Module, Term } from "../../../engine/kernel/index.ts";
 import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
 import { current, type ProposeRequest, propose } from "./index.ts";
 
-const SECOND = 1_000_000;
 const QUIET = { stepsPerTask: 1, batchSize: 4, evaluateEveryTasks: 1_000, trialEveryTasks: 0 } as const;
 
 const CLIENT: Module = defineServer("client", {
@@ -30,7 +30,7 @@ function createTeam() {
     extra: [CLIENT],
     children: [CHILD],
   });
-  team.run(3 * SECOND);
+  team.run(3 * SECOND_US);
   const answers = () => team.named("client.answer").map(({ data }) => data["answer"]);
   return { team, answers };
 }
@@ -42,9 +42,9 @@ describe("propose", () => {
       return { changes: [{ variable: "learning_rate", value, ...base }], proposer: "operator" };
     };
     team.tell(0, "client", asking(0.01));
-    team.run(team.nowUs + SECOND);
+    team.run(team.nowUs + SECOND_US);
     team.tell(0, "client", asking(0.02, { baseVersion: 7 }));
-    team.run(team.nowUs + SECOND);
+    team.run(team.nowUs + SECOND_US);
     expect(answers()).toEqual([
       ["ok", team.variables(0)?.proposals[0]?.id],
       ["refused", "stale_version", expect.stringContaining("the proposal was made for version 7")],
@@ -55,16 +55,16 @@ describe("propose", () => {
     const { team, answers } = createTeam();
     const minority = [0, 1, 2].find((i) => team.variables(i)?.isLeader !== true) as number;
     team.partition([minority]);
-    team.run(team.nowUs + 2 * SECOND);
+    team.run(team.nowUs + 2 * SECOND_US);
     const request = { changes: [{ variable: "learning_rate", value: 0.01 }], proposer: "operator" };
     team.tell(minority, "client", request);
-    team.run(team.nowUs + 15 * SECOND);
+    team.run(team.nowUs + 15 * SECOND_US);
     const [first] = answers() as [readonly [string, { session: string; sequence: number }]];
     expect(first[0]).toBe("unknown");
     team.heal();
-    team.run(team.nowUs + 2 * SECOND);
+    team.run(team.nowUs + 2 * SECOND_US);
     team.tell(minority, "client", { ...request, retryOf: first[1] });
-    team.run(team.nowUs + 3 * SECOND);
+    team.run(team.nowUs + 3 * SECOND_US);
     expect(answers()[1]).toEqual(["ok", `${first[1].session}:${first[1].sequence}`]);
     expect(team.variables(minority)?.proposals).toHaveLength(1);
   }, 30_000);
@@ -74,7 +74,7 @@ describe("current", () => {
   it("reads value, version and token without waiting", () => {
     const { team } = createTeam();
     team.tell(1, "client", "read");
-    team.run(team.nowUs + SECOND);
+    team.run(team.nowUs + SECOND_US);
     expect(team.named("client.read")[0]?.data["value"]).toEqual({
       value: 0.002,
       version: 1,

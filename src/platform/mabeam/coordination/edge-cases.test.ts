@@ -4,9 +4,9 @@ import { expect, it } from "vitest";
 import { Team } from "../../../dev/testkit/agents/team.ts";
 import type { TeamOptions } from "../../../dev/testkit/agents/team-code.ts";
 import { VariablesLog } from "../../../dev/testkit/variables/variables-log.ts";
+import { SECOND_US } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 
-const SECOND = 1_000_000;
 const QUIET = { stepsPerTask: 1, batchSize: 4, evaluateEveryTasks: 1_000, trialEveryTasks: 0 } as const;
 const RATE = "learning_rate";
 
@@ -20,7 +20,7 @@ function teamOf(nodes: number, options: Partial<TeamOptions> = {}): Team {
     initialRate: 0.0005,
     ...options,
   });
-  team.run(2 * SECOND);
+  team.run(2 * SECOND_US);
   return team;
 }
 
@@ -33,7 +33,7 @@ const versionsInUse = (team: Team) => team.agents().map(({ applied }) => applied
 function proposeUntil(team: Team, state: string): number {
   const leader = leaderOf(team);
   team.propose(leader, RATE, 0.01);
-  team.runUntil(() => newest(team, leader)?.state === state, team.nowUs + 5 * SECOND);
+  team.runUntil(() => newest(team, leader)?.state === state, team.nowUs + 5 * SECOND_US);
   return leader;
 }
 
@@ -51,10 +51,10 @@ it("proposer on the minority side: one proposal after the heal, however often it
   const minority = (leaderOf(team) + 1) % 3;
   team.partition([minority]);
   team.propose(minority, RATE, 0.01);
-  team.run(team.nowUs + 5 * SECOND);
+  team.run(team.nowUs + 5 * SECOND_US);
   expect(team.nodes.map((_, i) => team.variables(i)?.proposals.length)).toEqual([0, 0, 0]);
   team.heal();
-  team.run(team.nowUs + 4 * SECOND);
+  team.run(team.nowUs + 4 * SECOND_US);
   expect(team.variables(minority)?.proposals).toHaveLength(1);
   expectOneStory(team);
 }, 30_000);
@@ -66,11 +66,11 @@ it.each([1_000, 15_000, 40_000])(
     const leader = proposeUntil(team, "open");
     team.run(team.nowUs + waitUs);
     team.partition([leader]);
-    team.run(team.nowUs + 4 * SECOND);
+    team.run(team.nowUs + 4 * SECOND_US);
     const other = (leader + 1) % 3;
     const before = newest(team, other);
     team.heal();
-    team.run(team.nowUs + 3 * SECOND);
+    team.run(team.nowUs + 3 * SECOND_US);
     const votes = newest(team, leader)?.electors.filter(({ voteIndex }) => voteIndex !== undefined) ?? [];
     expect(votes.length).toBeGreaterThanOrEqual(2);
     expect(newest(team, leader)?.transitions.slice(0, 2)).toEqual(before?.transitions.slice(0, 2));
@@ -94,14 +94,14 @@ it("crash between decision and Activate: the next leader activates, once", () =>
   const team = teamOf(3);
   const leader = proposeUntil(team, "accepted");
   team.crash(leader);
-  team.run(team.nowUs + 4 * SECOND);
+  team.run(team.nowUs + 4 * SECOND_US);
   const other = (leader + 1) % 3;
   expect(history(team, other)?.map(({ version, value }) => [version, value])).toEqual([
     [1, 0.0005],
     [2, 0.01],
   ]);
   team.boot(team.nodes[leader] as Node);
-  team.run(team.nowUs + 3 * SECOND);
+  team.run(team.nowUs + 3 * SECOND_US);
   expectOneStory(team);
 }, 30_000);
 
@@ -110,7 +110,7 @@ it("crash of an agent between receiving Activate and switching: it starts with t
   const leader = proposeUntil(team, "active");
   const late = team.nodes.findIndex((_, i) => team.agents()[i]?.applied[0]?.version === 1);
   team.kill(late, `agent-${late + 1}`);
-  team.run(team.nowUs + 2 * SECOND);
+  team.run(team.nowUs + 2 * SECOND_US);
   expect(versionsInUse(team)).toEqual([2, 2, 2]);
   expect(newest(team, leader)?.state).toBe("settled");
 }, 30_000);
@@ -122,7 +122,7 @@ it("ex-leader or paused agent acts on an old version: refused at the resource", 
   const stored = () => team.nodes[0]?.tables.get("agent_states")?.rows.get("agent-1");
   const before = stored();
   team.tell(0, "agent_states", ["$gen_cast", ["save", old, false]]);
-  team.runUntil(() => team.named("agent.save_refused").length === 1, team.nowUs + SECOND);
+  team.runUntil(() => team.named("agent.save_refused").length === 1, team.nowUs + SECOND_US);
   expect(stored()).toBe(before);
 }, 30_000);
 
@@ -160,14 +160,14 @@ it("partition heals with both sides having proposals: only the majority has deci
   const team = teamOf(5);
   const minority = [0, 1];
   team.partition(minority);
-  team.run(team.nowUs + 2 * SECOND);
+  team.run(team.nowUs + 2 * SECOND_US);
   team.propose(0, RATE, 0.3);
   team.propose(4, RATE, 0.01);
-  team.run(team.nowUs + 3 * SECOND);
+  team.run(team.nowUs + 3 * SECOND_US);
   for (const i of minority) expect(newest(team, i)).toBeUndefined();
   expect(newest(team, 4)?.changes).toMatchObject([{ value: 0.01 }]);
   team.heal();
-  team.run(team.nowUs + 4 * SECOND);
+  team.run(team.nowUs + 4 * SECOND_US);
   expectOneStory(team);
 }, 30_000);
 
@@ -175,9 +175,9 @@ it("more than half of the servers lost for good: the last version stays readable
   const team = teamOf(5);
   proposeUntil(team, "settled");
   for (const i of [0, 1, 2]) team.crash(i);
-  team.run(team.nowUs + 2 * SECOND);
+  team.run(team.nowUs + 2 * SECOND_US);
   team.propose(3, RATE, 0.03);
-  team.run(team.nowUs + 12 * SECOND);
+  team.run(team.nowUs + 12 * SECOND_US);
   expect(history(team, 3)?.at(-1)).toMatchObject({ version: 2, value: 0.01 });
   expect(team.variables(3)?.proposals).toHaveLength(1);
   expect(versionsInUse(team)).toEqual([2, 2]);

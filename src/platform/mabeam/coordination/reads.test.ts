@@ -2,11 +2,11 @@
 
 import { expect, it } from "vitest";
 import { Team } from "../../../dev/testkit/agents/team.ts";
+import { SECOND_US } from "../../../engine/base/index.ts";
 import type { Module, Term } from "../../../engine/kernel/index.ts";
 import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
 import { type ReadLevel, read } from "./index.ts";
 
-const SECOND = 1_000_000;
 const LEASE_TICKS = 6;
 const QUIET = { stepsPerTask: 1, batchSize: 4, evaluateEveryTasks: 1_000, trialEveryTasks: 0 } as const;
 
@@ -34,8 +34,8 @@ function createTeam() {
     children: [CHILD],
     variables: { leaseTicks: LEASE_TICKS },
   });
-  team.run(2 * SECOND);
-  const ask = (node: number, level: ReadLevel, waitUs = SECOND / 5) => {
+  team.run(2 * SECOND_US);
+  const ask = (node: number, level: ReadLevel, waitUs = SECOND_US / 5) => {
     team.tell(node, "reader", level);
     team.run(team.nowUs + waitUs);
     return team.named("reader.answer").at(-1)?.data["answer"];
@@ -55,13 +55,13 @@ it("cut off, only the cached value is left, and it tells its age", () => {
   const away = team.nodes.findIndex((_, i) => team.variables(i)?.isLeader !== true);
   team.partition([away]);
   team.propose((away + 1) % 3, "learning_rate", 0.01);
-  team.run(team.nowUs + 3 * SECOND);
+  team.run(team.nowUs + 3 * SECOND_US);
   const [, cached] = ask(away, "cached") as [string, { version: number; ageUs: number }];
   expect(cached.version).toBe(1);
-  expect(cached.ageUs).toBeGreaterThan(2 * SECOND);
+  expect(cached.ageUs).toBeGreaterThan(2 * SECOND_US);
   expect(ask(away, "leased")).toEqual(["error", "unavailable"]);
-  expect(ask(away, "linearizable", 12 * SECOND)).toEqual(["error", "unavailable"]);
+  expect(ask(away, "linearizable", 12 * SECOND_US)).toEqual(["error", "unavailable"]);
   team.heal();
-  team.run(team.nowUs + 2 * SECOND);
+  team.run(team.nowUs + 2 * SECOND_US);
   expect(ask(away, "linearizable")).toMatchObject(["ok", { version: 2, value: 0.01 }]);
 }, 30_000);

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { createPrng } from "../../../engine/base/index.ts";
+import { createPrng, SECOND_US } from "../../../engine/base/index.ts";
 import {
   BEHAVIOURS,
   createGroup,
@@ -15,8 +15,6 @@ import {
   toleratedFaults,
 } from "./index.ts";
 import { digestOf, sign } from "./messages.ts";
-
-const SECOND = 1_000_000;
 
 /** One client and a group on a network that loses, repeats and reorders until `stormUs`. */
 function simulate({
@@ -46,17 +44,17 @@ function simulate({
     if (nowUs >= stormUs) at(1_000 + random() * 1_000, to, input);
     else
       for (let copy = 0; copy < 2; copy++)
-        if (random() < 0.6) at(random() * random() * 1.5 * SECOND, to, input);
+        if (random() < 0.6) at(random() * random() * 1.5 * SECOND_US, to, input);
   };
   const ask = () => membersOf(group).map((to) => send(to, { kind: "request", request }));
   at(0, -1, null);
   while (seen.results.length < requests || (stormUs === 0 && queue[0].atUs < nowUs + 5_000)) {
     const { atUs, to, input } = queue.shift();
     nowUs = atUs;
-    if (nowUs > stormUs + 60 * SECOND) break;
+    if (nowUs > stormUs + 60 * SECOND_US) break;
     if (to === -1) {
       ask();
-      at(SECOND, -1, null);
+      at(SECOND_US, -1, null);
       continue;
     }
     const next = stepWithFault(
@@ -105,7 +103,7 @@ test.each([1, 2, 3, 4, 6, 13])("a fault-free decision among %i replicas takes 2n
 test.each(BEHAVIOURS)("two %s replicas of seven: safe in a storm, and live after it", (behaviour) => {
   for (let seed = 1; seed <= 6; seed++) {
     const faulty = [0, seed];
-    const { conflicts, results } = simulate({ size: 7, faulty, behaviour, seed, stormUs: 12 * SECOND });
+    const { conflicts, results } = simulate({ size: 7, faulty, behaviour, seed, stormUs: 12 * SECOND_US });
     expect({ seed, conflicts, results }).toEqual({ seed, conflicts: 0, results: ONE_TO_TEN });
   }
 });

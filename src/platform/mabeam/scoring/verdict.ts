@@ -1,5 +1,6 @@
 /** One sentence on what a report's scores mean. A lead counts only if its paired interval excludes 0. */
 
+import { pluralize } from "../../../engine/base/index.ts";
 import type { ClassReport, ModelReport, Verdict } from "./model-report.ts";
 
 /** With fewer rows a bootstrap interval says little. */
@@ -68,7 +69,7 @@ function missedText(classes: readonly ClassReport[]): string | undefined {
     .sort((a, b) => recallOf(a) - recallOf(b) || b.rows - a.rows);
   if (worst === undefined) return undefined;
   const hits = Math.round(recallOf(worst) * worst.rows);
-  const more = others.length === 1 ? "1 other class" : `${others.length} other classes`;
+  const more = pluralize(others.length, "other class", "other classes");
   const found = `finds ${hits === 0 ? "none" : `only ${hits}`} of the ${worst.rows} rows of "${worst.name}"`;
   return others.length === 0 ? found : `${found} (and under half of ${more})`;
 }

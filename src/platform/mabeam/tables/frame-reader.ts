@@ -1,7 +1,7 @@
 /** Reads a new file by a frame's schema, piece by piece and in constant memory. */
 
 import Papa from "papaparse";
-import { err, ok, type Result } from "../../../engine/base/index.ts";
+import { err, ok, pluralize, type Result } from "../../../engine/base/index.ts";
 import type { FrameSchema } from "../learning/index.ts";
 import { cleanCell, nameKey, quoted } from "./cells.ts";
 import { ChunkDecoder } from "./chunk-decoder.ts";
@@ -102,7 +102,7 @@ export class FrameReader {
       notes: [
         missingColumns.length > 0 && `Missing columns, read as missing values: ${missingColumns.join(", ")}.`,
         ...found.map(({ source, finding }) => findingNote(finding, source, this.#schema)),
-        skipped > 0 && `Skipped ${skipped === 1 ? "1 line" : `${skipped} lines`} above the table.`,
+        skipped > 0 && `Skipped ${pluralize(skipped, "line")} above the table.`,
         count > 0 &&
           `Skipped as empty, a comment or a footnote: line ${firstLine}${count > 1 ? ` and ${count - 1} more` : ""}.`,
         this.#total !== undefined && `Skipped as a row of totals: line ${this.#total.line}.`,

@@ -1,7 +1,7 @@
 /** Reads CSV text into columns, in one pass and in memory linear in the number of cells. */
 
 import Papa from "papaparse";
-import { err, normaliseText, ok, type Result } from "../../../engine/base/index.ts";
+import { err, normaliseText, ok, pluralize, type Result } from "../../../engine/base/index.ts";
 import { CELL, type Cell, cleanCell, nameKey, quoted, readCell } from "./cells.ts";
 import { Column } from "./column.ts";
 import { findLayout, type Layout } from "./layout.ts";
@@ -150,7 +150,7 @@ class TableBuilder {
     const isKept = this.#columns.map((column, i) => !!header?.[i] || column.count(CELL.missing) < this.#rows);
     const kept = <T>(all: readonly T[]): readonly T[] => all.filter((_, i) => isKept[i]);
     const notes = [
-      ...(skipped > 0 ? [`Skipped ${skipped === 1 ? "1 line" : `${skipped} lines`} above the table.`] : []),
+      ...(skipped > 0 ? [`Skipped ${pluralize(skipped, "line")} above the table.`] : []),
       ...(header === null
         ? ["The first row is data, so the columns are named column_1, column_2 and so on."]
         : []),

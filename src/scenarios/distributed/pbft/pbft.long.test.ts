@@ -2,10 +2,9 @@ import { expect, test } from "vitest";
 import { runSeed } from "../../../analysis/campaign/seed-run.ts";
 import { testSeeds } from "../../../dev/testkit/seeds.ts";
 import { openRun, optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { SECOND_US } from "../../../engine/base/index.ts";
 import { BEHAVIOURS } from "../../../platform/mabeam/pbft/index.ts";
 import { summarize } from "./readings.ts";
-
-const SECOND_US = 1_000_000;
 
 test.each(BEHAVIOURS)(
   "two %s replicas of seven: safe under random faults, and live after them, on every seed",

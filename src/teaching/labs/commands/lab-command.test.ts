@@ -1,24 +1,15 @@
 /** What `mabeam lab` prints and refuses without starting a process. */
 
 import { existsSync, readFileSync } from "node:fs";
-import { afterEach, expect, it, vi } from "vitest";
+import { expect, it } from "vitest";
 import { LABS } from "../../../catalog/labs.ts";
+import { captureOutput } from "../../../dev/testkit/capture-output.ts";
 import { labCommand } from "./lab-command.ts";
 
 const ID = "supervised-counter";
 const STARTER = `${LABS.find(({ id }) => id === ID)?.folder}/starter.ex`;
 
-afterEach(() => void vi.restoreAllMocks());
-
-async function lab(command: string) {
-  const printed = { stdout: "", stderr: "" };
-  for (const name of ["stdout", "stderr"] as const)
-    vi.spyOn(process[name], "write").mockImplementation((text) => {
-      printed[name] += String(text);
-      return true;
-    });
-  return { code: await labCommand.run(command.split(" ")), ...printed };
-}
+const lab = (command: string) => captureOutput(() => labCommand.run(command.split(" ")));
 
 it("lists every lab with starters that exist", async () => {
   const { labs } = JSON.parse((await lab("list --json")).stdout);

@@ -1,6 +1,7 @@
 /** Why a stage failed, and the way into its shrunk run. */
 
 import { type ReactNode, useEffect, useRef, useState } from "react";
+import { pluralize } from "../../../engine/base/index.ts";
 import { useSession } from "../../../web/shell/session-context.tsx";
 import { uiStore } from "../../../web/state/hooks.ts";
 import type { Session } from "../../../web/state/session.ts";
@@ -29,7 +30,7 @@ async function openFailure(session: Session, { run, kind }: LabFailure, files: L
 
 function faultsOf({ episodes, episodesBeforeShrinking: before, seed }: LabFailure): string {
   if (episodes === 0) return `Seed ${seed} fails without any fault.`;
-  const faults = episodes === 1 ? "1 fault" : `${episodes} faults`;
+  const faults = pluralize(episodes, "fault");
   return `Seed ${seed} fails with ${faults}${before > episodes ? `, shrunk from ${before}` : ""}:`;
 }
 

@@ -1,8 +1,9 @@
 /** The sentences of a diagnosis: its outcome, and what a crash has done. */
 
 import type { Place } from "../../../elixir/diagnosis/report.ts";
+import { listed } from "../../../engine/base/index.ts";
 import type { TopicOutcome } from "../../picture/contract.ts";
-import { counted, listed, shortened } from "../../widgets/words.ts";
+import { counted, shortened } from "../../widgets/words.ts";
 import type { Crash, Report } from "./report.ts";
 
 const NAME_LENGTH_MAX = 40;

@@ -3,7 +3,9 @@
  *
  * They appear above the tree because nothing else will restart or stop them.
  */
+
 import { useId, useState } from "react";
+import { pluralize } from "../../../engine/base/index.ts";
 import type { SupervisionAssigns } from "../../../host/assigns/views.ts";
 import type { Action } from "../../../host/protocol.ts";
 import { Button } from "../../widgets/button.tsx";
@@ -36,7 +38,7 @@ export function OrphanSection({ assigns, selection, select, act }: OrphanSection
     <section className="orphans" aria-labelledby={titleId}>
       <div className="orphans-words">
         <h3 id={titleId}>
-          <WarningSign /> {count === 1 ? "1 orphan" : `${count} orphans`}
+          <WarningSign /> {pluralize(count, "orphan")}
         </h3>
         <p>
           {count === 1 ? "This process has" : "These processes have"} no live supervisor: after a crash

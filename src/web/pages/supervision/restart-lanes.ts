@@ -1,10 +1,9 @@
 /** A restart as one lifeline per process, with numbered marks and the reason for each, and as one sentence. */
 
-import { groupBy } from "../../../engine/base/index.ts";
+import { groupBy, listed } from "../../../engine/base/index.ts";
 import type { Restart, RestartStep } from "../../../host/assigns/supervision.ts";
 import type { TopicOutcome } from "../../picture/topic.tsx";
 import { formatDuration } from "../../widgets/format.ts";
-import { listed } from "../../widgets/words.ts";
 
 /** A parent is listed before its children. */
 export interface TreeProcess {

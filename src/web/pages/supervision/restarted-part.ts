@@ -1,10 +1,9 @@
 /** The part of a large supervision tree that shows one restart, and the sentence about it. */
 
-import { groupBy } from "../../../engine/base/index.ts";
+import { groupBy, listed } from "../../../engine/base/index.ts";
 import type { Failover } from "../../../host/assigns/supervision.ts";
 import type { SupervisionAssigns, SupervisionRow } from "../../../host/assigns/views.ts";
 import type { TopicOutcome } from "../../picture/topic.tsx";
-import { listed } from "../../widgets/words.ts";
 import { type Lane, restartOutcome, type TreeProcess } from "./restart-lanes.ts";
 
 /** Siblings on each side of an affected process, to show that they kept running. */

@@ -21,7 +21,7 @@ import {
   surgeOf,
   tallyOf,
   valueText,
-  verdictText,
+  verdictPhrase,
 } from "./decision-words.ts";
 
 const VALUES_LISTED = 4;
@@ -108,7 +108,7 @@ function trialStep({ trial, tried, agentTrials, source }: Episode): StoryStep {
 function evidenceStep({ trial }: Episode, clients: PictureClients | undefined): StoryStep {
   const compared = comparisonOf(trial, clients);
   const detail = trial?.verdict
-    ? `${valueText(trial.candidate)} is ${verdictText(trial.verdict)}`
+    ? `${valueText(trial.candidate)} is ${verdictPhrase(trial.verdict)}`
     : compared && `${compared.current} → ${compared.candidate}`;
   return step("evidence", "done", trial?.ended, ["Evidence pooled", detail]);
 }

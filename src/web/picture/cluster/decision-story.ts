@@ -18,7 +18,7 @@ import {
   isKept,
   tallyOf,
   valueText,
-  verdictText,
+  verdictPhrase,
 } from "./decision-words.ts";
 
 export interface Situation {
@@ -111,7 +111,7 @@ function standingOf(episode: Episode, situation: Situation): Standing {
   const change = cue?.kind === "propose" || cue?.kind === "force" ? "It" : changeText(vote);
   if (isAccepted(vote)) return accepted(vote, change, situation);
   const evidence = trial?.verdict
-    ? `${change} measured ${verdictText(trial.verdict)}${figuresText(trial, situation)}. `
+    ? `${change} measured ${verdictPhrase(trial.verdict)}${figuresText(trial, situation)}. `
     : "";
   if (vote.state !== "open") {
     const end =
@@ -169,7 +169,7 @@ function searching({ cue, trial, source, agentTrials }: Episode, situation: Situ
   const text =
     trial.verdict === null
       ? `The agents are trying ${changeText(trial)} ${whereText(trial)}, beside ${valueText(trial.current)} on the others.`
-      : `${changeText(trial)} was ${verdictText(trial.verdict)}${figuresText(trial, situation)}.`;
+      : `${changeText(trial)} was ${verdictPhrase(trial.verdict)}${figuresText(trial, situation)}.`;
   return {
     ...going,
     text,

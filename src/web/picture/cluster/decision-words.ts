@@ -23,7 +23,7 @@ const VERDICTS: Readonly<Record<string, string>> = {
 };
 
 /** A trial that ended for another reason says nothing about its value. */
-export function verdictText(verdict: string): string {
+export function verdictPhrase(verdict: string): string {
   return VERDICTS[verdict] ?? "interrupted";
 }
 

@@ -7,7 +7,7 @@ import {
   type TuningData,
   type VoteData,
 } from "../../../analysis/cluster/tuning-data.ts";
-import { changeText, isForced, isKept, valueText, verdictText } from "./decision-words.ts";
+import { changeText, isForced, isKept, valueText, verdictPhrase } from "./decision-words.ts";
 import type { Told } from "./overview-story.ts";
 import type { Note } from "./wording.ts";
 
@@ -105,7 +105,7 @@ function agentTrialNote(episode: Episode | null | undefined, node: number): Note
   const short = `${tried.variable} ${valueText(tried.value)}`;
   return {
     tone: tried.verdict === "better" ? "good" : "neutral",
-    text: `${short}: ${verdictText(tried.verdict)}`,
+    text: `${short}: ${verdictPhrase(tried.verdict)}`,
     short,
   };
 }

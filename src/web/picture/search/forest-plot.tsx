@@ -1,7 +1,7 @@
 /** A trial's evidence as a forest plot: the change that each node or agent has measured, above the pooled result. */
 import type { ReactNode } from "react";
 import type { SearchData } from "../../../analysis/tuning/search-data.ts";
-import { changeText, effectText, figureText, verdictText } from "../../../analysis/tuning/wording.ts";
+import { changeText, effectText, figureText, verdictLabel } from "../../../analysis/tuning/wording.ts";
 import { lowerMedian } from "../../../engine/numeric/index.ts";
 import type { Effect } from "../../../platform/cluster/index.ts";
 import { type Canvas, Picture } from "../picture.tsx";
@@ -46,7 +46,7 @@ function pooledText({ quantity, isAdjusted }: Shown, pooled: Effect): string {
 function resultText({ verdict, purpose }: Shown): string {
   if (verdict === null)
     return purpose === "search" ? "Tried alone, not yet by the team" : "Each agent judges alone";
-  return verdict === "running" ? "Pooled so far" : `Pooled: ${verdictText(verdict, purpose).toLowerCase()}`;
+  return verdict === "running" ? "Pooled so far" : `Pooled: ${verdictLabel(verdict, purpose).toLowerCase()}`;
 }
 
 function describe(evidence: Shown): string {

@@ -4,10 +4,10 @@
  */
 
 import { type ChangeData, isAccepted, type VoteData } from "../../../../analysis/cluster/tuning-data.ts";
-import { nodeName, percentText } from "../../../../engine/base/index.ts";
+import { listed, nodeName, percentText } from "../../../../engine/base/index.ts";
 import { type Comparison, comparisonOf, isKept } from "../../../../web/picture/cluster/decision-words.ts";
 import { formatCount } from "../../../../web/widgets/format.ts";
-import { listed, secondsText } from "../../../../web/widgets/words.ts";
+import { secondsText } from "../../../../web/widgets/words.ts";
 import { type Facts, newestInput } from "./facts.ts";
 
 const SETTINGS: Readonly<Record<string, (value: string) => string>> = {

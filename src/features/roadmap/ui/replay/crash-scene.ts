@@ -1,7 +1,8 @@
 /** What a recording says about the crash of a node, and the sentence that compares two. */
 
+import { listed } from "../../../../engine/base/index.ts";
 import type { TopicOutcome } from "../../../../web/picture/topic.tsx";
-import { counted, listed, secondsText } from "../../../../web/widgets/words.ts";
+import { counted, secondsText } from "../../../../web/widgets/words.ts";
 import { type Frame, frameAt, type Recording } from "../../replay/recording.ts";
 import { deadIn, type Figure, type Pair, type Scene, type State } from "./scene.ts";
 

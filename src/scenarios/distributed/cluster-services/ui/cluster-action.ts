@@ -1,7 +1,7 @@
 /** The Cluster page's primary button: it cuts off the largest minority of the nodes, and afterwards undoes the damage. */
 
+import { listed } from "../../../../engine/base/index.ts";
 import type { Action } from "../../../../host/protocol.ts";
-import { listed } from "../../../../web/widgets/words.ts";
 import type { ClusterAssigns } from "../view/cluster-assigns.ts";
 
 export function clusterAction({ order, nodes, cuts, platform }: ClusterAssigns): {

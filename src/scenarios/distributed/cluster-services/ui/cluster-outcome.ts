@@ -1,7 +1,7 @@
 /** The Cluster page's sentence: what has happened to the nodes, and what runs where as a result. */
 
+import { listed } from "../../../../engine/base/index.ts";
 import type { TopicOutcome } from "../../../../web/picture/topic.tsx";
-import { listed } from "../../../../web/widgets/words.ts";
 import type { ClusterAssigns, PlatformCluster } from "../view/cluster-assigns.ts";
 
 export function clusterOutcome(assigns: ClusterAssigns): TopicOutcome {

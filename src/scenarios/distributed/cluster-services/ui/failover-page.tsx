@@ -1,13 +1,14 @@
 /** The Failover page: silence, suspicion, elections and moving jobs over time, and below them what each node believes. */
 
 import type { ReactNode } from "react";
+import { listed } from "../../../../engine/base/index.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";
 import type { TopicInput, TopicOutcome, TopicParts } from "../../../../web/picture/contract.ts";
 import { PageTopic } from "../../../../web/picture/page-topic.tsx";
 import { Details } from "../../../../web/picture/topic.tsx";
 import { EmptyState } from "../../../../web/widgets/empty-state.tsx";
-import { listed, secondsText } from "../../../../web/widgets/words.ts";
+import { secondsText } from "../../../../web/widgets/words.ts";
 import type { ClusterAssigns } from "../view/cluster-assigns.ts";
 import type { FailoverHistory } from "../view/failover-view.ts";
 import { clusterAction } from "./cluster-action.ts";

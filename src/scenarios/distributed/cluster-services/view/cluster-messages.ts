@@ -1,5 +1,6 @@
 /** Summarises a cluster in three sentences: membership, leadership and jobs. */
 
+import { listed } from "../../../../engine/base/index.ts";
 import type { ClusterAssigns, ClusterJob, ClusterNode, ClusterOpinion } from "./cluster-assigns.ts";
 
 export function standingOf(
@@ -52,10 +53,4 @@ function jobsText(nodes: readonly ClusterNode[], jobs: readonly ClusterJob[]): s
   const names = without.map(({ id }) => id);
   const idle = names.length === 0 ? "" : `; ${listed(names)} cannot run any without a lease from a majority`;
   return `${running} of ${jobs.length} jobs are running${idle}.`;
-}
-
-/** "n1, n2 and n3". */
-function listed(names: readonly string[]): string {
-  const last = names.at(-1) ?? "";
-  return names.length < 2 ? last : `${names.slice(0, -1).join(", ")} and ${last}`;
 }

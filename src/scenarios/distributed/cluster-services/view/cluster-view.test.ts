@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
 import { openRun } from "../../../../dev/testkit/sim/open-run.ts";
+import { SECOND_US } from "../../../../engine/base/index.ts";
 import { createClusterView } from "./cluster-view.ts";
 
-const SECOND = 1_000_000;
 const DRIVING = { playing: false, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };
 
 function clusterAt(scenario: string, seconds: number) {
   const run = openRun(scenario, 1);
-  run.advance(seconds * SECOND, Number.POSITIVE_INFINITY);
+  run.advance(seconds * SECOND_US, Number.POSITIVE_INFINITY);
   return createClusterView().render(run, DRIVING, {});
 }
 

@@ -3,24 +3,23 @@ import { historyOf } from "../../../../analysis/linearizability/history-of.ts";
 import { judgeRegisters } from "../../../../analysis/linearizability/judge.ts";
 import { isCompleted, type Operation } from "../../../../analysis/linearizability/operation.ts";
 import { recordHistory } from "../../../../analysis/linearizability/recorded-run.ts";
-import { verdictText } from "../../../../analysis/linearizability/verdict.ts";
+import { verdictLine } from "../../../../analysis/linearizability/verdict.ts";
 import { Run } from "../../../../analysis/run/run.ts";
 import { testSeeds } from "../../../../dev/testkit/seeds.ts";
 import { openRun } from "../../../../dev/testkit/sim/open-run.ts";
+import { SECOND_US } from "../../../../engine/base/index.ts";
 import type { DomainEvent } from "../../../../engine/world/domain-log.ts";
 import type { InputRecord } from "../../../../engine/world/input.ts";
 import type { ParameterValue } from "../../../../engine/world/scenario.ts";
 import { resolveParameters } from "../../../../engine/world/scenario.ts";
 import { registersScenario } from "./registers.ts";
 
-const SECOND = 1_000_000;
-
 /** Two nodes are cut off for three seconds, one crashes meanwhile and comes back. */
 const FAULTS: readonly InputRecord[] = [
-  { atUs: 2 * SECOND, action: { kind: "partition", target: "network", group: ["n1", "n2"] } },
-  { atUs: 3 * SECOND, action: { kind: "crash_node", target: "n4" } },
-  { atUs: 5 * SECOND, action: { kind: "heal_all", target: "network" } },
-  { atUs: 6 * SECOND, action: { kind: "restart_node", target: "n4" } },
+  { atUs: 2 * SECOND_US, action: { kind: "partition", target: "network", group: ["n1", "n2"] } },
+  { atUs: 3 * SECOND_US, action: { kind: "crash_node", target: "n4" } },
+  { atUs: 5 * SECOND_US, action: { kind: "heal_all", target: "network" } },
+  { atUs: 6 * SECOND_US, action: { kind: "restart_node", target: "n4" } },
 ];
 
 /** Every link loses a third of what it carries, so that much has to be sent again. */
@@ -36,7 +35,7 @@ const LOSSES: readonly InputRecord[] = [
   "3-5",
   "4-5",
 ].map((pair) => ({
-  atUs: SECOND,
+  atUs: SECOND_US,
   action: { kind: "loss", target: `n${pair.replace("-", "-n")}`, percent: 33 },
 }));
 
@@ -60,14 +59,14 @@ function openRegisters(
 }
 
 function record(seed: number, given: Given = {}): readonly Operation[] {
-  return recordHistory(openRegisters(seed, given), 8 * SECOND);
+  return recordHistory(openRegisters(seed, given), 8 * SECOND_US);
 }
 
 /** The first seed whose history is not linearizable. */
 function findViolation(given: Given, seeds: number): string | undefined {
   for (let seed = 1; seed <= seeds; seed++) {
     const verdict = judgeRegisters(record(seed, given));
-    if (verdict.kind === "violation") return verdictText(verdict);
+    if (verdict.kind === "violation") return verdictLine(verdict);
   }
   return undefined;
 }
@@ -86,9 +85,9 @@ describe("registers", { timeout: 60_000 }, () => {
     "is linearizable under a partition and a crash, seed %i, and no invariant breaks",
     (seed) => {
       const run = openRegisters(seed, { checks: true });
-      const history = recordHistory(run, 8 * SECOND);
+      const history = recordHistory(run, 8 * SECOND_US);
       expect(run.checks.firstViolation).toBeUndefined();
-      expect(verdictText(judgeRegisters(history))).toBe(
+      expect(verdictLine(judgeRegisters(history))).toBe(
         `linearizable: ${history.length} operations on 3 keys`,
       );
     },
@@ -101,39 +100,39 @@ describe("registers", { timeout: 60_000 }, () => {
     for (const seed of testSeeds([1], 3)) {
       const history = record(seed, { parameters: { ...parameters, thinkMs: 20 } });
       expect(history.filter(({ op }) => op === "read").length).toBeGreaterThan(300);
-      expect(verdictText(judgeRegisters(history))).toMatch(/^linearizable/);
+      expect(verdictLine(judgeRegisters(history))).toMatch(/^linearizable/);
     }
   });
 
   it.each(testSeeds([1], 3))("torn-write keeps every promise to its clients, seed %i", (seed) => {
     const run = openRun("torn-write", seed);
-    const history = recordHistory(run, 11 * SECOND);
+    const history = recordHistory(run, 11 * SECOND_US);
     expect(run.checks.firstViolation).toBeUndefined();
-    expect(verdictText(judgeRegisters(history))).toMatch(/^linearizable: \d{3,} operations on 3 keys$/);
+    expect(verdictLine(judgeRegisters(history))).toMatch(/^linearizable: \d{3,} operations on 3 keys$/);
   });
 
   it("is recorded as one would hear it event by event", () => {
     const run = openRegisters(5, {});
     const heard: DomainEvent[] = [];
-    while (run.world.nextTimeUs() <= 3 * SECOND) {
+    while (run.world.nextTimeUs() <= 3 * SECOND_US) {
       const told = run.domain.count;
       run.step();
       heard.push(...run.domain.since(told));
     }
-    expect(recordHistory(openRegisters(5, {}), 3 * SECOND)).toEqual(historyOf(heard));
+    expect(recordHistory(openRegisters(5, {}), 3 * SECOND_US)).toEqual(historyOf(heard));
   });
 
   it.each([1_001, 3_017, 5_400])(
     "goes on from a capture after %i events as if nothing had happened",
     (events) => {
       const straight = openRegisters(6, {});
-      straight.advance(4 * SECOND, Number.POSITIVE_INFINITY);
+      straight.advance(4 * SECOND_US, Number.POSITIVE_INFINITY);
       const run = openRegisters(6, {});
-      run.advance(4 * SECOND, events);
+      run.advance(4 * SECOND_US, events);
       const capture = run.capture();
-      run.advance(4 * SECOND, 2_000);
+      run.advance(4 * SECOND_US, 2_000);
       run.restore(capture);
-      run.advance(4 * SECOND, Number.POSITIVE_INFINITY);
+      run.advance(4 * SECOND_US, Number.POSITIVE_INFINITY);
       expect(run.world.hash()).toBe(straight.world.hash());
     },
   );
@@ -141,7 +140,7 @@ describe("registers", { timeout: 60_000 }, () => {
   it("lets stale reads lag in a minority, and catches them when no lag is allowed", () => {
     const history = record(1, { parameters: { staleReadsPercent: 40 } });
     expect(history.filter(({ op }) => op === "read_stale").length).toBeGreaterThan(50);
-    expect(verdictText(judgeRegisters(history))).toMatch(/^linearizable/);
+    expect(verdictLine(judgeRegisters(history))).toMatch(/^linearizable/);
     expect(judgeRegisters(history, 0).kind).toBe("violation");
   });
 

@@ -1,7 +1,7 @@
 /** The Client history page: every call of the register clients on a time axis, by node and by the way it was served. */
 
 import type { ReactNode } from "react";
-import { nodeName } from "../../../../engine/base/index.ts";
+import { listed, nodeName } from "../../../../engine/base/index.ts";
 import type { RunAssigns } from "../../../../host/assigns/views.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";
@@ -13,7 +13,7 @@ import { type Canvas, Picture } from "../../../../web/picture/picture.tsx";
 import { timeScale } from "../../../../web/picture/sequence.tsx";
 import { Badge, Box, Label } from "../../../../web/picture/shapes.tsx";
 import { formatDuration } from "../../../../web/widgets/format.ts";
-import { counted, listed } from "../../../../web/widgets/words.ts";
+import { counted } from "../../../../web/widgets/words.ts";
 import type { ClientCall } from "../model/client-calls.ts";
 import type { ClientHistory } from "../view/client-history-view.ts";
 

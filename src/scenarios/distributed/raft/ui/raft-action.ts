@@ -1,8 +1,8 @@
 /** The primary button of the Raft picture: the fault that the scenario is about, and then its repair. */
 
+import { listed } from "../../../../engine/base/index.ts";
 import type { Action } from "../../../../host/protocol.ts";
 import type { TopicAction, TopicInput } from "../../../../web/picture/contract.ts";
-import { listed } from "../../../../web/widgets/words.ts";
 import { SEEDED_BUG } from "../lessons/green-for-years-setup.ts";
 import type { JointParameters } from "../scenarios/joint-consensus.ts";
 import type { RaftData, RaftServer } from "../view/raft-assigns.ts";

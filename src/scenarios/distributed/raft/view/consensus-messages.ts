@@ -4,18 +4,14 @@
  */
 
 import { narrate } from "../../../../analysis/narration/narrate.ts";
-import { nodeName } from "../../../../engine/base/index.ts";
+import { listed, nodeName } from "../../../../engine/base/index.ts";
 import type { Node } from "../../../../engine/kernel/index.ts";
 import type { DomainEvent } from "../../../../engine/world/domain-log.ts";
 import { isServerHung, type QuorumStatus } from "../../../../platform/foundation/consensus/index.ts";
 import type { ConsensusConfiguration, ConsensusSide } from "./consensus-assigns.ts";
 import type { ConfigurationReading, Lane } from "./consensus-reading.ts";
 
-/** "n1", "n1 and n2", "n1, n2 and n3". */
-function listed(names: readonly string[]): string {
-  if (names.length <= 1) return names[0] ?? "nobody";
-  return `${names.slice(0, -1).join(", ")} and ${names.at(-1)}`;
-}
+const namesOrNobody = (names: readonly string[]): string => listed(names) || "nobody";
 
 const majorityOf = (group: readonly number[]): number => Math.floor(group.length / 2) + 1;
 
@@ -47,10 +43,10 @@ export function configurationAssigns(
 }
 
 export function configurationText({ voters, outgoing = [], learners = [] }: ConfigurationReading): string {
-  const learning = learners.length === 0 ? "" : `; learners: ${listed(learners.map(nodeName))}`;
+  const learning = learners.length === 0 ? "" : `; learners: ${namesOrNobody(learners.map(nodeName))}`;
   if (outgoing.length > 0)
-    return `joint consensus of ${listed(voters.map(nodeName))} (new) and ${listed(outgoing.map(nodeName))} (old)${learning}`;
-  return `quorum is ${majorityOf(voters)} of ${voters.length} voters: ${listed(voters.map(nodeName))}${learning}`;
+    return `joint consensus of ${namesOrNobody(voters.map(nodeName))} (new) and ${namesOrNobody(outgoing.map(nodeName))} (old)${learning}`;
+  return `quorum is ${majorityOf(voters)} of ${voters.length} voters: ${namesOrNobody(voters.map(nodeName))}${learning}`;
 }
 
 /** Describes the quorum, such as "3 of the 5 voters". */
@@ -133,7 +129,7 @@ function otherSide(situation: Situation, group: readonly number[], main: readonl
   );
   if (quorum !== undefined && bridges.length > 0) {
     const centre = nodeName(quorum.centre);
-    const text = `No link to ${centre}. The link to ${listed(bridges.map(nodeName))} does not help, because Raft does not relay: no new entry arrives here.`;
+    const text = `No link to ${centre}. The link to ${namesOrNobody(bridges.map(nodeName))} does not help, because Raft does not relay: no new entry arrives here.`;
     return { ...side, title: `Cut off from ${centre}`, text };
   }
   const reach = Math.max(...group.map((id) => situation.reachedFrom(id).length));
@@ -177,11 +173,11 @@ export function whyOf(situation: Situation): string | null {
     const doing =
       standing.length === 0
         ? "waiting for an election timeout"
-        : `${listed(standing.map(nodeName))} ${standing.length === 1 ? "asks" : "ask"} for votes`;
+        : `${namesOrNobody(standing.map(nodeName))} ${standing.length === 1 ? "asks" : "ask"} for votes`;
     return `Nothing can be committed until there is a leader: ${doing}.`;
   }
   if (!able.includes(leader))
-    return `${nodeName(leader)} leads term ${term} but can no longer reach a quorum. ${listed(able.map(nodeName))} will elect a new leader after an election timeout.`;
+    return `${nodeName(leader)} leads term ${term} but can no longer reach a quorum. ${namesOrNobody(able.map(nodeName))} will elect a new leader after an election timeout.`;
   return null;
 }
 
@@ -199,11 +195,13 @@ function lackText({ lanes, network }: Situation, voters: readonly number[]): str
   const isPartitioned = voters.some((a) => voters.some((b) => a < b && network.isCut(a, b)));
   const isBlocked = voters.some((a) => voters.some((b) => a < b && network.isBlocked(a, b)));
   const parts = [
-    ...(down.length > 0 ? [`${listed(down.map(nodeName))} ${down.length === 1 ? "is" : "are"} down`] : []),
-    ...(paused.length > 0
-      ? [`${listed(paused.map(nodeName))} ${paused.length === 1 ? "is" : "are"} paused`]
+    ...(down.length > 0
+      ? [`${namesOrNobody(down.map(nodeName))} ${down.length === 1 ? "is" : "are"} down`]
       : []),
-    ...(hung.length > 0 ? [`Raft hangs on ${listed(hung.map(nodeName))}`] : []),
+    ...(paused.length > 0
+      ? [`${namesOrNobody(paused.map(nodeName))} ${paused.length === 1 ? "is" : "are"} paused`]
+      : []),
+    ...(hung.length > 0 ? [`Raft hangs on ${namesOrNobody(hung.map(nodeName))}`] : []),
     ...(isBlocked ? [isPartitioned ? "links are cut" : "links deliver nothing"] : []),
   ];
   const text = parts.length === 0 ? "they are still starting" : parts.join(", ");
@@ -244,7 +242,7 @@ export function standingOf({ lanes, leader, term }: Situation): string {
   const who =
     behind.length === 0
       ? "all followers are up to date"
-      : `${listed(behind.map(({ node }) => node.name))} lag behind`;
+      : `${namesOrNobody(behind.map(({ node }) => node.name))} lag behind`;
   const verb = behind.length === 1 ? who.replace("lag behind", "lags behind") : who;
   return `${nodeName(leader)} leads term ${term}; entries up to ${lane?.commitIndex ?? 0} are committed, ${verb}.`;
 }

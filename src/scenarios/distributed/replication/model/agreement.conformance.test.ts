@@ -1,7 +1,9 @@
 /** Tests every protocol against the guarantees in `protocol.ts`: without faults, with partitions, crashes and a faulty network. */
+
 import { describe, expect, it } from "vitest";
 import type { NetworkProfile } from "../../../../dev/testkit/raft/cluster.ts";
 import { ServiceCluster } from "../../../../dev/testkit/raft/service-cluster.ts";
+import { SECOND_US } from "../../../../engine/base/index.ts";
 import type { Context } from "../../../../engine/kernel/index.ts";
 import { tryCall } from "../../../../engine/otp/index.ts";
 import { PROTOCOL_NAMES, type ProtocolName, STRICT_PROTOCOLS } from "./protocol-names.ts";
@@ -9,7 +11,6 @@ import { REPLICA_MODULES, replicaChild } from "./replica.ts";
 import { readReplica } from "./replica-state.ts";
 
 const MEMBERS = [0, 1, 2, 3, 4];
-const SECOND_US = 1_000_000;
 
 const LAB = {
   *buy(ctx: Context, office: string, request: string) {

@@ -1,12 +1,11 @@
 /** The two-phase commit page: the messages and locks of one sale, and the sales so far beside those of Raft. */
 
 import type { ReactNode } from "react";
-import { nodeName } from "../../../../engine/base/index.ts";
+import { listed, nodeName } from "../../../../engine/base/index.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";
 import type { TopicAction, TopicInput, TopicOutcome, TopicParts } from "../../../../web/picture/contract.ts";
 import { PageTopic } from "../../../../web/picture/page-topic.tsx";
-import { listed } from "../../../../web/widgets/words.ts";
 import type { CommitAssigns } from "../view/replica-views.ts";
 import { blockedOf, CommitPicture } from "./commit-picture.tsx";
 import { NoSales } from "./no-sales.tsx";

@@ -1,12 +1,13 @@
 /** The CAP page: one hall sold through Raft and through counters that merge, and below it all five protocols in figures. */
 
 import type { ReactNode } from "react";
+import { listed } from "../../../../engine/base/index.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";
 import type { TopicInput, TopicOutcome, TopicParts } from "../../../../web/picture/contract.ts";
 import { PageTopic } from "../../../../web/picture/page-topic.tsx";
 import { Details } from "../../../../web/picture/topic.tsx";
-import { counted, listed } from "../../../../web/widgets/words.ts";
+import { counted } from "../../../../web/widgets/words.ts";
 import type { SeatsAssigns } from "../view/replica-views.ts";
 import type { SalesAssigns } from "../view/sales-assigns.ts";
 import { NoSales } from "./no-sales.tsx";

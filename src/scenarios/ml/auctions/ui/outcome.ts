@@ -1,10 +1,10 @@
 /** What the last round or the latest trades came to, in one sentence, and what to try next. */
 
-import { percentText } from "../../../../engine/base/index.ts";
+import { listed, percentText } from "../../../../engine/base/index.ts";
 import type { Action } from "../../../../host/protocol.ts";
 import type { TopicOutcome } from "../../../../web/picture/contract.ts";
 import { formatCount } from "../../../../web/widgets/format.ts";
-import { counted, listed } from "../../../../web/widgets/words.ts";
+import { counted } from "../../../../web/widgets/words.ts";
 import type {
   ExchangeAssigns,
   HoursRow,

@@ -2,11 +2,11 @@
 
 import { describe, expect, it } from "vitest";
 import { Run } from "../../../../analysis/run/run.ts";
+import { SECOND_US } from "../../../../engine/base/index.ts";
 import type { Scenario } from "../../../../engine/world/scenario.ts";
 import { readLeader, readServer } from "../../../../platform/foundation/consensus/readings/cluster.ts";
 import { consensusFive } from "../../../distributed/raft/scenarios/consensus-five.ts";
 
-const SECOND = 1_000_000;
 const TRIP_US = 10_000;
 
 /** Links that always take the same time, and writes so rare that none waits for another. */
@@ -19,14 +19,14 @@ const EVEN: Scenario = {
 function tripsToCommit(): { readonly leader: ReadonlySet<number>; readonly followers: ReadonlySet<number> } {
   const parameters = { heartbeatMs: 100, writeEveryMs: 2_000 };
   const run = new Run({ scenario: EVEN, seed: 1, parameters, resources: {}, isLean: true });
-  run.advance(3 * SECOND, Number.POSITIVE_INFINITY);
+  run.advance(3 * SECOND_US, Number.POSITIVE_INFINITY);
   const { world } = run;
   const first = readLeader(world.nodes);
   if (first === undefined) throw new Error("nobody leads");
   const appendedUs = new Map<number, number>();
   const known = world.nodes.map((node) => readServer(node)?.commitIndex ?? 0);
   const trips = { leader: new Set<number>(), followers: new Set<number>() };
-  while (world.nowUs < 20 * SECOND && run.step()) {
+  while (world.nowUs < 20 * SECOND_US && run.step()) {
     for (const node of world.nodes) {
       const server = readServer(node);
       if (server === undefined) continue;

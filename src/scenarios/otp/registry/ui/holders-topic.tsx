@@ -1,13 +1,13 @@
 /** A row for each global name and a column for each node, with the sides of a partition drawn apart. */
 
 import type { ReactNode } from "react";
-import { nodeName } from "../../../../engine/base/index.ts";
+import { listed, nodeName } from "../../../../engine/base/index.ts";
 import type { TopicInput, TopicOutcome, TopicParts } from "../../../../web/picture/contract.ts";
 import { Link } from "../../../../web/picture/links.tsx";
 import type { Verdict } from "../../../../web/picture/panel.tsx";
 import { type Canvas, type LegendEntry, Picture } from "../../../../web/picture/picture.tsx";
 import { Badge, Box, Label, NodeShape } from "../../../../web/picture/shapes.tsx";
-import { counted, listed } from "../../../../web/widgets/words.ts";
+import { counted } from "../../../../web/widgets/words.ts";
 import type { NameRow, SharedNames } from "../view/names-view.ts";
 
 const HEIGHT = 284;

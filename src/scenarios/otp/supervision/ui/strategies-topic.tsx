@@ -1,6 +1,7 @@
 /** Three supervisors side by side. Time runs downwards: each child before the last crash, in it, and now. */
 
 import type { ReactNode } from "react";
+import { listed } from "../../../../engine/base/index.ts";
 import type { TopicInput, TopicOutcome, TopicParts } from "../../../../web/picture/contract.ts";
 import { Control } from "../../../../web/picture/control.tsx";
 import { Branches, Lifeline } from "../../../../web/picture/lifeline.tsx";
@@ -9,7 +10,6 @@ import { Pill } from "../../../../web/picture/panel.tsx";
 import { type Canvas, Picture } from "../../../../web/picture/picture.tsx";
 import { Badge, Box, Label, NodeShape } from "../../../../web/picture/shapes.tsx";
 import { formatCount } from "../../../../web/widgets/format.ts";
-import { listed } from "../../../../web/widgets/words.ts";
 import type { StrategyChild, StrategyTree } from "../view/read-strategies.ts";
 import { CRASHED, NEW_PROCESS, STOPPED } from "./legend.tsx";
 
