@@ -5,7 +5,8 @@ import { startRemote } from "./thread.ts";
 const ENTRY = `data:text/javascript,${encodeURIComponent(`
   import { parentPort } from "node:worker_threads";
   import { expose } from "${new URL("../../node_modules/comlink/dist/esm/comlink.mjs", import.meta.url)}";
-  expose({ double: (n) => 2 * n, fail() { throw new Error("no"); }, exit: () => process.exit(3) }, parentPort);
+  const count = (n) => { for (let progress = 1; progress <= n; progress++) parentPort.postMessage({ progress }); };
+  expose({ count, double: (n) => 2 * n, fail() { throw new Error("no"); }, exit: () => process.exit(3) }, parentPort);
 `)}`;
 
 it("answers calls, survives one that throws, and rejects all once the thread has died", async () => {
@@ -16,6 +17,19 @@ it("answers calls, survives one that throws, and rejects all once the thread has
   await expect(thread.call((api) => api.exit())).rejects.toThrow("it ended with the code 3");
   await expect(thread.call((api) => api.double(1))).rejects.toThrow("it ended with the code 3");
   expect(thread.hasDied()).toBe(true);
+});
+
+it("delivers all of a call's progress before its result", async () => {
+  const thread = startRemote(ENTRY);
+  const steps: number[] = [];
+  await thread.call(
+    (api) => api.count(3),
+    (step) => steps.push(step),
+  );
+  expect(steps).toEqual([1, 2, 3]);
+  await thread.call((api) => api.count(1));
+  expect(steps).toEqual([1, 2, 3]);
+  await thread.end();
 });
 
 it("does not count its own end as a death", async () => {

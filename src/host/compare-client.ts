@@ -4,15 +4,11 @@
  * Invariant: every request ends in a `Reply`; a worker that dies or fails to start gives an error message.
  */
 
-import { type Endpoint, type Remote, releaseProxy, wrap } from "comlink";
+import { type Remote, releaseProxy, wrap } from "comlink";
 import { SEEDED_BUGS } from "../catalog/seeded-bugs.ts";
 import type { CompareApi, Variations } from "./compare-protocol.ts";
 import type { Reply } from "./protocol.ts";
-
-/** A `Worker`, or in tests a message port that can be ended. */
-export interface CompareWorker extends Endpoint {
-  terminate(): void;
-}
+import type { WorkerLike } from "./worker-link.ts";
 
 export interface CompareClient extends CompareApi {
   end(): void;
@@ -20,10 +16,7 @@ export interface CompareClient extends CompareApi {
 
 const DEADLINE_MS = 30_000;
 
-export function createCompareClient(
-  startWorker: () => CompareWorker,
-  deadlineMs = DEADLINE_MS,
-): CompareClient {
+export function createCompareClient(startWorker: () => WorkerLike, deadlineMs = DEADLINE_MS): CompareClient {
   const worker = startWorker();
   const api = wrap<CompareApi>(worker);
   const pending = new Set<(error: string) => void>();

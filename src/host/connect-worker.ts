@@ -1,26 +1,38 @@
-/** Calls a worker that has a script of its own through Comlink, with failures as values. */
+/** Calls a worker that has a script of its own, with failures as sentences for the user. */
 
-import { type Remote, wrap } from "comlink";
+import type { Remote } from "comlink";
 import { err, type Result } from "../engine/base/index.ts";
-import { loadFailure, naming } from "./load-code.ts";
+import { isLoadFailure, naming, reasonOf } from "./load-code.ts";
+import { connect, threadOf } from "./remote-worker.ts";
 
 export interface FailureWords {
   /** What could not be loaded, such as "the reader". */
   readonly subject: string;
-  /** Stands before the message of a call that throws. */
+  /** Stands before the message of any other failure. */
   readonly failure: string;
 }
 
-/** It never rejects. Once the worker is terminated, it never settles. */
-export type CallWorker<Api> = <T>(request: (api: Remote<Api>) => Promise<Result<T>>) => Promise<Result<T>>;
+export interface ScriptWorker<Api, Progress> {
+  /** It never rejects. After `end` it never settles. */
+  call<T>(
+    request: (api: Remote<Api>) => Promise<Result<T>>,
+    onProgress?: (progress: Progress) => void,
+  ): Promise<Result<T>>;
+  end(): void;
+}
 
 export const READER: FailureWords = { subject: "the reader", failure: "it could not be read" };
 
-export function connectWorker<Api>(worker: Worker, { subject, failure }: FailureWords): CallWorker<Api> {
-  const api = wrap<Api>(worker);
-  const failed = new Promise<Result<never>>((resolve) => {
-    worker.onerror = () => loadFailure().then(({ message }) => resolve(err(naming(subject, message))));
-  });
-  return (request) =>
-    Promise.race([failed, request(api).catch((error: Error) => err(`${failure} (${error.message})`))]);
+export function connectWorker<Api, Progress = never>(
+  worker: Worker,
+  { subject, failure }: FailureWords,
+): ScriptWorker<Api, Progress> {
+  const { call, end } = connect<Api, Progress>(threadOf(worker));
+  const explain = (reason: string): string =>
+    isLoadFailure(reason) ? naming(subject, reason) : `${failure} (${reason})`;
+  return {
+    call: (request, onProgress) =>
+      call(request, onProgress).catch((error: unknown) => err(explain(reasonOf(error)))),
+    end,
+  };
 }

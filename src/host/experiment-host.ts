@@ -8,17 +8,12 @@ import { searchSeed } from "../analysis/experiments/seed-search.ts";
 import { openTrial, type Trial } from "../analysis/experiments/trial.ts";
 import { JOB_RUNNER_LOADERS } from "../catalog/generated/job-runners.ts";
 import { loadScenario } from "../catalog/load-scenario.ts";
+import { err, type Result } from "../engine/base/index.ts";
 import { resourceNamesOf } from "../engine/world/attachments.ts";
 import type { Resources, Scenario } from "../engine/world/scenario.ts";
 import { loadCode } from "./load-code.ts";
 import { prepareInputs } from "./load-console.ts";
 import { bugProblem } from "./variations.ts";
-
-/** A request to the worker. Every reply about it carries the same `id`. */
-export interface ExperimentCall {
-  readonly id: number;
-  readonly order: ExperimentOrder;
-}
 
 export interface Progress {
   /** How much of the order is done, 0 to 1. */
@@ -28,21 +23,19 @@ export interface Progress {
   readonly text?: string;
 }
 
-export type ExperimentAnswer =
-  | ({ readonly kind: "progress"; readonly id: number } & Progress)
-  | { readonly kind: "done"; readonly id: number; readonly outcome: ExperimentOutcome }
-  /** The run does not exist or hit a programmer error. The worker stays usable. */
-  | { readonly kind: "failed"; readonly id: number; readonly error: string };
+export interface ExperimentHost {
+  /** It fails if the run does not exist or hits a programmer error. The worker stays usable. */
+  run(order: ExperimentOrder): Promise<Computed>;
+}
 
 export interface ExperimentHostOptions {
-  readonly post: (answer: ExperimentAnswer) => void;
+  readonly report: (progress: Progress) => void;
   readonly loadResource: (name: string) => Promise<Uint8Array>;
   /** Wall clock in milliseconds; only the rate of progress messages reads it. */
   readonly nowMs: () => number;
 }
 
-type Computed = { readonly ok: true; readonly value: ExperimentOutcome } | Refused;
-type Refused = { readonly ok: false; readonly error: string };
+type Computed = Result<ExperimentOutcome>;
 
 /** The data files a worker has fetched. */
 interface Data {
@@ -52,8 +45,7 @@ interface Data {
 
 const PROGRESS_EVERY_MS = 100;
 
-/** Creates the worker's message handler. */
-export function serveExperiments(options: ExperimentHostOptions): (call: ExperimentCall) => Promise<void> {
+export function createExperimentHost(options: ExperimentHostOptions): ExperimentHost {
   const loaded = new Map<string, Promise<Uint8Array>>();
   const prepared = new Map<string, Resources>();
   const load = (name: string): Promise<Uint8Array> => {
@@ -74,20 +66,16 @@ export function serveExperiments(options: ExperimentHostOptions): (call: Experim
     prepared.set(id, resources);
     return resources;
   };
-  return async (call) => {
-    const { id } = call;
-    try {
-      const done = await compute(call, options, { load, resourcesOf });
-      if (done.ok) options.post({ kind: "done", id, outcome: done.value });
-      else options.post({ kind: "failed", id, error: done.error });
-    } catch (error) {
-      options.post({ kind: "failed", id, error: error instanceof Error ? error.message : String(error) });
-    }
+  return {
+    run: (order) =>
+      compute(order, options, { load, resourcesOf }).catch((error: unknown) =>
+        err(error instanceof Error ? error.message : String(error)),
+      ),
   };
 }
 
 async function compute(
-  { id, order }: ExperimentCall,
+  order: ExperimentOrder,
   options: ExperimentHostOptions,
   { load, resourcesOf }: Data,
 ): Promise<Computed> {
@@ -100,7 +88,7 @@ async function compute(
   if (!scenario.ok) return scenario;
   if (order.kind === "job") {
     const resources = await resourcesOf(resourceNamesOf(scenario.value, order.parameters ?? {}));
-    return runFeatureJob({ id, ...order }, scenario.value, resources, options);
+    return runFeatureJob(order, scenario.value, resources, options);
   }
   const unknown = bugProblem(order.defects);
   if (unknown !== undefined) return { ok: false, error: unknown };
@@ -109,34 +97,34 @@ async function compute(
   if (!prepared.ok) return prepared;
   if (order.kind === "seed") return searchSeed(scenario.value, order, resources);
   const trial = openTrial(scenario.value, order, resources);
-  return trial.ok ? runTrial(id, trial.value, options) : trial;
+  return trial.ok ? runTrial(trial.value, options) : trial;
 }
 
 async function runFeatureJob(
-  { id, feature, job }: JobOrder & Pick<ExperimentCall, "id">,
+  { feature, job }: JobOrder,
   scenario: Scenario,
   resources: Resources,
-  { post, nowMs }: ExperimentHostOptions,
+  { report, nowMs }: ExperimentHostOptions,
 ): Promise<Computed> {
   const runner = await loadCode(async () => JOB_RUNNER_LOADERS[feature]?.());
   if (runner === undefined) return { ok: false, error: `the feature "${feature}" has no jobs` };
   const startedMs = nowMs();
   let saidAtMs = Number.NEGATIVE_INFINITY;
-  const report = (share: number, text: string): void => {
+  const reportShare = (share: number, text: string): void => {
     if (nowMs() - saidAtMs < PROGRESS_EVERY_MS) return;
     saidAtMs = nowMs();
-    post({ kind: "progress", id, share, events: 0, text });
+    report({ share, events: 0, text });
   };
-  const result = runner.run(job, { scenario, resources, report });
+  const result = runner.run(job, { scenario, resources, report: reportShare });
   return { ok: true, value: { kind: "job", result, ms: nowMs() - startedMs } };
 }
 
-function runTrial(id: number, trial: Trial, { post, nowMs }: ExperimentHostOptions): Computed {
+function runTrial(trial: Trial, { report, nowMs }: ExperimentHostOptions): Computed {
   let saidAtMs = nowMs();
   while (trial.advance()) {
     if (nowMs() - saidAtMs < PROGRESS_EVERY_MS) continue;
     saidAtMs = nowMs();
-    post({ kind: "progress", id, share: trial.share, events: trial.events });
+    report({ share: trial.share, events: trial.events });
   }
   return { ok: true, value: trial.outcome() };
 }

@@ -1,12 +1,15 @@
 // An experiment's result depends only on its plan, whatever the number, speed and crashes of the pool workers.
+
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { summarise } from "../analysis/experiments/summary.ts";
-import { type ExperimentAnswer, serveExperiments } from "./experiment-host.ts";
-import { CANCELLED, createExperimentPool, type ExperimentWorker, poolSizeFor } from "./experiment-pool.ts";
+import { fakeWorker } from "../dev/testkit/fake-worker.ts";
+import { SECOND_US } from "../engine/base/index.ts";
+import { attachmentOf } from "./attachments/reference.ts";
+import { createExperimentHost } from "./experiment-host.ts";
+import { createExperimentPool, type ExperimentWorker, poolSizeFor } from "./experiment-pool.ts";
 import { measureSeeds, searchSeeds, shrinkFound } from "./experiments.ts";
-
-const SECOND = 1_000_000;
+import { CANCELLED } from "./worker-pool.ts";
 
 async function loadResource(): Promise<Uint8Array> {
   return new Uint8Array(
@@ -25,37 +28,33 @@ interface Workshop {
   readonly counts: { started: number; ended: number };
 }
 
-/** Real hosts without threads. `delayOf` delays the reply to a request; `diesAt` says which requests kill their worker. */
+/** Real hosts without threads. `delayOf` delays the reply to a request; `diesAt` says which seeds kill their worker. */
 function workshop(
   delayOf: (id: number) => number = () => 0,
-  diesAt: (id: number, worker: number) => boolean = () => false,
+  diesAt: (seed: number, worker: number) => boolean = () => false,
 ): Workshop {
   const counts = { started: 0, ended: 0 };
+  let calls = 0;
   const start = (): ExperimentWorker => {
     const number = ++counts.started;
-    let hear: (answer: ExperimentAnswer) => void = () => undefined;
-    let mourn: (cause: string) => void = () => undefined;
     let nowMs = 0;
-    const serve = serveExperiments({
-      post: (answer) => void wait(delayOf(answer.id)).then(() => hear(answer)),
+    let onProgress = (_progress: unknown): void => undefined;
+    const host = createExperimentHost({
+      report: (progress) => onProgress(progress),
       loadResource,
       nowMs: () => (nowMs += 200),
     });
-    return {
-      post(call) {
-        if (diesAt(call.id, number)) void wait(1).then(() => mourn("out of memory"));
-        else void serve(structuredClone(call));
+    return fakeWorker(
+      async ({ job, resolve, report, die }) => {
+        const id = ++calls;
+        if (diesAt(job.seed, number)) return wait(1).then(() => die("out of memory"));
+        onProgress = report;
+        const reply = await host.run(structuredClone(job));
+        await wait(delayOf(id));
+        resolve(reply);
       },
-      listen: (listener) => {
-        hear = listener;
-      },
-      onDeath: (listener) => {
-        mourn = listener;
-      },
-      end: () => {
-        counts.ended++;
-      },
-    };
+      () => counts.ended++,
+    );
   };
   return { start, counts };
 }
@@ -64,8 +63,8 @@ const plan = {
   scenario: "supervision-strategies",
   parameters: {},
   defects: [],
-  inputs: [{ atUs: SECOND, action: { kind: "kill_process", target: "<n1.5>", reason: "kill" } }],
-  untilUs: 3 * SECOND,
+  inputs: [{ atUs: SECOND_US, action: { kind: "kill_process", target: "<n1.5>", reason: "kill" } }],
+  untilUs: 3 * SECOND_US,
   seeds: [11, 12, 13, 14, 15, 16, 17],
 } as const;
 
@@ -97,7 +96,7 @@ describe("a worker that dies", () => {
   it("is replaced, and its order is computed by another", async () => {
     const { start, counts } = workshop(
       () => 0,
-      (id, worker) => id === 3 && worker === 1,
+      (seed, worker) => seed === 13 && worker === 1,
     );
     const alone = await measureSeeds(createExperimentPool(workshop().start, 1), plan, () => undefined);
     expect(await measureSeeds(createExperimentPool(start, 1), plan, () => undefined)).toEqual(alone);
@@ -107,7 +106,7 @@ describe("a worker that dies", () => {
   it("twice over the same order is the order's fault: said, and the others go on", async () => {
     const { start } = workshop(
       () => 0,
-      (id) => id === 2,
+      (seed) => seed === 2,
     );
     const pool = createExperimentPool(start, 1);
     const { seeds: _seeds, ...rest } = plan;
@@ -116,6 +115,21 @@ describe("a worker that dies", () => {
     expect(second).toEqual({ ok: false, error: "A background worker failed: out of memory" });
     expect([first?.ok, third?.ok]).toEqual([true, true]);
   });
+});
+
+it("a worker that has run one user's code is given no other code", async () => {
+  const started: unknown[] = [];
+  const pool = createExperimentPool((parameters) => {
+    started.push(parameters?.code);
+    return fakeWorker(
+      ({ resolve }) => resolve({ ok: true, value: null }),
+      () => started.push("ended"),
+    );
+  }, 1);
+  const [a, b] = ["a", "b"].map((text) => attachmentOf("mine.ts", text).reference);
+  for (const code of [undefined, a, a, b])
+    await pool.run({ ...plan, kind: "trial", seed: 1, parameters: { code } });
+  expect(started).toEqual([undefined, "ended", a, "ended", b]);
 });
 
 describe("cancelling", () => {

@@ -95,6 +95,12 @@ export async function explained(message: string): Promise<string> {
   return isLoadFailure(message) ? (await loadFailure()).message : message;
 }
 
+/** The message of a worker's error or error event. A sandbox may send anything in its place. */
+export function reasonOf(error: unknown): string {
+  const message = (error as { readonly message?: unknown } | null | undefined)?.message;
+  return typeof message === "string" && message !== "" ? message : "no reason given.";
+}
+
 /** The message of a `LoadError` with a subject such as "The editor". */
 export function naming(subject: string, message: string): string {
   return message.replace(SUBJECT, subject);

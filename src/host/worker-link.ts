@@ -11,7 +11,7 @@
  */
 
 import { type Endpoint, type Remote, releaseProxy, transfer, wrap } from "comlink";
-import { loadFailure } from "./load-code.ts";
+import { loadFailure, reasonOf } from "./load-code.ts";
 import type { PortMessage, Reply, WorkerApi } from "./protocol.ts";
 
 /** A `Worker`, or in tests a message port that can be ended. */
@@ -75,7 +75,7 @@ export function createLink(options: LinkOptions): WorkerLink {
           watch.heard();
           finish(reply);
         },
-        (error: unknown) => settle(`The request failed in the worker: ${messageOf(error)}`),
+        (error: unknown) => settle(`The request failed in the worker: ${reasonOf(error)}`),
       );
     });
   }
@@ -91,7 +91,7 @@ export function createLink(options: LinkOptions): WorkerLink {
   worker.addEventListener("error", (event) => {
     if (ended) return;
     // The event has no message if the worker's script could not be fetched.
-    if ("message" in event) options.onDeath(`The worker failed: ${messageOf(event)}`);
+    if ("message" in event) options.onDeath(`The worker failed: ${reasonOf(event)}`);
     else void loadFailure().then(({ message }) => ended || options.onDeath(message));
   });
   worker.addEventListener("messageerror", () => {
@@ -142,13 +142,4 @@ function createSilenceWatch(options: LinkOptions, owes: () => boolean) {
       stopped = true;
     },
   };
-}
-
-/** The message of an error, an error event or any other thrown value. */
-function messageOf(error: unknown): string {
-  if (typeof error === "object" && error !== null && "message" in error) {
-    const { message } = error as { readonly message: unknown };
-    if (typeof message === "string" && message !== "") return message;
-  }
-  return "no reason given.";
 }

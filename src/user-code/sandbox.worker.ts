@@ -9,10 +9,10 @@ import { decodeBytes, ensure } from "../engine/base/index.ts";
 import { fileNameOf } from "../engine/world/attachments.ts";
 import type { Scenario } from "../engine/world/scenario.ts";
 import { CompareHost } from "../host/compare-host.ts";
-import type { DiagnosisRequest } from "../host/diagnosis/protocol.ts";
-import { serveExperiments } from "../host/experiment-host.ts";
+import { createExperimentHost } from "../host/experiment-host.ts";
 import { loadSimd } from "../host/load-simd.ts";
 import type { Reply } from "../host/protocol.ts";
+import { progressReporter } from "../host/remote-worker.ts";
 import { RunHost } from "../host/run-host.ts";
 import type { ExtraScript, SandboxSignal, SandboxStart, SandboxStatus } from "../host/sandbox/protocol.ts";
 import { serveShard, type Wire } from "../host/shard-server.ts";
@@ -53,14 +53,7 @@ function serve({ role, resources }: SandboxStart, port: MessagePort): void {
     expose(new RunHost({ clock, loadResource, defer, yieldTo: createYield() }), port);
   else if (role === "compare") expose(new CompareHost({ clock, loadResource }), port);
   else if (role === "shard") serveShard({ wire: wireOf(port), nowMs: clock, wireOf });
-  else {
-    const compute = serveExperiments({
-      post: (answer) => port.postMessage(answer),
-      loadResource,
-      nowMs: clock,
-    });
-    port.onmessage = ({ data }) => void compute(data);
-  }
+  else expose(createExperimentHost({ report: progressReporter(port), loadResource, nowMs: clock }), port);
 }
 
 /** The reference of the lab, if the code is a solution. */
@@ -95,9 +88,8 @@ async function loadAndServe(start: SandboxStart, port: MessagePort, onBooted: ()
   if (start.role === "lab")
     return serveLab(fileOf(start, lab ?? start.code), fileOf(start, start.code), port);
   if (start.role === "diagnosis") {
-    const { answerDiagnosis } = await import("./elixir/answer-diagnosis.ts");
-    port.onmessage = ({ data }: MessageEvent<DiagnosisRequest>) =>
-      void answerDiagnosis(fileOf(start, start.code), data, (answer) => port.postMessage(answer));
+    const { createDiagnosisHost } = await import("./elixir/diagnosis-host.ts");
+    expose(createDiagnosisHost(fileOf(start, start.code), progressReporter(port)), port);
     return start.role;
   }
   const { id } = installScenario(await scenarioOf(start, onBooted), "", lab);

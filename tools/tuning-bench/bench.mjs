@@ -64,5 +64,5 @@ try {
     if (!isPassed) process.exitCode = 1;
   }
 } finally {
-  await pool.close();
+  pool.close();
 }

@@ -7,4 +7,4 @@ import { carryOut } from "./block.ts";
 
 await loadSimd();
 await inheritCode();
-serveCalls(carryOut);
+serveCalls({ run: carryOut });

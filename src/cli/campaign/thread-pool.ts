@@ -7,6 +7,7 @@
 
 import { setImmediate } from "node:timers/promises";
 import { JobQueue } from "../../host/node/job-queue.ts";
+import { createPool } from "../../host/worker-pool.ts";
 import { runOnWorkers } from "../nats/remote.ts";
 import { startRemote } from "../thread.ts";
 import { type Block, type BlockReport, carryOut } from "./block.ts";
@@ -48,13 +49,14 @@ export async function employ(
 
 async function employThreads(threads: number, blocks: Iterable<Block>, hear: Hear): Promise<void> {
   const queue = new JobQueue(blocks, hear);
-  const threadPool = Array.from({ length: threads }, () =>
-    startRemote<typeof carryOut>("block.node-worker.js"),
-  );
-  for (const thread of threadPool) queue.addLane((block) => thread.call((run) => run(block)));
+  const pool = createPool<Block, BlockReport>({
+    size: threads,
+    start: () => startRemote("block.node-worker.js"),
+  });
+  for (let lane = 0; lane < threads; lane++) queue.addLane(pool.run);
   try {
     await queue.ended;
   } finally {
-    await Promise.all(threadPool.map((thread) => thread.end()));
+    pool.rest();
   }
 }

@@ -4,7 +4,8 @@ import { availableParallelism } from "node:os";
 import { setImmediate } from "node:timers/promises";
 import { JobQueue } from "../../host/node/job-queue.ts";
 import { messageOf, note } from "../../host/node/subcommand.ts";
-import { type RemoteThread, startRemote } from "../thread.ts";
+import type { RemoteWorker } from "../../host/remote-worker.ts";
+import { startRemote } from "../thread.ts";
 import type { Outcome, Search } from "./search.ts";
 
 /** Code that runs from its source has no workers. */
@@ -54,7 +55,7 @@ export function worthwhileWorkers(
 export async function runOnThreads(jobs: readonly TestJob[], options: ThreadOptions): Promise<void> {
   const { paths, search, threads, compileMs, runHere, onOutcome } = options;
   const queue = new JobQueue(jobs, onOutcome);
-  const workers: RemoteThread<TestWorker>[] = [];
+  const workers: RemoteWorker<TestWorker>[] = [];
   let [given, doneHere, busyMs, isOver] = [0, 0, 0, false];
 
   /** The lane of a worker that has failed runs its jobs on the main thread. */

@@ -1,15 +1,18 @@
 /** A Node worker thread as a pool worker, running the same experiment host as the page. */
 
 import { parentPort } from "node:worker_threads";
-import { type ExperimentCall, serveExperiments } from "../../host/experiment-host.ts";
+import { ensure } from "../../engine/base/index.ts";
+import { createExperimentHost } from "../../host/experiment-host.ts";
 import { loadSimd } from "../../host/load-simd.ts";
 import { readResource } from "../../host/node/resources.ts";
-
-const serve = serveExperiments({
-  post: (answer) => parentPort?.postMessage(answer),
-  loadResource: (name) => Promise.resolve(readResource(name)),
-  nowMs: () => performance.now(),
-});
+import { progressReporter } from "../../host/remote-worker.ts";
+import { serveCalls } from "../thread.ts";
 
 await loadSimd();
-parentPort?.on("message", (call: ExperimentCall) => void serve(call));
+serveCalls(
+  createExperimentHost({
+    report: progressReporter(ensure(parentPort, "this is a worker thread")),
+    loadResource: (name) => Promise.resolve(readResource(name)),
+    nowMs: () => performance.now(),
+  }),
+);

@@ -2,13 +2,14 @@
 
 import { ensure, err, type Result } from "../../engine/base/index.ts";
 import { messageOf } from "../../host/node/subcommand.ts";
-import { type RemoteThread, startRemote } from "../thread.ts";
+import type { RemoteWorker } from "../../host/remote-worker.ts";
+import { startRemote } from "../thread.ts";
 import type { JobFiles, RemoteJob } from "./job.ts";
 
 export type RunJob = (job: RemoteJob) => Promise<Result<unknown>>;
 
 export class JobThread {
-  private current: { readonly key: string; readonly thread: RemoteThread<RunJob> } | undefined;
+  private current: { readonly key: string; readonly thread: RemoteWorker<RunJob> } | undefined;
 
   hasFiles(key: string): boolean {
     return this.current?.key === key && !this.current.thread.hasDied();

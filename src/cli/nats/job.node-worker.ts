@@ -2,7 +2,7 @@
 
 import { workerData } from "node:worker_threads";
 import { err, ok, type Result } from "../../engine/base/index.ts";
-import { serveExperiments } from "../../host/experiment-host.ts";
+import { createExperimentHost } from "../../host/experiment-host.ts";
 import { loadSimd } from "../../host/load-simd.ts";
 import { readResource } from "../../host/node/resources.ts";
 import { messageOf } from "../../host/node/subcommand.ts";
@@ -20,12 +20,8 @@ await loadSimd();
 attachEmbedded(attachments);
 const scenario = code === undefined ? undefined : await adoptCode(code);
 
-/** Answers the experiment that is being computed. */
-let answer = (_result: Result<unknown>): void => undefined;
-const serve = serveExperiments({
-  post(reply) {
-    if (reply.kind !== "progress") answer(reply.kind === "done" ? ok(reply.outcome) : err(reply.error));
-  },
+const experiments = createExperimentHost({
+  report: () => undefined,
   loadResource: (name) => Promise.resolve(readResource(name)),
   nowMs: () => performance.now(),
 });
@@ -33,10 +29,7 @@ const serve = serveExperiments({
 async function runJob(job: RemoteJob): Promise<Result<unknown>> {
   if (job.kind === "block") return ok(carryOut(job.block));
   if (job.kind !== "experiment") return ok(runSearch(job.search, scenario && objectiveOfScenario(scenario)));
-  return new Promise((resolve) => {
-    answer = resolve;
-    void serve({ id: 0, order: job.order });
-  });
+  return experiments.run(job.order);
 }
 
 serveCalls((job: RemoteJob) => runJob(job).catch((error: unknown) => err(messageOf(error))));

@@ -15,7 +15,7 @@ export interface OpenTable {
 
 export function openTable(name: string, file: Blob, sheet?: string): OpenTable {
   const worker = new Worker(new URL("./table.worker.ts", import.meta.url), { type: "module" });
-  const call = connectWorker<TableWorkerApi>(worker, READER);
+  const { call, end } = connectWorker<TableWorkerApi>(worker, READER);
   return {
     attachment:
       file.size > ATTACHMENT_BYTES_MAX
@@ -24,6 +24,6 @@ export function openTable(name: string, file: Blob, sheet?: string): OpenTable {
           )
         : call<TableAttachment>((api) => api.open(name, file, sheet)),
     preview: (settings) => call<TablePreview>((api) => api.preview(settings)),
-    close: () => worker.terminate(),
+    close: end,
   };
 }

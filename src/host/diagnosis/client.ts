@@ -1,12 +1,15 @@
 /** Diagnoses projects in sandboxes of their own, so that the live run goes on meanwhile, and keeps the latest results. */
 
+import type { Diagnosis, Progress } from "../../elixir/diagnosis/report.ts";
 import { attach } from "../attachments/attach.ts";
-import type { Parameters } from "../protocol.ts";
+import { reasonOf } from "../load-code.ts";
+import type { Parameters, Reply } from "../protocol.ts";
+import { connect, threadOf } from "../remote-worker.ts";
 import { approveCode, isApproved } from "../sandbox/approval.ts";
 import { Sandbox } from "../sandbox/sandbox.ts";
 import { CODE_PARAMETER, codeIn } from "../user-code.ts";
 import { projectIn } from "./projects.ts";
-import type { DiagnosisAnswer, DiagnosisRequest } from "./protocol.ts";
+import type { DiagnosisAnswer, DiagnosisApi } from "./protocol.ts";
 
 export interface DiagnosisJob {
   /** The newest answer. It keeps its identity until there is another. */
@@ -36,14 +39,24 @@ const STARTING: DiagnosisAnswer = { status: "running", step: { phase: "loading E
 /** Oldest first. */
 const jobs = new Map<string, Job>();
 
+export function answerOf(reply: Reply<Diagnosis>): DiagnosisAnswer {
+  return reply.ok ? { status: "done", diagnosis: reply.value } : { status: "failed", error: reply.error };
+}
+
 const inSandbox: Diagnoser = (reference, seed, hear) => {
-  const sandbox = new Sandbox("diagnosis", { [CODE_PARAMETER]: reference });
-  sandbox.addEventListener("error", (event) =>
-    hear({ status: "failed", error: (event as ErrorEvent).message }),
+  const sandbox = connect<DiagnosisApi, Progress>(
+    threadOf(new Sandbox("diagnosis", { [CODE_PARAMETER]: reference })),
   );
-  sandbox.addEventListener("message", (event) => hear((event as MessageEvent<DiagnosisAnswer>).data));
-  sandbox.postMessage({ seed } satisfies DiagnosisRequest);
-  return () => sandbox.terminate();
+  sandbox
+    .call<Reply<Diagnosis>>(
+      (api) => api.diagnose(seed),
+      (step) => hear({ status: "running", step }),
+    )
+    .then(
+      (reply) => hear(answerOf(reply)),
+      (error: unknown) => hear({ status: "failed", error: reasonOf(error) }),
+    );
+  return sandbox.end;
 };
 
 function startJob(reference: string, seed: number, diagnoser: Diagnoser): Job {

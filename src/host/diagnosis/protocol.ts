@@ -2,9 +2,11 @@
 
 import * as v from "valibot";
 import { type Diagnosis, FINDING_KINDS, type Progress } from "../../elixir/diagnosis/report.ts";
+import type { Reply } from "../protocol.ts";
 
-export interface DiagnosisRequest {
-  readonly seed: number;
+/** A diagnosis reports each `Progress`. */
+export interface DiagnosisApi {
+  diagnose(seed: number): Promise<Reply<Diagnosis>>;
 }
 
 export type DiagnosisAnswer =
@@ -31,29 +33,24 @@ const process: v.GenericSchema = v.object({
   children: v.array(v.lazy(() => process)),
 });
 
+export const DIAGNOSIS_PROGRESS = v.object({ phase: text, done: number, total: number });
+
 /** The fields that the page computes with. */
-export const DIAGNOSIS_ANSWER = v.variant("status", [
-  v.object({ status: v.literal("running"), step: v.object({ phase: text, done: number, total: number }) }),
-  v.object({ status: v.literal("failed"), error: text }),
-  v.object({
-    status: v.literal("done"),
-    diagnosis: v.object({
-      findings: v.array(
-        v.object({
-          ...place,
-          kind: v.picklist(FINDING_KINDS),
-          message: text,
-          remedy: text,
-          moment: v.optional(moment),
-        }),
-      ),
-      metrics: v.object({}),
-      tree: v.array(process),
-      unsupervised: v.array(v.object({ ...place, pid: text, call: text, moment })),
-      servers: v.array(v.object({ ...place, name: text, callers: whole, queueMax: whole })),
-      leaks: v.array(v.object({ ...place, test: text, processes: texts, names: texts, tables: texts })),
-      notes: texts,
-      failures: texts,
+export const DIAGNOSIS = v.object({
+  findings: v.array(
+    v.object({
+      ...place,
+      kind: v.picklist(FINDING_KINDS),
+      message: text,
+      remedy: text,
+      moment: v.optional(moment),
     }),
-  }),
-]);
+  ),
+  metrics: v.object({}),
+  tree: v.array(process),
+  unsupervised: v.array(v.object({ ...place, pid: text, call: text, moment })),
+  servers: v.array(v.object({ ...place, name: text, callers: whole, queueMax: whole })),
+  leaks: v.array(v.object({ ...place, test: text, processes: texts, names: texts, tables: texts })),
+  notes: texts,
+  failures: texts,
+});

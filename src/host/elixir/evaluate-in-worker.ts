@@ -18,7 +18,7 @@ export async function evaluateInWorker(
 ): Promise<Result<ImportedTree>> {
   if (signal.aborted) return err("cancelled");
   const worker = new Worker(new URL("./tree.worker.ts", import.meta.url), { type: "module" });
-  const call = connectWorker<typeof evaluateTree>(worker, WORDS);
+  const { call, end } = connectWorker<typeof evaluateTree>(worker, WORDS);
   const result = await new Promise<Result<ImportedTree>>((resolve) => {
     signal.addEventListener("abort", () => resolve(err("cancelled")));
     void call(async (evaluate) => {
@@ -27,6 +27,6 @@ export async function evaluateInWorker(
       return answer as Result<ImportedTree>;
     }).then(resolve);
   });
-  worker.terminate();
+  end();
   return result;
 }

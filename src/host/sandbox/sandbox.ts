@@ -7,6 +7,7 @@ import type { Parameters } from "../../engine/world/scenario.ts";
 import { keepParts } from "../keep-offline.ts";
 import { loadCode } from "../load-code.ts";
 import type { Reply } from "../protocol.ts";
+import { isProgress } from "../remote-worker.ts";
 import { loadEveryResource } from "../resources.ts";
 import { codeIn, isPython, programsIn } from "../user-code.ts";
 import { isApproved } from "./approval.ts";
@@ -65,7 +66,8 @@ export class Sandbox extends EventTarget {
     });
     this.#listen(this.#channel.port1, (data) => {
       const id = (data as { readonly id?: unknown } | null)?.id;
-      if (!isAnswer(role, this.#calls.get(id), data)) return false;
+      const method = isProgress(data) ? [...this.#calls.values()].at(-1) : this.#calls.get(id);
+      if (!isAnswer(role, method, data)) return false;
       this.#calls.delete(id);
       return this.dispatchEvent(new MessageEvent("message", { data }));
     });

@@ -12,9 +12,31 @@ it("an answer needs a call, and the result of that call's method", () => {
   expect(isAnswer("simulation", undefined, raw(5))).toBe(false);
   expect(isAnswer("simulation", "ping", raw("5"))).toBe(false);
   expect(isAnswer("compare", "open", { id: "1", type: "HANDLER", name: "proxy", value: {} })).toBe(false);
-  expect(isAnswer("experiment", undefined, { kind: "done", id: 1, outcome: { kind: "seed" } })).toBe(false);
+  expect(isAnswer("experiment", "run", raw({ kind: "seed" }))).toBe(false);
   expect(isAnswer("shard", undefined, { wantsAttachment: "data.csv@0" })).toBe(false);
   expect(isStatus({ kind: "loaded", scenario: "a?b" })).toBe(false);
+});
+
+it("progress needs an open call that reports it, and cannot ride on an answer", () => {
+  const progress = { share: 0.5, events: 10 };
+  expect(isAnswer("experiment", "run", { progress })).toBe(true);
+  expect(isAnswer("experiment", undefined, { progress })).toBe(false);
+  expect(isAnswer("simulation", "ping", { progress })).toBe(false);
+  expect(isAnswer("lab", "check", { progress })).toBe(false);
+  expect(isAnswer("experiment", "run", { progress: { ...progress, share: "half" } })).toBe(false);
+  expect(isAnswer("experiment", "run", { progress: { ...progress, file: new Blob([]) } })).toBe(false);
+  expect(isAnswer("experiment", "run", { ...raw(null), progress })).toBe(false);
+});
+
+it.each([
+  ["experiment", "run"],
+  ["lab", "describe"],
+  ["lab", "check"],
+  ["diagnosis", "diagnose"],
+] as const)("the %s sandbox cannot answer %s with a port or another shape", (role, method) => {
+  expect(isAnswer(role, method, { id: "1", type: "RAW", value: { ok: false, error: "no" } })).toBe(true);
+  expect(isAnswer(role, method, { id: "1", type: "HANDLER", name: "proxy", value: {} })).toBe(false);
+  for (const value of [null, {}]) expect(isAnswer(role, method, raw(value))).toBe(false);
 });
 
 it("a download has the name and type of one of our formats", () => {

@@ -5,10 +5,11 @@
 
 import * as v from "valibot";
 import { ALL_FORMATS } from "../../catalog/export-formats.ts";
-import { LAB_ANSWER } from "../../teaching/labs/host/lab-protocol.ts";
-import { DIAGNOSIS_ANSWER } from "../diagnosis/protocol.ts";
+import { LAB_INFO, LAB_PROGRESS, LAB_RESULT } from "../../teaching/labs/host/lab-protocol.ts";
+import { DIAGNOSIS, DIAGNOSIS_PROGRESS } from "../diagnosis/protocol.ts";
 import { applyPatch, type Patch } from "../diff.ts";
 import type { PortMessage } from "../protocol.ts";
+import { isProgress } from "../remote-worker.ts";
 import type { SandboxRole, SandboxStatus } from "./protocol.ts";
 
 const DEPTH_MAX = 100;
@@ -72,6 +73,26 @@ const progress = { atUs: number, content: divergence, course: divergence };
 const curve = v.array(v.tuple([number, number]));
 const curves = v.object({ telemetry: v.object({}), variables: v.object({}) });
 
+const outcome = { seed: time, events: time, violation };
+const experimentOutcome = v.variant("kind", [
+  v.object({
+    ...outcome,
+    kind: v.literal("trial"),
+    reachedUs: time,
+    hash: text,
+    figures: v.record(text, v.nullish(number)),
+  }),
+  v.object({
+    ...outcome,
+    kind: v.literal("seed"),
+    parameters,
+    faults: inputs,
+    idle: v.array(v.object({ id: text, reason: text })),
+    inputs,
+    before: v.nullable(v.object({ atUs: number, hash: text })),
+  }),
+]);
+
 /** By method. All others answer with null. */
 const RESULTS: Readonly<Record<string, v.GenericSchema>> = {
   hello: v.object({ protocolVersion: number, engineVersion: text }),
@@ -96,6 +117,17 @@ const RESULTS: Readonly<Record<string, v.GenericSchema>> = {
     assigns: v.nullable(v.object({})),
     run: v.optional(v.lazy(() => SHELL_VIEWS.get("run") ?? v.never())),
   }),
+  run: experimentOutcome,
+  describe: LAB_INFO,
+  check: LAB_RESULT,
+  diagnose: DIAGNOSIS,
+};
+
+/** By method. All others report no progress. */
+const PROGRESS: Readonly<Record<string, v.GenericSchema>> = {
+  run: v.object({ share: number, events: number, text: v.optional(text) }),
+  check: LAB_PROGRESS,
+  diagnose: DIAGNOSIS_PROGRESS,
 };
 
 /** Comlink's envelope. Its other handler, "proxy", would hand the page a port. */
@@ -113,34 +145,6 @@ function comlinkAnswer(result: v.GenericSchema): v.GenericSchema {
     }),
   ]);
 }
-
-const outcome = { seed: time, events: time, violation };
-const EXPERIMENT_ANSWER = v.variant("kind", [
-  v.object({ kind: v.literal("progress"), id: number, share: number, events: number }),
-  v.object({ kind: v.literal("failed"), id: number, error: text }),
-  v.object({
-    kind: v.literal("done"),
-    id: number,
-    outcome: v.variant("kind", [
-      v.object({
-        ...outcome,
-        kind: v.literal("trial"),
-        reachedUs: time,
-        hash: text,
-        figures: v.record(text, v.nullish(number)),
-      }),
-      v.object({
-        ...outcome,
-        kind: v.literal("seed"),
-        parameters,
-        faults: inputs,
-        idle: v.array(v.object({ id: text, reason: text })),
-        inputs,
-        before: v.nullable(v.object({ atUs: number, hash: text })),
-      }),
-    ]),
-  }),
-]);
 
 const SHARD_ANSWER = v.variant("kind", [
   v.object({ kind: v.literal("opened") }),
@@ -239,14 +243,13 @@ export function isStatus(data: unknown): data is SandboxStatus {
   return v.is(STATUS, data);
 }
 
-/** `method` is that of the Comlink call which this message claims to answer, if there was one. */
+/** `method` is that of the Comlink call which this message claims to answer or report on, if there was one. */
 export function isAnswer(role: SandboxRole, method: string | undefined, data: unknown): boolean {
   if (!isPlainData(data)) return false;
-  if (role === "experiment") return v.is(EXPERIMENT_ANSWER, data);
-  if (role === "lab") return v.is(LAB_ANSWER, data);
-  if (role === "diagnosis") return v.is(DIAGNOSIS_ANSWER, data);
   if (role === "shard") return v.is(SHARD_ANSWER, data);
-  return method !== undefined && v.is(comlinkAnswer(RESULTS[method] ?? v.null()), data);
+  if (method === undefined) return false;
+  if (isProgress(data)) return v.is(v.strictObject({ progress: PROGRESS[method] ?? v.never() }), data);
+  return v.is(comlinkAnswer(RESULTS[method] ?? v.null()), data);
 }
 
 /** Frames are patches, so the check follows the shell's views and looks at each result. */

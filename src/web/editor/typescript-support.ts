@@ -5,7 +5,8 @@ import { javascript } from "@codemirror/lang-javascript";
 import { linter } from "@codemirror/lint";
 import type { Extension } from "@codemirror/state";
 import { hoverTooltip } from "@codemirror/view";
-import { type Remote, wrap } from "comlink";
+import type { Remote } from "comlink";
+import { connect, type RemoteWorker, threadOf } from "../../host/remote-worker.ts";
 import type { TypeService } from "./type-service.ts";
 
 const LINT_DELAY_MS = 400;
@@ -18,28 +19,24 @@ const ICONS: Readonly<Record<string, string>> = {
   alias: "variable",
 };
 
-let started: { readonly service: Remote<TypeService>; readonly failure: Promise<undefined> } | undefined;
+let service: RemoteWorker<TypeService> | undefined;
 
-/** Undefined if the service cannot be loaded. The next question tries again. */
-function ask<T>(question: (service: Remote<TypeService>) => Promise<T>): Promise<T | undefined> {
-  if (started === undefined) {
-    const worker = new Worker(new URL("./type-service.worker.ts", import.meta.url), { type: "module" });
-    const failure = new Promise<undefined>((resolve) => {
-      worker.onerror = () => {
-        started = undefined;
-        resolve(undefined);
-      };
-    });
-    started = { service: wrap<TypeService>(worker), failure };
+/** Undefined if the service cannot be loaded or fails. The next question tries again. */
+function ask<T>(question: (api: Remote<TypeService>) => Promise<T>): Promise<T | undefined> {
+  if (service === undefined || service.hasDied()) {
+    void service?.end();
+    service = connect(
+      threadOf(new Worker(new URL("./type-service.worker.ts", import.meta.url), { type: "module" })),
+    );
   }
-  return Promise.race([question(started.service), started.failure]);
+  return service.call(question).catch(() => undefined);
 }
 
 async function complete(context: CompletionContext): Promise<CompletionResult | null> {
   const word = context.matchBefore(/[\w$]*/);
   if (word === null || (word.text === "" && !context.explicit && context.matchBefore(/\./) === null))
     return null;
-  const found = await ask((service) => service.completions(context.state.doc.toString(), context.pos));
+  const found = await ask((api) => api.completions(context.state.doc.toString(), context.pos));
   // TypeScript ranks local names and members from "10" and globals from "15".
   const options = (found ?? []).map(({ label, kind, rank }) => ({
     label,
@@ -56,14 +53,14 @@ export function typescriptSupport(onChecked: (errors: number | undefined) => voi
     autocompletion({ override: [complete] }),
     linter(
       async ({ state }) => {
-        const problems = await ask((service) => service.problems(state.doc.toString()));
+        const problems = await ask((api) => api.problems(state.doc.toString()));
         onChecked(problems?.length);
         return (problems ?? []).map((problem) => ({ ...problem, severity: "error" as const }));
       },
       { delay: LINT_DELAY_MS },
     ),
     hoverTooltip(async ({ state }, at) => {
-      const info = await ask((service) => service.describe(state.doc.toString(), at));
+      const info = await ask((api) => api.describe(state.doc.toString(), at));
       if (info === undefined) return null;
       const dom = Object.assign(document.createElement("div"), {
         className: "editor-help",

@@ -1,17 +1,16 @@
 import { beforeEach, expect, it, vi } from "vitest";
+import { fakeWorker } from "../../dev/testkit/fake-worker.ts";
 import { createJobBatch } from "./job-batch.ts";
 
 const workers = [];
 
 function startWorker() {
-  const worker = { isEnded: false, id: 0, hear: undefined };
+  const worker = { isEnded: false, resolve: undefined };
   workers.push(worker);
-  return {
-    post: ({ id }) => Object.assign(worker, { id }),
-    listen: (hear) => Object.assign(worker, { hear }),
-    onDeath() {},
-    end: () => Object.assign(worker, { isEnded: true }),
-  };
+  return fakeWorker(
+    ({ resolve }) => Object.assign(worker, { resolve }),
+    () => Object.assign(worker, { isEnded: true }),
+  );
 }
 
 beforeEach(() => {
@@ -21,13 +20,13 @@ beforeEach(() => {
 });
 
 const jobs = (...keys: string[]) => keys.map((key) => ({ key, title: `Job ${key}`, order: {} }));
-const finish = ({ id, hear }, result) => hear({ kind: "done", id, outcome: { result } });
+const finish = ({ resolve }, result) => resolve({ ok: true, value: { result } });
 
 it("keeps the results of the other jobs when one fails, and then ends its workers", async () => {
   const { store, start } = createJobBatch(startWorker);
   const done = start(jobs("a", "b"));
   expect(store.getState().isRunning).toBe(true);
-  workers[0].hear({ kind: "failed", id: workers[0].id, error: "no such run" });
+  workers[0].resolve({ ok: false, error: "no such run" });
   finish(workers[1], 2);
   await done;
   expect(store.getState()).toEqual({

@@ -7,7 +7,7 @@ import type { Parameters } from "../../../engine/world/scenario.ts";
 import {
   createExperimentPool,
   type ExperimentPool,
-  type ExperimentWorker,
+  type StartExperimentWorker,
 } from "../../../host/experiment-pool.ts";
 import { measureSeeds, searchSeeds } from "../../../host/experiments.ts";
 import { measurePairs, undisturbed } from "../measuring/pairs.ts";
@@ -56,7 +56,7 @@ export interface PoolSpeed {
 }
 
 export async function measurePool(
-  start: () => ExperimentWorker,
+  start: StartExperimentWorker,
   watch: Watch,
   plan: PoolPlan,
 ): Promise<PoolSpeed> {

@@ -7,7 +7,7 @@ import type { SeededBug } from "../../../analysis/seeded-bug.ts";
 import {
   createExperimentPool,
   type ExperimentPool,
-  type ExperimentWorker,
+  type StartExperimentWorker,
 } from "../../../host/experiment-pool.ts";
 import { searchSeeds, shrinkFound } from "../../../host/experiments.ts";
 
@@ -30,7 +30,7 @@ export const INPUTS_MAX = 10;
 const STORIES_MAX = 4;
 
 export async function shrinkSeededBugs(
-  start: () => ExperimentWorker,
+  start: StartExperimentWorker,
   workers: number,
   seededBug: SeededBug,
 ): Promise<ShrunkBug> {

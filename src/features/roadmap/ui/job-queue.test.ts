@@ -1,7 +1,7 @@
 // The order in which the page's jobs reach the workers, and when the workers stop.
 
 import { expect, test, vi } from "vitest";
-import type { ExperimentAnswer } from "../../../host/experiment-host.ts";
+import { fakeWorker } from "../../../dev/testkit/fake-worker.ts";
 import type { ExperimentWorker } from "../../../host/experiment-pool.ts";
 import { createJobQueue, type WantedJob } from "./job-queue.ts";
 
@@ -9,26 +9,17 @@ import { createJobQueue, type WantedJob } from "./job-queue.ts";
 const busy = new Map<unknown, (error?: string) => void>();
 
 function startWorker(): ExperimentWorker {
-  let hear: (answer: ExperimentAnswer) => void;
   let job: unknown;
-  return {
-    post({ id, order }) {
-      job = "job" in order && order.job;
+  return fakeWorker(
+    ({ job: order, resolve }) => {
+      job = order.job;
       busy.set(job, (error) => {
         busy.delete(job);
-        hear(
-          error
-            ? { kind: "failed", id, error }
-            : { kind: "done", id, outcome: { kind: "job", result: job, ms: 0 } },
-        );
+        resolve(error ? { ok: false, error } : { ok: true, value: { kind: "job", result: job, ms: 0 } });
       });
     },
-    listen(listener) {
-      hear = listener;
-    },
-    onDeath() {},
-    end: () => void busy.delete(job),
-  };
+    () => busy.delete(job),
+  );
 }
 
 const JOBS = [..."abcr"].map(

@@ -9,7 +9,7 @@
 
 import { createStore, type StoreApi } from "zustand/vanilla";
 import type { JobOrder, JobOutcome } from "../../../analysis/experiments/order.ts";
-import { createExperimentPool, type ExperimentWorker } from "../../../host/experiment-pool.ts";
+import { createExperimentPool, type StartExperimentWorker } from "../../../host/experiment-pool.ts";
 import type { Readings } from "../criteria/criterion.ts";
 import type { Recording } from "../replay/recording.ts";
 
@@ -37,7 +37,7 @@ interface JobQueue {
 /** A pair of recordings is short, and the user waits for it. */
 const RECORDINGS_MAX = 2;
 
-export function createJobQueue(startWorker: () => ExperimentWorker, processors: number): JobQueue {
+export function createJobQueue(startWorker: StartExperimentWorker, processors: number): JobQueue {
   const experimentsMax = Math.min(4, Math.max(1, processors - 2));
   const pool = createExperimentPool(startWorker, Math.max(experimentsMax, RECORDINGS_MAX));
   const store = createStore<Results>(() => ({ recordings: {}, readings: {}, problems: {} }));

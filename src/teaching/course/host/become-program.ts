@@ -1,15 +1,12 @@
-/** Turns a worker into one that runs a chapter's Elixir: it gets the code, and answers with the result. */
+/** Turns a worker into one that runs a chapter's Elixir. A program that prints too much reports its result so far as progress. */
 
+import { expose } from "comlink";
+import { progressReporter } from "../../../host/remote-worker.ts";
 import { type ProgramResult, runProgram } from "./run-program.ts";
 
-/** `isSpent`: the worker may still be running the program, and cannot take another. */
-export type ProgramAnswer = ProgramResult & { readonly isSpent?: true };
-
-const answer = (result: ProgramAnswer): void => self.postMessage(result);
+export type RunProgram = (code: string) => Promise<ProgramResult>;
 
 export function begin(): void {
-  self.onmessage = ({ data }: MessageEvent<string>) =>
-    runProgram(data, (result) => answer({ ...result, isSpent: true })).then(answer, (error: unknown) =>
-      answer({ output: `The program could not be run: ${String(error)}`, isOk: false, isSpent: true }),
-    );
+  const run: RunProgram = (code) => runProgram(code, progressReporter(self));
+  expose(run);
 }

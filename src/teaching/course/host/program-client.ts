@@ -1,37 +1,45 @@
 /** The page's side of running a chapter's Elixir. The worker fetches the compiler on first use, and is kept for the next program. */
 
 import { keepParts } from "../../../host/keep-offline.ts";
+import { connect, type RemoteWorker, threadOf } from "../../../host/remote-worker.ts";
 import { startPlainWorker } from "../../../host/start-role-worker.ts";
-import type { ProgramAnswer } from "./become-program.ts";
+import type { RunProgram } from "./become-program.ts";
 import type { ProgramResult } from "./run-program.ts";
 
 const NOT_LOADED = "Elixir could not be loaded. It needs the network on first use, and then works offline.";
 
-let idle: Worker | undefined;
+let idle: RemoteWorker<RunProgram, ProgramResult> | undefined;
 
 /** It never rejects, and answers at once when `signal` is aborted. */
 export async function runInWorker(code: string, signal: AbortSignal): Promise<ProgramResult> {
-  const worker = idle ?? startPlainWorker("program");
+  const worker = idle ?? connect<RunProgram, ProgramResult>(threadOf(startPlainWorker("program")));
   idle = undefined;
-  const { isSpent, ...result } = await new Promise<ProgramAnswer>((resolve) => {
-    const fail = (output: string): void => resolve({ output, isOk: false, isSpent: true });
-    worker.onmessage = ({ data }: MessageEvent<ProgramAnswer>) => {
+  // A worker whose program has not returned cannot take another.
+  let hasReturned = false;
+  const result = await new Promise<ProgramResult>((resolve) => {
+    const fail = (output: string): void => resolve({ output, isOk: false });
+    const answer = (given: ProgramResult): void => {
       keepParts("elixir");
-      resolve(data);
-    };
-    worker.onerror = (event) => {
-      event.preventDefault();
-      fail(NOT_LOADED);
+      resolve(given);
     };
     signal.addEventListener("abort", () => fail("Stopped."));
-    worker.postMessage(code);
+    worker
+      .call((run) => run(code), answer)
+      .then(
+        (given) => {
+          hasReturned = true;
+          answer(given);
+        },
+        (error: unknown) =>
+          fail(worker.hasDied() ? NOT_LOADED : `The program could not be run: ${String(error)}`),
+      );
   });
-  if (isSpent || idle !== undefined) worker.terminate();
-  else idle = worker;
+  if (hasReturned && idle === undefined) idle = worker;
+  else void worker.end();
   return result;
 }
 
 export function releaseWorker(): void {
-  idle?.terminate();
+  void idle?.end();
   idle = undefined;
 }

@@ -1,14 +1,14 @@
 /** What the page and a sandbox of the role "lab" say to each other. The sandbox answers one request. */
 
 import * as v from "valibot";
-import type { LabInfo, LabProgress, LabResult } from "../model/results.ts";
+import type { Reply } from "../../../host/protocol.ts";
+import type { LabInfo, LabResult } from "../model/results.ts";
 
-export type LabRequest = { readonly kind: "describe" } | { readonly kind: "check"; readonly seed: number };
-
-export type LabAnswer =
-  | { readonly kind: "described"; readonly info: LabInfo }
-  | { readonly kind: "progress"; readonly progress: LabProgress }
-  | { readonly kind: "checked"; readonly result: LabResult };
+export interface LabApi {
+  describe(): Reply<LabInfo>;
+  /** It reports each `LabProgress`. */
+  check(seed: number): Reply<LabResult>;
+}
 
 const text = v.string();
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
@@ -46,29 +46,28 @@ const stages = v.array(
   }),
 );
 
-const result = v.object({ lab: id, seed: count, score: v.number(), stages });
+export const LAB_RESULT = v.object({ lab: id, seed: count, score: v.number(), stages });
 
-export const LAB_ANSWER = v.variant("kind", [
-  v.object({
-    kind: v.literal("described"),
-    info: v.object({
-      id,
-      title: text,
-      summary: text,
-      task: text,
-      hints: v.array(text),
-      starters: v.object({ typescript: v.optional(text), elixir: v.optional(text) }),
-      checks: v.array(v.object({ id: text, kind, title: text })),
-      stages: v.array(v.object(stage)),
-    }),
-  }),
-  v.object({
-    kind: v.literal("progress"),
-    progress: v.object({ done: count, total: count, stage: text, phase: text, seedsPassed: count, stages }),
-  }),
-  v.object({ kind: v.literal("checked"), result }),
-]);
+export const LAB_INFO = v.object({
+  id,
+  title: text,
+  summary: text,
+  task: text,
+  hints: v.array(text),
+  starters: v.object({ typescript: v.optional(text), elixir: v.optional(text) }),
+  checks: v.array(v.object({ id: text, kind, title: text })),
+  stages: v.array(v.object(stage)),
+});
+
+export const LAB_PROGRESS = v.object({
+  done: count,
+  total: count,
+  stage: text,
+  phase: text,
+  seedsPassed: count,
+  stages,
+});
 
 export function isLabResult(data: unknown): data is LabResult {
-  return v.is(result, data);
+  return v.is(LAB_RESULT, data);
 }

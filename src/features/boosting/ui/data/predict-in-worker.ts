@@ -1,6 +1,5 @@
 /** The page's side of reading a model file and of predicting. Each request has a worker of its own, so that it can be cancelled. */
 
-import { proxy } from "comlink";
 import type { Result } from "../../../../engine/base/index.ts";
 import type { WorkbookFacts } from "../../../../host/attachments/table-file.ts";
 import { connectWorker, READER } from "../../../../host/connect-worker.ts";
@@ -25,33 +24,20 @@ export interface WorkerRequest {
   readonly sheet?: string | undefined;
 }
 
-export type Predict = (
-  request: WorkerRequest,
-  onProgress: (share: number) => void,
-) => Promise<Result<unknown>>;
+export type Predict = (request: WorkerRequest) => Promise<Result<unknown>>;
 
 /** It never rejects. After an abort it never settles. */
-function ask<T>(
+async function ask<T>(
   request: WorkerRequest,
   signal: AbortSignal,
   onProgress?: (share: number) => void,
 ): Promise<Result<T>> {
   const worker = new Worker(new URL("./predict.worker.ts", import.meta.url), { type: "module" });
-  let isOver = false;
-  const end = (): void => {
-    isOver = true;
-    worker.terminate();
-  };
+  const { call, end } = connectWorker<Predict, number>(worker, READER);
   signal.addEventListener("abort", end);
-  // Progress has a port of its own, so it may arrive after the result.
-  const report = proxy((share: number) => (isOver ? undefined : onProgress?.(share)));
-  const call = connectWorker<Predict>(worker, READER);
-  return new Promise((resolve) => {
-    void call<unknown>((predict) => predict(request, report)).then((result) => {
-      if (!isOver) resolve(result as Result<T>);
-      end();
-    });
-  });
+  const result = await call<unknown>((predict) => predict(request), onProgress);
+  end();
+  return result as Result<T>;
 }
 
 export function checkModel(model: Blob, signal: AbortSignal): Promise<Result<ModelFacts>> {

@@ -3,6 +3,7 @@
 import { expose } from "comlink";
 import { ATTACHMENT_BYTES_MAX, err, ok, type Result } from "../../../../engine/base/index.ts";
 import { isWorkbook, SIGNATURE_BYTES, tableTextOf } from "../../../../host/attachments/table-file.ts";
+import { progressReporter } from "../../../../host/remote-worker.ts";
 import type { NewFileOptions } from "../../../../platform/mabeam/tables/index.ts";
 import { MODEL_BYTES_MAX, type ModelFile } from "../../model-file/model-file.ts";
 import { forWorkbook, predictCsv } from "../../model-file/predict-csv.ts";
@@ -11,8 +12,7 @@ import type { ModelFacts, Predict, Predictions, WorkerRequest } from "./predict-
 
 const CHUNK_BYTES = 1 << 20;
 
-/** A worker serves one request. */
-let report: (share: number) => void = () => undefined;
+const report: (share: number) => void = progressReporter(self);
 
 function factsOf({ schema, model, training }: ModelFile): ModelFacts {
   return { kind: model.kind, target: schema.target, training };
@@ -71,9 +71,4 @@ async function answer({ model, table, sheet }: WorkerRequest): Promise<Result<Mo
   return isWorkbook(head) ? predictSheet(file.value, table, sheet) : predict(file.value, table);
 }
 
-const serve: Predict = (request, onProgress) => {
-  report = onProgress;
-  return answer(request);
-};
-
-expose(serve);
+expose(answer satisfies Predict);

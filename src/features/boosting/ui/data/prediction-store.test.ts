@@ -1,6 +1,7 @@
 import { expose } from "comlink";
 import { afterEach, expect, test, vi } from "vitest";
 import { err, ok } from "../../../../engine/base/index.ts";
+import { progressReporter } from "../../../../host/remote-worker.ts";
 import type { WorkerRequest } from "./predict-in-worker.ts";
 import { openModel, openTable, usePrediction } from "./prediction-store.ts";
 
@@ -12,8 +13,8 @@ afterEach(() => {
 /** Refuses an empty file, and answers any other with its size. */
 function FakeWorker(): MessagePort {
   const { port1, port2 } = new MessageChannel();
-  const predict = ({ model, table = model }: WorkerRequest, onProgress: (share: number) => void) => {
-    onProgress(1);
+  const predict = ({ model, table = model }: WorkerRequest) => {
+    progressReporter(port2)(1);
     return table.size === 0 ? err("it is empty") : ok({ rows: table.size });
   };
   expose(predict, port2);

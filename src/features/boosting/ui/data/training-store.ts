@@ -9,8 +9,9 @@ import type { JobOutcome, RunOrder } from "../../../../analysis/experiments/orde
 import type { Result } from "../../../../engine/base/index.ts";
 import { fileNameOf } from "../../../../engine/world/attachments.ts";
 import type { Parameters } from "../../../../engine/world/scenario.ts";
-import { CANCELLED, createExperimentPool } from "../../../../host/experiment-pool.ts";
+import { createExperimentPool } from "../../../../host/experiment-pool.ts";
 import { startExperimentWorker } from "../../../../host/start-experiment-worker.ts";
+import { CANCELLED } from "../../../../host/worker-pool.ts";
 import type { PlatformParameters } from "../../../../platform/cluster/index.ts";
 import { DEFAULT_SEED } from "../../../../web/state/session-address.ts";
 import type { Trained } from "../../jobs.ts";

@@ -1,0 +1,18 @@
+/** Diagnoses a project for the page: its progress, and then its result or what went wrong. */
+
+import type { Progress } from "../../elixir/diagnosis/report.ts";
+import { err, ok } from "../../engine/base/index.ts";
+import type { DiagnosisApi } from "../../host/diagnosis/protocol.ts";
+import type { UserCode } from "../../host/user-code.ts";
+import { diagnoseProject } from "./diagnose.ts";
+import { withElixir } from "./load-elixir.ts";
+
+export function createDiagnosisHost(code: UserCode, onProgress: (step: Progress) => void): DiagnosisApi {
+  const { fileName } = code;
+  return {
+    diagnose: (seed) =>
+      withElixir(code, (elixir, files) =>
+        diagnoseProject(elixir, files, { fileName, seed, onProgress }),
+      ).then(ok, (error: unknown) => err(error instanceof Error ? error.message : String(error))),
+  };
+}
