@@ -48,10 +48,13 @@ test("a limit without a number, and a tag that is not last, are refused", () => 
 
 test("a text takes a number from its constant, and a name that is none is refused", () => {
   const sectionWith = (text: string) => {
-    const constants = "const WAIT_MS = 5_000;\nconst DATA_BYTES = { page: 2_000_000 };";
-    return sectionsIn({ "a.ts": `/** ${text} @difference Files */\n${constants}` }, "elixir-differences");
+    const files = {
+      "a.ts": `/** ${text} @difference Files */\nconst WAIT_MS = 5_000;`,
+      "b.ts": "const DATA_BYTES = { page: 2_000_000 };",
+    };
+    return sectionsIn(files, "elixir-differences");
   };
-  expect(sectionWith("{@value DATA_BYTES.page} in {@value WAIT_MS}.")).toEqual({ Files: "- 2 MB in 5 s." });
+  expect(sectionWith("{@value b.ts#DATA_BYTES.page} in {@value WAIT_MS}.").Files).toBe("- 2 MB in 5 s.");
   expect(() => sectionWith("{@value RENAMED_MS}")).toThrow("numeric constant");
 });
 

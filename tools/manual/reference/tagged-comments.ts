@@ -1,6 +1,6 @@
 // The comments in src/ that end with a tag, which puts them on a page of the reference. See ../README.md.
 import { readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import {
   commentText,
   declarationAfter,
@@ -29,6 +29,7 @@ const PAGE_OF_TAG: Readonly<Record<string, string>> = {
 };
 const TAG = /(?:^|\s)@(?:(limit|format|difference)|reference ([\w-]+)) (.+)$/;
 const ANY_TAG = /@(limit|format|difference|reference) /;
+const VALUE = /\{@value (?:(\S+)#)?(\w+)(?:\.(\w+))?\}/g;
 const DOC_COMMENT = /(?<=^[ \t]*)\/\*\*.*?\*\//gms;
 const ELIXIR_COMMENT = /(?:^[ \t]*#.*\n)*?[ \t]*# @(?:limit|format|difference|reference) .*/gm;
 
@@ -56,10 +57,10 @@ function commentsIn(file: string): TaggedComment[] {
   });
 }
 
-/** Replaces `{@value NAME}` and `{@value NAME.member}` with a constant that the file declares or imports. */
+/** Replaces each `{@value NAME}`, `{@value NAME.member}` or `{@value other.ts#NAME}` with that constant's value. */
 function withValues(text: string, file: string): string {
-  return text.replace(/\{@value (\w+)(?:\.(\w+))?\}/g, (tag, name: string, member?: string) => {
-    const whole = declarationIn(sourceFile(file), name);
+  return text.replace(VALUE, (tag, path: string | undefined, name: string, member: string | undefined) => {
+    const whole = declarationIn(sourceFile(path ? join(dirname(file), path) : file), name);
     const value = numberOf(member ? membersOf(whole).find((one) => one.name?.getText() === member) : whole);
     if (Number.isNaN(value)) throw new Error(`${file}: ${tag} is not a numeric constant`);
     return quantity(value, `${name}_${member ?? ""}`);
