@@ -203,11 +203,11 @@ describe("the codebase", () => {
     );
   });
 
-  it("has a README in each top-level folder", () => {
+  it("has a README in each top-level folder, to which the architecture page links", () => {
     const folders = readdirSync("src", { withFileTypes: true }).filter((entry) => entry.isDirectory());
-    expect(folders.map(({ name }) => name).filter((name) => !existsSync(`src/${name}/README.md`))).toEqual(
-      [],
-    );
+    const readmes = folders.map(({ name }) => `src/${name}/README.md`);
+    const page = readFileSync("docs/ARCHITECTURE.md", "utf8");
+    expect(readmes.filter((path) => !existsSync(path) || !page.includes(`(../${path})`))).toEqual([]);
   });
 });
 
