@@ -1,14 +1,20 @@
 /** Runs a program in a process of its own, and stops it when it takes too much time, memory or output. */
 
 /**
- * Confinement
- * - Time: the process is killed at its timeout, or earlier when one run hangs. Outside Windows the kernel also limits its
- *   processor time, in case this process is killed first.
- * - Memory: resident memory is sampled every 25 ms on Linux and every 250 ms elsewhere. Linux also refuses allocations
- *   from 768 MB above the limit.
- * - Node's permission model denies files, programs, threads and addons, so the solution arrives on standard input.
- * - The network is blocked inside Node (`lock-down.ts`), and by an empty namespace where `unshare --user --net` works.
- * - The caller validates the output, of at most 16 MB, and computes the score itself.
+ * `mabeam lab check` and `grade` run each solution in a new Node process. The guide says
+ * [what is not confined](docs/grading.md#what-is-not-confined).
+ *
+ * | what | how |
+ * |---|---|
+ * | time | The process is killed at `--timeout`, or earlier when one run hangs. Node's start does not count. Outside Windows the kernel also limits its processor time, in case the command itself is killed. |
+ * | memory | The process is killed when its resident memory passes `--memory`. That is sampled every 25 ms on Linux and every 250 ms elsewhere. Linux also refuses allocations from {@value command.ts#RESERVED_MB} above the limit. |
+ * | files, programs, threads, addons | Node's permission model denies them. The process can read only the program's own files, and the solution arrives on standard input. |
+ * | environment | It is empty, apart from the system variables that Windows always passes. |
+ * | network, inside Node | Before the solution loads, `process`, `fetch` and Node's other globals are removed, `import()` cannot load a module, and the built-in objects are frozen. |
+ * | network, in the kernel | On Linux, the process gets an empty network namespace if `unshare --user --net` works without privileges. `grade` says when it does not, and records it. |
+ * | output | It may have {@value OUTPUT_MB_MAX}. The command validates it, computes the score from the lab's points, and attaches its own copies of the files to journals. |
+ *
+ * @reference cli Confinement of solutions
  */
 
 import { spawn } from "node:child_process";

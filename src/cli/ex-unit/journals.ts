@@ -9,6 +9,11 @@ import type { UserCode } from "../../host/user-code.ts";
 import { failingRun } from "./failing-run.ts";
 import type { Failure } from "./report.ts";
 
+/**
+ * Operations in a failure's interleaving, which are the last ones. Its journal shows more, on the Events page.
+ *
+ * @limit Elixir
+ */
 const OPERATIONS_SHOWN = 30;
 /**
  * Size of all journals of one `mabeam test`, each of which holds the project. Further failures have no journal or

@@ -1,7 +1,7 @@
 /** The processes, names and tables that outlive a test. */
 
 /**
- * **`leak`** covers the processes, names and ETS tables that are still there 1 s after a test and its `on_exit`, named
+ * **`leak`** covers the processes, names and ETS tables that are still there {@value GRACE_US} after a test and its `on_exit`, named
  * children that it added to the application's tree, and names that it gave to the application's processes. What a failing
  * test leaves is not reported, nor are children without a name in the application's tree.
  *

@@ -6,9 +6,9 @@
  *
  * | server | evidence |
  * |---|---|
- * | blocks inside a handler | a tenth of its calls (at least 3) queue for 5 ms, or 50 messages pile up |
- * | is shared, and calls another process inside a handler | 50 callers queue |
- * | is shared, and 90% of at least 100 calls are reads | 10 calls queue |
+ * | blocks inside a handler | a tenth of its calls (at least {@value DELAYED_MIN}) queue for {@value DELAY_US}, or {@value BACKLOG_MIN} messages pile up |
+ * | is shared, and calls another process inside a handler | {@value BACKLOG_MIN} callers queue |
+ * | is shared, and 90% of at least {@value READ_CALLS_MIN} calls are reads | {@value READ_QUEUE_MIN} calls queue |
  * | has a fixed name, and its `handle_call/3` sleeps, receives, awaits a task, or makes an HTTP, RPC or shell call | read from the source, unless the workload ran that line |
  *
  * @format Diagnosis

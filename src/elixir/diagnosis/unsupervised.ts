@@ -4,8 +4,8 @@
  * **`unsupervised`** is a process that is no supervisor's child and that nothing links to or monitors. So is one whose
  * linked starter has exited, or traps exits and has no clause for them, and one that `start/2` links beside the tree. It
  * is killed in a copy of the run, which shows who noticed, what else crashed, whether the application stopped, and whether
- * it came back within 5 s. Unlinked starts that never ran, and calls such as `:timer.apply_after/4`, are read from the
- * source.
+ * it came back within {@value kill-branch.ts#FOLLOW_US}. Unlinked starts that never ran, and calls such as
+ * `:timer.apply_after/4`, are read from the source.
  *
  * An awaited task, a linked or monitored helper, and what a test or a dependency starts are not reported. Nor is a `start`
  * beside `start_link` that only tests and users call.

@@ -12,8 +12,8 @@ import { METER } from "../terms/meter.ts";
 export const DEADLOCK = "** (deadlock) the test waits for a message that no process will send\n";
 
 /**
- * Steps of one run of a test, unless `--budget` is given. A step is an event, 4 shared operations, 50 function calls or
- * map entries, 10 list cells, or about 200 bytes.
+ * Steps of one run of a test, unless `--budget` is given. A step is an event, {@value OPERATIONS_PER_STEP} shared
+ * operations, {@value WORK_PER_STEP} function calls or map entries, 10 list cells, or about 200 bytes.
  *
  * @limit Elixir
  */

@@ -7,7 +7,8 @@
 
 /**
  * Under `mabeam test`, the application starts once for each seed, and each test runs alone on a copy of that node. The
- * node has 8 schedulers, and the dashboard calls it n1.
+ * node has {@value TEST_NODE.schedulers} schedulers, and the dashboard calls it n1. A test that makes no shared operation,
+ * draws no random number and does not read ExUnit's seed runs only once.
  *
  * @difference ExUnit
  */

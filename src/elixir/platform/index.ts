@@ -1,4 +1,4 @@
-/** Entry point of `elixir-platform`: the console, with the platform's API under its original Elixir names. */
+/** Entry point of `elixir/platform`: the console, with the platform's API under its original Elixir names. */
 
 /**
  * The [console](docs/console.md#the-platforms-api) has these functions on the platform; in other scenarios they raise. A
@@ -11,9 +11,9 @@
  * | a call to `:config_server` | It takes `:get_all`, `{:get, path}` and `{:update, path, value}`. A path is a list of atoms or a dotted string. |
  * | `Foundation.Config.get/0,1` | `{:ok, value}`, from the server or else the cache |
  * | `get_cached_config/0` | `{:ok, settings}`. While the server is down they come from this node's cache, until `config.cache_ttl_ms` has passed. |
- * | `MABEAM.Events.emit_agent_event/3` | `:ok`. The event is on the Events page and in the event store. While the store is down, the node keeps the newest 256. |
- * | `MABEAM.Events.query_agent_history/1` | `{:ok, events}`, the agent's newest 100 in this node's store |
- * | `MABEAM.Coordination.propose_variable_change/2,3` | `{:ok, consensus}` for a decided vote, also a rejection. It waits for at most `timeout:` ms, by default 30,000. |
+ * | `MABEAM.Events.emit_agent_event/3` | `:ok`. The event is on the Events page and in the event store. While the store is down, the node keeps the newest {@value events.ts#EVENTS_BUFFERED}. |
+ * | `MABEAM.Events.query_agent_history/1` | `{:ok, events}`, the agent's newest {@value ../../platform/foundation/event-store/query.ts#PAGE} in this node's store |
+ * | `MABEAM.Coordination.propose_variable_change/2,3` | `{:ok, consensus}` for a decided vote, also a rejection. It waits for at most `timeout:` ms, or by default {@value variables.ts#DECISION_TIMEOUT_US}. |
  * | `MABEAM.Coordination.get_variable/1`, `list_variables/0`, `list_agents/0` | `{:ok, value}`, a map and a list, as this node knows them |
  *
  * @format Platform API in Elixir

@@ -4,6 +4,7 @@
  * In `mix.exs`, these have their effect: `app`, `version`, `elixirc_paths`, `config_path`, `apps_path`, `deps`,
  * `deps_path` (if it is written out), `test_paths`, `test_pattern`, `test_load_filters` and `application/0`. Aliases are
  * ignored, and a compiler of your own is named and not run. Your Mix tasks compile, and `Mix.Task.run/2` runs them.
+ * `mabeam test` tests each application of an umbrella with its own helper.
  *
  * @difference Mix projects
  */

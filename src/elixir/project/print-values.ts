@@ -1,7 +1,8 @@
 /** Prints values for the dashboard and the command line as `inspect` does, with the user's `Inspect` implementations. */
 
 /**
- * The dashboard prints an application's values with your `Inspect` implementations, cut to 2,000 characters.
+ * The dashboard prints an application's values with your `Inspect` implementations, cut to
+ * {@value ../../host/views/inspect-process.ts#ELIXIR_STATE_TEXT} characters.
  *
  * @difference Values and printing
  */

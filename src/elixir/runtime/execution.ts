@@ -60,7 +60,8 @@ export interface Host {
  */
 export const CALLS_MAX = 500_000_000;
 /**
- * Calls that any Elixir process may make without waiting once a console is in use, since somebody waits for it.
+ * Calls that any Elixir process may make without waiting once a console is in use. A write counts as up to
+ * {@value SLICE_FUEL} calls.
  *
  * @limit Console
  */

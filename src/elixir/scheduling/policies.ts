@@ -8,7 +8,8 @@
 /**
  * The seed chooses how processes are held back: they take turns, pause at random, have priorities that change at a few
  * points, are slow at some lines or at writes, or are preempted rarely. The pauses between two idle moments add up to at
- * most half a millisecond. Beyond that, 64 operations take 1 µs or more. No two readings of the clock are equal.
+ * most {@value BURST_US}. Beyond that, {@value TICK_OPERATIONS} operations take 1 µs or more.
+ * No two readings of the clock are equal.
  *
  * @difference ExUnit
  */

@@ -3,7 +3,8 @@
 /**
  * With `--with classroom`, a plan can say `at 1 s: let students "1,11,21" reject proposal 1 as agent_01`, and
  * `classify the drawing "…"` with 64 characters, from `0` to `g` for the pixel values 0 to 16. The summary's section
- * `classroom` has the votes and the answers. An agent that does not classify a drawing within 400 ms is left out.
+ * `classroom` has the votes and the answers. An agent that does not classify a drawing within
+ * {@value model/classifier.ts#TIMEOUT_US} is left out.
  *
  * @reference plans Votes of a class
  */

@@ -9,7 +9,7 @@
  * | SVG | the picture with its legend, as plain shapes and text |
  * | PNG | the same, at twice its size or more |
  * | Steps for slides | a zip with an image of 1920 × 1080 for each step, the same as SVG in `svg/`, and `captions.txt` |
- * | Video | 1280 × 720 at 25 frames a second: MP4 if the browser encodes H.264, and otherwise WebM. Without WebCodecs it is a GIF of 960 × 540 at 10 frames a second |
+ * | Video | 1280 × 720 at {@value encode-webcodecs.ts#FRAMES_PER_SECOND} frames a second: MP4 if the browser encodes H.264, and otherwise WebM. Without WebCodecs it is a GIF of 960 × 540 at {@value encode-gif.ts#FRAMES_PER_SECOND} frames a second |
  *
  * @format Figure files
  */

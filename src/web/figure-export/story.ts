@@ -2,11 +2,14 @@
 
 /**
  * A figure's story is the range of its scrubber. On the dashboard it runs from just before the first intervention until
- * now, and at least until 10 s after the last one; less at a lower speed. If you have not acted yet, it begins with a
- * press of the primary button.
+ * now, and at least until {@value ../figures/spec.ts#SPAN_US} after the last one; less at a lower speed. If you have not
+ * acted yet, it begins with a press of the primary button.
  *
- * The steps are those that the picture names, or else each action and each change of the outcome sentence, ten at most. A
- * video plays at the run's speed, but gives each step at least a second, and speeds up a story of more than 30 s.
+ * The steps are those that the picture names, or else each action and each change of the outcome sentence,
+ * {@value outcome-steps.ts#STEPS_MAX} at most. A video plays at the run's speed, but gives each step at least
+ * {@value pacing.ts#STEP_MIN_S} s, and speeds up a story of more than {@value pacing.ts#MOTION_MAX_S} s.
+ *
+ * Slides and videos are drawn frame by frame from a second copy of the run, so they come out the same on a slow computer.
  *
  * @format Figure files
  */

@@ -1,7 +1,9 @@
 /** What an embed tells the page around it, and hears from it. */
 
 /**
- * An embed and the page around it exchange these messages through `postMessage`.
+ * **Share → Embed** embeds any page of the dashboard, and shows one without a picture whole. An embed takes no focus, and
+ * scales its picture down to a frame that is too low. It exchanges these messages with the page around it, through
+ * `postMessage`.
  *
  * | message | direction | meaning |
  * |---|---|---|

@@ -32,6 +32,11 @@ export const RELAY_LIMITS: RelayLimits = {
    */
   connectionsPerAddress: 1_200,
   connectsPerAddress: {
+    /**
+     * New connections in a burst from one IP address.
+     *
+     * @limit Live class
+     */
     burst: 2_000,
     /**
      * New connections a second from one IP address, after a burst.
@@ -41,6 +46,11 @@ export const RELAY_LIMITS: RelayLimits = {
     perSecond: 300,
   },
   wrongCodesPerAddress: {
+    /**
+     * Wrong class codes in a burst from one IP address.
+     *
+     * @limit Live class
+     */
     burst: 300,
     /**
      * Wrong class codes a second from one IP address, after a burst. Newcomers from that address then wait.
@@ -63,6 +73,11 @@ export const RELAY_LIMITS: RelayLimits = {
   roomsPerAddress: 20,
   phonesPerRoom: 600,
   phoneMessages: {
+    /**
+     * Messages in a burst from a phone.
+     *
+     * @limit Live class
+     */
     burst: 30,
     /**
      * Messages a second from a phone, after a burst. It is then disconnected, and reconnects.
@@ -72,6 +87,11 @@ export const RELAY_LIMITS: RelayLimits = {
     perSecond: 10,
   },
   presenterMessages: {
+    /**
+     * Messages in a burst from a presenter.
+     *
+     * @limit Live class
+     */
     burst: 600,
     /**
      * Messages a second from a presenter, after a burst.

@@ -3,6 +3,10 @@
 import type { Journal } from "../../../engine/world/journal.ts";
 
 export type LabLanguage = "typescript" | "elixir";
+/**
+ * A `safety` check runs after each observation, so that a replay pauses where it first fails. Grading looks only at the end,
+ * so it must then fail on every longer history too. `progress` and `budget` checks run at `durationMs`.
+ */
 export type CheckKind = "safety" | "progress" | "budget";
 
 export interface CheckInfo {

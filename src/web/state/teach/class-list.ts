@@ -6,6 +6,24 @@
  * - No line is lost: it gives a code or a name, or it is listed with what is wrong. Only blank lines and time stamps say nothing.
  */
 
+/**
+ * The code of [a quiz](docs/teaching.md#ask-a-class) holds the answers, an id of the questions and check characters. It has
+ * no letters I, L, O and U. Lower case, and spaces instead of hyphens, are accepted.
+ *
+ * | pasted text | where the name is |
+ * |---|---|
+ * | `Ana: CODE, Ben: CODE` | before each code |
+ * | `CODE Ana` | after the code |
+ * | `Ana`, then `CODE` on the next line, or the other way round throughout | on the neighbouring line |
+ * | `26.12.26, 10:31 - Ana: CODE`, or `10:31:22 From Ana to Everyone:` above the code | the sender, without the time stamp |
+ *
+ * The same name with the same code counts once. Two equal codes without a name count as two students, and one name with
+ * two different codes gives two rows. When the answers are copied for a spreadsheet, a cell that would be read as a formula
+ * gets a leading apostrophe.
+ *
+ * @format Quiz codes
+ */
+
 import { normaliseText } from "../../../engine/base/index.ts";
 import { hasTimeStamp, looksLikeName, nameAlone, nameBefore } from "./chat-names.ts";
 import { codeFinder, type FoundCode } from "./find-codes.ts";

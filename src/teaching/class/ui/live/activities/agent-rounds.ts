@@ -4,18 +4,18 @@
  */
 
 /**
- * In a [class's vote](docs/class-activities.md#vote-as-an-agent), every agent holds its vote back for 380 ms of virtual
- * time after measuring, and the page pauses just before the first of these waits ends. The countdown is outside the
- * simulation.
+ * In a [class's vote](docs/class-activities.md#vote-as-an-agent), every agent holds its vote back for
+ * {@value ../../../../../features/classroom/model/student-votes.ts#WAIT_US} of virtual time after measuring, and the page
+ * pauses just before the first of these waits ends. The countdown is outside the simulation.
  *
  * | situation | what happens |
  * |---|---|
  * | The agent is cut off or has not measured yet. | Its students vote without a measurement. The vote counts if it reaches the ballot in time. |
  * | The protocol amends the proposal. | Students are asked once, and their decision holds for each amended value. |
  * | The protocol is an auction. | Students choose the side, and the measurement sets the bid. |
- * | You press Play or rewind during the countdown. | The ballot closes with the votes that are in the journal, which trails the phones by up to a second. |
+ * | You press Play or rewind during the countdown. | The ballot closes with the votes that are in the journal, which trails the phones by up to {@value BATCH_EVERY_MS}. |
  * | You reload, or lose the relay. | The countdown stands still, and goes on once you are back. |
- * | A phone reloads or loses the network. | The ballot waits for it for 5 s more, within the countdown. |
+ * | A phone reloads or loses the network. | The ballot waits for it for {@value RECONNECT_MS} more, within the countdown. |
  * | You remove a student who has voted. | That vote still counts. |
  * | Every student has left. | The ballot closes. |
  * | You replay. | The run does not pause, and the recorded votes are cast. In a new branch, students are asked again. |
