@@ -33,6 +33,21 @@ test("the manual opens, fits a phone and leads back to the dashboard", async ({ 
   );
 });
 
+test("the address of a page or section that has moved opens its successor", async ({ page }) => {
+  const manual = `${await host.start()}manual/`;
+  const moves = {
+    "cli.html#run---json": "reference/formats.html#run-result",
+    "api.html#windowmabeam": "reference/api.html#windowmabeam",
+    "dashboard.html#topology": "dashboard.html#pages",
+    "dashboard.html#features": "features.html#on-the-page",
+  };
+  for (const [old, current] of Object.entries(moves)) {
+    await page.goto(manual + old, { waitUntil: "commit" });
+    await page.waitForURL(manual + current);
+    await expect(page.locator(":target")).toBeInViewport();
+  }
+});
+
 test("both searches find the manual's text, also offline, and a scenario's id opens its run", async ({
   page,
 }) => {
@@ -65,6 +80,6 @@ test("both searches find the manual's text, also offline, and a scenario's id op
   await page.keyboard.press("Control+k");
   await page.getByRole("combobox", { name: "Command" }).fill("grading");
   await expect(
-    page.getByRole("option", { name: /^Manual\s*Checking and grading labs/ }).first(),
+    page.getByRole("option", { name: /^Manual\s*Check and grade labs/ }).first(),
   ).toBeVisible();
 });

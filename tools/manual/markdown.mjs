@@ -37,7 +37,7 @@ export function renderMarkdown(markdown, addressOf) {
       code: ({ text }) => codeBlock(text),
       // On a phone, a tap opens the picture in its full size.
       image(token) {
-        return `<a href="${escapeHtml(token.href)}">${Renderer.prototype.image.call(this, token)}</a>`;
+        return `<a class="picture" href="${escapeHtml(token.href)}">${Renderer.prototype.image.call(this, token)}</a>`;
       },
       table(token) {
         return `<div class="table" tabindex="0">${Renderer.prototype.table.call(this, token)}</div>\n`;

@@ -81,7 +81,7 @@ export const RECIPES = {
     command: "mabeam iex --set edition=2 --echo",
     input: "pid = Process.whereis(:consensus)\nProcess.exit(pid, :kill)\nProcess.whereis(:consensus)\n",
   },
-  "teaching.png": { link: "#/course", heightMax: 572 },
+  "teaching.png": { link: "#/course", heightMax: 554 },
   "live-class.png": { link: "#/course", act: askClass, ...CLASS_PANEL },
   "class-activities.png": { link: "#/course", act: letClassVote, ...CLASS_PANEL },
   "labs.png": { link: "#/labs/supervised-counter", act: checkStarter, show: ".lab-task", width: 1_100, heightMax: 546 },
@@ -92,5 +92,4 @@ export const RECIPES = {
   },
   "writing-labs.svg": { command: "mabeam lab show examples/own-lab.ts", from: /^# /, lines: 17 },
   "writing-chapters.png": { link: "#/course/supervision", width: 660, heightMax: 800 },
-  "deploy.png": { link: "#/run/platform?with=serving&set=edition:2&t=6", show: "body", width: 390, height: 760 },
 };

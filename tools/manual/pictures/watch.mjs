@@ -24,6 +24,16 @@ export const RECIPES = {
     width: 1320,
     height: 800,
   },
+  "deploy.png": {
+    link: SMALL_RUN,
+    async act(page) {
+      await choose(page, "platform");
+      await skipAhead(page, 6);
+    },
+    show: "body",
+    width: 390,
+    height: 760,
+  },
   "plans.svg": {
     command: "mabeam run platform --preset --faults plan.txt --until 5s",
     files: { "plan.txt": "at 1 s: crash n2 for 500 ms\n" },
@@ -42,8 +52,6 @@ export const RECIPES = {
       await page.getByRole("navigation").getByText("Health", { exact: true }).click();
     },
     show: 'role=region[name="Service-level objectives"s]',
-    width: 860,
-    height: 800,
   },
   "features.svg": { command: "mabeam list --features", lines: 21 },
   "topics.png": { scenario: "federated" },
