@@ -35,6 +35,7 @@ const FAILING: [string, RegExp][] = [
   ["campaign examples/protocol-bug.ts", /was charged twice/],
   ["run --input failure.json --allow-code", /was charged twice/],
   ["run examples/protocol-bug.ts --input failure.json", /was charged twice/],
+  ["run --input raft-bug.json", /raft_commit_durable violated/],
   ["campaign examples/replicated-app.ex", /\b[1-4] failed/],
   ["test examples/race_test.exs", /counts the hits of two tasks/],
   ["diagnose examples/shop ", /7 findings/],
