@@ -72,7 +72,9 @@ describe("docs/code.md", () => {
     const bodies = blocks.map((block) => block.replace(/^import .*?;\n/gms, ""));
     expect(read("examples/counter.mjs")).toContain(bodies[0]);
     const program = bodies.join("").replace(/^console\.log\((.*)\);/gm, "$1;");
-    const imported = blocks.flatMap((block) => /^import \{ (.*) \} from "mabeam-live"/m.exec(block)?.[1]?.split(", "));
+    const imported = blocks.flatMap((block) =>
+      /^import \{ (.*) \} from "mabeam-live"/m.exec(block)?.[1]?.split(", "),
+    );
     const names = Object.entries(root).filter(([name]) => imported.includes(name));
     await execute(withAssertions(program), Object.fromEntries(names));
   });
