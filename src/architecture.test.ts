@@ -203,11 +203,11 @@ describe("the codebase", () => {
     );
   });
 
-  it("has a README in each top-level folder", () => {
+  it("has a README in each top-level folder, to which the architecture page links", () => {
     const folders = readdirSync("src", { withFileTypes: true }).filter((entry) => entry.isDirectory());
-    expect(folders.map(({ name }) => name).filter((name) => !existsSync(`src/${name}/README.md`))).toEqual(
-      [],
-    );
+    const readmes = folders.map(({ name }) => `src/${name}/README.md`);
+    const page = readFileSync("docs/ARCHITECTURE.md", "utf8");
+    expect(readmes.filter((path) => !existsSync(path) || !page.includes(`(../${path})`))).toEqual([]);
   });
 });
 
@@ -514,6 +514,9 @@ describe("the checker", () => {
     [`\`on n\${node + 1}\`;`, 1],
     [`\`line\\n\${row + 1}\`;`, 0],
     [`count === 1 ? "" : "s";`, 1],
+    [`rows === 1 ? "1 row" : \`\${rows} rows\`;`, 1],
+    [`new Intl.ListFormat("en-GB");`, 1],
+    [`"<table>";`, 1],
     [`import { Worker } from "node:worker_threads";`, 1],
     [`import { workerData } from "node:worker_threads";`, 0],
   ])("finds where a shared helper is written again: %s", (code, count) => {
