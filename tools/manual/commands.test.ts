@@ -29,10 +29,13 @@ test("the manual, help texts, chapters and examples name only subcommands and op
     ...filesIn("src", /\.md$/),
     ...filesIn("examples", /\.\w+$/),
   ];
-  expect(files.flatMap((file) => mistakesIn(readFileSync(file, "utf8")).map((words) => `${file}: ${words}`))).toEqual([]);
+  expect(
+    files.flatMap((file) => mistakesIn(readFileSync(file, "utf8")).map((words) => `${file}: ${words}`)),
+  ).toEqual([]);
 });
 
 test("an unknown subcommand and an option of another subcommand are found", () => {
-  const text = "Use `mabeam walk`, or `mabeam run x --seed 1 --plant y` with `--other`.\nmabeam list --json # --z";
+  const text =
+    "Use `mabeam walk`, or `mabeam run x --seed 1 --plant y` with `--other`.\nmabeam list --json # --z";
   expect(mistakesIn(text)).toEqual(["mabeam walk", "mabeam run --plant"]);
 });

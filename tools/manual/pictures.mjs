@@ -37,7 +37,7 @@ import { openGallery, pressPrimary } from "../topics.mjs";
 /** The page has its phone layout at this width, so a phone need not shrink the picture much. */
 const WINDOW = { width: 520, height: 1_000 };
 const OUTPUT_LINES = 24;
-const TIMEOUT_MS = 45_000;
+const TIMEOUT_MS = 180_000;
 
 await ensureInstalled();
 const { loadRecipes } = await import("./recipes.mjs");
@@ -146,7 +146,10 @@ async function drawPage(page, url, recipe) {
   await parts.first().scrollIntoViewIfNeeded();
   const box = await parts.evaluateAll(boxAround);
   // The clip is also cut to the window, so a long page gives its first screen.
-  return page.screenshot({ clip: { ...box, height: Math.min(box.height, heightMax) }, animations: "disabled" });
+  return page.screenshot({
+    clip: { ...box, height: Math.min(box.height, heightMax) },
+    animations: "disabled",
+  });
 }
 
 /**

@@ -11,18 +11,26 @@ const LINE_PX = 20;
 const PADDING_PX = 14;
 
 /**
- * Breaks a line after a space where it can, and indents the rest: under the second column, if the line has one.
+ * The indentation of a broken line's rest: that of its last column, if the line is a row of a table.
+ *
+ * @param {string} line
+ */
+function indentOf(line) {
+  const columns = /^.*\S {2,}/.exec(line.slice(0, COLUMNS / 2))?.[0];
+  return " ".repeat(Math.min(columns?.length ?? line.search(/\S/) + 2, COLUMNS / 2));
+}
+
+/**
+ * Breaks a line, at a space where it can.
  *
  * @param {string} line
  * @returns {string[]}
  */
-function wrapped(line) {
+function wrapped(line, indent = indentOf(line)) {
   if (line.length <= COLUMNS) return [line];
   const space = line.lastIndexOf(" ", COLUMNS);
   const end = space > COLUMNS / 2 ? space : COLUMNS;
-  const start = /^ *\S.{0,30}? {2,}(?=\S)|^ */.exec(line)?.[0] ?? "";
-  const indent = " ".repeat(Math.min(start.trim() === "" ? start.length + 2 : start.length, COLUMNS / 3));
-  return [line.slice(0, end).trimEnd(), ...wrapped(indent + line.slice(end).trimStart())];
+  return [line.slice(0, end).trimEnd(), ...wrapped(indent + line.slice(end).trimStart(), indent)];
 }
 
 /**

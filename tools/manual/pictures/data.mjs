@@ -30,7 +30,11 @@ export const RECIPES = {
     show: 'dialog[open] [aria-label="Preview"]',
     width: 660,
   },
-  "train.svg": { command: "mabeam train penguins.csv --target sex --out model.json", from: /^Accuracy/, lines: 10 },
+  "train.svg": {
+    command: "mabeam train penguins.csv --target sex --out model.json",
+    from: /^Accuracy/,
+    lines: 10,
+  },
   "report.png": {
     link: "#/run/platform?set=edition:2&t=0.5",
     act: async (page) => {
@@ -41,8 +45,16 @@ export const RECIPES = {
     show: '.model-report :is(.topic-bar, [aria-label="Accuracy"])',
   },
   "search-spaces.png": { scenario: "objective" },
-  "tutorial.svg": { command: "mabeam run examples/own-variable.ts --until 10s --summary", from: /^trials:/, lines: 9 },
-  "tutorial-protocol.svg": { command: "mabeam campaign examples/protocol-bug.ts --seeds 12", exitCode: 1, lines: 7 },
+  "tutorial.svg": {
+    command: "mabeam run examples/own-variable.ts --until 10s --summary",
+    from: /^trials:/,
+    lines: 9,
+  },
+  "tutorial-protocol.svg": {
+    command: "mabeam campaign examples/protocol-bug.ts --seeds 12",
+    exitCode: 1,
+    lines: 7,
+  },
   "code.png": {
     link: "#/run/supervision-basics?t=1",
     act: async (page) => {
@@ -62,7 +74,12 @@ export const RECIPES = {
     width: 1280,
     heightMax: 704,
   },
-  "limits.png": { link: "#/run/platform?set=edition:2;nodes:20;agentsPerNode:10&t=1", show: 'role=region[name="Cluster"s]', width: 1200, height: 760 },
+  "limits.png": {
+    link: "#/run/platform?set=edition:2;nodes:20;agentsPerNode:10&t=1",
+    show: 'role=region[name="Cluster"s]',
+    width: 1200,
+    height: 760,
+  },
   "upgrading.svg": {
     command: "mabeam run --input old.journal.json",
     files: { "old.journal.json": readFileSync(RELEASED_JOURNAL, "utf8") },

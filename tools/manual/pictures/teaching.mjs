@@ -76,7 +76,11 @@ export const RECIPES = {
     from: /^ +1\)/,
     lines: 18,
   },
-  "elixir-diagnosis.svg": { command: "mabeam diagnose examples/shop --journals findings", exitCode: 1, lines: 18 },
+  "elixir-diagnosis.svg": {
+    command: "mabeam diagnose examples/shop --journals findings",
+    exitCode: 1,
+    lines: 18,
+  },
   "console.svg": {
     command: "mabeam iex --set edition=2 --echo",
     input: "pid = Process.whereis(:consensus)\nProcess.exit(pid, :kill)\nProcess.whereis(:consensus)\n",
@@ -84,7 +88,13 @@ export const RECIPES = {
   "teaching.png": { link: "#/course", heightMax: 554 },
   "live-class.png": { link: "#/course", act: askClass, ...CLASS_PANEL },
   "class-activities.png": { link: "#/course", act: letClassVote, ...CLASS_PANEL },
-  "labs.png": { link: "#/labs/supervised-counter", act: checkStarter, show: ".lab-task", width: 1_100, heightMax: 546 },
+  "labs.png": {
+    link: "#/labs/supervised-counter",
+    act: checkStarter,
+    show: ".lab-task",
+    width: 1_100,
+    heightMax: 546,
+  },
   "grading.svg": {
     before: ["mabeam lab show supervised-counter --starter elixir > counter.ex"],
     command: "mabeam lab check supervised-counter counter.ex --seed 1",

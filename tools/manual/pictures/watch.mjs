@@ -52,6 +52,7 @@ export const RECIPES = {
       await page.getByRole("navigation").getByText("Health", { exact: true }).click();
     },
     show: 'role=region[name="Service-level objectives"s]',
+    width: 478,
   },
   "features.svg": { command: "mabeam list --features", lines: 21 },
   "topics.png": { scenario: "federated" },

@@ -51,7 +51,9 @@ export function apiPage(): string {
   for (const { entries } of sections) entries.sort((a, b) => a.name.localeCompare(b.name, "en"));
   // Names that differ only in case, such as `task` and `Task`, get numbered anchors.
   const slugger = new Slugger();
-  const anchors = new Map(sections.flatMap(({ entries }) => entries.map(({ name }) => [name, slugger.slug(name)])));
+  const anchors = new Map(
+    sections.flatMap(({ entries }) => entries.map(({ name }) => [name, slugger.slug(name)])),
+  );
   return blocks(
     "# API",
     sections.flatMap(({ head, entries }) => [head, ...entries.map((entry) => markdownOf(entry, anchors))]),
@@ -73,19 +75,28 @@ function entryOf(name: string, declaration: ts.Node | undefined): Entry {
   const definition = definitionOf(declaration);
   // A comment that calls members internal names the others.
   const [, shown] = /members\b([^.]*) are internal/.exec(commentOf(declaration)) ?? [];
-  const isShown = (member: ts.NamedDeclaration): boolean => shown?.includes(`\`${member.name?.getText()}\``) ?? true;
-  const typed = ts.isVariableDeclaration(definition) && definition.type !== undefined ? definition.type : undefined;
+  const isShown = (member: ts.NamedDeclaration): boolean =>
+    shown?.includes(`\`${member.name?.getText()}\``) ?? true;
+  const typed =
+    ts.isVariableDeclaration(definition) && definition.type !== undefined ? definition.type : undefined;
   const kinds = kindsOf(definition);
   const common = kinds[0]?.filter((member) => kinds.every((kind) => kind.includes(member)));
   const members = typed === undefined ? (common ?? membersOf(definition)).filter(isShown) : [];
   const listed = [...members, ...kinds.flat()];
   // An alias of a class, such as `type Pid = kernel.Pid`, says nothing.
-  const hasSignature = listed.length === 0 && shown === undefined && !definition.getText().endsWith(`.${name};`);
-  const mentions = (hasSignature ? [typed ?? definition] : listed.map((one) => functionOf(one) ?? one)).flatMap(typesIn);
+  const hasSignature =
+    listed.length === 0 && shown === undefined && !definition.getText().endsWith(`.${name};`);
+  const mentions = (
+    hasSignature ? [typed ?? definition] : listed.map((one) => functionOf(one) ?? one)
+  ).flatMap(typesIn);
   return {
     name,
     declaration,
-    signature: hasSignature ? (typed ? `${name}: ${compact(typed.getText())}` : signatureOf(name, definition)) : undefined,
+    signature: hasSignature
+      ? typed
+        ? `${name}: ${compact(typed.getText())}`
+        : signatureOf(name, definition)
+      : undefined,
     members,
     kinds: kinds.map((kind) => kind.filter((member) => !members.includes(member))),
     types: new Map(
@@ -99,7 +110,8 @@ function entryOf(name: string, declaration: ts.Node | undefined): Entry {
 
 /** The members of each alternative, if the type is a union of objects whose members have comments. */
 function kindsOf(node: ts.Node): (readonly ts.NamedDeclaration[])[] {
-  const kinds = ts.isTypeAliasDeclaration(node) && ts.isUnionTypeNode(node.type) ? node.type.types.map(membersOf) : [];
+  const kinds =
+    ts.isTypeAliasDeclaration(node) && ts.isUnionTypeNode(node.type) ? node.type.types.map(membersOf) : [];
   return kinds.every(({ length }) => length > 0) && kinds.flat().some(commentOf) ? kinds : [];
 }
 
@@ -108,7 +120,10 @@ function typesIn(node: ts.Node): ts.Node[] {
   const body = ts.isFunctionLike(node) && "body" in node ? node.body : undefined;
   if (ts.isVariableDeclaration(node)) return [];
   const own = ts.isTypeReferenceNode(node) ? [node.typeName] : [];
-  return [...own, ...node.getChildren().flatMap((child) => (ts.isJSDoc(child) || child === body ? [] : typesIn(child)))];
+  return [
+    ...own,
+    ...node.getChildren().flatMap((child) => (ts.isJSDoc(child) || child === body ? [] : typesIn(child))),
+  ];
 }
 
 /** Every type that public names take or give, directly or through other types. */
@@ -121,7 +136,9 @@ function furtherTypes(publicEntries: readonly Entry[]): Entry[] {
       const known = found.get(name)?.declaration;
       if (known === undefined) found.set(name, entryOf(name, node));
       else if (textOf(known) !== textOf(node))
-        throw new Error(`${owner} mentions another ${name} than ${known.getSourceFile().fileName}. Rename one.`);
+        throw new Error(
+          `${owner} mentions another ${name} than ${known.getSourceFile().fileName}. Rename one.`,
+        );
     }
   return [...found.values()].slice(publicEntries.length);
 }
@@ -135,7 +152,10 @@ function markdownOf(entry: Entry, anchors: ReadonlyMap<string, string>): string 
     signature === undefined ? "" : fenced("ts", signature),
     text,
     memberList(members),
-    kinds.flatMap((kind, index) => [index === 0 ? "It also has these members:" : "Or these:", memberList(kind)]),
+    kinds.flatMap((kind, index) => [
+      index === 0 ? "It also has these members:" : "Or these:",
+      memberList(kind),
+    ]),
     example === undefined ? "" : fenced("ts", example),
     links.length === 0 ? "" : `Types: ${links.join(", ")}.`,
   );

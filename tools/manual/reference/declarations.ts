@@ -134,7 +134,9 @@ export function compact(source: string): string {
 
 /** The function that a member of an object literal holds, if it is one. */
 export function functionOf(member: ts.NamedDeclaration): ts.Node | undefined {
-  const value = ts.isPropertyAssignment(member) ? member.initializer : ts.isShorthandPropertyAssignment(member) && member.name;
+  const value = ts.isPropertyAssignment(member)
+    ? member.initializer
+    : ts.isShorthandPropertyAssignment(member) && member.name;
   const found = value && ts.isIdentifier(value) ? declarationOf(value) : value;
   if (ts.isMethodDeclaration(member)) return member;
   return found && ts.isFunctionLike(found) ? found : undefined;
@@ -146,17 +148,27 @@ export function signatureOf(name: string, node: ts.Node | undefined): string | u
   if (node === undefined || !ts.isFunctionLike(node)) return undefined;
   const list = (nodes: readonly ts.Node[]): string => nodes.map((one) => one.getText()).join(", ");
   const generics = node.typeParameters === undefined ? "" : `<${list(node.typeParameters)}>`;
-  return compact(`${name}${generics}(${list(node.parameters)})${node.type ? `: ${node.type.getText()}` : ""}`);
+  return compact(
+    `${name}${generics}(${list(node.parameters)})${node.type ? `: ${node.type.getText()}` : ""}`,
+  );
 }
 
 /** Source text in which `typeof CONSTANT` and `keyof typeof OBJECT` are written out, since a reader cannot look them up. */
 function typeText(node: ts.Node, source: string = node.getText()): string {
-  return compact(source).replace(/(keyof )?typeof (\w+)(?![\w.)])/g, (query, keyof: string | undefined, name: string) => {
-    const constant = declarationIn(node.getSourceFile(), name);
-    if (constant === undefined || !ts.isVariableDeclaration(constant)) return query;
-    if (keyof !== undefined) return membersOf(constant).map((member) => `"${member.name?.getText()}"`).join(" | ");
-    return constant.initializer && ts.isLiteralExpression(constant.initializer) ? constant.initializer.getText() : query;
-  });
+  return compact(source).replace(
+    /(keyof )?typeof (\w+)(?![\w.)])/g,
+    (query, keyof: string | undefined, name: string) => {
+      const constant = declarationIn(node.getSourceFile(), name);
+      if (constant === undefined || !ts.isVariableDeclaration(constant)) return query;
+      if (keyof !== undefined)
+        return membersOf(constant)
+          .map((member) => `"${member.name?.getText()}"`)
+          .join(" | ");
+      return constant.initializer && ts.isLiteralExpression(constant.initializer)
+        ? constant.initializer.getText()
+        : query;
+    },
+  );
 }
 
 /** A nested list of members. Those of an inner object are listed if any of them has a comment. */

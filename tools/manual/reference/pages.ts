@@ -62,7 +62,11 @@ export async function referencePages(): Promise<Map<string, string>> {
     plans: { head: plansPage() },
     scenarios: { head: asMarkdown(SUMMARIES) },
     "seeded-bugs": {
-      head: blocks("# Seeded bugs", "Search for a bug, or switch it on in one run:", fenced("sh", BUG_EXAMPLES)),
+      head: blocks(
+        "# Seeded bugs",
+        "Search for a bug, or switch it on in one run:",
+        fenced("sh", BUG_EXAMPLES),
+      ),
       tables: {
         "Bugs that a criterion catches": criterionBugTable(),
         "Seeds that find them": pageText("", seedOf).replace(/^## .*\s*/, ""),

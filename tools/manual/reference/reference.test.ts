@@ -16,7 +16,11 @@ test("the reference is up to date (else run `npm run reference`)", async () => {
 });
 
 test("the API lists the options of unions and the functions of modules, but not the simulator's types", () => {
-  const entries = new Map(apiPage().split("\n### ").map((entry) => [entry.slice(0, entry.indexOf("\n")), entry]));
+  const entries = new Map(
+    apiPage()
+      .split("\n### ")
+      .map((entry) => [entry.slice(0, entry.indexOf("\n")), entry]),
+  );
   expect(entries.get("VariableDefinition")).toMatch(/`measure\?.*`min: number`.*`choices: .*"structured"/s);
   expect(entries.get("Parameter")).toMatch(/`when\?.*`log\?.*`choices: /s);
   expect(entries.get("supervisor")).toContain("`restartChild(ctx: Context, sup: ServerName, id: Term)`");
