@@ -39,6 +39,12 @@ describe("a histogram", () => {
     );
   });
 
+  test("answers exactly zero for a rank that is zero, and does not overflow in the top octave", () => {
+    expect(quantileOfHistogram(histogramOf([0, 1]), 0)).toBe(0);
+    expect(quantileOfHistogram(histogramOf([0, 0, 0, 7]), 0.5)).toBe(0);
+    expect(quantileOfHistogram(histogramOf([1e308, 1.7e308]), 0) / 1e308).toBeCloseTo(1, 1);
+  });
+
   test("p50, p90 and p99 of a long-tailed latency, and values below one", () => {
     const prng = createPrng("latency");
     const values = Array.from({ length: 20_000 }, () =>

@@ -5,7 +5,7 @@
  * the double's exponent and first six fraction bits, so a lookup is one shift and needs no logarithm.
  *
  * Invariants
- * - Quantiles are within 0.8% over any range; minimum, maximum and count are exact.
+ * - Quantiles are within 0.8% for zero and all normal doubles; minimum, maximum and count are exact.
  * - Merging is lossless: it gives the same buckets as recording all values in one histogram, so per-node, per-window and
  *   per-worker summaries add up. `sum` is exact while the values are integers and the sum is below 2⁵³.
  * - Immutable plain data. Recording copies one octave and the short list of octaves; successive versions share the rest.
@@ -97,7 +97,8 @@ export function quantileOfHistogram(histogram: Histogram, p: number): number {
       seen += counts[i] as number;
       if (seen < rank) continue;
       const bucket = exponent * BUCKETS_PER_OCTAVE + i;
-      const middle = (lowerEdgeOf(bucket) + lowerEdgeOf(bucket + 1)) / 2;
+      // The first bucket stands for zero. Halving before adding keeps the top octave from overflowing.
+      const middle = bucket === 0 ? 0 : lowerEdgeOf(bucket) / 2 + lowerEdgeOf(bucket + 1) / 2;
       return Math.min(Math.max(middle, histogram.min), histogram.max);
     }
   }
