@@ -1,9 +1,10 @@
 /** How a plan writes a target or a field; `read-values.ts` reads the same value back. */
 
+import type { ProposalValue } from "./action.ts";
 import type { FieldType, TargetKind } from "./action-spec.ts";
 
-/** Unquoted names are read in lower case. */
-const WORD = /^[a-z_][a-z0-9_]*$/;
+/** Unquoted names are read in lower case, and `n01` as the node `n1`. */
+const WORD = /^(?!n0\d)[a-z_][a-z0-9_]*$/;
 
 /** `n1 > n2`, `n1 - n2`; a name that is not a word in quotes. */
 export function writeTarget(target: string, kind: TargetKind): string {
@@ -33,6 +34,22 @@ export function writeField(value: unknown, type: FieldType): string {
       return typeof value === "string" ? JSON.stringify(value) : String(value);
     default:
       return String(value);
+  }
+}
+
+/** A name or value for people to read. It has quotes only where a plan would read something else without them. */
+export function describeValue(value: ProposalValue): string {
+  if (typeof value !== "string") return String(value);
+  const isPath = value.split(".").every((word) => WORD.test(word)) && !/^(true$|false$|n\d+\.)/.test(value);
+  return isPath || isCollection(value) ? value : JSON.stringify(value);
+}
+
+/** An object or array, as a plan's reader writes it. */
+function isCollection(text: string): boolean {
+  try {
+    return /^[{[]/.test(text) && JSON.stringify(JSON.parse(text)) === text;
+  } catch {
+    return false;
   }
 }
 

@@ -5,13 +5,19 @@ import { type Action, fieldOf } from "./action.ts";
 import type { ActionSpec, FieldSpec, Phrase } from "./action-spec.ts";
 import { writeField, writeTarget } from "./phrase-words.ts";
 
+/** `{count} times`, `{count} bad jobs`. A noun whose singular takes more than dropping the s stays plural. */
+const COUNTED_NOUN = /\{(\w+)\}(?: [a-z]{3,})?? [a-z]{3,}(?<![isu]|[hisx]e)s\b/g;
+
 /** The action as a plan says it. */
 export function writePhrase(action: Action, spec: ActionSpec): string {
   const phrase = ensure(
     spec.phrases.find((candidate) => isMeant(candidate, action)),
     `no phrase says ${JSON.stringify(action)}`,
   );
-  const words = phrase.words.replace(/\{(\w+)\}/g, (_, name: string) => {
+  const inflected = phrase.words.replace(COUNTED_NOUN, (text, name: string) =>
+    fieldOf(action, name) === 1 ? text.slice(0, -1) : text,
+  );
+  const words = inflected.replace(/\{(\w+)\}/g, (_, name: string) => {
     if (name === "target") return writeTarget(action.target, spec.target);
     return writeField(fieldOf(action, name), fieldNamed(spec, name).type);
   });

@@ -73,6 +73,11 @@ const TYPED: Readonly<Record<string, readonly string[]>> = {
   "at 1 s: disturb n1 - n2, delay 1100 ms, loss 2.5% for 2 s": [
     "at 1 s: disturb n1-n2 for 2s with loss 2,5%,delay 1.1 s",
   ],
+  "at 1 s: flood n1:consensus with 1 message": [
+    "at 1 s: flood n1:consensus with 1 messages",
+    "at 1 s: flood n1:consensus with 1 message",
+  ],
+  "at 1 s: queue 1 bad job for n1:worker": ["at 1 s: queue 1 bad jobs for n1:worker"],
   "at 1 s: heal every link": ["at 1 s: heal all"],
 };
 
@@ -83,16 +88,26 @@ describe("a typed plan", () => {
   );
 
   it("may use the description that the page prints of any action", () => {
-    // The page prints the name and value of a proposal without quotes, so they have to be words.
-    const actions = ALL_ACTIONS.specs
-      .flatMap((spec) => fc.sample(actionOf(spec), 12))
-      .filter(
-        (one) => one.kind !== "propose" || (one.target === "learning_rate" && typeof one.value !== "string"),
-      );
+    const actions = ALL_ACTIONS.specs.flatMap((spec) => fc.sample(actionOf(spec), 12));
     for (const one of actions)
       expect
         .soft(readPhrase(describeAction(one, ALL_ACTIONS), ALL_ACTIONS))
         .toEqual({ ok: true, value: one });
+  });
+
+  it.each([
+    ["learning_rate", "}", 'force learning_rate = "}"'],
+    ["optimizer", "adam", "force optimizer = adam"],
+    ["optimizer", "Adam", 'force optimizer = "Adam"'],
+    ["cache.mode", "true", 'force cache.mode = "true"'],
+    ["two words", "0.5", 'force "two words" = "0.5"'],
+    ["n01", "n1.a", 'force "n01" = "n1.a"'],
+    ["limits", '{"a":[1,2]}', 'force limits = {"a":[1,2]}'],
+    ["limits", "[1, 2]", 'force limits = "[1, 2]"'],
+  ])("reads back the description of forcing %j to %j", (target, value, text) => {
+    const action = { kind: "force", target, value } as const;
+    expect(describeAction(action, ALL_ACTIONS)).toBe(text);
+    expect(readPhrase(text, ALL_ACTIONS)).toEqual({ ok: true, value: action });
   });
 
   it("gets an example that can itself be read, whichever phrase is mistyped", () => {

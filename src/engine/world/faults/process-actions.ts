@@ -1,5 +1,6 @@
 /** Actions on processes: exits, suspension, floods, limits and failing callbacks. */
 
+import { pluralize } from "../../base/index.ts";
 import {
   disarmFromOutside,
   doubleFromOutside,
@@ -154,7 +155,7 @@ export const PROCESS_ACTIONS: readonly ActionSpec[] = [
     whySkipped: whyNotAlive,
     apply: onProcess((node, pid, inputSeq, { count }) => floodFromOutside(node, pid, count, inputSeq)),
     narration: {
-      en: ({ count }, who, target) => `${who} flooded ${target} with ${count} messages`,
+      en: ({ count }, who, target) => `${who} flooded ${target} with ${pluralize(count, "message")}`,
       de: ({ count }, who, target) => `${who} ${target} mit ${count} Nachrichten überflutet`,
     },
   }),

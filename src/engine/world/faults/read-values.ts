@@ -129,7 +129,7 @@ function readQuantity(
   } else if (unit === "%") {
     cursor.skip("per");
     cursor.skip("%", "％", "percent", "cent", "pct");
-  } else cursor.skip(unit);
+  } else cursor.skip(unit, unit.replace(/s$/, ""));
   if (value >= min && value <= max && (!isWhole || Number.isInteger(value))) return value;
   cursor.at = start;
   return cursor.fail(

@@ -13,7 +13,7 @@ import {
   type FieldSpec,
   numberField,
 } from "../../../engine/world/faults/action-spec.ts";
-import { writeField, writeTarget } from "../../../engine/world/faults/phrase-words.ts";
+import { describeValue, writeField, writeTarget } from "../../../engine/world/faults/phrase-words.ts";
 import { requestsTo } from "../../../engine/world/faults/request-action.ts";
 import { readSetting } from "../../../engine/world/faults/settings.ts";
 import { unknownName } from "../../../engine/world/faults/unknown-name.ts";
@@ -260,6 +260,6 @@ function settingsOf({ also = [] }: ChangeAction): readonly (readonly [string, Pr
 }
 
 function changeText({ target, value, also }: ChangeAction): string {
-  if (also === undefined) return `${target} = ${String(value)}`;
+  if (also === undefined) return `${describeValue(target)} = ${describeValue(value)}`;
   return `${writeTarget(target, "variable")} = ${writeField(value, VALUE.type)} together with ${writeField(also, ALSO.type)}`;
 }
