@@ -5,7 +5,7 @@ import fc from "fast-check";
 import { InferenceSession, Tensor } from "onnxruntime-web";
 import { loadPyodide } from "pyodide";
 import { beforeAll, describe, expect, test } from "vitest";
-import { extendedProbesOf, formattedTables } from "../../dev/testkit/formatted-tables.ts";
+import { extendedProbesOf, formattedTable, formattedTables } from "../../dev/testkit/formatted-tables.ts";
 import { type MessyTable, messyTables, type Probe, probeOf } from "../../dev/testkit/messy-tables.ts";
 import { runOnnx } from "../../dev/testkit/onnx-oracle.ts";
 import { type Frame, frameJson, readCsv, wholeFloat } from "../../dev/testkit/pandas-frame.ts";
@@ -90,10 +90,16 @@ test("generated tables are encoded as in training, by the loader and by the grap
   await fc.assert(property, { numRuns, maxSkipsPerRun: 1 });
 });
 
+const LAST_ROW_EMPTY = formattedTable(
+  ["2024-03-#", "€#M", "#"].map((format) =>
+    Array.from({ length: 39 }, (_, row) => format.replace("#", String(10 + (row % 19)))),
+  ),
+);
+
 test.each([
-  ["dates, units and long tails", formattedTables, ["network", "frame"], 8],
-  ["categories and numbers in any spelling", messyTables, ["frame"], 12],
-])("with extended preprocessing, %s are read as in training", async (_, tables, kinds, share) => {
+  ["dates, units and long tails", formattedTables, ["network", "frame"], 8, [[LAST_ROW_EMPTY]]],
+  ["categories and numbers in any spelling", messyTables, ["frame"], 12, []],
+])("with extended preprocessing, %s are read as in training", async (_, tables, kinds, share, examples) => {
   const property = fc.asyncProperty(tables, async (table) => {
     const probes = extendedProbesOf(table);
     fc.pre(probes !== undefined);
@@ -102,7 +108,8 @@ test.each([
       expect(await encode(probe, inputs)).toEqual(probe.features);
     }
   });
-  await fc.assert(property, { numRuns: Math.ceil((fc.readConfigureGlobal().numRuns ?? 100) / share) });
+  const numRuns = examples.length + Math.ceil((fc.readConfigureGlobal().numRuns ?? 100) / share);
+  await fc.assert(property, { numRuns, examples });
 });
 
 test("the loader reads a frame's new rows as `predict` does, and warns of what it cannot read", async () => {

@@ -59,11 +59,14 @@ const longTail = column(
 
 export const formattedTables: fc.Arbitrary<MessyTable> = fc
   .tuple(dates, quantities, longTail)
-  .map((columns) => {
-    const rows = Array.from({ length: ROWS }, (_, row) => [...columns.map((cells) => cells[row]), row]);
-    const csv = Papa.unparse([["when", "size", "tail", "row"], ...rows], { newline: "\n" });
-    return { csv, delimiter: ",", types: "", decimal: "auto" };
-  });
+  .map(formattedTable);
+
+/** The reader skips a row with a single value as a footnote, so a filler keeps the rows in which all three columns have a gap. */
+export function formattedTable(columns: readonly (readonly unknown[])[]): MessyTable {
+  const rows = Array.from({ length: ROWS }, (_, row) => [...columns.map((cells) => cells[row]), row, "x"]);
+  const csv = Papa.unparse([["when", "size", "tail", "row", "filler"], ...rows], { newline: "\n" });
+  return { csv, delimiter: ",", types: "", decimal: "auto" };
+}
 
 /** Of the network's inputs and of the frame, for a file whose column `row` counts from 0. Undefined if the reader refuses it. */
 export function extendedProbesOf({
