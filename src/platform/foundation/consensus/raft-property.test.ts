@@ -83,7 +83,10 @@ function tick(servers: Servers, id: number): number {
 }
 
 /** Runs many random histories; throws when a property is broken. Returns how much happened. */
-function search(numRuns: number, defects: readonly RaftBug[]): { committed: number; terms: number } {
+function search(
+  runs: Pick<fc.Parameters, "numRuns" | "seed">,
+  defects: readonly RaftBug[],
+): { committed: number; terms: number } {
   let committed = 0;
   let terms = 0;
   fc.assert(
@@ -96,25 +99,30 @@ function search(numRuns: number, defects: readonly RaftBug[]): { committed: numb
       committed += brute.committed.length;
       terms += Math.max(...servers.states.map((state) => state.durable.term));
     }),
-    { numRuns, endOnFailure: true },
+    { ...runs, endOnFailure: true },
   );
   return { committed, terms };
 }
 
 it("whatever the network does, the safety properties hold", { timeout: 30_000 }, () => {
-  const { committed, terms } = search(100, []);
-  expect([committed > 300, terms > 100], "the runs do something").toEqual([true, true]);
+  const { committed, terms } = search({ numRuns: 1_000 }, []);
+  expect([committed > 3_000, terms > 1_000], "the runs do something").toEqual([true, true]);
 });
 
-it.each<RaftBug>([
-  "raft_small_quorum",
-  "raft_vote_ignores_log",
-  "raft_commit_without_quorum",
-  "raft_no_consistency_check",
-])("the same search finds %s", { timeout: 30_000 }, (seededBug) => {
+/** About one history in 300 shows the rarest bug, so a search of this length all but never misses it. It stops at the first. */
+const HISTORIES_MAX = 10_000;
+
+it.each<[RaftBug, { seed?: number }]>([
+  ["raft_small_quorum", {}],
+  ["raft_vote_ignores_log", {}],
+  ["raft_commit_without_quorum", {}],
+  ["raft_no_consistency_check", {}],
+  // None of this seed's first 400 histories shows it.
+  ["raft_no_consistency_check", { seed: 20_261_231 }],
+])("the same search finds %s %j", { timeout: 60_000 }, (seededBug, start) => {
   let cause: unknown;
   try {
-    search(400, [seededBug]);
+    search({ ...start, numRuns: HISTORIES_MAX }, [seededBug]);
   } catch (failure) {
     cause = (failure as Error).cause;
   }
