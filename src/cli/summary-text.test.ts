@@ -38,6 +38,20 @@ it("says how much of a long list it leaves out", () => {
   expect(lines.at(-1)).toContain("5 more");
 });
 
+it("wraps the lists of a table that would be too wide for a terminal, and loses no item", () => {
+  const names = Array.from({ length: 12 }, (_, i) => `Blog.Search.Worker${i}`);
+  const impacts = [
+    { id: "Blog.Supervisor", restarts: [], stops: names, outcome: "application_down" },
+    { id: "Blog.Search", restarts: names.slice(0, 3), stops: [], outcome: "survives" },
+  ];
+  const [, header, ...rows] = summaryLines({ impacts });
+  expect(Math.max(...rows.map(({ length }) => length))).toBeLessThanOrEqual(120);
+  const cellsBetween = (from: string, to: string): string[] =>
+    rows.map((row) => row.slice(header.indexOf(from), header.indexOf(to)).trim()).filter(Boolean);
+  expect(cellsBetween("restarts", "stops").join(" ")).toBe(`none ${names.slice(0, 3).join(", ")}`);
+  expect(cellsBetween("stops", "outcome").join(" ")).toBe(`${names.join(", ")} none`);
+});
+
 it("keeps control characters out of the terminal", () => {
   expect(summaryLines({ "a\nb": "\u001b[2J" })).toEqual(["a\\u000ab: \\u001b[2J"]);
 });

@@ -4,6 +4,9 @@ import { type ModelReport, reportLines, scoreLines } from "../platform/mabeam/sc
 import { withTuningTables } from "./summary-tuning.ts";
 
 const ROWS_MAX = 20;
+/** A table wraps its lists to stay within this width, but not into columns narrower than the minimum. */
+const TABLE_WIDTH_MAX = 116;
+const LIST_WIDTH_MIN = 20;
 const INDENT = "  ";
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -98,12 +101,38 @@ function itemLines(key: string, item: unknown): string[] {
 
 function tableLines(records: readonly Fields[]): string[] {
   const keys = [...new Set(records.flatMap(Object.keys))];
-  const cells = records.map((record) => keys.map((key) => inline(key, record[key])));
-  const rows = [keys.map(labelOf), ...cells];
-  const widths = keys.map((_, i) => Math.max(...rows.map((row) => row[i]?.length ?? 0)));
-  const lineOf = (row: readonly string[]): string =>
-    row.map((cell, i) => cell.padEnd(widths[i] ?? 0)).join("  ");
-  return rows.map((row) => lineOf(row).trimEnd());
+  for (let listWidth = TABLE_WIDTH_MAX; ; listWidth--) {
+    const rows = [keys.map(labelOf), ...records.flatMap((record) => rowLines(keys, record, listWidth))];
+    const widths = keys.map((_, i) => Math.max(...rows.map((row) => row[i]?.length ?? 0)));
+    const lines = rows.map((row) =>
+      row
+        .map((cell, i) => cell.padEnd(widths[i] ?? 0))
+        .join("  ")
+        .trimEnd(),
+    );
+    if (listWidth === LIST_WIDTH_MIN || lines.every(({ length }) => length <= TABLE_WIDTH_MAX)) return lines;
+  }
+}
+
+/** The cells of each line that a record takes. */
+function rowLines(keys: readonly string[], record: Fields, listWidth: number): string[][] {
+  const cells = keys.map((key) => {
+    const text = inline(key, record[key]);
+    return Array.isArray(record[key]) ? wrappedAtCommas(text, listWidth) : [text];
+  });
+  const height = Math.max(1, ...cells.map(({ length }) => length));
+  return Array.from({ length: height }, (_, line) => cells.map((cell) => cell[line] ?? ""));
+}
+
+function wrappedAtCommas(text: string, width: number): string[] {
+  const lines: string[] = [];
+  for (const item of text.split(/(?<=,) /)) {
+    const last = lines.at(-1);
+    if (last !== undefined && last.length + 1 + item.length <= width)
+      lines[lines.length - 1] = `${last} ${item}`;
+    else lines.push(item);
+  }
+  return lines;
 }
 
 /** A scalar, an empty record, or a list of scalars none of which is a sentence. */
