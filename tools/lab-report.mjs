@@ -11,7 +11,13 @@ await build({
   configFile: false,
   logLevel: "error",
   ssr: { noExternal: true, target: "node" },
-  build: { ssr: "tools/lab-statistics.ts", outDir, emptyOutDir: true, copyPublicDir: false },
+  build: {
+    ssr: "tools/lab-statistics.ts",
+    outDir,
+    emptyOutDir: true,
+    copyPublicDir: false,
+    rolldownOptions: { checks: { bundlerTimings: false } },
+  },
 });
 process.chdir(root);
 const { report } = await import(pathToFileURL(join(outDir, "lab-statistics.js")).href);

@@ -73,6 +73,8 @@ export async function bundleForNode(folder, { entries = {}, sourcemap }) {
       sourcemap,
       target: "node20",
       rolldownOptions: {
+        // Timing advice depends on how busy the machine is.
+        checks: { bundlerTimings: false },
         input: {
           main: join(src, "cli/main.ts"),
           ...Object.fromEntries(workers.map((file) => [basename(file, ".ts"), file])),
