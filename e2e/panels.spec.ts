@@ -47,6 +47,15 @@ test("on a phone the menu closes when a panel is chosen in it", async ({ page })
   await expect(more).toBeFocused();
 });
 
+test("on a phone Search has a button of its own, and the top bar fits", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await openAtRest(page);
+  for (const button of await page.getByRole("banner").getByRole("button").all())
+    await expect(button).toBeInViewport({ ratio: 1 });
+  await page.getByRole("button", { name: "Search" }).click();
+  await expect(page.getByRole("combobox", { name: "Command" })).toBeFocused();
+});
+
 test("on a phone a long sentence can be read to its end", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openPage(page, "#/run/figure-8?t=5&lens=consensus");

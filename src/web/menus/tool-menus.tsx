@@ -3,16 +3,8 @@ import type { ReactNode } from "react";
 import { Menu } from "../aria/menu.tsx";
 import type { OverlayProps } from "../aria/popover.tsx";
 import { useSession } from "../shell/session-context.tsx";
-import { uiStore } from "../state/hooks.ts";
 import { shareGroups } from "./share-entries.ts";
 import { COURSE, TEACH, toolGroups } from "./tool-entries.ts";
-
-const SEARCH = {
-  title: "Search",
-  description: "Commands, scenarios, the course and the manual",
-  shortcut: "Ctrl K",
-  run: () => uiStore.setState({ paletteOpen: true }),
-};
 
 export function ToolsMenu(overlay: OverlayProps): ReactNode {
   return <Menu {...overlay} groups={[...toolGroups(useSession()), TEACH]} />;
@@ -24,11 +16,6 @@ export function ShareMenu(overlay: OverlayProps): ReactNode {
 
 export function AllToolsMenu(overlay: OverlayProps): ReactNode {
   const session = useSession();
-  const groups = [
-    { title: "Find", entries: [SEARCH] },
-    COURSE,
-    ...toolGroups(session),
-    ...shareGroups(session),
-  ];
+  const groups = [COURSE, ...toolGroups(session), ...shareGroups(session)];
   return <Menu {...overlay} groups={groups} />;
 }

@@ -1,4 +1,4 @@
-/** The top bar: the scenario, the course, two menus, search and the demo. A narrow window has the menus and search in one menu. */
+/** The top bar: the scenario, the course, two menus, search and the demo. A narrow window has the course and the menus in one menu. */
 import type { ReactNode } from "react";
 import { SCENARIO_OUTLINES } from "../../catalog/outlines.ts";
 import { DEFAULT_SCENARIO } from "../../catalog/provided.ts";
@@ -35,9 +35,18 @@ export function TopBar(): ReactNode {
           <span>3-minute</span> demo
         </button>
         {isNarrow ? (
-          <PopoverButton label="Menu" overlay="allTools" className="icon-button tools-button" isMenu isAnchor>
-            <Icon name="menu" />
-          </PopoverButton>
+          <>
+            <SearchButton className="icon-button" />
+            <PopoverButton
+              label="Menu"
+              overlay="allTools"
+              className="icon-button tools-button"
+              isMenu
+              isAnchor
+            >
+              <Icon name="menu" />
+            </PopoverButton>
+          </>
         ) : null}
         <JournalInput />
       </div>
@@ -83,19 +92,26 @@ function Menus(): ReactNode {
       >
         Course
       </button>
-      <button
-        type="button"
-        className="button button-quiet"
-        title="Commands, scenarios, the course and the manual (Ctrl K)"
-        aria-haspopup="dialog"
-        aria-keyshortcuts="Control+K"
-        onClick={() => uiStore.setState({ paletteOpen: true })}
-      >
-        <Icon path="M9 3a6 6 0 1 0 0 12A6 6 0 0 0 9 3zM13.5 13.5L17 17" size={16} />
-        Search
-      </button>
+      <SearchButton className="button button-quiet">Search</SearchButton>
       {menu("tools", "Tools")}
       {menu("share", "Share")}
     </>
+  );
+}
+
+function SearchButton(props: { readonly className: string; readonly children?: ReactNode }): ReactNode {
+  return (
+    <button
+      type="button"
+      className={props.className}
+      title="Commands, scenarios, the course and the manual (Ctrl K)"
+      aria-label="Search"
+      aria-haspopup="dialog"
+      aria-keyshortcuts="Control+K"
+      onClick={() => uiStore.setState({ paletteOpen: true })}
+    >
+      <Icon path="M9 3a6 6 0 1 0 0 12A6 6 0 0 0 9 3zM13.5 13.5L17 17" size={16} />
+      {props.children}
+    </button>
   );
 }
