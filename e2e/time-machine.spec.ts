@@ -116,8 +116,6 @@ test("a link to a past moment of a branch opens there elsewhere, and the old fut
 test("the browser's Back undoes the change of page and leaves the moment alone", async ({ page }) => {
   await openPage(page, "#/run/supervision-basics?seed=1&t=2&lens=stage");
   await settled(page, ({ nowUs }) => nowUs === 2_000_000);
-  // Wait until the page has written its own URL. Before that there is no history entry to go back to.
-  await expect.poll(() => page.url()).toMatch(/[?&]v=\d/);
   await page.keyboard.press("6");
   await expect(page.getByRole("heading", { name: "Events page" })).toBeAttached();
   await expect.poll(() => page.url()).toContain("lens=events");

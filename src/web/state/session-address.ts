@@ -72,7 +72,8 @@ export interface AddressFollower {
   readonly stop: () => void;
 }
 
-const IN_ADDRESS = ["lens", "selection", "lesson", "carried", "labs", "course"] as const;
+const PLACES = ["lens", "labs", "course"] as const;
+const IN_ADDRESS = [...PLACES, "selection", "lesson", "carried"] as const;
 
 /** Writes the URL shortly after any state that it holds has changed. */
 export function followAddress(options: SessionOptions): AddressFollower {
@@ -83,14 +84,16 @@ export function followAddress(options: SessionOptions): AddressFollower {
     catchingUp === 0 &&
     showsOpenedRun(options.runStore.getState()) &&
     !keepsItsLink(options.uiStore.getState());
-  const write = (): void => {
+  const write = (ui?: UiState): void => {
     const { assigns, engineVersion, opened } = options.runStore.getState();
     if (!isSettled()) return;
+    const address = currentAddress(options, ui);
     if (assigns.run?.seekPercent !== null) {
+      // The link that is being sought stays as the entry of the page that is left.
+      if (ui !== undefined) written = address;
       schedule();
       return;
     }
-    const address = currentAddress(options);
     if (address.inputs.length > INPUTS_MAX) {
       addNotice(options.uiStore, "info", NOT_IN_ADDRESS);
       return;
@@ -105,9 +108,11 @@ export function followAddress(options: SessionOptions): AddressFollower {
   };
   const schedule = (): void => {
     clearTimeout(timer);
-    timer = setTimeout(write, ADDRESS_DELAY_MS);
+    timer = setTimeout(() => write(), ADDRESS_DELAY_MS);
   };
   const stopUi = options.uiStore.subscribe((state, before) => {
+    // A page that is left before the first address is written would get no entry for Back.
+    if (written === undefined && PLACES.some((key) => state[key] !== before[key])) write(before);
     if (IN_ADDRESS.some((key) => state[key] !== before[key]) || offerOf(state) !== offerOf(before))
       schedule();
   });
@@ -245,10 +250,10 @@ export function linkToNow(options: SessionOptions): string {
 }
 
 /** The address of what is on the screen; the moment belongs to it only while the run is paused. */
-export function currentAddress(options: SessionOptions): Address {
-  const { client, runStore, uiStore } = options;
+export function currentAddress(options: SessionOptions, ui = options.uiStore.getState()): Address {
+  const { client, runStore } = options;
   const { assigns, scenarios, scrub } = runStore.getState();
-  const { lens, selection, display, lesson, labs, course, carried } = uiStore.getState();
+  const { lens, selection, display, lesson, labs, course, carried } = ui;
   const ids = scenarios.map((scenario) => scenario.id);
   const { run } = assigns;
   if (run === undefined) return readAddress(options, ids).address;

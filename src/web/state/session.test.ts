@@ -486,6 +486,19 @@ describe("the browser's history", () => {
     expect(bar.entries).toBe(2);
   });
 
+  test.each([
+    ["at rest", null, expect.stringContaining("lens=stage")],
+    ["during a seek", 40, ""],
+  ])("has an entry for a page that is left %s before its address was written", (_, seekPercent, left) => {
+    const { uiStore, show, bar } = setUp();
+    show({ playing: false, seekPercent });
+    setPage(uiStore, "events");
+    expect(bar).toEqual({ hash: left, entries: 1 });
+    show({ seekPercent: null });
+    tick();
+    expect(bar).toEqual({ hash: expect.stringContaining("lens=events"), entries: 2 });
+  });
+
   test("going back within a run changes page and selection and leaves the moment alone", async () => {
     const { session, runStore, uiStore, show, calls, bar } = setUp();
     runStore.setState({ scenarios: FIXTURE_SCENARIOS });
