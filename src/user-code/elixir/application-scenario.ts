@@ -12,7 +12,7 @@ import {
 import type { Node } from "../../engine/kernel/index.ts";
 import { editionSpec, FIRST_EDITION } from "../../engine/world/edition.ts";
 import type { Scenario } from "../../engine/world/scenario.ts";
-import { ELIXIR_APPLICATION } from "../../host/user-code.ts";
+import { ELIXIR_APPLICATION, isExampleProject } from "../../host/user-code.ts";
 import { CodeError } from "../code-error.ts";
 import { messagesOf, summaryOf, TELEMETRY_CHARTS } from "./application-views.ts";
 import { codeReadOf } from "./code-read.ts";
@@ -51,6 +51,12 @@ export function applicationIn(project: CompiledProject, fileName: string): Appli
   return application;
 }
 
+/** The examples are two versions of one application, so they go by the names of their folders. */
+function titleOf({ applications }: CompiledProject, fileName: string): string {
+  const name = fileName.replace(/\.ex$/, "");
+  return isExampleProject(name) ? name.slice("example-".length) : applications.join(", ") || fileName;
+}
+
 export function applicationScenario(
   project: CompiledProject,
   application: Application,
@@ -58,7 +64,7 @@ export function applicationScenario(
 ): Scenario {
   const { code, boot, nodes, names, checkers, notes } = application;
   const { program } = project;
-  const title = project.applications.join(", ") || fileName;
+  const title = titleOf(project, fileName);
   const summary = [
     names.length > 0
       ? "Your Elixir application, started on each node."

@@ -6,6 +6,8 @@ import { runScenario } from "../../api/run-scenario.ts";
 import type { Context, Module } from "../../engine/kernel/index.ts";
 import * as otp from "../../engine/otp/index.ts";
 import type { Scenario } from "../../engine/world/scenario.ts";
+import { exampleProject } from "../../host/diagnosis/examples.ts";
+import { EXAMPLE_PROJECTS } from "../../host/user-code.ts";
 import { explainReason } from "../../host/views/exit-reasons.ts";
 import { inspectProcess } from "../../host/views/inspect-process.ts";
 import { scenarioOfElixir } from "./load-elixir.ts";
@@ -42,6 +44,12 @@ const MONOTONIC = `def invariant_monotonic(highest) do
     count = with %{n1: counter} <- states(My.Counter), do: counter.count, else: (_ -> highest)
     if highest && count < highest, do: {:error, "fell from #{highest}"}, else: {:ok, count}
   end`;
+
+it("the two example projects have titles of their own", async () => {
+  const titles: string[] = [];
+  for (const name of EXAMPLE_PROJECTS) titles.push((await scenarioOfElixir(exampleProject(name))).title);
+  expect(titles).toEqual(["shop", "shop-repaired"]);
+});
 
 it("the replicated example holds until a partition", async () => {
   const scenario = await load(readFileSync("examples/replicated-app.ex", "utf8"));
