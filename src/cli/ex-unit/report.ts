@@ -2,7 +2,7 @@
 
 import type { Leftovers } from "../../elixir/diagnosis/report.ts";
 import { leftoversText } from "../../elixir/diagnosis/wording.ts";
-import type { LoggedOperation, UnsupportedUse } from "../../elixir/index.ts";
+import { type LoggedOperation, mayBeOfDependency, type UnsupportedUse } from "../../elixir/index.ts";
 import { pluralize } from "../../engine/base/index.ts";
 
 export interface Failure {
@@ -167,6 +167,7 @@ export function summaryText(report: SuiteReport, wallMs: number): string {
   const { results, notRun, missingDependencies } = report;
   const runs = results.reduce((sum, result) => sum + result.runs, 0);
   const failures = results.flatMap(({ failure }) => failure ?? []);
+  const calls = results.flatMap(({ unsupported }) => unsupported?.calls ?? []);
   const sections = [
     ...section(
       "Leaks, which later tests would meet under mix test (mabeam diagnose has the details):",
@@ -175,7 +176,7 @@ export function summaryText(report: SuiteReport, wallMs: number): string {
     ...section("Not supported in the simulator, with the tests that reached it:", unsupportedLines(results)),
     ...section(
       "Missing dependencies, which may be the cause (mix deps.get fetches them):",
-      countOf(results, "unsupported") > 0 ? missingDependencies : [],
+      calls.some(({ what }) => mayBeOfDependency(what)) ? missingDependencies : [],
     ),
     ...section(
       "Stopped at the budget, in an endless loop or a long computation (--budget STEPS raises it):",

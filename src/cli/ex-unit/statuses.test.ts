@@ -49,6 +49,17 @@ const FILES = {
   "stopped_test.exs": `${PORT}\n${caseOf("Stopped", 'test "a", do: :ok')}`,
   "after_test.exs": `ExUnit.after_suite(fn _ -> raise "too late" end)\n${caseOf("After", 'test "a", do: :ok')}`,
   "filter_test.exs": `ExUnit.start(exclude: [own: ~r/a/])\n${caseOf("Filter", '@tag own: {}\ntest "a", do: :ok')}`,
+  "unfetched/mix.exs":
+    'defmodule Deps.MixProject do\nuse Mix.Project\ndef project, do: [app: :deps, deps: [{:jason, "1"}]]\nend',
+  "unfetched/test/test_helper.exs": "ExUnit.start()",
+  "unfetched/test/deps_test.exs": caseOf(
+    "DepsTest",
+    `@tag :own
+    test "opens a port", do: ${PORT}
+    @tag :own
+    test "opens a socket", do: :gen_tcp.listen(0, [])
+    test "encodes", do: Jason.encode(1)`,
+  ),
   "disk/mix.exs": "defmodule Disk.MixProject do\nuse Mix.Project\ndef project, do: [app: :disk]\nend",
   "disk/README.md": "# Disk\r\n\r\n    iex> 1 + 1\r\n    2\r\n\r\n```elixir\r\niex> 2\r\n3\r\n```\r\n",
   "disk/config/config.exs": "import Config\nconfig :ex_unit, exclude: :slow, assert_receive_timeout: 900",
@@ -181,4 +192,11 @@ it("writes JUnit XML in which any title and message is text", async () => {
   expect(xml).toContain('<failure message="&#60;/failure&#62;\\u{8}\\u{FFFF}">');
   expect(xml).toMatch(/<error type="unsupported" message="[^"]*text_test\.exs:5: Port\.open\/2"\/>/);
   expect(xml).toContain('<skipped message="skipped"/>');
+});
+
+it("names the missing dependencies only if an unsupported call may be to one of them", async () => {
+  const own = await cli("test unfetched --seeds 1 --only own");
+  expect(own.stdout).toContain("2 unsupported");
+  expect(own.stdout).not.toContain("Missing dependencies");
+  expect((await cli("test unfetched --seeds 1")).stdout).toMatch(/^Missing dependencies.*\n {2}jason$/m);
 });

@@ -38,6 +38,14 @@ export function isKnownPartOfElixir(module: string): boolean {
   return realExports.has(module) || OTP_MODULES.has(module);
 }
 
+/** Whether the text of an unsupported use names code that need not come with Elixir, and so may be a dependency's. */
+export function mayBeOfDependency(what: string): boolean {
+  if (/^(the imported function|code of a dependency) /.test(what)) return true;
+  const named = /(?:^|\b(?:module|struct) )([A-Z]\w*(?:\.[A-Z]\w*)*|:\w+)/.exec(what)?.[1];
+  if (named === undefined) return false;
+  return !isKnownPartOfElixir(named.startsWith(":") ? named.slice(1) : `Elixir.${named}`);
+}
+
 /** By convention, `:plug_cowboy` has `Plug.Cowboy`, `PlugCowboy` or `:plug_cowboy_app`. */
 export function belongsTo(module: string, application: string): boolean {
   const root = module.replace(/^Elixir\./, "").replace(/[._].*/, "");
