@@ -93,6 +93,7 @@ describe("train", { timeout: 60_000 }, () => {
     expect(stdout).toMatch(
       /^R² 0\.9.*is the linear baseline, beats.*simpler model is kept.*linearFallback=false/s,
     );
+    expect(stdout).toMatch(/^Trees that were tried, and not kept: rounds /m);
     expect(stdout).toMatch(/^ +model +dummy$/m);
     expect(JSON.parse(load("line.json")).model).toMatchObject({ kind: "linear", rows: 100 });
     const forced = await cli(`train line.csv --target y ${FIXED},linearFallback=false --json`);
@@ -117,7 +118,7 @@ describe("train", { timeout: 60_000 }, () => {
     const faulty = await cli(
       `train band.csv --target y --out six.json ${FIXED},agentsPerNode=2,levelMs=50 --faults heals.txt`,
     );
-    expect(faulty.stdout).toMatch(/shard takeovers [1-9]/);
+    expect(faulty.stdout).toMatch(/^Trees: rounds .* shard takeovers [1-9]/m);
     expect(faulty.stderr).toContain("before 1 of the plan's");
     expect(load("six.json")).toBe(load("one.json"));
     const exporting =

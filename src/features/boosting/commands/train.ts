@@ -8,6 +8,7 @@ import {
   err,
   mistake,
   ok,
+  pluralize,
   type Result,
   SECOND_US,
 } from "../../../engine/base/index.ts";
@@ -152,7 +153,7 @@ function noteFaults(cli: CommandContext, plan: RunPlan, run: Run): void {
   const late = plan.inputs.length - inputs.length;
   if (late > 0)
     note(
-      `the training ended at ${nowUs / SECOND_US} s of virtual time, before ${late} of the plan's ${plan.inputs.length} actions; --set levelMs=100 slows it down`,
+      `the training ended at ${nowUs / SECOND_US} s of virtual time, before ${late} of the plan's ${pluralize(plan.inputs.length, "action")}; --set levelMs=100 slows it down`,
     );
 }
 
@@ -180,10 +181,11 @@ function headLines(result: TrainingResult, reading: BoostingReading): readonly s
   const [validation, test] = [result.validation, result.test].map((score) =>
     metricText(result.metric, score),
   );
+  const trees = result.model === "linear" ? "Trees that were tried, and not kept" : "Trees";
   return [
     `${METRIC_TITLES[result.metric]} ${test} on the test rows, ${validation} on the validation rows${otherSplitsText(result.report)}`,
     `Rows: ${task.train.length} training, ${task.validation.length} validation, ${task.test.length} test; columns: ${task.columns.length}`,
-    `Trees: rounds ${bestRounds}, depth ${depth}, learning rate ${learningRate}, L2 ${l2}; agents ${shards.length}, shard takeovers ${takeovers}`,
+    `${trees}: rounds ${bestRounds}, depth ${depth}, learning rate ${learningRate}, L2 ${l2}; agents ${shards.length}, shard takeovers ${takeovers}`,
     `Model: ${result.report.model}${reading.refitted === null ? "" : `, refitted on all ${task.frame.rows} rows after the test`}`,
   ].map(printable);
 }
