@@ -1,6 +1,6 @@
 /** Checks the argument of `defineLab` and fills in its defaults. Every mistake is named with its place. */
 
-import { nodeName } from "../engine/base/index.ts";
+import { nodeName, pluralize } from "../engine/base/index.ts";
 import type { Term } from "../engine/kernel/index.ts";
 import { drawEpisodes, planOfFault, startUsOf } from "../teaching/labs/model/episodes.ts";
 import {
@@ -113,7 +113,9 @@ function needDistinct(what: string, ids: readonly string[]): void {
 
 function whyOverBudget({ used, allowed }: Budget): string | undefined {
   if (!Number.isFinite(used + allowed)) throw new Error("usage must return the numbers { used, allowed }");
-  return used > allowed ? `The solution sent ${used} messages, but the budget is ${allowed}.` : undefined;
+  return used > allowed
+    ? `The solution sent ${pluralize(used, "message")}, but the budget is ${allowed}.`
+    : undefined;
 }
 
 function checkOf(given: CheckDefinition): LabCheck {

@@ -25,9 +25,9 @@ test("a range has one sample less in Prometheus 3, and the output names the vers
   const rules = [{ alert: "Three", expr: "count_over_time(mabeam_virtual_time_seconds[2s]) > 2" }];
   const run = async (args: string) => (await alerts(rules, `supervision-basics --until 3s${args}`)).stdout;
   expect(await run("")).toBe(
-    "from 2 s          Three{}\n1 alerts from 1 rules in 3 s, following Prometheus 2\n",
+    "from 2 s          Three{}\n1 alert from 1 rule in 3 s, following Prometheus 2\n",
   );
-  expect(await run(" --prometheus 3")).toBe("0 alerts from 1 rules in 3 s, following Prometheus 3\n");
+  expect(await run(" --prometheus 3")).toBe("0 alerts from 1 rule in 3 s, following Prometheus 3\n");
   expect(JSON.parse(await run(" --prometheus 3 --json"))).toMatchObject({ alerts: [], prometheus: 3 });
   expect(await alerts(rules, "--prometheus 4")).toMatchObject({
     code: 2,

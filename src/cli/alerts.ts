@@ -7,7 +7,7 @@ import { formatLabels } from "../analysis/promql/labels.ts";
 import type { RefusedRule, RulesFile } from "../analysis/promql/rules-file.ts";
 import { DEFAULT_VERSION, PROMETHEUS_VERSIONS, type PrometheusVersion } from "../analysis/promql/version.ts";
 import { outcomesOf } from "../analysis/run/input-outcomes.ts";
-import { decodeText, err, type Result, SECOND_US } from "../engine/base/index.ts";
+import { decodeText, err, pluralize, type Result, SECOND_US } from "../engine/base/index.ts";
 import { readBytes } from "../host/node/files.ts";
 import { startProgress } from "../host/node/progress.ts";
 import { PLAN_USAGE, type RunPlan } from "../host/node/run-options.ts";
@@ -71,7 +71,7 @@ export const alertsCommand: CommandBody = {
     const lines = [
       ...alerts.map(lineOf),
       ...pending.map(pendingLineOf),
-      `${alerts.length} alerts${waiting} from ${rules.length} rules in ${plan.value.untilUs / 1e6} s, following Prometheus ${version}`,
+      `${pluralize(alerts.length, "alert")}${waiting} from ${pluralize(rules.length, "rule")} in ${plan.value.untilUs / 1e6} s, following Prometheus ${version}`,
     ];
     const report = { alerts, refused, failed, pending, prometheus: version };
     process.stdout.write(`${flags.has("json") ? JSON.stringify(report) : lines.join("\n")}\n`);

@@ -73,7 +73,7 @@ function reportFailures({ results, trials }: Plan): boolean {
   }
   const failed = all.reduce((sum, search) => sum + search.failed, 0);
   const first = all.find((search) => search.failed > 0)?.firstFailure;
-  if (failed > 0) note(`${failed} of ${all.length * trials} trials failed, the first ${first}`);
+  if (failed > 0) note(`${failed} of ${pluralize(all.length * trials, "trial")} failed, the first ${first}`);
   return true;
 }
 
@@ -91,7 +91,7 @@ export function reportOwn(plan: Plan, asJson: boolean): number {
     return 0;
   }
   const lines = [
-    `${id} (${direction}): best value after ${trials} trials, median of ${pluralize(seeds, "seed")} (quartiles)`,
+    `${id} (${direction}): best value after ${pluralize(trials, "trial")}, median of ${pluralize(seeds, "seed")} (quartiles)`,
   ];
   for (const [sampler, { value }] of outcomes) {
     const [low, middle, high] = (value.at(-1) ?? []).map((one) => one?.toPrecision(4));

@@ -67,7 +67,7 @@ export const optimiseCommand: CommandBody = {
       return 0;
     }
     process.stdout.write(
-      `${objective.id}: regret after ${trials} trials, median of ${pluralize(seeds, "seed")} (quartiles)\n`,
+      `${objective.id}: regret after ${pluralize(trials, "trial")}, median of ${pluralize(seeds, "seed")} (quartiles)\n`,
     );
     for (const [{ id }, curve] of curves) {
       const [low, middle, high] = (curve.at(-1) ?? []).map((value) => value.toPrecision(3));

@@ -1,6 +1,7 @@
 /** The text that `run` prints: the verdict, the scenario's results, then actions, invariants and the hash. */
 
 import type { RunReport } from "../api/run-scenario.ts";
+import { pluralize } from "../engine/base/index.ts";
 import { summaryLines } from "./summary-text.ts";
 
 type Invariant = RunReport["invariants"][number];
@@ -36,7 +37,7 @@ export function runText(text: RunText): string {
       ? []
       : [`actions: ${counted(statuses, ["done", "refused", "skipped", "pending"])}`]),
     ...invariantLines(invariants, text.isVerbose === true),
-    `${events} events in ${virtualUs / 1e6} virtual s (${Math.round(text.wallMs)} ms of wall time)`,
+    `${pluralize(events, "event")} in ${virtualUs / 1e6} virtual s (${Math.round(text.wallMs)} ms of wall time)`,
     ...details,
     ...(text.editionNote === undefined ? [] : [text.editionNote]),
     `hash ${hash}`,
@@ -71,7 +72,7 @@ function isFinding({ violation, expectedFailure }: Invariant): boolean {
 }
 
 function invariantLine({ id, checked, violation, expectedFailure, applicable }: Invariant): string {
-  const name = `${id} (${checked} checks)`;
+  const name = `${id} (${pluralize(checked, "check")})`;
   if (violation !== null) return `  BROKEN  ${name}: ${violation}`;
   if (expectedFailure !== undefined) return `  expected failure  ${name}: ${expectedFailure}`;
   return applicable === false ? `  not applicable  ${id}` : `  holds  ${name}`;

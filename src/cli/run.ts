@@ -203,7 +203,7 @@ async function executeSpread(plan: Plan, flags: ReadonlySet<string>): Promise<nu
     notes.push(
       "with --workers, only impossible actions are reported; use one worker to see how the others ended",
     );
-  const workers = `${pluralize(choice.shards, "worker")}, ${rounds} windows`;
+  const workers = `${pluralize(choice.shards, "worker")}, ${pluralize(rounds, "window")}`;
   const details = choice.why === undefined ? [workers] : [workers, choice.why];
   const name = runName(scenario.id, parameters);
   const text = {

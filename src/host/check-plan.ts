@@ -1,6 +1,6 @@
 /** The worker's check of the inputs that the page wants to schedule: only the worker knows the scenario's names. */
 
-import { err, INPUT_LIMITS, ok, type Result } from "../engine/base/index.ts";
+import { err, INPUT_LIMITS, ok, pluralize, type Result } from "../engine/base/index.ts";
 import { resolveTarget, whyImpossible } from "../engine/world/impossible-action.ts";
 import { describeAction, type InputRecord } from "../engine/world/input.ts";
 import { unsupported } from "../engine/world/invalid-action.ts";
@@ -32,7 +32,7 @@ function checkPlan(world: World, coming: readonly PlannedInput[]): string | unde
   const past = given.filter(({ atUs }) => atUs <= world.nowUs).length;
   // Otherwise the run's journal could not be opened again.
   if (past + coming.length > INPUT_LIMITS.inputs)
-    return `With the ${past} earlier inputs this exceeds the limit of ${INPUT_LIMITS.inputs.toLocaleString("en")} inputs in a run.`;
+    return `With the ${pluralize(past, "earlier input")} this exceeds the limit of ${INPUT_LIMITS.inputs.toLocaleString("en")} inputs in a run.`;
   // An impossible input from an old link is skipped at its time; it must not block adding another one.
   const keyOf = ({ atUs, action }: InputRecord): string => `${atUs} ${describeAction(action, world.actions)}`;
   const scheduled = new Set(given.slice(past).map(keyOf));

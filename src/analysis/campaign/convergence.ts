@@ -8,7 +8,7 @@
  * Source: invariants R23, V12, N11, S2, S3 and Z4.
  */
 
-import { nodeName } from "../../engine/base/index.ts";
+import { nodeName, pluralize } from "../../engine/base/index.ts";
 import type { Node } from "../../engine/kernel/index.ts";
 import { type Action, describeAction } from "../../engine/world/input.ts";
 import { QUEUE_MAX_US } from "../../engine/world/link-bandwidth.ts";
@@ -143,7 +143,7 @@ function aboutTraffic(world: World): readonly Complaint[] {
   const { sent, duplicated, delivered, lost, underWay } = readTraffic(world);
   const missing = sent + duplicated - delivered - lost - underWay;
   if (missing === 0) return [];
-  const text = `${missing} signals between nodes are neither delivered, lost nor in flight`;
+  const text = `${pluralize(missing, "signal between nodes is", "signals between nodes are")} neither delivered, lost nor in flight`;
   return [{ checker: "messages_conserved", key: "", graceUs: 0, text }];
 }
 
@@ -194,7 +194,7 @@ function aboutLogs(world: World): readonly Complaint[] {
       checker: "converges_logs",
       key: `${nodeName(node)} at ${commitIndex}`,
       graceUs: catchUpUs(world, node),
-      text: `${nodeName(node)} stays at ${commitIndex} committed entries; the leader has ${leader.commitIndex}`,
+      text: `${nodeName(node)} stays at ${pluralize(commitIndex, "committed entry", "committed entries")}; the leader has ${leader.commitIndex}`,
     }));
 }
 

@@ -48,7 +48,7 @@ export function evidenceText(evidence: Omit<Evidence, "text">): string {
   const before =
     prefix.length === 0
       ? "no earlier operation can explain the result"
-      : `${prefix.length} operations before it can be linearized, ending with: ${told}`;
+      : `${pluralize(prefix.length, "operation")} before it can be linearized, ending with: ${told}`;
   const found = `no reachable state gives this result: ${states.join(" | ")}`;
   const where = key === undefined ? "" : ` on ${key}`;
   return `${operationText(operation)} (${when}) cannot be linearized${where}: ${before}; ${found}`;
@@ -60,13 +60,13 @@ export function verdictText(verdict: Verdict): string {
     case "linearizable": {
       const { operations, keys } = verdict;
       const where = keys === undefined ? "" : ` on ${pluralize(keys, "key")}`;
-      return `linearizable: ${operations} operations${where}`;
+      return `linearizable: ${pluralize(operations, "operation")}${where}`;
     }
     case "violation":
       return `violation: ${verdict.evidence.text}`;
     case "undecided": {
       const where = verdict.key === undefined ? "" : ` on ${verdict.key}`;
-      return `undecided: ${verdict.ordered} of ${verdict.of} operations${where} linearized after ${verdict.steps} steps`;
+      return `undecided: ${verdict.ordered} of ${pluralize(verdict.of, "operation")}${where} linearized after ${pluralize(verdict.steps, "step")}`;
     }
   }
 }

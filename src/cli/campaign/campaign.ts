@@ -108,12 +108,14 @@ async function campaign(plan: Plan): Promise<number> {
   else {
     if (coverage !== undefined) process.stdout.write(coverageText(coverage));
     for (const [id, count] of expected)
-      process.stdout.write(`expected failure: ${id} on ${count} of ${seeds} seeds\n`);
+      process.stdout.write(`expected failure: ${id} on ${count} of ${pluralize(seeds, "seed")}\n`);
     for (const checker of idle) process.stdout.write(`FAILED: ${describeIdle(checker)}\n`);
     if (plan.editionNote !== undefined) process.stdout.write(`${plan.editionNote}\n`);
     const unproven = idle.length === 0 ? "" : `, but ${idle.map(({ id }) => id).join(", ")} compared nothing`;
     const verdict = verdictOf(plan, failures, isFound) + unproven;
-    process.stdout.write(`${pluralize(seeds, "seed")}, ${perMinute} a minute, ${events} events: ${verdict}\n`);
+    process.stdout.write(
+      `${pluralize(seeds, "seed")}, ${perMinute} a minute, ${pluralize(events, "event")}: ${verdict}\n`,
+    );
   }
   return (plant === undefined ? failures === 0 && idle.length === 0 : isFound) ? 0 : 1;
 }

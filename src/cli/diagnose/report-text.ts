@@ -30,7 +30,10 @@ const METRICS: readonly (readonly [title: string, text: (figures: Figures) => st
   [
     "Supervision coverage",
     ({ supervisionCoverage, supervisedProcesses: inside, unsupervisedProcesses: outside }) =>
-      shareText(supervisionCoverage, `${inside} of ${(inside ?? 0) + (outside ?? 0)} processes`),
+      shareText(
+        supervisionCoverage,
+        `${inside} of ${pluralize((inside ?? 0) + (outside ?? 0), "process", "processes")}`,
+      ),
   ],
   ["Calls : casts, handled", ({ calls, casts }) => `${calls ?? "?"} : ${casts ?? "?"}`],
   ["Calls : casts, in the source", ({ callSites, castSites }) => `${callSites ?? "?"} : ${castSites ?? "?"}`],
@@ -38,7 +41,8 @@ const METRICS: readonly (readonly [title: string, text: (figures: Figures) => st
   ["Sleeps in tests", ({ sleeps }) => `${sleeps ?? "?"}`],
   [
     "Code that ran",
-    ({ codeCoverage, linesRun, lines }) => shareText(codeCoverage, `${linesRun} of ${lines} lines`),
+    ({ codeCoverage, linesRun, lines }) =>
+      shareText(codeCoverage, `${linesRun} of ${pluralize(lines, "line")}`),
   ],
   [
     "Tests that passed",

@@ -1,5 +1,6 @@
 /** What `mabeam test` prints while it runs: the tests' output, failures and progress. */
 
+import { pluralize } from "../../engine/base/index.ts";
 import { startLine } from "../../host/node/progress.ts";
 import { failureText, type TestResult } from "./report.ts";
 
@@ -63,6 +64,6 @@ export class Printer {
   }
 
   private count(): string {
-    return `${this.done} of ${this.total} tests`;
+    return `${this.done} of ${pluralize(this.total, "test")}`;
   }
 }

@@ -6,7 +6,7 @@
  */
 
 import type { Msg } from "@nats-io/nats-core";
-import type { Result } from "../../engine/base/index.ts";
+import { pluralize, type Result } from "../../engine/base/index.ts";
 import type { NatsServer } from "../../host/node/nats-options.ts";
 import { note } from "../../host/node/subcommand.ts";
 import { claimRun } from "./claim-run.ts";
@@ -126,7 +126,7 @@ class Dispatcher<J, R> {
       // What is left behind expires, so a server that has just gone away is no reason to fail.
       return removeJobs(this.connection, this.queue, this.runId).catch(() => undefined);
     });
-    if (this.resumed > 0) note(`resumed: ${this.resumed} jobs were done already`);
+    if (this.resumed > 0) note(`resumed: ${pluralize(this.resumed, "job was", "jobs were")} done already`);
     await removeData(this.connection, this.runId).catch(() => undefined);
     if (error !== undefined) throw new Error(error);
   }

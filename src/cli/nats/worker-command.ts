@@ -1,7 +1,7 @@
 /** `worker`: takes the jobs of `campaign`, `optimise` and `roadmap` from a NATS server. */
 
 import { availableParallelism } from "node:os";
-import type { Result } from "../../engine/base/index.ts";
+import { pluralize, type Result } from "../../engine/base/index.ts";
 import { NATS_OPTIONS, natsServerOf } from "../../host/node/nats-options.ts";
 import { type CommandBody, fail, note, parseOptions, wholeNumbers } from "../../host/node/subcommand.ts";
 import { type JobMessage, type RemoteJob, VERSION } from "./job.ts";
@@ -67,7 +67,7 @@ function logJob({ job }: JobMessage, result: Result<unknown>, ms: number): void 
 
 function describe(job: RemoteJob): string {
   if (job.kind === "block")
-    return `campaign ${job.block.scenario}, ${job.block.count} seeds from ${job.block.first}`;
+    return `campaign ${job.block.scenario}, ${pluralize(job.block.count, "seed")} from ${job.block.first}`;
   if (job.kind === "search")
     return `optimise ${job.search.objective} with ${job.search.sampler}, seed ${job.search.seed}`;
   return `${job.order.feature} experiment`;

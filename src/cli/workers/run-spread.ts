@@ -1,6 +1,7 @@
 /** `run … --workers K`: a run sharded across threads, and the automatic choice of their number. */
 
 import { availableParallelism } from "node:os";
+import { pluralize } from "../../engine/base/index.ts";
 import { nodeCountOf, type Scenario } from "../../engine/world/scenario.ts";
 import { breakEvenEvents, chooseShards } from "../../engine/world/shards/mode.ts";
 import type { WorldOrder } from "../../engine/world/shards/order.ts";
@@ -52,6 +53,6 @@ export async function chooseByPrefix(
   const figures = { ...prefix, exchangeUs: await measureExchangeUs(2, THREADS) };
   const shards = chooseShards(most, figures);
   const from = Math.ceil(breakEvenEvents(2, figures));
-  const why = `${Math.round(figures.eventsPerWindow)} events per window of ${figures.eventUs.toFixed(1)} µs each, an exchange takes ${figures.exchangeUs.toFixed(0)} µs: two workers break even at ${from}`;
+  const why = `${pluralize(Math.round(figures.eventsPerWindow), "event")} per window of ${figures.eventUs.toFixed(1)} µs each, an exchange takes ${figures.exchangeUs.toFixed(0)} µs: two workers break even at ${from}`;
   return { shards, why };
 }

@@ -1,5 +1,6 @@
 /** The invariants of the agents' memory. */
 
+import { pluralize } from "../../engine/base/index.ts";
 import type { Node } from "../../engine/kernel/index.ts";
 import { serverStateOf } from "../../engine/otp/index.ts";
 import type { Checker } from "../../engine/world/checkers/checker.ts";
@@ -86,7 +87,7 @@ const survivesRestarts = agentChecker<readonly Mark[]>(
       (mark) => mark.incarnation === origin?.incarnation && mark.tasks === origin.tasks,
     );
     if (sources.length === 0 || sources.some((mark) => mark.stored <= stored)) return undefined;
-    return `${id} resumed on ${name} with ${stored} entries, from a checkpoint that had ${sources[0]?.stored}`;
+    return `${id} resumed on ${name} with ${pluralize(stored, "entry", "entries")}, from a checkpoint that had ${sources[0]?.stored}`;
   },
 );
 

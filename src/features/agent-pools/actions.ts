@@ -1,5 +1,6 @@
 /** What a user can change about the workload. Parsers load this file for every scenario, so it imports only names of the model. */
 
+import { pluralize } from "../../engine/base/index.ts";
 import { sendFromOutside } from "../../engine/kernel/index.ts";
 import type { Action } from "../../engine/world/faults/action.ts";
 import {
@@ -62,7 +63,7 @@ export const ACTIONS: readonly ActionSpec[] = [
     fields: [numberField("rate", "Jobs per second", RANGES.jobsPerSecond)],
     phrases: [{ words: "submit {rate} jobs per second" }],
     apply: submitting(({ rate }) => ({ verb: "configure", settings: { jobsPerSecond: rate } })),
-    narration: { en: ({ rate }, who) => `${who} set the mean rate to ${rate} jobs per second` },
+    narration: { en: ({ rate }, who) => `${who} set the mean rate to ${pluralize(rate, "job")} per second` },
   }),
   defineAction({
     ...toManager,

@@ -1,5 +1,6 @@
 /** What a user can change in a running search. Parsers load this file for every scenario, so it imports only names. */
 
+import { pluralize } from "../../engine/base/index.ts";
 import {
   type ActionSpec,
   type Affected,
@@ -46,7 +47,7 @@ export const ACTIONS: readonly ActionSpec[] = [
     fields: [numberField("rounds", "Rounds", [1, 10, ROUNDS_MAX], { whole: true })],
     phrases: [{ words: "search for {rounds} rounds" }],
     apply: (world, { rounds }, inputSeq) => configure(world, { rounds }, inputSeq),
-    narration: { en: ({ rounds }, who) => `${who} asked to search for ${rounds} rounds` },
+    narration: { en: ({ rounds }, who) => `${who} asked to search for ${pluralize(rounds, "round")}` },
   }),
   defineAction({
     ...toCoordinator,

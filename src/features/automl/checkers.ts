@@ -1,5 +1,6 @@
 /** The invariants of the pipeline search. */
 
+import { pluralize } from "../../engine/base/index.ts";
 import type { Node } from "../../engine/kernel/index.ts";
 import type { Checker } from "../../engine/world/checkers/checker.ts";
 import { type AgentState, readServerState, VALIDATION_SET } from "../../platform/cluster/index.ts";
@@ -20,7 +21,8 @@ const testRowsAreUnseen = coordinatorChecker<Search, Reply, Search>(
     server: AUTOML,
     pick: ({ agreed }) => agreed?.value,
     problem({ testRowsRead, rounds }, _state, node) {
-      if (testRowsRead > 0) return `by round ${rounds.length} the search has read ${testRowsRead} test rows`;
+      if (testRowsRead > 0)
+        return `by round ${rounds.length} the search has read ${pluralize(testRowsRead, "test row")}`;
       const names = readDirectory(node).flatMap(
         ({ spec }) => readServerState<AgentState>(node, spec.id)?.spec.config.heldOut ?? [],
       );

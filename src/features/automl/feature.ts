@@ -1,5 +1,6 @@
 /** AutoML as a feature of the platform: the agents search for a pipeline, and a test split that none of them has seen judges it. */
 
+import { pluralize } from "../../engine/base/index.ts";
 import type { ParameterSpec, ParametersOf, Resources } from "../../engine/world/scenario.ts";
 import {
   type ClusterExtension,
@@ -59,7 +60,7 @@ function whyTooSmall(parameters: AutomlParameters, resources: Resources): string
   if (!parameters.data) return undefined;
   const { rows } = learningTaskOf(parameters, resources).heldOut;
   if (rows >= HELD_OUT_ROWS_MIN) return undefined;
-  return `the table is too small for a test split: it leaves ${rows} validation rows, and AutoML needs ${HELD_OUT_ROWS_MIN} (about 16 rows in all)`;
+  return `the table is too small for a test split: it leaves ${pluralize(rows, "validation row")}, and AutoML needs ${HELD_OUT_ROWS_MIN} (about 16 rows in all)`;
 }
 
 const PARAMETERS = [

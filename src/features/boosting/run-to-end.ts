@@ -1,7 +1,7 @@
 /** Runs a training to its end, for `mabeam train` and for the data dialog. */
 
 import type { Run } from "../../analysis/run/run.ts";
-import { SECOND_US } from "../../engine/base/index.ts";
+import { pluralize, SECOND_US } from "../../engine/base/index.ts";
 import { type BoostingReading, type Phase, readAgreed, readBoosting } from "./readings.ts";
 
 const SLICE_US = 50_000;
@@ -52,9 +52,10 @@ function stallText({ world }: Run): string {
 
 export function progressText({ phase, progress: { done, total }, losses }: BoostingReading): string {
   const title = PHASE_TITLES[phase];
-  if (phase === "tune") return total === 0 ? "starting" : `${title}, ${done} of at most ${total} trials`;
-  if (phase === "refit") return `${title}, ${done} of ${total} rounds`;
+  if (phase === "tune")
+    return total === 0 ? "starting" : `${title}, ${done} of at most ${pluralize(total, "trial")}`;
+  if (phase === "refit") return `${title}, ${done} of ${pluralize(total, "round")}`;
   const loss = losses.validation.at(-1);
   const ofLoss = loss === undefined ? "" : `, validation loss ${Number(loss.toPrecision(4))}`;
-  return phase === "fit" ? `${title}, ${done} of at most ${total} rounds${ofLoss}` : title;
+  return phase === "fit" ? `${title}, ${done} of at most ${pluralize(total, "round")}${ofLoss}` : title;
 }

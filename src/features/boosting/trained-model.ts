@@ -68,7 +68,7 @@ export const readFinalModel: ReadTrainedModel = (nodes) => {
   const task = taskOf(nodes[0]);
   const { target } = task.heldOut;
   const { model, training } = file.value;
-  const name = model.kind === "linear" ? "the linear model" : `${model.trees.length} boosted trees`;
+  const name = model.kind === "linear" ? "the linear model" : pluralize(model.trees.length, "boosted tree");
   return ok({
     source: `${name}, fitted on ${training.rows} rows`,
     ...predictorOf(task, layersOf(file.value)),

@@ -1,6 +1,6 @@
 /** Outages, and work for the on-demand agents. Parsers load this file for every scenario, so it imports only names of the model. */
 
-import { nodeName } from "../../engine/base/index.ts";
+import { nodeName, pluralize } from "../../engine/base/index.ts";
 import { type Node, sendFromOutside } from "../../engine/kernel/index.ts";
 import { applyInput } from "../../engine/world/apply-input.ts";
 import type { ProposalValue } from "../../engine/world/faults/action.ts";
@@ -97,6 +97,6 @@ export const ACTIONS: readonly ActionSpec[] = [
       const node = extraNodeOf(nodes, MULTI_REGION);
       if (node?.up === true) sendFromOutside(node, DISPATCHER, [REQUEST_TASKS, count, inputSeq], inputSeq);
     },
-    narration: { en: ({ count }, who) => `${who} invoked ${count} training tasks` },
+    narration: { en: ({ count }, who) => `${who} invoked ${pluralize(count, "training task")}` },
   }),
 ];

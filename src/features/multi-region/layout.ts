@@ -1,6 +1,6 @@
 /** Where the nodes run, and what follows from that: the latency of each link, what fails together, and placements to compare. */
 
-import { err, ok, type Result } from "../../engine/base/index.ts";
+import { err, ok, pluralize, type Result } from "../../engine/base/index.ts";
 import { quoted } from "../../engine/world/faults/tokens.ts";
 import type { LinkBetween } from "../../engine/world/link-state.ts";
 import type { MultiRegionParameters } from "./feature.ts";
@@ -45,7 +45,7 @@ export function readLayout(parameters: MultiRegionParameters): Result<Layout> {
   const nodes = Number(parameters.nodes);
   if (zones.length === 0 || zones.length > nodes)
     return err(
-      `placement: name 1 to ${nodes} zones for the ${nodes} nodes, like ${clientRegion}_a; got ${zones.length}`,
+      `placement: name 1 to ${nodes} zones for the ${pluralize(nodes, "node")}, like ${clientRegion}_a; got ${zones.length}`,
     );
   const unknown = zones.find((zone) => siteOf(zone, tables.value) === undefined);
   if (unknown !== undefined) {

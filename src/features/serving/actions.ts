@@ -1,5 +1,6 @@
 /** What a user can do with the served model. Parsers load this file for every scenario, so it imports only names of the model. */
 
+import { pluralize } from "../../engine/base/index.ts";
 import { sendFromOutside, type Term } from "../../engine/kernel/index.ts";
 import {
   type ActionSpec,
@@ -167,7 +168,8 @@ export const ACTIONS: readonly ActionSpec[] = [
         sendFromOutside(node, CLIENT, ["set_load", requests], inputSeq);
     },
     narration: {
-      en: ({ requests }, who) => `${who} set the load to ${requests} inference requests per second`,
+      en: ({ requests }, who) =>
+        `${who} set the load to ${pluralize(requests, "inference request")} per second`,
     },
   }),
   defineAction({

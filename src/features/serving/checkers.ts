@@ -1,6 +1,6 @@
 /** The invariants of model serving. */
 
-import { nodeName } from "../../engine/base/index.ts";
+import { nodeName, pluralize } from "../../engine/base/index.ts";
 import type { Node } from "../../engine/kernel/index.ts";
 import { sumBy } from "../../engine/numeric/index.ts";
 import type { Checker, WorldView } from "../../engine/world/checkers/checker.ts";
@@ -125,7 +125,7 @@ const answersEveryRequest: Checker = {
   create: onGateway((now, _before, node) => {
     const [answered, held] = [now.succeeded + now.failed, heldBy(now)];
     if (now.received !== answered + held)
-      return `${node.name} received ${now.received} requests, answered ${answered}, and has ${held} in flight`;
+      return `${node.name} received ${pluralize(now.received, "request")}, answered ${answered}, and has ${held} in flight`;
     return !isOverdue(now) || `${node.name} has left a request unanswered beyond its deadline`;
   }),
 };
@@ -195,7 +195,7 @@ const requestsEnd: Checker = {
       const [underWay, ended] = [sumBy(recent, ({ count }) => count), counts.latencyUs.count + counts.failed];
       return (
         counts.sent === ended + underWay ||
-        `the clients sent ${counts.sent} requests, of which ${ended} have ended and ${underWay} are within their deadline`
+        `the clients sent ${pluralize(counts.sent, "request")}, of which ${ended} have ended and ${underWay} are within their deadline`
       );
     },
   ),
@@ -228,7 +228,7 @@ const healthSeesBadRequests = greenWhileMissed<Served>(
       const middle = all.at(-1 - READINGS_TOO_NEW) ?? then;
       const isMissed = then.good + then.bad > 0 && isMostlyBad(then, middle) && isMostlyBad(middle, now);
       const [bad, good] = [now.bad - then.bad, now.good - then.good];
-      return isMissed ? `${bad} of ${bad + good} requests failed or were late` : undefined;
+      return isMissed ? `${bad} of ${pluralize(bad + good, "request")} failed or were late` : undefined;
     },
   },
 );

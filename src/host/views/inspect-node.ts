@@ -1,7 +1,7 @@
 /** The inspector's page of a node. */
 
 import type { Run } from "../../analysis/run/run.ts";
-import { nodeName } from "../../engine/base/index.ts";
+import { nodeName, pluralize } from "../../engine/base/index.ts";
 import type { Node } from "../../engine/kernel/index.ts";
 import { readServer } from "../../platform/foundation/consensus/index.ts";
 import type { InspectorAction, InspectorAssigns, InspectorSection } from "../assigns/views.ts";
@@ -32,7 +32,7 @@ export function inspectNode(context: WhyContext, index: number): InspectorAssign
       { name: "Processes", value: String(node.processCount), target: null },
       { name: "Connected to", value: connectedTo(node), target: null },
       { name: "Events", value: String(node.trace.seq), target: null },
-      { name: "Disk", value: `${node.disk.files.size} keys`, target: null },
+      { name: "Disk", value: pluralize(node.disk.files.size, "key"), target: null },
       ...(server === undefined
         ? []
         : [

@@ -2,6 +2,7 @@
 
 import type { Run } from "../../analysis/run/run.ts";
 import { successorOf } from "../../analysis/run/successor.ts";
+import { pluralize } from "../../engine/base/index.ts";
 import {
   formatElixir,
   formatTerm,
@@ -49,7 +50,7 @@ export function inspectProcess(context: WhyContext, target: string): InspectorAs
       { name: "Behaviour", value: behaviourOf(process), target: null },
       { name: "Registered as", value: formatTerm(process.name ?? "no name"), target: null },
       { name: "Mailbox", value: `${process.mailboxLength} waiting`, target: null },
-      { name: "Handled", value: `${process.handled} messages`, target: null },
+      { name: "Handled", value: pluralize(process.handled, "message"), target: null },
       { name: "Busy time", value: formatUs(process.busyUs), target: null },
       { name: "Alive since", value: formatAt(process.spawnedAtUs), target: null },
       { name: "Restarts of this child", value: String(facts.restarts), target: null },

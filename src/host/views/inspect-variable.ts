@@ -3,6 +3,7 @@
 import { tellEvent } from "../../analysis/narration/narrate.ts";
 import { isYourProposal } from "../../analysis/run/proposers.ts";
 import type { Run } from "../../analysis/run/run.ts";
+import { pluralize } from "../../engine/base/index.ts";
 import { isNamed } from "../../engine/world/domain-log.ts";
 import {
   type Change,
@@ -90,7 +91,9 @@ export function inspectProposal(context: WhyContext, target: string): InspectorA
       { name: "Proposer", value: proposerText(run, proposal), target: null },
       {
         name: "Voting rule",
-        value: withoutVote ?? `${proposal.protocol ?? proposal.rule} of ${proposal.electorate.length} agents`,
+        value:
+          withoutVote ??
+          `${proposal.protocol ?? proposal.rule} of ${pluralize(proposal.electorate.length, "agent")}`,
         target: null,
       },
       { name: "Opened", value: opened, target: null },

@@ -5,7 +5,8 @@
 import type { EventRow } from "../../host/assigns/views.ts";
 import type { DivergenceFacts } from "../../host/compare-protocol.ts";
 import { Button } from "../widgets/button.tsx";
-import { formatCount, formatTime } from "../widgets/format.ts";
+import { formatTime } from "../widgets/format.ts";
+import { counted } from "../widgets/words.ts";
 
 export interface DivergenceNoteProps {
   /** First event that differs in anything. */
@@ -63,7 +64,7 @@ function Moment({ title, text, divergence, jump, onJump }: MomentProps) {
         {title} <span className="number">{`${formatTime(atUs)} on ${node}`}</span>
       </h3>
       <p className="compare-hint">
-        {`${text} The ${formatCount(common)} earlier events are identical.`.trim()}
+        {`${text} The ${counted(common, "earlier event is", "earlier events are")} identical.`.trim()}
       </p>
       {field === undefined ? null : (
         <p className="compare-field">

@@ -1,6 +1,7 @@
 /** The result of a seed search, with buttons to open it, shrink it and open the shrunk run. */
 import { useStore } from "zustand";
 import type { SeedResult } from "../../analysis/experiments/order.ts";
+import { pluralize } from "../../engine/base/index.ts";
 import { experimentStore, type ShrinkRun } from "../state/experiment-store.ts";
 import { Button } from "../widgets/button.tsx";
 import { formatTime } from "../widgets/format.ts";
@@ -52,7 +53,7 @@ function Shrinking({ shrink }: { readonly shrink: ShrinkRun }) {
   const { from, progress, status, result } = shrink;
   const left = progress.inputs.length;
   const words = { running: "left so far", done: "needed", stopped: "left when stopped" }[status];
-  const text = `${left} of ${writeInputs(from)} ${words}, ${progress.tries} runs tried`;
+  const text = `${left} of ${writeInputs(from)} ${words}, ${pluralize(progress.tries, "run")} tried`;
   const isRunning = status === "running";
   return (
     <>

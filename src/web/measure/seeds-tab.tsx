@@ -2,6 +2,7 @@
 
 import { type FormEvent, useId, useState } from "react";
 import { useStore } from "zustand";
+import { pluralize } from "../../engine/base/index.ts";
 import { experimentStore, type MeasureRun } from "../state/experiment-store.ts";
 import { runStore, useRun, useRunState } from "../state/hooks.ts";
 import { exactNowUs } from "../state/scrubbing.ts";
@@ -92,7 +93,7 @@ function SeedsForm({ figure, setFigure }: SeedsFormProps) {
         ))}
       </select>
       <button type="submit" className="button button-primary" disabled={facade === null || isRunning}>
-        Run {count} seeds
+        Run {pluralize(count, "seed")}
       </button>
       {problem === null ? null : (
         <p className="measure-problem" id={`${id}-problem`} role="alert">
@@ -113,7 +114,7 @@ function MeasureResult({ run, figure }: { readonly run: MeasureRun; readonly fig
   const { plan, outcomes, share, events, status } = run;
   const total = plan.seeds.length;
   const ending = { running: "", done: ", done", stopped: ", stopped" }[status];
-  const text = `${outcomes.length} of ${total} seeds, ${formatNumber(events, "events")}${ending}`;
+  const text = `${outcomes.length} of ${pluralize(total, "seed")}, ${formatNumber(events, "events")}${ending}`;
   const broken = outcomes.filter(({ violation }) => violation !== null).length;
   const open = (seed: number) => {
     void experimentStore.getState().verbs?.openSeed(seed);

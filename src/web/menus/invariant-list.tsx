@@ -5,8 +5,9 @@ import { LIGHT_ICONS, type Light, lightOf, summaryOf } from "../shell/invariant-
 import { EventLink } from "../shell/narration-line.tsx";
 import { useRun } from "../state/hooks.ts";
 import { IconButton } from "../widgets/button.tsx";
-import { formatCount, formatTime } from "../widgets/format.ts";
+import { formatTime } from "../widgets/format.ts";
 import { Icon } from "../widgets/icon.tsx";
+import { counted } from "../widgets/words.ts";
 import "./invariant-list.css";
 
 /** Violations come first. */
@@ -60,7 +61,7 @@ function InvariantRow({
         {light.title}
         <span className="invariants-detail">
           {violation !== null ? `${formatTime(violation.atUs)}: ${violation.text} ` : null}
-          {state === "holding" ? `checked ${formatCount(light.checked)} times` : null}
+          {state === "holding" ? `checked ${counted(light.checked, "time")}` : null}
           {state === "unchecked" ? `not checked yet: ${light.whyIdle}` : null}
           {state === "inapplicable" ? "not applicable: nothing to check so far" : null}
           {violation?.event ? <EventLink event={violation.event} onShown={close} /> : null}

@@ -3,6 +3,7 @@
  * Every arrow is rendered, so give it some hundreds at most; draw a large group as a few lanes.
  */
 import { type ReactNode, useId } from "react";
+import { pluralize } from "../../engine/base/index.ts";
 import { formatUs } from "../../host/format.ts";
 import { createSequenceScale, phaseLabels, type SequenceScale } from "./sequence-scale.ts";
 import "./message-sequence.css";
@@ -60,7 +61,7 @@ export function MessageSequence(props: MessageSequenceProps): ReactNode {
   ]);
   const { startUs, spanUs } = scale;
   const kinds = [...new Set(messages.map(({ kind }) => kind))];
-  const summary = `${label}: ${messages.length} messages between ${lanes.length} participants in ${formatUs(spanUs)}`;
+  const summary = `${label}: ${pluralize(messages.length, "message")} between ${pluralize(lanes.length, "participant")} in ${formatUs(spanUs)}`;
   return (
     <div className="sequence">
       {phases.length === 0 ? null : <Phases phases={phases} startUs={startUs} />}

@@ -1,5 +1,6 @@
 /** One cell for each Raft voter, filled from the left, with a line at the majority. It is 64 units high. */
 import type { ReactNode } from "react";
+import { pluralize } from "../../engine/base/index.ts";
 import { type Point, translate } from "./geometry.ts";
 import { Link } from "./links.tsx";
 import { Badge, Box, Label } from "./shapes.tsx";
@@ -21,7 +22,7 @@ export function QuorumBar(props: VoterCount & { readonly at: Point; readonly wid
     <g transform={translate(at)}>
       <Badge at={{ x: 9, y: 9 }} sign={hasQuorum ? "tick" : "cross"} />
       <Label at={{ x: 24, y: 9 }} anchor="start" isBold tone={hasQuorum ? undefined : "bad"}>
-        {`${hasQuorum ? "Quorum" : "No quorum"}: ${reached} of ${voters} voters`}
+        {`${hasQuorum ? "Quorum" : "No quorum"}: ${reached} of ${pluralize(voters, "voter")}`}
       </Label>
       {cells.map((index) => (
         <Box

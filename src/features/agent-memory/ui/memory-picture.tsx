@@ -1,6 +1,7 @@
 /** The team's memory, the decision that one lookup led to, and what memory saves against two baselines. */
 
 import type { ReactNode } from "react";
+import { pluralize } from "../../../engine/base/index.ts";
 import { Bars } from "../../../web/picture/bars.tsx";
 import type { Point } from "../../../web/picture/geometry.ts";
 import { type LegendEntry, Picture, type PictureProps } from "../../../web/picture/picture.tsx";
@@ -39,7 +40,7 @@ const LEGEND: readonly LegendEntry[] = [
 ];
 
 export function MemoryPicture({ data, lookup, comparison, chosen, onChoose, ...clock }: Props): ReactNode {
-  const description = `The memory holds ${data.summary.entries} entries. ${outcomeOf(data, lookup, undefined).text}`;
+  const description = `The memory holds ${pluralize(data.summary.entries, "entry", "entries")}. ${outcomeOf(data, lookup, undefined).text}`;
   return (
     <Picture
       label="Remembered trials"
@@ -151,7 +152,7 @@ function Savings({
   }
   const { withMemory, withoutMemory, stoppedEarly, seconds, problem } = comparison;
   const resultOf = ({ trials, accuracy }: Arm): string =>
-    `${trials} trials, ${scoreText(accuracy, data.isRegression)}${data.isRegression ? "" : " correct"}`;
+    `${pluralize(trials, "trial")}, ${scoreText(accuracy, data.isRegression)}${data.isRegression ? "" : " correct"}`;
   const barOf = (label: string, arm: Arm | undefined) => ({
     label,
     value: arm === undefined ? (problem === null ? "computing…" : "–") : resultOf(arm),

@@ -1,5 +1,6 @@
 /** The lookup that the picture shows, and in one sentence what memory did: to that trial, or to the whole search. */
 
+import { pluralize } from "../../../engine/base/index.ts";
 import { scoreText } from "../../../web/picture/score.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
 import { RADIUS } from "../model/vector-store.ts";
@@ -37,11 +38,11 @@ function savingOutcome(
   if (withMemory.trials >= withoutMemory.trials)
     return {
       tone: "warning",
-      text: `Memory saved nothing in the first ${seconds} s: ${withMemory.trials} trials with it, ${withoutMemory.trials} without.`,
+      text: `Memory saved nothing in the first ${seconds} s: ${pluralize(withMemory.trials, "trial")} with it, ${withoutMemory.trials} without.`,
     };
   const isWorse = withMemory.accuracy < withoutMemory.accuracy - SCATTER;
   const tone = isWorse ? "warning" : withMemory.trials < 0.9 * withoutMemory.trials ? "good" : "neutral";
-  const saving = `By skipping known failures, memory cut ${withoutMemory.trials} trials to ${withMemory.trials}, and scores ${score(withMemory.accuracy)} against ${score(withoutMemory.accuracy)}.`;
+  const saving = `By skipping known failures, memory cut ${pluralize(withoutMemory.trials, "trial")} to ${withMemory.trials}, and scores ${score(withMemory.accuracy)} against ${score(withoutMemory.accuracy)}.`;
   if (stoppedEarly === undefined) return { tone, text: saving };
   const lead = withMemory.accuracy - stoppedEarly.accuracy;
   const other = score(stoppedEarly.accuracy);

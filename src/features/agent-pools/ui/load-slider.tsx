@@ -1,6 +1,7 @@
 /** Sets the job rate. It acts when the thumb has come to rest, so that one drag is one entry in the journal. */
 
 import { type ReactNode, useEffect, useState } from "react";
+import { pluralize } from "../../../engine/base/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import "./load-slider.css";
 
@@ -28,7 +29,7 @@ export function LoadSlider({
         min={0}
         max={Math.max(SLIDER_MAX, rate)}
         value={shown}
-        aria-valuetext={`${shown} jobs a second`}
+        aria-valuetext={`${pluralize(shown, "job")} a second`}
         onChange={({ target }) => setDraft({ from: rate, rate: target.valueAsNumber })}
       />
       <b className="number" aria-hidden="true">{`${shown} jobs/s`}</b>

@@ -1,5 +1,6 @@
 /** What the Pools page says about the load, and which step it offers next. */
 
+import { pluralize } from "../../../engine/base/index.ts";
 import type { Action } from "../../../host/protocol.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
 import { formatDuration } from "../../../web/widgets/format.ts";
@@ -38,7 +39,7 @@ export function sizeBefore({ history, loadChangedS }: Pools, pool: AgentType): n
 export function poolsOutcome(data: Pools): TopicOutcome {
   const { traffic, queues, settings, pinned, agents } = data;
   const serving = queues.agents.filter(({ status }) => status === "serving");
-  const load = `At ${settings.jobsPerSecond} jobs a second`;
+  const load = `At ${pluralize(settings.jobsPerSecond, "job")} a second`;
   const latency =
     traffic.p95Ms === null
       ? "no job has finished lately"
@@ -67,7 +68,7 @@ export function poolsOutcome(data: Pools): TopicOutcome {
     const more = lost.length > 1 ? ` (${lost.length - 1} more out of service)` : "";
     return {
       tone: "warning",
-      text: `${load}, ${serving.length} agents are in service and ${latency}; ${lost[0].agent} is ${lost[0].status}${more}.`,
+      text: `${load}, ${pluralize(serving.length, "agent is", "agents are")} in service and ${latency}; ${lost[0].agent} is ${lost[0].status}${more}.`,
     };
   }
   const before = AGENT_TYPES.reduce((sum, pool) => sum + (sizeBefore(data, pool) ?? Number.NaN), 0);
@@ -76,7 +77,7 @@ export function poolsOutcome(data: Pools): TopicOutcome {
     const verb = size > before ? "grown" : "shrunk";
     return {
       tone: "good",
-      text: `${load} auto-scaling has ${verb} the pools from ${before} to ${size} agents, and ${latency}.`,
+      text: `${load} auto-scaling has ${verb} the pools from ${before} to ${pluralize(size, "agent")}, and ${latency}.`,
     };
   }
   return {

@@ -1,7 +1,7 @@
 /** Jobs flow through the load balancer into the queues of the agents in three pools. A click crashes or starts an agent. */
 
 import type { ReactNode } from "react";
-import { nodeName } from "../../../engine/base/index.ts";
+import { nodeName, pluralize } from "../../../engine/base/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Control } from "../../../web/picture/control.tsx";
 import type { Point } from "../../../web/picture/geometry.ts";
@@ -72,7 +72,7 @@ export function PoolsPicture({ data, act, playing, drawTimeUs }: PoolsProps): Re
   const sizes = AGENT_TYPES.map((pool) => `${TITLES[pool]}: ${traffic.inService[pool]} in service.`).join(
     " ",
   );
-  const description = `${sizes} ${traffic.open - queues.waiting.length} jobs are in the agents' queues, and ${queues.waiting.length} wait for room.`;
+  const description = `${sizes} ${pluralize(traffic.open - queues.waiting.length, "job is", "jobs are")} in the agents' queues, and ${pluralize(queues.waiting.length, "waits", "wait")} for room.`;
   return (
     <Picture
       label="Jobs and pools"

@@ -1,7 +1,7 @@
 /** The agent directory with its query, and what a user can do to the selected agent. */
 
 import type { ReactNode } from "react";
-import { nodeName } from "../../../engine/base/index.ts";
+import { nodeName, pluralize } from "../../../engine/base/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Form } from "../../../web/parts/form.tsx";
 import type { Field } from "../../../web/parts/form-fields.ts";
@@ -73,7 +73,7 @@ export function WorkerCards({ data, act, params, setParams, children }: WorkerCa
     <>
       <Card
         title="Agent directory"
-        hint={`${workers.length} of ${agents} agents; select one to crash it or make it leak`}
+        hint={`${workers.length} of ${pluralize(agents, "agent")}; select one to crash it or make it leak`}
       >
         <Table
           label="Agent directory"

@@ -1,6 +1,7 @@
 /** The family tree of the selected pipelines, coloured by score, above the comparison with random search. */
 
 import type { ReactNode } from "react";
+import { pluralize } from "../../../engine/base/index.ts";
 import { Bars } from "../../../web/picture/bars.tsx";
 import { Control } from "../../../web/picture/control.tsx";
 import type { Point } from "../../../web/picture/geometry.ts";
@@ -247,7 +248,7 @@ function Comparison({ data: { search }, canvas }: Omit<DrawingProps, "onVary">):
         at={{ x: 2, y: height - (isNarrow ? 70 : 56) }}
         width={width - 4}
         columns={2}
-        title={`${isNarrow ? "" : "Best on "}${where}${random === undefined ? "" : `, ${random.fits} evaluations each`}`}
+        title={`${isNarrow ? "" : "Best on "}${where}${random === undefined ? "" : `, ${pluralize(random.fits, "evaluation")} each`}`}
         bars={[
           {
             ...barOf(

@@ -1,7 +1,7 @@
 /** Reads a model file. Prediction checks nothing, so every index that it follows is checked here. */
 
 import * as v from "valibot";
-import { decodeBytes, err, ok, parseJson, type Result } from "../../../engine/base/index.ts";
+import { decodeBytes, err, ok, parseJson, pluralize, type Result } from "../../../engine/base/index.ts";
 import { type BoostedModel, LEAF, type Tree } from "../../../platform/mabeam/boosting/index.ts";
 import type { ColumnRule } from "../../../platform/mabeam/learning/index.ts";
 import type { LinearModel } from "../../../platform/mabeam/scoring/index.ts";
@@ -50,7 +50,7 @@ function problemIn({ schema, output, model }: ModelFile): string | undefined {
   if (kind !== Math.min(width, 3) - 1 || scores.length !== (width > 2 ? width : 1))
     return `model does not have the ${width === 1 ? "one value" : `${width} classes`} of output`;
   if (columns !== schema.columns.length)
-    return `model has ${columns} columns, but schema has ${schema.columns.length}`;
+    return `model has ${pluralize(columns, "column")}, but schema has ${schema.columns.length}`;
   const kinds = new Map(schema.columns.map((rule) => [rule.source, rule.kind]));
   const mixed = schema.columns.findIndex((rule) => kinds.get(rule.source) !== rule.kind);
   if (mixed >= 0) return `schema.columns.${mixed} is of another kind than a later column of its source`;

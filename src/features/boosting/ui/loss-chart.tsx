@@ -1,6 +1,7 @@
 /** The training and validation loss after each round, with the round that early stopping keeps. */
 
 import type { ReactNode } from "react";
+import { pluralize } from "../../../engine/base/index.ts";
 import { ChartFigure } from "../../../web/charts/chart-figure.tsx";
 import type { XyData } from "../../../web/charts/chart-types.ts";
 import { ValueTable } from "../../../web/charts/value-table.tsx";
@@ -48,10 +49,10 @@ function stoppingText({ phase, losses, bestRounds, hyperparameters: { patience }
   if (patience === 0) return "Early stopping is off.";
   const rounds = losses.validation.length;
   if (phase === "tune" || phase === "fit")
-    return `The fit stops after ${patience} rounds without a lower validation loss.`;
+    return `The fit stops after ${pluralize(patience, "round")} without a lower validation loss.`;
   return rounds - bestRounds >= patience
     ? `Stopped early after round ${rounds}; round ${bestRounds} was the best.`
-    : `The fit reached its limit of ${rounds} rounds.`;
+    : `The fit reached its limit of ${pluralize(rounds, "round")}.`;
 }
 
 export function LossChart({ data }: { readonly data: BoostingData }): ReactNode {

@@ -1,5 +1,6 @@
 /** Invariants of the incentive mechanisms' settlement. That a deviation does not pay is a statistical claim, and is tested over seeds. */
 
+import { pluralize } from "../../../engine/base/index.ts";
 import type { Checker } from "../../../engine/world/checkers/checker.ts";
 import { exposureLimit } from "../incentives/credit.ts";
 import { freeReserve } from "../incentives/insurance.ts";
@@ -17,9 +18,12 @@ export const insurerIsSound = economyChecker(
   },
   (economy) => {
     for (const [agent, { outages, payouts }] of Object.entries(economy.incentives.policies))
-      if (payouts > outages) return `${agent} was paid for ${payouts} rounds, but has missed ${outages}`;
+      if (payouts > outages)
+        return `${agent} was paid for ${pluralize(payouts, "round")}, but has missed ${outages}`;
     const reserve = freeReserve(economy);
-    return reserve < 0 ? `the insurer lacks ${-reserve} credits to cover its policies` : undefined;
+    return reserve < 0
+      ? `the insurer lacks ${pluralize(-reserve, "credit")} to cover its policies`
+      : undefined;
   },
 );
 
@@ -36,7 +40,7 @@ const earningsMatchLedger = economyChecker(
       if (capital === undefined) continue;
       const [earned, paid] = [talliedCredits(economy.incentives, id), capital - balanceOf(economy, id)];
       if (earned !== paid)
-        return `agents have earned ${earned} credits from ${id}, but its fund paid ${paid}`;
+        return `agents have earned ${pluralize(earned, "credit")} from ${id}, but its fund paid ${paid}`;
     }
     return undefined;
   },
@@ -68,7 +72,7 @@ const loansAreLimited = economyChecker(
   ({ incentives }) => {
     for (const [agent, { amount, collateral }] of Object.entries(incentives.loans))
       if (collateral !== null && amount > exposureLimit(collateral))
-        return `${agent} has borrowed ${amount} credits with a limit of ${exposureLimit(collateral)}`;
+        return `${agent} has borrowed ${pluralize(amount, "credit")} with a limit of ${exposureLimit(collateral)}`;
     return undefined;
   },
 );

@@ -1,5 +1,6 @@
 /** Invariants of the markets for training slots. */
 
+import { pluralize } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import { sum } from "../../../engine/numeric/index.ts";
 import type { Checker } from "../../../engine/world/checkers/checker.ts";
@@ -23,7 +24,7 @@ export const auctionIsSound = economyChecker(
   },
   ({ round, auction: { rule, supply, isFree, results } }) => {
     const sold = sum(results.map(({ units }) => units));
-    if (sold > supply) return `round ${round} sold ${sold} of ${supply} slots`;
+    if (sold > supply) return `round ${round} sold ${sold} of ${pluralize(supply, "slot")}`;
     for (const { agent, bids, units, payment, misreportGain, bundle } of results) {
       const bid = bundle?.bid ?? worthOf(bids, units);
       if (payment > bid)
@@ -81,7 +82,8 @@ export const makerIsCovered = economyChecker(
     source: "the market maker's contract",
   },
   ({ maker: { inventory }, traders, slotsIssued }) => {
-    if (inventory < 0 || inventory > INVENTORY_MAX) return `the market maker holds ${inventory} slots`;
+    if (inventory < 0 || inventory > INVENTORY_MAX)
+      return `the market maker holds ${pluralize(inventory, "slot")}`;
     const held = inventory + sum(Object.values(traders).map(({ slots }) => slots));
     return held === slotsIssued ? undefined : `${slotsIssued} slots were issued, but ${held} are held`;
   },
@@ -90,7 +92,8 @@ export const makerIsCovered = economyChecker(
 function unpaidTraining(node: Node, { traders }: Economy): string | undefined {
   for (const [agent, { slots }] of Object.entries(traders)) {
     const tasks = readServerState<AgentState>(node, agent)?.learnt.tasks ?? 0;
-    if (tasks > slots) return `${agent} has trained for ${tasks} tasks with ${slots} slots`;
+    if (tasks > slots)
+      return `${agent} has trained for ${pluralize(tasks, "task")} with ${pluralize(slots, "slot")}`;
   }
   return undefined;
 }

@@ -1,5 +1,6 @@
 /** What each incentive mechanism has paid to deviators and to honest agents. The field names are a public format. */
 
+import { pluralize } from "../../../engine/base/index.ts";
 import { type Comparison, compare, deviatorsOf, isAhead } from "../incentives/scoreboard.ts";
 import type { Tally } from "../incentives/state.ts";
 import { type Enforcement, MECHANISM_IDS, type MechanismId, RULES } from "../names.ts";
@@ -35,9 +36,10 @@ export interface IncentiveReading {
 function evidenceOf(reading: Comparison | null): string {
   if (reading === null) return "No round has been settled with this mechanism.";
   const { deviator, honest } = reading;
-  if (deviator === null) return `No agent deviates. An honest agent earns ${honest} credits a round.`;
+  if (deviator === null)
+    return `No agent deviates. An honest agent earns ${pluralize(honest, "credit")} a round.`;
   const others = honest === null ? "No agent is honest." : `An honest agent earns ${honest}.`;
-  return `A deviator earns ${deviator} credits a round. ${others}`;
+  return `A deviator earns ${pluralize(deviator, "credit")} a round. ${others}`;
 }
 
 /** Undefined if the auction charges VCG prices. */

@@ -2,6 +2,7 @@
 
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
 import { formatCount } from "../../../web/widgets/format.ts";
+import { counted } from "../../../web/widgets/words.ts";
 import type { TraderReading } from "../readings/economy.ts";
 import type { BidResult, Bundle } from "../rules/state.ts";
 import type { ComputeMarketData } from "../view/assigns.ts";
@@ -84,7 +85,7 @@ export function auctionOutcome({ progress, summary, shown }: ComputeMarketData):
   // The total includes auctions under earlier rules and bids, so only the round in the picture is given a cause.
   const total = `In all auctions so far, it has ${credits} credits ${subject.misreportGain > 0 ? "more" : "less"} surplus than with truthful bids.`;
   const gain = shown.results.find(({ agent }) => agent === subject.agent)?.misreportGain ?? 0;
-  const effect = `, which ${gain < 0 ? "cost" : "gained"} it ${formatCount(Math.abs(gain))} credits in round ${shown.round}`;
+  const effect = `, which ${gain < 0 ? "cost" : "gained"} it ${counted(Math.abs(gain), "credit")} in round ${shown.round}`;
   return {
     tone: subject.misreportGain > 0 ? "warning" : "bad",
     text: `${who}${gain === 0 ? "" : effect}. ${total}`,
@@ -95,8 +96,8 @@ function truthfulOutcome({ agent, misreportGain }: TraderReading, price: number 
   const sold =
     price === null
       ? "No slot was sold in the last round"
-      : `A training slot costs ${formatCount(price)} credits`;
-  const earlier = `${agent}'s earlier false bids ${misreportGain < 0 ? "cost" : "gained"} it ${formatCount(Math.abs(misreportGain))} credits.`;
+      : `A training slot costs ${counted(price, "credit")}`;
+  const earlier = `${agent}'s earlier false bids ${misreportGain < 0 ? "cost" : "gained"} it ${counted(Math.abs(misreportGain), "credit")}.`;
   const text = `Every agent bids what a slot is worth to it. ${sold}. ${misreportGain === 0 ? "Would bidding more pay?" : earlier}`;
   return { tone: "neutral", text };
 }

@@ -1,6 +1,7 @@
 /** The last auction as sorted bids with their price and surplus, beside the running total of the agent that misreports. */
 
 import type { ReactNode } from "react";
+import { pluralize } from "../../../engine/base/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Control } from "../../../web/picture/control.tsx";
 import { Link } from "../../../web/picture/links.tsx";
@@ -47,7 +48,7 @@ export function AuctionPicture({ data, toggleBid, playing, drawTimeUs }: Auction
   return (
     <Picture
       label="Auction of training slots"
-      description={`Auction ${data.shown.round}. ${rule.join(" ")} ${won.slice(0, 10).join(" ")} ${bids.length - won.length} bids lost.`}
+      description={`Auction ${data.shown.round}. ${rule.join(" ")} ${won.slice(0, 10).join(" ")} ${pluralize(bids.length - won.length, "bid")} lost.`}
       legend={data.shown.rule === "combinatorial" ? BUNDLE_LEGEND : LEGEND}
       {...{ playing, drawTimeUs }}
     >

@@ -14,6 +14,7 @@ import { PageTopic } from "../../../web/picture/page-topic.tsx";
 import { Details } from "../../../web/picture/topic.tsx";
 import { ScoreSeries } from "../../../web/report/score-series.tsx";
 import { formatCount } from "../../../web/widgets/format.ts";
+import { counted } from "../../../web/widgets/words.ts";
 import { BID_PERCENT_MAX, RULES } from "../names.ts";
 import type { TraderReading } from "../readings/economy.ts";
 import type { ComputeMarketData, OrderRow } from "../view/assigns.ts";
@@ -195,7 +196,7 @@ function MarketDetails(props: PageProps<"compute-market"> & { readonly data: Com
         />
         <Card
           title="Resale of granted slots"
-          hint={`the market maker holds ${marketMaker.inventory}; its cash has changed by ${formatCount(marketMaker.cashGain)} credits`}
+          hint={`the market maker holds ${marketMaker.inventory}; its cash has changed by ${counted(marketMaker.cashGain, "credit")}`}
         >
           <Table
             label="Orders of the last round"

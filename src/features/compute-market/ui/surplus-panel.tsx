@@ -4,6 +4,7 @@ import type { ReactNode } from "react";
 import { Link } from "../../../web/picture/links.tsx";
 import { Box, Label } from "../../../web/picture/shapes.tsx";
 import { formatCount } from "../../../web/widgets/format.ts";
+import { counted } from "../../../web/widgets/words.ts";
 import type { TraderReading } from "../readings/economy.ts";
 import { biddingText, type SlotBid } from "./auction-outcome.ts";
 
@@ -75,7 +76,7 @@ export function SurplusPanel(props: PanelProps): ReactNode {
           ? isCompared
             ? "No difference so far"
             : "No false bid to compare yet"
-          : `False bids ${gain < 0 ? "cost" : "gained"} it ${formatCount(Math.abs(gain))} credits`}
+          : `False bids ${gain < 0 ? "cost" : "gained"} it ${counted(Math.abs(gain), "credit")}`}
       </Label>
       {isNarrow ? null : <BadDeal {...props} />}
     </Box>

@@ -1,5 +1,6 @@
 /** The Agents page's sentence: what has failed, how well the chosen agent predicts, and its most frequent mistake. */
 
+import { pluralize } from "../../../engine/base/index.ts";
 import type { TableBaselines } from "../../../platform/mabeam/scoring/index.ts";
 import { withOutage } from "../../../web/picture/outage.ts";
 import { baselinesText } from "../../../web/picture/score.ts";
@@ -10,7 +11,7 @@ import { METRICS } from "../view/messages.ts";
 export function agentsOutcome(data: AgentsData, baselines?: TableBaselines): TopicOutcome {
   const own = predictionOutcome(data, baselines);
   const failed = data.agents.filter(({ status }) => status === "failed").length;
-  const count = `${failed} of ${data.agents.length} agents ${failed === 1 ? "has" : "have"} failed.`;
+  const count = `${failed} of ${pluralize(data.agents.length, "agent")} ${failed === 1 ? "has" : "have"} failed.`;
   const outcome: TopicOutcome = failed === 0 ? own : { tone: "warning", text: `${count} ${own.text}` };
   return withOutage(
     outcome,

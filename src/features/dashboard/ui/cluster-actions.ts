@@ -1,7 +1,7 @@
 /** The actions, faults and cures that the overview offers in the cluster's present state. */
 import type { ClusterPictureData, PictureClients } from "../../../analysis/cluster/picture-data.ts";
 import type { TuningData } from "../../../analysis/cluster/tuning-data.ts";
-import { nodeName } from "../../../engine/base/index.ts";
+import { nodeName, pluralize } from "../../../engine/base/index.ts";
 import type { Action } from "../../../host/protocol.ts";
 import { partitionOf } from "../../../web/picture/cluster/cuts.ts";
 import { surgeOf } from "../../../web/picture/cluster/decision-words.ts";
@@ -31,7 +31,7 @@ export function trafficToggle(clients: PictureClients | undefined): Toggle | und
   const requests = isReverse ? Math.round(normal) : surge.perSecond;
   return {
     title: isReverse ? "Normal traffic" : surge.label,
-    hint: `The clients send ${requests} requests a second`,
+    hint: `The clients send ${pluralize(requests, "request")} a second`,
     action: { kind: "set_inference_load", target: "network", requests },
     isReverse,
   };

@@ -80,7 +80,7 @@ function leaderTile({ quorum, health }: Figures): Stat {
     return {
       ...tile,
       value: nodeName(quorum.leader),
-      detail: `${quorum.members.length} of ${quorum.voters.length} voters`,
+      detail: `${quorum.members.length} of ${counted(quorum.voters.length, "voter")}`,
     };
   if (health.word === "Starting") return { ...tile, value: "None", detail: "first election" };
   return {

@@ -1,6 +1,7 @@
 /** The value that the user is about to propose or force. Its variable stays in view meanwhile, whatever the agents turn to. */
 import { useEffect, useState } from "react";
 import type { Place } from "../../../analysis/tuning/search-data.ts";
+import { pluralize } from "../../../engine/base/index.ts";
 import type { Forecast } from "../../../platform/cluster/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { placeText } from "../../../web/picture/search/scales.ts";
@@ -45,7 +46,7 @@ let requests = 0;
 function suggested(name: string, current: Place, forecast: Forecast | null): Draft {
   if (forecast === null) return { name, note: "The agents can measure no other value now." };
   const { value, outlook, inFavour, asked } = forecast;
-  const note = `${OUTLOOKS[outlook]}: on copies, ${inFavour} of ${asked} agents measured a gain.`;
+  const note = `${OUTLOOKS[outlook]}: on copies, ${inFavour} of ${pluralize(asked, "agent")} measured a gain.`;
   return { name, place: [value, ...current.slice(1)], note };
 }
 

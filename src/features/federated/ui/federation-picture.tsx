@@ -1,6 +1,7 @@
 /** The clients with their class histograms, the server with their updates, and the model's accuracy. */
 
 import type { ReactNode } from "react";
+import { pluralize } from "../../../engine/base/index.ts";
 import { Control } from "../../../web/picture/control.tsx";
 import type { Path, Point } from "../../../web/picture/geometry.ts";
 import { Flow, Link } from "../../../web/picture/links.tsx";
@@ -49,7 +50,7 @@ export function FederationPicture({ data, onToggle, ...clock }: Props): ReactNod
   return (
     <Picture
       label="Clients and their updates"
-      description={`The server kept ${tally.kept} updates and rejected ${tally.rejected}. ${outcomeOf(data).text}`}
+      description={`The server kept ${pluralize(tally.kept, "update")} and rejected ${tally.rejected}. ${outcomeOf(data).text}`}
       legend={legendOf(tally)}
       narrow={{ width: 360, height: 450 }}
       {...clock}

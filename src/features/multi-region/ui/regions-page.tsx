@@ -1,6 +1,7 @@
 /** The Regions page: the map, and below it the measurements, the comparison of placements and the tables. */
 
 import type { ReactNode } from "react";
+import { pluralize } from "../../../engine/base/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Card, Grid, Page } from "../../../web/parts/page.tsx";
 import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
@@ -34,7 +35,7 @@ const COLUMNS: readonly Column<NodeRow>[] = [
 function statsOf(data: RegionsData): readonly Stat[] {
   const { costPerHour: cost, client, acknowledged, failed } = data;
   const details = {
-    writing: `${acknowledged} of ${acknowledged + failed} writes within 1 s`,
+    writing: `${acknowledged} of ${pluralize(acknowledged + failed, "write")} within 1 s`,
     failing: "writes are timing out",
     down: "the client is down",
   };

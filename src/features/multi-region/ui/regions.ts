@@ -1,5 +1,6 @@
 /** Groups the nodes by region and zone, and says what an outage has done to the client's writes. */
 
+import { pluralize } from "../../../engine/base/index.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
 import { formatNumber } from "../../../web/widgets/format.ts";
 import { listed } from "../../../web/widgets/words.ts";
@@ -67,7 +68,7 @@ export function outcomeOf(data: RegionsData): TopicOutcome {
     return { tone: "bad", text: `${down}, and with that every node: no write can commit.` };
   if (!quorum.hasQuorum) {
     const cause = down ?? "The voters are paused or cut off from each other";
-    const text = `${cause}, which leaves ${quorum.reached} of ${quorum.voters} voters: without a majority no write can commit.`;
+    const text = `${cause}, which leaves ${quorum.reached} of ${pluralize(quorum.voters, "voter")}: without a majority no write can commit.`;
     return { tone: "bad", text };
   }
   if (client === "down") return { tone: "warning", text: "The client is down, so nothing is written." };

@@ -1,6 +1,7 @@
 /** Puts the causal order of the agents' stored events on the Event store tab. */
 
 import type { ReactNode } from "react";
+import { pluralize } from "../../../engine/base/index.ts";
 import type { ExtensionProps, PageProps } from "../../../web/page.ts";
 import { EventStoreSlot } from "../../../web/pages/events/event-store-slot.ts";
 import { Card } from "../../../web/parts/page.tsx";
@@ -22,7 +23,7 @@ export function Extension({ Base, ...props }: ExtensionProps<"events">): ReactNo
 function CausalOrderCard(props: PageProps<"events"> & { readonly order: CausalOrder }): ReactNode {
   const { order, playing, drawTimeUs } = props;
   const push = usePush(props);
-  const counts = `${order.ordered} pairs ordered, ${order.concurrent} concurrent, ${order.misjudged} contradicted by the messages`;
+  const counts = `${pluralize(order.ordered, "pair")} ordered, ${order.concurrent} concurrent, ${order.misjudged} contradicted by the messages`;
   return (
     <Card title="Causal order by vector clocks" hint={counts}>
       <div className="causal-order">

@@ -78,7 +78,7 @@ function barrierVerdict({ rounds, roundCounts, nowUs }: PrimitivesData): Verdict
   if (last === undefined) return { tone: "pending", brief: "no round", text: "No round has ended lately." };
   if (last.state === "mixed") {
     const late = last.parties.filter(({ inputRound }) => inputRound !== last.round).length;
-    const text = `Without the barrier, round ${last.round} was averaged too early, with old weights of ${late} of ${last.parties.length} agents.`;
+    const text = `Without the barrier, round ${last.round} was averaged too early, with old weights of ${late} of ${pluralize(last.parties.length, "agent")}.`;
     return { tone: "bad", brief: "rounds mix", text };
   }
   const failed = over.findLast(({ state }) => state === "abandoned");
@@ -122,19 +122,19 @@ function clocksVerdict({ order: { ordered, concurrent, misjudged } }: Primitives
   if (misjudged > 0)
     return {
       tone: "bad",
-      brief: `${misjudged} pairs wrong`,
-      text: `Without merging, the clocks miss messages and misjudge ${misjudged} of ${pairs} pairs of stored events.`,
+      brief: `${pluralize(misjudged, "pair")} wrong`,
+      text: `Without merging, the clocks miss messages and misjudge ${misjudged} of ${pluralize(pairs, "pair")} of stored events.`,
     };
   return {
     tone: "neutral",
-    brief: `${pairs} pairs right`,
-    text: `By their clocks, ${ordered} pairs of stored events are ordered and ${concurrent} concurrent. The messages confirm every one.`,
+    brief: `${pluralize(pairs, "pair")} right`,
+    text: `By their clocks, ${pluralize(ordered, "pair of stored events is", "pairs of stored events are")} ordered and ${concurrent} concurrent. The messages confirm every one.`,
   };
 }
 
 function budgetVerdict({ budget: { limit, spent }, budgetLeft, nodes }: PrimitivesData): Verdict {
   const overspent = -Math.min(limit - spent, ...budgetLeft);
-  const brief = `${spent} of ${limit} tasks`;
+  const brief = `${spent} of ${pluralize(limit, "task")}`;
   if (overspent > 0)
     return {
       tone: "bad",

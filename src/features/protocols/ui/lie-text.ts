@@ -44,7 +44,7 @@ export function lieOutcome(shown: ShownProposal): TopicOutcome | undefined {
   if (isBelieved(shown))
     return {
       tone: "bad",
-      text: `${deed} and got ${change} ${verdict}, although ${realFor(lie)} of ${voters.length} agents voted for it.`,
+      text: `${deed} and got ${change} ${verdict}, although ${realFor(lie)} of ${pluralize(voters.length, "agent")} voted for it.`,
     };
   if (lie.reason === null && lie.lie !== "stall") return undefined;
   const start =

@@ -1,5 +1,6 @@
 /** The outcome of the proposal in view, and its cause, in one sentence. */
 
+import { pluralize } from "../../../engine/base/index.ts";
 import { quorumSize } from "../../../platform/mabeam/pbft/index.ts";
 import { withOutage } from "../../../web/picture/outage.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
@@ -62,7 +63,7 @@ function unusualEnd({ state, change, voters, source, probation }: ShownProposal)
     case "expired":
       return {
         tone: "warning",
-        text: `${change} timed out undecided; ${missing} of ${voters.length} agents cast no vote.`,
+        text: `${change} timed out undecided; ${missing} of ${pluralize(voters.length, "agent")} cast no vote.`,
       };
     case "withdrawn":
       return { tone: "neutral", text: `${change} was cancelled before it was decided.` };
@@ -139,7 +140,7 @@ function ofCappedBids(shown: ShownProposal): TopicOutcome | undefined {
   if (2 * shown.for > voters.length) return undefined;
   return {
     tone: "neutral",
-    text: `${shown.change} was rejected: ${shown.for} of ${voters.length} agents bid for it, and a change takes a majority.`,
+    text: `${shown.change} was rejected: ${shown.for} of ${pluralize(voters.length, "agent")} bid for it, and a change takes a majority.`,
   };
 }
 
@@ -193,17 +194,17 @@ function causeOf(shown: ShownProposal, data: CoordinationData): string {
   if (bids !== undefined) return `${percent(shareFor(bids))} of the amount bid was for it`;
   if (clusters.length > 0) {
     const size = clusters.flatMap((one) => (one.verdict === verdict ? one.groups.flat() : [])).length;
-    const cause = `clusters with ${size} of ${voters.length} agents voted ${verdict === "accepted" ? "for" : "against"} it`;
+    const cause = `clusters with ${size} of ${pluralize(voters.length, "agent")} voted ${verdict === "accepted" ? "for" : "against"} it`;
     const silent = voters.filter(({ fault }) => fault === "silent").length;
     // Honest agents whose votes came late or not at all may have been in favour too.
     const isMinority = verdict === "accepted" && 2 * (against + silent) > voters.length;
-    return isMinority ? `${cause}, although only ${shown.for} agents did` : cause;
+    return isMinority ? `${cause}, although only ${pluralize(shown.for, "agent")} did` : cause;
   }
   const objectors = result?.protocol === "negotiation" ? (result.offers.at(-1)?.objectors ?? []) : [];
   if (objectors.length > 0) return `${namesText(objectors)} still objected to the last offer`;
   const needed = neededIn(shown, data);
   if (verdict === "rejected")
-    return `${against} of ${voters.length} agents voted against it, so it could not get the ${needed} votes it needs`;
+    return `${against} of ${pluralize(voters.length, "agent")} voted against it, so it could not get the ${pluralize(needed, "vote")} it needs`;
   const asked = shown.changes[0]?.proposedValue;
   const amended = asked === undefined ? "" : `the agents amended the proposed ${asked}, and `;
   return `${amended}${shown.for} of ${voters.length} voted for it, with ${needed} needed`;

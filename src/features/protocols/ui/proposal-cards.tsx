@@ -1,5 +1,6 @@
 /** The messages of one proposal, how it was decided, and the choice among the proposals. */
 import { type ReactNode, useMemo } from "react";
+import { pluralize } from "../../../engine/base/index.ts";
 import { MessageSequence } from "../../../web/parts/message-sequence.tsx";
 import { Card } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
@@ -102,7 +103,7 @@ export function SequenceCard({
         }
       />
       {hiddenLanes === 0 ? null : (
-        <p className="decisions-note">{`${hiddenLanes} more agents are not drawn.`}</p>
+        <p className="decisions-note">{`${pluralize(hiddenLanes, "more agent is", "more agents are")} not drawn.`}</p>
       )}
     </Card>
   );

@@ -1,5 +1,6 @@
 /** Every criterion as a table, with the progress of the measurement. */
 import type { ReactNode } from "react";
+import { pluralize } from "../../../engine/base/index.ts";
 import { useComparison } from "../../../web/compare/use-comparison.ts";
 import { Card } from "../../../web/parts/page.tsx";
 import { useSession } from "../../../web/shell/session-context.tsx";
@@ -37,7 +38,7 @@ export function AllCriteria({ report: { rows, jobs, missing }, measurement }: Pr
             onChoose={(seeds) => choices.setState({ seeds })}
           />
           <progress aria-label="Experiments done" value={done} max={jobs} />
-          <span className="number">{`${done} of ${jobs} experiments`}</span>
+          <span className="number">{`${done} of ${pluralize(jobs, "experiment")}`}</span>
           <strong role="status">{done === jobs ? `Criteria met, ${met("measured")}` : ""}</strong>
           <p className="roadmap-note">
             {`Unfold a criterion to switch on one of its seeded bugs and see it fail. For ${after.standIns.total} criteria only a stand-in can be measured, so they are counted apart${done === jobs ? ` (met, ${met("standIns")})` : ""}.`}

@@ -1,6 +1,7 @@
 /** The guard, the damage to the model and the audit log in one picture. */
 
 import type { ReactNode } from "react";
+import { pluralize } from "../../../engine/base/index.ts";
 import type { Action } from "../../../host/protocol.ts";
 import { Link } from "../../../web/picture/links.tsx";
 import { type LegendEntry, Picture, type PictureProps } from "../../../web/picture/picture.tsx";
@@ -23,7 +24,7 @@ function describe(data: SecurityData): string {
     const attack = lastAttack(data, signatures);
     return attack === undefined
       ? []
-      : `With signatures ${signatures}, ${attack.forgedDenied} forged ballots were denied and ${attack.forgedCounted} counted; ${attack.change} is ${attack.outcome}.`;
+      : `With signatures ${signatures}, ${pluralize(attack.forgedDenied, "forged ballot was", "forged ballots were")} denied and ${attack.forgedCounted} counted; ${attack.change} is ${attack.outcome}.`;
   });
   const now = data.history.agents.at(-1) ?? null;
   const score = now === null ? [] : [`The agents score ${formatScore(now, data.isRegression)}.`];
@@ -31,7 +32,7 @@ function describe(data: SecurityData): string {
     `Signatures are ${data.signatures}.`,
     ...attacks,
     ...score,
-    `The audit log has ${data.auditEntries} entries.`,
+    `The audit log has ${pluralize(data.auditEntries, "entry", "entries")}.`,
   ].join(" ");
 }
 

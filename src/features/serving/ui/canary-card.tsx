@@ -1,7 +1,7 @@
 /** The newest canary against the stable version, with the buttons that start and end one. */
 
 import type { ReactNode } from "react";
-import { percentText } from "../../../engine/base/index.ts";
+import { percentText, pluralize } from "../../../engine/base/index.ts";
 import { Card } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
@@ -39,7 +39,7 @@ function Verdicts({ versions, analysis, rules, settings }: ServingAssigns): Reac
   const waiting = settings.requestsPerSecond === 0 ? " Without load there will be no verdict." : "";
   const progress = rules.isSequential
     ? `requests measured; the test ends when the evidence is clear, or at about ${rules.requests}`
-    : `of ${rules.requests} requests measured`;
+    : `of ${pluralize(rules.requests, "request")} measured`;
   const textOf = ({ status, reason }: VersionRow): string => {
     if (status === "canary") return `is the canary: ${analysis?.scored} ${progress}.${waiting}`;
     if (status === "replaced") return "was replaced before its verdict.";

@@ -1,6 +1,6 @@
 /** The traffic split between the stable version and the canary, the version that was taken out, and the answers over time. */
 import type { ReactNode } from "react";
-import { percentText } from "../../../engine/base/index.ts";
+import { percentText, pluralize } from "../../../engine/base/index.ts";
 import { Control } from "../../../web/picture/control.tsx";
 import { Gauge } from "../../../web/picture/gauges.tsx";
 import type { Point } from "../../../web/picture/geometry.ts";
@@ -69,7 +69,9 @@ export function ReleaseScene(props: ReleasePictureProps): ReactNode {
         <Label at={{ x, y: y - (isNarrow ? 9 : 20) }} size={15} isBold>
           Gateway
         </Label>
-        <Label at={{ x, y: y + (isNarrow ? 10 : 2) }}>{`${answersPerSecond} answers a second`}</Label>
+        <Label
+          at={{ x, y: y + (isNarrow ? 10 : 2) }}
+        >{`${pluralize(answersPerSecond, "answer")} a second`}</Label>
         {isNarrow ? null : (
           <Label at={{ x, y: y + 21 }} size={12} tone="quiet">
             checks every answer

@@ -1,6 +1,6 @@
 /** The model that the ONNX and MLflow exports write. */
 
-import { err, ok } from "../../../engine/base/index.ts";
+import { err, ok, pluralize } from "../../../engine/base/index.ts";
 import {
   evaluate,
   layersOf,
@@ -40,5 +40,5 @@ export const readBestModel: ReadTrainedModel = (nodes) => {
     .map((learnt) => ({ ...learnt, score: evaluate(learnt.model, task.heldOut) }))
     .sort((a, b) => b.score.accuracy - a.score.accuracy || a.score.loss - b.score.loss);
   if (best === undefined) return err("no running agent has trained a model yet; export at a later time");
-  return ok(trainedModelOf(task, best.model.weights, `${best.agent} after ${best.tasks} tasks`));
+  return ok(trainedModelOf(task, best.model.weights, `${best.agent} after ${pluralize(best.tasks, "task")}`));
 };

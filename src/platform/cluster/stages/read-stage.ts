@@ -1,5 +1,6 @@
 /** The stage and the flags of a running cluster. */
 
+import { pluralize } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import { readFlag, readWasOff } from "../../foundation/feature-flags/index.ts";
 import { FLAGS, STAGE } from "./flags.ts";
@@ -26,5 +27,5 @@ export function whyExpected(checker: string, nodes: readonly Node[]): string | u
   if (first === undefined) return undefined;
   return off.length === 1
     ? `flag ${first.id} off`
-    : `${off.length} flags off in this run, such as ${first.id}`;
+    : `${pluralize(off.length, "flag")} off in this run, such as ${first.id}`;
 }

@@ -1,5 +1,6 @@
 /** V1, V4 and V9: what may never change about a proposal, on one server or between two. */
 
+import { pluralize } from "../../../engine/base/index.ts";
 import { AppendMap } from "../../../engine/world/checkers/memory/append-map.ts";
 import { type Elector, isTerminal, type Proposal } from "../variables/index.ts";
 import { firstProblem, variablesChecker } from "./variables-checker.ts";
@@ -59,7 +60,7 @@ export const terminalIsFinal = variablesChecker(
             if (was === undefined || !isTerminal(was)) return undefined;
             return `proposal ${proposal.number} was ${was}, and is ${proposal.state} again on ${node.name}`;
           }
-          const end = `${proposal.state} at ${proposal.transitions.at(-1)?.index} with ${proposal.votes.length} votes`;
+          const end = `${proposal.state} at ${proposal.transitions.at(-1)?.index} with ${pluralize(proposal.votes.length, "vote")}`;
           const before = ends.get(proposal.id);
           if (before === undefined) ends.set(proposal.id, end);
           if (before === undefined || before === end) return undefined;
@@ -87,7 +88,7 @@ export const electorateIsFrozen = variablesChecker(
           if (before === undefined) frozen.set(proposal.id, proposal.electorate);
           if (before === undefined || isSameElectorate(before, proposal)) return undefined;
           const now = proposal.electorate.length;
-          return `the electorate of proposal ${proposal.number} has changed on ${node.name}: ${before.length} members, now ${now}`;
+          return `the electorate of proposal ${proposal.number} has changed on ${node.name}: ${pluralize(before.length, "member")}, now ${now}`;
         }),
     };
   },

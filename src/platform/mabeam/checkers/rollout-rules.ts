@@ -1,5 +1,6 @@
 /** V11 and V13: changes made together appear together, and a rollback restores exactly the previous values. */
 
+import { pluralize } from "../../../engine/base/index.ts";
 import { AppendMap } from "../../../engine/world/checkers/memory/append-map.ts";
 import {
   agentsUp,
@@ -113,7 +114,7 @@ export const guardDecides = variablesChecker(
           complainers < guard.complaints &&
           isTakenBackByGuard(after, proposal)
         ) {
-          return `${node.name} let the guard of proposal ${number} roll it back with ${complainers} of ${guard.complaints} complaints`;
+          return `${node.name} let the guard of proposal ${number} roll it back with ${complainers} of ${pluralize(guard.complaints, "complaint")}`;
         }
         const isNews = state === "settled" && before !== undefined && isSameCrowd(before, after);
         if (!isNews || isPassed(after, proposal)) return undefined;

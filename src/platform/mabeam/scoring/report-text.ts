@@ -1,6 +1,6 @@
 /** A report in words and columns, for terminals. The page uses the same names and number formats. */
 
-import { percentText } from "../../../engine/base/index.ts";
+import { percentText, pluralize } from "../../../engine/base/index.ts";
 import type { Baselines, Compared, Estimate, MetricName, ModelReport, SplitScore } from "./model-report.ts";
 import { LINEAR_BASELINE } from "./verdict.ts";
 
@@ -95,7 +95,7 @@ export function reportLines(report: ModelReport): string[] {
 }
 
 function subjectOf({ model, rows, split }: ModelReport): string {
-  return `${model} on ${rows} ${split} rows`;
+  return `${model} on ${pluralize(rows, `${split} row`)}`;
 }
 
 function estimateText(name: MetricName, estimate: Estimate): string {
@@ -175,7 +175,10 @@ function residualLines({ residuals }: ModelReport): string[] {
     return [`${from} to ${to}`, ...[mean, Math.min(...errors), Math.max(...errors)].map(amountText)];
   });
   const header = ["predicted", "mean", "lowest", "highest"];
-  return [`Residuals (actual minus predicted) of ${sorted.length} rows`, ...aligned([header, ...rows])];
+  return [
+    `Residuals (actual minus predicted) of ${pluralize(sorted.length, "row")}`,
+    ...aligned([header, ...rows]),
+  ];
 }
 
 function importanceLines(report: ModelReport): string[] {

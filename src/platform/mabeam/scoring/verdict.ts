@@ -19,7 +19,7 @@ export function verdictOf(scores: Scores): Verdict {
   if (scores.rows < ROWS_MIN)
     return {
       tone: "warning",
-      text: `${scores.rows} ${scores.split} rows are too few to tell how good the model is.`,
+      text: `${scores.rows} ${scores.split} ${scores.rows === 1 ? "row is" : "rows are"} too few to tell how good the model is.`,
     };
   const { tone, text } = standingOf(scores);
   const doubt = missedText(scores.classes) ?? leakText(scores);

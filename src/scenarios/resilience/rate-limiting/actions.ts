@@ -1,5 +1,6 @@
 /** What a user can tell a gateway. Parsers load this file for every scenario, so it imports only names of the model. */
 
+import { pluralize } from "../../../engine/base/index.ts";
 import { serverModuleOf } from "../../../engine/otp/index.ts";
 import { type ActionSpec, defineAction, numberField } from "../../../engine/world/faults/action-spec.ts";
 import { checkProcess, sendToProcess } from "../../../engine/world/faults/process-target.ts";
@@ -25,6 +26,8 @@ export const ACTIONS: readonly ActionSpec[] = [
       serverModuleOf(process) === GATEWAY ? undefined : `${target} is not a gateway`,
     ),
     apply: sendToProcess(({ kind, requests }) => [kind, requests]),
-    narration: { en: ({ requests }, who, target) => `${who} gave ${target} bursts of ${requests} requests` },
+    narration: {
+      en: ({ requests }, who, target) => `${who} gave ${target} bursts of ${pluralize(requests, "request")}`,
+    },
   }),
 ];

@@ -4,6 +4,7 @@
 import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import type { ChapterEntry } from "../../../catalog/chapter-entry.ts";
 import { CHAPTERS } from "../../../catalog/chapters.ts";
+import { pluralize } from "../../../engine/base/index.ts";
 import { LoadFailure } from "../../../web/loading/load-failure.tsx";
 import { useCode } from "../../../web/loading/use-code.ts";
 import { type CoursePlace, writeCoursePlace } from "../../../web/state/course-place.ts";
@@ -97,7 +98,7 @@ function SectionView(
 
 export function lengthOf({ minutes, labs }: ChapterEntry): string {
   const practice = labs.length === 0 ? "" : labs.length === 1 ? ", then a lab" : `, then ${labs.length} labs`;
-  return `${minutes} minutes${practice}`;
+  return `${pluralize(minutes, "minute")}${practice}`;
 }
 
 function Article({

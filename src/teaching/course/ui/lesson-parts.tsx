@@ -3,6 +3,7 @@
 import { type ReactNode, useCallback } from "react";
 import { useStore } from "zustand";
 import { LABS } from "../../../catalog/labs.ts";
+import { pluralize } from "../../../engine/base/index.ts";
 import { LoadFailure } from "../../../web/loading/load-failure.tsx";
 import { useCode } from "../../../web/loading/use-code.ts";
 import { writeLabPlace } from "../../../web/state/lab-place.ts";
@@ -61,7 +62,7 @@ export function LessonCard({ block: { id, line, text } }: { readonly block: Card
           <p className="chapter-card-kind">
             Lesson <span className="lesson-hint">{`about ${lesson.minutes} minutes, in the dashboard`}</span>
             {score && (
-              <span className="course-done">{`${score.right} of ${score.of} predictions right`}</span>
+              <span className="course-done">{`${score.right} of ${pluralize(score.of, "prediction")} right`}</span>
             )}
           </p>
           <h3 lang={languageOfLesson(lesson, language)}>{textIn(lesson.title, language)}</h3>
@@ -117,7 +118,7 @@ interface LabStagesProps {
 
 function LabStages({ titles, checked, best }: LabStagesProps): ReactNode {
   const stages = checked ?? titles.map((title) => ({ title, passed: undefined }));
-  const count = `${stages.filter(({ passed }) => passed).length} of ${stages.length} stages passed`;
+  const count = `${stages.filter(({ passed }) => passed).length} of ${pluralize(stages.length, "stage")} passed`;
   return (
     <div className="chapter-lab-score">
       <p className="lesson-hint">

@@ -67,7 +67,7 @@ export async function check(checking: Checking, file: string, options: ParsedOpt
   process.stderr.write(`checking ${shown} with seed ${seeds.seed}\n`);
   const line = startLine();
   const report = await checkConfined(checking, solution.value, ({ done, total, stage, phase }) =>
-    line.draw(() => `${stage}: ${phase}, ${done} of ${total} runs`),
+    line.draw(() => `${stage}: ${phase}, ${done} of ${pluralize(total, "run")}`),
   ).finally(line.clear);
 
   const failure = report.stages.find((stage) => stage.failure !== null)?.failure ?? undefined;
@@ -86,7 +86,9 @@ export async function check(checking: Checking, file: string, options: ParsedOpt
 function textOf({ lab, seeds }: Checking, report: Report, journal: string | undefined): string {
   const possible = seeds.stages === undefined ? FULL_MARKS : report.stages[0]?.points;
   const marks =
-    report.score === null ? "no score, because the grader failed" : `${report.score} of ${possible} points`;
+    report.score === null
+      ? "no score, because the grader failed"
+      : `${report.score} of ${pluralize(possible, "point")}`;
   const verdict = `${lab.info.id}, seed ${seeds.seed}: ${marks}`;
   if (report.error !== null) return `${verdict}\n  ${report.error.message}`;
   const lines = [verdict, ...report.stages.flatMap(stageLines)];
@@ -101,7 +103,7 @@ function textOf({ lab, seeds }: Checking, report: Report, journal: string | unde
 
 function stageLines({ title, points, earned, seeds, budget, failure }: StageResult): readonly string[] {
   const marks = `${earned}/${points}`.padStart(7);
-  const usage = budget === null ? "" : `, ${budget.used} of ${budget.allowed} messages`;
+  const usage = budget === null ? "" : `, ${budget.used} of ${pluralize(budget.allowed, "message")}`;
   if (failure === null) return [`  passed ${marks}  ${title} (${pluralize(seeds, "seed")}${usage})`];
   const { check: id, kind, seed, atUs, cause, faults } = failure;
   const details = [

@@ -1,6 +1,7 @@
 /** `mabeam lab list` and `mabeam lab show`. */
 
 import { LABS } from "../../../catalog/labs.ts";
+import { pluralize } from "../../../engine/base/index.ts";
 import { fail, type ParsedOptions, wholeNumbers } from "../../../host/node/subcommand.ts";
 import type { LabInfo, LabLanguage } from "../model/results.ts";
 import { starterPaths } from "./open-lab.ts";
@@ -55,7 +56,7 @@ function taskOf({ title, task, stages, checks, hints, starters }: LabInfo): stri
     `# ${title}`,
     task.trim(),
     "## Stages",
-    stages.map((stage) => `- ${stage.title}: ${stage.points} points`).join("\n"),
+    stages.map((stage) => `- ${stage.title}: ${pluralize(stage.points, "point")}`).join("\n"),
     "## Checks",
     checks.map((check) => `- ${check.id} (${check.kind}): ${check.title}`).join("\n"),
     ...(next.length === 0 ? [] : ["## Next", next.join("\n")]),

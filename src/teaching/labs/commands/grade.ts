@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { csvTable } from "../../../analysis/exports/csv.ts";
 import { hasNetworkNamespace } from "../../../cli/confine/command.ts";
 import { VERSION } from "../../../cli/nats/job.ts";
-import { err, ok, type Result } from "../../../engine/base/index.ts";
+import { err, ok, pluralize, type Result } from "../../../engine/base/index.ts";
 import { ENGINE_VERSION } from "../../../engine/world/engine.ts";
 import { attachmentOf } from "../../../host/attachments/reference.ts";
 import { isFolder, userPath } from "../../../host/node/files.ts";
@@ -110,7 +110,7 @@ async function gradeAll(
       });
       grades[index] = { name, id, student, file, unchecked, report, journals };
       const problem = report.error === null ? "" : ` (${report.error.message})`;
-      const marks = report.score === null ? "no score" : `${report.score} points`;
+      const marks = report.score === null ? "no score" : pluralize(report.score, "point");
       process.stderr.write(`[${++finished}/${handIns.length}] ${name}: ${marks}${problem}\n`);
     }
   };

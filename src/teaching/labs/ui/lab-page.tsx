@@ -3,7 +3,7 @@
 import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
 import { chapterWith } from "../../../catalog/chapters.ts";
-import type { Result } from "../../../engine/base/index.ts";
+import { pluralize, type Result } from "../../../engine/base/index.ts";
 import { isLoadFailure } from "../../../host/load-code.ts";
 import { LoadFailure } from "../../../web/loading/load-failure.tsx";
 import { openCourse } from "../../../web/state/open-course.ts";
@@ -150,7 +150,9 @@ function scoreOf(result: LabResult | undefined, changed: "code" | "lab" | undefi
   if (result === undefined) return "Check runs every stage on fresh seeds.";
   const passed = result.stages.filter((stage) => stage.passed).length;
   const stages =
-    passed === result.stages.length ? "Full marks." : `${passed} of ${result.stages.length} stages passed.`;
+    passed === result.stages.length
+      ? "Full marks."
+      : `${passed} of ${pluralize(result.stages.length, "stage")} passed.`;
   return `Score ${result.score} of 100. ${changed === undefined ? stages : `The ${changed} has changed since.`}`;
 }
 

@@ -2,6 +2,7 @@
 
 import type { ReactNode } from "react";
 import { useStore } from "zustand";
+import { pluralize } from "../../../engine/base/index.ts";
 import { uiStore } from "../../../web/state/hooks.ts";
 import { addNotice } from "../../../web/state/ui-store.ts";
 import { Button } from "../../../web/widgets/button.tsx";
@@ -32,7 +33,7 @@ export function SpareDrafts({ id, language, text }: SpareDraftsProps): ReactNode
     };
     return (
       <p key={name} className="labs-warning">
-        <span>{`Loading a progress file left you with another draft, of ${spare.text.trimEnd().split("\n").length} lines.`}</span>
+        <span>{`Loading a progress file left you with another draft, of ${pluralize(spare.text.trimEnd().split("\n").length, "line")}.`}</span>
         <Button onPress={swap}>Switch drafts</Button>
         <Button onPress={discard}>Discard the other</Button>
       </p>

@@ -1,6 +1,7 @@
 /** The picture of a Check: a row for each stage with a square for each seed, and its safety, progress and message budget. */
 
 import type { ReactNode } from "react";
+import { pluralize } from "../../../engine/base/index.ts";
 import { Icon } from "../../../web/widgets/icon.tsx";
 import type { LabFailure, LabInfo, LabProgress, StageResult } from "../model/results.ts";
 
@@ -24,7 +25,7 @@ function Seeds(props: {
   const { seeds, passed, next } = props;
   const squares = Math.min(seeds, SQUARES_MAX);
   const full = Math.floor((passed * squares) / seeds);
-  const label = `${passed} of ${seeds} seeds passed${next === "failed" ? ", then one failed" : ""}`;
+  const label = `${passed} of ${pluralize(seeds, "seed")} passed${next === "failed" ? ", then one failed" : ""}`;
   return (
     <span className="lab-seeds" role="img" aria-label={label} title={label}>
       {Array.from({ length: squares }, (_, index) => (

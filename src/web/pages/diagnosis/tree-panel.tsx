@@ -7,7 +7,6 @@ import { Link } from "../../picture/links.tsx";
 import { Pill } from "../../picture/panel.tsx";
 import { Queue } from "../../picture/queue.tsx";
 import { Badge, Box, Label, NodeShape } from "../../picture/shapes.tsx";
-import { formatCount } from "../../widgets/format.ts";
 import { counted } from "../../widgets/words.ts";
 import { CHARACTER, PlaceLink } from "./place-link.tsx";
 import type { Crash, Report, TreeEntry } from "./report.ts";
@@ -225,7 +224,7 @@ function Hot(props: { readonly server: ServerLoad; readonly x: number; readonly 
         width={queueWidth}
         count={server.queueMax}
         tone="bad"
-        caption={`${formatCount(server.queueMax)} calls wait`}
+        caption={counted(server.queueMax, "call waits", "calls wait")}
       />
       <Link from={head} to={{ x: x - HOT_RADIUS, y: HOT_Y }} tone="bad" hasArrow />
       <NodeShape at={{ x, y: HOT_Y }} radius={HOT_RADIUS} tone="bad" fill="tint" />

@@ -3,6 +3,7 @@ import { useId } from "react";
 import type { EventsAssigns } from "../../../host/assigns/views.ts";
 import { FilterBox } from "../../widgets/filter-box.tsx";
 import { formatCount } from "../../widgets/format.ts";
+import { counted } from "../../widgets/words.ts";
 import { type EventParams, toggleKind } from "./event-params.ts";
 
 export interface EventFiltersProps {
@@ -92,8 +93,8 @@ function Chip({ label, count, pressed, onPress }: ChipProps) {
 /** What the log holds: all events of the run, or the newest of them. */
 function keptWords({ kept, total }: EventsAssigns): string {
   return kept === total
-    ? `${formatCount(total)} events`
-    : `newest ${formatCount(kept)} of ${formatCount(total)} events`;
+    ? counted(total, "event")
+    : `newest ${formatCount(kept)} of ${counted(total, "event")}`;
 }
 
 /** Keeps a chosen filter in the options even when no retained event matches it. */

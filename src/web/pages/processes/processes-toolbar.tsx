@@ -4,6 +4,7 @@ import type { ProcessesAssigns } from "../../../host/assigns/views.ts";
 import { Button } from "../../widgets/button.tsx";
 import { FilterBox } from "../../widgets/filter-box.tsx";
 import { formatCount } from "../../widgets/format.ts";
+import { counted } from "../../widgets/words.ts";
 import { COLUMN_TITLE, isDescendingFirst, isProcessColumn } from "./process-columns.tsx";
 
 export interface ProcessesToolbarProps {
@@ -26,7 +27,7 @@ export function ProcessesToolbar({
   const { total, matching } = assigns;
   const count =
     matching === total
-      ? `${formatCount(total)} processes`
+      ? counted(total, "process", "processes")
       : `${formatCount(matching)} of ${formatCount(total)} processes match`;
   return (
     <header className="processes-toolbar">

@@ -1,6 +1,6 @@
 /** A restart as one lifeline per process, with numbered marks and the reason for each, and as one sentence. */
 
-import { groupBy } from "../../../engine/base/index.ts";
+import { groupBy, pluralize } from "../../../engine/base/index.ts";
 import type { Restart, RestartStep } from "../../../host/assigns/supervision.ts";
 import type { TopicOutcome } from "../../picture/topic.tsx";
 import { formatDuration } from "../../widgets/format.ts";
@@ -89,7 +89,8 @@ function captionOf(
 
 function causeOf(own: readonly RestartStep[], parent: Lane | undefined): string {
   const { kind = "stopped", reason, budget } = own.find(isEnd) ?? {};
-  if (budget) return `${budget.used} restarts in ${budget.periodS} s exceed its limit of ${budget.max}`;
+  if (budget)
+    return `${pluralize(budget.used, "restart")} in ${budget.periodS} s ${budget.used === 1 ? "exceeds" : "exceed"} its limit of ${budget.max}`;
   if (kind === "stopped")
     return parent?.end ? `goes down with ${parent.label}` : `stopped by its supervisor, ${parent?.label}`;
   const failed = own.some((step) => step.kind === "start_failed") ? ", and it failed to start again" : "";

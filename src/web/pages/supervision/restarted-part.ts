@@ -1,6 +1,6 @@
 /** The part of a large supervision tree that shows one restart, and the sentence about it. */
 
-import { groupBy } from "../../../engine/base/index.ts";
+import { groupBy, pluralize } from "../../../engine/base/index.ts";
 import type { Failover } from "../../../host/assigns/supervision.ts";
 import type { SupervisionAssigns, SupervisionRow } from "../../../host/assigns/views.ts";
 import type { TopicOutcome } from "../../picture/topic.tsx";
@@ -81,7 +81,7 @@ function restartsOutcome(assigns: SupervisionAssigns, lanes: readonly Lane[]): T
     return isNewer ? { ...drawn, text: `${drawn.text} ${failoverText(failover)}` } : drawn;
   }
   const loose = orphans.length === 0 ? "" : ` Processes without a supervisor: ${orphans.length}.`;
-  const quiet = `No recent restart among ${order.filter((id) => rows[id]?.pid).length} supervised processes.`;
+  const quiet = `No recent restart among ${pluralize(order.filter((id) => rows[id]?.pid).length, "supervised process", "supervised processes")}.`;
   return { tone: "neutral", text: `${failover === undefined ? quiet : failoverText(failover)}${loose}` };
 }
 

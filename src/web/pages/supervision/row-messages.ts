@@ -29,7 +29,7 @@ export function nextRestartWords(budget: RestartBudget, name: string): string {
     const more = max - used + 1;
     const words = more === 2 ? "the one after the next" : `${more} more`;
     return used === 0 && max > 1
-      ? `${name} would give up at ${max + 1} restarts within ${periodS} s.`
+      ? `${name} would give up at ${pluralize(max + 1, "restart")} within ${periodS} s.`
       : `The next restart is allowed; ${words} within the period would make ${name} give up.${recovers}`;
   }
   return `At the next restart ${name} gives up: it stops its children and exits with reason shutdown.${recovers}`;

@@ -4,6 +4,7 @@
  * The page keeps only view state (diagram or table, filter, collapsed rows). All data comes from the assigns.
  */
 import { useMemo, useState } from "react";
+import { pluralize } from "../../../engine/base/index.ts";
 import { useWidth } from "../../charts/use-width.ts";
 import type { PageProps } from "../../page.ts";
 import { useRun } from "../../state/hooks.ts";
@@ -84,7 +85,8 @@ function WholeTree(props: PageProps<"supervision"> & ViewSwitchProps) {
   const isNarrow = width > 0 && width < ONE_LINE_PX;
   const isLow = useLow(ref, LOW_PX);
   const isOpen = wantsOpen ?? (width === 0 || (width >= PHONE_PX && !isLow));
-  const result = filter.trim() === "" ? `${total} rows` : `${matching} of ${total} rows match`;
+  const result =
+    filter.trim() === "" ? pluralize(total, "row") : `${matching} of ${pluralize(total, "row")} match`;
   const tree = {
     ...{ assigns, filter, selection, select, act, onMove: setMoved, onHover: setHover },
     preview: isOpen || hover !== null ? assigns.preview : null,

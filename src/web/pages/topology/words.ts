@@ -68,7 +68,7 @@ export function describeTopology(stage: StageAssigns): string {
   const processes = nodes.reduce((sum, node) => sum + node.processCount, 0);
   const cut = Object.values(stage.links).filter((link) => link.cut).length;
   return [
-    up === nodes.length ? `${counted(up, "node")} up` : `${up} of ${nodes.length} nodes up`,
+    up === nodes.length ? `${counted(up, "node")} up` : `${up} of ${counted(nodes.length, "node")} up`,
     ...(stage.hasConsensus
       ? [leaderWords(leaders.map((node) => node.id)), `term ${formatCount(term)}`]
       : [counted(processes, "process", "processes")]),

@@ -4,6 +4,7 @@
  */
 
 import { Fragment, type ReactNode } from "react";
+import { pluralize } from "../../../engine/base/index.ts";
 import type { ProposalRow } from "../../../host/assigns/views.ts";
 import { PlainTable } from "../../parts/plain-table.tsx";
 import { Button } from "../../widgets/button.tsx";
@@ -89,7 +90,7 @@ function Pipeline({ proposal }: { readonly proposal: ProposalRow }): ReactNode {
             "not reached"
           ) : (
             <>
-              <span>{`by ${applied} of ${agents} agents`}</span>
+              <span>{`by ${applied} of ${pluralize(agents, "agent")}`}</span>
               {proposal.skewUs === null ? null : <span>{skewSentence(proposal.skewUs)}</span>}
             </>
           )}

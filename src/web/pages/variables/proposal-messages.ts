@@ -1,4 +1,6 @@
 /** Text and numbers for a proposal: its stages, the majority it needs, and each agent's status. */
+
+import { pluralize } from "../../../engine/base/index.ts";
 import type { AgentStage, ProposalRow, WatchRow } from "../../../host/assigns/views.ts";
 import { formatDuration } from "../../widgets/format.ts";
 
@@ -76,7 +78,7 @@ export function watchSentence({ agents, limit, reports, complaints }: WatchRow):
   const given = all.reduce((sum, metrics) => sum + metrics.length, 0);
   const against = all.filter((metrics) => metrics.some((metric) => metric > limit)).length;
   const who = against === 1 ? "1 agent does" : `${against} agents do`;
-  return `${given} of ${all.length * reports} reports; ${who} clearly worse, ${complaints} trigger a rollback`;
+  return `${given} of ${pluralize(all.length * reports, "report")}; ${who} clearly worse, ${complaints} trigger a rollback`;
 }
 
 /** How many agents have applied the proposal, of all that were asked. */

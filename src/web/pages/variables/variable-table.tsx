@@ -3,6 +3,7 @@
  * variable on a wide screen, one card on a phone; a table for a screen reader on both.
  */
 import { Fragment, useRef, useState } from "react";
+import { pluralize } from "../../../engine/base/index.ts";
 import type { VariableRow, VariablesAssigns } from "../../../host/assigns/views.ts";
 import { Button } from "../../widgets/button.tsx";
 import { ProposeForm } from "./propose-form.tsx";
@@ -105,7 +106,7 @@ function VariableLine({ row, shown, open, onShow, onToggle }: LineProps) {
       </td>
       <td data-title="applied by">
         <span className="variable-applied">
-          {`${row.applied} of ${row.agents} agents`}
+          {`${row.applied} of ${pluralize(row.agents, "agent")}`}
           <span className="variable-bar" aria-hidden="true">
             <span
               style={{ width: `${row.agents === 0 ? 0 : Math.round((row.applied / row.agents) * 100)}%` }}

@@ -11,7 +11,7 @@ import {
   type Moment,
   type VoteData,
 } from "../../../analysis/cluster/tuning-data.ts";
-import { percentText } from "../../../engine/base/index.ts";
+import { percentText, pluralize } from "../../../engine/base/index.ts";
 import {
   comparisonOf,
   isForced,
@@ -93,7 +93,7 @@ function trialStep({ trial, tried, agentTrials, source }: Episode): StoryStep {
   if (agentTrials.firstUs !== null)
     return step("trial", "done", { atUs: agentTrials.firstUs }, [
       "Agents try values",
-      `${agentTrials.count} trials`,
+      pluralize(agentTrials.count, "trial"),
     ]);
   if (trial?.started == null) return step("trial", "done", null, ["Trial"]);
   const values = (tried.length > 0 ? tried : [trial.candidate])

@@ -50,7 +50,7 @@ function electionNote(
 ): Note | false {
   if (isCutOff) return note("warning", hasQuorum ? "cut off from majority" : "cut off", "cut off");
   if (ballot !== null && !hasQuorum)
-    return note("bad", `only ${ballot.granted} of ${ballot.needed} votes`, "no majority");
+    return note("bad", `only ${ballot.granted} of ${pluralize(ballot.needed, "vote")}`, "no majority");
   if (ballot !== null) {
     const count = `${ballot.granted} of ${ballot.needed}`;
     return note("vote", `${count} ${ballot.isPreVote ? "pre-votes" : "votes"}`, count);
@@ -60,7 +60,7 @@ function electionNote(
     const left = `${10 * Math.ceil(timer.leftUs / 10_000)} ms`;
     return note("warning", `timeout in ${left}`, left);
   }
-  return electedWith !== null && note("vote", `elected by ${electedWith} votes`, "elected");
+  return electedWith !== null && note("vote", `elected by ${pluralize(electedWith, "vote")}`, "elected");
 }
 
 /** What is unusual about a node, the most important first. */
@@ -121,7 +121,8 @@ export function describeCluster(
     ];
     return `${[`${name} ${stateOf(data, index)}`.trim(), `agents running: ${agents}`, ...notes].join(", ")}.`;
   });
-  const trouble = outsideTrouble(data) ?? (clients && `${clients.sentPerSecond} requests a second`);
+  const trouble =
+    outsideTrouble(data) ?? (clients && `${pluralize(clients.sentPerSecond, "request")} a second`);
   return [...nodes, ...(trouble ? [`Clients: ${trouble}.`] : []), `Links cut: ${data.cuts.length}.`].join(
     " ",
   );

@@ -1,5 +1,6 @@
 /** R7 and R8: what may be declared committed. */
 
+import { pluralize } from "../../../../engine/base/index.ts";
 import { Cell } from "../../../../engine/world/checkers/memory/memory.ts";
 import { entryKey } from "../disk-keys.ts";
 import type { LogEntry } from "../entry.ts";
@@ -29,7 +30,7 @@ export const commitDurable = raftChecker(
             (nodes[id]?.disk.files.get(key) as LogEntry | undefined)?.term === term;
           if (isQuorum(after.configuration, holds)) continue;
           const holders = nodes.filter((_, id) => holds(id));
-          return `${node.name} declared entry ${index} committed while only ${holders.length} servers have it on disk`;
+          return `${node.name} declared entry ${index} committed while only ${pluralize(holders.length, "server has", "servers have")} it on disk`;
         }
         return undefined;
       },

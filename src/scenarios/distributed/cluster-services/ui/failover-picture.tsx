@@ -126,7 +126,7 @@ function Heading(props: Pick<Props, "cluster" | "history"> & Pick<LaneProps, "xO
   const [now, tally] =
     leaders > 1
       ? ["Split brain", `${leaders} leaders`]
-      : ["Now", history.isBully ? "" : `${running} of ${cluster.jobs.length} jobs`];
+      : ["Now", history.isBully ? "" : `${running} of ${counted(cluster.jobs.length, "job")}`];
   const tone = leaders > 1 ? "bad" : undefined;
   return (
     <>

@@ -57,7 +57,7 @@ export function outcomeOf(data: RaftData, violated: string | undefined): TopicOu
   if (violated !== undefined) {
     const broken = `the invariant “${violated.split(":")[0]}”`;
     const text = unsafe
-      ? `The leader committed entry ${unsafe.index} with ${unsafe.holders.length} copies instead of ${needed}, which violates ${broken}.`
+      ? `The leader committed entry ${unsafe.index} with ${counted(unsafe.holders.length, "copy", "copies")} instead of ${needed}, which violates ${broken}.`
       : `The run violates ${broken}.`;
     return { tone: "bad", text };
   }
@@ -71,7 +71,7 @@ export function outcomeOf(data: RaftData, violated: string | undefined): TopicOu
   if (heldBack?.waiting)
     return {
       tone: "pending",
-      text: `An entry of term ${heldBack.waiting.term} has ${heldBack.waiting.copies} copies, but ${heldBack.name} leads term ${heldBack.term}, and may not commit it by counting them.`,
+      text: `An entry of term ${heldBack.waiting.term} has ${counted(heldBack.waiting.copies, "copy", "copies")}, but ${heldBack.name} leads term ${heldBack.term}, and may not commit it by counting them.`,
     };
   if (leader === null) {
     const waiting = `The first server whose election timeout ends asks for votes, and needs ${needed} of ${voters}.`;
@@ -84,7 +84,7 @@ export function outcomeOf(data: RaftData, violated: string | undefined): TopicOu
   if (overwritten !== undefined)
     return {
       tone: "warning",
-      text: `An entry of term ${overwritten.term} had ${overwritten.copies} copies, but copies do not commit an entry of an old term. So ${leader} could overwrite it.`,
+      text: `An entry of term ${overwritten.term} had ${counted(overwritten.copies, "copy", "copies")}, but copies do not commit an entry of an old term. So ${leader} could overwrite it.`,
     };
   const sizes = new Set(servers.filter(isUp).map(({ batchSize }) => batchSize));
   const [size] = sizes;
@@ -150,7 +150,7 @@ function connectedOutcomeOf(data: RaftData, leader: string): TopicOutcome {
       text: `${change}. A majority of the old members and a majority of the new agreed to it.`,
     };
   if (data.hasSmallQuorum) {
-    const bug = `Because of a seeded bug, ${leader} commits an entry with ${needed - 1} copies instead of ${needed}.`;
+    const bug = `Because of a seeded bug, ${leader} commits an entry with ${counted(needed - 1, "copy", "copies")} instead of ${needed}.`;
     return { tone: "warning", text: `${bug} No invariant has been violated so far.` };
   }
   if (outages.length === 0)
@@ -229,7 +229,9 @@ export function mainWordsOf(data: RaftData, isViolated: boolean): SideWords {
   const { servers, state, voters } = data;
   const share = `${servers.filter((one) => !one.isApart && isUp(one) && isVoter(one)).length} of ${voters}`;
   const isDivided = servers.some(({ isApart }) => isApart);
-  const whole = servers.every(isVoter) ? `${voters} servers and their logs` : `Members: ${voters} voters`;
+  const whole = servers.every(isVoter)
+    ? `${voters} servers and their logs`
+    : `Members: ${counted(voters, "voter")}`;
   const title = state === "lost" ? `No majority: ${share}` : isDivided ? `Majority: ${share}` : whole;
   if (!isViolated) return { title, verdict: mainVerdictOf(data) };
   if (hasUnsafeApart(data))
@@ -242,15 +244,18 @@ function mainVerdictOf(data: RaftData): Verdict {
   if (state === "lost") return { tone: "bad", text: `${needed} needed: nothing is committed` };
   if (servers.some((server) => !server.isApart && isHeldBack(data, server)))
     return { tone: "vote", text: "only copies of this term's entries count" };
-  if (leader === null) return { tone: "vote", text: `electing a leader: ${needed} votes needed` };
+  if (leader === null) return { tone: "vote", text: `electing a leader: ${counted(needed, "vote")} needed` };
   if (overwrittenOf(data)) return { tone: "good", text: "the old entry was never committed" };
   if (servers.some(({ membership }) => membership === "outgoing"))
     return { tone: "vote", text: "the old and the new majority must agree" };
   if (data.hasSmallQuorum && !servers.some(({ isApart }) => isApart))
-    return { tone: "warning", text: `bug, unnoticed: commits with ${needed - 1} copies` };
+    return { tone: "warning", text: `bug, unnoticed: commits with ${counted(needed - 1, "copy", "copies")}` };
   if (sinceOutage === null)
     return voterChangeOf(data) === ""
-      ? { tone: "neutral", text: `an entry is committed with ${needed} of ${voters} copies` }
+      ? {
+          tone: "neutral",
+          text: `an entry is committed with ${needed} of ${counted(voters, "copy", "copies")}`,
+        }
       : { tone: "good", text: "the old and the new majority agreed" };
   const { committedSince, committedBefore } = sinceOutage;
   if (servers.some(({ isApart }) => isApart))
@@ -295,7 +300,7 @@ function roleOf(data: RaftData, server: RaftServer): string {
 export function droppedTextOf({ needed }: RaftData, { dropped }: RaftServer): string {
   const overwritten = dropped.find(({ copies, wasOfOldTerm }) => wasOfOldTerm && copies >= needed);
   return overwritten && dropped.length < 3
-    ? `dropped; ${overwritten.copies} copies of term ${overwritten.term}`
+    ? `dropped; ${counted(overwritten.copies, "copy", "copies")} of term ${overwritten.term}`
     : `${dropped.length} dropped`;
 }
 
@@ -313,6 +318,6 @@ export function remarkOf(data: RaftData, server: RaftServer): Verdict | undefine
     return { tone: "warning", text: `${copies(waiting.copies)}, but of an old term` };
   if (waiting.copies >= data.needed) return undefined;
   return name === data.leader
-    ? { tone: "neutral", text: `under way: ${waiting.copies} of ${data.needed} copies` }
+    ? { tone: "neutral", text: `under way: ${waiting.copies} of ${counted(data.needed, "copy", "copies")}` }
     : { tone: "warning", text: `${copies(waiting.copies)}, ${data.needed} needed` };
 }

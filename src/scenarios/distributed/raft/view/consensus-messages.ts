@@ -4,7 +4,7 @@
  */
 
 import { narrate } from "../../../../analysis/narration/narrate.ts";
-import { nodeName } from "../../../../engine/base/index.ts";
+import { nodeName, pluralize } from "../../../../engine/base/index.ts";
 import type { Node } from "../../../../engine/kernel/index.ts";
 import type { DomainEvent } from "../../../../engine/world/domain-log.ts";
 import { isServerHung, type QuorumStatus } from "../../../../platform/foundation/consensus/index.ts";
@@ -50,7 +50,7 @@ export function configurationText({ voters, outgoing = [], learners = [] }: Conf
   const learning = learners.length === 0 ? "" : `; learners: ${listed(learners.map(nodeName))}`;
   if (outgoing.length > 0)
     return `joint consensus of ${listed(voters.map(nodeName))} (new) and ${listed(outgoing.map(nodeName))} (old)${learning}`;
-  return `quorum is ${majorityOf(voters)} of ${voters.length} voters: ${listed(voters.map(nodeName))}${learning}`;
+  return `quorum is ${majorityOf(voters)} of ${pluralize(voters.length, "voter")}: ${listed(voters.map(nodeName))}${learning}`;
 }
 
 /** Describes the quorum, such as "3 of the 5 voters". */
@@ -113,7 +113,7 @@ function mainSide(
   const isApart = lanes.some(({ node }) => node.up && !group.includes(node.index));
   const hasCut = group.some((a) => group.some((b) => a < b && network.isBlocked(a, b)));
   const isWhole = lanes.every(({ node }) => acts(node) && !isServerHung(node)) && !hasCut;
-  const count = `${members.length} of ${voters.length} voters, a quorum`;
+  const count = `${members.length} of ${pluralize(voters.length, "voter")}, a quorum`;
   return {
     nodes: group.filter((id) => acts(lanes[id]?.node)).map(nodeName),
     hasQuorum: true,
@@ -142,7 +142,7 @@ function otherSide(situation: Situation, group: readonly number[], main: readonl
   return {
     ...side,
     title: isAlone ? "No quorum" : "Minority side",
-    text: `${reach} of ${votersOf(configuration).length} voters: ${minorityText(situation, group, leaders)}`,
+    text: `${reach} of ${pluralize(votersOf(configuration).length, "voter")}: ${minorityText(situation, group, leaders)}`,
   };
 }
 

@@ -1,6 +1,7 @@
 /** The CRDT counters page: what each replica has counted, against the tickets that were really sold and the seats there are. */
 
 import type { ReactNode } from "react";
+import { pluralize } from "../../../../engine/base/index.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";
 import type { TopicInput, TopicOutcome, TopicParts } from "../../../../web/picture/contract.ts";
@@ -77,13 +78,13 @@ function outcomeOf({ protocols, stock }: Counts): TopicOutcome {
     low === high
       ? `Every G-Counter replica counts ${low}.`
       : `The G-Counter replicas count from ${low} to ${high}.`;
-  const sale = `Tickets sold: ${sold} for ${stock} seats${tooMany > 0 ? `, ${tooMany} too many` : ""}.`;
+  const sale = `Tickets sold: ${sold} for ${pluralize(stock, "seat")}${tooMany > 0 ? `, ${tooMany} too many` : ""}.`;
   return { tone: tooMany > 0 ? "bad" : "neutral", text: `${sale} ${counted}` };
 }
 
 function lastWriteTextOf({ protocols }: Counts): string {
   const { sold = 0, known = [] } = protocols["last_write_wins"] ?? {};
-  return `Last write wins has sold ${sold} tickets, and counts at most ${Math.max(0, ...known.map((count) => count ?? 0))}.`;
+  return `Last write wins has sold ${pluralize(sold, "ticket")}, and counts at most ${Math.max(0, ...known.map((count) => count ?? 0))}.`;
 }
 
 interface Part {
@@ -151,10 +152,9 @@ function Rows({ data, canvas }: { readonly data: Counts; readonly canvas: Canvas
   let [y, section] = [0, ""];
   return (
     <>
-      <Label
-        at={{ x: limit, y: limit < HEADING_END ? 11 : PITCH + 11 }}
-        tone="neutral"
-      >{`${data.stock} seats`}</Label>
+      <Label at={{ x: limit, y: limit < HEADING_END ? 11 : PITCH + 11 }} tone="neutral">
+        {pluralize(data.stock, "seat")}
+      </Label>
       {rows.map((row) => {
         if (row.parts === undefined) section = row.name;
         y += row.parts === undefined ? PITCH + 7 : PITCH;

@@ -89,7 +89,7 @@ export function SeatsPicture({ assigns, sales, ...clock }: Props): ReactNode {
   const description = halls
     .map(
       ({ title, hall }) =>
-        `${title}: ${hall.sold[0] + hall.sold[1]} tickets for ${stock} seats, ${hall.oversold} oversold, ${hall.refused} buyers refused.`,
+        `${title}: ${counted(hall.sold[0] + hall.sold[1], "ticket")} for ${counted(stock, "seat")}, ${hall.oversold} oversold, ${counted(hall.refused, "buyer")} refused.`,
     )
     .join(" ");
   const perMark = Math.ceil(stock / MARKS_MAX);

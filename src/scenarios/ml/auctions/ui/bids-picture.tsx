@@ -154,7 +154,7 @@ function Columns({ round, shader, shadePercent, width, height }: ColumnsProps): 
             : ""}
       </Label>
       <Label at={{ x: (left + right) / 2, y: bottom + 12 }} size={11} tone="quiet">
-        {`${formatCount(bids.length)} jobs, each as high as its ${round.revenue === 0 ? "value" : "bid"} in credits`}
+        {`${counted(bids.length, "job")}, each as high as its ${round.revenue === 0 ? "value" : "bid"} in credits`}
       </Label>
     </>
   );

@@ -10,7 +10,7 @@ import {
   type PictureProps,
 } from "../../../../web/picture/picture.tsx";
 import { Box, Label } from "../../../../web/picture/shapes.tsx";
-import { formatCount } from "../../../../web/widgets/format.ts";
+import { counted } from "../../../../web/widgets/words.ts";
 import { HOURS } from "../auction/package.ts";
 import { PACKAGE_RULES } from "../auction/rule-names.ts";
 import type { HoursRow, HoursSale, MarketAssigns } from "../view/market-assigns.ts";
@@ -68,7 +68,7 @@ interface SaleProps {
 function Sale({ sale, note, isBest, at, height }: SaleProps): ReactNode {
   const { rule, rows } = sale;
   const rowHeight = (height - TOP - 6) / Math.max(1, rows.length);
-  const text = rows.length === 0 ? "" : `value: ${formatCount(worthOfSale(sale))} credits`;
+  const text = rows.length === 0 ? "" : `value: ${counted(worthOfSale(sale), "credit")}`;
   const tone = isBest ? "good" : rows.some(isWasted) ? "warning" : "neutral";
   return (
     <Panel {...{ at, height }} width={WIDTH} title={TITLES[rule] ?? rule} verdict={{ text, tone }}>

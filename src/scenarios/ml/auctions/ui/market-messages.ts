@@ -1,6 +1,7 @@
 /** The market page's text about rules and rounds. Every number in a sentence comes from the round's data. */
 
 import { formatCount, formatNumber } from "../../../../web/widgets/format.ts";
+import { counted } from "../../../../web/widgets/words.ts";
 import type { MarketRound } from "../view/market-assigns.ts";
 
 interface RuleWords {
@@ -59,7 +60,7 @@ export function roundSentence(round: MarketRound): string {
       : revenue > 0
         ? `for ${formatNumber(revenue / sold, "credits")} on average`
         : "free of charge";
-  return `Round ${number}: ${formatCount(sold)} of ${formatCount(supply)} units allocated ${paid}.`;
+  return `Round ${number}: ${formatCount(sold)} of ${counted(supply, "unit")} allocated ${paid}.`;
 }
 
 export function formatShare(share: number | null): string {

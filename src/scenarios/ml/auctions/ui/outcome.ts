@@ -53,7 +53,7 @@ function allocationOutcome(round: MarketRound): TopicOutcome {
       }
     : {
         tone: "neutral",
-        text: `${name}: the ${formatCount(round.sold)} highest bids won, so round ${round.number} made ${value}.`,
+        text: `${name}: the ${counted(round.sold, "highest bid")} won, so round ${round.number} made ${value}.`,
       };
 }
 

@@ -5,6 +5,7 @@
  */
 
 import { Run } from "../../../../analysis/run/run.ts";
+import { pluralize } from "../../../../engine/base/index.ts";
 import { SEED_MAX } from "../../../../engine/world/journal.ts";
 import { type Parameters, resolveParameters } from "../../../../engine/world/scenario.ts";
 import type { FeatureCommandBody } from "../../../../host/node/feature-command.ts";
@@ -108,7 +109,7 @@ function study(configured: Configured, plan: Plan): number {
   if (plan.isJson) process.stdout.write(`${JSON.stringify({ results, good, need: plan.need })}\n`);
   else
     process.stdout.write(
-      `${good} of ${plan.seeds} seeds reached ${plan.accuracy} and agreed on a better value; ${plan.need} needed\n`,
+      `${good} of ${pluralize(plan.seeds, "seed")} reached ${plan.accuracy} and agreed on a better value; ${plan.need} needed\n`,
     );
   return good >= plan.need ? 0 : 1;
 }

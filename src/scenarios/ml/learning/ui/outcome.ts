@@ -63,7 +63,7 @@ export function outcomeOf({ shown, learningRate, agents, study }: RolloutAssigns
     case "rejected":
       return {
         tone: "neutral",
-        text: `${change} was rejected: ${votesFor(shown, "reject")} of ${votes.length} agents measured no gain.`,
+        text: `${change} was rejected: ${votesFor(shown, "reject")} of ${counted(votes.length, "agent")} measured no gain.`,
       };
     case "rolled_back": {
       const restored = versions.at(-1);

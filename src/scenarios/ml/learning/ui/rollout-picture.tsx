@@ -1,7 +1,7 @@
 /** The values of the variable in a row, above the two tests of a change: the vote, and the probation under the guard. */
 
 import type { ReactNode } from "react";
-import { percentText } from "../../../../engine/base/index.ts";
+import { percentText, pluralize } from "../../../../engine/base/index.ts";
 import type { Point } from "../../../../web/picture/geometry.ts";
 import { Link, Polyline } from "../../../../web/picture/links.tsx";
 import { Panel, Pill, type Verdict } from "../../../../web/picture/panel.tsx";
@@ -281,7 +281,7 @@ function Probation({ shown, ...area }: Area & Pick<RolloutAssigns, "shown">): Re
         anchor="start"
         size={12}
         tone="neutral"
-      >{`If ${complaints} agents go over the limit, the change is undone`}</Label>
+      >{`If ${pluralize(complaints, "agent goes", "agents go")} over the limit, the change is undone`}</Label>
       {Object.entries(agents).map(([agent, rises]) => {
         const points = [0, ...rises].map(placeOf);
         const over = points[1 + rises.findIndex((rise) => rise > limit)];

@@ -58,6 +58,6 @@ export function studyOutcome(study: StudyRow): TopicOutcome {
   }
   return {
     tone: isOver ? "good" : "neutral",
-    text: `Pruning ${pruned} of ${trials.length} trials${isOver ? "" : " so far"} ${found} instead of ${ran + saved}.`,
+    text: `Pruning ${pruned} of ${counted(trials.length, "trial")}${isOver ? "" : " so far"} ${found} instead of ${ran + saved}.`,
   };
 }

@@ -134,7 +134,7 @@ function Teams({
           width={width - 2}
           height={PANEL_HEIGHT}
           title={`${team.node}: ${team.isSupervised ? "supervised" : "on their own"}`}
-          note={isNarrow ? undefined : `${team.workers.length} workers`}
+          note={isNarrow ? undefined : counted(team.workers.length, "worker")}
           verdict={{
             text: tallyOf(team),
             tone: hasLosses(team) ? "bad" : team.restarts > 0 ? "good" : "neutral",

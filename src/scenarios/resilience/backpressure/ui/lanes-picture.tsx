@@ -214,7 +214,7 @@ export function LanesPicture({ lanes, isSingle, ...clock }: LanesProps): ReactNo
           </Panel>
         ))}
         <Label at={{ x: canvas.width - 2, y: height + 5 }} anchor="end" size={11} tone="quiet">
-          {perSquare === 1 ? "" : `in a large mailbox, 1 square = ${formatCount(perSquare)} messages`}
+          {perSquare === 1 ? "" : `in a large mailbox, 1 square = ${counted(perSquare, "message")}`}
         </Label>
       </>
     );

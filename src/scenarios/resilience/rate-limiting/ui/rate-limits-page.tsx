@@ -1,6 +1,7 @@
 /** The three algorithms side by side. */
 
 import type { ReactNode } from "react";
+import { pluralize } from "../../../../engine/base/index.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Card, Page } from "../../../../web/parts/page.tsx";
 import { StatCards } from "../../../../web/parts/stat-cards.tsx";
@@ -27,13 +28,16 @@ function outcomeOf(rows: readonly GatewayRow[]): TopicOutcome {
   if (burst.length === 0)
     return {
       tone: "neutral",
-      text: `Each algorithm allows ${limit} requests a second. No burst has come yet.`,
+      text: `Each algorithm allows ${pluralize(limit, "request")} a second. No burst has come yet.`,
     };
   if (allowedIn(worst) <= limit)
-    return { tone: "neutral", text: `No algorithm allowed more than ${limit} requests of the last burst.` };
+    return {
+      tone: "neutral",
+      text: `No algorithm allowed more than ${pluralize(limit, "request")} of the last burst.`,
+    };
   const cause =
     policy === "tokenBucket" ? "it spent its saved tokens" : "its count started again with the new second";
-  const text = `${algorithm} allowed ${allowedIn(worst)} requests of one burst with a limit of ${limit} a second, because ${cause}.`;
+  const text = `${algorithm} allowed ${pluralize(allowedIn(worst), "request")} of one burst with a limit of ${limit} a second, because ${cause}.`;
   return { tone: "warning", text };
 }
 
@@ -63,7 +67,7 @@ export function PageComponent(page: PageProps<"rate-limits">): ReactNode {
   const { rows } = assigns;
   const stats = rows.map(({ algorithm, peak, limit }) => ({
     label: algorithm,
-    value: `${peak} requests`,
+    value: pluralize(peak, "request"),
     detail: `most allowed within 1 s; the limit is ${limit}`,
   }));
   return (

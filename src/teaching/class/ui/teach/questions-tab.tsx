@@ -2,6 +2,7 @@
 
 import { useState } from "react";
 import { useStore } from "zustand";
+import { pluralize } from "../../../../engine/base/index.ts";
 import { LoadFailure } from "../../../../web/loading/load-failure.tsx";
 import { useCode } from "../../../../web/loading/use-code.ts";
 import { useSession } from "../../../../web/shell/session-context.tsx";
@@ -100,7 +101,7 @@ export function FromLesson() {
     setStatus("Measuring the correct answers…");
     const reply = await facade.measure(lesson, (progress) => {
       figures = progress.figures;
-      setStatus(`Measuring the correct answers: ${progress.done} of ${progress.of} seeds…`);
+      setStatus(`Measuring the correct answers: ${progress.done} of ${pluralize(progress.of, "seed")}…`);
     });
     facade.rest();
     setIsMeasuring(false);
