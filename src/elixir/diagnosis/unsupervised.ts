@@ -4,8 +4,8 @@
  * **`unsupervised`** is a process that is no supervisor's child and that nothing links to or monitors. So is one whose
  * linked starter has exited, or traps exits and has no clause for them, and one that `start/2` links beside the tree. It
  * is killed in a copy of the run, which shows who noticed, what else crashed, whether the application stopped, and whether
- * it came back within 5 s. Unlinked starts that never ran, and calls such as `:timer.apply_after/4`, are read from the
- * source.
+ * it came back within {@value kill-branch.ts#FOLLOW_US}. Unlinked starts that never ran, and calls such as
+ * `:timer.apply_after/4`, are read from the source.
  *
  * An awaited task, a linked or monitored helper, and what a test or a dependency starts are not reported. Nor is a `start`
  * beside `start_link` that only tests and users call.
@@ -19,7 +19,7 @@ import { keyOf, placeOf } from "./lines.ts";
 import type { KillOutcome, Place, Progress, SpawnAccount, UnsupervisedProcess } from "./report.ts";
 import type { SourceFacts, StartSite } from "./source-facts.ts";
 import { exemptionInSource, type Verdict } from "./supervision.ts";
-import { listed } from "./wording.ts";
+import { shortList } from "./wording.ts";
 
 export interface StartAccount {
   /** Undefined for the ordinary `start_link` of a server. */
@@ -38,8 +38,8 @@ function remedyFor(call: string): string {
 
 function outcomeText({ noticedBy, alsoDied, cameBack, failure }: KillOutcome): string {
   const nobody = alsoDied.length > 0 || failure !== undefined ? "nobody was told" : "nobody noticed";
-  const noticed = noticedBy.length === 0 ? nobody : `${listed(noticedBy)} noticed`;
-  const died = alsoDied.length === 0 ? "" : ` ${listed(alsoDied)} crashed as a result.`;
+  const noticed = noticedBy.length === 0 ? nobody : `${shortList(noticedBy)} noticed`;
+  const died = alsoDied.length === 0 ? "" : ` ${shortList(alsoDied)} crashed as a result.`;
   const end =
     failure === undefined ? "" : ` Then the run failed: ${failure.split("\n")[0]?.replace(/\.$/, "")}.`;
   return `When it was killed in a copy of the run, ${noticed}, and it ${cameBack ? "came back" : "did not come back"}.${died}${end}`;
