@@ -4,7 +4,7 @@
  */
 
 import { narrate } from "../../../../analysis/narration/narrate.ts";
-import { listed, nodeName } from "../../../../engine/base/index.ts";
+import { listed, nodeName, pluralize } from "../../../../engine/base/index.ts";
 import type { Node } from "../../../../engine/kernel/index.ts";
 import type { DomainEvent } from "../../../../engine/world/domain-log.ts";
 import { isServerHung, type QuorumStatus } from "../../../../platform/foundation/consensus/index.ts";
@@ -46,7 +46,7 @@ export function configurationText({ voters, outgoing = [], learners = [] }: Conf
   const learning = learners.length === 0 ? "" : `; learners: ${namesOrNobody(learners.map(nodeName))}`;
   if (outgoing.length > 0)
     return `joint consensus of ${namesOrNobody(voters.map(nodeName))} (new) and ${namesOrNobody(outgoing.map(nodeName))} (old)${learning}`;
-  return `quorum is ${majorityOf(voters)} of ${voters.length} voters: ${namesOrNobody(voters.map(nodeName))}${learning}`;
+  return `quorum is ${majorityOf(voters)} of ${pluralize(voters.length, "voter")}: ${namesOrNobody(voters.map(nodeName))}${learning}`;
 }
 
 /** Describes the quorum, such as "3 of the 5 voters". */
@@ -109,7 +109,7 @@ function mainSide(
   const isApart = lanes.some(({ node }) => node.up && !group.includes(node.index));
   const hasCut = group.some((a) => group.some((b) => a < b && network.isBlocked(a, b)));
   const isWhole = lanes.every(({ node }) => acts(node) && !isServerHung(node)) && !hasCut;
-  const count = `${members.length} of ${voters.length} voters, a quorum`;
+  const count = `${members.length} of ${pluralize(voters.length, "voter")}, a quorum`;
   return {
     nodes: group.filter((id) => acts(lanes[id]?.node)).map(nodeName),
     hasQuorum: true,
@@ -138,7 +138,7 @@ function otherSide(situation: Situation, group: readonly number[], main: readonl
   return {
     ...side,
     title: isAlone ? "No quorum" : "Minority side",
-    text: `${reach} of ${votersOf(configuration).length} voters: ${minorityText(situation, group, leaders)}`,
+    text: `${reach} of ${pluralize(votersOf(configuration).length, "voter")}: ${minorityText(situation, group, leaders)}`,
   };
 }
 
