@@ -26,8 +26,8 @@ export function documentsOf({ html }, address, weight) {
   const parent = textOf(sections[0]?.[2] ?? "");
   return sections.map(([, anchor, heading = "", body = ""], index) => {
     const id = index === 0 ? `manual/${address}` : `manual/${address}#${anchor}`;
-    // A page's top stands for all of it.
-    const place = index === 0 ? { weight: 1.5 * weight } : { weight, parent };
+    // A page's top stands for all of it, and must outrank a section that matches in both its own title and the page's.
+    const place = index === 0 ? { weight: 2 * weight } : { weight, parent };
     return { id, kind: "Manual", title: textOf(heading), text: textOf(body), address: id, ...place };
   });
 }

@@ -148,27 +148,24 @@ export function signatureOf(name: string, node: ts.Node | undefined): string | u
   if (node === undefined || !ts.isFunctionLike(node)) return undefined;
   const list = (nodes: readonly ts.Node[]): string => nodes.map((one) => one.getText()).join(", ");
   const generics = node.typeParameters === undefined ? "" : `<${list(node.typeParameters)}>`;
-  return compact(
-    `${name}${generics}(${list(node.parameters)})${node.type ? `: ${node.type.getText()}` : ""}`,
+  return typeText(node, `${name}${generics}(${list(node.parameters)})${node.type ? `: ${node.type.getText()}` : ""}`,
   );
 }
 
-/** Source text in which `typeof CONSTANT` and `keyof typeof OBJECT` are written out, since a reader cannot look them up. */
+/** `typeof A`, `keyof typeof A` or `(typeof A)[number]`. */
+const TYPE_QUERY = /\(typeof (\w+)\)\[number\]|(?:keyof )?typeof (\w+)(?![\w.])/g;
+
+/** Source text in which types that come from a constant are written out, since a reader cannot look it up. */
 function typeText(node: ts.Node, source: string = node.getText()): string {
-  return compact(source).replace(
-    /(keyof )?typeof (\w+)(?![\w.)])/g,
-    (query, keyof: string | undefined, name: string) => {
-      const constant = declarationIn(node.getSourceFile(), name);
-      if (constant === undefined || !ts.isVariableDeclaration(constant)) return query;
-      if (keyof !== undefined)
-        return membersOf(constant)
-          .map((member) => `"${member.name?.getText()}"`)
-          .join(" | ");
-      return constant.initializer && ts.isLiteralExpression(constant.initializer)
-        ? constant.initializer.getText()
-        : query;
-    },
-  );
+  return compact(source).replace(TYPE_QUERY, (query, list?: string, other?: string) => {
+    const constant = declarationIn(node.getSourceFile(), list ?? other ?? "");
+    const given = constant && ts.isVariableDeclaration(constant) ? constant.initializer : undefined;
+    const value = given && ts.isAsExpression(given) ? given.expression : given;
+    if (value === undefined) return query;
+    if (query.startsWith("keyof")) return membersOf(constant).map(({ name }) => `"${name?.getText()}"`).join(" | ") || query;
+    if (ts.isArrayLiteralExpression(value)) return value.elements.map((one) => one.getText()).join(" | ");
+    return ts.isLiteralExpression(value) ? value.getText() : query;
+  });
 }
 
 /** A nested list of members. Those of an inner object are listed if any of them has a comment. */

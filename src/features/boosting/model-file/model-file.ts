@@ -29,9 +29,7 @@ export type Output =
  * @format Model file
  */
 export interface ModelFile {
-  /** `"mabeam-model"`. */
   readonly format: typeof MODEL_FORMAT;
-  /** Currently 1. */
   readonly version: typeof MODEL_VERSION;
   /** Scores from before the refit on all `rows`. Prediction does not use them. */
   readonly training: {
