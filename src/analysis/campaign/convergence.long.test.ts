@@ -5,6 +5,7 @@ import { SECOND_US } from "../../engine/base/index.ts";
 import { readPlan } from "../../engine/world/faults/plan-text.ts";
 import { giveInput } from "../../engine/world/give-input.ts";
 import type { Action } from "../../engine/world/input.ts";
+import { readDirectory } from "../../platform/mabeam/agents/index.ts";
 import { readVariables } from "../../platform/mabeam/variables/read-cluster-variables.ts";
 import { Run } from "../run/run.ts";
 import { Convergence, LOOK_EVERY_US } from "./convergence.ts";
@@ -65,6 +66,35 @@ it("a device whose replies wait in its slow link's queue is not stuck, but a pau
   expect(complaintsOf(run, 3 * SECOND_US)).toEqual([]);
   act(run, { kind: "pause_node", target: "n6" });
   expect(complaintsOf(run, 4 * SECOND_US)).toContain("converges_logs");
+});
+
+describe("a device that fetches a long log over its slow link", () => {
+  /** The device is back after an outage, in which the log grew and then a variable changed. */
+  function reconnected(): Run {
+    const parameters = { edition: 2, outages: 0, tuning: "off" };
+    const run = new Run({ ...optionsFor("edge", 1, parameters), checks: false });
+    const plan = `at 2 s: take n6 offline
+      at 2.1 s: propose learning_rate = 0.16 on every node, 150 times at once
+      at 4.5 s: force momentum = 0.8
+      at 6 s: bring n6 online`;
+    for (const { atUs, action } of readPlan(plan, run.world.actions).value) {
+      run.advance(atUs, Number.POSITIVE_INFINITY);
+      act(run, action);
+    }
+    return run;
+  }
+  const versionOnDevice = ({ world }: Run): number =>
+    readVariables(world.nodes.slice(5)).variables["momentum"].version;
+
+  it("makes progress towards a version beyond the deadline, but its agent must use one that has arrived", () => {
+    const run = reconnected();
+    expect(complaintsOf(run, 3.5 * SECOND_US)).toEqual([]);
+    expect(versionOnDevice(run)).toBe(1);
+    const [{ pid }] = readDirectory(run.world.nodes[5]);
+    act(run, { kind: "suspend_process", target: pid.toString() });
+    expect(complaintsOf(run, 4.5 * SECOND_US)).toEqual(["converges_versions"]);
+    expect(versionOnDevice(run)).toBe(2);
+  });
 });
 
 describe("it is noticed when", () => {
