@@ -85,7 +85,9 @@ export function createPool<Job, Outcome, Progress = never>(
 
   async function perform(slot: Slot<Job, Outcome, Progress>, task: Task<Job, Outcome, Progress>) {
     try {
-      task.resolve(await slot.worker.call((api) => api.run(task.job as never) as Promise<Outcome>, task.onProgress));
+      task.resolve(
+        await slot.worker.call((api) => api.run(task.job as never) as Promise<Outcome>, task.onProgress),
+      );
     } catch (error) {
       if (!slots.has(slot)) return;
       if (!slot.worker.hasDied()) task.reject(error);

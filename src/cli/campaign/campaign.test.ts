@@ -1,30 +1,15 @@
-import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { describe, expect, it } from "vitest";
+import { captureOutput } from "../../dev/testkit/capture-output.ts";
 import { campaignCommand } from "./campaign.ts";
 
-let out = "";
-let complaints = "";
-
-beforeEach(() => {
-  out = "";
-  complaints = "";
-  vi.spyOn(process.stdout, "write").mockImplementation((text) => {
-    out += String(text);
-    return true;
-  });
-  vi.spyOn(process.stderr, "write").mockImplementation((text) => {
-    complaints += String(text);
-    return true;
-  });
-});
-
-afterEach(() => vi.restoreAllMocks());
+const run = (args: string[]) => captureOutput(() => campaignCommand.run(args));
 
 /** Runs the subcommand and returns its exit code and its JSON lines. */
 async function campaign(
   ...args: readonly string[]
 ): Promise<[code: number, lines: Record<string, unknown>[]]> {
-  const code = await campaignCommand.run([...args, "--threads", "1", "--json"]);
-  const lines = out.split("\n").filter((line) => line !== "");
+  const { code, stdout } = await run([...args, "--threads", "1", "--json"]);
+  const lines = stdout.split("\n").filter((line) => line !== "");
   return [code, lines.map((line) => JSON.parse(line) as Record<string, unknown>)];
 }
 
@@ -65,15 +50,23 @@ describe("campaign", () => {
   });
 
   it("tells a person what failed, with fewer faults, and how to see it again", async () => {
-    await campaignCommand.run(["--plant", "supervisor_ignores_intensity", "--seeds", "10", "--threads", "1"]);
-    expect(out).toMatch(/^FAILED supervision-basics seed \d+: restart_intensity at t \d+\.\d{6} s$/m);
-    expect(out).toMatch(/^ {2}\d+ faults?, \d+ after shrinking:$/m);
-    expect(out).toMatch(/reproduce: .* --first \d+ --seeds 1 --plant supervisor_ignores_intensity$/m);
-    expect(out).toMatch(/supervisor_ignores_intensity found by restart_intensity$/m);
+    const { stdout } = await run([
+      "--plant",
+      "supervisor_ignores_intensity",
+      "--seeds",
+      "10",
+      "--threads",
+      "1",
+    ]);
+    expect(stdout).toMatch(/^FAILED supervision-basics seed \d+: restart_intensity at t \d+\.\d{6} s$/m);
+    expect(stdout).toMatch(/^ {2}\d+ faults?, \d+ after shrinking:$/m);
+    expect(stdout).toMatch(/reproduce: .* --first \d+ --seeds 1 --plant supervisor_ignores_intensity$/m);
+    expect(stdout).toMatch(/supervisor_ignores_intensity found by restart_intensity$/m);
   });
 
   it("refuses an unknown seeded bug by naming the nearest one and the page that lists them", async () => {
-    expect(await campaignCommand.run(["--plant", "raft_small_qourum"])).toBe(2);
-    expect(complaints).toMatch(/no seeded bug "raft_small_qourum"; did you mean raft_small_quorum\? docs/);
+    const { code, stderr } = await run(["--plant", "raft_small_qourum"]);
+    expect(code).toBe(2);
+    expect(stderr).toMatch(/no seeded bug "raft_small_qourum"; did you mean raft_small_quorum\? docs/);
   });
 });
