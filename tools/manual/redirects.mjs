@@ -59,7 +59,9 @@ export function currentPlace(place, redirects, existing) {
  * @param {string} [otherwise] an expression for where to go with any other anchor
  */
 export function redirectScript(sections, otherwise = "undefined") {
-  return `{ const movedTo = ${JSON.stringify(sections)}[location.hash] ?? ${otherwise}; if (movedTo) location.replace(movedTo); }`;
+  const follow = `const movedTo = ${JSON.stringify(sections)}[location.hash] ?? ${otherwise}; if (movedTo) location.replace(movedTo);`;
+  // If the page is already open, the browser changes the anchor without loading it again.
+  return `(onhashchange = () => { ${follow} })();`;
 }
 
 /**

@@ -61,7 +61,7 @@ export function buildManual(root, runLinks = new Map()) {
   for (const [source, article] of articles) {
     const address = addressOf(source);
     const linkTo = (/** @type {string} */ other) => relativeAddress(address, other);
-    if (source.endsWith(".md") && !NOT_SEARCHED.includes(source))
+    if (/(?<!LICENSE)\.md$/.test(source) && !NOT_SEARCHED.includes(source))
       documents.push(...documentsOf(article, address, RANKED_LOWER.test(source) ? 0.6 : 1));
     const html = withRunLinks(
       article.html,

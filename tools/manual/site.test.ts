@@ -27,7 +27,7 @@ function visit(files: Map<string, string | Uint8Array>, address: string): string
   const html = files.get(url.pathname.slice(1))?.toString();
   let next: string | undefined;
   const location = { hash: url.hash, replace: (href: string) => (next = new URL(href, url).href) };
-  const script = html?.match(/<script>(\{ const movedTo.*?)<\/script>/)?.[1];
+  const script = html?.match(/<script>(\(onhashchange.*?)<\/script>/)?.[1];
   if (script !== undefined) runInNewContext(script, { location });
   if (next !== undefined) return visit(files, next);
   const isThere = html?.includes(url.hash === "" ? "<main>" : ` id="${decodeURI(url.hash.slice(1))}"`);

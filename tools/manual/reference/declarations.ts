@@ -148,7 +148,9 @@ export function signatureOf(name: string, node: ts.Node | undefined): string | u
   if (node === undefined || !ts.isFunctionLike(node)) return undefined;
   const list = (nodes: readonly ts.Node[]): string => nodes.map((one) => one.getText()).join(", ");
   const generics = node.typeParameters === undefined ? "" : `<${list(node.typeParameters)}>`;
-  return typeText(node, `${name}${generics}(${list(node.parameters)})${node.type ? `: ${node.type.getText()}` : ""}`,
+  return typeText(
+    node,
+    `${name}${generics}(${list(node.parameters)})${node.type ? `: ${node.type.getText()}` : ""}`,
   );
 }
 
@@ -162,7 +164,12 @@ function typeText(node: ts.Node, source: string = node.getText()): string {
     const given = constant && ts.isVariableDeclaration(constant) ? constant.initializer : undefined;
     const value = given && ts.isAsExpression(given) ? given.expression : given;
     if (value === undefined) return query;
-    if (query.startsWith("keyof")) return membersOf(constant).map(({ name }) => `"${name?.getText()}"`).join(" | ") || query;
+    if (query.startsWith("keyof"))
+      return (
+        membersOf(constant)
+          .map(({ name }) => `"${name?.getText()}"`)
+          .join(" | ") || query
+      );
     if (ts.isArrayLiteralExpression(value)) return value.elements.map((one) => one.getText()).join(" | ");
     return ts.isLiteralExpression(value) ? value.getText() : query;
   });
