@@ -103,6 +103,8 @@ test("Start from a lesson keeps the draft, also over a reload, and Restore bring
   await page.reload();
   await expect(page.locator("#still")).toHaveCount(0);
   await page.keyboard.press("e");
+  // The list of lessons arrives later, and moves the drafts below it.
+  await expect(panel.getByLabel(/^Start from a lesson/)).toBeVisible();
   await panel
     .getByRole("group", { name: "Mine (1 question)" })
     .getByRole("button", { name: "Restore" })
