@@ -1,8 +1,8 @@
 /**
  * Every wrong solution of every built-in lab fails its check, and the failure's journal replays. `LAB=<id>` chooses one lab.
  *
- * `mabeam lab check` starts two processes, whose warm-up costs more than most checks. So the gate uses the command for one
- * mistake of each right solution, and for those that break the run itself. The soak uses it for all.
+ * `mabeam lab check` starts two processes, and shrinks the failure, each of which costs more than finding it. So the gate uses
+ * the command for one mistake of each right solution, and for those that break the run itself. The soak uses it for all.
  */
 
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -38,13 +38,14 @@ async function checkByCommand(entry, solution, seed: number) {
   return { failure: firstFailureOf(stages), journal: readFileSync(join(cwd, "failure.json"), "utf8") };
 }
 
-/** The command's check, message, verdict and journal, without its processes. */
+/** The command's check, message, verdict and journal, without its processes and its shrinking. */
 async function checkInThisThread(entry, solution) {
   const file = labFileOf(entry);
   const session = await loadSolution(loadLab(file), solution);
   const lab = { info: session.lab.info, file };
   const seeds = { seed: 1, stages: [solution.stage] };
-  const line = JSON.stringify({ type: "result", stages: checkSolution(session, seeds).stages });
+  const result = checkSolution(session, { ...seeds, shrinkTriesMax: 0 });
+  const line = JSON.stringify({ type: "result", stages: result.stages });
   const { error, stages } = reportOfMessage(lab, seeds, parseMessage(line));
   expect(error).toBeNull();
   const failure = firstFailureOf(stages);

@@ -22,6 +22,8 @@ export interface CheckOptions {
   readonly seeds?: number | undefined;
   /** The ids of the stages to run; default: all. */
   readonly stages?: readonly string[] | undefined;
+  /** The most runs that are spent on shrinking a failure. */
+  readonly shrinkTriesMax?: number;
 }
 
 const SHRINK_TRIES_MAX = 40;
@@ -30,11 +32,11 @@ const SHRINK_TRIES_MAX = 40;
  * Drops episodes while the same check fails. A fault goes together with its repair, so no run is left with a fault that
  * never ends. Yields after each try.
  */
-function* shrink(job: Job, failing: Outcome): Generator<undefined, Outcome> {
+function* shrink(job: Job, failing: Outcome, triesMax = SHRINK_TRIES_MAX): Generator<undefined, Outcome> {
   const check = failing.violation?.check ?? "";
   const episodes = yield* shrinkList(failing.episodes, {
     order: "backward",
-    triesMax: SHRINK_TRIES_MAX,
+    triesMax,
     stillFails: (fewer) => failsWith(job, fewer, check),
   });
   const shrunk = episodes === failing.episodes ? failing : runGiven(job, episodes);
@@ -95,7 +97,7 @@ export function* checkSteps(session: LabSession, options: CheckOptions): Generat
       budget = tightest([budget, outcome.budget]);
       if (outcome.violation === undefined) seedsPassed++;
       else {
-        const tries = shrink(job, outcome);
+        const tries = shrink(job, outcome, options.shrinkTriesMax);
         let step = tries.next();
         for (; step.done !== true; step = tries.next()) yield { ...progress, phase: "shrinking" };
         failure = failureOf(job, step.value, outcome);
