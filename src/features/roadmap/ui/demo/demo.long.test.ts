@@ -19,7 +19,11 @@ const LEFT_ALONE = 0;
 const JARGON = /Raft|OTP|stage|roadmap|node|quorum|holdback|hyperparam|\w_\w|undefined|NaN|null/i;
 
 async function openDemo() {
-  const { session, pass, run } = await openLivePage("platform", 1_000, { isDrawn: false });
+  const { session, pass, run } = await openLivePage("platform", 1_000, {
+    isDrawn: false,
+    // Work that takes no time gets no checkpoints, so each rewind would replay the whole run.
+    msPerReading: 0.05,
+  });
   vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
   const director = createDirector(session);
   onTestFinished(() => {
