@@ -90,7 +90,7 @@ export const TUNING_SEEDED_BUGS: readonly SeededBug[] = [
     checker: "tuning_drops_old_evidence",
     scenario: "platform",
     parameters: { ...SMALL, with: "serving", warmUpTasks: 1 },
-    seed: 2,
+    seed: 6,
   },
   {
     id: "tuning_skips_probation",

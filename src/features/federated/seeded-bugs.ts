@@ -37,5 +37,6 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     checker: "federated_update_not_starved",
     scenario: "federated",
     parameters: { edition: 2, with: "automl", nodes: 3, localSteps: 2, roundMs: 100, roundDeadlineMs: 100 },
+    seed: 3,
   },
 ];

@@ -90,6 +90,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     scenario: "serving",
     parameters: { edition: 2 },
     plan: ["at 1.5 s: suspend n4:inference_balancer for 1 s", "at 2.4 s: kill n4:inference_balancer"],
+    seed: 3,
   },
   {
     id: HIDES_LATE,
