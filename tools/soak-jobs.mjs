@@ -64,7 +64,7 @@ function testJob(name, args, needsElixir) {
   return {
     name,
     run: (seed, { output, reportFile }) =>
-      runVitest(reportFile, [...args, "--maxWorkers=1"], {
+      runVitest(reportFile, [...args, "--no-file-parallelism"], {
         output,
         env: {
           MABEAM_SOAK_SEED: String(seed),
