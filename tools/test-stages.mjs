@@ -4,10 +4,12 @@
 // in exactly one of the two suites, except that files named `*.soak.test.*` run in the soak only.
 
 import { readdirSync } from "node:fs";
+import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { build, checkBudget } from "./build.mjs";
 import { ensureElixir, referenceElixirFolder } from "./elixir.mjs";
 import { platformModulesOf } from "./feature-modules.mjs";
+import { cachedCliBundle } from "./node-bundle.mjs";
 import { installed, root, run } from "./project.mjs";
 import { svgRenderers } from "./svg-renderers.mjs";
 import { runCli, runPlaywright, runVitest } from "./test-commands.mjs";
@@ -116,9 +118,17 @@ function featureStages(feature) {
   ];
 }
 
-/** @returns {Promise<Count>} */
+/**
+ * Runs the campaigns side by side. One with few seeds cannot use all cores, and each thread has to optimise the simulator anew.
+ *
+ * @returns {Promise<Count>}
+ */
 async function runCampaigns() {
-  let failed = 0;
-  for (const options of campaigns) failed += (await runCli(["campaign", ...options.split(" ")])).failed;
+  const threads = `--threads=${Math.ceil(availableParallelism() / campaigns.length)}`;
+  const env = { MABEAM_BUNDLE: await cachedCliBundle() };
+  const counts = await Promise.all(
+    campaigns.map((options) => runCli(["campaign", ...options.split(" "), threads], { env })),
+  );
+  const failed = counts.filter((count) => count.failed > 0).length;
   return { passed: campaigns.length - failed, failed, skipped: 0 };
 }
