@@ -4,6 +4,7 @@ import { build, isBuilt } from "./build.mjs";
 import { runSpecs } from "./e2e.mjs";
 import { cachedCliBundle } from "./node-bundle.mjs";
 import { installed, root, run } from "./project.mjs";
+import { V8_TEST_FLAGS } from "./test-flags.mjs";
 import {
   countPlaywright,
   countStage,
@@ -19,7 +20,8 @@ import {
 /** @type {(reportFile: string, args: readonly string[], options?: RunOptions) => Promise<Count>} */
 export async function runVitest(reportFile, args, options) {
   const reporters = ["--reporter=default", "--reporter=json", `--outputFile.json=${reportFile}`];
-  const code = await run(installed("vitest", ["run", ...reporters, ...args]), options);
+  const [node, vitest] = installed("vitest", ["run", ...reporters, ...args]);
+  const code = await run([node, [...V8_TEST_FLAGS, ...vitest]], options);
   const report = readReport(reportFile);
   return { ...countVitest(report, code), msByFile: vitestTimes(report, root) };
 }
@@ -39,5 +41,6 @@ export async function runPlaywright(reportFile, specs) {
 
 /** @type {(args: readonly string[], options?: RunOptions) => Promise<Count>} */
 export async function runCli(args, options) {
-  return countStage(await run([process.execPath, [join(root, "tools/cli.mjs"), ...args]], options));
+  const command = [...V8_TEST_FLAGS, join(root, "tools/cli.mjs"), ...args];
+  return countStage(await run([process.execPath, command], options));
 }
