@@ -6,7 +6,7 @@ import {
   type FindingKind,
   type Metrics,
 } from "../../elixir/diagnosis/report.ts";
-import { listed } from "../../elixir/diagnosis/wording.ts";
+import { shortList } from "../../elixir/diagnosis/wording.ts";
 import { percentText, pluralize } from "../../engine/base/index.ts";
 import type { Comparison } from "./baseline.ts";
 import type { ReportedFinding } from "./journals.ts";
@@ -30,7 +30,10 @@ const METRICS: readonly (readonly [title: string, text: (figures: Figures) => st
   [
     "Supervision coverage",
     ({ supervisionCoverage, supervisedProcesses: inside, unsupervisedProcesses: outside }) =>
-      shareText(supervisionCoverage, `${inside} of ${(inside ?? 0) + (outside ?? 0)} processes`),
+      shareText(
+        supervisionCoverage,
+        `${inside} of ${pluralize((inside ?? 0) + (outside ?? 0), "process", "processes")}`,
+      ),
   ],
   ["Calls : casts, handled", ({ calls, casts }) => `${calls ?? "?"} : ${casts ?? "?"}`],
   ["Calls : casts, in the source", ({ callSites, castSites }) => `${callSites ?? "?"} : ${castSites ?? "?"}`],
@@ -38,7 +41,8 @@ const METRICS: readonly (readonly [title: string, text: (figures: Figures) => st
   ["Sleeps in tests", ({ sleeps }) => `${sleeps ?? "?"}`],
   [
     "Code that ran",
-    ({ codeCoverage, linesRun, lines }) => shareText(codeCoverage, `${linesRun} of ${lines} lines`),
+    ({ codeCoverage, linesRun, lines }) =>
+      shareText(codeCoverage, `${linesRun} of ${pluralize(lines, "line")}`),
   ],
   [
     "Tests that passed",
@@ -99,10 +103,10 @@ function handlerLines({ handlers }: Diagnosis): string[] {
     .slice(0, SERVERS_SHOWN)
     .flatMap(({ server, file, clauses, waits, reads }) => {
       const places = waits.map((wait) => `${wait.call} at ${wait.file}:${wait.line}`);
-      const lines = listed(reads.map(String));
+      const lines = shortList(reads.map(String));
       return [
         `  ${server}: ${pluralize(clauses, "clause")} of handle_call/3`,
-        waits.length > 0 && `    blocks in ${listed(places)}`,
+        waits.length > 0 && `    blocks in ${shortList(places)}`,
         reads.length > 0 && `    only reads its state, and could use a table, at ${file}:${lines}`,
       ];
     });

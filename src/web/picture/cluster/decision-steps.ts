@@ -11,7 +11,7 @@ import {
   type Moment,
   type VoteData,
 } from "../../../analysis/cluster/tuning-data.ts";
-import { percentText } from "../../../engine/base/index.ts";
+import { percentText, pluralize } from "../../../engine/base/index.ts";
 import {
   comparisonOf,
   isForced,
@@ -21,7 +21,7 @@ import {
   surgeOf,
   tallyOf,
   valueText,
-  verdictText,
+  verdictPhrase,
 } from "./decision-words.ts";
 
 const VALUES_LISTED = 4;
@@ -93,7 +93,7 @@ function trialStep({ trial, tried, agentTrials, source }: Episode): StoryStep {
   if (agentTrials.firstUs !== null)
     return step("trial", "done", { atUs: agentTrials.firstUs }, [
       "Agents try values",
-      `${agentTrials.count} trials`,
+      pluralize(agentTrials.count, "trial"),
     ]);
   if (trial?.started == null) return step("trial", "done", null, ["Trial"]);
   const values = (tried.length > 0 ? tried : [trial.candidate])
@@ -108,7 +108,7 @@ function trialStep({ trial, tried, agentTrials, source }: Episode): StoryStep {
 function evidenceStep({ trial }: Episode, clients: PictureClients | undefined): StoryStep {
   const compared = comparisonOf(trial, clients);
   const detail = trial?.verdict
-    ? `${valueText(trial.candidate)} is ${verdictText(trial.verdict)}`
+    ? `${valueText(trial.candidate)} is ${verdictPhrase(trial.verdict)}`
     : compared && `${compared.current} → ${compared.candidate}`;
   return step("evidence", "done", trial?.ended, ["Evidence pooled", detail]);
 }

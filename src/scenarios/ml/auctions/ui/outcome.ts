@@ -1,10 +1,10 @@
 /** What the last round or the latest trades came to, in one sentence, and what to try next. */
 
-import { percentText } from "../../../../engine/base/index.ts";
+import { listed, percentText } from "../../../../engine/base/index.ts";
 import type { Action } from "../../../../host/protocol.ts";
 import type { TopicOutcome } from "../../../../web/picture/contract.ts";
 import { formatCount } from "../../../../web/widgets/format.ts";
-import { counted, listed } from "../../../../web/widgets/words.ts";
+import { counted } from "../../../../web/widgets/words.ts";
 import type {
   ExchangeAssigns,
   HoursRow,
@@ -53,7 +53,7 @@ function allocationOutcome(round: MarketRound): TopicOutcome {
       }
     : {
         tone: "neutral",
-        text: `${name}: the ${formatCount(round.sold)} highest bids won, so round ${round.number} made ${value}.`,
+        text: `${name}: the ${counted(round.sold, "highest bid")} won, so round ${round.number} made ${value}.`,
       };
 }
 
