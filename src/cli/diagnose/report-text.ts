@@ -42,7 +42,7 @@ const METRICS: readonly (readonly [title: string, text: (figures: Figures) => st
   [
     "Code that ran",
     ({ codeCoverage, linesRun, lines }) =>
-      shareText(codeCoverage, `${linesRun} of ${pluralize(lines, "line")}`),
+      shareText(codeCoverage, `${linesRun} of ${pluralize(lines ?? 0, "line")}`),
   ],
   [
     "Tests that passed",

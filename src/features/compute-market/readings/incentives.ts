@@ -1,6 +1,5 @@
 /** What each incentive mechanism has paid to deviators and to honest agents. The field names are a public format. */
 
-import { pluralize } from "../../../engine/base/index.ts";
 import { type Comparison, compare, deviatorsOf, isAhead } from "../incentives/scoreboard.ts";
 import type { Tally } from "../incentives/state.ts";
 import { type Enforcement, MECHANISM_IDS, type MechanismId, RULES } from "../names.ts";
@@ -36,10 +35,9 @@ export interface IncentiveReading {
 function evidenceOf(reading: Comparison | null): string {
   if (reading === null) return "No round has been settled with this mechanism.";
   const { deviator, honest } = reading;
-  if (deviator === null)
-    return `No agent deviates. An honest agent earns ${pluralize(honest, "credit")} a round.`;
+  if (deviator === null) return `No agent deviates. An honest agent earns ${honest} credits a round.`;
   const others = honest === null ? "No agent is honest." : `An honest agent earns ${honest}.`;
-  return `A deviator earns ${pluralize(deviator, "credit")} a round. ${others}`;
+  return `A deviator earns ${deviator} credits a round. ${others}`;
 }
 
 /** Undefined if the auction charges VCG prices. */

@@ -84,7 +84,7 @@ export async function check(checking: Checking, file: string, options: ParsedOpt
 }
 
 function textOf({ lab, seeds }: Checking, report: Report, journal: string | undefined): string {
-  const possible = seeds.stages === undefined ? FULL_MARKS : report.stages[0]?.points;
+  const possible = seeds.stages === undefined ? FULL_MARKS : (report.stages[0]?.points ?? 0);
   const marks =
     report.score === null
       ? "no score, because the grader failed"

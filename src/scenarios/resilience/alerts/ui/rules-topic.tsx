@@ -81,7 +81,7 @@ function outcomeOf({ rules, incidents }: RuleRecord): TopicOutcome {
   }
   return {
     tone: "warning",
-    text: `The best alert, on ${titleOf(best)}, caught ${counted(caughtOf(best), "incident")} with ${falseAlarmsOf(best)}. The one on ${titleOf(worst)} ${flawOf(worst)}.`,
+    text: `The best alert, on ${titleOf(best)}, caught ${caughtOf(best)} incidents with ${falseAlarmsOf(best)}. The one on ${titleOf(worst)} ${flawOf(worst)}.`,
   };
 }
 

@@ -1,7 +1,5 @@
 /** Draw a digit: what the presenter and the phones tell each other. */
 
-import { pluralize } from "../../../../engine/base/index.ts";
-
 /** 8 × 8 pixels row by row, each one character from `0` for no ink to `g` for 16. */
 export interface DigitMessage {
   readonly pixels: string;
@@ -36,5 +34,5 @@ export function inksOf(pixels: string): number[] {
 
 export function answerText({ digit, probability, agreed, answered }: DigitAnswer): string {
   if (digit === null) return "No agent answered in time.";
-  return `${agreed} of ${pluralize(answered, "agent")} read it as ${digit}. Mean probability ${Math.round(100 * probability)}%.`;
+  return `${agreed} of ${answered} agents read it as ${digit}. Mean probability ${Math.round(100 * probability)}%.`;
 }

@@ -1,7 +1,6 @@
 /** Lab: a counter that keeps its count through crashes of its process and of its node. */
 
 import { defineLab, type LabEpisode, type LabHistory } from "mabeam-live";
-import { pluralize } from "../../../../../engine/base/index.ts";
 
 const TASK = `Write a counter that keeps its count when its process is killed and when its node crashes.
 
@@ -63,7 +62,7 @@ function whyTooLow(answers: LabHistory["operations"]): string | undefined {
     const twins = earlier.filter((one) => one.result === twin?.result).map((one) => ms(one.returnMs ?? 0));
     const same =
       twin === undefined ? "" : ` The count ${twin.result} was returned at ${twins.join(" and at ")}.`;
-    return `At ${ms(returnMs)}, ${client}'s ${op} returned ${result}, although ${pluralize(earlier.length, "increment")} had been answered before it.${same}`;
+    return `At ${ms(returnMs)}, ${client}'s ${op} returned ${result}, although ${earlier.length} increments had been answered before it.${same}`;
   }
   return undefined;
 }
@@ -73,7 +72,7 @@ function whyTooHigh(history: LabHistory): string | undefined {
   for (const { client, op, result, returnMs = 0 } of answered(history)) {
     const asked = increments.filter(({ callMs }) => callMs <= returnMs).length;
     if (result > asked)
-      return `At ${ms(returnMs)}, ${client}'s ${op} returned ${result}, but clients had asked for only ${pluralize(asked, "increment")}.`;
+      return `At ${ms(returnMs)}, ${client}'s ${op} returned ${result}, but clients had asked for only ${asked} increments.`;
   }
   return undefined;
 }
