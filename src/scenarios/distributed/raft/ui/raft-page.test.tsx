@@ -74,6 +74,19 @@ test.each([
   expect(textsOf(after)).toContain(label);
 });
 
+test.each([
+  [{ kind: "crash_node", target: "n1" }, "The leader n1 is down."],
+  [{ kind: "pause_node", target: "n1" }, "The leader n1 is paused."],
+  [
+    { kind: "partition", target: "network", group: ["n1", "n2"] },
+    "The leader n1 no longer reaches a majority.",
+  ],
+])("until the election, the sentence says what %o did to the leader", async (action, sentence) => {
+  const inputs = [{ atUs: 500_000, action }];
+  const figure = await openFigure({ scenario: "two-halves", seed: 1, inputs, startUs: 520_000 });
+  expect(figure.read().outcome.text).toContain(`${sentence} The first server`);
+});
+
 test("the entry of figure 8 is on a majority without being committed, and is then dropped", async () => {
   const figure = await openFigure({ scenario: "figure-8", startUs: 3_230_000 });
   expect(textsOf(figure.read())).toContain("3 copies, but of an old term");

@@ -78,7 +78,7 @@ export function outcomeOf(data: RaftData, violated: string | undefined): TopicOu
     const waiting = `The first server whose election timeout ends asks for votes, and needs ${needed} of ${voters}.`;
     return {
       tone: outages.length === 0 ? "pending" : "warning",
-      text: `No leader reaches a majority. ${waiting}`,
+      text: `${whyNoLeader(data)} ${waiting}`,
     };
   }
   const overwritten = overwrittenOf(data);
@@ -99,6 +99,14 @@ export function outcomeOf(data: RaftData, violated: string | undefined): TopicOu
     ? `The majority elected ${leader} and keeps committing`
     : `${leader} still reaches a majority and keeps committing`;
   return { tone: "warning", text: `${majority}; ${apartClauseOf(apart)}.` };
+}
+
+function whyNoLeader({ servers, leaderships }: RaftData): string {
+  const last = servers.find(({ name }) => name === leaderships.at(-1)?.leader);
+  if (last !== undefined && !isUp(last)) return `The leader ${last.name} is ${stoppedWordOf([last])}.`;
+  return last?.role === "leader"
+    ? `The leader ${last.name} no longer reaches a majority.`
+    : "There is no leader.";
 }
 
 function apartClauseOf(apart: readonly RaftServer[]): string {
