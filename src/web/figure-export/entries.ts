@@ -38,7 +38,8 @@ export const FIGURE_FILES = [
 
 export type FigureFileKind = (typeof FIGURE_FILES)[number]["kind"];
 
-export function figureFileEntries(source: FigureSource): readonly MenuEntry[] {
+/** The dashboard's pages share their run's title, so there an image is named after its picture. */
+export function figureFileEntries(source: FigureSource, isOnDashboard: boolean): readonly MenuEntry[] {
   return FIGURE_FILES.map(({ kind, ...entry }) => ({
     ...entry,
     run: () =>
@@ -50,7 +51,12 @@ export function figureFileEntries(source: FigureSource): readonly MenuEntry[] {
           if (moment === null) return undefined;
           const { spec, nowUs } = moment;
           return kind === "svg" || kind === "png"
-            ? saveImage(kind, picture === null ? [] : [picture], { ...spec, nowUs })
+            ? saveImage(
+                kind,
+                picture === null ? [] : [picture],
+                { ...spec, nowUs },
+                isOnDashboard ? undefined : source.title,
+              )
             : saveStory(kind, { title: source.title, ...moment });
         },
       ),

@@ -30,11 +30,15 @@ interface RunName {
 /** A PNG is at least twice the picture's size and this wide, so that it is sharp on a slide. */
 const PNG_WIDTH_MIN = 1_400;
 
-/** With several figures, the user chooses one. All are read at once, so the file shows the moment of the request. */
+/**
+ * With several figures, the user chooses one. All are read at once, so the file shows the moment of the request.
+ * Without a `title`, the picture's own label names the file.
+ */
 export function saveImage(
   kind: "svg" | "png",
   figures: readonly Element[],
   run: RunName & { readonly nowUs: number },
+  title?: string,
 ): Promise<string | null> {
   return inDialog(`Save as ${kind.toUpperCase()}`, async (dialog) => {
     if (figures.length === 0) throw new Error("no picture or chart is drawn on this page");
@@ -47,7 +51,10 @@ export function saveImage(
       kind === "svg"
         ? new Blob([file.text], { type: "image/svg+xml" })
         : await pngOf(file, Math.max(2, Math.ceil(PNG_WIDTH_MIN / file.width)));
-    return { name: `${stemOf(run, drawing.label)}-t${(run.nowUs / 1e6).toFixed(3)}s.${kind}`, content };
+    return {
+      name: `${stemOf(run, title ?? drawing.label)}-t${(run.nowUs / 1e6).toFixed(3)}s.${kind}`,
+      content,
+    };
   });
 }
 

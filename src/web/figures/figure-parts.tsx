@@ -14,14 +14,20 @@ const RESET_ICON = "M4 4v4h4M4.3 8A6 6 0 1 1 4.2 11.5";
 const POSITIONS = 100;
 
 /** `label` is the figure's number. */
-export function FigureOutcome(props: {
+export function FigureTitle(props: {
   readonly label?: string | undefined;
-  readonly topic: Pick<TopicParts, "outcome">;
+  readonly title: string;
 }): ReactNode {
-  const { label, topic } = props;
+  return (
+    <p className="figure-title">
+      <span className="figure-label">{props.label}</span> {props.title}
+    </p>
+  );
+}
+
+export function FigureOutcome({ topic }: { readonly topic: Pick<TopicParts, "outcome"> }): ReactNode {
   return (
     <div className="figure-outcome topic-bar" data-tone={topic.outcome.tone}>
-      {label === undefined ? null : <span className="figure-label">{label}</span>}
       <OutcomeText outcome={topic.outcome} />
     </div>
   );

@@ -20,7 +20,7 @@ import { PictureWidth } from "../picture/picture.tsx";
 import { ErrorBoundary } from "../shell/error-boundary.tsx";
 import { useContainerSize } from "../widgets/use-container-size.ts";
 import { connect } from "./connection.ts";
-import { FigureBar, FigureComputing, FigureOutcome, FigureProblem } from "./figure-parts.tsx";
+import { FigureBar, FigureComputing, FigureOutcome, FigureProblem, FigureTitle } from "./figure-parts.tsx";
 import type { FigureHandle } from "./handle.ts";
 import { Player, type PlayerState } from "./player.ts";
 import { createPool } from "./pool.ts";
@@ -31,7 +31,7 @@ import { useIsVisible } from "./use-is-visible.ts";
 interface FigureProps {
   /** Another spec starts another run; an equal one does not. */
   readonly spec: FigureSpec;
-  /** Its accessible name, and the name of exported files. */
+  /** Its heading, its accessible name, and the name of exported files. */
   readonly title: string;
   /** Its number, such as "Figure 2.1". */
   readonly label?: string | undefined;
@@ -110,13 +110,8 @@ function Contents(
   const problem = problemOf(state, topic !== null);
   return (
     <>
-      {topic === null ? (
-        <p className="figure-waiting">
-          <span className="figure-label">{label}</span> <b>{title}</b>
-        </p>
-      ) : (
-        <FigureOutcome {...{ label, topic }} />
-      )}
+      <FigureTitle {...{ label, title }} />
+      {topic === null ? <div className="figure-waiting" /> : <FigureOutcome topic={topic} />}
       <div
         className="figure-picture"
         aria-busy={topic === null && problem === undefined}

@@ -36,7 +36,7 @@ export function UseFigureMenu({ source, isOnDashboard, ...overlay }: UseFigureMe
   };
   const groups = [
     { title: "Live", entries: isOnDashboard ? [embed] : [openDashboard, embed] },
-    { title: "Files", entries: figureFileEntries(source) },
+    { title: "Files", entries: figureFileEntries(source, isOnDashboard) },
   ];
   return <Menu {...overlay} groups={groups} />;
 }

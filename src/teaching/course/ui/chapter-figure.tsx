@@ -2,7 +2,7 @@
 
 import { type ReactNode, useCallback, useLayoutEffect, useMemo } from "react";
 import { Figure } from "../../../web/figures/figure.tsx";
-import { FigureOutcome } from "../../../web/figures/figure-parts.tsx";
+import { FigureOutcome, FigureTitle } from "../../../web/figures/figure-parts.tsx";
 import type { FigureHandle } from "../../../web/figures/handle.ts";
 import { figureSpec } from "../../../web/figures/spec.ts";
 import { LoadFailure } from "../../../web/loading/load-failure.tsx";
@@ -29,7 +29,7 @@ function handleToCome() {
 
 export function ChapterFigure({ block, onEnd }: ChapterFigureProps): ReactNode {
   return (
-    <div className="chapter-figure">
+    <div className="chapter-figure" data-figure={block.id}>
       <StillFigure block={block} />
       <LiveFigure {...{ block, onEnd }} />
     </div>
@@ -44,7 +44,8 @@ export function StillFigure({ block }: Pick<ChapterFigureProps, "block">): React
   const outcome = { text: still.outcome, tone: still.tone as TopicOutcome["tone"] };
   return (
     <section className="figure chapter-still" aria-label={block.title}>
-      <FigureOutcome label={`Figure ${figureNumber(chapter, block.id)}`} topic={{ outcome }} />
+      <FigureTitle label={`Figure ${figureNumber(chapter, block.id)}`} title={block.title} />
+      <FigureOutcome topic={{ outcome }} />
       {/* biome-ignore lint/security/noDangerouslySetInnerHtml: React wrote this markup, and escaped its text */}
       <div className="figure-picture" dangerouslySetInnerHTML={{ __html: still.picture }} />
     </section>
