@@ -28,7 +28,7 @@ import { normaliseText } from "../../../engine/base/index.ts";
 import { hasTimeStamp, looksLikeName, nameAlone, nameBefore } from "./chat-names.ts";
 import { codeFinder, type FoundCode } from "./find-codes.ts";
 import type { Answer } from "./result-code.ts";
-import type { Question, Sheet } from "./sheet.ts";
+import type { ChoiceQuestion, Question, Sheet } from "./sheet.ts";
 import { valuesOf } from "./sheet.ts";
 
 export interface Student {
@@ -155,12 +155,7 @@ const ROUNDING = 1e-9;
 
 /** How often each answer was given; numbers in about ten ranges, split so that each is wholly right or wholly wrong. */
 export function barsOf(question: Question, answers: readonly Answer[]): readonly Bar[] {
-  if (question.kind !== "number")
-    return question.options.map((label, i) => ({
-      label,
-      count: answers.filter((answer) => answer === i || (Array.isArray(answer) && answer.includes(i))).length,
-      isRight: question.right.length === 0 ? null : question.right.includes(i),
-    }));
+  if (question.kind !== "number") return choiceBars(question, answers);
   const { min, step } = question;
   const count = valuesOf(question);
   const wide = Math.ceil(count / BARS_MAX);
@@ -178,6 +173,17 @@ export function barsOf(question: Question, answers: readonly Answer[]): readonly
       isRight: marks[start] ?? null,
     };
   });
+}
+
+function choiceBars(question: ChoiceQuestion, answers: readonly Answer[]): readonly Bar[] {
+  const bars = question.options.map((label, i) => ({
+    label,
+    count: answers.filter((answer) => answer === i || (Array.isArray(answer) && answer.includes(i))).length,
+    isRight: question.right.length === 0 ? null : question.right.includes(i),
+  }));
+  if (question.kind === "one") return bars;
+  const count = answers.filter((answer) => Array.isArray(answer) && answer.length === 0).length;
+  return [...bars, { label: "none of them", count, isRight: isRightAnswer(question, []) }];
 }
 
 /** Whether an answer is right; null where there is none, or where no right one is known. */

@@ -1,6 +1,6 @@
 /** What presenter and phones exchange about a prediction. */
 
-/** An option's index, the indices of several, or a number. */
+/** An option's index, the indices of any number of options, or a number. */
 export type Guess = number | readonly number[];
 
 /** A question without its right answer. */
@@ -33,11 +33,12 @@ export interface PredictionMessage {
   readonly guess: Guess;
 }
 
+/** The empty choice, which every multiple-choice question offers after its options. */
+export const NONE_OF_THEM = "none of them";
+
 /** A guess in words. */
 export function guessText(question: Asked, guess: Guess): string {
   if (question.kind === "number") return `${guess} ${question.unit}`.replace(" %", "%").trim();
-  return [guess]
-    .flat()
-    .map((index) => question.options[index])
-    .join(", ");
+  const chosen = [guess].flat().map((index) => question.options[index]);
+  return chosen.length === 0 ? NONE_OF_THEM : chosen.join(", ");
 }

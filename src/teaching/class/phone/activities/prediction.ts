@@ -4,6 +4,7 @@ import {
   type Asked,
   type Guess,
   guessText,
+  NONE_OF_THEM,
   type PredictionMessage,
   type PredictionOwn,
   type PredictionShared,
@@ -52,21 +53,34 @@ export const predictionScreen = definePhoneActivity<PredictionShared, Prediction
 function fieldsOf(question: Asked, guess: Guess | null, answer: Answer): HTMLElement {
   if (question.kind === "number") return numberField(question, guess, answer);
   let chosen: readonly number[] = [guess ?? []].flat();
+  let isNone = guess !== null && chosen.length === 0;
   const submit = element("button", { className: "primary", onclick: () => answer(chosen) }, "Send");
   const mark = (): void => {
     for (const [i, button] of buttons.entries())
       button.setAttribute("aria-pressed", String(chosen.includes(i)));
-    submit.disabled = chosen.length === 0;
+    none.setAttribute("aria-pressed", String(isNone));
+    submit.disabled = chosen.length === 0 && !isNone;
   };
   const press = (i: number): void => {
+    isNone = false;
     if (question.kind === "one") chosen = [i];
     else chosen = chosen.includes(i) ? chosen.filter((other) => other !== i) : [...chosen, i];
     mark();
     if (question.kind === "one") answer(i);
   };
+  const pressNone = (): void => {
+    [chosen, isNone] = [[], !isNone];
+    mark();
+  };
+  const none = element("button", { onclick: pressNone }, NONE_OF_THEM);
   const buttons = question.options.map((option, i) => element("button", { onclick: () => press(i) }, option));
   mark();
-  return element("div", { className: "choices" }, ...buttons, question.kind === "some" ? submit : null);
+  return element(
+    "div",
+    { className: "choices" },
+    ...buttons,
+    ...(question.kind === "some" ? [none, submit] : []),
+  );
 }
 
 function numberField(question: Asked & { kind: "number" }, guess: Guess | null, answer: Answer): HTMLElement {

@@ -1,5 +1,6 @@
 /** The students' UI text for a teacher's questions, in every language. */
 import type { Language } from "../../../../analysis/narration/language.ts";
+import { MESSAGES } from "../../../lessons/ui/messages.ts";
 
 const en = {
   class: "Questions",
@@ -26,6 +27,7 @@ const en = {
   name: "Name to add to the code (optional)",
   yours: "Your answers",
   none: "no answer",
+  noneOfThem: MESSAGES.en.none,
   right: "correct",
   wrong: "not quite",
   again: "Answer again",
@@ -61,6 +63,7 @@ const de: ClassWords = {
   name: "Name vor dem Code, wenn du magst",
   yours: "Deine Antworten",
   none: "keine Antwort",
+  noneOfThem: MESSAGES.de.none,
   right: "richtig",
   wrong: "nicht ganz",
   again: "Noch einmal antworten",

@@ -2,6 +2,7 @@
 import { isRightAnswer } from "../../../../web/state/teach/class-list.ts";
 import type { Answer } from "../../../../web/state/teach/result-code.ts";
 import type { Question } from "../../../../web/state/teach/sheet.ts";
+import { NONE_OF_THEM } from "../../model/activities/prediction.ts";
 import type { ClassWords } from "./class-messages.ts";
 
 interface GivenProps {
@@ -16,7 +17,7 @@ export function GivenAnswer({ question, answer, words }: GivenProps) {
     <div>
       <dt>{question.text}</dt>
       <dd>
-        {answerText(question, answer) ?? words.none}
+        {answerText(question, answer, words.noneOfThem) ?? words.none}
         {isRight === null ? null : (
           <span className="class-verdict" data-right={isRight}>
             {isRight ? ` ✓ ${words.right}` : ` ✗ ${words.wrong}`}
@@ -38,9 +39,13 @@ function rightText(question: Question): string | null {
 }
 
 /** An answer as a person says it; null where there is none. */
-export function answerText(question: Question, answer: Answer): string | null {
+export function answerText(
+  question: Question,
+  answer: Answer,
+  noneOfThem: string = NONE_OF_THEM,
+): string | null {
   if (answer === null) return null;
   if (question.kind === "number") return `${answer} ${question.unit}`.trim();
   const places = typeof answer === "number" ? [answer] : answer;
-  return places.length === 0 ? "–" : places.map((place) => question.options[place]).join(", ");
+  return places.length === 0 ? noneOfThem : places.map((place) => question.options[place]).join(", ");
 }

@@ -111,5 +111,5 @@ function validGuess(question: Question, guess: Guess): Guess | undefined {
   const isOption = (index: number): boolean => question.options[index] !== undefined;
   if (typeof guess === "number") return question.kind === "one" && isOption(guess) ? guess : undefined;
   const chosen = [...new Set(guess)].sort((a, b) => a - b);
-  return question.kind === "some" && chosen.length > 0 && chosen.every(isOption) ? chosen : undefined;
+  return question.kind === "some" && chosen.every(isOption) ? chosen : undefined;
 }

@@ -1,6 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { packInputs, unpackInputs } from "../../../../../web/state/packed-inputs.ts";
 import type { Question } from "../../../../../web/state/teach/sheet.ts";
+import { MESSAGES } from "../../../../lessons/ui/messages.ts";
+import { guessText } from "../../../model/activities/prediction.ts";
+import { answerText } from "../../teach/given-answer.tsx";
 import { joinAddresses } from "../join-address.ts";
 import { barsOfTally, type Tally } from "../tally.ts";
 import { asked, PREDICTION_RULES, type PredictionState, revealed } from "./prediction-rules.ts";
@@ -49,8 +52,16 @@ describe("a prediction", () => {
 
   it("counts only guesses that the question allows", () => {
     expect(answered(ONE, [2, 3, -1, 0.5, [0], "0", null]).guesses).toEqual({ 1: 2 });
-    expect(answered(SOME, [[1, 0, 1], [], [3], 0]).guesses).toEqual({ 1: [0, 1] });
+    expect(answered(SOME, [[1, 0, 1], [], [3], 0]).guesses).toEqual({ 1: [0, 1], 2: [] });
     expect(answered(NUMBER, [0.29, 1.1, -1, [0]]).guesses).toEqual({ 1: 0.3 });
+  });
+
+  it("counts and grades the empty choice under the name that the projected question gives it", () => {
+    const state = revealed(answered(SOME, [[], [0, 1], []]));
+    const label = MESSAGES.en.none;
+    expect(barsOfTally(state.unrecorded[0] as Tally).at(-1)).toEqual({ label, count: 2, isRight: false });
+    expect(own(state, 1)).toEqual({ guess: [], isRight: false });
+    expect([guessText(SOME, []), answerText(SOME, [])]).toEqual([label, label]);
   });
 
   it("ignores an answer to an earlier or a closed question, and drops that of a removed student", () => {
