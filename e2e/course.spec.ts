@@ -31,6 +31,7 @@ test("a chapter from end to end, and its progress on another computer", async ({
   await open(page, CHAPTER);
   await expect(figure(page, 1).locator("svg text").first()).toBeVisible();
   expect(await readRun(page)).toMatchObject({ scenario: "supervision-basics", playing: false });
+  await expect(figure(page, 1)).toContainText("Figure 10.1 A test that sleeps");
   expect(fetched.filter((url) => /optional\.|\/platform-|digits/.test(url))).toEqual([]);
 
   await expect(figure(page, 2)).toHaveCount(0);
@@ -98,8 +99,37 @@ test("the course pauses the run, Back returns to it, and a lesson leads back to 
   await expect(page.getByRole("heading", { name: "A test that fails for no reason" })).toBeFocused();
   await button(outline(page), "Teach").click();
   await expect(page.getByRole("complementary", { name: "Teach" })).toBeVisible();
+  await expect(page.getByText(/^Opened the run of figure 10\.1/)).toBeVisible();
   await page.goto("./#/course/nothing");
   await expect(page.getByRole("alert")).toContainText("There is no chapter “nothing”");
+});
+
+test("a figure's title names its files, and Teach opens its run unless a quiz needs the open one", async ({
+  page,
+}) => {
+  await open(page, "#/course/raft/electing-a-leader");
+  await button(page.getByRole("region", { name: "Figure 6.2" }), "Use this figure").click();
+  const download = page.waitForEvent("download");
+  await page.getByRole("menuitem", { name: /^SVG/ }).click();
+  expect((await download).suggestedFilename()).toBe(
+    "mabeam-two-halves-seed-1-the-leader-crashes-t1.500s.svg",
+  );
+  await button(outline(page), "Teach").click();
+  await button(page, "Add a question at t 1.500 s").click();
+  expect(await readRun(page)).toMatchObject({ scenario: "two-halves", seed: 1, playing: false });
+  expect(await page.evaluate(() => window.mabeam?.client.inputs())).toMatchObject([
+    { action: { kind: "crash_node" } },
+  ]);
+  await page.goBack();
+  await expect(page).toHaveURL(/#\/course\/raft/);
+
+  await page.goto("./#/course/time");
+  await expect(page.locator(".chapter h1")).toBeVisible();
+  await button(outline(page), "Teach").click();
+  await expect(page.getByText("This run stays open for your quiz.")).toBeVisible();
+  expect(await readRun(page)).toMatchObject({ scenario: "two-halves" });
+  await button(page, "Open figure 4.1").click();
+  await waitForRun(page, (run) => run.scenario !== "two-halves");
 });
 
 test("on a phone nothing is wider than the screen, and the browser prints every figure at its end", async ({
@@ -173,6 +203,10 @@ test("a class answers a chapter's prediction, and the reveal runs its figure", a
     await expect(page.getByRole("region", { name: /^The bug is still in/ })).toBeVisible();
     // The run behind the course has only taken the tally into its journal.
     expect(await readRun(page)).toMatchObject({ nowUs: 1, playing: false });
+    await button(page, "Tools").click();
+    await page.getByRole("menuitem", { name: /^Teach/ }).click();
+    await expect(page.getByText("This run stays open for your class’s answers.")).toBeVisible();
+    expect(await readRun(page)).toMatchObject({ nowUs: 1 });
     await phone.context().close();
   } finally {
     await relay.stop();

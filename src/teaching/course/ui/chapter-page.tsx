@@ -19,6 +19,7 @@ import { LabCard, LessonCard } from "./lesson-parts.tsx";
 import { Prediction } from "./prediction.tsx";
 import { Exercise, ProgramView } from "./program.tsx";
 import { Listing, ProseView } from "./prose-view.tsx";
+import { useTeachOnFigure } from "./teach-figure.ts";
 import { useIsPrinting, useStills } from "./use-printing.ts";
 
 interface ChapterPageProps {
@@ -114,6 +115,7 @@ function Article({
     [chapter, figures, isPrinting, stills],
   );
   const article = useRef<HTMLElement>(null);
+  useTeachOnFigure(chapter, article);
   useEffect(() => {
     const headings = [...(article.current?.querySelectorAll<HTMLElement>("h1, h2") ?? [])];
     const heading = headings.find(({ dataset }) => dataset["section"] === place.section) ?? headings[0];

@@ -73,6 +73,8 @@ export function CourseScreen(): ReactNode {
   const [place, section, onSection] = usePlace();
   const entry = CHAPTERS.find(({ id }) => id === place.chapter);
   usePausedRun();
+  // Back and links leave Teach open behind the course, where its button would only close it.
+  useEffect(() => uiStore.setState({ teachOpen: false }), []);
   useEffect(closeWhenDashboardIsWanted, []);
   useEffect(() => releaseWorker, []);
   const firstTitle = useRef(document.title);

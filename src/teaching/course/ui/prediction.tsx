@@ -143,6 +143,7 @@ function Asking(props: AskingProps): ReactNode {
       <form
         className="chapter-card chapter-predict"
         aria-label={`Predict: ${gate.question.en}`}
+        data-figure={block.figure?.id}
         onSubmit={(event) => event.preventDefault()}
       >
         <p className="chapter-card-kind">Predict</p>

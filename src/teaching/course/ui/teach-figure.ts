@@ -1,0 +1,79 @@
+/** Teach works on the dashboard's run. Opened from a chapter, it gets the run of the figure that is being read. */
+
+import { type RefObject, useEffect } from "react";
+import { dashboardLink } from "../../../web/figures/links.ts";
+import { figureSpec } from "../../../web/figures/spec.ts";
+import { withCode } from "../../../web/loading/retry.ts";
+import { useSession } from "../../../web/shell/session-context.tsx";
+import { runStore, uiStore } from "../../../web/state/hooks.ts";
+import { BEHIND_SCREEN } from "../../../web/state/lab-place.ts";
+import type { Session } from "../../../web/state/session.ts";
+import { addNotice } from "../../../web/state/ui-store.ts";
+import { benchStore } from "../../class/ui/teach/bench-store.ts";
+import type { Chapter, FigureBlock } from "../model/chapter.ts";
+import { figureNumber, figuresOf } from "../model/contents.ts";
+import { figureOptions } from "./figure-options.ts";
+
+/** The share of the window's height, from its top, at which the reader is taken to look. */
+const READING_LINE = 0.4;
+
+export function useTeachOnFigure(chapter: Chapter, article: RefObject<HTMLElement | null>): void {
+  const session = useSession();
+  useEffect(
+    () =>
+      uiStore.subscribe(({ teachOpen, display }, before) => {
+        const { course } = before;
+        if (!teachOpen || before.teachOpen || course === null || display.lock.includes("scenario")) return;
+        const id = nearestFigure(article.current);
+        const block = figuresOf(chapter).find((figure) => figure.id === id);
+        if (block === undefined) return;
+        const name = `figure ${figureNumber(chapter, block.id)}`;
+        const press = (): void => void openFigure(session, block, name);
+        const reason = reasonToKeepRun(session);
+        if (reason !== undefined) return addNotice(uiStore, "info", `This run stays open for ${reason}.`, { label: `Open ${name}`, press });
+        // The chapter stays until the figure's link is ready, or the run behind it would get an entry in the history.
+        uiStore.setState({ course, teachOpen: false });
+        press();
+      }),
+    [session, chapter, article],
+  );
+}
+
+/** A prediction stands for the figure that it still hides. */
+function nearestFigure(article: HTMLElement | null): string | undefined {
+  const line = READING_LINE * window.innerHeight;
+  const distanceOf = (element: Element): number => {
+    const { top, bottom } = element.getBoundingClientRect();
+    return Math.max(top - line, line - bottom);
+  };
+  const elements = [...(article?.querySelectorAll<HTMLElement>("[data-figure]") ?? [])];
+  return elements.sort((a, b) => distanceOf(a) - distanceOf(b))[0]?.dataset["figure"];
+}
+
+/** Tallies are stored only in their run, and a draft does not record which run its questions are about. */
+function reasonToKeepRun(session: Session): string | undefined {
+  if (session.client.inputs().some(({ action }) => action.kind === "class_tally"))
+    return "your class’s answers";
+  const { run } = runStore.getState().assigns;
+  const isPlaceholder = run === undefined || (run.scenario === BEHIND_SCREEN.scenario && run.nowUs === 0);
+  if (isPlaceholder) return undefined;
+  if (uiStore.getState().isClassLive) return "your live class";
+  return benchStore.getState().questions.length > 0 ? "your quiz" : undefined;
+}
+
+function openFigure(session: Session, block: FigureBlock, name: string): Promise<void> {
+  return withCode(
+    "The figure",
+    () => figureOptions(block),
+    async (options) => {
+      if (!options.ok) return addNotice(uiStore, "problem", `Cannot open ${name}: ${options.error.cause}`);
+      const spec = figureSpec(options.value);
+      const before = runStore.getState().opened;
+      const opening = session.returnTo(new URL(dashboardLink({ spec, nowUs: spec.startUs })).hash, undefined);
+      uiStore.setState({ teachOpen: true });
+      await opening;
+      if (runStore.getState().opened !== before)
+        addNotice(uiStore, "info", `Opened the run of ${name}, “${block.title}”.`);
+    },
+  );
+}
