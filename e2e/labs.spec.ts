@@ -229,7 +229,7 @@ test("a teacher's lab is approved, stays in the list, and reaches a student by l
   await button(page, "Add this lab").click();
   await expect(page.getByRole("heading", { name: "<i>Mine</i>" })).toBeVisible();
   await button(page, "Copy link").click();
-  await expect(page.getByText("Link copied")).toBeVisible();
+  await expect(page.getByText(/^Link copied.*works only on your computer/)).toBeVisible();
   const link = await page.evaluate<string>("navigator.clipboard.readText()");
 
   const student = await (await browser.newContext()).newPage();

@@ -220,6 +220,37 @@ test("a lesson's prediction is asked with its measured answer", async ({ page, b
   await expect(phone.getByText(/^Correct answer: \d/)).toBeVisible();
 });
 
+test("a phone can choose none of the options, and the quiz link leaves the tally out", async ({
+  page,
+  browser,
+}) => {
+  const code = await startClass(page, relay.url, RUN);
+  const phone = await joinClass(browser, relay.url, code);
+  await panelOf(page).getByLabel("Start from a lesson").selectOption("two-halves");
+  await panelOf(page)
+    .getByRole("listitem")
+    .filter({ hasText: "Which servers commit" })
+    .getByRole("button", { name: /^Ask at/ })
+    .click();
+  await button(phone, "n1").click();
+  await button(phone, "none of them").click();
+  await button(phone, "Send").click();
+  await expectBars(panelOf(page), "n1: 0, n2: 0, n3: 0, n4: 0, n5: 0, none of them: 1");
+  await button(page, "Reveal only").click();
+  await expect(phone.getByText("Your answer: none of them")).toBeVisible();
+  const hasTally = (place: Page) =>
+    place.evaluate(() => window.mabeam?.client.inputs().some(({ action }) => action.kind === "class_tally"));
+  await expect.poll(() => hasTally(page)).toBe(true);
+  await page.keyboard.press("e");
+  await page.getByRole("tab", { name: "Link" }).click();
+  const link = await page.getByRole("link", { name: "Try it as a student" }).getAttribute("href");
+  await page.close();
+  const student = await (await browser.newContext()).newPage();
+  await openPage(student, link ?? "");
+  await expect(student.getByRole("complementary", { name: "Questions" })).toBeVisible();
+  expect(await hasTally(student)).toBe(false);
+});
+
 test("on a plain-http address the dashboard presents, and the QR code fits the window", async ({
   browser,
 }) => {

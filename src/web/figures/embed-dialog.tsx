@@ -1,6 +1,7 @@
 /** The dialog with the embed code of a figure or a page. */
 import { type ReactNode, useId, useState } from "react";
 import { createDialog } from "../figure-export/export-dialog.tsx";
+import { isLoopback } from "../state/loopback.ts";
 import { Button } from "../widgets/button.tsx";
 import { embedCode } from "./embed-code.ts";
 import "./embed-dialog.css";
@@ -10,8 +11,6 @@ interface Embedded {
   readonly link: string;
   readonly loopLink: string;
 }
-
-const IS_LOCAL = /^(localhost|127\.0\.0\.1|\[::1\])$/;
 
 export function showEmbedCode(embedded: Embedded): void {
   const { show, close } = createDialog("Embed");
@@ -47,7 +46,7 @@ function EmbedForm(props: Embedded & { readonly onClose: () => void }): ReactNod
         value={code}
         onFocus={({ target }) => target.select()}
       />
-      {IS_LOCAL.test(location.hostname) ? (
+      {isLoopback(location.href) ? (
         <p>This address works only on your computer. For others, use the code from a hosted copy.</p>
       ) : null}
       <label className="embed-row">

@@ -5,6 +5,7 @@ import { codeIn } from "../../host/user-code.ts";
 import { type CoursePlace, writeCoursePlace } from "../state/course-place.ts";
 import { runStore } from "../state/hooks.ts";
 import { filesNotInLink, writeLinkFiles } from "../state/link-files.ts";
+import { loopbackNote } from "../state/loopback.ts";
 import { packInputs } from "../state/packed-inputs.ts";
 import type { Session } from "../state/session.ts";
 import { defaultAddress } from "../state/session-address.ts";
@@ -31,7 +32,7 @@ async function withProject(session: Session, hash: string): Promise<string> {
 }
 
 export function copyCourseLink(place: CoursePlace, uiStore: UiStore): Promise<void> {
-  return copy(writeCoursePlace(place), "It opens this page of the course.", uiStore);
+  return copy(writeCoursePlace(place), `It opens this page of the course.${loopbackNote()}`, uiStore);
 }
 
 async function copy(hash: string, note: string, uiStore: UiStore): Promise<void> {

@@ -10,6 +10,7 @@ import { uiStore, useUi } from "../../../web/state/hooks.ts";
 import { placeOfLabFile } from "../../../web/state/lab-file.ts";
 import { LAB_LIST, type LabPlace, writeLabPlace } from "../../../web/state/lab-place.ts";
 import { withEndCheck } from "../../../web/state/link-fields.ts";
+import { loopbackNote } from "../../../web/state/loopback.ts";
 import { openCourse } from "../../../web/state/open-course.ts";
 import { openLabs } from "../../../web/state/open-labs.ts";
 import { addNotice } from "../../../web/state/ui-store.ts";
@@ -41,7 +42,7 @@ async function copyLink({ id }: LabPlace): Promise<void> {
   try {
     await navigator.clipboard.writeText(link);
     const note = added ? " It contains the lab file, so some mail and chat apps may truncate it." : "";
-    addNotice(uiStore, "info", `Link copied, without your code.${note}`);
+    addNotice(uiStore, "info", `Link copied, without your code.${note}${loopbackNote()}`);
   } catch {
     const other = added ? "Hand out the lab file instead." : `The link is ${link}`;
     addNotice(uiStore, "problem", `The browser blocked clipboard access. ${other}`);

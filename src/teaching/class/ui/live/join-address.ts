@@ -1,7 +1,6 @@
 /** Chooses the address that the QR code gives to phones. */
 
-const isLoopback = (url: string): boolean =>
-  /^((.+\.)?localhost|127\..+|0\.0\.0\.0|\[::1?\])$/.test(new URL(url).hostname);
+import { isLoopback } from "../../../../web/state/loopback.ts";
 
 /** The likeliest first; none if only this machine can reach the page. The presenter's own address is known to work. */
 export function joinAddresses(pageUrl: string, offered: readonly string[]): readonly string[] {

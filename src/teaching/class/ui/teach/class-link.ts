@@ -2,7 +2,7 @@
 
 import { WHOLE_PAGE } from "../../../../web/state/display.ts";
 import { withEndCheck } from "../../../../web/state/link-fields.ts";
-import { changedHash } from "../../../../web/state/run-spec.ts";
+import { addressOfHash, changedHash } from "../../../../web/state/run-spec.ts";
 import type { RunStore } from "../../../../web/state/run-store.ts";
 import { type Sheet, writeSheet } from "../../../../web/state/teach/sheet.ts";
 import type { Bench } from "./bench-store.ts";
@@ -19,6 +19,9 @@ export function classHash(
   // If the first question is at time 0, the run opens paused.
   const moment = firstUs === 0 ? { atUs: 0, untilUs: null } : { atUs: null, untilUs: firstUs };
   const carried = { ask: writeSheet(sheet) };
-  const link = changedHash(hash, { ...moment, selection: null, display, carried }, runStore);
+  // Tallies would show students how an earlier class answered. The run is the same without them.
+  const inputs =
+    addressOfHash(hash, runStore)?.inputs.filter(({ action }) => action.kind !== "class_tally") ?? [];
+  const link = changedHash(hash, { ...moment, inputs, selection: null, display, carried }, runStore);
   return link === null ? null : withEndCheck(link);
 }

@@ -4,7 +4,8 @@ import { useStore } from "zustand";
 import { lazyComponent } from "../../../../web/loading/lazy-component.tsx";
 import { useSession } from "../../../../web/shell/session-context.tsx";
 import { LOCKS, type Lock, PARTS, type Part } from "../../../../web/state/display.ts";
-import { runStore, uiStore, useRun } from "../../../../web/state/hooks.ts";
+import { runStore, uiStore, useAssigns, useRun } from "../../../../web/state/hooks.ts";
+import { isLoopback } from "../../../../web/state/loopback.ts";
 import { addNotice } from "../../../../web/state/ui-store.ts";
 import { LINK_LENGTH_MAX } from "../../../../web/state/url-state.ts";
 import { Button } from "../../../../web/widgets/button.tsx";
@@ -41,6 +42,9 @@ export function LinkTab() {
   const bench = useStore(benchStore);
   const session = useSession();
   const scenario = useRun((run) => run.scenarioTitle) ?? "";
+  const hasActed = useAssigns("timeline", ({ inputs }) =>
+    inputs.some(({ action }) => action.kind !== "class_tally"),
+  );
   const sheet = sheetOf(bench);
   const hash = sheet.ok ? classHash(session.linkHash(), sheet.value, bench, runStore) : null;
   return (
@@ -53,7 +57,9 @@ export function LinkTab() {
       {sheet.ok && hash !== null ? (
         <>
           <p className="lesson-hint">
-            {`Opens “${scenario}” with your interventions and plays to the first question.`}
+            {hasActed
+              ? `Opens “${scenario}” with your interventions and plays to the first question.`
+              : `Opens “${scenario}” and plays to the first question. You have injected no fault.`}
           </p>
           <p>{NOT_FOR_MARKS}</p>
           <ReadyLink hash={hash} />
@@ -88,8 +94,14 @@ function ReadyLink({ hash }: { readonly hash: string }) {
         </a>
       </div>
       {hash.length > LINK_LENGTH_MAX ? <p role="status">{TOO_LONG}</p> : null}
-      {/^(localhost|127\.|\[::1\])/.test(location.hostname) ? (
-        <p className="lesson-hint">{ONLY_HERE}</p>
+      {isLoopback(link) ? (
+        <p className="lesson-hint">
+          This link works only on your computer. For a class,{" "}
+          <a href="./manual/deploy.html" target="_blank" rel="noreferrer">
+            host the page
+          </a>
+          .
+        </p>
       ) : null}
       <QrCode text={link} label="Class link" onShown={keep} />
     </>
@@ -100,8 +112,6 @@ const NOT_FOR_MARKS =
   "For practice, not for grading: the correct answers can be read in the link, and students can answer again after seeing them.";
 const TOO_LONG =
   "Some mail and chat apps may truncate a link this long. Use fewer or shorter questions, or put the link on a web page.";
-const ONLY_HERE =
-  "This link points to your own machine. To share it with a class, host the app; see Deployment under Tools → Manual.";
 
 interface BoxesProps<T extends string> {
   readonly title: string;

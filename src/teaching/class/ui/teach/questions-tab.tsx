@@ -35,8 +35,9 @@ export function QuestionsTab() {
   return (
     <>
       <p className="lesson-hint">
-        Go to a point in the run and add a question. For students, the run pauses there until they answer.
-        With an explanation, it becomes a lesson: predict, run, explain.
+        Inject the fault that you want to ask about, go back to before it, and add a question. For students,
+        the run pauses there until they answer. With an explanation, it becomes a lesson: predict, run,
+        explain.
       </p>
       <label className="bench-field">
         Title

@@ -4,6 +4,7 @@ import { useStore } from "zustand";
 import { useSession } from "../../../../web/shell/session-context.tsx";
 import { runStore, uiStore, useRun, useRunState } from "../../../../web/state/hooks.ts";
 import { linkIn } from "../../../../web/state/link-repair.ts";
+import { loopbackNote } from "../../../../web/state/loopback.ts";
 import { loadMomentLinks, type MomentLink } from "../../../../web/state/moment-links.ts";
 import { changedHash } from "../../../../web/state/run-spec.ts";
 import { defaultAddress } from "../../../../web/state/session-address.ts";
@@ -37,7 +38,7 @@ export function TalkTab() {
       addNotice(
         uiStore,
         "info",
-        isLong ? COPIED_LONG : "Copied. The link opens the talk at its first slide.",
+        (isLong ? COPIED_LONG : "Copied. The link opens the talk at its first slide.") + loopbackNote(),
       );
     } catch {
       addNotice(
