@@ -5,7 +5,9 @@ import type { InputRecord } from "../../engine/world/input.ts";
 import type { ParameterSpec, ParametersOf } from "../../engine/world/scenario.ts";
 import {
   DEFAULT_NODES,
+  editionOf,
   MAX_VOTERS,
+  MAY_REPLICATE,
   NODES_WITHOUT_TRAFFIC,
   type PlatformFeature,
   type PlatformParameters,
@@ -15,7 +17,7 @@ import { ACTIONS } from "./actions.ts";
 import { BUDGET_CHECKERS } from "./checkers/budgets.ts";
 import { CATCH_UP_CHECKERS } from "./checkers/catch-up.ts";
 import { manifest } from "./manifest.ts";
-import { budgetOf } from "./model/budgets.ts";
+import { budgetOf, bytesPerSecondBetween, fitsLink } from "./model/budgets.ts";
 import { radioTransports } from "./model/radio.ts";
 import { edgeRole } from "./model/role.ts";
 import { readDevices, takeEdgeSample } from "./readings.ts";
@@ -90,12 +92,19 @@ export const FEATURE: PlatformFeature<EdgeParameters> = {
       .slice(Number(parameters.cloudNodes))
       .map(NODES_WITHOUT_TRAFFIC.add),
     ...radioTransports(parameters),
+    ...(editionOf(parameters).deviceCheckpoints === "fitting"
+      ? [
+          MAY_REPLICATE.add((from, to, checkpoint) =>
+            fitsLink(checkpoint, bytesPerSecondBetween(parameters, from, to)),
+          ),
+        ]
+      : []),
   ],
   cluster: ({ parameters }) => ({ role: edgeRole(parameters) }),
   network: ({ parameters }) => ({
     linkBetween(from, to) {
-      const rates = [from, to].flatMap((node) => budgetOf(parameters, node)?.bytesPerSecond ?? []);
-      return rates.length === 0 ? {} : { bytesPerSecond: Math.min(...rates) };
+      const bytesPerSecond = bytesPerSecondBetween(parameters, from, to);
+      return bytesPerSecond === undefined ? {} : { bytesPerSecond };
     },
   }),
   nodeTitle: (parameters, node) => budgetOf(parameters, node) && "edge device",

@@ -60,7 +60,7 @@ export { wouldForfeitVote } from "./model/deferrals.ts";
 export { PLATFORM_EVENTS } from "./model/events.ts";
 export { MAX_LEARNING_RATE } from "./model/hyperparameters.ts";
 export { publishAsAgent } from "./model/publish.ts";
-export { AGENT_REPLICAS } from "./model/replicas.ts";
+export { AGENT_REPLICAS, MAY_REPLICATE } from "./model/replicas.ts";
 export { requestsInOrder } from "./model/request-checker.ts";
 export { AGENT_MANAGER, LIFECYCLE, type LifecycleRequest, ROSTER } from "./model/requests.ts";
 export {

@@ -1,7 +1,7 @@
 /** A device's budgets, and what each kind of work costs of them. The costs follow from the agent's real network and batch size. */
 
 import type { Term } from "../../../engine/kernel/index.ts";
-import { wireBytes } from "../../../engine/world/link-bandwidth.ts";
+import { QUEUE_MAX_US, wireBytes } from "../../../engine/world/link-bandwidth.ts";
 import type { AgentState, RoleWork } from "../../../platform/cluster/index.ts";
 import { optionsOf, optionsWith } from "../../../platform/mabeam/agents/index.ts";
 import { flopsOfForward, type StepOptions, weightCount } from "../../../platform/mabeam/learning/index.ts";
@@ -47,6 +47,24 @@ export function budgetOf(parameters: EdgeParameters, node: number): Budget | und
     batteryMj: scaled("batteryMillijoules"),
     chargeMw: scaled("chargeMilliwatts"),
   };
+}
+
+/** The rate of the slower end. Undefined for a link within the cloud, which has no limit. */
+export function bytesPerSecondBetween(
+  parameters: EdgeParameters,
+  from: number,
+  to: number,
+): number | undefined {
+  const rates = [from, to].flatMap((node) => budgetOf(parameters, node)?.bytesPerSecond ?? []);
+  return rates.length === 0 ? undefined : Math.min(...rates);
+}
+
+/** Half of a link's queue, so that a checkpoint leaves room for Raft's messages behind it. */
+const CHECKPOINT_TRANSFER_MAX_US = QUEUE_MAX_US / 2;
+
+export function fitsLink(checkpoint: Term, bytesPerSecond: number | undefined): boolean {
+  if (bytesPerSecond === undefined) return true;
+  return (wireBytes(checkpoint) * 1_000_000) / bytesPerSecond <= CHECKPOINT_TRANSFER_MAX_US;
 }
 
 /** `comparison` is a vote or a trial. */

@@ -75,7 +75,7 @@ export function* beginTask(ctx: Context, before: AgentState): Blocking<AgentStat
 export function* shareTask(ctx: Context, state: AgentState): Blocking<AgentState> {
   const { learnt, settings } = state;
   if (learnt.tasks % settings.replicateEveryTasks === 0) {
-    const backups = backupsOf(ctx);
+    const backups = backupsOf(ctx, learnt);
     if (backups.length > 0) traceBegin(ctx, NOTIFY.id, checkpointKey(learnt));
     yield* hotCall(ctx, NOTIFY, [backups, ["put", learnt]]);
   }

@@ -17,6 +17,7 @@ import {
 } from "../../../engine/kernel/index.ts";
 import { defineServer, noreply, reply, started } from "../../../engine/otp/index.ts";
 import { traceEnd } from "../../foundation/call-trace/index.ts";
+import { defineHook } from "../../foundation/hooks/index.ts";
 import { defineCoordinator, runIsolated } from "../../foundation/spawn-sites/index.ts";
 import { broadcast, notify } from "../../mabeam/comms/index.ts";
 import { connectedMembers, EXTRA_NODE_MONITOR, EXTRA_NODES } from "../features/extra-nodes.ts";
@@ -32,11 +33,25 @@ const REPLICA_BARRIER = "replica_barrier";
 const BACKUP_NODES = 2;
 const FETCH_TIMEOUT_US = 200_000;
 
-export function backupsOf(ctx: Context): readonly RemoteName[] {
+/** A periodic checkpoint goes to a node only if all of them allow it. The next node in the ring takes its place. */
+export const MAY_REPLICATE =
+  defineHook<(from: number, to: number, checkpoint: Checkpoint) => boolean>("may_replicate");
+
+/** The stores for a periodic checkpoint. */
+export function backupsOf(ctx: Context, checkpoint: Checkpoint): readonly RemoteName[] {
+  const rules = MAY_REPLICATE.valuesIn(ctx);
+  return firstStores(ringOf(ctx).filter((node) => rules.every((may) => may(ctx.node, node, checkpoint))));
+}
+
+/** The reachable nodes, beginning after this one. */
+function ringOf(ctx: Context): readonly number[] {
   // An extra node stores nothing. In edition 1, which does not monitor it, a single one still takes a place in the ring.
   const skipsExtra = EXTRA_NODES.valuesIn(ctx).length > 1 || ctx.code.has(EXTRA_NODE_MONITOR);
   const peers = skipsExtra ? connectedMembers(ctx) : ctx.connectedNodes();
-  const ring = [...peers.filter((node) => node > ctx.node), ...peers.filter((node) => node < ctx.node)];
+  return [...peers.filter((node) => node > ctx.node), ...peers.filter((node) => node < ctx.node)];
+}
+
+function firstStores(ring: readonly number[]): readonly RemoteName[] {
   return ring.slice(0, BACKUP_NODES).map(storeOn);
 }
 
@@ -46,7 +61,7 @@ function storeOn(node: number): RemoteName {
 
 /** A final checkpoint goes to the agent's own node too, which has it before the agent can be placed elsewhere. */
 export function replicateFinal(ctx: Context, checkpoint: Checkpoint): void {
-  notify(ctx, [storeOn(ctx.node), ...backupsOf(ctx)], ["put", checkpoint]);
+  notify(ctx, [storeOn(ctx.node), ...firstStores(ringOf(ctx))], ["put", checkpoint]);
 }
 
 /** The newest checkpoint among the local one and all replicas that can be reached; of equals, a final one. */

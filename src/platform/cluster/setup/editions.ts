@@ -34,6 +34,8 @@ interface Edition {
   readonly handwriting: "fixed" | "changeable";
   /** Whether a federated update waits behind other work and votes measure one shard, or it goes first and they measure the global model. */
   readonly federation: "local" | "global";
+  /** Whether periodic checkpoints cross a device's link whatever their size, or only those that it carries quickly. */
+  readonly deviceCheckpoints: "all" | "fitting";
 }
 
 export const EDITIONS: Readonly<Record<number, Edition>> = {
@@ -49,6 +51,7 @@ export const EDITIONS: Readonly<Record<number, Edition>> = {
     batching: "per_replica",
     handwriting: "fixed",
     federation: "local",
+    deviceCheckpoints: "all",
   },
   // `networkVariables` and `gossipBarrier` stay off: they choose another experiment, and correct nothing.
   2: {
@@ -74,6 +77,7 @@ export const EDITIONS: Readonly<Record<number, Edition>> = {
     batching: "per_node",
     handwriting: "changeable",
     federation: "global",
+    deviceCheckpoints: "fitting",
   },
 };
 
