@@ -88,6 +88,7 @@ describe("the project's manual", () => {
         .slice(0, count)
         .map(({ address }) => address);
     for (const query of ["grading", "Grade", "graded"]) expect(first(query)).toEqual(["manual/grading.html"]);
+    expect(first("probation"), "a term").toEqual(["manual/reference/glossary.html#probation"]);
     expect(first("fencing", 8)).toEqual(
       expect.arrayContaining([
         RUN_LINKS.get("shared-press"),

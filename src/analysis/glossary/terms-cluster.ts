@@ -169,6 +169,19 @@ export const CLUSTER_TERMS: readonly GlossaryTerm[] = [
     ],
   ),
   term(
+    "probation",
+    [
+      "probation",
+      "probations",
+      "The time after a change in which its effect is watched. A change that does harm is rolled back, and otherwise it stays.",
+    ],
+    [
+      "Probezeit",
+      "",
+      "Die Zeit nach einer Änderung, in der ihre Wirkung beobachtet wird. Schadet sie, wird sie zurückgenommen, sonst bleibt sie.",
+    ],
+  ),
+  term(
     "seed",
     [
       "seed",

@@ -1,5 +1,6 @@
 // Every page of docs/reference/, generated from the code. `npm run reference` writes them.
 import { join } from "node:path";
+import { GLOSSARY } from "../../../src/catalog/glossary.ts";
 import { SEEDED_BUGS } from "../../../src/catalog/seeded-bugs.ts";
 import { SUMMARIES } from "../../../src/catalog/summaries.ts";
 import { pageText } from "../../../src/cli/campaign/page.ts";
@@ -55,6 +56,7 @@ export async function referencePages(): Promise<Map<string, string>> {
       head: "# Formats\n\nThe fields of files and of JSON output. A `?` marks a field that may be absent.",
       tables: { Exports: exportTable() },
     },
+    glossary: { head: glossaryPage() },
     invariants: { head: invariantsPage() },
     labs: { head: labsPage() },
     limits: { head: "# Numeric limits\n\nThe guide has [the other limits](docs/limits.md)." },
@@ -110,6 +112,16 @@ async function cliPage(): Promise<string> {
     "These are for working on the simulator:",
     overview(FOR_CONTRIBUTORS),
     sections,
+  );
+}
+
+/** Each term has a heading, so that the search ranks its definition first. */
+function glossaryPage(): string {
+  const terms = GLOSSARY.map(({ en }) => en).sort((a, b) => a.name.localeCompare(b.name, "en"));
+  return blocks(
+    "# Glossary",
+    "The terms that the dashboard and the course use.",
+    terms.flatMap(({ name, meaning }) => [`## ${name}`, meaning]),
   );
 }
 
