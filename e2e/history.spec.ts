@@ -2,7 +2,7 @@
 
 import { expect, type Page, test } from "playwright/test";
 import { axeFindings } from "./axe.ts";
-import { openPage, readRun, waitForRun } from "./page.ts";
+import { inPage, openPage, readRun, waitForRun } from "./page.ts";
 import { openPaused } from "./virtual-time.ts";
 
 const entries = (page: Page) => page.evaluate(() => history.length);
@@ -112,4 +112,39 @@ test("Start from a lesson keeps the draft, also over a reload, and Restore bring
   await expect(panel.getByRole("textbox", { name: "Question 1" })).toHaveValue("Who leads?");
   await expect(page).toHaveURL(/partition-3-2\?.*seed=7.*t=2/);
   await expect(panel.getByRole("region", { name: "Earlier drafts" }).getByRole("group")).toHaveCount(1);
+});
+
+test.describe("on a phone", () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+
+  test("Back closes a menu or a dialog, and one that was closed otherwise leaves no entry", async ({
+    page,
+  }) => {
+    await openPaused(page, "#/run/supervision-basics?t=1");
+    await expect(page).toHaveURL(/lens=/);
+    for (const name of [/^Scenario: /, /^Search$/, /^Menu$/]) {
+      await page.getByRole("banner").getByRole("button", { name }).tap();
+      await expect(page.getByRole("dialog")).toBeVisible();
+      await page.goBack();
+      await expect(page.getByRole("dialog")).toHaveCount(0);
+    }
+
+    // The address changes while the gallery is open.
+    await page.getByRole("button", { name: /^Scenario: / }).tap();
+    await inPage(page, 'session.transport({ kind: "seek", us: 2_000_000 })');
+    await expect(page).toHaveURL(/[?&]t=2/);
+    await page.goBack();
+    await expect(page.getByRole("dialog")).toHaveCount(0);
+    await expect(page).toHaveURL(/[?&]t=2/);
+
+    await page.getByRole("button", { name: "Menu" }).tap();
+    await expect(page.getByRole("menuitem", { name: /^Copy link/ })).toBeInViewport({ ratio: 1 });
+    await page.getByRole("menuitem", { name: /^Course/ }).tap();
+    await expect(page).toHaveURL(/#\/course/);
+    await expect(page.getByRole("banner")).not.toContainText("Supervision basics");
+    await page.goBack();
+    await expect(page).toHaveURL(/supervision-basics.*[?&]t=2/);
+    await page.goBack();
+    await expect(page).toHaveURL("about:blank");
+  });
 });

@@ -6,6 +6,7 @@
  */
 
 import { withPlainSeparators } from "../state/url-state.ts";
+import { createOverlayHistory, type HistoryHost } from "./overlay-entry.ts";
 
 /**
  * Entries that the page itself made carry this state, followed by a colon and the id of their run; an address that a person
@@ -25,24 +26,24 @@ export interface AddressBar {
   readonly onChange: (listener: (isOwn: boolean) => void) => void;
 }
 
-export function createAddressBar(
-  host: Pick<Window, "location" | "history" | "addEventListener">,
-): AddressBar {
+export function createAddressBar(host: HistoryHost): AddressBar {
   const { location, history } = host;
   let known = location.hash;
-  host.addEventListener("hashchange", () => {
+  const noteAddress = (): void => {
     known = location.hash;
-  });
+  };
+  host.addEventListener("hashchange", noteAddress);
+  const entries = createOverlayHistory(host, noteAddress);
   const entry = (): readonly string[] => String(history.state).split(":");
   return {
     read: () => withPlainSeparators(location.hash),
     readRunId: () => entry()[1],
     write(hash, isNavigation, runId) {
-      if (location.hash !== known) return;
-      if (isNavigation) history.pushState(entryState(runId), "", hash);
-      else history.replaceState(entryState(runId), "", hash);
-      known = location.hash;
+      if (location.hash === known) entries.write({ state: entryState(runId), hash }, isNavigation);
     },
-    onChange: (listener) => host.addEventListener("hashchange", () => listener(entry()[0] === OWN_ENTRY)),
+    onChange: (listener) =>
+      host.addEventListener("hashchange", (event) => {
+        if (!entries.isEcho(event)) listener(entry()[0] === OWN_ENTRY);
+      }),
   };
 }

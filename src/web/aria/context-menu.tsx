@@ -1,6 +1,7 @@
 /** A menu at a point, whose entries can also be chosen by their single keys. React Aria keeps it inside the window. */
 import { type FocusEvent, type KeyboardEvent, type ReactNode, useRef } from "react";
 import { Header, Menu, MenuItem, MenuSection, Popover } from "react-aria-components";
+import { useCloseOnBack } from "../widgets/use-close-on-back.ts";
 import "./popover.css";
 import "./context-menu.css";
 
@@ -22,6 +23,7 @@ export interface ContextMenuProps {
 
 export function ContextMenu({ title, entries, at, onClose }: ContextMenuProps): ReactNode {
   const anchor = useRef<HTMLSpanElement>(null);
+  useCloseOnBack(onClose);
   const label = `Actions on ${title}`;
   // In the capture phase, before type-ahead takes the key.
   const onKey = (event: KeyboardEvent): void => {

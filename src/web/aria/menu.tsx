@@ -2,6 +2,7 @@
 import type { FocusEvent, ReactNode } from "react";
 import { Menu as AriaMenu, Header, MenuItem, MenuSection, Popover } from "react-aria-components";
 import { flushSync } from "react-dom";
+import { useCloseOnBack } from "../widgets/use-close-on-back.ts";
 import type { OverlayProps } from "./popover.tsx";
 import "./popover.css";
 
@@ -28,6 +29,7 @@ interface MenuProps extends OverlayProps {
 }
 
 export function Menu({ label, groups, placement = "bottom end", ...overlay }: MenuProps): ReactNode {
+  useCloseOnBack(() => overlay.onOpenChange(false), overlay.isOpen);
   const choose = (entry: MenuEntry): void => {
     // A panel that the entry opens gives the focus back to where it was, which must be the button and not the menu.
     flushSync(() => overlay.onOpenChange(false));

@@ -1,6 +1,7 @@
 /** A dialog anchored to a `PopoverButton`. React Aria places it, traps and restores the focus, and dismisses it. */
 import type { ReactNode, RefObject } from "react";
 import { Popover as AriaPopover, Dialog, type Placement } from "react-aria-components";
+import { useCloseOnBack } from "../widgets/use-close-on-back.ts";
 import "./popover.css";
 
 /** What the button that opens a popover or a menu hands to it. */
@@ -18,6 +19,7 @@ interface PopoverProps extends OverlayProps {
 }
 
 export function Popover({ label, children, ...overlay }: PopoverProps): ReactNode {
+  useCloseOnBack(() => overlay.onOpenChange(false), overlay.isOpen);
   return (
     <AriaPopover {...overlay} className="popover" offset={4} containerPadding={8}>
       <Dialog aria-label={label} className="popover-body">

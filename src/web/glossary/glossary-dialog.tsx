@@ -6,6 +6,7 @@ import { uiStore } from "../state/hooks.ts";
 import type { Explained } from "../state/ui-store.ts";
 import { IconButton } from "../widgets/button.tsx";
 import { Icon } from "../widgets/icon.tsx";
+import { useCloseOnBack } from "../widgets/use-close-on-back.ts";
 import { useGlossary } from "./use-glossary.ts";
 import "./glossary-dialog.css";
 
@@ -20,6 +21,7 @@ const close = () => uiStore.setState({ explained: null });
 
 export function GlossaryDialog({ explained: { term, language } }: { readonly explained: Explained }) {
   const dialog = useRef<HTMLDialogElement>(null);
+  useCloseOnBack(close);
   const terms = useGlossary()?.terms ?? [];
   const messages = MESSAGES[language];
   const wording = terms.find(({ id }) => id === term)?.[language];

@@ -9,6 +9,7 @@
 import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from "react";
 import { useSession } from "../shell/session-context.tsx";
 import { runStore, uiStore } from "../state/hooks.ts";
+import { useCloseOnBack } from "../widgets/use-close-on-back.ts";
 import { counted } from "../widgets/words.ts";
 import { type Command, commandsOf, needsDashboard, typedCommands } from "./command.ts";
 import { useFetchedCommands } from "./fetched-commands.ts";
@@ -20,6 +21,7 @@ const close = () => uiStore.setState({ paletteOpen: false });
 export function PaletteDialog() {
   const session = useSession();
   const dialog = useRef<HTMLDialogElement>(null);
+  useCloseOnBack(close);
   const listId = useId();
   const [text, setText] = useState("");
   const [chosen, setChosen] = useState(0);

@@ -7,6 +7,7 @@ import { runStore, uiStore, useUi } from "../state/hooks.ts";
 import type { Session } from "../state/session.ts";
 import { Button, IconButton } from "../widgets/button.tsx";
 import { Icon } from "../widgets/icon.tsx";
+import { useCloseOnBack } from "../widgets/use-close-on-back.ts";
 import { counted } from "../widgets/words.ts";
 import { requestData } from "./data-requests.ts";
 import type { Item, ItemKind, RunData } from "./items.ts";
@@ -42,6 +43,7 @@ async function openItem(session: Session, listed: Item, { ids }: ListEntry): Pro
 
 export function SavedDialog(): ReactNode {
   const dialog = useRef<HTMLDialogElement>(null);
+  useCloseOnBack(close);
   const titleId = useId();
   useEffect(() => {
     const [element, opener] = [dialog.current, document.activeElement];

@@ -6,6 +6,7 @@ import { IconButton } from "../widgets/button.tsx";
 import type { GlyphKind, GlyphState } from "../widgets/glyph-shapes.ts";
 import { Icon } from "../widgets/icon.tsx";
 import { StateGlyph } from "../widgets/state-glyph.tsx";
+import { useCloseOnBack } from "../widgets/use-close-on-back.ts";
 import { SHORTCUTS, type Shortcut } from "./shortcuts.ts";
 import "./help-sheet.css";
 
@@ -13,6 +14,7 @@ const close = () => uiStore.setState({ helpOpen: false });
 
 export function HelpDialog() {
   const dialog = useRef<HTMLDialogElement>(null);
+  useCloseOnBack(close);
   const titleId = useId();
   useEffect(() => {
     const element = dialog.current;

@@ -5,6 +5,7 @@ import { NOTHING_CARRIED } from "../../../../web/state/carried.ts";
 import { uiStore, useUi } from "../../../../web/state/hooks.ts";
 import { IconButton } from "../../../../web/widgets/button.tsx";
 import { Icon } from "../../../../web/widgets/icon.tsx";
+import { useCloseOnBack } from "../../../../web/widgets/use-close-on-back.ts";
 import type { CriterionRow, Measurement } from "../../view/assigns.ts";
 import { CriteriaChart } from "../criteria-chart.tsx";
 import { StagePair } from "../replay/stage-pair.tsx";
@@ -71,6 +72,7 @@ function resultCaption({ rows, measurement }: TourProps): string {
 export function Tour(props: TourProps): ReactNode {
   const { slide, seed, rows, measurement } = props;
   const dialog = useRef<HTMLDialogElement>(null);
+  useCloseOnBack(endTour);
   useEffect(() => {
     const [element, opener] = [dialog.current, document.activeElement];
     element?.showModal();

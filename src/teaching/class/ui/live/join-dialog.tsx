@@ -1,6 +1,7 @@
 /** The class code and its QR code, as large as the window allows. */
 import { useEffect, useRef, useState } from "react";
 import { Button } from "../../../../web/widgets/button.tsx";
+import { useCloseOnBack } from "../../../../web/widgets/use-close-on-back.ts";
 import { spacedCode } from "../../model/protocol.ts";
 import type { SiteRelay } from "../../model/site.ts";
 import { QrCode } from "../teach/qr-code.tsx";
@@ -15,6 +16,7 @@ interface Props {
 
 export function JoinDialog({ relay, code, online, onClose }: Props) {
   const dialog = useRef<HTMLDialogElement>(null);
+  useCloseOnBack(onClose);
   const addresses = joinAddresses(location.href, relay.joinUrls);
   const [address, setAddress] = useState(addresses[0]);
   const shown = address ?? new URL("join/", location.href).href;
