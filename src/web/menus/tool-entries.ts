@@ -139,6 +139,12 @@ export const TEACH: MenuGroup = {
   ],
 };
 
+export const DASHBOARD: MenuEntry = {
+  title: "Dashboard",
+  description: "Leave the course for the live simulation",
+  run: () => uiStore.setState({ course: null }),
+};
+
 /** For the search and a narrow window. A wide one has Course in the top bar. */
 export const COURSE: MenuGroup = {
   title: "Course",

@@ -14,11 +14,17 @@ import "./top-bar.css";
 export function TopBar(): ReactNode {
   const title = useRun((run) => run.scenarioTitle) ?? "–";
   const isNarrow = useMedia(NARROW);
+  // Without a Course button that is marked, the title of the run behind the course would pass for the page's.
+  const isUntitled = useUi((state) => state.course !== null) && isNarrow;
   return (
     <header className="top-bar">
       <h1 className="top-bar-brand">MABEAM Live</h1>
-      <PopoverButton label={`Scenario: ${title}`} overlay="scenarios" className="button scenario-button">
-        <span className="scenario-title">{title}</span>
+      <PopoverButton
+        label={isUntitled ? "Scenarios" : `Scenario: ${title}`}
+        overlay="scenarios"
+        className="button scenario-button"
+      >
+        <span className="scenario-title">{isUntitled ? "Scenarios" : title}</span>
         <Icon name="chevronDown" size={14} />
       </PopoverButton>
       <VariantsButton />
