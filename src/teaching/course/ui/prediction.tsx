@@ -238,10 +238,10 @@ function Result({
   const runs = stated.interval?.count ?? 1;
   return (
     <div className="chapter-result">
-      <Verdict gate={gate} figure={plain} stated={{ ...stated, interval: null }} gradeOf={grade} />
       {runs > 1 && (
-        <p className="lesson-hint">{`That is the ${figure.median ? "middle one" : "average"} of ${runs} runs.`}</p>
+        <p className="lesson-hint">{`The answer is the ${figure.median ? "middle one" : "average"} of ${runs} runs, so one run can differ from it.`}</p>
       )}
+      <Verdict gate={gate} figure={plain} stated={{ ...stated, interval: null }} gradeOf={grade} />
       {block.because.length > 0 && (
         <p className="chapter-prose">
           <Words parts={block.because} />
