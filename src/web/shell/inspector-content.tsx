@@ -12,6 +12,9 @@ export function InspectorContent({ inspector }: { readonly inspector: InspectorA
   const isPhone = useMedia(PHONE);
   const isEventsPage = useUi((state) => state.lens === "events");
   const isToldBesides = isEventsPage && !isPhone && inspector.kind === "event";
+  const why = isToldBesides ? null : <WhyChain rows={inspector.why} />;
+  // An event is selected to learn its causes, and its facts would fill a phone's sheet.
+  const isWhyFirst = isPhone && inspector.kind === "event";
   // A state that is one term, as an Elixir server's is, is short enough to stand before the facts.
   const first = inspector.sections.filter(
     ({ title, rows }) => title === "State" && rows.length === 1 && rows[0]?.detail === null,
@@ -24,9 +27,10 @@ export function InspectorContent({ inspector }: { readonly inspector: InspectorA
       </header>
       {inspector.gone === null ? null : <p className="inspector-gone">{inspector.gone}</p>}
       <Actions inspector={inspector} />
+      {isWhyFirst ? why : null}
       <Sections sections={first} />
       <Facts facts={inspector.facts} />
-      {isToldBesides ? null : <WhyChain rows={inspector.why} />}
+      {isWhyFirst ? null : why}
       <Sections sections={inspector.sections.filter((section) => !first.includes(section))} />
     </div>
   );
