@@ -120,3 +120,49 @@ test("after the demo, the run that it replaced comes back with its interventions
   await expect(page.getByRole("navigation", { name: "Pages" })).toBeVisible();
   await expect(page.getByRole("button", { name: "Back to my run" })).toHaveCount(0);
 });
+
+test.describe("on a phone", () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+
+  /** The texts that do not fit into their elements. */
+  const overflowing = (page: Page, selector: string): Promise<unknown[]> =>
+    page
+      .locator(selector)
+      .evaluateAll((all) => all.flatMap((one) => (one.scrollWidth > one.clientWidth ? one.textContent : [])));
+
+  test("a finger leaves no ring, labels fit, and the paused comparison has one result", async ({ page }) => {
+    await startDemo(page);
+    await page.locator(".demo").dispatchEvent("pointermove", { pointerType: "mouse" });
+    await expect(page.locator(".pointer-ring")).toBeVisible();
+    await page.locator(".demo").dispatchEvent("pointermove", { pointerType: "touch" });
+    await expect(page.locator(".pointer-ring")).toBeHidden();
+    await pass(page, "draw", "answer", "surge", "overload", "trial");
+    await expect(page.locator(".cluster-tally > b")).toContainText("everywhere?");
+    expect(await overflowing(page, ".cluster-tally > b")).toEqual([]);
+    await pass(page, "vote", "election");
+    await expect(page.locator(".story-line > li")).toHaveCount(7);
+    expect(await overflowing(page, ".story-line, .story-line > li")).toEqual([]);
+    await pass(page, "decision", "kept", "force", "harm", "undone");
+
+    await expect(scene(page, "rewind")).toContainText("before the mistake");
+    const note = page.locator(".transport .past-note > p");
+    await expect(note).toContainText("in the past");
+    expect((await note.boundingBox())?.height).toBeLessThan(24);
+    expect(await overflowing(page, ".transport, .transport .past-note > p")).toEqual([]);
+    const results = await page.evaluateHandle(() => {
+      const seen = new Set<string>();
+      new MutationObserver(() => {
+        const text = document.querySelector(".objective-difference")?.textContent;
+        if (text?.startsWith("Last")) seen.add(text);
+      }).observe(document.body, { subtree: true, childList: true, characterData: true });
+      return seen;
+    });
+    await pass(page, "rewind");
+    await expect(scene(page, "untuned")).toContainText(/with tuning, .* without\./);
+    await expect(page.getByText("failed = 3000 ms")).toBeVisible();
+    await pass(page, "untuned", "failover");
+    await expect(button(page, "Try it yourself")).toBeVisible();
+    expect(await overflowing(page, ".demo-ways .button")).toEqual([]);
+    expect(await results.evaluate((seen) => [...seen])).toHaveLength(1);
+  });
+});

@@ -35,9 +35,11 @@ export function Presenter() {
   const deck = useUi((state) => state.carried.deck);
   const title = useRun((run) => run.scenarioTitle) ?? "";
   useEffect(() => {
-    const follow = ({ clientX, clientY }: PointerEvent) => {
+    const follow = ({ type, pointerType, clientX, clientY }: PointerEvent) => {
       if (ring.current === null) return;
-      ring.current.style.visibility = "visible";
+      // A ring that stayed where the pointer was last seen would seem to point at something.
+      const isGone = type === "pointerleave" || pointerType === "touch";
+      ring.current.style.visibility = isGone ? "hidden" : "visible";
       ring.current.style.transform = `translate(${clientX}px, ${clientY}px)`;
     };
     const turn = (event: KeyboardEvent) => {
@@ -47,9 +49,11 @@ export function Presenter() {
       void session.transport({ kind: "seek_mark", direction, importance: 2 });
     };
     window.addEventListener("pointermove", follow);
+    document.documentElement.addEventListener("pointerleave", follow);
     window.addEventListener("keydown", turn);
     return () => {
       window.removeEventListener("pointermove", follow);
+      document.documentElement.removeEventListener("pointerleave", follow);
       window.removeEventListener("keydown", turn);
     };
   }, [session]);

@@ -31,8 +31,8 @@ export function TransportBar() {
       <div className="transport-moment">
         <VirtualTime />
         <SeededBugNote />
-        {isPhone ? <PastNote isNarrow={true} /> : null}
       </div>
+      {isPhone ? <PastNote isNarrow={true} /> : null}
       <div className="transport-timeline">
         <OverviewStrip />
         {lacksTools ? <Moments /> : null}

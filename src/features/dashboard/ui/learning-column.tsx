@@ -40,6 +40,7 @@ export function LearningColumn(props: PageProps<"overview"> & { readonly data: O
             value={tuning.variables.find(({ name }) => name === variable)?.value ?? ""}
             penaltyMs={props.assigns.requests?.clients?.penaltyMs}
             isCompared={params["untuned"] === true}
+            playing={playing}
             push={push}
           />
           <SearchCard {...{ tuning, act, select, playing, push }} chosen={String(params["variable"] ?? "")} />

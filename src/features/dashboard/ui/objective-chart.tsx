@@ -30,6 +30,7 @@ interface ObjectiveChartProps {
   /** The response time that serving counts for a failed request. */
   readonly penaltyMs: number | undefined;
   readonly isCompared: boolean;
+  readonly playing: boolean;
   readonly push: (params: Readonly<Record<string, unknown>>) => void;
 }
 
@@ -42,7 +43,7 @@ const TARGET_LABEL_END = MARGIN.left + 104;
 const NO_TIMES: readonly number[] = [];
 
 export const ObjectiveChart = memo(function ObjectiveChart(props: ObjectiveChartProps): ReactNode {
-  const { chart, history, push } = props;
+  const { chart, history, playing, push } = props;
   const isCompared = props.isCompared && chart.canCompare;
   const untuned = useUntuned(isCompared);
   const baselines = useBaselineLines(history?.timeS ?? NO_TIMES, history?.baselines) ?? {};
@@ -68,7 +69,7 @@ export const ObjectiveChart = memo(function ObjectiveChart(props: ObjectiveChart
       <Picture label={`${title} over time`} description={describe(shown, chart)} isFluid {...NO_MOTION}>
         {(canvas) => <Scene {...{ canvas, chart, shown }} />}
       </Picture>
-      {isCompared ? <Difference {...{ untuned, shown, chart }} /> : null}
+      {isCompared ? <Difference {...{ untuned, shown, chart, playing }} /> : null}
     </Card>
   );
 });
@@ -91,13 +92,14 @@ interface DifferenceProps {
   readonly untuned: Untuned;
   readonly shown: Curves;
   readonly chart: ObjectiveChartData;
+  readonly playing: boolean;
 }
 
-function Difference({ untuned: { curves, problem }, shown, chart }: DifferenceProps): ReactNode {
+function Difference({ untuned: { curves, problem }, shown, chart, playing }: DifferenceProps): ReactNode {
   const toS = chart.spanS[1];
   const atS = Math.min(toS, (curves?.atUs ?? 0) / 1_000_000);
-  // While the run plays, the copy is often a step or two behind.
-  const isBehind = curves === null || (!curves.isThere && toS - atS > 3);
+  // While the run plays, the copy is often a step or two behind. A paused moment has one result, so it waits for the copy.
+  const isBehind = curves === null || (!curves.isThere && (!playing || toS - atS > 3));
   const difference = isBehind ? null : differenceText(shown, atS);
   useEffect(() => {
     differenceStore.setState(difference, true);

@@ -49,7 +49,7 @@ function latencyTile({ p95Ms, objectiveMs, failed }: PictureClients): Stat {
   return {
     label: "p95 latency",
     value: p95Ms === null ? "–" : `${formatCount(Math.round(p95Ms))}\u00a0ms`,
-    detail: failed > 0 ? "of the answered" : `${isLate ? "over" : "objective"} ${objectiveMs} ms`,
+    detail: failed > 0 ? "failures excluded" : `${isLate ? "over" : "objective"} ${objectiveMs} ms`,
     hint: "95% of the answers that the clients got in the last second came within this time",
     tone: isLate ? "bad" : undefined,
   };

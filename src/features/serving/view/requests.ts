@@ -65,9 +65,13 @@ const RECENT_MIN = 8;
 function clientsOn(node: Node, { nodes, nowUs, parameters }: World): PictureClients {
   const { requestsPerSecond, latencyObjectiveMs } = parameters as ServingParameters;
   const last = readLastSecond(nodes, nowUs) ?? NO_COUNTS;
-  const perSecond = readServerState<Client>(node, CLIENT)?.requestsPerSecond ?? Number(requestsPerSecond);
+  const client = readServerState<Client>(node, CLIENT);
+  const perSecond = client?.requestsPerSecond ?? Number(requestsPerSecond);
+  const isInFirstSecond = client?.atWindow.sent === 0 && client.counts.sent > 0;
   // The count lags a new rate by up to two seconds, in which the queues already show it.
-  const isOutdated = last.sent > 0 && Math.abs(last.sent - perSecond) > BEYOND_CHANCE * Math.sqrt(perSecond);
+  const isOutdated =
+    isInFirstSecond ||
+    (last.sent > 0 && Math.abs(last.sent - perSecond) > BEYOND_CHANCE * Math.sqrt(perSecond));
   return {
     sentPerSecond: isOutdated ? Math.round(perSecond) : last.sent,
     load: { perSecond, normal: Number(requestsPerSecond), max: REQUESTS_PER_SECOND_MAX },

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import type { PictureNode } from "../../../analysis/cluster/picture-data.ts";
 import { actionOf, incompleteCut, sidesOf } from "./cuts.ts";
-import { layoutAgents, layoutCluster, layoutLanes } from "./layout.ts";
+import { layoutAgents, layoutCluster, layoutLanes, layoutNotes, NOTE_HEIGHT } from "./layout.ts";
 
 test.each([
   [660, 300],
@@ -87,4 +87,22 @@ test("the sides of a partition move apart, and an incomplete cut moves nothing",
   const ring = layoutCluster({ width: 460, height: 460 }, 5, false, sides).points;
   const apart = (a: number, b: number) => Math.hypot(ring[a].x - ring[b].x, ring[a].y - ring[b].y);
   expect(Math.min(apart(0, 1), apart(0, 4), apart(3, 1), apart(3, 4))).toBeGreaterThan(1.5 * apart(0, 3));
+});
+
+test("on a phone every node has room for a note, clear of the queues and of the other nodes", () => {
+  const layout = layoutLanes({ width: 346, height: 330 }, [[0, 1, 2, 3, 4]]);
+  const { points, radius, lanes } = layout;
+  const note = { text: "rolled back to 12", short: "back to 12" };
+  const placed = layoutNotes(
+    layout,
+    points.map(() => [note]),
+  );
+  expect(placed).toHaveLength(points.length);
+  for (const [own, { at, width }] of placed.entries()) {
+    expect(at.x).toBeGreaterThan((lanes?.left ?? 0) + (lanes?.width ?? 0));
+    for (const { x, y } of points.toSpliced(own, 1)) {
+      const across = Math.max(at.x - x, 0, x - at.x - width);
+      expect(Math.hypot(across, Math.max(at.y - y, 0, y - at.y - NOTE_HEIGHT))).toBeGreaterThan(radius);
+    }
+  }
 });

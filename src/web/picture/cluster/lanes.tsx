@@ -146,6 +146,11 @@ function Queue({ queue, height, lanes: { left, width, pitch, isNarrow }, isTrial
         data-tone={trouble ?? (isTrial ? "good" : "accent")}
         d={cells(waiting, rows, step, left + width - 3)}
       />
+      {isNarrow && pitch >= PITCH.below && 2 * waiting < room ? (
+        <Label at={{ x: left + 6, y: 0 }} anchor="start" size={size} tone="neutral">
+          queue
+        </Label>
+      ) : null}
       {pitch < PITCH.below || (p95Ms === null && failedShare === 0) ? null : (
         <>
           <Label

@@ -212,13 +212,15 @@ export function layoutNotes<Note extends { readonly text: string; readonly short
         at.x > other.at.x + other.width ||
         other.at.x > at.x + width,
     );
-  // Beside lanes, the nodes stand so close that a note could hide a neighbour's agents.
+  const isNarrow = lanes?.isNarrow === true;
+  // Beside lanes, the nodes stand so close that a note could hide a neighbour's agents, or seem to be that neighbour's.
   const hidesNode = ({ at, width }: PlacedNote<Note>, own: number): boolean =>
     lanes !== undefined &&
     points.some(({ x, y }, node) => {
       const nearest = { x: Math.max(at.x, Math.min(at.x + width, x)), y: at.y + NOTE_HEIGHT / 2 };
-      return node !== own && apart(nearest, { x, y }) < 0.85 * radius;
+      return node !== own && apart(nearest, { x, y }) < (isNarrow ? radius + NOTE_HEIGHT / 2 : 0.85 * radius);
     });
+  const leftMin = lanes?.isNarrow ? lanes.left + lanes.width + 4 : 1;
   for (const rank of [0, 1])
     for (const [node, { x, y }] of points.entries()) {
       const note = notes[node]?.[rank];
@@ -226,12 +228,14 @@ export function layoutNotes<Note extends { readonly text: string; readonly short
       const outer = y > client.y + radius === (rank === 0) ? 1 : -1;
       const placeOf = (side: number, text: string): PlacedNote<Note> => {
         const width = CHARACTER_WIDTH * text.length + 14;
-        const left = Math.max(1, Math.min(x - width / 2, containerWidth - width - 1));
+        const left = Math.max(leftMin, Math.min(x - width / 2, containerWidth - width - 1));
         const at = { x: left, y: y + side * (radius + 3) - NOTE_HEIGHT / 2 };
         return { key: `${node} ${rank}`, note, text, width, at };
       };
+      const isTooLong = isNarrow && placeOf(outer, note.text).width > 2.2 * radius;
+      const texts = isTooLong ? [note.short] : [note.text, note.short];
       const fitting = (lanes === undefined ? [outer] : [outer, -outer])
-        .flatMap((side) => [placeOf(side, note.text), placeOf(side, note.short)])
+        .flatMap((side) => texts.map((text) => placeOf(side, text)))
         .find(
           (one) =>
             one.width <= (lanes === undefined ? 3.6 : 4.2) * radius && isFree(one) && !hidesNode(one, node),
