@@ -1,7 +1,7 @@
 // Accessibility checks for every page, panel and dialog: no axe violations in either theme, large enough targets, and no
 // horizontal overflow on a phone.
 
-import { expect, test } from "playwright/test";
+import { expect } from "playwright/test";
 import { axeFindings, axeFindingsInBothThemes } from "./axe.ts";
 import { closePopover, openPopover } from "./frame.ts";
 import { openPage, waitForRun } from "./page.ts";
@@ -14,6 +14,7 @@ import {
   PLATFORM_PLACES,
 } from "./places.ts";
 import { smallTargets } from "./targets.ts";
+import { test } from "./test.ts";
 
 /** Minimum target sizes: WCAG 2.5.8 for pointers, 2.5.5 for touch. */
 const TARGET_PX = 24;

@@ -1,9 +1,10 @@
 // The Memory page: retrievals, and the way of a memory out of one run and into the next.
 
 import { readFileSync } from "node:fs";
-import { expect, test } from "playwright/test";
+import { expect } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { openDetails, waitForRun } from "./page.ts";
+import { test } from "./test.ts";
 import { tryTopic } from "./topic.ts";
 import { advanceUntil, openPaused, pressToPlay } from "./virtual-time.ts";
 

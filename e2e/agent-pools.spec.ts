@@ -1,8 +1,9 @@
 // The Pools page by keyboard: the strategies are compared, agents are found by capability, and a restart policy holds.
 
-import { expect, test } from "playwright/test";
+import { expect } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { openDetails } from "./page.ts";
+import { test } from "./test.ts";
 import { tryTopic } from "./topic.ts";
 import { advance, advanceUntil, openPaused } from "./virtual-time.ts";
 

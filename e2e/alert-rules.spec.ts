@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
-import { expect, test } from "playwright/test";
+import { expect } from "playwright/test";
 import { openDetails, openPage } from "./page.ts";
+import { test } from "./test.ts";
 
 const RULES = `groups:\r
 - name: mine\r

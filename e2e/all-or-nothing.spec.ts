@@ -1,9 +1,10 @@
 // Package auctions: selling hours one by one leaves a visible gap, and selling them together does not.
 
-import { expect, test } from "playwright/test";
+import { expect } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { runUntil } from "./frame.ts";
 import { openPage, waitForRun } from "./page.ts";
+import { test } from "./test.ts";
 
 test("hours are sold one by one, then together", async ({ page }) => {
   await openPage(page, "#/run/all-or-nothing?seed=42&speed=max&t=12.5");

@@ -1,8 +1,9 @@
 // The Pipelines page: a click varies a pipeline, and the search ends with a test score beside that of random search.
 
-import { expect, test } from "playwright/test";
+import { expect } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { openDetails } from "./page.ts";
+import { test } from "./test.ts";
 import { tryTopic } from "./topic.ts";
 import { advanceUntil, openPaused } from "./virtual-time.ts";
 

@@ -1,6 +1,7 @@
 // Bad input gets a message that says what to do, and the page opens all the same.
 
-import { expect, test } from "playwright/test";
+import { expect } from "playwright/test";
+import { test } from "./test.ts";
 import { openPaused } from "./virtual-time.ts";
 
 for (const [address, words] of [

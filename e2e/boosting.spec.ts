@@ -1,7 +1,8 @@
 // Boosting keeps a crash in its picture, and hands out the model that was trained through it.
 
 import { readFileSync } from "node:fs";
-import { expect, test } from "playwright/test";
+import { expect } from "playwright/test";
+import { test } from "./test.ts";
 import { advance, advanceUntil, openPaused } from "./virtual-time.ts";
 
 test("a node's crash stays in view, and the finished model can be downloaded", async ({ page }) => {

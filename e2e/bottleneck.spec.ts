@@ -1,8 +1,9 @@
 // The GenServer bottleneck: the queue visibly grows, and the first caller times out in second 30.
 
-import { expect, test } from "playwright/test";
+import { expect } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { openDetails, openPage, waitForRun } from "./page.ts";
+import { test } from "./test.ts";
 
 test("the queue grows before anybody complains", async ({ page }) => {
   await openPage(page, "#/run/bottleneck?seed=42&t=31");

@@ -1,7 +1,7 @@
 // The blocking-call debt: a hot call is switched by keyboard, and the data service is made to fail.
 
-import { test } from "playwright/test";
 import { openDetails } from "./page.ts";
+import { test } from "./test.ts";
 import { advanceUntil, openPaused } from "./virtual-time.ts";
 
 test.use({ viewport: { width: 1440, height: 900 } });

@@ -1,9 +1,10 @@
 /** The fault palette: injecting a fault now, painting one, and typing a plan. The link records all three. */
 
-import { expect, test } from "playwright/test";
+import { expect } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { runUntil } from "./frame.ts";
 import { openPage, readRun, waitForRun } from "./page.ts";
+import { test } from "./test.ts";
 
 test("a fault now, painted, and planned as sentences; the link brings all of it back to the same state", async ({
   page,

@@ -1,7 +1,8 @@
 // The first screen is calm: few controls, no scrolling, and everything else in a menu and in Search.
 
-import { expect, type Page, test } from "playwright/test";
+import { expect, type Page } from "playwright/test";
 import { closePopover, openPopover } from "./frame.ts";
+import { test } from "./test.ts";
 import { advance, openPaused, seek } from "./virtual-time.ts";
 
 test.use({ viewport: { width: 1440, height: 900 } });

@@ -1,10 +1,11 @@
 // Charts: recharts stays off the critical path, Telemetry opens on them, and they share one cursor.
 
-import { expect, test } from "playwright/test";
+import { expect } from "playwright/test";
 import { axeFindings } from "./axe.ts";
+import { freshTest, test } from "./test.ts";
 import { advance, openPaused } from "./virtual-time.ts";
 
-test("recharts is fetched once, after the first live event", async ({ page }) => {
+freshTest("recharts is fetched once, after the first live event", async ({ page }) => {
   await openPaused(page, "#/run/learning-cluster?lens=telemetry&t=2");
   await expect(page.locator(".recharts-line-curve").first()).toBeAttached();
   const delaysMs = await page.evaluate(() => {
@@ -47,7 +48,7 @@ test("on a phone, a plot below the screen is fetched and drawn only when it is s
   await expect(page.locator(".recharts-line-curve").first()).toBeAttached();
 });
 
-test("without recharts a chart says so, and its table still works", async ({ page }) => {
+freshTest("without recharts a chart says so, and its table still works", async ({ page }) => {
   await page.route("**/vendor-charts-*.js", (route) => route.abort());
   // Not `openPage`, which fails on the console error of the aborted request.
   await page.goto("./#/run/supervision-basics?lens=telemetry&t=3");

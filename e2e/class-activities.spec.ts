@@ -1,12 +1,13 @@
 // Voting as an agent, drawing and injecting faults, with a presenter and phones in browsers of their own.
 
 import { readFileSync } from "node:fs";
-import { expect, type Page, test } from "playwright/test";
+import { expect, type Page } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { chooseFromMenu } from "./frame.ts";
 import { headless } from "./headless.ts";
 import { joinClass, openPhone, type RunningRelay, startClass, startRelay } from "./live-class.ts";
 import { openPage, waitForRun } from "./page.ts";
+import { test } from "./test.ts";
 
 const SMALL = "#/run/platform?seed=42&speed=1&set=nodes:3;agentsPerNode:1;trialEveryTasks:0";
 

@@ -1,8 +1,9 @@
 // The Cluster services page: the false suspicion and the partition are described in text, by keyboard, with no axe violations.
 
-import { expect, type Page, test } from "playwright/test";
+import { expect, type Page } from "playwright/test";
 import { axeFindingsInBothThemes } from "./axe.ts";
 import { openDetails, openPage, waitForRun } from "./page.ts";
+import { test } from "./test.ts";
 import { seek } from "./virtual-time.ts";
 
 async function openAt(page: Page, seconds: number, more = ""): Promise<void> {

@@ -3,12 +3,13 @@
 import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import { expect, type Page, test } from "playwright/test";
+import { expect, type Page } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { chooseFromMenu, openTool } from "./frame.ts";
 import { headless } from "./headless.ts";
 import { inPage, openPage, waitForRun, withoutTypeChecker } from "./page.ts";
 import { StaticHost } from "./static-host.ts";
+import { freshTest, test } from "./test.ts";
 import { advanceUntil, openPaused, seek } from "./virtual-time.ts";
 
 const START = "#/run/supervision-basics?t=0.1";
@@ -141,6 +142,7 @@ test("code in a link or journal is shown first, and then gives the same run", as
   const journal = await inPage<string>(page, 'session.exportRun("journal").then(({ text }) => text)');
   for (const via of ["link", "journal"]) {
     const other = await context.newPage();
+    await withoutTypeChecker(other);
     await other.goto(`./${via === "link" ? link : START}`);
     if (via === "journal") {
       await waitFor(other, "supervision-basics");
@@ -194,7 +196,7 @@ test("the sandbox reaches neither a server nor storage, and its messages are val
   await expect(editor(page).getByRole("alert")).toContainText("invalid message");
 });
 
-test("code that never returns is stopped by the heartbeat, and the open run stays", async ({ page }) => {
+freshTest("code that never returns is stopped by the heartbeat, and the open run stays", async ({ page }) => {
   await page.clock.install();
   await openEditor(page);
   await run(page, "const slow = (n: number): number => (n < 1 ? 1 : slow(n - 1) + slow(n - 1));\nslow(99);");
@@ -206,7 +208,7 @@ test("code that never returns is stopped by the heartbeat, and the open run stay
   await waitFor(page, "supervision-basics");
 });
 
-test("a sandbox that is slow to start is not taken for an endless loop", async ({ page }) => {
+freshTest("a sandbox that is slow to start is not taken for an endless loop", async ({ page }) => {
   await page.clock.install();
   await openEditor(page);
   const held = [];

@@ -1,8 +1,9 @@
 // Compare, for two runs that differ in one thing: the first divergence, ghost lines, swapping and accessibility.
 
-import { expect, type Page, test } from "playwright/test";
+import { expect, type Page } from "playwright/test";
 import { axeFindingsInBothThemes } from "./axe.ts";
 import { openPage, waitForRun } from "./page.ts";
+import { test } from "./test.ts";
 
 async function openAtEight(page: Page, pageId = "telemetry"): Promise<void> {
   await openPage(page, `#/run/learning-cluster?seed=42&lens=${pageId}&t=8`);

@@ -2,9 +2,10 @@
 
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { expect, type Page, test } from "playwright/test";
+import { expect, type Page } from "playwright/test";
 import { chooseFromMenu, openTool } from "./frame.ts";
 import { openPage, waitForRun } from "./page.ts";
+import { test } from "./test.ts";
 
 interface ReleasedLink {
   readonly name: string;

@@ -1,8 +1,9 @@
 // The compute market: an agent is made to overbid by keyboard, and the other pages show the cheat and the mechanisms.
 
-import { expect, test } from "playwright/test";
+import { expect } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { goTo, openDetails } from "./page.ts";
+import { test } from "./test.ts";
 import { tryTopic } from "./topic.ts";
 import { advanceUntil, pressToPlay } from "./virtual-time.ts";
 

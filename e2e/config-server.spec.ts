@@ -1,7 +1,8 @@
 // The Health page while a config server hangs.
 
-import { expect, type Page, test } from "playwright/test";
+import { expect, type Page } from "playwright/test";
 import { goTo, openDetails } from "./page.ts";
+import { test } from "./test.ts";
 import { advanceUntil, openPaused } from "./virtual-time.ts";
 
 test.use({ viewport: { width: 1440, height: 900 } });

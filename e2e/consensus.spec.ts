@@ -1,8 +1,9 @@
 // The Consensus page by keyboard: opening it, arrow navigation, isolating the leader, and jumping back to the election.
 
-import { expect, type Page, test } from "playwright/test";
+import { expect, type Page } from "playwright/test";
 import { axeFindingsInBothThemes } from "./axe.ts";
 import { readRun, waitForRun } from "./page.ts";
+import { test } from "./test.ts";
 import { openPaused, seek } from "./virtual-time.ts";
 
 async function openAt(page: Page, scenario: string, pageId: string, seconds: number): Promise<void> {

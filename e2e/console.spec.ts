@@ -1,12 +1,13 @@
 /** The Elixir console: the roadmap's snippets, rewinding, links and their approval, Node's hash, the sandbox, and no network. */
 
 import { readFileSync, writeFileSync } from "node:fs";
-import { expect, type Page, test } from "playwright/test";
+import { expect, type Page } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { openTool } from "./frame.ts";
 import { headless } from "./headless.ts";
 import { inPage, openPage, waitForRun, withoutTypeChecker } from "./page.ts";
 import { StaticHost } from "./static-host.ts";
+import { test } from "./test.ts";
 import { seek } from "./virtual-time.ts";
 
 const panel = (page: Page) => page.getByRole("complementary", { name: "Console" });

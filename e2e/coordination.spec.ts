@@ -1,8 +1,9 @@
 // The Decisions page: a weighted vote is drawn, the protocol is switched with the keyboard, and all protocols are compared.
 
-import { expect, test } from "playwright/test";
+import { expect } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { openDetails } from "./page.ts";
+import { test } from "./test.ts";
 import { tryTopic } from "./topic.ts";
 import { advanceUntil, openPaused, pressToPlay } from "./virtual-time.ts";
 

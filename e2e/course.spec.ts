@@ -1,10 +1,11 @@
 // The course as a reader and a teacher use it: a chapter from end to end, on a phone, on paper, offline and with a class.
 
-import { expect, type Locator, type Page, test } from "playwright/test";
+import { expect, type Locator, type Page } from "playwright/test";
 import { axeFindings, axeFindingsInBothThemes } from "./axe.ts";
 import { joinClass, startRelay } from "./live-class.ts";
 import { openPage, readRun, waitForRun } from "./page.ts";
 import { StaticHost } from "./static-host.ts";
+import { test } from "./test.ts";
 
 const CHAPTER = "#/course/finding-bugs";
 

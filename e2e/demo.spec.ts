@@ -1,8 +1,9 @@
 // The 3-minute demo, from its one button to the ways to go on: once by doing what it asks, and once with keys only.
 
-import { expect, type Page, test } from "playwright/test";
+import { expect, type Page } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { openPage, readRun } from "./page.ts";
+import { test } from "./test.ts";
 import { openPaused, seek } from "./virtual-time.ts";
 
 test.use({ viewport: { width: 1280, height: 720 } });

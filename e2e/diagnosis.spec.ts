@@ -3,10 +3,11 @@
 import { spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { expect, type Page, test } from "playwright/test";
+import { expect, type Page } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { dropPath } from "./drop.ts";
 import { waitForRun } from "./page.ts";
+import { test } from "./test.ts";
 import { openPaused, seek } from "./virtual-time.ts";
 
 const START = "#/run/supervision-basics?t=0.1&lang=en";

@@ -53,6 +53,7 @@ test("pasted Elixir has Node's hash, also from a link, and only it fetches Elixi
   expect((await seek(page, 1)).hash).toBe(hash);
 
   const other = await context.newPage();
+  await withoutTypeChecker(other);
   await other.goto(`./${await inPage<string>(page, "session.linkHash()")}`);
   await expect(editor(other).getByRole("textbox")).toContainText("defmodule Values.Application");
   await expect(other.locator("iframe[title=Sandbox]")).toHaveCount(0);

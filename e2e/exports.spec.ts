@@ -4,11 +4,12 @@ import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import Papa from "papaparse";
-import { type Download, expect, type Page, test } from "playwright/test";
+import { type Download, expect, type Page } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { chooseFromMenu } from "./frame.ts";
 import { headless } from "./headless.ts";
 import { openPage } from "./page.ts";
+import { test } from "./test.ts";
 import { openPaused, seek } from "./virtual-time.ts";
 
 const root = fileURLToPath(new URL("..", import.meta.url));

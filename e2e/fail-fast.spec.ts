@@ -1,7 +1,8 @@
 // Fail fast: while the reviews service does not respond, only the shop with a circuit breaker keeps selling.
 
-import { expect, test } from "playwright/test";
+import { expect } from "playwright/test";
 import { openPage, waitForRun } from "./page.ts";
+import { test } from "./test.ts";
 
 test("a healthy service dies of a sick one, unless a breaker opens", async ({ page }) => {
   await openPage(page, "#/run/fail-fast?seed=42&lens=telemetry&t=20");

@@ -1,11 +1,12 @@
 // Platform features on the page: the control, links, Compare, Measure and a user's own code.
 
 import { readFileSync } from "node:fs";
-import { expect, type Page, test } from "playwright/test";
+import { expect, type Page } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { openPopover, openTool } from "./frame.ts";
 import { headless } from "./headless.ts";
 import { waitForRun, withoutTypeChecker } from "./page.ts";
+import { test } from "./test.ts";
 import { openPaused, seek } from "./virtual-time.ts";
 
 const SMALL = "nodes:3;agentsPerNode:1";

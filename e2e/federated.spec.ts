@@ -1,7 +1,8 @@
 // The Federation page: an attack collapses the mean, and a robust rule withstands it.
 
-import { expect, test } from "playwright/test";
+import { expect } from "playwright/test";
 import { axeFindings } from "./axe.ts";
+import { test } from "./test.ts";
 import { tryTopic } from "./topic.ts";
 import { advanceUntil, openPaused, pressToPlay } from "./virtual-time.ts";
 

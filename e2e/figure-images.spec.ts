@@ -2,7 +2,7 @@
 
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
-import { expect, type Locator, type Page, test } from "playwright/test";
+import { expect, type Locator, type Page } from "playwright/test";
 import { SCENARIO_OUTLINES } from "../src/catalog/outlines.ts";
 import { SANS } from "../src/web/figure-export/plain-svg.ts";
 import { firstPageOf } from "../src/web/pages/index.ts";
@@ -12,6 +12,7 @@ import { axeFindings } from "./axe.ts";
 import { chooseFromMenu } from "./frame.ts";
 import { inPage } from "./page.ts";
 import { type Area, inkOf, mismatch, type Pixels, readPng, worstBlock } from "./pixels.ts";
+import { test } from "./test.ts";
 import { advance, openPaused } from "./virtual-time.ts";
 
 /** The file's, around the picture. */

@@ -3,12 +3,13 @@
 import { readFileSync } from "node:fs";
 import { strFromU8, unzipSync } from "fflate";
 import { ALL_FORMATS, BufferSource, Input } from "mediabunny";
-import { type Download, expect, type Page, test } from "playwright/test";
+import { type Download, expect, type Page } from "playwright/test";
 import { choose } from "../tools/topics.mjs";
 import { axeFindings } from "./axe.ts";
 import { chooseFromMenu } from "./frame.ts";
 import { inPage, readRun } from "./page.ts";
 import { mismatch, type Pixels, readPng } from "./pixels.ts";
+import { test } from "./test.ts";
 import { advance, openPaused } from "./virtual-time.ts";
 
 /** A short story, so that few frames are drawn. */

@@ -1,31 +1,35 @@
 // The frame around the pages: parameters in the link, the navigation, menus by keyboard, and what a link locks.
 
-import { expect, test } from "playwright/test";
+import { expect } from "playwright/test";
 import { DEFAULT_SCENARIO } from "../src/catalog/provided.ts";
 import { firstPageOf } from "../src/web/pages/index.ts";
 import { openPopover } from "./frame.ts";
 import { readRun } from "./page.ts";
+import { freshTest, test } from "./test.ts";
 import { openPaused } from "./virtual-time.ts";
 
-test("a visit without a link opens the default scenario, and loads React Aria only once it is live", async ({
-  page,
-}) => {
-  const aria = page.waitForEvent("requestfinished", (request) => request.url().includes("vendor-aria"));
-  await openPaused(page, "");
-  await expect(page).toHaveURL(
-    new RegExp(`#/run/${DEFAULT_SCENARIO.id}\\?.*lens=${firstPageOf(DEFAULT_SCENARIO.id)}`),
-  );
-  await expect(page.getByRole("complementary")).toHaveCount(0);
-  await aria;
-  const afterLiveMs = await page.evaluate(() => {
-    const fetched = performance.getEntriesByType("resource").find(({ name }) => name.includes("vendor-aria"));
-    return (
-      (fetched?.startTime ?? Number.NaN) -
-      (performance.getEntriesByName("first-live-event")[0]?.startTime ?? Number.NaN)
+freshTest(
+  "a visit without a link opens the default scenario, and loads React Aria only once it is live",
+  async ({ page }) => {
+    const aria = page.waitForEvent("requestfinished", (request) => request.url().includes("vendor-aria"));
+    await openPaused(page, "");
+    await expect(page).toHaveURL(
+      new RegExp(`#/run/${DEFAULT_SCENARIO.id}\\?.*lens=${firstPageOf(DEFAULT_SCENARIO.id)}`),
     );
-  });
-  expect(afterLiveMs).toBeGreaterThanOrEqual(0);
-});
+    await expect(page.getByRole("complementary")).toHaveCount(0);
+    await aria;
+    const afterLiveMs = await page.evaluate(() => {
+      const fetched = performance
+        .getEntriesByType("resource")
+        .find(({ name }) => name.includes("vendor-aria"));
+      return (
+        (fetched?.startTime ?? Number.NaN) -
+        (performance.getEntriesByName("first-live-event")[0]?.startTime ?? Number.NaN)
+      );
+    });
+    expect(afterLiveMs).toBeGreaterThanOrEqual(0);
+  },
+);
 
 test("parameters are checked, kept in the link, undone by Back, and reset", async ({ page }) => {
   await openPaused(page, "#/run/who-gets-the-gpu?seed=3");
@@ -91,7 +95,7 @@ test("a locked scenario locks its parameters too", async ({ page }) => {
   await expect(page.getByText("has locked the scenario")).toBeVisible();
 });
 
-test("the run goes on when the menus cannot be fetched", async ({ page }) => {
+freshTest("the run goes on when the menus cannot be fetched", async ({ page }) => {
   await page.route("**/vendor-aria-*.js", (route) => route.abort());
   await page.goto("./#/run/supervision-basics");
   await page.getByRole("button", { name: "Share" }).click();

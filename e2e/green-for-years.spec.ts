@@ -1,8 +1,9 @@
 // The capstone lesson: a passing test, a seed search that finds a failure, shrinking to one input, its causes, and the link.
 
-import { expect, test } from "playwright/test";
+import { expect } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { openPage, waitForRun } from "./page.ts";
+import { test } from "./test.ts";
 
 test("a mistake is hunted down from the lesson, made small and explained", async ({ page }) => {
   await openPage(page, "#/?lesson=green-for-years");

@@ -1,8 +1,9 @@
 // What the user must not lose: the moment on a reload, the way back, a draft, and a journal's link.
 
-import { expect, type Page, test } from "playwright/test";
+import { expect, type Page } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { openPage, readRun, waitForRun } from "./page.ts";
+import { test } from "./test.ts";
 import { openPaused } from "./virtual-time.ts";
 
 const entries = (page: Page) => page.evaluate(() => history.length);

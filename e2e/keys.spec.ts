@@ -1,7 +1,8 @@
 // Keyboard-only use of every page: Tab enters it, arrows move, Enter opens, and a list or table offers the same content.
 
-import { expect, type Locator, type Page, test } from "playwright/test";
+import { expect, type Locator, type Page } from "playwright/test";
 import { openPage, waitForRun } from "./page.ts";
+import { test } from "./test.ts";
 
 /** Exceeds the number of tab stops on a page, so an element not focused after this many presses is unreachable. */
 const TABS_MAX = 150;

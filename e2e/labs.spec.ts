@@ -1,12 +1,13 @@
 /** The labs as a student and a teacher use them: Check, the shrunk run, what is saved, and a teacher's own lab. */
 
 import { readFileSync } from "node:fs";
-import { expect, type Page, test } from "playwright/test";
+import { expect, type Page } from "playwright/test";
 import { journalOfFailure } from "../src/teaching/labs/host/lab-files.ts";
 import { axeFindings } from "./axe.ts";
 import { chooseFromCourse, chooseFromMenu } from "./frame.ts";
 import { openPage, readRun, waitForRun, withoutTypeChecker } from "./page.ts";
 import { StaticHost } from "./static-host.ts";
+import { freshTest, test } from "./test.ts";
 import { seek } from "./virtual-time.ts";
 
 const LAB = "#/labs/supervised-counter";
@@ -129,51 +130,52 @@ function solutionIn(journal: string) {
   return { fileName: "supervised-counter.ts", text: attachments[parameters.code] };
 }
 
-test("mistakes are marked at their line, and code that blocks can be cancelled or is stopped", async ({
-  page,
-}) => {
-  await page.clock.install();
-  await openLabs(page, LAB, "TypeScript");
-  const marked = page.locator(".editor-error-line");
-  const withLine = (line: string): string =>
-    source("starter.ts").replace("const next", `${line}\nconst next`);
-  await check(page, withLine("const x = (;"));
-  await expect(marked).toContainText("const x = (;");
-  await check(page, withLine("(count as any).no.such;"));
-  await expect(marked).toContainText("no.such");
-  await button(page, "Open the failing run").click();
-  await expect(page.getByRole("main")).toContainText(/supervised-counter.ts:\d+: TypeError/);
-  await button(page, "Back to the code").click();
-  await check(page, source("starter.ts").replace("return reply(", "reply("));
-  await expect(marked).toContainText("reply(next, next);");
-  await check(page, withLine("while (count >= 0) {}"));
-  await expect(page.locator(".lab-cause")).toContainText("endless loop");
+freshTest(
+  "mistakes are marked at their line, and code that blocks can be cancelled or is stopped",
+  async ({ page }) => {
+    await page.clock.install();
+    await openLabs(page, LAB, "TypeScript");
+    const marked = page.locator(".editor-error-line");
+    const withLine = (line: string): string =>
+      source("starter.ts").replace("const next", `${line}\nconst next`);
+    await check(page, withLine("const x = (;"));
+    await expect(marked).toContainText("const x = (;");
+    await check(page, withLine("(count as any).no.such;"));
+    await expect(marked).toContainText("no.such");
+    await button(page, "Open the failing run").click();
+    await expect(page.getByRole("main")).toContainText(/supervised-counter.ts:\d+: TypeError/);
+    await button(page, "Back to the code").click();
+    await check(page, source("starter.ts").replace("return reply(", "reply("));
+    await expect(marked).toContainText("reply(next, next);");
+    await check(page, withLine("while (count >= 0) {}"));
+    await expect(page.locator(".lab-cause")).toContainText("endless loop");
 
-  // The browser would allow these, but `mabeam lab check` must give the same score.
-  await check(page, withLine("structuredClone([1]).values().reduce((a) => a);"));
-  await expect(page.locator(".lab-cause")).toContainText(/reduce is not a function.*newer than ES2023/);
-  await check(page, withLine('btoa("a");'));
-  await expect(page.locator(".lab-cause")).toContainText("btoa is not defined");
-  await check(page, withLine("Array.prototype.last = 1;"));
-  await expect(page.locator(".lab-cause")).toContainText("built-in objects cannot be changed");
+    // The browser would allow these, but `mabeam lab check` must give the same score.
+    await check(page, withLine("structuredClone([1]).values().reduce((a) => a);"));
+    await expect(page.locator(".lab-cause")).toContainText(/reduce is not a function.*newer than ES2023/);
+    await check(page, withLine('btoa("a");'));
+    await expect(page.locator(".lab-cause")).toContainText("btoa is not defined");
+    await check(page, withLine("Array.prototype.last = 1;"));
+    await expect(page.locator(".lab-cause")).toContainText("built-in objects cannot be changed");
 
-  // The loader cannot count the steps of a regular expression.
-  await code(page).press("ControlOrMeta+a");
-  await page.keyboard.insertText(withLine('/(a+)+$/.test("a".repeat(60) + "b");'));
-  await code(page).press("ControlOrMeta+Enter");
-  await expect(status(page)).toHaveText("Checking: No faults…");
-  await button(page, "Cancel").click();
-  await expect(status(page)).toHaveText("Check cancelled.");
-  await button(page, "Check").click();
-  await expect(async () => {
-    await page.clock.runFor(4_000);
-    await expect(page.getByRole("alert")).toContainText("stopped after 15 s", { timeout: 200 });
-  }).toPass();
+    // The loader cannot count the steps of a regular expression.
+    await code(page).press("ControlOrMeta+a");
+    await page.keyboard.insertText(withLine('/(a+)+$/.test("a".repeat(60) + "b");'));
+    await code(page).press("ControlOrMeta+Enter");
+    await expect(status(page)).toHaveText("Checking: No faults…");
+    await button(page, "Cancel").click();
+    await expect(status(page)).toHaveText("Check cancelled.");
+    await button(page, "Check").click();
+    await expect(async () => {
+      await page.clock.runFor(4_000);
+      await expect(page.getByRole("alert")).toContainText("stopped after 15 s", { timeout: 200 });
+    }).toPass();
 
-  await button(page, "Elixir").click();
-  await check(page, source("starter.ex").replace("{:ok, 0}", "{:ok, zero}"));
-  await expect(marked).toContainText("{:ok, zero}");
-});
+    await button(page, "Elixir").click();
+    await check(page, source("starter.ex").replace("{:ok, 0}", "{:ok, zero}"));
+    await expect(marked).toContainText("{:ok, zero}");
+  },
+);
 
 test("drafts and hints survive a reload, Reset can be undone, and the history has the labs", async ({
   page,

@@ -1,8 +1,9 @@
 // One hall, five protocols: after a partition, the page shows which turned customers away and which sold seats twice.
 
-import { expect, test } from "playwright/test";
+import { expect } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { openDetails, openPage, waitForRun } from "./page.ts";
+import { test } from "./test.ts";
 
 test("those who ask turn people away, those who do not sell seats twice", async ({ page }) => {
   await openPage(page, "#/run/last-seats?seed=42&set=seats:60&t=20");

@@ -1,8 +1,9 @@
 // The front page for a first-time visitor: a live run, one suggested action, and one sentence with its outcome.
 
-import { expect, test } from "playwright/test";
+import { expect } from "playwright/test";
 import { headless } from "./headless.ts";
 import { inPage, openPage, waitForRun } from "./page.ts";
+import { test } from "./test.ts";
 import { openPaused, seek } from "./virtual-time.ts";
 
 test("opens running, invites to kill the leader, and says what that did with the measured time", async ({

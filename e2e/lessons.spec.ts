@@ -1,8 +1,9 @@
 // Lessons: keyboard use, glossary terms, both themes and phones. stranger.spec.ts takes one lesson from start to end.
 
-import { expect, type Page, test } from "playwright/test";
+import { expect, type Page } from "playwright/test";
 import { axeFindings, axeFindingsInBothThemes } from "./axe.ts";
 import { openPage, waitForRun } from "./page.ts";
+import { test } from "./test.ts";
 import { advance, advanceUntil, openPaused, pressToPlay } from "./virtual-time.ts";
 
 const panel = (page: Page) => page.getByRole("complementary", { name: "Lessons" });

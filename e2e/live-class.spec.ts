@@ -11,7 +11,7 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { expect, type Locator, type Page, test } from "playwright/test";
+import { expect, type Locator, type Page } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import {
   joinClass,
@@ -23,6 +23,7 @@ import {
 } from "./live-class.ts";
 import { openPage, readRun, waitForRun } from "./page.ts";
 import { DIST, StaticHost } from "./static-host.ts";
+import { test } from "./test.ts";
 
 const PLAYING = "#/run/two-halves?seed=42";
 const RUN = `${PLAYING}&t=0.5`;

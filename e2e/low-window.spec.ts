@@ -1,6 +1,7 @@
 /** The main content stays visible on a projector or small laptop, and with a panel open beside the page. */
-import { expect, test } from "playwright/test";
+import { expect } from "playwright/test";
 import { openPage, waitForRun } from "./page.ts";
+import { test } from "./test.ts";
 
 test.use({ viewport: { width: 1280, height: 720 } });
 

@@ -1,9 +1,10 @@
 // The million-process scenario, scaled down: the picture and the table match the run at every size and zoom level.
 
-import { expect, type Page, test } from "playwright/test";
+import { expect, type Page } from "playwright/test";
 import { axeFindingsInBothThemes } from "./axe.ts";
 import { headless } from "./headless.ts";
 import { openPage, waitForRun } from "./page.ts";
+import { test } from "./test.ts";
 import { advance, openPaused, seek } from "./virtual-time.ts";
 
 interface DensityFacts {

@@ -1,8 +1,9 @@
 // The ML sessions page by keyboard: a session is started, and shows its steps, its answer and the check.
 
-import { expect, type Page, test } from "playwright/test";
+import { expect, type Page } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { openDetails } from "./page.ts";
+import { test } from "./test.ts";
 import { tryTopic } from "./topic.ts";
 import { advanceUntil, openPaused } from "./virtual-time.ts";
 

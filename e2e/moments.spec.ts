@@ -1,8 +1,9 @@
 // Named moments: one is chosen from the menu by keyboard, opens paused at its time, and has an ordinary link.
 
-import { expect, test } from "playwright/test";
+import { expect } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { openPage, waitForRun } from "./page.ts";
+import { test } from "./test.ts";
 
 test("two leaders: found in the menu, opened at its instant, and still there after reloading", async ({
   page,

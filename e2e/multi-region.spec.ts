@@ -1,8 +1,9 @@
 // The Regions page: the map takes a region down, tables are checked and travel in the link, and placements are measured in workers.
 
-import { expect, test } from "playwright/test";
+import { expect } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { openDetails } from "./page.ts";
+import { test } from "./test.ts";
 import { tryTopic } from "./topic.ts";
 import { advanceUntil, openPaused } from "./virtual-time.ts";
 

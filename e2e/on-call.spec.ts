@@ -1,8 +1,9 @@
 // Plays an incident to its end by keyboard. Nothing reveals the answer early, and a link always opens the same incident.
 
-import { expect, type Page, test } from "playwright/test";
+import { expect, type Page } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { openPage, waitForRun } from "./page.ts";
+import { test } from "./test.ts";
 
 const board = (page: Page) => page.getByRole("region", { name: /^Incident \d+$/ });
 

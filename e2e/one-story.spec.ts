@@ -1,10 +1,11 @@
 // The page and the headless runtime produce the same narration for the same seed.
 
 import { writeFileSync } from "node:fs";
-import { expect, test } from "playwright/test";
+import { expect } from "playwright/test";
 import { chooseFromMenu } from "./frame.ts";
 import { headless } from "./headless.ts";
 import { openPage, waitForRun } from "./page.ts";
+import { test } from "./test.ts";
 import { openPaused, seek } from "./virtual-time.ts";
 
 test("the landing page runs edition 2, with the hash of `mabeam run platform --preset`", async ({ page }) => {

@@ -1,9 +1,10 @@
 // The exchange: the order book is shown, and is fully restored after its engine is killed.
 
-import { expect, test } from "playwright/test";
+import { expect } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { runUntil } from "./frame.ts";
 import { openDetails, openPage, waitForRun } from "./page.ts";
+import { test } from "./test.ts";
 
 test("the exchange is killed, and no order is lost", async ({ page }) => {
   await openPage(page, "#/run/open-all-hours?seed=42&speed=max&t=5");

@@ -1,7 +1,8 @@
 // The landing page's picture under its actions, with keys and with a pointer.
 
-import { expect, type Page, test } from "playwright/test";
+import { expect, type Page } from "playwright/test";
 import { axeFindings } from "./axe.ts";
+import { test } from "./test.ts";
 import { advance, advanceUntil, openPaused, seek } from "./virtual-time.ts";
 
 test.use({ viewport: { width: 1440, height: 900 } });

@@ -1,9 +1,10 @@
 // A user's CSV file: dropped, corrected, trained on, compared, and asked for by a link.
 
 import { readFileSync } from "node:fs";
-import { expect, test } from "playwright/test";
+import { expect } from "playwright/test";
 import { anotherPerson, closeOthers } from "./another-person.ts";
 import { axeFindings } from "./axe.ts";
+import { test } from "./test.ts";
 import { openPaused, pressToPlay, seek } from "./virtual-time.ts";
 
 test.use({ viewport: { width: 1440, height: 900 } });

@@ -1,8 +1,9 @@
 /** A user's services and agent behaviour show on the dashboard without any UI code. */
 
-import { expect, type Page, test } from "playwright/test";
+import { expect, type Page } from "playwright/test";
 import { openTool } from "./frame.ts";
 import { goTo, inPage, openDetails, waitForRun, withoutTypeChecker } from "./page.ts";
+import { test } from "./test.ts";
 import { advanceUntil, openPaused, seek } from "./virtual-time.ts";
 
 async function runTemplate(page: Page, fileName: string, { checksTypes = false } = {}): Promise<void> {
@@ -52,6 +53,7 @@ test("a service shows with its action, metrics and events, and links and journal
   const journal = await inPage<string>(page, 'session.exportRun("journal").then(({ text }) => text)');
   for (const via of ["link", "journal"]) {
     const other = await context.newPage();
+    await withoutTypeChecker(other);
     await other.goto(`./${via === "link" ? link : "#/run/supervision-basics?t=0.1"}`);
     if (via === "journal") {
       await waitForRun(other, (run) => run.events > 0);

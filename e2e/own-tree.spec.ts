@@ -1,11 +1,12 @@
 // A user's supervision tree: pasted, edited, crashed, and passed on as a link and a journal.
 
-import { expect, test } from "playwright/test";
+import { expect } from "playwright/test";
 import { anotherPerson, closeOthers } from "./another-person.ts";
 import { axeFindings } from "./axe.ts";
 import { chooseFromMenu } from "./frame.ts";
 import { headless } from "./headless.ts";
 import { openDetails } from "./page.ts";
+import { test } from "./test.ts";
 import { tryTopic } from "./topic.ts";
 import { advance, advanceUntil, openPaused, pressToPlay } from "./virtual-time.ts";
 

@@ -108,10 +108,10 @@ function delayRequests(lagMs: number): void {
 
 /**
  * For a spec that opens the editor only to run code: the type checker, whose start takes seconds of processor time, stays
- * "loading". Call it before the page opens. It holds for every page of the context.
+ * "loading". Call it before the page opens.
  */
 export async function withoutTypeChecker(page: Page): Promise<void> {
-  await page.context().addInitScript(() => {
+  await page.addInitScript(() => {
     if (window !== window.top) return;
     window.Worker = new Proxy(Worker, {
       construct: (target, args) =>

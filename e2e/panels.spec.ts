@@ -1,8 +1,9 @@
 // Panels, Compare and the narrow-window menu together: the one opened last is never covered.
 
-import { expect, type Locator, type Page, test } from "playwright/test";
+import { expect, type Locator, type Page } from "playwright/test";
 import { openPage, waitForRun } from "./page.ts";
 import { openAtRest } from "./places.ts";
+import { test } from "./test.ts";
 
 /** Whether a click at the element's centre would reach it. */
 const isInFront = (place: Locator): Promise<boolean> =>

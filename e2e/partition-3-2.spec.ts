@@ -1,7 +1,8 @@
 // A 3–2 partition: the minority can commit nothing, and after healing all logs are equal again.
 
-import { expect, test } from "playwright/test";
+import { expect } from "playwright/test";
 import { openPage, waitForRun } from "./page.ts";
+import { test } from "./test.ts";
 import { seek } from "./virtual-time.ts";
 
 test("during the cut the proposal made on the smaller side waits, and after the heal all nodes agree", async ({

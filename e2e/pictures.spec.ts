@@ -1,6 +1,6 @@
 // The first screen of pictures that no other spec begins with. suggested-actions.long.test.tsx presses every scenario's button.
 
-import { test } from "playwright/test";
+import { test } from "./test.ts";
 import { tryTopic } from "./topic.ts";
 
 const PLATFORM = ["platform", "hierarchical-consensus", "primitives", "boosting"];

@@ -31,8 +31,8 @@ function blocksOf({ data, width }: Pixels, area: Area, scale: number): number[] 
       for (const channel of [0, 1, 2]) {
         const corner = Math.round(y * scale) * width + Math.round(x * scale);
         let sum = 0;
-        for (let i = 0; i < size * size; i++)
-          sum += data[4 * (corner + Math.floor(i / size) * width + (i % size)) + channel] ?? Number.NaN;
+        for (let row = corner; row < corner + size * width; row += width)
+          for (let at = row; at < row + size; at++) sum += data[4 * at + channel] ?? Number.NaN;
         means.push(sum / size / size);
       }
   return means;

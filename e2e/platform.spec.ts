@@ -1,7 +1,8 @@
 // The platform as a user meets it: the overview, and the flows of variables, events, service discovery and agents.
 
-import { expect, type Page, test } from "playwright/test";
+import { expect, type Page } from "playwright/test";
 import { openPage, readRun, waitForRun } from "./page.ts";
+import { test } from "./test.ts";
 import { advance, advanceUntil, openPaused } from "./virtual-time.ts";
 
 test.use({ viewport: { width: 1440, height: 900 } });

@@ -2,8 +2,9 @@
 
 import { cpSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { expect, test } from "playwright/test";
+import { expect } from "playwright/test";
 import { dropPath } from "./drop.ts";
+import { test } from "./test.ts";
 import { openPaused } from "./virtual-time.ts";
 
 const FINDINGS = "3 kinds of process have no supervisor";

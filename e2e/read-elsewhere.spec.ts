@@ -1,7 +1,8 @@
 // ETS reads: bypassing the server relieves it, but a client may not read its own write.
 
-import { expect, test } from "playwright/test";
+import { expect } from "playwright/test";
 import { openPage, waitForRun } from "./page.ts";
+import { test } from "./test.ts";
 import { openPaused } from "./virtual-time.ts";
 
 test("three builds side by side: work, age, and one's own change", async ({ page }) => {

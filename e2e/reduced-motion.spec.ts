@@ -1,7 +1,8 @@
 // With reduced motion the run is shown in steps: messages in flight stand still on their link, and nothing on the page moves.
 
-import { expect, type Page, test } from "playwright/test";
+import { expect, type Page } from "playwright/test";
 import { openPage, waitForRun } from "./page.ts";
+import { test } from "./test.ts";
 
 /** Finds two times at which exactly the same messages are in flight, further along at the second. */
 async function momentsOfOneFlight(page: Page): Promise<readonly [number, number]> {

@@ -1,7 +1,8 @@
 // The registry debt: a switch under load by keyboard, a failover, and a fault of the legacy registry.
 
-import { expect, type Page, test } from "playwright/test";
+import { expect, type Page } from "playwright/test";
 import { openDetails } from "./page.ts";
+import { test } from "./test.ts";
 import { advanceUntil, openPaused } from "./virtual-time.ts";
 
 test.use({ viewport: { width: 1440, height: 900 } });

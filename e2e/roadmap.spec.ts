@@ -1,7 +1,8 @@
 // The Roadmap page as a user meets it: the crash before and after, the criteria, stages of the open run, and the tour.
 
-import { expect, type Page, test } from "playwright/test";
+import { expect, type Page } from "playwright/test";
 import { goTo, openDetails } from "./page.ts";
+import { test } from "./test.ts";
 import { advance, advanceUntil, openPaused } from "./virtual-time.ts";
 
 test.use({ viewport: { width: 1440, height: 900 } });

@@ -2,10 +2,11 @@
 
 import { randomBytes } from "node:crypto";
 import { readFileSync } from "node:fs";
-import { expect, type Locator, type Page, test } from "playwright/test";
+import { expect, type Locator, type Page } from "playwright/test";
 import { attachmentOf } from "../src/host/attachments/reference.ts";
 import { axeFindings } from "./axe.ts";
 import { inPage, openPage, readRun, waitForRun } from "./page.ts";
+import { freshTest, test } from "./test.ts";
 import { openPaused, pressToPlay, seek } from "./virtual-time.ts";
 
 test.use({ viewport: { width: 1280, height: 720 } });
@@ -180,7 +181,7 @@ test("a table, its model, the report and new rows come back, also in a new tab, 
   await expect(next.getByRole("button", { name: "Choose birds.csv…" })).toBeVisible();
 });
 
-test("with full storage the page warns until the table fits", async ({ page, context, baseURL }) => {
+freshTest("with full storage the page warns until the table fits", async ({ page, context, baseURL }) => {
   const devtools = await context.newCDPSession(page);
   const origin = new URL(baseURL ?? "").origin;
   await devtools.send("Storage.overrideQuotaForOrigin", { origin, quotaSize: 300_000 });

@@ -1,8 +1,9 @@
 // Playing against the agents on the landing run, through the handle, and the run without tuning beside it.
 
-import { expect, type Page, test } from "playwright/test";
+import { expect, type Page } from "playwright/test";
 import { axeFindingsInBothThemes } from "./axe.ts";
 import { goTo } from "./page.ts";
+import { test } from "./test.ts";
 import { advance, advanceUntil, openPaused, seek } from "./virtual-time.ts";
 
 test.use({ viewport: { width: 1280, height: 720 } });

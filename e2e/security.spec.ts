@@ -1,9 +1,10 @@
 // The Security page: forged votes with and without signatures, and an audit log that is downloaded, edited and verified.
 
 import { readFileSync } from "node:fs";
-import { expect, test } from "playwright/test";
+import { expect } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { openDetails } from "./page.ts";
+import { test } from "./test.ts";
 import { tryTopic } from "./topic.ts";
 import { advanceUntil, openPaused, pressToPlay } from "./virtual-time.ts";
 

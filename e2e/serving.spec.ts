@@ -2,9 +2,10 @@
 
 import { readFileSync } from "node:fs";
 import { unzipSync } from "fflate";
-import { expect, test } from "playwright/test";
+import { expect } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { openDetails, waitForRun } from "./page.ts";
+import { test } from "./test.ts";
 import { tryTopic } from "./topic.ts";
 import { advance, advanceUntil, openPaused, pressToPlay, seek } from "./virtual-time.ts";
 

@@ -1,9 +1,10 @@
 // The Space-time page by keyboard: selecting an event and comparing it with another in text, without changing the run.
 
-import { expect, type Page, test } from "playwright/test";
+import { expect, type Page } from "playwright/test";
 import { axeFindingsInBothThemes } from "./axe.ts";
 import { headless } from "./headless.ts";
 import { openPage, waitForRun } from "./page.ts";
+import { test } from "./test.ts";
 
 async function openAt(page: Page, scenario: string, pageId: string): Promise<void> {
   await openPage(page, `#/run/${scenario}?lens=${pageId}&t=8`);

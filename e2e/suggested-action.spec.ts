@@ -1,6 +1,7 @@
 // The suggested action's button in a real browser. src/web/menus/suggested-actions.long.test.tsx presses that of every scenario.
 
-import { expect, test } from "playwright/test";
+import { expect } from "playwright/test";
+import { test } from "./test.ts";
 import { advance, openPaused } from "./virtual-time.ts";
 
 for (const [scenario, minority] of [

@@ -1,7 +1,8 @@
 // Three strategies side by side: crash one worker, and see which siblings go down with it.
 
-import { expect, test } from "playwright/test";
+import { expect } from "playwright/test";
 import { openPage } from "./page.ts";
+import { test } from "./test.ts";
 import { openPaused, seek } from "./virtual-time.ts";
 
 test("crashing a worker shows who restarted it, when, and how much of the budget is used", async ({

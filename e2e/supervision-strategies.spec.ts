@@ -1,9 +1,10 @@
 // The Supervision page shows which siblings restart with a child, at what cost, and what happens after too many restarts.
 
-import { expect, type Page, test } from "playwright/test";
+import { expect, type Page } from "playwright/test";
 import { axeFindingsInBothThemes } from "./axe.ts";
 import { headless } from "./headless.ts";
 import { openPage, waitForRun } from "./page.ts";
+import { test } from "./test.ts";
 import { advance, openPaused } from "./virtual-time.ts";
 
 const NAVIGATION = "#/run/supervision-strategies?lens=supervision";

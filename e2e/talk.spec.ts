@@ -1,10 +1,11 @@
 // A talk made of moments, from the gallery to presentation mode, and a run printed on one sheet.
 
-import { expect, test } from "playwright/test";
+import { expect } from "playwright/test";
 import { anotherPerson, closeOthers } from "./another-person.ts";
 import { axeFindings } from "./axe.ts";
 import { chooseFromMenu } from "./frame.ts";
 import { openPage, waitForRun } from "./page.ts";
+import { test } from "./test.ts";
 
 test.afterEach(closeOthers);
 

@@ -1,11 +1,12 @@
 // A custom lesson from end to end: a teacher adds questions to a run and shares a link, two students answer in their own
 // browsers, and their result codes are tallied.
 
-import { type Browser, expect, type Page, test } from "playwright/test";
+import { type Browser, expect, type Page } from "playwright/test";
 import decodeQr from "qr/decode.js";
 import { anotherPerson, closeOthers } from "./another-person.ts";
 import { axeFindings } from "./axe.ts";
 import { inPage, openPage, waitForRun } from "./page.ts";
+import { test } from "./test.ts";
 
 test.afterEach(closeOthers);
 

@@ -1,7 +1,8 @@
 // Time travel: seeking back and forth gives the same hash, a past moment can be forked, and links record all of it.
 
-import { expect, type Page, test } from "playwright/test";
+import { expect, type Page } from "playwright/test";
 import { openPage, type RunFacts, waitForRun } from "./page.ts";
+import { freshTest, test } from "./test.ts";
 
 interface TimelineFacts {
   readonly nowUs: number;
@@ -69,30 +70,33 @@ test("acting on a past moment keeps the old future under its name; undo leads ba
   expect(again.hash).toBe(main.hash);
 });
 
-test("a drag shows recorded frames, and a key pressed during it acts at the pointer", async ({ page }) => {
-  await openPage(page, "#/run/supervision-basics?seed=42&until=2");
-  await settled(page, ({ nowUs }) => nowUs === 2_000_000);
-  await page.evaluate(() => window.mabeam?.uiStore.setState({ selection: "n1" }));
-  const slider = page.getByRole("slider", { name: "Timeline position" });
-  const [box, end] = [await slider.boundingBox(), await page.locator(".strip-now").boundingBox()];
-  if (box === null || end === null) throw new Error("the timeline is not there");
-  await page.mouse.move(end.x - 2, box.y + 20);
-  await page.mouse.down();
-  // The page's timers stand still, so the pointer never counts as resting.
-  await page.clock.install({ time: 0 });
-  await page.clock.pauseAt(1_000);
-  await page.mouse.move((box.x + end.x) / 2, box.y + 20);
-  const { shownUs = 0, pointerUs = 0 } = await page.evaluate(() => {
-    const { assigns, scrub } = window.mabeam?.runStore.getState() ?? {};
-    return { shownUs: assigns?.run?.nowUs, pointerUs: scrub?.us };
-  });
-  expect(Math.abs(shownUs - pointerUs)).toBeLessThan(300_000);
-  await expect(page.getByRole("status", { name: "Virtual time" })).toContainText("preview");
-  await page.keyboard.press("x");
-  await page.clock.resume();
-  await expect.poll(async () => (await timelineOf(page)).branchOrder).toEqual(["main", "b2"]);
-  await settled(page, ({ nowUs }) => nowUs === pointerUs + 1);
-});
+freshTest(
+  "a drag shows recorded frames, and a key pressed during it acts at the pointer",
+  async ({ page }) => {
+    await openPage(page, "#/run/supervision-basics?seed=42&until=2");
+    await settled(page, ({ nowUs }) => nowUs === 2_000_000);
+    await page.evaluate(() => window.mabeam?.uiStore.setState({ selection: "n1" }));
+    const slider = page.getByRole("slider", { name: "Timeline position" });
+    const [box, end] = [await slider.boundingBox(), await page.locator(".strip-now").boundingBox()];
+    if (box === null || end === null) throw new Error("the timeline is not there");
+    await page.mouse.move(end.x - 2, box.y + 20);
+    await page.mouse.down();
+    // The page's timers stand still, so the pointer never counts as resting.
+    await page.clock.install({ time: 0 });
+    await page.clock.pauseAt(1_000);
+    await page.mouse.move((box.x + end.x) / 2, box.y + 20);
+    const { shownUs = 0, pointerUs = 0 } = await page.evaluate(() => {
+      const { assigns, scrub } = window.mabeam?.runStore.getState() ?? {};
+      return { shownUs: assigns?.run?.nowUs, pointerUs: scrub?.us };
+    });
+    expect(Math.abs(shownUs - pointerUs)).toBeLessThan(300_000);
+    await expect(page.getByRole("status", { name: "Virtual time" })).toContainText("preview");
+    await page.keyboard.press("x");
+    await page.clock.resume();
+    await expect.poll(async () => (await timelineOf(page)).branchOrder).toEqual(["main", "b2"]);
+    await settled(page, ({ nowUs }) => nowUs === pointerUs + 1);
+  },
+);
 
 test("a link to a past moment of a branch opens there elsewhere, and the old future of the branch comes true", async ({
   page,

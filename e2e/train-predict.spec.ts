@@ -1,9 +1,10 @@
 // The data dialog from the first screen: train on the penguins, download the model, and predict for a new file.
 
 import { readFileSync } from "node:fs";
-import { expect, type Locator, type Page, test } from "playwright/test";
+import { expect, type Locator, type Page } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { openPage } from "./page.ts";
+import { freshTest, test } from "./test.ts";
 
 test.use({ viewport: { width: 1280, height: 720 } });
 
@@ -62,48 +63,49 @@ test("a model is trained and downloaded, and predicts for a new file after a rel
   expect(await axeFindings(page)).toEqual([]);
 });
 
-test("a workbook's sheet is trained on with a split by time, and another sheet is predicted for", async ({
-  page,
-}) => {
-  const workbook = "src/features/boosting/commands/recorded/sales.xlsx";
-  const fetched: string[] = [];
-  page.context().on("request", (request) => fetched.push(request.url()));
-  await openPage(page, "#/run/platform?t=0.5");
-  await page.getByRole("button", { name: "Use your own data" }).click();
-  const dialog = page.getByRole("dialog");
-  const choice = (name: string): Locator => dialog.getByRole("combobox", { name, exact: true });
-  await page.getByRole("button", { name: "Load the penguins sample" }).click();
-  await expect(dialog.getByRole("status")).toContainText("Classification of species");
-  expect(fetched.join()).not.toContain("optional.workbook");
+freshTest(
+  "a workbook's sheet is trained on with a split by time, and another sheet is predicted for",
+  async ({ page }) => {
+    const workbook = "src/features/boosting/commands/recorded/sales.xlsx";
+    const fetched: string[] = [];
+    page.context().on("request", (request) => fetched.push(request.url()));
+    await openPage(page, "#/run/platform?t=0.5");
+    await page.getByRole("button", { name: "Use your own data" }).click();
+    const dialog = page.getByRole("dialog");
+    const choice = (name: string): Locator => dialog.getByRole("combobox", { name, exact: true });
+    await page.getByRole("button", { name: "Load the penguins sample" }).click();
+    await expect(dialog.getByRole("status")).toContainText("Classification of species");
+    expect(fetched.join()).not.toContain("optional.workbook");
 
-  const dataTransfer = await page.evaluateHandle(
-    (bytes) => {
-      const transfer = new DataTransfer();
-      transfer.items.add(new File([Uint8Array.from(bytes)], "sales.xlsx"));
-      return transfer;
-    },
-    [...readFileSync(workbook)],
-  );
-  await dialog.dispatchEvent("drop", { dataTransfer });
-  await expect(choice("Sheet")).toHaveValue("Sales & more");
-  expect(fetched.join()).toContain("optional.workbook");
-  await choice("Sheet").selectOption("Read me");
-  await expect(dialog.getByRole("alert")).toContainText("Found no header");
-  await choice("Sheet").selectOption("Sales & more");
-  await choice("Target").selectOption("dept");
-  const notes = dialog.getByRole("list", { name: "Warnings and notes" });
-  await expect(notes).toContainText("The rows are in the order of day");
-  await choice("Split").selectOption("time");
-  await expect(choice("Time column")).toHaveValue("day");
-  await expect(notes).toContainText("the test rows at 2024-02-02");
-  expect(await axeFindings(page)).toEqual([]);
-  await page.getByRole("button", { name: "Train a model" }).click();
-  await expect(dialog.getByRole("region", { name: "Warnings and notes" })).toContainText("split by day");
+    const dataTransfer = await page.evaluateHandle(
+      (bytes) => {
+        const transfer = new DataTransfer();
+        transfer.items.add(new File([Uint8Array.from(bytes)], "sales.xlsx"));
+        return transfer;
+      },
+      [...readFileSync(workbook)],
+    );
+    await dialog.dispatchEvent("drop", { dataTransfer });
+    await expect(choice("Sheet")).toHaveValue("Sales & more");
+    expect(fetched.join()).toContain("optional.workbook");
+    await choice("Sheet").selectOption("Read me");
+    await expect(dialog.getByRole("alert")).toContainText("Found no header");
+    await choice("Sheet").selectOption("Sales & more");
+    await choice("Target").selectOption("dept");
+    const notes = dialog.getByRole("list", { name: "Warnings and notes" });
+    await expect(notes).toContainText("The rows are in the order of day");
+    await choice("Split").selectOption("time");
+    await expect(choice("Time column")).toHaveValue("day");
+    await expect(notes).toContainText("the test rows at 2024-02-02");
+    expect(await axeFindings(page)).toEqual([]);
+    await page.getByRole("button", { name: "Train a model" }).click();
+    await expect(dialog.getByRole("region", { name: "Warnings and notes" })).toContainText("split by day");
 
-  await page.getByRole("button", { name: "Predict new rows" }).click();
-  await dialog.getByLabel("CSV file with new rows").setInputFiles(workbook);
-  await expect(dialog.getByRole("status")).toContainText("Predicted 40 rows");
-  await choice("Sheet").selectOption("New");
-  await expect(dialog.getByRole("status")).toContainText("Predicted 2 rows");
-  await expect(dialog.getByRole("region", { name: "First rows" })).toContainText("07");
-});
+    await page.getByRole("button", { name: "Predict new rows" }).click();
+    await dialog.getByLabel("CSV file with new rows").setInputFiles(workbook);
+    await expect(dialog.getByRole("status")).toContainText("Predicted 40 rows");
+    await choice("Sheet").selectOption("New");
+    await expect(dialog.getByRole("status")).toContainText("Predicted 2 rows");
+    await expect(dialog.getByRole("region", { name: "First rows" })).toContainText("07");
+  },
+);

@@ -1,9 +1,10 @@
 // A study: its trials are shown, one is selected by keyboard, and nothing is lost when an agent dies.
 
-import { expect, test } from "playwright/test";
+import { expect } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { runUntil } from "./frame.ts";
 import { openDetails, openPage, waitForRun } from "./page.ts";
+import { test } from "./test.ts";
 
 test("trials are ranked and picked, and the trial of a killed agent is tried again", async ({ page }) => {
   await openPage(page, "#/run/tune-digits?seed=42&speed=max&t=8");

@@ -1,8 +1,9 @@
 // A study's result is put to the vote: the page shows its way from the best trial through vote and probation to the gain.
 
-import { expect, test } from "playwright/test";
+import { expect } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { goTo, openDetails } from "./page.ts";
+import { test } from "./test.ts";
 import { openPaused, seek } from "./virtual-time.ts";
 
 test("from the best trial to the proposal, its votes and the gain", async ({ page }) => {

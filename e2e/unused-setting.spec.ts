@@ -1,7 +1,8 @@
 // An unused abstraction: after the setting changes, both nodes still resolve every name, but the lookups move to ETS on only one.
 
-import { expect, test } from "playwright/test";
+import { expect } from "playwright/test";
 import { openPage, waitForRun } from "./page.ts";
+import { test } from "./test.ts";
 import { openPaused } from "./virtual-time.ts";
 
 test("a setting changes what one node does, and what the other one says", async ({ page }) => {

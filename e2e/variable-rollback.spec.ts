@@ -1,8 +1,9 @@
 // An accepted value turns out bad: the guard rolls it back. An operator can also roll back, and freeze a variable.
 
-import { expect, test } from "playwright/test";
+import { expect } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { openPage, waitForRun } from "./page.ts";
+import { test } from "./test.ts";
 import { openPaused, seek } from "./virtual-time.ts";
 
 test("the guard takes back what the agents had agreed on, and the page says why", async ({ page }) => {

@@ -1,9 +1,10 @@
 // Alerts: who is paged and why, changing a threshold and silencing an alert. The link records these actions.
 
-import { expect, test } from "playwright/test";
+import { expect } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { runUntil } from "./frame.ts";
 import { openPage, waitForRun } from "./page.ts";
+import { test } from "./test.ts";
 
 test("an alert says why it called, and its rule is changed while the run goes on", async ({ page }) => {
   await openPage(page, "#/run/wake-me?seed=1&speed=max&t=790&lens=telemetry");

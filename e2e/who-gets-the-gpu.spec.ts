@@ -1,9 +1,10 @@
 // The market: one auction rule is efficient and another is not, and an agent's untruthful bidding is shown on the page.
 
-import { expect, test } from "playwright/test";
+import { expect } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { runUntil } from "./frame.ts";
 import { openDetails, openPage, waitForRun } from "./page.ts";
+import { test } from "./test.ts";
 
 test("the rule is changed and an agent lies while the market goes on", async ({ page }) => {
   await openPage(page, "#/run/who-gets-the-gpu?seed=42&speed=max&t=5");
