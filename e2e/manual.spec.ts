@@ -64,5 +64,7 @@ test("both searches find the manual's text, also offline, and a scenario's id op
   host.stop();
   await page.keyboard.press("Control+k");
   await page.getByRole("combobox", { name: "Command" }).fill("grading");
-  await expect(page.getByRole("option", { name: /^Manual\s*Check and grade labs/ }).first()).toBeVisible();
+  await expect(
+    page.getByRole("option", { name: /^Manual\s*Checking and grading labs/ }).first(),
+  ).toBeVisible();
 });

@@ -13,6 +13,12 @@ const executablePath = process.env["CHROMIUM_PATH"] ?? (await findSpecBrowser())
 // `setOffline` and routes do not reach a service worker, so a spec that goes offline also stops its host.
 process.env["PLAYWRIGHT_DISABLE_SERVICE_WORKER_NETWORK"] = "1";
 
+// A page lives for seconds, too short to repay early optimisation or a small heap. The `engines` stage keeps V8's defaults.
+const V8_FLAGS = [
+  ...["--invocation-count-for-maglev=2500", "--invocation-count-for-turbofan=20000", "--no-flush-bytecode"],
+  ...["--min-semi-space-size=8", "--no-parallel-scavenge", "--no-memory-reducer"],
+];
+
 export default defineConfig({
   testDir: ".",
   testMatch: "**/*.spec.ts",
@@ -40,8 +46,12 @@ export default defineConfig({
     serviceWorkers: "block",
     launchOptions: {
       executablePath,
-      // Chromium would start a spare renderer for each test, and end it unused.
-      args: [...launchArguments(), `${withoutCostlyFeatures},SpareRendererForSitePerProcess`],
+      args: [
+        ...launchArguments(),
+        // Chromium would start a spare renderer for each test, and end it unused.
+        `${withoutCostlyFeatures},SpareRendererForSitePerProcess`,
+        `--js-flags=${V8_FLAGS.join(" ")}`,
+      ],
     },
   },
   projects: [{ name: "chromium" }],

@@ -11,11 +11,14 @@ interface Profile {
   readonly anchor: Page;
 }
 
-const WARM_ARGUMENTS = [
-  "--process-per-site",
+const BLINK_SETTINGS = [
   // Caches the bytecode of all of a script's functions at its first load (V8CacheOptions::kFullCodeWithoutHeatCheck).
-  "--blink-settings=v8CacheOptions=4",
+  "v8CacheOptions=4",
+  // Only the last --blink-settings counts, so Playwright's own, which give a headless browser a mouse, are repeated.
+  "primaryHoverType=2,availableHoverTypes=2,primaryPointerType=4,availablePointerTypes=4",
 ];
+
+const WARM_ARGUMENTS = ["--process-per-site", `--blink-settings=${BLINK_SETTINGS.join()}`];
 
 export const test = base.extend<{ isFresh: boolean }, { profile: Profile }>({
   // The profile's options are set at its start, so a test that changes one needs a context of its own.

@@ -1,4 +1,4 @@
-// The tests that share a profile do not see what an earlier one has stored.
+// The tests that share a profile have the same browser as the others, and do not see what an earlier one has stored.
 
 import { expect } from "playwright/test";
 import { test } from "./test.ts";
@@ -29,3 +29,15 @@ for (const turn of ["first", "second"])
     expect(context.pages(), "the profile's own tab and this one").toHaveLength(2);
     await context.newPage();
   });
+
+test("the profile has the screen, mouse and preferences of a new context", async ({ page, browser }) => {
+  const readDevice = () => [
+    ...["pointer: fine", "hover: hover", "prefers-reduced-motion", "prefers-color-scheme: dark"].map(
+      (query) => matchMedia(`(${query})`).matches,
+    ),
+    ...[innerWidth, innerHeight, devicePixelRatio, navigator.language],
+  ];
+  const fresh = await browser.newPage();
+  expect(await page.evaluate(readDevice)).toEqual(await fresh.evaluate(readDevice));
+  await fresh.close();
+});
