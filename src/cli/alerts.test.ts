@@ -1,33 +1,26 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, afterEach, expect, test, vi } from "vitest";
+import { afterAll, expect, test } from "vitest";
+import { captureOutput } from "../dev/testkit/capture-output.ts";
 import { alertsCommand } from "./alerts.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "mabeam-alerts-"));
 afterAll(() => rmSync(folder, { recursive: true }));
-afterEach(() => vi.restoreAllMocks());
 
 async function alerts(rules: object[], args: string) {
   const file = join(folder, "rules.yml");
   writeFileSync(file, JSON.stringify({ groups: [{ name: "g", rules }] }));
-  const output = { stdout: "", stderr: "" };
-  for (const name of ["stdout", "stderr"])
-    vi.spyOn(process[name], "write").mockImplementation((text) => {
-      output[name] += text;
-      return true;
-    });
-  const code = await alertsCommand.run([...args.split(" "), "--rules", file]);
-  return { code, ...output };
+  return captureOutput(() => alertsCommand.run([...args.split(" "), "--rules", file]));
 }
 
 test("a range has one sample less in Prometheus 3, and the output names the version", async () => {
   const rules = [{ alert: "Three", expr: "count_over_time(mabeam_virtual_time_seconds[2s]) > 2" }];
   const run = async (args: string) => (await alerts(rules, `supervision-basics --until 3s${args}`)).stdout;
   expect(await run("")).toBe(
-    "from 2 s          Three{}\n1 alerts from 1 rules in 3 s, following Prometheus 2\n",
+    "from 2 s          Three{}\n1 alert from 1 rule in 3 s, following Prometheus 2\n",
   );
-  expect(await run(" --prometheus 3")).toBe("0 alerts from 1 rules in 3 s, following Prometheus 3\n");
+  expect(await run(" --prometheus 3")).toBe("0 alerts from 1 rule in 3 s, following Prometheus 3\n");
   expect(JSON.parse(await run(" --prometheus 3 --json"))).toMatchObject({ alerts: [], prometheus: 3 });
   expect(await alerts(rules, "--prometheus 4")).toMatchObject({
     code: 2,

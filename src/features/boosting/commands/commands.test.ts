@@ -14,6 +14,7 @@ import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { afterAll, afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { main } from "../../../cli/main.ts";
+import { captureOutput } from "../../../dev/testkit/capture-output.ts";
 import { canMakeSymlinks } from "../../../dev/testkit/symlinks.ts";
 import { createPrng } from "../../../engine/base/index.ts";
 
@@ -27,16 +28,7 @@ afterEach(() => {
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
-async function cli(command: string) {
-  const printed = { stdout: "", stderr: "" };
-  for (const name of ["stdout", "stderr"] as const)
-    vi.spyOn(process[name], "write").mockImplementation((text, done?: unknown) => {
-      printed[name] += String(text);
-      if (typeof done === "function") done();
-      return true;
-    });
-  return { code: await main(command.split(" ")), ...printed };
-}
+const cli = (command: string) => captureOutput(() => main(command.split(" ")));
 
 const save = (name: string, content: string | Uint8Array): void => writeFileSync(join(folder, name), content);
 const load = (name: string): string => readFileSync(join(folder, name), "utf8");
@@ -93,6 +85,7 @@ describe("train", { timeout: 60_000 }, () => {
     expect(stdout).toMatch(
       /^R² 0\.9.*is the linear baseline, beats.*simpler model is kept.*linearFallback=false/s,
     );
+    expect(stdout).toMatch(/^Trees that were tried, and not kept: rounds /m);
     expect(stdout).toMatch(/^ +model +dummy$/m);
     expect(JSON.parse(load("line.json")).model).toMatchObject({ kind: "linear", rows: 100 });
     const forced = await cli(`train line.csv --target y ${FIXED},linearFallback=false --json`);
@@ -117,7 +110,7 @@ describe("train", { timeout: 60_000 }, () => {
     const faulty = await cli(
       `train band.csv --target y --out six.json ${FIXED},agentsPerNode=2,levelMs=50 --faults heals.txt`,
     );
-    expect(faulty.stdout).toMatch(/shard takeovers [1-9]/);
+    expect(faulty.stdout).toMatch(/^Trees: rounds .* shard takeovers [1-9]/m);
     expect(faulty.stderr).toContain("before 1 of the plan's");
     expect(load("six.json")).toBe(load("one.json"));
     const exporting =

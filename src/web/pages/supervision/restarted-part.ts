@@ -1,10 +1,9 @@
 /** The part of a large supervision tree that shows one restart, and the sentence about it. */
 
-import { groupBy } from "../../../engine/base/index.ts";
+import { groupBy, listed, pluralize } from "../../../engine/base/index.ts";
 import type { Failover } from "../../../host/assigns/supervision.ts";
 import type { SupervisionAssigns, SupervisionRow } from "../../../host/assigns/views.ts";
 import type { TopicOutcome } from "../../picture/topic.tsx";
-import { listed } from "../../widgets/words.ts";
 import { type Lane, restartOutcome, type TreeProcess } from "./restart-lanes.ts";
 
 /** Siblings on each side of an affected process, to show that they kept running. */
@@ -81,7 +80,7 @@ function restartsOutcome(assigns: SupervisionAssigns, lanes: readonly Lane[]): T
     return isNewer ? { ...drawn, text: `${drawn.text} ${failoverText(failover)}` } : drawn;
   }
   const loose = orphans.length === 0 ? "" : ` Processes without a supervisor: ${orphans.length}.`;
-  const quiet = `No recent restart among ${order.filter((id) => rows[id]?.pid).length} supervised processes.`;
+  const quiet = `No recent restart among ${pluralize(order.filter((id) => rows[id]?.pid).length, "supervised process", "supervised processes")}.`;
   return { tone: "neutral", text: `${failover === undefined ? quiet : failoverText(failover)}${loose}` };
 }
 
