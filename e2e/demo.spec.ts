@@ -140,10 +140,10 @@ test.describe("on a phone", () => {
     await pass(page, "draw", "answer", "surge", "overload", "trial");
     await expect(page.locator(".cluster-tally > b")).toContainText("everywhere?");
     expect(await overflowing(page, ".cluster-tally > b")).toEqual([]);
-    await pass(page, "vote", "election");
+    await pass(page, "vote", "election", "decision");
     await expect(page.locator(".story-line > li")).toHaveCount(7);
     expect(await overflowing(page, ".story-line, .story-line > li")).toEqual([]);
-    await pass(page, "decision", "kept", "force", "harm", "undone");
+    await pass(page, "kept", "force", "harm", "undone");
 
     await expect(scene(page, "rewind")).toContainText("before the mistake");
     const note = page.locator(".transport .past-note > p");
@@ -165,5 +165,9 @@ test.describe("on a phone", () => {
     await expect(button(page, "Try it yourself")).toBeVisible();
     expect(await overflowing(page, ".demo-ways .button")).toEqual([]);
     expect(await results.evaluate((seen) => [...seen])).toHaveLength(1);
+
+    await button(page, "Explore this run").tap();
+    await button(page, "Why?").first().tap();
+    await expect(page.locator(".inspector-body > header + [aria-label='Why']")).toBeVisible();
   });
 });

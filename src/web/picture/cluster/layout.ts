@@ -225,7 +225,7 @@ export function layoutNotes<Note extends { readonly text: string; readonly short
     for (const [node, { x, y }] of points.entries()) {
       const note = notes[node]?.[rank];
       if (note === undefined) continue;
-      const outer = y > client.y + radius === (rank === 0) ? 1 : -1;
+      const outer = y > client.y + (isNarrow ? 0 : radius) === (rank === 0) ? 1 : -1;
       const placeOf = (side: number, text: string): PlacedNote<Note> => {
         const width = CHARACTER_WIDTH * text.length + 14;
         const left = Math.max(leftMin, Math.min(x - width / 2, containerWidth - width - 1));
