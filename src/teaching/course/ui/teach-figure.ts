@@ -30,7 +30,11 @@ export function useTeachOnFigure(chapter: Chapter, article: RefObject<HTMLElemen
         const name = `figure ${figureNumber(chapter, block.id)}`;
         const press = (): void => void openFigure(session, block, name);
         const reason = reasonToKeepRun(session);
-        if (reason !== undefined) return addNotice(uiStore, "info", `This run stays open for ${reason}.`, { label: `Open ${name}`, press });
+        if (reason !== undefined)
+          return addNotice(uiStore, "info", `This run stays open for ${reason}.`, {
+            label: `Open ${name}`,
+            press,
+          });
         // The chapter stays until the figure's link is ready, or the run behind it would get an entry in the history.
         uiStore.setState({ course, teachOpen: false });
         press();
