@@ -1,6 +1,5 @@
 /** Values that the text of lesson 9 and its measurement share. */
 
-import { nodeName } from "../../../../engine/base/index.ts";
 import type { InputRecord } from "../../../../engine/world/input.ts";
 
 export const CHANGE_US = 1_600_000;
@@ -10,7 +9,7 @@ export const NODES = 7;
 /** n7 hears everything 60 ms late. */
 const slow: readonly InputRecord[] = Array.from({ length: NODES - 1 }, (_, i) => ({
   atUs: 900_000 + i,
-  action: { kind: "link_quality", target: `${nodeName(i)}-n7`, delayMs: 60 },
+  action: { kind: "link_quality", target: `n${i + 1}-n7`, delayMs: 60 },
 }));
 
 /** A slow node, some dead ones, and the wish for another batch size. */
