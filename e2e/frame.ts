@@ -18,6 +18,8 @@ export async function chooseFromMenu(
 /** Follows a link of the course's first page. It needs a wide window. */
 export async function chooseFromCourse(page: Page, link: string): Promise<void> {
   await page.getByRole("banner").getByRole("button", { name: "Course" }).click();
+  // A page gets its entry in the history after a quarter of a second, and a test can leave it sooner than a person.
+  await page.waitForURL(/#\/course/);
   await page.getByRole("link", { name: link, exact: true }).click();
 }
 
