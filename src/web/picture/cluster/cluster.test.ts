@@ -106,3 +106,15 @@ test("on a phone every node has room for a note, clear of the queues and of the 
     }
   }
 });
+
+test("on a phone a wide note is moved off the queues", () => {
+  const layout = layoutLanes({ width: 346, height: 330 }, [[0, 1, 2, 3, 4]]);
+  const { points, lanes } = layout;
+  const note = { text: "stopped answering", short: "stopped answering" };
+  const leftmost = points.findIndex(({ x }) => points.every((other) => x <= other.x));
+  const [placed] = layoutNotes(
+    layout,
+    points.map((_, node) => (node === leftmost ? [note] : [])),
+  );
+  expect(placed.at.x).toBeGreaterThan(lanes.left + lanes.width);
+});
