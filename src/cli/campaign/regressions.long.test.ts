@@ -13,6 +13,8 @@ const REGRESSIONS = [
   "--scenario edge --first 4 --seeds 1",
   // A migration waits for its agent's vote.
   "--scenario weighted-voting --first 20 --seeds 1",
+  // An agent acknowledges a version, and then blocks in the same handler.
+  "--scenario agent-memory --first 20270101 --seeds 1 --preset",
 ];
 
 afterEach(() => vi.restoreAllMocks());

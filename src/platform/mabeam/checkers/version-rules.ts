@@ -128,7 +128,10 @@ export const agentsFollow = variablesChecker(
   },
 );
 
-/** Version an agent's process uses now; undefined when that incarnation does not run. */
+/**
+ * Version an agent's process uses now. Undefined when that incarnation does not run, and while it is blocked in a handler:
+ * that handler may have switched and acknowledged, but its state shows only when it returns.
+ */
 function usedVersion(
   nodes: readonly Node[],
   agent: string,
@@ -139,7 +142,7 @@ function usedVersion(
     const pid = node.names.get(agent);
     const process = pid === undefined ? undefined : node.find(pid);
     const server = process && serverStateOf(process);
-    if (server?.module !== LEARNER) continue;
+    if (server?.module !== LEARNER || process?.frame !== undefined) continue;
     const state = server.state as LearnerState;
     if (state.incarnation === incarnation) return state.learnt.applied[variable]?.version ?? 0;
   }
