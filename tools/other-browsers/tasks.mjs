@@ -36,7 +36,8 @@ export const TASKS = {
       'navigator.storage?.getDirectory().then(() => "open", ({ name }) => name) ?? "absent"',
     );
     await tab.waitFor(opfs === "open" ? `${DISK}.problem` : `${RUN}.seekPercent`, /^null$/);
-    await seek(tab, 12e6);
+    // Writes are paced in wall time too, so one fast seek may leave a single checkpoint.
+    for (let us = 1e6; us <= 12e6; us += 1e6) await seek(tab, us);
     await rewindAndCompare();
     if (opfs !== "open") {
       await tab.waitFor(`${DISK}?.problem`, opfs === "absent" ? /^null$/ : /^refused$/);
@@ -101,7 +102,7 @@ export const TASKS = {
     await tab.waitForText("main .topic-outcome", /3 kinds of process have no supervisor/);
     await tab.clickButton("Crash an unsupervised process");
     await tab.waitForText("main .topic-outcome", /cart\.ex:5 was killed: nobody noticed/);
-    await tab.click(`//*[@role="button"][starts-with(., "Open lib/shop/mailer.ex:")]`);
+    await tab.clickInPicture(`//*[@role="button"][starts-with(., "Open lib/shop/mailer.ex:")]`);
     await tab.waitForText(".cm-activeLine", /Task\.start/);
 
     await tab.open("#/run/example-shop-repaired");
@@ -124,7 +125,7 @@ export const TASKS = {
     await openEditor(tab);
     await tab.click(`//option[contains(@value, "supervised-app")]`);
     await tab.waitForText(".cm-content", /defmodule/);
-    await runAndCompareWithNode(tab, "examples/supervised-app.ex");
+    await runAndCompareWithNode(tab, "examples/supervised-app.ex", "--set", "edition=2");
   },
 
   async lab(tab) {
@@ -184,9 +185,9 @@ function waitForFiles(tab, count) {
   return tab.waitFor(`${names}.then(({ length }) => length)`, new RegExp(`^${count}$`));
 }
 
-/** @type {(tab: Tab, file: string) => Promise<void>} */
-async function runAndCompareWithNode(tab, file) {
-  const args = ["tools/cli.mjs", "run", file, "--until", "1s", "--json"];
+/** @type {(tab: Tab, file: string, ...options: string[]) => Promise<void>} */
+async function runAndCompareWithNode(tab, file, ...options) {
+  const args = ["tools/cli.mjs", "run", file, ...options, "--until", "1s", "--json"];
   const { hash } = JSON.parse(execFileSync(process.execPath, args, { cwd: root, encoding: "utf8" }));
   await tab.clickButton("Run");
   await tab.waitForText(".editor", /This is the code of the open run/);

@@ -86,6 +86,21 @@ export class Tab {
     });
   }
 
+  /**
+   * Clicks the middle of a part of a picture. WebKit's driver takes an SVG group for "not interactable".
+   *
+   * @type {(xpath: string) => Promise<void>}
+   */
+  async clickInPicture(xpath) {
+    const element = await eventually(() => this.send("element", { using: "xpath", value: xpath }));
+    const box = await this.evaluate("arguments[0].getBoundingClientRect().toJSON()", element);
+    const actions = [
+      { type: "pointerMove", x: Math.round(box.x + box.width / 2), y: Math.round(box.y + box.height / 2) },
+      ...["pointerDown", "pointerUp"].map((type) => ({ type, button: 0 })),
+    ];
+    await this.send("actions", { actions: [{ type: "pointer", id: "mouse", actions }] });
+  }
+
   /** @type {(name: string) => Promise<void>} */
   clickButton(name) {
     return this.click(`//button[@aria-label="${name}" or normalize-space()="${name}" or text()="${name}"]`);
