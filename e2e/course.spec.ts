@@ -109,13 +109,17 @@ test("a figure's title names its files, and Teach opens its run unless a quiz ne
   page,
 }) => {
   await open(page, "#/course/raft/electing-a-leader");
-  await button(page.getByRole("region", { name: "Figure 6.2" }), "Use this figure").click();
+  const figure = page.getByRole("region", { name: "Figure 6.2" });
+  await button(figure, "Use this figure").click();
   const download = page.waitForEvent("download");
   await page.getByRole("menuitem", { name: /^SVG/ }).click();
   expect((await download).suggestedFilename()).toBe(
     "mabeam-two-halves-seed-1-the-leader-crashes-t1.500s.svg",
   );
+  // Teach takes the figure that is being read, and a click may have scrolled its button to the window's edge.
+  await figure.evaluate((element) => element.scrollIntoView({ block: "center" }));
   await button(outline(page), "Teach").click();
+  await expect(page.getByText(/^Opened the run of figure/)).toContainText("6.2");
   await button(page, "Add a question at t 1.500 s").click();
   expect(await readRun(page)).toMatchObject({ scenario: "two-halves", seed: 1, playing: false });
   expect(await page.evaluate(() => window.mabeam?.client.inputs())).toMatchObject([
