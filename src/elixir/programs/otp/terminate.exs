@@ -18,7 +18,7 @@ end
 children = [
   Supervisor.child_spec({Resource, {:file, true}}, id: :file),
   Supervisor.child_spec({Resource, {:careless, false}}, id: :careless),
-  Supervisor.child_spec({Resource, {:stuck, true}}, id: :stuck, shutdown: 30),
+  Supervisor.child_spec({Resource, {:stuck, true}}, id: :stuck, shutdown: 2000),
   Supervisor.child_spec({Resource, {:killed, true}}, id: :killed, shutdown: :brutal_kill)
 ]
 
