@@ -118,7 +118,7 @@ test("Start from a lesson keeps the draft, also over a reload, and Restore bring
 test.describe("on a phone", () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test("Back closes a menu or a dialog, and one that was closed otherwise leaves no entry", async ({
+  test("Back closes a menu, a dialog or the inspector, and one that was closed otherwise leaves no entry", async ({
     page,
   }) => {
     await openPaused(page, "#/run/supervision-basics?t=1");
@@ -129,6 +129,16 @@ test.describe("on a phone", () => {
       await page.goBack();
       await expect(page.getByRole("dialog")).toHaveCount(0);
     }
+
+    await page
+      .getByRole("button", { name: /^one_for_all/ })
+      .first()
+      .tap();
+    await expect(page.locator(".inspector-title")).toBeVisible();
+    await expect(page).toHaveURL(/sel=/);
+    await page.goBack();
+    await expect(page.getByRole("complementary", { name: "Inspector" })).toHaveCount(0);
+    await expect(page).toHaveURL(/^(?!.*sel=).*supervision-basics/);
 
     // The address changes while the gallery is open.
     await page.getByRole("button", { name: /^Scenario: / }).tap();

@@ -11,6 +11,8 @@ export interface InspectorAssigns {
   readonly kind: "node" | "process" | "link" | "variable" | "proposal" | "event" | null;
   readonly title: string;
   readonly subtitle: string;
+  /** One sentence on what this kind of thing is. */
+  readonly about?: string;
   /** If the selected object no longer exists, this says what happened to it. */
   readonly gone: string | null;
   readonly facts: readonly {

@@ -1,13 +1,27 @@
 /** The inspector's content for the selection: facts, actions and causes. */
+import { useState } from "react";
 import type { InspectorAssigns } from "../../host/assigns/views.ts";
-import { useUi } from "../state/hooks.ts";
+import { uiStore, useAssigns, useUi } from "../state/hooks.ts";
+import { select } from "../state/ui-store.ts";
 import { Button } from "../widgets/button.tsx";
+import { useCloseOnBack } from "../widgets/use-close-on-back.ts";
 import { PHONE, useMedia } from "../widgets/use-media.ts";
 import { Facts, Sections } from "./inspector-facts.tsx";
 import { useSession } from "./session-context.tsx";
 import { WhyChain } from "./why-chain.tsx";
 
-export function InspectorContent({ inspector }: { readonly inspector: InspectorAssigns }) {
+export function InspectorContent({ selection }: { readonly selection: string }) {
+  const inspector = useAssigns("inspector", (assigns) => assigns);
+  // A sheet that a link, a reload or Back has opened gets no history entry: that would drop the entries for Forward.
+  const [isOpenedByUser] = useState(() => navigator.userActivation?.isActive !== false);
+  useCloseOnBack(() => select(uiStore, null), useMedia(PHONE) && isOpenedByUser);
+  // The worker answers a selection one frame later; until then the content is stale.
+  if (inspector === null || inspector.target !== selection)
+    return <div className="inspector-body" aria-busy="true" />;
+  return <Body inspector={inspector} />;
+}
+
+function Body({ inspector }: { readonly inspector: InspectorAssigns }) {
   // The events page already shows this chain beside its log, except on a phone, where this sheet covers it.
   const isPhone = useMedia(PHONE);
   const isEventsPage = useUi((state) => state.lens === "events");
@@ -25,6 +39,7 @@ export function InspectorContent({ inspector }: { readonly inspector: InspectorA
         <h2 className="inspector-title data">{inspector.title}</h2>
         <p className="inspector-subtitle">{inspector.subtitle}</p>
       </header>
+      {inspector.about === undefined ? null : <p className="inspector-subtitle">{inspector.about}</p>}
       {inspector.gone === null ? null : <p className="inspector-gone">{inspector.gone}</p>}
       <Actions inspector={inspector} />
       {isWhyFirst ? why : null}

@@ -1,6 +1,6 @@
 /** The panel that describes the selection: its state, its actions and its causes. Closed while nothing is selected. */
 import { lazyComponent } from "../loading/lazy-component.tsx";
-import { uiStore, useAssigns, useUi } from "../state/hooks.ts";
+import { uiStore, useUi } from "../state/hooks.ts";
 import { select } from "../state/ui-store.ts";
 import { IconButton } from "../widgets/button.tsx";
 import { Icon } from "../widgets/icon.tsx";
@@ -40,15 +40,7 @@ export function Inspector() {
           onPress={() => (isNarrow ? select(uiStore, null) : uiStore.setState({ inspectorOpen: false }))}
         />
       </div>
-      <InspectorBody selection={selection} />
+      <InspectorContent selection={selection} />
     </aside>
   );
-}
-
-function InspectorBody({ selection }: { readonly selection: string }) {
-  const inspector = useAssigns("inspector", (assigns) => assigns);
-  // The worker answers a selection one frame later; until then the content is stale.
-  if (inspector === null || inspector.target !== selection)
-    return <div className="inspector-body" aria-busy="true" />;
-  return <InspectorContent inspector={inspector} />;
 }
