@@ -25,7 +25,7 @@ export function InvariantList({ close }: { readonly close: () => void }): ReactN
   return (
     <>
       <div className="invariants-total">
-        <p>{entries.length === 0 ? "Invariants" : summaryOf(Object.values(lights))}</p>
+        <p>{entries.length === 0 ? "Invariants" : `Invariants: ${summaryOf(Object.values(lights))}`}</p>
         <IconButton
           label="Close the list of invariants"
           shortcut="Esc"

@@ -201,6 +201,7 @@ describe("invariants", () => {
       invariants: { a: light, b: idle, c: { ...idle, whyIdle: 'no node ran a server named "stocks"' } },
     });
     const text = plain((await openPopover("Invariants: 1 hold, 1 unchecked, 1 not applicable")).textContent);
+    expect(text).toMatch(/^Invariants: 1 hold/);
     expect(text).toContain("not applicable: nothing to check so far");
     expect(text).toContain('not checked yet: no node ran a server named "stocks"');
   });
