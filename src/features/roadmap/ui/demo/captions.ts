@@ -16,6 +16,9 @@ const SETTINGS: Readonly<Record<string, (value: string) => string>> = {
   inference_pool_size: (value) => `a queue limit of ${value}`,
 };
 
+/** After a rollback the queues have to empty, and the figures cover the last second. Later failures have another cause. */
+const RECOVERY_US = 3_000_000;
+
 function settingText({ variable, candidate }: ChangeData, value = candidate): string {
   return SETTINGS[variable]?.(value) ?? `${variable} = ${value}`;
 }
@@ -138,10 +141,10 @@ export function keptCaption(facts: Facts): string {
           ? "The probation has found no harm, so the change stays."
           : "The change is still on probation.";
   const search =
-    facts.trial?.purpose === "search" && facts.clients.failed > 0
-      ? " With a machine less, the agents try other sizes again, and a poor one costs requests."
+    facts.isSearching && facts.clients.failed > 0
+      ? " But the agents keep trying other values, and a poor one costs requests."
       : "";
-  return `${verdict} ${serviceText(facts)}${search} ${running} of ${agents} agents are running.`;
+  return `${verdict}${search} ${serviceText(facts)} ${running} of ${agents} agents are running.`;
 }
 
 export function forceCaption(): string {
@@ -166,7 +169,14 @@ export function undoneCaption(facts: Facts): string {
   const vote = facts.episode?.vote;
   if (vote?.rolledBack != null) {
     const after = secondsText(vote.rolledBack.atUs - vote.openedUs);
-    return `The change did harm, so after ${after} the system undid it by itself, and went back to ${settingText(vote, vote.current)}. ${serviceText(facts)}`;
+    const { failed, succeeded } = facts.clients;
+    const isRecovering = failed > 0 && facts.nowUs - vote.rolledBack.atUs < RECOVERY_US;
+    const state = isRecovering
+      ? " Recovery takes a moment."
+      : failed === 0 && succeeded > 0
+        ? " That helped."
+        : "";
+    return `The change did harm, so after ${after} the system undid it by itself, and went back to ${settingText(vote, vote.current)}.${state} ${serviceText(facts)}`;
   }
   if (vote == null || !isKept(vote)) return `No change has been undone. ${serviceText(facts)}`;
   return `The probation found no harm in ${settingText(vote)}, so it stays. ${serviceText(facts)}`;

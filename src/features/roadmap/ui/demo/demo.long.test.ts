@@ -62,6 +62,26 @@ async function watchDemo({ session, tick }, seed) {
   return { seen, seconds: ms / 1_000, digit: seed === LEFT_ALONE ? sample : digit };
 }
 
+/** From the scene "force" and back to it. A visitor who presses Next at once still reads that the rollback helped. */
+async function skipToRewind({ director, tick }) {
+  director.progress.setState({ isAutomatic: true });
+  const captions = [];
+  for (
+    let [scene, facts] = await tick(), pressedIn = "";
+    scene.id !== "rewind";
+    [scene, facts] = await tick()
+  ) {
+    if (pressedIn !== scene.id) director.turn(1);
+    pressedIn = scene.id;
+    captions.push(scene.caption(facts, null));
+  }
+  expect(captions.filter((caption) => caption.includes("That helped")).length * TICK_MS).toBeGreaterThan(
+    3_000,
+  );
+  director.turn(-1);
+  for (let i = 0; i < 12; i++) await tick();
+}
+
 test.each(testSeeds([LEFT_ALONE]))(
   "the demo's story happens, and its captions say so (seed %i)",
   async (seed) => {
@@ -98,7 +118,10 @@ test.each(testSeeds([LEFT_ALONE]))(
     expect(kept.clients.p95Ms).toBeLessThan(overloadedMs);
 
     expect(said("harm")).toMatch(/forced a batch size of 1\..*of the requests fail/);
-    expect(seen.undone.captions.at(-1)).toMatch(/undid it by itself.*no request fails/);
+    expect(seen.undone.captions.at(-1)).toMatch(/undid it by itself.*That helped.*no request fails/);
+    const failing = (id) => seen[id].captions.filter((caption) => caption.includes("of the requests fail"));
+    expect(failing("undone")[0]).toContain("Recovery takes a moment");
+    for (const caption of failing("kept")) expect(caption).toContain("keep trying other values");
     expect(seen.rewind.captions.at(-1)).toContain("before the mistake");
 
     // A caption claims nothing that did not happen.
@@ -122,6 +145,7 @@ test.each(testSeeds([LEFT_ALONE]))(
       for (let i = 0; i < 6; i++) await demo.tick();
       const [scene, { inputs }] = await demo.tick();
       expect([scene.id, inputs.map(({ action }) => action.kind)]).toEqual([id, kinds]);
+      if (id === "force") await skipToRewind(demo);
     }
     expect((await demo.tick())[1].episode.vote.state).toBe("open");
     expect(demo.director.progress.getState().isAutomatic).toBe(false);

@@ -2,9 +2,12 @@
 // @vitest-environment happy-dom
 
 import { cleanup, fireEvent, renderHook } from "@testing-library/react";
-import { afterEach, expect, test, vi } from "vitest";
+import { afterEach, expect, onTestFinished, test, vi } from "vitest";
 import { recordingSession } from "../../../../dev/testkit/session-fixture.ts";
+import { runStore } from "../../../../web/state/hooks.ts";
+import { EMPTY_RUN } from "../../../../web/state/run-store.ts";
 import { createDirector } from "./director.ts";
+import { SCENES } from "./scenes.ts";
 import { useKeys } from "./use-keys.ts";
 
 afterEach(cleanup);
@@ -32,4 +35,22 @@ test("closed while its run is still opening, the run plays at normal speed", asy
       ["transport", { kind: "play" }],
     ]),
   );
+});
+
+test("left on a scene that hides the rewound run, that run plays on from its latest moment", () => {
+  const { subject, calls } = recordingSession();
+  const director = createDirector(subject);
+  runStore.setState({ assigns: { timeline: { frontierUs: 48_000_000 } } });
+  onTestFinished(() => {
+    director.close();
+    runStore.setState(EMPTY_RUN, true);
+  });
+  for (const id of ["untuned", "end"]) {
+    director.progress.setState({ index: SCENES.findIndex((scene) => scene.id === id) });
+    director.resumeRun();
+  }
+  expect(calls.slice(1)).toEqual([
+    ["transport", { kind: "seek", us: 48_000_000 }],
+    ["transport", { kind: "play" }],
+  ]);
 });

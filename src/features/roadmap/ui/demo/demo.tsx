@@ -32,6 +32,11 @@ function end(): void {
   requestAnimationFrame(() => document.querySelector<HTMLElement>(".demo-button")?.focus());
 }
 
+function endOnThisRun(director: Director): void {
+  director.resumeRun();
+  end();
+}
+
 export function Demo(): ReactNode {
   const session = useSession();
   const [director, setDirector] = useState<Director>();
@@ -48,7 +53,7 @@ function Playing({ director }: { readonly director: Director }): ReactNode {
   const { index, isAutomatic, waits } = useStore(director.progress);
   const [notesPlace, toggleNotes] = useNotesPlace();
   const popup = notesPlace === "page" ? null : notesPlace;
-  useKeys(director, end, toggleNotes, popup);
+  useKeys(director, () => endOnThisRun(director), toggleNotes, popup);
   const scene = SCENES[index] ?? SCENES[0];
   const { id, step, subject, seconds, ask } = scene;
   const { title, notes } = STEPS[step] ?? STEPS[0];
@@ -69,7 +74,7 @@ function Playing({ director }: { readonly director: Director }): ReactNode {
         <Controls {...{ director, scene, isAutomatic, toggleNotes }} hasNotes={notesPlace !== null} />
         {caption}
         <Announcement scene={scene} />
-        {id === "end" ? <WaysOn /> : null}
+        {id === "end" ? <WaysOn director={director} /> : null}
         {notesPlace === "page" ? <p className="demo-notes">{notes}</p> : null}
         {isAutomatic && ask && hasBegun ? (
           <i key={waits} className="demo-timer" style={{ animationDuration: `${seconds}s` }} />
@@ -123,7 +128,12 @@ function Controls({ director, scene, isAutomatic, hasNotes, toggleNotes }: Contr
           {scene.ask ? "Do it for me" : "Next"}
         </Button>
       )}
-      <IconButton label="End the demo" shortcut="Esc" icon={<Icon name="close" />} onPress={end} />
+      <IconButton
+        label="End the demo"
+        shortcut="Esc"
+        icon={<Icon name="close" />}
+        onPress={() => endOnThisRun(director)}
+      />
     </div>
   );
 }
@@ -160,7 +170,7 @@ function Announcement({ scene }: { readonly scene: Scene }): ReactNode {
   );
 }
 
-function WaysOn(): ReactNode {
+function WaysOn({ director }: { readonly director: Director }): ReactNode {
   const session = useSession();
   /** On a new landing run, since the demo's is overloaded and has lost a machine. */
   const afresh = (open?: () => unknown) => (): void => {
@@ -172,7 +182,7 @@ function WaysOn(): ReactNode {
       <Button variant="primary" onPress={afresh()}>
         Try it yourself
       </Button>
-      <Button onPress={end}>Explore this run</Button>
+      <Button onPress={() => endOnThisRun(director)}>Explore this run</Button>
       <Button onPress={afresh(() => toggleLessons(uiStore))}>Take a lesson</Button>
       <Button onPress={afresh(() => openDataDialog(session))}>Use your own data</Button>
       <Button onPress={afresh(() => uiStore.setState({ editorOpen: true }))}>Write your own code</Button>

@@ -26,6 +26,7 @@ const POLL_MS = 100;
 /** How long a scene waits for its event: in the run, and on the clock if the scene has paused the run. */
 const PATIENCE = { us: 20_000_000, ms: 60_000 } as const;
 const SKIP_US = 500_000;
+const RESULT_MS = 4_000;
 const REWIND = { hops: 6, hopMs: 300, fromUs: 1_000_000 } as const;
 
 export interface Progress {
@@ -42,6 +43,8 @@ export interface Director {
   turn(by: 1 | -1): void;
   /** The visitor is busy, so the scene's wait begins again. */
   postpone(): void;
+  /** If the scene hides the run, which was rewound and paused before it, plays on from the latest moment. */
+  resumeRun(): void;
   close(): void;
 }
 
@@ -70,6 +73,15 @@ export function createDirector(session: Session): Director {
       if (by < 0) progress.setState({ isAutomatic: false });
     },
     postpone: () => restartWait(stage),
+    resumeRun() {
+      const { timeline } = runStore.getState().assigns;
+      if (SCENES[progress.getState().index]?.subject !== undefined || timeline === undefined) return;
+      setParams(uiStore, "overview", {});
+      void session.transport({ kind: "seek", us: timeline.frontierUs });
+      void session.transport({ kind: "play" });
+      // The page cannot scroll until it is shown again.
+      requestAnimationFrame(() => document.querySelector(".part-page")?.scrollTo(0, 0));
+    },
     close() {
       stage.isClosed = true;
       setParams(uiStore, "overview", { ...uiStore.getState().params.overview, variable: "" });
@@ -103,7 +115,9 @@ async function play(stage: Stage): Promise<void> {
     startsUs[index] = sinceUs;
     const by = await watch(stage, scene, sinceUs);
     if (by > 0) {
+      const isSkipped = !isOver(scene, sinceUs);
       await complete(stage, scene, sinceUs);
+      if (isSkipped && scene.endsOnResult) await showResult(stage);
       index++;
     } else if (by < 0) {
       const { step } = SCENES[index - 1] ?? scene;
@@ -183,6 +197,13 @@ async function complete(stage: Stage, scene: Scene, sinceUs: number): Promise<vo
   if (scene.ask || scene.speed === 0) return;
   for (let us = nowUs() + SKIP_US; us - sinceUs <= PATIENCE.us && !isOver(scene, sinceUs); us += SKIP_US)
     if (!(await seek(stage, us))) return;
+}
+
+/** Leaves time to read the caption, unless a speaker sets the pace or the visitor presses again. */
+async function showResult({ progress, turns }: Stage): Promise<void> {
+  if (!progress.getState().isAutomatic) return;
+  for (let ms = 0; ms < RESULT_MS && turns.length === 0; ms += POLL_MS) await wait(POLL_MS);
+  if (turns[0] === 1) turns.shift();
 }
 
 /** A long way back is taken in hops, so that it looks like rewinding. */

@@ -21,6 +21,8 @@ export interface Facts {
   readonly episode: Episode | null;
   /** The trial that some machines are running. */
   readonly trial: TrialData | null;
+  /** Whether the agents start trials by themselves. */
+  readonly isSearching: boolean;
 }
 
 /** Undefined while the Overview of a run with clients is not on the screen. */
@@ -39,6 +41,7 @@ export function factsOf({ assigns: { run, timeline, overview } }: RunState): Fac
     prediction,
     episode: loop.requested,
     trial: loop.leased,
+    isSearching: loop.isSearching,
   };
 }
 

@@ -27,6 +27,8 @@ export interface Scene {
   readonly ask?: (facts: Facts) => Action | undefined;
   /** The run pauses as soon as it is over, because the next scene needs that moment. */
   readonly holds?: true;
+  /** Its last caption is the step's result, which a visitor who skips ahead is shown too. */
+  readonly endsOnResult?: true;
   /** A CSS selector for what a small screen scrolls to. While the scene asks for something, all else is dimmed. */
   readonly subject?: string;
 }
@@ -130,6 +132,7 @@ export const SCENES: readonly [Scene, ...Scene[]] = [
     isOver: ({ figures, clients, nowUs }, sinceUs) =>
       figures.running === figures.agents && clients.failed === 0 && nowUs - sinceUs >= SETTLED_US,
     holds: true,
+    endsOnResult: true,
   },
   {
     ...{ id: "force", step: 3, caption: captions.forceCaption, seconds: 12, speed: 0, subject: SEARCH },
@@ -144,6 +147,7 @@ export const SCENES: readonly [Scene, ...Scene[]] = [
   {
     ...{ id: "undone", step: 3, caption: captions.undoneCaption, seconds: 10, speed: 0.75, subject: CLUSTER },
     isOver: ({ clients }) => clients.failed === 0,
+    endsOnResult: true,
   },
   {
     ...{ id: "rewind", step: 4, caption: captions.rewindCaption, seconds: 12, speed: 0, subject: CHART },
