@@ -37,8 +37,8 @@ export function inspectEvent(context: WhyContext, event: EventId): InspectorAssi
   return {
     target: id,
     kind: "event",
-    title: `Event ${id}`,
-    subtitle: `${row.kind}, ${formatAt(row.atUs)}`,
+    title: `Event on ${row.node}`,
+    subtitle: formatAt(row.atUs),
     gone: null,
     facts: [
       { name: "Node", value: row.node, target: row.node },
@@ -49,6 +49,8 @@ export function inspectEvent(context: WhyContext, event: EventId): InspectorAssi
         value: row.cause ?? "none",
         target: row.cause?.includes("#") === true ? row.cause : null,
       },
+      { name: "Kind", value: row.kind, target: null },
+      { name: "Id", value: id, target: null },
     ],
     sections: [
       { title: "Description", rows: [{ text: row.text, detail: null, target: null }], empty: "" },

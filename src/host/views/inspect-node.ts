@@ -25,12 +25,16 @@ export function inspectNode(context: WhyContext, index: number): InspectorAssign
     title: `Node ${node.name}`,
     subtitle:
       server === undefined ? state : `${state}, ${server.role} in term ${server.term}${inLog && " in Raft"}`,
+    about:
+      index === run.world.scenario.outsideNode
+        ? "A simulated machine outside the cluster. Its clients send the requests."
+        : "A simulated machine. It runs processes, which reach other nodes only by messages.",
     gone: null,
     facts: [
       { name: "State", value: state, target: null },
       { name: "Starts", value: String(node.incarnation), target: null },
       { name: "Processes", value: String(node.processCount), target: null },
-      { name: "Connected to", value: connectedTo(node), target: null },
+      { name: "Connected to", value: connectedTo(run, node), target: null },
       { name: "Events", value: String(node.trace.seq), target: null },
       { name: "Disk", value: pluralize(node.disk.files.size, "key"), target: null },
       ...(server === undefined
@@ -49,9 +53,14 @@ export function inspectNode(context: WhyContext, index: number): InspectorAssign
   };
 }
 
-function connectedTo(node: Node): string {
+/** Pictures label the node outside the cluster "Clients", without its name. */
+function labelOf({ world }: Run, index: number): string {
+  return index === world.scenario.outsideNode ? `${nodeName(index)} (clients)` : nodeName(index);
+}
+
+function connectedTo(run: Run, node: Node): string {
   const names = Array.from(node.connected).sort((a, b) => a - b);
-  return names.length === 0 ? "none" : names.map(nodeName).join(", ");
+  return names.length === 0 ? "none" : names.map((index) => labelOf(run, index)).join(", ");
 }
 
 function leaderFact(name: string, leader: number | null | undefined): InspectorAssigns["facts"][number] {
@@ -93,7 +102,7 @@ function linksOf(run: Run, node: Node): InspectorSection {
       const [a, b] = node.index < other.index ? [node, other] : [other, node];
       const cut = network.isCut(a.index, b.index);
       return {
-        text: `to ${other.name}`,
+        text: `to ${labelOf(run, other.index)}`,
         detail: cut ? "cut" : formatUs(network.meanLatencyUs(node.index, other.index)),
         target: `${a.name}-${b.name}`,
       };

@@ -5,6 +5,7 @@ import type { PageProps } from "../../../web/page.ts";
 import { Page } from "../../../web/parts/page.tsx";
 import { StatCards } from "../../../web/parts/stat-cards.tsx";
 import { useBaselines } from "../../../web/report/use-baselines.ts";
+import { PHONE, useMedia } from "../../../web/widgets/use-media.ts";
 import { ClusterCard } from "./cluster-card.tsx";
 import { LearningColumn } from "./learning-column.tsx";
 import { tilesOf } from "./overview-tiles.ts";
@@ -16,6 +17,7 @@ export { topicOf } from "./overview-topic.tsx";
 export function PageComponent(props: PageProps<"overview">): ReactNode {
   const { data, requests } = props.assigns;
   const baselines = useBaselines();
+  const isPhone = useMedia(PHONE);
   if (data === null) return <NoPlatform />;
   const { debt, figures } = data;
   const lead =
@@ -24,7 +26,7 @@ export function PageComponent(props: PageProps<"overview">): ReactNode {
   return (
     <Page label="Overview" {...(lead !== null && { lead })}>
       <div className="overview">
-        <StatCards label="Summary" stats={tilesOf(figures, requests, baselines)} />
+        <StatCards label="Summary" stats={tilesOf(figures, requests, baselines, isPhone)} />
         <ClusterCard {...props} data={data} />
         <LearningColumn {...props} data={data} />
       </div>

@@ -11,23 +11,31 @@ import type { Figures } from "../view/assigns.ts";
 import { METRICS } from "../view/messages.ts";
 import { healthStat } from "./page-elements.tsx";
 
+/** An objective is judged over a window, so the health reading follows the first failures with a delay. */
+const FAILING = {
+  detail: "but requests fail",
+  hint: "Requests failed in the last second, but so far no objective is missed over its whole window",
+  tone: "warning",
+} as const;
+
 export function tilesOf(
   figures: Figures,
   requests: PictureRequests | undefined,
   baselines?: TableBaselines,
+  isPhone = false,
 ): readonly Stat[] {
   const { health, alertsFiring } = figures;
   const healthTile = {
     ...healthStat(health),
     detail: causeOf(health) ?? `${counted(alertsFiring, "alert")} firing`,
   };
-  if (requests?.clients !== undefined)
-    return [
-      healthTile,
-      latencyTile(requests.clients),
-      failuresTile(requests, requests.clients),
-      agentsTile(figures),
-    ];
+  if (requests?.clients !== undefined) {
+    const { clients } = requests;
+    const own = health.word === "Healthy" && clients.failed > 0 ? { ...healthTile, ...FAILING } : healthTile;
+    const [latency, failures] = [latencyTile(clients), failuresTile(requests, clients)];
+    // A phone's first screen shows only the values of the first two.
+    return [...(isPhone ? [failures, latency, own] : [own, latency, failures]), agentsTile(figures)];
+  }
   return [
     leaderTile(figures),
     healthTile,
@@ -92,7 +100,11 @@ function leaderTile({ quorum, health }: Figures): Stat {
 }
 
 function agentsTile({ health, quorum, running, agents, failed, stale, restarts }: Figures): Stat {
-  const tile = { label: "Agents running", value: `${running}\u00a0/\u00a0${agents}` };
+  // With three digits, the tile has no room for spaces.
+  const tile = {
+    label: "Agents running",
+    value: [running, agents].join(agents < 100 ? "\u00a0/\u00a0" : "/"),
+  };
   if (health.word === "Starting") return { ...tile, detail: "starting" };
   // The roster is in the Raft log.
   if (quorum === null && agents === 0)

@@ -4,6 +4,7 @@ import { beforeAll, expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { giveInput } from "../../../engine/world/give-input.ts";
+import { inspectNode } from "../../../host/views/inspect-node.ts";
 import { createProcessesView } from "../../../host/views/processes-view.ts";
 import { createStageView } from "../../../host/views/stage-view.ts";
 import { createSupervisionView } from "../../../host/views/supervision-view.ts";
@@ -13,10 +14,13 @@ import {
   partAround,
   supervisionOutcome,
 } from "../../../web/pages/supervision/restarted-part.ts";
+import { LANDING_RUN } from "../../../web/state/session-address.ts";
 import { createAgentsView } from "../view/agents-view.ts";
 import { createServicesView } from "../view/foundation-views.ts";
+import { createOverviewView } from "../view/overview-view.ts";
 import { agentsOutcome } from "./agents-outcome.ts";
 import { healthOutcome } from "./health-outcome.ts";
+import { tilesOf } from "./overview-tiles.ts";
 
 const DRIVING = { playing: false, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };
 
@@ -31,6 +35,31 @@ function after(seconds: number, action?): void {
 beforeAll(() => {
   run = new Run(optionsFor("platform", 7, { nodes: 3, agentsPerNode: 1, taskEveryMs: 1_000 }));
   after(2);
+});
+
+test("the inspector says what a node is, and which one has the clients", () => {
+  const served = new Run(
+    optionsFor("platform", 7, { ...LANDING_RUN.parameters, nodes: 3, agentsPerNode: 1 }),
+  );
+  served.advance(300_000, Number.POSITIVE_INFINITY);
+  const inspect = (node: number) => inspectNode({ run: served, driving: DRIVING, params: {} }, node);
+  expect(inspect(0).about).toMatch(/^A simulated machine\./);
+  expect(inspect(0).facts.find(({ name }) => name === "Connected to").value).toBe("n2, n3, n4 (clients)");
+  expect(inspect(3).about).toContain("outside the cluster");
+});
+
+test("the Overview's health tile admits failing requests, which come first on a phone", () => {
+  const figures = { ...show(createOverviewView).data.figures, running: 200, agents: 200 };
+  const tiles = (failed: number, isPhone = false) =>
+    tilesOf(
+      figures,
+      { failed, clients: { p95Ms: 90, objectiveMs: 150, succeeded: 40, failed } },
+      undefined,
+      isPhone,
+    );
+  expect(tiles(0)[0]).toMatchObject({ value: "Healthy", tone: undefined });
+  expect(tiles(60)[0]).toMatchObject({ value: "Healthy", detail: "but requests fail", tone: "warning" });
+  expect(tiles(60, true).map(({ value }) => value)).toEqual(["60%", "90\u00a0ms", "Healthy", "200/200"]);
 });
 
 test("Agents names the largest wrong cell of the confusion matrix", () => {
