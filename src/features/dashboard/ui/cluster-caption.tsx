@@ -114,7 +114,9 @@ function Compared({ trial, clients, isReplaced }: ComparedProps): ReactNode {
     <p>
       <span className="cluster-subject">
         <code>{trial.variable}</code>
-        <span>judged by {compared?.metric ?? trial.metric.replace(/ \(\w+\)$/, "")}</span>
+        <span>
+          <span>judged </span>by {compared?.metric ?? trial.metric.replace(/ \(\w+\)$/, "")}
+        </span>
       </span>
       {side(old, trial.current, compared?.current, compared?.current === "failing" ? "bad" : "neutral")}
       {side(next, trial.candidate, compared?.candidate, isBad ? "bad" : "good")}

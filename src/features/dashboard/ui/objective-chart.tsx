@@ -10,7 +10,7 @@ import { Card } from "../../../web/parts/page.tsx";
 import { TimeAxis } from "../../../web/picture/axes.tsx";
 import { isPenalty } from "../../../web/picture/cluster/decision-words.ts";
 import { type Canvas, Picture } from "../../../web/picture/picture.tsx";
-import { FigureGrid, MARGIN } from "../../../web/picture/search/figure-grid.tsx";
+import { FigureGrid, MARGIN, TargetLabel } from "../../../web/picture/search/figure-grid.tsx";
 import { figureAxis, fitted, textWidth, withoutOverlap } from "../../../web/picture/search/scales.ts";
 import { NO_MOTION } from "../../../web/picture/search/search-layout.ts";
 import { Label } from "../../../web/picture/shapes.tsx";
@@ -187,6 +187,7 @@ function Scene({ canvas, chart, shown: { quantity, target, gapS, curves: all } }
           missed={missed}
         />
       ))}
+      <TargetLabel {...{ axis, target }} unit={quantity.unit} />
       <TrialLabels ends={past} goalY={target === null ? null : goalY} />
       <EndLabels
         ends={ends.filter(({ isOver }) => !isOver)}

@@ -59,8 +59,9 @@ test("a surge is told from the full queues to the kept value, and a forced value
   expect(Math.max(...queues.map((queue) => queue?.waiting ?? 0))).toBeGreaterThan(30);
   expect(tile("Failed requests")).toMatch(/\d\d%/);
   expect(headline()).toMatch(
-    /Ten times the traffic filled the queues\. The agents are trying inference_batch_size = \d+ on n\d/,
+    /Ten times the traffic filled the queues\. The agents are trying inference_batch_size = \d+ on n\d, instead of 2/,
   );
+  expect(textsOf("figcaption").join()).toMatch(/trying \d+, not 2/);
   expect(assigns().run.slowMotion).toBeUndefined();
 
   await until(() => assigns().run.slowMotion !== undefined);

@@ -168,7 +168,7 @@ function searching({ cue, trial, source, agentTrials }: Episode, situation: Situ
   }
   const text =
     trial.verdict === null
-      ? `The agents are trying ${changeText(trial)} ${whereText(trial)}, beside ${valueText(trial.current)} on the others.`
+      ? `The agents are trying ${changeText(trial)} ${whereText(trial)}, instead of ${valueText(trial.current)}.`
       : `${changeText(trial)} was ${verdictPhrase(trial.verdict)}${figuresText(trial, situation)}.`;
   return {
     ...going,

@@ -86,7 +86,7 @@ function leaseNote({ purpose, current, candidate }: TrialData): Note {
   const [old, next] = [valueText(current), valueText(candidate)];
   return purpose === "holdback"
     ? { tone: "good", text: `old value ${old}, not ${next}`, short: `old ${old}` }
-    : { tone: "good", text: `trial: ${next}, not ${old}`, short: `trial ${next}` };
+    : { tone: "good", text: `trying ${next}, not ${old}`, short: `trying ${next}` };
 }
 
 /** The agents' own probations are too frequent to be marked on every node. */

@@ -80,15 +80,16 @@ export function notesOn(data: ClusterPictureData, index: number): readonly Note[
     own.filter((one) => one.status === "failed"),
     own.filter((one) => one.isRestarted),
   ];
+  const down = about(failed, "bad", "down", failed.length === 1 ? "agent down" : "agents down");
   const notes =
     status === "down"
-      ? [about(failed, "bad", "down", `${failed.length} down`)]
+      ? [down]
       : [
           hung.length > 0 && note("bad", `${namesText(hung)} hangs`, "hung"),
           status === "up" && !(node.isCutOff && stale.length > 0) && electionNote(node, data.hasQuorum),
           stale.length > 0 && note("warning", "stale copies, fenced", "fenced"),
           about(frozen, "bad", "hung", "hung"),
-          about(failed, "bad", "down", `${failed.length} down`),
+          down,
           about(liars, "bad", "Byzantine", "Byzantine"),
           hung.length === 0 &&
             unhealthy.length > 0 &&

@@ -27,14 +27,16 @@ export function FigureGrid({ axis: { ticks, yOf }, right, target, unit }: Figure
           </Label>
         </g>
       ))}
-      {target === null ? null : (
-        <>
-          <path className="search-target" d={`M${left} ${yOf(target)}H${right}`} />
-          <Label at={{ x: left + 2, y: yOf(target) - 8 }} anchor="start" size={11}>
-            {`objective ${figureText(target, unit)}`}
-          </Label>
-        </>
-      )}
+      {target === null ? null : <path className="search-target" d={`M${left} ${yOf(target)}H${right}`} />}
     </>
+  );
+}
+
+/** Drawn after any curves, so that they do not strike it through. */
+export function TargetLabel({ axis: { yOf }, target, unit }: Omit<FigureGridProps, "right">): ReactNode {
+  return target === null ? null : (
+    <Label at={{ x: MARGIN.left + 2, y: yOf(target) - 8 }} anchor="start" size={11}>
+      {`objective ${figureText(target, unit)}`}
+    </Label>
   );
 }

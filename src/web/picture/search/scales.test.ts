@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { figureAxis, nearestStop, variableAxis } from "./scales.ts";
+import { isFigureLeft } from "./search-layout.ts";
 
 test.each([
   { type: "integer", min: 1, max: 32, scale: "log", initial: 2 },
@@ -31,3 +32,8 @@ test.each([[[]], [[0]], [[3.2, 3.200_000_000_000_000_6]], [[-5, -4]], [[30, 3_00
     for (const figure of figures) expect(yOf(figure) > 0 && yOf(figure) <= 80).toBe(true);
   },
 );
+
+test("a figure gives way to that of a value at the right edge, which stands on its left", () => {
+  expect([isFigureLeft(260, 335, [40, 340]), isFigureLeft(335, 260, [40, 340])]).toEqual([true, true]);
+  expect(isFigureLeft(160, 235, [40, 340])).toBe(false);
+});

@@ -68,3 +68,12 @@ export function meanText(search: SearchData, { mean }: SearchPoint): string {
   if (!Number.isFinite(mean)) return "diverged";
   return `${search.isRelative && mean > 0 ? "+" : ""}${figureText(mean, unitOf(search))}`;
 }
+
+const FIGURE_WIDTH = 45;
+
+/** The figures of the two marked values stand on their outer sides, except at the plot's edge. */
+export function isFigureLeft(x: number, otherX: number, [left, right]: readonly [number, number]): boolean {
+  const isAtEdge = (at: number): boolean => at > right - FIGURE_WIDTH;
+  const needed = (isAtEdge(otherX) ? 2 : 1) * (FIGURE_WIDTH + 15);
+  return isAtEdge(x) || (otherX > x && otherX - x < needed && x > left + FIGURE_WIDTH);
+}

@@ -6,13 +6,14 @@ import type { Point } from "../geometry.ts";
 import { Link } from "../links.tsx";
 import { type Canvas, Picture } from "../picture.tsx";
 import { Label } from "../shapes.tsx";
-import { FigureGrid, MARGIN } from "./figure-grid.tsx";
+import { FigureGrid, MARGIN, TargetLabel } from "./figure-grid.tsx";
 import { Markers, ValueTicks } from "./plot-labels.tsx";
 import { type FigureAxis, figureAxis, fitted, nearestStop, placeText, type VariableAxis } from "./scales.ts";
 import {
   axesOf,
   FEW,
   isAt,
+  isFigureLeft,
   type Layout,
   meanText,
   NO_MOTION,
@@ -120,6 +121,7 @@ function OneVariable({ layout }: { readonly layout: Layout }): ReactNode {
       )}
       {isBars || present.length < 2 || isCrowded ? null : <path className="search-line" d={`M${line}`} />}
       <Markers layout={layout} yOf={(place) => axis.yOf(pointAt(search, place)?.mean ?? -Infinity)} />
+      <TargetLabel {...{ axis, target }} unit={unitOf(search)} />
       {points.map((point) => (
         <TriedValue
           key={`${point.place}${point.isEarlier}`}
@@ -154,9 +156,8 @@ function TriedValue({
   const [isOff, isBar] = [isRelative && mean > CHANGE_MAX, barWidth > 0 && !isEarlier];
   const hasFigure =
     !isEarlier && (isMarked || (isBar && barWidth > 30) || isOff) && !(isRelative && mean === 0);
-  // The figures of the two marked values stand on their outer sides.
   const other = xOf(isAt(place, base.place) ? (candidate?.place ?? place) : base.place);
-  const isLeft = x > right - 45 || (other > x && other - x < 60 && x > MARGIN.left + 45);
+  const isLeft = isFigureLeft(x, other, [MARGIN.left, right]);
   // Other points lie along the line, so the figure stands below it where there is room.
   const isBelow = barWidth === 0 && y + 17 < bottom;
   const at = {
