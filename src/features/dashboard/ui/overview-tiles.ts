@@ -13,7 +13,7 @@ import { healthStat } from "./page-elements.tsx";
 
 /** An objective is judged over a window, so the health reading follows the first failures with a delay. */
 const FAILING = {
-  detail: "but requests fail",
+  detail: "requests failing",
   hint: "Requests failed in the last second, but so far no objective is missed over its whole window",
   tone: "warning",
 } as const;

@@ -120,8 +120,8 @@ function OneVariable({ layout }: { readonly layout: Layout }): ReactNode {
         <FigureGrid {...{ axis, right, target }} unit={unitOf(search)} />
       )}
       {isBars || present.length < 2 || isCrowded ? null : <path className="search-line" d={`M${line}`} />}
-      <Markers layout={layout} yOf={(place) => axis.yOf(pointAt(search, place)?.mean ?? -Infinity)} />
       <TargetLabel {...{ axis, target }} unit={unitOf(search)} />
+      <Markers layout={layout} yOf={(place) => axis.yOf(pointAt(search, place)?.mean ?? -Infinity)} />
       {points.map((point) => (
         <TriedValue
           key={`${point.place}${point.isEarlier}`}
