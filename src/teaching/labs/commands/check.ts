@@ -16,7 +16,7 @@ import { findSolution } from "./hand-ins.ts";
 import { printable } from "./printable.ts";
 import { EXIT_GRADER_ERROR, FULL_MARKS, hasPassed, type Report, reportAsJson } from "./report.ts";
 import { joinSolution, relativeImportsIn } from "./solution-files.ts";
-import { isSolutionName, readSource, SOLUTION_EXTENSIONS } from "./source-file.ts";
+import { isSolutionName, readSource, SOLUTION_EXTENSIONS, withoutAddedTxt } from "./source-file.ts";
 
 /** A folder or a zip archive is searched as `lab grade` searches a student's. */
 function readSolution(path: string, lab: LabInfo): Result<UserCode> {
@@ -38,8 +38,8 @@ function readSolution(path: string, lab: LabInfo): Result<UserCode> {
 /** Imports are followed only within the file's own folder, so that it cannot name the teacher's files. */
 function readWithImports(path: string): Result<UserCode> {
   const main = readSource(path);
-  if (!main.ok || isElixirFile(path)) return main;
-  const files = [{ file: basename(path), text: main.value.text }];
+  if (!main.ok || isElixirFile(withoutAddedTxt(path))) return main;
+  const files = [{ file: basename(withoutAddedTxt(path)), text: main.value.text }];
   const onDisk = (file: string): string => join(dirname(userPath(path)), file);
   const isFile = (file: string): boolean => existsSync(onDisk(file)) && lstatSync(onDisk(file)).isFile();
   for (const { file: from, text } of files)

@@ -140,18 +140,21 @@ function namedCauseOf(row: Grade): string {
  *
  * | column | contents |
  * |---|---|
- * | `name`, `file` | the file or subfolder that holds the solution, and its main file |
- * | `score` | 0 to 100; empty after a `grader-error` |
+ * | `name` | the student's upload, a file or subfolder of the class's folder |
+ * | `file` | the solution's main file, to open and read; the same as `name` for an upload of one file |
+ * | `score` | the marks, 0 to 100; empty after a `grader-error` |
  * | `status` | see below |
  * | `stage_ID` | the points of each stage |
  * | `seed` | the first seed, equal in all rows |
  * | `cause` | the first failure or the error, in a sentence |
  * | `journals` | one file for each failed stage, relative to the CSV file, separated by spaces |
- * | `id`, `student` | the id for the gradebook, and the name as the export gives it |
+ * | `id` | the column to match with your gradebook |
+ * | `student` | the name as Moodle or Canvas gives it; otherwise the same as `id` |
  *
  * | status | meaning |
  * |---|---|
- * | `passed`, `failed` | checked, with 100 points or fewer. An exception or an endless loop in a callback fails only its stage, unless it reaches a limit first. So does a reply of the wrong shape that trips the lab's client or a check |
+ * | `passed` | 100 points: every stage passed |
+ * | `failed` | 0 to 99 points: at least one stage failed, and the others earn their points. It is not a fail grade. An exception or an endless loop in a callback fails only its stage, unless it reaches a limit first. So does a reply of the wrong shape that trips the lab's client or a check |
  * | `invalid` | 0 points: empty, does not compile or load, or is for another lab |
  * | `timeout`, `memory`, `crashed` | 0 points: stopped at a limit, or made Node itself crash |
  * | `missing`, `ambiguous`, `unreadable` | 0 points: no solution, several, or one that is a link, too large or in a refused archive |
@@ -173,10 +176,16 @@ function csvOf({ lab, seeds }: Checking, grades: readonly Grade[]): string {
   return /\P{ASCII}/u.test(table) ? `\uFEFF${table}` : table;
 }
 
+/** A hand-in that was checked counts under its score, because the status `failed` reads like a fail grade. */
+function outcomeOf(report: Report): string {
+  return report.error?.kind ?? `with ${pluralize(report.score ?? 0, "point")}`;
+}
+
 function summaryOf({ lab, seeds }: Checking, grades: readonly Grade[], results: ResultsFolder): string {
-  const statuses = grades.map(({ report }) => statusOf(report));
-  const counts = [...new Set(statuses)].map(
-    (status) => `${statuses.filter((other) => other === status).length} ${status}`,
+  const rankOf = ({ report }: Grade): number => (report.error === null ? (report.score ?? 0) : -1);
+  const outcomes = grades.toSorted((a, b) => rankOf(b) - rankOf(a)).map(({ report }) => outcomeOf(report));
+  const counts = [...new Set(outcomes)].map(
+    (outcome) => `${outcomes.filter((other) => other === outcome).length} ${outcome}`,
   );
   const doubtful = grades.filter(
     ({ report, unchecked }) => report.error !== null || (unchecked.length > 0 && !hasPassed(report)),
@@ -187,7 +196,7 @@ function summaryOf({ lab, seeds }: Checking, grades: readonly Grade[], results: 
       ? []
       : ["These could not be run, or have files that were not checked; look at them:"]),
     ...doubtful.map((row) => `  ${namedCauseOf(row)}`),
-    ...(statuses.includes("grader-error")
+    ...(outcomes.includes("grader-error")
       ? ["The grader failed on those with the status grader-error. They have no score: grade them again."]
       : []),
     `grades:   ${printable(results.csv)}`,

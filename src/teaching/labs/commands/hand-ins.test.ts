@@ -263,6 +263,24 @@ it("reads UTF-16 with CRLF like a clean file, and never names it as a lab", () =
   });
 });
 
+it("reads a file with an added .txt like a clean one, unless that is there too", () => {
+  save({
+    "ada.ex.txt": "defmodule Echo do end",
+    "bo/echo.ts": solution("starter"),
+    "bo/echo.ts (1).TXT": `import "./log";\n${solution("b")}`,
+    "bo/log.ts.txt": "",
+    "cy/echo.ts": solution("c"),
+    "cy/echo.ts.txt": solution("older"),
+    "di/echo.txt": solution("d"),
+  });
+  expect(found().handIns).toMatchObject([
+    { id: "ada", file: "ada.ex.txt", solution: { value: { fileName: "ada.ex" } } },
+    { file: "bo/echo.ts (1).TXT", solution: { value: { fileName: "echo.ts" } }, unchecked: [] },
+    { file: "cy/echo.ts", unchecked: ["cy/echo.ts.txt"] },
+    { solution: { error: { kind: "missing" } } },
+  ]);
+});
+
 it.runIf(process.platform === "linux")(
   "reads names that are not UTF-8, and disarms control characters",
   () => {

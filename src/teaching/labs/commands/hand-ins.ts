@@ -2,7 +2,7 @@
 
 /**
  * The main file is the `.ts`, `.js`, `.ex` or `.exs` file that names the lab. It may be in UTF-8, UTF-16 or Windows-1252,
- * with any line ends.
+ * with any line ends. An added `.txt`, as in `counter.ex.txt`, is ignored, but an edited solution without it comes first.
  *
  * Tests, files in `dist`, `build`, `out` and `coverage`, and a `.js` file beside a `.ts` file of the same name count only
  * if nothing else names the lab. Hidden files and folders count only if there is no other source file. `node_modules`,
@@ -90,7 +90,8 @@ export function findSolution(uploads: readonly Upload[], lab: LabInfo): Found | 
   const problem = unread.find(({ kind }) => kind === "grader-error") ?? (edited.length === 0 && unread[0]);
   if (problem) return without(problem.kind, problem.message);
   const defining = pool.filter(({ text }) => /\bdefineSolution\b|\bMABEAM\.Lab\b/.test(text));
-  const best = [edited, named.slice(0, 1), defining].find((some) => some.length > 0) ?? pool;
+  const wellNamed = edited.filter(({ shown }) => !/\.txt$/i.test(shown));
+  const best = [wellNamed, edited, named.slice(0, 1), defining].find((some) => some.length > 0) ?? pool;
   const [main] = best as [Source];
   if (best.some(({ text }) => text.trim() !== main.text.trim())) {
     const files = best.map(({ shown }) => shown).join(", ");

@@ -104,6 +104,7 @@ it("grades a class, in which each bad hand-in costs only its own marks", async (
     ...{ "writes.ts": "invalid", "connects.ts": "invalid", split: "failed", "fetches.ts": "invalid" },
   });
   expect([exitCode, connections, existsSync(join(folder, "made.txt"))]).toEqual([0, 0, false]);
+  expect(stdout).toContain(`seed 7: 3 with 100 points, 2 with ${rows["starter.ts"]?.["score"]} points, `);
   for (const text of [stdout, rows["split"]?.["cause"]]) expect(text).toContain("not checked: split/mine.ex");
   for (const unwanted of ["the secret", "\u001b", "xxx"]) expect(stdout + stderr).not.toContain(unwanted);
   expect(new Set(Object.values(rows).map((row) => row["seed"]))).toEqual(new Set(["7"]));

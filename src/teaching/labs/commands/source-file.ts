@@ -14,8 +14,13 @@ import type { UserCode } from "../../../host/user-code.ts";
 export const SOURCE_BYTES_MAX = 1_000_000;
 export const SOLUTION_EXTENSIONS = ".ts, .js, .ex or .exs";
 
+/** Notepad and some browsers add `.txt`, and the number of a repeated download or upload then stands before that. */
+export function withoutAddedTxt(name: string): string {
+  return name.replace(/(?<=\.(m?[jt]s|exs?))( ?\(\d+\)|[ -]\d+)?\.txt$/i, "");
+}
+
 export function isSolutionName(name: string): boolean {
-  return /\.(m?[jt]s|exs?)$/i.test(name);
+  return /\.(m?[jt]s|exs?)$/i.test(withoutAddedTxt(name));
 }
 
 export const TOO_LARGE = `larger than the limit of ${SOURCE_BYTES_MAX / 1e6} MB`;
@@ -29,5 +34,5 @@ export function readSource(path: string): Result<UserCode> {
 
 /** The name that a journal records, since it can change a run. There, `.lab.ts` marks the lab. */
 export function solutionNameOf(path: string): string {
-  return fileNameOf(attachmentOf(path, "").reference).replace(/\.(lab\.ts)$/i, "_$1");
+  return fileNameOf(attachmentOf(withoutAddedTxt(path), "").reference).replace(/\.(lab\.ts)$/i, "_$1");
 }

@@ -17,7 +17,7 @@
  */
 
 import { type Entry, type FolderEntry, isSystemFile, isZip } from "./entry.ts";
-import { isSolutionName } from "./source-file.ts";
+import { isSolutionName, withoutAddedTxt } from "./source-file.ts";
 import { ArchiveBudget, ArchiveError, type ArchiveLimits, openZip } from "./zip.ts";
 
 export const EXPORT_LIMITS: ArchiveLimits = {
@@ -109,7 +109,7 @@ function assignmentPrefixOf(folder: FolderEntry, entries: readonly Entry[]): str
 }
 
 const stemOf = ({ kind, name }: Entry): string =>
-  kind === "folder" ? name : name.replace(/(?<=.)(\.tar)?\.\w+$/, "");
+  kind === "folder" ? name : withoutAddedTxt(name).replace(/(?<=.)(\.tar)?\.\w+$/, "");
 
 const isDocument = (entry: Entry): boolean =>
   entry.kind === "file" && !isSolutionName(entry.name) && !/\.(zip|tar|t?gz|7z|rar)$/i.test(entry.name);

@@ -6,7 +6,7 @@ import { decodeText, err, ok, type Result } from "../../../engine/base/index.ts"
 import { type Entry, isSystemFile, isZip } from "./entry.ts";
 import { printable } from "./printable.ts";
 import type { Problem } from "./report.ts";
-import { isSolutionName, SOURCE_BYTES_MAX, TOO_LARGE } from "./source-file.ts";
+import { isSolutionName, SOURCE_BYTES_MAX, TOO_LARGE, withoutAddedTxt } from "./source-file.ts";
 import type { Upload } from "./students.ts";
 import { ArchiveBudget, ArchiveError, type ArchiveLimits, FOLDER_DEPTH_MAX, openZip } from "./zip.ts";
 
@@ -125,6 +125,6 @@ function visit(
   else if (entry.kind === "link") return refuse("is a symbolic link, which is not followed");
   else if (entry.kind !== "file") return refuse("is not a regular file");
   else if (entry.size > SOURCE_BYTES_MAX) return refuse(`is ${TOO_LARGE}`);
-  else contents.sources.push({ file, shown, text: decodeText(entry.read()) });
+  else contents.sources.push({ file: withoutAddedTxt(file), shown, text: decodeText(entry.read()) });
   return [];
 }
