@@ -161,11 +161,15 @@ export const CLUSTER_TERMS: readonly GlossaryTerm[] = [
   ),
   term(
     "batch-size",
-    ["batch size", "batch_size, batch sizes", "The number of training examples used for one gradient step."],
+    [
+      "batch size",
+      "batch_size, batch sizes",
+      "The number of training examples used for one gradient step, or of requests that a server handles together.",
+    ],
     [
       "Batch-Größe",
       "batch_size, batch size",
-      "Die Anzahl der Trainingsbeispiele für einen Gradientenschritt.",
+      "Die Anzahl der Trainingsbeispiele für einen Gradientenschritt oder der Anfragen, die ein Server gemeinsam bearbeitet.",
     ],
   ),
   term(
@@ -205,6 +209,110 @@ export const CLUSTER_TERMS: readonly GlossaryTerm[] = [
       "Median",
       "Mediane",
       "Der mittlere Wert (p50): Die Hälfte der Werte ist kleiner, die Hälfte größer. Ausreißer beeinflussen ihn kaum.",
+    ],
+  ),
+  term(
+    "raft",
+    [
+      "Raft",
+      "",
+      "A consensus protocol. The nodes elect a leader, which replicates one log to all of them. It works while a majority can communicate.",
+    ],
+    [
+      "Raft",
+      "",
+      "Ein Konsensverfahren. Die Knoten wählen einen Leader, der ein Log auf alle repliziert. Es arbeitet, solange eine Mehrheit kommunizieren kann.",
+    ],
+  ),
+  term(
+    "partition",
+    [
+      "network partition",
+      "network partitions",
+      "A fault that splits the nodes into groups that keep running but cannot reach each other.",
+    ],
+    [
+      "Netzwerkpartition",
+      "Netzwerkpartitionen",
+      "Ein Fehler, der die Knoten in Gruppen teilt, die weiterlaufen, einander aber nicht erreichen.",
+    ],
+  ),
+  term(
+    "declared-lost",
+    [
+      "declared lost",
+      "",
+      "The leader has not heard from a node for so long that it gives the node's work to others. The node may have crashed, or only be cut off.",
+    ],
+    [
+      "für verloren erklärt",
+      "",
+      "Der Leader hat so lange nichts von einem Knoten gehört, dass er dessen Arbeit an andere vergibt. Der Knoten kann abgestürzt oder nur abgeschnitten sein.",
+    ],
+  ),
+  term(
+    "failover",
+    [
+      "failover",
+      "fails over, fail over",
+      "Restarting the work of a lost node, such as its agents, on the other nodes.",
+    ],
+    [
+      "Failover",
+      "",
+      "Die Arbeit eines verlorenen Knotens, etwa seine Agenten, wird auf den anderen Knoten neu gestartet.",
+    ],
+  ),
+  term(
+    "objective",
+    [
+      "objective",
+      "objectives",
+      "In tuning, the measurement that a search tries to improve. A service-level objective (SLO) is a target for a service, such as 95% of answers within 150 ms.",
+    ],
+    [
+      "Zielgröße",
+      "Zielgrößen, Zielfunktion",
+      "Beim Tuning der Messwert, den eine Suche verbessern soll. Ein Service-Level-Objective (SLO) ist eine Vorgabe für einen Dienst, etwa 95 % der Antworten in 150 ms.",
+    ],
+  ),
+  term(
+    "trial",
+    [
+      "trial",
+      "trials",
+      "A test of one candidate before it is adopted: a short training with it, or a few nodes that run it while the others keep the current value.",
+    ],
+    [
+      "Trial",
+      "Trials",
+      "Der Test eines Kandidaten vor seiner Übernahme: ein kurzes Training damit, oder einige Knoten nutzen ihn, während die anderen den bisherigen Wert behalten.",
+    ],
+  ),
+  term(
+    "holdback",
+    [
+      "holdback",
+      "holdbacks",
+      "A few nodes get the old value again when a change looks harmful on probation. The change is rolled back only if they do better.",
+    ],
+    [
+      "Holdback",
+      "Holdbacks",
+      "Einige Knoten erhalten wieder den alten Wert, wenn eine Änderung in der Probezeit schädlich wirkt. Nur wenn sie besser abschneiden, wird sie zurückgenommen.",
+    ],
+  ),
+  term(
+    "p95",
+    [
+      "p95",
+      "",
+      "The 95th percentile: 95% of measurements are at or below this value. With a p95 latency of 80 ms, one answer in 20 takes longer.",
+    ],
+    [
+      "p95",
+      "",
+      "Das 95. Perzentil: 95 % der Messwerte liegen höchstens bei diesem Wert. Bei einer p95-Latenz von 80 ms dauert eine von 20 Antworten länger.",
     ],
   ),
 ];

@@ -124,7 +124,7 @@ export const RUNTIME_TERMS: readonly GlossaryTerm[] = [
     "circuit-breaker",
     [
       "circuit breaker",
-      "circuit breakers, breaker",
+      "circuit breakers, breaker, trial call",
       "Rejects calls to a failing dependency immediately instead of waiting for timeouts, and lets a trial call through after a delay.",
     ],
     [
@@ -140,6 +140,32 @@ export const RUNTIME_TERMS: readonly GlossaryTerm[] = [
       "Registry",
       "Verzeichnis der Namen",
       "Ein Dienst, der Namen auf Pids abbildet, damit ein Prozess über seinen Namen gefunden wird.",
+    ],
+  ),
+  term(
+    "invariant",
+    [
+      "invariant",
+      "invariants",
+      "A statement that must hold at every moment, such as “at most one leader in a term”. The simulator checks a run's invariants after every event.",
+    ],
+    [
+      "Invariante",
+      "Invarianten",
+      "Eine Aussage, die in jedem Moment gelten muss, etwa „höchstens ein Leader je Term“. Der Simulator prüft die Invarianten eines Laufs nach jedem Ereignis.",
+    ],
+  ),
+  term(
+    "branch",
+    [
+      "branch of a run",
+      "",
+      "Another future of the same run. It begins when you go back in time and act there; the earlier future is kept.",
+    ],
+    [
+      "Zweig eines Laufs",
+      "",
+      "Eine andere Zukunft desselben Laufs. Er beginnt, wenn man in der Zeit zurückgeht und dort eingreift; die frühere Zukunft bleibt erhalten.",
     ],
   ),
 ];
