@@ -46,6 +46,9 @@ test("on a phone the menu closes when a panel is chosen in it", async ({ page })
   await page.keyboard.press("Escape");
   await expect(compare(page)).toHaveCount(0);
   await expect(more).toBeFocused();
+  await more.click();
+  await page.getByRole("menuitem", { name: "Scenario gallery" }).click();
+  await expect(page.getByRole("searchbox", { name: "Filter scenarios" })).toBeVisible();
 });
 
 test("on a phone Search has a button of its own, and the top bar fits", async ({ page }) => {

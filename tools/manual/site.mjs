@@ -15,8 +15,8 @@ const UNPUBLISHED = /^\.\.(\/|$)|(^|\/)solutions(\/|$)/;
 const SCENARIO_LIST = "docs/reference/scenarios.md";
 /** The search has each scenario, lab and lesson by itself, and the changelog tells of what is no longer so. */
 const NOT_SEARCHED = [SCENARIO_LIST, "docs/reference/labs.md", "CHANGELOG.md"];
-/** The reference and the READMEs beside the source rank below the guides. */
-const RANKED_LOWER = /^(src|tools|docs\/reference)\//;
+const GLOSSARY = "docs/reference/glossary.md";
+const FOR_CONTRIBUTORS = /^(src\/|tools\/|CONTRIBUTING\.md|docs\/ARCHITECTURE\.md)/;
 
 /**
  * @typedef {object} Manual
@@ -62,7 +62,7 @@ export function buildManual(root, runLinks = new Map()) {
     const address = addressOf(source);
     const linkTo = (/** @type {string} */ other) => relativeAddress(address, other);
     if (/(?<!LICENSE)\.md$/.test(source) && !NOT_SEARCHED.includes(source))
-      documents.push(...documentsOf(article, address, RANKED_LOWER.test(source) ? 0.6 : 1));
+      documents.push(...documentsOf(article, address, weightOf(source)));
     const html = withRunLinks(
       article.html,
       `${linkTo("..")}/`,
@@ -82,6 +82,17 @@ export function buildManual(root, runLinks = new Map()) {
       .map(({ from }) => `the redirect of ${from}: ${redirects.get(from)}`),
   ];
   return { files, documents, brokenLinks };
+}
+
+/**
+ * In the search, the glossary and the guides rank above the reference, and that above the notes for contributors.
+ *
+ * @param {string} source
+ */
+function weightOf(source) {
+  if (FOR_CONTRIBUTORS.test(source)) return 0.15;
+  if (source === GLOSSARY) return 1.2;
+  return source.startsWith("docs/reference/") ? 0.6 : 1;
 }
 
 /**

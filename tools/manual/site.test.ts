@@ -89,6 +89,14 @@ describe("the project's manual", () => {
         .map(({ address }) => address);
     for (const query of ["grading", "Grade", "graded"]) expect(first(query)).toEqual(["manual/grading.html"]);
     expect(first("probation"), "a term").toEqual(["manual/reference/glossary.html#probation"]);
+    for (const [query, anchor] of Object.entries({
+      invariant: "invariant",
+      "declared lost": "declared-lost",
+    }))
+      expect(first(query, 2)).toContain(`manual/reference/glossary.html#${anchor}`);
+    expect(first("invariant", 8).join(), "notes for contributors").not.toContain("README");
+    expect(first("save progress"), "a phrase").toEqual(["manual/teaching.html#progress"]);
+    expect(first("hand in"), "a phrase with a stop word").toEqual(["manual/labs.html#hand-in-a-lab"]);
     expect(first("fencing", 8)).toEqual(
       expect.arrayContaining([
         RUN_LINKS.get("shared-press"),

@@ -20,6 +20,13 @@ function popover(name: OverlayName, title: string, description: string): MenuEnt
   };
 }
 
+/** For the search and a narrow window, unless the link locks the scenario. */
+export function galleryEntries(): readonly MenuEntry[] {
+  if (partsOff(uiStore.getState().display).includes("lock-scenario")) return [];
+  const entry = popover("scenarios", "Scenario gallery", "Open another simulation");
+  return [{ ...entry, keywords: ["gallery", "scenarios"] }];
+}
+
 /** Without those that the run lacks, or that its link hides or locks. */
 function runEntries(): readonly MenuEntry[] {
   const off = partsOff(uiStore.getState().display);
@@ -158,7 +165,7 @@ export const COURSE: MenuGroup = {
     {
       title: "Labs",
       description: "Write a protocol and have it checked under faults",
-      keywords: ["exercise", "assignment", "homework", "autograder"],
+      keywords: ["exercise", "assignment", "homework", "autograder", "hand in", "submit"],
       run: () => openLabs(),
     },
     ...TEACH.entries,

@@ -6,14 +6,15 @@
  */
 
 import type { GlossaryTerm } from "../../analysis/glossary/term.ts";
-import type { Searchable } from "../../analysis/search/match.ts";
+import type { Language } from "../../analysis/narration/language.ts";
+import { matching, type Searchable } from "../../analysis/search/match.ts";
 import { searchableScenario } from "../../catalog/gallery.ts";
 import { SUMMARIES } from "../../catalog/summaries.ts";
 import { NEWEST_EDITION } from "../../engine/world/edition.ts";
 import type { Level } from "../../host/assigns/views.ts";
 import { EXAMPLE_PROJECTS } from "../../host/user-code.ts";
 import { shareGroups } from "../menus/share-entries.ts";
-import { COURSE, toolGroups } from "../menus/tool-entries.ts";
+import { COURSE, galleryEntries, toolGroups } from "../menus/tool-entries.ts";
 import { PAGE_ENTRIES, PAGE_IDS, pagesOf } from "../pages/index.ts";
 import type { ExcerptPart } from "../search/text-index.ts";
 import { startDemo } from "../shell/demo-slot.tsx";
@@ -21,6 +22,7 @@ import { openElixirEditor } from "../shell/open-editor.ts";
 import { SHORTCUTS, type Shortcut } from "../shell/shortcuts.ts";
 import { WHOLE_PAGE } from "../state/display.ts";
 import { incidentHash } from "../state/incident-place.ts";
+import { openCourse } from "../state/open-course.ts";
 import type { RunStore } from "../state/run-store.ts";
 import type { Session } from "../state/session.ts";
 import { select, setPage, type UiStore } from "../state/ui-store.ts";
@@ -90,6 +92,21 @@ export function wordCommands(terms: readonly GlossaryTerm[]): readonly Command[]
       run: ({ uiStore }: CommandContext) => uiStore.setState({ explained: { term: id, language } }),
     })),
   );
+}
+
+/** Keeps a glossary term in another language than the reader's only if the query has its name in that language alone. */
+export function inOneLanguage(
+  found: readonly Command[],
+  query: string,
+  language: Language,
+): readonly Command[] {
+  const ids = new Set(found.map(({ id }) => id));
+  return found.filter((command) => {
+    const [kind, own, term] = command.id.split(" ");
+    if (kind !== "word" || own === language) return true;
+    const isNamed = matching([{ ...command, description: undefined }], query).length > 0;
+    return isNamed && !ids.has(`word ${language} ${term}`);
+  });
 }
 
 /** Commands parsed from the typed text: go to a time, or use a seed. */
@@ -225,16 +242,18 @@ function thingCommands({ runStore }: CommandContext): readonly Command[] {
 
 /** An entry with a key is listed as that shortcut. */
 function menuCommands({ session }: CommandContext): readonly Command[] {
-  return [...toolGroups(session), COURSE, ...shareGroups(session)].flatMap(({ title: group, entries }) =>
-    entries
-      .filter(({ shortcut, isDisabled }) => shortcut === undefined && isDisabled !== true)
-      .map(({ title, ...entry }) => ({
-        ...entry,
-        id: `menu ${group} ${title}`,
-        group: group.startsWith("Export") ? "Export" : group,
-        text: title,
-        bias: group === COURSE.title ? 3 : 0,
-      })),
+  const gallery = { title: "Scenario", entries: galleryEntries() };
+  return [gallery, ...toolGroups(session), COURSE, ...shareGroups(session)].flatMap(
+    ({ title: group, entries }) =>
+      entries
+        .filter(({ shortcut, isDisabled }) => shortcut === undefined && isDisabled !== true)
+        .map(({ title, ...entry }) => ({
+          ...entry,
+          id: `menu ${group} ${title}`,
+          group: group.startsWith("Export") ? "Export" : group,
+          text: title,
+          bias: group === COURSE.title ? 3 : 0,
+        })),
   );
 }
 
@@ -246,6 +265,14 @@ function frameCommands({ uiStore }: CommandContext): readonly Command[] {
       ? []
       : [{ id: "whole", group: "Page", text: "Leave presentation mode", run: leave }]),
     { id: "demo", group: "Page", text: "3-minute demo", keywords: ["guided tour"], run: startDemo },
+    {
+      id: "progress",
+      group: COURSE.title,
+      text: "Save or load progress",
+      keywords: ["save progress", "load progress", "reset progress"],
+      description: "Opens the course, whose first page ends with “Your progress”",
+      run: () => openCourse(),
+    },
     {
       id: "invariants",
       group: "This run",

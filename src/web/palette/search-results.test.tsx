@@ -5,10 +5,12 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { matching } from "../../analysis/search/match.ts";
 import { assignsFixture } from "../../dev/testkit/assigns/all.ts";
 import { recordingSession } from "../../dev/testkit/session-fixture.ts";
+import { readIndex, writeIndex } from "../search/text-index.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { EMPTY_RUN } from "../state/run-store.ts";
 import { commandsOf } from "./command.ts";
 import { useFetchedCommands } from "./fetched-commands.ts";
+import { resultsFor } from "./text-results.ts";
 
 const { subject: session, calls } = recordingSession();
 const context = { session, runStore, uiStore };
@@ -65,8 +67,42 @@ test.each([
   ["predict", "page data"],
   ["CSV", "page data"],
   ["batch_size", "page overview"],
+  ["save progress", "progress"],
+  ["hand in", "menu Course Labs"],
+  ["gallery", "menu Scenario Scenario gallery"],
 ])("%s", (query, id) => {
   expect(matching(all, query)[0]?.id).toBe(id);
+});
+
+test("a glossary term is listed in German only by its German name, or for a reader of German", () => {
+  const terms = (query: string) =>
+    resultsFor(query, all).flatMap(({ id }) => id.match(/^word (.*)/)?.[1] ?? []);
+  expect(["ressure", "Vektoruhr", "Warteschlange"].map(terms)).toEqual([
+    ["en back-pressure"],
+    ["de vector-clock"],
+    [],
+  ]);
+  const { level } = uiStore.getState();
+  uiStore.setState({ level: "novice_de" });
+  const german = terms("ressure");
+  uiStore.setState({ level });
+  expect(german).toEqual(["de back-pressure"]);
+});
+
+test("a phrase comes before scattered words, and before a command that has only parts of them", async () => {
+  const page = (id: string, text: string) => ({
+    id,
+    kind: "Manual",
+    title: "Page",
+    text,
+    address: id,
+    weight: 1,
+  });
+  const index = await readIndex(
+    writeIndex([page("words", "Hand over."), page("phrase", "The file to hand in is this.")]),
+  );
+  const ids = resultsFor("hand in", all, index).map(({ id }) => id);
+  expect(ids.slice(0, 3)).toEqual(["menu Course Labs", "phrase", "words"]);
 });
 
 test.each([

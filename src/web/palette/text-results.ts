@@ -1,9 +1,11 @@
 /** Adds what the full-text index finds to the commands that match by name. The index is fetched at the first typed word. */
 import { useEffect, useMemo, useState } from "react";
-import { matching } from "../../analysis/search/match.ts";
+import { languageOf } from "../../analysis/narration/language.ts";
+import { matching, wordsOf } from "../../analysis/search/match.ts";
 import { loadIndex } from "../search/load-index.ts";
 import { type Hit, search, type TextIndex } from "../search/text-index.ts";
-import type { Command } from "./command.ts";
+import { uiStore } from "../state/hooks.ts";
+import { type Command, inOneLanguage } from "./command.ts";
 
 /** So many commands stand before the passages, and the others after them. */
 const COMMANDS_FIRST = 6;
@@ -39,13 +41,28 @@ export function useResults(commands: readonly Command[], text: string): Results 
 
 const isChapter = ({ group }: Command): boolean => group === "Chapter";
 
-function resultsFor(text: string, commands: readonly Command[], index?: TextIndex): readonly Command[] {
-  const named = matching(commands, text);
-  const hits = index === undefined ? [] : search(index, text).map((hit) => commandOf(hit, commands));
+/** Whether the command has the words outside its description. Only the last may be unfinished. */
+function isNamedBy({ group, text, keywords = [] }: Command, query: string): boolean {
+  const own = wordsOf([group, text, ...keywords].join(" "));
+  return wordsOf(query).every((word, index, { length }) =>
+    own.some((part) => (index === length - 1 ? part.startsWith(word) : part === word)),
+  );
+}
+
+export function resultsFor(
+  text: string,
+  commands: readonly Command[],
+  index?: TextIndex,
+): readonly Command[] {
+  const named = inOneLanguage(matching(commands, text), text, languageOf(uiStore.getState().level));
+  const passages = index === undefined ? [] : search(index, text);
+  const hits = passages.map((hit) => commandOf(hit, commands));
+  // A passage with the very phrase is a better answer than a command with parts of its words here and there.
+  const leading = passages[0]?.hasPhrase ? named.filter((command) => isNamedBy(command, text)) : named;
   const all = [
-    ...named.slice(0, COMMANDS_BEFORE_CHAPTER),
+    ...leading.slice(0, COMMANDS_BEFORE_CHAPTER),
     ...hits.slice(0, COMMANDS_FIRST).filter(isChapter).slice(0, 1),
-    ...named.slice(0, COMMANDS_FIRST),
+    ...leading.slice(0, COMMANDS_FIRST),
     ...hits,
     ...named,
   ];
@@ -54,6 +71,8 @@ function resultsFor(text: string, commands: readonly Command[], index?: TextInde
 }
 
 function commandOf({ id, kind, title, excerpt, address }: Hit, commands: readonly Command[]): Command {
+  const term = commands.find(({ group, text }) => group === "Glossary" && title === `${group} › ${text}`);
+  if (term !== undefined) return term;
   const follow = (): unknown =>
     address.startsWith("#") ? location.assign(address) : window.open(address, "_blank", "noopener");
   const run = commands.find((command) => command.id === id)?.run ?? follow;

@@ -2,7 +2,7 @@
  * The full-text index of scenarios, chapters, lessons, labs and the manual. The build writes it (tools/manual/), and the
  * dashboard's Search and the manual's pages read it.
  */
-import MiniSearch, { type Options, type SearchOptions } from "minisearch";
+import MiniSearch, { type Options, type SearchOptions, type SearchResult } from "minisearch";
 import { wordsOf } from "../../analysis/search/match.ts";
 
 /** Relative to the dashboard. Like the manual, it is not precached. */
@@ -32,6 +32,8 @@ export interface Hit extends Pick<SearchDocument, "id" | "kind" | "address"> {
   /** With its parent's in front. */
   readonly title: string;
   readonly excerpt: readonly ExcerptPart[];
+  /** Whether it has a query of several words as one phrase. */
+  readonly hasPhrase: boolean;
 }
 
 export type TextIndex = MiniSearch<SearchDocument>;
@@ -83,10 +85,30 @@ const HITS_MAX = 20;
 const SECTIONS_OF_ONE_MAX = 3;
 const QUERY_LENGTH_MAX = 200;
 
+/** The factor on the score of a document that has the words as one phrase. */
+const PHRASE_BOOST = 4;
+
+/** Matches the words in a row, with any endings. Stop words count here, so "hand in" is a phrase. */
+function phraseOf(query: string): RegExp | undefined {
+  const words = (query.match(WORD) ?? []).map((word) => {
+    const term = termOf(word);
+    return term === null ? `${word}s?` : `${term}\\p{L}*`;
+  });
+  return words.length < 2 ? undefined : new RegExp(`(?<!\\p{L})${words.join("[\\s_-]+")}(?!\\p{L})`, "iu");
+}
+
 /** Best first. */
 export function search(index: TextIndex, query: string): readonly Hit[] {
+  const words = query.slice(0, QUERY_LENGTH_MAX);
+  const phrase = phraseOf(words);
   for (const options of ATTEMPTS) {
-    const results = index.search(query.slice(0, QUERY_LENGTH_MAX), options);
+    const results = index
+      .search(words, options)
+      .map((result): SearchResult => {
+        const hasPhrase = phrase?.test(`${result["title"]}. ${result["text"]}`) ?? false;
+        return { ...result, hasPhrase, score: result.score * (hasPhrase ? PHRASE_BOOST : 1) };
+      })
+      .sort((a, b) => b.score - a.score);
     const counts = new Map<string, number>();
     const kept = results.filter(({ kind, title, parent = title }) => {
       const count = (counts.get(`${kind} ${parent}`) ?? 0) + 1;
@@ -94,10 +116,10 @@ export function search(index: TextIndex, query: string): readonly Hit[] {
       return count <= SECTIONS_OF_ONE_MAX;
     });
     if (kept.length > 0)
-      return kept.slice(0, HITS_MAX).map(({ id, kind, title, parent, text, address, terms }) => ({
-        ...{ id, kind, address },
+      return kept.slice(0, HITS_MAX).map(({ id, kind, title, parent, text, address, terms, hasPhrase }) => ({
+        ...{ id, kind, address, hasPhrase },
         title: parent === undefined ? title : `${parent} › ${title}`,
-        excerpt: excerptOf(text, terms),
+        excerpt: excerptOf(text, terms, phrase),
       }));
   }
   return [];
@@ -106,8 +128,8 @@ export function search(index: TextIndex, query: string): readonly Hit[] {
 const EXCERPT_LENGTH = 150;
 const LEAD_LENGTH = 40;
 
-/** The first passage that has the most of the terms. */
-function excerptOf(text: string, terms: readonly string[]): readonly ExcerptPart[] {
+/** The passage with the phrase, or else the first that has the most of the terms. */
+function excerptOf(text: string, terms: readonly string[], phrase?: RegExp): readonly ExcerptPart[] {
   const matches = [...text.matchAll(WORD)]
     .map(({ 0: word, index }) => ({ start: index, end: index + word.length, term: termOf(word) ?? "" }))
     .filter(({ term }) => terms.includes(term));
@@ -117,10 +139,12 @@ function excerptOf(text: string, terms: readonly string[]): readonly ExcerptPart
         .filter(({ start, end }) => start >= from && end <= from + EXCERPT_LENGTH - LEAD_LENGTH)
         .map(({ term }) => term),
     ).size;
-  const best = matches.reduce(
-    (known, { start }) => (countFrom(start) > countFrom(known) ? start : known),
-    matches[0]?.start ?? 0,
-  );
+  const best =
+    phrase?.exec(text)?.index ??
+    matches.reduce(
+      (known, { start }) => (countFrom(start) > countFrom(known) ? start : known),
+      matches[0]?.start ?? 0,
+    );
   const from = best <= LEAD_LENGTH ? 0 : Math.min(best, text.indexOf(" ", best - LEAD_LENGTH) + 1 || best);
   const space = text.indexOf(" ", from + EXCERPT_LENGTH);
   const to = space < 0 ? text.length : space;
