@@ -14,7 +14,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
-import { join, sep } from "node:path";
+import { dirname, join, sep } from "node:path";
 import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
@@ -22,6 +22,7 @@ import { WebSocket } from "ws";
 import { examplesIn, programOf } from "../src/api/testkit/examples.ts";
 import { LABS } from "../src/catalog/labs.ts";
 import { runScenario } from "../src/index.ts";
+import { renderMarkdown } from "./manual/markdown.mjs";
 import { installed, root } from "./project.mjs";
 
 const INSTALL_TIMEOUT_MS = 600_000;
@@ -81,11 +82,23 @@ describe.each(["tarball", "git"])("installed from %s", (name) => {
   const home = join(app, "node_modules/mabeam-live");
   const mabeam = (...args: string[]) => sh(app, join(app, "node_modules/.bin/mabeam"), ...args);
 
-  it("brings no other package and no sources", () => {
+  it("brings no other package, and is not a checkout", () => {
     expect(readdirSync(join(app, "node_modules")).filter((entry) => !entry.startsWith("."))).toEqual([
       "mabeam-live",
     ]);
-    expect(existsSync(join(home, "src"))).toBe(false);
+    expect(existsSync(join(home, "src/cli/main.ts"))).toBe(false);
+  });
+
+  it("has every file that its Markdown links to", () => {
+    const missing: string[] = [];
+    for (const page of readdirSync(home, { recursive: true, encoding: "utf8" }))
+      if (page.endsWith(".md") && !/license/i.test(page))
+        renderMarkdown(readFileSync(join(home, page), "utf8"), (href) => {
+          const path = join(dirname(page), href.replace(/#.*/, ""));
+          if (!/^[a-z]+:/.test(href) && !existsSync(join(home, path))) missing.push(`${page}: ${path}`);
+          return href;
+        });
+    expect(missing, 'add these to "files" in package.json').toEqual([]);
   });
 
   it("gives the same report from the binary, the import and the sources", async () => {
@@ -152,7 +165,7 @@ describe.each(["tarball", "git"])("installed from %s", (name) => {
         "100 of 100",
       );
       expect(await mabeam("lab", "grade", id, "class", "--seed", "1", "--seeds", "2")).toContain(
-        "1 passed, 1 failed",
+        "1 with 100 points, 1 with ",
       );
     });
 
