@@ -33,5 +33,7 @@ export interface LabAssigns {
   /** In the order of `fromUs`. */
   readonly observations: readonly LabObservation[];
   readonly faults: readonly LabFault[];
+  /** The violation is of a check that runs when the stage ends, so its cause may be much earlier. */
+  readonly isFoundAtEnd: boolean;
   readonly violation: { readonly atUs: number; readonly text: string } | null;
 }

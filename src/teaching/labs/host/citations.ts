@@ -19,6 +19,28 @@ const SUBJECTS = /\b([a-z]\w*)(?= (?:of )?(?!n\d+\b)(-?\w+)(?!\w|\.\d|%| m?s\b))
 /** Marking more than this for one subject would single out nothing. */
 const MENTIONS_MAX = 20;
 
+function fieldOf({ data }: Observed, field: string): Term {
+  return (data as Record<string, Term> | null)?.[field];
+}
+
+/** Of simultaneous observations, those with the most values that the sentence has too. */
+function bestMatches(then: readonly Observed[], text: string): Observed[] {
+  const words: readonly string[] = text.replace(MOMENTS, "").match(/-?\w+/g) ?? [];
+  const matches = ({ data }: Observed): number =>
+    (typeof data === "object" ? Object.values(data ?? {}) : [data]).filter(
+      (value) => typeof value !== "object" && words.includes(String(value)),
+    ).length;
+  const most = Math.max(...then.map(matches));
+  return then.filter((one) => matches(one) === most);
+}
+
+/** A call and its answer are records of two names on one node, with the same `id`. */
+function isPair(one: Observed, other: Observed): boolean {
+  const id = fieldOf(one, "id");
+  const isSameNode = one.observation.node === other.observation.node;
+  return id !== undefined && id === fieldOf(other, "id") && isSameNode && one.name !== other.name;
+}
+
 function atNamedTimes(all: readonly Observed[], { atUs, text }: Violation): Observed[] {
   const named: readonly string[] = text.match(/\bn\d+\b/g) ?? [];
   const timesMs = text.match(MOMENTS)?.flatMap((times) => times.match(/[\d.]+/g) ?? []) ?? [];
@@ -27,7 +49,7 @@ function atNamedTimes(all: readonly Observed[], { atUs, text }: Violation): Obse
       us !== null && Math.round(us / 1_000) === Math.round(Number(ms));
     const then = all.filter(({ observation: { fromUs, toUs } }) => isThen(fromUs) || isThen(toUs));
     const onNamedNodes = then.filter(({ observation }) => named.includes(observation.node));
-    return onNamedNodes.length > 0 ? onNamedNodes : then;
+    return onNamedNodes.length > 0 ? onNamedNodes : bestMatches(then, text);
   });
   return [...all.filter(({ observation }) => observation.toUs === atUs), ...found];
 }
@@ -35,7 +57,6 @@ function atNamedTimes(all: readonly Observed[], { atUs, text }: Violation): Obse
 /** "message 302" is a field `message` of 302, or a record "message" of 302. Other records may then be that bare value. */
 function mentionsOf(all: readonly Observed[], word: string, value: string): Observed[] {
   const isValue = (term: Term): boolean => typeof term !== "object" && String(term) === value;
-  const fieldOf = ({ data }: Observed, field: string): Term => (data as Record<string, Term> | null)?.[field];
   const isBare = (one: Observed): boolean => isValue(one.data) || isValue(fieldOf(one, "id"));
   const isNamed = (one: Observed): boolean =>
     isValue(fieldOf(one, word)) || (one.name === word && isBare(one));
@@ -45,7 +66,9 @@ function mentionsOf(all: readonly Observed[], word: string, value: string): Obse
 export function cite(all: readonly Observed[], violation: Violation | null): readonly LabObservation[] {
   if (violation === null) return all.map(({ observation }) => observation);
   const timed = new Set(atNamedTimes(all, violation));
-  const cited = new Set(timed);
+  const cited = new Set(
+    all.filter((one) => timed.has(one) || [...timed].some((other) => isPair(one, other))),
+  );
   for (const [, word = "", value = ""] of violation.text.matchAll(SUBJECTS)) {
     const mentions = mentionsOf(all, word.toLowerCase(), value);
     // A time has already said which of them matter.

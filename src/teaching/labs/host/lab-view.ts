@@ -21,7 +21,9 @@ export function createLabView(): LiveView<"lab"> {
       const first = run.checks.firstViolation;
       const violation = first ? { atUs: first.atUs, text: first.text } : null;
       const observations = cite(observationsOf(run, events, lanes), violation);
-      return { nowUs: run.world.nowUs, lanes, observations, faults: faultsOf(run), violation };
+      const endUs = events.find((event) => reportIn(event)?.is === "finished")?.atUs;
+      const isFoundAtEnd = violation !== null && violation.atUs === endUs;
+      return { nowUs: run.world.nowUs, lanes, observations, faults: faultsOf(run), violation, isFoundAtEnd };
     },
   };
 }

@@ -9,7 +9,7 @@ import { isIn, labelsOf, rangeOf, scaleOf } from "../ui/history/layout.ts";
 import { loadLab, loadSolution } from "./load-lab.ts";
 import { checkSolution } from "./testkit/check-solution.ts";
 import { openFailure } from "./testkit/replay.ts";
-import { labFileOf, mistakesOf } from "./testkit/solutions.ts";
+import { labFileOf, mistakesOf, startersOf } from "./testkit/solutions.ts";
 
 const DRIVING = { playing: false, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };
 
@@ -18,15 +18,17 @@ async function historyOf(id: string, title: string) {
     LABS.find((lab) => lab.id === id),
     id,
   );
+  const starters = startersOf(entry).map((one) => ({ ...one, stage: "no-faults", check: undefined }));
   const solution = ensure(
-    mistakesOf(entry).find((one) => one.title.includes(title)),
+    [...mistakesOf(entry), ...starters].find((one) => one.title.includes(title)),
     title,
   );
   const lab = labFileOf(entry);
   const options = { seed: 1, stages: [solution.stage] };
   const { stages } = checkSolution(await loadSolution(loadLab(lab), solution), options);
   const failure = ensure(
-    stages.find((one) => one.failure?.check === solution.check)?.failure ?? undefined,
+    stages.find((one) => one.failure && one.failure.check === (solution.check ?? one.failure.check))
+      ?.failure ?? undefined,
     "it fails",
   );
   const run = await openFailure(failure, { lab, solution });
@@ -36,12 +38,12 @@ async function historyOf(id: string, title: string) {
 }
 
 it("cites the two replies around a lost count, with the kill between them", async () => {
-  const { lanes, cited, faults, cause, violation } = await historyOf(
+  const { lanes, cited, faults, cause, violation, isFoundAtEnd } = await historyOf(
     "supervised-counter",
     "only in the process",
   );
   expect(lanes.map(({ role }) => role)).toEqual(["server", "client", "client", "lab"]);
-  expect(violation?.text).toBe(cause);
+  expect([violation?.text, isFoundAtEnd]).toEqual([cause, false]);
   const [, client, result, other, higher] =
     /(n\d)'s \w+ returned (\d+), although (n\d) had been told (\d+)/.exec(cause) ?? [];
   expect(cited.map(({ node, text }) => [node, text.split(" → ")[1]])).toEqual([
@@ -51,6 +53,16 @@ it("cites the two replies around a lost count, with the kill between them", asyn
   expect(faults).toMatchObject([{ node: "n1", text: "kill n1:counter" }]);
   expect(faults[0]?.fromUs).toBeGreaterThan(cited[0]?.fromUs ?? Number.NaN);
   expect(faults[0]?.fromUs).toBeLessThan(cited[1]?.toUs ?? Number.NaN);
+});
+
+it("cites only the named one of simultaneous calls, with its answer in the cause's words", async () => {
+  const { cited, cause, isFoundAtEnd } = await historyOf("at-most-once-rpc", "starter.ts");
+  expect(cause).toContain('charge of 100 sent to n2 at 220 ms returned "unknown"');
+  expect(cited.map(({ text }) => text)).toEqual([
+    'call { id: "n4/0", stub: "n2", amount: 100 }',
+    'answer { id: "n4/0", reply: "unknown" }',
+  ]);
+  expect(isFoundAtEnd).toBe(true);
 });
 
 it("draws a record about a server on that server's lane", async () => {

@@ -49,7 +49,12 @@ Faults end after 3 s, and the run after 10 s. Shops wait that long for an answer
 `;
 
 type Call = { readonly id: string; readonly stub: string; readonly amount: number };
-type Answer = { readonly id: string; readonly receipt: number | null; readonly error: string | null };
+type Answer = {
+  readonly id: string;
+  readonly receipt?: number;
+  readonly reply?: "unknown";
+  readonly error?: string;
+};
 type Booking = { readonly amount: number; readonly receipt: number };
 
 function* shop(lab: LabClient) {
@@ -61,17 +66,16 @@ function* shop(lab: LabClient) {
     const id = `${lab.node}/${count}`;
     lab.record("call", { id, stub, amount });
     const result = yield* lab.call(stub, ["charge", amount], lab.durationMs);
-    const receipt = result.ok ? receiptIn(lab, result.value) : null;
-    lab.record("answer", { id, receipt, error: result.ok ? null : result.error });
+    lab.record("answer", { id, ...(result.ok ? outcomeOf(lab, result.value) : { error: result.error }) });
     // Every other call of all shops comes at the same instant, so the time cannot serve as a request id either.
     const lateMs = count % 2 === 0 ? lab.random.between(0, 100) : 0;
     yield* lab.sleep(ROUND_MS - (lab.nowMs() % ROUND_MS) + lateMs);
   }
 }
 
-function receiptIn(lab: LabClient, answer: Term): number | null {
-  if (answer === "unknown") return null;
-  if (isTagged(answer, "ok") && typeof answer[1] === "number") return answer[1];
+function outcomeOf(lab: LabClient, answer: Term): Omit<Answer, "id"> {
+  if (answer === "unknown") return { reply: answer };
+  if (isTagged(answer, "ok") && typeof answer[1] === "number") return { receipt: answer[1] };
   return lab.reject(
     `A charge returned ${lab.show(answer)}, but it must return the ledger's receipt, as in ${lab.show(["ok", 1])}, or ${lab.show("unknown")}.`,
   );
@@ -106,7 +110,7 @@ function wrongReceipt(history: LabHistory): string | undefined {
     history.named<Booking>("booked").map((booking) => [booking.data.receipt, booking]),
   );
   for (const { amount, atMs, answer, text } of callsOf(history)) {
-    if (answer === undefined || answer.data.receipt === null) continue;
+    if (answer?.data.receipt === undefined) continue;
     const booking = bookings.get(answer.data.receipt);
     const returned = `The ${text} returned receipt ${answer.data.receipt}`;
     if (booking === undefined || booking.atMs > answer.atMs) {
@@ -132,7 +136,7 @@ function unanswered(history: LabHistory): string | undefined {
     if (crashed(stub)) continue;
     if (answer === undefined)
       return `The ${text} had no answer when the run ended at ${history.durationMs} ms.`;
-    if (answer.data.error !== null)
+    if (answer.data.error !== undefined)
       return `The ${text} failed with ${answer.data.error}, although ${stub} was up.`;
     if (!crashed(SERVER))
       return `The ${text} returned ${history.show("unknown")}, although ${SERVER} was up.`;

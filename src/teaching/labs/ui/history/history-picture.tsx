@@ -4,7 +4,7 @@ import type { ReactNode } from "react";
 import type { LabAssigns, LabFault, LabLane, LabObservation } from "../../../../host/assigns/lab.ts";
 import { centred, isIn, labelsOf, type Range, type Scale, scaleOf, ticksOf } from "./layout.ts";
 
-const GUTTER_PX = 52;
+const GUTTER_PX = 58;
 const TOP_PX = 22;
 const FAULT_PX = 30;
 const LANE_PX = 64;
@@ -62,7 +62,8 @@ function Lane({ lane: { node, role }, observations, faults, scale, nowUs }: Lane
         {node}
       </text>
       <text className="history-role" y={8}>
-        {role}
+        {/* Not every node that runs the solution is a server in the task's terms. */}
+        {role === "server" ? "solution" : role}
       </text>
       <line className="history-line" x1={scale.left} x2={scale.xOf(nowUs)} />
       {faults.map(({ fromUs, toUs, text }) => {
@@ -90,7 +91,7 @@ function Lane({ lane: { node, role }, observations, faults, scale, nowUs }: Lane
 
 export function HistoryPicture(props: { assigns: LabAssigns; range: Range; width: number }): ReactNode {
   const { assigns, range, width } = props;
-  const { nowUs, violation } = assigns;
+  const { nowUs, violation, isFoundAtEnd } = assigns;
   const scale = scaleOf(range, GUTTER_PX, width - 10);
   const faults = assigns.faults.filter((fault) => isIn(range, fault));
   const rows = faults.slice(-FAULT_ROWS_MAX);
@@ -117,7 +118,8 @@ export function HistoryPicture(props: { assigns: LabAssigns; range: Range; width
         <g className="history-violation" transform={`translate(${scale.xOf(violation.atUs)})`}>
           <line y2={bottom} />
           <text x={-6} y={9}>
-            Violation at {Math.round(violation.atUs / 1_000)} ms
+            {isFoundAtEnd ? "Found when the run ended," : "Violation"} at {Math.round(violation.atUs / 1_000)}{" "}
+            ms
           </text>
         </g>
       )}

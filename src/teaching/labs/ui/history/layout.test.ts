@@ -11,7 +11,14 @@ const observations = Array.from({ length: 200 }, (_, index) => ({
   isCited: index === 190 || index === 192,
 }));
 const violation = { atUs: 999_000, text: "" };
-const history: LabAssigns = { nowUs: 999_000, lanes: [], observations, faults: [], violation };
+const history: LabAssigns = {
+  nowUs: 999_000,
+  lanes: [],
+  observations,
+  faults: [],
+  violation,
+  isFoundAtEnd: false,
+};
 
 it("zooms to the cited observations, and keeps the last fault in view", () => {
   const range = rangeOf(history, false);
