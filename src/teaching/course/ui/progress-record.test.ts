@@ -1,9 +1,12 @@
 // @vitest-environment happy-dom
 // The progress record: what released versions stored opens whole, and a file moves it without losing anything.
 import { readFileSync } from "node:fs";
-import { beforeEach, expect, test } from "vitest";
+import { cleanup, fireEvent, render, screen } from "@testing-library/react";
+import { createElement } from "react";
+import { afterEach, beforeEach, expect, test } from "vitest";
 import { uiStore } from "../../../web/state/hooks.ts";
-import { keep, keptStore, namesOf, readStorage, recordOf } from "../../labs/ui/storage.ts";
+import { SpareDrafts } from "../../labs/ui/spare-drafts.tsx";
+import { keep, keepResult, keptStore, namesOf, readStorage, recordOf } from "../../labs/ui/storage.ts";
 import { parseProgress, progressStore } from "../../lessons/ui/progress.ts";
 import { NOT_BEGUN, standingIn } from "../model/progress.ts";
 import { changeChapter, courseStore, keepChapters, mark } from "./chapter-progress.ts";
@@ -38,6 +41,7 @@ const textsOf = (kind: "draft" | "spare" | "file" | "offered") =>
   namesOf(keptStore.getState(), kind).map((name) => recordOf(keptStore.getState(), kind, name)?.text);
 
 beforeEach(() => moveTo());
+afterEach(cleanup);
 
 test("what released versions stored arrives whole on another computer, where an added lab waits for approval", async () => {
   moveTo(STORED);
@@ -82,6 +86,35 @@ test("work on both computers is all kept, and loading twice adds nothing", async
   expect(JSON.parse(writeRecord())).toEqual(JSON.parse(merged));
 });
 
+test.each([undefined, 10])("a loaded score stays with its draft (own score: %s)", async (ownScore) => {
+  const work = (code: string, score: number | undefined) => {
+    keep("draft", "a.elixir", { text: code });
+    if (score !== undefined)
+      keepResult("a", "elixir", { code, lab: "h", result: { lab: "a", seed: 1, score, stages: [] } });
+  };
+  const shownScore = () => recordOf(keptStore.getState(), "checked", "a.elixir")?.result.score;
+  const spares = (text: string) => createElement(SpareDrafts, { id: "a", language: "elixir", text });
+  work("A's code", 100);
+  const file = writeRecord();
+  moveTo();
+  work("B's code", ownScore);
+  await load(file);
+  readStorage();
+  const { container, rerender } = render(spares("B's code"));
+  expect(shownScore()).toBe(ownScore);
+  expect(container.textContent).toContain("That draft scored 100 of 100.");
+  fireEvent.click(screen.getByText("Switch drafts"));
+  rerender(spares("A's code"));
+  expect([textsOf("draft"), shownScore()]).toEqual([["A's code"], 100]);
+  expect(container.textContent).not.toContain("scored 100");
+  fireEvent.click(screen.getByText("Switch drafts"));
+  expect([textsOf("draft"), shownScore()]).toEqual([["B's code"], ownScore]);
+  const merged = writeRecord();
+  await load(file);
+  await load(merged);
+  expect(JSON.parse(writeRecord())).toEqual(JSON.parse(merged));
+});
+
 test.each([
   ["as it was saved", (text: string) => text],
   ["with a byte order mark and CRLF", (text: string) => `\uFEFF${text.replaceAll("\n", "\r\n")}`],
@@ -96,6 +129,7 @@ test.each([
 
 test.each([
   ['{"taken": {"a": {"right": 1, "of": 2}', "not a whole JSON file"],
+  ["defmodule Counter do", "not a progress file"],
   ["null", "no progress"],
   ['{"scenario": "platform"}', "no progress"],
   ['{"format": "mabeam-progress", "version": 2}', "newer version"],

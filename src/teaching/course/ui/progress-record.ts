@@ -3,13 +3,22 @@
  *
  * Invariants
  * - Loading a file takes nothing away: scores only rise, and where two drafts differ both are kept.
+ * - A Check stays with its code, so a spare draft's score is not shown beside this browser's draft.
  * - Loading the same file again changes nothing.
  * - A teacher's lab in a file is only offered. It runs once the user has approved it in this browser.
  */
 
 import * as v from "valibot";
 import { err, ok, parseJson, type Result } from "../../../engine/base/index.ts";
-import { keep, keptStore, namesOf, type Records, readRecord, recordOf } from "../../labs/ui/storage.ts";
+import {
+  type Checked,
+  keep,
+  keptStore,
+  namesOf,
+  type Records,
+  readRecord,
+  recordOf,
+} from "../../labs/ui/storage.ts";
 import { mergeProgress, parseProgress, progressStore } from "../../lessons/ui/progress.ts";
 import { mergeChapter } from "../model/progress.ts";
 import { CHAPTERS_SCHEMA, courseStore, keepChapters, progressIn } from "./chapter-progress.ts";
@@ -64,7 +73,11 @@ export interface Merged {
 
 export function mergeRecord(text: string): Result<Merged> {
   const json = parseJson(text);
-  if (!json.ok) return err(`it is not a whole JSON file (${json.error}).`);
+  if (!json.ok && /^\s*\{/.test(text)) return err(`it is not a whole JSON file (${json.error}).`);
+  if (!json.ok)
+    return err(
+      "it is not a progress file, which Save progress writes. For a solution, press “Open file…” in its lab.",
+    );
   const { version } = (json.value ?? {}) as { readonly version?: unknown };
   const lessons = parseProgress(text);
   if (text.includes(`"${FORMAT}"`) && typeof version === "number" && version > VERSION)
@@ -97,26 +110,42 @@ function keepNumbered<K extends "spare" | "offered">(kind: K, name: string, reco
   return true;
 }
 
+/** Returns whether the text is new. A spare draft that is already there gets the Check that it lacks. */
+function keepSpare(name: string, text: string, checked: Checked | undefined): boolean {
+  const same = namesOf(keptStore.getState(), "spare").find(
+    (other) => other.startsWith(`${name}.`) && own("spare", other)?.text === text,
+  );
+  if (same === undefined) return keepNumbered("spare", name, { text, checked });
+  if (checked !== undefined && own("spare", same)?.checked === undefined)
+    keep("spare", same, { text, checked });
+  return false;
+}
+
 function mergeLabs(given: Readonly<Record<string, unknown>>): Merged {
   const records = Object.entries(given).flatMap(([key, fields]) => readRecord(key, fields) ?? []);
   const spareDrafts = new Set<string>();
   let offeredLabs = 0;
-  const addDraft = (name: string, text: string): void => {
+  const addDraft = (name: string, text: string, checked?: Checked): void => {
     const draft = own("draft", name);
     if (draft === undefined) keep("draft", name, { text });
-    else if (draft.text !== text && keepNumbered("spare", name, { text })) spareDrafts.add(name);
+    else if (draft.text !== text && keepSpare(name, text, checked)) spareDrafts.add(name);
   };
+  const fileDrafts = new Map(
+    records.flatMap((one) => (one.kind === "draft" ? [[one.name, one.record.text]] : [])),
+  );
   const unnumbered = (name: string): string => name.replace(/\.\d+$/, "");
   // Progress first, since it asks which drafts this browser had. Then the drafts, which come before spare code.
   const order: readonly string[] = ["progress", "draft"];
   for (const entry of records.sort((a, b) => rank(order, a.kind) - rank(order, b.kind))) {
     const { kind, name, record } = entry;
     if (kind === "progress") keep(kind, name, mergeLabProgress(name, record));
-    else if (kind === "draft" || kind === "spare") addDraft(unnumbered(name), record.text);
+    else if (kind === "draft") addDraft(unnumbered(name), record.text);
+    else if (kind === "spare") addDraft(unnumbered(name), record.text, record.checked);
     else if (kind === "checked") {
       const checked = own(kind, name);
-      if (checked === undefined) keep(kind, name, record);
-      else if (checked.code !== record.code) addDraft(name, record.code);
+      const isOfDraft = [record.code, fileDrafts.get(name), undefined].includes(own("draft", name)?.text);
+      if (checked === undefined && isOfDraft) keep(kind, name, record);
+      else if (checked?.code !== record.code) addDraft(name, record.code, record);
     } else if (own("file", unnumbered(name))?.text !== record.text)
       offeredLabs += Number(keepNumbered("offered", unnumbered(name), record));
   }

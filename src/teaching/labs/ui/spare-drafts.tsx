@@ -1,4 +1,4 @@
-/** Other code for this lab that came with a progress file. Switching keeps the present draft in its place. */
+/** Other code for this lab that came with a progress file. Switching exchanges the two drafts, each with its last Check. */
 
 import type { ReactNode } from "react";
 import { useStore } from "zustand";
@@ -20,9 +20,15 @@ export function SpareDrafts({ id, language, text }: SpareDraftsProps): ReactNode
   return namesOf(kept, "spare").map((name) => {
     const spare = recordOf(kept, "spare", name);
     if (spare === undefined || !name.startsWith(`${id}.${language}.`)) return null;
+    const checked = recordOf(kept, "checked", `${id}.${language}`);
+    const ofSpare = checked?.code === spare.text ? checked : spare.checked;
+    const lines = pluralize(spare.text.trimEnd().split("\n").length, "line");
+    const score = ofSpare?.code === spare.text ? ` That draft scored ${ofSpare.result.score} of 100.` : "";
     const swap = (): void => {
-      keep("spare", name, { text });
+      keep("spare", name, { text, checked: checked === ofSpare ? undefined : checked });
       keepDraft(id, language, spare.text);
+      if (ofSpare === undefined) forget("checked", `${id}.${language}`);
+      else keep("checked", `${id}.${language}`, ofSpare);
     };
     const discard = (): void => {
       forget("spare", name);
@@ -33,7 +39,7 @@ export function SpareDrafts({ id, language, text }: SpareDraftsProps): ReactNode
     };
     return (
       <p key={name} className="labs-warning">
-        <span>{`Loading a progress file left you with another draft, of ${pluralize(spare.text.trimEnd().split("\n").length, "line")}.`}</span>
+        <span>{`Loading a progress file left you with another draft, of ${lines}.${score}`}</span>
         <Button onPress={swap}>Switch drafts</Button>
         <Button onPress={discard}>Discard the other</Button>
       </p>

@@ -49,8 +49,8 @@ export interface AddedLab {
 export interface Records {
   /** `draft.ID.LANGUAGE`: the student's code. */
   readonly draft: { readonly text: string };
-  /** `spare.ID.LANGUAGE.N`: other code for the same lab, from a progress file. */
-  readonly spare: { readonly text: string };
+  /** `spare.ID.LANGUAGE.N`: other code for the same lab, from a progress file, and its last Check as `checked`, if any. */
+  readonly spare: { readonly text: string; readonly checked?: Checked | undefined };
   /** `progress.ID`: the `language`, the number of open `hints`, and the `best` score or null. */
   readonly progress: Progress;
   /** `checked.ID.LANGUAGE`: the `code` and `result` of the last Check, and the hash of its `lab` file. */
@@ -69,7 +69,8 @@ const areTexts = (...values: readonly unknown[]): boolean =>
 
 const IS_VALID: Readonly<Record<Kind, (fields: Fields) => boolean>> = {
   draft: ({ text }) => areTexts(text),
-  spare: ({ text }) => areTexts(text),
+  spare: ({ text, checked }) =>
+    areTexts(text) && (checked === undefined || IS_VALID.checked(Object(checked))),
   progress: ({ language, hints, best }) =>
     (language === "elixir" || language === "typescript") &&
     Number.isSafeInteger(hints) &&
