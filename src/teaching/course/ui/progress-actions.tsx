@@ -69,12 +69,20 @@ function reset(): void {
 }
 
 export function ProgressActions(): ReactNode {
-  const picker = useRef<HTMLInputElement>(null);
   return (
     <div className="course-actions">
+      <ProgressFileButtons />
+      <Button onPress={reset}>Reset progress</Button>
+    </div>
+  );
+}
+
+export function ProgressFileButtons(): ReactNode {
+  const picker = useRef<HTMLInputElement>(null);
+  return (
+    <>
       <Button onPress={save}>Save progress</Button>
       <Button onPress={() => picker.current?.click()}>Load progress</Button>
-      <Button onPress={reset}>Reset progress</Button>
       <input
         ref={picker}
         type="file"
@@ -87,6 +95,6 @@ export function ProgressActions(): ReactNode {
           input.value = "";
         }}
       />
-    </div>
+    </>
   );
 }

@@ -10,6 +10,7 @@ import { writeLabPlace } from "../../../web/state/lab-place.ts";
 import { openLabs } from "../../../web/state/open-labs.ts";
 import { addNotice } from "../../../web/state/ui-store.ts";
 import { Button } from "../../../web/widgets/button.tsx";
+import { ProgressFileButtons } from "../../course/ui/progress-actions.tsx";
 import { labFileName } from "../host/lab-files.ts";
 import { OpenFileButton } from "./open-file.tsx";
 import { type AddedLab, forget, keep, keptStore, namesOf, progressOf, recordOf } from "./storage.ts";
@@ -103,6 +104,12 @@ export function LabList(): ReactNode {
           <Row key={lab.id} lab={lab} />
         ))}
       </ol>
+      <div className="lab-intro">
+        <p className="lab-aside">
+          Your code and scores stay in this browser. To go on elsewhere, save them and load the file there.
+        </p>
+        <ProgressFileButtons />
+      </div>
       <h2>Added labs</h2>
       <ul aria-label="Added labs">
         {namesOf(kept, "file").map((id) => {

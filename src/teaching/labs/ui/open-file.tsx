@@ -1,4 +1,4 @@
-/** Takes a chosen or dropped file: a lab file goes to its approval, and a solution replaces the draft of its lab. */
+/** Takes a chosen or dropped file: a lab file goes to its approval, a solution replaces its lab's draft, and progress is merged. */
 
 import { type ReactNode, useRef } from "react";
 import { isElixirFile } from "../../../elixir/project/files.ts";
@@ -9,6 +9,7 @@ import { FILE_BYTES_MAX } from "../../../web/state/link-files.ts";
 import { openLabs } from "../../../web/state/open-labs.ts";
 import { addNotice } from "../../../web/state/ui-store.ts";
 import { Button } from "../../../web/widgets/button.tsx";
+import { loadProgress } from "../../course/ui/progress-actions.tsx";
 import { labIdIn } from "../host/lab-files.ts";
 import type { LabInfo, LabLanguage } from "../model/results.ts";
 import { LANGUAGES, openLab, solutionName } from "./lab-library.ts";
@@ -55,6 +56,7 @@ export async function takeLabFiles(files: readonly File[], shownId: string | und
   if (file === undefined) return;
   if (files.length > 1)
     return addNotice(uiStore, "problem", "Open one file at a time: a lab and a solution are one file each.");
+  if (/\.json$/i.test(file.name)) return loadProgress(file);
   const refusal = await take(file, shownId);
   if (refusal !== undefined) addNotice(uiStore, "problem", `${file.name} was not opened: ${refusal}`);
 }
