@@ -11,6 +11,7 @@ export const CHAPTERS: readonly ChapterEntry[] = [
     minutes: 20,
     lessons: ["bottleneck","unused-setting"],
     labs: [],
+    labSections: {},
     sections: [
       {"id":"a-process-and-its-mailbox","title":"A process and its mailbox","predictions":[],"exercises":[],"lessons":[],"labs":[]},
       {"id":"send-and-receive","title":"Send and receive","predictions":[],"exercises":[],"lessons":[],"labs":[]},
@@ -31,6 +32,7 @@ export const CHAPTERS: readonly ChapterEntry[] = [
     minutes: 18,
     lessons: ["who-noticed","let-it-crash"],
     labs: ["supervised-counter"],
+    labSections: {},
     sections: [
       {"id":"let-it-crash","title":"Let it crash","predictions":[],"exercises":[],"lessons":[],"labs":[]},
       {"id":"who-notices-a-crash","title":"Who notices a crash?","predictions":["alive"],"exercises":[],"lessons":["who-noticed"],"labs":[]},
@@ -51,6 +53,7 @@ export const CHAPTERS: readonly ChapterEntry[] = [
     minutes: 18,
     lessons: ["read-elsewhere","overload","fail-fast"],
     labs: [],
+    labSections: {},
     sections: [
       {"id":"take-the-reads-away","title":"Take the reads away","predictions":[],"exercises":[],"lessons":["read-elsewhere"],"labs":[]},
       {"id":"put-a-limit-on-the-mailbox","title":"Put a limit on the mailbox","predictions":["faster"],"exercises":[],"lessons":["overload"],"labs":[]},
@@ -68,6 +71,7 @@ export const CHAPTERS: readonly ChapterEntry[] = [
     minutes: 20,
     lessons: ["letters","wake-me","fencing-tokens"],
     labs: ["at-most-once-rpc","fencing-lock"],
+    labSections: {"at-most-once-rpc":"a-call-that-gets-no-answer","fencing-lock":"locks-that-expire"},
     sections: [
       {"id":"clocks-disagree","title":"Clocks disagree","predictions":["backwards"],"exercises":[],"lessons":[],"labs":[]},
       {"id":"order-without-clocks","title":"Order without clocks","predictions":[],"exercises":[],"lessons":["letters"],"labs":[]},
@@ -87,6 +91,7 @@ export const CHAPTERS: readonly ChapterEntry[] = [
     minutes: 20,
     lessons: ["cap-theorem","two-phase-commit","crdt-counter"],
     labs: ["reliable-broadcast","crdt-counter","primary-backup"],
+    labSections: {"reliable-broadcast":"tell-everybody","crdt-counter":"ask-nobody","primary-backup":"put-one-node-in-charge"},
     sections: [
       {"id":"tell-everybody","title":"Tell everybody","predictions":[],"exercises":[],"lessons":[],"labs":[]},
       {"id":"put-one-node-in-charge","title":"Put one node in charge","predictions":[],"exercises":[],"lessons":[],"labs":[]},
@@ -108,6 +113,7 @@ export const CHAPTERS: readonly ChapterEntry[] = [
     minutes: 20,
     lessons: ["two-halves","seven-trainers","readiness-probes"],
     labs: ["raft-election","raft-store"],
+    labSections: {"raft-election":"electing-a-leader","raft-store":"one-log-on-every-server"},
     sections: [
       {"id":"one-log-on-every-server","title":"One log, on every server","predictions":[],"exercises":[],"lessons":[],"labs":[]},
       {"id":"electing-a-leader","title":"Electing a leader","predictions":[],"exercises":[],"lessons":[],"labs":[]},
@@ -129,6 +135,7 @@ export const CHAPTERS: readonly ChapterEntry[] = [
     minutes: 20,
     lessons: ["flat-or-hierarchical","byzantine-faults","who-gets-the-gpu","truthful-bidding"],
     labs: ["voting-policy"],
+    labSections: {},
     sections: [
       {"id":"agents-that-learn","title":"Agents that learn","predictions":[],"exercises":[],"lessons":[],"labs":[]},
       {"id":"a-vote-on-a-value","title":"A vote on a value","predictions":[],"exercises":[],"lessons":[],"labs":[]},
@@ -149,6 +156,7 @@ export const CHAPTERS: readonly ChapterEntry[] = [
     minutes: 15,
     lessons: ["eight-agents","tune-digits"],
     labs: [],
+    labSections: {},
     sections: [
       {"id":"searching-together","title":"Searching together","predictions":["luck"],"exercises":[],"lessons":["eight-agents"],"labs":[]},
       {"id":"giving-up-early","title":"Giving up early","predictions":["saved"],"exercises":[],"lessons":["tune-digits"],"labs":[]},
@@ -168,6 +176,7 @@ export const CHAPTERS: readonly ChapterEntry[] = [
     minutes: 20,
     lessons: ["straggler","model-poisoning","canary-release"],
     labs: ["robust-aggregator"],
+    labSections: {"robust-aggregator":"training-without-sharing-data"},
     sections: [
       {"id":"one-step-of-training","title":"One step of training","predictions":[],"exercises":[],"lessons":[],"labs":[]},
       {"id":"eight-workers","title":"Eight workers","predictions":["pace","async"],"exercises":[],"lessons":["straggler"],"labs":[]},
@@ -186,6 +195,7 @@ export const CHAPTERS: readonly ChapterEntry[] = [
     minutes: 15,
     lessons: ["true-tests","green-for-years"],
     labs: [],
+    labSections: {},
     sections: [
       {"id":"a-test-that-fails-for-no-reason","title":"A test that fails for no reason","predictions":["longer"],"exercises":[],"lessons":["true-tests"],"labs":[]},
       {"id":"a-test-that-passes-for-no-reason","title":"A test that passes for no reason","predictions":[],"exercises":[],"lessons":[],"labs":[]},

@@ -120,6 +120,8 @@ export interface CardBlock extends Directive {
   readonly kind: "lesson" | "lab";
   readonly text: readonly Inline[];
   readonly minutes: number | undefined;
+  /** The id of the section that teaches what a lab needs. */
+  readonly section: string | undefined;
 }
 
 export type Block =
@@ -165,5 +167,7 @@ export interface ChapterOutline
   extends Pick<Chapter, "file" | "id" | "number" | "title" | "summary" | "minutes"> {
   readonly lessons: readonly string[];
   readonly labs: readonly string[];
+  /** By lab, the section that teaches it, where its card names one. */
+  readonly labSections: Readonly<Record<string, string>>;
   readonly sections: readonly SectionEntry[];
 }

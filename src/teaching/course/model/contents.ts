@@ -107,5 +107,10 @@ export function entryOf(chapter: Chapter): ChapterOutline {
     }),
   );
   const [lessons, labs] = [idsOf(blocksOf(chapter), "lesson"), idsOf(blocksOf(chapter), "lab")];
-  return { file, id, number, title, summary, minutes, lessons, labs, sections };
+  const labSections = Object.fromEntries(
+    blocksOf(chapter).flatMap((block) =>
+      block.kind === "lab" && block.section ? [[block.id, block.section]] : [],
+    ),
+  );
+  return { file, id, number, title, summary, minutes, lessons, labs, labSections, sections };
 }

@@ -228,17 +228,24 @@ function readExercise(fence: Fence, reader: Reader): Block {
 }
 
 /**
- * **`lesson ID`** and **`lab ID`** are cards with an optional `text`, and a lab's may have `minutes`. Every lesson and lab
- * is in exactly one chapter.
+ * **`lesson ID`** and **`lab ID`** are cards with an optional `text`, and a lab's may have `minutes`. A lab links back
+ * to its card, or to the `section` whose id the card gives. Every lesson and lab is in exactly one chapter.
  *
  * @format Chapter
  */
 function readCard(fence: Fence, { report }: Reader): CardBlock {
   const kind = fence.words[0] === "lab" ? "lab" : "lesson";
-  const optional = kind === "lab" ? ["text", "minutes"] : ["text"];
+  const optional = kind === "lab" ? ["text", "minutes", "section"] : ["text"];
   const fields = readFields(fence.body, fence.line, { required: [], optional }, report);
   const minutes = fields.number("minutes", 1, 1_000, true);
-  return { kind, id: idOf(fence, report), line: fence.line, text: fields.prose("text"), minutes };
+  return {
+    kind,
+    id: idOf(fence, report),
+    line: fence.line,
+    text: fields.prose("text"),
+    minutes,
+    section: fields.text("section"),
+  };
 }
 
 const DIRECTIVES: ReadonlyMap<string, (fence: Fence, reader: Reader) => Block> = new Map([

@@ -23,7 +23,7 @@ const GOOD = [
   fence("elixir starter", "nil"),
   fence("elixir solution", "IO.puts(1)"),
   fence("output", "1"),
-  fence("lab raft-store"),
+  fence("lab raft-store", "section: first-steps"),
 ].join("\n\n");
 
 describe("a good file", () => {
@@ -32,6 +32,7 @@ describe("a good file", () => {
   test("gives the outline, the figures' numbers and the claims with their lines", () => {
     expect(entryOf(chapter)).toMatchObject({
       ...{ id: "extra", number: 12, title: "Grüße", labs: ["raft-store"] },
+      labSections: { "raft-store": "first-steps" },
       sections: [
         { id: "first-steps", predictions: ["who"] },
         { id: "zum-uben", exercises: ["x"] },
@@ -100,6 +101,7 @@ test.each([
   [`${figure("a")}\n\n${figure("a")}`, 15, "already a “figure a”"],
   [fence("figur a"), 9, "did you mean “figure”"],
   [fence("lab"), 9, "one id"],
+  [fence("lab raft-store", "section: first"), 9, "no section “first”; there are first-steps"],
   ["```lesson overload\n\nMore text.", 9, "no closing"],
   [fence("predict p", ...QUESTION), 13, "right after this prediction"],
   [`${fence("predict p", ...QUESTION.with(2, "option: n2"))}\n${figure("b")}`, 9, "“right:” is missing"],

@@ -131,6 +131,10 @@ function checkIds(chapter: Chapter, report: Report): void {
     if (seen.has(name)) report(block.line, `there is already a “${name}”`);
     seen.add(name);
   }
+  const sections = chapter.sections.map(({ id }) => id);
+  for (const block of blocksOf(chapter))
+    if (block.kind === "lab" && block.section !== undefined && !sections.includes(block.section))
+      report(block.line, `there is no section “${block.section}”; there are ${sections.join(", ")}`);
   const ids = figures.map(({ id }) => id);
   const references = partsOf(chapter).filter((part) => part.kind === "reference");
   for (const { figure, line } of [...claimsOf(chapter), ...references]) {

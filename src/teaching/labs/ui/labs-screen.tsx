@@ -49,12 +49,16 @@ async function copyLink({ id }: LabPlace): Promise<void> {
   }
 }
 
-/** A built-in lab leads back to its chapter, an added one to the list, and the list to the course. */
+/** A built-in lab leads back to the section that teaches it, an added one to the list, and the list to the course. */
 function WayBack({ id, file }: LabPlace): ReactNode {
   const chapter = file === undefined ? chapterWith("labs", id) : undefined;
   const isAdded = chapter === undefined && (id !== null || file !== undefined);
+  const place = chapter && {
+    ...chapter.place,
+    section: chapter.labSections[id ?? ""] ?? chapter.place.section,
+  };
   return (
-    <Button hint={chapter?.title ?? ""} onPress={() => (isAdded ? openLabs() : openCourse(chapter?.place))}>
+    <Button hint={chapter?.title ?? ""} onPress={() => (isAdded ? openLabs() : openCourse(place))}>
       <Icon name="chevronLeft" /> {isAdded ? "All labs" : chapter ? `Chapter ${chapter.number}` : "Course"}
     </Button>
   );
