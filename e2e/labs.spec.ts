@@ -36,7 +36,7 @@ async function check(page: Page, text?: string): Promise<void> {
 }
 
 function upload(page: Page, name: string, buffer: Buffer): Promise<void> {
-  return page.locator(".labs input[type=file]").setInputFiles({ name, mimeType: "text/plain", buffer });
+  return page.locator('.labs input[accept*=".ex"]').setInputFiles({ name, mimeType: "text/plain", buffer });
 }
 
 for (const [language, extension] of [
@@ -47,6 +47,7 @@ for (const [language, extension] of [
     page,
   }) => {
     await openLabs(page, LAB, language);
+    await expect(button(page, language)).toBeFocused();
     expect(await readRun(page)).toMatchObject({ playing: false, nowUs: 0 });
     await check(page);
     await expect(status(page)).toHaveText("Score 10 of 100. 1 of 4 stages passed.");
@@ -79,6 +80,8 @@ for (const [language, extension] of [
     await expect(failure).toBeVisible();
     await check(page, source(`solutions/reference.${extension}`));
     await expect(status(page)).toHaveText("Score 100 of 100. Full marks.");
+    await expect(page.locator(".labs .button-primary")).toHaveText("Download");
+    await expect(page.locator(".lab-footer")).toContainText("To hand in, press Download");
     await page.reload();
     await expect(status(page)).toHaveText("Score 100 of 100. Full marks.");
     await button(page, "Back to the chapter").click();
@@ -87,6 +90,7 @@ for (const [language, extension] of [
     );
     await page.getByRole("link", { name: "Labs", exact: true }).click();
     await expect(page.getByRole("link", { name: /Supervised counter/ })).toContainText("100 / 100");
+    await expect(button(page, "Save progress")).toBeVisible();
     expect(await axeFindings(page)).toEqual([]);
   });
 }
@@ -140,6 +144,7 @@ freshTest(
       source("starter.ts").replace("const next", `${line}\nconst next`);
     await check(page, withLine("const x = (;"));
     await expect(marked).toContainText("const x = (;");
+    await expect(status(page)).toContainText("did not compile");
     await check(page, withLine("(count as any).no.such;"));
     await expect(marked).toContainText("no.such");
     await button(page, "Open the failing run").click();
@@ -170,6 +175,7 @@ freshTest(
       await page.clock.runFor(4_000);
       await expect(page.getByRole("alert")).toContainText("stopped after 15 s", { timeout: 200 });
     }).toPass();
+    await expect(status(page)).toContainText("did not run to the end");
 
     await button(page, "Elixir").click();
     await check(page, source("starter.ex").replace("{:ok, 0}", "{:ok, zero}"));
@@ -204,6 +210,9 @@ test("drafts and hints survive a reload, Reset can be undone, and the history ha
   await button(page, "Undo").click();
   await expect(code(page)).toHaveText("# größer");
   await expect(page.getByText("The browser’s storage is full")).toBeVisible();
+  await page.goto("./#/labs/at-most-once-rpc");
+  await button(page, "Chapter 4").click();
+  await expect(page.getByRole("heading", { name: "A call that gets no answer" })).toBeFocused();
 });
 
 test("a teacher's lab is approved, stays in the list, and reaches a student by link", async ({

@@ -65,6 +65,7 @@ function Workspace({ lab }: { readonly lab: OpenLab }): ReactNode {
   const result = isRunning || state.kind === "stopped" ? undefined : checked?.result;
   const shown = shownFailure(result, chosen);
   const isCurrent = isSameLab && checked?.code === text;
+  const hasFullMarks = result?.score === 100 && isCurrent;
   const start = (): void => {
     choose(undefined);
     top.current?.scrollIntoView({ block: "nearest" });
@@ -98,28 +99,38 @@ function Workspace({ lab }: { readonly lab: OpenLab }): ReactNode {
           <Hints info={info} language={language} open={hints} />
         </section>
         <SolutionEditor
-          key={language}
-          info={info}
-          language={language}
-          text={text}
+          {...{ info, language, text, hasFullMarks }}
           error={state.kind === "stopped" && state.code === text ? state.error : undefined}
           cause={isCurrent ? shown?.failure?.cause : undefined}
           onCheck={start}
         />
       </div>
       <footer className="lab-footer">
-        <p role="status" data-full={result?.score === 100 && isCurrent}>
+        <Status hasFullMarks={hasFullMarks}>
           {statusOf(state, info) ?? scoreOf(result, isCurrent ? undefined : isSameLab ? "code" : "lab")}
-        </p>
+        </Status>
         {best !== null && <Best id={info.id} score={best} />}
         <Button
-          variant={isRunning ? "plain" : "primary"}
+          variant={isRunning || hasFullMarks ? "plain" : "primary"}
           hint="Ctrl+Enter in the editor"
           onPress={isRunning ? cancel : start}
         >
           {isRunning ? "Cancel" : "Check"}
         </Button>
       </footer>
+    </div>
+  );
+}
+
+function Status(props: { readonly hasFullMarks: boolean; readonly children: string }): ReactNode {
+  return (
+    <div>
+      <p role="status" data-full={props.hasFullMarks}>
+        {props.children}
+      </p>
+      <p className="lab-aside">
+        Check submits nothing. To hand in, press Download and send your teacher the file.
+      </p>
     </div>
   );
 }
@@ -139,7 +150,8 @@ function Best({ id, score }: { readonly id: string; readonly score: number }): R
 
 function statusOf(state: CheckState, { stages }: LabInfo): string | undefined {
   if (state.kind === "cancelled") return "Check cancelled.";
-  if (state.kind === "stopped") return "Not scored: the code did not run to the end.";
+  if (state.kind === "stopped")
+    return `Not scored: the code did not ${state.hasRun ? "run to the end" : "compile or load"}.`;
   if (state.kind !== "running") return undefined;
   const title = stages.find(({ id }) => id === state.progress?.stage)?.title;
   if (title === undefined) return "Compiling…";

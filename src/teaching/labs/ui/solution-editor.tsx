@@ -21,6 +21,8 @@ interface SolutionProps {
   readonly error: string | undefined;
   /** Why this very text failed, which may name a line. */
   readonly cause: string | undefined;
+  /** Then Download is the next step. */
+  readonly hasFullMarks: boolean;
   readonly onCheck: () => void;
 }
 
@@ -28,7 +30,7 @@ export function languagesOf({ starters }: LabInfo): readonly LabLanguage[] {
   return (Object.keys(LANGUAGES) as LabLanguage[]).filter((language) => starters[language] !== undefined);
 }
 
-function Toolbar({ info, language, text }: Pick<SolutionProps, "info" | "language" | "text">): ReactNode {
+function Toolbar({ info, language, text, hasFullMarks }: SolutionProps): ReactNode {
   const starter = info.starters[language] ?? "";
   const fileName = solutionName(info.id, language);
   return (
@@ -51,12 +53,28 @@ function Toolbar({ info, language, text }: Pick<SolutionProps, "info" | "languag
         Reset
       </Button>
       <OpenFileButton label="Open file…" info={info} />
-      <Button onPress={() => saveFile(fileName, new Blob([text], { type: "text/plain" }))}>Download</Button>
+      <Button
+        variant={hasFullMarks ? "primary" : "plain"}
+        hint={`Saves ${fileName}, the file to hand in`}
+        onPress={() => saveFile(fileName, new Blob([text], { type: "text/plain" }))}
+      >
+        Download
+      </Button>
     </div>
   );
 }
 
-export function SolutionEditor({ info, language, text, error, cause, onCheck }: SolutionProps): ReactNode {
+/** Each language gets a new editor, but the toolbar stays, so that its buttons keep the focus. */
+export function SolutionEditor(props: SolutionProps): ReactNode {
+  return (
+    <section className="lab-editor" aria-label="Your solution">
+      <Toolbar {...props} />
+      <Draft key={props.language} {...props} />
+    </section>
+  );
+}
+
+function Draft({ info, language, text, error, cause, onCheck }: SolutionProps): ReactNode {
   const fileName = solutionName(info.id, language);
   const { language: support, languageStatus } = useLanguage(fileName);
   const [place, setPlace] = useState<Place>();
@@ -74,11 +92,9 @@ export function SolutionEditor({ info, language, text, error, cause, onCheck }: 
     if (error !== undefined) end.current?.scrollIntoView({ block: "nearest" });
   }, [error]);
   return (
-    <section className="lab-editor" aria-label="Your solution">
-      <Toolbar info={info} language={language} text={text} />
+    <>
       <SpareDrafts id={info.id} language={language} text={text} />
       <CodeView
-        key={fileName}
         text={text}
         label={`Code of ${fileName}`}
         language={support}
@@ -93,6 +109,6 @@ export function SolutionEditor({ info, language, text, error, cause, onCheck }: 
       <p className="editor-note lab-aside" ref={end}>
         {languageStatus}
       </p>
-    </section>
+    </>
   );
 }

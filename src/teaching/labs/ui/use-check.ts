@@ -15,7 +15,7 @@ export type CheckState =
   | { readonly kind: "idle" | "cancelled" }
   | { readonly kind: "running"; readonly progress?: LabProgress }
   /** The solution did not compile or did not return. */
-  | { readonly kind: "stopped"; readonly error: string; readonly code: string };
+  | { readonly kind: "stopped"; readonly error: string; readonly code: string; readonly hasRun: boolean };
 
 export function useCheck(lab: OpenLab, language: LabLanguage) {
   const [state, setState] = useState<CheckState>({ kind: "idle" });
@@ -31,10 +31,14 @@ export function useCheck(lab: OpenLab, language: LabLanguage) {
     const { signal } = running.current;
     setState({ kind: "running" });
     const seed = Math.floor(Math.random() * FIRST_SEED_MAX);
-    const onProgress = (progress: LabProgress): void => setState({ kind: "running", progress });
+    let hasRun = false;
+    const onProgress = (progress: LabProgress): void => {
+      hasRun = true;
+      setState({ kind: "running", progress });
+    };
     const reply = await checkInSandbox({ lab: lab.file, solution }, seed, { signal, onProgress });
     if (signal.aborted) return;
-    if (!reply.ok) return setState({ kind: "stopped", error: reply.error, code: solution.text });
+    if (!reply.ok) return setState({ kind: "stopped", error: reply.error, code: solution.text, hasRun });
     keepResult(lab.info.id, language, {
       code: solution.text,
       lab: hashOf(lab.file.text),
