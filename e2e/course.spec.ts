@@ -108,7 +108,9 @@ test("the course pauses the run, Back returns to it, and a lesson leads back to 
 test("a figure's title names its files, and Teach opens its run unless a quiz needs the open one", async ({
   page,
 }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
   await open(page, "#/course/raft/electing-a-leader");
+  await expect(button(outline(page), "Teach")).toBeInViewport({ ratio: 1 });
   const figure = page.getByRole("region", { name: "Figure 6.2" });
   await button(figure, "Use this figure").click();
   const download = page.waitForEvent("download");
