@@ -3,7 +3,7 @@
 import type { ChapterOutline, SectionEntry } from "./chapter.ts";
 
 export interface ChapterProgress {
-  /** The sections whose end the reader has seen. */
+  /** The sections whose heading and then end the reader has seen. */
   readonly read: readonly string[];
   /** By prediction, the guess in the form that links use; null where it was skipped. */
   readonly answers: Readonly<Record<string, string | null>>;

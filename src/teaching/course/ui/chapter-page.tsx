@@ -70,17 +70,30 @@ function SectionView(
 ): ReactNode {
   const { entry, section, onSection } = props;
   const [whole, end] = [useRef<HTMLElement>(null), useRef<HTMLDivElement>(null)];
+  const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
-    const watch = (element: Element | null, rootMargin: string, onSeen: () => void): IntersectionObserver => {
-      const observer = new IntersectionObserver((all) => all.at(-1)?.isIntersecting && onSeen(), {
+    const watch = (element: Element | null, rootMargin: string, onChange: (isInView: boolean) => void) => {
+      const observer = new IntersectionObserver((all) => onChange(all.at(-1)?.isIntersecting === true), {
         rootMargin,
       });
       if (element !== null) observer.observe(element);
       return observer;
     };
+    // The end also comes into view on the way back up, and above the heading that a link leads to.
+    let [hasSeenHeading, isEndInView] = [false, false];
+    const markIfRead = (): void => {
+      if (hasSeenHeading && isEndInView) mark(entry.id, "read", section.id);
+    };
     const observers = [
-      watch(whole.current, READING_BAND, () => onSection(section.id)),
-      watch(end.current, "0px", () => mark(entry.id, "read", section.id)),
+      watch(whole.current, READING_BAND, (isInView) => isInView && onSection(section.id)),
+      watch(end.current, "0px", (isInView) => {
+        isEndInView = isInView;
+        markIfRead();
+      }),
+      watch(heading.current, "0px", (isInView) => {
+        hasSeenHeading ||= isInView;
+        markIfRead();
+      }),
     ];
     return () => {
       for (const observer of observers) observer.disconnect();
@@ -88,7 +101,7 @@ function SectionView(
   }, [entry, section, onSection, whole, end]);
   return (
     <section ref={whole} className="chapter-section">
-      <h2 tabIndex={-1} data-section={section.id}>
+      <h2 ref={heading} tabIndex={-1} data-section={section.id}>
         {section.title}
       </h2>
       <Blocks blocks={section.blocks} />

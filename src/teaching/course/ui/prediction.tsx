@@ -123,13 +123,27 @@ function useAnswer({ block, lesson, measurement, onMeasure }: AskingProps) {
   return { gate, phase, setPhase, hasGuess, run, finish, context };
 }
 
+/** The verdict appears below the figure. A reader who has scrolled elsewhere in the meantime is left there. */
+function showVerdict(outcome: HTMLElement | null): void {
+  const box = outcome?.getBoundingClientRect();
+  if (box !== undefined && box.top >= 0 && box.top < window.innerHeight)
+    outcome?.querySelector(".lesson-verdict")?.scrollIntoView({ block: "nearest" });
+}
+
 function Asking(props: AskingProps): ReactNode {
   const { block, lesson, measurement, onMeasure, afterwards } = props;
   const { chapter, isPrinting } = useChapter();
   const { gate, phase, setPhase, hasGuess, run, finish, context } = useAnswer(props);
   const outcome = useRef<HTMLDivElement>(null);
   const isOpen = phase === "asking" || phase === "recalled";
+  const figures = measurement.done === measurement.of ? measurement.figures : null;
+  const hasRun = useRef(false);
+  const hasVerdict = phase === "answered" && figures !== null;
+  useEffect(() => {
+    if (hasVerdict && hasRun.current) showVerdict(outcome.current);
+  }, [hasVerdict]);
   const begin = (): void => {
+    hasRun.current = true;
     run();
     // The button goes, and the figure plays only while it is in view.
     requestAnimationFrame(() => {
@@ -137,7 +151,6 @@ function Asking(props: AskingProps): ReactNode {
       outcome.current?.scrollIntoView({ block: "nearest" });
     });
   };
-  const figures = measurement.done === measurement.of ? measurement.figures : null;
   return (
     <LessonContext value={context}>
       <form

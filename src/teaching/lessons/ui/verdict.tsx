@@ -92,7 +92,10 @@ function OptionsVerdict({ gate, guess, measured }: OptionsVerdictProps) {
       ]}
       rows={gate.options}
       rowId={({ id }) => id}
-      rowData={({ id }) => ({ "data-wrong": guess !== undefined && isIn(guess, id) !== isIn(measured, id) })}
+      rowData={({ id }) => ({
+        "data-right": isIn(measured, id),
+        "data-wrong": isIn(guess, id) && !isIn(measured, id),
+      })}
     />
   );
 }

@@ -1,0 +1,68 @@
+// @vitest-environment happy-dom
+// A chapter's page: when a section counts as read, and how a prediction's verdict is shown.
+import { cleanup, fireEvent, render, screen } from "@testing-library/react";
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { entryOf } from "../model/contents.ts";
+import { chapterOf } from "../testkit/chapters.ts";
+import { ChapterPage } from "./chapter-page.tsx";
+import { courseStore, keepChapters } from "./chapter-progress.ts";
+
+vi.mock("./teach-figure.ts", () => ({ useTeachOnFigure: () => undefined }));
+vi.mock("./ask-class.tsx", () => ({ AskClass: () => null }));
+vi.mock("./chapter-figure.tsx", () => ({ ChapterFigure: () => null, StillFigure: () => null }));
+
+const TEXT = [
+  "---\ntitle: Example\nsummary: A test.\nminutes: 10\n---",
+  "## First",
+  "```predict who\nquestion: Who wins?\noption: n1\nright: n2\nfigure: a\ncheck: story: n2 won\n```",
+  "```figure a\ntitle: A figure\nscenario: rate-limiting\nuntil: 2 s\n```",
+].join("\n\n");
+
+const watchers = new Map();
+const setInView = (selector, isIntersecting) =>
+  watchers.get(document.querySelector(selector))([{ isIntersecting }]);
+
+beforeEach(async () => {
+  keepChapters({});
+  vi.stubGlobal(
+    "IntersectionObserver",
+    class {
+      constructor(report) {
+        this.observe = (element) => watchers.set(element, report);
+      }
+      disconnect() {}
+    },
+  );
+  const entry = { ...entryOf(chapterOf(TEXT)), text: async () => TEXT };
+  render(<ChapterPage entry={entry} place={{}} onSection={() => undefined} />);
+  await screen.findByText("First", {}, { timeout: 20_000 });
+});
+
+afterEach(() => {
+  cleanup();
+  vi.restoreAllMocks();
+});
+
+test("a section is read at its end, but only after its heading", () => {
+  const read = () => courseStore.getState().chapters["example"]?.read ?? [];
+  for (const selector of [".chapter-section-end", "h2"])
+    for (const isInView of [true, false]) setInView(selector, isInView);
+  expect(read()).toEqual([]);
+  setInView(".chapter-section-end", true);
+  expect(read()).toEqual(["first"]);
+});
+
+test.each([
+  ["comes into view", 300, true],
+  ["leaves a reader who has scrolled on", -900, false],
+])("the verdict %s, and tells the wrong row from the right one", (_what, top, scrolls) => {
+  const scroll = vi.spyOn(Element.prototype, "scrollIntoView");
+  vi.spyOn(Element.prototype, "getBoundingClientRect").mockReturnValue({ top });
+  fireEvent.click(screen.getByRole("radio", { name: "n1" }));
+  fireEvent.click(screen.getByText("Run it and see"));
+  fireEvent.click(screen.getByText("Show the result now"));
+  expect(scroll.mock.contexts.includes(document.querySelector(".lesson-verdict"))).toBe(scrolls);
+  const rows = (mark) =>
+    [...document.querySelectorAll(`tr[data-${mark}=true] th`)].map((th) => th.textContent);
+  expect([rows("wrong"), rows("right")]).toEqual([["n1"], ["n2"]]);
+});
