@@ -150,6 +150,40 @@ it("counts every call that waits while a server blocks", async () => {
   expect(servers[0]).toMatchObject({ name: "Cases.Log", calls: 7, queueMax: 6 });
 });
 
+it("keeps the workload's traffic in the server table, and names a server by its module and key", async () => {
+  write({
+    "keys/mix.exs": mixOf("[mod: {P, []}]"),
+    "keys/lib/p.ex": `defmodule P do
+      use Application
+      def start(_, _),
+        do: Supervisor.start_link([{Registry, keys: :unique, name: R}, {P.Log, 7}], strategy: :one_for_one)
+    end
+    defmodule P.Log do
+      use GenServer
+      def via(key), do: {:via, Registry, {R, key}}
+      def start_link(key), do: GenServer.start_link(__MODULE__, 0, name: via(key))
+      def init(count), do: {:ok, count}
+      def handle_cast(:add, count), do: {:noreply, max(count, 1)}
+      def handle_call(:get, _, count), do: {:reply, abs(count), count}
+    end`,
+    "keys/test/test_helper.exs": "ExUnit.start()\n",
+    "keys/test/p_test.exs": `defmodule PTest do
+      use ExUnit.Case
+      test "adds" do
+        for _ <- 1..2, do: GenServer.cast(P.Log.via(7), :add)
+        GenServer.call(P.Log.via(7), :get)
+      end
+    end`,
+    "casts.exs": `{:ok, log} = P.Log.start_link(:other)
+      for _ <- 1..20, do: (GenServer.cast(log, :add); Process.sleep(1))
+      GenServer.stop(log)`,
+  });
+  const { servers, tree, metrics } = await report("keys --workload casts.exs --until 1s");
+  expect(metrics).toMatchObject({ calls: 1, casts: 22 });
+  expect(servers).toMatchObject([{ name: "P.Log[:other]", casts: 20, moduleTotal: { calls: 1, casts: 22 } }]);
+  expect(tree[0]?.children.map(({ name }) => name)).toEqual(["R", "P.Log[7]"]);
+});
+
 it("tells the crashes that follow a kill, and a sleep beside unrelated timers", async () => {
   write({
     "audit/mix.exs": mixOf("[mod: {P, []}]"),

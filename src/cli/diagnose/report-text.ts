@@ -82,7 +82,8 @@ function serverLines({ servers }: Diagnosis): string[] {
   const rows = servers.slice(0, SERVERS_SHOWN).map((one) => {
     const { calls, casts, callers, queueMax, waitMeanMs, waitTotalMs, blockingCalls, reads } = one;
     const figures = [calls, casts, callers, queueMax, waitMeanMs, waitTotalMs, blockingCalls, reads];
-    return [one.name, ...figures.map(String), `${one.file}:${one.line}`];
+    const total = `${one.moduleTotal.calls} : ${one.moduleTotal.casts}`;
+    return [one.name, ...figures.map(String), total, `${one.file}:${one.line}`];
   });
   const titles = [
     "calls",
@@ -94,7 +95,10 @@ function serverLines({ servers }: Diagnosis): string[] {
     "blocking",
     "reads",
   ];
-  return table([["server", ...titles, "place"], ...rows]);
+  return [
+    ...table([["server", ...titles, "in all", "place"], ...rows]),
+    `  A row is a module's worst or busiest process in one run. "in all" is the module's calls : casts in all runs.`,
+  ];
 }
 
 function handlerLines({ handlers }: Diagnosis): string[] {

@@ -2,7 +2,7 @@
 
 import { nodeName } from "../../engine/base/index.ts";
 import type { Node, Process } from "../../engine/kernel/index.ts";
-import { isSupervisor, serverModuleOf } from "../../engine/otp/index.ts";
+import { callbackStateOf, isSupervisor, serverModuleOf } from "../../engine/otp/index.ts";
 import { isLibraryModule } from "../runtime/modules.ts";
 import { moduleText } from "../terms/kinds.ts";
 import type { Line } from "./lines.ts";
@@ -29,11 +29,21 @@ const TEST_LABELS = /^(test|setup_all|on_exit)$/;
 
 export const pidOf = ({ pid }: Process): string => `<${nodeName(pid.node)}.${pid.serial}>`;
 
-/** Its registered name, or what it is. */
+/** The label of a server that is named through a registry is its inspected key. An alias needs no module before it. */
+const KEY = /^(?!\{:application_master,)[-\d":{[%#<~]/;
+const KEY_LENGTH_MAX = 40;
+
+/** Its registered name, its module with its key in a registry (`Shop.Cart[7]`), or what it is. */
 export function nameOf(process: Process): string {
   if (process.name !== undefined) return moduleText(process.name);
   if (process.label === "Agent.Server") return "Agent";
-  return process.label === "fn" ? `#PID<0.${process.pid.serial}.0>` : process.label;
+  if (process.label === "fn") return `#PID<0.${process.pid.serial}.0>`;
+  const module = KEY.test(process.label) ? callbackStateOf(process)?.module : undefined;
+  if (module === undefined) return process.label;
+  const kind = isSupervisor(process) ? "Supervisor" : moduleText(module).replace(/^Agent\.Server$/, "Agent");
+  // A key with a reference or a pid tells a reader nothing.
+  const isReadable = process.label.length <= KEY_LENGTH_MAX && !/#\w+</.test(process.label);
+  return isReadable ? `${kind}[${process.label}]` : kind;
 }
 
 /** The library starts some servers on first use, such as that of `:timer`, where a real node has them from the start. */

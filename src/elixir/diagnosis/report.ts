@@ -99,12 +99,17 @@ export interface UnsupervisedProcess extends Place {
   readonly moment: Moment;
 }
 
-/** A server in the run in which its callers waited longest. Its place is where it blocks, or else where it handles calls. */
+/**
+ * Of a module's servers in all runs, the one whose callers waited longest, or else the busiest. Its place is where it blocks,
+ * or else where it handles calls.
+ */
 export interface ServerLoad extends Place {
   readonly pid: string;
   readonly name: string;
   readonly calls: number;
   readonly casts: number;
+  /** What all servers of its module handled, in all runs. These add up to the metrics. */
+  readonly moduleTotal: { readonly calls: number; readonly casts: number };
   readonly callers: number;
   /** The most messages that waited in its mailbox. */
   readonly queueMax: number;

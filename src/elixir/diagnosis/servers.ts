@@ -14,7 +14,7 @@
  * @format Diagnosis
  */
 
-import { percentText, pluralize } from "../../engine/base/index.ts";
+import { groupBy, percentText, pluralize } from "../../engine/base/index.ts";
 import { EVENT_KIND, isTagged, type Term, type TraceRecord } from "../../engine/kernel/index.ts";
 import { callbackStateOf, isSupervisor } from "../../engine/otp/index.ts";
 import { moduleText } from "../terms/kinds.ts";
@@ -202,10 +202,10 @@ export class ServerWatcher implements Watcher {
     const summary: ServerLoad = {
       ...placeOf(blockLine ?? ((doesBlock && blockLines[0]) || callLine)),
       pid: pidOf(process),
-      // A name in a registry may hold a reference.
-      name: nameOf(process).startsWith("{") ? module : nameOf(process),
+      name: nameOf(process),
       calls,
       casts,
+      moduleTotal: { calls, casts },
       callers: load.callers.size,
       queueMax,
       waitMeanMs: inMs(load.waitUs / Math.max(1, waits)),
@@ -247,16 +247,29 @@ function findingOf(load: ServerLoad, subject: string, doesBlock: boolean): Draft
   };
 }
 
-/** Bottlenecks first, then by waiting time and queue length. Of several runs or instances of a server, the worst is kept. */
+const trafficOf = ({ calls, casts }: ServerLoad): number => calls + casts;
+
+const worstFirst = ({ load: a }: RankedServer, { load: b }: RankedServer): number =>
+  Number(b.isBottleneck) - Number(a.isBottleneck) ||
+  b.waitTotalMs - a.waitTotalMs ||
+  b.queueMax - a.queueMax ||
+  trafficOf(b) - trafficOf(a);
+
+const isStrained = ({ load }: RankedServer): boolean =>
+  load.isBottleneck || load.waitTotalMs >= inMs(DELAY_US) || load.queueMax >= READ_QUEUE_MIN;
+
+/**
+ * Bottlenecks first, then by waiting time and queue length. Of several runs or instances of a server, the worst is kept.
+ * If none was under strain, the busiest is, so that a moment's wait in a test does not hide the workload.
+ */
 export function rankServers(all: readonly RankedServer[]): RankedServer[] {
-  const seen = new Set<string>();
-  return all
-    .toSorted(
-      ({ load: a }, { load: b }) =>
-        Number(b.isBottleneck) - Number(a.isBottleneck) ||
-        b.waitTotalMs - a.waitTotalMs ||
-        b.queueMax - a.queueMax ||
-        b.calls - a.calls,
-    )
-    .filter(({ module }) => seen.size < seen.add(module).size);
+  return [...groupBy(all.toSorted(worstFirst), ({ module }) => module).values()]
+    .map((own) => {
+      const kept =
+        own.find(isStrained) ?? own.reduce((a, b) => (trafficOf(b.load) > trafficOf(a.load) ? b : a));
+      const total = (kind: "calls" | "casts"): number => own.reduce((sum, { load }) => sum + load[kind], 0);
+      const moduleTotal = { calls: total("calls"), casts: total("casts") };
+      return { ...kept, load: { ...kept.load, moduleTotal } };
+    })
+    .sort(worstFirst);
 }
