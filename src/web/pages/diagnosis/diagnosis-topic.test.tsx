@@ -161,6 +161,17 @@ test("a server that is registered under a tuple is labelled by its last element"
   expect(labelsOf(open({ tree }))).toContain("config_server");
 });
 
+test("no label reads as a count, and an unsupervised server has its name", () => {
+  const workers = ['App.Order["a.b"]', "App.Cart[{:user, 7}]"].map((name) => node(name));
+  const startedBy = { pid: "<n1.5>", name: "the application's start" };
+  const unsupervised = [{ ...loose(4), name: "App.Audit", call: "GenServer.start", startedBy }];
+  const labels = labelsOf(open({ tree: [node("Root", [...workers, node("App.Tasks", [])])], unsupervised }));
+  expect(labels).toEqual(
+    expect.arrayContaining(['Order["a.b"]', "Cart[7]", "server", "App.Audit", "started by the application"]),
+  );
+  expect(labels).not.toContain("0");
+});
+
 test("in the repaired shop, the killed process comes back", async () => {
   const run = exampleRun("example-shop-repaired");
   const figure = await openFigure({ ...run, page: "diagnosis", seed: 1, startUs: 1_000_000 });

@@ -18,7 +18,7 @@ export interface TreeEntry {
 }
 
 export interface Unsupervised extends Place {
-  /** What started it, such as `spawn` or `Task`. */
+  /** What started it, such as `spawn` or `Task`, in a word that fits into its circle. */
   readonly how: string;
   /** Undefined if it was only read from the source. */
   readonly observed: UnsupervisedProcess | undefined;
@@ -69,7 +69,8 @@ export function reportOf({ findings, failures, tree, servers, unsupervised, leak
     unsupervised: [
       ...unsupervised.map((observed) => {
         const { file, line, call } = observed;
-        return { file, line, how: /[A-Z]\w*|spawn/.exec(call)?.[0] ?? "spawn", observed };
+        const how = /^:?gen/i.test(call) ? "server" : (/[A-Z]\w+|spawn/.exec(call)?.[0] ?? "spawn");
+        return { file, line, how, observed };
       }),
       ...read.map(({ file, line }) => ({ file, line, how: "not run", observed: undefined })),
     ],

@@ -83,14 +83,17 @@ function Loose({ process, crash, at, width }: LooseRow & { readonly width: numbe
   const origin = process.observed
     ? `started by ${tailOf(shortName(process.observed.startedBy.name), length - 9)}`
     : "read from the source";
+  const name = process.observed?.name ?? "";
+  // The circle already says as much as these names do.
+  const names = /^(#PID|(Task|Agent)?$)/.test(name) ? [] : [tailOf(shortName(name), length)];
   const lines = crash
     ? [shortened(noticedText(crash), length + 2), isDown ? "stays down" : "started again"]
-    : [origin];
+    : [...names, origin];
   return (
     <g>
       <NodeShape at={at} radius={LOOSE_RADIUS} tone="bad" fill={isDown ? "down" : "dashed"}>
         <Label at={{ x: 0, y: 0 }} size={process.how.length > 6 ? 9 : 12} isBold>
-          {shortened(process.how, 9)}
+          {shortened(process.how, 7)}
         </Label>
         {crash && <Badge at={{ x: 18, y: -18 }} sign={isDown ? "cross" : "alert"} />}
       </NodeShape>
@@ -101,7 +104,7 @@ function Loose({ process, crash, at, width }: LooseRow & { readonly width: numbe
           at={{ x, y: at.y - 9 * lines.length + 18 * (index + 1) }}
           anchor="start"
           tone={crash ? "bad" : "neutral"}
-          isBold={index === 1}
+          isBold={crash ? index === 1 : index < names.length}
         >
           {text}
         </Label>

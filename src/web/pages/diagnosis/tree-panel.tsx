@@ -167,7 +167,7 @@ function Leaf(props: LeafProps): ReactNode {
     <g>
       {entry.shape === "closed" ? (
         <Box at={{ x: at.x - 19, y: at.y - 13 }} width={38} height={26} radius={6}>
-          {count}
+          {entry.hidden > 0 && count}
         </Box>
       ) : entry.shape === "rest" ? (
         <NodeShape at={at} radius={RADIUS + 3}>

@@ -14,15 +14,18 @@ export const placeText = ({ file, line }: Place): string => `${file}:${line}`;
 
 /** The end of a dotted name or a path says most, so its first parts go first. */
 export function tailOf(text: string, length: number, separator = "."): string {
-  const parts = text.split(separator);
-  while (parts.length > 1 && parts.join(separator).length > length) parts.shift();
-  return shortened(parts.join(separator), length);
+  // A registry key stays in one piece with its module.
+  const key = /\[.*\]$/.exec(text)?.[0] ?? "";
+  const parts = text.slice(0, text.length - key.length).split(separator);
+  while (parts.length > 1 && parts.join(separator).length + key.length > length) parts.shift();
+  return shortened(parts.join(separator) + key, length);
 }
 
 /** A process that is registered under a tuple is known by its last element. */
 export function shortName(name: string): string {
-  if (name.startsWith("{:application_master,")) return "the application";
-  return /^\{.*, :?([^,{}]+)\}+$/.exec(name)?.[1] ?? name;
+  if (name.startsWith("{:application_master,") || name === "the application's start")
+    return "the application";
+  return name.replace(/(?<=^|\[)\{.*, :?([^,{}]+)\}+(?=\]?$)/, "$1");
 }
 
 const countOf = ({ findings }: Report, kind: string): number =>
