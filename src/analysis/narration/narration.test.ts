@@ -31,6 +31,11 @@ describe("messages", () => {
       });
   });
 
+  test("an optional part is left out if its field is empty", () => {
+    const messages = { en: { "shop.sold": "Sold[ at {place}]." } };
+    expect(tellEvent({ ...sale, data: { place: "" } }, byPid, "operator", messages)).toBe("Sold.");
+  });
+
   test("a translation without a novice sentence uses its operator sentence", () => {
     const messages = {
       en: { "shop.sold": { novice: "Sold.", operator: "Sold in {afterUs}." } },

@@ -32,7 +32,7 @@ function chosen({ by, cases, otherwise }: Exclude<Template, string>, event: AnyE
 function isHollow(part: string, event: AnyEvent): boolean {
   for (const [, name = ""] of part.matchAll(/\{(\w+)/g)) {
     const value = field(event, name);
-    if (value === undefined || value === null || value === 0) return true;
+    if (value === undefined || value === null || value === 0 || value === "") return true;
   }
   return false;
 }

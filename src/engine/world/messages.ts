@@ -18,7 +18,7 @@ import type { World } from "./world.ts";
  * - `{field}` is the field's value; a name that ends in `Us` is written as a duration. `{node}` is the event's node.
  * - `{field:percent}`, `{field:nats}` and `{field:node}` choose a format; `{field:vote|votes}` counts.
  * - `{settings}` is what a proposal sets: `a = 1, b = 2`.
- * - `[…]` is left out when a field inside it is missing or zero.
+ * - `[…]` is left out when a field inside it is missing, empty or zero.
  */
 export type Template =
   | string

@@ -17,6 +17,7 @@ const TOPICS: ReadonlyMap<string, string> = new Map(
     Supervision: ["otp"],
     Proposals: ["variables", "protocol", "coordination"],
     Agents: ["agent", "roster", "comms"],
+    ExUnit: ["exunit"],
     Failover: ["placement"],
     Membership: ["membership", "detector"],
     Health: ["health", "alerts"],

@@ -2,7 +2,7 @@
 
 import type { Run } from "../../analysis/run/run.ts";
 import { successorOf } from "../../analysis/run/successor.ts";
-import { pluralize } from "../../engine/base/index.ts";
+import { nodeName, pluralize } from "../../engine/base/index.ts";
 import {
   formatElixir,
   formatTerm,
@@ -27,8 +27,33 @@ const SEARCHED_EVENTS = 3_000;
 const STATE_TEXT = 600;
 const ELIXIR_STATE_TEXT = 2_000;
 const CHILDREN_SHOWN = 30;
+/** A string, which stays as it is, or a pid as `inspect` prints it: its first number is 0 on the reader's own node. */
+const ELIXIR_PID = /"(?:[^"\\]|\\.)*"|#PID<(\d+)\.(\d+)\.0>/g;
 
+/** Elixir terms get the dashboard's notation for pids, so that a pid in a message can be matched with the links beside it. */
 export function inspectProcess(context: WhyContext, target: string): InspectorAssigns {
+  const assigns = describeProcess(context, target);
+  const home = parsePid(target)?.node ?? 0;
+  const withPids = <Row extends object>(row: Row): Row => {
+    if (!("text" in row) || typeof row.text !== "string") return row;
+    const text = row.text.replace(ELIXIR_PID, (whole, node: string | undefined, serial: string) =>
+      node === undefined ? whole : `<${nodeName(node === "0" ? home : Number(node) - 1)}.${serial}>`,
+    );
+    return text === row.text ? row : { ...row, text };
+  };
+  const { sections, why } = assigns;
+  return {
+    ...assigns,
+    sections: sections.map((section) => ({ ...section, rows: section.rows.map(withPids) })),
+    why: why && {
+      ...why,
+      steps: why.steps.map(withPids),
+      story: { ...why.story, steps: why.story.steps.map(withPids) },
+    },
+  };
+}
+
+function describeProcess(context: WhyContext, target: string): InspectorAssigns {
   const { run } = context;
   const id = parsePid(target);
   const node = id === undefined ? undefined : run.world.nodes[id.node];
