@@ -17,7 +17,7 @@ export function successorOf({ domain }: Pick<Run, "domain">, target: string): st
     if (name !== "otp.child_terminated" && name !== "otp.child_restarted") continue;
     if (name === "otp.child_terminated") {
       if (`${news.pid}` === current) place = news;
-    } else if (`${news.previous}` === current || isSamePlace(place, news)) {
+    } else if (news.previous === undefined ? isSamePlace(place, news) : `${news.previous}` === current) {
       current = `${news.pid}`;
       place = undefined;
     }
@@ -34,7 +34,7 @@ export function aimedAtLiving(run: Pick<Run, "world" | "domain">, action: Action
   return isAlive ? ({ ...action, target: successor } as Action) : action;
 }
 
-/** Children of a simple_one_for_one supervisor have no id: only their pid tells them apart. */
+/** For a restart that names no predecessor. Dynamic children may share an id, but their restarts always name one. */
 function isSamePlace(place: News | undefined, { supervisor, id }: News): boolean {
   return place !== undefined && place.supervisor === supervisor && place.id === id && id !== undefined;
 }

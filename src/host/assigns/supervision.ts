@@ -8,6 +8,8 @@ export interface SupervisionAssigns {
   readonly order: readonly string[];
   readonly rows: Readonly<Record<string, SupervisionRow>>;
   readonly orphans: readonly string[];
+  /** By pid: the registered name or the label of each node's first orphans. */
+  readonly orphanNames?: Readonly<Record<string, string>> | undefined;
   /** What would follow if the hovered process, or else the focused one, exited now; null if that row has no process. */
   readonly preview: ExitPreview | null;
   readonly focus: SupervisionFocus | null;

@@ -3,6 +3,7 @@
 import type { Run } from "../../analysis/run/run.ts";
 import { nodeName } from "../../engine/base/index.ts";
 import type { Pid, Term } from "../../engine/kernel/index.ts";
+import { serverModuleOf } from "../../engine/otp/index.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import { type Messages, valueText } from "../../engine/world/messages.ts";
 import type { Failover, Restart, RestartStep } from "../assigns/supervision.ts";
@@ -104,9 +105,11 @@ export class RestartLog {
         this.#find(({ pid }) => pid !== undefined && pid === event.data.previous) ?? ofSupervisor(event);
       // Its `otp.child_started` has come first.
       if (group?.steps.at(-1)?.pid === event.data.pid) group?.steps.pop();
+      const exit = group?.steps.find(({ kind, pid }) => kind === "exited" && pid === event.data.previous);
+      if (exit !== undefined) exit.successor ??= event.data.pid;
       this.#add(group, event, "restarted");
     } else if (event.name === "otp.child_started") {
-      this.#replaced(event);
+      if (!hasSharedId(run, event)) this.#replaced(event);
     } else if (event.name === "otp.child_start_failed") {
       const { data } = event;
       const group = this.#find(({ supervisor, id }) => supervisor === data.supervisor && id === data.id);
@@ -185,6 +188,13 @@ export class RestartLog {
     group.endUs = event.atUs;
     group.isNews ||= !hasEnded;
   }
+}
+
+/** An Elixir child's id is its module by default, so another dynamic child with that id does not replace it. */
+function hasSharedId({ world }: Run, { data: { supervisor, id } }: ChildEvent): boolean {
+  if (typeof id !== "string" || !id.startsWith("Elixir.")) return false;
+  const process = world.nodes[supervisor.node]?.find(supervisor);
+  return process !== undefined && serverModuleOf(process) !== "supervisor";
 }
 
 function budgetOf({ name, data }: ChildEvent): Step["budget"] {

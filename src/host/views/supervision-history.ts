@@ -9,7 +9,7 @@ import { field } from "../../analysis/narration/facts.ts";
 import { eventIdText, whyChain } from "../../analysis/narration/why.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import { EVENT_KIND, formatTerm, Pid, type Term, type TraceRecord } from "../../engine/kernel/index.ts";
-import { decideRestart } from "../../engine/otp/index.ts";
+import { decideRestart, serverModuleOf } from "../../engine/otp/index.ts";
 import type { AnyEvent, DomainEvent, EventWith } from "../../engine/world/domain-log.ts";
 import type { TreeRow } from "../../engine/world/read-tree.ts";
 import type { Family } from "./family.ts";
@@ -75,8 +75,7 @@ export class SupervisionHistory {
     const pid = row.process?.pid;
     const parent = family.parentOf(row);
     if (parent === undefined && pid !== undefined) this.lives.knowRoot(pid, row.path);
-    if (pid !== undefined && row.supervisor !== undefined && findsByPid(row.supervisor))
-      this.#ofMany.add(pid.toString());
+    if (pid !== undefined && findsByPid(row)) this.#ofMany.add(pid.toString());
     const above = parent?.process?.pid;
     if (above === undefined || row.child === undefined) return;
     this.#types.set(typeKey(above.toString(), row.child.id), row.child.restart);
@@ -173,8 +172,10 @@ function isGoingOn({ outcome, started }: Episode): boolean {
   return started.length === 0 && outcome !== "let_go";
 }
 
-function findsByPid({ strategy, module }: NonNullable<TreeRow["supervisor"]>): boolean {
-  return strategy === "simple_one_for_one" || module === "dynamic_supervisor" || module === "task_supervisor";
+/** The server's module gives the kind, since the supervisor's view names the callback module of an Elixir project. */
+function findsByPid({ process, supervisor }: TreeRow): boolean {
+  if (process === undefined || supervisor === undefined) return false;
+  return supervisor.strategy === "simple_one_for_one" || serverModuleOf(process) !== "supervisor";
 }
 
 function typeKey(supervisor: string, id: Term): string {

@@ -3,7 +3,7 @@
  *
  * They are read from the run's domain events, of which only the newest few thousand are retained, so a row may show fewer
  * incarnations than there were. A life is stored under its row, so that the children of a restarted supervisor keep their
- * history.
+ * history. A dynamic child has only the lives that its supervisor has restarted.
  *
  * Invariants: reading changes nothing in the run; each row keeps its newest `LIVES_MAX` lives and counts all of them.
  */
@@ -17,6 +17,10 @@ export interface Life {
   readonly supervisor: Pid;
   /** The child's id, with a number where many children share one. */
   name: string;
+  /** Its supervisor finds children by pid. */
+  readonly isOfMany: boolean;
+  /** It is such a child, and replaces no other. */
+  isNew: boolean;
   readonly incarnation: number;
   readonly bornUs: number;
   readonly bornEvent: string;
@@ -34,6 +38,8 @@ export interface RowLives {
 }
 
 const LIVES_MAX = 40;
+/** Each dynamic child has a row of its own, so only this many of those that have ended are remembered. */
+const ENDED_MAX = 2_000;
 
 export class Lives {
   readonly #byPid = new Map<string, Life>();
@@ -42,6 +48,7 @@ export class Lives {
   readonly #numbered = new Map<string, number>();
   #unplaced: Life[] = [];
   #living = new Set<Life>();
+  readonly #ended = new Set<Life>();
   /** A supervisor looks like a root while its parent is still starting. The rows below such a one are wrong. */
   hasFalseRoot = false;
 
@@ -85,7 +92,7 @@ export class Lives {
       ended: undefined,
       endEvent: undefined,
     };
-    const life: Life = { ...facts, name, incarnation, ...end };
+    const life: Life = { ...facts, name, isOfMany, isNew: isOfMany, incarnation, ...end };
     this.#byPid.set(facts.pid.toString(), life);
     if (this.#roots.has(facts.pid.toString())) this.hasFalseRoot = true;
     this.#unplaced.push(life);
@@ -100,6 +107,7 @@ export class Lives {
     const key = before.supervisor.toString();
     this.#numbered.set(key, (this.#numbered.get(key) ?? 1) - 1);
     life.name = before.name;
+    life.isNew = false;
   }
 
   died(
@@ -110,6 +118,7 @@ export class Lives {
     if (life === undefined) return;
     Object.assign(life, end);
     this.#living.delete(life);
+    if (life.isOfMany) this.#ended.add(life);
   }
 
   /** Assigns new lives to rows, and detects those that ended without a supervisor left to report it. */
@@ -129,12 +138,21 @@ export class Lives {
         });
       else if (node.find(life.supervisor) === undefined) this.died(life.pid, foundDead(run, life));
     }
+    for (const life of this.#ended) {
+      if (this.#ended.size <= ENDED_MAX) break;
+      this.#ended.delete(life);
+      this.#byPid.delete(life.pid.toString());
+      if (life.row !== undefined && this.of(life.row)?.kept.at(-1) === life) this.#byRow.delete(life.row);
+    }
   }
 
   #place(life: Life): boolean {
     const row = this.rowOf(life.pid);
     if (row === undefined) return false;
     life.row = row;
+    // A restarted supervisor numbers its children from 1 again, and they are not those of its predecessor.
+    if (life.isNew && this.#byRow.delete(row))
+      for (const below of this.#byRow.keys()) if (below.startsWith(`${row}/`)) this.#byRow.delete(below);
     const lives = this.#byRow.get(row) ?? { count: 0, kept: [] };
     lives.count++;
     lives.kept.push(life);

@@ -5,7 +5,7 @@
 
 import type { Run } from "../../analysis/run/run.ts";
 import { SECOND_US } from "../../engine/base/index.ts";
-import { formatTerm, type Node, type Pid } from "../../engine/kernel/index.ts";
+import { formatTerm, type Node, type Pid, type Process } from "../../engine/kernel/index.ts";
 import { valueText } from "../../engine/world/messages.ts";
 import { readTree, type Tree, type TreeRow } from "../../engine/world/read-tree.ts";
 import {
@@ -49,7 +49,13 @@ interface Known {
   history: SupervisionHistory;
   readonly restarts: RestartLog;
   /** Cached orphans of each large node, keyed by its spawn count and process count at the time of the scan. */
-  readonly orphans: Map<Node, { readonly at: string; readonly pids: readonly string[] }>;
+  readonly orphans: Map<Node, Orphans>;
+}
+
+interface Orphans {
+  readonly at: string;
+  readonly pids: readonly string[];
+  readonly names: Readonly<Record<string, string>>;
 }
 
 interface Branch {
@@ -64,6 +70,7 @@ function render(run: Run, known: Known, params: ViewParams): SupervisionAssigns 
   const order: string[] = [];
   const rows: Record<string, SupervisionRow> = {};
   const orphans: string[] = [];
+  const orphanNames: Record<string, string> = {};
   const grown = run.world.nodes.map((node) => {
     const tree = readTree(node);
     const family = new Family(tree);
@@ -72,7 +79,9 @@ function render(run: Run, known: Known, params: ViewParams): SupervisionAssigns 
   });
   history?.read(run);
   const branches = grown.map(({ node, family, tree }): Branch => {
-    orphans.push(...orphansOf(node, tree, known));
+    const { pids, names } = orphansOf(node, tree, known);
+    orphans.push(...pids);
+    Object.assign(orphanNames, names);
     return { node, family, rows: tree.rows, ids: idsOf(tree.rows, family, history) };
   });
   for (const branch of branches) {
@@ -93,7 +102,7 @@ function render(run: Run, known: Known, params: ViewParams): SupervisionAssigns 
   const focus = row === undefined ? null : { ...focusOf(run, history, row), exit };
   const restart = restartOf(run, known, rows);
   const failover = known.restarts.failover(run.world.nowUs);
-  return { order, rows, orphans, preview, focus, restart, ...(failover && { failover }) };
+  return { order, rows, orphans, orphanNames, preview, focus, restart, ...(failover && { failover }) };
 }
 
 function restartOf(run: Run, known: Known, rows: SupervisionAssigns["rows"]): SupervisionAssigns["restart"] {
@@ -113,13 +122,20 @@ function restartOf(run: Run, known: Known, rows: SupervisionAssigns["rows"]): Su
   );
 }
 
-function orphansOf(node: Node, tree: Tree, { orphans }: Known): readonly string[] {
+function orphansOf(node: Node, tree: Tree, { orphans }: Known): Orphans {
   const at = `${node.serial} ${node.processCount}`;
   const last = orphans.get(node);
-  if (last?.at === at && node.processCount > SMALL_NODE) return last.pids;
-  const pids = node.slots.filter(tree.isOrphan).map((process) => process.pid.toString());
-  orphans.set(node, { at, pids });
-  return pids;
+  if (last?.at === at && node.processCount > SMALL_NODE) return last;
+  const processes = node.slots.filter(tree.isOrphan);
+  const pids = processes.map((process) => process.pid.toString());
+  const found = { at, pids, names: Object.fromEntries(processes.slice(0, LISTED_MAX).flatMap(nameEntry)) };
+  orphans.set(node, found);
+  return found;
+}
+
+/** The label of a process that runs an anonymous Elixir function says nothing. */
+function nameEntry({ pid, name, label }: Process): [pid: string, name: string][] {
+  return name === undefined && label === "fn" ? [] : [[pid.toString(), formatTerm(name ?? label, 40)]];
 }
 
 /** Row ids from the root down, in the order of the tree; rows that are not listed have none. */

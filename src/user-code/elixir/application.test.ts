@@ -2,14 +2,18 @@ import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { tellRecord } from "../../analysis/narration/tell-record.ts";
 import { Run } from "../../analysis/run/run.ts";
+import { successorOf } from "../../analysis/run/successor.ts";
 import { runScenario } from "../../api/run-scenario.ts";
 import type { Context, Module } from "../../engine/kernel/index.ts";
 import * as otp from "../../engine/otp/index.ts";
+import { giveInput } from "../../engine/world/give-input.ts";
 import type { Scenario } from "../../engine/world/scenario.ts";
 import { exampleProject } from "../../host/diagnosis/examples.ts";
 import { EXAMPLE_PROJECTS } from "../../host/user-code.ts";
+import { domainRow } from "../../host/views/domain-rows.ts";
 import { explainReason } from "../../host/views/exit-reasons.ts";
 import { inspectProcess } from "../../host/views/inspect-process.ts";
+import { createSupervisionView } from "../../host/views/supervision-view.ts";
 import { scenarioOfElixir } from "./load-elixir.ts";
 
 const load = (text: string): Promise<Scenario> => scenarioOfElixir({ fileName: "app.ex", text });
@@ -215,4 +219,82 @@ end`);
   expect(await violationsOf(scenario, "at 1 s: crash node n3")).toEqual([
     expect.stringMatching(/^application_runs: .*app.ex:5: Port.open\/2 is not supported/),
   ]);
+});
+
+const orders = (restart: string): string => `defmodule Order do
+  use GenServer, restart: :${restart}
+  def start_link(_), do: GenServer.start_link(Order, nil)
+  def init(_), do: {:ok, {self(), "#PID<0.1.0>"}}
+  def handle_call(:get, _from, state), do: {:reply, :ok, state}
+end
+defmodule App do
+  use Application
+  def start(_, _) do
+    Agent.start(fn -> 0 end, name: Audit)
+    Supervisor.start_link([{DynamicSupervisor, name: Orders}], strategy: :one_for_one)
+  end
+end
+defmodule Sim do
+  use MABEAM.Simulation, nodes: 1
+  def workload do
+    {:ok, order} = DynamicSupervisor.start_child(Orders, Order)
+    GenServer.call(order, :get)
+    Process.sleep(200)
+    if Process.alive?(order), do: GenServer.stop(order)
+    workload()
+  end
+end`;
+
+/** A run in which the fifth order is open, and the four before it were stopped. */
+async function openOrders(restart: string) {
+  const run = open(await load(orders(restart)), false);
+  const view = createSupervisionView();
+  const lookAfter = (us: number) => {
+    run.advance(run.world.nowUs + us, Number.POSITIVE_INFINITY);
+    const assigns = view.render(run, { playing: false }, {});
+    return { ...assigns, orders: Object.values(assigns.rows).filter(({ depth }) => depth === 3) };
+  };
+  const kill = (target: string) => giveInput(run.world, { kind: "kill_process", target, reason: "kill" });
+  const [first] = lookAfter(100_000).orders;
+  const [fifth] = lookAfter(800_000).orders;
+  return { run, lookAfter, kill, first, fifth };
+}
+
+it("a dynamic child counts its own restarts, and is not the successor of another", async () => {
+  const { run, lookAfter, kill, first, fifth } = await openOrders("transient");
+  expect(fifth).toMatchObject({ label: "Order 5", lives: 1 });
+  kill(fifth.pid);
+  const { orders, restart, orphanNames } = lookAfter(10_000);
+  expect(orders).toMatchObject([{ id: fifth.id, lives: 2, restarts: 1 }]);
+  expect(restart.steps.map(({ kind, row }) => [kind, row])).toEqual([
+    ["exited", fifth.id],
+    ["restarted", fifth.id],
+  ]);
+  expect([first, fifth].map(({ pid }) => successorOf(run, pid))).toEqual([undefined, orders[0].pid]);
+  expect(Object.values(orphanNames)).toEqual(["Audit"]);
+  kill("n1:Orders");
+  expect(lookAfter(200_000).orders).toMatchObject([{ id: first.id, lives: 1 }]);
+});
+
+it("the next dynamic child is no restart of a temporary one that was killed", async () => {
+  const { lookAfter, kill, fifth } = await openOrders("temporary");
+  kill(fifth.pid);
+  const { orders, restart } = lookAfter(200_000);
+  expect(orders).toMatchObject([{ label: "Order 6", lives: 1 }]);
+  expect(restart.steps.map(({ kind }) => kind)).toEqual(["exited"]);
+});
+
+it("the inspector writes pids in one way", async () => {
+  const { run, fifth } = await openOrders("transient");
+  const context = { run, params: {}, timeline: undefined, driving: { playing: false } };
+  const { sections, why } = inspectProcess(context, fifth.pid);
+  const [state, ...others] = sections.flatMap(({ rows }) => rows.map(({ text }) => text));
+  expect(state).toBe(`{${fifth.pid}, "#PID<0.1.0>"}`);
+  expect(others).toContainEqual(expect.stringMatching(/gen_call", \{<n1\.\d+>/));
+  expect(JSON.stringify(why)).not.toContain("#PID");
+});
+
+it("the events of tests are listed under ExUnit", async () => {
+  const event = { atUs: 0, node: 0, seq: 1, name: "exunit.finished", data: {} };
+  expect(domainRow(open(await load(COUNTER), false), event, "operator").kind).toBe("ExUnit");
 });

@@ -38,11 +38,11 @@ export function OrphanSection({ assigns, selection, select, act }: OrphanSection
     <section className="orphans" aria-labelledby={titleId}>
       <div className="orphans-words">
         <h3 id={titleId}>
-          <WarningSign /> {pluralize(count, "orphan")}
+          <WarningSign /> {pluralize(count, "unsupervised process", "unsupervised processes")}
         </h3>
         <p>
-          {count === 1 ? "This process has" : "These processes have"} no live supervisor: after a crash
-          nothing restarts
+          {count === 1 ? "This orphan has" : "These orphans have"} no live supervisor: after a crash nothing
+          restarts
           {count === 1 ? " it" : " them"}, and at shutdown nothing stops {count === 1 ? "it" : "them"}.
         </p>
       </div>
@@ -61,7 +61,7 @@ export function OrphanSection({ assigns, selection, select, act }: OrphanSection
               type="button"
               className="tree-button"
               data-danger="true"
-              aria-label={`Kill ${label ?? pid}`}
+              aria-label={`Kill ${label === null ? pid : `${label} ${pid}`}`}
               onClick={() => act(killAction(pid).action)}
             >
               Kill
@@ -78,10 +78,10 @@ export function OrphanSection({ assigns, selection, select, act }: OrphanSection
   );
 }
 
-/** Orphans come as pids; where a row of the tree has that id or pid, its name is known too. */
-function orphanOf(id: string, { order, rows }: SupervisionAssigns): Orphan {
+/** Orphans come as pids. Where a row of the tree has that id or pid, the row names it. */
+function orphanOf(id: string, { order, rows, orphanNames }: SupervisionAssigns): Orphan {
   const row = rows[id] ?? rows[order.find((key) => rows[key]?.pid === id) ?? ""];
-  return { pid: row?.pid ?? id, label: row?.label ?? null };
+  return { pid: row?.pid ?? id, label: row?.label ?? orphanNames?.[id] ?? null };
 }
 
 function WarningSign() {

@@ -279,12 +279,16 @@ describe("the bar above", () => {
 describe("orphans", () => {
   test("stand in their own section with what that means, and can be selected and killed", () => {
     const { select, act } = renderPage();
-    const section = screen.getByRole("region", { name: "2 orphans" });
+    const section = screen.getByRole("region", { name: "2 unsupervised processes" });
     expect(section.textContent).toContain("after a crash nothing restarts them");
     fireEvent.click(within(section).getByRole("button", { name: "<n2.31>" }));
     expect(select).toHaveBeenCalledWith("<n2.31>");
     fireEvent.click(within(section).getByRole("button", { name: "Kill <n4.29>" }));
     expect(act).toHaveBeenCalledWith({ kind: "kill_process", target: "<n4.29>", reason: "kill" });
+  });
+  test("are shown by their names", () => {
+    renderPage({ assigns: { ...fixture, orphanNames: { "<n2.31>": "Parcel.Audit" } } });
+    expect(screen.getByRole("button", { name: "Parcel.Audit <n2.31>" })).toBeDefined();
   });
   test("many are counted until they are asked for", () => {
     const orphans = Array.from({ length: 19 }, (_, i) => `<n1.${100 + i}>`);
@@ -295,7 +299,7 @@ describe("orphans", () => {
   });
   test("without orphans there is no such section", () => {
     renderPage({ assigns: { ...fixture, orphans: [] } });
-    expect(screen.queryByRole("region", { name: /orphan/ })).toBeNull();
+    expect(screen.queryByRole("region", { name: /unsupervised/ })).toBeNull();
   });
 });
 
