@@ -97,6 +97,7 @@ test("Start from a lesson keeps the draft, also over a reload, and Restore bring
   await panel.getByRole("button", { name: /^Add a question at/ }).click();
   await panel.getByRole("textbox", { name: "Question 1" }).fill("Who leads?");
   await panel.getByLabel(/^Start from a lesson/).selectOption({ index: 1 });
+  await panel.getByRole("button", { name: "Use lesson" }).click();
   await expect(panel.getByLabel("Title")).not.toHaveValue("Mine");
   await expect(page.getByText(/Your draft “Mine” is kept/)).toBeVisible();
   expect(await axeFindings(page)).toEqual([]);

@@ -131,6 +131,7 @@ test("Teach starts from a lesson with its run, its measured answers and its expl
   await page.keyboard.press("e");
   const teach = page.getByRole("complementary", { name: "Teach" });
   await teach.getByLabel(/^Start from a lesson/).selectOption("two-phase-commit");
+  await teach.getByRole("button", { name: "Use lesson" }).click();
   await expect(teach.getByLabel("Title")).toHaveValue("Two-phase commit");
   const texts = await teach
     .getByRole("textbox")

@@ -210,6 +210,7 @@ test("a lesson's prediction is asked with its measured answer", async ({ page, b
   const code = await startClass(page, relay.url, RUN);
   const phone = await joinClass(browser, relay.url, code);
   await panelOf(page).getByLabel("Start from a lesson").selectOption("who-noticed");
+  await panelOf(page).getByRole("button", { name: "Use lesson" }).click();
   await panelOf(page)
     .getByRole("button", { name: /^Ask at/ })
     .first()
@@ -228,6 +229,7 @@ test("a phone can choose none of the options, and the quiz link leaves the tally
   const code = await startClass(page, relay.url, RUN);
   const phone = await joinClass(browser, relay.url, code);
   await panelOf(page).getByLabel("Start from a lesson").selectOption("two-halves");
+  await panelOf(page).getByRole("button", { name: "Use lesson" }).click();
   await panelOf(page)
     .getByRole("listitem")
     .filter({ hasText: "Which servers commit" })

@@ -20,6 +20,7 @@ test("moments are put in order, presented with arrow keys, and the address leads
   await panel.getByRole("tab", { name: "Talk" }).click();
   await panel.getByRole("button", { name: /^Add t 2\.000 s/ }).click();
   await panel.getByLabel("Add a featured moment").selectOption("A stale leader after a GC pause");
+  await panel.getByRole("button", { name: "Add slide" }).click();
   await panel.getByRole("button", { name: "Move up" }).nth(1).click();
   await panel.getByLabel("Caption of slide 2").fill("Nothing is wrong: a day in the life");
   expect(await axeFindings(page)).toEqual([]);

@@ -3,6 +3,7 @@
 import { type ReactNode, useMemo } from "react";
 import { fileOffsetsOf } from "../../elixir/project/bundle.ts";
 import type { UserCode } from "../../host/user-code.ts";
+import { CommandSelect } from "../parts/command-select.tsx";
 import { useSession } from "../shell/session-context.tsx";
 import { uiStore } from "../state/hooks.ts";
 import { itemOfEntry } from "../state/project-files.ts";
@@ -24,20 +25,14 @@ export function ElixirBar({ fileName, text, goTo }: ElixirBarProps): ReactNode {
       {markers.length < 2 ? (
         <span>Paste your code, or drop .ex files or a Mix project.</span>
       ) : (
-        <select
-          aria-label="Go to file"
-          value=""
-          onChange={(event) => goTo(Number(event.currentTarget.value))}
-        >
-          <option value="" disabled={true}>
-            Go to one of {markers.length} files…
-          </option>
-          {markers.map(([file, line]) => (
-            <option key={file} value={line}>
-              {file}
-            </option>
-          ))}
-        </select>
+        <CommandSelect
+          label="Go to file"
+          isLabelHidden={true}
+          placeholder={`One of ${markers.length} files…`}
+          options={markers.map(([file, line]) => [String(line), file])}
+          verb="Go"
+          onRun={(line) => goTo(Number(line))}
+        />
       )}
       <Button onPress={chooseFolder}>Open a folder…</Button>
     </div>

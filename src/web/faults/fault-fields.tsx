@@ -186,7 +186,7 @@ function ShapeButtons({
       <label htmlFor={id}>Preset</label>
       <select
         id={id}
-        value=""
+        defaultValue=""
         onChange={(event) => onChoose(facade.shapes[event.currentTarget.value]?.(nodes) ?? [])}
       >
         <option value="">choose one to fill in the links</option>

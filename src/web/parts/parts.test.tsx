@@ -3,6 +3,7 @@
 import { cleanup, fireEvent, render, screen } from "@testing-library/react";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { BarChart } from "./bar-chart.tsx";
+import { CommandSelect } from "./command-select.tsx";
 import { Form } from "./form.tsx";
 import { type Field, parseField } from "./form-fields.ts";
 import { sparklinePath } from "./sparkline.tsx";
@@ -25,6 +26,15 @@ test("a sparkline starts at zero and leaves gaps", () => {
   expect(sparklinePath([5, 10, null, 0, Number.NaN])).toBe("M0 10L25 0M75 20");
   expect(sparklinePath([0, 0])).toBe("M0 20L100 20");
   expect(sparklinePath([])).toBe("");
+});
+
+test("a select of commands runs only the one that is chosen when its button is pressed", () => {
+  const onRun = vi.fn();
+  render(<CommandSelect label="Slide" options={["a", "b"].map((id) => [id, id])} verb="Add" onRun={onRun} />);
+  fireEvent.click(screen.getByRole("button"));
+  for (const value of ["a", "b"]) fireEvent.change(screen.getByLabelText("Slide"), { target: { value } });
+  fireEvent.click(screen.getByRole("button"));
+  expect(onRun.mock.calls).toEqual([["b"]]);
 });
 
 describe("Table", () => {

@@ -3,6 +3,7 @@
 import type { ReactNode } from "react";
 import { pluralize } from "../../../engine/base/index.ts";
 import type { PageProps } from "../../../web/page.ts";
+import { CommandSelect } from "../../../web/parts/command-select.tsx";
 import { Card, Grid, Page } from "../../../web/parts/page.tsx";
 import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
@@ -80,19 +81,15 @@ function Placements({ data: { placements, nodes } }: { readonly data: RegionsDat
   const session = useSession();
   const [regions, zones] = [domainsIn(nodes, "region").length, domainsIn(nodes, "zone").length];
   return (
-    <label className="regions-controls">
-      Restart with the nodes in
-      <select value="" onChange={({ target }) => void reopenWith(session, { placement: target.value })}>
-        <option value="" disabled>
-          {`${regions} ${regions > 1 ? "regions" : "region"}, ${zones} ${zones > 1 ? "zones" : "zone"} (now)`}
-        </option>
-        {placements.map(({ title, zones: value }) => (
-          <option key={value} value={value}>
-            {title}
-          </option>
-        ))}
-      </select>
-    </label>
+    <div className="regions-controls">
+      <CommandSelect
+        label="Restart with the nodes in"
+        placeholder={`${regions} ${regions > 1 ? "regions" : "region"}, ${zones} ${zones > 1 ? "zones" : "zone"} (now)`}
+        options={placements.map(({ title, zones: value }) => [value, title])}
+        verb="Restart"
+        onRun={(placement) => void reopenWith(session, { placement })}
+      />
+    </div>
   );
 }
 

@@ -5,6 +5,7 @@ import { useStore } from "zustand";
 import { pluralize } from "../../../../engine/base/index.ts";
 import { LoadFailure } from "../../../../web/loading/load-failure.tsx";
 import { useCode } from "../../../../web/loading/use-code.ts";
+import { CommandSelect } from "../../../../web/parts/command-select.tsx";
 import { useSession } from "../../../../web/shell/session-context.tsx";
 import { runStore, uiStore, useRun } from "../../../../web/state/hooks.ts";
 import { linkIn } from "../../../../web/state/link-repair.ts";
@@ -117,17 +118,17 @@ export function FromLesson() {
   };
   return (
     <>
-      <label className="bench-field lesson-part">
-        Start from a lesson: its run and its questions
-        <select value="" onChange={(event) => void (isMeasuring || take(event.currentTarget.value))}>
-          <option value="">Choose…</option>
-          {facade.lessons.map(({ id, number, title }) => (
-            <option key={id} value={id}>
-              {`${number} ${textIn(title, language)}`}
-            </option>
-          ))}
-        </select>
-      </label>
+      <div className="lesson-part">
+        <CommandSelect
+          label="Start from a lesson: its run and its questions"
+          options={facade.lessons.map(({ id, number, title }) => [
+            id,
+            `${number} ${textIn(title, language)}`,
+          ])}
+          verb="Use lesson"
+          onRun={(id) => void (isMeasuring || take(id))}
+        />
+      </div>
       {status === "" ? null : (
         <p role="status" className="lesson-hint">
           {status}

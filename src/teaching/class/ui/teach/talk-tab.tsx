@@ -1,6 +1,7 @@
 /** A talk: moments from the gallery, from other links and from the run that is open, put in order and captioned. */
 import { useEffect, useState } from "react";
 import { useStore } from "zustand";
+import { CommandSelect } from "../../../../web/parts/command-select.tsx";
 import { useSession } from "../../../../web/shell/session-context.tsx";
 import { runStore, uiStore, useRun, useRunState } from "../../../../web/state/hooks.ts";
 import { linkIn } from "../../../../web/state/link-repair.ts";
@@ -137,17 +138,12 @@ function Gallery({ add }: { readonly add: (slide: Slide) => void }) {
     if (link !== undefined) add({ caption: link.title, hash: link.hash });
   };
   return (
-    <label className="bench-field">
-      Add a featured moment
-      <select value="" onChange={(event) => take(event.currentTarget.value)}>
-        <option value="">Choose…</option>
-        {links.map(({ id, title }) => (
-          <option key={id} value={id}>
-            {title}
-          </option>
-        ))}
-      </select>
-    </label>
+    <CommandSelect
+      label="Add a featured moment"
+      options={links.map(({ id, title }) => [id, title])}
+      verb="Add slide"
+      onRun={take}
+    />
   );
 }
 
