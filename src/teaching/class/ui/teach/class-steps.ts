@@ -10,7 +10,10 @@ export interface ClassStep {
   readonly atUs: number;
 }
 
-/** Undefined at the end. Within one moment, questions come first, so that no explanation gives their answers away. */
+/**
+ * Undefined at the end. Within one moment, a question of an earlier moment is explained before the next is asked. Questions that
+ * share their moment are all asked first, so that no explanation gives their answers away.
+ */
 export function nextStep(
   { questions }: Sheet,
   { done, explained = [] }: Pick<Work, "done" | "explained">,
@@ -20,5 +23,6 @@ export function nextStep(
   for (const [place, { explainAtUs }] of questions.slice(0, done).entries())
     if (explainAtUs !== undefined && !explained.includes(place))
       steps.push({ kind: "explanation", place, atUs: explainAtUs });
-  return steps.sort((a, b) => a.atUs - b.atUs)[0];
+  const askedUs = ({ place }: ClassStep): number => questions[place]?.atUs ?? 0;
+  return steps.sort((a, b) => a.atUs - b.atUs || askedUs(a) - askedUs(b))[0];
 }

@@ -34,7 +34,7 @@ test("codes from before an explanation was added still read", () => {
   expect(readCode(explained, code.split("-"))).toMatchObject({ ok: true });
 });
 
-test("steps follow the run's time, and within a moment questions come first", () => {
+test("steps follow the run's time, and within a moment the order of their questions", () => {
   const explainedAt = (explainAtUs) => ({ explanation: "Why", explainAtUs });
   const sheet = sheetWith(asked(0, explainedAt(9)), asked(0, explainedAt(2)), asked(2), asked(5));
   const work = { done: 0, explained: [] };
@@ -45,9 +45,14 @@ test("steps follow the run's time, and within a moment questions come first", ()
     else work.explained.push(step.place);
   }
   expect(met).toEqual([
-    ...["question 0 at 0", "question 1 at 0", "question 2 at 2"],
-    ...["explanation 1 at 2", "question 3 at 5", "explanation 0 at 9"],
+    ...["question 0 at 0", "question 1 at 0", "explanation 1 at 2"],
+    ...["question 2 at 2", "question 3 at 5", "explanation 0 at 9"],
   ]);
+});
+
+test("questions that share a moment are all asked before one of them is explained there", () => {
+  const sheet = sheetWith(asked(2, { explanation: "Why", explainAtUs: 2 }), asked(2));
+  expect(nextStep(sheet, { done: 1 })).toMatchObject({ kind: "question", place: 1 });
 });
 
 test("a copied lesson is explained at the end of its run, with the measured figures", () => {

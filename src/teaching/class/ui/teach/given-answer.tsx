@@ -24,18 +24,20 @@ export function GivenAnswer({ question, answer, words }: GivenProps) {
           </span>
         )}
       </dd>
+      {isRight === false ? <dd>{`${words.rightAnswer}: ${rightText(question, words)}`}</dd> : null}
       {question.explanation === undefined ? null : (
-        <>
-          {isRight === false ? <dd>{`${words.rightAnswer}: ${rightText(question)}`}</dd> : null}
-          <dd className="class-explanation">{question.explanation}</dd>
-        </>
+        <dd className="class-explanation">{question.explanation}</dd>
       )}
     </div>
   );
 }
 
-function rightText(question: Question): string | null {
-  return answerText(question, question.kind === "number" ? (question.right?.value ?? null) : question.right);
+function rightText(question: Question, { noneOfThem }: ClassWords): string | null {
+  return answerText(
+    question,
+    question.kind === "number" ? (question.right?.value ?? null) : question.right,
+    noneOfThem,
+  );
 }
 
 /** An answer as a person says it; null where there is none. */
