@@ -111,7 +111,7 @@ export const LINK_LENGTH_MAX = 2_000;
  * In a value of `set`, a blank is written `~_`, and a tilde or other white space as `~` and four hexadecimal digits.
  *
  * The page adds further fields for lessons, class questions and talks. Questions travel in `ask`, which starts with
- * the lowest version that can hold them: 1, or 2 with an introduction, or 3 with an explanation.
+ * the lowest version that can hold them: 1, 2 with an introduction, 3 with an explanation, or 4 if “none of them” is correct.
  *
  * `#/course/CHAPTER/SECTION` opens the course and `#/labs/ID` a lab; their later parts are optional. In a lab's link,
  * `?file=` carries a teacher's lab file in base64url.

@@ -179,7 +179,7 @@ function choiceBars(question: ChoiceQuestion, answers: readonly Answer[]): reado
   const bars = question.options.map((label, i) => ({
     label,
     count: answers.filter((answer) => answer === i || (Array.isArray(answer) && answer.includes(i))).length,
-    isRight: question.right.length === 0 ? null : question.right.includes(i),
+    isRight: question.right.length === 0 && !question.isNoneRight ? null : question.right.includes(i),
   }));
   if (question.kind === "one") return bars;
   const count = answers.filter((answer) => Array.isArray(answer) && answer.length === 0).length;
@@ -193,7 +193,7 @@ export function isRightAnswer(question: Question, answer: Answer): boolean | nul
     const { right } = question;
     return right === null ? null : Math.abs(Number(answer) - right.value) <= right.tolerance + ROUNDING;
   }
-  if (question.right.length === 0) return null;
+  if (question.right.length === 0 && !question.isNoneRight) return null;
   const chosen = typeof answer === "number" ? [answer] : answer;
   // For one of several, each option that is marked is a right one.
   if (question.kind === "one") return question.right.includes(chosen[0] ?? -1);

@@ -6,7 +6,7 @@
  * One question is `seconds:kind:text:answers`, where the answers of `one` (of several) and `some` (of them) are options
  * with a star before the right ones, `n1/*n2/n3`, and those of `number` a range, `0/100/1/ms`, with the right value and
  * how far off still counts after it: `0/500/10/ms*180/20`. An explanation follows as `:seconds:text`; only a sheet that has one is
- * written as version 3.
+ * written as version 3. Two stars after the options of `some`, `n1/n2**`, say that none of them is right, and need version 4.
  *
  * Invariants
  * - read(write(sheet)) equals the sheet.
@@ -34,6 +34,8 @@ export interface ChoiceQuestion extends Explained {
   readonly options: readonly string[];
   /** Indices of the correct options; empty if the teacher marked none. */
   readonly right: readonly number[];
+  /** The empty choice is the correct answer. Only for `some`, with no correct option. */
+  readonly isNoneRight?: true;
 }
 
 export interface NumberQuestion extends Explained {
@@ -56,7 +58,7 @@ export interface Sheet {
   readonly questions: readonly Question[];
 }
 
-const SHEET_VERSION = 3;
+const SHEET_VERSION = 4;
 export const QUESTIONS_MAX = 12;
 export const OPTIONS_MAX = 10;
 /** Values a number question can have; more make the codes long and the histogram empty. */
@@ -65,7 +67,8 @@ const STEPS_MAX = 10_000;
 export function writeSheet({ title, intro, questions }: Sheet): string {
   const head = intro ? `${writeWords(title)}:${writeWords(intro)}` : writeWords(title);
   const plainVersion = intro ? 2 : 1;
-  const version = questions.some(({ explanation }) => explanation) ? SHEET_VERSION : plainVersion;
+  const explainedVersion = questions.some(({ explanation }) => explanation) ? 3 : plainVersion;
+  const version = questions.some((question) => "isNoneRight" in question) ? SHEET_VERSION : explainedVersion;
   return writeParts(version, [head, ...questions.map(writeQuestion)]);
 }
 
@@ -127,8 +130,11 @@ function writeQuestion(question: Question): string {
   return `${writeSeconds(atUs)}:${kind}:${writeWords(text)}:${answers}${explained}`;
 }
 
-function writeOptions({ options, right }: ChoiceQuestion): string {
-  return options.map((option, i) => `${right.includes(i) ? "*" : ""}${writeWords(option)}`).join("/");
+function writeOptions({ options, right, isNoneRight }: ChoiceQuestion): string {
+  return (
+    options.map((option, i) => `${right.includes(i) ? "*" : ""}${writeWords(option)}`).join("/") +
+    (isNoneRight ? "**" : "")
+  );
 }
 
 function writeRange({ min, max, step, unit, right }: NumberQuestion): string {
@@ -151,9 +157,17 @@ function readAsked([seconds = "", kind, words = "", answers = ""]: readonly stri
   const text = readWords(words);
   if (kind === "number") return readRange({ kind, atUs, text }, answers);
   if (kind !== "one" && kind !== "some") return null;
-  const written = answers.split("/").slice(0, OPTIONS_MAX);
+  const isNoneRight = kind === "some" && answers.endsWith("**");
+  const written = (isNoneRight ? answers.slice(0, -2) : answers).split("/").slice(0, OPTIONS_MAX);
   const options = written.map((option) => readWords(option.replace(/^\*/, "")));
-  return { kind, atUs, text, options, right: written.flatMap((option, i) => (option[0] === "*" ? i : [])) };
+  return {
+    kind,
+    atUs,
+    text,
+    options,
+    right: written.flatMap((option, i) => (option[0] === "*" ? i : [])),
+    ...(isNoneRight && { isNoneRight }),
+  };
 }
 
 function readRange(

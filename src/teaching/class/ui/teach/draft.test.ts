@@ -1,6 +1,8 @@
 // Tests the conversion between form and question, and the messages for incomplete forms.
 import { expect, test } from "vitest";
 import { LESSONS } from "../../../../catalog/lessons.ts";
+import { isRightAnswer } from "../../../../web/state/teach/class-list.ts";
+import { readSheet, writeSheet } from "../../../../web/state/teach/sheet.ts";
 import { benchStore, EMPTY_BENCH, parseBench, replaceDraft } from "./bench-store.ts";
 import { draftOf, homeworkOf, NEW_QUESTION, questionOf, sheetOf } from "./draft.ts";
 
@@ -53,6 +55,18 @@ test("questions are asked in the order of their moments, stars mark the right an
       ],
     },
   });
+});
+
+test("“none of them” can be the correct answer, in the link and in the form", () => {
+  const options = "n1\nn2\n* none of them";
+  const sheet = sheetOf({ title: "T", questions: [draft({ kind: "some", options })] }).value;
+  const [question] = readSheet(writeSheet(sheet)).value.questions;
+  expect(writeSheet(sheet)).toMatch(/^4\./);
+  expect(question.options).toEqual(["n1", "n2"]);
+  expect([[], [0]].map((answer) => isRightAnswer(question, answer))).toEqual([true, false]);
+  expect(draftOf(question).options).toBe(options);
+  expect(questionOf(draft({ kind: "some", options: `* ${options}` })).ok).toBe(false);
+  expect(questionOf(draft({ options })).value.right).toEqual([2]);
 });
 
 test("a bench with rubbish in it keeps what can be read", () => {

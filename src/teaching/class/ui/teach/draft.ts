@@ -5,6 +5,7 @@ import type { Stated } from "../../../lessons/model/figures.ts";
 import type { Lesson } from "../../../lessons/model/lesson.ts";
 import { withFigures } from "../../../lessons/ui/quantity.ts";
 import { languageOfLesson, textIn } from "../../../lessons/ui/text.ts";
+import { NONE_OF_THEM } from "../../model/activities/prediction.ts";
 import type { Bench, DraftQuestion } from "./bench-store.ts";
 
 export const NEW_QUESTION: Omit<DraftQuestion, "atUs"> = {
@@ -55,18 +56,25 @@ export function questionOf(draft: DraftQuestion): Made<Question> {
   return { ok: true, value: { ...asked.value, explanation, explainAtUs: explainAtUsOf(draft) } };
 }
 
+const NONE_IS_RIGHT = new RegExp(`^\\*\\s*${NONE_OF_THEM}$`, "i");
+
 function askedOf(draft: DraftQuestion): Made<Question> {
   const { kind, atUs } = draft;
   const text = draft.text.trim();
   if (text === "") return { ok: false, error: "enter the question text." };
   if (kind === "number") return numberOf(draft, text);
-  const lines = draft.options.split("\n").flatMap((line) => line.trim() || []);
+  const typed = draft.options.split("\n").flatMap((line) => line.trim() || []);
+  // Every multiple-choice question offers the empty choice, so its line only marks it as correct.
+  const lines = typed.filter((line) => kind === "one" || !NONE_IS_RIGHT.test(line));
+  const isNoneRight = lines.length < typed.length;
   const options = lines.map((line) => line.replace(/^\*\s*/, "").trim()).filter(Boolean);
   if (options.length < 2) return { ok: false, error: "enter at least two answers, one per line." };
   if (options.length > OPTIONS_MAX)
     return { ok: false, error: `at most ${OPTIONS_MAX} answers are allowed.` };
   const right = lines.flatMap((line, i) => (line.startsWith("*") ? i : []));
-  return { ok: true, value: { kind, atUs, text, options, right } };
+  if (isNoneRight && right.length > 0)
+    return { ok: false, error: `mark either “${NONE_OF_THEM}” or other answers.` };
+  return { ok: true, value: { kind, atUs, text, options, right, ...(isNoneRight && { isNoneRight }) } };
 }
 
 function numberOf(draft: DraftQuestion, text: string): Made<Question> {
@@ -94,6 +102,7 @@ export function draftOf(question: Question): DraftQuestion {
   const head = { ...NEW_QUESTION, kind, atUs, text, ...(explanation && { explanation, explainAtUs }) };
   if (kind !== "number") {
     const options = question.options.map((option, i) => `${question.right.includes(i) ? "* " : ""}${option}`);
+    if (question.isNoneRight) options.push(`* ${NONE_OF_THEM}`);
     return { ...head, options: options.join("\n") };
   }
   const [min, max, step] = [question.min, question.max, question.step].map(String) as [
@@ -131,6 +140,8 @@ export function homeworkOf(
       const options = gate.options.map(
         ({ id, text }) => `${right.includes(id) ? "* " : ""}${textIn(text, language)}`,
       );
+      if (gate.kind === "pick" && gate.figure in figures && right.length === 0)
+        options.push(`* ${NONE_OF_THEM}`);
       return [{ ...head, kind: gate.kind === "pick" ? "some" : "one", options: options.join("\n") }];
     }
     const [min, max, step] = [gate.min, gate.max, gate.step].map(String) as [string, string, string];

@@ -32,19 +32,19 @@ export function QuestionForm({ place, draft, nowUs }: Props) {
         >
           Move here
         </Button>
-        <select
-          aria-label={`Type of question ${place + 1}`}
-          value={kind}
-          onChange={(event) => change({ kind: event.currentTarget.value as DraftQuestion["kind"] })}
-        >
-          {Object.entries(KINDS).map(([value, title]) => (
-            <option key={value} value={value}>
-              {title}
-            </option>
-          ))}
-        </select>
         <IconButton label={`Remove question ${place + 1}`} icon={<Icon name="close" />} onPress={remove} />
       </div>
+      <select
+        aria-label={`Type of question ${place + 1}`}
+        value={kind}
+        onChange={(event) => change({ kind: event.currentTarget.value as DraftQuestion["kind"] })}
+      >
+        {Object.entries(KINDS).map(([value, title]) => (
+          <option key={value} value={value}>
+            {title}
+          </option>
+        ))}
+      </select>
       <label className="bench-field">
         {`Question ${place + 1}`}
         <textarea
@@ -59,7 +59,7 @@ export function QuestionForm({ place, draft, nowUs }: Props) {
         <NumberFields draft={draft} change={change} />
       ) : (
         <label className="bench-field">
-          Answers, one per line; mark correct ones with *
+          {`Answers, one per line; mark correct ones with *${kind === "some" ? ", or add “* none of them”" : ""}`}
           <textarea
             rows={4}
             value={options}
