@@ -1,14 +1,24 @@
 /** The menus of the top bar. A narrow window has all their entries in one. */
 import type { ReactNode } from "react";
-import { Menu } from "../aria/menu.tsx";
+import { Menu, type MenuGroup } from "../aria/menu.tsx";
 import type { OverlayProps } from "../aria/popover.tsx";
 import { useSession } from "../shell/session-context.tsx";
 import { useUi } from "../state/hooks.ts";
 import { shareGroups } from "./share-entries.ts";
 import { COURSE, DASHBOARD, TEACH, toolGroups } from "./tool-entries.ts";
 
+/** The keys of the dashboard's tools do not act in the course. */
+function useToolGroups(): readonly MenuGroup[] {
+  const groups = toolGroups(useSession());
+  if (!useUi((state) => state.course !== null)) return groups;
+  return groups.map((group) => ({
+    ...group,
+    entries: group.entries.map(({ shortcut: _key, ...entry }) => entry),
+  }));
+}
+
 export function ToolsMenu(overlay: OverlayProps): ReactNode {
-  return <Menu {...overlay} groups={[...toolGroups(useSession()), TEACH]} />;
+  return <Menu {...overlay} groups={[...useToolGroups(), TEACH]} />;
 }
 
 export function ShareMenu(overlay: OverlayProps): ReactNode {
@@ -21,6 +31,6 @@ export function AllToolsMenu(overlay: OverlayProps): ReactNode {
   const course = isInCourse ? { ...COURSE, entries: [DASHBOARD, ...COURSE.entries] } : COURSE;
   // The first group has Copy link, which a phone must show without scrolling.
   const share = shareGroups(session);
-  const groups = [course, ...share.slice(0, 1), ...toolGroups(session), ...share.slice(1)];
+  const groups = [course, ...share.slice(0, 1), ...useToolGroups(), ...share.slice(1)];
   return <Menu {...overlay} groups={groups} />;
 }

@@ -227,6 +227,12 @@ describe("where a key does not act", () => {
     expect(faces).toEqual(["Ctrl/⌘ Z", "Ctrl/⌘ Shift Z", "Ctrl/⌘ Y", "Ctrl/⌘ K", "Esc"]);
   });
 
+  test("in the course, only Teach, the search and the help act", () => {
+    uiStore.setState({ course: {} });
+    const acting = SHORTCUTS.filter((shortcut) => mayRun(shortcut, document.body));
+    expect(acting.map((shortcut) => shortcut.face)).toEqual(["E", "Ctrl/⌘ K", "?"]);
+  });
+
   test("behind the help sheet, only escape and the question mark act", () => {
     uiStore.setState({ helpOpen: true });
     const acting = SHORTCUTS.filter((shortcut) => mayRun(shortcut, document.body));

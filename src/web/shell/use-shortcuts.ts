@@ -51,8 +51,8 @@ const actsInPopover = ({ group }: Shortcut, target: Element): boolean =>
 export function mayRun(shortcut: Shortcut, target: EventTarget | null): boolean {
   const { helpOpen, paletteOpen, consoleOpen, explained, labs, course, keyboardEnabled } = uiStore.getState();
   if (paletteOpen || explained !== null || labs !== null) return false;
-  // The course leaves all keys to the reader and its figures, except those of the search and the help.
-  if (course !== null && !(shortcut.key === "k" && shortcut.ctrl) && !helpOpen) return false;
+  // The course leaves all keys to the reader and its figures, except those of the search, the help and Teach.
+  if (course !== null && !["Ctrl/⌘ K", "?", "E"].includes(shortcut.face) && !helpOpen) return false;
   if (target instanceof Element && target.closest(".popover") !== null && !actsInPopover(shortcut, target))
     return false;
   if (shortcut.key === "Escape") return !(target instanceof Element && target.matches(TYPING));
