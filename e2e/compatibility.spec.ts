@@ -27,7 +27,7 @@ interface ReleasedLink {
 const LATER_WORDING: Readonly<Record<string, string>> = {
   "Go on: Two halves of a cluster": "Continue: Raft under a network partition",
   Pages: "Pages",
-  "Or from a link you gave to a class": "Or import a class link",
+  "Or from a link you gave to a class": "Or import a quiz link",
   "Take over": "Import",
   "Student by student": "Answers by student",
   "Who else has to go": "Which siblings restart with it",

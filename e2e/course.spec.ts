@@ -135,6 +135,8 @@ test("a figure's title names its files, and Teach opens its run unless a quiz ne
   expect(await readRun(page)).toMatchObject({ scenario: "two-halves" });
   await button(page, "Open figure 4.1").click();
   await waitForRun(page, (run) => run.scenario !== "two-halves");
+  await button(page, "Open their run").click();
+  await waitForRun(page, (run) => run.scenario === "two-halves" && run.nowUs === 1_500_000);
 });
 
 test("on a phone nothing is wider than the screen, and the browser prints every figure at its end", async ({
@@ -206,12 +208,15 @@ test("a class answers a chapter's prediction, and the reveal runs its figure", a
     await button(page, "Reveal and continue").click();
     await expect(phone.getByText(/with only two copies/)).toBeVisible();
     await expect(page.getByRole("region", { name: /^The bug is still in/ })).toBeVisible();
-    // The run behind the course has only taken the tally into its journal.
-    expect(await readRun(page)).toMatchObject({ nowUs: 1, playing: false });
-    await button(page, "Tools").click();
-    await page.getByRole("menuitem", { name: /^Teach/ }).click();
-    await expect(page.getByText("This run stays open for your class’s answers.")).toBeVisible();
-    expect(await readRun(page)).toMatchObject({ nowUs: 1 });
+    // The tally belongs to the class, not to the run behind the course.
+    expect(await readRun(page)).toMatchObject({ nowUs: 0, playing: false });
+    await page.reload();
+    await button(page, "Next question").click();
+    await expect(page.getByRole("img", { name: /At the next write: 1/ })).toBeVisible();
+    await expect(page.locator(".chapter h1")).toBeVisible();
+    await page.keyboard.press("e");
+    await page.getByRole("tab", { name: "Live" }).click();
+    await expect(page.getByRole("region", { name: "Saved answers" })).toContainText("(1 question)");
     await phone.context().close();
   } finally {
     await relay.stop();

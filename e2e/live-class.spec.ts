@@ -310,7 +310,7 @@ test("without a relay, Teach says how to get one, and no request fails", async (
   await openPage(page, RUN);
   await page.keyboard.press("e");
   await page.getByRole("tab", { name: "Live" }).click();
-  await expect(page.getByText("This site has no relay")).toContainText("mabeam serve --class");
+  await expect(page.getByText("This site has no relay")).toContainText(`--port ${new URL(page.url()).port}`);
   expect(failed).toEqual([]);
 });
 

@@ -35,7 +35,7 @@ export function AskClass({ lesson, figures, explanation, onMeasure, onReveal }: 
     const context = live?.contexts.get(PREDICTION_RULES.id);
     if (question?.ok === false) setProblem(`A class cannot be asked this: ${question.error}`);
     if (!question?.ok || context === undefined) return;
-    context.update((state) => asked(state as PredictionState, question.value, []));
+    context.update((state) => asked(state as PredictionState, question.value, [], null));
     currentClass.getState().show?.(PREDICTION_RULES.id);
     setRound((context.state() as PredictionState).round);
   });

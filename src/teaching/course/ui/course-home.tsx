@@ -17,6 +17,7 @@ import { lengthOf } from "./chapter-page.tsx";
 import { FULL_MARKS, useStandings } from "./chapter-progress.ts";
 import { lessonLink } from "./lesson-parts.tsx";
 import { ProgressActions } from "./progress-actions.tsx";
+import { useTeachOnCourseHome } from "./teach-figure.ts";
 
 function Practice({ chapter }: { readonly chapter: ChapterEntry }): ReactNode {
   const lessons = useCode(loadLessons, false).code?.lessons ?? [];
@@ -71,6 +72,7 @@ export function CourseHome({ unknown }: { readonly unknown: string | undefined }
   const standingIn = useStandings();
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => heading.current?.focus(), []);
+  useTeachOnCourseHome();
   return (
     <article className="chapter">
       <h1 ref={heading} tabIndex={-1}>

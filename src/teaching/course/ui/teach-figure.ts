@@ -1,4 +1,7 @@
-/** Teach works on the dashboard's run. Opened from a chapter, it gets the run of the figure that is being read. */
+/**
+ * Teach and the presentation mode work on the dashboard's run. Opened from a chapter, they get the run of the figure that is being
+ * read. From the course's first page, they get the quiz's run or the landing run instead of the placeholder behind the course.
+ */
 
 import { type RefObject, useEffect } from "react";
 import { dashboardLink } from "../../../web/figures/links.ts";
@@ -8,7 +11,7 @@ import { useSession } from "../../../web/shell/session-context.tsx";
 import { runStore, uiStore } from "../../../web/state/hooks.ts";
 import { BEHIND_SCREEN } from "../../../web/state/lab-place.ts";
 import type { Session } from "../../../web/state/session.ts";
-import { addNotice } from "../../../web/state/ui-store.ts";
+import { addNotice, type UiState } from "../../../web/state/ui-store.ts";
 import { benchStore } from "../../class/ui/teach/bench-store.ts";
 import type { Chapter, FigureBlock } from "../model/chapter.ts";
 import { figureNumber, figuresOf } from "../model/contents.ts";
@@ -17,18 +20,31 @@ import { figureOptions } from "./figure-options.ts";
 /** The share of the window's height, from its top, at which the reader is taken to look. */
 const READING_LINE = 0.4;
 
+/** `wanted` opens the tool; `undo` returns to the course. */
+type ToolListener = (wanted: Partial<UiState>, undo: () => void) => void;
+
+function onToolOpened(listener: ToolListener): () => void {
+  return uiStore.subscribe(({ teachOpen, demoOpen, display }, before) => {
+    const { course } = before;
+    if (course === null || display.lock.includes("scenario")) return;
+    const undo = (): void => uiStore.setState({ course, teachOpen: false, display: before.display });
+    // The demo and a link to a presentation bring their own run.
+    const isPresented = display.frame === "present" && !demoOpen && location.hash.startsWith("#/course");
+    if (teachOpen && !before.teachOpen) listener({ teachOpen }, undo);
+    else if (isPresented && before.display.frame !== "present") listener({ display }, undo);
+  });
+}
+
 export function useTeachOnFigure(chapter: Chapter, article: RefObject<HTMLElement | null>): void {
   const session = useSession();
   useEffect(
     () =>
-      uiStore.subscribe(({ teachOpen, display }, before) => {
-        const { course } = before;
-        if (!teachOpen || before.teachOpen || course === null || display.lock.includes("scenario")) return;
+      onToolOpened((wanted, undo) => {
         const id = nearestFigure(article.current);
         const block = figuresOf(chapter).find((figure) => figure.id === id);
         if (block === undefined) return;
         const name = `figure ${figureNumber(chapter, block.id)}`;
-        const press = (): void => void openFigure(session, block, name);
+        const press = (): void => void openFigure(session, block, name, wanted);
         const reason = reasonToKeepRun(session);
         if (reason !== undefined)
           return addNotice(uiStore, "info", `This run stays open for ${reason}.`, {
@@ -36,11 +52,30 @@ export function useTeachOnFigure(chapter: Chapter, article: RefObject<HTMLElemen
             press,
           });
         // The chapter stays until the figure's link is ready, or the run behind it would get an entry in the history.
-        uiStore.setState({ course, teachOpen: false });
+        undo();
         press();
       }),
     [session, chapter, article],
   );
+}
+
+export function useTeachOnCourseHome(): void {
+  const session = useSession();
+  useEffect(
+    () =>
+      onToolOpened((wanted) => {
+        if (!isPlaceholder() || reasonToKeepRun(session) !== undefined) return;
+        const { hash, questions } = benchStore.getState();
+        void session.returnTo((questions.length > 0 && hash) || "#/", undefined);
+        uiStore.setState(wanted);
+      }),
+    [session],
+  );
+}
+
+function isPlaceholder(): boolean {
+  const { run } = runStore.getState().assigns;
+  return run === undefined || (run.scenario === BEHIND_SCREEN.scenario && run.nowUs === 0);
 }
 
 /** A prediction stands for the figure that it still hides. */
@@ -54,18 +89,20 @@ function nearestFigure(article: HTMLElement | null): string | undefined {
   return elements.sort((a, b) => distanceOf(a) - distanceOf(b))[0]?.dataset["figure"];
 }
 
-/** Tallies are stored only in their run, and a draft does not record which run its questions are about. */
 function reasonToKeepRun(session: Session): string | undefined {
   if (session.client.inputs().some(({ action }) => action.kind === "class_tally"))
     return "your class’s answers";
-  const { run } = runStore.getState().assigns;
-  const isPlaceholder = run === undefined || (run.scenario === BEHIND_SCREEN.scenario && run.nowUs === 0);
-  if (isPlaceholder) return undefined;
+  if (isPlaceholder()) return undefined;
   if (uiStore.getState().isClassLive) return "your live class";
   return benchStore.getState().questions.length > 0 ? "your quiz" : undefined;
 }
 
-function openFigure(session: Session, block: FigureBlock, name: string): Promise<void> {
+function openFigure(
+  session: Session,
+  block: FigureBlock,
+  name: string,
+  wanted: Partial<UiState>,
+): Promise<void> {
   return withCode(
     "The figure",
     () => figureOptions(block),
@@ -74,7 +111,7 @@ function openFigure(session: Session, block: FigureBlock, name: string): Promise
       const spec = figureSpec(options.value);
       const before = runStore.getState().opened;
       const opening = session.returnTo(new URL(dashboardLink({ spec, nowUs: spec.startUs })).hash, undefined);
-      uiStore.setState({ teachOpen: true });
+      uiStore.setState(wanted);
       await opening;
       if (runStore.getState().opened !== before)
         addNotice(uiStore, "info", `Opened the run of ${name}, “${block.title}”.`);

@@ -9,7 +9,9 @@ import { type ClassView, Presenter, type SavedClass } from "../../model/presente
 import { parseFields } from "../../model/protocol.ts";
 import { fetchRelay, type SiteRelay } from "../../model/site.ts";
 import { ACTIVITIES } from "./activities/index.ts";
+import { PREDICTION_RULES, type PredictionState } from "./activities/prediction-rules.ts";
 import type { ActivityContext } from "./activity.ts";
+import { keepTallies } from "./class-history.ts";
 import { readSavedClass, writeSavedClass } from "./saved-class.ts";
 
 export interface LiveClass {
@@ -25,6 +27,7 @@ export interface LiveClass {
 }
 
 const NOT_STORED = "This browser refuses storage, so a reload would end the live class.";
+const ANSWERS_SAVED = "The class’s answers are saved under Tools → Teach → Live.";
 const END_DELAYED =
   "The relay cannot be reached. Keep this tab open: the phones will be told that the class has ended as soon as it is back.";
 
@@ -74,11 +77,15 @@ export function forgetClass(): void {
 
 function createClass(session: Session, relay: SiteRelay, saved: SavedClass | undefined): LiveClass {
   let isStored = true;
+  let kept: PredictionState["tallies"];
   const presenter: Presenter = new Presenter({
     openSocket: openerOf(relay),
     activities: ACTIVITIES,
     saved,
     save(next) {
+      const { tallies } = next.states[PREDICTION_RULES.id] as PredictionState;
+      if (tallies !== undefined && tallies !== kept) keepTallies(next.code ?? "", tallies);
+      kept = tallies;
       const wasStored = isStored;
       isStored = writeSavedClass(JSON.stringify({ relay, saved: next }));
       if (wasStored && !isStored) addNotice(uiStore, "problem", NOT_STORED);
@@ -105,7 +112,9 @@ function createClass(session: Session, relay: SiteRelay, saved: SavedClass | und
     contexts: new Map(running.map(({ activity, context }) => [activity.id, context])),
     async end() {
       for (const { activity, context } of running) await activity.finish?.(context);
+      flush();
       endClass(relay, presenter.end());
+      if (kept !== undefined) addNotice(uiStore, "info", ANSWERS_SAVED);
     },
     close() {
       removeEventListener("pagehide", flush);

@@ -1,6 +1,7 @@
 /** Teach's tab that starts a live class, or says how to get the relay that one needs. */
 import { useEffect, useState } from "react";
 import { uiStore, useUi } from "../../../../web/state/hooks.ts";
+import { isLoopback } from "../../../../web/state/loopback.ts";
 import { Button } from "../../../../web/widgets/button.tsx";
 import { fetchRelay } from "../../model/site.ts";
 
@@ -25,12 +26,26 @@ export function LiveTab() {
           </Button>
         </div>
       ) : null}
-      {hasRelay === false ? (
-        <p role="status">
-          This site has no relay for phones: run <code>mabeam serve --class --host 0.0.0.0</code> and open the
-          address that it prints.
-        </p>
-      ) : null}
+      {hasRelay === false ? <NoRelay /> : null}
     </>
+  );
+}
+
+const SERVE = "mabeam serve --class --host 0.0.0.0";
+
+/** Browser storage belongs to an address with its port, so another server would show none of the teacher's work. */
+function NoRelay() {
+  if (isLoopback(location.href) && location.port !== "")
+    return (
+      <p role="status">
+        This site has no relay for phones. Stop its server with Ctrl-C, run{" "}
+        <code>{`${SERVE} --port ${location.port}`}</code> and reload this page, which keeps your questions.
+      </p>
+    );
+  return (
+    <p role="status">
+      This site has no relay for phones: run <code>{SERVE}</code> and open the address that it prints. To
+      bring your questions along, import their quiz link there.
+    </p>
   );
 }

@@ -1,35 +1,62 @@
-/** The tallies in the run's journal, newest first. One that lies ahead shows only its question, until the run gets there. */
+/**
+ * The tallies of the live class and those in the run's journal, newest first. One that lies ahead in the run shows only its
+ * question, until the run gets there.
+ */
+import { isSameAction } from "../../../../engine/world/faults/action.ts";
 import { useSession } from "../../../../web/shell/session-context.tsx";
-import { useAssigns, useRun } from "../../../../web/state/hooks.ts";
+import { uiStore, useAssigns, useRun } from "../../../../web/state/hooks.ts";
 import { Button } from "../../../../web/widgets/button.tsx";
 import { formatTime } from "../../../../web/widgets/format.ts";
+import { CopyRows } from "../teach/copy-rows.tsx";
 import { HistogramBars } from "../teach/histogram.tsx";
-import { barsOfTally, type Tally } from "./tally.ts";
+import { barsOfTally, rowsOfTallies, type Tally } from "./tally.ts";
 
-/** `except` is the round whose tally is on the screen already. */
-export function RecordedTallies({ except }: { readonly except?: number | undefined }) {
-  const inputs = useAssigns("timeline", (timeline) => timeline.inputs) ?? [];
-  return inputs
-    .flatMap(({ atUs, action }) =>
-      action.kind === "class_tally" && action.round !== except ? (
-        <Recorded key={`${atUs} ${action.round}`} atUs={atUs} tally={action} />
-      ) : (
-        []
-      ),
-    )
-    .reverse();
+interface Props {
+  /** Those of the live class. */
+  readonly own?: readonly Tally[] | undefined;
+  /** The round of the live class whose tally is on the screen already. */
+  readonly except?: number | undefined;
 }
 
-function Recorded({ atUs, tally }: { readonly atUs: number; readonly tally: Tally }) {
+export function RecordedTallies({ own = [], except }: Props) {
+  const inputs = useAssigns("timeline", (timeline) => timeline.inputs) ?? [];
+  const recorded = inputs.flatMap(({ atUs, action }) =>
+    action.kind === "class_tally" ? { atUs, tally: action } : [],
+  );
+  const others = recorded.filter(({ tally }) => !own.some((one) => isSameAction(one, tally)));
+  const timeOf = (one: Tally) => recorded.find(({ tally }) => isSameAction(one, tally))?.atUs;
+  const earlier = own
+    .filter(({ round }) => round !== except)
+    .map((tally) => ({ atUs: timeOf(tally), tally }));
+  const all = [...others.map(({ tally }) => tally), ...own];
+  if (all.length === 0) return null;
+  return (
+    <>
+      {[...others, ...earlier].reverse().map(({ atUs, tally }) => (
+        <Recorded key={`${atUs} ${tally.round}`} atUs={atUs} tally={tally} />
+      ))}
+      <div className="lesson-part">
+        <CopyRows rows={rowsOfTallies(all)} />
+      </div>
+    </>
+  );
+}
+
+/** `atUs` is undefined for a question about a chapter or another run. */
+function Recorded({ atUs, tally }: { readonly atUs: number | undefined; readonly tally: Tally }) {
   const session = useSession();
-  const isReached = useRun((run) => run.nowUs >= atUs);
+  const isReached = useRun((run) => run.nowUs >= (atUs ?? 0)) ?? true;
+  const goTo = (us: number): void => {
+    uiStore.setState({ course: null });
+    void session.transport({ kind: "seek", us });
+  };
   return (
     <section className="histogram">
       <div className="bench-row">
         <h3>{tally.question}</h3>
-        <Button onPress={() => void session.transport({ kind: "seek", us: atUs })}>
-          {`Go to ${formatTime(atUs)}`}
-        </Button>
+        {atUs === undefined ? null : (
+          <Button onPress={() => goTo(atUs)}>{`Go to ${formatTime(atUs)}`}</Button>
+        )}
       </div>
       <p className="lesson-hint">{isReached ? `${tally.students} answered` : "Asked later in the run"}</p>
       {isReached ? <HistogramBars bars={barsOfTally(tally)} /> : null}

@@ -26,6 +26,7 @@ export function Roster({ live }: { readonly live: LiveClass }) {
       <p className="lesson-hint">
         {isLocked ? "Only those listed here can reconnect." : "Anyone with the code can join."}
       </p>
+      <p className="lesson-hint">Tallies are saved in this browser, under Tools → Teach → Live.</p>
       <ul className="live-roster" aria-label="Students">
         {students.map((student) => (
           <Row key={student.number} {...student} presenter={presenter} />

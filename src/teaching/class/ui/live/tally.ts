@@ -41,3 +41,13 @@ export function barsOfTally({ counts }: Tally): readonly Bar[] {
     return label === undefined ? [] : { label, count: Number(count), isRight: star === "*" };
   });
 }
+
+/** For a spreadsheet: a heading, and a row for each answer. */
+export function rowsOfTallies(tallies: readonly Tally[]): readonly (readonly string[])[] {
+  const rows = tallies.flatMap((tally, i) =>
+    barsOfTally(tally).map(({ label, count, isRight }) =>
+      [i + 1, tally.question, label, isRight ? "yes" : "", count, tally.students].map(String),
+    ),
+  );
+  return [["Number", "Question", "Answer", "Correct", "Students", "Answered"], ...rows];
+}

@@ -10,10 +10,12 @@ import { IconButton } from "../../../../web/widgets/button.tsx";
 import { Icon } from "../../../../web/widgets/icon.tsx";
 import { usePanelFocus } from "../../../../web/widgets/panel-focus.ts";
 import { LiveTab } from "../live/live-tab.tsx";
+import { PastClasses } from "../live/past-classes.tsx";
 import { AnswersTab } from "./answers-tab.tsx";
 import { type BenchTab, benchStore } from "./bench-store.ts";
 import { LinkTab } from "./link-tab.tsx";
 import { QuestionsTab } from "./questions-tab.tsx";
+import { useQuizInterventions } from "./quiz-run.tsx";
 import { TalkTab } from "./talk-tab.tsx";
 import "../../../lessons/ui/lessons.css";
 import "./bench.css";
@@ -32,6 +34,7 @@ const close = () => uiStore.setState({ teachOpen: false });
 export function BenchPanel() {
   const tab = useStore(benchStore, (state) => state.tab);
   const panel = usePanelFocus(close);
+  useQuizInterventions();
   return (
     <aside className="lesson bench" ref={panel} tabIndex={-1} aria-label="Teach">
       <Tabs tab={tab} onChoose={chooseTab}>
@@ -44,6 +47,7 @@ export function BenchPanel() {
           {tab === "link" ? <LinkTab /> : null}
           {tab === "answers" ? <AnswersTab /> : null}
           {tab === "live" ? <LiveTab /> : null}
+          {tab === "live" ? <PastClasses /> : null}
           {tab === "talk" ? <TalkTab /> : null}
         </TabPanel>
       </Tabs>

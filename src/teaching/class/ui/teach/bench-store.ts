@@ -48,6 +48,8 @@ export interface Bench {
   readonly questions: readonly DraftQuestion[];
   readonly lock: readonly Lock[];
   readonly hide: readonly Part[];
+  /** The link to the run that the questions are about; empty while it is not known. */
+  readonly hash: string;
   /** The newest first. */
   readonly earlier: readonly EarlierDraft[];
   /** What the students have sent, as it was pasted. */
@@ -65,6 +67,7 @@ export const EMPTY_BENCH: Bench = {
   questions: [],
   lock: ["faults", "seed", "scenario"],
   hide: [],
+  hash: "",
   earlier: [],
   pasted: "",
   sent: [],
@@ -84,14 +87,14 @@ export function remember(ask: string): void {
     benchStore.setState({ sent: [...sent.filter((other) => other !== ask), ask].slice(-SENT_MAX) });
 }
 
-/** Returns the draft that was set aside, unless it was empty or is the same. `hash` links to its run. */
-export function replaceDraft(next: Partial<Draft>, hash: string): Draft | undefined {
+/** Returns the draft that was set aside, unless it was empty or is the same. `hash` links to its run, and `nextHash` to that of `next`. */
+export function replaceDraft(next: Partial<Draft>, hash: string, nextHash = ""): Draft | undefined {
   const { title, intro, questions, lock, hide, earlier } = benchStore.getState();
   const draft = { title, intro, questions, lock, hide };
   const isSame = (other: Draft): boolean => JSON.stringify(other) === JSON.stringify(draft);
   const isKept = (title !== "" || intro !== "" || questions.length > 0) && !isSame({ ...draft, ...next });
   const kept = isKept ? [{ draft, hash }, ...earlier.filter((one) => !isSame(one.draft))] : earlier;
-  benchStore.setState({ ...next, earlier: kept });
+  benchStore.setState({ ...next, hash: nextHash, earlier: kept });
   return isKept ? draft : undefined;
 }
 

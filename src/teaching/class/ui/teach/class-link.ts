@@ -1,5 +1,6 @@
-/** The link for a class: the run that is open, from its beginning to the first question, with what is locked and hidden. */
+/** The quiz link: the run that is open, up to the first question, with what is locked and hidden. */
 
+import type { InputRecord } from "../../../../host/protocol.ts";
 import { WHOLE_PAGE } from "../../../../web/state/display.ts";
 import { withEndCheck } from "../../../../web/state/link-fields.ts";
 import { addressOfHash, changedHash } from "../../../../web/state/run-spec.ts";
@@ -7,7 +8,14 @@ import type { RunStore } from "../../../../web/state/run-store.ts";
 import { type Sheet, writeSheet } from "../../../../web/state/teach/sheet.ts";
 import type { Bench } from "./bench-store.ts";
 
-/** Returns the class link's URL hash, or null while no run is open. `hash` links to the current run. */
+/** The longest that a student waits for the first question, in real time. */
+const LEAD_IN_US = 5_000_000;
+
+export function withoutTallies(inputs: readonly InputRecord[]): readonly InputRecord[] {
+  return inputs.filter(({ action }) => action.kind !== "class_tally");
+}
+
+/** Returns the quiz link's URL hash, or null while no run is open. `hash` links to the current run. */
 export function classHash(
   hash: string,
   sheet: Sheet,
@@ -16,12 +24,14 @@ export function classHash(
 ): string | null {
   const firstUs = sheet.questions[0]?.atUs ?? 0;
   const display = { ...WHOLE_PAGE, lock, hide };
+  const address = addressOfHash(hash, runStore);
+  const startUs = Math.round(firstUs - LEAD_IN_US * (address?.speed ?? 1));
   // If the first question is at time 0, the run opens paused.
-  const moment = firstUs === 0 ? { atUs: 0, untilUs: null } : { atUs: null, untilUs: firstUs };
+  const moment =
+    firstUs === 0 ? { atUs: 0, untilUs: null } : { atUs: startUs > 0 ? startUs : null, untilUs: firstUs };
   const carried = { ask: writeSheet(sheet) };
   // Tallies would show students how an earlier class answered. The run is the same without them.
-  const inputs =
-    addressOfHash(hash, runStore)?.inputs.filter(({ action }) => action.kind !== "class_tally") ?? [];
+  const inputs = withoutTallies(address?.inputs ?? []);
   const link = changedHash(hash, { ...moment, inputs, selection: null, display, carried }, runStore);
   return link === null ? null : withEndCheck(link);
 }

@@ -33,6 +33,7 @@ export function ClassQuestions({ sheet, language }: Props) {
   const work = useStore(workStore, (works) => works[id]) ?? NO_WORK;
   const session = useSession();
   const words = CLASS_WORDS[language];
+  useLeadIn(sheet.questions[0]?.atUs ?? 0);
   const step = nextStep(sheet, work);
   const [question, gate] = step === undefined ? [] : [sheet.questions[step.place], lesson.gates[step.place]];
   const context = useMemo(() => {
@@ -87,6 +88,20 @@ export function ClassQuestions({ sheet, language }: Props) {
       )}
     </LessonContext>
   );
+}
+
+/** A link that starts shortly before the first question opens paused, like every link with a time. This plays it, once. */
+function useLeadIn(firstUs: number): void {
+  const session = useSession();
+  const hasPlayed = useRef(false);
+  const isAtStart = useRun(
+    (run) => run.seekPercent === null && run.untilUs === firstUs && run.nowUs > 0 && run.nowUs < firstUs,
+  );
+  useEffect(() => {
+    if (!isAtStart || hasPlayed.current) return;
+    hasPlayed.current = true;
+    void session.goOn(firstUs, false);
+  }, [isAtStart, session, firstUs]);
 }
 
 interface PredictionProps {

@@ -1,12 +1,9 @@
 /** Who answered what, one student to a row; can be copied into a spreadsheet. */
 
-import { tabSeparated } from "../../../../engine/base/index.ts";
 import { PlainTable } from "../../../../web/parts/plain-table.tsx";
-import { uiStore } from "../../../../web/state/hooks.ts";
 import type { Student } from "../../../../web/state/teach/class-list.ts";
 import type { Sheet } from "../../../../web/state/teach/sheet.ts";
-import { addNotice } from "../../../../web/state/ui-store.ts";
-import { Button } from "../../../../web/widgets/button.tsx";
+import { CopyRows } from "./copy-rows.tsx";
 import { answerText } from "./given-answer.tsx";
 
 interface Props {
@@ -20,15 +17,6 @@ export function ClassTable({ sheet, students }: Props) {
     cells: [name, ...sheet.questions.map((question, i) => answerText(question, answers[i] ?? null) ?? "")],
   }));
   const head = ["Name", ...sheet.questions.map(({ text }) => text)];
-  const copy = async (): Promise<void> => {
-    const text = tabSeparated([head, ...rows.map(({ cells }) => cells)]);
-    try {
-      await navigator.clipboard.writeText(text);
-      addNotice(uiStore, "info", "Copied. Paste it into a spreadsheet.");
-    } catch {
-      addNotice(uiStore, "problem", "The browser blocked clipboard access. Select the table instead.");
-    }
-  };
   return (
     <details className="lesson-part">
       <summary>Answers by student</summary>
@@ -47,7 +35,7 @@ export function ClassTable({ sheet, students }: Props) {
           ]}
         />
       </div>
-      <Button onPress={() => void copy()}>Copy for a spreadsheet</Button>
+      <CopyRows rows={[head, ...rows.map(({ cells }) => cells)]} />
     </details>
   );
 }

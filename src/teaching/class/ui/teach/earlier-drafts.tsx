@@ -1,4 +1,4 @@
-/** Drafts that a lesson or a class link has replaced. They stay, with their runs, until the teacher deletes them. */
+/** Drafts that a lesson or a quiz link has replaced. They stay, with their runs, until the teacher deletes them. */
 import { useStore } from "zustand";
 import { pluralize } from "../../../../engine/base/index.ts";
 import { useSession } from "../../../../web/shell/session-context.tsx";
@@ -6,6 +6,7 @@ import { runStore } from "../../../../web/state/hooks.ts";
 import { addressOfHash } from "../../../../web/state/run-spec.ts";
 import { Button } from "../../../../web/widgets/button.tsx";
 import { benchStore, type EarlierDraft, forgetDraft, replaceDraft } from "./bench-store.ts";
+import { otherQuizRun } from "./quiz-run.tsx";
 
 export function EarlierDrafts() {
   const session = useSession();
@@ -13,7 +14,7 @@ export function EarlierDrafts() {
   if (drafts.length === 0) return null;
   const restore = async (earlier: EarlierDraft): Promise<void> => {
     const address = addressOfHash(earlier.hash, runStore);
-    replaceDraft(earlier.draft, session.linkHash());
+    replaceDraft(earlier.draft, otherQuizRun() ?? session.linkHash(), earlier.hash);
     forgetDraft(earlier);
     if (address !== null) await session.openLink(address, false);
   };

@@ -1,4 +1,4 @@
-/** The class link and its QR code, with the options that lock or hide parts of the dashboard. */
+/** The quiz link and its QR code, with the options that lock or hide parts of the dashboard. */
 
 import { useStore } from "zustand";
 import { lazyComponent } from "../../../../web/loading/lazy-component.tsx";
@@ -12,6 +12,7 @@ import { Button } from "../../../../web/widgets/button.tsx";
 import { type Bench, benchStore, remember } from "./bench-store.ts";
 import { classHash } from "./class-link.ts";
 import { sheetOf } from "./draft.ts";
+import { OtherRunNote } from "./quiz-run.tsx";
 
 const QrCode = lazyComponent(async () => (await import("./qr-code.tsx")).QrCode, {
   subject: "The QR code",
@@ -49,6 +50,7 @@ export function LinkTab() {
   const hash = sheet.ok ? classHash(session.linkHash(), sheet.value, bench, runStore) : null;
   return (
     <>
+      <OtherRunNote />
       <Boxes title="Lock for students" names={LOCK_NAMES} all={LOCKS} part="lock" bench={bench} />
       <details>
         <summary>Hide parts of the page</summary>
@@ -58,8 +60,8 @@ export function LinkTab() {
         <>
           <p className="lesson-hint">
             {hasActed
-              ? `Opens “${scenario}” with your interventions and plays to the first question.`
-              : `Opens “${scenario}” and plays to the first question. You have injected no fault.`}
+              ? `Opens “${scenario}” with your interventions and pauses at the first question.`
+              : `Opens “${scenario}” and pauses at the first question. You have injected no fault.`}
           </p>
           <p>{NOT_FOR_MARKS}</p>
           <ReadyLink hash={hash} />
@@ -87,7 +89,7 @@ function ReadyLink({ hash }: { readonly hash: string }) {
     <>
       <div className="lesson-verbs">
         <Button variant="primary" onPress={() => void copy()}>
-          Copy the link
+          Copy the quiz link
         </Button>
         <a className="button" href={link} target="_blank" rel="noreferrer" onClick={keep}>
           Try it as a student
@@ -103,7 +105,7 @@ function ReadyLink({ hash }: { readonly hash: string }) {
           .
         </p>
       ) : null}
-      <QrCode text={link} label="Class link" onShown={keep} />
+      <QrCode text={link} label="Quiz link" onShown={keep} />
     </>
   );
 }

@@ -7,9 +7,11 @@ import { LoadFailure } from "../../../../web/loading/load-failure.tsx";
 import { useCode } from "../../../../web/loading/use-code.ts";
 import { CommandSelect } from "../../../../web/parts/command-select.tsx";
 import { useSession } from "../../../../web/shell/session-context.tsx";
+import { NOTHING_CARRIED } from "../../../../web/state/carried.ts";
+import { WHOLE_PAGE } from "../../../../web/state/display.ts";
 import { runStore, uiStore, useRun } from "../../../../web/state/hooks.ts";
 import { linkIn } from "../../../../web/state/link-repair.ts";
-import { addressOfHash } from "../../../../web/state/run-spec.ts";
+import { addressOfHash, changedHash } from "../../../../web/state/run-spec.ts";
 import { QUESTIONS_MAX, readSheet, wholeSheet } from "../../../../web/state/teach/sheet.ts";
 import { addNotice } from "../../../../web/state/ui-store.ts";
 import { Button } from "../../../../web/widgets/button.tsx";
@@ -19,22 +21,26 @@ import { loadLessons } from "../../../lessons/host/load-lessons.ts";
 import { openLessonRun, runToPredict } from "../../../lessons/ui/lesson-run.tsx";
 import { progressStore } from "../../../lessons/ui/progress.ts";
 import { textIn } from "../../../lessons/ui/text.ts";
-import { benchStore, type Draft, replaceDraft } from "./bench-store.ts";
+import { benchStore, type Draft, remember, replaceDraft } from "./bench-store.ts";
 import { draftOf, homeworkOf, NEW_QUESTION } from "./draft.ts";
 import { EarlierDrafts } from "./earlier-drafts.tsx";
 import { QuestionForm } from "./question-form.tsx";
+import { adoptOpenRun, OtherRunNote, otherQuizRun, runKey } from "./quiz-run.tsx";
 
 export function QuestionsTab() {
+  const session = useSession();
   const title = useStore(benchStore, (state) => state.title);
   const intro = useStore(benchStore, (state) => state.intro);
   const questions = useStore(benchStore, (state) => state.questions);
   const nowUs = useRun((run) => run.nowUs) ?? 0;
   const isFull = questions.length >= QUESTIONS_MAX;
   const add = (): void => {
+    if (otherQuizRun() === undefined) adoptOpenRun(session);
     benchStore.setState({ questions: [...questions, { ...NEW_QUESTION, atUs: nowUs }] });
   };
   return (
     <>
+      <OtherRunNote />
       <p className="lesson-hint">
         Inject the fault that you want to ask about, go back to before it, and add a question. For students,
         the run pauses there until they answer. With an explanation, it becomes a lesson: predict, run,
@@ -69,7 +75,7 @@ export function QuestionsTab() {
           {`Add a question at ${formatTime(nowUs)}`}
         </Button>
         {questions.length === 0 ? null : (
-          <Button onPress={() => benchStore.setState({ tab: "link" })}>Get the link</Button>
+          <Button onPress={() => benchStore.setState({ tab: "link" })}>Get the quiz link</Button>
         )}
       </div>
       <FromLesson />
@@ -79,8 +85,8 @@ export function QuestionsTab() {
   );
 }
 
-function startFrom(next: Partial<Draft>, hashBefore: string): void {
-  const kept = replaceDraft(next, hashBefore);
+function startFrom(next: Partial<Draft>, hashBefore: string, hash: string): void {
+  const kept = replaceDraft(next, hashBefore, hash);
   if (kept !== undefined)
     addNotice(uiStore, "info", `Your draft “${kept.title || "Untitled"}” is kept under Earlier drafts.`);
 }
@@ -95,7 +101,7 @@ export function FromLesson() {
   if (failure !== undefined) return <LoadFailure subject="The lessons" failure={failure} />;
   if (facade === undefined) return null;
   const take = async (id: string): Promise<void> => {
-    const hashBefore = session.linkHash();
+    const hashBefore = otherQuizRun() ?? session.linkHash();
     const lesson = facade.lessons.find((one) => one.id === id);
     if (lesson === undefined || !(await openLessonRun(session, runToPredict(lesson), false))) return;
     let figures: LessonMeasurement["figures"] = null;
@@ -111,7 +117,12 @@ export function FromLesson() {
     const { leftOut, ...homework } = homeworkOf(lesson, figures ?? {}, language);
     // Headline and narration describe the run in words, which would answer the questions.
     const hide = [...new Set([...benchStore.getState().hide, "headline", "narration"] as const)];
-    startFrom({ ...homework, hide }, hashBefore);
+    startFrom({ ...homework, hide }, hashBefore, "");
+    if (
+      runKey(runStore.getState().assigns.run) === runKey(runToPredict(lesson)) &&
+      uiStore.getState().course === null
+    )
+      adoptOpenRun(session);
     const note = `Left out, because students cannot draw a curve here: “${leftOut.join("”, “")}”`;
     setStatus(leftOut.length === 0 ? "" : note);
     if (leftOut.length > 0) addNotice(uiStore, "info", note);
@@ -143,7 +154,10 @@ const NO_QUESTIONS = {
   error: "This link contains no questions; it may have been cut off.",
 } as const;
 
-/** Restores the questions from a class link, for example on another machine. */
+/** What turns a quiz link back into a link to its run. */
+const UNSHARED = { display: WHOLE_PAGE, carried: NOTHING_CARRIED, untilUs: null };
+
+/** Restores the questions from a quiz link, for example on another machine. */
 function FromLink() {
   const session = useSession();
   const [text, setText] = useState("");
@@ -158,17 +172,22 @@ function FromLink() {
       return;
     }
     const { display, lesson: _lesson, carried: _carried, ...run } = address;
-    const hashBefore = session.linkHash();
+    const hashBefore = otherQuizRun() ?? session.linkHash();
     if (!(await session.openLink({ ...run, atUs: run.atUs ?? 0 }, false))) return;
     const { title, intro = "", questions } = sheet.value;
     const { lock = [], hide = [] } = display ?? {};
-    startFrom({ title, intro, questions: questions.map(draftOf), lock, hide }, hashBefore);
+    startFrom(
+      { title, intro, questions: questions.map(draftOf), lock, hide },
+      hashBefore,
+      changedHash(hash, UNSHARED, runStore) ?? "",
+    );
+    remember(ask ?? "");
     setText("");
   };
   return (
     <div className="bench-row">
       <label className="bench-field">
-        Or import a class link
+        Or import a quiz link
         <input type="text" value={text} onChange={(event) => setText(event.currentTarget.value)} />
       </label>
       <Button disabled={linkIn(text) === undefined} onPress={() => void open()}>

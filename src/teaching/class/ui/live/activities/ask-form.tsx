@@ -3,14 +3,16 @@
 import { type FormEvent, useState } from "react";
 import { useStore } from "zustand";
 import type { Part } from "../../../../../web/state/display.ts";
-import { runStore, useRun } from "../../../../../web/state/hooks.ts";
+import { runStore, uiStore, useRun, useUi } from "../../../../../web/state/hooks.ts";
+import { addressOfHash } from "../../../../../web/state/run-spec.ts";
 import { exactNowUs } from "../../../../../web/state/scrubbing.ts";
 import type { Question } from "../../../../../web/state/teach/sheet.ts";
 import { Button } from "../../../../../web/widgets/button.tsx";
 import { formatTime } from "../../../../../web/widgets/format.ts";
-import { benchStore } from "../../teach/bench-store.ts";
+import { type Bench, benchStore } from "../../teach/bench-store.ts";
 import { NEW_QUESTION, questionOf } from "../../teach/draft.ts";
 import { FromLesson } from "../../teach/questions-tab.tsx";
+import { openQuizRun, otherQuizRun, runKey } from "../../teach/quiz-run.tsx";
 import type { ActivityContext } from "../activity.ts";
 import { asked, type PredictionState } from "./prediction-rules.ts";
 
@@ -26,10 +28,45 @@ async function ask(
   question: Question,
   hide: readonly Part[],
 ): Promise<void> {
+  // A question that is typed in the course is not about the run behind it.
+  if (uiStore.getState().course !== null) return update((state) => asked(state, question, hide, null));
   const nowUs = exactNowUs(runStore.getState()) ?? 0;
   const isElsewhere = Math.abs(nowUs - question.atUs) > SAME_TIME_US;
   await session.client.transport(isElsewhere ? { kind: "seek", us: question.atUs } : { kind: "pause" });
-  update((state) => asked(state, question, hide));
+  update((state) => asked(state, question, hide, runKey(runStore.getState().assigns.run)));
+}
+
+/** Shows the quiz's run in the place of the course or of another run. */
+async function askFromQuiz(
+  context: Props["context"],
+  question: Question,
+  hide: readonly Part[],
+): Promise<void> {
+  const hash = otherQuizRun();
+  if (hash === undefined) {
+    uiStore.setState({ course: null });
+    return ask(context, question, hide);
+  }
+  const run = runKey(addressOfHash(hash, runStore) ?? undefined);
+  if (await openQuizRun(context.session, question.atUs))
+    context.update((state) => asked(state, question, hide, run));
+}
+
+function quizOf({ questions }: Bench): readonly Question[] {
+  return questions
+    .map(questionOf)
+    .flatMap((made) => (made.ok ? made.value : []))
+    .sort((a, b) => a.atUs - b.atUs);
+}
+
+/** Plays on after a question, but not past the quiz's next one, which that would answer. */
+export function playOn({ session }: Props["context"], { atUs, text }: Question): Promise<void> {
+  const quiz = quizOf(benchStore.getState());
+  const place = quiz.findIndex((one) => one.atUs === atUs && one.text === text);
+  const next = place < 0 ? undefined : quiz[place + 1];
+  if (next === undefined) return session.transport({ kind: "play" });
+  const isAhead = (exactNowUs(runStore.getState()) ?? 0) < next.atUs - SAME_TIME_US;
+  return isAhead ? session.goOn(next.atUs, false) : Promise.resolve();
 }
 
 export function AskForm({ context }: Props) {
@@ -68,8 +105,9 @@ export function AskForm({ context }: Props) {
 }
 
 function Quiz({ context }: Props) {
-  const { title, questions, hide } = useStore(benchStore);
-  const ready = questions.map(questionOf).flatMap((made) => (made.ok ? made.value : []));
+  const bench = useStore(benchStore);
+  const { title, hide } = bench;
+  const ready = quizOf(bench);
   if (ready.length === 0) return null;
   return (
     <section className="live-poll">
@@ -90,13 +128,17 @@ function QuizQuestion({
   context,
 }: Props & { readonly question: Question; readonly hide: readonly Part[] }) {
   const { atUs, text } = question;
+  const isShown = useUi(({ course }) => course === null);
   const isAhead = useRun((run) => run.nowUs < atUs - SAME_TIME_US);
+  useRun(runKey);
   return (
     <li className="bench-question">
       <p>{text}</p>
       <div className="lesson-verbs">
-        <Button onPress={() => void ask(context, question, hide)}>{`Ask at ${formatTime(atUs)}`}</Button>
-        {isAhead ? (
+        <Button
+          onPress={() => void askFromQuiz(context, question, hide)}
+        >{`Ask at ${formatTime(atUs)}`}</Button>
+        {isAhead && isShown && otherQuizRun() === undefined ? (
           <Button onPress={() => void context.session.goOn(atUs, false)}>Play until then</Button>
         ) : null}
       </div>

@@ -29,6 +29,10 @@ export interface PredictionState {
   readonly isRevealed: boolean;
   /** Until the reveal, so that students do not follow the majority. It holds for later questions too. */
   readonly hidesTally?: boolean;
+  /** The `runKey` of the run that the question is about; null for one that is asked in the course. */
+  readonly run?: string | null;
+  /** Every tally of the class, oldest first, whichever run or chapter it is about. */
+  readonly tallies?: readonly Tally[];
   /** Tallies that are not in the journal yet. */
   readonly unrecorded: readonly Tally[];
 }
@@ -68,18 +72,25 @@ export const PREDICTION_RULES: ActivityRules<
   },
 };
 
-export function asked(state: PredictionState, question: Question, hide: readonly Part[]): PredictionState {
-  return { ...state, round: state.round + 1, question, hide, guesses: {}, isRevealed: false };
+export function asked(
+  state: PredictionState,
+  question: Question,
+  hide: readonly Part[],
+  run: string | null,
+): PredictionState {
+  return { ...state, round: state.round + 1, question, hide, run, guesses: {}, isRevealed: false };
 }
 
-/** Closes the question, and queues its tally for the journal. */
-export function revealed(state: PredictionState): PredictionState {
-  const { round, question, guesses, isRevealed, unrecorded } = state;
+/** Closes the question and keeps its tally. That is queued for the journal only if the question is about the open run. */
+export function revealed(state: PredictionState, openRun: string): PredictionState {
+  const { round, question, guesses, isRevealed, run = openRun, tallies = [], unrecorded } = state;
   if (question === null || isRevealed) return state;
+  const tally = tallyOf(round, question, Object.values(guesses));
   return {
     ...state,
     isRevealed: true,
-    unrecorded: [...unrecorded, tallyOf(round, question, Object.values(guesses))],
+    tallies: [...tallies, tally],
+    unrecorded: run === openRun ? [...unrecorded, tally] : unrecorded,
   };
 }
 
@@ -91,6 +102,7 @@ function askedOf(question: Question): Asked {
 }
 
 export function rightAnswerText(question: Question): string {
+  if (question.kind === "some" && question.isNoneRight) return guessText(question, []);
   if (question.kind !== "number")
     return question.right
       .map((index) => question.options[index])

@@ -9,6 +9,8 @@ import { barsOfTally, type Tally } from "../tally.ts";
 import { asked, PREDICTION_RULES, type PredictionState, revealed } from "./prediction-rules.ts";
 
 const { initial, parse, receive, remove, shared, own } = PREDICTION_RULES;
+const RUN = "two-halves 1";
+const reveal = (state: PredictionState) => revealed(state, RUN);
 const head = { atUs: 0, text: "Who leads; and why: 100%?" };
 const ONE: Question = {
   ...head,
@@ -34,7 +36,7 @@ function answered(question: Question, guesses: readonly unknown[]): PredictionSt
       const message = parse({ round: 1, guess });
       return message === undefined ? state : receive(state, i + 1, message);
     },
-    asked(initial, question, []),
+    asked(initial, question, [], RUN),
   );
 }
 
@@ -46,8 +48,8 @@ describe("a prediction", () => {
     const seen = (state: PredictionState) => [shared(state), own(state, 1)];
     const [one, two] = [answered(question, [guess]), answered(other, [guess])];
     expect(seen(one)).toEqual(seen(two));
-    expect(own(revealed(one), 1).isRight).toBe(true);
-    expect(own(revealed(two), 1).isRight).not.toBe(true);
+    expect(own(reveal(one), 1).isRight).toBe(true);
+    expect(own(reveal(two), 1).isRight).not.toBe(true);
   });
 
   it("counts only guesses that the question allows", () => {
@@ -57,7 +59,7 @@ describe("a prediction", () => {
   });
 
   it("counts and grades the empty choice under the name that the projected question gives it", () => {
-    const state = revealed(answered(SOME, [[], [0, 1], []]));
+    const state = reveal(answered(SOME, [[], [0, 1], []]));
     const label = MESSAGES.en.none;
     expect(barsOfTally(state.unrecorded[0] as Tally).at(-1)).toEqual({ label, count: 2, isRight: false });
     expect(own(state, 1)).toEqual({ guess: [], isRight: false });
@@ -66,14 +68,21 @@ describe("a prediction", () => {
 
   it("ignores an answer to an earlier or a closed question, and drops that of a removed student", () => {
     const open = answered(ONE, [0, 1]);
-    expect(receive(asked(open, ONE, []), 1, { round: 1, guess: 0 }).guesses).toEqual({});
-    expect(receive(revealed(open), 1, { round: 1, guess: 1 }).guesses).toEqual({ 1: 0, 2: 1 });
+    expect(receive(asked(open, ONE, [], RUN), 1, { round: 1, guess: 0 }).guesses).toEqual({});
+    expect(receive(reveal(open), 1, { round: 1, guess: 1 }).guesses).toEqual({ 1: 0, 2: 1 });
     expect(remove?.(open, 1).guesses).toEqual({ 2: 1 });
+  });
+
+  it("keeps every tally, and gives a run only those of its own questions", () => {
+    const runs = [RUN, null, "gossip 1"];
+    const state = runs.reduce((before, run) => reveal(asked(before, ONE, [], run)), initial);
+    expect(state.tallies?.map(({ round }) => round)).toEqual([1, 2, 3]);
+    expect(state.unrecorded.map(({ round }) => round)).toEqual([1]);
   });
 
   it("records 300 answers as one short input that survives a link", () => {
     const guesses = Array.from({ length: 300 }, (_, i) => i % 3);
-    const { unrecorded } = revealed(revealed(answered(ONE, guesses)));
+    const { unrecorded } = reveal(reveal(answered(ONE, guesses)));
     const inputs = unrecorded.map((action) => ({ atUs: 1, action }));
     const packed = packInputs(inputs);
     expect(packed.length).toBeLessThan(250);

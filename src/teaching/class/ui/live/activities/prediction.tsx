@@ -1,13 +1,14 @@
 /** Predictions: the presenter asks, the run pauses, the tally grows, and after the reveal the run goes on. */
 
-import { uiStore } from "../../../../../web/state/hooks.ts";
+import { runStore, uiStore } from "../../../../../web/state/hooks.ts";
 import type { Question } from "../../../../../web/state/teach/sheet.ts";
 import { Button } from "../../../../../web/widgets/button.tsx";
 import { HistogramBars } from "../../teach/histogram.tsx";
+import { runKey } from "../../teach/quiz-run.tsx";
 import { type ActivityContext, defineActivity } from "../activity.ts";
 import { RecordedTallies } from "../recorded-tallies.tsx";
 import { labelledBars } from "../tally.ts";
-import { AskForm } from "./ask-form.tsx";
+import { AskForm, playOn } from "./ask-form.tsx";
 import { PREDICTION_RULES, type PredictionState, revealed, rightAnswerText } from "./prediction-rules.ts";
 import { keepRecording, recordTallies } from "./record-tallies.ts";
 
@@ -24,13 +25,15 @@ export const prediction = defineActivity({
   Panel: PredictionPanel,
 });
 
+const openRun = (): string => runKey(runStore.getState().assigns.run);
+
 function reveal(context: Props["context"]): Promise<void> {
-  context.update(revealed);
+  context.update((state) => revealed(state, openRun()));
   return recordTallies(context);
 }
 
 function PredictionPanel({ state, context }: Props) {
-  const { question, round, isRevealed } = state;
+  const { question, round, isRevealed, tallies } = state;
   return (
     <>
       {question === null ? (
@@ -39,7 +42,7 @@ function PredictionPanel({ state, context }: Props) {
         <Poll question={question} state={state} context={context} />
       )}
       {question === null || isRevealed ? (
-        <RecordedTallies except={question === null ? undefined : round} />
+        <RecordedTallies own={tallies} except={question === null ? undefined : round} />
       ) : null}
     </>
   );
@@ -47,7 +50,7 @@ function PredictionPanel({ state, context }: Props) {
 
 function Poll({
   question,
-  state: { guesses, isRevealed, hide, hidesTally },
+  state: { guesses, isRevealed, hide, hidesTally, run = openRun() },
   context,
 }: Props & { readonly question: Question }) {
   const answers = Object.values(guesses);
@@ -55,7 +58,7 @@ function Poll({
   const revealAndPlay = async (): Promise<void> => {
     await reveal(context);
     // A chapter plays its own figure, and the run behind it stays where it is.
-    if (uiStore.getState().course === null) await context.session.transport({ kind: "play" });
+    if (uiStore.getState().course === null && run === openRun()) await playOn(context, question);
   };
   const revealAs = (right: number): void => {
     if (question.kind === "one")

@@ -1,0 +1,62 @@
+/** The run that the quiz is about. The draft outlives the open run, and its questions make no sense on another one. */
+
+import { useEffect } from "react";
+import { useStore } from "zustand";
+import { useSession } from "../../../../web/shell/session-context.tsx";
+import { runStore, useAssigns, useRun } from "../../../../web/state/hooks.ts";
+import { addressOfHash, changedHash } from "../../../../web/state/run-spec.ts";
+import type { Session } from "../../../../web/state/session.ts";
+import { Button } from "../../../../web/widgets/button.tsx";
+import { benchStore } from "./bench-store.ts";
+import { withoutTallies } from "./class-link.ts";
+
+/** Interventions are left out, because the teacher adds them while writing the questions. */
+export function runKey(run: { readonly scenario: string; readonly seed: number } | undefined): string {
+  return run === undefined ? "" : `${run.scenario} ${run.seed}`;
+}
+
+/** The link to the quiz's run, if another one is open. */
+export function otherQuizRun(): string | undefined {
+  const { hash, questions } = benchStore.getState();
+  const address = hash === "" || questions.length === 0 ? null : addressOfHash(hash, runStore);
+  return address === null || runKey(address) === runKey(runStore.getState().assigns.run) ? undefined : hash;
+}
+
+export function adoptOpenRun(session: Session): void {
+  const inputs = withoutTallies(session.client.inputs());
+  const hash = changedHash(session.linkHash(), { inputs }, runStore);
+  if (hash !== null) benchStore.setState({ hash });
+}
+
+/** Opens the quiz's run, paused at this time, unless it is open. False if it could not be opened. */
+export async function openQuizRun(session: Session, atUs: number): Promise<boolean> {
+  const hash = otherQuizRun();
+  const address = hash === undefined ? null : addressOfHash(hash, runStore);
+  return address === null || session.openLink({ ...address, atUs, untilUs: null }, false);
+}
+
+/** Keeps the interventions of the quiz's run. The same scenario, opened afresh, does not erase them. */
+export function useQuizInterventions(): void {
+  const session = useSession();
+  const inputs = useAssigns("timeline", (timeline) => timeline.inputs);
+  useEffect(() => {
+    const isQuizRun = benchStore.getState().hash !== "" && otherQuizRun() === undefined;
+    if (isQuizRun && withoutTallies(inputs ?? []).length > 0) adoptOpenRun(session);
+  }, [session, inputs]);
+}
+
+export function OtherRunNote() {
+  const session = useSession();
+  const { questions } = useStore(benchStore);
+  useRun(runKey);
+  if (otherQuizRun() === undefined) return null;
+  return (
+    <div className="lesson-away">
+      <p role="status">Your questions were written for another scenario or seed.</p>
+      <div className="lesson-verbs">
+        <Button onPress={() => void openQuizRun(session, questions[0]?.atUs ?? 0)}>Open their run</Button>
+        <Button onPress={() => adoptOpenRun(session)}>Use this run</Button>
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,120 @@
+// @vitest-environment happy-dom
+// A quiz and its run: in the link, in a live class and from the course; and the answers that a class leaves.
+import { cleanup, fireEvent, render, screen, waitFor } from "@testing-library/react";
+import { afterEach, beforeEach, expect, test } from "vitest";
+import { SCENARIO_OUTLINES } from "../../../../catalog/outlines.ts";
+import { runFixture } from "../../../../dev/testkit/assigns/run.ts";
+import { recordingSession } from "../../../../dev/testkit/session-fixture.ts";
+import { SessionProvider } from "../../../../web/shell/session-context.tsx";
+import { runStore, uiStore } from "../../../../web/state/hooks.ts";
+import { addressOfHash } from "../../../../web/state/run-spec.ts";
+import { INITIAL_UI } from "../../../../web/state/ui-store.ts";
+import { useTeachOnCourseHome } from "../../../course/ui/teach-figure.ts";
+import { AskForm, playOn } from "../live/activities/ask-form.tsx";
+import { PREDICTION_RULES } from "../live/activities/prediction-rules.ts";
+import { deleteTallies, keepTallies } from "../live/class-history.ts";
+import { rowsOfTallies, tallyOf } from "../live/tally.ts";
+import { benchStore, EMPTY_BENCH } from "./bench-store.ts";
+import { classHash } from "./class-link.ts";
+import { CLASS_WORDS } from "./class-messages.ts";
+import { ClassQuestions } from "./class-questions.tsx";
+import { NEW_QUESTION, sheetOf } from "./draft.ts";
+import { GivenAnswer } from "./given-answer.tsx";
+
+const HASH = "#/run/two-halves?seed=1";
+const questions = [1_500_000, 1_800_000].map((atUs) => ({
+  ...NEW_QUESTION,
+  atUs,
+  text: "Who?",
+  options: "n1\n* n2",
+}));
+const sheet = sheetOf({ title: "", questions }).value;
+
+function show(scenario, nowUs, more = {}) {
+  const run = { ...runFixture(nowUs), scenario, seed: 1, nowUs, seekPercent: null, playing: false, ...more };
+  runStore.setState({ scenarios: SCENARIO_OUTLINES, assigns: { run } });
+}
+
+function mount(view) {
+  const { subject, calls } = recordingSession();
+  render(<SessionProvider session={subject}>{view(subject)}</SessionProvider>);
+  return calls;
+}
+
+beforeEach(() => {
+  uiStore.setState(INITIAL_UI, true);
+  benchStore.setState({ ...EMPTY_BENCH, questions, hash: HASH });
+  show("two-halves", 1_500_000);
+});
+afterEach(cleanup);
+
+test.each([
+  ["0.04", 1_300_000],
+  ["1", null],
+  ["max", null],
+])(
+  "at speed %s, the quiz link starts at most five seconds of playing before its first question",
+  (speed, atUs) => {
+    const link = classHash(`${HASH}&speed=${speed}`, sheet, EMPTY_BENCH, runStore);
+    expect(addressOfHash(link, runStore)).toMatchObject({ atUs, untilUs: 1_500_000 });
+  },
+);
+
+test("a link that starts shortly before the first question plays to it", () => {
+  show("two-halves", 1_300_000, { untilUs: 1_500_000 });
+  expect(mount(() => <ClassQuestions sheet={sheet} language="en" />)).toEqual([["goOn", 1_500_000, false]]);
+});
+
+test("a wrong answer is shown with the right one, also without an explanation", () => {
+  render(<GivenAnswer question={sheet.questions[0]} answer={0} words={CLASS_WORDS.en} />);
+  expect(screen.getByText("Correct answer: n2")).toBeDefined();
+});
+
+test("a live class that is asked a quiz's question gets the quiz's run", async () => {
+  show("supervision-basics", 0);
+  uiStore.setState({ course: { chapter: "raft" } });
+  let state = PREDICTION_RULES.initial;
+  const update = (change) => {
+    state = change(state);
+  };
+  const calls = mount((session) => <AskForm context={{ session, update }} />);
+  fireEvent.click(screen.getByRole("button", { name: /^Ask at t.1\.500/ }));
+  await waitFor(() => expect(state.run).toBe("two-halves 1"));
+  expect(calls).toMatchObject([["openLink", { scenario: "two-halves", seed: 1, atUs: 1_500_000 }, false]]);
+});
+
+test("after a reveal the run plays up to the quiz's next question, and on after its last", async () => {
+  const { subject: session, calls } = recordingSession();
+  for (const question of sheet.questions) await playOn({ session }, question);
+  expect(calls).toEqual([
+    ["goOn", 1_800_000, false],
+    ["transport", { kind: "play" }],
+  ]);
+});
+
+test.each([
+  ["Teach", { teachOpen: true }],
+  ["the presentation", { display: { ...INITIAL_UI.display, frame: "present" } }],
+])("on the course's first page, %s gets the quiz's run instead of the placeholder", (_name, tool) => {
+  show("supervision-basics", 0);
+  location.hash = "#/course";
+  uiStore.setState({ course: {} });
+  const Home = () => void useTeachOnCourseHome();
+  const calls = mount(() => <Home />);
+  uiStore.setState(tool);
+  expect(calls).toEqual([["returnTo", HASH, undefined]]);
+});
+
+test("each class's tallies are stored once, and give a row for each answer", () => {
+  const tally = tallyOf(1, sheet.questions[0], [1, 1, 0]);
+  for (const code of ["A", "B", "A", "C"]) keepTallies(code, [tally]);
+  deleteTallies("C");
+  expect(JSON.parse(localStorage.getItem("mabeam.tallies"))).toMatchObject([
+    { code: "A", tallies: [tally] },
+    { code: "B" },
+  ]);
+  expect(rowsOfTallies([tally]).slice(1)).toEqual([
+    ["1", "Who?", "n1", "", "1", "3"],
+    ["1", "Who?", "n2", "yes", "2", "3"],
+  ]);
+});
