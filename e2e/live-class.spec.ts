@@ -210,6 +210,7 @@ test("a lesson's prediction is asked with its measured answer", async ({ page, b
   const code = await startClass(page, relay.url, RUN);
   const phone = await joinClass(browser, relay.url, code);
   await panelOf(page).getByLabel("Start from a lesson").selectOption("who-noticed");
+  await panelOf(page).getByRole("button", { name: "Use lesson" }).click();
   await panelOf(page)
     .getByRole("button", { name: /^Ask at/ })
     .first()
@@ -228,6 +229,7 @@ test("a phone can choose none of the options, and the quiz link leaves the tally
   const code = await startClass(page, relay.url, RUN);
   const phone = await joinClass(browser, relay.url, code);
   await panelOf(page).getByLabel("Start from a lesson").selectOption("two-halves");
+  await panelOf(page).getByRole("button", { name: "Use lesson" }).click();
   await panelOf(page)
     .getByRole("listitem")
     .filter({ hasText: "Which servers commit" })
@@ -308,7 +310,7 @@ test("without a relay, Teach says how to get one, and no request fails", async (
   await openPage(page, RUN);
   await page.keyboard.press("e");
   await page.getByRole("tab", { name: "Live" }).click();
-  await expect(page.getByText("This site has no relay")).toContainText("mabeam serve --class");
+  await expect(page.getByText("This site has no relay")).toContainText(`--port ${new URL(page.url()).port}`);
   expect(failed).toEqual([]);
 });
 
