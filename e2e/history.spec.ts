@@ -130,16 +130,6 @@ test.describe("on a phone", () => {
       await expect(page.getByRole("dialog")).toHaveCount(0);
     }
 
-    await page
-      .getByRole("button", { name: /^one_for_all/ })
-      .first()
-      .tap();
-    await expect(page.locator(".inspector-title")).toBeVisible();
-    await expect(page).toHaveURL(/sel=/);
-    await page.goBack();
-    await expect(page.getByRole("complementary", { name: "Inspector" })).toHaveCount(0);
-    await expect(page).toHaveURL(/^(?!.*sel=).*supervision-basics/);
-
     // The address changes while the gallery is open.
     await page.getByRole("button", { name: /^Scenario: / }).tap();
     await inPage(page, 'session.transport({ kind: "seek", us: 2_000_000 })');
@@ -157,5 +147,12 @@ test.describe("on a phone", () => {
     await expect(page).toHaveURL(/supervision-basics.*[?&]t=2/);
     await page.goBack();
     await expect(page).toHaveURL("about:blank");
+
+    await openPaused(page, "#/run/platform?lens=overview&t=0.1");
+    await page.getByRole("button", { name: /^agent_07/ }).tap();
+    await expect(page.getByRole("heading", { name: "agent_07" })).toBeVisible();
+    await page.goBack();
+    await expect(page.getByRole("complementary", { name: "Inspector" })).toHaveCount(0);
+    await expect(page).toHaveURL(/^(?!.*sel=).*platform/);
   });
 });
