@@ -21,7 +21,9 @@ import {
 export async function runVitest(reportFile, args, options) {
   const reporters = ["--reporter=default", "--reporter=json", `--outputFile.json=${reportFile}`];
   const [node, vitest] = installed("vitest", ["run", ...reporters, ...args]);
-  const code = await run([node, [...V8_TEST_FLAGS, ...vitest]], options);
+  // A build in this process sets NODE_ENV to "production". With that, a test with a window cannot import Node's modules.
+  const env = { ...options?.env, NODE_ENV: "test" };
+  const code = await run([node, [...V8_TEST_FLAGS, ...vitest]], { ...options, env });
   const report = readReport(reportFile);
   return { ...countVitest(report, code), msByFile: vitestTimes(report, root) };
 }
