@@ -2,8 +2,9 @@
 
 import { type Context, isTagged, type Pid, Raise, type Term } from "../../engine/kernel/index.ts";
 import * as otp from "../../engine/otp/index.ts";
+import { FIRST_EDITION } from "../../engine/world/edition.ts";
 import { raiseMessage } from "../runtime/errors.ts";
-import { inspected } from "../runtime/execution.ts";
+import { editionOf, inspected } from "../runtime/execution.ts";
 import { type Code, waitFor } from "../runtime/machine.ts";
 import { onSharedState } from "../runtime/shared-state.ts";
 import { listOf } from "../terms/lists.ts";
@@ -25,6 +26,12 @@ const operation = (run: (ctx: Context, registry: string, first: Term, second: Te
     }
     return raiseMessage("ArgumentError", `unknown registry: ${inspected(registry)}`);
   });
+
+/** The first edition has the engine's flags, which allow one restart. */
+function flagsOf(ctx: Context, keys: Term): Pick<otp.RegistryStart, "flags"> {
+  if (editionOf(ctx) === FIRST_EDITION) return {};
+  return { flags: { strategy: keys === "unique" ? "one_for_all" : "one_for_one", intensity: 3 } };
+}
 
 export const REGISTRY_MODULES: readonly NativeModule[] = [
   {
@@ -48,7 +55,12 @@ export const REGISTRY_MODULES: readonly NativeModule[] = [
     blocking: {
       "start_link/3": onSharedState((_, name, keys, listeners) =>
         waitFor((ctx) =>
-          otp.startRegistry(ctx, { name, keys, listeners: listArgument(listeners) } as otp.RegistryStart),
+          otp.startRegistry(ctx, {
+            name,
+            keys,
+            listeners: listArgument(listeners),
+            ...flagsOf(ctx, keys),
+          } as otp.RegistryStart),
         ),
       ),
       "unique?/1": operation(otp.isUnique),

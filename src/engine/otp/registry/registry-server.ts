@@ -16,6 +16,7 @@ import { defineServer } from "../gen-server/gen-server.ts";
 import { noreply, type StartResult, started } from "../gen-server/server-results.ts";
 import { startLink } from "../gen-server/server-start.ts";
 import { defineSupervisor, startSupervisor } from "../supervisor/supervisor.ts";
+import type { SupFlags } from "../supervisor/supervisor-flags.ts";
 import { isAtom } from "./match-functions.ts";
 import { putMeta } from "./registry-names.ts";
 import { dropProcess, entriesTable, keysTable, OPTIONS_ROW, type RegistryKind } from "./registry-tables.ts";
@@ -31,6 +32,8 @@ export type RegistryStart = {
   /** Checked as in Elixir; there is always one partition. */
   readonly partitions?: number;
   readonly meta?: readonly (readonly [Term, Term])[];
+  /** Of its supervisor. Default: `one_for_all`, with one restart in 5 s. Elixir's Registry allows three. */
+  readonly flags?: SupFlags;
 };
 
 /** Registry.start_link. As MFA in child specifications: `["registry", "start_link", [{name, keys}]]`. */
@@ -63,7 +66,10 @@ function invalidOption({
 const registrySupervisor = defineSupervisor(REGISTRY, (ctx, options: RegistryStart) => {
   ctx.tableNew(options.name, { access: "public" });
   const start = [REGISTRY, "start_partition", [options]] as const;
-  return ["ok", [{ strategy: "one_for_all" }, [{ id: "partition", start, type: "worker" }]]];
+  return [
+    "ok",
+    [{ strategy: "one_for_all", ...options.flags }, [{ id: "partition", start, type: "worker" }]],
+  ];
 });
 
 export const registryModule: Module = {
