@@ -71,7 +71,7 @@ it("reports a race with its interleaving, a command that repeats it, and a journ
   expect([code, stdout]).toEqual([1, expect.stringContaining("\n2 tests, 1 failure\n")]);
   expect(stdout).toMatch(/left: {2}1\n +right: 2\n +stacktrace:\n +race_test\.exs:38: \(test\)/);
   expect(stdout).toMatch(
-    /(#PID<0[\d.]+> +race_test\.exs:15 +:ets\.lookup\(:counters, :hits\) → \[hits: 0\]\s+){2}/,
+    /(#PID<0[\d.]+> Task +race_test\.exs:15 +:ets\.lookup\(:counters, :hits\) → \[hits: 0\]\s+){2}/,
   );
 
   const again = await cli(`${/reproduce: mabeam (.*)/.exec(stdout)?.[1]} --json`);

@@ -58,6 +58,38 @@ describe("races", () => {
   );
 });
 
+it.each([
+  ["assert 1 == 2", "** the assertion fails", "a_test.exs:8"],
+  ['raise "no"', "** raises RuntimeError", "a_test.exs:8"],
+  ["receive do: (:never -> :ok)", "** times out", "a_test.exs:8"],
+  ["spawn_link(fn -> exit(:no) end); Process.sleep(9)", "** exits", ""],
+])("the log names unregistered processes, and ends where the test fails by %s", (code, operation, place) => {
+  const suite = suiteOf(
+    `${caseOf(`test "fails" do
+      on_exit(fn -> :ets.new(:cleanup, []) end)
+      {:ok, server} = GenServer.start(Order, 0)
+      Task.await(Task.async(fn -> GenServer.call(server, :get) end))
+      spawn(fn -> Process.set_label(:helper); :ets.new(:own, []) end); Process.sleep(1)
+      ${code}
+    end`)}
+    defmodule Order do
+      def init(state), do: {:ok, state}
+      def handle_call(:get, _, state), do: {:reply, state, state}
+    end`,
+  );
+  const node = new Node({ index: 0, seed: 1, code: suite.loggingCodeOf(NEWEST_EDITION), ...TEST_NODE });
+  const logged = [];
+  let failure: string | undefined;
+  node.onEmit = (event, data) => {
+    failure ??= failureIn(event, data);
+    if (event === OPERATION_EVENT) logged.push({ ...data, process: data.process.replace(/^\S+ ?/, "") });
+  };
+  node.boot(suite.boot(1, 1), 0);
+  while (failure === undefined && node.step());
+  expect(logged.map(({ process }) => process)).toEqual(expect.arrayContaining(["Task", "Order", ":helper"]));
+  expect(logged.at(-1)).toEqual({ process: "test", operation, place });
+});
+
 it("limits the pauses of one process, so that it finishes during a sleep of 1 ms", () => {
   const suite = suiteOf(
     caseOf(`test "sleeps" do

@@ -101,8 +101,17 @@ function watch(pid: Term, label: Term): Term {
     label: textArgument(label),
     runner: ctx.self,
     operationsBefore: schedule.operations,
+    ...(schedule.watched?.hasFailed === true && textArgument(label) === "on_exit" && { hasFailed: true }),
   };
   putSchedule(ctx, { ...schedule, watched, watchedAt: null });
+  return "ok";
+}
+
+/** The hashes of the first edition's runs depend on which operations are listed. */
+function noteOutcome(outcome: Term): Term {
+  const [status, failure] = outcome as Tuple;
+  if (status === "error" && isAfterFirstEdition())
+    MACHINE.scheduler?.noteFailure(context(), failure as Tuple);
   return "ok";
 }
 
@@ -137,6 +146,7 @@ export const EX_UNIT_MODULES: readonly NativeModule[] = [
       "has_environment?/0": isAfterFirstEdition,
       "use_seed/0": () => (isAfterFirstEdition() ? context().draw(SEED_STREAM) : null),
       "watch/2": watch,
+      "note_outcome/1": noteOutcome,
       "watched_stack/0": watchedStack,
       /** What follows is the runner's own code, which has no scheduling points. */
       "forget_line/0": () => {

@@ -20,6 +20,8 @@ export interface Scheduler {
   operate(native: Code | string, args: Tuple, perform: () => Term): Term;
   /** A timeout that is not 0 lasts `lateUs` longer. */
   receive(wait: (ctx: Context, lateUs: number) => Blocking<Term>): Term;
+  /** The watched test or callback has failed, with `{kind, reason, stacktrace}`. */
+  noteFailure(ctx: Context, failure: Tuple): void;
   /** For one reading of the clock. */
   clockAheadUs(): number;
   /** How long it takes until the signals of all dead processes have arrived. */

@@ -1,9 +1,11 @@
 /** Describes shared operations in the words of the user's code, as domain events. */
 
 import { type Context, emit, type Term } from "../../engine/kernel/index.ts";
-import { atCompileTime, elixirText } from "../runtime/execution.ts";
+import { FIRST_EDITION } from "../../engine/world/edition.ts";
+import { dictionaryOf, storedAt } from "../runtime/dictionary.ts";
+import { atCompileTime, editionOf, elixirText } from "../runtime/execution.ts";
 import type { SourceFile } from "../syntax/read-source.ts";
-import { isPid, moduleText, type Tuple } from "../terms/kinds.ts";
+import { isPid, isTuple, moduleText, type Tuple } from "../terms/kinds.ts";
 import { itemsOf, keywordValue, listOf } from "../terms/lists.ts";
 import type { Schedule } from "./policies.ts";
 
@@ -22,8 +24,11 @@ export type LoggedOperation = {
   readonly place: string;
 };
 
+/** The last operation of a test that fails. Its arguments are `{kind, reason, stacktrace}`. */
+export const FAILURE = "failure";
+
 export interface Operation {
-  /** `Module.function`, or `receive`, `reply` or `exit`. */
+  /** `Module.function`, or `receive`, `reply`, `exit` or `FAILURE`. */
   readonly name: string;
   readonly args: Tuple;
   /** Undefined for a timeout, and for an operation that has none yet. */
@@ -72,8 +77,8 @@ function brief(term: Term): string {
 }
 
 function placeOf(at: Term): readonly [file: string, line: number] | undefined {
-  if (at === null) return undefined;
-  const location = (at as Tuple)[3];
+  if (!isTuple(at)) return undefined;
+  const location = at[3];
   const file = String.fromCodePoint(...((itemsOf(keywordValue(location, "file")) ?? []) as number[]));
   return [file, keywordValue(location, "line") as number];
 }
@@ -81,6 +86,30 @@ function placeOf(at: Term): readonly [file: string, line: number] | undefined {
 function nameOf(ctx: Context, term: Term): string | undefined {
   const name = isPid(term) ? ctx.processInfo(term, "registered_name") : undefined;
   return typeof name === "string" ? moduleText(name) : undefined;
+}
+
+/** Of the running process, if it has no name. These reads would change the hashes of the first edition. */
+function roleOf(ctx: Context, show: typeof brief): string | undefined {
+  if (editionOf(ctx) === FIRST_EDITION) return undefined;
+  const stored = (key: string): Term => storedAt(ctx, dictionaryOf(ctx.self), key);
+  const label = stored("$process_label");
+  if (label !== undefined) return show(label);
+  if (stored("$callers") !== undefined) return "Task";
+  const call = stored("$initial_call");
+  const module = isTuple(call) ? call[call[0] === "supervisor" ? 1 : 0] : undefined;
+  return typeof module === "string" ? moduleText(module) : undefined;
+}
+
+const FAILURE_TEXTS: Readonly<Record<string, string>> = {
+  "Elixir.ExUnit.AssertionError": "** the assertion fails",
+  "Elixir.ExUnit.TimeoutError": "** times out",
+};
+
+function failureText([kind, reason]: Tuple): string {
+  if (kind !== "error") return kind === "throw" ? "** throws" : "** exits";
+  const exception = (reason as { readonly __struct__?: Term } | null)?.__struct__;
+  if (typeof exception !== "string") return "** fails";
+  return FAILURE_TEXTS[exception] ?? `** raises ${moduleText(exception)}`;
 }
 
 function textOf(
@@ -115,13 +144,21 @@ export function createOperationLog(sources: readonly SourceFile[], showsTerms = 
   const show = showsTerms ? brief : (): string => "";
   const lines = new Map(sources.map(({ file, text }) => [file, text.split("\n")]));
   return (ctx, operation, watched) => {
+    if (operation.name === FAILURE && watched !== null) {
+      const places = (itemsOf(operation.args[2]) ?? []).map(placeOf);
+      return emit(ctx, OPERATION_EVENT, {
+        process: `${show(watched.pid)} ${watched.label}`,
+        operation: failureText(operation.args),
+        place: places.find((place) => place !== undefined && lines.has(place[0]))?.join(":") ?? "",
+      });
+    }
     const name = PUBLIC_NAMES[operation.name] ?? operation.name.replace(/^Kernel\./, "");
     const word = name.slice(name.lastIndexOf(".") + 1);
     const place = placeOf(operation.at);
     const source = (place && lines.get(place[0])?.[place[1] - 1]) ?? "";
     const isPlumbing = PLUMBING.test(word) && !/^(exit$|Registry)/.test(name) && !source.includes(word);
     if (name.startsWith(":elixir") || (isPlumbing && operation.hasRaised !== true)) return;
-    const label = ctx.self === watched?.pid ? watched.label : nameOf(ctx, ctx.self);
+    const label = ctx.self === watched?.pid ? watched.label : (nameOf(ctx, ctx.self) ?? roleOf(ctx, show));
     const logged: LoggedOperation = {
       process: label === undefined ? show(ctx.self) : `${show(ctx.self)} ${label}`,
       operation:

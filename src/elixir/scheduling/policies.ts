@@ -41,6 +41,8 @@ type Watched = {
   readonly label: string;
   readonly runner: Pid;
   readonly operationsBefore: number;
+  /** It has failed, or cleans up after a failure. Only a run with a log sets this. */
+  readonly hasFailed?: boolean;
 };
 
 /** It is in a table of the node, so that it is rewound with the run. */

@@ -39,8 +39,8 @@ import type { Program } from "../runtime/modules.ts";
 import { createElixirCode } from "../runtime/processes.ts";
 import { moduleText, type Tuple } from "../terms/kinds.ts";
 import { FIRST_EDITION_CLOCK } from "./first-edition.ts";
-import type { Operation, OperationLog } from "./operation-log.ts";
-import { drawPause, type Point, scheduleOf } from "./policies.ts";
+import { FAILURE, type Operation, type OperationLog } from "./operation-log.ts";
+import { drawPause, type Point, putSchedule, scheduleOf } from "./policies.ts";
 import { type ScheduleClock, SEEDED_CLOCK, SEEDED_TIMING } from "./seeded-timing.ts";
 
 /**
@@ -84,12 +84,22 @@ class SeededScheduler implements Scheduler {
   note(ctx: Context, operation: Operation): void {
     if (this.log === undefined) return;
     const { watched, operations } = scheduleOf(ctx);
-    if (operations > LOGGED_OPERATIONS_MAX) return;
+    // What cleans up after a failure has not caused it, and would push the cause out of sight.
+    if (watched?.hasFailed === true) return;
+    if (operations > LOGGED_OPERATIONS_MAX && operation.name !== FAILURE) return;
     // The log runs Elixir code, which must not find the operation's wait.
     const wait = takeWait();
     enter(ctx);
     this.log(ctx, { ...operation, areSignalsLate: this.lateNoticesUs(ctx) > 0 }, watched);
     MACHINE.wait = wait;
+  }
+
+  noteFailure(ctx: Context, failure: Tuple): void {
+    if (this.log === undefined) return;
+    this.note(ctx, { name: FAILURE, args: failure, at: null });
+    const schedule = scheduleOf(ctx);
+    if (schedule.watched !== null)
+      putSchedule(ctx, { ...schedule, watched: { ...schedule.watched, hasFailed: true } });
   }
 
   operate(native: Native | string, args: Tuple, perform: () => Term): Term {

@@ -265,6 +265,7 @@ defmodule :elixir_test do
       end
 
     Process.demonitor(ref, [:flush])
+    note_outcome(outcome)
     {outcome, pid}
   end
 
