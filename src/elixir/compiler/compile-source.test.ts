@@ -78,6 +78,15 @@ describe("what is unsupported", () => {
     });
   });
 
+  it.each([
+    ['System.cmd("ls", [])', "System.cmd/2"],
+    ["App.open()", "Port.open/2"],
+  ])("is explained by the exception of %s as by its warning", (code, what) => {
+    expect(run([...APP, code]).printed).toContain(
+      `** (UndefinedFunctionError) ${what} is not supported in the simulator\n`,
+    );
+  });
+
   it("does not include a function that Elixir lacks too", () => {
     const calls = ["apply(:nothing, :f, [])", "App.nothing()", "Date.utc_today()[:day]"];
     const lines = calls.map((code) => `try do ${code} rescue UndefinedFunctionError -> IO.puts(1) end`);

@@ -1,6 +1,7 @@
 /** What macros and module bodies call: attributes, struct definitions and macro expansion. */
 
 import type { Term } from "../../engine/kernel/index.ts";
+import { FIRST_EDITION } from "../../engine/world/edition.ts";
 import { astOf, scopeOf } from "../compiler/compile-time.ts";
 import { nativeDefinition, OPEN_MODULES, openModule } from "../compiler/definitions.ts";
 import { expand, expandOnce, findImported } from "../compiler/expand.ts";
@@ -10,14 +11,20 @@ import type { Scope } from "../compiler/scope.ts";
 import { externalFun } from "../runtime/closures.ts";
 import { isKnownPartOfElixir } from "../runtime/elixir-modules.ts";
 import { context, raiseMessage } from "../runtime/errors.ts";
-import { callNow } from "../runtime/execution.ts";
+import { callNow, editionOf } from "../runtime/execution.ts";
 import { MACHINE } from "../runtime/machine.ts";
-import { type DefinitionKind, findModule, isOfMissingDependency, requireModule } from "../runtime/modules.ts";
-import { raiseUnsupported } from "../runtime/unsupported.ts";
+import {
+  type DefinitionKind,
+  findModule,
+  isOfMissingDependency,
+  requireModule,
+  unsupportedBehind,
+} from "../runtime/modules.ts";
+import { raiseUnsupported, unsupportedText } from "../runtime/unsupported.ts";
 import type { Ast } from "../syntax/ast.ts";
 import { toTerm } from "../syntax/ast-terms.ts";
 import { unescapeBytes } from "../syntax/quoted-text.ts";
-import { binary } from "../terms/binaries.ts";
+import { binary, stringOf } from "../terms/binaries.ts";
 import { isBinary, isList, isTuple, moduleText, type Tuple } from "../terms/kinds.ts";
 import { cons, EMPTY, itemsOf, keywordValue, listOf } from "../terms/lists.ts";
 import type { Entry } from "../terms/map-entries.ts";
@@ -172,6 +179,15 @@ const expanding =
       : toTerm(expanded);
   };
 
+/** The message for an undefined function that the real Elixir may have, or nil. */
+function whyUnsupported(module: Term, name: Term, arity: Term): Term {
+  if (typeof module !== "string" || typeof name !== "string" || typeof arity !== "number") return null;
+  // A process may keep the message, so the hashes of the first edition contain Elixir's.
+  if (MACHINE.context !== undefined && editionOf(MACHINE.context) === FIRST_EDITION) return null;
+  const what = unsupportedBehind(module, name, arity);
+  return what === undefined ? null : stringOf(unsupportedText(what));
+}
+
 export const COMPILATION_MODULES: readonly NativeModule[] = [
   {
     name: "Elixir.Module",
@@ -257,6 +273,7 @@ export const COMPILATION_MODULES: readonly NativeModule[] = [
         )[0];
       },
       "unsupported/1": (what) => raiseUnsupported(textArgument(what)),
+      "why_unsupported/3": whyUnsupported,
       "next_counter/0": () => scopeOf(null)?.nextCounter() ?? context().makeRef().serial,
       "struct_info/1": (name) => structInfo(requireModule(atomArgument(name))),
       "module?/1": (name) => typeof name === "string" && findModule(name) !== undefined,

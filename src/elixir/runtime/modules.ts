@@ -260,13 +260,18 @@ export function refuseUnknownExport(module: string, key: string): void {
     raiseUnsupported(`${moduleText(module)}.${key}`);
 }
 
-/** Raises `undef`. The call is unsupported if the real Elixir may have the function. */
-function raiseUndefined(module: string, name: string, args: readonly Term[]): never {
+/** What the simulator lacks, if the real Elixir may have this undefined function. */
+export function unsupportedBehind(module: string, name: string, arity: number): string | undefined {
   const found = findCompiled(module);
-  const key = `${name}/${args.length}`;
-  if (found?.unsupported !== undefined) noteUnsupported(found.unsupported.message, found.unsupported);
-  else if (isUnavailable(module, name, args.length) && found?.functions.get(key)?.kind !== "defmacro")
-    noteUnsupported(`${moduleText(module)}.${key}`);
+  if (found?.unsupported !== undefined) return found.unsupported.message;
+  const key = `${name}/${arity}`;
+  const isLacking = isUnavailable(module, name, arity) && found?.functions.get(key)?.kind !== "defmacro";
+  return isLacking ? `${moduleText(module)}.${key}` : undefined;
+}
+
+function raiseUndefined(module: string, name: string, args: readonly Term[]): never {
+  const what = unsupportedBehind(module, name, args.length);
+  if (what !== undefined) noteUnsupported(what, findCompiled(module)?.unsupported);
   errorIn("undef", [module, name, listOf(args), EMPTY]);
 }
 

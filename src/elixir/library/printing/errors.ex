@@ -115,6 +115,9 @@ defmodule UndefinedFunctionError do
     start = "function #{Exception.format_mfa(module, error.function, error.arity)} is undefined"
 
     cond do
+      unsupported = error.reason == nil && :elixir.why_unsupported(module, error.function, error.arity) ->
+        unsupported
+
       macro_exported?(module, error.function, error.arity) ->
         start <>
           " or private. However, there is a macro with the same name and arity. Be sure to require #{inspect(module)} if you intend to invoke this macro"
