@@ -79,7 +79,10 @@ export async function planOf(
   if (!journal.ok) return journal;
   const recorded = journal.value;
   const id = positional[0] ?? recorded?.scenario ?? impliedScenario(values);
-  if (id === undefined) return err("no scenario given; name one, or pass --input FILE; see --help");
+  if (id === undefined)
+    return err(
+      "no scenario given; name one or a project folder (such as .), or pass --input FILE; see --help",
+    );
   const found = isCodeFile(positional[0])
     ? await scenarioOfFile(positional, values, hasConsole)
     : ((recorded && (await scenarioOfJournal(recorded, flags.has("allow-code")))) ?? find(id));
@@ -228,7 +231,8 @@ export function notesOf(
 }
 
 function inputText({ atUs, action }: InputRecord): string {
-  return `at ${atUs / 1e6} s, ${describeAction(action, ALL_ACTIONS)}`;
+  // A plan names an Elixir process without the prefix of its atom.
+  return `at ${atUs / 1e6} s, ${describeAction(action, ALL_ACTIONS).replace(/\b(n\d+:)Elixir\./, "$1")}`;
 }
 
 /** The inputs of a plan that was written as sentences. */

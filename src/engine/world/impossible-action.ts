@@ -46,7 +46,10 @@ export function whyImpossible(world: World, action: Action): string | undefined 
     !booted.names.has(world.aliases?.get(registered.name) ?? registered.name) &&
     findProcess(world, action.target) === undefined
   )
-    return unknownName("process", action.target, targetsOf(booted, registered.node));
+    return (
+      world.scenario.whyNoProcess?.(booted.world.nodes, registered.node, registered.name) ??
+      unknownName("process", action.target, targetsOf(booted, registered.node))
+    );
   // Which orders a process takes and which callbacks it has depend on its module, not on the moment.
   const isAboutModule = role === "order" || kind === "module";
   return isAboutModule && findProcess(booted.world, action.target) !== undefined

@@ -16,6 +16,7 @@ import { ELIXIR_APPLICATION, isExampleProject } from "../../host/user-code.ts";
 import { CodeError } from "../code-error.ts";
 import { messagesOf, summaryOf, TELEMETRY_CHARTS } from "./application-views.ts";
 import { codeReadOf } from "./code-read.ts";
+import { processNamesOf } from "./process-names.ts";
 
 const NOTES_SHOWN = 3;
 const NOTHING_TO_RUN =
@@ -33,15 +34,6 @@ function notRunning(nodes: readonly Node[]): string[] {
         (first) => `the application has not finished starting on ${names(starting)}: ${describeWait(first)}`,
       ),
   ];
-}
-
-/** A name is registered at any time, but it is written somewhere in the source. */
-export function processNamesOf({ program }: CompiledProject): Pick<Scenario, "laterProcesses" | "aliases"> {
-  const atoms = [...new Set([...program.modules.keys(), ...program.atoms])];
-  const aliases = new Map(
-    atoms.flatMap((atom) => (atom.startsWith("Elixir.") ? [[atom.slice(7), atom]] : [])),
-  );
-  return { laterProcesses: atoms, aliases: () => aliases };
 }
 
 /** Throws a `CompileError` or a `CodeError`. */

@@ -216,3 +216,50 @@ end`);
     expect.stringMatching(/^application_runs: .*app.ex:5: Port.open\/2 is not supported/),
   ]);
 });
+
+const ORDERS = `${COUNTER}
+defmodule My.Order do
+  use GenServer
+  def start_link(id), do: GenServer.start_link(__MODULE__, id, name: {:via, Registry, {My.Registry, id}})
+  def init(id), do: {:ok, id}
+end
+defmodule Sim do
+  use MABEAM.Simulation, nodes: 2
+  def children, do: [{Registry, keys: :unique, name: My.Registry}, My.Counter, {DynamicSupervisor, name: My.Orders}]
+  def workload do
+    DynamicSupervisor.start_child(My.Orders, {My.Order, 1})
+    Process.sleep(2000)
+    Process.register(self(), My.Late)
+    Process.sleep(:infinity)
+  end
+end`;
+
+it("a plan is told the registered names as Elixir writes them, and the pid of a child without one", async () => {
+  const scenario = await load(ORDERS);
+  const skipped = async (target: string) =>
+    (await runScenario(scenario, { until: "2s", faults: `at 1 s: crash ${target}` })).skipped[0]?.reason;
+  await expect(skipped("n2:My.Countr")).rejects.toThrow(/"n2:My.Countr"; the nearest is "n2:My.Counter"$/);
+  expect(await skipped("n2:Counter")).toMatch(/the nearest is "n2:My.Counter"$/);
+  await expect(skipped("n2:My.Lat")).rejects.toThrow('or "n2:My.Late" if a process takes that name later');
+  expect(await skipped("n2:Sim")).toMatch(/the nearest is "n2:My\.\w+"$/);
+  const reason = await skipped("n2:My.Order");
+  expect(reason).toMatch(/^no process is registered as "n2:My.Order"; name a running My.Order by its pid: </);
+  expect(await skipped(reason.split(" ").at(-1))).toBeUndefined();
+});
+
+it.each([
+  [1, true],
+  [2, false],
+])("in edition %i, the second restart of its partition ends a Registry: %s", async (edition, ends) => {
+  const inputs = [100_000, 200_000].map((atUs) => ({
+    atUs,
+    action: { kind: "kill_process", target: "n1:Elixir.My.Registry.partition", reason: "kill" } as const,
+  }));
+  const parameters = { nodes: 1, edition };
+  const run = new Run({ scenario: await load(ORDERS), seed: 1, parameters, resources: {}, inputs });
+  run.advance(300_000, Number.POSITIVE_INFINITY);
+  const gaveUp = run.domain
+    .since(0)
+    .some(({ name, data }) => name === "otp.restart_intensity_reached" && data.id === "partition");
+  expect([run.skipped, gaveUp]).toEqual([[], ends]);
+});

@@ -16,11 +16,12 @@ import type { UserCode } from "../../host/user-code.ts";
 import { adaptScenario } from "../../platform/cluster/index.ts";
 import type { Solver } from "../../teaching/labs/model/lab.ts";
 import { CodeError, needsItsLab } from "../code-error.ts";
-import { applicationIn, applicationScenario, processNamesOf } from "./application-scenario.ts";
+import { applicationIn, applicationScenario } from "./application-scenario.ts";
 import { messagesOf } from "./application-views.ts";
 import { codeReadOf } from "./code-read.ts";
 import { platformScenario } from "./platform-scenario.ts";
 import { elixirPolicyScenario } from "./policy-scenario.ts";
+import { processNamesOf } from "./process-names.ts";
 import { compileTests, testScenario } from "./test-scenario.ts";
 
 /** Its message begins with the place of the first problem: a file of the bundle, and that file's own line. */

@@ -33,8 +33,8 @@ import { type ChildSpec, defineServer, started } from "../../engine/otp/index.ts
 import type { Scenario } from "../../engine/world/scenario.ts";
 import { adaptScenario } from "../../platform/cluster/index.ts";
 import { keepOnNode, keptOnNode, type Settings } from "../../platform/foundation/service/index.ts";
-import { processNamesOf } from "./application-scenario.ts";
 import { messagesOf } from "./application-views.ts";
+import { processNamesOf } from "./process-names.ts";
 
 /** The first with live variables. */
 const EDITION = 2;
@@ -136,6 +136,9 @@ function build(project: CompiledProject, application: Application, given: Featur
   return adaptScenario(definePlatform({ edition: EDITION, title, features: [feature] }), (platform) => ({
     ...platform,
     ...names,
+    // The platform's own names are in lower case, and some of them appear only later.
+    whyNoProcess: (nodes, node, name) =>
+      /^[A-Z]/.test(name) ? names.whyNoProcess?.(nodes, node, name) : undefined,
     laterProcesses: (...run) =>
       [platform.laterProcesses ?? [], laterProcesses].flatMap((some) =>
         typeof some === "function" ? some(...run) : some,

@@ -44,11 +44,14 @@ export function whyNotAlive(world: World, { target }: Targeted): string | undefi
   return findProcess(world, target) === undefined ? notAlive(world, target) : undefined;
 }
 
-function notAlive({ nodes }: World, target: string): string {
+function notAlive({ nodes, scenario }: World, target: string): string {
   const registered = parseRegistered(target);
   if (registered === undefined) return `${target} is not alive (it may have been restarted under a new pid)`;
   const node = nodes[registered.node];
   if (node?.up !== true) return `${target} is not alive: its node is down`;
   const nearest = nearestName(registered.name, node.names.keys());
-  return `${target} is not alive${nearest === undefined ? "" : `; the nearest name is ${node.name}:${nearest}`}`;
+  return (
+    scenario.whyNoProcess?.(nodes, node.index, registered.name) ??
+    `${target} is not alive${nearest === undefined ? "" : `; the nearest name is ${node.name}:${nearest}`}`
+  );
 }

@@ -238,7 +238,13 @@ export interface Solver {
   /** What the language adds to the scenario. */
   readonly scenario?: Pick<
     Scenario,
-    "messages" | "laterProcesses" | "aliases" | "loadNotes" | "editionsAgree" | "codeThatWasRead"
+    | "messages"
+    | "laterProcesses"
+    | "aliases"
+    | "whyNoProcess"
+    | "loadNotes"
+    | "editionsAgree"
+    | "codeThatWasRead"
   >;
 }
 
