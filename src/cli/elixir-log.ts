@@ -1,8 +1,10 @@
-/** What `run` prints while an Elixir application runs: its output, and the crashes and restarts. */
+/** What `run` prints while an Elixir application runs: its output, the faults on its processes, and the crashes and restarts. */
 
+import { describeInput } from "../analysis/narration/action-descriptions.ts";
 import { narrate } from "../analysis/narration/narrate.ts";
 import type { Run } from "../analysis/run/run.ts";
 import { nodeName } from "../engine/base/index.ts";
+import { parsePid } from "../engine/world/faults/targets.ts";
 import { namesOf } from "../host/views/names.ts";
 
 const LINES_MAX = 200;
@@ -18,18 +20,36 @@ export async function printLog(
 ): Promise<() => void> {
   const { OUTPUT_EVENT, outputTextOf } = await import("../elixir/index.ts");
   let count = 0;
-  run.onDomainEvent = (event) => {
-    const isOutput = event.name === OUTPUT_EVENT;
-    const told = isOutput
-      ? undefined
-      : narrate(event, namesOf(run).nameOf, "operator", run.world.scenario.messages);
-    if (!isOutput && (told === undefined || told.importance < 2)) return;
+  const print = (atUs: number, node: number, text: string): void => {
     if (++count > LINES_MAX && !isVerbose) return;
-    const text = told?.text ?? outputTextOf(event.data).replace(/^\n\d\d:\d\d:\d\d\.\d{3} |\n$/g, "");
-    const head = `${(event.atUs / 1e6).toFixed(3).padStart(7)} s ${nodeName(event.node)}  `;
+    const head = `${(atUs / 1e6).toFixed(3).padStart(7)} s ${nodeName(node)}  `;
     write(`${head}${printable(text).replaceAll("\n", `\n${" ".repeat(head.length)}`)}\n`);
   };
+  let inputsTold = 0;
+  // A fault on a process may cause no event at all, so it has a line of its own.
+  const printInputs = (): void => {
+    for (const { record, pid, processLabel, killed } of run.notes.slice(inputsTold)) {
+      const node = parsePid(pid ?? "")?.node;
+      if (node === undefined) continue;
+      const processName = (): string => `${processLabel} ${pid}`;
+      const text = describeInput(record.action, run.world.actions, { who: "you", processName });
+      print(record.atUs, node, `${text}.${killed?.path === null ? " It has no supervisor." : ""}`);
+    }
+    inputsTold = run.notes.length;
+  };
+  run.onDomainEvent = (event) => {
+    printInputs();
+    if (event.name === OUTPUT_EVENT)
+      return print(
+        event.atUs,
+        event.node,
+        outputTextOf(event.data).replace(/^\n\d\d:\d\d:\d\d\.\d{3} |\n$/g, ""),
+      );
+    const told = narrate(event, namesOf(run).nameOf, "operator", run.world.scenario.messages);
+    if (told !== undefined && told.importance >= 2) print(event.atUs, event.node, told.text);
+  };
   return () => {
+    printInputs();
     if (count > LINES_MAX && !isVerbose) write(`… and ${count - LINES_MAX} more (--verbose prints all)\n`);
   };
 }

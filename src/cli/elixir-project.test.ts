@@ -1,14 +1,17 @@
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { afterAll, afterEach, expect, it } from "vitest";
+import { afterAll, afterEach, expect, it, vi } from "vitest";
 import { provideScenario } from "../catalog/load-scenario.ts";
 import { runCli } from "../dev/testkit/released.ts";
 import { readProject } from "./elixir-project.ts";
 
 const top = mkdtempSync(join(tmpdir(), "mabeam-project-"));
 afterAll(() => rmSync(top, { recursive: true }));
-afterEach(() => provideScenario(undefined));
+afterEach(() => {
+  provideScenario(undefined);
+  vi.unstubAllEnvs();
+});
 
 function folderOf(name: string, texts: Record<string, string>): string {
   for (const [file, text] of Object.entries(texts)) {
@@ -68,6 +71,24 @@ it("run FOLDER prints the log, the trees with their states and the telemetry eve
   expect(stdout).toMatch(/ {4}Demo.Cache +<n1\.\d+> +1 +%\{"a" => \[1\]\}\n/);
   expect(stdout).not.toContain("could not be started");
   expect(stdout).toMatch(/demo\.start +2\n/);
+});
+
+it("run without a path takes the Mix project of the current folder", async () => {
+  vi.stubEnv("MABEAM_CALLER_DIR", project);
+  const { exitCode, stdout } = await runCli("run", "--until", "10ms");
+  expect([exitCode, stdout]).toEqual([0, expect.stringContaining("Demo.Supervisor")]);
+  vi.stubEnv("MABEAM_CALLER_DIR", top);
+  expect(await runCli("run")).toMatchObject({ exitCode: 2, stderr: expect.stringContaining("no scenario") });
+});
+
+it("run tells the crash of a process that no supervisor reports", async () => {
+  const folder = folderOf("alone", {
+    "a.exs": "Agent.start(fn -> 1 end, name: My.Audit)",
+    "plan.txt": "at 1 s: crash n1:My.Audit\nat 2 s: crash n1:My.Audit",
+  });
+  const { stdout } = await runCli("run", join(folder, "a.exs"), "--faults", join(folder, "plan.txt"));
+  expect(stdout).toMatch(/1\.000 s n1 {2}You crashed My\.Audit <n1\.\d+>\. It has no supervisor\.\n/);
+  expect(stdout).toContain('skipped at 2 s, crash n1:My.Audit: no process is registered as "n1:My.Audit"');
 });
 
 it("run takes several files, and says what is missing", async () => {

@@ -1,11 +1,13 @@
 /** `run SCENARIO`: one run at full speed; prints its result, as text or JSON. */
 
+import { existsSync } from "node:fs";
 import { outcomesOf } from "../analysis/run/input-outcomes.ts";
 import { reportOf } from "../api/run-report.ts";
 import { isElixirFile } from "../elixir/project/files.ts";
 import { err, ok, pluralize, type Result } from "../engine/base/index.ts";
 import { fileNameOf } from "../engine/world/attachments.ts";
 import { tryReading } from "../engine/world/console-errors.ts";
+import { userPath } from "../host/node/files.ts";
 import { withElapsedTime } from "../host/node/progress.ts";
 import { readResources } from "../host/node/resources.ts";
 import { PLAN_USAGE, type RunPlan } from "../host/node/run-options.ts";
@@ -24,13 +26,15 @@ import {
   runPlan,
 } from "./run-plan.ts";
 import { runText } from "./run-text.ts";
-import { runName } from "./settings.ts";
+import { impliedScenario, runName } from "./settings.ts";
 import { tableResultLines } from "./summary-text.ts";
+import { withTreePaths } from "./tree-option.ts";
 import { chooseByPrefix, runSpread } from "./workers/run-spread.ts";
 
 const USAGE = `usage: mabeam run SCENARIO [options]
 
 SCENARIO is the id of a built-in scenario, your own FILE.ts or FILE.py (docs/code.md), or Elixir files or a project folder.
+In a folder with a mix.exs it may be left out, and is then that project.
 The first line of the output is the verdict. Violations follow, then the summary, how the actions ended, and the hash.
 Notes, such as a refused action or a journal of another engine version, go to standard error.
 
@@ -66,8 +70,15 @@ interface Plan extends RunPlan {
   readonly workers: number | "auto";
 }
 
+/** As `test` and `diagnose` do, it takes the Mix project of the current folder when nothing else is named. */
+function withProjectHere(options: ParsedOptions): ParsedOptions {
+  const { positional, values } = withTreePaths(options);
+  const isNamed = positional.length > 0 || values.has("input") || impliedScenario(values) !== undefined;
+  return isNamed || !existsSync(userPath("mix.exs")) ? options : { ...options, positional: ["."] };
+}
+
 async function planOf(options: ParsedOptions): Promise<Result<Plan>> {
-  const plan = await planOfRun(options);
+  const plan = await planOfRun(withProjectHere(options));
   if (!plan.ok) return plan;
   const workers = parseWorkers(options.values.get("workers") ?? "1");
   return workers.ok ? ok({ ...plan.value, workers: workers.value }) : workers;
