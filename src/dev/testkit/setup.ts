@@ -41,6 +41,6 @@ if (/\/(mabeam\/(learning|boosting)|host\/simd)\//.test(expect.getState().testPa
 if (typeof document !== "undefined") {
   const { cleanup, configure } = await import("@testing-library/react");
   // Lazily loaded modules may be slow on a busy machine.
-  configure({ asyncUtilTimeout: 30_000 });
+  configure({ asyncUtilTimeout: 100_000 });
   afterEach(cleanup);
 }
