@@ -1,7 +1,8 @@
-// Runs without faults raise no alert, and each fault that no server's health check shows raises one.
+// Runs without faults raise no false alert, and each fault that no server's health check shows raises one.
 
 import { expect, test } from "vitest";
 import { SUMMARIES } from "../../../catalog/summaries.ts";
+import { expectTrueAlert } from "../testkit/true-alert.ts";
 import { watchHealth } from "../testkit/watch-health.ts";
 
 const PRESETS = SUMMARIES.filter(({ preset }) => preset?.edition !== undefined);
@@ -11,10 +12,31 @@ const TIMEOUT_MS = 300_000;
 const everyNode = (line: (node: string) => string): string =>
   ["n1", "n2", "n3", "n4", "n5"].map(line).join("\n");
 
-// The busy phase of its traffic lasts until 50 s.
-test.each(Array.from({ length: 100 }, (_, index) => index + 1))(
+const SEEDS = Array.from({ length: 100 }, (_, index) => index + 1);
+/** The first busy phase begins at 26 s, and its decision is over by now. */
+const UNTIL_S = 52;
+
+/** The runs in which harm happens without a fault, so that silence would be wrong. Each has to prove that harm. */
+const HARMED = [
+  // A return to SGD wins its short trial, and then diverges.
+  { seed: 12, rule: "change_rolled_back" },
+  // The preset's poor initial values diverge before the first vote replaces them.
+  { seed: 52, rule: "accuracy" },
+  // The busy phase begins with a burst above the 208 requests a second that batches of 1 can serve.
+  { seed: 58, rule: "request_latency" },
+  { seed: 84, rule: "request_latency" },
+  { seed: 100, rule: "request_latency" },
+] as const;
+
+test.each(SEEDS.filter((seed) => HARMED.every((one) => one.seed !== seed)))(
   "the landing run with seed %i raises no alert",
-  (seed) => expect(watchHealth("", LANDING, { seed }).at(52).alerts).toEqual([]),
+  (seed) => expect(watchHealth("", LANDING, { seed }).at(UNTIL_S).alerts).toEqual([]),
+  TIMEOUT_MS,
+);
+
+test.each(HARMED)(
+  "the landing run with seed $seed raises only $rule, for harm that is real and ends",
+  ({ seed, rule }) => expectTrueAlert(watchHealth("", LANDING, { seed }), rule, UNTIL_S),
   TIMEOUT_MS,
 );
 

@@ -7,7 +7,8 @@ const STEADY_UNTIL_US = 8_000_000;
 
 /**
  * Quiet and busy, in multiples of the normal rate. On the landing page, batches of 1 answer sooner while it is quiet,
- * and queue up while it is busy, though not so far that answers are late. Each phase leaves time for a trial, a vote and a probation.
+ * and queue up while it is busy. That is 89% of their capacity, so a chance burst can make answers late for a second or two.
+ * At a factor of 1.7 the agents go for minutes without a decision. Each phase leaves time for a trial, a vote and a probation.
  */
 const CYCLE = [
   { factor: 0.4, untilUs: 18_000_000 },
