@@ -111,7 +111,7 @@ describe("elsewhere", () => {
   test("the first election blames no fault, although there was one before it", () => {
     const run = play(openRun("learning-cluster", 42, { checks: false }), 0.01);
     play(run, 1, { kind: "suspend_process", target: "n1:variables" });
-    expect(why(run, "raft.leader_elected")[0]).toBe("This is part of the start of the run.");
+    expect(why(run, "raft.leader_elected")[0]).toBe("This follows from the start of the run.");
   });
 
   test("a member that is declared dead leads back to its own crash", () => {

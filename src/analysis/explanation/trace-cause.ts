@@ -3,20 +3,20 @@
 import { EVENT_KIND, type EventId, INPUT_NODE, type TraceRecord } from "../../engine/kernel/index.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import { isNotable } from "../narration/narrate.ts";
-import type { ReadRecord } from "../narration/why.ts";
+import { type ReadRecord, readWithCause } from "../narration/why.ts";
 import type { Cause, Past } from "./past.ts";
 
 /** A longer chain is a process that keeps itself busy. */
 const RECORDS_MAX = 60;
 
 export function causeInTrace(from: EventId, past: Past, read: ReadRecord): Cause {
-  let effect = read(from);
+  let effect = readWithCause(from, read);
   for (let count = 0; effect !== undefined && count < RECORDS_MAX; count++) {
     const { cause, kind } = effect;
     if (kind === EVENT_KIND.timer_fired || kind === EVENT_KIND.timed_out) return "timer";
     if (cause === undefined) return "start";
     if (cause.node === INPUT_NODE) return cause.seq === 0 ? "start" : cause.seq;
-    const handler = read(cause);
+    const handler = readWithCause(cause, read);
     const emitted = handler && emittedIn(handler, count === 0 ? effect : undefined, past, read);
     if (emitted !== undefined) return emitted;
     effect = handler;

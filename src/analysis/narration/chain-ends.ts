@@ -31,7 +31,7 @@ export function tellEnd(end: Lost | "start", title: string, language: Language):
 
 const ORIGINS = {
   en: {
-    start: "This is part of the start of the run.",
+    start: "This follows from the start of the run.",
     timer: "A timer set this off. No earlier event is known to have led to it.",
     no_fault: "A timeout expired, although no injected fault was in force there.",
     forgotten: "What led to this is not retained at this point of the run.",
@@ -39,7 +39,7 @@ const ORIGINS = {
     conditions: "The conditions changed without an action of yours.",
   },
   de: {
-    start: "Das gehört zum Start des Laufs.",
+    start: "Das folgt aus dem Start des Laufs.",
     timer: "Ein Timer hat das ausgelöst. Ein früheres Ereignis als Ursache ist nicht bekannt.",
     no_fault: "Ein Timeout lief ab, obwohl dort kein injizierter Fehler wirkte.",
     forgotten: "Was dazu führte, ist an dieser Stelle des Laufs nicht gespeichert.",

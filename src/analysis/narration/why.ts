@@ -6,7 +6,7 @@
 
 import { nodeName } from "../../engine/base/index.ts";
 import type { EventId, Node, TraceRecord } from "../../engine/kernel/index.ts";
-import { INPUT_NODE } from "../../engine/kernel/index.ts";
+import { EVENT_KIND, INPUT_NODE } from "../../engine/kernel/index.ts";
 
 /** Where a chain ends: a journal entry by its number (from 1), the start of a node, or an event that is not at hand. */
 export type WhyOrigin =
@@ -30,10 +30,26 @@ export type ReadRecord = (event: EventId) => TraceRecord | undefined;
 /** Maximum length of a chain read directly from the traces. */
 const GLANCE_MAX = 64;
 
+/** How many records before its first turn a process's spawn is looked for. */
+const SPAWN_DISTANCE_MAX = 1_000;
+
+/** A process that runs before its start signal has arrived records no cause. Causes are hashed, so its spawn is filled in here. */
+export function readWithCause(event: EventId, read: ReadRecord): TraceRecord | undefined {
+  const record = read(event);
+  if (record?.kind !== EVENT_KIND.resumed || record.cause !== undefined) return record;
+  for (let seq = event.seq - 1; seq > Math.max(0, event.seq - SPAWN_DISTANCE_MAX); seq--) {
+    const cause = { node: event.node, seq };
+    const earlier = read(cause);
+    if (earlier === undefined) break;
+    if (earlier.kind === EVENT_KIND.spawned && earlier.actor === record.actor) return { ...record, cause };
+  }
+  return record;
+}
+
 /** Extends the chain with further causes, as long as they can be read. */
 export function growChain(chain: GrowingChain, read: ReadRecord, max = Number.POSITIVE_INFINITY): void {
   while (chain.next !== undefined && chain.next.node !== INPUT_NODE && chain.records.length < max) {
-    const record = read(chain.next);
+    const record = readWithCause(chain.next, read);
     if (record === undefined) return;
     chain.records.push(record);
     chain.next = record.cause;

@@ -13,7 +13,7 @@
 import { type EventId, INPUT_NODE, type TraceRecord, type TraceTail } from "../../engine/kernel/index.ts";
 import { World } from "../../engine/world/world.ts";
 import type { Lost } from "../narration/chain-ends.ts";
-import { type GrowingChain, growChain, originOf, type WhyChain } from "../narration/why.ts";
+import { type GrowingChain, growChain, originOf, readWithCause, type WhyChain } from "../narration/why.ts";
 import type { Branch } from "./branch.ts";
 import type { Place } from "./checkpoint.ts";
 import { firstOf, loaded, nearestIn } from "./past.ts";
@@ -147,7 +147,7 @@ export class CauseFinder {
     let next: EventId | undefined = goal;
     let isFound = false;
     while (next !== undefined && next.node !== INPUT_NODE && this.#read(next) === undefined) {
-      const record: TraceRecord | undefined = world.nodes[next.node]?.trace.read(next.seq);
+      const record = readWithCause(next, ({ node, seq }) => world.nodes[node]?.trace.read(seq));
       if (record === undefined) break;
       isFound = true;
       this.#records.set(keyOf(next), record);

@@ -294,6 +294,13 @@ it("the inspector writes pids in one way", async () => {
   expect(JSON.stringify(why)).not.toContain("#PID");
 });
 
+it("the causes of a process that ran before its start signal lead past its spawn", async () => {
+  const { run, fifth } = await openOrders("transient");
+  const { why } = inspectProcess({ run, params: {}, driving: { playing: false } }, fifth.pid);
+  expect(why.steps[3]).toMatchObject({ text: "started running", cause: expect.stringMatching(/^n1#/) });
+  expect(why.steps.at(-2)).toMatchObject({ kind: "boot" });
+});
+
 it("the events of tests are listed under ExUnit", async () => {
   const event = { atUs: 0, node: 0, seq: 1, name: "exunit.finished", data: {} };
   expect(domainRow(open(await load(COUNTER), false), event, "operator").kind).toBe("ExUnit");
