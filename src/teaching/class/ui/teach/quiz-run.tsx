@@ -15,11 +15,23 @@ export function runKey(run: { readonly scenario: string; readonly seed: number }
   return run === undefined ? "" : `${run.scenario} ${run.seed}`;
 }
 
-/** The link to the quiz's run, if another one is open. */
+/** The link to the quiz's run, if another one is open. The same scenario and seed are another run without the quiz's interventions. */
 export function otherQuizRun(): string | undefined {
   const { hash, questions } = benchStore.getState();
   const address = hash === "" || questions.length === 0 ? null : addressOfHash(hash, runStore);
-  return address === null || runKey(address) === runKey(runStore.getState().assigns.run) ? undefined : hash;
+  if (address === null) return undefined;
+  const { run, timeline } = runStore.getState().assigns;
+  const hasInputs = address.inputs.every(({ atUs, action }) =>
+    timeline?.inputs.some((input) => input.atUs === atUs && input.action.kind === action.kind),
+  );
+  return hasInputs && runKey(address) === runKey(run) ? undefined : hash;
+}
+
+export function useOtherQuizRun(): string | undefined {
+  useStore(benchStore);
+  useRun(runKey);
+  useAssigns("timeline", (timeline) => timeline.inputs);
+  return otherQuizRun();
 }
 
 export function adoptOpenRun(session: Session): void {
@@ -48,11 +60,10 @@ export function useQuizInterventions(): void {
 export function OtherRunNote() {
   const session = useSession();
   const { questions } = useStore(benchStore);
-  useRun(runKey);
-  if (otherQuizRun() === undefined) return null;
+  if (useOtherQuizRun() === undefined) return null;
   return (
     <div className="lesson-away">
-      <p role="status">Your questions were written for another scenario or seed.</p>
+      <p role="status">Your questions were written for another scenario, seed or fault.</p>
       <div className="lesson-verbs">
         <Button onPress={() => void openQuizRun(session, questions[0]?.atUs ?? 0)}>Open their run</Button>
         <Button onPress={() => adoptOpenRun(session)}>Use this run</Button>

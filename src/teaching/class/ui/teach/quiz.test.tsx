@@ -20,6 +20,7 @@ import { CLASS_WORDS } from "./class-messages.ts";
 import { ClassQuestions } from "./class-questions.tsx";
 import { NEW_QUESTION, sheetOf } from "./draft.ts";
 import { GivenAnswer } from "./given-answer.tsx";
+import { OtherRunNote, useQuizInterventions } from "./quiz-run.tsx";
 
 const HASH = "#/run/two-halves?seed=1";
 const questions = [1_500_000, 1_800_000].map((atUs) => ({
@@ -81,6 +82,29 @@ test("a live class that is asked a quiz's question gets the quiz's run", async (
   fireEvent.click(screen.getByRole("button", { name: /^Ask at t.1\.500/ }));
   await waitFor(() => expect(state.run).toBe("two-halves 1"));
   expect(calls).toMatchObject([["openLink", { scenario: "two-halves", seed: 1, atUs: 1_500_000 }, false]]);
+});
+
+const CRASH = { atUs: 1_510_000, action: { kind: "crash_node", target: "n1" } };
+const LATER = { atUs: 2_000_000, action: { kind: "crash_node", target: "n2" } };
+
+test.each([
+  ["no intervention", [], true],
+  ["another intervention", [LATER], true],
+  ["the quiz's intervention and one more", [CRASH, LATER], false],
+])("the quiz's scenario and seed with %s are told from its run", (_name, inputs, isOther) => {
+  const hash = `${HASH}&do=1.51:kill:n1`;
+  benchStore.setState({ hash });
+  runStore.setState(({ assigns }) => ({ assigns: { ...assigns, timeline: { inputs } } }));
+  const { subject } = recordingSession();
+  const session = { ...subject, linkHash: () => HASH, client: { inputs: () => inputs } };
+  const Panel = () => useQuizInterventions() ?? <OtherRunNote />;
+  render(
+    <SessionProvider session={session}>
+      <Panel />
+    </SessionProvider>,
+  );
+  expect(screen.queryByRole("button", { name: "Open their run" }) !== null).toBe(isOther);
+  expect(addressOfHash(benchStore.getState().hash, runStore).inputs).toEqual(isOther ? [CRASH] : inputs);
 });
 
 test("after a reveal the run plays up to the quiz's next question, and on after its last", async () => {

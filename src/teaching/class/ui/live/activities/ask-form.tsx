@@ -12,7 +12,7 @@ import { formatTime } from "../../../../../web/widgets/format.ts";
 import { type Bench, benchStore } from "../../teach/bench-store.ts";
 import { NEW_QUESTION, questionOf } from "../../teach/draft.ts";
 import { FromLesson } from "../../teach/questions-tab.tsx";
-import { openQuizRun, otherQuizRun, runKey } from "../../teach/quiz-run.tsx";
+import { openQuizRun, otherQuizRun, runKey, useOtherQuizRun } from "../../teach/quiz-run.tsx";
 import type { ActivityContext } from "../activity.ts";
 import { asked, type PredictionState } from "./prediction-rules.ts";
 
@@ -130,7 +130,7 @@ function QuizQuestion({
   const { atUs, text } = question;
   const isShown = useUi(({ course }) => course === null);
   const isAhead = useRun((run) => run.nowUs < atUs - SAME_TIME_US);
-  useRun(runKey);
+  const isQuizRun = useOtherQuizRun() === undefined;
   return (
     <li className="bench-question">
       <p>{text}</p>
@@ -138,7 +138,7 @@ function QuizQuestion({
         <Button
           onPress={() => void askFromQuiz(context, question, hide)}
         >{`Ask at ${formatTime(atUs)}`}</Button>
-        {isAhead && isShown && otherQuizRun() === undefined ? (
+        {isAhead && isShown && isQuizRun ? (
           <Button onPress={() => void context.session.goOn(atUs, false)}>Play until then</Button>
         ) : null}
       </div>
