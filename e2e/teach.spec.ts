@@ -20,6 +20,7 @@ async function placeQuestions(page: Page): Promise<string> {
   const panel = bench(page);
   await panel.getByLabel("Title").fill("Two halves");
   await panel.getByRole("button", { name: "Add a question at t 5.000 s" }).click();
+  await expect(panel.getByRole("textbox", { name: "Question 1" })).toBeFocused();
   await panel.getByRole("textbox", { name: "Question 1" }).fill("Who leads, if n5 is cut off?");
   await panel.getByRole("textbox", { name: /^Answers/ }).fill("n5\n* one of the other three\nnobody");
   await page.keyboard.press("Escape");
@@ -127,7 +128,8 @@ test("with an explanation, a student predicts, watches the run, and then reads w
     .getByRole("textbox", { name: /^Answers/ })
     .last()
     .fill("yes\nno");
-  await panel.getByRole("tab", { name: "Link" }).click();
+  await panel.getByRole("button", { name: "Get the quiz link" }).press("Enter");
+  await expect(panel.getByRole("tab", { name: "Link" })).toBeFocused();
   const link = await panel.getByRole("link", { name: "Try it as a student" }).getAttribute("href");
   await page.close();
 

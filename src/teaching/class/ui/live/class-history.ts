@@ -1,21 +1,38 @@
 /**
  * The tallies of each live class, kept in this browser after the class and its tab have gone. They name nobody.
  *
- * Invariants: only the teacher deletes a class; invalid or missing storage gives an empty list.
+ * Invariants: only the teacher deletes a class; storage that cannot be read whole is set aside.
  */
 
+import * as v from "valibot";
 import { createStore, type StoreApi } from "zustand/vanilla";
 import { readKept, writeKept } from "../../../../web/state/kept-text.ts";
+import { setAside } from "../teach/unreadable.ts";
 import type { Tally } from "./tally.ts";
 
+/**
+ * The local storage key `mabeam.tallies` has a JSON list of live classes, the newest first, and `mabeam.teach` has the
+ * teacher's drafts. If either cannot be read, its text is copied to `mabeam.teach.unreadable`, and Teach offers it as a file.
+ *
+ * @format Saved answers
+ */
 export interface PastClass {
+  /** The code with which students joined. */
   readonly code: string;
-  /** When its first tally was kept. */
+  /** When its first tally was kept, in milliseconds since 1970. */
   readonly timeMs: number;
+  /** A `class_tally` input for each question, as in a journal. */
   readonly tallies: readonly Tally[];
 }
 
 const STORAGE_KEY = "mabeam.tallies";
+
+const LIST = v.pipe(v.string(), v.parseJson(), v.array(v.unknown()));
+const PAST_CLASS = v.object({
+  code: v.string(),
+  timeMs: v.number(),
+  tallies: v.array(v.object({ question: v.string(), counts: v.string() })),
+});
 
 /** The newest first. */
 export const historyStore: StoreApi<readonly PastClass[]> = createStore(() =>
@@ -44,14 +61,9 @@ function write(classes: readonly PastClass[]): void {
 }
 
 function parseHistory(text: string | null): readonly PastClass[] {
-  try {
-    return (JSON.parse(text ?? "[]") as PastClass[]).filter(
-      ({ code, timeMs, tallies }) =>
-        typeof code === "string" &&
-        Number.isFinite(timeMs) &&
-        tallies.every(({ counts }) => typeof counts === "string"),
-    );
-  } catch {
-    return [];
-  }
+  if (text === null) return [];
+  const list = v.safeParse(LIST, text);
+  const classes = list.success ? list.output.filter((one) => v.is(PAST_CLASS, one)) : [];
+  if (!list.success || classes.length < list.output.length) setAside(STORAGE_KEY, text);
+  return classes as unknown as readonly PastClass[];
 }

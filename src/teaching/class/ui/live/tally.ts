@@ -49,5 +49,8 @@ export function rowsOfTallies(tallies: readonly Tally[]): readonly (readonly str
       [i + 1, tally.question, label, isRight ? "yes" : "", count, tally.students].map(String),
     ),
   );
-  return [["Number", "Question", "Answer", "Correct", "Students", "Answered"], ...rows];
+  return [
+    ["Number", "Question", "Answer", "Correct", "Students with this answer", "Students in all"],
+    ...rows,
+  ];
 }

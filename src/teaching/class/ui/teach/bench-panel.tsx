@@ -3,12 +3,15 @@
  *
  * Invariants: focus moves to the panel when it opens and returns when it closes; Escape closes it.
  */
+import { useEffect } from "react";
 import { useStore } from "zustand";
 import { TabList, TabPanel, Tabs } from "../../../../web/aria/tabs.tsx";
+import { saveFile } from "../../../../web/shell/save-file.ts";
 import { uiStore } from "../../../../web/state/hooks.ts";
-import { IconButton } from "../../../../web/widgets/button.tsx";
+import { Button, IconButton } from "../../../../web/widgets/button.tsx";
 import { Icon } from "../../../../web/widgets/icon.tsx";
 import { usePanelFocus } from "../../../../web/widgets/panel-focus.ts";
+import { keepFocus } from "../../model/keep-focus.ts";
 import { LiveTab } from "../live/live-tab.tsx";
 import { PastClasses } from "../live/past-classes.tsx";
 import { AnswersTab } from "./answers-tab.tsx";
@@ -17,6 +20,7 @@ import { LinkTab } from "./link-tab.tsx";
 import { QuestionsTab } from "./questions-tab.tsx";
 import { useQuizInterventions } from "./quiz-run.tsx";
 import { TalkTab } from "./talk-tab.tsx";
+import { discardUnreadable, unreadableStore } from "./unreadable.ts";
 import "../../../lessons/ui/lessons.css";
 import "./bench.css";
 
@@ -34,6 +38,7 @@ const close = () => uiStore.setState({ teachOpen: false });
 export function BenchPanel() {
   const tab = useStore(benchStore, (state) => state.tab);
   const panel = usePanelFocus(close);
+  useEffect(() => keepFocus(panel.current as HTMLElement, "[role=tab][aria-selected=true]"), [panel]);
   useQuizInterventions();
   return (
     <aside className="lesson bench" ref={panel} tabIndex={-1} aria-label="Teach">
@@ -43,6 +48,7 @@ export function BenchPanel() {
           <IconButton label="Close Teach" shortcut="Esc" icon={<Icon name="close" />} onPress={close} />
         </header>
         <TabPanel key={tab} id={tab} className="lesson-body">
+          <UnreadableNote />
           {tab === "questions" ? <QuestionsTab /> : null}
           {tab === "link" ? <LinkTab /> : null}
           {tab === "answers" ? <AnswersTab /> : null}
@@ -52,5 +58,23 @@ export function BenchPanel() {
         </TabPanel>
       </Tabs>
     </aside>
+  );
+}
+
+function UnreadableNote() {
+  const text = useStore(unreadableStore);
+  if (text === "") return null;
+  const download = (): void => saveFile("unreadable-teach.txt", new Blob([text], { type: "text/plain" }));
+  return (
+    <div className="lesson-away">
+      <p role="status">
+        Some saved questions or answers are damaged or from a newer version, and could not be read. Nothing
+        was deleted.
+      </p>
+      <div className="lesson-verbs">
+        <Button onPress={download}>Download the records</Button>
+        <Button onPress={discardUnreadable}>Discard</Button>
+      </div>
+    </div>
   );
 }

@@ -2,7 +2,7 @@
  * The teacher's state, stored only in this browser: draft questions, locked controls and students' answers.
  *
  * Invariants
- * - Invalid or missing storage gives an empty state; nothing here throws.
+ * - Invalid or missing storage gives an empty state, and invalid storage is set aside; nothing here throws.
  * - Questions shared in a link are remembered as they were, so that editing them later loses no answers.
  * - Only the teacher deletes a draft: one that is replaced is kept.
  */
@@ -10,6 +10,7 @@ import { createStore, type StoreApi } from "zustand/vanilla";
 import type { Lock, Part } from "../../../../web/state/display.ts";
 import { readKept, writeKept } from "../../../../web/state/kept-text.ts";
 import type { Slide } from "../../../../web/state/teach/deck.ts";
+import { setAside } from "./unreadable.ts";
 
 export type BenchTab = "questions" | "link" | "answers" | "live" | "talk";
 
@@ -107,7 +108,7 @@ export function changeQuestion(place: number, change: Partial<DraftQuestion>): v
   benchStore.setState({ questions: questions.map((one, i) => (i === place ? { ...one, ...change } : one)) });
 }
 
-/** Parses the stored state. Invalid fields get their defaults. */
+/** Parses the stored state. Invalid fields get their defaults, and the text is then set aside. */
 export function parseBench(text: string | null): Bench {
   try {
     const stored = JSON.parse(text ?? "{}") as Partial<Record<keyof Bench, unknown>>;
@@ -116,8 +117,10 @@ export function parseBench(text: string | null): Bench {
       return Array.isArray(initial) ? Array.isArray(value) : typeof value === typeof initial;
     };
     const kept = Object.entries(EMPTY_BENCH).filter(fits);
+    if (kept.length < Object.keys(stored).length) setAside(STORAGE_KEY, text ?? "");
     return { ...EMPTY_BENCH, ...Object.fromEntries(kept.map(([key]) => [key, stored[key as keyof Bench]])) };
   } catch {
+    setAside(STORAGE_KEY, text ?? "");
     return EMPTY_BENCH;
   }
 }

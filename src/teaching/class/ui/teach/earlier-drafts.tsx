@@ -14,7 +14,7 @@ export function EarlierDrafts() {
   if (drafts.length === 0) return null;
   const restore = async (earlier: EarlierDraft): Promise<void> => {
     const address = addressOfHash(earlier.hash, runStore);
-    replaceDraft(earlier.draft, otherQuizRun() ?? session.linkHash(), earlier.hash);
+    replaceDraft(earlier.draft, otherQuizRun(session) ?? session.linkHash(), earlier.hash);
     forgetDraft(earlier);
     if (address !== null) await session.openLink(address, false);
   };

@@ -1,5 +1,5 @@
 /** One question being written: when it is asked, what, and what can be answered. */
-import { useId } from "react";
+import { useId, useRef } from "react";
 import { Button, IconButton } from "../../../../web/widgets/button.tsx";
 import { formatTime } from "../../../../web/widgets/format.ts";
 import { Icon } from "../../../../web/widgets/icon.tsx";
@@ -18,17 +18,23 @@ export function QuestionForm({ place, draft, nowUs }: Props) {
   const { atUs, kind, text, options } = draft;
   const question = questionOf(draft);
   const id = useId();
+  const form = useRef<HTMLLIElement>(null);
   const change = (part: Partial<DraftQuestion>): void => changeQuestion(place, part);
+  // The buttons that set a time are disabled once it is set. A text field would open a phone's keyboard.
+  const setTime = (part: Partial<DraftQuestion>): void => {
+    form.current?.focus({ preventScroll: true });
+    change(part);
+  };
   const remove = (): void =>
     benchStore.setState(({ questions }) => ({ questions: questions.filter((_, i) => i !== place) }));
   return (
-    <li className="bench-question">
+    <li className="bench-question" ref={form} tabIndex={-1}>
       <div className="bench-row">
         <span className="bench-place">{`${place + 1} · ${formatTime(atUs)}`}</span>
         <Button
           disabled={atUs === nowUs}
           hint={`Move this question to ${formatTime(nowUs)}`}
-          onPress={() => change({ atUs: nowUs })}
+          onPress={() => setTime({ atUs: nowUs })}
         >
           Move here
         </Button>
@@ -68,13 +74,18 @@ export function QuestionForm({ place, draft, nowUs }: Props) {
           />
         </label>
       )}
-      <ExplanationFields place={place} draft={draft} nowUs={nowUs} />
+      <ExplanationFields
+        place={place}
+        draft={draft}
+        nowUs={nowUs}
+        onHere={() => setTime({ explainAtUs: nowUs })}
+      />
       {question.ok ? null : <p className="lesson-hint" id={id}>{`Incomplete: ${question.error}`}</p>}
     </li>
   );
 }
 
-function ExplanationFields({ place, draft, nowUs }: Props) {
+function ExplanationFields({ place, draft, nowUs, onHere }: Props & { readonly onHere: () => void }) {
   const { atUs, explanation = "" } = draft;
   const explainAtUs = explainAtUsOf(draft);
   return (
@@ -94,7 +105,7 @@ function ExplanationFields({ place, draft, nowUs }: Props) {
           <Button
             disabled={nowUs < atUs || nowUs === explainAtUs}
             hint="Go to where the run shows the answer, and press this"
-            onPress={() => changeQuestion(place, { explainAtUs: nowUs })}
+            onPress={onHere}
           >
             Explain here
           </Button>

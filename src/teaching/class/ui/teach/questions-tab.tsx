@@ -1,6 +1,7 @@
 /** Questions on moments of the run that is open: written here, or taken over from a lesson. */
 
-import { useState } from "react";
+import { useRef, useState } from "react";
+import { flushSync } from "react-dom";
 import { useStore } from "zustand";
 import { pluralize } from "../../../../engine/base/index.ts";
 import { LoadFailure } from "../../../../web/loading/load-failure.tsx";
@@ -34,9 +35,11 @@ export function QuestionsTab() {
   const questions = useStore(benchStore, (state) => state.questions);
   const nowUs = useRun((run) => run.nowUs) ?? 0;
   const isFull = questions.length >= QUESTIONS_MAX;
+  const list = useRef<HTMLOListElement>(null);
   const add = (): void => {
-    if (otherQuizRun() === undefined) adoptOpenRun(session);
-    benchStore.setState({ questions: [...questions, { ...NEW_QUESTION, atUs: nowUs }] });
+    if (otherQuizRun(session) === undefined) adoptOpenRun(session);
+    flushSync(() => benchStore.setState({ questions: [...questions, { ...NEW_QUESTION, atUs: nowUs }] }));
+    list.current?.lastElementChild?.querySelector("textarea")?.focus();
   };
   return (
     <>
@@ -64,7 +67,7 @@ export function QuestionsTab() {
           onChange={(event) => benchStore.setState({ intro: event.currentTarget.value })}
         />
       </label>
-      <ol className="bench-questions">
+      <ol className="bench-questions" ref={list}>
         {questions.map((question, i) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: questions have no other name than their place.
           <QuestionForm key={i} place={i} draft={question} nowUs={nowUs} />
@@ -101,7 +104,7 @@ export function FromLesson() {
   if (failure !== undefined) return <LoadFailure subject="The lessons" failure={failure} />;
   if (facade === undefined) return null;
   const take = async (id: string): Promise<void> => {
-    const hashBefore = otherQuizRun() ?? session.linkHash();
+    const hashBefore = otherQuizRun(session) ?? session.linkHash();
     const lesson = facade.lessons.find((one) => one.id === id);
     if (lesson === undefined || !(await openLessonRun(session, runToPredict(lesson), false))) return;
     let figures: LessonMeasurement["figures"] = null;
@@ -172,7 +175,7 @@ function FromLink() {
       return;
     }
     const { display, lesson: _lesson, carried: _carried, ...run } = address;
-    const hashBefore = otherQuizRun() ?? session.linkHash();
+    const hashBefore = otherQuizRun(session) ?? session.linkHash();
     if (!(await session.openLink({ ...run, atUs: run.atUs ?? 0 }, false))) return;
     const { title, intro = "", questions } = sheet.value;
     const { lock = [], hide = [] } = display ?? {};

@@ -2,10 +2,14 @@
 
 import { useEffect } from "react";
 import { useStore } from "zustand";
+import { overridesIn } from "../../../../engine/world/edition.ts";
 import { useSession } from "../../../../web/shell/session-context.tsx";
 import { runStore, useAssigns, useRun } from "../../../../web/state/hooks.ts";
+import { writeInputs } from "../../../../web/state/input-codec.ts";
 import { addressOfHash, changedHash } from "../../../../web/state/run-spec.ts";
 import type { Session } from "../../../../web/state/session.ts";
+import { writeSetting } from "../../../../web/state/settings-codec.ts";
+import type { Address } from "../../../../web/state/url-state.ts";
 import { Button } from "../../../../web/widgets/button.tsx";
 import { benchStore } from "./bench-store.ts";
 import { withoutTallies } from "./class-link.ts";
@@ -15,23 +19,34 @@ export function runKey(run: { readonly scenario: string; readonly seed: number }
   return run === undefined ? "" : `${run.scenario} ${run.seed}`;
 }
 
-/** The link to the quiz's run, if another one is open. The same scenario and seed are another run without the quiz's interventions. */
-export function otherQuizRun(): string | undefined {
+/** Both runs are read from their links, of which an older one may list defaults too. */
+function settingsKey(address: Address | null): string {
+  const { parameters = {}, defects = [] } = address ?? {};
+  const overrides = overridesIn(runStore.getState().assigns.run?.parameterSpecs ?? [], parameters);
+  return JSON.stringify([Object.entries(overrides).map(writeSetting).sort(), defects.toSorted()]);
+}
+
+/** The link to the quiz's run, if another one is open. The quiz's run with further interventions is still its run. */
+export function otherQuizRun(session: Session): string | undefined {
   const { hash, questions } = benchStore.getState();
   const address = hash === "" || questions.length === 0 ? null : addressOfHash(hash, runStore);
   if (address === null) return undefined;
   const { run, timeline } = runStore.getState().assigns;
-  const hasInputs = address.inputs.every(({ atUs, action }) =>
-    timeline?.inputs.some((input) => input.atUs === atUs && input.action.kind === action.kind),
-  );
-  return hasInputs && runKey(address) === runKey(run) ? undefined : hash;
+  const inputs = new Set(withoutTallies(timeline?.inputs ?? []).map((input) => writeInputs([input])));
+  const isOpen =
+    runKey(address) === runKey(run) &&
+    withoutTallies(address.inputs).every((input) => inputs.has(writeInputs([input]))) &&
+    settingsKey(address) === settingsKey(addressOfHash(session.linkHash(), runStore));
+  return isOpen ? undefined : hash;
 }
 
 export function useOtherQuizRun(): string | undefined {
   useStore(benchStore);
   useRun(runKey);
+  useRun((run) => run.parameters);
+  useRun((run) => run.defects);
   useAssigns("timeline", (timeline) => timeline.inputs);
-  return otherQuizRun();
+  return otherQuizRun(useSession());
 }
 
 export function adoptOpenRun(session: Session): void {
@@ -42,7 +57,7 @@ export function adoptOpenRun(session: Session): void {
 
 /** Opens the quiz's run, paused at this time, unless it is open. False if it could not be opened. */
 export async function openQuizRun(session: Session, atUs: number): Promise<boolean> {
-  const hash = otherQuizRun();
+  const hash = otherQuizRun(session);
   const address = hash === undefined ? null : addressOfHash(hash, runStore);
   return address === null || session.openLink({ ...address, atUs, untilUs: null }, false);
 }
@@ -52,7 +67,7 @@ export function useQuizInterventions(): void {
   const session = useSession();
   const inputs = useAssigns("timeline", (timeline) => timeline.inputs);
   useEffect(() => {
-    const isQuizRun = benchStore.getState().hash !== "" && otherQuizRun() === undefined;
+    const isQuizRun = benchStore.getState().hash !== "" && otherQuizRun(session) === undefined;
     if (isQuizRun && withoutTallies(inputs ?? []).length > 0) adoptOpenRun(session);
   }, [session, inputs]);
 }
@@ -63,7 +78,7 @@ export function OtherRunNote() {
   if (useOtherQuizRun() === undefined) return null;
   return (
     <div className="lesson-away">
-      <p role="status">Your questions were written for another scenario, seed or fault.</p>
+      <p role="status">Your questions were written for another scenario, seed, setting or fault.</p>
       <div className="lesson-verbs">
         <Button onPress={() => void openQuizRun(session, questions[0]?.atUs ?? 0)}>Open their run</Button>
         <Button onPress={() => adoptOpenRun(session)}>Use this run</Button>

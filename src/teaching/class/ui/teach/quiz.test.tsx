@@ -14,13 +14,14 @@ import { AskForm, playOn } from "../live/activities/ask-form.tsx";
 import { PREDICTION_RULES } from "../live/activities/prediction-rules.ts";
 import { deleteTallies, keepTallies } from "../live/class-history.ts";
 import { rowsOfTallies, tallyOf } from "../live/tally.ts";
-import { benchStore, EMPTY_BENCH } from "./bench-store.ts";
+import { benchStore, EMPTY_BENCH, parseBench } from "./bench-store.ts";
 import { classHash } from "./class-link.ts";
 import { CLASS_WORDS } from "./class-messages.ts";
 import { ClassQuestions } from "./class-questions.tsx";
 import { NEW_QUESTION, sheetOf } from "./draft.ts";
 import { GivenAnswer } from "./given-answer.tsx";
-import { OtherRunNote, useQuizInterventions } from "./quiz-run.tsx";
+import { OtherRunNote, otherQuizRun, useQuizInterventions } from "./quiz-run.tsx";
+import { discardUnreadable, unreadableStore } from "./unreadable.ts";
 
 const HASH = "#/run/two-halves?seed=1";
 const questions = [1_500_000, 1_800_000].map((atUs) => ({
@@ -38,7 +39,8 @@ function show(scenario, nowUs, more = {}) {
 
 function mount(view) {
   const { subject, calls } = recordingSession();
-  render(<SessionProvider session={subject}>{view(subject)}</SessionProvider>);
+  const session = { ...subject, linkHash: () => HASH };
+  render(<SessionProvider session={session}>{view(session)}</SessionProvider>);
   return calls;
 }
 
@@ -90,6 +92,7 @@ const LATER = { atUs: 2_000_000, action: { kind: "crash_node", target: "n2" } };
 test.each([
   ["no intervention", [], true],
   ["another intervention", [LATER], true],
+  ["the same intervention on another node", [{ ...LATER, atUs: CRASH.atUs }], true],
   ["the quiz's intervention and one more", [CRASH, LATER], false],
 ])("the quiz's scenario and seed with %s are told from its run", (_name, inputs, isOther) => {
   const hash = `${HASH}&do=1.51:kill:n1`;
@@ -105,6 +108,18 @@ test.each([
   );
   expect(screen.queryByRole("button", { name: "Open their run" }) !== null).toBe(isOther);
   expect(addressOfHash(benchStore.getState().hash, runStore).inputs).toEqual(isOther ? [CRASH] : inputs);
+});
+
+test.each([
+  ["other parameters", "&set=nodes:3", "&set=nodes:7", true],
+  ["a parameter that the quiz has not", "", "&set=nodes:7", true],
+  ["a seeded bug", "", "&plant=no_fencing", true],
+  ["the same parameters in another order", "&set=nodes:3;lossy:true", "&set=lossy:true;nodes:3", false],
+  ["a default that the quiz's link spells out", "&set=nodes:5", "", false],
+])("the quiz's scenario and seed with %s", (_name, ofQuiz, ofOpenRun, isOther) => {
+  show("two-halves", 0, { parameterSpecs: [{ name: "nodes", initial: 5 }] });
+  benchStore.setState({ hash: HASH + ofQuiz });
+  expect(otherQuizRun({ linkHash: () => HASH + ofOpenRun })).toBe(isOther ? HASH + ofQuiz : undefined);
 });
 
 test("after a reveal the run plays up to the quiz's next question, and on after its last", async () => {
@@ -141,4 +156,29 @@ test("each class's tallies are stored once, and give a row for each answer", () 
     ["1", "Who?", "n1", "", "1", "3"],
     ["1", "Who?", "n2", "yes", "2", "3"],
   ]);
+});
+
+test.each([
+  ["cut off", '[{"code":"A","timeMs":1,"tall', ["B"]],
+  ["of another form", '{"version":2}', ["B"]],
+  ["partly damaged", '[null,{"code":"A","timeMs":1,"tallies":[]}]', ["B", "A"]],
+])("stored tallies that are %s are set aside before the next class writes", (_name, text, codes) => {
+  discardUnreadable();
+  localStorage.setItem("mabeam.tallies", text);
+  keepTallies("B", []);
+  keepTallies("B", []);
+  expect(JSON.parse(localStorage.getItem("mabeam.tallies")).map(({ code }) => code)).toEqual(codes);
+  expect(localStorage.getItem("mabeam.teach.unreadable")).toBe(`mabeam.tallies ${JSON.stringify(text)}\n`);
+});
+
+test.each([
+  ['{"title":"Cut', true],
+  ['{"title":"Kept","questions":7}', true],
+  ['{"title":"Of an older release"}', false],
+  [null, false],
+])("the stored drafts %s are set aside: %s", (text, isSetAside) => {
+  discardUnreadable();
+  parseBench(text);
+  parseBench(text);
+  expect(unreadableStore.getState()).toBe(isSetAside ? `mabeam.teach ${JSON.stringify(text)}\n` : "");
 });

@@ -42,7 +42,7 @@ async function askFromQuiz(
   question: Question,
   hide: readonly Part[],
 ): Promise<void> {
-  const hash = otherQuizRun();
+  const hash = otherQuizRun(context.session);
   if (hash === undefined) {
     uiStore.setState({ course: null });
     return ask(context, question, hide);
