@@ -225,6 +225,17 @@ test("a class answers a chapter's prediction, and the reveal runs its figure", a
   }
 });
 
+test("a reload returns to the section that was being read", async ({ page }) => {
+  await open(page, CHAPTER);
+  const heading = page.locator(".chapter h2").nth(2);
+  await expect(figure(page, 1).locator("svg text").first()).toBeVisible();
+  await heading.evaluate((element) => element.scrollIntoView());
+  await expect(outline(page).locator("[aria-current=location]")).toContainText(await heading.innerText());
+  await page.reload();
+  await expect(heading).toBeFocused();
+  await expect(heading).toBeInViewport();
+});
+
 test.describe(() => {
   test.use({ serviceWorkers: "allow" });
 

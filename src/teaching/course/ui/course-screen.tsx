@@ -4,7 +4,7 @@ import { type DragEvent, type ReactNode, useEffect, useRef, useState } from "rea
 import { CHAPTERS } from "../../../catalog/chapters.ts";
 import { usePausedRun } from "../../../web/shell/use-paused-run.ts";
 import { compareStore } from "../../../web/state/compare-store.ts";
-import type { CoursePlace } from "../../../web/state/course-place.ts";
+import { type CoursePlace, writeCoursePlace } from "../../../web/state/course-place.ts";
 import { experimentStore } from "../../../web/state/experiment-store.ts";
 import { uiStore, useUi } from "../../../web/state/hooks.ts";
 import { releaseWorker } from "../host/program-client.ts";
@@ -40,8 +40,25 @@ function closeWhenDashboardIsWanted(): () => void {
   };
 }
 
-/** Where the reader was when a lesson or a lab took the screen, so that Back does not lead to the chapter's top. */
-let left: { readonly place: CoursePlace; readonly section: string | undefined } | undefined;
+/** This tab's reading position, as the course's link and a section, so that Back and a reload do not lead to the chapter's top. */
+const POSITION_KEY = "mabeam.course.position";
+
+function keepSection(place: CoursePlace, section = ""): void {
+  try {
+    sessionStorage.setItem(POSITION_KEY, `${writeCoursePlace(place)} ${section}`);
+  } catch {
+    // Without storage, the chapter opens where its link says.
+  }
+}
+
+function keptSection(place: CoursePlace): string | undefined {
+  try {
+    const [link, section] = sessionStorage.getItem(POSITION_KEY)?.split(" ") ?? [];
+    return (link === writeCoursePlace(place) && section) || undefined;
+  } catch {
+    return undefined;
+  }
+}
 
 function usePlace(): readonly [
   place: CoursePlace,
@@ -50,15 +67,14 @@ function usePlace(): readonly [
 ] {
   const given = useUi((state) => state.course) ?? HOME;
   const [first] = useState(() => {
-    const isBack =
-      left !== undefined && left.place.chapter === given.chapter && left.place.section === given.section;
-    return { given, place: isBack ? { ...given, section: left?.section } : given };
+    const kept = keptSection(given);
+    return { given, place: kept === undefined ? given : { ...given, section: kept } };
   });
   const [section, setSection] = useState<string>();
   // biome-ignore lint/correctness/useExhaustiveDependencies: a chapter opens above its first section
   useEffect(() => setSection(undefined), [given.chapter]);
   useEffect(() => {
-    if (given !== HOME) left = { place: given, section };
+    if (given !== HOME) keepSection(given, section);
   }, [given, section]);
   return [given === first.given ? first.place : given, section, setSection];
 }
