@@ -1,4 +1,4 @@
-/** One lab: the stages with the last Check, the task and its hints beside the editor, and Check. */
+/** One lab: the stages with the last Check, the task and its hints beside the editor, Download and Check. */
 
 import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
@@ -6,6 +6,7 @@ import { chapterWith } from "../../../catalog/chapters.ts";
 import { pluralize, type Result } from "../../../engine/base/index.ts";
 import { isLoadFailure } from "../../../host/load-code.ts";
 import { LoadFailure } from "../../../web/loading/load-failure.tsx";
+import { saveFile } from "../../../web/shell/save-file.ts";
 import { openCourse } from "../../../web/state/open-course.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import type { LabInfo, LabLanguage, LabResult, StageResult } from "../model/results.ts";
@@ -99,7 +100,7 @@ function Workspace({ lab }: { readonly lab: OpenLab }): ReactNode {
           <Hints info={info} language={language} open={hints} />
         </section>
         <SolutionEditor
-          {...{ info, language, text, hasFullMarks }}
+          {...{ info, language, text }}
           error={state.kind === "stopped" && state.code === text ? state.error : undefined}
           cause={isCurrent ? shown?.failure?.cause : undefined}
           onCheck={start}
@@ -110,6 +111,7 @@ function Workspace({ lab }: { readonly lab: OpenLab }): ReactNode {
           {statusOf(state, info) ?? scoreOf(result, isCurrent ? undefined : isSameLab ? "code" : "lab")}
         </Status>
         {best !== null && <Best id={info.id} score={best} />}
+        <Download {...{ fileName, text }} isNextStep={hasFullMarks} />
         <Button
           variant={isRunning || hasFullMarks ? "plain" : "primary"}
           hint="Ctrl+Enter in the editor"
@@ -132,6 +134,23 @@ function Status(props: { readonly hasFullMarks: boolean; readonly children: stri
         Check submits nothing. To hand in, press Download and send your teacher the file.
       </p>
     </div>
+  );
+}
+
+function Download(props: {
+  readonly fileName: string;
+  readonly text: string;
+  readonly isNextStep: boolean;
+}): ReactNode {
+  const { fileName, text, isNextStep } = props;
+  return (
+    <Button
+      variant={isNextStep ? "primary" : "plain"}
+      hint={`Saves ${fileName}, the file to hand in`}
+      onPress={() => saveFile(fileName, new Blob([text], { type: "text/plain" }))}
+    >
+      Download
+    </Button>
   );
 }
 

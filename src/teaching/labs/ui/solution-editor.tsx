@@ -1,11 +1,10 @@
-/** The student's code, with the language choice, Reset, Open and Download. */
+/** The student's code, with the language choice, Reset and Open. */
 
 import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import { CodeView, type Place } from "../../../web/editor/code-view.tsx";
 import { errorLinesOf } from "../../../web/editor/error-places.ts";
 import { ErrorText } from "../../../web/editor/error-text.tsx";
 import { useLanguage } from "../../../web/editor/use-language.ts";
-import { saveFile } from "../../../web/shell/save-file.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import type { LabInfo, LabLanguage } from "../model/results.ts";
 import { LANGUAGES, solutionName } from "./lab-library.ts";
@@ -21,8 +20,6 @@ interface SolutionProps {
   readonly error: string | undefined;
   /** Why this very text failed, which may name a line. */
   readonly cause: string | undefined;
-  /** Then Download is the next step. */
-  readonly hasFullMarks: boolean;
   readonly onCheck: () => void;
 }
 
@@ -30,9 +27,8 @@ export function languagesOf({ starters }: LabInfo): readonly LabLanguage[] {
   return (Object.keys(LANGUAGES) as LabLanguage[]).filter((language) => starters[language] !== undefined);
 }
 
-function Toolbar({ info, language, text, hasFullMarks }: SolutionProps): ReactNode {
+function Toolbar({ info, language, text }: SolutionProps): ReactNode {
   const starter = info.starters[language] ?? "";
-  const fileName = solutionName(info.id, language);
   return (
     <div className="editor-bar">
       <fieldset className="lab-languages" aria-label="Language">
@@ -53,13 +49,6 @@ function Toolbar({ info, language, text, hasFullMarks }: SolutionProps): ReactNo
         Reset
       </Button>
       <OpenFileButton label="Open file…" info={info} />
-      <Button
-        variant={hasFullMarks ? "primary" : "plain"}
-        hint={`Saves ${fileName}, the file to hand in`}
-        onPress={() => saveFile(fileName, new Blob([text], { type: "text/plain" }))}
-      >
-        Download
-      </Button>
     </div>
   );
 }
