@@ -48,7 +48,10 @@ test("on a phone the menu closes when a panel is chosen in it", async ({ page })
   await expect(more).toBeFocused();
   await more.click();
   await page.getByRole("menuitem", { name: "Scenario gallery" }).click();
-  await expect(page.getByRole("searchbox", { name: "Filter scenarios" })).toBeVisible();
+  await page.getByRole("searchbox", { name: "Filter scenarios" }).fill("hand in xlsx");
+  await page.getByRole("button", { name: "Search the course and the manual" }).click();
+  await expect(page.getByRole("combobox", { name: "Command" })).toHaveValue("hand in xlsx");
+  await expect(page.getByRole("combobox", { name: "Command" })).toBeFocused();
 });
 
 test("on a phone Search has a button of its own, and the top bar fits", async ({ page }) => {

@@ -15,12 +15,14 @@ import {
   RECOMMENDED,
 } from "../../catalog/gallery.ts";
 import { EXAMPLE_PROJECTS } from "../../host/user-code.ts";
+import { openPalette } from "../palette/open-palette.ts";
 import { openElixirEditor } from "../shell/open-editor.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { uiStore, useRun, useRunState } from "../state/hooks.ts";
 import { loadMomentLinks, type MomentLink } from "../state/moment-links.ts";
 import { addNotice } from "../state/ui-store.ts";
-import { Button } from "../widgets/button.tsx";
+import { Button, IconButton } from "../widgets/button.tsx";
+import { Icon } from "../widgets/icon.tsx";
 import { counted } from "../widgets/words.ts";
 import "./scenario-gallery.css";
 
@@ -54,24 +56,31 @@ export function ScenarioGallery({ close }: { readonly close: () => void }): Reac
     setTab(title);
     setFilter("");
   };
+  const search = (): void => {
+    close();
+    openPalette(filter);
+  };
   return (
     <div className="gallery">
-      <input
-        className="gallery-filter"
-        type="search"
-        aria-label="Filter scenarios"
-        placeholder="Filter the scenarios: Raft, GenServer, auction …"
-        // biome-ignore lint/a11y/noAutofocus: the popover has just opened, and the filter is its first control.
-        autoFocus={matchMedia("(pointer: fine)").matches}
-        value={filter}
-        onChange={({ target }) => setFilter(target.value)}
-        onKeyDown={(event) => {
-          if (event.key !== "Enter" || found?.[0] === undefined) return;
-          // Otherwise the key would also press the button that gets the focus back.
-          event.preventDefault();
-          open(found[0].id);
-        }}
-      />
+      <div className="gallery-top">
+        <input
+          className="gallery-filter"
+          type="search"
+          aria-label="Filter scenarios"
+          placeholder="Filter the scenarios: Raft, GenServer, auction …"
+          // biome-ignore lint/a11y/noAutofocus: the popover has just opened, and the filter is its first control.
+          autoFocus={matchMedia("(pointer: fine)").matches}
+          value={filter}
+          onChange={({ target }) => setFilter(target.value)}
+          onKeyDown={(event) => {
+            if (event.key !== "Enter" || found?.[0] === undefined) return;
+            // Otherwise the key would also press the button that gets the focus back.
+            event.preventDefault();
+            open(found[0].id);
+          }}
+        />
+        <IconButton label="Close the gallery" icon={<Icon name="close" />} onPress={close} />
+      </div>
       <Tabs {...{ shown, choose }} />
       <section className="gallery-results" aria-label={shown}>
         <div className="gallery-heading">
@@ -82,6 +91,11 @@ export function ScenarioGallery({ close }: { readonly close: () => void }): Reac
             </a>
           )}
         </div>
+        {found?.length === 0 && (
+          <p className="gallery-heading">
+            <Button onPress={search}>Search the course and the manual</Button>
+          </p>
+        )}
         {shown === MOMENTS ? (
           <Moments close={close} />
         ) : (
@@ -151,8 +165,7 @@ function OwnElixir({ close }: { readonly close: () => void }): ReactNode {
 }
 
 function resultsText(count: number, filter: string): string {
-  if (count === 0) return `No scenario matches “${filter}”. Search also covers the course and the manual.`;
-  return counted(count, "scenario");
+  return count === 0 ? `No scenario matches “${filter}”.` : counted(count, "scenario");
 }
 
 interface EntriesProps {

@@ -13,6 +13,7 @@ import { useCloseOnBack } from "../widgets/use-close-on-back.ts";
 import { counted } from "../widgets/words.ts";
 import { type Command, commandsOf, needsDashboard, typedCommands } from "./command.ts";
 import { useFetchedCommands } from "./fetched-commands.ts";
+import { firstText } from "./open-palette.ts";
 import { useResults } from "./text-results.ts";
 import "./palette.css";
 
@@ -23,7 +24,8 @@ export function PaletteDialog() {
   const dialog = useRef<HTMLDialogElement>(null);
   useCloseOnBack(close);
   const listId = useId();
-  const [text, setText] = useState("");
+  const [text, setText] = useState(firstText.getState);
+  useEffect(() => firstText.setState("", true), []);
   const [chosen, setChosen] = useState(0);
   const context = useMemo(() => ({ session, runStore, uiStore }), [session]);
   const fetched = useFetchedCommands();

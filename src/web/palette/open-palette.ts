@@ -1,0 +1,12 @@
+/** Opens the palette with a search that was begun elsewhere. */
+
+import { createStore, type StoreApi } from "zustand/vanilla";
+import { uiStore } from "../state/hooks.ts";
+
+/** The palette takes the text when it opens, and empties this. */
+export const firstText: StoreApi<string> = createStore(() => "");
+
+export function openPalette(text: string): void {
+  firstText.setState(text, true);
+  uiStore.setState({ paletteOpen: true });
+}
