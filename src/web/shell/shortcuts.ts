@@ -44,6 +44,10 @@ export interface Shortcut {
   readonly text: string;
   /** For the search. */
   readonly keywords?: readonly string[];
+  /** It opens a panel or a menu, which a link can lock. */
+  readonly isTool?: true;
+  /** It also acts in the course, which leaves all other keys to the reader and its figures. */
+  readonly actsInCourse?: true;
   /** A promise is settled when the worker has answered: until then a held key does not ask again. */
   readonly run: (context: ShortcutContext) => void | Promise<void>;
 }
@@ -108,6 +112,7 @@ const PAGE: readonly Shortcut[] = [
     face: "L",
     group: "General",
     text: "Lessons related to this run",
+    isTool: true,
     run: ({ uiStore }) => toggleLessons(uiStore),
   },
   {
@@ -122,6 +127,7 @@ const PAGE: readonly Shortcut[] = [
     face: "D",
     group: "General",
     text: "Inject fault: now or as a plan",
+    isTool: true,
     keywords: ["fault injection", "chaos", "crash", "partition", "nemesis"],
     run: ({ uiStore }) => toggleBreak(uiStore),
   },
@@ -130,6 +136,7 @@ const PAGE: readonly Shortcut[] = [
     face: "R",
     group: "General",
     text: "Console: run Elixir on a node",
+    isTool: true,
     keywords: ["iex", "repl", "shell"],
     run: ({ uiStore }) => toggleConsole(uiStore),
   },
@@ -138,6 +145,8 @@ const PAGE: readonly Shortcut[] = [
     face: "E",
     group: "General",
     text: "Teach: ask a class",
+    isTool: true,
+    actsInCourse: true,
     run: ({ uiStore }) => toggleTeach(uiStore),
   },
   {
@@ -145,6 +154,7 @@ const PAGE: readonly Shortcut[] = [
     face: "M",
     group: "General",
     text: "Measure: multi-seed runs and seed search",
+    isTool: true,
     run: toggleMeasure,
   },
   {
@@ -152,6 +162,7 @@ const PAGE: readonly Shortcut[] = [
     face: "B",
     group: "General",
     text: "Compare with another run",
+    isTool: true,
     run: () => toggleCompare(compareStore),
   },
   {
@@ -174,6 +185,8 @@ const PAGE: readonly Shortcut[] = [
     face: "Ctrl/⌘ K",
     group: "General",
     text: "Search and command palette",
+    isTool: true,
+    actsInCourse: true,
     run: ({ uiStore }) => uiStore.setState({ paletteOpen: true }),
   },
   {
@@ -181,6 +194,7 @@ const PAGE: readonly Shortcut[] = [
     face: "?",
     group: "General",
     text: "Help and keyboard",
+    actsInCourse: true,
     run: ({ uiStore }) => toggleHelp(uiStore),
   },
   {

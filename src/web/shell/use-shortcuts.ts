@@ -24,7 +24,7 @@ export function useShortcuts(): void {
       const shortcut = shortcutFor(event);
       if (shortcut === undefined || !mayRun(shortcut, event.target)) return;
       event.preventDefault();
-      if (isTool(shortcut) && isLocked(uiStore, "tools")) return;
+      if (shortcut.isTool && isLocked(uiStore, "tools")) return;
       if (event.repeat && unanswered > 0) return;
       unanswered++;
       await shortcut.run({ session, runStore, uiStore });
@@ -34,9 +34,6 @@ export function useShortcuts(): void {
     return () => window.removeEventListener("keydown", onKeyDown);
   }, [session]);
 }
-
-/** Opens a panel or a menu. */
-const isTool = ({ group, key }: Shortcut): boolean => group === "General" && "ldembkr".includes(key);
 
 const TYPING = "input, textarea, select, [contenteditable=true]";
 const PRESSABLE = "button, a[href], summary, [role=button], [role=menuitem], [role=option], [role=tab]";
@@ -51,8 +48,7 @@ const actsInPopover = ({ group }: Shortcut, target: Element): boolean =>
 export function mayRun(shortcut: Shortcut, target: EventTarget | null): boolean {
   const { helpOpen, paletteOpen, consoleOpen, explained, labs, course, keyboardEnabled } = uiStore.getState();
   if (paletteOpen || explained !== null || labs !== null) return false;
-  // The course leaves all keys to the reader and its figures, except those of the search, the help and Teach.
-  if (course !== null && !["Ctrl/⌘ K", "?", "E"].includes(shortcut.face) && !helpOpen) return false;
+  if (course !== null && !shortcut.actsInCourse && !helpOpen) return false;
   if (target instanceof Element && target.closest(".popover") !== null && !actsInPopover(shortcut, target))
     return false;
   if (shortcut.key === "Escape") return !(target instanceof Element && target.matches(TYPING));
