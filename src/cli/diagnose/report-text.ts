@@ -98,6 +98,7 @@ function serverLines({ servers }: Diagnosis): string[] {
   return [
     ...table([["server", ...titles, "in all", "place"], ...rows]),
     `  A row is a module's worst or busiest process in one run. "in all" is the module's calls : casts in all runs.`,
+    `  "blocking" counts the calls whose handler waited for 1 ms or more, and "reads" those that changed nothing.`,
   ];
 }
 

@@ -73,7 +73,7 @@ function describeProcess(context: WhyContext, target: string): InspectorAssigns 
       { name: "Node", value: node.name, target: node.name },
       { name: "Status", value: statusText(process), target: null },
       { name: "Behaviour", value: behaviourOf(process), target: null },
-      { name: "Registered as", value: formatTerm(process.name ?? "no name"), target: null },
+      { name: "Registered as", value: formatTerm(process.name ?? "no local name"), target: null },
       { name: "Mailbox", value: `${process.mailboxLength} waiting`, target: null },
       { name: "Handled", value: pluralize(process.handled, "message"), target: null },
       { name: "Busy time", value: formatUs(process.busyUs), target: null },

@@ -28,7 +28,7 @@ describe("roadmap", { timeout: 180_000 }, () => {
 
   it("prints a table, and switches a flag against the stage", () => {
     const { stdout } = roadmap("--seeds 1 --only leak_detection --off leak_slopes");
-    expect(stdout).toMatch(/leak_detection +simulated +1 +1 wrong verdicts += 0 wrong verdicts +NO/);
+    expect(stdout).toMatch(/leak_detection +simulated +1 +1 wrong verdict += 0 wrong verdicts +NO/);
     expect(stdout).toContain("Stage 4: 0 of 1 criteria met.");
   });
 

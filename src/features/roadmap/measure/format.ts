@@ -5,7 +5,13 @@ import type { Criterion } from "../criteria/criterion.ts";
 export function formatValue(value: number | null, unit: string): string {
   if (value === null) return "(not observed)";
   const rounded = Math.abs(value) >= 1 ? Number(value.toFixed(2)) : Number(value.toPrecision(2));
-  return unit.startsWith("%") ? `${rounded}${unit}` : `${rounded} ${unit}`.trimEnd();
+  if (unit.startsWith("%")) return `${rounded}${unit}`;
+  return `${rounded} ${rounded === 1 ? singularOf(unit) : unit}`.trimEnd();
+}
+
+/** A unit that counts has one regular plural noun. "ms" and "s" are too short to match. */
+function singularOf(unit: string): string {
+  return unit.replace(/(?<=[a-z]{2})(?:ies|(?<=ss|sh)es|s)\b/, (ending) => (ending === "ies" ? "y" : ""));
 }
 
 export function formatTarget({ target, unit }: Pick<Criterion, "target" | "unit">): string {
