@@ -1,16 +1,21 @@
 // Tests that one table defines every shortcut, that nothing else reacts to keys, and that typing triggers none.
 // @vitest-environment happy-dom
-import { afterEach, describe, expect, test } from "vitest";
+import { cleanup, fireEvent, renderHook } from "@testing-library/react";
+import { createElement } from "react";
+import { afterEach, describe, expect, test, vi } from "vitest";
 import { inspectorFixture } from "../../dev/testkit/assigns/inspector.ts";
 import { runFixture } from "../../dev/testkit/assigns/run.ts";
 import { recordingSession } from "../../dev/testkit/session-fixture.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { EMPTY_RUN } from "../state/run-store.ts";
 import { INITIAL_UI } from "../state/ui-store.ts";
+import { SessionProvider } from "./session-context.tsx";
 import { SHORTCUTS, shortcutFor } from "./shortcuts.ts";
-import { mayRun } from "./use-shortcuts.ts";
+import { mayRun, useShortcuts } from "./use-shortcuts.ts";
 
 afterEach(() => {
+  cleanup();
+  vi.restoreAllMocks();
   runStore.setState(EMPTY_RUN, true);
   uiStore.setState(INITIAL_UI, true);
 });
@@ -231,6 +236,25 @@ describe("where a key does not act", () => {
     uiStore.setState({ course: {} });
     const acting = SHORTCUTS.filter((shortcut) => mayRun(shortcut, document.body));
     expect(acting.map((shortcut) => shortcut.face)).toEqual(["E", "Ctrl/⌘ K", "?"]);
+  });
+
+  test.each([
+    ["faults", []],
+    ["tools", ["L", "D", "R", "E", "M", "B", "Ctrl/⌘ K"]],
+  ] as const)("a link that locks %s blocks the keys %j", (lock, blocked) => {
+    const { subject: session } = recordingSession();
+    renderHook(useShortcuts, { wrapper: (props) => createElement(SessionProvider, { ...props, session }) });
+    uiStore.setState(({ display }) => ({ display: { ...display, lock: [lock] } }));
+    const ignored = SHORTCUTS.filter((shortcut) => {
+      const run = vi.spyOn(shortcut, "run").mockReturnValue();
+      fireEvent.keyDown(document.body, {
+        key: shortcut.key,
+        ctrlKey: shortcut.ctrl,
+        shiftKey: shortcut.shift,
+      });
+      return run.mock.calls.length === 0;
+    });
+    expect(ignored.map((shortcut) => shortcut.face)).toEqual(blocked);
   });
 
   test("behind the help sheet, only escape and the question mark act", () => {
