@@ -63,29 +63,35 @@ function partsIn(block: Block): readonly Inline[] {
 
 export interface Step {
   readonly block: Block;
-  /** The text after a prediction that would give its answer away. */
+  /** What follows a prediction and would give its answer away. */
   readonly withheld: readonly Block[];
 }
 
-/** Withholds the text that directly follows a prediction, up to its last claim about the prediction's figure. */
+/**
+ * Withholds the text that directly follows a prediction, up to its last claim about the prediction's figure. If the next
+ * figure shows the same scenario, it and the text about it are withheld too.
+ */
 export function withholdAnswers(blocks: readonly Block[]): readonly Step[] {
   const steps: Step[] = [];
   let next = 0;
   for (const [i, block] of blocks.entries()) {
     if (i < next) continue;
-    const figure = block.kind === "predict" ? block.figure?.id : undefined;
-    const withheld = figure === undefined ? [] : textAbout(figure, blocks.slice(i + 1));
+    const figure = block.kind === "predict" ? block.figure : undefined;
+    const withheld = figure === undefined ? [] : blocksAbout(figure, blocks.slice(i + 1));
     steps.push({ block, withheld });
     next = i + 1 + withheld.length;
   }
   return steps;
 }
 
-function textAbout(figure: string, blocks: readonly Block[]): readonly Block[] {
+function blocksAbout(figure: FigureBlock, blocks: readonly Block[]): readonly Block[] {
   const end = blocks.findIndex(({ kind }) => !["paragraph", "list", "table", "quote"].includes(kind));
+  const next = blocks[end];
+  if (next?.kind === "figure" && next.scenario === figure.scenario)
+    return [...blocks.slice(0, end + 1), ...blocksAbout(next, blocks.slice(end + 1))];
   const text = end < 0 ? blocks : blocks.slice(0, end);
   const isAboutIt = (block: Block): boolean =>
-    partsIn(block).some((part) => part.kind === "claim" && part.claim.figure === figure);
+    partsIn(block).some((part) => part.kind === "claim" && part.claim.figure === figure.id);
   return text.slice(0, text.findLastIndex(isAboutIt) + 1);
 }
 

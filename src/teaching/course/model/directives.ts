@@ -149,7 +149,8 @@ const QUESTION_KEYS = {
  * | a lesson's question | `lesson`, and as `gate` the `figure` of one of the lesson's `gates`; `figure` is optional, and folds the lesson's introduction away |
  *
  * The figure's own block comes right after the prediction. It stays hidden until the reader has answered or skipped, and
- * so does the text after it, up to the last paragraph with a claim about it.
+ * so does the text after it, up to the last paragraph with a claim about it. If the next figure shows the same
+ * scenario, that figure and its text stay hidden too.
  *
  * @format Chapter
  */

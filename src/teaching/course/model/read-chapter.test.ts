@@ -159,6 +159,28 @@ test("the text after a prediction is withheld up to its last claim about the pre
   ]);
 });
 
+test.each([
+  ["rate-limiting", ["predict,paragraph,figure,paragraph", "paragraph"]],
+  ["overload", ["predict", "paragraph", "figure", "paragraph", "paragraph"]],
+])(
+  "after a prediction about rate-limiting, a figure of %s is withheld only if it is the same",
+  (scenario, kinds) => {
+    const next = fence("figure c", "title: Next", `scenario: ${scenario}`, "until: 2 s");
+    const text = [
+      fence("predict who", ...QUESTION),
+      figure("b"),
+      "Look.",
+      next,
+      'It [holds](claim:c "invariants: hold").',
+      "So.",
+    ];
+    const steps = withholdAnswers(chapterOf(HEAD + text.join("\n\n")).sections[0]?.blocks ?? []);
+    expect(steps.map(({ block, withheld }) => [block, ...withheld].map(({ kind }) => kind).join())).toEqual(
+      kinds,
+    );
+  },
+);
+
 test("a word can have one of the figures' colours", () => {
   expect(partsOf(chapterOf(`${HEAD}[crash](colour:red)`))[0]).toMatchObject({
     kind: "strong",
