@@ -6,8 +6,9 @@
 
 import * as v from "valibot";
 import { createStore, type StoreApi } from "zustand/vanilla";
-import { readKept, writeKept } from "../../../../web/state/kept-text.ts";
-import { setAside } from "../teach/unreadable.ts";
+import { readKept } from "../../../../web/state/kept-text.ts";
+import { benchStore } from "../teach/bench-store.ts";
+import { discardUnreadable, setAside, writeAfterCopies } from "../teach/unreadable.ts";
 import type { Tally } from "./tally.ts";
 
 /**
@@ -49,6 +50,14 @@ export function deleteTallies(code: string): void {
   write(currentHistory().filter((one) => one.code !== code));
 }
 
+/** Drops what cannot be read, copies and originals, so that it is not reported again. */
+export function discardDamage(): void {
+  const classes = currentHistory();
+  discardUnreadable();
+  write(classes);
+  benchStore.setState({});
+}
+
 /** Another tab may have written meanwhile. Without storage, the store has all there is. */
 function currentHistory(): readonly PastClass[] {
   const text = readKept(STORAGE_KEY);
@@ -57,7 +66,7 @@ function currentHistory(): readonly PastClass[] {
 
 function write(classes: readonly PastClass[]): void {
   historyStore.setState(classes, true);
-  writeKept(STORAGE_KEY, JSON.stringify(classes));
+  writeAfterCopies(STORAGE_KEY, JSON.stringify(classes));
 }
 
 function parseHistory(text: string | null): readonly PastClass[] {

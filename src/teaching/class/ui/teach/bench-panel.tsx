@@ -12,6 +12,7 @@ import { Button, IconButton } from "../../../../web/widgets/button.tsx";
 import { Icon } from "../../../../web/widgets/icon.tsx";
 import { usePanelFocus } from "../../../../web/widgets/panel-focus.ts";
 import { keepFocus } from "../../model/keep-focus.ts";
+import { discardDamage } from "../live/class-history.ts";
 import { LiveTab } from "../live/live-tab.tsx";
 import { PastClasses } from "../live/past-classes.tsx";
 import { AnswersTab } from "./answers-tab.tsx";
@@ -20,7 +21,7 @@ import { LinkTab } from "./link-tab.tsx";
 import { QuestionsTab } from "./questions-tab.tsx";
 import { useQuizInterventions } from "./quiz-run.tsx";
 import { TalkTab } from "./talk-tab.tsx";
-import { discardUnreadable, unreadableStore } from "./unreadable.ts";
+import { unreadableStore } from "./unreadable.ts";
 import "../../../lessons/ui/lessons.css";
 import "./bench.css";
 
@@ -37,7 +38,7 @@ const close = () => uiStore.setState({ teachOpen: false });
 
 export function BenchPanel() {
   const tab = useStore(benchStore, (state) => state.tab);
-  const panel = usePanelFocus(close);
+  const panel = usePanelFocus(close, "#page");
   useEffect(() => keepFocus(panel.current as HTMLElement, "[role=tab][aria-selected=true]"), [panel]);
   useQuizInterventions();
   return (
@@ -62,7 +63,7 @@ export function BenchPanel() {
 }
 
 function UnreadableNote() {
-  const text = useStore(unreadableStore);
+  const text = useStore(unreadableStore).join("\n");
   if (text === "") return null;
   const download = (): void => saveFile("unreadable-teach.txt", new Blob([text], { type: "text/plain" }));
   return (
@@ -73,7 +74,7 @@ function UnreadableNote() {
       </p>
       <div className="lesson-verbs">
         <Button onPress={download}>Download the records</Button>
-        <Button onPress={discardUnreadable}>Discard</Button>
+        <Button onPress={discardDamage}>Discard</Button>
       </div>
     </div>
   );

@@ -8,9 +8,9 @@
  */
 import { createStore, type StoreApi } from "zustand/vanilla";
 import type { Lock, Part } from "../../../../web/state/display.ts";
-import { readKept, writeKept } from "../../../../web/state/kept-text.ts";
+import { readKept } from "../../../../web/state/kept-text.ts";
 import type { Slide } from "../../../../web/state/teach/deck.ts";
-import { setAside } from "./unreadable.ts";
+import { setAside, writeAfterCopies } from "./unreadable.ts";
 
 export type BenchTab = "questions" | "link" | "answers" | "live" | "talk";
 
@@ -77,10 +77,11 @@ export const EMPTY_BENCH: Bench = {
 
 const STORAGE_KEY = "mabeam.teach";
 const SENT_MAX = 30;
+const LISTS_OF_TEXTS: readonly string[] = ["lock", "hide", "sent"] satisfies (keyof Bench)[];
 
 export const benchStore: StoreApi<Bench> = createStore<Bench>(() => parseBench(readKept(STORAGE_KEY)));
 
-benchStore.subscribe((bench) => writeKept(STORAGE_KEY, JSON.stringify(bench)));
+benchStore.subscribe((bench) => writeAfterCopies(STORAGE_KEY, JSON.stringify(bench)));
 
 export function remember(ask: string): void {
   const { sent } = benchStore.getState();
@@ -114,7 +115,9 @@ export function parseBench(text: string | null): Bench {
     const stored = JSON.parse(text ?? "{}") as Partial<Record<keyof Bench, unknown>>;
     const fits = ([key, initial]: [string, unknown]): boolean => {
       const value = stored[key as keyof Bench];
-      return Array.isArray(initial) ? Array.isArray(value) : typeof value === typeof initial;
+      if (!Array.isArray(initial)) return typeof value === typeof initial;
+      const type = LISTS_OF_TEXTS.includes(key) ? "string" : "object";
+      return Array.isArray(value) && value.every((one) => one !== null && typeof one === type);
     };
     const kept = Object.entries(EMPTY_BENCH).filter(fits);
     if (kept.length < Object.keys(stored).length) setAside(STORAGE_KEY, text ?? "");

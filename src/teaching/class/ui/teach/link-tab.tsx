@@ -12,7 +12,7 @@ import { Button } from "../../../../web/widgets/button.tsx";
 import { type Bench, benchStore, remember } from "./bench-store.ts";
 import { classHash } from "./class-link.ts";
 import { sheetOf } from "./draft.ts";
-import { OtherRunNote } from "./quiz-run.tsx";
+import { OtherRunNote, useOtherQuizRun } from "./quiz-run.tsx";
 
 const QrCode = lazyComponent(async () => (await import("./qr-code.tsx")).QrCode, {
   subject: "The QR code",
@@ -46,11 +46,14 @@ export function LinkTab() {
   const hasActed = useAssigns("timeline", ({ inputs }) =>
     inputs.some(({ action }) => action.kind !== "class_tally"),
   );
+  const speed = useRun((run) => run.speed) ?? 1;
+  const isOtherRun = useOtherQuizRun() !== undefined;
+  // The link is made from the open run, on which the questions would make no sense.
+  if (isOtherRun) return <OtherRunNote />;
   const sheet = sheetOf(bench);
   const hash = sheet.ok ? classHash(session.linkHash(), sheet.value, bench, runStore) : null;
   return (
     <>
-      <OtherRunNote />
       <Boxes title="Lock for students" names={LOCK_NAMES} all={LOCKS} part="lock" bench={bench} />
       <details>
         <summary>Hide parts of the page</summary>
@@ -62,6 +65,9 @@ export function LinkTab() {
             {hasActed
               ? `Opens “${scenario}” with your interventions and pauses at the first question.`
               : `Opens “${scenario}” and pauses at the first question. You have injected no fault.`}
+            {speed < 1
+              ? ` It plays at ${speed}× as it does now, so a second takes ${Math.round(1 / speed)} s.`
+              : ""}
           </p>
           <p>{NOT_FOR_MARKS}</p>
           <ReadyLink hash={hash} />

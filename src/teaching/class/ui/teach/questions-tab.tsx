@@ -37,6 +37,7 @@ export function QuestionsTab() {
   const isFull = questions.length >= QUESTIONS_MAX;
   const list = useRef<HTMLOListElement>(null);
   const add = (): void => {
+    void session.transport({ kind: "pause" });
     if (otherQuizRun(session) === undefined) adoptOpenRun(session);
     flushSync(() => benchStore.setState({ questions: [...questions, { ...NEW_QUESTION, atUs: nowUs }] }));
     list.current?.lastElementChild?.querySelector("textarea")?.focus();

@@ -3,13 +3,14 @@
 import { useEffect } from "react";
 import { useStore } from "zustand";
 import { overridesIn } from "../../../../engine/world/edition.ts";
+
+import type { InputRecord, RunSettings } from "../../../../host/protocol.ts";
 import { useSession } from "../../../../web/shell/session-context.tsx";
 import { runStore, useAssigns, useRun } from "../../../../web/state/hooks.ts";
 import { writeInputs } from "../../../../web/state/input-codec.ts";
 import { addressOfHash, changedHash } from "../../../../web/state/run-spec.ts";
 import type { Session } from "../../../../web/state/session.ts";
-import { writeSetting } from "../../../../web/state/settings-codec.ts";
-import type { Address } from "../../../../web/state/url-state.ts";
+import { readParameters, writeSetting } from "../../../../web/state/settings-codec.ts";
 import { Button } from "../../../../web/widgets/button.tsx";
 import { benchStore } from "./bench-store.ts";
 import { withoutTallies } from "./class-link.ts";
@@ -19,11 +20,17 @@ export function runKey(run: { readonly scenario: string; readonly seed: number }
   return run === undefined ? "" : `${run.scenario} ${run.seed}`;
 }
 
-/** Both runs are read from their links, of which an older one may list defaults too. */
-function settingsKey(address: Address | null): string {
-  const { parameters = {}, defects = [] } = address ?? {};
-  const overrides = overridesIn(runStore.getState().assigns.run?.parameterSpecs ?? [], parameters);
-  return JSON.stringify([Object.entries(overrides).map(writeSetting).sort(), defects.toSorted()]);
+/** The same for a run and for its link, which normalises values and may leave out defaults. */
+function settingsKey({ parameters = {}, defects = [] }: RunSettings): string {
+  const fields = new Map([["set", Object.entries(parameters).map(writeSetting).join(";")]]);
+  const specs = runStore.getState().assigns.run?.parameterSpecs ?? [];
+  const overrides = overridesIn(specs, readParameters(fields, []).parameters ?? {});
+  return JSON.stringify([Object.entries(overrides).sort(), defects.toSorted()]);
+}
+
+/** A hand-written link may have an action's fields in any order. */
+function inputKey({ atUs, action }: InputRecord): string {
+  return writeInputs([{ atUs, action: Object.fromEntries(Object.entries(action).sort()) as typeof action }]);
 }
 
 /** The link to the quiz's run, if another one is open. The quiz's run with further interventions is still its run. */
@@ -32,11 +39,11 @@ export function otherQuizRun(session: Session): string | undefined {
   const address = hash === "" || questions.length === 0 ? null : addressOfHash(hash, runStore);
   if (address === null) return undefined;
   const { run, timeline } = runStore.getState().assigns;
-  const inputs = new Set(withoutTallies(timeline?.inputs ?? []).map((input) => writeInputs([input])));
+  const inputs = new Set(withoutTallies(timeline?.inputs ?? []).map(inputKey));
   const isOpen =
     runKey(address) === runKey(run) &&
-    withoutTallies(address.inputs).every((input) => inputs.has(writeInputs([input]))) &&
-    settingsKey(address) === settingsKey(addressOfHash(session.linkHash(), runStore));
+    withoutTallies(address.inputs).every((input) => inputs.has(inputKey(input))) &&
+    settingsKey(address) === settingsKey(session.client.settings());
   return isOpen ? undefined : hash;
 }
 

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 // A quiz and its run: in the link, in a live class and from the course; and the answers that a class leaves.
 import { cleanup, fireEvent, render, screen, waitFor } from "@testing-library/react";
-import { afterEach, beforeEach, expect, test } from "vitest";
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { SCENARIO_OUTLINES } from "../../../../catalog/outlines.ts";
 import { runFixture } from "../../../../dev/testkit/assigns/run.ts";
 import { recordingSession } from "../../../../dev/testkit/session-fixture.ts";
@@ -12,7 +12,7 @@ import { INITIAL_UI } from "../../../../web/state/ui-store.ts";
 import { useTeachOnCourseHome } from "../../../course/ui/teach-figure.ts";
 import { AskForm, playOn } from "../live/activities/ask-form.tsx";
 import { PREDICTION_RULES } from "../live/activities/prediction-rules.ts";
-import { deleteTallies, keepTallies } from "../live/class-history.ts";
+import { deleteTallies, discardDamage, keepTallies } from "../live/class-history.ts";
 import { rowsOfTallies, tallyOf } from "../live/tally.ts";
 import { benchStore, EMPTY_BENCH, parseBench } from "./bench-store.ts";
 import { classHash } from "./class-link.ts";
@@ -20,6 +20,7 @@ import { CLASS_WORDS } from "./class-messages.ts";
 import { ClassQuestions } from "./class-questions.tsx";
 import { NEW_QUESTION, sheetOf } from "./draft.ts";
 import { GivenAnswer } from "./given-answer.tsx";
+import { LinkTab } from "./link-tab.tsx";
 import { OtherRunNote, otherQuizRun, useQuizInterventions } from "./quiz-run.tsx";
 import { discardUnreadable, unreadableStore } from "./unreadable.ts";
 
@@ -39,8 +40,7 @@ function show(scenario, nowUs, more = {}) {
 
 function mount(view) {
   const { subject, calls } = recordingSession();
-  const session = { ...subject, linkHash: () => HASH };
-  render(<SessionProvider session={session}>{view(session)}</SessionProvider>);
+  render(<SessionProvider session={subject}>{view(subject)}</SessionProvider>);
   return calls;
 }
 
@@ -99,7 +99,11 @@ test.each([
   benchStore.setState({ hash });
   runStore.setState(({ assigns }) => ({ assigns: { ...assigns, timeline: { inputs } } }));
   const { subject } = recordingSession();
-  const session = { ...subject, linkHash: () => HASH, client: { inputs: () => inputs } };
+  const session = {
+    ...subject,
+    linkHash: () => HASH,
+    client: { inputs: () => inputs, settings: () => ({}) },
+  };
   const Panel = () => useQuizInterventions() ?? <OtherRunNote />;
   render(
     <SessionProvider session={session}>
@@ -111,15 +115,37 @@ test.each([
 });
 
 test.each([
-  ["other parameters", "&set=nodes:3", "&set=nodes:7", true],
-  ["a parameter that the quiz has not", "", "&set=nodes:7", true],
-  ["a seeded bug", "", "&plant=no_fencing", true],
-  ["the same parameters in another order", "&set=nodes:3;lossy:true", "&set=lossy:true;nodes:3", false],
-  ["a default that the quiz's link spells out", "&set=nodes:5", "", false],
-])("the quiz's scenario and seed with %s", (_name, ofQuiz, ofOpenRun, isOther) => {
+  ["other parameters", "&set=nodes:3", { parameters: { nodes: 7 } }, true],
+  ["a parameter that the quiz has not", "", { parameters: { nodes: 7 } }, true],
+  ["a seeded bug", "", { defects: ["no_fencing"] }, true],
+  [
+    "the same parameters in another order",
+    "&set=nodes:3;lossy:true",
+    { parameters: { lossy: true, nodes: 3 } },
+    false,
+  ],
+  [
+    "its features in another order",
+    "&with=security+serving",
+    { parameters: { with: "serving+security" } },
+    false,
+  ],
+  ["a default that the quiz's link spells out", "&set=nodes:5", {}, false],
+])("the quiz's scenario and seed with %s", (_name, ofQuiz, settings, isOther) => {
   show("two-halves", 0, { parameterSpecs: [{ name: "nodes", initial: 5 }] });
   benchStore.setState({ hash: HASH + ofQuiz });
-  expect(otherQuizRun({ linkHash: () => HASH + ofOpenRun })).toBe(isOther ? HASH + ofQuiz : undefined);
+  // The course's link says nothing of the run behind it.
+  const session = { linkHash: () => "#/course", client: { settings: () => settings } };
+  expect(otherQuizRun(session)).toBe(isOther ? HASH + ofQuiz : undefined);
+});
+
+test("no quiz link is offered on another run", () => {
+  show("supervision-basics", 0);
+  mount(() => <LinkTab />);
+  expect(screen.getAllByRole("button").map(({ textContent }) => textContent)).toEqual([
+    "Open their run",
+    "Use this run",
+  ]);
 });
 
 test("after a reveal the run plays up to the quiz's next question, and on after its last", async () => {
@@ -168,17 +194,38 @@ test.each([
   keepTallies("B", []);
   keepTallies("B", []);
   expect(JSON.parse(localStorage.getItem("mabeam.tallies")).map(({ code }) => code)).toEqual(codes);
-  expect(localStorage.getItem("mabeam.teach.unreadable")).toBe(`mabeam.tallies ${JSON.stringify(text)}\n`);
+  expect(localStorage.getItem("mabeam.teach.unreadable")).toBe(`mabeam.tallies ${JSON.stringify(text)}`);
 });
 
 test.each([
   ['{"title":"Cut', true],
   ['{"title":"Kept","questions":7}', true],
+  ['{"questions":[null]}', true],
   ['{"title":"Of an older release"}', false],
   [null, false],
 ])("the stored drafts %s are set aside: %s", (text, isSetAside) => {
   discardUnreadable();
   parseBench(text);
   parseBench(text);
-  expect(unreadableStore.getState()).toBe(isSetAside ? `mabeam.teach ${JSON.stringify(text)}\n` : "");
+  expect(unreadableStore.getState()).toEqual(isSetAside ? [`mabeam.teach ${JSON.stringify(text)}`] : []);
+});
+
+test("while the storage has no room for the copy, damaged tallies stay until they are discarded", () => {
+  const stored = new Map([["mabeam.tallies", "[{"]]);
+  vi.stubGlobal("localStorage", {
+    getItem: (key) => stored.get(key) ?? null,
+    setItem: (key, text) => (key.endsWith("unreadable") && text !== "") || stored.set(key, text),
+  });
+  try {
+    keepTallies("A", []);
+    expect(stored.get("mabeam.tallies")).toBe("[{");
+    expect(unreadableStore.getState()).toEqual(['mabeam.tallies "[{"']);
+    stored.set("mabeam.teach", "{");
+    discardDamage();
+    expect(JSON.parse(stored.get("mabeam.tallies"))).toEqual([]);
+    expect(JSON.parse(stored.get("mabeam.teach"))).toMatchObject({ hash: HASH });
+    expect(unreadableStore.getState()).toEqual([]);
+  } finally {
+    vi.unstubAllGlobals();
+  }
 });
