@@ -137,7 +137,7 @@ test("a figure's title names its files, and Teach opens its run unless a quiz ne
   expect(await readRun(page)).toMatchObject({ scenario: "two-halves" });
   await button(page, "Open figure 4.1").click();
   await waitForRun(page, (run) => run.scenario !== "two-halves");
-  await button(page, "Open their run").click();
+  await button(page, "Open the quiz’s run").click();
   await waitForRun(page, (run) => run.scenario === "two-halves" && run.nowUs === 1_500_000);
 });
 

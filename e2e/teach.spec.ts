@@ -136,6 +136,9 @@ test("with an explanation, a student predicts, watches the run, and then reads w
   const student = await anotherPerson(browser);
   await openPage(student, link ?? "");
   const asked = questions(student);
+  await asked.locator(".lesson-header").getByRole("button").last().click();
+  await student.getByRole("button", { name: "Back to the questions" }).click();
+  await expect(student.getByText("The questions are hidden")).toHaveCount(0);
   await asked.getByRole("radio", { name: "two" }).check();
   await asked.getByRole("button", { name: "Answer" }).click();
   await expect(asked.getByText("Are you sure?").first()).toBeVisible();

@@ -130,30 +130,42 @@ function showVerdict(outcome: HTMLElement | null): void {
     outcome?.querySelector(".lesson-verdict")?.scrollIntoView({ block: "nearest" });
 }
 
-function Asking(props: AskingProps): ReactNode {
-  const { block, lesson, measurement, onMeasure, afterwards } = props;
-  const { chapter, isPrinting } = useChapter();
-  const { gate, phase, setPhase, hasGuess, run, finish, context } = useAnswer(props);
-  const outcome = useRef<HTMLDivElement>(null);
-  const isOpen = phase === "asking" || phase === "recalled";
-  const figures = measurement.done === measurement.of ? measurement.figures : null;
+/** The buttons that start and repeat a prediction disappear when pressed, so they pass the focus on. */
+function useButtons({ run, setPhase }: ReturnType<typeof useAnswer>, hasVerdict: boolean) {
+  const [form, outcome] = [useRef<HTMLFormElement>(null), useRef<HTMLDivElement>(null)];
   const hasRun = useRef(false);
-  const hasVerdict = phase === "answered" && figures !== null;
   useEffect(() => {
     if (hasVerdict && hasRun.current) showVerdict(outcome.current);
-  }, [hasVerdict]);
+  }, [hasVerdict, outcome]);
   const begin = (): void => {
     hasRun.current = true;
     run();
-    // The button goes, and the figure plays only while it is in view.
+    // The figure plays only while it is in view.
     requestAnimationFrame(() => {
       outcome.current?.focus({ preventScroll: true });
       outcome.current?.scrollIntoView({ block: "nearest" });
     });
   };
+  const askAgain = (): void => {
+    form.current?.focus({ preventScroll: true });
+    setPhase("asking");
+  };
+  return { form, outcome, begin, askAgain };
+}
+
+function Asking(props: AskingProps): ReactNode {
+  const { block, lesson, measurement, onMeasure, afterwards } = props;
+  const { chapter, isPrinting } = useChapter();
+  const answer = useAnswer(props);
+  const { gate, phase, setPhase, hasGuess, finish, context } = answer;
+  const isOpen = phase === "asking" || phase === "recalled";
+  const figures = measurement.done === measurement.of ? measurement.figures : null;
+  const { form, outcome, begin, askAgain } = useButtons(answer, phase === "answered" && figures !== null);
   return (
     <LessonContext value={context}>
       <form
+        ref={form}
+        tabIndex={-1}
         className="chapter-card chapter-predict"
         aria-label={`Predict: ${gate.question.en}`}
         data-figure={block.figure?.id}
@@ -171,7 +183,7 @@ function Asking(props: AskingProps): ReactNode {
             </Button>
           )}
           {isOpen && !hasGuess && <Button onPress={begin}>Skip prediction</Button>}
-          {phase === "answered" && <Button onPress={() => setPhase("asking")}>Predict again</Button>}
+          {phase === "answered" && <Button onPress={askAgain}>Predict again</Button>}
           <AskClass
             {...{ lesson, figures, onMeasure }}
             explanation={wordsOf(block.because)}

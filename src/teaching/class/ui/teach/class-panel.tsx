@@ -59,7 +59,9 @@ export function ClassPanel() {
 function putAside({ hidden, show }: ClassWords): void {
   const { carried } = uiStore.getState();
   uiStore.setState({ carried: NOTHING_CARRIED });
-  addNotice(uiStore, "info", hidden, { label: show, press: () => uiStore.setState({ carried }) });
+  const press = (): void =>
+    uiStore.setState(({ notices }) => ({ carried, notices: notices.filter(({ text }) => text !== hidden) }));
+  addNotice(uiStore, "info", hidden, { label: show, press });
 }
 
 interface RemainsProps {

@@ -45,6 +45,14 @@ export function sheetOf({
 /** How long students watch between a question and its explanation, unless the teacher chooses a moment. */
 const WATCH_US = 3_000_000;
 
+/** The longest that a new question makes students wait for its explanation, in real time. */
+const WAIT_US = 30_000_000;
+
+export function newQuestion(atUs: number, speed: number): DraftQuestion {
+  const watchUs = Math.round(WAIT_US * speed);
+  return { ...NEW_QUESTION, atUs, ...(watchUs < WATCH_US && { explainAtUs: atUs + watchUs }) };
+}
+
 export function explainAtUsOf({ atUs, explainAtUs }: DraftQuestion): number {
   return explainAtUs === undefined || explainAtUs < atUs ? atUs + WATCH_US : explainAtUs;
 }

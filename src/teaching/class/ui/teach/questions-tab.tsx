@@ -23,7 +23,7 @@ import { openLessonRun, runToPredict } from "../../../lessons/ui/lesson-run.tsx"
 import { progressStore } from "../../../lessons/ui/progress.ts";
 import { textIn } from "../../../lessons/ui/text.ts";
 import { benchStore, type Draft, remember, replaceDraft } from "./bench-store.ts";
-import { draftOf, homeworkOf, NEW_QUESTION } from "./draft.ts";
+import { draftOf, homeworkOf, newQuestion } from "./draft.ts";
 import { EarlierDrafts } from "./earlier-drafts.tsx";
 import { QuestionForm } from "./question-form.tsx";
 import { adoptOpenRun, OtherRunNote, otherQuizRun, runKey } from "./quiz-run.tsx";
@@ -34,12 +34,13 @@ export function QuestionsTab() {
   const intro = useStore(benchStore, (state) => state.intro);
   const questions = useStore(benchStore, (state) => state.questions);
   const nowUs = useRun((run) => run.nowUs) ?? 0;
+  const speed = useRun((run) => run.speed) ?? 1;
   const isFull = questions.length >= QUESTIONS_MAX;
   const list = useRef<HTMLOListElement>(null);
   const add = (): void => {
     void session.transport({ kind: "pause" });
     if (otherQuizRun(session) === undefined) adoptOpenRun(session);
-    flushSync(() => benchStore.setState({ questions: [...questions, { ...NEW_QUESTION, atUs: nowUs }] }));
+    flushSync(() => benchStore.setState({ questions: [...questions, newQuestion(nowUs, speed)] }));
     list.current?.lastElementChild?.querySelector("textarea")?.focus();
   };
   return (

@@ -87,7 +87,9 @@ export function OtherRunNote() {
     <div className="lesson-away">
       <p role="status">Your questions were written for another scenario, seed, setting or fault.</p>
       <div className="lesson-verbs">
-        <Button onPress={() => void openQuizRun(session, questions[0]?.atUs ?? 0)}>Open their run</Button>
+        <Button onPress={() => void openQuizRun(session, questions[0]?.atUs ?? 0)}>
+          Open the quiz’s run
+        </Button>
         <Button onPress={() => adoptOpenRun(session)}>Use this run</Button>
       </div>
     </div>

@@ -18,7 +18,7 @@ import { benchStore, EMPTY_BENCH, parseBench } from "./bench-store.ts";
 import { classHash } from "./class-link.ts";
 import { CLASS_WORDS } from "./class-messages.ts";
 import { ClassQuestions } from "./class-questions.tsx";
-import { NEW_QUESTION, sheetOf } from "./draft.ts";
+import { explainAtUsOf, NEW_QUESTION, newQuestion, sheetOf } from "./draft.ts";
 import { GivenAnswer } from "./given-answer.tsx";
 import { LinkTab } from "./link-tab.tsx";
 import { OtherRunNote, otherQuizRun, useQuizInterventions } from "./quiz-run.tsx";
@@ -62,6 +62,14 @@ test.each([
     expect(addressOfHash(link, runStore)).toMatchObject({ atUs, untilUs: 1_500_000 });
   },
 );
+
+test.each([
+  [0.01, 1_300_000],
+  [1, 4_000_000],
+  [Number.POSITIVE_INFINITY, 4_000_000],
+])("at speed %d, a new question at 1 s is explained within 30 s of watching", (speed, explainAtUs) => {
+  expect(explainAtUsOf(newQuestion(1_000_000, speed))).toBe(explainAtUs);
+});
 
 test("a link that starts shortly before the first question plays to it", () => {
   show("two-halves", 1_300_000, { untilUs: 1_500_000 });
@@ -110,7 +118,7 @@ test.each([
       <Panel />
     </SessionProvider>,
   );
-  expect(screen.queryByRole("button", { name: "Open their run" }) !== null).toBe(isOther);
+  expect(screen.queryByRole("button", { name: "Open the quiz’s run" }) !== null).toBe(isOther);
   expect(addressOfHash(benchStore.getState().hash, runStore).inputs).toEqual(isOther ? [CRASH] : inputs);
 });
 
@@ -143,7 +151,7 @@ test("no quiz link is offered on another run", () => {
   show("supervision-basics", 0);
   mount(() => <LinkTab />);
   expect(screen.getAllByRole("button").map(({ textContent }) => textContent)).toEqual([
-    "Open their run",
+    "Open the quiz’s run",
     "Use this run",
   ]);
 });
