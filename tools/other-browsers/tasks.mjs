@@ -114,6 +114,8 @@ export const TASKS = {
   async editor(tab) {
     await tab.open(PAUSED);
     await openEditor(tab);
+    // The editor opens on the file that an earlier task left in it.
+    await tab.click(`//option[contains(@value, "gen-server.ts")]`);
     await tab.waitForText(".editor", /No type errors/);
     await runAndCompareWithNode(tab, "examples/gen-server.ts");
     await replaceCode(tab, 'export const count: number = "one";');
