@@ -506,7 +506,8 @@ export default defineLab({
       id: "late-messages",
       title: "Late messages from a deposed leader",
       points: 10,
-      seeds: 5,
+      // A follower that shortens its log on a late message fails on about two seeds of three.
+      seeds: 10,
       durationMs: 7500,
       parameters: { startsAnywhere: true },
       faults: ({ links, servers }) => {
