@@ -1,4 +1,4 @@
-/** Links, result codes and local storage of the released versions still open whole. See the README of the fixtures. */
+/** Links, result codes, progress files and browser storage of the released versions still open whole. See the README of the fixtures. */
 
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
@@ -18,9 +18,24 @@ interface ReleasedLink {
   };
   readonly engine4Only?: object;
   readonly engine5Only?: object;
+  readonly engine6Only?: object;
   /** The button that lets the run start, and the file that it asks for. */
   readonly firstPress?: string;
   readonly file?: string;
+}
+
+interface CourseLink {
+  readonly link: string;
+  readonly texts: readonly string[];
+}
+
+interface ReleasedDatabase {
+  readonly name: string;
+  readonly version: number;
+  readonly stores: {
+    readonly items: { readonly keyPath: string[]; readonly records: readonly object[] };
+    readonly files: { readonly base64: Readonly<Record<string, string>> };
+  };
 }
 
 /** Today's wording of a text in the fixtures. Add a row when a text is reworded; the fixtures never change. */
@@ -71,9 +86,9 @@ async function openAfterPress(page: Page, link: string, button: string, file?: s
   await (await chooser)?.setFiles(pathOf(`504deaa5/${file}`));
 }
 
-for (const release of ["0e92253", "504deaa5", "c27d7183"])
+for (const release of ["0e92253", "504deaa5", "c27d7183", "42dbeada"])
   for (const released of readReleased<ReleasedLink[]>(`${release}/links.json`)) {
-    const { name, link, mustShow, engine4Only, engine5Only, firstPress, file } = released;
+    const { name, link, mustShow, engine4Only, engine5Only, engine6Only, firstPress, file } = released;
     test(`a link of ${release} opens: ${name}`, async ({ page }) => {
       const { outcome, lensRailVisible, notices, texts, ...state } = mustShow;
       await (firstPress === undefined ? openPage(page, link) : openAfterPress(page, link, firstPress, file));
@@ -84,6 +99,7 @@ for (const release of ["0e92253", "504deaa5", "c27d7183"])
           // The scenarios of the first release have kept their hashes.
           ...(release === "0e92253" ? engine4Only : {}),
           ...engine5Only,
+          ...engine6Only,
           hasOutcome: outcome !== null,
           problemCount: notices.length,
         });
@@ -110,9 +126,11 @@ test("a link of engine 5 and a journal of engine 4 open with a quiet note", asyn
   await expect(page.locator(".notice-info")).toContainText("made with engine version 5");
   const chooser = page.waitForEvent("filechooser");
   await chooseFromMenu(page, "Share", "Open a journal file");
-  await (await chooser).setFiles(pathOf("504deaa5/journals/02-platform-lifecycle.journal.json"));
+  const journal = "504deaa5/journals/06-own-tree.journal.json";
+  const { untilUs } = readReleased<{ untilUs: number }>(journal);
+  await (await chooser).setFiles(pathOf(journal));
   await expect(page.locator(".notice-info").last()).toContainText("made by engine 4");
-  await waitForRun(page, (run) => run.hashAtUs === 12_000_000 && !run.playing);
+  await waitForRun(page, (run) => run.hashAtUs === untilUs && !run.playing);
   await expect(page.locator(".notice-problem")).toHaveCount(0);
 });
 
@@ -143,13 +161,20 @@ test("released result codes give the same answers", async ({ page, context }) =>
     .toBe(codes.copyForASpreadsheet);
 });
 
-async function openWithStorage(page: Page, release: string): Promise<void> {
+/** From the next load on, local storage holds what the release stored, and nothing else. */
+async function presetLocalStorage(page: Page, release: string): Promise<void> {
   await page.addInitScript(
     (stored) => {
+      if (window !== window.top) return;
+      localStorage.clear();
       for (const [key, value] of Object.entries(stored)) localStorage.setItem(key, value);
     },
     readReleased<Record<string, string>>(`${release}/local-storage.json`),
   );
+}
+
+async function openWithStorage(page: Page, release: string): Promise<void> {
+  await presetLocalStorage(page, release);
   await openPage(page, PAUSED_RUN);
 }
 
@@ -205,4 +230,83 @@ test("local storage of c27d7183 is read", async ({ page }) => {
   const code = page.getByRole("textbox", { name: "supervised-counter.ts" });
   await code.press("ControlOrMeta+End");
   await expect(code).toContainText("my note: Grüße");
+});
+
+async function expectCourseProgress(page: Page): Promise<void> {
+  await expect(page.getByRole("radio", { name: worded("It is just as good") })).toBeChecked();
+  const code = page.getByRole("region", { name: /^Exercise:/ }).getByRole("textbox");
+  await expect(code).toHaveValue(/my note: Grüße\n$/);
+}
+
+test("the course links, progress file and local storage of 42dbeada are read", async ({ page }) => {
+  const [course, section] = readReleased<[CourseLink, CourseLink]>("42dbeada/course-links.json");
+  const follow = async ({ link, texts }: CourseLink): Promise<void> => {
+    await page.goto(`./${link}`);
+    for (const text of texts) await expect(page.getByText(worded(text)).first()).toBeVisible();
+  };
+  await follow(course);
+  const file = "42dbeada/files/mabeam-progress.json";
+  await page.getByLabel(worded("Progress file")).setInputFiles(pathOf(file));
+  await expect(page.locator(".notice-info")).toContainText(worded("The progress in the file was added"));
+  await expect(page.locator(".notice-problem")).toHaveCount(0);
+  const stored = await page.evaluate(() => ({ ...localStorage }));
+  for (const [name, record] of Object.entries(readReleased<{ labs: object }>(file).labs)) {
+    // A teacher's lab waits for approval.
+    const key = `mabeam.labs.${name.replace("file.bank", "offered.bank.1")}`;
+    expect(JSON.parse(stored[key] ?? "null"), key).toMatchObject(record);
+  }
+  await follow(section);
+  await expectCourseProgress(page);
+
+  await presetLocalStorage(page, "42dbeada");
+  await page.reload();
+  await expectCourseProgress(page);
+});
+
+/** Creates the database as the release left it, from a document of the site that runs none of the page's code. */
+async function presetDatabase(page: Page, database: ReleasedDatabase): Promise<void> {
+  await page.goto("./icon.svg");
+  await page.evaluate(async ({ name, version, stores: { items, files } }) => {
+    const request = indexedDB.open(name, version);
+    request.onupgradeneeded = () => {
+      const itemStore = request.result.createObjectStore("items", { keyPath: items.keyPath });
+      for (const record of items.records) itemStore.put(record);
+      const fileStore = request.result.createObjectStore("files");
+      for (const [hash, base64] of Object.entries(files.base64))
+        fileStore.put(
+          Uint8Array.from(atob(base64), (character) => character.charCodeAt(0)),
+          hash,
+        );
+    };
+    await new Promise((resolve, reject) => {
+      request.onsuccess = resolve;
+      request.onerror = () => reject(request.error);
+    });
+    request.result.close();
+  }, database);
+}
+
+test("the saved work of 42dbeada opens", async ({ page }) => {
+  const database = readReleased<ReleasedDatabase>("42dbeada/indexed-db.json");
+  await presetDatabase(page, database);
+  await openPage(page, PAUSED_RUN);
+  const items = page.getByRole("dialog", { name: worded("Saved work") }).getByRole("group");
+  const open = (title: string): Promise<void> =>
+    items
+      .filter({ hasText: title })
+      .getByRole("button", { name: worded("Open") })
+      .click();
+  await chooseFromMenu(page, "Share", "Saved work");
+  await expect(items).toHaveCount(4);
+  await expect(items.getByRole("button", { name: worded("Open") })).toHaveCount(4);
+
+  await open("Model trained on stalls.xlsx");
+  const dialog = page.getByRole("dialog", { name: worded("Use your own data") });
+  await expect(dialog).toContainText("0.969 on the test rows");
+  await dialog.getByRole("button", { name: worded("Saved work") }).click();
+
+  await open("Multi-agent platform");
+  await expect(page.getByRole("button", { name: "Branch: Größe," })).toBeVisible();
+  await waitForRun(page, ({ scenario, nowUs }) => scenario === "platform" && nowUs === 5_000_000);
+  await expect(page.locator(".notice-problem")).toHaveCount(0);
 });

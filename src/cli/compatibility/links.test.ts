@@ -2,6 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
+import { CHAPTERS } from "../../catalog/chapters.ts";
 import { SCENARIOS } from "../../catalog/scenarios.ts";
 import { RELEASES, readReleased, releasedPath } from "../../dev/testkit/released.ts";
 import { contentHashOf, referencesIn } from "../../engine/world/attachments.ts";
@@ -37,21 +38,25 @@ describe.each(RELEASES)("a link of release %s", (release) => {
 });
 
 it.each([
-  ["01-landing", 0],
-  ["02-combined", 1],
-  ["08-class", 2],
-  ["04-console", 3],
-])("the link to journal %s of c27d7183 has the journal's parameters and time", async (name, index) => {
-  const { address } = parse(readReleased("c27d7183", "links.json")[index].link);
-  const { parameters, untilUs } = readReleased("c27d7183", `journals/${name}.journal.json`);
-  const settings = Object.entries(address.parameters).map((setting) => setting.join("="));
-  const plan = await planOf({
-    positional: [address.scenario],
-    values: new Map([["set", settings.join()]]),
-    flags: new Set(),
-  });
-  expect([address.atUs, plan.value?.parameters]).toMatchObject([untilUs, parameters]);
-});
+  ["01-landing", "c27d7183", 0],
+  ["02-combined", "c27d7183", 1],
+  ["08-class", "c27d7183", 2],
+  ["04-console", "c27d7183", 3],
+  ["02-forced-rollback", "42dbeada", 0, 5_000_000],
+])(
+  "the link to journal %s of %s has the journal's parameters and time",
+  async (name, release, index, atUs) => {
+    const { address } = parse(readReleased(release, "links.json")[index].link);
+    const { parameters, untilUs } = readReleased(release, `journals/${name}.journal.json`);
+    const settings = Object.entries(address.parameters).map((setting) => setting.join("="));
+    const plan = await planOf({
+      positional: [address.scenario],
+      values: new Map([["set", settings.join()]]),
+      flags: new Set(),
+    });
+    expect([address.atUs, plan.value?.parameters]).toMatchObject([atUs ?? untilUs, parameters]);
+  },
+);
 
 it("the lab links of c27d7183 name their lab, and a teacher's brings its file", () => {
   const [builtIn, own] = readReleased("c27d7183", "lab-links.json").map(({ link }) => parse(link));
@@ -61,3 +66,18 @@ it("the lab links of c27d7183 name their lab, and a teacher's brings its file", 
     readFileSync(releasedPath("c27d7183", "examples/own-lab.ts"), "utf8"),
   );
 });
+
+it.each(
+  Object.entries(readReleased<{ chapters: Record<string, string[]> }>("42dbeada", "surface.json").chapters),
+)(
+  "a link to any released section of the chapter %s names a section that it still has",
+  (chapter, sections) => {
+    const present = CHAPTERS.find(({ id }) => id === chapter)?.sections.map(({ id }) => id);
+    expect(present).toEqual(expect.arrayContaining(sections));
+    for (const section of sections)
+      expect(parse(`#/course/${chapter}/${section}`)).toMatchObject({
+        address: { course: { chapter, section } },
+        problems: [],
+      });
+  },
+);

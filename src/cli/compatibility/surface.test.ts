@@ -37,25 +37,28 @@ function missing(released: readonly string[], present: readonly string[]): strin
   return released.filter((name) => !present.includes(name));
 }
 
+const SUBCOMMANDS = RELEASES.map((release) => readReleased<Surface>(release, "surface.json").subcommands);
+
+it.each([...new Set(SUBCOMMANDS.flatMap(Object.keys))])(
+  "keeps the subcommand %s and the flags of every release",
+  async (name) => {
+    const flags = SUBCOMMANDS.flatMap((subcommands) => subcommands[name] ?? []);
+    const { exitCode } = await runCli(name, "--help");
+    expect(exitCode).toBe(0);
+    if (flags.length === 0) return;
+    // The refusal of an unknown option lists what the parser accepts. The help may still name a flag that is gone.
+    let accepted = "";
+    for (const verb of VERBS_OF[name]?.map((one) => [one]) ?? [[]]) {
+      const refusal = await runCli(name, ...verb, "--no-such-option");
+      expect(refusal.exitCode).toBe(2);
+      accepted += refusal.stderr;
+    }
+    expect(missing(flags, accepted.match(/--[a-z-]+/g) ?? [])).toEqual([]);
+  },
+);
+
 describe.each(RELEASES)("the surface of release %s", (release) => {
   const surface = readReleased<Surface>(release, "surface.json");
-
-  it.each(Object.entries(surface.subcommands))(
-    "keeps the subcommand %s and its flags",
-    async (name, flags) => {
-      const { exitCode } = await runCli(name, "--help");
-      expect(exitCode).toBe(0);
-      if (flags.length === 0) return;
-      // The refusal of an unknown option lists what the parser accepts. The help may still name a flag that is gone.
-      let accepted = "";
-      for (const verb of VERBS_OF[name]?.map((one) => [one]) ?? [[]]) {
-        const refusal = await runCli(name, ...verb, "--no-such-option");
-        expect(refusal.exitCode).toBe(2);
-        accepted += refusal.stderr;
-      }
-      expect(missing(flags, accepted.match(/--[a-z-]+/g) ?? [])).toEqual([]);
-    },
-  );
 
   it.each(Object.entries(surface.scenarios))("keeps the scenario %s and its parameters", (id, released) => {
     const found = findScenario(id);

@@ -1,6 +1,7 @@
 /** The tests of a release's journals, plans, stories and commands. Each journal is simulated once. */
 
-import { readdirSync, readFileSync } from "node:fs";
+import { readdirSync, readFileSync, statSync } from "node:fs";
+import { join } from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { exportRun } from "../../../analysis/exports/exports.ts";
 import type { Run } from "../../../analysis/run/run.ts";
@@ -45,7 +46,13 @@ interface Correction {
 const ENGINE_FIELDS = ["hash", "hashMatchesJournal", "events"];
 
 /** The fixtures of these releases have kept their hashes under later engines, so they must match in those fields too. */
-const RELEASES_WITH_SAME_HASHES: readonly Release[] = ["0e92253", "c27d7183"];
+const RELEASES_WITH_SAME_HASHES: readonly Release[] = ["0e92253", "c27d7183", "42dbeada"];
+
+/** A new diagnosis may be worded differently, and runs in the newest edition. */
+const DIAGNOSIS_FIELDS = [
+  ...["findings.*.message", "findings.*.remedy", "spawns.*.reason"],
+  ...["findings", "unsupervised", "servers"].map((list) => `${list}.*.moment.parameters.edition`),
+];
 
 export function testJournals(
   release: Release,
@@ -81,10 +88,19 @@ export function testJournals(
     if (story.nodes !== undefined) expect(nodes).toMatchObject(story.nodes);
 
     if (story.sameRunFromPlan === null) return;
-    const options = parseOptions(
-      story.sameRunFromPlan.split(" ").slice(1),
-      plans.planOptions({ values: [], flags: [] }),
-    );
+    const words = story.sameRunFromPlan.split(" ").slice(1);
+    // A preset moves on to each new edition. Its other values must still be the journal's.
+    if (words.includes("--preset")) words.push("--set", `edition=${replayed.parameters["edition"]}`);
+    // A journal holds only the files of a project that its run has read, so the plan's code has another reference.
+    if (
+      words[0] !== undefined &&
+      statSync(join(folder, words[0]), { throwIfNoEntry: false })?.isDirectory()
+    ) {
+      const again = await runCommand(folder, ["run", ...words, "--json"]);
+      expect(JSON.parse(again.stdout).hash).toBe(JSON.parse(stdout).hash);
+      return;
+    }
+    const options = parseOptions(words, plans.planOptions({ values: [], flags: [] }));
     const planned = unwrap(await asTypedIn(folder, () => plans.planOf(unwrap(options))));
     expect(setupOf(planned)).toEqual(setupOf(replayed));
     // A journal ends at its last event, which is earlier than the plan's end only after a violation.
@@ -105,7 +121,12 @@ export function testCommands(release: Release): void {
       // Training may get better, so only its fields are promised.
       else if (command.startsWith("train "))
         expect(fieldsOf(JSON.parse(result.stdout))).toEqual(expect.arrayContaining(fieldsOf(prints)));
-      else expect(promised(release, JSON.parse(result.stdout))).toMatchObject(promised(release, prints));
+      else {
+        const changing = command.startsWith("diagnose ") ? DIAGNOSIS_FIELDS : [];
+        expect(promised(release, JSON.parse(result.stdout), changing)).toMatchObject(
+          promised(release, prints, changing),
+        );
+      }
     },
   );
 }

@@ -1,7 +1,7 @@
 /**
- * What each edition of the platform changes. A released edition never changes; the README gives the reason for each row.
+ * What each edition of the platform changes. Editions 1 and 2 are released and frozen; the README gives the reason for each row.
  *
- * A fix that would change a released run joins the newest edition and gets no parameter of its own. For another default, add
+ * A fix that would change a released run joins an unreleased edition and gets no parameter of its own. For another default, add
  * a row to `defaults`. For another implementation, add a field to `Edition` and choose by it where the run's modules are built
  * (`clusterCode`, or a feature's `cluster`), which have the parameter `edition`. Processes never see the number.
  */
