@@ -2,6 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { expect, type Page } from "playwright/test";
+import { NEWEST_EDITION } from "../src/engine/world/edition.ts";
 import { axeFindings } from "./axe.ts";
 import { openPopover, openTool } from "./frame.ts";
 import { headless } from "./headless.ts";
@@ -43,7 +44,7 @@ test("a switch brings a feature's code, page and parameters, and takes them away
   await expect(page).toHaveURL(/lens=overview/);
   await expect
     .poll(() => /set=([^&]*)/.exec(page.url())?.[1]?.split(";").sort())
-    .toEqual(["agentsPerNode:1", "edition:2", "nodes:3", "with:kubernetes"]);
+    .toEqual(["agentsPerNode:1", `edition:${NEWEST_EDITION}`, "nodes:3", "with:kubernetes"]);
   await expect(pageButton(page, "Federation")).toHaveCount(0);
   await openPopover(page, "Features");
   const edge = page.getByRole("switch", { name: /^Edge/ });
@@ -106,6 +107,8 @@ for (const name of ["voting-policy.py", "own-variable.ts"])
     await expect(editor.getByRole("textbox", { name: `Code of ${name}` })).toBeVisible();
     await editor.getByRole("button", { name: "Run", exact: true }).click();
     await expect(page).toHaveURL(/code:/);
+    // The file says "latest", and its link must replay in this edition after the next one is added.
+    await expect(page).toHaveURL(new RegExp(`edition:${NEWEST_EDITION}\\b`));
     await toggleFeatures(page, /^Federated/);
     await expect(pageButton(page, "Federation")).toBeVisible();
     expect((await seek(page, 1)).hash).toBe(hash);

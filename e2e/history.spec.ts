@@ -1,6 +1,7 @@
 // What the user must not lose: the moment on a reload, the way back, a draft, and a journal's link.
 
 import { expect, type Page } from "playwright/test";
+import { NEWEST_EDITION } from "../src/engine/world/edition.ts";
 import { axeFindings } from "./axe.ts";
 import { inPage, openPage, readRun, waitForRun } from "./page.ts";
 import { test } from "./test.ts";
@@ -54,7 +55,7 @@ test("a scenario switch is one history entry, however late its first frame comes
       .first()
       .click();
     await expect(page).toHaveURL(new RegExp(`#/run/${id}\\?`));
-    expect((await readRun(page))?.parameters, "a gallery entry").toMatchObject({ edition: 2 });
+    expect((await readRun(page))?.parameters, "a gallery entry").toMatchObject({ edition: NEWEST_EDITION });
     addresses.push(page.url());
   }
   expect(await entries(page)).toBe(count + 2);

@@ -1,6 +1,7 @@
 // The manual on a static host, in a sub-folder that the app's service worker controls.
 
 import { expect, test } from "playwright/test";
+import { NEWEST_EDITION } from "../src/engine/world/edition.ts";
 import { axeFindings } from "./axe.ts";
 import { chooseFromMenu } from "./frame.ts";
 import { openPage, waitForRun } from "./page.ts";
@@ -68,7 +69,7 @@ test("both searches find the manual's text, also offline, and a scenario's id op
   await page.waitForURL(`${address}manual/reference/scenarios.html`);
   await page.getByRole("link", { name: "weighted-voting", exact: true }).click();
   expect((await waitForRun(page, (run) => run.scenario === "weighted-voting")).parameters).toMatchObject({
-    edition: 2,
+    edition: NEWEST_EDITION,
   });
 
   await expect

@@ -22,5 +22,5 @@ defmodule VotingPolicy do
   def vote(ballot, rejections), do: {ballot.default_decision, rejections}
 
   @doc "The edition of the platform that this policy runs on."
-  def platform_edition, do: 2
+  def platform_edition, do: :latest
 end

@@ -16,7 +16,7 @@ const CAMPAIGN_SEEDS = 5;
 
 /** @returns {Promise<SoakJob[]>} */
 export async function soakJobs() {
-  const drawn = campaignJob("campaign/platform/edition-2", ["platform", "--set", "edition=2"]);
+  const drawn = campaignJob("campaign/platform/edition-latest", ["platform", "--set", "edition=latest"]);
   return [...(await campaignJobs()), drawn, ...testJobs()];
 }
 

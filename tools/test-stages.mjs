@@ -28,7 +28,7 @@ const campaigns = [
   "--first 1 --seeds 1",
   "--preset --first 3 --seeds 1",
   "platform --first 4 --seeds 6",
-  "platform --set edition=2 --first 10 --seeds 10",
+  "platform --set edition=latest --first 10 --seeds 10",
 ];
 
 /** Runs that are compared between JavaScript engines. */

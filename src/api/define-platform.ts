@@ -37,8 +37,8 @@ type Vote = Decision | { readonly decision: Decision; readonly reason: string };
 
 interface PlatformDefinition {
   readonly title?: string;
-  /** The edition of the platform's behaviour. Name the newest, 2, in new code; the default is 1. A run's parameter `edition` overrides it. */
-  readonly edition?: number;
+  /** The edition of the platform's behaviour. Write "latest" in new code, or a number to keep one behaviour; the default is 1. A run's parameter `edition` overrides it. */
+  readonly edition?: number | "latest";
   /** Decides one agent's vote on one proposal, after the agent has measured it. It must be a pure function. */
   readonly vote?: (ballot: Ballot) => Vote;
   /** Your invariants, besides the platform's. */
@@ -51,7 +51,7 @@ interface PlatformDefinition {
  * The `platform` scenario, with your features and your voting policy. Training, Raft and failover stay as they are.
  *
  * @example
- * const vetoed = definePlatform({ edition: 2, vote: () => ({ decision: "reject", reason: "never change a running system" }) });
+ * const vetoed = definePlatform({ edition: "latest", vote: () => ({ decision: "reject", reason: "never change a running system" }) });
  * (await runScenario(vetoed, { until: "1s", parameters: { nodes: 1 } })).scenario; // => "platform"
  */
 export function definePlatform(definition: PlatformDefinition): Scenario {

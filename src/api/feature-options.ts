@@ -75,7 +75,7 @@ export interface ActionOption<State> {
  *   args: 5,
  *   health: (_ctx, count) => (count > 100 ? { status: "degraded", reason: "too high" } : undefined),
  * };
- * const scenario = definePlatform({ edition: 2, features: [defineFeature({ id: "counting", services: [service] })] });
+ * const scenario = definePlatform({ edition: "latest", features: [defineFeature({ id: "counting", services: [service] })] });
  * const options = { seeds: 1, until: "1s", parameters: { nodes: 1 } };
  * const count = (cluster: Cluster) => cluster.statesOf<number>("counter")[0];
  * (await measureScenario(scenario, { ...options, metrics: { count } })).metrics["count"]?.median; // => 5
@@ -126,7 +126,7 @@ interface AgentBallot {
  *
  * @example
  * const agent: AgentBehaviour<number> = { state: 0, only: ["agent_02"], onStart: (_ctx, starts) => starts + 1 };
- * const scenario = definePlatform({ edition: 2, features: [defineFeature({ id: "starts", agent })] });
+ * const scenario = definePlatform({ edition: "latest", features: [defineFeature({ id: "starts", agent })] });
  * const options = { seeds: 1, until: "2s", parameters: { nodes: 1 } };
  * const agents = (cluster: Cluster) => Object.keys(cluster.agentStates("starts")).length;
  * (await measureScenario(scenario, { ...options, metrics: { agents } })).metrics["agents"]?.median; // => 1

@@ -3,6 +3,7 @@
 import { searchSerially, shrinkSerially } from "../analysis/experiments/seed-search-alone.ts";
 import { allActionsFor } from "../catalog/actions.ts";
 import { ensure } from "../engine/base/index.ts";
+import { withEditionNumber } from "../engine/world/edition.ts";
 import { planOfInputs } from "../engine/world/faults/plan.ts";
 import { writePlan } from "../engine/world/faults/plan-text.ts";
 import { resolveParameters } from "../engine/world/scenario.ts";
@@ -69,7 +70,8 @@ export async function findFailingSeed(
   const first = firstOfSeeds(options.firstSeed ?? 1, count);
   const opened = await openScenario(scenario, options.parameters);
   const defects = seededBugsOf(options.defects);
-  const order = { scenario: opened.id, parameters: options.parameters ?? {}, defects };
+  const given = withEditionNumber(opened.parameters, options.parameters ?? {});
+  const order = { scenario: opened.id, parameters: given, defects };
   orThrow(resolveParameters(opened, order.parameters));
   const resources = readResources(opened, order.parameters);
   const plan = { ...order, first, count, checker: null };

@@ -6,6 +6,7 @@ import { markPlace } from "../analysis/timeline/checkpoint.ts";
 import { Timeline } from "../analysis/timeline/timeline.ts";
 import { optionsFor, scenarioNamed } from "../dev/testkit/sim/open-run.ts";
 import { drawFaults } from "../dev/testkit/sim/random-faults.ts";
+import { NEWEST_EDITION } from "../engine/world/edition.ts";
 import { DiskCache } from "../host/checkpoint-cache/disk-cache.ts";
 import { openTemporaryFile } from "../host/node/temporary-file.ts";
 import { SCENARIOS } from "./scenarios.ts";
@@ -17,8 +18,11 @@ const CUTS = REPLAY_ORDER.length;
 
 const RUNS = SCENARIOS.flatMap(({ id }) => {
   const { campaignParameters = {} } = scenarioNamed(id);
-  const newest = { ...campaignParameters, edition: 2, with: "serving" };
-  return [[id, id, campaignParameters], ...(id === "platform" ? [[`${id} in edition 2`, id, newest]] : [])];
+  const newest = { ...campaignParameters, edition: NEWEST_EDITION, with: "serving" };
+  return [
+    [id, id, campaignParameters],
+    ...(id === "platform" ? [[`${id} in the newest edition`, id, newest]] : []),
+  ];
 });
 
 function factsOf(run: Run) {

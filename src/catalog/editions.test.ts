@@ -9,8 +9,10 @@ import { optionsFor, scenarioNamed } from "../dev/testkit/sim/open-run.ts";
 import { NEWEST_EDITION, overridesIn } from "../engine/world/edition.ts";
 import { resolveParameters } from "../engine/world/scenario.ts";
 import { withRoadmapParameters } from "../features/roadmap/measure/parameters.ts";
-import { defineFeature } from "../index.ts";
+import { defineChecker, defineFeature, findFailingSeed, runScenario } from "../index.ts";
 import { EDITIONS } from "../platform/cluster/setup/editions.ts";
+import { figuresOf } from "../teaching/course/model/contents.ts";
+import { readChapter } from "../teaching/course/model/read-chapter.ts";
 import { SUMMARIES } from "./summaries.ts";
 
 const ON_PLATFORM = SUMMARIES.filter(({ id }) => scenarioNamed(id).features !== undefined);
@@ -54,9 +56,42 @@ test("edition 1 is the default, and its parameters cannot make it edition 2", ()
   expect(new Set([first, second, overridden]).size).toBe(3);
 });
 
-test.each([0, 3, 1.5, "2", "latest", true, Number.NaN])("the edition %j is refused", (edition) => {
-  expect(resolveParameters(scenarioNamed("platform"), { edition }).error).toContain("edition must be 1 or 2");
-  expect(() => definePlatform({ edition })).toThrow("definePlatform: edition must be 1 or 2");
+test.each([0, NEWEST_EDITION + 1, 1.5, "2", "Latest", "newest", true, Number.NaN])(
+  "the edition %j is refused",
+  (edition) => {
+    const refusal = /edition must be 1, 2.* or latest; got /;
+    expect(resolveParameters(scenarioNamed("platform"), { edition }).error).toMatch(refusal);
+    expect(() => definePlatform({ edition })).toThrow(refusal);
+  },
+);
+
+describe("latest", () => {
+  const small = { nodes: 1, agentsPerNode: 1 };
+
+  test("gives the run of the newest edition, as a parameter and in a file", async () => {
+    const hashOf = async (scenario, given) =>
+      (await runScenario(scenario, { until: "20ms", parameters: { ...small, ...given } })).hash;
+    const newest = await hashOf("platform", { edition: NEWEST_EDITION });
+    expect(await hashOf("platform", { edition: "latest" })).toBe(newest);
+    expect(await hashOf(definePlatform({ edition: "latest" }), {})).toBe(newest);
+    expect(await hashOf(definePlatform({ edition: "latest" }), { edition: 1 })).not.toBe(newest);
+  });
+
+  test("is a number in the options that repeat a failing seed", async () => {
+    const checkers = [defineChecker({ id: "never", check: () => "always wrong" })];
+    const failure = await findFailingSeed(definePlatform({ edition: "latest", checkers }), {
+      parameters: small,
+    });
+    expect(failure?.replay.parameters).toMatchObject({ edition: NEWEST_EDITION });
+  });
+
+  test("is a number in a chapter's figure", () => {
+    const header = "---\ntitle: A\nsummary: B\nminutes: 1\n---\n\n## C\n\n";
+    const figure = "```figure a\ntitle: D\nscenario: platform\nset: edition = latest\nuntil: 1 s\n```\n";
+    expect(figuresOf(readChapter("01-a.md", header + figure).value)[0].parameters).toEqual({
+      edition: NEWEST_EDITION,
+    });
+  });
 });
 
 describe("definePlatform", () => {
@@ -88,7 +123,7 @@ describe("definePlatform", () => {
     expect(() => definePlatform({ edition: 2, features })).toThrow("rename the feature's");
   });
 
-  test.each([2, 7, "deluxe"])("runs in edition 1 if that parameter is %j", async (edition) => {
+  test.each([2, 7, "deluxe", "latest"])("runs in edition 1 if that parameter is %j", async (edition) => {
     const features = [defineFeature({ id: "mine", parameters: { edition } }), "serving"];
     const { run } = await runPlatform(definePlatform({ features }), { until: "100ms" });
     const { scenario, nodes, parameters } = run.world;
@@ -117,9 +152,9 @@ describe("the newest edition", () => {
   test("is named by every example and template on the platform, and by the manual's code", () => {
     const files = [...filesIn("examples", /\.\w+$/), ...filesIn("docs", /\.md$/)];
     const onPlatform = files.filter((file) =>
-      /(default|=) definePlatform\(|def vote\(/.test(readFileSync(file, "utf8")),
+      /(default|=) definePlatform\(|def vote\(|def platform_feature/.test(readFileSync(file, "utf8")),
     );
-    const naming = new RegExp(`(edition:|PLATFORM_EDITION =|platform_edition, do:) ${NEWEST_EDITION}\\b`);
+    const naming = /(edition:|PLATFORM_EDITION =|platform_edition, do:) [":]latest\b/;
     expect(onPlatform.length).toBeGreaterThan(6);
     expect(onPlatform.filter((file) => !naming.test(readFileSync(file, "utf8")))).toEqual([]);
   });
@@ -138,7 +173,7 @@ describe("the newest edition", () => {
       (text.replace(/(`|## )mabeam \w+(`|$)/gm, "").match(/\bmabeam [a-z][^`#\n]*/g) ?? [])
         .map((command) => command.trim())
         .filter(runsPlatform);
-    const lacksEdition = (command) => !new RegExp(`--preset|edition=${NEWEST_EDITION}\\b`).test(command);
+    const lacksEdition = (command) => !/--preset|edition=latest\b/.test(command);
     // The page on editions shows the older ones too. The reference has the help texts, and src/ the chapters.
     const texts = [
       "README.md",
@@ -164,12 +199,13 @@ describe("the newest edition", () => {
     test.each([
       ["mabeam run platform --until 5s", true],
       ["Try `npx mabeam export --until 5s serving`, or add --preset.", true],
-      ["$ mabeam campaign --scenario platform --set edition=1  # not edition=2", true],
+      ["$ mabeam campaign --scenario platform --set edition=1  # not edition=latest", true],
       ["mabeam run --with federated", true],
       ["mabeam run --data penguins.csv", true],
       ["echo 1 | mabeam iex", true],
       ["mabeam run platform --preset", false],
-      ["mabeam run platform --set nodes=3,edition=2", false],
+      ["mabeam run platform --set nodes=3,edition=latest", false],
+      ["mabeam run platform --set edition=2", true],
       ["mabeam run two-halves", false],
     ])("and the scan reports `%s`: %s", (text, isReported) =>
       expect(commandsIn(text).some(lacksEdition)).toBe(isReported),

@@ -1,6 +1,8 @@
 /** A fraction in a scenario parameter is refused for a count, and accepted for anything else. */
 
 import { expect, test } from "vitest";
+import { listed } from "../engine/base/index.ts";
+import { EDITION_CHOICES } from "../engine/world/edition.ts";
 import { resolveParameters } from "../engine/world/scenario.ts";
 import { SCENARIOS } from "./scenarios.ts";
 
@@ -12,7 +14,7 @@ test.each(SCENARIOS.map((scenario) => [scenario.id, scenario] as const))("%s", (
   for (const { name, initial, min = 0, isEdition } of scenario.parameters) {
     if (typeof initial !== "number") continue;
     const resolved = resolveParameters(scenario, { [name]: min + 0.5 });
-    const refusal = `${name} must be ${isEdition ? "1 or 2 (the newest)" : "a whole number"}; got ${min + 0.5}`;
+    const refusal = `${name} must be ${isEdition ? listed(EDITION_CHOICES.map(String), "or") : "a whole number"}; got ${min + 0.5}`;
     expect(resolved.ok ? "accepted" : resolved.error).toBe(CONTINUOUS.test(name) ? "accepted" : refusal);
   }
 });

@@ -169,7 +169,7 @@ it("run SOLUTION finds its built-in lab, and takes a stage and faults", async ()
   });
 });
 
-it("System.unique_integer repeats after a restart in a check and in edition 2, but not in a stored run", async () => {
+it("System.unique_integer repeats after a restart in a check and in the newest edition, but not in a stored run", async () => {
   const body = "{:reply, System.unique_integer([:positive, :monotonic]), state}";
   const restart = '{ atMs: 150, forMs: 10, fault: "crash n1" }';
   const files = { lab: echoLab(`stages: stage({ faults: () => [${restart}] })`), solution: elixirEcho(body) };
@@ -201,10 +201,10 @@ it("System.unique_integer repeats after a restart in a check and in edition 2, b
     "--faults",
     fileOf("restart.txt", "at 200 ms: crash n1 for 10 ms"),
   ];
-  const [first, newest] = [await cli(...args), await cli(...args, "--set", "edition=2")];
+  const [first, newest] = [await cli(...args), await cli(...args, "--set", "edition=latest")];
   const isDown = ({ out, notes }) => `${out}${notes}`.includes("down at the end: n1");
   expect([isDown(first), isDown(newest)]).toEqual([false, true]);
-  expect(first.out).toContain("add --set edition=2");
+  expect(first.out).toContain("add --set edition=latest");
 });
 
 it("a lab's failure replays from its journal, but only with --allow-code, and on a corrected solution", async () => {

@@ -2,6 +2,7 @@
 
 import { findScenario } from "../catalog/scenarios.ts";
 import { FEATURE_SUMMARIES } from "../catalog/summaries.ts";
+import { EDITION_CHOICES } from "../engine/world/edition.ts";
 import type { ParameterSpec } from "../engine/world/scenario.ts";
 import { fail, noteUnused, type ParsedOptions } from "../host/node/subcommand.ts";
 import { type FeatureSummary, WITH_PARAMETER, whyInConflict } from "../platform/cluster/index.ts";
@@ -53,9 +54,19 @@ export async function listParameters(options: ParsedOptions): Promise<number> {
   return 0;
 }
 
-export function meaningOf({ title, choices, min, max, file, initialByEdition = {} }: ParameterSpec): string {
+export function meaningOf({
+  title,
+  choices,
+  min,
+  max,
+  file,
+  isEdition,
+  initialByEdition = {},
+}: ParameterSpec): string {
   const limits = [...(min === undefined ? [] : [`from ${min}`]), ...(max === undefined ? [] : [`to ${max}`])];
-  const values = choices?.join(", ") ?? (file === undefined ? limits.join(" ") : `a ${file.accept} file`);
+  const values =
+    (isEdition ? EDITION_CHOICES : choices)?.join(", ") ??
+    (file === undefined ? limits.join(" ") : `a ${file.accept} file`);
   const later = Object.entries(initialByEdition).map(
     ([edition, value]) => ` (default ${value} in edition ${edition})`,
   );

@@ -5,8 +5,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { SUMMARIES } from "../catalog/summaries.ts";
-import { runCli } from "../dev/testkit/released.ts";
+import { asTypedIn, runCli, runCommand } from "../dev/testkit/released.ts";
 import { optionsFor } from "../dev/testkit/sim/open-run.ts";
+import { NEWEST_EDITION } from "../engine/world/edition.ts";
 import { readResource } from "../host/node/resources.ts";
 import { parseOptions } from "../host/node/subcommand.ts";
 import { openSpec } from "../host/open-spec.ts";
@@ -44,10 +45,10 @@ test("runs and campaigns get the gallery's parameters of every scenario", async 
 });
 
 test.each([
-  ["--set momentum=0.1,canaryPercent=5", { edition: 2, momentum: 0.1, canaryPercent: 5 }],
+  ["--set momentum=0.1,canaryPercent=5", { edition: NEWEST_EDITION, momentum: 0.1, canaryPercent: 5 }],
   ["--set edition=1", { resilience: "off", canaryTest: "threshold" }],
   ["--with security", { with: "security+serving", canaryPercent: 50 }],
-  ["--with=", { with: "", edition: 2 }],
+  ["--with=", { with: "", edition: NEWEST_EDITION }],
 ])("%s goes on top of the preset", async (options, expected) => {
   expect((await plan(`platform --preset ${options}`)).parameters).toMatchObject({
     learningRate: 0.4,
@@ -78,9 +79,9 @@ test.each([
 });
 
 test.each([
-  ["run platform --set edition=3", "edition must be 1 or 2 (the newest); got 3"],
-  ["campaign --set edition=new", 'edition must be 1 or 2 (the newest); got "new"'],
-  ["run pbft --set edition=2", 'pbft has no parameter "edition"'],
+  ["run platform --set edition=99", "or latest; got 99, which this version does not have"],
+  ["campaign --set edition=new", 'or latest; got "new"'],
+  ["run pbft --set edition=latest", 'pbft has no parameter "edition"'],
   ["history --preset --input journal.json", "give --preset or --input, not both"],
   ["run thousand-nodes --preset", "not in the gallery"],
   ["campaign --plant all --preset", "does not go with --plant all"],
@@ -113,6 +114,31 @@ test("a journal keeps an override that equals the default of edition 1", async (
   });
 });
 
+test.each([
+  ["--set", "platform --set edition=latest"],
+  ["the user's file", "examples/voting-policy.ts"],
+])(
+  "a journal and a campaign's repeat command hold the number that latest means in %s",
+  async (_where, run) => {
+    const file = join(folder, "latest.json");
+    const typed = (line, ...more) => runCommand(".", [...line.split(" "), ...more]);
+    await typed(`export ${run} ${SMALL} --format journal --out`, file);
+    const journal = JSON.parse(readFileSync(file, "utf8"));
+    expect(journal.parameters.edition).toBe(NEWEST_EDITION);
+    // A journal that is written by hand may say the word.
+    writeFileSync(
+      file,
+      JSON.stringify({ ...journal, parameters: { ...journal.parameters, edition: "latest" } }),
+    );
+    expect((await typed("run --allow-code --input", file)).stdout).toContain("equal to the journal's hash");
+    const { parameters, phaseOptions } = await asTypedIn(".", () => campaign(`${run} --set nodes=3`));
+    expect([parameters.edition, phaseOptions]).toEqual([
+      NEWEST_EDITION,
+      ` --set edition=${NEWEST_EDITION},nodes=3`,
+    ]);
+  },
+);
+
 test("a released journal is edition 1, and replays in another without its old defaults or its hash", async () => {
   const file = "fixtures/released/c27d7183/journals/01-landing.journal.json";
   const { parameters: recorded, hash } = JSON.parse(readFileSync(file, "utf8"));
@@ -137,9 +163,9 @@ test("a campaign without a scenario runs those that have the edition or a preset
       .map(({ id }) => id)
       .sort();
   const [plain, newest, presets] = await Promise.all(
-    ["--seeds 1", "--set edition=2", "--preset"].map(campaign),
+    ["--seeds 1", "--set edition=latest", "--preset"].map(campaign),
   );
-  expect([plain.parameters, plain.editionNote]).toEqual([{}, expect.stringContaining("edition=2")]);
+  expect([plain.parameters, plain.editionNote]).toEqual([{}, expect.stringContaining("edition=latest")]);
   expect([newest.scenarios.toSorted(), newest.drawsFeatures]).toEqual([
     idsOf(({ preset }) => preset?.edition),
     true,

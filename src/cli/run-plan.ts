@@ -26,7 +26,7 @@ import {
 import { contentHashOf, fileNameOf } from "../engine/world/attachments.ts";
 import { needsConsole } from "../engine/world/console.ts";
 import { tryReading } from "../engine/world/console-errors.ts";
-import { EDITION_PARAMETER, editionIn, FIRST_EDITION } from "../engine/world/edition.ts";
+import { editionIn, editionNamedIn } from "../engine/world/edition.ts";
 import { describeAction, type InputRecord } from "../engine/world/input.ts";
 import {
   type Journal,
@@ -131,7 +131,7 @@ function isSameSystem({ scenario, parameters }: Configured, recorded: Parameters
   return (
     identityOf(parameters) === identityOf(recorded) &&
     featureIdsIn(parameters[WITH_PARAMETER]).join() === featureIdsIn(recorded[WITH_PARAMETER]).join() &&
-    (edition === undefined || edition === (recorded[EDITION_PARAMETER] ?? FIRST_EDITION))
+    (edition === undefined || edition === editionNamedIn(recorded))
   );
 }
 

@@ -3,13 +3,7 @@
 import { PLATFORM_FEATURES } from "../catalog/generated/features.ts";
 import { withFeaturesOf } from "../catalog/scenarios.ts";
 import { err, ok, type Result } from "../engine/base/index.ts";
-import {
-  EDITION_PARAMETER,
-  editionIn,
-  FIRST_EDITION,
-  NEWEST_EDITION,
-  overridesIn,
-} from "../engine/world/edition.ts";
+import { EDITION_PARAMETER, editionIn, FIRST_EDITION, LATEST, overridesIn } from "../engine/world/edition.ts";
 import type { Journal } from "../engine/world/journal.ts";
 import { type Parameters, resolveParameters, type Scenario } from "../engine/world/scenario.ts";
 import { type Configured, parseSettings } from "../host/node/run-options.ts";
@@ -82,7 +76,7 @@ export function editionNoteOf(scenario: Scenario, given: Parameters): string | u
   if (editionsAgree === true) return undefined;
   if (EDITION_PARAMETER in given || namedEdition !== undefined || editionIn(parameters, given) === undefined)
     return undefined;
-  return `edition ${FIRST_EDITION}: a newer edition has further fixes; add --set edition=${NEWEST_EDITION} (docs/editions.md)`;
+  return `edition ${FIRST_EDITION}: a newer edition has further fixes; add --set edition=${LATEST} (docs/editions.md)`;
 }
 
 /** With defaults filled in, or why the scenario refuses them or their files. */

@@ -8,6 +8,7 @@
  *   in a new worker. A worker that fails while rebuilding branches does not lose them.
  */
 
+import { EDITION_PARAMETER } from "../engine/world/edition.ts";
 import type { InputRecord } from "../engine/world/input.ts";
 import type { RunAssigns, TimelineAssigns, ViewName } from "./assigns/views.ts";
 import type { Client, ClientOptions, ClientStatus } from "./client-types.ts";
@@ -198,10 +199,12 @@ async function openHere(
   const reply = await askLink(memory, (api) => api.open(request, views), { deadlineMs: FETCH_DEADLINE_MS });
   if (!reply.ok) return reply;
   for (const view of views) memory.mounted.set(view.view, view);
-  memory.opened = request;
+  // Links and saved runs are written from this record, so it holds the number that `latest` meant.
+  const parameters = reply.value ? { ...request.parameters, [EDITION_PARAMETER]: reply.value } : undefined;
+  memory.opened = { ...request, ...(parameters && { parameters }) };
   memory.inputs = request.inputs;
-  options.onOpen?.(request);
-  return reply;
+  options.onOpen?.(memory.opened);
+  return { ok: true, value: null };
 }
 
 /** An input accepted after its deadline still happened: it is mirrored too. */

@@ -121,8 +121,8 @@ export interface MountRequest {
 
 export interface WorkerApi {
   hello(protocolVersion: number): Promise<Reply<Hello>>;
-  /** Opens a run and, unless it is refused, mounts these views of it. */
-  open(request: OpenRequest, views?: readonly MountRequest[]): Promise<Reply>;
+  /** Opens a run and, unless it is refused, mounts these views of it. The answer is the edition that `latest` meant, or null. */
+  open(request: OpenRequest, views?: readonly MountRequest[]): Promise<Reply<number | null>>;
   transport(command: Transport): Promise<Reply>;
   /** With `forUs`, a lasting action ends automatically after that time. */
   act(action: Action, forUs?: number): Promise<Reply<InputRecord>>;

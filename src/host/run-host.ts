@@ -12,6 +12,7 @@
 import { roleOf } from "../analysis/run/fault-effects.ts";
 import type { Run } from "../analysis/run/run.ts";
 import { needsConsole } from "../engine/world/console.ts";
+import { meansLatest, NEWEST_EDITION } from "../engine/world/edition.ts";
 import { parseAction } from "../engine/world/input.ts";
 import { journalOf } from "../engine/world/journal.ts";
 import type { ViewName } from "./assigns/views.ts";
@@ -86,7 +87,7 @@ export class RunHost implements WorkerApi {
     return DONE;
   }
 
-  async open(request: OpenRequest, views: readonly MountRequest[] = []): Promise<Reply> {
+  async open(request: OpenRequest, views: readonly MountRequest[] = []): Promise<Reply<number | null>> {
     const { branches } = request;
     const inputs = branches?.plans[0]?.inputs ?? request.inputs;
     // Fetched beside the scenario; after a failure, mounting tries again.
@@ -106,7 +107,8 @@ export class RunHost implements WorkerApi {
     // A user's code may throw in the first slice, which would leave the previous run on the screen.
     if (codeIn(request.parameters) !== undefined) this.#guarded(() => this.#post());
     this.#answer();
-    return DONE;
+    const isLatest = meansLatest(run.value.world.scenario.parameters, request.parameters ?? {});
+    return { ok: true, value: isLatest ? NEWEST_EDITION : null };
   }
 
   #drive(run: Run, { playing, seekUs, untilUs, speed, branches, id }: OpenRequest): Driver {

@@ -3,6 +3,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { SMALL_SERVICE } from "../dev/testkit/sim/play-features.ts";
+import { NEWEST_EDITION } from "../engine/world/edition.ts";
 import { readAccuracy, readObjectiveSeries, readTuning } from "../platform/cluster/index.ts";
 import { CompareHost } from "./compare-host.ts";
 import type { RunSpec } from "./compare-protocol.ts";
@@ -10,7 +11,7 @@ import { openSpec } from "./open-spec.ts";
 
 const DIGITS = new URL("../platform/mabeam/learning/data/digits.bin", import.meta.url);
 const loadResource = async () => new Uint8Array(readFileSync(DIGITS));
-const parameters = { ...SMALL_SERVICE, edition: 2, with: "serving", trialEveryTasks: 1 };
+const parameters = { ...SMALL_SERVICE, edition: NEWEST_EDITION, with: "serving", trialEveryTasks: 1 };
 const ID = "inference_batch_size";
 
 function specWith(...loads: readonly [atS: number, requests: number][]): RunSpec {

@@ -21,7 +21,7 @@ const USAGE = `usage: mabeam campaign [SCENARIO] [options]
   --first N       first seed (default 1)
   --with A,B      features to add to the platform; --with "" for none. Without it, each seed of platform draws
                   features and a protocol of its own (not with --plant)
-  --set K=V,...   parameters of the scenario; needs --scenario. Only edition=N does not: it runs every scenario of the platform
+  --set K=V,...   parameters of the scenario; needs --scenario. Only edition does not: it runs every scenario of the platform
   --preset        the gallery's parameters in place of the campaign's cheaper ones, and no drawn features; without a
                   scenario, every one that has a preset
   --minutes M     stop after M minutes of wall time

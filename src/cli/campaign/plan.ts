@@ -7,7 +7,7 @@ import { findScenario, SCENARIOS, withFeaturesOf } from "../../catalog/scenarios
 import { findSeededBug } from "../../catalog/seeded-bugs.ts";
 import { SUMMARIES } from "../../catalog/summaries.ts";
 import { err, ok, type Result } from "../../engine/base/index.ts";
-import { EDITION_PARAMETER, editionIn } from "../../engine/world/edition.ts";
+import { EDITION_PARAMETER, editionIn, withEditionNumber } from "../../engine/world/edition.ts";
 import { SEED_MAX } from "../../engine/world/journal.ts";
 import type { Parameters, Scenario } from "../../engine/world/scenario.ts";
 import { outputPath } from "../../host/node/files.ts";
@@ -108,9 +108,6 @@ export async function planOf(options: ParsedOptions): Promise<Result<Plan>> {
   if (!page.ok) return page;
   if (!faults.ok) return faults;
   if (!healthy.ok) return healthy;
-  const given = ["faults", "healthy", "with", "set", "flip", "sheet", ...Object.keys(FILE_OPTIONS)].filter(
-    (option) => values.has(option),
-  );
   return ok({
     ...subject.value,
     file: isCodeFile(chosen) ? [chosen, ...positional.slice(1)].map(shellWord).join(" ") : undefined,
@@ -122,15 +119,31 @@ export async function planOf(options: ParsedOptions): Promise<Result<Plan>> {
     count: seeds,
     endMs: performance.now() + minutes * 60_000,
     phases: { faultsUs: faults.value, healthyUs: healthy.value },
-    phaseOptions:
-      (isPreset ? " --preset" : "") +
-      given.map((option) => ` --${option} ${shellWord(values.get(option) ?? "")}`).join(""),
+    phaseOptions: (isPreset ? " --preset" : "") + repeatedOptions(values, parameters),
     threads,
     nats: nats.value,
     save: save.value,
     page: page.value,
     isJson: flags.has("json"),
   });
+}
+
+/** The options that a command to repeat a seed needs. It names the edition that `latest` meant, in `--set` or in the user's file. */
+function repeatedOptions(values: ParsedOptions["values"], parameters: Parameters): string {
+  const repeated = new Map(values);
+  const edition = parameters[EDITION_PARAMETER];
+  if (edition !== undefined) {
+    const others =
+      values
+        .get("set")
+        ?.split(",")
+        .filter((pair) => !/^\s*edition\s*=/.test(pair)) ?? [];
+    repeated.set("set", [`${EDITION_PARAMETER}=${edition}`, ...others].join());
+  }
+  return ["faults", "healthy", "with", "set", "flip", "sheet", ...Object.keys(FILE_OPTIONS)]
+    .filter((option) => repeated.has(option))
+    .map((option) => ` --${option} ${shellWord(repeated.get(option) ?? "")}`)
+    .join("");
 }
 
 /** A file or column name may hold spaces or characters that a shell would act on. */
@@ -169,7 +182,7 @@ async function subjectOf({ positional, values, flags }: ParsedOptions): Promise<
     isPreset || plant !== undefined ? [] : scenarios.flatMap((one) => editionNoteOf(one, given.value) ?? []);
   return ok({
     scenarios: scenarios.map((one) => one.id),
-    parameters: given.value,
+    parameters: withEditionNumber(scenarios[0]?.parameters ?? [], given.value),
     isPreset,
     editionNote: notes[0],
   });

@@ -32,7 +32,7 @@ const READY_WITHIN_US = 30_000_000;
 const WAIT = "65s";
 
 const USAGE = `usage: mabeam iex [SCENARIO] [options]
-       echo 'Process.registered()' | mabeam iex --set edition=2
+       echo 'Process.registered()' | mabeam iex --set edition=latest
 
 An Elixir console on one node of a running scenario (docs/console.md). SCENARIO is platform by default, and may be your own code.
 Virtual time passes only while an entry waits, and for 100 ms after each, so the same lines always give the same run.

@@ -14,7 +14,7 @@ import { observe } from "./observe.ts";
 import { describeCrash } from "./print-values.ts";
 
 const FUNCTION = "platform_feature";
-const OPTIONS = ["id", "title", "settings", "metrics", "variables", "defaults"];
+const OPTIONS = ["id", "title", "settings", "metrics", "variables", "defaults", "edition"];
 const CALLS_MAX = 5_000_000;
 const DEPTH_MAX = 8;
 

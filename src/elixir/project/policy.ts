@@ -11,7 +11,7 @@ import {
   type Term,
   withinTurn,
 } from "../../engine/kernel/index.ts";
-import { whyNoEdition } from "../../engine/world/edition.ts";
+import { type EditionChoice, whyNoEdition } from "../../engine/world/edition.ts";
 import { externalFun } from "../runtime/closures.ts";
 import { callElixir } from "../runtime/execution.ts";
 import { OUTPUT_EVENT } from "../runtime/output.ts";
@@ -20,7 +20,7 @@ import { CompileError } from "../syntax/compile-error.ts";
 import type { SourceFile } from "../syntax/read-source.ts";
 import { binary, stringOf, textOf } from "../terms/binaries.ts";
 import { floatOrAtom } from "../terms/foreign.ts";
-import { type Binary, moduleText, type Tuple } from "../terms/kinds.ts";
+import { type Binary, isBinary, moduleText, type Tuple } from "../terms/kinds.ts";
 import { listOf } from "../terms/lists.ts";
 import { fromPlain } from "../terms/plain-data.ts";
 import type { CompiledProject } from "./compile-project.ts";
@@ -66,7 +66,7 @@ type PolicyResult = { readonly output: string; readonly ballotText: string } & (
 export interface Policy {
   readonly vote: (call: PolicyCall) => PolicyResult;
   /** What `platform_edition/0` returns, if the module has it. */
-  readonly edition: number | undefined;
+  readonly edition: EditionChoice | undefined;
 }
 
 /** Names stay atoms, and a variable's text becomes a string. */
@@ -142,12 +142,14 @@ function editionOf(
   code: Code,
   project: CompiledProject,
   files: readonly SourceFile[],
-): number | undefined {
+): EditionChoice | undefined {
   const name = "platform_edition";
   if (project.program.modules.get(module)?.functions.get(`${name}/0`)?.kind !== "def") return undefined;
-  const [edition] = run(code, [module, name], { seed: 0, timeUs: 0 });
-  const problem = typeof edition === "number" ? whyNoEdition(edition) : "it must return an integer";
-  if (problem === undefined) return Number(edition);
+  const [returned] = run(code, [module, name], { seed: 0, timeUs: 0 });
+  const edition = isBinary(returned) ? textOf(returned) : returned;
+  const isChoice = typeof edition === "number" || typeof edition === "string";
+  const problem = isChoice ? whyNoEdition(edition) : "it must return an integer or :latest";
+  if (problem === undefined) return edition as EditionChoice;
   const [file, line] = placeOf(module, project, files, name);
   throw new CompileError("CompileError", [{ file, line, message: `${name}/0: ${problem}` }]);
 }

@@ -11,9 +11,25 @@ export const EDITION_PARAMETER = "edition";
 /** The edition of a run that names none. */
 export const FIRST_EDITION = 1;
 
+/** The edition of everything that a new user opens. */
 export const NEWEST_EDITION = 2;
 
-export function editionSpec(initial = FIRST_EDITION): ParameterSpec {
+/** The word for the newest edition. Its meaning changes with each release, so whatever is stored holds the number. */
+export const LATEST = "latest";
+
+export type EditionChoice = number | typeof LATEST;
+
+export const EDITION_CHOICES: readonly EditionChoice[] = [
+  ...Array.from({ length: NEWEST_EDITION }, (_, index) => index + 1),
+  LATEST,
+];
+
+function editionNumber(choice: ParameterValue): number {
+  return choice === LATEST ? NEWEST_EDITION : Number(choice);
+}
+
+/** A default of `latest` stays a word. No number equals it, so the run's edition is never left out of a link as a default. */
+export function editionSpec(initial: EditionChoice = FIRST_EDITION): ParameterSpec {
   const range = { min: FIRST_EDITION, max: NEWEST_EDITION, isWhole: true };
   return { name: EDITION_PARAMETER, title: "Edition", initial, ...range, isEdition: true };
 }
@@ -21,7 +37,18 @@ export function editionSpec(initial = FIRST_EDITION): ParameterSpec {
 /** Undefined for a scenario without editions. A user's own parameter of the same name does not count. */
 export function editionIn(specs: readonly ParameterSpec[], given: Parameters): number | undefined {
   const spec = specs.find(({ isEdition }) => isEdition);
-  return spec && Number(given[spec.name] ?? spec.initial);
+  return spec && editionNumber(given[spec.name] ?? spec.initial);
+}
+
+/** Whether `given`, or else the user's file, asks for the edition `latest`. */
+export function meansLatest(specs: readonly ParameterSpec[], given: Parameters): boolean {
+  const spec = specs.find(({ isEdition }) => isEdition);
+  return spec !== undefined && (given[spec.name] ?? spec.initial) === LATEST;
+}
+
+/** The parameters as they may be stored, with the number that `latest` means today. */
+export function withEditionNumber(specs: readonly ParameterSpec[], given: Parameters): Parameters {
+  return meansLatest(specs, given) ? { ...given, [EDITION_PARAMETER]: NEWEST_EDITION } : given;
 }
 
 /** Marks parameters in which `edition` is a user's own. A symbol survives spreading, and reaches no hash, link or report. */
@@ -35,16 +62,17 @@ export function blankParameters(specs: readonly ParameterSpec[]): Record<string,
 
 /** The edition of a run, for code that has its resolved parameters but not their specifications. */
 export function editionNamedIn(parameters: Parameters): number {
-  return OWN_EDITION in parameters ? FIRST_EDITION : Number(parameters[EDITION_PARAMETER] ?? FIRST_EDITION);
+  return OWN_EDITION in parameters
+    ? FIRST_EDITION
+    : editionNumber(parameters[EDITION_PARAMETER] ?? FIRST_EDITION);
 }
 
 export function whyNoEdition(value: unknown): string | undefined {
-  const editions = Array.from({ length: NEWEST_EDITION }, (_, index) => index + 1);
-  if (editions.some((edition) => edition === value)) return undefined;
+  if (EDITION_CHOICES.some((edition) => edition === value)) return undefined;
   const got = typeof value === "string" ? `"${value}"` : String(value);
   const hint =
     typeof value === "number" && value >= NEWEST_EDITION + 1 ? ", which this version does not have" : "";
-  return `edition must be ${listed(editions.map(String), "or")} (the newest); got ${got}${hint}`;
+  return `edition must be ${listed(EDITION_CHOICES.map(String), "or")}; got ${got}${hint}`;
 }
 
 export function defaultOf(spec: ParameterSpec, edition = FIRST_EDITION): ParameterValue {
@@ -61,7 +89,8 @@ export function defaultsOf(specs: readonly ParameterSpec[], given: Parameters): 
 /** The values that differ from their defaults. They resolve to the same run as `given`. */
 export function overridesIn(specs: readonly ParameterSpec[], given: Parameters): Parameters {
   const defaults = defaultsOf(specs, given);
-  return Object.fromEntries(Object.entries(given).filter(([name, value]) => value !== defaults[name]));
+  const entries = Object.entries(withEditionNumber(specs, given));
+  return Object.fromEntries(entries.filter(([name, value]) => value !== defaults[name]));
 }
 
 /** The overrides of a run after `changes`. If the edition changes, a value that was only the old default follows it. */

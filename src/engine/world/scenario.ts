@@ -7,7 +7,7 @@
 
 import type { Mfa, Module, Node } from "../kernel/index.ts";
 import type { Checker } from "./checkers/checker.ts";
-import { blankParameters, defaultOf, editionIn, whyNoEdition } from "./edition.ts";
+import { blankParameters, defaultOf, editionIn, whyNoEdition, withEditionNumber } from "./edition.ts";
 import type { ProposalValue } from "./faults/action.ts";
 import type { ActionSpec } from "./faults/action-spec.ts";
 import type { InputRecord } from "./input.ts";
@@ -250,9 +250,10 @@ export function resolveParameters(
     }
   }
   const edition = editionIn(scenario.parameters, given);
+  const numbered = withEditionNumber(scenario.parameters, given);
   const value = blankParameters(scenario.parameters);
   for (const spec of scenario.parameters) {
-    const written = given[spec.name] ?? defaultOf(spec, edition);
+    const written = numbered[spec.name] ?? defaultOf(spec, edition);
     // Links and --set read a column named 2024 as a number.
     const chosen = spec.describesFile === true ? String(written) : written;
     const problem = problemWith(spec, chosen);

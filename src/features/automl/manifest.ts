@@ -1,6 +1,7 @@
 /** What the catalog lists of this feature before its code is loaded. */
 
 import type { FeatureManifest } from "../../analysis/catalog.ts";
+import { NEWEST_EDITION } from "../../engine/world/edition.ts";
 
 export const manifest = {
   id: "automl",
@@ -19,7 +20,7 @@ export const manifest = {
       opensWith: "pipelines",
       provides: ["dashboard"],
       preset: {
-        edition: 2,
+        edition: NEWEST_EDITION,
         searchStrategy: "evolution",
         randomBaseline: true,
         holdTest: true,

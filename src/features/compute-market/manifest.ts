@@ -1,6 +1,7 @@
 /** What the catalog lists of this feature before its code is loaded. */
 
 import type { FeatureManifest } from "../../analysis/catalog.ts";
+import { NEWEST_EDITION } from "../../engine/world/edition.ts";
 
 export const manifest = {
   id: "compute-market",
@@ -21,7 +22,7 @@ export const manifest = {
       position: 175,
       defaultSpeed: 1,
       opensWith: "compute-market",
-      preset: { edition: 2 },
+      preset: { edition: NEWEST_EDITION },
       provides: ["dashboard"],
     },
   ],

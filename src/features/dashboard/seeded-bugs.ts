@@ -1,6 +1,7 @@
 /** Seeded bugs of the platform. Plain data: Compare and Measure load this list in every scenario. */
 
 import type { SeededBug } from "../../analysis/seeded-bug.ts";
+import { NEWEST_EDITION } from "../../engine/world/edition.ts";
 import { TUNING_SEEDED_BUGS } from "./tuning-bugs.ts";
 
 export const SEEDED_BUGS: readonly SeededBug[] = [
@@ -45,7 +46,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "Event replay",
     checker: "replay_equals_live_state",
     scenario: "platform",
-    parameters: { edition: 2, nodes: 3, agentsPerNode: 1, trialEveryTasks: 0 },
+    parameters: { edition: NEWEST_EDITION, nodes: 3, agentsPerNode: 1, trialEveryTasks: 0 },
     plan: [
       "at 1 s: propose learning_rate = 0.05",
       ...["n1", "n2", "n3"].map((node) => `at 2 s: crash ${node} for 0.1 s`),
@@ -215,7 +216,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "Health follows outcomes",
     checker: "health_sees_stalled_training",
     scenario: "platform",
-    parameters: { edition: 2, nodes: 3, examplesPerTask: 512, trialEveryTasks: 0 },
+    parameters: { edition: NEWEST_EDITION, nodes: 3, examplesPerTask: 512, trialEveryTasks: 0 },
     plan: [1, 2, 3].flatMap((node) => [`at 12 s: slow n${node} by 100`, `at 21 s: slow n${node} by 1`]),
   },
   {
@@ -225,7 +226,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "Health follows outcomes",
     checker: "health_sees_lost_accuracy",
     scenario: "platform",
-    parameters: { edition: 2, with: "federated", aggregator: "mean", trialEveryTasks: 0 },
+    parameters: { edition: NEWEST_EDITION, with: "federated", aggregator: "mean", trialEveryTasks: 0 },
     plan: ["at 12 s: poison the updates of 3 agents", "at 22 s: aggregate by mean"],
   },
   {
@@ -235,7 +236,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "Health follows outcomes",
     checker: "health_sees_open_circuit",
     scenario: "platform",
-    parameters: { edition: 2 },
+    parameters: { edition: NEWEST_EDITION },
     plan: ["at 9 s: fail 100% of data loads for 12 s"],
   },
   {
@@ -245,7 +246,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "Health follows outcomes",
     checker: "health_sees_full_disk",
     scenario: "platform",
-    parameters: { edition: 2, trialEveryTasks: 0 },
+    parameters: { edition: NEWEST_EDITION, trialEveryTasks: 0 },
     plan: ["at 14 s: disk of n2 is full for 7 s"],
   },
   {
@@ -255,7 +256,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "R2",
     checker: "raft_term_monotonic",
     scenario: "platform",
-    parameters: { edition: 2 },
+    parameters: { edition: NEWEST_EDITION },
     plan: ["at 0.1 s: disk of n2 is full for 3 s"],
   },
   ...TUNING_SEEDED_BUGS,

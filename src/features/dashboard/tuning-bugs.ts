@@ -1,8 +1,9 @@
 /** Seeded bugs of the tuning loop. Most plans begin in the healed cluster, where a trial can run to its end. */
 
 import type { SeededBug } from "../../analysis/seeded-bug.ts";
+import { NEWEST_EDITION } from "../../engine/world/edition.ts";
 
-const SMALL = { edition: 2, nodes: 3, trialEveryTasks: 0 } as const;
+const SMALL = { edition: NEWEST_EDITION, nodes: 3, trialEveryTasks: 0 } as const;
 const RUIN = "at 10 s: force learning_rate = 1 together with momentum = 0.99";
 
 function colluding(agents: number, atS: number): readonly string[] {

@@ -92,7 +92,7 @@ export const FEATURE: PlatformFeature<EdgeParameters> = {
       .slice(Number(parameters.cloudNodes))
       .map(NODES_WITHOUT_TRAFFIC.add),
     ...radioTransports(parameters),
-    ...(editionOf(parameters).deviceCheckpoints === "fitting"
+    ...(editionOf(parameters).deviceCheckpoints !== "all"
       ? [
           MAY_REPLICATE.add((from, to, checkpoint) =>
             fitsLink(checkpoint, bytesPerSecondBetween(parameters, from, to)),

@@ -69,7 +69,7 @@ const PARAMETERS = [
 export type FederatedParameters = PlatformParameters & ParametersOf<typeof PARAMETERS>;
 
 function isGlobal(parameters: FederatedParameters): boolean {
-  return editionOf(parameters).federation === "global";
+  return editionOf(parameters).federation !== "local";
 }
 
 function cluster({ parameters: given, task }: PlatformSetup<FederatedParameters>): ClusterExtension {

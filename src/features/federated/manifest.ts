@@ -1,6 +1,7 @@
 /** What the catalog lists of this feature before its code is loaded. */
 
 import type { FeatureManifest } from "../../analysis/catalog.ts";
+import { NEWEST_EDITION } from "../../engine/world/edition.ts";
 
 export const manifest = {
   id: "federated",
@@ -23,7 +24,7 @@ export const manifest = {
       opensWith: "federated",
       provides: ["dashboard"],
       preset: {
-        edition: 2,
+        edition: NEWEST_EDITION,
         aggregator: "multi_krum",
         meanBaseline: true,
         stragglers: 0,

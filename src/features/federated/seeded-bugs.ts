@@ -1,6 +1,7 @@
 /** Mistakes that can be switched on, to show that the checkers find them. */
 
 import type { SeededBug } from "../../analysis/seeded-bug.ts";
+import { NEWEST_EDITION } from "../../engine/world/edition.ts";
 import { COUNTS_LATE_ANSWERS } from "../../platform/mabeam/rounds/index.ts";
 import { KEEPS_LOCAL_MODEL, TRIMS_ONE_SIDE, WAITS_IN_LINE } from "./model/names.ts";
 
@@ -36,7 +37,14 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "Updates are not starved",
     checker: "federated_update_not_starved",
     scenario: "federated",
-    parameters: { edition: 2, with: "automl", nodes: 3, localSteps: 2, roundMs: 100, roundDeadlineMs: 100 },
+    parameters: {
+      edition: NEWEST_EDITION,
+      with: "automl",
+      nodes: 3,
+      localSteps: 2,
+      roundMs: 100,
+      roundDeadlineMs: 100,
+    },
     seed: 3,
   },
 ];

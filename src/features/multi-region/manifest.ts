@@ -1,6 +1,7 @@
 /** What the catalog lists of this feature before its code is loaded. */
 
 import type { FeatureManifest } from "../../analysis/catalog.ts";
+import { NEWEST_EDITION } from "../../engine/world/edition.ts";
 
 export const manifest = {
   id: "multi-region",
@@ -21,7 +22,7 @@ export const manifest = {
       defaultSpeed: 1,
       opensWith: "regions",
       provides: ["dashboard"],
-      preset: { edition: 2, placement: "virginia_a/ohio_a/oregon_a/virginia_b/ohio_b" },
+      preset: { edition: NEWEST_EDITION, placement: "virginia_a/ohio_a/oregon_a/virginia_b/ohio_b" },
     },
   ],
   pages: [

@@ -1,12 +1,13 @@
 /** What the catalog lists of this feature before its code is loaded. */
 
 import type { FeatureManifest } from "../../analysis/catalog.ts";
+import { NEWEST_EDITION } from "../../engine/world/edition.ts";
 
 const shared = {
   defaultSpeed: 1,
   opensWith: "coordination",
   provides: ["dashboard"],
-  preset: { edition: 2 },
+  preset: { edition: NEWEST_EDITION },
 } as const;
 
 /** Agents make no proposals of their own, which would push the scenario's vote out of the picture. */

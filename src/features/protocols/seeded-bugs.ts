@@ -1,13 +1,14 @@
 /** Seeded bugs of the protocol engine and its protocols. Plain data: Compare and Measure load this list in every scenario. */
 
 import type { SeededBug } from "../../analysis/seeded-bug.ts";
+import { NEWEST_EDITION } from "../../engine/world/edition.ts";
 import type { Parameters } from "../../engine/world/scenario.ts";
 
 const HARMFUL = ["at 1.5 s: propose learning_rate = 0.00001", "at 3 s: propose learning_rate = 0.00002"];
 const USEFUL = "at 1 s: propose learning_rate = 0.05";
 
 function robust(protocol: string): Parameters {
-  return { edition: 2, protocol, agentsPerNode: 1, trialEveryTasks: 0 };
+  return { edition: NEWEST_EDITION, protocol, agentsPerNode: 1, trialEveryTasks: 0 };
 }
 
 function safeguarded(protocol: string): Parameters {

@@ -1,6 +1,7 @@
 /** What the catalog lists of this feature before its code is loaded. */
 
 import type { FeatureManifest } from "../../analysis/catalog.ts";
+import { NEWEST_EDITION } from "../../engine/world/edition.ts";
 
 export const manifest = {
   id: "security",
@@ -22,7 +23,7 @@ export const manifest = {
       defaultSpeed: 1,
       opensWith: "security",
       provides: ["dashboard"],
-      preset: { edition: 2 },
+      preset: { edition: NEWEST_EDITION },
     },
   ],
   pages: [

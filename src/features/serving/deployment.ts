@@ -40,7 +40,7 @@ function withoutCost(name: string): ChildSpec {
 }
 
 export function hasOutsideClients(parameters: ServingParameters): boolean {
-  return editionOf(parameters).clients === "outside";
+  return editionOf(parameters).clients !== "per_node";
 }
 
 /** The client and the load balancer of the run's edition. */

@@ -103,7 +103,7 @@ function cluster(setup: ClusterSetup<ServingParameters>): ClusterExtension {
   const given = (name: keyof ServingParameters): number => Number(parameters[name]);
   const shape = shapeFor(task.heldOut);
   const { modules, servers, ...declarations } = (
-    editionOf(parameters).batching === "per_node" ? batchingPath : perRequestPath
+    editionOf(parameters).batching === "per_replica" ? perRequestPath : batchingPath
   )(
     { task, latencyObjectiveUs: 1_000 * given("latencyObjectiveMs") },
     { ...INITIAL_LIMITS, batchSize: given("maxBatchSize"), batchWaitMs: given("batchWaitMs") },

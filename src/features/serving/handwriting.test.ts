@@ -8,13 +8,14 @@ import { afterAll, expect, test } from "vitest";
 import { runCli } from "../../dev/testkit/released.ts";
 import { playFeatures } from "../../dev/testkit/sim/play-features.ts";
 import { checkAction } from "../../engine/world/check-action.ts";
+import { NEWEST_EDITION } from "../../engine/world/edition.ts";
 import { readAccuracy, readAgents, readAlertHistory, readPredictions } from "../../platform/cluster/index.ts";
 import { readRegistry } from "./readings.ts";
 import { createPredictionReading } from "./view/prediction.ts";
 
 const PENGUINS = fileURLToPath(new URL("../../platform/mabeam/learning/data/penguins.csv", import.meta.url));
 const SMALL = {
-  edition: 2,
+  edition: NEWEST_EDITION,
   nodes: 3,
   agentsPerNode: 1,
   trialEveryTasks: 0,
@@ -98,8 +99,11 @@ test("it holds on a node that was down and restarts alone, ends with its duratio
 });
 
 test.each([
-  [[], "the handwriting cannot change in edition 1; set edition=2"],
-  [["--set", "edition=2", "--data", PENGUINS, "--target", "species"], "only the digits have a handwriting"],
+  [[], "the handwriting cannot change in edition 1; set edition=latest"],
+  [
+    ["--set", "edition=latest", "--data", PENGUINS, "--target", "species"],
+    "only the digits have a handwriting",
+  ],
 ])("with %j the plan is refused", async (options, reason) => {
   const plan = join(folder, "plan.txt");
   writeFileSync(plan, "at 1 s: Change the handwriting.\n");

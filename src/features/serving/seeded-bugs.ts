@@ -1,6 +1,7 @@
 /** Mistakes that can be switched on, to show that the checkers find them. */
 
 import type { SeededBug } from "../../analysis/seeded-bug.ts";
+import { NEWEST_EDITION } from "../../engine/world/edition.ts";
 import {
   CACHES_ROUTE,
   CACHES_SETTINGS,
@@ -67,7 +68,13 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "Current score",
     checker: "serving_score_is_current",
     scenario: "serving",
-    parameters: { edition: 2, nodes: 3, learningRate: 0.1, warmUpTasks: 1, requestsPerSecond: 10 },
+    parameters: {
+      edition: NEWEST_EDITION,
+      nodes: 3,
+      learningRate: 0.1,
+      warmUpTasks: 1,
+      requestsPerSecond: 10,
+    },
     plan: ["at 3 s: change the handwriting"],
   },
   {
@@ -88,7 +95,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "Every request ends",
     checker: "serving_requests_end",
     scenario: "serving",
-    parameters: { edition: 2 },
+    parameters: { edition: NEWEST_EDITION },
     plan: ["at 1.5 s: suspend n4:inference_balancer for 1 s", "at 2.4 s: kill n4:inference_balancer"],
     seed: 3,
   },
@@ -99,7 +106,12 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "Health follows outcomes",
     checker: "health_sees_bad_requests",
     scenario: "serving",
-    parameters: { edition: 2, latencyObjectiveMs: 10, requestsPerSecond: 10, trialEveryTasks: 0 },
+    parameters: {
+      edition: NEWEST_EDITION,
+      latencyObjectiveMs: 10,
+      requestsPerSecond: 10,
+      trialEveryTasks: 0,
+    },
     // Health has to be green for 10 s, after the alerts of the random faults have cleared.
     plan: ["at 30 s: generate 10 inference requests per second"],
   },
@@ -110,7 +122,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "Live settings",
     checker: "serving_follows_settings",
     scenario: "serving",
-    parameters: { edition: 2, requestsPerSecond: 200, maxBatchSize: 1 },
+    parameters: { edition: NEWEST_EDITION, requestsPerSecond: 200, maxBatchSize: 1 },
     plan: ["at 1 s: configure serving.batch_size = 8"],
   },
 ];

@@ -1,7 +1,6 @@
 /** The options that describe a run, and what they resolve to. Resolving needs the catalog, so `cli/run-plan.ts` does it. */
 
 import { err, INPUT_LIMITS, ok, type Result } from "../../engine/base/index.ts";
-import { NEWEST_EDITION } from "../../engine/world/edition.ts";
 import type { InputRecord } from "../../engine/world/input.ts";
 import type { Parameters, Scenario } from "../../engine/world/scenario.ts";
 import { parseNumber } from "./subcommand.ts";
@@ -47,7 +46,7 @@ export const PLAN_USAGE = `  --seed N          whole number from 0 to 4294967295
                     in any order, and SCENARIO may be left out. It is the parameter with=A+B. Beside --input it replaces
                     the journal's list, and the hash is not compared
   --set NAME=VALUE  a parameter of the scenario; repeat the option, or separate several with commas.
-                    edition=${NEWEST_EDITION} gives the platform its latest fixes (docs/editions.md)
+                    edition=latest gives the platform all its fixes (docs/editions.md)
   --defect NAME     enable a seeded bug (see docs/reference/seeded-bugs.md); may be repeated
   --allow-code      run the code and console entries in a journal. Like FILE.ts, code runs with your rights, without a sandbox
   --no-limits       accept a plan or journal above ${INPUT_LIMITS.inputs} inputs or ${INPUT_LIMITS.bytes / 1e6} MB (see docs/reference/limits.md)`;

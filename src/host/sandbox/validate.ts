@@ -97,6 +97,7 @@ const experimentOutcome = v.variant("kind", [
 const RESULTS: Readonly<Record<string, v.GenericSchema>> = {
   hello: v.object({ protocolVersion: number, engineVersion: text }),
   ping: number,
+  open: v.nullable(number),
   act: inputs.item,
   journal: v.object({ scenario: scenarioId, seed: time, parameters, inputs, untilUs: time, hash: text }),
   exportRun: exportFile,

@@ -152,8 +152,8 @@ export const CLUSTER_ACTIONS: readonly ActionSpec[] = [
   }),
   ...HANDWRITING_ACTIONS,
   forceAction(({ parameters }) =>
-    editionOf(parameters).tuning === "pooled"
+    editionOf(parameters).tuning !== "per_agent"
       ? undefined
-      : "edition 1 has no probation, so a value cannot be forced; propose it, or set edition=2",
+      : "edition 1 has no probation, so a value cannot be forced; propose it, or set edition=latest",
   ),
 ];

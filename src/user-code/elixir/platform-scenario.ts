@@ -4,7 +4,7 @@
  */
 
 /**
- * With `platform_feature/0`, the application runs on every node of the platform, in edition 2. The function returns a
+ * With `platform_feature/0`, the application runs on every node of the platform. The function returns a
  * keyword list with these options of [`defineFeature`](docs/reference/api.md#definefeature). Field names are in snake
  * case, such as `at_most` and `settle_ms`.
  *
@@ -14,6 +14,7 @@
  * | `metrics` | `"cache.hits": [kind: :counter, event: [:cache, :read], measurement: :hit]` adds up that measurement. Without one, a counter counts the events. A `:gauge` or `:histogram` needs one. |
  * | `variables` | a list of live variables, without functions |
  * | `id`, `title`, `defaults` | the name of its section in the summary, its title, and other defaults for the platform's parameters |
+ * | `edition` | `:latest`, or the number of an [edition](docs/editions.md); the default is 2, the first with live variables |
  *
  * Events that feed a metric reach your handlers, but not the Events page. `kill n1:application_init` starts the
  * application on that node again. The platform's invariant `no_orphan` is left out.
@@ -30,14 +31,15 @@ import { receiveWithin } from "../../api/otp.ts";
 import type { Application, CompiledProject, FeatureOptions, Host } from "../../elixir/index.ts";
 import { become, type Context, type Module, REX, type Term } from "../../engine/kernel/index.ts";
 import { type ChildSpec, defineServer, started } from "../../engine/otp/index.ts";
+import { type EditionChoice, editionNamedIn } from "../../engine/world/edition.ts";
 import type { Scenario } from "../../engine/world/scenario.ts";
 import { adaptScenario } from "../../platform/cluster/index.ts";
 import { keepOnNode, keptOnNode, type Settings } from "../../platform/foundation/service/index.ts";
 import { messagesOf } from "./application-views.ts";
 import { processNamesOf } from "./process-names.ts";
 
-/** The first with live variables. */
-const EDITION = 2;
+/** The first with live variables. Released links of such an application name no edition, so this default never changes. */
+const DEFAULT_EDITION = 2;
 const ENVIRONMENT = "application_env";
 /** The application's first process. When it ends, the application starts again. */
 const INIT = "application_init";
@@ -115,7 +117,9 @@ function hostOf({ options, termOf }: FeatureOptions): Host {
 }
 
 function build(project: CompiledProject, application: Application, given: FeatureOptions): Scenario {
-  const options = given.options as Partial<Definition>;
+  const { edition = DEFAULT_EDITION, ...options } = given.options as Partial<Definition> & {
+    readonly edition?: EditionChoice;
+  };
   const metrics = Object.entries(options.metrics as Record<string, TelemetryMetric>).map(
     ([id, { event: _event, measurement: _measurement, ...option }]) => [id, option],
   );
@@ -129,11 +133,11 @@ function build(project: CompiledProject, application: Application, given: Featur
     children: [STARTER_CHILD],
     checkers: application.checkers,
   });
-  const code = application.code(EDITION, hostOf(given));
+  const host = hostOf(given);
   const title = `Platform with ${options.title ?? "your Elixir application"}`;
   const { en, ...messages } = messagesOf(project.program);
   const { laterProcesses = [], ...names } = processNamesOf(project);
-  return adaptScenario(definePlatform({ edition: EDITION, title, features: [feature] }), (platform) => ({
+  return adaptScenario(definePlatform({ edition, title, features: [feature] }), (platform) => ({
     ...platform,
     ...names,
     // The platform's own names are in lower case, and some of them appear only later.
@@ -145,6 +149,8 @@ function build(project: CompiledProject, application: Application, given: Featur
       ),
     code(parameters, resources) {
       const own = platform.code(parameters, resources);
+      // Such an application has never run on the Elixir of edition 1, even where the platform does.
+      const code = application.code(Math.max(DEFAULT_EDITION, editionNamedIn(parameters)), host);
       return [...own, ...code.filter(({ name }) => own.every((module) => module.name !== name))];
     },
     // A program is free to have processes without a supervisor.
@@ -163,7 +169,7 @@ export function platformScenario(
   try {
     return build(project, application, given);
   } catch (error) {
-    const message = (error as Error).message.replace(/^(defineFeature|feature [\w-]+): /, "");
+    const message = (error as Error).message.replace(/^(defineFeature|definePlatform|feature [\w-]+): /, "");
     return given.refuse(
       message.replace(/(?<=\b[a-z][a-zA-Z]*)[A-Z]/g, (letter) => `_${letter.toLowerCase()}`),
     );

@@ -1,6 +1,6 @@
 /**
  * An Elixir file is a voting policy if one of its modules has a public `vote/2`, and none has anything to start. An
- * optional `platform_edition/0` names the edition.
+ * optional `platform_edition/0` names the edition: a number, or `:latest`.
  *
  * `vote/2` gets the same input as [in Python](docs/reference/api.md#python), as a map with atoms for keys, names and
  * decisions. It returns `{vote, state}`. A vote is `:accept`, `:reject` or `:abstain`, alone or as `{decision,

@@ -112,7 +112,12 @@ it("takes its edition from platform_edition/0", async () => {
     });
   const editionOf = async (line) => (await load(line)).parameters.find(({ isEdition }) => isEdition).initial;
   expect([await editionOf(""), await editionOf("def platform_edition, do: 2")]).toEqual([1, 2]);
-  await expect(load("def platform_edition, do: 9")).rejects.toThrow(/^policy.ex:2: .*edition must be 1 or 2/);
-  for (const body of [":newest", 'raise "no"'])
+  await expect(load("def platform_edition, do: 9")).rejects.toThrow(
+    /^policy.ex:2: .*edition must be 1, 2.* or latest/,
+  );
+  for (const body of [":latest", '"latest"'])
+    expect(await editionOf(`def platform_edition, do: ${body}`)).toBe("latest");
+  await expect(load("def platform_edition, do: :newest")).rejects.toThrow('or latest; got "newest"');
+  for (const body of ["[2]", 'raise "no"'])
     await expect(load(`def platform_edition, do: ${body}`)).rejects.toThrow("must return an integer");
 });

@@ -41,7 +41,7 @@ import {
   withFileName,
 } from "../../catalog/builders/user-function.ts";
 import { createPrng } from "../../engine/base/index.ts";
-import { whyNoEdition } from "../../engine/world/edition.ts";
+import { type EditionChoice, whyNoEdition } from "../../engine/world/edition.ts";
 import type { Scenario } from "../../engine/world/scenario.ts";
 import type { UserCode } from "../../host/user-code.ts";
 import type { Point } from "../../platform/mabeam/objectives/index.ts";
@@ -53,7 +53,7 @@ import type { Interpreter } from "./protocol.ts";
 interface Definition {
   readonly name: UserFunction["name"];
   readonly budget: number;
-  readonly edition: number | null;
+  readonly edition: EditionChoice | null;
   readonly problem: Omit<Parameters<typeof defineObjective>[0], "value"> | null;
 }
 

@@ -1,6 +1,6 @@
 /** The changes that the compare form offers for run B, and the parsing of a choice and its value. */
 
-import { defaultsOf } from "../../engine/world/edition.ts";
+import { defaultsOf, EDITION_PARAMETER, meansLatest, NEWEST_EDITION } from "../../engine/world/edition.ts";
 import type { ActiveFeature, TimelineAssigns } from "../../host/assigns/views.ts";
 import type { RunSpec, Variations } from "../../host/compare-protocol.ts";
 import { inputTitle } from "../state/compare-messages.ts";
@@ -87,6 +87,13 @@ export function suggestedValue(id: string, a: RunSpec | null, choices: Variation
 export function wordsFor(id: string, choices: Variations | null): readonly string[] {
   const name = id.replace(/^parameter /, "");
   return choices?.parameters.find((parameter) => parameter.name === name)?.choices ?? [];
+}
+
+/** The typed value, with the number for the edition `latest`, because run B can become a link. */
+export function storedValue(id: string, typed: string, choices: Variations | null): string {
+  const isEdition = id === `parameter ${EDITION_PARAMETER}`;
+  const isLatest = isEdition && meansLatest(choices?.parameters ?? [], { [EDITION_PARAMETER]: typed.trim() });
+  return isLatest ? String(NEWEST_EDITION) : typed;
 }
 
 /** The variation, or a sentence that says what is wrong with the value. */

@@ -1,10 +1,12 @@
 // The Parameters panel: typed controls from the scenario's specs, validation, and reset.
 // @vitest-environment happy-dom
+
 import { cleanup, fireEvent, render, screen } from "@testing-library/react";
 import { afterEach, expect, test } from "vitest";
 import { SCENARIOS } from "../../catalog/scenarios.ts";
 import { runFixture } from "../../dev/testkit/assigns/run.ts";
 import { recordingSession } from "../../dev/testkit/session-fixture.ts";
+import { NEWEST_EDITION } from "../../engine/world/edition.ts";
 import { belongsToFile, type ParameterSpec, type Parameters } from "../../engine/world/scenario.ts";
 import { SessionProvider } from "../shell/session-context.tsx";
 import { runStore } from "../state/hooks.ts";
@@ -107,6 +109,7 @@ const WITH_EDITIONS = SCENARIOS.find(({ id }) => id === "platform").parameters.f
 
 test.each([
   [{ nodes: 7 }, "Edition", "2", { nodes: 7, edition: 2 }],
+  [{ nodes: 7 }, "Edition", "latest", { nodes: 7, edition: NEWEST_EDITION }],
   [{ edition: 2, resilience: "on" }, "Edition", "1", {}],
   [
     { edition: 2, resilience: "on" },

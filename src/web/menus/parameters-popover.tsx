@@ -1,7 +1,13 @@
 /** The parameters and the seed of the open scenario as a form. Applying them restarts the run and puts them into the link. */
 
 import { type ReactNode, useState } from "react";
-import { defaultOf, editionIn, NEWEST_EDITION, overridesAfter } from "../../engine/world/edition.ts";
+import {
+  defaultOf,
+  EDITION_CHOICES,
+  editionIn,
+  NEWEST_EDITION,
+  overridesAfter,
+} from "../../engine/world/edition.ts";
 import type { ParameterSpec, Parameters } from "../../engine/world/scenario.ts";
 import { belongsToFile } from "../../engine/world/scenario.ts";
 import { WITH_PARAMETER } from "../../platform/cluster/index.ts";
@@ -82,9 +88,10 @@ function fieldOf(spec: ParameterSpec, edition: number | undefined): Field {
   const { name, title, min, max, isWhole, choices, group } = spec;
   const initial = defaultOf(spec, edition);
   const note = spec.isEdition
-    ? `sets the other defaults; ${NEWEST_EDITION} has the latest fixes`
+    ? `sets the other defaults; latest is ${NEWEST_EDITION}, which has all fixes`
     : `default ${initial}`;
   const base = { name, label: title, hint: `${name} · ${note}`, group };
+  if (spec.isEdition) return { ...base, type: "choice", choices: EDITION_CHOICES };
   if (choices !== undefined) return { ...base, type: "choice", choices };
   if (typeof initial === "number")
     return { ...base, type: isWhole === true ? "integer" : "number", min, max };

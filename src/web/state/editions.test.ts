@@ -10,7 +10,7 @@ import { resolveParameters } from "../../engine/world/scenario.ts";
 import { attach } from "../../host/attachments/attach.ts";
 import { changeFeatures } from "../../host/change-features.ts";
 import { variationsOf } from "../../host/variations.ts";
-import { suggestedValue } from "../compare/variation-choice.ts";
+import { storedValue, suggestedValue } from "../compare/variation-choice.ts";
 import { inheritedBy } from "../editor/run-draft.ts";
 import { takeFiles } from "../shell/take-files.ts";
 import { specDifferences } from "./compare-messages.ts";
@@ -81,7 +81,12 @@ test("the gallery replaces an older edition of the open scenario, and keeps the 
 
 test.each([
   [{ nodes: 3 }, ["serving"], { nodes: 3, with: "serving", edition: NEWEST_EDITION }, [UPGRADE_NOTICE]],
-  [{ edition: 2, resilience: "off" }, ["serving"], { edition: 2, resilience: "off", with: "serving" }, []],
+  [
+    { edition: NEWEST_EDITION, resilience: "off" },
+    ["serving"],
+    { edition: NEWEST_EDITION, resilience: "off", with: "serving" },
+    [],
+  ],
   [{ with: "serving" }, [], {}, []],
 ])("%j with the features %j becomes %j", async (given, features, expected, told) => {
   const { session, opened, notices } = show("platform", given);
@@ -135,6 +140,7 @@ test("Compare knows the defaults of each run's edition", async () => {
   }));
   expect([a, b].map((run) => suggestedValue("parameter resilience", run, choices))).toEqual(["off", "on"]);
   expect([a, b].map((run) => suggestedValue("parameter edition", run, choices))).toEqual(["1", "2"]);
+  expect(storedValue("parameter edition", "latest", choices)).toBe(String(NEWEST_EDITION));
   expect(specDifferences(a, b, choices)).toContainEqual({
     title: "Test of a canary's error",
     a: "sequential",

@@ -6,13 +6,13 @@
  * - It never holds an intermediate time of a seek.
  * - Only a change of page, scenario, seed or parameter adds an entry to the browser's history.
  * - It never mixes two runs: between the opening of a run and its first frame, it is not written.
- * - It leaves out parameters that have the default value of the run's edition.
+ * - It leaves out parameters that have the default value of the run's edition, and names the number that `latest` meant.
  * - Following the URL (Back, Forward, a pasted link) adds no entry, and the URL is not written meanwhile.
  */
 
 import { SCENARIO_OUTLINES } from "../../catalog/outlines.ts";
 import { DEFAULT_SCENARIO } from "../../catalog/provided.ts";
-import { defaultsOf } from "../../engine/world/edition.ts";
+import { defaultsOf, withEditionNumber } from "../../engine/world/edition.ts";
 import { programsIn } from "../../host/user-code.ts";
 import type { PlatformParameters } from "../../platform/cluster/index.ts";
 import { firstPageOf } from "../pages/index.ts";
@@ -178,7 +178,7 @@ export function withoutDefaults(address: Address, { runStore }: SessionOptions):
   // The specs come from the code and its lab, so a link cannot open without those files.
   const programs: readonly unknown[] = programsIn(parameters);
   const defaults = defaultsOf(run.parameterSpecs, parameters);
-  const changed = Object.entries(parameters).filter(
+  const changed = Object.entries(withEditionNumber(run.parameterSpecs, parameters)).filter(
     ([name, value]) => programs.includes(value) || value !== defaults[name],
   );
   return changed.length === 0 ? rest : { ...rest, parameters: Object.fromEntries(changed) };

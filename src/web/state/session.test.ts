@@ -1,9 +1,11 @@
 // Tests the session's commands: the requests to the worker, the URL, and the notices for refusals.
+
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { FIXTURE_SCENARIOS } from "../../dev/testkit/assigns/facts.ts";
 import { inspectorFixture } from "../../dev/testkit/assigns/inspector.ts";
 import { runFixture } from "../../dev/testkit/assigns/run.ts";
 import { recordingClient } from "../../dev/testkit/session-fixture.ts";
+import { NEWEST_EDITION } from "../../engine/world/edition.ts";
 import type { RunAssigns } from "../../host/assigns/views.ts";
 import { WHOLE_PAGE } from "./display.ts";
 import { INPUTS_MAX } from "./input-codec.ts";
@@ -98,7 +100,7 @@ test("a scenario that is chosen on the page gets its preset, and one that a link
   const other = setUp("#/run/partition-3-2");
   await other.session.begin();
   await other.session.openRun({ scenario: "serving" });
-  expect(named(other.calls, "open").at(-1)).toMatchObject({ parameters: { edition: 2 } });
+  expect(named(other.calls, "open").at(-1)).toMatchObject({ parameters: { edition: NEWEST_EDITION } });
 });
 
 test("the empty address opens the platform's preset, and a link to the platform its defaults", async () => {
@@ -106,7 +108,7 @@ test("the empty address opens the platform's preset, and a link to the platform 
   await Promise.all([landing.session.begin(), linked.session.begin()]);
   expect(named(landing.calls, "open").at(-1)).toMatchObject({
     scenario: "platform",
-    parameters: { edition: 2, with: "serving" },
+    parameters: { edition: NEWEST_EDITION, with: "serving" },
   });
   expect(named(linked.calls, "open").at(-1)).not.toHaveProperty("parameters");
 });

@@ -25,7 +25,7 @@ async function openMenu(page, name) {
 /** @type {import("../pictures.mjs").Recipes} */
 export const RECIPES = {
   "your-data.png": {
-    link: "#/run/platform?set=edition:2&t=0.5",
+    link: "#/run/platform?set=edition:latest&t=0.5",
     act: loadPenguins,
     show: 'dialog[open] [aria-label="Preview"]',
     width: 660,
@@ -36,7 +36,7 @@ export const RECIPES = {
     lines: 10,
   },
   "report.png": {
-    link: "#/run/platform?set=edition:2&t=0.5",
+    link: "#/run/platform?set=edition:latest&t=0.5",
     act: async (page) => {
       await loadPenguins(page);
       await page.getByRole("button", { name: "Train a model" }).click();
@@ -75,7 +75,7 @@ export const RECIPES = {
     heightMax: 704,
   },
   "limits.png": {
-    link: "#/run/platform?set=edition:2;nodes:20;agentsPerNode:10&t=1",
+    link: "#/run/platform?set=edition:latest;nodes:20;agentsPerNode:10&t=1",
     show: 'role=region[name="Cluster"s]',
     width: 1200,
     height: 760,

@@ -3,7 +3,7 @@
 /** @typedef {import("playwright").Page} Page */
 
 const SMALL_PLATFORM =
-  "#/run/platform?seed=42&speed=1&set=edition:2;nodes:3;agentsPerNode:1;trialEveryTasks:0";
+  "#/run/platform?seed=42&speed=1&set=edition:latest;nodes:3;agentsPerNode:1;trialEveryTasks:0";
 
 const CLASS_PANEL = { show: 'role=complementary[name="Live class"]', width: 1_280, heightMax: 380 };
 
@@ -69,7 +69,9 @@ async function checkStarter(page) {
 export const RECIPES = {
   "elixir.svg": { command: "mabeam elixir examples/counter.exs" },
   "elixir-projects.svg": { command: "mabeam test examples/shop-repaired --seeds 5" },
-  "elixir-applications.svg": { command: "mabeam run examples/supervised-app.ex --set edition=2 --until 5s" },
+  "elixir-applications.svg": {
+    command: "mabeam run examples/supervised-app.ex --set edition=latest --until 5s",
+  },
   "elixir-tests.svg": {
     command: "mabeam test examples/race_test.exs --save race.json",
     exitCode: 1,
@@ -82,7 +84,7 @@ export const RECIPES = {
     lines: 18,
   },
   "console.svg": {
-    command: "mabeam iex --set edition=2 --echo",
+    command: "mabeam iex --set edition=latest --echo",
     input: "pid = Process.whereis(:consensus)\nProcess.exit(pid, :kill)\nProcess.whereis(:consensus)\n",
   },
   "teaching.png": { link: "#/course", heightMax: 554 },

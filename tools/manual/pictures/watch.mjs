@@ -60,7 +60,7 @@ export const RECIPES = {
   "topics-ml.png": { scenario: "serving" },
   "topics-operations.png": { scenario: "kubernetes" },
   "roadmap.png": {
-    link: "#/run/platform?set=edition:2&t=1&lens=roadmap",
+    link: "#/run/platform?set=edition:latest&t=1&lens=roadmap",
     show: ".roadmap-frame",
     width: 960,
     async act(page) {
@@ -73,7 +73,7 @@ export const RECIPES = {
   "campaign.svg": { command: "mabeam campaign --plant raft_small_quorum" },
   "distributed.svg": { command: "mabeam worker --help", lines: 12 },
   "alert-rules.svg": {
-    command: "mabeam alerts platform --set edition=2 --faults plan.txt --until 15s",
+    command: "mabeam alerts platform --set edition=latest --faults plan.txt --until 15s",
     files: { "plan.txt": "at 5 s: suspend n2:config_server for 5 s\n" },
   },
 };

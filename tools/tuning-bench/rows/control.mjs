@@ -19,7 +19,7 @@ const TIE_POINTS = 0.5;
 const CASES = {
   "platform --with federated": {
     scenario: "platform",
-    options: { with: "federated", set: "edition=2" },
+    options: { with: "federated", set: "edition=latest" },
     isPreset: false,
   },
   "platform --preset --with federated": {

@@ -11,8 +11,8 @@ const SECONDS = 60;
 const REGRET_MAX = 0.01;
 const CALLS_FACTOR = 1.5;
 
-/** @type {(problem: Input["problem"], seed: number, edition?: number) => Input} */
-const inputOf = (problem, seed, edition = 2) => ({
+/** @type {(problem: Input["problem"], seed: number, edition?: number | "latest") => Input} */
+const inputOf = (problem, seed, edition = "latest") => ({
   problem,
   seed,
   seconds: SECONDS,
@@ -151,7 +151,7 @@ export const harm = outcomeRow(
       input: (seed) => ({
         ...inputOf("memory-cliff", seed),
         seconds: 10,
-        parameters: { edition: 2, tuning: "off" },
+        parameters: { edition: "latest", tuning: "off" },
         faults: TWO_AT_ONCE,
       }),
       isPassed: ({ worstRegret }) => worstRegret < OVER_THE_CLIFF,
@@ -182,7 +182,7 @@ export const teamSize = {
     /** @type {(seed: number, team: object) => Promise<number>} */
     const decidedS = async (seed, team) => {
       const input = { ...inputOf("small-gain", seed), seconds: 300, stopsAtBest: true };
-      const { regret, endedS } = await run(solve, { ...input, parameters: { edition: 2, ...team } });
+      const { regret, endedS } = await run(solve, { ...input, parameters: { edition: "latest", ...team } });
       return regret === 0 ? endedS : Number.POSITIVE_INFINITY;
     };
     const rows = await Promise.all(

@@ -22,7 +22,7 @@ const PLAN = {
 /** @param {{ seed: number }} input */
 export async function playRuin({ seed }) {
   await loadSimd();
-  const values = new Map(Object.entries({ seed: String(seed), set: "edition=2" }));
+  const values = new Map(Object.entries({ seed: String(seed), set: "edition=latest" }));
   const plan = await planOf({ positional: ["platform"], values, flags: new Set() });
   if (!plan.ok) throw new Error(plan.error);
   const run = await openPlan(plan.value, { isLean: true });

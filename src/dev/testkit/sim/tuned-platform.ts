@@ -6,6 +6,7 @@ import { openScenario, settingsOf } from "../../../api/options.ts";
 import { definePlatform, recordMetric } from "../../../api/platform.ts";
 import { reportOf } from "../../../api/run-report.ts";
 import type { RunOptions, RunReport } from "../../../api/run-scenario.ts";
+import { NEWEST_EDITION } from "../../../engine/world/edition.ts";
 import { defineFeature, defineServer, noreply, type Service, started } from "../../../index.ts";
 import { readTeam, summarizePlatform } from "../../../platform/cluster/index.ts";
 import { type ConfigState, configStateOf } from "../../../platform/foundation/config/index.ts";
@@ -43,7 +44,7 @@ export interface Tuned {
 
 export async function openTuned(features: readonly Feature[], options: RunOptions): Promise<Tuned> {
   const parameters = { ...IDLE_AGENTS, ...options.parameters };
-  const scenario = await openScenario(definePlatform({ edition: 2, features }), parameters);
+  const scenario = await openScenario(definePlatform({ edition: NEWEST_EDITION, features }), parameters);
   const settings = settingsOf(scenario, { seed: 1, ...options, parameters });
   const run = new Run(settings);
   const { nodes } = run.world;

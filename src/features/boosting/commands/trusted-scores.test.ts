@@ -85,7 +85,7 @@ describe("categories", { timeout: 60_000 }, () => {
     const feeds = { x: new Tensor("float64", [7]) };
     expect((await runOnnx(readFileSync(join(folder, "d.onnx")), feeds)).label).toEqual(["07"]);
     await cli(
-      "export platform --data departments.csv --target dept --set edition=2,nodes=1 --until 1s --format onnx --out p.onnx",
+      "export platform --data departments.csv --target dept --set edition=latest,nodes=1 --until 1s --format onnx --out p.onnx",
     );
     expect(readFileSync(join(folder, "p.onnx"), "latin1")).toContain('"07"');
   });
@@ -120,7 +120,7 @@ describe("workbooks", { timeout: 60_000 }, () => {
     ]);
     expect(predicted.stderr).toContain("Formulas without a stored result count as missing: 2");
     const run = await cli(
-      "run --data sales.xlsx --sheet 3 --target dept --set edition=2,nodes=1 --until 100ms --summary --json",
+      "run --data sales.xlsx --sheet 3 --target dept --set edition=latest,nodes=1 --until 100ms --summary --json",
     );
     expect(JSON.parse(run.stdout).summary.data.classes).toEqual(["02", "07"]);
   });

@@ -4,6 +4,7 @@ import { expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { defineServer, defineSupervisor, namedServer, started } from "../../../engine/otp/index.ts";
+import { NEWEST_EDITION } from "../../../engine/world/edition.ts";
 import { resolveParameters, settled } from "../../../engine/world/scenario.ts";
 import {
   ADDED_ALERT_RULES,
@@ -137,7 +138,7 @@ test("a feature adds an alert rule, which fires on its service's conditions and 
       services: [{ name: "shop", dependsOn: [] }],
     }),
   });
-  const run = runOf(platformPreset({ features: [alerting] }), { nodes: 1, edition: 2 });
+  const run = runOf(platformPreset({ features: [alerting] }), { nodes: 1, edition: NEWEST_EDITION });
   run.advance(2_000_000, Number.POSITIVE_INFINITY);
   expect(readStatus(run.world)).toMatchObject({
     word: "Degraded",

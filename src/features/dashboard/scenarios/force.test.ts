@@ -5,6 +5,7 @@ import { outcomeOf } from "../../../analysis/narration/outcome.ts";
 import { outcomesOf } from "../../../analysis/run/input-outcomes.ts";
 import { playFeatures } from "../../../dev/testkit/sim/play-features.ts";
 import { checkAction } from "../../../engine/world/check-action.ts";
+import { NEWEST_EDITION } from "../../../engine/world/edition.ts";
 import { inspectProposal } from "../../../host/views/inspect-variable.ts";
 import { readVariableValues } from "../../../platform/cluster/index.ts";
 import { readHistory } from "../view/history.ts";
@@ -21,7 +22,7 @@ const SMALL = {
 
 test("a forced value needs no vote, is on probation, and is rolled back when it does harm", () => {
   const plan = "at 5 s: force learning_rate = 1 together with momentum = 0.99";
-  const { run, summaryAt } = playFeatures({ ...SMALL, edition: 2 }, plan);
+  const { run, summaryAt } = playFeatures({ ...SMALL, edition: NEWEST_EDITION }, plan);
   const card = () => {
     const { search } = createTuningReading()(run, {});
     const { standing } = readVariableValues(run.world.nodes).find(({ name }) => name === "momentum");
@@ -55,7 +56,7 @@ test("a forced value needs no vote, is on probation, and is rolled back when it 
 });
 
 test("the card offers the live variables, and the settings that can be proposed", () => {
-  const { run, summaryAt } = playFeatures({ ...SMALL, edition: 2, with: "serving" }, "");
+  const { run, summaryAt } = playFeatures({ ...SMALL, edition: NEWEST_EDITION, with: "serving" }, "");
   summaryAt(1.5);
   const { variables } = createTuningReading()(run, {});
   const names = variables.map(({ name }) => name);
@@ -72,7 +73,10 @@ test("the card offers the live variables, and the settings that can be proposed"
 
 test("nobody is suspected while the voters wait for a live trial", () => {
   const plan = "at 3 s: propose inference_batch_size = 3";
-  const { run, summaryAt } = playFeatures({ ...SMALL, edition: 2, with: "serving", tuning: "off" }, plan);
+  const { run, summaryAt } = playFeatures(
+    { ...SMALL, edition: NEWEST_EDITION, with: "serving", tuning: "off" },
+    plan,
+  );
   const [trial] = summaryAt(7).trials;
   expect((trial.endedAtUs ?? 7e6) - trial.startedAtUs).toBeGreaterThan(1_600_000);
   expect(

@@ -1,11 +1,12 @@
 // Outcomes drive health: objectives, open circuits and full disks, and one reading of it everywhere.
 
 import { expect, test } from "vitest";
+import { NEWEST_EDITION } from "../../../engine/world/edition.ts";
 import { readAgents, readTeam } from "../../../platform/cluster/index.ts";
 import { readLeader } from "../../../platform/foundation/consensus/index.ts";
 import { watchHealth } from "../testkit/watch-health.ts";
 
-const SMALL = { edition: 2, nodes: 3, agentsPerNode: 1, taskEveryMs: 500, trialEveryTasks: 0 };
+const SMALL = { edition: NEWEST_EDITION, nodes: 3, agentsPerNode: 1, taskEveryMs: 500, trialEveryTasks: 0 };
 
 test("a slow node and an open circuit alert within 10 s, and clear after the repair", () => {
   const health = watchHealth(

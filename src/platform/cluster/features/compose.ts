@@ -1,7 +1,7 @@
 /** Makes one scenario of the platform and a list of features. */
 
 import { assert, err, mistake, ok, type Result } from "../../../engine/base/index.ts";
-import { EDITION_PARAMETER, editionSpec } from "../../../engine/world/edition.ts";
+import { EDITION_PARAMETER, type EditionChoice, editionSpec } from "../../../engine/world/edition.ts";
 import type { InputRecord } from "../../../engine/world/input.ts";
 import {
   type Parameters,
@@ -30,7 +30,7 @@ declare module "../../../engine/world/scenario.ts" {
     /** Those of them that it has without the parameter `with`. */
     readonly presetFeatures?: readonly PlatformFeature[];
     /** The edition that its definition names, if any. The parameter `edition` overrides it. */
-    readonly namedEdition?: number;
+    readonly namedEdition?: EditionChoice;
     /** The same scenario with these features besides its own, or why they cannot run together. */
     readonly withFeatures?: (added: readonly PlatformFeature[]) => Result<Scenario>;
   }
@@ -42,7 +42,7 @@ export interface Preset {
   readonly summary?: ScenarioSummary;
   readonly features?: readonly PlatformFeature[];
   /** The default edition, which a user's file may name. Built-in scenarios name none, because released links must not change. */
-  readonly edition?: number | undefined;
+  readonly edition?: EditionChoice | undefined;
   /** Initial values of any parameters. What an added feature needs wins over them. */
   readonly defaults?: Parameters;
   /** Further initial values, which hold only while no feature is added, because they would keep others from working. */
@@ -176,7 +176,7 @@ function whyNotTunable(
     .find(({ objective }) => objective !== undefined);
   if (live === undefined) return undefined;
   if (hasLoop(parameters)) return whyVariablesMisfit(parameters, resources, features);
-  return `the variable ${live.name} has an objective, which needs edition 2; use definePlatform({ edition: 2 }) or --set edition=2`;
+  return `the variable ${live.name} has an objective, which edition 1 cannot tune; use definePlatform({ edition: "latest" }) or --set edition=latest`;
 }
 
 /** Names are global in a run, so that plans and links need no prefixes. */

@@ -38,9 +38,9 @@ export function judgesOutcomes(
   parameters: PlatformParameters,
 ): boolean {
   const isTaken = features.some((one) => one.parameters?.some(({ name }) => name === EDITION_PARAMETER));
-  return !isTaken && editionOf(parameters).health === "outcomes";
+  return !isTaken && editionOf(parameters).health !== "services";
 }
 
 export function monitorsExtraNodes(parameters: PlatformParameters): boolean {
-  return editionOf(parameters).health === "outcomes";
+  return editionOf(parameters).health !== "services";
 }

@@ -321,7 +321,7 @@ export function clusterCode(
     modelSelectionModule,
     replicaBarrierModule,
     ...PLATFORM_FOUNDATION_MODULES,
-    ...(editionOf(given).history === "replicated" ? DURABLE_HISTORY_MODULES : []),
+    ...(editionOf(given).history !== "local" ? DURABLE_HISTORY_MODULES : []),
     ...BENCH_MODULES,
     ...DISTRIBUTED_SUPERVISION_MODULES,
     ...AGENT_MODULES.filter(({ name }) => !extended.some((module) => module.name === name)),

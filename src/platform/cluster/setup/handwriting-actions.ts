@@ -16,7 +16,7 @@ declare module "../../../engine/world/faults/action.ts" {
 export function whyHandwritingIsFixed(parameters: PlatformParameters): string | undefined {
   if (parameters.data) return "only the digits have a handwriting, and this run learns from your table";
   return editionOf(parameters).handwriting === "fixed"
-    ? "the handwriting cannot change in edition 1; set edition=2"
+    ? "the handwriting cannot change in edition 1; set edition=latest"
     : undefined;
 }
 

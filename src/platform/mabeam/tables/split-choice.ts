@@ -19,6 +19,6 @@ export function readSplitChoice({
   if ((kind !== "time" && kind !== "group") || column.trim() === "")
     return err(`the split must be auto, random, time:COLUMN or group:COLUMN; got ${quoted(split)}`);
   if (preprocessing !== "extended")
-    return err(`a split by ${kind} needs extended preprocessing (--set edition=2)`);
+    return err(`a split by ${kind} needs extended preprocessing (--set edition=latest)`);
   return ok({ kind, column: column.trim() });
 }

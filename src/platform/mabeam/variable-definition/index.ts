@@ -71,7 +71,7 @@ interface Common<T> {
    */
   readonly measure?: (value: T, context: TuningContext) => number;
   /**
-   * In place of `measure`, in edition 2: the live metric that judges a value. A candidate runs on a minority of the
+   * In place of `measure`, from edition 2 on: the live metric that judges a value. A candidate runs on a minority of the
    * nodes. While the objective is worse than its `target`, the agents take longer steps. Variables with the same
    * objective are searched together. Without either, agents do not search.
    */

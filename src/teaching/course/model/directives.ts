@@ -1,6 +1,7 @@
 /** Reads the fenced blocks of a chapter that are more than code: figures, predictions, Elixir, lessons, labs and exercises. */
 
 import { nearestName } from "../../../engine/base/index.ts";
+import { editionSpec, withEditionNumber } from "../../../engine/world/edition.ts";
 import type { Parameters } from "../../../engine/world/scenario.ts";
 import type { Block, CardBlock, Claim, FigureBlock, Program, Question, Report } from "./chapter.ts";
 import { readCheck } from "./check.ts";
@@ -79,7 +80,7 @@ function readFigure(fence: Fence, { report }: Reader): FigureBlock {
     scenario: fields.text("scenario") ?? "",
     seed: fields.number("seed", 0, SEED_MAX, true) ?? 1,
     page: fields.text("page"),
-    parameters: parametersOf(fields.all("set"), report),
+    parameters: withEditionNumber([editionSpec()], parametersOf(fields.all("set"), report)),
     params: parametersOf(fields.all("show"), report),
     defects: fields.all("bug").map(({ text }) => text),
     plan: fields.all("plan").map(({ text, line }) => ({ text: text.replaceAll("\n", " "), line })),

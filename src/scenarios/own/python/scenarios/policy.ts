@@ -1,6 +1,7 @@
 /** The platform, whose agents vote by a user's function: python-policy, and its counterpart in Elixir. */
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
+import type { EditionChoice } from "../../../../engine/world/edition.ts";
 import type { Scenario } from "../../../../engine/world/scenario.ts";
 import { platformPreset } from "../../../../features/dashboard/index.ts";
 import {
@@ -42,7 +43,7 @@ function policyFeature({ id, title, summary }: FeatureSummary, vote: UserFunctio
   };
 }
 
-export function policyScenario(vote: UserFunction, edition?: number): Scenario {
+export function policyScenario(vote: UserFunction, edition?: EditionChoice): Scenario {
   if (vote.language === PYTHON)
     return platformPreset({ summary: IN_PYTHON, features: [policyFeature(IN_PYTHON, vote)], edition });
   const preset = platformPreset({ features: [policyFeature(IN_ELIXIR, vote)], edition });
