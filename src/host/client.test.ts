@@ -2,6 +2,8 @@
 import { expose } from "comlink";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { timelineFixture } from "../dev/testkit/assigns/timeline.ts";
+import { openHost } from "../dev/testkit/host-fixture.ts";
+import { NEWEST_EDITION } from "../engine/world/edition.ts";
 import { type ClientStatus, createClient } from "./client.ts";
 import {
   type Action,
@@ -13,6 +15,7 @@ import {
   type Reply,
   type WorkerApi,
 } from "./protocol.ts";
+import { RunHost } from "./run-host.ts";
 import { PING_EVERY_MS, SILENCE_MAX_MS, type WorkerLike } from "./worker-link.ts";
 
 const DEADLINE_MS = 10_000;
@@ -144,6 +147,17 @@ async function started(...workers: FakeWorker[]) {
   const hello = await setting.client.start();
   return { ...setting, hello };
 }
+
+test.each([
+  ["latest", NEWEST_EDITION],
+  [1, 1],
+])("a run opened in edition %j is saved and shared as edition %j", async (edition, stored) => {
+  const { host } = openHost((options) => new RunHost(options));
+  const { client } = await started(fakeWorker({ open: (request) => host.open(request) }));
+  const reply = await client.open({ ...OPEN, scenario: "platform", parameters: { edition, nodes: 1 } });
+  expect(reply).toEqual({ ok: true, value: null });
+  expect(client.settings().parameters).toEqual({ edition: stored, nodes: 1 });
+});
 
 describe("start", () => {
   test("agrees on the protocol and is live", async () => {
