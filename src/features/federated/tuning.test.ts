@@ -1,11 +1,19 @@
-// Edition 2: rounds beside other work, and votes that measure the global model.
+// From edition 2 on: rounds beside other work, and votes that measure the global model.
 
 import { expect, test } from "vitest";
 import { playFeatures } from "../../dev/testkit/sim/play-features.ts";
+import { NEWEST_EDITION } from "../../engine/world/edition.ts";
 import { readAgentStates, readProposals, readVariableValues } from "../../platform/cluster/index.ts";
 import { readFederation } from "./readings.ts";
 
-const SMALL = { edition: 2, with: "federated", nodes: 3, agentsPerNode: 1, stragglers: 0, dropoutPercent: 0 };
+const SMALL = {
+  edition: NEWEST_EDITION,
+  with: "federated",
+  nodes: 3,
+  agentsPerNode: 1,
+  stragglers: 0,
+  dropoutPercent: 0,
+};
 const QUICK = { ...SMALL, roundMs: 200, batchSize: 16, alpha: 0.1 };
 
 function play(parameters, plan: string, seconds: number) {

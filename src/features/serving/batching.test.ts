@@ -2,6 +2,7 @@
 
 import { expect, test } from "vitest";
 import { playFeatures, SMALL_SERVICE } from "../../dev/testkit/sim/play-features.ts";
+import { NEWEST_EDITION } from "../../engine/world/edition.ts";
 import { readServerState } from "../../platform/cluster/index.ts";
 import { breakerOn } from "../../platform/foundation/circuit-breaker/index.ts";
 import { readMetrics } from "../../platform/foundation/telemetry/index.ts";
@@ -12,7 +13,7 @@ import { createServingView } from "./view/serving-view.ts";
 /** Each node gets what it gets on the landing page: 20 requests a second, and 200 in the surge. */
 const SERVICE = {
   ...SMALL_SERVICE,
-  edition: 2,
+  edition: NEWEST_EDITION,
   tuning: "off",
   with: "serving",
   requestsPerSecond: 60,

@@ -1,10 +1,11 @@
-// The clients outside the cluster, the load balancer, and the health that follows them, in edition 2.
+// The clients outside the cluster, the load balancer, and the health that follows them, from edition 2 on.
 
 import { expect, test } from "vitest";
 import { readClusterPicture } from "../../analysis/cluster/read-picture.ts";
 import { readStory } from "../../analysis/cluster/story.ts";
 import { outcomeOf } from "../../analysis/narration/outcome.ts";
 import { playFeatures, SMALL_SERVICE } from "../../dev/testkit/sim/play-features.ts";
+import { NEWEST_EDITION } from "../../engine/world/edition.ts";
 import { readAlertHistory, readServerState, readStatus } from "../../platform/cluster/index.ts";
 import { GATEWAY } from "./model/names.ts";
 import { countFailure, countSuccess, NO_COUNTS } from "./model/traffic.ts";
@@ -13,7 +14,13 @@ import { createRequestsExtension } from "./view/requests.ts";
 
 /** The clients run on n4. */
 function play(plan: string, parameters = {}) {
-  const given = { ...SMALL_SERVICE, edition: 2, with: "serving", requestsPerSecond: 40, ...parameters };
+  const given = {
+    ...SMALL_SERVICE,
+    edition: NEWEST_EDITION,
+    with: "serving",
+    requestsPerSecond: 40,
+    ...parameters,
+  };
   const { run, summaryAt } = playFeatures(given, plan);
   const { nodes } = run.world;
   return {
@@ -99,7 +106,13 @@ test("every server of an extra node is monitored, the monitor too", () => {
     at 2.5 s: hang n4:write_client
     at 8 s: hang n4:extra_node_monitor`;
   const { run, summaryAt } = playFeatures(
-    { ...SMALL_SERVICE, edition: 2, with: "multi-region+serving", onDemandAgents: 0, requestsPerSecond: 0 },
+    {
+      ...SMALL_SERVICE,
+      edition: NEWEST_EDITION,
+      with: "multi-region+serving",
+      onDemandAgents: 0,
+      requestsPerSecond: 0,
+    },
     plan,
   );
   summaryAt(15);

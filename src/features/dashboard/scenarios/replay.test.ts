@@ -3,11 +3,17 @@
 import { expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { NEWEST_EDITION } from "../../../engine/world/edition.ts";
 import { scriptOf } from "../../../engine/world/fault-script.ts";
 import { readStoredHistory, summarizePlatform } from "../../../platform/cluster/index.ts";
 
 function open(plan: string) {
-  const options = optionsFor("platform", 4, { edition: 2, nodes: 3, agentsPerNode: 1, trialEveryTasks: 0 });
+  const options = optionsFor("platform", 4, {
+    edition: NEWEST_EDITION,
+    nodes: 3,
+    agentsPerNode: 1,
+    trialEveryTasks: 0,
+  });
   const inputs = scriptOf(`at 1 s: propose learning_rate = 0.05\n${plan}`, options.scenario.actions);
   const run = new Run({ ...options, inputs, isLean: true });
   return (seconds: number) => {

@@ -3,6 +3,7 @@
 import { expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { NEWEST_EDITION } from "../../../engine/world/edition.ts";
 import { manifest } from "../manifest.ts";
 import { createCoordinationView } from "../view/coordination-view.ts";
 import {
@@ -161,7 +162,7 @@ test("in edition 2 the page tells that the standby has replaced a coordinator th
     act(atS, { kind: "set_coordinator_behaviour", target: "network", handling });
   const propose = (atS, value) => act(atS, { kind: "propose", target: "learning_rate", value });
   const inputs = [handle(1, "withhold"), propose(1.5, 0.03), handle(4, "stall"), propose(4.5, 0.000_1)];
-  const { at } = open("platform", 1, { ...SMALL, edition: 2, protocol: "pbft" }, inputs);
+  const { at } = open("platform", 1, { ...SMALL, edition: NEWEST_EDITION, protocol: "pbft" }, inputs);
   expect(outcomeOf(at(3.9))).toEqual({
     tone: "good",
     text: expect.stringMatching(
@@ -175,7 +176,7 @@ test("in edition 2 the page tells that the standby has replaced a coordinator th
 });
 
 test("in edition 2 a click on a bidder shows that a lone liar's bid does not count", () => {
-  const { press } = open("platform", 1, { ...SMALL, edition: 2, protocol: "auction" });
+  const { press } = open("platform", 1, { ...SMALL, edition: NEWEST_EDITION, protocol: "auction" });
   expect(outcomeOf(press(0.5, (data) => experimentOn(data, "agent_02")))).toEqual({
     tone: "good",
     text: "agent_02 lied, but the bids of so few agents do not count, so the honest agents rejected the proposal.",
