@@ -107,5 +107,11 @@ freshTest(
     await choice("Sheet").selectOption("New");
     await expect(dialog.getByRole("status")).toContainText("Predicted 2 rows");
     await expect(dialog.getByRole("region", { name: "First rows" })).toContainText("07");
+
+    const rows = "Sales\nSource:,till,\nday,paid,amount\n,-,EUR\n2024-01-05,TRUE,900\n2024-01-06,FALSE,950\n";
+    const cents = { name: "cents.csv", mimeType: "text/csv", buffer: Buffer.from(rows) };
+    await dialog.getByLabel("CSV file with new rows").setInputFiles(cents);
+    await expect(dialog.getByRole("status")).toContainText("Predicted 2 rows of cents.csv");
+    await expect(dialog.getByRole("list", { name: "Warnings" })).toContainText("amount lies far outside");
   },
 );

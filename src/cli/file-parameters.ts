@@ -4,10 +4,12 @@ import { existsSync } from "node:fs";
 import { ATTACHMENT_BYTES_MAX, decodeBytes, err, ok, type Result } from "../engine/base/index.ts";
 import { type Attachments, fileNameOf, isReference } from "../engine/world/attachments.ts";
 import type { Parameters, Scenario } from "../engine/world/scenario.ts";
+import { recordedTextOf } from "../host/attachments/recorded-text.ts";
+import { tableTextOf } from "../host/attachments/table-file.ts";
 import { readBytes, userPath } from "../host/node/files.ts";
 import { attachText, hasResource, readResource, readResources } from "../host/node/resources.ts";
 import type { ParsedOptions } from "../host/node/subcommand.ts";
-import { readTableText } from "../host/node/table-text.ts";
+import { reportedText } from "../host/node/table-text.ts";
 import type { UserCode } from "../host/user-code.ts";
 import { attachTree } from "./tree-option.ts";
 
@@ -32,10 +34,22 @@ export function attachFile(path: string): Result<string> {
   return bytes.ok ? ok(attachText(path, decodeBytes(bytes.value))) : bytes;
 }
 
-async function attachTable(path: string, sheet: string | undefined): Promise<Result<string>> {
+/** A journal that names this file gets the text that it was recorded with. */
+async function attachTable(
+  path: string,
+  sheet: string | undefined,
+  settings: Parameters,
+  recorded: Parameters,
+): Promise<Result<string>> {
   const bytes = readAttachment(path);
   if (!bytes.ok) return bytes;
-  const text = await readTableText(bytes.value, sheet);
+  const reference = String(recorded["data"] ?? "");
+  const same = isReference(reference) ? await recordedTextOf(bytes.value, reference, recorded) : undefined;
+  if (same !== undefined && (sheet === undefined || !hasResource(reference)))
+    return ok(attachText(path, same));
+  const { target = "", header = "auto" } = { ...recorded, ...settings };
+  const request = { sheet, target: String(target), header: String(header) };
+  const text = reportedText(await tableTextOf(bytes.value, request), sheet);
   return text.ok ? ok(attachText(path, text.value)) : err(`${path}: ${text.error}`);
 }
 
@@ -44,6 +58,7 @@ export async function attachSettings(
   scenario: Scenario,
   settings: Parameters,
   values: ParsedOptions["values"],
+  recorded: Parameters = {},
 ): Promise<Result<Parameters>> {
   if (values.has("sheet") && !settings["data"]) return err("--sheet needs a workbook (--data FILE.xlsx)");
   const attached = { ...settings };
@@ -52,7 +67,7 @@ export async function attachSettings(
     if (file === undefined || path === "") continue;
     const isTable = name === "data" && scenario.parameters.some((spec) => spec.name === "split");
     const reference = isTable
-      ? await attachTable(path, values.get("sheet"))
+      ? await attachTable(path, values.get("sheet"), settings, recorded)
       : name === "tree"
         ? await attachTree(path, values.get("flip")?.split(",") ?? [])
         : attachFile(path);

@@ -58,6 +58,7 @@ export async function configure(
     scenario,
     hasParameter(scenario, WITH_PARAMETER) ? settings.value : plain,
     values,
+    recorded?.parameters,
   );
   if (!attached.ok) return attached;
   // The scenario comes from the code, so the code is already chosen.

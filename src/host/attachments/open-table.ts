@@ -4,7 +4,7 @@ import { ATTACHMENT_BYTES_MAX, err, type Result } from "../../engine/base/index.
 import type { TableSettings } from "../../platform/mabeam/learning/index.ts";
 import type { TablePreview } from "../../platform/mabeam/tables/index.ts";
 import { connectWorker, READER } from "../connect-worker.ts";
-import type { TableAttachment, TableWorkerApi } from "./table.worker.ts";
+import type { OpenRequest, TableAttachment, TableWorkerApi } from "./table.worker.ts";
 
 /** No promise rejects. After `close`, those that are pending never settle. */
 export interface OpenTable {
@@ -13,7 +13,7 @@ export interface OpenTable {
   close(): void;
 }
 
-export function openTable(name: string, file: Blob, sheet?: string): OpenTable {
+export function openTable(name: string, file: Blob, request: OpenRequest): OpenTable {
   const worker = new Worker(new URL("./table.worker.ts", import.meta.url), { type: "module" });
   const { call, end } = connectWorker<TableWorkerApi>(worker, READER);
   return {
@@ -22,7 +22,7 @@ export function openTable(name: string, file: Blob, sheet?: string): OpenTable {
         ? Promise.resolve(
             err(`a file may have at most ${ATTACHMENT_BYTES_MAX / 1e6} MB; use a sample of the rows`),
           )
-        : call<TableAttachment>((api) => api.open(name, file, sheet)),
+        : call<TableAttachment>((api) => api.open(name, file, request)),
     preview: (settings) => call<TablePreview>((api) => api.preview(settings)),
     close: end,
   };

@@ -1,10 +1,13 @@
 /** A user's table as CSV text, whether the file is text or a workbook. Everything after this sees only the text. */
 
 import { decodeBytes, err, ok, type Result } from "../../engine/base/index.ts";
+import { tidyTable } from "../../platform/mabeam/tables/index.ts";
 import { tryLoadCode } from "../load-code.ts";
 
 export interface TableText {
   readonly text: string;
+  /** What was changed, assumed or could not be read, as sentences. */
+  readonly notes: readonly string[];
   /** Absent for a text file. */
   readonly workbook?: WorkbookFacts;
 }
@@ -13,8 +16,25 @@ export interface WorkbookFacts {
   /** The one that was read. */
   readonly sheet: string;
   readonly sheets: readonly string[];
-  /** What was assumed or could not be read, as sentences. */
-  readonly notes: readonly string[];
+}
+
+export interface SheetRequest {
+  /** A name, or a number from 1. Without it, the sheet is chosen by `columns`. */
+  readonly sheet?: string | undefined;
+  readonly columns?: readonly string[];
+  /** Whether a few rows are enough, as they are for predicting. */
+  readonly mayBeShort?: boolean;
+  /** With both, the text is that of release 0.3.0. */
+  readonly ignoresFormats?: boolean;
+  readonly ignoresMerges?: boolean;
+}
+
+/** What the user has said about a table to learn from. */
+export interface TableRequest {
+  readonly sheet?: string | undefined;
+  readonly target?: string | undefined;
+  /** `yes`, `no` or `auto`. */
+  readonly header?: string | undefined;
 }
 
 /** So many bytes tell a workbook from text. */
@@ -33,16 +53,25 @@ export function isWorkbook(head: Uint8Array): boolean {
   return startsWith(head, ZIP) || startsWith(head, COMPOUND_FILE);
 }
 
-/** `sheet` is a name, or a number from 1. Without it, the first visible sheet that holds a table is read. */
-export async function tableTextOf(bytes: Uint8Array, sheet?: string): Promise<Result<TableText>> {
+/** A table to learn from, in the form in which it is attached to a run. */
+export async function tableTextOf(bytes: Uint8Array, request: TableRequest = {}): Promise<Result<TableText>> {
+  const { sheet, target = "", header = "auto" } = request;
+  const read = await fileTextOf(bytes, { sheet, columns: target === "" ? [] : [target] });
+  if (!read.ok) return read;
+  const { text, notes } = tidyTable(read.value.text, target, header);
+  return ok({ ...read.value, text, notes: [...read.value.notes, ...notes] });
+}
+
+/** The text of a file or a sheet, with everything that stands above its table. */
+export async function fileTextOf(bytes: Uint8Array, request: SheetRequest): Promise<Result<TableText>> {
   if (!isWorkbook(bytes))
-    return sheet === undefined
-      ? ok({ text: decodeBytes(bytes) })
+    return request.sheet === undefined
+      ? ok({ text: decodeBytes(bytes), notes: [] })
       : err("this is not an .xlsx workbook, so it has no sheets; leave out --sheet");
   if (startsWith(bytes, COMPOUND_FILE))
     return err(
       "this is an old .xls workbook, or one with a password; save it as .xlsx without a password, or as CSV",
     );
   const loaded = await tryLoadCode(() => import("./workbook.ts"));
-  return loaded.ok ? loaded.value.readWorkbook(bytes, sheet) : loaded;
+  return loaded.ok ? loaded.value.readWorkbook(bytes, request) : loaded;
 }

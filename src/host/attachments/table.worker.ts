@@ -5,10 +5,16 @@ import { err, ok, type Result } from "../../engine/base/index.ts";
 import type { TableSettings } from "../../platform/mabeam/learning/index.ts";
 import { previewOf, readTable, type Table, type TablePreview } from "../../platform/mabeam/tables/index.ts";
 import { type Attachment, attachmentOf } from "./reference.ts";
-import { tableTextOf, type WorkbookFacts } from "./table-file.ts";
+import { fileTextOf, type TableRequest, tableTextOf, type WorkbookFacts } from "./table-file.ts";
 
 export interface TableAttachment extends Attachment {
   readonly workbook?: WorkbookFacts | undefined;
+  readonly notes: readonly string[];
+}
+
+export interface OpenRequest extends TableRequest {
+  /** The text belongs to a run or to saved work already, and must not change. */
+  readonly isAttached?: boolean;
 }
 
 let table: Result<Table> = err("no file is open");
@@ -17,15 +23,16 @@ let text = "";
 let header = "auto";
 
 const api = {
-  async open(name: string, file: Blob, sheet?: string): Promise<Result<TableAttachment>> {
-    const read = await tableTextOf(new Uint8Array(await file.arrayBuffer()), sheet);
+  async open(name: string, file: Blob, request: OpenRequest): Promise<Result<TableAttachment>> {
+    const bytes = new Uint8Array(await file.arrayBuffer());
+    const read = await (request.isAttached ? fileTextOf(bytes, {}) : tableTextOf(bytes, request));
     if (!read.ok) return read;
-    const { workbook } = read.value;
+    const { workbook, notes } = read.value;
     text = read.value.text;
     table = readTable(text, header);
     // A workbook opens all the same if it has other sheets, so that the user can choose one. The preview has the error.
     if (!table.ok && (workbook?.sheets.length ?? 1) === 1) return table;
-    const attachment = { ...attachmentOf(name, text), workbook };
+    const attachment = { ...attachmentOf(name, text), workbook, notes };
     return transfer(ok(attachment), [attachment.bytes.buffer as ArrayBuffer]);
   },
   preview(settings: TableSettings): Result<TablePreview> {

@@ -7,21 +7,28 @@
 
 /**
  * An `.xlsx` or `.xlsm` workbook is taken wherever a CSV file is; `.xls`, `.ods` and files with a password are
- * refused. By default, the first visible sheet with two rows and two columns is read, including its hidden rows and
- * columns.
+ * refused. By default, the first visible sheet that has the target or the model's columns is read, including its hidden
+ * rows and columns. A cover, a legend or a summary is passed over if a table follows it.
  *
- * Dates are read to the second, and numbers by their values: a 7 that is shown as `07` is 7, so store codes as text. A
- * formula gives its stored result. One without a result, and an error such as `#N/A`, is a missing value.
+ * | in the sheet | read as |
+ * |---|---|
+ * | a percentage | `8%`, which is the number 8, as in the sheet's CSV. A quoted `"%"` in the format does not multiply. |
+ * | a date, a time or a duration | What its format shows, to the second: `2024-03-09`, `17:05:00` or `76:15:00`. A column with a negative duration, or one of 100 hours or more, is read in seconds, in CSV too. |
+ * | any other number | Its value with all its digits. A 7 that is shown as `07` is 7, so store codes as text. |
+ * | merged cells | The value in each of them. A merged title or footnote stays one cell. |
+ * | a formula | Its stored result. One without a result, and an error such as `#N/A`, is a missing value. |
  *
  * @format Table files
  */
 
 import { strFromU8, strToU8, zipSync } from "fflate";
 import { readSheet } from "read-excel-file/universal";
-import { err, ok, type Result } from "../../engine/base/index.ts";
-import { sizeProblem } from "../../platform/mabeam/tables/index.ts";
+import { err, ok, pluralize, type Result } from "../../engine/base/index.ts";
+import { sheetFitOf, sizeProblem } from "../../platform/mabeam/tables/index.ts";
+import { builtInKind, type FormatKind, formatKind } from "./number-formats.ts";
 import { type ZipEntry, zipEntriesOf } from "./read-zip.ts";
-import type { TableText } from "./table-file.ts";
+import { applyFormats, csvOf, fillMerged, type Grid, type MergedRange } from "./sheet-text.ts";
+import type { SheetRequest, TableText } from "./table-file.ts";
 
 /**
  * An unpacked sheet with the workbook's texts and styles, which is about five million cells.
@@ -32,9 +39,6 @@ const WORKBOOK = "xl/workbook.xml";
 const RELATIONS = "xl/_rels/workbook.xml.rels";
 const SAVE_AS = "save the sheet as CSV and use that";
 
-const SECOND_MS = 1_000;
-const DAY_SECONDS = 86_400;
-
 interface Sheet {
   readonly name: string;
   readonly path: string;
@@ -44,25 +48,14 @@ interface Sheet {
 /** Its message is fit to show. Any other error means that the file is damaged. */
 class Refusal extends Error {}
 
-export async function readWorkbook(
-  bytes: Uint8Array,
-  wanted: string | undefined,
-): Promise<Result<TableText>> {
+export async function readWorkbook(bytes: Uint8Array, request: SheetRequest): Promise<Result<TableText>> {
   try {
     const workbook = new Workbook(new Map(Array.from(zipEntriesOf(bytes), (part) => [part.path, part])));
-    const { sheet, cells } = wanted === undefined ? firstTable(workbook) : namedSheet(workbook, wanted);
-    const rows = await readSheet(workbook.withOnly(sheet, cells.xml), sheet.name, { trim: false });
-    const text = rows.map((row) => `${row.map((cell) => fieldOf(cell, workbook.is1904)).join()}\n`).join("");
-    const notes =
-      cells.uncomputed === 0
-        ? []
-        : [
-            `Formulas without a stored result count as missing: ${cells.uncomputed}. Open the workbook in a spreadsheet program and save it to compute them.`,
-          ];
-    return ok({
-      text,
-      workbook: { sheet: sheet.name, sheets: workbook.sheets.map(({ name }) => name), notes },
-    });
+    return ok(
+      request.sheet === undefined
+        ? await bestSheet(workbook, request)
+        : await textOf(workbook, namedSheet(workbook, request.sheet), request),
+    );
   } catch (error) {
     if (error instanceof Refusal) return err(error.message);
     const cause = (error as Error).message;
@@ -72,12 +65,37 @@ export async function readWorkbook(
   }
 }
 
+async function textOf(
+  workbook: Workbook,
+  { sheet, cells }: Chosen,
+  request: SheetRequest,
+): Promise<TableText> {
+  const { ignoresFormats = false, ignoresMerges = false } = request;
+  const only = workbook.withOnly(sheet, cells.xml, ignoresFormats);
+  const grid: Grid = await readSheet(only, sheet.name, { trim: false });
+  if (!ignoresFormats) applyFormats(grid, cells.kinds, workbook.is1904);
+  const merged = ignoresMerges ? 0 : fillMerged(grid, mergedRangesOf(cells.xml));
+  const notes = [
+    merged > 0 && `A merged value counts for each of its cells: ${pluralize(merged, "range")}.`,
+    ignoresFormats &&
+      cells.kinds.some((row) => row.includes("percent")) &&
+      "The model does not record its scales, so a cell that shows 8% is read as 0.08, as in the release that trained it. If it was trained on a CSV file with percent signs, train it again.",
+    cells.uncomputed > 0 &&
+      `Formulas without a stored result count as missing: ${cells.uncomputed}. Open the workbook in a spreadsheet program and save it to compute them.`,
+  ].filter((note) => note !== false);
+  const sheets = workbook.sheets.map(({ name }) => name);
+  return { text: csvOf(grid, workbook.is1904), notes, workbook: { sheet: sheet.name, sheets } };
+}
+
 class Workbook {
   readonly sheets: readonly Sheet[];
   readonly is1904: boolean;
+  /** By the index of a cell's style. */
+  readonly formatKinds: readonly FormatKind[];
   readonly #parts: ReadonlyMap<string, ZipEntry>;
   /** The parts that every sheet needs. */
-  readonly #shared: readonly string[];
+  readonly #shared: Readonly<Record<string, Uint8Array>>;
+  readonly #stylesPath: string;
   #bytesLeft = UNPACKED_BYTES_MAX;
 
   constructor(given: ReadonlyMap<string, ZipEntry>) {
@@ -102,17 +120,21 @@ class Workbook {
     this.is1904 = /^(1|true)$/.test(tagsOf(xml, "workbookPr")[0]?.get("date1904") ?? "");
     const used = relations.filter(({ type }) => type === "sharedStrings" || type === "styles");
     const paths = [...used.map(({ path }) => path), "xl/sharedStrings.xml", "xl/styles.xml"];
-    this.#shared = [...new Set([WORKBOOK, RELATIONS, ...paths])].filter((path) => parts.has(path));
+    const shared = [...new Set([WORKBOOK, RELATIONS, ...paths])].filter((path) => parts.has(path));
+    this.#shared = Object.fromEntries(shared.map((path) => [path, this.#read(path)]));
+    this.#stylesPath = used.find(({ type }) => type === "styles")?.path ?? "xl/styles.xml";
+    this.formatKinds = formatKindsOf(strFromU8(this.#shared[this.#stylesPath] ?? new Uint8Array()));
   }
 
   textOf(path: string): string {
     return strFromU8(this.#read(path));
   }
 
-  withOnly({ path }: Sheet, xml: string): ArrayBuffer {
-    const shared = this.#shared.map((one) => [one, this.#read(one)]);
-    return zipSync({ ...Object.fromEntries(shared), [path]: strToU8(xml) }, { level: 0 })
-      .buffer as ArrayBuffer;
+  /** The library guesses from the styles which numbers are dates, and often wrongly. Empty styles make it return numbers. */
+  withOnly({ path }: Sheet, xml: string, keepsStyles: boolean): ArrayBuffer {
+    const empty = `<styleSheet><cellXfs>${"<xf/>".repeat(this.formatKinds.length)}</cellXfs></styleSheet>`;
+    const styles = keepsStyles ? {} : { [this.#stylesPath]: strToU8(empty) };
+    return zipSync({ ...this.#shared, ...styles, [path]: strToU8(xml) }, { level: 0 }).buffer as ArrayBuffer;
   }
 
   #read(path: string): Uint8Array {
@@ -131,7 +153,9 @@ const ENTITIES: Readonly<Record<string, string>> = { amp: "&", lt: "<", gt: ">",
 
 /** The attributes of each such element, all without the prefix of their namespace. */
 function tagsOf(xml: string, name: string): readonly ReadonlyMap<string, string>[] {
-  const tags = xml.matchAll(new RegExp(`<(?:\\w+:)?${name}\\s((?:"[^"<]*"|'[^'<]*'|[^<>"'])*)>`, "g"));
+  const tags = xml.matchAll(
+    new RegExp(`<(?:\\w+:)?${name}(?=[\\s/>])((?:"[^"<]*"|'[^'<]*'|[^<>"'])*)>`, "g"),
+  );
   const unescaped = (text: string): string =>
     text.replace(/&(#?)(\w+);/g, (all, isCode, word) =>
       isCode ? String.fromCodePoint(Number(`0${word}`)) : (ENTITIES[word] ?? all),
@@ -142,12 +166,42 @@ function tagsOf(xml: string, name: string): readonly ReadonlyMap<string, string>
   });
 }
 
+function formatKindsOf(styles: string): readonly FormatKind[] {
+  // Conditional formats and named styles have elements of the same names.
+  const within = (name: string): string =>
+    styles.split(new RegExp(`</?(?:\\w+:)?${name}(?=[\\s>])`), 3)[1] ?? "";
+  const codes = new Map(
+    tagsOf(within("numFmts"), "numFmt").map((tag) => [tag.get("numFmtId"), tag.get("formatCode")]),
+  );
+  const named = tagsOf(within("cellStyleXfs"), "xf");
+  return tagsOf(within("cellXfs"), "xf").map((tag) => {
+    const id = tag.get("numFmtId") ?? named[Number(tag.get("xfId"))]?.get("numFmtId");
+    const code = codes.get(id);
+    return code ? formatKind(code) : builtInKind(Number(id));
+  });
+}
+
+function mergedRangesOf(xml: string): readonly MergedRange[] {
+  return tagsOf(xml, "mergeCell").flatMap((tag) => {
+    const [, left, top, right = "", bottom] = RANGE.exec(tag.get("ref")?.replaceAll("$", "") ?? "") ?? [];
+    if (left === undefined) return [];
+    return {
+      top: Number(top) - 1,
+      left: columnOf(left) - 1,
+      bottom: Number(bottom) - 1,
+      right: columnOf(right) - 1,
+    };
+  });
+}
+
 interface Cells {
   /** As the library needs it. */
   readonly xml: string;
   /** The last row and column that have a value. */
   readonly rows: number;
   readonly columns: number;
+  /** By row and column, with a gap for each plain number. */
+  readonly kinds: readonly (readonly FormatKind[])[];
   /** Formulas without a result, which programs that write workbooks leave to Excel. */
   readonly uncomputed: number;
 }
@@ -157,15 +211,29 @@ interface Chosen {
   readonly cells: Cells;
 }
 
-function firstTable(workbook: Workbook): Chosen {
-  let fallback: Chosen | undefined;
+/** The first sheet with most of the wanted columns. Among those, a visible one comes first, and then one that is no cover. */
+async function bestSheet(workbook: Workbook, request: SheetRequest): Promise<TableText> {
+  const { columns = [], mayBeShort = false } = request;
+  let best: { readonly read: TableText; readonly rank: number } | undefined;
+  const refusals: string[] = [];
   for (const sheet of workbook.sheets.toSorted((a, b) => Number(a.isHidden) - Number(b.isHidden))) {
-    const cells = cellsOf(workbook, sheet);
-    if (cells.rows > 1 && cells.columns > 1) return { sheet, cells };
-    if (cells.rows > 0) fallback ??= { sheet, cells };
+    try {
+      const cells = cellsOf(workbook, sheet);
+      if (cells.rows === 0) continue;
+      const read = await textOf(workbook, { sheet, cells }, request);
+      const { matches, isCover } = sheetFitOf(read.text, columns);
+      const isTable = cells.rows > 1 && cells.columns > 1;
+      const isFit = !isCover || (mayBeShort && matches > 0);
+      const rank = 8 * matches + 4 * Number(isTable) + 2 * Number(!sheet.isHidden) + Number(isFit);
+      if (rank > (best?.rank ?? -1)) best = { read, rank };
+      if (matches === columns.length && isTable && isFit) break;
+    } catch (error) {
+      if (best === undefined || best.rank < 4) throw error;
+      refusals.push(`The sheet ${JSON.stringify(sheet.name)} cannot be read: ${(error as Error).message}.`);
+    }
   }
-  if (fallback === undefined) throw new Refusal("the workbook is empty");
-  return fallback;
+  if (best === undefined) throw new Refusal("the workbook is empty");
+  return { ...best.read, notes: [...best.read.notes, ...refusals] };
 }
 
 function namedSheet(workbook: Workbook, wanted: string): Chosen {
@@ -186,6 +254,8 @@ function namedSheet(workbook: Workbook, wanted: string): Chosen {
 
 const ROW_OR_CELL = /<(?:\w+:)?(row|c)(\s[^<>]*?)?(\/?)>/g;
 const ADDRESS = /\sr=["']([A-Z]*)(\d+)["']/;
+const STYLE = /\ss=["'](\d+)["']/;
+const RANGE = /^([A-Z]+)([1-9]\d*):([A-Z]+)(\d+)$/;
 const SHEET_ROWS_MAX = 1_048_576;
 const UNCOMPUTED = /<\/(?:\w+:)?f>(?:<v ?\/>|<v><\/v>)?<\/(?:\w+:)?c>/g;
 /** Cells that hold a date as ISO 8601. They pass as text, because the library would read them in the machine's time zone. */
@@ -202,10 +272,16 @@ function cellsOf(workbook: Workbook, { name, path }: Sheet): Cells {
     if (row > SHEET_ROWS_MAX) throw new Error(`it has a row ${row}`);
     return tag === "c" && digits === undefined;
   };
+  const kinds: FormatKind[][] = [];
   for (const { 0: whole, 1: tag, 2: attributes, 3: isClosed, index } of given.matchAll(ROW_OR_CELL)) {
     if (visit(tag, attributes)) lacksAddresses = true;
-    if (tag === "c" && !isClosed && !given.startsWith("</", index + whole.length))
-      [rows, columns] = [Math.max(rows, row), Math.max(columns, column)];
+    if (tag !== "c" || isClosed || given.startsWith("</", index + whole.length)) continue;
+    [rows, columns] = [Math.max(rows, row), Math.max(columns, column)];
+    const kind = workbook.formatKinds[Number(STYLE.exec(attributes ?? "")?.[1] ?? 0)] ?? "number";
+    if (kind === "number") continue;
+    const ofRow = kinds[row - 1] ?? [];
+    ofRow[column - 1] = kind;
+    kinds[row - 1] = ofRow;
   }
   const tooLarge = sizeProblem(rows - 1, columns);
   if (tooLarge !== undefined) throw new Refusal(`in the sheet ${JSON.stringify(name)}, ${tooLarge}`);
@@ -219,7 +295,7 @@ function cellsOf(workbook: Workbook, { name, path }: Sheet): Cells {
     // The empty text is a result too.
     ({ index }) => !/\st="str"/.test(given.slice(given.lastIndexOf("<c ", index), index)),
   ).length;
-  return { xml: addressed.replace(ISO_DATE_TYPE, "$1str"), rows, columns, uncomputed };
+  return { xml: addressed.replace(ISO_DATE_TYPE, "$1str"), rows, columns, kinds, uncomputed };
 }
 
 function columnOf(letters: string): number {
@@ -232,22 +308,4 @@ function lettersOf(column: number): string {
   return column === 0
     ? ""
     : lettersOf(Math.floor((column - 1) / 26)) + String.fromCharCode(65 + ((column - 1) % 26));
-}
-
-function fieldOf(cell: unknown, is1904: boolean): string {
-  if (cell instanceof Date) return dateText(cell, is1904);
-  if (typeof cell === "boolean") return cell ? "TRUE" : "FALSE";
-  if (typeof cell !== "string") return String(cell ?? "");
-  return /[",;|\t\r\n]/.test(cell) ? `"${cell.replaceAll('"', '""')}"` : cell;
-}
-
-/** As ISO 8601, to the second. A time without a date, or a duration, is stored as a moment of the calendar's first days. */
-function dateText(date: Date, is1904: boolean): string {
-  if (Number.isNaN(date.getTime())) return "";
-  const seconds = Math.round(date.getTime() / SECOND_MS);
-  const [day = "", time = ""] = new Date(seconds * SECOND_MS).toISOString().split(/[T.]/);
-  const elapsed = seconds - (is1904 ? Date.UTC(1904, 0, 1) : Date.UTC(1899, 11, 30)) / SECOND_MS;
-  if (elapsed >= 0 && elapsed < 2 * DAY_SECONDS)
-    return `${String(Math.floor(elapsed / 3_600)).padStart(2, "0")}${time.slice(2)}`;
-  return time === "00:00:00" ? day : `${day} ${time}`;
 }

@@ -35,7 +35,7 @@ export const PLAN_USAGE = `  --seed N          whole number from 0 to 4294967295
   --flip ID         with --tree: take the opposite of an assumption, by the id that its note gives; may be repeated
   --data FILE       a CSV or .xlsx file for the agents of platform to learn from (docs/your-data.md); penguins.csv is built in
   --target COLUMN   the column to predict, in any letter case
-  --sheet NAME      the sheet of a workbook, by name or number (default: the first with a table)
+  --sheet NAME      the sheet of a workbook, by name or number (default: the first table with the target)
   --split HOW       random, time:COLUMN or group:COLUMN: which rows are held out (docs/train.md)
   --types LIST      corrected column types, e.g. "zip:category,price:number,notes:ignore"
   --decimal WORD    point or comma, for a file that leaves open what 1,234 means

@@ -1,11 +1,9 @@
 /** Gets the users' files that a link or journal names and this tab lacks: from the link itself, from saved work, or from the user. */
 
-import { ATTACHMENT_BYTES_MAX, type Result } from "../../engine/base/index.ts";
-import { contentHashOf, fileNameOf, referencesIn } from "../../engine/world/attachments.ts";
+import { ATTACHMENT_BYTES_MAX } from "../../engine/base/index.ts";
+import { fileNameOf, referencesIn } from "../../engine/world/attachments.ts";
 import { attach } from "../../host/attachments/attach.ts";
-import { attachmentOf } from "../../host/attachments/reference.ts";
-import { storeAttachment, storedBytes } from "../../host/attachments/store.ts";
-import { type TableText, tableTextOf } from "../../host/attachments/table-file.ts";
+import { storedBytes } from "../../host/attachments/store.ts";
 import { tryLoadCode } from "../../host/load-code.ts";
 import { readLinkFile } from "./link-files.ts";
 import { addNotice, type UiStore } from "./ui-store.ts";
@@ -53,7 +51,7 @@ export function obtainFiles(
   };
   const take = async (file: File | undefined): Promise<void> => {
     if (file === undefined) return ask(`The run was not opened: it needs the file ${name}.`);
-    if (await storeIfSame(file, missing)) {
+    if (await storeIfSame(file, missing, address)) {
       withdraw();
       return retry();
     }
@@ -63,22 +61,15 @@ export function obtainFiles(
   return false;
 }
 
-async function storeIfSame(file: File, reference: string): Promise<boolean> {
+async function storeIfSame(file: File, reference: string, { parameters = {} }: Address): Promise<boolean> {
   if (file.size > ATTACHMENT_BYTES_MAX) return false;
   const bytes = await file.arrayBuffer().catch(() => new ArrayBuffer(0));
-  const store = (read: Result<TableText>): boolean => {
-    const attachment = read.ok ? attachmentOf(file.name, read.value.text) : undefined;
-    const isSame =
-      attachment !== undefined && contentHashOf(attachment.reference) === contentHashOf(reference);
-    if (isSame) storeAttachment(attachment);
-    return isSame;
-  };
-  const first = await tableTextOf(new Uint8Array(bytes));
-  if (store(first)) return true;
-  // A link does not name the sheet of a workbook, but its hash tells which it was.
-  for (const sheet of (first.ok && first.value.workbook?.sheets) || [])
-    if (store(await tableTextOf(new Uint8Array(bytes), sheet))) return true;
-  return false;
+  const reader = await tryLoadCode(() => import("../../host/attachments/recorded-text.ts"));
+  const text = reader.ok
+    ? await reader.value.recordedTextOf(new Uint8Array(bytes), reference, parameters)
+    : undefined;
+  if (text !== undefined) attach(file.name, text);
+  return text !== undefined;
 }
 
 function chooseFile(then: (file: File | undefined) => void): void {

@@ -6,7 +6,12 @@ import { fail, note, type ParsedOptions, parseOptions } from "../../../host/node
 import { printable } from "../../../platform/mabeam/scoring/index.ts";
 import type { NewFileOptions } from "../../../platform/mabeam/tables/index.ts";
 import { MODEL_BYTES_MAX, type ModelFile } from "../model-file/model-file.ts";
-import { forWorkbook, type PredictionSummary, predictCsv } from "../model-file/predict-csv.ts";
+import {
+  forWorkbook,
+  type PredictionSummary,
+  predictCsv,
+  sheetRequestOf,
+} from "../model-file/predict-csv.ts";
 import { readModelFile } from "../model-file/read-model.ts";
 import {
   checkedOutput,
@@ -24,13 +29,14 @@ Prints the rows of FILE as CSV, each with the prediction of a model that "mabeam
 each class. FILE is .xlsx, or CSV of any length, which may be compressed with gzip, or be - for standard input.
 
 Columns are found by name, in any order. Missing columns, unseen categories and unreadable cells count as missing values and
-are reported on standard error. So is the score, if FILE has the target.
+are reported on standard error. So is a column that lies far outside its training range, and the score if FILE has the target.
 
   --out FILE        write to this file instead of standard output
-  --sheet NAME      the sheet of a workbook, by name or number (default: the first with a table)
+  --sheet NAME      the sheet of a workbook, by name or number (default: the first with the model's columns)
   --decimal WORD    point or comma, if FILE leaves open what 1,234 means and differs in that from the training file
   --header          the first row holds names
   --no-header       it is data, in the column order of the training file
+  --json            print one JSON object with the notes and the score; the rows then go only to --out
 
 Exit code 0 when every row was written, 1 when writing failed, 2 for a usage error or a file that cannot be read.`;
 
@@ -39,7 +45,7 @@ export const predictCommand: FeatureCommandBody = {
   async run(args) {
     const spec = {
       values: ["out", "sheet", "decimal", "header"],
-      flags: [],
+      flags: ["json"],
       takesScenario: true,
       takesSeveral: () => true,
     };
@@ -61,7 +67,7 @@ export const predictCommand: FeatureCommandBody = {
       model.value,
       file,
       { ...options.value, sheet: parsed.value.values.get("sheet") },
-      out.value,
+      { out: out.value, isJson: parsed.value.flags.has("json") },
     );
   },
 };
@@ -77,11 +83,11 @@ async function predictFile(
   model: ModelFile,
   file: string,
   { sheet, ...options }: NewFileOptions & { readonly sheet: string | undefined },
-  out: string | undefined,
+  { out, isJson }: { readonly out: string | undefined; readonly isJson: boolean },
 ): Promise<number> {
   let summary: PredictionSummary | undefined;
   async function* texts(): AsyncGenerator<string> {
-    const { chunks, isWorkbook } = await openTable(file, sheet);
+    const { chunks, isWorkbook } = await openTable(file, sheetRequestOf(model, sheet));
     const prediction = predictCsv(model, isWorkbook ? forWorkbook(options) : options);
     for await (const chunk of chunks) yield orThrow(prediction.push(chunk));
     const last = orThrow(prediction.end());
@@ -89,13 +95,18 @@ async function predictFile(
     yield last.text;
   }
   try {
-    await (out === undefined ? writeToStandardOutput(texts()) : writeAtomically(out, texts()));
+    if (out !== undefined) await writeAtomically(out, texts());
+    else if (isJson) for await (const _ of texts());
+    else await writeToStandardOutput(texts());
   } catch (error) {
     if (error instanceof InputError) return fail(`${inputName(file)}: ${error.message}`);
     throw error;
   }
   if (model.training.warning !== undefined) note(`when it was trained: ${printable(model.training.warning)}`);
-  if (summary !== undefined) printSummary(summary, out);
+  if (summary === undefined) return 0;
+  printSummary(summary, out);
+  const { rows, notes, outOfRange, score = null } = summary;
+  if (isJson) process.stdout.write(`${JSON.stringify({ rows, notes, outOfRange, score })}\n`);
   return 0;
 }
 

@@ -15,11 +15,16 @@ import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { createGunzip } from "node:zlib";
 import { ATTACHMENT_BYTES_MAX, err, ok, type Result } from "../../../engine/base/index.ts";
-import { isWorkbook, SIGNATURE_BYTES } from "../../../host/attachments/table-file.ts";
+import {
+  fileTextOf,
+  isWorkbook,
+  type SheetRequest,
+  SIGNATURE_BYTES,
+} from "../../../host/attachments/table-file.ts";
 import { outputPath, userPath } from "../../../host/node/files.ts";
 import { hasResource, readResource } from "../../../host/node/resources.ts";
 import { messageOf } from "../../../host/node/subcommand.ts";
-import { readTableText } from "../../../host/node/table-text.ts";
+import { reportedText } from "../../../host/node/table-text.ts";
 
 const STANDARD_INPUT = "-";
 const STOP_SIGNALS = ["SIGINT", "SIGTERM"] as const;
@@ -106,14 +111,17 @@ export async function readWhole(file: string, bytesMax: number): Promise<Result<
 /** A table as CSV. Text is streamed, and a workbook is read whole. Throws `InputError`. */
 export async function openTable(
   file: string,
-  sheet: string | undefined,
+  request: SheetRequest,
 ): Promise<{
   readonly chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
   readonly isWorkbook: boolean;
 }> {
   const { head, all } = await peek(readChunks(file), SIGNATURE_BYTES);
-  if (!isWorkbook(head) && sheet === undefined) return { chunks: all(), isWorkbook: false };
-  const text = await readTableText(await gathered(all(), ATTACHMENT_BYTES_MAX), sheet);
+  if (!isWorkbook(head) && request.sheet === undefined) return { chunks: all(), isWorkbook: false };
+  const text = reportedText(
+    await fileTextOf(await gathered(all(), ATTACHMENT_BYTES_MAX), request),
+    request.sheet,
+  );
   if (!text.ok) throw new InputError(text.error);
   return { chunks: [Buffer.from(text.value)], isWorkbook: true };
 }

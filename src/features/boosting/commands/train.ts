@@ -12,11 +12,12 @@ import {
   type Result,
   SECOND_US,
 } from "../../../engine/base/index.ts";
+import { tableTextOf } from "../../../host/attachments/table-file.ts";
 import type { CommandContext, FeatureCommandBody } from "../../../host/node/feature-command.ts";
 import { attachText } from "../../../host/node/resources.ts";
 import { parseSettings, type RunPlan } from "../../../host/node/run-options.ts";
 import { fail, note, type ParsedOptions, parseOptions } from "../../../host/node/subcommand.ts";
-import { readTableText } from "../../../host/node/table-text.ts";
+import { reportedText } from "../../../host/node/table-text.ts";
 import { exportOf } from "../../../host/run-export.ts";
 import {
   METRIC_TITLES,
@@ -43,7 +44,7 @@ FILE is CSV or .xlsx. It may be compressed with gzip, or be - for standard input
   --mlflow FILE     also write it as an MLflow model folder, in a zip
   --split HOW       which rows are held out: random, time:COLUMN for the latest, or group:COLUMN for whole groups. By default
                     they are random, and rows in time order or with a repeated identifier are scored that way too
-  --sheet NAME      the sheet of a workbook, by name or number (default: the first with a table)
+  --sheet NAME      the sheet of a workbook, by name or number (default: the first table with the target)
   --types LIST      corrected column types, e.g. "zip:category,price:number,notes:ignore"
   --decimal WORD    point or comma, for a file that leaves open what 1,234 means
   --header          the first row holds the names of the columns
@@ -136,7 +137,9 @@ async function trainingPlan(
   if (!bytes.ok) return bytes;
   const defaults = Object.entries(TRAIN_SETTINGS).filter(([name]) => !(name in given.value));
   const set = [...defaults.map((pair) => pair.join("=")), values.get("set") ?? []].flat().join();
-  const text = await readTableText(bytes.value, values.get("sheet"));
+  const setting = (name: string): string | undefined => values.get(name) ?? given.value[name]?.toString();
+  const request = { sheet: values.get("sheet"), target: setting("target"), header: setting("header") };
+  const text = reportedText(await tableTextOf(bytes.value, request), request.sheet);
   if (!text.ok) return err(`${inputName(file)}: ${text.error}`);
   const data = attachText(basename(file), text.value);
   return cli.planOf({

@@ -1,7 +1,7 @@
 /** A trained model with all that is needed to read a new file, as JSON. */
 
 import type { BoostedModel } from "../../../platform/mabeam/boosting/index.ts";
-import type { FrameSchema, Metric } from "../../../platform/mabeam/learning/index.ts";
+import type { ColumnRange, FrameSchema, Metric } from "../../../platform/mabeam/learning/index.ts";
 import type { LinearModel } from "../../../platform/mabeam/scoring/index.ts";
 
 export const MODEL_FORMAT = "mabeam-model";
@@ -22,7 +22,7 @@ export type Output =
   | { readonly task: "regression"; readonly isNonNegative: boolean };
 
 /**
- * `mabeam train` and the export format `model` write this JSON object. It holds column names, categories and
+ * `mabeam train` and the export format `model` write this JSON object. It holds column names, categories, ranges and
  * thresholds, but no rows. Later releases keep reading version 1; a newer version is refused, and unknown fields are
  * ignored. [Two small examples](src/features/boosting/model-file/recorded/) are tested.
  *
@@ -48,6 +48,11 @@ export interface ModelFile {
   readonly output: Output;
   /** How a row of a file becomes the inputs, which are 32-bit floats. */
   readonly schema: FrameSchema;
+  /**
+   * `{ column, low, high, isPercent }` for each numeric column and target, and for the day number of each date. With
+   * `isPercent`, 8 means 8%. Files of release 0.3.0 and earlier lack it, and get a workbook's cells as they did then.
+   */
+  readonly ranges?: readonly ColumnRange[] | undefined;
   /**
    * Its `kind` is `boosted-trees` or `linear`. It computes one score, which is the value or the log-odds of the second
    * class, or with more classes one score for each, which go through a softmax.

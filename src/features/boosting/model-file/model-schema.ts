@@ -83,5 +83,8 @@ export const MODEL_FILE: v.GenericSchema<unknown, ModelFile> = v.object({
     v.object({ task: v.literal("regression"), isNonNegative: v.boolean() }),
   ]),
   schema: SCHEMA,
+  ranges: v.optional(
+    v.array(v.object({ column: v.string(), low: number, high: number, isPercent: v.boolean() })),
+  ),
   model: v.variant("kind", [BOOSTED, LINEAR]),
 });

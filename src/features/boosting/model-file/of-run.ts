@@ -90,7 +90,8 @@ export function modelFileOf(nodes: readonly Node[]): Result<ModelFile> {
   const isMisleading = report.otherSplits?.some(({ outcome }) => outcome !== "holds");
   const warning = isMisleading || report.verdict.tone === "bad" ? { warning: report.verdict.text } : {};
   const training = { rows: rows.length, metric, validation, test, ...warning };
-  return ok({ format: MODEL_FORMAT, version: MODEL_VERSION, training, output, schema: task.schema, model });
+  const [schema, ranges] = [task.schema, task.ranges()];
+  return ok({ format: MODEL_FORMAT, version: MODEL_VERSION, training, output, schema, ranges, model });
 }
 
 function testedIn(nodes: readonly Node[], reading: BoostingReading | null): Tested | undefined {

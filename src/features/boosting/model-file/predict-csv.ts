@@ -7,12 +7,24 @@
  * training file, with or without the target. A file with none of the model's columns, or a row with too many cells, is
  * an error. A target that was never negative in training is never predicted to be.
  *
+ * A column gets a warning if most of its values lie far outside the training range: beyond it by half its width, or
+ * four times closer to zero. A date must also miss it by a year. A column of percentages may be given as fractions, and
+ * one of fractions with percent signs; a note reports the conversion. Both need the model's `ranges`.
+ *
+ * `--json` prints `{ rows, notes, outOfRange, score }`. `outOfRange` has `{ column, farRows, rows, note }` for each such
+ * warning, and `score` is `{ metric, value, rows }`, or null without a target.
+ *
  * @format Predictions
  */
 
 import { csvField } from "../../../analysis/exports/csv.ts";
 import { ok, type Result } from "../../../engine/base/index.ts";
-import { FrameReader, type NewFileOptions, type RowBatch } from "../../../platform/mabeam/tables/index.ts";
+import {
+  FrameReader,
+  type NewFileOptions,
+  type OutOfRange,
+  type RowBatch,
+} from "../../../platform/mabeam/tables/index.ts";
 import type { ModelFile } from "./model-file.ts";
 import { predictBatch, widthOf } from "./predictor.ts";
 import { RunningScore, type Score } from "./running-score.ts";
@@ -25,6 +37,8 @@ export interface PredictionSummary {
   readonly rows: number;
   /** Missing columns, unseen categories, unreadable cells and skipped lines, as sentences. */
   readonly notes: readonly string[];
+  /** They are among the notes too. */
+  readonly outOfRange: readonly OutOfRange[];
   /** Over the rows that have the target, if any do. */
   readonly score: Score | undefined;
   /** The first rows of the output. Its first `inputColumns` columns are the file's own. */
@@ -47,10 +61,24 @@ export function forWorkbook(options: NewFileOptions = {}): NewFileOptions {
   return { ...options, assumedDecimal: "point" };
 }
 
+/** A model without ranges was trained before number formats were read, and must get the values that it knows. */
+export function sheetRequestOf(
+  { schema, ranges }: ModelFile,
+  sheet: string | undefined,
+): {
+  readonly sheet: string | undefined;
+  readonly columns: readonly string[];
+  readonly mayBeShort: boolean;
+  readonly ignoresFormats: boolean;
+} {
+  const columns = [...new Set(schema.columns.map(({ source }) => source))];
+  return { sheet, columns, mayBeShort: true, ignoresFormats: ranges === undefined };
+}
+
 export function predictCsv(file: ModelFile, options: NewFileOptions = {}): CsvPrediction {
-  const { output } = file;
+  const { output, ranges } = file;
   const classes = output.task === "classification" ? output.classes : undefined;
-  const reader = new FrameReader(file.schema, { ...options, classes });
+  const reader = new FrameReader(file.schema, { ...options, classes, ranges });
   const score = new RunningScore(classes === undefined ? "r2" : "accuracy");
   const added = ["prediction", ...(classes ?? []).map((name) => `probability_${name}`)];
   const preview: (readonly string[])[] = [];
@@ -85,11 +113,12 @@ export function predictCsv(file: ModelFile, options: NewFileOptions = {}): CsvPr
       const batch = reader.end();
       if (!batch.ok) return batch;
       const text = textOf(batch.value);
-      const { rows, notes } = reader.findings();
+      const { rows, notes, outOfRange } = reader.findings();
       const { names = [], notes: renamed = [] } = header ?? {};
       const summary = {
         rows,
         notes: [...notes, ...renamed, ...score.notes(file.schema.target)],
+        outOfRange,
         score: score.result(),
         preview: { header: names, rows: preview, inputColumns: batch.value.header.length },
       };

@@ -59,6 +59,7 @@ function digitTask(train: Dataset, heldOut: Dataset): FrameTask {
         ? ok({ features: Float32Array.from(values as readonly number[]), warnings: [] })
         : err(`a digit is a list of ${columns.length} numbers`),
     rawRow: (row) => frame.columns.map(({ values }) => values[row] as number),
+    ranges: () => [],
     patternsOf: () => undefined,
   };
 }

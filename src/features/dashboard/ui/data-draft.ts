@@ -30,6 +30,8 @@ interface Draft {
   readonly data: string;
   /** Null unless the table is a sheet of a workbook that this tab has read. */
   readonly workbook: WorkbookFacts | null;
+  /** What was changed or assumed when this tab took the file in. */
+  readonly fileNotes: readonly string[];
   readonly settings: Settings;
   readonly preview: TablePreview | null;
   readonly isBusy: boolean;
@@ -54,6 +56,7 @@ export const useDraft = create<Draft>(() => ({
   name: "",
   data: "",
   workbook: null,
+  fileNotes: [],
   settings: DEFAULT_SETTINGS,
   preview: null,
   isBusy: false,
@@ -62,7 +65,7 @@ export const useDraft = create<Draft>(() => ({
 
 let table: OpenTable | undefined;
 let candidate: OpenTable | undefined;
-/** The file of `table`, for the choice of another sheet. */
+/** The file of `table`, for the choice of another sheet or header. Undefined if its text was attached already. */
 let source: Blob | undefined;
 /** Counts the files that were opened, so that a slow one cannot replace a later one. */
 let opened = 0;
@@ -87,17 +90,17 @@ async function read(
   name: string,
   file: Blob,
   settings: Settings,
-  { known, sheet }: { readonly known?: string; readonly sheet?: string } = {},
+  { known, sheet }: { readonly known?: string; readonly sheet?: string | undefined } = {},
 ): Promise<void> {
-  candidate = openTable(name, file, sheet);
+  candidate = openTable(name, file, { sheet, header: settings.header, isAttached: known !== undefined });
   const attachment = await candidate.attachment;
   if (!attachment.ok) return refuse(name, attachment.error);
   table?.close();
   [table, candidate] = [candidate, undefined];
   const data = known ?? storeAttachment(attachment.value);
-  source = file;
-  const { workbook = null } = attachment.value;
-  useDraft.setState({ opening: null, name, data, workbook, preview: null, problem: null });
+  source = known === undefined ? file : undefined;
+  const { workbook = null, notes: fileNotes } = attachment.value;
+  useDraft.setState({ opening: null, name, data, workbook, fileNotes, preview: null, problem: null });
   await changeSettings(settings);
 }
 
@@ -111,6 +114,16 @@ export async function openSheet(sheet: string): Promise<void> {
   if (source === undefined) return;
   begin(name);
   await read(name, source, DEFAULT_SETTINGS, { sheet });
+}
+
+/** The columns get other names, to which the target and the corrections do not apply. */
+export async function chooseHeader(header: string): Promise<void> {
+  const { name, workbook, fileNotes, settings } = useDraft.getState();
+  const change = { header, target: "", types: "", split: "auto" };
+  // The choice also undoes what was made of the first rows when the file was taken in.
+  if (source === undefined || fileNotes.length === 0) return changeSettings(change);
+  begin(name);
+  await read(name, source, { ...settings, ...change }, { sheet: workbook?.sheet });
 }
 
 /** A shipped file, or one that this tab holds. */

@@ -11,7 +11,7 @@ import { Button } from "../../../web/widgets/button.tsx";
 import { formatCount } from "../../../web/widgets/format.ts";
 import { counted, withoutSplitOption } from "../../../web/widgets/words.ts";
 import { capitalised } from "../view/messages.ts";
-import { changeSettings, openSheet, useDraft } from "./data-draft.ts";
+import { changeSettings, chooseHeader, openSheet, useDraft } from "./data-draft.ts";
 
 const FEATURE_TYPES = { number: "Number", category: "Category", ignore: "Ignore" };
 const TARGET_TYPES = { number: "Regression", category: "Classification" };
@@ -57,7 +57,7 @@ interface DataPreviewProps {
 }
 
 export function DataPreview({ onTrain, onRestart }: DataPreviewProps): ReactNode {
-  const { name, data, workbook, settings, preview, isBusy, problem } = useDraft();
+  const { name, data, workbook, fileNotes, settings, preview, isBusy, problem } = useDraft();
   if (name === "") return null;
   const task = problem === null && preview?.task.ok ? preview.task.value : undefined;
   const refusal =
@@ -65,7 +65,7 @@ export function DataPreview({ onTrain, onRestart }: DataPreviewProps): ReactNode
   const size = preview && `, ${counted(preview.rows, "row")}, ${counted(preview.columns.length, "column")}`;
   const status =
     task && preview ? splitsSentence(preview) : refusal === null && "Choose the column to predict.";
-  const notes = task === undefined ? [] : [...(workbook?.notes ?? []), ...task.notes];
+  const notes = [...fileNotes, ...(task?.notes ?? [])];
   const disabled = isBusy || task === undefined;
   return (
     <Card title="Preview" hint={name + (size ?? "")}>
@@ -136,8 +136,7 @@ function Settings({ preview }: { readonly preview: TablePreview }): ReactNode {
         label="First row"
         value={header === "auto" ? (hasHeader ? "yes" : "no") : header}
         options={Object.entries(HEADERS)}
-        // The columns get other names, to which the target and the corrections do not apply.
-        onChange={(chosen) => void changeSettings({ header: chosen, target: "", types: "", split: "auto" })}
+        onChange={(chosen) => void chooseHeader(chosen)}
       />
       <Choice
         label="Decimal separator"

@@ -67,6 +67,15 @@ export interface FrameSchema {
   readonly delimiter: string;
 }
 
+/** The least and greatest value of a file's column in training. */
+export interface ColumnRange {
+  readonly column: string;
+  readonly low: number;
+  readonly high: number;
+  /** Whether its cells had percent signs, so that 8 means 8%. */
+  readonly isPercent: boolean;
+}
+
 export interface Fold {
   readonly train: Uint32Array;
   readonly heldOut: Uint32Array;
@@ -114,6 +123,8 @@ export interface FrameTask {
   ): Result<{ readonly features: Float32Array; readonly warnings: readonly string[] }>;
   /** The values of `columns` in a row of the frame, as `readRow` takes them. */
   rawRow(row: number): readonly RawValue[];
+  /** For the model file. */
+  ranges(): readonly ColumnRange[];
   /** For exports: one for each of the `categories` of `schema.columns[column]`, then one for a missing value. Undefined without text. */
   patternsOf(column: number): readonly CategoryPattern[] | undefined;
 }

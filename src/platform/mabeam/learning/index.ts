@@ -21,6 +21,7 @@ export { decodeDigits, PIXEL_MAX, splitDigits } from "./digits-format.ts";
 export { digitsOf } from "./digits-module.ts";
 export { emptyPredictions, evaluate, lossesOfFirstRows, validationOf } from "./evaluation.ts";
 export type {
+  ColumnRange,
   ColumnRule,
   Fold,
   Frame,

@@ -8,7 +8,9 @@ import { ChunkDecoder } from "./chunk-decoder.ts";
 import { filledCount } from "./header.ts";
 import { SAMPLE_LENGTH_MAX, SAMPLE_LINES } from "./layout.ts";
 import { findNewLayout, type NewFileOptions, type NewLayout, type Source } from "./new-layout.ts";
+import { type OutOfRange, RangeWatch } from "./ranges.ts";
 import { binaryProblem, extraCellProblem, TOTAL, UNCLOSED_QUOTE } from "./read-table.ts";
+import { tidyHeader } from "./tidy.ts";
 
 /** Without a bound, an unclosed quote would pull the rest of the file into one cell. */
 const RECORD_LENGTH_MAX = 10_000_000;
@@ -39,6 +41,7 @@ interface Findings {
   readonly missingColumns: readonly string[];
   readonly unseenCategories: readonly CellFinding[];
   readonly unreadableCells: readonly CellFinding[];
+  readonly outOfRange: readonly OutOfRange[];
   /** All of the above, and what was skipped or assumed, as sentences. */
   readonly notes: readonly string[];
 }
@@ -55,6 +58,8 @@ export class FrameReader {
   readonly #options: NewFileOptions;
   readonly #decoder = new ChunkDecoder();
   readonly #found = new Map<Source, { count: number; firstLine: number; examples: string[] }>();
+  readonly #watches: readonly RangeWatch[];
+  #headerNotes: readonly string[] = [];
   #layout: NewLayout | undefined;
   #header: readonly string[] = [];
   #headerKeys: readonly string[] | undefined;
@@ -70,6 +75,7 @@ export class FrameReader {
   constructor(schema: FrameSchema, options: NewFileOptions = {}) {
     this.#schema = schema;
     this.#options = options;
+    this.#watches = RangeWatch.allOf(schema, options.ranges ?? []);
   }
 
   /** The rows that this chunk completes. */
@@ -94,15 +100,19 @@ export class FrameReader {
         .filter(({ source }) => (source.expected === "category") === isCategory)
         .map(({ finding }) => finding);
     const { firstLine, count = 0 } = this.#skipped ?? {};
+    const outOfRange = this.#watches.flatMap((watch) => watch.finding() ?? []);
     return {
       rows: this.#rows,
       missingColumns,
       unseenCategories: findingsOf(true),
       unreadableCells: findingsOf(false),
+      outOfRange,
       notes: [
+        ...outOfRange.map(({ note }) => note),
         missingColumns.length > 0 && `Missing columns, read as missing values: ${missingColumns.join(", ")}.`,
         ...found.map(({ source, finding }) => findingNote(finding, source, this.#schema)),
         skipped > 0 && `Skipped ${pluralize(skipped, "line")} above the table.`,
+        ...this.#headerNotes,
         count > 0 &&
           `Skipped as empty, a comment or a footnote: line ${firstLine}${count > 1 ? ` and ${count - 1} more` : ""}.`,
         this.#total !== undefined && `Skipped as a row of totals: line ${this.#total.line}.`,
@@ -113,16 +123,16 @@ export class FrameReader {
 
   #read(added: string, isLast: boolean): Result<RowBatch> {
     this.#pending += added;
-    const text = this.#pending;
     if (this.#layout === undefined) {
+      const start = this.#pending;
       const isEnough =
         isLast ||
-        text.length >= SAMPLE_LENGTH_MAX ||
-        text.split("\n", SAMPLE_LINES + 1).length > SAMPLE_LINES;
-      const problem = isEnough ? this.#settleLayout(text) : undefined;
+        start.length >= SAMPLE_LENGTH_MAX ||
+        start.split("\n", SAMPLE_LINES + 1).length > SAMPLE_LINES;
+      const problem = isEnough ? this.#settleLayout() : undefined;
       if (problem !== undefined) return err(problem);
     }
-    const layout = this.#layout;
+    const [text, layout] = [this.#pending, this.#layout];
     if (layout === undefined) return ok({ header: [], cells: [], values: new Float32Array(), targets: [] });
     const whole = isLast ? text : text.slice(0, text.lastIndexOf("\n") + 1);
     const parser = new Papa.Parser({ delimiter: layout.delimiter, newline: "\n" });
@@ -141,7 +151,13 @@ export class FrameReader {
     return ok(this.#batchOf(rows, layout));
   }
 
-  #settleLayout(text: string): string | undefined {
+  #settleLayout(): string | undefined {
+    const { header: hasHeader = "auto" } = this.#options;
+    const { text, notes } =
+      hasHeader === "auto"
+        ? tidyHeader(this.#pending, this.#schema.fileColumns)
+        : { text: this.#pending, notes: [] };
+    [this.#pending, this.#headerNotes] = [text, notes];
     const problem = binaryProblem(text) ?? (text.trim() === "" ? "the file is empty" : undefined);
     const layout = problem === undefined ? findNewLayout(text, this.#schema, this.#options) : err(problem);
     if (!layout.ok) return layout.error;
@@ -194,6 +210,7 @@ export class FrameReader {
         const text = source.position < 0 ? "" : (texts[source.position] ?? "");
         if (!source.read(text, values, index * width)) this.#record(source, text, line);
       }
+    for (const watch of this.#watches) watch.add(values);
     this.#rows += rows.length;
     const cells = rows.map((row) =>
       row.cells.length === header.length ? row.cells : header.map((_, i) => row.cells[i] ?? ""),

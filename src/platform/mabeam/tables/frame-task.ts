@@ -9,6 +9,7 @@ import { momentText } from "./dates.ts";
 import { momentsOf } from "./encode.ts";
 import { type BuiltColumn, buildColumns } from "./frame-columns.ts";
 import { inputsOf } from "./inputs.ts";
+import { rangesOf } from "./ranges.ts";
 import { readBoolean } from "./raw-values.ts";
 import { findRepeats } from "./repeats.ts";
 import type { Selection } from "./selection.ts";
@@ -63,6 +64,7 @@ export function buildFrameTask(selection: Selection): Result<FrameTask> {
     ],
     readRow: (values) => readRow(features, readers, values, new Float32Array(built.length)),
     rawRow: (row) => features.map((typed) => rawValueOf(typed, rows[row] as number)),
+    ranges: () => rangesOf(frame, schema, [...features, selection.target]),
     patternsOf(index) {
       const { input, rule } = built[index] as BuiltColumn;
       const hasText = rule.kind === "category" && input.column.words.length > 0;

@@ -11,7 +11,7 @@ import { readMoment } from "./dates.ts";
 import { splitQuantity } from "./quantities.ts";
 
 /** With this share of figures, a column holds figures. */
-const FIGURES_SHARE = 0.8;
+export const FIGURES_SHARE = 0.8;
 /** So many numbers hardly count up by chance. */
 const POSITIONS_MIN = 3;
 
@@ -57,12 +57,12 @@ function evidenceOf(cell: string, column: readonly string[]): Evidence {
   return 2 * new Set(column.map(categoryKey)).size <= column.length ? "stranger" : undefined;
 }
 
-function isPresent(cell: string): boolean {
+export function isPresent(cell: string): boolean {
   return readCell(cell).kind >= CELL.text;
 }
 
 /** A number, a date or a quantity. */
-function isFigure(cell: string): boolean {
+export function isFigure(cell: string): boolean {
   if (!/\d/.test(cell)) return false;
   const isDate = (readMoment(cell, "dmy") ?? readMoment(cell, "mdy")) !== undefined;
   return isNumber(readCell(cell).kind) || isDate || splitQuantity(cell) !== undefined;

@@ -5,6 +5,8 @@ export { FrameReader } from "./frame-reader.ts";
 export type { NewFileOptions } from "./new-layout.ts";
 export type { ColumnPreview, TablePreview } from "./preview.ts";
 export { previewOf } from "./preview.ts";
+export type { OutOfRange } from "./ranges.ts";
 export type { Table } from "./read-table.ts";
 export { readTable, sizeProblem } from "./read-table.ts";
 export { readTableTask } from "./table-task.ts";
+export { sheetFitOf, tidyTable } from "./tidy.ts";

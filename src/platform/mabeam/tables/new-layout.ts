@@ -1,21 +1,20 @@
 /** Finds a model's columns in the first lines of a new file, and how that file writes numbers and dates. */
 
 import { err, ok, type Result } from "../../../engine/base/index.ts";
-import type { FrameSchema } from "../learning/index.ts";
+import type { ColumnRange, FrameSchema } from "../learning/index.ts";
 import { CELL, nameKey, quoted, readCell } from "./cells.ts";
 import { listNames } from "./column-types.ts";
 import { orderOf, orderText } from "./dates.ts";
 import { filledCount } from "./header.ts";
+import { TITLES_MAX } from "./header-rows.ts";
 import { DELIMITERS, distinctNames, findLayout, type Layout, sampleOf, splitSample } from "./layout.ts";
 import { splitQuantity } from "./quantities.ts";
+import { type Rescaling, rescalingOf } from "./ranges.ts";
 import { type Conventions, type SourceReader, sourceReader } from "./source-reader.ts";
 import { targetReader } from "./target-reader.ts";
 import type { Decimal } from "./values.ts";
 
 type Records = readonly (readonly string[])[];
-
-/** A header stands within so many records. */
-const TITLES_MAX = 50;
 
 export interface NewFileOptions {
   /** `auto`, `yes` or `no`. */
@@ -26,6 +25,8 @@ export interface NewFileOptions {
   readonly assumedDecimal?: Decimal;
   /** Of the target. Without them it is read as a number. */
   readonly classes?: readonly string[] | undefined;
+  /** Of training, if the model records them. */
+  readonly ranges?: readonly ColumnRange[] | undefined;
 }
 
 export interface Source extends SourceReader {
@@ -48,7 +49,7 @@ interface Sampled extends Layout {
 }
 
 export function findNewLayout(text: string, schema: FrameSchema, options: NewFileOptions): Result<NewLayout> {
-  const { header = "auto" } = options;
+  const { header = "auto", ranges } = options;
   const sample = sampleOf(text);
   const used = [...new Set(schema.columns.map(({ source }) => source))];
   const named = header === "no" ? undefined : byName(sample, schema, used);
@@ -67,6 +68,12 @@ export function findNewLayout(text: string, schema: FrameSchema, options: NewFil
   const numbers = used.filter((name) => ruleOf(name)?.kind === "number").flatMap(cellsOf);
   const ofFile = decimalShownBy(numbers) ?? options.assumedDecimal;
   const chosen = options.decimal === "point" || options.decimal === "comma" ? options.decimal : undefined;
+  const rescaling = (name: string, decimal: Decimal): Rescaling | undefined => {
+    const range = ranges?.find(({ column }) => column === name);
+    const found = range && rescalingOf(range, cellsOf(name), decimal);
+    if (found !== undefined) notes.push(found.note);
+    return found;
+  };
   const sources = used.map((name): Source => {
     const [rule, cells] = [ruleOf(name), cellsOf(name)];
     let shown: Conventions = { decimal: chosen ?? decimalShownBy(cells) ?? ofFile };
@@ -78,14 +85,22 @@ export function findNewLayout(text: string, schema: FrameSchema, options: NewFil
           `${name} does not show what ${quoted(doubtful)} means, and is read with ${orderText(order)}.`,
         );
     }
-    return { name, position: keys.indexOf(nameKey(name)), ...sourceReader(schema, name, shown) };
+    const reader = sourceReader(schema, name, { ...shown, hasDurations: ranges !== undefined });
+    const convert =
+      rule?.kind === "number" ? rescaling(name, shown.decimal ?? rule.decimal)?.convert : undefined;
+    const read: Source["read"] =
+      convert === undefined
+        ? reader.read
+        : (cell, values, at) => reader.read(convert(String(cell)) ?? cell, values, at);
+    return { name, position: keys.indexOf(nameKey(name)), expected: reader.expected, read };
   });
   const { delimiter, skipped, names } = layout;
   const [targetAt, targets] = [keys.indexOf(nameKey(schema.target)), cellsOf(schema.target)];
   const decimal = chosen ?? decimalShownBy(targets) ?? ofFile ?? schema.columns[0]?.decimal ?? "point";
   const readTarget = targetReader(targets, decimal, options.classes);
+  const convertTarget = rescaling(schema.target, decimal)?.convert;
   const targetOf = (texts: readonly string[]): number =>
-    targetAt < 0 ? Number.NaN : readTarget(texts[targetAt] ?? "");
+    targetAt < 0 ? Number.NaN : (convertTarget?.(texts[targetAt] ?? "") ?? readTarget(texts[targetAt] ?? ""));
   return ok({ delimiter, skipped, header: layout.header, names, sources, targetOf, notes });
 }
 

@@ -2,7 +2,8 @@
 
 import type { ColumnRule, DateOrder, FrameSchema } from "../learning/index.ts";
 import { CELL, categoryKey, isNumber, readCell } from "./cells.ts";
-import { partOf, readMoment } from "./dates.ts";
+import { type Moment, partOf, readMoment } from "./dates.ts";
+import { durationOf } from "./durations.ts";
 import { readQuantity } from "./quantities.ts";
 import { type Decimal, numberOfCell, toSingle } from "./values.ts";
 
@@ -16,6 +17,8 @@ export interface SourceReader {
 export interface Conventions {
   readonly decimal?: Decimal | undefined;
   readonly order?: DateOrder | undefined;
+  /** Whether `123:30` is a duration. Runs and models that were stored without this do not read it. */
+  readonly hasDurations?: boolean;
 }
 
 type Placed<Kind> = Extract<ColumnRule, { kind: Kind }> & { readonly index: number };
@@ -24,17 +27,22 @@ export function sourceReader(schema: FrameSchema, source: string, shown: Convent
   const rules = schema.columns.flatMap((rule, index) => (rule.source === source ? { ...rule, index } : []));
   const first = rules[0] as (typeof rules)[number];
   const decimal = shown.decimal ?? first.decimal;
-  if (first.kind === "number") return { expected: "number", read: numberCells(first, decimal) };
+  if (first.kind === "number") return { expected: "number", read: numberCells(first, decimal, shown) };
   if (first.kind === "date") {
     const parts = rules.filter((rule) => rule.kind === "date");
-    return { expected: "date", read: dateCells(parts, shown.order ?? first.order) };
+    return { expected: "date", read: dateCells(parts, shown.order ?? first.order, shown) };
   }
   const lists = rules.filter((rule) => rule.kind === "category");
   return { expected: "category", read: categoryCells(lists, decimal) };
 }
 
-function numberCells({ index, unit = "" }: Placed<"number">, decimal: Decimal): SourceReader["read"] {
-  return (given, values, at) => {
+function numberCells(
+  { index, unit = "" }: Placed<"number">,
+  decimal: Decimal,
+  { hasDurations }: Conventions,
+): SourceReader["read"] {
+  return (cell, values, at) => {
+    const given = (hasDurations && unit === "s" ? durationOf(String(cell)) : undefined) ?? cell;
     if (typeof given === "number") {
       values[at + index] = Number.isFinite(given) ? toSingle(given) : Number.NaN;
       return true;
@@ -46,9 +54,17 @@ function numberCells({ index, unit = "" }: Placed<"number">, decimal: Decimal): 
   };
 }
 
-function dateCells(rules: readonly Placed<"date">[], order: DateOrder): SourceReader["read"] {
+function dateCells(
+  rules: readonly Placed<"date">[],
+  order: DateOrder,
+  { hasDurations }: Conventions,
+): SourceReader["read"] {
+  const longDuration = (text: string): Moment | undefined => {
+    const seconds = hasDurations ? durationOf(text) : undefined;
+    return seconds === undefined ? undefined : { days: Number.NaN, seconds };
+  };
   return (given, values, at) => {
-    const moment = readMoment(String(given), order);
+    const moment = readMoment(String(given), order) ?? longDuration(String(given));
     for (const { index, part } of rules)
       values[at + index] = moment === undefined ? Number.NaN : partOf(moment.days, moment.seconds, part);
     return moment !== undefined || readCell(String(given)).kind < CELL.text;

@@ -2,11 +2,11 @@
 
 import { expose } from "comlink";
 import { ATTACHMENT_BYTES_MAX, err, ok, type Result } from "../../../../engine/base/index.ts";
-import { isWorkbook, SIGNATURE_BYTES, tableTextOf } from "../../../../host/attachments/table-file.ts";
+import { fileTextOf, isWorkbook, SIGNATURE_BYTES } from "../../../../host/attachments/table-file.ts";
 import { progressReporter } from "../../../../host/remote-worker.ts";
 import type { NewFileOptions } from "../../../../platform/mabeam/tables/index.ts";
 import { MODEL_BYTES_MAX, type ModelFile } from "../../model-file/model-file.ts";
-import { forWorkbook, predictCsv } from "../../model-file/predict-csv.ts";
+import { forWorkbook, predictCsv, sheetRequestOf } from "../../model-file/predict-csv.ts";
 import { readModelFile } from "../../model-file/read-model.ts";
 import type { ModelFacts, Predict, Predictions, WorkerRequest } from "./predict-in-worker.ts";
 
@@ -37,7 +37,6 @@ async function predict(
   return ok({ ...last.value.summary, csv: new Blob([...parts, last.value.text], { type: "text/csv" }) });
 }
 
-/** Without a choice, the first sheet that has the model's columns is taken, since a refusal would offer no other. */
 async function predictSheet(
   model: ModelFile,
   file: Blob,
@@ -45,21 +44,13 @@ async function predictSheet(
 ): Promise<Result<Predictions>> {
   if (file.size > ATTACHMENT_BYTES_MAX)
     return err(`a workbook may have at most ${ATTACHMENT_BYTES_MAX / 1e6} MB`);
-  const read = await tableTextOf(new Uint8Array(await file.arrayBuffer()), sheet);
+  const read = await fileTextOf(new Uint8Array(await file.arrayBuffer()), sheetRequestOf(model, sheet));
   if (!read.ok) return read;
-  const { text, workbook } = read.value;
+  const { text, notes, workbook } = read.value;
   const predicted = await predict(model, new Blob([text]), forWorkbook());
-  if (predicted.ok)
-    return ok({
-      ...predicted.value,
-      workbook,
-      notes: [...(workbook?.notes ?? []), ...predicted.value.notes],
-    });
-  for (const other of sheet === undefined ? (workbook?.sheets ?? []) : []) {
-    const next = other === workbook?.sheet ? predicted : await predictSheet(model, file, other);
-    if (next.ok) return next;
-  }
-  return predicted;
+  return predicted.ok
+    ? ok({ ...predicted.value, workbook, notes: [...notes, ...predicted.value.notes] })
+    : predicted;
 }
 
 async function answer({ model, table, sheet }: WorkerRequest): Promise<Result<ModelFacts | Predictions>> {

@@ -1,0 +1,85 @@
+/** Turns the values of a sheet into CSV text, by their number formats and merged ranges. */
+
+import { type FormatKind, numberText } from "./number-formats.ts";
+
+/** By row and column. */
+export type Grid = unknown[][];
+
+/** Indices from 0, with both ends included. */
+export interface MergedRange {
+  readonly top: number;
+  readonly left: number;
+  readonly bottom: number;
+  readonly right: number;
+}
+
+const SECOND_MS = 1_000;
+const DAY_SECONDS = 86_400;
+
+/** Replaces each number by its text. `kinds` has a gap for a plain number. */
+export function applyFormats(grid: Grid, kinds: readonly (readonly FormatKind[])[], is1904: boolean): void {
+  for (let column = 0; column < (grid[0]?.length ?? 0); column++) {
+    // Percentages less the other numbers. A column must have one scale, even if some cells were left unformatted.
+    let lead = 0;
+    for (const [row, cells] of grid.entries())
+      if (typeof cells[column] === "number") lead += kinds[row]?.[column] === "percent" ? 1 : -1;
+    for (const [row, cells] of grid.entries()) {
+      const value = cells[column];
+      if (typeof value !== "number") continue;
+      const own = kinds[row]?.[column] ?? "number";
+      const isUnformatted = own === "number" && lead >= 0 && Math.abs(value) <= 1;
+      const kind = isUnformatted ? "percent" : own === "percent" && lead < 0 ? "number" : own;
+      cells[column] = numberText(value, kind, is1904);
+    }
+  }
+}
+
+/**
+ * Copies each merged value into all its cells, and returns the number of ranges that this changed. A value that is alone
+ * in its row is a title or a footnote, and does not spread sideways.
+ */
+export function fillMerged(grid: Grid, ranges: readonly MergedRange[]): number {
+  const width = grid[0]?.length ?? 0;
+  const isFilled = (cell: unknown): boolean => cell !== null && cell !== "";
+  const parts = ranges.map(({ top, left, bottom, right }) => ({
+    value: grid[top]?.[left] ?? null,
+    rows: left < width ? grid.slice(top, bottom + 1) : [],
+    left,
+    end: Math.min(right + 1, width),
+  }));
+  let room = grid.length * width;
+  for (const { value, rows, left, end } of parts) {
+    room -= rows.length * (end - left);
+    if (room < 0) throw new Error("its merged ranges overlap");
+    // LibreOffice keeps the values that a merge hides.
+    for (const cells of rows) cells.fill(null, left, end)[left] = value;
+  }
+  const shared = new Set(grid.filter((cells) => cells.filter(isFilled).length > 1));
+  return parts.filter(({ value, rows, left, end }) => {
+    const inTable = rows.filter((cells) => shared.has(cells));
+    for (const cells of inTable) cells.fill(value, left, end);
+    return isFilled(value) && inTable.length * (end - left) > 1;
+  }).length;
+}
+
+export function csvOf(grid: Grid, is1904: boolean): string {
+  return grid.map((cells) => `${cells.map((cell) => fieldOf(cell, is1904)).join()}\n`).join("");
+}
+
+function fieldOf(cell: unknown, is1904: boolean): string {
+  if (cell instanceof Date) return guessedDateText(cell, is1904);
+  if (typeof cell === "boolean") return cell ? "TRUE" : "FALSE";
+  if (typeof cell !== "string") return String(cell ?? "");
+  return /[",;|\t\r\n]/.test(cell) ? `"${cell.replaceAll('"', '""')}"` : cell;
+}
+
+/** A date that the library recognised, as release 0.3.0 wrote it. Links and models of that release depend on this text. */
+function guessedDateText(date: Date, is1904: boolean): string {
+  if (Number.isNaN(date.getTime())) return "";
+  const seconds = Math.round(date.getTime() / SECOND_MS);
+  const [day = "", time = ""] = new Date(seconds * SECOND_MS).toISOString().split(/[T.]/);
+  const elapsed = seconds - (is1904 ? Date.UTC(1904, 0, 1) : Date.UTC(1899, 11, 30)) / SECOND_MS;
+  if (elapsed >= 0 && elapsed < 2 * DAY_SECONDS)
+    return `${String(Math.floor(elapsed / 3_600)).padStart(2, "0")}${time.slice(2)}`;
+  return time === "00:00:00" ? day : `${day} ${time}`;
+}

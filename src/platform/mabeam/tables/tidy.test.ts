@@ -1,0 +1,115 @@
+import { describe, expect, it } from "vitest";
+import { readTable } from "./read-table.ts";
+import { sheetFitOf, tidyTable } from "./tidy.ts";
+
+const linesOf = (rowAt: (row: number) => string): string =>
+  Array.from({ length: 12 }, (_, row) => `${rowAt(row)}\n`).join("");
+const shopOf = (row: number): string => (row % 2 === 0 ? "north" : "south");
+const SHOPS = linesOf((row) => `${shopOf(row)},${row + 5},${3 * row + 40}`);
+const NARROW = linesOf((row) => `${shopOf(row)},${3 * row + 40}`);
+const WIDE = linesOf((row) => `${shopOf(row)},${row},${row + 1},${row + 2},${row + 3},${row + 40}`);
+const PEOPLE = linesOf((row) => `P${row},${row + 5},${3 * row + 40}`);
+const WORDS = linesOf((row) => `${shopOf(row)},${row % 3 ? "red" : "blue"},${row % 4 ? "yes" : "no"}`);
+const JOINED = "site,Morning adults,Morning children,Evening adults,Evening children,sold";
+
+describe("what stands above the data", () => {
+  it.each([
+    ["shop,temp,sold\n,°C,pieces", SHOPS, "shop,temp,sold"],
+    ["shop,temp,sold\nname,[1/min],in 1000 EUR\n", SHOPS, "shop,temp,sold"],
+    ["shop,temp,sold\n-,-,-", SHOPS, "shop,temp,sold"],
+    ["shop,temp,sold\nshop,1/s,sold", SHOPS, "shop,temp,sold"],
+    ["shop,min,km\n,s,m", SHOPS, "shop,min,km"],
+    ["Source:,till,Berlin\nshop,min,km", SHOPS, "shop,min,km"],
+    ["Report\nAuthor,Ann,\nYear,2024,\nRows,12,\nshop,temp,sold", SHOPS, "shop,temp,sold"],
+    ["Exported from the till, Berlin, internal\nshop,temp,sold", SHOPS, "shop,temp,sold"],
+    ['"Two\nlines",of,notes\nStation,12,400\n\nshop,temp,sold\n,°C,', SHOPS, "shop,temp,sold"],
+    ["Author,Ann\nVersion,3\n\nshop,sold", NARROW, "shop,sold"],
+    ["Details,Values,Values\nshop,temp,sold", SHOPS, "shop,temp,sold"],
+    [",Weather,\nshop,temp,sold\n,°C,pcs", SHOPS, "shop,temp,sold"],
+    ["shop,Mean,Units\n,temp,sold", SHOPS, "shop,Mean temp,Units sold"],
+    ["shop,temp,temp\n,°C,°F", SHOPS, "shop,temp °C,temp °F"],
+    ["site,Morning,,Evening,,sold\n,adults,children,adults,children,", WIDE, JOINED],
+    [",Morning,,Evening,,\nsite,adults,children,adults,children,sold", WIDE, JOINED],
+    ["site,Morning,Morning,Evening,Evening,sold\nsite,adults,children,adults,children,sold", WIDE, JOINED],
+    [
+      "Visits\nBy:,Ann\nsite,Morning,,Evening,,sold\n,adults,children,adults,children,\n,n,n,n,n,€",
+      WIDE,
+      JOINED,
+    ],
+    ["site,In,,Out,,sold\n,2023,2024,2023,2024,", WIDE, "site,In 2023,In 2024,Out 2023,Out 2024,sold"],
+    ["site,2023,,2024,,sold\n,Q1,Q2,Q1,Q2,", WIDE, "site,2023 Q1,2023 Q2,2024 Q1,2024 Q2,sold"],
+    ["site,A,,B,,sold\n,in,,in,,\n,x1,x2,x1,x2,", WIDE, "site,A in x1,A in x2,B in x1,B in x2,sold"],
+    ["shop,Item,\n,colour,sold", WORDS, "shop,Item colour,Item sold"],
+  ])("%j gives the plain table, with every row on its line", (top, rows, names) => {
+    for (const given of [
+      `${top}\n${rows}`,
+      `${top}\n${rows}`.replaceAll(",", ";").replaceAll("\n", "\r\n"),
+    ]) {
+      const { text } = tidyTable(given, "", "auto");
+      const table = readTable(text).value;
+      expect([table.names.join(), table.rows]).toEqual([names, 12]);
+      expect(text.split("\n").length).toBe(given.split("\n").length);
+    }
+  });
+
+  it.each([
+    ["shop,temp,sold", SHOPS],
+    ["Title\n\nshop,temp,sold", SHOPS],
+    ["shop,temp,sold\neast,,", SHOPS],
+    ["shop,temp,sold\nNA,NA,NA", SHOPS],
+    ["shop,temp,sold\neast,m,7", SHOPS],
+    ["shop,temp,sold\neast,5 kg,8 €", SHOPS],
+    ["shop,temp,sold\neast,2023,2024", SHOPS],
+    ["shop,temp,sold\nnorth,cold,few", SHOPS],
+    ["shop,temp,sold\neast,pending,unknown", SHOPS],
+    ["shop,temp,sold\neast,1,\nwest,cold,few", SHOPS],
+    ["shop,sold\neast,few", NARROW],
+    ["name,age,sold\nBob,young,few", PEOPLE],
+    [",age,sold\nBob,young,", PEOPLE],
+    ["shop,colour,sold\neast,m,s", WORDS],
+    [`shop,temp,sold\n${SHOPS}\nshop,temp,sold`, SHOPS],
+    ["name,age,sold\nBob,m,no", PEOPLE],
+    ["shop,temp,sold\n,(missing),(missing)", SHOPS],
+    ["east,,1", SHOPS],
+  ])("%j is left as it is", (top, rows) => {
+    const text = `${top}\n${rows}`;
+    for (const target of ["", "sold"]) expect(tidyTable(text, target, "auto")).toEqual({ text, notes: [] });
+  });
+
+  it.each([
+    ["Ann,Berlin,internal\nname,age,sold", PEOPLE, "name,age,sold"],
+    ["shop,temp,sold\n,outside,loaves", SHOPS, "shop,temp,sold"],
+    ["Author,Ann\nVersion,3\nshop,sold", NARROW, "shop,sold"],
+    ["site,Morning,,Evening,,Result\n,adults,children,adults,children,sold", WIDE, JOINED],
+  ])("the target shows which row of %j has its name", (top, rows, names) => {
+    expect(readTable(tidyTable(`${top}\n${rows}`, "sold", "auto").text).value.names.join()).toBe(names);
+  });
+
+  it("is named in a note, and stays when the user has said what the first row is", () => {
+    const text = `Visits\nshop,Mean,Units\n,temp,sold\n,°C,pcs\n${SHOPS}`;
+    expect(tidyTable(text, "", "auto").notes).toEqual([
+      'Read as a header of 2 rows: lines 2 to 3, with names such as "shop", "Mean temp", "Units sold".',
+      'Skipped as a row of units: line 4, with "°C", "pcs".',
+    ]);
+    for (const header of ["yes", "no"]) expect(tidyTable(text, "", header).text).toBe(text);
+  });
+});
+
+it("writes a column in seconds only if a duration in it is negative or reaches 100 hours", () => {
+  const { text } = tidyTable(
+    "a,b,c\n1:30,99:00,x\n123:30:10,1:00,100:10\n,2:00,y\n-0:30,3:00,z\n",
+    "",
+    "auto",
+  );
+  expect(text).toBe("a,b,c\n5400 s,99:00,x\n444610 s,1:00,100:10\n,2:00,y\n-1800 s,3:00,z\n");
+});
+
+it("tells a table from a cover and a legend", () => {
+  const legend = linesOf((row) => `name ${shopOf(row)}${"x".repeat(row)},meaning ${"y".repeat(row)}`);
+  const fits = [`shop,temp,sold\n${SHOPS}`, "Target,sold\nBy,Ann\n", `column,meaning\n${legend}`];
+  expect(fits.map((text) => Object.values(sheetFitOf(text, ["sold"])))).toEqual([
+    [1, false],
+    [1, true],
+    [0, true],
+  ]);
+});

@@ -1,0 +1,116 @@
+/**
+ * Rewrites a file that is being taken in, so that the reader finds a plain table in it. Runs never come here: a text
+ * that is already attached to one is read as it always was.
+ *
+ * Invariants: a file that needs nothing is returned unchanged, so it keeps its hash, and every row stays on its line.
+ */
+
+import Papa from "papaparse";
+import { normaliseText, pluralize } from "../../../engine/base/index.ts";
+import { quoted } from "./cells.ts";
+import { hasLongDurations, withDurationsInSeconds } from "./durations.ts";
+import { filledCount, isFigure } from "./header.ts";
+import { findHeaderRows, type HeaderRows, matcherOf } from "./header-rows.ts";
+import { findLayout, SAMPLE_LENGTH_MAX, sampleOf, splitSample } from "./layout.ts";
+import { sizeProblem } from "./read-table.ts";
+import { RowKinds } from "./row-kinds.ts";
+
+const EXAMPLES_MAX = 4;
+/** Fewer rows are too few to train on. */
+const TABLE_ROWS_MIN = 10;
+/** A list of labels with their values is a summary, if it is shorter. */
+const SUMMARY_ROWS_MAX = 30;
+
+export interface Tidied {
+  readonly text: string;
+  /** What was changed, as sentences. */
+  readonly notes: readonly string[];
+}
+
+/** `hasHeader` is `yes`, `no` or `auto`. */
+export function tidyTable(given: string, target: string, hasHeader: string): Tidied {
+  const tidied = hasHeader === "auto" ? tidyHeader(given, [target]) : { text: given, notes: [] };
+  if (!hasLongDurations(tidied.text)) return tidied;
+  const whole = normaliseText(tidied.text);
+  const layout = findLayout(whole, hasHeader);
+  const { text, columns = [] } = layout === undefined ? {} : withDurationsInSeconds(whole, layout);
+  if (text === undefined || columns.length === 0) return tidied;
+  const note = `Durations that are negative or reach 100 hours are read in seconds: ${columns.join(", ")}.`;
+  return { text, notes: [...tidied.notes, note] };
+}
+
+/** Undefined without a table, and for one that is too wide. */
+function startOf(text: string) {
+  const sample = sampleOf(normaliseText(text.slice(0, SAMPLE_LENGTH_MAX)));
+  const layout = findLayout(sample, "auto");
+  if (layout === undefined || sizeProblem(0, layout.names.length) !== undefined) return undefined;
+  return { sample, layout, records: splitSample(sample, layout.delimiter).records };
+}
+
+/** Leaves one row of names, and empty lines in place of notes and further header rows. `given` may be only a file's start. */
+export function tidyHeader(given: string, wanted: readonly string[]): Tidied {
+  const start = startOf(given);
+  const header = start && findHeaderRows(start.records, wanted);
+  if (start === undefined || header === undefined) return { text: given, notes: [] };
+  const { first, last, names } = header;
+  const { delimiter, skipped } = start.layout;
+  if (first === last && first <= skipped) return { text: given, notes: [] };
+  // The number of lines before each record.
+  const lines = [0];
+  for (const cells of Papa.parse<string[]>(start.sample, { delimiter, newline: "\n", preview: last + 1 })
+    .data)
+    lines.push((lines.at(-1) as number) + cells.join("").split("\n").length);
+  const [above = 0, end = 0] = [lines[first], lines[last + 1]];
+  const text = normaliseText(given);
+  const rest = text.slice(text.split("\n", end).join("\n").length);
+  const line = Papa.unparse([names.map((name) => name.replace(/\s+/g, " "))], { delimiter });
+  return {
+    text: "\n".repeat(above) + line + "\n".repeat(end - above - 1) + rest,
+    notes: notesOf(header, start.records, lines),
+  };
+}
+
+/** The reader itself reports the lines above the table. */
+function notesOf(
+  { first, lastNames, last, names }: HeaderRows,
+  records: readonly (readonly string[])[],
+  lines: readonly number[],
+): readonly string[] {
+  const span = (from: number, to: number): string => {
+    const [start, end] = [(lines[from] as number) + 1, lines[to + 1] as number];
+    return start === end ? `line ${start}` : `lines ${start} to ${end}`;
+  };
+  const examples = (cells: readonly string[] = []): string =>
+    [...new Set(cells)]
+      .filter((cell) => cell !== "")
+      .slice(0, EXAMPLES_MAX)
+      .map(quoted)
+      .join(", ");
+  const units = records[last]?.filter((cell, at) => cell !== records[lastNames]?.[at]);
+  return [
+    lastNames > first &&
+      `Read as a header of ${pluralize(lastNames - first + 1, "row")}: ${span(first, lastNames)}, with names such as ${examples(names)}.`,
+    last > lastNames && `Skipped as a row of units: ${span(lastNames + 1, last)}, with ${examples(units)}.`,
+  ].filter((note) => note !== false);
+}
+
+/** How well a sheet suits: how many of the wanted names it has, and whether it is a cover, a legend or a summary. */
+export function sheetFitOf(
+  text: string,
+  wanted: readonly string[],
+): { readonly matches: number; readonly isCover: boolean } {
+  const start = startOf(text);
+  if (start === undefined) return { matches: 0, isCover: true };
+  const { layout, records } = start;
+  const header = findHeaderRows(records, wanted);
+  const rows = records.slice((header?.last ?? layout.skipped) + 1).filter((cells) => filledCount(cells) >= 2);
+  const { columns } = new RowKinds(records);
+  const labels = rows.map((cells) => cells[columns[0]?.at ?? 0] ?? "");
+  const isList = columns.length <= 3 && new Set(labels).size === labels.length && !labels.some(isFigure);
+  const isSummary =
+    rows.length < SUMMARY_ROWS_MAX || columns.every((one) => !one.holdsFigures && one.holdsLabels);
+  return {
+    matches: matcherOf(wanted)(header?.names ?? layout.names),
+    isCover: rows.length < TABLE_ROWS_MIN || (isList && isSummary),
+  };
+}
