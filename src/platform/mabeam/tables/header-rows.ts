@@ -17,7 +17,7 @@
 import { nameKey } from "./cells.ts";
 import { filledCount } from "./header.ts";
 import { distinctNames } from "./layout.ts";
-import { type Cells, RowKinds } from "./row-kinds.ts";
+import { type Cells, isUnit, RowKinds } from "./row-kinds.ts";
 
 /** A header stands within so many records. */
 export const TITLES_MAX = 50;
@@ -74,7 +74,11 @@ function endingAt(kinds: RowKinds, last: number, matches: Matcher): HeaderRows |
   if (last > 0 && kinds.isUnits(last) && !kinds.hasFigures(last - 1)) {
     const above = endingAt(kinds, last - 1, matches);
     const isNamed = above !== undefined && matches(above.names) >= matches(kinds.cellsAt(last));
-    const isNote = kinds.isNote(last - 1) && kinds.lacking(kinds.cellsAt(last)) === 0;
+    // Names such as `min` and `km` look like units. Below a note, they are the header.
+    const cells = kinds.cellsAt(last);
+    const hasNames = kinds.lacking(cells) === 0 && cells.some((cell) => /\p{L}/u.test(cell) && !isUnit(cell));
+    const isNote =
+      kinds.isNote(last - 1) && (hasNames || kinds.cellsAt(last - 1).some((cell) => cell.endsWith(":")));
     const lacking = above && kinds.lacking(withIndexNamed(above.names));
     if (isNamed && lacking === 0 && (!isNote || matches(above.names) > 0)) return { ...above, last };
   }
@@ -166,11 +170,11 @@ function namesOf(rows: readonly Cells[], usual: Cells, kinds: RowKinds, matches:
 function outranksEarlier(kinds: RowKinds, header: HeaderRows, from: number, matches: Matcher): boolean {
   const { first, names } = header;
   const above = Array.from({ length: Math.max(0, first - from) }, (_, at) => from + at);
-  const rival = above.findLast(
-    (at) => kinds.lacking(kinds.cellsAt(at)) === 0 && !kinds.hasFigures(at) && !kinds.isNote(at),
-  );
+  const rival = above.findLast((at) => kinds.lacking(kinds.cellsAt(at)) === 0 && !kinds.hasFigures(at));
   if (rival === undefined || matches(names) > matches(kinds.cellsAt(rival))) return true;
+  if (kinds.isNote(rival) && !kinds.hasRemarks(first)) return true;
   const hasRowsBetween = above.some((at) => at > rival && kinds.hasFigures(at));
   if (kinds.hasRemarks(first) || kinds.isUnits(first)) return false;
-  return kinds.isBlank(first - 1) || (!hasRowsBetween && kinds.isSurelyHeader(first));
+  const gap = above.findLast((at) => kinds.isBlank(at) || kinds.hasFigures(at)) ?? -1;
+  return (gap > rival && kinds.isBlank(gap)) || (!hasRowsBetween && kinds.isSurelyHeader(first));
 }

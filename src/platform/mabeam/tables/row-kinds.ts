@@ -6,9 +6,11 @@ import { isKnownUnit } from "./quantities.ts";
 
 export type Cells = readonly string[];
 
+const UNIT_LENGTH_MAX = 40;
+const NOTE_LENGTH_MAX = 300;
 const YEAR = /^(19|20)\d\d$/;
-/** A unit such as `1/min`, which would pass for a quantity. */
-const RECIPROCAL = /^1\/\p{L}+$/u;
+/** A unit such as `1/min` or `1000 EUR`, which would pass for a quantity. */
+const SCALED_UNIT = /^(1\/|1[,.' ]?000 ?)(?!e\d)[\p{L}\p{Sc}]+$|^10\^\d/u;
 const DASH = /^[-–—]+$/;
 /** Brackets, a symbol such as `°` or `€`, a power, or a rate such as `km/h`. */
 const UNIT_SHAPE =
@@ -17,29 +19,34 @@ const UNIT_WORDS = new Set(
   `pcs pc piece unit item count number no nr n # qty each person people stk stück anzahl euro dollar eur usd gbp chf jpy cny inr cad
   aud percent pct ratio index score point degree deg degc degf celsius fahrenheit kelvin c f k v mv kv a ma j kj mj cal kcal pa hpa
   kpa mpa bar mbar psi mmhg ppm ppb rpm bpm mph kph kmh db lux mol mmol mw gw nm um ns us meter metre gram kilogram tonne ton liter
-  litre gallon inch feet jahre tage stunden date time text name id code category string einheit yyyy-mm-dd dd.mm.yyyy dd/mm/yyyy mm/dd/yyyy hh:mm hh:mm:ss`.split(
+  litre gallon inch feet jahre tage stunden date time text name id code category class label target string einheit yyyy-mm-dd dd.mm.yyyy dd/mm/yyyy mm/dd/yyyy hh:mm hh:mm:ss`.split(
     /\s+/,
   ),
 );
 /** What people write in place of a figure. */
 const REMARK =
   /^(missing|none|blank|empty|n\/a|unknown|unbekannt|pending|absent|sick|closed|error|err|failed|invalid|refused|skipped|offline|trace|tb[acd]|dn[fs]|lo[dq]|bdl|n[./]?[dr]\.?|k\.? ?a\.?|x+|\?+|\*+|(not|no) .*|[<>≤≥~].*)$/i;
-/** A label with a colon, a comment, or a sentence. */
-const NOTE = /:( |$)|^#\s|(\S+\s+){3}\S/;
+/** A label with a colon, a comment, or a sentence. A survey's question and the `Unnamed: 0` of pandas are names. */
+const NOTE = /^(?!Unnamed|.*\?$)(.*:( |$)|#\s|(\S+\s+){3}\S)/;
 
-function isUnit(cell: string): boolean {
-  const key = cell
+export function isUnit(cell: string): boolean {
+  if (cell.length > UNIT_LENGTH_MAX) return false;
+  const isListed = (word: string): boolean => UNIT_WORDS.has(word) || isKnownUnit(word);
+  // Without a power or a final period, as in `m s-1` and `pcs.`.
+  const words = cell
     .normalize("NFKC")
     .toLowerCase()
-    .replace(/[.^]$|\^/g, "");
-  const isListed = (word: string): boolean => UNIT_WORDS.has(word) || isKnownUnit(word);
-  return UNIT_SHAPE.test(cell) || isListed(key) || isListed(key.replace(/(?<=..)s$/, ""));
+    .split(/[\s·*]+/)
+    .map((word) => word.replace(/(?<=\p{L})(\^?-?\d|[.:])$/u, ""));
+  const isWords = words.every((word) => isListed(word) || isListed(word.replace(/(?<=..)s$/, "")));
+  return isWords || UNIT_SHAPE.test(cell) || SCALED_UNIT.test(cell);
 }
 
 interface ColumnKind {
   readonly at: number;
   readonly holdsFigures: boolean;
   readonly holdsYears: boolean;
+  readonly holdsQuantities: boolean;
   /** Most of its cells differ, so a cell that no other repeats is no sign of a name. */
   readonly holdsLabels: boolean;
 }
@@ -69,6 +76,7 @@ export class RowKinds {
         at,
         holdsFigures: cells.filter(isFigure).length >= FIGURES_SHARE * cells.length,
         holdsYears: cells.some((cell) => YEAR.test(cell)),
+        holdsQuantities: cells.some((cell) => /[\p{L}\p{Sc}]/u.test(cell)),
         holdsLabels: 2 * new Set(cells.map(categoryKey)).size > cells.length,
       };
     });
@@ -85,9 +93,14 @@ export class RowKinds {
   /** Whether it has a figure in a column of figures. A year may be a name, unless the column holds years. */
   hasFigures(index: number): boolean {
     const cells = this.cellsAt(index);
-    return this.columns.some(({ at, holdsFigures, holdsYears }) => {
+    return this.columns.some(({ at, holdsFigures, holdsYears, holdsQuantities }) => {
       const cell = cells[at] ?? "";
-      return holdsFigures && isFigure(cell) && !RECIPROCAL.test(cell) && (holdsYears || !YEAR.test(cell));
+      return (
+        holdsFigures &&
+        isFigure(cell) &&
+        (holdsQuantities || !SCALED_UNIT.test(cell)) &&
+        (holdsYears || !YEAR.test(cell))
+      );
     });
   }
 
@@ -101,7 +114,8 @@ export class RowKinds {
 
   /** A row of the usual width that is data beyond doubt. */
   isWholeRow(index: number): boolean {
-    if (filledCount(this.cellsAt(index)) < this.#usual) return false;
+    const cells = this.cellsAt(index);
+    if (filledCount(cells) < this.#usual || cells.some((cell) => cell.endsWith(":"))) return false;
     return this.columns.some(({ holdsFigures }) => holdsFigures)
       ? this.hasFigures(index) && this.namesOverFigures(index).length === 0
       : this.#recurs(index, 3);
@@ -144,13 +158,32 @@ export class RowKinds {
     const hasLabel = this.columns.some(
       ({ at, holdsFigures }) => !holdsFigures && isPresent(own[at] ?? "") && !isUnit(own[at] ?? ""),
     );
-    const hasUnit = overFigures.some((cell) => isPresent(cell) && isUnit(cell));
-    return hasUnit && !hasLabel && 2 * units.length >= words.length && !this.hasRemarks(index);
+    const ofFigures = overFigures.filter((cell) => isPresent(cell) && isUnit(cell));
+    // A row of data may have a letter or `no` in place of a figure.
+    const isClear = ofFigures.filter((cell) => !/^([a-z]|no)$/i.test(cell)).length >= 2;
+    return (
+      ofFigures.length > 0 &&
+      (isClear || !hasLabel) &&
+      2 * units.length >= words.length &&
+      !this.hasRemarks(index)
+    );
   }
 
+  /** A label, a sentence, a line with a figure, or the third of three lines that could each be the header. */
   isNote(index: number): boolean {
     const cells = this.cellsAt(index).filter((cell) => cell !== "");
-    return NOTE.test(cells[0] ?? "") || cells.some((cell) => isFigure(cell) && !YEAR.test(cell));
+    if (
+      NOTE.test(cells[0]?.slice(0, NOTE_LENGTH_MAX) ?? "") ||
+      cells.some((cell) => isFigure(cell) && !YEAR.test(cell))
+    )
+      return true;
+    return [index, index - 1, index - 2].every(
+      (at) =>
+        this.lacking(this.cellsAt(at)) === 0 &&
+        !this.hasFigures(at) &&
+        !this.hasRemarks(at) &&
+        !this.isUnits(at),
+    );
   }
 
   /** The columns with values that these names leave unnamed, or name as an earlier one. */

@@ -16,6 +16,10 @@ describe("what stands above the data", () => {
   it.each([
     ["shop,temp,sold\n,°C,pieces", SHOPS, "shop,temp,sold"],
     ["shop,temp,sold\nname,[1/min],in 1000 EUR\n", SHOPS, "shop,temp,sold"],
+    ["shop,temp,sold\nUnits:,W m^-2,1000 EUR", SHOPS, "shop,temp,sold"],
+    ["Author:,Ann\nRows:,12\nshop,sold", NARROW, "shop,sold"],
+    ["Author,Ann\nCity,Bonn\nSource,till\nshop,sold", NARROW, "shop,sold"],
+    ["Name of the shop,temp,sold\ntext,°C,kg", SHOPS, "Name of the shop,temp,sold"],
     ["shop,temp,sold\n-,-,-", SHOPS, "shop,temp,sold"],
     ["shop,temp,sold\nshop,1/s,sold", SHOPS, "shop,temp,sold"],
     ["shop,min,km\n,s,m", SHOPS, "shop,min,km"],
@@ -70,6 +74,8 @@ describe("what stands above the data", () => {
     [`shop,temp,sold\n${SHOPS}\nshop,temp,sold`, SHOPS],
     ["name,age,sold\nBob,m,no", PEOPLE],
     ["shop,temp,sold\n,(missing),(missing)", SHOPS],
+    ["shop,sold\neast,few\nwest,many", NARROW],
+    ["How did you hear of us?,age,sold\nBob,young,few", PEOPLE],
     ["east,,1", SHOPS],
   ])("%j is left as it is", (top, rows) => {
     const text = `${top}\n${rows}`;
