@@ -17,7 +17,7 @@ export async function recordedTextOf(
   const first = await fileTextOf(bytes, {});
   if (!first.ok) return undefined;
   for (const sheet of first.value.workbook?.sheets ?? [undefined]) {
-    const earlier = await fileTextOf(bytes, { sheet, ignoresFormats: true, ignoresMerges: true });
+    const earlier = await fileTextOf(bytes, { sheet, ignoresFormats: true });
     if (earlier.ok && isSame(earlier.value.text)) return earlier.value.text;
     const read = await fileTextOf(bytes, { sheet });
     if (!read.ok) continue;

@@ -41,19 +41,16 @@ export function applyFormats(grid: Grid, kinds: readonly (readonly FormatKind[])
 export function fillMerged(grid: Grid, ranges: readonly MergedRange[]): number {
   const width = grid[0]?.length ?? 0;
   const isFilled = (cell: unknown): boolean => cell !== null && cell !== "";
-  const parts = ranges.map(({ top, left, bottom, right }) => ({
-    value: grid[top]?.[left] ?? null,
-    rows: left < width ? grid.slice(top, bottom + 1) : [],
-    left,
-    end: Math.min(right + 1, width),
-  }));
   let room = grid.length * width;
-  for (const { value, rows, left, end } of parts) {
+  const parts = ranges.map(({ top, left, bottom, right }) => {
+    const [value, end] = [grid[top]?.[left] ?? null, Math.min(right + 1, width)];
+    const rows = left < end ? grid.slice(top, bottom + 1) : [];
     room -= rows.length * (end - left);
     if (room < 0) throw new Error("its merged ranges overlap");
     // LibreOffice keeps the values that a merge hides.
     for (const cells of rows) cells.fill(null, left, end)[left] = value;
-  }
+    return { value, rows, left, end };
+  });
   const shared = new Set(grid.filter((cells) => cells.filter(isFilled).length > 1));
   return parts.filter(({ value, rows, left, end }) => {
     const inTable = rows.filter((cells) => shared.has(cells));

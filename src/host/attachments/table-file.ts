@@ -24,9 +24,8 @@ export interface SheetRequest {
   readonly columns?: readonly string[];
   /** Whether a few rows are enough, as they are for predicting. */
   readonly mayBeShort?: boolean;
-  /** With both, the text is that of release 0.3.0. */
+  /** Whether to ignore formats and merged ranges, which gives the text of release 0.3.0. */
   readonly ignoresFormats?: boolean;
-  readonly ignoresMerges?: boolean;
 }
 
 /** What the user has said about a table to learn from. */

@@ -91,6 +91,14 @@ test("a merged value counts for all its cells, but a title and a footnote stay o
   expect(value.notes).toEqual(["A merged value counts for each of its cells: 3 ranges."]);
 });
 
+test("a model of release 0.3.0 gets merged cells as it did then, with a note", async () => {
+  const book = workbookOf(rowsOf("shop,a", "north,1", ",2"), { merged: "A2:A3" });
+  expect((await fileTextOf(book, { ignoresFormats: true })).value).toMatchObject({
+    text: "shop,a\nnorth,1\n,2\n",
+    notes: [expect.stringContaining("only for its first cell")],
+  });
+});
+
 test("a link finds its text in the file, whichever release took the file in", async () => {
   const book = workbookOf(rowsOf("shop,off", ",%", "north,0.1*", ",0.2*"), { format: 9, merged: "A3:A4" });
   const found = (text: string) => recordedTextOf(book, attachmentOf("a", text).reference, {});

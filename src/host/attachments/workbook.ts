@@ -70,13 +70,17 @@ async function textOf(
   { sheet, cells }: Chosen,
   request: SheetRequest,
 ): Promise<TableText> {
-  const { ignoresFormats = false, ignoresMerges = false } = request;
+  const { ignoresFormats = false } = request;
   const only = workbook.withOnly(sheet, cells.xml, ignoresFormats);
   const grid: Grid = await readSheet(only, sheet.name, { trim: false });
   if (!ignoresFormats) applyFormats(grid, cells.kinds, workbook.is1904);
-  const merged = ignoresMerges ? 0 : fillMerged(grid, mergedRangesOf(cells.xml));
+  const ranges = mergedRangesOf(cells.xml);
+  const merged = ignoresFormats ? 0 : fillMerged(grid, ranges);
   const notes = [
     merged > 0 && `A merged value counts for each of its cells: ${pluralize(merged, "range")}.`,
+    ignoresFormats &&
+      ranges.some(({ top, bottom }) => bottom > top) &&
+      "A merged value counts only for its first cell, as in the release that trained the model. Unmerge the cells, or train the model again.",
     ignoresFormats &&
       cells.kinds.some((row) => row.includes("percent")) &&
       "The model does not record its scales, so a cell that shows 8% is read as 0.08, as in the release that trained it. If it was trained on a CSV file with percent signs, train it again.",

@@ -9,7 +9,8 @@
  *
  * A column gets a warning if most of its values lie far outside the training range: beyond it by half its width, or
  * four times closer to zero. A date must also miss it by a year. A column of percentages may be given as fractions, and
- * one of fractions with percent signs; a note reports the conversion. Both need the model's `ranges`.
+ * one of fractions with percent signs; a note reports the conversion. A duration such as `42:40` may be minutes and
+ * seconds in one file and hours and minutes in the other, and is converted likewise. All this needs the model's `ranges`.
  *
  * `--json` prints `{ rows, notes, outOfRange, score }`. `outOfRange` has `{ column, farRows, rows, note }` for each such
  * warning, and `score` is `{ metric, value, rows }`, or null without a target.
@@ -61,7 +62,7 @@ export function forWorkbook(options: NewFileOptions = {}): NewFileOptions {
   return { ...options, assumedDecimal: "point" };
 }
 
-/** A model without ranges was trained before number formats were read, and must get the values that it knows. */
+/** A model without ranges was trained before number formats and merged ranges were read, and must get the values that it knows. */
 export function sheetRequestOf(
   { schema, ranges }: ModelFile,
   sheet: string | undefined,

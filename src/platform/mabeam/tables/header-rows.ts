@@ -8,7 +8,8 @@
  * | a header of two or three rows | The names are joined, as in `Morning adults`. If the lowest row names every column by itself, a row of groups above it is skipped. |
  *
  * The target and a model's columns are found by the joined name, or by that of one row. A row is data if it has a figure
- * in a column of figures, a value that its column repeats, or a word such as `pending`. `--header` and `--no-header`
+ * in a column of figures, a value that its column repeats, or a word such as `pending`. Notes that are as wide as the
+ * table are told by their words, as in `Author,Ann`, or by the target's name below them. `--header` and `--no-header`
  * turn all this off.
  *
  * @format Table files
@@ -17,6 +18,7 @@
 import { nameKey } from "./cells.ts";
 import { filledCount } from "./header.ts";
 import { distinctNames } from "./layout.ts";
+import { endOfNotes, type Top } from "./note-lines.ts";
 import { type Cells, isUnit, RowKinds } from "./row-kinds.ts";
 
 /** A header stands within so many records. */
@@ -40,12 +42,31 @@ export function matcherOf(wanted: readonly string[]): Matcher {
 }
 
 /** `wanted` are names that the header is expected to have. Undefined if the records show no header. */
-export function findHeaderRows(records: readonly Cells[], wanted: readonly string[]): HeaderRows | undefined {
-  const [top, matches] = [records.slice(0, TITLES_MAX), matcherOf(wanted)];
+export function findHeaderRows(
+  { records, sentences }: Top,
+  wanted: readonly string[],
+): HeaderRows | undefined {
+  const matches = matcherOf(wanted);
+  const header = headerOf(records, matches);
+  if (header !== undefined && matches(header.names) > 0) return header;
+  const end = endOfNotes(new RowKinds(records), { records: records.slice(0, TITLES_MAX), sentences });
+  if (end === 0 || records.slice(0, end).some((cells) => matches(cells) > 0)) return header;
+  return (
+    headerOf(
+      records.map((cells, at) => (at < end ? [] : cells)),
+      matches,
+    ) ?? header
+  );
+}
+
+function headerOf(records: readonly Cells[], matches: Matcher): HeaderRows | undefined {
+  const top = records.slice(0, TITLES_MAX);
   // A short file may have more lines of notes than rows.
   const kinds = new RowKinds(records, 1 + top.findIndex((cells) => matches(cells) > 1));
   const from = startAfterNotes(kinds, records, matches);
-  const data = top.findIndex((_, at) => at >= from && kinds.isWholeRow(at));
+  const data = top.findIndex(
+    (_, at) => at >= from && (kinds.isWholeRow(at) || endsTextHeader(kinds, top, at - 1, matches)),
+  );
   for (let last = data - 1; last >= from; last--) {
     if (!kinds.mayBeHeader(last)) continue;
     const header = endingAt(kinds, last, matches);
@@ -53,6 +74,18 @@ export function findHeaderRows(records: readonly Cells[], wanted: readonly strin
     return top.some((cells) => matches(cells) > matches(distinctNames(header.names))) ? undefined : header;
   }
   return undefined;
+}
+
+/** Without figures, a row of rare words looks like names. So all is data below the first row that can be the header. */
+function endsTextHeader(kinds: RowKinds, top: readonly Cells[], at: number, matches: Matcher): boolean {
+  const cells = kinds.cellsAt(at);
+  if (kinds.hasFigureColumns || filledCount(cells) < 2 || cells.some((cell) => cell.endsWith(":")))
+    return false;
+  if (top.some((other) => matches(other) > matches(cells))) return false;
+  // A header with gaps goes on only in a row that has gaps where the data has none.
+  const goesOn = kinds.columns.some((column) => !column.hasGaps && !kinds.cellsAt(at + 1)[column.at]);
+  const lacking = kinds.lacking(withIndexNamed(cells));
+  return lacking === 0 || (2 * lacking < kinds.columns.length && !goesOn);
 }
 
 /** Notes such as `Year,2024` look like the rows of a narrow table. They end at an empty line, or at a row with the wanted names. */
@@ -115,6 +148,9 @@ function namesEndingAt(kinds: RowKinds, last: number, matches: Matcher): HeaderR
     lackingFrom(first - 1) < lackingFrom(first)
   )
     first--;
+  // Rows of data that lack their figures stand below a complete header.
+  if (!isWanted && kinds.lacking(kinds.cellsAt(first)) === 0 && kinds.namesOverFigures(last).length === 0)
+    return undefined;
   const rows = rowsFrom(first);
   const isNeeded = isUpperWhole || lackingFrom(first) < kinds.lacking(lower);
   const names = namesOf(rows, isNeeded ? joined(rows, kinds) : lower, kinds, matches);

@@ -9,7 +9,7 @@ import { filledCount } from "./header.ts";
 import { TITLES_MAX } from "./header-rows.ts";
 import { DELIMITERS, distinctNames, findLayout, type Layout, sampleOf, splitSample } from "./layout.ts";
 import { splitQuantity } from "./quantities.ts";
-import { type Rescaling, rescalingOf } from "./ranges.ts";
+import { durationRescalingOf, type Rescaling, rescalingOf } from "./ranges.ts";
 import { type Conventions, type SourceReader, sourceReader } from "./source-reader.ts";
 import { targetReader } from "./target-reader.ts";
 import type { Decimal } from "./values.ts";
@@ -68,11 +68,15 @@ export function findNewLayout(text: string, schema: FrameSchema, options: NewFil
   const numbers = used.filter((name) => ruleOf(name)?.kind === "number").flatMap(cellsOf);
   const ofFile = decimalShownBy(numbers) ?? options.assumedDecimal;
   const chosen = options.decimal === "point" || options.decimal === "comma" ? options.decimal : undefined;
-  const rescaling = (name: string, decimal: Decimal): Rescaling | undefined => {
+  const converter = <Value>(
+    name: string,
+    find: (range: ColumnRange, cells: readonly string[], decimal: Decimal) => Rescaling<Value> | undefined,
+    decimal: Decimal = "point",
+  ) => {
     const range = ranges?.find(({ column }) => column === name);
-    const found = range && rescalingOf(range, cellsOf(name), decimal);
+    const found = range && find(range, cellsOf(name), decimal);
     if (found !== undefined) notes.push(found.note);
-    return found;
+    return found?.convert;
   };
   const sources = used.map((name): Source => {
     const [rule, cells] = [ruleOf(name), cellsOf(name)];
@@ -87,7 +91,9 @@ export function findNewLayout(text: string, schema: FrameSchema, options: NewFil
     }
     const reader = sourceReader(schema, name, { ...shown, hasDurations: ranges !== undefined });
     const convert =
-      rule?.kind === "number" ? rescaling(name, shown.decimal ?? rule.decimal)?.convert : undefined;
+      rule?.kind === "number"
+        ? converter(name, rescalingOf, shown.decimal ?? rule.decimal)
+        : converter(name, durationRescalingOf);
     const read: Source["read"] =
       convert === undefined
         ? reader.read
@@ -98,7 +104,7 @@ export function findNewLayout(text: string, schema: FrameSchema, options: NewFil
   const [targetAt, targets] = [keys.indexOf(nameKey(schema.target)), cellsOf(schema.target)];
   const decimal = chosen ?? decimalShownBy(targets) ?? ofFile ?? schema.columns[0]?.decimal ?? "point";
   const readTarget = targetReader(targets, decimal, options.classes);
-  const convertTarget = rescaling(schema.target, decimal)?.convert;
+  const convertTarget = converter(schema.target, rescalingOf, decimal);
   const targetOf = (texts: readonly string[]): number =>
     targetAt < 0 ? Number.NaN : (convertTarget?.(texts[targetAt] ?? "") ?? readTarget(texts[targetAt] ?? ""));
   return ok({ delimiter, skipped, header: layout.header, names, sources, targetOf, notes });

@@ -4,6 +4,7 @@ import type { ColumnRange, ColumnRule, Frame, FrameSchema } from "../learning/in
 import { isNumber, readCell } from "./cells.ts";
 import type { TypedColumn } from "./column-types.ts";
 import { momentText } from "./dates.ts";
+import { durationOf } from "./durations.ts";
 import { type Decimal, numberOfCell } from "./values.ts";
 
 /** A column without percent signs holds fractions if it stays within this. */
@@ -14,6 +15,8 @@ const FAR_FACTOR = 4;
 /** New rows are expected to be later than the training rows. */
 const FAR_DAYS_MIN = 366;
 const SECONDS_PER_DAY = 86_400;
+const TWO_PARTS = /^\d+:\d\d$/;
+const BELOW_AN_HOUR = /^0?0:(\d\d:\d\d)$/;
 
 /** A date has the range of its day number. */
 function hasRange(rule: ColumnRule): boolean {
@@ -49,9 +52,9 @@ function hasPercentSign(cell: string): boolean {
   return /%\)?$/.test(cell);
 }
 
-export interface Rescaling {
-  /** The cell as a number in the scale of training, or undefined if it is in that scale already. */
-  readonly convert: (cell: string) => number | undefined;
+export interface Rescaling<Value = number> {
+  /** The cell in the scale of training, or undefined if it is in that scale already. */
+  readonly convert: (cell: string) => Value | undefined;
   readonly note: string;
 }
 
@@ -68,23 +71,66 @@ export function rescalingOf(
   };
   const scaled = (cell: string, factor: number): number | undefined =>
     Number.isNaN(numberOf(cell)) ? undefined : Number((numberOf(cell) * factor).toPrecision(15));
+  // Growth and returns exceed 100%.
+  const fractionMax = FRACTION_MAX * Math.max(1, isPercent ? Math.max(-low, high) / 100 : 0);
   const areFractions = (numbers: readonly number[]): boolean =>
-    numbers.every((one) => Math.abs(one) <= FRACTION_MAX);
+    numbers.every((one) => Math.abs(one) <= fractionMax);
+  const numbers = sample.map(numberOf).filter((one) => !Number.isNaN(one));
+  const fits = (factor: number): boolean => mostFit(numbers, factor, range);
   if (!isPercent)
-    return areFractions([low, high]) && sample.some(hasPercentSign)
+    return sample.some(hasPercentSign) && (areFractions([low, high]) || (fits(0.01) && !fits(1)))
       ? {
           convert: (cell) => (hasPercentSign(cell) ? scaled(cell, 0.01) : undefined),
           note: `${column} had fractions in training, so 8% is read as 0.08.`,
         }
       : undefined;
-  const numbers = sample.map(numberOf).filter((one) => !Number.isNaN(one));
   const isBare = !sample.some(hasPercentSign) && !numbers.every(Number.isInteger) && areFractions(numbers);
-  return isBare && !numbers.some((one) => isFar(100 * one, range))
+  return isBare && fits(100)
     ? {
         convert: (cell) => (hasPercentSign(cell) ? undefined : scaled(cell, 100)),
         note: `${column} had percentages in training and has fractions here, so 0.08 is read as 8%. Write a percent sign if you mean 0.08%.`,
       }
     : undefined;
+}
+
+/**
+ * For a column of durations. A sheet shows 42 minutes and 40 seconds as `42:40`, and so does its CSV, where that is read
+ * as hours and minutes. `convert` gives a cell in the scale of training.
+ */
+export function durationRescalingOf(
+  range: ColumnRange,
+  sample: readonly string[],
+): Rescaling<string> | undefined {
+  const cells = sample.filter((cell) => durationOf(cell) !== undefined);
+  const days = cells.map((cell) => (durationOf(cell) as number) / SECONDS_PER_DAY);
+  const hadSeconds = [range.low, range.high].some((end) => Math.round(end * SECONDS_PER_DAY) % 60 !== 0);
+  if (hadSeconds)
+    return cells.every((cell) => TWO_PARTS.test(cell)) &&
+      mostFit(days, 1 / 60, range) &&
+      !mostFit(days, 1, range)
+      ? {
+          convert: (cell) => {
+            const seconds = TWO_PARTS.test(cell) ? durationOf(cell) : undefined;
+            return seconds === undefined
+              ? undefined
+              : momentText({ days: Number.NaN, seconds: seconds / 60 });
+          },
+          note: `${range.column} had minutes and seconds in training, so 42:40 is read as 0:42:40.`,
+        }
+      : undefined;
+  const areMinutes =
+    cells.every((cell) => BELOW_AN_HOUR.test(cell)) && cells.some((cell) => !cell.endsWith(":00"));
+  return areMinutes && days.every((one) => one < range.high / 30) && mostFit(days, 60, range)
+    ? {
+        convert: (cell) => BELOW_AN_HOUR.exec(cell)?.[1],
+        note: `${range.column} had durations such as 42:40 in training, so 0:42:40 is read as 42:40.`,
+      }
+    : undefined;
+}
+
+/** Whether most values are near the range once they are multiplied by the factor. */
+function mostFit(values: readonly number[], factor: number, range: ColumnRange): boolean {
+  return 2 * values.filter((value) => !isFar(factor * value, range)).length > values.length;
 }
 
 function isFar(value: number, { low, high }: ColumnRange, marginMin = 0): boolean {

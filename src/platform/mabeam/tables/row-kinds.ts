@@ -49,6 +49,7 @@ interface ColumnKind {
   readonly holdsQuantities: boolean;
   /** Most of its cells differ, so a cell that no other repeats is no sign of a name. */
   readonly holdsLabels: boolean;
+  readonly hasGaps: boolean;
 }
 
 /** Each method takes the index of a record. */
@@ -78,8 +79,13 @@ export class RowKinds {
         holdsYears: cells.some((cell) => YEAR.test(cell)),
         holdsQuantities: cells.some((cell) => /[\p{L}\p{Sc}]/u.test(cell)),
         holdsLabels: 2 * new Set(cells.map(categoryKey)).size > cells.length,
+        hasGaps: cells.length < body.length,
       };
     });
+  }
+
+  get hasFigureColumns(): boolean {
+    return this.columns.some(({ holdsFigures }) => holdsFigures);
   }
 
   cellsAt(index: number): Cells {
@@ -116,14 +122,26 @@ export class RowKinds {
   isWholeRow(index: number): boolean {
     const cells = this.cellsAt(index);
     if (filledCount(cells) < this.#usual || cells.some((cell) => cell.endsWith(":"))) return false;
-    return this.columns.some(({ holdsFigures }) => holdsFigures)
+    return this.hasFigureColumns
       ? this.hasFigures(index) && this.namesOverFigures(index).length === 0
       : this.#recurs(index, 3);
   }
 
-  /** Whether nothing in it is a value of its column. */
+  /** Whether its first cell is like those of the rows below it. */
+  startsLikeRow(index: number): boolean {
+    const { at = 0, holdsFigures = false } = this.columns[0] ?? {};
+    const cell = this.cellsAt(index)[at] ?? "";
+    return holdsFigures ? isFigure(cell) : this.#records.slice(index + 1).some((row) => row[at] === cell);
+  }
+
+  /** Whether nothing in it is a value of its column. An `NA` among figures is one. */
   mayBeHeader(index: number): boolean {
-    return !this.isBlank(index) && !this.hasFigures(index) && !this.#recurs(index, 1);
+    if (this.isBlank(index) || this.hasFigures(index) || this.#recurs(index, 1)) return false;
+    const cells = this.cellsAt(index);
+    const lacksFigure = this.columns.some(
+      ({ at, holdsFigures }) => holdsFigures && cells[at] && !isPresent(cells[at]),
+    );
+    return !lacksFigure || this.namesOverFigures(index).length > 0 || this.isUnits(index);
   }
 
   /** Whether it has a word that stands for a missing figure, as a row of data may. */

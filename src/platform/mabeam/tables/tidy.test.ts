@@ -10,6 +10,8 @@ const NARROW = linesOf((row) => `${shopOf(row)},${3 * row + 40}`);
 const WIDE = linesOf((row) => `${shopOf(row)},${row},${row + 1},${row + 2},${row + 3},${row + 40}`);
 const PEOPLE = linesOf((row) => `P${row},${row + 5},${3 * row + 40}`);
 const WORDS = linesOf((row) => `${shopOf(row)},${row % 3 ? "red" : "blue"},${row % 4 ? "yes" : "no"}`);
+const POINTS = linesOf((row) => `${row / 2},${3 * row + 40}`);
+const SCORES = linesOf((row) => `P${row},${3 * row + 40}`);
 const JOINED = "site,Morning adults,Morning children,Evening adults,Evening children,sold";
 
 describe("what stands above the data", () => {
@@ -43,6 +45,15 @@ describe("what stands above the data", () => {
     ["site,In,,Out,,sold\n,2023,2024,2023,2024,", WIDE, "site,In 2023,In 2024,Out 2023,Out 2024,sold"],
     ["site,2023,,2024,,sold\n,Q1,Q2,Q1,Q2,", WIDE, "site,2023 Q1,2023 Q2,2024 Q1,2024 Q2,sold"],
     ["site,A,,B,,sold\n,in,,in,,\n,x1,x2,x1,x2,", WIDE, "site,A in x1,A in x2,B in x1,B in x2,sold"],
+    ["Author,Ann\nVersion,3\nshop,sold", NARROW, "shop,sold"],
+    ["Author,Ann\nx,y\ns,m", POINTS, "x,y"],
+    ["Date,2024-03-01\nOperator,Kim\n\nday,sold", POINTS, "day,sold"],
+    ["Station,Bonn\nAltitude,60\nname,score", SCORES, "name,score"],
+    ["Sales, north\nnet, in EUR\nname,score", SCORES, "name,score"],
+    ["Source,till,Bonn\n\nshop,colour,sold", WORDS, "shop,colour,sold"],
+    ["Sensor,sold\nid,°C", POINTS, "Sensor,sold"],
+    ['"Draft\nshop,temp,sold', SHOPS.replace("north", '"north"'), "shop,temp,sold"],
+    ['Report\n"Top" shops\nBy:,"Ann\nshop,temp,sold\n,°C,pcs', SHOPS, "shop,temp,sold"],
     ["shop,Item,\n,colour,sold", WORDS, "shop,Item colour,Item sold"],
   ])("%j gives the plain table, with every row on its line", (top, rows, names) => {
     for (const given of [
@@ -77,6 +88,14 @@ describe("what stands above the data", () => {
     ["shop,sold\neast,few\nwest,many", NARROW],
     ["How did you hear of us?,age,sold\nBob,young,few", PEOPLE],
     ["east,,1", SHOPS],
+    ["shop,colour,sold\neast,pink,a\nwest,grey,b\ntown,teal,c\nport,lime,d", WORDS],
+    ["shop,colour,sold\nthe one by the port,pink,a\nwest,grey,b", WORDS],
+    ["shop,,sold\neast,pink,a\nwest,grey,b", WORDS],
+    ["name,sold\nAnn,NA\nBob,-\nKim,n/a", SCORES],
+    ["name,city,sold\nAnn,Bonn,\nBob,,", linesOf((row) => `P${row},${shopOf(row)},${row}`)],
+    ["Author,sold\nBob,few", SCORES],
+    ['shop,"temp,sold', SHOPS],
+    ['shop,temp,sold\n"east,1,2', SHOPS],
   ])("%j is left as it is", (top, rows) => {
     const text = `${top}\n${rows}`;
     for (const target of ["", "sold"]) expect(tidyTable(text, target, "auto")).toEqual({ text, notes: [] });
@@ -85,7 +104,7 @@ describe("what stands above the data", () => {
   it.each([
     ["Ann,Berlin,internal\nname,age,sold", PEOPLE, "name,age,sold"],
     ["shop,temp,sold\n,outside,loaves", SHOPS, "shop,temp,sold"],
-    ["Author,Ann\nVersion,3\nshop,sold", NARROW, "shop,sold"],
+    ["Gain,high\nOffset,3\nshop,sold", NARROW, "shop,sold"],
     ["site,Morning,,Evening,,Result\n,adults,children,adults,children,sold", WIDE, JOINED],
   ])("the target shows which row of %j has its name", (top, rows, names) => {
     expect(readTable(tidyTable(`${top}\n${rows}`, "sold", "auto").text).value.names.join()).toBe(names);

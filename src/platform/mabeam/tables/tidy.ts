@@ -10,7 +10,7 @@ import { normaliseText, pluralize } from "../../../engine/base/index.ts";
 import { quoted } from "./cells.ts";
 import { hasLongDurations, withDurationsInSeconds } from "./durations.ts";
 import { filledCount, isFigure } from "./header.ts";
-import { findHeaderRows, type HeaderRows, matcherOf } from "./header-rows.ts";
+import { findHeaderRows, type HeaderRows, matcherOf, TITLES_MAX } from "./header-rows.ts";
 import { findLayout, SAMPLE_LENGTH_MAX, sampleOf, splitSample } from "./layout.ts";
 import { sizeProblem } from "./read-table.ts";
 import { RowKinds } from "./row-kinds.ts";
@@ -44,24 +44,50 @@ function startOf(text: string) {
   const sample = sampleOf(normaliseText(text.slice(0, SAMPLE_LENGTH_MAX)));
   const layout = findLayout(sample, "auto");
   if (layout === undefined || sizeProblem(0, layout.names.length) !== undefined) return undefined;
-  return { sample, layout, records: splitSample(sample, layout.delimiter).records };
+  const { delimiter } = layout;
+  const raw = Papa.parse<string[]>(sample, { delimiter, newline: "\n", preview: TITLES_MAX }).data;
+  const spaced = raw.flatMap((cells, at) =>
+    cells.length > 1 && cells.slice(1).every((cell) => /^ \S/.test(cell)) ? at : [],
+  );
+  // Some programs write a space after every delimiter.
+  const sentences = new Set(2 * spaced.length < raw.length ? spaced : []);
+  return { layout, raw, sentences, records: splitSample(sample, delimiter).records };
+}
+
+/** Removes the quotes from each of the first lines on which a quoted cell starts that is not closed properly. */
+function withoutStrayQuotes(given: string): { readonly text: string; readonly lastLine: number } | undefined {
+  const sample = sampleOf(normaliseText(given.slice(0, SAMPLE_LENGTH_MAX)));
+  const delimiter = sample.includes('"') && findLayout(sample.replaceAll('"', ""), "auto")?.delimiter;
+  if (!delimiter) return undefined;
+  const lines = sample.split("\n");
+  let lastLine = -1;
+  for (;;) {
+    const text = lines.join("\n");
+    const { index } = Papa.parse(text, { delimiter, newline: "\n", preview: TITLES_MAX }).errors[0] ?? {};
+    const line = text.slice(0, index).split("\n").length - 1;
+    if (index === undefined || line <= lastLine || line >= TITLES_MAX)
+      return lastLine < 0 ? undefined : { text: text + normaliseText(given).slice(sample.length), lastLine };
+    lines[line] = lines[line]?.replaceAll('"', "") ?? "";
+    lastLine = line;
+  }
 }
 
 /** Leaves one row of names, and empty lines in place of notes and further header rows. `given` may be only a file's start. */
 export function tidyHeader(given: string, wanted: readonly string[]): Tidied {
-  const start = startOf(given);
-  const header = start && findHeaderRows(start.records, wanted);
+  const { text: source = given, lastLine: strayLine = -1 } = withoutStrayQuotes(given) ?? {};
+  const start = startOf(source);
+  const header = start && findHeaderRows(start, wanted);
   if (start === undefined || header === undefined) return { text: given, notes: [] };
   const { first, last, names } = header;
   const { delimiter, skipped } = start.layout;
-  if (first === last && first <= skipped) return { text: given, notes: [] };
+  if (first === last && first <= skipped && strayLine < 0) return { text: given, notes: [] };
   // The number of lines before each record.
   const lines = [0];
-  for (const cells of Papa.parse<string[]>(start.sample, { delimiter, newline: "\n", preview: last + 1 })
-    .data)
-    lines.push((lines.at(-1) as number) + cells.join("").split("\n").length);
+  for (const cells of start.raw) lines.push((lines.at(-1) as number) + cells.join("").split("\n").length);
   const [above = 0, end = 0] = [lines[first], lines[last + 1]];
-  const text = normaliseText(given);
+  // A stray quote is harmless only in a note. In the table, the reader reports it.
+  if (strayLine >= above) return { text: given, notes: [] };
+  const text = normaliseText(source);
   const rest = text.slice(text.split("\n", end).join("\n").length);
   const line = Papa.unparse([names.map((name) => name.replace(/\s+/g, " "))], { delimiter });
   return {
@@ -102,7 +128,7 @@ export function sheetFitOf(
   const start = startOf(text);
   if (start === undefined) return { matches: 0, isCover: true };
   const { layout, records } = start;
-  const header = findHeaderRows(records, wanted);
+  const header = findHeaderRows(start, wanted);
   const rows = records.slice((header?.last ?? layout.skipped) + 1).filter((cells) => filledCount(cells) >= 2);
   const { columns } = new RowKinds(records);
   const labels = rows.map((cells) => cells[columns[0]?.at ?? 0] ?? "");
