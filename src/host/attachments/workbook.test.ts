@@ -9,15 +9,16 @@ const TYPES = "http://schemas.openxmlformats.org/officeDocument/2006/relationshi
 /** The style 1 has the given format, or the built-in one of that number. */
 function workbookOf(
   rows: string,
-  { properties = "", format = 22 as string | number, merged = "" } = {},
+  { properties = "", format = 22 as string | number, merged = "", second = "" } = {},
 ): Uint8Array {
   const code = String(format).replace(/["<>]/g, (sign) => `&#${sign.charCodeAt(0)};`);
   const id = typeof format === "number" ? format : 164;
   const ranges = merged.split(" ").map((range) => `<mergeCell ref="${range}"/>`);
   const parts = {
-    "xl/workbook.xml": `<workbook xmlns:r="${TYPES}">${properties}<sheets><sheet name="A" sheetId="1" r:id="s"/></sheets></workbook>`,
-    "xl/_rels/workbook.xml.rels": `<Relationships><Relationship Id="s" Type="${TYPES}/worksheet" Target="a.xml"/></Relationships>`,
+    "xl/workbook.xml": `<workbook xmlns:r="${TYPES}">${properties}<sheets><sheet name="A" sheetId="1" r:id="s"/>${second && '<sheet name="B" sheetId="2" r:id="t"/>'}</sheets></workbook>`,
+    "xl/_rels/workbook.xml.rels": `<Relationships><Relationship Id="s" Type="${TYPES}/worksheet" Target="a.xml"/><Relationship Id="t" Type="${TYPES}/worksheet" Target="b.xml"/></Relationships>`,
     "xl/styles.xml": `<styleSheet><numFmts><numFmt numFmtId="164" formatCode="${code}"/></numFmts><cellXfs><xf/><xf numFmtId="${id}"/></cellXfs></styleSheet>`,
+    "xl/b.xml": `<worksheet><sheetData>${second}</sheetData></worksheet>`,
     "xl/a.xml": `<worksheet><sheetData>${rows}</sheetData><mergeCells>${ranges.join("")}</mergeCells></worksheet>`,
   };
   const entries = Object.entries(parts).map(([path, xml]) => [path, strToU8(xml)]);
@@ -97,6 +98,13 @@ test("a model of release 0.3.0 gets merged cells as it did then, with a note", a
     text: "shop,a\nnorth,1\n,2\n",
     notes: [expect.stringContaining("only for its first cell")],
   });
+});
+
+test("of two tables, the sheet that has the target is read", async () => {
+  const rows = Array.from({ length: 12 }, (_, row) => `${row},${2 * row}`);
+  const book = workbookOf(rowsOf("price,stock", ...rows), { second: rowsOf("price,sold", ...rows) });
+  const sheetFor = async (target: string) => (await tableTextOf(book, { target })).value.workbook?.sheet;
+  expect([await sheetFor("sold"), await sheetFor("stock"), await sheetFor("")]).toEqual(["B", "A", "A"]);
 });
 
 test("a link finds its text in the file, whichever release took the file in", async () => {
