@@ -1,4 +1,4 @@
-// Deliberate mistakes that the short tests must catch. `npm run test:mutations` applies them one at a time.
+// Deliberate mistakes that the unit tests must catch. `npm run test:mutations` applies them one at a time.
 
 /**
  * `replace` has a text that occurs exactly once in `file`, and what takes its place. Each file of `tests` must then fail.
@@ -77,6 +77,13 @@ export const MUTATIONS = [
     file: "src/scenarios/distributed/cluster-services/labs/reliable-broadcast/lab.ts",
     replace: ["if (firstMs !== undefined)", "if (false)"],
     tests: ["src/teaching/labs/loader/catalog.test.ts"],
+  },
+  {
+    id: "deleted-files",
+    what: "deleting a saved item deletes all files",
+    file: "src/web/saved/database.ts",
+    replace: ["if (!kept.has(String(hash))) await", "await"],
+    tests: ["src/web/saved/database.test.ts"],
   },
 ];
 

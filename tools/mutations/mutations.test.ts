@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { failedAssertions, MUTATIONS, mutate } from "./mutations.mjs";
 
-it.each(MUTATIONS)("$id still applies, and names short tests that exist", (mutation) => {
+it.each(MUTATIONS)("$id still applies, and names unit tests that exist", (mutation) => {
   const source = readFileSync(mutation.file, "utf8");
   expect(mutate(source, mutation)).not.toBe(source);
   expect(mutation.tests).not.toEqual([]);
