@@ -73,7 +73,9 @@ test("a policy and an objective run on their pages, and a built-in scenario leav
   await waitFor(page, "platform");
   await seek(page, 3);
   // Every view passes the validation of what leaves the sandbox.
-  for (const link of await page.getByRole("navigation").getByRole("button").all()) {
+  const links = page.getByRole("navigation").getByRole("button");
+  await expect(links).not.toHaveCount(0);
+  for (const link of await links.all()) {
     await link.click();
     await expect(page.locator(".page-waiting")).toHaveCount(0);
     for (const tab of await page.locator(".page-tabs button").all()) {

@@ -9,6 +9,7 @@ test("every page can be reached, nodes show processes, tables keep names and but
   await openPage(page, "#/run/learning-cluster?sel=n1&t=2");
   await waitForRun(page, (run) => !run.playing && run.nowUs >= 2_000_000);
   const buttons = page.getByRole("navigation", { name: "Pages" }).getByRole("listitem").getByRole("button");
+  await expect(buttons).not.toHaveCount(0);
   for (const button of await buttons.all()) await expect(button).toBeInViewport({ ratio: 0.9 });
   await expect(page.locator("[role=treeitem][aria-level='2']").first()).toBeVisible();
 

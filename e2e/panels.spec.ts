@@ -57,8 +57,9 @@ test("on a phone the menu closes when a panel is chosen in it", async ({ page })
 test("on a phone Search has a button of its own, and the top bar fits", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openAtRest(page);
-  for (const button of await page.getByRole("banner").getByRole("button").all())
-    await expect(button).toBeInViewport({ ratio: 1 });
+  const buttons = page.getByRole("banner").getByRole("button");
+  await expect(buttons).not.toHaveCount(0);
+  for (const button of await buttons.all()) await expect(button).toBeInViewport({ ratio: 1 });
   await page.getByRole("button", { name: "Search" }).click();
   await expect(page.getByRole("combobox", { name: "Command" })).toBeFocused();
 });

@@ -63,7 +63,7 @@ export function spacetimeFixture(
   const world = { nodes, nowUs, inputs: [], flights: { since: () => [lost] } };
   const driving = { playing: false, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };
   const domain = { count: 0, since: () => [] };
-  return createSpacetimeView(() => 0).render({ world, domain } as unknown as Run, driving, params);
+  return createSpacetimeView().render({ world, domain } as unknown as Run, driving, params);
 }
 
 function traceOf(index: number): Trace {

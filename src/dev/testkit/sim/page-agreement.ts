@@ -8,7 +8,7 @@ import type { Action } from "../../../engine/world/input.ts";
 import type { Parameters } from "../../../engine/world/scenario.ts";
 import type { AssignsByView } from "../../../host/assigns/views.ts";
 import { createView, loadView } from "../../../host/views/index.ts";
-import { readProposals } from "../../../platform/cluster/index.ts";
+import { hasLoop, type ProposalReading, readProposals } from "../../../platform/cluster/index.ts";
 import { optionsFor } from "./open-run.ts";
 
 const VIEWS = [
@@ -31,6 +31,7 @@ export async function comparePages(seed: number, parameters: Parameters, seconds
   const run = new Run({ ...optionsFor("platform", seed, parameters), checks: false });
   const prng = createPrng("page agreement", seed);
   const decided = new Map<string, string>();
+  const withVotes = new Set<string>();
   run.advance(SECOND_US, Number.POSITIVE_INFINITY);
   giveInput(run.world, { kind: "propose", target: "batch_size", value: 128 });
   for (let second = 3; second <= seconds; second++) {
@@ -41,8 +42,9 @@ export async function comparePages(seed: number, parameters: Parameters, seconds
     const where = `seed ${seed} at ${second} s`;
     compareQuorumAndHealth(pages, where);
     compareAgents(pages, where);
-    compareVotes(pages, where);
-    for (const { id, votes, decidedUs, openedUs } of readProposals(run.world.nodes)) {
+    const proposals = readProposals(run.world.nodes);
+    for (const page of compareVotes(pages, proposals, where)) withVotes.add(page);
+    for (const { id, votes, decidedUs, openedUs } of proposals) {
       if (decidedUs === null || run.world.nowUs < decidedUs + 2.1 * SECOND_US) continue;
       const record = JSON.stringify([openedUs, decidedUs, votes]);
       expect(record, `${id}, ${where}`).toBe(decided.get(id) ?? record);
@@ -53,6 +55,9 @@ export async function comparePages(seed: number, parameters: Parameters, seconds
       for (const action of randomFault(prng, Number(parameters["nodes"] ?? 5))) giveInput(run.world, action);
   }
   expect(decided.size).toBeGreaterThan(0);
+  // The overview shows votes as part of the tuning loop, which edition 1 lacks.
+  const expected = hasLoop(run.world.parameters) ? ["agents", "coordination", "overview"] : ["coordination"];
+  expect([...withVotes].sort(), "the pages whose votes were compared").toEqual(expected);
 }
 
 function randomFault(prng: Prng, nodes: number): readonly Action[] {
@@ -126,16 +131,32 @@ function compareAgents({ overview, agents, cluster, variables, telemetry }: Page
   expect(telemetry.series["accuracy"]?.lines["mean"]?.at(-1), where).toBeCloseTo(100 * mean, 0);
 }
 
-function compareVotes({ overview, variables, agents, coordination }: Pages, where: string): void {
+/** Returns the pages that showed a vote to compare with the Variables page. */
+function compareVotes(
+  { overview, variables, agents, coordination }: Pages,
+  proposals: readonly ProposalReading[],
+  where: string,
+): readonly string[] {
+  const compared: string[] = [];
   const drawn = coordination.data?.shown;
   if (drawn != null) {
     const listed = variables.proposals.find(({ id }) => id === drawn.id);
     expect(listed, where).toMatchObject({ accept: drawn.for, reject: drawn.against, status: drawn.state });
+    compared.push("coordination");
   }
-  const shown = overview.data?.proposal;
-  if (shown == null) return;
-  const row = variables.proposals.find(({ id }) => id === shown.id);
-  expect(row, where).toMatchObject({ accept: shown.for, reject: shown.against, status: shown.state });
-  const own = agents.data?.detail?.votes.find(({ id }) => id === shown.id)?.vote;
-  if (own !== undefined) expect(shown.votes, where).toContainEqual(own);
+  const { loop } = overview.data ?? expect.unreachable();
+  for (const shown of [loop?.vote, loop?.requested?.vote, loop?.inPlay?.vote]) {
+    if (shown == null) continue;
+    // The overview's votes have no ids.
+    const { id } = proposals.find(({ openedUs }) => openedUs === shown.openedUs) ?? expect.unreachable();
+    const row = variables.proposals.find((one) => one.id === id);
+    expect(row, where).toMatchObject({ accept: shown.for, reject: shown.against, status: shown.state });
+    compared.push("overview");
+    const own = agents.data?.detail?.votes.find((one) => one.id === id)?.vote;
+    // Only the overview shows a vote that is still on its way.
+    if (own === undefined || own.stage === "evaluating") continue;
+    expect(shown.votes, where).toContainEqual({ agent: own.agent, stage: own.stage, decision: own.decision });
+    compared.push("agents");
+  }
+  return compared;
 }

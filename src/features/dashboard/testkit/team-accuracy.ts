@@ -18,7 +18,7 @@ export function gapOf(seed: number): number {
   while (history.lines["One well-tuned learner"].at(-1) === null) history = readHistory(run, []);
   const { Agents: agents, "One well-tuned learner": learner } = history.lines;
   expect(learner.at(-1)).toBeGreaterThan(98);
-  expect(agents[10]).toBeGreaterThan(history.baselines.Control[10] + 3);
+  expect(agents[10]).toBeGreaterThan((history.baselines.Control[10] ?? expect.unreachable()) + 3);
   return learner.at(-1) - agents.at(-1);
 }
 

@@ -3,7 +3,7 @@ import { test } from "vitest";
 import { testSeeds } from "../../../dev/testkit/seeds.ts";
 import { comparePages } from "../../../dev/testkit/sim/page-agreement.ts";
 
-const CLUSTERS = [{}, { nodes: 7 }, { with: "edge" }];
+const CLUSTERS = [{}, { nodes: 7 }, { with: "edge" }, { edition: 2 }];
 const RUNS = testSeeds([20_813, 20_814]).flatMap((first) =>
   CLUSTERS.map((parameters, i) => [first + i, parameters]),
 );

@@ -22,6 +22,10 @@ test("the pages agree under random faults", { timeout: 60_000 }, () =>
   comparePages(3, { agentsPerNode: 1, taskEveryMs: 1_000 }, 10),
 );
 
+test("the pages agree on the votes of the tuning loop", { timeout: 60_000 }, () =>
+  comparePages(3, { edition: 2, agentsPerNode: 1, taskEveryMs: 1_000 }, 10),
+);
+
 test("an incomplete cut is named whole, with the agents that moved, and leaves an earlier vote as it was", {
   timeout: 60_000,
 }, () => {
