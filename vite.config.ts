@@ -9,7 +9,7 @@ import { DEFAULT_SCENARIO } from "./src/catalog/provided.ts";
 import { firstPageOf } from "./src/web/pages/index.ts";
 import { assembled } from "./tools/assembly-plugin.mjs";
 import { chapters } from "./tools/chapters.mjs";
-import { chunkFileName, pageChunks, workerChunks } from "./tools/chunks.mjs";
+import { chunkFileName, chunkGroups, pageChunks, workerChunks } from "./tools/chunks.mjs";
 import { parserWithoutFiles, sandboxScripts, typeService, typescriptLicence } from "./tools/code-plugins.mjs";
 import { firstScreen } from "./tools/first-screen/plugin.mjs";
 import { joinPage } from "./tools/join-plugin.mjs";
@@ -60,7 +60,7 @@ export default defineConfig(({ isSsrBuild, mode }) => ({
         comments: { annotation: false, jsdoc: false },
         entryFileNames: chunkFileName,
         chunkFileNames: chunkFileName,
-        codeSplitting: { groups: workerChunks },
+        codeSplitting: { groups: chunkGroups(workerChunks) },
       },
     },
   },
@@ -82,7 +82,9 @@ export default defineConfig(({ isSsrBuild, mode }) => ({
       checks,
       // Group chunks only in the browser build. Node worker entries must stay separate, or each would run the code of all.
       output:
-        isSsrBuild === true ? {} : { chunkFileNames: chunkFileName, codeSplitting: { groups: pageChunks } },
+        isSsrBuild === true
+          ? {}
+          : { chunkFileNames: chunkFileName, codeSplitting: { groups: chunkGroups(pageChunks) } },
     },
     // The budget prints its own table, with what is loaded first kept apart from what is loaded on demand.
     reportCompressedSize: false,

@@ -2,12 +2,11 @@
 // launchers whether dist/ is up to date.
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { pathToFileURL } from "node:url";
 import { budgetReport, joinPageReport, weigh } from "./bundle-budget.mjs";
 import { fingerprint } from "./fingerprint.mjs";
 import { ensureInstalled } from "./install.mjs";
 import { joinPageFile } from "./join-plugin.mjs";
-import { installed, root, run } from "./project.mjs";
+import { installed, isMain, root, run } from "./project.mjs";
 
 /** Absolute path of the built page. */
 export const dist = join(root, "dist");
@@ -20,7 +19,8 @@ const sources = [
   ...["index.html", "src", "public", "vite.config.ts", "package.json", "package-lock.json"],
   ...["tools/assembly-plugin.mjs", "tools/chunks.mjs", "tools/page-plugins.mjs", "tools/service-worker.js"],
   ...["examples", "tools/code-plugins.mjs", "tools/declarations.mjs", "tools/python-plugin.mjs"],
-  ...["tools/chapters.mjs", "tools/join-plugin.mjs", "tools/topic-folders.mjs", "tools/first-screen"],
+  ...["tools/chapters.mjs", "tools/join-plugin.mjs", "tools/project.mjs", "tools/topic-folders.mjs"],
+  ...["tools/first-screen"],
   ...["tools/manual", "docs", "README.md", "CHANGELOG.md", "CONTRIBUTING.md"],
 ];
 
@@ -66,7 +66,7 @@ export function checkBudget() {
   return reports.every(({ withinBudget }) => withinBudget) ? 0 : 1;
 }
 
-if (process.argv[1] !== undefined && import.meta.url === pathToFileURL(process.argv[1]).href) {
+if (isMain(import.meta.url)) {
   await ensureInstalled();
   process.exitCode = (await build(process.argv.slice(2))) || checkBudget();
 }

@@ -6,7 +6,7 @@ import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node
 import { basename, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { catalogLists } from "./catalog-lists.mjs";
-import { root } from "./project.mjs";
+import { isMain, root } from "./project.mjs";
 import { foldersIn, topicFolders } from "./topic-folders.mjs";
 
 export const generatedFolder = join(root, "src/catalog/generated");
@@ -139,7 +139,7 @@ function render({ name, file, exported, type, item, isLazy, isKeyed }, features)
   return `${[...head, ...body].join("\n")}\n`;
 }
 
-if (process.argv[1] !== undefined && import.meta.url === pathToFileURL(process.argv[1]).href) {
+if (isMain(import.meta.url)) {
   await import("./typescript.mjs");
   const files = await generateCatalog();
   rmSync(generatedFolder, { recursive: true, force: true });

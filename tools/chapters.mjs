@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { decodeText } from "../src/engine/base/index.ts";
 import { entryOf } from "../src/teaching/course/model/contents.ts";
 import { readChapter } from "../src/teaching/course/model/read-chapter.ts";
-import { root } from "./project.mjs";
+import { projectPath, root } from "./project.mjs";
 
 const FOLDER = "src/teaching/course/chapters";
 
@@ -65,13 +65,14 @@ export function chapters() {
     name: "chapters",
     enforce: "pre",
     load(id) {
-      if (id.endsWith("/src/catalog/generated/chapters.ts")) return renderChapters();
-      if (!id.includes(`/${FOLDER}/`) || !id.endsWith("?raw")) return undefined;
+      const path = projectPath(id);
+      if (path === "src/catalog/generated/chapters.ts") return renderChapters();
+      if (!path.startsWith(`${FOLDER}/`) || !id.endsWith("?raw")) return undefined;
       return `export default ${JSON.stringify(decodeText(readFileSync(id.slice(0, -"?raw".length))))};`;
     },
     configureServer(server) {
       server.watcher.on("all", (_event, path) => {
-        if (!path.replaceAll("\\", "/").includes(`/${FOLDER}/`)) return;
+        if (!projectPath(path).startsWith(`${FOLDER}/`)) return;
         server.moduleGraph.invalidateAll();
         server.ws.send({ type: "full-reload" });
       });

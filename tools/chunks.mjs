@@ -5,7 +5,9 @@
 // to the bundler, which splits them at their dynamic imports.
 //
 // Invariant: the first group that matches takes a module, with all of its imports that no earlier group has taken.
+// Patterns are matched against paths from the top folder.
 
+import { projectPath } from "./project.mjs";
 import { topicOf } from "./topic-folders.mjs";
 
 /** @typedef {{ name: string, test?: RegExp, tags?: "$initial"[] }} Group */
@@ -15,48 +17,56 @@ function anyOf(...patterns) {
   return new RegExp(patterns.map(({ source }) => source).join("|"));
 }
 
+/**
+ * Groups as the bundler takes them, which gives their tests absolute paths.
+ *
+ * @param {readonly Group[]} groups
+ */
+export function chunkGroups(groups) {
+  return groups.map(({ test, ...group }) =>
+    test === undefined ? group : { ...group, test: (/** @type {string} */ id) => test.test(projectPath(id)) },
+  );
+}
+
 /** @type {Group[]} */
 export const workerChunks = [
-  { name: "engine", tags: ["$initial"], test: /\/src\/(?!host\/sim\.worker)/ },
+  { name: "engine", tags: ["$initial"], test: /^src\/(?!host\/sim\.worker)/ },
   // Code that nearly every scenario needs.
   {
     name: "runtime",
     test: anyOf(
-      /\/src\/engine\/(base\/|kernel\/|world\/(checkers\/|root\.))/,
-      /\/src\/engine\/otp\/((gen-server|registry|supervisor|task)\/|(core|platform)-modules\.)/,
-      /\/src\/analysis\/(catalog|run\/(invitations|proposers))\./,
-      /\/src\/platform\/cluster\/features\/summary\./,
-      /\/src\/host\/views\/scenario-series\./,
-      /\/src\/catalog\/load-features\.|\/node_modules\/valibot\//,
+      /^src\/engine\/(base\/|kernel\/|world\/(checkers\/|root\.))/,
+      /^src\/engine\/otp\/((gen-server|registry|supervisor|task)\/|(core|platform)-modules\.)/,
+      /^src\/analysis\/(catalog|run\/(invitations|proposers))\./,
+      /^src\/platform\/cluster\/features\/summary\./,
+      /^src\/host\/views\/scenario-series\./,
+      /^src\/catalog\/load-features\.|^node_modules\/valibot\//,
     ),
   },
   // The shared services, and the small modules that the landing run shares with other features.
   {
     name: "services",
     test: anyOf(
-      /\/src\/platform\/foundation\/(?!election\/)/,
-      /\/src\/platform\/mabeam\/(agents|checkers|comms|coordination|learning|pbft|protocols|variables)\//,
-      /\/src\/(analysis\/exports\/(scrape|prometheus-names)|host\/simd\/compute-in-simd)\./,
+      /^src\/platform\/foundation\/(?!election\/)/,
+      /^src\/platform\/mabeam\/(agents|checkers|comms|coordination|learning|pbft|protocols|variables)\//,
+      /^src\/(analysis\/exports\/(scrape|prometheus-names)|host\/simd\/compute-in-simd)\./,
     ),
   },
   // The running platform, on which every feature builds.
-  { name: "platform", test: /\/src\/platform\/cluster\// },
+  { name: "platform", test: /^src\/platform\/cluster\// },
   // The default scenario, with its first view.
   {
     name: "run",
-    test: anyOf(
-      /\/src\/features\/dashboard\/scenarios\//,
-      /\/src\/features\/dashboard\/view\/overview-view\./,
-    ),
+    test: anyOf(/^src\/features\/dashboard\/scenarios\//, /^src\/features\/dashboard\/view\/overview-view\./),
   },
-  { name: "landing", test: /\/src\/features\/serving\/(feature|view\/overview-extension)\./ },
-  { name: "inspector", test: /\/src\/host\/views\/(inspect|why-)/ },
+  { name: "landing", test: /^src\/features\/serving\/(feature|view\/overview-extension)\./ },
+  { name: "inspector", test: /^src\/host\/views\/(inspect|why-)/ },
   // Wanted by pool workers only.
   {
     name: "experiments",
-    test: /\/src\/(analysis\/(campaign|experiments|compare)|teaching\/lessons\/model)\//,
+    test: /^src\/(analysis\/(campaign|experiments|compare)|teaching\/lessons\/model)\//,
   },
-  { name: "promql", test: /\/src\/analysis\/promql\// },
+  { name: "promql", test: /^src\/analysis\/promql\// },
 ];
 
 /**
@@ -78,26 +88,26 @@ export const pageChunks = [
   {
     name: "parts",
     test: anyOf(
-      /\/src\/web\/(widgets\/(?!why-)|charts\/(?!plots\/)|picture\/(cluster|search)\/)/,
-      /\/src\/web\/picture\/(picture|score|segments|use-cut-drag)\./,
-      /\/src\/web\/parts\/(form|form-fields|page|stat-cards|time-series)\./,
-      /\/src\/web\/report\/(score-series|use-baselines)\./,
-      /\/src\/web\/pages\/(prediction-slot|variables\/variable-values)\./,
-      /\/src\/(web\/state\/slow-motion|platform\/drawing|engine\/base\/(listed|node-name|percent|pluralize)|analysis\/cluster\/story-steps)\./,
+      /^src\/web\/(widgets\/(?!why-)|charts\/(?!plots\/)|picture\/(cluster|search)\/)/,
+      /^src\/web\/picture\/(picture|score|segments|use-cut-drag)\./,
+      /^src\/web\/parts\/(form|form-fields|page|stat-cards|time-series)\./,
+      /^src\/web\/report\/(score-series|use-baselines)\./,
+      /^src\/web\/pages\/(prediction-slot|variables\/variable-values)\./,
+      /^src\/(web\/state\/slow-motion|platform\/drawing|engine\/base\/(listed|node-name|percent|pluralize)|analysis\/cluster\/story-steps)\./,
     ),
   },
-  { name: "overview-page", test: /\/src\/features\/dashboard\/ui\/overview-page\./ },
-  { name: "overview-extension", test: /\/src\/features\/serving\/ui\/overview-extension\./ },
+  { name: "overview-page", test: /^src\/features\/dashboard\/ui\/overview-page\./ },
+  { name: "overview-extension", test: /^src\/features\/serving\/ui\/overview-extension\./ },
   // For the menus and the search.
-  { name: "manifests", test: /\/src\/catalog\/summaries\./ },
+  { name: "manifests", test: /^src\/catalog\/summaries\./ },
   // Small packages that several libraries use. Inside one library's chunk they would make the others load it.
-  { name: "vendor-shared", test: /\/node_modules\/(clsx|use-sync-external-store)\// },
-  { name: "vendor-aria", test: /\/node_modules\/react-aria-components\// },
-  { name: "vendor-charts", test: /\/node_modules\/recharts\// },
+  { name: "vendor-shared", test: /^node_modules\/(clsx|use-sync-external-store)\// },
+  { name: "vendor-aria", test: /^node_modules\/react-aria-components\// },
+  { name: "vendor-charts", test: /^node_modules\/recharts\// },
   // Added as soon as the shell is drawn.
-  { name: "strip", test: /\/src\/web\/shell\/(strip-|offers|trouble-)/ },
-  { name: "why", test: /\/src\/web\/(widgets\/why-|shell\/(inspector-|why-))/ },
-  { name: "frame", test: /\/src\/(web\/shell\/frame-|teaching\/class\/ui\/teach\/talk-bar)/ },
+  { name: "strip", test: /^src\/web\/shell\/(strip-|offers|trouble-)/ },
+  { name: "why", test: /^src\/web\/(widgets\/why-|shell\/(inspector-|why-))/ },
+  { name: "frame", test: /^src\/(web\/shell\/frame-|teaching\/class\/ui\/teach\/talk-bar)/ },
 ];
 
 /**
@@ -107,32 +117,36 @@ export const pageChunks = [
  * @type {{ id: string, test?: RegExp, bytesMax: number }[]}
  */
 export const optionalParts = [
-  { id: "types", test: /\/@typescript\/|virtual:api-types|\/type-service\./, bytesMax: 1_300_000 },
-  { id: "editor", test: /\/src\/web\/editor\/|\/node_modules\/@codemirror\//, bytesMax: 220_000 },
+  {
+    id: "types",
+    test: /^node_modules\/@typescript\/|virtual:api-types|\/type-service\./,
+    bytesMax: 1_300_000,
+  },
+  { id: "editor", test: /^src\/web\/editor\/|^node_modules\/@codemirror\//, bytesMax: 220_000 },
   { id: "sandbox", test: /virtual:sandbox-script/, bytesMax: 900_000 },
   // The worker that evaluates a supervision tree is built apart, with its own copy of Elixir.
-  { id: "tree", test: /\/src\/elixir\/tree\//, bytesMax: 800_000 },
+  { id: "tree", test: /^src\/elixir\/tree\//, bytesMax: 800_000 },
   { id: "sandbox_elixir", test: /virtual:sandbox-elixir/, bytesMax: 800_000 },
   { id: "sandbox_alerts", test: /virtual:sandbox-alerts/, bytesMax: 100_000 },
   { id: "sandbox_roadmap", test: /virtual:sandbox-roadmap/, bytesMax: 40_000 },
   // For ordinary workers. The few modules of src/elixir/ that the page and the views import must stay precached.
   {
     id: "elixir",
-    test: /\/src\/elixir\/(compiler|natives|library|platform)\/|\/web-tree-sitter\//,
+    test: /^src\/elixir\/(compiler|natives|library|platform)\/|^node_modules\/web-tree-sitter\//,
     bytesMax: 800_000,
   },
   // The screens, and the texts of the built-in labs. The course shows the stored scores, also offline.
   {
     id: "labs",
-    test: /\/src\/teaching\/labs\/ui\/(?!history\/|storage\.)|\/labs\/[^/]+\/(lab|starter)\.\w+\?raw/,
+    test: /^src\/teaching\/labs\/ui\/(?!history\/|storage\.)|\/labs\/[^/]+\/(lab|starter)\.\w+\?raw/,
     bytesMax: 100_000,
   },
   // The page, the table worker and the prediction worker each have a copy, and a visitor fetches those in use.
-  { id: "workbook", test: /\/node_modules\/read-excel-file\//, bytesMax: 100_000 },
+  { id: "workbook", test: /^node_modules\/read-excel-file\//, bytesMax: 100_000 },
   // The encoders of a figure's video. A browser fetches one of them.
-  { id: "video", test: /\/node_modules\/mediabunny\//, bytesMax: 80_000 },
-  { id: "gif", test: /\/node_modules\/gifenc\//, bytesMax: 10_000 },
-  { id: "console", test: /\/src\/web\/console\//, bytesMax: 15_000 },
+  { id: "video", test: /^node_modules\/mediabunny\//, bytesMax: 80_000 },
+  { id: "gif", test: /^node_modules\/gifenc\//, bytesMax: 10_000 },
+  { id: "console", test: /^src\/web\/console\//, bytesMax: 15_000 },
   // Not chunks, but a folder of files (tools/python-plugin.mjs).
   { id: "python", bytesMax: 6_600_000 },
 ];
@@ -145,9 +159,10 @@ export const optionalParts = [
  * @returns {string}
  */
 export function chunkFileName({ moduleIds }) {
-  const part = optionalParts.find(({ test }) => moduleIds.some((id) => test?.test(id)));
+  const paths = moduleIds.map((id) => projectPath(id));
+  const part = optionalParts.find(({ test }) => paths.some((path) => test?.test(path)));
   if (part !== undefined) return `assets/optional.${part.id}.[name]-[hash].js`;
-  const features = new Set(moduleIds.flatMap((id) => topicOf(id) ?? []));
+  const features = new Set(paths.flatMap((path) => topicOf(path) ?? []));
   return features.size === 1
     ? `assets/feature.${[...features][0]}.[name]-[hash].js`
     : "assets/[name]-[hash].js";

@@ -5,7 +5,7 @@ import { createRequire, isBuiltin } from "node:module";
 import { dirname, join } from "node:path";
 import { assembled } from "./assembly-plugin.mjs";
 import { apiDeclarations } from "./declarations.mjs";
-import { root } from "./project.mjs";
+import { belowRoot, projectPath, root } from "./project.mjs";
 import { topicOf } from "./topic-folders.mjs";
 
 /**
@@ -28,8 +28,8 @@ export function virtualModule(id, generate) {
 
 /** By file, the list of loaders that it exports. */
 const builtInLoaders = new Map([
-  ["scenario-loaders.ts", "SCENARIO_LOADERS"],
-  ["lesson-measures.ts", "MEASURE_LOADERS"],
+  ["src/catalog/generated/scenario-loaders.ts", "SCENARIO_LOADERS"],
+  ["src/catalog/generated/lesson-measures.ts", "MEASURE_LOADERS"],
 ]);
 
 /** Features whose views show only their own scenarios, on which no user's file can build. */
@@ -64,19 +64,20 @@ const loadersOfBuiltInViews = /^.*import\("\.\/(fencing|failover|client-history|
 const withoutBuiltInScenarios = {
   name: "without-built-in-scenarios",
   load(id) {
-    if (id.endsWith("/view/index.ts") && viewsOfBuiltInScenarios.includes(topicOf(id) ?? ""))
+    const path = projectPath(id);
+    if (path.endsWith("/view/index.ts") && viewsOfBuiltInScenarios.includes(topicOf(path) ?? ""))
       return "export const VIEWS = {};";
-    if (id.endsWith("/view/index.ts")) return readFileSync(id, "utf8").replace(loadersOfBuiltInViews, "");
+    if (path.endsWith("/view/index.ts")) return readFileSync(id, "utf8").replace(loadersOfBuiltInViews, "");
     // The roadmap's jobs always run the built-in platform, and so in ordinary workers.
-    if (id.endsWith("/src/features/roadmap/jobs.ts")) return "export const JOB_RUNNER = undefined;";
-    const name = builtInLoaders.get(id.split("/src/catalog/generated/")[1] ?? "");
+    if (path === "src/features/roadmap/jobs.ts") return "export const JOB_RUNNER = undefined;";
+    const name = builtInLoaders.get(path);
     return name && `export const ${name} = {};`;
   },
 };
 
 /** Modules that run only with other transforms than the loader's "typescript" and "imports". */
 const otherTransforms =
-  /\/sucrase\/dist\/esm\/(parser\/plugins\/flow|transformers\/(ESMImport|Flow|JSX|JestHoist|OptionalChainingNullish|React\w+)Transformer)\.js$/;
+  /^node_modules\/sucrase\/dist\/esm\/(parser\/plugins\/flow|transformers\/(ESMImport|Flow|JSX|JestHoist|OptionalChainingNullish|React\w+)Transformer)\.js$/;
 
 /**
  * The parts of sucrase that the loader does not need: other transforms, source maps, and the schema that validates options. The
@@ -87,15 +88,16 @@ const otherTransforms =
 const withoutUnusedSucrase = {
   name: "without-unused-sucrase",
   load(id) {
-    if (id.endsWith("/sucrase/dist/esm/Options.js")) return "export function validateOptions() {}";
-    if (otherTransforms.test(id)) {
+    const path = projectPath(id);
+    if (path === "node_modules/sucrase/dist/esm/Options.js") return "export function validateOptions() {}";
+    if (otherTransforms.test(path)) {
       const names = [...readFileSync(id, "utf8").matchAll(/^export function (\w+)/gm)].map(
         ([, name]) => name,
       );
       const exported = ["default", ...names].map((name) => `absent as ${name}`).join();
       return `function absent() { throw new Error("The sandbox compiles only TypeScript."); } export { ${exported} };`;
     }
-    if (!id.endsWith("/sucrase/dist/esm/computeSourceMap.js")) return undefined;
+    if (path !== "node_modules/sucrase/dist/esm/computeSourceMap.js") return undefined;
     return 'export default function () { throw new Error("The sandbox makes no source maps."); }';
   },
 };
@@ -122,7 +124,7 @@ const staticImports = {
   name: "static-imports",
   enforce: "post",
   transform: {
-    filter: { id: /\/src\/.*\.ts$/, code: "import(" },
+    filter: { id: belowRoot(/src\/.*\.ts$/), code: "import(" },
     handler(source) {
       /** @type {string[]} */
       const imports = [];
@@ -236,7 +238,7 @@ async function buildSandbox(rolldownOptions, minify) {
   const first = new Set(chunks.filter(({ isEntry }) => isEntry));
   for (const { imports } of first)
     for (const chunk of chunks) if (imports.includes(chunk.fileName)) first.add(chunk);
-  if ([...first].some(({ moduleIds }) => moduleIds.some((id) => id.endsWith("/src/elixir/load.ts"))))
+  if ([...first].some(({ moduleIds }) => moduleIds.some((id) => projectPath(id) === "src/elixir/load.ts")))
     throw new Error('The sandbox may reach Elixir only through import() of a path with "elixir" in it.');
   const later = chunks.filter((chunk) => !first.has(chunk));
   const views = extraViews.map((name) => {
@@ -342,7 +344,10 @@ export function typeService() {
       resolveId: {
         filter: { id: /^(node:)?[a-z_]+$|^source-map-support$/ },
         handler: (id, importer) =>
-          importer?.includes("@typescript/old") && (isBuiltin(id) || id.includes("-")) ? `\0${empty}` : null,
+          projectPath(importer ?? "").startsWith("node_modules/@typescript/old/") &&
+          (isBuiltin(id) || id.includes("-"))
+            ? `\0${empty}`
+            : null,
       },
     },
   ];

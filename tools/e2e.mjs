@@ -1,10 +1,9 @@
 // `npm run e2e -- …`: the browser tests against the built page. Builds when dist/ is stale, finds a browser, serves
 // dist/ on a free port and hands both to Playwright; further arguments are Playwright's own.
-import { pathToFileURL } from "node:url";
 import { findSpecBrowser } from "./browser.mjs";
 import { build, dist, isBuilt } from "./build.mjs";
 import { ensureInstalled } from "./install.mjs";
-import { installed, run } from "./project.mjs";
+import { installed, isMain, run } from "./project.mjs";
 import { serve } from "./static-server.mjs";
 
 /**
@@ -27,7 +26,7 @@ export async function runSpecs(args, env = {}) {
   }
 }
 
-if (process.argv[1] !== undefined && import.meta.url === pathToFileURL(process.argv[1]).href) {
+if (isMain(import.meta.url)) {
   await ensureInstalled();
   process.exitCode = isBuilt() ? 0 : await build();
   if (process.exitCode === 0) process.exitCode = await runSpecs(process.argv.slice(2));

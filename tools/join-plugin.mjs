@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { relayOfBuild, withPolicy } from "./page-plugins.mjs";
-import { root } from "./project.mjs";
+import { projectPath, root } from "./project.mjs";
 
 export const joinPageFile = "join/index.html";
 
@@ -56,5 +56,5 @@ export function joinPage() {
 
 /** @param {string | null} id of a chunk's entry module */
 function isPage(id) {
-  return /[\\/]index\.html$/.test(id ?? "");
+  return projectPath(id ?? "") === "index.html";
 }

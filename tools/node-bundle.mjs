@@ -15,6 +15,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
+import { chunkGroups } from "./chunks.mjs";
 import { filesUnder, fingerprint } from "./fingerprint.mjs";
 import { ensureInstalled } from "./install.mjs";
 import { root } from "./project.mjs";
@@ -30,11 +31,11 @@ const labFile = /^(features|scenarios)[\\/].+[\\/]labs[\\/][^\\/]+[\\/](lab\.ts|
  * modules with all their imports that no earlier group has taken.
  */
 const groups = [
-  { name: "version", test: /\/src\/(engine\/world\/engine|cli\/checkout)\.ts/ },
-  { name: "engine", test: /\/src\/engine\// },
-  { name: "services", test: /\/src\/platform\// },
-  { name: "scenarios", test: /\/src\/catalog\/scenarios\.ts/ },
-  { name: "run", test: /\/src\/cli\/run\.ts/ },
+  { name: "version", test: /^src\/(engine\/world\/engine|cli\/checkout)\.ts/ },
+  { name: "engine", test: /^src\/engine\// },
+  { name: "services", test: /^src\/platform\// },
+  { name: "scenarios", test: /^src\/catalog\/scenarios\.ts/ },
+  { name: "run", test: /^src\/cli\/run\.ts/ },
 ];
 
 const src = join(root, "src");
@@ -84,7 +85,7 @@ export async function bundleForNode(folder, { entries = {}, sourcemap }) {
           entryFileNames: "[name].js",
           chunkFileNames: "[name]-[hash].js",
           comments: { annotation: false, jsdoc: false },
-          codeSplitting: { groups },
+          codeSplitting: { groups: chunkGroups(groups) },
         },
       },
     },

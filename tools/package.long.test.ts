@@ -26,9 +26,14 @@ import { renderMarkdown } from "./manual/markdown.mjs";
 import { installed, root } from "./project.mjs";
 
 const INSTALL_TIMEOUT_MS = 600_000;
-const scratch = mkdtempSync(join(tmpdir(), "mabeam-package-"));
+const temporary = mkdtempSync(join(tmpdir(), "mabeam-package-"));
+/** Everything is built and installed behind a symbolic link, below folders whose names a pattern could mistake for the project's. */
+const scratch = join(temporary, "link");
+const awkward = join(temporary, "tools/lib/src/features/Größe é (1)/src");
+mkdirSync(awkward, { recursive: true });
+symlinkSync(awkward, scratch, "junction");
 const repository = join(scratch, "repository");
-afterAll(() => rmSync(scratch, { recursive: true, force: true }), INSTALL_TIMEOUT_MS);
+afterAll(() => rmSync(temporary, { recursive: true, force: true }), INSTALL_TIMEOUT_MS);
 
 /** As in a user's shell: without what npm and vitest set for this checkout. Registry settings stay. */
 const env = Object.fromEntries(
@@ -67,14 +72,24 @@ async function gitUrl(): Promise<string> {
   return `git+${pathToFileURL(repository).href}`;
 }
 
-async function install(name: string, source: string): Promise<void> {
+/** npm builds a git dependency inside its cache. This one is in the scratch folder, and shares the user's downloads. */
+async function scratchCache(): Promise<string> {
+  const usual = (await sh(root, "npm", "config", "get", "cache")).trim();
+  const cache = join(scratch, "cache");
+  mkdirSync(join(cache, "_cacache"), { recursive: true });
+  for (const folder of ["_cacache/content-v2", "_cacache/index-v5"])
+    if (existsSync(join(usual, folder))) symlinkSync(join(usual, folder), join(cache, folder), "junction");
+  return cache;
+}
+
+async function install(name: string, source: string, ...options: string[]): Promise<void> {
   const app = join(scratch, name);
   mkdirSync(app);
   writeFileSync(join(app, "package.json"), '{ "private": true, "type": "module" }');
-  await sh(app, "npm", "install", "--prefer-offline", "--no-audit", source);
+  await sh(app, "npm", "install", "--prefer-offline", "--no-audit", ...options, source);
 }
 
-beforeAll(async () => install("git", await gitUrl()), INSTALL_TIMEOUT_MS);
+beforeAll(async () => install("git", await gitUrl(), "--cache", await scratchCache()), INSTALL_TIMEOUT_MS);
 beforeAll(async () => install("tarball", await tarball()), INSTALL_TIMEOUT_MS);
 
 describe.each(["tarball", "git"])("installed from %s", (name) => {

@@ -7,6 +7,7 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, relative, sep } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { workerStartFiles } from "./chunks.mjs";
+import { projectPath } from "./project.mjs";
 
 const serviceWorker = new URL("./service-worker.js", import.meta.url);
 
@@ -244,7 +245,7 @@ export function evaluated(file, exported) {
   return {
     name: "evaluated",
     apply: "build",
-    load: (id) => (id.endsWith(`/${file}`) ? lines.join("\n") : undefined),
+    load: (id) => (projectPath(id) === file ? lines.join("\n") : undefined),
   };
 }
 

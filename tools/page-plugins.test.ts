@@ -1,6 +1,6 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { workerStartFiles } from "./chunks.mjs";
 import {
@@ -61,7 +61,10 @@ describe("style in the page", () => {
 
 test("a module is replaced by its values, unless JSON would change them", () => {
   const { load } = evaluated("src/a.ts", { A: [{ speed: 1 }] });
-  expect([load("/x/src/a.ts"), load("/x/src/b.ts")]).toEqual(['export const A = [{"speed":1}];', undefined]);
+  expect([load(resolve("src/a.ts")), load(resolve("examples/src/a.ts"))]).toEqual([
+    'export const A = [{"speed":1}];',
+    undefined,
+  ]);
   for (const A of [Number.POSITIVE_INFINITY, () => 1])
     expect(() => evaluated("src/a.ts", { A })).toThrow("plain data");
 });

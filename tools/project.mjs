@@ -3,11 +3,51 @@
 // Why: the launchers must work on a machine that has Node and nothing else, so this folder imports only `node:`
 // modules; whatever lives in node_modules is reached by path, after install.mjs has seen to it.
 import { spawn } from "node:child_process";
-import { join } from "node:path";
+import { existsSync, realpathSync } from "node:fs";
+import { isAbsolute, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 
 /** Absolute path of the repository's top folder. */
 export const root = fileURLToPath(new URL("..", import.meta.url));
+
+/**
+ * The path of a file or module from the top folder, with forward slashes. Match patterns against this and never against an
+ * absolute path, because the folders above a checkout can have any name.
+ *
+ * A package's file is `node_modules/NAME/…`, also where node_modules is a link to elsewhere. A virtual module keeps its id.
+ *
+ * @param {string} id
+ * @param {string} [top]
+ * @returns {string}
+ */
+export function projectPath(id, top = root) {
+  if (!isAbsolute(id)) return id;
+  // Builds ask this for every module and pattern, and `relative` is slow.
+  const path = id.startsWith(top) ? id.slice(top.length) : relative(top, id);
+  return path.replaceAll("\\", "/").replace(/^.*\/(?=node_modules\/)/, "");
+}
+
+/**
+ * A pattern for tools that can only match absolute paths: the top folder, taken literally, and then `pattern`.
+ *
+ * @param {RegExp} pattern matches from the start of a path in the project
+ * @param {string} [top]
+ * @returns {RegExp}
+ */
+export function belowRoot(pattern, top = root) {
+  const literal = top.replaceAll("\\", "/").replace(/[$()*+.?[\]^{|}]/g, "\\$&");
+  return new RegExp(`^${literal}(?:${pattern.source})`, pattern.flags);
+}
+
+/**
+ * Whether Node was started with this module. Node resolves symbolic links in a module's URL, but not in its arguments.
+ *
+ * @param {string} moduleUrl
+ */
+export function isMain(moduleUrl) {
+  const script = process.argv[1] ?? "";
+  return existsSync(script) && realpathSync(script) === fileURLToPath(moduleUrl);
+}
 
 /** Programs of node_modules that the launchers use, by the file that starts them. */
 const entryFiles = {

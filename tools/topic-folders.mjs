@@ -23,11 +23,11 @@ export function topicFolders() {
 /**
  * The id of the topic that a file belongs to, if any.
  *
- * @param {string} path with forward slashes
+ * @param {string} path from the top folder, with forward slashes
  * @returns {string | undefined}
  */
 export function topicOf(path) {
-  return /(?:^|\/)src\/(?:features|scenarios\/[^/]+)\/([^/]+)\//.exec(path)?.[1];
+  return /^src\/(?:features|scenarios\/[^/]+)\/([^/]+)\//.exec(path)?.[1];
 }
 
 /**

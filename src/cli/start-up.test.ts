@@ -8,7 +8,7 @@ import { bundleFolder, runBinary } from "../dev/testkit/binary.ts";
 /** The source files in the chunks that Node has loaded, from their source maps. */
 async function loadedBy(command: string): Promise<{ stdout: string; sources: string[] }> {
   const { stdout, stderr } = await runBinary(command, { env: { NODE_DEBUG: "esm" } });
-  const chunks = [...new Set(stderr.match(/file:\/\/[^\s'"]+\.js\b/g))]
+  const chunks = [...new Set(stderr.match(/file:\/\/[^\s"]+?\.js(?=['"\s])/g))]
     .map((url) => fileURLToPath(url))
     .filter(
       (file) => file.startsWith(bundleFolder()) && readFileSync(file, "utf8").includes("sourceMappingURL"),

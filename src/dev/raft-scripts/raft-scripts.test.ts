@@ -4,6 +4,7 @@
  */
 
 import { existsSync, readFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
 import { type RecordedLine, settledPairs } from "../testkit/raft/settled.ts";
 import { ScriptRun } from "./index.ts";
@@ -38,13 +39,13 @@ function expectSettled(
 }
 
 describe("the project's scripts", () => {
-  const scripts = linesOf(new URL("./scripts/raft.jsonl", import.meta.url).pathname);
+  const scripts = linesOf(fileURLToPath(new URL("./scripts/raft.jsonl", import.meta.url)));
   it.each(Array.from(scripts.keys()))("%s", (file) => {
     expect(expectSettled(scripts.get(file) ?? [], () => true)).toBeGreaterThan(0);
   });
 });
 
-const OUTSIDE = new URL("../../../../shared/conformance/raft/scripts.jsonl", import.meta.url).pathname;
+const OUTSIDE = fileURLToPath(new URL("../../../../shared/conformance/raft/scripts.jsonl", import.meta.url));
 /** Scripts for a feature that this Raft lacks: two concurrent membership changes without validation. */
 const BEYOND = ["confchange_disable_validation"];
 

@@ -3,6 +3,7 @@
 // Why: a property test that picks a new seed each time is red on one machine and green on the next. The seed is
 // pinned, so that a failure is the same failure everywhere; FAST_CHECK_SEED and FAST_CHECK_RUNS widen the search.
 // A test that asked for a DOM (`// @vitest-environment happy-dom` on its first line) gets an empty page each time.
+import { relative } from "node:path";
 import fc from "fast-check";
 import { afterAll, afterEach, expect, vi } from "vitest";
 import { installGerman } from "../../analysis/narration/translations.ts";
@@ -33,7 +34,8 @@ installGerman(undefined);
 afterAll(() => vi.dynamicImportSettled());
 
 // Runs train with SIMD, as they do in the product. The plain arithmetic is its reference, and keeps its own tests.
-if (/\/(mabeam\/(learning|boosting)|host\/simd)\//.test(expect.getState().testPath ?? "")) {
+const testFile = relative(".", expect.getState().testPath ?? "").replaceAll("\\", "/");
+if (/^src\/(platform\/mabeam\/(learning|boosting)|host\/simd)\//.test(testFile)) {
   computeIn();
   accumulateIn();
 } else await computeInSimd();
