@@ -9,9 +9,9 @@ test.use({ viewport: { width: 1440, height: 900 } });
 
 const cluster = (page: Page) => page.getByRole("region", { name: "Cluster", exact: true });
 
-test("the three actions combine by keys alone, and each button keeps the focus as its reverse", async ({
-  page,
-}) => {
+test("the three actions combine by keys alone, and each button keeps the focus as its reverse", {
+  tag: "@smoke",
+}, async ({ page }) => {
   await openPaused(page, "");
   const { leader } = await seek(page, 2.5);
   await page.getByRole("button", { name: "10× traffic" }).focus();

@@ -2,7 +2,6 @@
 import { join } from "node:path";
 import { build, isBuilt } from "./build.mjs";
 import { runSpecs } from "./e2e.mjs";
-import { cachedCliBundle } from "./node-bundle.mjs";
 import { installed, root, run } from "./project.mjs";
 import { V8_TEST_FLAGS } from "./test-flags.mjs";
 import {
@@ -17,10 +16,18 @@ import {
 /** @typedef {import("./test-report.mjs").Count} Count */
 /** @typedef {import("./project.mjs").RunOptions} RunOptions */
 
+/** Relative to the top folder, because Playwright splits its list of reporters at commas, which a folder may have. */
+const PROGRESS = "./tools/test-progress.mjs";
+
 /** @type {(reportFile: string, args: readonly string[], options?: RunOptions) => Promise<Count>} */
 export async function runVitest(reportFile, args, options) {
-  const reporters = ["--reporter=default", "--reporter=json", `--outputFile.json=${reportFile}`];
-  const [node, vitest] = installed("vitest", ["run", ...reporters, ...args]);
+  const reporters = ["default", "json", PROGRESS].map((name) => `--reporter=${name}`);
+  const [node, vitest] = installed("vitest", [
+    "run",
+    ...reporters,
+    `--outputFile.json=${reportFile}`,
+    ...args,
+  ]);
   // A build in this process sets NODE_ENV to "production". With that, a test with a window cannot import Node's modules.
   const env = { ...options?.env, NODE_ENV: "test" };
   const code = await run([node, [...V8_TEST_FLAGS, ...vitest]], { ...options, env });
@@ -28,14 +35,13 @@ export async function runVitest(reportFile, args, options) {
   return { ...countVitest(report, code), msByFile: vitestTimes(report, root) };
 }
 
-/** @type {(reportFile: string, specs: readonly string[]) => Promise<Count>} */
-export async function runPlaywright(reportFile, specs) {
+/** @type {(reportFile: string, args: readonly string[], env?: Record<string, string>) => Promise<Count>} */
+export async function runPlaywright(reportFile, args, env) {
   if (!isBuilt() && (await build()) !== 0)
     throw new Error("The page was not built, so the browser tests could not run.");
-  const code = await runSpecs(["--reporter=list,json", ...specs.map((spec) => `e2e/${spec}`)], {
+  const code = await runSpecs([`--reporter=list,json,${PROGRESS}`, ...args], {
     PLAYWRIGHT_JSON_OUTPUT_FILE: reportFile,
-    // Specs start the command line, which would otherwise hash all sources each time.
-    MABEAM_BUNDLE: await cachedCliBundle(),
+    ...env,
   });
   const report = readReport(reportFile);
   return { ...countPlaywright(report, code), msByFile: playwrightTimes(report) };

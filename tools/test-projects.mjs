@@ -1,12 +1,16 @@
-// Vitest's projects: `dom` and `unit` for `npm test`, `long` and `soak`. Choose with `--project`, since projects ignore `--exclude`.
+// Vitest's projects: `dom`, `unit`, `long` and `soak`. Choose with `--project`, since projects ignore `--exclude`.
+//
+// The two suites share the files of `dom` and `unit`: MABEAM_SUITE=long keeps those in tools/slow-tests.txt, and
+// MABEAM_SUITE=short the others. Without the variable, vitest finds them all.
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { BaseSequencer } from "vitest/node";
-import { root } from "./project.mjs";
+import { belowRoot, root } from "./project.mjs";
 
 /** Simulated code: plain TypeScript, without styles, pictures or JSX. */
-const simulated =
-  /\/src\/(?!.*\/(ui|view|commands|testkit)\/|elixir\/(index|load|load-tree|platform\/.*)\.)(engine|elixir|platform|analysis|features|scenarios|teaching\/(labs|lessons)\/model|dev)\/.*(?<!\.test)\.ts$/;
+const simulated = belowRoot(
+  /src\/(?!.*\/(ui|view|commands|testkit)\/|elixir\/(index|load|load-tree|platform\/.*)\.)(engine|elixir|platform|analysis|features|scenarios|teaching\/(labs|lessons)\/model|dev)\/.*(?<!\.test)\.ts$/,
+);
 
 const ASKS_FOR_DOM = /^\/\/ @vitest-environment /m;
 
@@ -46,12 +50,26 @@ function rankOf(path) {
   return index === -1 ? SLOWEST.length : index;
 }
 
-/** @returns {import("vitest/config").TestProjectConfiguration[]} */
-export function testProjects() {
-  const domFiles = readdirSync(join(root, "src"), { recursive: true, encoding: "utf8" })
-    .filter((name) => /(?<!\.long)\.test\.tsx?$/.test(name))
-    .map((name) => `src/${name.replaceAll("\\", "/")}`)
-    .filter((file) => needsOwnWindow(readFileSync(join(root, file), "utf8")));
+/** @returns {string[]} the unit test files that `npm test` leaves to the long suite */
+export function slowTests() {
+  return readFileSync(join(root, "tools/slow-tests.txt"), "utf8").match(/^[^#\s].*$/gm) ?? [];
+}
+
+/**
+ * @param {string} [suite] "short" or "long"
+ * @returns {import("vitest/config").TestProjectConfiguration[]}
+ */
+export function testProjects(suite = process.env["MABEAM_SUITE"]) {
+  const slow = new Set(slowTests());
+  const files = ["src", "tools"]
+    .flatMap((top) =>
+      readdirSync(join(root, top), { recursive: true, encoding: "utf8" }).map(
+        (name) => `${top}/${name.replaceAll("\\", "/")}`,
+      ),
+    )
+    .filter((file) => /(?<!\.(long|soak))\.test\.(tsx?|mjs)$/.test(file))
+    .filter((file) => suite !== (slow.has(file) ? "short" : "long"));
+  const domFiles = files.filter((file) => needsOwnWindow(readFileSync(join(root, file), "utf8")));
   return [
     {
       extends: true,
@@ -65,9 +83,12 @@ export function testProjects() {
         server: { deps: { inline: ["recharts"] } },
       },
     },
-    inNode("unit", "test", [...domFiles, "**/*.{long,soak}.test.*"]),
-    inNode("long", "long.test", []),
-    inNode("soak", "soak.test", []),
+    inNode(
+      "unit",
+      files.filter((file) => !domFiles.includes(file)),
+    ),
+    inNode("long", ["{src,tools}/**/*.long.test.{ts,tsx,mjs}"]),
+    inNode("soak", ["{src,tools}/**/*.soak.test.{ts,tsx,mjs}"]),
   ];
 }
 
@@ -83,14 +104,13 @@ function needsOwnWindow(source) {
   return ASKS_FOR_DOM.test(source) && !onlyReadsFigures;
 }
 
-/** @type {(name: string, suffix: string, exclude: string[]) => import("vitest/config").TestProjectConfiguration} */
-function inNode(name, suffix, exclude) {
+/** @type {(name: string, include: string[]) => import("vitest/config").TestProjectConfiguration} */
+function inNode(name, include) {
   return {
     extends: true,
     test: {
       name,
-      include: [`{src,tools}/**/*.${suffix}.{ts,tsx,mjs}`],
-      exclude,
+      include,
       pool: "threads",
       // Loading the simulator takes longer than most files run. The set-up file resets what it installs on demand.
       isolate: false,

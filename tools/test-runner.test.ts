@@ -1,7 +1,7 @@
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { passedStages } from "./test-resume.mjs";
 import { runStages } from "./test-runner.mjs";
 
@@ -31,7 +31,7 @@ async function runAll(stages, resume) {
     passed: passedStages(checkout),
     print: (more) => (text += more),
   });
-  return { code, text: text.replace(/ *\d+\.\d s/g, " T") };
+  return { code, text: text.replace(/^running: .*\n/gm, "").replace(/ *\d+\.\d s/g, " T") };
 }
 
 const GOOD = { passed: 3, failed: 0, skipped: 0 };
@@ -60,6 +60,41 @@ describe("the test runner", () => {
     expect(code).toBe(1);
     expect(text).toMatch(/err of unit\n[\s\S]*\n0 passed, 1 failed\n$/);
   });
+});
+
+/** A stage's last statement, which keeps it running until the file exists. */
+const waitFor = (file: string) =>
+  `const timer = setInterval(() => require("fs").existsSync(${JSON.stringify(file)}) && clearInterval(timer), 5);`;
+
+it("runs a background stage beside the others", async () => {
+  const signal = join(checkout, "signal");
+  const waiting = { ...stage("lint", GOOD, waitFor(signal)), isBackground: true };
+  const signalling = stage("unit", GOOD, `require("fs").writeFileSync(${JSON.stringify(signal)}, "");`);
+  expect((await printed(waiting, signalling)).text).toMatch(/\n6 passed, 0 failed\n$/);
+});
+
+it.each([
+  ["a log, on lines of its own", undefined, /^running: unit \d+ s \(1 of 2 files, 1 failed\)\n$/],
+  ["a terminal, on one line that fits", 36, /^\r.\[K(?=.{35}$)running: unit \d+ s \(1 of 2 files/],
+])("shows a running stage's progress in %s", async (_, columns, line) => {
+  vi.useFakeTimers({ toFake: ["setInterval", "clearInterval"] });
+  onTestFinished(() => void vi.useRealTimers());
+  const [reported, seen] = [join(checkout, "reported"), join(checkout, "seen")];
+  const report = `import("./tools/test-progress.mjs").then(({ default: Reporter }) => {
+    const reporter = new Reporter();
+    reporter.onTestRunStart(["a", "b"]);
+    reporter.onTestModuleEnd({ ok: () => false });
+    require("fs").writeFileSync(${JSON.stringify(reported)}, "");
+  });`;
+  const print = vi.fn();
+  const options = { verbose: false, resume: false, passed: passedStages(checkout), print, columns };
+  const ending = runStages([stage("unit", GOOD, report + waitFor(seen))], options);
+  await vi.waitUntil(() => existsSync(reported), { timeout: 100_000 });
+  vi.advanceTimersToNextTimer();
+  const [shown] = print.mock.lastCall;
+  writeFileSync(seen, "");
+  await ending;
+  expect(shown).toMatch(line);
 });
 
 it("lists the slowest files of all stages, slowest first", async () => {

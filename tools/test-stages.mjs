@@ -1,16 +1,14 @@
 // The stages of the three test commands: `npm test`, `npm run test:long` and `npm test -- FEATURE`.
 //
-// The long suite has the files named `*.long.test.*`, and every browser spec that `shortSpecs` does not name. Each test is
-// in exactly one of the two suites, except that files named `*.soak.test.*` run in the soak only.
+// The long suite has the files named `*.long.test.*`, those in tools/slow-tests.txt, and every browser test but one. Each test
+// is in exactly one of the two suites, except that files named `*.soak.test.*` run in the soak only.
 
-import { readdirSync } from "node:fs";
-import { availableParallelism } from "node:os";
-import { join } from "node:path";
+import { availableParallelism, constants, setPriority } from "node:os";
 import { build, checkBudget } from "./build.mjs";
 import { ensureElixir, referenceElixirFolder } from "./elixir.mjs";
 import { platformModulesOf } from "./feature-modules.mjs";
 import { cachedCliBundle } from "./node-bundle.mjs";
-import { installed, root, run } from "./project.mjs";
+import { installed, run } from "./project.mjs";
 import { svgRenderers } from "./svg-renderers.mjs";
 import { runCli, runPlaywright, runVitest } from "./test-commands.mjs";
 import { pathWithTestPrograms } from "./test-programs.mjs";
@@ -18,7 +16,12 @@ import { countStage } from "./test-report.mjs";
 import { topicFolders } from "./topic-folders.mjs";
 
 /** @typedef {import("./test-report.mjs").Count} Count */
-/** @typedef {readonly [name: string, run: (reportFile: string) => Promise<Count>]} Stage */
+
+/**
+ * A stage in the background runs beside the others, and uses the cores that they leave idle. It must not need dist/.
+ *
+ * @typedef {readonly [name: string, run: (reportFile: string) => Promise<Count>, place?: "background"]} Stage
+ */
 
 /**
  * Every scenario, what the gallery opens, and the platform with drawn features in both editions. The soak takes further
@@ -39,24 +42,21 @@ const perScenarioTests = ["golden", "random-faults", "strange-messages"].map(
   (name) => `src/catalog/${name}.test.ts`,
 );
 
-/** The browser specs of `npm test`: the default scenario, the shell, links and journals. */
-const shortSpecs = ["platform", "frame", "bad-input", "one-story"].map((name) => `${name}.spec.ts`);
-const longSpecs = readdirSync(join(root, "e2e")).filter(
-  (file) => file.endsWith(".spec.ts") && !shortSpecs.includes(file),
-);
+/** The one browser test of `npm test` has this tag. Naming its file saves loading all other specs. */
+const smokeTest = { file: "overview-story.spec.ts", tag: "@smoke" };
 
-const shortProjects = ["--project=dom", "--project=unit"];
+const unitProjects = ["--project=dom", "--project=unit"];
 
 /** Biome ignores NO_COLOR. */
 const colours = process.stdout.isTTY ? "--colors=force" : "--colors=off";
 
 /** @type {readonly Stage[]} */
 const shortStages = [
-  ["lint", async () => countStage(await run(installed("biome", ["ci", colours, "."])))],
-  ["types", async () => countStage(await run(installed("tsc", ["-b"])))],
-  ["unit", (file) => runVitest(file, shortProjects)],
+  ["lint", async () => countStage(await run(installed("biome", ["ci", colours, "."]))), "background"],
+  ["types", async () => countStage(await run(installed("tsc", ["-b"]))), "background"],
   ["build", async () => countStage((await build()) || checkBudget())],
-  ["browser", (file) => runPlaywright(file, shortSpecs)],
+  ["browser", (file) => runPlaywright(file, [smokeTest.file, `--grep=${smokeTest.tag}`])],
+  ["unit", (file) => runVitest(file, unitProjects, { env: { MABEAM_SUITE: "short" } })],
 ];
 
 /** @type {readonly Stage[]} */
@@ -65,24 +65,31 @@ const longStages = [
     "long-unit",
     async (file) => {
       await ensureElixir();
-      return runVitest(file, ["--project=long"], {
+      return runVitest(file, [...unitProjects, "--project=long"], {
         env: {
+          MABEAM_SUITE: "long",
           PATH: await pathWithTestPrograms(),
           REFERENCE_ELIXIR: referenceElixirFolder(),
         },
       });
     },
   ],
-  ["campaign", runCampaigns],
   [
     "long-browser",
     async (file) => {
       // Once, so that two specs do not install them at the same time.
       await svgRenderers();
-      return runPlaywright(file, longSpecs);
+      // Specs start the command line, which would otherwise hash all sources each time.
+      const env = { MABEAM_BUNDLE: await cachedCliBundle() };
+      return runPlaywright(file, [`--grep-invert=${smokeTest.tag}`], env);
     },
   ],
-  ["engines", () => runCli(["engines", "--engine", "chromium,all", "--runs", String(engineRuns)])],
+  [
+    "engines",
+    () => runCli(["engines", "--engine", "chromium,all", "--runs", String(engineRuns)]),
+    "background",
+  ],
+  ["campaign", runCampaigns, "background"],
 ];
 
 /**
@@ -114,7 +121,7 @@ function featureStages(feature) {
     throw new Error(`There is no feature "${feature}". Choose one of: ${[...features.keys()].join(", ")}`);
   const files = [`src/${features.get(feature)}/`, ...platformModulesOf(feature), ...perScenarioTests];
   return [
-    [feature, (file) => runVitest(file, [...files, ...shortProjects], { env: { MABEAM_FEATURE: feature } })],
+    [feature, (file) => runVitest(file, [...files, ...unitProjects], { env: { MABEAM_FEATURE: feature } })],
   ];
 }
 
@@ -124,6 +131,8 @@ function featureStages(feature) {
  * @returns {Promise<Count>}
  */
 async function runCampaigns() {
+  // Campaigns have no time limits, so they give way to the tests beside them, which do.
+  setPriority(constants.priority.PRIORITY_LOW);
   const threads = `--threads=${Math.ceil(availableParallelism() / campaigns.length)}`;
   const env = { MABEAM_BUNDLE: await cachedCliBundle() };
   const counts = await Promise.all(

@@ -7,10 +7,11 @@ import { passedStages } from "./test-resume.mjs";
 import { runStages } from "./test-runner.mjs";
 import { chooseStages } from "./test-stages.mjs";
 
-const { selection, names, verbose, resume } = readArguments();
+const { selection, chosen, verbose, resume } = readArguments();
 await ensureInstalled();
-const stages = names.map((name, index) => ({
+const stages = chosen.map(([name, , place], index) => ({
   name,
+  isBackground: place === "background",
   args: [join(root, "tools/test-stage.mjs"), JSON.stringify(selection), String(index)],
 }));
 process.exitCode = await runStages(stages, {
@@ -18,6 +19,7 @@ process.exitCode = await runStages(stages, {
   resume,
   passed: passedStages(root),
   print: (text) => process.stdout.write(text),
+  columns: process.stdout.isTTY ? process.stdout.columns || 80 : undefined,
 });
 
 function readArguments() {
@@ -38,7 +40,7 @@ function readArguments() {
     }
     const stages = values.stage.flatMap((list) => list.split(","));
     const selection = { long: values.long, features: positionals, stages };
-    return { ...values, selection, names: chooseStages(selection).map(([name]) => name) };
+    return { ...values, selection, chosen: chooseStages(selection) };
   } catch (error) {
     process.stderr.write(`${error instanceof Error ? error.message : error}\n`);
     return process.exit(2);
@@ -58,6 +60,6 @@ function usage() {
                  npm test: ${short}
                  npm run test:long: ${long}
   --resume     skip the stages that have passed on exactly these files
-  --verbose    show all output as it comes, not only that of a stage that fails
+  --verbose    run one stage at a time and show all its output, not only that of a failure
 `;
 }

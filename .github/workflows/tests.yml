@@ -1,4 +1,4 @@
-# Runs the short suite for every change, and the long suite on main.
+# Runs the short suite and all unit tests for every change, and the long suite on main.
 name: Tests
 on:
   push:
@@ -26,6 +26,10 @@ jobs:
           cache: npm
       - run: npm ci --engine-strict
       - run: npm test
+      # The unit tests that `npm test` leaves to the long suite, which runs neither for pull requests nor on the newest Node.
+      - run: npx vitest run --project=dom --project=unit
+        env:
+          MABEAM_SUITE: long
 
   # What depends on the system: line ends, paths, the build, the browser and the hashes.
   other-systems:
