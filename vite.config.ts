@@ -21,6 +21,7 @@ import {
   styleInPage,
   workerAtOnce,
 } from "./tools/page-plugins.mjs";
+import { tsconfig } from "./tools/project.mjs";
 import { pythonFiles } from "./tools/python-plugin.mjs";
 import { TestOrder, testProjects } from "./tools/test-projects.mjs";
 
@@ -32,6 +33,7 @@ const checks = { bundlerTimings: false };
 
 export default defineConfig(({ isSsrBuild, mode }) => ({
   base: "./",
+  ...(mode !== "test" && { tsconfig }),
   plugins: [
     react(),
     assembled(),

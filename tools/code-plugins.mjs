@@ -5,7 +5,7 @@ import { createRequire, isBuiltin } from "node:module";
 import { dirname, join } from "node:path";
 import { assembled } from "./assembly-plugin.mjs";
 import { apiDeclarations } from "./declarations.mjs";
-import { belowRoot, projectPath, root } from "./project.mjs";
+import { belowRoot, projectPath, root, tsconfig } from "./project.mjs";
 import { topicOf } from "./topic-folders.mjs";
 
 /**
@@ -208,6 +208,7 @@ async function buildSandbox(rolldownOptions, minify) {
   const built = await build({
     root,
     configFile: false,
+    tsconfig,
     logLevel: "warn",
     plugins: [
       assembled(),

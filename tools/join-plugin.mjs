@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { relayOfBuild, withPolicy } from "./page-plugins.mjs";
-import { projectPath, root } from "./project.mjs";
+import { projectPath, root, tsconfig } from "./project.mjs";
 
 export const joinPageFile = "join/index.html";
 
@@ -12,6 +12,7 @@ async function buildJoinPage() {
   const built = await build({
     root,
     configFile: false,
+    tsconfig,
     logLevel: "warn",
     build: {
       write: false,

@@ -3,12 +3,13 @@
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { build } from "vite";
-import { root } from "./project.mjs";
+import { root, tsconfig } from "./project.mjs";
 
 const outDir = join(root, "node_modules/.cache/lab-report", root.replace(/\W+/g, "-"));
 await build({
   root,
   configFile: false,
+  tsconfig,
   logLevel: "error",
   ssr: { noExternal: true, target: "node" },
   build: {

@@ -10,6 +10,9 @@ import { fileURLToPath } from "node:url";
 /** Absolute path of the repository's top folder. */
 export const root = fileURLToPath(new URL("..", import.meta.url));
 
+/** Builds name their TypeScript settings. Vite would search them with a glob, which misses below a folder such as `[old]`. */
+export const tsconfig = join(root, "tsconfig.web.json");
+
 /**
  * The path of a file or module from the top folder, with forward slashes. Match patterns against this and never against an
  * absolute path, because the folders above a checkout can have any name.

@@ -2,7 +2,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
 import { INDEX_ADDRESS, writeIndex } from "../../src/web/search/text-index.ts";
-import { root } from "../project.mjs";
+import { root, tsconfig } from "../project.mjs";
 import { contentTypeOf } from "../static-server.mjs";
 import { buildManual } from "./site.mjs";
 
@@ -25,6 +25,7 @@ async function buildSearchScript() {
   const built = await build({
     root,
     configFile: false,
+    tsconfig,
     logLevel: "warn",
     build: {
       write: false,

@@ -29,6 +29,7 @@ export async function buildForBrowser({ entry, folder, isWhole }: Wanted): Promi
   await build({
     root,
     configFile: false,
+    tsconfig: "tsconfig.web.json",
     base: "./",
     logLevel: "error",
     plugins: [assembled()],
