@@ -1,6 +1,6 @@
 // Vitest's projects: `dom`, `unit`, `long` and `soak`. Choose with `--project`, since projects ignore `--exclude`.
 //
-// The two suites share the files of `dom` and `unit`: MABEAM_SUITE=long keeps those in tools/slow-tests.txt, and
+// The two suites share the files of `unit`: MABEAM_SUITE=long keeps those in tools/slow-tests.txt, and
 // MABEAM_SUITE=short the others. Without the variable, vitest finds them all.
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -67,8 +67,7 @@ export function testProjects(suite = process.env["MABEAM_SUITE"]) {
         (name) => `${top}/${name.replaceAll("\\", "/")}`,
       ),
     )
-    .filter((file) => /(?<!\.(long|soak))\.test\.(tsx?|mjs)$/.test(file))
-    .filter((file) => suite !== (slow.has(file) ? "short" : "long"));
+    .filter((file) => /(?<!\.(long|soak))\.test\.(tsx?|mjs)$/.test(file));
   const domFiles = files.filter((file) => needsOwnWindow(readFileSync(join(root, file), "utf8")));
   return [
     {
@@ -85,7 +84,7 @@ export function testProjects(suite = process.env["MABEAM_SUITE"]) {
     },
     inNode(
       "unit",
-      files.filter((file) => !domFiles.includes(file)),
+      files.filter((file) => !domFiles.includes(file) && suite !== (slow.has(file) ? "short" : "long")),
     ),
     inNode("long", ["{src,tools}/**/*.long.test.{ts,tsx,mjs}"]),
     inNode("soak", ["{src,tools}/**/*.soak.test.{ts,tsx,mjs}"]),

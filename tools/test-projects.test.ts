@@ -7,13 +7,17 @@ it("tools/slow-tests.txt names unit test files that exist", () => {
   expect(slowTests().filter((file) => !isUnitTest(file))).toEqual([]);
 });
 
-it("each unit test file is in exactly one suite, and in the same project as without suites", () => {
+it("each file of the unit project is in exactly one suite", () => {
   const filesOf = (suite: string): string[] =>
     testProjects(suite)
-      .filter(({ test }) => ["dom", "unit"].includes(test.name))
-      .flatMap(({ test }) => test.include.map((file: string) => `${test.name} ${file}`));
-  const [short, long] = [filesOf("short"), filesOf("long")];
-  expect([...short, ...long].sort()).toEqual(filesOf("").sort());
-  expect(long.map((entry) => entry.split(" ")[1]).sort()).toEqual(slowTests().sort());
-  expect(short).toContain("unit src/architecture.test.ts");
+      .filter(({ test }) => test.name === "unit")
+      .flatMap(({ test }) => test.include);
+  const [short, long, all] = ["short", "long", ""].map(filesOf);
+  expect([...short, ...long].sort()).toEqual(all.sort());
+  expect(long.sort()).toEqual(
+    slowTests()
+      .filter((file) => all.includes(file))
+      .sort(),
+  );
+  expect(short).toContain("src/architecture.test.ts");
 });

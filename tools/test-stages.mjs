@@ -1,7 +1,8 @@
 // The stages of the three test commands: `npm test`, `npm run test:long` and `npm test -- FEATURE`.
 //
-// The long suite has the files named `*.long.test.*`, those in tools/slow-tests.txt, and every browser test but one. Each test
-// is in exactly one of the two suites, except that files named `*.soak.test.*` run in the soak only.
+// The long suite has the files named `*.long.test.*`, those in tools/slow-tests.txt, those with a window of their own, which
+// load slowly, and every browser test but one. Each test is in exactly one of the two suites, except that files named
+// `*.soak.test.*` run in the soak only.
 
 import { availableParallelism, constants, setPriority } from "node:os";
 import { build, checkBudget } from "./build.mjs";
@@ -56,7 +57,7 @@ const shortStages = [
   ["types", async () => countStage(await run(installed("tsc", ["-b"]))), "background"],
   ["build", async () => countStage((await build()) || checkBudget())],
   ["browser", (file) => runPlaywright(file, [smokeTest.file, `--grep=${smokeTest.tag}`])],
-  ["unit", (file) => runVitest(file, unitProjects, { env: { MABEAM_SUITE: "short" } })],
+  ["unit", (file) => runVitest(file, ["--project=unit"], { env: { MABEAM_SUITE: "short" } })],
 ];
 
 /** @type {readonly Stage[]} */
