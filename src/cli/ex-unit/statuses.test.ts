@@ -19,7 +19,12 @@ const statusesIn = (json: string): string[] =>
 const PORT = 'Port.open({:spawn, "ls"}, [])';
 const RESCUED = `(try do ${PORT} rescue _ -> :ok end)`;
 
+const SPIN = "def spin(n), do: spin(n + 1)";
+
 const FILES = {
+  "loop_test.exs": caseOf("Loop", `${SPIN}\ntest "never ends", do: spin(0)\ntest "port", do: ${PORT}`),
+  "after_loop_test.exs": `${caseOf("AfterLoop", `${SPIN}\ntest "ends", do: :ok`)}
+    ExUnit.after_suite(fn _ -> AfterLoop.spin(0) end)`,
   "options/test_helper.exs": `ExUnit.start(exclude: :pending, max_failures: 1, own: 1, formatters: [Absent])
     ExUnit.after_suite(&IO.puts("after #{&1.total} #{&1.failures} #{&1.excluded}"))
     ExUnit.plural_rule("story", "stories")`,
@@ -154,6 +159,8 @@ it.each([
   ["run stopped_test.exs --until 1s", 1, /tests_pass.*Port\.open\/2 is not supported/s],
   ["run rescued_test.exs --until 1s", 1, /tests_pass.*Port\.open\/2 is not supported/s],
   ["run helper_test.exs --until 1s", 1, /tests_pass.*Port\.open\/2 is not supported/s],
+  ["test loop_test.exs --budget 1000", 1, /2 tests, 0 failures, 1 unsupported, 1 unfinished/],
+  ["test after_loop_test.exs --budget 1000", 1, /ExUnit\.after_suite: more than 1000 steps/],
   ["test after_test.exs", 1, /ExUnit\.after_suite\n.*too late/],
   ["test filter_test.exs", 1, /String\.Chars not implemented/],
 ])("does not pass %s", async (command, code, text) => {
@@ -164,7 +171,7 @@ it.each([
 it("gives a long test fewer seeds, and does not pass one that exhausts the budget", async () => {
   const { exitCode, stdout } = await cli("test long_test.exs --budget 20000 --json");
   expect([exitCode, statusesIn(stdout)]).toEqual([
-    2,
+    1,
     [
       expect.stringMatching(/^test operates \(Long\): passed [2-4]$/),
       "test operates more (Long): unfinished 1",

@@ -39,8 +39,8 @@ test file runs alone, with the .ex files that were given, a test_helper.exs besi
   --save FILE      where the journal of the first failure goes (default: a new temporary folder)
   --json           print one JSON object; what the tests print goes to standard error
 
-Exit code 0 when every test passed, and 1 when one failed. Otherwise it is 2: the code does not compile, no test ran,
-or a test reached something unsupported or its budget.`;
+Exit code 0 when every test passed, and 1 when one failed or used up its budget, as an endless loop does. Otherwise it
+is 2: the code does not compile, no test ran, or a test reached something unsupported.`;
 
 const OPTIONS = {
   values: ["seeds", "seed", "save", "budget", "jobs", "junit", "max-failures"],
@@ -123,8 +123,9 @@ async function runTests(args: readonly string[]): Promise<number> {
     isJson ? jsonText(report, search) : summaryText(report, performance.now() - startedMs),
   );
   if (junitPath !== undefined) writeFileSync(junitPath, junitText(results));
-  if (countOf(results, "failed") > 0) return 1;
-  return countOf(results, "unsupported") + countOf(results, "unfinished") > 0 ? 2 : 0;
+  // A script that tolerates 2, for what the simulator cannot run, must not accept a test that hangs.
+  if (countOf(results, "failed") + countOf(results, "unfinished") > 0) return 1;
+  return countOf(results, "unsupported") > 0 ? 2 : 0;
 }
 
 export const testCommand: CommandBody = {
