@@ -72,7 +72,7 @@ export default defineConfig(({ isSsrBuild, mode }) => ({
     // Sizes are limited by the budget instead.
     chunkSizeWarningLimit: Number.POSITIVE_INFINITY,
     // The package ships the page, so it ships the licences of the libraries in it.
-    license: true,
+    license: { fileName: "licenses/libraries.txt" },
     modulePreload: {
       // Browsers that know module workers know module preload too.
       polyfill: false,

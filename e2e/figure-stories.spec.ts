@@ -1,6 +1,7 @@
 // The slides and the video of a figure, read back, and the run on the screen that they must leave alone.
 
-import { readFileSync } from "node:fs";
+import { LICENCES } from "../src/web/shell/licences.ts";
+import { readdirSync, readFileSync } from "node:fs";
 import { strFromU8, unzipSync } from "fflate";
 import { ALL_FORMATS, BufferSource, Input } from "mediabunny";
 import { type Download, expect, type Page } from "playwright/test";
@@ -184,8 +185,13 @@ test("the encoders are not precached, and their licences are shipped", async ({ 
   const [, precached = "", optional = ""] =
     /const files = (\[.*?\]);.*const optionalFiles = (\[.*?\]);/s.exec(worker) ?? [];
   expect(optional.match(/encode-(webcodecs|gif)/g)?.sort()).toEqual(["encode-gif", "encode-webcodecs"]);
-  expect(precached).not.toMatch(/encode-|mediabunny|gifenc/);
-  const licences = readFileSync(new URL("../dist/.vite/license.md", import.meta.url), "utf8");
+  expect(precached).not.toMatch(/encode-|mediabunny|gifenc|licenses/);
+  const licences = await (await request.get("./licenses/libraries.txt")).text();
   for (const name of [/^## mediabunny .*MPL-2\.0/m, /^## gifenc .*MIT/m, /^## fflate .*MIT/m])
     expect(licences).toMatch(name);
+  for (const { path } of LICENCES) expect(await (await request.get(`./${path}`)).text()).toMatch(/License/);
+  // GitHub Pages leaves out names that begin with a dot, so only the build's own records may have one.
+  const paths = readdirSync(new URL("../dist", import.meta.url), { recursive: true, encoding: "utf8" });
+  const hidden = paths.filter((path) => /(^|\/)\./.test(path));
+  expect(hidden.sort()).toEqual([".vite", ".vite/fingerprint", ".vite/manifest.json"]);
 });

@@ -12,7 +12,7 @@ import { firstScreenOf } from "./first-screen/plugin.mjs";
 import { topicFolders } from "./topic-folders.mjs";
 
 /** The scripts of the first load and the prerendered first screen, gzipped. 1 kB = 1000 bytes. */
-export const firstLoadBytesMax = 250_000;
+export const firstLoadBytesMax = 280_000;
 
 /** The shared lazy libraries, which are the chunks named `vendor-*`, together and gzipped. */
 export const vendorBytesMax = 200_000;

@@ -304,7 +304,7 @@ export function typescriptLicence() {
     apply: (_config, { command, isSsrBuild }) => command === "build" && isSsrBuild !== true,
     generateBundle() {
       const source = readFileSync(join(compilerFolder(), "../LICENSE.txt"));
-      this.emitFile({ type: "asset", fileName: ".vite/license-typescript.txt", source });
+      this.emitFile({ type: "asset", fileName: "licenses/typescript.txt", source });
     },
   };
 }

@@ -249,7 +249,7 @@ describe.each(["tarball", "git"])("installed from %s", (name) => {
   it("runs Python from the one copy of Pyodide, which is the page's", async () => {
     const files = readdirSync(home, { recursive: true, encoding: "utf8" });
     expect(files.filter((file) => file.endsWith("pyodide.asm.wasm"))).toHaveLength(1);
-    expect(files).toContain(join("dist", ".vite", "license-pyodide.txt"));
+    expect(files).toContain(join("dist", "licenses", "pyodide.txt"));
     const printed = await mabeam("run", join(home, "examples/objective.py"), "--summary", "--json");
     expect(JSON.parse(printed).summary).toMatchObject({ complete: 100, python: { failures: 0 } });
   });

@@ -44,7 +44,7 @@ export function pythonFiles() {
       generateBundle() {
         for (const name of names)
           this.emitFile({ type: "asset", fileName: folder + name, source: readFileSync(join(source, name)) });
-        this.emitFile({ type: "asset", fileName: ".vite/license-pyodide.txt", source: notice });
+        this.emitFile({ type: "asset", fileName: "licenses/pyodide.txt", source: notice });
       },
     },
   ];

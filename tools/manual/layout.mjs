@@ -1,4 +1,5 @@
 // The HTML around an article of the manual: header, search, navigation and the list of its sections.
+import { LICENCES } from "../../src/web/shell/licences.ts";
 import { withPolicy } from "../page-plugins.mjs";
 import { escapeHtml } from "./markdown.mjs";
 
@@ -83,7 +84,8 @@ function navigation({ article, address, sections, linkTo }) {
     other.address === address
       ? `<a href="${linkTo(address)}" aria-current="page">${escapeHtml(other.title)}</a>${list(outline)}`
       : `<a href="${linkTo(other.address)}">${escapeHtml(other.title)}</a>`;
-  return sections
+  const licences = LICENCES.map(({ title, path }) => ({ title, address: `../${path}` }));
+  return [...sections, { title: "Third-party licences", pages: licences }]
     .map(({ title, pages }) => `<h2>${escapeHtml(title)}</h2>${list(pages.map(entry))}`)
     .join("\n");
 }

@@ -7,6 +7,7 @@ import type { GlyphKind, GlyphState } from "../widgets/glyph-shapes.ts";
 import { Icon } from "../widgets/icon.tsx";
 import { StateGlyph } from "../widgets/state-glyph.tsx";
 import { useCloseOnBack } from "../widgets/use-close-on-back.ts";
+import { LICENCES } from "./licences.ts";
 import { SHORTCUTS, type Shortcut } from "./shortcuts.ts";
 import "./help-sheet.css";
 
@@ -66,6 +67,16 @@ export function HelpDialog() {
           </div>
         ))}
       </dl>
+      <h3>Third-party licences</h3>
+      <ul className="help-licences">
+        {LICENCES.map(({ title, path }) => (
+          <li key={path}>
+            <a href={`./${path}`} target="_blank" rel="noopener">
+              {title}
+            </a>
+          </li>
+        ))}
+      </ul>
     </dialog>
   );
 }
