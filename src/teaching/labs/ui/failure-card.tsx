@@ -8,12 +8,17 @@ import type { Session } from "../../../web/state/session.ts";
 import { defaultAddress } from "../../../web/state/session-address.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { approvedParameters, type LabFiles } from "../host/lab-client.ts";
-import type { LabFailure } from "../model/results.ts";
+import type { LabFailure, StageInfo } from "../model/results.ts";
 import { closeLabs } from "./close-labs.ts";
 
-async function openFailure(session: Session, { run, kind }: LabFailure, files: LabFiles): Promise<void> {
+async function openFailure(
+  session: Session,
+  { run, kind }: LabFailure,
+  files: LabFiles,
+  stage: string,
+): Promise<void> {
   const { scenario, seed, inputs, untilUs: atUs } = run;
-  const parameters = { ...run.parameters, ...approvedParameters(files) };
+  const parameters = { ...run.parameters, stage, ...approvedParameters(files) };
   const address = {
     ...defaultAddress([scenario]),
     seed,
@@ -34,35 +39,54 @@ function faultsOf({ episodes, episodesBeforeShrinking: before, seed }: LabFailur
   return `Seed ${seed} fails with ${faults}${before > episodes ? `, shrunk from ${before}` : ""}:`;
 }
 
+/** The same stage in a changed lab. If it is gone, the last stage stands in, which is usually the hardest. */
+export function stageToday(checked: StageInfo, stages: readonly StageInfo[]): StageInfo {
+  const same =
+    stages.find(({ id }) => id === checked.id) ?? stages.find(({ title }) => title === checked.title);
+  return same ?? stages.at(-1) ?? checked;
+}
+
+function changeNote(checked: StageInfo, today: StageInfo): string {
+  const isGone = today.id !== checked.id && today.title !== checked.title;
+  const where = isGone ? ` This stage is gone, so the run uses “${today.title}”.` : "";
+  return `The lab has changed since this Check, so the same code, seed and faults may fail differently or pass.${where}`;
+}
+
 interface FailureProps {
-  readonly stage: string;
+  /** The stage as it was checked. */
+  readonly stage: StageInfo;
   readonly failure: LabFailure;
-  /** Undefined if the lab has changed since, so that the run cannot be repeated. */
-  readonly files: LabFiles | undefined;
+  /** Today's lab, and the solution as it was checked. */
+  readonly files: LabFiles;
+  /** Today's stages, if the lab has changed since the Check. */
+  readonly changedStages: readonly StageInfo[] | undefined;
   /** Undefined if the lab has no hints. */
   readonly onHints: (() => void) | undefined;
 }
 
-export function FailureCard({ stage, failure, files, onHints }: FailureProps): ReactNode {
+export function FailureCard({ stage, failure, files, changedStages, onHints }: FailureProps): ReactNode {
   const session = useSession();
   const [isOpening, setIsOpening] = useState(false);
   const card = useRef<HTMLElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a long table of stages would hide each new cause
   useEffect(() => void card.current?.scrollIntoView({ block: "nearest" }), [failure.cause]);
+  const today = changedStages && stageToday(stage, changedStages);
+  const label = today === undefined ? "Open the failing run" : "Open this seed and faults on today’s lab";
   const open = (): void => {
-    if (isOpening || files === undefined) return;
+    if (isOpening) return;
     setIsOpening(true);
-    void openFailure(session, failure, files).finally(() => setIsOpening(false));
+    void openFailure(session, failure, files, (today ?? stage).id).finally(() => setIsOpening(false));
   };
   return (
-    <section className="lab-failure" ref={card} aria-label={`Failure in ${stage}`}>
-      <p className="lab-aside">Stage “{stage}” failed.</p>
+    <section className="lab-failure" ref={card} aria-label={`Failure in ${stage.title}`}>
+      <p className="lab-aside">Stage “{stage.title}” failed.</p>
       <p className="lab-cause">{failure.cause}</p>
       <p className="lab-aside">Required: {failure.title}</p>
       <div className="lab-failure-actions">
-        {files && <Button onPress={open}>{isOpening ? "Opening…" : "Open the failing run"}</Button>}
+        <Button onPress={open}>{isOpening ? "Opening…" : label}</Button>
         {onHints && <Button onPress={onHints}>Go to the hints</Button>}
       </div>
+      {today && <p className="lab-aside">{changeNote(stage, today)}</p>}
       <p className="lab-aside">{faultsOf(failure)}</p>
       {failure.faults.length > 0 && <p className="lab-faults data">{failure.faults.join("\n")}</p>}
     </section>

@@ -89,9 +89,10 @@ function Workspace({ lab }: { readonly lab: OpenLab }): ReactNode {
           />
           {shown?.failure && checked && (
             <FailureCard
-              stage={shown.title}
+              stage={shown}
               failure={shown.failure}
-              files={isSameLab ? { lab: lab.file, solution: { fileName, text: checked.code } } : undefined}
+              files={{ lab: lab.file, solution: { fileName, text: checked.code } }}
+              changedStages={isSameLab ? undefined : info.stages}
               onHints={info.hints.length > 0 ? goToHints : undefined}
             />
           )}

@@ -94,6 +94,10 @@ export function StageTable({ info, results, progress, selected, onSelect }: Stag
       </>
     );
   };
+  // A stored Check may have failed a stage that the lab no longer has, and its row is the way to that failure.
+  const gone = results.filter(
+    ({ id, failure }) => failure !== null && !info.stages.some((stage) => stage.id === id),
+  );
   return (
     <PlainTable<Row>
       className="lab-stages"
@@ -109,7 +113,10 @@ export function StageTable({ info, results, progress, selected, onSelect }: Stag
           cell: ({ result, points }) => (result === undefined ? points : `${result.earned} / ${points}`),
         },
       ]}
-      rows={info.stages.map((stage) => ({ ...stage, result: results.find(({ id }) => id === stage.id) }))}
+      rows={[...info.stages, ...gone].map((stage) => ({
+        ...stage,
+        result: results.find(({ id }) => id === stage.id),
+      }))}
       rowId={({ id }) => id}
       rowData={({ id }) => ({ "data-selected": id === selected })}
     />
