@@ -1,10 +1,10 @@
 // The slides and the video of a figure, read back, and the run on the screen that they must leave alone.
 
-import { LICENCES } from "../src/web/shell/licences.ts";
 import { readdirSync, readFileSync } from "node:fs";
 import { strFromU8, unzipSync } from "fflate";
 import { ALL_FORMATS, BufferSource, Input } from "mediabunny";
 import { type Download, expect, type Page } from "playwright/test";
+import { LICENCES } from "../src/web/shell/licences.ts";
 import { choose } from "../tools/topics.mjs";
 import { axeFindings } from "./axe.ts";
 import { chooseFromMenu } from "./frame.ts";

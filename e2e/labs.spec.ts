@@ -203,7 +203,16 @@ test("drafts and hints survive a reload, Reset can be undone, and the history ha
   await page.reload();
   await expect(code(page)).toHaveText("# größer");
   await expect(page.getByRole("list", { name: "Hints" }).getByRole("listitem")).toHaveCount(1);
-  await expect(page.getByRole("alert")).toContainText("One saved record is damaged");
+  await expect(page.getByRole("log", { name: "Notices" })).toContainText("Some saved work is damaged");
+  await button(page, "Saved work").click();
+  const damaged = page.getByRole("group", { name: "Lab work" });
+  const download = page.waitForEvent("download");
+  await damaged.getByRole("button", { name: "Download" }).click();
+  expect(readFileSync(await (await download).path(), "utf8")).toBe("{");
+  await damaged.getByRole("button", { name: "Delete" }).click();
+  await damaged.getByRole("button", { name: "Confirm delete" }).click();
+  await page.keyboard.press("Escape");
+  await expect(page.getByText("Some saved work is damaged")).toHaveCount(0);
   await button(page, "Reset").click();
   await expect(code(page)).toContainText("defmodule Counter");
   await page.evaluate('void (Storage.prototype.setItem = () => { throw new Error("full"); })');

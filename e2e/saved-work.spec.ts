@@ -99,6 +99,8 @@ test("branches come back after a reload and after Back, and a duplicated tab kee
   await expectBranches(page, names);
   await page.getByRole("button", { name: /^Branch: / }).click();
   await expect(page.getByText("Branches are saved in this browser and stay on this device.")).toBeVisible();
+  // The branch was saved automatically, which does not ask for persistent storage.
+  await expect(page.locator(".saved-note")).toContainText("The browser may delete saved work");
   await page.getByRole("button", { name: /^main/ }).click();
   expect((await seek(page, 3)).hash).toBe(main.hash);
   await page.keyboard.press("Escape");
@@ -125,7 +127,7 @@ test("branches come back after a reload and after Back, and a duplicated tab kee
   expect(await axeFindings(twin)).toEqual([]);
   await list(twin).getByRole("button", { name: "Delete all" }).click();
   await list(twin).getByRole("button", { name: "Delete all 2 items" }).click();
-  await expect(list(twin)).toContainText("Nothing is saved");
+  await expect(list(twin)).toContainText("No run, table or model is saved");
   await reloadWhenSaved(page);
   await expectBranches(page, ["main"]);
 });
@@ -135,12 +137,13 @@ test("a table, its model, the report and new rows come back, also in a new tab, 
   context,
 }) => {
   await openPaused(page, "#/run/platform?t=0.1");
+  await page.evaluate("void (navigator.storage.persist = async () => false)");
   await drop(page.locator("body"), "birds.csv", PENGUINS);
   const dialog = dataDialog(page);
   await dialog.getByLabel("Target", { exact: true }).selectOption("species");
   await dialog.getByRole("combobox", { name: "Type of year" }).selectOption("ignore");
   await expect(dialog.getByRole("status")).toContainText("from 6 columns");
-  await expect(dialog).toContainText("stay on this device");
+  await expect(dialog).toContainText("stay on this device. The browser has refused persistent storage");
   await dialog.getByRole("button", { name: "Train a model" }).click();
   // The matrix is drawn once its container has been measured.
   await expect(dialog.getByRole("region", { name: "Confusion matrix" })).toContainText("Adelie predicted as");

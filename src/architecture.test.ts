@@ -89,7 +89,7 @@ const architecture: Architecture = {
     chapter: layer("teaching/course/chapters/", []),
     "feature ui": layer(
       `${topic}/ui/`,
-      [...models, "feature", "feature view", "host", "web", "elixir files"],
+      [...models, "feature", "feature view", "host", "web", "storage", "elixir files"],
       screen,
     ),
     "feature view": layer(`${topic}/view/`, [...models, "feature", "host"], []),
@@ -117,10 +117,12 @@ const architecture: Architecture = {
       ["comlink", "fflate", "@noble/hashes", "read-excel-file", "valibot", "virtual:*"],
     ),
     class: layer("teaching/class/model/", [], []),
-    phone: layer("teaching/class/phone/", ["class", "drawing"], []),
+    // The phones of a live class load it too, without the rest of the page.
+    storage: layer("web/storage/", [], ["zustand"]),
+    phone: layer("teaching/class/phone/", ["class", "drawing", "storage"], []),
     web: layer(
       "(web|teaching/[^/]+/ui)/",
-      [...models, "catalog", "host", "class", "elixir files"],
+      [...models, "catalog", "host", "class", "elixir files", "storage"],
       [
         ...screen,
         ...editor,

@@ -259,7 +259,9 @@ export function serviceWorkerFor(folder) {
   // A live class needs the network anyway, and the same address may have a relay one day and none the next.
   const uncached = ["sw.js", "index.html", "relay.json", "join/index.html"];
   // The manual and the licences are not precached, so that a change to them does not ask visitors to update.
-  const files = filesOf(folder).filter((file) => !uncached.includes(file) && !/^(manual|licenses)\//.test(file));
+  const files = filesOf(folder).filter(
+    (file) => !uncached.includes(file) && !/^(manual|licenses)\//.test(file),
+  );
   const hash = createHash("sha256");
   for (const file of [...files, "index.html"]) hash.update(file).update(readFileSync(join(folder, file)));
   const version = hash.digest("hex").slice(0, 16);

@@ -1,10 +1,11 @@
 // Several tabs on one origin, with stand-ins for its locks and files. `e2e/checkpoints.spec.ts` uses the real ones.
 
 import { afterEach, expect, test, vi } from "vitest";
-import { writeKept } from "../../web/state/kept-text.ts";
+import { fakeStorage } from "../../dev/testkit/local-storage.ts";
+import { freeSpaceWith, writeText } from "../../web/storage/stored-text.ts";
 import { CACHE_BYTES_MAX } from "./cache-file.ts";
 import { OpfsFile } from "./opfs-file.ts";
-import { removeOrphans, SLOT_BYTES } from "./slots.ts";
+import { freeCheckpointFiles, removeOrphans, SLOT_BYTES } from "./slots.ts";
 
 afterEach(() => void vi.unstubAllGlobals());
 
@@ -67,10 +68,13 @@ test("two tabs end up with half of the 512 MB each, and give all of it to saved 
       if (files.size > 0) throw new DOMException("", "QuotaExceededError");
       resolve(text);
     };
+    fakeStorage();
     vi.stubGlobal("localStorage", { setItem });
-    writeKept("draft", "older");
-    writeKept("draft", "newer");
+    freeSpaceWith(freeCheckpointFiles);
+    writeText("draft", "older");
+    writeText("draft", "newer");
   });
+  freeSpaceWith(undefined);
   expect(saved).toBe("newer");
   for (const { owner } of [first, second]) expect(owner.fail).toHaveBeenCalledWith("yielded");
 });

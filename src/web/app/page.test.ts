@@ -2,17 +2,18 @@
 // @vitest-environment happy-dom
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { runFixture } from "../../dev/testkit/assigns/run.ts";
+import { fakeStorage } from "../../dev/testkit/local-storage.ts";
 import { createRunStore } from "../state/run-store.ts";
 import { createUiStore, INITIAL_UI } from "../state/ui-store.ts";
 import { FIRST_LIVE_EVENT, markFirstLiveEvent } from "./first-live-event.ts";
 import { removePlaceholderWhenLive } from "./placeholder.ts";
-import { followPreferences, readPreferences } from "./preferences.ts";
+import { followPreferences } from "./preferences.ts";
 
 afterEach(() => {
+  vi.unstubAllGlobals();
   localStorage.clear();
   document.body.innerHTML = "";
   performance.clearMarks();
-  vi.unstubAllGlobals();
 });
 
 describe("preferences", () => {
@@ -26,7 +27,10 @@ describe("preferences", () => {
   ])("%s in storage gives the defaults", (text) => {
     const { themeChoice, level, keyboardEnabled, inspectorWidth, inspectorOpen } = INITIAL_UI;
     const defaults = { themeChoice, level, keyboardEnabled, inspectorWidth, inspectorOpen };
-    expect(readPreferences(text)).toEqual(defaults);
+    fakeStorage(text === null ? {} : { "mabeam.preferences": text });
+    const uiStore = createUiStore();
+    followPreferences(uiStore);
+    expect(uiStore.getState()).toMatchObject(defaults);
   });
 
   test("what is set is kept for the next visit and shown at once", () => {

@@ -5,10 +5,9 @@
  */
 
 import { LEVELS } from "../../analysis/narration/language.ts";
-import { readKept, writeKept } from "../state/kept-text.ts";
 import { INITIAL_UI, INSPECTOR_WIDTH, themeOf, type UiState, type UiStore } from "../state/ui-store.ts";
+import { fieldsOf, storedRecord } from "../storage/stored-record.ts";
 
-const STORAGE_KEY = "mabeam.preferences";
 const DARK = "(prefers-color-scheme: dark)";
 
 type Preferences = Pick<
@@ -16,23 +15,29 @@ type Preferences = Pick<
   "themeChoice" | "level" | "keyboardEnabled" | "inspectorWidth" | "inspectorOpen"
 >;
 
+/** `railExpanded`, which the first release stored, is no longer used but is no damage either. */
+const record = storedRecord<Preferences>("mabeam.preferences", (json) => ({
+  ...preferencesIn(json),
+  railExpanded: fieldsOf(json)["railExpanded"],
+}));
+
 export function followPreferences(uiStore: UiStore): void {
   const dark = window.matchMedia(DARK);
   uiStore.setState({
-    ...readPreferences(readKept(STORAGE_KEY)),
+    ...preferencesIn(record.read()),
     systemTheme: dark.matches ? "dark" : "light",
   });
   dark.addEventListener("change", () => uiStore.setState({ systemTheme: dark.matches ? "dark" : "light" }));
   applyTheme(uiStore.getState());
   uiStore.subscribe((state, before) => {
     if (themeOf(state) !== themeOf(before)) applyTheme(state);
-    if (isChanged(state, before)) writeKept(STORAGE_KEY, JSON.stringify(pick(state)));
+    if (isChanged(state, before)) record.write(pick(state));
   });
 }
 
-/** Preferences from stored text; anything missing or of a wrong type is the default. */
-export function readPreferences(text: string | null): Preferences {
-  const stored = parse(text);
+/** Preferences from stored JSON; anything missing or of a wrong type is the default. */
+function preferencesIn(json: unknown): Preferences {
+  const stored = fieldsOf(json);
   const { themeChoice, inspectorWidth, level } = stored;
   const isTheme = themeChoice === "light" || themeChoice === "dark" || themeChoice === "system";
   const isWidth =
@@ -50,15 +55,6 @@ export function readPreferences(text: string | null): Preferences {
     keyboardEnabled: flag("keyboardEnabled"),
     inspectorOpen: flag("inspectorOpen"),
   };
-}
-
-function parse(text: string | null): Readonly<Record<string, unknown>> {
-  try {
-    const value: unknown = JSON.parse(text ?? "{}");
-    return typeof value === "object" && value !== null ? (value as Record<string, unknown>) : {};
-  } catch {
-    return {};
-  }
 }
 
 function pick(state: UiState): Preferences {

@@ -14,6 +14,7 @@ import { codeIn } from "../../host/user-code.ts";
 import type { PlatformParameters } from "../../platform/cluster/index.ts";
 import { setRendererLoader } from "../figure-export/renderer-loader.ts";
 import { prefetchPage } from "../pages/use-page.tsx";
+import { followStorage } from "../saved/storage-notices.ts";
 import { listenForDrops } from "../shell/file-drop.ts";
 import { Shell } from "../shell/shell.tsx";
 import { createDrawClock } from "../state/draw-clock.ts";
@@ -92,6 +93,7 @@ export async function startPage(element: HTMLElement | null): Promise<void> {
   await nextTask();
   // Fetched while the worker starts. `begin` has set the page of the link.
   prefetchPage(uiStore.getState().lens);
+  followStorage(uiStore);
   bar.onChange((isOwn) => void openLink(() => (isOwn ? session.navigate() : session.openAddressBar())));
   document.addEventListener("visibilitychange", () => session.setHidden(document.hidden));
   await nextTask();

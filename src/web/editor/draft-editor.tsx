@@ -12,7 +12,7 @@ import { addNotice } from "../state/ui-store.ts";
 import { Button } from "../widgets/button.tsx";
 import { CodeView, type Place } from "./code-view.tsx";
 import { DraftToolbar } from "./draft-toolbar.tsx";
-import { draftStore, importDraft, requestRun, saveDraft, templateOf } from "./drafts.ts";
+import { draftStore, importDraft, requestRun, saveDraft, templateOf, useIsUnsaved } from "./drafts.ts";
 import { ElixirBar, TreeOnly } from "./elixir-bar.tsx";
 import { errorLinesOf, whyOnlyTreeRuns } from "./error-places.ts";
 import { ErrorText } from "./error-text.tsx";
@@ -60,7 +60,7 @@ function Draft({ fileName, text, onStarted }: DraftProps): ReactNode {
   const finding = useStore(draftStore, (drafts) =>
     drafts.finding?.text === text ? drafts.finding : undefined,
   );
-  const isUnsaved = useStore(draftStore, ({ unsaved }) => unsaved.includes(fileName));
+  const isUnsaved = useIsUnsaved(fileName);
   const [place, setPlace] = useState<Place>();
   const goTo = (line: number): void => setPlace({ line });
   const { lines, lack } = useProblems({ fileName, text }, error, isShown);

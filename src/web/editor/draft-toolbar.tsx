@@ -5,6 +5,7 @@ import { useStore } from "zustand";
 import { saveFile } from "../shell/save-file.ts";
 import { uiStore } from "../state/hooks.ts";
 import { addNotice } from "../state/ui-store.ts";
+import { noteDeliberateSave } from "../storage/persistence.ts";
 import { Button } from "../widgets/button.tsx";
 import {
   deleteDraft,
@@ -67,6 +68,10 @@ export function DraftToolbar(): ReactNode {
   const picker = useRef<HTMLInputElement>(null);
   const text = files[open] ?? "";
   const template = templateOf(open);
+  const download = (): void => {
+    noteDeliberateSave();
+    saveFile(open, new Blob([text], { type: "text/plain" }));
+  };
   const discard = (): void => {
     if (template === undefined) deleteDraft(open);
     else saveDraft(open, template);
@@ -86,7 +91,7 @@ export function DraftToolbar(): ReactNode {
         {template === undefined ? "Delete" : "Reset"}
       </Button>
       <Button onPress={() => picker.current?.click()}>Open…</Button>
-      <Button onPress={() => saveFile(open, new Blob([text], { type: "text/plain" }))}>Download</Button>
+      <Button onPress={download}>Download</Button>
       <input
         ref={picker}
         type="file"

@@ -1,9 +1,10 @@
 /** The editor's files: the templates, and the user's drafts, which are saved in this browser on every change. */
 
+import { useStore } from "zustand";
 import { createStore } from "zustand/vanilla";
 import { exampleProject } from "../../host/diagnosis/examples.ts";
 import { EXAMPLE_PROJECTS } from "../../host/user-code.ts";
-import { readKept, writeKept } from "../state/kept-text.ts";
+import { keysWith, readText, removeText, unsavedStore, writeText } from "../storage/stored-text.ts";
 import type { Mark } from "./error-places.ts";
 import { EXTENSIONS, type Language, languageOf } from "./languages.ts";
 
@@ -46,8 +47,6 @@ interface Drafts {
   readonly open: string;
   /** Texts by file name. */
   readonly files: Readonly<Record<string, string>>;
-  /** The drafts whose latest text the storage has refused, because it is full or switched off. */
-  readonly unsaved: readonly string[];
   /** Set until the editor has started the open draft. */
   readonly isRunRequested?: boolean;
   /** A line to show and mark, while the draft has this text. */
@@ -61,22 +60,15 @@ export function templateOf(fileName: string): string | undefined {
   return SOURCES[`../../../examples/${fileName}`] ?? PROJECTS.find((one) => one.fileName === fileName)?.text;
 }
 
-function savedNames(): readonly string[] {
-  try {
-    return Object.keys(localStorage).flatMap((key) =>
-      key.startsWith(DRAFT_KEY) ? key.slice(DRAFT_KEY.length) : [],
-    );
-  } catch {
-    return [];
-  }
-}
-
 function readDrafts(): Drafts {
-  const names = [...Object.keys(TEMPLATE_TITLES), ...savedNames().toSorted()];
+  const names = [
+    ...Object.keys(TEMPLATE_TITLES),
+    ...keysWith(DRAFT_KEY).map((key) => key.slice(DRAFT_KEY.length)),
+  ];
   const files = Object.fromEntries(
-    names.map((name) => [name, readKept(DRAFT_KEY + name) ?? templateOf(name) ?? ""]),
+    names.map((name) => [name, readText(DRAFT_KEY + name) ?? templateOf(name) ?? ""]),
   );
-  return { files, unsaved: [], open: names.find((name) => name === readKept(OPEN_KEY)) ?? FIRST_FILE };
+  return { files, open: names.find((name) => name === readText(OPEN_KEY)) ?? FIRST_FILE };
 }
 
 export const draftStore = createStore<Drafts>(readDrafts);
@@ -94,7 +86,7 @@ export function openLanguage(language: Language): void {
 export function openDraft(fileName: string): void {
   const { open } = draftStore.getState();
   leftAt.set(languageOf(open), open);
-  writeKept(OPEN_KEY, fileName);
+  writeText(OPEN_KEY, fileName);
   draftStore.setState({ open: fileName });
 }
 
@@ -105,12 +97,13 @@ export function requestRun(fileName: string): void {
 }
 
 export function saveDraft(fileName: string, text: string): void {
-  writeKept(DRAFT_KEY + fileName, text);
-  const refused = readKept(DRAFT_KEY + fileName) === text ? [] : [fileName];
-  draftStore.setState(({ files, unsaved }) => ({
-    files: { ...files, [fileName]: text },
-    unsaved: [...unsaved.filter((name) => name !== fileName), ...refused],
-  }));
+  writeText(DRAFT_KEY + fileName, text);
+  draftStore.setState(({ files }) => ({ files: { ...files, [fileName]: text } }));
+}
+
+/** Whether the storage has refused the draft's latest text, because it is full or switched off. */
+export function useIsUnsaved(fileName: string): boolean {
+  return useStore(unsavedStore, (unsaved) => DRAFT_KEY + fileName in unsaved);
 }
 
 /** Opens a text from a file or a link. Returns its name, which is a new one where it would replace another draft. */
@@ -130,11 +123,7 @@ export function importDraft(fileName: string, text: string): string {
 
 /** Only for files that are no template. */
 export function deleteDraft(fileName: string): void {
-  try {
-    localStorage.removeItem(DRAFT_KEY + fileName);
-  } catch {
-    // Without storage it was never saved.
-  }
+  removeText(DRAFT_KEY + fileName);
   openDraft(FIRST_FILE);
   draftStore.setState(({ files: { [fileName]: _deleted, ...files } }) => ({ files }));
 }

@@ -10,6 +10,7 @@ import type { UserCode } from "../../host/user-code.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { type Item, itemsOfFiles, readProject } from "../state/project-files.ts";
 import { addNotice } from "../state/ui-store.ts";
+import { noteDeliberateSave } from "../storage/persistence.ts";
 import { draftStore, importDraft, openDraft, openLanguage } from "./drafts.ts";
 
 function showEditor(): void {
@@ -52,6 +53,7 @@ export async function openItems(items: readonly Item[]): Promise<void> {
     return addNotice(uiStore, "problem", `${what} not opened: ${code.error}.`);
   }
   importDraft(code.value.fileName, code.value.text);
+  noteDeliberateSave();
   showEditor();
 }
 

@@ -1,8 +1,10 @@
 /** The tree of branches, with controls to open, rename and create one, and the checkpoint memory use. */
+
 import type { TimelineAssigns } from "../../host/assigns/views.ts";
 import { SavedNote } from "../saved/saved-note.tsx";
 import { useSession } from "../shell/session-context.tsx";
 import { useAssigns } from "../state/hooks.ts";
+import { noteDeliberateSave } from "../storage/persistence.ts";
 import { Button } from "../widgets/button.tsx";
 import { BranchRow } from "./branch-row.tsx";
 import { RecordingNote } from "./recording-note.tsx";
@@ -24,7 +26,10 @@ export function BranchPanel() {
           shortcut="F"
           disabled={!isKnown}
           hint="Starts a new branch at the current time and keeps this one"
-          onPress={() => void session.transport({ kind: "fork" })}
+          onPress={() => {
+            noteDeliberateSave();
+            void session.transport({ kind: "fork" });
+          }}
         >
           Fork here
         </Button>

@@ -1,8 +1,10 @@
 /** One branch: a button that opens it, its details, and its name, editable in place. */
+
 import { type FormEvent, type KeyboardEvent, useEffect, useRef, useState } from "react";
 import type { BranchAssigns } from "../../host/assigns/views.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { branchWords } from "../shell/strip-messages.ts";
+import { noteDeliberateSave } from "../storage/persistence.ts";
 import { Button, IconButton } from "../widgets/button.tsx";
 import { Icon } from "../widgets/icon.tsx";
 
@@ -65,8 +67,10 @@ function NameForm({ branch, onEnd }: { readonly branch: BranchAssigns; readonly 
   const submit = (event: FormEvent) => {
     event.preventDefault();
     const name = draft.trim();
-    if (name !== "" && name !== branch.name)
+    if (name !== "" && name !== branch.name) {
+      noteDeliberateSave();
       void session.transport({ kind: "rename_branch", id: branch.id, name });
+    }
     onEnd();
   };
   // Escape is consumed here, so that it leaves the field without closing the menu.

@@ -1,18 +1,24 @@
 /** The list of saved work: runs with branches, tables and models, each to open or delete. */
+
 import { type ReactNode, useCallback, useEffect, useId, useRef, useState } from "react";
+import { useStore } from "zustand";
 import { fileNameOf } from "../../engine/world/attachments.ts";
 import { openDataDialog } from "../shell/open-data-dialog.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { runStore, uiStore, useUi } from "../state/hooks.ts";
 import type { Session } from "../state/session.ts";
+import { persistenceStore, requestPersistence } from "../storage/persistence.ts";
 import { Button, IconButton } from "../widgets/button.tsx";
 import { Icon } from "../widgets/icon.tsx";
 import { useCloseOnBack } from "../widgets/use-close-on-back.ts";
 import { counted } from "../widgets/words.ts";
 import { requestData } from "./data-requests.ts";
+import { DeleteButton } from "./delete-button.tsx";
 import type { Item, ItemKind, RunData } from "./items.ts";
+import { PersistenceText } from "./persistence-text.tsx";
 import { adoptItem, deleteWork, type ListEntry, listWork, retrySaving, type WorkList } from "./saved-work.ts";
 import { markRunSaved, tabId } from "./tab.ts";
+import { UnreadableList } from "./unreadable-list.tsx";
 import "./saved-dialog.css";
 
 const KINDS: Readonly<Record<ItemKind, string>> = {
@@ -32,7 +38,8 @@ const close = (): void => uiStore.setState({ savedWorkOpen: false });
 async function openItem(session: Session, listed: Item, { ids }: ListEntry): Promise<void> {
   const own = ids.find(({ tab }) => tab === tabId());
   const { key, kind, data } = await adoptItem({ ...listed, ...own });
-  close();
+  // A notice may have opened the list in front of the labs, which would cover the item.
+  uiStore.setState({ savedWorkOpen: false, labs: null });
   if (kind !== "run") {
     requestData({ [kind]: key, dataTab: DATA_TABS[kind] });
     return openDataDialog(session);
@@ -55,6 +62,7 @@ export function SavedDialog(): ReactNode {
       (isThere ? opener : document.getElementById("page"))?.focus();
     };
   }, []);
+  const focusFirst = (): void => dialog.current?.querySelector("button")?.focus();
   return (
     // Keys stay in it, or the shell would take them as shortcuts.
     <dialog
@@ -72,8 +80,28 @@ export function SavedDialog(): ReactNode {
         Runs with branches, your tables and your models are saved in this browser as you work. They stay on
         this device: nothing is uploaded, and clearing the site’s data deletes them.
       </p>
-      <Contents onRemoved={() => dialog.current?.querySelector("button")?.focus()} />
+      <PersistenceRow onRemoved={focusFirst} />
+      <UnreadableList onRemoved={focusFirst} />
+      <Contents onRemoved={focusFirst} />
     </dialog>
+  );
+}
+
+function PersistenceRow({ onRemoved }: { readonly onRemoved: () => void }): ReactNode {
+  const { status } = useStore(persistenceStore);
+  const ask = async (): Promise<void> => {
+    await requestPersistence();
+    if (persistenceStore.getState().status === "granted") onRemoved();
+  };
+  return (
+    <div className="saved-row">
+      <p className="saved-quiet" aria-live="polite">
+        <PersistenceText />
+      </p>
+      {status === "not_asked" || status === "refused" ? (
+        <Button onPress={() => void ask()}>{status === "refused" ? "Ask again" : "Ask to keep it"}</Button>
+      ) : null}
+    </div>
   );
 }
 
@@ -113,7 +141,10 @@ function Contents({ onRemoved }: { readonly onRemoved: () => void }): ReactNode 
         </div>
       )}
       {list.entries.length === 0 ? (
-        <p>Nothing is saved. Go back in time and act to make a branch, or drop a table on the page.</p>
+        <p>
+          No run, table or model is saved. Go back in time and act to make a branch, or drop a table on the
+          page.
+        </p>
       ) : (
         <ul aria-label="Saved items">
           {list.entries.map((entry) => (
@@ -168,26 +199,4 @@ function Row({ entry, onDelete }: RowProps): ReactNode {
 function factsOf({ kind, detail, files, savedAtMs }: Item): string {
   const included = kind === "run" && files.length > 0 ? `Includes ${files.map(fileNameOf).join(", ")}` : "";
   return [KINDS[kind], detail, included, SAVED_AT.format(savedAtMs)].filter(Boolean).join(" · ");
-}
-
-interface DeleteButtonProps {
-  readonly label: string;
-  readonly question: string;
-  readonly onDelete: () => void;
-}
-
-/** Deleting cannot be undone, so it takes a second press. */
-function DeleteButton({ label, question, onDelete }: DeleteButtonProps): ReactNode {
-  const [isAsking, setIsAsking] = useState(false);
-  return (
-    <button
-      type="button"
-      className={`button button-${isAsking ? "danger" : "plain"}`}
-      aria-live="polite"
-      onClick={() => (isAsking ? onDelete() : setIsAsking(true))}
-      onBlur={() => setIsAsking(false)}
-    >
-      {isAsking ? question : label}
-    </button>
-  );
 }

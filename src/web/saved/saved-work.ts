@@ -12,6 +12,7 @@ import { storeAttachment, storedBytes } from "../../host/attachments/store.ts";
 import { freeCheckpointFiles } from "../../host/checkpoint-cache/slots.ts";
 import { uiStore } from "../state/hooks.ts";
 import { addNotice } from "../state/ui-store.ts";
+import { retryUnsaved } from "../storage/stored-text.ts";
 import { deleteRecords, getFile, getRecords, hasFile, type ItemId, putItem, type Write } from "./database.ts";
 import { type Item, type ItemContent, itemOf, readItem } from "./items.ts";
 import { openSavedWork } from "./open-list.ts";
@@ -123,6 +124,7 @@ function report(): void {
 export async function retrySaving(): Promise<void> {
   for (const write of pending.values()) enqueue(write);
   await queue;
+  retryUnsaved();
 }
 
 async function storedItems(key: string): Promise<readonly Item[]> {

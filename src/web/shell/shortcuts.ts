@@ -24,6 +24,7 @@ import {
   type UiStore,
 } from "../state/ui-store.ts";
 import { SPEEDS } from "../state/url-state.ts";
+import { noteDeliberateSave } from "../storage/persistence.ts";
 import { pressInspectorAction, withInspector } from "./inspector-action.ts";
 
 export interface ShortcutContext {
@@ -57,6 +58,8 @@ export const STEP_US = 100_000;
 /** The least importance at which `,` and `.` stop. */
 const MARK_IMPORTANCE = 2;
 
+const FORK = sending("f", "F", "Fork: new branch from here", { kind: "fork" });
+
 const TIME: readonly Shortcut[] = [
   { key: " ", face: "Space", group: "Time", text: "Play or pause", run: togglePlay },
   { key: "s", face: "S", group: "Time", text: "Play or pause, also on a focused button", run: togglePlay },
@@ -79,7 +82,13 @@ const TIME: readonly Shortcut[] = [
   }),
   { key: "[", face: "[", group: "Time", text: "Slower", run: (context) => changeSpeed(context, -1) },
   { key: "]", face: "]", group: "Time", text: "Faster", run: (context) => changeSpeed(context, 1) },
-  sending("f", "F", "Fork: new branch from here", { kind: "fork" }),
+  {
+    ...FORK,
+    run(context) {
+      noteDeliberateSave();
+      return FORK.run(context);
+    },
+  },
   { ...sending("z", "Ctrl/⌘ Z", "Undo the last intervention", { kind: "undo" }), ctrl: true },
   {
     ...sending("z", "Ctrl/⌘ Shift Z", "Redo the intervention", { kind: "redo" }),

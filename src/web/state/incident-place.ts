@@ -7,8 +7,8 @@
  * - While an incident is open its link hides and locks whatever would give the answer away.
  */
 
+import { storedRecord } from "../storage/stored-record.ts";
 import type { Display } from "./display.ts";
-import { readKept, writeKept } from "./kept-text.ts";
 import { type Address, writeAddress } from "./url-state.ts";
 
 export interface IncidentPlace {
@@ -24,7 +24,9 @@ export interface IncidentPlace {
 const ON_CALL = "on-call";
 
 const OPEN = "open";
-const STORAGE_KEY = "mabeam.incident";
+const lastIncident = storedRecord("mabeam.incident", (json) =>
+  Number.isSafeInteger(json) ? (json as number) : undefined,
+);
 
 const CLOSED_BOOKS: Display = {
   frame: "page",
@@ -58,12 +60,11 @@ export function parseIncident(text: string | undefined): IncidentPlace | null {
 
 /** The seed after that of the last incident completed in this browser. */
 function nextIncident(): number {
-  const last = Number(readKept(STORAGE_KEY));
-  return Number.isSafeInteger(last) ? last + 1 : 1;
+  return (lastIncident.read() ?? 0) + 1;
 }
 
 export function keepIncident(seed: number): void {
-  writeKept(STORAGE_KEY, String(seed));
+  lastIncident.write(seed);
 }
 
 /** The URL hash that opens an incident, by default the next one. It includes the seed, so it is the same for everybody. */

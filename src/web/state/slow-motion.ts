@@ -5,11 +5,12 @@
  *
  * Invariant: it ends with the story, on Skip, when the user chooses a speed, and when the run goes elsewhere.
  */
+
 import type { Story } from "../../analysis/cluster/story.ts";
 import type { FaultPhase } from "../../analysis/cluster/story-steps.ts";
 import type { EventPattern } from "../../engine/world/domain-log.ts";
 import type { InputRecord } from "../../host/protocol.ts";
-import { readKept, writeKept } from "./kept-text.ts";
+import { readText, writeText } from "../storage/stored-text.ts";
 import type { RunState, RunStore } from "./run-store.ts";
 import type { Session } from "./session.ts";
 
@@ -162,9 +163,9 @@ const KEY = "mabeam.slow-motion";
 
 /** The user's remembered choice; on unless it was turned off. */
 export function isSlowMotionWanted(): boolean {
-  return readKept(KEY) !== "off";
+  return readText(KEY) !== "off";
 }
 
 export function keepSlowMotionWanted(isWanted: boolean): void {
-  writeKept(KEY, isWanted ? "on" : "off");
+  writeText(KEY, isWanted ? "on" : "off");
 }

@@ -26,7 +26,7 @@ export const LAYER_ROWS: readonly (readonly LayerBox[])[] = [
   [group("cli/", "the command line", "cli"), group("dev/commands/", "benchmarks and tools", "dev commands")],
   [group("user-code/", "loads users' files", "user code"), group("api/", "the public API", "api")],
   [
-    group("web/", "the page", "web", "class", "phone"),
+    group("web/", "the page", "web", "class", "phone", "storage"),
     group("host/", "the run in a worker", "host", "node host"),
     group("catalog/", "lists all features", "catalog", "command catalog"),
     group("feature UIs", "ui, view, commands", "feature ui", "feature view", "feature commands"),

@@ -13,6 +13,7 @@ import type { WorkbookFacts } from "../../../host/attachments/table-file.ts";
 import { loadResource } from "../../../host/resources.ts";
 import type { TableSettings } from "../../../platform/mabeam/learning/index.ts";
 import type { TablePreview } from "../../../platform/mabeam/tables/index.ts";
+import { noteDeliberateSave } from "../../../web/storage/persistence.ts";
 
 export type DataTab = "data" | "model" | "predict";
 
@@ -105,6 +106,7 @@ async function read(
 }
 
 export function openFile(file: File): Promise<void> {
+  noteDeliberateSave();
   begin(file.name);
   return read(file.name, file, DEFAULT_SETTINGS);
 }

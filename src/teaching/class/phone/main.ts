@@ -7,12 +7,14 @@ import { fetchRelay } from "../model/site.ts";
 import { type Exit, showClass } from "./class-screen.ts";
 import { element } from "./element.ts";
 import { joinForm } from "./join-form.ts";
-import { readSaved } from "./storage.ts";
+import { isUnreadable, readSaved } from "./storage.ts";
 import "./join.css";
 
 const NO_RELAY = "This site has no relay, so it cannot hold a live class.";
 const UNREACHABLE = "The server cannot be reached. Check your network and try again.";
 const WRONG_CODE = "There is no class with this code. Check it against the presenter’s screen.";
+const UNREADABLE =
+  "Your saved place in this class could not be read, so please join again. The dashboard keeps the record under Share → Saved work.";
 
 /** The class has the network to itself while it joins. */
 const OFFLINE_AFTER_MS = 10_000;
@@ -49,7 +51,7 @@ async function join(saved: SavedPhone): Promise<void> {
 function openAddress(): void {
   const code = readCode(location.hash.slice(1));
   const saved = code === undefined ? undefined : readSaved(code);
-  if (saved === undefined) showForm(code ?? "");
+  if (saved === undefined) showForm(code ?? "", "", isUnreadable(code ?? "") ? UNREADABLE : "");
   else void join(saved);
 }
 

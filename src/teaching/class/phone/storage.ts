@@ -1,25 +1,34 @@
 /** Keeps a student's secret and outbox in this browser until the class ends. Without storage they last until a reload. */
 
+import {
+  fieldsOf,
+  isObject,
+  isText,
+  storedRecord,
+  unreadableStore,
+  validItems,
+} from "../../../web/storage/stored-record.ts";
 import type { SavedPhone } from "../model/phone.ts";
-import { parseFields } from "../model/protocol.ts";
 
 const keyOf = (code: string): string => `mabeam.student.${code}`;
 
+function salvagePhone(json: unknown): SavedPhone | undefined {
+  const { code, secret, nickname, seq, outbox } = fieldsOf(json);
+  if (![code, secret, nickname].every(isText) || !Number.isSafeInteger(seq)) return undefined;
+  return { ...(json as SavedPhone), outbox: validItems(outbox, isObject) };
+}
+
 export function readSaved(code: string): SavedPhone | undefined {
-  try {
-    const saved = parseFields(localStorage.getItem(keyOf(code)));
-    const isWhole = typeof saved["secret"] === "string" && Array.isArray(saved["outbox"]);
-    return isWhole ? (saved as unknown as SavedPhone) : undefined;
-  } catch {
-    return undefined;
-  }
+  return storedRecord(keyOf(code), salvagePhone).read();
 }
 
 export function writeSaved(code: string, saved: SavedPhone | undefined): void {
-  try {
-    if (saved === undefined) localStorage.removeItem(keyOf(code));
-    else localStorage.setItem(keyOf(code), JSON.stringify(saved));
-  } catch {
-    // The browser refuses storage.
-  }
+  const record = storedRecord(keyOf(code), salvagePhone);
+  if (saved === undefined) record.remove();
+  else record.write(saved);
+}
+
+/** Whether `readSaved` has met a record of this class that it could not read. */
+export function isUnreadable(code: string): boolean {
+  return unreadableStore.getState().some(({ key }) => key === keyOf(code));
 }

@@ -1,10 +1,16 @@
 /** The reader's progress in the chapters, kept in this browser. Other tabs' changes are taken over as they happen. */
 
-import * as v from "valibot";
 import { useStore } from "zustand";
 import { createStore, type StoreApi } from "zustand/vanilla";
 import type { ChapterEntry } from "../../../catalog/chapter-entry.ts";
-import { readKept, writeKept } from "../../../web/state/kept-text.ts";
+import {
+  fieldsOf,
+  isObject,
+  isText,
+  storedRecord,
+  validEntries,
+  validItems,
+} from "../../../web/storage/stored-record.ts";
 import { keptStore, progressOf } from "../../labs/ui/storage.ts";
 import { type ChapterProgress, NOT_BEGUN, type Standing, standingIn } from "../model/progress.ts";
 
@@ -15,21 +21,22 @@ export interface CourseProgress {
 const STORAGE_KEY = "mabeam.course";
 export const FULL_MARKS = 100;
 
-export const CHAPTERS_SCHEMA = v.record(
-  v.string(),
-  v.object({
-    read: v.array(v.string()),
-    answers: v.record(v.string(), v.nullable(v.string())),
-    solved: v.array(v.string()),
-    code: v.record(v.string(), v.string()),
-  }),
-);
-
-function readStored(): CourseProgress {
-  const schema = v.pipe(v.string(), v.parseJson(), v.object({ chapters: CHAPTERS_SCHEMA }));
-  const stored = v.safeParse(schema, readKept(STORAGE_KEY));
-  return stored.success ? stored.output : { chapters: {} };
+function salvageChapter(json: unknown): ChapterProgress {
+  const { read, answers, solved, code } = fieldsOf(json);
+  return {
+    read: validItems(read, isText),
+    answers: validEntries(answers, (answer) => answer === null || isText(answer)),
+    solved: validItems(solved, isText),
+    code: validEntries(code, isText),
+  };
 }
+
+const record = storedRecord<CourseProgress>(STORAGE_KEY, (json) => {
+  const chapters = Object.entries(validEntries(fieldsOf(json)["chapters"], isObject));
+  return { chapters: Object.fromEntries(chapters.map(([id, chapter]) => [id, salvageChapter(chapter)])) };
+});
+
+const readStored = (): CourseProgress => record.read() ?? { chapters: {} };
 
 export const courseStore: StoreApi<CourseProgress> = createStore<CourseProgress>(readStored);
 
@@ -40,7 +47,7 @@ globalThis.window?.addEventListener(
 
 export function keepChapters(chapters: CourseProgress["chapters"]): void {
   courseStore.setState({ chapters });
-  writeKept(STORAGE_KEY, JSON.stringify({ chapters }));
+  record.write({ chapters });
 }
 
 export function progressIn({ chapters }: CourseProgress, id: string): ChapterProgress {

@@ -6,6 +6,7 @@ import type { ChapterEntry } from "../../../catalog/chapter-entry.ts";
 import { CHAPTERS } from "../../../catalog/chapters.ts";
 import { LABS } from "../../../catalog/labs.ts";
 import { useCode } from "../../../web/loading/use-code.ts";
+import { PersistenceText } from "../../../web/saved/persistence-text.tsx";
 import { writeCoursePlace } from "../../../web/state/course-place.ts";
 import { writeLabPlace } from "../../../web/state/lab-place.ts";
 import { LiveTab } from "../../class/ui/live/live-tab.tsx";
@@ -109,8 +110,8 @@ export function CourseHome({ unknown }: { readonly unknown: string | undefined }
       <section className="chapter-card">
         <h2>Your progress</h2>
         <p>
-          It stays in this browser. To go on elsewhere, save it and load it there: the file has your chapters,
-          lessons, lab scores and lab code. Loading adds to what is there.
+          It is saved in this browser. <PersistenceText /> To keep a copy or go on elsewhere, save it as a
+          file, which has your chapters, lessons, lab scores and lab code. Loading adds to what is there.
         </p>
         <ProgressActions />
       </section>

@@ -5,8 +5,10 @@ import { decodeBytes } from "../../../engine/base/index.ts";
 import { saveFile } from "../../../web/shell/save-file.ts";
 import { uiStore } from "../../../web/state/hooks.ts";
 import { addNotice } from "../../../web/state/ui-store.ts";
+import { noteDeliberateSave } from "../../../web/storage/persistence.ts";
+import { unsavedStore } from "../../../web/storage/stored-text.ts";
 import { Button } from "../../../web/widgets/button.tsx";
-import { keptStore } from "../../labs/ui/storage.ts";
+import { hasUnsavedLabWork } from "../../labs/ui/storage.ts";
 import { progressStore } from "../../lessons/ui/progress.ts";
 import { NOT_BEGUN } from "../model/progress.ts";
 import { courseStore, keepChapters } from "./chapter-progress.ts";
@@ -19,10 +21,12 @@ import { type Merged, mergeRecord, writeRecord } from "./progress-record.ts";
 const FILE_BYTES_MAX = 10_000_000;
 
 function save(): void {
+  noteDeliberateSave();
   saveFile("mabeam-progress.json", new Blob([writeRecord()], { type: "application/json" }));
 }
 
 function tell({ spareDrafts, offeredLabs, unreadable }: Merged): void {
+  noteDeliberateSave();
   const labs = [...new Set(spareDrafts.map((name) => name.split(".")[0]))];
   const sentences = [
     "The progress in the file was added to yours.",
@@ -36,7 +40,7 @@ function tell({ spareDrafts, offeredLabs, unreadable }: Merged): void {
       "problem",
       `Left out as damaged or from a newer version: ${unreadable} of the file’s lesson scores and lab records.`,
     );
-  if (keptStore.getState().unsaved.length > 0)
+  if (hasUnsavedLabWork(unsavedStore.getState()))
     addNotice(
       uiStore,
       "problem",

@@ -7,7 +7,7 @@ import { afterEach, beforeEach, expect, test } from "vitest";
 import { uiStore } from "../../../web/state/hooks.ts";
 import { SpareDrafts } from "../../labs/ui/spare-drafts.tsx";
 import { keep, keepResult, keptStore, namesOf, readStorage, recordOf } from "../../labs/ui/storage.ts";
-import { parseProgress, progressStore } from "../../lessons/ui/progress.ts";
+import { progressStore, salvageProgress } from "../../lessons/ui/progress.ts";
 import { NOT_BEGUN, standingIn } from "../model/progress.ts";
 import { changeChapter, courseStore, keepChapters, mark } from "./chapter-progress.ts";
 import { loadProgress } from "./progress-actions.tsx";
@@ -20,9 +20,7 @@ const STORED = { ...released("c27d7183"), ...released("0e92253") };
 /** Another computer, with this in its storage. */
 function moveTo(storage: Record<string, string> = {}): void {
   keepChapters({});
-  progressStore.setState(
-    parseProgress(storage["mabeam.lessons"] ?? null) ?? { language: "en", open: null, taken: {} },
-  );
+  progressStore.setState(salvageProgress(JSON.parse(storage["mabeam.lessons"] ?? "{}")));
   localStorage.clear();
   for (const [key, text] of Object.entries(storage)) localStorage.setItem(key, text);
   readStorage();
@@ -177,4 +175,10 @@ test("a damaged lesson score is reported, and the others are loaded", async () =
   const taken = { a: { right: 1, of: 2 }, b: { right: "n/a", of: 2 } };
   expect(await load(JSON.stringify({ taken }))).toContain("1 of the file’s lesson scores");
   expect(progressStore.getState().taken).toEqual({ a: taken.a });
+});
+
+test("a downloaded record of chapter progress loads like a progress file", async () => {
+  const chapters = { raft: { ...NOT_BEGUN, read: ["elections"] } };
+  await load(JSON.stringify({ chapters }));
+  expect(courseStore.getState()).toEqual({ chapters });
 });

@@ -10,6 +10,7 @@
 
 import * as v from "valibot";
 import { err, ok, parseJson, type Result } from "../../../engine/base/index.ts";
+import { fieldsOf } from "../../../web/storage/stored-record.ts";
 import {
   type Checked,
   keep,
@@ -19,12 +20,22 @@ import {
   readRecord,
   recordOf,
 } from "../../labs/ui/storage.ts";
-import { mergeProgress, parseProgress, progressStore } from "../../lessons/ui/progress.ts";
+import { mergeProgress, progressStore, salvageProgress } from "../../lessons/ui/progress.ts";
 import { mergeChapter } from "../model/progress.ts";
-import { CHAPTERS_SCHEMA, courseStore, keepChapters, progressIn } from "./chapter-progress.ts";
+import { courseStore, keepChapters, progressIn } from "./chapter-progress.ts";
 
 const FORMAT = "mabeam-progress";
 const VERSION = 1;
+
+const CHAPTERS_SCHEMA = v.record(
+  v.string(),
+  v.object({
+    read: v.array(v.string()),
+    answers: v.record(v.string(), v.nullable(v.string())),
+    solved: v.array(v.string()),
+    code: v.record(v.string(), v.string()),
+  }),
+);
 
 /** The lessons' fields are at the top, as in the files that hold nothing else. */
 export function writeRecord(): string {
@@ -39,8 +50,8 @@ export function writeRecord(): string {
 
 /**
  * **Save progress** writes `mabeam-progress.json`. Loading it keeps this browser's answers and drafts: a lab's other
- * code becomes a spare draft, and an exercise's is appended as a comment. A file that has only the lessons' fields is
- * read too.
+ * code becomes a spare draft, and an exercise's is appended as a comment. A file that has only the lessons' fields, or
+ * only `chapters`, is read too.
  *
  * @format Progress
  */
@@ -53,7 +64,7 @@ const RECORD = v.object({
    * `right` and `of` for each lesson that was taken. Beside it are the lessons' `language` and the unfinished lesson,
    * `open`. Local storage has them in `mabeam.lessons`.
    */
-  taken: v.record(v.string(), v.unknown()),
+  taken: v.optional(v.record(v.string(), v.unknown()), {}),
   /**
    * For each chapter: the sections `read`, `answers` by prediction, the exercises `solved`, and their `code`. Local
    * storage has them in `mabeam.course`.
@@ -78,14 +89,14 @@ export function mergeRecord(text: string): Result<Merged> {
     return err(
       "it is not a progress file, which Save progress writes. For a solution, press “Open file…” in its lab.",
     );
-  const { version } = (json.value ?? {}) as { readonly version?: unknown };
-  const lessons = parseProgress(text);
+  const { version, taken, chapters } = fieldsOf(json.value);
   if (text.includes(`"${FORMAT}"`) && typeof version === "number" && version > VERSION)
     return err("it is from a newer version of the app.");
-  if (lessons === null) return err("it contains no progress.");
+  if (taken === undefined && chapters === undefined) return err("it contains no progress.");
   const record = v.safeParse(RECORD, json.value);
   if (!record.success) return err(`it is damaged at “${v.getDotPath(record.issues[0])}”.`);
-  progressStore.setState(mergeProgress(progressStore.getState(), lessons));
+  const lessons = salvageProgress(json.value);
+  if (taken !== undefined) progressStore.setState(mergeProgress(progressStore.getState(), lessons));
   const course = courseStore.getState();
   const merged = Object.entries(record.output.chapters).map(([id, other]) => [
     id,

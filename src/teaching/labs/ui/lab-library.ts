@@ -4,6 +4,7 @@ import { LABS } from "../../../catalog/labs.ts";
 import { err, ok, type Result } from "../../../engine/base/index.ts";
 import { checkForUpdate, tryLoadCode } from "../../../host/load-code.ts";
 import type { UserCode } from "../../../host/user-code.ts";
+import { noteDeliberateSave } from "../../../web/storage/persistence.ts";
 import { describeLab } from "../host/lab-client.ts";
 import { labFileName } from "../host/lab-files.ts";
 import type { LabInfo, LabLanguage } from "../model/results.ts";
@@ -74,5 +75,6 @@ export async function addLab(file: UserCode): Promise<Result<string>> {
   const { id, title, summary } = info.value;
   if (isBuiltIn(id)) return err(`“${id}” is the id of a built-in lab. Give this lab another id.`);
   keep("file", id, { title, summary, text: file.text });
+  noteDeliberateSave();
   return ok(id);
 }

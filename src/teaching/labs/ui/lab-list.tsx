@@ -3,6 +3,7 @@
 import type { MouseEvent, ReactNode } from "react";
 import { useStore } from "zustand";
 import { LABS } from "../../../catalog/labs.ts";
+import { PersistenceText } from "../../../web/saved/persistence-text.tsx";
 import { saveFile } from "../../../web/shell/save-file.ts";
 import { uiStore } from "../../../web/state/hooks.ts";
 import { placeOfLabFile } from "../../../web/state/lab-file.ts";
@@ -106,7 +107,8 @@ export function LabList(): ReactNode {
       </ol>
       <div className="lab-intro">
         <p className="lab-aside">
-          Your code and scores stay in this browser. To go on elsewhere, save them and load the file there.
+          Your code and scores are saved in this browser. <PersistenceText /> To keep a copy or go on
+          elsewhere, save them as a file.
         </p>
         <ProgressFileButtons />
       </div>

@@ -8,6 +8,7 @@ import { isLoadFailure } from "../../../host/load-code.ts";
 import { LoadFailure } from "../../../web/loading/load-failure.tsx";
 import { saveFile } from "../../../web/shell/save-file.ts";
 import { openCourse } from "../../../web/state/open-course.ts";
+import { noteDeliberateSave } from "../../../web/storage/persistence.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import type { LabInfo, LabLanguage, LabResult, StageResult } from "../model/results.ts";
 import { FailureCard } from "./failure-card.tsx";
@@ -144,11 +145,15 @@ function Download(props: {
   readonly isNextStep: boolean;
 }): ReactNode {
   const { fileName, text, isNextStep } = props;
+  const download = (): void => {
+    noteDeliberateSave();
+    saveFile(fileName, new Blob([text], { type: "text/plain" }));
+  };
   return (
     <Button
       variant={isNextStep ? "primary" : "plain"}
       hint={`Saves ${fileName}, the file to hand in`}
-      onPress={() => saveFile(fileName, new Blob([text], { type: "text/plain" }))}
+      onPress={download}
     >
       Download
     </Button>

@@ -1,7 +1,15 @@
-import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { beforeEach, describe, expect, it } from "vitest";
+import {
+  type FakeStorage,
+  fakeStorage,
+  forgetStorageState,
+  unreadableTexts,
+} from "../../../dev/testkit/local-storage.ts";
+import { deleteUnreadable, refreshUnreadable, unreadableStore } from "../../../web/storage/stored-record.ts";
+import { unsavedStore } from "../../../web/storage/stored-text.ts";
 import {
   changeProgress,
-  discardUnreadable,
+  hasUnsavedLabWork,
   keep,
   keepDraft,
   keepResult,
@@ -12,31 +20,23 @@ import {
 } from "./storage.ts";
 
 const DRAFT = "mabeam.labs.draft.a.elixir";
+let storage: FakeStorage;
 let stored: Record<string, string>;
-let isFull: boolean;
 
 function reload(): void {
-  keptStore.setState({ records: {}, unsaved: [], unreadable: {} });
+  forgetStorageState();
   readStorage();
+  refreshUnreadable();
 }
 
+const isUnsaved = (): boolean => hasUnsavedLabWork(unsavedStore.getState());
 const draft = (): string | undefined => recordOf(keptStore.getState(), "draft", "a.elixir")?.text;
 
 beforeEach(() => {
-  isFull = false;
-  stored = Object.create({
-    getItem: (key: string) => stored[key] ?? null,
-    removeItem: (key: string) => delete stored[key],
-    setItem(key: string, text: string) {
-      if (isFull) throw new Error("QuotaExceededError");
-      stored[key] = text;
-    },
-  });
-  vi.stubGlobal("localStorage", stored);
+  storage = fakeStorage();
+  stored = storage.texts;
   reload();
 });
-
-afterEach(() => void vi.unstubAllGlobals());
 
 describe("the labs' storage", () => {
   it("keeps drafts, hints and the best score across a reload, in the documented format", () => {
@@ -67,13 +67,13 @@ describe("the labs' storage", () => {
 
   it("holds a refused draft in memory and lists it, until it can be saved", () => {
     keep("draft", "a.elixir", { text: "old" });
-    isFull = true;
+    storage.quota = 0;
     keep("draft", "a.elixir", { text: "new" });
     readStorage();
-    expect([draft(), keptStore.getState().unsaved]).toEqual(["new", ["draft.a.elixir"]]);
-    isFull = false;
+    expect([draft(), isUnsaved()]).toEqual(["new", true]);
+    storage.quota = 1_000;
     keep("draft", "a.elixir", { text: "newer" });
-    expect(keptStore.getState().unsaved).toEqual([]);
+    expect(isUnsaved()).toBe(false);
   });
 
   it.each(['{"version":1,"te', '{"version":2,"text":"x"}', '{"version":1,"text":7}', "null"])(
@@ -84,8 +84,8 @@ describe("the labs' storage", () => {
       expect(draft()).toBeUndefined();
       keep("draft", "a.elixir", { text: "new" });
       reload();
-      expect([draft(), Object.values(keptStore.getState().unreadable)]).toEqual(["new", [text]]);
-      discardUnreadable();
+      expect([draft(), unreadableTexts()]).toEqual(["new", [text]]);
+      for (const one of unreadableStore.getState()) deleteUnreadable(one);
       expect(Object.keys(stored)).toEqual([DRAFT]);
     },
   );

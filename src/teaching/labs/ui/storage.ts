@@ -1,19 +1,15 @@
 /**
  * What the labs keep in this browser. Each record has a key of its own, so that two tabs overwrite
  * each other only in the same record.
- *
- * Invariants
- * - A record that the storage refuses stays in memory and is listed as unsaved.
- * - A record that cannot be read is set aside before it is overwritten, and is listed until the user discards it.
  */
 
 import { createStore } from "zustand/vanilla";
-import { readKept, writeKept } from "../../../web/state/kept-text.ts";
+import { isCopyKey, type StoredRecord, storedRecord } from "../../../web/storage/stored-record.ts";
+import { keysWith } from "../../../web/storage/stored-text.ts";
 import { isLabResult } from "../host/lab-protocol.ts";
 import type { LabLanguage, LabResult } from "../model/results.ts";
 
 const PREFIX = "mabeam.labs.";
-const SET_ASIDE = "unreadable.";
 const VERSION = 1;
 
 export interface Progress {
@@ -41,8 +37,8 @@ export interface AddedLab {
 
 /**
  * Each record is a JSON object with `"version": 1`, under a local storage key that begins with `mabeam.labs.` and its
- * kind. `LANGUAGE` is `elixir` or `typescript`. A record that is damaged or has another version is reported and can be
- * downloaded. Before its key is written again, it moves to `mabeam.labs.unreadable.…`.
+ * kind. `LANGUAGE` is `elixir` or `typescript`. A record that is damaged or has another version is
+ * [set aside](docs/reference/formats.md#unreadable-records).
  *
  * @format Labs in the browser
  */
@@ -84,9 +80,6 @@ const IS_VALID: Readonly<Record<Kind, (fields: Fields) => boolean>> = {
 /** All keys are without the prefix. */
 export interface Kept {
   readonly records: Readonly<Record<string, Fields>>;
-  readonly unsaved: readonly string[];
-  /** Texts that are damaged, or of another version. */
-  readonly unreadable: Readonly<Record<string, string>>;
 }
 
 export type NamedRecord = {
@@ -102,47 +95,25 @@ export function readRecord(key: string, given: unknown): NamedRecord | undefined
   return isValid ? ({ kind, name: name.join("."), record } as unknown as NamedRecord) : undefined;
 }
 
-function parse(key: string, text: string): Fields | undefined {
-  try {
-    return readRecord(key, JSON.parse(text))?.record as Fields | undefined;
-  } catch {
-    return undefined;
-  }
+function storedAt(key: string): StoredRecord<Fields> {
+  return storedRecord(PREFIX + key, (json) => readRecord(key, json)?.record as Fields | undefined);
 }
 
-function storedKeys(): readonly string[] {
-  try {
-    return Object.keys(localStorage).flatMap((key) =>
-      key.startsWith(PREFIX) ? key.slice(PREFIX.length) : [],
-    );
-  } catch {
-    return [];
-  }
-}
-
-function remove(key: string): void {
-  try {
-    localStorage.removeItem(PREFIX + key);
-  } catch {
-    // Without storage it was never saved.
-  }
-}
-
-export const keptStore = createStore<Kept>(() => ({ records: {}, unsaved: [], unreadable: {} }));
+export const keptStore = createStore<Kept>(() => ({ records: {} }));
 
 /** Reads the storage again, which another tab may have changed. */
 export function readStorage(): void {
-  const before = keptStore.getState();
-  const records: Record<string, Fields> = {};
-  const unreadable: Record<string, string> = {};
-  for (const key of storedKeys().toSorted()) {
-    const text = readKept(PREFIX + key) ?? "";
-    const fields = parse(key, text);
-    if (fields === undefined) unreadable[key] = text;
-    else records[key] = fields;
-  }
-  for (const key of before.unsaved) records[key] = before.records[key] ?? {};
-  keptStore.setState({ records, unreadable });
+  const keys = keysWith(PREFIX).flatMap((key) => (isCopyKey(key) ? [] : key.slice(PREFIX.length)));
+  const entries = keys.flatMap((key) => {
+    const fields = storedAt(key).read();
+    return fields === undefined ? [] : [[key, fields] as const];
+  });
+  keptStore.setState({ records: Object.fromEntries(entries) });
+}
+
+/** `unsaved` has the keys that the storage has refused. */
+export function hasUnsavedLabWork(unsaved: object): boolean {
+  return Object.keys(unsaved).some((key) => key.startsWith(PREFIX));
 }
 
 export function recordOf<K extends Kind>(kept: Kept, kind: K, name: string): Records[K] | undefined {
@@ -155,41 +126,15 @@ export function namesOf({ records }: Kept, kind: Kind): readonly string[] {
   );
 }
 
-function write(key: string, text: string): boolean {
-  writeKept(PREFIX + key, text);
-  return readKept(PREFIX + key) === text;
-}
-
-/** Moves an unreadable text out of the way. False if there is no room for that. */
-function setAside(key: string): boolean {
-  const { [key]: text, ...others } = keptStore.getState().unreadable;
-  if (text === undefined) return true;
-  let aside = SET_ASIDE + key;
-  while (Object.hasOwn(others, aside)) aside = SET_ASIDE + aside;
-  if (!write(aside, text)) return false;
-  keptStore.setState({ unreadable: { ...others, [aside]: text } });
-  return true;
-}
-
 export function keep<K extends Kind>(kind: K, name: string, record: Records[K]): void {
   const key = `${kind}.${name}`;
   const fields: Fields = Object.fromEntries([["version", VERSION], ...Object.entries(record)]);
-  const isSaved = setAside(key) && write(key, JSON.stringify(fields));
-  keptStore.setState(({ records, unsaved }) => ({
-    records: { ...records, [key]: fields },
-    unsaved: [...unsaved.filter((other) => other !== key), ...(isSaved ? [] : [key])],
-  }));
+  storedAt(key).write(fields);
+  keptStore.setState(({ records }) => ({ records: { ...records, [key]: fields } }));
 }
 
 export function forget(kind: Kind, name: string): void {
-  const key = `${kind}.${name}`;
-  remove(key);
-  keptStore.setState(({ unsaved }) => ({ unsaved: unsaved.filter((other) => other !== key) }));
-  readStorage();
-}
-
-export function discardUnreadable(): void {
-  for (const key of Object.keys(keptStore.getState().unreadable)) remove(key);
+  storedAt(`${kind}.${name}`).remove();
   readStorage();
 }
 

@@ -2,6 +2,7 @@
 
 import { useEffect, useRef, useState } from "react";
 import type { UserCode } from "../../../host/user-code.ts";
+import { noteDeliberateSave } from "../../../web/storage/persistence.ts";
 import { checkInSandbox } from "../host/lab-client.ts";
 import type { LabLanguage, LabProgress } from "../model/results.ts";
 import { hashOf } from "./known-labs.ts";
@@ -26,6 +27,7 @@ export function useCheck(lab: OpenLab, language: LabLanguage) {
     return () => running.current?.abort();
   }, [language]);
   const check = async (solution: UserCode): Promise<void> => {
+    noteDeliberateSave();
     running.current?.abort();
     running.current = new AbortController();
     const { signal } = running.current;

@@ -1,13 +1,19 @@
 /**
  * The lessons' part of the progress record, kept in this browser.
  *
- * Invariant: rubbish in the storage, or none at all, is an empty progress; nothing here throws.
+ * Invariant: what cannot be read of the stored record is left out and set aside; nothing here throws.
  */
 
 import { createStore, type StoreApi } from "zustand/vanilla";
 import type { Language } from "../../../analysis/narration/language.ts";
-import { readKept, writeKept } from "../../../web/state/kept-text.ts";
-import type { LessonPlace } from "../../../web/state/lesson-place.ts";
+import { LESSON_STEPS, type LessonPlace } from "../../../web/state/lesson-place.ts";
+import {
+  fieldsOf,
+  isObject,
+  isText,
+  storedRecord,
+  validEntries,
+} from "../../../web/storage/stored-record.ts";
 
 export interface Progress {
   readonly language: Language;
@@ -19,23 +25,25 @@ export interface Progress {
 
 const STORAGE_KEY = "mabeam.lessons";
 
+const record = storedRecord(STORAGE_KEY, (json) => (isObject(json) ? salvageProgress(json) : undefined));
+
 function emptyProgress(): Progress {
   const isGerman = typeof navigator !== "undefined" && /^de\b/i.test(navigator.language);
   return { language: isGerman ? "de" : "en", open: null, taken: {} };
 }
 
 export const progressStore: StoreApi<Progress> = createStore<Progress>(
-  () => parseProgress(readKept(STORAGE_KEY)) ?? emptyProgress(),
+  () => record.read() ?? emptyProgress(),
 );
 
 let isTakingOver = false;
 
-progressStore.subscribe((progress) => isTakingOver || writeKept(STORAGE_KEY, JSON.stringify(progress)));
+progressStore.subscribe((progress) => isTakingOver || record.write(progress));
 
 // A chapter and its lesson may be open in two tabs.
-globalThis.window?.addEventListener("storage", ({ key, newValue }) => {
-  const stored = key === STORAGE_KEY ? parseProgress(newValue) : null;
-  if (stored === null) return;
+globalThis.window?.addEventListener("storage", ({ key }) => {
+  const stored = key === STORAGE_KEY ? record.read() : undefined;
+  if (stored === undefined) return;
   isTakingOver = true;
   progressStore.setState({ taken: stored.taken });
   isTakingOver = false;
@@ -56,24 +64,27 @@ export function mergeProgress(own: Progress, loaded: Progress): Progress {
   };
 }
 
-/** Null where the text holds no progress. */
-export function parseProgress(text: string | null): Progress | null {
-  try {
-    const value = JSON.parse(text ?? "") as Partial<Progress> | null;
-    if (typeof value?.taken !== "object" || value.taken === null) return null;
-    const taken = Object.entries(value.taken).filter(
-      ([, score]) => Number.isInteger(score?.right) && Number.isInteger(score?.of),
-    );
-    const isPlace =
-      typeof value.open?.id === "string" &&
-      typeof value.open.guesses === "object" &&
-      value.open.guesses !== null;
-    return {
-      language: value.language === "de" ? "de" : "en",
-      open: isPlace ? (value.open as LessonPlace) : null,
-      taken: Object.fromEntries(taken),
-    };
-  } catch {
-    return null;
-  }
+function isScore(json: unknown): boolean {
+  const { right, of } = fieldsOf(json);
+  return Number.isInteger(right) && Number.isInteger(of);
+}
+
+function salvagePlace(json: unknown): LessonPlace | null {
+  const { id, step, guesses } = fieldsOf(json);
+  if (id !== null && !isText(id)) return null;
+  return {
+    id,
+    step: LESSON_STEPS.find((known) => known === step) ?? null,
+    guesses: validEntries(guesses, isText),
+  };
+}
+
+/** The valid parts of a stored record or a progress file. */
+export function salvageProgress(json: unknown): Progress {
+  const { language, open, taken } = fieldsOf(json);
+  return {
+    language: language === "de" ? "de" : "en",
+    open: salvagePlace(open),
+    taken: validEntries(taken, isScore),
+  };
 }

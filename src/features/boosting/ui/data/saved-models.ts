@@ -14,6 +14,7 @@ import { findFile, findItem, loadSavedFile, saveItem } from "../../../../web/sav
 import { remember, setAtRisk } from "../../../../web/saved/tab.ts";
 import { uiStore } from "../../../../web/state/hooks.ts";
 import { addNotice } from "../../../../web/state/ui-store.ts";
+import { noteDeliberateSave } from "../../../../web/storage/persistence.ts";
 import { openModel, openTable, usePrediction } from "./prediction-store.ts";
 import { type TrainedModel, useTraining } from "./training-store.ts";
 
@@ -52,6 +53,8 @@ async function save(file: Blob, content: Omit<ItemContent, "key" | "files">): Pr
     addNotice(uiStore, "problem", `${title} is not saved, because ${cause}. Choose it again after a reload.`);
   };
   if (file.size > ATTACHMENT_BYTES_MAX) return refuse(`it has more than ${ATTACHMENT_BYTES_MAX / 1e6} MB`);
+  // The user has trained this model, or chosen this file.
+  noteDeliberateSave();
   setAtRisk(file, true);
   try {
     const bytes = new Uint8Array(await file.arrayBuffer());

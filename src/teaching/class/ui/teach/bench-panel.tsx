@@ -6,13 +6,11 @@
 import { useEffect } from "react";
 import { useStore } from "zustand";
 import { TabList, TabPanel, Tabs } from "../../../../web/aria/tabs.tsx";
-import { saveFile } from "../../../../web/shell/save-file.ts";
 import { uiStore } from "../../../../web/state/hooks.ts";
-import { Button, IconButton } from "../../../../web/widgets/button.tsx";
+import { IconButton } from "../../../../web/widgets/button.tsx";
 import { Icon } from "../../../../web/widgets/icon.tsx";
 import { usePanelFocus } from "../../../../web/widgets/panel-focus.ts";
 import { keepFocus } from "../../model/keep-focus.ts";
-import { discardDamage } from "../live/class-history.ts";
 import { LiveTab } from "../live/live-tab.tsx";
 import { PastClasses } from "../live/past-classes.tsx";
 import { AnswersTab } from "./answers-tab.tsx";
@@ -21,7 +19,6 @@ import { LinkTab } from "./link-tab.tsx";
 import { QuestionsTab } from "./questions-tab.tsx";
 import { useQuizInterventions } from "./quiz-run.tsx";
 import { TalkTab } from "./talk-tab.tsx";
-import { unreadableStore } from "./unreadable.ts";
 import "../../../lessons/ui/lessons.css";
 import "./bench.css";
 
@@ -49,7 +46,6 @@ export function BenchPanel() {
           <IconButton label="Close Teach" shortcut="Esc" icon={<Icon name="close" />} onPress={close} />
         </header>
         <TabPanel key={tab} id={tab} className="lesson-body">
-          <UnreadableNote />
           {tab === "questions" ? <QuestionsTab /> : null}
           {tab === "link" ? <LinkTab /> : null}
           {tab === "answers" ? <AnswersTab /> : null}
@@ -59,23 +55,5 @@ export function BenchPanel() {
         </TabPanel>
       </Tabs>
     </aside>
-  );
-}
-
-function UnreadableNote() {
-  const text = useStore(unreadableStore).join("\n");
-  if (text === "") return null;
-  const download = (): void => saveFile("unreadable-teach.txt", new Blob([text], { type: "text/plain" }));
-  return (
-    <div className="lesson-away">
-      <p role="status">
-        Some saved questions or answers are damaged or from a newer version, and could not be read. Nothing
-        was deleted.
-      </p>
-      <div className="lesson-verbs">
-        <Button onPress={download}>Download the records</Button>
-        <Button onPress={discardDamage}>Discard</Button>
-      </div>
-    </div>
   );
 }

@@ -2,17 +2,19 @@
  * The teacher's state, stored only in this browser: draft questions, locked controls and students' answers.
  *
  * Invariants
- * - Invalid or missing storage gives an empty state, and invalid storage is set aside; nothing here throws.
+ * - What cannot be read of the stored record is left out and set aside; nothing here throws.
  * - Questions shared in a link are remembered as they were, so that editing them later loses no answers.
  * - Only the teacher deletes a draft: one that is replaced is kept.
  */
+import * as v from "valibot";
 import { createStore, type StoreApi } from "zustand/vanilla";
-import type { Lock, Part } from "../../../../web/state/display.ts";
-import { readKept } from "../../../../web/state/kept-text.ts";
+import { LOCKS, type Lock, PARTS, type Part } from "../../../../web/state/display.ts";
 import type { Slide } from "../../../../web/state/teach/deck.ts";
-import { setAside, writeAfterCopies } from "./unreadable.ts";
+import { noteDeliberateSave } from "../../../../web/storage/persistence.ts";
+import { fieldsOf, isText, storedRecord, validItems } from "../../../../web/storage/stored-record.ts";
 
-export type BenchTab = "questions" | "link" | "answers" | "live" | "talk";
+const TABS = ["questions", "link", "answers", "live", "talk"] as const;
+export type BenchTab = (typeof TABS)[number];
 
 /** The raw form fields of a question, which draft.ts parses. */
 export interface DraftQuestion {
@@ -75,15 +77,36 @@ export const EMPTY_BENCH: Bench = {
   talk: [],
 };
 
-const STORAGE_KEY = "mabeam.teach";
 const SENT_MAX = 30;
-const LISTS_OF_TEXTS: readonly string[] = ["lock", "hide", "sent"] satisfies (keyof Bench)[];
 
-export const benchStore: StoreApi<Bench> = createStore<Bench>(() => parseBench(readKept(STORAGE_KEY)));
+const text = v.string();
+const QUESTION = v.object({
+  kind: v.picklist(["one", "some", "number"]),
+  atUs: v.number(),
+  ...v.entriesFromList(["text", "options", "min", "max", "step", "unit", "right", "tolerance"], text),
+  explanation: v.optional(text),
+  explainAtUs: v.optional(v.number()),
+});
+const EARLIER_DRAFT = v.object({
+  draft: v.object({
+    title: text,
+    intro: text,
+    questions: v.array(QUESTION),
+    lock: v.array(text),
+    hide: v.array(text),
+  }),
+  hash: text,
+});
+const SLIDE = v.object({ caption: text, hash: text });
 
-benchStore.subscribe((bench) => writeAfterCopies(STORAGE_KEY, JSON.stringify(bench)));
+const record = storedRecord("mabeam.teach", salvageBench);
+
+export const benchStore: StoreApi<Bench> = createStore<Bench>(() => record.read() ?? EMPTY_BENCH);
+
+benchStore.subscribe((bench) => record.write(bench));
 
 export function remember(ask: string): void {
+  noteDeliberateSave();
   const { sent } = benchStore.getState();
   if (sent.at(-1) !== ask)
     benchStore.setState({ sent: [...sent.filter((other) => other !== ask), ask].slice(-SENT_MAX) });
@@ -109,21 +132,23 @@ export function changeQuestion(place: number, change: Partial<DraftQuestion>): v
   benchStore.setState({ questions: questions.map((one, i) => (i === place ? { ...one, ...change } : one)) });
 }
 
-/** Parses the stored state. Invalid fields get their defaults, and the text is then set aside. */
-export function parseBench(text: string | null): Bench {
-  try {
-    const stored = JSON.parse(text ?? "{}") as Partial<Record<keyof Bench, unknown>>;
-    const fits = ([key, initial]: [string, unknown]): boolean => {
-      const value = stored[key as keyof Bench];
-      if (!Array.isArray(initial)) return typeof value === typeof initial;
-      const type = LISTS_OF_TEXTS.includes(key) ? "string" : "object";
-      return Array.isArray(value) && value.every((one) => one !== null && typeof one === type);
-    };
-    const kept = Object.entries(EMPTY_BENCH).filter(fits);
-    if (kept.length < Object.keys(stored).length) setAside(STORAGE_KEY, text ?? "");
-    return { ...EMPTY_BENCH, ...Object.fromEntries(kept.map(([key]) => [key, stored[key as keyof Bench]])) };
-  } catch {
-    setAside(STORAGE_KEY, text ?? "");
-    return EMPTY_BENCH;
-  }
+/** Invalid fields get their defaults, and invalid items of a list are left out. */
+export function salvageBench(json: unknown): Bench {
+  const { tab, title, intro, questions, lock, hide, hash, earlier, pasted, sent, talk } = fieldsOf(json);
+  const textOf = (value: unknown): string => (isText(value) ? value : "");
+  const listOf = <T>(list: unknown, schema: v.GenericSchema): readonly T[] =>
+    validItems(list, (item) => v.is(schema, item));
+  return {
+    tab: TABS.find((known) => known === tab) ?? EMPTY_BENCH.tab,
+    title: textOf(title),
+    intro: textOf(intro),
+    questions: listOf(questions, QUESTION),
+    lock: Array.isArray(lock) ? listOf(lock, v.picklist(LOCKS)) : EMPTY_BENCH.lock,
+    hide: listOf(hide, v.picklist(PARTS)),
+    hash: textOf(hash),
+    earlier: listOf(earlier, EARLIER_DRAFT),
+    pasted: textOf(pasted),
+    sent: listOf(sent, text),
+    talk: listOf(talk, SLIDE),
+  };
 }

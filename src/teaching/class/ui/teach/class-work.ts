@@ -1,10 +1,18 @@
 /**
  * A student's answers by sheet, stored in this browser so that closing the tab loses nothing.
  *
- * Invariant: invalid or missing storage gives an empty state; nothing here throws.
+ * Invariant: what cannot be read of the stored record is left out and set aside; nothing here throws.
  */
+
 import { createStore, type StoreApi } from "zustand/vanilla";
-import { readKept, writeKept } from "../../../../web/state/kept-text.ts";
+import {
+  fieldsOf,
+  isObject,
+  isText,
+  storedRecord,
+  validEntries,
+  validItems,
+} from "../../../../web/storage/stored-record.ts";
 
 export interface Work {
   readonly name: string;
@@ -20,29 +28,33 @@ type Works = Readonly<Record<string, Work>>;
 
 export const NO_WORK: Work = { name: "", guesses: {}, done: 0, explained: [] };
 
-const STORAGE_KEY = "mabeam.class";
 /** The number of sheets stored; the oldest are dropped first. */
 const KEPT = 20;
 
-export const workStore: StoreApi<Works> = createStore<Works>(() => parseWorks(readKept(STORAGE_KEY)));
+const record = storedRecord<Works>("mabeam.class", (json) =>
+  Object.fromEntries(
+    Object.entries(validEntries(json, isObject)).map(([sheet, work]) => [sheet, salvageWork(work)]),
+  ),
+);
+
+export const workStore: StoreApi<Works> = createStore<Works>(() => record.read() ?? {});
 
 export function changeWork(sheet: string, change: Partial<Work>): void {
-  const { [sheet]: work = NO_WORK, ...others } = workStore.getState();
+  // Another tab may have stored answers to other sheets meanwhile.
+  const { [sheet]: _stored, ...others } = { ...workStore.getState(), ...record.read() };
+  const work = workStore.getState()[sheet] ?? NO_WORK;
   const kept = [...Object.entries(others), [sheet, { ...work, ...change }] as const].slice(-KEPT);
   workStore.setState(Object.fromEntries(kept), true);
-  writeKept(STORAGE_KEY, JSON.stringify(workStore.getState()));
+  record.write(workStore.getState());
 }
 
-function parseWorks(text: string | null): Works {
-  try {
-    const works = Object.entries(JSON.parse(text ?? "{}") as Record<string, Partial<Work> | null>);
-    const isWork = ([, work]: (typeof works)[number]): boolean =>
-      typeof work?.name === "string" &&
-      typeof work.guesses === "object" &&
-      Number.isInteger(work.done) &&
-      Array.isArray(work.explained ?? []);
-    return Object.fromEntries(works.filter(isWork)) as Works;
-  } catch {
-    return {};
-  }
+function salvageWork(json: unknown): Work {
+  const { name, guesses, done, explained } = fieldsOf(json);
+  const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0;
+  return {
+    name: isText(name) ? name : "",
+    guesses: validEntries(guesses, isText),
+    done: isCount(done) ? done : 0,
+    ...(explained !== undefined && { explained: validItems<number>(explained, isCount) }),
+  };
 }

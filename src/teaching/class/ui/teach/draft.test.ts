@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { LESSONS } from "../../../../catalog/lessons.ts";
 import { isRightAnswer } from "../../../../web/state/teach/class-list.ts";
 import { readSheet, writeSheet } from "../../../../web/state/teach/sheet.ts";
-import { benchStore, EMPTY_BENCH, parseBench, replaceDraft } from "./bench-store.ts";
+import { benchStore, EMPTY_BENCH, replaceDraft, salvageBench } from "./bench-store.ts";
 import { draftOf, homeworkOf, NEW_QUESTION, questionOf, sheetOf } from "./draft.ts";
 
 const draft = (change: object) => ({ ...NEW_QUESTION, atUs: 3e6, text: "Who leads?", ...change });
@@ -70,10 +70,10 @@ test("“none of them” can be the correct answer, in the link and in the form"
 });
 
 test("a bench with rubbish in it keeps what can be read", () => {
-  expect(parseBench("{")).toEqual(EMPTY_BENCH);
-  expect(parseBench(null)).toEqual(EMPTY_BENCH);
-  const stored = JSON.stringify({ ...EMPTY_BENCH, title: "Kept", questions: 7, sent: ["x"] });
-  expect(parseBench(stored)).toEqual({ ...EMPTY_BENCH, title: "Kept", sent: ["x"] });
+  expect(salvageBench([])).toEqual(EMPTY_BENCH);
+  expect(salvageBench(null)).toEqual(EMPTY_BENCH);
+  const stored = { ...EMPTY_BENCH, title: "Kept", questions: 7, sent: ["x", 7] };
+  expect(salvageBench(stored)).toEqual({ ...EMPTY_BENCH, title: "Kept", sent: ["x"] });
 });
 
 test("a replaced draft is kept with its run, once, and an empty one is not", () => {
@@ -82,7 +82,7 @@ test("a replaced draft is kept with its run, once, and an empty one is not", () 
   replaceDraft(mine, "#/empty");
   replaceDraft(lesson, "#/mine");
   replaceDraft(lesson, "#/lesson");
-  expect(parseBench(JSON.stringify(benchStore.getState()))).toMatchObject({
+  expect(salvageBench(JSON.parse(JSON.stringify(benchStore.getState())))).toMatchObject({
     ...lesson,
     earlier: [{ draft: mine, hash: "#/mine" }],
   });

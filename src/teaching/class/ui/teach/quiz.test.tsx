@@ -1,9 +1,10 @@
 // @vitest-environment happy-dom
 // A quiz and its run: in the link, in a live class and from the course; and the answers that a class leaves.
 import { cleanup, fireEvent, render, screen, waitFor } from "@testing-library/react";
-import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { afterEach, beforeEach, expect, test } from "vitest";
 import { SCENARIO_OUTLINES } from "../../../../catalog/outlines.ts";
 import { runFixture } from "../../../../dev/testkit/assigns/run.ts";
+import { fakeStorage, unreadableTexts } from "../../../../dev/testkit/local-storage.ts";
 import { recordingSession } from "../../../../dev/testkit/session-fixture.ts";
 import { SessionProvider } from "../../../../web/shell/session-context.tsx";
 import { runStore, uiStore } from "../../../../web/state/hooks.ts";
@@ -12,9 +13,9 @@ import { INITIAL_UI } from "../../../../web/state/ui-store.ts";
 import { useTeachOnCourseHome } from "../../../course/ui/teach-figure.ts";
 import { AskForm, playOn } from "../live/activities/ask-form.tsx";
 import { PREDICTION_RULES } from "../live/activities/prediction-rules.ts";
-import { deleteTallies, discardDamage, keepTallies } from "../live/class-history.ts";
+import { deleteTallies, historyStore, keepTallies } from "../live/class-history.ts";
 import { rowsOfTallies, tallyOf } from "../live/tally.ts";
-import { benchStore, EMPTY_BENCH, parseBench } from "./bench-store.ts";
+import { benchStore, EMPTY_BENCH } from "./bench-store.ts";
 import { classHash } from "./class-link.ts";
 import { CLASS_WORDS } from "./class-messages.ts";
 import { ClassQuestions } from "./class-questions.tsx";
@@ -22,7 +23,6 @@ import { explainAtUsOf, NEW_QUESTION, newQuestion, sheetOf } from "./draft.ts";
 import { GivenAnswer } from "./given-answer.tsx";
 import { LinkTab } from "./link-tab.tsx";
 import { OtherRunNote, otherQuizRun, useQuizInterventions } from "./quiz-run.tsx";
-import { discardUnreadable, unreadableStore } from "./unreadable.ts";
 
 const HASH = "#/run/two-halves?seed=1";
 const questions = [1_500_000, 1_800_000].map((atUs) => ({
@@ -197,12 +197,12 @@ test.each([
   ["of another form", '{"version":2}', ["B"]],
   ["partly damaged", '[null,{"code":"A","timeMs":1,"tallies":[]}]', ["B", "A"]],
 ])("stored tallies that are %s are set aside before the next class writes", (_name, text, codes) => {
-  discardUnreadable();
-  localStorage.setItem("mabeam.tallies", text);
+  fakeStorage({ "mabeam.tallies": text });
+  historyStore.setState([], true);
   keepTallies("B", []);
   keepTallies("B", []);
   expect(JSON.parse(localStorage.getItem("mabeam.tallies")).map(({ code }) => code)).toEqual(codes);
-  expect(localStorage.getItem("mabeam.teach.unreadable")).toBe(`mabeam.tallies ${JSON.stringify(text)}`);
+  expect(unreadableTexts()).toEqual([text]);
 });
 
 test.each([
@@ -212,28 +212,8 @@ test.each([
   ['{"title":"Of an older release"}', false],
   [null, false],
 ])("the stored drafts %s are set aside: %s", (text, isSetAside) => {
-  discardUnreadable();
-  parseBench(text);
-  parseBench(text);
-  expect(unreadableStore.getState()).toEqual(isSetAside ? [`mabeam.teach ${JSON.stringify(text)}`] : []);
-});
-
-test("while the storage has no room for the copy, damaged tallies stay until they are discarded", () => {
-  const stored = new Map([["mabeam.tallies", "[{"]]);
-  vi.stubGlobal("localStorage", {
-    getItem: (key) => stored.get(key) ?? null,
-    setItem: (key, text) => (key.endsWith("unreadable") && text !== "") || stored.set(key, text),
-  });
-  try {
-    keepTallies("A", []);
-    expect(stored.get("mabeam.tallies")).toBe("[{");
-    expect(unreadableStore.getState()).toEqual(['mabeam.tallies "[{"']);
-    stored.set("mabeam.teach", "{");
-    discardDamage();
-    expect(JSON.parse(stored.get("mabeam.tallies"))).toEqual([]);
-    expect(JSON.parse(stored.get("mabeam.teach"))).toMatchObject({ hash: HASH });
-    expect(unreadableStore.getState()).toEqual([]);
-  } finally {
-    vi.unstubAllGlobals();
-  }
+  fakeStorage(text === null ? {} : { "mabeam.teach": text });
+  benchStore.setState({ title: "New" });
+  benchStore.setState({ title: "Newer" });
+  expect(unreadableTexts()).toEqual(isSetAside ? [text] : []);
 });

@@ -1,0 +1,80 @@
+// @vitest-environment happy-dom
+// Every module's record, read at the start of a visit: released ones are whole, and damaged ones keep their good parts.
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { expect, test, vi } from "vitest";
+
+/** Loads the modules again, since each reads its record when it is loaded. */
+async function visit(storage: Readonly<Record<string, string>>) {
+  localStorage.clear();
+  for (const [key, text] of Object.entries(storage)) localStorage.setItem(key, text);
+  vi.resetModules();
+  const modules = {
+    ...(await import("./chapter-progress.ts")),
+    ...(await import("../../lessons/ui/progress.ts")),
+    ...(await import("../../class/ui/teach/class-work.ts")),
+    ...(await import("../../class/ui/teach/bench-store.ts")),
+    ...(await import("../../class/ui/live/class-history.ts")),
+    ...(await import("../../class/phone/storage.ts")),
+    ...(await import("../../../web/console/history.ts")),
+    ...(await import("../../../web/app/preferences.ts")),
+    ...(await import("../../../web/state/ui-store.ts")),
+    ...(await import("../../../web/storage/stored-record.ts")),
+  };
+  const uiStore = modules.createUiStore();
+  modules.followPreferences(uiStore);
+  modules.readHistory();
+  return { ...modules, uiStore };
+}
+
+const RELEASED = readdirSync("fixtures/released")
+  .map((release) => `fixtures/released/${release}/local-storage.json`)
+  .filter((file) => existsSync(file));
+
+test.each(RELEASED)("nothing in %s counts as damaged", async (file) => {
+  const { unreadableStore } = await visit(JSON.parse(readFileSync(file, "utf8")));
+  expect(unreadableStore.getState()).toEqual([]);
+});
+
+test("one bad entry in each record is set aside, and the good ones stay in use", async () => {
+  const chapter = { read: ["a"], answers: { p: "1" }, solved: [], code: {} };
+  const work = { name: "Ana", guesses: { q: "1" }, done: 1 };
+  const past = { code: "A", timeMs: 1, tallies: [] };
+  const phone = { code: "A", secret: "s", nickname: "Ana", seq: 1, outbox: [] };
+  const records = {
+    "mabeam.course": { chapters: { raft: { ...chapter, answers: { p: "1", q: 7 } }, otp: null } },
+    "mabeam.lessons": { language: "de", open: null, taken: { a: { right: 1, of: 2 }, b: "n/a" } },
+    "mabeam.class": { good: work, bad: { ...work, guesses: null } },
+    "mabeam.teach": { title: "Kept", questions: [{ kind: "one" }] },
+    "mabeam.tallies": [null, past],
+    "mabeam.student.A": { ...phone, outbox: [null] },
+    "mabeam.console.history": ["1 + 1", 2],
+    "mabeam.preferences": { themeChoice: "dark", level: "guru" },
+  };
+  const stored = Object.fromEntries(
+    Object.entries(records).map(([key, json]) => [key, JSON.stringify(json)]),
+  );
+  const app = await visit(stored);
+  app.mark("raft", "read", "b");
+  app.progressStore.setState({ open: null });
+  app.changeWork("other", { done: 1 });
+  app.benchStore.setState({ intro: "New" });
+  app.keepTallies("B", []);
+  app.writeSaved("A", app.readSaved("A"));
+  app.addToHistory("2 + 2");
+  app.uiStore.setState({ level: "novice" });
+
+  const now = (key: string): unknown => JSON.parse(localStorage.getItem(key) ?? "");
+  expect(Object.keys(records).map(now)).toMatchObject([
+    { chapters: { raft: { ...chapter, read: ["a", "b"] } } },
+    { language: "de", taken: { a: { right: 1, of: 2 } } },
+    { good: work, bad: { name: "Ana" }, other: { done: 1 } },
+    { title: "Kept", intro: "New", questions: [] },
+    [{ code: "B" }, past],
+    phone,
+    ["1 + 1", "2 + 2"],
+    { themeChoice: "dark", level: "novice" },
+  ]);
+  for (const [key, text] of Object.entries(stored))
+    expect(localStorage.getItem(`mabeam.unreadable.1.${key}`), key).toBe(text);
+  expect(app.unreadableStore.getState()).toHaveLength(Object.keys(stored).length);
+});
