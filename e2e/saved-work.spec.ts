@@ -105,6 +105,14 @@ test("branches come back after a reload and after Back, and a duplicated tab kee
   expect((await seek(page, 3)).hash).toBe(main.hash);
   await page.keyboard.press("Escape");
 
+  // The notice about a damaged record leads to the list, and opening the run from there leaves the course.
+  await page.evaluate(() => localStorage.setItem("mabeam.course", "{"));
+  await page.getByRole("banner").getByRole("button", { name: "Course", exact: true }).click();
+  await page.getByRole("log", { name: "Notices" }).getByRole("button", { name: "Saved work" }).click();
+  await remove(rows(page).filter({ hasText: "Chapter progress" }));
+  await rows(page).getByRole("button", { name: "Open" }).click();
+  await expect(page.getByRole("button", { name: /^Branch: main/ })).toBeVisible();
+
   // A duplicate has the address, the history's state and the session storage of its original.
   await expect(page).toHaveURL(/t=3.*kill:n3/);
   const copied = await page.evaluate(() => ({ state: history.state, stored: { ...sessionStorage } }));

@@ -38,8 +38,8 @@ const close = (): void => uiStore.setState({ savedWorkOpen: false });
 async function openItem(session: Session, listed: Item, { ids }: ListEntry): Promise<void> {
   const own = ids.find(({ tab }) => tab === tabId());
   const { key, kind, data } = await adoptItem({ ...listed, ...own });
-  // A notice may have opened the list in front of the labs, which would cover the item.
-  uiStore.setState({ savedWorkOpen: false, labs: null });
+  // A notice may have opened the list in front of the labs or the course, which would cover the item.
+  uiStore.setState({ savedWorkOpen: false, labs: null, course: null });
   if (kind !== "run") {
     requestData({ [kind]: key, dataTab: DATA_TABS[kind] });
     return openDataDialog(session);

@@ -10,7 +10,6 @@ import * as v from "valibot";
 import { createStore, type StoreApi } from "zustand/vanilla";
 import { LOCKS, type Lock, PARTS, type Part } from "../../../../web/state/display.ts";
 import type { Slide } from "../../../../web/state/teach/deck.ts";
-import { noteDeliberateSave } from "../../../../web/storage/persistence.ts";
 import { fieldsOf, isText, storedRecord, validItems } from "../../../../web/storage/stored-record.ts";
 
 const TABS = ["questions", "link", "answers", "live", "talk"] as const;
@@ -106,7 +105,6 @@ export const benchStore: StoreApi<Bench> = createStore<Bench>(() => record.read(
 benchStore.subscribe((bench) => record.write(bench));
 
 export function remember(ask: string): void {
-  noteDeliberateSave();
   const { sent } = benchStore.getState();
   if (sent.at(-1) !== ask)
     benchStore.setState({ sent: [...sent.filter((other) => other !== ask), ask].slice(-SENT_MAX) });

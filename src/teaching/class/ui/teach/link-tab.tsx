@@ -8,6 +8,7 @@ import { runStore, uiStore, useAssigns, useRun } from "../../../../web/state/hoo
 import { isLoopback } from "../../../../web/state/loopback.ts";
 import { addNotice } from "../../../../web/state/ui-store.ts";
 import { LINK_LENGTH_MAX } from "../../../../web/state/url-state.ts";
+import { noteDeliberateSave } from "../../../../web/storage/persistence.ts";
 import { Button } from "../../../../web/widgets/button.tsx";
 import { type Bench, benchStore, remember } from "./bench-store.ts";
 import { classHash } from "./class-link.ts";
@@ -82,8 +83,13 @@ export function LinkTab() {
 function ReadyLink({ hash }: { readonly hash: string }) {
   const link = `${location.href.split("#")[0] ?? ""}${hash}`;
   const keep = (): void => remember(/[&?]ask=([^&]*)/.exec(hash)?.[1] ?? "");
-  const copy = async (): Promise<void> => {
+  // The QR code appears without a press, so showing it must not make the browser prompt.
+  const share = (): void => {
     keep();
+    noteDeliberateSave();
+  };
+  const copy = async (): Promise<void> => {
+    share();
     try {
       await navigator.clipboard.writeText(link);
       addNotice(uiStore, "info", "Copied. Give this link to your class.");
@@ -97,7 +103,7 @@ function ReadyLink({ hash }: { readonly hash: string }) {
         <Button variant="primary" onPress={() => void copy()}>
           Copy the quiz link
         </Button>
-        <a className="button" href={link} target="_blank" rel="noreferrer" onClick={keep}>
+        <a className="button" href={link} target="_blank" rel="noreferrer" onClick={share}>
           Try it as a student
         </a>
       </div>

@@ -15,6 +15,7 @@ import { linkIn } from "../../../../web/state/link-repair.ts";
 import { addressOfHash, changedHash } from "../../../../web/state/run-spec.ts";
 import { QUESTIONS_MAX, readSheet, wholeSheet } from "../../../../web/state/teach/sheet.ts";
 import { addNotice } from "../../../../web/state/ui-store.ts";
+import { noteDeliberateSave } from "../../../../web/storage/persistence.ts";
 import { Button } from "../../../../web/widgets/button.tsx";
 import { formatTime } from "../../../../web/widgets/format.ts";
 import type { LessonMeasurement } from "../../../lessons/host/lesson-facade.ts";
@@ -187,6 +188,7 @@ function FromLink() {
       changedHash(hash, UNSHARED, runStore) ?? "",
     );
     remember(ask ?? "");
+    noteDeliberateSave();
     setText("");
   };
   return (

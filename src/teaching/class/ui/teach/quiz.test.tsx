@@ -10,6 +10,7 @@ import { SessionProvider } from "../../../../web/shell/session-context.tsx";
 import { runStore, uiStore } from "../../../../web/state/hooks.ts";
 import { addressOfHash } from "../../../../web/state/run-spec.ts";
 import { INITIAL_UI } from "../../../../web/state/ui-store.ts";
+import { persistenceStore } from "../../../../web/storage/persistence.ts";
 import { useTeachOnCourseHome } from "../../../course/ui/teach-figure.ts";
 import { AskForm, playOn } from "../live/activities/ask-form.tsx";
 import { PREDICTION_RULES } from "../live/activities/prediction-rules.ts";
@@ -145,6 +146,16 @@ test.each([
   // The course's link says nothing of the run behind it.
   const session = { linkHash: () => "#/course", client: { settings: () => settings } };
   expect(otherQuizRun(session)).toBe(isOther ? HASH + ofQuiz : undefined);
+});
+
+test("sharing the quiz link asks for persistent storage, and showing its QR code does not", async () => {
+  persistenceStore.setState(persistenceStore.getInitialState());
+  await import("./qr-code.tsx");
+  mount(() => <LinkTab />);
+  await waitFor(() => expect(benchStore.getState().sent).toHaveLength(1));
+  expect(persistenceStore.getState().hasAsked).toBe(false);
+  fireEvent.click(screen.getByRole("button", { name: "Copy the quiz link" }));
+  expect(persistenceStore.getState().hasAsked).toBe(true);
 });
 
 test("no quiz link is offered on another run", () => {
