@@ -100,7 +100,8 @@ function useLeadIn(firstUs: number): void {
   useEffect(() => {
     if (!isAtStart || hasPlayed.current) return;
     hasPlayed.current = true;
-    void session.goOn(firstUs, false);
+    // A run that is playing stops there by itself, and may have arrived before the worker reads the request.
+    if (!runStore.getState().assigns.run?.playing) void session.goOn(firstUs, false);
   }, [isAtStart, session, firstUs]);
 }
 

@@ -77,6 +77,11 @@ test("a link that starts shortly before the first question plays to it", () => {
   expect(mount(() => <ClassQuestions sheet={sheet} language="en" />)).toEqual([["goOn", 1_500_000, false]]);
 });
 
+test("a run that is already playing to the first question is not sent there again", () => {
+  show("two-halves", 1_300_000, { untilUs: 1_500_000, playing: true });
+  expect(mount(() => <ClassQuestions sheet={sheet} language="en" />)).toEqual([]);
+});
+
 test("a wrong answer is shown with the right one, also without an explanation", () => {
   render(<GivenAnswer question={sheet.questions[0]} answer={0} words={CLASS_WORDS.en} />);
   expect(screen.getByText("Correct answer: n2")).toBeDefined();
