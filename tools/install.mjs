@@ -1,4 +1,4 @@
-// Makes sure that this Node is new enough and that node_modules is what package-lock.json says.
+// Makes sure that this Node and this folder can build the project, and that node_modules is what package-lock.json says.
 //
 // Why not a stamp file: npm itself leaves node_modules/.package-lock.json, the record of what it really installed.
 // Comparing the two also notices an install that was done by hand, and a lockfile that changed with a pull.
@@ -20,6 +20,18 @@ export function nodeTooOld(version) {
   const [oldestMajor = 0, oldestMinor = 0] = nodeOldest;
   if (major > oldestMajor || (major === oldestMajor && minor >= oldestMinor)) return undefined;
   return `MABEAM Live needs Node ${nodeOldest.join(".")} or newer; this is Node ${version}. Get one from https://nodejs.org/`;
+}
+
+/**
+ * Why the project cannot be built in this folder, or undefined when it can. Vite cuts every path off at `#` and `?`.
+ *
+ * @param {string} folder
+ * @returns {string | undefined}
+ */
+function unusableFolder(folder) {
+  const [character] = /[#?]/.exec(folder) ?? [];
+  if (character === undefined) return undefined;
+  return `MABEAM Live cannot be built in ${folder}, because Vite does not support "${character}" in a path. Rename that folder, or move the clone.`;
 }
 
 /**
@@ -52,14 +64,15 @@ function readLockfile(path) {
 }
 
 /**
- * Stops the program with a message when Node is too old or the install fails; otherwise node_modules is right.
+ * Stops the program with a message when Node is too old, the folder is unusable or the install fails; otherwise
+ * node_modules is right.
  *
  * @param {{ output?: "inherit" | "stderr" }} [options] stderr keeps standard output clean for data
  * @returns {Promise<void>}
  */
 export async function ensureInstalled({ output = "inherit" } = {}) {
-  const tooOld = nodeTooOld(process.versions.node);
-  if (tooOld !== undefined) stop(tooOld);
+  const obstacle = nodeTooOld(process.versions.node) ?? unusableFolder(root);
+  if (obstacle !== undefined) stop(obstacle);
   const wanted = readLockfile("package-lock.json");
   if (wanted === undefined) stop("package-lock.json is missing: this is not a whole copy of the project.");
   const differences = installDifferences(wanted, readLockfile("node_modules/.package-lock.json"));

@@ -1,11 +1,17 @@
-import { execFileSync } from "node:child_process";
-import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { execFileSync, spawnSync } from "node:child_process";
+import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join, resolve, sep } from "node:path";
+import { dirname, join, resolve, sep } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { belowRoot, projectPath } from "./project.mjs";
 
 const TOP = resolve("/src/features/x/node_modules/a+b (1) [é]/src") + sep;
+
+function temporaryFolder(name: string): string {
+  const folder = mkdtempSync(join(tmpdir(), `mabeam ${name} `));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  return folder;
+}
 
 it.each([
   ["src/engine/a.ts?raw", "src/engine/a.ts?raw"],
@@ -31,8 +37,7 @@ it("a pattern below the top folder matches nothing in that folder's own path", (
 });
 
 it("a script that is started through a symbolic link knows that it is the main module", () => {
-  const folder = mkdtempSync(join(tmpdir(), "mabeam é "));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = temporaryFolder("é");
   const project = new URL("./project.mjs", import.meta.url).href;
   writeFileSync(
     join(folder, "main.mjs"),
@@ -41,4 +46,25 @@ it("a script that is started through a symbolic link knows that it is the main m
   symlinkSync(folder, join(folder, "link"), "junction");
   const printed = execFileSync(process.execPath, [join(folder, "link/main.mjs")], { encoding: "utf8" });
   expect(JSON.parse(printed)).toEqual([true, false]);
+});
+
+it("a test can import a module below a folder with a percent sign", async () => {
+  const file = join(temporaryFolder("100% %41"), "node_modules/answer.mjs");
+  mkdirSync(dirname(file));
+  writeFileSync(file, "export const answer = 42;");
+  expect((await import(file)).answer).toBe(42);
+});
+
+it("a clone below a folder that Vite cannot build in is refused with the cause", () => {
+  const folder = temporaryFolder("C#");
+  for (const file of ["tools/install.mjs", "tools/project.mjs"]) cpSync(file, join(folder, file));
+  const script = 'await (await import("./tools/install.mjs")).ensureInstalled()';
+  const result = spawnSync(process.execPath, ["--input-type=module", "-e", script], {
+    cwd: folder,
+    encoding: "utf8",
+  });
+  expect(result).toMatchObject({
+    status: 1,
+    stderr: expect.stringContaining('does not support "#" in a path'),
+  });
 });

@@ -1,8 +1,18 @@
 // Node loader hooks for TypeScript. Types are replaced by spaces, so that lines and columns in errors match the source.
 // They run in Node's hooks thread (see tools/typescript.mjs).
 import { readFile } from "node:fs/promises";
-import { fileURLToPath } from "node:url";
+import { fileURLToPath, pathToFileURL } from "node:url";
 import { transformSync } from "@swc/wasm-typescript";
+
+/**
+ * Vitest imports a file by its absolute path. Node reads that as a URL, where `%` in a folder's name starts an escape.
+ *
+ * @type {import("node:module").ResolveHook}
+ */
+export function resolve(specifier, context, nextResolve) {
+  const isPath = specifier.startsWith("/") && !specifier.includes("?");
+  return nextResolve(isPath ? pathToFileURL(specifier).href : specifier, context);
+}
 
 /** @type {import("node:module").LoadHook} */
 export async function load(url, context, nextLoad) {
