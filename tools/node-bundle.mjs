@@ -125,7 +125,9 @@ export async function cachedCliBundle() {
 
 function dropOldBundles() {
   const byAge = readdirSync(cache)
-    .map((name) => ({ path: join(cache, name), at: statSync(join(cache, name)).mtimeMs }))
+    .map((name) => join(cache, name))
+    // Another process may have just moved or deleted its draft.
+    .map((path) => ({ path, at: statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0 }))
     .sort((a, b) => b.at - a.at);
   for (const { path } of byAge.slice(bundlesKeptMax)) rmSync(path, { recursive: true, force: true });
 }

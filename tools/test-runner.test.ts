@@ -1,3 +1,4 @@
+import { spawnSync } from "node:child_process";
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -71,6 +72,35 @@ it("runs a background stage beside the others", async () => {
   const waiting = { ...stage("lint", GOOD, waitFor(signal)), isBackground: true };
   const signalling = stage("unit", GOOD, `require("fs").writeFileSync(${JSON.stringify(signal)}, "");`);
   expect((await printed(waiting, signalling)).text).toMatch(/\n6 passed, 0 failed\n$/);
+});
+
+it("fails when a background stage fails after the others have passed, and prints its output", async () => {
+  const signal = join(checkout, "signal");
+  const failing = { ...stage("lint", { ...GOOD, failed: 1 }, waitFor(signal)), isBackground: true };
+  let text = "";
+  const code = await runStages([failing, stage("unit", GOOD)], {
+    verbose: false,
+    resume: false,
+    passed: passedStages(checkout),
+    print(more) {
+      text += more;
+      if (more.startsWith("unit")) writeFileSync(signal, "");
+    },
+  });
+  expect(code).toBe(1);
+  expect(text).toMatch(/out of lint\nerr of lint\n[\s\S]*\n6 passed, 1 failed\n$/);
+});
+
+it("looks for the browser of the engines stage before any stage starts", () => {
+  const result = spawnSync(process.execPath, ["tools/test.mjs", "--stage", "engines"], {
+    env: { ...process.env, CHROMIUM_PATH: join(checkout, "missing") },
+    encoding: "utf8",
+  });
+  expect(result).toMatchObject({
+    status: 1,
+    stdout: "",
+    stderr: expect.stringContaining("CHROMIUM_PATH is"),
+  });
 });
 
 it.each([

@@ -19,7 +19,8 @@ import { topicFolders } from "./topic-folders.mjs";
 /** @typedef {import("./test-report.mjs").Count} Count */
 
 /**
- * A stage in the background runs beside the others, and uses the cores that they leave idle. It must not need dist/.
+ * A stage in the background runs beside the others, and uses the cores that they leave idle. It must not need dist/,
+ * or install system packages.
  *
  * @typedef {readonly [name: string, run: (reportFile: string) => Promise<Count>, place?: "background"]} Stage
  */

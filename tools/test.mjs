@@ -1,6 +1,7 @@
 // `npm test`, `npm run test:long` and `npm test -- FEATURE`, on a machine that may have nothing but Node.
 import { join } from "node:path";
 import { parseArgs } from "node:util";
+import { findBrowser } from "./browser.mjs";
 import { ensureInstalled } from "./install.mjs";
 import { root } from "./project.mjs";
 import { passedStages } from "./test-resume.mjs";
@@ -9,6 +10,7 @@ import { chooseStages } from "./test-stages.mjs";
 
 const { selection, chosen, verbose, resume } = readArguments();
 await ensureInstalled();
+if (chosen.some(([name]) => name === "engines")) await ensureBrowser();
 const stages = chosen.map(([name, , place], index) => ({
   name,
   isBackground: place === "background",
@@ -21,6 +23,16 @@ process.exitCode = await runStages(stages, {
   print: (text) => process.stdout.write(text),
   columns: process.stdout.isTTY ? process.stdout.columns || 80 : undefined,
 });
+
+/** The `engines` stage needs Chromium at once. It cannot install it, because the stage beside it may be running apt-get. */
+async function ensureBrowser() {
+  try {
+    await findBrowser();
+  } catch (error) {
+    process.stderr.write(`${error instanceof Error ? error.message : error}\n`);
+    process.exit(1);
+  }
+}
 
 function readArguments() {
   try {
