@@ -85,6 +85,13 @@ export const MUTATIONS = [
     replace: ["if (!kept.has(String(hash))) await", "await"],
     tests: ["src/web/saved/database.test.ts"],
   },
+  {
+    id: "beyond-constraint",
+    what: "a candidate wins although it is further beyond a constraint",
+    file: "src/platform/cluster/tuning/loop/pool-nodes.ts",
+    replace: ['if (tested === "better" && isOutside)', "if (false)"],
+    tests: ["src/platform/cluster/tuning/loop/pool-nodes.test.ts"],
+  },
 ];
 
 /**

@@ -5,21 +5,24 @@ const latency = { key: "ms", statistic: "mean", isMaximized: false, limit: null 
 const errors = { key: "errors", statistic: "ratio", isMaximized: false, limit: 0.01 };
 const criteria = { study: { objective: latency, constraints: [errors] }, constraints: [errors] };
 
-/** Eight windows within 2% of these values. */
-function samplesAt(ms, share = 0) {
+/** Eight windows within 2% of `ms`. `shareAt` gives each window's share of errors. */
+function samplesAt(ms, shareAt = (_window: number) => 0) {
   const windows = Array.from({ length: 8 }, (_, at) => ({
-    values: { ms: ms * (at % 2 === 0 ? 0.98 : 1.02), errors: share },
+    values: { ms: ms * (at % 2 === 0 ? 0.98 : 1.02), errors: shareAt(at) },
   }));
   return windows.reduce((samples, window) => withWindow([latency, errors], samples, window), {});
 }
 
 /** The first two of five nodes hold the lease. */
-function trialOf(during, { before = [100, 100, 100, 100, 100], leasedErrors = 0, purpose = "vote" } = {}) {
+function trialOf(
+  during,
+  { before = [100, 100, 100, 100, 100], leasedErrors = undefined, purpose = "vote" } = {},
+) {
   const nodes = during.map((ms, node) => ({
     node,
     windows: 8,
     before: samplesAt(before[node]),
-    during: samplesAt(ms, node < 2 ? leasedErrors : 0),
+    during: samplesAt(ms, node < 2 ? leasedErrors : undefined),
   }));
   return { purpose, rounds: 8, roundsMax: 8, leased: purpose === "probation" ? [] : [0, 1], nodes };
 }
@@ -39,7 +42,14 @@ test("a node that was slow before, or another that gets slow, does not decide", 
 });
 
 test("a faster value that breaks a constraint is harmful", () => {
-  expect(verdictOn([50, 50, 100, 100, 100], { leasedErrors: 0.05 })).toBe("harmful");
+  expect(verdictOn([50, 50, 100, 100, 100], { leasedErrors: () => 0.05 })).toBe("harmful");
+});
+
+test("a faster value does not win while it is beyond a constraint, even if that may be chance", () => {
+  const withOneBadWindow = (share: number) =>
+    verdictOn([50, 50, 100, 100, 100], { leasedErrors: (at: number) => (at === 3 ? share : 0) });
+  expect(withOneBadWindow(0.07)).toBe("better");
+  expect(withOneBadWindow(0.09)).toBe("not_sure");
 });
 
 test("probation only suspects, and a holdback convicts if the old value does better", () => {
