@@ -49,6 +49,9 @@ const smokeTest = { file: "overview-story.spec.ts", tag: "@smoke" };
 
 const unitProjects = ["--project=dom", "--project=unit"];
 
+/** The vitest projects of each suite. MABEAM_SUITE divides the files of `unit` between them. */
+export const suiteProjects = { short: ["--project=unit"], long: [...unitProjects, "--project=long"] };
+
 /** Biome ignores NO_COLOR. */
 const colours = process.stdout.isTTY ? "--colors=force" : "--colors=off";
 
@@ -58,7 +61,7 @@ const shortStages = [
   ["types", async () => countStage(await run(installed("tsc", ["-b"]))), "background"],
   ["build", async () => countStage((await build()) || checkBudget())],
   ["browser", (file) => runPlaywright(file, [smokeTest.file, `--grep=${smokeTest.tag}`])],
-  ["unit", (file) => runVitest(file, ["--project=unit"], { env: { MABEAM_SUITE: "short" } })],
+  ["unit", (file) => runVitest(file, suiteProjects.short, { env: { MABEAM_SUITE: "short" } })],
 ];
 
 /** @type {readonly Stage[]} */
@@ -67,7 +70,7 @@ const longStages = [
     "long-unit",
     async (file) => {
       await ensureElixir();
-      return runVitest(file, [...unitProjects, "--project=long"], {
+      return runVitest(file, suiteProjects.long, {
         env: {
           MABEAM_SUITE: "long",
           PATH: await pathWithTestPrograms(),
