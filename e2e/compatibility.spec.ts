@@ -230,7 +230,7 @@ test("local storage of c27d7183 is read", async ({ page }) => {
   const code = page.getByRole("textbox", { name: "supervised-counter.ts" });
   await code.press("ControlOrMeta+End");
   await expect(code).toContainText("my note: Grüße");
-  await page.getByRole("button", { name: "Open this seed and faults on today’s lab" }).click();
+  await page.getByRole("button", { name: "Repeat this run on the current lab" }).click();
   await expect(page.getByRole("region", { name: "Lab run" })).toContainText(/1\.141.*nothing restarts it/);
   await expect(page).toHaveURL(/seed=825236824/);
 });

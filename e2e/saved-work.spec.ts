@@ -98,9 +98,7 @@ test("branches come back after a reload and after Back, and a duplicated tab kee
   await page.goBack();
   await expectBranches(page, names);
   await page.getByRole("button", { name: /^Branch: / }).click();
-  await expect(page.getByText("Branches are saved in this browser and stay on this device.")).toBeVisible();
-  // The branch was saved automatically, which does not ask for persistent storage.
-  await expect(page.locator(".saved-note")).toContainText("The browser may delete saved work");
+  await expect(page.getByText("Branches are saved only in this browser")).toBeVisible();
   await page.getByRole("button", { name: /^main/ }).click();
   expect((await seek(page, 3)).hash).toBe(main.hash);
   await page.keyboard.press("Escape");
@@ -109,6 +107,11 @@ test("branches come back after a reload and after Back, and a duplicated tab kee
   await page.evaluate(() => localStorage.setItem("mabeam.course", "{"));
   await page.getByRole("banner").getByRole("button", { name: "Course", exact: true }).click();
   await page.getByRole("log", { name: "Notices" }).getByRole("button", { name: "Saved work" }).click();
+  // The branch was saved automatically, which does not ask for persistent storage.
+  await expect(list(page)).toContainText("The browser may delete saved work");
+  await list(page).getByRole("button", { name: "Close" }).click();
+  await page.getByRole("banner").getByRole("button", { name: "Share", exact: true }).click();
+  await page.getByRole("menuitem", { name: /^Saved work/ }).click();
   await remove(rows(page).filter({ hasText: "Chapter progress" }));
   await rows(page).getByRole("button", { name: "Open" }).click();
   await expect(page.getByRole("button", { name: /^Branch: main/ })).toBeVisible();
@@ -151,7 +154,12 @@ test("a table, its model, the report and new rows come back, also in a new tab, 
   await dialog.getByLabel("Target", { exact: true }).selectOption("species");
   await dialog.getByRole("combobox", { name: "Type of year" }).selectOption("ignore");
   await expect(dialog.getByRole("status")).toContainText("from 6 columns");
-  await expect(dialog).toContainText("stay on this device. The browser has refused persistent storage");
+  await expect(dialog).toContainText("saved only in this browser, which may delete them.");
+  await dialog.getByRole("button", { name: "Saved work" }).click();
+  await expect(list(page)).toContainText("The browser has refused persistent storage");
+  await list(page).getByRole("button", { name: "Ask again" }).click();
+  await expect(list(page)).toContainText("Your request was refused.");
+  await list(page).getByRole("button", { name: "Close" }).click();
   await dialog.getByRole("button", { name: "Train a model" }).click();
   // The matrix is drawn once its container has been measured.
   await expect(dialog.getByRole("region", { name: "Confusion matrix" })).toContainText("Adelie predicted as");

@@ -35,10 +35,10 @@ export function applyFormats(grid: Grid, kinds: readonly (readonly FormatKind[])
 }
 
 /**
- * Copies each merged value into all its cells, and returns the number of ranges that this changed. A value that is alone
+ * Copies each merged value into all its cells, and returns the columns that this changed, in order. A value that is alone
  * in its row is a title or a footnote, and does not spread sideways.
  */
-export function fillMerged(grid: Grid, ranges: readonly MergedRange[]): number {
+export function fillMerged(grid: Grid, ranges: readonly MergedRange[]): readonly number[] {
   const width = grid[0]?.length ?? 0;
   const isFilled = (cell: unknown): boolean => cell !== null && cell !== "";
   let room = grid.length * width;
@@ -52,11 +52,14 @@ export function fillMerged(grid: Grid, ranges: readonly MergedRange[]): number {
     return { value, rows, left, end };
   });
   const shared = new Set(grid.filter((cells) => cells.filter(isFilled).length > 1));
-  return parts.filter(({ value, rows, left, end }) => {
+  const changed = new Set<number>();
+  for (const { value, rows, left, end } of parts) {
     const inTable = rows.filter((cells) => shared.has(cells));
     for (const cells of inTable) cells.fill(value, left, end);
-    return isFilled(value) && inTable.length * (end - left) > 1;
-  }).length;
+    if (isFilled(value) && inTable.length * (end - left) > 1)
+      for (let column = left; column < end; column++) changed.add(column);
+  }
+  return [...changed].sort((a, b) => a - b);
 }
 
 export function csvOf(grid: Grid, is1904: boolean): string {

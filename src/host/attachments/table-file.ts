@@ -1,6 +1,6 @@
 /** A user's table as CSV text, whether the file is text or a workbook. Everything after this sees only the text. */
 
-import { decodeBytes, err, ok, type Result } from "../../engine/base/index.ts";
+import { decodeBytes, err, listedUpTo, ok, type Result } from "../../engine/base/index.ts";
 import { tidyTable } from "../../platform/mabeam/tables/index.ts";
 import { tryLoadCode } from "../load-code.ts";
 
@@ -59,6 +59,20 @@ export async function tableTextOf(bytes: Uint8Array, request: TableRequest = {})
   if (!read.ok) return read;
   const { text, notes } = tidyTable(read.value.text, target, header);
   return ok({ ...read.value, text, notes: [...read.value.notes, ...notes] });
+}
+
+/** The page's note on the sheets before the one that was read, if the user has `chosen` none. Commands name `--sheet` instead. */
+export function skippedSheetNotes(
+  workbook: WorkbookFacts | undefined,
+  chosen: string | undefined,
+): readonly string[] {
+  if (workbook === undefined || chosen !== undefined) return [];
+  const { sheet, sheets } = workbook;
+  const skipped = sheets.slice(0, sheets.indexOf(sheet)).map((name) => JSON.stringify(name));
+  if (skipped.length === 0) return [];
+  return [
+    `Skipped ${listedUpTo(3, skipped)} and read the sheet ${JSON.stringify(sheet)}. You can choose another under Sheet.`,
+  ];
 }
 
 /** The text of a file or a sheet, with everything that stands above its table. */

@@ -5,7 +5,13 @@ import { err, ok, type Result } from "../../engine/base/index.ts";
 import type { TableSettings } from "../../platform/mabeam/learning/index.ts";
 import { previewOf, readTable, type Table, type TablePreview } from "../../platform/mabeam/tables/index.ts";
 import { type Attachment, attachmentOf } from "./reference.ts";
-import { fileTextOf, type TableRequest, tableTextOf, type WorkbookFacts } from "./table-file.ts";
+import {
+  fileTextOf,
+  skippedSheetNotes,
+  type TableRequest,
+  tableTextOf,
+  type WorkbookFacts,
+} from "./table-file.ts";
 
 export interface TableAttachment extends Attachment {
   readonly workbook?: WorkbookFacts | undefined;
@@ -27,7 +33,8 @@ const api = {
     const bytes = new Uint8Array(await file.arrayBuffer());
     const read = await (request.isAttached ? fileTextOf(bytes, {}) : tableTextOf(bytes, request));
     if (!read.ok) return read;
-    const { workbook, notes } = read.value;
+    const { workbook } = read.value;
+    const notes = [...skippedSheetNotes(workbook, request.sheet), ...read.value.notes];
     text = read.value.text;
     table = readTable(text, header);
     // A workbook opens all the same if it has other sheets, so that the user can choose one. The preview has the error.

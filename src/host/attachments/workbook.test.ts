@@ -2,7 +2,7 @@ import { strToU8, zipSync } from "fflate";
 import { expect, test } from "vitest";
 import { recordedTextOf } from "./recorded-text.ts";
 import { attachmentOf } from "./reference.ts";
-import { fileTextOf, tableTextOf } from "./table-file.ts";
+import { fileTextOf, skippedSheetNotes, tableTextOf } from "./table-file.ts";
 
 const TYPES = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
 
@@ -89,7 +89,9 @@ test("a merged value counts for all its cells, but a title and a footnote stay o
   const rows = rowsOf("Sales", "shop,a,b", "north,1,", ",hidden,", "south,2,", "Made up");
   const { value } = await tableTextOf(workbookOf(rows, { merged: "A1:C1 A3:A4 B3:C4 B5:XFD5 A6:C6" }));
   expect(value.text).toBe("Sales,,\nshop,a,b\nnorth,1,1\nnorth,1,1\nsouth,2,2\nMade up,,\n");
-  expect(value.notes).toEqual(["A merged value counts for each of its cells: 3 ranges."]);
+  expect(value.notes).toEqual([
+    'Each merged value was copied into all the cells that it spans, in the columns "shop", "a" and "b".',
+  ]);
 });
 
 test("a model of release 0.3.0 gets merged cells as it did then, with a note", async () => {
@@ -105,6 +107,15 @@ test("of two tables, the sheet that has the target is read", async () => {
   const book = workbookOf(rowsOf("price,stock", ...rows), { second: rowsOf("price,sold", ...rows) });
   const sheetFor = async (target: string) => (await tableTextOf(book, { target })).value.workbook?.sheet;
   expect([await sheetFor("sold"), await sheetFor("stock"), await sheetFor("")]).toEqual(["B", "A", "A"]);
+});
+
+test("the sheets before the one that was read are named as skipped, unless the user chose it", () => {
+  const sheets = ["Cover", "Data", "Legend"];
+  expect(skippedSheetNotes({ sheet: "Data", sheets }, undefined)).toEqual([
+    'Skipped "Cover" and read the sheet "Data". You can choose another under Sheet.',
+  ]);
+  expect(skippedSheetNotes({ sheet: "Data", sheets }, "Data")).toEqual([]);
+  expect(skippedSheetNotes({ sheet: "Cover", sheets }, undefined)).toEqual([]);
 });
 
 test("a link finds its text in the file, whichever release took the file in", async () => {

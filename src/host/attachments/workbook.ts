@@ -23,7 +23,7 @@
 
 import { strFromU8, strToU8, zipSync } from "fflate";
 import { readSheet } from "read-excel-file/universal";
-import { err, ok, pluralize, type Result } from "../../engine/base/index.ts";
+import { err, listedUpTo, ok, type Result } from "../../engine/base/index.ts";
 import { sheetFitOf, sizeProblem } from "../../platform/mabeam/tables/index.ts";
 import { builtInKind, type FormatKind, formatKind } from "./number-formats.ts";
 import { type ZipEntry, zipEntriesOf } from "./read-zip.ts";
@@ -75,9 +75,10 @@ async function textOf(
   const grid: Grid = await readSheet(only, sheet.name, { trim: false });
   if (!ignoresFormats) applyFormats(grid, cells.kinds, workbook.is1904);
   const ranges = mergedRangesOf(cells.xml);
-  const merged = ignoresFormats ? 0 : fillMerged(grid, ranges);
+  const merged = ignoresFormats ? [] : fillMerged(grid, ranges);
+  const text = csvOf(grid, workbook.is1904);
   const notes = [
-    merged > 0 && `A merged value counts for each of its cells: ${pluralize(merged, "range")}.`,
+    merged.length > 0 && mergedNote(merged, sheetFitOf(text, request.columns ?? []).names),
     ignoresFormats &&
       ranges.some(({ top, bottom }) => bottom > top) &&
       "A merged value counts only for its first cell, as in the release that trained the model. Unmerge the cells, or train the model again.",
@@ -88,7 +89,14 @@ async function textOf(
       `Formulas without a stored result count as missing: ${cells.uncomputed}. Open the workbook in a spreadsheet program and save it to compute them.`,
   ].filter((note) => note !== false);
   const sheets = workbook.sheets.map(({ name }) => name);
-  return { text: csvOf(grid, workbook.is1904), notes, workbook: { sheet: sheet.name, sheets } };
+  return { text, notes, workbook: { sheet: sheet.name, sheets } };
+}
+
+/** A column without a name is called by its letter. */
+function mergedNote(columns: readonly number[], names: readonly string[]): string {
+  const named = columns.map((at) => (names[at] ? JSON.stringify(names[at]) : lettersOf(at + 1)));
+  const where = `${columns.length === 1 ? "column" : "columns"} ${listedUpTo(3, named)}`;
+  return `Each merged value was copied into all the cells that it spans, in the ${where}.`;
 }
 
 class Workbook {

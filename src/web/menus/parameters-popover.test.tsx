@@ -124,6 +124,22 @@ test.each([
   expect(calls).toEqual([["openRun", { parameters }]]);
 });
 
+test("the fields that the user has not set show the defaults of the chosen edition at once", () => {
+  const calls = show(WITH_EDITIONS, { nodes: 7 });
+  const fallbacks = "Fallbacks and full health checks";
+  const shown = () =>
+    ["Nodes", fallbacks].map((label) => screen.getByLabelText<HTMLInputElement>(label).value);
+  type("Edition", "latest");
+  expect(shown()).toEqual(["7", "on"]);
+  expect(screen.getByText("resilience · default on")).toBeDefined();
+  type("Edition", "1");
+  expect(shown()).toEqual(["7", "off"]);
+  type("Edition", "2");
+  type(fallbacks, "off");
+  submit();
+  expect(calls).toEqual([["openRun", { parameters: { nodes: 7, edition: 2, resilience: "off" } }]]);
+});
+
 test("reset keeps the edition, and returns to its defaults", () => {
   const calls = show(WITH_EDITIONS, { edition: 2, resilience: "off" });
   expect(screen.getByText("resilience · default on")).toBeDefined();

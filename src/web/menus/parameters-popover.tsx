@@ -3,6 +3,7 @@
 import { type ReactNode, useState } from "react";
 import {
   defaultOf,
+  defaultsOf,
   EDITION_CHOICES,
   editionIn,
   NEWEST_EDITION,
@@ -45,7 +46,11 @@ function ParametersForm({ close }: { readonly close: () => void }): ReactNode {
   const seed = useRun((run) => run.seed) ?? 0;
   const isSeedHidden = useIsSeedHidden();
   const [resets, setResets] = useState(0);
+  // The edition that is chosen in the form and not yet applied.
+  const [chosen, setChosen] = useState<Parameters>({});
   const edition = editionIn(allSpecs, values);
+  const overrides = overridesAfter(allSpecs, values, chosen);
+  const shown = { ...defaultsOf(allSpecs, overrides), ...overrides };
   const restart = (changes: Parameters, newSeed?: unknown): void => {
     close();
     void session.openRun({
@@ -54,6 +59,7 @@ function ParametersForm({ close }: { readonly close: () => void }): ReactNode {
     });
   };
   const reset = (): void => {
+    setChosen({});
     // The edition stays, because it says what the defaults are.
     const defaults = specs
       .filter(({ isEdition }) => !isEdition)
@@ -68,10 +74,16 @@ function ParametersForm({ close }: { readonly close: () => void }): ReactNode {
       <Form
         key={resets}
         label="Scenario parameters"
-        fields={[...specs.map((spec) => fieldOf(spec, edition)), ...(isSeedHidden ? [] : [SEED])]}
-        values={{ ...values, [SEED.name]: seed }}
+        fields={[
+          ...specs.map((spec) => fieldOf(spec, editionIn(allSpecs, shown))),
+          ...(isSeedHidden ? [] : [SEED]),
+        ]}
+        values={{ ...shown, [SEED.name]: seed }}
         submitLabel="Apply and restart"
-        onSubmit={(_, { [SEED.name]: newSeed, ...changes }) => restart(changes, newSeed)}
+        onSubmit={(_, { [SEED.name]: newSeed, ...changes }) => restart({ ...chosen, ...changes }, newSeed)}
+        onEdit={(name, value) => {
+          if (specs.some((spec) => spec.isEdition && spec.name === name)) setChosen({ [name]: value });
+        }}
       >
         {specs.length === 0 ? null : <Button onPress={reset}>Reset to defaults</Button>}
       </Form>

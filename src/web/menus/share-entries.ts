@@ -19,6 +19,22 @@ import { copyCourseLink, copyLink } from "./copy-link.ts";
 /** Resolves to the name of the saved file, or to null when there is none to report. */
 type Save = () => Promise<string | null>;
 
+const SAVED_WORK: MenuEntry = {
+  title: "Saved work",
+  description: "Branches, tables and models on this device",
+  keywords: [
+    "my branches",
+    "my tables",
+    "my models",
+    "storage",
+    "restore",
+    "recent",
+    "delete",
+    "unreadable records",
+  ],
+  run: openSavedWork,
+};
+
 /** The run behind the course is not what the reader means to share. Each figure has a menu of its own. */
 function courseGroup(place: CoursePlace): MenuGroup {
   const copy = (): Promise<void> => copyCourseLink(place, uiStore);
@@ -31,6 +47,7 @@ function courseGroup(place: CoursePlace): MenuGroup {
         description: "With still figures; also as PDF",
         run: () => afterPaint(() => window.print()),
       },
+      SAVED_WORK,
     ],
   };
 }
@@ -66,12 +83,7 @@ export function shareGroups(session: Session): readonly MenuGroup[] {
           run: () => copyLink(session, uiStore),
         },
         { title: "Open a journal file", description: "Replays an exported run", run: chooseJournalFile },
-        {
-          title: "Saved work",
-          description: "Branches, tables and models on this device",
-          keywords: ["my branches", "my tables", "my models", "storage", "restore", "recent", "delete"],
-          run: openSavedWork,
-        },
+        SAVED_WORK,
       ],
     },
     {

@@ -18,6 +18,7 @@ import { COURSE, galleryEntries, toolGroups } from "../menus/tool-entries.ts";
 import { PAGE_ENTRIES, PAGE_IDS, pagesOf } from "../pages/index.ts";
 import type { ExcerptPart } from "../search/text-index.ts";
 import { startDemo } from "../shell/demo-slot.tsx";
+import { LICENCES } from "../shell/licences.ts";
 import { openElixirEditor } from "../shell/open-editor.ts";
 import { SHORTCUTS, type Shortcut } from "../shell/shortcuts.ts";
 import { WHOLE_PAGE } from "../state/display.ts";
@@ -70,6 +71,7 @@ export function commandsOf(context: CommandContext): readonly Command[] {
     ...menuCommands(context),
     ...LEVELS.map(levelCommand),
     ...frameCommands(context),
+    ...licenceCommands(),
   ];
 }
 
@@ -304,6 +306,17 @@ function frameCommands({ uiStore }: CommandContext): readonly Command[] {
       run: ({ session }) => session.openRun({ scenario: EXAMPLE_PROJECTS[0] }),
     },
   ];
+}
+
+function licenceCommands(): readonly Command[] {
+  return LICENCES.map(({ title, path }) => ({
+    id: `licence ${path}`,
+    group: "Manual",
+    text: `Third-party licences: ${title}`,
+    keywords: ["licence", "license", "third-party", "open source", "copyright"],
+    description: "The licence texts, in a new tab",
+    run: () => window.open(`./${path}`, "_blank", "noopener"),
+  }));
 }
 
 function levelCommand([level, text]: (typeof LEVELS)[number]): Command {

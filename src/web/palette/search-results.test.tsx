@@ -69,6 +69,7 @@ test.each([
   ["batch_size", "page overview"],
   ["save progress", "progress"],
   ["hand in", "menu Course Labs"],
+  ...["licence", "license", "third-party"].map((query) => [query, "licence licenses/libraries.txt"]),
   ["gallery", "menu Scenario Scenario gallery"],
 ])("%s", (query, id) => {
   expect(matching(all, query)[0]?.id).toBe(id);

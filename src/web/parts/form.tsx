@@ -18,11 +18,14 @@ export interface FormProps {
   readonly submitLabel: string;
   /** Gets all values, and those that differ from `values`. Return a string to refuse them and keep the edits. */
   readonly onSubmit: (values: Values, changed: Values) => unknown;
+  /** Gets each valid edit before it is submitted, for a field on which others depend. */
+  readonly onEdit?: (name: string, value: FieldValue) => void;
   /** More buttons, beside the submit button. */
   readonly children?: ReactNode;
 }
 
-export function Form({ label, fields, values, submitLabel, onSubmit, children }: FormProps): ReactNode {
+export function Form(props: FormProps): ReactNode {
+  const { label, fields, values, submitLabel, onSubmit, onEdit, children } = props;
   const [drafts, setDrafts] = useState<Readonly<Record<string, string>>>({});
   const [errors, setErrors] = useState<Readonly<Record<string, string>>>({});
   const [refusal, setRefusal] = useState<string | null>(null);
@@ -51,13 +54,18 @@ export function Form({ label, fields, values, submitLabel, onSubmit, children }:
     setRefusal(typeof answer === "string" ? answer : null);
     if (typeof answer !== "string") setDrafts({});
   };
+  const edit = (field: Field, text: string): void => {
+    setDrafts({ ...drafts, [field.name]: text });
+    const parsed = parseField(field, text);
+    if ("value" in parsed) onEdit?.(field.name, parsed.value);
+  };
   const row = (field: Field): ReactNode => (
     <FieldRow
       key={field.name}
       field={field}
       text={drafts[field.name] ?? String(values[field.name] ?? "")}
       error={errors[field.name]}
-      onEdit={(text) => setDrafts({ ...drafts, [field.name]: text })}
+      onEdit={(text) => edit(field, text)}
     />
   );
   return (

@@ -82,6 +82,7 @@ export function SavedDialog(): ReactNode {
       </p>
       <PersistenceRow onRemoved={focusFirst} />
       <UnreadableList onRemoved={focusFirst} />
+      <h3>Runs, tables and models</h3>
       <Contents onRemoved={focusFirst} />
     </dialog>
   );
@@ -89,14 +90,19 @@ export function SavedDialog(): ReactNode {
 
 function PersistenceRow({ onRemoved }: { readonly onRemoved: () => void }): ReactNode {
   const { status } = useStore(persistenceStore);
+  const [refusals, setRefusals] = useState(0);
   const ask = async (): Promise<void> => {
     await requestPersistence();
     if (persistenceStore.getState().status === "granted") onRemoved();
+    else setRefusals((count) => count + 1);
   };
   return (
     <div className="saved-row">
       <p className="saved-quiet" aria-live="polite">
-        <PersistenceText />
+        <PersistenceText />{" "}
+        {status === "refused" && refusals > 0 ? (
+          <b>Your request was refused{refusals > 1 ? ` ${refusals} times` : ""}.</b>
+        ) : null}
       </p>
       {status === "not_asked" || status === "refused" ? (
         <Button onPress={() => void ask()}>{status === "refused" ? "Ask again" : "Ask to keep it"}</Button>

@@ -47,8 +47,8 @@ export function UnreadableList({ onRemoved }: { readonly onRemoved: () => void }
     <section>
       <h3 className="saved-problem">Unreadable records</h3>
       <p className="saved-quiet">
-        These are damaged or from a newer version, and are kept as they were. Any readable parts are in use,
-        and stay if you delete them.
+        These records are damaged or come from a newer version. The page has recovered what it could. Deleting
+        a record does not delete what was recovered.
       </p>
       <ul aria-label="Unreadable records">
         {records.map((record) => (

@@ -87,7 +87,7 @@ function Dialog(props: DialogProps): ReactNode {
           onPress={() => dialog.current?.close()}
         />
       </header>
-      <SavedNote what="Your tables and models" />
+      <SavedNote what="Tables and models" />
       <Tabs tab={tab} onChoose={openTab}>
         <TabList label="Steps" tabs={TABS} />
         <TabPanel key={tab} id={tab} className="data-panel">

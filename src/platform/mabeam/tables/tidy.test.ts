@@ -132,7 +132,9 @@ it("writes a column in seconds only if a duration in it is negative or reaches 1
 it("tells a table from a cover and a legend", () => {
   const legend = linesOf((row) => `name ${shopOf(row)}${"x".repeat(row)},meaning ${"y".repeat(row)}`);
   const fits = [`shop,temp,sold\n${SHOPS}`, "Target,sold\nBy,Ann\n", `column,meaning\n${legend}`];
-  expect(fits.map((text) => Object.values(sheetFitOf(text, ["sold"])))).toEqual([
+  expect(
+    fits.map((text) => sheetFitOf(text, ["sold"])).map(({ matches, isCover }) => [matches, isCover]),
+  ).toEqual([
     [1, false],
     [1, true],
     [0, true],

@@ -120,13 +120,13 @@ function notesOf(
   ].filter((note) => note !== false);
 }
 
-/** How well a sheet suits: how many of the wanted names it has, and whether it is a cover, a legend or a summary. */
+/** How well a sheet suits: its column names, how many of the wanted ones it has, and whether it is a cover, a legend or a summary. */
 export function sheetFitOf(
   text: string,
   wanted: readonly string[],
-): { readonly matches: number; readonly isCover: boolean } {
+): { readonly names: readonly string[]; readonly matches: number; readonly isCover: boolean } {
   const start = startOf(text);
-  if (start === undefined) return { matches: 0, isCover: true };
+  if (start === undefined) return { names: [], matches: 0, isCover: true };
   const { layout, records } = start;
   const header = findHeaderRows(start, wanted);
   const rows = records.slice((header?.last ?? layout.skipped) + 1).filter((cells) => filledCount(cells) >= 2);
@@ -135,8 +135,10 @@ export function sheetFitOf(
   const isList = columns.length <= 3 && new Set(labels).size === labels.length && !labels.some(isFigure);
   const isSummary =
     rows.length < SUMMARY_ROWS_MAX || columns.every((one) => !one.holdsFigures && one.holdsLabels);
+  const names = header?.names ?? layout.names;
   return {
-    matches: matcherOf(wanted)(header?.names ?? layout.names),
+    names,
+    matches: matcherOf(wanted)(names),
     isCover: rows.length < TABLE_ROWS_MIN || (isList && isSummary),
   };
 }

@@ -71,7 +71,7 @@ export function FailureCard({ stage, failure, files, changedStages, onHints }: F
   // biome-ignore lint/correctness/useExhaustiveDependencies: a long table of stages would hide each new cause
   useEffect(() => void card.current?.scrollIntoView({ block: "nearest" }), [failure.cause]);
   const today = changedStages && stageToday(stage, changedStages);
-  const label = today === undefined ? "Open the failing run" : "Open this seed and faults on today’s lab";
+  const label = today === undefined ? "Open the failing run" : "Repeat this run on the current lab";
   const open = (): void => {
     if (isOpening) return;
     setIsOpening(true);

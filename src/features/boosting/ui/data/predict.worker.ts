@@ -2,7 +2,12 @@
 
 import { expose } from "comlink";
 import { ATTACHMENT_BYTES_MAX, err, ok, type Result } from "../../../../engine/base/index.ts";
-import { fileTextOf, isWorkbook, SIGNATURE_BYTES } from "../../../../host/attachments/table-file.ts";
+import {
+  fileTextOf,
+  isWorkbook,
+  SIGNATURE_BYTES,
+  skippedSheetNotes,
+} from "../../../../host/attachments/table-file.ts";
 import { progressReporter } from "../../../../host/remote-worker.ts";
 import type { NewFileOptions } from "../../../../platform/mabeam/tables/index.ts";
 import { MODEL_BYTES_MAX, type ModelFile } from "../../model-file/model-file.ts";
@@ -49,7 +54,11 @@ async function predictSheet(
   const { text, notes, workbook } = read.value;
   const predicted = await predict(model, new Blob([text]), forWorkbook());
   return predicted.ok
-    ? ok({ ...predicted.value, workbook, notes: [...notes, ...predicted.value.notes] })
+    ? ok({
+        ...predicted.value,
+        workbook,
+        notes: [...skippedSheetNotes(workbook, sheet), ...notes, ...predicted.value.notes],
+      })
     : predicted;
 }
 
