@@ -17,7 +17,9 @@ function layer(folder: string, imports: readonly string[], npm?: readonly string
 
 const toOtp = ["base", "numeric", "kernel", "otp"];
 const engine = [...toOtp, "world"];
-const platform = [...engine, "foundation", "mabeam", "tables", "security", "cluster", "drawing"];
+const belowTuning = [...engine, "foundation", "mabeam"];
+const tuning = ["tuning model", "tuning core", "tuning log"];
+const platform = [...belowTuning, "tuning model", "tables", "security", "cluster", "drawing"];
 const analysis = [...platform, "analysis", "promql"];
 const models = [...analysis, "teaching model", "course model"];
 const belowCli = [
@@ -77,7 +79,11 @@ const architecture: Architecture = {
       npm: ["@noble/curves", "@noble/hashes"],
     },
     mabeam: layer("platform/mabeam/", [...engine, "foundation"]),
-    cluster: layer("platform/cluster/", [...engine, "foundation", "mabeam"]),
+    "tuning model": layer("platform/tuning/model/", belowTuning),
+    "tuning core": layer("platform/tuning/(measure|judge|search|memory)/", [...belowTuning, "tuning model"]),
+    "tuning log": layer("platform/tuning/log/", [...belowTuning, "tuning model", "tuning core"]),
+    "tuning rules": layer("platform/tuning/(live|edition-2)/", [...belowTuning, ...tuning]),
+    cluster: layer("platform/cluster/", [...belowTuning, ...tuning, "tuning rules"]),
     promql: {
       ...layer("analysis/promql/", analysis),
       npm: ["@lezer/common", "@prometheus-io/lezer-promql", "re2js", "yaml"],

@@ -2,8 +2,9 @@
 
 import { FEATURE_SUMMARIES } from "../catalog/summaries.ts";
 import type { Parameters } from "../engine/world/scenario.ts";
-import { type PlatformFeature, variablesOfFeatures } from "../platform/cluster/index.ts";
+import type { PlatformFeature } from "../platform/cluster/index.ts";
 import type { SettingVariable, VariableDefinition } from "../platform/mabeam/variable-definition/index.ts";
+import { variablesOfFeatures } from "../platform/tuning/model/index.ts";
 import { refuseUnknown } from "./arguments.ts";
 import type { PartOptions } from "./feature-options.ts";
 import { PART_OPTIONS, partsOf } from "./features/parts.ts";

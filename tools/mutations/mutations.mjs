@@ -88,9 +88,9 @@ export const MUTATIONS = [
   {
     id: "beyond-constraint",
     what: "a candidate wins although it is further beyond a constraint",
-    file: "src/platform/cluster/tuning/loop/pool-nodes.ts",
+    file: "src/platform/tuning/edition-2/judge.ts",
     replace: ['if (tested === "better" && isOutside)', "if (false)"],
-    tests: ["src/platform/cluster/tuning/loop/pool-nodes.test.ts"],
+    tests: ["src/platform/tuning/edition-2/judge.test.ts"],
   },
 ];
 

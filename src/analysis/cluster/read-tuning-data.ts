@@ -19,9 +19,8 @@ import {
   readObjectives,
   readProposals,
   readTuning,
-  type Source,
-  type Trial,
 } from "../../platform/cluster/index.ts";
+import type { Source, Trial } from "../../platform/tuning/model/index.ts";
 import { isScripted } from "../narration/outcome.ts";
 import { eventIdText } from "../narration/why.ts";
 import type { InputNote } from "../run/input-note.ts";

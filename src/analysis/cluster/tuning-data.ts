@@ -1,6 +1,7 @@
 /** What the overview tells and draws of the tuning loop: one moment, as plain data. The page words it. */
 
-import type { ProposalReading, Source, Trial, VoteReading } from "../../platform/cluster/index.ts";
+import type { ProposalReading, VoteReading } from "../../platform/cluster/index.ts";
+import type { Source, Trial } from "../../platform/tuning/model/index.ts";
 
 export interface TuningData {
   /** What has followed the user's newest change of the traffic, the data or a variable, for a minute. */

@@ -13,7 +13,6 @@ import {
   soloLog,
   type TriedValue,
   type TriedValues,
-  type Values,
   type VoteReading,
 } from "../../platform/cluster/index.ts";
 import {
@@ -22,6 +21,7 @@ import {
   type VariableValue,
   variableOf,
 } from "../../platform/mabeam/variables/index.ts";
+import type { Values } from "../../platform/tuning/model/index.ts";
 import type { Run } from "../run/run.ts";
 
 /** One agent's comparison of a candidate with the value of that moment. */

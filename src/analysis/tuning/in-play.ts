@@ -1,12 +1,13 @@
 /** Which variable the pages show by themselves, with the trial or the decision that is under way on it. */
 
-import { readSource, readTeam, readTuning, type Source, type Trial } from "../../platform/cluster/index.ts";
+import { readSource, readTeam, readTuning } from "../../platform/cluster/index.ts";
 import {
   isUndecidedOrPending,
   needsVote,
   type Proposal,
   variableOf,
 } from "../../platform/mabeam/variables/index.ts";
+import type { Source, Trial } from "../../platform/tuning/model/index.ts";
 import type { InputNote } from "../run/input-note.ts";
 import type { Run } from "../run/run.ts";
 

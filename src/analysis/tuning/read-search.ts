@@ -8,9 +8,7 @@ import {
   readTeam,
   readTrialsOf,
   readTriedValues,
-  type Trial,
   type TriedValues,
-  type Values,
 } from "../../platform/cluster/index.ts";
 import {
   type Proposal,
@@ -18,6 +16,7 @@ import {
   type VariableSpec,
   variableOf,
 } from "../../platform/mabeam/variables/index.ts";
+import type { Trial, Values } from "../../platform/tuning/model/index.ts";
 import type { Run } from "../run/run.ts";
 import {
   comparedQuantity,

@@ -52,6 +52,7 @@ export const LAYER_ROWS: readonly (readonly LayerBox[])[] = [
       "cluster",
       "foundation",
       "mabeam",
+      ...["tuning model", "tuning core", "tuning log", "tuning rules"],
       "tables",
       "security",
       "drawing",

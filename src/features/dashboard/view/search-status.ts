@@ -11,10 +11,10 @@ import {
   readProposals,
   readTeam,
   readTuning,
-  type Trial,
 } from "../../../platform/cluster/index.ts";
 import { readQuorumStatus } from "../../../platform/foundation/consensus/index.ts";
 import { awaitsProbation, variableOf } from "../../../platform/mabeam/variables/index.ts";
+import type { Trial } from "../../../platform/tuning/model/index.ts";
 import { capitalised, rounded, STATE_WORDS } from "./messages.ts";
 
 export interface SearchStatus {

@@ -3,7 +3,8 @@
 import { changeText, effectText, figureText, verdictLabel } from "../../../analysis/tuning/wording.ts";
 import { nodeName, percentText, pluralize } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
-import { readEvidence, readObjectiveHint, readTuning, type Trial } from "../../../platform/cluster/index.ts";
+import { readEvidence, readObjectiveHint, readTuning } from "../../../platform/cluster/index.ts";
+import type { Trial } from "../../../platform/tuning/model/index.ts";
 import type { TrialRow } from "./assigns.ts";
 
 const PURPOSES = { search: "Search", vote: "Vote", probation: "Probation", holdback: "Holdback" } as const;

@@ -10,10 +10,10 @@ import {
   variablesIn,
 } from "../../../engine/world/scenario.ts";
 import type { ScenarioSummary } from "../../../engine/world/scenario-summary.ts";
+import { variablesOfFeatures } from "../../tuning/model/index.ts";
 import { withReport } from "../readings/table-scores.ts";
 import { clusterCode, whyVariablesMisfit } from "../setup/cluster.ts";
 import { TUNING_PARAMETER } from "../setup/parameters.ts";
-import { variablesOfFeatures } from "../tuning/feature-variable.ts";
 import { targetOf } from "../tuning/targets.ts";
 import { hasLoop, hasTuningParameter } from "../tuning/wiring.ts";
 import type { PlatformFeature } from "./feature.ts";

@@ -55,7 +55,7 @@ import {
 import { DIRECT_LOAD } from "../calls/data-service.ts";
 import { noteAttempt, noteSearching } from "../foundation/search-watch.ts";
 import { noteLearning, noteTaskDue } from "../slo/training.ts";
-import { finishVariableTrial } from "../tuning/per-agent/search.ts";
+import { finishVariableTrial } from "../tuning/edition-1/search.ts";
 import { isSearchOn, strategyOf } from "../tuning/strategy.ts";
 import type { AgentState, Checkpoint, JobResult, PlatformAgentSpec } from "./agent-state.ts";
 import { restoredVersions } from "./durable-history.ts";

@@ -3,20 +3,28 @@
 import { nodeName } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import { RELATIVE_COST, type VariableMetric } from "../../mabeam/variables/index.ts";
-import { criteriaOf, type Goal, type Loop } from "../tuning/loop/config.ts";
-import { decisiveGoal, goalText } from "../tuning/loop/goal-text.ts";
-import { ownEstimate } from "../tuning/loop/pool-agents.ts";
+import { ownEstimate } from "../../tuning/judge/index.ts";
 import {
   gainBetween,
   isLogarithmic,
-  levelled,
   mergeAll,
   sampleOf,
-  sidesOf,
+  samplesBySide,
   valueOfLoss,
-} from "../tuning/loop/pool-nodes.ts";
-import { Z_95 } from "../tuning/loop/sequential.ts";
-import { isProbation, type Purpose, type Sample, type Trial, type Verdict } from "../tuning/loop/state.ts";
+  Z_95,
+} from "../../tuning/measure/index.ts";
+import {
+  criteriaOf,
+  decisiveGoal,
+  type Goal,
+  goalText,
+  isProbation,
+  type Loop,
+  type Purpose,
+  type Sample,
+  type Trial,
+  type Verdict,
+} from "../../tuning/model/index.ts";
 import { loopOn } from "./proposals.ts";
 import { readMetric } from "./sample.ts";
 
@@ -68,11 +76,8 @@ export function figureOf(goal: Goal, loss: number): number {
 }
 
 /** A live trial's samples of one goal with the old and the new values. A probation compares the nodes with their own past. */
-export function samplesOf(goal: Goal, trial: Trial): readonly [old: Sample, next: Sample] {
-  if (trial.purpose !== "probation") {
-    const { old, next } = sidesOf(goal, trial);
-    return [old, next];
-  }
+export function samplesOf(loop: Loop, goal: Goal, trial: Trial): readonly [old: Sample, next: Sample] {
+  if (trial.purpose !== "probation") return samplesBySide(loop, goal, trial);
   const all = (field: "before" | "during"): Sample =>
     mergeAll(trial.nodes.map((one) => sampleOf(goal, one[field])));
   return [all("before"), all("during")];
@@ -94,8 +99,8 @@ function byNodes(loop: Loop, trial: Trial): Omit<Evidence, "purpose" | "verdict"
   const { study, constraints } = criteriaOf(loop, trial.changes);
   const decisive = decisiveGoal(loop, trial);
   const goal = decisive ?? study?.objective ?? (constraints[0] as Goal);
-  const [old, next] = samplesOf(goal, trial);
-  const sampleAt = levelled(goal, trial.nodes);
+  const [old, next] = samplesOf(loop, goal, trial);
+  const sampleAt = loop.live.levelled(goal, trial.nodes);
   const rows = trial.nodes.flatMap((one) => {
     const hasNew = trial.leased.includes(one.node) !== isProbation(trial);
     const effect =

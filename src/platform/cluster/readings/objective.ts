@@ -4,15 +4,23 @@ import { memoizeByObject } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import { sumBy } from "../../../engine/numeric/index.ts";
 import { variableOf } from "../../mabeam/variables/index.ts";
-import { sampleLosses } from "../tuning/agent/sample.ts";
+import { ROUND_US } from "../../tuning/log/index.ts";
+import { lossOf, sampleLosses } from "../../tuning/measure/index.ts";
+import type { Window } from "../../tuning/model/index.ts";
+import {
+  agreedValues,
+  criteriaOf,
+  FEATURE_VARIABLES,
+  type FeatureVariable,
+  goalText,
+  includesValues,
+  type LiveStudy,
+  type Loop,
+  sourceOf,
+  type Values,
+  valuesOf,
+} from "../../tuning/model/index.ts";
 import { levelLog, readFacts, WINDOW_LOG } from "../tuning/evidence-log.ts";
-import { FEATURE_VARIABLES, type FeatureVariable } from "../tuning/feature-variable.ts";
-import type { Window } from "../tuning/loop/commands.ts";
-import { criteriaOf, type LiveStudy, type Loop, sourceOf } from "../tuning/loop/config.ts";
-import { ROUND_US } from "../tuning/loop/draft.ts";
-import { goalText } from "../tuning/loop/goal-text.ts";
-import { lossOf } from "../tuning/loop/pool-nodes.ts";
-import { agreedValues, includesValues, type Values, valuesOf } from "../tuning/loop/state.ts";
 import { figureOf, type Quantity, quantityOf } from "./evidence.ts";
 import { loopOn } from "./proposals.ts";
 import { readTeam } from "./team.ts";

@@ -20,19 +20,21 @@ import {
   type VariableValue,
   whyWithoutVote,
 } from "../../mabeam/variables/index.ts";
+import {
+  LOOP,
+  type Loop,
+  type LoopView,
+  nameOf,
+  type Source,
+  sourceOfAll,
+  specOfSetting,
+  TUNING,
+  whyNotProposable,
+} from "../../tuning/model/index.ts";
 import type { AgentState, Evaluation } from "../model/agent-state.ts";
 import type { Timing } from "../model/roster-server.ts";
 import { CAST_VOTES, type CastVote, VOTE_TIMINGS } from "../model/vote-record.ts";
 import { memberOf } from "../tuning/agent/state.ts";
-import {
-  LOOP,
-  type Loop,
-  nameOf,
-  sourceOfAll,
-  specOfSetting,
-  whyNotProposable,
-} from "../tuning/loop/config.ts";
-import { type LoopView, type Source, TUNING } from "../tuning/loop/state.ts";
 import { readAgentStates, readTeam } from "./team.ts";
 
 export interface VariableReading {

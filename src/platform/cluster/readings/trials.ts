@@ -3,19 +3,20 @@
 import { nodeName } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import { findProposal } from "../../mabeam/variables/index.ts";
-import { type Loop, sourceOf } from "../tuning/loop/config.ts";
 import {
+  type Loop,
   type LoopView,
   NO_TUNING,
   type Purpose,
   type Source,
+  sourceOf,
   type Trial,
   TUNING,
   type Tuning,
   type Values,
   type Verdict,
   valuesOf,
-} from "../tuning/loop/state.ts";
+} from "../../tuning/model/index.ts";
 import { changeText, resultText } from "../tuning/node/narrate.ts";
 import { loopOn } from "./proposals.ts";
 import { readTeam } from "./team.ts";

@@ -2,6 +2,22 @@
 
 import type { Node } from "../../../engine/kernel/index.ts";
 import { mergeMoments, varianceOf } from "../../../engine/numeric/index.ts";
+import { CORRELATION, excessOf, withFewValues, Z_95 } from "../../tuning/measure/index.ts";
+import {
+  agreedValues,
+  criteriaOf,
+  definitionOf,
+  type Goal,
+  goalText,
+  type Loop,
+  type Observation,
+  type Sample,
+  sourceOf,
+  studyOf,
+  type Trial,
+  type Values,
+  valuesOf,
+} from "../../tuning/model/index.ts";
 import {
   DECISION_LOG,
   type DecisionFact,
@@ -9,19 +25,6 @@ import {
   type DroppedFact,
   readFacts,
 } from "../tuning/evidence-log.ts";
-import { criteriaOf, definitionOf, type Goal, type Loop, sourceOf } from "../tuning/loop/config.ts";
-import { goalText } from "../tuning/loop/goal-text.ts";
-import { CORRELATION, excessOf } from "../tuning/loop/pool-nodes.ts";
-import { withFewValues, Z_95 } from "../tuning/loop/sequential.ts";
-import {
-  agreedValues,
-  type Observation,
-  type Sample,
-  studyOf,
-  type Trial,
-  type Values,
-  valuesOf,
-} from "../tuning/loop/state.ts";
 import { figureOf, type Quantity, quantityOf, samplesOf } from "./evidence.ts";
 import { loopOn } from "./proposals.ts";
 import { readTeam } from "./team.ts";
@@ -136,7 +139,7 @@ function observationsIn(loop: Loop, goal: Goal, trial: Trial, agreed: Values): r
   if (trial.source !== "live") return [];
   const { study } = criteriaOf(loop, trial.changes);
   return [agreed, { ...agreed, ...valuesOf(trial.changes) }].map((values, side) => {
-    const sample = (of: Goal): Sample => samplesOf(of, trial)[side] as Sample;
+    const sample = (of: Goal): Sample => samplesOf(loop, of, trial)[side] as Sample;
     const isBroken = study?.constraints.some((one) => excessOf(one, sample(one)) > 0);
     return { values, loss: sample(goal), excess: isBroken ? 1 : 0 };
   });

@@ -46,6 +46,7 @@ import {
   VARIABLES,
 } from "../../mabeam/coordination/index.ts";
 import { DIGITS_SHAPE, flopsOfForward } from "../../mabeam/learning/index.ts";
+import { FEATURE_VARIABLES } from "../../tuning/model/index.ts";
 import { withGossipBarrier } from "../calls/gossip-barrier.ts";
 import { withHotCalls } from "../calls/hot-call.ts";
 import { coordinationMonitorModule } from "../calls/protocol-calls.ts";
@@ -81,7 +82,6 @@ import { PLACEHOLDER_MODULES, withPlaceholders } from "../stages/placeholders.ts
 import { BENCHMARK_SAMPLES } from "../test-suites/operations.ts";
 import { TEST_RUNNER } from "../test-suites/result.ts";
 import { TEST_MODULES } from "../test-suites/runner.ts";
-import { FEATURE_VARIABLES } from "../tuning/feature-variable.ts";
 import { installLoop, withLoop } from "../tuning/wiring.ts";
 import { editionOf } from "./editions.ts";
 import { CLUSTER_EVENTS } from "./events.ts";

@@ -25,12 +25,12 @@ import { feedEvent, type MetricDefinition, seriesHere, TELEMETRY } from "../../f
 import { ACCURACIES, AGENT_DIRECTORY, AGENT_STATES, listAgents } from "../../mabeam/agents/index.ts";
 import { COMMS, runAsync, takeResult } from "../../mabeam/comms/index.ts";
 import { COORDINATION_MONITOR, read, VARIABLES } from "../../mabeam/coordination/index.ts";
+import { TUNER, TUNING } from "../../tuning/model/index.ts";
 import { DATA_POOL } from "../calls/names.ts";
 import { AGENT_REPLICAS, replicasHere } from "../model/replicas.ts";
 import { AGENT_MANAGER } from "../model/requests.ts";
 import { desiredStatus } from "../model/roster-server.ts";
 import { SLO_MONITOR } from "../slo/report.ts";
-import { TUNER, TUNING } from "../tuning/loop/state.ts";
 import { loopView } from "../tuning/node/view.ts";
 import { sleep } from "./result.ts";
 

@@ -20,12 +20,10 @@ import {
   type VariableValue,
   variablesOf,
 } from "../../mabeam/variables/index.ts";
+import { COST_US, FEATURE_VARIABLES, type FeatureVariable, SAMPLES } from "../../tuning/model/index.ts";
 import type { AgentState, MeasuredComparison } from "../model/agent-state.ts";
-import { FEATURE_VARIABLES, type FeatureVariable } from "./feature-variable.ts";
 
 const MILLIONTHS = 1_000_000;
-export const SAMPLES = 8;
-export const COST_US = 1_000;
 /** A smaller share of the measurement is taken for rounding error. */
 const GAIN_MIN = 1e-12;
 

@@ -4,7 +4,6 @@
  */
 
 import type { Context, Node, ObservationLog, Term } from "../../../engine/kernel/index.ts";
-import type { Candidate, MeasuredComparison, TrialResult } from "../model/agent-state.ts";
 import {
   agreedValues,
   type LoopView,
@@ -13,7 +12,8 @@ import {
   type Trial,
   TUNING,
   type Values,
-} from "./loop/state.ts";
+} from "../../tuning/model/index.ts";
+import type { Candidate, MeasuredComparison, TrialResult } from "../model/agent-state.ts";
 
 /** A node's `Window`s, by the time of their end. */
 export const WINDOW_LOG: ObservationLog = { name: "tuning_windows", keysKept: 64 };

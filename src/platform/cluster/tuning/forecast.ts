@@ -21,15 +21,14 @@ import {
   type VariableValue,
   variablesOf,
 } from "../../mabeam/variables/index.ts";
+import { INDEPENDENT_AGENTS_MAX } from "../../tuning/judge/index.ts";
+import { FEATURE_VARIABLES, LOOP } from "../../tuning/model/index.ts";
+import { stepFrom } from "../../tuning/search/index.ts";
 import type { AgentState } from "../model/agent-state.ts";
 import { MEMBERS_MAX } from "../model/roster.ts";
 import { scaleHorizon } from "../model/search.ts";
 import { readAgentStates, readTeam } from "../readings/team.ts";
 import { comparePaired } from "./compare.ts";
-import { FEATURE_VARIABLES } from "./feature-variable.ts";
-import { LOOP } from "./loop/config.ts";
-import { INDEPENDENT_AGENTS_MAX } from "./loop/pool-agents.ts";
-import { stepFrom } from "./steps.ts";
 
 export interface Forecast {
   readonly variable: string;

@@ -2,8 +2,7 @@
 
 import type { Context } from "../../../engine/kernel/index.ts";
 import { awaitsProbation, type Proposal, type VariablesState } from "../../mabeam/variables/index.ts";
-import { LOOP } from "./loop/config.ts";
-import { isRunning, TUNING } from "./loop/state.ts";
+import { isRunning, LOOP, TUNING } from "../../tuning/model/index.ts";
 import { loopView } from "./node/view.ts";
 
 /** While a trial runs, the coordinator writes to the log more often than this. */

@@ -1,10 +1,10 @@
-/** Where an agent's tuning depends on the edition: alone in `per-agent/`, or as a member of the loop in `agent/`. */
+/** Where an agent's tuning depends on the edition: alone in `edition-1/`, or as a member of the loop in `agent/`. */
 
 import type { Context, Term } from "../../../engine/kernel/index.ts";
 import { defineHook } from "../../foundation/hooks/index.ts";
 import type { Proposal } from "../../mabeam/variables/index.ts";
+import { TUNING_BUGS } from "../../tuning/model/index.ts";
 import type { AgentState, Candidate, Checkpoint } from "../model/agent-state.ts";
-import { TUNING_BUGS } from "./loop/bugs.ts";
 
 /** Every callback runs in the agent's process and never waits. */
 export interface Strategy {

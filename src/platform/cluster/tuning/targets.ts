@@ -2,8 +2,8 @@
 
 import type { ScenarioVariable } from "../../../engine/world/scenario.ts";
 import type { VariableSpec, VariableValue } from "../../mabeam/variables/index.ts";
-import type { FeatureVariable } from "./feature-variable.ts";
-import { valueNear } from "./steps.ts";
+import type { FeatureVariable } from "../../tuning/model/index.ts";
+import { valueNear } from "../../tuning/search/index.ts";
 
 const POSITIONS = [0.5, 0, 0.125, 0.25, 0.375, 0.625, 0.75, 0.875, 1];
 

@@ -4,7 +4,7 @@ import type { Context, Term } from "../../../engine/kernel/index.ts";
 import { leasedValues } from "../../foundation/config/index.ts";
 import { localView } from "../../mabeam/coordination/index.ts";
 import { decodeValue, type Proposal, type VariableValue, variableOf } from "../../mabeam/variables/index.ts";
-import { FEATURE_VARIABLES } from "./feature-variable.ts";
+import { FEATURE_VARIABLES } from "../../tuning/model/index.ts";
 
 export function decodedValue(ctx: Context, name: string, value: VariableValue | undefined): Term {
   const own = FEATURE_VARIABLES.valuesIn(ctx).find(({ spec }) => spec.name === name);

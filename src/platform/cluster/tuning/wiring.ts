@@ -7,19 +7,19 @@ import { type ConfigSchema, installPins, pinsModule } from "../../foundation/con
 import { CONSENSUS } from "../../foundation/consensus/index.ts";
 import { type HookValue, hookModules } from "../../foundation/hooks/index.ts";
 import type { MetricDefinition } from "../../foundation/telemetry/index.ts";
+import { EDITION_2_RULES } from "../../tuning/edition-2/index.ts";
+import { withTuningLoop } from "../../tuning/log/index.ts";
+import type { FeatureVariable } from "../../tuning/model/index.ts";
+import { createLoop, LOOP, TUNER } from "../../tuning/model/index.ts";
 import type { ClusterExtension, PlatformFeature } from "../features/feature.ts";
 import { ADDED_ALERT_RULES, conditionRule } from "../foundation/alert-rules.ts";
 import type { MachineGuard } from "../model/team-machine.ts";
 import { editionOf } from "../setup/editions.ts";
 import { type PlatformParameters, TUNING_PARAMETER } from "../setup/parameters.ts";
 import { POOLED } from "./agent/pooled.ts";
+import { PER_AGENT } from "./edition-1/strategy.ts";
 import { TUNING_EVENTS } from "./events.ts";
-import type { FeatureVariable } from "./feature-variable.ts";
-import { createLoop, LOOP } from "./loop/config.ts";
-import { withTuningLoop } from "./loop/machine.ts";
-import { TUNER } from "./loop/state.ts";
 import { ROLLED_BACK, tuningServerModule } from "./node/server.ts";
-import { PER_AGENT } from "./per-agent/strategy.ts";
 import { SEARCH_OFF, STRATEGY } from "./strategy.ts";
 
 /** A user's feature with a parameter of the same name keeps it, and the platform then has none. */
@@ -58,11 +58,12 @@ export function withLoop(
   if (!hasLoop(parameters)) return { added, guards: [] };
   const loop = createLoop({
     ...run,
+    live: EDITION_2_RULES,
     nodes: Number(parameters.nodes),
     deadlineUs: 1_000 * Number(parameters.deadlineMs),
   });
   return {
-    guards: [withTuningLoop(loop)],
+    guards: [(machine) => withTuningLoop(loop, machine)],
     added: {
       ...added,
       modules: [...(added.modules ?? []), tuningServerModule, pinsModule, ...hookModules([LOOP.add(loop)])],

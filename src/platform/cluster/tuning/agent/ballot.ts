@@ -8,16 +8,24 @@ import { localView } from "../../../mabeam/coordination/index.ts";
 import { SCORE_MAX } from "../../../mabeam/learning/index.ts";
 import { keyOfValues, stateOf, valuesOf } from "../../../mabeam/protocols/index.ts";
 import { findProposal, type Proposal } from "../../../mabeam/variables/index.ts";
+import { ownEstimate } from "../../../tuning/judge/index.ts";
+import { changesOf, isVoid } from "../../../tuning/log/index.ts";
+import { isSignificant, reversed, Z_95 } from "../../../tuning/measure/index.ts";
+import {
+  definitionOf,
+  isProbation,
+  isSameChange,
+  type LoopView,
+  loopOf,
+  sourceOfAll,
+  type Trial,
+  TUNING,
+  type Verdict,
+} from "../../../tuning/model/index.ts";
 import type { AgentState, Evaluation, MeasuredComparison } from "../../model/agent-state.ts";
 import { queueJob } from "../../model/jobs.ts";
 import { finishVote } from "../../model/votes.ts";
 import { measureChanges } from "../compare.ts";
-import { isVoid } from "../loop/apply-trials.ts";
-import { definitionOf, loopOf, sourceOfAll } from "../loop/config.ts";
-import { changesOf } from "../loop/follow-variables.ts";
-import { ownEstimate } from "../loop/pool-agents.ts";
-import { isSignificant, reversed, Z_95 } from "../loop/sequential.ts";
-import { isProbation, isSameChange, type LoopView, type Trial, TUNING, type Verdict } from "../loop/state.ts";
 import { loopView, tellCoordinator } from "../node/view.ts";
 import { memberOf, withMember } from "./state.ts";
 

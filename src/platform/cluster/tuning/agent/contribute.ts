@@ -13,16 +13,14 @@ import {
 } from "../../../mabeam/learning/index.ts";
 import { type Behaviour, behaviourOf, DELAY_US } from "../../../mabeam/protocols/index.ts";
 import { findProposal, variableOf } from "../../../mabeam/variables/index.ts";
+import { ROUND_US } from "../../../tuning/log/index.ts";
+import { costUsOf, measurePaired, Z_95 } from "../../../tuning/measure/index.ts";
+import type { Measurement, Report, Sampling } from "../../../tuning/model/index.ts";
+import { isRunning, type LoopView, loopOf, type Trial, TUNING } from "../../../tuning/model/index.ts";
 import type { AgentState } from "../../model/agent-state.ts";
 import { canComputeNow, roleOf } from "../../model/role.ts";
 import { measureChanges } from "../compare.ts";
-import type { Measurement, Report, Sampling } from "../loop/commands.ts";
-import { loopOf } from "../loop/config.ts";
-import { ROUND_US } from "../loop/draft.ts";
-import { Z_95 } from "../loop/sequential.ts";
-import { isRunning, type LoopView, type Trial, TUNING } from "../loop/state.ts";
 import { loopView, tellCoordinator } from "../node/view.ts";
-import { costUsOf, measurePaired } from "./sample.ts";
 import { type Contribution, flopsIn, lastGoodOf, measureFor, memberOf, withMember } from "./state.ts";
 
 /** The agent's message to itself, `[MEASURED, report]`, when the virtual time of a measurement is over. */

@@ -9,38 +9,51 @@ import { momentsOf, varianceOf } from "../../../../engine/numeric/index.ts";
 import { localView } from "../../../mabeam/coordination/index.ts";
 import { behaviourOf } from "../../../mabeam/protocols/index.ts";
 import { changeOf, checkValue, isUndecidedOrPending, variableOf } from "../../../mabeam/variables/index.ts";
-import type { AgentState, TrialResult } from "../../model/agent-state.ts";
-import { roleOf } from "../../model/role.ts";
-import { reportTrial } from "../../model/search.ts";
-import { trialPauseTasks } from "../../model/settings.ts";
-import { COST_US, SAMPLES, scored } from "../compare.ts";
-import { levelLog } from "../evidence-log.ts";
-import type { FeatureVariable } from "../feature-variable.ts";
-import { TUNING_BUGS } from "../loop/bugs.ts";
-import type { Exploration, Measurement } from "../loop/commands.ts";
-import { definitionOf, loopOf } from "../loop/config.ts";
-import { withFewValues, Z_95 } from "../loop/sequential.ts";
+import {
+  compareLosses,
+  type Losses,
+  sampleLosses,
+  withFewValues,
+  Z_95,
+} from "../../../tuning/measure/index.ts";
+import type { Exploration, FeatureVariable, Measurement } from "../../../tuning/model/index.ts";
 import {
   agreedValues,
+  COST_US,
+  definitionOf,
   includesValues,
   isCurrent,
   isKnownHarm,
   isRunning,
   isSameChange,
   type LoopView,
+  loopOf,
   type Observation,
+  SAMPLES,
   type Sample,
+  type Sampler,
   studyOf,
   type TrialChange,
   TUNING,
+  TUNING_BUGS,
   type Values,
-} from "../loop/state.ts";
+} from "../../../tuning/model/index.ts";
+import {
+  candidateAt,
+  choicesOf,
+  type Exploring,
+  isNumeric,
+  type Position,
+} from "../../../tuning/search/index.ts";
+import type { AgentState, TrialResult } from "../../model/agent-state.ts";
+import { roleOf } from "../../model/role.ts";
+import { reportTrial } from "../../model/search.ts";
+import { trialPauseTasks } from "../../model/settings.ts";
+import { scored } from "../compare.ts";
+import { levelLog } from "../evidence-log.ts";
 import { loopView, tellCoordinator } from "../node/view.ts";
-import { candidateAt, type Exploring, type Position } from "./candidates.ts";
 import { forgedGain, samplingOf } from "./contribute.ts";
 import { POINTS_MIN, recommend } from "./recommend.ts";
-import { compareLosses, type Losses, type Sampler, sampleLosses } from "./sample.ts";
-import { choicesOf, isNumeric } from "./space.ts";
 import { flopsIn, measureFor, memberOf, type Search, withMember } from "./state.ts";
 
 /** The agent's message to itself, `[EXPLORED, round]`, when the virtual time of a round is over. */

@@ -7,11 +7,10 @@ import type { Context } from "../../../../engine/kernel/index.ts";
 import { saveAgent } from "../../../mabeam/agents/index.ts";
 import { localView } from "../../../mabeam/coordination/index.ts";
 import { findProposal, variableOf } from "../../../mabeam/variables/index.ts";
+import { loopOf, sourceOf, TRAINING_VARIABLES, TUNING_BUGS } from "../../../tuning/model/index.ts";
 import type { AgentState } from "../../model/agent-state.ts";
 import { publishAsAgent } from "../../model/publish.ts";
 import { roleOf } from "../../model/role.ts";
-import { TUNING_BUGS } from "../loop/bugs.ts";
-import { loopOf, sourceOf, TRAINING_VARIABLES } from "../loop/config.ts";
 import { type LastGood, lastGoodOf, withLastGood } from "./state.ts";
 
 /** After the agent has switched to new versions. */

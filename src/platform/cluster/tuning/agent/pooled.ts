@@ -4,18 +4,25 @@ import { type Context, isTagged, type Term } from "../../../../engine/kernel/ind
 import { localView, proposeAsync } from "../../../mabeam/coordination/index.ts";
 import { behaviourOf } from "../../../mabeam/protocols/index.ts";
 import { isUndecidedOrPending, variableOf } from "../../../mabeam/variables/index.ts";
+import {
+  isKnownHarm,
+  isRunning,
+  type LoopView,
+  loopOf,
+  sourceOf,
+  type Trial,
+  TUNING,
+  TUNING_BUGS,
+  winnersOf,
+} from "../../../tuning/model/index.ts";
 import type { AgentState } from "../../model/agent-state.ts";
 import { canComputeNow } from "../../model/role.ts";
-import { TUNING_BUGS } from "../loop/bugs.ts";
-import { loopOf, sourceOf } from "../loop/config.ts";
-import { isKnownHarm, isRunning, type LoopView, type Trial, TUNING, winnersOf } from "../loop/state.ts";
 import { loopView, NUDGE, tellCoordinator } from "../node/view.ts";
 import { isSearchOn, type Strategy } from "../strategy.ts";
 import { awaitEvidence, voteOnResults } from "./ballot.ts";
 import { contribute, MEASURED, onMeasured, samplingOf } from "./contribute.ts";
 import { EXPLORED, explore, onExplored } from "./explore.ts";
 import { keepLastGood, settleLastGood, trainingToken } from "./last-good.ts";
-import { planLive } from "./plan-live.ts";
 import { inheritLastGood, memberOf, withMember } from "./state.ts";
 import { plannerOf } from "./turns.ts";
 
@@ -60,7 +67,7 @@ function plan(ctx: Context, agent: AgentState, view: LoopView): AgentState {
     )
       continue;
     const sampler = { loop, view, sampling: samplingOf(ctx, agent) };
-    const next = planLive(
+    const next = loop.live.plan(
       sampler,
       study,
       winners.filter((one) => one.study === study.id),

@@ -12,8 +12,8 @@ import {
 } from "../../../../engine/numeric/index.ts";
 import { expectAt, processOf } from "../../../mabeam/objectives/index.ts";
 import type { VariableSpec } from "../../../mabeam/variables/index.ts";
-import { includesValues, type Observation, type Sample, type Values } from "../loop/state.ts";
-import { isNumeric, placeOf, valuesAt } from "./space.ts";
+import { includesValues, type Observation, type Sample, type Values } from "../../../tuning/model/index.ts";
+import { isNumeric, placeOf, valuesAt } from "../../../tuning/search/index.ts";
 
 /** A trial is worth its calls if the predicted gain is so many standard errors, and this share of the loss. */
 const WORTH = { z: 1.5, share: 0.005 } as const;

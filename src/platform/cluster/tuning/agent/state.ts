@@ -4,11 +4,10 @@ import type { Context, Term } from "../../../../engine/kernel/index.ts";
 import type { Plain } from "../../../mabeam/agents/index.ts";
 import type { PackedModel } from "../../../mabeam/learning/index.ts";
 import type { Proposal } from "../../../mabeam/variables/index.ts";
+import type { Report, Sample } from "../../../tuning/model/index.ts";
 import type { AgentState } from "../../model/agent-state.ts";
 import { queueJob } from "../../model/jobs.ts";
 import { roleState } from "../../model/role.ts";
-import type { Report } from "../loop/commands.ts";
-import type { Sample } from "../loop/state.ts";
 
 /** The agent's latest measurement for a running trial. */
 export type Contribution = {

@@ -3,7 +3,7 @@
 import type { Context } from "../../../../engine/kernel/index.ts";
 import { localView } from "../../../mabeam/coordination/index.ts";
 import { agentsUp } from "../../../mabeam/variables/index.ts";
-import { type LoopView, TUNING } from "../loop/state.ts";
+import { type LoopView, TUNING } from "../../../tuning/model/index.ts";
 
 const TURN_US = 1_000_000;
 

@@ -2,7 +2,7 @@
 
 import { sumBy } from "../../../../engine/numeric/index.ts";
 import { agentsUp, type Proposal, variableOf } from "../../../mabeam/variables/index.ts";
-import { isVoid } from "../loop/apply-trials.ts";
+import { isVoid } from "../../../tuning/log/index.ts";
 import {
   type AgentEvidence,
   isProbation,
@@ -10,7 +10,7 @@ import {
   studyOf,
   type Trial,
   TUNING,
-} from "../loop/state.ts";
+} from "../../../tuning/model/index.ts";
 import { changeText } from "../node/narrate.ts";
 import { changedProposals, changedTrials, type Step, stepChecker } from "./observers.ts";
 

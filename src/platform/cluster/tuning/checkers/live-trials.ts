@@ -4,11 +4,22 @@ import type { Node } from "../../../../engine/kernel/index.ts";
 import { type ConfigState, configStateOf } from "../../../foundation/config/index.ts";
 import { CONFIG_SERVER } from "../../../foundation/service/index.ts";
 import { variableOf } from "../../../mabeam/variables/index.ts";
+import { LEASE_US } from "../../../tuning/log/index.ts";
+import {
+  criteriaOf,
+  type Goal,
+  isRunning,
+  type Loop,
+  type LoopView,
+  loopOf,
+  pathOf,
+  type Samples,
+  type Trial,
+  TUNER,
+  TUNING,
+} from "../../../tuning/model/index.ts";
 import { readAgentStates, readTeam } from "../../readings/team.ts";
 import { readTuning } from "../../readings/trials.ts";
-import { LEASE_US } from "../loop/apply-trials.ts";
-import { criteriaOf, type Goal, type Loop, loopOf, pathOf } from "../loop/config.ts";
-import { isRunning, type LoopView, type Samples, type Trial, TUNER, TUNING } from "../loop/state.ts";
 import { changeText } from "../node/narrate.ts";
 import { VIEW_ROW } from "../node/view.ts";
 import { SEARCH_OFF } from "../strategy.ts";

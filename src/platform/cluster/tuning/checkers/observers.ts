@@ -7,8 +7,7 @@ import { turnsOf } from "../../../../engine/world/checkers/turns.ts";
 import { watch } from "../../../../engine/world/checkers/watch.ts";
 import { firstProblem, joinMachineChanges } from "../../../mabeam/checkers/index.ts";
 import type { Proposal, VariablesState } from "../../../mabeam/variables/index.ts";
-import { type Loop, loopOf } from "../loop/config.ts";
-import { type LoopView, type Trial, TUNER, TUNING } from "../loop/state.ts";
+import { type Loop, type LoopView, loopOf, type Trial, TUNER, TUNING } from "../../../tuning/model/index.ts";
 
 export const SOURCE = "Google SRE Workbook, chapter 16";
 

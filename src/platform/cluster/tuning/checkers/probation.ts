@@ -7,19 +7,22 @@ import { watch } from "../../../../engine/world/checkers/watch.ts";
 import { type AgentVersions, joinAgentChanges } from "../../../mabeam/checkers/index.ts";
 import { readLocalView } from "../../../mabeam/coordination/index.ts";
 import { agentOf, type Proposal, variableOf, variablesOf } from "../../../mabeam/variables/index.ts";
-import type { AgentState } from "../../model/agent-state.ts";
-import { readServerState } from "../../readings/team.ts";
-import { LOOP, loopOf, sourceOf, TRAINING_VARIABLES } from "../loop/config.ts";
 import {
   includesValues,
   isProbation,
   isRunning,
+  LOOP,
+  loopOf,
+  sourceOf,
   studyOf,
+  TRAINING_VARIABLES,
   TRIALS_KEPT,
   type Trial,
   TUNING,
   valuesOf,
-} from "../loop/state.ts";
+} from "../../../tuning/model/index.ts";
+import type { AgentState } from "../../model/agent-state.ts";
+import { readServerState } from "../../readings/team.ts";
 import { changeText } from "../node/narrate.ts";
 import { changedProposals, changedTrials, SOURCE, stepChecker } from "./observers.ts";
 

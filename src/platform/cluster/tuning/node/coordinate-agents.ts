@@ -4,11 +4,10 @@ import type { Context } from "../../../../engine/kernel/index.ts";
 import { sumBy } from "../../../../engine/numeric/index.ts";
 import { localView } from "../../../mabeam/coordination/index.ts";
 import { agentsUp } from "../../../mabeam/variables/index.ts";
-import { costUsOf, measurePaired } from "../agent/sample.ts";
-import type { Report, TuningCommand } from "../loop/commands.ts";
-import { loopOf } from "../loop/config.ts";
-import { outliersAmong } from "../loop/pool-agents.ts";
-import { areCurrent, type LoopView, type Trial } from "../loop/state.ts";
+import { outliersAmong } from "../../../tuning/judge/index.ts";
+import { costUsOf, measurePaired } from "../../../tuning/measure/index.ts";
+import type { Report, TuningCommand } from "../../../tuning/model/index.ts";
+import { areCurrent, type LoopView, loopOf, type Trial } from "../../../tuning/model/index.ts";
 
 /** The reports that have come for a trial's next round. */
 export type Gathering = {

@@ -6,11 +6,22 @@
 import { type Context, isTagged, type Term } from "../../../../engine/kernel/index.ts";
 import { isNewer, overridesHere } from "../../../foundation/config/index.ts";
 import { isQueued, type LogClient, submitOnce } from "../../../foundation/consensus/index.ts";
-import type { Exploration, Report, TrialRequest, TuningCommand, Window } from "../loop/commands.ts";
-import { loopOf } from "../loop/config.ts";
-import { isRunning, type LoopView, type Trial, TUNING } from "../loop/state.ts";
+import type {
+  Exploration,
+  Report,
+  TrialRequest,
+  TuningCommand,
+  Window,
+} from "../../../tuning/model/index.ts";
+import {
+  type Heard,
+  isRunning,
+  type LoopView,
+  loopOf,
+  type Trial,
+  TUNING,
+} from "../../../tuning/model/index.ts";
 import { advance, type Gathering, gatheringFor, withReceived } from "./coordinate-agents.ts";
-import { freshOf, type Heard, stepTrial, watchConditions } from "./coordinate-nodes.ts";
 
 export type Coordinator = {
   readonly gatherings: readonly Gathering[];
@@ -36,6 +47,12 @@ export type ToCoordinator =
   | readonly ["windows", node: number, readonly Window[]];
 
 const EXPLORATIONS_MAX = 32;
+/** A node that has not reported for so long takes no part. */
+const FRESH_US = 1_200_000;
+
+function freshOf(ctx: Context, heard: readonly Heard[]): readonly Heard[] {
+  return heard.filter(({ atUs }) => ctx.now() - atUs < FRESH_US);
+}
 
 /** One command for each key is under way at a time. */
 function submit<S extends Coordinating>(
@@ -107,7 +124,11 @@ export function coordinate<S extends Coordinating>(ctx: Context, before: S): S {
   const loop = loopOf(ctx);
   let state = startLiveTrials(ctx, before, true);
   for (const study of loop.studies) {
-    const command = watchConditions(ctx, loop, { view, study, heard: freshOf(ctx, coordinator.heard) });
+    const command = loop.live.watchConditions(ctx, loop, {
+      view,
+      study,
+      heard: freshOf(ctx, coordinator.heard),
+    });
     state = submit(ctx, state, `study:${study.id}`, command);
   }
   for (const [path, override] of Object.entries(overridesHere(ctx)))
@@ -134,7 +155,7 @@ export function startLiveTrials<S extends Coordinating>(ctx: Context, before: S,
     const wait = before.coordinator.waits.find((one) => one.key === key) ?? { key, sinceUs: ctx.now() };
     // Between two rounds, the other nodes' windows may still be on their way.
     if (isRound || (trial.startedUs === null && heard.length >= loopOf(ctx).nodes)) {
-      const command = stepTrial(ctx, loopOf(ctx), {
+      const command = loopOf(ctx).live.stepTrial(ctx, loopOf(ctx), {
         view: before.view,
         trial,
         heard,

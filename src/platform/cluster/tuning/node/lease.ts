@@ -3,10 +3,19 @@
 import type { Context } from "../../../../engine/kernel/index.ts";
 import { type Lease, pinsHere, setPins } from "../../../foundation/config/index.ts";
 import { variableOf } from "../../../mabeam/variables/index.ts";
-import { LEASE_US } from "../loop/apply-trials.ts";
-import { TUNING_BUGS } from "../loop/bugs.ts";
-import { type Loop, loopOf, nameOf, pathOf } from "../loop/config.ts";
-import { isOverridden, isRunning, type LoopView, type Trial, TUNING } from "../loop/state.ts";
+import { LEASE_US } from "../../../tuning/log/index.ts";
+import {
+  isOverridden,
+  isRunning,
+  type Loop,
+  type LoopView,
+  loopOf,
+  nameOf,
+  pathOf,
+  type Trial,
+  TUNING,
+  TUNING_BUGS,
+} from "../../../tuning/model/index.ts";
 
 function leasedTrial(ctx: Context, view: LoopView): Trial | undefined {
   return view[TUNING].trials.find(

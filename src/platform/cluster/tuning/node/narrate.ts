@@ -3,10 +3,20 @@
 import { nodeName } from "../../../../engine/base/index.ts";
 import type { Context } from "../../../../engine/kernel/index.ts";
 import { record } from "../../../foundation/telemetry/index.ts";
-import { type Goal, type Loop, loopOf } from "../loop/config.ts";
-import { decisiveGoal, goalText } from "../loop/goal-text.ts";
-import { sidesOf, valueOfLoss } from "../loop/pool-nodes.ts";
-import { isProbation, type LoopView, studyOf, type Trial, TUNING, type Verdict } from "../loop/state.ts";
+import { samplesBySide, valueOfLoss } from "../../../tuning/measure/index.ts";
+import {
+  decisiveGoal,
+  type Goal,
+  goalText,
+  isProbation,
+  type Loop,
+  type LoopView,
+  loopOf,
+  studyOf,
+  type Trial,
+  TUNING,
+  type Verdict,
+} from "../../../tuning/model/index.ts";
 
 export function changeText({ changes }: Pick<Trial, "changes">): string {
   return changes.map(({ variable, value }) => `${variable} = ${String(value).slice(0, 60)}`).join(" with ");
@@ -34,9 +44,9 @@ const OF_PROBATION: Partial<typeof OF_TRIAL> = {
   cancelled: "is no longer on probation",
 };
 
-function constraintText(goal: Goal, trial: Trial): string {
+function constraintText(loop: Loop, goal: Goal, trial: Trial): string {
   const { name, unit, scale } = goalText(goal);
-  const { old, next } = sidesOf(goal, trial);
+  const [old, next] = samplesBySide(loop, goal, trial);
   const [candidate, current] = [next, old].map(({ mean }) => {
     const figure = Number((scale * valueOfLoss(goal, mean)).toPrecision(3));
     return unit === "%" || unit === "" ? `${figure}${unit}` : `${figure} ${unit}`;
@@ -50,7 +60,7 @@ export function resultText(loop: Loop, trial: Trial): string {
   if (verdict === null) return isProbation(trial) ? "is on probation" : "is being tried";
   const said = (isProbation(trial) ? OF_PROBATION[verdict] : undefined) ?? OF_TRIAL[verdict];
   const decisive = decisiveGoal(loop, trial);
-  if (decisive !== undefined) return `${said}: ${constraintText(decisive, trial)}`;
+  if (decisive !== undefined) return `${said}: ${constraintText(loop, decisive, trial)}`;
   if (pooled === null || ["stale", "conditions_changed", "cancelled", "no_data"].includes(verdict))
     return said;
   const [candidate, current] = [pooled.candidate, pooled.current].map((value) =>

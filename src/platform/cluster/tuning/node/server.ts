@@ -9,10 +9,9 @@ import { handleLogMessage, type LogStep, openLog, tickLog } from "../../../found
 import { asService, HEALTHY, type HealthCheck } from "../../../foundation/service/index.ts";
 import { localView } from "../../../mabeam/coordination/index.ts";
 import { agentsUp } from "../../../mabeam/variables/index.ts";
+import { isRunning, type LoopView, loopOf, TUNER, TUNING, winnersOf } from "../../../tuning/model/index.ts";
 import { plannerOf } from "../agent/turns.ts";
 import { observeStep, WINDOW_LOG } from "../evidence-log.ts";
-import { loopOf } from "../loop/config.ts";
-import { isRunning, type LoopView, TUNER, TUNING, winnersOf } from "../loop/state.ts";
 import {
   announce,
   type Coordinating,

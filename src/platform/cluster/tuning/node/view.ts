@@ -2,8 +2,7 @@
 
 import type { Context, Term } from "../../../../engine/kernel/index.ts";
 import type { AwaitedTrial } from "../../../mabeam/coordination/index.ts";
-import { LOOP } from "../loop/config.ts";
-import { isProbation, type LoopView, NO_TUNING, TUNER, TUNING } from "../loop/state.ts";
+import { isProbation, LOOP, type LoopView, NO_TUNING, TUNER, TUNING } from "../../../tuning/model/index.ts";
 import type { ToCoordinator } from "./coordinator.ts";
 
 export const VIEW_ROW = "view";

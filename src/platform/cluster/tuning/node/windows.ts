@@ -1,36 +1,23 @@
 /** A node's measurements for live trials: what its own telemetry has recorded in each window, and under which values. */
 
 import type { Context } from "../../../../engine/kernel/index.ts";
-import {
-  EMPTY_HISTOGRAM,
-  type Histogram,
-  mergeHistograms,
-  quantileOfHistogram,
-  subtractHistogram,
-  sumBy,
-} from "../../../../engine/numeric/index.ts";
+import { EMPTY_HISTOGRAM, mergeHistograms } from "../../../../engine/numeric/index.ts";
 import { leasedValues, SETTINGS_ROW } from "../../../foundation/config/index.ts";
 import { CONFIG_SERVER, type Settings } from "../../../foundation/service/index.ts";
 import { METRICS_TABLE, seriesHere } from "../../../foundation/telemetry/index.ts";
 import { variableOf } from "../../../mabeam/variables/index.ts";
-import type { Window } from "../loop/commands.ts";
-import { type Goal, type Loop, nameOf } from "../loop/config.ts";
-import type { LoopView, Values } from "../loop/state.ts";
+import { NO_TOTAL, type Total, type Totals, valueIn } from "../../../tuning/measure/index.ts";
+import type { LoopView, Values, Window } from "../../../tuning/model/index.ts";
+import { type Goal, type Loop, nameOf } from "../../../tuning/model/index.ts";
 
 /** Long enough to hold the values from before a trial, its vote and the start of its probation. */
 const WINDOWS_KEPT = 24;
-
-/** All series of one metric together. */
-type Total = { readonly count: number; readonly value: number; readonly histogram: Histogram };
-type Totals = { readonly [metric: string]: Total };
 
 export type Recorder = Pick<Window, "startUs" | "point" | "changedUs"> & {
   /** At the start of the open window; null while there is no telemetry. */
   readonly totals: Totals | null;
   readonly windows: readonly Window[];
 };
-
-const NOTHING: Total = { count: 0, value: 0, histogram: EMPTY_HISTOGRAM };
 
 export function newRecorder(ctx: Context): Recorder {
   return { startUs: ctx.now(), point: {}, changedUs: {}, totals: null, windows: [] };
@@ -67,7 +54,7 @@ function totalsHere(ctx: Context, goals: readonly Goal[]): Totals | null {
   const totals: Record<string, Total> = {};
   for (const { metric, count, value, histogram = EMPTY_HISTOGRAM } of seriesHere(ctx)) {
     if (!wanted.has(metric)) continue;
-    const known = totals[metric] ?? NOTHING;
+    const known = totals[metric] ?? NO_TOTAL;
     totals[metric] = {
       count: known.count + count,
       value: known.value + value,
@@ -90,35 +77,4 @@ export function closeWindow(ctx: Context, { goals }: Loop, recorder: Recorder): 
   });
   const window = { startUs, endUs, point, changedUs, values: Object.fromEntries(values) };
   return { ...next, windows: [...windows, window].slice(-WINDOWS_KEPT) };
-}
-
-function valueIn(
-  { metric, statistic, per }: Goal,
-  before: Totals,
-  after: Totals,
-  seconds: number,
-): number | undefined {
-  const amountOf = (id: string): number => {
-    const [earlier, later] = [before[id] ?? NOTHING, after[id] ?? NOTHING];
-    return later.histogram.count > 0 ? later.count - earlier.count : later.value - earlier.value;
-  };
-  if (statistic === "rate") return amountOf(metric.id) / seconds;
-  if (statistic === "ratio")
-    return sumBy(per, amountOf) > 0 ? amountOf(metric.id) / sumBy(per, amountOf) : undefined;
-  if (metric.kind === "gauge") return after[metric.id]?.value;
-  const added = subtractHistogram(
-    (after[metric.id] ?? NOTHING).histogram,
-    (before[metric.id] ?? NOTHING).histogram,
-  );
-  if (added.count === 0) return undefined;
-  return statistic === "mean"
-    ? added.sum / added.count
-    : quantileOfHistogram(added, Number(statistic.slice(1)) / 100);
-}
-
-/** Whether the node had these values for the whole window, and for `settleUs` before it. */
-export function ranOn({ point, changedUs, startUs }: Window, values: Values, settleUs: number): boolean {
-  return Object.keys(values).every(
-    (name) => point[name] === values[name] && startUs - (changedUs[name] ?? 0) >= settleUs,
-  );
 }

@@ -1,10 +1,10 @@
 /** Variables as a search space in the unit cube, for the samplers and the surrogate model. */
 
-import type { UniformSource } from "../../../../engine/numeric/index.ts";
-import { type Parameter, type Place, tpe } from "../../../mabeam/objectives/index.ts";
-import type { FloatSpec, IntegerSpec, VariableSpec, VariableValue } from "../../../mabeam/variables/index.ts";
-import type { Observation, Values } from "../loop/state.ts";
-import { positionOf, valueNear } from "../steps.ts";
+import type { UniformSource } from "../../../engine/numeric/index.ts";
+import { type Parameter, type Place, tpe } from "../../mabeam/objectives/index.ts";
+import type { FloatSpec, IntegerSpec, VariableSpec, VariableValue } from "../../mabeam/variables/index.ts";
+import type { Observation, Values } from "../model/index.ts";
+import { positionOf, valueNear } from "./steps.ts";
 
 export function isNumeric(spec: VariableSpec): spec is FloatSpec | IntegerSpec {
   return spec.type === "float" || spec.type === "integer";

@@ -14,6 +14,10 @@ import {
 } from "../../mabeam/variables/index.ts";
 import { specOf } from "./check-definition.ts";
 
+/** The defaults of a measured variable: calls of `measure` for one value, and the virtual time of each. */
+export const SAMPLES = 8;
+export const COST_US = 1_000;
+
 type Agent = Omit<TuningContext, "parameters">;
 
 export interface FeatureVariable extends VariableFunctions {

@@ -1,6 +1,6 @@
 /** The measurements that travel to the coordinator as messages, and the commands in which it writes them to the log. */
 
-import type { Override } from "../../../foundation/config/index.ts";
+import type { Override } from "../../foundation/config/index.ts";
 import type { Audit, Observation, Samples, TrialChange, Values, Versions } from "./state.ts";
 
 /** All that another process needs to repeat a call of `measure`. */
@@ -62,6 +62,9 @@ export type TrialRequest = {
 };
 
 export type NodeWindow = Pick<Window, "endUs" | "values"> & { readonly node: number };
+
+/** The commands on live trials and studies, which each edition applies in its own way. */
+export type LiveCommand = TuningCommand & { readonly kind: "start" | "windows" | "baseline" | "conditions" };
 
 export type TuningCommand =
   | { readonly kind: "lead"; readonly node: number }

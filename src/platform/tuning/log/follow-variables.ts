@@ -7,25 +7,26 @@ import {
   type Proposal,
   type VariablesState,
   variableOf,
-} from "../../../mabeam/variables/index.ts";
-import { cancelLiveSearch, isVoid } from "./apply-trials.ts";
-import { TUNING_BUGS } from "./bugs.ts";
-import { sourceOf } from "./config.ts";
-import { addTrial, adopt, type Draft, endTrial, namesUnder, putTrial, revise, studyFor } from "./draft.ts";
+} from "../../mabeam/variables/index.ts";
 import {
   agreedValues,
   areCurrent,
+  type Draft,
   isProbation,
   isRunning,
   isSameChange,
+  sourceOf,
   studyOf,
   TRIALS_KEPT,
   type Trial,
   type TrialChange,
   TUNING,
+  TUNING_BUGS,
   valuesOf,
   winnersOf,
-} from "./state.ts";
+} from "../model/index.ts";
+import { cancelLiveSearch, isVoid } from "./apply-trials.ts";
+import { addTrial, adopt, endTrial, namesUnder, putTrial, revise, studyFor } from "./draft.ts";
 
 /** A probation ends by then, also if a variable that its measure reads never rests. */
 const REBASED_ROUNDS_MAX = 24;

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { NO_TUNING, TUNING } from "../loop/state.ts";
-import { watchConditions } from "../node/coordinate-nodes.ts";
-import { planLive } from "./plan-live.ts";
+import { NO_TUNING, TUNING } from "../model/index.ts";
+import { watchConditions } from "./coordinate.ts";
+import { planLive } from "./search.ts";
 
 const objective = { key: "ms", statistic: "mean", isMaximized: false, limit: null };
 const specs = ["batch", "pool"].map((name) => ({ name, kind: "integer", min: 1, max: 9, initial: 1 }));

@@ -1,12 +1,11 @@
 /** The points that an agent tries on a measured variable: steps from the best so far, alone and with coupled variables, and the sampler's. */
 
-import { nextOpenUnit, type UniformSource } from "../../../../engine/numeric/index.ts";
-import type { VariableSpec, VariableValue } from "../../../mabeam/variables/index.ts";
-import type { FeatureVariable } from "../feature-variable.ts";
-import type { Observation, Values } from "../loop/state.ts";
-import { stepFrom } from "../steps.ts";
-import { contextAt, type Sampler } from "./sample.ts";
+import { nextOpenUnit, type UniformSource } from "../../../engine/numeric/index.ts";
+import type { VariableSpec, VariableValue } from "../../mabeam/variables/index.ts";
+import { contextAt } from "../measure/index.ts";
+import type { FeatureVariable, Observation, Sampler, Values } from "../model/index.ts";
 import { choicesOf, isNumeric, suggest } from "./space.ts";
+import { stepFrom } from "./steps.ts";
 
 /** Each agent begins so far from its neighbour in a list of candidates, so that the team covers a long one sooner. */
 const LIST_OFFSET = 4;

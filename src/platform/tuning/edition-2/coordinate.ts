@@ -1,32 +1,31 @@
-/** The coordinator's part in live trials: it chooses the nodes, writes their windows to the log, and notices when conditions change. */
+/** The coordinator's part in edition 2's live trials: it chooses the nodes, writes their windows to the log, and notices when conditions change. */
 
-import { createPrng } from "../../../../engine/base/index.ts";
-import type { Context } from "../../../../engine/kernel/index.ts";
-import { median, shuffledIndices, sumBy } from "../../../../engine/numeric/index.ts";
-import { TUNING_BUGS } from "../loop/bugs.ts";
-import type { NodeWindow, TuningCommand, Window } from "../loop/commands.ts";
-import { criteriaOf, type LiveStudy, type Loop } from "../loop/config.ts";
-import { excessOf, gainBetween, mergeAll, sampleOf, withWindow } from "../loop/pool-nodes.ts";
+import { createPrng } from "../../../engine/base/index.ts";
+import type { Context } from "../../../engine/kernel/index.ts";
+import { median, shuffledIndices, sumBy } from "../../../engine/numeric/index.ts";
+import { leaseSize } from "../log/index.ts";
+import { excessOf, gainBetween, mergeAll, ranOn, sampleOf, samplesIn } from "../measure/index.ts";
+import type { NodeWindow, TuningCommand } from "../model/index.ts";
 import {
   agreedValues,
+  criteriaOf,
+  type Heard,
   includesValues,
   isProbation,
   isRunning,
+  type LiveStudy,
+  type Loop,
   type LoopView,
-  type Samples,
+  type StudySituation,
   studyOf,
   type Trial,
+  type TrialSituation,
   TUNING,
+  TUNING_BUGS,
   valuesOf,
   winnersOf,
-} from "../loop/state.ts";
-import { ranOn } from "./windows.ts";
+} from "../model/index.ts";
 
-/** A node's latest windows, oldest first. */
-export type Heard = { readonly node: number; readonly atUs: number; readonly windows: readonly Window[] };
-
-/** A node that has not reported for so long takes no part. */
-const FRESH_US = 1_200_000;
 const BASELINE_WINDOWS = 8;
 /** A trial that cannot start, or gets no windows, is given up after so long. */
 const PATIENCE_US = 5_000_000;
@@ -37,28 +36,7 @@ const CHANGE = { loadFactor: 1.2, level: 0.35, z: 4 } as const;
 /** Some changes show neither in the load nor at the current values, so old evidence is dropped anyway. */
 const EVIDENCE_US = 300_000_000;
 
-export function freshOf(ctx: Context, heard: readonly Heard[]): readonly Heard[] {
-  return heard.filter(({ atUs }) => ctx.now() - atUs < FRESH_US);
-}
-
-function samplesOf({ goals }: Loop, windows: readonly Window[]): Samples {
-  return windows.reduce<Samples>((samples, window) => withWindow(goals, samples, window), {});
-}
-
-/** A minority, of which each node is a useful share of the evidence. Of two nodes it is one. */
-function leaseSize(nodes: number): number {
-  return nodes === 2 ? 1 : Math.min(Math.floor((nodes - 1) / 2), Math.max(2, Math.round(nodes / 4)));
-}
-
-interface Running {
-  readonly view: LoopView;
-  readonly trial: Trial;
-  readonly heard: readonly Heard[];
-  /** How long the trial has been without progress. */
-  readonly waitedUs: number;
-}
-
-export function stepTrial(ctx: Context, loop: Loop, running: Running): TuningCommand | undefined {
+export function stepTrial(ctx: Context, loop: Loop, running: TrialSituation): TuningCommand | undefined {
   const { trial, heard, waitedUs } = running;
   const { settleUs } = criteriaOf(loop, trial.changes);
   const isAlone = loop.nodes === 1 && trial.purpose !== "probation";
@@ -76,7 +54,7 @@ export function stepTrial(ctx: Context, loop: Loop, running: Running): TuningCom
   return { kind: "windows", trial: trial.number, windows };
 }
 
-function start(ctx: Context, loop: Loop, { view, trial, heard }: Running): TuningCommand | undefined {
+function start(ctx: Context, loop: Loop, { view, trial, heard }: TrialSituation): TuningCommand | undefined {
   const size = trial.purpose === "probation" ? 0 : leaseSize(heard.length);
   if (heard.length === 0 || (size === 0 && trial.purpose !== "probation")) return undefined;
   const order = shuffledIndices(heard.length, createPrng("trial nodes", ctx.draw(TUNING)));
@@ -98,7 +76,7 @@ function start(ctx: Context, loop: Loop, { view, trial, heard }: Running): Tunin
     const lastUs = windows.at(-1)?.endUs ?? 0;
     // Windows from another trial, or from before the conditions changed, would make a node look different from the others.
     const usual = windows.filter((one) => ranOn(one, earlier, settleUs) && lastUs - one.startUs <= ageUs);
-    return { node, before: samplesOf(loop, usual.slice(-BASELINE_WINDOWS)), lastUs };
+    return { node, before: samplesIn(loop.goals, usual.slice(-BASELINE_WINDOWS)), lastUs };
   });
   return { kind: "start", trial: trial.number, leased: leased.toSorted((a, b) => a - b), nodes };
 }
@@ -135,11 +113,7 @@ function lackedNodes(view: LoopView, id: string, nodes: number): boolean {
 export function watchConditions(
   ctx: Context,
   loop: Loop,
-  {
-    view,
-    study,
-    heard,
-  }: { readonly view: LoopView; readonly study: LiveStudy; readonly heard: readonly Heard[] },
+  { view, study, heard }: StudySituation,
 ): TuningCommand | undefined {
   const { id, objective, settleUs } = study;
   const { epoch, sinceUs, load: knownLoad, observations } = studyOf(view[TUNING], id);
@@ -162,7 +136,7 @@ export function watchConditions(
     .filter(
       (windows) => windows.length === RECENT.windows && windows.every((one) => ranOn(one, values, settleUs)),
     )
-    .map((windows) => samplesOf(loop, windows));
+    .map((windows) => samplesIn(loop.goals, windows));
   const samples = recent.map((one) => sampleOf(objective, one)).filter(({ count }) => count > 0);
   const all = mergeAll(samples);
   const running = view[TUNING].trials.filter((one) => isRunning(one) && one.source === "live");

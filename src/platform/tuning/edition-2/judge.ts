@@ -1,23 +1,23 @@
 /**
- * Pools the nodes' windows of a live trial. The nodes with the new values are compared with the others over the same
+ * Edition 2's verdicts on a live trial. The nodes with the new values are compared with the others over the same
  * seconds, so a surge or a crash changes both sides alike.
  */
 
+import { median, sumBy, varianceOf } from "../../../engine/numeric/index.ts";
 import {
-  addToMoments,
-  EMPTY_MOMENTS,
-  exp,
-  ln,
-  median,
-  mergeMoments,
-  sumBy,
-  varianceOf,
-} from "../../../../engine/numeric/index.ts";
-import { type HasDefect, TUNING_BUGS } from "./bugs.ts";
-import type { Window } from "./commands.ts";
-import type { Criteria, Goal } from "./config.ts";
-import { type Estimate, isSignificant, reversed, testGain, withFewValues, Z_95 } from "./sequential.ts";
-import type { NodeEvidence, Pooled, Sample, Samples, Trial, Verdict } from "./state.ts";
+  type Estimate,
+  excessOf,
+  gainBetween,
+  isSignificant,
+  mergeAll,
+  reversed,
+  sampleOf,
+  testGain,
+  valueOfLoss,
+  Z_95,
+} from "../measure/index.ts";
+import type { Criteria, Goal, NodeEvidence, Pooled, Sample, Trial, Verdict } from "../model/index.ts";
+import { type HasDefect, TUNING_BUGS } from "../model/index.ts";
 
 /** Shares of the objective: the least gain worth a change, and the loss that counts as harm. */
 const GAIN_MIN = 0.04;
@@ -25,66 +25,12 @@ const SEVERE = 0.5;
 /** The least loss for which a change is rolled back, and the one that makes probation look closer. */
 const ROLLBACK_MIN = 0.1;
 const SUSPICIOUS = { loss: 0.2, z: 2.5 } as const;
-/** Consecutive windows of a queue are correlated. */
-export const CORRELATION = 1.2;
 const ROUNDS_MIN = { worse: 2, better: 3, guardrail: 4, harmless: 6 } as const;
 /** After so many rounds a search goes on only with a candidate that looks better by this many standard errors. */
 const PROMISING = { rounds: 8, z: 1.5 } as const;
 
-export function isLogarithmic({ statistic }: Goal): boolean {
-  return statistic.startsWith("p");
-}
-
-/** Lower is better. A quantile is pooled by its logarithm, because one slow request moves a window's by orders of magnitude. */
-export function lossOf(goal: Goal, value: number): number {
-  const scaled = isLogarithmic(goal) ? ln(Math.max(value, 1e-9)) : value;
-  return (goal.isMaximized ? -scaled : scaled) + 0;
-}
-
-export function valueOfLoss(goal: Goal, loss: number): number {
-  const scaled = (goal.isMaximized ? -loss : loss) + 0;
-  return isLogarithmic(goal) ? exp(scaled) : scaled;
-}
-
-/** Samples hold the loss of a minimized goal, because two studies may share a key and differ in direction. */
-export function withWindow(
-  goals: readonly Goal[],
-  samples: Samples,
-  { values }: Pick<Window, "values">,
-): Samples {
-  const added = goals.flatMap((goal) => {
-    const value = values[goal.key];
-    if (value === undefined) return [];
-    return [
-      [
-        goal.key,
-        addToMoments(samples[goal.key] ?? EMPTY_MOMENTS, lossOf({ ...goal, isMaximized: false }, value)),
-      ],
-    ];
-  });
-  return { ...samples, ...Object.fromEntries(added) };
-}
-
-export function sampleOf(goal: Goal, samples: Samples): Sample {
-  const sample = samples[goal.key] ?? EMPTY_MOMENTS;
-  return goal.isMaximized ? { ...sample, mean: 0 - sample.mean } : sample;
-}
-
-export function mergeAll(samples: readonly Sample[]): Sample {
-  return samples.reduce<Sample>(mergeMoments, EMPTY_MOMENTS);
-}
-
-/** How much lower the second loss is than the first, as a share. */
-export function gainBetween(goal: Goal, first: Sample, second: Sample): Estimate {
-  const size = isLogarithmic(goal) ? 1 : Math.max(Math.abs(first.mean), Math.abs(second.mean)) || 1;
-  const gain = (first.mean - second.mean) / size;
-  if (first.count < 2 || second.count < 2) return { gain, error: null };
-  const error = CORRELATION * Math.sqrt(varianceOf(first) / first.count + varianceOf(second) / second.count);
-  return { gain, error: withFewValues(error, first.count + second.count - 2) / size };
-}
-
 /** The nodes on the old values against those on the new ones. */
-export interface Sides extends Estimate {
+interface Sides extends Estimate {
   readonly old: Sample;
   readonly next: Sample;
 }
@@ -119,12 +65,6 @@ export function sidesOf(goal: Goal, { nodes, leased, purpose }: Trial): Sides {
   return { old, next, gain, error: isOneNode ? null : error };
 }
 
-/** How far a loss is beyond the goal's limit, in the metric's unit. */
-export function excessOf(goal: Goal, { mean, count }: Sample): number {
-  if (goal.limit === null || count === 0) return 0;
-  return Math.max(0, (valueOfLoss(goal, mean) - goal.limit) * (goal.isMaximized ? -1 : 1));
-}
-
 function isBroken(goal: Goal, sides: Sides, rounds: number): boolean {
   if (!isSignificant(reversed(sides))) return false;
   return goal.limit === null
@@ -144,7 +84,7 @@ function isSilenced({ old, next }: Sides, rounds: number): boolean {
   return next.count === 0 && rounds >= ROUNDS_MIN.guardrail && old.count >= rounds;
 }
 
-export interface Judgement {
+interface Judgement {
   readonly pooled: Pooled | null;
   readonly verdict: Verdict | null;
   readonly decidedBy?: string;

@@ -1,41 +1,45 @@
 /** Applies the commands that open a trial and add evidence to it. */
 
-import { sumBy } from "../../../../engine/numeric/index.ts";
 import {
   agentsUp,
   checkValue,
   findProposal,
   isUndecidedOrPending,
   variableOf,
-} from "../../../mabeam/variables/index.ts";
-import { observe } from "./apply-studies.ts";
-import { TUNING_BUGS } from "./bugs.ts";
-import type { TrialRequest, TuningCommand } from "./commands.ts";
-import { criteriaOf, definitionOf, pathOf, sourceOfAll } from "./config.ts";
-import { addTrial, type Draft, endTrial, holdBack, putTrial, reviseStudy, runningTrial } from "./draft.ts";
-import { judgeByAgents, withReport } from "./pool-agents.ts";
-import { excessOf, judgeByNodes, sidesOf, watchNodes, withWindow } from "./pool-nodes.ts";
+} from "../../mabeam/variables/index.ts";
+import { judgeByAgents, withReport } from "../judge/index.ts";
+import type { TrialRequest, TuningCommand } from "../model/index.ts";
 import {
-  agreedValues,
   areCurrent,
+  type Draft,
+  definitionOf,
   isCurrent,
   isKnownHarm,
   isOverridden,
   isProbation,
   isRunning,
   isSameChange,
+  pathOf,
   type Source,
+  sourceOfAll,
   studyOf,
   type Trial,
   TUNING,
+  TUNING_BUGS,
   valuesOf,
   winnersOf,
-} from "./state.ts";
+} from "../model/index.ts";
+import { addTrial, endTrial, putTrial, reviseStudy, runningTrial } from "./draft.ts";
 
 type Command<Kind> = TuningCommand & { readonly kind: Kind };
 
 /** A node returns to the agreed values so long after the last entry that renewed its lease. */
 export const LEASE_US = 2_000_000;
+
+/** The number of nodes in a trial: a minority, of which each node is a useful share of the evidence. Of two nodes it is one. */
+export function leaseSize(nodes: number): number {
+  return nodes === 2 ? 1 : Math.min(Math.floor((nodes - 1) / 2), Math.max(2, Math.round(nodes / 4)));
+}
 
 /** These leave a proposal without a result, so its voters ask for another trial. */
 export function isVoid({ verdict }: Trial): boolean {
@@ -130,84 +134,6 @@ function distrust(draft: Draft, agent: string): void {
         distrusted: [...distrusted, agent],
         observations: observations.filter((one) => one.agent !== agent),
       });
-}
-
-export function applyStart(draft: Draft, { trial: number, leased, nodes }: Command<"start">): void {
-  const trial = runningTrial(draft, number);
-  const { nowUs, trials } = draft.state[TUNING];
-  if (trial === undefined || trial.startedUs !== null) return;
-  if (
-    leased.length > 0 &&
-    trials.some((one) => isRunning(one) && one.startedUs !== null && one.leased.length > 0)
-  )
-    return;
-  const evidence = nodes.map((one) => ({ ...one, during: {}, windows: 0 }));
-  putTrial(draft, { ...trial, startedUs: nowUs, leased, leaseUntilUs: nowUs + LEASE_US, nodes: evidence });
-}
-
-export function applyWindows(draft: Draft, { trial: number, windows }: Command<"windows">): void {
-  const known = runningTrial(draft, number);
-  if (known === undefined || known.startedUs === null) return;
-  const { loop, state, hasDefect } = draft;
-  const fresh = windows.filter(({ node, endUs }) =>
-    known.nodes.some((one) => one.node === node && one.lastUs < endUs),
-  );
-  const sides = new Set(fresh.map(({ node }) => known.leased.includes(node)));
-  const isRound = sides.size === (known.leased.length === 0 ? 1 : 2);
-  const renewed = { ...known, leaseUntilUs: state[TUNING].nowUs + LEASE_US };
-  if (!isRound) {
-    putTrial(draft, renewed);
-    return;
-  }
-  const nodes = known.nodes.map((one) => {
-    const window = fresh.find(({ node }) => node === one.node);
-    if (window === undefined) return one;
-    return {
-      ...one,
-      during: withWindow(loop.goals, one.during, window),
-      windows: one.windows + 1,
-      lastUs: window.endUs,
-    };
-  });
-  const measured = { ...renewed, nodes, rounds: known.rounds + 1 };
-  const criteria = criteriaOf(loop, known.changes);
-  const {
-    verdict,
-    suspects = [],
-    ...result
-  } = known.purpose === "probation"
-    ? watchNodes(measured, criteria)
-    : judgeByNodes(measured, criteria, hasDefect);
-  const trial = { ...measured, ...result };
-  if (verdict === null) putTrial(draft, trial);
-  else if (verdict === "suspect") followSuspicion(draft, trial, suspects);
-  else {
-    if (!isProbation(trial)) keepObservations(draft, { ...trial, verdict });
-    endTrial(draft, trial, verdict);
-  }
-}
-
-/** A holdback finds out whether the change is the cause. One node has nothing to compare with, so there the suspicion decides. */
-function followSuspicion(draft: Draft, trial: Trial, suspects: readonly number[]): void {
-  if (draft.loop.nodes === 1 || draft.hasDefect(TUNING_BUGS.blamesWithoutControl))
-    endTrial(draft, trial, trial.pooled === null && suspects.length === 0 ? "harmless" : "harmful");
-  else holdBack(draft, trial, suspects);
-}
-
-function keepObservations(draft: Draft, trial: Trial): void {
-  const { study } = criteriaOf(draft.loop, trial.changes);
-  if (study === undefined || trial.verdict === null) return;
-  const agreed = agreedValues(
-    draft.state,
-    study.variables.map(({ spec }) => spec.name),
-  );
-  for (const side of ["old", "next"] as const)
-    observe(draft, study.id, {
-      values: side === "old" ? agreed : { ...agreed, ...valuesOf(trial.changes) },
-      loss: sidesOf(study.objective, trial)[side],
-      excess: sumBy(study.constraints, (goal) => excessOf(goal, sidesOf(goal, trial)[side])),
-      ...(side === "next" && { verdict: trial.verdict }),
-    });
 }
 
 /** The coordinator gets no measurements for this trial, or has no nodes to run it on. */

@@ -3,9 +3,9 @@
  * so a new leader goes on with every trial and probation where the last one stopped.
  */
 
-import { isTagged, type Term } from "../../../../engine/kernel/index.ts";
-import { checkUpdate, isNewer, settingsOf } from "../../../foundation/config/index.ts";
-import { type AppliedEntry, DEFERRED, type StateMachine } from "../../../foundation/consensus/index.ts";
+import { isTagged, type Term } from "../../../engine/kernel/index.ts";
+import { checkUpdate, isNewer, settingsOf } from "../../foundation/config/index.ts";
+import { type AppliedEntry, DEFERRED, type StateMachine } from "../../foundation/consensus/index.ts";
 import {
   agentOf,
   awaitsProbation,
@@ -15,34 +15,48 @@ import {
   needsVote,
   type OpenCommand,
   parseCommand,
+  type VariablesState,
   type VariableValue,
   variableOf,
   type WantedChange,
-} from "../../../mabeam/variables/index.ts";
-import type { TeamState } from "../../model/roster.ts";
-import type { MachineGuard } from "../../model/team-machine.ts";
-import { applyBaseline, applyConditions, applyExploration } from "./apply-studies.ts";
-import { applyGiveUp, applyReports, applyRequest, applyStart, applyWindows } from "./apply-trials.ts";
-import { TUNING_BUGS } from "./bugs.ts";
-import type { TuningCommand } from "./commands.ts";
-import { type Loop, nameOf, pathOf, sourceOf, specOfSetting, whyNotProposable } from "./config.ts";
-import { adopt, type Draft, revise } from "./draft.ts";
+} from "../../mabeam/variables/index.ts";
+import type { TuningCommand } from "../model/index.ts";
+import {
+  type Draft,
+  isKnownHarm,
+  type Loop,
+  type LoopView,
+  NO_TUNING,
+  nameOf,
+  pathOf,
+  sourceOf,
+  specOfSetting,
+  TUNING,
+  TUNING_BUGS,
+  whyNotProposable,
+} from "../model/index.ts";
+import { applyExploration } from "./apply-studies.ts";
+import { applyGiveUp, applyReports, applyRequest } from "./apply-trials.ts";
+import { adopt, revise } from "./draft.ts";
 import { followVariables } from "./follow-variables.ts";
-import { isKnownHarm, NO_TUNING, TUNING } from "./state.ts";
 
 /** Applies a command of the inner machine to the draft, and returns its answer. */
 type Inner = (command: Term) => Term;
 
-export function withTuningLoop(loop: Loop): MachineGuard {
-  return (machine: StateMachine<TeamState>) => ({
+export function withTuningLoop<State extends VariablesState>(
+  loop: Loop,
+  machine: StateMachine<State>,
+): StateMachine<State> {
+  type Both = State & LoopView;
+  return {
     name: machine.name,
     initial: { ...machine.initial, [TUNING]: NO_TUNING },
     apply(before, entry) {
       const { index, hasDefect = () => false } = entry;
-      const draft: Draft = { state: before as Draft["state"], notices: [], loop, index, hasDefect };
+      const draft: Draft = { state: before as Both, notices: [], loop, index, hasDefect };
       const inner: Inner = (command) => {
         const { state } = draft;
-        const applied = machine.apply(state, { ...entry, command });
+        const applied = machine.apply(state as Both, { ...entry, command });
         adopt(draft, applied);
         followVariables(draft, state);
         return applied.answer;
@@ -50,11 +64,11 @@ export function withTuningLoop(loop: Loop): MachineGuard {
       const answer = applyEntry(draft, entry, inner);
       if (answer === DEFERRED) return { state: before, answer, notices: [] };
       const { variables, [TUNING]: tuning } = draft.state;
-      if (variables !== before.variables || tuning !== (before as Draft["state"])[TUNING])
+      if (variables !== before.variables || tuning !== (before as Both)[TUNING])
         draft.notices.push([TUNING, { variables, [TUNING]: tuning }]);
-      return { state: draft.state, answer, notices: draft.notices };
+      return { state: draft.state as Both, answer, notices: draft.notices };
     },
-  });
+  };
 }
 
 function applyEntry(draft: Draft, { command, canWait }: AppliedEntry, inner: Inner): Term {
@@ -86,26 +100,17 @@ function applyTuning(draft: Draft, command: TuningCommand, inner: Inner): void {
     case "reports":
       applyReports(draft, command);
       break;
-    case "start":
-      applyStart(draft, command);
-      break;
-    case "windows":
-      applyWindows(draft, command);
-      break;
     case "give_up":
       applyGiveUp(draft, command);
-      break;
-    case "baseline":
-      applyBaseline(draft, command);
-      break;
-    case "conditions":
-      applyConditions(draft, command);
       break;
     case "configured":
       applyConfigured(draft, command, inner);
       break;
     case "explorations":
       for (const exploration of command.explorations) applyExploration(draft, exploration);
+      break;
+    default:
+      draft.loop.live.apply(draft, command);
   }
 }
 

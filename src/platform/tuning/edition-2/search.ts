@@ -3,26 +3,25 @@
  * search takes few and moderate steps, and rests when it has found worse values on both sides. It knows nothing of the system.
  */
 
-import { createPrng } from "../../../../engine/base/index.ts";
-import { checkValue, type VariableValue, variableOf } from "../../../mabeam/variables/index.ts";
-import type { FeatureVariable } from "../feature-variable.ts";
-import type { LiveStudy } from "../loop/config.ts";
-import { gainBetween, lossOf } from "../loop/pool-nodes.ts";
+import { createPrng } from "../../../engine/base/index.ts";
+import { checkValue, type VariableValue, variableOf } from "../../mabeam/variables/index.ts";
+import { contextAt, gainBetween, lossOf } from "../measure/index.ts";
+import type { FeatureVariable, LiveStudy } from "../model/index.ts";
 import {
   agreedValues,
   includesValues,
   isCurrent,
   isKnownHarm,
   type Observation,
+  type Plan,
+  type Sampler,
   studyOf,
   type Trial,
   TUNING,
   type Values,
   valuesOf,
-} from "../loop/state.ts";
-import { positionOf, valueNear } from "../steps.ts";
-import { contextAt, type Sampler } from "./sample.ts";
-import { choicesOf, isNumeric, suggest } from "./space.ts";
+} from "../model/index.ts";
+import { choicesOf, isNumeric, positionOf, suggest, valueNear } from "../search/index.ts";
 
 /** The first step, as a share of a variable's range. */
 const STEP = 0.25;
@@ -47,8 +46,6 @@ const OBSERVATIONS_PER_VARIABLE = 6;
 
 /** Values that look better by at least this share are tried again, up to so many trials in all. */
 const RETRY = { gainMin: 0.04, trials: 3 } as const;
-
-export type Plan = { readonly propose: Trial } | { readonly tryValues: Values };
 
 interface Search {
   readonly sampler: Sampler;

@@ -17,6 +17,8 @@ import {
   type VariableValue,
   variableOf,
 } from "../../../mabeam/variables/index.ts";
+import { FEATURE_VARIABLES, type FeatureVariable } from "../../../tuning/model/index.ts";
+import { stepFrom } from "../../../tuning/search/index.ts";
 import type { AgentState, SearchProgress, TrialResult } from "../../model/agent-state.ts";
 import { queueJob } from "../../model/jobs.ts";
 import { roleOf } from "../../model/role.ts";
@@ -24,8 +26,6 @@ import { isWorthProposing, reportTrial } from "../../model/search.ts";
 import { trialPauseTasks } from "../../model/settings.ts";
 import { compareByMeasure, contextOf } from "../compare.ts";
 import { observeSoloTrial } from "../evidence-log.ts";
-import { FEATURE_VARIABLES, type FeatureVariable } from "../feature-variable.ts";
-import { stepFrom } from "../steps.ts";
 
 /** The agent's message to itself, `[NEXT_TRIAL, variable]`, while a round has trials left. */
 export const NEXT_TRIAL = "next_variable_trial";

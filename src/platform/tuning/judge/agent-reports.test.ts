@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { judgeByAgents, outliersAmong, withReport } from "./pool-agents.ts";
-import { testGain } from "./sequential.ts";
+import { testGain } from "../measure/index.ts";
+import { judgeByAgents, outliersAmong, withReport } from "./agent-reports.ts";
 
 const reportsOf = (gains, more = {}) =>
   gains.map((gain, at) => ({

@@ -1,6 +1,6 @@
 /** The replicated state while one log entry is applied to it, and the steps that all of the loop's commands share. */
 
-import type { Term } from "../../../../engine/kernel/index.ts";
+import type { Term } from "../../../engine/kernel/index.ts";
 import {
   agentsUp,
   endProbation,
@@ -10,51 +10,36 @@ import {
   type VariablesState,
   variableOf,
   variablesOf,
-} from "../../../mabeam/variables/index.ts";
-import type { TeamState } from "../../model/roster.ts";
-import { SAMPLES } from "../compare.ts";
-import type { HasDefect } from "./bugs.ts";
-import { criteriaOf, definitionOf, type Goal, type Loop, sourceOf, TRAINING_VARIABLES } from "./config.ts";
+} from "../../mabeam/variables/index.ts";
 import {
+  criteriaOf,
+  type Draft,
+  definitionOf,
+  type Goal,
   isProbation,
   isRunning,
-  type LoopView,
+  type Loop,
+  SAMPLES,
   type Source,
   type Study,
+  sourceOf,
   studyOf,
+  TRAINING_VARIABLES,
   TRIALS_KEPT,
   type Trial,
   type TrialChange,
   TUNING,
   type Tuning,
   type Verdict,
-} from "./state.ts";
-
-export interface Draft {
-  state: TeamState & LoopView;
-  /** Those of the variables machine. */
-  readonly notices: Term[];
-  readonly loop: Loop;
-  readonly index: number;
-  readonly hasDefect: HasDefect;
-}
+  type WantedTrial,
+} from "../model/index.ts";
 
 /** The least time between two rounds of a trial. */
 export const ROUND_US = 500_000;
 
 /** A trial of a measure may take so many samples, which find a gain of a tenth of one sample's standard deviation. */
 const SAMPLES_MAX = 1_280;
-const ROUNDS = {
-  measureMin: 4,
-  measureMax: 40,
-  training: 3,
-  accuracy: 8,
-  live: 24,
-  watch: 12,
-  holdback: 16,
-} as const;
-/** A candidate that has won a live trial has been watched on some nodes already. */
-const WATCH_AFTER_TRIAL = 6;
+const ROUNDS = { measureMin: 4, measureMax: 40, training: 3, accuracy: 8 } as const;
 /** The share of a proposal's deadline that its trial may use. */
 const DEADLINE_SHARE = 0.6;
 /** A protocol may ask about many amendments of one proposal. */
@@ -116,9 +101,7 @@ export function studyFor(loop: Loop, source: Source, changes: readonly TrialChan
   return source === "measure" ? (changes[0]?.variable ?? null) : null;
 }
 
-type Wanted = Pick<Trial, "source" | "purpose" | "changes" | "by" | "proposal"> & Partial<Trial>;
-
-export function addTrial(draft: Draft, wanted: Wanted): void {
+export function addTrial(draft: Draft, wanted: WantedTrial): void {
   const { state, loop } = draft;
   const tuning = state[TUNING];
   const { source, changes } = wanted;
@@ -148,7 +131,7 @@ export function addTrial(draft: Draft, wanted: Wanted): void {
   revise(draft, { trials: [...kept, trial], trialCount: trial.number });
 }
 
-function metricOf({ loop }: Draft, { source, purpose, changes }: Wanted): VariableMetric {
+function metricOf({ loop }: Draft, { source, purpose, changes }: WantedTrial): VariableMetric {
   if (source === "live") {
     const { study, constraints } = criteriaOf(loop, changes);
     const { key, isMaximized } = study?.objective ?? (constraints[0] as Goal);
@@ -161,17 +144,15 @@ function metricOf({ loop }: Draft, { source, purpose, changes }: Wanted): Variab
     : { name: "validation loss", isMaximized: false };
 }
 
-function roundsFor({ loop, state }: Draft, { source, purpose, changes, proposal }: Wanted): number {
-  if (purpose === "holdback") return ROUNDS.holdback;
+function roundsFor(draft: Draft, wanted: WantedTrial): number {
+  const { loop, state } = draft;
+  const { source, purpose, changes, proposal } = wanted;
   if (purpose === "probation" && source === "training") return ROUNDS.accuracy;
-  if (purpose === "probation" && source === "live") {
-    const hasWon = state[TUNING].trials.some((one) => one.proposal === proposal && one.verdict === "better");
-    return hasWon ? WATCH_AFTER_TRIAL : ROUNDS.watch;
-  }
   const samples = definitionOf(loop, changes[0]?.variable ?? "")?.definition.samples ?? SAMPLES;
   const needed = Math.ceil(SAMPLES_MAX / (samples * Math.max(1, agentsUp(state).length)));
-  const rounds =
-    source === "measure" ? Math.max(ROUNDS.measureMin, Math.min(ROUNDS.measureMax, needed)) : ROUNDS[source];
+  const ofAgents =
+    source === "measure" ? Math.max(ROUNDS.measureMin, Math.min(ROUNDS.measureMax, needed)) : ROUNDS.training;
+  const rounds = source === "live" ? loop.live.roundsFor(draft, wanted) : ofAgents;
   if (purpose !== "vote") return rounds;
   const proposed = findProposal(state, proposal ?? "")?.changes ?? [];
   const isAmended = changes.some(({ value }, at) => value !== proposed[at]?.value);

@@ -1,13 +1,14 @@
 /** What a run's tuning loop works on: its variables and settings, and the live metrics that judge them. Part of the nodes' code. */
 
-import { mistake, nearestName } from "../../../../engine/base/index.ts";
-import type { Context } from "../../../../engine/kernel/index.ts";
-import { type ConfigSchema, checkSetting, type SettingSpec } from "../../../foundation/config/index.ts";
-import { defineHook } from "../../../foundation/hooks/index.ts";
-import type { MetricDefinition } from "../../../foundation/telemetry/index.ts";
-import type { Constraint, LiveMetric } from "../../../mabeam/variable-definition/index.ts";
-import { RELATIVE_COST, type VariableSpec } from "../../../mabeam/variables/index.ts";
-import type { FeatureVariable } from "../feature-variable.ts";
+import { mistake, nearestName } from "../../../engine/base/index.ts";
+import type { Context } from "../../../engine/kernel/index.ts";
+import { type ConfigSchema, checkSetting, type SettingSpec } from "../../foundation/config/index.ts";
+import { defineHook } from "../../foundation/hooks/index.ts";
+import type { MetricDefinition } from "../../foundation/telemetry/index.ts";
+import type { Constraint, LiveMetric } from "../../mabeam/variable-definition/index.ts";
+import { RELATIVE_COST, type VariableSpec } from "../../mabeam/variables/index.ts";
+import type { FeatureVariable } from "./feature-variable.ts";
+import type { LiveRules } from "./rules.ts";
 import type { Source } from "./state.ts";
 
 /** A number that each node computes from its own telemetry in every window. */
@@ -45,6 +46,7 @@ export interface Loop {
   readonly guardrails: readonly Goal[];
   /** All of the above, each key once. */
   readonly goals: readonly Goal[];
+  readonly live: LiveRules;
 }
 
 export const LOOP = defineHook<Loop>("tuning_loop");
@@ -67,10 +69,10 @@ export const TRAINING_VARIABLES: readonly string[] = [
   "weight_decay",
 ];
 
-/** No live change may halve it. */
+/** The rate of training tasks, as a guardrail: a live change that halves it is harmful. */
 const TRAINING_PROGRESS = { metric: "agents.tasks", direction: "maximize" } as const;
 
-interface Given extends Pick<Loop, "nodes" | "deadlineUs" | "variables" | "settings"> {
+interface Given extends Pick<Loop, "nodes" | "deadlineUs" | "variables" | "settings" | "live"> {
   readonly metrics: readonly MetricDefinition[];
 }
 

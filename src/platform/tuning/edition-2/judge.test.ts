@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { judgeByNodes, watchNodes, withWindow } from "./pool-nodes.ts";
+import { withWindow } from "../measure/index.ts";
+import { judgeByNodes, watchNodes } from "./judge.ts";
 
 const latency = { key: "ms", statistic: "mean", isMaximized: false, limit: null };
 const errors = { key: "errors", statistic: "ratio", isMaximized: false, limit: 0.01 };

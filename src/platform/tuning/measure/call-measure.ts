@@ -1,14 +1,21 @@
 /** Calls a feature's `measure`. The result depends only on the variables and a `Sampling`, so another process can repeat it. */
 
-import { createPrng } from "../../../../engine/base/index.ts";
-import { momentsOf, sumBy, varianceOf } from "../../../../engine/numeric/index.ts";
-import type { TuningContext } from "../../../mabeam/variable-definition/index.ts";
-import { decodeValue, type VariableValue, variableOf, variablesOf } from "../../../mabeam/variables/index.ts";
-import { COST_US, SAMPLES } from "../compare.ts";
-import type { FeatureVariable } from "../feature-variable.ts";
-import type { Measurement, Sampling } from "../loop/commands.ts";
-import { definitionOf, type Loop } from "../loop/config.ts";
-import { type LoopView, type TrialChange, type Values, valuesOf } from "../loop/state.ts";
+import { createPrng } from "../../../engine/base/index.ts";
+import { momentsOf, sumBy, varianceOf } from "../../../engine/numeric/index.ts";
+import type { TuningContext } from "../../mabeam/variable-definition/index.ts";
+import { decodeValue, type VariableValue, variableOf, variablesOf } from "../../mabeam/variables/index.ts";
+import type { FeatureVariable, Measurement, Sampling } from "../model/index.ts";
+import {
+  COST_US,
+  definitionOf,
+  type Loop,
+  type LoopView,
+  SAMPLES,
+  type Sampler,
+  type TrialChange,
+  type Values,
+  valuesOf,
+} from "../model/index.ts";
 
 /** The samples of one point. Lower is better. */
 export interface Losses {
@@ -17,12 +24,6 @@ export interface Losses {
   readonly isExact: boolean;
   /** The other variables that it looked at. */
   readonly reads: readonly string[];
-}
-
-export interface Sampler {
-  readonly loop: Loop;
-  readonly view: LoopView;
-  readonly sampling: Sampling;
 }
 
 /** What a call of `measure` needs, which an observer has in every edition. */

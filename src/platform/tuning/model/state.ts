@@ -4,14 +4,14 @@
  * Bounded: the newest `TRIALS_KEPT` trials and rollbacks, and `OBSERVATIONS_KEPT` observations of each study.
  */
 
-import type { Override } from "../../../foundation/config/index.ts";
+import type { Override } from "../../foundation/config/index.ts";
 import {
   type Change,
   type VariableMetric,
   type VariablesState,
   type VariableValue,
   variableOf,
-} from "../../../mabeam/variables/index.ts";
+} from "../../mabeam/variables/index.ts";
 
 /** The tag of its commands and notices, and its field of the replicated state. */
 export const TUNING = "tuning_loop";
@@ -29,7 +29,7 @@ export type Samples = { readonly [goal: string]: Sample };
 /** Where evidence comes from: a feature's `measure`, training copies of the model, or the running nodes' metrics. */
 export type Source = "measure" | "training" | "live";
 
-declare module "../../../../engine/world/faults/action-spec.ts" {
+declare module "../../../engine/world/faults/action-spec.ts" {
   interface ActionSpec<A> {
     /** The variables whose best values this action moves. The pages turn to them. */
     readonly retunes?: Source;
@@ -140,13 +140,15 @@ export type Observation = {
   readonly verdict?: Verdict;
 };
 
+/** What began an epoch: another load, another level of the objective, nodes that returned, or only the age of the evidence. */
+export type Cause = "load" | "level" | "nodes" | "aged";
+
 /** The evidence on one measured variable, or on the live variables of one objective, under the present conditions. */
 export type Study = {
   /** Counts the changes of conditions. */
   readonly epoch: number;
   readonly sinceUs: number;
-  /** What began this epoch: another load, another level of the objective, or only the age of the evidence. */
-  readonly cause?: "load" | "level" | "nodes" | "aged";
+  readonly cause?: Cause;
   readonly observations: readonly Observation[];
   /** Events per second and node, for a live study that names its load. */
   readonly load: number | null;

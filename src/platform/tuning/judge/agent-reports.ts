@@ -13,11 +13,18 @@ import {
   mergeMoments,
   sumBy,
   varianceOf,
-} from "../../../../engine/numeric/index.ts";
-import { type HasDefect, TUNING_BUGS } from "./bugs.ts";
-import type { Report } from "./commands.ts";
-import { type Estimate, testGain, withFewValues, Z_95 } from "./sequential.ts";
-import { type AgentEvidence, liarsTolerated, type Pooled, type Trial, type Verdict } from "./state.ts";
+} from "../../../engine/numeric/index.ts";
+import { type Estimate, testGain, withFewValues, Z_95 } from "../measure/index.ts";
+import type { Report } from "../model/index.ts";
+import {
+  type AgentEvidence,
+  type HasDefect,
+  liarsTolerated,
+  type Pooled,
+  type Trial,
+  TUNING_BUGS,
+  type Verdict,
+} from "../model/index.ts";
 
 /** Shares of the current loss. A comparison of training is short-sighted, so a small gain there means nothing. */
 const GAIN_MIN = { exact: 1e-12, measure: 0.001, training: 0.02 } as const;

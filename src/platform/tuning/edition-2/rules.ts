@@ -1,0 +1,23 @@
+/** Edition 2's rules for live variables. They are released, so no change here may alter a run. */
+
+import { type LiveRules, TUNING } from "../model/index.ts";
+import { applyLive } from "./apply.ts";
+import { stepTrial, watchConditions } from "./coordinate.ts";
+import { levelled } from "./judge.ts";
+import { planLive } from "./search.ts";
+
+/** The probation of a candidate that has won a trial is shorter, because it has been watched on some nodes already. */
+const ROUNDS = { trial: 24, probation: 12, probationAfterTrial: 6, holdback: 16 } as const;
+
+export const EDITION_2_RULES: LiveRules = {
+  plan: planLive,
+  stepTrial,
+  watchConditions,
+  roundsFor({ state }, { purpose, proposal }) {
+    if (purpose !== "probation") return purpose === "holdback" ? ROUNDS.holdback : ROUNDS.trial;
+    const hasWon = state[TUNING].trials.some((one) => one.proposal === proposal && one.verdict === "better");
+    return hasWon ? ROUNDS.probationAfterTrial : ROUNDS.probation;
+  },
+  apply: applyLive,
+  levelled,
+};

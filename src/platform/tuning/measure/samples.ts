@@ -1,0 +1,96 @@
+/** The values of a goal in several windows as one sample of losses, and the comparison of two such samples. */
+
+import {
+  addToMoments,
+  EMPTY_MOMENTS,
+  exp,
+  ln,
+  mergeMoments,
+  varianceOf,
+} from "../../../engine/numeric/index.ts";
+import type { Goal, Loop, Sample, Samples, Trial, Window } from "../model/index.ts";
+import { type Estimate, withFewValues } from "./sequential.ts";
+
+/** Consecutive windows of a queue are correlated. */
+export const CORRELATION = 1.2;
+
+/** Whether the goal is a quantile, such as p95. */
+export function isLogarithmic({ statistic }: Goal): boolean {
+  return statistic.startsWith("p");
+}
+
+/** Lower is better. A quantile is pooled by its logarithm, because one slow request moves a window's by orders of magnitude. */
+export function lossOf(goal: Goal, value: number): number {
+  const scaled = isLogarithmic(goal) ? ln(Math.max(value, 1e-9)) : value;
+  return (goal.isMaximized ? -scaled : scaled) + 0;
+}
+
+export function valueOfLoss(goal: Goal, loss: number): number {
+  const scaled = (goal.isMaximized ? -loss : loss) + 0;
+  return isLogarithmic(goal) ? exp(scaled) : scaled;
+}
+
+/** Samples hold the loss of a minimized goal, because two studies may share a key and differ in direction. */
+export function withWindow(
+  goals: readonly Goal[],
+  samples: Samples,
+  { values }: Pick<Window, "values">,
+): Samples {
+  const added = goals.flatMap((goal) => {
+    const value = values[goal.key];
+    if (value === undefined) return [];
+    return [
+      [
+        goal.key,
+        addToMoments(samples[goal.key] ?? EMPTY_MOMENTS, lossOf({ ...goal, isMaximized: false }, value)),
+      ],
+    ];
+  });
+  return { ...samples, ...Object.fromEntries(added) };
+}
+
+export function sampleOf(goal: Goal, samples: Samples): Sample {
+  const sample = samples[goal.key] ?? EMPTY_MOMENTS;
+  return goal.isMaximized ? { ...sample, mean: 0 - sample.mean } : sample;
+}
+
+export function mergeAll(samples: readonly Sample[]): Sample {
+  return samples.reduce<Sample>(mergeMoments, EMPTY_MOMENTS);
+}
+
+/** How much lower the second loss is than the first, as a share. */
+export function gainBetween(goal: Goal, first: Sample, second: Sample): Estimate {
+  const size = isLogarithmic(goal) ? 1 : Math.max(Math.abs(first.mean), Math.abs(second.mean)) || 1;
+  const gain = (first.mean - second.mean) / size;
+  if (first.count < 2 || second.count < 2) return { gain, error: null };
+  const error = CORRELATION * Math.sqrt(varianceOf(first) / first.count + varianceOf(second) / second.count);
+  return { gain, error: withFewValues(error, first.count + second.count - 2) / size };
+}
+
+/** How far a loss is beyond the goal's limit, in the metric's unit. */
+export function excessOf(goal: Goal, { mean, count }: Sample): number {
+  if (goal.limit === null || count === 0) return 0;
+  return Math.max(0, (valueOfLoss(goal, mean) - goal.limit) * (goal.isMaximized ? -1 : 1));
+}
+
+/** The samples of all goals in these windows. */
+export function samplesIn(goals: readonly Goal[], windows: readonly Pick<Window, "values">[]): Samples {
+  return windows.reduce<Samples>((samples, window) => withWindow(goals, samples, window), {});
+}
+
+/** What the nodes of a trial with a lease have measured on the old and on the new values. */
+export function samplesBySide(
+  { live }: Pick<Loop, "live">,
+  goal: Goal,
+  { nodes, leased, purpose }: Trial,
+): readonly [old: Sample, next: Sample] {
+  const sampleAt = live.levelled(goal, nodes);
+  const on = (isLeased: boolean): Sample =>
+    mergeAll(
+      nodes
+        .filter(({ node }) => leased.includes(node) === isLeased)
+        .map(sampleAt)
+        .filter(({ count }) => count > 0),
+    );
+  return purpose === "holdback" ? [on(true), on(false)] : [on(false), on(true)];
+}

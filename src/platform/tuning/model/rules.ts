@@ -1,0 +1,67 @@
+/**
+ * What an edition decides about live variables: how their trials run and are judged, and what the agents try next.
+ * The rest of the loop is the same in all editions that have it.
+ */
+
+import type { Context, Term } from "../../../engine/kernel/index.ts";
+import type { VariablesState } from "../../mabeam/variables/index.ts";
+import type { HasDefect } from "./bugs.ts";
+import type { LiveCommand, Sampling, TuningCommand, Window } from "./commands.ts";
+import type { Goal, LiveStudy, Loop } from "./config.ts";
+import type { LoopView, NodeEvidence, Sample, Trial, Values } from "./state.ts";
+
+/** The replicated state while one log entry is applied to it. */
+export interface Draft {
+  state: VariablesState & LoopView;
+  /** Those of the variables machine. */
+  readonly notices: Term[];
+  readonly loop: Loop;
+  readonly index: number;
+  readonly hasDefect: HasDefect;
+}
+
+export type WantedTrial = Pick<Trial, "source" | "purpose" | "changes" | "by" | "proposal"> & Partial<Trial>;
+
+/** A node's latest windows, oldest first. */
+export type Heard = { readonly node: number; readonly atUs: number; readonly windows: readonly Window[] };
+
+/** What the coordinator knows when it looks at a running trial. */
+export interface TrialSituation {
+  readonly view: LoopView;
+  readonly trial: Trial;
+  readonly heard: readonly Heard[];
+  /** How long the trial has been without progress. */
+  readonly waitedUs: number;
+}
+
+/** What the coordinator knows when it looks at a study. */
+export interface StudySituation {
+  readonly view: LoopView;
+  readonly study: LiveStudy;
+  readonly heard: readonly Heard[];
+}
+
+/** What an agent knows when it searches. */
+export interface Sampler {
+  readonly loop: Loop;
+  readonly view: LoopView;
+  readonly sampling: Sampling;
+}
+
+/** An agent's next step on the variables of a live study. */
+export type Plan = { readonly propose: Trial } | { readonly tryValues: Values };
+
+export interface LiveRules {
+  /** On an agent: undefined while there is nothing to do. `winners` are the study's candidates that wait to be proposed. */
+  plan(sampler: Sampler, study: LiveStudy, winners: readonly Trial[]): Plan | undefined;
+  /** On the coordinator: starts a trial, or gives it its next windows. */
+  stepTrial(ctx: Context, loop: Loop, situation: TrialSituation): TuningCommand | undefined;
+  /** On the coordinator: records how the agreed values do, or that the conditions have changed. */
+  watchConditions(ctx: Context, loop: Loop, situation: StudySituation): TuningCommand | undefined;
+  /** In the log: the most rounds that a new trial may take. */
+  roundsFor(draft: Draft, wanted: WantedTrial): number;
+  /** In the log: applies a command of `stepTrial` or `watchConditions`. */
+  apply(draft: Draft, command: LiveCommand): void;
+  /** A node's sample in a trial, corrected for how the node differed from the others before. */
+  levelled(goal: Goal, nodes: readonly NodeEvidence[]): (node: NodeEvidence) => Sample;
+}
