@@ -21,7 +21,7 @@ type Save = () => Promise<string | null>;
 
 const SAVED_WORK: MenuEntry = {
   title: "Saved work",
-  description: "Branches, tables and models on this device",
+  description: "Branches, tables, models and damaged records on this device",
   keywords: [
     "my branches",
     "my tables",
