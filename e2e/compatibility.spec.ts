@@ -129,7 +129,8 @@ test("a link of engine 5 and a journal of engine 4 open with a quiet note", asyn
   const journal = "504deaa5/journals/06-own-tree.journal.json";
   const { untilUs } = readReleased<{ untilUs: number }>(journal);
   await (await chooser).setFiles(pathOf(journal));
-  await expect(page.locator(".notice-info").last()).toContainText("made by engine 4");
+  // The notice that the replay has ended may come before or after it.
+  await expect(page.locator(".notice-info", { hasText: "made by engine 4" })).toBeVisible();
   await waitForRun(page, (run) => run.hashAtUs === untilUs && !run.playing);
   await expect(page.locator(".notice-problem")).toHaveCount(0);
 });
