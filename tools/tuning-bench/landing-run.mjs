@@ -16,37 +16,29 @@ export const CONDITIONS = {
   slow: { traffic: 1, slowdown: 5 },
 };
 
-/** @type {(seed: number, set: readonly string[]) => Promise<Parameters<typeof openPlan>[0]>} */
-async function presetPlan(seed, set) {
-  const values = new Map(Object.entries({ seed: String(seed), ...(set.length > 0 && { set: set.join() }) }));
-  const plan = await planOf({ positional: ["platform"], values, flags: new Set(["preset"]) });
-  if (!plan.ok) throw new Error(plan.error);
-  return plan.value;
-}
-
-export async function presetParameters() {
-  return (await presetPlan(0, [])).parameters;
-}
-
 /**
- * `mabeam run platform --preset`, with steady traffic unless `set` is given. Only a run that tunes has its invariants checked.
+ * `mabeam run platform --preset`, with steady traffic. Only a run that tunes has its invariants checked.
  *
- * @param {{ seed: number, edition: number, isTuning: boolean, batchSize?: number | undefined, set?: readonly string[] }} options
+ * @param {{ seed: number, isTuning: boolean, batchSize?: number | undefined }} options
  */
-export async function openLanding({ seed, edition, isTuning, batchSize, set = ["trafficPattern=steady"] }) {
+export async function openLanding({ seed, isTuning, batchSize }) {
   await loadSimd();
-  const plan = await presetPlan(seed, [
-    `edition=${edition}`,
-    ...set,
-    ...(isTuning ? [] : ["tuning=off"]),
+  /** @param {readonly string[]} set */
+  const planWith = async (set) => {
+    const values = new Map(
+      Object.entries({ seed: String(seed), ...(set.length > 0 && { set: set.join() }) }),
+    );
+    const plan = await planOf({ positional: ["platform"], values, flags: new Set(["preset"]) });
+    if (!plan.ok) throw new Error(plan.error);
+    return plan.value;
+  };
+  const canTune = "tuning" in (await planWith([])).parameters;
+  const plan = await planWith([
+    "trafficPattern=steady",
+    ...(canTune && !isTuning ? ["tuning=off"] : []),
     ...(batchSize === undefined ? [] : [`maxBatchSize=${batchSize}`]),
   ]);
   return openPlan(plan, { checks: isTuning, isLean: true });
-}
-
-/** @type {(run: Run, plan: readonly string[]) => void} */
-export function schedule({ world }, plan) {
-  for (const input of scriptOf(plan.join("\n"), ALL_ACTIONS.specs)) world.schedule(input);
 }
 
 /**
@@ -55,11 +47,9 @@ export function schedule({ world }, plan) {
  * @param {Run} run
  * @param {readonly string[]} lines
  */
-export function act(run, lines) {
-  schedule(
-    run,
-    lines.map((line) => `at ${run.world.nowUs / 1_000 + 1} ms: ${line}`),
-  );
+export function act({ world }, lines) {
+  const plan = lines.map((line) => `at ${world.nowUs / 1_000 + 1} ms: ${line}`).join("\n");
+  for (const input of scriptOf(plan, ALL_ACTIONS.specs)) world.schedule(input);
 }
 
 /** @type {(run: Run, condition: Condition) => void} */

@@ -2,7 +2,6 @@
 
 import type { Checker } from "../../../../engine/world/checkers/checker.ts";
 import { evidenceIsCurrent, harmCounts, liarsCannotSwing, oldEvidenceIsDropped } from "./evidence.ts";
-import { avoidsFailures, probationNeedsData, returnsFirst, slosGuard, wideNeedsMiss } from "./guards.ts";
 import { leaseEnds, offIsQuiet, stopsHarmEarly, trialOnMinority } from "./live-trials.ts";
 import { avoidsKnownHarm, changeIsWatched, restoresModel, rollbackHasControl } from "./probation.ts";
 
@@ -19,9 +18,4 @@ export const TUNING_CHECKERS: readonly Checker[] = [
   rollbackHasControl,
   restoresModel,
   avoidsKnownHarm,
-  slosGuard,
-  wideNeedsMiss,
-  probationNeedsData,
-  avoidsFailures,
-  returnsFirst,
 ];
