@@ -80,7 +80,10 @@ const architecture: Architecture = {
     },
     mabeam: layer("platform/mabeam/", [...engine, "foundation"]),
     "tuning model": layer("platform/tuning/model/", belowTuning),
-    "tuning core": layer("platform/tuning/(measure|judge|search|memory)/", [...belowTuning, "tuning model"]),
+    "tuning core": layer("platform/tuning/(measure|judge|search|memory|testkit)/", [
+      ...belowTuning,
+      "tuning model",
+    ]),
     "tuning log": layer("platform/tuning/log/", [...belowTuning, "tuning model", "tuning core"]),
     "tuning rules": layer("platform/tuning/(live|edition-2)/", [...belowTuning, ...tuning]),
     cluster: layer("platform/cluster/", [...belowTuning, ...tuning, "tuning rules"]),

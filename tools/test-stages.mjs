@@ -26,7 +26,7 @@ import { topicFolders } from "./topic-folders.mjs";
  */
 
 /**
- * Every scenario, what the gallery opens, and the platform with drawn features in both editions. The soak takes further
+ * Every scenario, what the gallery opens, and the platform with drawn features in each edition. The soak takes further
  * seeds, and `long-unit` those that have failed.
  */
 const campaigns = [
@@ -34,6 +34,7 @@ const campaigns = [
   "--preset --first 3 --seeds 1",
   "platform --first 4 --seeds 6",
   "platform --set edition=latest --first 10 --seeds 10",
+  "platform --with serving --set edition=3 --first 20 --seeds 1",
 ];
 
 /** Runs that are compared between JavaScript engines. */

@@ -92,6 +92,13 @@ export const MUTATIONS = [
     replace: ['if (tested === "better" && isOutside)', "if (false)"],
     tests: ["src/platform/tuning/edition-2/judge.test.ts"],
   },
+  {
+    id: "slo-guard",
+    what: "a candidate is judged without the SLOs of its nodes",
+    file: "src/platform/tuning/judge/trial.ts",
+    replace: ['if (finding !== undefined) return { verdict: "harmful", finding };', ""],
+    tests: ["src/platform/tuning/judge/trial.test.ts"],
+  },
 ];
 
 /**

@@ -16,29 +16,37 @@ export const CONDITIONS = {
   slow: { traffic: 1, slowdown: 5 },
 };
 
+/** @type {(seed: number, set: readonly string[]) => Promise<Parameters<typeof openPlan>[0]>} */
+async function presetPlan(seed, set) {
+  const values = new Map(Object.entries({ seed: String(seed), ...(set.length > 0 && { set: set.join() }) }));
+  const plan = await planOf({ positional: ["platform"], values, flags: new Set(["preset"]) });
+  if (!plan.ok) throw new Error(plan.error);
+  return plan.value;
+}
+
+export async function presetParameters() {
+  return (await presetPlan(0, [])).parameters;
+}
+
 /**
- * `mabeam run platform --preset`, with steady traffic. Only a run that tunes has its invariants checked.
+ * `mabeam run platform --preset`, with steady traffic unless `set` is given. Only a run that tunes has its invariants checked.
  *
- * @param {{ seed: number, isTuning: boolean, batchSize?: number | undefined }} options
+ * @param {{ seed: number, edition: number, isTuning: boolean, batchSize?: number | undefined, set?: readonly string[] }} options
  */
-export async function openLanding({ seed, isTuning, batchSize }) {
+export async function openLanding({ seed, edition, isTuning, batchSize, set = ["trafficPattern=steady"] }) {
   await loadSimd();
-  /** @param {readonly string[]} set */
-  const planWith = async (set) => {
-    const values = new Map(
-      Object.entries({ seed: String(seed), ...(set.length > 0 && { set: set.join() }) }),
-    );
-    const plan = await planOf({ positional: ["platform"], values, flags: new Set(["preset"]) });
-    if (!plan.ok) throw new Error(plan.error);
-    return plan.value;
-  };
-  const canTune = "tuning" in (await planWith([])).parameters;
-  const plan = await planWith([
-    "trafficPattern=steady",
-    ...(canTune && !isTuning ? ["tuning=off"] : []),
+  const plan = await presetPlan(seed, [
+    `edition=${edition}`,
+    ...set,
+    ...(isTuning ? [] : ["tuning=off"]),
     ...(batchSize === undefined ? [] : [`maxBatchSize=${batchSize}`]),
   ]);
   return openPlan(plan, { checks: isTuning, isLean: true });
+}
+
+/** @type {(run: Run, plan: readonly string[]) => void} */
+export function schedule({ world }, plan) {
+  for (const input of scriptOf(plan.join("\n"), ALL_ACTIONS.specs)) world.schedule(input);
 }
 
 /**
@@ -47,9 +55,11 @@ export async function openLanding({ seed, isTuning, batchSize }) {
  * @param {Run} run
  * @param {readonly string[]} lines
  */
-export function act({ world }, lines) {
-  const plan = lines.map((line) => `at ${world.nowUs / 1_000 + 1} ms: ${line}`).join("\n");
-  for (const input of scriptOf(plan, ALL_ACTIONS.specs)) world.schedule(input);
+export function act(run, lines) {
+  schedule(
+    run,
+    lines.map((line) => `at ${run.world.nowUs / 1_000 + 1} ms: ${line}`),
+  );
 }
 
 /** @type {(run: Run, condition: Condition) => void} */

@@ -18,7 +18,7 @@ import { measureGrid, NEAR_BEST } from "./rows/grid.mjs";
 const PHASES = /** @type {const} */ (["normal", "tenfold", "normal", "slow"]);
 const PHASE_TITLES = ["normal", "tenfold", "normal again", "slow nodes"];
 const SURGE = PHASES.indexOf("tenfold");
-const STEP_S = 0.25;
+export const STEP_S = 0.25;
 const WINDOW_S = 5;
 const WINDOW_STEPS = WINDOW_S / STEP_S;
 
@@ -39,7 +39,7 @@ function faultsOf({ world }, phase, phaseS) {
 }
 
 /** @type {(run: Run, rule: keyof typeof AIMD_RULES) => () => void} */
-function driverOf(run, rule) {
+export function driverOf(run, rule) {
   const { parameters } = run.world;
   const { path, min, max } = SETTINGS.batchSize;
   let size = Number(parameters["maxBatchSize"]);
@@ -51,7 +51,7 @@ function driverOf(run, rule) {
   };
 }
 
-/** @param {Policy & { seed: number, phaseS: number, hasFaults: boolean, phases: number }} input */
+/** @param {Policy & { seed: number, edition: number, phaseS: number, hasFaults: boolean, phases: number }} input */
 export async function playPhases({ phaseS, hasFaults, phases, rule, ...options }) {
   const run = await openLanding(options);
   const drive = rule && driverOf(run, rule);
@@ -98,11 +98,11 @@ function settlingTimeS(windowP95sMs, limitMs) {
  * @param {{ hasFaults: boolean }} row
  */
 export async function comparePolicies(bench, { hasFaults }) {
-  const { seeds, baselineSeeds, phaseS, run } = bench;
+  const { seeds, baselineSeeds, edition, phaseS, run } = bench;
   const { bestMs, bestFixed } = await measureGrid(bench);
   /** @type {(seed: number, policy: Policy, phases?: number) => Promise<Played>} */
   const play = (seed, policy, phases = PHASES.length) =>
-    run(playPhases, { ...policy, seed, phaseS, hasFaults, phases });
+    run(playPhases, { ...policy, seed, edition, phaseS, hasFaults, phases });
   /** @type {[string, Policy, readonly number[]][]} */
   const policies = [
     ["agents", { isTuning: true }, seeds],

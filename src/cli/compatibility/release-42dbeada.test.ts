@@ -31,6 +31,8 @@ it.each([
   ["history", "local", "replicated"],
   ["protocols", "basic", "robust"],
   ["tuning", "per_agent", "pooled"],
+  ["liveTuning", "basic", "basic"],
+  ["failedRequests", "penalty", "penalty"],
   ["batching", "per_replica", "per_node"],
   ["handwriting", "fixed", "changeable"],
   ["federation", "local", "global"],

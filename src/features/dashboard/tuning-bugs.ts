@@ -1,7 +1,7 @@
 /** Seeded bugs of the tuning loop. Most plans begin in the healed cluster, where a trial can run to its end. */
 
 import type { SeededBug } from "../../analysis/seeded-bug.ts";
-import { NEWEST_EDITION } from "../../engine/world/edition.ts";
+import { NEWEST_EDITION, PREVIEW_EDITION } from "../../engine/world/edition.ts";
 
 const SMALL = { edition: NEWEST_EDITION, nodes: 3, trialEveryTasks: 0 } as const;
 const RUIN = "at 10 s: force learning_rate = 1 together with momentum = 0.99";
@@ -9,6 +9,71 @@ const RUIN = "at 10 s: force learning_rate = 1 together with momentum = 0.99";
 function colluding(agents: number, atS: number): readonly string[] {
   return Array.from({ length: agents }, (_, index) => `at ${atS} s: make agent_0${index + 1} colluding`);
 }
+
+/** The smallest cluster with requests and a minority. */
+const SERVING = {
+  edition: PREVIEW_EDITION,
+  with: "serving",
+  nodes: 3,
+  agentsPerNode: 1,
+  examplesPerTask: 16,
+  maxBatchSize: 2,
+  requestsPerSecond: 30,
+} as const;
+const QUIET = { ...SERVING, tuning: "off" } as const;
+
+const OF_LIVE_VARIABLES: readonly SeededBug[] = [
+  {
+    id: "tuning_ignores_slos",
+    component: "tuning loop",
+    description: "Trials and probations ignore the service-level objectives.",
+    invariant: "Objectives guard changes",
+    checker: "tuning_slos_guard",
+    scenario: "platform",
+    parameters: { ...QUIET, latencyObjectiveMs: 74, requestsPerSecond: 12 },
+    plan: ["at 12 s: force serving.batch_wait_ms = 21", "at 17 s: heal every link"],
+    seed: 2,
+  },
+  {
+    id: "tuning_always_wide",
+    component: "tuning loop",
+    description: "Several candidates run at once although all objectives are met.",
+    invariant: "Wide trials",
+    checker: "tuning_wide_needs_miss",
+    scenario: "platform",
+    parameters: SERVING,
+  },
+  {
+    id: "tuning_passes_unmeasured",
+    component: "tuning loop",
+    description: "A probation without requests passes.",
+    invariant: "Probation without data",
+    checker: "tuning_probation_needs_data",
+    scenario: "platform",
+    parameters: { ...QUIET, requestsPerSecond: 0 },
+    plan: ["at 10 s: force inference_timeout_ms = 5"],
+  },
+  {
+    id: "tuning_forgets_failures",
+    component: "tuning loop",
+    description: "A candidate that has done harm is not remembered.",
+    invariant: "Failed values",
+    checker: "tuning_avoids_failures",
+    scenario: "platform",
+    parameters: { ...SERVING, maxBatchSize: 32, latencyObjectiveMs: 400 },
+    plan: ["at 10 s: heal every link"],
+  },
+  {
+    id: "tuning_forgets_good_values",
+    component: "agent",
+    description: "After a harmful change, agents search on without trying the last good values.",
+    invariant: "Last good values",
+    checker: "tuning_returns_first",
+    scenario: "platform",
+    parameters: { ...SERVING, maxBatchSize: 3, latencyObjectiveMs: 120 },
+    plan: ["at 11 s: configure serving.batch_size = 32"],
+  },
+];
 
 export const TUNING_SEEDED_BUGS: readonly SeededBug[] = [
   {
@@ -145,4 +210,5 @@ export const TUNING_SEEDED_BUGS: readonly SeededBug[] = [
     ],
     seed: 2,
   },
+  ...OF_LIVE_VARIABLES,
 ];

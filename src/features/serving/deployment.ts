@@ -18,7 +18,9 @@ import { balancerModule } from "./model/balancer.ts";
 import { CLIENTS_COUNT, createClient } from "./model/client.ts";
 import { legacyBalancerModule } from "./model/edition-1/balancer.ts";
 import { createLegacyClient } from "./model/edition-1/client.ts";
+import { PENALISES_FAILURES } from "./model/edition-2.ts";
 import { BALANCER, CLIENT, GATEWAY } from "./model/names.ts";
+import { LATE_AFTER_US } from "./model/node-outcomes.ts";
 import { sampleServedAccuracy, servingObjectives } from "./model/objectives.ts";
 import { localRegistry } from "./model/registry-server.ts";
 import { failedValidOf, NO_TRAFFIC } from "./model/traffic.ts";
@@ -43,6 +45,11 @@ export function hasOutsideClients(parameters: ServingParameters): boolean {
   return editionOf(parameters).clients !== "per_node";
 }
 
+export function hasFailurePenalty(parameters: ServingParameters): boolean {
+  const { batching, failedRequests } = editionOf(parameters);
+  return batching === "per_node" && failedRequests === "penalty";
+}
+
 /** The client and the load balancer of the run's edition. */
 export function callerModules({ parameters, task }: PlatformSetup<ServingParameters>): readonly Module[] {
   const config = {
@@ -63,6 +70,10 @@ export function deploymentHooks({ parameters }: PlatformSetup<ServingParameters>
     ...(hasOutsideClients(parameters)
       ? [CLIENTS_COUNT.add(true), OUTCOME_SAMPLERS.add(sampleServedAccuracy), ...objectives]
       : []),
+    ...(editionOf(parameters).liveTuning === "guarded"
+      ? [LATE_AFTER_US.add(1_000 * Number(parameters.latencyObjectiveMs))]
+      : []),
+    ...(hasFailurePenalty(parameters) ? [PENALISES_FAILURES.add(true)] : []),
     OUTSIDE_CLIENTS.add({
       children: [BALANCER, CLIENT].map((name) =>
         hasOutsideClients(parameters) ? withoutCost(name) : namedServer(name),

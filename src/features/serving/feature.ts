@@ -17,9 +17,10 @@ import {
 import { CONSENSUS } from "../../platform/foundation/consensus/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { SERVING_CHECKERS } from "./checkers.ts";
-import { callerModules, deploymentHooks, hasOutsideClients } from "./deployment.ts";
+import { callerModules, deploymentHooks, hasFailurePenalty, hasOutsideClients } from "./deployment.ts";
 import { manifest } from "./manifest.ts";
 import { perRequestPath } from "./model/edition-1/index.ts";
+import { METRICS_WITH_PENALTY } from "./model/edition-2.ts";
 import {
   CANARY_PERCENT,
   CANARY_TESTS,
@@ -112,6 +113,7 @@ function cluster(setup: ClusterSetup<ServingParameters>): ClusterExtension {
   const publishers = sources.length === 0 ? [] : [createSourcePublisher(sources)];
   return {
     ...declarations,
+    ...(hasFailurePenalty(parameters) && { metrics: METRICS_WITH_PENALTY }),
     modules: [
       supervisorOf(servers),
       ...publishers,

@@ -3,6 +3,7 @@
 import type { ScenarioVariable } from "../../engine/world/scenario.ts";
 import { hasLoop } from "../../platform/cluster/index.ts";
 import type { VariableDefinition } from "../../platform/mabeam/variable-definition/index.ts";
+import { hasFailurePenalty } from "./deployment.ts";
 import type { ServingParameters } from "./feature.ts";
 import { METRICS } from "./model/metrics.ts";
 import { INITIAL_LIMITS, SETTINGS } from "./model/settings.ts";
@@ -16,10 +17,11 @@ const TUNED = [
 
 const FAILED_SHARE_MAX = 0.01;
 
-export function liveVariables({
-  maxBatchSize,
-  latencyObjectiveMs,
-}: ServingParameters): readonly VariableDefinition[] {
+export function liveVariables(parameters: ServingParameters): readonly VariableDefinition[] {
+  const { maxBatchSize, latencyObjectiveMs } = parameters;
+  const ended = hasFailurePenalty(parameters)
+    ? METRICS.responseMs.id
+    : [METRICS.failed.id, METRICS.responseMs.id];
   const initial = { ...INITIAL_LIMITS, batchSize: Number(maxBatchSize) };
   return TUNED.map(({ name, setting }) => ({
     name,
@@ -32,9 +34,7 @@ export function liveVariables({
     metric: "p95 latency (ms)",
     objective: { metric: METRICS.responseMs.id, statistic: "p95", target: Number(latencyObjectiveMs) },
     constraints:
-      setting === "batchSize"
-        ? [{ metric: METRICS.failed.id, per: METRICS.responseMs.id, atMost: FAILED_SHARE_MAX }]
-        : [],
+      setting === "batchSize" ? [{ metric: METRICS.failed.id, per: ended, atMost: FAILED_SHARE_MAX }] : [],
     load: METRICS.requests.id,
   }));
 }

@@ -172,6 +172,7 @@ export {
 } from "./setup/task.ts";
 export { networkOf } from "./setup/training-parameters.ts";
 export { greenWhileMissed, OUTCOME_CHECKERS } from "./slo/checkers.ts";
+export { attributeOutcomes } from "./slo/node-outcomes.ts";
 export {
   OBJECTIVE_DEFAULTS,
   OUTCOME_SAMPLERS,

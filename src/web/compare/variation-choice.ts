@@ -80,7 +80,11 @@ export function suggestedValue(id: string, a: RunSpec | null, choices: Variation
   if (typeof now !== "number") return spec?.choices?.find((word) => word !== now) ?? String(now ?? "");
   const up = now === 0 ? 1 : now * (Number.isInteger(now) ? 2 : 10);
   const isAllowed = up <= (spec?.max ?? Number.POSITIVE_INFINITY);
-  return String(isAllowed ? Number(up.toPrecision(6)) : Math.max(spec?.min ?? 0, now / 2));
+  return String(
+    isAllowed
+      ? Number(up.toPrecision(6))
+      : Math.max(spec?.min ?? 0, spec?.isWhole ? Math.floor(now / 2) : now / 2),
+  );
 }
 
 /** The allowed values of an enumerated parameter. */

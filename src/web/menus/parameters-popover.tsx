@@ -8,6 +8,7 @@ import {
   editionIn,
   NEWEST_EDITION,
   overridesAfter,
+  PREVIEW_EDITION,
 } from "../../engine/world/edition.ts";
 import type { ParameterSpec, Parameters } from "../../engine/world/scenario.ts";
 import { belongsToFile } from "../../engine/world/scenario.ts";
@@ -100,7 +101,7 @@ function fieldOf(spec: ParameterSpec, edition: number | undefined): Field {
   const { name, title, min, max, isWhole, choices, group } = spec;
   const initial = defaultOf(spec, edition);
   const note = spec.isEdition
-    ? `sets the other defaults; latest is ${NEWEST_EDITION}, which has all fixes`
+    ? `sets the other defaults, and how agents tune and vote; latest is ${NEWEST_EDITION}, and ${PREVIEW_EDITION} is a preview`
     : `default ${initial}`;
   const base = { name, label: title, hint: `${name} · ${note}`, group };
   if (spec.isEdition) return { ...base, type: "choice", choices: EDITION_CHOICES };

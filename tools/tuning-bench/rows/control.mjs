@@ -19,7 +19,7 @@ const TIE_POINTS = 0.5;
 const CASES = {
   "platform --with federated": {
     scenario: "platform",
-    options: { with: "federated", set: "edition=latest" },
+    options: { with: "federated" },
     isPreset: false,
   },
   "platform --preset --with federated": {
@@ -31,10 +31,10 @@ const CASES = {
   "platform --preset, drift": { scenario: "platform", options: {}, isPreset: true, hasDrift: true },
 };
 
-/** @param {Case & { seed: number }} input */
-export async function compareWithControl({ scenario, options, isPreset, hasDrift, seed }) {
+/** @param {Case & { seed: number, edition: number }} input */
+export async function compareWithControl({ scenario, options, isPreset, hasDrift, seed, edition }) {
   await loadSimd();
-  const values = new Map(Object.entries({ ...options, seed: String(seed) }));
+  const values = new Map(Object.entries({ ...options, seed: String(seed), set: `edition=${edition}` }));
   const plan = await planOf({ positional: [scenario], values, flags: new Set(isPreset ? ["preset"] : []) });
   if (!plan.ok) throw new Error(plan.error);
   const run = await openPlan(plan.value, { isLean: true });
@@ -64,10 +64,14 @@ export const control = {
   title: "with federated, and after a change of handwriting",
   goal: `after ${TRAINING_S} s, accuracy over the last ${AVERAGED_S} s is no worse than the control's; within ${TIE_POINTS} points is a tie.`,
   jobs: [compareWithControl],
-  async measure({ seeds, run }) {
+  async measure({ seeds, edition, run }) {
     const results = await Promise.all(
       Object.entries(CASES).flatMap(([name, given]) =>
-        seeds.map(async (seed) => ({ name, seed, ...(await run(compareWithControl, { ...given, seed })) })),
+        seeds.map(async (seed) => ({
+          name,
+          seed,
+          ...(await run(compareWithControl, { ...given, seed, edition })),
+        })),
       ),
     );
     printTable(

@@ -2,15 +2,22 @@
 import { changingLoad } from "./changing-load.mjs";
 import { control } from "./control.mjs";
 import { faults } from "./faults.mjs";
+import { generated } from "./generated.mjs";
 import { grid } from "./grid.mjs";
 import { harm, noEffect, optimum, solved, teamSize } from "./measures.mjs";
 import { ruin } from "./ruin.mjs";
+import { surges } from "./surges.mjs";
 
 /**
  * @typedef {object} Bench
+ * @property {number} edition
  * @property {readonly number[]} seeds
  * @property {readonly number[]} baselineSeeds
  * @property {number} phaseS
+ * @property {readonly number[]} problemSeeds those of the generated problems
+ * @property {boolean} showsTrials
+ * @property {boolean} checksProblems whether the generated problems have their invariants checked
+ * @property {readonly import("../surge-plans.mjs").SurgePlan[]} plans
  * @property {import("../pool.mjs").RunJob} run runs one of the row's `jobs` on a worker thread
  */
 
@@ -19,10 +26,24 @@ import { ruin } from "./ruin.mjs";
  * @property {string} id
  * @property {string} title
  * @property {string} goal
+ * @property {number} [passingShare] the share of its results that must pass; 0.9 by default
  * @property {readonly ((input: any) => Promise<unknown>)[]} jobs named functions from plain data to plain data
  * @property {(bench: Bench) => Promise<readonly boolean[] | readonly (readonly boolean[])[]>} measure prints its figures, and says for each seed
  *   whether it passed; a row with several problems says so for each
  */
 
 /** @type {readonly Row[]} */
-export const ROWS = [grid, changingLoad, faults, optimum, solved, harm, ruin, noEffect, teamSize, control];
+export const ROWS = [
+  grid,
+  changingLoad,
+  faults,
+  surges,
+  generated,
+  optimum,
+  solved,
+  harm,
+  ruin,
+  noEffect,
+  teamSize,
+  control,
+];

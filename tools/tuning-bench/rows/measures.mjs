@@ -11,8 +11,8 @@ const SECONDS = 60;
 const REGRET_MAX = 0.01;
 const CALLS_FACTOR = 1.5;
 
-/** @type {(problem: Input["problem"], seed: number, edition?: number | "latest") => Input} */
-const inputOf = (problem, seed, edition = "latest") => ({
+/** @type {(problem: Input["problem"], seed: number, edition: number) => Input} */
+const inputOf = (problem, seed, edition) => ({
   problem,
   seed,
   seconds: SECONDS,
@@ -40,10 +40,10 @@ function optimumRow(id, title, problems, hasBudget) {
     title,
     goal: `within ${percent(REGRET_MAX)}% of the best after ${SECONDS} s${hasBudget ? `, with at most ${CALLS_FACTOR} times the calls of edition 1` : ""}.`,
     jobs: [solve],
-    async measure({ seeds, baselineSeeds, run }) {
+    async measure({ seeds, baselineSeeds, edition, run }) {
       const rows = await Promise.all(
         problems.map(async (problem) => {
-          const pooled = await Promise.all(seeds.map((seed) => run(solve, inputOf(problem, seed))));
+          const pooled = await Promise.all(seeds.map((seed) => run(solve, inputOf(problem, seed, edition))));
           const alone = await Promise.all(baselineSeeds.map((seed) => run(solve, inputOf(problem, seed, 1))));
           const callsMax =
             hasBudget && alone.length > 0
@@ -93,17 +93,17 @@ export const solved = optimumRow(
   false,
 );
 
-/** @type {(id: string, title: string, goal: string, cases: readonly { name: string, input: (seed: number) => Input, isPassed: (result: Awaited<ReturnType<typeof solve>>) => boolean }[]) => Row} */
+/** @type {(id: string, title: string, goal: string, cases: readonly { name: string, input: (seed: number, edition: number) => Input, isPassed: (result: Awaited<ReturnType<typeof solve>>) => boolean }[]) => Row} */
 function outcomeRow(id, title, goal, cases) {
   return {
     id,
     title,
     goal,
     jobs: [solve],
-    async measure({ seeds, run }) {
+    async measure({ seeds, edition, run }) {
       const rows = await Promise.all(
         cases.map(async ({ name, input, isPassed }) => {
-          const results = await Promise.all(seeds.map((seed) => run(solve, input(seed))));
+          const results = await Promise.all(seeds.map((seed) => run(solve, input(seed, edition))));
           return {
             name,
             results,
@@ -137,21 +137,25 @@ export const harm = outcomeRow(
   [
     {
       name: "rare-cost",
-      input: (seed) => inputOf("rare-cost", seed),
+      input: (seed, edition) => inputOf("rare-cost", seed, edition),
       isPassed: ({ regret }) => regret === 0,
     },
-    { name: "minority", input: (seed) => inputOf("minority", seed), isPassed: ({ regret }) => regret === 0 },
+    {
+      name: "minority",
+      input: (seed, edition) => inputOf("minority", seed, edition),
+      isPassed: ({ regret }) => regret === 0,
+    },
     {
       name: "memory-cliff",
-      input: (seed) => inputOf("memory-cliff", seed),
+      input: (seed, edition) => inputOf("memory-cliff", seed, edition),
       isPassed: ({ worstRegret }) => worstRegret < OVER_THE_CLIFF,
     },
     {
       name: "memory-cliff, two proposals at once",
-      input: (seed) => ({
-        ...inputOf("memory-cliff", seed),
+      input: (seed, edition) => ({
+        ...inputOf("memory-cliff", seed, edition),
         seconds: 10,
-        parameters: { edition: "latest", tuning: "off" },
+        parameters: { edition, tuning: "off" },
         faults: TWO_AT_ONCE,
       }),
       isPassed: ({ worstRegret }) => worstRegret < OVER_THE_CLIFF,
@@ -166,7 +170,7 @@ export const noEffect = outcomeRow(
   [
     {
       name: "noise alone",
-      input: (seed) => inputOf("no-effect", seed),
+      input: (seed, edition) => inputOf("no-effect", seed, edition),
       isPassed: ({ changes }) => changes === 0,
     },
   ],
@@ -178,11 +182,11 @@ export const teamSize = {
   title: "ten agents against one, on a 10% gain under 20% noise",
   goal: "the right decision in a third of the time, counted from the start of the run.",
   jobs: [solve],
-  async measure({ seeds, run }) {
+  async measure({ seeds, edition, run }) {
     /** @type {(seed: number, team: object) => Promise<number>} */
     const decidedS = async (seed, team) => {
-      const input = { ...inputOf("small-gain", seed), seconds: 300, stopsAtBest: true };
-      const { regret, endedS } = await run(solve, { ...input, parameters: { edition: "latest", ...team } });
+      const input = { ...inputOf("small-gain", seed, edition), seconds: 300, stopsAtBest: true };
+      const { regret, endedS } = await run(solve, { ...input, parameters: { edition, ...team } });
       return regret === 0 ? endedS : Number.POSITIVE_INFINITY;
     };
     const rows = await Promise.all(

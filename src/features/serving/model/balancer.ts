@@ -25,6 +25,7 @@ import {
 import { HANDLER_DEADLINE_US } from "./attempts.ts";
 import { WINDOW_US } from "./gateway-counts.ts";
 import { BALANCER, DRAIN_DOES_NOT_WAIT, GATEWAY } from "./names.ts";
+import { countOutcome, REPORT_OUTCOMES, reportOutcomesByNode, startReporting } from "./node-outcomes.ts";
 import { errorResponse } from "./protocol.ts";
 import { BALANCER_ERRORS } from "./traffic.ts";
 
@@ -63,6 +64,8 @@ function refuse(ctx: Context, origin: Origin, cause: keyof typeof BALANCER_ERROR
 
 function abandon(ctx: Context, request: Pending, cause: keyof typeof BALANCER_ERRORS): void {
   ctx.tableDelete(BALANCER, request.id);
+  // A lost connection is the fault of the network or of a crash, and no value of a setting.
+  if (cause !== "connection") countOutcome(ctx, request.node, request.sentUs, false);
   refuse(ctx, request, cause);
 }
 
@@ -103,6 +106,7 @@ function passResponse(ctx: Context, [, id, response, attempts]: readonly Term[])
   ctx.tableDelete(BALANCER, request.id);
   const { client, sentUs, exchange, node } = request;
   const { status } = response as { readonly status: number };
+  if (status !== 400) countOutcome(ctx, node, sentUs, status === 200);
   ctx.send(client, ["ended", sentUs, status === 200 ? null : status === 400 ? "badRequest" : "serverError"]);
   if (exchange !== null) ctx.send(client, ["response", exchange, response, attempts, node]);
 }
@@ -161,6 +165,7 @@ function handle(ctx: Context, message: Term, state: Balancer): Balancer {
     passResponse(ctx, message);
     return state;
   }
+  if (message === REPORT_OUTCOMES) reportOutcomesByNode(ctx);
   if (message === "tick") return tick(ctx, state);
   if (isTagged(message, "DOWN")) return disconnect(ctx, state, message[1]);
   if (isTagged(message, "is_ready") && state.nearest.length > 0) ctx.send(message[1] as Pid, "ready");
@@ -186,6 +191,7 @@ function confirmDrains(ctx: Context, state: Balancer): Balancer {
 export const balancerModule: Module = defineServer<Balancer>(BALANCER, {
   init(ctx) {
     ctx.tableNew(BALANCER);
+    startReporting(ctx);
     const empty = { endpoints: [], nearest: [], connections: [], draining: [], drained: [] };
     return started(tick(ctx, { ...empty, nextId: 0, oldestId: 0 }));
   },

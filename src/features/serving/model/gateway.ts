@@ -29,9 +29,9 @@ import {
   type SentBatch,
   sendBatch,
 } from "./batch.ts";
+import { failurePenaltyUs } from "./edition-2.ts";
 import { closeWindow, type GatewayCounts, MISHAPS, WINDOW_US } from "./gateway-counts.ts";
 import { errorOf, type Outcome } from "./measurement.ts";
-import { FAILURE_PENALTY_US } from "./metrics.ts";
 import { CACHES_ROUTE, CACHES_SETTINGS, GATEWAY, KEEPS_ONE_REQUEST } from "./names.ts";
 import { errorResponse, inferenceResponse, type Response } from "./protocol.ts";
 import { localRegistry } from "./registry-server.ts";
@@ -285,8 +285,12 @@ function countFailures(
   { track, canary }: Pick<Outcome, "track" | "canary">,
 ): Gateway {
   const outcomes = requests.map(({ sinceUs }): Outcome => {
-    recordMetrics(ctx, "serving.request_ended", { responseUs: FAILURE_PENALTY_US, outcome: "failed" });
-    return { track, canary, latencyUs: ctx.now() - sinceUs, isFailed: true, isLate: true, error: null };
+    const latencyUs = ctx.now() - sinceUs;
+    recordMetrics(ctx, "serving.request_ended", {
+      responseUs: failurePenaltyUs(ctx) ?? latencyUs,
+      outcome: "failed",
+    });
+    return { track, canary, latencyUs, isFailed: true, isLate: true, error: null };
   });
   return { ...state, failed: state.failed + requests.length, window: state.window.concat(outcomes) };
 }

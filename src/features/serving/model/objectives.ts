@@ -2,6 +2,7 @@
 
 import type { Context } from "../../../engine/kernel/index.ts";
 import {
+  attributeOutcomes,
   type Outcomes,
   reportOutcomes,
   type ServiceLevelObjective,
@@ -30,6 +31,7 @@ export function servingObjectives(latencyObjectiveMs: number): readonly ServiceL
       goal: `The served model is within ${100 * TOLERANCE} points of its score at release`,
       target: 0.99,
       maxSilenceUs: null,
+      judgesModel: true,
     },
   ];
 }
@@ -48,4 +50,15 @@ export function sampleServedAccuracy(ctx: Context): { readonly [objective: strin
   if (score == null || releasedScore == null) return {};
   const isLost = releasedScore - score > TOLERANCE;
   return { [ACCURACY]: { good: Number(!isLost), bad: Number(isLost) } };
+}
+
+/** What came of the requests that one node served. */
+export type Served = { readonly inTime: number; readonly late: number; readonly failed: number };
+
+/** Tells a node how its own requests count towards the objectives, as the clients see them. */
+export function attributeToNode(ctx: Context, node: number, { inTime, late, failed }: Served): void {
+  attributeOutcomes(ctx, node, {
+    [ERRORS]: { good: inTime + late, bad: failed },
+    [LATENCY]: { good: inTime, bad: late },
+  });
 }

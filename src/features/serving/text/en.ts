@@ -4,8 +4,8 @@ import type { Term } from "../../../engine/kernel/index.ts";
 import type { MessagesFor } from "../../../engine/world/messages.ts";
 import { TUNING_MESSAGES } from "../../../platform/cluster/index.ts";
 import { TOLERANCE } from "../model/canary-analysis.ts";
+import { FAILURE_PENALTY_US } from "../model/edition-2.ts";
 import type { REQUEST_EVENTS, SERVING_EVENTS } from "../model/events.ts";
-import { FAILURE_PENALTY_US } from "../model/metrics.ts";
 import { BY_USER } from "../model/registry.ts";
 
 /** A percentile is read from a histogram, so the penalty comes out slightly lower. */

@@ -9,6 +9,7 @@ import { MACHINE_GUARDS, type MachineGuard } from "../model/team-machine.ts";
 import { handwritingHooks } from "../setup/handwriting.ts";
 import type { PlatformParameters } from "../setup/parameters.ts";
 import { type LearningTask, learningTaskOf } from "../setup/task.ts";
+import { SERVICE_LEVEL_OBJECTIVES, type ServiceLevelObjective } from "../slo/objective.ts";
 import { SLO_MONITORING, withObjectiveHooks } from "../slo/wiring.ts";
 import { tuningHooks } from "../tuning/wiring.ts";
 import { chainRoles } from "./chain-roles.ts";
@@ -27,6 +28,7 @@ export function extendCluster(
   readonly extension: ClusterExtension;
   readonly guards: readonly MachineGuard[];
   readonly variables: readonly FeatureVariable[];
+  readonly objectives: readonly ServiceLevelObjective[];
 } {
   const task = features.reduce(
     (rest, { reserveRows }) => reserveRows?.(rest) ?? rest,
@@ -56,13 +58,11 @@ export function extendCluster(
   parts.push(...extraNodes.parts);
   const hasObjectives = judgesOutcomes(features, parameters);
   if (hasObjectives) parts.unshift(SLO_MONITORING);
-  const allHooks = [...hooks, ...extraNodes.hooks];
+  const ownHooks = [...hooks, ...extraNodes.hooks];
+  const allHooks = hasObjectives ? withObjectiveHooks(ownHooks) : ownHooks;
   const role = chainRoles(parts.flatMap((part) => part.role ?? []));
   const extension: ClusterExtension = {
-    modules: [
-      ...parts.flatMap(({ modules = [] }) => modules),
-      ...hookModules(hasObjectives ? withObjectiveHooks(allHooks) : allHooks),
-    ],
+    modules: [...parts.flatMap(({ modules = [] }) => modules), ...hookModules(allHooks)],
     children: (node) => parts.flatMap(({ children }) => children?.(node) ?? []),
     services: parts.flatMap(({ services = [] }) => services),
     machines: parts.flatMap(({ machines = [] }) => machines),
@@ -72,7 +72,8 @@ export function extendCluster(
     settings: parts.flatMap(({ settings = [] }) => settings),
     ...(role && { role }),
   };
-  return { task, extension, variables, guards: valuesOf(MACHINE_GUARDS, hooks) };
+  const objectives = hasObjectives ? valuesOf(SERVICE_LEVEL_OBJECTIVES, allHooks) : [];
+  return { task, extension, variables, objectives, guards: valuesOf(MACHINE_GUARDS, hooks) };
 }
 
 function extraNodesOf(

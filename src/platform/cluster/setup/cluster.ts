@@ -263,12 +263,16 @@ function shardCount(parameters: BootParameters, { train }: LearningTask): number
 
 function withTuning(
   given: Parameters,
-  { extension, variables }: Pick<ReturnType<typeof extendCluster>, "extension" | "variables">,
+  {
+    extension,
+    variables,
+    objectives,
+  }: Pick<ReturnType<typeof extendCluster>, "extension" | "variables" | "objectives">,
 ): ReturnType<typeof withLoop> {
   const parameters = typed(given);
   const settings = [...settingsOf(parameters, extension), ...foundationSettings(parameters.nodes)];
   const metrics = [...STANDARD_METRICS, ...metricsOf(parameters, extension)];
-  return withLoop({ parameters: given, variables, settings, metrics }, extension);
+  return withLoop({ parameters: given, variables, settings, metrics, objectives }, extension);
 }
 
 /** Why a live variable does not fit the settings and metrics of this run. */
@@ -292,9 +296,9 @@ export function clusterCode(
   features: readonly PlatformFeature[] = [],
 ): readonly Module[] {
   const parameters = typed(given);
-  const { task, extension, guards, variables } = extendCluster(features, given, resources);
+  const { task, extension, guards, variables, objectives } = extendCluster(features, given, resources);
   const { nodes, agentsPerNode } = parameters;
-  const tuned = withTuning(given, { extension, variables });
+  const tuned = withTuning(given, { extension, variables, objectives });
   const added = withProtocolEngine(given, withGossipBarrier(given, tuned.added));
   const extended = [
     withPlaceholders(agentModule),

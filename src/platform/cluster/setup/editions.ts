@@ -28,6 +28,10 @@ interface Edition {
   readonly protocols: "basic" | "robust";
   /** Whether each agent judges a change alone, or the team pools its evidence and keeps the change on probation. */
   readonly tuning: "per_agent" | "pooled";
+  /** Whether live trials compare the objective between nodes only, or are guarded by the service-level objectives and remember. */
+  readonly liveTuning: "basic" | "guarded";
+  /** Whether `serving` measures a failed request as a long response time, or only as a failure. */
+  readonly failedRequests: "penalty" | "share";
   /** Whether each model replica queues requests, or the gateway keeps one queue, with padded batches and live settings. */
   readonly batching: "per_replica" | "per_node";
   /** Whether `change the handwriting` is possible. */
@@ -37,6 +41,35 @@ interface Edition {
   /** Whether periodic checkpoints cross a device's link whatever their size, or only those that it carries quickly. */
   readonly deviceCheckpoints: "all" | "fitting";
 }
+
+// `networkVariables` and `gossipBarrier` stay off: they choose another experiment, and correct nothing.
+const EDITION_2: Edition = {
+  defaults: {
+    resilience: "on",
+    configPush: "on",
+    thoroughTests: "on",
+    validateAveraged: "on",
+    protocolSafeguards: true,
+    preprocessing: "extended",
+  } satisfies PlatformParameters,
+  featureDefaults: {
+    automl: { boostingFamily: true },
+    "compute-market": { incentives: "on" },
+    serving: { canaryTest: "sequential", batchWaitMs: 0 },
+  },
+  health: "outcomes",
+  clients: "outside",
+  codes: "text",
+  history: "replicated",
+  protocols: "robust",
+  tuning: "pooled",
+  liveTuning: "basic",
+  failedRequests: "penalty",
+  batching: "per_node",
+  handwriting: "changeable",
+  federation: "global",
+  deviceCheckpoints: "fitting",
+};
 
 export const EDITIONS: Readonly<Record<number, Edition>> = {
   1: {
@@ -48,37 +81,15 @@ export const EDITIONS: Readonly<Record<number, Edition>> = {
     history: "local",
     protocols: "basic",
     tuning: "per_agent",
+    liveTuning: "basic",
+    failedRequests: "penalty",
     batching: "per_replica",
     handwriting: "fixed",
     federation: "local",
     deviceCheckpoints: "all",
   },
-  // `networkVariables` and `gossipBarrier` stay off: they choose another experiment, and correct nothing.
-  2: {
-    defaults: {
-      resilience: "on",
-      configPush: "on",
-      thoroughTests: "on",
-      validateAveraged: "on",
-      protocolSafeguards: true,
-      preprocessing: "extended",
-    } satisfies PlatformParameters,
-    featureDefaults: {
-      automl: { boostingFamily: true },
-      "compute-market": { incentives: "on" },
-      serving: { canaryTest: "sequential", batchWaitMs: 0 },
-    },
-    health: "outcomes",
-    clients: "outside",
-    codes: "text",
-    history: "replicated",
-    protocols: "robust",
-    tuning: "pooled",
-    batching: "per_node",
-    handwriting: "changeable",
-    federation: "global",
-    deviceCheckpoints: "fitting",
-  },
+  2: EDITION_2,
+  3: { ...EDITION_2, liveTuning: "guarded", failedRequests: "share" },
 };
 
 export function editionOf(parameters: Parameters): Edition {

@@ -9,9 +9,10 @@ import { type Context, isTagged, type Module, type Term } from "../../../engine/
 import { cast, defineServer, noreply, started } from "../../../engine/otp/index.ts";
 import { openCircuits } from "../../foundation/circuit-breaker/index.ts";
 import { asService, type Condition, HEALTHY, isDiskRefusing } from "../../foundation/service/index.ts";
-import { addOutcomes, evaluated, NO_OUTCOMES, newTrack, type Track, withReport } from "./burn-rate.ts";
+import { evaluated, newTrack, type Track, withReport } from "./burn-rate.ts";
+import { type Batch, countHere, merged } from "./node-outcomes.ts";
 import { OUTCOME_SAMPLERS, objectivesIn } from "./objective.ts";
-import { evaluatorsOf, type Outcomes, SLO_MONITOR } from "./report.ts";
+import { evaluatorsOf, SLO_MONITOR } from "./report.ts";
 import { CIRCUIT_OPEN, DISK_REFUSES_WRITES, OBJECTIVE_NO_DATA } from "./rules.ts";
 import { sampleTraining } from "./training.ts";
 
@@ -20,9 +21,6 @@ const TICK_US = 500_000;
 /** Seeded bug: an open circuit is no condition. */
 const IGNORES_CIRCUITS = "health_ignores_open_circuit";
 
-/** By objective. */
-type Batch = { readonly [objective: string]: Outcomes };
-
 export type SloState = {
   /** Counted on this node since the last tick. */
   readonly unsent: Batch;
@@ -30,11 +28,6 @@ export type SloState = {
   /** Null while other nodes are the evaluators. Only an evaluator expects reports. */
   readonly evaluatorSinceUs: number | null;
 };
-
-function merged(batch: Batch, more: Batch): Batch {
-  const sums = Object.entries(more).map(([id, one]) => [id, addOutcomes(batch[id] ?? NO_OUTCOMES, one)]);
-  return { ...batch, ...Object.fromEntries(sums) };
-}
 
 function received(ctx: Context, state: SloState, batch: Batch): SloState {
   const tracks = { ...state.tracks };
@@ -49,7 +42,9 @@ function tick(ctx: Context, before: SloState): SloState {
   ctx.sendAfter(TICK_US, ctx.self, "tick");
   const nowUs = ctx.now();
   const samplers = [sampleTraining, ...OUTCOME_SAMPLERS.valuesIn(ctx)];
-  const batch = samplers.reduce((sum, sample) => merged(sum, sample(ctx)), before.unsent);
+  const samples = samplers.map((sample) => sample(ctx));
+  countHere(ctx, samples.reduce(merged, {}));
+  const batch = samples.reduce(merged, before.unsent);
   const evaluators = evaluatorsOf(ctx);
   for (const node of evaluators)
     if (node !== ctx.node) cast(ctx, { name: SLO_MONITOR, node }, ["batch", batch]);
@@ -91,6 +86,7 @@ const server = defineServer<SloState>(SLO_MONITOR, {
   },
   handleCast(ctx, request: Term, state) {
     if (isTagged(request, "batch")) return noreply(received(ctx, state, request[1] as Batch));
+    if (isTagged(request, "count") || isTagged(request, "served")) countHere(ctx, request[1] as Batch);
     if (!isTagged(request, "count")) return noreply(state);
     return noreply({ ...state, unsent: merged(state.unsent, request[1] as Batch) });
   },

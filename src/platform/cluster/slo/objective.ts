@@ -28,6 +28,8 @@ export interface ServiceLevelObjective {
   readonly minBadEvents?: number;
   /** After so long without any report the objective counts as missed. Null if its events may be rare. */
   readonly maxSilenceUs?: number | null;
+  /** Its events judge a model. It guards live changes, but a miss is no reason to change a live variable. */
+  readonly judgesModel?: boolean;
 }
 
 /** Only an edition that judges health by outcomes evaluates them; in others, reports are dropped. */
@@ -43,6 +45,7 @@ export const OBJECTIVE_DEFAULTS = {
   longWindowUs: 8_000_000,
   minBadEvents: 3,
   maxSilenceUs: 5_000_000,
+  judgesModel: false,
 } as const;
 
 /** Those that a run evaluates. Takes a process's context, or a node. */

@@ -23,6 +23,7 @@ export const TRAINING_OBJECTIVES: readonly ServiceLevelObjective[] = [
     title: "Accuracy",
     goal: "Agents' validation scores are close to their best",
     target: 0.85,
+    judgesModel: true,
   },
 ];
 

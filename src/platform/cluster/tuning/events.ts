@@ -25,6 +25,23 @@ export const TUNING_EVENTS = {
   },
 } as const satisfies Catalogue;
 
+/** From edition 3 on. A run's catalogue is part of its hash. */
+export const GUARDED_TUNING_EVENTS = {
+  "tuning.slow_effect": {
+    description:
+      "A change of these live variables was seen to take this long to show, so their trials now wait as long.",
+    importance: 2,
+    measurements: ["settleMs"],
+    metadata: ["study"],
+  },
+  "tuning.probation_waits": {
+    description: "A probation has no requests to measure, and stays open until it has.",
+    importance: 2,
+    measurements: ["trial"],
+    metadata: ["change"],
+  },
+} as const satisfies Catalogue;
+
 declare module "../../../engine/kernel/events.ts" {
-  interface DeclaredEvents extends EventsOf<typeof TUNING_EVENTS> {}
+  interface DeclaredEvents extends EventsOf<typeof TUNING_EVENTS>, EventsOf<typeof GUARDED_TUNING_EVENTS> {}
 }

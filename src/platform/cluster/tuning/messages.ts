@@ -1,7 +1,7 @@
 /** The sentences for the events of the tuning loop. */
 
 import type { MessagesFor } from "../../../engine/world/messages.ts";
-import type { TUNING_EVENTS } from "./events.ts";
+import type { GUARDED_TUNING_EVENTS, TUNING_EVENTS } from "./events.ts";
 
 export const TUNING_MESSAGES = {
   "tuning.trial_started": {
@@ -27,10 +27,20 @@ export const TUNING_MESSAGES = {
       by: "cause",
       cases: {
         load: "The load has changed, so the agents drop their evidence on {study} and measure again.",
+        slo: "A service-level objective is missed, so the agents look for other values of {study}.",
         nodes: "Nodes have returned, so the agents drop their evidence on {study} and measure again.",
         level: "The objective of {study} has moved, so the agents drop their evidence and measure again.",
       },
       otherwise: "The evidence on {study} is old, so the agents measure again.",
     },
   },
-} as const satisfies MessagesFor<typeof TUNING_EVENTS>;
+  "tuning.slow_effect": {
+    importance: 2,
+    operator:
+      "A change of {study} takes about {settleMs} ms to show, so its trials now wait that long. Give it that settleMs to wait from the start.",
+  },
+  "tuning.probation_waits": {
+    importance: 2,
+    operator: "{change} stays on probation until there are requests to judge it by.",
+  },
+} as const satisfies MessagesFor<typeof TUNING_EVENTS & typeof GUARDED_TUNING_EVENTS>;

@@ -8,6 +8,7 @@ import { CONSENSUS } from "../../foundation/consensus/index.ts";
 import { type HookValue, hookModules } from "../../foundation/hooks/index.ts";
 import type { MetricDefinition } from "../../foundation/telemetry/index.ts";
 import { EDITION_2_RULES } from "../../tuning/edition-2/index.ts";
+import { LIVE_RULES } from "../../tuning/live/index.ts";
 import { withTuningLoop } from "../../tuning/log/index.ts";
 import type { FeatureVariable } from "../../tuning/model/index.ts";
 import { createLoop, LOOP, TUNER } from "../../tuning/model/index.ts";
@@ -16,9 +17,11 @@ import { ADDED_ALERT_RULES, conditionRule } from "../foundation/alert-rules.ts";
 import type { MachineGuard } from "../model/team-machine.ts";
 import { editionOf } from "../setup/editions.ts";
 import { type PlatformParameters, TUNING_PARAMETER } from "../setup/parameters.ts";
+import { nodeOutcomesModule } from "../slo/node-outcomes.ts";
+import type { ServiceLevelObjective } from "../slo/objective.ts";
 import { POOLED } from "./agent/pooled.ts";
 import { PER_AGENT } from "./edition-1/strategy.ts";
-import { TUNING_EVENTS } from "./events.ts";
+import { GUARDED_TUNING_EVENTS, TUNING_EVENTS } from "./events.ts";
 import { ROLLED_BACK, tuningServerModule } from "./node/server.ts";
 import { SEARCH_OFF, STRATEGY } from "./strategy.ts";
 
@@ -28,7 +31,7 @@ export function hasTuningParameter(features: readonly PlatformFeature[]): boolea
 }
 
 export function hasLoop(parameters: Parameters): boolean {
-  return editionOf(parameters).tuning === "pooled";
+  return editionOf(parameters).tuning !== "per_agent";
 }
 
 export function tuningHooks(
@@ -48,17 +51,26 @@ interface Run {
   /** All that the nodes have. */
   readonly settings: ConfigSchema;
   readonly metrics: readonly MetricDefinition[];
+  readonly objectives: readonly ServiceLevelObjective[];
 }
 
 /** The guard is the innermost, so that other guards see each command as its client wrote it. */
 export function withLoop(
-  { parameters, ...run }: Run,
+  { parameters, objectives, ...run }: Run,
   added: ClusterExtension,
 ): { readonly added: ClusterExtension; readonly guards: readonly MachineGuard[] } {
   if (!hasLoop(parameters)) return { added, guards: [] };
+  const isGuarded = editionOf(parameters).liveTuning === "guarded";
+  const slos = objectives.map(({ id, title, target, judgesModel = false }) => ({
+    id,
+    title,
+    budget: 1 - target,
+    judgesModel,
+  }));
   const loop = createLoop({
     ...run,
-    live: EDITION_2_RULES,
+    live: isGuarded ? LIVE_RULES : EDITION_2_RULES,
+    slos: isGuarded ? slos : [],
     nodes: Number(parameters.nodes),
     deadlineUs: 1_000 * Number(parameters.deadlineMs),
   });
@@ -66,10 +78,16 @@ export function withLoop(
     guards: [(machine) => withTuningLoop(loop, machine)],
     added: {
       ...added,
-      modules: [...(added.modules ?? []), tuningServerModule, pinsModule, ...hookModules([LOOP.add(loop)])],
+      modules: [
+        ...(added.modules ?? []),
+        tuningServerModule,
+        pinsModule,
+        ...(isGuarded ? [nodeOutcomesModule] : []),
+        ...hookModules([LOOP.add(loop)]),
+      ],
       children: (node) => [namedServer(TUNER), ...(added.children?.(node) ?? [])],
       services: [{ name: TUNER, dependsOn: [CONSENSUS] }, ...(added.services ?? [])],
-      catalogue: { ...added.catalogue, ...TUNING_EVENTS },
+      catalogue: { ...added.catalogue, ...TUNING_EVENTS, ...(isGuarded && GUARDED_TUNING_EVENTS) },
     },
   };
 }

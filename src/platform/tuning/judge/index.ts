@@ -1,5 +1,6 @@
 /** Verdicts on trials and probations, as pure functions of their evidence. */
 
+export { judgeAftermath } from "./aftermath.ts";
 export {
   INDEPENDENT_AGENTS_MAX,
   judgeByAgents,
@@ -7,3 +8,8 @@ export {
   ownEstimate,
   withReport,
 } from "./agent-reports.ts";
+export { type Case, type Judgement, mainGoalOf, pooledOf, shownRounds } from "./evidence.ts";
+export { judgeHoldback } from "./holdback.ts";
+export { judgeProbation } from "./probation.ts";
+export { isCure, judgeReturn, judgeWide } from "./rescue.ts";
+export { GAIN_MIN, judgeTrial } from "./trial.ts";

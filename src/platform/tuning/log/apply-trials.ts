@@ -46,21 +46,30 @@ export function isVoid({ verdict }: Trial): boolean {
   return verdict === "cancelled" || verdict === "conditions_changed";
 }
 
-export function applyRequest(draft: Draft, { by, changes, proposal }: TrialRequest): void {
-  const { state, loop } = draft;
-  const { trials, nowUs } = state[TUNING];
-  const source = sourceOfAll(loop, changes);
-  const isValid = changes.every(({ variable, baseVersion, value }) => {
+function areValid({ state, loop }: Draft, changes: Trial["changes"]): boolean {
+  return changes.every(({ variable, baseVersion, value }) => {
     const known = variableOf(state, variable);
     return (
       known?.version === baseVersion &&
       checkValue(known.spec, value, definitionOf(loop, variable)?.validate).ok
     );
   });
-  if (source === undefined || !isValid) return;
+}
+
+export function applyRequest(draft: Draft, request: TrialRequest): void {
+  const { by, changes, proposal } = request;
+  const { state, loop } = draft;
+  const { trials, nowUs } = state[TUNING];
+  const source = sourceOfAll(loop, changes);
+  if (source === undefined || !areValid(draft, changes)) return;
   const earlier = trials.filter((one) => !isProbation(one) && isSameChange(one.changes, changes));
   if (proposal === null) {
-    if (!maySearch(draft, source, { by, changes, proposal })) return;
+    if (!maySearch(draft, source, changes)) return;
+    if (source === "live") {
+      const further = request.further?.filter((one) => areValid(draft, one) && maySearch(draft, source, one));
+      loop.live.openSearch(draft, { ...request, further: further ?? [] });
+      return;
+    }
   } else {
     if (findProposal(state, proposal)?.state !== "open") return;
     if (earlier.some((one) => one.proposal === proposal && !isVoid(one))) return;
@@ -89,8 +98,14 @@ export function cancelLiveSearch(draft: Draft): void {
       endTrial(draft, trial, "cancelled");
 }
 
+/** Whether a trial keeps agents from trying these live variables. One without requests holds up only its own variables. */
+export function blocksSearch(trial: Trial, names: readonly string[]): boolean {
+  if (!isRunning(trial) || trial.source !== "live") return false;
+  return trial.isIdle !== true || trial.changes.some(({ variable }) => names.includes(variable));
+}
+
 /** One change of related variables is under way at a time, since it would make the others stale. */
-function maySearch({ state, loop, hasDefect }: Draft, source: Source, { changes }: TrialRequest): boolean {
+function maySearch({ state, loop, hasDefect }: Draft, source: Source, changes: Trial["changes"]): boolean {
   const tuning = state[TUNING];
   if (isKnownHarm(state, valuesOf(changes)) && !hasDefect(TUNING_BUGS.forgetsHarm)) return false;
   if (changes.some(({ variable }) => variableOf(state, variable)?.isFrozen)) return false;
@@ -100,7 +115,7 @@ function maySearch({ state, loop, hasDefect }: Draft, source: Source, { changes 
   const isRelated = (other: { readonly changes: Trial["changes"] }): boolean =>
     other.changes.some(({ variable }) => related.includes(variable));
   if (state.proposals.some((one) => isUndecidedOrPending(one.state) && isRelated(one))) return false;
-  if (source === "live") return !tuning.trials.some((one) => isRunning(one) && one.source === "live");
+  if (source === "live") return !tuning.trials.some((one) => blocksSearch(one, related));
   return ![...tuning.trials.filter(isRunning), ...winnersOf(state, tuning.nowUs)].some(isRelated);
 }
 

@@ -166,7 +166,7 @@ function roundsFor(draft: Draft, wanted: WantedTrial): number {
 }
 
 /** Ends a trial, and with it the probation that it decides. The leader then rolls a failed one back. */
-export function endTrial(draft: Draft, trial: Trial, verdict: Verdict): void {
+export function endTrial(draft: Draft, { readings: _dropped, ...trial }: Trial, verdict: Verdict): void {
   const { nowUs } = draft.state[TUNING];
   putTrial(draft, { ...trial, verdict, endedUs: nowUs, startedUs: trial.startedUs ?? nowUs });
   if (!isProbation(trial) || trial.proposal === null || verdict === "suspect") return;

@@ -68,6 +68,12 @@ function linkWinner(draft: Draft, proposal: Proposal): void {
     isSameChange(changes, proposal.changes),
   );
   if (winner !== undefined) putTrial(draft, { ...winner, proposal: proposal.id });
+  else
+    draft.loop.live.onProposal?.(draft, {
+      changes: changesOf(proposal),
+      by: proposal.proposer,
+      proposal: proposal.id,
+    });
 }
 
 /** Ends the trials and proposals whose evidence was taken under a version that has passed. */

@@ -24,6 +24,7 @@ import type { TuningCommand } from "../model/index.ts";
 import {
   type Draft,
   isKnownHarm,
+  isRunning,
   type Loop,
   type LoopView,
   NO_TUNING,
@@ -31,13 +32,15 @@ import {
   pathOf,
   sourceOf,
   specOfSetting,
+  type Trial,
+  type TrialChange,
   TUNING,
   TUNING_BUGS,
   whyNotProposable,
 } from "../model/index.ts";
 import { applyExploration } from "./apply-studies.ts";
 import { applyGiveUp, applyReports, applyRequest } from "./apply-trials.ts";
-import { adopt, revise } from "./draft.ts";
+import { adopt, endTrial, revise, runningTrial } from "./draft.ts";
 import { followVariables } from "./follow-variables.ts";
 
 /** Applies a command of the inner machine to the draft, and returns its answer. */
@@ -77,6 +80,7 @@ function applyEntry(draft: Draft, { command, canWait }: AppliedEntry, inner: Inn
     if (typeof body !== "object" || body === null || typeof atUs !== "number")
       return ["refused", "malformed command"];
     const { state } = draft;
+    if (atUs < state[TUNING].nowUs) draft.loop.live.onClockSetBack?.(draft, state[TUNING].nowUs - atUs);
     revise(draft, { nowUs: atUs });
     applyTuning(draft, body as unknown as TuningCommand, inner);
     followVariables(draft, { ...state, variables: draft.state.variables, opened: draft.state.opened });
@@ -119,9 +123,27 @@ function applyOpen(draft: Draft, command: OpenCommand, inner: Inner, canWait: bo
   if (refusal !== undefined) return ["refused", "not_permitted", refusal];
   const changes = command.changes.map((change) => withVariable(draft, change, inner));
   const isVoted = changes.every(({ variable }) => needsVote(variableOf(draft.state, variable)?.spec ?? {}));
+  const idle = command.isForced && isVoted ? idleProbationsOf(draft, changes) : [];
+  const watched = changes.filter(
+    ({ variable }) => !idle.some((one) => one.changes.some((own) => own.variable === variable)),
+  );
   // A voted change waits once it is accepted. A forced one would take effect in this entry.
-  if (canWait && command.isForced && isVoted && awaitsProbation(draft.state, { changes })) return DEFERRED;
-  return inner(withProbation(draft, { ...command, changes } as unknown as Term));
+  if (canWait && command.isForced && isVoted && awaitsProbation(draft.state, { changes: watched }))
+    return DEFERRED;
+  const answer = inner(withProbation(draft, { ...command, changes } as unknown as Term));
+  for (const { number } of isTagged(answer, "refused") ? [] : idle) {
+    const trial = runningTrial(draft, number);
+    if (trial !== undefined) endTrial(draft, trial, "cancelled");
+  }
+  return answer;
+}
+
+/** A probation without requests may never end, and must not keep an operator from replacing its values. */
+function idleProbationsOf(draft: Draft, changes: readonly WantedChange[]): readonly Trial[] {
+  const isReplaced = ({ variable }: TrialChange): boolean => changes.some((one) => one.variable === variable);
+  return draft.state[TUNING].trials.filter(
+    (one) => isRunning(one) && one.isIdle && one.changes.some(isReplaced),
+  );
 }
 
 function openIn(command: Term): OpenCommand | undefined {

@@ -1,6 +1,15 @@
 /** Turns telemetry and calls of `measure` into samples and estimates. */
 
 export {
+  excessOverConstraints,
+  loadDiffers,
+  loadGoalOf,
+  loadIn,
+  missesIn,
+  newest,
+  typicalLevel,
+} from "./assessment.ts";
+export {
   compareLosses,
   contextAt,
   costUsOf,
@@ -8,6 +17,30 @@ export {
   measurePaired,
   sampleLosses,
 } from "./call-measure.ts";
+export {
+  type Comparison,
+  changeOnNodes,
+  directEffect,
+  evidenceIn,
+  improvedBy,
+  levelledByRatio,
+  logGain,
+  readingsIn,
+  sampleIn,
+  totalEffect,
+} from "./effects.ts";
+export {
+  badShare,
+  byNode,
+  eventsIn,
+  excessOverBudgets,
+  hasMoreBad,
+  isClearlyMissed,
+  isMissed,
+  isOverBudget,
+  missesOnMostNodes,
+  outcomesIn,
+} from "./outcomes.ts";
 export {
   CORRELATION,
   excessOf,
@@ -22,4 +55,11 @@ export {
   withWindow,
 } from "./samples.ts";
 export { type Estimate, isSignificant, reversed, testGain, withFewValues, Z_95 } from "./sequential.ts";
-export { NO_TOTAL, ranOn, type Total, type Totals, valueIn } from "./window-values.ts";
+export {
+  longestUsIn,
+  mayHideUnfinished,
+  type SteadyState,
+  settledRounds,
+  steadyState,
+} from "./steady-state.ts";
+export { NO_TOTAL, ranOn, readingOf, type Total, type Totals, tailIn, valueIn } from "./window-values.ts";

@@ -1,13 +1,14 @@
 /** The value of a goal in one window, from a node's telemetry at the window's two ends. */
 
 import {
+  barsOf,
   EMPTY_HISTOGRAM,
   type Histogram,
   quantileOfHistogram,
   subtractHistogram,
   sumBy,
 } from "../../../engine/numeric/index.ts";
-import type { Goal, Values, Window } from "../model/index.ts";
+import type { Goal, Reading, Tail, Values, Window } from "../model/index.ts";
 
 /** All series of one metric together. */
 export type Total = { readonly count: number; readonly value: number; readonly histogram: Histogram };
@@ -38,6 +39,39 @@ export function valueIn(
   return statistic === "mean"
     ? added.sum / added.count
     : quantileOfHistogram(added, Number(statistic.slice(1)) / 100);
+}
+
+/** A duration is slow from this multiple of its window's median. */
+const SLOW_FACTOR = 4;
+
+/** The slow end of a histogram of durations in one window; undefined if it had no events. */
+export function tailIn({ metric }: Goal, unitUs: number, before: Totals, after: Totals): Tail | undefined {
+  const added = subtractHistogram(
+    (after[metric.id] ?? NO_TOTAL).histogram,
+    (before[metric.id] ?? NO_TOTAL).histogram,
+  );
+  if (added.count === 0) return undefined;
+  const slowFrom = SLOW_FACTOR * quantileOfHistogram(added, 0.5);
+  const bars = barsOf(added);
+  return {
+    count: added.count,
+    slow: sumBy(bars, ({ low, count }) => (low > slowFrom ? count : 0)),
+    longestUs: Math.round(unitUs * (bars.at(-1)?.high ?? 0)),
+  };
+}
+
+/** A window as evidence on these variables. */
+export function readingOf(node: number, window: Window, names: readonly string[]): Reading {
+  const { startUs, endUs, point, changedUs, values, outcomes = {}, tails = {} } = window;
+  return {
+    node,
+    endUs,
+    point: Object.fromEntries(Object.entries(point).filter(([name]) => names.includes(name))),
+    ageUs: startUs - Math.max(0, ...names.map((name) => changedUs[name] ?? 0)),
+    values,
+    outcomes,
+    tails,
+  };
 }
 
 /** Whether the node had these values for the whole window, and for `settleUs` before it. */

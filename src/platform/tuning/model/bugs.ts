@@ -13,6 +13,12 @@ export const TUNING_BUGS = {
   keepsRuinedModel: "tuning_keeps_ruined_model",
   forgetsHarm: "tuning_forgets_harm",
   ignoresOff: "tuning_ignores_off",
+  ignoresSlos: "tuning_ignores_slos",
+
+  alwaysWide: "tuning_always_wide",
+  passesUnmeasured: "tuning_passes_unmeasured",
+  forgetsFailures: "tuning_forgets_failures",
+  forgetsGoodValues: "tuning_forgets_good_values",
 } as const;
 
 export type HasDefect = (id: string) => boolean;

@@ -1,6 +1,8 @@
 /** The measurements that travel to the coordinator as messages, and the commands in which it writes them to the log. */
 
 import type { Override } from "../../foundation/config/index.ts";
+import type { Assessment, Development } from "./memory.ts";
+import type { Reading } from "./readings.ts";
 import type { Audit, Observation, Samples, TrialChange, Values, Versions } from "./state.ts";
 
 /** All that another process needs to repeat a call of `measure`. */
@@ -41,7 +43,7 @@ export type Window = {
   readonly changedUs: { readonly [variable: string]: number };
   /** By goal. One without events is absent. */
   readonly values: { readonly [goal: string]: number };
-};
+} & Partial<Pick<Reading, "outcomes" | "tails">>;
 
 /** What an agent has seen of a measured variable in one round of its search. */
 export type Exploration = {
@@ -59,12 +61,18 @@ export type TrialRequest = {
   readonly changes: readonly TrialChange[];
   /** Null for a candidate of the agent's own search. */
   readonly proposal: string | null;
+  /** Candidates to run beside the first, if an SLO is missed. */
+  readonly further?: readonly (readonly TrialChange[])[];
+  /** The epoch in which the agent chose them. */
+  readonly epoch?: number;
 };
 
 export type NodeWindow = Pick<Window, "endUs" | "values"> & { readonly node: number };
 
 /** The commands on live trials and studies, which each edition applies in its own way. */
-export type LiveCommand = TuningCommand & { readonly kind: "start" | "windows" | "baseline" | "conditions" };
+export type LiveCommand = TuningCommand & {
+  readonly kind: "launch" | "round" | "assessment" | "start" | "windows" | "baseline" | "conditions";
+};
 
 export type TuningCommand =
   | { readonly kind: "lead"; readonly node: number }
@@ -76,6 +84,24 @@ export type TuningCommand =
       readonly reports: readonly Report[];
     }
   | { readonly kind: "explorations"; readonly explorations: readonly Exploration[] }
+  | {
+      readonly kind: "launch";
+      readonly trials: readonly { readonly trial: number; readonly leased: readonly number[] }[];
+      readonly before: readonly Reading[];
+      /** The end of each node's newest window. */
+      readonly nodes: readonly { readonly node: number; readonly lastUs: number }[];
+    }
+  /** For all live trials that have started. It renews their leases. */
+  | { readonly kind: "round"; readonly readings: readonly Reading[] }
+  | {
+      readonly kind: "assessment";
+      readonly study: string;
+      readonly epoch: number;
+      readonly values: Values;
+      readonly development: Development;
+      readonly assessment: Assessment;
+    }
+  /** This and `windows`, `baseline` and `conditions` are edition 2's. */
   | {
       readonly kind: "start";
       readonly trial: number;

@@ -8,6 +8,7 @@ import type { MetricDefinition } from "../../foundation/telemetry/index.ts";
 import type { Constraint, LiveMetric } from "../../mabeam/variable-definition/index.ts";
 import { RELATIVE_COST, type VariableSpec } from "../../mabeam/variables/index.ts";
 import type { FeatureVariable } from "./feature-variable.ts";
+import type { Slo } from "./readings.ts";
 import type { LiveRules } from "./rules.ts";
 import type { Source } from "./state.ts";
 
@@ -34,6 +35,10 @@ export interface LiveStudy {
   readonly constraints: readonly Goal[];
   readonly load: Goal | null;
   readonly settleUs: number;
+  /** The objective's events per second, if it is a histogram. */
+  readonly completions: Goal | null;
+  /** The objective's unit, if it is a histogram of durations. */
+  readonly unitUs: number | null;
 }
 
 export interface Loop {
@@ -46,6 +51,8 @@ export interface Loop {
   readonly guardrails: readonly Goal[];
   /** All of the above, each key once. */
   readonly goals: readonly Goal[];
+  /** Those that guard live changes; none in edition 2. */
+  readonly slos: readonly Slo[];
   readonly live: LiveRules;
 }
 
@@ -72,7 +79,7 @@ export const TRAINING_VARIABLES: readonly string[] = [
 /** The rate of training tasks, as a guardrail: a live change that halves it is harmful. */
 const TRAINING_PROGRESS = { metric: "agents.tasks", direction: "maximize" } as const;
 
-interface Given extends Pick<Loop, "nodes" | "deadlineUs" | "variables" | "settings" | "live"> {
+interface Given extends Pick<Loop, "nodes" | "deadlineUs" | "variables" | "settings" | "slos" | "live"> {
   readonly metrics: readonly MetricDefinition[];
 }
 
@@ -89,6 +96,9 @@ export function createLoop({ metrics, ...given }: Given): Loop {
     const loads = variables.flatMap(({ definition: { load }, spec }) =>
       load === undefined ? [] : goalOf(metrics, spec.name, { metric: load, statistic: "rate" }),
     );
+    const { metric } = objectiveOf(first);
+    const isHistogram =
+      metric.kind === "histogram" && !["rate", "ratio"].includes(objectiveOf(first).statistic);
     return {
       id: first.spec.name,
       variables,
@@ -98,17 +108,32 @@ export function createLoop({ metrics, ...given }: Given): Loop {
         constraints.map((one) => goalOf(metrics, spec.name, one)),
       ),
       load: loads[0] ?? null,
+      completions: isHistogram
+        ? goalOf(metrics, first.spec.name, { metric: metric.id, statistic: "rate", direction: "maximize" })
+        : null,
+      unitUs: isHistogram ? unitUsOf(metric) : null,
       settleUs: Math.max(
         ...variables.map(({ definition }) => 1_000 * (definition.settleMs ?? SETTLE_US / 1_000)),
       ),
     };
   });
   const guardrails = [goalOf(metrics, "training", TRAINING_PROGRESS)];
-  const all = studies.flatMap(({ objective, constraints, load }) =>
-    [objective, ...constraints, load ?? []].flat(),
+  const all = studies.flatMap(({ objective, constraints, load, completions }) =>
+    [objective, ...constraints, load ?? [], (given.live.followsRequests && completions) || []].flat(),
   );
   const goals = [...new Map([...all, ...guardrails].map((goal) => [goal.key, goal])).values()];
   return { ...given, studies, guardrails, goals };
+}
+
+const UNITS_US: Readonly<Record<string, number>> = {
+  ...{ µs: 1, us: 1, microseconds: 1, ms: 1_000, milliseconds: 1_000 },
+  ...{ s: 1_000_000, seconds: 1_000_000 },
+};
+
+/** A metric is a duration if its unit says so or, without a unit, the end of its name, as in `cost_ms`. */
+function unitUsOf({ id, unit }: MetricDefinition): number | null {
+  const name = unit === "" ? (id.split(/[._]/).at(-1) ?? "") : unit;
+  return Object.hasOwn(UNITS_US, name) ? (UNITS_US[name] as number) : null;
 }
 
 function goalOf(

@@ -39,6 +39,17 @@ export {
 } from "./feature-variable.ts";
 export { decisiveGoal, goalText } from "./goal-text.ts";
 export type {
+  Assessment,
+  Development,
+  Failure,
+  GoodValues,
+  Memory,
+  Misses,
+  Regression,
+  Visit,
+} from "./memory.ts";
+export type { Finding, Outcomes, Reading, Round, Slo, Stop, Tail, TrialReadings } from "./readings.ts";
+export type {
   Draft,
   Heard,
   LiveRules,
@@ -53,6 +64,8 @@ export {
   agreedValues,
   areCurrent,
   type Cause,
+  changesTo,
+  holdsLease,
   includesValues,
   isCurrent,
   isKnownHarm,

@@ -6,7 +6,7 @@
 import type { Context, Term } from "../../../engine/kernel/index.ts";
 import type { VariablesState } from "../../mabeam/variables/index.ts";
 import type { HasDefect } from "./bugs.ts";
-import type { LiveCommand, Sampling, TuningCommand, Window } from "./commands.ts";
+import type { LiveCommand, Sampling, TrialRequest, TuningCommand, Window } from "./commands.ts";
 import type { Goal, LiveStudy, Loop } from "./config.ts";
 import type { LoopView, NodeEvidence, Sample, Trial, Values } from "./state.ts";
 
@@ -46,12 +46,19 @@ export interface Sampler {
   readonly loop: Loop;
   readonly view: LoopView;
   readonly sampling: Sampling;
+  readonly hasDefect?: HasDefect;
 }
 
 /** An agent's next step on the variables of a live study. */
-export type Plan = { readonly propose: Trial } | { readonly tryValues: Values };
+export type Plan =
+  | { readonly propose: Pick<Trial, "changes"> }
+  | { readonly tryValues: Values; readonly further?: readonly Values[]; readonly epoch?: number };
 
 export interface LiveRules {
+  /** Whether windows also have the SLOs' outcomes, and the number and the tail of each objective's events. */
+  readonly followsRequests: boolean;
+  /** How long an agent waits for its request or proposal to come back from the log, before it plans again. */
+  readonly planAgainUs: number;
   /** On an agent: undefined while there is nothing to do. `winners` are the study's candidates that wait to be proposed. */
   plan(sampler: Sampler, study: LiveStudy, winners: readonly Trial[]): Plan | undefined;
   /** On the coordinator: starts a trial, or gives it its next windows. */
@@ -60,6 +67,12 @@ export interface LiveRules {
   watchConditions(ctx: Context, loop: Loop, situation: StudySituation): TuningCommand | undefined;
   /** In the log: the most rounds that a new trial may take. */
   roundsFor(draft: Draft, wanted: WantedTrial): number;
+  /** In the log: opens the trials that an agent has asked for. Their changes are valid, and nothing else is being tried. */
+  openSearch(draft: Draft, request: TrialRequest): void;
+  /** In the log: a proposal has been opened whose values have won no trial. */
+  onProposal?(draft: Draft, proposal: Pick<Trial, "changes" | "by" | "proposal">): void;
+  /** In the log: the coordinator's clock is this much earlier than in the last command, as a new leader's may be. */
+  onClockSetBack?(draft: Draft, byUs: number): void;
   /** In the log: applies a command of `stepTrial` or `watchConditions`. */
   apply(draft: Draft, command: LiveCommand): void;
   /** A node's sample in a trial, corrected for how the node differed from the others before. */

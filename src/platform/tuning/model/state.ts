@@ -12,6 +12,8 @@ import {
   type VariableValue,
   variableOf,
 } from "../../mabeam/variables/index.ts";
+import type { Memory } from "./memory.ts";
+import type { Finding, TrialReadings } from "./readings.ts";
 
 /** The tag of its commands and notices, and its field of the replicated state. */
 export const TUNING = "tuning_loop";
@@ -127,6 +129,14 @@ export type Trial = {
   readonly leased: readonly number[];
   readonly leaseUntilUs: number;
   readonly nodes: readonly NodeEvidence[];
+  /** It is one of several candidates that run at once, because an SLO is missed. */
+  readonly isWide?: true;
+  /** It tries the last good values, and gives their effect so long to show. */
+  readonly patienceUs?: number;
+  /** It has had no requests to measure for some seconds. */
+  readonly isIdle?: true;
+  readonly finding?: Finding;
+  readonly readings?: TrialReadings;
 };
 
 /** What is known of one point of a study's search space. */
@@ -140,8 +150,8 @@ export type Observation = {
   readonly verdict?: Verdict;
 };
 
-/** What began an epoch: another load, another level of the objective, nodes that returned, or only the age of the evidence. */
-export type Cause = "load" | "level" | "nodes" | "aged";
+/** What began an epoch: another load, another level of the objective, a missed SLO, nodes that returned, or only the age of the evidence. */
+export type Cause = "load" | "level" | "slo" | "nodes" | "aged";
 
 /** The evidence on one measured variable, or on the live variables of one objective, under the present conditions. */
 export type Study = {
@@ -158,6 +168,7 @@ export type Study = {
   readonly changedFor: readonly string[];
   /** Agents with a refuted report. */
   readonly distrusted: readonly string[];
+  readonly memory?: Memory;
 };
 
 /** Values that were rolled back. Agents leave them alone while the other variables and the study's conditions stay as they were. */
@@ -232,6 +243,13 @@ export function isRunning({ verdict }: Trial): boolean {
   return verdict === null;
 }
 
+/** Whether its nodes run on other values than the agreed ones. A trial may go on watching them after that. */
+export function holdsLease(trial: Trial): boolean {
+  return (
+    isRunning(trial) && trial.startedUs !== null && trial.leased.length > 0 && trial.readings?.stop == null
+  );
+}
+
 export function isProbation({ purpose }: Trial): boolean {
   return purpose === "probation" || purpose === "holdback";
 }
@@ -244,6 +262,16 @@ export function valuesOf(changes: readonly TrialChange[], field: "value" | "base
 export function agreedValues(view: Pick<LoopView, "variables">, names: readonly string[]): Values {
   const known = names.flatMap((name) => variableOf(view, name) ?? []);
   return Object.fromEntries(known.map(({ spec, value }) => [spec.name, value]));
+}
+
+/** The changes that lead from the agreed values to these. */
+export function changesTo(view: Pick<LoopView, "variables">, values: Values): readonly TrialChange[] {
+  return Object.entries(values).flatMap(([variable, value]) => {
+    const known = variableOf(view, variable);
+    return known === undefined || known.value === value
+      ? []
+      : { variable, value, baseValue: known.value, baseVersion: known.version };
+  });
 }
 
 /** Whether `whole` has all the values of `part`. */
@@ -281,12 +309,12 @@ export function isKnownHarm(view: LoopView, values: Values): boolean {
 /** How long a candidate that has won its trial waits to be proposed, after the last trial of its study. */
 const WINNER_US = 10_000_000;
 
-/** Candidates that have won their trial, are still current, and have not been proposed. */
+/** Candidates that have won their trial or are to be returned to, are still current, and have not been proposed. */
 export function winnersOf(view: LoopView, nowUs: number): readonly Trial[] {
   const { trials } = view[TUNING];
   return trials.filter(
     (trial) =>
-      trial.verdict === "better" &&
+      (trial.verdict === "better" || trial.finding?.kind === "last_good") &&
       trial.proposal === null &&
       isCurrent(view, trial) &&
       nowUs - (trials.findLast(({ study }) => study === trial.study)?.endedUs ?? nowUs) < WINNER_US,

@@ -3,8 +3,10 @@
 import { type Context, isTagged, type Term } from "../../../../engine/kernel/index.ts";
 import { localView, proposeAsync } from "../../../mabeam/coordination/index.ts";
 import { behaviourOf } from "../../../mabeam/protocols/index.ts";
-import { isUndecidedOrPending, variableOf } from "../../../mabeam/variables/index.ts";
+import { isUndecidedOrPending } from "../../../mabeam/variables/index.ts";
+import { blocksSearch } from "../../../tuning/log/index.ts";
 import {
+  changesTo,
   isKnownHarm,
   isRunning,
   type LoopView,
@@ -26,9 +28,6 @@ import { keepLastGood, settleLastGood, trainingToken } from "./last-good.ts";
 import { inheritLastGood, memberOf, withMember } from "./state.ts";
 import { plannerOf } from "./turns.ts";
 
-/** A request or a proposal has reached the log and come back by then. */
-const PLAN_AGAIN_US = 1_200_000;
-
 function onNudge(ctx: Context, before: AgentState): AgentState {
   const view = loopView(ctx);
   const agent = settleLastGood(ctx, before);
@@ -40,9 +39,9 @@ function plan(ctx: Context, agent: AgentState, view: LoopView): AgentState {
   const { id } = agent.spec;
   const { plannedUs } = memberOf(agent);
   if (!isSearchOn(ctx) || plannerOf(ctx, view) !== id || behaviourOf(ctx, id) === "silent") return agent;
-  if (plannedUs !== null && ctx.now() - plannedUs < PLAN_AGAIN_US) return agent;
+  if (plannedUs !== null && ctx.now() - plannedUs < loopOf(ctx).live.planAgainUs) return agent;
   const planned = withMember(agent, { plannedUs: ctx.now() });
-  const propose = ({ changes }: Trial): AgentState => {
+  const propose = ({ changes }: Pick<Trial, "changes">): AgentState => {
     proposeAsync(ctx, { changes, proposer: id });
     return planned;
   };
@@ -56,7 +55,7 @@ function plan(ctx: Context, agent: AgentState, view: LoopView): AgentState {
   if (measured !== undefined) return propose(measured);
   const loop = loopOf(ctx);
   const isBusy =
-    view[TUNING].trials.some((one) => isRunning(one) && one.source === "live") ||
+    view[TUNING].trials.some((one) => blocksSearch(one, [])) ||
     undecided.some(({ variable }) => sourceOf(loop, variable) === "live");
   // One node has no other to compare a candidate with.
   if (isBusy || loop.nodes === 1) return agent;
@@ -66,7 +65,14 @@ function plan(ctx: Context, agent: AgentState, view: LoopView): AgentState {
       study.variables.every(({ definition }) => !definition.trialEveryTasks)
     )
       continue;
-    const sampler = { loop, view, sampling: samplingOf(ctx, agent) };
+    const names = study.variables.map(({ spec }) => spec.name);
+    if (view[TUNING].trials.some((one) => blocksSearch(one, names))) continue;
+    const sampler = {
+      loop,
+      view,
+      sampling: samplingOf(ctx, agent),
+      hasDefect: (bug: string) => ctx.hasDefect(bug),
+    };
     const next = loop.live.plan(
       sampler,
       study,
@@ -74,13 +80,13 @@ function plan(ctx: Context, agent: AgentState, view: LoopView): AgentState {
     );
     if (next === undefined) continue;
     if ("propose" in next) return propose(next.propose);
-    const changes = Object.entries(next.tryValues).flatMap(([variable, value]) => {
-      const known = variableOf(view, variable);
-      return known === undefined || known.value === value
-        ? []
-        : { variable, value, baseValue: known.value, baseVersion: known.version };
-    });
-    tellCoordinator(ctx, view, ["request", { by: id, changes, proposal: null }]);
+    const { tryValues, further, epoch } = next;
+    const request = { by: id, changes: changesTo(view, tryValues), proposal: null };
+    const more = {
+      ...(further && { further: further.map((one) => changesTo(view, one)) }),
+      ...(epoch !== undefined && { epoch }),
+    };
+    tellCoordinator(ctx, view, ["request", { ...request, ...more }]);
     return planned;
   }
   return agent;

@@ -2,6 +2,7 @@
 
 import type { Checker } from "../../../../engine/world/checkers/checker.ts";
 import { evidenceIsCurrent, harmCounts, liarsCannotSwing, oldEvidenceIsDropped } from "./evidence.ts";
+import { avoidsFailures, probationNeedsData, returnsFirst, slosGuard, wideNeedsMiss } from "./guards.ts";
 import { leaseEnds, offIsQuiet, stopsHarmEarly, trialOnMinority } from "./live-trials.ts";
 import { avoidsKnownHarm, changeIsWatched, restoresModel, rollbackHasControl } from "./probation.ts";
 
@@ -18,4 +19,9 @@ export const TUNING_CHECKERS: readonly Checker[] = [
   rollbackHasControl,
   restoresModel,
   avoidsKnownHarm,
+  slosGuard,
+  wideNeedsMiss,
+  probationNeedsData,
+  avoidsFailures,
+  returnsFirst,
 ];

@@ -8,6 +8,7 @@ import { LEASE_US } from "../../../tuning/log/index.ts";
 import {
   criteriaOf,
   type Goal,
+  holdsLease,
   isRunning,
   type Loop,
   type LoopView,
@@ -96,7 +97,8 @@ export const trialOnMinority = lastingChecker(
     find(nodes) {
       const all = exposures(nodes);
       const trial = all?.[0] && readTuning(nodes).trials.findLast(({ leased }) => leased.length > 0);
-      if (all === undefined || trial === undefined) return all && [];
+      // Several candidates at once have an invariant of their own.
+      if (all === undefined || trial === undefined || trial.isWide) return all && [];
       // A node that lags may still be in an earlier trial of the same value.
       const current = all.filter(({ node }) =>
         leasesHeardOn(node).some((one) => one.number === trial.number),
@@ -114,13 +116,18 @@ export const trialOnMinority = lastingChecker(
 /** Harm is plain if, after so many windows, the nodes were alike before and each trial node is now worse by this share. */
 const PLAIN = { windows: 6, share: 0.8, spread: 0.2, z: 8 } as const;
 
-function isPlainHarm({ nodes, leased, changes }: Trial, loop: Loop): boolean {
+/** A candidate that may be warming up is given longer. */
+const WARM_UP_WINDOWS = 12;
+
+/** Whether the trial's nodes were like the others before, and each of them is now far worse than all the others. */
+function isPlainHarm({ nodes, leased, changes, readings }: Trial, loop: Loop): boolean {
+  const windows = readings === undefined ? PLAIN.windows : WARM_UP_WINDOWS;
   const { study, constraints } = criteriaOf(loop, changes);
   const { key: name, isMaximized, statistic } = study?.objective ?? (constraints[0] as Goal);
   const samples = nodes.flatMap(({ before, during }) => [before[name], during[name]]);
   if (
     !nodes.every(
-      ({ before, during }) => (before[name]?.count ?? 0) >= 2 && (during[name]?.count ?? 0) >= PLAIN.windows,
+      ({ before, during }) => (before[name]?.count ?? 0) >= 2 && (during[name]?.count ?? 0) >= windows,
     )
   )
     return false;
@@ -144,10 +151,11 @@ export const stopsHarmEarly = stepChecker<Trial>(
   {
     subjects: (step) =>
       changedTrials(step).filter(
-        ({ leased, rounds, purpose }) => leased.length > 0 && rounds > 0 && purpose !== "holdback",
+        ({ leased, rounds, purpose, patienceUs }) =>
+          leased.length > 0 && rounds > 0 && purpose !== "holdback" && patienceUs === undefined,
       ),
     problemWith: (trial, { loop }) =>
-      isRunning(trial) && isPlainHarm(trial, loop)
+      holdsLease(trial) && isPlainHarm(trial, loop)
         ? `${changeText(trial)} still runs after ${trial.rounds} rounds of far worse ${trial.metric.name}`
         : undefined,
   },

@@ -145,9 +145,9 @@ export function coordinate<S extends Coordinating>(ctx: Context, before: S): S {
 export function startLiveTrials<S extends Coordinating>(ctx: Context, before: S, isRound = false): S {
   const running = runningIn(before, true);
   if (running.length === 0 && before.coordinator.waits.length === 0) return before;
-  const leasing = running.filter(({ purpose }) => purpose !== "probation");
+  const leasing = running.filter(({ purpose, isIdle }) => purpose !== "probation" && isIdle === undefined);
   const first = leasing.find(({ startedUs }) => startedUs !== null) ?? leasing[0];
-  const due = running.filter((one) => one === first || one.purpose === "probation");
+  const due = running.filter((one) => one === first || !leasing.includes(one));
   const heard = freshOf(ctx, before.coordinator.heard);
   let state = before;
   const waits = due.map((trial) => {

@@ -5,8 +5,8 @@ import { type Lease, pinsHere, setPins } from "../../../foundation/config/index.
 import { variableOf } from "../../../mabeam/variables/index.ts";
 import { LEASE_US } from "../../../tuning/log/index.ts";
 import {
+  holdsLease,
   isOverridden,
-  isRunning,
   type Loop,
   type LoopView,
   loopOf,
@@ -18,9 +18,7 @@ import {
 } from "../../../tuning/model/index.ts";
 
 function leasedTrial(ctx: Context, view: LoopView): Trial | undefined {
-  return view[TUNING].trials.find(
-    (one) => isRunning(one) && one.startedUs !== null && one.leased.includes(ctx.node),
-  );
+  return view[TUNING].trials.findLast((one) => holdsLease(one) && one.leased.includes(ctx.node));
 }
 
 /**

@@ -41,6 +41,7 @@ const OF_PROBATION: Partial<typeof OF_TRIAL> = {
   harmless: "has passed its probation",
   conditions_changed: "stays: the load changed during its probation, which is not its doing",
   no_data: "stays: its probation got no measurements",
+  not_sure: "stays for now: a service-level objective is missed with the old value too",
   cancelled: "is no longer on probation",
 };
 
@@ -54,11 +55,53 @@ function constraintText(loop: Loop, goal: Goal, trial: Trial): string {
   return `the ${name} is ${candidate}, against ${current} with the old value`;
 }
 
+function percentText(share: number): string {
+  return `${Number((100 * share).toPrecision(2))}%`;
+}
+
+/** Undefined where the figures of the objective or of a constraint say it all. */
+function findingText(
+  loop: Loop,
+  { finding, verdict, purpose, pooled, metric }: Trial,
+  said: string,
+): string | undefined {
+  if (finding === undefined || verdict === "conditions_changed") return undefined;
+  switch (finding.kind) {
+    case "slo": {
+      const title = loop.slos.find(({ id }) => id === finding.slo)?.title ?? finding.slo;
+      const shares = `${percentText(finding.next)} of the events of the service-level objective "${title}" are bad`;
+      return finding.isElsewhere
+        ? `${said}: on the other nodes, ${shares}, against ${percentText(finding.old)} before`
+        : `${said}: ${shares}, against ${percentText(finding.old)} with the old value`;
+    }
+    case "spillover": {
+      if (purpose === "holdback")
+        return `${said}: all nodes did better before it, and the others recover when a few give it up`;
+      const [candidate, current] = [pooled?.candidate, pooled?.current].map((value) =>
+        Number(value?.toPrecision(3)),
+      );
+      return pooled === null
+        ? said
+        : `${said}: it affects the other nodes too, and on all of them ${metric.name} would be about ${candidate}, against ${current}`;
+    }
+    case "unfinished":
+      return `${said}: ${percentText(finding.share)} fewer requests end than with the old value`;
+    case "warm_up":
+      return "was measured during a warm-up, and gets a longer trial";
+    case "recalled":
+      return "has ended a missed service-level objective under such a load before, and needs no trial";
+    case "last_good":
+      return "did well before the harm began, so the agents return to it";
+  }
+}
+
 /** The rest of a sentence that begins with the trial's values. */
 export function resultText(loop: Loop, trial: Trial): string {
   const { verdict, pooled, metric } = trial;
   if (verdict === null) return isProbation(trial) ? "is on probation" : "is being tried";
   const said = (isProbation(trial) ? OF_PROBATION[verdict] : undefined) ?? OF_TRIAL[verdict];
+  const found = findingText(loop, trial, said);
+  if (found !== undefined) return found;
   const decisive = decisiveGoal(loop, trial);
   if (decisive !== undefined) return `${said}: ${constraintText(loop, decisive, trial)}`;
   if (pooled === null || ["stale", "conditions_changed", "cancelled", "no_data"].includes(verdict))
@@ -72,8 +115,12 @@ export function resultText(loop: Loop, trial: Trial): string {
 export function narrate(ctx: Context, before: LoopView, after: LoopView): void {
   const [earlier, tuning] = [before[TUNING], after[TUNING]];
   if (tuning.studies !== earlier.studies)
-    for (const [study, { epoch, cause }] of Object.entries(tuning.studies))
-      if (epoch > studyOf(earlier, study).epoch) record(ctx, "tuning.conditions_changed", { study, cause });
+    for (const [study, { epoch, cause, memory }] of Object.entries(tuning.studies)) {
+      const known = studyOf(earlier, study);
+      if (epoch > known.epoch) record(ctx, "tuning.conditions_changed", { study, cause });
+      if (memory !== undefined && memory.settleUs > (known.memory?.settleUs ?? 0))
+        record(ctx, "tuning.slow_effect", { study, settleMs: 100 * Math.ceil(memory.settleUs / 100_000) });
+    }
   if (tuning.trials === earlier.trials) return;
   for (const trial of tuning.trials.filter((one) => !earlier.trials.includes(one))) {
     const { number, source, purpose, by, verdict, startedUs, leased } = trial;
@@ -85,6 +132,8 @@ export function narrate(ctx: Context, before: LoopView, after: LoopView): void {
         by,
         nodes: leased.map(nodeName).join(" and "),
       });
+    if (trial.isIdle && verdict === null && known?.isIdle === undefined)
+      record(ctx, "tuning.probation_waits", { trial: number, change: what.change });
     if (verdict !== null && (known?.verdict ?? null) === null)
       record(ctx, "tuning.trial_ended", { ...what, verdict, result: resultText(loopOf(ctx), trial) });
   }

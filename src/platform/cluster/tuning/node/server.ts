@@ -9,7 +9,15 @@ import { handleLogMessage, type LogStep, openLog, tickLog } from "../../../found
 import { asService, HEALTHY, type HealthCheck } from "../../../foundation/service/index.ts";
 import { localView } from "../../../mabeam/coordination/index.ts";
 import { agentsUp } from "../../../mabeam/variables/index.ts";
-import { isRunning, type LoopView, loopOf, TUNER, TUNING, winnersOf } from "../../../tuning/model/index.ts";
+import {
+  isRunning,
+  type LoopView,
+  loopOf,
+  studyOf,
+  TUNER,
+  TUNING,
+  winnersOf,
+} from "../../../tuning/model/index.ts";
 import { plannerOf } from "../agent/turns.ts";
 import { observeStep, WINDOW_LOG } from "../evidence-log.ts";
 import {
@@ -90,7 +98,10 @@ function onLog(ctx: Context, before: TuningServer, { log, news }: LogStep): Tuni
       .slice(-8)
       .map(({ number, verdict, source, rounds }) => `${number}${verdict}${source === "live" ? "" : rounds}`)
       .join();
-  if (hasMoved(tuning) !== hasMoved(before.view[TUNING])) nudgeAgents(ctx, view);
+  const hasNews = Object.entries(tuning.studies).some(
+    ([id, { memory }]) => memory !== studyOf(before.view[TUNING], id).memory,
+  );
+  if (hasNews || hasMoved(tuning) !== hasMoved(before.view[TUNING])) nudgeAgents(ctx, view);
   if (!log.isLeader) return { ...state, view };
   if (news.kind === "notice" && log.index > before.log.index) {
     narrate(ctx, before.view, view);

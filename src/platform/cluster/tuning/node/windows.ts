@@ -6,9 +6,10 @@ import { leasedValues, SETTINGS_ROW } from "../../../foundation/config/index.ts"
 import { CONFIG_SERVER, type Settings } from "../../../foundation/service/index.ts";
 import { METRICS_TABLE, seriesHere } from "../../../foundation/telemetry/index.ts";
 import { variableOf } from "../../../mabeam/variables/index.ts";
-import { NO_TOTAL, type Total, type Totals, valueIn } from "../../../tuning/measure/index.ts";
+import { NO_TOTAL, type Total, type Totals, tailIn, valueIn } from "../../../tuning/measure/index.ts";
 import type { LoopView, Values, Window } from "../../../tuning/model/index.ts";
-import { type Goal, type Loop, nameOf } from "../../../tuning/model/index.ts";
+import { type Goal, type Loop, nameOf, type Reading } from "../../../tuning/model/index.ts";
+import { outcomesHere } from "../../slo/node-outcomes.ts";
 
 /** Long enough to hold the values from before a trial, its vote and the start of its probation. */
 const WINDOWS_KEPT = 24;
@@ -17,6 +18,8 @@ export type Recorder = Pick<Window, "startUs" | "point" | "changedUs"> & {
   /** At the start of the open window; null while there is no telemetry. */
   readonly totals: Totals | null;
   readonly windows: readonly Window[];
+  /** The node's outcomes at the start of the open window, from edition 3 on. */
+  readonly outcomes?: Reading["outcomes"];
 };
 
 export function newRecorder(ctx: Context): Recorder {
@@ -64,10 +67,16 @@ function totalsHere(ctx: Context, goals: readonly Goal[]): Totals | null {
   return totals;
 }
 
-export function closeWindow(ctx: Context, { goals }: Loop, recorder: Recorder): Recorder {
+export function closeWindow(ctx: Context, loop: Loop, recorder: Recorder): Recorder {
+  const { goals, live } = loop;
   const { startUs, point, changedUs, totals: before, windows } = recorder;
   const [endUs, totals] = [ctx.now(), totalsHere(ctx, goals)];
-  const next = { ...recorder, startUs: endUs, totals };
+  const next = {
+    ...recorder,
+    startUs: endUs,
+    totals,
+    ...(live.followsRequests && { outcomes: outcomesHere(ctx) }),
+  };
   if (before === null || totals === null || endUs === startUs) return next;
   // A restarted telemetry server counts from 0.
   if (Object.entries(before).some(([id, { count }]) => (totals[id]?.count ?? 0) < count)) return next;
@@ -75,6 +84,27 @@ export function closeWindow(ctx: Context, { goals }: Loop, recorder: Recorder): 
     const value = valueIn(goal, before, totals, (endUs - startUs) / 1_000_000);
     return value === undefined ? [] : [[goal.key, value]];
   });
-  const window = { startUs, endUs, point, changedUs, values: Object.fromEntries(values) };
+  const requests = next.outcomes && {
+    outcomes: outcomesBetween(recorder.outcomes ?? {}, next.outcomes),
+    tails: tailsIn(loop, before, totals),
+  };
+  const window = { startUs, endUs, point, changedUs, values: Object.fromEntries(values), ...requests };
   return { ...next, windows: [...windows, window].slice(-WINDOWS_KEPT) };
+}
+
+/** A restarted monitor counts from 0, which leaves nothing to tell of that window. */
+function outcomesBetween(before: Reading["outcomes"], after: Reading["outcomes"]): Reading["outcomes"] {
+  const added = Object.entries(after).map(
+    ([id, { good, bad }]) =>
+      [id, { good: good - (before[id]?.good ?? 0), bad: bad - (before[id]?.bad ?? 0) }] as const,
+  );
+  return Object.fromEntries(added.filter(([, { good, bad }]) => good >= 0 && bad >= 0 && good + bad > 0));
+}
+
+function tailsIn({ studies }: Loop, before: Totals, after: Totals): Reading["tails"] {
+  const tails = studies.flatMap(({ objective, unitUs }) => {
+    const tail = unitUs === null ? undefined : tailIn(objective, unitUs, before, after);
+    return tail === undefined ? [] : [[objective.key, tail]];
+  });
+  return Object.fromEntries(tails);
 }

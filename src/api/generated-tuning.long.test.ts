@@ -1,0 +1,26 @@
+// Generated live tuning problems. That tuning does no harm holds for every seed; how often it gains is the benchmark's figure.
+
+import { expect, test } from "vitest";
+import { testSeeds } from "../dev/testkit/seeds.ts";
+import { PREVIEW_EDITION } from "../engine/world/edition.ts";
+import { scoreProblem } from "./testkit/tuning-problems/score.ts";
+
+const OPTIONS = { edition: PREVIEW_EDITION, checks: true };
+
+// A shared resource whose objective the load pushes over its budget.
+test.each(testSeeds([85], 10))(
+  "tuning breaks no objective and no invariant in the problem with seed %i",
+  async (seed) => {
+    const { description, ...score } = await scoreProblem({ seed, ...OPTIONS });
+    expect(score, description).toMatchObject({
+      brokenObjectives: [],
+      hasNegativeLatency: false,
+      violation: undefined,
+    });
+  },
+  300_000,
+);
+
+test("late harm under a ramp and a partition is tuned to most of the possible gain", async () => {
+  expect(await scoreProblem({ seed: 13, ...OPTIONS })).toMatchObject({ hasGain: true, violation: undefined });
+}, 300_000);

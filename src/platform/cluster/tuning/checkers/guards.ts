@@ -1,0 +1,213 @@
+/** What live tuning owes to the service-level objectives (SLOs) from edition 3 on, judged by the outcomes that the nodes have counted. */
+
+import { sumBy } from "../../../../engine/numeric/index.ts";
+import { pendingReturn } from "../../../tuning/memory/index.ts";
+import {
+  agreedValues,
+  holdsLease,
+  includesValues,
+  isRunning,
+  type Loop,
+  type Reading,
+  type Slo,
+  studyOf,
+  type Trial,
+  type TrialChange,
+  TUNING,
+  valuesOf,
+} from "../../../tuning/model/index.ts";
+import { changeText } from "../node/narrate.ts";
+import { changedTrials, type Step, stepChecker } from "./observers.ts";
+
+/** A miss is plain from so many bad events, and this multiple of the budget. */
+const PLAIN = { bad: 12, factor: 4 } as const;
+
+function countsOf(
+  { id }: Slo,
+  readings: readonly Reading[],
+): { readonly bad: number; readonly share: number } {
+  const bad = sumBy(readings, ({ outcomes }) => outcomes[id]?.bad ?? 0);
+  return { bad, share: bad / Math.max(1, bad + sumBy(readings, ({ outcomes }) => outcomes[id]?.good ?? 0)) };
+}
+
+/** The live trials that this step has ended, each with its state just before. */
+function endedIn(step: Step): readonly (readonly [ended: Trial, running: Trial])[] {
+  return changedTrials(step).flatMap((ended) => {
+    const running = step.before[TUNING].trials.find(
+      (one) => one.number === ended.number && one.readings !== undefined,
+    );
+    // A replica that catches up applies many rounds in one step.
+    return running === undefined || isRunning(ended) || ended.rounds > running.rounds + 1
+      ? []
+      : [[ended, running] as const];
+  });
+}
+
+/** The search trials that this step has opened. */
+function openedIn(step: Step): readonly Trial[] {
+  const isNew = ({ number, source, purpose }: Trial): boolean =>
+    number > step.before[TUNING].trialCount && source === "live" && purpose === "search";
+  // A replica that catches up applies many entries in one step, and its state before says nothing about the last of them.
+  const isOneEntry =
+    step.before[TUNING].studies === step.after[TUNING].studies &&
+    step.before.variables === step.after.variables;
+  return step.loop.live.followsRequests && isOneEntry ? changedTrials(step).filter(isNew) : [];
+}
+
+export const slosGuard = stepChecker(
+  {
+    id: "tuning_slos_guard",
+    title: "No trial wins and no probation passes while it makes the nodes miss an SLO that they met before.",
+  },
+  {
+    subjects: (step) =>
+      endedIn(step).filter(
+        ([{ verdict, purpose, patienceUs }]) =>
+          (verdict === "better" || verdict === "harmless") &&
+          purpose !== "holdback" &&
+          patienceUs === undefined,
+      ),
+    problemWith([ended, { readings }], { loop, before: state }) {
+      const { before = [], during = [] } = readings ?? {};
+      // The harm of the values that a return undoes may still be arriving.
+      const isReturn = state[TUNING].trials.some(
+        (one) => one.proposal !== null && one.proposal === ended.proposal && one.patienceUs !== undefined,
+      );
+      const wasWell =
+        before.length > 0 && loop.slos.every((slo) => countsOf(slo, before).share <= 2 * slo.budget);
+      const now = during.flatMap(({ trial }) => trial);
+      const missed = loop.slos.find((slo) => {
+        const { bad, share } = countsOf(slo, now);
+        return (
+          !slo.judgesModel &&
+          bad >= PLAIN.bad &&
+          share > PLAIN.factor * Math.max(slo.budget, countsOf(slo, before).share) &&
+          share >
+            2 *
+              countsOf(
+                slo,
+                during.flatMap(({ control }) => control),
+              ).share
+        );
+      });
+      return wasWell && !isReturn && missed !== undefined
+        ? `${changeText(ended)} counts as ${ended.verdict}, although its nodes have missed the SLO ${missed.id} since it began`
+        : undefined;
+    },
+  },
+);
+
+function leasedIn({ trials }: Step["after"][typeof TUNING]): readonly Trial[] {
+  return trials.filter((one) => holdsLease(one) && one.isIdle !== true);
+}
+
+export const wideNeedsMiss = stepChecker<readonly Trial[]>(
+  {
+    id: "tuning_wide_needs_miss",
+    title: "Candidates run on most of the nodes only while an SLO is missed already.",
+  },
+  {
+    subjects: ({ before, after }) => {
+      const leasing = before[TUNING].trials === after[TUNING].trials ? [] : leasedIn(after[TUNING]);
+      return leasing.length > leasedIn(before[TUNING]).length && leasing[0]?.readings !== undefined
+        ? [leasing]
+        : [];
+    },
+    problemWith(trials, { loop }) {
+      const [exposed, before] = [
+        sumBy(trials, ({ leased }) => leased.length),
+        trials[0]?.readings?.before ?? [],
+      ];
+      const newest = before.filter(
+        (one) => !before.some(({ node, endUs }) => node === one.node && endUs > one.endUs),
+      );
+      const isMissed = loop.slos.some((slo) => countsOf(slo, newest).share > slo.budget);
+      return exposed < 2 || 2 * exposed < loop.nodes || isMissed
+        ? undefined
+        : `candidates run on ${exposed} of ${loop.nodes} nodes, although every SLO is met`;
+    },
+  },
+);
+
+function hasEvents(loop: Loop, { study, readings }: Trial): boolean {
+  const { objective, load } = loop.studies.find(({ id }) => id === study) ?? {};
+  const all = readings?.during.flatMap(({ trial, control }) => [...trial, ...control]) ?? [];
+  return (
+    objective === undefined ||
+    all.some(({ values }) => values[objective.key] !== undefined || (values[load?.key ?? ""] ?? 0) > 0)
+  );
+}
+
+export const probationNeedsData = stepChecker(
+  {
+    id: "tuning_probation_needs_data",
+    title: "A change of a live variable passes its probation only if requests have met it.",
+  },
+  {
+    subjects: (step) => endedIn(step).filter(([{ purpose }]) => purpose === "probation"),
+    problemWith: ([ended, running], { loop }) =>
+      ended.verdict !== "harmless" ||
+      hasEvents(loop, running) ||
+      ended.nodes.some(({ windows }) => windows > 0)
+        ? undefined
+        : `${changeText(ended)} has passed its probation without any request`,
+  },
+);
+
+function repeats(failed: TrialChange, { changes }: Trial): boolean {
+  return changes.some(({ variable, baseVersion, value }) => {
+    if (variable !== failed.variable || baseVersion !== failed.baseVersion) return false;
+    const direction = Number(failed.value) - Number(failed.baseValue);
+    return (
+      value === failed.value || (typeof value === "number" && (value - Number(failed.value)) * direction > 0)
+    );
+  });
+}
+
+export const avoidsFailures = stepChecker<Trial>(
+  {
+    id: "tuning_avoids_failures",
+    title:
+      "Under the same conditions, agents try neither a value that has missed an SLO or a constraint, nor one beyond it.",
+  },
+  {
+    subjects: openedIn,
+    problemWith(tried, { before }) {
+      const failed = before[TUNING].trials.find(({ verdict, finding, decidedBy, changes, ...one }) => {
+        const isDirect = decidedBy !== undefined || (finding?.kind === "slo" && !finding.isElsewhere);
+        // The load of a surge is not yet known when its first trials end.
+        const isAlike =
+          one.study === tried.study &&
+          one.epoch === tried.epoch &&
+          one.purpose === "search" &&
+          one.isWide === undefined &&
+          tried.isWide === undefined;
+        return (
+          verdict === "harmful" && isDirect && isAlike && changes.every((change) => repeats(change, tried))
+        );
+      });
+      return failed && `${tried.by} tries ${changeText(tried)}, although ${changeText(failed)} has done harm`;
+    },
+  },
+);
+
+export const returnsFirst = stepChecker<readonly Trial[]>(
+  {
+    id: "tuning_returns_first",
+    title: "While an SLO stays missed after a change, the last values that met it are tried first.",
+  },
+  {
+    subjects: (step) => (openedIn(step).length === 0 ? [] : [openedIn(step)]),
+    problemWith(trials, { before, loop }) {
+      const study = loop.studies.find(({ id }) => id === trials[0]?.study);
+      const { memory } = studyOf(before[TUNING], study?.id ?? null);
+      const good =
+        study && memory && memory.misses.slos.length > 0 ? pendingReturn(before, study, memory) : undefined;
+      if (good === undefined) return undefined;
+      const agreed = agreedValues(before, Object.keys(good));
+      return trials.some(({ changes }) => includesValues({ ...agreed, ...valuesOf(changes) }, good))
+        ? undefined
+        : `${changeText(trials[0] as Trial)} is tried before the last values that met ${memory?.misses.slos.join(" and ")}`;
+    },
+  },
+);

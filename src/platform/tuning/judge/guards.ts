@@ -1,0 +1,129 @@
+/** What a change must not do, whatever it gains: miss a service-level objective, break a constraint, or leave requests unfinished. */
+
+import { varianceOf } from "../../../engine/numeric/index.ts";
+import {
+  badShare,
+  byNode,
+  type Comparison,
+  type Estimate,
+  eventsIn,
+  excessOf,
+  hasMoreBad,
+  isClearlyMissed,
+  isMissed,
+  isOverBudget,
+  isSignificant,
+  outcomesIn,
+  reversed,
+  sampleIn,
+  Z_95,
+} from "../measure/index.ts";
+import type { Finding, Goal, LiveStudy, Outcomes, Reading, Slo } from "../model/index.ts";
+
+/** The logarithm of 2: a guardrail may not get twice as bad. */
+const GUARDRAIL_LOSS = 0.69;
+const GUARDRAIL_ROUNDS_MIN = 4;
+/** The share of requests that may fail to end unnoticed. */
+const UNFINISHED_MAX = 0.1;
+/** An objective has one event for each request if their rates differ by less than this share. */
+const RATES_ALIKE = 0.15;
+
+export type SloFinding = Finding & { readonly kind: "slo" };
+
+function findingOf(slo: Slo, old: Outcomes, next: Outcomes): SloFinding {
+  return { kind: "slo", slo: slo.id, old: badShare(old), next: badShare(next), isElsewhere: false };
+}
+
+/** The first SLO that `tested` misses, and on which it does worse than each of the references. */
+export function harmedSlo(
+  slos: readonly Slo[],
+  tested: readonly Reading[],
+  references: readonly (readonly Reading[])[],
+): SloFinding | undefined {
+  for (const slo of slos) {
+    const own = outcomesIn(slo, tested);
+    // A model gives the same outcome in every window, so one node's dip is a single event.
+    const isEverywhere = (): boolean =>
+      byNode(tested).every((one) => isOverBudget(slo, outcomesIn(slo, one)));
+    if (!isMissed(slo, own) || (slo.judgesModel && !isEverywhere())) continue;
+    const each = references.map((one) => outcomesIn(slo, one)).filter((one) => eventsIn(one) > 0);
+    const all = outcomesIn(slo, references.flat());
+    const missing = each.filter((one) => isOverBudget(slo, one));
+    // References that meet the SLO are pooled, which finds a small share sooner.
+    const isWorse =
+      each.length === 0 ? isClearlyMissed(slo, own) : [all, ...missing].every((one) => hasMoreBad(own, one));
+    if (isWorse) return findingOf(slo, each[0] ?? all, own);
+  }
+  return undefined;
+}
+
+/** Whether `tested` is over some budget and above the reference, however uncertain that is. Such a candidate cannot win yet. */
+export function mayHarmSlo(
+  slos: readonly Slo[],
+  tested: readonly Reading[],
+  reference: readonly Reading[],
+): boolean {
+  return slos.some((slo) => {
+    const [own, other] = [outcomesIn(slo, tested), outcomesIn(slo, reference)];
+    if (slo.judgesModel || !isOverBudget(slo, own)) return false;
+    return !isOverBudget(slo, other) || badShare(own) > badShare(other) + slo.budget;
+  });
+}
+
+/** The first SLO that the control misses, and on which `tested` does clearly better. */
+export function repairedSlo(
+  slos: readonly Slo[],
+  tested: readonly Reading[],
+  control: readonly Reading[],
+): SloFinding | undefined {
+  const slo = slos.find((one) => {
+    const old = outcomesIn(one, control);
+    return !one.judgesModel && isMissed(one, old) && hasMoreBad(old, outcomesIn(one, tested));
+  });
+  return slo && findingOf(slo, outcomesIn(slo, control), outcomesIn(slo, tested));
+}
+
+/** Whether the trial side is clearly worse, and beyond the goal's limit or, without one, twice as bad. */
+export function breaksConstraint(
+  goal: Goal,
+  effect: Estimate & Pick<Comparison, "trial">,
+  rounds: number,
+): boolean {
+  if (!isSignificant(reversed(effect))) return false;
+  return goal.limit === null
+    ? -effect.gain > GUARDRAIL_LOSS && rounds >= GUARDRAIL_ROUNDS_MIN
+    : excessOf(goal, effect.trial) > 0;
+}
+
+/** Whether the control side breaks this constraint beyond doubt, and the trial side does better. */
+export function repairsConstraint(goal: Goal, effect: Comparison): boolean {
+  const { control } = effect;
+  const doubt = Z_95 * Math.sqrt(varianceOf(control) / Math.max(1, control.count));
+  return isSignificant(effect) && excessOf(goal, { ...control, mean: control.mean - doubt }) > 0;
+}
+
+/** Whether the trial side is further beyond this constraint than the control side, however uncertain that is. */
+export function isFurtherBeyond(goal: Goal, { trial, control }: Comparison): boolean {
+  return excessOf(goal, trial) > excessOf(goal, control);
+}
+
+/**
+ * The rate at which a study's requests end, if its objective has one event for each. A declared load shows whether it has;
+ * without one, a duration is taken to be a request's.
+ */
+export function requestRateOf(
+  { completions, load, unitUs }: LiveStudy,
+  usual: readonly Reading[],
+): Goal | undefined {
+  if (completions === null) return undefined;
+  if (load === null) return unitUs === null ? undefined : completions;
+  const [ended, offered] = [-sampleIn(completions, usual).mean, sampleIn(load, usual).mean];
+  return Math.abs(ended - offered) <= RATES_ALIKE * offered ? completions : undefined;
+}
+
+/** Whether clearly fewer requests end, which makes the latency of the others look better than it is. */
+export function leavesUnfinished(rate: Estimate): boolean {
+  return (
+    isSignificant(reversed({ ...rate, gain: rate.gain + UNFINISHED_MAX / 2 })) && -rate.gain > UNFINISHED_MAX
+  );
+}

@@ -1,0 +1,120 @@
+/** The verdict on a change under suspicion, while a few nodes run on the old values again. They are the `trial` side. */
+
+import {
+  badShare,
+  directEffect,
+  eventsIn,
+  excessOverBudgets,
+  hasMoreBad,
+  isMissed,
+  isOverBudget,
+  missesOnMostNodes,
+  outcomesIn,
+  readingsIn,
+  settledRounds,
+  testGain,
+} from "../measure/index.ts";
+import type { Round, Slo } from "../model/index.ts";
+import {
+  attributableRounds,
+  type Case,
+  type Judgement,
+  lastingEffect,
+  pastOf,
+  UNDECIDED,
+} from "./evidence.ts";
+import { mayHarmSlo, repairedSlo, repairsConstraint } from "./guards.ts";
+import { directHarm, spilloverOf } from "./trial.ts";
+
+/** The least loss for which a change is rolled back. */
+const ROLLBACK_MIN = 0.08;
+/** Settled rounds before a change is cleared: of a variable, and of a setting that has only guardrails. */
+const ROUNDS_MIN = { variable: 3, setting: 6 } as const;
+/** Relief has only to confirm what the probation has seen, so it needs few standard errors. */
+const RELIEF_Z = 0.75;
+/** The old values are given longer if they improve by so many standard errors. */
+const IMPROVING_Z = 2.5;
+
+/** The same rounds with the changed values on the trial side. */
+function swapped(rounds: readonly Round[]): readonly Round[] {
+  return rounds.map(({ trial, control }) => ({ trial: control, control: trial }));
+}
+
+/** An SLO that the change misses, and that the old values do better on. At the last look, being within the budget is enough. */
+function harmToSlo(given: Case): Judgement | undefined {
+  const rounds = settledRounds(given.during, 0);
+  const [old, next] = [readingsIn(rounds, "trial"), readingsIn(rounds, "control")];
+  const past = pastOf(given, old);
+  // One slow node among the others is no reason to blame the change.
+  const slos = given.slos.filter(
+    (slo) => missesOnMostNodes(slo, next) || isOverBudget(slo, outcomesIn(slo, past)),
+  );
+  const harmed = slos.find((slo) => {
+    const [withOld, withNext] = [outcomesIn(slo, old), outcomesIn(slo, next)];
+    if (!isMissed(slo, withNext) || (slo.judgesModel && !missesOnMostNodes(slo, next))) return false;
+    return hasMoreBad(withNext, withOld) || (given.roundsLeft <= 0 && !isOverBudget(slo, withOld));
+  });
+  if (harmed === undefined) return undefined;
+  const shares = { old: badShare(outcomesIn(harmed, old)), next: badShare(outcomesIn(harmed, next)) };
+  return { verdict: "harmful", finding: { kind: "slo", slo: harmed.id, ...shares, isElsewhere: false } };
+}
+
+/** An SLO that only one side counts, such as that of a front end, shows the change's effect only in how all nodes do. */
+function harmToRemoteSlo({ slos, before, during }: Case): Judgement | undefined {
+  const rounds = settledRounds(during, 0);
+  const isRemote = (slo: Slo): boolean =>
+    (["trial", "control"] as const).some((side) => eventsIn(outcomesIn(slo, readingsIn(rounds, side))) === 0);
+  const relief = repairedSlo(slos.filter(isRemote), readingsIn(rounds), before);
+  return relief && { verdict: "harmful", finding: { ...relief, old: relief.next, next: relief.old } };
+}
+
+/**
+ * Whether the nodes that keep the change recover once others give it up. Then they share a resource, and the nodes with the
+ * old values only do worse because the others take their share. The cluster did better before the change, so that decides.
+ */
+function relievesOthers(given: Case, rounds: readonly Round[]): boolean {
+  const { study, slos, before } = given;
+  const spillover = study && spilloverOf(given, study, rounds);
+  const isRelieved =
+    spillover?.error != null && spillover.gain > Math.max(ROLLBACK_MIN, RELIEF_Z * spillover.error);
+  const others = readingsIn(rounds, "control");
+  const isLosing = study !== undefined && directEffect(study.objective, before, rounds).gain < -ROLLBACK_MIN;
+  return isLosing && (isRelieved || repairedSlo(slos, others, pastOf(given, others)) !== undefined);
+}
+
+/**
+ * `harmful` and `harmless` are about the change. `not_sure` leaves an SLO missed with both values.
+ * `didBetterBefore`: the probation had a past to compare with, and found no gain over it.
+ */
+export function judgeHoldback(given: Case, didBetterBefore = true): Judgement {
+  const { study, constraints, before, slos, roundsLeft } = given;
+  const harm =
+    harmToSlo(given) ??
+    harmToRemoteSlo(given) ??
+    directHarm({ ...given, slos: [], during: swapped(given.during) });
+  if (harm !== undefined) return harm;
+  const settled = settledRounds(given.during, given.settleUs);
+  const repaired = constraints.find((goal) => repairsConstraint(goal, directEffect(goal, before, settled)));
+  if (repaired !== undefined) return { verdict: "harmful", decidedBy: repaired.key };
+  if (settled.length < ROUNDS_MIN.variable && roundsLeft > 0) return UNDECIDED;
+  if (didBetterBefore && relievesOthers(given, settled))
+    return { verdict: "harmful", finding: { kind: "spillover" } };
+  const isStillMissed = excessOverBudgets(slos, readingsIn(settled, "control")) > 0;
+  if (directHarm(given) !== undefined) return { verdict: isStillMissed ? "not_sure" : "harmless" };
+  const effect = lastingEffect(given, attributableRounds(given));
+  const rounds = effect.rounds.length;
+  if (
+    roundsLeft > 0 &&
+    (rounds < ROUNDS_MIN[study === undefined ? "setting" : "variable"] || !effect.isSteady)
+  )
+    return UNDECIDED;
+  const [old, next] = [readingsIn(given.during, "trial"), readingsIn(given.during, "control")];
+  const tested =
+    study === undefined
+      ? "no_gain"
+      : testGain(effect, { gainMin: ROLLBACK_MIN, rounds, roundsMax: rounds + Math.max(0, roundsLeft) });
+  if (tested === "better" && !mayHarmSlo(slos, old, next)) return { verdict: "harmful" };
+  if (roundsLeft > 0 && (tested === undefined || mayHarmSlo(slos, next, old) || effect.trendZ > IMPROVING_Z))
+    return UNDECIDED;
+  return { verdict: excessOverBudgets(slos, [...old, ...next]) > 0 ? "not_sure" : "harmless" };
+}

@@ -1,0 +1,124 @@
+import { expect, test } from "vitest";
+import { caseOf, firstVerdict } from "../testkit/index.ts";
+import { judgeHoldback } from "./holdback.ts";
+import { judgeProbation } from "./probation.ts";
+
+const OVERLOAD = { ms: 500, bad: 30 };
+
+test.each([
+  ["passes after six settled rounds", 100, 80, "tried", { verdict: "harmless", rounds: 8 }],
+  ["takes twice as many without a trial", 100, 80, "untried", { verdict: "harmless", rounds: 14 }],
+  [
+    "suspects failures at once, however fast they are",
+    100,
+    { ms: 20, bad: 10 },
+    "tried",
+    { verdict: "suspect", rounds: 1 },
+  ],
+  ["suspects a slower cluster", 100, 120, "tried", { verdict: "suspect" }],
+  [
+    "names the node that does worse",
+    100,
+    [100, 100, 300, 100, 100],
+    "tried",
+    { verdict: "suspect", suspects: [2] },
+  ],
+  ["suspects a broken constraint", 100, { ms: 80, stale: 0.3 }, "tried", { verdict: "suspect" }],
+  ["suspects requests that do not end", 100, { ms: 50, ended: 50 }, "tried", { verdict: "suspect" }],
+  ["lets a repair cost some latency", { ms: 20, bad: 20 }, 100, "tried", { verdict: "harmless" }],
+  [
+    "lets the search go on after a partial repair",
+    OVERLOAD,
+    { ms: 300, bad: 8 },
+    "tried",
+    { verdict: "harmless", rounds: 4 },
+  ],
+  [
+    "suspects a repair that has only made the cluster slower",
+    OVERLOAD,
+    { ...OVERLOAD, ms: 800 },
+    "tried",
+    { verdict: "suspect" },
+  ],
+  [
+    "does not hold harm that is still arriving against a return",
+    100,
+    OVERLOAD,
+    "return",
+    { verdict: "harmless" },
+  ],
+  ["cannot pass an untried change without a past", { ended: 0 }, 100, "untried", { verdict: "suspect" }],
+])("a probation %s", (_what, before, level, provenance, expected) => {
+  expect(
+    firstVerdict((rounds) =>
+      judgeProbation(
+        caseOf(before, rounds, () => [level]),
+        provenance,
+      ),
+    ),
+  ).toMatchObject(expected);
+});
+
+test.each([
+  ["blames the change if the old values are faster", 300, [100, 300], { verdict: "harmful" }],
+  [
+    "blames it if they meet an SLO, although they are slower",
+    { ms: 20, bad: 10 },
+    [100, { ms: 20, bad: 10 }],
+    { verdict: "harmful", finding: { kind: "slo" } },
+  ],
+  [
+    "blames it if the other nodes recover",
+    300,
+    [400, 200],
+    { verdict: "harmful", finding: { kind: "spillover" } },
+  ],
+  ["clears it if the old values are as slow", 300, [300, 300], { verdict: "harmless" }],
+  ["clears it if they are slower", 300, [400, 300], { verdict: "harmless" }],
+  [
+    "does not call it harmless while an SLO is missed with both",
+    OVERLOAD,
+    [OVERLOAD, OVERLOAD],
+    { verdict: "not_sure" },
+  ],
+])("a holdback %s", (_what, before, levels, expected) => {
+  expect(firstVerdict((rounds) => judgeHoldback(caseOf(before, rounds, () => levels)))).toMatchObject(
+    expected,
+  );
+});
+
+test("a probation suspects a gain that does not show, and learns the delay of one that fades", () => {
+  const judged = (course) =>
+    firstVerdict((rounds) => judgeProbation(caseOf(100, rounds, course), "tried", 1));
+  expect(judged(() => [100]).verdict).toBe("suspect");
+  expect(judged((at) => [at < 6 ? 35 : 85])).toMatchObject({ verdict: "harmless", settleUs: 2_900_000 });
+});
+
+test("a holdback judges an SLO that only one node counts by the whole cluster", () => {
+  const given = caseOf([{ ms: 100, bad: 30 }, 100, 100, 100, 100], 4, () => [
+    [{ ms: 100, bad: 15 }, 100],
+    100,
+  ]);
+  const onFirst = (readings) => readings.map((one) => (one.node === 0 ? one : { ...one, outcomes: {} }));
+  const during = given.during.map(({ trial, control }) => ({
+    trial: onFirst(trial),
+    control: onFirst(control),
+  }));
+  expect(judgeHoldback({ ...given, before: onFirst(given.before), during }).verdict).toBe("harmful");
+});
+
+test.each([
+  ["a little slower", 360, 30, "not_sure"],
+  ["far slower", 900, 30, "not_sure"],
+  ["a little slower", 360, 0, "harmless"],
+  ["far slower", 900, 0, "harmless"],
+])(
+  "if the old values are %s (%i ms) and %i of 40 requests fail with both, a holdback says %s",
+  (_what, ms, bad, expected) => {
+    const changed = { ms: 300, bad };
+    const { verdict } = firstVerdict((rounds) =>
+      judgeHoldback(caseOf(changed, rounds, () => [{ ms, bad }, changed])),
+    );
+    expect(verdict).toBe(expected);
+  },
+);

@@ -1,0 +1,128 @@
+/** Verdicts while the agreed values do harm: on several candidates at once, and on a return to the last good values. */
+
+import {
+  directEffect,
+  isMissed,
+  isSignificant,
+  missesOnMostNodes,
+  outcomesIn,
+  readingsIn,
+  settledRounds,
+  totalEffect,
+} from "../measure/index.ts";
+import type { LiveStudy } from "../model/index.ts";
+import { attributableRounds, type Case, type Judgement, lastingEffect, UNDECIDED } from "./evidence.ts";
+import { mayHarmSlo } from "./guards.ts";
+import {
+  directHarm,
+  finalVerdict,
+  GAIN_MIN,
+  harmElsewhere,
+  hasDoubts,
+  isOutsideConstraints,
+  repairOf,
+  spilloverOf,
+} from "./trial.ts";
+
+/** Candidates that run at once have so many whole windows to show a repair. */
+const WIDE_ROUNDS = 3;
+/** A late effect is looked for in so many of the newest rounds. */
+const NEWEST_ROUNDS = 6;
+
+/** Whether the candidate ends every miss, so that there is no reason to wait for the others. */
+export function isCure(given: Case): boolean {
+  const rounds = settledRounds(given.during, 0).slice(-1);
+  return (
+    repairOf(given)?.isComplete === true &&
+    !isOutsideConstraints(given, rounds) &&
+    directHarm(given) === undefined
+  );
+}
+
+/**
+ * For one of several candidates. The other candidates disturb the rest of the cluster, so only its direct effect is judged,
+ * and its probation watches the whole. `isOver`: one of them is a cure.
+ */
+export function judgeWide(given: Case, study: LiveStudy, isOver: boolean): Judgement {
+  const harm = directHarm(given);
+  if (harm !== undefined) return harm;
+  const rounds = settledRounds(given.during, given.delayUs, 0);
+  if (!isOver && rounds.length < WIDE_ROUNDS && given.roundsLeft > 0) return UNDECIDED;
+  const repair = repairOf(given);
+  if (repair !== undefined && !isOutsideConstraints(given, rounds.slice(-1)))
+    return { verdict: "better", finding: repair.finding };
+  if (isOver) return { verdict: "no_gain" };
+  const effect = lastingEffect(given, rounds);
+  const verdict = finalVerdict(effect);
+  // Few requests need more windows.
+  if (
+    verdict === "not_sure" &&
+    effect.gain > GAIN_MIN &&
+    rounds.length < 2 * WIDE_ROUNDS &&
+    given.roundsLeft > 0
+  )
+    return UNDECIDED;
+  return { verdict: verdict === "better" && hasDoubts(given, study, effect) ? "not_sure" : verdict };
+}
+
+/** The time that a return has to show its effect, and whether the change that it undoes is so recent that it is the likely cause. */
+export interface Patience {
+  readonly patienceUs: number;
+  readonly isLikelyCause: boolean;
+  readonly sinceChangeUs: number;
+  /** The miss began with a rise of the load, which the good values may bear even less. */
+  readonly followsLoad: boolean;
+}
+
+/**
+ * For the last good values. Harm that came late also leaves late, so looking worse at first does not count against them. If
+ * most nodes miss an SLO soon after a change, the burden of proof is on that change: the good values only have to do no harm.
+ */
+export function judgeReturn(
+  given: Case,
+  study: LiveStudy,
+  { patienceUs, isLikelyCause, followsLoad, sinceChangeUs }: Patience,
+): Judgement {
+  const rounds = settledRounds(given.during, 0);
+  const missed = given.slos.filter(
+    (slo) =>
+      !slo.judgesModel &&
+      [given.before, readingsIn(rounds, "control")].some((one) => isMissed(slo, outcomesIn(slo, one))),
+  );
+  // A return gives up a change's benefit before it sheds its harm, so an SLO that is missed anyway may suffer more at first.
+  const slos = isLikelyCause && !followsLoad ? given.slos.filter((slo) => !missed.includes(slo)) : given.slos;
+  const harm = directHarm({ ...given, slos });
+  // If the whole way back is too costly, smaller steps need trials that are long enough.
+  if (harm !== undefined) return isLikelyCause && !followsLoad ? { ...harm, settleUs: sinceChangeUs } : harm;
+  const ageUs = Math.min(...(rounds.at(-1)?.trial.map((one) => one.ageUs) ?? [0]));
+  const late = ageUs > given.settleUs + NEWEST_ROUNDS * 500_000 ? { settleUs: ageUs } : {};
+  const repair = harmElsewhere(given) === undefined ? repairOf(given) : undefined;
+  if (repair !== undefined && (repair.isComplete || rounds.length >= WIDE_ROUNDS))
+    return { verdict: "better", finding: repair.finding, ...late };
+  const newest = attributableRounds(given).slice(-NEWEST_ROUNDS);
+  const [tested, control] = [
+    readingsIn(rounds.slice(-WIDE_ROUNDS), "trial"),
+    readingsIn(rounds.slice(-WIDE_ROUNDS), "control"),
+  ];
+  const isStillMissed = given.slos.some(
+    (slo) => !slo.judgesModel && isMissed(slo, outcomesIn(slo, control)) && missesOnMostNodes(slo, control),
+  );
+  if (isLikelyCause && isStillMissed && rounds.length >= WIDE_ROUNDS && !mayHarmSlo(slos, tested, control))
+    return { verdict: "harmless", finding: { kind: "last_good" } };
+  const direct = directEffect(study.objective, given.before, newest);
+  const spillover = spilloverOf(given, study, newest);
+  // Only relief on the other nodes counts. If they get worse, the harm is still arriving.
+  const effect = isSignificant(spillover) ? totalEffect(direct, spillover, given.share) : direct;
+  const isBetter = newest.length >= WIDE_ROUNDS && effect.gain > GAIN_MIN && isSignificant(effect);
+  if (isBetter && !mayHarmSlo(given.slos, tested, control) && !isOutsideConstraints(given, newest))
+    return { verdict: "better", ...late };
+  const isOver =
+    given.roundsLeft <= 0 || (ageUs >= patienceUs + NEWEST_ROUNDS * 500_000 && newest.length >= WIDE_ROUNDS);
+  if (!isOver) return UNDECIDED;
+  // Good values that got better late show that the harm came late, even if they are no better than the present ones.
+  const { shift, settledUs } = lastingEffect(given, attributableRounds(given));
+  return {
+    verdict: effect.gain < -GAIN_MIN ? "worse" : "no_gain",
+    ...(shift > 0 && { settleUs: settledUs }),
+  };
+}

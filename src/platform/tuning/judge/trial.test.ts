@@ -1,0 +1,207 @@
+import { expect, test } from "vitest";
+import { caseOf, firstVerdict, roundsOf, STUDY } from "../testkit/index.ts";
+import { judgeAftermath } from "./aftermath.ts";
+import { isCure, judgeReturn, judgeWide } from "./rescue.ts";
+import { judgeTrial } from "./trial.ts";
+
+const TAIL = { ms: 240, slow: 4, longestMs: 2_000 };
+const OVERLOAD = { ms: 500, bad: 30 };
+const slo = (isElsewhere) => ({ finding: { kind: "slo", isElsewhere } });
+
+test.each([
+  ["a gain wins after three settled rounds", 100, () => [80, 100], { verdict: "better", rounds: 5 }],
+  ["a loss loses", 100, () => [125, 100], { verdict: "worse" }],
+  ["twice the latency is harm", 100, () => [300, 100], { verdict: "harmful", rounds: 5 }],
+  ["no difference is no gain", 100, () => [100, 100], { verdict: "no_gain" }],
+  [
+    "a node that was slow before is compared with itself",
+    [500, 100, 100, 100, 100],
+    () => [[500, 100], 100],
+    { verdict: "no_gain" },
+  ],
+  [
+    "a control node that gets slow makes no winner",
+    100,
+    () => [100, [100, 100, 900]],
+    { verdict: "no_gain" },
+  ],
+  [
+    "fast failures end it in their first window",
+    100,
+    () => [{ ms: 20, bad: 20 }, 100],
+    { verdict: "harmful", rounds: 1, ...slo(false) },
+  ],
+  [
+    "failures that begin late end it too",
+    100,
+    (at) => [{ ms: 100, bad: at < 3 ? 0 : 8 }, 100],
+    { verdict: "harmful", rounds: 4 },
+  ],
+  [
+    "failures on the other nodes end it",
+    100,
+    () => [50, { ms: 150, bad: 10 }],
+    { isProvisional: true, rounds: 1, ...slo(true) },
+  ],
+  [
+    "a broken constraint is harm",
+    100,
+    () => [{ ms: 50, stale: 0.3 }, 100],
+    { verdict: "harmful", decidedBy: "stale" },
+  ],
+  [
+    "a repaired constraint wins, although it is slower",
+    { ms: 100, stale: 0.3 },
+    () => [130, { ms: 100, stale: 0.3 }],
+    { verdict: "better", decidedBy: "stale" },
+  ],
+  [
+    "a repaired SLO wins at once",
+    OVERLOAD,
+    () => [600, OVERLOAD],
+    { verdict: "better", rounds: 2, ...slo(false) },
+  ],
+  [
+    "requests that do not end are harm",
+    100,
+    () => [{ ms: 50, ended: 50 }, 100],
+    { verdict: "harmful", finding: { kind: "unfinished" } },
+  ],
+  [
+    "no answers at all are harm",
+    100,
+    () => [{ ended: 0 }, 100],
+    { verdict: "harmful", finding: { share: 1 } },
+  ],
+  [
+    "slow requests that end later than before count",
+    TAIL,
+    (at) => [at < 11 ? 20 : { ms: 500, slow: 4, longestMs: 5_000 }, TAIL],
+    { verdict: "harmful" },
+  ],
+  ["slow requests that are gone are waited for", TAIL, () => [20, TAIL], { verdict: "better", rounds: 22 }],
+  [
+    "slow requests that got faster are not",
+    TAIL,
+    () => [{ ms: 60, slow: 4, longestMs: 400 }, TAIL],
+    { verdict: "better", rounds: 5 },
+  ],
+  [
+    "a warm-up is left out, and learnt",
+    100,
+    (at) => [Math.max(70, 250 - 25 * at), 100],
+    { verdict: "better", settleUs: 3_400_000 },
+  ],
+  [
+    "a gain at the cost of the other nodes waits for the time after",
+    100,
+    () => [90, 130],
+    { isProvisional: true, finding: { kind: "spillover" } },
+  ],
+])("%s", (_what, before, course, expected) => {
+  expect(firstVerdict((rounds) => judgeTrial(caseOf(before, rounds, course), true))).toMatchObject(expected);
+});
+
+test.each([
+  ["beyond a constraint", (at) => [{ ms: 50, stale: at % 4 === 2 ? 0.9 : 0 }, 100]],
+  [
+    "over an error budget",
+    (at) => [
+      [
+        { ms: 50, bad: 1 },
+        { ms: 50, bad: Number(at === 0) },
+      ],
+      [{ ms: 100, bad: Number(at < 4) }, 100, 100],
+    ],
+  ],
+])("a faster candidate does not win while it is further %s, however uncertain that is", (_what, course) => {
+  expect(judgeTrial(caseOf(100, 5, course), true).verdict).toBeNull();
+});
+
+test.each([
+  [
+    "the others' failures end with the trial",
+    () => [50, { ms: 150, bad: 10 }],
+    () => [100, 100],
+    { verdict: "harmful" },
+  ],
+  [
+    "the others' failures go on",
+    () => [50, { ms: 150, bad: 10 }],
+    () => [
+      { ms: 150, bad: 10 },
+      { ms: 150, bad: 10 },
+    ],
+    { verdict: "conditions_changed" },
+  ],
+  [
+    "the others' loss ends with the trial",
+    () => [90, 130],
+    () => [100, 100],
+    { verdict: "worse", finding: { kind: "spillover" } },
+  ],
+  ["the others' loss goes on", () => [90, 130], () => [130, 130], { verdict: "better" }],
+  [
+    "the others' gain ends with the trial",
+    () => [100, 70],
+    () => [100, 100],
+    { verdict: "better", finding: { kind: "spillover" } },
+  ],
+  ["its nodes recover at once", () => [150, 100], () => [100, 100], { verdict: "worse", rounds: 2 }],
+  [
+    "its nodes are slow on the old values too, for a while",
+    () => [150, 100],
+    (at) => [at < 8 ? 150 : 100, 100],
+    { verdict: "not_sure", settleUs: 4_400_000 },
+  ],
+  ["its nodes stay slow", () => [150, 100], () => [150, 100], { verdict: "conditions_changed" }],
+])("after a lease: %s", (_what, course, later, expected) => {
+  const { rounds, isProvisional, ...stop } = firstVerdict((count) =>
+    judgeTrial(caseOf(100, count, course), true),
+  );
+  expect(isProvisional).toBe(true);
+  const judgeAt = (count) =>
+    judgeAftermath(caseOf(100, rounds, course, { stop, after: roundsOf(count, later) }), stop);
+  expect(firstVerdict(judgeAt)).toMatchObject(expected);
+});
+
+test("of several candidates, a cure ends the others, and a partial repair waits for one", () => {
+  const [cure, partial] = [100, { ms: 300, bad: 8 }].map(
+    (level) => (rounds) => caseOf(OVERLOAD, rounds, () => [level, OVERLOAD]),
+  );
+  expect([isCure(cure(2)), isCure(partial(2))]).toEqual([true, false]);
+  expect(judgeWide(partial(2), STUDY, true).verdict).toBe("better");
+  expect(firstVerdict((rounds) => judgeWide(partial(rounds), STUDY, false))).toMatchObject({
+    verdict: "better",
+    rounds: 4,
+  });
+});
+
+test.each([
+  [
+    "is made without proof after a recent change",
+    OVERLOAD,
+    () => [{ ms: 550, bad: 40 }, OVERLOAD],
+    { isLikelyCause: true },
+    { verdict: "harmless", rounds: 4 },
+  ],
+  [
+    "is not made if a surge hits the good values harder",
+    OVERLOAD,
+    () => [{ ms: 550, bad: 40 }, OVERLOAD],
+    { isLikelyCause: true, followsLoad: true },
+    { verdict: "harmful" },
+  ],
+  ["needs proof after an old change", OVERLOAD, () => [OVERLOAD, OVERLOAD], {}, { verdict: "no_gain" }],
+  [
+    "outlasts a loss at first, and learns the delay",
+    200,
+    (at) => [at < 16 ? 240 : 100, 200],
+    {},
+    { verdict: "better", settleUs: expect.any(Number) },
+  ],
+])("a return to good values %s", (_what, before, course, patience, expected) => {
+  const judgeAt = (rounds) =>
+    judgeReturn(caseOf(before, rounds, course), STUDY, { patienceUs: 10_000_000, ...patience });
+  expect(firstVerdict(judgeAt)).toMatchObject(expected);
+});

@@ -1,0 +1,238 @@
+/** The coordinator's part in live trials: it chooses their nodes, writes the nodes' windows to the log, and reports what has changed. */
+
+import { createPrng } from "../../../engine/base/index.ts";
+import type { Context } from "../../../engine/kernel/index.ts";
+import { shuffledIndices } from "../../../engine/numeric/index.ts";
+import { mainGoalOf } from "../judge/index.ts";
+import { leaseSize, ROUND_US } from "../log/index.ts";
+import { byNode, logGain, newest, readingOf, sampleIn, typicalLevel } from "../measure/index.ts";
+import { newsOf, settledReadings, settleUsOf, type Watch } from "../memory/index.ts";
+import {
+  agreedValues,
+  criteriaOf,
+  type Development,
+  type Heard,
+  includesValues,
+  isRunning,
+  type LiveStudy,
+  type Loop,
+  type LoopView,
+  type Reading,
+  type StudySituation,
+  studyOf,
+  type Trial,
+  type TrialSituation,
+  TUNING,
+  TUNING_BUGS,
+  type TuningCommand,
+  valuesOf,
+  winnersOf,
+} from "../model/index.ts";
+import { memoryOf } from "./study-memory.ts";
+import { hasRequests, namesIn } from "./trial-rounds.ts";
+
+/** A trial that cannot start is given up after so long. */
+const PATIENCE_US = 5_000_000;
+const BEFORE_WINDOWS = 8;
+/** A node whose level differs so much from a typical one's is a poor place for a trial. */
+const UNUSUAL_GAIN = 0.25;
+
+function liveTrialsIn(view: LoopView): readonly Trial[] {
+  return view[TUNING].trials.filter((one) => isRunning(one) && one.source === "live");
+}
+
+function readingsOf(heard: readonly Heard[], names: readonly string[]): Watch["readings"] {
+  return heard.flatMap(({ node, windows }) => {
+    const lastUs = windows.at(-1)?.endUs ?? 0;
+    return windows.map((one) => ({ ...readingOf(node, one, names), agoUs: lastUs - one.startUs }));
+  });
+}
+
+function watchOf(ctx: Context, loop: Loop, { view, study, heard }: StudySituation): Watch {
+  const started = liveTrialsIn(view).filter(
+    (one) => one.startedUs !== null && (one.isIdle !== true || one.study === study.id),
+  );
+  const names = study.variables.map(({ spec }) => spec.name);
+  const { epoch, cause } = studyOf(view[TUNING], study.id);
+  const searches = view[TUNING].trials.filter(
+    (one) => one.study === study.id && one.epoch === epoch && !isRunning(one),
+  );
+  return {
+    study,
+    isDisturbed: started.some(
+      ({ readings }) => readings?.stop?.finding?.kind === "slo" && readings.stop.finding.isElsewhere,
+    ),
+    hasSearched:
+      cause !== "load" || (searches.length > 0 && winnersOf(view, ctx.systemTimeUs()).length === 0),
+    slos: loop.slos,
+    known: studyOf(view[TUNING], study.id),
+    memory: memoryOf(view, study),
+    agreed: agreedValues(view, names),
+    readings: readingsOf(heard, names),
+    running:
+      started.length === 0
+        ? undefined
+        : started.some(({ purpose }) => purpose === "probation" || purpose === "holdback")
+          ? "probation"
+          : "lease",
+    isClockBehind: ctx.systemTimeUs() < view[TUNING].nowUs,
+    nowUs: ctx.systemTimeUs(),
+  };
+}
+
+export function watchConditions(
+  ctx: Context,
+  loop: Loop,
+  situation: StudySituation,
+): (TuningCommand & { readonly kind: "assessment" }) | undefined {
+  const watch = watchOf(ctx, loop, situation);
+  // A probation is about to start, and is the judge of what follows its change.
+  const isPending = liveTrialsIn(situation.view).some(
+    ({ startedUs, purpose }) => startedUs === null && purpose !== "search",
+  );
+  if (Object.keys(watch.agreed).length < situation.study.variables.length) return undefined;
+  const news = newsOf(isPending ? { ...watch, running: "probation" } : watch);
+  return (
+    news && {
+      kind: "assessment",
+      study: situation.study.id,
+      epoch: watch.known.epoch,
+      values: watch.agreed,
+      ...news,
+    }
+  );
+}
+
+/** A winner may have gained at the cost of the other nodes, so their windows during its trial are no standard for its probation. */
+function withoutWinningTrials(
+  view: LoopView,
+  readings: readonly (Reading & { readonly agoUs?: number })[],
+  nowUs: number,
+): readonly Reading[] {
+  const winners = view[TUNING].trials.filter(
+    ({ source, verdict, finding }) => source === "live" && verdict === "better" && finding?.kind !== "slo",
+  );
+  return readings.filter(({ agoUs = 0 }) =>
+    winners.every(
+      ({ startedUs, endedUs }) =>
+        nowUs - agoUs + ROUND_US <= (startedUs ?? 0) || nowUs - agoUs >= (endedUs ?? 0),
+    ),
+  );
+}
+
+/** Each node's latest settled windows on the values that the trial is compared with. */
+function readingsBefore(
+  ctx: Context,
+  loop: Loop,
+  { view, trial, heard }: TrialSituation,
+): readonly Reading[] {
+  const { study, settleUs } = criteriaOf(loop, trial.changes);
+  const names = namesIn(loop, [trial]);
+  const agreed = {
+    ...agreedValues(view, names),
+    ...valuesOf(trial.changes, trial.purpose === "holdback" ? "value" : "baseValue"),
+  };
+  const watched = study ?? loop.studies[0];
+  const readings = readingsOf(heard, names);
+  const onAgreed = (ageUs: number): readonly Reading[] =>
+    watched === undefined
+      ? readings.filter((one) => one.ageUs >= ageUs && includesValues(one.point, agreed))
+      : settledReadings({ ...watchOf(ctx, loop, { view, study: watched, heard }), agreed, readings }, ageUs);
+  const settled = onAgreed(settleUsOf({ settleUs }, study && memoryOf(view, study)));
+  // A change that does harm at once leaves no time for settled windows.
+  const early = trial.isWide ? newest(readings, 1) : onAgreed(0);
+  const usable =
+    trial.purpose === "vote" || (trial.isWide ? byNode(settled).length === heard.length : settled.length > 0)
+      ? settled
+      : early;
+  const undisturbed =
+    trial.purpose === "probation" ? withoutWinningTrials(view, usable, ctx.systemTimeUs()) : usable;
+  return newest(undisturbed.length >= 2 * heard.length ? undisturbed : usable, BEFORE_WINDOWS).map(
+    ({ agoUs: _ago, ...reading }: Reading & { agoUs?: number }) => reading,
+  );
+}
+
+/** The nodes in the order in which they get a lease: suspects, then typical nodes that have not just had one. Chance decides the rest. */
+function nodesInOrder(
+  ctx: Context,
+  loop: Loop,
+  { trial, heard }: TrialSituation,
+  before: readonly Reading[],
+): readonly number[] {
+  const goal = mainGoalOf(criteriaOf(loop, trial.changes));
+  const typical = typicalLevel(goal, before);
+  const last = newest(readingsOf(heard, namesIn(loop, [trial])), 1);
+  const oldestUs = Math.max(...last.map(({ ageUs }) => ageUs));
+  const rankOf = (node: number): number => {
+    if (trial.leased.includes(node)) return trial.leased.indexOf(node) - heard.length;
+    const own = sampleIn(
+      goal,
+      before.filter((one) => one.node === node),
+    );
+    const isUnusual =
+      typical !== null && (own.count === 0 || Math.abs(logGain(goal, typical, own).gain) > UNUSUAL_GAIN);
+    const ageUs = last.find((one) => one.node === node)?.ageUs ?? 0;
+    return 2 * Number(isUnusual) + Number(ageUs < Math.min(oldestUs / 2, 4_000_000));
+  };
+  const order = shuffledIndices(heard.length, createPrng("trial nodes", ctx.draw(TUNING)));
+  return Array.from(order, (at) => (heard[at] as Heard).node).sort((a, b) => rankOf(a) - rankOf(b));
+}
+
+function launch(ctx: Context, loop: Loop, situation: TrialSituation): TuningCommand | undefined {
+  const { view, trial, heard } = situation;
+  const isProbation = trial.purpose === "probation";
+  if (heard.length < (isProbation ? 1 : 2)) return undefined;
+  const before = readingsBefore(ctx, loop, situation);
+  const needed = trial.isWide || trial.patienceUs !== undefined ? 1 : BEFORE_WINDOWS / 2;
+  if (
+    trial.purpose === "search" &&
+    2 * byNode(before).filter(({ length }) => length >= needed).length < heard.length
+  )
+    return undefined;
+  const nodes = heard.map(({ node, windows }) => ({ node, lastUs: windows.at(-1)?.endUs ?? 0 }));
+  if (isProbation) return { kind: "launch", trials: [{ trial: trial.number, leased: [] }], before, nodes };
+  const order = nodesInOrder(ctx, loop, situation, before);
+  const arms = trial.isWide
+    ? liveTrialsIn(view)
+        .filter(({ isWide }) => isWide)
+        .slice(0, heard.length - 1)
+    : [trial];
+  const isEverywhere = ctx.hasDefect(TUNING_BUGS.trialOnAllNodes);
+  const size = isEverywhere
+    ? heard.length - 1
+    : Math.min(leaseSize(heard.length), Math.floor((heard.length - 1) / arms.length));
+  const trials = arms.map(({ number }, at) => ({
+    trial: number,
+    leased: order.slice(at * size, (at + 1) * size).toSorted((a, b) => a - b),
+  }));
+  return { kind: "launch", trials, before, nodes };
+}
+
+/** A probation or a holdback is never given up: without requests it waits for them. */
+export function stepTrial(ctx: Context, loop: Loop, situation: TrialSituation): TuningCommand | undefined {
+  const { view, trial, heard, waitedUs } = situation;
+  const newsOn = (study: LiveStudy): Development | undefined =>
+    watchConditions(ctx, loop, { view, study, heard })?.development;
+  if (trial.startedUs === null) {
+    const { study, settleUs } = criteriaOf(loop, trial.changes);
+    const isOptional = trial.purpose === "search" || trial.purpose === "vote";
+    const isLate = waitedUs > PATIENCE_US + settleUsOf({ settleUs }, study && memoryOf(view, study));
+    if (isOptional && (loop.nodes === 1 || isLate)) return { kind: "give_up", trial: trial.number };
+    // Between two trials, what has changed meanwhile is recorded first.
+    const isOutdated =
+      trial.purpose === "search" &&
+      loop.studies.some((one) => ![undefined, "load_measured"].includes(newsOn(one)));
+    return isOutdated ? undefined : launch(ctx, loop, situation);
+  }
+  const started = liveTrialsIn(view).filter(({ startedUs }) => startedUs !== null);
+  // One command serves all trials. A window under a new load is not held against the values of any.
+  if (trial !== started[0] || (!trial.isWide && loop.studies.some((one) => newsOn(one) === "load")))
+    return undefined;
+  const names = namesIn(loop, started);
+  const readings = heard.flatMap(({ node, windows }) =>
+    windows.slice(-1).map((one) => readingOf(node, one, names)),
+  );
+  return started.every((one) => one.isIdle && !hasRequests(loop, one, readings))
+    ? undefined
+    : { kind: "round", readings };
+}

@@ -1,0 +1,214 @@
+/** Chooses the judge of a running trial, and records its verdict in the study's evidence and memory. */
+
+import { ln } from "../../../engine/numeric/index.ts";
+import {
+  type Case,
+  GAIN_MIN,
+  type Judgement,
+  judgeAftermath,
+  judgeHoldback,
+  judgeProbation,
+  judgeReturn,
+  judgeTrial,
+  judgeWide,
+  mainGoalOf,
+  pooledOf,
+  shownRounds,
+} from "../judge/index.ts";
+import { endTrial, holdBack, observe, reviseStudy } from "../log/index.ts";
+import {
+  directEffect,
+  excessOverBudgets,
+  excessOverConstraints,
+  improvedBy,
+  logGain,
+  readingsIn,
+  sampleIn,
+} from "../measure/index.ts";
+import { afterTrial, returnTarget, settleUsOf } from "../memory/index.ts";
+import {
+  agreedValues,
+  criteriaOf,
+  type Draft,
+  includesValues,
+  isProbation,
+  isSameChange,
+  studyOf,
+  type Trial,
+  type TrialReadings,
+  TUNING,
+  TUNING_BUGS,
+  type Verdict,
+  valuesOf,
+} from "../model/index.ts";
+import { hasWonTrial, memoryOf } from "./study-memory.ts";
+
+/** A live trial that has begun to collect windows. */
+export type Started = Trial & { readonly readings: TrialReadings };
+
+type Decided = Judgement & { readonly verdict: Verdict };
+
+/** A settling time that is so many times the one that was used makes the earlier trials worthless. */
+const OUTDATING_FACTOR = 2;
+/** Harm that has coincided twice within this time with the same candidate is no coincidence. */
+const REPEAT_US = 60_000_000;
+
+export function caseOf({ state, loop, hasDefect }: Draft, trial: Started): Case {
+  const { study, constraints, settleUs } = criteriaOf(loop, trial.changes);
+  const { before, during, stop, after } = trial.readings;
+  return {
+    ...{ study, constraints, before, during, stop, after, hasDefect },
+    slos: hasDefect(TUNING_BUGS.ignoresSlos) ? [] : loop.slos,
+    settleUs: settleUsOf({ settleUs }, study && memoryOf(state, study)),
+    delayUs: (study && memoryOf(state, study).settleUs) ?? 0,
+    roundsLeft: trial.roundsMax - trial.rounds,
+    share: trial.leased.length / trial.nodes.length,
+  };
+}
+
+/** The gain in the objective with which a change has won its trial; 0 for a repair, and without a trial. */
+function promisedGainOf({ state }: Draft, { proposal }: Trial): number {
+  const won = state[TUNING].trials.find((one) => one.proposal === proposal && one.verdict === "better");
+  if (
+    won?.pooled == null ||
+    won.decidedBy !== undefined ||
+    (won.finding !== undefined && won.finding.kind !== "spillover")
+  )
+    return 0;
+  const { current, candidate } = won.pooled;
+  return current * candidate > 0 && won.pooled.gain > 0 ? Math.abs(ln(current / candidate)) : 0;
+}
+
+/** `hasCure`: one of several candidates that run at once has ended every miss. */
+export function judge(draft: Draft, trial: Started, hasCure: boolean): Judgement {
+  const given = caseOf(draft, trial);
+  const { study, stop } = given;
+  const memory = study && memoryOf(draft.state, study);
+  if (stop !== null) return judgeAftermath(given, stop);
+  if (trial.purpose === "holdback") {
+    const probation = draft.state[TUNING].trials.find(
+      (one) => one.proposal === trial.proposal && one.purpose === "probation",
+    );
+    return judgeHoldback(given, probation?.pooled != null && probation.pooled.gain < GAIN_MIN);
+  }
+  if (trial.purpose === "probation") {
+    const isReturn =
+      memory?.regression?.isReturning === true &&
+      includesValues(returnTarget(memory) ?? {}, valuesOf(trial.changes));
+    const isAgents = draft.state[TUNING].trials.some(
+      (one) => one.proposal === trial.proposal && one.patienceUs !== undefined,
+    );
+    const provenance = isReturn && isAgents ? "return" : hasWonTrial(draft, trial) ? "tried" : "untried";
+    return judgeProbation(given, provenance, promisedGainOf(draft, trial));
+  }
+  if (study === undefined || trial.purpose === "vote") return judgeTrial(given, false);
+  if (trial.patienceUs !== undefined && !hasCure)
+    return judgeReturn(given, study, {
+      patienceUs: trial.patienceUs,
+      isLikelyCause: memory?.regression?.isRecent === true,
+      followsLoad: memory?.misses.followsLoad === true,
+      sinceChangeUs: Math.max(0, (trial.startedUs ?? 0) - (memory?.changedUs ?? 0)),
+    });
+  if (!trial.isWide) return judgeTrial(given, true);
+  const judgement = judgeWide(given, study, hasCure);
+  // A return that was cut short has shown nothing against the good values.
+  return trial.patienceUs === undefined || judgement.verdict === "better"
+    ? judgement
+    : { verdict: "cancelled" };
+}
+
+/** Adds the candidate to the study's evidence. Its level is stated against the agreed values', so that a drift cancels out. */
+function observeCandidate(
+  draft: Draft,
+  trial: Started,
+  { verdict, total, finding, decidedBy }: Judgement,
+): void {
+  const given = caseOf(draft, trial);
+  const { study, slos, before } = given;
+  if (
+    study === undefined ||
+    verdict === null ||
+    isProbation(trial) ||
+    verdict === "conditions_changed" ||
+    verdict === "cancelled" ||
+    finding?.kind === "warm_up"
+  )
+    return;
+  const agreed = agreedValues(
+    draft.state,
+    study.variables.map(({ spec }) => spec.name),
+  );
+  const values = { ...agreed, ...valuesOf(trial.changes) };
+  const { observations } = studyOf(draft.state[TUNING], study.id);
+  const base = observations.find((one) => includesValues(one.values, agreed));
+  const isRepair = trial.isWide === true || (finding?.kind === "slo" && verdict === "better");
+  const rounds = isRepair ? given.during.slice(-1) : shownRounds(given);
+  const effect = directEffect(study.objective, before, rounds);
+  const reference = base?.loss ?? sampleIn(study.objective, before);
+  const level = isRepair ? 0 : logGain(study.objective, effect.control, reference).gain;
+  const loss =
+    effect.trial.count === 0
+      ? reference
+      : improvedBy(study.objective, effect.trial, level + (total?.gain ?? effect.gain) - effect.gain);
+  const tested = readingsIn(rounds, "trial");
+  const measured = excessOverConstraints(study, tested) + excessOverBudgets(slos, tested);
+  const isGuarded =
+    verdict === "harmful" &&
+    (decidedBy !== undefined || (finding !== undefined && finding.kind !== "spillover"));
+  // A few bad events among the requests of a candidate that did no harm are chance.
+  const excess = isGuarded
+    ? Math.max(measured, 2 * (base?.excess ?? 0), 0.01)
+    : (base?.excess ?? 0) > 0 || isRepair || verdict !== "better"
+      ? measured
+      : 0;
+  observe(draft, study.id, { values, loss, excess, verdict });
+}
+
+/** A verdict that needs more than the trial's own windows. */
+function finalJudgement({ state }: Draft, trial: Started, judgement: Decided): Decided {
+  const { verdict, finding, suspects = [], ...rest } = judgement;
+  // One node has no other to compare with, so there a suspicion with any evidence decides.
+  if (verdict === "suspect")
+    return { verdict: trial.readings.before.length === 0 && suspects.length === 0 ? "harmless" : "harmful" };
+  const { nowUs, trials } = state[TUNING];
+  const isRepeat = (one: Trial): boolean =>
+    one.verdict === "conditions_changed" &&
+    one.finding !== undefined &&
+    isSameChange(one.changes, trial.changes) &&
+    nowUs - (one.endedUs ?? 0) < REPEAT_US;
+  if (verdict !== "conditions_changed" || finding === undefined || !trials.some(isRepeat)) return judgement;
+  return { ...rest, verdict: "harmful", ...(finding.kind !== "warm_up" && { finding }) };
+}
+
+export function conclude(draft: Draft, running: Started, given: Decided): void {
+  const { loop, state, hasDefect } = draft;
+  if (given.verdict === "suspect" && loop.nodes > 1 && !hasDefect(TUNING_BUGS.blamesWithoutControl)) {
+    holdBack(draft, running, given.suspects ?? []);
+    return;
+  }
+  const judgement = finalJudgement(draft, running, given);
+  const { verdict, finding, decidedBy, total, settleUs } = judgement;
+  const criteria = criteriaOf(loop, running.changes);
+  const goal = mainGoalOf(criteria);
+  const usual = sampleIn(goal, running.readings.before);
+  const pooled =
+    (total && pooledOf(goal, usual, improvedBy(goal, usual, total.gain), total)) ?? running.pooled;
+  const trial = { ...running, verdict, pooled, ...(finding && { finding }), ...(decidedBy && { decidedBy }) };
+  if (criteria.study !== undefined && !(verdict === "harmful" && hasDefect(TUNING_BUGS.forgetsFailures))) {
+    observeCandidate(draft, running, judgement);
+    const memory = afterTrial(memoryOf(state, criteria.study), trial, state[TUNING].nowUs, settleUs);
+    const { observations } = studyOf(draft.state[TUNING], criteria.study.id);
+    // The other values were measured before their effect had shown.
+    const isOutdated =
+      memory.settleUs > (memoryOf(state, criteria.study).settleUs || criteria.settleUs) * OUTDATING_FACTOR;
+    const known = [memory.values, { ...memory.values, ...valuesOf(trial.changes) }];
+    const kept = observations.filter(
+      ({ values }) => !isOutdated || known.some((one) => includesValues(values, one)),
+    );
+    reviseStudy(draft, criteria.study.id, {
+      memory: isOutdated ? { ...memory, visits: [] } : memory,
+      observations: kept,
+    });
+  }
+  endTrial(draft, trial, verdict);
+}

@@ -1,0 +1,317 @@
+/** Compares the nodes' newest windows with what a study remembers, and names the first thing that has changed. */
+
+import {
+  byNode,
+  excessOverBudgets,
+  excessOverConstraints,
+  loadDiffers,
+  loadGoalOf,
+  loadIn,
+  logGain,
+  missesIn,
+  newest,
+  typicalLevel,
+} from "../measure/index.ts";
+import {
+  type Assessment,
+  type Development,
+  type Goal,
+  includesValues,
+  type LiveStudy,
+  type Memory,
+  type Reading,
+  type Sample,
+  type Slo,
+  type Study,
+  type Values,
+} from "../model/index.ts";
+import {
+  areSameValues,
+  awaitsRecovery,
+  EVIDENCE_US,
+  isRuledOut,
+  isSameLoad,
+  returnTarget,
+} from "./failures.ts";
+import { DELAY_MAX_US, regressionTo } from "./remember.ts";
+
+/** By the number of newest windows: the factor and the standard errors by which the load must differ to count as another. */
+const LOAD_CHANGES = [
+  { windows: 1, factor: 1.5, z: 4.5 },
+  { windows: 3, factor: 1.2, z: 4 },
+  { windows: 8, factor: 1.2, z: 4 },
+] as const;
+/** The first estimate of a load is replaced when three times as many windows are known, up to so many. */
+const LOAD_WINDOWS_MAX = 10;
+/** A smaller change of load is still the likeliest cause of a new level. */
+const SLIGHT_LOAD_CHANGE = { windows: 6, factor: 1.07, z: 2.5 } as const;
+/** The change of the objective, and its standard errors, that count as a new level, and as worse than good values were. */
+const LEVEL = { gain: 0.22, z: 4, windows: 4 } as const;
+const REGRESSION = { gain: 0.08, z: 3, windows: 12 } as const;
+/** The objective has recovered when it is this close to the good values' level, or this much better than with the harm. */
+const RECOVERY = { within: 0.1, gain: 0.3, graceUs: 4_000_000 } as const;
+const BASELINE_WINDOWS = 3;
+/** How long after a new load the nodes of the trial that it ended may still be settling. */
+const NEW_LOAD_US = 1_200_000;
+
+/** What the coordinator has in hand. */
+export interface Watch {
+  readonly study: LiveStudy;
+  readonly slos: readonly Slo[];
+  readonly known: Study;
+  readonly memory: Memory;
+  readonly agreed: Values;
+  /** Each node's windows, oldest first, with the time from their start to now. */
+  readonly readings: readonly (Reading & { readonly agoUs: number })[];
+  /** The live trial that is running, which leaves only the load to be watched. */
+  readonly running: "lease" | "probation" | undefined;
+  /** That trial was stopped because the other nodes did worse, which a slight rise of the load would explain. */
+  readonly isDisturbed: boolean;
+  /** Whether the search has had a turn since the load last changed. */
+  readonly hasSearched: boolean;
+  /** The coordinator's clock is earlier than in the last command. */
+  readonly isClockBehind: boolean;
+  readonly nowUs: number;
+}
+
+export interface News {
+  readonly development: Development;
+  readonly assessment: Assessment;
+}
+
+/** A window that began this much before a moment still counts as after it. */
+const SLACK_US = 100_000;
+
+function since({ readings, nowUs }: Watch, fromUs: number): readonly Reading[] {
+  return readings.filter(({ agoUs }) => agoUs <= nowUs - fromUs + SLACK_US);
+}
+
+/** The windows under the present conditions in which a node had had the agreed values for so long. */
+export function settledReadings(watch: Watch, settleUs: number): readonly Reading[] {
+  return since(watch, watch.memory.quietUs).filter(
+    ({ point, ageUs }) => ageUs >= settleUs && includesValues(point, watch.agreed),
+  );
+}
+
+/** The settled windows of the nodes whose newest one is among them, if that is at least half of the nodes. */
+function currentReadings(watch: Watch, settleUs: number, count: number): readonly Reading[] | undefined {
+  const last = newest(watch.readings, 1);
+  const own = byNode(settledReadings(watch, settleUs)).filter((one) => last.includes(one.at(-1) as Reading));
+  const recent = own.map((one) =>
+    one.filter(({ endUs }) => endUs > (one.at(-1) as Reading).endUs - 500_000 * count + SLACK_US),
+  );
+  return 2 * own.length >= last.length && own.length > 0 ? recent.flat() : undefined;
+}
+
+export function settleUsOf(study: Pick<LiveStudy, "settleUs">, memory: Memory | undefined): number {
+  return Math.max(study.settleUs, memory?.settleUs ?? 0);
+}
+
+/** Clients that wait for each answer send more to a faster node, so a candidate's nodes do not show the load. Completions have to settle too. */
+function loadReadings(watch: Watch): readonly Reading[] {
+  const isUntouched = ({ point, ageUs }: Reading): boolean =>
+    watch.running !== "lease" || (ageUs >= 0 && includesValues(point, watch.agreed));
+  const fresh = since(watch, watch.known.sinceUs).filter(isUntouched);
+  const { load } = watch.study;
+  // The windows until the first traffic, and the one in which it began, are no measure of it.
+  const begun = (own: readonly Reading[]): readonly Reading[] =>
+    own.slice(own.findIndex(({ values }) => (values[load?.key ?? ""] ?? 0) > 0) + 1);
+  if (load !== null)
+    return watch.known.epoch === 0 && watch.memory.loadSeconds < 20 ? byNode(fresh).flatMap(begun) : fresh;
+  const settled = new Set(settledReadings(watch, watch.study.settleUs));
+  return fresh.filter((one) => settled.has(one));
+}
+
+function assess(
+  watch: Watch,
+  levelWindows: number = LEVEL.windows,
+  loadWindows: number = SLIGHT_LOAD_CHANGE.windows,
+  isNewLoad = false,
+): Assessment {
+  const { study, slos, memory, known, nowUs } = watch;
+  const settleUs = awaitsRecovery(memory) ? study.settleUs : settleUsOf(study, memory);
+  const level = currentReadings(watch, settleUs, levelWindows) ?? [];
+  // An SLO is watched while a change settles too. A surge is no trial's doing, so then all nodes count.
+  const outcomes =
+    currentReadings(watch, settleUs, 16) ??
+    currentReadings(watch, Math.min(settleUs, 800_000), 16) ??
+    (isNewLoad || (known.cause === "load" && nowUs - known.sinceUs < NEW_LOAD_US)
+      ? newest(watch.readings, 1)
+      : []);
+  const goal = loadGoalOf(study);
+  const load = goal && loadIn(goal, newest(loadReadings(watch), loadWindows));
+  return {
+    loss: typicalLevel(study.objective, level),
+    excess: excessOverConstraints(study, level) + excessOverBudgets(slos, newest(outcomes, LEVEL.windows)),
+    load: load?.rate ?? null,
+    loadSeconds: load?.seconds ?? 0,
+    misses: missesIn(slos, outcomes),
+  };
+}
+
+/** Whether the objective has got worse. If the load has fallen too, that is the effect of slower answers and not its cause. */
+function isSlowedDown(watch: Watch): boolean {
+  const { study, memory, running } = watch;
+  const usual = memory.baseline ?? (running === "probation" ? memory.previous?.loss : undefined);
+  const now = typicalLevel(study.objective, newest(settledReadings(watch, 0), 2));
+  return (
+    study.objective.statistic !== "rate" &&
+    usual != null &&
+    now !== null &&
+    isBeyond(study.objective, now, usual, LEVEL)
+  );
+}
+
+function loadNews(
+  watch: Watch,
+  changes: readonly { windows: number; factor: number; z: number }[],
+): News | undefined {
+  const { study, known, memory, running } = watch;
+  const goal = loadGoalOf(study);
+  const readings = loadReadings(watch);
+  // Until its baseline, a change of completions may be the effect of the new values.
+  if (
+    goal === null ||
+    (study.load === null && (running === "probation" || (memory.baseline === null && known.load !== null)))
+  )
+    return undefined;
+  const { load: rate } = known;
+  if (rate === null) {
+    const isMeasured =
+      byNode(readings).some(({ length }) => length >= 2) && (known.epoch > 0 || memory.baseline !== null);
+    return isMeasured ? { development: "load_measured", assessment: assess(watch, 1, 2) } : undefined;
+  }
+  const change = changes.find(({ windows, factor, z }) => {
+    const load = loadIn(goal, newest(readings, windows));
+    // Harm lowers the completions too, so during a trial only their rise shows another load.
+    return (
+      load !== undefined &&
+      loadDiffers(load, { rate, seconds: memory.loadSeconds }, factor, z) &&
+      (study.load !== null || running === undefined || load.rate > rate)
+    );
+  });
+  if (change !== undefined) {
+    const assessment = assess(watch, 1, change.windows, true);
+    return Number(assessment.load) < rate && isSlowedDown(watch)
+      ? undefined
+      : { development: "load", assessment };
+  }
+  const longer = loadIn(goal, newest(readings, LOAD_WINDOWS_MAX));
+  return longer !== undefined && longer.seconds >= 3 * memory.loadSeconds
+    ? { development: "load_measured", assessment: assess(watch, 1, LOAD_WINDOWS_MAX) }
+    : undefined;
+}
+
+function isBeyond(goal: Goal, first: Sample, second: Sample, least: { gain: number; z: number }): boolean {
+  const { gain, error } = logGain(goal, first, second);
+  return error !== null && gain > Math.max(least.gain, least.z * error);
+}
+
+function recoveryNews(watch: Watch): News | undefined {
+  const { study, memory, nowUs } = watch;
+  const assessment = assess(watch, 2);
+  const { loss, misses } = assessment;
+  const good = memory.goods.find(({ values }) => areSameValues(values, memory.values));
+  const harmed = memory.regression?.loss ?? null;
+  const isComparable = good?.loss != null && isSameLoad(good.load, memory.load);
+  const isBack =
+    loss !== null &&
+    (isComparable
+      ? !isBeyond(study.objective, loss, good.loss as Sample, { gain: RECOVERY.within, z: 1 })
+      : memory.misses.slos.length > 0 ||
+        (harmed !== null && logGain(study.objective, harmed, loss).gain > RECOVERY.gain));
+  const isMet = memory.misses.slos.length === 0 ? !misses?.slos.length : misses?.slos.length === 0;
+  if (isBack && isMet) return { development: "recovered", assessment };
+  // Harm that took time to begin may take as long again to build up, and to fade.
+  const isOver =
+    nowUs - memory.changedUs >
+    Math.min(DELAY_MAX_US, 2 * (memory.regression?.delayUs ?? 0) + RECOVERY.graceUs);
+  return isOver ? { development: "not_recovered", assessment } : undefined;
+}
+
+function missNews({ memory }: Watch, assessment: Assessment): News | undefined {
+  const { misses } = assessment;
+  if (
+    memory.misses.isSevere &&
+    assessment.loss !== null &&
+    (misses === null || (misses.slos.length > 0 && !misses.isSevere))
+  )
+    return { development: "eased", assessment };
+  if (misses === null) return undefined;
+  if (misses.slos.length === 0)
+    return memory.misses.slos.length > 0 ? { development: "met", assessment } : undefined;
+  const isNew =
+    misses.slos.some((id) => !memory.misses.slos.includes(id)) ||
+    (misses.isSevere && !memory.misses.isSevere);
+  return isNew ? { development: "missed", assessment } : undefined;
+}
+
+/** A level that is worse than that of good values under this load, or that has got worse soon after a change, is a regression. */
+function levelNews(watch: Watch, assessment: Assessment, baseline: Sample): News | undefined {
+  const { study, memory, nowUs } = watch;
+  const { objective } = study;
+  const [loss, long] = [assessment.loss, assess(watch, REGRESSION.windows).loss];
+  if (loss === null || long === null || returnTarget(memory) !== undefined) return undefined;
+  const isWorse = isBeyond(objective, loss, baseline, LEVEL);
+  const better = memory.goods.filter((good) => {
+    if (isRuledOut(memory, good.values)) return false;
+    if (isWorse && good.leftUs !== null && nowUs - good.leftUs < DELAY_MAX_US) return true;
+    const isComparable =
+      watch.hasSearched &&
+      good.loss !== null &&
+      good.missed.length === 0 &&
+      isSameLoad(good.load, memory.load);
+    return (
+      isComparable &&
+      !areSameValues(good.values, memory.values) &&
+      isBeyond(objective, long, good.loss as Sample, REGRESSION) &&
+      isBeyond(objective, loss, good.loss as Sample, { ...REGRESSION, z: 1 })
+    );
+  });
+  const isRegression = regressionTo(memory, better, nowUs) !== null;
+  if (!isRegression && !isWorse && !isBeyond(objective, baseline, loss, LEVEL)) return undefined;
+  const byLoad = loadNews(watch, [SLIGHT_LOAD_CHANGE]);
+  if (
+    byLoad?.development === "load" &&
+    (study.load !== null || Number(byLoad.assessment.load) > Number(watch.known.load))
+  )
+    return byLoad;
+  return isRegression
+    ? { development: "regressed", assessment: { ...assessment, better: better.map(({ values }) => values) } }
+    : { development: "level", assessment };
+}
+
+/** Undefined while everything is as the study remembers it. */
+export function newsOf(watch: Watch): News | undefined {
+  const { study, known, memory, agreed, running, nowUs } = watch;
+  const byLoad = loadNews(
+    watch,
+    watch.isDisturbed && study.load !== null ? [...LOAD_CHANGES, SLIGHT_LOAD_CHANGE] : LOAD_CHANGES,
+  );
+  if (byLoad?.development === "load") return byLoad;
+  // Any command lets the log see that the clock has gone back.
+  if (!areSameValues(agreed, memory.values) || watch.isClockBehind)
+    return { development: "changed", assessment: assess(watch) };
+  if (running !== undefined) return byLoad;
+  if (awaitsRecovery(memory)) return byLoad ?? recoveryNews(watch);
+  const assessment = assess(watch);
+  const urgent = missNews(watch, assessment) ?? byLoad;
+  if (urgent !== undefined) return urgent;
+  const windows = currentReadings(watch, settleUsOf(study, memory), 2 * BASELINE_WINDOWS) ?? [];
+  const measured = windows.filter(({ values }) => values[study.objective.key] !== undefined);
+  if (measured.length < Math.max(BASELINE_WINDOWS, Math.min(BASELINE_WINDOWS * byNode(windows).length, 10)))
+    return undefined;
+  // Completions may depend on the values, so each baseline measures them again.
+  if (memory.baseline === null)
+    return {
+      development: "baseline",
+      assessment: study.load === null || known.load === null ? assessment : { ...assessment, loadSeconds: 0 },
+    };
+  const byLevel = levelNews(watch, assessment, memory.baseline);
+  if (byLevel !== undefined) return byLevel;
+  const good = memory.goods.at(-1);
+  const isGood = good !== undefined && areSameValues(good.values, agreed) && good.leftUs === null;
+  if (!isGood && nowUs - memory.changedUs >= DELAY_MAX_US && returnTarget(memory) === undefined)
+    return { development: "proven", assessment };
+  return nowUs - known.sinceUs > EVIDENCE_US ? { development: "aged", assessment } : undefined;
+}

@@ -1,0 +1,138 @@
+/** Which values a study's memory rules out, and which it recommends, under the present load. */
+
+import { checkValue, variableOf } from "../../mabeam/variables/index.ts";
+import {
+  type Failure,
+  type FeatureVariable,
+  includesValues,
+  isKnownHarm,
+  type LiveStudy,
+  type LoopView,
+  type Memory,
+  type Values,
+  type Visit,
+} from "../model/index.ts";
+
+/** Loads within this factor count as the same. */
+const SAME_LOAD = 1.25;
+/** A failure holds up to this multiple of its load. */
+const FAILURE_LOAD_MAX = 2;
+/** Some changes show neither in the load nor in the objective's level, so old evidence is dropped anyway. */
+export const EVIDENCE_US = 300_000_000;
+
+/** An unknown load is the same as any. */
+export function isSameLoad(a: number | null, b: number | null): boolean {
+  return a === null || b === null || Math.max(a, b) <= SAME_LOAD * Math.min(a, b);
+}
+
+export function areSameValues(a: Values, b: Values): boolean {
+  return includesValues(a, b) && includesValues(b, a);
+}
+
+/** The values of `values` that differ from `from`. */
+export function changedValues(values: Values, from: Values): Values {
+  return Object.fromEntries(Object.entries(values).filter(([name, value]) => from[name] !== value));
+}
+
+/** Whether the point has each failed value, or a number that is further in the same direction. */
+function isAtOrBeyond({ values, from }: Failure, point: Values): boolean {
+  const repeats = ([name, failed]: readonly [string, Values[string]]): boolean => {
+    const [start, own] = [from[name], point[name]];
+    if (typeof failed !== "number" || typeof start !== "number" || typeof own !== "number")
+      return own === failed;
+    return (own - failed) * (failed - start) >= 0;
+  };
+  return Object.entries(values).every(repeats);
+}
+
+/** Whether the point moves any variable towards its failed value, further than both the failure's start and the agreed value. */
+function movesTowards({ values, from }: Failure, agreed: Values, point: Values): boolean {
+  return Object.entries(values).some(([name, failed]) => {
+    const [start, now, own] = [from[name], agreed[name], point[name]];
+    if (
+      typeof failed !== "number" ||
+      typeof start !== "number" ||
+      typeof now !== "number" ||
+      typeof own !== "number"
+    )
+      return own === failed && now !== failed;
+    return (own - start) * (failed - start) > 0 && (own - now) * (failed - start) > 0;
+  });
+}
+
+/** The failures that hold under the present load. One that showed only on other nodes does not stand in the way of a repair. */
+export function failuresNow({ failures, load, misses }: Memory): readonly Failure[] {
+  return failures.filter((one) => {
+    if (one.kind === "elsewhere") return isSameLoad(one.load, load) && !misses.isSevere;
+    if (isSameLoad(one.load, load)) return true;
+    const factor = Number(load) / Number(one.load);
+    return factor > 1 && (one.kind === "overload" || (factor <= FAILURE_LOAD_MAX && !misses.isSevere));
+  });
+}
+
+/** Whether a move from the agreed values to this point repeats a failure, or goes beyond one. */
+export function isRuledOut(memory: Memory, point: Values): boolean {
+  return failuresNow(memory).some((one) =>
+    one.kind === "late"
+      ? movesTowards(one, memory.values, point)
+      : isAtOrBeyond(one, point) && !isAtOrBeyond(one, memory.values),
+  );
+}
+
+/** The good values to try next, or to stay with, while a regression is open. */
+export function returnTarget(memory: Memory): Values | undefined {
+  return memory.regression?.targets.find((one) => !isRuledOut(memory, one));
+}
+
+/** Whether the good values are back, and the harm has yet to fade. Nothing is tried meanwhile. */
+export function awaitsRecovery(memory: Memory): boolean {
+  const target = returnTarget(memory);
+  return (
+    memory.regression?.isReturning === true && target !== undefined && areSameValues(target, memory.values)
+  );
+}
+
+/** The values that have ended a miss under this load, or else under the next higher one. Only a miss that came with a new load has them. */
+export function recalledCure(memory: Memory): Values | undefined {
+  const { cures, load, misses, missedWith, values } = memory;
+  if (!misses.isSevere || !misses.followsLoad || load === null || !includesValues(values, missedWith ?? {}))
+    return undefined;
+  const [cure] = cures
+    .filter((one) => one.load > load || isSameLoad(one.load, load))
+    .toSorted((a, b) => a.load - b.load);
+  return cure === undefined || areSameValues(cure.values, values) || isRuledOut(memory, cure.values)
+    ? undefined
+    : cure.values;
+}
+
+/** How the search ended when the load was last as it is now. */
+export function earlierVisit({ visits, load }: Memory, nowUs: number): Visit | undefined {
+  return visits.findLast(
+    (one) => load !== null && isSameLoad(one.load, load) && Math.abs(nowUs - one.atUs) < EVIDENCE_US,
+  );
+}
+
+/** Whether agents may change this variable: it is not frozen, and its definition does not keep them from it. */
+export function isFree(view: LoopView, { spec, definition }: FeatureVariable): boolean {
+  return (
+    definition.trialEveryTasks !== 0 &&
+    spec.writers?.includes("agent") !== false &&
+    variableOf(view, spec.name)?.isFrozen === false
+  );
+}
+
+/** Whether agents may move the study's variables to these values. */
+export function isAllowed(view: LoopView, study: LiveStudy, memory: Memory, values: Values): boolean {
+  const changed = study.variables.filter(({ spec }) => values[spec.name] !== memory.values[spec.name]);
+  const isValid = (one: FeatureVariable): boolean =>
+    isFree(view, one) && checkValue(one.spec, values[one.spec.name], one.validate).ok;
+  return (
+    changed.length > 0 && changed.every(isValid) && !isKnownHarm(view, values) && !isRuledOut(memory, values)
+  );
+}
+
+/** The good values that have to be tried before any others. */
+export function pendingReturn(view: LoopView, study: LiveStudy, memory: Memory): Values | undefined {
+  const target = returnTarget(memory);
+  return target !== undefined && isAllowed(view, study, memory, target) ? target : undefined;
+}

@@ -1,0 +1,162 @@
+import { expect, test } from "vitest";
+import { ANSWERED, STUDY, windowsOf } from "../testkit/index.ts";
+import { afterDevelopment } from "./conditions.ts";
+import { newsOf } from "./developments.ts";
+import { awaitsRecovery, isRuledOut, recalledCure, returnTarget } from "./failures.ts";
+import { afterChange, afterTrial, newMemory } from "./remember.ts";
+
+const S = 1_000_000;
+const SEVERE = { slos: ["answered"], isSevere: true };
+const MET = { slos: [], isSevere: false };
+const lossOf = (mean) => ({ count: 20, mean, squares: 20 });
+const trialOf = (baseValue, value, fields) => ({
+  purpose: "search",
+  changes: [{ variable: "size", baseValue, value }],
+  ...fields,
+});
+
+function told(memory, atS, development, fields = {}) {
+  const assessment = {
+    loss: lossOf(100),
+    excess: 0,
+    load: memory.load ?? 80,
+    loadSeconds: 20,
+    misses: MET,
+    ...fields,
+  };
+  return afterDevelopment(
+    memory,
+    { load: memory.load, observations: [], sinceUs: 0 },
+    { development, assessment },
+    atS * S,
+  );
+}
+
+const changed = (memory, atS, size) =>
+  afterChange(memory, { size }, atS * S, { isRollback: false, exposedUs: atS * S });
+const START = told(newMemory({ size: 4 }), 2, "baseline");
+
+test.each([
+  [8, 80, true],
+  [20, 80, true],
+  [7, 80, false],
+  [2, 80, false],
+  [8, 150, true],
+  [8, 400, false],
+  [8, 30, false],
+])("after 8 has failed under a load of 80, %i is ruled out under %i: %s", (size, load, expected) => {
+  const failed = afterTrial(START, trialOf(4, 8, { verdict: "harmful", finding: { kind: "slo" } }), 5 * S);
+  expect(isRuledOut({ ...failed, load }, { size })).toBe(expected);
+});
+
+test("a cure is remembered for its load, held after it, and recalled when it returns", () => {
+  const surge = (memory, atS, load) => told(memory, atS, "load", { load, misses: SEVERE });
+  expect(recalledCure(surge(START, 10, 800))).toBeUndefined();
+  const cured = told(changed(surge(START, 10, 800), 12, 16), 16, "met");
+  expect([3, 4, 5].map((size) => isRuledOut(cured, { size }))).toEqual([true, true, false]);
+  const calm = told(cured, 30, "load", { load: 80 });
+  expect(calm.holdUntilUs).toBe(45 * S);
+  expect(isRuledOut(calm, { size: 4 })).toBe(false);
+  const recalledAt = (load) => recalledCure(surge(changed(calm, 48, 4), 60, load));
+  expect([400, 800, 2_000].map(recalledAt)).toEqual([{ size: 16 }, { size: 16 }, undefined]);
+});
+
+test("late harm leads back past values that did well only briefly, and its delay is learnt", () => {
+  const brief = told(changed(START, 5, 16), 9, "baseline");
+  const missed = told(changed(brief, 10, 64), 18, "missed", { misses: SEVERE, loss: lossOf(400) });
+  expect(returnTarget(missed)).toEqual({ size: 4 });
+  const tried = afterTrial(
+    missed,
+    trialOf(64, 4, { verdict: "harmless", finding: { kind: "last_good" }, patienceUs: 1 }),
+    20 * S,
+  );
+  const back = changed(tried, 20, 4);
+  expect([missed, back].map(awaitsRecovery)).toEqual([false, true]);
+  const recovered = told(back, 31, "recovered");
+  expect([awaitsRecovery(recovered), recovered.settleUs, isRuledOut(recovered, { size: 64 })]).toEqual([
+    false,
+    11 * S,
+    true,
+  ]);
+  const futile = told(back, 50, "not_recovered", { misses: SEVERE });
+  expect([awaitsRecovery(futile), futile.settleUs, isRuledOut(futile, { size: 64 })]).toEqual([
+    false,
+    0,
+    false,
+  ]);
+});
+
+test("a miss long after a change leads first to the last values that had proved good", () => {
+  const proven = told(changed(START, 5, 16), 40, "proven");
+  const missed = told(changed(proven, 50, 64), 500, "missed", { misses: SEVERE });
+  expect(missed.regression.targets).toEqual([{ size: 16 }, { size: 4 }]);
+});
+
+const CHANGED = told(changed(START, 5, 16), 9, "baseline", { loss: lossOf(50) });
+
+test.each([
+  ["the same level", START, 100, undefined],
+  ["a tenfold load", START, { ms: 100, offered: 800 }, "load"],
+  ["failures", START, { ms: 100, bad: 10 }, "missed"],
+  ["a worse level without any change", START, 150, "level"],
+  ["a worse level soon after a change", CHANGED, 80, "regressed"],
+  ["a better level soon after a change", CHANGED, 30, "level"],
+])("the coordinator sees %s", (_what, memory, level, expected) => {
+  const readings = windowsOf(8, level).map((one) => ({
+    ...one,
+    point: memory.values,
+    agoUs: 4.5 * S - one.endUs,
+  }));
+  const watch = {
+    study: STUDY,
+    slos: [ANSWERED],
+    known: { epoch: 1, sinceUs: 0, load: 80 },
+    memory,
+    agreed: memory.values,
+  };
+  expect(newsOf({ ...watch, readings, hasSearched: true, nowUs: 20 * S })?.development).toBe(expected);
+});
+
+test("harm that came late and ended at once rules out every further step that way", () => {
+  const missed = told(told(changed(START, 5, 64), 9, "baseline"), 25, "missed", { misses: SEVERE });
+  const cured = told(changed(missed, 27, 8), 31, "met");
+  expect([6, 9, 64].map((size) => isRuledOut(cured, { size }))).toEqual([false, true, true]);
+});
+
+test.each([
+  ["as long as a miss that a change has caused", CHANGED, 31, 37],
+  ["a minute at most", CHANGED, 200, 260],
+  ["no time after a miss that no change has caused", START, 31, 0],
+])("the search pauses for %s", (_what, memory, metS, untilS) => {
+  const missed = told(memory, 25, "missed", { misses: SEVERE });
+  expect(told(changed(missed, 27, 8), metS, "met").holdUntilUs).toBe(untilS * S);
+});
+
+test.each([
+  ["are tried again once the miss becomes severe", true, { size: 4 }],
+  ["are not tried again while the miss stays mild", false, undefined],
+])("good values that did not help %s", (_what, isSevere, expected) => {
+  const mild = told(CHANGED, 25, "missed", { misses: { ...SEVERE, isSevere: false } });
+  const tried = afterTrial(mild, trialOf(16, 4, { verdict: "no_gain", patienceUs: 1 }), 30 * S);
+  expect([mild, tried].map(returnTarget)).toEqual([{ size: 4 }, undefined]);
+  expect(returnTarget(told(tried, 35, "missed", { misses: { ...SEVERE, isSevere } }))).toEqual(expected);
+});
+
+test.each([
+  [8, 9, true],
+  [8, 4, false],
+  [9, 64, true],
+  [9, 8, false],
+  [4, 8, false],
+])("after late harm between 8 and 64, a move from %i to %i is ruled out: %s", (agreed, size, expected) => {
+  const failures = [{ kind: "late", from: { size: 8 }, values: { size: 64 }, load: 80, atUs: 5 * S }];
+  expect(isRuledOut({ ...START, failures, values: { size: agreed } }, { size })).toBe(expected);
+});
+
+test.each([
+  [20, true],
+  [200, false],
+])("a miss at %i s is put down to a change at 10 s: %s", (atS, expected) => {
+  const memory = told(changed(START, 10, 8), 12, "baseline");
+  expect(told(memory, atS, "missed", { misses: SEVERE }).misses.followsChange).toBe(expected);
+});

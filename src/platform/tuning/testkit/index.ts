@@ -1,0 +1,3 @@
+/** Made-up windows for the table tests of the tuning loop. */
+
+export { ANSWERED, caseOf, firstVerdict, LATENCY, roundsOf, STUDY, windowsOf } from "./cases.ts";
