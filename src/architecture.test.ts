@@ -80,7 +80,7 @@ const architecture: Architecture = {
     },
     mabeam: layer("platform/mabeam/", [...engine, "foundation"]),
     "tuning model": layer("platform/tuning/model/", belowTuning),
-    "tuning core": layer("platform/tuning/(measure|judge|search|memory|testkit)/", [
+    "tuning core": layer("platform/tuning/(measure|judge|search|memory|interests|testkit)/", [
       ...belowTuning,
       "tuning model",
     ]),

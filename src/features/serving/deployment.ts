@@ -14,11 +14,13 @@ import {
 } from "../../platform/cluster/index.ts";
 import type { HookValue } from "../../platform/foundation/hooks/index.ts";
 import type { ServingParameters } from "./feature.ts";
+import { hasInterests } from "./interests.ts";
 import { balancerModule } from "./model/balancer.ts";
 import { CLIENTS_COUNT, createClient } from "./model/client.ts";
 import { legacyBalancerModule } from "./model/edition-1/balancer.ts";
 import { createLegacyClient } from "./model/edition-1/client.ts";
 import { PENALISES_FAILURES } from "./model/edition-2.ts";
+import { MEASURES_HEADROOM } from "./model/headroom.ts";
 import { BALANCER, CLIENT, GATEWAY } from "./model/names.ts";
 import { LATE_AFTER_US } from "./model/node-outcomes.ts";
 import { sampleServedAccuracy, servingObjectives } from "./model/objectives.ts";
@@ -73,6 +75,7 @@ export function deploymentHooks({ parameters }: PlatformSetup<ServingParameters>
     ...(editionOf(parameters).liveTuning === "guarded"
       ? [LATE_AFTER_US.add(1_000 * Number(parameters.latencyObjectiveMs))]
       : []),
+    ...(hasInterests(parameters) ? [MEASURES_HEADROOM.add(true)] : []),
     ...(hasFailurePenalty(parameters) ? [PENALISES_FAILURES.add(true)] : []),
     OUTSIDE_CLIENTS.add({
       children: [BALANCER, CLIENT].map((name) =>

@@ -18,9 +18,12 @@ import { CONSENSUS } from "../../platform/foundation/consensus/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { SERVING_CHECKERS } from "./checkers.ts";
 import { callerModules, deploymentHooks, hasFailurePenalty, hasOutsideClients } from "./deployment.ts";
+import { hasInterests, servingInterests } from "./interests.ts";
 import { manifest } from "./manifest.ts";
 import { perRequestPath } from "./model/edition-1/index.ts";
 import { METRICS_WITH_PENALTY } from "./model/edition-2.ts";
+import { HEADROOM_EVENTS } from "./model/events.ts";
+import { HEADROOM } from "./model/metrics.ts";
 import {
   CANARY_PERCENT,
   CANARY_TESTS,
@@ -114,6 +117,10 @@ function cluster(setup: ClusterSetup<ServingParameters>): ClusterExtension {
   return {
     ...declarations,
     ...(hasFailurePenalty(parameters) && { metrics: METRICS_WITH_PENALTY }),
+    ...(hasInterests(parameters) && {
+      catalogue: { ...declarations.catalogue, ...HEADROOM_EVENTS },
+      metrics: [...(declarations.metrics ?? []), HEADROOM],
+    }),
     modules: [
       supervisorOf(servers),
       ...publishers,
@@ -154,6 +161,7 @@ export const FEATURE: PlatformFeature<ServingParameters> = {
   },
   variablesIn: ({ parameters }) => (hasLoop(parameters) ? liveVariables(parameters) : []),
   variableTargets: VARIABLE_TARGETS,
+  interests: ({ parameters }) => servingInterests(parameters),
   hooks: deploymentHooks,
   cluster,
   needsOutsideNode: hasOutsideClients,

@@ -7,6 +7,7 @@ import { errorRate } from "./model/canary-analysis.ts";
 import type { LegacyBalancer, Totals } from "./model/edition-1/balancer.ts";
 import type { Caller, Exchange } from "./model/exchanges.ts";
 import { type GatewayCounts, WINDOW_US } from "./model/gateway-counts.ts";
+import { type Meter, trafficOf } from "./model/headroom.ts";
 import { type Outcome, talliesOf } from "./model/measurement.ts";
 import { BALANCER, CLIENT, GATEWAY, MODEL_REGISTRY, REPLICAS, TRACKS, type Track } from "./model/names.ts";
 import { type Registry, whyNotWanted } from "./model/registry.ts";
@@ -171,6 +172,17 @@ function summarizeTraffic(traffic: Traffic): object {
   };
 }
 
+/** Of all nodes that have traffic together. Null without traffic, and absent before edition 3. */
+function headroomOf(gateways: readonly (GatewayCounts & { readonly meter?: Meter })[]): {
+  readonly headroom?: number | null;
+} {
+  const meters = gateways.flatMap(({ meter }) => meter ?? []);
+  if (meters.length === 0) return {};
+  const busy = meters.filter((one) => one.capacity !== null && trafficOf(one) > 0);
+  const headroom = sumBy(busy, ({ capacity }) => capacity ?? 0) / sumBy(busy, trafficOf);
+  return { headroom: busy.length === 0 ? null : Math.round(100 * headroom) / 100 };
+}
+
 /** Requests are counted outside the cluster over the whole run, or else by the running gateways since they started. */
 export function summarizeServing(nodes: readonly Node[]): object {
   const registry = readRegistry(nodes);
@@ -190,6 +202,7 @@ export function summarizeServing(nodes: readonly Node[]): object {
     ...(clients && { late: clients.late, sent: clients.sent }),
     ...(traffic && summarizeTraffic(traffic)),
     meanBatchSize: batches === 0 ? null : sumBy(replicas, (one) => one.served) / batches,
+    ...headroomOf(gateways),
     lastSecond: { succeeded: sample.succeeded, failed: sample.failed, p95Ms: sample.p95Ms },
     versions: registry?.history.map(({ measured: _measured, ...record }) => record) ?? [],
     responses: readExchanges(nodes).map(({ answer }) => ({

@@ -23,6 +23,7 @@ import { editionOf } from "./setup/editions.ts";
 import { HANDWRITING_ACTIONS } from "./setup/handwriting-actions.ts";
 import { STAGE_ACTIONS } from "./stages/actions.ts";
 import { RUN_TESTS } from "./test-suites/action.ts";
+import { INTEREST_ACTIONS } from "./tuning/actions.ts";
 
 declare module "../../engine/world/faults/action.ts" {
   interface ActionsByKind {
@@ -156,4 +157,5 @@ export const CLUSTER_ACTIONS: readonly ActionSpec[] = [
       ? undefined
       : "edition 1 has no probation, so a value cannot be forced; propose it, or set edition=latest",
   ),
+  ...INTEREST_ACTIONS,
 ];

@@ -18,6 +18,16 @@ export const REQUEST_EVENTS = {
   },
 } as const;
 
+/** From edition 3 on. A run's catalogue is part of its hash. */
+export const HEADROOM_EVENTS = {
+  "serving.batch_ended": {
+    description: "A node has computed a batch, whose time shows how much traffic it could serve.",
+    importance: 1,
+    measurements: ["headroomPercent"],
+    metadata: [],
+  },
+} as const;
+
 export const SERVING_EVENTS = {
   "serving.first_version": {
     description: "The first version went live, without a canary.",
@@ -84,5 +94,6 @@ export const SERVING_EVENTS = {
 } as const;
 
 declare module "../../../engine/kernel/events.ts" {
-  interface DeclaredEvents extends EventsOf<typeof SERVING_EVENTS & typeof REQUEST_EVENTS> {}
+  interface DeclaredEvents
+    extends EventsOf<typeof SERVING_EVENTS & typeof REQUEST_EVENTS & typeof HEADROOM_EVENTS> {}
 }

@@ -31,6 +31,7 @@ import {
 } from "./batch.ts";
 import { failurePenaltyUs } from "./edition-2.ts";
 import { closeWindow, type GatewayCounts, MISHAPS, WINDOW_US } from "./gateway-counts.ts";
+import { type Meter, newMeter, withBatch, withSecond } from "./headroom.ts";
 import { errorOf, type Outcome } from "./measurement.ts";
 import { CACHES_ROUTE, CACHES_SETTINGS, GATEWAY, KEEPS_ONE_REQUEST } from "./names.ts";
 import { errorResponse, inferenceResponse, type Response } from "./protocol.ts";
@@ -62,6 +63,8 @@ export type Gateway = GatewayCounts & {
   readonly waitTimer: Ref | null;
   /** The requests that the canary is owed, in hundredths. */
   readonly canaryCredit: number;
+  /** From edition 3 on. */
+  readonly meter?: Meter;
 };
 
 export interface GatewayConfig {
@@ -82,6 +85,7 @@ export function createGateway(config: GatewayConfig, initial: GatewaySettings): 
         ...{ received: 0, succeeded: 0, failed: 0, lastRoute: null, lastAnswer: null },
         ...{ windows: 0, windowStartUs: ctx.now(), window: [], lastWindow: [] },
         ...{ queue: [], sent: [], batchesStarted: 0, waitTimer: null, canaryCredit: 0 },
+        ...newMeter(ctx),
         settings: liveSettings(ctx) ?? initial,
         timer: ctx.startTimer(WINDOW_US, ctx.self, "window"),
       }),
@@ -108,7 +112,10 @@ function handle(ctx: Context, message: Term, state: Gateway, config: GatewayConf
   answerHealthCheck(ctx, message);
   if (!Array.isArray(message)) return state;
   const [tag, subject] = message as readonly Term[];
-  if (tag === "timeout" && subject === state.timer) return closeWindow(ctx, dropOverdue(ctx, state));
+  if (tag === "timeout" && subject === state.timer) {
+    const metered = state.meter && { meter: withSecond(state.meter, state.received) };
+    return closeWindow(ctx, dropOverdue(ctx, { ...state, ...metered }));
+  }
   if (tag === "timeout" && subject === state.waitTimer) return { ...state, waitTimer: null };
   if (tag === "computed")
     return {
@@ -198,6 +205,15 @@ function send(ctx: Context, state: Gateway, unsent: Batch): Gateway {
   return isSent(batch) ? { ...state, sent: [...state.sent, batch] } : failBatch(ctx, state, batch);
 }
 
+/** A batch that has left the node, or has waited without the accelerator, says nothing about the node's capacity. */
+function withBatchTime(ctx: Context, state: Gateway, batch: SentBatch, { startedUs }: JobResult): Gateway {
+  if (state.meter === undefined || !batch.isComputing) return state;
+  return {
+    ...state,
+    meter: withBatch(ctx, state.meter, { rows: batch.paddedRows, tookUs: ctx.now() - startedUs }),
+  };
+}
+
 /** The message is the replica's reply, the end of its process, or the call's timeout. */
 function takeAnswer(
   ctx: Context,
@@ -208,7 +224,8 @@ function takeAnswer(
   const [, answer, , , reason] = message;
   if (isTagged(answer, "ok")) {
     endCall(ctx, batch, null);
-    return answerBatch(ctx, state, { batch, result: answer[1] as JobResult }, config);
+    const result = answer[1] as JobResult;
+    return answerBatch(ctx, withBatchTime(ctx, state, batch, result), { batch, result }, config);
   }
   const ended = reason === "noproc" ? "noproc" : reason === "noconnection" ? "nodedown" : "crashed";
   const error = isTagged(answer, "error") ? String(answer[1]) : message[0] === "DOWN" ? ended : "timeout";

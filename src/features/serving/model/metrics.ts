@@ -32,3 +32,15 @@ export const METRICS = {
     divideBy: 1_000,
   },
 } as const satisfies Record<string, DeclaredMetric>;
+
+/** From edition 3 on. */
+export const HEADROOM = {
+  id: "serving.headroom",
+  title: "Headroom",
+  hint: "How many times its present traffic the node could serve, by the time that its batches take.",
+  kind: "histogram",
+  unit: "×",
+  event: "serving.batch_ended",
+  value: "headroomPercent",
+  divideBy: 100,
+} as const satisfies DeclaredMetric;

@@ -4,7 +4,12 @@ import { mistake } from "../../../engine/base/index.ts";
 import type { Resources } from "../../../engine/world/scenario.ts";
 import { type HookValue, hookModules, valuesOf } from "../../foundation/hooks/index.ts";
 import { RESILIENCE } from "../../foundation/service/index.ts";
-import { FEATURE_VARIABLES, type FeatureVariable, variablesOfFeatures } from "../../tuning/model/index.ts";
+import {
+  type DeclaredInterests,
+  FEATURE_VARIABLES,
+  type FeatureVariable,
+  variablesOfFeatures,
+} from "../../tuning/model/index.ts";
 import { MACHINE_GUARDS, type MachineGuard } from "../model/team-machine.ts";
 import { handwritingHooks } from "../setup/handwriting.ts";
 import type { PlatformParameters } from "../setup/parameters.ts";
@@ -29,6 +34,7 @@ export function extendCluster(
   readonly guards: readonly MachineGuard[];
   readonly variables: readonly FeatureVariable[];
   readonly objectives: readonly ServiceLevelObjective[];
+  readonly interests: readonly DeclaredInterests[];
 } {
   const task = features.reduce(
     (rest, { reserveRows }) => reserveRows?.(rest) ?? rest,
@@ -73,7 +79,11 @@ export function extendCluster(
     ...(role && { role }),
   };
   const objectives = hasObjectives ? valuesOf(SERVICE_LEVEL_OBJECTIVES, allHooks) : [];
-  return { task, extension, variables, objectives, guards: valuesOf(MACHINE_GUARDS, hooks) };
+  const interests = owners.map((feature) => ({
+    variables: feature.variables?.map(({ name }) => name) ?? [],
+    interests: feature.interests?.(setupOf(feature)) ?? {},
+  }));
+  return { task, extension, variables, objectives, interests, guards: valuesOf(MACHINE_GUARDS, hooks) };
 }
 
 function extraNodesOf(

@@ -26,7 +26,7 @@ import type { Hook, HookValue } from "../../foundation/hooks/index.ts";
 import type { ServiceSpec } from "../../foundation/service/index.ts";
 import type { Catalogue, MetricDefinition } from "../../foundation/telemetry/index.ts";
 import type { ReadTrainedModel } from "../../mabeam/learning/index.ts";
-import type { VariableDefinition } from "../../mabeam/variable-definition/index.ts";
+import type { Interest, VariableDefinition } from "../../mabeam/variable-definition/index.ts";
 import type { Operation } from "../calls/hot-call.ts";
 import type { AgentRole } from "../model/role.ts";
 import type { LearningTask } from "../setup/task.ts";
@@ -97,6 +97,8 @@ export interface PlatformFeature<P = Parameters> extends FeatureSummary {
   readonly variablesIn?: (setup: PlatformSetup<P>) => readonly VariableDefinition[];
   /** For actions: those of `variablesIn` that are not among `variables`, because only some runs have them. */
   readonly variableTargets?: readonly ScenarioVariable[];
+  /** By name: what agents want of its live variables. Without any, each of their objectives stands for one. */
+  readonly interests?: (setup: PlatformSetup<P>) => Readonly<Record<string, Interest>>;
   /** Takes rows away from the platform and the other features, such as a test split. It can keep them in `reserved`. */
   readonly reserveRows?: (task: LearningTask) => LearningTask;
   /** Its values for the hooks of the platform. */

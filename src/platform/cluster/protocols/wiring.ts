@@ -11,6 +11,7 @@ import {
   reviewConclusion,
   STANDBY_EVENTS,
   safeguardsModule,
+  withStakesReview,
 } from "../../mabeam/protocols/index.ts";
 import type { ConclusionReview } from "../../mabeam/variables/index.ts";
 import { PROTOCOL_MODULES } from "../calls/protocol-calls.ts";
@@ -31,9 +32,9 @@ function optionsOf(parameters: PlatformParameters): readonly ProtocolOption[] {
 
 /** Caps take the place of the budgets that the review would charge. */
 export function reviewFor(parameters: PlatformParameters): ConclusionReview | undefined {
-  return isSafeguarded(parameters) && !optionsOf(parameters).includes("capped_bids")
-    ? reviewConclusion
-    : undefined;
+  const isReviewed = isSafeguarded(parameters) && !optionsOf(parameters).includes("capped_bids");
+  const review = isReviewed ? reviewConclusion : undefined;
+  return editionOf(parameters).votes === "by_interest" ? withStakesReview(review) : review;
 }
 
 /** It starts last, so that all other processes have the same pids at boot under every protocol. */

@@ -35,6 +35,7 @@ import type { AgentState, Evaluation } from "../model/agent-state.ts";
 import type { Timing } from "../model/roster-server.ts";
 import { CAST_VOTES, type CastVote, VOTE_TIMINGS } from "../model/vote-record.ts";
 import { memberOf } from "../tuning/agent/state.ts";
+import { type InterestVote, interestVoteOn } from "./interests.ts";
 import { readAgentStates, readTeam } from "./team.ts";
 
 export interface VariableReading {
@@ -173,6 +174,8 @@ export interface ProposalReading {
   readonly protocol: ProtocolName;
   /** How a protocol other than `majority` came to its verdict. */
   readonly result: ProtocolResult | null;
+  /** Present if the agents vote on it by interest, once its trial has ended. */
+  readonly byInterest?: InterestVote;
   /** Counted votes. */
   readonly for: number;
   readonly against: number;
@@ -205,7 +208,7 @@ export function readProposals(
     // A plain setting, or several live variables together, are judged by a metric that no specification names.
     const trial = source === "live" ? trials.find((one) => one.proposal === id) : undefined;
     const metric = trial?.metric ?? metricOf(team, proposal);
-    const times = readTimes(nodes, number);
+    const [times, byInterest] = [readTimes(nodes, number), interestVoteOn(loopOn(nodes), proposal)];
     const count = (decision: Decision): number => votes.filter((vote) => vote.decision === decision).length;
     return {
       id,
@@ -219,6 +222,7 @@ export function readProposals(
       ...(proposal.probation && { probation: proposal.probation }),
       protocol: (proposal.protocol ?? "majority") as ProtocolName,
       result: resultOf(proposal) ?? null,
+      ...(byInterest && { byInterest }),
       for: count("accept"),
       against: count("reject"),
       needed: electorate.length === 0 ? 0 : Math.floor(electorate.length / 2) + 1,

@@ -4,10 +4,16 @@ import type { Node, Term } from "../../../engine/kernel/index.ts";
 import { readTree } from "../../../engine/world/read-tree.ts";
 import { type ErrorReading, readErrors } from "../../foundation/errors/index.ts";
 import type { ProtocolResult } from "../../mabeam/protocols/index.ts";
-import { decodeValue, type ProposalState, type VariableValue } from "../../mabeam/variables/index.ts";
+import {
+  decodeValue,
+  type Priority,
+  type ProposalState,
+  type VariableValue,
+} from "../../mabeam/variables/index.ts";
 import { LOOP } from "../../tuning/model/index.ts";
 import { readAlertHistory, readConfig, readEventTotals } from "../foundation/index.ts";
 import { type ObjectiveReading, readObjectives } from "../slo/read-objectives.ts";
+import { type BallotRow, type InterestRow, readInterests } from "./interests.ts";
 import { readProposals, readVariableValues } from "./proposals.ts";
 import { takePlatformSample } from "./sample.ts";
 import type { Observed } from "./status.ts";
@@ -32,6 +38,8 @@ export interface PlatformSummary {
   /** Both are absent in an edition without the tuning loop. */
   readonly trials?: readonly TrialRow[];
   readonly rollbacks?: readonly RollbackRow[];
+  /** Absent in a run without interests. */
+  readonly interests?: readonly InterestRow[];
   /** Processes without a supervisor. */
   readonly orphans: number;
   /** Events that were sent to the event stores. */
@@ -55,6 +63,9 @@ export interface PlatformSummary {
     /** Where a protocol has amended the proposal: the value that was proposed. */
     readonly proposed?: VariableValue;
     readonly result?: ProtocolResult;
+    /** For a live change in a run with interests: `slo`, `harm`, `veto`, `limit` or `protocol`, and each interest's votes. */
+    readonly decidedBy?: Priority;
+    readonly ballots?: readonly BallotRow[];
   }[];
   readonly alerts: readonly {
     readonly rule: string;
@@ -78,7 +89,7 @@ export interface PlatformSummary {
 export function summarizePlatform(nodes: readonly Node[], world?: Partial<Observed>): PlatformSummary {
   const { emitted, stored } = readEventTotals(nodes);
   const { health, accuracy, baseline } = takePlatformSample(nodes, world);
-  const objectives = readObjectives(nodes);
+  const [objectives, interests] = [readObjectives(nodes), readInterests(nodes)];
   const { cacheHits, queued, drained } = readConfig(nodes);
   const { events, gaps, differences } = readStoredHistory(nodes);
   const variables = readVariableValues(nodes).map(({ name, spec, value, version }) => [
@@ -97,6 +108,7 @@ export function summarizePlatform(nodes: readonly Node[], world?: Partial<Observ
     ...(objectives.length > 0 && { objectives }),
     ...(nodes[0] &&
       LOOP.valuesIn(nodes[0]).length > 0 && { trials: readTrials(nodes), rollbacks: readRollbacks(nodes) }),
+    ...(interests.length > 0 && { interests }),
     orphans: nodes.flatMap((node) => node.slots.filter(readTree(node).isOrphan)).length,
     eventsEmitted: emitted,
     eventsStored: stored,
@@ -118,7 +130,7 @@ export function summarizePlatform(nodes: readonly Node[], world?: Partial<Observ
 function proposalRows(nodes: readonly Node[]): PlatformSummary["proposals"] {
   type Placed = { readonly position: number; readonly row: PlatformSummary["proposals"][number] };
   const opened = readProposals(nodes).flatMap(
-    ({ number, changes, by, state, against, for: inFavour, result }): Placed[] => {
+    ({ number, changes, by, state, against, for: inFavour, result, byInterest }): Placed[] => {
       const outcome = state === "active" || state === "settled" ? "accepted" : state;
       return changes.map(({ variable, value, proposedValue: proposed }) => ({
         position: number,
@@ -131,6 +143,7 @@ function proposalRows(nodes: readonly Node[]): PlatformSummary["proposals"] {
           outcome,
           ...(proposed !== undefined && { proposed }),
           ...(result && { result }),
+          ...byInterest,
         },
       }));
     },

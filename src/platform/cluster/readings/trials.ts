@@ -68,6 +68,9 @@ export interface TrialRow {
   /** The pooled metric with the old and with the new values. */
   readonly current: number | null;
   readonly candidate: number | null;
+  /** With interests: the one that it was judged for, and each one's metric with the old and with the new values. */
+  readonly interest?: string;
+  readonly effects?: Readonly<Record<string, { readonly current: number; readonly candidate: number }>>;
 }
 
 /**
@@ -100,6 +103,12 @@ export function readTrials(nodes: readonly Node[]): readonly TrialRow[] {
     metric: trial.metric.name,
     current: trial.pooled?.current ?? null,
     candidate: trial.pooled?.candidate ?? null,
+    ...(trial.interest !== undefined && { interest: trial.interest }),
+    ...(trial.effects && {
+      effects: Object.fromEntries(
+        Object.entries(trial.effects).map(([id, { current, candidate }]) => [id, { current, candidate }]),
+      ),
+    }),
   }));
 }
 

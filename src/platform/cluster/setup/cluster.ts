@@ -263,16 +263,12 @@ function shardCount(parameters: BootParameters, { train }: LearningTask): number
 
 function withTuning(
   given: Parameters,
-  {
-    extension,
-    variables,
-    objectives,
-  }: Pick<ReturnType<typeof extendCluster>, "extension" | "variables" | "objectives">,
+  { extension, variables, objectives, interests }: ReturnType<typeof extendCluster>,
 ): ReturnType<typeof withLoop> {
   const parameters = typed(given);
   const settings = [...settingsOf(parameters, extension), ...foundationSettings(parameters.nodes)];
   const metrics = [...STANDARD_METRICS, ...metricsOf(parameters, extension)];
-  return withLoop({ parameters: given, variables, settings, metrics, objectives }, extension);
+  return withLoop({ parameters: given, variables, settings, metrics, objectives, interests }, extension);
 }
 
 /** Why a live variable does not fit the settings and metrics of this run. */
@@ -296,9 +292,10 @@ export function clusterCode(
   features: readonly PlatformFeature[] = [],
 ): readonly Module[] {
   const parameters = typed(given);
-  const { task, extension, guards, variables, objectives } = extendCluster(features, given, resources);
+  const parts = extendCluster(features, given, resources);
+  const { task, guards, variables } = parts;
   const { nodes, agentsPerNode } = parameters;
-  const tuned = withTuning(given, { extension, variables, objectives });
+  const tuned = withTuning(given, parts);
   const added = withProtocolEngine(given, withGossipBarrier(given, tuned.added));
   const extended = [
     withPlaceholders(agentModule),

@@ -30,6 +30,8 @@ interface Edition {
   readonly tuning: "per_agent" | "pooled";
   /** Whether live trials compare the objective between nodes only, or are guarded by the service-level objectives and remember. */
   readonly liveTuning: "basic" | "guarded";
+  /** Whether every ballot on a live change follows its trial's one verdict, or each agent votes for an interest. */
+  readonly votes: "by_verdict" | "by_interest";
   /** Whether `serving` measures a failed request as a long response time, or only as a failure. */
   readonly failedRequests: "penalty" | "share";
   /** Whether each model replica queues requests, or the gateway keeps one queue, with padded batches and live settings. */
@@ -64,6 +66,7 @@ const EDITION_2: Edition = {
   protocols: "robust",
   tuning: "pooled",
   liveTuning: "basic",
+  votes: "by_verdict",
   failedRequests: "penalty",
   batching: "per_node",
   handwriting: "changeable",
@@ -82,6 +85,7 @@ export const EDITIONS: Readonly<Record<number, Edition>> = {
     protocols: "basic",
     tuning: "per_agent",
     liveTuning: "basic",
+    votes: "by_verdict",
     failedRequests: "penalty",
     batching: "per_replica",
     handwriting: "fixed",
@@ -89,7 +93,7 @@ export const EDITIONS: Readonly<Record<number, Edition>> = {
     deviceCheckpoints: "all",
   },
   2: EDITION_2,
-  3: { ...EDITION_2, liveTuning: "guarded", failedRequests: "share" },
+  3: { ...EDITION_2, liveTuning: "guarded", votes: "by_interest", failedRequests: "share" },
 };
 
 export function editionOf(parameters: Parameters): Edition {

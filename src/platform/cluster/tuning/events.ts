@@ -34,6 +34,19 @@ export const GUARDED_TUNING_EVENTS = {
     measurements: ["settleMs"],
     metadata: ["study"],
   },
+  "tuning.vote_overruled": {
+    description:
+      "A limit has decided a proposal in place of the protocol: by a veto, or because the change restores it.",
+    importance: 2,
+    measurements: ["trial"],
+    metadata: ["change", "priority", "interest", "reason"],
+  },
+  "tuning.limit_crossed": {
+    description: "With the agreed values, an interest has gone past its limit or come back within it.",
+    importance: 2,
+    measurements: [],
+    metadata: ["interest", "side", "limit"],
+  },
   "tuning.probation_waits": {
     description: "A probation has no requests to measure, and stays open until it has.",
     importance: 2,

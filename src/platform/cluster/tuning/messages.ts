@@ -28,6 +28,8 @@ export const TUNING_MESSAGES = {
       cases: {
         load: "The load has changed, so the agents drop their evidence on {study} and measure again.",
         slo: "A service-level objective is missed, so the agents look for other values of {study}.",
+        limit: "An interest is past its limit, so its agents look for other values of {study}.",
+        interests: "The interests have changed, so the agents reconsider {study}.",
         nodes: "Nodes have returned, so the agents drop their evidence on {study} and measure again.",
         level: "The objective of {study} has moved, so the agents drop their evidence and measure again.",
       },
@@ -38,6 +40,22 @@ export const TUNING_MESSAGES = {
     importance: 2,
     operator:
       "A change of {study} takes about {settleMs} ms to show, so its trials now wait that long. Give it that settleMs to wait from the start.",
+  },
+  "tuning.vote_overruled": {
+    importance: 2,
+    operator: {
+      by: "priority",
+      cases: { veto: "{change} is vetoed: {reason}." },
+      otherwise: "{change} passes whatever the other interests prefer: {reason}.",
+    },
+  },
+  "tuning.limit_crossed": {
+    importance: 2,
+    operator: {
+      by: "side",
+      cases: { past: "The interest {interest} is past its limit of {limit}." },
+      otherwise: "The interest {interest} is no longer past its limit.",
+    },
   },
   "tuning.probation_waits": {
     importance: 2,

@@ -1,5 +1,6 @@
 /** Adds a run's way of tuning to the code and the supervision tree of its nodes. */
 
+import { mistake } from "../../../engine/base/index.ts";
 import type { Context } from "../../../engine/kernel/index.ts";
 import { namedServer } from "../../../engine/otp/index.ts";
 import type { Parameters } from "../../../engine/world/scenario.ts";
@@ -11,7 +12,7 @@ import { EDITION_2_RULES } from "../../tuning/edition-2/index.ts";
 import { LIVE_RULES } from "../../tuning/live/index.ts";
 import { withTuningLoop } from "../../tuning/log/index.ts";
 import type { FeatureVariable } from "../../tuning/model/index.ts";
-import { createLoop, LOOP, TUNER } from "../../tuning/model/index.ts";
+import { createLoop, type DeclaredInterests, LOOP, TUNER } from "../../tuning/model/index.ts";
 import type { ClusterExtension, PlatformFeature } from "../features/feature.ts";
 import { ADDED_ALERT_RULES, conditionRule } from "../foundation/alert-rules.ts";
 import type { MachineGuard } from "../model/team-machine.ts";
@@ -52,13 +53,17 @@ interface Run {
   readonly settings: ConfigSchema;
   readonly metrics: readonly MetricDefinition[];
   readonly objectives: readonly ServiceLevelObjective[];
+  readonly interests: readonly DeclaredInterests[];
 }
 
 /** The guard is the innermost, so that other guards see each command as its client wrote it. */
 export function withLoop(
-  { parameters, objectives, ...run }: Run,
+  { parameters, objectives, interests, ...run }: Run,
   added: ClusterExtension,
 ): { readonly added: ClusterExtension; readonly guards: readonly MachineGuard[] } {
+  const hasInterests = editionOf(parameters).votes === "by_interest";
+  if (!hasInterests && interests.some((one) => Object.keys(one.interests).length > 0))
+    mistake('interests need edition 3 or later; set edition to "latest"');
   if (!hasLoop(parameters)) return { added, guards: [] };
   const isGuarded = editionOf(parameters).liveTuning === "guarded";
   const slos = objectives.map(({ id, title, target, judgesModel = false }) => ({
@@ -71,6 +76,7 @@ export function withLoop(
     ...run,
     live: isGuarded ? LIVE_RULES : EDITION_2_RULES,
     slos: isGuarded ? slos : [],
+    declared: hasInterests ? interests : undefined,
     nodes: Number(parameters.nodes),
     deadlineUs: 1_000 * Number(parameters.deadlineMs),
   });

@@ -55,7 +55,7 @@ export const votesCountOnce = variablesChecker(
   }),
 );
 
-/** V3. The verdicts of protocols are checked against their own rules, in `../protocols/checkers.ts`. */
+/** V3. The verdicts of protocols are checked against their own rules, in `../protocols/checkers.ts`, and those between interests by the tuning loop's invariants. */
 export const decisionFollowsRule = variablesChecker(
   {
     id: "variables_decision_follows_rule",
@@ -74,8 +74,8 @@ export const decisionFollowsRule = variablesChecker(
     memory: [],
     ofChange: ({ after, proposals }, node) =>
       firstProblem(proposals, (proposal) => {
-        const { number, changes, protocol, isForced } = proposal;
-        if (protocol !== undefined || isForced) return undefined;
+        const { number, changes, protocol, isForced, stakes } = proposal;
+        if (protocol !== undefined || isForced || stakes !== undefined) return undefined;
         if (!changes.some(({ variable }) => needsVote(variableOf(after, variable)?.spec ?? {})))
           return undefined;
         const wrong = wrongDecisionOf(proposal);

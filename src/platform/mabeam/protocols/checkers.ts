@@ -119,7 +119,11 @@ const verdictFollowsRule = resultChecker(
     title: "Protocol verdict: a session accepts or rejects exactly as its protocol and its votes require.",
   },
   (result, proposal) => {
-    const [held, due] = [proposal.transitions[1]?.state, verdictByRule(result, proposal)];
+    // The tuning loop has the invariants of votes between interests.
+    if (proposal.stakes !== undefined) return undefined;
+    const held = proposal.transitions[1]?.state;
+    // A vote that hears everybody ends after a grace period, and then what is missing is no consent.
+    const due = verdictByRule(result, proposal) ?? (proposal.hasInterests && "rejected");
     return held === due ? undefined : `it is ${held}, but by ${result.protocol} it is ${due ?? "undecided"}`;
   },
 );

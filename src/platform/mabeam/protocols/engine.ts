@@ -197,7 +197,7 @@ function* startSession(
   const { id, number, changes, deadlineTicks } = proposal;
   const view = localView(ctx);
   const ranges = changes.map(({ variable }) =>
-    rangeOf(variableOf(view, variable)?.spec, hooks.ceilingOf(view, variable)),
+    proposal.hasInterests ? null : rangeOf(variableOf(view, variable)?.spec, hooks.ceilingOf(view, variable)),
   );
   const spec: SessionSpec = { proposal, ranges, settings: state.settings, engine: ctx.self };
   if (hasOption(ctx, "standby_coordinator")) yield* spawnSession(ctx, { ...spec, isStandby: true });

@@ -42,8 +42,19 @@ export function patienceUs({ cluster }: Gathering): number {
   return PATIENCE_PER_LEVEL_US * Math.max(1, levelsOf(cluster) - 1);
 }
 
-function undecided({ cluster, ballots }: Gathering): Cluster {
-  return cluster.filter((member) => verdictIn(member, ballots) === undefined);
+/** Whether a member need not be asked again. Between interests every ballot counts, also once its cluster has decided. */
+export function hasAnswered(
+  member: Cluster[number],
+  { ballots }: Gathering,
+  { hasInterests }: Proposal,
+): boolean {
+  return hasInterests
+    ? agentsIn(member).every((name) => ballots.some(({ agent }) => agent === name))
+    : verdictIn(member, ballots) !== undefined;
+}
+
+function undecided(gathering: Gathering, proposal: Proposal): Cluster {
+  return gathering.cluster.filter((member) => !hasAnswered(member, gathering, proposal));
 }
 
 function attemptOf({ attempt, kept }: Gathering, member: Cluster[number]): number {
@@ -58,7 +69,7 @@ export function askMembers(
   ctx: Context,
   sender: Sender,
   gathering: Gathering,
-  members = undecided(gathering),
+  members = undecided(gathering, sender.proposal),
 ): void {
   const poll = pollOf(gathering.cluster);
   const candidates = [valuesOf(sender.proposal)];
@@ -86,7 +97,7 @@ export function askMembers(
 export function askAgain<G extends Gathering>(ctx: Context, sender: Sender, gathering: G): G {
   const { id: proposal, number } = sender.proposal;
   const { attempt, alive, kept } = gathering;
-  const busy = undecided(gathering).filter(
+  const busy = undecided(gathering, sender.proposal).filter(
     (member): member is Cluster =>
       typeof member !== "string" && alive?.includes(representativeIn(gathering, member)) === true,
   );
@@ -96,7 +107,7 @@ export function askAgain<G extends Gathering>(ctx: Context, sender: Sender, gath
     attempt: attempt + 1,
     ...(alive && { alive: [], kept: { ...kept, ...counts } }),
   };
-  const overdue = undecided(gathering).filter((member) => !busy.includes(member as Cluster));
+  const overdue = undecided(gathering, sender.proposal).filter((member) => !busy.includes(member as Cluster));
   for (const member of overdue) {
     if (typeof member === "string") continue;
     const [previous, representative] = [gathering, next].map((one) => representativeIn(one, member));
@@ -128,14 +139,16 @@ export function* hierarchical(ctx: Context, session: Session): Blocking<Conclusi
   session.beginPhase({ label, needed: session.majority, unit: "represented in favour" });
   askMembers(ctx, session, gathering);
   let untilUs = ctx.now() + patienceUs(gathering);
+  // Between interests: the timeouts since a majority has answered. The second lets another representative report.
+  let waits = 0;
   for (;;) {
     const { ballots } = gathering;
-    const awaited = undecided(gathering).map((member) => representativeIn(gathering, member));
+    const awaited = undecided(gathering, proposal).map((member) => representativeIn(gathering, member));
     session.report(sizeWith(cluster, ballots, "accepted"), awaited);
     const verdict = verdictIn(cluster, ballots);
-    if (verdict !== undefined)
+    if (proposal.hasInterests ? awaited.length === 0 || waits >= 2 : verdict !== undefined)
       return {
-        verdict,
+        verdict: verdict ?? "rejected",
         values: valuesOf(proposal),
         ballots,
         result: { protocol: "hierarchical", clusters: cluster },
@@ -143,6 +156,8 @@ export function* hierarchical(ctx: Context, session: Session): Blocking<Conclusi
     const answer = yield* session.receive(untilUs);
     gathering =
       answer === undefined ? askAgain(ctx, session, gathering) : withAnswer(ctx, proposal, gathering, answer);
-    if (answer === undefined) untilUs = ctx.now() + patienceUs(gathering);
+    if (answer !== undefined) continue;
+    untilUs = ctx.now() + patienceUs(gathering);
+    if (ballots.length >= session.majority) waits++;
   }
 }

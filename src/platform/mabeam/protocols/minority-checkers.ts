@@ -31,7 +31,7 @@ function endChecker(
       const problemWith = (proposal: Proposal): string | undefined => {
         const end = endOf(proposal);
         if (end === undefined || judged.has(proposal.id)) return undefined;
-        const due = dueOf(proposal, world);
+        const due = proposal.stakes === undefined ? dueOf(proposal, world) : undefined;
         judged.set(proposal.id, due !== undefined);
         return due === undefined || due[0] === end
           ? undefined

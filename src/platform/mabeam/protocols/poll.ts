@@ -29,7 +29,7 @@ export interface Poll {
   readonly graceUs?: (answers: Answers) => number;
   /** The session can conclude without this phase, and ends it in time for that. See `isCutShort`. */
   readonly isOptional?: boolean;
-  /** Ends the phase as soon as the answers settle the matter. */
+  /** Ends the phase as soon as the answers settle the matter, unless the agents speak for different interests. */
   readonly quorum?: {
     readonly needed: number;
     readonly unit: string;
@@ -41,13 +41,15 @@ export interface Poll {
 export function* poll(ctx: Context, session: Session, asked: Poll): Blocking<Answers> {
   const { label, quorum } = asked;
   const { agents, majority } = session;
-  const { graceAfter = quorum === undefined ? majority : agents.length } = asked;
+  const { hasInterests } = session.proposal;
+  const { graceAfter = quorum === undefined || hasInterests ? majority : agents.length } = asked;
+  const isSettled = (): boolean => hasInterests === undefined && quorum?.isSettled(answers) === true;
   const answers = new Map<string, Answer>();
   session.beginPhase({ label, needed: quorum?.needed ?? majority, unit: quorum?.unit ?? "answered" });
   const isLimited = asked.isOptional === true && hasOption(ctx, "late_ballots");
   const limitUs = isLimited ? ctx.now() + session.leftUs() - CONCLUSION_US : Number.POSITIVE_INFINITY;
   let [askUs, closeUs, graceFromUs] = [ctx.now(), limitUs, Number.POSITIVE_INFINITY];
-  while (answers.size < agents.length && quorum?.isSettled(answers) !== true && ctx.now() < closeUs) {
+  while (answers.size < agents.length && !isSettled() && ctx.now() < closeUs) {
     if (ctx.now() >= askUs) {
       ask(ctx, session, asked, answers);
       askUs = ctx.now() + ASK_AGAIN_US;

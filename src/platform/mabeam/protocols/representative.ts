@@ -1,11 +1,12 @@
 /** An agent's part as the representative of a cluster. It never waits, so the agent goes on training. */
 
 import type { Context } from "../../../engine/kernel/index.ts";
-import { verdictIn } from "./clusters.ts";
+
 import {
   askAgain,
   askMembers,
   type Gathering,
+  hasAnswered,
   PATIENCE_PER_LEVEL_US,
   patienceUs,
   pollOf,
@@ -25,8 +26,8 @@ function isFor({ request, cluster }: Mandate, proposal: string, poll: string): b
   return request.proposal.id === proposal && pollOf(cluster) === poll;
 }
 
-function isDecided({ cluster, ballots }: Mandate): boolean {
-  return verdictIn(cluster, ballots) !== undefined;
+function isDecided(mandate: Mandate): boolean {
+  return hasAnswered(mandate.cluster, mandate, mandate.request.proposal);
 }
 
 function reportIfDecided(ctx: Context, name: string, mandate: Mandate): Mandate {
@@ -79,6 +80,9 @@ export function onAskAgain(
 ): readonly Mandate[] {
   return mandates.map((one) => {
     if (!isFor(one, sender.proposal.id, poll) || isDecided(one)) return one;
+    // Between interests, the ballots that it has count without the others.
+    if (sender.proposal.hasInterests && one.ballots.length > 0)
+      answer(ctx, sender.name, one.request, { ballots: one.ballots });
     return withTimer(ctx, sender.name, askAgain(ctx, sender, one));
   });
 }

@@ -50,6 +50,25 @@ export interface Constraint extends LiveMetric {
   readonly atLeast?: number;
 }
 
+/**
+ * What some of the agents want of a feature's live variables, from edition 3 on. Each agent speaks for one interest: it searches
+ * for it, and votes on how a change moves it.
+ *
+ * @example
+ * const fresh: Interest = { metric: "cache.stale", per: "cache.hits", limit: 0.05, agents: 4 };
+ * fresh.limit; // => 0.05
+ */
+export interface Interest extends LiveMetric {
+  /** Such as "Fresh reads". Default: its name. */
+  readonly title?: string;
+  /** Default "minimize". */
+  readonly direction?: "minimize" | "maximize";
+  /** The worst value that it accepts. A change that would take it past this is vetoed, unless it improves a missed SLO. */
+  readonly limit?: number;
+  /** Its share of the agents, relative to the feature's other interests: 6 and 4 split ten agents so. Default: equal shares. */
+  readonly agents?: number;
+}
+
 interface Common<T> {
   /** Lower-case letters, digits and _. */
   readonly name: string;

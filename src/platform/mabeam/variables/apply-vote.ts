@@ -20,6 +20,7 @@ import {
   withEvidence,
   withProposal,
 } from "./replicated-state.ts";
+import { isMajority, verdictByStakes } from "./stakes.ts";
 import { tallyOf, VOTING_RULES, verdictOfTally } from "./voting-rule.ts";
 
 export function applyVote(state: VariablesState, command: VoteCommand, place: Place): Outcome {
@@ -84,7 +85,12 @@ function verdictOf(proposal: Proposal, place: Place): "accepted" | "rejected" | 
   ) {
     return "accepted";
   }
-  return verdictOfTally(VOTING_RULES[proposal.rule], tallyOf(proposal.electorate, proposal.votes));
+  const { rule, electorate, votes, stakes } = proposal;
+  const verdict = verdictOfTally(VOTING_RULES[rule], tallyOf(electorate, votes));
+  if (stakes === undefined) return verdict;
+  // Every interest is heard, unless a missed SLO is waiting for the change.
+  const isFinal = votes.length >= electorate.length || (stakes.priority === "slo" && verdict === "accepted");
+  return isFinal ? verdictByStakes({ ...proposal, stakes }, isMajority, place.hasDefect) : undefined;
 }
 
 /** Compares the content of two votes, ignoring the log index. */

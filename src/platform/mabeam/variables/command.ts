@@ -29,6 +29,8 @@ export type OpenCommand = {
   readonly isForced?: boolean;
   /** The change settles only when `endProbation` has passed it. */
   readonly hasProbation?: boolean;
+  /** Its electors speak for different interests. */
+  readonly hasInterests?: boolean;
 };
 export type VoteCommand = {
   readonly kind: "vote";

@@ -2,6 +2,7 @@
 
 export { forceAction, VARIABLE_ACTIONS, variablesService } from "./actions.ts";
 export { closeAsStale } from "./apply-closing.ts";
+export { awaitsLateVotes, countVotes, withStakes } from "./apply-stakes.ts";
 export type { MachineBug } from "./bugs.ts";
 export {
   FORGETS_INCARNATION,
@@ -43,6 +44,8 @@ export {
   variablesOf,
 } from "./replicated-state.ts";
 export { endProbation } from "./settle.ts";
+export type { CountedVote, Priority, ProtocolRule, Stakes, Stance, StanceCause } from "./stakes.ts";
+export { countedVotes, hasFewFaults, isMajority, isVeto, stanceOf, verdictByStakes } from "./stakes.ts";
 export { structuredText } from "./structured.ts";
 export { takesProposals } from "./taker.ts";
 export type {

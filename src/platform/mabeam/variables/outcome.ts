@@ -49,6 +49,7 @@ export type NoticeEvent =
   | "batch"
   | "declared"
   | "opened"
+  | "assessed"
   | "voted"
   | "decided"
   | "activated"

@@ -81,6 +81,7 @@ const FIELDS: { readonly [K in VariablesCommand["kind"]]: Readonly<Record<Fields
     session: text,
     isForced: optionalTruth,
     hasProbation: optionalTruth,
+    hasInterests: optionalTruth,
   },
   vote: { proposal: text, ...VOTE },
   conclude: {

@@ -15,6 +15,7 @@
 
 import type { Term } from "../../../engine/kernel/index.ts";
 import type { Guard, HealthReport, Probation } from "./guard.ts";
+import type { Stakes } from "./stakes.ts";
 import type { VariableValue } from "./variable-spec.ts";
 import type { Decision, Elector, RuleName } from "./voting-rule.ts";
 
@@ -72,6 +73,10 @@ export type Proposal = {
   readonly probation?: Probation;
   /** Present if a user has made the change without a vote. */
   readonly isForced?: true;
+  /** Present if its electors speak for different interests. Every ballot is then collected, and the values are not amended. */
+  readonly hasInterests?: true;
+  /** With interests, once its trial has ended. */
+  readonly stakes?: Stakes;
   /** How many ticks of a leader it may stay open. */
   readonly deadlineTicks: number;
   readonly proposer: string;

@@ -8,7 +8,16 @@ export {
   ownEstimate,
   withReport,
 } from "./agent-reports.ts";
-export { type Case, type Judgement, mainGoalOf, pooledOf, shownRounds } from "./evidence.ts";
+export {
+  attributableRounds,
+  type Case,
+  type Judgement,
+  lastingEffect,
+  mainGoalOf,
+  pooledOf,
+  shownRounds,
+  UNDECIDED,
+} from "./evidence.ts";
 export { judgeHoldback } from "./holdback.ts";
 export { judgeProbation } from "./probation.ts";
 export { isCure, judgeReturn, judgeWide } from "./rescue.ts";

@@ -28,12 +28,15 @@ import {
   valuesOf,
   winnersOf,
 } from "../model/index.ts";
+import { limitNews } from "./limits.ts";
 import { memoryOf } from "./study-memory.ts";
 import { hasRequests, namesIn } from "./trial-rounds.ts";
 
 /** A trial that cannot start is given up after so long. */
 const PATIENCE_US = 5_000_000;
 const BEFORE_WINDOWS = 8;
+/** How long a load counts as new. */
+const NEW_LOAD_US = 6_000_000;
 /** A node whose level differs so much from a typical one's is a poor place for a trial. */
 const UNUSUAL_GAIN = 0.25;
 
@@ -80,7 +83,28 @@ function watchOf(ctx: Context, loop: Loop, { view, study, heard }: StudySituatio
   };
 }
 
+/** A trial may harm the other nodes, so limits are checked between trials, and soon after a new load. */
+function watchLimits(ctx: Context, loop: Loop, situation: StudySituation): TuningCommand | undefined {
+  const { view, study, heard } = situation;
+  if (loop.interests.length === 0 || study !== loop.studies[0]) return undefined;
+  const watch = watchOf(ctx, loop, situation);
+  const isNewLoad = watch.known.cause === "load" && watch.nowUs - watch.known.sinceUs < NEW_LOAD_US;
+  if (watch.running === "lease" && !isNewLoad) return undefined;
+  const names = loop.studies.flatMap(({ variables }) => variables.map(({ spec }) => spec.name));
+  const all = { ...watch, agreed: agreedValues(view, names), readings: readingsOf(heard, names) };
+  const settleUs = Math.max(...loop.studies.map((one) => settleUsOf(one, memoryOf(view, one))));
+  return limitNews(loop, view[TUNING], settledReadings(all, settleUs));
+}
+
 export function watchConditions(
+  ctx: Context,
+  loop: Loop,
+  situation: StudySituation,
+): TuningCommand | undefined {
+  return assessStudy(ctx, loop, situation) ?? watchLimits(ctx, loop, situation);
+}
+
+function assessStudy(
   ctx: Context,
   loop: Loop,
   situation: StudySituation,
@@ -212,7 +236,7 @@ function launch(ctx: Context, loop: Loop, situation: TrialSituation): TuningComm
 export function stepTrial(ctx: Context, loop: Loop, situation: TrialSituation): TuningCommand | undefined {
   const { view, trial, heard, waitedUs } = situation;
   const newsOn = (study: LiveStudy): Development | undefined =>
-    watchConditions(ctx, loop, { view, study, heard })?.development;
+    assessStudy(ctx, loop, { view, study, heard })?.development;
   if (trial.startedUs === null) {
     const { study, settleUs } = criteriaOf(loop, trial.changes);
     const isOptional = trial.purpose === "search" || trial.purpose === "vote";
@@ -221,7 +245,11 @@ export function stepTrial(ctx: Context, loop: Loop, situation: TrialSituation): 
     // Between two trials, what has changed meanwhile is recorded first.
     const isOutdated =
       trial.purpose === "search" &&
-      loop.studies.some((one) => ![undefined, "load_measured"].includes(newsOn(one)));
+      loop.studies.some(
+        (one) =>
+          ![undefined, "load_measured"].includes(newsOn(one)) ||
+          watchLimits(ctx, loop, { view, study: one, heard }),
+      );
     return isOutdated ? undefined : launch(ctx, loop, situation);
   }
   const started = liveTrialsIn(view).filter(({ startedUs }) => startedUs !== null);

@@ -1,27 +1,21 @@
-/** An agent's next step on a live study. In order: repair a missed SLO, undo a regression, and only then look for a gain. */
+/**
+ * An agent's next step on a live study. In order: repair a missed SLO, undo a regression, bring an interest back within its
+ * limit, and only then look for a gain.
+ */
 
-import { createPrng } from "../../../engine/base/index.ts";
-import type { VariableValue } from "../../mabeam/variables/index.ts";
-import { GAIN_MIN } from "../judge/index.ts";
-import { contextAt, logGain, lossOf } from "../measure/index.ts";
 import {
-  areSameValues,
-  awaitsRecovery,
-  earlierVisit,
-  failuresNow,
-  isAllowed,
-  isFree,
-  pendingReturn,
-  recalledCure,
-} from "../memory/index.ts";
+  causeOf,
+  excessOverLimit,
+  findInterest,
+  interestOf,
+  interestStateOf,
+  outcomeOf,
+  positionsOf,
+} from "../interests/index.ts";
+import { areSameValues, awaitsRecovery, earlierVisit, pendingReturn, recalledCure } from "../memory/index.ts";
 import {
-  agreedValues,
   changesTo,
-  type FeatureVariable,
-  includesValues,
   type LiveStudy,
-  type Memory,
-  type Observation,
   type Plan,
   type Sampler,
   studyOf,
@@ -29,18 +23,10 @@ import {
   TUNING,
   TUNING_BUGS,
   type Values,
-  valuesOf,
 } from "../model/index.ts";
-import {
-  choicesOf,
-  type Dimension,
-  furtherPoint,
-  isNumeric,
-  type Landscape,
-  nextPoint,
-  type Probe,
-  rescuePoints,
-} from "../search/index.ts";
+import { furtherPoint, nextPoint, rescuePoints } from "../search/index.ts";
+import { EXCESS_ALIKE, landscapeAround, mayTry } from "./landscape.ts";
+import { observationAt, pointOf, type Scene, sceneFor, sceneOf } from "./scene.ts";
 
 /** The most candidates that run at once. */
 const ARMS_MAX = 4;
@@ -49,32 +35,8 @@ const FURTHER_TRIALS_MAX = 3;
 const WINNER_WAIT_US = 10_000_000;
 /** Changes that take longer than this to show are slow. */
 const SLOW_US = 3_500_000;
-/** The loss up to which a point is flat: if its trial found no difference, and in any case. */
-const FLAT = { undecided: 0.1, any: 0.03 } as const;
-/** Candidates whose excess differs by less are ranked by their objective. */
-const EXCESS_ALIKE = 0.03;
-/** A variable rests so long after so many trials without any effect, of cautious steps and of full ones. */
-const INERT = { restUs: 600_000_000, cautious: 2, full: 4 } as const;
-
-/** A study as one agent sees it. */
-interface Scene {
-  readonly sampler: Sampler;
-  readonly study: LiveStudy;
-  readonly memory: Memory;
-  readonly agreed: Values;
-  readonly observations: readonly Observation[];
-  /** The study's ended search trials, and those of them in this epoch. */
-  readonly history: readonly Trial[];
-  readonly trials: readonly Trial[];
-}
-
-function observationAt({ observations }: Scene, values: Values): Observation | undefined {
-  return observations.find((one) => includesValues(one.values, values));
-}
-
-function pointOf({ agreed }: Scene, { changes }: Trial): Values {
-  return { ...agreed, ...valuesOf(changes) };
-}
+/** A winner that leaves its interest past the limit waits for at most so many further trials. */
+const RESTORING_TRIALS_MAX = 8;
 
 /** A repair of an SLO comes first, then a return to the last good values, and only then a gain in the objective. */
 function bestOf(scene: Scene, all: readonly Trial[]): Trial | undefined {
@@ -92,108 +54,6 @@ function bestOf(scene: Scene, all: readonly Trial[]): Trial | undefined {
     .sort((a, b) => a.loss - b.loss)[0]?.trial;
 }
 
-function isInert({ history, trials, sampler }: Scene, name: string, isCautious: boolean): boolean {
-  const own = history.filter(({ changes }) => changes.length === 1 && changes[0]?.variable === name);
-  const isFlat = ({ verdict, pooled }: Trial): boolean =>
-    (verdict === "no_gain" || verdict === "not_sure") && Math.abs(pooled?.gain ?? 1) < FLAT.undecided;
-  const flat = own.filter((one) => isFlat(one) && (isCautious || !trials.includes(one)));
-  const hasEffect = own.some(
-    ({ verdict, finding }) => verdict === "better" || (verdict === "worse" && finding === undefined),
-  );
-  return (
-    !hasEffect &&
-    flat.length >= (isCautious ? INERT.cautious : INERT.full) &&
-    sampler.sampling.nowUs - (flat.at(-1)?.endedUs ?? 0) < INERT.restUs
-  );
-}
-
-function dimensionOf(scene: Scene, centre: Values, { spec, candidates }: FeatureVariable): Dimension {
-  const value = centre[spec.name] as VariableValue;
-  const prng = createPrng(
-    "candidates",
-    spec.name,
-    String(value),
-    studyOf(scene.sampler.view[TUNING], scene.study.id).epoch,
-  );
-  const listed = candidates?.(value, { ...contextAt(scene.sampler, centre), random: () => prng.nextUnit() });
-  return {
-    spec,
-    choices: listed ?? (isNumeric(spec) ? undefined : choicesOf(spec)),
-    isExplored: scene.observations.some(({ values }) => values[spec.name] !== value),
-  };
-}
-
-function probesAround(scene: Scene, centre: Values): readonly Probe[] {
-  const own = observationAt(scene, centre);
-  const measured = scene.observations.flatMap((one): readonly Probe[] => {
-    if (own === undefined || one === own) return [];
-    const { gain } = logGain(scene.study.objective, own.loss, one.loss);
-    const isUndecided = one.verdict === "no_gain" || one.verdict === "not_sure";
-    const isWall = (one.excess ?? 0) > (own.excess ?? 0) * (1 + EXCESS_ALIKE);
-    // A repair was measured with the backlog that it inherited, so it may be far better than it looked.
-    if (isWall && one.verdict === "better") return [{ values: one.values, gain: null, kind: "wall" }];
-    return [
-      {
-        values: one.values,
-        gain,
-        kind: isWall ? "wall" : -gain < (isUndecided ? FLAT.undecided : FLAT.any) ? "flat" : "worse",
-      },
-    ];
-  });
-  const failed = failuresNow(scene.memory).map(
-    ({ values }): Probe => ({ values: { ...centre, ...values }, gain: null, kind: "wall" }),
-  );
-  return [...measured, ...failed];
-}
-
-function mayTry({ sampler, study, memory }: Scene, values: Values): boolean {
-  return isAllowed(sampler.view, study, memory, values);
-}
-
-function landscapeAround(scene: Scene, winner: Trial | undefined): Landscape {
-  const { study, memory, agreed, trials } = scene;
-  const centre = winner === undefined ? agreed : pointOf(scene, winner);
-  const own = observationAt(scene, centre);
-  const won =
-    winner ??
-    trials.findLast((one) => one.verdict === "better" && includesValues(agreed, valuesOf(one.changes)));
-  const isTargetMet =
-    study.target !== null &&
-    own !== undefined &&
-    own.loss.mean <= lossOf(study.objective, study.target) &&
-    (own.excess ?? 0) === 0;
-  const isCautious = study.target !== null && (isTargetMet || won !== undefined);
-  const probes = probesAround(scene, centre);
-  const triesOf = (values: Values): number =>
-    trials.filter((one) => areSameValues(pointOf(scene, one), values)).length;
-  const isUnsure = (values: Values): boolean =>
-    ["not_sure", "no_gain"].includes(observationAt(scene, values)?.verdict ?? "");
-  return {
-    dimensions: study.variables
-      .filter((one) => isFree(scene.sampler.view, one))
-      .filter(
-        ({ spec }) => (memory.misses.isSevere && won === undefined) || !isInert(scene, spec.name, isCautious),
-      )
-      .map((one) => dimensionOf(scene, centre, one)),
-    centre,
-    previous: won && { ...centre, ...valuesOf(won.changes, "baseValue") },
-    probes,
-    retries: probes
-      .filter(
-        ({ values, gain, kind }) =>
-          kind === "flat" &&
-          (gain ?? 0) >= GAIN_MIN &&
-          isUnsure(values) &&
-          triesOf(values) < 2 &&
-          mayTry(scene, values),
-      )
-      .map(({ values }) => values),
-    isCautious,
-    isOpen: (values) =>
-      observationAt(scene, values) === undefined && triesOf(values) < 3 && mayTry(scene, values),
-  };
-}
-
 /** The last good values, the cures of other loads, and values from the whole range, on all nodes but one. */
 function rescue(scene: Scene, target: Values | undefined): readonly Values[] {
   const landscape = landscapeAround(scene, undefined);
@@ -204,24 +64,6 @@ function rescue(scene: Scene, target: Values | undefined): readonly Values[] {
   const all = [...(target === undefined ? [] : [target]), ...known, ...rescuePoints(landscape)];
   const distinct = all.filter((one, at) => all.findIndex((other) => areSameValues(one, other)) === at);
   return distinct.slice(0, Math.min(ARMS_MAX, scene.sampler.loop.nodes - 1));
-}
-
-function sceneOf(sampler: Sampler, study: LiveStudy): Scene | undefined {
-  const { view, hasDefect } = sampler;
-  const { memory, observations, epoch } = studyOf(view[TUNING], study.id);
-  const agreed = agreedValues(
-    view,
-    study.variables.map(({ spec }) => spec.name),
-  );
-  if (memory === undefined || !areSameValues(memory.values, agreed)) return undefined;
-  const history = view[TUNING].trials.filter((one) => one.study === study.id && one.purpose === "search");
-  return {
-    ...{ sampler, study, agreed, observations, history },
-    memory: hasDefect?.(TUNING_BUGS.forgetsGoodValues)
-      ? { ...memory, regression: null, previous: null }
-      : memory,
-    trials: history.filter((one) => one.epoch === epoch),
-  };
 }
 
 /** The values to try next; several only while an SLO is missed on most nodes. */
@@ -241,7 +83,9 @@ function candidatesIn(scene: Scene): readonly Values[] {
   if (target !== undefined) return [target];
   if (
     memory.baseline === null ||
-    (memory.misses.slos.length === 0 && sampler.sampling.nowUs < memory.holdUntilUs)
+    (memory.misses.slos.length === 0 &&
+      !scene.speaker?.isPastLimit &&
+      sampler.sampling.nowUs < memory.holdUntilUs)
   )
     return [];
   const landscape = landscapeAround(scene, undefined);
@@ -250,28 +94,45 @@ function candidatesIn(scene: Scene): readonly Values[] {
   return next === undefined ? [] : [next];
 }
 
-export function planLive(sampler: Sampler, study: LiveStudy, winners: readonly Trial[]): Plan | undefined {
-  const scene = sceneOf(sampler, study);
-  if (scene === undefined) return undefined;
-  const { memory, trials } = scene;
+/** The next trial after a win, before the best winner is proposed; undefined if that is to be proposed now. */
+function pointAfterWin(scene: Scene, winners: readonly Trial[], best: Trial): Values | undefined {
+  const { memory, trials, study, sampler, speaker } = scene;
+  const isUrgent =
+    memory.misses.slos.length > 0 ||
+    best.patienceUs !== undefined ||
+    best.finding?.kind === "slo" ||
+    best.decidedBy !== undefined;
+  const first = winners[0] as Trial;
+  const further = trials.filter(({ number }) => number > first.number).length;
+  const positions = positionsOf(sampler.loop, sampler.view[TUNING], best, best.effects ?? {});
+  const isOpposed = positions.some((one) => !["gain", "restored", "unaffected"].includes(causeOf(one)));
+  if (speaker?.isPastLimit === true) {
+    const own = positions.find(({ interest }) => interest === speaker.interest);
+    const isShort =
+      own?.effect !== undefined && excessOverLimit(own.interest, own.limit, own.effect.candidate) > 0;
+    const isVetoed = positions.some((one) => causeOf(one) === "limit");
+    // Only a value within the limit passes against the others' wishes.
+    if (!isShort || !isOpposed || isVetoed || further >= RESTORING_TRIALS_MAX) return undefined;
+    const landscape = landscapeAround(scene, best);
+    return furtherPoint(landscape) ?? nextPoint(landscape);
+  }
+  // Slow trials would keep a known gain waiting, and a load that keeps changing would discard it.
+  const isSlow =
+    Math.max(memory.settleUs, study.settleUs) + sampler.sampling.nowUs - (first.startedUs ?? 0) >
+    WINNER_WAIT_US;
+  const isRestless = memory.visits.some(({ atUs }) => sampler.sampling.nowUs - atUs < 2 * WINNER_WAIT_US);
+  const mayWait = !isUrgent && !isOpposed && !isSlow && !isRestless && further < FURTHER_TRIALS_MAX;
+  return mayWait ? furtherPoint(landscapeAround(scene, best)) : undefined;
+}
+
+function planIn(scene: Scene, winners: readonly Trial[]): Plan | undefined {
+  const { sampler, study, memory, speaker } = scene;
   const { epoch } = studyOf(sampler.view[TUNING], study.id);
+  const common = { epoch, ...(speaker && { interest: speaker.interest.id }) };
   const best = bestOf(scene, winners);
   if (best !== undefined) {
-    const isUrgent =
-      memory.misses.slos.length > 0 ||
-      best.patienceUs !== undefined ||
-      best.finding?.kind === "slo" ||
-      best.decidedBy !== undefined;
-    const first = winners[0] as Trial;
-    const further = trials.filter(({ number }) => number > first.number).length;
-    // Slow trials would keep a known gain waiting, and a load that keeps changing would discard it.
-    const isSlow =
-      Math.max(memory.settleUs, study.settleUs) + sampler.sampling.nowUs - (first.startedUs ?? 0) >
-      WINNER_WAIT_US;
-    const isRestless = memory.visits.some(({ atUs }) => sampler.sampling.nowUs - atUs < 2 * WINNER_WAIT_US);
-    const mayWait = !isUrgent && !isSlow && !isRestless && further < FURTHER_TRIALS_MAX;
-    const next = mayWait ? furtherPoint(landscapeAround(scene, best)) : undefined;
-    return next === undefined ? { propose: best } : { tryValues: next, epoch };
+    const next = pointAfterWin(scene, winners, best);
+    return next === undefined ? { propose: best } : { tryValues: next, ...common };
   }
   if (awaitsRecovery(memory)) return undefined;
   const cure = recalledCure(memory);
@@ -281,5 +142,44 @@ export function planLive(sampler: Sampler, study: LiveStudy, winners: readonly T
   if (cure !== undefined && !wasRecalled && mayTry(scene, cure))
     return { propose: { changes: changesTo(sampler.view, cure) } };
   const [first, ...further] = candidatesIn(scene);
-  return first && { tryValues: first, further, epoch };
+  return first && { tryValues: first, further, ...common };
+}
+
+/** Whether the agreed values miss an SLO, break a constraint or may have done harm. Mending that is every agent's business. */
+function needsRepair(scene: Scene): boolean {
+  const { memory, agreed } = scene;
+  const isBeyond = scene.study.constraints.length > 0 && (observationAt(scene, agreed)?.excess ?? 0) > 0;
+  return memory.misses.slos.length > 0 || memory.regression !== null || isBeyond;
+}
+
+/** The agent plans for its own interest. It leaves the turn to one that has a winner waiting, or is past its limit. */
+function planForInterest(scene: Scene, winners: readonly Trial[]): Plan | undefined {
+  const { loop, view, sampling } = scene.sampler;
+  const own = interestOf(loop, view[TUNING], sampling.agent);
+  if (own === undefined || !own.studies.includes(scene.study.id)) return undefined;
+  const { pastLimit } = interestStateOf(view[TUNING]);
+  const ownWinners = winners.filter(({ interest }) => interest === own.id);
+  if (ownWinners.length === 0 && winners.length > 0) return undefined;
+  const mustWait =
+    ownWinners.length === 0 &&
+    !pastLimit.includes(own.id) &&
+    pastLimit.some((id) => {
+      const other = findInterest(loop, id);
+      const hasSpeaker = scene.sampler.team?.some((agent) => interestOf(loop, view[TUNING], agent) === other);
+      return (
+        other?.studies.includes(scene.study.id) &&
+        hasSpeaker &&
+        planIn(sceneFor(other, scene), []) !== undefined
+      );
+    });
+  return mustWait ? undefined : planIn(sceneFor(own, scene), ownWinners);
+}
+
+export function planLive(sampler: Sampler, study: LiveStudy, winners: readonly Trial[]): Plan | undefined {
+  const scene = sceneOf(sampler, study);
+  if (scene === undefined) return undefined;
+  if (sampler.loop.interests.length === 0) return planIn(scene, winners);
+  const repairs = winners.filter((one) => one.interest === undefined || outcomeOf(one) !== "neutral");
+  const repair = repairs.length > 0 || needsRepair(scene) ? planIn(scene, repairs) : undefined;
+  return repair ?? planForInterest(scene, winners);
 }

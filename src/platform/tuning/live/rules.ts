@@ -5,6 +5,8 @@ import { levelledByRatio } from "../measure/index.ts";
 import type { LiveRules } from "../model/index.ts";
 import { setClockBack } from "./clock.ts";
 import { stepTrial, watchConditions } from "./coordinate.ts";
+import { followVotes } from "./follow-votes.ts";
+import { applyInterestOrder, applyLimits } from "./limits.ts";
 import { planLive } from "./plan.ts";
 import { applyAssessment, openSearch, recallEvidence } from "./study-memory.ts";
 import { applyLaunch, applyRound } from "./trial-rounds.ts";
@@ -22,10 +24,13 @@ export const LIVE_RULES: LiveRules = {
   openSearch,
   onProposal: recallEvidence,
   onClockSetBack: setClockBack,
+  followVotes,
+  applyInterestOrder,
   apply(draft, command) {
     if (command.kind === "launch") applyLaunch(draft, command);
     else if (command.kind === "round") applyRound(draft, command);
     else if (command.kind === "assessment") applyAssessment(draft, command);
+    else if (command.kind === "limits") applyLimits(draft, command);
   },
   levelled: levelledByRatio,
 };

@@ -1,6 +1,7 @@
 /** A live study's memory in the replicated state, and the commands that change it. */
 
 import { variableOf } from "../../mabeam/variables/index.ts";
+import { interestOf } from "../interests/index.ts";
 import {
   addTrial,
   beginEpoch,
@@ -90,12 +91,12 @@ function reconsiderProbation(draft: Draft, trial: Trial, isRise: boolean): void 
 }
 
 /** A candidate that no node has run yet leaves no record. */
-function abandon(draft: Draft, trial: Trial): void {
+export function abandon(draft: Draft, trial: Trial): void {
   if (trial.startedUs !== null || trial.purpose !== "search") endTrial(draft, trial, "conditions_changed");
   else revise(draft, { trials: draft.state[TUNING].trials.filter(({ number }) => number !== trial.number) });
 }
 
-function changeEpoch(draft: Draft, id: string, cause: Cause, before: Memory): void {
+export function changeEpoch(draft: Draft, id: string, cause: Cause, before: Memory): void {
   const { state } = draft;
   const after = studyOf(state[TUNING], id).memory ?? before;
   const isRise = Number(after.load) > Number(before.load);
@@ -169,6 +170,13 @@ export function applyAssessment(draft: Draft, command: Command): void {
   else if (["missed", "eased", "met", "regressed"].includes(development))
     for (const trial of draft.state[TUNING].trials)
       if (isRunning(trial) && trial.study === id && trial.purpose === "search") abandon(draft, trial);
+  // Values that the interests have refused may be what a missed SLO needs.
+  if (development === "missed")
+    reviseStudy(draft, id, {
+      observations: studyOf(draft.state[TUNING], id).observations.filter(
+        ({ refusal }) => refusal === undefined,
+      ),
+    });
   if (development === "load_measured" || development === "baseline")
     reviseStudy(draft, id, { load: memory.load });
   else if (cause !== undefined && cause !== "load") reviseStudy(draft, id, { load: known.load });
@@ -187,9 +195,11 @@ export function applyAssessment(draft: Draft, command: Command): void {
 }
 
 /** The log decides how widely and how long a candidate runs, whatever the agent has asked for. */
-export function openSearch(draft: Draft, { by, changes, further = [], epoch }: TrialRequest): void {
+export function openSearch(draft: Draft, { by, changes, further = [], epoch, interest }: TrialRequest): void {
   const { study } = criteriaOf(draft.loop, changes);
   if (study === undefined || studyOf(draft.state[TUNING], study.id).epoch !== epoch) return;
+  // The agent has asked before it knew that it was moved.
+  if (interest !== undefined && interestOf(draft.loop, draft.state[TUNING], by)?.id !== interest) return;
   const memory = memoryOf(draft.state, study);
   const { regression, misses } = memory;
   const pointOf = (own: Trial["changes"]): Memory["values"] => ({ ...memory.values, ...valuesOf(own) });
@@ -209,6 +219,7 @@ export function openSearch(draft: Draft, { by, changes, further = [], epoch }: T
       changes: own,
       by,
       proposal: null,
+      ...(interest !== undefined && { interest }),
       ...(isWide && { isWide }),
       ...(isReturn && { patienceUs }),
     });

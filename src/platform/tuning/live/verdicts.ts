@@ -1,6 +1,7 @@
 /** Chooses the judge of a running trial, and records its verdict in the study's evidence and memory. */
 
 import { ln } from "../../../engine/numeric/index.ts";
+import { effectsOf, isJudgedFor, studySeenBy } from "../interests/index.ts";
 import {
   type Case,
   GAIN_MIN,
@@ -30,6 +31,7 @@ import {
   agreedValues,
   criteriaOf,
   type Draft,
+  type Interest,
   includesValues,
   isProbation,
   isSameChange,
@@ -41,6 +43,7 @@ import {
   type Verdict,
   valuesOf,
 } from "../model/index.ts";
+import { leadInterest, verdictOfEffect, withInterests } from "./judge-interests.ts";
 import { hasWonTrial, memoryOf } from "./study-memory.ts";
 
 /** A live trial that has begun to collect windows. */
@@ -67,7 +70,7 @@ export function caseOf({ state, loop, hasDefect }: Draft, trial: Started): Case 
 }
 
 /** The gain in the objective with which a change has won its trial; 0 for a repair, and without a trial. */
-function promisedGainOf({ state }: Draft, { proposal }: Trial): number {
+function promisedGainOf({ state }: Draft, { proposal }: Trial, lead: Interest | undefined): number {
   const won = state[TUNING].trials.find((one) => one.proposal === proposal && one.verdict === "better");
   if (
     won?.pooled == null ||
@@ -75,13 +78,15 @@ function promisedGainOf({ state }: Draft, { proposal }: Trial): number {
     (won.finding !== undefined && won.finding.kind !== "spillover")
   )
     return 0;
+  if (lead !== undefined) return Math.max(0, won.effects?.[lead.id]?.gain ?? 0);
   const { current, candidate } = won.pooled;
   return current * candidate > 0 && won.pooled.gain > 0 ? Math.abs(ln(current / candidate)) : 0;
 }
 
 /** `hasCure`: one of several candidates that run at once has ended every miss. */
 export function judge(draft: Draft, trial: Started, hasCure: boolean): Judgement {
-  const given = caseOf(draft, trial);
+  const [lead, plain] = [leadInterest(draft, trial), caseOf(draft, trial)];
+  const given = { ...plain, study: plain.study && studySeenBy(lead, plain.study) };
   const { study, stop } = given;
   const memory = study && memoryOf(draft.state, study);
   if (stop !== null) return judgeAftermath(given, stop);
@@ -99,9 +104,10 @@ export function judge(draft: Draft, trial: Started, hasCure: boolean): Judgement
       (one) => one.proposal === trial.proposal && one.patienceUs !== undefined,
     );
     const provenance = isReturn && isAgents ? "return" : hasWonTrial(draft, trial) ? "tried" : "untried";
-    return judgeProbation(given, provenance, promisedGainOf(draft, trial));
+    return judgeProbation(given, provenance, promisedGainOf(draft, trial, lead));
   }
-  if (study === undefined || trial.purpose === "vote") return judgeTrial(given, false);
+  if (study === undefined || trial.purpose === "vote")
+    return withInterests(draft, trial, given, judgeTrial(given, false));
   if (trial.patienceUs !== undefined && !hasCure)
     return judgeReturn(given, study, {
       patienceUs: trial.patienceUs,
@@ -109,7 +115,7 @@ export function judge(draft: Draft, trial: Started, hasCure: boolean): Judgement
       followsLoad: memory?.misses.followsLoad === true,
       sinceChangeUs: Math.max(0, (trial.startedUs ?? 0) - (memory?.changedUs ?? 0)),
     });
-  if (!trial.isWide) return judgeTrial(given, true);
+  if (!trial.isWide) return withInterests(draft, trial, given, judgeTrial(given, true));
   const judgement = judgeWide(given, study, hasCure);
   // A return that was cut short has shown nothing against the good values.
   return trial.patienceUs === undefined || judgement.verdict === "better"
@@ -122,6 +128,7 @@ function observeCandidate(
   draft: Draft,
   trial: Started,
   { verdict, total, finding, decidedBy }: Judgement,
+  isForObjective: boolean,
 ): void {
   const given = caseOf(draft, trial);
   const { study, slos, before } = given;
@@ -161,7 +168,12 @@ function observeCandidate(
     : (base?.excess ?? 0) > 0 || isRepair || verdict !== "better"
       ? measured
       : 0;
-  observe(draft, study.id, { values, loss, excess, verdict });
+  observe(draft, study.id, {
+    values,
+    loss,
+    excess,
+    verdict: isForObjective || isGuarded ? verdict : verdictOfEffect(effect),
+  });
 }
 
 /** A verdict that needs more than the trial's own windows. */
@@ -170,6 +182,14 @@ function finalJudgement({ state }: Draft, trial: Started, judgement: Decided): D
   // One node has no other to compare with, so there a suspicion with any evidence decides.
   if (verdict === "suspect")
     return { verdict: trial.readings.before.length === 0 && suspects.length === 0 ? "harmless" : "harmful" };
+  // One interest's severe loss may be another's gain, so it rules nothing out.
+  if (
+    trial.interest !== undefined &&
+    verdict === "harmful" &&
+    finding === undefined &&
+    rest.decidedBy === undefined
+  )
+    return { ...judgement, verdict: "worse" };
   const { nowUs, trials } = state[TUNING];
   const isRepeat = (one: Trial): boolean =>
     one.verdict === "conditions_changed" &&
@@ -180,6 +200,23 @@ function finalJudgement({ state }: Draft, trial: Started, judgement: Decided): D
   return { ...rest, verdict: "harmful", ...(finding.kind !== "warm_up" && { finding }) };
 }
 
+/** What an ended trial keeps for the votes and the searches of the interests. */
+function effectsIn(
+  draft: Draft,
+  trial: Started,
+  { verdict, total, finding }: Decided,
+): Pick<Trial, "from" | "effects"> {
+  const { loop, state } = draft;
+  const isVoid = verdict === "conditions_changed" || verdict === "cancelled" || finding?.kind === "warm_up";
+  if (loop.interests.length === 0 || isProbation(trial) || isVoid) return {};
+  const given = caseOf(draft, trial);
+  const interest = loop.interests.find((one) => isJudgedFor(loop, one, trial));
+  return {
+    from: agreedValues(state, given.study?.variables.map(({ spec }) => spec.name) ?? []),
+    effects: effectsOf(loop.interests, given, { interest, total }),
+  };
+}
+
 export function conclude(draft: Draft, running: Started, given: Decided): void {
   const { loop, state, hasDefect } = draft;
   if (given.verdict === "suspect" && loop.nodes > 1 && !hasDefect(TUNING_BUGS.blamesWithoutControl)) {
@@ -187,15 +224,26 @@ export function conclude(draft: Draft, running: Started, given: Decided): void {
     return;
   }
   const judgement = finalJudgement(draft, running, given);
-  const { verdict, finding, decidedBy, total, settleUs } = judgement;
+  const { verdict, finding, decidedBy, settleUs } = judgement;
   const criteria = criteriaOf(loop, running.changes);
+  const lead = leadInterest(draft, running);
+  const isForObjective = criteria.study === undefined || studySeenBy(lead, criteria.study) === criteria.study;
+  const { total: _ofInterest, ...direct } = judgement;
+  const total = isForObjective ? judgement.total : undefined;
   const goal = mainGoalOf(criteria);
   const usual = sampleIn(goal, running.readings.before);
   const pooled =
     (total && pooledOf(goal, usual, improvedBy(goal, usual, total.gain), total)) ?? running.pooled;
-  const trial = { ...running, verdict, pooled, ...(finding && { finding }), ...(decidedBy && { decidedBy }) };
+  const trial = {
+    ...running,
+    verdict,
+    pooled,
+    ...(finding && { finding }),
+    ...(decidedBy && { decidedBy }),
+    ...effectsIn(draft, running, judgement),
+  };
   if (criteria.study !== undefined && !(verdict === "harmful" && hasDefect(TUNING_BUGS.forgetsFailures))) {
-    observeCandidate(draft, running, judgement);
+    observeCandidate(draft, running, isForObjective ? judgement : direct, isForObjective);
     const memory = afterTrial(memoryOf(state, criteria.study), trial, state[TUNING].nowUs, settleUs);
     const { observations } = studyOf(draft.state[TUNING], criteria.study.id);
     // The other values were measured before their effect had shown.

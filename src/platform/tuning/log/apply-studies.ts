@@ -60,7 +60,7 @@ export function beginEpoch(draft: Draft, id: string, cause: Cause): void {
     distrusted: [],
     cause,
   });
-  if (cause !== "aged" && cause !== "nodes")
+  if (!["aged", "nodes", "limit", "interests"].includes(cause))
     revise(draft, { harms: harms.filter(({ study }) => study !== id) });
 }
 

@@ -4,6 +4,7 @@ export { beginEpoch, observe, restartSearch } from "./apply-studies.ts";
 export { blocksSearch, isVoid, LEASE_US, leaseSize } from "./apply-trials.ts";
 export {
   addTrial,
+  adopt,
   endTrial,
   holdBack,
   putTrial,

@@ -11,6 +11,7 @@ import {
   awaitsProbation,
   changeOf,
   closeAsStale,
+  countVotes,
   isUndecidedOrPending,
   needsVote,
   type OpenCommand,
@@ -23,6 +24,8 @@ import {
 import type { TuningCommand } from "../model/index.ts";
 import {
   type Draft,
+  INTERESTS,
+  type InterestOrder,
   isKnownHarm,
   isRunning,
   type Loop,
@@ -31,6 +34,7 @@ import {
   nameOf,
   pathOf,
   sourceOf,
+  sourceOfAll,
   specOfSetting,
   type Trial,
   type TrialChange,
@@ -66,6 +70,9 @@ export function withTuningLoop<State extends VariablesState>(
       };
       const answer = applyEntry(draft, entry, inner);
       if (answer === DEFERRED) return { state: before, answer, notices: [] };
+      const hasMoved =
+        draft.state.proposals !== before.proposals || draft.state[TUNING] !== (before as Both)[TUNING];
+      if (hasMoved && loop.interests.length > 0) loop.live.followVotes?.(draft, before);
       const { variables, [TUNING]: tuning } = draft.state;
       if (variables !== before.variables || tuning !== (before as Both)[TUNING])
         draft.notices.push([TUNING, { variables, [TUNING]: tuning }]);
@@ -86,6 +93,13 @@ function applyEntry(draft: Draft, { command, canWait }: AppliedEntry, inner: Inn
     followVariables(draft, { ...state, variables: draft.state.variables, opened: draft.state.opened });
     return ["ok"];
   }
+  if (isTagged(command, INTERESTS))
+    return (
+      draft.loop.live.applyInterestOrder?.(draft, command[1] as InterestOrder) ?? [
+        "refused",
+        "this run has no interests",
+      ]
+    );
   const open = openIn(command);
   if (open !== undefined) return applyOpen(draft, open, inner, canWait === true);
   const { kind, commands } = (command ?? {}) as { readonly kind?: Term; readonly commands?: Term };
@@ -106,6 +120,9 @@ function applyTuning(draft: Draft, command: TuningCommand, inner: Inner): void {
       break;
     case "give_up":
       applyGiveUp(draft, command);
+      break;
+    case "count":
+      adopt(draft, countVotes(draft.state, command.proposal, draft));
       break;
     case "configured":
       applyConfigured(draft, command, inner);
@@ -157,7 +174,9 @@ function withProbation({ loop, hasDefect }: Draft, command: Term): Term {
   const open = openIn(command);
   if (open === undefined) return command;
   const isJudged = open.changes.some(({ variable }) => sourceOf(loop, variable) !== undefined);
-  return { ...open, hasProbation: isJudged && !hasDefect(TUNING_BUGS.skipsProbation) } as unknown as Term;
+  const hasInterests = loop.interests.length > 0 && sourceOfAll(loop, open.changes) === "live";
+  const hasProbation = isJudged && !hasDefect(TUNING_BUGS.skipsProbation);
+  return { ...open, hasProbation, hasInterests } as unknown as Term;
 }
 
 function whyRefused(

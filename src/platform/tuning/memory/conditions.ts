@@ -118,7 +118,7 @@ function afterLoad(before: Memory, study: Study, assessment: Assessment, nowUs: 
   const { values, misses } = before;
   const isSearched = study.observations.length > 1 && misses.slos.length === 0;
   const [best] = study.observations
-    .filter(({ verdict }) => verdict === "better")
+    .filter(({ verdict, refusal }) => verdict === "better" && refusal === undefined)
     .toSorted((a, b) => a.loss.mean - b.loss.mean);
   const agreed = study.observations.find((one) => areSameValues(one.values, values));
   const isUnproposed = best !== undefined && agreed !== undefined && best.loss.mean < agreed.loss.mean;

@@ -65,13 +65,23 @@ export type TrialRequest = {
   readonly further?: readonly (readonly TrialChange[])[];
   /** The epoch in which the agent chose them. */
   readonly epoch?: number;
+  /** The interest that they are tried for. */
+  readonly interest?: string;
 };
 
 export type NodeWindow = Pick<Window, "endUs" | "values"> & { readonly node: number };
 
 /** The commands on live trials and studies, which each edition applies in its own way. */
 export type LiveCommand = TuningCommand & {
-  readonly kind: "launch" | "round" | "assessment" | "start" | "windows" | "baseline" | "conditions";
+  readonly kind:
+    | "launch"
+    | "round"
+    | "assessment"
+    | "limits"
+    | "start"
+    | "windows"
+    | "baseline"
+    | "conditions";
 };
 
 export type TuningCommand =
@@ -101,6 +111,10 @@ export type TuningCommand =
       readonly development: Development;
       readonly assessment: Assessment;
     }
+  /** The interests that are past their limits now. */
+  | { readonly kind: "limits"; readonly pastLimit: readonly string[] }
+  /** A majority vote between interests has waited for some of its electors. */
+  | { readonly kind: "count"; readonly proposal: string }
   /** This and `windows`, `baseline` and `conditions` are edition 2's. */
   | {
       readonly kind: "start";

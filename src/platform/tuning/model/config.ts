@@ -2,12 +2,18 @@
 
 import { mistake, nearestName } from "../../../engine/base/index.ts";
 import type { Context } from "../../../engine/kernel/index.ts";
+import { sumBy } from "../../../engine/numeric/index.ts";
 import { type ConfigSchema, checkSetting, type SettingSpec } from "../../foundation/config/index.ts";
 import { defineHook } from "../../foundation/hooks/index.ts";
 import type { MetricDefinition } from "../../foundation/telemetry/index.ts";
-import type { Constraint, LiveMetric } from "../../mabeam/variable-definition/index.ts";
+import type {
+  Constraint,
+  Interest as InterestDefinition,
+  LiveMetric,
+} from "../../mabeam/variable-definition/index.ts";
 import { RELATIVE_COST, type VariableSpec } from "../../mabeam/variables/index.ts";
 import type { FeatureVariable } from "./feature-variable.ts";
+import type { Interest } from "./interests.ts";
 import type { Slo } from "./readings.ts";
 import type { LiveRules } from "./rules.ts";
 import type { Source } from "./state.ts";
@@ -51,6 +57,8 @@ export interface Loop {
   readonly guardrails: readonly Goal[];
   /** All of the above, each key once. */
   readonly goals: readonly Goal[];
+  /** Empty in edition 2, and where one objective is all that agents want. */
+  readonly interests: readonly Interest[];
   /** Those that guard live changes; none in edition 2. */
   readonly slos: readonly Slo[];
   readonly live: LiveRules;
@@ -81,20 +89,31 @@ const TRAINING_PROGRESS = { metric: "agents.tasks", direction: "maximize" } as c
 
 interface Given extends Pick<Loop, "nodes" | "deadlineUs" | "variables" | "settings" | "slos" | "live"> {
   readonly metrics: readonly MetricDefinition[];
+  /** For each feature; undefined in an edition without interests. */
+  readonly declared: readonly DeclaredInterests[] | undefined;
+}
+
+/** A feature's interests by name, and the names of its variables. */
+export interface DeclaredInterests {
+  readonly variables: readonly string[];
+  readonly interests: Readonly<Record<string, InterestDefinition>>;
 }
 
 /** Throws if a variable names a setting or metric that the run lacks. */
-export function createLoop({ metrics, ...given }: Given): Loop {
+export function createLoop({ metrics, declared, ...given }: Given): Loop {
   const live = given.variables.filter(({ definition }) => definition.objective !== undefined);
   for (const variable of live) checkBinding(variable, live, given.settings);
   const objectiveOf = ({ definition, spec }: FeatureVariable): Goal =>
-    goalOf(metrics, spec.name, { ...(definition.objective as LiveMetric), direction: definition.direction });
+    goalOf(metrics, `variable ${spec.name}`, {
+      ...(definition.objective as LiveMetric),
+      direction: definition.direction,
+    });
   const idOf = (one: FeatureVariable): string => `${objectiveOf(one).key} ${objectiveOf(one).isMaximized}`;
   const studies = [...new Set(live.map(idOf))].map((id): LiveStudy => {
     const variables = live.filter((one) => idOf(one) === id);
     const first = variables[0] as FeatureVariable;
     const loads = variables.flatMap(({ definition: { load }, spec }) =>
-      load === undefined ? [] : goalOf(metrics, spec.name, { metric: load, statistic: "rate" }),
+      load === undefined ? [] : goalOf(metrics, `variable ${spec.name}`, { metric: load, statistic: "rate" }),
     );
     const { metric } = objectiveOf(first);
     const isHistogram =
@@ -105,7 +124,7 @@ export function createLoop({ metrics, ...given }: Given): Loop {
       objective: objectiveOf(first),
       target: first.definition.objective?.target ?? null,
       constraints: variables.flatMap(({ definition: { constraints = [] }, spec }) =>
-        constraints.map((one) => goalOf(metrics, spec.name, one)),
+        constraints.map((one) => goalOf(metrics, `variable ${spec.name}`, one)),
       ),
       load: loads[0] ?? null,
       completions: isHistogram
@@ -121,8 +140,57 @@ export function createLoop({ metrics, ...given }: Given): Loop {
   const all = studies.flatMap(({ objective, constraints, load, completions }) =>
     [objective, ...constraints, load ?? [], (given.live.followsRequests && completions) || []].flat(),
   );
-  const goals = [...new Map([...all, ...guardrails].map((goal) => [goal.key, goal])).values()];
-  return { ...given, studies, guardrails, goals };
+  const interests = declared === undefined ? [] : interestsOf(metrics, studies, declared);
+  const measured = [...all, ...interests.map(({ goal }) => goal), ...guardrails];
+  const goals = [...new Map(measured.map((goal) => [goal.key, goal])).values()];
+  return { ...given, studies, guardrails, goals, interests };
+}
+
+/** The declared interests, and one for each objective of a feature that declares none. A single objective needs none. */
+function interestsOf(
+  metrics: readonly MetricDefinition[],
+  studies: readonly LiveStudy[],
+  features: readonly DeclaredInterests[],
+): readonly Interest[] {
+  const declared = features.flatMap(({ variables, interests }) => {
+    const own = studies.filter((one) => one.variables.some(({ spec }) => variables.includes(spec.name)));
+    const entries = Object.entries(interests);
+    const meanShare = sumBy(entries, ([, { agents = 1 }]) => agents) / entries.length;
+    return entries.map(([id, { title = id, limit = null, agents = 1, ...metric }]): Interest => {
+      const goal = goalOf(metrics, `interest ${id}`, metric);
+      const isDuration = goal.metric.kind === "histogram" && !["rate", "ratio"].includes(goal.statistic);
+      return {
+        ...{ id, title, goal, limit, share: agents / meanShare, isImplicit: false },
+        // A feature without variables of its own speaks about the others'.
+        studies: (own.length > 0 ? own : studies).map((one) => one.id),
+        unitUs: isDuration ? unitUsOf(goal.metric) : null,
+      };
+    });
+  });
+  const isCovered = ({ variables }: LiveStudy): boolean =>
+    features.some(
+      (one) =>
+        Object.keys(one.interests).length > 0 &&
+        variables.some(({ spec }) => one.variables.includes(spec.name)),
+    );
+  const implicit = studies
+    .filter((one) => !isCovered(one))
+    .map(({ id, objective: goal, unitUs }): Interest => {
+      return {
+        id,
+        title: goal.metric.title,
+        goal,
+        limit: null,
+        share: 1,
+        studies: [id],
+        isImplicit: true,
+        unitUs,
+      };
+    });
+  const all = [...declared, ...implicit];
+  const twice = all.find(({ id }, at) => all.findIndex((one) => one.id === id) !== at);
+  if (twice !== undefined) mistake(`interest ${twice.id}: another interest or live variable has this name`);
+  return declared.length > 0 || implicit.length > 1 ? all : [];
 }
 
 const UNITS_US: Readonly<Record<string, number>> = {
@@ -144,9 +212,7 @@ function goalOf(
   const find = (id: string): MetricDefinition => {
     const ids = metrics.map((one) => one.id);
     const found = metrics.find((one) => one.id === id);
-    return (
-      found ?? mistake(`variable ${owner}: there is no metric "${id}"; did you mean ${nearestName(id, ids)}?`)
-    );
+    return found ?? mistake(`${owner}: there is no metric "${id}"; did you mean ${nearestName(id, ids)}?`);
   };
   const metric = find(given.metric);
   const per = [given.per ?? []].flat();
@@ -155,7 +221,7 @@ function goalOf(
   const misfit = [metric, ...per.map(find)].find(({ kind }) => !KINDS[statistic].includes(kind));
   if (misfit !== undefined)
     mistake(
-      `variable ${owner}: ${statistic === "ratio" ? "per" : statistic} needs a ${KINDS[statistic].join(" or ")}, and ${misfit.id} is a ${misfit.kind}`,
+      `${owner}: ${statistic === "ratio" ? "per" : statistic} needs a ${KINDS[statistic].join(" or ")}, and ${misfit.id} is a ${misfit.kind}`,
     );
   const keys = { ratio: `${metric.id} per ${per.join(" + ")}`, rate: `${metric.id} per second` };
   return {

@@ -16,6 +16,7 @@ export {
   type Criteria,
   createLoop,
   criteriaOf,
+  type DeclaredInterests,
   definitionOf,
   type Goal,
   type LiveStudy,
@@ -38,6 +39,18 @@ export {
   variablesOfFeatures,
 } from "./feature-variable.ts";
 export { decisiveGoal, goalText } from "./goal-text.ts";
+export {
+  type Effect,
+  type Effects,
+  INTEREST_BUGS,
+  INTERESTS,
+  type Interest,
+  type InterestOrder,
+  type InterestState,
+  isSameGoal,
+  NO_INTEREST_STATE,
+  type UnnoticedLoss,
+} from "./interests.ts";
 export type {
   Assessment,
   Development,
@@ -48,7 +61,16 @@ export type {
   Regression,
   Visit,
 } from "./memory.ts";
-export type { Finding, Outcomes, Reading, Round, Slo, Stop, Tail, TrialReadings } from "./readings.ts";
+export type {
+  Finding,
+  Outcomes,
+  Reading,
+  Round,
+  Slo,
+  Stop,
+  Tail,
+  TrialReadings,
+} from "./readings.ts";
 export type {
   Draft,
   Heard,

@@ -8,6 +8,7 @@ import type { VariablesState } from "../../mabeam/variables/index.ts";
 import type { HasDefect } from "./bugs.ts";
 import type { LiveCommand, Sampling, TrialRequest, TuningCommand, Window } from "./commands.ts";
 import type { Goal, LiveStudy, Loop } from "./config.ts";
+import type { InterestOrder } from "./interests.ts";
 import type { LoopView, NodeEvidence, Sample, Trial, Values } from "./state.ts";
 
 /** The replicated state while one log entry is applied to it. */
@@ -47,12 +48,17 @@ export interface Sampler {
   readonly view: LoopView;
   readonly sampling: Sampling;
   readonly hasDefect?: HasDefect;
+  /** The agents that are up. */
+  readonly team?: readonly string[];
 }
 
 /** An agent's next step on the variables of a live study. */
 export type Plan =
   | { readonly propose: Pick<Trial, "changes"> }
-  | { readonly tryValues: Values; readonly further?: readonly Values[]; readonly epoch?: number };
+  | ({ readonly tryValues: Values; readonly further?: readonly Values[] } & Pick<
+      TrialRequest,
+      "epoch" | "interest"
+    >);
 
 export interface LiveRules {
   /** Whether windows also have the SLOs' outcomes, and the number and the tail of each objective's events. */
@@ -71,6 +77,10 @@ export interface LiveRules {
   openSearch(draft: Draft, request: TrialRequest): void;
   /** In the log: a proposal has been opened whose values have won no trial. */
   onProposal?(draft: Draft, proposal: Pick<Trial, "changes" | "by" | "proposal">): void;
+  /** In the log: after each entry that has changed a proposal or a trial, in a run with interests. */
+  followVotes?(draft: Draft, before: VariablesState): void;
+  /** In the log: applies an operator's order, and returns the answer. */
+  applyInterestOrder?(draft: Draft, order: InterestOrder): Term;
   /** In the log: the coordinator's clock is this much earlier than in the last command, as a new leader's may be. */
   onClockSetBack?(draft: Draft, byUs: number): void;
   /** In the log: applies a command of `stepTrial` or `watchConditions`. */

@@ -7,11 +7,13 @@
 import type { Override } from "../../foundation/config/index.ts";
 import {
   type Change,
+  type Stakes,
   type VariableMetric,
   type VariablesState,
   type VariableValue,
   variableOf,
 } from "../../mabeam/variables/index.ts";
+import type { Effects, InterestState } from "./interests.ts";
 import type { Memory } from "./memory.ts";
 import type { Finding, TrialReadings } from "./readings.ts";
 
@@ -137,6 +139,14 @@ export type Trial = {
   readonly isIdle?: true;
   readonly finding?: Finding;
   readonly readings?: TrialReadings;
+  /** The interest whose agent has asked for it, and by whose metric it is judged. `metric` and `pooled` stay the objective's. */
+  readonly interest?: string;
+  /** With interests, once it has ended: its study's agreed values at the time, and the effect on each interest. */
+  readonly from?: Values;
+  readonly effects?: Effects;
+  /** With interests: what its proposal means for each, and how the vote has ended. */
+  readonly stakes?: Stakes;
+  readonly vote?: "accepted" | "rejected" | "undecided";
 };
 
 /** What is known of one point of a study's search space. */
@@ -148,10 +158,13 @@ export type Observation = {
   /** For a live point: how far it is beyond the constraints, and the verdict of its trial. */
   readonly excess?: number;
   readonly verdict?: Verdict;
+  /** With interests: the point was vetoed or outvoted, or the team has voted to leave it. */
+  readonly refusal?: "veto" | "vote" | "left";
 };
 
-/** What began an epoch: another load, another level of the objective, a missed SLO, nodes that returned, or only the age of the evidence. */
-export type Cause = "load" | "level" | "slo" | "nodes" | "aged";
+/** What began an epoch: another load, another level of the objective, a missed SLO, nodes that returned, an interest past its limit,
+ * an operator's change of the interests, or only the age of the evidence. */
+export type Cause = "load" | "level" | "slo" | "nodes" | "limit" | "interests" | "aged";
 
 /** The evidence on one measured variable, or on the live variables of one objective, under the present conditions. */
 export type Study = {
@@ -194,6 +207,8 @@ export type Tuning = {
   readonly rollbacks: readonly Rollback[];
   /** The operator's latest write of each setting that the log knows of. A newer one takes effect before it is agreed. */
   readonly configured: { readonly [path: string]: Configured };
+  /** Absent until something about the interests has changed. */
+  readonly interests?: InterestState;
 };
 
 /** `refusedAt`: the version of the setting's variable that could not take the value, because it is frozen or has a narrower range. */

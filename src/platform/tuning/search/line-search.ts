@@ -13,6 +13,8 @@ export interface Probe {
   readonly gain: number | null;
   /** `flat`: no different from the centre. `wall`: it breaks an SLO or a constraint. */
   readonly kind: "flat" | "worse" | "wall";
+  /** It is a wall only because the other interests have voted against its gain. */
+  readonly isRefused?: true;
 }
 
 /** A probe's distance from the centre on one side of a line. */
@@ -99,10 +101,12 @@ function sidesOf({
   ];
 }
 
-/** One step to each side where nothing has been tried nearby. */
+/** One step to each side where nothing has been tried nearby, unless the gain is known to lie behind a wall on the other. */
 export function firstSteps(bracket: Bracket, step: number): readonly Values[] {
-  return sidesOf(bracket).flatMap(({ sign, near }) =>
-    (near[0]?.gap ?? Infinity) > FAR * step ? [pointAt(bracket.line, bracket.centre, sign * step)] : [],
+  return sidesOf(bracket).flatMap(({ sign, near, far: [other] }) =>
+    (near[0]?.gap ?? Infinity) > FAR * step && !(other?.isRefused && other.gap <= FAR * step)
+      ? [pointAt(bracket.line, bracket.centre, sign * step)]
+      : [],
   );
 }
 

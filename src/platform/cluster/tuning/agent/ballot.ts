@@ -1,6 +1,7 @@
 /**
  * An agent's vote. It waits for the trial of the values in question, and follows the pooled verdict, unless its own
- * measurements show that the change harms it. Protocols that weigh objections, such as negotiation, then hear it.
+ * measurements show that the change harms it. Protocols that weigh objections, such as negotiation, then hear it. In a run with
+ * interests, it votes on a live change for its own interest instead.
  */
 
 import type { Context } from "../../../../engine/kernel/index.ts";
@@ -27,6 +28,7 @@ import { queueJob } from "../../model/jobs.ts";
 import { finishVote } from "../../model/votes.ts";
 import { measureChanges } from "../compare.ts";
 import { loopView, tellCoordinator } from "../node/view.ts";
+import { ballotByInterest } from "./interest-ballot.ts";
 import { memberOf, withMember } from "./state.ts";
 
 const MILLIONTHS = 1_000_000;
@@ -79,7 +81,7 @@ export function voteOnResults(ctx: Context, before: AgentState, view: LoopView):
     agent = finishVote(ctx, agent, {
       kind: "vote",
       proposal,
-      comparison: comparisonOf(trial, agent.spec.id),
+      comparison: ballotByInterest(loopOf(ctx), trial, agent.spec.id) ?? comparisonOf(trial, agent.spec.id),
     });
     return false;
   });

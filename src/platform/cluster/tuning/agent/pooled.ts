@@ -3,7 +3,7 @@
 import { type Context, isTagged, type Term } from "../../../../engine/kernel/index.ts";
 import { localView, proposeAsync } from "../../../mabeam/coordination/index.ts";
 import { behaviourOf } from "../../../mabeam/protocols/index.ts";
-import { isUndecidedOrPending } from "../../../mabeam/variables/index.ts";
+import { agentsUp, isUndecidedOrPending } from "../../../mabeam/variables/index.ts";
 import { blocksSearch } from "../../../tuning/log/index.ts";
 import {
   changesTo,
@@ -72,6 +72,7 @@ function plan(ctx: Context, agent: AgentState, view: LoopView): AgentState {
       view,
       sampling: samplingOf(ctx, agent),
       hasDefect: (bug: string) => ctx.hasDefect(bug),
+      team: agentsUp(localView(ctx)).map((one) => one.agent),
     };
     const next = loop.live.plan(
       sampler,
@@ -80,11 +81,12 @@ function plan(ctx: Context, agent: AgentState, view: LoopView): AgentState {
     );
     if (next === undefined) continue;
     if ("propose" in next) return propose(next.propose);
-    const { tryValues, further, epoch } = next;
+    const { tryValues, further, epoch, interest } = next;
     const request = { by: id, changes: changesTo(view, tryValues), proposal: null };
     const more = {
       ...(further && { further: further.map((one) => changesTo(view, one)) }),
       ...(epoch !== undefined && { epoch }),
+      ...(interest !== undefined && { interest }),
     };
     tellCoordinator(ctx, view, ["request", { ...request, ...more }]);
     return planned;

@@ -6,6 +6,8 @@
 import { type Context, isTagged, type Term } from "../../../../engine/kernel/index.ts";
 import { isNewer, overridesHere } from "../../../foundation/config/index.ts";
 import { isQueued, type LogClient, submitOnce } from "../../../foundation/consensus/index.ts";
+import { localView } from "../../../mabeam/coordination/index.ts";
+import { awaitsLateVotes } from "../../../mabeam/variables/index.ts";
 import type {
   Exploration,
   Report,
@@ -131,6 +133,8 @@ export function coordinate<S extends Coordinating>(ctx: Context, before: S): S {
     });
     state = submit(ctx, state, `study:${study.id}`, command);
   }
+  for (const { id } of loop.interests.length > 0 ? localView(ctx).proposals.filter(awaitsLateVotes) : [])
+    state = submit(ctx, state, `count:${id}`, { kind: "count", proposal: id });
   for (const [path, override] of Object.entries(overridesHere(ctx)))
     if (isNewer(override, view[TUNING].configured[path]))
       state = submit(ctx, state, `configured:${path}`, { kind: "configured", path, override });

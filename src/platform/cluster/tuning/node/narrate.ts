@@ -3,6 +3,7 @@
 import { nodeName } from "../../../../engine/base/index.ts";
 import type { Context } from "../../../../engine/kernel/index.ts";
 import { record } from "../../../foundation/telemetry/index.ts";
+import { effectText, findInterest } from "../../../tuning/interests/index.ts";
 import { samplesBySide, valueOfLoss } from "../../../tuning/measure/index.ts";
 import {
   decisiveGoal,
@@ -17,6 +18,7 @@ import {
   TUNING,
   type Verdict,
 } from "../../../tuning/model/index.ts";
+import { narrateLimits, narrateOverruling } from "./narrate-interests.ts";
 
 export function changeText({ changes }: Pick<Trial, "changes">): string {
   return changes.map(({ variable, value }) => `${variable} = ${String(value).slice(0, 60)}`).join(" with ");
@@ -106,6 +108,9 @@ export function resultText(loop: Loop, trial: Trial): string {
   if (decisive !== undefined) return `${said}: ${constraintText(loop, decisive, trial)}`;
   if (pooled === null || ["stale", "conditions_changed", "cancelled", "no_data"].includes(verdict))
     return said;
+  const lead = findInterest(loop, trial.interest);
+  const effect = lead && trial.effects?.[lead.id];
+  if (lead !== undefined && effect !== undefined) return `${said}: ${effectText(lead, effect)}`;
   const [candidate, current] = [pooled.candidate, pooled.current].map((value) =>
     Number(value.toPrecision(3)),
   );
@@ -121,6 +126,7 @@ export function narrate(ctx: Context, before: LoopView, after: LoopView): void {
       if (memory !== undefined && memory.settleUs > (known.memory?.settleUs ?? 0))
         record(ctx, "tuning.slow_effect", { study, settleMs: 100 * Math.ceil(memory.settleUs / 100_000) });
     }
+  narrateLimits(ctx, earlier, tuning);
   if (tuning.trials === earlier.trials) return;
   for (const trial of tuning.trials.filter((one) => !earlier.trials.includes(one))) {
     const { number, source, purpose, by, verdict, startedUs, leased } = trial;
@@ -134,6 +140,7 @@ export function narrate(ctx: Context, before: LoopView, after: LoopView): void {
       });
     if (trial.isIdle && verdict === null && known?.isIdle === undefined)
       record(ctx, "tuning.probation_waits", { trial: number, change: what.change });
+    if (trial.vote !== known?.vote) narrateOverruling(ctx, trial, what.change);
     if (verdict !== null && (known?.verdict ?? null) === null)
       record(ctx, "tuning.trial_ended", { ...what, verdict, result: resultText(loopOf(ctx), trial) });
   }

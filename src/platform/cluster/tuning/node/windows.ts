@@ -101,8 +101,9 @@ function outcomesBetween(before: Reading["outcomes"], after: Reading["outcomes"]
   return Object.fromEntries(added.filter(([, { good, bad }]) => good >= 0 && bad >= 0 && good + bad > 0));
 }
 
-function tailsIn({ studies }: Loop, before: Totals, after: Totals): Reading["tails"] {
-  const tails = studies.flatMap(({ objective, unitUs }) => {
+function tailsIn({ studies, interests }: Loop, before: Totals, after: Totals): Reading["tails"] {
+  const goals = [...studies, ...interests.map(({ goal, unitUs }) => ({ objective: goal, unitUs }))];
+  const tails = goals.flatMap(({ objective, unitUs }) => {
     const tail = unitUs === null ? undefined : tailIn(objective, unitUs, before, after);
     return tail === undefined ? [] : [[objective.key, tail]];
   });

@@ -1,0 +1,61 @@
+/** Headroom: how many times its present traffic a node could serve. The gateway measures it from its own batch times and arrivals. */
+
+import type { Context } from "../../../engine/kernel/index.ts";
+import { sum } from "../../../engine/numeric/index.ts";
+import { defineHook } from "../../../platform/foundation/hooks/index.ts";
+import { recordMetrics } from "../../../platform/foundation/telemetry/index.ts";
+
+/** Has a value from edition 3 on. */
+export const MEASURES_HEADROOM = defineHook<true>("serving_measures_headroom");
+
+export type Meter = {
+  /** The arrivals in each second since the traffic last changed, oldest first. */
+  readonly arrivals: readonly number[];
+  /** The gateway's count of requests at the end of the last of them. */
+  readonly received: number;
+  /** Requests a second in full batches, by the time of the last batch. Null before the first. */
+  readonly capacity: number | null;
+};
+
+const NEW_METER: Meter = { arrivals: [], received: 0, capacity: null };
+
+const SECONDS_KEPT = 20;
+/** The traffic has changed if so many of the newest seconds differ from the earlier ones by so many standard errors. */
+const CHANGE = { seconds: [1, 2, 4, 8], z: 2 } as const;
+
+export function newMeter(ctx: Context): { readonly meter?: Meter } {
+  return MEASURES_HEADROOM.valuesIn(ctx).length > 0 ? { meter: NEW_METER } : {};
+}
+
+function meanOf(counts: readonly number[]): number {
+  return sum(counts) / Math.max(1, counts.length);
+}
+
+/** Requests a second. */
+export function trafficOf({ arrivals }: Meter): number {
+  return meanOf(arrivals);
+}
+
+/** At the end of each second. A long mean is steady enough to compare with a limit, and a change of traffic starts it again. */
+export function withSecond(meter: Meter, received: number): Meter {
+  const all = [...meter.arrivals, received - meter.received].slice(-SECONDS_KEPT);
+  const changedFor = CHANGE.seconds.find((seconds) => {
+    if (seconds >= all.length) return false;
+    const [earlier, later] = [meanOf(all.slice(0, -seconds)), meanOf(all.slice(-seconds))];
+    const variance = ((earlier + later) / 2) * (1 / seconds + 1 / (all.length - seconds));
+    return Math.abs(later - earlier) > CHANGE.z * Math.sqrt(variance);
+  });
+  return { ...meter, received, arrivals: changedFor === undefined ? all : all.slice(-changedFor) };
+}
+
+/** After a batch that the node has computed itself. */
+export function withBatch(
+  ctx: Context,
+  meter: Meter,
+  batch: { readonly rows: number; readonly tookUs: number },
+): Meter {
+  const [capacity, traffic] = [(1_000_000 * batch.rows) / Math.max(1, batch.tookUs), trafficOf(meter)];
+  if (traffic > 0)
+    recordMetrics(ctx, "serving.batch_ended", { headroomPercent: Math.round((100 * capacity) / traffic) });
+  return { ...meter, capacity };
+}

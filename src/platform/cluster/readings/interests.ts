@@ -1,0 +1,110 @@
+/** The agents' interests, and the ballots on a proposal by interest. */
+
+import type { Node } from "../../../engine/kernel/index.ts";
+import {
+  countedVotes,
+  type Decision,
+  isVeto,
+  type Priority,
+  type Proposal,
+  type StanceCause,
+} from "../../mabeam/variables/index.ts";
+import {
+  findInterest,
+  interestOf,
+  interestStateOf,
+  limitOf,
+  stanceText,
+} from "../../tuning/interests/index.ts";
+import { LOOP, type Loop, type LoopView, NO_TUNING, TUNING } from "../../tuning/model/index.ts";
+import { readTeam } from "./team.ts";
+
+/**
+ * A row of `summary.interests`: what some of the agents [speak for](docs/tuning.md#interests).
+ *
+ * @format Run summary
+ */
+export interface InterestRow {
+  readonly id: string;
+  readonly title: string;
+  /** Such as `p95 of serving.response_ms`. */
+  readonly metric: string;
+  readonly direction: "minimize" | "maximize";
+  readonly limit: number | null;
+  /** Whether the agreed values keep it past that limit. */
+  readonly isPastLimit: boolean;
+  readonly agents: readonly string[];
+}
+
+/**
+ * A row of a live proposal's `ballots`: how one interest has voted.
+ *
+ * @format Run summary
+ */
+export interface BallotRow {
+  readonly interest: string;
+  /** Its metric with the old and with the new values; null if the trial has not measured it. */
+  readonly current: number | null;
+  readonly candidate: number | null;
+  readonly limit: number | null;
+  /** The vote that the evidence gives it: `accept`, `reject` or `abstain`. */
+  readonly decision: Decision;
+  /**
+   * `gain`, `loss`, `unaffected`, `accumulated` (small losses have added up), `limit` and `reference` (the vetoes), `restored`
+   * (back within its limit), `slo` (a missed objective comes first) or `harm`.
+   */
+  readonly cause: StanceCause;
+  readonly isVeto: boolean;
+  readonly reason: string;
+  /** Its agents, by the ballots that they cast. */
+  readonly for: readonly string[];
+  readonly against: readonly string[];
+  readonly abstained: readonly string[];
+  /** Those whose ballot was missing or contradicted the evidence, and was counted as `decision`. */
+  readonly corrected: readonly string[];
+}
+
+/** Empty in a run without interests. */
+export function readInterests(nodes: readonly Node[]): readonly InterestRow[] {
+  const loop = nodes[0] && LOOP.valuesIn(nodes[0])[0];
+  const team = readTeam(nodes);
+  const tuning = (team as Partial<LoopView>)[TUNING] ?? NO_TUNING;
+  const agents = team.roster.filter(({ desired }) => desired !== "retired").map(({ agent }) => agent);
+  return (loop?.interests ?? []).map((interest) => ({
+    id: interest.id,
+    title: interest.title,
+    metric: interest.goal.key,
+    direction: interest.goal.isMaximized ? "maximize" : "minimize",
+    limit: limitOf(tuning, interest),
+    isPastLimit: interestStateOf(tuning).pastLimit.includes(interest.id),
+    agents: agents.filter((agent) => interestOf(loop as Loop, tuning, agent) === interest),
+  }));
+}
+
+export interface InterestVote {
+  readonly decidedBy: Priority;
+  readonly ballots: readonly BallotRow[];
+}
+
+/** Undefined for a proposal that is not voted on by interest, and until its trial has ended. */
+export function interestVoteOn(loop: Loop | undefined, proposal: Proposal): InterestVote | undefined {
+  const { stakes, votes, result, transitions } = proposal;
+  if (loop === undefined || stakes === undefined) return undefined;
+  const isCounted = result !== undefined || ["accepted", "rejected"].includes(transitions[1]?.state ?? "");
+  const counted = isCounted ? countedVotes({ ...proposal, stakes }) : [];
+  const ballots = stakes.stances.map((stance): BallotRow => {
+    const { interest, agents, current, candidate, limit, decision, cause } = stance;
+    const own = findInterest(loop, interest);
+    const casting = (wanted: Decision): readonly string[] =>
+      agents.filter((agent) => votes.some((vote) => vote.agent === agent && vote.decision === wanted));
+    return {
+      ...{ interest, current, candidate, limit, decision, cause, isVeto: isVeto(stance) },
+      reason: own === undefined ? cause : stanceText(own, stance),
+      ...{ for: casting("accept"), against: casting("reject"), abstained: casting("abstain") },
+      corrected: agents.filter((agent) =>
+        counted.some((one) => one.agent === agent && one.status === "corrected"),
+      ),
+    };
+  });
+  return { decidedBy: stakes.priority, ballots };
+}

@@ -1,0 +1,139 @@
+/**
+ * What a proposal means for each of the agents' interests, by the evidence in the log, and how that bears on its vote.
+ *
+ * The order of priority is: service-level objectives, then limits, then preferences. Only between preferences does the protocol decide.
+ */
+
+import type { Proposal, Vote } from "./proposal.ts";
+import type { Decision } from "./voting-rule.ts";
+
+/**
+ * Why an interest's agents vote as they do. `limit` and `reference` are vetoes: the change passes the interest's limit, or takes
+ * from an interest that has none of its own. `accumulated` is a small loss that adds to earlier ones.
+ */
+export type StanceCause =
+  | "gain"
+  | "restored"
+  | "slo"
+  | "unaffected"
+  | "loss"
+  | "accumulated"
+  | "limit"
+  | "reference"
+  | "harm";
+
+/** The measured change of one interest, and the vote that follows from it. */
+export type Stance = {
+  readonly interest: string;
+  /** The electors that speak for it. */
+  readonly agents: readonly string[];
+  readonly decision: Decision;
+  readonly cause: StanceCause;
+  /** The score of its agents' votes: the logarithm of the gain, in millionths. 0 for an abstention. */
+  readonly score: number;
+  /** In the metric's unit; null if the trial has not measured it. */
+  readonly current: number | null;
+  readonly candidate: number | null;
+  readonly limit: number | null;
+};
+
+/** What decides a vote: a missed SLO that the change improves, harm in its trial, a veto, a limit that it restores, or the protocol. */
+export type Priority = "slo" | "harm" | "veto" | "limit" | "protocol";
+
+export type Stakes = {
+  readonly priority: Priority;
+  readonly stances: readonly Stance[];
+  /** The late voters have been given notice, and the next count is the last. */
+  readonly isDue?: true;
+};
+
+/** An elector's vote as it counts. */
+export type CountedVote = Pick<Vote, "agent" | "decision" | "score"> & {
+  /** `corrected`: it was missing or contradicted the evidence, and counts as the evidence says. `missing`: it is no consent. */
+  readonly status: "cast" | "corrected" | "missing";
+  /** Whether it counts towards the total of which a majority is needed. */
+  readonly isConcerned: boolean;
+};
+
+type Votes = readonly Pick<Vote, "agent" | "decision" | "score">[];
+export type Contest = Pick<Proposal, "electorate"> & { readonly stakes: Stakes; readonly votes: Votes };
+
+export const STAKES_BUGS = {
+  believesBallots: "interests_believe_ballots",
+  countsAbstentions: "interests_count_abstentions",
+} as const;
+
+type HasDefect = (id: string) => boolean;
+
+export function isVeto({ cause }: Stance): boolean {
+  return cause === "limit" || cause === "reference";
+}
+
+export function stanceOf({ stances }: Stakes, agent: string): Stance | undefined {
+  return stances.find(({ agents }) => agents.includes(agent));
+}
+
+/** The electors whose vote is missing or is not the one that the evidence gives their interest. */
+function faultyIn({ electorate, stakes, votes }: Contest): readonly string[] {
+  return electorate.flatMap(({ agent }) => {
+    const [stance, vote] = [stanceOf(stakes, agent), votes.find((one) => one.agent === agent)];
+    return vote?.decision === stance?.decision && vote?.score === stance?.score ? [] : agent;
+  });
+}
+
+/** Whether so few votes are faulty that all of them may come from liars or crashed agents: fewer than a third. */
+export function hasFewFaults(contest: Contest): boolean {
+  return 3 * faultyIn(contest).length < contest.electorate.length;
+}
+
+/**
+ * One for each elector. A few faulty votes count as the evidence says, so that liars change nothing. More than that are no
+ * lies but a decision, as by a voting policy, and count as they were cast.
+ */
+export function countedVotes(contest: Contest, hasDefect: HasDefect = () => false): readonly CountedVote[] {
+  const { electorate, stakes, votes } = contest;
+  const corrected = hasFewFaults(contest) && !hasDefect(STAKES_BUGS.believesBallots) ? faultyIn(contest) : [];
+  return electorate.map(({ agent }): CountedVote => {
+    const { decision: due = "abstain", score = 0 } = stanceOf(stakes, agent) ?? {};
+    const vote = votes.find((one) => one.agent === agent);
+    const isConcerned = due !== "abstain" || hasDefect(STAKES_BUGS.countsAbstentions);
+    if (corrected.includes(agent)) return { agent, decision: due, score, status: "corrected", isConcerned };
+    if (vote === undefined) {
+      const decision = due === "accept" ? "abstain" : due;
+      return { agent, decision, score: Math.min(0, score), status: "missing", isConcerned };
+    }
+    const { decision } = vote;
+    // No vote weighs more than the evidence allows.
+    const size = decision === "abstain" ? 0 : Math.max(1, Math.abs(score));
+    return {
+      ...{ agent, decision, score: decision === "reject" ? -size : size },
+      status: "cast",
+      isConcerned: isConcerned || decision !== "abstain",
+    };
+  });
+}
+
+/** The rule of a protocol: whether these votes of the concerned electors accept. */
+export type ProtocolRule = (concerned: readonly CountedVote[]) => boolean;
+
+export function isMajority(concerned: readonly CountedVote[]): boolean {
+  return 2 * concerned.filter(({ decision }) => decision === "accept").length > concerned.length;
+}
+
+/** The verdict on the votes that have come, taken as final. */
+export function verdictByStakes(
+  contest: Contest,
+  accepts: ProtocolRule,
+  hasDefect?: HasDefect,
+): "accepted" | "rejected" {
+  const { priority } = contest.stakes;
+  if (priority === "veto" || priority === "harm") return "rejected";
+  const counted = countedVotes(contest, hasDefect);
+  const concerned = counted.filter(({ isConcerned }) => isConcerned);
+  // A crash must not keep a limit broken, so only votes that were cast against the evidence leave it to the protocol.
+  const { length: dissenters } = faultyIn(contest).filter((agent) =>
+    contest.votes.some((vote) => vote.agent === agent),
+  );
+  if (priority === "limit" && 3 * dissenters < counted.length) return "accepted";
+  return concerned.length > 0 && accepts(concerned) ? "accepted" : "rejected";
+}

@@ -1,0 +1,48 @@
+/** An interest's measured change and its vote, in words. */
+
+import type { Stance } from "../../mabeam/variables/index.ts";
+import { type Effect, goalText, type Interest } from "../model/index.ts";
+
+/** With its unit, to three digits. */
+export function levelText({ goal }: Interest, value: number): string {
+  const { unit, scale } = goalText(goal);
+  const figure = Number((scale * value).toPrecision(3));
+  return ["", "%", "×"].includes(unit) ? `${figure}${unit}` : `${figure} ${unit}`;
+}
+
+/** "headroom falls from 3.9× to 2.1×". */
+export function effectText(
+  interest: Interest,
+  { current, candidate }: Pick<Effect, "current" | "candidate">,
+): string {
+  const name = goalText(interest.goal).name.replace(/^mean /, "");
+  const [from, to] = [levelText(interest, current), levelText(interest, candidate)];
+  return from === to
+    ? `${name} stays at ${from}`
+    : `${name} ${candidate < current ? "falls" : "rises"} from ${from} to ${to}`;
+}
+
+/** The reason that the interest's agents give with their votes. */
+export function stanceText(interest: Interest, { cause, current, candidate, limit }: Stance): string {
+  if (cause === "slo") return "it improves a missed service-level objective, which comes first";
+  if (cause === "harm") return "it did harm in its trial";
+  if (current === null || candidate === null) return "not affected: the trial had no events of this interest";
+  const change = effectText(interest, { current, candidate });
+  const bound = `the limit of ${levelText(interest, limit ?? 0)}`;
+  const isPast = (candidate - (limit ?? 0)) * (interest.goal.isMaximized ? -1 : 1) > 0;
+  switch (cause) {
+    case "gain":
+    case "loss":
+      return change;
+    case "restored":
+      return `${change}, back within ${bound}`;
+    case "unaffected":
+      return `not affected: ${change}, which is too little to tell`;
+    case "accumulated":
+      return `${change}, which adds to earlier small losses`;
+    case "limit":
+      return `${change}, ${isPast ? "past" : "too close to"} ${bound}`;
+    case "reference":
+      return `${change}, and no objective is sacrificed for another`;
+  }
+}

@@ -1,0 +1,154 @@
+/** From the measured effects of a change to the vote of each interest, and to what decides the proposal. */
+
+import type { Priority, Stakes, Stance, StanceCause } from "../../mabeam/variables/index.ts";
+import { GAIN_MIN } from "../judge/index.ts";
+import {
+  type Effect,
+  type HasDefect,
+  INTEREST_BUGS,
+  type Interest,
+  type UnnoticedLoss,
+} from "../model/index.ts";
+import { CLEAR_Z } from "./measure-effects.ts";
+import { excessOverLimit } from "./team.ts";
+
+/** What is known of one interest when a change is judged. */
+export interface Position {
+  readonly interest: Interest;
+  readonly limit: number | null;
+  /** Undefined if the trial had no events of it. */
+  readonly effect: Effect | undefined;
+  readonly unnoticed: UnnoticedLoss;
+  /** Another trial of these variables has clearly moved it, so even a faint effect is likely to be real. */
+  readonly isSensitive: boolean;
+  /** The change has won its trial for this interest. */
+  readonly hasWon: boolean;
+}
+
+/** In standard errors: the effects that count, for an interest that the variables are known to move and for any other. */
+const Z = {
+  sensitive: { gain: 1.5, loss: 0.5 },
+  other: { gain: CLEAR_Z, loss: CLEAR_Z },
+
+  faint: 0.75,
+} as const;
+/** Levels within this share of a limit count as on it, so that noise does not move the team across it and back. */
+export const LIMIT_MARGIN = 0.02;
+/** An effect is measured to within this error, or for so many rounds. */
+const PRECISE = { error: 0.04, rounds: 12 } as const;
+const MILLIONTHS = 1_000_000;
+const GAIN_MAX = 100;
+
+export const NOTHING_UNNOTICED: UnnoticedLoss = { loss: 0, variance: 0 };
+
+function lossCause({ effect, unnoticed, isSensitive }: Position): "loss" | "accumulated" | undefined {
+  if (effect?.error == null || effect.gain >= 0) return undefined;
+  const { loss: z } = isSensitive ? Z.sensitive : Z.other;
+  if (-effect.gain > Math.max(GAIN_MIN, z * effect.error)) return "loss";
+  const error = Math.sqrt(unnoticed.variance + effect.error * effect.error);
+  return unnoticed.loss - effect.gain > Math.max(GAIN_MIN, z * error) ? "accumulated" : undefined;
+}
+
+function isGain({ effect, isSensitive, hasWon }: Position): boolean {
+  if (effect === undefined || effect.gain <= 0) return false;
+  const { gain: z } = isSensitive ? Z.sensitive : Z.other;
+  return hasWon || (effect.error !== null && effect.gain > Math.max(GAIN_MIN, z * effect.error));
+}
+
+/** The interest's view of a change that neither repairs an SLO nor does harm. */
+export function causeOf(position: Position, hasDefect: HasDefect = () => false): StanceCause {
+  const { interest, effect } = position;
+  if (effect === undefined) return "unaffected";
+  const limit = hasDefect(INTEREST_BUGS.ignoresLimits) ? null : position.limit;
+  const [before, after] = [effect.current, effect.candidate].map((one) =>
+    excessOverLimit(interest, limit, one),
+  );
+  const loss = lossCause(position);
+  // A step across the limit needs less proof than a loss that is only a matter of preference.
+  const crosses = Number(before) <= 0 && Number(after) > 0 && -effect.gain > (effect.error ?? 0);
+  if (crosses || (loss !== undefined && Number(after) > -LIMIT_MARGIN)) return "limit";
+  if (loss !== undefined) return interest.isImplicit && position.limit === null ? "reference" : loss;
+  if (!isGain(position)) return "unaffected";
+  return Number(before) > LIMIT_MARGIN && Number(after) <= 0 ? "restored" : "gain";
+}
+
+/** Whether further rounds are unlikely to change the interest's vote. */
+export function isResolved(
+  { interest, limit, effect, unnoticed, isSensitive }: Position,
+  rounds: number,
+): boolean {
+  if (effect === undefined) return true;
+  if (effect.error === null) return false;
+  const { gain, error, candidate } = effect;
+  if (Math.abs(excessOverLimit(interest, limit, candidate)) < error && rounds < PRECISE.rounds) return false;
+  if (Math.abs(gain) > Z.other.loss * error) return true;
+  const mayBeLoss = unnoticed.loss - gain > GAIN_MIN && -gain > Z.faint * error;
+  if (mayBeLoss && !isSensitive) return false;
+  return error <= PRECISE.error || rounds >= PRECISE.rounds;
+}
+
+const DECISIONS: Readonly<Record<StanceCause, Stance["decision"]>> = {
+  ...{ gain: "accept", restored: "accept", slo: "accept", unaffected: "abstain" },
+  ...{ loss: "reject", accumulated: "reject", limit: "reject", reference: "reject", harm: "reject" },
+};
+
+function stanceWith(
+  { interest, limit, effect }: Position,
+  cause: StanceCause,
+  agents: readonly string[],
+): Stance {
+  const decision = DECISIONS[cause];
+  const size = Math.max(1, Math.round(MILLIONTHS * Math.min(GAIN_MAX, Math.abs(effect?.gain ?? 0))));
+  const score = { accept: size, reject: -size, abstain: 0 }[decision];
+  const { current = null, candidate = null } = effect ?? {};
+  return { interest: interest.id, agents, decision, cause, score, current, candidate, limit };
+}
+
+/** What the trial has shown beside its effects: that the change improves a missed SLO or a broken constraint, or does harm. */
+export type TrialOutcome = "repairs_slo" | "repairs_constraint" | "harms" | "neutral";
+
+function priorityOf(causes: readonly StanceCause[], outcome: TrialOutcome, hasDefect: HasDefect): Priority {
+  const isVetoed = causes.some(
+    (cause) => cause === "limit" || (cause === "reference" && outcome === "neutral"),
+  );
+  if (outcome === "harms") return "harm";
+  if (outcome === "repairs_slo" && !(isVetoed && hasDefect(INTEREST_BUGS.vetoesRepair))) return "slo";
+  const restores = causes.includes("restored") || outcome === "repairs_constraint";
+  // An interest without a limit of its own gives way to one that is past its limit.
+  if (causes.includes("limit") || (isVetoed && !restores)) return "veto";
+  return restores && !hasDefect(INTEREST_BUGS.leavesLimitBroken) ? "limit" : "protocol";
+}
+
+export function stakesOf(
+  positions: readonly Position[],
+  outcome: TrialOutcome,
+  agentsOf: (interest: Interest) => readonly string[],
+  hasDefect: HasDefect = () => false,
+): Stakes {
+  const own = positions.map((one) => causeOf(one, hasDefect));
+  const isCopied = hasDefect(INTEREST_BUGS.copiesVerdict) && positions.some(({ hasWon }) => hasWon);
+  const causes = isCopied ? own.map((): StanceCause => "gain") : own;
+  const priority = priorityOf(causes, outcome, hasDefect);
+  const stances = positions.map((one, at) => {
+    const cause = causes[at] ?? "unaffected";
+    const overruled = priority === "limit" && cause === "reference" ? "loss" : cause;
+    return stanceWith(
+      one,
+      priority === "slo" || priority === "harm" ? priority : overruled,
+      agentsOf(one.interest),
+    );
+  });
+  return { priority, stances };
+}
+
+/** The loss since the interest's reference, after an accepted change. A loss that it has voted on is settled, and moves the reference. */
+export function unnoticedAfter(
+  before: UnnoticedLoss,
+  { cause }: Stance,
+  effect: Effect | undefined,
+): UnnoticedLoss {
+  if (effect === undefined) return before;
+  const loss = cause === "unaffected" || cause === "gain" ? before.loss - effect.gain : 0;
+  const error = effect.error ?? 0;
+  return loss <= 0 ? NOTHING_UNNOTICED : { loss, variance: before.variance + error * error };
+}

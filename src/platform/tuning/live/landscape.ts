@@ -1,0 +1,188 @@
+/** What the search needs to know of a scene: which variables are worth a trial, what was found around a point, and what is still open. */
+
+import { createPrng } from "../../../engine/base/index.ts";
+import { sumBy } from "../../../engine/numeric/index.ts";
+import type { VariableValue } from "../../mabeam/variables/index.ts";
+import { interestStateOf, trialsThatMoved } from "../interests/index.ts";
+import { GAIN_MIN } from "../judge/index.ts";
+import { contextAt, logGain, lossOf } from "../measure/index.ts";
+import { areSameValues, failuresNow, isAllowed, isFree } from "../memory/index.ts";
+import {
+  type FeatureVariable,
+  type Interest,
+  includesValues,
+  type Observation,
+  studyOf,
+  type Trial,
+  TUNING,
+  type Values,
+  valuesOf,
+} from "../model/index.ts";
+import { choicesOf, type Dimension, isNumeric, type Landscape, type Probe } from "../search/index.ts";
+import { observationAt, pointOf, type Scene } from "./scene.ts";
+
+/** The loss up to which a point is flat: if its trial found no difference, and in any case. */
+const FLAT = { undecided: 0.1, any: 0.03 } as const;
+/** Candidates whose excess differs by less are ranked by their objective. */
+export const EXCESS_ALIKE = 0.03;
+/** A variable rests so long after so many trials without any effect, of cautious steps and of full ones. */
+const INERT = { restUs: 600_000_000, cautious: 2, full: 4 } as const;
+
+function isInert({ history, trials, sampler }: Scene, name: string, isCautious: boolean): boolean {
+  const own = history.filter(({ changes }) => changes.length === 1 && changes[0]?.variable === name);
+  const isFlat = ({ verdict, pooled }: Trial): boolean =>
+    (verdict === "no_gain" || verdict === "not_sure") && Math.abs(pooled?.gain ?? 1) < FLAT.undecided;
+  const flat = own.filter((one) => isFlat(one) && (isCautious || !trials.includes(one)));
+  const hasEffect = own.some(
+    ({ verdict, finding }) => verdict === "better" || (verdict === "worse" && finding === undefined),
+  );
+  return (
+    !hasEffect &&
+    flat.length >= (isCautious ? INERT.cautious : INERT.full) &&
+    sampler.sampling.nowUs - (flat.at(-1)?.endedUs ?? 0) < INERT.restUs
+  );
+}
+
+function dimensionOf(scene: Scene, centre: Values, { spec, candidates }: FeatureVariable): Dimension {
+  const value = centre[spec.name] as VariableValue;
+  const prng = createPrng(
+    "candidates",
+    spec.name,
+    String(value),
+    studyOf(scene.sampler.view[TUNING], scene.study.id).epoch,
+  );
+  const listed = candidates?.(value, { ...contextAt(scene.sampler, centre), random: () => prng.nextUnit() });
+  return {
+    spec,
+    choices: listed ?? (isNumeric(spec) ? undefined : choicesOf(spec)),
+    isExplored: scene.observations.some(({ values }) => values[spec.name] !== value),
+  };
+}
+
+/** Whether the vote on a point stands. A limit outranks every refusal but a veto. */
+function isRefused({ speaker }: Scene, { refusal }: Observation): boolean {
+  return speaker?.isPastLimit === true ? refusal === "veto" : refusal !== undefined;
+}
+
+/** For each number that the move changes: 1 if going that way has always helped the interest, -1 if it has always harmed it, and else 0. */
+function trendsOf(
+  { sampler: { view } }: Scene,
+  interest: Interest,
+  from: Values,
+  to: Values,
+): readonly number[] {
+  const changed = Object.keys(to).filter((name) => to[name] !== from[name]);
+  return changed.map((name) => {
+    const move = Number(to[name]) - Number(from[name]);
+    const signs = trialsThatMoved(view[TUNING], interest).flatMap(({ changes: [change, other], effects }) =>
+      change?.variable === name && other === undefined
+        ? Math.sign(
+            move * (effects?.[interest.id]?.gain ?? 0) * (Number(change.value) - Number(change.baseValue)),
+          )
+        : [],
+    );
+    return signs.every((sign) => sign === signs[0]) ? (signs[0] ?? 0) : 0;
+  });
+}
+
+/** Whether the move is known to take an interest further past its limit. */
+function deepensExcess(scene: Scene, centre: Values, values: Values): boolean {
+  const { loop, view } = scene.sampler;
+  const pastLimit = scene.speaker === undefined ? [] : interestStateOf(view[TUNING]).pastLimit;
+  return loop.interests.some(
+    (one) => pastLimit.includes(one.id) && trendsOf(scene, one, centre, values).includes(-1),
+  );
+}
+
+/** How many trials an inconclusive point may get. A small gain is easily lost in noise, so a known trend counts as a hint too. */
+function triesAllowed(scene: Scene, centre: Values, { values, gain }: Probe): number {
+  const { speaker } = scene;
+  if (
+    speaker !== undefined &&
+    trendsOf(scene, speaker.interest, centre, values).every((trend) => trend === 1)
+  )
+    return 3;
+  return (gain ?? 0) >= GAIN_MIN ? 2 : 0;
+}
+
+function probesAround(scene: Scene, centre: Values): readonly Probe[] {
+  const own = observationAt(scene, centre);
+  const measured = scene.observations.flatMap((one): readonly Probe[] => {
+    if (own === undefined || one === own) return [];
+    const { gain } = logGain(scene.study.objective, own.loss, one.loss);
+    const isUndecided = one.verdict === "no_gain" || one.verdict === "not_sure";
+    if (gain > 0 && isRefused(scene, one))
+      return [{ values: one.values, gain, kind: "wall", isRefused: true }];
+    const isWall = (one.excess ?? 0) > (own.excess ?? 0) * (1 + EXCESS_ALIKE);
+    // A repair was measured with the backlog that it inherited, so it may be far better than it looked.
+    if (isWall && one.verdict === "better") return [{ values: one.values, gain: null, kind: "wall" }];
+    return [
+      {
+        values: one.values,
+        gain,
+        kind: isWall ? "wall" : -gain < (isUndecided ? FLAT.undecided : FLAT.any) ? "flat" : "worse",
+      },
+    ];
+  });
+  const failed = failuresNow(scene.memory).map(
+    ({ values }): Probe => ({ values: { ...centre, ...values }, gain: null, kind: "wall" }),
+  );
+  return [...measured, ...failed];
+}
+
+export function mayTry({ sampler, study, memory }: Scene, values: Values): boolean {
+  return isAllowed(sampler.view, study, memory, values);
+}
+
+export function landscapeAround(scene: Scene, winner: Trial | undefined): Landscape {
+  const { study, memory, agreed, trials, speaker } = scene;
+  const centre = winner === undefined ? agreed : pointOf(scene, winner);
+  const own = observationAt(scene, centre);
+  const won =
+    winner ??
+    trials.findLast((one) => one.verdict === "better" && includesValues(agreed, valuesOf(one.changes)));
+  const isTargetMet =
+    study.target !== null &&
+    own !== undefined &&
+    own.loss.mean <= lossOf(study.objective, study.target) &&
+    (own.excess ?? 0) === 0;
+  const isCautious =
+    speaker?.hasLimit === true
+      ? !speaker.isPastLimit || won !== undefined
+      : study.target !== null && (isTargetMet || won !== undefined);
+  const probes = probesAround(scene, centre);
+  const triesOf = (values: Values): number =>
+    sumBy(
+      trials.filter((one) => areSameValues(pointOf(scene, one), values)),
+      ({ vote }) => (vote === "undecided" ? 0.5 : 1),
+    );
+  const isUnsure = (values: Values): boolean =>
+    ["not_sure", "no_gain"].includes(observationAt(scene, values)?.verdict ?? "") ||
+    observationAt(scene, values)?.refusal !== undefined;
+  return {
+    dimensions: study.variables
+      .filter((one) => isFree(scene.sampler.view, one))
+      .filter(
+        ({ spec }) => (memory.misses.isSevere && won === undefined) || !isInert(scene, spec.name, isCautious),
+      )
+      .map((one) => dimensionOf(scene, centre, one)),
+    centre,
+    previous: won && { ...centre, ...valuesOf(won.changes, "baseValue") },
+    probes,
+    retries: probes
+      .filter(
+        (one) =>
+          one.kind === "flat" &&
+          isUnsure(one.values) &&
+          triesOf(one.values) < triesAllowed(scene, centre, one),
+      )
+      .map(({ values }) => values)
+      .filter((values) => mayTry(scene, values) && !deepensExcess(scene, centre, values)),
+    isCautious,
+    isOpen: (values) =>
+      observationAt(scene, values) === undefined &&
+      triesOf(values) < 3 &&
+      mayTry(scene, values) &&
+      !deepensExcess(scene, centre, values),
+  };
+}

@@ -1,0 +1,109 @@
+/** Watches which interests are past their limits, and applies an operator's changes of limits and speakers. */
+
+import { nearestName } from "../../../engine/base/index.ts";
+import type { Term } from "../../../engine/kernel/index.ts";
+import { varianceOf } from "../../../engine/numeric/index.ts";
+import { agentOf } from "../../mabeam/variables/index.ts";
+import { excessOverLimit, findInterest, interestStateOf, LIMIT_MARGIN, limitOf } from "../interests/index.ts";
+import { revise, reviseStudy } from "../log/index.ts";
+import { byNode, newest, typicalLevel, valueOfLoss } from "../measure/index.ts";
+import {
+  type Draft,
+  type Interest,
+  type InterestOrder,
+  type InterestState,
+  isRunning,
+  type Loop,
+  type Reading,
+  studyOf,
+  TUNING,
+  type Tuning,
+  type TuningCommand,
+} from "../model/index.ts";
+import { abandon, changeEpoch, memoryOf } from "./study-memory.ts";
+
+/** The windows of each node that a level is taken from, at least and at most. */
+const WINDOWS = { min: 2, max: 6 } as const;
+const PAST_LIMIT_Z = 3;
+
+export function reviseInterests(draft: Draft, fields: Partial<InterestState>): void {
+  revise(draft, { interests: { ...interestStateOf(draft.state[TUNING]), ...fields } });
+}
+
+function isPastLimit(tuning: Tuning, interest: Interest, readings: readonly Reading[]): boolean {
+  const was = interestStateOf(tuning).pastLimit.includes(interest.id);
+  const limit = limitOf(tuning, interest);
+  const level = typicalLevel(interest.goal, newest(readings, WINDOWS.max));
+  if (level === null || level.count < 2 * WINDOWS.min) return was && limit !== null;
+  const doubt = was ? 0 : PAST_LIMIT_Z * Math.sqrt(varianceOf(level) / level.count);
+  return (
+    excessOverLimit(interest, limit, valueOfLoss(interest.goal, level.mean - doubt)) >
+    (was ? 0 : LIMIT_MARGIN)
+  );
+}
+
+/** On the coordinator. `readings` are the settled windows on the agreed values. Undefined while the log is up to date. */
+export function limitNews(
+  { interests }: Loop,
+  tuning: Tuning,
+  readings: readonly Reading[],
+): (TuningCommand & { readonly kind: "limits" }) | undefined {
+  if (!byNode(readings).some(({ length }) => length >= WINDOWS.min)) return undefined;
+  const pastLimit = interests.filter((one) => isPastLimit(tuning, one, readings)).map(({ id }) => id);
+  return pastLimit.join() === interestStateOf(tuning).pastLimit.join()
+    ? undefined
+    : { kind: "limits", pastLimit };
+}
+
+/** Limits come before preferences, so the trials of other interests give way. A search that has come to rest begins again. */
+export function applyLimits(draft: Draft, { pastLimit }: TuningCommand & { readonly kind: "limits" }): void {
+  const fresh = pastLimit.filter((id) => !interestStateOf(draft.state[TUNING]).pastLimit.includes(id));
+  reviseInterests(draft, { pastLimit });
+  for (const study of draft.loop.studies) {
+    if (!fresh.some((id) => findInterest(draft.loop, id)?.studies.includes(study.id))) continue;
+    const { epoch } = studyOf(draft.state[TUNING], study.id);
+    const own = draft.state[TUNING].trials.filter((one) => one.study === study.id && one.epoch === epoch);
+    const hasSearched = own.some((one) => !isRunning(one) && fresh.includes(one.interest ?? ""));
+    const memory = memoryOf(draft.state, study);
+    if (hasSearched && memory.misses.slos.length === 0) restart(draft, study.id, "limit");
+    else
+      for (const trial of own)
+        if (isRunning(trial) && trial.interest !== undefined && !pastLimit.includes(trial.interest))
+          abandon(draft, trial);
+  }
+}
+
+/** Earlier votes no longer tell what would pass, so the values that were refused get another trial. */
+function restart(draft: Draft, id: string, cause: "limit" | "interests"): void {
+  const { memory, load } = studyOf(draft.state[TUNING], id);
+  if (memory === undefined) return;
+  reviseStudy(draft, id, {
+    memory: { ...memory, baseline: null, ...(cause === "interests" && { visits: [] }) },
+  });
+  changeEpoch(draft, id, cause, memory);
+  reviseStudy(draft, id, { load });
+}
+
+function whyRefused({ loop, state }: Draft, order: InterestOrder): string | undefined {
+  const ids = loop.interests.map(({ id }) => id);
+  if (ids.length === 0) return "this run has no interests";
+  if (!ids.includes(order.interest))
+    return `there is no interest "${String(order.interest).slice(0, 64)}"; did you mean ${nearestName(String(order.interest), ids)}?`;
+  if (order.kind === "limit")
+    return order.limit === null || Number.isFinite(order.limit) ? undefined : "a limit is a number";
+  const { roster } = state as { readonly roster?: readonly { readonly agent: string }[] };
+  const isKnown =
+    roster?.some(({ agent }) => agent === order.agent) ?? agentOf(state, order.agent) !== undefined;
+  return isKnown ? undefined : `there is no agent ${order.agent}`;
+}
+
+/** Answers `["ok"]`, or `["refused", sentence]`. */
+export function applyInterestOrder(draft: Draft, order: InterestOrder): Term {
+  const refusal = whyRefused(draft, order);
+  if (refusal !== undefined) return ["refused", refusal];
+  const { moved, limits } = interestStateOf(draft.state[TUNING]);
+  if (order.kind === "move") reviseInterests(draft, { moved: { ...moved, [order.agent]: order.interest } });
+  else reviseInterests(draft, { limits: { ...limits, [order.interest]: order.limit } });
+  for (const { id } of draft.loop.studies) restart(draft, id, "interests");
+  return ["ok"];
+}
