@@ -10,7 +10,13 @@ import { firstPageOf } from "./src/web/pages/index.ts";
 import { assembled } from "./tools/assembly-plugin.mjs";
 import { chapters } from "./tools/chapters.mjs";
 import { chunkFileName, chunkGroups, pageChunks, workerChunks } from "./tools/chunks.mjs";
-import { parserWithoutFiles, sandboxScripts, typeService, typescriptLicence } from "./tools/code-plugins.mjs";
+import {
+  parserWithoutFiles,
+  sandboxScripts,
+  typeService,
+  typescriptLicence,
+  withoutBundledParts,
+} from "./tools/code-plugins.mjs";
 import { firstScreen } from "./tools/first-screen/plugin.mjs";
 import { joinPage } from "./tools/join-plugin.mjs";
 import { manual } from "./tools/manual/plugin.mjs";
@@ -53,7 +59,7 @@ export default defineConfig(({ isSsrBuild, mode }) => ({
   ],
   worker: {
     format: "es",
-    plugins: () => [assembled(), typeService(), parserWithoutFiles()],
+    plugins: () => [assembled(), typeService(), parserWithoutFiles(), withoutBundledParts()],
     rolldownOptions: {
       optimization,
       checks,

@@ -91,6 +91,11 @@ test("a policy and an objective run on their pages, and a built-in scenario leav
   await expect
     .poll(() => inPage(page, "runStore.getState().assigns.roadmap?.report.rows.length"))
     .toBeGreaterThan(0);
+  // So are these views, and the German narration. A mount is refused if its code does not arrive.
+  for (const view of ["consensus", "spacetime", "density", "events"])
+    expect(
+      await inPage(page, `client.mount({ view: "${view}", params: { level: "novice_de" } })`),
+    ).toMatchObject({ ok: true });
   expect(await inPage(page, "runStore.getState().connection.kind")).toBe("live");
   await inPage(page, 'session.openRun({ scenario: "platform" })');
   await expect(sandboxes(page)).toHaveCount(0);
@@ -244,8 +249,8 @@ test.describe("offline", () => {
       );
       expect(await cachedParts()).toEqual([]);
       await openTool(page, "Edit code");
-      const built =
-        readFileSync("dist/sw.js", "utf8").match(/optional\.(editor|types|sandbox)\.[^"/]+\.js/g) ?? [];
+      const parts = /optional\.(editor|types|sandbox(_(?!elixir|alerts|roadmap)\w+)?)\.[^"/]+\.js/g;
+      const built = readFileSync("dist/sw.js", "utf8").match(parts) ?? [];
       await expect.poll(async () => (await cachedParts()).sort()).toEqual([...built].sort());
     } finally {
       host.stop();

@@ -75,6 +75,21 @@ const withoutBuiltInScenarios = {
   },
 };
 
+/**
+ * The page's workers fetch the platform's parts when a run needs them (src/platform/cluster/parts).
+ *
+ * @returns {import("vite").Plugin}
+ */
+export function withoutBundledParts() {
+  return {
+    name: "without-bundled-parts",
+    load: {
+      filter: { id: belowRoot(/src\/platform\/cluster\/parts\/bundled\.ts$/) },
+      handler: () => "export const BUNDLED_PARTS = {};",
+    },
+  };
+}
+
 /** Modules that run only with other transforms than the loader's "typescript" and "imports". */
 const otherTransforms =
   /^node_modules\/sucrase\/dist\/esm\/(parser\/plugins\/flow|transformers\/(ESMImport|Flow|JSX|JestHoist|OptionalChainingNullish|React\w+)Transformer)\.js$/;
@@ -102,16 +117,19 @@ const withoutUnusedSucrase = {
   },
 };
 
-/** The views that are scripts of their own, each in a file NAME-view.ts. */
-const extraViews = ["alerts", "roadmap"];
+/** The scripts of their own besides Elixir's, each with the end of the path of the module that is imported. */
+const extraScripts = {
+  alerts: "/alerts-view.ts",
+  roadmap: "/roadmap-view.ts",
+  consensus: "/consensus-view.ts",
+  spacetime: "/spacetime-view.ts",
+  density: "/density-view.ts",
+  exports: "/run-export.ts",
+  german: "/german/index.ts",
+};
 
-/**
- * The script that has the code behind a dynamic import, unless it is the first.
- *
- * @param {string} path
- */
-const extraScriptOf = (path) =>
-  path.includes("elixir") ? "elixir" : extraViews.find((name) => path.includes(`/${name}-view`));
+/** @param {string} path */
+const namedScriptOf = (path) => Object.entries(extraScripts).find(([, end]) => path.endsWith(end))?.[0];
 
 /**
  * In a single script a dynamic import saves no download, but makes the bundler wrap every module behind it in a lazy
@@ -129,7 +147,7 @@ const staticImports = {
       /** @type {string[]} */
       const imports = [];
       const code = source.replace(/\bimport\(\s*("\.[^"]+")\s*\)/g, (call, path) => {
-        const extra = extraScriptOf(path);
+        const extra = path.includes("elixir") ? "elixir" : namedScriptOf(JSON.parse(path));
         if (extra !== undefined) return `linker.add("${extra}").then(() => ${call})`;
         const name = `__imported${imports.length}`;
         imports.push(`import * as ${name} from ${path};`);
@@ -170,6 +188,19 @@ export function parserWithoutFiles() {
 function factoriesOf(chunks) {
   const entries = chunks.map(({ fileName, code }) => `"./${fileName}"(exports, require) {${code}\n}`);
   return `({${entries.join(",\n")}})`;
+}
+
+/**
+ * The entries, followed by those of `chunks` that they import, directly or not.
+ *
+ * @param {readonly Chunk[]} entries
+ * @param {readonly Chunk[]} chunks
+ */
+function withImports(entries, chunks) {
+  const found = new Set(entries);
+  for (const { imports } of found)
+    for (const chunk of chunks) if (imports.includes(chunk.fileName)) found.add(chunk);
+  return [...found];
 }
 
 /**
@@ -236,26 +267,27 @@ async function buildSandbox(rolldownOptions, minify) {
   });
   const outputs = [built].flat().flatMap((result) => ("output" in result ? result.output : []));
   const chunks = outputs.filter((output) => output.type === "chunk");
-  const first = new Set(chunks.filter(({ isEntry }) => isEntry));
-  for (const { imports } of first)
-    for (const chunk of chunks) if (imports.includes(chunk.fileName)) first.add(chunk);
-  if ([...first].some(({ moduleIds }) => moduleIds.some((id) => projectPath(id) === "src/elixir/load.ts")))
+  const first = withImports(
+    chunks.filter(({ isEntry }) => isEntry),
+    chunks,
+  );
+  if (first.some(({ moduleIds }) => moduleIds.some((id) => projectPath(id) === "src/elixir/load.ts")))
     throw new Error('The sandbox may reach Elixir only through import() of a path with "elixir" in it.');
-  const later = chunks.filter((chunk) => !first.has(chunk));
-  const views = extraViews.map((name) => {
-    const chunk = later.find(({ facadeModuleId }) => facadeModuleId?.endsWith(`/${name}-view.ts`));
-    if (chunk === undefined || later.some(({ fileName }) => chunk.imports.includes(fileName)))
-      throw new Error(
-        `The sandbox's ${name} view must be one chunk, which imports only from the first script.`,
-      );
-    return { name, chunk };
+  const later = chunks.filter((chunk) => !first.includes(chunk));
+  // A chunk that two scripts need is in both, and the linker runs it once.
+  const extras = ["elixir", ...Object.keys(extraScripts)].map((name) => {
+    const entries = later.filter(
+      ({ isDynamicEntry, facadeModuleId }) =>
+        isDynamicEntry && (namedScriptOf(facadeModuleId ?? "") ?? "elixir") === name,
+    );
+    if (entries.length === 0)
+      throw new Error(`The sandbox may reach its ${name} script only through import().`);
+    return [name, `(linker) => ${factoriesOf(withImports(entries, later))}`];
   });
-  const elixir = later.filter((chunk) => !views.some((view) => view.chunk === chunk));
   /** @type {Record<string, string>} */
   const scripts = {
-    script: programOf([...first]),
-    elixir: `(linker) => ${factoriesOf(elixir)}`,
-    ...Object.fromEntries(views.map(({ name, chunk }) => [name, `(linker) => ${factoriesOf([chunk])}`])),
+    script: programOf(first),
+    ...Object.fromEntries(extras),
   };
   return {
     scripts,
@@ -284,7 +316,11 @@ export function sandboxScripts(rolldownOptions, minify = true) {
   const watchChange = () => {
     building = undefined;
   };
-  return [moduleOf("script"), ...extraViews.map(moduleOf), { ...moduleOf("elixir"), watchChange }];
+  return [
+    moduleOf("script"),
+    ...Object.keys(extraScripts).map(moduleOf),
+    { ...moduleOf("elixir"), watchChange },
+  ];
 }
 
 /** The lib/ folder of the TypeScript that the editor uses. */

@@ -1,4 +1,4 @@
-/** Fetches the scripts that a sandbox asks for on first use: Elixir, the evaluator of Prometheus rules, and the roadmap's criteria. */
+/** Fetches the scripts that a sandbox asks for on first use: Elixir, some large views, the exporters and the German narration. */
 
 import { keepParts } from "../keep-offline.ts";
 import { tryLoadCode } from "../load-code.ts";
@@ -9,6 +9,11 @@ const SCRIPTS = {
   elixir: { title: "Elixir", load: () => import("virtual:sandbox-elixir") },
   alerts: { title: "The Alerts page", load: () => import("virtual:sandbox-alerts") },
   roadmap: { title: "The Roadmap page", load: () => import("virtual:sandbox-roadmap") },
+  consensus: { title: "The Replication page", load: () => import("virtual:sandbox-consensus") },
+  spacetime: { title: "The space-time diagram", load: () => import("virtual:sandbox-spacetime") },
+  density: { title: "The process map", load: () => import("virtual:sandbox-density") },
+  exports: { title: "Exporting", load: () => import("virtual:sandbox-exports") },
+  german: { title: "The German narration", load: () => import("virtual:sandbox-german") },
 };
 
 export async function loadExtraScript(name: ExtraScript): Promise<Reply<string>> {

@@ -21,3 +21,23 @@ declare module "virtual:sandbox-alerts" {
 declare module "virtual:sandbox-roadmap" {
   export const script: string;
 }
+
+declare module "virtual:sandbox-consensus" {
+  export const script: string;
+}
+
+declare module "virtual:sandbox-spacetime" {
+  export const script: string;
+}
+
+declare module "virtual:sandbox-exports" {
+  export const script: string;
+}
+
+declare module "virtual:sandbox-german" {
+  export const script: string;
+}
+
+declare module "virtual:sandbox-density" {
+  export const script: string;
+}

@@ -22,9 +22,7 @@ import { SERVICE_REGISTRY } from "../../foundation/service/index.ts";
 import { SERVICE_NAMES } from "../../foundation/service-registry/index.ts";
 import { record } from "../../foundation/telemetry/index.ts";
 import { drillResultOf, type LegacyFault } from "./faults.ts";
-import { FIXTURE, report } from "./fixture.ts";
-
-export const DRILL = "registry_drill";
+import { DRILL, FIXTURE, report } from "./fixture.ts";
 
 /** Two processes to register, and a key that no other drill uses. */
 type Props = { readonly first: Pid; readonly second: Pid; readonly key: string };
