@@ -120,7 +120,7 @@ export const workerStartFiles = {
   everyRun: ["engine", "runtime"],
   defaultScenario: ["services", "platform", "feature.dashboard.run"],
   /** With the parts that the edition of the landing page needs. */
-  landing: ["feature.serving.landing", "part.edition-2", "part.samplers"],
+  landing: ["feature.serving.landing", "part.edition-3"],
   /** Of the default scenario. It comes after all code, which is compiled while it arrives. */
   data: ["digits"],
 };

@@ -7,7 +7,7 @@ import { optionsFor, scenarioNamed } from "../dev/testkit/sim/open-run.ts";
 import { drawFaults } from "../dev/testkit/sim/random-faults.ts";
 import { SECOND_US } from "../engine/base/index.ts";
 import { createChecks } from "../engine/world/checks.ts";
-import { PREVIEW_EDITION } from "../engine/world/edition.ts";
+import { NEWEST_EDITION } from "../engine/world/edition.ts";
 import { scriptOf } from "../engine/world/fault-script.ts";
 import { TUNING_CHECKERS } from "../platform/cluster/index.ts";
 import { SCENARIOS } from "./scenarios.ts";
@@ -48,7 +48,7 @@ at 13 s: crash n3 for 0.2 s`;
 
 function planned(plan: string, seconds: number, tuning: string): Storm {
   const preset = SCENARIOS.find(({ id }) => id === "platform").preset;
-  const bare = optionsFor("platform", 7, { ...preset, edition: PREVIEW_EDITION, agentsPerNode: 1, tuning });
+  const bare = optionsFor("platform", 7, { ...preset, edition: NEWEST_EDITION, agentsPerNode: 1, tuning });
   const options = { ...bare, inputs: plan === "" ? [] : scriptOf(plan, bare.scenario.actions) };
   const { world } = new CheckedWorld(options);
   world.runUntil(seconds * SECOND_US, Number.POSITIVE_INFINITY);

@@ -6,7 +6,7 @@ import { Run } from "../analysis/run/run.ts";
 import { definePlatform } from "../api/platform.ts";
 import { runPlatform } from "../api/testkit/platform.ts";
 import { optionsFor, scenarioNamed } from "../dev/testkit/sim/open-run.ts";
-import { NEWEST_EDITION, overridesIn, PREVIEW_EDITION } from "../engine/world/edition.ts";
+import { NEWEST_EDITION, overridesIn } from "../engine/world/edition.ts";
 import { resolveParameters } from "../engine/world/scenario.ts";
 import { withRoadmapParameters } from "../features/roadmap/measure/parameters.ts";
 import { defineChecker, defineFeature, findFailingSeed, runScenario } from "../index.ts";
@@ -39,7 +39,7 @@ const filesIn = (folder, names) =>
 test("edition 2 changes exactly its fixes, and each can be overridden", () => {
   const scenario = scenarioNamed("platform", FEATURES);
   const first = resolved(scenario);
-  expect(Object.keys(EDITIONS)).toHaveLength(PREVIEW_EDITION);
+  expect(Object.keys(EDITIONS)).toHaveLength(NEWEST_EDITION);
   expect(overridesIn(scenario.parameters, { ...resolved(scenario, { edition: 2 }), edition: 1 })).toEqual(
     FIXES,
   );
@@ -56,7 +56,7 @@ test("edition 1 is the default, and its parameters cannot make it edition 2", ()
   expect(new Set([first, second, overridden]).size).toBe(3);
 });
 
-test.each([0, PREVIEW_EDITION + 1, 1.5, "2", "Latest", "newest", true, Number.NaN])(
+test.each([0, NEWEST_EDITION + 1, 1.5, "2", "Latest", "newest", true, Number.NaN])(
   "the edition %j is refused",
   (edition) => {
     const refusal = /edition must be 1, 2.* or latest; got /;

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { runCommand } from "../dev/testkit/released.ts";
-import { PREVIEW_EDITION } from "../engine/world/edition.ts";
+import { NEWEST_EDITION } from "../engine/world/edition.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "mabeam-live-tuning-"));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -21,7 +21,7 @@ async function summaryOf(what: readonly string[], seconds: number, set: readonly
     "--until",
     `${seconds}s`,
     "--set",
-    [`edition=${PREVIEW_EDITION}`, ...set].join(),
+    [`edition=${NEWEST_EDITION}`, ...set].join(),
   ];
   const { exitCode, stdout, stderr } = await runCommand(folder, [
     "run",

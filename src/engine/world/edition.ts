@@ -12,10 +12,7 @@ export const EDITION_PARAMETER = "edition";
 export const FIRST_EDITION = 1;
 
 /** The edition of everything that a new user opens. */
-export const NEWEST_EDITION = 2;
-
-/** The edition that is being built. A run has to name its number, and what it does may change until it is released. */
-export const PREVIEW_EDITION = 3;
+export const NEWEST_EDITION = 3;
 
 /** The word for the newest edition. Its meaning changes with each release, so whatever is stored holds the number. */
 export const LATEST = "latest";
@@ -23,7 +20,7 @@ export const LATEST = "latest";
 export type EditionChoice = number | typeof LATEST;
 
 export const EDITION_CHOICES: readonly EditionChoice[] = [
-  ...Array.from({ length: PREVIEW_EDITION }, (_, index) => index + 1),
+  ...Array.from({ length: NEWEST_EDITION }, (_, index) => index + 1),
   LATEST,
 ];
 
@@ -33,7 +30,7 @@ function editionNumber(choice: ParameterValue): number {
 
 /** A default of `latest` stays a word. No number equals it, so the run's edition is never left out of a link as a default. */
 export function editionSpec(initial: EditionChoice = FIRST_EDITION): ParameterSpec {
-  const range = { min: FIRST_EDITION, max: PREVIEW_EDITION, isWhole: true };
+  const range = { min: FIRST_EDITION, max: NEWEST_EDITION, isWhole: true };
   return { name: EDITION_PARAMETER, title: "Edition", initial, ...range, isEdition: true };
 }
 
@@ -74,7 +71,7 @@ export function whyNoEdition(value: unknown): string | undefined {
   if (EDITION_CHOICES.some((edition) => edition === value)) return undefined;
   const got = typeof value === "string" ? `"${value}"` : String(value);
   const hint =
-    typeof value === "number" && value >= PREVIEW_EDITION + 1 ? ", which this version does not have" : "";
+    typeof value === "number" && value >= NEWEST_EDITION + 1 ? ", which this version does not have" : "";
   return `edition must be ${listed(EDITION_CHOICES.map(String), "or")}; got ${got}${hint}`;
 }
 

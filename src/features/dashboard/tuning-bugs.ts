@@ -1,7 +1,7 @@
 /** Seeded bugs of the tuning loop. Most plans begin in the healed cluster, where a trial can run to its end. */
 
 import type { SeededBug } from "../../analysis/seeded-bug.ts";
-import { NEWEST_EDITION, PREVIEW_EDITION } from "../../engine/world/edition.ts";
+import { NEWEST_EDITION } from "../../engine/world/edition.ts";
 
 const SMALL = { edition: NEWEST_EDITION, nodes: 3, trialEveryTasks: 0 } as const;
 const RUIN = "at 10 s: force learning_rate = 1 together with momentum = 0.99";
@@ -12,7 +12,7 @@ function colluding(agents: number, atS: number): readonly string[] {
 
 /** The smallest cluster with requests and a minority. */
 const SERVING = {
-  edition: PREVIEW_EDITION,
+  edition: NEWEST_EDITION,
   with: "serving",
   nodes: 3,
   agentsPerNode: 1,

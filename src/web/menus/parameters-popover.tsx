@@ -8,7 +8,6 @@ import {
   editionIn,
   NEWEST_EDITION,
   overridesAfter,
-  PREVIEW_EDITION,
 } from "../../engine/world/edition.ts";
 import type { ParameterSpec, Parameters } from "../../engine/world/scenario.ts";
 import { belongsToFile } from "../../engine/world/scenario.ts";
@@ -101,7 +100,7 @@ function fieldOf(spec: ParameterSpec, edition: number | undefined): Field {
   const { name, title, min, max, isWhole, choices, group } = spec;
   const initial = defaultOf(spec, edition);
   const note = spec.isEdition
-    ? `sets the other defaults, and how agents tune and vote; latest is ${NEWEST_EDITION}, and ${PREVIEW_EDITION} is a preview`
+    ? `sets the other defaults, and how agents tune and vote; latest is ${NEWEST_EDITION}`
     : `default ${initial}`;
   const base = { name, label: title, hint: `${name} · ${note}`, group };
   if (spec.isEdition) return { ...base, type: "choice", choices: EDITION_CHOICES };
