@@ -16,8 +16,10 @@ const CAMPAIGN_SEEDS = 5;
 
 /** @returns {Promise<SoakJob[]>} */
 export async function soakJobs() {
-  const drawn = campaignJob("campaign/platform/edition-latest", ["platform", "--set", "edition=latest"]);
-  return [...(await campaignJobs()), drawn, ...testJobs()];
+  const drawn = ["2", "latest"].map((edition) =>
+    campaignJob(`campaign/platform/edition-${edition}`, ["platform", "--set", `edition=${edition}`]),
+  );
+  return [...(await campaignJobs()), ...drawn, ...testJobs()];
 }
 
 /** @returns {Promise<SoakJob[]>} */

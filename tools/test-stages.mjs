@@ -33,8 +33,8 @@ const campaigns = [
   "--first 1 --seeds 1",
   "--preset --first 3 --seeds 1",
   "platform --first 4 --seeds 6",
-  "platform --set edition=latest --first 10 --seeds 10",
-  "platform --with serving --set edition=3 --first 20 --seeds 1",
+  "platform --set edition=2 --first 10 --seeds 5",
+  "platform --set edition=latest --first 15 --seeds 6",
 ];
 
 /** Runs that are compared between JavaScript engines. */

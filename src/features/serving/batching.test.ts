@@ -1,4 +1,4 @@
-// The serving path of edition 2: its cost model, live settings, metrics and fallbacks.
+// The serving path from edition 2 on: its cost model, live settings, metrics and fallbacks.
 
 import { expect, test } from "vitest";
 import { playFeatures, SMALL_SERVICE } from "../../dev/testkit/sim/play-features.ts";
@@ -106,14 +106,16 @@ test("a gateway waits for a full batch, and keeps its settings while the config 
     });
 });
 
+const SLOW_NODE = ["at 2 s: slow n1 by 9", "at 6 s: generate 0 inference requests per second"];
+
 test("an overloaded node keeps its requests, and only its own metrics show it", () => {
-  const { nodes, at } = play(["at 2 s: slow n1 by 9", "at 6 s: generate 0 inference requests per second"]);
+  const { nodes, at } = play(SLOW_NODE);
   const clients = at(7.5);
   const [slow, ...others] = nodes.slice(0, 3).map(metricsOf);
   expect(slow.failed).toBeGreaterThan(30);
   expect(slow.failed).toBe(clients.failed);
-  expect(slow.response).toMatchObject({ count: slow.requests, max: 3_000 });
-  expect(slow.response.sum).toBeGreaterThan(3_000 * slow.failed);
+  expect(slow.response.count, "only answers have a response time").toBe(slow.requests - slow.failed);
+  expect(slow.response.max).toBeLessThan(3_000);
   expect(others.map(({ failed, response }) => [failed, response.max < 100])).toEqual([
     [0, true],
     [0, true],
@@ -123,6 +125,15 @@ test("an overloaded node keeps its requests, and only its own metrics show it", 
     const [stable, canary] = ["stable_replica", "canary_replica"].map((name) => readServerState(node, name));
     expect(stable.served + canary.served).toBe(metricsOf(node).requests - metricsOf(node).failed);
   }
+});
+
+test("edition 2 counts a failed request as a response of 3 s", () => {
+  const { nodes, at } = play(SLOW_NODE, { edition: 2 });
+  at(7.5);
+  const { requests, failed, response } = metricsOf(nodes[0]);
+  expect(failed).toBeGreaterThan(30);
+  expect(response).toMatchObject({ count: requests, max: 3_000 });
+  expect(response.sum).toBeGreaterThan(3_000 * failed);
 });
 
 test("no request fails when replicas are killed or hang, and the page shows the detour", () => {
@@ -172,7 +183,7 @@ test.each([
   ["serving_mixes_up_batch", "serving_prediction_matches_version"],
   ["serving_keeps_one_request", "serving_answers_every_request"],
   ["serving_caches_route", "serving_routes_to_live_version"],
-])("%s is found in edition 2", (defect, checker) => {
+])("%s is found in the batching path", (defect, checker) => {
   const plan = "at 2 s: deploy a bad model\nat 2.5 s: withdraw the newest model";
   const { run, summaryAt } = playFeatures(
     { ...SERVICE, requestsPerSecond: 200, canaryPercent: 50 },

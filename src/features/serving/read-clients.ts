@@ -3,7 +3,8 @@
  * that is no longer under way has `succeeded` or `failed`. `late` counts the successes that took longer than
  * `latencyObjectiveMs`, and `latencyMs` has the quantiles of all successes. `failures` has the causes: `noEndpoint` (503),
  * `connection` (502), `timeout` (504), `serverError` and `badRequest`. `source` names the feature that the stable version
- * came from, and `offers` says what became of each model that was offered.
+ * came from, and `offers` says what became of each model that was offered. Since edition 3, `headroom` is how many times
+ * their present traffic the nodes could serve, or null without traffic.
  *
  * @format Run summary
  */

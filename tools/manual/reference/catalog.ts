@@ -12,7 +12,7 @@ import { LESSONS } from "../../../src/catalog/lessons.ts";
 import { findScenario, withFeaturesOf } from "../../../src/catalog/scenarios.ts";
 import { SEEDED_BUGS } from "../../../src/catalog/seeded-bugs.ts";
 import { SUMMARIES } from "../../../src/catalog/summaries.ts";
-import { FEATURES, meaningOf } from "../../../src/cli/list-features.ts";
+import { defaultChanges, FEATURES, meaningOf } from "../../../src/cli/list-features.ts";
 import { ensure } from "../../../src/engine/base/index.ts";
 import type { ActionSpec, FieldSpec } from "../../../src/engine/world/faults/action-spec.ts";
 import { CORE_ACTIONS } from "../../../src/engine/world/faults/core-actions.ts";
@@ -65,10 +65,10 @@ export function parametersPage(): string {
   const changed = [...RUNS]
     .filter(([id]) => isBase(id))
     .flatMap(([id, scenario]) =>
-      ownParameters(id, scenario).flatMap(({ name, initial, initialByEdition = {} }) =>
-        Object.entries(initialByEdition).map(([edition, value]) => [
-          ...[edition, `[${code(id)}](#${id})`],
-          ...[name, String(initial), String(value)].map(code),
+      ownParameters(id, scenario).flatMap((spec) =>
+        defaultChanges(spec).map(({ edition, value }) => [
+          ...[String(edition), `[${code(id)}](#${id})`],
+          ...[spec.name, String(spec.initial), String(value)].map(code),
         ]),
       ),
     );
@@ -82,7 +82,7 @@ export function parametersPage(): string {
     "Set one with `--set NAME=VALUE`, or in the dashboard's form. `--preset` starts from a scenario's preset.",
     "## Editions",
     "These defaults depend on the [edition](docs/editions.md).",
-    table(["edition", "of", "parameter", "in edition 1", "in this edition"], changed),
+    table(["from edition", "of", "parameter", "in edition 1", "new default"], changed),
     "## Features",
     "`--with A,B` [adds them to the platform](docs/features.md).",
     table(["feature", "what it adds", "not with"], features),

@@ -5,7 +5,7 @@ import type { MessagesFor } from "../../../engine/world/messages.ts";
 import { TUNING_MESSAGES } from "../../../platform/cluster/index.ts";
 import { TOLERANCE } from "../model/canary-analysis.ts";
 import { FAILURE_PENALTY_US } from "../model/edition-2.ts";
-import type { REQUEST_EVENTS, SERVING_EVENTS } from "../model/events.ts";
+import type { HEADROOM_EVENTS, REQUEST_EVENTS, SERVING_EVENTS } from "../model/events.ts";
 import { BY_USER } from "../model/registry.ts";
 
 /** A percentile is read from a histogram, so the penalty comes out slightly lower. */
@@ -58,6 +58,11 @@ export const en = {
   "serving.answered": "Your inference request got status {status} after {latencyUs}: {result}.",
   "serving.request_received": "An inference request reached {node}.",
   "serving.request_ended": "An inference request on {node} ended after {responseUs} ({outcome}).",
+  "serving.batch_ended":
+    "{node} computed a batch, and could serve {headroomPercent}% of its present traffic.",
 } satisfies MessagesFor<
-  typeof SERVING_EVENTS & typeof REQUEST_EVENTS & Pick<typeof TUNING_MESSAGES, "tuning.trial_ended">
+  typeof SERVING_EVENTS &
+    typeof REQUEST_EVENTS &
+    typeof HEADROOM_EVENTS &
+    Pick<typeof TUNING_MESSAGES, "tuning.trial_ended">
 >;

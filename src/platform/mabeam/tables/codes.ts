@@ -1,5 +1,5 @@
 /**
- * **Codes that look like numbers.** In edition 2, a class is named as the file writes it, such as `07`. Where a column
+ * **Codes that look like numbers.** Since edition 2, a class is named as the file writes it, such as `07`. Where a column
  * of categories spells one number in two ways, such as `1.1` and `1.10`, they are two categories. A number with one
  * spelling matches any other in a new file, so `7` finds `07`.
  *

@@ -1,5 +1,5 @@
 /**
- * **Extended preprocessing** reads further kinds of column. It is the default in edition 2, and boosting always uses
+ * **Extended preprocessing** reads further kinds of column. It is the default since edition 2, and boosting always uses
  * it. With `preprocessing=basic`, dates are left out, and splits by time or group are not available.
  *
  * | in the file | read as |
