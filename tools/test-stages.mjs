@@ -33,8 +33,9 @@ const campaigns = [
   "--first 1 --seeds 1",
   "--preset --first 3 --seeds 1",
   "platform --first 4 --seeds 6",
-  "platform --set edition=2 --first 10 --seeds 5",
-  "platform --set edition=latest --first 15 --seeds 6",
+  "platform --set edition=2 --first 10 --seeds 6",
+  // Seeds 52 and 53 draw `serving`, without which edition 3 behaves as edition 2 does.
+  "platform --set edition=latest --first 51 --seeds 4",
 ];
 
 /** Runs that are compared between JavaScript engines. */
