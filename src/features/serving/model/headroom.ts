@@ -11,13 +11,15 @@ export const MEASURES_HEADROOM = defineHook<true>("serving_measures_headroom");
 export type Meter = {
   /** The arrivals in each second since the traffic last changed, oldest first. */
   readonly arrivals: readonly number[];
+  /** The traffic has changed within the first of them, so it counts only until the next is known. */
+  readonly isFirstMixed: boolean;
   /** The gateway's count of requests at the end of the last of them. */
   readonly received: number;
   /** Requests a second in full batches, by the time of the last batch. Null before the first. */
   readonly capacity: number | null;
 };
 
-const NEW_METER: Meter = { arrivals: [], received: 0, capacity: null };
+const NEW_METER: Meter = { arrivals: [], isFirstMixed: false, received: 0, capacity: null };
 
 const SECONDS_KEPT = 20;
 /** The traffic has changed if so many of the newest seconds differ from the earlier ones by so many standard errors. */
@@ -38,14 +40,17 @@ export function trafficOf({ arrivals }: Meter): number {
 
 /** At the end of each second. A long mean is steady enough to compare with a limit, and a change of traffic starts it again. */
 export function withSecond(meter: Meter, received: number): Meter {
-  const all = [...meter.arrivals, received - meter.received].slice(-SECONDS_KEPT);
+  const all = [...meter.arrivals.slice(Number(meter.isFirstMixed)), received - meter.received].slice(
+    -SECONDS_KEPT,
+  );
   const changedFor = CHANGE.seconds.find((seconds) => {
     if (seconds >= all.length) return false;
     const [earlier, later] = [meanOf(all.slice(0, -seconds)), meanOf(all.slice(-seconds))];
     const variance = ((earlier + later) / 2) * (1 / seconds + 1 / (all.length - seconds));
     return Math.abs(later - earlier) > CHANGE.z * Math.sqrt(variance);
   });
-  return { ...meter, received, arrivals: changedFor === undefined ? all : all.slice(-changedFor) };
+  const arrivals = changedFor === undefined ? all : all.slice(-changedFor);
+  return { ...meter, received, arrivals, isFirstMixed: changedFor !== undefined };
 }
 
 /** After a batch that the node has computed itself. */

@@ -76,6 +76,7 @@ export function withLoop(
     live: partOf(isGuarded ? "edition3Rules" : "edition2Rules"),
     slos: isGuarded ? slos : [],
     declared: hasInterests ? interests : undefined,
+    weighsGains: parameters.protocol === "auction",
     nodes: Number(parameters.nodes),
     deadlineUs: 1_000 * Number(parameters.deadlineMs),
   });

@@ -37,8 +37,7 @@ const DECISIVE_GRACE_US = 2_500_000;
 export function* auction(ctx: Context, session: Session): Blocking<Conclusion<AuctionResult>> {
   const values = valuesOf(session.proposal);
   const electors = session.agents.length;
-  // Between interests the log takes the bids from the evidence.
-  const isCapped = hasOption(ctx, "capped_bids") && session.proposal.hasInterests === undefined;
+  const isCapped = hasOption(ctx, "capped_bids");
   const decisiveUs = Math.max(GRACE_US, Math.min(DECISIVE_GRACE_US, Math.floor(session.leftUs() / 4)));
   const answers = yield* poll(ctx, session, {
     label: "Sealed bids",

@@ -73,26 +73,39 @@ export function stanceOf({ stances }: Stakes, agent: string): Stance | undefined
   return stances.find(({ agents }) => agents.includes(agent));
 }
 
-/** The electors whose vote is missing or is not the one that the evidence gives their interest. */
-function faultyIn({ electorate, stakes, votes }: Contest): readonly string[] {
-  return electorate.flatMap(({ agent }) => {
-    const [stance, vote] = [stanceOf(stakes, agent), votes.find((one) => one.agent === agent)];
-    return vote?.decision === stance?.decision && vote?.score === stance?.score ? [] : agent;
+/** The electors whose vote is not the one that the evidence gives their interest, and those without a vote. */
+function faultsIn({
+  electorate,
+  stakes,
+  votes,
+}: Contest): Readonly<Record<"dissenting" | "missing", readonly string[]>> {
+  const dissenting = votes.flatMap(({ agent, decision, score }) => {
+    const stance = stanceOf(stakes, agent);
+    return decision === stance?.decision && score === stance.score ? [] : agent;
   });
+  const missing = electorate.flatMap(({ agent }) => (votes.some((one) => one.agent === agent) ? [] : agent));
+  return { dissenting, missing };
 }
 
-/** Whether so few votes are faulty that all of them may come from liars or crashed agents: fewer than a third. */
-export function hasFewFaults(contest: Contest): boolean {
-  return 3 * faultyIn(contest).length < contest.electorate.length;
+/** Fewer than a third may all be liars, or crashed. */
+function areFew(agents: readonly string[], { electorate }: Contest): boolean {
+  return 3 * agents.length < electorate.length;
+}
+
+/** Whether so few votes are missing that the verdict is the team's. */
+export function isWellAttended(contest: Contest): boolean {
+  return areFew(faultsIn(contest).missing, contest);
 }
 
 /**
- * One for each elector. A few faulty votes count as the evidence says, so that liars change nothing. More than that are no
- * lies but a decision, as by a voting policy, and count as they were cast.
+ * One for each elector. A few dissenting votes count as the evidence says, so that liars change nothing, and so do a few missing
+ * ones. More dissent is no lie but a decision, as by a voting policy, and counts as it was cast.
  */
 export function countedVotes(contest: Contest, hasDefect: HasDefect = () => false): readonly CountedVote[] {
   const { electorate, stakes, votes } = contest;
-  const corrected = hasFewFaults(contest) && !hasDefect(STAKES_BUGS.believesBallots) ? faultyIn(contest) : [];
+  const { dissenting, missing } = faultsIn(contest);
+  const doubted = hasDefect(STAKES_BUGS.believesBallots) ? [missing] : [dissenting, missing];
+  const corrected = doubted.filter((agents) => areFew(agents, contest)).flat();
   return electorate.map(({ agent }): CountedVote => {
     const { decision: due = "abstain", score = 0 } = stanceOf(stakes, agent) ?? {};
     const vote = votes.find((one) => one.agent === agent);
@@ -131,9 +144,6 @@ export function verdictByStakes(
   const counted = countedVotes(contest, hasDefect);
   const concerned = counted.filter(({ isConcerned }) => isConcerned);
   // A crash must not keep a limit broken, so only votes that were cast against the evidence leave it to the protocol.
-  const { length: dissenters } = faultyIn(contest).filter((agent) =>
-    contest.votes.some((vote) => vote.agent === agent),
-  );
-  if (priority === "limit" && 3 * dissenters < counted.length) return "accepted";
+  if (priority === "limit" && areFew(faultsIn(contest).dissenting, contest)) return "accepted";
   return concerned.length > 0 && accepts(concerned) ? "accepted" : "rejected";
 }

@@ -1,16 +1,22 @@
 /** The effect of a trial's candidate on every interest, and whether that is known well enough for a vote. */
 
-import { attributableRounds, type Case, GAIN_MIN, lastingEffect, shownRounds } from "../judge/index.ts";
+import {
+  attributableRounds,
+  type Case,
+  GAIN_MIN,
+  type LastingEffect,
+  lastingEffect,
+  shownRounds,
+} from "../judge/index.ts";
 import {
   changeOnNodes,
   type Estimate,
   improvedBy,
   isLogarithmic,
-  isSignificant,
   mergeAll,
   readingsIn,
-  reversed,
   sampleIn,
+  settledRounds,
   totalEffect,
   valueOfLoss,
 } from "../measure/index.ts";
@@ -30,17 +36,36 @@ function caseFor(given: Case, { goal, ...interest }: Interest): Case {
   };
 }
 
+function directEffectOn(given: Case): LastingEffect {
+  const attributable = attributableRounds(given);
+  return lastingEffect(given, attributable.length > 0 ? attributable : shownRounds(given));
+}
+
+/** The change on the other nodes since before the trial, if it is clear and large. */
+function driftIn({ goal }: Interest, { before }: Case, { rounds }: LastingEffect): Estimate | undefined {
+  const change = changeOnNodes(goal, before, readingsIn(rounds, "control"));
+  return Math.abs(change.gain) > SPILLOVER_MIN && isClearEffect(change) ? change : undefined;
+}
+
+/** Whether the interest has got worse on the other nodes. Only the windows after the lease can tell if the candidate is the cause. */
+export function maySpill(interest: Interest, trial: Case): boolean {
+  const given = caseFor(trial, interest);
+  return (driftIn(interest, given, directEffectOn(given))?.gain ?? 0) < 0;
+}
+
 /** `total` replaces the estimate of the gain, where the trial's own judge has a better one. */
 export function effectOn(interest: Interest, trial: Case, total?: Estimate): Effect | undefined {
   const [{ goal }, given] = [interest, caseFor(trial, interest)];
-  const attributable = attributableRounds(given);
-  const direct = lastingEffect(given, attributable.length > 0 ? attributable : shownRounds(given));
+  const direct = directEffectOn(given);
   if (direct.trial.count === 0 || direct.control.count === 0) return undefined;
-  const spillover = changeOnNodes(goal, given.before, readingsIn(direct.rounds, "control"));
-  const isSpilling = -spillover.gain > SPILLOVER_MIN && isSignificant(reversed(spillover));
-  const { gain, error } = total ?? (isSpilling ? totalEffect(direct, spillover, given.share) : direct);
+  const drift = driftIn(interest, given, direct);
+  const recovered = readingsIn(settledRounds(given.after, given.settleUs, 0), "control");
+  const sinceAfter = changeOnNodes(goal, recovered, readingsIn(direct.rounds, "control"));
+  const isSpilling = drift !== undefined && drift.gain < 0 && sinceAfter.gain < drift.gain / 2;
+  const { gain, error } = total ?? (isSpilling ? totalEffect(direct, drift, given.share) : direct);
   const usual = sampleIn(goal, given.before);
-  const level = isSpilling || total !== undefined ? usual : mergeAll([usual, direct.control]);
+  const isDisturbed = usual.count > 0 && (isSpilling || total !== undefined);
+  const level = isDisturbed ? usual : drift ? direct.control : mergeAll([usual, direct.control]);
   const hasRatio =
     isLogarithmic(goal) || [level, direct.trial].every(({ mean }) => mean * direct.control.mean > 0);
   return {

@@ -7,6 +7,7 @@ import {
   type Loop,
   type Trial,
   type Tuning,
+  type Values,
 } from "../model/index.ts";
 import { isClearEffect } from "./measure-effects.ts";
 import { NOTHING_UNNOTICED, type Position, type TrialOutcome } from "./stances.ts";
@@ -24,10 +25,26 @@ export function isJudgedFor(
 }
 
 /** The trials that have clearly moved the interest. Candidates that ran at once disturbed each other. */
-export function trialsThatMoved({ trials }: Tuning, { id }: Interest): readonly Trial[] {
+function trialsThatMoved({ trials }: Tuning, { id }: Interest): readonly Trial[] {
   return trials.filter(({ effects, isWide }) => {
     const effect = effects?.[id];
     return effect !== undefined && isWide === undefined && isClearEffect(effect);
+  });
+}
+
+/** For each number that the move changes: 1 if going that way has always helped the interest, -1 if it has always harmed it, and else 0. */
+export function trendsOf(tuning: Tuning, interest: Interest, from: Values, to: Values): readonly number[] {
+  const changed = Object.keys(to).filter((name) => to[name] !== from[name]);
+  return changed.map((name) => {
+    const move = Number(to[name]) - Number(from[name]);
+    const signs = trialsThatMoved(tuning, interest).flatMap(({ changes: [change, other], effects }) =>
+      change?.variable === name && other === undefined
+        ? Math.sign(
+            move * (effects?.[interest.id]?.gain ?? 0) * (Number(change.value) - Number(change.baseValue)),
+          )
+        : [],
+    );
+    return signs.every((sign) => sign === signs[0]) ? (signs[0] ?? 0) : 0;
   });
 }
 
@@ -40,6 +57,7 @@ export function positionsOf(loop: Loop, tuning: Tuning, trial: Trial, effects: E
     effect: effects[interest.id],
     unnoticed: interestStateOf(tuning).unnoticed[interest.id] ?? NOTHING_UNNOTICED,
     isSensitive: trialsThatMoved(tuning, interest).some(sharesVariable),
+    isRelated: !interest.isImplicit && interest.studies.includes(trial.study ?? ""),
     hasWon:
       trial.verdict === "better" && outcomeOf(trial) === "neutral" && isJudgedFor(loop, interest, trial),
   }));

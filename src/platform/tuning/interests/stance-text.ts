@@ -15,7 +15,9 @@ export function effectText(
   interest: Interest,
   { current, candidate }: Pick<Effect, "current" | "candidate">,
 ): string {
-  const name = goalText(interest.goal).name.replace(/^mean /, "");
+  const { goal } = interest;
+  const isRatio = goal.statistic === "ratio" && goalText(goal).unit !== "%";
+  const name = isRatio ? goal.key : goalText(goal).name.replace(/^mean /, "");
   const [from, to] = [levelText(interest, current), levelText(interest, candidate)];
   return from === to
     ? `${name} stays at ${from}`

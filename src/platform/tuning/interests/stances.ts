@@ -21,13 +21,16 @@ export interface Position {
   readonly unnoticed: UnnoticedLoss;
   /** Another trial of these variables has clearly moved it, so even a faint effect is likely to be real. */
   readonly isSensitive: boolean;
+  /** Its feature has declared it beside these variables, so they may well move it. */
+  readonly isRelated?: boolean;
   /** The change has won its trial for this interest. */
   readonly hasWon: boolean;
 }
 
-/** In standard errors: the effects that count, for an interest that the variables are known to move and for any other. */
+/** In standard errors: the effects that count, for an interest that the variables are known to move, one that they may move, and any other. */
 const Z = {
   sensitive: { gain: 1.5, loss: 0.5 },
+  related: { gain: CLEAR_Z, loss: 1.25 },
   other: { gain: CLEAR_Z, loss: CLEAR_Z },
 
   faint: 0.75,
@@ -41,9 +44,14 @@ const GAIN_MAX = 100;
 
 export const NOTHING_UNNOTICED: UnnoticedLoss = { loss: 0, variance: 0 };
 
-function lossCause({ effect, unnoticed, isSensitive }: Position): "loss" | "accumulated" | undefined {
+function lossCause({
+  effect,
+  unnoticed,
+  isSensitive,
+  isRelated,
+}: Position): "loss" | "accumulated" | undefined {
   if (effect?.error == null || effect.gain >= 0) return undefined;
-  const { loss: z } = isSensitive ? Z.sensitive : Z.other;
+  const { loss: z } = isSensitive ? Z.sensitive : isRelated ? Z.related : Z.other;
   if (-effect.gain > Math.max(GAIN_MIN, z * effect.error)) return "loss";
   const error = Math.sqrt(unnoticed.variance + effect.error * effect.error);
   return unnoticed.loss - effect.gain > Math.max(GAIN_MIN, z * error) ? "accumulated" : undefined;
@@ -72,9 +80,17 @@ export function causeOf(position: Position, hasDefect: HasDefect = () => false):
   return Number(before) > LIMIT_MARGIN && Number(after) <= 0 ? "restored" : "gain";
 }
 
+/** Whether the change takes the interest past a limit that it is within now. */
+export function crossesLimit(position: Position): boolean {
+  const { interest, limit, effect } = position;
+  return (
+    causeOf(position) === "limit" && excessOverLimit(interest, limit, effect?.current ?? 0) <= LIMIT_MARGIN
+  );
+}
+
 /** Whether further rounds are unlikely to change the interest's vote. */
 export function isResolved(
-  { interest, limit, effect, unnoticed, isSensitive }: Position,
+  { interest, limit, effect, unnoticed, isSensitive, isRelated }: Position,
   rounds: number,
 ): boolean {
   if (effect === undefined) return true;
@@ -83,7 +99,8 @@ export function isResolved(
   if (Math.abs(excessOverLimit(interest, limit, candidate)) < error && rounds < PRECISE.rounds) return false;
   if (Math.abs(gain) > Z.other.loss * error) return true;
   const mayBeLoss = unnoticed.loss - gain > GAIN_MIN && -gain > Z.faint * error;
-  if (mayBeLoss && !isSensitive) return false;
+  if (mayBeLoss && !isSensitive)
+    return isRelated === true && rounds >= PRECISE.rounds && -gain > (Z.related.loss + 0.5) * error;
   return error <= PRECISE.error || rounds >= PRECISE.rounds;
 }
 
@@ -107,15 +124,21 @@ function stanceWith(
 /** What the trial has shown beside its effects: that the change improves a missed SLO or a broken constraint, or does harm. */
 export type TrialOutcome = "repairs_slo" | "repairs_constraint" | "harms" | "neutral";
 
-function priorityOf(causes: readonly StanceCause[], outcome: TrialOutcome, hasDefect: HasDefect): Priority {
+/** `isCrossing`: the change takes an interest past a limit that it is within now. */
+function priorityOf(
+  causes: readonly StanceCause[],
+  isCrossing: boolean,
+  outcome: TrialOutcome,
+  hasDefect: HasDefect,
+): Priority {
   const isVetoed = causes.some(
     (cause) => cause === "limit" || (cause === "reference" && outcome === "neutral"),
   );
   if (outcome === "harms") return "harm";
   if (outcome === "repairs_slo" && !(isVetoed && hasDefect(INTEREST_BUGS.vetoesRepair))) return "slo";
   const restores = causes.includes("restored") || outcome === "repairs_constraint";
-  // An interest without a limit of its own gives way to one that is past its limit.
-  if (causes.includes("limit") || (isVetoed && !restores)) return "veto";
+  // An interest without a limit of its own, or past it anyway, gives way to one that comes back within its limit.
+  if (isCrossing || (isVetoed && !restores)) return "veto";
   return restores && !hasDefect(INTEREST_BUGS.leavesLimitBroken) ? "limit" : "protocol";
 }
 
@@ -128,10 +151,11 @@ export function stakesOf(
   const own = positions.map((one) => causeOf(one, hasDefect));
   const isCopied = hasDefect(INTEREST_BUGS.copiesVerdict) && positions.some(({ hasWon }) => hasWon);
   const causes = isCopied ? own.map((): StanceCause => "gain") : own;
-  const priority = priorityOf(causes, outcome, hasDefect);
+  const isCrossing = positions.some((one, at) => causes[at] === "limit" && crossesLimit(one));
+  const priority = priorityOf(causes, isCrossing, outcome, hasDefect);
   const stances = positions.map((one, at) => {
     const cause = causes[at] ?? "unaffected";
-    const overruled = priority === "limit" && cause === "reference" ? "loss" : cause;
+    const overruled = priority === "limit" && (cause === "reference" || cause === "limit") ? "loss" : cause;
     return stanceWith(
       one,
       priority === "slo" || priority === "harm" ? priority : overruled,

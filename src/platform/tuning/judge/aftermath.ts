@@ -9,8 +9,10 @@ import {
   directEffect,
   type Estimate,
   hasMoreBad,
+  isClearlyMissed,
   isOverBudget,
   longestUsIn,
+  missesOnMostNodes,
   outcomesIn,
   readingsIn,
   settledRounds,
@@ -26,7 +28,15 @@ import {
   UNDECIDED,
 } from "./evidence.ts";
 import { harmedSlo, type SloFinding } from "./guards.ts";
-import { finalVerdict, GAIN_MIN, hasDoubts, isGainForAll, SEVERE, spilloverOf } from "./trial.ts";
+import {
+  finalVerdict,
+  GAIN_MIN,
+  hasDoubts,
+  isGainForAll,
+  SEVERE,
+  SPILLOVER_Z,
+  spilloverOf,
+} from "./trial.ts";
 
 /** How long after the settling time nodes may take to recover: all of them, and the trial's own. */
 const RECOVERY_US = { cluster: 2_500_000, own: 7_000_000 } as const;
@@ -80,8 +90,8 @@ function afterHarmElsewhere(given: Case, finding: SloFinding): Judgement {
 }
 
 /** The spillover that shows against both the time before and the time after. A step or a ramp of the conditions shows in only one. */
-function confirmed(sinceBefore: Estimate, sinceAfter: Estimate): Estimate {
-  const isAgreed = sinceAfter.gain / sinceBefore.gain > 1 / 3;
+function confirmed(sinceBefore: Estimate, sinceAfter: Estimate, isExpected: boolean): Estimate {
+  const isAgreed = isExpected || sinceAfter.gain / sinceBefore.gain > 1 / 3;
   return isAgreed
     ? { gain: (sinceBefore.gain + sinceAfter.gain) / 2, error: sinceBefore.error }
     : { gain: 0, error: 0 };
@@ -103,18 +113,25 @@ function afterSpillover(given: Case, study: LiveStudy, { verdict }: Stop): Judge
     readingsIn(settled, "control"),
     readingsIn(effect.rounds, "control"),
   );
-  const spillover = confirmed(sinceBefore, sinceAfter);
+  const isClear =
+    given.isShared === true || Math.abs(sinceBefore.gain) > SPILLOVER_Z * (sinceBefore.error ?? 0);
+  const spillover = isClear
+    ? confirmed(sinceBefore, sinceAfter, given.isShared === true && verdict === "better")
+    : { gain: 0, error: 0 };
   if (spillover.gain === 0) {
     // Severe harm to a shared resource may be slow to fade. A smaller drift has met both sides alike, so their comparison stands.
-    if (-sinceBefore.gain / given.share > SEVERE)
+    if (isClear && -sinceBefore.gain / given.share > SEVERE)
       return isLast ? { verdict: "conditions_changed", finding: { kind: "spillover" } } : UNDECIDED;
     const direct = finalVerdict(effect);
     return { verdict: direct === "better" && hasDoubts(given, study, effect) ? "not_sure" : direct };
   }
   const total = totalEffect(effect, spillover, given.share);
-  const tested: Verdict =
-    isGainForAll(total) || (total.gain > GAIN_MIN && verdict === "better") ? "better" : finalVerdict(total);
-  const isDoubtful = tested === "better" && hasDoubts(given, study, { ...effect, rawGain: total.gain });
+  const keepsWin = total.gain > GAIN_MIN && verdict === "better" && !given.isShared;
+  const tested: Verdict = isGainForAll(total) || keepsWin ? "better" : finalVerdict(total);
+  // A gain that shows only on the other nodes may be a coincidence, until a second trial has moved them too.
+  const isUnconfirmed = verdict !== "better" && !given.isShared;
+  const isDoubtful =
+    tested === "better" && (isUnconfirmed || hasDoubts(given, study, { ...effect, rawGain: total.gain }));
   return { verdict: isDoubtful ? "not_sure" : tested, finding: { kind: "spillover" }, total };
 }
 
@@ -144,9 +161,33 @@ function afterHarm(given: Case, stop: Stop): Judgement {
   return (last.length > 0 && !isHarmed) || isOverdue(given, RECOVERY_US.own) ? stop : UNDECIDED;
 }
 
+/** Whether the nodes that never had the candidate miss an SLO more and more, although its lease is over. */
+function isGettingWorse({ slos, during, after }: Case): boolean {
+  const [earlier, now] = [
+    readingsIn([...during.slice(-2), ...after.slice(0, 1)], "control"),
+    readingsIn(after.slice(-1), "control"),
+  ];
+  return (
+    after.length >= 2 &&
+    slos.some((slo) => {
+      const outcomes = outcomesIn(slo, now);
+      return (
+        !slo.judgesModel &&
+        isClearlyMissed(slo, outcomes) &&
+        missesOnMostNodes(slo, now) &&
+        hasMoreBad(outcomes, outcomesIn(slo, earlier))
+      );
+    })
+  );
+}
+
 export function judgeAftermath(given: Case, stop: Stop): Judgement {
   const { study } = given;
   const { finding, decidedBy } = stop;
+  // Harm to a shared resource may go on growing for a moment, so a finding on the other nodes gets one more round.
+  const isElsewhere = finding?.kind === "spillover" || (finding?.kind === "slo" && finding.isElsewhere);
+  if (isGettingWorse(given) && (!isElsewhere || given.after.length >= ROUNDS_MIN))
+    return { verdict: "conditions_changed", ...(isElsewhere && { finding }) };
   if (finding?.kind === "slo" && finding.isElsewhere) return afterHarmElsewhere(given, finding);
   if (study !== undefined && finding?.kind === "spillover") return afterSpillover(given, study, stop);
   return study === undefined || finding !== undefined || decidedBy !== undefined

@@ -41,6 +41,10 @@ export interface Case extends Pick<TrialReadings, "before" | "during" | "stop" |
   readonly roundsLeft: number;
   /** Its share of the nodes that report. */
   readonly share: number;
+  /** An earlier trial of these variables has moved the other nodes too, so they share a resource. */
+  readonly isShared?: boolean;
+  /** The effect in an earlier, inconclusive trial of the same change. */
+  readonly prior?: Estimate;
   readonly hasDefect: HasDefect;
 }
 

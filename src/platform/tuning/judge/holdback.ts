@@ -14,7 +14,7 @@ import {
   settledRounds,
   testGain,
 } from "../measure/index.ts";
-import type { Round, Slo } from "../model/index.ts";
+import type { LiveStudy, Round, Slo } from "../model/index.ts";
 import {
   attributableRounds,
   type Case,
@@ -30,8 +30,8 @@ import { directHarm, spilloverOf } from "./trial.ts";
 const ROLLBACK_MIN = 0.08;
 /** Settled rounds before a change is cleared: of a variable, and of a setting that has only guardrails. */
 const ROUNDS_MIN = { variable: 3, setting: 6 } as const;
-/** Relief has only to confirm what the probation has seen, so it needs few standard errors. */
-const RELIEF_Z = 0.75;
+/** The standard errors by which the relief of the other nodes may be off. */
+const RELIEF_Z = 1.5;
 /** The old values are given longer if they improve by so many standard errors. */
 const IMPROVING_Z = 2.5;
 
@@ -72,21 +72,27 @@ function harmToRemoteSlo({ slos, before, during }: Case): Judgement | undefined 
  * Whether the nodes that keep the change recover once others give it up. Then they share a resource, and the nodes with the
  * old values only do worse because the others take their share. The cluster did better before the change, so that decides.
  */
-function relievesOthers(given: Case, rounds: readonly Round[]): boolean {
-  const { study, slos, before } = given;
-  const spillover = study && spilloverOf(given, study, rounds);
-  const isRelieved =
-    spillover?.error != null && spillover.gain > Math.max(ROLLBACK_MIN, RELIEF_Z * spillover.error);
+function mayRelieveOthers(given: Case, study: LiveStudy, rounds: readonly Round[]): boolean {
+  const { slos, before, share } = given;
+  const loss = -directEffect(study.objective, before, rounds).gain;
+  if (loss <= ROLLBACK_MIN) return false;
+  // Undoing the change is the safe side, so it is kept only if the relief that would explain the loss is ruled out.
+  const { gain, error } = spilloverOf(given, study, rounds);
+  const expected = given.isShared ? 0 : share * loss;
+  const isRelieved = error !== null && gain + RELIEF_Z * error > Math.max(ROLLBACK_MIN, expected);
   const others = readingsIn(rounds, "control");
-  const isLosing = study !== undefined && directEffect(study.objective, before, rounds).gain < -ROLLBACK_MIN;
-  return isLosing && (isRelieved || repairedSlo(slos, others, pastOf(given, others)) !== undefined);
+  return (
+    isRelieved ||
+    gain > Math.max(ROLLBACK_MIN, (RELIEF_Z / 2) * (error ?? 0)) ||
+    repairedSlo(slos, others, pastOf(given, others)) !== undefined
+  );
 }
 
 /**
  * `harmful` and `harmless` are about the change. `not_sure` leaves an SLO missed with both values.
- * `didBetterBefore`: the probation had a past to compare with, and found no gain over it.
+ * `showedNoGain`: the probation had a past to compare with, and found no gain over it.
  */
-export function judgeHoldback(given: Case, didBetterBefore = true): Judgement {
+export function judgeHoldback(given: Case, showedNoGain = true): Judgement {
   const { study, constraints, before, slos, roundsLeft } = given;
   const harm =
     harmToSlo(given) ??
@@ -97,10 +103,13 @@ export function judgeHoldback(given: Case, didBetterBefore = true): Judgement {
   const repaired = constraints.find((goal) => repairsConstraint(goal, directEffect(goal, before, settled)));
   if (repaired !== undefined) return { verdict: "harmful", decidedBy: repaired.key };
   if (settled.length < ROUNDS_MIN.variable && roundsLeft > 0) return UNDECIDED;
-  if (didBetterBefore && relievesOthers(given, settled))
+  if (showedNoGain && study !== undefined && mayRelieveOthers(given, study, settled))
     return { verdict: "harmful", finding: { kind: "spillover" } };
   const isStillMissed = excessOverBudgets(slos, readingsIn(settled, "control")) > 0;
-  if (directHarm(given) !== undefined) return { verdict: isStillMissed ? "not_sure" : "harmless" };
+  // Harm that came late also leaves late, so the first windows on the old values do not count against them.
+  const counted = given.delayUs > 0 ? settled : given.during;
+  if (directHarm({ ...given, during: counted }) !== undefined)
+    return { verdict: isStillMissed ? "not_sure" : "harmless" };
   const effect = lastingEffect(given, attributableRounds(given));
   const rounds = effect.rounds.length;
   if (

@@ -32,7 +32,7 @@ import { GAIN_MIN } from "./trial.ts";
 
 /** The losses at which a probation looks closer, on all nodes and on one, and the standard errors that it takes. */
 const SUSPICIOUS = { all: 0.08, one: 0.25, z: 2.5, zOfOne: 3.5 } as const;
-const ROUNDS = { return: 2, decide: 3, silence: 4, afterTrial: 6, untried: 12 } as const;
+const ROUNDS = { return: 2, decide: 3, silence: 4, afterTrial: 6, unconfirmed: 14, untried: 12 } as const;
 /** The cure of an overload may add to the bad events for so long, until the backlog has drained. */
 const BACKLOG_US = 800_000;
 
@@ -117,34 +117,33 @@ export function judgeProbation(given: Case, provenance: Provenance, promisedGain
   const isRepair =
     repairedSlo(slos, readings, before) !== undefined ||
     study?.constraints.some((one) => excessOf(one, sampleIn(one, before)) > 0) === true;
+  const change = changeOnNodes(goal, before, readings);
+  const isCompared =
+    study !== undefined && !isRepair && steady.rounds.length >= ROUNDS.decide && steady.trendZ < SUSPICIOUS.z;
+  // A gain that does not show on the whole cluster may have been taken from the other nodes.
+  const shortfall = { ...change, gain: change.gain - promisedGain / 2 };
+  const isUnconfirmed = isCompared && promisedGain > 2 * GAIN_MIN && shortfall.gain < 0;
+  const isLastLook = steady.rounds.length >= ROUNDS.unconfirmed;
+  // A gain that has faded shows how late this change does its harm.
+  const late = promisedGain > 0 && -steady.shift > promisedGain / 2 && { settleUs: steady.settledUs };
+  const isMissing = change.gain < GAIN_MIN && isLoss(shortfall, GAIN_MIN, isLastLook ? 1 : SUSPICIOUS.z);
   if (
-    study !== undefined &&
-    !isRepair &&
-    steady.rounds.length >= ROUNDS.decide &&
-    steady.trendZ < SUSPICIOUS.z
-  ) {
-    const change = changeOnNodes(goal, before, readings);
-    // A gain that does not show on the whole cluster may have been taken from the other nodes.
-    const isMissing =
-      change.gain < GAIN_MIN &&
-      isLoss({ ...change, gain: change.gain - promisedGain / 2 }, GAIN_MIN, SUSPICIOUS.z);
-    if (
-      isMissing ||
+    isCompared &&
+    (isMissing ||
       isLoss(change, SUSPICIOUS.all, SUSPICIOUS.z) ||
-      suspectsIn(given, readings, goal).length > 0
-    )
-      return suspicion(given, readings);
-  }
+      suspectsIn(given, readings, goal).length > 0)
+  )
+    return { ...suspicion(given, readings), ...late };
   const hasDoubts = mayHarmSlo(slos, readingsIn(settled, "trial"), before);
-  const mustWait = hasDoubts || !steady.isSteady || mayHideUnfinished(goal, before, readings);
+  const mustWait =
+    hasDoubts ||
+    (isUnconfirmed && !isLastLook) ||
+    !steady.isSteady ||
+    mayHideUnfinished(goal, before, readings);
   const isLong = steady.rounds.length >= (provenance === "tried" ? ROUNDS.afterTrial : ROUNDS.untried);
   if (roundsLeft > 0 && (mustWait || !isLong)) return UNDECIDED;
   // Without windows from before the change, only a holdback can tell.
   const isBlind = provenance === "untried" && sampleIn(goal, before).count < 2;
   if (hasDoubts || isBlind) return suspicion(given, readings);
-  // A gain that has faded shows how late this change does its harm.
-  return {
-    verdict: "harmless",
-    ...(promisedGain > 0 && -steady.shift > promisedGain / 2 && { settleUs: steady.settledUs }),
-  };
+  return { verdict: "harmless", ...late };
 }

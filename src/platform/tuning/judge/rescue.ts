@@ -69,6 +69,7 @@ export function judgeWide(given: Case, study: LiveStudy, isOver: boolean): Judge
 export interface Patience {
   readonly patienceUs: number;
   readonly isLikelyCause: boolean;
+  /** How long the change had been in force when the trial began. */
   readonly sinceChangeUs: number;
   /** The miss began with a rise of the load, which the good values may bear even less. */
   readonly followsLoad: boolean;
@@ -90,7 +91,8 @@ export function judgeReturn(
       [given.before, readingsIn(rounds, "control")].some((one) => isMissed(slo, outcomesIn(slo, one))),
   );
   // A return gives up a change's benefit before it sheds its harm, so an SLO that is missed anyway may suffer more at first.
-  const slos = isLikelyCause && !followsLoad ? given.slos.filter((slo) => !missed.includes(slo)) : given.slos;
+  const mayBeLate = (isLikelyCause && !followsLoad) || given.delayUs > 0;
+  const slos = mayBeLate ? given.slos.filter((slo) => !missed.includes(slo)) : given.slos;
   const harm = directHarm({ ...given, slos });
   // If the whole way back is too costly, smaller steps need trials that are long enough.
   if (harm !== undefined) return isLikelyCause && !followsLoad ? { ...harm, settleUs: sinceChangeUs } : harm;
@@ -112,7 +114,9 @@ export function judgeReturn(
   const direct = directEffect(study.objective, given.before, newest);
   const spillover = spilloverOf(given, study, newest);
   // Only relief on the other nodes counts. If they get worse, the harm is still arriving.
-  const effect = isSignificant(spillover) ? totalEffect(direct, spillover, given.share) : direct;
+  // Without a measure of the load, a rate that rises everywhere is more likely a spike.
+  const isRelief = isSignificant(spillover) && (study.load !== null || study.objective.statistic !== "rate");
+  const effect = isRelief ? totalEffect(direct, spillover, given.share) : direct;
   const isBetter = newest.length >= WIDE_ROUNDS && effect.gain > GAIN_MIN && isSignificant(effect);
   if (isBetter && !mayHarmSlo(given.slos, tested, control) && !isOutsideConstraints(given, newest))
     return { verdict: "better", ...late };

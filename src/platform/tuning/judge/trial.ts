@@ -52,7 +52,7 @@ const PROMISING = { rounds: 8, z: 1.5 } as const;
 /** A losing candidate that improves by so many standard errors may be warming up. */
 const IMPROVING_Z = 1.5;
 /** Spillover of so many standard errors is checked after the lease, if it would change the verdict. */
-const SPILLOVER_Z = 2;
+export const SPILLOVER_Z = 2;
 /** From this share of bad events, a miss may well grow by itself. */
 const OVERLOAD_SHARE = 0.15;
 /** A repair is looked for in at most so many of the newest rounds, because it may have begun late. */
@@ -129,12 +129,24 @@ export function isOutsideConstraints({ study, before }: Case, rounds: readonly R
   );
 }
 
+/** With a shared resource, a candidate can mend its own nodes at a greater cost to the others. */
+function takesFromOthers(given: Case, study: LiveStudy, rounds: readonly Round[]): boolean {
+  if (given.isShared !== true) return false;
+  return (
+    totalEffect(
+      directEffect(study.objective, given.before, rounds),
+      spilloverOf(given, study, rounds),
+      given.share,
+    ).gain < 0
+  );
+}
+
 function repairVerdict(given: Case, study: LiveStudy): Judgement | undefined {
   const [counted, settled] = [
     settledRounds(given.during, given.delayUs, 0),
     settledRounds(given.during, given.settleUs),
   ];
-  const repair = repairOf(given);
+  const repair = takesFromOthers(given, study, counted) ? undefined : repairOf(given);
   if (repair !== undefined && !isOutsideConstraints(given, counted.slice(-ROUNDS_MIN.repair)))
     return repair.isComplete || counted.length >= ROUNDS_MIN.decide
       ? { verdict: "better", finding: repair.finding }
@@ -189,12 +201,24 @@ export function hasDoubts(given: Case, study: LiveStudy, effect: LastingEffect):
   );
 }
 
+/** Both estimates, each weighted by its precision. */
+function withPrior(effect: LastingEffect, prior: Estimate | undefined): LastingEffect {
+  if (!prior?.error || !effect.error) return effect;
+  const [own, other] = [1 / (effect.error * effect.error), 1 / (prior.error * prior.error)];
+  return {
+    ...effect,
+    gain: (own * effect.gain + other * prior.gain) / (own + other),
+    error: Math.sqrt(1 / (own + other)),
+  };
+}
+
 function gainVerdict(
   given: Case,
   study: LiveStudy,
-  effect: LastingEffect,
+  measured: LastingEffect,
   isSearch: boolean,
 ): Verdict | undefined {
+  const effect = withPrior(measured, given.prior);
   const [rounds, isLast] = [effect.rounds.length, given.roundsLeft <= 0];
   if (!isLast && (rounds < ROUNDS_MIN.decide || !effect.isSteady)) return undefined;
   const tested = testGain(effect, {
@@ -220,10 +244,16 @@ function objectiveVerdict(given: Case, study: LiveStudy, isSearch: boolean): Jud
   if (verdict === undefined) return UNDECIDED;
   const learnt = effect.shift > 0 && effect.isSteady ? { settleUs: effect.settledUs } : {};
   const total = totalEffect(effect, spillover, given.share);
-  const isSpilling = spillover.error !== null && Math.abs(spillover.gain) > SPILLOVER_Z * spillover.error;
-  const isReversed = verdict === "better" ? total.gain <= GAIN_MIN : isGainForAll(total);
-  const mayReverse = isSpilling && verdict !== "better" && total.gain > GAIN_MIN && !isReversed;
-  if (mayReverse && effect.rounds.length < PROMISING.rounds && given.roundsLeft > 0) return UNDECIDED;
+  const isShared = given.isShared === true;
+  const isSpilling =
+    isShared ||
+    (spillover.error !== null &&
+      Math.abs(spillover.gain) > Math.max(GAIN_MIN, SPILLOVER_Z * spillover.error));
+  const isReversed =
+    verdict === "better" ? total.gain <= GAIN_MIN || (isShared && !isGainForAll(total)) : isGainForAll(total);
+  const isOpen = isSpilling && total.gain > GAIN_MIN && (verdict === "better") === isReversed;
+  if (isOpen && effect.rounds.length < (isShared ? 2 : 1) * PROMISING.rounds && given.roundsLeft > 0)
+    return UNDECIDED;
   // A win is not taken on trust while the other nodes look far worse, however uncertain that is.
   const mayBeRuinous = verdict === "better" && -spillover.gain / given.share > SEVERE;
   if (isRuinous || ((isSpilling || mayBeRuinous) && isReversed))

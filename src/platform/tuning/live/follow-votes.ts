@@ -1,7 +1,7 @@
 /** Connects trials and votes in a run with interests: a proposal gets its stakes, and the search learns what was decided. */
 
 import {
-  hasFewFaults,
+  isWellAttended,
   type Proposal,
   type Stakes,
   type VariablesState,
@@ -31,6 +31,7 @@ import {
   TUNING,
   type Values,
   valuesOf,
+  winnersOf,
 } from "../model/index.ts";
 import { reviseInterests } from "./limits.ts";
 
@@ -105,21 +106,30 @@ function afterAcceptance(draft: Draft, trial: Trial, stakes: Stakes): void {
   if (!draft.hasDefect(INTEREST_BUGS.goesBack)) refuse(draft, trial, trial.from ?? {}, "left");
 }
 
+/** The best step towards a limit has been outvoted, so the lesser ones that were found on the way are not proposed in turn. */
+function dropShorterSteps(draft: Draft, { interest, study }: Trial): void {
+  const { nowUs } = draft.state[TUNING];
+  if (!interestStateOf(draft.state[TUNING]).pastLimit.includes(interest ?? "")) return;
+  for (const winner of winnersOf(draft.state, nowUs).filter(
+    (one) => one.interest === interest && one.study === study,
+  )) {
+    putTrial(draft, { ...winner, verdict: "cancelled" });
+    refuse(draft, winner, { ...winner.from, ...valuesOf(winner.changes) }, "vote");
+  }
+}
+
 function afterDecision(draft: Draft, proposal: Proposal, stakes: Stakes): void {
   const trial = evidenceFor(draft, proposal);
   if (trial === undefined) return;
   const isAccepted = proposal.transitions[1]?.state === "accepted";
   const isVetoed = stakes.priority === "veto" || stakes.priority === "harm";
   // A vote that was lost for lack of voters says nothing about the values.
-  const isRejected =
-    proposal.state === "rejected" &&
-    (isVetoed ||
-      proposal.votes.length === proposal.electorate.length ||
-      hasFewFaults({ ...proposal, stakes }));
+  const isRejected = proposal.state === "rejected" && (isVetoed || isWellAttended({ ...proposal, stakes }));
   putTrial(draft, { ...trial, vote: isAccepted ? "accepted" : isRejected ? "rejected" : "undecided" });
   if (isAccepted) afterAcceptance(draft, trial, stakes);
   if (!isRejected) return;
   refuse(draft, trial, { ...trial.from, ...valuesOf(trial.changes) }, isVetoed ? "veto" : "vote");
+  if (!isVetoed) dropShorterSteps(draft, trial);
   if (trial.patienceUs !== undefined)
     reviseMemory(draft, trial.study, (memory) => ({
       ...memory,

@@ -1,20 +1,37 @@
 /** How interests bear on the judging of a trial: by whose metric, and for how long. */
 
-import { findProposal } from "../../mabeam/variables/index.ts";
+import { sumBy } from "../../../engine/numeric/index.ts";
+import { agentsUp, findProposal } from "../../mabeam/variables/index.ts";
+import type { Position } from "../interests/index.ts";
 import {
   causeOf,
   effectsOf,
   findInterest,
+  interestOf,
   isClearEffect,
   isJudgedFor,
   isResolved,
+  maySpill,
   outcomeOf,
   positionsOf,
+  stakesOf,
+  trendsOf,
 } from "../interests/index.ts";
 import { attributableRounds, type Case, GAIN_MIN, type Judgement, UNDECIDED } from "../judge/index.ts";
-import { type Draft, type Interest, isProbation, type Trial, TUNING, type Verdict } from "../model/index.ts";
+import {
+  type Draft,
+  type Interest,
+  isProbation,
+  type Trial,
+  TUNING,
+  type Verdict,
+  valuesOf,
+} from "../model/index.ts";
 
 const ROUNDS_MIN = 3;
+const OPEN_VERDICTS: readonly (Verdict | null)[] = [null, "not_sure", "no_gain"];
+/** The least rounds of a contested change, and the standard errors by which one side of an auction must lead. */
+const CONFLICT = { rounds: 6, z: 1.5 } as const;
 
 /** The interest whose metric judges a trial. A probation looks for the gain for which its change was accepted. */
 export function leadInterest({ state, loop }: Draft, trial: Trial): Interest | undefined {
@@ -26,13 +43,23 @@ export function leadInterest({ state, loop }: Draft, trial: Trial): Interest | u
   return gainers.find((one) => isJudgedFor(loop, one, won ?? trial)) ?? gainers[0];
 }
 
+/** A conflict is settled for as long as the conditions last, so it is measured for longer. An auction needs the sizes too. */
+function isBalanceKnown({ state, loop }: Draft, positions: readonly Position[], rounds: number): boolean {
+  if (positions.every((one) => (one.effect?.gain ?? 0) >= 0 || causeOf(one) === "unaffected")) return true;
+  if (!loop.weighsGains) return rounds >= CONFLICT.rounds;
+  const bids = positions.map(({ interest, effect }) => {
+    const { length } = agentsUp(state).filter(
+      ({ agent }) => interestOf(loop, state[TUNING], agent) === interest,
+    );
+    return { amount: length * (effect?.gain ?? 0), error: length * (effect?.error ?? 0) };
+  });
+  const doubt = CONFLICT.z * Math.sqrt(sumBy(bids, ({ error }) => error * error));
+  return rounds >= CONFLICT.rounds && Math.abs(sumBy(bids, ({ amount }) => amount)) > doubt;
+}
+
 /** A verdict that goes to a vote waits until every interest knows its own, and one that will be vetoed does not wait for proof. */
-export function withInterests(
-  { state, loop }: Draft,
-  trial: Trial,
-  given: Case,
-  judgement: Judgement,
-): Judgement {
+export function withInterests(draft: Draft, trial: Trial, given: Case, judgement: Judgement): Judgement {
+  const { state, loop } = draft;
   const { verdict, isProvisional } = judgement;
   if (
     loop.interests.length === 0 ||
@@ -43,29 +70,47 @@ export function withInterests(
     return judgement;
   const isForVote = verdict === "better" || (trial.purpose === "vote" && verdict !== null);
   const rounds = attributableRounds(given).length;
-  if (
-    !isForVote &&
-    (trial.interest === undefined || rounds < ROUNDS_MIN || (verdict ?? "not_sure") !== "not_sure")
-  )
+  if (!isForVote && (trial.interest === undefined || rounds < ROUNDS_MIN || !OPEN_VERDICTS.includes(verdict)))
     return judgement;
   const positions = positionsOf(loop, state[TUNING], trial, effectsOf(loop.interests, given));
-  const isVetoed = positions.some(
-    (one) => one.effect && isClearEffect(one.effect) && causeOf(one) === "limit",
-  );
+  const isVetoed =
+    positions.some((one) => one.effect && isClearEffect(one.effect) && causeOf(one) === "limit") &&
+    stakesOf(positions, "neutral", () => []).priority === "veto";
   if (isForVote) {
     const isRestoring = positions.some((one) => causeOf(one) === "restored");
     // Only a veto could stop a change that restores a limit.
     const open = positions.filter(
       (one) => !isRestoring || causeOf({ ...one, isSensitive: true }) === "limit",
     );
-    return (isVetoed && trial.purpose !== "vote") || open.every((one) => isResolved(one, rounds))
-      ? judgement
-      : UNDECIDED;
+    const isKnown =
+      open.every((one) => isResolved(one, rounds)) &&
+      (isRestoring || isBalanceKnown(draft, positions, rounds));
+    if (isVetoed && trial.purpose !== "vote") return judgement;
+    if (
+      given.study !== undefined &&
+      rounds >= ROUNDS_MIN &&
+      loop.interests.some((one) => maySpill(one, given))
+    )
+      return { ...judgement, isProvisional: true, finding: { kind: "spillover" } };
+    return isKnown ? judgement : UNDECIDED;
   }
-  const own = positions.find(({ interest }) => interest.id === trial.interest)?.effect;
-  return isVetoed && own?.error != null && own.gain > Math.max(GAIN_MIN, own.error)
+  const own = positions.find(({ interest }) => interest.id === trial.interest);
+  return isVetoed && own !== undefined && looksBetter(draft, trial, own, rounds)
     ? { verdict: "better" }
     : judgement;
+}
+
+/** Enough for a proposal that cannot pass: a gain of one standard error, or any gain in a direction that has clearly helped before. */
+function looksBetter(
+  { state }: Draft,
+  { changes }: Trial,
+  { interest, effect }: Position,
+  rounds: number,
+): boolean {
+  if (effect?.error == null) return false;
+  const trends = trendsOf(state[TUNING], interest, valuesOf(changes, "baseValue"), valuesOf(changes));
+  const isExpected = rounds >= CONFLICT.rounds && trends.every((trend) => trend === 1);
+  return effect.gain > (isExpected ? GAIN_MIN / 4 : Math.max(GAIN_MIN, effect.error));
 }
 
 /** The verdict that an effect gives an interest for which the trial was not judged. A gain needs a trial of its own. */

@@ -3,13 +3,12 @@
 import { createPrng } from "../../../engine/base/index.ts";
 import { sumBy } from "../../../engine/numeric/index.ts";
 import type { VariableValue } from "../../mabeam/variables/index.ts";
-import { interestStateOf, trialsThatMoved } from "../interests/index.ts";
+import { excessOverLimit, interestStateOf, limitOf, trendsOf } from "../interests/index.ts";
 import { GAIN_MIN } from "../judge/index.ts";
-import { contextAt, logGain, lossOf } from "../measure/index.ts";
-import { areSameValues, failuresNow, isAllowed, isFree } from "../memory/index.ts";
+import { contextAt, logGain, lossOf, valueOfLoss } from "../measure/index.ts";
+import { areSameValues, changedValues, failuresNow, isAllowed, isFree } from "../memory/index.ts";
 import {
   type FeatureVariable,
-  type Interest,
   includesValues,
   type Observation,
   studyOf,
@@ -20,6 +19,7 @@ import {
 } from "../model/index.ts";
 import { choicesOf, type Dimension, isNumeric, type Landscape, type Probe } from "../search/index.ts";
 import { observationAt, pointOf, type Scene } from "./scene.ts";
+import { sharesResource } from "./verdicts.ts";
 
 /** The loss up to which a point is flat: if its trial found no difference, and in any case. */
 const FLAT = { undecided: 0.1, any: 0.03 } as const;
@@ -64,25 +64,11 @@ function isRefused({ speaker }: Scene, { refusal }: Observation): boolean {
   return speaker?.isPastLimit === true ? refusal === "veto" : refusal !== undefined;
 }
 
-/** For each number that the move changes: 1 if going that way has always helped the interest, -1 if it has always harmed it, and else 0. */
-function trendsOf(
-  { sampler: { view } }: Scene,
-  interest: Interest,
-  from: Values,
-  to: Values,
-): readonly number[] {
-  const changed = Object.keys(to).filter((name) => to[name] !== from[name]);
-  return changed.map((name) => {
-    const move = Number(to[name]) - Number(from[name]);
-    const signs = trialsThatMoved(view[TUNING], interest).flatMap(({ changes: [change, other], effects }) =>
-      change?.variable === name && other === undefined
-        ? Math.sign(
-            move * (effects?.[interest.id]?.gain ?? 0) * (Number(change.value) - Number(change.baseValue)),
-          )
-        : [],
-    );
-    return signs.every((sign) => sign === signs[0]) ? (signs[0] ?? 0) : 0;
-  });
+/** Whether a point that was refused, or left, is within the limit that the agreed values are past. */
+function wouldRestore({ speaker, study, sampler }: Scene, point: Observation | undefined): boolean {
+  if (speaker === undefined || point?.refusal === undefined) return false;
+  const limit = limitOf(sampler.view[TUNING], speaker.interest);
+  return excessOverLimit(speaker.interest, limit, valueOfLoss(study.objective, point.loss.mean)) <= 0;
 }
 
 /** Whether the move is known to take an interest further past its limit. */
@@ -90,7 +76,8 @@ function deepensExcess(scene: Scene, centre: Values, values: Values): boolean {
   const { loop, view } = scene.sampler;
   const pastLimit = scene.speaker === undefined ? [] : interestStateOf(view[TUNING]).pastLimit;
   return loop.interests.some(
-    (one) => pastLimit.includes(one.id) && trendsOf(scene, one, centre, values).includes(-1),
+    (one) =>
+      pastLimit.includes(one.id) && trendsOf(scene.sampler.view[TUNING], one, centre, values).includes(-1),
   );
 }
 
@@ -99,10 +86,10 @@ function triesAllowed(scene: Scene, centre: Values, { values, gain }: Probe): nu
   const { speaker } = scene;
   if (
     speaker !== undefined &&
-    trendsOf(scene, speaker.interest, centre, values).every((trend) => trend === 1)
+    trendsOf(scene.sampler.view[TUNING], speaker.interest, centre, values).every((trend) => trend === 1)
   )
     return 3;
-  return (gain ?? 0) >= GAIN_MIN ? 2 : 0;
+  return (gain ?? 0) >= GAIN_MIN && speaker?.isGuest !== true ? 2 : 0;
 }
 
 function probesAround(scene: Scene, centre: Values): readonly Probe[] {
@@ -115,7 +102,11 @@ function probesAround(scene: Scene, centre: Values): readonly Probe[] {
       return [{ values: one.values, gain, kind: "wall", isRefused: true }];
     const isWall = (one.excess ?? 0) > (own.excess ?? 0) * (1 + EXCESS_ALIKE);
     // A repair was measured with the backlog that it inherited, so it may be far better than it looked.
-    if (isWall && one.verdict === "better") return [{ values: one.values, gain: null, kind: "wall" }];
+    // A candidate that gives up its share of a resource is stopped for its own nodes' loss, before the others' gain shows.
+    const isSelfless =
+      gain < 0 && sharesResource(scene.sampler.view[TUNING], Object.keys(changedValues(one.values, centre)));
+    if (isWall && (one.verdict === "better" || isSelfless))
+      return [{ values: one.values, gain: null, kind: "wall" }];
     return [
       {
         values: one.values,
@@ -158,14 +149,16 @@ export function landscapeAround(scene: Scene, winner: Trial | undefined): Landsc
     );
   const isUnsure = (values: Values): boolean =>
     ["not_sure", "no_gain"].includes(observationAt(scene, values)?.verdict ?? "") ||
-    observationAt(scene, values)?.refusal !== undefined;
+    wouldRestore(scene, observationAt(scene, values));
+  const searched = study.variables
+    .filter((one) => isFree(scene.sampler.view, one))
+    .filter(
+      ({ spec }) => (memory.misses.isSevere && won === undefined) || !isInert(scene, spec.name, isCautious),
+    );
+  const movesSearched = (values: Values): boolean =>
+    searched.some(({ spec }) => values[spec.name] !== centre[spec.name]);
   return {
-    dimensions: study.variables
-      .filter((one) => isFree(scene.sampler.view, one))
-      .filter(
-        ({ spec }) => (memory.misses.isSevere && won === undefined) || !isInert(scene, spec.name, isCautious),
-      )
-      .map((one) => dimensionOf(scene, centre, one)),
+    dimensions: searched.map((one) => dimensionOf(scene, centre, one)),
     centre,
     previous: won && { ...centre, ...valuesOf(won.changes, "baseValue") },
     probes,
@@ -177,6 +170,7 @@ export function landscapeAround(scene: Scene, winner: Trial | undefined): Landsc
           triesOf(one.values) < triesAllowed(scene, centre, one),
       )
       .map(({ values }) => values)
+      .filter((values) => speaker === undefined || movesSearched(values))
       .filter((values) => mayTry(scene, values) && !deepensExcess(scene, centre, values)),
     isCautious,
     isOpen: (values) =>

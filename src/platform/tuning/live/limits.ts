@@ -3,9 +3,9 @@
 import { nearestName } from "../../../engine/base/index.ts";
 import type { Term } from "../../../engine/kernel/index.ts";
 import { varianceOf } from "../../../engine/numeric/index.ts";
-import { agentOf } from "../../mabeam/variables/index.ts";
+import { agentOf, closeAsStale } from "../../mabeam/variables/index.ts";
 import { excessOverLimit, findInterest, interestStateOf, LIMIT_MARGIN, limitOf } from "../interests/index.ts";
-import { revise, reviseStudy } from "../log/index.ts";
+import { adopt, revise, reviseStudy } from "../log/index.ts";
 import { byNode, newest, typicalLevel, valueOfLoss } from "../measure/index.ts";
 import {
   type Draft,
@@ -23,7 +23,7 @@ import {
 import { abandon, changeEpoch, memoryOf } from "./study-memory.ts";
 
 /** The windows of each node that a level is taken from, at least and at most. */
-const WINDOWS = { min: 2, max: 6 } as const;
+const WINDOWS = { min: 2, max: 4 } as const;
 const PAST_LIMIT_Z = 3;
 
 export function reviseInterests(draft: Draft, fields: Partial<InterestState>): void {
@@ -104,6 +104,9 @@ export function applyInterestOrder(draft: Draft, order: InterestOrder): Term {
   const { moved, limits } = interestStateOf(draft.state[TUNING]);
   if (order.kind === "move") reviseInterests(draft, { moved: { ...moved, [order.agent]: order.interest } });
   else reviseInterests(draft, { limits: { ...limits, [order.interest]: order.limit } });
+  for (const proposal of draft.state.proposals)
+    if (proposal.state === "open" && proposal.stakes !== undefined)
+      adopt(draft, closeAsStale(draft.state, proposal, draft.index));
   for (const { id } of draft.loop.studies) restart(draft, id, "interests");
   return ["ok"];
 }

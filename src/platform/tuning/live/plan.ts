@@ -5,6 +5,7 @@
 
 import {
   causeOf,
+  crossesLimit,
   excessOverLimit,
   findInterest,
   interestOf,
@@ -27,6 +28,7 @@ import {
 import { furtherPoint, nextPoint, rescuePoints } from "../search/index.ts";
 import { EXCESS_ALIKE, landscapeAround, mayTry } from "./landscape.ts";
 import { observationAt, pointOf, type Scene, sceneFor, sceneOf } from "./scene.ts";
+import { sharesResource } from "./verdicts.ts";
 
 /** The most candidates that run at once. */
 const ARMS_MAX = 4;
@@ -40,8 +42,12 @@ const RESTORING_TRIALS_MAX = 8;
 
 /** A repair of an SLO comes first, then a return to the last good values, and only then a gain in the objective. */
 function bestOf(scene: Scene, all: readonly Trial[]): Trial | undefined {
+  const hasRepair = all.some(({ finding }) => finding?.kind === "slo");
   const [repairs, returns] = [
-    all.filter(({ finding }) => finding?.kind === "slo"),
+    all.filter(
+      ({ finding, isWide, patienceUs }) =>
+        finding?.kind === "slo" || (isWide && patienceUs === undefined && hasRepair),
+    ),
     all.filter(({ patienceUs }) => patienceUs !== undefined),
   ];
   const scored = ([repairs, returns].find(({ length }) => length > 0) ?? all).map((trial) => {
@@ -66,14 +72,47 @@ function rescue(scene: Scene, target: Values | undefined): readonly Values[] {
   return distinct.slice(0, Math.min(ARMS_MAX, scene.sampler.loop.nodes - 1));
 }
 
+/** While a repair has left an SLO missed: another winner of this epoch that did better on the SLOs than the agreed values do. */
+function runnerUp(scene: Scene): Values | undefined {
+  const { memory, observations, trials, agreed } = scene;
+  const { excess: own = 0 } = observationAt(scene, agreed) ?? {};
+  const isFresh = (values: Values): boolean =>
+    trials.filter((one) => areSameValues(pointOf(scene, one), values)).length < 2;
+  return observations
+    .filter(
+      ({ verdict, excess = 0, values }) =>
+        memory.misses.slos.length > 0 &&
+        verdict === "better" &&
+        excess < own &&
+        isFresh(values) &&
+        mayTry(scene, values),
+    )
+    .toSorted((a, b) => (a.excess ?? 0) - (b.excess ?? 0))[0]?.values;
+}
+
+/** Whether another interest's trial has shown a clear gain at this point, which no trial of the agent's own has tested yet. */
+function isShownGain(scene: Scene, values: Values): boolean {
+  const isAt = (trial: Trial): boolean => areSameValues(pointOf(scene, trial), values);
+  return (
+    scene.speaker !== undefined &&
+    !scene.trials.some(isAt) &&
+    (scene.history.findLast(isAt)?.pooled?.gain ?? 0) > 0
+  );
+}
+
 /** The values to try next; several only while an SLO is missed on most nodes. */
 function candidatesIn(scene: Scene): readonly Values[] {
   const { memory, sampler, trials } = scene;
   const target = pendingReturn(sampler.view, scene.study, memory);
   // Other candidates would keep a return waiting for as long as their effects take to show.
   if (target !== undefined && memory.settleUs > SLOW_US) return [target];
+  // Candidates that share a resource cannot be told apart while they run at once.
+  const isShared = scene.study.variables.every(({ spec }) =>
+    sharesResource(sampler.view[TUNING], [spec.name]),
+  );
   const isRescue =
     memory.misses.isSevere &&
+    !isShared &&
     !trials.some(({ verdict, proposal }) => verdict === "better" && proposal !== null);
   const arms =
     isRescue || (sampler.hasDefect?.(TUNING_BUGS.alwaysWide) && memory.baseline !== null)
@@ -89,6 +128,10 @@ function candidatesIn(scene: Scene): readonly Values[] {
   )
     return [];
   const landscape = landscapeAround(scene, undefined);
+  const lead = runnerUp(scene) ?? landscape.retries.find((one) => isShownGain(scene, one));
+  if (lead !== undefined) return [lead];
+  if (scene.speaker?.isGuest && !scene.speaker.isPastLimit && landscape.previous === undefined)
+    return landscape.retries.slice(0, 1);
   const earlier = trials.length === 0 ? earlierVisit(memory, sampler.sampling.nowUs)?.values : undefined;
   const next = earlier !== undefined && landscape.isOpen(earlier) ? earlier : nextPoint(landscape);
   return next === undefined ? [] : [next];
@@ -110,7 +153,7 @@ function pointAfterWin(scene: Scene, winners: readonly Trial[], best: Trial): Va
     const own = positions.find(({ interest }) => interest === speaker.interest);
     const isShort =
       own?.effect !== undefined && excessOverLimit(own.interest, own.limit, own.effect.candidate) > 0;
-    const isVetoed = positions.some((one) => causeOf(one) === "limit");
+    const isVetoed = positions.some(crossesLimit);
     // Only a value within the limit passes against the others' wishes.
     if (!isShort || !isOpposed || isVetoed || further >= RESTORING_TRIALS_MAX) return undefined;
     const landscape = landscapeAround(scene, best);
@@ -120,7 +163,9 @@ function pointAfterWin(scene: Scene, winners: readonly Trial[], best: Trial): Va
   const isSlow =
     Math.max(memory.settleUs, study.settleUs) + sampler.sampling.nowUs - (first.startedUs ?? 0) >
     WINNER_WAIT_US;
-  const isRestless = memory.visits.some(({ atUs }) => sampler.sampling.nowUs - atUs < 2 * WINNER_WAIT_US);
+  const { cause, sinceUs } = studyOf(sampler.view[TUNING], study.id);
+  const changesUs = [...memory.visits.map(({ atUs }) => atUs), ...(cause === "level" ? [sinceUs] : [])];
+  const isRestless = changesUs.some((atUs) => sampler.sampling.nowUs - atUs < 2 * WINNER_WAIT_US);
   const mayWait = !isUrgent && !isOpposed && !isSlow && !isRestless && further < FURTHER_TRIALS_MAX;
   return mayWait ? furtherPoint(landscapeAround(scene, best)) : undefined;
 }
@@ -156,7 +201,7 @@ function needsRepair(scene: Scene): boolean {
 function planForInterest(scene: Scene, winners: readonly Trial[]): Plan | undefined {
   const { loop, view, sampling } = scene.sampler;
   const own = interestOf(loop, view[TUNING], sampling.agent);
-  if (own === undefined || !own.studies.includes(scene.study.id)) return undefined;
+  if (own === undefined) return undefined;
   const { pastLimit } = interestStateOf(view[TUNING]);
   const ownWinners = winners.filter(({ interest }) => interest === own.id);
   if (ownWinners.length === 0 && winners.length > 0) return undefined;
@@ -181,5 +226,5 @@ export function planLive(sampler: Sampler, study: LiveStudy, winners: readonly T
   if (sampler.loop.interests.length === 0) return planIn(scene, winners);
   const repairs = winners.filter((one) => one.interest === undefined || outcomeOf(one) !== "neutral");
   const repair = repairs.length > 0 || needsRepair(scene) ? planIn(scene, repairs) : undefined;
-  return repair ?? planForInterest(scene, winners);
+  return repair ?? (scene.memory.misses.isSevere ? undefined : planForInterest(scene, winners));
 }

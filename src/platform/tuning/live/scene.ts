@@ -1,6 +1,6 @@
 /** A live study as one agent sees it when it plans: the evidence of this epoch, in the metric that the agent searches for. */
 
-import { interestStateOf, isJudgedFor, limitOf, studySeenBy } from "../interests/index.ts";
+import { interestStateOf, isClearEffect, isJudgedFor, limitOf, studySeenBy } from "../interests/index.ts";
 import { lossOf } from "../measure/index.ts";
 import { areSameValues } from "../memory/index.ts";
 import {
@@ -35,6 +35,8 @@ export interface Scene {
     readonly interest: Interest;
     readonly hasLimit: boolean;
     readonly isPastLimit: boolean;
+    /** The variables are not its own, so it only follows up gains that others' trials have shown. */
+    readonly isGuest: boolean;
   };
 }
 
@@ -84,7 +86,8 @@ function levelsIn(
 
 function asJudgedBy(trial: Trial, effect: Effect | undefined, isOwn: boolean): Trial {
   if (effect === undefined) return isOwn ? trial : { ...trial, verdict: "no_data" };
-  const { current, candidate, gain } = effect;
+  const { current, candidate } = effect;
+  const gain = isClearEffect(effect) ? effect.gain : 0;
   const verdict = isOwn || trial.verdict === "harmful" ? trial.verdict : verdictOfEffect(effect);
   return { ...trial, verdict, pooled: { current, candidate, gain, margin: null } };
 }
@@ -114,6 +117,7 @@ export function sceneFor(interest: Interest, scene: Scene): Scene {
   });
   const speaker = {
     interest,
+    isGuest: !interest.studies.includes(study.id),
     hasLimit: limitOf(view[TUNING], interest) !== null,
     isPastLimit: interestStateOf(view[TUNING]).pastLimit.includes(interest.id),
   };

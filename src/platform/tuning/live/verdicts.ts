@@ -25,8 +25,9 @@ import {
   logGain,
   readingsIn,
   sampleIn,
+  Z_95,
 } from "../measure/index.ts";
-import { afterTrial, returnTarget, settleUsOf } from "../memory/index.ts";
+import { afterTrial, returnTarget, settleUsOf, withSettling } from "../memory/index.ts";
 import {
   agreedValues,
   criteriaOf,
@@ -40,6 +41,7 @@ import {
   type TrialReadings,
   TUNING,
   TUNING_BUGS,
+  type Tuning,
   type Verdict,
   valuesOf,
 } from "../model/index.ts";
@@ -56,6 +58,30 @@ const OUTDATING_FACTOR = 2;
 /** Harm that has coincided twice within this time with the same candidate is no coincidence. */
 const REPEAT_US = 60_000_000;
 
+/** Whether a trial of one of these variables has moved the nodes outside it. */
+export function sharesResource({ trials }: Tuning, names: readonly string[]): boolean {
+  return trials.some(
+    ({ finding, verdict, changes: others }) =>
+      (finding?.kind === "spillover" || (finding?.kind === "slo" && finding.isElsewhere)) &&
+      verdict !== "conditions_changed" &&
+      others.some(({ variable }) => names.includes(variable)),
+  );
+}
+
+/** What the last trial of the same change has found under the same conditions, if it was too short to tell. */
+function priorOf({ state }: Draft, trial: Trial): Pick<Case, "prior"> {
+  const last = state[TUNING].trials.findLast(
+    (one) =>
+      one.number < trial.number && one.epoch === trial.epoch && isSameChange(one.changes, trial.changes),
+  );
+  if (last?.pooled?.margin == null || last.finding !== undefined || last.isWide) return {};
+  if (last.verdict !== "not_sure" && last.verdict !== "no_gain") return {};
+  const { gain, margin } = last.pooled;
+  const prior =
+    trial.interest === undefined ? { gain, error: margin / Z_95 } : last.effects?.[trial.interest];
+  return prior === undefined ? {} : { prior };
+}
+
 export function caseOf({ state, loop, hasDefect }: Draft, trial: Started): Case {
   const { study, constraints, settleUs } = criteriaOf(loop, trial.changes);
   const { before, during, stop, after } = trial.readings;
@@ -66,6 +92,7 @@ export function caseOf({ state, loop, hasDefect }: Draft, trial: Started): Case 
     delayUs: (study && memoryOf(state, study).settleUs) ?? 0,
     roundsLeft: trial.roundsMax - trial.rounds,
     share: trial.leased.length / trial.nodes.length,
+    isShared: sharesResource(state[TUNING], Object.keys(valuesOf(trial.changes))),
   };
 }
 
@@ -86,7 +113,11 @@ function promisedGainOf({ state }: Draft, { proposal }: Trial, lead: Interest | 
 /** `hasCure`: one of several candidates that run at once has ended every miss. */
 export function judge(draft: Draft, trial: Started, hasCure: boolean): Judgement {
   const [lead, plain] = [leadInterest(draft, trial), caseOf(draft, trial)];
-  const given = { ...plain, study: plain.study && studySeenBy(lead, plain.study) };
+  const given = {
+    ...plain,
+    study: plain.study && studySeenBy(lead, plain.study),
+    ...(!isProbation(trial) && priorOf(draft, trial)),
+  };
   const { study, stop } = given;
   const memory = study && memoryOf(draft.state, study);
   if (stop !== null) return judgeAftermath(given, stop);
@@ -177,18 +208,15 @@ function observeCandidate(
 }
 
 /** A verdict that needs more than the trial's own windows. */
-function finalJudgement({ state }: Draft, trial: Started, judgement: Decided): Decided {
+function finalJudgement({ state, loop }: Draft, trial: Started, judgement: Decided): Decided {
   const { verdict, finding, suspects = [], ...rest } = judgement;
   // One node has no other to compare with, so there a suspicion with any evidence decides.
   if (verdict === "suspect")
     return { verdict: trial.readings.before.length === 0 && suspects.length === 0 ? "harmless" : "harmful" };
   // One interest's severe loss may be another's gain, so it rules nothing out.
-  if (
-    trial.interest !== undefined &&
-    verdict === "harmful" &&
-    finding === undefined &&
-    rest.decidedBy === undefined
-  )
+  const isForInterests =
+    trial.interest !== undefined || (trial.purpose === "vote" && loop.interests.length > 0);
+  if (isForInterests && verdict === "harmful" && finding === undefined && rest.decidedBy === undefined)
     return { ...judgement, verdict: "worse" };
   const { nowUs, trials } = state[TUNING];
   const isRepeat = (one: Trial): boolean =>
@@ -220,6 +248,9 @@ function effectsIn(
 export function conclude(draft: Draft, running: Started, given: Decided): void {
   const { loop, state, hasDefect } = draft;
   if (given.verdict === "suspect" && loop.nodes > 1 && !hasDefect(TUNING_BUGS.blamesWithoutControl)) {
+    const { study } = criteriaOf(loop, running.changes);
+    if (study !== undefined && given.settleUs !== undefined)
+      reviseStudy(draft, study.id, { memory: withSettling(memoryOf(state, study), given.settleUs) });
     holdBack(draft, running, given.suspects ?? []);
     return;
   }

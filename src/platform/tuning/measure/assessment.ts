@@ -2,7 +2,7 @@
 
 import { median, sumBy } from "../../../engine/numeric/index.ts";
 import type { Goal, LiveStudy, Misses, Reading, Sample, Slo } from "../model/index.ts";
-import { sampleIn } from "./effects.ts";
+import { sampleIn, varianceOverTime } from "./effects.ts";
 import {
   byNode,
   eventsIn,
@@ -58,10 +58,11 @@ export function typicalLevel(goal: Goal, readings: readonly Reading[]): Sample |
   const { count, squares } = mergeAll(samples);
   const within = sumBy(samples, (one) => one.squares);
   const freedom = count - samples.length;
+  const independent = freedom > 0 ? (within * (count - 1)) / freedom : squares;
   return {
     count,
     mean: median(samples.map(({ mean }) => mean)),
-    squares: freedom > 0 ? (within * (count - 1)) / freedom : squares,
+    squares: Math.max(independent, varianceOverTime(goal, readings) * count * (count - 1)),
   };
 }
 

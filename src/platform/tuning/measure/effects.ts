@@ -13,6 +13,7 @@ import {
   varianceOf,
 } from "../../../engine/numeric/index.ts";
 import type { Goal, NodeEvidence, Reading, Round, Sample, Samples } from "../model/index.ts";
+import { byNode } from "./outcomes.ts";
 import { CORRELATION, gainBetween, isLogarithmic, lossOf, mergeAll, sampleOf } from "./samples.ts";
 import { type Estimate, withFewValues } from "./sequential.ts";
 
@@ -151,6 +152,26 @@ export function directEffect(goal: Goal, before: readonly Reading[], rounds: rea
   };
 }
 
+/**
+ * The variance of the mean of these readings, from how the mean of all nodes moves from one window to the next. Noise that
+ * meets all nodes at once, such as a burst of requests, does not cancel out between them.
+ */
+export function varianceOverTime(goal: Goal, readings: readonly Reading[]): number {
+  const own = byNode(readings);
+  const length = Math.max(0, ...own.map((one) => one.length));
+  const means = Array.from({ length }, (_, at) =>
+    sampleIn(
+      goal,
+      own.flatMap((one) => one.at(at - length) ?? []),
+    ),
+  )
+    .filter(({ count }) => count > 0)
+    .map(({ mean }) => mean);
+  // The median of successive differences is not moved by a step or a trend.
+  const jumps = means.slice(1).map((mean, at) => Math.abs(mean - (means[at] as number)));
+  return jumps.length < 2 ? 0 : (median(jumps) * median(jumps)) / means.length;
+}
+
 /** How much better the same nodes do in `later` than in `earlier`. A node with a fault of its own is left out. */
 export function changeOnNodes(goal: Goal, earlier: readonly Reading[], later: readonly Reading[]): Estimate {
   const known = evidenceIn([goal], earlier, later).filter(({ before }) => sampleOf(goal, before).count > 0);
@@ -169,9 +190,14 @@ export function changeOnNodes(goal: Goal, earlier: readonly Reading[], later: re
   const changes = momentsOf(
     nodes.map(({ before, during }) => logGain(goal, sampleOf(goal, before), sampleOf(goal, during)).gain),
   );
+  const overTime = sumBy([earlier, later], (all) => {
+    const own = all.filter(({ node }) => nodes.some((one) => one.node === node));
+    const { mean } = sampleIn(goal, own);
+    return varianceOverTime(goal, own) / (isLogarithmic(goal) ? 1 : mean * mean || 1);
+  });
   return widened(
     logGain(goal, pooled("before"), pooled("during")),
-    varianceOf(changes) / Math.max(1, changes.count),
+    Math.max(overTime, varianceOf(changes) / Math.max(1, changes.count)),
   );
 }
 

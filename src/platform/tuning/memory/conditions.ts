@@ -24,6 +24,7 @@ const FRESH_FAILURE_US = 60_000_000;
 /** The share by which the objective may have got worse for a miss to count as one of the latest change alone. */
 const LEVEL_KEPT = 0.05;
 
+/** The longest pause of the search after a miss that tuning has caused. */
 const PAUSE_MAX_US = 60_000_000;
 
 /** The miss is over. Other values than it began with are its cure, and those that it began with have failed under this load. */

@@ -64,7 +64,7 @@ function movesTowards({ values, from }: Failure, agreed: Values, point: Values):
 export function failuresNow({ failures, load, misses }: Memory): readonly Failure[] {
   return failures.filter((one) => {
     if (one.kind === "elsewhere") return isSameLoad(one.load, load) && !misses.isSevere;
-    if (isSameLoad(one.load, load)) return true;
+    if (isSameLoad(one.load, load) || one.kind === "slow") return isSameLoad(one.load, load);
     const factor = Number(load) / Number(one.load);
     return factor > 1 && (one.kind === "overload" || (factor <= FAILURE_LOAD_MAX && !misses.isSevere));
   });

@@ -123,30 +123,31 @@ function afterReturnTrial(
     : { ...withGood(left, point, { loss: null, leftUs: null }), unhelpful: [...memory.unhelpful, point] };
 }
 
+/** A change was seen to take so long to show. */
+export function withSettling(memory: Memory, settleUs: number): Memory {
+  return { ...memory, settleUs: Math.max(memory.settleUs, Math.min(DELAY_MAX_US, settleUs)) };
+}
+
 /** A trial has reached a verdict. `settleUs`: how long its change was seen to take to show. */
 export function afterTrial(before: Memory, trial: Trial, nowUs: number, settleUs = 0): Memory {
   const { verdict, finding, decidedBy, changes } = trial;
   const [values, from] = [valuesOf(changes), valuesOf(changes, "baseValue")];
   const isElsewhere = finding?.kind === "spillover" || (finding?.kind === "slo" && finding.isElsewhere);
   let memory: Memory = {
-    ...before,
-    settleUs: Math.max(before.settleUs, Math.min(DELAY_MAX_US, settleUs)),
+    ...withSettling(before, settleUs),
     // The last two windows were taken after the lease.
     quietUs: isElsewhere ? nowUs - 1_100_000 : before.quietUs,
   };
   // With several variables, a value that is only slow may be good beside other values of the rest.
-  const isAlone = Object.keys(before.values).length === 1;
+  const hasOneVariable = Object.keys(before.values).length === 1;
+  const isGuarded = finding !== undefined || decidedBy !== undefined;
   // A return from late harm does worse at first, which says nothing against the good values.
   const isTransient = trial.patienceUs !== undefined && settleUs > 0;
-  if (
-    verdict === "harmful" &&
-    !isTransient &&
-    (finding !== undefined || decidedBy !== undefined || isProbation(trial) || isAlone)
-  )
+  if (verdict === "harmful" && !isTransient && (isGuarded || isProbation(trial) || hasOneVariable))
     memory = withFailure(memory, {
       values,
       from,
-      kind: isProbation(trial) ? "rollback" : isElsewhere ? "elsewhere" : "direct",
+      kind: isProbation(trial) ? "rollback" : isElsewhere ? "elsewhere" : isGuarded ? "direct" : "slow",
       atUs: nowUs,
     });
   // Harm that other values have ended at once was not slow to come, so the good values get no patience.

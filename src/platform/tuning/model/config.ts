@@ -59,6 +59,8 @@ export interface Loop {
   readonly goals: readonly Goal[];
   /** Empty in edition 2, and where one objective is all that agents want. */
   readonly interests: readonly Interest[];
+  /** Whether the protocol weighs the sizes of gains and losses, and not only their signs. */
+  readonly weighsGains: boolean;
   /** Those that guard live changes; none in edition 2. */
   readonly slos: readonly Slo[];
   readonly live: LiveRules;
@@ -87,7 +89,8 @@ export const TRAINING_VARIABLES: readonly string[] = [
 /** The rate of training tasks, as a guardrail: a live change that halves it is harmful. */
 const TRAINING_PROGRESS = { metric: "agents.tasks", direction: "maximize" } as const;
 
-interface Given extends Pick<Loop, "nodes" | "deadlineUs" | "variables" | "settings" | "slos" | "live"> {
+interface Given
+  extends Pick<Loop, "nodes" | "deadlineUs" | "variables" | "settings" | "slos" | "live" | "weighsGains"> {
   readonly metrics: readonly MetricDefinition[];
   /** For each feature; undefined in an edition without interests. */
   readonly declared: readonly DeclaredInterests[] | undefined;

@@ -83,11 +83,12 @@ export type Failure = {
   readonly from: Values;
   readonly load: number | null;
   /**
+   * `slow` has only been bad for the objective, and holds under no other load.
    * `rollback` has done harm on all nodes, and outlasts a new level of the objective. `overload` holds for every higher load too.
    * `elsewhere` showed only on other nodes, so it may be a coincidence. `late` took time to show, and no short trial would
    * find it, so it rules out every step from `from` towards the values.
    */
-  readonly kind: "direct" | "rollback" | "overload" | "elsewhere" | "late";
+  readonly kind: "direct" | "slow" | "rollback" | "overload" | "elsewhere" | "late";
   readonly atUs: number;
 };
 

@@ -20,7 +20,7 @@ export interface Exploring {
   readonly source: UniformSource;
 }
 
-export interface Position {
+export interface SearchPosition {
   readonly centre: Values;
   /** The centre before, whose distance sets the first step. */
   readonly previous: Values;
@@ -31,7 +31,7 @@ export interface Position {
 /** Undefined if the variable has none. It may be invalid or have been tried. */
 export function candidateAt(
   exploring: Exploring,
-  { centre, previous, attempt }: Position,
+  { centre, previous, attempt }: SearchPosition,
 ): Values | undefined {
   const { sampler, variable, specs, observations, source } = exploring;
   const { spec, candidates } = variable;

@@ -43,7 +43,7 @@ import {
   choicesOf,
   type Exploring,
   isNumeric,
-  type Position,
+  type SearchPosition,
 } from "../../../tuning/search/index.ts";
 import type { AgentState, TrialResult } from "../../model/agent-state.ts";
 import { roleOf } from "../../model/role.ts";
@@ -263,7 +263,7 @@ function tryPoints(
           .map(({ value }) => [name, value]) ?? [],
     ),
   );
-  let position: Position = { centre: agreedValues(view, names), previous, attempt: given.attempt };
+  let position: SearchPosition = { centre: agreedValues(view, names), previous, attempt: given.attempt };
   let [agent, attempt, bestGain] = [before, given.attempt, 0];
   const count = base.isExact
     ? Math.min(POINTS.exact, 2 * POINTS.noisy * (variable.definition.samples ?? SAMPLES) - 1)

@@ -150,7 +150,11 @@ export function startLiveTrials<S extends Coordinating>(ctx: Context, before: S,
   const running = runningIn(before, true);
   if (running.length === 0 && before.coordinator.waits.length === 0) return before;
   const leasing = running.filter(({ purpose, isIdle }) => purpose !== "probation" && isIdle === undefined);
-  const first = leasing.find(({ startedUs }) => startedUs !== null) ?? leasing[0];
+  // Of several changes under suspicion, the newest is the likeliest cause.
+  const suspect = loopOf(ctx).live.followsRequests
+    ? leasing.findLast(({ purpose }) => purpose === "holdback")
+    : undefined;
+  const first = leasing.find(({ startedUs }) => startedUs !== null) ?? suspect ?? leasing[0];
   const due = running.filter((one) => one === first || !leasing.includes(one));
   const heard = freshOf(ctx, before.coordinator.heard);
   let state = before;
