@@ -1,5 +1,6 @@
 /** The effect of a trial's candidate on every interest, and whether that is known well enough for a vote. */
 
+import { varianceOf } from "../../../engine/numeric/index.ts";
 import {
   attributableRounds,
   type Case,
@@ -25,6 +26,7 @@ import { studySeenBy } from "./team.ts";
 
 /** Smaller harm to the other nodes may be a drift of the conditions. */
 const SPILLOVER_MIN = 0.1;
+const UNSTEADY_FACTOR = 4;
 /** In standard errors. */
 export const CLEAR_Z = 2.5;
 
@@ -64,8 +66,10 @@ export function effectOn(interest: Interest, trial: Case, total?: Estimate): Eff
   const isSpilling = drift !== undefined && drift.gain < 0 && sinceAfter.gain < drift.gain / 2;
   const { gain, error } = total ?? (isSpilling ? totalEffect(direct, drift, given.share) : direct);
   const usual = sampleIn(goal, given.before);
+  // Windows from before the trial steady the level, unless they reach back into other conditions.
+  const isUnsteady = drift !== undefined || varianceOf(usual) > UNSTEADY_FACTOR * varianceOf(direct.control);
   const isDisturbed = usual.count > 0 && (isSpilling || total !== undefined);
-  const level = isDisturbed ? usual : drift ? direct.control : mergeAll([usual, direct.control]);
+  const level = isDisturbed ? usual : isUnsteady ? direct.control : mergeAll([usual, direct.control]);
   const hasRatio =
     isLogarithmic(goal) || [level, direct.trial].every(({ mean }) => mean * direct.control.mean > 0);
   return {

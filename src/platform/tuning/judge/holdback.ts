@@ -8,9 +8,11 @@ import {
   hasMoreBad,
   isMissed,
   isOverBudget,
+  isSignificant,
   missesOnMostNodes,
   outcomesIn,
   readingsIn,
+  reversed,
   settledRounds,
   testGain,
 } from "../measure/index.ts";
@@ -74,12 +76,14 @@ function harmToRemoteSlo({ slos, before, during }: Case): Judgement | undefined 
  */
 function mayRelieveOthers(given: Case, study: LiveStudy, rounds: readonly Round[]): boolean {
   const { slos, before, share } = given;
-  const loss = -directEffect(study.objective, before, rounds).gain;
+  const direct = reversed(directEffect(study.objective, before, rounds));
+  const { gain: loss } = direct;
   if (loss <= ROLLBACK_MIN) return false;
   // Undoing the change is the safe side, so it is kept only if the relief that would explain the loss is ruled out.
   const { gain, error } = spilloverOf(given, study, rounds);
   const expected = given.isShared ? 0 : share * loss;
-  const isRelieved = error !== null && gain + RELIEF_Z * error > Math.max(ROLLBACK_MIN, expected);
+  const isRelieved =
+    isSignificant(direct) && error !== null && gain + RELIEF_Z * error > Math.max(ROLLBACK_MIN, expected);
   const others = readingsIn(rounds, "control");
   return (
     isRelieved ||

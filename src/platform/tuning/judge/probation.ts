@@ -33,6 +33,8 @@ import { GAIN_MIN } from "./trial.ts";
 /** The losses at which a probation looks closer, on all nodes and on one, and the standard errors that it takes. */
 const SUSPICIOUS = { all: 0.08, one: 0.25, z: 2.5, zOfOne: 3.5 } as const;
 const ROUNDS = { return: 2, decide: 3, silence: 4, afterTrial: 6, unconfirmed: 14, untried: 12 } as const;
+/** A promise of so much must show on the whole cluster. A smaller one may be lost in its noise. */
+const LARGE_GAIN = 0.2;
 /** The cure of an overload may add to the bad events for so long, until the backlog has drained. */
 const BACKLOG_US = 800_000;
 
@@ -122,11 +124,12 @@ export function judgeProbation(given: Case, provenance: Provenance, promisedGain
     study !== undefined && !isRepair && steady.rounds.length >= ROUNDS.decide && steady.trendZ < SUSPICIOUS.z;
   // A gain that does not show on the whole cluster may have been taken from the other nodes.
   const shortfall = { ...change, gain: change.gain - promisedGain / 2 };
-  const isUnconfirmed = isCompared && promisedGain > 2 * GAIN_MIN && shortfall.gain < 0;
+  const isUnconfirmed = isCompared && promisedGain > LARGE_GAIN && shortfall.gain < 0;
   const isLastLook = steady.rounds.length >= ROUNDS.unconfirmed;
   // A gain that has faded shows how late this change does its harm.
   const late = promisedGain > 0 && -steady.shift > promisedGain / 2 && { settleUs: steady.settledUs };
-  const isMissing = change.gain < GAIN_MIN && isLoss(shortfall, GAIN_MIN, isLastLook ? 1 : SUSPICIOUS.z);
+  const isMissing =
+    change.gain < GAIN_MIN && isLoss(shortfall, GAIN_MIN, isUnconfirmed && isLastLook ? 1 : SUSPICIOUS.z);
   if (
     isCompared &&
     (isMissing ||

@@ -35,6 +35,8 @@ import { hasRequests, namesIn } from "./trial-rounds.ts";
 /** A trial that cannot start is given up after so long. */
 const PATIENCE_US = 5_000_000;
 const BEFORE_WINDOWS = 8;
+/** The windows from which an interest is compared with its limit. */
+const LEVEL_US = 2_100_000;
 /** How long a load counts as new. */
 const NEW_LOAD_US = 6_000_000;
 /** A node whose level differs so much from a typical one's is a poor place for a trial. */
@@ -91,7 +93,11 @@ function watchLimits(ctx: Context, loop: Loop, situation: StudySituation): Tunin
   const isNewLoad = watch.known.cause === "load" && watch.nowUs - watch.known.sinceUs < NEW_LOAD_US;
   if (watch.running === "lease" && !isNewLoad) return undefined;
   const names = loop.studies.flatMap(({ variables }) => variables.map(({ spec }) => spec.name));
-  const all = { ...watch, agreed: agreedValues(view, names), readings: readingsOf(heard, names) };
+  const all = {
+    ...watch,
+    agreed: agreedValues(view, names),
+    readings: readingsOf(heard, names).filter(({ agoUs }) => agoUs <= LEVEL_US),
+  };
   const settleUs = Math.max(...loop.studies.map((one) => settleUsOf(one, memoryOf(view, one))));
   return limitNews(loop, view[TUNING], settledReadings(all, settleUs));
 }

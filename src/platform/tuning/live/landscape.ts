@@ -25,6 +25,10 @@ import { sharesResource } from "./verdicts.ts";
 const FLAT = { undecided: 0.1, any: 0.03 } as const;
 /** Candidates whose excess differs by less are ranked by their objective. */
 export const EXCESS_ALIKE = 0.03;
+/** The share of its limit within which an interest is close to it. */
+const NEAR_LIMIT = 0.5;
+/** The least gain at a missed SLO for which an interest tries the values before it. */
+const WORTH_RISK = 0.15;
 /** A variable rests so long after so many trials without any effect, of cautious steps and of full ones. */
 const INERT = { restUs: 600_000_000, cautious: 2, full: 4 } as const;
 
@@ -79,6 +83,30 @@ function deepensExcess(scene: Scene, centre: Values, values: Values): boolean {
     (one) =>
       pastLimit.includes(one.id) && trendsOf(scene.sampler.view[TUNING], one, centre, values).includes(-1),
   );
+}
+
+/** Whether the move is known to take an interest towards a limit that it is close to. */
+export function nearsLimit({ sampler: { loop, view }, agreed }: Scene, values: Values): boolean {
+  const tuning = view[TUNING];
+  const last = tuning.trials.findLast(({ effects, isWide }) => effects !== undefined && isWide === undefined);
+  return loop.interests.some((one) => {
+    const level = last?.effects?.[one.id]?.[last.vote === "accepted" ? "candidate" : "current"];
+    const isClose = level !== undefined && excessOverLimit(one, limitOf(tuning, one), level) > -NEAR_LIMIT;
+    return isClose && trendsOf(tuning, one, agreed, values).includes(-1);
+  });
+}
+
+/** Whether the move goes towards a value that has missed an SLO for little gain. What lies between is not worth the risk. */
+function risksSlo({ speaker }: Scene, probes: readonly Probe[], centre: Values, values: Values): boolean {
+  const isAlike = (wall: Values): boolean =>
+    Object.keys(centre).every(
+      (name) =>
+        Math.sign(Number(wall[name]) - Number(centre[name])) ===
+        Math.sign(Number(values[name]) - Number(centre[name])),
+    );
+  const isPoor = ({ kind, isRefused, gain }: Probe): boolean =>
+    kind === "wall" && !isRefused && gain !== null && gain > 0 && gain < WORTH_RISK;
+  return speaker !== undefined && probes.some((one) => isPoor(one) && isAlike(one.values));
 }
 
 /** How many trials an inconclusive point may get. A small gain is easily lost in noise, so a known trend counts as a hint too. */
@@ -153,7 +181,9 @@ export function landscapeAround(scene: Scene, winner: Trial | undefined): Landsc
   const searched = study.variables
     .filter((one) => isFree(scene.sampler.view, one))
     .filter(
-      ({ spec }) => (memory.misses.isSevere && won === undefined) || !isInert(scene, spec.name, isCautious),
+      ({ spec }) =>
+        (memory.misses.isSevere && won === undefined) ||
+        !isInert(scene, spec.name, isCautious || speaker?.hasLimit === true),
     );
   const movesSearched = (values: Values): boolean =>
     searched.some(({ spec }) => values[spec.name] !== centre[spec.name]);
@@ -177,6 +207,7 @@ export function landscapeAround(scene: Scene, winner: Trial | undefined): Landsc
       observationAt(scene, values) === undefined &&
       triesOf(values) < 3 &&
       mayTry(scene, values) &&
+      !risksSlo(scene, probes, centre, values) &&
       !deepensExcess(scene, centre, values),
   };
 }

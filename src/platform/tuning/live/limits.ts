@@ -6,7 +6,7 @@ import { varianceOf } from "../../../engine/numeric/index.ts";
 import { agentOf, closeAsStale } from "../../mabeam/variables/index.ts";
 import { excessOverLimit, findInterest, interestStateOf, LIMIT_MARGIN, limitOf } from "../interests/index.ts";
 import { adopt, revise, reviseStudy } from "../log/index.ts";
-import { byNode, newest, typicalLevel, valueOfLoss } from "../measure/index.ts";
+import { byNode, typicalLevel, valueOfLoss } from "../measure/index.ts";
 import {
   type Draft,
   type Interest,
@@ -22,8 +22,8 @@ import {
 } from "../model/index.ts";
 import { abandon, changeEpoch, memoryOf } from "./study-memory.ts";
 
-/** The windows of each node that a level is taken from, at least and at most. */
-const WINDOWS = { min: 2, max: 4 } as const;
+/** The least windows of a node that a level is taken from. */
+const WINDOWS_MIN = 2;
 const PAST_LIMIT_Z = 3;
 
 export function reviseInterests(draft: Draft, fields: Partial<InterestState>): void {
@@ -33,8 +33,8 @@ export function reviseInterests(draft: Draft, fields: Partial<InterestState>): v
 function isPastLimit(tuning: Tuning, interest: Interest, readings: readonly Reading[]): boolean {
   const was = interestStateOf(tuning).pastLimit.includes(interest.id);
   const limit = limitOf(tuning, interest);
-  const level = typicalLevel(interest.goal, newest(readings, WINDOWS.max));
-  if (level === null || level.count < 2 * WINDOWS.min) return was && limit !== null;
+  const level = typicalLevel(interest.goal, readings);
+  if (level === null || level.count < 2 * WINDOWS_MIN) return was && limit !== null;
   const doubt = was ? 0 : PAST_LIMIT_Z * Math.sqrt(varianceOf(level) / level.count);
   return (
     excessOverLimit(interest, limit, valueOfLoss(interest.goal, level.mean - doubt)) >
@@ -48,7 +48,7 @@ export function limitNews(
   tuning: Tuning,
   readings: readonly Reading[],
 ): (TuningCommand & { readonly kind: "limits" }) | undefined {
-  if (!byNode(readings).some(({ length }) => length >= WINDOWS.min)) return undefined;
+  if (!byNode(readings).some(({ length }) => length >= WINDOWS_MIN)) return undefined;
   const pastLimit = interests.filter((one) => isPastLimit(tuning, one, readings)).map(({ id }) => id);
   return pastLimit.join() === interestStateOf(tuning).pastLimit.join()
     ? undefined

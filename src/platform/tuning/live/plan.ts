@@ -26,7 +26,7 @@ import {
   type Values,
 } from "../model/index.ts";
 import { furtherPoint, nextPoint, rescuePoints } from "../search/index.ts";
-import { EXCESS_ALIKE, landscapeAround, mayTry } from "./landscape.ts";
+import { EXCESS_ALIKE, landscapeAround, mayTry, nearsLimit } from "./landscape.ts";
 import { observationAt, pointOf, type Scene, sceneFor, sceneOf } from "./scene.ts";
 import { sharesResource } from "./verdicts.ts";
 
@@ -37,6 +37,8 @@ const FURTHER_TRIALS_MAX = 3;
 const WINNER_WAIT_US = 10_000_000;
 /** Changes that take longer than this to show are slow. */
 const SLOW_US = 3_500_000;
+/** A miss has used up error budget, so the interests risk no trial for so long after it began. */
+const AFTER_MISS_US = 20_000_000;
 /** A winner that leaves its interest past the limit waits for at most so many further trials. */
 const RESTORING_TRIALS_MAX = 8;
 
@@ -67,7 +69,10 @@ function rescue(scene: Scene, target: Values | undefined): readonly Values[] {
   const known = [...cures.slice(-1), ...(previous === null ? [] : [previous])]
     .map(({ values }) => values)
     .filter(landscape.isOpen);
-  const all = [...(target === undefined ? [] : [target]), ...known, ...rescuePoints(landscape)];
+  const points = rescuePoints(landscape);
+  // A candidate that fails adds to the harm, so those that use up an interest's last reserve wait for the next wave.
+  const safe = points.filter((one) => !nearsLimit(scene, one));
+  const all = [...(target === undefined ? [] : [target]), ...known, ...(safe.length > 0 ? safe : points)];
   const distinct = all.filter((one, at) => all.findIndex((other) => areSameValues(one, other)) === at);
   return distinct.slice(0, Math.min(ARMS_MAX, scene.sampler.loop.nodes - 1));
 }
@@ -226,5 +231,11 @@ export function planLive(sampler: Sampler, study: LiveStudy, winners: readonly T
   if (sampler.loop.interests.length === 0) return planIn(scene, winners);
   const repairs = winners.filter((one) => one.interest === undefined || outcomeOf(one) !== "neutral");
   const repair = repairs.length > 0 || needsRepair(scene) ? planIn(scene, repairs) : undefined;
-  return repair ?? (scene.memory.misses.isSevere ? undefined : planForInterest(scene, winners));
+  const { misses, missedUs } = scene.memory;
+  const isRecovering =
+    misses.slos.length === 0 && missedUs !== 0 && sampler.sampling.nowUs - missedUs < AFTER_MISS_US;
+  return (
+    repair ??
+    (misses.isSevere || (isRecovering && winners.length === 0) ? undefined : planForInterest(scene, winners))
+  );
 }
