@@ -116,7 +116,7 @@ export function judgeReturn(
   // Only relief on the other nodes counts. If they get worse, the harm is still arriving.
   // Without a measure of the load, a rate that rises everywhere is more likely a spike.
   const isRelief = isSignificant(spillover) && (study.load !== null || study.objective.statistic !== "rate");
-  const effect = isRelief ? totalEffect(direct, spillover, given.share) : direct;
+  const effect = isRelief || given.isShared ? totalEffect(direct, spillover, given.share) : direct;
   const isBetter = newest.length >= WIDE_ROUNDS && effect.gain > GAIN_MIN && isSignificant(effect);
   if (isBetter && !mayHarmSlo(given.slos, tested, control) && !isOutsideConstraints(given, newest))
     return { verdict: "better", ...late };

@@ -142,10 +142,17 @@ test.each([
   ],
   ["the others' loss goes on", () => [90, 130], () => [130, 130], { verdict: "better" }],
   [
-    "the others' gain ends with the trial",
+    "the others' gain ends with the trial, for the first time",
+    () => [100, 70],
+    () => [100, 100],
+    { verdict: "not_sure", finding: { kind: "spillover" } },
+  ],
+  [
+    "the others' gain ends with the trial again",
     () => [100, 70],
     () => [100, 100],
     { verdict: "better", finding: { kind: "spillover" } },
+    { isShared: true },
   ],
   ["its nodes recover at once", () => [150, 100], () => [100, 100], { verdict: "worse", rounds: 2 }],
   [
@@ -155,13 +162,13 @@ test.each([
     { verdict: "not_sure", settleUs: 4_400_000 },
   ],
   ["its nodes stay slow", () => [150, 100], () => [150, 100], { verdict: "conditions_changed" }],
-])("after a lease: %s", (_what, course, later, expected) => {
+])("after a lease: %s", (_what, course, later, expected, known = {}) => {
   const { rounds, isProvisional, ...stop } = firstVerdict((count) =>
-    judgeTrial(caseOf(100, count, course), true),
+    judgeTrial(caseOf(100, count, course, known), true),
   );
   expect(isProvisional).toBe(true);
   const judgeAt = (count) =>
-    judgeAftermath(caseOf(100, rounds, course, { stop, after: roundsOf(count, later) }), stop);
+    judgeAftermath(caseOf(100, rounds, course, { ...known, stop, after: roundsOf(count, later) }), stop);
   expect(firstVerdict(judgeAt)).toMatchObject(expected);
 });
 

@@ -245,12 +245,19 @@ function effectsIn(
   };
 }
 
+/** A gain has faded during its probation. The harm may have begun with the first trial that led to the change. */
+function learnDelay(draft: Draft, { changes }: Trial, settleUs: number): void {
+  const { study } = criteriaOf(draft.loop, changes);
+  if (study === undefined) return;
+  const [memory, { nowUs }] = [memoryOf(draft.state, study), draft.state[TUNING]];
+  const delayUs = Math.max(settleUs, nowUs - (memory.previous?.leftUs ?? nowUs));
+  reviseStudy(draft, study.id, { memory: withSettling(memory, delayUs) });
+}
+
 export function conclude(draft: Draft, running: Started, given: Decided): void {
   const { loop, state, hasDefect } = draft;
   if (given.verdict === "suspect" && loop.nodes > 1 && !hasDefect(TUNING_BUGS.blamesWithoutControl)) {
-    const { study } = criteriaOf(loop, running.changes);
-    if (study !== undefined && given.settleUs !== undefined)
-      reviseStudy(draft, study.id, { memory: withSettling(memoryOf(state, study), given.settleUs) });
+    if (given.settleUs !== undefined) learnDelay(draft, running, given.settleUs);
     holdBack(draft, running, given.suspects ?? []);
     return;
   }

@@ -10,6 +10,7 @@ import {
   KEPT,
   NO_MISSES,
   regressionTo,
+  returnCandidates,
   withFailure,
   withGood,
   withoutTarget,
@@ -45,10 +46,11 @@ function afterMiss(before: Memory, nowUs: number): Memory {
     kind: isLate ? "late" : "overload",
     atUs: nowUs,
   });
-  // A cure may cost some of the objective, which is no regression.
-  const goods = isWaiting
-    ? memory.goods
-    : memory.goods.map((one) => (isSameLoad(one.load, load) ? { ...one, loss: null } : one));
+  // A cure may cost some of the objective, which is no regression, unless tuning itself had caused the miss.
+  const goods =
+    isWaiting || isLate
+      ? memory.goods
+      : memory.goods.map((one) => (isSameLoad(one.load, load) ? { ...one, loss: null } : one));
   // Tuning has used up the error budget, so the search pauses for as long as the miss has lasted.
   const pauseUs =
     misses.followsChange && !misses.followsLoad ? Math.min(PAUSE_MAX_US, nowUs - before.missedUs) : 0;
@@ -203,9 +205,11 @@ function afterProof(memory: Memory, { loss }: Assessment): Memory {
 function afterRecovery(before: Memory, { loss }: Assessment, nowUs: number): Memory {
   const tookUs = nowUs - before.changedUs;
   const isSlow = tookUs > SLOW_RECOVERY_US;
-  // Harm that is slow to come and quick to go leaves no settling time to learn.
+  // Harm that is slow to come and quick to go leaves no settling time to learn. If it has missed an SLO, a lease could not end it in time.
   const failures = before.failures.map((one) =>
-    !isSlow && one.atUs === before.changedUs ? { ...one, kind: "late" as const } : one,
+    (!isSlow || before.misses.slos.length > 0) && one.atUs === before.changedUs
+      ? { ...one, kind: "late" as const }
+      : one,
   );
   const memory = withGood({ ...before, failures }, before.values, {
     leftUs: null,
@@ -261,7 +265,9 @@ export function afterDevelopment(
     case "regressed": {
       const regression = regressionTo(
         memory,
-        memory.goods.filter(({ values }) => assessment.better?.some((one) => areSameValues(one, values))),
+        returnCandidates(memory).filter(({ values }) =>
+          assessment.better?.some((one) => areSameValues(one, values)),
+        ),
         nowUs,
       );
       return { ...memory, regression: regression && { ...regression, loss: assessment.loss } };

@@ -33,7 +33,7 @@ import {
   isSameLoad,
   returnTarget,
 } from "./failures.ts";
-import { DELAY_MAX_US, regressionTo } from "./remember.ts";
+import { DELAY_MAX_US, regressionTo, returnCandidates } from "./remember.ts";
 
 /** By the number of newest windows: the factor and the standard errors by which the load must differ to count as another. */
 const LOAD_CHANGES = [
@@ -253,10 +253,11 @@ function levelNews(watch: Watch, assessment: Assessment, baseline: Sample): News
   const [loss, long] = [assessment.loss, assess(watch, REGRESSION.windows).loss];
   if (loss === null || long === null || returnTarget(memory) !== undefined) return undefined;
   const isWorse = isBeyond(objective, loss, baseline, LEVEL);
-  const better = memory.goods.filter((good) => {
+  const better = returnCandidates(memory).filter((good) => {
     if (isRuledOut(memory, good.values)) return false;
     if (isWorse && good.leftUs !== null && nowUs - good.leftUs < DELAY_MAX_US) return true;
     const isComparable =
+      good !== memory.previous &&
       watch.hasSearched &&
       good.loss !== null &&
       good.missed.length === 0 &&

@@ -66,15 +66,21 @@ export function failuresNow({ failures, load, misses }: Memory): readonly Failur
     if (one.kind === "elsewhere") return isSameLoad(one.load, load) && !misses.isSevere;
     if (isSameLoad(one.load, load) || one.kind === "slow") return isSameLoad(one.load, load);
     const factor = Number(load) / Number(one.load);
-    return factor > 1 && (one.kind === "overload" || (factor <= FAILURE_LOAD_MAX && !misses.isSevere));
+    // The load at which late harm showed says little about the load that it needs.
+    if (factor < 1) return one.kind === "late";
+    return one.kind === "overload" || (factor <= FAILURE_LOAD_MAX && !misses.isSevere);
   });
 }
 
 /** Whether a move from the agreed values to this point repeats a failure, or goes beyond one. */
 export function isRuledOut(memory: Memory, point: Values): boolean {
+  // Late harm is blamed on the variables that cured it, which may be others than those that caused it.
+  const isGood = memory.goods.some(
+    ({ values, missed }) => missed.length === 0 && areSameValues(values, point),
+  );
   return failuresNow(memory).some((one) =>
     one.kind === "late"
-      ? movesTowards(one, memory.values, point)
+      ? !isGood && movesTowards(one, memory.values, point)
       : isAtOrBeyond(one, point) && !isAtOrBeyond(one, memory.values),
   );
 }

@@ -164,6 +164,12 @@ export function afterTrial(before: Memory, trial: Trial, nowUs: number, settleUs
     : afterReturnTrial(memory, trial, { ...memory.values, ...values }, settleUs > 0);
 }
 
+/** The good values, or the previous ones if all those were left too long ago to explain harm that begins now. */
+export function returnCandidates({ goods, previous, changedUs }: Memory): readonly GoodValues[] {
+  const isCovered = goods.some(({ leftUs }) => leftUs !== null && changedUs - leftUs < DELAY_MAX_US / 2);
+  return previous === null || isCovered ? goods : [...goods, previous];
+}
+
 /** The good values that harm which shows now may be undone by, the newest first. */
 export function regressionTo(memory: Memory, goods: readonly GoodValues[], nowUs: number): Regression | null {
   const isAgreed = ({ values }: GoodValues): boolean => areSameValues(values, memory.values);

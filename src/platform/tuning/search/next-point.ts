@@ -81,6 +81,11 @@ function diagonalsOf(axes: readonly Bracket[]): readonly Line[] {
   return known.flatMap((first, at) => known.slice(at + 1).map((second) => [first, second]));
 }
 
+/** Whether nothing has differed on either side, so that there is more to find further out than in between. */
+function isLevel({ ahead, behind }: Bracket): boolean {
+  return [...ahead, ...behind].every(({ kind }) => kind === "flat");
+}
+
 /** Undefined when the search rests. */
 export function nextPoint(landscape: Landscape): Values | undefined {
   const { dimensions, centre, probes, retries, isCautious, isOpen } = landscape;
@@ -109,6 +114,7 @@ export function nextPoint(landscape: Landscape): Values | undefined {
       ...diagonals.flatMap((one) =>
         one.ahead.length === 0 ? [pointAt(one.line, centre, DIAGONAL_STEP)] : [],
       ),
+      ...(isCautious ? [] : axes.filter(isLevel).flatMap(plateauSteps)),
       ...axes.flatMap(narrowingSteps),
       ...(isCautious ? [] : axes.flatMap(plateauSteps)),
       ...diagonals.flatMap(narrowingSteps),

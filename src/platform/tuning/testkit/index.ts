@@ -1,3 +1,3 @@
 /** Made-up windows for the table tests of the tuning loop. */
 
-export { ANSWERED, LATENCY, STUDY, caseOf, firstVerdict, roundsOf, windowsOf } from "./cases.ts";
+export { ANSWERED, caseOf, firstVerdict, LATENCY, roundsOf, STUDY, windowsOf } from "./cases.ts";
