@@ -3,10 +3,15 @@
 import { FEATURE_SUMMARIES } from "../catalog/summaries.ts";
 import type { Parameters } from "../engine/world/scenario.ts";
 import type { PlatformFeature } from "../platform/cluster/index.ts";
-import type { SettingVariable, VariableDefinition } from "../platform/mabeam/variable-definition/index.ts";
+import type {
+  Interest,
+  SettingVariable,
+  VariableDefinition,
+} from "../platform/mabeam/variable-definition/index.ts";
 import { variablesOfFeatures } from "../platform/tuning/model/index.ts";
 import { refuseUnknown } from "./arguments.ts";
 import type { PartOptions } from "./feature-options.ts";
+import { interestDefinitions } from "./features/interests.ts";
 import { PART_OPTIONS, partsOf } from "./features/parts.ts";
 import { variableDefinitions } from "./features/variables.ts";
 import type { Term } from "./processes.ts";
@@ -35,9 +40,14 @@ interface FeatureDefinition<AgentState = unknown> extends PartOptions<AgentState
   readonly defaults?: Parameters;
   /** Variables that the cluster agrees on. Agents search, propose and vote on those that have a `measure` or an `objective`. */
   readonly variables?: readonly (VariableDefinition | SettingVariable)[];
+  /**
+   * Up to 8 things that agents want of the live variables, by name. A variable with a `setting` and no `objective` takes
+   * the metric and direction of the first. Without any, each objective stands for one, and accepts no loss.
+   */
+  readonly interests?: Readonly<Record<string, Interest>>;
 }
 
-const OPTIONS = ["id", "title", "summary", ...PART_OPTIONS, "defaults", "variables"];
+const OPTIONS = ["id", "title", "summary", ...PART_OPTIONS, "defaults", "variables", "interests"];
 
 /**
  * Defines a feature for `definePlatform`.
@@ -59,13 +69,15 @@ export function defineFeature<AgentState extends Term>(definition: FeatureDefini
     throw new Error(`"${id}" is the id of a built-in feature; choose another`);
   if (typeof title !== "string" || typeof summary !== "string")
     throw new Error(`feature ${id}: title and summary must be strings`);
+  const interests = interestDefinitions(`feature ${id}: interests`, definition.interests);
   const feature: PlatformFeature = {
     id,
     title,
     summary,
     ...partsOf(definition),
     defaults: defaultsIn(definition),
-    variables: variableDefinitions(definition),
+    variables: variableDefinitions({ ...definition, interests }),
+    interests: () => interests,
   };
   const variables = variablesOfFeatures([feature]);
   if (!variables.ok) throw new Error(variables.error);

@@ -16,7 +16,7 @@ const ROOT = words(`address defineLab defineSolution
   call cast defineChecker defineFeature defineObjective defineScenario defineServer defineSupervisor exit findFailingSeed
   isTagged listScenarios measureScenario noreply reply replyTo runScenario serverChild started stop supervisorChild tryCall`);
 const TYPES =
-  words(`AgentBehaviour Blocking Checker ChildSpec Cluster Constraint Context LiveMetric FailingSeed Feature From Measurement Module Pid Result
+  words(`AgentBehaviour Blocking Checker ChildSpec Cluster Constraint Context Interest LiveMetric FailingSeed Feature From Measurement Module Pid Result
   RunOptions RunReport Scenario Service Term Lab LabClient LabConfig LabEpisode LabHistory LabPhase Solution`);
 const OTP = words(`TIMEOUT defineStatem dynamicSupervisor keepState lookupKey nextState receive receiveWithin
   registerKey startLink startRegistry startedIn statemChild stopServer supervisor taskAsync taskAwait work`);

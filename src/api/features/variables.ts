@@ -1,8 +1,12 @@
-/** Completes a feature's variables that are bound to its own settings. */
+/** Completes a feature's variables that are bound to settings. */
 
 import { nearestName } from "../../engine/base/index.ts";
 import type { SettingSpec } from "../../platform/foundation/config/index.ts";
-import type { SettingVariable, VariableDefinition } from "../../platform/mabeam/variable-definition/index.ts";
+import type {
+  Interest,
+  SettingVariable,
+  VariableDefinition,
+} from "../../platform/mabeam/variable-definition/index.ts";
 import type { ValueOption } from "../feature-options.ts";
 import { settingSpecs } from "./values.ts";
 
@@ -10,6 +14,7 @@ interface Options {
   readonly id: string;
   readonly settings?: Readonly<Record<string, ValueOption>>;
   readonly variables?: readonly (VariableDefinition | SettingVariable)[];
+  readonly interests: Readonly<Record<string, Interest>>;
 }
 
 /** What is malformed stays so, for `variablesOfFeatures` to report. */
@@ -17,11 +22,14 @@ export function variableDefinitions({
   id,
   settings,
   variables = [],
+  interests,
 }: Options): readonly VariableDefinition[] {
   if (!Array.isArray(variables)) return variables as readonly VariableDefinition[];
   const specs = settingSpecs(`feature ${id}: settings`, settings);
-  return variables.map((variable) => {
-    if (typeof variable?.setting !== "string") return variable;
+  const [firstInterest] = Object.values(interests);
+  return variables.map((written) => {
+    if (typeof written?.setting !== "string") return written;
+    const variable = firstInterest === undefined ? written : withObjective(id, written, firstInterest);
     const setting = specs.find(({ path }) => path === variable.setting);
     const given = Object.entries(variable).filter(([, value]) => value !== undefined);
     if (setting !== undefined) return { ...fieldsOf(setting), ...Object.fromEntries(given) };
@@ -34,6 +42,20 @@ export function variableDefinitions({
       `feature ${id}: variable ${variable.name}: the feature has no setting "${variable.setting}"; ${nearest === undefined ? "" : `did you mean ${nearest}? `}A setting of the platform or of another feature needs type, initial and its range here`,
     );
   });
+}
+
+function withObjective(id: string, variable: VariableDefinition, interest: Interest): VariableDefinition {
+  if (variable.objective !== undefined || variable.measure !== undefined) return variable;
+  const { metric, statistic, per, direction = "minimize" } = interest;
+  if (variable.direction !== undefined && variable.direction !== direction)
+    throw new Error(
+      `feature ${id}: variable ${variable.name}: without an objective it takes the first interest's direction, ${direction}`,
+    );
+  return {
+    ...variable,
+    objective: { metric, ...(statistic && { statistic }), ...(per && { per }) },
+    direction,
+  };
 }
 
 function fieldsOf(setting: SettingSpec): object {

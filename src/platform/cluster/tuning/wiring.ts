@@ -61,8 +61,13 @@ export function withLoop(
   added: ClusterExtension,
 ): { readonly added: ClusterExtension; readonly guards: readonly MachineGuard[] } {
   const hasInterests = editionOf(parameters).votes === "by_interest";
-  if (!hasInterests && interests.some((one) => Object.keys(one.interests).length > 0))
+  const [declared] = interests.flatMap((one) => Object.keys(one.interests));
+  if (!hasInterests && declared !== undefined)
     mistake('interests need edition 3 or later; set edition to "latest"');
+  if (declared !== undefined && run.variables.every(({ definition }) => definition.objective === undefined))
+    mistake(
+      `interest ${declared}: the run has no live variable; add a variable with a setting or an objective`,
+    );
   if (!hasLoop(parameters)) return { added, guards: [] };
   const isGuarded = editionOf(parameters).liveTuning === "guarded";
   const slos = objectives.map(({ id, title, target, judgesModel = false }) => ({

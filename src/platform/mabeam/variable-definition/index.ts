@@ -162,8 +162,8 @@ export type VariableDefinition =
 export interface SettingVariable extends Omit<Common<Annotated>, "initial" | "measure"> {
   /** The path of the setting that takes its value. */
   readonly setting: string;
-  /** The live metric that judges a value, as for any other variable. */
-  readonly objective: LiveMetric & { readonly target?: number };
+  /** The live metric that judges a value, as for any other variable. Default: that of the feature's first interest. */
+  readonly objective?: LiveMetric & { readonly target?: number };
   readonly type?: undefined;
   /** A narrower range than the setting's. */
   readonly min?: number;
