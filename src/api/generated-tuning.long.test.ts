@@ -4,6 +4,7 @@ import { expect, test } from "vitest";
 import { testSeeds } from "../dev/testkit/seeds.ts";
 import { PREVIEW_EDITION } from "../engine/world/edition.ts";
 import { scoreProblem } from "./testkit/tuning-problems/score.ts";
+import { scoreInterestProblem } from "./testkit/tuning-problems/score-interests.ts";
 
 const OPTIONS = { edition: PREVIEW_EDITION, checks: true };
 
@@ -15,6 +16,23 @@ test.each(testSeeds([85], 10))(
     expect(score, description).toMatchObject({
       brokenObjectives: [],
       hasNegativeLatency: false,
+      violation: undefined,
+    });
+  },
+  300_000,
+);
+
+// Three interests, one of which starts past its limit.
+test.each(testSeeds([6], 10))(
+  "the agents keep the limits and settle in the problem with interests of seed %i",
+  async (seed) => {
+    const { description, ...score } = await scoreInterestProblem({ seed, ...OPTIONS });
+    expect(score, description).toMatchObject({
+      brokenObjectives: [],
+      brokenLimits: [],
+      betterForAll: undefined,
+      goesBackAndForth: false,
+      sacrificed: [],
       violation: undefined,
     });
   },

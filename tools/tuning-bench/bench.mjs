@@ -1,24 +1,24 @@
 // Reads the options of `npm run bench:tuning`, measures the chosen rows, and gives each its verdict.
 import { availableParallelism } from "node:os";
 import { parseArgs } from "node:util";
-import { whyNoEdition } from "../../src/engine/world/edition.ts";
-import { presetParameters } from "./landing-run.mjs";
+import { EDITION_CHOICES, whyNoEdition } from "../../src/engine/world/edition.ts";
 import { openPool } from "./pool.mjs";
 import { ROWS } from "./rows/index.mjs";
 import { SURGE_PLANS } from "./surge-plans.mjs";
 
 const PASSING_SHARE = 0.9;
+const DEFAULT_EDITION = Math.max(...EDITION_CHOICES.filter((one) => typeof one === "number"));
 const USAGE = `usage: npm run bench:tuning -- [OPTIONS]
   --rows A,B          of ${ROWS.map(({ id }) => id).join(", ")}; all by default
-  --edition N         from 2; that of the platform's preset by default
+  --edition N         from 2; ${DEFAULT_EDITION} by default
   --seeds N           how many; 10 by default
   --first-seed N      1 by default
   --baseline-seeds N  on how many of them the baselines run too; 2 by default
   --phase-seconds N   the length of a phase, at least 6; 60 by default. Goals in seconds stay as they are.
   --workers N         one for each processor by default
-for the row generated:
+for the rows generated and generated-interests:
   --problems N        how many, from --first-seed on; 100 by default
-  --trials            print every problem, with its live trials and the changes of its values
+  --trials            print every problem, with its live trials, its votes and the changes of its values
   --no-invariants     do not check invariants, which is faster
 for the row surges:
   --plans A,B         of ${SURGE_PLANS.map(({ id }) => id).join(", ")}; all by default`;
@@ -51,11 +51,8 @@ function choose(what, all, ids) {
 /** @type {(first: number, length: number) => number[]} */
 const seedsFrom = (first, length) => Array.from({ length }, (_, i) => first + i);
 
-/**
- * @param {readonly string[]} args
- * @param {number} presetEdition
- */
-function readOptions(args, presetEdition) {
+/** @param {readonly string[]} args */
+function readOptions(args) {
   /** @type {Record<string, { type: "string" | "boolean" }>} */
   const options = Object.fromEntries([
     ...TEXTS.map((name) => [name, { type: "string" }]),
@@ -69,13 +66,18 @@ function readOptions(args, presetEdition) {
     throw new Error(`--${name} must be a whole number from ${min}; got "${text}"`);
   };
   // Edition 1 has no live tuning.
-  const edition = whole("edition", presetEdition, 2);
+  const edition = whole("edition", DEFAULT_EDITION, 2);
   const whyNot = whyNoEdition(edition);
   if (whyNot !== undefined) throw new Error(`--${whyNot}`);
   const firstSeed = whole("first-seed", 1, 0);
   const seeds = seedsFrom(firstSeed, whole("seeds", 10, 1));
+  const available = ROWS.filter(({ firstEdition = 2 }) => firstEdition <= edition);
+  const rows = values["rows"] === undefined ? available : choose("row", ROWS, values["rows"]);
+  const tooNew = rows.find((row) => !available.includes(row));
+  if (tooNew !== undefined)
+    throw new Error(`the row ${tooNew.id} needs edition ${tooNew.firstEdition} or later`);
   return {
-    rows: choose("row", ROWS, values["rows"]),
+    rows,
     edition,
     seeds,
     baselineSeeds: seeds.slice(0, whole("baseline-seeds", 2, 0)),
@@ -88,11 +90,10 @@ function readOptions(args, presetEdition) {
   };
 }
 
-const presetEdition = Number((await presetParameters())["edition"]);
 /** @type {ReturnType<typeof readOptions>} */
 let options;
 try {
-  options = readOptions(process.argv.slice(2), presetEdition);
+  options = readOptions(process.argv.slice(2));
 } catch (error) {
   console.error(`${/** @type {Error} */ (error).message}\n${USAGE}`);
   process.exit(2);

@@ -24,10 +24,6 @@ async function presetPlan(seed, set) {
   return plan.value;
 }
 
-export async function presetParameters() {
-  return (await presetPlan(0, [])).parameters;
-}
-
 /**
  * `mabeam run platform --preset`, with steady traffic unless `set` is given. Only a run that tunes has its invariants checked.
  *

@@ -8,11 +8,11 @@ import { countsBetween, latencyQuantileMs } from "../../src/features/serving/rea
 import { readAll } from "../../src/features/serving/readings.ts";
 import { readLeader } from "../../src/platform/foundation/consensus/index.ts";
 import { AIMD_RULES } from "./aimd.mjs";
-import { act, advance, enter, openLanding, showMs } from "./landing-run.mjs";
+import { act, advance, enter, openLanding, schedule, showMs } from "./landing-run.mjs";
 import { measureGrid, NEAR_BEST } from "./rows/grid.mjs";
 
 /** @typedef {import("./landing-run.mjs").Run} Run */
-/** @typedef {{ isTuning: boolean, batchSize?: number, rule?: keyof typeof AIMD_RULES }} Policy */
+/** @typedef {{ isTuning: boolean, isUnlimited?: boolean, batchSize?: number, rule?: keyof typeof AIMD_RULES }} Policy */
 /** @typedef {Awaited<ReturnType<typeof playPhases>>} Played */
 
 const PHASES = /** @type {const} */ (["normal", "tenfold", "normal", "slow"]);
@@ -52,8 +52,9 @@ export function driverOf(run, rule) {
 }
 
 /** @param {Policy & { seed: number, edition: number, phaseS: number, hasFaults: boolean, phases: number }} input */
-export async function playPhases({ phaseS, hasFaults, phases, rule, ...options }) {
+export async function playPhases({ phaseS, hasFaults, phases, rule, isUnlimited, ...options }) {
   const run = await openLanding(options);
+  if (isUnlimited) schedule(run, ["at 1 s: remove the limit of headroom"]);
   const drive = rule && driverOf(run, rule);
   /** @type {(counts: ReturnType<typeof advance>) => number} */
   const p95Of = (counts) => latencyQuantileMs(counts, 0.95) ?? Number.POSITIVE_INFINITY;
@@ -92,7 +93,10 @@ function settlingTimeS(windowP95sMs, limitMs) {
 }
 
 /**
- * Prints the agents' runs beside the baselines', and returns the figures of each seed.
+ * Prints the agents' runs beside the baselines'. Returns the figures of each seed, for each team of agents.
+ *
+ * From edition 3 on, headroom has a limit that no batch size meets in the surge or on slow nodes, so it vetoes smaller batches
+ * there. The preset's team is therefore timed only at normal traffic, and a second team without that limit in every phase.
  *
  * @param {import("./rows/index.mjs").Bench} bench
  * @param {{ hasFaults: boolean }} row
@@ -103,9 +107,14 @@ export async function comparePolicies(bench, { hasFaults }) {
   /** @type {(seed: number, policy: Policy, phases?: number) => Promise<Played>} */
   const play = (seed, policy, phases = PHASES.length) =>
     run(playPhases, { ...policy, seed, edition, phaseS, hasFaults, phases });
+  const hasLimit = edition >= 3;
   /** @type {[string, Policy, readonly number[]][]} */
+  const teams = [["agents", { isTuning: true }, seeds]];
+  if (hasLimit)
+    teams.push(["agents, headroom without a limit", { isTuning: true, isUnlimited: true }, seeds]);
+  /** @type {typeof teams} */
   const policies = [
-    ["agents", { isTuning: true }, seeds],
+    ...teams,
     [`fixed size ${bestFixed}`, { isTuning: false, batchSize: bestFixed }, baselineSeeds],
     ["AIMD on latency", { isTuning: false, rule: "latency" }, baselineSeeds],
     ["AIMD on backlog", { isTuning: false, rule: "backlog" }, baselineSeeds],
@@ -123,10 +132,21 @@ export async function comparePolicies(bench, { hasFaults }) {
         const [surge = 0, untunedSurge = 0] = [played, untuned].map(
           ({ phases }) => phases[SURGE]?.lateOrFailed,
         );
-        return { name, seed, ...played, isTuning: policy.isTuning, settledS, surge, untunedSurge };
+        const timedS = settledS.filter((_, i) => !hasLimit || policy.isUnlimited || PHASES[i] === "normal");
+        const times = { settledS, slowestS: Math.max(...timedS) };
+        return { name, seed, ...played, isTuning: policy.isTuning, ...times, surge, untunedSurge };
       }),
     ),
   );
+  printPolicies(results, bestMs);
+  return teams.map(([team]) => results.filter(({ name }) => name === team));
+}
+
+/**
+ * @param {readonly (Played & { name: string, seed: number, isTuning: boolean, settledS: number[], surge: number, untunedSurge: number })[]} results
+ * @param {import("./rows/grid.mjs").ByCondition} bestMs
+ */
+function printPolicies(results, bestMs) {
   printTable(
     results.map(({ name, seed, phases, settledS, surge, untunedSurge, isTuning, violation }) => ({
       policy: name,
@@ -148,5 +168,4 @@ export async function comparePolicies(bench, { hasFaults }) {
     `\nA phase shows the time until the p95 of every ${WINDOW_S} s window stays within its limit (${limits} ms), the p95 of the\n` +
       "whole phase in ms, and the batch size at its end. All requests count, also those on trial nodes.",
   );
-  return results.filter(({ isTuning }) => isTuning);
 }

@@ -10,10 +10,12 @@ export const changingLoad = {
   goal: `within ${WITHIN_S} s of each change, p95 is at most ${NEAR_BEST} times the grid's best; in the surge, at most half as many requests are late or fail as with tuning=off.`,
   jobs: [measureFixedSize, playPhases],
   async measure(bench) {
-    const runs = await comparePolicies(bench, { hasFaults: false });
-    return runs.map(
-      ({ settledS, surge, untunedSurge, violation }) =>
-        Math.max(...settledS) <= WITHIN_S && surge <= untunedSurge / 2 && violation === undefined,
+    const teams = await comparePolicies(bench, { hasFaults: false });
+    return teams.map((runs) =>
+      runs.map(
+        ({ slowestS, surge, untunedSurge, violation }) =>
+          slowestS <= WITHIN_S && surge <= untunedSurge / 2 && violation === undefined,
+      ),
     );
   },
 };

@@ -10,9 +10,9 @@ export const faults = {
   goal: `within ${WITHIN_S} s of each change, p95 is at most ${NEAR_BEST} times the grid's best, and all invariants hold.`,
   jobs: [measureFixedSize, playPhases],
   async measure(bench) {
-    const runs = await comparePolicies(bench, { hasFaults: true });
-    return runs.map(
-      ({ settledS, violation }) => Math.max(...settledS) <= WITHIN_S && violation === undefined,
+    const teams = await comparePolicies(bench, { hasFaults: true });
+    return teams.map((runs) =>
+      runs.map(({ slowestS, violation }) => slowestS <= WITHIN_S && violation === undefined),
     );
   },
 };

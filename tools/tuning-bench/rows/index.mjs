@@ -3,7 +3,9 @@ import { changingLoad } from "./changing-load.mjs";
 import { control } from "./control.mjs";
 import { faults } from "./faults.mjs";
 import { generated } from "./generated.mjs";
+import { generatedInterests } from "./generated-interests.mjs";
 import { grid } from "./grid.mjs";
+import { interests, visitor } from "./interests.mjs";
 import { harm, noEffect, optimum, solved, teamSize } from "./measures.mjs";
 import { ruin } from "./ruin.mjs";
 import { surges } from "./surges.mjs";
@@ -27,6 +29,7 @@ import { surges } from "./surges.mjs";
  * @property {string} title
  * @property {string} goal
  * @property {number} [passingShare] the share of its results that must pass; 0.9 by default
+ * @property {number} [firstEdition] the oldest edition that has what it measures; 2 by default
  * @property {readonly ((input: any) => Promise<unknown>)[]} jobs named functions from plain data to plain data
  * @property {(bench: Bench) => Promise<readonly boolean[] | readonly (readonly boolean[])[]>} measure prints its figures, and says for each seed
  *   whether it passed; a row with several problems says so for each
@@ -38,7 +41,10 @@ export const ROWS = [
   changingLoad,
   faults,
   surges,
+  interests,
+  visitor,
   generated,
+  generatedInterests,
   optimum,
   solved,
   harm,

@@ -67,8 +67,16 @@ async function measurePlan({ seeds, baselineSeeds, edition, run }, plan, baselin
     };
     return { isPassed, line: { ...lineOf("agents", seed, played), ...verdict } };
   });
+  /** @type {(played: Awaited<ReturnType<typeof playSurge>>) => number} */
+  const totalOf = ({ lateOrFailed }) => lateOrFailed.reduce((sum, count) => sum + count, 0);
   const others = baselines.flatMap(([name, policy]) =>
-    baselineSeeds.map(async (seed) => lineOf(name, seed, await play(seed, policy))),
+    baselineSeeds.map(async (seed) => {
+      const [played, tuned] = await Promise.all([play(seed, policy), play(seed, { isTuning: true })]);
+      return {
+        ...lineOf(name, seed, played),
+        "beats the agents": totalOf(played) < totalOf(tuned) ? "yes" : "no",
+      };
+    }),
   );
   const [results, otherLines] = await Promise.all([Promise.all(agents), Promise.all(others)]);
   return {
@@ -95,6 +103,7 @@ export const surges = {
     const baselines = [
       ["tuning=off", UNTUNED],
       ["AIMD on backlog", { isTuning: false, rule: "backlog" }],
+      ["AIMD on latency", { isTuning: false, rule: "latency" }],
       [`fixed size ${batchSize}`, { isTuning: false, batchSize }],
     ];
     const results = await Promise.all(bench.plans.map((plan) => measurePlan(bench, plan, baselines)));

@@ -5,6 +5,7 @@ import {
   type Context,
   defineFeature,
   defineServer,
+  type Interest,
   noreply,
   type Scenario,
   type Service,
@@ -12,10 +13,12 @@ import {
 } from "../../../index.ts";
 import { definePlatform, recordMetric, recordOutcome } from "../../platform.ts";
 import { levelAt, NODES } from "./conditions.ts";
-import type { Problem } from "./generate.ts";
+import type { Setup } from "./generate.ts";
 import { itemAt } from "./item-at.ts";
-import { type Behaviour, behaviourIn, isMaximised, kilobytesAt } from "./model.ts";
+import { type Behaviour, behaviourIn, isMaximised, kilobytesAt, type Model } from "./model.ts";
+import type { Noise } from "./noise.ts";
 import type { Setting, Values } from "./settings.ts";
+import type { Team, TeamInterest } from "./team.ts";
 
 export const SERVICE = "problem_service";
 export const GOAL_METRIC = "problem.goal";
@@ -52,10 +55,19 @@ function drawUnit(ctx: Context, stream: string): number {
   return ctx.drawBetween(stream, 0, MILLION - 1) / MILLION;
 }
 
-function behaviourNow(ctx: Context, problem: Problem, { history, peers }: ServiceState): Behaviour {
+function drawMultiplier(ctx: Context, { multipliers }: Noise): number {
+  return itemAt(multipliers, ctx.drawBetween("noise", 0, multipliers.length - 1));
+}
+
+function behaviourNow(
+  ctx: Context,
+  problem: Setup,
+  model: Model,
+  { history, peers }: ServiceState,
+): Behaviour {
   const [nowUs, { values }] = [ctx.now(), itemAt(history, -1)];
   const nowS = nowUs / SECOND_US;
-  const behaviour = behaviourIn(problem, {
+  const behaviour = behaviourIn(model, {
     values,
     load: levelAt(problem.load, nowS),
     valuesBefore: (seconds) =>
@@ -72,23 +84,41 @@ function behaviourNow(ctx: Context, problem: Problem, { history, peers }: Servic
   return isSlow ? { ...behaviour, meanMs: behaviour.meanMs * slow.factor } : behaviour;
 }
 
-function startRequests(ctx: Context, problem: Problem, state: ServiceState): readonly Request[] {
+function metricOf({ name }: TeamInterest, at: number): string {
+  return at === 0 ? GOAL_METRIC : `problem.${name}`;
+}
+
+/** Only the first interest is about the requests' latency. The others' figures are known as soon as a request starts. */
+function recordOtherInterests(ctx: Context, problem: Setup, state: ServiceState, requests: number): void {
+  for (const [at, interest] of problem.team?.interests.entries() ?? []) {
+    if (at === 0) continue;
+    const { model, isGauge } = interest;
+    const { meanMs } = behaviourNow(ctx, problem, model, state);
+    for (let left = isGauge ? 1 : requests; left > 0; left--) {
+      const figure = meanMs * drawMultiplier(ctx, model.noise);
+      recordMetric(ctx, metricOf(interest, at), isMaximised(model.goal) ? kilobytesAt(figure) : figure);
+    }
+  }
+}
+
+function startRequests(ctx: Context, problem: Setup, state: ServiceState): readonly Request[] {
   const { requestsPerSecond, load, noise } = problem;
   const expected = (requestsPerSecond * levelAt(load, ctx.now() / SECOND_US) * TICK_US) / SECOND_US;
   const count = Math.floor(expected + drawUnit(ctx, "arrivals"));
   if (count === 0) return [];
   recordMetric(ctx, REQUESTS_METRIC, count);
-  const { meanMs, rejectedShare, deadlineMs } = behaviourNow(ctx, problem, state);
+  recordOtherInterests(ctx, problem, state, count);
+  const { meanMs, rejectedShare, deadlineMs } = behaviourNow(ctx, problem, problem, state);
   const after = (ms: number, end: Request["end"]): Request => ({ endUs: ctx.now() + 1_000 * ms, ms, end });
   return Array.from({ length: count }, () => {
-    const ms = meanMs * itemAt(noise.multipliers, ctx.drawBetween("noise", 0, noise.multipliers.length - 1));
+    const ms = meanMs * drawMultiplier(ctx, noise);
     if (drawUnit(ctx, "rejections") < rejectedShare) return after(REJECTION_MS, "rejection");
     return ms <= deadlineMs ? after(ms, "answer") : after(deadlineMs, "timeout");
   });
 }
 
 /** A request is recorded when it ends, so slow ones reach the metrics late, perhaps under other values. */
-function endRequests(ctx: Context, problem: Problem, state: ServiceState): ServiceState {
+function endRequests(ctx: Context, problem: Setup, state: ServiceState): ServiceState {
   const { goal, serviceLevel, areRejectionsTimed } = problem;
   const nowUs = ctx.now();
   let { good, bad } = state;
@@ -104,7 +134,7 @@ function endRequests(ctx: Context, problem: Problem, state: ServiceState): Servi
   return { ...state, good, bad, inFlight: state.inFlight.filter(({ endUs }) => endUs > nowUs) };
 }
 
-function serviceOf(problem: Problem): Service<ServiceState> {
+function serviceOf(problem: Setup): Service<ServiceState> {
   const isShared = problem.shapes.some(({ kind }) => kind === "shared resource");
   const tellPeers = (ctx: Context, values: Values): void => {
     for (let node = 0; isShared && node < NODES; node++)
@@ -147,16 +177,47 @@ function serviceOf(problem: Problem): Service<ServiceState> {
   };
 }
 
-export function platformOf(problem: Problem, edition: number): Scenario {
-  const { settings, initial, goal, serviceLevel, isLoadDeclared } = problem;
+function wishOf(
+  metric: string,
+  { goal }: Model,
+): Required<Pick<Interest, "metric" | "statistic" | "direction">> {
   const statistic = goal === "speed" ? "mean" : goal === "throughput" ? "rate" : goal;
+  return { metric, statistic, direction: isMaximised(goal) ? "maximize" : "minimize" };
+}
+
+/** With declared interests a variable names no objective. Without them, each variable has that of one interest. */
+function objectiveOf(problem: Setup, variableAt: number): object {
+  if (problem.team?.isDeclared) return {};
+  const own = problem.team?.interests[variableAt];
+  const { direction, ...objective } = own
+    ? wishOf(metricOf(own, variableAt), own.model)
+    : wishOf(GOAL_METRIC, problem);
+  return { objective, direction };
+}
+
+function declarationsOf({ interests }: Team): Readonly<Record<string, Interest>> {
+  return Object.fromEntries(
+    interests.map((interest, at) => {
+      const { name, model, limit, agents } = interest;
+      return [name, { ...wishOf(metricOf(interest, at), model), agents, ...(limit && { limit }) }];
+    }),
+  );
+}
+
+export function platformOf(problem: Setup, edition: number): Scenario {
+  const { settings, initial, goal, serviceLevel, isLoadDeclared, team } = problem;
+  const interestMetrics = (team?.interests ?? []).map((one, at) => [
+    metricOf(one, at),
+    { kind: one.isGauge ? "gauge" : "histogram" },
+  ]);
   const limitsOf = (one: Setting) =>
     "choices" in one ? { choices: one.choices } : { min: one.min, max: one.max, isWhole: one.isWhole };
   const feature = defineFeature({
     id: "problem",
     defaults: {
       nodes: NODES,
-      agentsPerNode: 1,
+      agentsPerNode: team?.agentsPerNode ?? 1,
+      ...(team && { protocol: team.protocol }),
       examplesPerTask: 16,
       initialHiddenUnits: 4,
       // With larger steps the accuracy of so small a network jumps about, and misses its objective by chance.
@@ -170,17 +231,18 @@ export function platformOf(problem: Problem, edition: number): Scenario {
         { initial: initial[one.name] as number | string, ...limitsOf(one) },
       ]),
     ),
-    variables: settings.map((one) => ({
+    variables: settings.map((one, at) => ({
       name: one.name,
       setting: pathOf(one),
-      objective: { metric: GOAL_METRIC, statistic },
-      direction: isMaximised(goal) ? "maximize" : "minimize",
+      ...objectiveOf(problem, at),
       ...("scale" in one && { scale: one.scale }),
       ...(isLoadDeclared && { load: REQUESTS_METRIC }),
     })),
     ...(serviceLevel && { objectives: { [SERVICE_LEVEL]: { target: serviceLevel.target } } }),
+    ...(team?.isDeclared && { interests: declarationsOf(team) }),
     services: [serviceOf(problem)],
     metrics: {
+      ...Object.fromEntries(interestMetrics),
       [REQUESTS_METRIC]: { kind: "counter" },
       [GOAL_METRIC]: {
         kind: goal === "throughput" ? "counter" : "histogram",

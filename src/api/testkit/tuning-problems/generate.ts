@@ -16,21 +16,28 @@ import {
 import { drawNoise, noiseQuantile } from "./noise.ts";
 import { gridOf, type Setting, type Values, valuesText } from "./settings.ts";
 import { SHAPES, type ShapeKind } from "./shapes.ts";
+import type { Team } from "./team.ts";
 
-export interface Problem extends Model {
+/** What a run needs of a problem. */
+export interface Setup extends Model {
   readonly seed: number;
   readonly settings: readonly Setting[];
   readonly initial: Values;
-  /** The best values that meet the service-level objective at the final load, on a fine grid. */
-  readonly best: Values;
   readonly load: Load;
   readonly finalLoad: number;
-  readonly doesLoadMoveBest: boolean;
   /** Whether the variables name the counter of requests as their `load`. */
   readonly isLoadDeclared: boolean;
   /** Whether the latency metric also gets the short times of rejected requests. */
   readonly areRejectionsTimed: boolean;
   readonly fault: Fault;
+  /** Absent where all agents have the same objective. */
+  readonly team?: Team;
+}
+
+export interface Problem extends Setup {
+  /** The best values that meet the service-level objective at the final load, on a fine grid. */
+  readonly best: Values;
+  readonly doesLoadMoveBest: boolean;
 }
 
 const KINDS = Object.keys(SHAPES) as ShapeKind[];
@@ -135,27 +142,30 @@ export function generateProblem(seed: number): Problem {
   };
 }
 
-function settingText(setting: Setting): string {
+export function settingText(setting: Setting): string {
   if ("choices" in setting) return `${setting.name} of ${setting.choices.length}`;
   return `${setting.name} ${setting.min}..${setting.max}${setting.scale === "log" ? " log" : ""}`;
-}
-
-function loadText({ load, loadExponent, doesLoadMoveBest, isLoadDeclared }: Problem): string {
-  const effects = [
-    ...(loadExponent > 0 && load.kind !== "constant" ? ["changes the cost"] : []),
-    ...(doesLoadMoveBest ? ["moves the best"] : []),
-    ...(isLoadDeclared ? [] : ["not declared"]),
-  ];
-  return effects.length === 0 ? load.text : `${load.text} (${effects.join(", ")})`;
 }
 
 function serviceLevelText({ target, withinMs }: ServiceLevel): string {
   return `${rounded(100 * target)}% ${Number.isFinite(withinMs) ? `within ${withinMs} ms` : "answered"}`;
 }
 
+/** The service-level objective, the load and the faults. */
+export function conditionsText(setup: Setup, loadEffects: readonly string[]): string {
+  const { serviceLevel, load, isLoadDeclared, fault } = setup;
+  const remarks = [...loadEffects, ...(isLoadDeclared ? [] : ["not declared"])];
+  return [
+    serviceLevel === undefined ? "no SLO" : `SLO ${serviceLevelText(serviceLevel)}`,
+    remarks.length === 0 ? load.text : `${load.text} (${remarks.join(", ")})`,
+    ...fault.plan,
+  ].join("; ");
+}
+
 /** One line for reports. */
 export function describeProblem(problem: Problem): string {
-  const { shapes, initial, best, goal, requestsPerSecond, noise, serviceLevel, fault } = problem;
+  const { shapes, initial, best, goal, requestsPerSecond, noise, load, loadExponent, doesLoadMoveBest } =
+    problem;
   const shapeTexts = shapes.map(
     ({ kind, detail, settings }) =>
       `${kind} (${[detail ?? [], settings.map(settingText)].flat().join(", ")})`,
@@ -164,8 +174,9 @@ export function describeProblem(problem: Problem): string {
     shapeTexts.join(" + "),
     `from ${valuesText(initial)}, best ${valuesText(best)}`,
     `${goal} of ${requestsPerSecond}/s, ${noise.text}`,
-    serviceLevel === undefined ? "no SLO" : `SLO ${serviceLevelText(serviceLevel)}`,
-    loadText(problem),
-    ...fault.plan,
+    conditionsText(problem, [
+      ...(loadExponent > 0 && load.kind !== "constant" ? ["changes the cost"] : []),
+      ...(doesLoadMoveBest ? ["moves the best"] : []),
+    ]),
   ].join("; ");
 }

@@ -8,7 +8,7 @@ import { clusterOf } from "../../define-checker.ts";
 import { openScenario, settingsOf } from "../../options.ts";
 import { RUN_S } from "./conditions.ts";
 import { platformOf, SERVICE, type ServiceState } from "./feature.ts";
-import type { Problem } from "./generate.ts";
+import type { Setup } from "./generate.ts";
 import type { Values } from "./settings.ts";
 
 export interface ProblemOptions {
@@ -18,6 +18,8 @@ export interface ProblemOptions {
   /** Seeded bugs to switch on. */
   readonly defects?: readonly string[];
 }
+
+type Summary = ReturnType<typeof summarizePlatform>;
 
 export interface Outcomes {
   readonly good: number;
@@ -31,6 +33,8 @@ export interface ProblemRun {
   readonly changes: readonly { readonly atS: number; readonly values: Values }[];
   /** All live trials, probations and holdbacks, oldest first. */
   readonly trials: readonly TrialRow[];
+  /** The proposals that were voted on by interest, oldest first. */
+  readonly votes: Summary["proposals"];
   /** What the service recorded in the last ten seconds. */
   readonly lastOutcomes: Outcomes;
   /** The ids of the objectives that the final summary does not list as met, the platform's own included. */
@@ -43,7 +47,7 @@ const LAST_S = 10;
 const SUMMARY_EVERY_S = 25;
 
 export async function openProblem(
-  problem: Problem,
+  problem: Setup,
   options: ProblemOptions,
   tuning: "on" | "off",
 ): Promise<Run> {
@@ -63,12 +67,12 @@ export function outcomesIn({ world }: Run): Outcomes {
 }
 
 export async function runProblem(
-  problem: Problem,
+  problem: Setup,
   options: ProblemOptions,
   tuning: "on" | "off",
 ): Promise<ProblemRun> {
   const run = await openProblem(problem, options, tuning);
-  const summaries: ReturnType<typeof summarizePlatform>[] = [];
+  const summaries: Summary[] = [];
   const changes: { atS: number; values: Values }[] = [];
   let [final, before] = [problem.initial, outcomesIn(run)];
   for (let atS = 1; atS <= RUN_S && run.checks.firstViolation === undefined; atS++) {
@@ -89,6 +93,7 @@ export async function runProblem(
     final,
     changes,
     trials: [...new Map(rows.map((row) => [row.number, row])).values()],
+    votes: last.proposals.filter(({ ballots }) => ballots !== undefined),
     lastOutcomes: { good: after.good - before.good, bad: after.bad - before.bad },
     unmetInSummary: (last.objectives ?? []).filter(({ status }) => status !== "met").map(({ id }) => id),
     violation: violation && `${violation.checker}: ${violation.text}`,

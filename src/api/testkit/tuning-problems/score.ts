@@ -1,7 +1,7 @@
 /** Scores the tuning of a generated problem by its outcomes, against the problem's true costs and the untuned run. */
 
 import { SERVICE_LEVEL } from "./feature.ts";
-import { describeProblem, generateProblem, type Problem } from "./generate.ts";
+import { describeProblem, generateProblem, type Problem, type Setup } from "./generate.ts";
 import { errorBudgetOf, type SteadyState, steadyState } from "./model.ts";
 import { type ProblemOptions, type ProblemRun, runProblem } from "./run-problem.ts";
 import type { Values } from "./settings.ts";
@@ -52,7 +52,7 @@ export function scoreValues(problem: Problem, values: Values): ValuesScore {
 
 /** The recorded outcomes miss the objective if they exceed its budget by two standard deviations, which chance rarely does. */
 export function missedObjectives(
-  problem: Problem,
+  problem: Setup,
   { lastOutcomes: { good, bad }, unmetInSummary }: Pick<ProblemRun, "lastOutcomes" | "unmetInSummary">,
 ): readonly string[] {
   const budget = errorBudgetOf(problem);
@@ -63,6 +63,21 @@ export function missedObjectives(
   return [...new Set([...unmetInSummary, ...(isMissed ? [SERVICE_LEVEL] : [])])];
 }
 
+/** The objectives that the tuned run misses at the end, and that the untuned one meets. */
+export async function brokenObjectivesIn(
+  problem: Setup,
+  tuned: ProblemRun,
+  edition: number,
+): Promise<readonly string[]> {
+  const missed = missedObjectives(problem, tuned);
+  if (missed.length === 0) return [];
+  const missedUntuned = missedObjectives(
+    problem,
+    await runProblem(problem, { edition, checks: false }, "off"),
+  );
+  return missed.filter((id) => !missedUntuned.includes(id));
+}
+
 /** Generates the problem of a seed, lets the agents tune it, and scores the result. */
 export async function scoreProblem({
   seed,
@@ -70,21 +85,13 @@ export async function scoreProblem({
 }: ProblemOptions & { readonly seed: number }): Promise<Score> {
   const problem = generateProblem(seed);
   const tuned = await runProblem(problem, options, "on");
-  const missed = missedObjectives(problem, tuned);
-  const missedUntuned =
-    missed.length === 0
-      ? []
-      : missedObjectives(
-          problem,
-          await runProblem(problem, { edition: options.edition, checks: false }, "off"),
-        );
   const searches = tuned.trials.filter(({ purpose }) => purpose === "search" || purpose === "vote");
   return {
     seed,
     description: describeProblem(problem),
     ...tuned,
     ...scoreValues(problem, tuned.final),
-    brokenObjectives: missed.filter((id) => !missedUntuned.includes(id)),
+    brokenObjectives: await brokenObjectivesIn(problem, tuned, options.edition),
     hasNegativeLatency: tuned.trials.some(
       ({ current, candidate }) => Math.min(current ?? 0, candidate ?? 0) < 0,
     ),
