@@ -64,6 +64,13 @@ test.each([
   300_000,
 );
 
+test("two objectives without declared interests each get agents, and neither is sacrificed", async () => {
+  const { variables, interests, proposals } = await summaryOf([resolve("fixtures/tuning/two-teams.ts")], 30);
+  expect([variables.search_prefetch.value, variables.feed_prefetch.value]).toEqual([1, 1]);
+  expect(interests.map(({ agents }) => agents.length)).toEqual([3, 2]);
+  expect(proposals).toContainEqual(expect.objectContaining({ decidedBy: "veto", outcome: "rejected" }));
+}, 300_000);
+
 test("a surge is met by several candidates at once, and its return by the remembered cure", async () => {
   const { serving, trials } = await servingSummary(
     [traffic(6, 1_000), traffic(14, 100), "at 16 s: configure serving.batch_size = 2", traffic(19, 1_000)],

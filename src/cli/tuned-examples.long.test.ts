@@ -74,6 +74,50 @@ test.each([
   expect(exitCode).toBe(2);
 });
 
+const ELIXIR_INTERESTS = `interests: [
+  hit_rate: [metric: "cache.hits", per: "cache.reads", direction: :maximize, agents: 6],
+  fresh_reads: [metric: "cache.stale", per: "cache.reads", limit: 0.1, agents: 4]
+]`;
+
+function withInterests(interests: string): (text: string) => string {
+  const variables = 'variables: [[name: :cache_ttl_ms, setting: "cache.ttl_ms", scale: :log]]';
+  return (text) => text.replace(/variables: \[.*\n {6}\]/s, `${variables}, ${interests}`);
+}
+
+test("an Elixir application declares interests, and the limit stops the majority", async () => {
+  const options = "--until 30s --set edition=3,examplesPerTask=16,trialEveryTasks=1000 --summary --json";
+  const { exitCode, stdout, stderr } = await mabeam(
+    "tuned-cache.ex",
+    options,
+    withInterests(ELIXIR_INTERESTS),
+  );
+  expect(exitCode, stderr).toBe(0);
+  const { interests, variables, proposals } = JSON.parse(stdout).summary;
+  expect(interests.map(({ id, agents, limit }) => [id, agents.length, limit])).toEqual([
+    ["hit_rate", 6, null],
+    ["fresh_reads", 4, 0.1],
+  ]);
+  expect(variables.cache_ttl_ms.value).toSatisfy((ttlMs: number) => ttlMs >= 250 && ttlMs <= 900);
+  expect(proposals).toContainEqual(expect.objectContaining({ decidedBy: "veto", outcome: "rejected" }));
+});
+
+test.each([
+  [
+    '[speed: [metric: "cache.hits", at_most: 1]]',
+    /ex:\d+.*speed has no option "at_most"; did you mean limit/,
+  ],
+  ['[speed: [metric: "cache.hits"], speed: [metric: "cache.stale"]]', /speed is declared twice/],
+  ['%{speed: [metric: "cache.hits"]}', /interests must be a keyword list/],
+])("the Elixir interests %s are refused", async (interests, message) => {
+  const { exitCode, stderr } = await mabeam(
+    "tuned-cache.ex",
+    "--until 1s",
+    withInterests(`interests: ${interests}`),
+  );
+  expect(stderr).toMatch(message);
+  expect(exitCode).toBe(2);
+});
+
 test("an Elixir application starts again after a kill, with one workload and the agreed environment", async () => {
   const plan =
     "at 1 s: configure cache.ttl_ms = 10000\nat 2 s: kill n1:Cache\nat 3 s: kill n1:application_init";

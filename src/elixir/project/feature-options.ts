@@ -14,7 +14,7 @@ import { observe } from "./observe.ts";
 import { describeCrash } from "./print-values.ts";
 
 const FUNCTION = "platform_feature";
-const OPTIONS = ["id", "title", "settings", "metrics", "variables", "defaults", "edition"];
+const OPTIONS = ["id", "title", "settings", "metrics", "variables", "interests", "defaults", "edition"];
 const CALLS_MAX = 5_000_000;
 const DEPTH_MAX = 8;
 
@@ -58,6 +58,16 @@ function pairsOf(what: string, term: Term): (readonly [string, Term])[] {
   return pairs;
 }
 
+/** Their order matters, and their names keep their spelling, because plans and summaries use them. */
+function interestsIn(term: Term): Fields {
+  const pairs = isMap(term) ? undefined : pairsIn(term);
+  if (pairs === undefined)
+    throw new Error('interests must be a keyword list, such as [speed: [metric: "cache.read_ms"]]');
+  const twice = pairs.find(([name], at) => pairs.findIndex(([other]) => other === name) !== at);
+  if (twice !== undefined) throw new Error(`interests: ${twice[0]} is declared twice`);
+  return Object.fromEntries(pairs.map(([name, option]) => [name, plain(option)]));
+}
+
 function convert(returned: Term): Omit<FeatureOptions, "refuse"> {
   const given = new Map(pairsOf("its result", returned));
   const unknown = [...given.keys()].find((key) => !OPTIONS.includes(key));
@@ -79,7 +89,9 @@ function convert(returned: Term): Omit<FeatureOptions, "refuse"> {
   const others = [...given].filter(([key]) => key !== "settings" && key !== "metrics");
   return {
     options: {
-      ...Object.fromEntries(others.map(([key, value]) => [key, plain(value)])),
+      ...Object.fromEntries(
+        others.map(([key, value]) => [key, key === "interests" ? interestsIn(value) : plain(value)]),
+      ),
       settings: Object.fromEntries(settings),
       metrics: Object.fromEntries(metrics),
     },

@@ -13,6 +13,7 @@
  * | `settings` | `"cache.ttl_ms": [initial: 50, min: 10, max: 10_000]` is what `Application.get_env(:cache, :ttl_ms)` returns, whatever the configuration or `put_env` says. Values have the type of `initial`: an integer, a float, a boolean, or an atom or string with `choices`. |
  * | `metrics` | `"cache.hits": [kind: :counter, event: [:cache, :read], measurement: :hit]` adds up that measurement. Without one, a counter counts the events. A `:gauge` or `:histogram` needs one. |
  * | `variables` | a list of live variables, without functions |
+ * | `interests` | a keyword list of [interests](docs/tuning.md#interests), such as `fresh: [metric: "cache.stale", per: "cache.reads", limit: 0.1, agents: 4]` |
  * | `id`, `title`, `defaults` | the name of its section in the summary, its title, and other defaults for the platform's parameters |
  * | `edition` | `:latest`, or the number of an [edition](docs/editions.md); the default is 2, the first with live variables |
  *

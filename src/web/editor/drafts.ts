@@ -21,6 +21,7 @@ export const TEMPLATE_TITLES: Readonly<Record<string, string>> = {
   "own-variable.ts": "Agents tune a variable (cache TTL)",
   "own-agent.ts": "Your own agent behaviour",
   "own-service.ts": "Your own service",
+  "own-interests.ts": "Agents with two interests",
   "objective.ts": "Objective with a search space",
   "invariant.ts": "Invariant",
   "protocol-bug.ts": "Protocol with a bug",

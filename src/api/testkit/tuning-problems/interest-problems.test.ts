@@ -32,6 +32,7 @@ function problemWith(limits: readonly number[], isDeclared = true): InterestProb
   });
   return {
     ...drawn,
+    ...interests[0].model,
     settings: [{ name: "x", min: 1, max: 99, isWhole: true, scale: "linear" }],
     initial: { x: 40 },
     serviceLevel: undefined,
