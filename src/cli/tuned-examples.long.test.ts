@@ -74,17 +74,15 @@ test.each([
   expect(exitCode).toBe(2);
 });
 
-const ELIXIR_INTERESTS = `interests: [
-  hit_rate: [metric: "cache.hits", per: "cache.reads", direction: :maximize, agents: 6],
-  fresh_reads: [metric: "cache.stale", per: "cache.reads", limit: 0.1, agents: 4]
-]`;
+const [ELIXIR_INTERESTS = ""] =
+  /^interests: \[.*?^\]/ms.exec(readFileSync("docs/elixir-applications.md", "utf8")) ?? [];
 
 function withInterests(interests: string): (text: string) => string {
   const variables = 'variables: [[name: :cache_ttl_ms, setting: "cache.ttl_ms", scale: :log]]';
   return (text) => text.replace(/variables: \[.*\n {6}\]/s, `${variables}, ${interests}`);
 }
 
-test("an Elixir application declares interests, and the limit stops the majority", async () => {
+test("an Elixir application declares the interests of the guide, and the limit stops the majority", async () => {
   const options = "--until 30s --set edition=3,examplesPerTask=16,trialEveryTasks=1000 --summary --json";
   const { exitCode, stdout, stderr } = await mabeam(
     "tuned-cache.ex",

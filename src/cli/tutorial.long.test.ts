@@ -53,8 +53,24 @@ it("the campaign passes", async () => {
   await run(4, whole, "--threads", "1");
 });
 
-it("the last step quotes the example that tuned-examples.long.test.ts runs", () => {
-  expect(commands.slice(5)).toEqual(["mabeam run examples/own-service.ts --until 25s --summary"]);
+it("the fifth step quotes the example that tuned-examples.long.test.ts runs", () => {
+  expect(commands.slice(5, 6)).toEqual(["mabeam run examples/own-service.ts --until 25s --summary"]);
   const quoted = blocksOf("text")[1]?.replace(/^(?=.)/gm, "  ");
   expect(readFileSync("examples/own-service.ts", "utf8")).toContain(quoted);
+});
+
+it("the last step quotes the example with two interests, whose buffer stays as it is under negotiation", async () => {
+  const quoted = blocksOf("text")[2] ?? "no such block";
+  expect(readFileSync("examples/own-interests.ts", "utf8")).toContain(quoted.replace(/^(?=.)/gm, "  "));
+  expect(readFileSync("docs/tuning.md", "utf8")).toContain(quoted);
+  // api/tuning-interests.long.test.ts runs the example under the majority.
+  expect(commands[7]).toBe(`${commands[6]} --set protocol=negotiation`);
+  const words = (commands[7] ?? "").replace(/--until \S+/, "--until 10s").split(" ");
+  const { exitCode, stdout, stderr } = await runCommand(process.cwd(), [...words.slice(1), "--json"]);
+  expect(exitCode, stderr).toBe(0);
+  const { variables, proposals } = JSON.parse(stdout).summary;
+  expect(variables.buffer_size.value).toBe(16);
+  expect(proposals).toContainEqual(
+    expect.objectContaining({ variable: "buffer_size", outcome: "rejected", decidedBy: "protocol" }),
+  );
 });
