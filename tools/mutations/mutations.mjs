@@ -99,6 +99,27 @@ export const MUTATIONS = [
     replace: ['if (finding !== undefined) return { verdict: "harmful", finding };', ""],
     tests: ["src/platform/tuning/judge/trial.test.ts"],
   },
+  {
+    id: "outvoted-veto",
+    what: "a majority overrules the veto of an interest",
+    file: "src/platform/mabeam/variables/stakes.ts",
+    replace: ['priority === "veto" || priority === "harm"', 'priority === "harm"'],
+    tests: ["src/platform/mabeam/variables/stakes.test.ts"],
+  },
+  {
+    id: "limit-before-slo",
+    what: "a limit vetoes the repair of a missed SLO",
+    file: "src/platform/tuning/interests/stances.ts",
+    replace: ["!(isVetoed && hasDefect(INTEREST_BUGS.vetoesRepair))", "!isVetoed"],
+    tests: ["src/platform/tuning/interests/stances.test.ts"],
+  },
+  {
+    id: "one-protocol",
+    what: "between interests, every protocol is a majority vote",
+    file: "src/platform/mabeam/protocols/stakes-review.ts",
+    replace: ["hasDefect(COUNTS_HEADS) ? isMajority : ruleOf(result)", "isMajority"],
+    tests: ["src/platform/mabeam/protocols/stakes-review.test.ts"],
+  },
 ];
 
 /**

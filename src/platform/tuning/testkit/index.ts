@@ -1,3 +1,4 @@
 /** Made-up windows for the table tests of the tuning loop. */
 
 export { ANSWERED, caseOf, firstVerdict, LATENCY, roundsOf, STUDY, windowsOf } from "./cases.ts";
+export { contestOf, SPEED_WINS } from "./contests.ts";
