@@ -2,6 +2,7 @@
 
 import type { SeededBug } from "../../analysis/seeded-bug.ts";
 import { NEWEST_EDITION } from "../../engine/world/edition.ts";
+import { INTEREST_SEEDED_BUGS } from "./interest-bugs.ts";
 import { TUNING_SEEDED_BUGS } from "./tuning-bugs.ts";
 
 export const SEEDED_BUGS: readonly SeededBug[] = [
@@ -260,4 +261,5 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     plan: ["at 0.1 s: disk of n2 is full for 3 s"],
   },
   ...TUNING_SEEDED_BUGS,
+  ...INTEREST_SEEDED_BUGS,
 ];

@@ -20,7 +20,7 @@ const SERVING = {
   maxBatchSize: 2,
   requestsPerSecond: 30,
 } as const;
-const QUIET = { ...SERVING, tuning: "off" } as const;
+export const QUIET = { ...SERVING, tuning: "off" } as const;
 
 const OF_LIVE_VARIABLES: readonly SeededBug[] = [
   {
@@ -72,6 +72,16 @@ const OF_LIVE_VARIABLES: readonly SeededBug[] = [
     scenario: "platform",
     parameters: { ...SERVING, maxBatchSize: 3, latencyObjectiveMs: 120 },
     plan: ["at 11 s: configure serving.batch_size = 32"],
+  },
+  {
+    id: "tuning_subtracts_gain",
+    component: "tuning loop",
+    description: "The logarithm of a gain is taken as a share, and subtracted from the level.",
+    invariant: "No negative duration",
+    checker: "tuning_durations_not_negative",
+    scenario: "platform",
+    parameters: { ...QUIET, maxBatchSize: 8, batchWaitMs: 200, latencyObjectiveMs: 400, deadlineMs: 10_000 },
+    plan: ["at 11 s: propose inference_batch_size = 1", "at 14 s: heal every link"],
   },
 ];
 

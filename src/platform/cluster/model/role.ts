@@ -107,7 +107,7 @@ export function roleModule(role: AgentRole): Module {
 
 const NO_ROLE: AgentRole = {};
 
-export function roleOf(ctx: Context): AgentRole {
+export function roleOf(ctx: Pick<Context, "code">): AgentRole {
   return (ctx.code.get(AGENT_ROLE)?.callbacks as AgentRole | undefined) ?? NO_ROLE;
 }
 

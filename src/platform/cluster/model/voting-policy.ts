@@ -5,7 +5,7 @@ import type { Decision, Proposal } from "../../mabeam/variables/index.ts";
 import { changesForPolicy } from "../tuning/values.ts";
 import type { Evaluation } from "./agent-state.ts";
 
-const VOTING_POLICY = "voting_policy";
+export const VOTING_POLICY = "voting_policy";
 const DECISIONS: readonly unknown[] = ["accept", "reject", "abstain"];
 
 /** `definePlatform` documents these for users. */

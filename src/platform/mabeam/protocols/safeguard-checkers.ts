@@ -17,8 +17,9 @@ import { hasSafeguards } from "./safeguards.ts";
 
 export const QUORUM_VOTED = "pbft_quorum_voted";
 
-function isAcceptedByPbft({ protocol, transitions }: Proposal): boolean {
-  return protocol === "pbft" && transitions[1]?.state === "accepted";
+/** Between interests, abstainers and limits change what it takes, and the tuning loop has the invariants. */
+function isAcceptedByPbft({ protocol, stakes, transitions }: Proposal): boolean {
+  return protocol === "pbft" && stakes === undefined && transitions[1]?.state === "accepted";
 }
 
 /** Asks the agents' own memories. One that has ended since may have been in favour, and an equivocating one was. */

@@ -58,7 +58,7 @@ export type CountedVote = Pick<Vote, "agent" | "decision" | "score"> & {
 type Votes = readonly Pick<Vote, "agent" | "decision" | "score">[];
 export type Contest = Pick<Proposal, "electorate"> & { readonly stakes: Stakes; readonly votes: Votes };
 
-export const STAKES_BUGS = {
+const STAKES_BUGS = {
   believesBallots: "interests_believe_ballots",
   countsAbstentions: "interests_count_abstentions",
 } as const;

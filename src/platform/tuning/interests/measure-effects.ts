@@ -14,7 +14,7 @@ import {
   totalEffect,
   valueOfLoss,
 } from "../measure/index.ts";
-import type { Effect, Effects, Interest, LiveStudy } from "../model/index.ts";
+import { type Effect, type Effects, type Interest, type LiveStudy, TUNING_BUGS } from "../model/index.ts";
 import { studySeenBy } from "./team.ts";
 
 /** Smaller harm to the other nodes may be a drift of the conditions. */
@@ -31,7 +31,7 @@ function caseFor(given: Case, { goal, ...interest }: Interest): Case {
 }
 
 /** `total` replaces the estimate of the gain, where the trial's own judge has a better one. */
-export function effectOn(interest: Interest, trial: Case, total?: Estimate): Effect | undefined {
+function effectOn(interest: Interest, trial: Case, total?: Estimate): Effect | undefined {
   const [{ goal }, given] = [interest, caseFor(trial, interest)];
   const attributable = attributableRounds(given);
   const direct = lastingEffect(given, attributable.length > 0 ? attributable : shownRounds(given));
@@ -59,6 +59,8 @@ export function effectsOf(
 ): Effects {
   const entries = interests.flatMap((one) => {
     const effect = effectOn(one, given, one === own?.interest ? own.total : undefined);
+    if (effect !== undefined && !one.goal.isMaximized && given.hasDefect(TUNING_BUGS.subtractsGain))
+      return [[one.id, { ...effect, candidate: effect.current * (1 - effect.gain) }] as const];
     return effect === undefined ? [] : [[one.id, effect] as const];
   });
   return Object.fromEntries(entries);

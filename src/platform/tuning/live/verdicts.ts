@@ -177,8 +177,10 @@ function observeCandidate(
 }
 
 /** A verdict that needs more than the trial's own windows. */
-function finalJudgement({ state }: Draft, trial: Started, judgement: Decided): Decided {
+function finalJudgement({ state, hasDefect }: Draft, trial: Started, judgement: Decided): Decided {
   const { verdict, finding, suspects = [], ...rest } = judgement;
+  if (trial.readings.stop?.finding !== undefined && hasDefect(TUNING_BUGS.dismissesSpillover))
+    return { verdict: "conditions_changed" };
   // One node has no other to compare with, so there a suspicion with any evidence decides.
   if (verdict === "suspect")
     return { verdict: trial.readings.before.length === 0 && suspects.length === 0 ? "harmless" : "harmful" };

@@ -19,6 +19,9 @@ export const TUNING_BUGS = {
   passesUnmeasured: "tuning_passes_unmeasured",
   forgetsFailures: "tuning_forgets_failures",
   forgetsGoodValues: "tuning_forgets_good_values",
+  subtractsGain: "tuning_subtracts_gain",
+  /** No scenario of the catalog has a shared resource, so a test finds this one in place of an invariant. */
+  dismissesSpillover: "tuning_dismisses_spillover",
 } as const;
 
 export type HasDefect = (id: string) => boolean;

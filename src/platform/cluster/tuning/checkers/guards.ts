@@ -1,23 +1,25 @@
 /** What live tuning owes to the service-level objectives (SLOs) from edition 3 on, judged by the outcomes that the nodes have counted. */
 
 import { sumBy } from "../../../../engine/numeric/index.ts";
-import { pendingReturn } from "../../../tuning/memory/index.ts";
+import { isAllowed } from "../../../tuning/memory/index.ts";
 import {
-  agreedValues,
   holdsLease,
   includesValues,
   isRunning,
+  type LiveStudy,
   type Loop,
+  type Memory,
   type Reading,
   type Slo,
   studyOf,
   type Trial,
   type TrialChange,
   TUNING,
+  type Values,
   valuesOf,
 } from "../../../tuning/model/index.ts";
 import { changeText } from "../node/narrate.ts";
-import { changedTrials, type Step, stepChecker } from "./observers.ts";
+import { changedTrials, type LoopState, openedIn, type Step, stepChecker } from "./observers.ts";
 
 /** A miss is plain from so many bad events, and this multiple of the budget. */
 const PLAIN = { bad: 12, factor: 4 } as const;
@@ -41,17 +43,6 @@ function endedIn(step: Step): readonly (readonly [ended: Trial, running: Trial])
       ? []
       : [[ended, running] as const];
   });
-}
-
-/** The search trials that this step has opened. */
-function openedIn(step: Step): readonly Trial[] {
-  const isNew = ({ number, source, purpose }: Trial): boolean =>
-    number > step.before[TUNING].trialCount && source === "live" && purpose === "search";
-  // A replica that catches up applies many entries in one step, and its state before says nothing about the last of them.
-  const isOneEntry =
-    step.before[TUNING].studies === step.after[TUNING].studies &&
-    step.before.variables === step.after.variables;
-  return step.loop.live.followsRequests && isOneEntry ? changedTrials(step).filter(isNew) : [];
 }
 
 export const slosGuard = stepChecker(
@@ -191,6 +182,23 @@ export const avoidsFailures = stepChecker<Trial>(
   },
 );
 
+/** The other values that have met one of the missed SLOs, until the first trial after the miss. None if any is ruled out. */
+function valuesThatMet(state: LoopState, study: LiveStudy, memory: Memory): readonly Values[] {
+  const { misses, missedUs, missedWith, values, goods, previous, unhelpful } = memory;
+  const { trials } = state[TUNING];
+  const met = goods.filter(
+    (one) => !includesValues(values, one.values) && misses.slos.some((id) => !one.missed.includes(id)),
+  );
+  const isFirst =
+    includesValues(missedWith ?? {}, values) &&
+    !trials.some(
+      (one) => one.study === study.id && one.purpose === "search" && (one.endedUs ?? 0) > missedUs,
+    );
+  const all = [...met, ...(previous === null ? [] : [previous])].map((one) => one.values);
+  const isOpen = unhelpful.length === 0 && all.every((one) => isAllowed(state, study, memory, one));
+  return met.length > 0 && isFirst && isOpen && !misses.followsLoad ? all : [];
+}
+
 export const returnsFirst = stepChecker<readonly Trial[]>(
   {
     id: "tuning_returns_first",
@@ -201,11 +209,10 @@ export const returnsFirst = stepChecker<readonly Trial[]>(
     problemWith(trials, { before, loop }) {
       const study = loop.studies.find(({ id }) => id === trials[0]?.study);
       const { memory } = studyOf(before[TUNING], study?.id ?? null);
-      const good =
-        study && memory && memory.misses.slos.length > 0 ? pendingReturn(before, study, memory) : undefined;
-      if (good === undefined) return undefined;
-      const agreed = agreedValues(before, Object.keys(good));
-      return trials.some(({ changes }) => includesValues({ ...agreed, ...valuesOf(changes) }, good))
+      const met = study && memory ? valuesThatMet(before, study, memory) : [];
+      const isReturn = ({ changes }: Trial): boolean =>
+        met.some((good) => includesValues({ ...memory?.values, ...valuesOf(changes) }, good));
+      return met.length === 0 || trials.some(isReturn)
         ? undefined
         : `${changeText(trials[0] as Trial)} is tried before the last values that met ${memory?.misses.slos.join(" and ")}`;
     },

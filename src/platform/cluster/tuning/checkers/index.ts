@@ -3,7 +3,14 @@
 import type { Checker } from "../../../../engine/world/checkers/checker.ts";
 import { evidenceIsCurrent, harmCounts, liarsCannotSwing, oldEvidenceIsDropped } from "./evidence.ts";
 import { avoidsFailures, probationNeedsData, returnsFirst, slosGuard, wideNeedsMiss } from "./guards.ts";
-import { leaseEnds, offIsQuiet, stopsHarmEarly, trialOnMinority } from "./live-trials.ts";
+import { INTEREST_CHECKERS } from "./interests.ts";
+import {
+  durationsNotNegative,
+  leaseEnds,
+  offIsQuiet,
+  stopsHarmEarly,
+  trialOnMinority,
+} from "./live-trials.ts";
 import { avoidsKnownHarm, changeIsWatched, restoresModel, rollbackHasControl } from "./probation.ts";
 
 export const TUNING_CHECKERS: readonly Checker[] = [
@@ -24,4 +31,6 @@ export const TUNING_CHECKERS: readonly Checker[] = [
   probationNeedsData,
   avoidsFailures,
   returnsFirst,
+  durationsNotNegative,
+  ...INTEREST_CHECKERS,
 ];

@@ -177,3 +177,25 @@ export const offIsQuiet = lastingChecker(
     },
   },
 );
+
+/** The name of each duration that the trial has estimated, with the smaller of its two levels. */
+function durationsIn({ study, pooled, effects, metric }: Trial, loop: Loop): readonly [string, number][] {
+  const { unitUs } = loop.studies.find(({ id }) => id === study) ?? {};
+  const estimates = [
+    { id: metric.name, unitUs, levels: pooled },
+    ...loop.interests.map((one) => ({ ...one, levels: effects?.[one.id] })),
+  ];
+  return estimates.flatMap(({ id, unitUs, levels }) =>
+    unitUs == null || levels == null ? [] : [[id, Math.min(levels.current, levels.candidate)]],
+  );
+}
+
+export const durationsNotNegative = stepChecker<readonly [string, number]>(
+  { id: "tuning_durations_not_negative", title: "No live trial estimates a negative duration." },
+  {
+    subjects: (step) =>
+      step.loop.live.followsRequests ? changedTrials(step).flatMap((one) => durationsIn(one, step.loop)) : [],
+    problemWith: ([name, level]) =>
+      level < 0 ? `a trial estimates ${level.toPrecision(3)} for ${name}, which is a duration` : undefined,
+  },
+);

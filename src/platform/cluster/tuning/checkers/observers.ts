@@ -17,6 +17,7 @@ export interface Step {
   readonly before: LoopState;
   readonly after: LoopState;
   readonly loop: Loop;
+  readonly nodes: readonly Node[];
 }
 
 interface Rule<T> {
@@ -40,7 +41,7 @@ export function stepChecker<T>(description: Description, { subjects, problemWith
         look(node, compared) {
           const { before, after } = changes.change ?? {};
           if (before === undefined || !(TUNING in before)) return undefined;
-          const step = { before, after, loop: loopOf(node) } as Step;
+          const step = { before, after, loop: loopOf(node), nodes: world.nodes } as Step;
           return firstProblem(subjects(step), (subject) => {
             compared();
             return problemWith(subject, step);
@@ -62,6 +63,17 @@ export function changedTrials({ before, after }: Step): readonly Trial[] {
 
 export function changedProposals({ before, after }: Step): readonly Proposal[] {
   return changed(before.proposals, after.proposals);
+}
+
+/** The search trials that this step has opened. */
+export function openedIn(step: Step): readonly Trial[] {
+  const isNew = ({ number, source, purpose }: Trial): boolean =>
+    number > step.before[TUNING].trialCount && source === "live" && purpose === "search";
+  // A replica that catches up applies many entries in one step, and its state before says nothing about the last of them.
+  const isOneEntry =
+    step.before[TUNING].studies === step.after[TUNING].studies &&
+    step.before.variables === step.after.variables;
+  return step.loop.live.followsRequests && isOneEntry ? changedTrials(step).filter(isNew) : [];
 }
 
 /** A state of affairs, which the key identifies from one look to the next. */

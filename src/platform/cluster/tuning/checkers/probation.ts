@@ -58,7 +58,8 @@ export const changeIsWatched = stepChecker<Proposal>(
 export const rollbackHasControl = stepChecker<Trial>(
   {
     id: "tuning_rollback_has_control",
-    title: "A live change is blamed only if nodes on the old value were measured over the same seconds.",
+    title:
+      "A live change is blamed only after some nodes have run on the old value again, beside the others.",
   },
   {
     subjects: (step) =>
