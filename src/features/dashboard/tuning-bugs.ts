@@ -1,7 +1,7 @@
 /** Seeded bugs of the tuning loop. Most plans begin in the healed cluster, where a trial can run to its end. */
 
 import type { SeededBug } from "../../analysis/seeded-bug.ts";
-import { NEWEST_EDITION, PREVIEW_EDITION } from "../../engine/world/edition.ts";
+import { NEWEST_EDITION } from "../../engine/world/edition.ts";
 
 const SMALL = { edition: NEWEST_EDITION, nodes: 3, trialEveryTasks: 0 } as const;
 const RUIN = "at 10 s: force learning_rate = 1 together with momentum = 0.99";
@@ -12,7 +12,7 @@ function colluding(agents: number, atS: number): readonly string[] {
 
 /** The smallest cluster with requests and a minority. */
 const SERVING = {
-  edition: PREVIEW_EDITION,
+  edition: NEWEST_EDITION,
   with: "serving",
   nodes: 3,
   agentsPerNode: 1,
@@ -20,7 +20,7 @@ const SERVING = {
   maxBatchSize: 2,
   requestsPerSecond: 30,
 } as const;
-const QUIET = { ...SERVING, tuning: "off" } as const;
+export const QUIET = { ...SERVING, tuning: "off" } as const;
 
 const OF_LIVE_VARIABLES: readonly SeededBug[] = [
   {
@@ -72,6 +72,16 @@ const OF_LIVE_VARIABLES: readonly SeededBug[] = [
     scenario: "platform",
     parameters: { ...SERVING, maxBatchSize: 3, latencyObjectiveMs: 120 },
     plan: ["at 11 s: configure serving.batch_size = 32"],
+  },
+  {
+    id: "tuning_subtracts_gain",
+    component: "tuning loop",
+    description: "The logarithm of a gain is taken as a share, and subtracted from the level.",
+    invariant: "No negative duration",
+    checker: "tuning_durations_not_negative",
+    scenario: "platform",
+    parameters: { ...QUIET, maxBatchSize: 8, batchWaitMs: 200, latencyObjectiveMs: 400, deadlineMs: 10_000 },
+    plan: ["at 11 s: propose inference_batch_size = 1", "at 14 s: heal every link"],
   },
 ];
 

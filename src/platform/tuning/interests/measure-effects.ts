@@ -21,7 +21,7 @@ import {
   totalEffect,
   valueOfLoss,
 } from "../measure/index.ts";
-import type { Effect, Effects, Interest, LiveStudy } from "../model/index.ts";
+import { type Effect, type Effects, type Interest, type LiveStudy, TUNING_BUGS } from "../model/index.ts";
 import { studySeenBy } from "./team.ts";
 
 /** Smaller harm to the other nodes may be a drift of the conditions. */
@@ -56,7 +56,7 @@ export function maySpill(interest: Interest, trial: Case): boolean {
 }
 
 /** `total` replaces the estimate of the gain, where the trial's own judge has a better one. */
-export function effectOn(interest: Interest, trial: Case, total?: Estimate): Effect | undefined {
+function effectOn(interest: Interest, trial: Case, total?: Estimate): Effect | undefined {
   const [{ goal }, given] = [interest, caseFor(trial, interest)];
   const direct = directEffectOn(given);
   if (direct.trial.count === 0 || direct.control.count === 0) return undefined;
@@ -88,6 +88,8 @@ export function effectsOf(
 ): Effects {
   const entries = interests.flatMap((one) => {
     const effect = effectOn(one, given, one === own?.interest ? own.total : undefined);
+    if (effect !== undefined && !one.goal.isMaximized && given.hasDefect(TUNING_BUGS.subtractsGain))
+      return [[one.id, { ...effect, candidate: effect.current * (1 - effect.gain) }] as const];
     return effect === undefined ? [] : [[one.id, effect] as const];
   });
   return Object.fromEntries(entries);
