@@ -61,7 +61,16 @@ export type {
   Regression,
   Visit,
 } from "./memory.ts";
-export type { Finding, Outcomes, Reading, Round, Slo, Stop, Tail, TrialReadings } from "./readings.ts";
+export type {
+  Finding,
+  Outcomes,
+  Reading,
+  Round,
+  Slo,
+  Stop,
+  Tail,
+  TrialReadings,
+} from "./readings.ts";
 export type {
   Draft,
   Heard,
