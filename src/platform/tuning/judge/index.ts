@@ -12,6 +12,7 @@ export {
   attributableRounds,
   type Case,
   type Judgement,
+  type LastingEffect,
   lastingEffect,
   mainGoalOf,
   pooledOf,

@@ -5,6 +5,7 @@ export { newsOf, settledReadings, settleUsOf, type Watch } from "./developments.
 export {
   areSameValues,
   awaitsRecovery,
+  changedValues,
   earlierVisit,
   failuresNow,
   isAllowed,
@@ -14,4 +15,4 @@ export {
   recalledCure,
   returnTarget,
 } from "./failures.ts";
-export { afterChange, afterTrial, newMemory } from "./remember.ts";
+export { afterChange, afterTrial, newMemory, withSettling } from "./remember.ts";

@@ -1,6 +1,6 @@
 /** Chooses the values to try next. */
 
-export { candidateAt, type Exploring, type Position } from "./candidates.ts";
+export { candidateAt, type Exploring, type SearchPosition } from "./candidates.ts";
 export type { Probe } from "./line-search.ts";
 export { type Dimension, furtherPoint, type Landscape, nextPoint, rescuePoints } from "./next-point.ts";
 export { choicesOf, isNumeric, placeOf, valuesAt } from "./space.ts";
