@@ -17,6 +17,20 @@ test("the newest trials and the rollbacks are tables", () => {
   expect(lines[16]).toBe("  9 s  ttl_ms = 50  it did harm");
 });
 
+test("a trial shows the metric of the interest that it was judged for, and ballots are counted", () => {
+  const interests = [{ id: "memory", metric: "mean of cache.bytes", agents: ["agent_01", "agent_02"] }];
+  const judged = { ...trial(1), interest: "memory", effects: { memory: { current: 900, candidate: 300 } } };
+  const ballot = {
+    ...{ interest: "memory", isVeto: true, reason: "it passes the limit" },
+    ...{ for: ["agent_02"], against: ["agent_01"], abstained: [], corrected: ["agent_02"] },
+  };
+  const proposals = [{ variable: "ttl_ms", ballots: [ballot] }];
+  const lines = summaryLines({ trials: [judged, trial(2)], rollbacks: [], interests, proposals, replay: {} });
+  expect(lines[2]).toMatch(/better +mean of cache.bytes 900 → 300$/);
+  expect(lines[3]).toMatch(/better +hit rate 0.123 → 0.4$/);
+  expect(lines.at(-1).trim()).toBe("memory    1 for, 1 against, 1 corrected, veto  it passes the limit");
+});
+
 test("a user's own fields of these names stay", () => {
   expect(summaryLines({ trials: [3, 4], rollbacks: 0 })).toEqual(["trials: 3, 4", "rollbacks: 0"]);
 });

@@ -1,6 +1,6 @@
-/** Shortens the platform's `trials` and `rollbacks` to tables that fit a terminal. */
+/** Shortens the platform's `trials`, `rollbacks` and ballots to tables that fit a terminal. */
 
-import type { RollbackRow, TrialRow } from "../platform/cluster/index.ts";
+import type { BallotRow, InterestRow, RollbackRow, TrialRow } from "../platform/cluster/index.ts";
 
 const TRIALS_SHOWN = 12;
 const VALUE_LENGTH_MAX = 40;
@@ -19,8 +19,19 @@ function valuesText(values: TrialRow["values"]): string {
 
 const tenthsOf = (us: number | null): number | null => (us === null ? null : Math.round(us / 1e5) * 1e5);
 
-function trialRow({ number, endedAtUs, purpose, values, nodes, verdict, ...pooled }: TrialRow): Fields {
-  const { metric, current, candidate } = pooled;
+/** The measurement that a trial's verdict is about: that of the interest which it was judged for, if any. */
+function resultOf(
+  trial: TrialRow,
+  interests: readonly InterestRow[],
+): Pick<TrialRow, "metric" | "current" | "candidate"> {
+  const interest = interests.find(({ id }) => id === trial.interest);
+  const effect = interest && trial.effects?.[interest.id];
+  return interest && effect ? { metric: interest.metric, ...effect } : trial;
+}
+
+function trialRow(trial: TrialRow, interests: readonly InterestRow[]): Fields {
+  const { number, endedAtUs, purpose, values, nodes, verdict } = trial;
+  const { metric, current, candidate } = resultOf(trial, interests);
   const [from, to] = [current, candidate].map((value) => value && Number(value.toPrecision(3)));
   return {
     "no.": number,
@@ -37,21 +48,34 @@ function rollbackRow({ atUs, restored, reason }: RollbackRow): Fields {
   return { atUs: tenthsOf(atUs), restored: valuesText(restored), reason };
 }
 
+function ballotRow({ interest, reason, isVeto, ...agents }: BallotRow): Fields {
+  const counts = (["for", "against", "abstained", "corrected"] as const).flatMap((side) =>
+    agents[side].length === 0 ? [] : `${agents[side].length} ${side}`,
+  );
+  return { interest, votes: [...counts, ...(isVeto ? ["veto"] : [])].join(", ") || "-", reason };
+}
+
+function proposalRow(proposal: Fields & { readonly ballots?: readonly BallotRow[] }): Fields {
+  return proposal.ballots ? { ...proposal, ballots: proposal.ballots.map(ballotRow) } : proposal;
+}
+
 /** A user's own summary may have fields of the same names, and stays as it is. */
 export function withTuningTables(summary: Fields): Fields {
   const has = (list: unknown, field: string): boolean =>
     Array.isArray(list) && list.every((row) => typeof row?.[field] === "object" && row[field] !== null);
   if (!has(summary["trials"], "values") || !has(summary["rollbacks"], "restored") || !("replay" in summary))
     return summary;
+  const interests = (has(summary["interests"], "agents") ? summary["interests"] : []) as InterestRow[];
   const entries = Object.entries(summary).map(([key, value]) => {
     if (key === "rollbacks") return [key, (value as RollbackRow[]).map(rollbackRow)];
+    if (key === "proposals" && interests.length > 0) return [key, (value as Fields[]).map(proposalRow)];
     if (key !== "trials") return [key, value];
     const trials = value as TrialRow[];
     const title =
       trials.length > TRIALS_SHOWN
         ? `trials, the newest ${TRIALS_SHOWN} (--json lists ${trials.length})`
         : key;
-    return [title, trials.slice(-TRIALS_SHOWN).map(trialRow)];
+    return [title, trials.slice(-TRIALS_SHOWN).map((trial) => trialRow(trial, interests))];
   });
   return Object.fromEntries(entries);
 }
