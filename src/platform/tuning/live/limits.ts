@@ -1,6 +1,6 @@
 /** Watches which interests are past their limits, and applies an operator's changes of limits and speakers. */
 
-import { nearestName } from "../../../engine/base/index.ts";
+import { listed } from "../../../engine/base/index.ts";
 import type { Term } from "../../../engine/kernel/index.ts";
 import { varianceOf } from "../../../engine/numeric/index.ts";
 import { agentOf, closeAsStale } from "../../mabeam/variables/index.ts";
@@ -88,7 +88,7 @@ function whyRefused({ loop, state }: Draft, order: InterestOrder): string | unde
   const ids = loop.interests.map(({ id }) => id);
   if (ids.length === 0) return "this run has no interests";
   if (!ids.includes(order.interest))
-    return `there is no interest "${String(order.interest).slice(0, 64)}"; did you mean ${nearestName(String(order.interest), ids)}?`;
+    return `there is no interest "${String(order.interest).slice(0, 64)}"; this run has ${listed(ids, "and")}`;
   if (order.kind === "limit")
     return order.limit === null || Number.isFinite(order.limit) ? undefined : "a limit is a number";
   const { roster } = state as { readonly roster?: readonly { readonly agent: string }[] };

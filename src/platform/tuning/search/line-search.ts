@@ -15,6 +15,8 @@ export interface Probe {
   readonly kind: "flat" | "worse" | "wall";
   /** It is a wall only because the other interests have voted against its gain. */
   readonly isRefused?: true;
+  /** A limit lies between it and the centre, and all of the gain up to there can be had. */
+  readonly isVetoed?: true;
 }
 
 /** A probe's distance from the centre on one side of a line. */
@@ -173,6 +175,7 @@ export function narrowingSteps(bracket: Bracket): readonly Values[] {
   if (isParabolic(ahead[0]) && isParabolic(behind[0])) return vertexOf(bracket, PARABOLA.gainMin);
   return sidesOf(bracket)
     .flatMap(({ sign, near: [near], far }) => {
+      if (near?.isVetoed) return [{ offset: (sign * near.gap) / 2, gain: Number(near.gain) / 2 }];
       if (near === undefined || near.gap <= NARROWING.gapMin) return [];
       const slope = slopeOf(far);
       const blind =
