@@ -10,7 +10,7 @@ import { runTuning } from "./testkit/tuning.ts";
 const scenario = loadCode({ fileName: "own.ts", text: readFileSync("examples/own-interests.ts", "utf8") });
 /** Three agents for `fresh` and two for `disk`, with training that is cheap to simulate. */
 const parameters = {
-  ...{ edition: 3, nodes: 5, agentsPerNode: 1 },
+  ...{ nodes: 5, agentsPerNode: 1 },
   ...{ examplesPerTask: 16, initialHiddenUnits: 4, taskEveryMs: 1_000, trialEveryTasks: 1_000 },
 };
 

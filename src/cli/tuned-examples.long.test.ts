@@ -83,7 +83,7 @@ function withInterests(interests: string): (text: string) => string {
 }
 
 test("an Elixir application declares the interests of the guide, and the limit stops the majority", async () => {
-  const options = "--until 30s --set edition=3,examplesPerTask=16,trialEveryTasks=1000 --summary --json";
+  const options = "--until 30s --set examplesPerTask=16,trialEveryTasks=1000 --summary --json";
   const { exitCode, stdout, stderr } = await mabeam(
     "tuned-cache.ex",
     options,

@@ -1,16 +1,15 @@
 // Reads the options of `npm run bench:tuning`, measures the chosen rows, and gives each its verdict.
 import { availableParallelism } from "node:os";
 import { parseArgs } from "node:util";
-import { EDITION_CHOICES, whyNoEdition } from "../../src/engine/world/edition.ts";
+import { NEWEST_EDITION, whyNoEdition } from "../../src/engine/world/edition.ts";
 import { openPool } from "./pool.mjs";
 import { ROWS } from "./rows/index.mjs";
 import { SURGE_PLANS } from "./surge-plans.mjs";
 
 const PASSING_SHARE = 0.9;
-const DEFAULT_EDITION = Math.max(...EDITION_CHOICES.filter((one) => typeof one === "number"));
 const USAGE = `usage: npm run bench:tuning -- [OPTIONS]
   --rows A,B          of ${ROWS.map(({ id }) => id).join(", ")}; all by default
-  --edition N         from 2; ${DEFAULT_EDITION} by default
+  --edition N         from 2; ${NEWEST_EDITION} by default
   --seeds N           how many; 10 by default
   --first-seed N      1 by default
   --baseline-seeds N  on how many of them the baselines run too; 2 by default
@@ -66,7 +65,7 @@ function readOptions(args) {
     throw new Error(`--${name} must be a whole number from ${min}; got "${text}"`);
   };
   // Edition 1 has no live tuning.
-  const edition = whole("edition", DEFAULT_EDITION, 2);
+  const edition = whole("edition", NEWEST_EDITION, 2);
   const whyNot = whyNoEdition(edition);
   if (whyNot !== undefined) throw new Error(`--${whyNot}`);
   const firstSeed = whole("first-seed", 1, 0);
