@@ -16,11 +16,13 @@ import {
   type PlatformParameters,
   type ProposalReading,
   readDriftedDigits,
+  readEvidence,
+  readFinding,
   readObjectives,
   readProposals,
   readTuning,
 } from "../../platform/cluster/index.ts";
-import type { Source, Trial } from "../../platform/tuning/model/index.ts";
+import { holdsLease, type Source, type Trial } from "../../platform/tuning/model/index.ts";
 import { isScripted } from "../narration/outcome.ts";
 import { eventIdText } from "../narration/why.ts";
 import type { InputNote } from "../run/input-note.ts";
@@ -70,9 +72,6 @@ export function readTuningData(run: Run): TuningData | null {
     ({ needed, by }) => needed > 0 || by === "user",
   );
   const inPlay = proposals.find(({ id }) => id === proposal?.id);
-  const leased = trials.find(
-    (one) => one.verdict === null && one.startedUs !== null && one.leased.length > 0,
-  );
   const open = proposals.find(({ state }) => state === "open");
   const { tuning, trialEveryTasks }: PlatformParameters & { readonly tuning?: unknown } = parameters;
   const digits = readDriftedDigits(nodes, parameters);
@@ -80,7 +79,7 @@ export function readTuningData(run: Run): TuningData | null {
     requested: isTold ? requestedBy(facts, note, proposals) : null,
     inPlay: (inPlay ?? trial) ? episodeOf(facts, { source, trial, proposal: inPlay }) : null,
     vote: open ? voteOf(facts, open) : null,
-    leased: leased ? trialOf(facts, leased) : null,
+    leases: trials.filter(holdsLease).map((one) => trialOf(facts, one)),
     isSearching: tuning !== "off" && trialEveryTasks !== 0,
     handwriting: digits ? { digits } : null,
   };
@@ -117,16 +116,14 @@ interface Subject {
 function episodeOf(facts: Facts, { note, source, trial: searched, proposal }: Subject): Episode {
   const { run, events, trials, objectives } = facts;
   const isEvidence = (one: Trial): boolean => one.proposal === proposal?.id && !isWatch(one);
-  const trial = proposal ? trials.findLast(isEvidence) : searched;
+  const trial = proposal ? trials.findLast(isEvidence) : searched && leadingAmong(trials, searched);
   const startUs = trial?.startedUs ?? run.world.nowUs;
   const shift = eventsNamed(events, "tuning.conditions_changed").findLast(
     ({ atUs, data }) => data.cause === "load" && data.study === trial?.study && atUs <= startUs,
   );
   const fromUs = note?.record.atUs ?? shift?.atUs ?? startUs;
   const since = events.filter(({ atUs }) => atUs >= fromUs);
-  const missed = eventsNamed(since, "alerts.raised").find(({ data }) =>
-    objectives.some(({ id }) => id === data.rule),
-  );
+  const missed = missedIn(facts, since, fromUs);
   const isDrift = note?.record.action.kind.endsWith("_handwriting") === true;
   const agentTrials = isDrift ? eventsNamed(since, "agent.trial_finished") : [];
   const action = note?.record.action;
@@ -147,9 +144,7 @@ function episodeOf(facts: Facts, { note, source, trial: searched, proposal }: Su
           }
         : null,
     shift: momentOf(shift),
-    missed: missed
-      ? { ...(momentOf(missed) as Moment), isFiring: objectives.some(({ status }) => status === "missed") }
-      : null,
+    missed: missed && { ...missed, isFiring: objectives.some(({ status }) => status === "missed") },
     isOverloaded: objectives.some(({ id, status }) => id.startsWith("request_") && status === "missed"),
     dip: isDrift ? dipOf(events, fromUs) : null,
     agentTrials: {
@@ -173,6 +168,32 @@ function episodeOf(facts: Facts, { note, source, trial: searched, proposal }: Su
   };
 }
 
+/** Of candidates that run at once, the one that is furthest ahead. */
+function leadingAmong(trials: readonly Trial[], trial: Trial): Trial {
+  const gainOf = ({ pooled }: Trial): number => pooled?.gain ?? 0;
+  return trials
+    .filter(({ isWide, startedUs }) => isWide && startedUs === trial.startedUs)
+    .reduce((best, one) => (gainOf(one) > gainOf(best) ? one : best), trial);
+}
+
+/** The loop reads the nodes' own windows, so it may start on a cure before the alert fires, or without one. */
+function missedIn(
+  { trials, objectives }: Facts,
+  since: readonly DomainEvent[],
+  fromUs: number,
+): Moment | null {
+  const alert = eventsNamed(since, "alerts.raised").find(({ data }) =>
+    objectives.some(({ id }) => id === data.rule),
+  );
+  const rescueUs = trials.find(
+    ({ isWide, finding, startedUs }) =>
+      (isWide || finding?.kind === "recalled") && (startedUs ?? -1) >= fromUs,
+  )?.startedUs;
+  if (rescueUs == null || rescueUs > (alert?.atUs ?? Infinity)) return momentOf(alert);
+  const noticed = eventsNamed(since, "tuning.conditions_changed").findLast(({ atUs }) => atUs <= rescueUs);
+  return momentOf(alert ?? noticed, rescueUs);
+}
+
 function isWatch({ purpose }: Trial): boolean {
   return purpose === "probation" || purpose === "holdback";
 }
@@ -188,19 +209,38 @@ function changeOf({ changes }: Pick<Trial, "changes">): ChangeData {
   return { variable: joined("variable"), current: joined("baseValue"), candidate: joined("value") };
 }
 
-function trialOf({ events }: Facts, trial: Trial): TrialData {
-  const { number, source, purpose, leased, pooled, verdict, metric, startedUs, endedUs } = trial;
-  const eventOf = (name: "tuning.trial_started" | "tuning.trial_ended") =>
-    eventsNamed(events, name).find(({ data }) => data.trial === number);
+/** A trial's own `metric` and `pooled` are those of the objective, also if it is judged for another interest. */
+function figuresOf({ run }: Facts, trial: Trial): Pick<TrialData, "metric" | "unit" | "pooled"> {
+  if (trial.interest === undefined) {
+    const [, metric = trial.metric.name, unit = ""] = /^(.+) \((\w+)\)$/.exec(trial.metric.name) ?? [];
+    return { metric, unit, pooled: trial.pooled };
+  }
+  const { quantity, pooled } = readEvidence(run.world.nodes, trial);
   return {
-    ...{ ...changeOf(trial), source, purpose, leased, pooled, verdict, metric: metric.name },
+    metric: quantity.name,
+    unit: quantity.unit,
+    pooled: pooled && { current: pooled.before, candidate: pooled.after },
+  };
+}
+
+function trialOf(facts: Facts, trial: Trial): TrialData {
+  const { number, source, purpose, leased, verdict, finding, startedUs, endedUs } = trial;
+  const text = readFinding(facts.run.world.nodes, trial);
+  const eventOf = (name: "tuning.trial_started" | "tuning.trial_ended") =>
+    eventsNamed(facts.events, name).find(({ data }) => data.trial === number);
+  return {
+    ...{ ...changeOf(trial), ...figuresOf(facts, trial), source, purpose, leased, verdict },
+    ...(finding && text !== undefined && { finding: { kind: finding.kind, text } }),
+    isWide: trial.isWide === true,
+    isAfterLease: verdict === null && trial.readings?.stop != null,
+    isIdle: verdict === null && trial.isIdle === true,
     started: momentOf(eventOf("tuning.trial_started"), startedUs),
     ended: momentOf(eventOf("tuning.trial_ended"), endedUs),
   };
 }
 
 function voteOf(facts: Facts, proposal: ProposalReading): VoteData {
-  const { id, number, state, against, needed, openedUs, decidedUs, probation } = proposal;
+  const { id, number, state, against, needed, openedUs, decidedUs, probation, byInterest } = proposal;
   const eventOf = (name: "variables.proposal_decided" | "variables.rolled_back") =>
     eventsNamed(facts.events, name).find(({ data }) => data.proposal === id);
   const cast = readObservations<CastVote>(facts.run.world.nodes, CAST_VOTES, number);
@@ -208,6 +248,7 @@ function voteOf(facts: Facts, proposal: ProposalReading): VoteData {
   const rollback = eventOf("variables.rolled_back");
   return {
     ...{ ...changeOf(proposal), state, for: proposal.for, against, needed, openedUs: openedUs ?? 0 },
+    ...(byInterest && { byInterest }),
     votes: proposal.votes.map(({ agent, stage, decision }) => {
       const sent = stage === "evaluating" ? cast.find((one) => one.agent === agent) : undefined;
       return sent ? { agent, stage: "sent", decision: sent.decision } : { agent, stage, decision };

@@ -1,7 +1,7 @@
 /** What the overview tells and draws of the tuning loop: one moment, as plain data. The page words it. */
 
 import type { ProposalReading, VoteReading } from "../../platform/cluster/index.ts";
-import type { Source, Trial } from "../../platform/tuning/model/index.ts";
+import type { Finding, Source, Trial } from "../../platform/tuning/model/index.ts";
 
 export interface TuningData {
   /** What has followed the user's newest change of the traffic, the data or a variable, for a minute. */
@@ -10,8 +10,8 @@ export interface TuningData {
   readonly inPlay: Episode | null;
   /** The newest proposal, while it is voted on. */
   readonly vote: VoteData | null;
-  /** The trial that some nodes run beside the others. */
-  readonly leased: TrialData | null;
+  /** The trials that some nodes run beside the others. There are several only while an objective is missed. */
+  readonly leases: readonly TrialData[];
   /** Whether agents start trials by themselves. */
   readonly isSearching: boolean;
   /** Null on a user's table. While it has changed, `digits` has a few, with one hexadecimal digit of ink for each pixel. */
@@ -37,15 +37,26 @@ export interface ChangeData {
   readonly candidate: string;
 }
 
-export interface TrialData
-  extends ChangeData,
-    Pick<Trial, "source" | "purpose" | "leased" | "pooled" | "verdict"> {
+export interface TrialData extends ChangeData, Pick<Trial, "source" | "purpose" | "leased" | "verdict"> {
+  /** What it is judged by, which may be an interest's metric, and its figures with the old and the new values. */
   readonly metric: string;
+  readonly unit: string;
+  readonly pooled: { readonly current: number; readonly candidate: number } | null;
+  /** What has decided it in the place of that metric. `text` is the rest of a sentence that begins with its values. */
+  readonly finding?: { readonly kind: Finding["kind"]; readonly text: string };
+  /** It is one of several candidates that run at once. */
+  readonly isWide: boolean;
+  /** Its nodes are back on the agreed values, and are still watched. */
+  readonly isAfterLease: boolean;
+  /** It waits for requests. */
+  readonly isIdle: boolean;
   readonly started: Moment | null;
   readonly ended: Moment | null;
 }
 
-export interface VoteData extends ChangeData, Pick<ProposalReading, "state" | "for" | "against" | "needed"> {
+export interface VoteData
+  extends ChangeData,
+    Pick<ProposalReading, "state" | "for" | "against" | "needed" | "byInterest"> {
   /** `sent`: cast, and not counted yet. */
   readonly votes: readonly (Pick<VoteReading, "agent" | "decision"> & {
     readonly stage: VoteReading["stage"] | "sent";
@@ -87,7 +98,7 @@ export interface Episode {
   } | null;
   /** When the loop noticed another load. */
   readonly shift: Moment | null;
-  /** The first alert on an objective, and whether one is still firing. */
+  /** When a missed objective was first noticed, by its alert or by the loop, and whether an alert is firing. */
   readonly missed: (Moment & { readonly isFiring: boolean }) | null;
   /** Whether an objective on requests is missed now. */
   readonly isOverloaded: boolean;

@@ -5,7 +5,7 @@ import { numberOf, textOf } from "../narration/facts.ts";
 import { requestBehind } from "../run/proposers.ts";
 import { faultBehind } from "./faults.ts";
 import { lastOf, type Past, type Rule, type RuleOn, type Rules } from "./past.ts";
-import { driftBehind, evidenceFor } from "./rules-tuning.ts";
+import { driftBehind, evidenceFor, overrulingOf } from "./rules-tuning.ts";
 
 /** The newest earlier event about the same proposal, of the first of these kinds that has one. */
 function after(...names: readonly EventWith<"proposal">["name"][]): RuleOn<"proposal"> {
@@ -48,7 +48,7 @@ const suspected: Rule<"coordination.participant_suspected"> = (event, past) => {
 const decided: Rule<"variables.proposal_decided"> = (event, past) =>
   textOf(event, "state") === "expired"
     ? after("coordination.participant_suspected")(event, past)
-    : (evidenceFor(event, past) ?? after("variables.vote_cast")(event, past));
+    : (overrulingOf(event, past) ?? evidenceFor(event, past) ?? after("variables.vote_cast")(event, past));
 
 const rolledBack: Rule<"variables.rolled_back"> = (event, past) => {
   const reason = textOf(event, "reason");

@@ -6,6 +6,8 @@ import { type Cause, lastOf, type Past, type Rule, type Rules, since } from "./p
 
 /** An objective's alert, and the loop, notice a change within this time. */
 const NOTICED_US = 5_000_000;
+/** The processes of one node learn of a log entry within this time. */
+const RECORDED_US = 50_000;
 /** For so long the agents' trials on training are a reaction to new data. */
 const DRIFT_US = 12_000_000;
 
@@ -30,7 +32,7 @@ export function driftBehind(event: DomainEvent, past: Past): number | undefined 
 
 /** A trial's event names its values as "a = 1 with b = 2", and a proposal's its variables as "a, b". */
 function isAbout(
-  { data }: DomainEvent<"tuning.trial_started" | "tuning.trial_ended">,
+  { data }: DomainEvent<"tuning.trial_started" | "tuning.trial_ended" | "tuning.vote_overruled">,
   proposal: DomainEvent,
 ): boolean {
   const [variable, ...others] = textOf(proposal as DomainEvent<"variables.activated">, "variable").split(
@@ -75,7 +77,9 @@ function searchBehind({ atUs }: DomainEvent, past: Past): Cause {
   );
   const isFiring =
     alert && !since(alert.atUs, lastOf(past, "alerts.resolved", { rule: textOf(alert, "rule") }));
-  const changed = lastOf(past, "tuning.conditions_changed", { cause: "load" });
+  const changed = eventsNamed(past.events, "tuning.conditions_changed").findLast(({ data }) =>
+    /load|slo|limit|interests/.test(String(data.cause)),
+  );
   return (isFiring ? alert : since(atUs - 6 * NOTICED_US, changed)) ?? "search";
 }
 
@@ -89,9 +93,32 @@ const trial: Rule<"tuning.trial_started" | "tuning.trial_ended"> = (event, past)
   return lastOf(past, "tuning.trial_ended", { change: textOf(event, "change"), verdict: "suspect" });
 };
 
+/** The veto or the restored limit that has decided a proposal. The loop records it just after the decision. */
+export function overrulingOf(decided: DomainEvent, { run }: Past): DomainEvent | undefined {
+  return eventsNamed(run.domain.withArchive(), "tuning.vote_overruled").find(
+    (one) => Math.abs(one.atUs - decided.atUs) < RECORDED_US && isAbout(one, decided),
+  );
+}
+
+/** An operator's recent change of the interests, or else of the load. */
+function conditionsBehind(event: DomainEvent, past: Past): Cause {
+  const order = past.run.notes.findLast(
+    ({ record: { atUs, action } }) =>
+      atUs <= event.atUs &&
+      event.atUs - atUs < NOTICED_US &&
+      /_(limit|interest)$/.test(action.kind) &&
+      "interest" in action,
+  );
+  return Math.max(order?.number ?? 0, retuning("live", NOTICED_US, event, past) ?? 0) || "conditions";
+}
+
 export const TUNING_RULES: Rules = {
   "tuning.trial_started": trial,
   "tuning.trial_ended": trial,
-  "tuning.conditions_changed": (event, past) => retuning("live", NOTICED_US, event, past) ?? "conditions",
+  "tuning.conditions_changed": conditionsBehind,
+  "tuning.limit_crossed": conditionsBehind,
+  "tuning.vote_overruled": (event, past) => lastOf(past, "tuning.trial_ended", { trial: event.data.trial }),
+  "tuning.probation_waits": (event, past) =>
+    lastOf(past, "tuning.trial_started", { trial: event.data.trial }),
   "agent.evaluated": driftBehind,
 };

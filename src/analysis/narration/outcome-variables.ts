@@ -11,6 +11,7 @@ import type { World } from "../../engine/world/world.ts";
 import { reachedFrom, readLeader, readQuorum } from "../../platform/foundation/consensus/index.ts";
 import {
   findProposal,
+  isVeto,
   type Proposal,
   readVariables,
   takesProposals,
@@ -60,7 +61,8 @@ export function proposed(
   const after = spanText(decidedUs - note.record.atUs);
   const isForced = note.record.action.kind === "force";
   const change = { whose, settings: agreed, after, decidedUs, isForced };
-  const later = afterDecision(findProposal(readVariables(world.nodes), id), own, change, say);
+  const proposal = findProposal(readVariables(world.nodes), id);
+  const later = afterDecision(proposal, own, change, say);
   if (later !== undefined) return later;
   if (decided === undefined) {
     const state = replicated?.id === id ? replicated.transitions[1]?.state : undefined;
@@ -72,6 +74,12 @@ export function proposed(
   const [accepts, rejects] = [textOf(decided, "accepts"), textOf(decided, "rejects")];
   const state = stateText(textOf(decided, "state"), say);
   const verdict = { whose, settings, state, after, accepts, rejects };
+  const veto = proposal?.state === "rejected" ? proposal.stakes?.stances.find(isVeto) : undefined;
+  if (veto !== undefined && proposal?.stakes?.priority === "veto")
+    return final(
+      say("proposal_vetoed", { whose, settings, after, interest: veto.interest }),
+      toneOf("rejected"),
+    );
   // Refinement and negotiation may decide on other values than those proposed.
   return final(
     agreed === settings ? say("proposal_decided", verdict) : say("proposal_amended", { ...verdict, agreed }),

@@ -30,7 +30,7 @@ export function verdictLabel(verdict: Verdict, purpose: Evidence["purpose"]): st
 export function figureText(value: number, unit = "", digits = 3): string {
   const rounded = Number(value.toPrecision(digits));
   const text = Math.abs(rounded) >= 1e7 ? rounded.toExponential() : String(rounded);
-  return `${text.replace(/^-/, "−")}${unit === "%" || unit === "" ? "" : " "}${unit}`;
+  return `${text.replace(/^-/, "−")}${["", "%", "×"].includes(unit) ? "" : " "}${unit}`;
 }
 
 /** "+12 ms". */
@@ -41,5 +41,5 @@ export function changeText({ before, after }: Effect, unit: string): string {
 
 /** "400 → 70 ms". */
 export function effectText({ before, after }: Effect, unit: string): string {
-  return `${figureText(before, unit === "%" ? unit : "")} → ${figureText(after, unit)}`;
+  return `${figureText(before, unit === "%" || unit === "×" ? unit : "")} → ${figureText(after, unit)}`;
 }

@@ -101,6 +101,8 @@ export interface ProposalRow {
   /** Why the change needed no vote, as a sentence; null if it was put to one. */
   readonly withoutVote?: string | null;
   readonly electorate: number;
+  /** What decides a vote between interests, once its trial has ended. */
+  readonly decidedBy?: "slo" | "harm" | "veto" | "limit" | "protocol";
   /** Per agent: what stage this proposal reached with it. */
   readonly stages: Readonly<Record<string, AgentStage>>;
   readonly event: string | null;

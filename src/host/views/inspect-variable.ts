@@ -10,6 +10,7 @@ import {
   changeOf,
   findProposal,
   metricOf,
+  type Priority,
   type Proposal,
   readVariables,
   type VariableMetric,
@@ -91,9 +92,7 @@ export function inspectProposal(context: WhyContext, target: string): InspectorA
       { name: "Proposer", value: proposerText(run, proposal), target: null },
       {
         name: "Voting rule",
-        value:
-          withoutVote ??
-          `${proposal.protocol ?? proposal.rule} of ${pluralize(proposal.electorate.length, "agent")}`,
+        value: withoutVote ?? ruleText(proposal),
         target: null,
       },
       { name: "Opened", value: opened, target: null },
@@ -107,6 +106,18 @@ export function inspectProposal(context: WhyContext, target: string): InspectorA
     actions: [],
     why: news === undefined ? null : whyOf(context, news),
   };
+}
+
+const PRIORITY_TEXTS: Readonly<Record<Priority, string>> = {
+  slo: "; a missed service-level objective comes before their interests",
+  harm: "; harm in the trial rules the change out",
+  veto: "; a veto overrules it",
+  limit: "; a change that restores a limit needs no majority",
+  protocol: ", among those whose interest is affected",
+};
+
+function ruleText({ protocol, rule, electorate, stakes }: Proposal): string {
+  return `${protocol ?? rule} of ${pluralize(electorate.length, "agent")}${stakes ? PRIORITY_TEXTS[stakes.priority] : ""}`;
 }
 
 function stateText(state: string): string {
@@ -163,7 +174,7 @@ function votesOf(proposal: Proposal, metric: VariableMetric | undefined): Inspec
     title: "Votes counted before the decision, in log order",
     rows: proposal.votes.map((vote) => ({
       text: `${vote.agent}: ${vote.decision}`,
-      detail: `${scoreText(vote.score, metric)}, log entry ${vote.index}`,
+      detail: `${proposal.stakes ? vote.reason : scoreText(vote.score, metric)}, log entry ${vote.index}`,
       target: null,
     })),
     empty: proposal.state === "open" ? "None yet: the agents are measuring." : "None.",

@@ -144,6 +144,7 @@ function proposalRow(run: Run, proposal: Proposal, state: VariablesState): Propo
     reject: count("reject"),
     abstain: count("abstain"),
     electorate: proposal.electorate.length,
+    ...(proposal.stakes && { decidedBy: proposal.stakes.priority }),
     withoutVote: whyWithoutVote(state, proposal),
     stages,
     event: times === undefined ? null : eventIdText(times.opened.node, times.opened.seq),

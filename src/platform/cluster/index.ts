@@ -98,6 +98,12 @@ export {
   readEvidence,
 } from "./readings/evidence.ts";
 export {
+  type InterestRow,
+  type InterestSide,
+  type InterestVote,
+  readInterests,
+} from "./readings/interests.ts";
+export {
   type CurvePoint,
   measureAgreed,
   type ObjectiveSeries,
@@ -132,6 +138,7 @@ export { readAgentStates, readServerState, readTeam } from "./readings/team.ts";
 export { readBestModel, trainedModelOf } from "./readings/trained-model.ts";
 export {
   type RollbackRow,
+  readFinding,
   readObjectiveHint,
   readSource,
   readTuning,

@@ -96,6 +96,8 @@ export const OUTCOMES = {
   voting: "The agents evaluate {settings} and vote…",
   proposal_decided:
     "{whose} proposal {settings} was {state} {after} later ({accepts} for, {rejects} against).",
+  proposal_vetoed:
+    "{whose} proposal {settings} was vetoed {after} later by the agents that speak for {interest}.",
   proposal_amended:
     "{whose} proposal {settings} was amended to {agreed} and {state} {after} later ({accepts} for, {rejects} against).",
   set_without_vote: "{settings} was set {after} later, without a vote: this variable needs none.",

@@ -102,6 +102,8 @@ export const GERMAN_OUTCOMES: OutcomeMessages = {
   voting: "Die Agenten messen {settings} und stimmen ab…",
   proposal_decided:
     "{whose} Vorschlag {settings} wurde {after} später {state} ({accepts} dafür, {rejects} dagegen).",
+  proposal_vetoed:
+    "{whose} Vorschlag {settings} scheiterte {after} später am Veto der Agenten für {interest}.",
   proposal_amended:
     "{whose} Vorschlag {settings} wurde zu {agreed} geändert und {after} später {state} ({accepts} dafür, {rejects} dagegen).",
   set_without_vote: "{settings} wurde {after} später ohne Abstimmung gesetzt: Diese Variable braucht keine.",

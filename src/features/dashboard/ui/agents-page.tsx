@@ -1,6 +1,6 @@
 /** The Agents page: the chosen agent's predictions, then the list of all agents. Its votes and charts are one click further. */
 
-import { type ReactNode, useState } from "react";
+import { type ReactNode, useMemo, useState } from "react";
 import { nodeName } from "../../../engine/base/index.ts";
 import { fileNameOf } from "../../../engine/world/attachments.ts";
 import type { AgentReading, PlatformParameters } from "../../../platform/cluster/index.ts";
@@ -24,6 +24,7 @@ import {
 } from "../view/messages.ts";
 import { agentsOutcome } from "./agents-outcome.ts";
 import { ConfusionMatrix } from "./confusion-matrix.tsx";
+import { InterestsCard } from "./interests-card.tsx";
 import { NoPlatform, openPage, Status } from "./page-elements.tsx";
 import { PredictionWall } from "./prediction-wall.tsx";
 
@@ -35,8 +36,20 @@ function figure(
   return { title, value, render: (agent) => format(value(agent)), numeric: true };
 }
 
-const agentColumns = (metric: AgentsData["metric"]): readonly Column<AgentReading>[] => [
+function interestColumn(interests: AgentsData["interests"]): Column<AgentReading> {
+  return {
+    title: "Interest",
+    value: ({ agent }) => interests.find(({ agents }) => agents.includes(agent))?.title ?? null,
+    widthPx: 170,
+  };
+}
+
+const agentColumns = (
+  metric: AgentsData["metric"],
+  interests: AgentsData["interests"],
+): readonly Column<AgentReading>[] => [
   { title: "Agent", value: ({ agent }) => agent },
+  ...(interests.length === 0 ? [] : [interestColumn(interests)]),
   {
     title: "Status",
     value: ({ status }) => status,
@@ -54,8 +67,6 @@ const agentColumns = (metric: AgentsData["metric"]): readonly Column<AgentReadin
   { ...figure("Restarts", ({ restarts }) => restarts), widthPx: 96 },
   { title: "Last vote", value: ({ vote }) => vote && VOTE_WORDS[voteKind(vote)] },
 ];
-
-const AGENT_COLUMNS = { accuracy: agentColumns("accuracy"), r2: agentColumns("r2") };
 
 const VOTE_COLUMNS: readonly Column<AgentVote>[] = [
   { title: "Proposal", value: ({ change }) => change, widthPx: 190 },
@@ -80,8 +91,10 @@ export function PageComponent({
   setParams,
 }: PageProps<"agents">): ReactNode {
   const { data } = assigns;
+  const { metric = "accuracy", interests } = data ?? {};
+  const columns = useMemo(() => agentColumns(metric, interests ?? []), [metric, interests]);
   if (data === null) return <NoPlatform />;
-  const { agents, nodesUp, detail, metric } = data;
+  const { agents, nodesUp, detail } = data;
   const running = agents.filter(({ status }) => status === "running").length;
   return (
     <Page label="Agents">
@@ -94,7 +107,7 @@ export function PageComponent({
         {detail === null ? null : <Lifecycle {...{ detail, nodesUp, act, select }} />}
         <Table
           label="Agents"
-          columns={AGENT_COLUMNS[metric]}
+          columns={columns}
           rows={agents}
           rowId={({ agent }) => agent}
           selected={detail?.agent.agent ?? null}
@@ -103,6 +116,7 @@ export function PageComponent({
           empty="There is no agent."
         />
       </Card>
+      <InterestsCard interests={data.interests} agent={detail?.agent.agent} act={act} />
       {detail?.predictions?.classes.length ? (
         <Details title="Confusion matrix">
           <ConfusionMatrix predictions={detail.predictions} />
@@ -112,7 +126,7 @@ export function PageComponent({
         <Details title="Recent votes">
           <Card
             title={`Votes of ${detail.agent.agent}`}
-            hint="it trains with both values and compares its validation loss"
+            hint={`it trains with both values and compares its validation loss${interests?.length ? "; on a live change it votes for its interest" : ""}`}
           >
             <Table
               label="Recent votes"

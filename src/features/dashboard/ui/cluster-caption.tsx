@@ -8,14 +8,17 @@ import {
   type TuningData,
   type VoteData,
 } from "../../../analysis/cluster/tuning-data.ts";
+import { ballotsText, isByInterest, tallyText } from "../../../analysis/tuning/vote-wording.ts";
 import { percentText } from "../../../engine/base/index.ts";
+import type { InterestSide } from "../../../platform/cluster/index.ts";
 import {
   changeText,
   comparisonOf,
   isForced,
   isKept,
+  isTrouble,
+  neededText,
   nodeList,
-  tallyOf,
   valueText,
 } from "../../../web/picture/cluster/decision-words.ts";
 import type { Told } from "../../../web/picture/cluster/overview-story.ts";
@@ -40,6 +43,9 @@ export function ClusterCaption({ loop, told, clients }: CaptionProps): ReactNode
   const trial = watch ?? episode?.trial ?? null;
   // The changed handwriting gives way only to the evidence on another action of the user's.
   const showsDigits = digits.length > 0 && (trial === null || episode?.cue == null || episode.dip !== null);
+  // The interests' reasons stay during the probation, unless that has something to report.
+  const isSuspect = vote?.watches.some(({ verdict }) => verdict === "suspect" || verdict === "harmful");
+  const sides = isByInterest(vote?.byInterest) && !isSuspect ? vote.byInterest.sides : undefined;
   return (
     <div className="cluster-caption picture">
       {showsDigits ? (
@@ -48,11 +54,13 @@ export function ClusterCaption({ loop, told, clients }: CaptionProps): ReactNode
           servedScore={clients?.servedScore ?? null}
           usualScore={episode?.dip?.before}
         />
+      ) : sides ? (
+        <Interests sides={sides} />
       ) : (
         trial && <Compared {...{ trial, clients }} isReplaced={vote !== null && isAccepted(vote)} />
       )}
       {vote !== null && !isForced(vote) ? (
-        <Tally vote={vote} isNamed={showsDigits || trial === null} />
+        <Tally vote={vote} isNamed={showsDigits || sides !== undefined || trial === null} />
       ) : null}
     </div>
   );
@@ -83,6 +91,37 @@ function Handwriting({ digits, servedScore, usualScore = 0 }: HandwritingProps):
   );
 }
 
+/** More would not fit. A veto comes first, and an abstention last. */
+const SIDES_MAX = 2;
+
+function Interests({ sides }: { readonly sides: readonly InterestSide[] }): ReactNode {
+  const rankOf = ({ ballot }: InterestSide): number =>
+    ballot.isVeto ? 0 : ballot.decision === "abstain" ? 2 : 1;
+  const ranked = sides.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(0, SIDES_MAX);
+  return (
+    <p className="cluster-interests">
+      {sides
+        .filter((side) => ranked.includes(side))
+        .map((side) => {
+          const { ballot, title, levels } = side;
+          const tone = ballot.isVeto ? "warning" : ballot.decision === "accept" ? "good" : "neutral";
+          const hasLimit = ballot.cause === "limit" || ballot.cause === "restored";
+          return (
+            <span key={ballot.interest} className="cluster-compared" data-tone={tone} title={ballot.reason}>
+              <span>
+                {title}: <b>{ballotsText([side])}</b>
+              </span>
+              <b>
+                {levels.current === null ? "not affected" : `${levels.current} → ${levels.candidate}`}
+                {hasLimit ? `, limit ${levels.limit}` : ""}
+              </b>
+            </span>
+          );
+        })}
+    </p>
+  );
+}
+
 interface ComparedProps extends Pick<CaptionProps, "clients"> {
   readonly trial: TrialData;
   /** Whether the candidate has become the agreed value. */
@@ -101,13 +140,13 @@ function Compared({ trial, clients, isReplaced }: ComparedProps): ReactNode {
     verdict === "harmful" ||
     verdict === "worse" ||
     verdict === "suspect" ||
-    compared?.candidate === "failing";
+    (isTrouble(trial, "candidate", clients) && compared?.candidate !== "failing less");
   const side = (title: string, value: string, figure: string | undefined, tone: string): ReactNode => (
     <span className="cluster-compared" data-tone={tone}>
       <span>
         {title}: <b>{valueText(value)}</b>
       </span>
-      <b>{figure ?? "measuring…"}</b>
+      <b>{figure ?? (verdict === null ? "measuring…" : "not measured")}</b>
     </span>
   );
   return (
@@ -115,10 +154,10 @@ function Compared({ trial, clients, isReplaced }: ComparedProps): ReactNode {
       <span className="cluster-subject">
         <code>{trial.variable}</code>
         <span>
-          <span>judged </span>by {compared?.metric ?? trial.metric.replace(/ \(\w+\)$/, "")}
+          <span>judged </span>by {trial.metric}
         </span>
       </span>
-      {side(old, trial.current, compared?.current, compared?.current === "failing" ? "bad" : "neutral")}
+      {side(old, trial.current, compared?.current, isTrouble(trial, "current", clients) ? "bad" : "neutral")}
       {side(next, trial.candidate, compared?.candidate, isBad ? "bad" : "good")}
     </p>
   );
@@ -133,10 +172,11 @@ function Tally({ vote, isNamed }: { readonly vote: VoteData; readonly isNamed: b
       ? "Kept"
       : isAccepted(vote)
         ? "Accepted"
-        : "Not accepted";
+        : vote.state === "rejected" && isByInterest(vote.byInterest)
+          ? "Rejected"
+          : "Not accepted";
   const [sent, late] = [countOf("sent"), countOf("late")];
-  const more =
-    sent > 0 ? `, ${sent} on the way` : late > 0 ? `, ${late} came later` : `, ${vote.needed} needed`;
+  const more = sent > 0 ? `${sent} on the way` : late > 0 ? `${late} came later` : neededText(vote);
   const order = ["counted", "sent", "late", "evaluating", "silent"];
   return (
     <p className="cluster-tally" data-tone="vote">
@@ -151,8 +191,8 @@ function Tally({ vote, isNamed }: { readonly vote: VoteData; readonly isNamed: b
         </span>
       )}
       <span>
-        {tallyOf(vote)}
-        <span className="cluster-more">{more}</span>
+        {tallyText(vote)}
+        {more === undefined ? null : <span className="cluster-more">, {more}</span>}
       </span>
     </p>
   );

@@ -52,7 +52,9 @@ async function open(atUs: number, set = {}) {
 test("a surge is told from the full queues to the kept value, and a forced value to its rollback", async () => {
   const { press, until, why, session, pass } = await open(3_000_000);
   await press("10× traffic");
-  await until(() => steps()[0] === "Objective missed" && assigns().overview.data.loop.leased?.pooled != null);
+  await until(
+    () => steps()[0] === "Objective missed" && assigns().overview.data.loop.leases[0]?.pooled != null,
+  );
   const { sentPerSecond, succeeded, queues } = assigns().overview.requests.clients;
   expect(sentPerSecond).toBeGreaterThan(500);
   expect(succeeded).toBeLessThan(500);

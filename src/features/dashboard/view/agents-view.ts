@@ -7,6 +7,7 @@ import {
   memberNodes,
   readAgentStates,
   readAgents,
+  readInterests,
   readMetric,
   readOutage,
   readTeam,
@@ -38,6 +39,7 @@ function readAgentsPage({ world }: Run, params: ViewParams): AgentsData {
     outage: readOutage(world),
     metric,
     agents,
+    interests: readInterests(nodes),
     nodesUp: memberNodes(nodes)
       .filter(({ up }) => up)
       .map(({ name }) => name),

@@ -11,6 +11,7 @@ import type {
   ClusterStatus,
   ConfigReading,
   EventTotals,
+  InterestRow,
   ObjectiveRow,
   Outage,
   PredictionsReading,
@@ -114,6 +115,8 @@ export interface AgentsData {
   readonly outage: Outage | null;
   readonly metric: Metric;
   readonly agents: readonly AgentReading[];
+  /** Empty in a run without any. */
+  readonly interests: readonly InterestRow[];
   readonly nodesUp: readonly string[];
   readonly detail: AgentDetail | null;
 }

@@ -8,7 +8,7 @@ import type { ActionSet } from "../../../engine/world/faults/action-set.ts";
 import type { InspectorAction, InspectorAssigns, InspectorSection } from "../../../host/assigns/views.ts";
 import { textParam, type ViewExtension } from "../../../host/live-view.ts";
 import { inspectProcess } from "../../../host/views/inspect-process.ts";
-import { type AgentReading, readAgents, readMetric } from "../../../platform/cluster/index.ts";
+import { type AgentReading, readAgents, readInterests, readMetric } from "../../../platform/cluster/index.ts";
 import { recentVotes } from "./agents-view.ts";
 import type { AgentVote } from "./assigns.ts";
 import { inspectError } from "./errors.ts";
@@ -34,7 +34,11 @@ export function createInspectorExtension(): ViewExtension<"inspector"> {
       title: agent.agent,
       subtitle: `agent, ${agent.status}${isSuspended ? "; its process handles no messages" : ""}`,
       gone: null,
-      facts: factsOf(agent, readMetric(nodes)),
+      facts: factsOf(
+        agent,
+        readMetric(nodes),
+        readInterests(nodes).find(({ agents }) => agents.includes(agent.agent))?.title,
+      ),
       sections: [votesSection(recentVotes(nodes, agent.agent)), appliedSection(agent)],
       actions: [...lifecycleActions(agent), ...faultActions(process)].map((entry) =>
         explained(entry, run.world.actions),
@@ -44,12 +48,17 @@ export function createInspectorExtension(): ViewExtension<"inspector"> {
   };
 }
 
-function factsOf(agent: AgentReading, metric: keyof typeof METRICS): InspectorAssigns["facts"] {
+function factsOf(
+  agent: AgentReading,
+  metric: keyof typeof METRICS,
+  interest: string | undefined,
+): InspectorAssigns["facts"] {
   const score = METRICS[metric];
   const node = nodeName(agent.node);
   const fact = (name: string, value: string, target: string | null = null) => ({ name, value, target });
   return [
     fact("Node", node, node),
+    ...(interest === undefined ? [] : [fact("Interest", interest)]),
     fact(`Validation ${score.name}`, score.text(agent.accuracy)),
     fact(`Control ${score.name}`, score.text(agent.controlAccuracy)),
     fact("Validation loss", decimal(agent.validationLoss)),

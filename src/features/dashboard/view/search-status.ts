@@ -4,17 +4,20 @@ import { outcomesOf } from "../../../analysis/run/input-outcomes.ts";
 import { withAuthor } from "../../../analysis/run/proposers.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import type { InPlay } from "../../../analysis/tuning/in-play.ts";
-import { nodeName } from "../../../engine/base/index.ts";
+import { isByInterest, reasonText, tallyText } from "../../../analysis/tuning/vote-wording.ts";
+import { listed, nodeName } from "../../../engine/base/index.ts";
 import {
   type PlatformParameters,
   type ProposalReading,
+  readEvidence,
+  readFinding,
   readProposals,
   readTeam,
   readTuning,
 } from "../../../platform/cluster/index.ts";
 import { readQuorumStatus } from "../../../platform/foundation/consensus/index.ts";
 import { awaitsProbation, variableOf } from "../../../platform/mabeam/variables/index.ts";
-import type { Trial } from "../../../platform/tuning/model/index.ts";
+import { holdsLease, type Trial } from "../../../platform/tuning/model/index.ts";
 import { capitalised, rounded, STATE_WORDS } from "./messages.ts";
 
 export interface SearchStatus {
@@ -43,7 +46,7 @@ export function readSearchStatus(
     (run.world.parameters as PlatformParameters).tuning === "off"
       ? "Tuning is off: the agents only judge the values that you propose."
       : "The agents propose a value when a trial shows that it is better.";
-  return { text: focus.trial === undefined ? resting : searchText(focus.trial), isTrouble: false };
+  return { text: focus.trial === undefined ? resting : searchText(run, focus.trial), isTrouble: false };
 }
 
 function obstacleOf(run: Run, name: string): string | undefined {
@@ -79,24 +82,35 @@ function whereText({ source, leased }: Trial): string {
   return leased.length === 0 ? "on a few nodes" : `on ${leased.map(nodeName).join(" and ")}`;
 }
 
-function searchText(trial: Trial): string {
+function measuringText(trial: Trial): string {
+  return trial.readings?.stop == null
+    ? `It is being measured ${whereText(trial)}`
+    : `It ran ${whereText(trial)}, and its after-effects are being measured`;
+}
+
+function searchText({ world: { nodes } }: Run, trial: Trial): string {
   const { by, verdict } = trial;
-  if (verdict === null)
-    return `${by} asked for a trial of ${valuesText(trial)}. It is being measured ${whereText(trial)}.`;
+  const atOnce = trial.isWide ? readTuning(nodes).trials.filter(holdsLease) : [];
+  if (verdict === null && atOnce.length > 1)
+    return `An objective is missed, so ${listed(atOnce.map((one) => valuesText(one)))} are tried at once.`;
+  if (verdict === null) return `${by} asked for a trial of ${valuesText(trial)}. ${measuringText(trial)}.`;
+  const finding = readFinding(nodes, trial);
+  if (finding !== undefined) return `${valuesText(trial)} ${finding}.`;
+  const metric = trial.interest === undefined ? "" : ` on ${readEvidence(nodes, trial).quantity.name}`;
   const outcome =
     verdict === "better"
-      ? "It won, and the best winner goes to a vote."
-      : "It did not win, so there is no vote.";
+      ? `It won${metric}, and the best winner goes to a vote.`
+      : `It did not win${metric}, so there is no vote.`;
   return `${valuesText(trial)} was measured ${whereText(trial)}. ${outcome}`;
 }
 
 function decisionText(run: Run, proposal: ProposalReading, trial: Trial | undefined): string {
-  const { state, by, withoutVote, against, needed, protocol } = proposal;
+  const { state, by, withoutVote, needed, protocol, byInterest } = proposal;
   const [who, values] = [by === "user" ? "You" : by.replace(/^the/, capitalised), valuesText(proposal)];
-  const tally = `${proposal.for} for, ${against} against`;
+  const tally = tallyText(proposal);
   if (state === "open") {
     if (trial?.verdict !== null)
-      return `${who} proposed ${values}. Vote: ${tally}${protocol === "majority" ? `, ${needed} needed` : ""}.`;
+      return `${who} proposed ${values}. Vote: ${tally}${protocol === "majority" && !byInterest?.isOverruled ? `, ${needed} needed` : ""}.`;
     const isQueued =
       trial.startedUs === null &&
       readTuning(run.world.nodes).trials.some(
@@ -104,14 +118,18 @@ function decisionText(run: Run, proposal: ProposalReading, trial: Trial | undefi
       );
     return isQueued
       ? `${who} proposed ${values}. Another trial is running, so its own has to wait.`
-      : `${who} proposed ${values}. It is being measured ${whereText(trial)}; then the agents vote.`;
+      : `${who} proposed ${values}. ${measuringText(trial)}; then the agents vote.`;
   }
   const outcome = state === "rolled_back" ? "Accepted" : STATE_WORDS[state];
   const decided =
     withoutVote === null
       ? `${who} proposed ${values}. ${outcome}: ${tally}.`
       : `${who} set ${values} without a vote.`;
-  return `${decided} ${aftermathText(proposal, trial)}`.trim();
+  // The story line shows a probation that goes well, and only this sentence has the interests' reasons.
+  const isQuiet =
+    state === "rejected" || (/active|settled/.test(state) && trial?.purpose !== "holdback" && !trial?.isIdle);
+  const more = isByInterest(byInterest) && isQuiet ? reasonText(byInterest) : aftermathText(proposal, trial);
+  return `${decided} ${more}`.trim();
 }
 
 function aftermathText(proposal: ProposalReading, trial: Trial | undefined): string {
@@ -121,7 +139,8 @@ function aftermathText(proposal: ProposalReading, trial: Trial | undefined): str
     return `${probation === "failed" ? "It did harm, and" : "It"} was rolled back to ${valuesText(proposal, "baseValue")}.`;
   if (!isOnProbation)
     return probation === "passed" && trial?.verdict === "harmless" ? "It passed its probation." : "";
+  if (trial?.isIdle) return "It stays on probation until there are requests to judge it by.";
   return trial?.purpose === "holdback"
-    ? `It looks harmful, so the old value runs ${whereText(trial)} to check.`
+    ? `It looks harmful, so the old value ${trial.readings?.stop == null ? "runs" : "ran"} ${whereText(trial)} to check.`
     : "It is on probation: harm rolls it back.";
 }

@@ -14,6 +14,7 @@ import { outcomeOf } from "./outcome.ts";
 import { VotePicture } from "./pictures/vote-picture.tsx";
 import {
   ExplanationCard,
+  InterestsCard,
   ProposalPicker,
   ProposalsCard,
   SequenceCard,
@@ -85,6 +86,7 @@ export function PageComponent(props: PageProps<"coordination">): ReactNode {
           </>
         }
       />
+      {voted === null ? null : <InterestsCard shown={voted} />}
       {shown?.search ? <SearchCard number={shown.number} search={shown.search} /> : null}
       {voted === null ? null : (
         <SequenceCard

@@ -1,5 +1,6 @@
 /** The outcome of the proposal in view, and its cause, in one sentence. */
 
+import { isByInterest, reasonText, tallyText } from "../../../analysis/tuning/vote-wording.ts";
 import { pluralize } from "../../../engine/base/index.ts";
 import { quorumSize } from "../../../platform/mabeam/pbft/index.ts";
 import { withOutage } from "../../../web/picture/outage.ts";
@@ -42,6 +43,7 @@ function proposalOutcome(data: CoordinationData): TopicOutcome {
   if (unusual !== undefined) return unusual;
   const weights = weightsOf(shown);
   return (
+    ofInterests(shown, data) ??
     (weights && ofLiarsWeight(shown, weights, data.weightCapPercent)) ??
     ofLiarsBudget(shown) ??
     ofCappedBids(shown) ??
@@ -50,10 +52,19 @@ function proposalOutcome(data: CoordinationData): TopicOutcome {
   );
 }
 
-function unusualEnd({ state, change, voters, source, probation }: ShownProposal): TopicOutcome | undefined {
+function unusualEnd({
+  state,
+  change,
+  voters,
+  source,
+  probation,
+  byInterest,
+}: ShownProposal): TopicOutcome | undefined {
   const missing = voters.filter(({ decision }) => decision === null).length;
   switch (state) {
     case "open":
+      if (byInterest !== undefined)
+        return { tone: "pending", text: `The agents are voting on ${change}. ${reasonText(byInterest)}` };
       if (source === "live")
         return {
           tone: "pending",
@@ -79,6 +90,53 @@ function unusualEnd({ state, change, voters, source, probation }: ShownProposal)
     default:
       return undefined;
   }
+}
+
+function ofInterests(shown: ShownProposal, data: CoordinationData): TopicOutcome | undefined {
+  const { byInterest, change, voters } = shown;
+  if (byInterest === undefined || isSwayed(shown)) return undefined;
+  const [verdict, corrected] = [verdictOf(shown), voters.filter(({ isCorrected }) => isCorrected).length];
+  const isCountedByHeads =
+    data.protocol === "majority" || byInterest.isOverruled || !isByInterest(byInterest);
+  const sentences = [
+    `${change} was ${verdict}: ${tallyText(shown)}${isCountedByHeads ? "" : `, and ${ruleText(shown, data)}`}.`,
+    reasonText(byInterest),
+    corrected > 0 && `${pluralize(corrected, "missing or false ballot")} counted as the evidence says.`,
+    shown.isOnProbation && "It is on probation.",
+  ];
+  return { tone: verdict === "accepted" ? "good" : "neutral", text: sentences.filter(Boolean).join(" ") };
+}
+
+const OVERRULINGS: Readonly<Record<string, string>> = {
+  veto: "no majority overrides a veto",
+  harm: "a harmful change cannot pass",
+  limit: "restoring a limit needs no majority",
+};
+
+const RULES_BETWEEN_INTERESTS: Partial<Record<CoordinationData["protocol"], string>> = {
+  weighted: "the larger weight wins",
+  hierarchical: "clusters vote as blocks",
+  negotiation: "any objection blocks it",
+  auction: "the larger sum of bids wins",
+};
+
+/** The rule that decides, where that is not a number of votes in favour. */
+export function otherRuleOf(
+  { byInterest }: ShownProposal,
+  { protocol }: CoordinationData,
+): string | undefined {
+  if (byInterest === undefined) return undefined;
+  if (byInterest.isOverruled) return OVERRULINGS[byInterest.decidedBy];
+  return byInterest.concerned.length === 0
+    ? "a change has to help somebody"
+    : RULES_BETWEEN_INTERESTS[protocol];
+}
+
+/** Abstentions of unaffected agents do not count towards the votes needed. */
+export function ruleText(shown: ShownProposal, data: CoordinationData): string {
+  const { length } = shown.byInterest?.concerned ?? shown.voters;
+  const among = length < shown.voters.length ? `${length} affected` : length;
+  return otherRuleOf(shown, data) ?? `${neededIn(shown, data)} of ${among} needed`;
 }
 
 function ofLiarsWeight(shown: ShownProposal, weights: Weights, capPercent: number): TopicOutcome | undefined {
@@ -182,8 +240,11 @@ function ofTally(shown: ShownProposal, data: CoordinationData): TopicOutcome {
 }
 
 /** Votes in favour that the protocol needs. */
-export function neededIn({ needed, voters }: ShownProposal, { protocol }: CoordinationData): number {
-  return protocol === "pbft" ? quorumSize(voters.length) : needed;
+export function neededIn(
+  { needed, voters, byInterest }: ShownProposal,
+  { protocol }: CoordinationData,
+): number {
+  return protocol === "pbft" ? quorumSize((byInterest?.concerned ?? voters).length) : needed;
 }
 
 function causeOf(shown: ShownProposal, data: CoordinationData): string {

@@ -1,5 +1,6 @@
 /** The messages of one proposal, how it was decided, and the choice among the proposals. */
 import { type ReactNode, useMemo } from "react";
+import { ballotsText, isByInterest, sentenceOf } from "../../../analysis/tuning/vote-wording.ts";
 import { pluralize } from "../../../engine/base/index.ts";
 import { MessageSequence } from "../../../web/parts/message-sequence.tsx";
 import { Card } from "../../../web/parts/page.tsx";
@@ -7,9 +8,10 @@ import { type Column, Table } from "../../../web/parts/table.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
 import { formatDuration } from "../../../web/widgets/format.ts";
 import type { CoordinationData, Explanation, ProposalRow, ShownProposal, TrialRow } from "../view/assigns.ts";
+import { shortName } from "./protocol-text.ts";
 
 /** Narrow, so that a phone has room for the reason beside them. */
-const WIDTHS_PX: Readonly<Record<string, number>> = { Agent: 92, Vote: 104 };
+const WIDTHS_PX: Readonly<Record<string, number>> = { Agent: 92, Vote: 104, Interest: 120 };
 
 function wrapped(text: string | undefined): ReactNode {
   return <span className="decisions-cell">{text}</span>;
@@ -77,6 +79,27 @@ export function TrialsCard({ trials }: Pick<CoordinationData, "trials">): ReactN
         “Suspect”: a metric worsened during a probation, so a holdback gives a few nodes the old value again,
         to see whether the change is the cause. The margin is that of 95% confidence.
       </p>
+    </Card>
+  );
+}
+
+export function InterestsCard({ shown: { byInterest } }: { readonly shown: ShownProposal }): ReactNode {
+  if (!isByInterest(byInterest)) return null;
+  return (
+    <Card title="The vote by interest">
+      <dl className="decisions-interests">
+        {byInterest.sides.map((side) => (
+          <div key={side.ballot.interest}>
+            <dt>
+              <b>{side.title}</b>{" "}
+              <span className="decisions-note">{`agents ${side.agents.map(shortName).join(", ") || "–"}`}</span>
+            </dt>
+            <dd>
+              <b>{sentenceOf(ballotsText([side]))}</b> {sentenceOf(side.ballot.reason)}
+            </dd>
+          </div>
+        ))}
+      </dl>
     </Card>
   );
 }

@@ -24,8 +24,24 @@ export function liarsIn({ voters }: ShownProposal): readonly string[] {
   return voters.filter(isLiar).map(({ agent }) => agent);
 }
 
+/** Whether the protocol has not simply counted all ballots as they were cast, so that its own picture would mislead. */
+export function isRecounted({ byInterest, voters }: ShownProposal): boolean {
+  if (byInterest === undefined) return false;
+  return (
+    byInterest.isOverruled ||
+    byInterest.concerned.length < voters.length ||
+    voters.some((voter) => voter.isCorrected)
+  );
+}
+
 /** Whether the verdict is the opposite of what most honest agents voted. */
 export function isSwayed(shown: ShownProposal, verdict: Verdict = verdictOf(shown)): boolean {
+  const { isOverruled, sides = [] } = shown.byInterest ?? {};
+  if (isOverruled) return false;
+  // Between interests, honest agents can lose to others whose ballots are true, or are counted as if they were.
+  const isTrue = ({ agent, decision }: Voter): boolean =>
+    sides.some(({ agents, ballot }) => agents.includes(agent) && ballot.decision === decision);
+  if (sides.length > 0 && shown.voters.filter(isLiar).every(isTrue)) return false;
   const honest = shown.voters.filter((voter) => !isLiar(voter));
   const opposite = verdict === "accepted" ? "reject" : "accept";
   const overruled = honest.filter(({ decision }) => decision === opposite).length;
@@ -72,9 +88,10 @@ export interface Weights {
   readonly isCapped: boolean;
 }
 
-/** Undefined until a weighted vote is decided. */
-export function weightsOf({ result, voters }: ShownProposal): Weights | undefined {
-  if (result?.protocol !== "weighted") return undefined;
+/** Undefined until a weighted vote is decided, and if it was recounted. */
+export function weightsOf(shown: ShownProposal): Weights | undefined {
+  const { result, voters } = shown;
+  if (result?.protocol !== "weighted" || isRecounted(shown)) return undefined;
   const byAgent = new Map(result.weights.map((one) => [one.agent, one]));
   return {
     capped: sharesOf(voters, (agent) => byAgent.get(agent)?.weight ?? 0),
@@ -83,9 +100,10 @@ export function weightsOf({ result, voters }: ShownProposal): Weights | undefine
   };
 }
 
-/** Shares of the sum of all bids; undefined until an auction is decided. */
-export function bidsOf({ result, voters }: ShownProposal): readonly Share[] | undefined {
-  if (result?.protocol !== "auction") return undefined;
+/** Shares of the sum of all bids; undefined unless bids have decided. */
+export function bidsOf({ result, voters, byInterest }: ShownProposal): readonly Share[] | undefined {
+  if (result?.protocol !== "auction" || byInterest?.isOverruled || byInterest?.concerned.length === 0)
+    return undefined;
   return sharesOf(voters, (agent) => Math.abs(result.bids.find((bid) => bid.agent === agent)?.amount ?? 0));
 }
 

@@ -68,6 +68,8 @@ export interface Voter extends Pick<VoteReading, "agent" | "stage" | "decision">
   readonly measured: number | null;
   /** The coordinator has had it counted as in favour, which it was not. */
   readonly isMisreported?: boolean;
+  /** Its ballot was missing or false. `decision` is then what the evidence gives its interest. */
+  readonly isCorrected?: boolean;
 }
 
 export type ShownLie = Extract<TallyFact, { readonly lie: string }> & {
@@ -105,6 +107,7 @@ export interface ShownProposal
       | "source"
       | "probation"
       | "isOnProbation"
+      | "byInterest"
     > {
   /** An agent, "user" or "script". */
   readonly by: string;

@@ -197,7 +197,7 @@ function rowOf(proposal: Listed): ProposalRow {
 function showProposal(run: Run, proposal: SessionReading, isOwn: boolean): ShownProposal {
   const { nodes, parameters } = run.world;
   const { id, state, changes, result, needed, against, metric, messages, withoutVote } = proposal;
-  const { source, probation, isOnProbation } = proposal;
+  const { source, probation, isOnProbation, byInterest } = proposal;
   const lie = readLie(nodes, proposal.number);
   const voters = withRealBallots(votersOf(run, proposal), lie);
   const lanes = lanesOf(proposal, voters);
@@ -209,6 +209,7 @@ function showProposal(run: Run, proposal: SessionReading, isOwn: boolean): Shown
     ...{ isOwn, state, changes, result, needed, for: proposal.for, against, voters, withoutVote, lie },
     ...(source && { source }),
     ...(probation && { probation }),
+    ...(byInterest && { byInterest }),
     isOnProbation,
     metricName: metric?.name ?? "validation loss",
     clusters: clusterRowsOf(parameters, electorate, proposal),

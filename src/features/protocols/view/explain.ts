@@ -1,7 +1,8 @@
 /** How a vote came to its verdict, in the terms of its protocol. */
 
+import { tallyText } from "../../../analysis/tuning/vote-wording.ts";
 import { percentText } from "../../../engine/base/index.ts";
-import type { SessionReading } from "../../../platform/cluster/index.ts";
+import type { InterestVote, SessionReading } from "../../../platform/cluster/index.ts";
 import {
   agentsIn,
   keyOfValues,
@@ -38,7 +39,8 @@ function voteOf({ votes }: SessionReading, agent: string): string {
 }
 
 export function explain(session: SessionReading): Explanation {
-  const { result, protocol, votes } = session;
+  const { result, protocol, votes, byInterest } = session;
+  if (byInterest !== undefined) return explainInterests(session, byInterest);
   const tally = `${session.for} for and ${session.against} against, of ${votes.length}.`;
   switch (result?.protocol) {
     case "weighted":
@@ -73,6 +75,23 @@ export function explain(session: SessionReading): Explanation {
         session.state === "open" ? "The vote is running." : "The vote ended without a result.",
       );
   }
+}
+
+/** Under every protocol the Raft log counts such a vote, by the evidence. */
+function explainInterests(session: SessionReading, { sides }: InterestVote): Explanation {
+  const rows = session.votes.map(({ agent, reason }) => {
+    const { title = "–", ballot } = sides.find(({ agents }) => agents.includes(agent)) ?? {};
+    const correction =
+      ballot?.corrected.includes(agent) && `Counted as “${VOTES[ballot.decision]}”: ${ballot.reason}`;
+    return [agent, voteOf(session, agent), title, correction || (reason ?? "–")];
+  });
+  return {
+    text: `${tallyText(session)}, of ${session.votes.length}.`,
+    columns: ["Agent", "Vote", "Interest", "Reason"],
+    rows,
+    legend:
+      "Service-level objectives come first, then the interests' limits. Within those the protocol decides, among the agents that are affected. If fewer than a third of the ballots are missing or false, they count as the evidence says.",
+  };
 }
 
 function explainVotes(session: SessionReading, text: string): Explanation {

@@ -1,5 +1,6 @@
 /** The phases of a session: those that the coordinator has reported, and those that only the messages show. */
 
+import { isByInterest } from "../../../analysis/tuning/vote-wording.ts";
 import type { SessionReading } from "../../../platform/cluster/index.ts";
 import type { Phase, TracedMessage } from "../../../platform/mabeam/coordination/index.ts";
 import { quorumSize } from "../../../platform/mabeam/pbft/index.ts";
@@ -12,6 +13,8 @@ export function phasesOf(session: SessionReading): readonly ShownPhase[] {
   const { protocol, phases, messages, votes, openedUs, needed } = session;
   if (protocol === "majority") {
     const startUs = openedUs ?? messages[0]?.sentUs ?? 0;
+    // Between interests, the cast votes in favour do not tell the verdict.
+    if (isByInterest(session.byInterest)) return [{ label: "Vote", startUs }];
     return [counted({ label: "Vote", startUs, reached: session.for, needed, unit: "in favour" })];
   }
   const reported = phases.flatMap((phase) =>

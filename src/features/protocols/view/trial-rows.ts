@@ -3,7 +3,7 @@
 import { changeText, effectText, figureText, verdictLabel } from "../../../analysis/tuning/wording.ts";
 import { nodeName, percentText, pluralize } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
-import { readEvidence, readObjectiveHint, readTuning } from "../../../platform/cluster/index.ts";
+import { readEvidence, readFinding, readObjectiveHint, readTuning } from "../../../platform/cluster/index.ts";
 import type { Trial } from "../../../platform/tuning/model/index.ts";
 import type { TrialRow } from "./assigns.ts";
 
@@ -11,7 +11,7 @@ const PURPOSES = { search: "Search", vote: "Vote", probation: "Probation", holdb
 
 function whereText({ source, purpose, startedUs, leased, agents }: Trial): string {
   if (source !== "live") return pluralize(agents.length, "agent");
-  if (startedUs === null) return "–";
+  if (startedUs === null || (purpose !== "probation" && leased.length === 0)) return "–";
   if (purpose === "probation") return "all nodes";
   const names = leased.map(nodeName).join(", ");
   return purpose === "holdback" ? `all but ${names}` : names;
@@ -19,6 +19,8 @@ function whereText({ source, purpose, startedUs, leased, agents }: Trial): strin
 
 /** A constraint that has decided stands in the place of the objective. */
 function resultText(nodes: readonly Node[], trial: Trial): string {
+  const finding = readFinding(nodes, trial);
+  if (finding !== undefined) return `It ${finding}`;
   const { quantity, limit, isAdjusted, pooled: effect } = readEvidence(nodes, trial);
   if (effect === null) return "–";
   const { name, unit } = quantity;
@@ -27,6 +29,8 @@ function resultText(nodes: readonly Node[], trial: Trial): string {
   if (limit !== undefined) return limit === null ? figures : `${figures} (limit ${figureText(limit, unit)})`;
   if (figureText(effect.before) === figureText(effect.after))
     return `${name} ${figureText(effect.before, unit)} with both values`;
+  // The pooled gain is the objective's, and the figures may be another interest's.
+  if (trial.interest !== undefined) return figures;
   const { gain = 0, margin } = trial.pooled ?? {};
   const doubt = margin ? ` ± ${percentText(Math.abs(margin), 1)}` : "";
   return `${figures} (${percentText(Math.abs(gain), 1)}${doubt} ${gain < 0 ? "worse" : "better"})`;

@@ -2,13 +2,17 @@
 
 import { outcomesOf } from "../../../analysis/run/input-outcomes.ts";
 import type { Run } from "../../../analysis/run/run.ts";
+import { isByInterest } from "../../../analysis/tuning/vote-wording.ts";
 import type { SessionReading } from "../../../platform/cluster/index.ts";
 import type { Voter } from "./assigns.ts";
 
 /** A request to stop an agent that was made this long before a proposal opened can still follow it in the log. */
 const STOP_LEAD_US = 200_000;
 
-export function votersOf(run: Run, { votes, openedUs, decidedUs }: SessionReading): readonly Voter[] {
+export function votersOf(
+  run: Run,
+  { votes, openedUs, decidedUs, byInterest }: SessionReading,
+): readonly Voter[] {
   const faults = new Map<string, Voter["fault"]>();
   for (const { atUs, action, status } of outcomesOf(run)) {
     if (status === "skipped" || status === "refused" || atUs > (decidedUs ?? run.world.nowUs)) continue;
@@ -21,6 +25,9 @@ export function votersOf(run: Run, { votes, openedUs, decidedUs }: SessionReadin
   return votes.map(({ agent, stage, decision, evaluation }) => {
     const { currentLoss = 0, proposedLoss = 0 } = evaluation ?? {};
     const measured = currentLoss === 0 ? null : (proposedLoss - currentLoss) / Math.abs(currentLoss);
-    return { agent, stage, decision, fault: faults.get(agent) ?? null, measured };
+    const voter = { agent, stage, decision, fault: faults.get(agent) ?? null, measured };
+    const side =
+      isByInterest(byInterest) && byInterest.sides.find(({ ballot }) => ballot.corrected.includes(agent));
+    return side ? { ...voter, stage: "counted", decision: side.ballot.decision, isCorrected: true } : voter;
   });
 }

@@ -10,6 +10,7 @@ import { sumBy } from "../../../engine/numeric/index.ts";
 import type { World } from "../../../engine/world/world.ts";
 import type { ViewExtension } from "../../../host/live-view.ts";
 import { outsideNode, readServerState } from "../../../platform/cluster/index.ts";
+import { hasFailurePenalty } from "../deployment.ts";
 import type { ServingParameters } from "../feature.ts";
 import { type Client, RECENT_FAILURES } from "../model/client.ts";
 import { FAILURE_PENALTY_US } from "../model/edition-2.ts";
@@ -79,7 +80,7 @@ function clientsOn(node: Node, { nodes, nowUs, parameters }: World): PictureClie
     objectiveMs: Number(latencyObjectiveMs),
     succeeded: last.latencyUs.count,
     failed: last.failed,
-    penaltyMs: FAILURE_PENALTY_US / 1_000,
+    ...(hasFailurePenalty(parameters) && { penaltyMs: FAILURE_PENALTY_US / 1_000 }),
     servedScore: readRegistry(nodes)?.stable?.score ?? null,
     queues: nodes.map(queueOn),
   };

@@ -3,10 +3,12 @@
 import { nodeName } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import { RELATIVE_COST, type VariableMetric } from "../../mabeam/variables/index.ts";
+import { findInterest, studySeenBy } from "../../tuning/interests/index.ts";
 import { ownEstimate } from "../../tuning/judge/index.ts";
 import {
   gainBetween,
   isLogarithmic,
+  lossOf,
   mergeAll,
   sampleOf,
   samplesBySide,
@@ -18,6 +20,7 @@ import {
   decisiveGoal,
   type Goal,
   goalText,
+  type Effect as InterestEffect,
   isProbation,
   type Loop,
   type Purpose,
@@ -95,10 +98,24 @@ function effectBetween(goal: Goal, old: Sample, next: Sample): Effect | null {
   };
 }
 
+/** The effect that the log keeps of an ended trial, so that the plot has the figures of the vote. */
+function votedEffect(goal: Goal, { current, candidate, error }: InterestEffect): Effect {
+  const { scale } = goalText(goal);
+  const size = (goal.isMaximized ? -1 : 1) * (lossOf(goal, candidate) - lossOf(goal, current)) + 0;
+  const margin = error && Z_95 * error * (isLogarithmic(goal) ? 1 : Math.abs(candidate));
+  return { before: scale * current, after: scale * candidate, size, margin };
+}
+
 function byNodes(loop: Loop, trial: Trial): Omit<Evidence, "purpose" | "verdict"> {
   const { study, constraints } = criteriaOf(loop, trial.changes);
   const decisive = decisiveGoal(loop, trial);
-  const goal = decisive ?? study?.objective ?? (constraints[0] as Goal);
+  // A guard decides before any interest, and the objective shows its harm.
+  const isGuarded =
+    decisive !== undefined || trial.finding?.kind === "slo" || trial.finding?.kind === "unfinished";
+  const interest = isGuarded ? undefined : findInterest(loop, trial.interest);
+  const goal = decisive ?? (study && studySeenBy(interest, study).objective) ?? (constraints[0] as Goal);
+  const isOfObjective = decisive === undefined && (study === undefined || goal === study.objective);
+  const voted = interest && trial.effects?.[interest.id];
   const [old, next] = samplesOf(loop, goal, trial);
   const sampleAt = loop.live.levelled(goal, trial.nodes);
   const rows = trial.nodes.flatMap((one) => {
@@ -110,11 +127,11 @@ function byNodes(loop: Loop, trial: Trial): Omit<Evidence, "purpose" | "verdict"
     return hasNew && effect !== null ? { name: nodeName(one.node), ...effect } : [];
   });
   return {
-    quantity: quantityOf(goal, decisive === undefined ? trial.metric.name : undefined),
+    quantity: quantityOf(goal, isOfObjective ? trial.metric.name : undefined),
     ...(decisive && { limit: decisive.limit && decisive.limit * goalText(decisive).scale }),
     by: "node",
     rows,
-    pooled: effectBetween(goal, old, next),
+    pooled: voted ? votedEffect(goal, voted) : effectBetween(goal, old, next),
   };
 }
 

@@ -8,11 +8,13 @@ import {
   type Priority,
   type Proposal,
   type StanceCause,
+  verdictByStakes,
 } from "../../mabeam/variables/index.ts";
 import {
   findInterest,
   interestOf,
   interestStateOf,
+  levelText,
   limitOf,
   stanceText,
 } from "../../tuning/interests/index.ts";
@@ -81,9 +83,24 @@ export function readInterests(nodes: readonly Node[]): readonly InterestRow[] {
   }));
 }
 
+/** One interest's side of a vote, as the pages show it. */
+export interface InterestSide {
+  readonly ballot: BallotRow;
+  readonly title: string;
+  readonly agents: readonly string[];
+  /** The ballots as they count, with the corrected ones. */
+  readonly counts: Readonly<Record<Decision, number>>;
+  /** The ballot's figures with their unit. */
+  readonly levels: Readonly<Record<"current" | "candidate" | "limit", string | null>>;
+}
+
 export interface InterestVote {
   readonly decidedBy: Priority;
-  readonly ballots: readonly BallotRow[];
+  /** Whether a veto, harm or a restored limit decides, so that the protocol's count does not. */
+  readonly isOverruled: boolean;
+  /** The electors among whom the protocol counts: those of the affected interests. */
+  readonly concerned: readonly string[];
+  readonly sides: readonly InterestSide[];
 }
 
 /** Undefined for a proposal that is not voted on by interest, and until its trial has ended. */
@@ -91,20 +108,38 @@ export function interestVoteOn(loop: Loop | undefined, proposal: Proposal): Inte
   const { stakes, votes, result, transitions } = proposal;
   if (loop === undefined || stakes === undefined) return undefined;
   const isCounted = result !== undefined || ["accepted", "rejected"].includes(transitions[1]?.state ?? "");
-  const counted = isCounted ? countedVotes({ ...proposal, stakes }) : [];
-  const ballots = stakes.stances.map((stance): BallotRow => {
+  const contest = { ...proposal, stakes };
+  const counted = countedVotes(contest);
+  const sides = stakes.stances.map((stance): InterestSide => {
     const { interest, agents, current, candidate, limit, decision, cause } = stance;
     const own = findInterest(loop, interest);
     const casting = (wanted: Decision): readonly string[] =>
       agents.filter((agent) => votes.some((vote) => vote.agent === agent && vote.decision === wanted));
-    return {
+    const ballot: BallotRow = {
       ...{ interest, current, candidate, limit, decision, cause, isVeto: isVeto(stance) },
       reason: own === undefined ? cause : stanceText(own, stance),
       ...{ for: casting("accept"), against: casting("reject"), abstained: casting("abstain") },
-      corrected: agents.filter((agent) =>
-        counted.some((one) => one.agent === agent && one.status === "corrected"),
+      corrected: agents.filter(
+        (agent) => isCounted && counted.some((one) => one.agent === agent && one.status === "corrected"),
       ),
     };
+    const countOf = (wanted: Decision): number =>
+      casting(wanted).filter((agent) => !ballot.corrected.includes(agent)).length +
+      (wanted === decision ? ballot.corrected.length : 0);
+    const textOf = (level: number | null): string | null =>
+      own && level !== null ? levelText(own, level) : null;
+    return {
+      ...{ ballot, title: own?.title ?? interest, agents },
+      counts: { accept: countOf("accept"), reject: countOf("reject"), abstain: countOf("abstain") },
+      levels: { current: textOf(current), candidate: textOf(candidate), limit: textOf(limit) },
+    };
   });
-  return { decidedBy: stakes.priority, ballots };
+  return {
+    decidedBy: stakes.priority,
+    isOverruled:
+      verdictByStakes(contest, () => true) === verdictByStakes(contest, () => false) &&
+      stakes.priority !== "protocol",
+    concerned: counted.flatMap(({ agent, isConcerned }) => (isConcerned ? agent : [])),
+    sides,
+  };
 }

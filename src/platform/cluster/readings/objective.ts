@@ -95,13 +95,16 @@ function ofStudy(nodes: readonly Node[], loop: Loop, study: LiveStudy): Objectiv
     for (const { point } of windows)
       if (keyOf(point) !== keyOf(usual) && on(point).length > on(usual).length) usual = point;
     current.push(...meanOf(on(usual), atS));
-    const other = windows.find(({ point }) => keyOf(point) !== keyOf(usual))?.point;
-    if (other === undefined) continue;
-    const values = Object.fromEntries(differing(other, usual).map((name) => [name, other[name] ?? ""]));
-    const last = trials.at(-1);
-    const goesOn = last && includesValues(last.values, values) && atS - (last.points.at(-1)?.[0] ?? 0) <= 1;
-    if (goesOn) last.points.push(...meanOf(on(other), atS));
-    else trials.push({ values, points: [...meanOf(on(other), atS)] });
+    const others = new Map(windows.map(({ point }) => [keyOf(point), point]));
+    others.delete(keyOf(usual));
+    // Only a loop that is guarded by service-level objectives runs several candidates at once.
+    const candidates = [...others.values()].slice(0, loop.live.followsRequests ? undefined : 1);
+    for (const other of candidates) {
+      const values = Object.fromEntries(differing(other, usual).map((name) => [name, other[name] ?? ""]));
+      const last = trials.slice(-candidates.length).findLast((one) => includesValues(one.values, values));
+      if (last && atS - (last.points.at(-1)?.[0] ?? 0) <= 1) last.points.push(...meanOf(on(other), atS));
+      else trials.push({ values, points: [...meanOf(on(other), atS)] });
+    }
   }
   const quantity = quantityOf(goal, variables[0]?.spec.metric?.name);
   return { id, source: "live", quantity, target: target && target * goalText(goal).scale, current, trials };

@@ -179,7 +179,7 @@ export interface ProposalReading {
   /** Counted votes. */
   readonly for: number;
   readonly against: number;
-  /** Votes in favour that make a majority; 0 for a variable that changes without a vote. */
+  /** Votes in favour that make a majority, of the affected agents in a vote by interest; 0 for a variable that changes without a vote. */
   readonly needed: number;
   readonly votes: readonly VoteReading[];
   /** Why the change needed no vote, as a sentence; null if it was put to one. */
@@ -225,7 +225,7 @@ export function readProposals(
       ...(byInterest && { byInterest }),
       for: count("accept"),
       against: count("reject"),
-      needed: electorate.length === 0 ? 0 : Math.floor(electorate.length / 2) + 1,
+      needed: electorate.length === 0 ? 0 : Math.floor((byInterest?.concerned ?? electorate).length / 2) + 1,
       votes: readVotes(nodes, proposal, states),
       withoutVote: whyWithoutVote(team, proposal),
       ...times,

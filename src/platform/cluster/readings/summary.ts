@@ -143,7 +143,10 @@ function proposalRows(nodes: readonly Node[]): PlatformSummary["proposals"] {
           outcome,
           ...(proposed !== undefined && { proposed }),
           ...(result && { result }),
-          ...byInterest,
+          ...(byInterest && {
+            decidedBy: byInterest.decidedBy,
+            ballots: byInterest.sides.map(({ ballot }) => ballot),
+          }),
         },
       }));
     },

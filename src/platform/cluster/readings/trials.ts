@@ -37,6 +37,13 @@ export function readObjectiveHint(nodes: readonly Node[], { study }: Trial): str
   return loopOn(nodes)?.studies.find(({ id }) => id === study)?.objective.metric.hint;
 }
 
+/** What has decided an ended trial in the place of its metric, as the rest of a sentence that begins with its values. */
+export function readFinding(nodes: readonly Node[], trial: Trial): string | undefined {
+  const isFound =
+    trial.finding !== undefined && trial.verdict !== null && trial.verdict !== "conditions_changed";
+  return isFound ? resultText(loopOn(nodes) as Loop, trial) : undefined;
+}
+
 /**
  * A row of `summary.trials`, which holds the newest 100 trials of the [tuning loop](docs/tuning.md), oldest first.
  *

@@ -42,7 +42,7 @@ export const TUNING_MESSAGES = {
       "A change of {study} takes about {settleMs} ms to show, so its trials now wait that long. Give it that settleMs to wait from the start.",
   },
   "tuning.vote_overruled": {
-    importance: 2,
+    importance: 3,
     operator: {
       by: "priority",
       cases: { veto: "{change} is vetoed: {reason}." },

@@ -36,7 +36,7 @@ export function statusSentence(proposal: ProposalRow): string {
   const missing = Math.max(0, majorityOf(proposal.electorate) - proposal.accept);
   switch (proposal.status) {
     case "open":
-      return `Voting: ${missing} more in favour needed`;
+      return proposal.decidedBy ? "Voting by interest" : `Voting: ${missing} more in favour needed`;
     case "accepted":
       return "Accepted, waiting to become active";
     case "active":
@@ -48,7 +48,7 @@ export function statusSentence(proposal: ProposalRow): string {
     case "rolled_back":
       return "Rolled back: the previous value is restored";
     case "rejected":
-      return "Rejected by the vote";
+      return proposal.decidedBy === "veto" ? "Rejected by a veto" : "Rejected by the vote";
     case "expired":
       return "Expired: no decision in time";
     case "withdrawn":

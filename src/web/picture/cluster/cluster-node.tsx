@@ -55,7 +55,7 @@ export function ClusterNode({
   const [centre, radius, state] = [layout.points[index] as Point, layout.radius, stateOf(data, index)];
   const [tone, fill] =
     isCutOff && status === "up" ? (["warning", "plain"] as const) : (NODE_LOOKS[state] ?? []);
-  const isTrial = marks?.trial?.nodes.includes(index) === true && status === "up";
+  const isTrial = marks?.trials.some(({ nodes }) => nodes.includes(index)) === true && status === "up";
   // Where the picture is about tuning, only the roles that stand out are named.
   const isPlain = state === "" || (state === "follower" && marks !== undefined);
   const isNamed = !isPlain && radius >= (state === "leader" ? LEADER_RADIUS : ROOMY_RADIUS);

@@ -69,7 +69,7 @@ export const ClusterPicture = memo(function ClusterPicture(props: ClusterPicture
           <>
             <SideGrounds {...{ data, layout, sides }} />
             {requests && clients && lanes && (
-              <Lanes {...{ data, layout, lanes, requests, clients, speed }} trial={marks?.trial} />
+              <Lanes {...{ data, layout, lanes, requests, clients, speed }} trials={marks?.trials} />
             )}
             <Links {...{ data, layout, speed, hasHeartbeats }} />
             {requests && !clients && <Requests {...{ data, layout, speed, requests, onNode }} />}

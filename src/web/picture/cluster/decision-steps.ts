@@ -11,15 +11,16 @@ import {
   type Moment,
   type VoteData,
 } from "../../../analysis/cluster/tuning-data.ts";
+import { tallyText } from "../../../analysis/tuning/vote-wording.ts";
 import { percentText, pluralize } from "../../../engine/base/index.ts";
 import {
   comparisonOf,
   isForced,
   isKept,
+  neededText,
   nodeList,
   rateText,
   surgeOf,
-  tallyOf,
   valueText,
   verdictPhrase,
 } from "./decision-words.ts";
@@ -96,17 +97,25 @@ function trialStep({ trial, tried, agentTrials, source }: Episode): StoryStep {
       pluralize(agentTrials.count, "trial"),
     ]);
   if (trial?.started == null) return step("trial", "done", null, ["Trial"]);
+  if (trial.finding?.kind === "recalled")
+    return step("trial", "done", trial.started, ["Cure recalled", "no trial needed"]);
   const values = (tried.length > 0 ? tried : [trial.candidate])
     .slice(-VALUES_LISTED)
     .map(valueText)
     .join(", ");
-  const label =
+  const single =
     source === "live" && trial.leased.length > 0 ? `Trial on ${nodeList(trial.leased)}` : "Team trial";
+  const label = trial.isWide ? "Parallel trials" : single;
   return step("trial", trial.ended === null ? "ongoing" : "done", trial.started, [label, `tried ${values}`]);
 }
 
 function evidenceStep({ trial }: Episode, clients: PictureClients | undefined): StoryStep {
   const compared = comparisonOf(trial, clients);
+  if (trial?.finding?.kind === "recalled" || trial?.finding?.kind === "last_good")
+    return step("evidence", "done", trial.ended, [
+      "Earlier evidence",
+      `${valueText(trial.candidate)} did well`,
+    ]);
   const detail = trial?.verdict
     ? `${valueText(trial.candidate)} is ${verdictPhrase(trial.verdict)}`
     : compared && `${compared.current} → ${compared.candidate}`;
@@ -116,12 +125,15 @@ function evidenceStep({ trial }: Episode, clients: PictureClients | undefined): 
 function voteStep(vote: VoteData | null): StoryStep {
   if (vote === null) return step("vote", "election", null, ["Vote"]);
   if (vote.decided !== null) {
-    const label = isAccepted(vote) ? "Vote won" : vote.state === "rejected" ? "Vote lost" : "No decision";
-    return step("vote", isAccepted(vote) ? "election" : "detection", vote.decided, [label, tallyOf(vote)]);
+    const { decidedBy, isOverruled } = vote.byInterest ?? {};
+    const won = decidedBy === "limit" && isOverruled ? "Limit restored" : "Vote won";
+    const lost = decidedBy === "veto" ? "Vetoed" : "Vote lost";
+    const label = isAccepted(vote) ? won : vote.state === "rejected" ? lost : "No decision";
+    return step("vote", isAccepted(vote) ? "election" : "detection", vote.decided, [label, tallyText(vote)]);
   }
   return step("vote", "ongoing", null, [
     `Vote ${vote.for + vote.against} of ${vote.votes.length}`,
-    `${vote.needed} needed`,
+    neededText(vote),
   ]);
 }
 
@@ -132,7 +144,7 @@ function probation(vote: VoteData | null): StoryStep {
   if (last.verdict === null || last.verdict === "suspect")
     return step("probation", "ongoing", first?.started ?? vote?.decided, [
       "Probation",
-      last.purpose === "holdback" ? "looks worse" : "on all nodes",
+      last.purpose === "holdback" ? "looks worse" : last.isIdle ? "needs requests" : "on all nodes",
     ]);
   return step("probation", "done", first?.started, [
     "Probation",

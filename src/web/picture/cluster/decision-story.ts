@@ -8,24 +8,18 @@ import {
   type TrialData,
   type VoteData,
 } from "../../../analysis/cluster/tuning-data.ts";
-import { percentText } from "../../../engine/base/index.ts";
+import { isByInterest, reasonText, tallyText } from "../../../analysis/tuning/vote-wording.ts";
+import { listed, percentText } from "../../../engine/base/index.ts";
 import { formatCount } from "../../widgets/format.ts";
 import { decisionSteps } from "./decision-steps.ts";
-import {
-  changeText,
-  comparisonOf,
-  isForced,
-  isKept,
-  tallyOf,
-  valueText,
-  verdictPhrase,
-} from "./decision-words.ts";
+import { changeText, comparisonOf, isForced, isKept, valueText, verdictPhrase } from "./decision-words.ts";
 
 export interface Situation {
   readonly nowUs: number;
   readonly hasQuorum: boolean;
   /** Whether agents start trials by themselves. */
   readonly isSearching: boolean;
+  readonly leases: readonly TrialData[];
   readonly clients: PictureClients | undefined;
 }
 
@@ -110,13 +104,11 @@ function standingOf(episode: Episode, situation: Situation): Standing {
   // The user's own change has just been named.
   const change = cue?.kind === "propose" || cue?.kind === "force" ? "It" : changeText(vote);
   if (isAccepted(vote)) return accepted(vote, change, situation);
-  const evidence = trial?.verdict
-    ? `${change} measured ${verdictPhrase(trial.verdict)}${figuresText(trial, situation)}. `
-    : "";
+  const evidence = evidenceText(episode, vote, change, situation);
   if (vote.state !== "open") {
     const end =
       vote.state === "rejected"
-        ? `The agents voted it down (${tallyOf(vote)})`
+        ? `${vote.byInterest?.decidedBy === "veto" ? "It was vetoed" : "The agents voted it down"} (${tallyText(vote)})`
         : "The vote ended without a decision";
     const phase = isSpreading(vote.decided?.atUs, situation) ? "deciding" : null;
     return {
@@ -132,11 +124,27 @@ function standingOf(episode: Episode, situation: Situation): Standing {
       phase: "deciding",
     };
   return {
-    text: `${change} is being tried ${whereText(trial)} before the vote.`,
+    text: trial?.isAfterLease
+      ? afterLeaseText(change, trial)
+      : `${change} is being tried ${whereText(trial)} before the vote.`,
     tone: "pending",
     phase: "searching",
     decidingEvent: endOfVotersTrial(episode.source),
   };
+}
+
+/** What the votes rest on, with a space after it. Empty until the trial has ended. */
+function evidenceText(
+  { trial }: Episode,
+  { byInterest }: VoteData,
+  change: string,
+  situation: Situation,
+): string {
+  if (isByInterest(byInterest)) return `${change} was measured. ${reasonText(byInterest)} `;
+  if (trial?.finding !== undefined) return `${change} ${trial.finding.text}. `;
+  return trial?.verdict
+    ? `${change} measured ${verdictPhrase(trial.verdict)}${figuresText(trial, situation)}. `
+    : "";
 }
 
 /** The votes on a proposal that is tried while it is open follow at once. */
@@ -149,7 +157,23 @@ function isSpreading(atUs: number | undefined, { nowUs }: Situation): boolean {
 }
 
 function whereText(trial: TrialData | null): string {
-  return trial !== null && trial.leased.length > 0 ? `on ${nodesText(trial.leased)}` : "by all agents";
+  if (trial?.source !== "live") return "by all agents";
+  return `on ${nodesText(trial.leased) || "a few nodes"}`;
+}
+
+function afterLeaseText(change: string, trial: TrialData): string {
+  return `${change} has been tried ${whereText(trial)}. The agents now watch how the cluster does without it.`;
+}
+
+function trialText(trial: TrialData, atOnce: readonly string[], situation: Situation): string {
+  const [change, old] = [changeText(trial), valueText(trial.current)];
+  if (trial.finding !== undefined) return `${change} ${trial.finding.text}.`;
+  if (trial.verdict !== null)
+    return `${change} was ${verdictPhrase(trial.verdict)}${figuresText(trial, situation)}.`;
+  if (trial.isAfterLease) return afterLeaseText(change, trial);
+  return atOnce.length > 1
+    ? `The agents are trying ${trial.variable} = ${listed(atOnce.map(valueText))} at once, instead of ${old}.`
+    : `The agents are trying ${change} ${whereText(trial)}, instead of ${old}.`;
 }
 
 function searching({ cue, trial, source, agentTrials }: Episode, situation: Situation): Standing {
@@ -166,13 +190,14 @@ function searching({ cue, trial, source, agentTrials }: Episode, situation: Situ
         : "The agents are measuring the new conditions.";
     return { ...going, text, decidingEvent: source === "training" ? endOfVotersTrial(source) : undefined };
   }
-  const text =
-    trial.verdict === null
-      ? `The agents are trying ${changeText(trial)} ${whereText(trial)}, instead of ${valueText(trial.current)}.`
-      : `${changeText(trial)} was ${verdictPhrase(trial.verdict)}${figuresText(trial, situation)}.`;
+  const rivals = situation.leases.filter(({ isWide, variable }) => isWide && variable === trial.variable);
   return {
     ...going,
-    text,
+    text: trialText(
+      trial,
+      rivals.map(({ candidate }) => candidate),
+      situation,
+    ),
     decidingEvent: { name: "variables.proposal_opened", data: { variable: trial.variable } },
   };
 }
@@ -190,7 +215,9 @@ function accepted(vote: VoteData, change: string, situation: Situation): Standin
       phase: isOver ? null : "deciding",
     };
   }
-  const chosen = isForced(vote) ? change : `${change} won the vote (${tallyOf(vote)}) and`;
+  const isRestoring = vote.byInterest?.decidedBy === "limit" && vote.byInterest.isOverruled;
+  const won = isRestoring ? "was accepted because it restores a limit" : "won the vote";
+  const chosen = isForced(vote) ? change : `${change} ${won} (${tallyText(vote)}) and`;
   if (isKept(vote)) {
     const end = watch?.verdict === "harmless" ? `passed its probation${figures}` : "is kept";
     return { text: `${chosen} ${end}.`, tone: "good", phase: null };
@@ -203,8 +230,8 @@ function accepted(vote: VoteData, change: string, situation: Situation): Standin
     };
   const text =
     watch?.purpose === "holdback" && watch.started !== null
-      ? `The nodes do worse now. To see whether the change is the cause, the old value ${old} runs on ${nodesText(watch.leased)}.`
-      : `${chosen} is on probation: it is rolled back if it does harm.`;
+      ? `The nodes do worse now. To see whether the change is the cause, the old value ${old} ${watch.isAfterLease ? "ran" : "runs"} on ${nodesText(watch.leased)}.`
+      : `${chosen} is on probation${watch?.isIdle ? " until there are requests to judge it by" : ": it is rolled back if it does harm"}.`;
   return {
     text,
     tone: "pending",

@@ -1,6 +1,7 @@
 /** The words for trials, votes and traffic that the story line, the headline and the picture share. */
 import type { PictureClients } from "../../../analysis/cluster/picture-data.ts";
 import type { ChangeData, TrialData, VoteData } from "../../../analysis/cluster/tuning-data.ts";
+import { figureText } from "../../../analysis/tuning/wording.ts";
 import { nodeName, percentText } from "../../../engine/base/index.ts";
 import { formatCount } from "../../widgets/format.ts";
 import { shortened } from "../../widgets/words.ts";
@@ -59,11 +60,11 @@ export function comparisonOf(
   clients: PictureClients | undefined,
 ): Comparison | undefined {
   if (trial?.pooled == null) return undefined;
-  const [, metric = trial.metric, unit = ""] = /^(.+) \((\w+)\)$/.exec(trial.metric) ?? [];
+  const { metric, unit } = trial;
   const textOf = (value: number): string => {
     if (isPenalty(metric, value, clients?.penaltyMs)) return "failing";
     if (metric === "accuracy") return percentText(value, 1);
-    return `${Number(value.toPrecision(3))} ${unit}`.trim();
+    return figureText(value, unit);
   };
   const [current, candidate] = [textOf(trial.pooled.current), textOf(trial.pooled.candidate)];
   const failsLess = current === "failing" && candidate === current && trial.verdict === "better";
@@ -75,8 +76,22 @@ export function isForced({ needed }: VoteData): boolean {
   return needed === 0;
 }
 
-export function tallyOf(vote: VoteData): string {
-  return `${vote.for} for, ${vote.against} against`;
+/** Whether a p95 latency is trouble: it stands for failed requests or, where failures have no penalty, it misses the objective. */
+export function isTrouble(
+  { metric, pooled }: TrialData,
+  side: "current" | "candidate",
+  clients: PictureClients | undefined,
+): boolean {
+  if (clients === undefined || pooled === null) return false;
+  const { penaltyMs, objectiveMs } = clients;
+  return penaltyMs === undefined
+    ? metric === "p95 latency" && pooled[side] > objectiveMs
+    : isPenalty(metric, pooled[side], penaltyMs);
+}
+
+/** "6 needed". Undefined where no count of votes decides. */
+export function neededText({ needed, byInterest }: VoteData): string | undefined {
+  return byInterest?.isOverruled ? undefined : `${needed} needed`;
 }
 
 export function isKept({ state, isWatched, watches }: VoteData): boolean {

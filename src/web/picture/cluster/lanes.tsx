@@ -24,7 +24,7 @@ interface LanesProps {
   readonly lanes: LaneLayout;
   readonly requests: PictureRequests;
   readonly clients: PictureClients;
-  readonly trial: TuningMarks["trial"] | undefined;
+  readonly trials: TuningMarks["trials"] | undefined;
   readonly speed: number;
 }
 
@@ -44,12 +44,13 @@ export function Lanes(props: LanesProps): ReactNode {
 
 /** It is drawn around y = 0, so that all lanes have nearly the same markup. That keeps the prerendered first screen small. */
 function Lane(props: LanesProps & { readonly index: number }): ReactNode {
-  const { layout, lanes, requests, clients, trial, speed, index } = props;
+  const { layout, lanes, requests, clients, trials, speed, index } = props;
   const { left, width, batchX, pitch, isNarrow } = lanes;
   const { x, y } = layout.points[index] as Point;
   const queue = clients.queues[index] ?? null;
   const isLost = requests.answered[index] === null || queue === null;
-  const isTrial = trial?.nodes.includes(index) === true;
+  const trial = trials?.find(({ nodes }) => nodes.includes(index));
+  const isTrial = trial !== undefined;
   const height = Math.max(8, Math.min(32, pitch - (pitch < PITCH.above ? 25 : 42)));
   const [clientY, rimX] = [layout.client.y - y, x - layout.radius];
   const source = isNarrow

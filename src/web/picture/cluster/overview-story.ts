@@ -27,7 +27,8 @@ const HELD_US = 20_000_000;
 
 function situationOf({ data, requests }: StorySource): Situation {
   const { nowUs = 0, hasQuorum = false } = data?.picture ?? {};
-  return { nowUs, hasQuorum, isSearching: data?.loop?.isSearching === true, clients: requests?.clients };
+  const { isSearching = false, leases = [] } = data?.loop ?? {};
+  return { nowUs, hasQuorum, isSearching, leases, clients: requests?.clients };
 }
 
 function endOf({ steps, atUs }: Story): number {

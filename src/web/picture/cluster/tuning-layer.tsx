@@ -36,7 +36,7 @@ export function TuningLayer({ data, layout, marks, speed }: TuningLayerProps): R
         </g>
       );
     if (!marks.measuring.includes(node)) return null;
-    const tone = marks.trial?.nodes.includes(node) ? "good" : "neutral";
+    const tone = marks.trials.some((trial) => trial.nodes.includes(node)) ? "good" : "neutral";
     return (
       <g key={name}>
         <Link {...path} tone={tone} width={tone === "good" ? 2 : 1} hasArrow />

@@ -13,7 +13,7 @@ import type { Note } from "./wording.ts";
 
 export interface TuningMarks {
   /** The nodes that run another value than the rest. */
-  readonly trial: { readonly nodes: readonly number[]; readonly text: string } | null;
+  readonly trials: readonly { readonly nodes: readonly number[]; readonly text: string }[];
   /** The nodes whose measurements go to the leader. */
   readonly measuring: readonly number[];
   readonly votes: VoteData["votes"];
@@ -38,22 +38,21 @@ export function voteShown({ vote: open }: TuningData, told: Told | null): VoteDa
 }
 
 /** The search never rests. Its trials are left unmarked while they would distract from the user's story. */
-function trialShown({ leased }: TuningData, told: Told | null): TrialData | null {
-  if (leased?.purpose !== "search" || told === null) return leased;
+function trialsShown({ leases }: TuningData, told: Told | null): readonly TrialData[] {
+  if (leases[0]?.purpose !== "search" || told === null) return leases;
   const { episode } = told;
-  if (episode === null) return null;
+  if (episode === null) return [];
   const isAboutOther = episode.cue !== null && episode.source !== "live" && !episode.isOverloaded;
-  return isAboutOther ? null : leased;
+  return isAboutOther ? [] : leases;
 }
 
 export function marksOf(picture: ClusterPictureData, loop: TuningData, told: Told | null): TuningMarks {
   const { nowUs, leader } = picture;
-  const [vote, leased, episode] = [voteShown(loop, told), trialShown(loop, told), told?.episode];
+  const [vote, leases, episode] = [voteShown(loop, told), trialsShown(loop, told), told?.episode];
   const watch = vote?.watches.find(({ verdict }) => verdict === null);
   const isVoting = vote !== null && !isForced(vote) && nowUs - (vote.decided?.atUs ?? nowUs) < VOTE_SHOWN_US;
   const isCast = isVoting && vote.votes.some(({ stage }) => stage !== "evaluating");
-  const isMeasured = leased !== null || watch !== undefined || episode?.trial?.verdict === null;
-  const isHoldback = leased?.purpose === "holdback";
+  const isMeasured = leases.length > 0 || watch !== undefined || episode?.trial?.verdict === null;
   const working = picture.nodes.flatMap(({ status, isExtra, isCutOff }, node) =>
     status === "up" && !isExtra && !isCutOff ? node : [],
   );
@@ -61,19 +60,20 @@ export function marksOf(picture: ClusterPictureData, loop: TuningData, told: Tol
     vote === null || vote.rolledBack !== null || (vote.state !== "open" && !isAccepted(vote)) || isKept(vote);
   const notesOn = (node: number): readonly Note[] =>
     [
-      leased?.leased.includes(node) === true && leaseNote(leased),
+      ...leases.filter(({ leased }) => leased.includes(node)).map(leaseNote),
       working.includes(node) && vote !== null && voteNote(vote, nowUs, episode?.cue != null),
       !isCast && agentTrialNote(episode, node),
     ]
       .flatMap((note) => note || [])
       .slice(0, 1);
   return {
-    trial: leased && {
-      nodes: leased.leased,
-      text: isHoldback
-        ? `Old value: ${leased.variable} = ${valueText(leased.current)}`
-        : `${vote?.decided ? "Next trial" : "Trial"}: ${changeText(leased)}`,
-    },
+    trials: leases.map((trial) => ({
+      nodes: trial.leased,
+      text:
+        trial.purpose === "holdback"
+          ? `Old value: ${trial.variable} = ${valueText(trial.current)}`
+          : `${vote?.decided ? "Next trial" : "Trial"}: ${changeText(trial)}`,
+    })),
     measuring: isMeasured && !isCast && leader !== null ? working : [],
     votes: vote !== null && (isVoting || !isOver) ? vote.votes : [],
     isVoting: isCast,

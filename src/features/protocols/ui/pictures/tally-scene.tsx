@@ -1,11 +1,12 @@
 /** A vote as agents above a bar that fills towards its threshold. An auction's bar has the widths of the bids. */
 import type { ReactNode } from "react";
+import { tallyText } from "../../../../analysis/tuning/vote-wording.ts";
 import { Link } from "../../../../web/picture/links.tsx";
 import { Box, type Fill, Label } from "../../../../web/picture/shapes.tsx";
 import { formatDuration } from "../../../../web/widgets/format.ts";
 import type { ShownProposal, Voter } from "../../view/assigns.ts";
 import { isBelieved } from "../lie-text.ts";
-import { neededIn } from "../outcome.ts";
+import { neededIn, otherRuleOf, ruleText } from "../outcome.ts";
 import { bidsOf, budgetsOf, isLiar, isSwayed, percent, shareFor, sharesOf, verdictOf } from "../tally.ts";
 import {
   fitted,
@@ -30,6 +31,13 @@ function measuredText(measured: number | null): string {
   return `${measured < 0 ? "−" : "+"}${size > 999 ? "999" : size.toFixed(size < 9.95 ? 1 : 0)}%`;
 }
 
+function voteText({ agent, decision }: Voter, shown: ShownProposal | null): string {
+  const hasVeto = shown?.byInterest?.sides.some(
+    ({ agents, ballot }) => ballot.isVeto && agents.includes(agent),
+  );
+  return decision === null ? "" : decision === "reject" && hasVeto ? "veto" : VOTES[decision];
+}
+
 function fillOf({ stage, decision, isMisreported }: Voter): Fill {
   if (isMisreported) return "solid";
   return decision === null ? "dashed" : stage === "counted" ? "solid" : "tint";
@@ -47,7 +55,10 @@ export function TallyScene(props: SceneProps): ReactNode {
   const isLoss = shown?.metricName.endsWith("loss") === true;
   // Weights and bids are known only once the vote is decided.
   const hasBar =
-    shown !== null && (bids !== undefined || (data.protocol !== "weighted" && data.protocol !== "auction"));
+    shown !== null &&
+    (bids !== undefined ||
+      shown.byInterest !== undefined ||
+      (data.protocol !== "weighted" && data.protocol !== "auction"));
   return (
     <>
       <Heading {...{ canvas, shown }} />
@@ -55,8 +66,14 @@ export function TallyScene(props: SceneProps): ReactNode {
       {segments.map((segment, at) => {
         const { voter, share } = segment;
         const x = MARGIN + pitch * (at + 0.5);
-        const vote = voter.decision === null ? "" : VOTES[voter.decision];
-        const note = bids ? percent(share) : voter.stage === "late" ? "late" : "";
+        const vote = voteText(voter, shown);
+        const note = bids
+          ? percent(share)
+          : voter.stage === "late"
+            ? "late"
+            : voter.isCorrected
+              ? "corrected"
+              : "";
         const lines = voter.isMisreported ? ["falsely", "for"] : [vote, note].filter(Boolean);
         return (
           <g key={voter.agent}>
@@ -93,6 +110,12 @@ function TopRow(props: SceneProps): ReactNode {
   const { protocol, shown } = props.data;
   if (protocol === "pbft") return <CoordinatorRow {...props} />;
   if (shown === null) return null;
+  if (shown.byInterest !== undefined)
+    return (
+      <Label at={{ x: props.canvas.width / 2, y: 80 }} tone="neutral" size={props.canvas.isNarrow ? 12 : 14}>
+        Below each agent: the change in its interest's metric
+      </Label>
+    );
   if (protocol === "refinement" && shown.state === "open" && shown.source !== "live")
     return (
       <Label at={{ x: props.canvas.width / 2, y: 80 }} tone="neutral">
@@ -108,21 +131,24 @@ type ShownProps = SceneProps & { readonly shown: ShownProposal };
 function Result({ canvas, data, shown, barY }: ShownProps & { readonly barY: number }): ReactNode {
   const { voters, state, outcome, durationUs, lie } = shown;
   // While a lie is being refused, the Raft log has no ballots yet.
-  const [inFavour, against] =
+  const [inFavour = 0, against = 0] =
     lie && shown.result === null
       ? ["accept", "reject"].map((side) => lie.real.filter(({ decision }) => decision === side).length)
       : [shown.for, shown.against];
   const [bids, needed, verdict] = [bidsOf(shown), neededIn(shown, data), verdictOf(shown)];
-  const x = MARGIN + (canvas.width - 2 * MARGIN) * (bids ? 0.5 : needed / voters.length);
-  const rule = bids ? "the larger sum of bids wins" : `${needed} of ${voters.length} needed`;
-  const tally = bids ? `${percent(shareFor(bids))} of the bids for` : `${inFavour} for, ${against} against`;
+  const hasThreshold = bids !== undefined || otherRuleOf(shown, data) === undefined;
+  const x = MARGIN + (canvas.width - 2 * MARGIN) * (bids || !hasThreshold ? 0.5 : needed / voters.length);
+  const rule = bids ? "the larger sum of bids wins" : ruleText(shown, data);
+  const tally = bids
+    ? `${percent(shareFor(bids))} of the bids for`
+    : tallyText({ ...shown, for: inFavour, against });
   const isTrouble = state === "expired" || state === "rolled_back";
   const isWrong = isSwayed(shown) || isBelieved(shown);
   const tone = isWrong ? "bad" : isTrouble ? "warning" : verdict === "accepted" ? "good" : "neutral";
   const bottom = barY + BAR_HEIGHT;
   return (
     <>
-      <Threshold x={x} top={barY - 8} bottom={bottom + 8} />
+      {hasThreshold ? <Threshold x={x} top={barY - 8} bottom={bottom + 8} /> : null}
       <Label at={{ x: Math.min(x, canvas.width - 60), y: bottom + 18 }} isBold>
         {rule}
       </Label>

@@ -8,7 +8,7 @@ import type { CoordinationData, ShownProposal, Voter } from "../../view/assigns.
 import { type Experiment, experimentOn, experimentOnCoordinator } from "../experiments.ts";
 import { outcomeOf } from "../outcome.ts";
 import { PROTOCOL_TEXT, proposerText } from "../protocol-text.ts";
-import { budgetsOf, weightsOf } from "../tally.ts";
+import { budgetsOf, isRecounted, weightsOf } from "../tally.ts";
 import { fitted, Heading, toneOf } from "./parts.tsx";
 import { COORDINATOR_CONTROL } from "./safeguards.tsx";
 import { TallyScene } from "./tally-scene.tsx";
@@ -67,11 +67,13 @@ function legendOf(
   const isUnexplained = shown !== null && (protocol === "pbft" || budgetsOf(shown) !== undefined);
   const measure =
     isUnexplained && voters.some(({ measured }) => measured !== null)
-      ? `Below an agent: its measured change in ${shown.metricName}. `
+      ? `Below an agent: its measured change in ${shown.byInterest ? "its interest's metric" : shown.metricName}. `
       : "";
-  const hasDoubter = voters.some(
-    ({ decision, fault, measured }) => decision === "reject" && fault === null && (measured ?? 0) < 0,
-  );
+  const hasDoubter =
+    shown?.byInterest === undefined &&
+    voters.some(
+      ({ decision, fault, measured }) => decision === "reject" && fault === null && (measured ?? 0) < 0,
+    );
   return [
     ...sides,
     ...(late ? [swatch("late: cast after the decision", lateTone, "tint")] : []),
@@ -106,7 +108,7 @@ export function VotePicture({ data, playing, drawTimeUs, onExperiment }: VotePic
         fault: behaviour === "correct" ? null : behaviour,
       };
     });
-  const { clusters } = shown ?? data;
+  const clusters = shown !== null && isRecounted(shown) ? [] : (shown ?? data).clusters;
   const weights = shown === null ? undefined : weightsOf(shown);
   const controlOf = (agent: string) => {
     const experiment =

@@ -65,27 +65,35 @@ export function surgeCaption({ clients: { load, p95Ms } }: Facts): string {
   return `Clients send ${formatCount(load.perSecond)} such requests a second.${speed} Give the agents a problem: press “10× traffic”.`;
 }
 
+/** The clients' figures cover the last whole second, and the agents may have found a cure before those show the overload. */
+function queuesText({ clients }: Facts): string {
+  const queues = clients.queues.filter((queue) => queue !== null);
+  const waiting = queues.reduce((sum, queue) => sum + queue.waiting, 0);
+  const failed = queues.reduce((sum, { failedShare }) => sum + failedShare / queues.length, 0);
+  return `${waiting} are waiting${failed === 0 ? "" : `, and ${Math.ceil(100 * failed)}% of the requests fail`}.`;
+}
+
 export function overloadCaption(facts: Facts): string {
   const { load, queues } = facts.clients;
   const size = queues.find((queue) => queue !== null)?.batchSize;
   const batches =
     size === undefined ? "" : ` Each machine takes them from its queue ${size} at a time: its batch size.`;
-  return `Now ${formatCount(load.perSecond)} requests come each second.${batches} ${serviceText(facts)}`;
+  return `Now ${formatCount(load.perSecond)} requests come each second.${batches} ${queuesText(facts)}`;
 }
 
 function comparisonText(compared: Comparison | undefined): string {
   if (compared === undefined) return "They compare it with the other machines.";
   const { metric, current, candidate } = compared;
-  if (candidate === "failing less") return "There fewer requests fail than on the others.";
-  if (candidate === "failing" && current === "failing") return "There requests fail too.";
-  const figureText = (figure: string): string =>
-    figure === "failing" ? "requests fail" : `the ${metric} is ${figure}`;
-  return `There ${figureText(candidate)}; on the others ${figureText(current)}.`;
+  return `There the ${metric} is ${candidate}; with the old value it is ${current}.`;
 }
 
-export function trialCaption({ trial, episode, clients }: Facts): string {
-  const shown = episode?.vote ? episode.trial : (trial ?? episode?.trial);
+export function trialCaption({ trials, episode, clients }: Facts): string {
+  const shown = episode?.trial ?? trials[0];
   if (shown == null) return "Nobody tells the agents what to do. So far they have tried no other setting.";
+  if (trials.length > 1) {
+    const values = listed(trials.map((trial) => `${trial.candidate} on ${machinesText(trial.leased)}`));
+    return `Nobody tells the agents what to do. They are trying several values at once: ${values}. One machine keeps the old value, for comparison.`;
+  }
   const verb = shown.verdict === null ? "are trying" : "have tried";
   const where = shown.leased.length === 0 ? "" : ` on ${machinesText(shown.leased)} only`;
   const result = comparisonText(comparisonOf(shown, clients));
@@ -190,10 +198,10 @@ export function rewindCaption({ nowUs, inputs }: Facts): string {
 }
 
 /** `difference` is the chart's own sentence, once the second run has caught up. */
-export function untunedCaption({ clients }: Facts, difference: string | null): string {
+export function untunedCaption(_: Facts, difference: string | null): string {
   return difference === null
     ? "The same run is being computed again, with the same requests and the same crash, but without tuning…"
-    : `The chart now also has the same run without tuning. ${difference} A failed request counts as ${clients.penaltyMs}\u00a0ms.`;
+    : `The chart now also has the same run without tuning. ${difference} Failed requests are not in these figures.`;
 }
 
 export function failoverCaption({ inputs }: Facts): string {

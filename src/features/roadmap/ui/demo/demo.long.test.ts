@@ -88,6 +88,16 @@ test.each(testSeeds([LEFT_ALONE]))(
     const demo = await openDemo();
     const { seen, seconds, digit } = await watchDemo(demo, seed);
     const said = (id) => [...new Set(seen[id].captions)].join("\n");
+    if (process.env.SAY)
+      console.log(
+        seconds,
+        Object.keys(seen)
+          .map(
+            (id) =>
+              `${id} ${seen[id].captions.length / 2}s @${seen[id].facts.nowUs}\n${[...new Set(seen[id].captions)].slice(-7).join("\n")}`,
+          )
+          .join("\n"),
+      );
     expect(Object.keys(seen)).toEqual(SCENES.map(({ id }) => id));
     expect(seconds).toBeGreaterThan(seed === LEFT_ALONE ? 165 : 90);
     expect(seconds).toBeLessThan(205);
@@ -95,9 +105,12 @@ test.each(testSeeds([LEFT_ALONE]))(
     expect(demo.run().checks.firstViolation).toBeUndefined();
 
     expect(seen.answer.captions.at(-1)).toContain(`reads it as ${digit},`);
-    const { objectiveMs, p95Ms: overloadedMs } = seen.overload.facts.clients;
+    const { objectiveMs, queues } = seen.overload.facts.clients;
+    const overloadedMs = Math.min(...queues.flatMap((queue) => queue?.p95Ms ?? []));
+    expect(seen.overload.captions.at(-1)).toMatch(/\d{3} are waiting, and \d+% of the requests fail/);
     expect(overloadedMs).toBeGreaterThan(objectiveMs);
-    expect(said("trial")).toMatch(/trying a batch size of \d+ on n\d.* only\. There /);
+    expect(said("trial")).toMatch(/trying several values at once: \d+ on n\d, \d+ on n\d/);
+    expect(seen.trial.captions.at(-1)).toMatch(/tried a batch size of \d+ on n\d only\. There /);
 
     const { leader, episode } = seen.vote.facts;
     expect(episode.vote.state).toBe("open");

@@ -151,7 +151,10 @@ async function begin(
   stage.progress.setState({ index });
   const sinceUs = nowUs();
   if (stage.isClosed) return sinceUs;
-  if (speed > 0 && speed !== run()?.speed) await session.transport({ kind: "speed", speed });
+  // A change of speed ends slow motion, so a paused scene sets the speed of the one that its action begins.
+  const coming = SCENES.slice(index).find((one) => one.speed > 0)?.speed;
+  if (coming !== undefined && coming !== run()?.speed)
+    await session.transport({ kind: "speed", speed: coming });
   await session.transport({ kind: speed > 0 ? "play" : "pause" });
   restartWait(stage);
   return sinceUs;

@@ -19,8 +19,8 @@ export interface Facts {
   readonly prediction: NonNullable<Overview["prediction"]>;
   /** What has followed the surge or the forced change, whichever came last. */
   readonly episode: Episode | null;
-  /** The trial that some machines are running. */
-  readonly trial: TrialData | null;
+  /** The trials that some machines are running. */
+  readonly trials: readonly TrialData[];
   /** Whether the agents start trials by themselves. */
   readonly isSearching: boolean;
 }
@@ -40,7 +40,7 @@ export function factsOf({ assigns: { run, timeline, overview } }: RunState): Fac
     clients: requests.clients,
     prediction,
     episode: loop.requested,
-    trial: loop.leased,
+    trials: loop.leases,
     isSearching: loop.isSearching,
   };
 }

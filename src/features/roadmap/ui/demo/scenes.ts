@@ -15,7 +15,7 @@ export interface Scene {
   readonly caption: (facts: Facts, difference: string | null) => string;
   /** How long it waits for the visitor, or else the least time for reading it. */
   readonly seconds: number;
-  /** Of the run; 0 pauses it. A change of speed ends slow motion, so an action's scene has the speed of the next. */
+  /** Of the run; 0 pauses it. A change of speed ends slow motion. */
   readonly speed: number;
   /** Where the run goes first. */
   readonly startUs?: (facts: Facts) => number | undefined;
@@ -41,6 +41,8 @@ const CHART = ".learning-column > :first-child";
 const BATCH_SIZE = "inference_batch_size";
 /** The model then reads nearly all drawings. */
 const TRAINED_SCORE = 0.92;
+/** The agents find a cure or undo a harmful change within two seconds, which is too quick to watch. */
+const RESCUE_SPEED = 0.2;
 /** By then the first votes are on their way. */
 const INTO_VOTE_US = 30_000;
 /** The comparison without tuning takes its means over this time before the mistake. */
@@ -89,13 +91,21 @@ export const SCENES: readonly [Scene, ...Scene[]] = [
       step: 1,
       caption: captions.overloadCaption,
       seconds: 8,
-      speed: 0.75,
+      speed: RESCUE_SPEED,
       subject: CLUSTER,
     },
     isOver: ({ episode }) => episode?.missed != null && episode.trial !== null,
+    holds: true,
   },
   {
-    ...{ id: "trial", step: 1, caption: captions.trialCaption, seconds: 10, speed: 0.75, subject: CLUSTER },
+    ...{
+      id: "trial",
+      step: 1,
+      caption: captions.trialCaption,
+      seconds: 11,
+      speed: RESCUE_SPEED,
+      subject: CLUSTER,
+    },
     isOver: ({ episode }) => episode?.vote != null,
     holds: true,
   },
@@ -141,7 +151,14 @@ export const SCENES: readonly [Scene, ...Scene[]] = [
     ask: () => ({ kind: "force", target: BATCH_SIZE, value: 1 }),
   },
   {
-    ...{ id: "harm", step: 3, caption: captions.harmCaption, seconds: 6, speed: 0.75, subject: CLUSTER },
+    ...{
+      id: "harm",
+      step: 3,
+      caption: captions.harmCaption,
+      seconds: 6,
+      speed: RESCUE_SPEED,
+      subject: CLUSTER,
+    },
     isOver: isProbationOver,
   },
   {

@@ -9,7 +9,7 @@ export const STEPS = [
   {
     title: "Traffic surges, and the agents retune",
     notes:
-      "Small batches answer soonest while it is quiet, but waste time under load. The agents are not told that. They run another value on a few machines while the others keep the old one, pool their measurements, and go on until a statistical test is sure. Point at the queues, and at the tried values on the right.",
+      "Small batches answer soonest while it is quiet, but waste time under load. The agents are not told that. Because an objective is missed, they run several other values at once while one machine keeps the old one, and pool their measurements. That takes two seconds, so the demo slows it down. Point at the queues, and at the tried values on the right.",
   },
   {
     title: "The leader dies during a vote",

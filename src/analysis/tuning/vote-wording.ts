@@ -1,0 +1,52 @@
+/** How a vote is counted and explained in words, on every page. */
+
+import { pluralize } from "../../engine/base/index.ts";
+import type { InterestSide, InterestVote, ProposalReading } from "../../platform/cluster/index.ts";
+
+type Vote = Pick<ProposalReading, "for" | "against" | "byInterest">;
+
+function countIn(sides: readonly InterestSide[], decision: keyof InterestSide["counts"]): number {
+  return sides.reduce((sum, { counts }) => sum + counts[decision], 0);
+}
+
+/** "6 for, 4 vetoes". A kind of ballot that nobody has cast is left out. */
+export function ballotsText(sides: readonly InterestSide[]): string {
+  const vetoing = sides.filter(({ ballot }) => ballot.isVeto);
+  const vetoes = countIn(vetoing, "reject");
+  const counts = [
+    `${countIn(sides, "accept")} for`,
+    `${countIn(sides, "reject") - vetoes} against`,
+    pluralize(vetoes, "veto", "vetoes"),
+    pluralize(countIn(sides, "abstain"), "abstention"),
+  ];
+  return counts.filter((text) => !text.startsWith("0 ")).join(", ") || "no ballots";
+}
+
+/** "6 for, 4 against". The cure of a missed objective and a harmful change are no matter of interest. */
+export function tallyText({ byInterest, ...vote }: Vote): string {
+  return isByInterest(byInterest)
+    ? ballotsText(byInterest.sides)
+    : `${vote.for} for, ${vote.against} against`;
+}
+
+/** Whether each interest votes on its own measured change. */
+export function isByInterest(vote: InterestVote | undefined): vote is InterestVote {
+  return vote !== undefined && vote.decidedBy !== "slo" && vote.decidedBy !== "harm";
+}
+
+export function sentenceOf(text: string): string {
+  return `${/^p\d/.test(text) ? text : text.charAt(0).toUpperCase() + text.slice(1)}.`;
+}
+
+/** The measured changes that have decided a vote, as a sentence. */
+export function reasonText({ decidedBy, isOverruled, sides }: InterestVote): string {
+  const reasonsOf = (isWanted: (ballot: InterestSide["ballot"]) => boolean): string =>
+    [...new Set(sides.flatMap(({ ballot }) => (isWanted(ballot) ? ballot.reason : [])))].join(", and ");
+  if (decidedBy === "veto") return sentenceOf(reasonsOf(({ isVeto }) => isVeto));
+  if (decidedBy === "limit" && isOverruled) {
+    const restored = reasonsOf(({ cause }) => cause === "restored") || "it restores a constraint";
+    return sentenceOf(`${restored}, which comes before preferences`);
+  }
+  const reasons = ["accept", "reject"].map((side) => reasonsOf(({ decision }) => decision === side));
+  return sentenceOf(reasons.filter(Boolean).join(", but ") || "no interest is affected");
+}

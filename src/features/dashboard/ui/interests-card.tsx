@@ -1,0 +1,74 @@
+/** The interests that the agents speak for, with the forms that move an agent and change a limit. */
+
+import { type FormEvent, type ReactNode, useState } from "react";
+import type { InterestRow } from "../../../platform/cluster/index.ts";
+import type { PageProps } from "../../../web/page.ts";
+import { Card } from "../../../web/parts/page.tsx";
+import { Button } from "../../../web/widgets/button.tsx";
+import { counted } from "../../../web/widgets/words.ts";
+import { Status } from "./page-elements.tsx";
+
+interface InterestsCardProps extends Pick<PageProps<"agents">, "act"> {
+  readonly interests: readonly InterestRow[];
+  /** The agent that is selected on the page. */
+  readonly agent: string | undefined;
+}
+
+export function InterestsCard({ interests, ...props }: InterestsCardProps): ReactNode {
+  if (interests.length === 0) return null;
+  return (
+    <Card title="Interests" hint="each agent votes for one, and vetoes a change that takes it past its limit">
+      {interests.map((interest) => (
+        <InterestForm key={interest.id} interest={interest} {...props} />
+      ))}
+    </Card>
+  );
+}
+
+function InterestForm({
+  interest: { id: interest, title, metric, direction, limit, isPastLimit, agents },
+  agent,
+  act,
+}: Omit<InterestsCardProps, "interests"> & { readonly interest: InterestRow }): ReactNode {
+  const [typed, setTyped] = useState("");
+  const isValid = typed.trim() !== "" && Number.isFinite(Number(typed));
+  const setLimit = (): void => act({ kind: "set_limit", target: "network", interest, limit: Number(typed) });
+  const submit = (event: FormEvent): void => {
+    event.preventDefault();
+    if (isValid) setLimit();
+  };
+  const bound = limit === null ? "no limit" : `at ${direction === "maximize" ? "least" : "most"} ${limit}`;
+  return (
+    <form className="platform-controls interest-form" aria-label={title} onSubmit={submit}>
+      <span>
+        <b>{title}</b>: {direction} the {metric} ({bound}), {counted(agents.length, "agent")}{" "}
+        {isPastLimit ? <Status tone="warning">past its limit</Status> : null}
+      </span>
+      <input
+        type="number"
+        step="any"
+        aria-label="New limit"
+        placeholder="New limit"
+        value={typed}
+        onChange={(event) => setTyped(event.target.value)}
+      />
+      <Button disabled={!isValid} onPress={setLimit}>
+        Set the limit
+      </Button>
+      <Button
+        disabled={limit === null}
+        onPress={() => act({ kind: "remove_limit", target: "network", interest })}
+      >
+        Remove the limit
+      </Button>
+      {agent === undefined ? null : (
+        <Button
+          disabled={agents.includes(agent)}
+          onPress={() => act({ kind: "move_to_interest", target: agent, interest })}
+        >
+          {`Move ${agent} here`}
+        </Button>
+      )}
+    </form>
+  );
+}
