@@ -61,9 +61,13 @@ test("a surge is told from the full queues to the kept value, and a forced value
   expect(Math.max(...queues.map((queue) => queue?.waiting ?? 0))).toBeGreaterThan(30);
   expect(tile("Failed requests")).toMatch(/\d\d%/);
   expect(headline()).toMatch(
-    /Ten times the traffic filled the queues\. The agents are trying inference_batch_size = \d+ on n\d, instead of 2/,
+    /Ten times the traffic filled the queues\. The agents are trying inference_batch_size = \d+ and \d+ at once, instead of 2/,
   );
-  expect(textsOf("figcaption").join()).toMatch(/trying \d+, not 2/);
+  expect(
+    textsOf("figcaption")
+      .join()
+      .match(/trying \d+, not 2/g),
+  ).toHaveLength(2);
   expect(assigns().run.slowMotion).toBeUndefined();
 
   await until(() => assigns().run.slowMotion !== undefined);
@@ -81,7 +85,7 @@ test("a surge is told from the full queues to the kept value, and a forced value
   });
   expect(steps()).toEqual([
     "Objective missed",
-    expect.stringMatching(/^Trial on n\d$/),
+    "Parallel trials",
     "Evidence pooled",
     "Vote won",
     "Probation",

@@ -77,9 +77,11 @@ function valuesText({ changes }: Pick<Trial, "changes">, field: "value" | "baseV
     .join(" with ");
 }
 
-function whereText({ source, leased }: Trial): string {
+function whereText({ source, leased, startedUs }: Trial): string {
   if (source !== "live") return source === "training" ? "on copies of the models" : "by all agents";
-  return leased.length === 0 ? "on a few nodes" : `on ${leased.map(nodeName).join(" and ")}`;
+  return leased.length === 0 || startedUs === null
+    ? "on a few nodes"
+    : `on ${leased.map(nodeName).join(" and ")}`;
 }
 
 function measuringText(trial: Trial): string {

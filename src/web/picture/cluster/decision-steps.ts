@@ -109,12 +109,18 @@ function trialStep({ trial, tried, agentTrials, source }: Episode): StoryStep {
   return step("trial", trial.ended === null ? "ongoing" : "done", trial.started, [label, `tried ${values}`]);
 }
 
-function evidenceStep({ trial }: Episode, clients: PictureClients | undefined): StoryStep {
+function evidenceStep({ trial, vote }: Episode, clients: PictureClients | undefined): StoryStep {
   const compared = comparisonOf(trial, clients);
   if (trial?.finding?.kind === "recalled" || trial?.finding?.kind === "last_good")
     return step("evidence", "done", trial.ended, [
       "Earlier evidence",
       `${valueText(trial.candidate)} did well`,
+    ]);
+  const decisions = vote?.byInterest?.sides.map(({ ballot }) => ballot.decision) ?? [];
+  if (trial !== null && decisions.includes("accept") && decisions.includes("reject"))
+    return step("evidence", "done", trial.ended, [
+      "Evidence pooled",
+      `${valueText(trial.candidate)} is a trade-off`,
     ]);
   const detail = trial?.verdict
     ? `${valueText(trial.candidate)} is ${verdictPhrase(trial.verdict)}`

@@ -75,7 +75,9 @@ function queuesText({ clients }: Facts): string {
 
 export function overloadCaption(facts: Facts): string {
   const { load, queues } = facts.clients;
-  const size = queues.find((queue) => queue !== null)?.batchSize;
+  const size = queues.find(
+    (queue, node) => queue !== null && !facts.trials.some(({ leased }) => leased.includes(node)),
+  )?.batchSize;
   const batches =
     size === undefined ? "" : ` Each machine takes them from its queue ${size} at a time: its batch size.`;
   return `Now ${formatCount(load.perSecond)} requests come each second.${batches} ${queuesText(facts)}`;
@@ -165,7 +167,7 @@ export function harmCaption(facts: Facts): string {
   if (vote.rolledBack !== null) return `The change did harm, and has been undone. ${serviceText(facts)}`;
   if (vote.state === "accepted") return "The change waits until an earlier one has finished its probation.";
   if (!isAccepted(vote)) return "The change did not take effect.";
-  const holdback = vote.watches.find(({ purpose, leased }) => purpose === "holdback" && leased.length > 0);
+  const holdback = vote.watches.find(({ purpose, started }) => purpose === "holdback" && started !== null);
   const check =
     holdback === undefined
       ? "A forced change gets a probation too."

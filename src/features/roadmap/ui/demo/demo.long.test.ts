@@ -98,6 +98,15 @@ test.each(testSeeds([LEFT_ALONE]))(
           )
           .join("\n"),
       );
+    if (process.env.SAY)
+      console.log(
+        seen.end.facts.inputs.map((i) => i.atUs + JSON.stringify(i.action).slice(0, 90)).join("\n"),
+      );
+    if (process.env.SAY)
+      (await import("node:fs")).writeFileSync(
+        "/tmp/page-w/inputs.json",
+        JSON.stringify(Object.fromEntries(seen.end.facts.inputs.map((i) => [i.atUs / 1e6, i.action]))),
+      );
     expect(Object.keys(seen)).toEqual(SCENES.map(({ id }) => id));
     expect(seconds).toBeGreaterThan(seed === LEFT_ALONE ? 165 : 90);
     expect(seconds).toBeLessThan(205);

@@ -41,8 +41,8 @@ const CHART = ".learning-column > :first-child";
 const BATCH_SIZE = "inference_batch_size";
 /** The model then reads nearly all drawings. */
 const TRAINED_SCORE = 0.92;
-/** The agents find a cure or undo a harmful change within two seconds, which is too quick to watch. */
-const RESCUE_SPEED = 0.2;
+/** The agents find a cure within two seconds, which is too quick to watch. */
+const RESCUE_SPEED = 0.25;
 /** By then the first votes are on their way. */
 const INTO_VOTE_US = 30_000;
 /** The comparison without tuning takes its means over this time before the mistake. */
@@ -156,7 +156,7 @@ export const SCENES: readonly [Scene, ...Scene[]] = [
       step: 3,
       caption: captions.harmCaption,
       seconds: 6,
-      speed: RESCUE_SPEED,
+      speed: 0.5,
       subject: CLUSTER,
     },
     isOver: isProbationOver,
