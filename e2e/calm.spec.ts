@@ -57,7 +57,7 @@ test("at most 40 controls and no scrolling, at rest and during a surge; on a pho
   await page.setViewportSize({ width: 1440, height: 900 });
   await page.getByRole("button", { name: "Sample", exact: true }).click();
   await surge.click();
-  await advance(page, 5);
+  await advance(page, 1.5);
   await expectCalm(page);
 
   await page.getByRole("button", { name: "Wrong?" }).click();

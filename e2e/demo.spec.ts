@@ -160,7 +160,8 @@ test.describe("on a phone", () => {
     });
     await pass(page, "rewind");
     await expect(scene(page, "untuned")).toContainText(/with tuning, .* without\./);
-    await expect(page.getByText("failed = 3000 ms")).toBeVisible();
+    await expect(scene(page, "untuned")).toContainText("Failed requests are not in these figures");
+    await expect(page.getByText(/3000.ms/)).toHaveCount(0);
     await pass(page, "untuned", "failover");
     await expect(button(page, "Try it yourself")).toBeVisible();
     expect(await overflowing(page, ".demo-ways .button")).toEqual([]);

@@ -27,6 +27,40 @@ test("the three actions combine by keys alone, and each button keeps the focus a
   expect(await axeFindings(page)).toEqual([]);
 });
 
+test("a visitor who only watches sees a contested vote, with each interest's ballots and reason", async ({
+  page,
+}) => {
+  await openPaused(page, "");
+  const interests = cluster(page).locator(".cluster-interests");
+  await advanceUntil(cluster(page).locator(".cluster-interests + .cluster-tally"), {
+    text: /Accepted|Rejected/,
+    stepSeconds: 2,
+  });
+  await expect(interests).toContainText(/Fast answers: 6 (for|against)[\d.]+ ms → [\d.]+ ms/);
+  await expect(interests).toContainText(/Headroom for a surge: 4 (for|against|vetoes)[\d.]+× → [\d.]+×/);
+  await expect(page.locator(".search-status")).toContainText(
+    /\d for, \d (against|vetoes)\..*[Hh]eadroom (rises|falls) from/,
+  );
+  expect(await axeFindings(page)).toEqual([]);
+
+  const pages = page.getByRole("navigation", { name: "Pages" });
+  await pages.getByText("Decisions").click();
+  await expect(page.getByRole("region", { name: "The vote by interest" })).toContainText(
+    /Headroom for a surge agents 02, 04, 07, 09.*Headroom (rises|falls)/,
+  );
+  await pages.getByText("Agents").click();
+  const form = page.getByRole("form", { name: "Headroom for a surge" });
+  await form.getByLabel("New limit").fill("10");
+  await page.keyboard.press("Enter");
+  await form.getByRole("button", { name: "Move agent_01 here" }).click();
+  await advance(page, 0.2);
+  await expect(form).toContainText("(at least 10), 5 agents");
+  await expect(page.getByRole("row", { name: /agent_01/ })).toContainText("Headroom for a surge");
+  await form.getByRole("button", { name: "Remove the limit" }).click();
+  await advance(page, 0.2);
+  await expect(form).toContainText("(no limit)");
+});
+
 test("a stroke between two rows is a partition, whose sides move apart", async ({ page }) => {
   await openPaused(page, "");
   await seek(page, 2.5);

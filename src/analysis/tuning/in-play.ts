@@ -48,8 +48,11 @@ export function readInPlay(run: Run, chosen?: string): InPlay | null {
   const ofSource = searched.filter((name) => readSource(nodes, name) === cue?.source);
   const names = named !== undefined ? [named] : cue !== undefined && ofSource.length > 0 ? ofSource : subject;
   const fromUs = cue !== undefined && (chosen === undefined || chosen === cue.variable) ? cue.atUs : 0;
+  // Once the agents are curing a missed objective, an earlier live decision would take the picture from that.
+  const rescueUs = readTuning(nodes).trials.findLast(({ isWide }) => isWide)?.startedUs ?? 0;
+  const isOvertaken = ({ trial, endUs }: Episode): boolean => trial?.source === "live" && endUs < rescueUs;
   const related = episodes.filter(
-    (one) => one.endUs >= fromUs && one.variables.some((v) => names.includes(v)),
+    (one) => one.endUs >= fromUs && !isOvertaken(one) && one.variables.some((v) => names.includes(v)),
   );
   // A proposal that another has overtaken would take the picture from the one that the story tells.
   const decisions = related.filter(({ proposal }) => proposal !== undefined && proposal.state !== "stale");

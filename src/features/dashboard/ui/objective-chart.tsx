@@ -190,13 +190,27 @@ function Scene({ canvas, chart, shown: { quantity, target, gapS, curves: all } }
       <TargetLabel {...{ axis, target }} unit={quantity.unit} />
       <TrialLabels ends={past} goalY={target === null ? null : goalY} />
       <EndLabels
-        ends={ends.filter(({ isOver }) => !isOver)}
+        ends={withBestTrial(
+          ends.filter(({ isOver }) => !isOver),
+          quantity.isMaximized,
+        )}
         x={right + 9}
         height={canvas.height}
         unit={quantity.unit}
       />
     </g>
   );
+}
+
+/** The labels of several trials that run at once would not fit. */
+function withBestTrial<End extends Pick<Curve, "role"> & { readonly value: number }>(
+  ends: readonly End[],
+  isMaximized: boolean,
+): readonly End[] {
+  const [best] = ends
+    .filter(({ role }) => role === "trial")
+    .sort((a, b) => (isMaximized ? -1 : 1) * (a.value - b.value));
+  return ends.filter((end) => end.role !== "trial" || end === best);
 }
 
 interface TrialLabelsProps {

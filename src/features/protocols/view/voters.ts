@@ -22,12 +22,19 @@ export function votersOf(
     if (action.behaviour !== "correct") faults.set(action.target, action.behaviour);
     else if (atUs <= (openedUs ?? 0)) faults.delete(action.target);
   }
-  return votes.map(({ agent, stage, decision, evaluation }) => {
-    const { currentLoss = 0, proposedLoss = 0 } = evaluation ?? {};
-    const measured = currentLoss === 0 ? null : (proposedLoss - currentLoss) / Math.abs(currentLoss);
-    const voter = { agent, stage, decision, fault: faults.get(agent) ?? null, measured };
-    const side =
-      isByInterest(byInterest) && byInterest.sides.find(({ ballot }) => ballot.corrected.includes(agent));
-    return side ? { ...voter, stage: "counted", decision: side.ballot.decision, isCorrected: true } : voter;
-  });
+  const sideOf = (name: string): number =>
+    byInterest?.sides.findIndex(({ agents }) => agents.includes(name)) ?? 0;
+  return votes
+    .toSorted((a, b) => sideOf(a.agent) - sideOf(b.agent))
+    .map(({ agent, stage, decision, evaluation }) => {
+      const { currentLoss = 0, proposedLoss = 0 } = evaluation ?? {};
+      // Between interests the figure is the change of the metric, whose loss has the other sign if it is maximised.
+      const sign = byInterest && evaluation?.metric?.isMaximized ? -1 : 1;
+      const measured =
+        currentLoss === 0 ? null : (sign * (proposedLoss - currentLoss)) / Math.abs(currentLoss);
+      const voter = { agent, stage, decision, fault: faults.get(agent) ?? null, measured };
+      const side =
+        isByInterest(byInterest) && byInterest.sides.find(({ ballot }) => ballot.corrected.includes(agent));
+      return side ? { ...voter, stage: "counted", decision: side.ballot.decision, isCorrected: true } : voter;
+    });
 }

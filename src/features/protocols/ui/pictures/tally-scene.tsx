@@ -1,6 +1,7 @@
 /** A vote as agents above a bar that fills towards its threshold. An auction's bar has the widths of the bids. */
 import type { ReactNode } from "react";
-import { tallyText } from "../../../../analysis/tuning/vote-wording.ts";
+import { isByInterest, tallyText } from "../../../../analysis/tuning/vote-wording.ts";
+import type { InterestSide } from "../../../../platform/cluster/index.ts";
 import { Link } from "../../../../web/picture/links.tsx";
 import { Box, type Fill, Label } from "../../../../web/picture/shapes.tsx";
 import { formatDuration } from "../../../../web/widgets/format.ts";
@@ -110,12 +111,8 @@ function TopRow(props: SceneProps): ReactNode {
   const { protocol, shown } = props.data;
   if (protocol === "pbft") return <CoordinatorRow {...props} />;
   if (shown === null) return null;
-  if (shown.byInterest !== undefined)
-    return (
-      <Label at={{ x: props.canvas.width / 2, y: 80 }} tone="neutral" size={props.canvas.isNarrow ? 12 : 14}>
-        Below each agent: the change in its interest's metric
-      </Label>
-    );
+  if (isByInterest(shown.byInterest)) return <InterestTitles {...props} sides={shown.byInterest.sides} />;
+  if (shown.byInterest !== undefined) return null;
   if (protocol === "refinement" && shown.state === "open" && shown.source !== "live")
     return (
       <Label at={{ x: props.canvas.width / 2, y: 80 }} tone="neutral">
@@ -124,6 +121,30 @@ function TopRow(props: SceneProps): ReactNode {
     );
   const budgets = budgetsOf(shown);
   return budgets ? <BudgetRow {...props} budgets={budgets} /> : <Rounds {...props} shown={shown} />;
+}
+
+/** Each interest's title, above those of its agents that stand together. */
+function InterestTitles({
+  canvas,
+  voters,
+  sides,
+}: SceneProps & { readonly sides: readonly InterestSide[] }): ReactNode {
+  const pitch = (canvas.width - 2 * MARGIN) / voters.length;
+  const [y, size] = canvas.isNarrow ? [122, 11] : [82, 15];
+  return sides.map(({ ballot, title, agents }) => {
+    const from = voters.findIndex(({ agent }) => agents.includes(agent));
+    const end = voters.findIndex(({ agent }, at) => at > from && !agents.includes(agent));
+    const width = pitch * ((end < 0 ? voters.length : end) - from);
+    const x = MARGIN + pitch * from;
+    return from < 0 ? null : (
+      <g key={ballot.interest}>
+        <Label at={{ x: x + width / 2, y }} size={size} isBold>
+          {fitted(title, width, size)}
+        </Label>
+        <Link from={{ x: x + 6, y: y + 13 }} to={{ x: x + width - 6, y: y + 13 }} tone="neutral" />
+      </g>
+    );
+  });
 }
 
 type ShownProps = SceneProps & { readonly shown: ShownProposal };

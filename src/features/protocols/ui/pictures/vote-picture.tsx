@@ -64,7 +64,8 @@ function legendOf(
   const late = voters.find(({ stage }) => stage === "late");
   const lateTone = late?.decision === "accept" ? "good" : "neutral";
   // Elsewhere the picture has room to say so.
-  const isUnexplained = shown !== null && (protocol === "pbft" || budgetsOf(shown) !== undefined);
+  const isUnexplained =
+    shown !== null && (protocol === "pbft" || (budgetsOf(shown) ?? shown.byInterest) !== undefined);
   const measure =
     isUnexplained && voters.some(({ measured }) => measured !== null)
       ? `Below an agent: its measured change in ${shown.byInterest ? "its interest's metric" : shown.metricName}. `

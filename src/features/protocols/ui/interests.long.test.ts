@@ -1,0 +1,81 @@
+// What the Decisions page, the Overview and Why? say about votes that a count of the cast ballots does not explain.
+
+import { expect, test } from "vitest";
+import { readTuningData } from "../../../analysis/cluster/read-tuning-data.ts";
+import { explain } from "../../../analysis/explanation/explain.ts";
+import { playFeatures, SMALL_SERVICE } from "../../../dev/testkit/sim/play-features.ts";
+import { NEWEST_EDITION } from "../../../engine/world/edition.ts";
+import { readTeam } from "../../../platform/cluster/index.ts";
+import { decisionStory } from "../../../web/picture/cluster/decision-story.ts";
+import { createCoordinationView } from "../view/coordination-view.ts";
+import { outcomeOf, ruleText } from "./outcome.ts";
+import { bidsOf, weightsOf } from "./tally.ts";
+
+const SERVICE = {
+  ...{ ...SMALL_SERVICE, edition: NEWEST_EDITION, with: "serving", nodes: 5, agentsPerNode: 2 },
+  ...{ tuning: "off", examplesPerTask: 16, requestsPerSecond: 100, batchWaitMs: 0 },
+};
+
+function vote(protocol: string, [from, to]: readonly number[], ...plan: readonly string[]) {
+  const lines = [...plan, `at 4 s: propose inference_batch_size = ${to}`];
+  const { run } = playFeatures({ ...SERVICE, protocol, maxBatchSize: from }, lines.join("\n"));
+  const { world } = run;
+  const isDecided = () => readTeam(world.nodes).proposals.some(({ transitions }) => transitions.length > 1);
+  while (!isDecided() && world.nowUs < 20_000_000)
+    run.advance(world.nowUs + 250_000, Number.POSITIVE_INFINITY);
+  run.advance(world.nowUs + 100_000, Number.POSITIVE_INFINITY);
+  const { data } = createCoordinationView().render(run, { playing: false }, {});
+  const { requested, inPlay } = readTuningData(run);
+  const situation = {
+    nowUs: world.nowUs,
+    hasQuorum: true,
+    isSearching: false,
+    leases: [],
+    clients: undefined,
+  };
+  return { run, data, text: outcomeOf(data).text, story: decisionStory(requested ?? inPlay, situation) };
+}
+
+test("a veto is told with its reason, and the weights are not drawn as if they had decided", () => {
+  const { run, data, text, story } = vote("weighted", [8, 1]);
+  expect(text).toMatch(
+    /was rejected: 6 for, 4 vetoes\. Headroom falls from \S+× to \S+×, past the limit of 3×\.$/,
+  );
+  expect([weightsOf(data.shown), ruleText(data.shown, data)]).toEqual([
+    undefined,
+    "no majority overrides a veto",
+  ]);
+  expect(story.steps.find(({ id }) => id === "vote")).toMatchObject({
+    label: "Vetoed",
+    detail: "6 for, 4 vetoes",
+  });
+  const decided = run.domain.withArchive().find(({ name }) => name === "variables.proposal_decided");
+  const { causes } = explain(run, decided, ({ node, seq }) => run.world.nodes[node].trace.read(seq));
+  expect(causes.slice(-2).map(({ name }) => name)).toEqual(["tuning.trial_ended", "tuning.vote_overruled"]);
+});
+
+test("a change that restores a limit passes against the majority, and no bid is said to have won", () => {
+  const { data, text, story } = vote("auction", [1, 8]);
+  expect(text).toMatch(
+    /was accepted: 4 for, 6 against\. Headroom rises .* back within the limit of 3×, which comes before/,
+  );
+  expect(bidsOf(data.shown)).toBeUndefined();
+  expect(story.text).toContain("accepted because it restores a limit (4 for, 6 against)");
+  // Both metrics rise.
+  expect(data.shown.voters.filter(({ measured }) => measured > 0)).toHaveLength(10);
+});
+
+test("false ballots are shown as they were counted", () => {
+  const liars = ["agent_01", "agent_03"].map((agent) => `at 1 s: make ${agent} forging`);
+  const { data, text } = vote("majority", [8, 3], ...liars);
+  expect([data.shown.for, data.shown.against]).toEqual([4, 6]);
+  expect(text).toMatch(
+    /was accepted: 6 for, 4 against\..* 2 missing or false ballots counted as the evidence says/,
+  );
+  expect(data.shown.explanation.rows[0]).toEqual([
+    "agent_01",
+    "against",
+    "Fast answers",
+    expect.stringMatching(/^Counted as “for”/),
+  ]);
+});
