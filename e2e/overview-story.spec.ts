@@ -21,7 +21,7 @@ test("the three actions combine by keys alone, and each button keeps the focus a
     await expect(page.getByRole("button", { name: reverse })).toBeFocused();
     await page.keyboard.press("Tab");
   }
-  await advanceUntil(cluster(page).locator("[data-trial]").first());
+  await advanceUntil(cluster(page).locator("[data-trial]").first(), { stepSeconds: 0.5 });
   await expect(cluster(page)).toContainText(/\d\d waiting/);
   await expect(cluster(page).locator(`[data-lane="${leader}"]`)).toContainText("no requests");
   expect(await axeFindings(page)).toEqual([]);

@@ -108,7 +108,7 @@ function standingOf(episode: Episode, situation: Situation): Standing {
   if (vote.state !== "open") {
     const end =
       vote.state === "rejected"
-        ? `${vote.byInterest?.decidedBy === "veto" ? "It was vetoed" : "The agents voted it down"} (${tallyText(vote)})`
+        ? `${vote.byInterest?.decidedBy === "veto" ? "The change was vetoed" : "The agents voted it down"} (${tallyText(vote)})`
         : "The vote ended without a decision";
     const phase = isSpreading(vote.decided?.atUs, situation) ? "deciding" : null;
     return {
@@ -140,7 +140,8 @@ function evidenceText(
   change: string,
   situation: Situation,
 ): string {
-  if (isByInterest(byInterest)) return `${change} was measured. ${reasonText(byInterest)} `;
+  if (isByInterest(byInterest))
+    return `${change === "It" ? "" : `${change} was tried. `}${reasonText(byInterest)} `;
   if (trial?.finding !== undefined) return `${change} ${trial.finding.text}. `;
   return trial?.verdict
     ? `${change} measured ${verdictPhrase(trial.verdict)}${figuresText(trial, situation)}. `

@@ -37,9 +37,9 @@ export function voteShown({ vote: open }: TuningData, told: Told | null): VoteDa
   return episode?.vote ?? (episode?.cue ? null : open);
 }
 
-/** The search never rests. Its trials are left unmarked while they would distract from the user's story. */
+/** The search never rests. Its routine trials are left unmarked while they would distract from the user's story. */
 function trialsShown({ leases }: TuningData, told: Told | null): readonly TrialData[] {
-  if (leases[0]?.purpose !== "search" || told === null) return leases;
+  if (leases[0]?.purpose !== "search" || leases[0].isWide || told === null) return leases;
   const { episode } = told;
   if (episode === null) return [];
   const isAboutOther = episode.cue !== null && episode.source !== "live" && !episode.isOverloaded;
