@@ -49,7 +49,6 @@ const agentColumns = (
   interests: AgentsData["interests"],
 ): readonly Column<AgentReading>[] => [
   { title: "Agent", value: ({ agent }) => agent },
-  ...(interests.length === 0 ? [] : [interestColumn(interests)]),
   {
     title: "Status",
     value: ({ status }) => status,
@@ -60,6 +59,7 @@ const agentColumns = (
     ),
   },
   { title: "Node", value: ({ node }) => nodeName(node), widthPx: 72 },
+  ...(interests.length === 0 ? [] : [interestColumn(interests)]),
   figure(capitalised(METRICS[metric].name), ({ accuracy }) => accuracy, METRICS[metric].text),
   figure("Control", ({ controlAccuracy }) => controlAccuracy, METRICS[metric].text),
   { ...figure("Validation loss", ({ validationLoss }) => validationLoss, decimal), widthPx: 130 },
