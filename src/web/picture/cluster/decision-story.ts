@@ -143,6 +143,7 @@ function evidenceText(
   if (isByInterest(byInterest))
     return `${change === "It" ? "" : `${change} was tried. `}${reasonText(byInterest)} `;
   if (trial?.finding !== undefined) return `${change} ${trial.finding.text}. `;
+  if (trial?.verdict === "no_data") return `${change} could not be measured. `;
   return trial?.verdict
     ? `${change} measured ${verdictPhrase(trial.verdict)}${figuresText(trial, situation)}. `
     : "";
