@@ -208,8 +208,10 @@ function observeCandidate(
 }
 
 /** A verdict that needs more than the trial's own windows. */
-function finalJudgement({ state, loop }: Draft, trial: Started, judgement: Decided): Decided {
+function finalJudgement({ state, loop, hasDefect }: Draft, trial: Started, judgement: Decided): Decided {
   const { verdict, finding, suspects = [], ...rest } = judgement;
+  if (trial.readings.stop?.finding !== undefined && hasDefect(TUNING_BUGS.dismissesSpillover))
+    return { verdict: "conditions_changed" };
   // One node has no other to compare with, so there a suspicion with any evidence decides.
   if (verdict === "suspect")
     return { verdict: trial.readings.before.length === 0 && suspects.length === 0 ? "harmless" : "harmful" };
@@ -245,12 +247,19 @@ function effectsIn(
   };
 }
 
+/** A gain has faded during its probation. The harm may have begun with the first trial that led to the change. */
+function learnDelay(draft: Draft, { changes }: Trial, settleUs: number): void {
+  const { study } = criteriaOf(draft.loop, changes);
+  if (study === undefined) return;
+  const [memory, { nowUs }] = [memoryOf(draft.state, study), draft.state[TUNING]];
+  const delayUs = Math.max(settleUs, nowUs - (memory.previous?.leftUs ?? nowUs));
+  reviseStudy(draft, study.id, { memory: withSettling(memory, delayUs) });
+}
+
 export function conclude(draft: Draft, running: Started, given: Decided): void {
   const { loop, state, hasDefect } = draft;
   if (given.verdict === "suspect" && loop.nodes > 1 && !hasDefect(TUNING_BUGS.blamesWithoutControl)) {
-    const { study } = criteriaOf(loop, running.changes);
-    if (study !== undefined && given.settleUs !== undefined)
-      reviseStudy(draft, study.id, { memory: withSettling(memoryOf(state, study), given.settleUs) });
+    if (given.settleUs !== undefined) learnDelay(draft, running, given.settleUs);
     holdBack(draft, running, given.suspects ?? []);
     return;
   }
