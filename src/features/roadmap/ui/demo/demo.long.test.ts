@@ -88,25 +88,6 @@ test.each(testSeeds([LEFT_ALONE]))(
     const demo = await openDemo();
     const { seen, seconds, digit } = await watchDemo(demo, seed);
     const said = (id) => [...new Set(seen[id].captions)].join("\n");
-    if (process.env.SAY)
-      console.log(
-        seconds,
-        Object.keys(seen)
-          .map(
-            (id) =>
-              `${id} ${seen[id].captions.length / 2}s @${seen[id].facts.nowUs}\n${[...new Set(seen[id].captions)].slice(-7).join("\n")}`,
-          )
-          .join("\n"),
-      );
-    if (process.env.SAY)
-      console.log(
-        seen.end.facts.inputs.map((i) => i.atUs + JSON.stringify(i.action).slice(0, 90)).join("\n"),
-      );
-    if (process.env.SAY)
-      (await import("node:fs")).writeFileSync(
-        "/tmp/page-w/inputs.json",
-        JSON.stringify(Object.fromEntries(seen.end.facts.inputs.map((i) => [i.atUs / 1e6, i.action]))),
-      );
     expect(Object.keys(seen)).toEqual(SCENES.map(({ id }) => id));
     expect(seconds).toBeGreaterThan(seed === LEFT_ALONE ? 165 : 90);
     expect(seconds).toBeLessThan(205);
