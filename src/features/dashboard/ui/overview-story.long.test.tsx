@@ -52,16 +52,22 @@ async function open(atUs: number, set = {}) {
 test("a surge is told from the full queues to the kept value, and a forced value to its rollback", async () => {
   const { press, until, why, session, pass } = await open(3_000_000);
   await press("10× traffic");
-  await until(() => steps()[0] === "Objective missed" && assigns().overview.data.loop.leased?.pooled != null);
+  await until(
+    () => steps()[0] === "Objective missed" && assigns().overview.data.loop.leases[0]?.pooled != null,
+  );
   const { sentPerSecond, succeeded, queues } = assigns().overview.requests.clients;
   expect(sentPerSecond).toBeGreaterThan(500);
   expect(succeeded).toBeLessThan(500);
   expect(Math.max(...queues.map((queue) => queue?.waiting ?? 0))).toBeGreaterThan(30);
   expect(tile("Failed requests")).toMatch(/\d\d%/);
   expect(headline()).toMatch(
-    /Ten times the traffic filled the queues\. The agents are trying inference_batch_size = \d+ on n\d, instead of 2/,
+    /Ten times the traffic filled the queues\. The agents are trying inference_batch_size = \d+ and \d+ at once, instead of 2/,
   );
-  expect(textsOf("figcaption").join()).toMatch(/trying \d+, not 2/);
+  expect(
+    textsOf("figcaption")
+      .join()
+      .match(/trying \d+, not 2/g),
+  ).toHaveLength(2);
   expect(assigns().run.slowMotion).toBeUndefined();
 
   await until(() => assigns().run.slowMotion !== undefined);
@@ -79,7 +85,7 @@ test("a surge is told from the full queues to the kept value, and a forced value
   });
   expect(steps()).toEqual([
     "Objective missed",
-    expect.stringMatching(/^Trial on n\d$/),
+    "Parallel trials",
     "Evidence pooled",
     "Vote won",
     "Probation",
