@@ -28,7 +28,7 @@ test("a trial shows the metric of the interest that it was judged for, and ballo
   const lines = summaryLines({ trials: [judged, trial(2)], rollbacks: [], interests, proposals, replay: {} });
   expect(lines[2]).toMatch(/better +mean of cache.bytes 900 → 300$/);
   expect(lines[3]).toMatch(/better +hit rate 0.123 → 0.4$/);
-  expect(lines.at(-1).trim()).toBe("memory    1 for, 1 against, 1 corrected, veto  it passes the limit");
+  expect(lines.at(-2).trim()).toBe("memory    1 for, 1 against, 1 corrected, veto  it passes the limit");
 });
 
 test("a user's own fields of these names stay", () => {

@@ -33,10 +33,11 @@ test("size, position and the pen's speed do not matter, slant hardly, and a dot 
   }
 });
 
-test("after 20 s the landing page reads 95 of 100 drawings, and a changed handwriting still harms it", () => {
+// In the light traffic of the first half minute, the canary test of a slightly better model can take 18 s.
+test("after 30 s the landing page reads 95 of 100 drawings, and a changed handwriting still harms it", () => {
   const options = optionsFor(DEFAULT_SCENARIO.id, 42, DEFAULT_SCENARIO.preset);
   const run = new Run({ ...options, checks: false, isLean: true });
-  run.advance(20_000_000, Number.POSITIVE_INFINITY);
+  run.advance(30_000_000, Number.POSITIVE_INFINITY);
   const { layers } = run.world.scenario.trainedModel(run.world.nodes, run.world).value;
   const read = (features) => largestOf(applyLayers(layers, features));
   const misread = DRAWINGS.flatMap(({ digit, strokes }, index) => {

@@ -98,6 +98,7 @@ export {
   readEvidence,
 } from "./readings/evidence.ts";
 export {
+  type BallotRow,
   type InterestRow,
   type InterestSide,
   type InterestVote,

@@ -4,21 +4,32 @@ import { expect } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { DEFAULT_SCENARIO } from "../../../catalog/provided.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
-import { readAlertHistory, readTuning } from "../../../platform/cluster/index.ts";
+import { readAlertHistory, readProposals, readTuning } from "../../../platform/cluster/index.ts";
 
-/** A whole decision reaches from the start of the winning trial to the end of its probation. */
+/** A whole decision reaches from the start of the winning trial to its rejection, or else to the end of its probation. */
 export function expectAliveWhenLeftAlone(seed: number, untilS: number): void {
   const options = optionsFor(DEFAULT_SCENARIO.id, seed, DEFAULT_SCENARIO.preset);
   const run = new Run({ ...options, checks: false, isLean: true });
   run.advance(untilS * 1_000_000, Number.POSITIVE_INFINITY);
   const { trials } = readTuning(run.world.nodes);
-  const decisions = trials.flatMap(({ purpose, source, proposal, endedUs }) => {
-    const startedUs = trials.find((one) => one.proposal === proposal)?.startedUs ?? 0;
-    const isWhole = purpose === "probation" && source === "live" && endedUs !== null;
-    return isWhole ? { fromS: startedUs / 1_000_000, untilS: endedUs / 1_000_000 } : [];
-  });
+  const decisions = readProposals(run.world.nodes)
+    .toReversed()
+    .flatMap(({ id, source, state, decidedUs, ...votes }) => {
+      const own = trials.filter(({ proposal }) => proposal === id);
+      const probation = own.find(({ purpose }) => purpose === "probation");
+      const endedUs = state === "rejected" ? decidedUs : (probation?.endedUs ?? null);
+      if (source !== "live" || endedUs === null) return [];
+      return {
+        fromS: (own[0]?.startedUs ?? 0) / 1_000_000,
+        untilS: endedUs / 1_000_000,
+        isContested: votes.for > 0 && votes.against > 0,
+        wasAccepted: probation !== undefined,
+      };
+    });
   const said = JSON.stringify(decisions);
-  expect(decisions.filter((one) => one.fromS >= 8 && one.untilS <= 40).length, said).toBeGreaterThan(0);
+  const watched = decisions.filter((one) => one.isContested && one.fromS >= 8 && one.untilS <= 40);
+  expect(watched.length, said).toBeGreaterThan(0);
+  expect(decisions.filter((one) => one.wasAccepted).length, said).toBeGreaterThan(0);
   const endsS = [...decisions.map((one) => one.untilS), untilS];
   expect(Math.max(...endsS.map((endS, at) => endS - (endsS[at - 1] ?? 0))), said).toBeLessThanOrEqual(60);
   expect(readAlertHistory(run.world.nodes)).toEqual([]);
