@@ -64,6 +64,7 @@ const BUGS: readonly Omit<SeededBug, "scenario">[] = [
     checker: "interests_protocol_decides",
     parameters: { protocol: "negotiation" },
     plan: CONTESTED,
+    seed: 2,
   },
   {
     id: "interests_count_abstentions",
@@ -111,7 +112,7 @@ const BUGS: readonly Omit<SeededBug, "scenario">[] = [
     plan: [
       "at 10 s: generate 24 inference requests per second",
       ...["timeout_ms", "pool_size"].map((name) => `at 9 s: freeze inference_${name}`),
-      "at 26 s: heal every link",
+      "at 28 s: heal every link",
     ],
   },
 ];

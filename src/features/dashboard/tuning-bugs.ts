@@ -113,8 +113,8 @@ export const TUNING_SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "Early stop",
     checker: "tuning_stops_harm_early",
     scenario: "platform",
-    parameters: { ...SMALL, deadlineMs: 10_000, taskEveryMs: 250, examplesPerTask: 64 },
-    plan: ["at 13 s: propose agents.task_interval_ms = 8000", "at 15 s: heal every link"],
+    parameters: { ...SMALL, deadlineMs: 20_000, taskEveryMs: 250, examplesPerTask: 64 },
+    plan: ["at 13 s: propose agents.task_interval_ms = 8000", "at 18 s: heal every link"],
   },
   {
     id: "tuning_ignores_off",

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { contestOf, SPEED_WINS } from "../../tuning/testkit/index.ts";
-import { countedVotes, hasFewFaults, isMajority, verdictByStakes } from "./stakes.ts";
+import { countedVotes, isMajority, isWellAttended, verdictByStakes } from "./stakes.ts";
 
 test.each([
   ["six for and four against", "protocol", "++++++----", undefined, "accepted"],
@@ -18,6 +18,7 @@ test.each([
   ["three liars against", "protocol", SPEED_WINS, "---+++----", "accepted"],
   ["three liars in favour", "protocol", "++++------", "+++++++---", "rejected"],
   ["three liars who claim to be affected", "protocol", "+000000000", "+---000000", "accepted"],
+  ["two liars beside two missing ballots", "protocol", SPEED_WINS, "--..++----", "accepted"],
   ["three missing ballots", "protocol", SPEED_WINS, "...+++----", "accepted"],
   ["four missing ballots, which are no consent", "protocol", SPEED_WINS, "....++----", "rejected"],
   ["four missing ballots of the opposition", "protocol", "++++------", "++++--....", "rejected"],
@@ -33,12 +34,11 @@ test.each([
 });
 
 test.each([
-  ["+++", "+++", true],
-  ["+++", "++-", false],
+  ["+++", "++-", true],
+  ["+++", "++.", false],
   ["++++", "+++.", true],
-  ["++++++", "++++-.", false],
-])("of the electors %s, the ballots %s have few faults: %s", (due, cast, hasFew) => {
-  expect(hasFewFaults(contestOf("protocol", due, cast))).toBe(hasFew);
+])("with the electors %s and the ballots %s, a vote is well attended: %s", (due, cast, isAttended) => {
+  expect(isWellAttended(contestOf("protocol", due, cast))).toBe(isAttended);
 });
 
 test("says of each ballot whether it has counted as cast", () => {

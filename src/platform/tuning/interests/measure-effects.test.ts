@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { caseOf, LATENCY, STUDY } from "../testkit/index.ts";
+import { caseOf, LATENCY, roundsOf, STUDY } from "../testkit/index.ts";
 import { effectsOf, isClearEffect } from "./measure-effects.ts";
 
 const SPEED = { id: "speed", goal: LATENCY };
@@ -29,6 +29,15 @@ test.each([
   );
   expect(speed.candidate / speed.current).toBeCloseTo(ratio, 1);
   expect(isClearEffect(speed)).toBe(ratio !== 1);
+});
+
+test.each([
+  ["ends with the lease is the candidate's doing", 100, -1],
+  ["outlasts the lease is a change of the conditions", 200, 1],
+])("harm to the other nodes that %s", (_, afterMs, sign) => {
+  const after = roundsOf(6, () => [afterMs, afterMs]);
+  const given = caseOf(100, 8, () => [150, 200], { after });
+  expect(Math.sign(effectsOf([SPEED], given).speed.gain)).toBe(sign);
 });
 
 test("a metric that was 0 before keeps its measured level", () => {

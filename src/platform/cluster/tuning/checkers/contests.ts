@@ -90,7 +90,7 @@ export function contestsIn(step: Step): readonly Contest[] {
   });
 }
 
-/** Whether fewer than a third of the electors have lied or not voted. */
-export function isSound({ proposal, honest }: Contest): boolean {
-  return 3 * honest.length > 2 * proposal.electorate.length;
+/** Whether fewer than a third of the electors have lied, and fewer than a third have not voted. */
+export function isSound({ proposal: { electorate, votes }, lies }: Contest): boolean {
+  return 3 * Math.max(lies.length, electorate.length - votes.length) < electorate.length;
 }

@@ -100,7 +100,9 @@ export const wideNeedsMiss = stepChecker<readonly Trial[]>(
   {
     subjects: ({ before, after }) => {
       const leasing = before[TUNING].trials === after[TUNING].trials ? [] : leasedIn(after[TUNING]);
-      return leasing.length > leasedIn(before[TUNING]).length && leasing[0]?.readings !== undefined
+      // A single candidate has an invariant of its own.
+      const isWide = leasing.some((one) => one.isWide) || leasing.length > 1;
+      return isWide && leasing.length > leasedIn(before[TUNING]).length && leasing[0]?.readings !== undefined
         ? [leasing]
         : [];
     },

@@ -60,10 +60,11 @@ const limitsHold = contestChecker(
   },
   ({ isAccepted, isRepair }) => isAccepted && !isRepair,
   ({ sides, isOrdinary }) => {
-    // An undeclared interest gives way to a broken constraint or limit.
-    const isPreference = isOrdinary && sides.every(({ excess }) => excess[0] <= 0);
+    // An interest that is undeclared, or past its limit anyway, gives way to a constraint or a limit that is restored.
+    const isPreference = isOrdinary && !sides.some(({ excess }) => excess[0] > 0 && excess[1] <= 0);
     const lost = sides.find(
-      ({ sign, excess, acceptsNoLoss }) => sign < 0 && (excess[1] > 0 || (acceptsNoLoss && isPreference)),
+      ({ sign, excess, acceptsNoLoss }) =>
+        sign < 0 && (excess[1] > 0 ? excess[0] <= 0 || isPreference : acceptsNoLoss && isPreference),
     );
     return lost && `although it takes ${lost.interest} past its limit`;
   },
@@ -88,7 +89,9 @@ const restoresLimit = contestChecker(
     contest.isOrdinary &&
     isSound(contest) &&
     restoredIn(contest) !== undefined &&
-    contest.sides.every(({ mayVeto, acceptsNoLoss }) => acceptsNoLoss || !mayVeto),
+    contest.sides.every(
+      ({ mayVeto, acceptsNoLoss, excess }) => !mayVeto || acceptsNoLoss || isPlainlyPast(excess[0]),
+    ),
   (contest) =>
     contest.isAccepted ? undefined : `although it restores the limit of ${restoredIn(contest)?.interest}`,
 );
@@ -218,14 +221,14 @@ const teamSettles = stepChecker<Trial>(
               values[variable] === baseValue && variableOf(before, variable)?.version === baseVersion + 1,
           ),
       );
-      // A missed SLO drops the evidence on refused values, and a broken limit outranks the vote.
-      const isKnown = studyOf(before[TUNING], tried.study).observations.some((one) =>
-        includesValues(one.values, { ...left?.from, ...values }),
-      );
-      return left === undefined ||
-        !isKnown ||
+      const { observations, memory } = studyOf(before[TUNING], tried.study);
+      // An SLO and a limit outrank the vote, and a miss also drops the evidence on refused values.
+      const isUrgent =
         tried.patienceUs !== undefined ||
-        interests?.pastLimit.includes(id)
+        memory?.misses.slos.length !== 0 ||
+        interests?.pastLimit.includes(id);
+      const isKnown = observations.some((one) => includesValues(one.values, { ...left?.from, ...values }));
+      return left === undefined || isUrgent || !isKnown
         ? undefined
         : `${tried.by} tries ${changeText(tried)} again, although the team has voted for ${changeText(left)}`;
     },
