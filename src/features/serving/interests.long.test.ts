@@ -77,3 +77,14 @@ describe.each([
     expect(vote(protocol, [], fault).verdict).toBe(verdict);
   });
 });
+
+test("an auction that has no measurements to go by still caps a liar's bid", () => {
+  const plan = "at 1 s: make agent_02 forging\nat 2 s: propose agents.replicate_every_tasks = 4";
+  const { run, summaryAt } = playFeatures({ ...SERVICE, protocol: "auction", requestsPerSecond: 0 }, plan);
+  summaryAt(9);
+  const { stakes, state, votes } = readTeam(run.world.nodes).proposals.find(
+    ({ hasInterests }) => hasInterests,
+  );
+  const inFavour = votes.filter(({ decision }) => decision === "accept");
+  expect([stakes, state, inFavour.length]).toEqual([undefined, "rejected", 1]);
+});
