@@ -56,9 +56,9 @@ test("unknown interests and agents are refused by name", async () => {
     faults: faults.map((one) => `at 1 s: ${one}`),
   });
   expect(refused.map(({ reason }) => reason).sort()).toEqual([
-    'there is no interest "discs"; did you mean disk?',
-    'there is no interest "dsk"; did you mean disk?',
-    'there is no interest "frsh"; did you mean fresh?',
+    'there is no interest "discs"; this run has fresh and disk',
+    'there is no interest "dsk"; this run has fresh and disk',
+    'there is no interest "frsh"; this run has fresh and disk',
   ]);
   await expect(
     runScenario(scenario, { ...options, faults: "at 1 s: let agnt_01 speak for disk" }),

@@ -4,6 +4,7 @@ import { varianceOf } from "../../../engine/numeric/index.ts";
 import {
   badShare,
   byNode,
+  CORRELATION,
   type Comparison,
   type Estimate,
   eventsIn,
@@ -126,4 +127,11 @@ export function leavesUnfinished(rate: Estimate): boolean {
   return (
     isSignificant(reversed({ ...rate, gain: rate.gain + UNFINISHED_MAX / 2 })) && -rate.gain > UNFINISHED_MAX
   );
+}
+
+/** Whether the trial side has moved towards this constraint, and is within a standard error of breaking it. */
+export function mayBreak(goal: Goal, effect: Comparison): boolean {
+  const { trial, control } = effect;
+  const doubt = CORRELATION * Math.sqrt(varianceOf(trial) / Math.max(1, trial.count));
+  return effect.gain < 0 && excessOf(goal, { ...trial, mean: trial.mean + doubt }) > excessOf(goal, control);
 }

@@ -35,6 +35,7 @@ import {
   harmedSlo,
   isFurtherBeyond,
   leavesUnfinished,
+  mayBreak,
   mayHarmSlo,
   repairedSlo,
   repairsConstraint,
@@ -196,6 +197,7 @@ export function hasDoubts(given: Case, study: LiveStudy, effect: LastingEffect):
     effect.rawGain <= 0 ||
     mayHarmSlo(slos, readingsIn(during, "trial"), readingsIn(during, "control")) ||
     isOutsideConstraints(given, effect.rounds) ||
+    study.constraints.some((goal) => mayBreak(goal, directEffect(goal, before, effect.rounds))) ||
     (ended?.error != null && -ended.gain > SPILLOVER_Z * ended.error) ||
     (given.roundsLeft > 0 && mayHideUnfinished(study.objective, [...before, ...control], tested))
   );

@@ -16,6 +16,7 @@ import {
 import { areSameValues, awaitsRecovery, earlierVisit, pendingReturn, recalledCure } from "../memory/index.ts";
 import {
   changesTo,
+  type Interest,
   type LiveStudy,
   type Plan,
   type Sampler,
@@ -202,6 +203,18 @@ function needsRepair(scene: Scene): boolean {
   return memory.misses.slos.length > 0 || memory.regression !== null || isBeyond;
 }
 
+/** Whether another study has a gain for the interest that is known already, which comes before looking for one here. */
+function hasGainElsewhere({ sampler, study }: Scene, interest: Interest): boolean {
+  const guested = sampler.loop.studies.filter((one) => one !== study && !interest.studies.includes(one.id));
+  return (
+    interest.studies.includes(study.id) &&
+    guested.some((other) => {
+      const scene = sceneOf(sampler, other);
+      return scene !== undefined && !needsRepair(scene) && candidatesIn(sceneFor(interest, scene)).length > 0;
+    })
+  );
+}
+
 /** The agent plans for its own interest. It leaves the turn to one that has a winner waiting, or is past its limit. */
 function planForInterest(scene: Scene, winners: readonly Trial[]): Plan | undefined {
   const { loop, view, sampling } = scene.sampler;
@@ -209,7 +222,7 @@ function planForInterest(scene: Scene, winners: readonly Trial[]): Plan | undefi
   if (own === undefined) return undefined;
   const { pastLimit } = interestStateOf(view[TUNING]);
   const ownWinners = winners.filter(({ interest }) => interest === own.id);
-  if (ownWinners.length === 0 && winners.length > 0) return undefined;
+  if (ownWinners.length === 0 && (winners.length > 0 || hasGainElsewhere(scene, own))) return undefined;
   const mustWait =
     ownWinners.length === 0 &&
     !pastLimit.includes(own.id) &&
