@@ -10,7 +10,7 @@ import { runTuning } from "./testkit/tuning.ts";
 const scenario = loadCode({ fileName: "own.ts", text: readFileSync("examples/own-interests.ts", "utf8") });
 /** Three agents for `fresh` and two for `disk`, with training that is cheap to simulate. */
 const parameters = {
-  ...{ edition: 3, nodes: 5, agentsPerNode: 1 },
+  ...{ nodes: 5, agentsPerNode: 1 },
   ...{ examplesPerTask: 16, initialHiddenUnits: 4, taskEveryMs: 1_000, trialEveryTasks: 1_000 },
 };
 
@@ -56,9 +56,9 @@ test("unknown interests and agents are refused by name", async () => {
     faults: faults.map((one) => `at 1 s: ${one}`),
   });
   expect(refused.map(({ reason }) => reason).sort()).toEqual([
-    'there is no interest "discs"; did you mean disk?',
-    'there is no interest "dsk"; did you mean disk?',
-    'there is no interest "frsh"; did you mean fresh?',
+    'there is no interest "discs"; this run has fresh and disk',
+    'there is no interest "dsk"; this run has fresh and disk',
+    'there is no interest "frsh"; this run has fresh and disk',
   ]);
   await expect(
     runScenario(scenario, { ...options, faults: "at 1 s: let agnt_01 speak for disk" }),

@@ -61,16 +61,7 @@ export type {
   Regression,
   Visit,
 } from "./memory.ts";
-export type {
-  Finding,
-  Outcomes,
-  Reading,
-  Round,
-  Slo,
-  Stop,
-  Tail,
-  TrialReadings,
-} from "./readings.ts";
+export type { Finding, Outcomes, Reading, Round, Slo, Stop, Tail, TrialReadings } from "./readings.ts";
 export type {
   Draft,
   Heard,
