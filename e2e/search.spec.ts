@@ -62,7 +62,7 @@ test("a dragged value is tried on two nodes and voted on, unless the variable is
     text: /You proposed 16\. It is being measured on n\d and n\d/,
     stepSeconds: 0.5,
   });
-  await advanceUntil(status(page), { text: /Rejected: 0 for, \d+ against/ });
+  await advanceUntil(status(page), { text: /Rejected: 4 for, 6 against\. Headroom rises/ });
   await expect(card(page).getByRole("figure", { name: "Evidence for 16" })).toContainText(
     /n\d \+\d+ ms, n\d \+\d+ ms/,
   );
