@@ -6,8 +6,6 @@ import { type Cause, lastOf, type Past, type Rule, type Rules, since } from "./p
 
 /** An objective's alert, and the loop, notice a change within this time. */
 const NOTICED_US = 5_000_000;
-/** The processes of one node learn of a log entry within this time. */
-const RECORDED_US = 50_000;
 /** For so long the agents' trials on training are a reaction to new data. */
 const DRIFT_US = 12_000_000;
 
@@ -93,10 +91,10 @@ const trial: Rule<"tuning.trial_started" | "tuning.trial_ended"> = (event, past)
   return lastOf(past, "tuning.trial_ended", { change: textOf(event, "change"), verdict: "suspect" });
 };
 
-/** The veto or the restored limit that has decided a proposal. The loop records it just after the decision. */
-export function overrulingOf(decided: DomainEvent, { run }: Past): DomainEvent | undefined {
-  return eventsNamed(run.domain.withArchive(), "tuning.vote_overruled").find(
-    (one) => Math.abs(one.atUs - decided.atUs) < RECORDED_US && isAbout(one, decided),
+/** The veto or the restored limit that has decided a proposal. The loop records it at the moment of the decision. */
+export function overrulingOf(decided: DomainEvent, { events }: Past): DomainEvent | undefined {
+  return eventsNamed(events, "tuning.vote_overruled").findLast(
+    (one) => one.atUs === decided.atUs && isAbout(one, decided),
   );
 }
 

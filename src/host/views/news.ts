@@ -32,7 +32,7 @@ export function createNews(): (run: Run, level: Level) => readonly NarrationLine
     const fresh = [
       ...studentFaultsIn(run, isContinued ? notesRead : 0, level),
       ...entriesOf(run, isContinued ? unread : run.domain.withArchive(), level),
-    ].sort((a, b) => a.line.atUs - b.line.atUs);
+    ].sort((a, b) => a.line.atUs - b.line.atUs || rankOf(a) - rankOf(b));
     notesRead = run.notes.length;
     read = run.domain.count;
     told = level;
@@ -41,6 +41,11 @@ export function createNews(): (run: Run, level: Level) => readonly NarrationLine
     lines = entries.map(({ line }) => line);
     return lines;
   };
+}
+
+/** A veto follows the tally that it overrules, so that the ticker rests on the explanation. */
+function rankOf({ name }: Entry): number {
+  return Number(name === "tuning.vote_overruled");
 }
 
 /** No event says who caused a fault. */

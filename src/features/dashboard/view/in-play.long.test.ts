@@ -9,10 +9,10 @@ import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { readTeam } from "../../../platform/cluster/index.ts";
 
 test("after a drift the picture shows the change on probation, not the proposal that it has overtaken", () => {
-  const run = new Run({ ...optionsFor("platform", 42, DEFAULT_SCENARIO.preset), checks: false });
-  run.world.schedule({ atUs: 12_000_001, action: { kind: "change_handwriting", target: "network" } });
+  const run = new Run({ ...optionsFor("platform", 5, DEFAULT_SCENARIO.preset), checks: false });
+  run.world.schedule({ atUs: 6_000_001, action: { kind: "change_handwriting", target: "network" } });
   const shown = [];
-  for (let us = 12_500_000; us <= 20_000_000; us += 250_000) {
+  for (let us = 6_500_000; us <= 14_000_000; us += 250_000) {
     run.advance(us, Number.POSITIVE_INFINITY);
     const { vote } = readTuningData(run).requested;
     if (vote?.state === "open") expect(shown, "a later proposal has replaced the accepted one").toEqual([]);

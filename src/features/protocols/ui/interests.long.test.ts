@@ -5,6 +5,7 @@ import { readTuningData } from "../../../analysis/cluster/read-tuning-data.ts";
 import { explain } from "../../../analysis/explanation/explain.ts";
 import { playFeatures, SMALL_SERVICE } from "../../../dev/testkit/sim/play-features.ts";
 import { NEWEST_EDITION } from "../../../engine/world/edition.ts";
+import { createNews } from "../../../host/views/news.ts";
 import { readTeam } from "../../../platform/cluster/index.ts";
 import { decisionStory } from "../../../web/picture/cluster/decision-story.ts";
 import { createCoordinationView } from "../view/coordination-view.ts";
@@ -49,6 +50,8 @@ test("a veto is told with its reason, and the weights are not drawn as if they h
     label: "Vetoed",
     detail: "6 for, 4 vetoes",
   });
+  const lines = createNews()(run, "operator").filter((line) => /rejected|vetoed/.test(line.text));
+  expect(lines.at(-1).text).toMatch(/is vetoed: headroom falls/);
   const decided = run.domain.withArchive().find(({ name }) => name === "variables.proposal_decided");
   const { causes } = explain(run, decided, ({ node, seq }) => run.world.nodes[node].trace.read(seq));
   expect(causes.slice(-2).map(({ name }) => name)).toEqual(["tuning.trial_ended", "tuning.vote_overruled"]);

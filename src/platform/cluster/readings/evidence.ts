@@ -22,6 +22,7 @@ import {
   goalText,
   type Effect as InterestEffect,
   isProbation,
+  isSameGoal,
   type Loop,
   type Purpose,
   type Sample,
@@ -115,7 +116,9 @@ function byNodes(loop: Loop, trial: Trial): Omit<Evidence, "purpose" | "verdict"
   const interest = isGuarded ? undefined : findInterest(loop, trial.interest);
   const goal = decisive ?? (study && studySeenBy(interest, study).objective) ?? (constraints[0] as Goal);
   const isOfObjective = decisive === undefined && (study === undefined || goal === study.objective);
-  const voted = interest && trial.effects?.[interest.id];
+  const isVotedOn = interest !== undefined || (trial.purpose === "vote" && !isGuarded);
+  const own = isVotedOn ? loop.interests.find((one) => isSameGoal(one.goal, goal)) : undefined;
+  const voted = own && trial.effects?.[own.id];
   const [old, next] = samplesOf(loop, goal, trial);
   const sampleAt = loop.live.levelled(goal, trial.nodes);
   const rows = trial.nodes.flatMap((one) => {

@@ -78,7 +78,9 @@ function wouldRestore({ speaker, study, sampler }: Scene, point: Observation | u
 /** Whether the point lost its trial against earlier values, and is better than those that the team has moved to since. */
 function isPassedOver(scene: Scene, { values, gain }: Probe): boolean {
   const { verdict, refusal } = observationAt(scene, values) ?? {};
-  return scene.speaker !== undefined && verdict === "worse" && refusal === undefined && (gain ?? 0) >= 2 * GAIN_MIN;
+  return (
+    scene.speaker !== undefined && verdict === "worse" && refusal === undefined && (gain ?? 0) >= 2 * GAIN_MIN
+  );
 }
 
 /** Whether the move is known to take an interest further past its limit. */
@@ -133,7 +135,15 @@ function probesAround(scene: Scene, centre: Values): readonly Probe[] {
     const { gain } = logGain(scene.study.objective, own.loss, one.loss);
     const isUndecided = one.verdict === "no_gain" || one.verdict === "not_sure";
     if (gain > 0 && isRefused(scene, one))
-      return [{ values: one.values, gain, kind: "wall", isRefused: true, ...(one.refusal === "veto" && { isVetoed: true }) }];
+      return [
+        {
+          values: one.values,
+          gain,
+          kind: "wall",
+          isRefused: true,
+          ...(one.refusal === "veto" && { isVetoed: true }),
+        },
+      ];
     const isWall = (one.excess ?? 0) > (own.excess ?? 0) * (1 + EXCESS_ALIKE);
     // A repair was measured with the backlog that it inherited, so it may be far better than it looked.
     // A candidate that gives up its share of a resource is stopped for its own nodes' loss, before the others' gain shows.
@@ -200,7 +210,9 @@ export function landscapeAround(scene: Scene, winner: Trial | undefined): Landsc
     probes,
     retries: probes
       .filter(
- (one) => one.kind === "flat" && (isUnsure(one.values) || isPassedOver(scene, one)) &&
+        (one) =>
+          one.kind === "flat" &&
+          (isUnsure(one.values) || isPassedOver(scene, one)) &&
           triesOf(one.values) < triesAllowed(scene, centre, one),
       )
       .map(({ values }) => values)
