@@ -72,7 +72,7 @@ const CONFLICTS = [
 function contestedIn({ world }) {
   return readProposals(world.nodes)
     .filter(({ byInterest, decidedUs }) => {
-      const ballots = byInterest?.ballots ?? [];
+      const ballots = byInterest?.sides.map(({ ballot }) => ballot) ?? [];
       const [isFavoured, isOpposed] = [
         ballots.some((one) => one.for.length > 0),
         ballots.some((one) => one.against.length > 0),
