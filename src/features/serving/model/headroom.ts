@@ -11,7 +11,7 @@ export const MEASURES_HEADROOM = defineHook<true>("serving_measures_headroom");
 export type Meter = {
   /** The arrivals in each second since the traffic last changed, oldest first. */
   readonly arrivals: readonly number[];
-  /** The traffic has changed within the first of them, so it counts only until the next is known. */
+  /** The traffic has changed within the first of them, so the present traffic is not known until the next has ended. */
   readonly isFirstMixed: boolean;
   /** The gateway's count of requests at the end of the last of them. */
   readonly received: number;
@@ -47,7 +47,7 @@ export function withSecond(meter: Meter, received: number): Meter {
     if (seconds >= all.length) return false;
     const [earlier, later] = [meanOf(all.slice(0, -seconds)), meanOf(all.slice(-seconds))];
     const variance = ((earlier + later) / 2) * (1 / seconds + 1 / (all.length - seconds));
-    return Math.abs(later - earlier) > CHANGE.z * Math.sqrt(variance);
+    return (earlier === 0 && later > 0) || Math.abs(later - earlier) > CHANGE.z * Math.sqrt(variance);
   });
   const arrivals = changedFor === undefined ? all : all.slice(-changedFor);
   return { ...meter, received, arrivals, isFirstMixed: changedFor !== undefined };
@@ -60,7 +60,6 @@ export function withBatch(
   batch: { readonly rows: number; readonly tookUs: number },
 ): Meter {
   const [capacity, traffic] = [(1_000_000 * batch.rows) / Math.max(1, batch.tookUs), trafficOf(meter)];
-  if (traffic > 0)
-    recordMetrics(ctx, "serving.batch_ended", { headroomPercent: Math.round((100 * capacity) / traffic) });
+  if (traffic > 0 && !meter.isFirstMixed) recordMetrics(ctx, "serving.batch_ended", { headroomPercent: Math.round((100 * capacity) / traffic) });
   return { ...meter, capacity };
 }

@@ -40,7 +40,11 @@ function caseFor(given: Case, { goal, ...interest }: Interest): Case {
 
 function directEffectOn(given: Case): LastingEffect {
   const attributable = attributableRounds(given);
-  return lastingEffect(given, attributable.length > 0 ? attributable : shownRounds(given));
+  const effect = lastingEffect(given, attributable.length > 0 ? attributable : shownRounds(given));
+  // A correction for how the nodes differed before must not be all that speaks for the effect's direction.
+  return effect.gain * effect.rawGain < 0 && effect.error !== null
+    ? { ...effect, error: Math.max(effect.error, Math.abs(effect.gain - effect.rawGain)) }
+    : effect;
 }
 
 /** The change on the other nodes since before the trial, if it is clear and large. */
