@@ -26,23 +26,48 @@ export function InterestsCard({ interests, ...props }: InterestsCardProps): Reac
 }
 
 function InterestForm({
-  interest: { id: interest, title, metric, direction, limit, isPastLimit, agents },
+  interest: { id: interest, title, metric, description, unit, direction, limit, isPastLimit, agents },
   agent,
   act,
 }: Omit<InterestsCardProps, "interests"> & { readonly interest: InterestRow }): ReactNode {
   const [typed, setTyped] = useState("");
   const isValid = typed.trim() !== "" && Number.isFinite(Number(typed));
-  const setLimit = (): void => act({ kind: "set_limit", target: "network", interest, limit: Number(typed) });
+  const [asked, setAsked] = useState<{ readonly limit: number | null } | { readonly agent: string }>();
+  const isWaiting =
+    asked !== undefined && ("agent" in asked ? !agents.includes(asked.agent) : asked.limit !== limit);
+  if (asked !== undefined && !isWaiting) setAsked(undefined);
+  const changeLimit = (wanted: number | null): void => {
+    const common = { target: "network", interest };
+    act(
+      wanted === null ? { kind: "remove_limit", ...common } : { kind: "set_limit", ...common, limit: wanted },
+    );
+    setAsked({ limit: wanted });
+    setTyped("");
+  };
+  const setLimit = (): void => changeLimit(Number(typed));
+  const move = (target: string): void => {
+    act({ kind: "move_to_interest", target, interest });
+    setAsked({ agent: target });
+  };
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     if (isValid) setLimit();
   };
-  const bound = limit === null ? "no limit" : `at ${direction === "maximize" ? "least" : "most"} ${limit}`;
+  const bound =
+    limit === null
+      ? "no limit"
+      : `at ${direction === "maximize" ? "least" : "most"} ${limit}${unit === "×" ? unit : ` ${unit}`}`.trim();
   return (
     <form className="platform-controls interest-form" aria-label={title} onSubmit={submit}>
       <span>
         <b>{title}</b>: {direction} the {metric} ({bound}), {counted(agents.length, "agent")}{" "}
         {isPastLimit ? <Status tone="warning">past its limit</Status> : null}
+        <br />
+        <small role="status">
+          {isWaiting
+            ? "Your change is on its way to the Raft log, and takes effect as the run goes on."
+            : description}
+        </small>
       </span>
       <input
         type="number"
@@ -55,17 +80,11 @@ function InterestForm({
       <Button disabled={!isValid} onPress={setLimit}>
         Set the limit
       </Button>
-      <Button
-        disabled={limit === null}
-        onPress={() => act({ kind: "remove_limit", target: "network", interest })}
-      >
+      <Button disabled={limit === null} onPress={() => changeLimit(null)}>
         Remove the limit
       </Button>
       {agent === undefined ? null : (
-        <Button
-          disabled={agents.includes(agent)}
-          onPress={() => act({ kind: "move_to_interest", target: agent, interest })}
-        >
+        <Button disabled={agents.includes(agent)} onPress={() => move(agent)}>
           {`Move ${agent} here`}
         </Button>
       )}

@@ -86,7 +86,7 @@ export function TrialsCard({ trials }: Pick<CoordinationData, "trials">): ReactN
 export function InterestsCard({ shown: { byInterest } }: { readonly shown: ShownProposal }): ReactNode {
   if (!isByInterest(byInterest)) return null;
   return (
-    <Card title="The vote by interest">
+    <Card title="The vote by interest" hint="the Agents page changes limits, and who speaks for which">
       <dl className="decisions-interests">
         {byInterest.sides.map((side) => (
           <div key={side.ballot.interest}>

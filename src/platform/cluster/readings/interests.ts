@@ -31,6 +31,9 @@ export interface InterestRow {
   readonly title: string;
   /** Such as `p95 of serving.response_ms`. */
   readonly metric: string;
+  /** What the metric measures, and its unit. */
+  readonly description: string;
+  readonly unit: string;
   readonly direction: "minimize" | "maximize";
   readonly limit: number | null;
   /** Whether the agreed values keep it past that limit. */
@@ -76,6 +79,8 @@ export function readInterests(nodes: readonly Node[]): readonly InterestRow[] {
     id: interest.id,
     title: interest.title,
     metric: interest.goal.key,
+    description: interest.goal.metric.hint ?? "",
+    unit: ["rate", "ratio"].includes(interest.goal.statistic) ? "" : interest.goal.metric.unit,
     direction: interest.goal.isMaximized ? "maximize" : "minimize",
     limit: limitOf(tuning, interest),
     isPastLimit: interestStateOf(tuning).pastLimit.includes(interest.id),

@@ -1,7 +1,16 @@
 /** The agents' interests: who speaks for which, how a trial moves each, and the votes that follow. */
 
 export { effectsOf, isClearEffect, maySpill } from "./measure-effects.ts";
-export { isJudgedFor, outcomeOf, positionsOf, trendsOf } from "./positions.ts";
+export { hasMoved, isJudgedFor, outcomeOf, positionsOf, trendsOf } from "./positions.ts";
 export { effectText, levelText, stanceText } from "./stance-text.ts";
-export { LIMIT_MARGIN, NOTHING_UNNOTICED, type Position, causeOf, crossesLimit, isResolved, stakesOf, unnoticedAfter } from "./stances.ts";
+export {
+  causeOf,
+  crossesLimit,
+  isResolved,
+  LIMIT_MARGIN,
+  NOTHING_UNNOTICED,
+  type Position,
+  stakesOf,
+  unnoticedAfter,
+} from "./stances.ts";
 export { excessOverLimit, findInterest, interestOf, interestStateOf, limitOf, studySeenBy } from "./team.ts";

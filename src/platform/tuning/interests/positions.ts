@@ -24,12 +24,16 @@ export function isJudgedFor(
   return goal !== undefined && isSameGoal(goal, interest.goal);
 }
 
-/** The trials that have clearly moved the interest. Candidates that ran at once disturbed each other. */
-function trialsThatMoved({ trials }: Tuning, { id }: Interest): readonly Trial[] {
-  return trials.filter(({ effects, isWide }) => {
-    const effect = effects?.[id];
-    return effect !== undefined && isWide === undefined && isClearEffect(effect);
-  });
+/** Whether the trial has clearly moved the interest, or enough for it to vote against the change. */
+export function hasMoved({ effects, stakes }: Trial, { id }: Interest): boolean {
+  const effect = effects?.[id];
+  const { cause } = stakes?.stances.find(({ interest }) => interest === id) ?? {};
+  return effect !== undefined && (isClearEffect(effect) || cause === "loss");
+}
+
+/** Candidates that ran at once disturbed each other. */
+function trialsThatMoved({ trials }: Tuning, interest: Interest): readonly Trial[] {
+  return trials.filter((one) => one.isWide === undefined && hasMoved(one, interest));
 }
 
 /** For each number that the move changes: 1 if going that way has always helped the interest, -1 if it has always harmed it, and else 0. */

@@ -93,15 +93,20 @@ function deepensExcess(scene: Scene, centre: Values, values: Values): boolean {
   );
 }
 
-/** Whether the move is known to take an interest towards a limit that it is close to. */
+/** Whether the move is known to harm the interest that is nearest to its limit, if that is close. */
 export function nearsLimit({ sampler: { loop, view }, agreed }: Scene, values: Values): boolean {
   const tuning = view[TUNING];
   const last = tuning.trials.findLast(({ effects, isWide }) => effects !== undefined && isWide === undefined);
-  return loop.interests.some((one) => {
-    const level = last?.effects?.[one.id]?.[last.vote === "accepted" ? "candidate" : "current"];
-    const isClose = level !== undefined && excessOverLimit(one, limitOf(tuning, one), level) > -NEAR_LIMIT;
-    return isClose && trendsOf(tuning, one, agreed, values).includes(-1);
-  });
+  const [nearest] = loop.interests
+    .flatMap((interest) => {
+      const level = last?.effects?.[interest.id]?.[last.vote === "accepted" ? "candidate" : "current"];
+      return level === undefined
+        ? []
+        : { interest, excess: excessOverLimit(interest, limitOf(tuning, interest), level) };
+    })
+    .filter(({ excess }) => excess > -NEAR_LIMIT)
+    .toSorted((a, b) => b.excess - a.excess);
+  return nearest !== undefined && trendsOf(tuning, nearest.interest, agreed, values).includes(-1);
 }
 
 /** Whether the move goes towards a value that has missed an SLO for little gain. What lies between is not worth the risk. */
@@ -115,6 +120,15 @@ function risksSlo({ speaker }: Scene, probes: readonly Probe[], centre: Values, 
   const isPoor = ({ kind, isRefused, gain }: Probe): boolean =>
     kind === "wall" && !isRefused && gain !== null && gain > 0 && gain < WORTH_RISK;
   return speaker !== undefined && probes.some((one) => isPoor(one) && isAlike(one.values));
+}
+
+/** A point that was tried beside earlier values differs in several variables by accident, and is no move of its own. */
+function isOneMove(scene: Scene, centre: Values, values: Values): boolean {
+  const { length } = Object.keys(changedValues(values, centre));
+  return (
+    length === 1 ||
+    scene.history.some((one) => one.changes.length === length && areSameValues(pointOf(scene, one), values))
+  );
 }
 
 /** How many trials an inconclusive point may get. A small gain is easily lost in noise, so a known trend counts as a hint too. */
@@ -216,7 +230,9 @@ export function landscapeAround(scene: Scene, winner: Trial | undefined): Landsc
           triesOf(one.values) < triesAllowed(scene, centre, one),
       )
       .map(({ values }) => values)
-      .filter((values) => speaker === undefined || movesSearched(values))
+      .filter(
+        (values) => speaker === undefined || (movesSearched(values) && isOneMove(scene, centre, values)),
+      )
       .filter((values) => mayTry(scene, values) && !deepensExcess(scene, centre, values)),
     isCautious,
     isOpen: (values) =>

@@ -13,7 +13,14 @@ import {
   outcomeOf,
   positionsOf,
 } from "../interests/index.ts";
-import { areSameValues, awaitsRecovery, earlierVisit, pendingReturn, recalledCure } from "../memory/index.ts";
+import {
+  areSameValues,
+  awaitsRecovery,
+  changedValues,
+  earlierVisit,
+  pendingReturn,
+  recalledCure,
+} from "../memory/index.ts";
 import {
   changesTo,
   type Interest,
@@ -73,7 +80,11 @@ function rescue(scene: Scene, target: Values | undefined): readonly Values[] {
   const points = rescuePoints(landscape);
   // A candidate that fails adds to the harm, so those that use up an interest's last reserve wait for the next wave.
   const safe = points.filter((one) => !nearsLimit(scene, one));
-  const all = [...(target === undefined ? [] : [target]), ...known, ...(safe.length > 0 ? safe : points)];
+  const movesOf = (one: Values): string => Object.keys(changedValues(one, scene.agreed)).join();
+  const wave = points.filter(
+    (one) => safe.includes(one) || safe.every((other) => movesOf(other) !== movesOf(one)),
+  );
+  const all = [...(target === undefined ? [] : [target]), ...known, ...wave];
   const distinct = all.filter((one, at) => all.findIndex((other) => areSameValues(one, other)) === at);
   return distinct.slice(0, Math.min(ARMS_MAX, scene.sampler.loop.nodes - 1));
 }

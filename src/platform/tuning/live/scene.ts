@@ -1,11 +1,10 @@
 /** A live study as one agent sees it when it plans: the evidence of this epoch, in the metric that the agent searches for. */
 
-import { interestStateOf, isClearEffect, isJudgedFor, limitOf, studySeenBy } from "../interests/index.ts";
+import { hasMoved, interestStateOf, isJudgedFor, limitOf, studySeenBy } from "../interests/index.ts";
 import { lossOf } from "../measure/index.ts";
 import { areSameValues } from "../memory/index.ts";
 import {
   agreedValues,
-  type Effect,
   type Interest,
   includesValues,
   type LiveStudy,
@@ -84,11 +83,13 @@ function levelsIn(
   return levels;
 }
 
-function asJudgedBy(trial: Trial, effect: Effect | undefined, isOwn: boolean): Trial {
+function asJudgedBy(trial: Trial, interest: Interest, isOwn: boolean): Trial {
+  const effect = trial.effects?.[interest.id];
   if (effect === undefined) return isOwn ? trial : { ...trial, verdict: "no_data" };
   const { current, candidate } = effect;
-  const gain = isClearEffect(effect) ? effect.gain : 0;
-  const verdict = isOwn || trial.verdict === "harmful" ? trial.verdict : verdictOfEffect(effect);
+  const gain = hasMoved(trial, interest) ? effect.gain : 0;
+  const verdict =
+    isOwn || trial.verdict === "harmful" ? trial.verdict : gain < 0 ? "worse" : verdictOfEffect(effect);
   return { ...trial, verdict, pooled: { current, candidate, gain, margin: null } };
 }
 
@@ -97,7 +98,7 @@ export function sceneFor(interest: Interest, scene: Scene): Scene {
   const { loop, view } = scene.sampler;
   const study = studySeenBy(interest, scene.study);
   const isOwn = (trial: Trial): boolean => isJudgedFor(loop, interest, trial);
-  const history = scene.history.map((one) => asJudgedBy(one, one.effects?.[interest.id], isOwn(one)));
+  const history = scene.history.map((one) => asJudgedBy(one, interest, isOwn(one)));
   const inEpoch = history.filter(({ number }) => scene.trials.some((one) => one.number === number));
   const levels = levelsIn(scene, interest);
   const observations = scene.observations.flatMap((one): readonly Observation[] => {

@@ -1,6 +1,18 @@
 /** What a live study remembers: failures, good values, cures, and how slowly its changes show. */
 
 export { afterDevelopment, isNewlySevere } from "./conditions.ts";
-export { type Watch, newsOf, settleUsOf, settledReadings } from "./developments.ts";
-export { areSameValues, awaitsRecovery, changedValues, earlierVisit, failuresNow, isAllowed, isFree, isRuledOut, pendingReturn, recalledCure, returnTarget } from "./failures.ts";
+export { newsOf, settledReadings, settleUsOf, type Watch } from "./developments.ts";
+export {
+  areSameValues,
+  awaitsRecovery,
+  changedValues,
+  earlierVisit,
+  failuresNow,
+  isAllowed,
+  isFree,
+  isRuledOut,
+  pendingReturn,
+  recalledCure,
+  returnTarget,
+} from "./failures.ts";
 export { afterChange, afterTrial, newMemory, withSettling } from "./remember.ts";

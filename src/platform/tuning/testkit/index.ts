@@ -1,4 +1,4 @@
 /** Made-up windows for the table tests of the tuning loop. */
 
-export { ANSWERED, LATENCY, STUDY, caseOf, firstVerdict, roundsOf, windowsOf } from "./cases.ts";
-export { SPEED_WINS, contestOf } from "./contests.ts";
+export { ANSWERED, caseOf, firstVerdict, LATENCY, roundsOf, STUDY, windowsOf } from "./cases.ts";
+export { contestOf, SPEED_WINS } from "./contests.ts";
