@@ -60,6 +60,7 @@ export function withBatch(
   batch: { readonly rows: number; readonly tookUs: number },
 ): Meter {
   const [capacity, traffic] = [(1_000_000 * batch.rows) / Math.max(1, batch.tookUs), trafficOf(meter)];
-  if (traffic > 0 && !meter.isFirstMixed) recordMetrics(ctx, "serving.batch_ended", { headroomPercent: Math.round((100 * capacity) / traffic) });
+  if (traffic > 0 && !meter.isFirstMixed)
+    recordMetrics(ctx, "serving.batch_ended", { headroomPercent: Math.round((100 * capacity) / traffic) });
   return { ...meter, capacity };
 }
