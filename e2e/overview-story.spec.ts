@@ -53,8 +53,10 @@ test("a visitor who only watches sees a contested vote, with each interest's bal
   await form.getByLabel("New limit").fill("10");
   await page.keyboard.press("Enter");
   await form.getByRole("button", { name: "Move agent_01 here" }).click();
+  await expect(form.getByRole("status")).toContainText("on its way to the Raft log");
   await advance(page, 0.2);
-  await expect(form).toContainText("(at least 10), 5 agents");
+  await expect(form.getByRole("status")).toContainText("How many times its present traffic");
+  await expect(form).toContainText("(at least 10×), 5 agents");
   await expect(page.getByRole("row", { name: /agent_01/ })).toContainText("Headroom for a surge");
   await form.getByRole("button", { name: "Remove the limit" }).click();
   await advance(page, 0.2);
