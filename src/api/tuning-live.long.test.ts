@@ -34,9 +34,9 @@ test("agents find a better size by themselves, and drop their evidence when the 
   expect(rollbacks).toEqual([]);
 });
 
-test("evidence from trials without a node is dropped when it returns", async () => {
+test("in edition 2, evidence from trials without a node is dropped when it returns", async () => {
   const { at, run } = await openTuned([workFeature({ trialEveryTasks: 2 })], {
-    parameters: { nodes: 4 },
+    parameters: { nodes: 4, edition: 2 },
     faults: "at 1 s: crash n4 for 9 s",
   });
   const causes = [];

@@ -82,8 +82,12 @@ function mayRelieveOthers(given: Case, study: LiveStudy, rounds: readonly Round[
   // Undoing the change is the safe side, so it is kept only if the relief that would explain the loss is ruled out.
   const { gain, error } = spilloverOf(given, study, rounds);
   const expected = given.isShared ? 0 : share * loss;
+  // Others that have got worse by more than is at stake show a change of the conditions.
   const isRelieved =
-    isSignificant(direct) && error !== null && gain + RELIEF_Z * error > Math.max(ROLLBACK_MIN, expected);
+    isSignificant(direct) &&
+    gain > -loss &&
+    error !== null &&
+    gain + RELIEF_Z * error > Math.max(ROLLBACK_MIN, expected);
   const others = readingsIn(rounds, "control");
   return (
     isRelieved ||
