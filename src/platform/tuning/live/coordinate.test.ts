@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { newMemory } from "../memory/index.ts";
-import { NO_TUNING, TUNING } from "../model/index.ts";
-import { STUDY } from "../testkit/index.ts";
+import { NO_TUNING, studyOf, TUNING } from "../model/index.ts";
+import { ANSWERED, STUDY } from "../testkit/index.ts";
 import { stepTrial } from "./coordinate.ts";
 
 const SIZE = { spec: { name: "size", initial: 4 }, value: 8 };
@@ -50,4 +50,33 @@ test.each([0, 1, 2])("node %i gets the lease if it alone has failed on a larger 
   };
   const ctx = { systemTimeUs: () => 10_000_000, draw: () => 1, hasDefect: () => false };
   expect(stepTrial(ctx, LOOP, { view, trial, heard, waitedUs: 0 }).trials[0].leased).toEqual([weak]);
+});
+
+test.each([
+  ["starts while the settled node still misses", { changedUs: 0, good: 20, bad: 20 }, true],
+  ["starts if the settled node completes nothing", { changedUs: 0, good: 0, bad: 0 }, true],
+  ["waits if the settled node meets the SLO", { changedUs: 0, good: 40, bad: 0 }, false],
+  ["waits until a node has settled", { changedUs: 9_400_000, good: 20, bad: 20 }, false],
+])("the next wide trial %s", (_what, control, starts) => {
+  const backFromTrial = { changedUs: 9_400_000, good: 10, bad: 30 };
+  const heard = [control, backFromTrial, backFromTrial].map(({ changedUs, good, bad }, node) => ({
+    node,
+    windows: [
+      {
+        ...{ startUs: 9_500_000, endUs: 10_000_000, point: { size: 8 }, changedUs: { size: changedUs } },
+        ...{ values: { ms: 100 }, outcomes: { answered: { good, bad } } },
+      },
+    ],
+  }));
+  const trial = {
+    ...{ number: 1, study: "size", source: "live", purpose: "search", isWide: true, leased: [] },
+    ...{ startedUs: null, verdict: null, changes: [{ variable: "size", baseValue: 8, value: 2 }] },
+  };
+  const memory = { ...newMemory({ size: 8 }), misses: { slos: ["answered"], isSevere: true } };
+  const studies = { size: { ...studyOf(NO_TUNING, "size"), memory } };
+  const view = { variables: { size: SIZE }, [TUNING]: { ...NO_TUNING, trials: [trial], studies } };
+  const loop = { ...LOOP, nodes: 3, studies: LOOP.studies.slice(0, 1), slos: [ANSWERED] };
+  const ctx = { systemTimeUs: () => 10_000_000, draw: () => 1, hasDefect: () => false };
+  const command = stepTrial(ctx, loop, { view, trial, heard, waitedUs: 0 });
+  expect(command?.kind).toBe(starts ? "launch" : undefined);
 });

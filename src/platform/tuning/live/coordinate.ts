@@ -16,7 +16,14 @@ import {
   sampleIn,
   typicalLevel,
 } from "../measure/index.ts";
-import { newsOf, settledReadings, settleUsOf, type Watch, weakNodeFor } from "../memory/index.ts";
+import {
+  mayMissBeOver,
+  newsOf,
+  settledReadings,
+  settleUsOf,
+  type Watch,
+  weakNodeFor,
+} from "../memory/index.ts";
 import {
   agreedValues,
   criteriaOf,
@@ -303,7 +310,9 @@ export function stepTrial(ctx: Context, loop: Loop, situation: TrialSituation): 
           ![undefined, "load_measured"].includes(newsOn(one)) ||
           watchLimits(ctx, loop, { view, study: one, heard }),
       );
-    return isOutdated ? undefined : launch(ctx, loop, situation);
+    const mayBeNeedless =
+      trial.isWide && study !== undefined && mayMissBeOver(watchOf(ctx, loop, { view, study, heard }));
+    return isOutdated || mayBeNeedless ? undefined : launch(ctx, loop, situation);
   }
   const started = liveTrialsIn(view).filter(({ startedUs }) => startedUs !== null);
   // One command serves all trials. A window under a new load is not held against the values of any.

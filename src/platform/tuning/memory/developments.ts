@@ -3,14 +3,17 @@
 import { ln } from "../../../engine/numeric/index.ts";
 import {
   byNode,
+  eventsIn,
   excessOverBudgets,
   excessOverConstraints,
+  isOverBudget,
   loadDiffers,
   loadGoalOf,
   loadIn,
   logGain,
   missesIn,
   newest,
+  outcomesIn,
   typicalLevel,
 } from "../measure/index.ts";
 import {
@@ -53,6 +56,8 @@ const REGRESSION = { gain: 0.08, z: 3, windows: 12 } as const;
 /** The objective has recovered when it is this close to the good values' level, or this much better than with the harm. */
 const RECOVERY = { within: 0.1, gain: 0.3, graceUs: 4_000_000 } as const;
 const BASELINE_WINDOWS = 3;
+/** How long a node must have had the agreed values until its outcomes count, if the study takes longer to settle. */
+const OUTCOMES_SETTLE_US = 800_000;
 /** How long after a new load the nodes of the trial that it ended may still be settling. */
 const NEW_LOAD_US = 1_200_000;
 
@@ -109,6 +114,23 @@ export function settleUsOf(study: Pick<LiveStudy, "settleUs">, memory: Memory | 
   return Math.max(study.settleUs, memory?.settleUs ?? 0);
 }
 
+/**
+ * Whether a remembered severe miss may be over: no node has settled on the agreed values, or those that have meet the SLOs.
+ * A wide trial leaves too few nodes on them for an assessment, so one wide trial after another would never notice that.
+ */
+export function mayMissBeOver({ study, slos, memory, agreed, readings }: Watch): boolean {
+  if (!memory.misses.isSevere) return false;
+  const settleUs = Math.min(study.settleUs, OUTCOMES_SETTLE_US);
+  const settled = newest(readings, 1).filter(
+    ({ point, ageUs }) => ageUs >= settleUs && includesValues(point, agreed),
+  );
+  const measured = slos.filter((slo) => !slo.judgesModel && eventsIn(outcomesIn(slo, settled)) > 0);
+  return (
+    settled.length === 0 ||
+    (measured.length > 0 && !measured.some((slo) => isOverBudget(slo, outcomesIn(slo, settled))))
+  );
+}
+
 /** Clients that wait for each answer send more to a faster node, so a candidate's nodes do not show the load. Completions have to settle too. */
 function loadReadings(watch: Watch): readonly Reading[] {
   const isUntouched = ({ point, ageUs }: Reading): boolean =>
@@ -136,7 +158,7 @@ function assess(
   // An SLO is watched while a change settles too. A surge is no trial's doing, so then all nodes count.
   const outcomes =
     currentReadings(watch, settleUs, 16) ??
-    currentReadings(watch, Math.min(settleUs, 800_000), 16) ??
+    currentReadings(watch, Math.min(settleUs, OUTCOMES_SETTLE_US), 16) ??
     (isNewLoad || (known.cause === "load" && nowUs - known.sinceUs < NEW_LOAD_US)
       ? newest(watch.readings, 1)
       : []);

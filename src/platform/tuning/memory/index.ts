@@ -2,7 +2,7 @@
 
 export { afterTrial, withSettling } from "./after-trial.ts";
 export { afterDevelopment, isNewlySevere } from "./conditions.ts";
-export { newsOf, settledReadings, settleUsOf, type Watch } from "./developments.ts";
+export { mayMissBeOver, newsOf, settledReadings, settleUsOf, type Watch } from "./developments.ts";
 export {
   areSameValues,
   awaitsRecovery,
