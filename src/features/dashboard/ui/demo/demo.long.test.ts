@@ -100,7 +100,7 @@ async function skipToRewind({ director, tick }) {
   for (let i = 0; i < 12; i++) await tick();
 }
 
-test.each(testSeeds([LEFT_ALONE], 10))(
+test.each(testSeeds([LEFT_ALONE, 23_009], 10))(
   "the demo's story happens, and its captions say so (seed %i)",
   async (seed) => {
     const demo = await openDemo();

@@ -206,8 +206,9 @@ async function watch(stage: Stage, scene: Scene, sinceUs: number): Promise<numbe
       wasOver = false;
       await stage.session.transport({ kind: "play" });
     }
-    // In a paused scene, the result that it waited for needs its own time to be read.
+    // A result needs its own time to be read, however late it comes.
     if (progress.waits !== waits || !progress.isAutomatic || (isNews && scene.speed === 0)) waitedMs = 0;
+    else if (isNews && scene.endsOnResult) waitedMs = Math.min(waitedMs, 1_000 * scene.seconds - RESULT_MS);
     [waits, wasOver] = [progress.waits, wasOver || over];
     const isOverdue = nowUs() - sinceUs > PATIENCE.us || (scene.speed === 0 && waitedMs > PATIENCE.ms);
     if (!isLast && waitedMs >= 1_000 * scene.seconds && (wasOver || isOverdue || scene.ask)) return 1;
