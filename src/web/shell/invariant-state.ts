@@ -24,29 +24,31 @@ export function countOf(lights: readonly InvariantLight[], wanted: Light): numbe
   return lights.filter((light) => lightOf(light) === wanted).length;
 }
 
-/** The short form. A fraction such as 6/9 would read as three failures, so it is used only when all hold. */
+/** The figure on the button. It is the start of the summary, because a control's name must contain its visible text. */
 export function figureOf(lights: readonly InvariantLight[]): string {
-  const [violated, holding] = [countOf(lights, "violated"), countOf(lights, "holding")];
-  if (violated > 0) return `${violated} violated`;
-  return holding === lights.length - countOf(lights, "inapplicable")
-    ? `${holding}/${holding}`
-    : `${holding} hold`;
+  const [first = ""] = summaryParts(lights);
+  return first.includes("/") ? first.replace(" hold", "") : first;
 }
 
-/** "6/6 hold", "5 hold, 1 unchecked", "4/4 hold, 2 not applicable" or "1 violated". */
+/** "6/6 hold", "5 hold, 1 unchecked", "1 unchecked", "4/4 hold, 2 not applicable" or "1 violated". */
 export function summaryOf(lights: readonly InvariantLight[]): string {
+  return summaryParts(lights).join(", ");
+}
+
+/** The counts of the summary. A fraction such as 6/9 would read as three failures, so it is used only when all hold. */
+function summaryParts(lights: readonly InvariantLight[]): string[] {
   const violated = countOf(lights, "violated");
-  if (violated > 0) return `${violated} violated`;
+  if (violated > 0) return [`${violated} violated`];
   const inapplicable = countOf(lights, "inapplicable");
   const holding = countOf(lights, "holding");
   const expected = countOf(lights, "expected");
-  const others: readonly (readonly [count: number, words: string])[] = [
+  const allHold = holding === lights.length - inapplicable;
+  const counts: readonly (readonly [count: number, words: string])[] = [
+    [allHold ? 0 : holding, "hold"],
     [expected, expected === 1 ? "expected failure" : "expected failures"],
     [countOf(lights, "unchecked"), "unchecked"],
     [inapplicable, "not applicable"],
   ];
-  return [
-    holding === lights.length - inapplicable ? `${holding}/${holding} hold` : `${holding} hold`,
-    ...others.filter(([count]) => count > 0).map((part) => part.join(" ")),
-  ].join(", ");
+  const parts = counts.filter(([count]) => count > 0).map((part) => part.join(" "));
+  return allHold ? [`${holding}/${holding} hold`, ...parts] : parts;
 }
