@@ -82,7 +82,7 @@ it.each([
 it.each([
   "Process.sleep(20_000)",
   `${WITH_TIMER}; Task.await(Task.async(fn -> Process.sleep(20_000) end), :infinity)`,
-  `${WITH_TIMER}; Process.send_after(self(), :go, 20_000); receive do: (:go -> :ok)`,
+  `${WITH_TIMER}; Process.send_after(self(), :check_invariants, 20_000); receive do: (_ -> :ok)`,
   `${WITH_TIMER}; me = self(); spawn(fn -> Process.sleep(20_000); send(me, :go) end); receive do: (:go -> :ok)`,
 ])("a slow start is none, and a short run says where it stands (%#)", async (start) => {
   const { exitCode, stdout } = await runCli("run", projectWith(start), "--until", "15s");

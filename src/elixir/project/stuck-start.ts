@@ -56,16 +56,13 @@ export function describeWait(node: Node): string {
 const hasOwnEvent = ({ busy, queued, rare }: Process): boolean =>
   busy || queued || Number.isFinite(rare?.deadlineUs);
 
-/** The timer that only wakes the checkers ends no wait. */
+/** Whether a timer runs for one of the given receivers. That of the node's first process only wakes the checkers, and ends no wait. */
 const hasTimer = (node: Node, isMeant: (to: Pid | string) => boolean): boolean =>
-  node.later
-    .entries()
-    .some(
-      ({ item, handle }) =>
-        item.kind === "timer" &&
-        node.timers.message(handle) !== "check_invariants" &&
-        isMeant(node.timers.to(handle)),
-    );
+  node.later.entries().some(({ item, handle }) => {
+    if (item.kind !== "timer") return false;
+    const to = node.timers.to(handle);
+    return isMeant(to) && !(to === initOn(node) && node.timers.message(handle) === "check_invariants");
+  });
 
 const isSettled = (node: Node): boolean => node.arrivals.length === 0 && node.ready.length === 0;
 

@@ -19,6 +19,7 @@ defmodule MABEAM.Simulation do
 end
 
 # Runs a project on a node of a scenario: `plan/3` at compile time, and `boot/2` as the node's first process.
+# Calls are numbered in source order, and stored runs hash those numbers. A new call must not renumber the released ones.
 defmodule :elixir_application do
   @restart_ms 100
   @check_ms 250
