@@ -93,12 +93,17 @@ for (const [list, words] of [
     await expect(page.getByText(words).first()).toBeVisible();
   });
 
-for (const name of ["voting-policy.py", "own-variable.ts"])
-  test(`a user's ${name} takes features in its sandbox`, async ({ page }) => {
+for (const [name, openRun] of [
+  ["voting-policy.py", "python-policy?"],
+  ["own-variable.ts", "platform?with=serving&set=edition:latest;learningRate:0.4&"],
+])
+  test(`a user's ${name} takes features in its sandbox, and nothing from the run before`, async ({
+    page,
+  }) => {
     const file = `examples/${name}`;
     const { hash } = headless("run", file, "--with", "federated", "--until", "1s");
     await withoutTypeChecker(page);
-    await openPaused(page, "#/run/python-policy?t=0.1");
+    await openPaused(page, `#/run/${openRun}t=0.1`);
     await openTool(page, "Edit code");
     const editor = page.getByRole("complementary", { name: "Code editor" });
     await editor

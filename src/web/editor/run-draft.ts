@@ -101,12 +101,13 @@ export async function runDraft(session: Session, { fileName, text }: UserCode): 
     const parameters = { ...newest, ...given, ...lab.value, [CODE_PARAMETER]: reference };
     return session.openLink({ ...fresh, seed: run?.seed ?? fresh.seed, lens, parameters }, true);
   };
-  // It may have removed a feature, though, whose parameters are then refused. Only the files and the edition stay in that case.
+  // Only the files and the edition stay if the open run has no code, because a preset's features would change the user's design.
+  // The same holds if an edit has removed a feature, whose parameters are then refused.
   const files = Object.entries(kept).filter(([name]) =>
     run?.parameterSpecs.some((spec) => spec.name === name && (belongsToFile(spec) || spec.isEdition)),
   );
-  const mayBeStale = codeIn(kept) !== undefined && files.length < Object.keys(kept).length;
-  const isOpen = (await open(kept)) || (mayBeStale && (await open(Object.fromEntries(files))));
+  const keepsAll = codeIn(kept) !== undefined && files.length < Object.keys(kept).length;
+  const isOpen = (keepsAll && (await open(kept))) || (await open(Object.fromEntries(files)));
   return isOpen ? { reference } : refusal(reference);
 }
 
