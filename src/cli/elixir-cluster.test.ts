@@ -42,7 +42,21 @@ const project = (name: string, options: string): Record<string, string> => ({
   end`,
 });
 
+/** A project whose `runtime.exs` needs an environment variable, and whose invariant reports the setting. */
+const configured = (name: string, env: string): Record<string, string> => ({
+  [`${name}/mix.exs`]: 'defmodule P do use Mix.Project; def project, do: [app: :p, version: "1.0.0"] end',
+  [`${name}/config/config.exs`]: "import Config; config :p, shards: 0",
+  [`${name}/config/runtime.exs`]: 'import Config; config :p, shards: System.fetch_env!("SHARDS")',
+  [`${name}/simulation.exs`]: `defmodule Sim do
+    use MABEAM.Simulation, env: ${env}
+    def workload, do: :ok
+    def invariant_shards, do: {:error, "it has #{Application.get_env(:p, :shards)} shards"}
+  end`,
+});
+
 const FILES = {
+  ...configured("configured", '%{"SHARDS" => "6"}'),
+  ...configured("misconfigured", "[SHARDS: 6]"),
   "peers_test.exs": `defmodule PeersTest do
     use ExUnit.Case
     test "asks five peers" do
@@ -75,6 +89,8 @@ it.each([
   ["run app.ex --set edition=2,join=seeded", 2, "join needs edition 3"],
   ["run app.ex --set join=seeded", 0, "n1 is connected to n2."],
   ["run app.ex --workers 2", 0, "runs on one worker"],
+  ["run configured", 1, "it has 6 shards"],
+  ["run misconfigured", 2, ":env must give each variable a string"],
   ["campaign app.ex --kinds cuts", 2, 'there is no fault "cuts"'],
   ["campaign app.ex --kinds network --set nodes=1", 2, 'there is no fault "network"'],
   ["test plain --seeds 2 --exclude cluster --no-start", 0, "0 failures"],

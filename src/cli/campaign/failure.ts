@@ -37,7 +37,7 @@ export function failureText(
   return [
     `FAILED ${name} seed ${seed}: ${violation?.checker} at t ${secondsOf(violation?.atUs ?? 0)} s`,
     `  ${violation?.text}`,
-    `  ${pluralize(outcome.faults.length, "fault")}${shrinking}:`,
+    `  ${pluralize(outcome.faults.length, "fault")}${shrinking}${faults.length === 0 ? ": it fails without any fault" : ":"}`,
     ...faults.map(({ atUs, action }) => `    t ${secondsOf(atUs)} s  ${describeAction(action, ALL_ACTIONS)}`),
     ...(healing === undefined ? [] : [`    t ${secondsOf(healing.atUs)} s  heal all faults`]),
     `  reproduce: mabeam campaign ${file?.includes(" ") ? file : `--scenario ${file ?? scenario}`} --first ${seed} --seeds 1${chosen}${phaseOptions}${planted}`,

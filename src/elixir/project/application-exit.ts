@@ -46,6 +46,10 @@ function isExcuse({ atUs, action }: InputRecord, sinceUs: number): boolean {
   return action.kind === "console" || (role === "fault" && (family === "process" || family === "storage"));
 }
 
+/** Whether a fault of a process or a disk, or a console's entry, may still be acting. */
+export const hasLastingFault = ({ inputs = [], nowUs }: WorldView): boolean =>
+  inputs.some((input) => input.atUs <= nowUs && isExcuse(input, Number.POSITIVE_INFINITY));
+
 const homeOf = (target: string): number | undefined => (parsePid(target) ?? parseRegistered(target))?.node;
 
 function isRemoteKill({ action }: InputRecord, node: Node): boolean {

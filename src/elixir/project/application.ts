@@ -1,11 +1,12 @@
 /** A compiled project as the code and the first process of a scenario's nodes. */
 
 /**
- * One module of an [application](docs/elixir-applications.md) may have `use MABEAM.Simulation`, with the option `nodes`.
+ * One module of an [application](docs/elixir-applications.md) may have `use MABEAM.Simulation`, with the options `nodes` and
+ * `env`. The second gives each node environment variables before `runtime.exs` is read: `env: %{"TOKEN" => "test"}`.
  *
  * | it may define | meaning |
  * |---|---|
- * | `workload/0` | Runs in the process `:workload` on each node, once the application has started. After a crash or a failed call it starts again in 100 ms. An exception before any fault breaks `application_runs`. |
+ * | `workload/0` | Runs in the process `:workload` on each node, once the application has started. After a crash or a failed call it starts again in 100 ms. An exception before any fault breaks `application_runs`. From edition 3 on, so does one when `healthy_for?(2000)` holds, unless there was a console entry, or a fault of a disk or a process other than a kill. |
  * | `children/0` | Child specifications, which each node starts under the supervisor `:root`, after any application of `mix.exs`. |
  * | `invariant_NAME/0` | Holds if it returns `:ok`, `true` or `nil`. `{:error, message}`, `false` and an exception break it. |
  * | `invariant_NAME/1` | The same with a memory. It gets `nil` at first, and returns `{:ok, memory}` to change it. |
@@ -76,7 +77,7 @@ function planOf(project: CompiledProject, file: string): Tuple {
 /** Undefined if there is nothing to run. Throws a `CompileError`, in `file` if it has no better place. */
 export function applicationOf(project: CompiledProject, file: string): Application | undefined {
   const { program, main } = project;
-  const [plan, simulation, given, guessed] = planOf(project, file);
+  const [plan, simulation, given, guessed, variables] = planOf(project, file);
   const { hasConsole, applications, withCallback } = project;
   if (plan === null && hasConsole && applications.length > withCallback.length)
     return applicationOf({ ...project, withCallback: applications }, file);
@@ -100,7 +101,10 @@ export function applicationOf(project: CompiledProject, file: string): Applicati
   return {
     code: (settings) => [...createElixirCode({ program, callsMax: CALLS_MAX, ...settings }).values()],
     simulation: simulation as string | null,
-    boot: spawnable(externalFun(APPLICATION, "boot", 2), [main, plan]),
+    boot:
+      variables === null
+        ? spawnable(externalFun(APPLICATION, "boot", 2), [main, plan])
+        : spawnable(externalFun(APPLICATION, "boot_with_variables", 3), [variables, main, plan]),
     nodes,
     names,
     checkers: [applicationRuns, ...invariants.map((one) => checkerOf(one, program))],

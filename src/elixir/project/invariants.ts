@@ -7,7 +7,8 @@
  * An invariant is first evaluated when all nodes have started. It runs outside any process, and what it prints is dropped.
  * It is checked after every event. With a workload, edition 3 also checks it every 250 ms, so that it can fail in an idle cluster.
  * One whose servers and tables never exist is reported as not applicable, and fails a campaign. From edition 3 on, so does
- * one that has waited for `healthy_for?` since the last fault.
+ * one that has waited for `healthy_for?` since the last fault, and `Application.get_env` and `System.get_env` give the values
+ * of the first running node, with those of `runtime.exs`.
  *
  * | an invariant reads | result |
  * |---|---|
@@ -24,14 +25,15 @@ import { type Node, Raise, type Term } from "../../engine/kernel/index.ts";
 import type { Checker, RunningChecker, WorldView } from "../../engine/world/checkers/checker.ts";
 import { Cell } from "../../engine/world/checkers/memory/memory.ts";
 import { watch } from "../../engine/world/checkers/watch.ts";
+import { withEnvironmentOf } from "../natives/settings.ts";
 import { NO_PROCESS, traced } from "../runtime/errors.ts";
 import type { Definition, Program } from "../runtime/modules.ts";
 import { withNodeNames } from "../runtime/node-names.ts";
 import { textOf } from "../terms/binaries.ts";
 import { type Binary, moduleText, type Tuple } from "../terms/kinds.ts";
 import { listOf } from "../terms/lists.ts";
-import { ApplicationExits } from "./application-exit.ts";
-import { failureOn, hasStartedOn, isStopping, SOURCES, unsupportedOn } from "./node-facts.ts";
+import { ApplicationExits, hasLastingFault } from "./application-exit.ts";
+import { failureOn, failureRowOn, hasStartedOn, isStopping, SOURCES, unsupportedOn } from "./node-facts.ts";
 import { APPLICATION, observe, type Reader } from "./observe.ts";
 import { describeCrash } from "./print-values.ts";
 import { isStarting, whyStartHangs } from "./stuck-start.ts";
@@ -42,6 +44,8 @@ import { isStarting, whyStartHangs } from "./stuck-start.ts";
  * @limit Elixir
  */
 const CALLS_MAX = 20_000_000;
+/** How long the cluster must have been healthy until a fault no longer excuses a crash of the workload. */
+const RECOVERY_MS = 2_000;
 const SOURCE = "MABEAM.Simulation";
 const NOT_STARTED = "the application has not started on all nodes";
 const READ_ONLY =
@@ -57,17 +61,18 @@ interface Read {
 const lastInputUs = ({ inputs = [], nowUs }: WorldView): number | undefined =>
   inputs.findLast(({ atUs }) => atUs <= nowUs)?.atUs;
 
-/** Any fault excuses a crash of the workload. Without Erlang's distribution, it also excuses the application's exit. */
+/** The invariant of every application. Without Erlang's distribution, any fault excuses all later crashes and exits. */
 export const applicationRuns: Checker = {
   id: "application_runs",
   title:
-    "The application starts and does not stop by itself, and the workload raises nothing before the first fault.",
+    "The application starts and does not stop by itself, and the workload raises nothing unless a fault excuses it.",
   source: SOURCE,
   create(world) {
     const hasStarted = new Cell(false);
     const exits = world.distribution && new ApplicationExits(world);
+    const failureRows = new Cell<readonly Term[]>(world.nodes.map(failureRowOn));
     return watch({
-      memory: [hasStarted, ...(exits?.memory ?? [])],
+      memory: [hasStarted, failureRows, ...(exits?.memory ?? [])],
       whyIdle: () => (world.nodes.some(isStarting) ? NOT_STARTED : undefined),
       look(node, compared) {
         compared();
@@ -78,6 +83,10 @@ export const applicationRuns: Checker = {
         exits?.follow(node);
         if (failure !== undefined && exits !== undefined && isStopping(node))
           return exits.judge(node, failure);
+        const isNew = failureRowOn(node) !== failureRows.value[node.index];
+        if (isNew) failureRows.value = failureRows.value.with(node.index, failureRowOn(node));
+        if (isNew && failure !== undefined && hasRecovered(world))
+          return `on ${node.name}, although the cluster had been healthy for ${RECOVERY_MS / 1000} s, ${failure}`;
         if ((failure === undefined && hasStarted.value) || lastInputUs(world) !== undefined) return undefined;
         if (failure !== undefined) return `on ${node.name}, ${failure}`;
         hasStarted.value = world.nodes.every(hasStartedOn);
@@ -103,6 +112,16 @@ function timeAnswer(kind: string, ms: Term, world: WorldView): Term {
   const disturbedUs = Math.max(lastInputUs(world) ?? 0, world.distribution?.changedUs ?? 0);
   const isLongAgo = world.nowUs - disturbedUs >= 1000 * Number(ms);
   return isLongAgo && world.nodes.every((node) => isHealthy(node, world));
+}
+
+/** Whether there have been faults, and they no longer excuse a crash. Earlier editions have no distribution, and keep their exit codes. */
+function hasRecovered(world: WorldView): boolean {
+  return (
+    world.distribution !== undefined &&
+    lastInputUs(world) !== undefined &&
+    timeAnswer("healthy", RECOVERY_MS, world) === true &&
+    !hasLastingFault(world)
+  );
 }
 
 function hasChanged({ kind, key, seen }: Read, node: Node, world: WorldView): boolean {
@@ -178,8 +197,11 @@ function watchInvariant(world: WorldView, definition: Definition, program: Progr
         reads.value?.some((read) => hasChanged(read, node, world)) ?? !world.nodes.some(isStarting);
       if (!isDue) return undefined;
       const made: Read[] = [];
+      const configured = world.distribution && world.nodes.find(hasStartedOn);
       const result = withNodeNames(node.clusterNames, () =>
-        evaluate(definition, memory.value, program, readerOf(world, made)),
+        withEnvironmentOf(configured, () =>
+          evaluate(definition, memory.value, program, readerOf(world, made)),
+        ),
       );
       reads.value = made;
       if (made.some(({ kind, seen }) => kind === "healthy" && seen[0]?.[0] === true))

@@ -11,7 +11,8 @@
 
 /**
  * `config.exs` and what it imports are read before compiling, and `runtime.exs` on each node before the start. Logger's
- * level, format and metadata apply. `System.get_env` sees no variable of the host.
+ * level, format and metadata apply. `System.get_env` sees no variable of the host, only those that the option `env` of the
+ * [simulation module](docs/reference/formats.md#elixir-simulation-module) sets.
  *
  * @difference Mix projects
  */

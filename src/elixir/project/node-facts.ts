@@ -4,7 +4,7 @@ import type { Node, Pid, Process, Ref, Term } from "../../engine/kernel/index.ts
 import { callbackStateOf, serverModuleOf, serverStateOf, statemStateOf } from "../../engine/otp/index.ts";
 import { allObjects, EtsTable, NAMES, ROW, type Stored, storeOf } from "../natives/tables/ets-store.ts";
 import { TELEMETRY_TABLE, type TelemetryRow } from "../natives/telemetry.ts";
-import { settingOn } from "../runtime/dictionary.ts";
+import { settingOn, settingRowOn } from "../runtime/dictionary.ts";
 import { describeUnsupported, UNSUPPORTED_SETTING, type UnsupportedUse } from "../runtime/unsupported.ts";
 import { textOf } from "../terms/binaries.ts";
 import type { Binary } from "../terms/kinds.ts";
@@ -15,6 +15,9 @@ export function failureOn(node: Node): string | undefined {
   const text = settingOn(node, "failure");
   return text === undefined ? undefined : textOf(text as Binary);
 }
+
+/** The stored failure. It is another object after each failure, also if the text is the same. */
+export const failureRowOn = (node: Node): Term => settingRowOn(node, "failure");
 
 export function unsupportedOn(node: Node): string | undefined {
   const use = settingOn(node, UNSUPPORTED_SETTING);

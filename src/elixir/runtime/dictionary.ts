@@ -34,6 +34,9 @@ export function storedRows(ctx: Context, store: string): Tuple[] {
   return ctx.tableExists(store) ? ctx.tableEntries(store).map(([, row]) => row as Tuple) : [];
 }
 
+/** Reads a setting's row from outside the node's processes. */
+export const settingRowOn = (node: Node, key: Term): Tuple | undefined =>
+  node.up ? (node.tables.get(NODE_STORE)?.get(rowKey(key)) as Tuple | undefined) : undefined;
+
 /** Reads a setting from outside the node's processes. */
-export const settingOn = (node: Node, key: Term): Term =>
-  node.up ? (node.tables.get(NODE_STORE)?.get(rowKey(key)) as Tuple | undefined)?.[1] : undefined;
+export const settingOn = (node: Node, key: Term): Term => settingRowOn(node, key)?.[1];

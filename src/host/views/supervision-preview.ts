@@ -2,6 +2,7 @@
 
 import { listedUpTo } from "../../engine/base/index.ts";
 import { formatTerm, type Term } from "../../engine/kernel/index.ts";
+import { serverModuleOf } from "../../engine/otp/index.ts";
 import { parseExitReason } from "../../engine/world/exit-reason.ts";
 import type { TreeRow } from "../../engine/world/read-tree.ts";
 import type { ExitPreview, PreviewMark } from "../assigns/supervision.ts";
@@ -96,7 +97,9 @@ function marksOf(row: TreeRow, steps: readonly ForecastStep[], place: Place): Re
   };
   const below = (target: TreeRow, value: PreviewMark): void => {
     // Children that were added at run time do not come back with their supervisor.
-    const isStatic = target.supervisor?.strategy !== "simple_one_for_one";
+    const isStatic =
+      target.supervisor?.strategy !== "simple_one_for_one" &&
+      (target.process === undefined || serverModuleOf(target.process) === "supervisor");
     for (const child of place.family.childrenOf(target)) {
       mark(child, isStatic ? value : "stops");
       below(child, isStatic ? value : "stops");

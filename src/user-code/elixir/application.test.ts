@@ -101,6 +101,20 @@ it("healthy_for? is false during a fault and for that long after it", async () =
   ]);
 });
 
+it.each([
+  ["goes on after the heal", 9000, "at 1 s: cut n1 from n2 for 500 ms", true],
+  ["ends soon after the heal", 2500, "at 1 s: cut n1 from n2 for 500 ms", false],
+  ["lasts as long as the fault", 9000, "at 1 s: cut n1 from n2", false],
+  ["follows a fault of the disk", 9000, "at 1 s: disk of n1 is full", false],
+])("a crash of the workload that %s", async (_what, untilMs, faults, fails) => {
+  const step = `if elem(:erlang.statistics(:wall_clock), 0) in 1200..${untilMs}, do: raise("two owners")`;
+  const scenario = await load(simulation("", `(${step})`));
+  const { invariants } = await runScenario(scenario, { until: "6s", faults, parameters: { edition: 3 } });
+  expect(invariants[0].violation).toEqual(
+    fails ? expect.stringMatching(/healthy for 2 s.*two owners/s) : null,
+  );
+});
+
 it("an invariant about time fails in an idle cluster too", async () => {
   const idle = simulation(
     "def invariant_x, do: if(healthy_for?(3000), do: {:error, now_ms()})",
@@ -283,6 +297,13 @@ async function openOrders(restart: string) {
   const [fifth] = lookAfter(800_000).orders;
   return { run, lookAfter, kill, first, fifth };
 }
+
+it("the preview of a DynamicSupervisor's exit restarts none of its children", async () => {
+  const { run, lookAfter, fifth } = await openOrders("transient");
+  const [at] = Object.entries(lookAfter(0).rows).find(([, { depth }]) => depth === 2) ?? [];
+  const { preview } = createSupervisionView().render(run, { playing: false }, { at });
+  expect([preview.marks[at], preview.marks[fifth.id]]).toEqual(["restarts", "stops"]);
+});
 
 it("a dynamic child counts its own restarts, and is not the successor of another", async () => {
   const { run, lookAfter, kill, first, fifth } = await openOrders("transient");

@@ -33,10 +33,10 @@ defmodule :elixir_application do
     guessed = if given? or callbacks != [], do: [], else: roots(modules)
     made = callbacks ++ own ++ if(guessed == [], do: [], else: [{:simulation, {Application.Root, guessed}}])
     workload = if exports?(simulation, :workload, 0), do: simulation
-    options = if simulation, do: Keyword.validate!(simulation.__simulation__(), [:nodes]), else: []
+    options = if simulation, do: Keyword.validate!(simulation.__simulation__(), [:nodes, :env]), else: []
     apps = for({app, _} <- apps, do: app) ++ Keyword.keys(made)
     plan = if given? or made != [] or workload != nil, do: {apps, made, workload, script?}
-    {plan, simulation, options[:nodes], guessed}
+    {plan, simulation, options[:nodes], guessed, variables_of(options[:env])}
   end
 
   defp simulation_in(modules) do
@@ -215,6 +215,21 @@ defmodule :elixir_application do
     end
   catch
     kind, reason -> {:error, "#{name} failed: " <> :elixir_process.format_failure(kind, reason, __STACKTRACE__)}
+  end
+
+  def boot_with_variables(variables, main, plan) do
+    System.put_env(variables)
+    boot(main, plan)
+  end
+
+  defp variables_of(nil), do: nil
+
+  defp variables_of(variables) do
+    pair? = &match?({name, value} when (is_binary(name) or is_atom(name)) and is_binary(value), &1)
+
+    if (is_map(variables) or is_list(variables)) and Enum.all?(variables, pair?),
+      do: variables,
+      else: raise(ArgumentError, ~s(:env must give each variable a string, as in %{"PORT" => "4000"}, got: ) <> inspect(variables))
   end
 end
 
