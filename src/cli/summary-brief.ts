@@ -5,6 +5,7 @@ import { percentText } from "../engine/base/index.ts";
 import type { World } from "../engine/world/world.ts";
 import {
   featureSections,
+  type InterestRow,
   type PlatformSummary,
   readSettleHints,
   readSource,
@@ -146,7 +147,7 @@ function notableProposals({ nodes }: World, proposals: readonly Proposal[]): Pro
 
 function tuningLines(
   world: World,
-  { trials = [], proposals, rollbacks = [], coordination }: Summary,
+  { trials = [], proposals, rollbacks = [], interests = [], coordination }: Summary,
 ): string[] {
   const shown = notableProposals(world, proposals);
   return [
@@ -156,7 +157,7 @@ function tuningLines(
     ),
     ...listLines("proposed changes", tally(proposals.map(({ outcome }) => outcome))),
     ...(shown.length < proposals.length ? ["  …"] : []),
-    ...shown.map(proposalLine),
+    ...shown.flatMap((one) => [proposalLine(one), ...vetoLines(one, interests)]),
     ...rollbacks
       .slice(-1)
       .flatMap(({ atUs, restored, reason }) => [
@@ -174,6 +175,13 @@ function proposalLine(proposal: Proposal): string {
   const why =
     outcome === "accepted" && decidedBy === "limit" ? ", because an interest was past its limit" : "";
   return `  ${variable} = ${valueText(value)}, by ${by}: ${result}${votes}${why}`;
+}
+
+/** Which interests have vetoed a proposal, and why. */
+function vetoLines({ decidedBy, ballots = [] }: Proposal, interests: readonly InterestRow[]): string[] {
+  return (decidedBy === "veto" ? ballots : [])
+    .filter(({ isVeto }) => isVeto)
+    .map(({ interest, reason }) => `    "${interests.find(({ id }) => id === interest)?.title}": ${reason}`);
 }
 
 /** The interests that are past their limits. The agents need some seconds of evidence, so the printed headroom can be ahead of them. */

@@ -2,6 +2,7 @@
 
 import type { Node } from "../../../engine/kernel/index.ts";
 import { sumBy } from "../../../engine/numeric/index.ts";
+import { metricText } from "../../tuning/interests/index.ts";
 import { lossOf, mergeAll, sampleOf } from "../../tuning/measure/index.ts";
 import {
   agreedValues,
@@ -48,11 +49,11 @@ const RECENT_US = 3_000_000;
 export function readInterestQuantities(
   nodes: readonly Node[],
 ): readonly (Quantity & { readonly scale: number })[] {
-  return (loopOn(nodes)?.interests ?? []).map(({ goal }) => {
-    const { name, unit, scale } = goalText(goal);
-    const isRatio = goal.statistic === "ratio" && unit !== "%";
-    return { ...quantityOf(nodes, goal), name: isRatio ? goal.key : name.replace(/^mean /, ""), scale };
-  });
+  return (loopOn(nodes)?.interests ?? []).map((interest) => ({
+    ...quantityOf(nodes, interest.goal),
+    name: metricText(interest),
+    scale: goalText(interest.goal).scale,
+  }));
 }
 
 /** The title of the variable's setting, for use within a sentence. A variable without a setting keeps its name. */

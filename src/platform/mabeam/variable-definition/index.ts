@@ -63,7 +63,10 @@ export interface Interest extends LiveMetric {
   readonly title?: string;
   /** Default "minimize". */
   readonly direction?: "minimize" | "maximize";
-  /** The worst value that it accepts. A change that would take it past this is vetoed, unless it improves a missed SLO. */
+  /**
+   * The worst value that it accepts; for a counter, per second and per node. A change that would take it past this is vetoed,
+   * unless it improves a missed SLO.
+   */
   readonly limit?: number;
   /** Its share of the agents, relative to the feature's other interests: 6 and 4 split ten agents so. Default: equal shares. */
   readonly agents?: number;

@@ -10,14 +10,19 @@ export function levelText({ goal }: Interest, value: number): string {
   return ["", "%", "×"].includes(unit) ? `${figure}${unit}` : `${figure} ${unit}`;
 }
 
+/** The name of the interest's metric. A rate is that of one node, unlike the cluster's total on Telemetry, so its name says that. */
+export function metricText({ goal }: Interest): string {
+  const { name, unit } = goalText(goal);
+  if (goal.statistic === "rate") return `${name} per node`;
+  return goal.statistic === "ratio" && unit !== "%" ? goal.key : name.replace(/^mean /, "");
+}
+
 /** "headroom falls from 3.9× to 2.1×". */
 export function effectText(
   interest: Interest,
   { current, candidate }: Pick<Effect, "current" | "candidate">,
 ): string {
-  const { goal } = interest;
-  const isRatio = goal.statistic === "ratio" && goalText(goal).unit !== "%";
-  const name = isRatio ? goal.key : goalText(goal).name.replace(/^mean /, "");
+  const name = metricText(interest);
   const [from, to] = [levelText(interest, current), levelText(interest, candidate)];
   return from === to
     ? `${name} stays at ${from}`
@@ -31,7 +36,9 @@ export function stanceText(interest: Interest, { cause, current, candidate, limi
   if (current === null || candidate === null) return "not affected: the trial had no events of this interest";
   const change = effectText(interest, { current, candidate });
   const bound = `the limit of ${levelText(interest, limit ?? 0)}`;
-  const isPast = (candidate - (limit ?? 0)) * (interest.goal.isMaximized ? -1 : 1) > 0;
+  const isPast =
+    (candidate - (limit ?? 0)) * (interest.goal.isMaximized ? -1 : 1) > 0 &&
+    levelText(interest, candidate) !== levelText(interest, limit ?? 0);
   switch (cause) {
     case "gain":
     case "loss":

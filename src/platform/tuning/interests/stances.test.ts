@@ -9,6 +9,7 @@ const goalOf = (title: string, unit: string, statistic: string, isMaximized: boo
 });
 const SPEED = { id: "speed", limit: 150, goal: goalOf("Response time", "ms", "p95", false) };
 const HEADROOM = { id: "headroom", limit: 3, goal: goalOf("Headroom", "×", "mean", true) };
+const POLLS = { id: "polls", limit: 40, goal: goalOf("Polls", "", "rate", false) };
 const UNDECLARED = { ...SPEED, id: "other", limit: null, isImplicit: true };
 
 /** The interest's metric goes from `current` to `candidate`. */
@@ -27,6 +28,11 @@ test.each([
   ["loss", moving(SPEED, 40, 60), "p95 response time rises from 40 ms to 60 ms"],
   ["limit", moving(SPEED, 100, 200), "from 100 ms to 200 ms, past the limit of 150 ms"],
   ["limit", moving(HEADROOM, 3.9, 2.1), "headroom falls from 3.9× to 2.1×, past the limit of 3×"],
+  [
+    "limit",
+    moving(POLLS, 33, 40.02),
+    "per second per node rises from 33 to 40, too close to the limit of 40",
+  ],
   ["limit", moving(HEADROOM, 2.5, 2), "past the limit of 3×"],
   ["limit", moving(HEADROOM, 4, 3.03), "too close to the limit of 3×"],
   // The loss is not beyond doubt, but the step crosses the limit.

@@ -24,7 +24,7 @@ interface PlotProps {
 
 function conditionsText({ load, untilUs }: Conflict): string {
   if (untilUs === null) return "A trial adds a point at its end, unless it is cut short";
-  return `Trials until ${momentText(untilUs)}${load ? `; each node had ${figureText(load.level, "", 2)} ${load.name}` : ""}`;
+  return `Trials until ${momentText(untilUs)}${load ? `; ${load.name} per node: ${figureText(load.level, "", 2)}` : ""}`;
 }
 
 export function TradeOffPlot(props: PlotProps): ReactNode {
@@ -187,7 +187,10 @@ function PointLabels({ marks, frame, limits }: PointsProps): ReactNode {
   const labelled = marks
     .map((mark) => {
       const role = mark.isInForce ? "in force: " : mark.isProposed ? "proposed: " : "";
-      return { ...mark, text: role + placeText(mark.place) };
+      return {
+        ...mark,
+        text: role + placeText(mark.place) + (mark.unknown === null ? "" : " (partly measured)"),
+      };
     })
     .sort((a, b) => Number(isNotable(b)) - Number(isNotable(a)));
   const places = placeLabels(labelled, frame, limits);
