@@ -163,7 +163,11 @@ export const declareTelemetry: DeclareTelemetry = (run) => {
         inference_pool_size: "Pool size",
       },
     }),
-    labelOf: (action) =>
-      action.kind === "set_inference_load" ? `traffic ${String(fieldOf(action, "requests"))}/s` : undefined,
+    labelOf(action) {
+      if (action.kind === "watch_prediction") return "your request";
+      return action.kind === "set_inference_load"
+        ? `traffic ${String(fieldOf(action, "requests"))}/s`
+        : undefined;
+    },
   };
 };

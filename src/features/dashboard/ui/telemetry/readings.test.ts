@@ -43,6 +43,17 @@ test("a past incident is told with the action before it and the change that it e
   ).not.toContain("ended after");
 });
 
+test("an incident that an action has just begun is told instead of a longer one that is over", () => {
+  const values = [0, 0.4, 0.4, 0.4, 0, 0, 0, 0, 0.7];
+  const board = {
+    ...{ timeS: values.map((_, at) => at + 1), alerts: [], services: {} },
+    happenings: [...FORCED, { atS: 8.2, kind: "action", label: "forced 1", text: "You forced 1." }],
+    rows: [{ unit: "share", limit: { value: 0, clause: "{} failed" }, lines: [{ values }] }],
+    nodes: [{ name: "n1", periods: [{ role: "leader", span: [1, 9] }] }],
+  };
+  expect(outcomeAt(board, 8, false).text).toBe("You forced 1. At 9.0\u00a0s, 70% failed.");
+});
+
 test("a rewind into an incident lands before its cure", () => {
   const rows = [{ limit: { value: 0, clause: "{}" }, lines: [{ values: [0, 0.4, 0.2, 0.1] }] }];
   const happenings = [...FORCED, { atS: 2.8, label: "back" }];

@@ -62,18 +62,29 @@ function clauseOf(row: Row, value: number | null | undefined, prefix = ""): stri
   return row.limit?.clause?.replace("{}", prefix + figureText(row, value)) ?? "";
 }
 
-/** The longest stretch of moments in which some row was over its limit, as their indices. */
-function incidentOf({ rows, timeS }: Board): readonly number[] {
+/**
+ * A stretch of moments in which some row was over its limit, as their indices. It is the one that is still going on, if an
+ * action began it, and otherwise the longest.
+ */
+function incidentOf(board: Board): readonly number[] {
+  const { rows, timeS } = board;
   let [longest, current]: [number[], number[]] = [[], []];
   for (const index of timeS.keys()) {
     if (rows.some((row) => isInIncident(row, index))) current.push(index);
     else current = [];
     if (current.length >= longest.length) longest = current;
   }
-  return longest;
+  return causeOf(board, current) === undefined ? longest : current;
 }
 
-/** A moment of the longest incident that shows it uncured. A second's figures outlast the cure that came within it. */
+/** The user's action shortly before an incident. */
+function causeOf(board: Board, [first]: readonly number[]): Board["happenings"][number] | undefined {
+  return first === undefined
+    ? undefined
+    : marksBefore(board, board.timeS[first] ?? 0).findLast(({ kind }) => kind === "action");
+}
+
+/** A moment of the incident that shows it uncured. A second's figures outlast the cure that came within it. */
 export function incidentMomentS(board: Board): number | undefined {
   const timesS = incidentOf(board).map((index) => board.timeS[index] ?? 0);
   const cure = board.happenings.find(
@@ -115,7 +126,10 @@ function rolesText(names: readonly string[], role: NodeRole): string {
 function pastIncidentText(board: Board, index: number): string {
   const incident = incidentOf(board);
   const [first = index, last = index] = [incident[0], incident.at(-1)];
-  if (last >= index) return incident.length === 0 ? pastAbsenceText(board, index) : "";
+  if (incident.length === 0) return pastAbsenceText(board, index);
+  const cause = causeOf(board, incident);
+  const causeText = cause ? `${cause.text} ` : "";
+  if (last >= index) return first <= index ? causeText : "";
   const clauses = board.rows
     .filter((row) => incident.some((at) => isInIncident(row, at)))
     .map((row) =>
@@ -128,7 +142,6 @@ function pastIncidentText(board: Board, index: number): string {
       ),
     );
   const [fromS = 0, toS = 0] = [board.timeS[first], board.timeS[last]];
-  const cause = marksBefore(board, fromS).findLast(({ kind }) => kind === "action");
   const later = marksBefore(board, toS + 1).filter(
     ({ atS }) => atS > Math.max(fromS - 1, (cause?.atS ?? 0) + OWN_EFFECT_S),
   );
@@ -141,7 +154,7 @@ function pastIncidentText(board: Board, index: number): string {
         roleAt(lane, board.timeS[last + 1]) === "down",
     ) && board.nodes.some((lane) => roleAt(lane, board.timeS[last + 1]) === "leader");
   return [
-    cause ? `${cause.text} ` : "",
+    causeText,
     // A sample counts the second before it.
     `Between ${Number(Math.max(cause?.atS ?? 0, fromS - 1).toFixed(1))} and ${toS}\u00a0s, ${listed(clauses)}. `,
     cure
@@ -161,7 +174,7 @@ function sinceText(lanes: readonly NodeLane[], atS: number): string {
   return starts.size === 1 && fromS !== undefined ? ` (since ${timeText(fromS)})` : "";
 }
 
-/** Unless the user has chosen the moment, the sentence begins with the incident that is over. */
+/** Unless the user has chosen the moment, the sentence begins with the incident that is over, or with the cause of the present one. */
 export function outcomeAt(board: Board, index: number, isChosen: boolean): TopicOutcome {
   const atS = board.timeS[index];
   if (atS === undefined) return { tone: "neutral", text: "This range has no samples. Choose another one." };
