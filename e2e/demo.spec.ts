@@ -102,6 +102,18 @@ test("with keys only, a digit is drawn, the notes follow, and Escape leaves the 
   await button(page, "Resume the demo").press("Enter");
   await pass(page, "propose", "weigh");
   await expect(scene(page, "contest")).toContainText("Fast answers: 6 against.");
+  // The presenter rewinds to answer a question, and crashes the leader there.
+  await page.getByRole("slider", { name: "Timeline position" }).click({ position: { x: 30, y: 10 } });
+  await expect(scene(page, "contest")).toContainText("You have rewound");
+  await expect(page).not.toHaveURL(/present=1/);
+  await page.keyboard.press("ArrowRight");
+  await expect(scene(page, "contest")).toContainText("Fast answers: 6 against.");
+  await seek(page, 1.5);
+  await button(page, "Crash the leader").click();
+  await expect(page).toHaveURL(/:kill:n\d/);
+  await page.keyboard.press("ArrowRight");
+  await expect(scene(page, "contest")).toContainText("Fast answers: 6 against.");
+  await expect(page).not.toHaveURL(/:kill:n\d/);
   await pass(page, "contest", "surge");
   await expect(scene(page, "overload")).toContainText("Now 1");
 
@@ -110,7 +122,9 @@ test("with keys only, a digit is drawn, the notes follow, and Escape leaves the 
   await expect(button(page, "3-minute demo")).toBeFocused();
   await expect(button(page, "End the surge")).toBeVisible();
 
-  await button(page, "Resume the demo").press("Enter");
+  await button(page, "3-minute demo").press("Enter");
+  await button(page, "Resume at step 3").press("Enter");
+  await expect(scene(page, "surge")).toBeVisible();
   await expect(button(page, "10× traffic")).toBeVisible();
   await pass(page, "surge");
   await expect(scene(page, "overload")).toContainText("Now 1");

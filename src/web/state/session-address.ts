@@ -75,6 +75,11 @@ export interface AddressFollower {
 const PLACES = ["lens", "labs", "course"] as const;
 const IN_ADDRESS = [...PLACES, "selection", "lesson", "carried"] as const;
 
+/** A reload does not start the demo again, so the address of its run opens the whole dashboard. */
+function withoutDemoFrame(address: Address, { demoOpen, display }: UiState): Address {
+  return demoOpen ? { ...address, display: { ...display, frame: "page" } } : address;
+}
+
 /** Writes the URL shortly after any state that it holds has changed. */
 export function followAddress(options: SessionOptions): AddressFollower {
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -87,7 +92,7 @@ export function followAddress(options: SessionOptions): AddressFollower {
   const write = (ui?: UiState): void => {
     const { assigns, engineVersion, opened } = options.runStore.getState();
     if (!isSettled()) return;
-    const address = currentAddress(options, ui);
+    const address = withoutDemoFrame(currentAddress(options, ui), options.uiStore.getState());
     if (assigns.run?.seekPercent !== null) {
       // The link that is being sought stays as the entry of the page that is left.
       if (ui !== undefined) written = address;

@@ -40,6 +40,9 @@ function countText(vote: VoteData): string {
   return `${vote.for + vote.against} of ${vote.votes.length} votes`;
 }
 
+export const REWOUND_CAPTION =
+  "You have rewound the run to before this step. Look around, and then press “Return” to go on with the step. That takes back what you do here.";
+
 export function drawCaption({ figures, machines }: Facts): string {
   const team = figures.agents === 0 ? "Programs" : `${figures.agents} programs`;
   const score = figures.accuracy === null ? "" : ` So far they get ${percentText(figures.accuracy)} right.`;
@@ -133,7 +136,7 @@ export function voteCaption({ episode, leader }: Facts): string {
     return `No vote is open. One machine, the leader, keeps the record of all decisions. ${ask}`;
   const sent = vote.votes.filter(({ stage }) => stage === "sent").length;
   const counter = leader === undefined ? "One machine" : `Machine ${leader}`;
-  return `The agents are voting on ${changeText(vote)} for all machines. ${counter}, the leader, has counted ${countText(vote)}${sent > 1 ? `, and ${sent} are on their way` : ""}. Time is stopped. ${ask}`;
+  return `The agents are voting on ${changeText(vote)} for all machines. ${counter}, the leader, has counted ${countText(vote)}${sent > 1 ? `, and ${sent} are on their way` : ""}. Time is stopped: the demo has jumped into the middle of the vote. ${ask}`;
 }
 
 export function electionCaption({ inputs, episode, leader }: Facts): string {

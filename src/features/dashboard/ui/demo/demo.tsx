@@ -12,11 +12,12 @@ import { toggleLessons } from "../../../../web/state/ui-store.ts";
 import { Button, IconButton } from "../../../../web/widgets/button.tsx";
 import { Icon } from "../../../../web/widgets/icon.tsx";
 import { PHONE, useMedia } from "../../../../web/widgets/use-media.ts";
-import { createDirector, type Director } from "./director.ts";
+import { REWOUND_CAPTION } from "./captions.ts";
+import { type Bookmark, createDirector, type Director } from "./director.ts";
 import { factsOf } from "./facts.ts";
 import { NotesWindow, useNotesPlace } from "./notes-window.tsx";
 import { rememberRun } from "./replaced-run.ts";
-import { chosenBookmark, offerResume, withdrawOffer } from "./resume.ts";
+import { chosenBookmark, lastBookmark, offerResume, withdrawOffer } from "./resume.ts";
 import { SCENES, type Scene } from "./scenes.ts";
 import { STEPS } from "./steps.ts";
 import { useKeys } from "./use-keys.ts";
@@ -30,8 +31,7 @@ function end(): void {
 }
 
 function endOnThisRun(director: Director): void {
-  const bookmark = director.bookmark();
-  if (bookmark !== undefined) offerResume(bookmark);
+  offerResume(director.bookmark());
   director.resumeRun();
   end();
 }
@@ -39,23 +39,30 @@ function endOnThisRun(director: Director): void {
 export function Demo(): ReactNode {
   const session = useSession();
   const [director, setDirector] = useState<Director>();
-  const [from] = useState(chosenBookmark);
+  const [chosen] = useState(chosenBookmark);
+  const [from, setFrom] = useState(chosen);
   useEffect(withdrawOffer, []);
   // The demo's own run is not offered back.
   useEffect(
-    () => (from && from.runId === runStore.getState().opened?.id ? undefined : rememberRun(session)),
-    [session, from],
+    () => (chosen && chosen.runId === runStore.getState().opened?.id ? undefined : rememberRun(session)),
+    [session, chosen],
   );
   useEffect(() => {
     const created = createDirector(session, from);
     setDirector(created);
     return created.close;
   }, [session, from]);
-  return director && <Playing director={director} />;
+  return director && <Playing director={director} onResume={from ? undefined : setFrom} />;
 }
 
-function Playing({ director }: { readonly director: Director }): ReactNode {
-  const { index, isAutomatic, waits } = useStore(director.progress);
+interface PlayingProps {
+  readonly director: Director;
+  /** Present if the demo has started from its beginning. */
+  readonly onResume: ((from: Bookmark) => void) | undefined;
+}
+
+function Playing({ director, onResume }: PlayingProps): ReactNode {
+  const { index, isAutomatic, waits, isRewound } = useStore(director.progress);
   const [notesPlace, toggleNotes] = useNotesPlace();
   const popup = notesPlace === "page" ? null : notesPlace;
   useKeys(director, () => endOnThisRun(director), toggleNotes, popup);
@@ -71,24 +78,33 @@ function Playing({ director }: { readonly director: Director }): ReactNode {
       bar.current?.focus();
     if (subject !== undefined) document.querySelector(subject)?.scrollIntoView({ block: "start" });
   }, [id, subject, hasBegun, isPhone]);
-  const caption = <Caption scene={scene} />;
+  const caption = <Caption {...{ scene, isRewound }} />;
+  const left = step === 0 ? lastBookmark() : undefined;
   return (
     <>
       <section className="demo" aria-label="Demo" data-scene={id} data-step={step} ref={bar} tabIndex={-1}>
         <h1>{`${step + 1}/${STEPS.length} ${title}`}</h1>
-        <Controls {...{ director, scene, isAutomatic, toggleNotes }} hasNotes={notesPlace !== null} />
+        <Controls
+          {...{ director, scene, isAutomatic, isRewound, toggleNotes }}
+          hasNotes={notesPlace !== null}
+        />
         {caption}
-        <Announcement scene={scene} />
+        <Announcement {...{ scene, isRewound }} />
+        {left && onResume ? (
+          <div className="demo-ways">
+            <Button onPress={() => onResume(left)}>{`Resume at step ${left.step + 1}`}</Button>
+          </div>
+        ) : null}
         {id === "end" ? <WaysOn director={director} /> : null}
         {notesPlace === "page" ? <p className="demo-notes">{notes}</p> : null}
-        {isAutomatic && ask && hasBegun ? (
+        {isAutomatic && ask && hasBegun && !isRewound ? (
           <i key={waits} className="demo-timer" style={{ animationDuration: `${seconds}s` }} />
         ) : null}
       </section>
       {popup === null ? null : (
         <NotesWindow {...{ popup, step, isAutomatic, caption }} turn={director.turn} />
       )}
-      {ask && subject !== undefined ? <Spotlight target={subject} /> : null}
+      {ask && subject !== undefined && !isRewound ? <Spotlight target={subject} /> : null}
     </>
   );
 }
@@ -97,11 +113,13 @@ interface ControlsProps {
   readonly director: Director;
   readonly scene: Scene;
   readonly isAutomatic: boolean;
+  readonly isRewound: boolean;
   readonly hasNotes: boolean;
   readonly toggleNotes: () => void;
 }
 
-function Controls({ director, scene, isAutomatic, hasNotes, toggleNotes }: ControlsProps): ReactNode {
+function Controls(props: ControlsProps): ReactNode {
+  const { director, scene, isAutomatic, isRewound, hasNotes, toggleNotes } = props;
   const isLast = scene.id === "end";
   return (
     <div className="demo-controls">
@@ -129,7 +147,7 @@ function Controls({ director, scene, isAutomatic, hasNotes, toggleNotes }: Contr
       />
       {isLast ? null : (
         <Button onPress={() => director.turn(1)} shortcut="→">
-          {scene.ask ? "Do it for me" : "Next"}
+          {isRewound ? "Return" : scene.ask ? "Do it for me" : "Next"}
         </Button>
       )}
       <IconButton
@@ -142,31 +160,36 @@ function Controls({ director, scene, isAutomatic, hasNotes, toggleNotes }: Contr
   );
 }
 
-function useCaption({ caption }: Scene): string | undefined {
+interface CaptionProps {
+  readonly scene: Scene;
+  readonly isRewound: boolean;
+}
+
+function useCaption({ scene: { caption }, isRewound }: CaptionProps): string | undefined {
   const difference = useUntunedSentence();
   return useRunState((state) => {
     const facts = factsOf(state);
-    return facts && caption(facts, difference);
+    return isRewound ? REWOUND_CAPTION : facts && caption(facts, difference);
   });
 }
 
-function Caption({ scene }: { readonly scene: Scene }): ReactNode {
-  return <p className="demo-caption">{useCaption(scene) ?? "Starting the machines…"}</p>;
+function Caption(props: CaptionProps): ReactNode {
+  return <p className="demo-caption">{useCaption(props) ?? "Starting the machines…"}</p>;
 }
 
 const SPOKEN_AFTER_MS = 2_000;
 
 /** A caption's figures change too often to be spoken, so a screen reader hears it once, when the scene has settled. */
-function Announcement({ scene }: { readonly scene: Scene }): ReactNode {
+function Announcement({ scene, isRewound }: CaptionProps): ReactNode {
   const caption = useRef<string>(undefined);
-  caption.current = useCaption(scene);
+  caption.current = useCaption({ scene, isRewound });
   const hasDifference = useUntunedSentence() !== null;
   const [spoken, setSpoken] = useState("");
   // biome-ignore lint/correctness/useExhaustiveDependencies: these are what makes it speak again.
   useEffect(() => {
     const timer = setTimeout(() => setSpoken(caption.current ?? ""), SPOKEN_AFTER_MS);
     return () => clearTimeout(timer);
-  }, [scene, hasDifference]);
+  }, [scene, isRewound, hasDifference]);
   return (
     <p className="visually-hidden" role="status">
       {spoken}
@@ -179,6 +202,7 @@ function WaysOn({ director }: { readonly director: Director }): ReactNode {
   /** On a new landing run, since the demo's is overloaded and has lost a machine. */
   const afresh = (open?: () => unknown) => (): void => {
     uiStore.setState({ lens: "overview" });
+    offerResume(undefined);
     end();
     void session.openRun(LANDING_RUN).then(open);
   };

@@ -3,6 +3,7 @@
  *
  * Invariants
  * - Doing what a scene asks ends it at once. A scene that is skipped is carried out first, so the next finds what it needs.
+ * - A visitor who has rewound to before the scene is taken back to its start, with the inputs that it began with.
  * - No scene waits for ever: the visitor may have changed the run so that its event never comes.
  */
 
@@ -28,6 +29,8 @@ const POLL_MS = 100;
 const PATIENCE = { us: 20_000_000, ms: 60_000 } as const;
 const SKIP_US = 500_000;
 const RESULT_MS = 4_000;
+/** How long a demo that runs by itself leaves a rewound run alone. */
+const REWOUND_MS = 12_000;
 
 export interface Progress {
   readonly index: number;
@@ -35,6 +38,8 @@ export interface Progress {
   readonly isAutomatic: boolean;
   /** Counts the times that a scene's wait has begun. */
   readonly waits: number;
+  /** Whether the visitor has rewound the run to before the scene. */
+  readonly isRewound: boolean;
 }
 
 /** Where a demo was left: its step, its run as a link, and the times at which its scenes began. */
@@ -74,7 +79,12 @@ const wait = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(
 
 export function createDirector(session: Session, from?: Bookmark): Director {
   const index = SCENES.findIndex(({ step }) => step === (from?.step ?? 0));
-  const progress = createStore<Progress>(() => ({ index, isAutomatic: from === undefined, waits: 0 }));
+  const progress = createStore<Progress>(() => ({
+    index,
+    isAutomatic: from === undefined,
+    waits: 0,
+    isRewound: false,
+  }));
   const stage: Stage = {
     session,
     progress,
@@ -123,28 +133,44 @@ function showsOpenedRun(): boolean {
   return assigns.timeline?.runId === opened?.id;
 }
 
-async function play(stage: Stage, from: Bookmark | undefined): Promise<void> {
-  const { session, startsUs } = stage;
-  const first = stage.progress.getState().index;
-  const atUs = startsUs[first] ?? START_US;
-  const earlier = (from && addressOfHash(from.hash, runStore)?.inputs) ?? [];
-  const start = {
-    lens: "overview",
-    selection: null,
-    atUs,
-    untilUs: null,
-    speed: 1,
-    inputs: earlier.filter((one) => one.atUs < atUs),
-  } as const;
-  await session.openLink({ ...DEMO_RUN, ...start }, false);
+/** Opens the demo's run, paused at this moment. */
+async function openAt(stage: Stage, atUs: number, inputs: Facts["inputs"]): Promise<void> {
+  const start = { lens: "overview", selection: null, atUs, untilUs: null, speed: 1, inputs } as const;
+  await stage.session.openLink({ ...DEMO_RUN, ...start }, false);
   // The replay up to a late step may outlast one wait.
   while (!(await until(stage, () => showsOpenedRun() && facts()?.nowUs === atUs)))
     if (stage.isClosed || run()?.seekPercent == null) break;
+}
+
+/** Whether the open branch has these inputs, as far as they come before `beforeUs`. */
+function hasInputs(inputs: Facts["inputs"], beforeUs = Number.POSITIVE_INFINITY): boolean {
+  const textOf = (all: Facts["inputs"]): string => JSON.stringify(all.filter(({ atUs }) => atUs < beforeUs));
+  return textOf(facts()?.inputs ?? inputs) === textOf(inputs);
+}
+
+async function play(stage: Stage, from: Bookmark | undefined): Promise<void> {
+  const { startsUs } = stage;
+  const first = stage.progress.getState().index;
+  const firstUs = startsUs[first] ?? START_US;
+  const earlier = (from && addressOfHash(from.hash, runStore)?.inputs) ?? [];
+  await openAt(
+    stage,
+    firstUs,
+    earlier.filter(({ atUs }) => atUs < firstUs),
+  );
   for (let index = first; !stage.isClosed; ) {
     const scene = SCENES[index] ?? SCENES[0];
     const sinceUs = await begin(stage, scene, index);
     startsUs[index] = sinceUs;
-    const by = await watch(stage, scene, sinceUs);
+    const inputs = facts()?.inputs ?? [];
+    // The scenes on Telemetry ask for a rewind.
+    const isRewound = (): boolean =>
+      scene.page === undefined && (nowUs() < sinceUs || !hasInputs(inputs, sinceUs));
+    const by = await watch(stage, scene, sinceUs, isRewound);
+    if (by !== 0 && isRewound()) {
+      await (hasInputs(inputs) ? seek(stage, sinceUs) : openAt(stage, sinceUs, inputs));
+      if (by > 0) continue;
+    }
     if (by > 0) {
       const isSkipped = !isOver(scene, sinceUs);
       await complete(stage, scene, sinceUs);
@@ -172,7 +198,7 @@ async function begin(
   const known = facts();
   const toUs = known && startUs?.(known);
   if (toUs !== undefined) await seek(stage, toUs);
-  stage.progress.setState({ index });
+  stage.progress.setState({ index, isRewound: false });
   const sinceUs = nowUs();
   if (stage.isClosed) return sinceUs;
   // A change of speed ends slow motion, so a paused scene sets the speed of the one that its action begins.
@@ -190,19 +216,22 @@ function isOver(scene: Scene, sinceUs: number): boolean {
 }
 
 /** Waits until the scene has ended, and resolves to the direction in which to go on, or to 0 if the demo was closed. */
-async function watch(stage: Stage, scene: Scene, sinceUs: number): Promise<number> {
+async function watch(stage: Stage, scene: Scene, sinceUs: number, isRewound: () => boolean): Promise<number> {
   const isLast = scene === SCENES.at(-1);
   let [waitedMs, waits, wasOver] = [0, 0, false];
   while (!stage.isClosed) {
     const turn = stage.turns.shift();
     if (turn !== undefined && (turn < 0 || !isLast)) return turn;
+    const rewound = isRewound();
+    if (rewound !== stage.progress.getState().isRewound) stage.progress.setState({ isRewound: rewound });
     const progress = stage.progress.getState();
-    const over = isOver(scene, sinceUs);
+    const over = !rewound && isOver(scene, sinceUs);
     if (over && scene.ask) return 1;
     const isNews = over && !wasOver;
     if (isNews && scene.holds) await stage.session.transport({ kind: "pause" });
     // The run may have left that state before the pause arrived.
-    if (wasOver && !over && scene.endsOnResult) {
+    if (rewound) wasOver = false;
+    else if (wasOver && !over && scene.endsOnResult) {
       wasOver = false;
       await stage.session.transport({ kind: "play" });
     }
@@ -211,7 +240,10 @@ async function watch(stage: Stage, scene: Scene, sinceUs: number): Promise<numbe
     else if (isNews && scene.endsOnResult) waitedMs = Math.min(waitedMs, 1_000 * scene.seconds - RESULT_MS);
     [waits, wasOver] = [progress.waits, wasOver || over];
     const isOverdue = nowUs() - sinceUs > PATIENCE.us || (scene.speed === 0 && waitedMs > PATIENCE.ms);
-    if (!isLast && waitedMs >= 1_000 * scene.seconds && (wasOver || isOverdue || scene.ask)) return 1;
+    const isDue = rewound
+      ? waitedMs >= REWOUND_MS
+      : waitedMs >= 1_000 * scene.seconds && (wasOver || isOverdue || scene.ask);
+    if (!isLast && isDue) return 1;
     await wait(POLL_MS);
     // A hidden page's run waits, so its demo does too.
     if (!document.hidden) waitedMs += POLL_MS;

@@ -1,4 +1,4 @@
-/** A presenter leaves the demo to show another page. A notice then offers the way back to the same step. */
+/** A presenter leaves the demo to show another page. A notice then offers the way back to the same step, and so does the next demo. */
 
 import { startDemo } from "../../../../web/shell/start-demo.ts";
 import { uiStore } from "../../../../web/state/hooks.ts";
@@ -7,8 +7,12 @@ import type { Bookmark } from "./director.ts";
 
 const LABEL = "Resume the demo";
 let chosen: Bookmark | undefined;
+let left: Bookmark | undefined;
 
-export function offerResume(bookmark: Bookmark): void {
+/** Undefined for a demo that has ended, or has hardly begun. */
+export function offerResume(bookmark: Bookmark | undefined): void {
+  left = bookmark;
+  if (bookmark === undefined) return;
   const press = (): void => {
     chosen = bookmark;
     startDemo();
@@ -19,6 +23,11 @@ export function offerResume(bookmark: Bookmark): void {
 /** Where a demo that is starting has to resume, if the offer was taken. */
 export function chosenBookmark(): Bookmark | undefined {
   return chosen;
+}
+
+/** Where the last demo was left. */
+export function lastBookmark(): Bookmark | undefined {
+  return left;
 }
 
 /** Once a demo has started, the offer is out of date. */

@@ -71,7 +71,7 @@ function isProbationOver({ episode }: Facts): boolean {
   return vote?.decided != null && (!isAccepted(vote) || isKept(vote) || vote.rolledBack !== null);
 }
 
-/** A moment in the longest incident, before its cure, or the middle of a run without incidents. */
+/** A moment in the main incident, before its cure, or the middle of a run without incidents. */
 function incidentUs({ board, nowUs }: Facts): number {
   const atS = board ? incidentMomentS(board) : undefined;
   return Math.round(atS === undefined ? nowUs / 2 : atS * SECOND_US);

@@ -4,7 +4,8 @@ import { useEffect } from "react";
 import type { Director } from "./director.ts";
 
 const TURNS: Readonly<Record<string, 1 | -1>> = { ArrowRight: 1, PageDown: 1, ArrowLeft: -1, PageUp: -1 };
-const USES_ARROWS = "input, select, [role=slider], [role=menu], [role=application]";
+/** The timeline is left out, because it keeps the focus after a click. */
+const USES_ARROWS = "input, select, [role=slider]:not(.strip), [role=menu], [role=application]";
 
 /** The keys also work in `popup`, which has the focus while the presenter reads it. */
 export function useKeys(
@@ -34,6 +35,8 @@ export function useKeys(
       // Before the dashboard hears it: there an arrow is one event.
       event.preventDefault();
       event.stopPropagation();
+      // Otherwise Space, which should pause, would press the button of the scene before again.
+      if (by && within("button") && !within(".demo")) document.querySelector<HTMLElement>(".demo")?.focus();
       if (!repeat) command();
     };
     window.addEventListener("keydown", onKey, true);
