@@ -73,7 +73,7 @@ function inlineOf({ raw, tokens = [] }: Parent, firstLine: number, report: Repor
         else if (/\]\((claim|figure):/.test(token.raw))
           report(
             line,
-            'this link is not complete: write [words](claim:FIGURE "CHECK"), without a " in the check',
+            'this link is not complete: write [words](claim:FIGURE "CHECK"), with straight quotes around the check and none in it',
           );
         return { kind: "text", text: token.raw.replace(/&(\w+);/g, entityOf), line };
     }
