@@ -21,7 +21,7 @@ export function pastWordsShort({ nowUs, frontierUs }: TimelineAssigns): string |
 /** A mark under the pointer: "t 6.000 s: crash node n3, and 2 more here". */
 export function markWords(mark: TimelineMark, count: number): string {
   const more = count > 1 ? `, and ${count - 1} more here` : "";
-  return `${formatTime(mark.atUs)}: ${mark.text}${more}`;
+  return `${formatTime(mark.atUs)}: ${more === "" ? mark.text : mark.text.replace(/\.$/, "")}${more}`;
 }
 
 /** Where a branch left and how far it came: "left main at t 6.000 s, reached t 24.690 s". */

@@ -67,7 +67,7 @@ export function ClusterCard(props: PageProps<"overview"> & { readonly data: Over
   const { cuts } = picture;
   const ground = useCallback((layout: ClusterLayout) => <CutLayer {...{ layout, cuts, act }} />, [cuts, act]);
   const subject = loop === null ? "faults" : handwritingToggle(loop) ? "digits" : "tuning";
-  const hasCaption = Boolean(told?.episode || loop?.handwriting?.digits.length);
+  const hasCaption = Boolean(told?.episode || loop?.vote || loop?.handwriting?.digits.length);
   const buttons = (
     <Actions
       {...{ picture, loop, act, slowMotion, tuning }}

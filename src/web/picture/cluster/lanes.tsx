@@ -36,6 +36,8 @@ const CHARACTER_WIDTH = 7;
 const WIDE_QUEUE_PX = 195;
 const TIGHT_QUEUE_PX = 135;
 const UNLABELLED_QUEUE_PX = 92;
+/** A share of failures takes more room than a response time. */
+const UNLABELLED_FAILING_QUEUE_PX = 108;
 
 export function Lanes(props: LanesProps): ReactNode {
   return props.data.nodes.map(({ name, isExtra }, index) =>
@@ -165,6 +167,7 @@ function Queue({ queue, height, lanes: { left, width, pitch, isNarrow }, isTrial
         ? ""
         : `${width < WIDE_QUEUE_PX ? "" : "response "}${p95Ms} ms`;
   const isTight = isNarrow || width < TIGHT_QUEUE_PX;
+  const hasRoomForWord = width >= (failedShare > 0 ? UNLABELLED_FAILING_QUEUE_PX : UNLABELLED_QUEUE_PX);
   const [y, size] = [height / 2 + 10, isTight ? 10 : 12];
   return (
     <>
@@ -191,7 +194,7 @@ function Queue({ queue, height, lanes: { left, width, pitch, isNarrow }, isTrial
             tone={trouble ?? "neutral"}
             isBold={trouble !== undefined}
           >
-            {waiting} {width < UNLABELLED_QUEUE_PX ? "" : isTight ? "queued" : "in queue"}
+            {waiting} {hasRoomForWord ? (isTight ? "queued" : "in queue") : ""}
           </Label>
           <Label
             at={{ x: left + width, y }}

@@ -72,8 +72,15 @@ export function Markers({
           </Box>
         </g>
       ))}
-      {taken.slice(marks.length).map(({ text, from }) => (
-        <Label key={text} at={{ x: from, y: 9.5 }} anchor="start" size={11} tone="quiet">
+      {taken.slice(marks.length).map(({ text, from, to }) => (
+        // The width is an estimate, so a label at the right edge is anchored there.
+        <Label
+          key={text}
+          at={{ x: to > end - 1 ? end : from, y: 9.5 }}
+          anchor={to > end - 1 ? "end" : "start"}
+          size={11}
+          tone="quiet"
+        >
           {text}
         </Label>
       ))}
