@@ -63,7 +63,7 @@ function shownOnPage(): Shown[] {
   // An announcement for screen readers keeps the figures of the moment at which it was made.
   for (const one of page.querySelectorAll(".visually-hidden[role=status]")) one.remove();
   const text = textOf(page);
-  expect.soft(page.innerHTML.match(/.{0,80}\bNaN/)).toBeNull();
+  expect.soft(page.innerHTML.match(/\bNaN(?<=(.{0,80}))/)?.[1]).toBeUndefined();
   expect
     .soft(text.match(/.{0,60}(latency|response time)[^.;]{0,30}\b(29\d\d|3000)\b/), "the penalty as a time")
     .toBeNull();
@@ -97,12 +97,19 @@ async function comparePages(pages: readonly string[], pass, atS: number, compare
   return seen;
 }
 
-const RUNS = testSeeds([1]).flatMap((seed) => [1, 2, NEWEST_EDITION].map((edition) => [seed, edition]));
+const MOMENTS_S = [4, 5.3, 7, 8.6, 10, 11.1, 12, 13.5];
+
+/** For the frozen editions, the gate reads the surge, one fault and its aftermath. The soak reads every moment. */
+const RUNS = [
+  ...testSeeds([1]).map((seed) => [seed, NEWEST_EDITION, MOMENTS_S]),
+  ...testSeeds([1], 0).flatMap((seed) => [1, 2].map((edition) => [seed, edition, [4, 8.6, 13.5]])),
+  ...testSeeds([], 1).flatMap((seed) => [1, 2].map((edition) => [seed, edition, MOMENTS_S])),
+];
 
 test.each(RUNS)(
   "one name has one figure: seed %i, edition %i",
   { timeout: 600_000 },
-  async (seed, edition) => {
+  async (seed, edition, momentsS) => {
     const { session, seek, pass, run } = await openLivePage("platform", 2_500_000, {
       set: { agentsPerNode: 1, edition },
     });
@@ -111,7 +118,7 @@ test.each(RUNS)(
     const compared = new Set<string>();
     const past = new Map<number, Shown[]>();
     await session.act({ kind: "set_inference_load", target: "network", requests: 1_000 });
-    for (const atS of edition === 1 ? [4, 8.6, 10, 11.1, 13.5] : [4, 5.3, 7, 8.6, 10, 11.1, 12, 13.5]) {
+    for (const atS of momentsS) {
       await seek(atS * 1_000_000);
       const hash = run().world.hash();
       const seen = await comparePages(PAGES, pass, atS, compared);
