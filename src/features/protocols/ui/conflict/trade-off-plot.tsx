@@ -184,12 +184,15 @@ function Points({ marks }: Pick<PointsProps, "marks">): ReactNode {
 
 /** The labels of the plot's points. They are drawn last, so that no limit crosses them out. */
 function PointLabels({ marks, frame, limits }: PointsProps): ReactNode {
+  const hasPoints = marks.some(({ unknown }) => unknown === null);
   const labelled = marks
+    // Among points, the label of a tick would read as that of a point near the axis.
+    .filter((mark) => mark.unknown === null || isNotable(mark) || !hasPoints)
     .map((mark) => {
       const role = mark.isInForce ? "in force: " : mark.isProposed ? "proposed: " : "";
       return {
         ...mark,
-        text: role + placeText(mark.place) + (mark.unknown === null ? "" : " (partly measured)"),
+        text: role + placeText(mark.place),
       };
     })
     .sort((a, b) => Number(isNotable(b)) - Number(isNotable(a)));
@@ -199,7 +202,7 @@ function PointLabels({ marks, frame, limits }: PointsProps): ReactNode {
   const noteY = frame.y + (isLimitLow ? 0.3 : 0.7) * frame.height;
   return (
     <g className="decisions-points">
-      {marks.every(({ unknown }) => unknown !== null) ? (
+      {!hasPoints ? (
         <Label at={{ x: frame.x + frame.width / 2, y: noteY }} tone="neutral">
           {marks.length === 0
             ? "No trial has a result under this load yet"
