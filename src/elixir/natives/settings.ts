@@ -1,8 +1,8 @@
 /** The settings of a node. At compile time each program has its own, which the run does not see. */
 
-import { type Context, isTagged, type Node, type Term } from "../../engine/kernel/index.ts";
+import { type Context, isTagged, type Term } from "../../engine/kernel/index.ts";
 import { termKey } from "../../engine/otp/index.ts";
-import { NODE_STORE, putStored, settingOn, storedAt, storedRows } from "../runtime/dictionary.ts";
+import { NODE_STORE, putStored, storedAt, storedRows } from "../runtime/dictionary.ts";
 import { context } from "../runtime/errors.ts";
 import { hostOf } from "../runtime/execution.ts";
 import { type Code, MACHINE } from "../runtime/machine.ts";
@@ -62,22 +62,22 @@ function atRunTime(name: string, key: Term, args: Tuple, perform: () => Term): T
   return isScheduled ? scheduler.operate(name, [key[2], ...args], perform) : perform();
 }
 
-let observedNode: Node | undefined;
+let readEnvironment: ((key: Term) => Term) | undefined;
 
-/** Lets code that runs outside any process read this node's application environment and environment variables. */
-export function withEnvironmentOf<T>(node: Node | undefined, run: () => T): T {
-  const outer = observedNode;
-  observedNode = node;
+/** Lets `reader` answer for the application environment and the environment variables, while code runs outside any process. */
+export function withEnvironment<T>(reader: typeof readEnvironment, run: () => T): T {
+  const outer = readEnvironment;
+  readEnvironment = reader;
   try {
     return run();
   } finally {
-    observedNode = outer;
+    readEnvironment = outer;
   }
 }
 
 const readOutsideProcess = (key: Term): Term =>
-  observedNode !== undefined && isShared(key)
-    ? settingOn(observedNode, key)
+  readEnvironment !== undefined && isShared(key)
+    ? readEnvironment(key)
     : ownSettings().get(termKey(key))?.[1];
 
 const read: Code = (key, otherwise) =>

@@ -8,7 +8,7 @@
  * It is checked after every event. With a workload, edition 3 also checks it every 250 ms, so that it can fail in an idle cluster.
  * One whose servers and tables never exist is reported as not applicable, and fails a campaign. From edition 3 on, so does
  * one that has waited for `healthy_for?` since the last fault, and `Application.get_env` and `System.get_env` give the values
- * of the first running node, with those of `runtime.exs`.
+ * of the first running node, with those of `runtime.exs`. On the platform, and in earlier editions, they give those of `config.exs`.
  *
  * | an invariant reads | result |
  * |---|---|
@@ -25,13 +25,14 @@ import { type Node, Raise, type Term } from "../../engine/kernel/index.ts";
 import type { Checker, RunningChecker, WorldView } from "../../engine/world/checkers/checker.ts";
 import { Cell } from "../../engine/world/checkers/memory/memory.ts";
 import { watch } from "../../engine/world/checkers/watch.ts";
-import { withEnvironmentOf } from "../natives/settings.ts";
+import { withEnvironment } from "../natives/settings.ts";
 import { NO_PROCESS, traced } from "../runtime/errors.ts";
 import type { Definition, Program } from "../runtime/modules.ts";
 import { withNodeNames } from "../runtime/node-names.ts";
 import { textOf } from "../terms/binaries.ts";
 import { type Binary, moduleText, type Tuple } from "../terms/kinds.ts";
-import { listOf } from "../terms/lists.ts";
+import { itemsOf, listOf } from "../terms/lists.ts";
+import { same } from "../terms/order.ts";
 import { ApplicationExits, hasLastingFault } from "./application-exit.ts";
 import { failureOn, failureRowOn, hasStartedOn, isStopping, SOURCES, unsupportedOn } from "./node-facts.ts";
 import { APPLICATION, observe, type Reader } from "./observe.ts";
@@ -61,6 +62,10 @@ interface Read {
 const lastInputUs = ({ inputs = [], nowUs }: WorldView): number | undefined =>
   inputs.findLast(({ atUs }) => atUs <= nowUs)?.atUs;
 
+/** The time since the last input or change of a connection. */
+const undisturbedUs = (world: WorldView): number =>
+  world.nowUs - Math.max(lastInputUs(world) ?? 0, world.distribution?.changedUs ?? 0);
+
 /** The invariant of every application. Without Erlang's distribution, any fault excuses all later crashes and exits. */
 export const applicationRuns: Checker = {
   id: "application_runs",
@@ -71,8 +76,10 @@ export const applicationRuns: Checker = {
     const hasStarted = new Cell(false);
     const exits = world.distribution && new ApplicationExits(world);
     const failureRows = new Cell<readonly Term[]>(world.nodes.map(failureRowOn));
+    /** For each node, when its workload last crashed after the cluster had recovered. */
+    const lateCrashesUs = new Cell<Readonly<Record<number, number>>>({});
     return watch({
-      memory: [hasStarted, failureRows, ...(exits?.memory ?? [])],
+      memory: [hasStarted, failureRows, lateCrashesUs, ...(exits?.memory ?? [])],
       whyIdle: () => (world.nodes.some(isStarting) ? NOT_STARTED : undefined),
       look(node, compared) {
         compared();
@@ -85,8 +92,12 @@ export const applicationRuns: Checker = {
           return exits.judge(node, failure);
         const isNew = failureRowOn(node) !== failureRows.value[node.index];
         if (isNew) failureRows.value = failureRows.value.with(node.index, failureRowOn(node));
-        if (isNew && failure !== undefined && hasRecovered(world))
-          return `on ${node.name}, although the cluster had been healthy for ${RECOVERY_MS / 1000} s, ${failure}`;
+        if (isNew && failure !== undefined && hasRecovered(world)) {
+          // The first such crash may be the timeout of a request that the fault has lost.
+          if ((lateCrashesUs.value[node.index] ?? -1) > world.nowUs - undisturbedUs(world))
+            return `on ${node.name}, for the second time in a healthy cluster, ${failure}`;
+          lateCrashesUs.value = { ...lateCrashesUs.value, [node.index]: world.nowUs };
+        }
         if ((failure === undefined && hasStarted.value) || lastInputUs(world) !== undefined) return undefined;
         if (failure !== undefined) return `on ${node.name}, ${failure}`;
         hasStarted.value = world.nodes.every(hasStartedOn);
@@ -109,8 +120,7 @@ function isHealthy(node: Node, { nodes, network }: WorldView): boolean {
 
 function timeAnswer(kind: string, ms: Term, world: WorldView): Term {
   if (kind === "now") return Math.floor(world.nowUs / 1000);
-  const disturbedUs = Math.max(lastInputUs(world) ?? 0, world.distribution?.changedUs ?? 0);
-  const isLongAgo = world.nowUs - disturbedUs >= 1000 * Number(ms);
+  const isLongAgo = undisturbedUs(world) >= 1000 * Number(ms);
   return isLongAgo && world.nodes.every((node) => isHealthy(node, world));
 }
 
@@ -138,7 +148,7 @@ function readerOf(world: WorldView, reads: Read[]): Reader {
       source === undefined
         ? [[timeAnswer(kind, key, world)]]
         : world.nodes.map((node) => (node.up ? source.peek(node, key) : []));
-    if (!reads.some((read) => read.kind === kind && read.key === key)) reads.push({ kind, key, seen });
+    if (!reads.some((read) => read.kind === kind && same(read.key, key))) reads.push({ kind, key, seen });
     if (source === undefined) return seen[0]?.[0];
     const answers = world.nodes.flatMap(({ localName, index }): Tuple[] => {
       const values = seen[index] ?? [];
@@ -197,16 +207,23 @@ function watchInvariant(world: WorldView, definition: Definition, program: Progr
         reads.value?.some((read) => hasChanged(read, node, world)) ?? !world.nodes.some(isStarting);
       if (!isDue) return undefined;
       const made: Read[] = [];
-      const configured = world.distribution && world.nodes.find(hasStartedOn);
+      const read = readerOf(world, made);
+      const ofFirstNode = (key: Term): Term =>
+        (itemsOf(read("environment", key))?.[0] as Tuple | undefined)?.[1];
       const result = withNodeNames(node.clusterNames, () =>
-        withEnvironmentOf(configured, () =>
-          evaluate(definition, memory.value, program, readerOf(world, made)),
+        withEnvironment(world.distribution && ofFirstNode, () =>
+          evaluate(definition, memory.value, program, read),
         ),
       );
       reads.value = made;
+      // While all nodes are down or restarting, there is no configuration to judge them by.
+      if (made.some(({ kind }) => kind === "environment") && !world.nodes.some(hasStartedOn))
+        return undefined;
       if (made.some(({ kind, seen }) => kind === "healthy" && seen[0]?.[0] === true))
         healthyUs.value = world.nowUs;
-      for (const read of made.filter(({ kind }) => kind !== "nodes" && kind in SOURCES)) {
+      for (const read of made.filter(
+        ({ kind }) => kind in SOURCES && !["nodes", "environment"].includes(kind),
+      )) {
         if (read.seen.some((values) => values.length > 0)) hasFound.value = true;
         else absent.value = read;
       }

@@ -11,8 +11,8 @@
 
 /**
  * `config.exs` and what it imports are read before compiling, and `runtime.exs` on each node before the start. Logger's
- * level, format and metadata apply. `System.get_env` sees no variable of the host, only those that the option `env` of the
- * [simulation module](docs/reference/formats.md#elixir-simulation-module) sets.
+ * level, format and metadata apply. `System.get_env` sees no variable of the host. The option `env` of the
+ * [simulation module](docs/reference/formats.md#elixir-simulation-module) sets variables for `runtime.exs` and the application, but not for `config.exs`.
  *
  * @difference Mix projects
  */

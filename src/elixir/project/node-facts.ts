@@ -70,6 +70,10 @@ export function namedTableOn(node: Node, name: Term): readonly Term[] {
 
 export const SOURCES: Readonly<Record<string, Source>> = {
   nodes: { peek: () => [true], answer: () => true },
+  environment: {
+    peek: (node, key) => (hasStartedOn(node) ? [settingOn(node, key)] : []),
+    answer: ([value]) => value,
+  },
   states: {
     peek(node, name) {
       const pid = node.names.get(name as string);

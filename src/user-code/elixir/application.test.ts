@@ -101,18 +101,42 @@ it("healthy_for? is false during a fault and for that long after it", async () =
   ]);
 });
 
+const NOW_MS = "elem(:erlang.statistics(:wall_clock), 0)";
+const HEALED = "at 1 s: cut n1 from n2 for 500 ms";
+
+async function violationsIn(edition: number, text: string, faults: string, nodes = 2) {
+  const options = { until: "6s", faults, parameters: { edition, nodes } };
+  const { invariants } = await runScenario(await load(text), options);
+  return invariants.flatMap(({ violation }) => violation ?? []);
+}
+
 it.each([
-  ["goes on after the heal", 9000, "at 1 s: cut n1 from n2 for 500 ms", true],
-  ["ends soon after the heal", 2500, "at 1 s: cut n1 from n2 for 500 ms", false],
-  ["lasts as long as the fault", 9000, "at 1 s: cut n1 from n2", false],
-  ["follows a fault of the disk", 9000, "at 1 s: disk of n1 is full", false],
-])("a crash of the workload that %s", async (_what, untilMs, faults, fails) => {
-  const step = `if elem(:erlang.statistics(:wall_clock), 0) in 1200..${untilMs}, do: raise("two owners")`;
-  const scenario = await load(simulation("", `(${step})`));
-  const { invariants } = await runScenario(scenario, { until: "6s", faults, parameters: { edition: 3 } });
-  expect(invariants[0].violation).toEqual(
-    fails ? expect.stringMatching(/healthy for 2 s.*two owners/s) : null,
+  ["goes on after the heal", "1200..9000", HEALED, 3, true],
+  ["goes on in edition 2", "1200..9000", HEALED, 2, false],
+  ["ends soon after the heal", "1200..2500", HEALED, 3, false],
+  ["comes once, as a lost request's timeout does", "4900..5050", HEALED, 3, false],
+  ["lasts as long as the fault", "1200..9000", "at 1 s: cut n1 from n2", 3, false],
+  ["follows a fault of the disk", "1200..9000", "at 1 s: disk of n1 is full", 3, false],
+])("a crash of the workload that %s", async (_what, span, faults, edition, fails) => {
+  const text = simulation("", `(if ${NOW_MS} in ${span}, do: raise("two owners"))`);
+  expect(await violationsIn(edition, text, faults)).toEqual(
+    fails ? [expect.stringMatching(/healthy cluster.*two owners/s)] : [],
   );
+});
+
+it.each([
+  [3, ["2"]],
+  [2, []],
+])("in edition %i, an invariant that reads a changing setting reports %j", async (edition, violations) => {
+  const invariant = "def invariant_x, do: if(size = Application.get_env(:p, :size), do: {:error, size})";
+  const text = simulation(invariant, `(if ${NOW_MS} > 900, do: Application.put_env(:p, :size, 2))`);
+  expect(await violationsIn(edition, text, "")).toEqual(violations);
+});
+
+it("an invariant that reads a setting waits while the only node restarts", async () => {
+  const text = simulation(`def children, do: (Application.put_env(:p, :size, 2); [My.Counter])
+    def invariant_x, do: Application.fetch_env!(:p, :size) == 2`);
+  expect(await violationsIn(3, text, "at 1 s: crash node n1 for 1 s", 1)).toEqual([]);
 });
 
 it("an invariant about time fails in an idle cluster too", async () => {
