@@ -52,31 +52,39 @@ test.each([0, 1, 2])("node %i gets the lease if it alone has failed on a larger 
   expect(stepTrial(ctx, LOOP, { view, trial, heard, waitedUs: 0 }).trials[0].leased).toEqual([weak]);
 });
 
+const MEETS = { size: 8, changedUs: 0, good: 40, bad: 0 };
+const BACK_FROM_TRIAL = { size: 8, changedUs: 9_400_000, good: 10, bad: 30 };
+
 test.each([
-  ["starts while the settled node still misses", { changedUs: 0, good: 20, bad: 20 }, true],
-  ["starts if the settled node completes nothing", { changedUs: 0, good: 0, bad: 0 }, true],
-  ["waits if the settled node meets the SLO", { changedUs: 0, good: 40, bad: 0 }, false],
-  ["waits until a node has settled", { changedUs: 9_400_000, good: 20, bad: 20 }, false],
-])("the next wide trial %s", (_what, control, starts) => {
-  const backFromTrial = { changedUs: 9_400_000, good: 10, bad: 30 };
-  const heard = [control, backFromTrial, backFromTrial].map(({ changedUs, good, bad }, node) => ({
-    node,
-    windows: [
-      {
-        ...{ startUs: 9_500_000, endUs: 10_000_000, point: { size: 8 }, changedUs: { size: changedUs } },
-        ...{ values: { ms: 100 }, outcomes: { answered: { good, bad } } },
-      },
-    ],
-  }));
-  const trial = {
-    ...{ number: 1, study: "size", source: "live", purpose: "search", isWide: true, leased: [] },
-    ...{ startedUs: null, verdict: null, changes: [{ variable: "size", baseValue: 8, value: 2 }] },
-  };
-  const memory = { ...newMemory({ size: 8 }), misses: { slos: ["answered"], isSevere: true } };
-  const studies = { size: { ...studyOf(NO_TUNING, "size"), memory } };
-  const view = { variables: { size: SIZE }, [TUNING]: { ...NO_TUNING, trials: [trial], studies } };
-  const loop = { ...LOOP, nodes: 3, studies: LOOP.studies.slice(0, 1), slos: [ANSWERED] };
-  const ctx = { systemTimeUs: () => 10_000_000, draw: () => 1, hasDefect: () => false };
-  const command = stepTrial(ctx, loop, { view, trial, heard, waitedUs: 0 });
-  expect(command?.kind).toBe(starts ? "launch" : undefined);
-});
+  ["starts while the settled node misses one SLO of two", { control: { ...MEETS, bad: 40 } }, true],
+  ["starts if the settled node has no events of the missed SLO", { control: { ...MEETS, good: 0 } }, true],
+  ["waits if the settled node meets the SLOs", {}, false],
+  ["waits until a node has settled", { control: BACK_FROM_TRIAL }, false],
+  ["ignores a node that still runs a candidate", { others: { ...MEETS, size: 2, bad: 40 } }, false],
+  ["does not wait out a long settling time", { control: { ...MEETS, bad: 40 }, settleUs: 20_000_000 }, true],
+])(
+  "the next wide trial %s",
+  (_what, { control = MEETS, others = BACK_FROM_TRIAL, settleUs = 800_000 }, starts) => {
+    const heard = [control, others, BACK_FROM_TRIAL].map(({ size, changedUs, good, bad }, node) => ({
+      node,
+      windows: [
+        {
+          ...{ startUs: 9_500_000, endUs: 10_000_000, point: { size }, changedUs: { size: changedUs } },
+          ...{ values: { ms: 100 }, outcomes: { answered: { good, bad }, fresh: { good: 40, bad: 0 } } },
+        },
+      ],
+    }));
+    const trial = {
+      ...{ number: 1, study: "size", source: "live", purpose: "search", isWide: true, leased: [] },
+      ...{ startedUs: null, verdict: null, changes: [{ variable: "size", baseValue: 8, value: 2 }] },
+    };
+    const memory = { ...newMemory({ size: 8 }), misses: { slos: ["answered"], isSevere: true } };
+    const studies = { size: { ...studyOf(NO_TUNING, "size"), memory } };
+    const view = { variables: { size: SIZE }, [TUNING]: { ...NO_TUNING, trials: [trial], studies } };
+    const slos = [ANSWERED, { ...ANSWERED, id: "fresh" }];
+    const loop = { ...LOOP, nodes: 3, studies: [{ ...LOOP.studies[0], settleUs }], slos };
+    const ctx = { systemTimeUs: () => 10_000_000, draw: () => 1, hasDefect: () => false };
+    const command = stepTrial(ctx, loop, { view, trial, heard, waitedUs: 0 });
+    expect(command?.kind).toBe(starts ? "launch" : undefined);
+  },
+);

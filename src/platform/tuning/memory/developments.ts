@@ -124,11 +124,11 @@ export function mayMissBeOver({ study, slos, memory, agreed, readings }: Watch):
   const settled = newest(readings, 1).filter(
     ({ point, ageUs }) => ageUs >= settleUs && includesValues(point, agreed),
   );
-  const measured = slos.filter((slo) => !slo.judgesModel && eventsIn(outcomesIn(slo, settled)) > 0);
-  return (
-    settled.length === 0 ||
-    (measured.length > 0 && !measured.some((slo) => isOverBudget(slo, outcomesIn(slo, settled))))
-  );
+  const isMet = (slo: Slo): boolean => {
+    const outcomes = outcomesIn(slo, settled);
+    return !isOverBudget(slo, outcomes) && (eventsIn(outcomes) > 0 || !memory.misses.slos.includes(slo.id));
+  };
+  return settled.length === 0 || slos.every((slo) => slo.judgesModel || isMet(slo));
 }
 
 /** Clients that wait for each answer send more to a faster node, so a candidate's nodes do not show the load. Completions have to settle too. */
