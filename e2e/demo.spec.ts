@@ -102,10 +102,9 @@ test("with keys only, a digit is drawn, the notes follow, and Escape leaves the 
   await button(page, "Resume the demo").press("Enter");
   await pass(page, "propose", "weigh");
   await expect(scene(page, "contest")).toContainText("Fast answers: 6 against.");
-  // The presenter rewinds to answer a question, and crashes the leader there.
+  // The presenter rewinds to answer a question. The second time, they also crash the leader there.
   await page.getByRole("slider", { name: "Timeline position" }).click({ position: { x: 30, y: 10 } });
   await expect(scene(page, "contest")).toContainText("You have rewound");
-  await expect(page).not.toHaveURL(/present=1/);
   await page.keyboard.press("ArrowRight");
   await expect(scene(page, "contest")).toContainText("Fast answers: 6 against.");
   await seek(page, 1.5);
@@ -130,6 +129,10 @@ test("with keys only, a digit is drawn, the notes follow, and Escape leaves the 
   await expect(scene(page, "overload")).toContainText("Now 1");
   await expect(page).toHaveURL(/inference_batch_size/);
   await expect(button(page, "Resume the demo")).toHaveCount(0);
+
+  await page.reload();
+  await button(page, "3-minute demo").press("Enter");
+  await expect(button(page, "Resume at step 3")).toBeVisible();
 });
 
 test("after the demo, the run that it replaced comes back with its interventions and branches", async ({

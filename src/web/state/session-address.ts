@@ -75,9 +75,9 @@ export interface AddressFollower {
 const PLACES = ["lens", "labs", "course"] as const;
 const IN_ADDRESS = [...PLACES, "selection", "lesson", "carried"] as const;
 
-/** A reload does not start the demo again, so the address of its run opens the whole dashboard. */
+/** A reload does not start the demo again, so the address of its run opens the whole dashboard, at normal speed. */
 function withoutDemoFrame(address: Address, { demoOpen, display }: UiState): Address {
-  return demoOpen ? { ...address, display: { ...display, frame: "page" } } : address;
+  return demoOpen ? { ...address, speed: 1, display: { ...display, frame: "page" } } : address;
 }
 
 /** Writes the URL shortly after any state that it holds has changed. */
@@ -261,7 +261,8 @@ export function resolveLink(
 
 /** The link to this very moment, also of a run that plays. */
 export function linkToNow(options: SessionOptions): string {
-  const address = withoutDefaults(currentAddress(options), options);
+  const shown = withoutDemoFrame(currentAddress(options), options.uiStore.getState());
+  const address = withoutDefaults(shown, options);
   const state = options.runStore.getState();
   const atUs = exactNowUs(state) ?? address.atUs;
   return withEndCheck(writeAddress({ ...address, atUs }, state.engineVersion ?? undefined));

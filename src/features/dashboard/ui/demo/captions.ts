@@ -41,7 +41,7 @@ function countText(vote: VoteData): string {
 }
 
 export const REWOUND_CAPTION =
-  "You have rewound the run to before this step. Look around, and then press “Return” to go on with the step. That takes back what you do here.";
+  "You have rewound the run, or undone an action that this step needs. Look around, and then press “Return” to go on with the step. That takes back what you do here.";
 
 export function drawCaption({ figures, machines }: Facts): string {
   const team = figures.agents === 0 ? "Programs" : `${figures.agents} programs`;

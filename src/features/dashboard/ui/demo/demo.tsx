@@ -17,7 +17,7 @@ import { type Bookmark, createDirector, type Director } from "./director.ts";
 import { factsOf } from "./facts.ts";
 import { NotesWindow, useNotesPlace } from "./notes-window.tsx";
 import { rememberRun } from "./replaced-run.ts";
-import { chosenBookmark, lastBookmark, offerResume, withdrawOffer } from "./resume.ts";
+import { chosenBookmark, keepBookmark, lastBookmark, offerResume, withdrawOffer } from "./resume.ts";
 import { SCENES, type Scene } from "./scenes.ts";
 import { STEPS } from "./steps.ts";
 import { useKeys } from "./use-keys.ts";
@@ -50,7 +50,12 @@ export function Demo(): ReactNode {
   useEffect(() => {
     const created = createDirector(session, from);
     setDirector(created);
-    return created.close;
+    const onReload = (): void => keepBookmark(created.bookmark());
+    window.addEventListener("pagehide", onReload);
+    return () => {
+      window.removeEventListener("pagehide", onReload);
+      created.close();
+    };
   }, [session, from]);
   return director && <Playing director={director} onResume={from ? undefined : setFrom} />;
 }
@@ -79,7 +84,7 @@ function Playing({ director, onResume }: PlayingProps): ReactNode {
     if (subject !== undefined) document.querySelector(subject)?.scrollIntoView({ block: "start" });
   }, [id, subject, hasBegun, isPhone]);
   const caption = <Caption {...{ scene, isRewound }} />;
-  const left = step === 0 ? lastBookmark() : undefined;
+  const [left] = useState(lastBookmark);
   return (
     <>
       <section className="demo" aria-label="Demo" data-scene={id} data-step={step} ref={bar} tabIndex={-1}>
@@ -90,7 +95,7 @@ function Playing({ director, onResume }: PlayingProps): ReactNode {
         />
         {caption}
         <Announcement {...{ scene, isRewound }} />
-        {left && onResume ? (
+        {step === 0 && left && onResume ? (
           <div className="demo-ways">
             <Button onPress={() => onResume(left)}>{`Resume at step ${left.step + 1}`}</Button>
           </div>

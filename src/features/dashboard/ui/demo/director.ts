@@ -69,6 +69,8 @@ interface Stage {
   /** Presses that have not been carried out yet. */
   readonly turns: (1 | -1)[];
   readonly startsUs: number[];
+  /** The link of the run at the start of the scene, before the visitor could leave its branch. */
+  sceneHash?: string;
   isClosed: boolean;
 }
 
@@ -111,7 +113,12 @@ export function createDirector(session: Session, from?: Bookmark): Director {
       const { id, step } = SCENES[progress.getState().index] ?? SCENES[0];
       return step === 0 || id === "end"
         ? undefined
-        : { step, hash: session.linkHash(), runId: runStore.getState().opened?.id, startsUs: stage.startsUs };
+        : {
+            step,
+            hash: stage.sceneHash ?? from?.hash ?? session.linkHash(),
+            runId: runStore.getState().opened?.id,
+            startsUs: stage.startsUs,
+          };
     },
     close() {
       stage.isClosed = true;
@@ -162,6 +169,7 @@ async function play(stage: Stage, from: Bookmark | undefined): Promise<void> {
     const scene = SCENES[index] ?? SCENES[0];
     const sinceUs = await begin(stage, scene, index);
     startsUs[index] = sinceUs;
+    stage.sceneHash = stage.session.linkHash();
     const inputs = facts()?.inputs ?? [];
     // The scenes on Telemetry ask for a rewind.
     const isRewound = (): boolean =>

@@ -1,17 +1,18 @@
-/** A presenter leaves the demo to show another page. A notice then offers the way back to the same step, and so does the next demo. */
+/** A presenter leaves the demo to show another page. A notice then offers the way back to the same step, and so does the next demo, also after a reload. */
 
 import { startDemo } from "../../../../web/shell/start-demo.ts";
 import { uiStore } from "../../../../web/state/hooks.ts";
 import { addNotice, dismissNotice } from "../../../../web/state/ui-store.ts";
 import type { Bookmark } from "./director.ts";
+import { STEPS } from "./steps.ts";
 
 const LABEL = "Resume the demo";
+const STORAGE_KEY = "mabeam-demo-bookmark";
 let chosen: Bookmark | undefined;
-let left: Bookmark | undefined;
 
 /** Undefined for a demo that has ended, or has hardly begun. */
 export function offerResume(bookmark: Bookmark | undefined): void {
-  left = bookmark;
+  keepBookmark(bookmark);
   if (bookmark === undefined) return;
   const press = (): void => {
     chosen = bookmark;
@@ -25,9 +26,25 @@ export function chosenBookmark(): Bookmark | undefined {
   return chosen;
 }
 
-/** Where the last demo was left. */
+/** Stores where the demo was left, for this tab. */
+export function keepBookmark(bookmark: Bookmark | undefined): void {
+  try {
+    sessionStorage.setItem(STORAGE_KEY, JSON.stringify(bookmark ?? null));
+  } catch {
+    // Without storage, only the notice offers the way back.
+  }
+}
+
+/** Where the last demo in this tab was left. */
 export function lastBookmark(): Bookmark | undefined {
-  return left;
+  try {
+    const kept = JSON.parse(sessionStorage.getItem(STORAGE_KEY) ?? "null") as Bookmark | null;
+    const isValid =
+      kept && kept.step in STEPS && typeof kept.hash === "string" && Array.isArray(kept.startsUs);
+    return isValid ? kept : undefined;
+  } catch {
+    return undefined;
+  }
 }
 
 /** Once a demo has started, the offer is out of date. */
