@@ -4,7 +4,7 @@ import { type Context, isTagged, type Term } from "../../engine/kernel/index.ts"
 import { termKey } from "../../engine/otp/index.ts";
 import { NODE_STORE, putStored, storedAt, storedRows } from "../runtime/dictionary.ts";
 import { context } from "../runtime/errors.ts";
-import { hostOf } from "../runtime/execution.ts";
+import { type Host, hostOf } from "../runtime/execution.ts";
 import { type Code, MACHINE } from "../runtime/machine.ts";
 import { activeProgram, type Program } from "../runtime/modules.ts";
 import { isTuple, type Tuple } from "../terms/kinds.ts";
@@ -34,8 +34,9 @@ const orElse = (value: Term, otherwise: Term): Term => (value === undefined ? ot
 
 const isEnvironment = (key: Term): key is Tuple => isTagged(key, "Elixir.Application") && key[1] === "env";
 
-function withHostEntries(key: Term, stored: Term): Term {
-  const entries = isEnvironment(key) ? hostOf(context())?.environment(context(), key[2]) : undefined;
+/** A stored value as the program sees it. In an application's environment, the host's settings replace stored entries. */
+export function withHostEntries(key: Term, stored: Term, host: Host | undefined, settings: Term): Term {
+  const entries = isEnvironment(key) ? host?.environment(settings, key[2]) : undefined;
   return entries?.reduce((pairs, [name, value]) => withEntry(pairs, name, [value]), stored) ?? stored;
 }
 
@@ -80,12 +81,15 @@ const readOutsideProcess = (key: Term): Term =>
     ? readEnvironment(key)
     : ownSettings().get(termKey(key))?.[1];
 
+function readInProcess(ctx: Context, key: Term): Term {
+  const host = isEnvironment(key) ? hostOf(ctx) : undefined;
+  return withHostEntries(key, storedAt(ctx, NODE_STORE, key), host, host?.settings(ctx));
+}
+
 const read: Code = (key, otherwise) =>
   MACHINE.context === undefined
     ? orElse(readOutsideProcess(key), otherwise)
-    : atRunTime("Application.get_all_env", key, [], () =>
-        orElse(withHostEntries(key, storedAt(context(), NODE_STORE, key)), otherwise),
-      );
+    : atRunTime("Application.get_all_env", key, [], () => orElse(readInProcess(context(), key), otherwise));
 
 /** A native function that takes a key, and changes its setting in one step. */
 function updater(change: (current: Term, ...args: Term[]) => Term): Code {

@@ -8,7 +8,7 @@
  * It is checked after every event. With a workload, edition 3 also checks it every 250 ms, so that it can fail in an idle cluster.
  * One whose servers and tables never exist is reported as not applicable, and fails a campaign. From edition 3 on, so does
  * one that has waited for `healthy_for?` since the last fault, and `Application.get_env` and `System.get_env` give the values
- * of the first running node, with those of `runtime.exs`. On the platform, and in earlier editions, they give those of `config.exs`.
+ * of the first running node, with those of `runtime.exs` and the settings that agents tune. In earlier editions they give those of `config.exs`.
  *
  * | an invariant reads | result |
  * |---|---|
@@ -27,6 +27,7 @@ import { Cell } from "../../engine/world/checkers/memory/memory.ts";
 import { watch } from "../../engine/world/checkers/watch.ts";
 import { withEnvironment } from "../natives/settings.ts";
 import { NO_PROCESS, traced } from "../runtime/errors.ts";
+import { editionOf } from "../runtime/execution.ts";
 import type { Definition, Program } from "../runtime/modules.ts";
 import { withNodeNames } from "../runtime/node-names.ts";
 import { textOf } from "../terms/binaries.ts";
@@ -59,6 +60,11 @@ interface Read {
   readonly seen: readonly (readonly Term[])[];
 }
 
+/** The first edition that checks recovery after faults, and shows invariants a node's environment. Earlier ones keep their exit codes. */
+const STRICT_EDITION = 3;
+
+const isStrict = ({ nodes }: WorldView): boolean => nodes.some((node) => editionOf(node) >= STRICT_EDITION);
+
 const lastInputUs = ({ inputs = [], nowUs }: WorldView): number | undefined =>
   inputs.findLast(({ atUs }) => atUs <= nowUs)?.atUs;
 
@@ -66,7 +72,7 @@ const lastInputUs = ({ inputs = [], nowUs }: WorldView): number | undefined =>
 const undisturbedUs = (world: WorldView): number =>
   world.nowUs - Math.max(lastInputUs(world) ?? 0, world.distribution?.changedUs ?? 0);
 
-/** The invariant of every application. Without Erlang's distribution, any fault excuses all later crashes and exits. */
+/** The invariant of every application. Without Erlang's distribution, an exit of the application is judged like a crash of the workload. */
 export const applicationRuns: Checker = {
   id: "application_runs",
   title:
@@ -124,10 +130,10 @@ function timeAnswer(kind: string, ms: Term, world: WorldView): Term {
   return isLongAgo && world.nodes.every((node) => isHealthy(node, world));
 }
 
-/** Whether there have been faults, and they no longer excuse a crash. Earlier editions have no distribution, and keep their exit codes. */
+/** Whether there have been faults, and they no longer excuse a crash. */
 function hasRecovered(world: WorldView): boolean {
   return (
-    world.distribution !== undefined &&
+    isStrict(world) &&
     lastInputUs(world) !== undefined &&
     timeAnswer("healthy", RECOVERY_MS, world) === true &&
     !hasLastingFault(world)
@@ -150,9 +156,9 @@ function readerOf(world: WorldView, reads: Read[]): Reader {
         : world.nodes.map((node) => (node.up ? source.peek(node, key) : []));
     if (!reads.some((read) => read.kind === kind && same(read.key, key))) reads.push({ kind, key, seen });
     if (source === undefined) return seen[0]?.[0];
-    const answers = world.nodes.flatMap(({ localName, index }): Tuple[] => {
-      const values = seen[index] ?? [];
-      return values.length === 0 ? [] : [[localName, source.answer(values)]];
+    const answers = world.nodes.flatMap((node): Tuple[] => {
+      const values = seen[node.index] ?? [];
+      return values.length === 0 ? [] : [[node.localName, source.answer(values, node, key)]];
     });
     return listOf(answers);
   };
@@ -190,12 +196,7 @@ function watchInvariant(world: WorldView, definition: Definition, program: Progr
     whyIdle() {
       if (reads.value === undefined) return NOT_STARTED;
       const waiting = reads.value.find(({ kind }) => kind === "healthy");
-      // Earlier editions have no distribution, and keep their exit codes.
-      if (
-        waiting !== undefined &&
-        healthyUs.value < (lastInputUs(world) ?? 0) &&
-        world.distribution !== undefined
-      )
+      if (waiting !== undefined && healthyUs.value < (lastInputUs(world) ?? 0) && isStrict(world))
         return `healthy_for?(${String(waiting.key)}) was never true after the last fault, so it needs a longer run, or a campaign with a longer --healthy`;
       if (hasFound.value) return undefined;
       const { kind, key } = absent.value ?? {};
@@ -211,7 +212,7 @@ function watchInvariant(world: WorldView, definition: Definition, program: Progr
       const ofFirstNode = (key: Term): Term =>
         (itemsOf(read("environment", key))?.[0] as Tuple | undefined)?.[1];
       const result = withNodeNames(node.clusterNames, () =>
-        withEnvironment(world.distribution && ofFirstNode, () =>
+        withEnvironment(isStrict(world) ? ofFirstNode : undefined, () =>
           evaluate(definition, memory.value, program, read),
         ),
       );

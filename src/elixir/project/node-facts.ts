@@ -2,9 +2,11 @@
 
 import type { Node, Pid, Process, Ref, Term } from "../../engine/kernel/index.ts";
 import { callbackStateOf, serverModuleOf, serverStateOf, statemStateOf } from "../../engine/otp/index.ts";
+import { withHostEntries } from "../natives/settings.ts";
 import { allObjects, EtsTable, NAMES, ROW, type Stored, storeOf } from "../natives/tables/ets-store.ts";
 import { TELEMETRY_TABLE, type TelemetryRow } from "../natives/telemetry.ts";
 import { settingOn, settingRowOn } from "../runtime/dictionary.ts";
+import { hostOf } from "../runtime/execution.ts";
 import { describeUnsupported, UNSUPPORTED_SETTING, type UnsupportedUse } from "../runtime/unsupported.ts";
 import { textOf } from "../terms/binaries.ts";
 import type { Binary } from "../terms/kinds.ts";
@@ -40,7 +42,7 @@ export function telemetryOn(node: Node): readonly TelemetryRow[] {
 interface Source {
   /** Stored values, which are identical for as long as the answer stays the same. Empty if the node has none. */
   readonly peek: (node: Node, key: Term) => readonly Term[];
-  readonly answer: (seen: readonly Term[]) => Term;
+  readonly answer: (seen: readonly Term[], node: Node, key: Term) => Term;
 }
 
 /** A machine's `{state, data}` is made once for each state of its loop, so that it stays identical. */
@@ -71,8 +73,8 @@ export function namedTableOn(node: Node, name: Term): readonly Term[] {
 export const SOURCES: Readonly<Record<string, Source>> = {
   nodes: { peek: () => [true], answer: () => true },
   environment: {
-    peek: (node, key) => (hasStartedOn(node) ? [settingOn(node, key)] : []),
-    answer: ([value]) => value,
+    peek: (node, key) => (hasStartedOn(node) ? [settingOn(node, key), hostOf(node)?.settingsOn(node)] : []),
+    answer: ([stored, settings], node, key) => withHostEntries(key, stored, hostOf(node), settings),
   },
   states: {
     peek(node, name) {

@@ -16,6 +16,7 @@ import {
   keepAllResults,
   type Mfa,
   NODE_NAMES,
+  type Node,
   type Term,
   work,
 } from "../../engine/kernel/index.ts";
@@ -52,8 +53,12 @@ export interface Settings {
 
 /** What a program shares with the TypeScript code on its node. */
 export interface Host {
-  /** Entries that replace those of an application's environment. */
-  readonly environment: (ctx: Context, app: Term) => readonly (readonly [key: string, value: Term])[];
+  /** The host's settings on a process's node. The term stays identical until they change. */
+  readonly settings: (ctx: Context) => Term;
+  /** The same settings, for an observer outside the node's processes. */
+  readonly settingsOn: (node: Node) => Term;
+  /** The entries of an application's environment that these settings replace. */
+  readonly environment: (settings: Term, app: Term) => readonly (readonly [key: string, value: Term])[];
   /** Gets each `:telemetry` event. True if that is all which should happen to it besides its handlers. */
   readonly takeTelemetry: (ctx: Context, event: string, numbers: ReadonlyMap<string, number>) => boolean;
 }
@@ -159,12 +164,12 @@ function settingsOf(ctx: Context): Settings {
   return { ...settings, program, callsMax: Math.min(settings.callsMax, CONSOLE_CALLS_MAX) };
 }
 
-export function editionOf(ctx: Context): number {
-  return (ctx.code.get(ELIXIR)?.callbacks as Settings | undefined)?.edition ?? FIRST_EDITION;
+export function editionOf({ code }: Context | Node): number {
+  return (code.get(ELIXIR)?.callbacks as Settings | undefined)?.edition ?? FIRST_EDITION;
 }
 
-export function hostOf(ctx: Context): Host | undefined {
-  return (ctx.code.get(ELIXIR)?.callbacks as Settings | undefined)?.host;
+export function hostOf({ code }: Context | Node): Host | undefined {
+  return (code.get(ELIXIR)?.callbacks as Settings | undefined)?.host;
 }
 
 export function enter(ctx: Context): Settings {

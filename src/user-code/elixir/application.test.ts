@@ -133,6 +133,24 @@ it.each([
   expect(await violationsIn(edition, text, "")).toEqual(violations);
 });
 
+it.each([
+  [3, "configure p.size = 7", "size 7"],
+  [3, "cut n1 from n2 for 100 ms", "healthy cluster"],
+  [2, "configure p.size = 7", undefined],
+])("on the platform of edition %i, the plan %j violates: %s", async (edition, line, violation) => {
+  const text = simulation(
+    `def platform_feature, do: [settings: ["p.size": [initial: 2, min: 1, max: 9]]]
+    def invariant_x, do: if(Application.get_env(:p, :size) == 7, do: {:error, "size 7"})`,
+    `(if ${NOW_MS} > 1200, do: raise("two owners"))`,
+  );
+  const parameters = { edition, nodes: 3, agentsPerNode: 1, tuning: "off" };
+  const options = { until: "4s", faults: `at 1 s: ${line}`, parameters };
+  const { invariants } = await runScenario(await load(text), options);
+  expect(invariants.flatMap((one) => one.violation ?? [])).toEqual(
+    violation ? [expect.stringContaining(violation)] : [],
+  );
+});
+
 it("an invariant that reads a setting waits while the only node restarts", async () => {
   const text = simulation(`def children, do: (Application.put_env(:p, :size, 2); [My.Counter])
     def invariant_x, do: Application.fetch_env!(:p, :size) == 2`);

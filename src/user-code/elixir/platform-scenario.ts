@@ -35,7 +35,12 @@ import { type ChildSpec, defineServer, started } from "../../engine/otp/index.ts
 import { type EditionChoice, editionNamedIn } from "../../engine/world/edition.ts";
 import type { Scenario } from "../../engine/world/scenario.ts";
 import { adaptScenario } from "../../platform/cluster/index.ts";
-import { keepOnNode, keptOnNode, type Settings } from "../../platform/foundation/service/index.ts";
+import {
+  keepOnNode,
+  keptOnNode,
+  readKeptOnNode,
+  type Settings,
+} from "../../platform/foundation/service/index.ts";
 import { messagesOf } from "./application-views.ts";
 import { processNamesOf } from "./process-names.ts";
 
@@ -100,8 +105,10 @@ function hostOf({ options, termOf }: FeatureOptions): Host {
     if ((kind === "gauge" || kind === "histogram") && measurement === undefined)
       throw new Error(`the ${kind} ${id} needs the measurement that holds its value`);
   return {
-    environment(ctx, wanted) {
-      const values = keptOnNode(ctx, ENVIRONMENT) as Settings | undefined;
+    settings: (ctx) => keptOnNode(ctx, ENVIRONMENT),
+    settingsOn: (node) => readKeptOnNode(node, ENVIRONMENT),
+    environment(kept, wanted) {
+      const values = kept as Settings | undefined;
       return settings
         .filter(({ app }) => app === wanted)
         .map(({ path, key, initial }) => [key, termOf(path, (values?.[path] ?? initial) as Scalar)]);
