@@ -3,7 +3,7 @@
 import type { Node } from "../../engine/kernel/index.ts";
 import type { FirstViolation } from "../../engine/world/checks.ts";
 import { giveInput } from "../../engine/world/give-input.ts";
-import type { InputRecord } from "../../engine/world/input.ts";
+import { endOfInputUs, type InputRecord } from "../../engine/world/input.ts";
 import type { Parameters, Resources, Scenario } from "../../engine/world/scenario.ts";
 import { retainRun } from "../run/retained-runs.ts";
 import { Run } from "../run/run.ts";
@@ -128,11 +128,7 @@ function finish(run: Run, options: SeedOptions): SeedOutcome {
 
 /** When the scenario's own scripted faults end. The healthy phase starts no earlier. */
 function endOfScriptUs(script: readonly InputRecord[]): number {
-  const ends = script.map(({ atUs, action }) => {
-    const goesOnMs = action.kind === "flap_link" ? action.periodMs * action.count : 0;
-    return atUs + 1 + Math.ceil(goesOnMs * 1_000);
-  });
-  return Math.max(0, ...ends);
+  return Math.max(0, ...script.map((input) => endOfInputUs(input) + 1));
 }
 
 /** Replayed messages may refer to a long-gone leader, so the healthy phase starts after the last has arrived. */

@@ -29,7 +29,7 @@
  * Naming edition 3 or `latest` switches it on too.
  *
  * A campaign draws faults of the network and of nodes, and kills supervised processes, but never the runtime's own.
- * An application on the platform has none of this: its network can lose and reorder messages, and any fault excuses its exit.
+ * An application on the platform has none of this: its network can lose and reorder messages, and its exit is judged like a crash of the workload.
  *
  * @format Elixir cluster
  */

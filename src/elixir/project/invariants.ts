@@ -8,15 +8,15 @@
  * It is checked after every event. With a workload, edition 3 also checks it every 250 ms, so that it can fail in an idle cluster.
  * One whose servers and tables never exist is reported as not applicable, and fails a campaign. From edition 3 on, so does
  * one that has waited for `healthy_for?` since the last fault, and `Application.get_env` and `System.get_env` give the values
- * of the first running node, with those of `runtime.exs` and the settings that agents tune. In earlier editions they give those of `config.exs`.
+ * of the first running node, with those of `runtime.exs` and the current `settings` of `platform_feature/0`. In earlier editions they give those of `config.exs`. Nodes can disagree about a setting, during a trial or after a restart, so compare a server's state with the value that this server has stored.
  *
  * | an invariant reads | result |
  * |---|---|
  * | `states(name)` | `%{node => state}` of the GenServer or Agent with this local name, for the nodes where it runs |
  * | `servers(module)` | `[{pid, state}]` of all servers with this callback module, named or not |
  * | `tables(name)` | `%{node => rows}` of a named ETS table |
- * | `up_nodes()`, `now_ms()` | the running nodes, and the virtual time since the run began |
- * | `healthy_for?(ms)` | whether nothing was injected and no connection changed for that long, and no node, link or process is down, slowed or suspended. Use it for liveness: `not healthy_for?(2000) or converged?()`. |
+ * | `up_nodes()`, `now_ms()` | the running nodes of the application, and the virtual time since the run began |
+ * | `healthy_for?(ms)` | whether nothing was injected for that long, no connection of Erlang's distribution changed in that time, and no node, link or process is down, slowed or suspended. Use it for liveness: `not healthy_for?(2000) or converged?()`. |
  *
  * @format Elixir simulation module
  */
@@ -25,9 +25,9 @@ import { type Node, Raise, type Term } from "../../engine/kernel/index.ts";
 import type { Checker, RunningChecker, WorldView } from "../../engine/world/checkers/checker.ts";
 import { Cell } from "../../engine/world/checkers/memory/memory.ts";
 import { watch } from "../../engine/world/checkers/watch.ts";
+import { endOfInputUs } from "../../engine/world/input.ts";
 import { withEnvironment } from "../natives/settings.ts";
 import { NO_PROCESS, traced } from "../runtime/errors.ts";
-import { editionOf } from "../runtime/execution.ts";
 import type { Definition, Program } from "../runtime/modules.ts";
 import { withNodeNames } from "../runtime/node-names.ts";
 import { textOf } from "../terms/binaries.ts";
@@ -35,7 +35,16 @@ import { type Binary, moduleText, type Tuple } from "../terms/kinds.ts";
 import { itemsOf, listOf } from "../terms/lists.ts";
 import { same } from "../terms/order.ts";
 import { ApplicationExits, hasLastingFault } from "./application-exit.ts";
-import { failureOn, failureRowOn, hasStartedOn, isStopping, SOURCES, unsupportedOn } from "./node-facts.ts";
+import {
+  failureOn,
+  failureRowOn,
+  hasApplication,
+  hasStartedOn,
+  hasStrictChecks,
+  isStopping,
+  SOURCES,
+  unsupportedOn,
+} from "./node-facts.ts";
 import { APPLICATION, observe, type Reader } from "./observe.ts";
 import { describeCrash } from "./print-values.ts";
 import { isStarting, whyStartHangs } from "./stuck-start.ts";
@@ -60,17 +69,20 @@ interface Read {
   readonly seen: readonly (readonly Term[])[];
 }
 
-/** The first edition that checks recovery after faults, and shows invariants a node's environment. Earlier ones keep their exit codes. */
-const STRICT_EDITION = 3;
-
-const isStrict = ({ nodes }: WorldView): boolean => nodes.some((node) => editionOf(node) >= STRICT_EDITION);
+const isStrict = ({ nodes }: WorldView): boolean => nodes.some(hasStrictChecks);
 
 const lastInputUs = ({ inputs = [], nowUs }: WorldView): number | undefined =>
   inputs.findLast(({ atUs }) => atUs <= nowUs)?.atUs;
 
-/** The time since the last input or change of a connection. */
-const undisturbedUs = (world: WorldView): number =>
-  world.nowUs - Math.max(lastInputUs(world) ?? 0, world.distribution?.changedUs ?? 0);
+/** The time since the last input or change of a connection. It is negative while a link still flaps. */
+function undisturbedUs(world: WorldView): number {
+  const { inputs = [], nowUs, distribution } = world;
+  let disturbedUs = Math.max(lastInputUs(world) ?? 0, distribution?.changedUs ?? 0);
+  if (isStrict(world))
+    for (const input of inputs)
+      if (input.atUs <= nowUs) disturbedUs = Math.max(disturbedUs, endOfInputUs(input));
+  return nowUs - disturbedUs;
+}
 
 /** The invariant of every application. Without Erlang's distribution, an exit of the application is judged like a crash of the workload. */
 export const applicationRuns: Checker = {
@@ -106,7 +118,7 @@ export const applicationRuns: Checker = {
         }
         if ((failure === undefined && hasStarted.value) || lastInputUs(world) !== undefined) return undefined;
         if (failure !== undefined) return `on ${node.name}, ${failure}`;
-        hasStarted.value = world.nodes.every(hasStartedOn);
+        hasStarted.value = world.nodes.filter(hasApplication).every(hasStartedOn);
         return whyStartHangs(world);
       },
     });

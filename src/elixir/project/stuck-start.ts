@@ -5,7 +5,7 @@ import type { WorldView } from "../../engine/world/checkers/checker.ts";
 import { MACHINE } from "../runtime/machine.ts";
 import { placeOf } from "../runtime/unsupported.ts";
 import { moduleText } from "../terms/kinds.ts";
-import { hasStartedOn, initOn } from "./node-facts.ts";
+import { hasApplication, hasStartedOn, initOn } from "./node-facts.ts";
 
 /**
  * Time after which an application's start must be waiting for a timeout or a timer, and not only for some message.
@@ -20,7 +20,8 @@ const UNTIMED_WAIT_MAX_US = 10_000_000;
  */
 const START_MAX_US = 60_000_000;
 
-export const isStarting = (node: Node): boolean => node.up && node.incarnation === 1 && !hasStartedOn(node);
+export const isStarting = (node: Node): boolean =>
+  node.up && node.incarnation === 1 && !hasStartedOn(node) && hasApplication(node);
 
 /** `file:line` of the user's line at which a process is blocked, if it has run any. */
 function whereItWaits(node: Node, process: Process): string | undefined {

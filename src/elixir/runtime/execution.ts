@@ -53,6 +53,8 @@ export interface Settings {
 
 /** What a program shares with the TypeScript code on its node. */
 export interface Host {
+  /** Whether the program runs on this node. It does not on a feature's extra node, such as that of the clients. */
+  readonly runsOn: (node: Node) => boolean;
   /** The host's settings on a process's node. The term stays identical until they change. */
   readonly settings: (ctx: Context) => Term;
   /** The same settings, for an observer outside the node's processes. */

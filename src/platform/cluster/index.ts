@@ -18,7 +18,13 @@ export {
   PRE_STOP,
   READINESS_CHECKS,
 } from "./features/deployment.ts";
-export { connectedMembers, extraNodeIndex, extraNodeOf, memberNodes } from "./features/extra-nodes.ts";
+export {
+  connectedMembers,
+  extraNodeIndex,
+  extraNodeOf,
+  isExtraNode,
+  memberNodes,
+} from "./features/extra-nodes.ts";
 export type {
   ClusterExtension,
   ClusterSetup,

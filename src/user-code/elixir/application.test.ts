@@ -151,6 +151,20 @@ it.each([
   );
 });
 
+it.each([
+  ["beside the clients' node", { edition: 3, with: "serving" }, "", true, "[:n1, :n2, :n3]"],
+  ["beside the clients' node in edition 2", { edition: 2, with: "serving" }, "", false, null],
+  ["while a link flaps", { edition: 3 }, "at 100 ms: flap n1-n2 every 100 ms, 20 times", false, null],
+  ["while a link is cut in edition 2", { edition: 2 }, "at 100 ms: cut n1 from n2", true, null],
+])("healthy_for? on the platform, %s", async (_what, set, faults, applicable, violation) => {
+  const text = simulation(`def platform_feature, do: []
+    def invariant_x, do: if(healthy_for?(500), do: {:error, up_nodes()})`);
+  const parameters = { nodes: 3, agentsPerNode: 1, ...set };
+  const { invariants } = await runScenario(await load(text), { until: "1s", faults, parameters });
+  const own = invariants.find(({ id }) => id === "x");
+  expect([own.applicable !== false, own.violation]).toEqual([applicable, violation]);
+});
+
 it("an invariant that reads a setting waits while the only node restarts", async () => {
   const text = simulation(`def children, do: (Application.put_env(:p, :size, 2); [My.Counter])
     def invariant_x, do: Application.fetch_env!(:p, :size) == 2`);

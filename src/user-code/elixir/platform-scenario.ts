@@ -34,7 +34,7 @@ import { become, type Context, type Module, REX, type Term } from "../../engine/
 import { type ChildSpec, defineServer, started } from "../../engine/otp/index.ts";
 import { type EditionChoice, editionNamedIn } from "../../engine/world/edition.ts";
 import type { Scenario } from "../../engine/world/scenario.ts";
-import { adaptScenario } from "../../platform/cluster/index.ts";
+import { adaptScenario, isExtraNode } from "../../platform/cluster/index.ts";
 import {
   keepOnNode,
   keptOnNode,
@@ -105,6 +105,7 @@ function hostOf({ options, termOf }: FeatureOptions): Host {
     if ((kind === "gauge" || kind === "histogram") && measurement === undefined)
       throw new Error(`the ${kind} ${id} needs the measurement that holds its value`);
   return {
+    runsOn: ({ code, index }) => !isExtraNode({ code, node: index }),
     settings: (ctx) => keptOnNode(ctx, ENVIRONMENT),
     settingsOn: (node) => readKeptOnNode(node, ENVIRONMENT),
     environment(kept, wanted) {

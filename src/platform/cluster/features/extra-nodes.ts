@@ -21,7 +21,7 @@ export function extraNodeOf(nodes: readonly Node[], feature: string): Node | und
   return first && nodes[extraNodeIndex(first, feature) ?? -1];
 }
 
-export function isExtraNode(ctx: Context): boolean {
+export function isExtraNode(ctx: Pick<Context, "code" | "node">): boolean {
   return EXTRA_NODES.valuesIn(ctx).some(({ node }) => node === ctx.node);
 }
 
