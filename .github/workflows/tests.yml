@@ -26,7 +26,7 @@ jobs:
           cache: npm
       - run: npm ci --engine-strict
       - run: npm test
-      # The unit tests that `npm test` leaves to the long suite, which runs neither for pull requests nor on the newest Node.
+      # The unit tests that `npm test` leaves to the long suite, whose job runs neither for pull requests nor on the newest Node.
       - run: npx vitest run --project=dom --project=unit
         env:
           MABEAM_SUITE: long
@@ -62,3 +62,6 @@ jobs:
       # The suite fetches the reference version of Elixir with it.
       - uses: mamba-org/setup-micromamba@v2
       - run: npm run test:long
+        env:
+          # Keeps every test on the oldest Node.
+          MABEAM_TEST_NODE: node

@@ -7,15 +7,16 @@ import { root } from "../project.mjs";
 /**
  * The folder of a package's programs. Throws when it cannot be fetched.
  *
- * @param {string} name of the package, and of its main program
+ * @param {string} name of the package
  * @param {string} version
+ * @param {string} [program] its main program, if that has another name
  * @returns {string}
  */
-export function condaFolder(name, version) {
+export function condaFolder(name, version, program = name) {
   const prefix = join(root, "node_modules", ".cache", `${name}-${version}`);
   const create = ["create", "-y", "-q", "-p", prefix, "-c", "conda-forge", `${name}=${version}`];
   if (
-    existsSync(join(prefix, "bin", name)) ||
+    existsSync(join(prefix, "bin", program)) ||
     spawnSync("micromamba", create, { stdio: "ignore" }).status === 0
   )
     return join(prefix, "bin");

@@ -14,6 +14,7 @@ import { pathWithTestPrograms } from "../programs/test-programs.mjs";
 import { installed, run } from "../project.mjs";
 import { platformModulesOf } from "./feature-modules.mjs";
 import { runCli, runPlaywright, runVitest } from "./test-commands.mjs";
+import { simulationNode } from "./test-node.mjs";
 import { countStage } from "./test-report.mjs";
 
 /** @typedef {import("./test-report.mjs").Count} Count */
@@ -72,7 +73,10 @@ const longStages = [
     "long-unit",
     async (file) => {
       await ensureElixir();
+      const node = simulationNode();
+      process.stdout.write(`Node ${node.version}: ${node.path}\n`);
       return runVitest(file, suiteProjects.long, {
+        node,
         env: {
           MABEAM_SUITE: "long",
           PATH: await pathWithTestPrograms(),
