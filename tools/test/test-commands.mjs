@@ -23,12 +23,7 @@ const PROGRESS = "./tools/test/test-progress.mjs";
 /** @type {(reportFile: string, args: readonly string[], options?: VitestOptions) => Promise<Count>} */
 export async function runVitest(reportFile, args, options) {
   const reporters = ["default", "json", PROGRESS].map((name) => `--reporter=${name}`);
-  const [, vitest] = installed("vitest", [
-    "run",
-    ...reporters,
-    `--outputFile.json=${reportFile}`,
-    ...args,
-  ]);
+  const [, vitest] = installed("vitest", ["run", ...reporters, `--outputFile.json=${reportFile}`, ...args]);
   // A build in this process sets NODE_ENV to "production". With that, a test with a window cannot import Node's modules.
   const env = { ...options?.env, NODE_ENV: "test", MABEAM_SUITE_NODE: JSON.stringify(SUITE_NODE) };
   const code = await run(nodeCommand(options?.node ?? SUITE_NODE, vitest), { ...options, env });
