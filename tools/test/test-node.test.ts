@@ -24,6 +24,14 @@ it("refuses a named Node that does not start", () => {
   expect(() => simulationNode({ named: "./missing" })).toThrow(/MABEAM_TEST_NODE .* "\.\/missing"/);
 });
 
+it("reads the suite's Node and the named one from the environment", () => {
+  const script = `const { SUITE_NODE, simulationNode } = await import("./tools/test/test-node.mjs");
+    console.log(JSON.stringify([SUITE_NODE, simulationNode()]));`;
+  const env = { ...process.env, MABEAM_SUITE_NODE: JSON.stringify(NEW), MABEAM_TEST_NODE: THIS.path };
+  const printed = execFileSync(THIS.path, ["--input-type=module", "-e", script], { env, encoding: "utf8" });
+  expect(JSON.parse(printed)).toEqual([NEW, THIS]);
+});
+
 it("gives a Node only options that it knows", () => {
   expect(String(execFileSync(...nodeCommand(THIS, ["-p", "'started'"]))).trim()).toBe("started");
   expect(nodeCommand({ path: "node", version: "99.0.0" }, ["main.js"])).toEqual(["node", ["main.js"]]);

@@ -1,6 +1,6 @@
 // Remembers which test stages have passed, for `--resume`.
 //
-// Invariant: a result counts only for the files, the Node and the test settings that produced it. Tests read docs,
+// Invariant: a result counts only for the files, the suite's Node and the test settings that produced it. Tests read docs,
 // examples and fixtures too, so a change to any file makes every result stale.
 import { mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

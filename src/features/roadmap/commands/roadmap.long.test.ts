@@ -1,8 +1,9 @@
 import { spawnSync } from "node:child_process";
 import { describe, expect, it } from "vitest";
+import { SUITE_NODE } from "../../../../tools/test/test-node.mjs";
 
 function roadmap(options: string) {
-  return spawnSync(process.execPath, ["tools/cli.mjs", "roadmap", ...options.split(" ")], {
+  return spawnSync(SUITE_NODE.path, ["tools/cli.mjs", "roadmap", ...options.split(" ")], {
     encoding: "utf8",
   });
 }
