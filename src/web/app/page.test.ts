@@ -90,6 +90,22 @@ describe("the still", () => {
     await vi.waitFor(() => expect(still()).toBeNull());
   });
 
+  test("goes when the run arrives after a page that does not show it", async () => {
+    const runStore = setUp();
+    const observed = new Promise((resolve) =>
+      new MutationObserver(resolve).observe(document.body, { childList: true, subtree: true }),
+    );
+    document.querySelector(".page-waiting")?.remove();
+    await observed;
+    expect(still()).not.toBeNull();
+    runStore.setState({ connection: { kind: "live" }, assigns: { run: runFixture() } });
+    expect(still()).toBeNull();
+
+    document.body.insertAdjacentHTML("beforeend", '<div id="still"></div>');
+    runStore.setState({ assigns: { run: runFixture() } });
+    expect(still(), "later frames are not watched").not.toBeNull();
+  });
+
   test("gives way at once when the worker could not start, so that the reason can be read", async () => {
     const runStore = setUp();
     runStore.setState({ connection: { kind: "lost", cause: "The worker failed.", lastEvents: [] } });

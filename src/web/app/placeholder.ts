@@ -24,7 +24,7 @@ declare global {
 
 export function removePlaceholderWhenLive(runStore: RunStore): void {
   if (document.getElementById("still") === null) return;
-  const observer = new MutationObserver(async () => {
+  const check = async (): Promise<void> => {
     const { connection, assigns } = runStore.getState();
     const hasFailed =
       (connection.kind !== "connecting" && connection.kind !== "live") ||
@@ -36,13 +36,17 @@ export function removePlaceholderWhenLive(runStore: RunStore): void {
     if (!hasFailed && assigns.run?.playing && assigns.run.nowUs < (globalThis.firstScreen?.nowUs ?? 0))
       return;
     observer.disconnect();
+    unsubscribe();
     if (hasFailed || globalThis.firstScreen === undefined) return removePlaceholder();
     // Pictures are drawn after their page, once they are measured.
     await new Promise<void>(afterPaint);
     await new Promise<void>(whenDrawn);
     await globalThis.firstScreen?.released();
     await takeOver(globalThis.firstScreen);
-  });
+  };
+  // The document does not change with the run on a page that shows nothing of it, such as the course's contents.
+  const unsubscribe = runStore.subscribe(check);
+  const observer = new MutationObserver(check);
   observer.observe(document.body, { childList: true, characterData: true, subtree: true });
 }
 
