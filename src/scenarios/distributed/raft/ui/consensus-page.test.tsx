@@ -158,6 +158,13 @@ describe("actions", () => {
     expect(act).toHaveBeenLastCalledWith({ kind: "cut_link", target: "n3-n4" });
   });
 
+  test("figures that come and go are below a server's buttons, which therefore do not move", () => {
+    const { servers } = consensusFixture();
+    renderPage({ leader: "n1", servers: { ...servers, n1: { ...servers.n1, waiting: 2 } } });
+    const panel = screen.getByRole("region", { name: "Server n1" });
+    expect(panel.lastElementChild?.textContent).toContain("Pending requests2");
+  });
+
   test("orders to the servers wait until one runs that could take them, and say why", () => {
     const { act } = renderPage();
     for (const name of [/^Align timers/, /^Campaign/, /^Make leader/]) {
@@ -198,5 +205,7 @@ describe("without a replicated log", () => {
   test("while the nodes start nothing is claimed", () => {
     renderPage({ order: [], servers: {} });
     expect(screen.getByText("No Raft server is running yet")).toBeDefined();
+    expect(document.querySelector(".topic-bar .topic-outcome")?.textContent).toBe("The nodes are starting.");
+    expect(button(/^Rewind to the election/).getAttribute("aria-disabled")).toBe("true");
   });
 });

@@ -29,6 +29,7 @@ import "./consensus.css";
 import "./consensus-parts.css";
 
 const SCENARIO_WITH_CONSENSUS = "#/run/learning-cluster?lens=consensus";
+const REWIND = "Rewind to the election";
 
 export function PageComponent(props: PageProps<"consensus">) {
   const { assigns, params, selection, act } = props;
@@ -134,7 +135,7 @@ function Standing({ assigns, onRewind }: { readonly assigns: Assigns; readonly o
           : { tone: isStarting ? "pending" : "bad", text: why }
       }
       action={{
-        label: "Rewind to the election",
+        label: REWIND,
         onPress: election === null ? undefined : onRewind,
         leavesClock: true,
       }}
@@ -186,10 +187,18 @@ function NoConsensus({ mayCome }: { readonly mayCome: boolean }) {
   return (
     <section className="consensus-page" aria-label="Consensus">
       {mayCome ? (
-        <EmptyState
-          title="No Raft server is running yet"
-          reason="The nodes are still starting; their logs appear here in a moment."
-        />
+        <>
+          {/* The bar is there from the start, so that the page does not move when it replaces the shell's headline. */}
+          <TopicBar
+            outcome={{ tone: "pending", text: "The nodes are starting." }}
+            action={{ label: REWIND, onPress: undefined }}
+          />
+          <EmptyState
+            title="No Raft server is running yet"
+            reason="Each server's log appears here when it starts."
+          />
+          <ScriptStep />
+        </>
       ) : (
         <EmptyState
           title="This scenario has no replicated log"
