@@ -10,7 +10,7 @@ test("a fitted part has a gap for each number that follows the size, and a templ
   const circle = (r: number) => `<circle id="n1" cx="0.33333" r="${r}"></circle>`;
   expect(fittedPart([circle(10.4), circle(20), circle(30), circle(41), "<p></p>", "<p></p>"], 2)).toEqual({
     templates: [
-      { texts: ['<circle id="n1" cx="0.333" r="', '"></circle>'], steps: [[10, 10, 20, 1, 0, 0]] },
+      { texts: ['<circle id="n1" cx="0.333" r="', '"></circle>'], steps: [[10, 10, 20, 1]] },
       { texts: ["<p></p>"], steps: [] },
     ],
     templateAt: [0, 0, 0, 0, 1, 1],

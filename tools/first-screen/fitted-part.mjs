@@ -59,6 +59,7 @@ function templateOf(grid, columns) {
 
 /**
  * What each value adds to its neighbours to the left and above. These differences are mostly 0, which compresses well.
+ * Trailing zeros are left out, since the browser has to parse every number before its first paint.
  *
  * @param {readonly number[]} values
  * @param {number} columns
@@ -68,5 +69,6 @@ function stepsOf(values, columns) {
   const scale = values.every((value) => Math.abs(value) < 2) ? 100 : 1;
   const at = (/** @type {number} */ cell) => Math.round(scale * (values[cell] ?? 0));
   const down = (/** @type {number} */ cell) => at(cell) - at(cell - columns);
-  return values.map((_, cell) => (down(cell) - (cell % columns === 0 ? 0 : down(cell - 1))) / scale);
+  const steps = values.map((_, cell) => (down(cell) - (cell % columns === 0 ? 0 : down(cell - 1))) / scale);
+  return steps.slice(0, steps.findLastIndex((step) => step !== 0) + 1);
 }
