@@ -5,7 +5,7 @@ import { condaFolder } from "../programs/conda-forge.mjs";
 
 /** @typedef {{ readonly path: string, readonly version: string }} NodeProgram */
 
-/** It has a mid-tier compiler, which Node 20 lacks, and so simulates in about a quarter less time. */
+/** The version of Node that is fetched for long simulations. It has a mid-tier compiler, which Node 20 lacks. */
 const FAST_MAJOR = 24;
 
 /**
