@@ -99,7 +99,9 @@ export async function measurePage(browser, url, { name, hash }) {
  */
 async function middleReport(browser, address, options) {
   const reports = [];
-  for (let run = 0; run < RUNS; run++) reports.push(await report(browser, address, options));
+  const measure = () => report(browser, address, options);
+  // Now and then Chromium's trace lacks the navigation (NO_NAVSTART), and Lighthouse asks to be run again.
+  for (let run = 0; run < RUNS; run++) reports.push(await measure().catch(measure));
   const middle = quantileOf(
     reports.map(({ performance }) => performance),
     0.5,
@@ -124,7 +126,7 @@ async function report(browser, address, options) {
       env: { CHROME_PATH: browser },
       output: "stderr",
     });
-    if (code !== 0) throw new Error(`${LIGHTHOUSE} ended with ${code}; the first time it needs the network`);
+    if (code !== 0) throw new Error(`${LIGHTHOUSE} ended with ${code}. The cause is printed above.`);
     const { categories, audits } = JSON.parse(readFileSync(file, "utf8"));
     const score = (/** @type {string} */ id) => Math.round(100 * categories[id].score);
     return {
