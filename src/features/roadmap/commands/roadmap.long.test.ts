@@ -1,19 +1,16 @@
-import { spawnSync } from "node:child_process";
 import { describe, expect, it } from "vitest";
-import { SUITE_NODE } from "../../../../tools/test/test-node.mjs";
+import { runBinary } from "../../../dev/testkit/binary.ts";
 
-function roadmap(options: string) {
-  return spawnSync(SUITE_NODE.path, ["tools/cli.mjs", "roadmap", ...options.split(" ")], {
-    encoding: "utf8",
-  });
-}
+const roadmap = (options: string) => runBinary(`roadmap ${options}`);
 
 describe("roadmap", { timeout: 180_000 }, () => {
-  it("prints the same JSON on one thread and on two, and a missed criterion is no error", () => {
-    const [one, two] = [1, 2].map((threads) =>
-      roadmap(`--stage 2 --seeds 2 --only test_cleanup,leak_detection --threads ${threads} --json`),
+  it("prints the same JSON on one thread and on two, and a missed criterion is no error", async () => {
+    const [one, two] = await Promise.all(
+      [1, 2].map((threads) =>
+        roadmap(`--stage 2 --seeds 2 --only test_cleanup,leak_detection --threads ${threads} --json`),
+      ),
     );
-    expect(one?.status).toBe(0);
+    expect(one?.exitCode).toBe(0);
     expect(two?.stdout).toBe(one?.stdout);
     const row = { title: expect.any(String), kind: "simulated", samples: 2, defects: expect.any(Array) };
     expect(JSON.parse(one?.stdout ?? "")).toEqual({
@@ -27,14 +24,16 @@ describe("roadmap", { timeout: 180_000 }, () => {
     });
   });
 
-  it("prints a table, and switches a flag against the stage", () => {
-    const { stdout } = roadmap("--seeds 1 --only leak_detection --off leak_slopes");
+  it("prints a table, and switches a flag against the stage", async () => {
+    const { stdout } = await roadmap("--seeds 1 --only leak_detection --off leak_slopes");
     expect(stdout).toMatch(/leak_detection +simulated +1 +1 wrong verdict += 0 wrong verdicts +NO/);
     expect(stdout).toContain("Stage 4: 0 of 1 criteria met.");
   });
 
-  it("runs with a seeded bug, which its criterion names and catches", () => {
-    const { stdout } = roadmap("--seeds 1 --only comms_supervised --defect comms_requests_not_sent --json");
+  it("runs with a seeded bug, which its criterion names and catches", async () => {
+    const { stdout } = await roadmap(
+      "--seeds 1 --only comms_supervised --defect comms_requests_not_sent --json",
+    );
     const defects = ["comms_requests_not_sent"];
     expect(JSON.parse(stdout)).toMatchObject({ defects, criteria: [{ met: false, defects }] });
   });
@@ -44,7 +43,11 @@ describe("roadmap", { timeout: 180_000 }, () => {
     ["--stage 5", "--stage must be a whole number from 0 to 4"],
     ["--only leak_detecton", "did you mean leak_detection?"],
     ["--on leak_slopes --off leak_slopes", "both on and off"],
-  ])("refuses %s", (options, words) => {
-    expect(roadmap(options)).toMatchObject({ status: 2, stdout: "", stderr: expect.stringContaining(words) });
+  ])("refuses %s", async (options, words) => {
+    expect(await roadmap(options)).toMatchObject({
+      exitCode: 2,
+      stdout: "",
+      stderr: expect.stringContaining(words),
+    });
   });
 });
