@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-import { cleanup, fireEvent, render, screen, within } from "@testing-library/react";
+import { cleanup, fireEvent, act as inReact, render, screen, within } from "@testing-library/react";
 import { useState } from "react";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { consensusFixture } from "../../../../dev/testkit/assigns/consensus.ts";
@@ -25,7 +25,7 @@ function renderPage(over: Partial<ConsensusAssigns> = {}) {
   function Host({ assigns }: { readonly assigns: ConsensusAssigns }) {
     const [params, setParams] = useState<Params>({});
     const [selection, select] = useState<string | null>(null);
-    Object.assign(seen, { params, selection });
+    Object.assign(seen, { params, selection, select });
     return (
       <PageComponent
         assigns={assigns}
@@ -158,11 +158,24 @@ describe("actions", () => {
     expect(act).toHaveBeenLastCalledWith({ kind: "cut_link", target: "n3-n4" });
   });
 
-  test("figures that come and go are below a server's buttons, which therefore do not move", () => {
+  test("the panel follows the leader until a server is acted on or selected, and then stays", () => {
+    const { show, seen } = renderPage({ leader: "n1" });
+    const shown = () => screen.getByRole("heading", { name: /^Server/ }).textContent;
+    show({ leader: "n2" });
+    fireEvent.click(region("Server n2").getByRole("button", { name: /^Crash/ }));
+    show({ leader: "n3" });
+    expect(shown()).toBe("Server n2");
+    fireEvent.click(button(/^n4 follower/));
+    inReact(() => seen.select(null));
+    expect(shown()).toBe("Server n4");
+  });
+
+  test("figures and panels that grow come after a server's buttons, which therefore do not move", () => {
     const { servers } = consensusFixture();
     renderPage({ leader: "n1", servers: { ...servers, n1: { ...servers.n1, waiting: 2 } } });
     const panel = screen.getByRole("region", { name: "Server n1" });
     expect(panel.lastElementChild?.textContent).toContain("Pending requests2");
+    expect(panel.previousElementSibling).toBeNull();
   });
 
   test("orders to the servers wait until one runs that could take them, and say why", () => {
@@ -205,7 +218,7 @@ describe("without a replicated log", () => {
   test("while the nodes start nothing is claimed", () => {
     renderPage({ order: [], servers: {} });
     expect(screen.getByText("No Raft server is running yet")).toBeDefined();
-    expect(document.querySelector(".topic-bar .topic-outcome")?.textContent).toBe("The nodes are starting.");
+    expect(document.querySelector(".topic-bar .topic-outcome")?.textContent).toContain("Press Play");
     expect(button(/^Rewind to the election/).getAttribute("aria-disabled")).toBe("true");
   });
 });

@@ -39,15 +39,14 @@ export function PageComponent(props: PageProps<"consensus">) {
   const isTable = params["table"] === true;
   const entry = typeof params["entry"] === "string" ? params["entry"] : "";
   const askedFrom = Number(params["from"]) || 0;
-  const selected = nodeIn(selection);
-  const server = assigns.servers[selected ?? ""] ?? assigns.servers[assigns.leader ?? assigns.order[0] ?? ""];
+  const { server, actOnServer } = useShownServer(props);
   const go = (us: number) => void session.transport({ kind: "seek", us: Math.max(0, us) });
   const rewind = () => {
     if (assigns.election !== null) go(assigns.election.startedUs - 1);
   };
   const onKeyDown = useOrderKeys({ props, server: server?.id ?? null, rewind, setProposing });
   if (!assigns.hasConsensus || assigns.order.length === 0)
-    return <NoConsensus mayCome={assigns.hasConsensus} />;
+    return <NoConsensus mayCome={assigns.hasConsensus} playing={props.playing} />;
   const { onEntry, onServer } = choosing(props, push);
   return (
     // biome-ignore lint/a11y/noNoninteractiveElementInteractions: the shortcuts must work wherever the focus is within this section.
@@ -88,21 +87,38 @@ export function PageComponent(props: PageProps<"consensus">) {
         />
       ) : null}
       <div className="consensus-panels">
-        <SidesPanel assigns={assigns} />
-        <ElectionPanel assigns={assigns} />
+        {/* The panel with buttons is first, because the others grow and would push it down where the panels wrap. */}
         <Detail
           assigns={assigns}
           server={server}
-          isSelected={selected === server?.id}
-          act={act}
+          isSelected={nodeIn(selection) === server?.id}
+          act={actOnServer}
           onClose={() => push({ entry: "" })}
         />
+        <SidesPanel assigns={assigns} />
+        <ElectionPanel assigns={assigns} />
       </div>
     </section>
   );
 }
 
 type Assigns = PageProps<"consensus">["assigns"];
+
+/**
+ * The server that was last selected or acted on, or else the leader. If the panel went on to the next leader, a second press
+ * of its button would crash that one too.
+ */
+function useShownServer({ assigns: { servers, leader, order }, selection, act }: PageProps<"consensus">) {
+  const [kept, keep] = useState<string>();
+  const selected = servers[nodeIn(selection) ?? ""];
+  if (selected !== undefined && selected.id !== kept) keep(selected.id);
+  const server = selected ?? servers[kept ?? ""] ?? servers[leader ?? order[0] ?? ""];
+  const actOnServer = (action: Action): void => {
+    keep(server?.id);
+    act(action);
+  };
+  return { server, actOnServer };
+}
 
 /** What a click on an entry or a server selects. */
 function choosing({ assigns, select }: PageProps<"consensus">, push: (change: Params) => void) {
@@ -180,7 +196,7 @@ function Detail({ assigns, server, isSelected, act, onClose }: DetailProps) {
   return <ServerPanel assigns={assigns} server={server} isSelected={isSelected} act={act} />;
 }
 
-function NoConsensus({ mayCome }: { readonly mayCome: boolean }) {
+function NoConsensus({ mayCome, playing }: { readonly mayCome: boolean; readonly playing: boolean }) {
   const open = () => {
     location.hash = SCENARIO_WITH_CONSENSUS;
   };
@@ -190,7 +206,10 @@ function NoConsensus({ mayCome }: { readonly mayCome: boolean }) {
         <>
           {/* The bar is there from the start, so that the page does not move when it replaces the shell's headline. */}
           <TopicBar
-            outcome={{ tone: "pending", text: "The nodes are starting." }}
+            outcome={{
+              tone: "pending",
+              text: playing ? "The nodes are starting." : "The run is paused. Press Play to start the nodes.",
+            }}
             action={{ label: REWIND, onPress: undefined }}
           />
           <EmptyState

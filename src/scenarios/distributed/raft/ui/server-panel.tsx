@@ -27,15 +27,17 @@ export function ServerPanel({ assigns, server, isSelected, act }: ServerPanelPro
         {follows}
         {server.isFromDisk && lastIndex > 0 ? "; showing its state on disk" : ""}
       </p>
-      <ServerActions assigns={assigns} server={server} isSelected={isSelected} act={act} />
-      <Links assigns={assigns} id={id} act={act} />
-      {/* The figures come last, because their number changes many times a second and would move the buttons. */}
       <dl className="server-facts">
         <Fact name="Log" value={baseIndex > 0 ? `${baseIndex + 1} to ${lastIndex}` : `up to ${lastIndex}`} />
-        {server.snapshotIndex > 0 ? <Fact name="Snapshot" value={`up to ${server.snapshotIndex}`} /> : null}
-        <Fact name="Member" value={changeWord(server, assigns.configuration) ?? "voter"} />
         <Fact name="Commit index" value={String(commitIndex)} />
         <Fact name="Applied" value={server.isFromDisk ? "–" : String(appliedIndex)} />
+      </dl>
+      <ServerActions assigns={assigns} server={server} isSelected={isSelected} act={act} />
+      <Links assigns={assigns} id={id} act={act} />
+      {/* These figures come and go, or change their length. Above the buttons they would move them. */}
+      <dl className="server-facts">
+        {server.snapshotIndex > 0 ? <Fact name="Snapshot" value={`up to ${server.snapshotIndex}`} /> : null}
+        <Fact name="Member" value={changeWord(server, assigns.configuration) ?? "voter"} />
         {progress === "" ? null : <Fact name="Replication progress" value={progress} />}
         {waiting > 0 ? <Fact name="Pending requests" value={String(waiting)} /> : null}
       </dl>
