@@ -155,6 +155,13 @@ it.each([
   ["beside the clients' node", { edition: 3, with: "serving" }, "", true, "[:n1, :n2, :n3]"],
   ["beside the clients' node in edition 2", { edition: 2, with: "serving" }, "", false, null],
   ["while a link flaps", { edition: 3 }, "at 100 ms: flap n1-n2 every 100 ms, 20 times", false, null],
+  [
+    "between the cuts of a flap in edition 2",
+    { edition: 2 },
+    "at 100 ms: flap n1-n2 every 100 ms, 20 times",
+    true,
+    "[:n1, :n2, :n3]",
+  ],
   ["while a link is cut in edition 2", { edition: 2 }, "at 100 ms: cut n1 from n2", true, null],
 ])("healthy_for? on the platform, %s", async (_what, set, faults, applicable, violation) => {
   const text = simulation(`def platform_feature, do: []
