@@ -1,7 +1,7 @@
 // Fetches programs for the tests from conda-forge into node_modules/.cache.
 import { spawnSync } from "node:child_process";
 import { randomUUID } from "node:crypto";
-import { existsSync, renameSync, rmSync, symlinkSync } from "node:fs";
+import { existsSync, lstatSync, renameSync, rmSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "../project.mjs";
 
@@ -42,7 +42,9 @@ export function installOnce(link, file, install) {
   const prefix = `${link}-${randomUUID().slice(0, 8)}`;
   if (install(prefix) && !isThere()) {
     symlinkSync(prefix, `${prefix}.link`, "junction");
-    rmSync(link, { recursive: true, force: true });
+    // A rename replaces a link in one step, but not a folder.
+    if (lstatSync(link, { throwIfNoEntry: false })?.isDirectory())
+      rmSync(link, { recursive: true, force: true });
     renameSync(`${prefix}.link`, link);
   } else rmSync(prefix, { recursive: true, force: true });
   return isThere();
