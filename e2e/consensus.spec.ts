@@ -37,7 +37,11 @@ test("a leader that is cut off: the words, the next leader, and back to just bef
   await openAt(page, "learning-cluster", "consensus", 4);
   const { leader } = await waitForRun(page, (run) => run.leader !== null);
   const panel = page.getByRole("region", { name: `Server ${leader}` });
+  const crashLeft = async () => (await panel.getByRole("button", { name: /^Crash/ }).boundingBox()).x;
+  const leftBefore = await crashLeft();
   await panel.getByRole("button", { name: /^Isolate/ }).click();
+  await expect(panel.getByRole("button", { name: "Reconnect" })).toBeVisible();
+  expect(await crashLeft()).toBe(leftBefore);
   await expect(
     page.getByText(new RegExp(`${leader} leads term 1 but can no longer reach a quorum`)).first(),
   ).toBeVisible();

@@ -18,10 +18,10 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-function renderPage(over: Partial<ConsensusAssigns> = {}) {
+function renderPage(over: Partial<ConsensusAssigns> = {}, playing = false) {
   const session = recordingSession();
   const act = vi.fn();
-  const seen: { params: Params; selection: string | null } = { params: {}, selection: null };
+  const seen = { params: {}, selection: null, select: vi.fn() };
   function Host({ assigns }: { readonly assigns: ConsensusAssigns }) {
     const [params, setParams] = useState<Params>({});
     const [selection, select] = useState<string | null>(null);
@@ -35,7 +35,7 @@ function renderPage(over: Partial<ConsensusAssigns> = {}) {
         params={params}
         setParams={setParams}
         drawTimeUs={() => 9_000_000}
-        playing={false}
+        playing={playing}
         theme="light"
       />
     );
@@ -215,10 +215,13 @@ describe("without a replicated log", () => {
     location.hash = "";
   });
 
-  test("while the nodes start nothing is claimed", () => {
-    renderPage({ order: [], servers: {} });
+  test.each([
+    [true, "The nodes are starting"],
+    [false, "Press Play"],
+  ])("before the nodes start nothing is claimed (playing: %s)", (playing, words) => {
+    renderPage({ order: [], servers: {} }, playing);
     expect(screen.getByText("No Raft server is running yet")).toBeDefined();
-    expect(document.querySelector(".topic-bar .topic-outcome")?.textContent).toContain("Press Play");
+    expect(document.querySelector(".topic-bar .topic-outcome")?.textContent).toContain(words);
     expect(button(/^Rewind to the election/).getAttribute("aria-disabled")).toBe("true");
   });
 });
