@@ -17,6 +17,8 @@ const REGRESSIONS = [
   "--scenario agent-memory --first 20270101 --seeds 1 --preset",
   // A forged vote waits for an open proposal on its variable.
   "--scenario security --first 22005 --seeds 1 --preset",
+  // A crash damages an agent's checkpoint, and with it the fencing tokens.
+  "--scenario variable-rollback --first 27005 --seeds 1 --preset",
 ];
 
 afterEach(() => vi.restoreAllMocks());

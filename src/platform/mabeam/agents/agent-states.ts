@@ -5,7 +5,8 @@
  * The store is a fenced resource: it refuses a save by an earlier incarnation, or one made with an older version of a variable
  * than a previous save.
  *
- * Invariant: the incarnation and tokens of an agent's saved state never decrease.
+ * Invariant: the incarnation and tokens of an agent's saved state never decrease. The tokens are part of the checkpoint, so
+ * they start again if a crash damages that record.
  */
 
 import { type Context, isDamaged, isTagged, type Module, type Term } from "../../../engine/kernel/index.ts";
@@ -87,7 +88,7 @@ function handleCast(ctx: Context, request: Term, state: StoreState): NoreplyResu
   ctx.tablePut(AGENT_STATES, agent, saved);
   const saves = (state.saves[agent] ?? 0) + 1;
   if (saves % CHECKPOINT_EVERY === 1 || request[2] === true)
-    writeUnlessRefused(ctx, () => ctx.diskPut(diskKey(agent), saved));
+    writeUnlessRefused(ctx, () => ctx.diskPut(savedAgentKey(agent), saved));
   return noreply({ saves: { ...state.saves, [agent]: saves } });
 }
 
@@ -100,13 +101,14 @@ function isOutOfDate(saved: SavedAgent, before: SavedAgent): boolean {
 
 /** The last checkpoint; undefined when there is none, or a crash has damaged it: then the agent learns anew. */
 function savedOnDisk(ctx: Context, agent: string): SavedAgent | undefined {
-  const saved = ctx.diskGet(diskKey(agent));
+  const saved = ctx.diskGet(savedAgentKey(agent));
   if (isDamaged(saved))
     reportError(ctx, "deserialization_failed", `The checkpoint of ${agent} on disk is damaged`, { agent });
   return isDamaged(saved) ? undefined : (saved as SavedAgent | undefined);
 }
 
-function diskKey(agent: string): string {
+/** The key of an agent's checkpoint on its node's disk. */
+export function savedAgentKey(agent: string): string {
   return `agent_state:${agent}`;
 }
 

@@ -5,7 +5,7 @@ export { AGENT_DIRECTORY, listAgents, lookUpAgent } from "./agent-directory.ts";
 export type { AgentSpec } from "./agent-spec.ts";
 export { childSpecOf } from "./agent-spec.ts";
 export type { SavedAgent } from "./agent-states.ts";
-export { ACCURACIES, AGENT_STATES, saveAgent } from "./agent-states.ts";
+export { ACCURACIES, AGENT_STATES, saveAgent, savedAgentKey } from "./agent-states.ts";
 export {
   createDatasetModule,
   createShardModules,

@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { Team } from "../../../dev/testkit/agents/team.ts";
 import type { TeamOptions } from "../../../dev/testkit/agents/team-code.ts";
 import { SECOND_US } from "../../../engine/base/index.ts";
+import { DAMAGED } from "../../../engine/kernel/damaged.ts";
 import { type Module, type Node, sendFromOutside, type Term } from "../../../engine/kernel/index.ts";
 import { createChecks } from "../../../engine/world/checks.ts";
 import type { StateMachine } from "../../foundation/consensus/index.ts";
@@ -166,6 +167,29 @@ describe("a state that no seeded bug leads to", () => {
 });
 
 describe("fencing", () => {
+  it.each([
+    ["agent-1", { applied: {} }, undefined],
+    ["agent-2", { applied: {} }, "with token 0"],
+    ["agent-1", { incarnation: 0 }, "from incarnation 0"],
+  ])("with a damaged checkpoint of %s, a save of agent-1 with %j violates: %s", (damaged, change, words) => {
+    const { team, violations } = watched();
+    const [node] = team.nodes;
+    const table = node.tables.get("agent_states");
+    const saved = table.rows.get("agent-1");
+    const runStore = () => {
+      sendFromOutside(node, "agent_states", "something", 0);
+      team.run(team.nowUs + 1_000);
+    };
+    node.disk.put(`agent_state:${damaged}`, DAMAGED);
+    table.delete("agent-1");
+    runStore();
+    table.put("agent-1", { ...saved, ...change });
+    runStore();
+    expect(violations()).toEqual(
+      words ? [["variables_tokens_never_go_back", expect.stringContaining(words)]] : [],
+    );
+  });
+
   it("a store that takes an old state is found (V7)", () => {
     const { team, violations } = watched();
     const node = team.nodes[0] as Node;
