@@ -28,5 +28,6 @@ IO.inspect(Agent.get(:stock, & &1))
 Application.delete_env(:shop, :stock)
 IO.inspect({Application.get_env(:shop, :stock, :none), Application.fetch_env(:shop, :stock), Application.get_all_env(:shop)})
 Process.exit(Process.whereis(Shop.Supervisor), :kill)
-Process.sleep(30)
-IO.inspect(List.keymember?(Application.started_applications(), :shop, 0))
+started? = fn -> List.keymember?(Application.started_applications(), :shop, 0) end
+Stream.interval(30) |> Stream.take(1000) |> Enum.find(fn _ -> not started?.() end)
+IO.inspect(started?.())

@@ -6,5 +6,5 @@ Agent.cast({:global, :leader}, &(&1 + 5))
 IO.inspect(Agent.get({:global, :leader}, & &1))
 
 Process.exit(first, :kill)
-Process.sleep(50)
+Stream.interval(10) |> Stream.take(1000) |> Enum.find(fn _ -> GenServer.whereis({:global, :leader}) not in [nil, first] end)
 IO.inspect({Agent.get({:global, :leader}, & &1), GenServer.whereis({:global, :leader}) == first})

@@ -5,7 +5,7 @@ for restart <- [:permanent, :transient, :temporary], reason <- [:normal, {:shutd
   {:ok, supervisor} = Supervisor.start_link([child], strategy: :one_for_one)
   [{:child, pid, :worker, [Agent]}] = Supervisor.which_children(supervisor)
   Agent.stop(pid, reason)
-  Process.sleep(10)
+  Stream.interval(10) |> Stream.take(1000) |> Enum.find(fn _ -> not List.keymember?(Supervisor.which_children(supervisor), pid, 1) end)
   states = for {_, new, _, _} <- Supervisor.which_children(supervisor), do: if(is_pid(new), do: :restarted, else: new)
   IO.inspect({restart, reason, states})
 end

@@ -11,10 +11,13 @@ catch
 end
 
 quick = Task.async(String, :upcase, ["done"])
-Process.sleep(20)
+ended = Process.monitor(quick.pid)
+receive do: ({:DOWN, ^ended, _, _, _} -> :ok)
 IO.inspect({quick.mfa, Task.shutdown(quick, :brutal_kill)})
 
-tasks = [Task.completed(1), slow.(), Task.async(fn -> 3 end)]
+tasks = [Task.completed(1), slow.(), third = Task.async(fn -> 3 end)]
+ended = Process.monitor(third.pid)
+receive do: ({:DOWN, ^ended, _, _, _} -> :ok)
 IO.inspect(for {_, outcome} <- Task.yield_many(tasks, timeout: 30, on_timeout: :kill_task), do: outcome)
 IO.inspect(for {_, outcome} <- Task.yield_many([slow.(), Task.async(fn -> :first end)], limit: 1), do: outcome)
 IO.inspect({Task.ignore(slow.()), Process.info(self(), :messages)})
