@@ -6,7 +6,7 @@
  * than a previous save.
  *
  * Invariant: the incarnation and tokens of an agent's saved state never decrease. The tokens are part of the checkpoint, so
- * they start again if a crash damages that record.
+ * they go back with it if a crash damages it or undoes its unsynced write.
  */
 
 import { type Context, isDamaged, isTagged, type Module, type Term } from "../../../engine/kernel/index.ts";

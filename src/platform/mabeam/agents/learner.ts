@@ -170,7 +170,7 @@ export function applyVersions<S extends LearnerState>(
   cast(ctx, VARIABLES, ["applied", { agent, incarnation, versions }]);
   if (newer.length === 0) return state;
   const next = { ...learnt, incarnation, applied };
-  // The save is durable, so that even a node crash cannot take the agent back to older tokens.
+  // The save is durable, so that a node crash after the sync does not take the agent back to older tokens.
   saveAgent(ctx, next, true);
   const switched = { ...state, learnt: next, watch: watchOver(state, newer) };
   // The search starts afresh from the new version, after the agent has trained with it for a while.

@@ -5,6 +5,15 @@ import { SmallMap } from "../../../engine/world/checkers/memory/small-map.ts";
 import { AGENT_STATES, type SavedAgent, savedAgentKey } from "../agents/index.ts";
 import { firstProblem, variablesChecker } from "./variables-checker.ts";
 
+/** An agent's last accepted state, and whether the store had written its tokens to disk. */
+interface Accepted {
+  readonly saved: SavedAgent;
+  readonly isWritten: boolean;
+}
+
+/** The key of an agent in one node's store. Each store is a resource of its own, and an agent may move between them. */
+const keyOf = (node: Node, { agent }: SavedAgent): string => `${node.name}:${agent}`;
+
 export const tokensNeverGoBack = variablesChecker(
   {
     id: "variables_tokens_never_go_back",
@@ -12,7 +21,7 @@ export const tokensNeverGoBack = variablesChecker(
     source: "Agreement on variables, invariant V7",
   },
   () => {
-    const accepted = new SmallMap<string, SavedAgent>();
+    const accepted = new SmallMap<string, Accepted>();
     return {
       memory: [accepted],
       ofServer: {
@@ -20,14 +29,14 @@ export const tokensNeverGoBack = variablesChecker(
         look(node, compared) {
           const rows = node.tables.get(AGENT_STATES)?.rows;
           if (rows === undefined) return undefined;
-          if (rows.size === 0) forgetDestroyedTokens(accepted, node);
+          if (rows.size === 0) forgetLostTokens(accepted, node);
           for (const row of rows.values()) {
             const saved = row as unknown as SavedAgent;
-            // Each node's store is a resource of its own, and an agent may move between them.
-            const key = `${node.name}:${savedAgentKey(saved.agent)}`;
-            const before = accepted.get(key);
+            const key = keyOf(node, saved);
+            const before = accepted.get(key)?.saved;
             if (before === saved) continue;
-            accepted.set(key, saved);
+            const isWritten = olderToken(saved, tokensOnDisk(node, saved.agent)) === undefined;
+            accepted.set(key, { saved, isWritten });
             compared();
             const problem = before === undefined ? undefined : setback(before, saved);
             if (problem !== undefined) return problem;
@@ -39,16 +48,20 @@ export const tokensNeverGoBack = variablesChecker(
   },
 );
 
+/** The tokens in an agent's checkpoint; none if that is missing or damaged. */
+function tokensOnDisk(node: Node, agent: string): SavedAgent["applied"] {
+  const record = node.disk.files.get(savedAgentKey(agent));
+  return record === undefined || isDamaged(record) ? {} : (record as SavedAgent).applied;
+}
+
 /**
- * Forgets the tokens of the agents whose checkpoints a crash has damaged: a store that starts from such a record has no state
- * left to protect. Their incarnations must still not go back.
+ * Goes back to the tokens on disk, for a store that starts again. A crash can damage a checkpoint or undo an unsynced one, and
+ * then the newer state is no longer there to protect. Tokens that the store never wrote are not excused, and nor are incarnations.
  */
-function forgetDestroyedTokens(accepted: SmallMap<string, SavedAgent>, node: Node): void {
-  for (const [file, content] of node.disk.files) {
-    const key = `${node.name}:${file}`;
-    const before = isDamaged(content) ? accepted.get(key) : undefined;
-    if (before !== undefined) accepted.set(key, { ...before, applied: {} });
-  }
+function forgetLostTokens(accepted: SmallMap<string, Accepted>, node: Node): void {
+  for (const [key, { saved, isWritten }] of accepted.entries())
+    if (isWritten && key === keyOf(node, saved))
+      accepted.set(key, { saved: { ...saved, applied: tokensOnDisk(node, saved.agent) }, isWritten });
 }
 
 function setback(before: SavedAgent, saved: SavedAgent): string | undefined {
@@ -56,8 +69,12 @@ function setback(before: SavedAgent, saved: SavedAgent): string | undefined {
   if (saved.incarnation < before.incarnation) {
     return `the store accepted state of ${agent} from incarnation ${saved.incarnation} after one from ${before.incarnation}`;
   }
-  return firstProblem(Object.values(before.applied), ({ variable, token }) => {
-    const now = saved.applied[variable]?.token ?? 0;
+  return olderToken(before, saved.applied);
+}
+
+function olderToken({ agent, applied }: SavedAgent, later: SavedAgent["applied"]): string | undefined {
+  return firstProblem(Object.values(applied), ({ variable, token }) => {
+    const now = later[variable]?.token ?? 0;
     if (now >= token) return undefined;
     return `the store accepted state of ${agent} with token ${now} for ${variable} after one with ${token}`;
   });

@@ -167,24 +167,40 @@ describe("a state that no seeded bug leads to", () => {
 });
 
 describe("fencing", () => {
+  const FILE = "agent_state:agent-1";
+  const damage = ({ disk }) => disk.put(FILE, DAMAGED);
+  const undo = ({ disk, saved }) => disk.put(FILE, { ...saved, applied: {} });
+  const undoFirst = ({ disk }) => disk.delete(FILE);
+  const restart = ({ table }) => table.delete("agent-1");
+  const save =
+    (change) =>
+    ({ table, saved }) =>
+      table.put("agent-1", { ...saved, ...change });
+  const saveOld = save({ applied: {} });
+
   it.each([
-    ["agent-1", { applied: {} }, undefined],
-    ["agent-2", { applied: {} }, "with token 0"],
-    ["agent-1", { incarnation: 0 }, "from incarnation 0"],
-  ])("with a damaged checkpoint of %s, a save of agent-1 with %j violates: %s", (damaged, change, words) => {
+    ["a damaged checkpoint", [damage, restart, saveOld], undefined],
+    ["an undone checkpoint", [undo, restart, saveOld], undefined],
+    ["an undone first checkpoint", [undoFirst, restart, saveOld], undefined],
+    ["an intact checkpoint", [restart, saveOld], "with token 0"],
+    ["damage without a restart", [damage, saveOld], "with token 0"],
+    ["tokens that were never written", [undo, save({}), restart, saveOld], "with token 0"],
+    [
+      "a restart elsewhere",
+      [({ other }) => other.tables.get("agent_states").delete("agent-2"), saveOld],
+      "with token 0",
+    ],
+    ["damage, by an old incarnation", [damage, restart, save({ incarnation: 0 })], "from incarnation 0"],
+  ])("an older save after %s", (_what, steps, words) => {
     const { team, violations } = watched();
-    const [node] = team.nodes;
+    const [node, other] = team.nodes;
     const table = node.tables.get("agent_states");
     const saved = table.rows.get("agent-1");
-    const runStore = () => {
-      sendFromOutside(node, "agent_states", "something", 0);
+    for (const step of steps) {
+      step({ disk: node.disk, table, saved, other });
+      for (const one of [node, other]) sendFromOutside(one, "agent_states", "something", 0);
       team.run(team.nowUs + 1_000);
-    };
-    node.disk.put(`agent_state:${damaged}`, DAMAGED);
-    table.delete("agent-1");
-    runStore();
-    table.put("agent-1", { ...saved, ...change });
-    runStore();
+    }
     expect(violations()).toEqual(
       words ? [["variables_tokens_never_go_back", expect.stringContaining(words)]] : [],
     );

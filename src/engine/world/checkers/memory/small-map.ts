@@ -14,6 +14,10 @@ export class SmallMap<K, V> implements Memory {
     return this.rows.get(key);
   }
 
+  entries(): Iterable<readonly [K, V]> {
+    return this.rows.entries();
+  }
+
   set(key: K, value: V): void {
     if (this.isShared) {
       this.rows = new Map(this.rows);
