@@ -33,10 +33,12 @@ export const tokensNeverGoBack = variablesChecker(
           for (const row of rows.values()) {
             const saved = row as unknown as SavedAgent;
             const key = keyOf(node, saved);
-            const before = accepted.get(key)?.saved;
-            if (before === saved) continue;
+            const last = accepted.get(key);
+            const before = last?.saved;
+            if (before === saved && last?.isWritten) continue;
             const isWritten = olderToken(saved, tokensOnDisk(node, saved.agent)) === undefined;
             accepted.set(key, { saved, isWritten });
+            if (before === saved) continue;
             compared();
             const problem = before === undefined ? undefined : setback(before, saved);
             if (problem !== undefined) return problem;

@@ -170,6 +170,9 @@ describe("fencing", () => {
   const FILE = "agent_state:agent-1";
   const damage = ({ disk }) => disk.put(FILE, DAMAGED);
   const undo = ({ disk, saved }) => disk.put(FILE, { ...saved, applied: {} });
+  const FIRST_TOKEN = { applied: { learning_rate: { variable: "learning_rate", token: 1 } } };
+  const undoToFirstToken = ({ disk, saved }) => disk.put(FILE, { ...saved, ...FIRST_TOKEN });
+  const write = ({ disk, saved }) => disk.put(FILE, saved);
   const undoFirst = ({ disk }) => disk.delete(FILE);
   const restart = ({ table }) => table.delete("agent-1");
   const save =
@@ -182,8 +185,11 @@ describe("fencing", () => {
     ["a damaged checkpoint", [damage, restart, saveOld], undefined],
     ["an undone checkpoint", [undo, restart, saveOld], undefined],
     ["an undone first checkpoint", [undoFirst, restart, saveOld], undefined],
+    ["damage to tokens that were written late", [undo, save({}), write, damage, restart, saveOld], undefined],
+    ["an undone write, with the disk's token", [undoToFirstToken, restart, save(FIRST_TOKEN)], undefined],
+    ["an undone write, below the disk's token", [undoToFirstToken, restart, saveOld], "after one with 1"],
     ["an intact checkpoint", [restart, saveOld], "with token 0"],
-    ["damage without a restart", [damage, saveOld], "with token 0"],
+    ["damage without a restart", [(store) => [damage(store), saveOld(store)]], "with token 0"],
     ["tokens that were never written", [undo, save({}), restart, saveOld], "with token 0"],
     [
       "a restart elsewhere",
