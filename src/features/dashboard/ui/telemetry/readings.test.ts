@@ -60,6 +60,25 @@ test("a rewind into an incident lands before its cure", () => {
   expect(incidentMomentS({ timeS: [1, 2, 3, 4], rows, happenings })).toBe(2);
 });
 
+test.each([
+  ["action", [0, 0, 0.4, 0.7, 0.4], 4],
+  ["action", [0, 0.4, 0.2, 0, 0], 2],
+  ["decision", [0, 0, 0.4, 0, 0], 2],
+])(
+  "with late answers before the %s at 2.3 s, and the failures %j, a rewind lands at %i s",
+  (kind, failed, atS) => {
+    const rows = [[0, 1, 1, 1, 1], failed].map((values) => ({
+      limit: { value: 0, clause: "{}" },
+      lines: [{ values }],
+    }));
+    const happenings = [
+      { atS: 2.3, kind, label: "changed" },
+      { atS: 4.6, kind: "decision", label: "back" },
+    ];
+    expect(incidentMomentS({ timeS: [1, 2, 3, 4, 5], rows, happenings })).toBe(atS);
+  },
+);
+
 test("a share is rounded neither to nothing nor to everything", () => {
   expect([0, 0.001, 0.995, 1].map((share) => figureText({ unit: "share" }, share)).join()).toBe(
     "0%,1%,99%,100%",

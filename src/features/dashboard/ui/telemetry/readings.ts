@@ -84,9 +84,20 @@ function causeOf(board: Board, [first]: readonly number[]): Board["happenings"][
     : marksBefore(board, board.timeS[first] ?? 0).findLast(({ kind }) => kind === "action");
 }
 
+/** The times of the incident. If more rows passed their limits after an action, that was no cure, and the times begin with those. */
+function incidentTimesS(board: Board): readonly number[] {
+  const incident = incidentOf(board);
+  const timesS = incident.map((index) => board.timeS[index] ?? 0);
+  const counts = incident.map((index) => board.rows.filter((row) => isInIncident(row, index)).length);
+  const worst = counts.indexOf(Math.max(...counts));
+  const lead: Span = [timesS[0] ?? 0, timesS[worst] ?? 0];
+  const isWorsened = board.happenings.some(({ kind, atS }) => kind === "action" && covers(lead, atS));
+  return isWorsened ? timesS.slice(worst) : timesS;
+}
+
 /** A moment of the incident that shows it uncured. A second's figures outlast the cure that came within it. */
 export function incidentMomentS(board: Board): number | undefined {
-  const timesS = incidentOf(board).map((index) => board.timeS[index] ?? 0);
+  const timesS = incidentTimesS(board);
   const cure = board.happenings.find(
     ({ label, kind, atS }) => label && kind !== "context" && atS > (timesS[0] ?? 0),
   );
