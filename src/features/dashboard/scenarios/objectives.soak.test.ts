@@ -19,24 +19,27 @@ const UNTIL_S = 52;
 /** The runs in which harm happens without a fault, so that silence would be wrong. Each has to prove that harm. */
 const HARMED = [
   // A return to SGD wins its short trial, and then diverges.
-  { seed: 12, rule: "change_rolled_back" },
+  { edition: 2, seed: 12, rule: "change_rolled_back" },
   // The preset's poor initial values diverge before the first vote replaces them.
-  { seed: 52, rule: "accuracy" },
+  { edition: LANDING.edition, seed: 52, rule: "accuracy" },
   // The busy phase begins with a burst above the 208 requests a second that batches of 1 can serve.
-  { seed: 58, rule: "request_latency" },
-  { seed: 84, rule: "request_latency" },
-  { seed: 100, rule: "request_latency" },
+  { edition: 2, seed: 58, rule: "request_latency" },
+  { edition: 2, seed: 84, rule: "request_latency" },
+  { edition: 2, seed: 100, rule: "request_latency" },
 ] as const;
 
-test.each(SEEDS.filter((seed) => HARMED.every((one) => one.seed !== seed)))(
+test.each(
+  SEEDS.filter((seed) => HARMED.every((one) => one.seed !== seed || one.edition !== LANDING.edition)),
+)(
   "the landing run with seed %i raises no alert",
   (seed) => expect(watchHealth("", LANDING, { seed }).at(UNTIL_S).alerts).toEqual([]),
   TIMEOUT_MS,
 );
 
 test.each(HARMED)(
-  "the landing run with seed $seed raises only $rule, for harm that is real and ends",
-  ({ seed, rule }) => expectTrueAlert(watchHealth("", LANDING, { seed }), rule, UNTIL_S),
+  "the landing run of edition $edition with seed $seed raises only $rule, for harm that is real and ends",
+  ({ edition, seed, rule }) =>
+    expectTrueAlert(watchHealth("", { ...LANDING, edition }, { seed }), rule, UNTIL_S),
   TIMEOUT_MS,
 );
 
