@@ -63,7 +63,8 @@ test("a rewind into an incident lands before its cure", () => {
 test.each([
   ["action", [0, 0, 0.4, 0.7, 0.4], 4],
   ["action", [0, 0.4, 0.2, 0, 0], 2],
-  ["decision", [0, 0, 0.4, 0, 0], 2],
+  ["action", [0, 0, 0.4, 0, 0], 2],
+  ["decision", [0, 0, 0.4, 0.7, 0.4], 2],
 ])(
   "with late answers before the %s at 2.3 s, and the failures %j, a rewind lands at %i s",
   (kind, failed, atS) => {

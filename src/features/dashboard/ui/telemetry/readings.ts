@@ -89,10 +89,14 @@ function incidentTimesS(board: Board): readonly number[] {
   const incident = incidentOf(board);
   const timesS = incident.map((index) => board.timeS[index] ?? 0);
   const counts = incident.map((index) => board.rows.filter((row) => isInIncident(row, index)).length);
-  const worst = counts.indexOf(Math.max(...counts));
-  const lead: Span = [timesS[0] ?? 0, timesS[worst] ?? 0];
-  const isWorsened = board.happenings.some(({ kind, atS }) => kind === "action" && covers(lead, atS));
-  return isWorsened ? timesS.slice(worst) : timesS;
+  for (const { kind, atS } of board.happenings) {
+    const before = counts.filter((_, at) => (timesS[at] ?? 0) < atS);
+    // A sample counts the second before it, so this is the first that shows only what followed.
+    const after = timesS.findIndex((timeS) => timeS - 1 >= atS);
+    if (kind === "action" && before.length > 0 && (counts[after] ?? 0) > Math.max(...before))
+      return timesS.slice(after);
+  }
+  return timesS;
 }
 
 /** A moment of the incident that shows it uncured. A second's figures outlast the cure that came within it. */
