@@ -80,10 +80,19 @@ async function endsOf(page: Page, file: Buffer, type: string): Promise<Pixels[]>
         video.onerror = () => reject(new Error(video.error?.message));
       });
     await next("loadeddata");
+    const shownSeconds = (): number => {
+      const frame = new VideoFrame(video);
+      const { timestamp } = frame;
+      frame.close();
+      return timestamp / 1e6;
+    };
     const shots = [];
     for (const seconds of [0.1, video.duration - 0.1]) {
       video.currentTime = seconds;
       await next("seeked");
+      // The event can come while the element still has the frame from before the seek.
+      while (Math.abs(shownSeconds() - seconds) > 0.05)
+        await new Promise((resolve) => setTimeout(resolve, 10));
       shots.push(shot(video));
     }
     return shots;
