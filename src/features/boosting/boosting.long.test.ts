@@ -1,18 +1,18 @@
 import { expect, test } from "vitest";
 import { testSeeds } from "../../dev/testkit/seeds.ts";
 import { openRun, optionsFor, scenarioNamed } from "../../dev/testkit/sim/open-run.ts";
-import { drawFaults } from "../../dev/testkit/sim/random-faults.ts";
+import { drawFaults, sparingLastAgent } from "../../dev/testkit/sim/random-faults.ts";
 import { fitBoosting } from "../../platform/mabeam/boosting/index.ts";
 import { readBoosting, readPhase } from "./readings.ts";
 
 const PHASES = { faultsUs: 6_000_000, healthyUs: 0, meanGapUs: 200_000 };
 
-test.each(testSeeds([1], 6))(
+test.each(testSeeds([1, 27002], 6))(
   "training ends with the model of one learner after the random faults of seed %i",
   (seed) => {
     const given = { ...scenarioNamed("boosting").campaignParameters, boostingRounds: 12 };
     const options = optionsFor("boosting", seed, given);
-    const { inputs } = drawFaults(options, PHASES);
+    const inputs = sparingLastAgent(drawFaults(options, PHASES).inputs, options);
     const run = openRun("boosting", seed, { ...options, inputs, isLean: true });
     const { nodes } = run.world;
     for (let seconds = 8; seconds <= 40 && readPhase(nodes) !== "done"; seconds++)

@@ -10,3 +10,14 @@ export function drawFaults(
 ): Pick<SeedOutcome, "inputs" | "events" | "untilUs"> {
   return runSeed({ ...options, ...phases, defects: [], scenario: { ...options.scenario, checkers: [] } });
 }
+
+/** The inputs without those that retire a platform's last agent. No heal undoes a retirement, and work needs one agent to end. */
+export function sparingLastAgent(
+  inputs: SeedOutcome["inputs"],
+  { parameters }: RunOptions,
+): SeedOutcome["inputs"] {
+  const agents = Number(parameters["nodes"]) * Number(parameters["agentsPerNode"]);
+  const retirements = inputs.filter(({ action }) => action.kind === "retire_agent");
+  const last = [...new Set(retirements.map(({ action }) => action.target))][agents - 1];
+  return inputs.filter((input) => !retirements.includes(input) || input.action.target !== last);
+}
