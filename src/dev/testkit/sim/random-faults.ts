@@ -11,7 +11,7 @@ export function drawFaults(
   return runSeed({ ...options, ...phases, defects: [], scenario: { ...options.scenario, checkers: [] } });
 }
 
-/** The inputs without those that retire a platform's last agent. No heal undoes a retirement, and work needs one agent to end. */
+/** The inputs without those that retire a platform's last agent. Retirement is permanent, and training cannot finish without an agent. */
 export function sparingLastAgent(
   inputs: SeedOutcome["inputs"],
   { parameters }: RunOptions,

@@ -84,7 +84,7 @@ function causeOf(board: Board, [first]: readonly number[]): Board["happenings"][
     : marksBefore(board, board.timeS[first] ?? 0).findLast(({ kind }) => kind === "action");
 }
 
-/** The times of the incident. If more rows passed their limits after an action, that was no cure, and the times begin with those. */
+/** The times of the incident's samples. If an action put more rows over their limits, only the samples after that action count. */
 function incidentTimesS(board: Board): readonly number[] {
   const incident = incidentOf(board);
   const timesS = incident.map((index) => board.timeS[index] ?? 0);
