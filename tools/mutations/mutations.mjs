@@ -9,6 +9,20 @@
 /** @type {readonly Mutation[]} */
 export const MUTATIONS = [
   {
+    id: "over-error-budget",
+    what: "a candidate over an error budget wins its trial",
+    file: "src/platform/tuning/judge/trial.ts",
+    replace: ['mayHarmSlo(slos, readingsIn(during, "trial"), readingsIn(during, "control")) ||', ""],
+    tests: ["src/platform/tuning/judge/trial.test.ts"],
+  },
+  {
+    id: "wide-trial",
+    what: "a mild miss starts a wide trial",
+    file: "src/platform/tuning/live/study-memory.ts",
+    replace: ["(misses.isSevere || draft.hasDefect(TUNING_BUGS.alwaysWide))", "true"],
+    tests: ["src/platform/tuning/live/study-memory.test.ts"],
+  },
+  {
     id: "missing-values",
     what: "missing values always go left",
     file: "src/platform/mabeam/boosting/split-search.ts",

@@ -118,6 +118,16 @@ test.each([
   expect(judgeTrial(caseOf(100, 5, course), true).verdict).toBeNull();
 });
 
+// The margin to a budget is not asked for while the other nodes miss it too, so only the comparison with them holds this back.
+test.each([
+  ["wins with as many failures", 1, "better"],
+  ["does not win with more failures", 2, null],
+])("while all nodes are over an error budget, a faster candidate %s", (_what, bad, verdict) => {
+  const failing = { ms: 100, bad: 1 };
+  const given = caseOf(failing, 5, () => [{ ms: 50, bad }, failing]);
+  expect(judgeTrial(given, true).verdict).toBe(verdict);
+});
+
 test.each([
   [
     "the others' failures end with the trial",

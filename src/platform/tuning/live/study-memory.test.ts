@@ -119,3 +119,26 @@ test.each([
   assessed(draft, "load", { slos: [], isSevere: false });
   expect(draft.state[TUNING].trials.at(-1).verdict).toBe(verdict);
 });
+
+test.each([
+  ["a mild miss tries only the first", false, [[2, undefined]]],
+  [
+    "a severe miss tries all at once",
+    true,
+    [
+      [2, true],
+      [16, true],
+    ],
+  ],
+])("of several candidates, %s", (_what, isSevere, expected) => {
+  const draft = draftOf({ misses: { ...MISSED, isSevere } });
+  openSearch(draft, {
+    by: "agent_01",
+    changes: SMALLER,
+    further: [[{ ...SMALLER[0], value: 16 }]],
+    epoch: 0,
+  });
+  expect(draft.state[TUNING].trials.map(({ changes, isWide }) => [changes[0].value, isWide])).toEqual(
+    expected,
+  );
+});
