@@ -1,10 +1,12 @@
 /** Links, result codes, progress files and browser storage of the released versions still open whole. See the README of the fixtures. */
 
-import { readFileSync } from "node:fs";
+import { cpSync, readdirSync, readFileSync, symlinkSync } from "node:fs";
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, type Page } from "playwright/test";
 import { chooseFromMenu, openTool } from "./frame.ts";
 import { openPage, waitForRun } from "./page.ts";
+import { DIST, StaticHost } from "./static-host.ts";
 import { test } from "./test.ts";
 
 interface ReleasedLink {
@@ -22,10 +24,12 @@ interface ReleasedLink {
   /** The button that lets the run start, and the file that it asks for. */
   readonly firstPress?: string;
   readonly file?: string;
+  readonly telemetry?: { readonly rows: readonly string[]; readonly range: string };
 }
 
 interface CourseLink {
   readonly link: string;
+  readonly firstPress?: string;
   readonly texts: readonly string[];
 }
 
@@ -86,10 +90,12 @@ async function openAfterPress(page: Page, link: string, button: string, file?: s
   await (await chooser)?.setFiles(pathOf(`504deaa5/${file}`));
 }
 
-for (const release of ["0e92253", "504deaa5", "c27d7183", "42dbeada"])
-  for (const released of readReleased<ReleasedLink[]>(`${release}/links.json`)) {
+for (const release of ["0e92253", "504deaa5", "c27d7183", "42dbeada", "290687c3"])
+  for (const [index, released] of readReleased<ReleasedLink[]>(`${release}/links.json`).entries()) {
     const { name, link, mustShow, engine4Only, engine5Only, engine6Only, firstPress, file } = released;
-    test(`a link of ${release} opens: ${name}`, async ({ page }) => {
+    test(`a link of ${release} opens: ${name}`, {
+      tag: index === 0 || released.telemetry ? "@gate" : [],
+    }, async ({ page }) => {
       const { outcome, lensRailVisible, notices, texts, ...state } = mustShow;
       await (firstPress === undefined ? openPage(page, link) : openAfterPress(page, link, firstPress, file));
       await expect
@@ -107,6 +113,12 @@ for (const release of ["0e92253", "504deaa5", "c27d7183", "42dbeada"])
         visible: lensRailVisible,
       });
       for (const text of texts) await expect(page.getByText(worded(text)).first()).toBeVisible();
+      if (released.telemetry === undefined) return;
+      await expect(page.getByLabel(worded("Time range"))).toHaveValue(released.telemetry.range);
+      const rows = page.getByRole("main").getByRole("figure");
+      await expect(rows).toHaveCount(released.telemetry.rows.length);
+      for (const [at, title] of released.telemetry.rows.entries())
+        await expect(rows.nth(at)).toHaveAccessibleName(worded(title));
     });
   }
 
@@ -316,4 +328,46 @@ touchTest("the saved work of 42dbeada opens", async ({ page }) => {
   await expect(page.getByRole("button", { name: "Branch: Größe," })).toBeVisible();
   await waitForRun(page, ({ scenario, nowUs }) => scenario === "platform" && nowUs === 5_000_000);
   await expect(page.locator(".notice-problem")).toHaveCount(0);
+});
+
+test("a link of 290687c3 brings a teacher's chapter", async ({ page }) => {
+  const [{ link, firstPress, texts }] = readReleased<[CourseLink]>("290687c3/course-links.json");
+  await openAfterPress(page, link, firstPress);
+  for (const text of texts) await expect(page.getByText(text).first()).toBeVisible();
+});
+
+test("a course list of 290687c3 chooses the chapters", async ({ page }, info) => {
+  const host = new StaticHost();
+  host.root = info.outputPath("site");
+  cpSync(pathOf("290687c3/files/course"), host.root, { recursive: true });
+  const own = readdirSync(host.root);
+  for (const name of readdirSync(DIST))
+    if (!own.includes(name)) symlinkSync(join(DIST, name), join(host.root, name));
+  try {
+    await page.goto(`${await host.start()}#/course`);
+    await expect(page.locator(".course-overview h2")).toHaveText(
+      ["Raft", "The early shift", "Processes and messages"].map(worded),
+    );
+  } finally {
+    host.stop();
+  }
+});
+
+test("the local storage and saved work of 290687c3 are read", { tag: "@gate" }, async ({ page }) => {
+  await presetDatabase(page, readReleased("290687c3/indexed-db.json"));
+  await openWithStorage(page, "290687c3");
+  await expect(page.getByText(worded("Some saved work is damaged")).first()).toBeVisible();
+  await chooseFromMenu(page, "Share", "Saved work");
+  const saved = page.getByRole("dialog", { name: worded("Saved work") });
+  await expect(
+    saved.getByRole("list", { name: worded("Unreadable records") }).getByRole("listitem"),
+  ).toHaveCount(1);
+  const open = { name: worded("Open") };
+  await expect(saved.getByRole("group").getByRole("button", open)).toHaveCount(3);
+  await saved.getByRole("group").filter({ hasText: "Target sold" }).getByRole("button", open).click();
+  await expect(page.getByRole("dialog", { name: worded("Use your own data") })).toContainText("80 rows");
+  await page.keyboard.press("Escape");
+
+  await page.goto("./#/course/early-shift");
+  await expect(page.getByRole("radio", { name: "No, four are enough" })).toBeChecked();
 });

@@ -45,6 +45,7 @@ it.each([
   ["08-class", "c27d7183", 2],
   ["04-console", "c27d7183", 3],
   ["02-forced-rollback", "42dbeada", 0, 5_000_000],
+  ["03-changed-interests", "290687c3", 0],
 ])(
   "the link to journal %s of %s has the journal's parameters and time",
   async (name, release, index, atUs) => {
@@ -69,9 +70,7 @@ it("the lab links of c27d7183 name their lab, and a teacher's brings its file", 
   );
 });
 
-it.each(
-  Object.entries(readReleased<{ chapters: Record<string, string[]> }>("42dbeada", "surface.json").chapters),
-)(
+it.each(RELEASES.flatMap((release) => Object.entries(readReleased(release, "surface.json").chapters ?? {})))(
   "a link to any released section of the chapter %s leads to a section, and a reader who had finished it still has",
   async (chapter, sections) => {
     const entry = CHAPTERS.find(({ id }) => id === chapter);

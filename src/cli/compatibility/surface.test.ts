@@ -31,7 +31,7 @@ interface Surface extends Record<NameList | "linkKeys" | "linkVerbsInPackedOrder
 /** A plan may have a space before a percent sign, as the released phrases do; plan-text.test.ts reads both. */
 const PHRASES = ALL_ACTIONS.specs.flatMap(({ phrases }) => phrases.map(({ words }) => words));
 
-const VERBS_OF = { audit: ["export", "verify"], lab: ["list", "show", "check", "grade"] };
+const VERBS_OF = { chapter: ["check"], audit: ["export", "verify"], lab: ["list", "show", "check", "grade"] };
 
 function missing(released: readonly string[], present: readonly string[]): string[] {
   return released.filter((name) => !present.includes(name));

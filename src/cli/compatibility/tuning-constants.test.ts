@@ -1,5 +1,5 @@
 /**
- * The thresholds and periods of edition 2's live tuning and objectives are frozen. A short stored run meets few of them at
+ * The thresholds and periods of live tuning and objectives in editions 2 and 3 are frozen. A short stored run meets few of them at
  * their limit, so its hash would miss a small change that alters users' longer runs. A later edition needs constants of its own.
  */
 
@@ -9,7 +9,7 @@ import { expect, it } from "vitest";
 
 const PLATFORM = "src/platform";
 
-/** The values are those of release 42dbeada. If a constant moves or is renamed, change its line but keep its numbers. */
+/** The values are those of release 290687c3. If a constant moves or is renamed, change its line but keep its numbers. */
 const RELEASED = "src/cli/compatibility/tuning-constants.txt";
 
 /** Each named constant that holds numbers, as "FILE NAME NUMBERS". */

@@ -32,7 +32,8 @@ interface Report {
 interface Command {
   readonly command: string;
   readonly exitCode: number;
-  readonly prints: Report;
+  /** Absent for a command that prints no JSON. */
+  readonly prints?: Report;
   readonly printsFile?: string;
 }
 
@@ -46,7 +47,7 @@ interface Correction {
 const ENGINE_FIELDS = ["hash", "hashMatchesJournal", "events"];
 
 /** The fixtures of these releases have kept their hashes under later engines, so they must match in those fields too. */
-const RELEASES_WITH_SAME_HASHES: readonly Release[] = ["0e92253", "c27d7183", "42dbeada"];
+const RELEASES_WITH_SAME_HASHES: readonly Release[] = ["0e92253", "c27d7183", "42dbeada", "290687c3"];
 
 /** A new diagnosis may be worded differently, and runs in the newest edition. */
 const DIAGNOSIS_FIELDS = [
@@ -122,7 +123,7 @@ export function testCommands(release: Release): void {
       // Training may get better, so only its fields are promised.
       else if (command.startsWith("train "))
         expect(fieldsOf(JSON.parse(result.stdout))).toEqual(expect.arrayContaining(fieldsOf(prints)));
-      else {
+      else if (prints !== undefined) {
         const changing = command.startsWith("diagnose ") ? DIAGNOSIS_FIELDS : [];
         expect(promised(release, JSON.parse(result.stdout), changing)).toMatchObject(
           promised(release, prints, changing),
