@@ -12,7 +12,7 @@ export const EDITION_PARAMETER = "edition";
 export const FIRST_EDITION = 1;
 
 /** The edition of everything that a new user opens. */
-export const NEWEST_EDITION = 3;
+export const NEWEST_EDITION = 4;
 
 /** The word for the newest edition. Its meaning changes with each release, so whatever is stored holds the number. */
 export const LATEST = "latest";

@@ -5,7 +5,7 @@ import type { Parameters } from "../../engine/world/scenario.ts";
 import type { RunAssigns } from "../../host/assigns/views.ts";
 import { codeIn } from "../../host/user-code.ts";
 
-/** What the newest edition adds to the one before it. */
+/** The most visible of the newest edition's differences from the early ones. */
 export const WHAT_IS_NEW =
   "agents vote for their own interests, and service-level objectives guard their tuning";
 

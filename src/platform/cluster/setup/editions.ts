@@ -1,5 +1,5 @@
 /**
- * What each edition of the platform changes. Editions 1 and 2 are released and frozen; the README gives the reason for each row.
+ * What each edition of the platform changes. Editions 1 to 3 are released and frozen; the README gives the reason for each row.
  *
  * A fix that would change a released run joins an unreleased edition and gets no parameter of its own. For another default, add
  * a row to `defaults`. For another implementation, add a field to `Edition` and choose by it where the run's modules are built
@@ -74,6 +74,13 @@ const EDITION_2: Edition = {
   deviceCheckpoints: "fitting",
 };
 
+const EDITION_3: Edition = {
+  ...EDITION_2,
+  liveTuning: "guarded",
+  votes: "by_interest",
+  failedRequests: "share",
+};
+
 export const EDITIONS: Readonly<Record<number, Edition>> = {
   1: {
     defaults: {},
@@ -93,7 +100,8 @@ export const EDITIONS: Readonly<Record<number, Edition>> = {
     deviceCheckpoints: "all",
   },
   2: EDITION_2,
-  3: { ...EDITION_2, liveTuning: "guarded", votes: "by_interest", failedRequests: "share" },
+  3: EDITION_3,
+  4: EDITION_3,
 };
 
 export function editionOf(parameters: Parameters): Edition {
