@@ -1,9 +1,7 @@
-# Builds the page and publishes it with GitHub Pages at every push to main.
+# Builds the page and publishes it with GitHub Pages. tests.yml calls this once all its jobs have passed on main.
 name: Publish the page
 on:
-  push:
-    branches: [main]
-  workflow_dispatch:
+  workflow_call:
 
 permissions:
   contents: read

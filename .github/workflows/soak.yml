@@ -1,5 +1,5 @@
-# Tries new seeds and the statistical claims each night. A failure prints the command that repeats it.
-name: Soak
+# Each night, runs the full suite, and the soak's new seeds and statistical claims.
+name: Nightly
 on:
   schedule:
     - cron: "17 3 * * *"
@@ -9,6 +9,22 @@ permissions:
   contents: read
 
 jobs:
+  full:
+    runs-on: ubuntu-latest
+    timeout-minutes: 150
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 20
+          cache: npm
+      # The suite fetches the reference version of Elixir with it.
+      - uses: mamba-org/setup-micromamba@v3
+      - run: npm run test:full
+        env:
+          # Keeps every test on the oldest Node.
+          MABEAM_TEST_NODE: node
+
   soak:
     runs-on: ubuntu-latest
     timeout-minutes: 90
@@ -19,5 +35,5 @@ jobs:
           node-version: 20
           cache: npm
       # The soak fetches the reference version of Elixir with it.
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
       - run: npm run soak -- --from "$((GITHUB_RUN_NUMBER * 100000))" --minutes 60

@@ -1,4 +1,4 @@
-# Runs the short suite and all unit tests for every change, and the long suite on main.
+# Runs the gate for every change, and publishes main if all tests pass. The full suite runs each night, in soak.yml.
 name: Tests
 on:
   push:
@@ -26,10 +26,10 @@ jobs:
           cache: npm
       - run: npm ci --engine-strict
       - run: npm test
-      # The unit tests that `npm test` leaves to the long suite, whose job runs neither for pull requests nor on the newest Node.
+      # The unit tests that `npm test` leaves to the gate, whose job runs on neither of these versions.
       - run: npx vitest run --project=dom --project=unit
         env:
-          MABEAM_SUITE: long
+          MABEAM_SUITE: gate
 
   # What depends on the system: line ends, paths, the build, the browser and the hashes.
   other-systems:
@@ -46,22 +46,33 @@ jobs:
           node-version: "lts/*"
           cache: npm
       - run: node tools/test/test.mjs --stage "lint,build,browser"
-      - run: npx vitest run golden tools/ --project=unit
+      - run: npx vitest run golden tools/ src/cli/output.test.ts --project=unit
       - run: node tools/cli.mjs run examples/supervised-app.ex --until 2s
 
-  long:
-    if: github.event_name != 'pull_request'
+  gate:
     runs-on: ubuntu-latest
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v7
+        with:
+          # The gate needs the history to find the changed folders.
+          fetch-depth: 0
       - uses: actions/setup-node@v7
         with:
           node-version: 20
           cache: npm
-      # The suite fetches the reference version of Elixir with it.
-      - uses: mamba-org/setup-micromamba@v2
-      - run: npm run test:long
+      # The tests fetch Node 24 and the reference version of Elixir with it.
+      - uses: mamba-org/setup-micromamba@v3
+      # A first or forced push names a commit that the repository does not have.
+      - run: .ci/run --since "$(git rev-parse --quiet --verify "$BASE^{commit}" || echo HEAD)"
         env:
-          # Keeps every test on the oldest Node.
-          MABEAM_TEST_NODE: node
+          BASE: ${{ github.event.pull_request.base.sha || github.event.before }}
+
+  publish:
+    if: github.ref == 'refs/heads/main'
+    needs: [short, other-systems, gate]
+    permissions:
+      contents: read
+      pages: write
+      id-token: write
+    uses: ./.github/workflows/pages.yml
