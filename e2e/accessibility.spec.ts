@@ -31,9 +31,9 @@ const SWEEPS = [
 ] as const;
 
 for (const [name, places, open] of SWEEPS)
-  test(`every ${name} is idle while paused, axe finds nothing in either theme, and targets are 24 px and more`, async ({
-    page,
-  }) => {
+  test(`every ${name} is idle while paused, axe finds nothing in either theme, and targets are 24 px and more`, {
+    tag: places === PLATFORM_PLACES ? "@gate" : [],
+  }, async ({ page }) => {
     await open(page);
     const look = async (place: string) => {
       const found = [

@@ -6,9 +6,9 @@ import { runUntil } from "./frame.ts";
 import { openPage, readRun, waitForRun } from "./page.ts";
 import { test } from "./test.ts";
 
-test("a fault now, painted, and planned as sentences; the link brings all of it back to the same state", async ({
-  page,
-}) => {
+test("a fault now, painted, and planned as sentences; the link brings all of it back to the same state", {
+  tag: "@gate",
+}, async ({ page }) => {
   await openPage(page, "#/run/learning-cluster?seed=42&speed=max&t=3&sel=n1-n2");
   await page.keyboard.press("d");
   const panel = page.getByRole("complementary", { name: "Inject fault" });

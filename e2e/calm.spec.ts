@@ -41,9 +41,9 @@ async function expectCalm(page: Page): Promise<void> {
   }
 }
 
-test("at most 40 controls and no scrolling, at rest and during a surge; on a phone the essentials come first", async ({
-  page,
-}) => {
+test("at most 40 controls and no scrolling, at rest and during a surge; on a phone the essentials come first", {
+  tag: "@gate",
+}, async ({ page }) => {
   await openPaused(page, "");
   await seek(page, 3);
   await expect(page.locator(".headline-sentence")).not.toContainText(/OTP|Raft|Elixir|supervis|hyperparam/i);
@@ -68,7 +68,9 @@ test("at most 40 controls and no scrolling, at rest and during a surge; on a pho
   await expect(page.getByText("training on your 7")).toBeVisible();
 });
 
-test("Search has every entry of every menu, and opens the popovers that Tools opens", async ({ page }) => {
+test("Search has every entry of every menu, and opens the popovers that Tools opens", {
+  tag: "@gate",
+}, async ({ page }) => {
   await openPaused(page, "");
   const titles = ["3-minute demo", "Invariants of this run", "Course", "Labs"];
   for (const menu of ["Tools", "Share"]) {

@@ -37,9 +37,9 @@ freshTest(
   },
 );
 
-test("the platform's rows are read, zoomed, added, downloaded and rewound, and the link keeps them", async ({
-  page,
-}) => {
+test("the platform's rows are read, zoomed, added, downloaded and rewound, and the link keeps them", {
+  tag: "@gate",
+}, async ({ page }) => {
   await openPaused(
     page,
     "#/run/platform?lens=telemetry&t=12&set=nodes:3;agentsPerNode:1;taskEveryMs:2000&do=4.5:kill:n2&show=hide:accuracy",

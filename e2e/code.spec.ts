@@ -137,7 +137,10 @@ test("seed search, shrinking, Compare, shards and exports work on a user's code"
     );
 });
 
-test("code in a link or journal is shown first, and then gives the same run", async ({ page, context }) => {
+test("code in a link or journal is shown first, and then gives the same run", { tag: "@gate" }, async ({
+  page,
+  context,
+}) => {
   await openEditor(page);
   await run(page, `${example("gen-server.ts")}\n// by a stranger`);
   await waitFor(page, "counter");
@@ -164,7 +167,9 @@ test("code in a link or journal is shown first, and then gives the same run", as
   }
 });
 
-test("the sandbox reaches neither a server nor storage, and its messages are validated", async ({ page }) => {
+test("the sandbox reaches neither a server nor storage, and its messages are validated", {
+  tag: "@gate",
+}, async ({ page }) => {
   const requests: string[] = [];
   const server = createServer((request, response) => {
     requests.push(request.url ?? "");

@@ -21,9 +21,9 @@ async function compareLearningRate(page: Page, value: string): Promise<void> {
   await expect(panel.getByText("Both runs have reached the current time.")).toBeVisible();
 }
 
-test("another learning rate: the table differs, the first difference is jumped to, ghost lines stay", async ({
-  page,
-}) => {
+test("another learning rate: the table differs, the first difference is jumped to, ghost lines stay", {
+  tag: "@gate",
+}, async ({ page }) => {
   await openAtEight(page);
   await compareLearningRate(page, "0.02");
   const panel = page.getByRole("main", { name: "Compare" });

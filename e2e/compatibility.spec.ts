@@ -156,7 +156,7 @@ const codes = readReleased<{
 
 const PAUSED_RUN = "#/run/partition-3-2?t=0.1";
 
-test("released result codes give the same answers", async ({ page, context }) => {
+test("released result codes give the same answers", { tag: "@gate" }, async ({ page, context }) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   await openPage(page, PAUSED_RUN);
   await page.keyboard.press("e");
@@ -191,7 +191,7 @@ async function openWithStorage(page: Page, release: string): Promise<void> {
   await openPage(page, PAUSED_RUN);
 }
 
-test("local storage of 0e92253 is read", async ({ page }) => {
+test("local storage of 0e92253 is read", { tag: "@gate" }, async ({ page }) => {
   await page.emulateMedia({ colorScheme: "dark" });
   await openWithStorage(page, "0e92253");
   await expect(page.locator("html")).toHaveAttribute("data-theme", "light");
@@ -203,7 +203,7 @@ test("local storage of 0e92253 is read", async ({ page }) => {
   await expect(page.getByRole("button", { name: worded("Go on: Two halves of a cluster") })).toBeVisible();
 });
 
-test("local storage of 504deaa5 is read", async ({ page }) => {
+test("local storage of 504deaa5 is read", { tag: "@gate" }, async ({ page }) => {
   await openWithStorage(page, "504deaa5");
   await expect(page.locator("html")).toHaveAttribute("data-theme", "dark");
   await page.keyboard.press("l");
@@ -220,7 +220,7 @@ test("local storage of 504deaa5 is read", async ({ page }) => {
   await expect(page.locator(".cm-content")).toContainText("my note: Grüße");
 });
 
-test("local storage of c27d7183 is read", async ({ page }) => {
+test("local storage of c27d7183 is read", { tag: "@gate" }, async ({ page }) => {
   await openWithStorage(page, "c27d7183");
   await page.keyboard.press("e");
   await page.getByRole("tab", { name: worded("Questions") }).click();
@@ -254,7 +254,9 @@ async function expectCourseProgress(page: Page): Promise<void> {
   await expect(code).toHaveValue(/my note: Grüße\n$/);
 }
 
-test("the course links, progress file and local storage of 42dbeada are read", async ({ page }) => {
+test("the course links, progress file and local storage of 42dbeada are read", { tag: "@gate" }, async ({
+  page,
+}) => {
   const [course, section] = readReleased<[CourseLink, CourseLink]>("42dbeada/course-links.json");
   const follow = async ({ link, texts }: CourseLink): Promise<void> => {
     await page.goto(`./${link}`);
@@ -305,7 +307,7 @@ async function presetDatabase(page: Page, database: ReleasedDatabase): Promise<v
 // On a touch screen, the dialogs have an entry in the history, which opening a run has to leave first.
 const touchTest = test.extend({ hasTouch: true });
 
-touchTest("the saved work of 42dbeada opens", async ({ page }) => {
+touchTest("the saved work of 42dbeada opens", { tag: "@gate" }, async ({ page }) => {
   const database = readReleased<ReleasedDatabase>("42dbeada/indexed-db.json");
   await presetDatabase(page, database);
   await openPage(page, PAUSED_RUN);

@@ -31,9 +31,9 @@ test("an entry is found by keys and told in words", async ({ page }) => {
   await expect(page.getByRole("region", { name: "Consensus" })).toBeVisible();
 });
 
-test("a leader that is cut off: the words, the next leader, and back to just before that election", async ({
-  page,
-}) => {
+test("a leader that is cut off: the words, the next leader, and back to just before that election", {
+  tag: "@gate",
+}, async ({ page }) => {
   await openAt(page, "learning-cluster", "consensus", 4);
   const { leader } = await waitForRun(page, (run) => run.leader !== null);
   const panel = page.getByRole("region", { name: `Server ${leader}` });

@@ -20,67 +20,71 @@ async function enter(page: Page, text: string): Promise<void> {
   await page.keyboard.press("Enter");
 }
 
-test("the snippets run on the landing page, rewind, and travel in a link and a journal", async ({
-  page,
-  context,
-}, info) => {
-  const fetched: string[] = [];
-  page.on("request", (request) => void fetched.push(request.url()));
-  await openPage(page, "");
-  await seek(page, 2);
+test(
+  "the snippets run on the landing page, rewind, and travel in a link and a journal",
+  { tag: "@gate" },
+  async ({ page, context }, info) => {
+    const fetched: string[] = [];
+    page.on("request", (request) => void fetched.push(request.url()));
+    await openPage(page, "");
+    await seek(page, 2);
 
-  expect(fetched.filter((url) => url.includes("/optional."))).toEqual([]);
+    expect(fetched.filter((url) => url.includes("/optional."))).toEqual([]);
 
-  await page.keyboard.press("r");
-  await press(page, /^Propose a change/);
-  await expect(results(page)).toHaveText([/^\{:ok,.*outcome: :(accepted|rejected)/s]);
-  expect(fetched.filter((url) => url.includes("/optional.elixir."))).not.toEqual([]);
-  await waitForRun(page, (run) => !run.playing);
-  for (const [i, example] of [/^Look up a service/, /^Emit an agent/].entries()) {
-    await press(page, "Examples");
-    await press(page, example);
-    await expect(results(page).nth(i + 1)).toHaveText(/^\{?:ok/);
-  }
-  await page.keyboard.type("String.upc");
-  await page.keyboard.press("Tab");
-  await expect(panel(page).getByRole("textbox")).toHaveValue("String.upcase");
-  await page.keyboard.type('(\n"größe %20")\n');
-  await expect(results(page).nth(3)).toHaveText('"GRÖSSE %20"');
-  expect(await axeFindings(page)).toEqual([]);
-  await page.keyboard.press("Escape");
-  await expect(page.getByRole("button", { name: "Tools", exact: true })).toBeFocused();
+    await page.keyboard.press("r");
+    await press(page, /^Propose a change/);
+    await expect(results(page)).toHaveText([/^\{:ok,.*outcome: :(accepted|rejected)/s]);
+    expect(fetched.filter((url) => url.includes("/optional.elixir."))).not.toEqual([]);
+    await waitForRun(page, (run) => !run.playing);
+    for (const [i, example] of [/^Look up a service/, /^Emit an agent/].entries()) {
+      await press(page, "Examples");
+      await press(page, example);
+      await expect(results(page).nth(i + 1)).toHaveText(/^\{?:ok/);
+    }
+    await page.keyboard.type("String.upc");
+    await page.keyboard.press("Tab");
+    await expect(panel(page).getByRole("textbox")).toHaveValue("String.upcase");
+    await page.keyboard.type('(\n"größe %20")\n');
+    await expect(results(page).nth(3)).toHaveText('"GRÖSSE %20"');
+    expect(await axeFindings(page)).toEqual([]);
+    await page.keyboard.press("Escape");
+    await expect(page.getByRole("button", { name: "Tools", exact: true })).toBeFocused();
 
-  const { hash, nowUs } = await waitForRun(page, (run) => !run.playing && run.hashAtUs === run.nowUs);
-  const isThere = (run: { readonly hashAtUs: number }): boolean => run.hashAtUs === nowUs;
-  const link = await inPage<string>(page, "session.linkHash()");
-  const journal = info.outputPath("console.json");
-  writeFileSync(journal, JSON.stringify((await inPage<{ value: unknown }>(page, "client.journal()")).value));
-  expect(headless("run", "--input", journal, "--allow-code")["hash"]).toBe(hash);
+    const { hash, nowUs } = await waitForRun(page, (run) => !run.playing && run.hashAtUs === run.nowUs);
+    const isThere = (run: { readonly hashAtUs: number }): boolean => run.hashAtUs === nowUs;
+    const link = await inPage<string>(page, "session.linkHash()");
+    const journal = info.outputPath("console.json");
+    writeFileSync(
+      journal,
+      JSON.stringify((await inPage<{ value: unknown }>(page, "client.journal()")).value),
+    );
+    expect(headless("run", "--input", journal, "--allow-code")["hash"]).toBe(hash);
 
-  await page.reload();
-  expect((await waitForRun(page, isThere)).hash).toBe(hash);
-  await openTool(page, "Console");
-  await expect(results(page)).toHaveCount(4);
-  await page.keyboard.press("ArrowUp");
-  await expect(panel(page).getByRole("textbox")).toHaveValue('String.upcase(\n"größe %20")');
-  await seek(page, 1);
-  await expect(panel(page).getByRole("region", { name: "Examples" })).toBeVisible();
-  await page.close();
+    await page.reload();
+    expect((await waitForRun(page, isThere)).hash).toBe(hash);
+    await openTool(page, "Console");
+    await expect(results(page)).toHaveCount(4);
+    await page.keyboard.press("ArrowUp");
+    await expect(panel(page).getByRole("textbox")).toHaveValue('String.upcase(\n"größe %20")');
+    await seek(page, 1);
+    await expect(panel(page).getByRole("region", { name: "Examples" })).toBeVisible();
+    await page.close();
 
-  const other = await context.newPage();
-  const offered = panel(other).getByRole("listitem");
-  await other.goto(`./${link}`);
-  await expect(offered).toHaveCount(4);
-  await expect(offered.last()).toContainText("größe %20");
-  await press(other, "Continue without them");
-  expect((await waitForRun(other, isThere)).hash).not.toBe(hash);
-  await inPage(other, `void session.importJournal(${JSON.stringify(readFileSync(journal, "utf8"))})`);
-  await expect(offered).toHaveCount(4);
-  expect(await inPage(other, "client.inputs()")).toEqual([]);
-  await press(other, "Run this code");
-  await expect(other.getByText(`the same state, hash ${hash}`)).toBeVisible();
-  await expect(results(other)).toHaveCount(4);
-});
+    const other = await context.newPage();
+    const offered = panel(other).getByRole("listitem");
+    await other.goto(`./${link}`);
+    await expect(offered).toHaveCount(4);
+    await expect(offered.last()).toContainText("größe %20");
+    await press(other, "Continue without them");
+    expect((await waitForRun(other, isThere)).hash).not.toBe(hash);
+    await inPage(other, `void session.importJournal(${JSON.stringify(readFileSync(journal, "utf8"))})`);
+    await expect(offered).toHaveCount(4);
+    expect(await inPage(other, "client.inputs()")).toEqual([]);
+    await press(other, "Run this code");
+    await expect(other.getByText(`the same state, hash ${hash}`)).toBeVisible();
+    await expect(results(other)).toHaveCount(4);
+  },
+);
 
 test("a sandboxed run has a console, whose waiting entry can be interrupted", async ({ page }) => {
   await withoutTypeChecker(page);

@@ -29,7 +29,10 @@ async function open(page: Page, address: string): Promise<void> {
   await expect(page.locator(".chapter h1")).toBeVisible();
 }
 
-test("a chapter from end to end, and its progress on another computer", async ({ page, browser }) => {
+test("a chapter from end to end, and its progress on another computer", { tag: "@gate" }, async ({
+  page,
+  browser,
+}) => {
   const fetched: string[] = [];
   page.on("request", (request) => fetched.push(request.url()));
   await open(page, CHAPTER);

@@ -27,9 +27,9 @@ async function pass(page: Page, ...ids: string[]): Promise<void> {
   }
 }
 
-test("doing what each caption asks advances the demo, up to a rewind on Telemetry and a way to go on", async ({
-  page,
-}) => {
+test("doing what each caption asks advances the demo, up to a rewind on Telemetry and a way to go on", {
+  tag: "@gate",
+}, async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "no-preference" });
   await startDemo(page);
   const { x = 0, y = 0, width = 0 } = (await page.getByRole("application").boundingBox()) ?? {};
@@ -82,9 +82,9 @@ test("doing what each caption asks advances the demo, up to a rewind on Telemetr
   await expect(page).not.toHaveURL(/:kill:n\d/);
 });
 
-test("with keys only, a digit is drawn, the notes follow, and Escape leaves the run as it is until the demo resumes", async ({
-  page,
-}) => {
+test("with keys only, a digit is drawn, the notes follow, and Escape leaves the run as it is until the demo resumes", {
+  tag: "@gate",
+}, async ({ page }) => {
   await startDemo(page);
   expect(await axeFindings(page)).toEqual([]);
   const [notes] = await Promise.all([page.waitForEvent("popup"), page.keyboard.press("n")]);
@@ -135,9 +135,9 @@ test("with keys only, a digit is drawn, the notes follow, and Escape leaves the 
   await expect(button(page, "Resume at step 3")).toBeVisible();
 });
 
-test("after the demo, the run that it replaced comes back with its interventions and branches", async ({
-  page,
-}) => {
+test("after the demo, the run that it replaced comes back with its interventions and branches", {
+  tag: "@gate",
+}, async ({ page }) => {
   await openPaused(page, "");
   await seek(page, 1);
   await page.getByRole("button", { name: "Crash the leader" }).click();

@@ -34,37 +34,39 @@ function writeProject(folder: string, files: Readonly<Record<string, string>>): 
 const mixFile = (application: string): string =>
   `defmodule A.MixProject do\n  use Mix.Project\n  def project, do: [app: :a, version: "0.1.0"]\n  def application, do: [${application}]\nend\n`;
 
-test("a dropped project opens on its diagnosis, crashes a process, and opens its findings", async ({
-  page,
-}, info) => {
-  cpSync("examples/shop", info.outputPath("store"), { recursive: true });
-  await dropProject(page, info.outputPath("store"));
-  await expect(outcome(page)).toContainText("3 kinds of process have no supervisor");
-  await expect(page.getByRole("region", { name: "Leaks from tests" })).toBeVisible();
-  expect(await axeFindings(page, "main")).toEqual([]);
+test(
+  "a dropped project opens on its diagnosis, crashes a process, and opens its findings",
+  { tag: "@gate" },
+  async ({ page }, info) => {
+    cpSync("examples/shop", info.outputPath("store"), { recursive: true });
+    await dropProject(page, info.outputPath("store"));
+    await expect(outcome(page)).toContainText("3 kinds of process have no supervisor");
+    await expect(page.getByRole("region", { name: "Leaks from tests" })).toBeVisible();
+    expect(await axeFindings(page, "main")).toEqual([]);
 
-  await button(page, "Crash an unsupervised process").press("Enter");
-  await expect(outcome(page)).toContainText(
-    /cart\.ex:5 was killed: nobody noticed, and it has not come back/,
-  );
+    await button(page, "Crash an unsupervised process").press("Enter");
+    await expect(outcome(page)).toContainText(
+      /cart\.ex:5 was killed: nobody noticed, and it has not come back/,
+    );
 
-  await button(page, /^Open lib\/shop\/mailer\.ex:\d+ in the editor/).press("Enter");
-  await expect(page.locator(".cm-activeLine")).toContainText("Task.start");
-  await expect(page.getByRole("textbox", { name: "Code of store.ex" })).toBeFocused();
-  await expect(page.locator(".cm-lineNumbers .cm-activeLineGutter")).toHaveText("5");
-  await page.keyboard.press("Escape");
+    await button(page, /^Open lib\/shop\/mailer\.ex:\d+ in the editor/).press("Enter");
+    await expect(page.locator(".cm-activeLine")).toContainText("Task.start");
+    await expect(page.getByRole("textbox", { name: "Code of store.ex" })).toBeFocused();
+    await expect(page.locator(".cm-lineNumbers .cm-activeLineGutter")).toHaveText("5");
+    await page.keyboard.press("Escape");
 
-  await page
-    .getByRole("region", { name: "Leaks from tests" })
-    .getByRole("button", { name: "Open at its moment" })
-    .click();
-  await waitForRun(page, (run) => run.scenario === "elixir-tests" && run.nowUs > 0);
-  await expect(page).toHaveURL(/elixir-tests/);
-  await expect(page.getByText(/Paused at the finding in test\/shop\/cache_test/)).toBeVisible();
-  await button(page, "Back to the diagnosis").click();
-  await expect(button(page, "Back to the diagnosis")).toHaveCount(0);
-  await expect(page.getByRole("region", { name: "Leaks from tests" })).toBeVisible();
-});
+    await page
+      .getByRole("region", { name: "Leaks from tests" })
+      .getByRole("button", { name: "Open at its moment" })
+      .click();
+    await waitForRun(page, (run) => run.scenario === "elixir-tests" && run.nowUs > 0);
+    await expect(page).toHaveURL(/elixir-tests/);
+    await expect(page.getByText(/Paused at the finding in test\/shop\/cache_test/)).toBeVisible();
+    await button(page, "Back to the diagnosis").click();
+    await expect(button(page, "Back to the diagnosis")).toHaveCount(0);
+    await expect(page.getByRole("region", { name: "Leaks from tests" })).toBeVisible();
+  },
+);
 
 test("a link opens the repaired example, whose process is restarted", async ({ page }) => {
   await page.goto("./#/run/example-shop-repaired");

@@ -19,47 +19,51 @@ const run = (page: Page) => editor(page).getByRole("button", { name: "Run", exac
 const isRunning = (page: Page) =>
   expect(editor(page).getByRole("status")).toContainText("This is the code of the open run");
 
-test("pasted Elixir has Node's hash, also from a link, and only it fetches Elixir", async ({
-  page,
-  context,
-}, info) => {
-  // The file's name is in stack traces, and so in the hash.
-  copyFileSync(VALUES, info.outputPath("pasted.ex"));
-  const { hash } = headless("run", info.outputPath("pasted.ex"), "--until", "1s");
-  const fetched: string[] = [];
-  page.on("request", (request) => void (/sandbox.elixir/.test(request.url()) && fetched.push(request.url())));
-  await withoutTypeChecker(page);
-  await openPaused(page, START);
-  await openTool(page, "Edit code");
-  await run(page);
-  await isRunning(page);
-  expect(fetched).toEqual([]);
-
-  await editor(page)
-    .getByRole("textbox")
-    .evaluate(
-      (box, text) => {
-        const clipboardData = new DataTransfer();
-        clipboardData.setData("text/plain", text);
-        box.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
-      },
-      readFileSync(VALUES, "utf8"),
+test(
+  "pasted Elixir has Node's hash, also from a link, and only it fetches Elixir",
+  { tag: "@gate" },
+  async ({ page, context }, info) => {
+    // The file's name is in stack traces, and so in the hash.
+    copyFileSync(VALUES, info.outputPath("pasted.ex"));
+    const { hash } = headless("run", info.outputPath("pasted.ex"), "--until", "1s");
+    const fetched: string[] = [];
+    page.on(
+      "request",
+      (request) => void (/sandbox.elixir/.test(request.url()) && fetched.push(request.url())),
     );
-  await expect(editor(page).getByRole("textbox", { name: "Code of pasted.ex" })).toBeFocused();
-  await expect(editor(page).getByRole("combobox")).not.toContainText("Edited");
-  await run(page);
-  await isRunning(page);
-  expect(fetched).not.toEqual([]);
-  expect((await seek(page, 1)).hash).toBe(hash);
+    await withoutTypeChecker(page);
+    await openPaused(page, START);
+    await openTool(page, "Edit code");
+    await run(page);
+    await isRunning(page);
+    expect(fetched).toEqual([]);
 
-  const other = await context.newPage();
-  await withoutTypeChecker(other);
-  await other.goto(`./${await inPage<string>(page, "session.linkHash()")}`);
-  await expect(editor(other).getByRole("textbox")).toContainText("defmodule Values.Application");
-  await expect(other.locator("iframe[title=Sandbox]")).toHaveCount(0);
-  await other.getByRole("button", { name: "Run this code" }).click();
-  expect((await waitForRun(other, (now) => now.hashAtUs === 1_000_000)).hash).toBe(hash);
-});
+    await editor(page)
+      .getByRole("textbox")
+      .evaluate(
+        (box, text) => {
+          const clipboardData = new DataTransfer();
+          clipboardData.setData("text/plain", text);
+          box.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
+        },
+        readFileSync(VALUES, "utf8"),
+      );
+    await expect(editor(page).getByRole("textbox", { name: "Code of pasted.ex" })).toBeFocused();
+    await expect(editor(page).getByRole("combobox")).not.toContainText("Edited");
+    await run(page);
+    await isRunning(page);
+    expect(fetched).not.toEqual([]);
+    expect((await seek(page, 1)).hash).toBe(hash);
+
+    const other = await context.newPage();
+    await withoutTypeChecker(other);
+    await other.goto(`./${await inPage<string>(page, "session.linkHash()")}`);
+    await expect(editor(other).getByRole("textbox")).toContainText("defmodule Values.Application");
+    await expect(other.locator("iframe[title=Sandbox]")).toHaveCount(0);
+    await other.getByRole("button", { name: "Run this code" }).click();
+    expect((await waitForRun(other, (now) => now.hashAtUs === 1_000_000)).hash).toBe(hash);
+  },
+);
 
 test("the gallery leads to a template, and a dropped project shows each unsupported call", async ({
   page,

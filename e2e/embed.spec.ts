@@ -48,7 +48,11 @@ function runIn(frame: Frame): Promise<{ nowUs: number; playing: boolean; inputs:
   });
 }
 
-test("a released link: page, time, and the whole page one press away", async ({ page, baseURL, context }) => {
+test("a released link: page, time, and the whole page one press away", { tag: "@gate" }, async ({
+  page,
+  baseURL,
+  context,
+}) => {
   const hash = "#/run/learning-cluster?seed=42&lens=processes&t=2&embed=1&lock=faults&theme=dark";
   const figure = await openHost(
     page,

@@ -31,25 +31,33 @@ async function openEventfulRun(page: Page): Promise<void> {
   expect((await seek(page, 2.5)).outcome?.pending).toBe(false);
 }
 
-test("the page and the headless runtime write the same bytes for the same run", async ({ page }, info) => {
-  await openEventfulRun(page);
-  const journal = info.outputPath("journal.json");
-  await exportFrom(page, /^Journal/, journal);
-  expect(headless("run", "--input", journal)["hashMatchesJournal"]).toBe(true);
-  const entries: readonly (readonly [RegExp, string])[] = [
-    [/^Samples, CSV/, "samples-csv"],
-    [/^Space-time log/, "shiviz"],
-  ];
-  for (const [entry, format] of entries) {
-    const path = info.outputPath(format);
-    await exportFrom(page, entry, path);
-    const command = ["tools/cli.mjs", "export", "--input", journal, "--format", format];
-    const text = execFileSync(process.execPath, command, { cwd: root, encoding: "utf8", maxBuffer: 2 ** 28 });
-    expect(text === readFileSync(path, "utf8"), format).toBe(true);
-  }
-  const table = Papa.parse(readFileSync(info.outputPath("samples-csv"), "utf8"), { header: true });
-  expect(table.meta.fields).toContain("commit_index");
-});
+test(
+  "the page and the headless runtime write the same bytes for the same run",
+  { tag: "@gate" },
+  async ({ page }, info) => {
+    await openEventfulRun(page);
+    const journal = info.outputPath("journal.json");
+    await exportFrom(page, /^Journal/, journal);
+    expect(headless("run", "--input", journal)["hashMatchesJournal"]).toBe(true);
+    const entries: readonly (readonly [RegExp, string])[] = [
+      [/^Samples, CSV/, "samples-csv"],
+      [/^Space-time log/, "shiviz"],
+    ];
+    for (const [entry, format] of entries) {
+      const path = info.outputPath(format);
+      await exportFrom(page, entry, path);
+      const command = ["tools/cli.mjs", "export", "--input", journal, "--format", format];
+      const text = execFileSync(process.execPath, command, {
+        cwd: root,
+        encoding: "utf8",
+        maxBuffer: 2 ** 28,
+      });
+      expect(text === readFileSync(path, "utf8"), format).toBe(true);
+    }
+    const table = Papa.parse(readFileSync(info.outputPath("samples-csv"), "utf8"), { header: true });
+    expect(table.meta.fields).toContain("commit_index");
+  },
+);
 
 test("the replay page opens from a file, asks nothing of any network, and moves through time", async ({
   page,

@@ -21,7 +21,9 @@ async function toggleFeatures(page: Page, ...titles: RegExp[]): Promise<void> {
   await page.getByRole("button", { name: "Apply and restart" }).press("Enter");
 }
 
-test("a switch brings a feature's code, page and parameters, and takes them away again", async ({ page }) => {
+test("a switch brings a feature's code, page and parameters, and takes them away again", {
+  tag: "@gate",
+}, async ({ page }) => {
   const fetched = new Set<string>();
   page.on("request", (request) =>
     fetched.add(/\/feature\.([^.]+)\./.exec(request.url())?.[1] ?? "dashboard"),

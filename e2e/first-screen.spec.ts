@@ -74,9 +74,9 @@ for (const [viewport, colorScheme] of [
   [{ width: 1280, height: 720 }, "dark"],
   [PHONE, "dark"],
 ] as const)
-  test(`at ${viewport.width} px, ${colorScheme}, it is accessible, and the live page takes its place`, async ({
-    page,
-  }) => {
+  test(`at ${viewport.width} px, ${colorScheme}, it is accessible, and the live page takes its place`, {
+    tag: "@gate",
+  }, async ({ page }) => {
     await page.setViewportSize(viewport);
     await page.emulateMedia({ colorScheme });
     const { screen, start } = await openHeld(page);
@@ -111,7 +111,7 @@ test("the three actions are kept together", async ({ page }) => {
     await expect(page.getByRole("button", { name })).toBeVisible();
 });
 
-test("presses by key are kept in order, and so is the focus", async ({ page }) => {
+test("presses by key are kept in order, and so is the focus", { tag: "@gate" }, async ({ page }) => {
   const { screen, start } = await openHeld(page);
   await screen.getByRole("button", { name: "n2" }).press("Enter");
   await screen.getByRole("button", { name: "Pause" }).press("Space");
@@ -179,7 +179,9 @@ test("a link that is pasted meanwhile drops the screen and its presses", async (
   expect(await readRun(page)).toMatchObject({ scenario: "supervision-basics", playing: true });
 });
 
-test("a worker that does not arrive shows its error in place of the screen", async ({ page }) => {
+test("a worker that does not arrive shows its error in place of the screen", { tag: "@gate" }, async ({
+  page,
+}) => {
   await page.route("**/assets/sim.worker-*.js", (route) => route.fulfill({ status: 404 }));
   await page.goto("./");
   await expect(page.getByText("The cluster could not start")).toBeVisible();

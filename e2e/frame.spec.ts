@@ -31,7 +31,9 @@ freshTest(
   },
 );
 
-test("parameters are checked, kept in the link, undone by Back, and reset", async ({ page }) => {
+test("parameters are checked, kept in the link, undone by Back, and reset", { tag: "@gate" }, async ({
+  page,
+}) => {
   await openPaused(page, "#/run/who-gets-the-gpu?seed=3");
   await expect(page).toHaveURL(/lens=market/);
   const panel = await openPopover(page, "Parameters");

@@ -9,9 +9,9 @@ import { openPaused } from "./virtual-time.ts";
 
 const entries = (page: Page) => page.evaluate(() => history.length);
 
-test("a reload of a playing run returns to its moment with its actions, and the same link opened anew does not", async ({
-  page,
-}) => {
+test("a reload of a playing run returns to its moment with its actions, and the same link opened anew does not", {
+  tag: "@gate",
+}, async ({ page }) => {
   await openPage(page, "#/run/partition-3-2?t=20&speed=0.01&do=11:kill:n2");
   await waitForRun(page, (run) => run.nowUs === 20_000_000);
   await page.keyboard.press("Space");

@@ -68,7 +68,9 @@ test("stage: to a neighbour, into a process, its menu, and all as a list", async
   await expect(page.getByRole("grid", { name: "Nodes" })).toBeVisible();
 });
 
-test("supervision, processes and events are lists already: arrows move, Enter opens", async ({ page }) => {
+test("supervision, processes and events are lists already: arrows move, Enter opens", {
+  tag: "@gate",
+}, async ({ page }) => {
   await openAtRest(page, "learning-cluster", 4);
   await enter(page, "2");
   await tabTo(page, page.getByRole("button", { name: "Whole tree" }));

@@ -43,9 +43,9 @@ for (const [language, extension] of [
   ["Elixir", "ex"],
   ["TypeScript", "ts"],
 ] as const) {
-  test(`${language}: the starter fails, its shrunk run opens, and the reference gets full marks`, async ({
-    page,
-  }) => {
+  test(`${language}: the starter fails, its shrunk run opens, and the reference gets full marks`, {
+    tag: "@gate",
+  }, async ({ page }) => {
     await openLabs(page, LAB, language);
     await expect(button(page, language)).toBeFocused();
     expect(await readRun(page)).toMatchObject({ playing: false, nowUs: 0 });

@@ -8,7 +8,7 @@ import { advance, advanceUntil, openPaused, pressToPlay } from "./virtual-time.t
 
 const panel = (page: Page) => page.getByRole("complementary", { name: "Lessons" });
 
-test("a lesson by keys only, left and taken up again", async ({ page }) => {
+test("a lesson by keys only, left and taken up again", { tag: "@gate" }, async ({ page }) => {
   await openPaused(page, "#/?lesson=let-it-crash");
   await expect(panel(page).getByRole("heading", { name: /Which siblings restart with it/ })).toBeFocused();
   // Glossary terms are tab stops too, so the number of presses varies.

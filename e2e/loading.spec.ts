@@ -55,10 +55,9 @@ test("where the browser remembers a failed import, Try again reloads with the ru
   await waitForRun(page, isThere);
 });
 
-test("a link whose scenario the worker cannot fetch is kept, and opens at the next try", async ({
-  page,
-  context,
-}) => {
+test("a link whose scenario the worker cannot fetch is kept, and opens at the next try", {
+  tag: "@gate",
+}, async ({ page, context }) => {
   await context.route("**/feature.backpressure.*", (route) => route.abort());
   await page.goto("./#/run/bottleneck?seed=7&t=1");
   await expect(page.getByRole("log", { name: "Notices" })).toContainText("This run could not be loaded");

@@ -11,7 +11,10 @@ const host = new StaticHost();
 test.afterEach(() => host.stop());
 test.use({ serviceWorkers: "allow", colorScheme: "dark" });
 
-test("the manual opens, fits a phone and leads back to the dashboard", async ({ page, context }) => {
+test("the manual opens, fits a phone and leads back to the dashboard", { tag: "@gate" }, async ({
+  page,
+  context,
+}) => {
   const address = await host.start();
   await openPage(page, `${address}#/run/supervision-basics?t=0.1`);
   await page.evaluate(async () => {

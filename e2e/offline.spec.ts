@@ -14,10 +14,9 @@ test.afterEach(() => host.stop());
 
 test.use({ serviceWorkers: "allow" });
 
-test("works from a sub-folder without special headers, and on the second visit without network", async ({
-  page,
-  context,
-}) => {
+test("works from a sub-folder without special headers, and on the second visit without network", {
+  tag: "@gate",
+}, async ({ page, context }) => {
   await page.clock.install();
   const outside: string[] = [];
   page.on("request", (request) => {

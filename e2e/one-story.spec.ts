@@ -9,27 +9,31 @@ import { openPage, waitForRun } from "./page.ts";
 import { test } from "./test.ts";
 import { openPaused, seek } from "./virtual-time.ts";
 
-test("the landing page runs the newest edition, with the hash of `mabeam run platform --preset`", async ({
-  page,
-}) => {
+test("the landing page runs the newest edition, with the hash of `mabeam run platform --preset`", {
+  tag: "@gate",
+}, async ({ page }) => {
   await openPaused(page, "");
   const { parameters, hash, events } = await seek(page, 2);
   expect(parameters).toMatchObject({ edition: NEWEST_EDITION });
   expect(headless("run", "platform", "--preset", "--until", "2s")).toMatchObject({ hash, events });
 });
 
-test("a journal exported from the page replays headless to the same hash", async ({ page }, info) => {
-  await openPaused(page, "#/run/learning-cluster?seed=7&t=1");
-  await page.getByRole("button", { name: "Kill the leader" }).click();
-  expect((await seek(page, 2.5)).outcome?.pending).toBe(false);
-  const download = page.waitForEvent("download");
-  await chooseFromMenu(page, "Share", /^Journal/);
-  const path = info.outputPath("journal.json");
-  await (await download).saveAs(path);
-  const report = headless("run", "--input", path);
-  expect(report["inputs"]).toBe(1);
-  expect(report["hashMatchesJournal"]).toBe(true);
-});
+test(
+  "a journal exported from the page replays headless to the same hash",
+  { tag: "@gate" },
+  async ({ page }, info) => {
+    await openPaused(page, "#/run/learning-cluster?seed=7&t=1");
+    await page.getByRole("button", { name: "Kill the leader" }).click();
+    expect((await seek(page, 2.5)).outcome?.pending).toBe(false);
+    const download = page.waitForEvent("download");
+    await chooseFromMenu(page, "Share", /^Journal/);
+    const path = info.outputPath("journal.json");
+    await (await download).saveAs(path);
+    const report = headless("run", "--input", path);
+    expect(report["inputs"]).toBe(1);
+    expect(report["hashMatchesJournal"]).toBe(true);
+  },
+);
 
 test("a damaged journal is refused in words, and the run goes on", async ({ page }, info) => {
   await openPage(page, "#/run/supervision-basics?lens=processes&speed=0.01");

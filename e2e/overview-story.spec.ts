@@ -29,9 +29,9 @@ test("the three actions combine by keys alone, and each button keeps the focus a
   expect(await axeFindings(page)).toEqual([]);
 });
 
-test("a visitor who only watches sees a contested vote, with each interest's ballots and reason", async ({
-  page,
-}) => {
+test("a visitor who only watches sees a contested vote, with each interest's ballots and reason", {
+  tag: "@gate",
+}, async ({ page }) => {
   await openPaused(page, "");
   const interests = cluster(page).locator(".cluster-interests");
   await advanceUntil(cluster(page).locator(".cluster-interests + .cluster-tally"), {
@@ -87,7 +87,9 @@ test("a visitor who only watches sees a contested vote, with each interest's bal
   await expect(page.getByRole("row", { name: /agent_01/ })).toContainText("Headroom for a surge");
 });
 
-test("a stroke between two rows is a partition, whose sides move apart", async ({ page }) => {
+test("a stroke between two rows is a partition, whose sides move apart", { tag: "@gate" }, async ({
+  page,
+}) => {
   await openPaused(page, "");
   await seek(page, 2.5);
   // The nodes move when the caption above them changes its height, which takes a further render.

@@ -17,7 +17,7 @@ const CSV = readFileSync("src/platform/mabeam/learning/data/penguins.csv", "utf8
   .replace("40,3", "broken")
   .replaceAll("Gentoo", "<b>Gentoo</b>");
 
-test("a dropped table is corrected, learnt, compared and asked for by its link", async ({
+test("a dropped table is corrected, learnt, compared and asked for by its link", { tag: "@gate" }, async ({
   page,
   browser,
 }) => {

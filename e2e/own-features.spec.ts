@@ -23,10 +23,9 @@ async function show(page: Page, title: string, text: string | RegExp): Promise<v
   await expect(page.getByRole("main")).toContainText(text);
 }
 
-test("a service shows with its action, metrics and events, and links and journals replay it", async ({
-  page,
-  context,
-}) => {
+test("a service shows with its action, metrics and events, and links and journals replay it", {
+  tag: "@gate",
+}, async ({ page, context }) => {
   // type-service.long.test.ts checks the types of every template.
   await runTemplate(page, "own-service.ts", { checksTypes: true });
   await seek(page, 2);

@@ -13,9 +13,9 @@ const stat = (page: Page, label: string) => page.getByRole("listitem").filter({ 
 
 const openPlatform = (page: Page) => openPaused(page, "#/run/platform?seed=42&t=2");
 
-test("the overview needs no scrolling, and its agents and pages stay in view on smaller screens", async ({
-  page,
-}) => {
+test("the overview needs no scrolling, and its agents and pages stay in view on smaller screens", {
+  tag: "@gate",
+}, async ({ page }) => {
   await openPlatform(page);
   await expect(page.getByRole("region", { name: "Predictions" })).toBeInViewport({ ratio: 1 });
   await expect(stat(page, "System health")).toContainText("Healthy");
@@ -32,9 +32,9 @@ test("the overview needs no scrolling, and its agents and pages stay in view on 
   }
 });
 
-test("a value out of bounds is refused, every agent votes on batch_size = 128, and the store tells the story", async ({
-  page,
-}) => {
+test("a value out of bounds is refused, every agent votes on batch_size = 128, and the store tells the story", {
+  tag: "@gate",
+}, async ({ page }) => {
   await openPlatform(page);
   const search = page.getByRole("region", { name: "The search" });
   const choose = async (entry: RegExp): Promise<void> => {
@@ -71,7 +71,9 @@ test("a value out of bounds is refused, every agent votes on batch_size = 128, a
   await expect(page.getByRole("region", { name: "Events", exact: true })).toBeVisible();
 });
 
-test("the leader's crash is told in slow motion, and the speed returns", async ({ page }) => {
+test("the leader's crash is told in slow motion, and the speed returns", { tag: "@gate" }, async ({
+  page,
+}) => {
   await openPage(page, "#/run/platform?seed=42&speed=0.5&t=2");
   const { leader } = await waitForRun(page, (run) => run.nowUs >= 2_000_000 && run.seekPercent === null);
   const crash = page.getByRole("button", { name: "Crash the leader" });
@@ -115,9 +117,9 @@ test("a stroke across one link gets a hint, and the cut is completed and healed"
   await expect(cluster(page)).toContainText("Links cut: 4.");
 });
 
-test("the search finds the Agents page, where an agent is added, suspended, resumed, migrated, stopped and retired", async ({
-  page,
-}) => {
+test("the search finds the Agents page, where an agent is added, suspended, resumed, migrated, stopped and retired", {
+  tag: "@gate",
+}, async ({ page }) => {
   await openPlatform(page);
   await page.keyboard.press("Control+k");
   await page.getByRole("combobox", { name: "Command" }).fill("agents");

@@ -1,7 +1,7 @@
 // How the browser tests run. `npm run e2e` and `npm test` build the page, find a browser, serve dist/ and tell this
 // file through E2E_BASE_URL and CHROMIUM_PATH; started by hand, it finds a browser and serves the page itself.
 //
-// Invariants: no retries (a test that passes at the second try is a bug to look at), no test is left out by `.only`.
+// No test is left out by `.only`. Only the gate asks for a retry, because a test that passes at the second try may show a bug.
 import { defineConfig } from "playwright/test";
 import { findSpecBrowser, launchArguments, withoutCostlyFeatures } from "../tools/browser.mjs";
 

@@ -76,10 +76,9 @@ async function drop(target: Locator, name: string, text: string): Promise<void> 
   await target.dispatchEvent("drop", { dataTransfer });
 }
 
-test("branches come back after a reload and after Back, and a duplicated tab keeps its own", async ({
-  page,
-  context,
-}) => {
+test("branches come back after a reload and after Back, and a duplicated tab keeps its own", {
+  tag: "@gate",
+}, async ({ page, context }) => {
   await openPaused(page, RUN);
   const main = await seek(page, 3);
   await seek(page, 1);
@@ -143,10 +142,9 @@ test("branches come back after a reload and after Back, and a duplicated tab kee
   await expectBranches(page, ["main"]);
 });
 
-test("a table, its model, the report and new rows come back, also in a new tab, until they are deleted", async ({
-  page,
-  context,
-}) => {
+test("a table, its model, the report and new rows come back, also in a new tab, until they are deleted", {
+  tag: "@gate",
+}, async ({ page, context }) => {
   await openPaused(page, "#/run/platform?t=0.1");
   await page.evaluate("void (navigator.storage.persist = async () => false)");
   await drop(page.locator("body"), "birds.csv", PENGUINS);

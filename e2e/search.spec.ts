@@ -17,9 +17,9 @@ async function openOnBatchSize(page: Page): Promise<void> {
   await card(page).getByRole("combobox", { name: "Variable" }).selectOption("inference_batch_size");
 }
 
-test("a value that is forced by keys does harm and is rolled back, and Decisions keeps its picture", async ({
-  page,
-}) => {
+test("a value that is forced by keys does harm and is rolled back, and Decisions keeps its picture", {
+  tag: "@gate",
+}, async ({ page }) => {
   await openOnBatchSize(page);
   await card(page).getByRole("slider", { name: "Your value of batch size" }).press("End");
   await page.keyboard.press("Tab");
@@ -44,9 +44,9 @@ test("a value that is forced by keys does harm and is rolled back, and Decisions
   await expect(page.getByRole("main")).toContainText("Change rolled back");
 });
 
-test("a dragged value is tried on two nodes and voted on, unless the variable is frozen", async ({
-  page,
-}) => {
+test("a dragged value is tried on two nodes and voted on, unless the variable is frozen", {
+  tag: "@gate",
+}, async ({ page }) => {
   await openOnBatchSize(page);
   const handle = card(page).getByRole("slider", { name: "Your value of batch size" });
   const drag = async (): Promise<void> => {
@@ -77,7 +77,7 @@ test("a dragged value is tried on two nodes and voted on, unless the variable is
   await advanceUntil(status(page), { text: /^Refused: the batch size is frozen/, stepSeconds: 0.2 });
 });
 
-test("the run without tuning follows the run, also back in time", async ({ page }) => {
+test("the run without tuning follows the run, also back in time", { tag: "@gate" }, async ({ page }) => {
   await openPaused(page, "");
   await seek(page, 4);
   await card(page).getByRole("combobox", { name: "Variable" }).selectOption("optimiser");

@@ -11,9 +11,9 @@ import { advance, advanceUntil, openPaused, pressToPlay, seek } from "./virtual-
 
 test.use({ viewport: { width: 1440, height: 900 } });
 
-test("a drawn digit is recognised, a bad model is rolled back, and the model is exported", async ({
-  page,
-}) => {
+test("a drawn digit is recognised, a bad model is rolled back, and the model is exported", {
+  tag: "@gate",
+}, async ({ page }) => {
   await tryTopic(page, "serving");
   await advanceUntil(page.locator(".topic-outcome"), {
     text: /The bad model v\d+ was rolled back/,

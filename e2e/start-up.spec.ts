@@ -59,7 +59,9 @@ async function failedImports(urls: readonly string[]): Promise<string[]> {
 }
 
 // Grouping changes the order in which modules are evaluated, which can break an import cycle in rarely used code.
-test("every chunk of the page and of the simulation worker can be evaluated", async ({ page }) => {
+test("every chunk of the page and of the simulation worker can be evaluated", { tag: "@gate" }, async ({
+  page,
+}) => {
   const manifest = readFileSync(join(DIST, ".vite/manifest.json"), "utf8");
   const ofPage = new Set(Object.values<{ file: string }>(JSON.parse(manifest)).map(({ file }) => file));
   const chunks = readdirSync(join(DIST, "assets"))

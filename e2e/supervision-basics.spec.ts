@@ -5,9 +5,9 @@ import { openPage } from "./page.ts";
 import { test } from "./test.ts";
 import { openPaused, seek } from "./virtual-time.ts";
 
-test("crashing a worker shows who restarted it, when, and how much of the budget is used", async ({
-  page,
-}) => {
+test("crashing a worker shows who restarted it, when, and how much of the budget is used", {
+  tag: "@gate",
+}, async ({ page }) => {
   await openPaused(page, "#/run/supervision-basics?lens=stage");
   // A worker fails by itself at the very start, and has another pid after that.
   await seek(page, 0.6);

@@ -43,9 +43,9 @@ test("keys alone: one event and 100 ms back and forth end in the hash they began
   expect(again.events).toBe(before.events);
 });
 
-test("acting on a past moment keeps the old future under its name; undo leads back, redo forth", async ({
-  page,
-}) => {
+test("acting on a past moment keeps the old future under its name; undo leads back, redo forth", {
+  tag: "@gate",
+}, async ({ page }) => {
   await openPage(page, "#/run/learning-cluster?seed=42&t=4");
   const main = await settled(page, ({ nowUs }) => nowUs === 4_000_000);
   await page.getByRole("slider", { name: "Timeline position" }).click({ position: { x: 60, y: 20 } });

@@ -91,10 +91,9 @@ async function expireHttpCache(page: Page): Promise<void> {
 
 const useIt = (page: Page) => page.getByRole("button", { name: "Update" }).click();
 
-test("a new version comes when asked for and outlasts the HTTP cache; another tab keeps the old one", async ({
-  page,
-  context,
-}) => {
+test("a new version comes when asked for and outlasts the HTTP cache; another tab keeps the old one", {
+  tag: "@gate",
+}, async ({ page, context }) => {
   deploy("old");
   await firstVisit(page);
   const other = await context.newPage();

@@ -3,7 +3,9 @@
 import { expect, test } from "playwright/test";
 import { openPage, readRun, waitForRun } from "./page.ts";
 
-test("a hung worker is noticed, and reopening brings the run back to where it was", async ({ page }) => {
+test("a hung worker is noticed, and reopening brings the run back to where it was", { tag: "@gate" }, async ({
+  page,
+}) => {
   await page.clock.install();
   await openPage(page, "#/run/supervision-basics?seed=5&t=1.5");
   await page.keyboard.press("Space");

@@ -1,4 +1,4 @@
-// One short seed of random faults in every scenario; `npm run test:long` runs a whole campaign.
+// One short seed of random faults in every scenario; `npm run test:full` runs a whole campaign.
 
 import { expect, it } from "vitest";
 import { runSeed } from "../analysis/campaign/seed-run.ts";

@@ -1,4 +1,4 @@
-// Makes sure that the long suite has Elixir, which it compares the simulated supervisors and the compiler with.
+// Makes sure that the full suite has Elixir, which it compares the simulated supervisors and the compiler with.
 import { spawnSync } from "node:child_process";
 import { dirname } from "node:path";
 import { condaFolder } from "./conda-forge.mjs";

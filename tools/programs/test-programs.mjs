@@ -1,4 +1,4 @@
-// Finds promtool and nats-server for the long suite, or unpacks Debian's into node_modules/.cache.
+// Finds promtool and nats-server for the full suite, or unpacks Debian's into node_modules/.cache.
 //
 // Unpacked, not installed: the Debian packages would also start their servers.
 import { spawnSync } from "node:child_process";

@@ -8,9 +8,9 @@ import {
   countPlaywright,
   countStage,
   countVitest,
-  playwrightTimes,
+  playwrightDetails,
   readReport,
-  vitestTimes,
+  vitestDetails,
 } from "./test-report.mjs";
 
 /** @typedef {import("./test-report.mjs").Count} Count */
@@ -28,7 +28,7 @@ export async function runVitest(reportFile, args, options) {
   const env = { ...options?.env, NODE_ENV: "test", MABEAM_SUITE_NODE: JSON.stringify(SUITE_NODE) };
   const code = await run(nodeCommand(options?.node ?? SUITE_NODE, vitest), { ...options, env });
   const report = readReport(reportFile);
-  return { ...countVitest(report, code), msByFile: vitestTimes(report, root) };
+  return { ...countVitest(report, code), ...vitestDetails(report, root) };
 }
 
 /** @type {(reportFile: string, args: readonly string[], env?: Record<string, string>) => Promise<Count>} */
@@ -40,7 +40,7 @@ export async function runPlaywright(reportFile, args, env) {
     ...env,
   });
   const report = readReport(reportFile);
-  return { ...countPlaywright(report, code), msByFile: playwrightTimes(report) };
+  return { ...countPlaywright(report, code), ...playwrightDetails(report) };
 }
 
 /** @type {(args: readonly string[], options?: RunOptions) => Promise<Count>} */

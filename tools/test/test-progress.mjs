@@ -25,7 +25,8 @@ export default class ProgressReporter {
 
   /** @param {import("playwright/types/testReporter").TestCase} test */
   onTestEnd(test) {
-    this.#count(test.ok());
+    const willBeRetried = !test.ok() && test.results.length <= test.retries;
+    if (!willBeRetried) this.#count(test.ok());
   }
 
   /** @param {boolean} hasPassed */

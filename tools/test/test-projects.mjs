@@ -1,11 +1,13 @@
 // Vitest's projects: `dom`, `unit`, `long` and `soak`. Choose with `--project`, since projects ignore `--exclude`.
 //
-// The two suites share the files of `unit`: MABEAM_SUITE=long keeps those in tools/test/slow-tests.txt, and
-// MABEAM_SUITE=short the others. Without the variable, vitest finds them all.
-import { readdirSync, readFileSync } from "node:fs";
+// MABEAM_SUITE divides the files between the stages. Of `unit`, "short" leaves out those in tools/test/slow-tests.txt, and any
+// other value keeps only those. Of `long`, "gate" keeps those in tools/test/gate-tests.txt, and "full" the others.
+// Without the variable, vitest finds them all.
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { BaseSequencer } from "vitest/node";
 import { belowRoot, root } from "../project.mjs";
+import { listedTests, longTests, testFiles } from "./test-files.mjs";
 
 /** Simulated code: plain TypeScript, without styles, pictures or JSX. */
 const simulated = belowRoot(
@@ -50,24 +52,14 @@ function rankOf(path) {
   return index === -1 ? SLOWEST.length : index;
 }
 
-/** @returns {string[]} the unit test files that `npm test` leaves to the long suite */
-export function slowTests() {
-  return readFileSync(join(root, "tools/test/slow-tests.txt"), "utf8").match(/^[^#\s].*$/gm) ?? [];
-}
-
 /**
- * @param {string} [suite] "short" or "long"
+ * @param {string} [suite] "short", "gate" or "full"
  * @returns {import("vitest/config").TestProjectConfiguration[]}
  */
 export function testProjects(suite = process.env["MABEAM_SUITE"]) {
-  const slow = new Set(slowTests());
-  const files = ["src", "tools"]
-    .flatMap((top) =>
-      readdirSync(join(root, top), { recursive: true, encoding: "utf8" }).map(
-        (name) => `${top}/${name.replaceAll("\\", "/")}`,
-      ),
-    )
-    .filter((file) => /(?<!\.(long|soak))\.test\.(tsx?|mjs)$/.test(file));
+  const slow = new Set(listedTests("slow-tests.txt"));
+  const all = testFiles();
+  const files = all.filter((file) => !/\.(long|soak)\.test\./.test(file));
   const domFiles = files.filter((file) => needsOwnWindow(readFileSync(join(root, file), "utf8")));
   return [
     {
@@ -84,9 +76,9 @@ export function testProjects(suite = process.env["MABEAM_SUITE"]) {
     },
     inNode(
       "unit",
-      files.filter((file) => !domFiles.includes(file) && suite !== (slow.has(file) ? "short" : "long")),
+      files.filter((file) => !domFiles.includes(file) && (!suite || slow.has(file) === (suite !== "short"))),
     ),
-    inNode("long", ["{src,tools}/**/*.long.test.{ts,tsx,mjs}"]),
+    inNode("long", longTests(suite, all)),
     inNode("soak", ["{src,tools}/**/*.soak.test.{ts,tsx,mjs}"]),
   ];
 }

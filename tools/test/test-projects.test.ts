@@ -1,11 +1,12 @@
 import { existsSync } from "node:fs";
 import { expect, it } from "vitest";
-import { slowTests, testProjects } from "./test-projects.mjs";
+import { listedTests, testFiles } from "./test-files.mjs";
+import { testProjects } from "./test-projects.mjs";
 import { suiteProjects } from "./test-stages.mjs";
 
 it("tools/test/slow-tests.txt names unit test files that exist", () => {
   const isUnitTest = (file: string) => /(?<!\.long|\.soak)\.test\.tsx?$/.test(file) && existsSync(file);
-  expect(slowTests().filter((file) => !isUnitTest(file))).toEqual([]);
+  expect(listedTests("slow-tests.txt").filter((file) => !isUnitTest(file))).toEqual([]);
 });
 
 it("each test file outside the soak is in exactly one suite", () => {
@@ -14,9 +15,13 @@ it("each test file outside the soak is in exactly one suite", () => {
       .filter(({ test }) => options.includes(`--project=${test.name}`))
       .flatMap(({ test }) => test.include);
   const short = filesOf("short", suiteProjects.short);
-  const long = filesOf("long", suiteProjects.long);
-  const all = filesOf("", ["--project=dom", "--project=unit", "--project=long"]);
-  expect([...short, ...long].sort()).toEqual(all.sort());
-  expect(long).toEqual(expect.arrayContaining(slowTests()));
+  const gate = filesOf("gate", suiteProjects.gate);
+  const full = filesOf("full", suiteProjects.full);
+  const all = testFiles().filter((file) => !file.includes(".soak.test."));
+  expect([...short, ...gate, ...full].sort()).toEqual(all.sort());
+  expect(gate).toEqual(
+    expect.arrayContaining([...listedTests("slow-tests.txt"), ...listedTests("gate-tests.txt")]),
+  );
+  expect(full.filter((file) => !file.includes(".long.test.") || file.includes("/release-"))).toEqual([]);
   expect(short).toContain("src/architecture.test.ts");
 });

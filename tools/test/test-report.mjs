@@ -6,7 +6,14 @@
 import { existsSync, readFileSync } from "node:fs";
 import { relative } from "node:path";
 
-/** @typedef {{ passed: number, failed: number, skipped: number, msByFile?: Record<string, number> }} Count */
+/**
+ * `retried` names the browser tests that passed only on a retry. `failedFiles` is empty if no file is to blame.
+ *
+ * @typedef {{
+ *   passed: number, failed: number, skipped: number,
+ *   msByFile?: Record<string, number>, failedFiles?: string[], retried?: string[],
+ * }} Count
+ */
 
 /**
  * @typedef {{
@@ -47,7 +54,7 @@ export function countVitest(report, exitCode) {
 export function countPlaywright(report, exitCode) {
   if (report === undefined) return { passed: 0, failed: 1, skipped: 0 };
   const { expected, unexpected, flaky, skipped } = report.stats;
-  return settle({ passed: expected, failed: unexpected + flaky + report.errors.length, skipped }, exitCode);
+  return settle({ passed: expected + flaky, failed: unexpected + report.errors.length, skipped }, exitCode);
 }
 
 /**
@@ -86,33 +93,51 @@ export function readReport(file) {
 }
 
 /**
- * The time of each file's tests, without that of its imports.
+ * The files that failed, and the time of each file's tests without that of its imports.
  *
- * @param {{ testResults: { name: string, startTime: number, endTime: number }[] } | undefined} report
+ * @param {{ testResults: { name: string, status: string, startTime: number, endTime: number }[] } | undefined} report
  * @param {string} root
- * @returns {Record<string, number>}
+ * @returns {Pick<Count, "msByFile" | "failedFiles">}
  */
-export function vitestTimes(report, root) {
-  const files = report?.testResults ?? [];
-  return Object.fromEntries(
-    files.map(({ name, startTime, endTime }) => [
-      relative(root, name).replaceAll("\\", "/"),
-      endTime - startTime,
-    ]),
-  );
+export function vitestDetails(report, root) {
+  const files = (report?.testResults ?? []).map((file) => ({
+    ...file,
+    name: relative(root, file.name).replaceAll("\\", "/"),
+  }));
+  return {
+    msByFile: Object.fromEntries(files.map(({ name, startTime, endTime }) => [name, endTime - startTime])),
+    failedFiles: files.filter(({ status }) => status === "failed").map(({ name }) => name),
+  };
 }
 
-/** @typedef {{ file: string, suites?: Suite[], specs: { tests: { results: { duration: number }[] }[] }[] }} Suite */
+/** @typedef {{ status: string, results: { duration: number }[] }} BrowserTest */
+/** @typedef {{ file: string, suites?: Suite[], specs: { title: string, tests: BrowserTest[] }[] }} Suite */
+
+/** @type {(suite: Suite) => (BrowserTest & { title: string })[]} */
+function browserTests({ specs, suites = [] }) {
+  const own = specs.flatMap(({ title, tests }) => tests.map((test) => ({ ...test, title })));
+  return [...own, ...suites.flatMap(browserTests)];
+}
 
 /**
  * @param {{ suites: Suite[] } | undefined} report
- * @returns {Record<string, number>}
+ * @returns {Pick<Count, "msByFile" | "failedFiles" | "retried">}
  */
-export function playwrightTimes(report) {
-  /** @type {(suite: Suite) => number} */
-  const msOf = ({ specs, suites = [] }) => {
-    const results = specs.flatMap(({ tests }) => tests).flatMap((test) => test.results);
-    return [...results.map(({ duration }) => duration), ...suites.map(msOf)].reduce((sum, ms) => sum + ms, 0);
+export function playwrightDetails(report) {
+  const files = (report?.suites ?? []).map((suite) => ({
+    name: `e2e/${suite.file}`,
+    tests: browserTests(suite),
+  }));
+  /** @type {(tests: BrowserTest[]) => number} */
+  const totalMs = (tests) =>
+    tests.flatMap(({ results }) => results).reduce((sum, { duration }) => sum + duration, 0);
+  return {
+    msByFile: Object.fromEntries(files.map(({ name, tests }) => [name, totalMs(tests)])),
+    failedFiles: files
+      .filter(({ tests }) => tests.some(({ status }) => status === "unexpected"))
+      .map(({ name }) => name),
+    retried: files.flatMap(({ name, tests }) =>
+      tests.filter(({ status }) => status === "flaky").map(({ title }) => `${name} › ${title}`),
+    ),
   };
-  return Object.fromEntries((report?.suites ?? []).map((suite) => [`e2e/${suite.file}`, msOf(suite)]));
 }

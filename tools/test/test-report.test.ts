@@ -1,5 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { countPlaywright, countStage, countVitest, playwrightTimes, vitestTimes } from "./test-report.mjs";
+import {
+  countPlaywright,
+  countStage,
+  countVitest,
+  playwrightDetails,
+  vitestDetails,
+} from "./test-report.mjs";
 
 const file = (status: string, ...tests: string[]) => ({
   status,
@@ -41,9 +47,9 @@ describe("countVitest", () => {
 });
 
 describe("countPlaywright", () => {
-  it("counts a test that passed only at a second try as failed", () => {
+  it("counts a test that passed only on a retry as passed", () => {
     const report = { stats: { expected: 4, unexpected: 1, flaky: 1, skipped: 1 }, errors: [] };
-    expect(countPlaywright(report, 1)).toEqual({ passed: 4, failed: 2, skipped: 1 });
+    expect(countPlaywright(report, 1)).toEqual({ passed: 5, failed: 1, skipped: 1 });
   });
 
   it("counts errors that belong to no test, and a report that is missing", () => {
@@ -60,10 +66,26 @@ describe("countStage", () => {
   });
 });
 
-it("gives each file's time, with that of its nested suites", () => {
-  const testResults = [{ name: "/top/src/a.test.ts", startTime: 100, endTime: 350 }];
-  expect(vitestTimes({ testResults }, "/top")).toEqual({ "src/a.test.ts": 250 });
-  const specs = [{ tests: [{ results: [{ duration: 30 }] }] }];
-  const suites = [{ file: "a.spec.ts", specs, suites: [{ specs }] }];
-  expect(playwrightTimes({ suites })).toEqual({ "e2e/a.spec.ts": 60 });
+it("gives the time of vitest's files, and those that failed", () => {
+  const testResults = [
+    { name: "/top/src/a.test.ts", status: "passed", startTime: 100, endTime: 350 },
+    { name: "/top/src/b.test.ts", status: "failed", startTime: 0, endTime: 5 },
+  ];
+  expect(vitestDetails({ testResults }, "/top")).toEqual({
+    msByFile: { "src/a.test.ts": 250, "src/b.test.ts": 5 },
+    failedFiles: ["src/b.test.ts"],
+  });
+});
+
+it("gives the time, failures and retries of specs, with those of their nested suites", () => {
+  const specs = (title, status) => [{ title, tests: [{ status, results: [{ duration: 30 }] }] }];
+  const suites = [
+    { file: "a.spec.ts", specs: specs("opens", "expected"), suites: [{ specs: specs("closes", "flaky") }] },
+    { file: "b.spec.ts", specs: specs("saves", "unexpected") },
+  ];
+  expect(playwrightDetails({ suites })).toEqual({
+    msByFile: { "e2e/a.spec.ts": 60, "e2e/b.spec.ts": 30 },
+    failedFiles: ["e2e/b.spec.ts"],
+    retried: ["e2e/a.spec.ts › closes"],
+  });
 });

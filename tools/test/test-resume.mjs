@@ -8,7 +8,7 @@ import { filesUnder, hashFiles } from "../build/fingerprint.mjs";
 import { readReport } from "./test-report.mjs";
 
 /** @typedef {import("./test-report.mjs").Count} Count */
-/** @typedef {{ get: (stage: string) => Count | undefined, record: (stage: string, count: Count) => void }} PassedStages */
+/** @typedef {{ get: (stage: string) => Count | undefined, record: (stage: string, count: Count | undefined) => void }} PassedStages */
 
 /** What git, builds and tests write into the top folder. */
 const OUTPUT =
@@ -40,7 +40,7 @@ export function passedStages(root) {
     },
     record(stage, count) {
       mkdirSync(folder, { recursive: true });
-      if (count.failed > 0) rmSync(fileOf(stage), { force: true });
+      if (count === undefined) rmSync(fileOf(stage), { force: true });
       else writeFileSync(fileOf(stage), JSON.stringify({ key, count }));
     },
   };

@@ -14,9 +14,9 @@ const ERASE_LINE = "\r\x1b[K";
 
 /**
  * `args` are Node's. One more is appended: the file to which the stage writes its {@link Count}. The stages run one after
- * another, and so do those in the background, beside them.
+ * another, and so do those in the background, beside them. A stage that `isPartial` runs only some of its files.
  *
- * @typedef {{ name: string, args: readonly string[], isBackground?: boolean }} StageProcess
+ * @typedef {{ name: string, args: readonly string[], isBackground?: boolean, isPartial?: boolean }} StageProcess
  */
 
 /**
@@ -24,7 +24,7 @@ const ERASE_LINE = "\r\x1b[K";
  *
  * @typedef {{
  *   verbose: boolean, resume: boolean, passed: import("./test-resume.mjs").PassedStages,
- *   print: (text: string) => void, columns?: number | undefined,
+ *   failures: import("./test-failures.mjs").FailedStages, print: (text: string) => void, columns?: number | undefined,
  * }} Options
  */
 
@@ -34,13 +34,15 @@ const ERASE_LINE = "\r\x1b[K";
  * @returns {Promise<number>} the exit code
  */
 export async function runStages(stages, options) {
-  const { verbose, resume, passed } = options;
+  const { verbose, resume, passed, failures } = options;
   const folder = mkdtempSync(join(tmpdir(), "mabeam-live-"));
   const width = Math.max(...stages.map(({ name }) => name.length));
   const startedAtMs = Date.now();
   const total = { passed: 0, failed: 0 };
   /** @type {Record<string, number>} */
   const msByFile = {};
+  /** @type {string[]} */
+  const retried = [];
   const summary = stages.map(() => "");
   const progress = showProgress(options);
 
@@ -54,7 +56,11 @@ export async function runStages(stages, options) {
     const { count, output } = earlier
       ? { count: earlier, output: "" }
       : await progress.during(stage.name, `${prefix}.progress`, runStage(stage, prefix, verbose));
-    passed.record(stage.name, count);
+    // The full suite may resume after the gate, so it must not inherit a pass that needed a retry.
+    const isComplete = count.failed === 0 && !stage.isPartial && !count.retried?.length;
+    passed.record(stage.name, isComplete ? count : undefined);
+    failures.record(stage.name, count);
+    retried.push(...(count.retried ?? []));
     Object.assign(msByFile, count.msByFile);
     const time = earlier ? "earlier" : `${secondsSince(stageStartedAtMs)} s`;
     const skipped = count.skipped > 0 ? `, ${count.skipped} skipped` : "";
@@ -75,6 +81,7 @@ export async function runStages(stages, options) {
   progress.stop();
   rmSync(folder, { recursive: true, force: true });
   progress.print(slowestFiles(msByFile));
+  for (const test of retried) progress.print(`Passed only on a retry: ${test}\n`);
   if (verbose || total.failed > 0) progress.print(`\n${summary.join("")}`);
   progress.print(`${secondsSince(startedAtMs)} s in all\n${total.passed} passed, ${total.failed} failed\n`);
   return total.failed > 0 ? 1 : 0;

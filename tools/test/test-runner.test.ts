@@ -3,6 +3,7 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
+import { failedStages } from "./test-failures.mjs";
 import { passedStages } from "./test-resume.mjs";
 import { runStages } from "./test-runner.mjs";
 
@@ -30,6 +31,7 @@ async function runAll(stages, resume) {
     verbose: false,
     resume,
     passed: passedStages(checkout),
+    failures: failedStages(checkout),
     print: (more) => (text += more),
   });
   return { code, text: text.replace(/^running: .*\n/gm, "").replace(/ *\d+\.\d s/g, " T") };
@@ -82,6 +84,7 @@ it("fails when a background stage fails after the others have passed, and prints
     verbose: false,
     resume: false,
     passed: passedStages(checkout),
+    failures: failedStages(checkout),
     print(more) {
       text += more;
       if (more.startsWith("unit")) writeFileSync(signal, "");
@@ -91,8 +94,8 @@ it("fails when a background stage fails after the others have passed, and prints
   expect(text).toMatch(/out of lint\nerr of lint\n[\s\S]*\n6 passed, 1 failed\n$/);
 });
 
-it("looks for the browser of the engines stage before any stage starts", () => {
-  const result = spawnSync(process.execPath, ["tools/test/test.mjs", "--stage", "engines"], {
+it.each(["engines", "browser"])("looks for the browser of the stage %s before any stage starts", (name) => {
+  const result = spawnSync(process.execPath, ["tools/test/test.mjs", "--stage", name], {
     env: { ...process.env, CHROMIUM_PATH: join(checkout, "missing") },
     encoding: "utf8",
   });
@@ -117,7 +120,14 @@ it.each([
     require("fs").writeFileSync(${JSON.stringify(reported)}, "");
   });`;
   const print = vi.fn();
-  const options = { verbose: false, resume: false, passed: passedStages(checkout), print, columns };
+  const options = {
+    verbose: false,
+    resume: false,
+    passed: passedStages(checkout),
+    failures: failedStages(checkout),
+    print,
+    columns,
+  };
   const ending = runStages([stage("unit", GOOD, report + waitFor(seen))], options);
   await vi.waitUntil(() => existsSync(reported), { timeout: 100_000 });
   vi.advanceTimersToNextTimer();
@@ -149,10 +159,35 @@ describe("resuming", () => {
     ["a changed test file", () => writeFileSync(join(checkout, "a.test.ts"), "new")],
     ["another test setting", () => vi.stubEnv("FAST_CHECK_RUNS", "3")],
     ["a failure without --resume", () => printed(stage("lint", BAD))],
+    ["a pass of only some files", () => printed({ ...stage("lint", GOOD), isPartial: true })],
+    ["a pass that needed a retry", () => printed(stage("lint", { ...GOOD, retried: ["a"] }))],
   ])("forgets a pass after %s", async (_, change) => {
     writeFileSync(join(checkout, "a.test.ts"), "old");
     await printed(stage("lint", GOOD));
     await change();
     expect((await resumed(stage("lint", BAD))).code).toBe(1);
   });
+});
+
+it("passes with a retried test, and names it", async () => {
+  const { code, text } = await printed(stage("page", { ...GOOD, retried: ["e2e/a.spec.ts › opens"] }));
+  expect(code).toBe(0);
+  expect(text).toContain("Passed only on a retry: e2e/a.spec.ts › opens\n");
+});
+
+it("--failed chooses the failed stages and files, also after an edit, until they pass", async () => {
+  const file = join(checkout, "a.test.ts");
+  const chosen = () => failedStages(checkout).select(["lint", "types", "unit"].map((name) => ({ name })));
+  const bad = { ...GOOD, failed: 1 };
+  await printed(
+    stage("lint", GOOD),
+    stage("types", bad),
+    stage("unit", { ...bad, failedFiles: ["a.test.ts"] }),
+  );
+  writeFileSync(file, "fixed");
+  expect(chosen()).toEqual([{ name: "types" }, { name: "unit", files: ["a.test.ts"] }]);
+  rmSync(file);
+  expect(chosen()).toEqual([{ name: "types" }, { name: "unit" }]);
+  await printed(stage("unit", GOOD));
+  expect(chosen()).toEqual([{ name: "types" }]);
 });

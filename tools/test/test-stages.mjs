@@ -1,8 +1,4 @@
-// The stages of the three test commands: `npm test`, `npm run test:long` and `npm test -- FEATURE`.
-//
-// The long suite has the files named `*.long.test.*`, those in tools/test/slow-tests.txt, those with a window of their own, which
-// load slowly, and every browser test but one. Each test is in exactly one of the two suites, except that files named
-// `*.soak.test.*` run in the soak only.
+// What each test stage does. tools/test/test-suites.mjs says which stages a command runs.
 
 import { availableParallelism, constants, setPriority } from "node:os";
 import { build, checkBudget } from "../build/build.mjs";
@@ -19,24 +15,25 @@ import { countStage } from "./test-report.mjs";
 
 /** @typedef {import("./test-report.mjs").Count} Count */
 
+/** @typedef {{ reportFile: string, retries: number, files?: readonly string[] | undefined }} StageOptions */
+
 /**
  * A stage in the background runs beside the others, and uses the cores that they leave idle. It must not need dist/,
  * or install system packages.
  *
- * @typedef {readonly [name: string, run: (reportFile: string) => Promise<Count>, place?: "background"]} Stage
+ * @typedef {{ run: (options: StageOptions) => Promise<Count>, isBackground?: boolean, needsBrowser?: boolean }} Stage
  */
 
-/**
- * Every scenario, what the gallery opens, and the platform with drawn features in each edition. The soak takes further
- * seeds, and `long-unit` those that have failed.
- */
-const campaigns = [
+/** The platform with drawn features. Seeds 52 and 53 draw `serving`, without which nothing is tuned live. */
+const gateCampaigns = ["platform --set edition=latest --first 51 --seeds 4"];
+
+/** Every scenario, what the gallery opens, and the platform in each frozen edition. The soak takes further seeds. */
+const fullCampaigns = [
   "--first 1 --seeds 1",
   "--preset --first 3 --seeds 1",
   "platform --first 4 --seeds 2",
   "platform --set edition=2 --first 10 --seeds 2",
-  // Seeds 52 and 53 draw `serving`, without which edition 3 behaves as edition 2 does.
-  "platform --set edition=latest --first 51 --seeds 4",
+  "platform --set edition=3 --first 52 --seeds 2",
 ];
 
 /** Runs that are compared between JavaScript engines. */
@@ -47,101 +44,117 @@ const perScenarioTests = ["golden", "random-faults", "strange-messages"].map(
   (name) => `src/catalog/${name}.test.ts`,
 );
 
-/** The one browser test of `npm test` has this tag. Naming its file saves loading all other specs. */
-const smokeTest = { file: "overview-story.spec.ts", tag: "@smoke" };
+/** The file of the test that is tagged `@smoke`. Naming it saves loading all other specs. */
+const smokeSpec = "overview-story.spec.ts";
 
 const unitProjects = ["--project=dom", "--project=unit"];
 
-/** The vitest projects of each suite. MABEAM_SUITE divides the files of `unit` between them. */
-export const suiteProjects = { short: ["--project=unit"], long: [...unitProjects, "--project=long"] };
+/** The vitest projects for each value of MABEAM_SUITE, which divides their files. */
+export const suiteProjects = {
+  short: ["--project=unit"],
+  gate: [...unitProjects, "--project=long"],
+  full: ["--project=long"],
+};
 
 /** Biome ignores NO_COLOR. */
 const colours = process.stdout.isTTY ? "--colors=force" : "--colors=off";
 
-/** @type {readonly Stage[]} */
-const shortStages = [
-  ["lint", async () => countStage(await run(installed("biome", ["ci", colours, "."]))), "background"],
-  ["types", async () => countStage(await run(installed("tsc", ["-b"]))), "background"],
-  ["build", async () => countStage((await build()) || checkBudget())],
-  ["browser", (file) => runPlaywright(file, [smokeTest.file, `--grep=${smokeTest.tag}`])],
-  ["unit", (file) => runVitest(file, suiteProjects.short, { env: { MABEAM_SUITE: "short" } })],
-];
+/** @type {Readonly<Record<string, Stage>>} */
+const STAGES = {
+  lint: {
+    isBackground: true,
+    run: async () => countStage(await run(installed("biome", ["ci", colours, "."]))),
+  },
+  types: { isBackground: true, run: async () => countStage(await run(installed("tsc", ["-b"]))) },
+  build: { run: async () => countStage((await build()) || checkBudget()) },
+  browser: {
+    needsBrowser: true,
+    run: ({ reportFile, retries }) =>
+      runPlaywright(reportFile, [smokeSpec, "--grep=@smoke", `--retries=${retries}`]),
+  },
+  unit: {
+    run: ({ reportFile, files = [] }) =>
+      runVitest(reportFile, [...files, ...suiteProjects.short], { env: { MABEAM_SUITE: "short" } }),
+  },
+  "gate-browser": browserStage(["--grep=@gate"]),
+  "gate-unit": { run: (options) => runSimulations("gate", options) },
+  engines: {
+    isBackground: true,
+    needsBrowser: true,
+    run: () => runCli(["engines", "--engine", "chromium,all", "--runs", String(engineRuns)]),
+  },
+  "gate-campaign": { isBackground: true, run: () => runCampaigns(gateCampaigns) },
+  // A changed spec runs whole, because all of its tests may be the gate's, and a stage without tests fails.
+  "changed-browser": browserStage([], svgRenderers),
+  "changed-unit": { run: runWithRealPrograms },
+  "full-browser": browserStage(["--grep-invert=@smoke|@gate"], svgRenderers),
+  "full-unit": { run: runWithRealPrograms },
+  "full-campaign": { isBackground: true, run: () => runCampaigns(fullCampaigns) },
+};
 
-/** @type {readonly Stage[]} */
-const longStages = [
-  [
-    "long-unit",
-    async (file) => {
-      await ensureElixir();
-      const node = simulationNode();
-      process.stdout.write(`Node ${node.version}: ${node.path}\n`);
-      return runVitest(file, suiteProjects.long, {
-        node,
-        env: {
-          MABEAM_SUITE: "long",
-          PATH: await pathWithTestPrograms(),
-          REFERENCE_ELIXIR: referenceElixirFolder(),
-        },
-      });
-    },
-  ],
-  [
-    "long-browser",
-    async (file) => {
-      // Once, so that two specs do not install them at the same time.
-      await svgRenderers();
-      // Specs start the command line, which would otherwise hash all sources each time.
-      const env = { MABEAM_BUNDLE: await cachedCliBundle() };
-      return runPlaywright(file, [`--grep-invert=${smokeTest.tag}`], env);
-    },
-  ],
-  [
-    "engines",
-    () => runCli(["engines", "--engine", "chromium,all", "--runs", String(engineRuns)]),
-    "background",
-  ],
-  ["campaign", runCampaigns, "background"],
-];
+/** @type {(name: string) => Stage} */
+export function stageNamed(name) {
+  return STAGES[name] ?? featureStage(name);
+}
 
 /**
- * Throws for a name that is no stage.
- *
- * @param {{ long: boolean, features: readonly string[], stages: readonly string[] }} selection
- * @returns {readonly Stage[]}
+ * @param {readonly string[]} filter Playwright's options
+ * @param {() => Promise<unknown>} [installPrograms] runs once, so that two specs do not install them at the same time
+ * @returns {Stage}
  */
-export function chooseStages({ long, features, stages }) {
-  if (features.length + stages.length === 0) return long ? longStages : shortStages;
-  const all = [...shortStages, ...longStages];
-  const names = all.map(([name]) => name);
-  const unknown = stages.find((name) => !names.includes(name));
-  if (unknown !== undefined)
-    throw new Error(`There is no stage "${unknown}". Choose from: ${names.join(", ")}`);
-  return [...all.filter(([name]) => stages.includes(name)), ...features.flatMap(featureStages)];
+function browserStage(filter, installPrograms) {
+  return {
+    needsBrowser: true,
+    async run({ reportFile, retries, files = [] }) {
+      await installPrograms?.();
+      // Specs start the command line, which would otherwise hash all sources each time.
+      const env = { MABEAM_BUNDLE: await cachedCliBundle() };
+      return runPlaywright(reportFile, [...files, ...filter, `--retries=${retries}`], env);
+    },
+  };
+}
+
+/** @type {(suite: "gate" | "full", options: StageOptions, env?: Record<string, string>) => Promise<Count>} */
+function runSimulations(suite, { reportFile, files = [] }, env) {
+  const node = simulationNode();
+  process.stdout.write(`Node ${node.version}: ${node.path}\n`);
+  return runVitest(reportFile, [...files, ...suiteProjects[suite]], {
+    node,
+    env: { ...env, MABEAM_SUITE: suite },
+  });
+}
+
+/**
+ * Some long tests compare the models with Elixir, promtool and nats-server.
+ *
+ * @type {Stage["run"]}
+ */
+async function runWithRealPrograms(options) {
+  await ensureElixir();
+  const env = { PATH: await pathWithTestPrograms(), REFERENCE_ELIXIR: referenceElixirFolder() };
+  return runSimulations("full", options, env);
 }
 
 /**
  * A feature's own tests, those of the platform modules behind it, and the catalog-wide ones for its scenarios.
- * Throws for a name that is no feature.
  *
- * @param {string} feature
- * @returns {readonly Stage[]}
+ * @type {(feature: string) => Stage}
  */
-function featureStages(feature) {
-  const features = topicFolders();
-  if (!features.has(feature))
-    throw new Error(`There is no feature "${feature}". Choose one of: ${[...features.keys()].join(", ")}`);
-  const files = [`src/${features.get(feature)}/`, ...platformModulesOf(feature), ...perScenarioTests];
-  return [
-    [feature, (file) => runVitest(file, [...files, ...unitProjects], { env: { MABEAM_FEATURE: feature } })],
-  ];
+function featureStage(feature) {
+  const all = [`src/${topicFolders().get(feature)}/`, ...platformModulesOf(feature), ...perScenarioTests];
+  return {
+    run: ({ reportFile, files = all }) =>
+      runVitest(reportFile, [...files, ...unitProjects], { env: { MABEAM_FEATURE: feature } }),
+  };
 }
 
 /**
  * Runs the campaigns side by side. One with few seeds cannot use all cores, and each thread has to optimise the simulator anew.
  *
+ * @param {readonly string[]} campaigns the options of each
  * @returns {Promise<Count>}
  */
-async function runCampaigns() {
+async function runCampaigns(campaigns) {
   // Campaigns have no time limits, so they give way to the tests beside them, which do.
   setPriority(constants.priority.PRIORITY_LOW);
   const threads = `--threads=${Math.ceil(availableParallelism() / campaigns.length)}`;

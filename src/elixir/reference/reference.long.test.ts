@@ -12,7 +12,7 @@ const MODULES =
   Regex Agent Task Registry Process`.split(/\s+/);
 const PROGRAMS = "src/elixir/programs";
 
-/** The long suite sets REFERENCE_ELIXIR to the folder that has Elixir 1.19 and its `erl`. */
+/** The full suite sets REFERENCE_ELIXIR to the folder that has Elixir 1.19 and its `erl`. */
 const env = {
   ...process.env,
   PATH: `${process.env.REFERENCE_ELIXIR}${delimiter}${process.env.PATH}`,
@@ -59,7 +59,7 @@ const scripts = readdirSync(PROGRAMS, { recursive: true })
   .filter((name) => name.endsWith(".exs"))
   .sort();
 
-// This checks the recordings, not the simulator, and each needs a BEAM of its own. So the gate takes a sample, and a
+// This checks the recordings, not the simulator, and each needs a BEAM of its own. So the full suite takes a sample, and a
 // round of the soak takes all.
 const seeds = testSeeds([0, 13, 26, 39, 52, 65, 78, 91, 104, 117], scripts.length);
 

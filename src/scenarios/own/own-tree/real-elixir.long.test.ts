@@ -1,4 +1,4 @@
-// Needs `elixir` on PATH; `npm run test:long` installs it when it is missing.
+// Needs `elixir` on PATH; `npm run test:full` installs it when it is missing.
 
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";

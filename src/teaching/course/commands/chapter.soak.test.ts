@@ -1,4 +1,4 @@
-// The gate checks the built-in chapters with a window and as trusted files. A teacher's copy has neither.
+// The full suite checks the built-in chapters with a window and as trusted files. A teacher's copy has neither.
 import { resolve } from "node:path";
 import { expect, test } from "vitest";
 import { CHAPTERS } from "../../../catalog/chapters.ts";

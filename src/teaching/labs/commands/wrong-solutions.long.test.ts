@@ -1,7 +1,7 @@
 /**
  * Every wrong solution of every built-in lab fails its check, and the failure's journal replays. `LAB=<id>` chooses one lab.
  *
- * Starting `mabeam lab check`, shrinking a failure and replaying it each cost more than finding it. So the gate replays one
+ * Starting `mabeam lab check`, shrinking a failure and replaying it each cost more than finding it. So the full suite replays one
  * mistake of each right solution. It uses the command for those of the first lab, and for mistakes that break the run itself.
  * The soak does all of that for every mistake.
  */

@@ -41,7 +41,7 @@ describe.each(TESTED_LABS)("$id", (entry) => {
     expect(runSeed(session, firstStage, 0).violation).toBeUndefined();
   });
 
-  // Exceeding a budget takes many events, so those mistakes are left to the long suite.
+  // Exceeding a budget takes many events, so those mistakes are left to the full suite.
   const isQuick = ({ stage, check }) =>
     stage === firstStage && lab.checks.find(({ id }) => id === check)?.kind !== "budget";
 

@@ -1,0 +1,63 @@
+// Chooses the tests of the full suite that the gate runs too, because their folder has changed.
+import { spawnSync } from "node:child_process";
+import { existsSync } from "node:fs";
+import { join, posix } from "node:path";
+import { topicFolders, topicOf } from "../generate/topic-folders.mjs";
+import { root } from "../project.mjs";
+
+/**
+ * The files that differ from the last commit shared with `since`, committed or not. The default is the branch's upstream,
+ * or else the remote's default branch, or else HEAD. Throws if git does not know `since`.
+ *
+ * @param {string | undefined} since
+ * @param {string} [checkout]
+ * @returns {string[]}
+ */
+export function changedFiles(since, checkout = root) {
+  /** @type {(...args: string[]) => string} */
+  const git = (...args) => spawnSync("git", args, { cwd: checkout, encoding: "utf8" }).stdout ?? "";
+  const base = (since === undefined ? ["@{upstream}", "origin/HEAD", "HEAD"] : [since])
+    .map((revision) => git("merge-base", "--", "HEAD", revision).trim())
+    .find((commit) => commit !== "");
+  if (base === undefined && since !== undefined)
+    throw new Error(`--since needs a commit or branch of this repository; got "${since}"`);
+  // A downloaded archive has no history.
+  if (base === undefined) return [];
+  const tracked = git("diff", "--name-only", "--no-renames", "--relative", "-z", base);
+  return `${tracked}${git("ls-files", "--others", "--exclude-standard", "-z")}`.split("\0").filter(Boolean);
+}
+
+/**
+ * The `tests` that have changed themselves, or whose folder has another change than one of a test.
+ *
+ * @type {(changed: readonly string[], tests: readonly string[]) => string[]}
+ */
+export function affectedTests(changed, tests) {
+  const folders = new Set(changed.filter((file) => !/\.(test|spec)\.\w+$/.test(file)).map(folderOf));
+  return tests.filter((test) => {
+    const folder = test.startsWith("e2e/") ? topicOfSpec(test) : folderOf(test);
+    return changed.includes(test) || (folder !== undefined && folders.has(folder));
+  });
+}
+
+/**
+ * A topic's id, or a folder at most three levels deep. The guides are tested in the manual's folder.
+ *
+ * @type {(file: string) => string}
+ */
+function folderOf(file) {
+  if (file.startsWith("docs/")) return "tools/manual";
+  return topicOf(file) ?? posix.dirname(file).split("/").slice(0, 3).join("/");
+}
+
+/**
+ * A topic's spec has the name of the topic, or of one of its scenarios.
+ *
+ * @type {(spec: string) => string | undefined}
+ */
+function topicOfSpec(spec) {
+  const name = posix.basename(spec, ".spec.ts");
+  return [...topicFolders()].find(
+    ([id, folder]) => id === name || existsSync(join(root, "src", folder, "scenarios", `${name}.trace.txt`)),
+  )?.[0];
+}
