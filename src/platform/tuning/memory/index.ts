@@ -1,6 +1,5 @@
 /** What a live study remembers: failures, good values, cures, and how slowly its changes show. */
 
-export { afterTrial, withSettling } from "./after-trial.ts";
 export { afterDevelopment, isNewlySevere } from "./conditions.ts";
 export { mayMissBeOver, newsOf, settledReadings, settleUsOf, type Watch } from "./developments.ts";
 export {
@@ -23,4 +22,4 @@ export {
   slosAtRisk,
   weakNodeFor,
 } from "./failures.ts";
-export { afterChange, isChangeRecent, newMemory } from "./remember.ts";
+export { afterChange, afterTrial, isChangeRecent, newMemory, withSettling } from "./remember.ts";

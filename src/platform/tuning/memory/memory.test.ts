@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
 import { ANSWERED, roundsOf, STUDY, windowsOf } from "../testkit/index.ts";
-import { afterTrial } from "./after-trial.ts";
 import { afterDevelopment } from "./conditions.ts";
 import { newsOf } from "./developments.ts";
 import {
@@ -12,7 +11,7 @@ import {
   slosAtRisk,
   weakNodeFor,
 } from "./failures.ts";
-import { afterChange, newMemory } from "./remember.ts";
+import { afterChange, afterTrial, newMemory } from "./remember.ts";
 
 const S = 1_000_000;
 const SEVERE = { slos: ["answered"], isSevere: true };

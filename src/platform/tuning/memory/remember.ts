@@ -1,6 +1,18 @@
-/** A study's first memory, and how it changes with new agreed values. */
+/** How a study's memory changes with new agreed values, and with the end of a trial. */
 
-import type { Failure, GoodValues, Memory, Regression, Values } from "../model/index.ts";
+import { sumBy } from "../../../engine/numeric/index.ts";
+import { byNode } from "../measure/index.ts";
+import {
+  type Failure,
+  type GoodValues,
+  isProbation,
+  type Memory,
+  type Reading,
+  type Regression,
+  type Trial,
+  type Values,
+  valuesOf,
+} from "../model/index.ts";
 import { areSameValues, changedValues, returnTarget } from "./failures.ts";
 
 /** The longest that an effect is taken to need to show. Values that have done well for so long count as good. */
@@ -9,6 +21,10 @@ export const DELAY_MAX_US = 30_000_000;
 export const HOLD_US = { first: 15_000_000, margin: 3_000_000, max: 25_000_000 } as const;
 /** The patience of a return when the last change is too old to be the likely cause. */
 const OLD_CHANGE_PATIENCE_US = 8_000_000;
+/** A repair has ended a harm if it divides the share of bad events by so much. */
+const CURED_FACTOR = 10;
+/** A node with this share of the bad events has failed alone. */
+const ALONE_SHARE = 0.9;
 export const KEPT = { failures: 24, goods: 4, loads: 8 } as const;
 
 export const NO_MISSES: Memory["misses"] = {
@@ -96,6 +112,86 @@ export function afterChange(
     : null;
   const { firstLevel: _ofOldValues, ...kept } = memory;
   return { ...kept, previous, values, changedUs: nowUs, baseline: null, regression, unhelpful: [] };
+}
+
+function afterReturnTrial(
+  memory: Memory,
+  { verdict, finding }: Trial,
+  point: Values,
+  isLate: boolean,
+): Memory {
+  const { regression } = memory;
+  if (regression === null) return memory;
+  const hasHelped = verdict === "better" || finding?.kind === "last_good";
+  if (hasHelped && (isLate || finding?.kind !== "slo"))
+    return { ...memory, regression: { ...regression, isReturning: true } };
+  // A repair that shows at once leaves nothing to wait for, and older values then have to prove that they are better still.
+  const left = {
+    ...memory,
+    regression: withoutTarget(hasHelped ? { ...regression, isRecent: false } : regression, point),
+  };
+  return hasHelped
+    ? left
+    : { ...withGood(left, point, { loss: null, leftUs: null }), unhelpful: [...memory.unhelpful, point] };
+}
+
+/** A change was seen to take so long to show. */
+export function withSettling(memory: Memory, settleUs: number): Memory {
+  return { ...memory, settleUs: Math.max(memory.settleUs, Math.min(DELAY_MAX_US, settleUs)) };
+}
+
+/** The node with nearly all the bad events that have stopped a trial on several nodes, if there is one. */
+function onlyHarmedNode({ finding, readings, purpose }: Trial): Pick<Failure, "node"> {
+  if (finding?.kind !== "slo" || finding.isElsewhere) return {};
+  const tested =
+    (purpose === "holdback" ? readings?.before : readings?.during.flatMap(({ trial }) => trial)) ?? [];
+  const badIn = (some: readonly Reading[]): number =>
+    sumBy(some, ({ outcomes }) => outcomes[finding.slo]?.bad ?? 0);
+  const [first] =
+    byNode(tested).find((own) => own.length < tested.length && badIn(own) > ALONE_SHARE * badIn(tested)) ??
+    [];
+  return first === undefined ? {} : { node: first.node };
+}
+
+/** A trial has reached a verdict. `settleUs`: how long its change was seen to take to show. */
+export function afterTrial(before: Memory, trial: Trial, nowUs: number, settleUs = 0): Memory {
+  const { verdict, finding, decidedBy, changes } = trial;
+  const [values, from] = [valuesOf(changes), valuesOf(changes, "baseValue")];
+  const isElsewhere = finding?.kind === "spillover" || (finding?.kind === "slo" && finding.isElsewhere);
+  let memory: Memory = {
+    ...withSettling(before, settleUs),
+    // The last two windows were taken after the lease.
+    quietUs: isElsewhere ? nowUs - 1_100_000 : before.quietUs,
+  };
+  // With several variables, a value that is only slow may be good beside other values of the rest.
+  const hasOneVariable = Object.keys(before.values).length === 1;
+  const isGuarded = finding !== undefined || decidedBy !== undefined;
+  // A return from late harm does worse at first, which says nothing against the good values.
+  const isTransient = trial.patienceUs !== undefined && settleUs > 0;
+  if (verdict === "harmful" && !isTransient && (isGuarded || isProbation(trial) || hasOneVariable))
+    memory = withFailure(memory, {
+      values,
+      from,
+      kind: isProbation(trial) ? "rollback" : isElsewhere ? "elsewhere" : isGuarded ? "direct" : "slow",
+      atUs: nowUs,
+      ...(finding?.kind === "slo" && {
+        slos: [finding.slo],
+        ...(finding.judgesModel && { judgesModel: true }),
+      }),
+      ...onlyHarmedNode(trial),
+    });
+  // Harm that other values have ended at once was not slow to come, so the good values get no patience.
+  if (
+    verdict === "better" &&
+    finding?.kind === "slo" &&
+    finding.next < finding.old / CURED_FACTOR &&
+    memory.regression !== null &&
+    trial.patienceUs === undefined
+  )
+    memory = { ...memory, regression: { ...memory.regression, isRecent: false, patienceUs: 0 } };
+  return trial.patienceUs === undefined || verdict === "cancelled"
+    ? memory
+    : afterReturnTrial(memory, trial, { ...memory.values, ...values }, settleUs > 0);
 }
 
 /** The good values, or the previous ones if all those were left too long ago to explain harm that begins now. */
