@@ -14,7 +14,6 @@ import {
   sandboxScripts,
   typeService,
   typescriptLicence,
-  withoutBundledParts,
 } from "./tools/build/code-plugins.mjs";
 import { joinPage } from "./tools/build/join-plugin.mjs";
 import {
@@ -59,7 +58,7 @@ export default defineConfig(({ isSsrBuild, mode }) => ({
   ],
   worker: {
     format: "es",
-    plugins: () => [assembled(), typeService(), parserWithoutFiles(), withoutBundledParts()],
+    plugins: () => [assembled(), typeService(), parserWithoutFiles()],
     rolldownOptions: {
       optimization,
       checks,

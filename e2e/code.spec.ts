@@ -86,12 +86,11 @@ test("a policy and an objective run on their pages, and a built-in scenario leav
   // The alerts view is a script of its own, which the sandbox asks for.
   await inPage(page, 'uiStore.setState({ lens: "alerts" })');
   await expect(page.getByText("Your own Prometheus rules")).toBeVisible();
-  // So is the roadmap's.
+  // The other views and the German narration are in its first script.
   await inPage(page, 'uiStore.setState({ lens: "roadmap" })');
   await expect
     .poll(() => inPage(page, "runStore.getState().assigns.roadmap?.report.rows.length"))
     .toBeGreaterThan(0);
-  // So are these views, and the German narration. A mount is refused if its code does not arrive.
   for (const view of ["consensus", "spacetime", "density", "coordination", "events"])
     expect(
       await inPage(page, `client.mount({ view: "${view}", params: { level: "novice_de" } })`),
@@ -254,8 +253,8 @@ test.describe("offline", () => {
       );
       expect(await cachedParts()).toEqual([]);
       await openTool(page, "Edit code");
-      const parts = /optional\.(editor|types|sandbox(_(?!elixir|alerts|roadmap)\w+)?)\.[^"/]+\.js/g;
-      const built = readFileSync("dist/sw.js", "utf8").match(parts) ?? [];
+      const built =
+        readFileSync("dist/sw.js", "utf8").match(/optional\.(editor|types|sandbox)\.[^"/]+\.js/g) ?? [];
       await expect.poll(async () => (await cachedParts()).sort()).toEqual([...built].sort());
     } finally {
       host.stop();

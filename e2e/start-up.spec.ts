@@ -1,12 +1,10 @@
 /** How the build is split into files (tools/build/chunks.mjs): a first visit needs few of them, and each of them loads. */
 
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "playwright/test";
-import { headless } from "./headless.ts";
-import { inPage, openPage } from "./page.ts";
+import { openPage } from "./page.ts";
 import { DIST, StaticHost } from "./static-host.ts";
-import { openPaused, seek } from "./virtual-time.ts";
 
 let host: StaticHost;
 let address = "";
@@ -32,23 +30,6 @@ test("the landing page makes at most 25 requests before its first live event", a
   const files = host.requests.filter(({ atMs }) => atMs <= liveAtMs).map(({ file }) => file);
   expect(files).toContainEqual(expect.stringContaining("digits"));
   expect(files.length, files.join("\n")).toBeLessThanOrEqual(25);
-});
-
-test("a run fetches only the platform's parts that it needs, and has the hash of the command line", async ({
-  page,
-}, info) => {
-  const parts = () =>
-    [
-      ...new Set(host.requests.flatMap(({ file }) => /part\.([\w-]+)-[\w-]{8}\.js/.exec(file)?.[1] ?? [])),
-    ].sort();
-  await openPaused(page, `${address}#/run/platform?seed=42&t=1&set=edition:3;with:serving`);
-  expect(parts()).toEqual(["edition-3"]);
-  await inPage(page, 'session.act({ kind: "run_tests", target: "n1", suite: "overhead" })');
-  const { hash } = await seek(page, 3);
-  expect(parts()).toEqual(["edition-3", "self-tests"]);
-  const journal = info.outputPath("journal.json");
-  writeFileSync(journal, await inPage(page, "client.journal().then(({ value }) => JSON.stringify(value))"));
-  expect(headless("run", "--input", journal)).toMatchObject({ hash, hashMatchesJournal: true });
 });
 
 /** Runs in the page or in a worker. */

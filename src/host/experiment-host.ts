@@ -13,7 +13,6 @@ import { resourceNamesOf } from "../engine/world/attachments.ts";
 import type { Resources, Scenario } from "../engine/world/scenario.ts";
 import { loadCode } from "./load-code.ts";
 import { prepareInputs } from "./load-console.ts";
-import { prepareAnyRun } from "./prepare-run.ts";
 import { bugProblem } from "./variations.ts";
 
 export interface Progress {
@@ -87,8 +86,6 @@ async function compute(
     );
   const scenario = await loadScenario(order.scenario, order.parameters);
   if (!scenario.ok) return scenario;
-  const parts = await prepareAnyRun(scenario.value);
-  if (!parts.ok) return parts;
   if (order.kind === "job") {
     const resources = await resourcesOf(resourceNamesOf(scenario.value, order.parameters ?? {}));
     return runFeatureJob(order, scenario.value, resources, options);

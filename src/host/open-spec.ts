@@ -8,7 +8,7 @@ import { parseInputs, parseSeed } from "../engine/world/journal.ts";
 import { resolveParameters } from "../engine/world/scenario.ts";
 import type { RunSpec } from "./compare-protocol.ts";
 import { loadCode } from "./load-code.ts";
-import { prepareRun } from "./prepare-run.ts";
+import { prepareInputs } from "./load-console.ts";
 import type { Reply } from "./protocol.ts";
 import { loadViewExtensions } from "./views/index.ts";
 
@@ -35,8 +35,8 @@ export async function openSpec(
     inputs = parseInputs(spec.inputs, knownActions);
   }
   if (!inputs.ok) return inputs;
-  const prepared = await prepareRun({ scenario, parameters: parameters.value }, inputs.value);
-  if (prepared?.ok === false) return prepared;
+  const prepared = await prepareInputs(inputs.value);
+  if (!prepared.ok) return prepared;
   const defects = spec.defects ?? [];
   const unknown =
     defects.length === 0 ? undefined : (await loadCode(() => import("./variations.ts"))).bugProblem(defects);

@@ -11,6 +11,7 @@
 
 import { roleOf } from "../analysis/run/fault-effects.ts";
 import type { Run } from "../analysis/run/run.ts";
+import { needsConsole } from "../engine/world/console.ts";
 import { meansLatest, NEWEST_EDITION } from "../engine/world/edition.ts";
 import { parseAction } from "../engine/world/input.ts";
 import { journalOf } from "../engine/world/journal.ts";
@@ -23,9 +24,9 @@ import { greet } from "./hello.ts";
 import { inputFacts } from "./input-facts.ts";
 import type { Driving } from "./live-view.ts";
 import { loadCode, NOT_LOADED, prefetchCode } from "./load-code.ts";
+import { prepareInputs } from "./load-console.ts";
 import { loadLanguage } from "./load-language.ts";
 import { openSpec } from "./open-spec.ts";
-import { prepareRun } from "./prepare-run.ts";
 import type {
   Action,
   CarriedParameters,
@@ -93,8 +94,8 @@ export class RunHost implements WorkerApi {
     const areViewsLoaded = loadViews(views);
     const run = await openSpec({ ...request, inputs }, this.#options.loadResource);
     if (!run.ok) return run;
-    const prepared = await prepareRun(run.value.world, branches?.plans.flatMap((plan) => plan.inputs) ?? []);
-    if (prepared?.ok === false) return prepared;
+    const prepared = await prepareInputs(branches?.plans.flatMap((plan) => plan.inputs) ?? []);
+    if (!prepared.ok) return prepared;
     // Only a later run's page mounts its view itself, and so learns of a failure.
     const isFirst = this.#driver === undefined && codeIn(request.parameters) === undefined;
     if (isFirst && (await areViewsLoaded) === false) return refuse(NOT_LOADED);
@@ -189,13 +190,12 @@ export class RunHost implements WorkerApi {
     return { ok: true, value: this.#driver?.run.world.nowUs ?? 0 };
   }
 
-  /** Only an input whose code is still to be loaded waits, so that other requests keep their order. */
+  /** Only a console entry waits, so that other requests keep their order. */
   async #withInputs<T>(
     inputs: readonly Pick<InputRecord, "action">[],
     work: (driver: Driver) => Reply<T>,
   ): Promise<Reply<T>> {
-    const preparing = this.#driver && prepareRun(this.#driver.run.world, inputs);
-    const prepared = preparing === undefined ? DONE : await preparing;
+    const prepared = needsConsole(inputs) ? await prepareInputs(inputs) : DONE;
     return prepared.ok ? this.#withDriver(work) : prepared;
   }
 

@@ -12,7 +12,6 @@ import type { Member, MemberMetrics } from "../engine/world/shards/member.ts";
 import { openMember, type ShardOrder } from "../engine/world/shards/order.ts";
 import { prepareInputs } from "./load-console.ts";
 import { PortPolling } from "./port-polling.ts";
-import { prepareAnyRun } from "./prepare-run.ts";
 
 /** A channel to another thread, which abstracts over the message ports of browsers and Node. */
 export interface Wire {
@@ -52,9 +51,7 @@ export interface ShardHost {
 
 async function loadFor({ scenario, parameters, inputs }: ShardOrder): Promise<Result<Scenario>> {
   const [found, prepared] = await Promise.all([loadScenario(scenario, parameters), prepareInputs(inputs)]);
-  if (!prepared.ok) return prepared;
-  const parts = found.ok ? await prepareAnyRun(found.value) : found;
-  return parts.ok ? found : parts;
+  return prepared.ok ? found : prepared;
 }
 
 /** Serves one shard for as long as the thread lives. */

@@ -74,9 +74,8 @@ export class UntunedRun {
     const isSamePast =
       JSON.stringify({ ...spec, inputs: spec.inputs.slice(0, known) }) === JSON.stringify(open.spec);
     const lastUs = Math.max(world.nowUs + 1, ...open.spec.inputs.map(({ atUs }) => atUs));
-    const lacksParts = (world.scenario.missingParts?.(world.parameters, added).length ?? 0) > 0;
-    // An input may need code that is not loaded yet, which opening fetches.
-    const isPlain = added.every(({ atUs }) => atUs >= lastUs) && !needsConsole(added) && !lacksParts;
+    // A console line needs its code loaded, which opening does.
+    const isPlain = added.every(({ atUs }) => atUs >= lastUs) && !needsConsole(added);
     if (!isSamePast || !isPlain) return false;
     for (const input of added) world.schedule(input);
     open.spec = spec;

@@ -20,9 +20,6 @@ export const vendorBytesMax = 200_000;
 /** The lazy code of one feature, in page and workers together, gzipped. The platform that they share has the same limit. */
 export const featureBytesMax = 100_000;
 
-/** The parts of the platform that only some runs load, which are the chunks named `part.*`, together and gzipped. */
-export const platformPartsBytesMax = 50_000;
-
 /** The join page of a live class, with its script and style, gzipped. */
 const joinPageBytesMax = 20_000;
 
@@ -157,11 +154,6 @@ export function budgets(weights, features = [...topicFolders().keys()], parts = 
       title: "Platform",
       bytes: sum(({ file }) => file.startsWith("assets/platform-")),
       bytesMax: featureBytesMax,
-    },
-    {
-      title: "Platform parts",
-      bytes: sum(({ file }) => file.startsWith("assets/part.")),
-      bytesMax: platformPartsBytesMax,
     },
     ...features.map((id) => ({
       title: `Feature ${id}`,

@@ -4,7 +4,6 @@ import {
   featureBytesMax,
   firstLoadBytesMax,
   firstLoadFiles,
-  platformPartsBytesMax,
   vendorBytesMax,
 } from "./bundle-budget.mjs";
 
@@ -53,21 +52,12 @@ describe("budgetReport", () => {
   const weight = (gzipBytes: number, first: boolean) => ({ file: "assets/a.js", bytes: 1, gzipBytes, first });
   const vendor = (gzipBytes: number) => ({ ...weight(gzipBytes, false), file: "assets/vendor-charts-x.js" });
   const platform = (gzipBytes: number) => ({ ...weight(gzipBytes, false), file: "assets/platform-x.js" });
-  const part = (gzipBytes: number) => ({ ...weight(gzipBytes, false), file: "assets/part.a-x.js" });
-  const report: typeof budgetReport = (weights, ...more) =>
-    budgetReport([...weights, platform(1), part(1)], ...more);
+  const report: typeof budgetReport = (weights, ...more) => budgetReport([...weights, platform(1)], ...more);
 
   it("limits the platform like a feature, and fails when there is none", () => {
     const within = (...sizes: number[]) =>
-      budgetReport([weight(1, true), vendor(1), part(1), ...sizes.map(platform)], [], []).withinBudget;
+      budgetReport([weight(1, true), vendor(1), ...sizes.map(platform)], [], []).withinBudget;
     expect([within(featureBytesMax), within(featureBytesMax + 1), within()]).toEqual([true, false, false]);
-  });
-
-  it("limits the platform's parts together, and fails when there is none", () => {
-    const within = (...sizes: number[]) =>
-      budgetReport([weight(1, true), vendor(1), platform(1), ...sizes.map(part)], [], []).withinBudget;
-    const max = platformPartsBytesMax;
-    expect([within(max - 1, 1), within(max, 1), within()]).toEqual([true, false, false]);
   });
 
   it("limits the shared libraries together, and fails when there is none", () => {

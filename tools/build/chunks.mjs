@@ -18,14 +18,6 @@ function anyOf(...patterns) {
 }
 
 /**
- * @param {RegExp} pattern
- * @param {readonly RegExp[]} exceptions
- */
-function except(pattern, ...exceptions) {
-  return new RegExp(`^(?!${anyOf(...exceptions).source})${pattern.source}`);
-}
-
-/**
  * Groups as the bundler takes them, which gives their tests absolute paths.
  *
  * @param {readonly Group[]} groups
@@ -35,35 +27,6 @@ export function chunkGroups(groups) {
     test === undefined ? group : { ...group, test: (/** @type {string} */ id) => test.test(projectPath(id)) },
   );
 }
-
-/**
- * The code of the platform that only some runs need (src/platform/cluster/parts). A module that the rest of the platform
- * imports is in the platform's chunk, whatever this list says.
- */
-const platformParts = [
-  { name: "part.edition-3", test: /^src\/platform\/(tuning\/live\/|cluster\/parts\/edition-3-)/ },
-  // For edition 2 and the measured search.
-  {
-    name: "part.samplers",
-    test: /^src\/platform\/(tuning\/search\/suggest|mabeam\/objectives\/gaussian-process)\./,
-  },
-  { name: "part.edition-2", test: /^src\/platform\/(tuning\/edition-2\/|cluster\/parts\/edition-2-)/ },
-  {
-    name: "part.measured-search",
-    test: /^src\/platform\/cluster\/(parts\/measured-search|tuning\/(agent\/(explore|recommend)|edition-1\/search))\./,
-  },
-  {
-    name: "part.self-tests",
-    test: anyOf(
-      /^src\/platform\/cluster\/(parts\/self-tests|registry\/drills)\./,
-      /^src\/platform\/cluster\/test-suites\/(benchmarks|fixtures|leaks|operations|statistics|waiting)\./,
-    ),
-  },
-  // For the Roadmap's views.
-  { name: "part.read-calls", test: /^src\/platform\/cluster\/(calls\/read-calls|test-suites\/read-tests)\./ },
-  // For the Events page.
-  { name: "part.read-events", test: /^src\/platform\/cluster\/readings\/events\./ },
-];
 
 /** @type {Group[]} */
 export const workerChunks = [
@@ -90,15 +53,7 @@ export const workerChunks = [
     ),
   },
   // The running platform, on which every feature builds.
-  // Its barrel stays out, because a group would take all that the barrel exports.
-  {
-    name: "platform",
-    test: anyOf(
-      except(/^src\/platform\/cluster\/(?!index\.)/, ...platformParts.map(({ test }) => test)),
-      /^src\/(platform\/tuning\/search\/space|catalog\/load-parts)\./,
-    ),
-  },
-  ...platformParts,
+  { name: "platform", test: /^src\/platform\/cluster\// },
   // The default scenario, with its first view.
   {
     name: "run",
@@ -124,8 +79,7 @@ export const workerChunks = [
 export const workerStartFiles = {
   everyRun: ["engine", "runtime"],
   defaultScenario: ["services", "platform", "feature.dashboard.run"],
-  /** With the parts that the edition of the landing page needs. */
-  landing: ["feature.serving.landing", "part.edition-3"],
+  landing: ["feature.serving.landing"],
   /** Of the default scenario. It comes after all code, which is compiled while it arrives. */
   data: ["digits"],
 };
@@ -172,20 +126,10 @@ export const optionalParts = [
     bytesMax: 1_300_000,
   },
   { id: "editor", test: /^src\/web\/editor\/|^node_modules\/@codemirror\//, bytesMax: 220_000 },
-  { id: "sandbox", test: /virtual:sandbox-script/, bytesMax: 900_000 },
+  { id: "sandbox", test: /virtual:sandbox-(script|alerts)/, bytesMax: 900_000 },
   // The worker that evaluates a supervision tree is built apart, with its own copy of Elixir.
   { id: "tree", test: /^src\/elixir\/tree\//, bytesMax: 800_000 },
   { id: "sandbox_elixir", test: /virtual:sandbox-elixir/, bytesMax: 800_000 },
-  { id: "sandbox_alerts", test: /virtual:sandbox-alerts/, bytesMax: 100_000 },
-  { id: "sandbox_roadmap", test: /virtual:sandbox-roadmap/, bytesMax: 40_000 },
-  { id: "sandbox_consensus", test: /virtual:sandbox-consensus/, bytesMax: 15_000 },
-  { id: "sandbox_spacetime", test: /virtual:sandbox-spacetime/, bytesMax: 10_000 },
-  { id: "sandbox_dashboard", test: /virtual:sandbox-dashboard/, bytesMax: 20_000 },
-  { id: "sandbox_density", test: /virtual:sandbox-density/, bytesMax: 10_000 },
-  { id: "sandbox_coordination", test: /virtual:sandbox-coordination/, bytesMax: 15_000 },
-  { id: "sandbox_history", test: /virtual:sandbox-history/, bytesMax: 10_000 },
-  { id: "sandbox_exports", test: /virtual:sandbox-exports/, bytesMax: 50_000 },
-  { id: "sandbox_german", test: /virtual:sandbox-german/, bytesMax: 15_000 },
   // For ordinary workers. The few modules of src/elixir/ that the page and the views import must stay precached.
   {
     id: "elixir",

@@ -77,64 +77,11 @@ const withoutBuiltInScenarios = {
   },
 };
 
-/**
- * The page's workers fetch the platform's parts when a run needs them (src/platform/cluster/parts).
- *
- * @returns {import("vite").Plugin}
- */
-export function withoutBundledParts() {
-  return {
-    name: "without-bundled-parts",
-    load: {
-      filter: { id: belowRoot(/src\/platform\/cluster\/parts\/bundled\.ts$/) },
-      handler: () => "export const BUNDLED_PARTS = {};",
-    },
-  };
-}
-
-/** Modules that run only with other transforms than the loader's "typescript" and "imports". */
-const otherTransforms =
-  /^node_modules\/sucrase\/dist\/esm\/(parser\/plugins\/flow|transformers\/(ESMImport|Flow|JSX|JestHoist|OptionalChainingNullish|React\w+)Transformer)\.js$/;
-
-/**
- * The parts of sucrase that the loader does not need: other transforms, source maps, and the schema that validates options. The
- * loader's options are constants, which the command line's tests put through that validation.
- *
- * @type {import("vite").Plugin}
- */
-const withoutUnusedSucrase = {
-  name: "without-unused-sucrase",
-  load(id) {
-    const path = projectPath(id);
-    if (path === "node_modules/sucrase/dist/esm/Options.js") return "export function validateOptions() {}";
-    if (otherTransforms.test(path)) {
-      const names = [...readFileSync(id, "utf8").matchAll(/^export function (\w+)/gm)].map(
-        ([, name]) => name,
-      );
-      const exported = ["default", ...names].map((name) => `absent as ${name}`).join();
-      return `function absent() { throw new Error("The sandbox compiles only TypeScript."); } export { ${exported} };`;
-    }
-    if (path !== "node_modules/sucrase/dist/esm/computeSourceMap.js") return undefined;
-    return 'export default function () { throw new Error("The sandbox makes no source maps."); }';
-  },
-};
-
-/** The scripts of their own besides Elixir's, each with the end of the path of the module that is imported. */
-const extraScripts = {
-  alerts: "/alerts-view.ts",
-  roadmap: "/roadmap-view.ts",
-  consensus: "/consensus-view.ts",
-  spacetime: "/spacetime-view.ts",
-  dashboard: "/further-views.ts",
-  density: "/density-view.ts",
-  coordination: "/coordination-view.ts",
-  history: "/lab-view.ts",
-  exports: "/run-export.ts",
-  german: "/german/index.ts",
-};
+/** The scripts that a sandbox asks for on first use. */
+const extraScripts = ["elixir", "alerts"];
 
 /** @param {string} path */
-const namedScriptOf = (path) => Object.entries(extraScripts).find(([, end]) => path.endsWith(end))?.[0];
+const isAlertsView = (path) => path.endsWith("/alerts-view.ts");
 
 /**
  * In a single script a dynamic import saves no download, but makes the bundler wrap every module behind it in a lazy
@@ -152,7 +99,11 @@ const staticImports = {
       /** @type {string[]} */
       const imports = [];
       const code = source.replace(/\bimport\(\s*("\.[^"]+")\s*\)/g, (call, path) => {
-        const extra = path.includes("elixir") ? "elixir" : namedScriptOf(JSON.parse(path));
+        const extra = path.includes("elixir")
+          ? "elixir"
+          : isAlertsView(JSON.parse(path))
+            ? "alerts"
+            : undefined;
         if (extra !== undefined) return `linker.add("${extra}").then(() => ${call})`;
         const name = `__imported${imports.length}`;
         imports.push(`import * as ${name} from ${path};`);
@@ -246,13 +197,7 @@ async function buildSandbox(rolldownOptions, minify) {
     configFile: false,
     tsconfig,
     logLevel: "warn",
-    plugins: [
-      assembled(),
-      withoutBuiltInScenarios,
-      withoutUnusedSucrase,
-      parserWithoutFiles(),
-      staticImports,
-    ],
+    plugins: [assembled(), withoutBuiltInScenarios, parserWithoutFiles(), staticImports],
     build: {
       write: false,
       minify,
@@ -280,10 +225,10 @@ async function buildSandbox(rolldownOptions, minify) {
     throw new Error('The sandbox may reach Elixir only through import() of a path with "elixir" in it.');
   const later = chunks.filter((chunk) => !first.includes(chunk));
   // A chunk that two scripts need is in both, and the linker runs it once.
-  const extras = ["elixir", ...Object.keys(extraScripts)].map((name) => {
+  const extras = extraScripts.map((name) => {
     const entries = later.filter(
       ({ isDynamicEntry, facadeModuleId }) =>
-        isDynamicEntry && (namedScriptOf(facadeModuleId ?? "") ?? "elixir") === name,
+        isDynamicEntry && (isAlertsView(facadeModuleId ?? "") ? "alerts" : "elixir") === name,
     );
     if (entries.length === 0)
       throw new Error(`The sandbox may reach its ${name} script only through import().`);
@@ -321,11 +266,7 @@ export function sandboxScripts(rolldownOptions, minify = true) {
   const watchChange = () => {
     building = undefined;
   };
-  return [
-    moduleOf("script"),
-    ...Object.keys(extraScripts).map(moduleOf),
-    { ...moduleOf("elixir"), watchChange },
-  ];
+  return [{ ...moduleOf("script"), watchChange }, ...extraScripts.map(moduleOf)];
 }
 
 /** The lib/ folder of the TypeScript that the editor uses. */

@@ -2,7 +2,6 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { NEWEST_EDITION } from "../../src/engine/world/edition.ts";
 import { workerStartFiles } from "./chunks.mjs";
 import {
   evaluated,
@@ -120,10 +119,6 @@ describe("the beginning of the page", () => {
       },
     };
   }
-
-  test("the landing page preloads the rules of the newest edition", () => {
-    expect(workerStartFiles.landing).toContain(`part.edition-${NEWEST_EDITION}`);
-  });
 
   test("its script comes first, the worker and the front door's data behind it; it runs after the first paint", async () => {
     const { log, answer } = begin("");

@@ -17,22 +17,8 @@ export interface SandboxStart {
   readonly python: Resources | undefined;
 }
 
-/** The extra scripts that are kept for offline use whenever the sandbox's first script is. */
-export const COMPANION_SCRIPTS = [
-  "consensus",
-  "spacetime",
-  "dashboard",
-  "density",
-  "history",
-  "coordination",
-  "exports",
-  "german",
-] as const;
-
-export const EXTRA_SCRIPTS = ["elixir", "alerts", "roadmap", ...COMPANION_SCRIPTS] as const;
-
 /** The scripts that a sandbox asks for on first use (tools/build/code-plugins.mjs). */
-export type ExtraScript = (typeof EXTRA_SCRIPTS)[number];
+export type ExtraScript = "elixir" | "alerts";
 
 export type SandboxStatus =
   /** The engine, and Python if needed, have started, and the user's code is about to run. */

@@ -120,7 +120,7 @@ export class Sandbox extends EventTarget {
     if (!programsIn(parameters).every(isApproved))
       return this.#fail("This code has not been approved. Open it in the editor and run it there.");
     if (this.#isEnded) return;
-    keepParts("sandbox", "sandbox_alerts", "sandbox_roadmap");
+    keepParts("sandbox");
     const start: SandboxStart = { script, role: this.#role, code: this.#code, resources, python };
     const ports = [this.#channel.port2, this.#status.port2];
     const frame = Object.assign(this.#frame, { src: "./sandbox.html", hidden: true, title: "Sandbox" });

@@ -17,39 +17,3 @@ declare module "virtual:python-files" {
 declare module "virtual:sandbox-alerts" {
   export const script: string;
 }
-
-declare module "virtual:sandbox-roadmap" {
-  export const script: string;
-}
-
-declare module "virtual:sandbox-consensus" {
-  export const script: string;
-}
-
-declare module "virtual:sandbox-spacetime" {
-  export const script: string;
-}
-
-declare module "virtual:sandbox-exports" {
-  export const script: string;
-}
-
-declare module "virtual:sandbox-german" {
-  export const script: string;
-}
-
-declare module "virtual:sandbox-history" {
-  export const script: string;
-}
-
-declare module "virtual:sandbox-density" {
-  export const script: string;
-}
-
-declare module "virtual:sandbox-dashboard" {
-  export const script: string;
-}
-
-declare module "virtual:sandbox-coordination" {
-  export const script: string;
-}

@@ -10,7 +10,7 @@ import { DIAGNOSIS, DIAGNOSIS_PROGRESS } from "../diagnosis/protocol.ts";
 import { applyPatch, type Patch } from "../diff.ts";
 import type { PortMessage } from "../protocol.ts";
 import { isProgress } from "../remote-worker.ts";
-import { EXTRA_SCRIPTS, type SandboxRole, type SandboxStatus } from "./protocol.ts";
+import type { SandboxRole, SandboxStatus } from "./protocol.ts";
 
 const DEPTH_MAX = 100;
 const VALUES_MAX = 5_000_000;
@@ -51,7 +51,7 @@ const STATUS = v.variant("kind", [
   v.object({ kind: v.literal("booted") }),
   v.object({ kind: v.literal("loaded"), scenario: scenarioId }),
   v.object({ kind: v.literal("failed"), message: text }),
-  v.object({ kind: v.literal("needs"), name: v.picklist(EXTRA_SCRIPTS) }),
+  v.object({ kind: v.literal("needs"), name: v.picklist(["elixir", "alerts"]) }),
   v.object({ kind: v.literal("alive") }),
 ]);
 

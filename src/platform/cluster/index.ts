@@ -92,7 +92,6 @@ export { mergeModels, modelsOf } from "./model/training.ts";
 export { CAST_VOTES, type CastVote } from "./model/vote-record.ts";
 export { castDeferredVotes } from "./model/votes.ts";
 export { votingPolicyModule } from "./model/voting-policy.ts";
-export { hasPart, type PartName, type Parts, providePart } from "./parts/parts.ts";
 export { costsOf, readSessions, type SessionCosts, type SessionReading } from "./protocols/read-sessions.ts";
 export { type AgentReading, readAgents } from "./readings/agents.ts";
 export { CLIENT_FIGURES, type ClientSecond, clientFiguresOf } from "./readings/client-figures.ts";
@@ -224,8 +223,9 @@ export { readStage, type StageReading, whyExpected } from "./stages/read-stage.t
 export { type Census, readCensus, readProposalHealth } from "./stages/read-supervision.ts";
 export { REGISTRY_FLAGS } from "./stages/registry-flags.ts";
 export { SESSION_HOT_CALLS } from "./stages/session-call-flags.ts";
+export { BARE_TASKS, SUPERVISED_TASKS } from "./test-suites/benchmarks.ts";
+export { CLEAN_CYCLES, LEAKY_CYCLES } from "./test-suites/leaks.ts";
 export { TEST_MESSAGES } from "./test-suites/messages.ts";
-export { BARE_TASKS, CLEAN_CYCLES, LEAKY_CYCLES, SUPERVISED_TASKS } from "./test-suites/names.ts";
 export { readTests } from "./test-suites/read-tests.ts";
 export { SUITES, type Suite, TEST_RUNNER, type TestResult } from "./test-suites/result.ts";
 export { TUNING_CHECKERS } from "./tuning/checkers/index.ts";

@@ -11,8 +11,6 @@ import {
 } from "../../../engine/world/scenario.ts";
 import type { ScenarioSummary } from "../../../engine/world/scenario-summary.ts";
 import { variablesOfFeatures } from "../../tuning/model/index.ts";
-import { neededParts } from "../parts/needed.ts";
-import { hasPart, type PartName } from "../parts/parts.ts";
 import { withReport } from "../readings/table-scores.ts";
 import { clusterCode, whyVariablesMisfit } from "../setup/cluster.ts";
 import { TUNING_PARAMETER } from "../setup/parameters.ts";
@@ -35,11 +33,6 @@ declare module "../../../engine/world/scenario.ts" {
     readonly namedEdition?: EditionChoice;
     /** The same scenario with these features besides its own, or why they cannot run together. */
     readonly withFeatures?: (added: readonly PlatformFeature[]) => Result<Scenario>;
-    /** The platform's parts that this thread has to load before it runs these resolved parameters and inputs. */
-    readonly missingParts?: (
-      parameters: Parameters,
-      inputs: readonly Pick<InputRecord, "action">[],
-    ) => readonly PartName[];
   }
 }
 
@@ -117,10 +110,6 @@ function compose(base: Scenario, preset: Preset, given: readonly PlatformFeature
       );
       assert(missing === undefined, `the host did not load the feature ${missing}`);
       return clusterCode(values, resources, features);
-    },
-    missingParts(values, inputs) {
-      const script = composed.withParameters?.(values).script ?? composed.script ?? [];
-      return neededParts(features, values, [...script, ...inputs]).filter((name) => !hasPart(name));
     },
     features: chosen,
     presetFeatures: own,

@@ -54,8 +54,8 @@ import {
 } from "../calls/agent-calls.ts";
 import { DIRECT_LOAD } from "../calls/data-service.ts";
 import { noteAttempt, noteSearching } from "../foundation/search-watch.ts";
-import { partOf } from "../parts/parts.ts";
 import { noteLearning, noteTaskDue } from "../slo/training.ts";
+import { finishVariableTrial } from "../tuning/edition-1/search.ts";
 import { isSearchOn, strategyOf } from "../tuning/strategy.ts";
 import type { AgentState, Checkpoint, JobResult, PlatformAgentSpec } from "./agent-state.ts";
 import { restoredVersions } from "./durable-history.ts";
@@ -180,7 +180,7 @@ function finishJob(ctx: Context, state: AgentState, result: JobResult): AgentSta
     case "trial":
       return finishTrial(ctx, state, result);
     case "variable_trial":
-      return partOf("measuredSearch").finishVariableTrial(ctx, state, result.trial);
+      return finishVariableTrial(ctx, state, result.trial);
     case "role":
     case "tuning":
       ctx.send(ctx.self, result.message);

@@ -19,8 +19,9 @@ import { reportRefused } from "../../../engine/world/outcomes.ts";
 import { cleanUpNamespace } from "../../foundation/managed-registry/index.ts";
 import { startLinkVia } from "../../foundation/process-registry/index.ts";
 import { record } from "../../foundation/telemetry/index.ts";
+import { DRILL } from "./drills.ts";
 import type { LegacyFault } from "./faults.ts";
-import { DRILL, FIXTURE, REGISTRY_BENCH, report } from "./fixture.ts";
+import { FIXTURE, REGISTRY_BENCH, report } from "./fixture.ts";
 import { LOOKUP_STORM } from "./lookup-storm.ts";
 
 export type Job = readonly ["drill", LegacyFault] | readonly ["storm" | "cleanup"];

@@ -22,7 +22,9 @@ import { SERVICE_REGISTRY } from "../../foundation/service/index.ts";
 import { SERVICE_NAMES } from "../../foundation/service-registry/index.ts";
 import { record } from "../../foundation/telemetry/index.ts";
 import { drillResultOf, type LegacyFault } from "./faults.ts";
-import { DRILL, FIXTURE, report } from "./fixture.ts";
+import { FIXTURE, report } from "./fixture.ts";
+
+export const DRILL = "registry_drill";
 
 /** Two processes to register, and a key that no other drill uses. */
 type Props = { readonly first: Pid; readonly second: Pid; readonly key: string };

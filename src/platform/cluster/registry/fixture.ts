@@ -5,7 +5,6 @@ import { cast, defineServer, noreply, started } from "../../../engine/otp/index.
 
 /** Module and registered name of the server that runs the jobs. */
 export const REGISTRY_BENCH = "registry_bench";
-export const DRILL = "registry_drill";
 export const FIXTURE = "registry_fixture";
 
 /** Ignores a request to shut down, as a process with work to finish does. It ends with its parent. */

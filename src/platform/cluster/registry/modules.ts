@@ -4,10 +4,10 @@ import type { Module } from "../../../engine/kernel/index.ts";
 import { isFlagOff, isFlagOn } from "../../foundation/feature-flags/index.ts";
 import { managedRegistryModules, namespaceCleanupModule } from "../../foundation/managed-registry/index.ts";
 import { AGENT_NAMES } from "../../mabeam/agents/index.ts";
-import { selfTestModule } from "../parts/parts.ts";
 import { benchModule } from "./bench.ts";
+import { drillModule } from "./drills.ts";
 import { SWITCHABLE_BACKENDS } from "./faults.ts";
-import { DRILL, fixtureModule } from "./fixture.ts";
+import { fixtureModule } from "./fixture.ts";
 import { lookupStormModule } from "./lookup-storm.ts";
 
 export const MANAGED_REGISTRY_MODULES: readonly Module[] = managedRegistryModules({
@@ -22,7 +22,7 @@ export const MANAGED_REGISTRY_MODULES: readonly Module[] = managedRegistryModule
 
 export const BENCH_MODULES: readonly Module[] = [
   benchModule,
-  selfTestModule(DRILL),
+  drillModule,
   fixtureModule,
   lookupStormModule,
   namespaceCleanupModule,

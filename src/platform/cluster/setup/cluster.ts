@@ -79,7 +79,7 @@ import { BENCH_MODULES } from "../registry/modules.ts";
 import { installOutcomeWatches } from "../slo/wiring.ts";
 import { flagsAtBoot } from "../stages/parameters.ts";
 import { PLACEHOLDER_MODULES, withPlaceholders } from "../stages/placeholders.ts";
-import { BENCHMARK_SAMPLES } from "../test-suites/names.ts";
+import { BENCHMARK_SAMPLES } from "../test-suites/operations.ts";
 import { TEST_RUNNER } from "../test-suites/result.ts";
 import { TEST_MODULES } from "../test-suites/runner.ts";
 import { installLoop, withLoop } from "../tuning/wiring.ts";

@@ -14,10 +14,12 @@ import { stopServer, taskAwait, taskSupervisor } from "../../../engine/otp/index
 import { isFlagOn } from "../../foundation/feature-flags/index.ts";
 import { listEntries } from "../../foundation/process-registry/index.ts";
 import { pidOf } from "./fixtures.ts";
-import { BARE_TASKS, BENCHMARKS, SUPERVISED_TASKS } from "./names.ts";
-import { CLUSTER_SERVICES, SERVICE_OPERATIONS, shallowOperation } from "./operations.ts";
+import { BENCHMARKS, CLUSTER_SERVICES, SERVICE_OPERATIONS, shallowOperation } from "./operations.ts";
 import { concurrently, report, type SuiteOptions } from "./result.ts";
 import { gate, summarize } from "./statistics.ts";
+
+export const BARE_TASKS = "Bare spawn";
+export const SUPERVISED_TASKS = "Supervised task";
 
 const SAMPLES = 400;
 const WARM_UP = 5;

@@ -9,20 +9,45 @@ import {
   type Pid,
   receive,
 } from "../../../engine/kernel/index.ts";
-import { dynamicSupervisor, type StartResult, start, stopServer } from "../../../engine/otp/index.ts";
-import { readCurrent } from "../../foundation/consensus/index.ts";
+import {
+  defineServer,
+  dynamicSupervisor,
+  noreply,
+  type StartResult,
+  start,
+  started,
+  stopServer,
+} from "../../../engine/otp/index.ts";
+import { readCurrent, subscribe } from "../../foundation/consensus/index.ts";
 import { isFlagOn } from "../../foundation/feature-flags/index.ts";
 import { lookup, register } from "../../foundation/process-registry/index.ts";
-import { FIXTURE } from "./fixture-server.ts";
-import { FIXTURE_TESTS } from "./names.ts";
 import { concurrently, report } from "./result.ts";
 
+const FIXTURE = "test_fixture";
+const FIXTURE_TESTS = "fixture_tests";
 const ROUNDS = 3;
 const CONCURRENT_TESTS = 4;
+const TICK_US = 250_000;
 const TIMEOUT_US = 1_000_000;
 
+/** Seeded bug: each server starts a process without a link or a name, which never ends. */
+const LEAKS_PROCESS = "fixture_leaks_process";
 /** Seeded bug: the tests of a node share one namespace. */
 const SHARES_NAMESPACE = "tests_share_namespace";
+
+/** Holds what a typical server holds: a timer and a subscription. */
+export const fixtureServer: Module = defineServer<null>(FIXTURE, {
+  init(ctx) {
+    subscribe(ctx, [FIXTURE]);
+    if (ctx.hasDefect(LEAKS_PROCESS)) ctx.spawn([FIXTURE_TESTS, "idle", []]);
+    ctx.sendAfter(TICK_US, ctx.self, "tick");
+    return started(null);
+  },
+  handleInfo(ctx, message, state) {
+    if (message === "tick") ctx.sendAfter(TICK_US, ctx.self, "tick");
+    return noreply(state);
+  },
+});
 
 export function pidOf(result: StartResult): Pid {
   return isTagged(result, "ok") ? (result[1] as Pid) : exit(["start_failed", result]);

@@ -5,9 +5,11 @@ import { dynamicSupervisor, stopServer } from "../../../engine/otp/index.ts";
 import { isFlagOn } from "../../foundation/feature-flags/index.ts";
 import { countEntries, listNamespaces, register } from "../../foundation/process-registry/index.ts";
 import { pidOf, startFixture } from "./fixtures.ts";
-import { CLEAN_CYCLES, LEAK_TESTS, LEAKY_CYCLES } from "./names.ts";
 import { report, type SuiteOptions, sleep } from "./result.ts";
 import { slopeOf } from "./statistics.ts";
+
+export const CLEAN_CYCLES = "Start and stop";
+export const LEAKY_CYCLES = "Start and stop, with a planted leak";
 
 const CYCLES = 24;
 const CYCLE_US = 10_000;
@@ -71,4 +73,4 @@ function* leak(ctx: Context, { isThorough }: SuiteOptions): Blocking<undefined> 
   }
 }
 
-export const leakTests: Module = { name: LEAK_TESTS, functions: { leak } };
+export const leakTests: Module = { name: "leak_tests", functions: { leak } };

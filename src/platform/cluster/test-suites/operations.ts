@@ -21,7 +21,7 @@ import { lookup, PROCESS_REGISTRY, register, unregister } from "../../foundation
 import { checkRate, RATE_LIMITS } from "../../foundation/rate-limiter/index.ts";
 import { CONFIG_SERVER, SERVICE_REGISTRY, tellService } from "../../foundation/service/index.ts";
 import { awaitService, lookupService } from "../../foundation/service-registry/index.ts";
-import { feedEvent, seriesHere, TELEMETRY } from "../../foundation/telemetry/index.ts";
+import { feedEvent, type MetricDefinition, seriesHere, TELEMETRY } from "../../foundation/telemetry/index.ts";
 import { ACCURACIES, AGENT_DIRECTORY, AGENT_STATES, listAgents } from "../../mabeam/agents/index.ts";
 import { COMMS, runAsync, takeResult } from "../../mabeam/comms/index.ts";
 import { COORDINATION_MONITOR, read, VARIABLES } from "../../mabeam/coordination/index.ts";
@@ -32,10 +32,21 @@ import { AGENT_MANAGER } from "../model/requests.ts";
 import { desiredStatus } from "../model/roster-server.ts";
 import { SLO_MONITOR } from "../slo/report.ts";
 import { loopView } from "../tuning/node/view.ts";
-import { BENCHMARK_SAMPLES, BENCHMARKS } from "./names.ts";
 import { sleep } from "./result.ts";
 
+/** The module, and the name under which its operations leave their traces. */
+export const BENCHMARKS = "benchmarks";
+
 const TIMEOUT_US = 1_000_000;
+
+export const BENCHMARK_SAMPLES: MetricDefinition = {
+  id: "benchmark.samples",
+  title: "Benchmark samples",
+  hint: "Values that the benchmark of telemetry has recorded.",
+  kind: "counter",
+  unit: "",
+  event: "benchmark.sampled",
+};
 
 /** False if it failed, or gave a wrong answer. */
 export type ServiceOperation = (ctx: Context) => boolean | Blocking<boolean>;

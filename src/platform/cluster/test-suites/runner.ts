@@ -9,9 +9,9 @@ import {
   type Term,
 } from "../../../engine/kernel/index.ts";
 import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
-import { selfTestModule } from "../parts/parts.ts";
-import { fixtureServer } from "./fixture-server.ts";
-import { BENCHMARKS, FIXTURE_TESTS, LEAK_TESTS, WAITING_TESTS } from "./names.ts";
+import { benchmarks } from "./benchmarks.ts";
+import { fixtureServer, fixtureTests } from "./fixtures.ts";
+import { leakTests } from "./leaks.ts";
 import { QUEUE_MAX } from "./read-tests.ts";
 import {
   type Outcome,
@@ -21,17 +21,18 @@ import {
   TEST_RUNNER,
   type TestResult,
 } from "./result.ts";
+import { waitingTests } from "./waiting.ts";
 
 const RESULTS_KEPT = 100;
 
 /** Each has a function with the name of the suite. */
-const MODULE_OF: Readonly<Record<Suite, string>> = {
-  integration: WAITING_TESTS,
-  waiting: WAITING_TESTS,
-  fixture: FIXTURE_TESTS,
-  leak: LEAK_TESTS,
-  benchmark: BENCHMARKS,
-  overhead: BENCHMARKS,
+const MODULE_OF: Readonly<Record<Suite, Module>> = {
+  integration: waitingTests,
+  waiting: waitingTests,
+  fixture: fixtureTests,
+  leak: leakTests,
+  benchmark: benchmarks,
+  overhead: benchmarks,
 };
 
 type RunnerState = SuiteOptions & {
@@ -47,7 +48,7 @@ function startNext(ctx: Context, state: RunnerState): RunnerState {
   if (suite === undefined || state.pid !== null) return state;
   const options = { link: true, label: `${suite} tests` };
   const { baselines, isThorough } = state;
-  const pid = ctx.spawn([MODULE_OF[suite], suite, [{ baselines, isThorough }]], options);
+  const pid = ctx.spawn([MODULE_OF[suite].name, suite, [{ baselines, isThorough }]], options);
   return { ...state, pid, runs: state.runs + 1 };
 }
 
@@ -85,8 +86,4 @@ const runner = defineServer<RunnerState>(TEST_RUNNER, {
   handleInfo: (ctx, message, state) => noreply(handle(ctx, message, state)),
 });
 
-export const TEST_MODULES: readonly Module[] = [
-  runner,
-  fixtureServer,
-  ...Array.from(new Set(Object.values(MODULE_OF)), selfTestModule),
-];
+export const TEST_MODULES: readonly Module[] = [runner, fixtureServer, ...new Set(Object.values(MODULE_OF))];

@@ -11,9 +11,9 @@ import {
 } from "../../../engine/kernel/index.ts";
 import { CONSENSUS, readCurrentAsync } from "../../foundation/consensus/index.ts";
 import { isFlagOn } from "../../foundation/feature-flags/index.ts";
-import { WAITING_TESTS } from "./names.ts";
 import { concurrently, report, sleep } from "./result.ts";
 
+const WAITING = "waiting_tests";
 const STYLES = ["sleep", "poll", "event"] as const;
 type Style = (typeof STYLES)[number];
 
@@ -59,14 +59,14 @@ function* repeat(ctx: Context, style: Style): Blocking<undefined> {
 }
 
 export const waitingTests: Module = {
-  name: WAITING_TESTS,
+  name: WAITING,
   functions: {
     repeat,
     integration: (ctx: Context) => repeat(ctx, isFlagOn(ctx, "event_driven_tests") ? "event" : "sleep"),
     *waiting(ctx: Context): Blocking<undefined> {
       yield* concurrently(
         ctx,
-        STYLES.map((style) => [WAITING_TESTS, "repeat", [style]]),
+        STYLES.map((style) => [WAITING, "repeat", [style]]),
       );
     },
   },

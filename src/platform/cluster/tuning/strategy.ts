@@ -23,12 +23,6 @@ export interface Strategy {
   inherit?(first: Checkpoint, teammate: Checkpoint): Checkpoint;
 }
 
-/** The agent's message to itself, `[EXPLORED, round]`, when the virtual time of a round is over. */
-export const EXPLORED = "tuning_explored";
-
-/** The agent's message to itself, `[NEXT_TRIAL, variable]`, while a round has trials left. */
-export const NEXT_TRIAL = "next_variable_trial";
-
 export const STRATEGY = defineHook<Strategy>("tuning_strategy");
 
 /** Has a value with `tuning=off`. */

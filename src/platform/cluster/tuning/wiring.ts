@@ -8,13 +8,14 @@ import { type ConfigSchema, installPins, pinsModule } from "../../foundation/con
 import { CONSENSUS } from "../../foundation/consensus/index.ts";
 import { type HookValue, hookModules } from "../../foundation/hooks/index.ts";
 import type { MetricDefinition } from "../../foundation/telemetry/index.ts";
+import { EDITION_2_RULES } from "../../tuning/edition-2/index.ts";
+import { LIVE_RULES } from "../../tuning/live/index.ts";
 import { withTuningLoop } from "../../tuning/log/index.ts";
 import type { FeatureVariable } from "../../tuning/model/index.ts";
 import { createLoop, type DeclaredInterests, LOOP, TUNER } from "../../tuning/model/index.ts";
 import type { ClusterExtension, PlatformFeature } from "../features/feature.ts";
 import { ADDED_ALERT_RULES, conditionRule } from "../foundation/alert-rules.ts";
 import type { MachineGuard } from "../model/team-machine.ts";
-import { partOf } from "../parts/parts.ts";
 import { editionOf } from "../setup/editions.ts";
 import { type PlatformParameters, TUNING_PARAMETER } from "../setup/parameters.ts";
 import { nodeOutcomesModule } from "../slo/node-outcomes.ts";
@@ -78,7 +79,7 @@ export function withLoop(
   }));
   const loop = createLoop({
     ...run,
-    live: partOf(isGuarded ? "edition3Rules" : "edition2Rules"),
+    live: isGuarded ? LIVE_RULES : EDITION_2_RULES,
     slos: isGuarded ? slos : [],
     declared: hasInterests ? interests : undefined,
     weighsGains: parameters.protocol === "auction",

@@ -4,9 +4,8 @@ import { nextOpenUnit, type UniformSource } from "../../../engine/numeric/index.
 import type { VariableSpec, VariableValue } from "../../mabeam/variables/index.ts";
 import { contextAt } from "../measure/index.ts";
 import type { FeatureVariable, Observation, Sampler, Values } from "../model/index.ts";
-import { choicesOf, isNumeric } from "./space.ts";
+import { choicesOf, isNumeric, suggest } from "./space.ts";
 import { stepFrom } from "./steps.ts";
-import { suggest } from "./suggest.ts";
 
 /** Each agent begins so far from its neighbour in a list of candidates, so that the team covers a long one sooner. */
 const LIST_OFFSET = 4;

@@ -4,7 +4,6 @@ export { candidateAt, type Exploring, type SearchPosition } from "./candidates.t
 export type { Probe } from "./line-search.ts";
 export { bracketOf, lineBetween } from "./line-search.ts";
 export { type Dimension, furtherPoint, type Landscape, nextPoint, rescuePoints } from "./next-point.ts";
-export { choicesOf, isNumeric, placeOf, valuesAt } from "./space.ts";
+export { choicesOf, isNumeric, placeOf, suggest, valuesAt } from "./space.ts";
 export { positionOf, stepFrom, valueNear } from "./steps.ts";
-export { suggest } from "./suggest.ts";
 export { tradeOffSteps } from "./trade-off.ts";

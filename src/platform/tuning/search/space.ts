@@ -1,8 +1,9 @@
 /** Variables as a search space in the unit cube, for the samplers and the surrogate model. */
 
-import type { Place } from "../../mabeam/objectives/index.ts";
+import type { UniformSource } from "../../../engine/numeric/index.ts";
+import { type Parameter, type Place, tpe } from "../../mabeam/objectives/index.ts";
 import type { FloatSpec, IntegerSpec, VariableSpec, VariableValue } from "../../mabeam/variables/index.ts";
-import type { Values } from "../model/index.ts";
+import type { Observation, Values } from "../model/index.ts";
 import { positionOf, valueNear } from "./steps.ts";
 
 export function isNumeric(spec: VariableSpec): spec is FloatSpec | IntegerSpec {
@@ -33,4 +34,24 @@ export function valuesAt(specs: readonly VariableSpec[], place: Place): Values {
     return [spec.name, choices[Math.min(choices.length - 1, Math.floor(position * choices.length))]];
   });
   return Object.fromEntries(entries);
+}
+
+/** A point from the tree-structured Parzen estimator, which models the variables jointly. */
+export function suggest(
+  specs: readonly VariableSpec[],
+  observations: readonly Observation[],
+  source: UniformSource,
+): Values {
+  const space = specs.map(
+    (spec): Parameter =>
+      isNumeric(spec)
+        ? { name: spec.name, type: "float", low: 0, high: 1 }
+        : { name: spec.name, type: "choice", choices: choicesOf(spec) },
+  );
+  const trials = observations.map(({ values, loss }) => ({
+    place: placeOf(specs, values),
+    state: "complete" as const,
+    value: loss.mean,
+  }));
+  return valuesAt(specs, tpe.suggest(space, trials, source));
 }

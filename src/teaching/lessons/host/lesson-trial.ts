@@ -4,7 +4,6 @@ import type { LessonOrder, LessonOutcome } from "../../../analysis/experiments/o
 import { loadMeasure } from "../../../catalog/lesson-measures.ts";
 import { loadScenario } from "../../../catalog/load-scenario.ts";
 import type { Scenario } from "../../../engine/world/scenario.ts";
-import { prepareAnyRun } from "../../../host/prepare-run.ts";
 import type { Reply } from "../../../host/protocol.ts";
 import { measureLesson } from "../model/measure.ts";
 
@@ -19,8 +18,6 @@ export async function measureOrder(
   for (const name of scenarios) {
     const scenario = await loadScenario(name);
     if (!scenario.ok) return scenario;
-    const parts = await prepareAnyRun(scenario.value);
-    if (!parts.ok) return parts;
     loaded.push(scenario.value);
     for (const file of scenario.value.resources) resources[file] = await load(file);
   }

@@ -52,10 +52,12 @@ import { trialPauseTasks } from "../../model/settings.ts";
 import { scored } from "../compare.ts";
 import { levelLog } from "../evidence-log.ts";
 import { loopView, tellCoordinator } from "../node/view.ts";
-import { EXPLORED } from "../strategy.ts";
 import { forgedGain, samplingOf } from "./contribute.ts";
 import { POINTS_MIN, recommend } from "./recommend.ts";
 import { flopsIn, measureFor, memberOf, type Search, withMember } from "./state.ts";
+
+/** The agent's message to itself, `[EXPLORED, round]`, when the virtual time of a round is over. */
+export const EXPLORED = "tuning_explored";
 
 /** The points of one round. A point without noise takes one call, so a round has more of them. */
 const POINTS = { noisy: 4, exact: 24, shared: 4 } as const;

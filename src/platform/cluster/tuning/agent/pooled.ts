@@ -19,11 +19,11 @@ import {
 } from "../../../tuning/model/index.ts";
 import type { AgentState } from "../../model/agent-state.ts";
 import { canComputeNow } from "../../model/role.ts";
-import { measuredSearchIn } from "../../parts/parts.ts";
 import { loopView, NUDGE, tellCoordinator } from "../node/view.ts";
-import { EXPLORED, isSearchOn, type Strategy } from "../strategy.ts";
+import { isSearchOn, type Strategy } from "../strategy.ts";
 import { awaitEvidence, voteOnResults } from "./ballot.ts";
 import { contribute, MEASURED, onMeasured, samplingOf } from "./contribute.ts";
+import { EXPLORED, explore, onExplored } from "./explore.ts";
 import { keepLastGood, settleLastGood, trainingToken } from "./last-good.ts";
 import { inheritLastGood, memberOf, withMember } from "./state.ts";
 import { plannerOf } from "./turns.ts";
@@ -97,7 +97,7 @@ function plan(ctx: Context, agent: AgentState, view: LoopView): AgentState {
 function onMessage(ctx: Context, message: Term, agent: AgentState): AgentState | undefined {
   if (message === NUDGE) return onNudge(ctx, agent);
   if (isTagged(message, MEASURED)) return onMeasured(ctx, agent, message);
-  return isTagged(message, EXPLORED) ? measuredSearchIn(ctx)?.onExplored(ctx, agent, message[1]) : undefined;
+  return isTagged(message, EXPLORED) ? onExplored(ctx, agent, message[1]) : undefined;
 }
 
 export const POOLED: Strategy = {
@@ -105,7 +105,7 @@ export const POOLED: Strategy = {
     const agent = settleLastGood(ctx, before);
     return agent.isSuspended || !isSearchOn(ctx) || !canComputeNow(ctx, agent, 0)
       ? agent
-      : (measuredSearchIn(ctx)?.explore(ctx, agent) ?? agent);
+      : explore(ctx, agent);
   },
   onMessage,
   evaluate: awaitEvidence,

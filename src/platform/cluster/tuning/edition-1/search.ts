@@ -26,7 +26,9 @@ import { isWorthProposing, reportTrial } from "../../model/search.ts";
 import { trialPauseTasks } from "../../model/settings.ts";
 import { compareByMeasure, contextOf } from "../compare.ts";
 import { observeSoloTrial } from "../evidence-log.ts";
-import { NEXT_TRIAL } from "../strategy.ts";
+
+/** The agent's message to itself, `[NEXT_TRIAL, variable]`, while a round has trials left. */
+export const NEXT_TRIAL = "next_variable_trial";
 
 const ROUND_TRIALS = 4;
 /** After every so many rounds on one version the pause grows, up to `PATIENCE_MAX` times its length. */

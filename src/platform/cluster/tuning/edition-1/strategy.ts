@@ -2,17 +2,14 @@
 
 import { isTagged } from "../../../../engine/kernel/index.ts";
 import { queueJob } from "../../model/jobs.ts";
-import { measuredSearchIn } from "../../parts/parts.ts";
 import { measureChanges } from "../compare.ts";
-import { isSearchOn, NEXT_TRIAL, type Strategy } from "../strategy.ts";
+import { isSearchOn, type Strategy } from "../strategy.ts";
+import { NEXT_TRIAL, searchVariables, tryNext } from "./search.ts";
 
 export const PER_AGENT: Strategy = {
-  onTick: (ctx, agent) =>
-    isSearchOn(ctx) ? (measuredSearchIn(ctx)?.searchVariables(ctx, agent) ?? agent) : agent,
+  onTick: (ctx, agent) => (isSearchOn(ctx) ? searchVariables(ctx, agent) : agent),
   onMessage: (ctx, message, agent) =>
-    isTagged(message, NEXT_TRIAL)
-      ? measuredSearchIn(ctx)?.tryNext(ctx, agent, String(message[1]))
-      : undefined,
+    isTagged(message, NEXT_TRIAL) ? tryNext(ctx, agent, String(message[1])) : undefined,
   evaluate(ctx, agent, proposal) {
     const comparison = measureChanges(ctx, agent, proposal);
     const flops = typeof comparison === "string" ? 0 : comparison.flops;
