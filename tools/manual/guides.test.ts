@@ -6,7 +6,8 @@ import { root } from "../project.mjs";
 import { loadRecipes } from "./recipes.mjs";
 import { terminalPicture } from "./terminal-picture.mjs";
 
-const WORDS_MAX = 25_000;
+/** A longer guide covers several topics. Split it instead of compressing its sentences. */
+const GUIDE_WORDS_MAX = 5_000;
 const PICTURE_BYTES_MAX = 250_000;
 /** One is for contributors, and the other holds measurements. */
 const NOT_GUIDES = ["ARCHITECTURE.md", "benchmarks.md"];
@@ -17,9 +18,8 @@ const guides = readdirSync(docs)
   .map((name) => ({ name, text: readFileSync(join(docs, name), "utf8") }));
 const recipes = await loadRecipes();
 
-test("the guides come to at most 25,000 words, with their code and tables", () => {
-  const words = guides.flatMap(({ text }) => text.match(/\S+/g) ?? []);
-  expect(words.length).toBeLessThanOrEqual(WORDS_MAX);
+test.each(guides)("$name is short enough for one page", ({ text }) => {
+  expect(text.match(/\S+/g)?.length, "words; split the guide by topic").toBeLessThanOrEqual(GUIDE_WORDS_MAX);
 });
 
 test.each(guides)("$name opens with a command or link, and a small generated picture", ({ text }) => {
