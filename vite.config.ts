@@ -1,7 +1,7 @@
 // How the page is built, served and tested.
 //
 // Invariants: every address in dist/ is relative, so the folder works from any sub-path of any static server;
-// dist/.vite/manifest.json exists, because the bundle budget (tools/build/bundle-budget.mjs) reads it.
+// dist/.vite/manifest.json exists, because e2e/start-up.spec.ts finds the page's chunks in it.
 import react from "@vitejs/plugin-react";
 import { defineConfig } from "vitest/config";
 import * as outlines from "./src/catalog/outlines.ts";
@@ -74,7 +74,7 @@ export default defineConfig(({ isSsrBuild, mode }) => ({
   build: {
     target: "es2022",
     manifest: true,
-    // Sizes are limited by the budget instead.
+    // Sizes are limited by the budgets instead (tools/build/bundle-budget.mjs).
     chunkSizeWarningLimit: Number.POSITIVE_INFINITY,
     // The package ships the page, so it ships the licences of the libraries in it.
     license: { fileName: "licenses/libraries.txt" },
@@ -93,7 +93,7 @@ export default defineConfig(({ isSsrBuild, mode }) => ({
           ? {}
           : { chunkFileNames: chunkFileName, codeSplitting: { groups: chunkGroups(pageChunks) } },
     },
-    // The budget prints its own table, with what is loaded first kept apart from what is loaded on demand.
+    // Compressing every chunk takes time, and the budgets report the sizes that matter.
     reportCompressedSize: false,
   },
   test: {

@@ -1,10 +1,14 @@
-/** How the build is split into files (tools/build/chunks.mjs): a first visit needs few of them, and each of them loads. */
+/** How the build is split into files (tools/build/chunks.mjs): a first visit keeps its size budgets, and each file loads. */
 
-import { readdirSync, readFileSync } from "node:fs";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "playwright/test";
-import { openPage } from "./page.ts";
+import { describeDownload, isWithinBudget } from "../tools/build/bundle-budget.mjs";
+import { measureFirstLiveEvent, measureFirstPicture } from "../tools/build/first-visit.mjs";
+import { headless } from "./headless.ts";
+import { inPage, openPage } from "./page.ts";
 import { DIST, StaticHost } from "./static-host.ts";
+import { openPaused, seek } from "./virtual-time.ts";
 
 let host: StaticHost;
 let address = "";
@@ -20,16 +24,35 @@ test.afterEach(async ({ page }) => {
   host.stop();
 });
 
-test("the landing page makes at most 25 requests before its first live event", async ({ page }) => {
-  await openPage(page, address);
-  const mark = await page.waitForFunction(() => {
-    const [entry] = performance.getEntriesByName("first-live-event");
-    return entry && performance.timeOrigin + entry.startTime;
-  });
-  const liveAtMs = Number(await mark.jsonValue());
-  const files = host.requests.filter(({ atMs }) => atMs <= liveAtMs).map(({ file }) => file);
-  expect(files).toContainEqual(expect.stringContaining("digits"));
+test("the requests before the first picture are within their budget", { tag: "@gate" }, async ({ page }) => {
+  const download = await measureFirstPicture(page, address, DIST);
+  expect(download.files.map(({ file }) => file)).toEqual(
+    expect.arrayContaining(["index.html", expect.stringMatching(/^assets\/index-.*\.js$/)]),
+  );
+  expect(isWithinBudget(download), describeDownload(download)).toBe(true);
+});
+
+test("the requests before the first live event are within their budget", { tag: "@gate" }, async ({
+  page,
+}) => {
+  const download = await measureFirstLiveEvent(page, address, DIST);
+  const files = download.files.map(({ file }) => file);
+  // The host's log shows that no request of the worker was missed.
+  const served = host.requests.map(({ file }) => file).filter((file) => file.startsWith("assets/"));
+  expect(served).toContainEqual(expect.stringContaining("digits"));
+  expect(files).toEqual(expect.arrayContaining(served));
+  expect(files.filter((file) => file.startsWith("assets/optional."))).toEqual([]);
+  expect(isWithinBudget(download), describeDownload(download)).toBe(true);
   expect(files.length, files.join("\n")).toBeLessThanOrEqual(25);
+});
+
+test("a run with live tuning and a test suite has the hash of the command line", async ({ page }, info) => {
+  await openPaused(page, `${address}#/run/platform?seed=42&t=1&set=edition:3;with:serving`);
+  await inPage(page, 'session.act({ kind: "run_tests", target: "n1", suite: "overhead" })');
+  const { hash } = await seek(page, 3);
+  const journal = info.outputPath("journal.json");
+  writeFileSync(journal, await inPage(page, "client.journal().then(({ value }) => JSON.stringify(value))"));
+  expect(headless("run", "--input", journal)).toMatchObject({ hash, hashMatchesJournal: true });
 });
 
 /** Runs in the page or in a worker. */

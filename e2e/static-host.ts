@@ -18,11 +18,11 @@ const TYPES: Readonly<Record<string, string>> = {
 export class StaticHost {
   root = DIST;
   headers: Readonly<Record<string, string>> = {};
-  readonly requests: { readonly file: string; readonly atMs: number }[] = [];
+  readonly requests: { readonly file: string }[] = [];
   readonly #server: Server = createServer((request, response) => {
     const path = new URL(request.url ?? "/", "http://host").pathname;
     const file = path.startsWith(FOLDER) ? path.slice(FOLDER.length) || "index.html" : "nothing";
-    this.requests.push({ file, atMs: Date.now() });
+    this.requests.push({ file });
     const type = TYPES[extname(file)] ?? "application/octet-stream";
     readFile(join(this.root, file)).then(
       (bytes) => response.writeHead(200, { ...this.headers, "content-type": type }).end(bytes),

@@ -1,12 +1,11 @@
-// `npm run build`: builds the page into dist/ and checks its size against the budgets. It also tells the other
+// `npm run build`: builds the page into dist/ and checks the sizes of its optional parts. It also tells the other
 // launchers whether dist/ is up to date.
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { ensureInstalled } from "../install.mjs";
 import { installed, isMain, root, run } from "../project.mjs";
-import { budgetReport, joinPageReport, weigh } from "./bundle-budget.mjs";
+import { describeDownload, isWithinBudget, optionalDownloads } from "./bundle-budget.mjs";
 import { fingerprint } from "./fingerprint.mjs";
-import { joinPageFile } from "./join-plugin.mjs";
 
 /** Absolute path of the built page. */
 export const dist = join(root, "dist");
@@ -54,14 +53,14 @@ export async function ensureBuilt() {
 }
 
 /**
- * Prints what the built page weighs.
+ * Prints the sizes of the large optional parts. The budgets of a first visit need a browser (e2e/start-up.spec.ts).
  *
- * @returns {number} the exit code: 1 when the first load is over its budget
+ * @returns {number} the exit code: 1 when a part is over its budget
  */
 export function checkBudget() {
-  const reports = [budgetReport(weigh(dist)), joinPageReport(readFileSync(join(dist, joinPageFile)))];
-  for (const { text } of reports) process.stdout.write(`${text}\n`);
-  return reports.every(({ withinBudget }) => withinBudget) ? 0 : 1;
+  const downloads = optionalDownloads(dist);
+  for (const download of downloads) process.stdout.write(`${describeDownload(download)}\n`);
+  return downloads.every(isWithinBudget) ? 0 : 1;
 }
 
 if (isMain(import.meta.url)) {

@@ -1,105 +1,47 @@
-import { describe, expect, it } from "vitest";
-import {
-  budgetReport,
-  featureBytesMax,
-  firstLoadBytesMax,
-  firstLoadFiles,
-  vendorBytesMax,
-} from "./bundle-budget.mjs";
+import { createHash } from "node:crypto";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { describeDownload, isWithinBudget, measureFiles, optionalDownloads } from "./bundle-budget.mjs";
 
-const manifest = {
-  "index.html": { file: "assets/index.js", isEntry: true, imports: ["_shared.js"] },
-  "_shared.js": { file: "assets/shared.js" },
-  "src/ui/charts/chart.tsx": { file: "assets/chart.js" },
-};
+const budget = { title: "Editor", bytesMax: 5_000 };
 
-function filesOf(code: Record<string, string>): string[] {
-  const sources = new Map(Object.entries(code).map(([name, text]) => [`assets/${name}`, text]));
-  return [...firstLoadFiles(manifest, sources)].sort();
+/** A folder with incompressible files of these sizes. */
+function createDist(sizes: Record<string, number>): string {
+  const dist = mkdtempSync(join(tmpdir(), "budget-"));
+  onTestFinished(() => rmSync(dist, { recursive: true }));
+  for (const [file, outputLength] of Object.entries(sizes)) {
+    mkdirSync(dirname(join(dist, file)), { recursive: true });
+    writeFileSync(join(dist, file), createHash("shake256", { outputLength }).digest());
+  }
+  return dist;
 }
 
-describe("firstLoadFiles", () => {
-  it("counts the entry and what it imports statically, not what it imports on demand", () => {
-    const files = filesOf({
-      "index.js": 'import{a}from"./shared.js";const c=()=>import("./chart.js");a(c)',
-      "shared.js": "export const a=1",
-      "chart.js": "export const b=2",
-    });
-    expect(files).toEqual(["assets/index.js", "assets/shared.js"]);
-  });
-
-  it("counts the worker that the first code starts, and the worker's own static imports", () => {
-    const files = filesOf({
-      "index.js": 'new Worker(new URL("/assets/sim.worker-x.js",import.meta.url),{type:"module"})',
-      "sim.worker-x.js": 'import"./kernel.js";import("./lesson.js")',
-      "kernel.js": "1",
-      "lesson.js": "2",
-    });
-    expect(files).toEqual(["assets/index.js", "assets/kernel.js", "assets/sim.worker-x.js"]);
-  });
-
-  it("leaves out a worker that only lazily loaded code starts", () => {
-    const files = filesOf({
-      "index.js": 'import("./chart.js")',
-      "chart.js": 'new Worker(new URL("late-x.js",import.meta.url))',
-      "late-x.js": "1",
-    });
-    expect(files).toEqual(["assets/index.js"]);
-  });
+test("a file counts once, with its compressed size, and one byte too many fails", () => {
+  const dist = createDist({ "a.bin": 3_000 });
+  writeFileSync(join(dist, "b.js"), " ".repeat(50_000));
+  const download = measureFiles(budget, dist, ["a.bin", "b.js", "a.bin"]);
+  expect(describeDownload(download)).toBe("Editor: 3.1 kB gzip of at most 5.0 kB.");
+  expect(isWithinBudget({ ...download, bytesMax: download.bytes })).toBe(true);
+  expect(isWithinBudget({ ...download, bytesMax: download.bytes - 1 })).toBe(false);
 });
 
-describe("budgetReport", () => {
-  const weight = (gzipBytes: number, first: boolean) => ({ file: "assets/a.js", bytes: 1, gzipBytes, first });
-  const vendor = (gzipBytes: number) => ({ ...weight(gzipBytes, false), file: "assets/vendor-charts-x.js" });
-  const platform = (gzipBytes: number) => ({ ...weight(gzipBytes, false), file: "assets/platform-x.js" });
-  const report: typeof budgetReport = (weights, ...more) => budgetReport([...weights, platform(1)], ...more);
-
-  it("limits the platform like a feature, and fails when there is none", () => {
-    const within = (...sizes: number[]) =>
-      budgetReport([weight(1, true), vendor(1), ...sizes.map(platform)], [], []).withinBudget;
-    expect([within(featureBytesMax), within(featureBytesMax + 1), within()]).toEqual([true, false, false]);
+test("a part is its own chunks and folders, and an overrun names the largest files first", () => {
+  const dist = createDist({
+    "assets/optional.editor.a.js": 2_000,
+    "assets/optional.editor.v1/b.wasm": 4_000,
+    "assets/optional.editor_other.c.js": 1_000,
+    "assets/index.js": 1_000,
   });
+  expect(describeDownload(optionalDownloads(dist, { editor: budget })[0]).split("\n")).toEqual([
+    expect.stringContaining("6.0 kB gzip of at most 5.0 kB, OVER the budget"),
+    "     4.0 kB  assets/optional.editor.v1/b.wasm",
+    "     2.0 kB  assets/optional.editor.a.js",
+  ]);
+});
 
-  it("limits the shared libraries together, and fails when there is none", () => {
-    const within = (...sizes: number[]) =>
-      report([weight(1, true), ...sizes.map(vendor)], [], []).withinBudget;
-    expect([within(vendorBytesMax - 1, 1), within(vendorBytesMax, 1), within()]).toEqual([
-      true,
-      false,
-      false,
-    ]);
-  });
-
-  it("passes at the limit and fails one byte over it", () => {
-    expect(report([weight(firstLoadBytesMax, true), vendor(1)], [], []).withinBudget).toBe(true);
-    expect(report([weight(firstLoadBytesMax + 1, true), vendor(1)], [], []).withinBudget).toBe(false);
-  });
-
-  it("limits each feature by itself, and fails one that matches no file", () => {
-    const within = (...more: readonly object[]) =>
-      report(
-        [weight(1000, true), vendor(1), ...more.map((one) => ({ ...weight(0, false), ...one }))],
-        ["a", "b"],
-        [],
-      ).withinBudget;
-    const of = (feature: string, gzipBytes: number) => ({ feature, gzipBytes });
-    expect(within(of("a", featureBytesMax), of("b", featureBytesMax))).toBe(true);
-    expect(within(of("a", featureBytesMax), of("a", 1), of("b", 1))).toBe(false);
-    expect(within(of("a", 1))).toBe(false);
-  });
-
-  it("limits each optional part, and fails one that matches no file", () => {
-    const editor = (gzipBytes: number) => ({
-      ...weight(gzipBytes, false),
-      file: "assets/optional.editor.a-x.js",
-    });
-    const within = (...sizes: number[]) =>
-      report([weight(1, true), vendor(1), ...sizes.map(editor)], [], [{ id: "editor", bytesMax: 10 }])
-        .withinBudget;
-    expect([within(9, 1), within(10, 1), within()]).toEqual([true, false, false]);
-  });
-
-  it("does not call a page light when its entry was not found", () => {
-    expect(report([weight(1000, false), vendor(1)], [], []).withinBudget).toBe(false);
-  });
+test("a part without files is an error, because its code would be precached under another name", () => {
+  const dist = createDist({ "assets/editor.js": 1 });
+  expect(() => optionalDownloads(dist, { editor: budget })).toThrow('"Editor" matches no file');
 });

@@ -1,7 +1,7 @@
 // How the built page is split into files.
 //
 // Every file costs a request, and many small files compress worse than one, so code that is wanted at the same moment
-// is grouped, above all that of the landing page (e2e/start-up.spec.ts limits its requests). Other features are left
+// is grouped, above all that of the landing page (e2e/start-up.spec.ts limits its downloads). Other features are left
 // to the bundler, which splits them at their dynamic imports.
 //
 // Invariant: the first group that matches takes a module, with all of its imports that no earlier group has taken.
@@ -77,7 +77,9 @@ export const workerChunks = [
  * the worker would discover them one round trip at a time.
  */
 export const workerStartFiles = {
-  everyRun: ["engine", "runtime"],
+  /** Requested before the first picture, to keep the connection busy. */
+  first: ["engine"],
+  everyRun: ["runtime"],
   defaultScenario: ["services", "platform", "feature.dashboard.run"],
   landing: ["feature.serving.landing"],
   /** Of the default scenario. It comes after all code, which is compiled while it arrives. */
@@ -114,47 +116,44 @@ export const pageChunks = [
 ];
 
 /**
- * The large optional parts, each with the modules that mark its chunks and its budget in gzipped bytes. The service worker
- * caches a part only after its first use (src/host/keep-offline.ts).
+ * The optional parts, each with the modules that mark its chunks. The service worker caches a part only after its first
+ * use (src/host/keep-offline.ts).
  *
- * @type {{ id: string, test?: RegExp, bytesMax: number }[]}
+ * @type {{ id: string, test?: RegExp }[]}
  */
 export const optionalParts = [
   {
     id: "types",
     test: /^node_modules\/@typescript\/|virtual:api-types|\/type-service\./,
-    bytesMax: 1_300_000,
   },
-  { id: "editor", test: /^src\/web\/editor\/|^node_modules\/@codemirror\//, bytesMax: 220_000 },
-  { id: "sandbox", test: /virtual:sandbox-(script|alerts)/, bytesMax: 900_000 },
+  { id: "editor", test: /^src\/web\/editor\/|^node_modules\/@codemirror\// },
+  { id: "sandbox", test: /virtual:sandbox-(script|alerts)/ },
   // The worker that evaluates a supervision tree is built apart, with its own copy of Elixir.
-  { id: "tree", test: /^src\/elixir\/tree\//, bytesMax: 800_000 },
-  { id: "sandbox_elixir", test: /virtual:sandbox-elixir/, bytesMax: 800_000 },
+  { id: "tree", test: /^src\/elixir\/tree\// },
+  { id: "sandbox_elixir", test: /virtual:sandbox-elixir/ },
   // For ordinary workers. The few modules of src/elixir/ that the page and the views import must stay precached.
   {
     id: "elixir",
     test: /^src\/elixir\/(compiler|natives|library|platform)\/|^node_modules\/web-tree-sitter\//,
-    bytesMax: 800_000,
   },
   // The screens, and the texts of the built-in labs. The course shows the stored scores, also offline.
   {
     id: "labs",
     test: /^src\/teaching\/labs\/ui\/(?!history\/|storage\.)|\/labs\/[^/]+\/(lab|starter)\.\w+\?raw/,
-    bytesMax: 100_000,
   },
   // The page, the table worker and the prediction worker each have a copy, and a visitor fetches those in use.
-  { id: "workbook", test: /^node_modules\/read-excel-file\//, bytesMax: 100_000 },
+  { id: "workbook", test: /^node_modules\/read-excel-file\// },
   // The encoders of a figure's video. A browser fetches one of them.
-  { id: "video", test: /^node_modules\/mediabunny\//, bytesMax: 80_000 },
-  { id: "gif", test: /^node_modules\/gifenc\//, bytesMax: 10_000 },
-  { id: "console", test: /^src\/web\/console\//, bytesMax: 15_000 },
+  { id: "video", test: /^node_modules\/mediabunny\// },
+  { id: "gif", test: /^node_modules\/gifenc\// },
+  { id: "console", test: /^src\/web\/console\// },
   // Not chunks, but a folder of files (tools/build/python-plugin.mjs).
-  { id: "python", bytesMax: 6_600_000 },
+  { id: "python" },
 ];
 
 /**
- * The file name of a chunk. One of an optional part is named after it. One that holds code of exactly one feature is named after it, which is how the bundle
- * budget weighs features.
+ * The file name of a chunk. One of an optional part is named after it. So is one that holds code of exactly one feature, so
+ * that a list of requests shows which features were loaded.
  *
  * @param {{ moduleIds: readonly string[] }} chunk
  * @returns {string}

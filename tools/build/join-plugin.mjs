@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { projectPath, root, tsconfig } from "../project.mjs";
 import { relayOfBuild, withPolicy } from "./page-plugins.mjs";
 
-export const joinPageFile = "join/index.html";
+const joinPageFile = "join/index.html";
 
 /** @returns {Promise<string>} */
 async function buildJoinPage() {

@@ -129,7 +129,7 @@ export function withWorker(html, files, { scenario, pageFiles }) {
     const paths = [...names.map((name) => hashedFile(name, files)), ...others];
     return `${JSON.stringify(paths.map((path) => `./${path}`))}.forEach(prefetch);`;
   };
-  const { everyRun, defaultScenario, landing, data } = workerStartFiles;
+  const { first, everyRun, defaultScenario, landing, data } = workerStartFiles;
   const lines = [
     "var earlyWorker;",
     "const whole = (response) => response.arrayBuffer();",
@@ -137,6 +137,7 @@ export function withWorker(html, files, { scenario, pageFiles }) {
     "const startOthers = () => {",
     `  earlyWorker = new Worker("./${file}", { type: "module", name: "simulation" });`,
     "  earlyWorker.onerror = () => { earlyWorker = undefined; };",
+    `  ${prefetch(everyRun)}`,
     '  const isLanding = ["", "#/"].includes(location.hash);',
     `  if (isLanding) ${prefetch([...defaultScenario, ...landing, ...data], pageFiles)}`,
     `  if (location.hash.split("?")[0] === "#/run/${scenario}") ${prefetch([...defaultScenario, ...data])}`,
@@ -149,7 +150,7 @@ export function withWorker(html, files, { scenario, pageFiles }) {
     "  return whole(response);",
     "}).catch(() => {});",
     // These keep the connection busy while this thread lays out the first screen, and cannot ask for more.
-    prefetch(everyRun),
+    prefetch(first),
     "const painted = new Promise((resolve) => {",
     // Nothing is painted in a tab that nobody looks at.
     '  if (document.hidden || !PerformanceObserver.supportedEntryTypes.includes("paint")) resolve();',

@@ -122,10 +122,11 @@ describe("the beginning of the page", () => {
 
   test("its script comes first, the worker and the front door's data behind it; it runs after the first paint", async () => {
     const { log, answer } = begin("");
-    expect(log.splice(0)).toEqual(["fetch ./a.js", ...fetches(workerStartFiles.everyRun)]);
+    expect(log.splice(0)).toEqual(["fetch ./a.js", ...fetches(workerStartFiles.first)]);
     await answer("./a.js");
     expect(log).toEqual([
       "worker ./assets/sim.worker-x_-1.js",
+      ...fetches(workerStartFiles.everyRun),
       ...fetches([
         ...workerStartFiles.defaultScenario,
         ...workerStartFiles.landing,
@@ -146,8 +147,9 @@ describe("the beginning of the page", () => {
     await answer("./a.js");
     expect(log).toEqual([
       "fetch ./a.js",
-      ...fetches(workerStartFiles.everyRun),
+      ...fetches(workerStartFiles.first),
       "worker ./assets/sim.worker-x_-1.js",
+      ...fetches(workerStartFiles.everyRun),
       ...fetches(wanted),
       "run ./a.js",
     ]);

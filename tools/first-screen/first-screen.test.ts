@@ -1,8 +1,4 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { expect, onTestFinished, test } from "vitest";
-import { weigh } from "../build/bundle-budget.mjs";
+import { expect, test } from "vitest";
 import { fittedPart } from "./fitted-part.mjs";
 import { usedRules } from "./plugin.mjs";
 
@@ -22,14 +18,4 @@ test("only rules that cannot match the markup are dropped", () => {
     ".a>.b{top:0}.x,.a{top:.5em}.a:not(.x,:is(.y)){top:0}a[href$='.x']{top:0}@keyframes k{50.5%{top:0}}";
   const css = `.a .x{top:0}${kept}@media (width<=1.5em){.x{top:0}}@container c (width<=9px){.x{top:0}.b{top:0}}`;
   expect(usedRules(css, '<p class="a b">')).toBe(`${kept}@container c (width<=9px){.b{top:0}}`);
-});
-
-test("the first screen counts towards the first load", () => {
-  const dist = mkdtempSync(join(tmpdir(), "first-screen-"));
-  onTestFinished(() => rmSync(dist, { recursive: true }));
-  mkdirSync(join(dist, ".vite"));
-  writeFileSync(join(dist, ".vite/manifest.json"), "{}");
-  const script = '<script>show("<p>Starting</p>")</script>';
-  writeFileSync(join(dist, "index.html"), `<div id="still" class="still">${script}</div>`);
-  expect(weigh(dist)).toMatchObject([{ bytes: script.length, first: true }]);
 });

@@ -71,16 +71,6 @@ function withFirstScreen(html, code) {
 }
 
 /**
- * What the first screen adds to a built index.html.
- *
- * @param {string} html
- * @returns {string} empty if it has none
- */
-export function firstScreenOf(html) {
-  return /^<script>[\s\S]*?<\/script>/.exec(html.split(SKELETON)[1] ?? "")?.[0] ?? "";
-}
-
-/**
  * Drops the rules whose selectors all need a class that the markup lacks.
  *
  * @param {string} css minified

@@ -8,7 +8,6 @@ import { cpus } from "node:os";
 import { join } from "node:path";
 import { findBrowser } from "../../browser.mjs";
 import { build, dist, isBuilt } from "../../build/build.mjs";
-import { budgets, weigh } from "../../build/bundle-budget.mjs";
 import { ensureInstalled } from "../../install.mjs";
 import { root } from "../../project.mjs";
 import { serve } from "../../static-server.mjs";
@@ -22,6 +21,7 @@ import { measurePage, PAGES } from "./lighthouse.mjs";
 import { liveGoals } from "./live.mjs";
 import { pbftGoals } from "./pbft.mjs";
 import { overviewGoals, pictureGoals } from "./pictures.mjs";
+import { sizeGoals } from "./sizes.mjs";
 import { spacetimeGoals } from "./spacetime.mjs";
 
 /**
@@ -80,7 +80,7 @@ async function measureAll(word) {
  */
 function measurements(browser, url) {
   return [
-    { name: "Weight", measure: async () => weightRows() },
+    { name: "Weight", measure: () => sizeGoals(browser, url) },
     { name: "Live", measure: () => liveGoals(browser, url) },
     { name: "Space-time", measure: () => spacetimeGoals(browser, url) },
     { name: "Crowd", measure: () => crowdGoals(browser, url) },
@@ -113,29 +113,4 @@ async function rewindGoals() {
     rows.push({ name: "Seek in the landing run", cells: ["see above"], holds });
   }
   return rows;
-}
-
-/** All features have the same budget, so the largest stands for them. The optional parts are added up. */
-function weightRows() {
-  const all = budgets(weigh(dist));
-  const features = all.filter(({ title }) => title.startsWith("Feature "));
-  const largest = features.reduce((a, b) => (b.bytes > a.bytes ? b : a));
-  const parts = all.filter(({ title }) => title.startsWith("Optional part "));
-  const others = all.filter((budget) => !features.includes(budget) && !parts.includes(budget));
-  const sum = (/** @type {"bytes" | "bytesMax"} */ key) => parts.reduce((total, one) => total + one[key], 0);
-  const together = weightRow({ title: "All optional parts", bytes: sum("bytes"), bytesMax: sum("bytesMax") });
-  return [
-    ...[...others, { ...largest, title: "Largest feature" }].map(weightRow),
-    { ...together, holds: parts.every(({ bytes, bytesMax }) => bytes <= bytesMax) },
-  ];
-}
-
-/**
- * @param {{ title: string, bytes: number, bytesMax: number }} budget
- * @returns {Row}
- */
-function weightRow({ title, bytes, bytesMax }) {
-  const kilobytes = (/** @type {number} */ size) => `${(size / 1000).toFixed(0)} kB`;
-  const cells = [`≤ ${kilobytes(bytesMax)} gzip`, kilobytes(bytes)];
-  return { table: "Goals", name: title, cells, holds: bytes <= bytesMax };
 }
