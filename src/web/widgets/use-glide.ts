@@ -17,6 +17,8 @@ export function useGlide<E extends HTMLElement>(): RefObject<E | null> {
 function glide(entry: Element, fromPx: number): void {
   if (fromPx === 0) return;
   // The duration is zero for users who prefer reduced motion.
-  const duration = Number.parseFloat(getComputedStyle(entry).getPropertyValue("--motion-layout"));
+  const time = getComputedStyle(entry).getPropertyValue("--motion-layout");
+  // The build writes whichever unit is shorter, such as `.12s` for `120ms`.
+  const duration = Number.parseFloat(time) * (time.includes("ms") ? 1 : 1_000);
   entry.animate([{ translate: `0 ${fromPx}px` }, { translate: "0 0" }], { duration, easing: "ease-out" });
 }
