@@ -252,5 +252,6 @@ const realMachine = {
       env: { PLAYWRIGHT_DOWNLOAD_CONNECTION_TIMEOUT: "15000" },
     })) === 0,
   installPackage: () => installPackages(debianPackages),
-  say: (line) => process.stdout.write(`${line}\n`),
+  // Standard output may be redirected to a file, or hold JSON.
+  say: (line) => process.stderr.write(`${line}\n`),
 };

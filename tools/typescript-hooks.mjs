@@ -1,6 +1,6 @@
 // Node loader hooks for TypeScript. Types are replaced by spaces, so that lines and columns in errors match the source.
-// They run in Node's hooks thread (see tools/typescript.mjs).
-import { readFile } from "node:fs/promises";
+// They are synchronous, so that both of Node's hook APIs can use them (see tools/typescript.mjs).
+import { readFileSync } from "node:fs";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { transformSync } from "@swc/wasm-typescript";
 
@@ -15,9 +15,9 @@ export function resolve(specifier, context, nextResolve) {
 }
 
 /** @type {import("node:module").LoadHook} */
-export async function load(url, context, nextLoad) {
+export function load(url, context, nextLoad) {
   if (!url.startsWith("file:") || !url.endsWith(".ts")) return nextLoad(url, context);
   const filename = fileURLToPath(url);
-  const { code } = transformSync(await readFile(filename, "utf8"), { filename, mode: "strip-only" });
+  const { code } = transformSync(readFileSync(filename, "utf8"), { filename, mode: "strip-only" });
   return { format: "module", source: code, shortCircuit: true };
 }

@@ -43,7 +43,8 @@ const FILE_ONLY = [
 const BAD_FILES = [
   ["no/such/f.json", "there is no folder"],
   ["file/f.json", "there is no folder"],
-  ["x".repeat(300), "name too long"],
+  // Windows has no error of its own for a name that is too long.
+  ["x".repeat(300), process.platform === "win32" ? "cannot write" : "name too long"],
   ["", "needs a"],
 ];
 
