@@ -1,5 +1,5 @@
 /**
- * The public API of `mabeam-live`, for Node 20.19 or newer; docs/code.md introduces it.
+ * The public API of `mabeam-live` for Node; docs/code.md introduces it.
  * Every name here is kept in all later releases.
  *
  * In the examples, `counter` is the server from the example of `defineServer`. Code after "In a process" belongs in a

@@ -4,22 +4,19 @@
 // Comparing the two also notices an install that was done by hand, and a lockfile that changed with a pull.
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { describeRange, satisfies } from "./node-versions.mjs";
 import { root, run } from "./project.mjs";
-
-/** The oldest Node that the build tools run on; package.json `engines` says the same. */
-const nodeOldest = [20, 19];
 
 /**
  * Why this Node will not do, or undefined when it will.
  *
- * @param {string} version as process.versions.node gives it
+ * @param {string | undefined} range
  * @returns {string | undefined}
  */
-export function nodeTooOld(version) {
-  const [major = 0, minor = 0] = version.split(".").map(Number);
-  const [oldestMajor = 0, oldestMinor = 0] = nodeOldest;
-  if (major > oldestMajor || (major === oldestMajor && minor >= oldestMinor)) return undefined;
-  return `MABEAM Live needs Node ${nodeOldest.join(".")} or newer; this is Node ${version}. Get one from https://nodejs.org/`;
+function unsupportedNode(range) {
+  const version = process.versions.node;
+  if (range === undefined || satisfies(version, range)) return undefined;
+  return `MABEAM Live needs Node ${describeRange(range)}; this is Node ${version}. Get one from https://nodejs.org/`;
 }
 
 /**
@@ -36,22 +33,57 @@ function unusableFolder(folder) {
 
 /**
  * What is missing or different in an installed tree, as sentences; empty when it fits the lockfile.
- * Packages for other platforms are optional in the lockfile and are allowed to be absent.
+ * An optional package may be absent, unless it is this platform's native code: npm skips that silently under an
+ * unsupported Node, or if its download fails.
  *
- * @typedef {{ packages: Record<string, { version?: string, integrity?: string, optional?: boolean, peer?: boolean }> }} Lockfile
+ * @typedef {{ os: string, cpu: string, libc: string }} Platform
+ * @typedef {{ os?: string[], cpu?: string[], libc?: string[], engines?: { node?: string } }} Requirements
+ * @typedef {{ packages: Record<string, Requirements & { version?: string, integrity?: string, optional?: boolean }> }} Lockfile
  * @param {Lockfile} wanted package-lock.json
  * @param {Lockfile | undefined} present node_modules/.package-lock.json
+ * @param {Platform} [platform]
  * @returns {string[]}
  */
-export function installDifferences(wanted, present) {
+export function installDifferences(wanted, present, platform = currentPlatform()) {
   if (present === undefined) return ["nothing is installed"];
   return Object.entries(wanted.packages).flatMap(([path, want]) => {
     if (path === "") return [];
     const have = present.packages[path];
-    if (have === undefined) return want.optional === true ? [] : [`${path} is missing`];
+    if (have === undefined)
+      return want.optional && !isNativeFor(want, platform) ? [] : [`${path} is missing`];
     if (have.version === want.version && have.integrity === want.integrity) return [];
     return [`${path} is ${have.version}, not ${want.version}`];
   });
+}
+
+/**
+ * @param {Requirements} requirements
+ * @param {Platform} platform
+ * @returns {boolean}
+ */
+function isNativeFor({ os = [], cpu = [], libc }, platform) {
+  return os.includes(platform.os) && cpu.includes(platform.cpu) && (libc?.includes(platform.libc) ?? true);
+}
+
+/** @returns {Platform} */
+function currentPlatform() {
+  const { platform: os, arch: cpu } = process;
+  if (os !== "linux") return { os, cpu, libc: "" };
+  const { header } = /** @type {{ header: { glibcVersionRuntime?: string } }} */ (process.report.getReport());
+  return { os, cpu, libc: header.glibcVersionRuntime === undefined ? "musl" : "glibc" };
+}
+
+/**
+ * npm's record of what it installed, without the packages that have been deleted since.
+ *
+ * @returns {Lockfile | undefined}
+ */
+function readInstalled() {
+  const record = readLockfile("node_modules/.package-lock.json");
+  const present = Object.entries(record?.packages ?? {}).filter(([path]) =>
+    existsSync(join(root, path, "package.json")),
+  );
+  return record && { packages: Object.fromEntries(present) };
 }
 
 /**
@@ -64,27 +96,32 @@ function readLockfile(path) {
 }
 
 /**
- * Stops the program with a message when Node is too old, the folder is unusable or the install fails; otherwise
+ * Stops the program with a message when Node is unsupported, the folder is unusable or the install fails; otherwise
  * node_modules is right.
  *
- * @param {{ output?: "inherit" | "stderr" }} [options] stderr keeps standard output clean for data
+ * @param {{ output?: "inherit" | "stderr", onlyBuilds?: boolean }} [options] stderr keeps standard output clean for data.
+ * `onlyBuilds` accepts every Node that Vite supports, because the package and the command line need no test runner.
  * @returns {Promise<void>}
  */
-export async function ensureInstalled({ output = "inherit" } = {}) {
-  const obstacle = nodeTooOld(process.versions.node) ?? unusableFolder(root);
+export async function ensureInstalled({ output = "inherit", onlyBuilds = false } = {}) {
+  const obstacle = unusableFolder(root);
   if (obstacle !== undefined) stop(obstacle);
   const wanted = readLockfile("package-lock.json");
   if (wanted === undefined) stop("package-lock.json is missing: this is not a whole copy of the project.");
-  const differences = installDifferences(wanted, readLockfile("node_modules/.package-lock.json"));
+  const refusal = unsupportedNode(wanted.packages[onlyBuilds ? "node_modules/vite" : ""]?.engines?.node);
+  if (refusal !== undefined) stop(refusal);
+  const differences = installDifferences(wanted, readInstalled());
   if (differences.length === 0) return;
   const more = differences.length > 1 ? ` (and ${differences.length - 1} more)` : "";
   process.stderr.write(`Installing packages with npm ci: ${differences[0]}${more}.\n`);
-  // Development packages are needed to build, also where NODE_ENV says production.
-  const code = await run(npm(["ci", "--include=dev", "--no-audit", "--no-fund"]), {
+  // Development and native packages are needed to build, whatever NODE_ENV or npm's settings omit.
+  const code = await run(npm(["ci", "--include=dev", "--include=optional", "--no-audit", "--no-fund"]), {
     output,
     shell: npmNeedsShell(),
   });
   if (code !== 0) stop(`npm ci failed with exit code ${code}; its message is above.`);
+  const [left] = installDifferences(wanted, readInstalled());
+  if (left !== undefined) stop(`After npm ci, ${left}. Check that your registry serves it, and try again.`);
 }
 
 /**

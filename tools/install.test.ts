@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { installDifferences, nodeTooOld } from "./install.mjs";
+import { installDifferences } from "./install.mjs";
 
 const react = { version: "19.3.1", integrity: "sha512-a" };
 const lockfile = { packages: { "": {}, "node_modules/react": react } };
@@ -22,19 +22,21 @@ describe("installDifferences", () => {
     expect(installDifferences(lockfile, other)).toHaveLength(1);
   });
 
-  it("allows a binary for another platform to be absent", () => {
-    const binary = { packages: { "node_modules/binary-for-windows": { version: "1.0.0", optional: true } } };
-    expect(installDifferences(binary, { packages: {} })).toEqual([]);
-  });
-});
-
-describe("nodeTooOld", () => {
-  it.each(["20.19.0", "20.20.2", "22.0.0", "24.1.0"])("accepts Node %s", (version) => {
-    expect(nodeTooOld(version)).toBeUndefined();
-  });
-
-  it.each(["20.18.3", "18.20.0", "8.0.0"])("refuses Node %s and says what is needed", (version) => {
-    expect(nodeTooOld(version)).toContain("20.19");
+  it.each([
+    ["linux-x64-gnu", { os: "linux", cpu: "x64", libc: "glibc" }],
+    ["linux-arm64-musl", { os: "linux", cpu: "arm64", libc: "musl" }],
+    ["darwin-arm64", { os: "darwin", cpu: "arm64", libc: "" }],
+    ["win32-x64-msvc", { os: "win32", cpu: "x64", libc: "" }],
+  ])("on %s, misses the bundler's native package for that platform and no other", (name, platform) => {
+    const wanted: Parameters<typeof installDifferences>[0] = JSON.parse(
+      readFileSync("package-lock.json", "utf8"),
+    );
+    const others = Object.entries(wanted.packages).filter(
+      ([path]) => !/@rolldown.binding|@emnapi/.test(path),
+    );
+    expect(installDifferences(wanted, { packages: Object.fromEntries(others) }, platform)).toEqual([
+      `node_modules/@rolldown/binding-${name} is missing`,
+    ]);
   });
 });
 

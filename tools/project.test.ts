@@ -57,7 +57,8 @@ it("a test can import a module below a folder with a percent sign", async () => 
 
 it("a clone below a folder that Vite cannot build in is refused with the cause", () => {
   const folder = temporaryFolder("C#");
-  for (const file of ["tools/install.mjs", "tools/project.mjs"]) cpSync(file, join(folder, file));
+  for (const file of ["tools/install.mjs", "tools/node-versions.mjs", "tools/project.mjs"])
+    cpSync(file, join(folder, file));
   const script = 'await (await import("./tools/install.mjs")).ensureInstalled()';
   const result = spawnSync(process.execPath, ["--input-type=module", "-e", script], {
     cwd: folder,

@@ -122,7 +122,7 @@ export async function bundleForNode(folder, { entries = {}, sourcemap }) {
  * @returns {Promise<string>}
  */
 export async function cachedCliBundle() {
-  await ensureInstalled({ output: "stderr" });
+  await ensureInstalled({ output: "stderr", onlyBuilds: true });
   mkdirSync(cache, { recursive: true });
   const target = join(cache, fingerprint(root, sources));
   if (existsSync(join(target, "main.js"))) return target;
