@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, type Page, test } from "playwright/test";
 import { serviceWorkerFor, withPolicy } from "../tools/build/page-plugins.mjs";
-import { inPage, skipOfflineDelay, waitForRun } from "./page.ts";
+import { goTo, inPage, skipOfflineDelay, waitForRun } from "./page.ts";
 import { DIST, StaticHost } from "./static-host.ts";
 import { seek } from "./virtual-time.ts";
 
@@ -142,6 +142,91 @@ test("after a deploy, a lab's link opens in a new tab, and the editor in an open
   await expect(page.locator("html")).toHaveAttribute("data-build", "new");
   expect((await waitForRun(page, (run) => run.nowUs === 2_000_000)).hash).toBe(before.hash);
   expect(await inPage(page, "client.inputs().length")).toBe(1);
+});
+
+/** Links as a later version might write them, each with what this one says about it. */
+const LATER_LINKS = [
+  ["#/run/platform?seed=7&t=11&set=edition:99;nodes:3", "edition must be"],
+  ["#/run/bottleneck?t=1&set=later:1", "later"],
+  ["#/run/platform?t=1&with=later", "later"],
+  ["#/run/bottleneck?t=1&do=0.5:do:later:n1", "later"],
+  ["#/run/bottleneck?t=1&plant=later", "later"],
+  ["#/run/bottleneck?t=1&lens=later", "There is no page"],
+  ["#/run/bottleneck?t=1&v=99", "engine version 99"],
+  ["#/run/bottleneck?t=1&x=AAAA", "is damaged"],
+  ["#/run/bottleneck?t=1&ask=99.1", "cannot be read"],
+  ["#/run/bottleneck?t=1&present=1&deck=99.1", "cannot be read"],
+  ["#/run/bottleneck?t=1&lesson=later", "lesson"],
+  ["#/run/platform?embed=1&set=edition:99", "edition must be"],
+  ["#/run/later?t=0.1", "There is no scenario"],
+  ["#/later?t=0.1", "There is no page"],
+  ["#/course/later", "There is no chapter"],
+  ["#/course/supervision/later", "Chapter"],
+  ["#/course/later?file=AAAA", "is damaged"],
+  ["#/labs/later", "There is no lab"],
+  ["#/labs/later?check=end&file=A&end", "is damaged"],
+] as const;
+
+async function expectKept(page: Page, [link, reason]: (typeof LATER_LINKS)[number]): Promise<void> {
+  await expect(page.getByText(reason).filter({ visible: true }).first()).toBeVisible();
+  // The page writes its address with a delay.
+  await page.clock.fastForward(1_000);
+  expect(await page.evaluate(() => location.hash)).toBe(link);
+}
+
+test("a cached page keeps a link that it refuses, and takes it to the new version", { tag: "@gate" }, async ({
+  page,
+}) => {
+  const [refused] = LATER_LINKS;
+  host.root = DIST;
+  await firstVisit(page);
+  await page.goto(address + refused[0]);
+  await expectKept(page, refused);
+  await page.reload();
+  await waitForRun(page, (run) => run.scenario === "platform");
+  await expectKept(page, refused);
+  await goTo(page, "Events");
+  await expect(page).toHaveURL(/lens=events/);
+  await page.goBack();
+  await expectKept(page, refused);
+
+  await page.goto("about:blank");
+  deploy("new");
+  await page.goto(address + refused[0]);
+  await expect(page.locator("html")).toHaveAttribute("data-build", "new");
+  await expectKept(page, refused);
+});
+
+test.describe("a refused link", () => {
+  test.use({ serviceWorkers: "block" });
+  test.beforeEach(async ({ page }) => {
+    host.root = DIST;
+    await page.goto(address + RUN);
+    await waitForRun(page, (run) => run.nowUs === 1_000_000);
+    // The host announces another version, but goes on serving this one, as a CDN may.
+    await page.route("**/sw.js", (route) => route.fulfill({ body: '"mabeam-live", "assets/later.js"' }));
+  });
+
+  for (const refused of LATER_LINKS)
+    test(`${refused[0]} reloads the page once, and stays`, async ({ page }) => {
+      let loads = 0;
+      page.on("load", () => loads++);
+      await page.goto(address + refused[0]);
+      await expect(page.getByRole("button", { name: "Update" })).toBeVisible();
+      await expectKept(page, refused);
+      expect(loads).toBe(1);
+    });
+
+  test("waits for the network, and outlasts Update", async ({ page }) => {
+    const [refused] = LATER_LINKS;
+    await page.route("**/sw.js", (route) => route.abort(), { times: 1 });
+    await Promise.all([page.waitForEvent("requestfailed"), page.goto(address + refused[0])]);
+    await expectKept(page, refused);
+    await page.evaluate(() => dispatchEvent(new Event("online")));
+    await expect(page.getByRole("button", { name: "Update" })).toBeVisible();
+    await Promise.all([page.waitForEvent("load"), useIt(page)]);
+    await expectKept(page, refused);
+  });
 });
 
 test.describe("without a service worker", () => {

@@ -72,11 +72,6 @@ export async function loadFailure(cause?: unknown): Promise<LoadError> {
   return new LoadError(`${NOT_LOADED}: ${REASONS[(await recovery?.diagnose()) ?? "failed"]}`, { cause });
 }
 
-/** For a link to something that this version does not have. If the host has another version, the page reloads into it. */
-export async function checkForUpdate(): Promise<void> {
-  await recovery?.diagnose();
-}
-
 /** A data file of the build, with the retries and errors of `loadCode`. */
 export function loadBytes(address: URL | string): Promise<Uint8Array> {
   return loadCode(async () => {

@@ -3,13 +3,17 @@ import { addNotice, type UiStore } from "../state/ui-store.ts";
 
 const READY = "A new version of the app is available. Updating reopens the current run.";
 
+export function offerUpdate(uiStore: UiStore, update: () => void): void {
+  addNotice(uiStore, "info", READY, { label: "Update", press: update });
+}
+
 export async function keepOffline(uiStore: UiStore, update: () => void): Promise<void> {
   // Plain http has no service workers. A private window, a policy or a test may refuse or answer with nothing.
   const registration = await navigator.serviceWorker?.register("./sw.js").catch(() => undefined);
   if (registration === undefined) return;
   const offer = (): void => {
     if (registration.waiting !== null && navigator.serviceWorker.controller !== null)
-      addNotice(uiStore, "info", READY, { label: "Update", press: update });
+      offerUpdate(uiStore, update);
   };
   const watchInstall = (): void => registration.installing?.addEventListener("statechange", offer);
   offer();

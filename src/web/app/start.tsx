@@ -25,7 +25,6 @@ import { runStore, uiStore } from "../state/hooks.ts";
 import { applyFrame, type RunStore } from "../state/run-store.ts";
 import { afterScrub } from "../state/scrubbing.ts";
 import { createSession, type Session } from "../state/session.ts";
-import { CATALOG_IDS, resolveLink } from "../state/session-address.ts";
 import type { UiStore } from "../state/ui-store.ts";
 import { type AddressBar, createAddressBar } from "./address-bar.ts";
 import { afterPaintAndPause } from "./after-paint.ts";
@@ -37,7 +36,7 @@ import { PageBoundary } from "./page-boundary.tsx";
 import { removePlaceholderWhenLive } from "./placeholder.ts";
 import { followPreferences } from "./preferences.ts";
 import { keepRuns, restoreAfterReload, saveOnLeaving, withRunIds } from "./reload.ts";
-import { holdLink, isHoldingLink, recoverFromLoadFailures, update } from "./update.ts";
+import { holdLink, isHoldingLink, recoverFromLoadFailures, update, updateForLink } from "./update.ts";
 
 /**
  * Scripts and the browser's console reach the dashboard through `window.mabeam`. Its `session` acts as a user would, as in
@@ -86,15 +85,13 @@ export async function startPage(element: HTMLElement | null): Promise<void> {
   });
   removePlaceholderWhenLive(runStore);
   await nextTask();
-  const openLink = (open: () => Promise<void>): Promise<void> =>
-    holdLink(open, resolveLink(bar.read(), CATALOG_IDS).problems.length === 0);
-  void openLink(() => session.begin(wasPlaying));
+  void holdLink(() => session.begin(wasPlaying));
   saveOnLeaving(() => (isHoldingLink() ? undefined : session.resumePoint()));
   await nextTask();
   // Fetched while the worker starts. `begin` has set the page of the link.
   prefetchPage(uiStore.getState().lens);
   followStorage(uiStore);
-  bar.onChange((isOwn) => void openLink(() => (isOwn ? session.navigate() : session.openAddressBar())));
+  bar.onChange((isOwn) => void holdLink(() => (isOwn ? session.navigate() : session.openAddressBar())));
   document.addEventListener("visibilitychange", () => session.setHidden(document.hidden));
   await nextTask();
   await findFonts();
@@ -147,6 +144,7 @@ function createRun(bar: AddressBar): { readonly client: Client; readonly session
     readHash: bar.read,
     writeHash: bar.write,
     readRunId: bar.readRunId,
+    onLinkRefused: updateForLink,
   });
   experimentStore.setState({
     fetchActions: async () => (await loadCode(() => import("./experiments.ts"))).startExperiments(client),

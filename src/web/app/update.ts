@@ -1,6 +1,6 @@
 /**
- * The page's answer to a failed download. A host drops the old files at a deploy, so if it has another version, the page
- * reloads into that one. This is part of the first load, because nothing more can be fetched by then.
+ * The page's answer to a failed download or a refused link: if the host has another version, the page reloads into that one.
+ * This is part of the first load, because a host drops the old files at a deploy, and nothing more can be fetched by then.
  *
  * Invariants
  * - Unless the user asks for it, a tab reloads at most once from each version.
@@ -10,7 +10,7 @@ import { LoadError, type LoadProblem, setLoadRecovery } from "../../host/load-co
 import { isTryingAgain, retryWaiting } from "../loading/retry.ts";
 import { uiStore } from "../state/hooks.ts";
 import { addNotice } from "../state/ui-store.ts";
-import { activateNewest } from "./offline.ts";
+import { activateNewest, offerUpdate } from "./offline.ts";
 
 const LEFT_KEY = "mabeam.left-versions";
 const PANELS_KEY = "mabeam.reopen-panels";
@@ -32,11 +32,13 @@ const script = import.meta.url;
 const version = script.slice(script.lastIndexOf("/"));
 
 let diagnosis: Promise<LoadProblem> | undefined;
-let heldLink: string | undefined;
+let heldLink: { readonly hash: string } | undefined;
+let isRefusedLinkKept = (): boolean => false;
 
 export function recoverFromLoadFailures(): void {
   setLoadRecovery({ diagnose, restoreStyles: watchStyles() });
   addEventListener("online", retryWaiting);
+  addEventListener("online", () => isRefusedLinkKept() && updateForLink(isRefusedLinkKept));
   addEventListener("unhandledrejection", (event) => {
     if (!(event.reason instanceof LoadError)) return;
     event.preventDefault();
@@ -47,15 +49,24 @@ export function recoverFromLoadFailures(): void {
   for (const panel of PANELS) if (panels?.includes(panel)) uiStore.setState({ [panel]: true });
 }
 
-/** The address may show a stand-in run while a link opens. A link that this version cannot read may be a newer one's. */
-export async function holdLink(open: () => Promise<void>, isReadable: boolean): Promise<void> {
-  const link = location.hash;
+/** The address may show a stand-in run while a link opens. */
+export async function holdLink(open: () => Promise<void>): Promise<void> {
+  const link = { hash: location.hash };
   heldLink = link;
   try {
-    await Promise.all([open(), isReadable || diagnose()]);
+    await open();
   } finally {
     if (heldLink === link) heldLink = undefined;
   }
+}
+
+/** A link that this version refuses may be a newer one's. If the page may not reload by itself, it offers the update. */
+export function updateForLink(isKept: () => boolean): void {
+  isRefusedLinkKept = isKept;
+  const check = async (): Promise<void> => {
+    if ((await diagnose()) === "new-version") offerUpdate(uiStore, update);
+  };
+  void (isKept() ? holdLink(check) : check());
 }
 
 export function isHoldingLink(): boolean {
@@ -107,7 +118,7 @@ export async function update(): Promise<void> {
 async function reload(): Promise<void> {
   const open = PANELS.filter((panel) => uiStore.getState()[panel]);
   stored(() => sessionStorage.setItem(PANELS_KEY, open.join()));
-  if (heldLink) history.replaceState(history.state, "", heldLink);
+  if (heldLink?.hash && heldLink.hash !== location.hash) history.replaceState(null, "", heldLink.hash);
   location.reload();
   await new Promise((resolve) => setTimeout(resolve, RELOAD_DEADLINE_MS));
   stored(() => sessionStorage.removeItem(PANELS_KEY));

@@ -17,17 +17,24 @@ import type { SessionOptions } from "./session.ts";
 import { setParams, type UiState, type UiStore } from "./ui-store.ts";
 import type { Address } from "./url-state.ts";
 
+interface Opening {
+  readonly isPlaying?: boolean | undefined;
+  /** Called if the run cannot open, but not if the user declines its code. */
+  readonly onRefused?: (() => void) | undefined;
+}
+
 export async function openAddress(
   options: SessionOptions,
   address: Address,
   report: (reply: Reply<unknown>) => boolean,
-  playing = address.atUs === null,
+  { isPlaying = address.atUs === null, onRefused }: Opening = {},
 ): Promise<boolean> {
   const { client, runStore, uiStore } = options;
   uiStore.getState().codeOffer?.decide(false);
   const code = codeIn(address.parameters);
-  const retry = (): Promise<boolean> => openAddress(options, address, report, playing);
+  const retry = (): Promise<boolean> => openAddress(options, address, report, { isPlaying, onRefused });
   const isAccepted = (reply: Reply<unknown>): boolean => {
+    if (!reply.ok) onRefused?.();
     if (reply.ok || !isLoadFailure(reply.error)) return report(reply);
     noticeLoadFailure(uiStore, naming("This run", reply.error), retry);
     return false;
@@ -48,14 +55,17 @@ export async function openAddress(
     const examples = await tryLoadCode(() => import("../../host/diagnosis/examples.ts"));
     if (!examples.ok) return isAccepted(examples);
     const example = { ...address, ...examples.value.exampleRun(address.scenario) };
-    return openAddress(options, example, report, playing);
+    return openAddress(options, example, report, { isPlaying, onRefused });
   }
   if (referencesIn(address.parameters).some((reference) => storedBytes(reference) === undefined)) {
     const files = await tryLoadCode(() => import("./missing-files.ts"));
     if (!files.ok) return isAccepted(files);
     if (!(await unlessOvertaken(runStore, files.value.loadSavedFiles(address)))) return false;
     const shown = runStore.getState().assigns.run;
-    if (!files.value.obtainFiles(address, uiStore, retry, shown === undefined)) return showAnother();
+    if (!files.value.obtainFiles(address, uiStore, retry, shown === undefined)) {
+      onRefused?.();
+      return showAnother();
+    }
   }
   for (const reference of programsIn(address.parameters)) {
     if (isApproved(reference) || (reference !== code && (await approveIfKnown(reference)))) continue;
@@ -67,16 +77,9 @@ export async function openAddress(
   const saved = isSaved ? await unlessOvertaken(runStore, savedRunOf(runId, address, report)) : { value: {} };
   if (saved === undefined) return false;
   applyViewParams(options, address);
-  const { level } = uiStore.getState();
-  const params = withoutQuestion(uiStore.getState().params, selection);
-  const views: readonly MountRequest[] = [
-    { view: "run", params: { level } },
-    { view: lens, params: params[lens] ?? {} },
-    { view: "timeline", params: {} },
-    ...(selection === null ? [] : [{ view: "inspector", params: { target: selection, level } } as const]),
-  ];
+  const views = viewsToMount(address, uiStore.getState());
   countOpenRequest(runStore);
-  if (!isAccepted(await client.open({ ...requestOf(address, playing), ...saved.value }, views)))
+  if (!isAccepted(await client.open({ ...requestOf(address, isPlaying), ...saved.value }, views)))
     return (
       (code !== undefined ||
         ["with", EDITION_PARAMETER].some((name) => address.parameters?.[name] !== undefined)) &&
@@ -84,6 +87,15 @@ export async function openAddress(
     );
   uiStore.setState((now) => ({ lens, selection, params: withoutQuestion(now.params, selection) }));
   return true;
+}
+
+function viewsToMount({ lens, selection }: Address, { level, params }: UiState): readonly MountRequest[] {
+  return [
+    { view: "run", params: { level } },
+    { view: lens, params: withoutQuestion(params, selection)[lens] ?? {} },
+    { view: "timeline", params: {} },
+    ...(selection === null ? [] : [{ view: "inspector", params: { target: selection, level } } as const]),
+  ];
 }
 
 /** What a page keeps in links, such as a zoom, ends with a link to that page that lacks it, and with the scenario. */

@@ -8,6 +8,7 @@
  * - It never mixes two runs: between the opening of a run and its first frame, it is not written.
  * - It leaves out parameters that have the default value of the run's edition, and names the number that `latest` meant.
  * - Following the URL (Back, Forward, a pasted link) adds no entry, and the URL is not written meanwhile.
+ * - A refused link is never overwritten: the next address gets an entry of its own.
  */
 
 import { SCENARIO_OUTLINES } from "../../catalog/outlines.ts";
@@ -18,8 +19,10 @@ import type { PlatformParameters } from "../../platform/cluster/index.ts";
 import { firstPageOf, PAGE_ENTRIES } from "../pages/index.ts";
 import { NOTHING_CARRIED } from "./carried.ts";
 import { WHOLE_PAGE } from "./display.ts";
+import { type LinkOpener, trackFollowedLink } from "./followed-link.ts";
 import { INPUTS_MAX, TOO_MANY_INPUTS } from "./input-codec.ts";
 import { withEndCheck } from "./link-fields.ts";
+import { markedEdition } from "./link-needs.ts";
 import type { RunState } from "./run-store.ts";
 import { exactNowUs } from "./scrubbing.ts";
 import type { SessionOptions } from "./session.ts";
@@ -64,8 +67,10 @@ export interface ResumePoint {
 export interface AddressFollower {
   /** Undefined while the page is on its way to another run or moment, or the run has stopped. */
   readonly resumePoint: () => ResumePoint | undefined;
+  /** Opens the link that the page was loaded with. */
+  readonly begin: (open: LinkOpener) => Promise<void>;
   /** Runs `go`, which brings the app to the state in the URL. The URL is not written meanwhile. */
-  readonly catchUp: (go: () => Promise<void>) => Promise<void>;
+  readonly catchUp: (go: LinkOpener) => Promise<void>;
   readonly isCatchingUp: () => boolean;
   /** Writes the first address without its delay. A run that is left before that would get no entry for Back. */
   readonly writeFirst: () => void;
@@ -85,8 +90,11 @@ export function followAddress(options: SessionOptions): AddressFollower {
   let timer: ReturnType<typeof setTimeout> | undefined;
   let written: Address | undefined;
   let catchingUp = 0;
+  const link = trackFollowedLink(options);
+  const lacksEntry = (): boolean => written === undefined && !link.isRefused();
   const isSettled = (): boolean =>
     catchingUp === 0 &&
+    !link.isKept() &&
     showsOpenedRun(options.runStore.getState()) &&
     !keepsItsLink(options.uiStore.getState());
   const write = (ui?: UiState): void => {
@@ -103,21 +111,20 @@ export function followAddress(options: SessionOptions): AddressFollower {
       addNotice(options.uiStore, "info", NOT_IN_ADDRESS);
       return;
     }
-    const isNavigation = written !== undefined && isElsewhere(address, written);
+    const isNavigation = link.isRefused() || (written !== undefined && isElsewhere(address, written));
+    link.forgetIfLeft();
     written = address;
-    options.writeHash(
-      writeAddress(withoutDefaults(address, options), engineVersion ?? undefined),
-      isNavigation,
-      opened?.id,
-    );
+    const hash = writeAddress(withoutDefaults(address, options), engineVersion ?? undefined);
+    options.writeHash(hash, isNavigation, opened?.id);
   };
   const schedule = (): void => {
     clearTimeout(timer);
     timer = setTimeout(() => write(), ADDRESS_DELAY_MS);
   };
   const stopUi = options.uiStore.subscribe((state, before) => {
+    if (state.linkRefusals !== before.linkRefusals) link.refuse();
     // A page that is left before the first address is written would get no entry for Back.
-    if (written === undefined && PLACES.some((key) => state[key] !== before[key])) write(before);
+    if (lacksEntry() && PLACES.some((key) => state[key] !== before[key])) write(before);
     if (uiChanged(state, before)) schedule();
   });
   const stopRun = options.runStore.subscribe((state, before) => {
@@ -127,10 +134,11 @@ export function followAddress(options: SessionOptions): AddressFollower {
   return {
     resumePoint: () =>
       isSettled() && !isCovered(options.uiStore.getState()) ? resumePointOf(options) : undefined,
+    begin: link.follow,
     async catchUp(go) {
       catchingUp++;
       try {
-        await go();
+        await link.follow(go);
       } finally {
         catchingUp--;
         written = { ...currentAddress(options), ...options.runStore.getState().opened };
@@ -138,7 +146,7 @@ export function followAddress(options: SessionOptions): AddressFollower {
       }
     },
     isCatchingUp: () => catchingUp > 0,
-    writeFirst: () => void (written === undefined && write()),
+    writeFirst: () => void (lacksEntry() && write()),
     stop() {
       clearTimeout(timer);
       stopUi();
@@ -191,6 +199,7 @@ export function withoutDefaults(address: Address, { runStore }: SessionOptions):
   const changed = Object.entries(withEditionNumber(run.parameterSpecs, parameters)).filter(
     ([name, value]) => programs.includes(value) || value !== defaults[name],
   );
+  changed.push(...Object.entries(markedEdition(run, parameters)));
   return changed.length === 0 ? rest : { ...rest, parameters: Object.fromEntries(changed) };
 }
 

@@ -18,7 +18,9 @@ function setUp(hash = "", replies: Parameters<typeof recordingClient>[0] = {}) {
   const runStore = createRunStore();
   const uiStore = createUiStore();
   const bar = { hash, entries: 1 };
+  const onLinkRefused = vi.fn();
   const session = createSession({
+    onLinkRefused,
     client,
     runStore,
     uiStore,
@@ -34,7 +36,7 @@ function setUp(hash = "", replies: Parameters<typeof recordingClient>[0] = {}) {
     const before = assigns.run ?? { ...runFixture(5_000_000), speed: 1, untilUs: null, inputs: [] };
     runStore.setState({ assigns: { ...assigns, run: { ...before, ...run } } });
   };
-  return { session, client, calls, runStore, uiStore, bar, show };
+  return { session, client, calls, runStore, uiStore, bar, show, onLinkRefused };
 }
 
 const named = (calls: readonly (readonly unknown[])[], name: string) =>
@@ -59,6 +61,39 @@ test("opening a run dismisses the refusals of the run before, and keeps the prob
   expect(texts(uiStore)).toEqual([expect.stringContaining("seed")]);
   await session.openRun({ seed: 2 });
   expect(texts(uiStore)).toEqual([]);
+});
+
+describe.each(["at the first load", "in an open tab"])("a link that is refused %s", (route) => {
+  const REFUSING = { open: { ok: false, error: "this version does not have it" } } as const;
+  test.each([
+    ["#/run/platform?seed=7&t=11&set=edition:99;nodes:3", REFUSING],
+    ["#/run/bottleneck?set=later:1", REFUSING],
+    ["#/run/platform?v=99", {}],
+    ["#/run/platform?needs=99", {}],
+    ["#/run/platform?lens=later", {}],
+    ["#/run/platform?x=AAAA", {}],
+    ["#/course/raft?later=1", {}],
+    ["#/later", {}],
+  ])("%s is reported, and stays until the user goes elsewhere", async (link, replies) => {
+    const { session, uiStore, bar, show, onLinkRefused } = setUp(
+      route === "in an open tab" ? "" : link,
+      replies,
+    );
+    await session.begin();
+    show();
+    if (route === "in an open tab") {
+      onLinkRefused.mockClear();
+      bar.hash = link;
+      await session.openAddressBar();
+    }
+    show({ playing: false, nowUs: 6_000_000 });
+    vi.runOnlyPendingTimers();
+    expect(bar).toEqual({ hash: link, entries: 1 });
+    expect(onLinkRefused).toHaveBeenCalled();
+    uiStore.setState({ lens: "events", course: null });
+    vi.runOnlyPendingTimers();
+    expect(bar).toEqual({ hash: expect.stringContaining("lens=events"), entries: 2 });
+  });
 });
 
 test("an action during a seek is given on arrival, and a notice says so until then", async () => {

@@ -52,6 +52,8 @@ export interface SessionOptions {
   readonly writeHash: (hash: string, isNavigation: boolean, runId?: string) => void;
   /** The id that the current entry of the history was written with. */
   readonly readRunId?: () => string | undefined;
+  /** Called when a part of a link cannot be used. `isKept` tells whether the address bar still holds that link. */
+  readonly onLinkRefused?: (isKept: () => boolean) => void;
 }
 
 /** `parameters` replaces all that were set. */
@@ -104,21 +106,21 @@ export interface Session {
 
 export function createSession(options: SessionOptions): Session {
   const { client, runStore, uiStore } = options;
-  const { report, tellAboutLink, open, show, openRunOfBar } = openersOf(options);
+  const { report, show, openRunOfBar } = openersOf(options);
   const stopViews = followViews(client, runStore, uiStore);
   const follower = followAddress(options);
 
   const session: Session = {
-    begin: (isPlaying) =>
-      begin(options, { open: (address) => open(address, isPlaying), openRunOfBar, tellAboutLink }),
-    async openAddressBar() {
-      uiStore.setState(standing(readBar(options).address));
-      await follower.catchUp(openRunOfBar);
-    },
+    begin: (isPlaying) => follower.begin((refuse) => begin(options, refuse, isPlaying)),
+    openAddressBar: () =>
+      follower.catchUp((refuse) => {
+        uiStore.setState(standing(readBar(options).address));
+        return openRunOfBar(refuse);
+      }),
     async navigate() {
-      const { address } = readBar(options);
+      const { address, problems } = readBar(options);
       // While another run is being opened, the one on screen is stale and cannot be compared with the URL.
-      if (follower.isCatchingUp() || isCovered(address) || !isOpen(address, options))
+      if (follower.isCatchingUp() || problems.length > 0 || isCovered(address) || !isOpen(address, options))
         return session.openAddressBar();
       const { lens, selection } = address;
       applyViewParams(options, address);
@@ -168,23 +170,25 @@ export function createSession(options: SessionOptions): Session {
 function openersOf(options: SessionOptions) {
   const { runStore, uiStore } = options;
   const { report, tellAboutLink } = reportersOf(uiStore);
-  const open = (address: Address, isPlaying?: boolean): Promise<boolean> => {
+  const open = (address: Address, isPlaying?: boolean, refuse?: () => void): Promise<boolean> => {
     dismissRunProblems(uiStore);
-    return openAddress(options, address, report, isPlaying);
+    return openAddress(options, address, report, { isPlaying, onRefused: refuse });
   };
   // Only a link to the course opens a run behind it.
   const show: typeof open = (...request) => {
     uiStore.setState({ course: null });
     return open(...request);
   };
-  const openRunOfBar = async (): Promise<void> => {
+  const openRunOfBar = async (refuse: () => void): Promise<void> => {
     const link = readBar(options);
     // The labs and the course cover the run that is open, and do not replace it.
     const isKept = isCovered(link.address) && runStore.getState().assigns.run;
     // The last run's zoom could hide the incident of this one.
     if (!isKept) resetLinkedParams(uiStore);
-    const opening = isKept ? undefined : open({ ...link.address, runId: options.readRunId?.() });
-    tellAboutLink(link);
+    const opening = isKept
+      ? undefined
+      : open({ ...link.address, runId: options.readRunId?.() }, undefined, refuse);
+    tellAboutLink(link, refuse);
     await opening;
   };
   return { report, tellAboutLink, open, show, openRunOfBar };
@@ -212,7 +216,8 @@ function reportersOf(uiStore: UiStore) {
     if (!reply.ok) addRunProblem(uiStore, reply.error);
     return reply.ok;
   };
-  const tellAboutLink = ({ problems, note }: ParsedAddress): void => {
+  const tellAboutLink = ({ problems, note }: ParsedAddress, refuse: () => void): void => {
+    if (problems.length > 0) refuse();
     for (const problem of problems) addRunProblem(uiStore, problem);
     if (note !== undefined) addNotice(uiStore, "info", note);
   };
@@ -237,28 +242,21 @@ function readBar(options: SessionOptions): ParsedAddress {
   );
 }
 
-interface Beginning {
-  readonly open: (address: Address) => Promise<boolean>;
-  readonly openRunOfBar: () => Promise<void>;
-  readonly tellAboutLink: (link: ParsedAddress) => void;
-}
-
-async function begin(
-  options: SessionOptions,
-  { open, openRunOfBar, tellAboutLink }: Beginning,
-): Promise<void> {
+async function begin(options: SessionOptions, refuse: () => void, isPlaying?: boolean): Promise<void> {
+  const { open, openRunOfBar, tellAboutLink } = openersOf(options);
   const { client, runStore, uiStore } = options;
   // Apply the link's UI settings before the first frame, so that nothing is rendered only to be replaced.
   const { address, problems } = readAddress(options, CATALOG_IDS);
   uiStore.setState({ lens: address.lens, ...standing(address) });
   const starting = client.start();
   // A scenario of the catalog is opened without waiting for the handshake.
-  const opening = problems.length === 0 ? open({ ...address, runId: options.readRunId?.() }) : undefined;
+  const opening =
+    problems.length === 0 ? open({ ...address, runId: options.readRunId?.() }, isPlaying, refuse) : undefined;
   const hello = await starting;
   if (!hello.ok) return;
   runStore.setState({ scenarios: SCENARIO_OUTLINES, engineVersion: hello.value.engineVersion });
-  if (opening === undefined) return openRunOfBar();
-  tellAboutLink(readAddress(options, CATALOG_IDS));
+  if (opening === undefined) return openRunOfBar(refuse);
+  tellAboutLink(readAddress(options, CATALOG_IDS), refuse);
   await opening;
 }
 

@@ -106,6 +106,8 @@ export interface UiState {
   readonly lineOffer: LineOffer | null;
   /** Questions and talks that came with the link. */
   readonly carried: Carried;
+  /** Counts the times that a screen could not show what a link names. */
+  readonly linkRefusals: number;
   readonly dismissedOutcome: string | null;
   readonly notices: readonly Notice[];
 }
@@ -147,6 +149,7 @@ export const INITIAL_UI: UiState = {
   consoleOpen: false,
   lineOffer: null,
   carried: NOTHING_CARRIED,
+  linkRefusals: 0,
   dismissedOutcome: null,
   notices: [],
 };

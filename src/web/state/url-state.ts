@@ -35,6 +35,7 @@ import { BEHIND_SCREEN, type LabPlace, parseLabPlace, writeLabPlace } from "./la
 import { LESSON_KEYS, LESSON_STEPS, type LessonPlace, parseLesson, writeLesson } from "./lesson-place.ts";
 import { readLinkFields } from "./link-fields.ts";
 import { writeLinkFiles } from "./link-files.ts";
+import { checkNeeds, writeNeeds } from "./link-needs.ts";
 import { guardEnd, splitLink } from "./link-repair.ts";
 import { packInputs, unpackInputs } from "./packed-inputs.ts";
 import { decode, readParameters, readSettings, writeSetting } from "./settings-codec.ts";
@@ -101,6 +102,7 @@ export const LINK_LENGTH_MAX = 2_000;
  * | `t`, `until` | virtual seconds at which the run opens, paused, and at which it stops |
  * | `speed` | 0.01 to 100, or `max` |
  * | `set` | parameters, as `NAME:VALUE;NAME:VALUE` |
+ * | `needs` | the newest edition that the link uses, written from edition 4 on; it makes an older cached page update itself, and does not change the run |
  * | `with` | features to add, as `NAME+NAME` |
  * | `plant` | seeded bugs, as `NAME;NAME` |
  * | `file` | the texts of your files in base64url, separated by dots |
@@ -121,6 +123,7 @@ export const LINK_LENGTH_MAX = 2_000;
  */
 const KEYS: readonly string[] = [
   ...["v", "seed", "lens", "sel", "t", "until", "speed", "set", "with", "plant", "do", "x", "file", "show"],
+  "needs",
   ...DISPLAY_KEYS,
   ...LESSON_KEYS,
   ...CARRIED_KEYS,
@@ -138,6 +141,7 @@ export function writeAddress(address: Address, engineVersion?: string): string {
   if (address.atUs !== null) parts.push(`t=${writeSeconds(address.atUs)}`);
   if (address.untilUs !== null) parts.push(`until=${writeSeconds(address.untilUs)}`);
   if (address.speed !== null) parts.push(`speed=${Number.isFinite(address.speed) ? address.speed : "max"}`);
+  parts.push(...writeNeeds(address.parameters, address.carried?.deck));
   parts.push(...writeDisplay(address.display ?? WHOLE_PAGE), ...writeLesson(address.lesson));
   const settings = Object.entries(address.parameters ?? {});
   if (settings.length > 0) parts.push(`set=${settings.map(writeSetting).join(";")}`);
@@ -171,6 +175,7 @@ export function parseAddress(
 ): ParsedAddress {
   const { path, fields, lastKey, problems: ofLink } = readLinkFields(hash, KEYS);
   const problems = [...ofLink];
+  checkNeeds(fields.get("needs"), problems);
   const labs = parseLabPlace(path, fields.get("file"));
   if (labs !== undefined) return { address: { ...fallback, ...BEHIND_SCREEN, labs }, problems };
   const course = parseCoursePlace(path, fields.get("file"));

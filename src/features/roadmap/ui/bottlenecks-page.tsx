@@ -18,7 +18,7 @@ type Act = Pick<PageProps<"bottlenecks">, "act">;
 /** A healthy server has younger messages all the time. */
 const BACKLOG_MS = 100;
 
-const WITH_BARRIER = `#/run/platform?seed=1&lens=bottlenecks&set=edition:${NEWEST_EDITION};gossipBarrier:on`;
+const WITH_BARRIER = `#/run/platform?seed=1&lens=bottlenecks&needs=${NEWEST_EDITION}&set=edition:${NEWEST_EDITION};gossipBarrier:on`;
 
 export function PageComponent({ assigns, act }: PageProps<"bottlenecks">): ReactNode {
   const { data } = assigns;

@@ -3,6 +3,7 @@
 import { type ReactNode, useEffect, useMemo, useRef } from "react";
 import type { CoursePlace } from "../../../web/state/course-place.ts";
 import { openCourse } from "../../../web/state/open-course.ts";
+import { useLinkRefusal } from "../../../web/state/use-link-refusal.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { readOwnChapter } from "../model/own-course.ts";
 import { OpenChapterButton } from "./chapter-files.tsx";
@@ -36,6 +37,7 @@ export function ChapterOffer({ place: { file = "", section } }: { readonly place
   const chapter = read?.ok ? read.value : undefined;
   const present = findChapter(useChapters(), chapter?.id);
   const isPresent = source !== undefined && present?.source?.text === source.text;
+  useLinkRefusal(chapter === undefined && file);
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     if (isPresent) openCourse({ chapter: chapter?.id, section });

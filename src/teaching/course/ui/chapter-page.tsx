@@ -7,6 +7,7 @@ import { pluralize } from "../../../engine/base/index.ts";
 import { LoadFailure } from "../../../web/loading/load-failure.tsx";
 import { useCode } from "../../../web/loading/use-code.ts";
 import { type CoursePlace, writeCoursePlace } from "../../../web/state/course-place.ts";
+import { useLinkRefusal } from "../../../web/state/use-link-refusal.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import type { Block, Chapter, Section } from "../model/chapter.ts";
 import { type Step, withholdAnswers } from "../model/contents.ts";
@@ -140,6 +141,9 @@ function Article({
   );
   const article = useRef<HTMLElement>(null);
   useTeachOnFigure(chapter, article);
+  const isKnown = (id: string): boolean =>
+    chapter.moved.has(id) || chapter.sections.some((one) => one.id === id);
+  useLinkRefusal(!!place.section && !isKnown(place.section) && place);
   useEffect(() => {
     const headings = [...(article.current?.querySelectorAll<HTMLElement>("h1, h2") ?? [])];
     const section = chapter.moved.get(place.section ?? "") ?? place.section;

@@ -7,6 +7,7 @@ import { compareStore } from "../../../web/state/compare-store.ts";
 import { type CoursePlace, writeCoursePlace } from "../../../web/state/course-place.ts";
 import { experimentStore } from "../../../web/state/experiment-store.ts";
 import { uiStore, useUi } from "../../../web/state/hooks.ts";
+import { useLinkRefusal } from "../../../web/state/use-link-refusal.ts";
 import { releaseWorker } from "../host/program-client.ts";
 import { loadCourse } from "./chapter-library.ts";
 import { ChapterOffer } from "./chapter-offer.tsx";
@@ -92,6 +93,8 @@ export function CourseScreen(): ReactNode {
   const [place, section, onSection] = usePlace();
   const isLoaded = useCode(loadCourse).code === true;
   const entry = findChapter(useChapters(), place.file === undefined ? place.chapter : undefined);
+  const namesChapter = place.file === undefined && place.chapter !== undefined;
+  useLinkRefusal(isLoaded && namesChapter && entry === undefined && place);
   usePausedRun();
   // Back and links leave Teach open behind the course, where its button would only close it.
   useEffect(() => uiStore.setState({ teachOpen: false }), []);

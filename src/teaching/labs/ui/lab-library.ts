@@ -2,7 +2,7 @@
 
 import { LABS } from "../../../catalog/labs.ts";
 import { err, ok, type Result } from "../../../engine/base/index.ts";
-import { checkForUpdate, tryLoadCode } from "../../../host/load-code.ts";
+import { tryLoadCode } from "../../../host/load-code.ts";
 import type { UserCode } from "../../../host/user-code.ts";
 import { noteDeliberateSave } from "../../../web/storage/persistence.ts";
 import { describeLab } from "../host/lab-client.ts";
@@ -54,10 +54,7 @@ async function describe(file: UserCode): Promise<Result<LabInfo>> {
 
 export async function openLab(id: string): Promise<Result<OpenLab>> {
   const file = await labFileOf(id);
-  if (!file.ok) {
-    if (!isBuiltIn(id)) await checkForUpdate();
-    return file;
-  }
+  if (!file.ok) return file;
   const info = await describe(file.value);
   if (!info.ok) return info;
   const starters = LABS.find((lab) => lab.id === id)?.starters;

@@ -7,6 +7,7 @@ import { isLoadFailure } from "../../../host/load-code.ts";
 import { LoadFailure } from "../../../web/loading/load-failure.tsx";
 import { saveFile } from "../../../web/shell/save-file.ts";
 import { openCourse } from "../../../web/state/open-course.ts";
+import { useLinkRefusal } from "../../../web/state/use-link-refusal.ts";
 import { noteDeliberateSave } from "../../../web/storage/persistence.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { useChapterWith } from "../../course/ui/stored-course.ts";
@@ -27,6 +28,7 @@ const goToHints = (): void => document.getElementById(HINTS_ID)?.focus();
 export function LabPage({ id }: { readonly id: string }): ReactNode {
   const [lab, setLab] = useState<Result<OpenLab>>();
   useEffect(() => void openLab(id).then(setLab), [id]);
+  useLinkRefusal(lab?.ok === false && !isLoadFailure(lab.error) && lab);
   if (lab?.ok) return <Workspace lab={lab.value} />;
   if (lab !== undefined && isLoadFailure(lab.error))
     return <LoadFailure subject="This lab" failure={lab.error} retry={() => openLab(id).then(setLab)} />;

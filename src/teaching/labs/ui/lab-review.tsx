@@ -9,6 +9,7 @@ import { ErrorText } from "../../../web/editor/error-text.tsx";
 import { HIGHLIGHTING } from "../../../web/editor/use-language.ts";
 import { readLinkFile } from "../../../web/state/link-files.ts";
 import { openLabs } from "../../../web/state/open-labs.ts";
+import { useLinkRefusal } from "../../../web/state/use-link-refusal.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { labFileName } from "../host/lab-files.ts";
 import { addLab } from "./lab-library.ts";
@@ -44,6 +45,7 @@ export function LabReview({ packed }: { readonly packed: string }): ReactNode {
       isShown = false;
     };
   }, [isWanted, text]);
+  useLinkRefusal((text === "" || error !== undefined) && packed);
   if (text === "")
     return (
       <p className="labs-message" role="alert">

@@ -5,15 +5,15 @@
  * position in a lesson is kept in the URL and, until the lesson is finished, in local storage.
  */
 
-import { type ReactNode, useCallback, useEffect, useMemo, useState } from "react";
+import { type ReactNode, useCallback, useMemo, useState } from "react";
 import { useStore } from "zustand";
 import type { Language } from "../../../analysis/narration/language.ts";
-import { checkForUpdate } from "../../../host/load-code.ts";
 import { LoadFailure } from "../../../web/loading/load-failure.tsx";
 import { useCode } from "../../../web/loading/use-code.ts";
 import { uiStore, useUi } from "../../../web/state/hooks.ts";
 import { CATALOGUE, type LessonPlace } from "../../../web/state/lesson-place.ts";
 import { openCourse } from "../../../web/state/open-course.ts";
+import { useLinkRefusal } from "../../../web/state/use-link-refusal.ts";
 import { Button, IconButton } from "../../../web/widgets/button.tsx";
 import { Icon } from "../../../web/widgets/icon.tsx";
 import { usePanelFocus } from "../../../web/widgets/panel-focus.ts";
@@ -99,9 +99,7 @@ function OpenLesson({ facade, place, language: wanted }: ContentProps) {
     () => (lesson === undefined ? null : { lesson, language, messages, place, go }),
     [lesson, language, messages, place, go],
   );
-  useEffect(() => {
-    if (lesson === undefined) void checkForUpdate();
-  }, [lesson]);
+  useLinkRefusal(lesson === undefined && place);
   if (context === null)
     return (
       <>

@@ -10,6 +10,7 @@ import { NOTHING_CARRIED } from "../../../../web/state/carried.ts";
 import { uiStore, useUi } from "../../../../web/state/hooks.ts";
 import { readSheet, type Sheet, wholeSheet } from "../../../../web/state/teach/sheet.ts";
 import { addNotice } from "../../../../web/state/ui-store.ts";
+import { useLinkRefusal } from "../../../../web/state/use-link-refusal.ts";
 import { IconButton } from "../../../../web/widgets/button.tsx";
 import { Icon } from "../../../../web/widgets/icon.tsx";
 import { CollapseButton } from "../../../lessons/ui/phone-controls.tsx";
@@ -25,6 +26,7 @@ export function ClassPanel() {
   const ask = useUi((state) => state.carried.ask) ?? "";
   const read = useMemo(() => readSheet(ask), [ask]);
   const whole = useMemo(() => (read.ok ? wholeSheet(read.value) : read), [read]);
+  useLinkRefusal(!whole.ok && ask);
   const [isCollapsed, setIsCollapsed] = useState(false);
   const words = CLASS_WORDS[language];
   const title = (read.ok && read.value.title) || words.class;

@@ -6,7 +6,9 @@
 import { useEffect, useMemo } from "react";
 import { useSession } from "../../../../web/shell/session-context.tsx";
 import { uiStore, useUi } from "../../../../web/state/hooks.ts";
+import { CATALOG_IDS, resolveLink } from "../../../../web/state/session-address.ts";
 import { readDeck, type Slide } from "../../../../web/state/teach/deck.ts";
+import { useLinkRefusal } from "../../../../web/state/use-link-refusal.ts";
 import { IconButton } from "../../../../web/widgets/button.tsx";
 import { Icon } from "../../../../web/widgets/icon.tsx";
 import { showSlide } from "./talk.ts";
@@ -20,11 +22,16 @@ interface TalkProps {
   readonly onLeave: () => void;
 }
 
+function isUnreadable(slide: Slide | null): boolean {
+  return slide === null || resolveLink(slide.hash, CATALOG_IDS).problems.length > 0;
+}
+
 export function TalkBar({ deck, onLeave }: TalkProps) {
   const session = useSession();
   const place = Number(useUi((state) => state.carried.slide) ?? 1) - 1;
   const read = useMemo(() => readDeck(deck), [deck]);
   const talk: readonly (Slide | null)[] = read.ok ? read.value : [];
+  useLinkRefusal((!read.ok || talk.some(isUnreadable)) && deck);
   useEffect(() => {
     const turn = (event: KeyboardEvent) => {
       if (event.key === "Escape" && !isAnythingOpen()) onLeave();

@@ -11,6 +11,7 @@ import { addressOfHash, changedHash } from "../../../../web/state/run-spec.ts";
 import type { RunStore } from "../../../../web/state/run-store.ts";
 import type { Session } from "../../../../web/state/session.ts";
 import { type Slide, writeDeck } from "../../../../web/state/teach/deck.ts";
+import { reportLinkRefusal } from "../../../../web/state/use-link-refusal.ts";
 
 const PRESENTING = { ...WHOLE_PAGE, frame: "present" } as const;
 
@@ -37,5 +38,5 @@ export async function showSlide(
   const { display: _display, lesson: _lesson, carried: _carried, ...run } = address;
   const { deck = "" } = uiStore.getState().carried;
   uiStore.setState({ carried: { deck, slide: String(place + 1) } });
-  await session.openLink({ ...run, atUs: run.atUs ?? 0 }, false);
+  if (!(await session.openLink({ ...run, atUs: run.atUs ?? 0 }, false))) reportLinkRefusal();
 }
