@@ -6,12 +6,14 @@ import { transformSync } from "@swc/wasm-typescript";
 
 /**
  * Vitest imports a file by its absolute path. Node reads that as a URL, where `%` in a folder's name starts an escape.
+ * `require` takes no URL, so its paths stay as they are.
  *
  * @type {import("node:module").ResolveHook}
  */
 export function resolve(specifier, context, nextResolve) {
   const isPath = specifier.startsWith("/") && !specifier.includes("?");
-  return nextResolve(isPath ? pathToFileURL(specifier).href : specifier, context);
+  const isImport = [...context.conditions].includes("import");
+  return nextResolve(isPath && isImport ? pathToFileURL(specifier).href : specifier, context);
 }
 
 /** @type {import("node:module").LoadHook} */
