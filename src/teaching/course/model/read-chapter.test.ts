@@ -206,3 +206,9 @@ test.each([
 ])("before %s the line “%s” is a mistake", (key, line, cause) => {
   expect(readChapter("1-a.md", GOOD.replace(key, `${line}\n${key}`)).error).toContain(cause);
 });
+
+test("headings that share their Latin letters are numbered, and take no other section's id", () => {
+  const titles = ["Выборы в Raft", "Журнал в Raft", "Raft 2", "C", "C++"];
+  const { sections } = chapterOf(HEAD + titles.map((title) => `## ${title}\n\nText.\n\n`).join(""));
+  expect(sections.map(({ id }) => id)).toEqual(["first-steps", "raft", "raft-3", "raft-2", "c", "c-2"]);
+});

@@ -127,7 +127,7 @@ function readSections(tokens: readonly Located[], report: Report): Pick<Chapter,
       const title = wordsOf(readInline(token.text, line, report));
       const id = slugOf(title) ?? `section-${sections.length + 1}`;
       if (token.depth === 1) report(line, "the title comes from the header; begin a section with ##");
-      else if (sections.some((other) => other.id === id))
+      else if (sections.some((other) => other.id === id && wordsKey(other.title) === wordsKey(title)))
         report(line, `there is already a section “${title}”`);
       blocks = [];
       sections.push({ id, title, blocks });
@@ -141,7 +141,28 @@ function readSections(tokens: readonly Located[], report: Report): Pick<Chapter,
     blocks.push(block);
   }
   if (sections.length === 0) report(tokens[0]?.line ?? 1, "a chapter needs a section, which begins with ##");
-  return { lead, sections };
+  return { lead, sections: withDistinctIds(sections) };
+}
+
+/** A title without its letter case, spacing and punctuation. */
+function wordsKey(title: string): string {
+  return title
+    .normalize()
+    .toLowerCase()
+    .replace(/[\s.,:;!?-]/g, "");
+}
+
+/** Different titles may share their Latin letters. The later one is numbered, and never takes another section's id. */
+function withDistinctIds(sections: readonly Section[]): readonly Section[] {
+  const taken = new Set(sections.map(({ id }) => id));
+  return sections.map((section) => {
+    if (sections.find(({ id }) => id === section.id) === section) return section;
+    let number = 2;
+    while (taken.has(`${section.id}-${number}`)) number++;
+    const id = `${section.id}-${number}`;
+    taken.add(id);
+    return { ...section, id };
+  });
 }
 
 /** Such a block runs to the end of the file, or swallows the start of the next one. */
