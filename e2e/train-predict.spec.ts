@@ -115,3 +115,54 @@ freshTest(
     await expect(dialog.getByRole("list", { name: "Warnings" })).toContainText("amount lies far outside");
   },
 );
+
+test("the lines of the names and the data can be chosen, and each guess shows and can be undone", async ({
+  page,
+}) => {
+  await openPage(page, "#/run/platform?t=0.5");
+  await page.getByRole("button", { name: "Use your own data" }).click();
+  const dialog = page.getByRole("dialog");
+  const rows = Array.from(
+    { length: 40 },
+    (_, row) => `${(row * 7) % 40}.5,${row % 7},${(row * 21) % 120}\n`,
+  ).join("");
+  const file = (name: string, top: string) => ({
+    name,
+    mimeType: "text/csv",
+    buffer: Buffer.from(top + rows),
+  });
+  const choose = async (name: string, header: string, data: string): Promise<void> => {
+    const form = dialog.getByRole("form", { name: `Lines of ${name}` });
+    await form.getByLabel("Names in line").fill(header);
+    await form.getByLabel("Data from line").fill(data);
+    await page.keyboard.press("Enter");
+  };
+  await dialog
+    .getByLabel("CSV file", { exact: true })
+    .setInputFiles(file("units.csv", "Sales\na,b,y\nkg,m,EUR\n"));
+  await expect(dialog.getByRole("list", { name: "Warnings and notes" })).toContainText(
+    "Skipped 1 line above",
+  );
+  await expect(dialog.getByLabel("Data from line")).toHaveValue("4");
+  await choose("units.csv", "2", "3");
+  await expect(dialog).toContainText("units.csv, 41 rows");
+  await choose("units.csv", "2", "99");
+  await expect(dialog.getByRole("alert")).toContainText("the file ends with line 43");
+  await dialog.getByRole("button", { name: "Detect the lines" }).click();
+  await expect(dialog).toContainText("units.csv, 40 rows");
+
+  const logger = file("logger.csv", "a,b,y\n1,2,3,4,5\n");
+  await dialog.getByLabel("CSV file", { exact: true }).setInputFiles(logger);
+  await expect(dialog.getByRole("alert")).toContainText("line 2 has more cells");
+  await choose("logger.csv", "1", "3");
+  await expect(dialog).toContainText("logger.csv, 40 rows");
+  await dialog.getByText("First lines of the file").click();
+  await expect(dialog.getByText("1,2,3,4,5")).toBeVisible();
+  await dialog.getByRole("combobox", { name: "Target" }).selectOption("y");
+  expect(await axeFindings(page)).toEqual([]);
+  await page.getByRole("button", { name: "Train a model" }).click();
+  await page.getByRole("button", { name: "Predict new rows" }).click();
+  await dialog.getByLabel("CSV file with new rows").setInputFiles(logger);
+  await choose("logger.csv", "1", "3");
+  await expect(dialog.getByRole("status")).toContainText("Predicted 40 rows");
+});

@@ -7,7 +7,8 @@ import type { RunReport } from "./run-scenario.ts";
 
 /**
  * `mabeam run --json` prints one object with the fields of a [`RunReport`](docs/reference/api.md#runreport). When a journal with
- * a hash is replayed to its end, it also has `hashMatchesJournal`.
+ * a hash is replayed to its end, it also has `hashMatchesJournal`. If a sheet was chosen or a table was rewritten for
+ * `--data`, `tableNotes` lists what was done.
  *
  * @format Run result
  */

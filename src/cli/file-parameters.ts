@@ -5,12 +5,14 @@ import { ATTACHMENT_BYTES_MAX, decodeBytes, err, ok, type Result } from "../engi
 import { type Attachments, fileNameOf, isReference } from "../engine/world/attachments.ts";
 import type { Parameters, Scenario } from "../engine/world/scenario.ts";
 import { recordedTextOf } from "../host/attachments/recorded-text.ts";
-import { tableTextOf } from "../host/attachments/table-file.ts";
+import { type TableRequest, tableTextOf } from "../host/attachments/table-file.ts";
+import { linesInName, nameWithLines } from "../host/attachments/table-name.ts";
 import { readBytes, userPath } from "../host/node/files.ts";
 import { attachText, hasResource, readResource, readResources } from "../host/node/resources.ts";
 import type { ParsedOptions } from "../host/node/subcommand.ts";
-import { reportedText } from "../host/node/table-text.ts";
+import { attachTableText, chosenLines } from "../host/node/table-text.ts";
 import type { UserCode } from "../host/user-code.ts";
+import { headerSettingOf } from "../platform/mabeam/tables/index.ts";
 import { attachTree } from "./tree-option.ts";
 
 /** Options that set the parameter of their name, which is a file or describes one, each with the scenario that it implies. */
@@ -37,7 +39,7 @@ export function attachFile(path: string): Result<string> {
 /** A journal that names this file gets the text that it was recorded with. */
 async function attachTable(
   path: string,
-  sheet: string | undefined,
+  { sheet, lines }: TableRequest,
   settings: Parameters,
   recorded: Parameters,
 ): Promise<Result<string>> {
@@ -45,12 +47,12 @@ async function attachTable(
   if (!bytes.ok) return bytes;
   const reference = String(recorded["data"] ?? "");
   const same = isReference(reference) ? await recordedTextOf(bytes.value, reference, recorded) : undefined;
-  if (same !== undefined && (sheet === undefined || !hasResource(reference)))
-    return ok(attachText(path, same));
+  if (same !== undefined && ((sheet ?? lines) === undefined || !hasResource(reference)))
+    return ok(attachText(nameWithLines(path, linesInName(fileNameOf(reference))), same));
   const { target = "", header = "auto" } = { ...recorded, ...settings };
-  const request = { sheet, target: String(target), header: String(header) };
-  const text = reportedText(await tableTextOf(bytes.value, request), sheet);
-  return text.ok ? ok(attachText(path, text.value)) : err(`${path}: ${text.error}`);
+  const request = { sheet, lines, target: String(target), header: String(header) };
+  const text = await tableTextOf(bytes.value, request);
+  return text.ok ? ok(attachTableText(path, text.value, request)) : err(`${path}: ${text.error}`);
 }
 
 /** The user's settings with each path replaced by a reference. A path that does not exist may name a shipped file. */
@@ -61,13 +63,23 @@ export async function attachSettings(
   recorded: Parameters = {},
 ): Promise<Result<Parameters>> {
   if (values.has("sheet") && !settings["data"]) return err("--sheet needs a workbook (--data FILE.xlsx)");
+  const chosen = chosenLines(values, settings["header"]?.toString());
+  if (!chosen.ok) return chosen;
+  const lines = chosen.value;
+  const data = String(settings["data"] ?? "");
+  if (
+    lines !== undefined &&
+    (data === "" || (hasResource(data) && !isReference(data) && !existsSync(userPath(data))))
+  )
+    return err("--header-line and --data-line need a table of your own (--data FILE)");
   const attached = { ...settings };
+  if (lines !== undefined) attached["header"] = headerSettingOf(lines);
   for (const { name, file } of scenario.parameters) {
     const path = String(settings[name] ?? "");
     if (file === undefined || path === "") continue;
     const isTable = name === "data" && scenario.parameters.some((spec) => spec.name === "split");
     const reference = isTable
-      ? await attachTable(path, values.get("sheet"), settings, recorded)
+      ? await attachTable(path, { sheet: values.get("sheet"), lines }, settings, recorded)
       : name === "tree"
         ? await attachTree(path, values.get("flip")?.split(",") ?? [])
         : attachFile(path);

@@ -42,6 +42,7 @@ import { startProgress } from "../host/node/progress.ts";
 import { readResources } from "../host/node/resources.ts";
 import type { Configured, RunPlan } from "../host/node/run-options.ts";
 import { durationOption, type OptionSpec, type ParsedOptions } from "../host/node/subcommand.ts";
+import { LINE_OPTIONS } from "../host/node/table-text.ts";
 import { codeIn } from "../host/user-code.ts";
 import { featureIdsIn, WITH_PARAMETER } from "../platform/cluster/index.ts";
 import { labIn } from "../teaching/labs/host/lab-files.ts";
@@ -53,7 +54,16 @@ import { withTreePaths } from "./tree-option.ts";
 /** The options that `planOf` reads, together with those of a subcommand. */
 export function planOptions(own: Pick<OptionSpec, "values" | "flags">): OptionSpec {
   return {
-    values: [...own.values, "seed", "until", "input", "faults", "sheet", ...Object.keys(FILE_OPTIONS)],
+    values: [
+      ...own.values,
+      "seed",
+      "until",
+      "input",
+      "faults",
+      "sheet",
+      ...LINE_OPTIONS,
+      ...Object.keys(FILE_OPTIONS),
+    ],
     lists: ["with", "set", "defect", "tree", "flip"],
     flags: [...own.flags, "preset", "no-limits", "allow-code"],
     takesScenario: true,

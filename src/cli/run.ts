@@ -14,6 +14,7 @@ import { withElapsedTime } from "../host/node/progress.ts";
 import { readResources } from "../host/node/resources.ts";
 import { PLAN_USAGE, type RunPlan } from "../host/node/run-options.ts";
 import { type CommandBody, fail, note, type ParsedOptions, parseOptions } from "../host/node/subcommand.ts";
+import { tableNotesOf } from "../host/node/table-text.ts";
 import { codeIn, ELIXIR_APPLICATION, TESTS_SCENARIO } from "../host/user-code.ts";
 import type { PlatformParameters } from "../platform/cluster/index.ts";
 import { labIn } from "../teaching/labs/host/lab-files.ts";
@@ -174,7 +175,13 @@ async function execute(plan: Plan, flags: ReadonlySet<string>): Promise<number> 
   const notes = [...notesOf(plan, outcomes, run)];
   if (read === undefined)
     notes.push("there is no summary: a console entry has left a state that it cannot read");
-  print(flags.has("json") ? { ...report, summary: read?.summary } : runText(text), notes);
+  const tableNotes = tableNotesOf(String(plan.parameters["data"]));
+  print(
+    flags.has("json")
+      ? { ...report, ...(tableNotes.length > 0 && { tableNotes }), summary: read?.summary }
+      : runText(text),
+    notes,
+  );
   return violation === undefined && !text.isHashWrong ? 0 : 1;
 }
 

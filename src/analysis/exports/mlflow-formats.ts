@@ -15,6 +15,7 @@ TIME = re.compile(
     r"(?:^|[t\s,_]+)(?:at )?(\d{1,2})(?::(\d\d)(?::(\d\d)(?:[.,]\d+)?)?|(?=\s?[ap]\.?m))\s?(?:([ap])\.?m\.?)?"
     r"(?:\s?(?:z|utc|gmt|uhr|[a-z]{1,3}[sd]t|[cew]et))?(?:\s?[+-]\d\d(?::?\d\d)?)?(?=$|\s)"
 )
+DURATION = re.compile(r"(-?)(\d+):([0-5]\d)(?::([0-5]\d))?(?:[.,](\d+))?")
 COMPACT = re.compile(r"((?:19|20)\d\d)(\d\d)(\d\d)(?:t?(\d\d)(\d\d)(\d\d)z?)?")
 YEAR_FIRST = re.compile(r"(\d{4})(?:[-/](\d\d)|([-/.])(\d{1,2})\3(\d{1,2}))")
 YEAR_LAST = re.compile(r"(\d{1,2})([-/.]) ?(\d{1,2})\2 ?(\d{4}|\d\d)")
@@ -68,6 +69,20 @@ def split_quantity(text, unit):
     return sizes and (found[1] + found[2], sizes[suffix] / sizes[unit])
 
 
+def durations_of(cells):
+    """The seconds of each cell that is a duration. Beside 1:23.45, the cell 1:24 has minutes and seconds too."""
+    found = {cell: match for cell in cells if (match := DURATION.fullmatch(str(cell).strip()))}
+    has_minutes = any(match[5] and not match[4] for match in found.values())
+
+    def seconds(sign, first, second, third, digits):
+        whole = 60 * int(first) + int(second)
+        if third or not has_minutes:
+            whole = 60 * whole + int(third or 0)
+        return float(f"{sign}{whole}.{digits or 0}")
+
+    return {cell: seconds(*match.groups()) for cell, match in found.items()}
+
+
 def order_of(texts, trained):
     """Whether the day or the month comes first: as these dates show, or else as in training."""
     found = [match for match in map(ORDERED.search, texts) if match]
@@ -89,6 +104,9 @@ def read_date_part(text, order, part):
     days, seconds = moment
     if part in ("hour", "minute"):
         return seconds // 3600 if part == "hour" else seconds // 60 % 60
+    if part == "second of day":
+        fraction = re.search(r":\d\d:\d\d[.,](\d+)", text)
+        return seconds + (float("0." + fraction[1]) if fraction else 0)
     if part == "day number":
         return (days or 0) + seconds / SECONDS_PER_DAY
     if days is None:

@@ -66,7 +66,7 @@ import unicodedata
 import warnings
 from decimal import Decimal
 
-from ${FORMATS_MODULE} import order_of, read_date_part, split_quantity
+from ${FORMATS_MODULE} import durations_of, order_of, read_date_part, split_quantity
 
 SPACES = "\t\n\v\f\r \xa0\u1680\u2028\u2029\u202f\u205f\u3000\ufeff" + "".join(map(chr, range(0x2000, 0x200B)))
 MISSING = re.compile(
@@ -108,7 +108,8 @@ def _read_column(rule, cells):
     """What each distinct cell means. A cell that its column cannot hold stays a text."""
     distinct = dict.fromkeys(cells)
     if "date" not in rule:
-        return {cell: read_cell(cell, rule.get("decimal"), rule.get("unit")) for cell in distinct}
+        read = {cell: read_cell(cell, rule.get("decimal"), rule.get("unit")) for cell in distinct}
+        return {**read, **durations_of(distinct)} if rule.get("unit") == "s" else read
     # pandas reads 20240131 as a number, and as a float in a column with gaps.
     written = lambda cell: str(int(cell)) if isinstance(cell, float) and cell.is_integer() else _clean(str(cell))
     texts = {cell: written(cell) for cell in distinct if read_cell(cell, None) is not None}

@@ -11,7 +11,8 @@
  * | output `value` | double `[batch]` | a regression, in the target's units |
  *
  * An output gets a trailing `_` if a column has its name. The parts of a date are `year`, `month` and `day` from 1,
- * `weekday` from 0 on Monday, `hour`, `minute`, `day number` (days since 1970-01-01, with the time as a fraction) and
+ * `weekday` from 0 on Monday, `hour`, `minute`, `second of day` (with its fraction),
+ * `day number` (days since 1970-01-01, with the time as a fraction) and
  * `time` (that fraction alone). Time zones are ignored.
  *
  * The metadata entry `columns` has each input's decimal separator, categories, `date` and `unit`. A number goes in as

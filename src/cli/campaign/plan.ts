@@ -14,6 +14,7 @@ import { nodeCountOf, type Parameters, type Scenario } from "../../engine/world/
 import { outputPath } from "../../host/node/files.ts";
 import { NATS_OPTIONS, type NatsServer, natsServerOf } from "../../host/node/nats-options.ts";
 import { durationOption, type ParsedOptions, wholeNumbers } from "../../host/node/subcommand.ts";
+import { LINE_OPTIONS } from "../../host/node/table-text.ts";
 import { WITH_PARAMETER } from "../../platform/cluster/index.ts";
 import { isCodeFile, isProjectPath, scenarioOfFile } from "../code-file.ts";
 import { attachSettings, FILE_OPTIONS } from "../file-parameters.ts";
@@ -62,6 +63,7 @@ export const OPTIONS = {
     "save",
     "threads",
     "sheet",
+    ...LINE_OPTIONS,
     ...NATS_OPTIONS,
     ...Object.keys(FILE_OPTIONS),
   ],
@@ -148,9 +150,23 @@ function repeatedOptions(values: ParsedOptions["values"], { parameters, implied 
     const pinned = Object.entries({ [EDITION_PARAMETER]: edition, ...implied }).map((pair) => pair.join("="));
     repeated.set("set", [...pinned, ...others].join());
   }
-  return ["faults", "healthy", "kinds", "with", "set", "flip", "sheet", ...Object.keys(FILE_OPTIONS)]
+  return [
+    "faults",
+    "healthy",
+    "kinds",
+    "with",
+    "set",
+    "flip",
+    "sheet",
+    ...LINE_OPTIONS,
+    ...Object.keys(FILE_OPTIONS),
+  ]
     .filter((option) => repeated.has(option))
-    .map((option) => ` --${option} ${shellWord(repeated.get(option) ?? "")}`)
+    .map((option) =>
+      option === "header"
+        ? ` --${repeated.get(option) === "no" ? "no-" : ""}header`
+        : ` --${option} ${shellWord(repeated.get(option) ?? "")}`,
+    )
     .join("");
 }
 

@@ -1,6 +1,4 @@
-/** Turns the values of a sheet into CSV text, by their number formats and merged ranges. */
-
-import { type FormatKind, numberText } from "./number-formats.ts";
+/** Turns the values of a sheet into CSV text, and fills its merged ranges. */
 
 /** A sheet's cells, by row and column. */
 export type Grid = unknown[][];
@@ -15,24 +13,6 @@ export interface MergedRange {
 
 const SECOND_MS = 1_000;
 const DAY_SECONDS = 86_400;
-
-/** Replaces each number by its text. `kinds` has a gap for a plain number. */
-export function applyFormats(grid: Grid, kinds: readonly (readonly FormatKind[])[], is1904: boolean): void {
-  for (let column = 0; column < (grid[0]?.length ?? 0); column++) {
-    // Percentages less the other numbers. A column must have one scale, even if some cells were left unformatted.
-    let lead = 0;
-    for (const [row, cells] of grid.entries())
-      if (typeof cells[column] === "number") lead += kinds[row]?.[column] === "percent" ? 1 : -1;
-    for (const [row, cells] of grid.entries()) {
-      const value = cells[column];
-      if (typeof value !== "number") continue;
-      const own = kinds[row]?.[column] ?? "number";
-      const isUnformatted = own === "number" && lead >= 0 && Math.abs(value) <= 1;
-      const kind = isUnformatted ? "percent" : own === "percent" && lead < 0 ? "number" : own;
-      cells[column] = numberText(value, kind, is1904);
-    }
-  }
-}
 
 /**
  * Copies each merged value into all its cells, and returns the columns that this changed, in order. A value that is alone

@@ -1,13 +1,21 @@
 /** A user's table as CSV text, whether the file is text or a workbook. Everything after this sees only the text. */
 
 import { decodeBytes, err, listedUpTo, ok, type Result } from "../../engine/base/index.ts";
-import { tidyTable } from "../../platform/mabeam/tables/index.ts";
+import type { ReaderVersion } from "../../platform/mabeam/learning/index.ts";
+import {
+  headerSettingOf,
+  type TableLines,
+  tidyTable,
+  withChosenLines,
+} from "../../platform/mabeam/tables/index.ts";
 import { tryLoadCode } from "../load-code.ts";
 
 export interface TableText {
   readonly text: string;
   /** What was changed, assumed or could not be read, as sentences. */
   readonly notes: readonly string[];
+  /** The text before it was tidied, if it was. */
+  readonly original?: string;
   /** Absent for a text file. */
   readonly workbook?: WorkbookFacts;
 }
@@ -24,8 +32,9 @@ export interface SheetRequest {
   readonly columns?: readonly string[];
   /** Whether a few rows are enough, as they are for predicting. */
   readonly mayBeShort?: boolean;
-  /** Whether to ignore formats and merged ranges, which gives the text of release 0.3.0. */
-  readonly ignoresFormats?: boolean;
+  readonly lines?: TableLines | undefined;
+  /** By default the newest. */
+  readonly reader?: ReaderVersion;
 }
 
 /** What the user has said about a table to learn from. */
@@ -34,6 +43,8 @@ export interface TableRequest {
   readonly target?: string | undefined;
   /** `yes`, `no` or `auto`. */
   readonly header?: string | undefined;
+  /** They take the place of `header`. */
+  readonly lines?: TableLines | undefined;
 }
 
 /** So many bytes tell a workbook from text. */
@@ -54,11 +65,14 @@ export function isWorkbook(head: Uint8Array): boolean {
 
 /** A table to learn from, in the form in which it is attached to a run. */
 export async function tableTextOf(bytes: Uint8Array, request: TableRequest = {}): Promise<Result<TableText>> {
-  const { sheet, target = "", header = "auto" } = request;
-  const read = await fileTextOf(bytes, { sheet, columns: target === "" ? [] : [target] });
+  const { sheet, target = "", header = "auto", lines } = request;
+  const read = await fileTextOf(bytes, { sheet, lines, columns: target === "" ? [] : [target] });
   if (!read.ok) return read;
-  const { text, notes } = tidyTable(read.value.text, target, header);
-  return ok({ ...read.value, text, notes: [...read.value.notes, ...notes] });
+  const original = read.value.text;
+  const chosen = lines ? withChosenLines(original, lines) : ok({ text: original, notes: [] });
+  if (!chosen.ok) return chosen;
+  const { text, notes } = tidyTable(chosen.value.text, target, lines ? headerSettingOf(lines) : header);
+  return ok({ ...read.value, original, text, notes: [...read.value.notes, ...chosen.value.notes, ...notes] });
 }
 
 /** The page's note on the sheets before the one that was read, if the user has `chosen` none. Commands name `--sheet` instead. */

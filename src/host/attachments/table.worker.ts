@@ -3,7 +3,14 @@
 import { expose, transfer } from "comlink";
 import { err, ok, type Result } from "../../engine/base/index.ts";
 import type { TableSettings } from "../../platform/mabeam/learning/index.ts";
-import { previewOf, readTable, type Table, type TablePreview } from "../../platform/mabeam/tables/index.ts";
+import {
+  linesFoundIn,
+  previewOf,
+  readTable,
+  type Table,
+  type TableLines,
+  type TablePreview,
+} from "../../platform/mabeam/tables/index.ts";
 import { type Attachment, attachmentOf } from "./reference.ts";
 import {
   fileTextOf,
@@ -12,16 +19,24 @@ import {
   tableTextOf,
   type WorkbookFacts,
 } from "./table-file.ts";
+import { nameWithLines } from "./table-name.ts";
 
 export interface TableAttachment extends Attachment {
   readonly workbook?: WorkbookFacts | undefined;
   readonly notes: readonly string[];
+  /** Where the names and the data are, as chosen or detected. */
+  readonly lines: TableLines | undefined;
+  /** The file's first lines as they were written, those that were skipped included. */
+  readonly firstLines: readonly string[];
 }
 
 export interface OpenRequest extends TableRequest {
   /** The text belongs to a run or to saved work already, and must not change. */
   readonly isAttached?: boolean;
 }
+
+const SHOWN_LINES = 60;
+const SHOWN_LENGTH_MAX = 200;
 
 let table: Result<Table> = err("no file is open");
 /** Kept because the choice of header decides how it is parsed. */
@@ -36,10 +51,21 @@ const api = {
     const { workbook } = read.value;
     const notes = [...skippedSheetNotes(workbook, request.sheet), ...read.value.notes];
     text = read.value.text;
+    header = request.header ?? "auto";
     table = readTable(text, header);
     // A workbook opens all the same if it has other sheets, so that the user can choose one. The preview has the error.
     if (!table.ok && (workbook?.sheets.length ?? 1) === 1) return table;
-    const attachment = { ...attachmentOf(name, text), workbook, notes };
+    const lines = request.lines ?? linesFoundIn(text, header);
+    const firstLines = (read.value.original ?? text)
+      .split(/\r\n?|\n/, SHOWN_LINES)
+      .map((line) => line.slice(0, SHOWN_LENGTH_MAX));
+    const attachment = {
+      ...attachmentOf(nameWithLines(name, request.lines), text),
+      workbook,
+      notes,
+      lines,
+      firstLines,
+    };
     return transfer(ok(attachment), [attachment.bytes.buffer as ArrayBuffer]);
   },
   preview(settings: TableSettings): Result<TablePreview> {

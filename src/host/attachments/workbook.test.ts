@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { recordedTextOf } from "./recorded-text.ts";
 import { attachmentOf } from "./reference.ts";
 import { fileTextOf, skippedSheetNotes, tableTextOf } from "./table-file.ts";
+import { nameWithLines } from "./table-name.ts";
 
 const TYPES = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
 
@@ -61,20 +62,26 @@ test.each([
   ["0.00E+00", 21, "21"],
   ["[$kr.-406]* #,##0", 21, "21"],
   ["yyyymmdd", 45_292, "2024-01-01"],
-  ["DDMMMYYYY", 45_292.5, "2024-01-01"],
+  ["DDMMMYYYY", 45_292.5, "2024-01-01 12:00:00"],
   ["[$-F800]dddd\\,\\ mmmm\\ dd\\,\\ yyyy", 45_292, "2024-01-01"],
   ['[$-411]ggge"年"m"月"d"日";@', 45_292, "2024-01-01"],
   ['yyyy\\-mm\\-dd"T"hhmmss.000', 45_292.5, "2024-01-01 12:00:00"],
   [31, 45_292, "2024-01-01"],
   [14, 1, "1900-01-01"],
   [14, 20_240_131, "20240131"],
-  ["[$-409]h:mm\\ AM/PM;@", 45_292.75, "18:00:00"],
+  ["[$-409]h:mm\\ AM/PM;@", 45_292.75, "2024-01-01 18:00:00"],
+  ["h:mm", 27.5 / 24, "27:30:00"],
+  ["h:mm", -1.5 / 24, "-01:30:00"],
+  ["ss.00", 70.57 / 86_400, "70.57"],
+  ["[ss].00", 70.57 / 86_400, "70.57"],
+  [47, 70.057 / 86_400, "00:01:10.057"],
+  [22, 45_292 + 1.25 / 86_400, "2024-01-01 00:00:01.25"],
   ["[h]:mm", 76.25 / 24, "76:15:00"],
   ["[HH]:MM", -1.5 / 24, "-01:30:00"],
   ["[mm]:ss", 75.5 / 1_440, "01:15:30"],
   [46, 500 / 24, "500:00:00"],
   ["d:hh:mm", 3.5, "84:00:00"],
-])("the format %s shows %d as %s", async (format, value, text) => {
+])("the format %s gives %d as %s", async (format, value, text) => {
   expect((await fileTextOf(workbookOf(rowsOf(`${value}*`), { format }), {})).value.text).toBe(`${text}\n`);
 });
 
@@ -83,6 +90,34 @@ test("a column has one scale when only some of its cells are formatted as percen
   expect((await tableTextOf(workbookOf(rows, { format: 9 }))).value.text).toBe(
     "a,b\n10%,0.1\n20%,0.2\n30%,0.3\n",
   );
+});
+
+test.each([
+  [9, "1.2 0.1* 0.2* 2", "120% 10% 20% 200%"],
+  [14, "45292* 45293 45294.5*", "2024-01-01 2024-01-02 2024-01-03 12:00:00"],
+  [20, "0.5* 1.25 0.25*", "12:00:00 30:00:00 06:00:00"],
+  ["d:hh:mm", "3* 70*", "72:00:00 1680:00:00"],
+  [22, "45292.0833333* 45292.1249999*", "2024-01-01 02:00:00 2024-01-01 03:00:00"],
+])("in the format %s, the column %s has one scale, which spares its name", async (format, cells, texts) => {
+  const rows = rowsOf("shop,size,2024", ...cells.split(" ").map((cell) => `north,1,${cell}`));
+  const { text } = (await fileTextOf(workbookOf(rows, { format }), {})).value;
+  expect(text.replaceAll("\nnorth,1,", " ")).toBe(`shop,size,2024 ${texts}\n`);
+});
+
+test("chosen lines are the sheet's rows, and a link finds their text by the file's name", async () => {
+  const book = workbookOf(rowsOf("", "Two\nlines", "a,b", "How\nmany?,Why?", "1,2"));
+  const lines = { header: 3, data: 5 };
+  const { text } = (await tableTextOf(book, { lines })).value;
+  expect(text).toBe("\n\na,b\n\n1,2\n");
+  expect(await recordedTextOf(book, attachmentOf(nameWithLines("a.xlsx", lines), text).reference, {})).toBe(
+    text,
+  );
+});
+
+test("a link of release 0.4.0 finds the text that the formats showed", async () => {
+  const book = workbookOf(rowsOf("a,b", "1.25*,2"), { format: 20 });
+  const text = "a,b\n06:00:00,2\n";
+  expect(await recordedTextOf(book, attachmentOf("a", text).reference, {})).toBe(text);
 });
 
 test("a merged value counts for all its cells, but a title and a footnote stay one cell", async () => {
@@ -96,7 +131,7 @@ test("a merged value counts for all its cells, but a title and a footnote stay o
 
 test("a model of release 0.3.0 gets merged cells as it did then, with a note", async () => {
   const book = workbookOf(rowsOf("shop,a", "north,1", ",2"), { merged: "A2:A3" });
-  expect((await fileTextOf(book, { ignoresFormats: true })).value).toMatchObject({
+  expect((await fileTextOf(book, { reader: 1 })).value).toMatchObject({
     text: "shop,a\nnorth,1\n,2\n",
     notes: [expect.stringContaining("only for its first cell")],
   });

@@ -8,12 +8,15 @@
 /**
  * An `.xlsx` or `.xlsm` workbook is taken wherever a CSV file is; `.xls`, `.ods` and files with a password are
  * refused. By default, the first visible sheet that has the target or the model's columns is read, including its hidden
- * rows and columns. A cover, a legend or a summary is passed over if a table follows it.
+ * rows and columns. A sheet of under ten rows, or a legend without the target, is passed over if a table follows it.
+ *
+ * A format says what kind of value a column has, and never discards a part of it. A column with mixed formats is read
+ * in the format of most of its cells, with a note.
  *
  * | in the sheet | read as |
  * |---|---|
  * | a percentage | `8%`, which is the number 8, as in the sheet's CSV. A quoted `"%"` in the format does not multiply. |
- * | a date, a time or a duration | What its format shows, to the second: `2024-03-09`, `17:05:00` or `76:15:00`. A column with a negative duration, or one of 100 hours or more, is read in seconds, in CSV too. |
+ * | a date, a time or a duration | The whole stored value, to the millisecond. A date keeps a hidden time of day, a time keeps a hidden date, and 27:30 stays 27:30 in the format `h:mm`. The formats `ss.00` and `[ss]` give a number of seconds. |
  * | any other number | Its value with all its digits. A 7 that is shown as `07` is 7, so store codes as text. |
  * | merged cells | The value in each of them. A merged title or footnote stays one cell. |
  * | a formula | Its stored result. One without a result, and an error such as `#N/A`, is a missing value. |
@@ -24,10 +27,13 @@
 import { strFromU8, strToU8, zipSync } from "fflate";
 import { readSheet } from "read-excel-file/universal";
 import { err, listedUpTo, ok, type Result } from "../../engine/base/index.ts";
-import { sheetFitOf, sizeProblem } from "../../platform/mabeam/tables/index.ts";
+import { READER_VERSION } from "../../platform/mabeam/learning/index.ts";
+import { sheetFitOf, sizeProblem, withChosenLines } from "../../platform/mabeam/tables/index.ts";
+import { applyFormats, type FormatFindings } from "./column-formats.ts";
 import { builtInKind, type FormatKind, formatKind } from "./number-formats.ts";
 import { type ZipEntry, zipEntriesOf } from "./read-zip.ts";
-import { applyFormats, csvOf, fillMerged, type Grid, type MergedRange } from "./sheet-text.ts";
+import { csvOf, fillMerged, type Grid, type MergedRange } from "./sheet-text.ts";
+import { applyShownFormats } from "./shown-formats.ts";
 import type { SheetRequest, TableText } from "./table-file.ts";
 
 /**
@@ -35,6 +41,8 @@ import type { SheetRequest, TableText } from "./table-file.ts";
  * @limit Tables
  */
 const UNPACKED_BYTES_MAX = 200_000_000;
+/** So many rows show where the header ends. */
+const SAMPLE_ROWS = 200;
 const WORKBOOK = "xl/workbook.xml";
 const RELATIONS = "xl/_rels/workbook.xml.rels";
 const SAVE_AS = "save the sheet as CSV and use that";
@@ -70,15 +78,24 @@ async function textOf(
   { sheet, cells }: Chosen,
   request: SheetRequest,
 ): Promise<TableText> {
-  const { ignoresFormats = false } = request;
+  const { reader = READER_VERSION } = request;
+  const ignoresFormats = reader === 1;
   const only = workbook.withOnly(sheet, cells.xml, ignoresFormats);
   const grid: Grid = await readSheet(only, sheet.name, { trim: false });
-  if (!ignoresFormats) applyFormats(grid, cells.kinds, workbook.is1904);
+  if (reader === 2) applyShownFormats(grid, cells.kinds, workbook.is1904);
   const ranges = mergedRangesOf(cells.xml);
+  const { mixed = [], hiding = [] } =
+    reader < 3 ? {} : formatColumns(grid, { ...cells, ranges }, workbook, request);
   const merged = ignoresFormats ? [] : fillMerged(grid, ranges);
   const text = csvOf(grid, workbook.is1904);
+  const named = (columns: readonly number[]): string => columnsText(columns, fitOf(text, request).names);
   const notes = [
-    merged.length > 0 && mergedNote(merged, sheetFitOf(text, request.columns ?? []).names),
+    merged.length > 0 &&
+      `Each merged value was copied into all the cells that it spans, in the ${named(merged)}.`,
+    mixed.length > 0 &&
+      `The number formats differ within the ${named(mixed)}. Every stored value is read in the format that most cells of its column have.`,
+    hiding.length > 0 &&
+      `The format hides a part of the dates or times in the ${named(hiding)}. The whole stored values are read.`,
     ignoresFormats &&
       ranges.some(({ top, bottom }) => bottom > top) &&
       "A merged value counts only for its first cell, as in the release that trained the model. Unmerge the cells, or train the model again.",
@@ -92,11 +109,33 @@ async function textOf(
   return { text, notes, workbook: { sheet: sheet.name, sheets } };
 }
 
+function formatColumns(
+  grid: Grid,
+  { kinds, ranges }: Cells & { readonly ranges: readonly MergedRange[] },
+  { is1904 }: Workbook,
+  { lines, columns = [] }: SheetRequest,
+): FormatFindings {
+  const sample = grid.slice(0, SAMPLE_ROWS).map((cells) => [...cells]);
+  applyFormats(sample, kinds, is1904, sample.length);
+  fillMerged(sample, ranges);
+  const firstRow = lines
+    ? (lines.data ?? lines.header + 1) - 1
+    : sheetFitOf(csvOf(sample, is1904), columns).firstRow;
+  // Without line breaks above the data, the lines that a user chooses are the sheet's row numbers.
+  for (const [row, cells] of grid.slice(0, firstRow).entries())
+    grid[row] = cells.map((cell) => (typeof cell === "string" ? cell.replace(/[\r\n]+/g, " ") : cell));
+  return applyFormats(grid, kinds, is1904, firstRow);
+}
+
+function fitOf(text: string, { lines, columns = [], reader }: SheetRequest): ReturnType<typeof sheetFitOf> {
+  const chosen = lines && withChosenLines(text, lines);
+  return sheetFitOf(chosen?.ok ? chosen.value.text : text, columns, reader);
+}
+
 /** A column without a name is called by its letter. */
-function mergedNote(columns: readonly number[], names: readonly string[]): string {
+function columnsText(columns: readonly number[], names: readonly string[]): string {
   const named = columns.map((at) => (names[at] ? JSON.stringify(names[at]) : lettersOf(at + 1)));
-  const where = `${columns.length === 1 ? "column" : "columns"} ${listedUpTo(3, named)}`;
-  return `Each merged value was copied into all the cells that it spans, in the ${where}.`;
+  return `${columns.length === 1 ? "column" : "columns"} ${listedUpTo(3, named)}`;
 }
 
 class Workbook {
@@ -233,7 +272,7 @@ async function bestSheet(workbook: Workbook, request: SheetRequest): Promise<Tab
       const cells = cellsOf(workbook, sheet);
       if (cells.rows === 0) continue;
       const read = await textOf(workbook, { sheet, cells }, request);
-      const { matches, isCover } = sheetFitOf(read.text, columns);
+      const { matches, isCover } = fitOf(read.text, request);
       const isTable = cells.rows > 1 && cells.columns > 1;
       const isFit = !isCover || (mayBeShort && matches > 0);
       const rank = 8 * matches + 4 * Number(isTable) + 2 * Number(!sheet.isHidden) + Number(isFit);

@@ -40,6 +40,8 @@ export const PLAN_USAGE = `  --seed N          whole number from 0 to 4294967295
   --types LIST      corrected column types, e.g. "zip:category,price:number,notes:ignore"
   --decimal WORD    point or comma, for a file that leaves open what 1,234 means
   --header          the first row names the columns; --no-header says that it is data (default: detected)
+  --header-line N   the names of the columns are in line N, and the lines above are skipped
+  --data-line M     the data starts in line M; the names are in line 1 unless --header-line or --no-header is given
   --faults FILE     a fault plan, e.g. "at 5 s: cut n1 from n2 for 3 s", one fault per line
   --preset          start from the parameters with which the gallery opens SCENARIO; --set and --with go on top
   --with A,B        add features to the platform, e.g. federated,serving (docs/features.md); may be repeated,

@@ -1,18 +1,50 @@
-/** The CSV text of a table that a command was given. */
+/** A table that a command was given: the options that say where it is in its file, and the notes on how it was read. */
 
-import { ok, type Result } from "../../engine/base/index.ts";
-import type { TableText } from "../attachments/table-file.ts";
-import { note } from "./subcommand.ts";
+import { err, ok, type Result } from "../../engine/base/index.ts";
+import type { TableLines } from "../../platform/mabeam/tables/index.ts";
+import type { TableRequest, TableText } from "../attachments/table-file.ts";
+import { CHOSEN_LINE_MAX, nameWithLines } from "../attachments/table-name.ts";
+import { attachText } from "./resources.ts";
+import { note, type ParsedOptions, wholeNumbers } from "./subcommand.ts";
 
-/** Writes the notes to standard error, and which of several sheets was chosen if `sheet` names none. */
-export function reportedText(read: Result<TableText>, sheet: string | undefined): Result<string> {
-  if (!read.ok) return read;
-  const { text, notes, workbook } = read.value;
+export const LINE_OPTIONS: readonly string[] = ["header-line", "data-line"];
+
+const notesByReference = new Map<string, readonly string[]>();
+
+/** Undefined without either option. `header` is the setting of that name. */
+export function chosenLines(
+  values: ParsedOptions["values"],
+  header: string | undefined,
+): Result<TableLines | undefined> {
+  if (!LINE_OPTIONS.some((name) => values.has(name))) return ok(undefined);
+  if (header === "no" && values.has("header-line")) return err("give either --header-line or --no-header");
+  const line = { initial: 1, min: 1, max: CHOSEN_LINE_MAX };
+  const numbers = wholeNumbers(values, { "header-line": line, "data-line": line });
+  if (!numbers.ok) return numbers;
+  return ok({
+    header: header === "no" ? 0 : numbers.value["header-line"],
+    data: values.has("data-line") ? numbers.value["data-line"] : undefined,
+  });
+}
+
+/** Writes the notes to standard error and returns them. They name the sheet, if there are several and `sheet` names none. */
+export function reportNotes({ notes, workbook }: TableText, sheet: string | undefined): readonly string[] {
   const others = workbook?.sheets.filter((name) => name !== workbook.sheet) ?? [];
-  if (sheet === undefined && others.length > 0) {
-    const names = others.map((name) => JSON.stringify(name)).join(", ");
-    note(`read the sheet ${JSON.stringify(workbook?.sheet)}; --sheet chooses another: ${names}`);
-  }
-  for (const line of notes) note(line);
-  return ok(text);
+  const names = others.map((name) => JSON.stringify(name)).join(", ");
+  const ofSheet = `read the sheet ${JSON.stringify(workbook?.sheet)}; --sheet chooses another: ${names}`;
+  const all = sheet === undefined && others.length > 0 ? [ofSheet, ...notes] : notes;
+  for (const line of all) note(line);
+  return all;
+}
+
+/** Reports the notes, and returns the table's reference. */
+export function attachTableText(path: string, table: TableText, { sheet, lines }: TableRequest): string {
+  const reference = attachText(nameWithLines(path, lines), table.text);
+  notesByReference.set(reference, reportNotes(table, sheet));
+  return reference;
+}
+
+/** What was changed or assumed when this command took the table in. The run itself sees only the result. */
+export function tableNotesOf(reference: string): readonly string[] {
+  return notesByReference.get(reference) ?? [];
 }

@@ -3,6 +3,7 @@
 import { err, ok, pluralize, type Result } from "../../../engine/base/index.ts";
 import type { FeatureCommandBody } from "../../../host/node/feature-command.ts";
 import { fail, note, type ParsedOptions, parseOptions } from "../../../host/node/subcommand.ts";
+import { chosenLines, LINE_OPTIONS } from "../../../host/node/table-text.ts";
 import { printable } from "../../../platform/mabeam/scoring/index.ts";
 import type { NewFileOptions } from "../../../platform/mabeam/tables/index.ts";
 import { MODEL_BYTES_MAX, type ModelFile } from "../model-file/model-file.ts";
@@ -29,13 +30,16 @@ Prints the rows of FILE as CSV, each with the prediction of a model that "mabeam
 each class. FILE is .xlsx, or CSV of any length, which may be compressed with gzip, or be - for standard input.
 
 Columns are found by name, in any order. Missing columns, unseen categories and unreadable cells count as missing values and
-are reported on standard error. So is a column that lies far outside its training range, and the score if FILE has the target.
+are reported on standard error. So is a column that lies far outside its training range or lacks a part of a date
+or time that the model uses, and the score if FILE has the target.
 
   --out FILE        write to this file instead of standard output
   --sheet NAME      the sheet of a workbook, by name or number (default: the first with the model's columns)
   --decimal WORD    point or comma, if FILE leaves open what 1,234 means and differs in that from the training file
   --header          the first row holds names
   --no-header       it is data, in the column order of the training file
+  --header-line N   the names of the columns are in line N, and the lines above are skipped
+  --data-line M     the data starts in line M; the names are in line 1 unless --header-line or --no-header is given
   --json            print one JSON object with the notes and the score; the rows then go only to --out
 
 Exit code 0 when every row was written, 1 when writing failed, 2 for a usage error or a file that cannot be read.`;
@@ -44,7 +48,7 @@ export const predictCommand: FeatureCommandBody = {
   usage: USAGE,
   async run(args) {
     const spec = {
-      values: ["out", "sheet", "decimal", "header"],
+      values: ["out", "sheet", "decimal", "header", ...LINE_OPTIONS],
       flags: ["json"],
       takesScenario: true,
       takesSeveral: () => true,
@@ -76,7 +80,9 @@ function readingOptions({ values }: ParsedOptions): Result<NewFileOptions> {
   const decimal = values.get("decimal") ?? "auto";
   if (!["auto", "point", "comma"].includes(decimal))
     return err(`--decimal takes point or comma; got "${decimal}"`);
-  return ok({ decimal, header: values.get("header") ?? "auto" });
+  const lines = chosenLines(values, values.get("header"));
+  if (!lines.ok) return lines;
+  return ok({ decimal, lines: lines.value, header: values.get("header") ?? "auto" });
 }
 
 async function predictFile(
@@ -86,8 +92,13 @@ async function predictFile(
   { out, isJson }: { readonly out: string | undefined; readonly isJson: boolean },
 ): Promise<number> {
   let summary: PredictionSummary | undefined;
+  let sheetNotes: readonly string[] = [];
   async function* texts(): AsyncGenerator<string> {
-    const { chunks, isWorkbook } = await openTable(file, sheetRequestOf(model, sheet));
+    const { chunks, isWorkbook, notes } = await openTable(file, {
+      ...sheetRequestOf(model, sheet),
+      lines: options.lines,
+    });
+    sheetNotes = notes;
     const prediction = predictCsv(model, isWorkbook ? forWorkbook(options) : options);
     for await (const chunk of chunks) yield orThrow(prediction.push(chunk));
     const last = orThrow(prediction.end());
@@ -106,7 +117,10 @@ async function predictFile(
   if (summary === undefined) return 0;
   printSummary(summary, out);
   const { rows, notes, outOfRange, score = null } = summary;
-  if (isJson) process.stdout.write(`${JSON.stringify({ rows, notes, outOfRange, score })}\n`);
+  if (isJson)
+    process.stdout.write(
+      `${JSON.stringify({ rows, notes: [...notes, ...sheetNotes], outOfRange, score })}\n`,
+    );
   return 0;
 }
 

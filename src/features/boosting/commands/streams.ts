@@ -24,7 +24,7 @@ import {
 import { outputPath, userPath } from "../../../host/node/files.ts";
 import { hasResource, readResource } from "../../../host/node/resources.ts";
 import { messageOf } from "../../../host/node/subcommand.ts";
-import { reportedText } from "../../../host/node/table-text.ts";
+import { reportNotes } from "../../../host/node/table-text.ts";
 
 const STANDARD_INPUT = "-";
 const STOP_SIGNALS = ["SIGINT", "SIGTERM"] as const;
@@ -115,15 +115,19 @@ export async function openTable(
 ): Promise<{
   readonly chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
   readonly isWorkbook: boolean;
+  /** Those on the workbook, which have been written to standard error. */
+  readonly notes: readonly string[];
 }> {
   const { head, all } = await peek(readChunks(file), SIGNATURE_BYTES);
-  if (!isWorkbook(head) && request.sheet === undefined) return { chunks: all(), isWorkbook: false };
-  const text = reportedText(
-    await fileTextOf(await gathered(all(), ATTACHMENT_BYTES_MAX), request),
-    request.sheet,
-  );
+  if (!isWorkbook(head) && request.sheet === undefined)
+    return { chunks: all(), isWorkbook: false, notes: [] };
+  const text = await fileTextOf(await gathered(all(), ATTACHMENT_BYTES_MAX), request);
   if (!text.ok) throw new InputError(text.error);
-  return { chunks: [Buffer.from(text.value)], isWorkbook: true };
+  return {
+    chunks: [Buffer.from(text.value.text)],
+    isWorkbook: true,
+    notes: reportNotes(text.value, request.sheet),
+  };
 }
 
 /** The path of an output option, which must be writable and must not be one of the inputs under any name. */

@@ -14,10 +14,9 @@ import {
 } from "../../../engine/base/index.ts";
 import { tableTextOf } from "../../../host/attachments/table-file.ts";
 import type { CommandContext, FeatureCommandBody } from "../../../host/node/feature-command.ts";
-import { attachText } from "../../../host/node/resources.ts";
 import { parseSettings, type RunPlan } from "../../../host/node/run-options.ts";
 import { fail, note, type ParsedOptions, parseOptions } from "../../../host/node/subcommand.ts";
-import { reportedText } from "../../../host/node/table-text.ts";
+import { attachTableText, chosenLines, LINE_OPTIONS, tableNotesOf } from "../../../host/node/table-text.ts";
 import { exportOf } from "../../../host/run-export.ts";
 import {
   METRIC_TITLES,
@@ -49,6 +48,8 @@ FILE is CSV or .xlsx. It may be compressed with gzip, or be - for standard input
   --decimal WORD    point or comma, for a file that leaves open what 1,234 means
   --header          the first row holds the names of the columns
   --no-header       it is data, and the columns are named column_1, column_2 and so on
+  --header-line N   the names of the columns are in line N, and the lines above are skipped
+  --data-line M     the data starts in line M; the names are in line 1 unless --header-line or --no-header is given
   --seed N          seed of the simulation, from 0 to 4294967295 (default 42); --set splitSeed=N gives another split
   --faults FILE     a fault plan, e.g. "at 1 s: crash n2 for 3 s", one fault per line
   --set NAME=VALUE  a parameter of the boosting scenario; may be repeated. For example:
@@ -73,6 +74,7 @@ const OPTIONS = {
     "types",
     "decimal",
     "header",
+    ...LINE_OPTIONS,
     "seed",
     "faults",
   ],
@@ -100,7 +102,9 @@ export const trainCommand: FeatureCommandBody = {
     const run = cli.openPlan(plan.value, { checks: true, isLean: true });
     const problem = runTraining(run);
     noteFaults(cli, plan.value, run);
-    if (problem === undefined) return deliver(cli, run, outputs.value, flags.has("json"));
+    const tableNotes = tableNotesOf(String(plan.value.parameters["data"]));
+    if (problem === undefined)
+      return deliver(cli, run, outputs.value, { tableNotes, isJson: flags.has("json") });
     process.stderr.write(`${problem}. No model was written.\n`);
     return 1;
   },
@@ -138,10 +142,17 @@ async function trainingPlan(
   const defaults = Object.entries(TRAIN_SETTINGS).filter(([name]) => !(name in given.value));
   const set = [...defaults.map((pair) => pair.join("=")), values.get("set") ?? []].flat().join();
   const setting = (name: string): string | undefined => values.get(name) ?? given.value[name]?.toString();
-  const request = { sheet: values.get("sheet"), target: setting("target"), header: setting("header") };
-  const text = reportedText(await tableTextOf(bytes.value, request), request.sheet);
+  const lines = chosenLines(values, setting("header"));
+  if (!lines.ok) return lines;
+  const request = {
+    lines: lines.value,
+    sheet: values.get("sheet"),
+    target: setting("target"),
+    header: setting("header"),
+  };
+  const text = await tableTextOf(bytes.value, request);
   if (!text.ok) return err(`${inputName(file)}: ${text.error}`);
-  const data = attachText(basename(file), text.value);
+  const data = attachTableText(basename(file), text.value, request);
   return cli.planOf({
     positional: ["boosting"],
     values: new Map([...values, ["set", set], ["data", data]]),
@@ -160,7 +171,12 @@ function noteFaults(cli: CommandContext, plan: RunPlan, run: Run): void {
     );
 }
 
-async function deliver(cli: CommandContext, run: Run, outputs: Outputs, isJson: boolean): Promise<number> {
+async function deliver(
+  cli: CommandContext,
+  run: Run,
+  outputs: Outputs,
+  { tableNotes, isJson }: { readonly tableNotes: readonly string[]; readonly isJson: boolean },
+): Promise<number> {
   const { nodes } = run.world;
   const result = trainingResult(nodes) ?? mistake("a finished training has been tested");
   const reading = readBoosting(nodes) as BoostingReading;
@@ -171,7 +187,7 @@ async function deliver(cli: CommandContext, run: Run, outputs: Outputs, isJson: 
     await writeAtomically(path, [file.value.bytes ?? file.value.text]);
   }
   const lines = isJson
-    ? [JSON.stringify(result)]
+    ? [JSON.stringify({ ...result, notes: [...result.notes, ...tableNotes] })]
     : [...headLines(result, reading), "", ...reportLines(result.report)];
   process.stdout.write(`${lines.join("\n")}\n`);
   for (const path of outputs.keys()) process.stderr.write(`wrote ${path}\n`);

@@ -1,4 +1,4 @@
-/** `train` and `predict` on the made-up workbooks in recorded/workbooks/, which openpyxl wrote. */
+/** `train` and `predict` on the made-up workbooks in recorded/workbooks/, which openpyxl wrote. Release 0.4.0 wrote the files `*.0.4.0.*`. */
 
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -59,7 +59,10 @@ describe("workbooks", { timeout: 60_000 }, () => {
     expect((await trained("cover.xlsx --target sold --out d.json")).test).toBeCloseTo(0.93, 2);
     const plain = await summary("d.json dates.xlsx");
     expect(plain).toMatchObject({ rows: 70, notes: [], outOfRange: [] });
-    expect(await summary("d.json cover.xlsx")).toEqual(plain);
+    expect(await summary("d.json cover.xlsx")).toEqual({
+      ...plain,
+      notes: [expect.stringContaining("read the sheet")],
+    });
     const notes = ['Skipped as a row of units: line 2, with "°C", "pieces".'];
     expect(await summary("d.json units.xlsx")).toEqual({ ...plain, notes });
     write("new.csv", "day,temp\n2024-09-01,68\n2024-09-02,77\n2024-09-03,32\n");
@@ -91,5 +94,140 @@ describe("workbooks", { timeout: 60_000 }, () => {
     expect((await summary("w.json long.csv")).notes.join()).not.toContain("Unreadable");
     await trained("long.csv --target cost --out l.json");
     expect((await summary("l.json long.csv")).score.value).toBeGreaterThan(0.99);
+  });
+});
+
+const rowsOf = (rowAt: (row: number) => string): string =>
+  Array.from({ length: 80 }, (_, row) => `${rowAt((row * 37) % 80)}\n`).join("");
+
+describe("a format never discards a value", { timeout: 60_000 }, () => {
+  it.each([
+    ["hidden-time", "load", 0.95, "format hides"],
+    ["over-24h", "kwh", 0.99, "format hides"],
+    ["part-percent", "y", 0.99, "formats differ"],
+  ])("%s.xlsx is learnt, with a note", async (name, target, score, words) => {
+    const options = `--target ${target} --out m.json --json ${QUICK.replace("=20", "=40")}`;
+    const { test, notes } = JSON.parse((await cli(`train ${name}.xlsx ${options}`)).stdout);
+    expect(test).toBeGreaterThan(score);
+    expect(notes.join()).toContain(words);
+    const predicted = await summary(`m.json ${name}.xlsx`);
+    expect(predicted.score.value).toBeGreaterThan(score);
+    expect(predicted.notes.join()).not.toContain("lacks");
+  });
+
+  it("reads a sheet of seconds as its CSV", async () => {
+    const { test } = await trained("sprints.xlsx --target points");
+    expect(test).toBeGreaterThan(0.98);
+    expect((await trained("sprints.csv --target points")).test).toBe(test);
+  });
+
+  it.each(["hidden-time", "over-24h", "part-percent", "sprints"])(
+    "a model of release 0.4.0 predicts for %s.xlsx as it did",
+    async (name) => {
+      expect((await cli(`predict ${name}.0.4.0.model ${name}.xlsx`)).stdout).toBe(
+        String(read(`${name}.0.4.0.csv`)),
+      );
+    },
+  );
+
+  it.each(["1:23.#", "00:00:10.#", "14:05:10.#", "2:05:10.# PM", "2024-03-09T14:05:10.#Z", "120:05:10.#"])(
+    "learns from the fractions of %s in CSV",
+    async (form) => {
+      write("t.csv", `t,y\n${rowsOf((row) => `${form.replace("#", String(row + 10))},${row}`)}`);
+      expect((await trained("t.csv --target y --out t.json")).test).toBeGreaterThan(0.99);
+      expect((await summary("t.json t.csv")).score.value).toBeGreaterThan(0.99);
+    },
+  );
+
+  it("leaves the fractions of a timestamp out in edition 3", async () => {
+    write("t.csv", `t,y\n${rowsOf((row) => `2024-03-09 14:0${row % 9}:10.${row + 10},${row}`)}`);
+    expect((await trained("t.csv --target y --set edition=3")).notes).toContain(
+      "t is read as a date: minute, day number.",
+    );
+  });
+
+  const stamp = (row: number): string => `2024-03-1${row % 7} ${row % 24}:00:${10 + (row % 50)}`;
+  it.each([
+    ["a time of day", stamp, "2024-03-12"],
+    ["a date", stamp, "12:00:10"],
+    ["seconds", stamp, "2024-03-12 12:00"],
+    ["hours beyond 24", (row: number) => `${row}:30`, "3:30"],
+    ["fractions of a second", (row: number) => `0:00:10.${row + 10}`, "0:00:10"],
+  ])("predict warns of rows without %s", async (part, cellAt, cell) => {
+    write("t.csv", `t,y\n${rowsOf((row) => `${cellAt(row)},${row}`)}`);
+    write("new.csv", `t\n${rowsOf(() => cell)}`);
+    await trained("t.csv --target y --out t.json");
+    expect((await summary("t.json new.csv")).notes.join()).toContain(
+      `t lacks ${part}, which the model uses, in 80 of 80`,
+    );
+    expect((await summary("t.json t.csv")).notes).toEqual([]);
+  });
+
+  it("predicts alike with and without a date that never varied", async () => {
+    const table = (date: string): string => `t,y\n${rowsOf((row) => `${date}${row % 24}:30,${row % 24}`)}`;
+    write("full.csv", table("2024-03-09 "));
+    write("shown.csv", table(""));
+    for (const file of ["full.csv", "shown.csv"]) {
+      await trained(`${file} --target y --out t.json`);
+      expect(await predictions("t.json shown.csv")).toEqual(await predictions("t.json full.csv"));
+    }
+  });
+});
+
+describe("where a table is", { timeout: 60_000 }, () => {
+  const ROWS = rowsOf((row) => `${row / 4},${row % 7},${3 * row}`);
+  write("plain.csv", `a,b,y\n${ROWS}`);
+  write("survey.csv", `a,b,y\n"How old,\nin years?",How many?,How much?\n"{""id"":1}",q2,q3\n${ROWS}`);
+  write(
+    "logger.csv",
+    `TOA5,"stray,1,2,3,4\n${"gain;1\n".repeat(300)}\na,b,y\n1,1,1\n${ROWS}`.replaceAll("\n", "\r\n"),
+  );
+
+  it("reads a short first sheet, and keeps a first row of data", async () => {
+    expect((await trained("two-years.xlsx --target sales")).notes.join()).toContain('read the sheet "2025"');
+    expect((await tableTextOf(read("two-years.xlsx"))).value.workbook?.sheet).toBe("2025");
+    for (const name of ["first-value-2000.csv", "text-labels.csv"])
+      expect(await textOf(name)).toBe(String(read(name)));
+    expect((await cli("train control-first.csv --target growth")).stderr).toMatch(
+      /line 2, column "dose".*--data-line/,
+    );
+  });
+
+  it.each(["survey.csv --data-line 5", "logger.csv --header-line 303 --data-line 305"])(
+    "%s is the plain table in train, predict and run",
+    async (file) => {
+      const { test, notes } = await trained(`${file} --target y --out c.json`);
+      expect(test).toBe((await trained("plain.csv --target y")).test);
+      expect(notes.join()).toContain("Read the names in line");
+      expect(await predictions(`c.json ${file}`)).toEqual(await predictions("c.json plain.csv"));
+      const { stdout } = await cli(`run --data ${file} --target y --set nodes=1 --until 1ms --json`);
+      expect(JSON.parse(stdout).tableNotes.join()).toContain("Read the names in line");
+    },
+  );
+
+  it("takes numbers for names, or no names", async () => {
+    write("numbers.csv", `Spectra\n400,550,700\n${ROWS}`);
+    expect((await trained("numbers.csv --header-line 2 --target 700")).columns).toEqual(["400", "550"]);
+    expect((await trained("survey.csv --no-header --data-line 5 --target column_3")).columns).toEqual([
+      "column_1",
+      "column_2",
+    ]);
+  });
+
+  it.each([
+    ["plain.csv --header-line 0", "--header-line must be a whole number from 1"],
+    ["plain.csv --data-line two", "--data-line must be a whole number"],
+    ["plain.csv --header-line 2 --data-line 2", "must start below the names"],
+    ["plain.csv --header-line 99", "the file ends with line 81"],
+    ["plain.csv --data-line 82", "the file ends with line 81"],
+    ["plain.csv --header-line 1 --no-header", "either --header-line or --no-header"],
+    ["survey.csv --data-line 3", "continues a quoted cell"],
+    ["logger.csv --header-line 302", "line 302 is empty"],
+    ["logger.csv --header-line 2 --data-line 305", "names only 1 of the 3 columns"],
+  ])("train %s is refused", async (options, words) => {
+    expect(await cli(`train ${options} --target y`)).toMatchObject({
+      exitCode: 2,
+      stderr: expect.stringContaining(words),
+    });
   });
 });

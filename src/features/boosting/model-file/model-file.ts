@@ -1,7 +1,12 @@
 /** A trained model with all that is needed to read a new file, as JSON. */
 
 import type { BoostedModel } from "../../../platform/mabeam/boosting/index.ts";
-import type { ColumnRange, FrameSchema, Metric } from "../../../platform/mabeam/learning/index.ts";
+import type {
+  ColumnRange,
+  FrameSchema,
+  Metric,
+  ReaderVersion,
+} from "../../../platform/mabeam/learning/index.ts";
 import type { LinearModel } from "../../../platform/mabeam/scoring/index.ts";
 
 export const MODEL_FORMAT = "mabeam-model";
@@ -53,6 +58,11 @@ export interface ModelFile {
    * `isPercent`, 8 means 8%. Files of release 0.3.0 and earlier lack it, and get a workbook's cells as they did then.
    */
   readonly ranges?: readonly ColumnRange[] | undefined;
+  /**
+   * The version of the rules for number formats and headers, now 3. A file without it gets the rules of the release
+   * that trained it, and so the same predictions.
+   */
+  readonly reader?: ReaderVersion | undefined;
   /**
    * Its `kind` is `boosted-trees` or `linear`. It computes one score, which is the value or the log-odds of the second
    * class, or with more classes one score for each, which go through a softmax.

@@ -17,7 +17,16 @@ const SCHEMA = v.object({
         v.object({
           ...RULE,
           kind: v.literal("date"),
-          part: v.picklist(["year", "month", "day", "weekday", "hour", "minute", "day number"]),
+          part: v.picklist([
+            "year",
+            "month",
+            "day",
+            "weekday",
+            "hour",
+            "minute",
+            "second of day",
+            "day number",
+          ]),
           order: v.picklist(["dmy", "mdy", "unknown"]),
         }),
         v.object({
@@ -86,5 +95,6 @@ export const MODEL_FILE: v.GenericSchema<unknown, ModelFile> = v.object({
   ranges: v.optional(
     v.array(v.object({ column: v.string(), low: number, high: number, isPercent: v.boolean() })),
   ),
+  reader: v.optional(v.picklist([1, 2, 3])),
   model: v.variant("kind", [BOOSTED, LINEAR]),
 });

@@ -3,7 +3,12 @@
 import { err, ok, type Result } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import { type BoostedModel, fitBoosting } from "../../../platform/mabeam/boosting/index.ts";
-import type { Frame, FrameTask, Metric } from "../../../platform/mabeam/learning/index.ts";
+import {
+  type Frame,
+  type FrameTask,
+  type Metric,
+  READER_VERSION,
+} from "../../../platform/mabeam/learning/index.ts";
 import {
   type Baselines,
   fitLinear,
@@ -44,7 +49,7 @@ export interface TrainingResult {
   readonly baselines: Baselines<number>;
   /** The columns that are used. */
   readonly columns: readonly string[];
-  /** Warnings, and what was left out. */
+  /** Warnings, and what was left out. `train` adds how the file was read: its sheet, header and formats. */
   readonly notes: readonly string[];
   /** `boosted-trees` or `linear`. */
   readonly model: StoredModel["kind"];
@@ -91,7 +96,16 @@ export function modelFileOf(nodes: readonly Node[]): Result<ModelFile> {
   const warning = isMisleading || report.verdict.tone === "bad" ? { warning: report.verdict.text } : {};
   const training = { rows: rows.length, metric, validation, test, ...warning };
   const [schema, ranges] = [task.schema, task.ranges()];
-  return ok({ format: MODEL_FORMAT, version: MODEL_VERSION, training, output, schema, ranges, model });
+  return ok({
+    format: MODEL_FORMAT,
+    version: MODEL_VERSION,
+    training,
+    output,
+    schema,
+    ranges,
+    reader: READER_VERSION,
+    model,
+  });
 }
 
 function testedIn(nodes: readonly Node[], reading: BoostingReading | null): Tested | undefined {

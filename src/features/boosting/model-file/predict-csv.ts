@@ -12,6 +12,9 @@
  * one of fractions with percent signs; a note reports the conversion. A duration such as `42:40` may be minutes and
  * seconds in one file and hours and minutes in the other, and is converted likewise. All this needs the model's `ranges`.
  *
+ * A column also gets a warning if its rows lack a part that the model uses, as a sheet's CSV may: the date, the time of
+ * day, the seconds, a duration's fractions of a second, or its hours beyond 24.
+ *
  * `--json` prints `{ rows, notes, outOfRange, score }`. `outOfRange` has `{ column, farRows, rows, note }` for each such
  * warning, and `score` is `{ metric, value, rows }`, or null without a target.
  *
@@ -20,6 +23,7 @@
 
 import { csvField } from "../../../analysis/exports/csv.ts";
 import { ok, type Result } from "../../../engine/base/index.ts";
+import type { ReaderVersion } from "../../../platform/mabeam/learning/index.ts";
 import {
   FrameReader,
   type NewFileOptions,
@@ -62,24 +66,28 @@ export function forWorkbook(options: NewFileOptions = {}): NewFileOptions {
   return { ...options, assumedDecimal: "point" };
 }
 
-/** A model without ranges was trained before number formats and merged ranges were read, and must get the values that it knows. */
+/** A model must get the values that it knows. Version 2 did not record itself, but was the first to record ranges. */
+function readerOf({ reader, ranges }: ModelFile): ReaderVersion {
+  return ranges === undefined ? 1 : (reader ?? 2);
+}
+
 export function sheetRequestOf(
-  { schema, ranges }: ModelFile,
+  file: ModelFile,
   sheet: string | undefined,
 ): {
   readonly sheet: string | undefined;
   readonly columns: readonly string[];
   readonly mayBeShort: boolean;
-  readonly ignoresFormats: boolean;
+  readonly reader: ReaderVersion;
 } {
-  const columns = [...new Set(schema.columns.map(({ source }) => source))];
-  return { sheet, columns, mayBeShort: true, ignoresFormats: ranges === undefined };
+  const columns = [...new Set(file.schema.columns.map(({ source }) => source))];
+  return { sheet, columns, mayBeShort: true, reader: readerOf(file) };
 }
 
 export function predictCsv(file: ModelFile, options: NewFileOptions = {}): CsvPrediction {
   const { output, ranges } = file;
   const classes = output.task === "classification" ? output.classes : undefined;
-  const reader = new FrameReader(file.schema, { ...options, classes, ranges });
+  const reader = new FrameReader(file.schema, { ...options, classes, ranges, reader: readerOf(file) });
   const score = new RunningScore(classes === undefined ? "r2" : "accuracy");
   const added = ["prediction", ...(classes ?? []).map((name) => `probability_${name}`)];
   const preview: (readonly string[])[] = [];

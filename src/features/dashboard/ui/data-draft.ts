@@ -10,14 +10,15 @@ import { fileNameOf } from "../../../engine/world/attachments.ts";
 import { type OpenTable, openTable } from "../../../host/attachments/open-table.ts";
 import { storeAttachment } from "../../../host/attachments/store.ts";
 import type { WorkbookFacts } from "../../../host/attachments/table-file.ts";
+import { nameWithLines } from "../../../host/attachments/table-name.ts";
 import { loadResource } from "../../../host/resources.ts";
 import type { TableSettings } from "../../../platform/mabeam/learning/index.ts";
-import type { TablePreview } from "../../../platform/mabeam/tables/index.ts";
+import type { TableLines, TablePreview } from "../../../platform/mabeam/tables/index.ts";
 import { noteDeliberateSave } from "../../../web/storage/persistence.ts";
 
 export type DataTab = "data" | "model" | "predict";
 
-type Settings = Required<Omit<TableSettings, "codes">>;
+type Settings = Required<Omit<TableSettings, "codes" | "times">>;
 
 interface Draft {
   readonly tab: DataTab;
@@ -25,6 +26,8 @@ interface Draft {
   readonly opening: string | null;
   /** Why the last file could not be read. */
   readonly refusal: string | null;
+  /** That file, if other lines for its names and data may help. */
+  readonly refusedFile: File | null;
   /** Empty while there is no file. */
   readonly name: string;
   /** The value for the parameter `data`. */
@@ -33,6 +36,10 @@ interface Draft {
   readonly workbook: WorkbookFacts | null;
   /** What was changed or assumed when this tab took the file in. */
   readonly fileNotes: readonly string[];
+  /** Where its names and data are. */
+  readonly lines: TableLines | undefined;
+  /** Empty for a saved or shipped table, whose skipped lines are gone. */
+  readonly firstLines: readonly string[];
   readonly settings: Settings;
   readonly preview: TablePreview | null;
   readonly isBusy: boolean;
@@ -54,10 +61,13 @@ export const useDraft = create<Draft>(() => ({
   tab: "data",
   opening: null,
   refusal: null,
+  refusedFile: null,
   name: "",
   data: "",
   workbook: null,
   fileNotes: [],
+  lines: undefined,
+  firstLines: [],
   settings: DEFAULT_SETTINGS,
   preview: null,
   isBusy: false,
@@ -81,9 +91,9 @@ function begin(name: string): number {
   return ++opened;
 }
 
-function refuse(name: string, cause: string): void {
+function refuse(name: string, cause: string, refusedFile: File | null = null): void {
   candidate?.close();
-  useDraft.setState({ opening: null, refusal: `${name}: ${cause}` });
+  useDraft.setState({ opening: null, refusedFile, refusal: `${name}: ${cause}` });
 }
 
 /** `known` is the file's name as a resource, if it has one already. */
@@ -91,24 +101,61 @@ async function read(
   name: string,
   file: Blob,
   settings: Settings,
-  { known, sheet }: { readonly known?: string; readonly sheet?: string | undefined } = {},
+  {
+    known,
+    sheet,
+    lines,
+  }: {
+    readonly known?: string;
+    readonly lines?: TableLines | undefined;
+    readonly sheet?: string | undefined;
+  } = {},
 ): Promise<void> {
-  candidate = openTable(name, file, { sheet, header: settings.header, isAttached: known !== undefined });
+  candidate = openTable(name, file, {
+    sheet,
+    lines,
+    header: settings.header,
+    isAttached: known !== undefined,
+  });
   const attachment = await candidate.attachment;
-  if (!attachment.ok) return refuse(name, attachment.error);
+  if (!attachment.ok) {
+    const mayHelp = file !== source && (lines !== undefined || /^line \d|header/.test(attachment.error));
+    return refuse(name, attachment.error, mayHelp && file instanceof File ? file : null);
+  }
   table?.close();
   [table, candidate] = [candidate, undefined];
   const data = known ?? storeAttachment(attachment.value);
   source = known === undefined ? file : undefined;
   const { workbook = null, notes: fileNotes } = attachment.value;
-  useDraft.setState({ opening: null, name, data, workbook, fileNotes, preview: null, problem: null });
+  useDraft.setState({
+    opening: null,
+    refusedFile: null,
+    name,
+    data,
+    workbook,
+    fileNotes,
+    lines: attachment.value.lines,
+    firstLines: source === undefined ? [] : attachment.value.firstLines,
+    preview: null,
+    problem: null,
+  });
   await changeSettings(settings);
 }
 
-export function openFile(file: File): Promise<void> {
+export function openFile(file: File, lines?: TableLines): Promise<void> {
   noteDeliberateSave();
   begin(file.name);
-  return read(file.name, file, DEFAULT_SETTINGS);
+  return read(file.name, file, { ...DEFAULT_SETTINGS, header: headerFor(lines) }, { lines });
+}
+
+function headerFor(lines: TableLines | undefined): string {
+  if (lines === undefined) return "auto";
+  return lines.header === 0 ? "no" : "yes";
+}
+
+/** Without `lines`, they are detected again. */
+export function chooseLines(lines: TableLines | undefined): Promise<void> {
+  return chooseHeader(headerFor(lines), lines);
 }
 
 export async function openSheet(sheet: string): Promise<void> {
@@ -119,18 +166,18 @@ export async function openSheet(sheet: string): Promise<void> {
 }
 
 /** The columns get other names, to which the target and the corrections do not apply. */
-export async function chooseHeader(header: string): Promise<void> {
-  const { name, workbook, fileNotes, settings } = useDraft.getState();
+export async function chooseHeader(header: string, lines?: TableLines): Promise<void> {
+  const { name, workbook, settings } = useDraft.getState();
   const change = { header, target: "", types: "", split: "auto" };
   // The choice also undoes what was made of the first rows when the file was taken in.
-  if (source === undefined || fileNotes.length === 0) return changeSettings(change);
+  if (source === undefined) return changeSettings(change);
   begin(name);
-  await read(name, source, { ...settings, ...change }, { sheet: workbook?.sheet });
+  await read(name, source, { ...settings, ...change }, { sheet: workbook?.sheet, lines });
 }
 
 /** A shipped file, or one that this tab holds. */
 export async function openResource(data: string, settings: Settings): Promise<void> {
-  const name = fileNameOf(data);
+  const name = nameWithLines(fileNameOf(data), undefined);
   const mine = begin(name);
   const bytes = await loadResource(data).catch(() => undefined);
   if (mine !== opened) return;
@@ -154,7 +201,7 @@ export async function changeSettings(change: Partial<Settings>): Promise<void> {
   const settings = { ...useDraft.getState().settings, ...change };
   useDraft.setState({ settings, isBusy: true });
   // A new table is read as in the newest edition.
-  const preview = await table?.preview({ ...settings, codes: "text" });
+  const preview = await table?.preview({ ...settings, codes: "text", times: "exact" });
   if (preview === undefined || useDraft.getState().settings !== settings) return;
   if (preview.ok) useDraft.setState({ preview: preview.value, problem: null, isBusy: false });
   else useDraft.setState({ problem: preview.error, isBusy: false });

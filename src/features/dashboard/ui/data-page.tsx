@@ -12,6 +12,7 @@ import { firstPageOf, pagesOf } from "../../../web/pages/index.ts";
 import { type ModelTools, ModelToolsSlot } from "../../../web/pages/model-tools.ts";
 import { DropZone } from "../../../web/parts/drop-zone.tsx";
 import { Card } from "../../../web/parts/page.tsx";
+import { TableLinesForm } from "../../../web/parts/table-lines.tsx";
 import { SavedNote } from "../../../web/saved/saved-note.tsx";
 import { droppedFiles } from "../../../web/shell/file-drop.ts";
 import { useSession } from "../../../web/shell/session-context.tsx";
@@ -117,7 +118,7 @@ function DataChoice({ task, data: agents, tools }: DialogProps): ReactNode {
   const samples = task === null ? (agents?.detail?.predictions?.samples ?? []) : [];
   const session = useSession();
   const data = String(useRun((run) => (run.parameters as PlatformParameters | undefined)?.data) ?? "");
-  const { opening, refusal } = useDraft();
+  const { opening, refusal, refusedFile } = useDraft();
   const restart = async (chosen: Parameters): Promise<void> => {
     const before = runStore.getState();
     const upgrade = chosen["data"] ? editionUpgrade(before.assigns.run) : undefined;
@@ -148,6 +149,9 @@ function DataChoice({ task, data: agents, tools }: DialogProps): ReactNode {
         </Button>
       </DropZone>
       <Refusal text={refusal} />
+      {refusedFile && (
+        <TableLinesForm fileName={refusedFile.name} onChoose={(lines) => void openFile(refusedFile, lines)} />
+      )}
       <DataPreview onTrain={train} onRestart={(table) => void restart(table)} />
       <Card
         title="The open run"

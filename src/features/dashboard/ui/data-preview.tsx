@@ -7,11 +7,12 @@ import type { ColumnPreview, TablePreview } from "../../../platform/mabeam/table
 import { Choice } from "../../../web/parts/choice.tsx";
 import { Card } from "../../../web/parts/page.tsx";
 import { PlainTable } from "../../../web/parts/plain-table.tsx";
+import { TableLinesForm } from "../../../web/parts/table-lines.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
 import { formatCount } from "../../../web/widgets/format.ts";
 import { counted, withoutSplitOption } from "../../../web/widgets/words.ts";
 import { capitalised } from "../view/messages.ts";
-import { changeSettings, chooseHeader, openSheet, useDraft } from "./data-draft.ts";
+import { changeSettings, chooseHeader, chooseLines, openSheet, useDraft } from "./data-draft.ts";
 
 const FEATURE_TYPES = { number: "Number", category: "Category", ignore: "Ignore" };
 const TARGET_TYPES = { number: "Regression", category: "Classification" };
@@ -65,7 +66,7 @@ export function DataPreview({ onTrain, onRestart }: DataPreviewProps): ReactNode
   const size = preview && `, ${counted(preview.rows, "row")}, ${counted(preview.columns.length, "column")}`;
   const status =
     task && preview ? splitsSentence(preview) : refusal === null && "Choose the column to predict.";
-  const notes = [...fileNotes, ...(task?.notes ?? [])];
+  const notes = [...fileNotes, ...(task?.notes ?? preview?.notes ?? [])];
   const disabled = isBusy || task === undefined;
   return (
     <Card title="Preview" hint={name + (size ?? "")}>
@@ -80,6 +81,7 @@ export function DataPreview({ onTrain, onRestart }: DataPreviewProps): ReactNode
         )}
         {preview === null ? null : <Settings preview={preview} />}
       </div>
+      <Lines />
       <p className="data-text" role="status">
         {isBusy ? "Reading…" : status}
       </p>
@@ -113,8 +115,30 @@ export function DataPreview({ onTrain, onRestart }: DataPreviewProps): ReactNode
 export function Refusal({ text }: { readonly text: string | null }): ReactNode {
   return text === null ? null : (
     <p className="data-text data-problem" role="alert">
-      {text.replace(/ \(--[^()]*\)/, "")}.
+      {text.replace(/ \(--[^()]*\)/g, "")}.
     </p>
+  );
+}
+
+function Lines(): ReactNode {
+  const { name, lines, firstLines, settings } = useDraft();
+  if (firstLines.length === 0) return null;
+  return (
+    <div className="data-lines">
+      <TableLinesForm
+        fileName={name}
+        lines={lines}
+        isChosen={settings.header !== "auto"}
+        onChoose={(chosen) => void chooseLines(chosen)}
+      />
+      <details>
+        <summary>First lines of the file</summary>
+        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable with the keyboard. */}
+        <pre tabIndex={0}>
+          {firstLines.map((line, at) => `${String(at + 1).padStart(2)}  ${line}\n`).join("")}
+        </pre>
+      </details>
+    </div>
   );
 }
 

@@ -22,6 +22,8 @@ interface Edition {
   readonly clients: "per_node" | "outside";
   /** Whether a table's category such as `07` or `1.10` is a number, or keeps its spelling. */
   readonly codes: "numbers" | "text";
+  /** Whether a table's timestamps are read to the minute, or with their seconds and fractions of a second. */
+  readonly times: "coarse" | "exact";
   /** Whether the events that a replay needs are lost with their node, or compacted and kept on every node. */
   readonly history: "local" | "replicated";
   /** `robust` protocols bear late ballots, and their safeguards replace a coordinator and cap a minority's bids. */
@@ -62,6 +64,7 @@ const EDITION_2: Edition = {
   health: "outcomes",
   clients: "outside",
   codes: "text",
+  times: "coarse",
   history: "replicated",
   protocols: "robust",
   tuning: "pooled",
@@ -88,6 +91,7 @@ export const EDITIONS: Readonly<Record<number, Edition>> = {
     health: "services",
     clients: "per_node",
     codes: "numbers",
+    times: "coarse",
     history: "local",
     protocols: "basic",
     tuning: "per_agent",
@@ -101,7 +105,7 @@ export const EDITIONS: Readonly<Record<number, Edition>> = {
   },
   2: EDITION_2,
   3: EDITION_3,
-  4: EDITION_3,
+  4: { ...EDITION_3, times: "exact" },
 };
 
 export function editionOf(parameters: Parameters): Edition {

@@ -78,8 +78,11 @@ function readGiven(parameters: PlatformParameters, resources: Resources): Result
 }
 
 export function tableSettingsOf(parameters: PlatformParameters): TableSettings {
-  const given = parameters as Required<Pick<PlatformParameters, Exclude<keyof TableSettings, "codes">>>;
-  return { ...given, codes: editionOf(parameters).codes };
+  const given = parameters as Required<
+    Pick<PlatformParameters, Exclude<keyof TableSettings, "codes" | "times">>
+  >;
+  const { codes, times } = editionOf(parameters);
+  return { ...given, codes, times };
 }
 
 export function checkData(parameters: PlatformParameters, resources: Resources): string | undefined {

@@ -69,7 +69,15 @@ export { compressTail, MAGNITUDE_MAX } from "./preprocessing.ts";
 export { slanted } from "./slant.ts";
 export { sparseRowsOf } from "./sparse-rows.ts";
 export type { Metric, TableSettings, TableTask, TaskDescription } from "./table-reader.ts";
-export { describeTask, frameTaskOf, metricOf, provideTableReader, tableTaskOf } from "./table-reader.ts";
+export {
+  describeTask,
+  frameTaskOf,
+  metricOf,
+  provideTableReader,
+  READER_VERSION,
+  type ReaderVersion,
+  tableTaskOf,
+} from "./table-reader.ts";
 export type { ClassScores, Predictor, ReadTrainedModel, TrainedModel } from "./trained-model.ts";
 export { layersOf, softmax } from "./trained-model.ts";
 export type { StepOptions, Training } from "./training.ts";

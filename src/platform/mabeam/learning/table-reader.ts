@@ -5,6 +5,13 @@ import type { Dataset } from "./dataset.ts";
 import type { FrameTask } from "./frame.ts";
 import type { Preprocessing } from "./preprocessing.ts";
 
+/**
+ * The rules by which a file becomes a table: 1 up to release 0.3.0, and 2 in release 0.4.0. A new file gets the newest,
+ * while stored models and links keep theirs.
+ */
+export type ReaderVersion = 1 | 2 | 3;
+export const READER_VERSION = 3;
+
 export interface TableSettings {
   /** A column's name, in any letter case. */
   readonly target: string;
@@ -21,6 +28,8 @@ export interface TableSettings {
   readonly split?: string;
   /** Whether a category such as `07` or `1.10` is a number (`numbers`, the default) or keeps its spelling (`text`). */
   readonly codes?: string;
+  /** Whether timestamps are `coarse` (the default), or `exact` with their seconds and fractions as a further input. */
+  readonly times?: string;
 }
 
 export interface TableTask {

@@ -70,7 +70,12 @@ export function typeColumns(table: Table, settings: TableSettings): Result<reado
       const isDate = correction === "date" || correction === "dmy" || correction === "mdy";
       const typed = typeColumn(column, context, isDate ? "number" : correction);
       const extended = isExtended
-        ? extendType(typed, correction, (one) => typeColumn(one, context, "number"))
+        ? extendType(
+            typed,
+            correction,
+            (one) => typeColumn(one, context, "number"),
+            settings.times === "exact",
+          )
         : typed;
       const read = settings.codes === "text" ? keepCodesApart(extended, correction) : extended;
       // The held-out groups are new to the model, so their names could teach it nothing.
@@ -204,10 +209,14 @@ function isIdentifier(column: Column, numberAt: (row: number) => number): boolea
   return isNamed && distinctNumbers(column, numberAt, column.length).size === column.length;
 }
 
-function strayText({ examples, name }: Column): string | undefined {
+function strayText({ examples, name, kinds }: Column): string | undefined {
   const stray = examples[CELL.text];
   if (stray === undefined) return undefined;
-  return `line ${stray.line}, column ${quoted(name)}: ${quoted(stray.text)} is not a number; correct it, or set the column's type (--types ${nameKey(name)}:number reads such cells as missing; or :category, :ignore)`;
+  const skip =
+    kinds[0] === CELL.text
+      ? ". If that line is not data, give the line where the data starts (--data-line M)"
+      : "";
+  return `line ${stray.line}, column ${quoted(name)}: ${quoted(stray.text)} is not a number; correct it, or set the column's type (--types ${nameKey(name)}:number reads such cells as missing; or :category, :ignore)${skip}`;
 }
 
 function withoutNumbers(column: Column): string | undefined {

@@ -7,6 +7,8 @@ export interface Moment {
   readonly days: number;
   /** Since midnight. */
   readonly seconds: number;
+  /** Of a second. Only the part `second of day` uses it, so the other parts of stored models keep their values. */
+  readonly fraction?: number;
 }
 
 const SECONDS_PER_DAY = 86_400;
@@ -16,6 +18,7 @@ const CENTURY_PIVOT = 69;
 
 const TIME =
   /(?:^|[t\s,_]+)(?:at )?(\d{1,2})(?::(\d\d)(?::(\d\d)(?:[.,]\d+)?)?|(?=\s?[ap]\.?m))\s?(?:([ap])\.?m\.?)?(?:\s?(?:z|utc|gmt|uhr|[a-z]{1,3}[sd]t|[cew]et))?(?:\s?[+-]\d\d(?::?\d\d)?)?(?=$|\s)/;
+const FRACTION = /:\d\d:\d\d[.,](\d+)/;
 const COMPACT = /^((?:19|20)\d\d)(\d\d)(\d\d)(?:t?(\d\d)(\d\d)(\d\d)z?)?$/;
 const YEAR_FIRST = /^(\d{4})(?:[-/](\d\d)|([-/.])(\d{1,2})\3(\d{1,2}))$/;
 const YEAR_LAST = /^(\d{1,2})([-/.]) ?(\d{1,2})\2 ?(\d{4}|\d\d)$/;
@@ -54,9 +57,14 @@ export function readMoment(given: string, order: DateOrder): Moment | undefined 
   if (time === null) return momentOf(readDays(text, order), 0);
   const [whole, hour, minute, second, half] = time;
   const seconds = secondsOf(hour, minute, second, half);
+  if (seconds === undefined) return undefined;
   // Without a date it may be a duration, which can exceed a day.
-  if (whole === text) return seconds === undefined ? undefined : { days: Number.NaN, seconds };
-  return momentOf(readDays(text.replace(whole, ""), order), seconds);
+  const moment =
+    whole === text
+      ? { days: Number.NaN, seconds }
+      : momentOf(readDays(text.replace(whole, ""), order), seconds);
+  const digits = FRACTION.exec(whole)?.[1];
+  return moment && digits ? { ...moment, fraction: Number(`0.${digits}`) } : moment;
 }
 
 function momentOf(days: number | undefined, seconds: number | undefined): Moment | undefined {
@@ -119,7 +127,8 @@ function calendarOf(days: number): { readonly year: number; readonly month: numb
   return { year, month, day: days - startOfMonth(year, month) + 1 };
 }
 
-export function partOf(days: number, seconds: number, part: DatePart): number {
+export function partOf(days: number, seconds: number, part: DatePart, fraction = 0): number {
+  if (part === "second of day") return seconds + fraction;
   if (part === "hour") return Math.floor(seconds / 3_600);
   if (part === "minute") return Math.floor(seconds / 60) % 60;
   if (part === "day number") return (days || 0) + seconds / SECONDS_PER_DAY;
@@ -128,13 +137,18 @@ export function partOf(days: number, seconds: number, part: DatePart): number {
 }
 
 /** As ISO 8601. */
-export function momentText({ days, seconds }: Moment): string {
+export function momentText({ days, seconds, fraction = 0 }: Moment): string {
   const padded = (numbers: readonly number[]): string[] => numbers.map((one) => String(one).padStart(2, "0"));
-  const time = padded([Math.floor(seconds / 3_600), Math.floor(seconds / 60) % 60, seconds % 60]).join(":");
+  const time =
+    padded([Math.floor(seconds / 3_600), Math.floor(seconds / 60) % 60, seconds % 60]).join(":") +
+    fraction
+      .toFixed(9)
+      .slice(1)
+      .replace(/\.?0*$/, "");
   if (Number.isNaN(days)) return time;
   const { year, month, day } = calendarOf(days);
   const date = [String(year).padStart(4, "0"), ...padded([month, day])].join("-");
-  return seconds === 0 ? date : `${date} ${time}`;
+  return seconds + fraction === 0 ? date : `${date} ${time}`;
 }
 
 export interface OrderEvidence {

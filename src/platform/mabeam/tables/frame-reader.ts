@@ -2,8 +2,9 @@
 
 import Papa from "papaparse";
 import { err, ok, pluralize, type Result } from "../../../engine/base/index.ts";
-import type { FrameSchema } from "../learning/index.ts";
+import { type FrameSchema, READER_VERSION } from "../learning/index.ts";
 import { cleanCell, nameKey, quoted } from "./cells.ts";
+import { headerSettingOf, withChosenLines } from "./chosen-lines.ts";
 import { ChunkDecoder } from "./chunk-decoder.ts";
 import { filledCount } from "./header.ts";
 import { SAMPLE_LENGTH_MAX, SAMPLE_LINES } from "./layout.ts";
@@ -74,7 +75,7 @@ export class FrameReader {
 
   constructor(schema: FrameSchema, options: NewFileOptions = {}) {
     this.#schema = schema;
-    this.#options = options;
+    this.#options = options.lines ? { ...options, header: headerSettingOf(options.lines) } : options;
     this.#watches = RangeWatch.allOf(schema, options.ranges ?? []);
   }
 
@@ -109,6 +110,7 @@ export class FrameReader {
       outOfRange,
       notes: [
         ...outOfRange.map(({ note }) => note),
+        ...sources.flatMap(({ parts }) => parts.note() ?? []),
         missingColumns.length > 0 && `Missing columns, read as missing values: ${missingColumns.join(", ")}.`,
         ...found.map(({ source, finding }) => findingNote(finding, source, this.#schema)),
         skipped > 0 && `Skipped ${pluralize(skipped, "line")} above the table.`,
@@ -125,10 +127,10 @@ export class FrameReader {
     this.#pending += added;
     if (this.#layout === undefined) {
       const start = this.#pending;
-      const isEnough =
-        isLast ||
-        start.length >= SAMPLE_LENGTH_MAX ||
-        start.split("\n", SAMPLE_LINES + 1).length > SAMPLE_LINES;
+      const { header = 0, data = 0 } = this.#options.lines ?? {};
+      const skipped = Math.max(header, data);
+      const lines = start.split("\n", skipped + SAMPLE_LINES + 1).length - skipped;
+      const isEnough = isLast || lines > SAMPLE_LINES || (lines > 0 && start.length >= SAMPLE_LENGTH_MAX);
       const problem = isEnough ? this.#settleLayout() : undefined;
       if (problem !== undefined) return err(problem);
     }
@@ -152,11 +154,13 @@ export class FrameReader {
   }
 
   #settleLayout(): string | undefined {
-    const { header: hasHeader = "auto" } = this.#options;
+    const { header: hasHeader = "auto", lines, reader = READER_VERSION } = this.#options;
+    const chosen = lines && withChosenLines(this.#pending, lines);
+    if (chosen?.ok === false) return chosen.error;
     const { text, notes } =
       hasHeader === "auto"
-        ? tidyHeader(this.#pending, this.#schema.fileColumns)
-        : { text: this.#pending, notes: [] };
+        ? tidyHeader(this.#pending, this.#schema.fileColumns, reader)
+        : (chosen?.value ?? { text: this.#pending, notes: [] });
     [this.#pending, this.#headerNotes] = [text, notes];
     const problem = binaryProblem(text) ?? (text.trim() === "" ? "the file is empty" : undefined);
     const layout = problem === undefined ? findNewLayout(text, this.#schema, this.#options) : err(problem);
@@ -208,7 +212,8 @@ export class FrameReader {
     for (const [index, { texts, line }] of rows.entries())
       for (const source of sources) {
         const text = source.position < 0 ? "" : (texts[source.position] ?? "");
-        if (!source.read(text, values, index * width)) this.#record(source, text, line);
+        if (source.read(text, values, index * width)) source.parts.add(text);
+        else this.#record(source, text, line);
       }
     for (const watch of this.#watches) watch.add(values);
     this.#rows += rows.length;

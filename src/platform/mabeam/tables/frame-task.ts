@@ -95,7 +95,11 @@ function readRow(
 
 function rawValueOf({ column, decimal, type, dates }: TypedColumn, row: number): RawValue {
   if (dates !== undefined) {
-    const moment = { days: dates.days[row] as number, seconds: dates.seconds[row] as number };
+    const moment = {
+      days: dates.days[row] as number,
+      seconds: dates.seconds[row] as number,
+      fraction: dates.fractions?.[row] ?? 0,
+    };
     return Number.isNaN(moment.seconds) ? null : momentText(moment);
   }
   const value = categoryReader(column, decimal)(row);

@@ -8,13 +8,14 @@
  * | a header of two or three rows | The names are joined, as in `Morning adults`. If the lowest row names every column by itself, a row of groups above it is skipped. |
  *
  * The target and a model's columns are found by the joined name, or by that of one row. A row is data if it has a figure
- * in a column of figures, a value that its column repeats, or a word such as `pending`. Notes that are as wide as the
- * table are told by their words, as in `Author,Ann`, or by the target's name below them. `--header` and `--no-header`
- * turn all this off.
+ * in a column of figures, a value that its column repeats, or a word such as `pending`. A full row of distinct names
+ * is joined with the next only if the target's name calls for it. `--header`, `--no-header`, `--header-line` and
+ * `--data-line` turn all this off.
  *
  * @format Table files
  */
 
+import type { ReaderVersion } from "../learning/index.ts";
 import { nameKey } from "./cells.ts";
 import { filledCount } from "./header.ts";
 import { distinctNames } from "./layout.ts";
@@ -45,24 +46,30 @@ export function matcherOf(wanted: readonly string[]): Matcher {
 export function findHeaderRows(
   { records, sentences }: Top,
   wanted: readonly string[],
+  reader: ReaderVersion,
 ): HeaderRows | undefined {
   const matches = matcherOf(wanted);
-  const header = headerOf(records, matches);
-  if (header !== undefined && matches(header.names) > 0) return header;
-  const end = endOfNotes(new RowKinds(records), { records: records.slice(0, TITLES_MAX), sentences });
+  const header = headerOf(records, matches, reader);
+  if (reader >= 3 || (header !== undefined && matches(header.names) > 0)) return header;
+  const end = endOfNotes(new RowKinds(records, reader), { records: records.slice(0, TITLES_MAX), sentences });
   if (end === 0 || records.slice(0, end).some((cells) => matches(cells) > 0)) return header;
   return (
     headerOf(
       records.map((cells, at) => (at < end ? [] : cells)),
       matches,
+      reader,
     ) ?? header
   );
 }
 
-function headerOf(records: readonly Cells[], matches: Matcher): HeaderRows | undefined {
+function headerOf(
+  records: readonly Cells[],
+  matches: Matcher,
+  reader: ReaderVersion,
+): HeaderRows | undefined {
   const top = records.slice(0, TITLES_MAX);
   // A short file may have more lines of notes than rows.
-  const kinds = new RowKinds(records, 1 + top.findIndex((cells) => matches(cells) > 1));
+  const kinds = new RowKinds(records, reader, 1 + top.findIndex((cells) => matches(cells) > 1));
   const from = startAfterNotes(kinds, records, matches);
   const data = top.findIndex(
     (_, at) => at >= from && (kinds.isWholeRow(at) || endsTextHeader(kinds, top, at - 1, matches)),
@@ -138,8 +145,8 @@ function namesEndingAt(kinds: RowKinds, last: number, matches: Matcher): HeaderR
   if (!isUpperRow(last - 1)) return alone;
   // Below a complete header, a row is data unless something shows that it is not.
   const hasGaps = kinds.columns.some(({ at }) => !lower[at]);
-  const isUpperWhole =
-    kinds.lacking(hasGaps && kinds.columns[0]?.holdsLabels ? withIndexNamed(upper) : upper) === 0;
+  const hasIndex = (hasGaps || kinds.reader >= 3) && kinds.columns[0]?.holdsLabels;
+  const isUpperWhole = kinds.lacking(hasIndex ? withIndexNamed(upper) : upper) === 0;
   const isWanted = matches(lower) > matches(upper) || matches(joined([upper, lower], kinds)) > matches(upper);
   if (!isWanted && (isUpperWhole ? !kinds.isSurelyHeader(last) : kinds.hasRemarks(last)))
     return isUpperWhole || kinds.lacking(lower) > 0 ? undefined : alone;

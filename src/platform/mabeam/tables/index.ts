@@ -1,5 +1,6 @@
 /** Users' CSV files as learning tasks. It brings papaparse, so the page loads it only when there is a file. */
 
+export { headerSettingOf, linesFoundIn, type TableLines, withChosenLines } from "./chosen-lines.ts";
 export type { RowBatch } from "./frame-reader.ts";
 export { FrameReader } from "./frame-reader.ts";
 export type { NewFileOptions } from "./new-layout.ts";

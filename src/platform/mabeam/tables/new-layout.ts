@@ -1,10 +1,12 @@
 /** Finds a model's columns in the first lines of a new file, and how that file writes numbers and dates. */
 
 import { err, ok, type Result } from "../../../engine/base/index.ts";
-import type { ColumnRange, FrameSchema } from "../learning/index.ts";
+import { type ColumnRange, type FrameSchema, READER_VERSION, type ReaderVersion } from "../learning/index.ts";
 import { CELL, nameKey, quoted, readCell } from "./cells.ts";
+import type { TableLines } from "./chosen-lines.ts";
 import { listNames } from "./column-types.ts";
 import { orderOf, orderText } from "./dates.ts";
+import { durationOf, exactDurationOf, startsWithMinutes } from "./durations.ts";
 import { filledCount } from "./header.ts";
 import { TITLES_MAX } from "./header-rows.ts";
 import { DELIMITERS, distinctNames, findLayout, type Layout, sampleOf, splitSample } from "./layout.ts";
@@ -12,6 +14,7 @@ import { splitQuantity } from "./quantities.ts";
 import { durationRescalingOf, type Rescaling, rescalingOf } from "./ranges.ts";
 import { type Conventions, type SourceReader, sourceReader } from "./source-reader.ts";
 import { targetReader } from "./target-reader.ts";
+import { alignedMoment, PartWatch, trainedTimeOf } from "./time-parts.ts";
 import type { Decimal } from "./values.ts";
 
 type Records = readonly (readonly string[])[];
@@ -19,6 +22,10 @@ type Records = readonly (readonly string[])[];
 export interface NewFileOptions {
   /** `auto`, `yes` or `no`. */
   readonly header?: string;
+  /** The user's choice, which takes the place of `header`. */
+  readonly lines?: TableLines | undefined;
+  /** The version that read the training file. */
+  readonly reader?: ReaderVersion;
   /** `auto`, `point` or `comma`. */
   readonly decimal?: string;
   /** Where neither the user nor the file settles it. Without this, it is that of the training file. */
@@ -33,6 +40,7 @@ export interface Source extends SourceReader {
   readonly name: string;
   /** In a record; −1 if the file lacks it. */
   readonly position: number;
+  readonly parts: PartWatch;
 }
 
 export interface NewLayout extends Layout {
@@ -49,7 +57,7 @@ interface Sampled extends Layout {
 }
 
 export function findNewLayout(text: string, schema: FrameSchema, options: NewFileOptions): Result<NewLayout> {
-  const { header = "auto", ranges } = options;
+  const { header = "auto", ranges, reader: version = READER_VERSION } = options;
   const sample = sampleOf(text);
   const used = [...new Set(schema.columns.map(({ source }) => source))];
   const named = header === "no" ? undefined : byName(sample, schema, used);
@@ -89,7 +97,12 @@ export function findNewLayout(text: string, schema: FrameSchema, options: NewFil
           `${name} does not show what ${quoted(doubtful)} means, and is read with ${orderText(order)}.`,
         );
     }
-    const reader = sourceReader(schema, name, { ...shown, hasDurations: ranges !== undefined });
+    const trained = trainedTimeOf(schema, name, ranges);
+    const reader = sourceReader(schema, name, {
+      ...shown,
+      durationOf: ranges && durationReader(cells, version),
+      align: version < 3 ? undefined : (moment) => alignedMoment(moment, trained),
+    });
     const convert =
       rule?.kind === "number"
         ? converter(name, rescalingOf, shown.decimal ?? rule.decimal)
@@ -98,16 +111,29 @@ export function findNewLayout(text: string, schema: FrameSchema, options: NewFil
       convert === undefined
         ? reader.read
         : (cell, values, at) => reader.read(convert(String(cell)) ?? cell, values, at);
-    return { name, position: keys.indexOf(nameKey(name)), expected: reader.expected, read };
+    return {
+      name,
+      position: keys.indexOf(nameKey(name)),
+      expected: reader.expected,
+      read,
+      parts: new PartWatch(name, trained),
+    };
   });
   const { delimiter, skipped, names } = layout;
   const [targetAt, targets] = [keys.indexOf(nameKey(schema.target)), cellsOf(schema.target)];
   const decimal = chosen ?? decimalShownBy(targets) ?? ofFile ?? schema.columns[0]?.decimal ?? "point";
   const readTarget = targetReader(targets, decimal, options.classes);
-  const convertTarget = converter(schema.target, rescalingOf, decimal);
+  const convertTarget =
+    converter(schema.target, rescalingOf, decimal) ??
+    (version < 3 || options.classes ? undefined : durationReader(targets, version));
   const targetOf = (texts: readonly string[]): number =>
     targetAt < 0 ? Number.NaN : (convertTarget?.(texts[targetAt] ?? "") ?? readTarget(texts[targetAt] ?? ""));
   return ok({ delimiter, skipped, header: layout.header, names, sources, targetOf, notes });
+}
+
+function durationReader(sample: readonly string[], version: ReaderVersion): Conventions["durationOf"] {
+  const hasMinutes = sample.some(startsWithMinutes);
+  return version < 3 ? durationOf : (cell) => exactDurationOf(cell, hasMinutes);
 }
 
 /** The record that names most of the training file's columns. A file of one column keeps that file's delimiter. */

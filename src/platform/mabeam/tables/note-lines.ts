@@ -1,4 +1,7 @@
-/** Finds lines of notes that are as wide as their table, such as `Author,Ann` above two columns. Only their words give them away. */
+/**
+ * Finds lines of notes that are as wide as their table, such as `Author,Ann`, by their words. This can cost a clean
+ * table its header, so only models and links from before reader version 3 use it.
+ */
 
 import { filledCount, isFigure } from "./header.ts";
 import type { Cells, RowKinds } from "./row-kinds.ts";

@@ -32,6 +32,8 @@ export interface TablePreview {
   readonly rows: number;
   readonly columns: readonly ColumnPreview[];
   readonly hasHeader: boolean;
+  /** What the reader skipped or assumed, which is known before a target is chosen. */
+  readonly notes: readonly string[];
   readonly task: Result<TaskDescription>;
   /** The rows in each split of the frame, with extended preprocessing. */
   readonly splits: { readonly train: number; readonly validation: number; readonly test: number } | undefined;
@@ -54,6 +56,7 @@ export function previewOf(table: Table, settings: TableSettings): Result<TablePr
     rows: table.rows,
     columns,
     hasHeader: table.hasHeader,
+    notes: table.notes,
     task: task.ok ? ok(describeTask(task.value)) : task,
     splits: frame && {
       train: frame.train.length,

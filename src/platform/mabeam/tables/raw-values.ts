@@ -31,7 +31,8 @@ export function readValue(typed: Input, value: RawValue | boolean): Result<Categ
 /** A date as the input's part of it, or a quantity in the column's unit. */
 function convert({ dates, part, unit, decimal }: Input, text: string): number | undefined {
   const moment = dates && readMoment(text, dates.order);
-  if (moment !== undefined && part !== undefined) return partOf(moment.days, moment.seconds, part);
+  if (moment !== undefined && part !== undefined)
+    return partOf(moment.days, moment.seconds, part, moment.fraction);
   const cell = unit === undefined ? undefined : readQuantity(text, unit);
   return cell && numberOfCell(cell.kind, cell.value, decimal);
 }

@@ -24,6 +24,8 @@ const TABLE_LIMITS = {
   cells: 25_000_000,
 } as const;
 
+/** A row that is too long within so many lines may be the real header. */
+const TOP_LINES = 50;
 const PREVIEW_ROWS = 8;
 const PREVIEW_LENGTH_MAX = 80;
 export const TOTAL = /^(grand )?(totals?|sum|summe|gesamt):?$/i;
@@ -52,7 +54,7 @@ export function binaryProblem(text: string): string | undefined {
 export function extraCellProblem(texts: readonly string[], width: number, line: number): string | undefined {
   const extra = texts.length > width ? texts.slice(width).find((text) => text !== "") : undefined;
   if (extra === undefined) return undefined;
-  return `line ${line} has more cells than the ${width} of the header, such as ${quoted(extra)}; put quotes around a value that contains the delimiter`;
+  return `line ${line} has more cells than the ${width} of the header, such as ${quoted(extra)}; put quotes around a value that contains the delimiter${line <= TOP_LINES ? ", or give the line of the names (--header-line N)" : ""}`;
 }
 
 /** `hasHeader` is `yes`, `no` or `auto`. */
@@ -64,7 +66,7 @@ export function readTable(given: string, hasHeader = "auto"): Result<Table> {
   const layout = findLayout(text, hasHeader);
   if (layout === undefined)
     return err("found no header with two or more columns, separated by commas, semicolons, tabs or |");
-  const rows = Math.max(0, countRecords(text, layout.delimiter) - layout.skipped - 1);
+  const rows = countRows(text, layout);
   const tooLarge = sizeProblem(rows, layout.names.length);
   if (tooLarge !== undefined) return err(tooLarge);
   const builder = new TableBuilder(layout, rows + layout.skipped + 1);
@@ -81,6 +83,10 @@ export function readTable(given: string, hasHeader = "auto"): Result<Table> {
     },
   });
   return problem === undefined ? builder.finish() : err(problem);
+}
+
+export function countRows(text: string, { delimiter, skipped }: Layout): number {
+  return Math.max(0, countRecords(text, delimiter) - skipped - 1);
 }
 
 /** Records with content, by a scan that is much faster than parsing. A stray quote can only make the count too low. */

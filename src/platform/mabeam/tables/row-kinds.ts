@@ -1,5 +1,6 @@
 /** Tells notes, names, units and data apart among a file's first records, by comparing each with the columns below it. */
 
+import type { ReaderVersion } from "../learning/index.ts";
 import { categoryKey, nameKey } from "./cells.ts";
 import { FIGURES_SHARE, filledCount, isFigure, isPresent } from "./header.ts";
 import { isKnownUnit } from "./quantities.ts";
@@ -56,12 +57,14 @@ interface ColumnKind {
 export class RowKinds {
   /** Those that have values. */
   readonly columns: readonly ColumnKind[];
+  readonly reader: ReaderVersion;
   readonly #records: readonly Cells[];
   /** The number of cells that a row usually fills. */
   readonly #usual: number;
 
   /** No record before `from` is data. */
-  constructor(records: readonly Cells[], from = 0) {
+  constructor(records: readonly Cells[], reader: ReaderVersion, from = 0) {
+    this.reader = reader;
     this.#records = records;
     const wide = records.slice(from).filter((cells) => filledCount(cells) >= 2);
     const withFigures = wide.filter((cells) => cells.some(isFigure));
@@ -96,7 +99,7 @@ export class RowKinds {
     return filledCount(this.cellsAt(index)) === 0;
   }
 
-  /** Whether it has a figure in a column of figures. A year may be a name, unless the column holds years. */
+  /** Whether it has a figure in a column of figures. Years may be names, unless the column holds years. */
   hasFigures(index: number): boolean {
     const cells = this.cellsAt(index);
     return this.columns.some(({ at, holdsFigures, holdsYears, holdsQuantities }) => {
@@ -105,9 +108,16 @@ export class RowKinds {
         holdsFigures &&
         isFigure(cell) &&
         (holdsQuantities || !SCALED_UNIT.test(cell)) &&
-        (holdsYears || !YEAR.test(cell))
+        (holdsYears || !YEAR.test(cell) || !this.#mayNameYears(index))
       );
     });
+  }
+
+  /** A figure such as 2000 is a name only beside other names, or among years that count up. */
+  #mayNameYears(index: number): boolean {
+    if (this.reader < 3 || this.namesOverFigures(index).length > 0) return true;
+    const years = [...new Set(this.cellsAt(index).filter((cell) => YEAR.test(cell)))].map(Number);
+    return years.length > 1 && Math.max(...years) - Math.min(...years) === years.length - 1;
   }
 
   /** The cells that stand above figures and are none. */
@@ -149,8 +159,9 @@ export class RowKinds {
     return this.namesOverFigures(index).some((cell) => REMARK.test(cell.replace(/^[([]|[)\]]$/g, "")));
   }
 
-  /** Whether it cannot be a row of data, even below a header that needs no second row. */
+  /** Whether it cannot be a row of data, even below a header that needs no second row. Since version 3, any row can. */
   isSurelyHeader(index: number): boolean {
+    if (this.reader >= 3) return false;
     const [cells, above] = [this.cellsAt(index), this.cellsAt(index - 1)];
     const ownTexts = this.columns.filter(
       ({ at, holdsFigures }) => !holdsFigures && isPresent(cells[at] ?? "") && cells[at] !== above[at],

@@ -3,7 +3,6 @@
 import type { ColumnRule, DateOrder, FrameSchema } from "../learning/index.ts";
 import { CELL, categoryKey, isNumber, readCell } from "./cells.ts";
 import { type Moment, partOf, readMoment } from "./dates.ts";
-import { durationOf } from "./durations.ts";
 import { readQuantity } from "./quantities.ts";
 import { type Decimal, numberOfCell, toSingle } from "./values.ts";
 
@@ -17,8 +16,10 @@ export interface SourceReader {
 export interface Conventions {
   readonly decimal?: Decimal | undefined;
   readonly order?: DateOrder | undefined;
-  /** Whether `123:30` is a duration. Runs and models that were stored without this do not read it. */
-  readonly hasDurations?: boolean;
+  /** The seconds of a duration such as `123:30`. Runs and models that were stored without this do not read one. */
+  readonly durationOf?: ((cell: string) => number | undefined) | undefined;
+  /** Gives a date or time the parts that it had in training. */
+  readonly align?: ((moment: Moment) => Moment) | undefined;
 }
 
 type Placed<Kind> = Extract<ColumnRule, { kind: Kind }> & { readonly index: number };
@@ -39,10 +40,10 @@ export function sourceReader(schema: FrameSchema, source: string, shown: Convent
 function numberCells(
   { index, unit = "" }: Placed<"number">,
   decimal: Decimal,
-  { hasDurations }: Conventions,
+  { durationOf }: Conventions,
 ): SourceReader["read"] {
   return (cell, values, at) => {
-    const given = (hasDurations && unit === "s" ? durationOf(String(cell)) : undefined) ?? cell;
+    const given = (unit === "s" ? durationOf?.(String(cell)) : undefined) ?? cell;
     if (typeof given === "number") {
       values[at + index] = Number.isFinite(given) ? toSingle(given) : Number.NaN;
       return true;
@@ -57,16 +58,18 @@ function numberCells(
 function dateCells(
   rules: readonly Placed<"date">[],
   order: DateOrder,
-  { hasDurations }: Conventions,
+  { durationOf, align }: Conventions,
 ): SourceReader["read"] {
   const longDuration = (text: string): Moment | undefined => {
-    const seconds = hasDurations ? durationOf(text) : undefined;
+    const seconds = durationOf?.(text);
     return seconds === undefined ? undefined : { days: Number.NaN, seconds };
   };
   return (given, values, at) => {
-    const moment = readMoment(String(given), order) ?? longDuration(String(given));
+    const read = readMoment(String(given), order) ?? longDuration(String(given));
+    const moment = read && align ? align(read) : read;
     for (const { index, part } of rules)
-      values[at + index] = moment === undefined ? Number.NaN : partOf(moment.days, moment.seconds, part);
+      values[at + index] =
+        moment === undefined ? Number.NaN : partOf(moment.days, moment.seconds, part, moment.fraction);
     return moment !== undefined || readCell(String(given)).kind < CELL.text;
   };
 }

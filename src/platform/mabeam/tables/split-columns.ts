@@ -69,7 +69,7 @@ export function timesOf(typed: TypedColumn, rows: Uint32Array): Times | undefine
     });
     const values = Float64Array.from(rows, (row) => {
       const { days, seconds } = momentAt(row);
-      return (days || 0) * SECONDS_PER_DAY + seconds;
+      return (days || 0) * SECONDS_PER_DAY + seconds + (dates.fractions?.[row] ?? 0);
     });
     return { values, textAt: (row) => momentText(momentAt(rows[row] as number)), isCalendar: true };
   }

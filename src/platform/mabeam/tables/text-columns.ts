@@ -19,6 +19,8 @@ export interface Dates {
   /** The fields of a `Moment` for each row; both are NaN for a missing value. */
   readonly days: Float32Array;
   readonly seconds: Float32Array;
+  /** Undefined if no row has one, or if times are not read exactly. */
+  readonly fractions: Float64Array | undefined;
   readonly order: DateOrder;
   /** A date that can be read both ways, if neither the column nor the user settled the order. */
   readonly doubtful: string | undefined;
@@ -43,7 +45,7 @@ function textReader<T>(column: Column, read: (text: string) => T): (row: number)
 }
 
 /** Whole numbers such as 20240131 count as dates too. */
-export function datesOf(column: Column, chosen: DateOrder | undefined): Dates | undefined {
+export function datesOf(column: Column, chosen: DateOrder | undefined, isExact = false): Dates | undefined {
   const { length, kinds, values, words } = column;
   const isDate = (text: string): boolean =>
     (readMoment(text, "dmy") ?? readMoment(text, "mdy")) !== undefined;
@@ -58,6 +60,7 @@ export function datesOf(column: Column, chosen: DateOrder | undefined): Dates | 
   ];
   let [readable, unreadable] = [0, 0];
   let stray: string | undefined;
+  let fractions: Float64Array | undefined;
   for (let row = 0; row < length; row++) {
     const kind = kinds[row] as number;
     if (kind < CELL.text) continue;
@@ -72,20 +75,27 @@ export function datesOf(column: Column, chosen: DateOrder | undefined): Dates | 
     readable++;
     days[row] = moment.days;
     seconds[row] = moment.seconds;
+    if (!isExact || !moment.fraction) continue;
+    fractions ??= new Float64Array(length);
+    fractions[row] = moment.fraction;
   }
   if (readable < READABLE_SHARE * (readable + unreadable)) return undefined;
-  const parts = PARTS.filter((part) => varies(length, partReader({ days, seconds }, part)));
+  const parts = PARTS.filter((part) => varies(length, partReader({ days, seconds, fractions }, part)));
   const hasDays = days.some((day) => !Number.isNaN(day));
+  // In single precision, the day number of a date resolves only about three minutes.
+  const secondAt = partReader({ days, seconds, fractions }, "second of day");
+  if (isExact && (hasDays || fractions !== undefined) && varies(length, (row) => secondAt(row) % 60))
+    parts.push("second of day");
   return parts.length === 0
     ? undefined
-    : { days, seconds, order, doubtful, parts, hasDays, unreadable, stray };
+    : { days, seconds, fractions, order, doubtful, parts, hasDays, unreadable, stray };
 }
 
 export function partReader(
-  { days, seconds }: Pick<Dates, "days" | "seconds">,
+  { days, seconds, fractions }: Pick<Dates, "days" | "seconds" | "fractions">,
   part: DatePart,
 ): (row: number) => number {
-  return (row) => partOf(days[row] as number, seconds[row] as number, part);
+  return (row) => partOf(days[row] as number, seconds[row] as number, part, fractions?.[row]);
 }
 
 function varies(length: number, numberAt: (row: number) => number): boolean {

@@ -32,7 +32,6 @@ describe("what stands above the data", () => {
     ["Author,Ann\nVersion,3\n\nshop,sold", NARROW, "shop,sold"],
     ["Details,Values,Values\nshop,temp,sold", SHOPS, "shop,temp,sold"],
     [",Weather,\nshop,temp,sold\n,°C,pcs", SHOPS, "shop,temp,sold"],
-    ["shop,Mean,Units\n,temp,sold", SHOPS, "shop,Mean temp,Units sold"],
     ["shop,temp,temp\n,°C,°F", SHOPS, "shop,temp °C,temp °F"],
     ["site,Morning,,Evening,,sold\n,adults,children,adults,children,", WIDE, JOINED],
     [",Morning,,Evening,,\nsite,adults,children,adults,children,sold", WIDE, JOINED],
@@ -45,12 +44,6 @@ describe("what stands above the data", () => {
     ["site,In,,Out,,sold\n,2023,2024,2023,2024,", WIDE, "site,In 2023,In 2024,Out 2023,Out 2024,sold"],
     ["site,2023,,2024,,sold\n,Q1,Q2,Q1,Q2,", WIDE, "site,2023 Q1,2023 Q2,2024 Q1,2024 Q2,sold"],
     ["site,A,,B,,sold\n,in,,in,,\n,x1,x2,x1,x2,", WIDE, "site,A in x1,A in x2,B in x1,B in x2,sold"],
-    ["Author,Ann\nVersion,3\nshop,sold", NARROW, "shop,sold"],
-    ["Author,Ann\nx,y\ns,m", POINTS, "x,y"],
-    ["Date,2024-03-01\nOperator,Kim\n\nday,sold", POINTS, "day,sold"],
-    ["Station,Bonn\nAltitude,60\nname,score", SCORES, "name,score"],
-    ["Sales, north\nnet, in EUR\nname,score", SCORES, "name,score"],
-    ["Source,till,Bonn\n\nshop,colour,sold", WORDS, "shop,colour,sold"],
     ["Sensor,sold\nid,°C", POINTS, "Sensor,sold"],
     ['"Draft\nshop,temp,sold', SHOPS.replace("north", '"north"'), "shop,temp,sold"],
     ['Report\n"Top" shops\nBy:,"Ann\nshop,temp,sold\n,°C,pcs', SHOPS, "shop,temp,sold"],
@@ -87,6 +80,13 @@ describe("what stands above the data", () => {
     ["shop,temp,sold\n,(missing),(missing)", SHOPS],
     ["shop,sold\neast,few\nwest,many", NARROW],
     ["How did you hear of us?,age,sold\nBob,young,few", PEOPLE],
+    ["Subject,Team,sold\nReport is late,pink,a\nPrinter jams,grey,b", WORDS],
+    ["Site,sold\nStation A,3\nStation B,broken", SCORES],
+    ["dose,hours,sold\ncontrol,baseline,", linesOf((row) => `${row / 2},${row},${row + 40}`)],
+    ["dose,hours,sold\ncontrol,baseline,little", linesOf((row) => `${row / 2},${row},${row + 40}`)],
+    [",kind,sold\nBob,vegan,2000", linesOf((row) => `P${row},${shopOf(row)},${row}`)],
+    [",age,sold\nBob,2000,2001", PEOPLE],
+    ["Name of the person,age,sold\nBob,2000,1950", PEOPLE],
     ["east,,1", SHOPS],
     ["shop,colour,sold\neast,pink,a\nwest,grey,b\ntown,teal,c\nport,lime,d", WORDS],
     ["shop,colour,sold\nthe one by the port,pink,a\nwest,grey,b", WORDS],
@@ -110,9 +110,28 @@ describe("what stands above the data", () => {
     expect(readTable(tidyTable(`${top}\n${rows}`, "sold", "auto").text).value.names.join()).toBe(names);
   });
 
+  it.each([
+    ["shop,Mean,Units\n,temp,sold", SHOPS, "shop,Mean temp,Units sold"],
+    ["Author,Ann\nVersion,3\nshop,sold", NARROW, "shop,sold"],
+    ["Author,Ann\nx,y\ns,m", POINTS, "x,y"],
+    ["Date,2024-03-01\nOperator,Kim\n\nday,sold", POINTS, "day,sold"],
+    ["Station,Bonn\nAltitude,60\nname,score", SCORES, "name,score"],
+    ["Sales, north\nnet, in EUR\nname,score", SCORES, "name,score"],
+    ["Source,till,Bonn\n\nshop,colour,sold", WORDS, "shop,colour,sold"],
+  ])("%j needs the target to show its names, except in a link of release 0.4.0", (top, rows, names) => {
+    const given = `${top}\n${rows}`;
+    for (const { text } of [
+      tidyTable(given, "", "auto", 2),
+      tidyTable(given, names.split(",").at(-1) ?? "", "auto"),
+    ]) {
+      const table = readTable(text).value;
+      expect([table.names.join(), table.rows]).toEqual([names, 12]);
+    }
+  });
+
   it("is named in a note, and stays when the user has said what the first row is", () => {
     const text = `Visits\nshop,Mean,Units\n,temp,sold\n,°C,pcs\n${SHOPS}`;
-    expect(tidyTable(text, "", "auto").notes).toEqual([
+    expect(tidyTable(text, "Units sold", "auto").notes).toEqual([
       'Read as a header of 2 rows: lines 2 to 3, with names such as "shop", "Mean temp", "Units sold".',
       'Skipped as a row of units: line 4, with "°C", "pcs".',
     ]);
@@ -127,6 +146,21 @@ it("writes a column in seconds only if a duration in it is negative or reaches 1
     "auto",
   );
   expect(text).toBe("a,b,c\n5400 s,99:00,x\n444610 s,1:00,100:10\n,2:00,y\n-1800 s,3:00,z\n");
+});
+
+it("writes stopwatch times in seconds, on one scale, and leaves times of day", () => {
+  const given =
+    "a;b;c\n1:23,456;0:00:10.57;14:00:01.5\n59,87;0:00:11;0:00:01.5\n1:24;;9:00:00\nDNF;0:01:00.5;\n";
+  expect(tidyTable(given, "", "auto").text).toBe(
+    "a;b;c\n83.4560 s;10.57 s;14:00:01.5\n59.87 s;11 s;0:00:01.5\n84 s;;9:00:00\nDNF;60.5 s;\n",
+  );
+  expect(tidyTable(given, "", "auto", 2).text).toBe(given);
+});
+
+it("does not rewrite a table that has too many rows", () => {
+  const { text, notes } = tidyTable(`a,b\n${"120:15,1\n".repeat(1_000_001)}`, "", "auto");
+  expect(notes).toEqual([]);
+  expect(readTable(text).error).toContain("more than the limit");
 });
 
 it("tells a table from a cover and a legend", () => {

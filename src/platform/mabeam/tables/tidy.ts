@@ -7,35 +7,37 @@
 
 import Papa from "papaparse";
 import { normaliseText, pluralize } from "../../../engine/base/index.ts";
+import { READER_VERSION, type ReaderVersion } from "../learning/index.ts";
 import { quoted } from "./cells.ts";
-import { hasLongDurations, withDurationsInSeconds } from "./durations.ts";
+import type { Tidied } from "./chosen-lines.ts";
+import { mayNeedSeconds, withDurationsInSeconds } from "./durations.ts";
 import { filledCount, isFigure } from "./header.ts";
 import { findHeaderRows, type HeaderRows, matcherOf, TITLES_MAX } from "./header-rows.ts";
 import { findLayout, SAMPLE_LENGTH_MAX, sampleOf, splitSample } from "./layout.ts";
-import { sizeProblem } from "./read-table.ts";
+import { countRows, sizeProblem } from "./read-table.ts";
 import { RowKinds } from "./row-kinds.ts";
 
 const EXAMPLES_MAX = 4;
 /** Fewer rows are too few to train on. */
 const TABLE_ROWS_MIN = 10;
-/** A list of labels with their values is a summary, if it is shorter. */
-const SUMMARY_ROWS_MAX = 30;
-
-export interface Tidied {
-  readonly text: string;
-  /** What was changed, as sentences. */
-  readonly notes: readonly string[];
-}
 
 /** `hasHeader` is `yes`, `no` or `auto`. */
-export function tidyTable(given: string, target: string, hasHeader: string): Tidied {
-  const tidied = hasHeader === "auto" ? tidyHeader(given, [target]) : { text: given, notes: [] };
-  if (!hasLongDurations(tidied.text)) return tidied;
+export function tidyTable(
+  given: string,
+  target: string,
+  hasHeader: string,
+  reader: ReaderVersion = READER_VERSION,
+): Tidied {
+  const tidied = hasHeader === "auto" ? tidyHeader(given, [target], reader) : { text: given, notes: [] };
+  if (!mayNeedSeconds(tidied.text)) return tidied;
   const whole = normaliseText(tidied.text);
   const layout = findLayout(whole, hasHeader);
-  const { text, columns = [] } = layout === undefined ? {} : withDurationsInSeconds(whole, layout);
-  if (text === undefined || columns.length === 0) return tidied;
-  const note = `Durations that are negative or reach 100 hours are read in seconds: ${columns.join(", ")}.`;
+  // The reader refuses a table that is too large, so rewriting it would only delay the message.
+  if (layout === undefined || sizeProblem(countRows(whole, layout), layout.names.length) !== undefined)
+    return tidied;
+  const { text, columns } = withDurationsInSeconds(whole, layout, reader);
+  if (columns.length === 0) return tidied;
+  const note = `Durations are read in seconds: ${columns.join(", ")}.`;
   return { text, notes: [...tidied.notes, note] };
 }
 
@@ -73,10 +75,10 @@ function withoutStrayQuotes(given: string): { readonly text: string; readonly la
 }
 
 /** Leaves one row of names, and empty lines in place of notes and further header rows. `given` may be only a file's start. */
-export function tidyHeader(given: string, wanted: readonly string[]): Tidied {
+export function tidyHeader(given: string, wanted: readonly string[], reader: ReaderVersion): Tidied {
   const { text: source = given, lastLine: strayLine = -1 } = withoutStrayQuotes(given) ?? {};
   const start = startOf(source);
-  const header = start && findHeaderRows(start, wanted);
+  const header = start && findHeaderRows(start, wanted, reader);
   if (start === undefined || header === undefined) return { text: given, notes: [] };
   const { first, last, names } = header;
   const { delimiter, skipped } = start.layout;
@@ -120,25 +122,32 @@ function notesOf(
   ].filter((note) => note !== false);
 }
 
-/** How well a sheet suits: its column names, how many of the wanted ones it has, and whether it is a cover, a legend or a summary. */
+interface SheetFit {
+  readonly names: readonly string[];
+  /** The index of the first record below the header. */
+  readonly firstRow: number;
+  /** How many of the wanted names it has. */
+  readonly matches: number;
+  /** It has too few rows to train on, or it is a legend: a list of distinct texts without a wanted name. */
+  readonly isCover: boolean;
+}
+
 export function sheetFitOf(
   text: string,
   wanted: readonly string[],
-): { readonly names: readonly string[]; readonly matches: number; readonly isCover: boolean } {
+  reader: ReaderVersion = READER_VERSION,
+): SheetFit {
   const start = startOf(text);
-  if (start === undefined) return { names: [], matches: 0, isCover: true };
+  if (start === undefined) return { names: [], firstRow: 0, matches: 0, isCover: true };
   const { layout, records } = start;
-  const header = findHeaderRows(start, wanted);
-  const rows = records.slice((header?.last ?? layout.skipped) + 1).filter((cells) => filledCount(cells) >= 2);
-  const { columns } = new RowKinds(records);
+  const header = findHeaderRows(start, wanted, reader);
+  const firstRow = header === undefined ? layout.skipped + Number(layout.header !== null) : header.last + 1;
+  const rows = records.slice(firstRow).filter((cells) => filledCount(cells) >= 2);
+  const { columns } = new RowKinds(records, reader);
   const labels = rows.map((cells) => cells[columns[0]?.at ?? 0] ?? "");
   const isList = columns.length <= 3 && new Set(labels).size === labels.length && !labels.some(isFigure);
-  const isSummary =
-    rows.length < SUMMARY_ROWS_MAX || columns.every((one) => !one.holdsFigures && one.holdsLabels);
   const names = header?.names ?? layout.names;
-  return {
-    names,
-    matches: matcherOf(wanted)(names),
-    isCover: rows.length < TABLE_ROWS_MIN || (isList && isSummary),
-  };
+  const matches = matcherOf(wanted)(names);
+  const isLegend = matches === 0 && isList && columns.every((one) => !one.holdsFigures && one.holdsLabels);
+  return { names, firstRow, matches, isCover: rows.length < TABLE_ROWS_MIN || isLegend };
 }

@@ -3,6 +3,7 @@
 import type { Result } from "../../../../engine/base/index.ts";
 import type { WorkbookFacts } from "../../../../host/attachments/table-file.ts";
 import { connectWorker, READER } from "../../../../host/connect-worker.ts";
+import type { TableLines } from "../../../../platform/mabeam/tables/index.ts";
 import type { ModelFile } from "../../model-file/model-file.ts";
 import type { PredictionSummary } from "../../model-file/predict-csv.ts";
 
@@ -22,6 +23,7 @@ export interface WorkerRequest {
   /** Without it, the model is only checked. */
   readonly table?: Blob;
   readonly sheet?: string | undefined;
+  readonly lines?: TableLines | undefined;
 }
 
 export type Predict = (request: WorkerRequest) => Promise<Result<unknown>>;

@@ -5,6 +5,7 @@ import { Choice } from "../../../../web/parts/choice.tsx";
 import { DropZone } from "../../../../web/parts/drop-zone.tsx";
 import { Card } from "../../../../web/parts/page.tsx";
 import { PlainTable } from "../../../../web/parts/plain-table.tsx";
+import { TableLinesForm } from "../../../../web/parts/table-lines.tsx";
 import { scoreText } from "../../../../web/picture/score.ts";
 import { saveFile } from "../../../../web/shell/save-file.ts";
 import { Button } from "../../../../web/widgets/button.tsx";
@@ -20,7 +21,8 @@ function modelText({ origin, facts: { kind, target, training } }: Model): string
 }
 
 export function PredictTab(): ReactNode {
-  const { model, table, predictions, progress, problem } = usePrediction();
+  const { model, table, lines, refused, predictions, progress, problem } = usePrediction();
+  const last = refused ?? table;
   const workbook = predictions?.workbook;
   const warning = model?.facts.training.warning;
   const waiting = table !== null && model === null ? `${table.name} is waiting for a model.` : null;
@@ -58,6 +60,15 @@ export function PredictTab(): ReactNode {
           value={workbook.sheet}
           options={workbook.sheets.map((sheet) => [sheet, sheet])}
           onChange={(sheet) => void openTable(table, sheet)}
+        />
+      )}
+      {last === null || model === null ? null : (
+        <TableLinesForm
+          key={last.name}
+          fileName={last.name}
+          lines={last === table ? lines : undefined}
+          isChosen={last === table && lines !== undefined}
+          onChoose={(chosen) => void openTable(last, last === table ? workbook?.sheet : undefined, chosen)}
         />
       )}
       {progress === null ? null : <Progress label="Prediction" {...progress} onCancel={cancelPrediction} />}

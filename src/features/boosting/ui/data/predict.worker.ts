@@ -9,7 +9,7 @@ import {
   skippedSheetNotes,
 } from "../../../../host/attachments/table-file.ts";
 import { progressReporter } from "../../../../host/remote-worker.ts";
-import type { NewFileOptions } from "../../../../platform/mabeam/tables/index.ts";
+import type { NewFileOptions, TableLines } from "../../../../platform/mabeam/tables/index.ts";
 import { MODEL_BYTES_MAX, type ModelFile } from "../../model-file/model-file.ts";
 import { forWorkbook, predictCsv, sheetRequestOf } from "../../model-file/predict-csv.ts";
 import { readModelFile } from "../../model-file/read-model.ts";
@@ -46,13 +46,17 @@ async function predictSheet(
   model: ModelFile,
   file: Blob,
   sheet: string | undefined,
+  lines: TableLines | undefined,
 ): Promise<Result<Predictions>> {
   if (file.size > ATTACHMENT_BYTES_MAX)
     return err(`a workbook may have at most ${ATTACHMENT_BYTES_MAX / 1e6} MB`);
-  const read = await fileTextOf(new Uint8Array(await file.arrayBuffer()), sheetRequestOf(model, sheet));
+  const read = await fileTextOf(new Uint8Array(await file.arrayBuffer()), {
+    ...sheetRequestOf(model, sheet),
+    lines,
+  });
   if (!read.ok) return read;
   const { text, notes, workbook } = read.value;
-  const predicted = await predict(model, new Blob([text]), forWorkbook());
+  const predicted = await predict(model, new Blob([text]), forWorkbook({ lines }));
   return predicted.ok
     ? ok({
         ...predicted.value,
@@ -62,13 +66,20 @@ async function predictSheet(
     : predicted;
 }
 
-async function answer({ model, table, sheet }: WorkerRequest): Promise<Result<ModelFacts | Predictions>> {
+async function answer({
+  model,
+  table,
+  sheet,
+  lines,
+}: WorkerRequest): Promise<Result<ModelFacts | Predictions>> {
   if (model.size > MODEL_BYTES_MAX) return err(`a model file may have at most ${MODEL_BYTES_MAX / 1e6} MB`);
   const file = readModelFile(new Uint8Array(await model.arrayBuffer()));
   if (!file.ok) return file;
   if (table === undefined) return ok(factsOf(file.value));
   const head = new Uint8Array(await table.slice(0, SIGNATURE_BYTES).arrayBuffer());
-  return isWorkbook(head) ? predictSheet(file.value, table, sheet) : predict(file.value, table);
+  return isWorkbook(head)
+    ? predictSheet(file.value, table, sheet, lines)
+    : predict(file.value, table, { lines });
 }
 
 expose(answer satisfies Predict);

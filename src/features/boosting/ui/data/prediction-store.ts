@@ -7,6 +7,7 @@
  */
 
 import { create } from "zustand";
+import type { TableLines } from "../../../../platform/mabeam/tables/index.ts";
 import { checkModel, type ModelFacts, type Predictions, predictTable } from "./predict-in-worker.ts";
 
 export interface Model {
@@ -20,6 +21,10 @@ interface PredictionState {
   readonly model: Model | null;
   /** It may come before the model. */
   readonly table: File | null;
+  /** The user's choice for `table`. */
+  readonly lines: TableLines | undefined;
+  /** The last file, if it could not be read. Other lines for its names and data may help. */
+  readonly refused: File | null;
   readonly predictions: Predictions | null;
   readonly progress: { readonly text: string; readonly share: number | undefined } | null;
   readonly problem: string | null;
@@ -28,6 +33,8 @@ interface PredictionState {
 export const usePrediction = create<PredictionState>(() => ({
   model: null,
   table: null,
+  lines: undefined,
+  refused: null,
   predictions: null,
   progress: null,
   problem: null,
@@ -36,7 +43,7 @@ export const usePrediction = create<PredictionState>(() => ({
 /** A table that is dropped while the model is being read waits for it, so the two are cancelled separately. */
 let reading = new AbortController();
 let predicting = new AbortController();
-let pending: { readonly table: File | null } | null = null;
+let pending: { readonly table: File | null; readonly lines?: TableLines | undefined } | null = null;
 
 export function cancelPrediction(): void {
   reading.abort();
@@ -52,33 +59,38 @@ export async function openModel(json: Blob, origin: string): Promise<void> {
   pending ??= { table: null };
   usePrediction.setState({ progress: { text: "Reading the model…", share: undefined }, problem: null });
   const facts = await checkModel(json, reading.signal);
-  const { model: before, table: shown } = usePrediction.getState();
+  const { model: before, table: shown, lines: shownLines } = usePrediction.getState();
   const table = pending?.table ?? shown;
+  const lines = pending?.table ? pending.lines : shownLines;
   pending = null;
   if (!facts.ok) {
     const problem = `${origin}: ${facts.error}`;
     return usePrediction.setState({ problem, progress: null, table: before === null ? table : shown });
   }
   usePrediction.setState({ model: { origin, json, facts: facts.value }, predictions: null, progress: null });
-  if (table !== null) await openTable(table);
+  if (table !== null) await openTable(table, undefined, lines);
 }
 
-export async function openTable(table: File, sheet?: string): Promise<void> {
+export async function openTable(table: File, sheet?: string, lines?: TableLines): Promise<void> {
   const { model } = usePrediction.getState();
   if (pending !== null) {
-    pending = { table };
+    pending = { table, lines };
     return;
   }
-  if (model === null) return usePrediction.setState({ table, problem: null });
+  if (model === null) return usePrediction.setState({ table, lines, problem: null });
   predicting.abort();
   predicting = new AbortController();
   const onProgress = (share: number): void =>
     usePrediction.setState({ progress: { text: `Predicting for ${table.name}…`, share }, problem: null });
   onProgress(0);
-  const result = await predictTable({ model: model.json, table, sheet }, predicting.signal, onProgress);
+  const result = await predictTable(
+    { model: model.json, table, sheet, lines },
+    predicting.signal,
+    onProgress,
+  );
   const outcome = result.ok
-    ? { table, predictions: result.value }
-    : { problem: `${table.name}: ${result.error}` };
+    ? { table, lines, refused: null, predictions: result.value }
+    : { refused: table, problem: `${table.name}: ${result.error}` };
   usePrediction.setState({ ...outcome, progress: null });
 }
 
