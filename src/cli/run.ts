@@ -175,7 +175,7 @@ async function execute(plan: Plan, flags: ReadonlySet<string>): Promise<number> 
   const notes = [...notesOf(plan, outcomes, run)];
   if (read === undefined)
     notes.push("there is no summary: a console entry has left a state that it cannot read");
-  const tableNotes = tableNotesOf(String(plan.parameters["data"]));
+  const tableNotes = tableNotesOf(plan.parameters);
   print(
     flags.has("json")
       ? { ...report, ...(tableNotes.length > 0 && { tableNotes }), summary: read?.summary }

@@ -131,6 +131,20 @@ test("the loader reads a frame's new rows as `predict` does, and warns of what i
   ]);
 });
 
+test("the loader reads durations and fractions of a second", async () => {
+  const lines = Array.from(
+    { length: 40 },
+    (_, row) => `2024-03-09 00:01:10.${10 + row},${row % 7}.5 s,${row}`,
+  );
+  const csv = ["at,lap,row", ...lines].join("\n");
+  const probe = extendedProbesOf({ csv, delimiter: ",", types: "", decimal: "auto" }).frame;
+  const { inputs } = await load(
+    probe,
+    readCsv("at,lap\n2024-03-09 00:01:10.25,1:23.45\n2024-03-09 00:01:11,1:24"),
+  );
+  expect(inputs).toEqual({ "at: second of day": [70.25, 71], lap: [83.45, 84] });
+});
+
 test("the stand-in for pandas gives the frame that pandas gave", () => {
   const read = (name: string): string => readFileSync(new URL(`recorded/${name}`, import.meta.url), "utf8");
   expect(readCsv(read("messy.csv"))).toEqual(JSON.parse(read("messy.frame.txt")));

@@ -41,7 +41,8 @@ export function applyFormats(
     const shown = usualKind(counts, values.length);
     const kind = losslessKind(shown, values);
     const stepMs = scaleOf(kind) === "days" && areWholeMinutes(values) ? SECOND_MS : 1;
-    if ([...counts.keys()].some((one) => scaleOf(one) !== scaleOf(shown))) mixed.push(column);
+    const hadTexts = kind === "percent" && parseNumberTexts(grid.slice(firstRow), column);
+    if (hadTexts || [...counts.keys()].some((one) => scaleOf(one) !== scaleOf(shown))) mixed.push(column);
     const isHidden = (value: number): boolean =>
       numberText(value, shown, is1904, stepMs) !== numberText(value, kind, is1904, stepMs);
     if (kind !== shown && values.some(isHidden)) hiding.push(column);
@@ -54,6 +55,15 @@ export function applyFormats(
     }
   }
   return { mixed, hiding };
+}
+
+/** A number that is stored as text must share its column's scale. Returns whether there was one. */
+function parseNumberTexts(rows: Grid, column: number): boolean {
+  const found = rows.filter(
+    (cells) => typeof cells[column] === "string" && /^\s*-?\d*[.,]?\d+\s*$/.test(cells[column]),
+  );
+  for (const cells of found) cells[column] = Number(String(cells[column]).replace(",", "."));
+  return found.length > 0;
 }
 
 function scaleOf(kind: FormatKind): "plain" | "percent" | "days" {

@@ -1,6 +1,8 @@
 /** A table that a command was given: the options that say where it is in its file, and the notes on how it was read. */
 
 import { err, ok, type Result } from "../../engine/base/index.ts";
+import { referencesIn } from "../../engine/world/attachments.ts";
+import type { Parameters } from "../../engine/world/scenario.ts";
 import type { TableLines } from "../../platform/mabeam/tables/index.ts";
 import type { TableRequest, TableText } from "../attachments/table-file.ts";
 import { CHOSEN_LINE_MAX, nameWithLines } from "../attachments/table-name.ts";
@@ -45,6 +47,6 @@ export function attachTableText(path: string, table: TableText, { sheet, lines }
 }
 
 /** What was changed or assumed when this command took the table in. The run itself sees only the result. */
-export function tableNotesOf(reference: string): readonly string[] {
-  return notesByReference.get(reference) ?? [];
+export function tableNotesOf(parameters: Parameters): readonly string[] {
+  return referencesIn(parameters).flatMap((reference) => notesByReference.get(reference) ?? []);
 }

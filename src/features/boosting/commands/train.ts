@@ -102,7 +102,7 @@ export const trainCommand: FeatureCommandBody = {
     const run = cli.openPlan(plan.value, { checks: true, isLean: true });
     const problem = runTraining(run);
     noteFaults(cli, plan.value, run);
-    const tableNotes = tableNotesOf(String(plan.value.parameters["data"]));
+    const tableNotes = tableNotesOf(plan.value.parameters);
     if (problem === undefined)
       return deliver(cli, run, outputs.value, { tableNotes, isJson: flags.has("json") });
     process.stderr.write(`${problem}. No model was written.\n`);

@@ -111,13 +111,8 @@ export function findNewLayout(text: string, schema: FrameSchema, options: NewFil
       convert === undefined
         ? reader.read
         : (cell, values, at) => reader.read(convert(String(cell)) ?? cell, values, at);
-    return {
-      name,
-      position: keys.indexOf(nameKey(name)),
-      expected: reader.expected,
-      read,
-      parts: new PartWatch(name, trained),
-    };
+    const parts = new PartWatch(name, trained);
+    return { name, position: keys.indexOf(nameKey(name)), expected: reader.expected, read, parts };
   });
   const { delimiter, skipped, names } = layout;
   const [targetAt, targets] = [keys.indexOf(nameKey(schema.target)), cellsOf(schema.target)];

@@ -30,6 +30,10 @@ test("a table waits for its model, and a bad file replaces neither", async () =>
   await openModel(new Blob([]), "bad.json");
   expect(usePrediction.getState()).toEqual({ ...before, problem: "bad.json: it is empty" });
   await openTable(new File([], "bad.csv"));
-  expect(usePrediction.getState()).toEqual({ ...before, problem: "bad.csv: it is empty" });
+  expect(usePrediction.getState()).toEqual({
+    ...before,
+    refused: expect.any(File),
+    problem: "bad.csv: it is empty",
+  });
   expect(usePrediction.getState().table?.name).toBe("new.csv");
 });
