@@ -59,9 +59,10 @@ test("a link whose scenario the worker cannot fetch is kept, and opens at the ne
   tag: "@gate",
 }, async ({ page, context }) => {
   await context.route("**/feature.backpressure.*", (route) => route.abort());
-  await page.goto("./#/run/bottleneck?seed=7&t=1");
+  await page.goto("./#/run/bottleneck?seed=7&t=1&do=0.5:kill:n1");
   await expect(page.getByRole("log", { name: "Notices" })).toContainText("This run could not be loaded");
   await context.unrouteAll();
   await tryAgain(page).last().click();
   expect((await waitForRun(page, isThere)).scenario).toBe("bottleneck");
+  expect(await page.evaluate(() => window.mabeam?.client.inputs().length)).toBe(1);
 });

@@ -146,7 +146,7 @@ test("after a deploy, a lab's link opens in a new tab, and the editor in an open
 
 /** Links as a later version might write them, each with what this one says about it. */
 const LATER_LINKS = [
-  ["#/run/platform?seed=7&t=11&set=edition:99;nodes:3", "edition must be"],
+  ["#/run/platform?seed=7&t=11&needs=99&set=edition:99;nodes:3", "edition must be"],
   ["#/run/bottleneck?t=1&set=later:1", "later"],
   ["#/run/platform?t=1&with=later", "later"],
   ["#/run/bottleneck?t=1&do=0.5:do:later:n1", "later"],
@@ -169,6 +169,7 @@ const LATER_LINKS = [
 
 async function expectKept(page: Page, [link, reason]: (typeof LATER_LINKS)[number]): Promise<void> {
   await expect(page.getByText(reason).filter({ visible: true }).first()).toBeVisible();
+  await expect(page.locator("#still"), "the placeholder, which would cover the reason").toHaveCount(0);
   // The page writes its address with a delay.
   await page.clock.fastForward(1_000);
   expect(await page.evaluate(() => location.hash)).toBe(link);
@@ -214,6 +215,7 @@ test.describe("a refused link", () => {
       await page.goto(address + refused[0]);
       await expect(page.getByRole("button", { name: "Update" })).toBeVisible();
       await expectKept(page, refused);
+      await waitForRun(page, () => true);
       expect(loads).toBe(1);
     });
 

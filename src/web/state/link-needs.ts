@@ -31,7 +31,10 @@ export function writeNeeds(parameters: Parameters = {}, deck = ""): readonly str
   return editions.length === 0 ? [] : [`needs=${Math.max(...editions)}`];
 }
 
-export function checkNeeds(text: string | undefined, problems: string[]): void {
+export function checkNeeds(fields: ReadonlyMap<string, string>, problems: string[]): void {
+  const text = fields.get("needs");
   if (text === undefined || Number(text) <= NEWEST_EDITION) return;
+  // The worker reports the edition of the link's own run.
+  if (fields.get("set")?.includes(`${EDITION_PARAMETER}:${text}`)) return;
   problems.push(`This link needs a newer version of the app, with edition ${text}.`);
 }

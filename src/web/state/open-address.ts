@@ -3,7 +3,6 @@
 import { SCENARIO_OUTLINES } from "../../catalog/outlines.ts";
 import { DEFAULT_SCENARIO } from "../../catalog/provided.ts";
 import { referencesIn } from "../../engine/world/attachments.ts";
-import { EDITION_PARAMETER } from "../../engine/world/edition.ts";
 import { storedBytes } from "../../host/attachments/store.ts";
 import { isLoadFailure, naming, tryLoadCode } from "../../host/load-code.ts";
 import type { MountRequest, OpenRequest, Reply } from "../../host/protocol.ts";
@@ -41,7 +40,7 @@ export async function openAddress(
   };
   /** The page needs some run to show while this one cannot open. */
   const showAnother = async (): Promise<false> => {
-    const { parameters: _withFiles, runId: _saved, ...plain } = address;
+    const { parameters: _withFiles, defects: _bugs, runId: _saved, ...plain } = address;
     const builtIn = code !== undefined && {
       scenario: DEFAULT_SCENARIO.id,
       lens: firstPageOf(DEFAULT_SCENARIO.id),
@@ -79,14 +78,17 @@ export async function openAddress(
   applyViewParams(options, address);
   const views = viewsToMount(address, uiStore.getState());
   countOpenRequest(runStore);
-  if (!isAccepted(await client.open({ ...requestOf(address, isPlaying), ...saved.value }, views)))
-    return (
-      (code !== undefined ||
-        ["with", EDITION_PARAMETER].some((name) => address.parameters?.[name] !== undefined)) &&
-      showAnother()
-    );
+  const reply = await client.open({ ...requestOf(address, isPlaying), ...saved.value }, views);
+  // A stand-in of the same scenario would fail to download too, and Try again would then open it instead of the link.
+  const needsDownload = !reply.ok && isLoadFailure(reply.error) && code === undefined;
+  if (!isAccepted(reply)) return isCustomised(address) && !needsDownload && showAnother();
   uiStore.setState((now) => ({ lens, selection, params: withoutQuestion(now.params, selection) }));
   return true;
+}
+
+/** Whether the address adds anything to its scenario, which may then still open without it. */
+function isCustomised({ parameters, defects, inputs }: Address): boolean {
+  return parameters !== undefined || defects !== undefined || inputs.length > 0;
 }
 
 function viewsToMount({ lens, selection }: Address, { level, params }: UiState): readonly MountRequest[] {

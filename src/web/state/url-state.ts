@@ -175,7 +175,7 @@ export function parseAddress(
 ): ParsedAddress {
   const { path, fields, lastKey, problems: ofLink } = readLinkFields(hash, KEYS);
   const problems = [...ofLink];
-  checkNeeds(fields.get("needs"), problems);
+  checkNeeds(fields, problems);
   const labs = parseLabPlace(path, fields.get("file"));
   if (labs !== undefined) return { address: { ...fallback, ...BEHIND_SCREEN, labs }, problems };
   const course = parseCoursePlace(path, fields.get("file"));
