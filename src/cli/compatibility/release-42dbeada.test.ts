@@ -28,6 +28,7 @@ it.each([
   ["health", "services", "outcomes"],
   ["clients", "per_node", "outside"],
   ["codes", "numbers", "text"],
+  ["times", "coarse", "coarse"],
   ["history", "local", "replicated"],
   ["protocols", "basic", "robust"],
   ["tuning", "per_agent", "pooled"],
