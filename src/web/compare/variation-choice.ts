@@ -78,6 +78,8 @@ export function suggestedValue(id: string, a: RunSpec | null, choices: Variation
   const now = a?.parameters?.[name] ?? defaultsOf(choices?.parameters ?? [], a?.parameters ?? {})[name];
   if (typeof now === "boolean") return String(!now);
   if (typeof now !== "number") return spec?.choices?.find((word) => word !== now) ?? String(now ?? "");
+  // Editions are not a quantity to double. The one before shows what this one has changed.
+  if (spec?.isEdition) return String(now > 1 ? now - 1 : now + 1);
   const up = now === 0 ? 1 : now * (Number.isInteger(now) ? 2 : 10);
   const isAllowed = up <= (spec?.max ?? Number.POSITIVE_INFINITY);
   return String(
