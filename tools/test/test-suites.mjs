@@ -43,7 +43,10 @@ export function chooseStages({ suite, features = [], stages = [], changed = [] }
   // An intermittent failure can be a real bug, so only the gate forgives one.
   const retries = suite === "short" || suite === "gate" ? 1 : 0;
   if (features.length + stages.length > 0)
-    return namedStages(stages, features).map((name) => ({ name, retries }));
+    return namedStages(stages, features).map((name) => ({
+      name,
+      retries: REST.includes(name) ? 0 : retries,
+    }));
   const added = suite === "gate" ? stagesOfChanges(changed) : [];
   return [...SUITES[suite].map((name) => ({ name })), ...added].map((stage) => ({ ...stage, retries }));
 }

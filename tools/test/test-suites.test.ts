@@ -25,6 +25,10 @@ it.each([
     );
 });
 
+it("a stage that only the full suite has never retries, also under `npm test`", () => {
+  expect(chooseStages({ suite: "short", stages: ["full-browser"] })).toMatchObject([{ retries: 0 }]);
+});
+
 it("only the gate adds the tests of changed folders", () => {
   const changed = ["src/features/federated/checkers.ts"];
   expect(chooseStages({ suite: "gate", changed }).slice(-2)).toMatchObject([
