@@ -204,7 +204,7 @@ describe("run host", () => {
       expect(reply.ok).toBe(false);
     }
     const action = await page.host.act({ kind: "explode", target: "n1" } as never);
-    expect(action.ok ? "" : action.error).toContain('unknown action "explode"');
+    expect(action.ok ? "" : action.error).toBe('unknown action "explode"');
     page.pass(100);
     expect(page.run().playing).toBe(true);
   });

@@ -15,7 +15,7 @@ export function parseAction(value: unknown, actions: ActionSet): Result<Action> 
     return err("an action must be an object with kind and target");
   const { kind, target, student } = value as Fields;
   const spec = actions.find(kind);
-  if (spec === undefined) return err(`unknown action "${String(kind)}"; known: ${actions.kinds.join(", ")}`);
+  if (spec === undefined) return err(`unknown action "${String(kind)}"`);
   if (typeof target !== "string" || target === "")
     return err(`${spec.kind} needs a target, e.g. "n3" or "<n3.17>"`);
   const fields: Record<string, unknown> = { kind: spec.kind, target };
