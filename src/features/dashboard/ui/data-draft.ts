@@ -153,9 +153,16 @@ function headerFor(lines: TableLines | undefined): string {
   return lines.header === 0 ? "no" : "yes";
 }
 
-/** Without `lines`, they are detected again. */
-export function chooseLines(lines: TableLines | undefined): Promise<void> {
-  return chooseHeader(headerFor(lines), lines);
+/** Without `lines`, they are detected again. The target and the corrections stay if the columns keep their names. */
+export async function chooseLines(lines: TableLines | undefined): Promise<void> {
+  const { target, types, split } = useDraft.getState().settings;
+  const [file, names] = [source, columnNames()];
+  await chooseHeader(headerFor(lines), lines);
+  if (source === file && columnNames() === names) await changeSettings({ target, types, split });
+}
+
+function columnNames(): string {
+  return JSON.stringify(useDraft.getState().preview?.columns.map(({ name }) => name) ?? []);
 }
 
 export async function openSheet(sheet: string): Promise<void> {

@@ -1,0 +1,33 @@
+import { expect, test, vi } from "vitest";
+import type { OpenRequest, TableWorkerApi } from "../../../host/attachments/table.worker.ts";
+import { changeSettings, chooseLines, openFile, useDraft } from "./data-draft.ts";
+
+const expose = vi.hoisted(() => vi.fn());
+vi.mock("../../../web/storage/persistence.ts", () => ({ noteDeliberateSave: vi.fn() }));
+vi.mock("comlink", () => ({ expose, transfer: (value: unknown) => value }));
+// The worker's code runs in the test's thread.
+vi.mock("../../../host/attachments/open-table.ts", async () => {
+  await import("../../../host/attachments/table.worker.ts");
+  const api = expose.mock.lastCall?.[0] as TableWorkerApi;
+  return {
+    openTable: (name: string, file: Blob, request: OpenRequest) => ({
+      attachment: api.open(name, file, request),
+      preview: api.preview,
+      close: vi.fn(),
+    }),
+  };
+});
+
+test("other lines keep the target and the corrections, unless the names change", async () => {
+  const rows = Array.from({ length: 40 }, (_, row) => `${row}.5,${row % 7},${3 * row}\n`);
+  await openFile(new File(["a,b,y\nAvg,Smp,Max\n", ...rows], "logger.csv"));
+  const chosen = { target: "y", types: "b:category", split: "random" };
+  await changeSettings(chosen);
+
+  await chooseLines({ header: 1, data: 3 });
+  expect(useDraft.getState().settings).toMatchObject(chosen);
+  expect(useDraft.getState().preview?.task.ok).toBe(true);
+
+  await chooseLines({ header: 2 });
+  expect(useDraft.getState().settings).toMatchObject({ target: "", types: "", split: "auto" });
+});
