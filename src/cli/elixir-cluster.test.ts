@@ -6,6 +6,7 @@ import { dirname, join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { provideScenario } from "../catalog/load-scenario.ts";
 import { runCommand } from "../dev/testkit/released.ts";
+import { NEWEST_EDITION } from "../engine/world/edition.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "mabeam-cluster-"));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -106,7 +107,7 @@ it.each([
 it.each([
   [
     "campaign app.ex --kinds crash_node --seeds 1 --threads 1",
-    "--kinds crash_node --set edition=3,hostNames=false",
+    `--kinds crash_node --set edition=${NEWEST_EDITION},hostNames=false`,
     "halted",
   ],
   ["test plain --seeds 1 --exclude cluster", "--exclude cluster --seed 1", "already_started"],

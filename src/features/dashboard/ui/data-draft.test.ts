@@ -1,3 +1,4 @@
+// @vitest-environment happy-dom
 import { expect, test, vi } from "vitest";
 import type { OpenRequest, TableWorkerApi } from "../../../host/attachments/table.worker.ts";
 import { changeSettings, chooseLines, openFile, useDraft } from "./data-draft.ts";
