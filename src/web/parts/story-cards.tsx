@@ -1,0 +1,48 @@
+/** The top of a page: one sentence with the page's buttons, and the three cards for problem, response and result. */
+import type { ReactNode } from "react";
+import "./story-cards.css";
+
+interface PageIntroProps {
+  /** What the page shows. It does not change while the run plays. */
+  readonly text: string;
+  /** The page's buttons. */
+  readonly children?: ReactNode;
+}
+
+export function PageIntro({ text, children }: PageIntroProps): ReactNode {
+  return (
+    <div className="page-intro">
+      <p>{text}</p>
+      {children === undefined ? null : <div className="page-intro-actions">{children}</div>}
+    </div>
+  );
+}
+
+/** The title and the detail have at most 20 words together. */
+export interface StoryCard {
+  readonly tone: "neutral" | "prompt" | "problem" | "response" | "good" | "warning";
+  readonly title: string;
+  readonly detail?: string | undefined;
+  /** Links or buttons, such as "Why?". */
+  readonly actions?: ReactNode;
+}
+
+interface StoryCardsProps {
+  readonly label?: string;
+  /** Up to three. The places of those that are still to come stay empty, so that the page below does not move. */
+  readonly cards: readonly StoryCard[];
+}
+
+export function StoryCards({ label = "What happened", cards }: StoryCardsProps): ReactNode {
+  return (
+    <ol className="story-cards" aria-label={label} aria-live="polite">
+      {cards.map(({ tone, title, detail, actions }, place) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: a card is identified by its place.
+        <li key={place} data-tone={tone}>
+          <strong>{title}</strong> {detail === undefined ? null : <span>{detail}</span>}{" "}
+          {actions === undefined ? null : <span className="story-card-actions">{actions}</span>}
+        </li>
+      ))}
+    </ol>
+  );
+}
