@@ -124,7 +124,14 @@ export async function withoutTypeChecker(page: Page): Promise<void> {
 
 /** Opens a page from the navigation, and then one of its tabs. */
 export async function goTo(page: Page, title: string, tab?: string): Promise<void> {
-  await page.getByRole("navigation").getByRole("button", { name: title, exact: true }).click();
+  const button = page.getByRole("navigation").getByRole("button", { name: title, exact: true });
+  const more = page.getByRole("button", { name: "More pages" });
+  await button.or(more).first().waitFor();
+  if (await button.count()) await button.click();
+  else {
+    await more.click();
+    await page.getByRole("menuitem", { name: new RegExp(`^${title}`) }).click();
+  }
   if (tab === undefined) return;
   const tabs = page.getByRole("list", { name: `Views of ${title}` });
   await tabs.getByRole("button", { name: tab, exact: true }).click();

@@ -23,7 +23,7 @@ export interface MenuGroup {
 }
 
 interface MenuProps extends OverlayProps {
-  readonly placement?: "bottom start" | "bottom end";
+  readonly placement?: "bottom start" | "bottom end" | "top end";
   /** A single group is shown without its title. */
   readonly groups: readonly MenuGroup[];
 }

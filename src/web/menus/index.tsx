@@ -6,6 +6,7 @@ import { DetailsPopover } from "./details-popover.tsx";
 import { FeaturesPopover } from "./features-popover.tsx";
 import { InvariantList } from "./invariant-list.tsx";
 import { MomentList } from "./moment-list.tsx";
+import { PagesMenu } from "./pages-menu.tsx";
 import { ParametersPopover } from "./parameters-popover.tsx";
 import { ScenarioGallery } from "./scenario-gallery.tsx";
 import { AllToolsMenu, ShareMenu, ToolsMenu } from "./tool-menus.tsx";
@@ -17,6 +18,7 @@ const OVERLAYS = {
       <ScenarioGallery close={() => overlay.onOpenChange(false)} />
     </Popover>
   ),
+  pages: PagesMenu,
   variants: VariantsMenu,
   features: FeaturesPopover,
   parameters: ParametersPopover,

@@ -28,7 +28,7 @@ const GENERIC_PAGES: readonly PageEntry[] = [
     hint: "The supervision tree, its strategies and restarts",
     keywords: ["supervision tree", "restarts", "orphans", "observer"],
     key: "2",
-    page: "Processes",
+    page: "Supervisors",
     position: 1,
   },
   {
@@ -37,7 +37,7 @@ const GENERIC_PAGES: readonly PageEntry[] = [
     hint: "Every process: mailbox length, oldest message and utilisation",
     keywords: ["pid", "message queue", "reductions", "observer"],
     key: "3",
-    page: "Processes",
+    page: "Supervisors",
     position: 2,
   },
   {
@@ -64,7 +64,7 @@ const GENERIC_PAGES: readonly PageEntry[] = [
     title: "Process map",
     hint: "Heat map of all processes, zoomable from a million down to one",
     key: "7",
-    page: "Processes",
+    page: "Supervisors",
     position: 3,
     processesMin: 1_000,
   },

@@ -1,4 +1,4 @@
-/** The state of all invariants on one button: holding, not all checked yet, failing as expected, or violated. It opens their list. */
+/** The button that opens the list of invariants. It is only an icon until one of them fails. */
 import type { InvariantLight } from "../../host/assigns/views.ts";
 import { useRun } from "../state/hooks.ts";
 import { Icon } from "../widgets/icon.tsx";
@@ -11,6 +11,7 @@ export function InvariantLights() {
   const overall = useRun((run) => overallLight(Object.values(run.invariants))) ?? "unchecked";
   const text = useRun((run) => summaryOf(Object.values(run.invariants))) ?? "–";
   const figure = useRun((run) => figureOf(Object.values(run.invariants))) ?? "–";
+  const hasFailed = overall === "violated" || overall === "expected";
   return (
     <PopoverButton
       label={`Invariants: ${text}`}
@@ -18,7 +19,11 @@ export function InvariantLights() {
       className={`button button-quiet invariants-${overall}`}
     >
       <Icon name={LIGHT_ICONS[overall]} size={16} />
-      <span className="invariants-word">Invariants</span> <span className="number">{figure}</span>
+      {hasFailed ? (
+        <>
+          <span className="invariants-word">Invariants</span> <span className="number">{figure}</span>
+        </>
+      ) : null}
     </PopoverButton>
   );
 }

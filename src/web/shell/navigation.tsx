@@ -1,21 +1,54 @@
 /** The pages that apply to the open run: a column at the left, on a phone a bar at the bottom. */
-import { type ReactNode, useEffect, useRef } from "react";
+import type { ReactNode } from "react";
 import { PAGE_ENTRIES } from "../pages/index.ts";
 import type { NavigationPage } from "../pages/navigation-pages.ts";
 import { prefetchPage } from "../pages/use-page.tsx";
 import { uiStore, useUi } from "../state/hooks.ts";
 import { setPage } from "../state/ui-store.ts";
 import { Icon } from "../widgets/icon.tsx";
+import { PHONE, useMedia } from "../widgets/use-media.ts";
+import { PopoverButton } from "./popover-button.tsx";
 import { useNavigation } from "./use-navigation.ts";
 import "./navigation.css";
 
+/** The results, and the parts of the runtime. All other pages form a third group. */
+const GROUPS: readonly (readonly string[])[] = [
+  ["Overview", "Telemetry", "Decisions"],
+  ["Agents", "Cluster", "Supervisors", "Registry", "Consensus"],
+];
+
+/** How many buttons fit into a phone's bar. */
+const PHONE_PLACES = 5;
+
 export function Navigation(): ReactNode {
   const pages = useNavigation();
+  const isPhone = useMedia(PHONE);
+  const inGroup = (group: number): readonly NavigationPage[] =>
+    pages.filter(({ title }) => GROUPS.findIndex((titles) => titles.includes(title)) === group);
   return (
     <nav className="navigation" aria-label="Pages">
-      <PageList pages={pages.filter(({ isStandard }) => isStandard)} />
-      <PageList pages={pages.filter(({ isStandard }) => !isStandard)} />
+      {isPhone ? (
+        <PhoneBar pages={pages} />
+      ) : (
+        [0, 1, -1].map((group) => <PageList key={group} pages={inGroup(group)} />)
+      )}
     </nav>
+  );
+}
+
+/** The open page always has a place in the bar. */
+function PhoneBar({ pages }: { readonly pages: readonly NavigationPage[] }): ReactNode {
+  const open = useUi((state) => pages.findIndex(({ pageIds }) => pageIds.includes(state.lens)));
+  if (pages.length <= PHONE_PLACES) return <PageList pages={pages} />;
+  const last = PHONE_PLACES - 2;
+  return (
+    <>
+      <PageList pages={pages.filter((_, place) => place < last || place === Math.max(last, open))} />
+      <PopoverButton label="More pages" overlay="pages" className="navigation-page" isMenu>
+        <Icon name="chevronUp" size={18} />
+        More
+      </PopoverButton>
+    </>
   );
 }
 
@@ -23,28 +56,22 @@ function PageList({ pages }: { readonly pages: readonly NavigationPage[] }): Rea
   if (pages.length === 0) return null;
   return (
     <ul>
-      {pages.map((page, place) => (
+      {pages.map((page) => (
         <li key={page.title}>
-          <PageButton {...page} place={place} />
+          <PageButton {...page} />
         </li>
       ))}
     </ul>
   );
 }
 
-function PageButton({ title, icon, pageIds, place }: NavigationPage & { readonly place: number }): ReactNode {
+function PageButton({ title, icon, pageIds }: NavigationPage): ReactNode {
   const [first = "stage"] = pageIds;
   const { hint, key } = PAGE_ENTRIES[first];
   const isCurrent = useUi((state) => pageIds.includes(state.lens));
   const prefetch = (): void => prefetchPage(first);
-  const button = useRef<HTMLButtonElement>(null);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: on a phone the bar scrolls, and pages that appear move this one
-  useEffect(() => {
-    if (isCurrent) button.current?.scrollIntoView({ block: "nearest", inline: "nearest" });
-  }, [isCurrent, place]);
   return (
     <button
-      ref={button}
       type="button"
       className="navigation-page"
       aria-current={isCurrent ? "page" : undefined}

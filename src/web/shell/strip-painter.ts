@@ -40,7 +40,7 @@ export function paintStrip(canvas: HTMLCanvasElement, picture: StripPicture): vo
   const ink: Ink = (token) => style.getPropertyValue(token).trim();
   context.setTransform(ratio, 0, 0, ratio, 0, 0);
   context.clearRect(0, 0, width, height);
-  context.font = `12px ${style.fontFamily}`;
+  context.font = `13px ${style.fontFamily}`;
   paintKnown(context, picture, ink);
   paintTicks(context, picture.axis, ink);
   paintLanes(context, picture, ink);

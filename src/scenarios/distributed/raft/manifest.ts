@@ -161,7 +161,7 @@ export const manifest = {
       hint: "Raft logs, terms and votes, or replicas compared by protocol",
       keywords: ["Raft log", "consensus", "term", "commit index", "election"],
       key: "9",
-      page: "Raft log",
+      page: "Consensus",
       position: 1,
     },
     {

@@ -8,7 +8,7 @@ export const CHART = {
 
 export const GRID = { vertical: false, stroke: "var(--line)" } as const;
 
-const TICK = { fill: "var(--text-hint)", fontSize: 12 } as const;
+const TICK = { fill: "var(--text-hint)", fontSize: 13 } as const;
 
 export const X_AXIS = { tick: TICK, stroke: "var(--line)", height: 22, tickSize: 4 } as const;
 
@@ -16,7 +16,7 @@ export const Y_AXIS = { tick: TICK, axisLine: false, tickLine: false, interval: 
 
 export const LINE = { dot: false, strokeWidth: 1.5, isAnimationActive: false } as const;
 
-export const LABEL = { fill: "var(--text-secondary)", fontSize: 12 } as const;
+export const LABEL = { fill: "var(--text-secondary)", fontSize: 13 } as const;
 
 export const TOOLTIP = {
   isAnimationActive: false,

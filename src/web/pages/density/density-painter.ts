@@ -58,7 +58,7 @@ export function paintDensity(context: Context, scene: DensityScene, image: HTMLC
 /** Paints each node's background, with its name when there are several. */
 function paintTiles(context: Context, { density, camera, viewport, palette }: DensityScene): void {
   const { nodes, across, strideX, strideY, tileWidth, tileHeight } = density.world;
-  context.font = `600 12px ${palette.fontUi}`;
+  context.font = `600 13px ${palette.fontUi}`;
   context.textAlign = "left";
   context.textBaseline = "bottom";
   nodes.forEach((name, index) => {
@@ -153,7 +153,7 @@ function paintPlate(
   context.textBaseline = "top";
   lines.forEach((line, i) => {
     const isHead = i === 0 && lines.length > 1;
-    context.font = isHead ? `600 13px ${palette.fontUi}` : `12px ${palette.fontData}`;
+    context.font = isHead ? `600 13px ${palette.fontUi}` : `13px ${palette.fontData}`;
     context.fillStyle = isHead ? palette.text : palette.textSecondary;
     const top = y + side - inset - height + PAD_PX / 2 + i * LINE_PX;
     context.fillText(line, x + inset + 4, top, side - 2 * inset - 8);

@@ -153,7 +153,7 @@ function paintNames(context: Context, look: Look): void {
   const isUpright = layout.isVertical && layout.gutter > 40;
   for (const [line, { id, node, label, isNode }] of lines.entries()) {
     const isChosen = selection === id || (isNode && selection === node);
-    context.font = `${isNode || isChosen ? 600 : 400} 12px ${isNode ? palette.fontUi : palette.fontData}`;
+    context.font = `${isNode || isChosen ? 600 : 400} 13px ${isNode ? palette.fontUi : palette.fontData}`;
     context.fillStyle = isChosen ? palette.accent : isNode ? palette.text : palette.textSecondary;
     const across = laneOf(look, line);
     if (layout.isVertical) {
@@ -181,7 +181,7 @@ function shorten(context: Context, text: string, room: number): string {
 
 function paintScale(context: Context, look: Look): void {
   const { axis, camera, layout, size, palette, scene } = look;
-  context.font = `12px ${palette.fontUi}`;
+  context.font = `13px ${palette.fontUi}`;
   context.fillStyle = palette.textSecondary;
   context.textBaseline = "middle";
   const y = size.height - layout.scaleBand / 2;

@@ -159,7 +159,7 @@ function paintFold(context: Context, look: Look, { mark, along, end }: Drawn, r:
   context.fill();
   if (length < COUNT_MIN_PX || layout.lane < 30) return;
   const at = pointOf(look, from + length / 2, across);
-  context.font = `12px ${palette.fontUi}`;
+  context.font = `13px ${palette.fontUi}`;
   context.textAlign = layout.isVertical ? "left" : "center";
   context.textBaseline = layout.isVertical ? "middle" : "bottom";
   const fill = context.fillStyle;
