@@ -9,6 +9,7 @@
  * - A missing fact is `null`, never an empty string or a zero that looks like a measurement.
  */
 
+import type { Incident } from "../../analysis/incident/incident.ts";
 import type { Action } from "../../engine/world/input.ts";
 import type { OutcomeTone } from "../../engine/world/messages.ts";
 import type { ParameterSpec, Parameters } from "../../engine/world/scenario.ts";
@@ -133,6 +134,8 @@ export interface RunAssigns extends InputFacts {
   readonly outcome: Outcome | null;
   /** Present on the platform. */
   readonly cluster?: ClusterFacts | undefined;
+  /** On the platform: what the three cards tell. Null until something has happened. */
+  readonly incident?: Incident | null;
   /** Present once a feature serves clients outside the cluster. */
   readonly requests?: RequestFacts | undefined;
 }

@@ -1,0 +1,167 @@
+/** The record of an incident: its cause, its effect on clients, the response, its end and its cost. It is plain data. */
+
+import type { Action } from "../../engine/world/input.ts";
+import type { Priority } from "../../platform/mabeam/variables/index.ts";
+import type { VariableWords } from "../tuning/variable-wording.ts";
+
+export interface Incident {
+  /** `input 3` for an action, as in the run's outcome. */
+  readonly id: string;
+  readonly atUs: number;
+  readonly cause: Cause;
+  /** Earlier faults that were still in force, each as a clause: "n1 was down". */
+  readonly alongside: readonly string[];
+  /** In order of time. Those that have not happened come last. */
+  readonly responses: readonly Response[];
+  /** Null in a run without clients, and for a routine decision. */
+  readonly impact: Impact | null;
+  /** Present after a change of the data. */
+  readonly dip?: Dip & { readonly metric: string };
+  readonly status: Status;
+  /** When the harm ended, or without harm the last response. Null until then. */
+  readonly endUs: number | null;
+  /** Null when the cluster has nothing more to do about it. */
+  readonly phase: Phase | null;
+  /** What Why? selects in the inspector. */
+  readonly why: string | null;
+}
+
+/**
+ * - `pending`: it is too early to tell.
+ * - `ongoing`: the harm goes on, and so does the response.
+ * - `unresolved`: the harm goes on, and nothing has helped.
+ * - `interrupted`: the next action came before the result, and its record continues the count.
+ */
+export type Status = "pending" | "ongoing" | "unresolved" | "interrupted" | "fixed" | "harmless" | "refused";
+
+/** `timeout` and `voting` belong to an election. In `racing`, several values are tried at once. */
+export type Phase =
+  | "timeout"
+  | "voting"
+  | "detection"
+  | "recovery"
+  | "searching"
+  | "racing"
+  | "deciding"
+  | "watching";
+
+export type Cause =
+  | ActionCause
+  /** The clients changed their rate by themselves. */
+  | { readonly kind: "load"; readonly fromPerSecond: number; readonly toPerSecond: number }
+  /** The agents tried or agreed on values that they then measured as harmful. */
+  | { readonly kind: "trial" | "change"; readonly changes: readonly Change[] }
+  /** The agents' search found other values without being pressed. */
+  | { readonly kind: "search"; readonly interest: string | null }
+  | { readonly kind: "unknown" };
+
+export interface ActionCause {
+  readonly kind: "action";
+  readonly input: number;
+  readonly action: Action;
+  readonly role: "fault" | "cure" | "order";
+  /** The variables whose best values it moves. */
+  readonly retunes: string | null;
+  /** A sentence in the action's own words, without a full stop. */
+  readonly text: string;
+  /** The agents on the nodes that it took out. */
+  readonly agentsLost: number;
+}
+
+/** What the clients got, from the run's whole seconds. */
+export interface Impact {
+  /** The start of the harm, which may be an earlier action's time. */
+  readonly sinceUs: number;
+  readonly failed: number;
+  /** The seconds in which a request failed or the latency objective was missed. */
+  readonly harmedSeconds: number;
+  readonly worstP95Ms: number | null;
+  readonly objectiveMs: number | null;
+  /** Requests a second that the cluster could answer before the incident, and at its end or now. */
+  readonly capacityBefore: number | null;
+  readonly capacityAfter: number | null;
+  /** Whether the clients sent nothing in its last second. */
+  readonly isSilent: boolean;
+  /** The worst whole second before the cure, which a rewind goes to. Null without harm. */
+  readonly worstUs: number | null;
+}
+
+export interface Moment {
+  readonly atUs: number;
+  /** The id of its event. */
+  readonly event?: string;
+}
+
+/** The agents' mean validation score around a change of the data. */
+export interface Dip {
+  readonly before: number;
+  readonly lowest: number;
+  readonly lowestUs: number;
+  readonly now: number;
+  readonly fell: Moment | null;
+  readonly recovered: Moment | null;
+}
+
+export interface Change {
+  readonly words: VariableWords;
+  readonly from: string;
+  readonly to: string;
+}
+
+/** One figure with the old and with the new values, as their trial measured it. */
+export interface Effect {
+  readonly name: string;
+  readonly unit: string;
+  readonly before: number;
+  readonly after: number;
+  readonly isGain: boolean;
+}
+
+/** `atUs` is null for what is awaited, and for what will not happen. */
+export type Response = { readonly atUs: number | null } & (
+  | { readonly kind: "election"; readonly leader: string | null }
+  | { readonly kind: "failover" | "rejoin"; readonly agents: number; readonly nodes: readonly number[] }
+  | { readonly kind: "no_majority" | "no_failover" | "no_restart" | "tuning_off" }
+  | {
+      readonly kind: "restart";
+      readonly process: string;
+      /** Whether the distributed supervisor starts it, and not a local one. */
+      readonly isAgent: boolean;
+      readonly wasHung: boolean;
+      readonly pid: string | null;
+    }
+  | { readonly kind: "health_check"; readonly service: string; readonly node: number; readonly status: string }
+  | { readonly kind: "false_vote"; readonly isSilent: boolean }
+  | { readonly kind: "trials"; readonly words: readonly VariableWords[]; readonly count: number }
+  | Decision
+  | { readonly kind: "probation"; readonly isQueued: boolean }
+  | { readonly kind: "rollback"; readonly changes: readonly Change[] }
+  /** A step or an outcome in the words of the action's feature. */
+  | { readonly kind: "report"; readonly text: string }
+);
+
+export interface Decision {
+  readonly kind: "decision";
+  readonly proposal: number;
+  readonly changes: readonly Change[];
+  readonly outcome: "open" | "accepted" | "rejected" | "undecided";
+  /** The rule that decided, or `protocol`. */
+  readonly decidedBy: Priority;
+  /** Null unless a count of votes decided. */
+  readonly tally: { readonly for: number; readonly against: number } | null;
+  /** The limit that a veto kept, or that the change restored. */
+  readonly limit: { readonly name: string; readonly isMinimum: boolean } | null;
+  readonly effects: readonly Effect[];
+  /** The first variable's present value, if it has changed again. */
+  readonly laterValue: string | null;
+}
+
+export type ResponseOf<Kind extends Response["kind"]> = Response & { readonly kind: Kind };
+
+/** The newest response of one kind. */
+export function findResponse<Kind extends Response["kind"]>(
+  { responses }: Pick<Incident, "responses">,
+  kind: Kind,
+): ResponseOf<Kind> | undefined {
+  return responses.findLast((one): one is ResponseOf<Kind> => one.kind === kind);
+}
